@@ -6,13 +6,15 @@ import { createClient } from '@moldau/client';
 import { DevError, installed, LocalCluster, runScript, runTool } from '@moldau/dev';
 import { LoneKafka } from '../against/contestants/lone-kafka.ts';
 import { summarize } from '../against/statistics.ts';
-import { MEASURES } from '../client-run/measures.ts';
+import { MEASURES, type Measure } from '../client-run/measures.ts';
 import { recordValue } from '../client-run/record-value.ts';
 import { CLIENTS_USAGE, type ClientsOptions, clientsOptions } from './clients-options.ts';
 
 const CLIENTS = ['moldau', 'kafkajs', '@platformatic/kafka'] as const;
 const PACKAGES = ['kafkajs@2.2.4', '@platformatic/kafka@2.12.1'];
 const PROGRAM = fileURLToPath(new URL('../client-run/main.ts', import.meta.url));
+/** Loads that run first and do not count. A new broker is slow until its code is compiled, which the first client would pay for. */
+const WARM_UP: readonly Measure[] = ['latency-under-load', 'produce'];
 const PARTITIONS = 6;
 const FILLED = { topic: 'filled', records: 200_000 };
 const READY_MS = 120_000;
@@ -72,20 +74,25 @@ async function measureAll(
   { address, folder, signal }: { readonly address: string; readonly folder: string; readonly signal: AbortSignal },
 ): Promise<Measured> {
   const measured: Measured = new Map();
+  let runs = 0;
+  const run = async (client: string, measure: Measure): Promise<Record<string, number>> => {
+    const topic = await newTopic(address, `${measure}-${runs++}`);
+    const order = { client, measure, address, folder, topic, filled: FILLED, durationMs: seconds * 1_000 };
+    const said = await runTool({
+      program: process.execPath,
+      argv: [...process.execArgv, PROGRAM, JSON.stringify(order)],
+      deadlineMs: RUN_MS_MAX + seconds * 1_000,
+      signal,
+    });
+    return JSON.parse(said) as Record<string, number>;
+  };
   await fill(address);
+  for (const measure of WARM_UP) for (const client of CLIENTS) await run(client, measure);
   for (let round = 0; round < rounds; round++) {
     for (const measure of MEASURES) {
       const first = round % CLIENTS.length;
       for (const client of [...CLIENTS.slice(first), ...CLIENTS.slice(0, first)]) {
-        const topic = await newTopic(address, `${measure}-${round}-${CLIENTS.indexOf(client)}`);
-        const order = { client, measure, address, folder, topic, filled: FILLED, durationMs: seconds * 1_000 };
-        const said = await runTool({
-          program: process.execPath,
-          argv: [...process.execArgv, PROGRAM, JSON.stringify(order)],
-          deadlineMs: RUN_MS_MAX + seconds * 1_000,
-          signal,
-        });
-        const figures = JSON.parse(said) as Record<string, number>;
+        const figures = await run(client, measure);
         process.stderr.write(`round ${round + 1} of ${rounds}, ${client}: ${JSON.stringify(figures)}\n`);
         for (const [name, value] of Object.entries(figures)) {
           const ofFigure = measured.get(name) ?? new Map<string, number[]>();
