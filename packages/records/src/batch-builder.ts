@@ -8,6 +8,8 @@ export interface BatchOptions {
   readonly baseOffset?: Offset;
   readonly transactional?: boolean;
   readonly control?: boolean;
+  /** Memory to build the batch in. A batch that outgrows it moves to new memory. */
+  readonly buffer?: Uint8Array<ArrayBuffer> | undefined;
 }
 
 const NO_PRODUCER: BatchProducer = { producerId: -1, producerEpoch: -1, baseSequence: -1 };
@@ -26,13 +28,14 @@ export const TIMESTAMP_END_MS: number = 2 ** 52 - 1;
  */
 export class BatchBuilder {
   readonly #options: BatchOptions;
-  readonly #writer = new ByteWriter(CAPACITY_INITIAL);
+  readonly #writer: ByteWriter;
   #baseTimestamp = 0;
   #maxTimestamp = 0;
   #count = 0;
 
   constructor(options: BatchOptions = {}) {
     this.#options = options;
+    this.#writer = new ByteWriter(options.buffer ?? CAPACITY_INITIAL);
   }
 
   get recordCount(): number {

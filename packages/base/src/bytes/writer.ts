@@ -8,9 +8,10 @@ export class ByteWriter {
   #view: DataView;
   #position = 0;
 
-  constructor(capacity: number = CAPACITY_INITIAL) {
-    this.#bytes = new Uint8Array(capacity);
-    this.#view = new DataView(this.#bytes.buffer);
+  /** @param initial the buffer to write into until it is full, or its size in bytes */
+  constructor(initial: number | Uint8Array<ArrayBuffer> = CAPACITY_INITIAL) {
+    this.#bytes = typeof initial === 'number' ? new Uint8Array(initial) : initial;
+    this.#view = new DataView(this.#bytes.buffer, this.#bytes.byteOffset);
   }
 
   get position(): number {

@@ -13,6 +13,7 @@ import type { MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
 import { type EncodedRecord, type RecordMetadata, recordBytesMax } from '../record.ts';
 import type { Deferred } from '../waiting.ts';
+import type { BufferPool } from './buffer-pool.ts';
 import type { LineBatch } from './delivery-line.ts';
 
 /** Settles the promise of one record. Undefined for a record from `enqueue`, which has no promise. */
@@ -51,6 +52,8 @@ export class ProducerBatch implements LineBatch {
   lastError: MoldauError | undefined;
   /** Whether a flush waits for this batch: it is then sent without linger. */
   urgent = false;
+  readonly #pool: BufferPool;
+  readonly #pooled: Uint8Array<ArrayBuffer> | undefined;
   readonly #builder: BatchBuilder;
   readonly #timestamps: number[] = [];
   readonly #settlements: RecordSettlement[] = [];
@@ -67,13 +70,16 @@ export class ProducerBatch implements LineBatch {
   constructor(
     partition: number,
     times: { readonly createdMs: number; readonly deadlineMs: number; readonly isTransactional: boolean },
+    pool: BufferPool,
     onSettled: (batch: ProducerBatch, baseOffset: bigint, error: MoldauError | undefined) => void,
   ) {
     this.partition = partition;
     this.createdMs = times.createdMs;
     this.deadlineMs = times.deadlineMs;
     this.isTransactional = times.isTransactional;
-    this.#builder = new BatchBuilder({ transactional: times.isTransactional });
+    this.#pool = pool;
+    this.#pooled = pool.take();
+    this.#builder = new BatchBuilder({ transactional: times.isTransactional, buffer: this.#pooled });
     this.#onSettled = onSettled;
   }
 
@@ -177,11 +183,12 @@ export class ProducerBatch implements LineBatch {
     const counted = parts.reduce((sum, { reservedBytes }) => sum + reservedBytes, 0);
     last.#reservedBytes += this.#reservedBytes - counted;
     this.#parts = parts;
+    this.#leavePool({ isReusable: false });
     return parts;
   }
 
   #part(): ProducerBatch {
-    const part = new ProducerBatch(this.partition, this, this.#onSettled);
+    const part = new ProducerBatch(this.partition, this, this.#pool, this.#onSettled);
     part.attempts = this.attempts;
     part.lastError = this.lastError;
     return part;
@@ -192,10 +199,18 @@ export class ProducerBatch implements LineBatch {
     return this.#bytes;
   }
 
+  #leavePool({ isReusable }: { readonly isReusable: boolean }): void {
+    if (this.#pooled === undefined) return;
+    if (isReusable) this.#pool.reuse(this.#pooled);
+    else this.#pool.abandon();
+  }
+
   /** @param baseOffset offset of the first record, -1 if unknown */
   succeed(baseOffset: number): void {
     assert(!this.#settled, 'a batch is settled once');
     this.#settled = true;
+    // After a retry, the first attempt may still wait in the socket of another broker.
+    this.#leavePool({ isReusable: this.attempts === 1 });
     for (let index = 0; index < this.#settlements.length; index++) {
       const offset = baseOffset < 0 ? -1n : BigInt(baseOffset + index);
       this.#settlements[index]?.resolve({ partition: this.partition, offset, timestamp: this.#timestamps[index] ?? 0 });
@@ -206,6 +221,7 @@ export class ProducerBatch implements LineBatch {
   fail(error: MoldauError): void {
     assert(!this.#settled, 'a batch is settled once');
     this.#settled = true;
+    this.#leavePool({ isReusable: false });
     for (const settlement of this.#settlements) settlement?.reject(error);
     this.#onSettled(this, -1n, error);
   }

@@ -10,6 +10,7 @@ import { type EncodedRecord, encodeRecord, type ProducerRecord, type RecordMetad
 import type { Transaction } from '../transactions/transaction.ts';
 import { Transactions } from '../transactions/transactions.ts';
 import { abortable, type Deferred, deferred, Ending, throwIfAborted } from '../waiting.ts';
+import { BufferPool } from './buffer-pool.ts';
 import { FailureLog } from './failure-log.ts';
 import { PartitionQueue } from './partition-queue.ts';
 import { partitionOfKey, StickyPartition } from './partitioner.ts';
@@ -68,6 +69,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   readonly #missingMs: number | undefined;
   readonly #codecs: { readonly key: Codec<K>; readonly value: Codec<V> };
   readonly #onDelivery: ProducerOptions<K, V>['onDelivery'];
+  readonly #pool: BufferPool;
   readonly #sender: Sender;
   readonly #transactions: Transactions<K, V> | undefined;
   readonly #topics = new Map<string, TopicQueues>();
@@ -87,6 +89,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   constructor(context: ProducerContext, options: ProducerOptions<K, V>) {
     this.#context = context;
     this.#limits = producerLimits(options);
+    this.#pool = new BufferPool(this.#limits);
     this.#missingMs = options.topicTimeoutMs;
     this.#codecs = { key: codecOrBytes(options.key), value: codecOrBytes(options.value) };
     this.#onDelivery = options.onDelivery;
@@ -417,7 +420,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const createdMs = this.#context.ports.clock.nowMs();
     const deadlineMs = createdMs + this.#limits.deliveryTimeoutMs;
     const times = { createdMs, deadlineMs, isTransactional: this.#transactions !== undefined };
-    return new ProducerBatch(queue.partition, times, (batch, baseOffset, error) => {
+    return new ProducerBatch(queue.partition, times, this.#pool, (batch, baseOffset, error) => {
       const { topic, partition } = queue;
       const { recordCount } = batch;
       if (error !== undefined && batch.unawaitedCount > 0) this.#enqueuedFailed(error, batch.unawaitedCount);
