@@ -25,4 +25,5 @@ export type { Ports } from './ports/ports.ts';
 export { type Random, randomFraction, randomInteger } from './ports/random.ts';
 export * from './ports/rpc.ts';
 export type { Timer, Timers } from './ports/timers.ts';
+export { ANONYMOUS_PRINCIPAL, userPrincipal } from './principal.ts';
 export { randomUuid, uuidFromBytes, uuidToBytes } from './uuid.ts';

@@ -24,18 +24,21 @@ const COMPACTION_LEVEL = 5;
  */
 const COORDINATORS_LEVEL = 6;
 
+/** Level at which the metadata holds ACLs and delegation tokens. */
+const SECURITY_LEVEL = 7;
+
 /**
  * Levels that this version reads and writes. Level 1: the records of the first release. Level 2: {@link allowsDirectWrites}. Level 3:
  * {@link confirmsLeadership}. Level 4: {@link namesListeners}. Level 5: {@link allowsCompaction}. Level 6: {@link
- * allowsTransactions}, {@link allowsServerAssignment}, {@link allowsShareGroups}.
+ * allowsTransactions}, {@link allowsServerAssignment}, {@link allowsShareGroups}. Level 7: {@link allowsSecurityRecords}.
  * A level is added with each new record, field or frame that an older version would not understand.
  */
 export const SUPPORTED_FEATURES: readonly FeatureRange[] = [
-  { name: METADATA_VERSION, minLevel: 1, maxLevel: COORDINATORS_LEVEL },
+  { name: METADATA_VERSION, minLevel: 1, maxLevel: SECURITY_LEVEL },
 ];
 
 /** What a new cluster starts with. */
-export const METADATA_VERSION_DEFAULT: number = COORDINATORS_LEVEL;
+export const METADATA_VERSION_DEFAULT: number = SECURITY_LEVEL;
 
 /**
  * Whether the levels in force allow direct writes: every registered broker can then read such a directory after a
@@ -73,6 +76,11 @@ export function allowsServerAssignment(features: ReadonlyMap<string, number>): b
 /** Whether the levels in force allow share groups (KIP-932). */
 export function allowsShareGroups(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= COORDINATORS_LEVEL;
+}
+
+/** Whether the levels in force allow records of ACLs and delegation tokens. */
+export function allowsSecurityRecords(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= SECURITY_LEVEL;
 }
 
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {

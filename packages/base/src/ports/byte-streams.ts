@@ -7,6 +7,8 @@ import type { RpcCloseReason } from './rpc.ts';
 export interface ByteStream {
   /** `host:port` of the peer as this side sees it. */
   readonly peer: string;
+  /** On an accepted connection, the principal of the peer's verified certificate, if it has sent one. */
+  readonly certificatePrincipal?: string | undefined;
   /**
    * Queues the parts, one after the other. Their bytes must not change until `sent` is called, which happens after this
    * call returns and only if all of them were sent. Returns false when the queue is above the transport's limit: write
