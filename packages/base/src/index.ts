@@ -1,11 +1,11 @@
 export type { AbortSignalLike } from './abort.ts';
 export { dialAddress, formatAddress, isIpAddress, parseAddress } from './address.ts';
 export { assert, InvariantError, present, unreachable } from './assert.ts';
+export { base64Decode, base64Encode } from './bytes/base64.ts';
 export { byteLength, bytesEqual, concatBytes } from './bytes/concat.ts';
 export { crc32c, joinCrc32c, pureChecksum } from './bytes/crc32c.ts';
 export { ByteReader, MalformedBytesError } from './bytes/reader.ts';
 export { release } from './bytes/release.ts';
-export { hmac, SHA_256, SHA_512 } from './bytes/sha2.ts';
 export { utf8Decode, utf8Encode } from './bytes/utf8.ts';
 export { ByteWriter, varlongSize } from './bytes/writer.ts';
 export * from './errors.ts';
@@ -17,6 +17,7 @@ export type { ByteListener, ByteStream, ByteStreamEvents, ByteStreams } from './
 export type { Checksum } from './ports/checksum.ts';
 export type { Clock } from './ports/clock.ts';
 export type { Compression, NativeCodec } from './ports/compression.ts';
+export type { Crypto, HashName } from './ports/crypto.ts';
 export * from './ports/disk.ts';
 export type { KeyValueChange, KeyValueStore } from './ports/key-value-store.ts';
 export { ListenError } from './ports/listen-error.ts';
@@ -26,4 +27,5 @@ export { type Random, randomFraction, randomInteger } from './ports/random.ts';
 export * from './ports/rpc.ts';
 export type { Timer, Timers } from './ports/timers.ts';
 export { ANONYMOUS_PRINCIPAL, userPrincipal } from './principal.ts';
+export { SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, type ScramKeys, scramKeys } from './scram-keys.ts';
 export { randomUuid, uuidFromBytes, uuidToBytes } from './uuid.ts';

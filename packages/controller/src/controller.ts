@@ -86,7 +86,7 @@ async function listen(
     return await ports.rpc.listen({
       address: config.listenAddress,
       listener: 'CONTROLLER',
-      handlers: [...controllerHandlers(controller, quorum), ...quorum.handlers],
+      handlers: [...controllerHandlers(ports, controller, quorum), ...quorum.handlers],
     });
   } catch (error) {
     controller.close();

@@ -30,7 +30,6 @@ import type { Decision, DecisionContext } from './managers/decision.ts';
 import { partitionChanges } from './managers/decision.ts';
 import { foundCluster } from './managers/features.ts';
 import { balanceLeaders } from './managers/replication.ts';
-import { CREDENTIALS_NOTICE } from './managers/scram-credentials.ts';
 import { CommittedLog } from './metadata-feed/committed-log.ts';
 import { MetadataFeed } from './metadata-feed/metadata-feed.ts';
 import { type MetadataReactions, MetadataWriter } from './metadata-writer.ts';
@@ -63,7 +62,6 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   #watch: BrokerWatch | undefined;
   #term: ControllerEpoch = 0;
   #pumping = false;
-  #hasNoticedCredentials = false;
   readonly #counts = { elections: 0, fencings: 0, batchesApplied: 0, imageCopies: 0 };
 
   constructor(ports: Ports, config: ControllerConfig, times: ControllerTimes) {
@@ -145,7 +143,6 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
       if (before?.fenced === false && after?.fenced === true) this.#counts.fencings++;
     this.#counts.batchesApplied++;
     this.#counts.imageCopies += delta.copies.images;
-    if (this.#watch !== undefined) this.#noticeCredentials(delta);
     this.#watch?.applied(delta);
     this.#pumpAtEndOfTurn();
   }
@@ -192,13 +189,6 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     for (const timer of this.#timers.values()) timer.cancel();
     this.#watch?.end();
     this.#watch = undefined;
-  }
-
-  /** Logs once per process that stored credentials have no effect yet. */
-  #noticeCredentials({ credentials }: ClusterDelta): void {
-    if (credentials.length === 0 || this.#hasNoticedCredentials) return;
-    this.#hasNoticedCredentials = true;
-    this.#ports.logger.warn('stored settings have no effect yet', { notice: CREDENTIALS_NOTICE });
   }
 
   /**

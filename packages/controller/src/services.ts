@@ -1,4 +1,4 @@
-import { type RpcHandler, streamHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
+import { type Ports, type RpcHandler, streamHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
 import { ControllerService, type DescribeQuorumResponse, type QuorumReplica } from '@moldau/proto';
 import { type Replica, replicaName } from '@moldau/raft';
@@ -16,7 +16,11 @@ import type { QuorumController } from './quorum-controller.ts';
 import type { QuorumNode } from './quorum-node.ts';
 
 /** Returns the handlers of one controller. Only the active controller answers requests that change metadata. */
-export function controllerHandlers(controller: QuorumController, quorum: QuorumNode): readonly RpcHandler[] {
+export function controllerHandlers(
+  ports: Pick<Ports, 'crypto'>,
+  controller: QuorumController,
+  quorum: QuorumNode,
+): readonly RpcHandler[] {
   const decided = <Request, Response>(
     method: UnaryMethod<Request, Response>,
     decide: (image: ClusterImage, request: Request, context: DecisionContext) => Decision<Response>,
@@ -35,7 +39,7 @@ export function controllerHandlers(controller: QuorumController, quorum: QuorumN
     decided(service.alterConfigs, alterConfigs),
     decided(service.alterPartitionReassignments, alterPartitionReassignments),
     decided(service.alterClientQuotas, alterClientQuotas),
-    decided(service.alterScramCredentials, alterScramCredentials),
+    decided(service.alterScramCredentials, (image, request) => alterScramCredentials(image, request, ports.crypto)),
     decided(service.electLeaders, electLeaders),
     unaryHandler(service.updateFeatures, async (request) => {
       requireLeading(controller);

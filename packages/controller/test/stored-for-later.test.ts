@@ -9,10 +9,14 @@ import {
   type ScramMechanism,
   ScramUpsertion,
 } from '@moldau/proto';
+import { Scheduler, SimProcess, SimRandom, SimTimers, simCrypto } from '@moldau/sim-host';
 import { describe, expect, test } from 'vitest';
 import { alterClientQuotas } from '../src/managers/client-quotas.ts';
 import { alterScramCredentials } from '../src/managers/scram-credentials.ts';
 import { apply, cluster, refused } from './images.ts';
+
+const random = new SimRandom('hashes');
+const hashes = simCrypto(new SimTimers(new SimProcess(new Scheduler(random), { name: 'p' }).start(), random));
 
 function code(outcome: Outcome | undefined): string {
   return outcome?.errorCode === NO_ERROR ? 'ok' : errorCodeFromNumber(outcome?.errorCode ?? -1);
@@ -131,7 +135,7 @@ describe('SCRAM credentials', () => {
       ...fields,
     });
   const alter = (image: ClusterImage, request: Partial<AlterScramCredentialsRequest>) => {
-    const { records, respond } = alterScramCredentials(image, { deletions: [], upsertions: [], ...request });
+    const { records, respond } = alterScramCredentials(image, { deletions: [], upsertions: [], ...request }, hashes);
     const { outcomes, notice } = respond(7);
     const codes = Object.fromEntries(outcomes.map(({ user, outcome }) => [user, code(outcome)]));
     return { image: apply(image, records), codes, notice };
@@ -168,7 +172,7 @@ describe('SCRAM credentials', () => {
   ])('%s', (_name, request, codes) => {
     const altered = alter(stored('known'), request);
     expect(altered.codes).toEqual(codes);
-    expect(altered.notice).toMatch(/does not authenticate clients/);
+    expect(altered.notice).toBe('');
     for (const { user, mechanism } of request.upsertions ?? []) {
       const isStored = altered.image.credentials.has(scramKey({ user, mechanism }));
       expect(isStored).toBe(codes[user] === 'ok' || user === 'known');

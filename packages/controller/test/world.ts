@@ -38,6 +38,7 @@ import {
   SimProcess,
   SimRandom,
   SimTimers,
+  simCrypto,
 } from '@moldau/sim-host';
 import { type Controller, type ControllerConfig, start } from '../src/index.ts';
 
@@ -83,6 +84,7 @@ export class World {
       rpc: this.network.join(life, process.name, logger),
       byteStreams: this.network.byteStreams(life, process.name),
       checksum: pureChecksum,
+      crypto: simCrypto(timers),
       compression: new SimCompression(timers, random.fork('compression')),
       logger,
       // A world keeps all log events.

@@ -3,6 +3,7 @@ export { LogOutput, type LogOutputOptions } from './log-output.ts';
 export { nativeChecksum } from './native-checksum.ts';
 export { nodeByteStreams } from './node-byte-streams.ts';
 export { nodeCompression, zstdMissing } from './node-compression.ts';
+export { nodeCrypto } from './node-crypto.ts';
 export { NodeDisk } from './node-disk.ts';
 export { NodeRandom } from './node-random.ts';
 export { NodeTimers } from './node-timers.ts';

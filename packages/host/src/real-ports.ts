@@ -3,6 +3,7 @@ import { openLevelStore } from './level-store.ts';
 import { nativeChecksum } from './native-checksum.ts';
 import { nodeByteStreams } from './node-byte-streams.ts';
 import { nodeCompression } from './node-compression.ts';
+import { nodeCrypto } from './node-crypto.ts';
 import { NodeDisk } from './node-disk.ts';
 import { NodeRandom } from './node-random.ts';
 import { NodeTimers } from './node-timers.ts';
@@ -25,6 +26,7 @@ export function realPorts(options: {
     byteStreams: nodeByteStreams,
     checksum: nativeChecksum,
     compression: nodeCompression,
+    crypto: nodeCrypto,
     logger,
     logThreshold,
     openStore: openLevelStore,

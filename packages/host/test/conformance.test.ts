@@ -2,13 +2,22 @@ import {
   checksumSuite,
   clockSuite,
   compressionSuite,
+  cryptoSuite,
   loggerSuite,
   randomSuite,
   type TimersWorld,
   timersSuite,
 } from '@moldau/sim-host/suites';
 import { expect, test } from 'vitest';
-import { NodeRandom, NodeTimers, nativeChecksum, nodeCompression, pinoLogger, systemClock } from '../src/index.ts';
+import {
+  NodeRandom,
+  NodeTimers,
+  nativeChecksum,
+  nodeCompression,
+  nodeCrypto,
+  pinoLogger,
+  systemClock,
+} from '../src/index.ts';
 
 test('timers: a timer set late in a long turn does not fire early', async () => {
   const timers = new NodeTimers(systemClock);
@@ -21,6 +30,7 @@ test('timers: a timer set late in a long turn does not fire early', async () => 
 
 checksumSuite('native checksum', nativeChecksum);
 compressionSuite('Node compression', () => ({ compression: nodeCompression, run: (work) => work }));
+cryptoSuite('Node crypto', () => ({ crypto: nodeCrypto, run: (work) => work }));
 randomSuite('system random', () => new NodeRandom());
 
 const timersWorld = (): Promise<TimersWorld> =>

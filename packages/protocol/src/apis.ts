@@ -12,6 +12,7 @@ import { leaveGroup } from './definitions/13-leave-group.ts';
 import { syncGroup } from './definitions/14-sync-group.ts';
 import { describeGroups } from './definitions/15-describe-groups.ts';
 import { listGroups } from './definitions/16-list-groups.ts';
+import { saslHandshake } from './definitions/17-sasl-handshake.ts';
 import { apiVersions } from './definitions/18-api-versions.ts';
 import { createTopics } from './definitions/19-create-topics.ts';
 import { deleteTopics } from './definitions/20-delete-topics.ts';
@@ -29,7 +30,12 @@ import { deleteAcls } from './definitions/31-delete-acls.ts';
 import { describeConfigs } from './definitions/32-describe-configs.ts';
 import { alterConfigs } from './definitions/33-alter-configs.ts';
 import { describeLogDirs } from './definitions/35-describe-log-dirs.ts';
+import { saslAuthenticate } from './definitions/36-sasl-authenticate.ts';
 import { createPartitions } from './definitions/37-create-partitions.ts';
+import { createDelegationToken } from './definitions/38-create-delegation-token.ts';
+import { renewDelegationToken } from './definitions/39-renew-delegation-token.ts';
+import { expireDelegationToken } from './definitions/40-expire-delegation-token.ts';
+import { describeDelegationToken } from './definitions/41-describe-delegation-token.ts';
 import { deleteGroups } from './definitions/42-delete-groups.ts';
 import { electLeaders } from './definitions/43-elect-leaders.ts';
 import { incrementalAlterConfigs } from './definitions/44-incremental-alter-configs.ts';
@@ -76,6 +82,7 @@ export const APIS: readonly Api[] = [
   syncGroup,
   describeGroups,
   listGroups,
+  saslHandshake,
   apiVersions,
   createTopics,
   deleteTopics,
@@ -93,7 +100,12 @@ export const APIS: readonly Api[] = [
   describeConfigs,
   alterConfigs,
   describeLogDirs,
+  saslAuthenticate,
   createPartitions,
+  createDelegationToken,
+  renewDelegationToken,
+  expireDelegationToken,
+  describeDelegationToken,
   deleteGroups,
   electLeaders,
   incrementalAlterConfigs,

@@ -1,10 +1,11 @@
 import { pureChecksum } from '@moldau/base';
-import { Scheduler, SimCompression, SimProcess, SimRandom, SimTimers } from '../src/index.ts';
+import { Scheduler, SimCompression, SimProcess, SimRandom, SimTimers, simCrypto } from '../src/index.ts';
 import {
   byteStreamsSuite,
   checksumSuite,
   clockSuite,
   compressionSuite,
+  cryptoSuite,
   diskSuite,
   keyValueStoreSuite,
   loggerSuite,
@@ -28,4 +29,10 @@ compressionSuite('simulated compression', () => {
   const scheduler = new Scheduler(random);
   const timers = new SimTimers(new SimProcess(scheduler, { name: 'p' }).start(), random.fork('timers'));
   return { compression: new SimCompression(timers, random.fork('work')), run: (work) => scheduler.settle(work) };
+});
+cryptoSuite('simulated crypto', () => {
+  const random = new SimRandom('crypto');
+  const scheduler = new Scheduler(random);
+  const timers = new SimTimers(new SimProcess(scheduler, { name: 'p' }).start(), random.fork('timers'));
+  return { crypto: simCrypto(timers), run: (work) => scheduler.settle(work) };
 });

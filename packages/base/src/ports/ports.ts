@@ -2,6 +2,7 @@ import type { ByteStreams } from './byte-streams.ts';
 import type { Checksum } from './checksum.ts';
 import type { Clock } from './clock.ts';
 import type { Compression } from './compression.ts';
+import type { Crypto } from './crypto.ts';
 import type { Disk } from './disk.ts';
 import type { KeyValueStore } from './key-value-store.ts';
 import type { Logger, LogThreshold } from './logger.ts';
@@ -23,6 +24,7 @@ export interface Ports {
   readonly byteStreams: ByteStreams;
   readonly checksum: Checksum;
   readonly compression: Compression;
+  readonly crypto: Crypto;
   readonly logger: Logger;
   readonly logThreshold: LogThreshold;
   /** Opens the store in this directory, or creates it. */

@@ -23,6 +23,7 @@ import {
   SimProcess,
   SimRandom,
   SimTimers,
+  simCrypto,
 } from '@moldau/sim-host';
 import { type Broker, type BrokerConfig, type PartitionInspection, start } from '../../src/index.ts';
 import type { KafkaLimits } from '../../src/kafka/kafka-limits.ts';
@@ -222,6 +223,7 @@ export class BrokerWorld {
       rpc: this.network.join(life, node.host, logger),
       byteStreams: this.network.byteStreams(life, node.host),
       checksum: pureChecksum,
+      crypto: simCrypto(timers),
       compression: new SimCompression(timers, this.#random.fork(`compression-${tag}`)),
       logger,
       // The world keeps all log lines.

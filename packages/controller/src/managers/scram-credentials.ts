@@ -1,4 +1,4 @@
-import { hmac, RequestError, SHA_256, SHA_512, utf8Encode } from '@moldau/base';
+import { assert, type Crypto, RequestError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, scramKeys } from '@moldau/base';
 import { type ClusterImage, scramKey } from '@moldau/metadata';
 import type {
   AlterScramCredentialsRequest,
@@ -10,17 +10,10 @@ import type {
 } from '@moldau/proto';
 import { attempt, type Decision, OK, refusal } from './decision.ts';
 
-/** Notice wherever credentials are stored, until they are used for authentication. */
-export const CREDENTIALS_NOTICE = 'Credentials are stored, but this version does not authenticate clients.';
-
-const CLIENT_KEY = utf8Encode('Client Key');
-const SERVER_KEY = utf8Encode('Server Key');
-const ITERATIONS_MIN = 4096;
-const ITERATIONS_MAX = 16_384;
 /** Maximum bytes of a salt or a salted password. Longer ones are not valid. */
 const SECRET_BYTES_MAX = 1024;
 const USER_LENGTH_MAX = 255;
-/** Credentials changed by one request. Deriving the keys of one takes about 0.4 ms. */
+/** Credentials changed by one request. Their keys are derived on the event loop. */
 const ITEMS_MAX = 100;
 /** Credentials in the cluster. Each change of one copies the map of all. */
 const CREDENTIALS_MAX = 10_000;
@@ -29,6 +22,7 @@ const CREDENTIALS_MAX = 10_000;
 export function alterScramCredentials(
   image: ClusterImage,
   { deletions, upsertions }: AlterScramCredentialsRequest,
+  crypto: Crypto,
 ): Decision<AlterScramCredentialsResponse> {
   const items = [...deletions, ...upsertions];
   if (items.length > ITEMS_MAX)
@@ -63,23 +57,25 @@ export function alterScramCredentials(
     ...deletions.filter(isTaken).map(({ user, mechanism }): MetadataRecord => {
       return { record: { kind: 'removeScramCredential', value: { user, mechanism } } };
     }),
-    ...upsertions.filter(isTaken).map(credentialRecord),
+    ...upsertions.filter(isTaken).map((upsertion) => credentialRecord(crypto, upsertion)),
   ];
   return {
     records,
     respond: (metadataOffset) => ({
       metadataOffset,
       outcomes: [...outcomes].map(([user, outcome]) => ({ user, outcome })),
-      notice: CREDENTIALS_NOTICE,
+      notice: '',
     }),
   };
 }
 
 /** Derives the two keys that a server needs. Unlike the salted password, they do not allow a login (RFC 5802, 3). */
-function credentialRecord({ user, mechanism, iterations, salt, saltedPassword }: ScramUpsertion): MetadataRecord {
-  const hash = mechanism === 'sha-256' ? SHA_256 : SHA_512;
-  const storedKey = hash.digest(hmac(hash, saltedPassword, CLIENT_KEY));
-  const serverKey = hmac(hash, saltedPassword, SERVER_KEY);
+function credentialRecord(
+  crypto: Crypto,
+  { user, mechanism, iterations, salt, saltedPassword }: ScramUpsertion,
+): MetadataRecord {
+  assert(mechanism !== 'unspecified', 'the mechanism was checked');
+  const { storedKey, serverKey } = scramKeys(crypto, mechanism, saltedPassword);
   const value = { user, mechanism, iterations, salt, storedKey, serverKey };
   return { record: { kind: 'scramCredential', value } };
 }
@@ -109,10 +105,10 @@ function checkDeletion(image: ClusterImage, deletion: RemoveScramCredentialRecor
 
 /** @throws RequestError */
 function checkUpsertion({ iterations, salt, saltedPassword }: ScramUpsertion): void {
-  if (iterations < ITERATIONS_MIN)
-    throw new RequestError('UNACCEPTABLE_CREDENTIAL', `Too few iterations: give at least ${ITERATIONS_MIN}.`);
-  if (iterations > ITERATIONS_MAX)
-    throw new RequestError('UNACCEPTABLE_CREDENTIAL', `Too many iterations: give at most ${ITERATIONS_MAX}.`);
+  if (iterations < SCRAM_ITERATIONS_MIN)
+    throw new RequestError('UNACCEPTABLE_CREDENTIAL', `Too few iterations: give at least ${SCRAM_ITERATIONS_MIN}.`);
+  if (iterations > SCRAM_ITERATIONS_MAX)
+    throw new RequestError('UNACCEPTABLE_CREDENTIAL', `Too many iterations: give at most ${SCRAM_ITERATIONS_MAX}.`);
   for (const [name, { length }] of [
     ['salt', salt],
     ['salted password', saltedPassword],

@@ -21,6 +21,7 @@ import {
   SimProcess,
   type SimRandom,
   SimTimers,
+  simCrypto,
 } from '@moldau/sim-host';
 import { type Tap, tapRpc } from './tapped-rpc.ts';
 
@@ -183,6 +184,7 @@ export class Machine<Node> {
       rpc: tapRpc(network.join(life, this.host, logger), tap, timers),
       byteStreams: network.byteStreams(life, this.host),
       checksum: pureChecksum,
+      crypto: simCrypto(timers),
       compression: new SimCompression(timers, random.fork(`compression ${name}`)),
       logger,
       // A world keeps everything that its nodes log.

@@ -2,7 +2,7 @@ import type { Logger, LogThreshold, MetadataOffset, Ports } from '@moldau/base';
 import { start as startBroker } from '@moldau/broker';
 import { start as startController } from '@moldau/controller';
 import type { NodePlan } from '@moldau/dev';
-import { NodeRandom, nativeChecksum, nodeByteStreams, nodeCompression } from '@moldau/host';
+import { NodeRandom, nativeChecksum, nodeByteStreams, nodeCompression, nodeCrypto } from '@moldau/host';
 import { GrpcRpc } from '@moldau/rpc';
 import { brokerConfig, controllerConfig, type NodeConfig, type RunningRole } from '@moldau/server/composition';
 import type { TurnableClock } from '../clock/turnable-clock.ts';
@@ -116,6 +116,7 @@ export class ClusterNode {
       byteStreams: new MortalByteStreams(life, nodeByteStreams),
       checksum: nativeChecksum,
       compression: nodeCompression,
+      crypto: nodeCrypto,
       logger,
       logThreshold,
       openStore: (directory) => life.does(async () => new MortalStore(life, await this.#machine.openStore(directory))),

@@ -8,10 +8,6 @@ import { scramMechanism } from '../scram-mechanisms.ts';
 
 type Request = RequestOf<typeof alterUserScramCredentials>;
 
-/**
- * Clients read the message of a result only if its code is not 0. So the message of a stored credential can say that it
- * has no effect yet.
- */
 export function alterUserScramCredentialsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(alterUserScramCredentials, async (request) => {
     try {
@@ -19,7 +15,7 @@ export function alterUserScramCredentialsHandler(context: KafkaContext): KafkaHa
       return {
         results: answer.outcomes.map(({ user, outcome }) => {
           const { errorCode, message } = outcome ?? { errorCode: 0, message: '' };
-          return { user, errorCode, errorMessage: errorCode === 0 ? answer.notice : message };
+          return { user, errorCode, errorMessage: errorCode === 0 ? null : message };
         }),
       };
     } catch (error) {
