@@ -1,5 +1,6 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
 import { effectiveMinIsr, isReassigning, replicationFactor } from '@moldau/metadata';
+import type { AuditLog } from './audit/audit-log.ts';
 import type { BrokerCounters, TopicCounters } from './counters.ts';
 import type { DataDirectories } from './directories/data-directories.ts';
 import type { GroupCoordinator } from './groups/group-coordinator.ts';
@@ -20,6 +21,7 @@ export function* brokerSamples(of: {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly share: ShareGroups;
+  readonly audit: AuditLog;
   readonly inFlightBytes: number;
   readonly diskReads: number;
   readonly quotas: ReplicationQuotas;
@@ -94,6 +96,7 @@ export function* brokerSamples(of: {
   yield* of.groups.samples();
   yield* of.transactions.samples();
   yield* of.share.samples();
+  yield* of.audit.samples();
 }
 
 function* topicSamples(prefix: string, topic: string, counters: TopicCounters): Iterable<MetricSample> {

@@ -22,6 +22,9 @@ import {
   SUPPORTED_FEATURES,
 } from '@moldau/metadata';
 import { ReplicaReport } from '@moldau/proto';
+import { AuditLog } from './audit/audit-log.ts';
+import type { MetadataState } from './authorization/access.ts';
+import { Authorizer } from './authorization/authorizer.ts';
 import { pause } from './backoff.ts';
 import { type BrokerHealthFact, brokerHealth } from './broker-health.ts';
 import { brokerSamples } from './broker-metrics.ts';
@@ -126,6 +129,8 @@ export class Broker {
   readonly #clientQuotas: ClientQuotaManager;
   readonly #preparation: BatchPreparation;
   readonly #turn: Turn;
+  readonly #audit: AuditLog;
+  readonly #authorizer: Authorizer;
   readonly #observer: MetadataObserver;
   readonly #registration: Registration;
   readonly #replicas: ReplicaManager;
@@ -159,6 +164,12 @@ export class Broker {
     this.#bugs = config.plantedBugs ?? NO_BUGS;
     this.#turn = new Turn(ports.timers, ports.stopProcess);
     this.#recurring = new Recurring(ports);
+    this.#audit = new AuditLog(ports.clock, logger);
+    this.#authorizer = new Authorizer(config.authorizer, {
+      audit: this.#audit,
+      image: () => this.#observer.image,
+      metadataState: () => this.#metadataState(),
+    });
     this.#preparation = new BatchPreparation(ports);
     const brokerEpoch = (): BrokerEpoch | undefined => this.#registration.brokerEpoch;
     this.#observer = new MetadataObserver(ports, logger, link, opened.store, {
@@ -586,6 +597,8 @@ export class Broker {
   #services(): Services {
     return {
       requests: this.#requestContext(),
+      authorizer: this.#authorizer,
+      audit: this.#audit,
       inFlight: this.#inFlight,
       quotas: this.#clientQuotas,
       observer: this.#observer,
@@ -623,6 +636,11 @@ export class Broker {
     return await openKafkaListeners(this.#ports, this.#logger, config, this.#kafkaCounters, behind);
   }
 
+  #metadataState(): MetadataState {
+    if (!this.#isActive || (this.#lease.fenced && this.#observer.lag > 0)) return 'behind';
+    return this.#lease.over(this.#ports.clock.nowMs()) ? 'unconfirmed' : 'current';
+  }
+
   #brokerView(id: NodeId): BrokerView | undefined {
     const broker = this.#observer.image.brokers.get(id);
     return broker && { epoch: broker.brokerEpoch, fenced: broker.fenced, shuttingDown: broker.shuttingDown };
@@ -635,6 +653,7 @@ export class Broker {
     this.transactions.sweep();
     this.shareStates.sweep();
     this.share.sweep();
+    this.#audit.sweep();
   }
 
   #checkLag(stalledMs: number): void {
@@ -676,6 +695,7 @@ export class Broker {
       groups: this.groups,
       transactions: this.transactions,
       share: this.share,
+      audit: this.#audit,
       inFlightBytes: this.#inFlight.bytes,
       diskReads: this.#diskReads.count,
       quotas: this.#quotas,

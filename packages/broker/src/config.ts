@@ -1,5 +1,6 @@
 import type { ClusterId, NodeId, PlantedBugs } from '@moldau/base';
 import type { LogDirectoryConfig, LogObserver } from '@moldau/log';
+import type { AuthorizerSettings } from './authorization/policy.ts';
 import type { TransactionPartitions } from './coordinator/transaction-partitions.ts';
 import type { GroupSettings } from './groups/group-settings.ts';
 import type { KafkaInterceptor } from './kafka/kafka-handler.ts';
@@ -49,6 +50,8 @@ export interface BrokerConfig {
   readonly rack?: string;
   /** Name of the machine. Replicas of a partition are placed on different hosts if possible. */
   readonly host?: string;
+  /** Checks ACLs. Default: every client may do everything. */
+  readonly authorizer?: AuthorizerSettings;
   /** Overrides of the defaults for data directories. */
   readonly log?: Partial<LogDirectoryConfig>;
   /** Joins partitions to transactions, for tests of a broker without a transaction coordinator. */

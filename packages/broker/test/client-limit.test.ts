@@ -1,7 +1,7 @@
+import { canonicalIp } from '@moldau/base';
 import { type ClientQuotas, quotaEntityKey } from '@moldau/metadata';
 import { describe, expect, test } from 'vitest';
 import { type ClientQuotaKey, clientLimit, type QuotaImage } from '../src/quotas/client-limit.ts';
-import { canonicalIp } from '../src/quotas/ip-address.ts';
 import { LimitTable } from '../src/quotas/limit-table.ts';
 
 type Entity = Readonly<Record<string, string | null>>;

@@ -2,6 +2,7 @@ import { type Ports, type RpcHandler, streamHandler, type UnaryMethod, unaryHand
 import type { ClusterImage } from '@moldau/metadata';
 import { ControllerService, type DescribeQuorumResponse, type QuorumReplica } from '@moldau/proto';
 import { type Replica, replicaName } from '@moldau/raft';
+import { createAcls, deleteAcls } from './managers/acls.ts';
 import { registerBroker, unregisterBroker } from './managers/brokers.ts';
 import { alterClientQuotas } from './managers/client-quotas.ts';
 import { alterConfigs } from './managers/configs.ts';
@@ -47,6 +48,8 @@ export function controllerHandlers(
       return controller.submit((image) => updateFeatures(image, request, voters));
     }),
     decided(service.unregisterBroker, unregisterBroker),
+    decided(service.createAcls, createAcls),
+    decided(service.deleteAcls, deleteAcls),
     streamHandler(service.heartbeat, (stream) => controller.heartbeats(stream)),
     streamHandler(service.followMetadata, (stream) => controller.follow(stream)),
     unaryHandler(service.describeQuorum, async () => describeQuorum(controller, quorum)),

@@ -1,3 +1,7 @@
+export * from './acls/acl.ts';
+export { selectAcls } from './acls/acl-filter.ts';
+export { AclSet } from './acls/acl-set.ts';
+export * from './acls/deciding-acl.ts';
 export { BROKER_CONFIGS } from './configs/broker-configs.ts';
 export type { ConfigDefinition, ConfigScope, ConfigType } from './configs/config-definition.ts';
 export {

@@ -1,7 +1,6 @@
-import { isIpAddress } from '@moldau/base';
+import { canonicalIp, isIpAddress } from '@moldau/base';
 import { quotaEntityKey } from '@moldau/metadata';
 import { type ClientLimit, type ClientQuotaKey, clientLimit, type QuotaImage } from './client-limit.ts';
-import { canonicalIp } from './ip-address.ts';
 
 /** Until clients can authenticate, each of them is Kafka's anonymous user. */
 const ANONYMOUS = 'ANONYMOUS';

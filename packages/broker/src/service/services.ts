@@ -1,3 +1,5 @@
+import type { AuditLog } from '../audit/audit-log.ts';
+import type { Authorizer } from '../authorization/authorizer.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
 import type { GroupCoordinator } from '../groups/group-coordinator.ts';
@@ -10,6 +12,8 @@ import type { RequestContext } from './request-context.ts';
 /** The services behind the gRPC API and the Kafka API. */
 export interface Services {
   readonly requests: RequestContext;
+  readonly authorizer: Authorizer;
+  readonly audit: AuditLog;
   readonly inFlight: InFlightBytes;
   readonly quotas: ClientQuotaManager;
   readonly observer: MetadataObserver;

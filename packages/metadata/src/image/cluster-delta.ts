@@ -1,4 +1,5 @@
 import type { NodeId } from '@moldau/base';
+import type { Acl } from '@moldau/proto';
 import type { PartitionState } from '../partition/partition-state.ts';
 import type { BrokerState, ConfigResource, TopicImage } from './cluster-image.ts';
 
@@ -28,6 +29,8 @@ export interface ClusterDelta {
   readonly partitions: readonly PartitionDelta[];
   /** Resources with a changed value. Includes the configs of deleted topics. */
   readonly configs: readonly ConfigResource[];
+  /** ACLs that were added or removed. */
+  readonly acls: readonly Acl[];
   /** Keys of entities with a changed quota. */
   readonly quotas: readonly string[];
   /** Keys of SCRAM credentials that changed. */

@@ -9,6 +9,7 @@ import type {
   TopicId,
 } from '@moldau/base';
 import type { ConfigResourceType, RegisterBrokerRecord } from '@moldau/proto';
+import { AclSet } from '../acls/acl-set.ts';
 import type { PartitionState } from '../partition/partition-state.ts';
 import type { ClientQuotas } from './client-quotas.ts';
 import type { ScramCredential } from './scram-credentials.ts';
@@ -51,6 +52,7 @@ export interface ClusterImage {
   readonly topicIds: ShardedMap<TopicId>;
   /** Values that are set, by {@link configResourceKey}. Configs at their default are not included. */
   readonly configs: ReadonlyMap<string, ConfigsImage>;
+  readonly acls: AclSet;
   /** By {@link quotaEntityKey}. */
   readonly quotas: ReadonlyMap<string, ClientQuotas>;
   /** By {@link scramKey}. */
@@ -78,6 +80,7 @@ export const EMPTY_IMAGE: ClusterImage = {
   topics: ShardedMap.empty<TopicImage>(),
   topicIds: ShardedMap.empty<TopicId>(),
   configs: new Map(),
+  acls: AclSet.EMPTY,
   quotas: new Map(),
   credentials: new Map(),
   nextProducerId: 0,

@@ -1,4 +1,5 @@
 import { bytesEqual } from '@moldau/base';
+import type { Acl } from '@moldau/proto';
 import type { BrokerDelta, ClusterDelta, PartitionDelta } from './cluster-delta.ts';
 import type { ClusterImage, ConfigResource, TopicImage } from './cluster-image.ts';
 
@@ -29,6 +30,7 @@ export function diffImages(before: ClusterImage, after: ClusterImage): ClusterDe
     topicsDeleted,
     partitions,
     configs: diffConfigs(before, after),
+    acls: diffAcls(before, after),
     quotas: diffQuotas(before, after),
     credentials: diffCredentials(before, after),
     producerIdsChanged: before.nextProducerId !== after.nextProducerId,
@@ -57,6 +59,11 @@ function diffConfigs(before: ClusterImage, after: ClusterImage): ConfigResource[
   }
   for (const [key, configs] of before.configs) if (!after.configs.has(key)) changed.push(configs);
   return changed.map(({ type, name }) => ({ type, name }));
+}
+
+function diffAcls({ acls: before }: ClusterImage, { acls: after }: ClusterImage): Acl[] {
+  if (before === after) return [];
+  return [...before.values(), ...after.values()].filter((acl) => before.has(acl) !== after.has(acl));
 }
 
 function diffQuotas({ quotas: before }: ClusterImage, { quotas: after }: ClusterImage): string[] {

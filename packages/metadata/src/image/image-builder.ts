@@ -3,8 +3,10 @@
  * builder, which copies each touched part once: a topic's partition array at the first change to that topic, a map at
  * its first change. The original image does not change.
  */
+
 import { assert, type ControllerEpoch, type MetadataOffset, type NodeId, present, type TopicId } from '@moldau/base';
 import type {
+  Acl,
   BrokerStateRecord,
   ClientQuotaRecord,
   ConfigRecord,
@@ -18,6 +20,7 @@ import type {
   TopicRecord,
   UnregisterBrokerRecord,
 } from '@moldau/proto';
+import type { AclSetEdit } from '../acls/acl-set.ts';
 import { SUPPORTED_FEATURES, supportsFeature } from '../features.ts';
 import type { PartitionState, ReplicaState } from '../partition/partition-state.ts';
 import { type ClientQuotas, quotaEntityKey, quotaEntityOf } from './client-quotas.ts';
@@ -65,6 +68,8 @@ export class ImageBuilder {
     { readonly resource: ConfigResource; readonly values: Map<string, string> }
   >();
 
+  #acls: AclSetEdit | undefined;
+  readonly #aclsChanged: Acl[] = [];
   #quotas: Map<string, ClientQuotas> | undefined;
   readonly #quotasChanged = new Set<string>();
   #credentials: Map<string, ScramCredential> | undefined;
@@ -113,6 +118,12 @@ export class ImageBuilder {
       case 'config':
         this.#config(record.value);
         return;
+      case 'acl':
+        this.#editAcls(record.value).add(record.value);
+        return;
+      case 'removeAcl':
+        this.#editAcls(record.value).remove(record.value);
+        return;
       case 'clientQuota':
         this.#clientQuota(record.value);
         return;
@@ -157,6 +168,7 @@ export class ImageBuilder {
       topics: this.#topics.finish(),
       topicIds: this.#topicIds.finish(),
       configs: this.#finishConfigs(),
+      acls: this.#acls?.finish() ?? this.#base.acls,
       quotas: this.#quotas ?? this.#base.quotas,
       credentials: this.#credentials ?? this.#base.credentials,
       nextProducerId: this.#nextProducerId,
@@ -169,6 +181,7 @@ export class ImageBuilder {
       topicsDeleted: this.#topicsDeleted,
       partitions,
       configs: [...this.#configsChanged.values()].map(({ resource }) => resource),
+      acls: this.#aclsChanged,
       quotas: [...this.#quotasChanged],
       credentials: [...this.#credentialsChanged],
       producerIdsChanged: image.nextProducerId !== this.#base.nextProducerId,
@@ -301,6 +314,12 @@ export class ImageBuilder {
     const values = this.#editConfigs({ type: record.resourceType, name: record.resourceName });
     if (record.value === undefined) values.delete(record.name);
     else values.set(record.name, record.value);
+  }
+
+  #editAcls(changed: Acl): AclSetEdit {
+    this.#aclsChanged.push(changed);
+    this.#acls ??= this.#base.acls.edit();
+    return this.#acls;
   }
 
   #clientQuota({ entity: parts, key: name, value }: ClientQuotaRecord): void {

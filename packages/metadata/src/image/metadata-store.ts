@@ -4,6 +4,7 @@
  * offset. Entries can also vanish from the store without an error (one flipped bit in the store's own log removes
  * others with it). The digest detects that: a broker must never take a missing topic for a deleted one.
  *
+ *     acl/FIELDS               acl
  *     applied                  version, offset, epoch, number of all other entries, and their digest
  *     broker/ID                registerBroker, brokerState
  *     cluster, producer-ids    one record each
@@ -14,8 +15,10 @@
  *     topic/ID                 topic
  *     topic/ID/NUMBER          partition; sorted after its topic
  */
+
 import { ByteReader, ByteWriter, crc32c, type KeyValueChange, type KeyValueStore, utf8Encode } from '@moldau/base';
-import type { MetadataRecord } from '@moldau/proto';
+import type { Acl, MetadataRecord } from '@moldau/proto';
+import { aclKey } from '../acls/acl.ts';
 import type { PartitionState } from '../partition/partition-state.ts';
 import { decodeBatch, encodeBatch } from './apply-batch.ts';
 import type { ClusterDelta } from './cluster-delta.ts';
@@ -84,6 +87,7 @@ export class MetadataStore {
     for (const name of image.features.keys()) putFeature(image, name, changes);
     for (const brokerId of image.brokers.keys()) putBroker(image, brokerId, changes);
     for (const configs of image.configs.values()) putConfigs(image, configResourceKey(configs), changes);
+    for (const acl of image.acls.values()) putAcl(image, acl, changes);
     for (const key of image.quotas.keys()) putQuotas(image, key, changes);
     for (const key of image.credentials.keys()) putCredential(image, key, changes);
     for (const topic of image.topics.values()) {
@@ -136,6 +140,7 @@ function deltaChanges(delta: ClusterDelta, image: ClusterImage, changes: Changes
   for (const name of delta.features) putFeature(image, name, changes);
   for (const { brokerId } of delta.brokers) putBroker(image, brokerId, changes);
   for (const resource of delta.configs) putConfigs(image, configResourceKey(resource), changes);
+  for (const acl of delta.acls) putAcl(image, acl, changes);
   for (const key of delta.quotas) putQuotas(image, key, changes);
   for (const key of delta.credentials) putCredential(image, key, changes);
   for (const topic of delta.topicsCreated) putTopic(topic, changes);
@@ -165,6 +170,10 @@ function putBroker(image: ClusterImage, brokerId: number, changes: Changes): voi
 function putConfigs(image: ClusterImage, key: string, changes: Changes): void {
   const configs = image.configs.get(key);
   put(changes, `config/${key}`, configs === undefined ? undefined : configRecords(configs));
+}
+
+function putAcl(image: ClusterImage, value: Acl, changes: Changes): void {
+  put(changes, `acl/${aclKey(value)}`, image.acls.has(value) ? [{ record: { kind: 'acl', value } }] : undefined);
 }
 
 function putQuotas(image: ClusterImage, key: string, changes: Changes): void {

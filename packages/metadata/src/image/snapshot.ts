@@ -102,6 +102,7 @@ function* imageToRecords(image: ClusterImage): IterableIterator<MetadataRecord> 
     for (const partition of topic.partitions) yield { record: { kind: 'partition', value: partition } };
   }
   for (const configs of image.configs.values()) yield* configRecords(configs);
+  for (const value of image.acls.values()) yield { record: { kind: 'acl', value } };
   for (const quotas of image.quotas.values()) yield* quotaRecords(quotas);
   for (const credential of image.credentials.values()) yield scramRecord(credential);
   if (image.nextProducerId > 0) yield producerIdsRecord(image.nextProducerId);

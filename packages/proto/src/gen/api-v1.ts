@@ -3,8 +3,8 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { AddVoterRequest, AddVoterResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, Outcome, RemoveVoterRequest, RemoveVoterResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
-import { QuotaEntityPart, configResourceTypeCodec, scramMechanismCodec, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
+import { AclFilter, AddVoterRequest, AddVoterResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, CreateAclsRequest, CreateAclsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeleteAclsRequest, DeleteAclsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, Outcome, RemoveVoterRequest, RemoveVoterResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
+import { Acl, QuotaEntityPart, aclOperationCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -13,6 +13,9 @@ export const acknowledgedCodec: EnumCodec<Acknowledged> = enumCodec([[0, 'unspec
 
 export type QuotaMatch = 'unspecified' | 'name' | 'default' | 'any';
 export const quotaMatchCodec: EnumCodec<QuotaMatch> = enumCodec([[0, 'unspecified'], [1, 'name'], [2, 'default'], [3, 'any']]);
+
+export type AccessReason = 'unspecified' | 'no-authorizer' | 'super-user' | 'acl' | 'no-matching-acl' | 'no-acl-found';
+export const accessReasonCodec: EnumCodec<AccessReason> = enumCodec([[0, 'unspecified'], [1, 'no-authorizer'], [2, 'super-user'], [3, 'acl'], [4, 'no-matching-acl'], [5, 'no-acl-found']]);
 
 export type ShareOutcome = 'unspecified' | 'accept' | 'release' | 'reject' | 'renew';
 export const shareOutcomeCodec: EnumCodec<ShareOutcome> = enumCodec([[0, 'unspecified'], [1, 'accept'], [2, 'release'], [3, 'reject'], [4, 'renew']]);
@@ -1840,6 +1843,123 @@ export const ScramCredentialInfo: MessageCodec<ScramCredentialInfo> = messageCod
       }
     }
     return { mechanism, iterations };
+  },
+});
+
+export interface DescribeAclsResponse {
+  readonly acls: readonly Acl[];
+}
+export const DescribeAclsResponse: MessageCodec<DescribeAclsResponse> = messageCodec<DescribeAclsResponse>({
+  empty: () => ({ acls: [] }),
+  write(w, m) {
+    for (const item of m.acls) writeNested(w, 10, Acl, item);
+  },
+  read(r, end) {
+    const acls: Acl[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          acls.push(readNested(r, Acl));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { acls };
+  },
+});
+
+export interface CheckAccessRequest {
+  readonly principal: string;
+  /** IP address of the client. Empty: that of the caller. */
+  readonly host: string;
+  readonly operation: AclOperation;
+  readonly resourceType: AclResourceType;
+  readonly resourceName: string;
+}
+export const CheckAccessRequest: MessageCodec<CheckAccessRequest> = messageCodec<CheckAccessRequest>({
+  empty: () => ({ principal: '', host: '', operation: aclOperationCodec.empty, resourceType: aclResourceTypeCodec.empty, resourceName: '' }),
+  write(w, m) {
+    if (m.principal !== '') w.uint32(10).string(m.principal);
+    if (m.host !== '') w.uint32(18).string(m.host);
+    if (m.operation !== aclOperationCodec.empty) w.uint32(24).int32(aclOperationCodec.number(m.operation));
+    if (m.resourceType !== aclResourceTypeCodec.empty) w.uint32(32).int32(aclResourceTypeCodec.number(m.resourceType));
+    if (m.resourceName !== '') w.uint32(42).string(m.resourceName);
+  },
+  read(r, end) {
+    let principal: string = '';
+    let host: string = '';
+    let operation: AclOperation = aclOperationCodec.empty;
+    let resourceType: AclResourceType = aclResourceTypeCodec.empty;
+    let resourceName: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          principal = r.string();
+          break;
+        case 18:
+          host = r.string();
+          break;
+        case 24:
+          operation = aclOperationCodec.name(r.int32());
+          break;
+        case 32:
+          resourceType = aclResourceTypeCodec.name(r.int32());
+          break;
+        case 42:
+          resourceName = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { principal, host, operation, resourceType, resourceName };
+  },
+});
+
+export interface CheckAccessResponse {
+  readonly allowed: boolean;
+  readonly reason: AccessReason;
+  /** With the reason ACL: the one that decides. */
+  readonly acl: Acl | undefined;
+  /** The address for which the broker has decided. */
+  readonly host: string;
+}
+export const CheckAccessResponse: MessageCodec<CheckAccessResponse> = messageCodec<CheckAccessResponse>({
+  empty: () => ({ allowed: false, reason: accessReasonCodec.empty, acl: undefined, host: '' }),
+  write(w, m) {
+    if (m.allowed !== false) w.uint32(8).bool(m.allowed);
+    if (m.reason !== accessReasonCodec.empty) w.uint32(16).int32(accessReasonCodec.number(m.reason));
+    if (m.acl !== undefined) writeNested(w, 26, Acl, m.acl);
+    if (m.host !== '') w.uint32(34).string(m.host);
+  },
+  read(r, end) {
+    let allowed: boolean = false;
+    let reason: AccessReason = accessReasonCodec.empty;
+    let acl: Acl | undefined = undefined;
+    let host: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          allowed = r.bool();
+          break;
+        case 16:
+          reason = accessReasonCodec.name(r.int32());
+          break;
+        case 26:
+          acl = readNested(r, Acl);
+          break;
+        case 34:
+          host = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { allowed, reason, acl, host };
   },
 });
 
@@ -4308,6 +4428,9 @@ export const ApiService: {
    */
   readonly replaceLogDir: UnaryMethod<ReplaceLogDirRequest, ReplaceLogDirResponse>;
   readonly describeQuorum: UnaryMethod<DescribeQuorumRequest, DescribeQuorumResponse>;
+  readonly describeAcls: UnaryMethod<AclFilter, DescribeAclsResponse>;
+  /** Tells how this broker would decide an operation of any principal, and why. */
+  readonly checkAccess: UnaryMethod<CheckAccessRequest, CheckAccessResponse>;
   /** The broker forwards these to the active controller and responds once it has applied the change itself. */
   readonly createTopics: UnaryMethod<CreateTopicsRequest, CreateTopicsResponse>;
   readonly deleteTopics: UnaryMethod<DeleteTopicsRequest, DeleteTopicsResponse>;
@@ -4321,6 +4444,8 @@ export const ApiService: {
   readonly unregisterBroker: UnaryMethod<UnregisterBrokerRequest, UnregisterBrokerResponse>;
   readonly addVoter: UnaryMethod<AddVoterRequest, AddVoterResponse>;
   readonly removeVoter: UnaryMethod<RemoveVoterRequest, RemoveVoterResponse>;
+  readonly createAcls: UnaryMethod<CreateAclsRequest, CreateAclsResponse>;
+  readonly deleteAcls: UnaryMethod<DeleteAclsRequest, DeleteAclsResponse>;
   /** Answered by any broker. */
   readonly findCoordinator: UnaryMethod<FindCoordinatorRequest, FindCoordinatorResponse>;
   /** Answered by the coordinator of the group; other brokers respond with NOT_COORDINATOR. */
@@ -4357,6 +4482,8 @@ export const ApiService: {
   describeLogDirs: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeLogDirs', request: DescribeLogDirsRequest, response: DescribeLogDirsResponse },
   replaceLogDir: { kind: 'unary', path: '/moldau.api.v1.Api/ReplaceLogDir', request: ReplaceLogDirRequest, response: ReplaceLogDirResponse },
   describeQuorum: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeQuorum', request: DescribeQuorumRequest, response: DescribeQuorumResponse },
+  describeAcls: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeAcls', request: AclFilter, response: DescribeAclsResponse },
+  checkAccess: { kind: 'unary', path: '/moldau.api.v1.Api/CheckAccess', request: CheckAccessRequest, response: CheckAccessResponse },
   createTopics: { kind: 'unary', path: '/moldau.api.v1.Api/CreateTopics', request: CreateTopicsRequest, response: CreateTopicsResponse },
   deleteTopics: { kind: 'unary', path: '/moldau.api.v1.Api/DeleteTopics', request: DeleteTopicsRequest, response: DeleteTopicsResponse },
   createPartitions: { kind: 'unary', path: '/moldau.api.v1.Api/CreatePartitions', request: CreatePartitionsRequest, response: CreatePartitionsResponse },
@@ -4369,6 +4496,8 @@ export const ApiService: {
   unregisterBroker: { kind: 'unary', path: '/moldau.api.v1.Api/UnregisterBroker', request: UnregisterBrokerRequest, response: UnregisterBrokerResponse },
   addVoter: { kind: 'unary', path: '/moldau.api.v1.Api/AddVoter', request: AddVoterRequest, response: AddVoterResponse },
   removeVoter: { kind: 'unary', path: '/moldau.api.v1.Api/RemoveVoter', request: RemoveVoterRequest, response: RemoveVoterResponse },
+  createAcls: { kind: 'unary', path: '/moldau.api.v1.Api/CreateAcls', request: CreateAclsRequest, response: CreateAclsResponse },
+  deleteAcls: { kind: 'unary', path: '/moldau.api.v1.Api/DeleteAcls', request: DeleteAclsRequest, response: DeleteAclsResponse },
   findCoordinator: { kind: 'unary', path: '/moldau.api.v1.Api/FindCoordinator', request: FindCoordinatorRequest, response: FindCoordinatorResponse },
   joinGroup: { kind: 'unary', path: '/moldau.api.v1.Api/JoinGroup', request: JoinGroupRequest, response: JoinGroupResponse },
   syncGroup: { kind: 'unary', path: '/moldau.api.v1.Api/SyncGroup', request: SyncGroupRequest, response: SyncGroupResponse },

@@ -3,7 +3,7 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { BrokerList, FeatureRange, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, configResourceTypeCodec, scramMechanismCodec, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
+import { Acl, BrokerList, FeatureRange, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -1650,6 +1650,208 @@ export const UnregisterBrokerResponse: MessageCodec<UnregisterBrokerResponse> = 
   },
 });
 
+export interface CreateAclsRequest {
+  readonly acls: readonly Acl[];
+}
+export const CreateAclsRequest: MessageCodec<CreateAclsRequest> = messageCodec<CreateAclsRequest>({
+  empty: () => ({ acls: [] }),
+  write(w, m) {
+    for (const item of m.acls) writeNested(w, 10, Acl, item);
+  },
+  read(r, end) {
+    const acls: Acl[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          acls.push(readNested(r, Acl));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { acls };
+  },
+});
+
+export interface CreateAclsResponse {
+  readonly metadataOffset: number;
+  /** In the order of the request. Creating an ACL that exists succeeds. */
+  readonly outcomes: readonly Outcome[];
+}
+export const CreateAclsResponse: MessageCodec<CreateAclsResponse> = messageCodec<CreateAclsResponse>({
+  empty: () => ({ metadataOffset: 0, outcomes: [] }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    for (const item of m.outcomes) writeNested(w, 18, Outcome, item);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    const outcomes: Outcome[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          outcomes.push(readNested(r, Outcome));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, outcomes };
+  },
+});
+
+/** Selects ACLs. An absent text and the value ANY select all. UNSPECIFIED is refused. */
+export interface AclFilter {
+  readonly resourceType: AclResourceType;
+  readonly resourceName: string | undefined;
+  /** MATCH selects the ACLs that apply to the name: literal ones, "*" and prefixes. */
+  readonly patternType: AclPatternType;
+  readonly principal: string | undefined;
+  readonly host: string | undefined;
+  readonly operation: AclOperation;
+  readonly permission: AclPermission;
+}
+export const AclFilter: MessageCodec<AclFilter> = messageCodec<AclFilter>({
+  empty: () => ({ resourceType: aclResourceTypeCodec.empty, resourceName: undefined, patternType: aclPatternTypeCodec.empty, principal: undefined, host: undefined, operation: aclOperationCodec.empty, permission: aclPermissionCodec.empty }),
+  write(w, m) {
+    if (m.resourceType !== aclResourceTypeCodec.empty) w.uint32(8).int32(aclResourceTypeCodec.number(m.resourceType));
+    if (m.resourceName !== undefined) w.uint32(18).string(m.resourceName);
+    if (m.patternType !== aclPatternTypeCodec.empty) w.uint32(24).int32(aclPatternTypeCodec.number(m.patternType));
+    if (m.principal !== undefined) w.uint32(34).string(m.principal);
+    if (m.host !== undefined) w.uint32(42).string(m.host);
+    if (m.operation !== aclOperationCodec.empty) w.uint32(48).int32(aclOperationCodec.number(m.operation));
+    if (m.permission !== aclPermissionCodec.empty) w.uint32(56).int32(aclPermissionCodec.number(m.permission));
+  },
+  read(r, end) {
+    let resourceType: AclResourceType = aclResourceTypeCodec.empty;
+    let resourceName: string | undefined = undefined;
+    let patternType: AclPatternType = aclPatternTypeCodec.empty;
+    let principal: string | undefined = undefined;
+    let host: string | undefined = undefined;
+    let operation: AclOperation = aclOperationCodec.empty;
+    let permission: AclPermission = aclPermissionCodec.empty;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          resourceType = aclResourceTypeCodec.name(r.int32());
+          break;
+        case 18:
+          resourceName = r.string();
+          break;
+        case 24:
+          patternType = aclPatternTypeCodec.name(r.int32());
+          break;
+        case 34:
+          principal = r.string();
+          break;
+        case 42:
+          host = r.string();
+          break;
+        case 48:
+          operation = aclOperationCodec.name(r.int32());
+          break;
+        case 56:
+          permission = aclPermissionCodec.name(r.int32());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { resourceType, resourceName, patternType, principal, host, operation, permission };
+  },
+});
+
+export interface DeleteAclsRequest {
+  readonly filters: readonly AclFilter[];
+}
+export const DeleteAclsRequest: MessageCodec<DeleteAclsRequest> = messageCodec<DeleteAclsRequest>({
+  empty: () => ({ filters: [] }),
+  write(w, m) {
+    for (const item of m.filters) writeNested(w, 10, AclFilter, item);
+  },
+  read(r, end) {
+    const filters: AclFilter[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          filters.push(readNested(r, AclFilter));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { filters };
+  },
+});
+
+export interface DeleteAclsResponse {
+  readonly metadataOffset: number;
+  /** For each filter, in the order of the request. */
+  readonly results: readonly DeletedAcls[];
+}
+export const DeleteAclsResponse: MessageCodec<DeleteAclsResponse> = messageCodec<DeleteAclsResponse>({
+  empty: () => ({ metadataOffset: 0, results: [] }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    for (const item of m.results) writeNested(w, 18, DeletedAcls, item);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    const results: DeletedAcls[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          results.push(readNested(r, DeletedAcls));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, results };
+  },
+});
+
+export interface DeletedAcls {
+  readonly outcome: Outcome | undefined;
+  readonly acls: readonly Acl[];
+}
+export const DeletedAcls: MessageCodec<DeletedAcls> = messageCodec<DeletedAcls>({
+  empty: () => ({ outcome: undefined, acls: [] }),
+  write(w, m) {
+    if (m.outcome !== undefined) writeNested(w, 10, Outcome, m.outcome);
+    for (const item of m.acls) writeNested(w, 18, Acl, item);
+  },
+  read(r, end) {
+    let outcome: Outcome | undefined = undefined;
+    const acls: Acl[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          outcome = readNested(r, Outcome);
+          break;
+        case 18:
+          acls.push(readNested(r, Acl));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { outcome, acls };
+  },
+});
+
 export interface DescribeQuorumRequest {
 }
 export const DescribeQuorumRequest: MessageCodec<DescribeQuorumRequest> = messageCodec<DescribeQuorumRequest>({
@@ -2872,6 +3074,8 @@ export const ControllerService: {
   readonly alterScramCredentials: UnaryMethod<AlterScramCredentialsRequest, AlterScramCredentialsResponse>;
   readonly updateFeatures: UnaryMethod<UpdateFeaturesRequest, UpdateFeaturesResponse>;
   readonly unregisterBroker: UnaryMethod<UnregisterBrokerRequest, UnregisterBrokerResponse>;
+  readonly createAcls: UnaryMethod<CreateAclsRequest, CreateAclsResponse>;
+  readonly deleteAcls: UnaryMethod<DeleteAclsRequest, DeleteAclsResponse>;
   /** Answered by any quorum node. */
   readonly describeQuorum: UnaryMethod<DescribeQuorumRequest, DescribeQuorumResponse>;
   readonly addVoter: UnaryMethod<AddVoterRequest, AddVoterResponse>;
@@ -2893,6 +3097,8 @@ export const ControllerService: {
   alterScramCredentials: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterScramCredentials', request: AlterScramCredentialsRequest, response: AlterScramCredentialsResponse },
   updateFeatures: { kind: 'unary', path: '/moldau.controller.v1.Controller/UpdateFeatures', request: UpdateFeaturesRequest, response: UpdateFeaturesResponse },
   unregisterBroker: { kind: 'unary', path: '/moldau.controller.v1.Controller/UnregisterBroker', request: UnregisterBrokerRequest, response: UnregisterBrokerResponse },
+  createAcls: { kind: 'unary', path: '/moldau.controller.v1.Controller/CreateAcls', request: CreateAclsRequest, response: CreateAclsResponse },
+  deleteAcls: { kind: 'unary', path: '/moldau.controller.v1.Controller/DeleteAcls', request: DeleteAclsRequest, response: DeleteAclsResponse },
   describeQuorum: { kind: 'unary', path: '/moldau.controller.v1.Controller/DescribeQuorum', request: DescribeQuorumRequest, response: DescribeQuorumResponse },
   addVoter: { kind: 'unary', path: '/moldau.controller.v1.Controller/AddVoter', request: AddVoterRequest, response: AddVoterResponse },
   removeVoter: { kind: 'unary', path: '/moldau.controller.v1.Controller/RemoveVoter', request: RemoveVoterRequest, response: RemoveVoterResponse },

@@ -12,6 +12,18 @@ export const directoryVerdictCodec: EnumCodec<DirectoryVerdict> = enumCodec([[0,
 export type ConfigResourceType = 'unspecified' | 'topic' | 'broker' | 'cluster' | 'founding' | 'group';
 export const configResourceTypeCodec: EnumCodec<ConfigResourceType> = enumCodec([[0, 'unspecified'], [1, 'topic'], [2, 'broker'], [3, 'cluster'], [4, 'founding'], [5, 'group']]);
 
+export type AclResourceType = 'unspecified' | 'any' | 'topic' | 'group' | 'cluster' | 'transactional-id' | 'delegation-token' | 'user';
+export const aclResourceTypeCodec: EnumCodec<AclResourceType> = enumCodec([[0, 'unspecified'], [1, 'any'], [2, 'topic'], [3, 'group'], [4, 'cluster'], [5, 'transactional-id'], [6, 'delegation-token'], [7, 'user']]);
+
+export type AclPatternType = 'unspecified' | 'any' | 'match' | 'literal' | 'prefixed';
+export const aclPatternTypeCodec: EnumCodec<AclPatternType> = enumCodec([[0, 'unspecified'], [1, 'any'], [2, 'match'], [3, 'literal'], [4, 'prefixed']]);
+
+export type AclOperation = 'unspecified' | 'any' | 'all' | 'read' | 'write' | 'create' | 'delete' | 'alter' | 'describe' | 'cluster-action' | 'describe-configs' | 'alter-configs' | 'idempotent-write' | 'create-tokens' | 'describe-tokens' | 'two-phase-commit';
+export const aclOperationCodec: EnumCodec<AclOperation> = enumCodec([[0, 'unspecified'], [1, 'any'], [2, 'all'], [3, 'read'], [4, 'write'], [5, 'create'], [6, 'delete'], [7, 'alter'], [8, 'describe'], [9, 'cluster-action'], [10, 'describe-configs'], [11, 'alter-configs'], [12, 'idempotent-write'], [13, 'create-tokens'], [14, 'describe-tokens'], [15, 'two-phase-commit']]);
+
+export type AclPermission = 'unspecified' | 'any' | 'deny' | 'allow';
+export const aclPermissionCodec: EnumCodec<AclPermission> = enumCodec([[0, 'unspecified'], [1, 'any'], [2, 'deny'], [3, 'allow']]);
+
 export type ScramMechanism = 'unspecified' | 'sha-256' | 'sha-512';
 export const scramMechanismCodec: EnumCodec<ScramMechanism> = enumCodec([[0, 'unspecified'], [1, 'sha-256'], [2, 'sha-512']]);
 
@@ -70,6 +82,8 @@ export interface MetadataRecord {
     | { readonly kind: 'clientQuota'; readonly value: ClientQuotaRecord }
     | { readonly kind: 'scramCredential'; readonly value: ScramCredentialRecord }
     | { readonly kind: 'removeScramCredential'; readonly value: RemoveScramCredentialRecord }
+    | { readonly kind: 'acl'; readonly value: Acl }
+    | { readonly kind: 'removeAcl'; readonly value: Acl }
     | undefined;
 }
 export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<MetadataRecord>({
@@ -117,6 +131,12 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
         break;
       case 'removeScramCredential':
         writeNested(w, 114, RemoveScramCredentialRecord, m.record.value);
+        break;
+      case 'acl':
+        writeNested(w, 122, Acl, m.record.value);
+        break;
+      case 'removeAcl':
+        writeNested(w, 130, Acl, m.record.value);
         break;
     }
   },
@@ -166,6 +186,12 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
           break;
         case 114:
           record = { kind: 'removeScramCredential', value: readNested(r, RemoveScramCredentialRecord) };
+          break;
+        case 122:
+          record = { kind: 'acl', value: readNested(r, Acl) };
+          break;
+        case 130:
+          record = { kind: 'removeAcl', value: readNested(r, Acl) };
           break;
         default:
           r.skipType(tag & 7);
@@ -1072,6 +1098,73 @@ export const QuotaEntityPart: MessageCodec<QuotaEntityPart> = messageCodec<Quota
       }
     }
     return { type, name };
+  },
+});
+
+/**
+ * Allows or denies an operation. An ACL has no id: all fields together identify it. The enums have Kafka's numbers;
+ * their values ANY and MATCH are for filters only.
+ */
+export interface Acl {
+  readonly resourceType: AclResourceType;
+  /** A name or a prefix. The literal name "*" stands for all names. */
+  readonly resourceName: string;
+  readonly patternType: AclPatternType;
+  /** "User:name", or "User:*" for all. */
+  readonly principal: string;
+  /** IP address of the client, or "*" for all. */
+  readonly host: string;
+  readonly operation: AclOperation;
+  readonly permission: AclPermission;
+}
+export const Acl: MessageCodec<Acl> = messageCodec<Acl>({
+  empty: () => ({ resourceType: aclResourceTypeCodec.empty, resourceName: '', patternType: aclPatternTypeCodec.empty, principal: '', host: '', operation: aclOperationCodec.empty, permission: aclPermissionCodec.empty }),
+  write(w, m) {
+    if (m.resourceType !== aclResourceTypeCodec.empty) w.uint32(8).int32(aclResourceTypeCodec.number(m.resourceType));
+    if (m.resourceName !== '') w.uint32(18).string(m.resourceName);
+    if (m.patternType !== aclPatternTypeCodec.empty) w.uint32(24).int32(aclPatternTypeCodec.number(m.patternType));
+    if (m.principal !== '') w.uint32(34).string(m.principal);
+    if (m.host !== '') w.uint32(42).string(m.host);
+    if (m.operation !== aclOperationCodec.empty) w.uint32(48).int32(aclOperationCodec.number(m.operation));
+    if (m.permission !== aclPermissionCodec.empty) w.uint32(56).int32(aclPermissionCodec.number(m.permission));
+  },
+  read(r, end) {
+    let resourceType: AclResourceType = aclResourceTypeCodec.empty;
+    let resourceName: string = '';
+    let patternType: AclPatternType = aclPatternTypeCodec.empty;
+    let principal: string = '';
+    let host: string = '';
+    let operation: AclOperation = aclOperationCodec.empty;
+    let permission: AclPermission = aclPermissionCodec.empty;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          resourceType = aclResourceTypeCodec.name(r.int32());
+          break;
+        case 18:
+          resourceName = r.string();
+          break;
+        case 24:
+          patternType = aclPatternTypeCodec.name(r.int32());
+          break;
+        case 34:
+          principal = r.string();
+          break;
+        case 42:
+          host = r.string();
+          break;
+        case 48:
+          operation = aclOperationCodec.name(r.int32());
+          break;
+        case 56:
+          permission = aclPermissionCodec.name(r.int32());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { resourceType, resourceName, patternType, principal, host, operation, permission };
   },
 });
 

@@ -1,0 +1,157 @@
+import { canonicalIp, type ErrorCode, RequestError, type TopicId } from '@moldau/base';
+import { CLUSTER_RESOURCE, type ClusterImage, topicById } from '@moldau/metadata';
+import type { AuditLog } from '../audit/audit-log.ts';
+import {
+  type Action,
+  type ClusterAction,
+  DENIAL_CODES,
+  type NamedAction,
+  PERMISSIONS,
+  type Permission,
+} from './permissions.ts';
+import type { Policy, Subject } from './policy.ts';
+
+/** The sender of a request, as both listeners know it. */
+export interface Caller {
+  readonly principal: string;
+  /** `host:port` */
+  readonly peer: string;
+  /** Another node of the cluster, which may do everything. */
+  readonly isNode?: boolean | undefined;
+}
+
+/**
+ * - `behind`: the broker has not caught up since it started or was fenced. Its ACLs decide nothing.
+ * - `unconfirmed`: no controller answers. The last ACLs still apply, but allow no change of the cluster.
+ */
+export type MetadataState = 'current' | 'unconfirmed' | 'behind';
+
+export interface AccessContext {
+  readonly isEnabled: boolean;
+  /** For the ACLs that the broker has now. */
+  readonly policy: Policy;
+  readonly audit: AuditLog;
+  readonly image: () => ClusterImage;
+  readonly metadataState: () => MetadataState;
+}
+
+/** Why a request or one of its items is not served. It is no `Error`, since one request may cause many. */
+export interface Denial {
+  readonly code: ErrorCode;
+  readonly message: string;
+}
+
+export const NOT_CURRENT: Denial = {
+  code: 'NOT_LEADER_OR_FOLLOWER',
+  message: 'this broker does not have the current ACLs yet; try again, or use another broker',
+};
+/** A response may repeat a message for each partition, so long names are cut. */
+const SHOWN_LENGTH_MAX = 100;
+const UNKNOWN_ID: Denial = { code: 'UNKNOWN_TOPIC_ID', message: 'this broker does not know this topic (yet)' };
+
+/** @throws RequestError if there is a denial */
+export function enforce(denial: Denial | undefined): void {
+  if (denial !== undefined) throw new RequestError(denial.code, denial.message);
+}
+
+/** The rights of one caller. Every check uses the ACLs of that moment, so a stream may keep this object. */
+export class Access {
+  /** False for super users and nodes, and without an authorizer. */
+  readonly isRestricted: boolean;
+  readonly #context: AccessContext;
+  readonly #principal: string;
+  readonly #peer: string;
+  #subject: Subject | undefined;
+
+  constructor(context: AccessContext, { principal, peer }: Caller, isRestricted: boolean) {
+    this.#context = context;
+    this.#principal = principal;
+    this.#peer = peer;
+    this.isRestricted = isRestricted;
+  }
+
+  get hasAuthorizer(): boolean {
+    return this.#context.isEnabled;
+  }
+
+  get subject(): Subject {
+    this.#subject ??= subjectOf({ principal: this.#principal, peer: this.#peer });
+    return this.#subject;
+  }
+
+  /** Decides without an audit event: for lists, from which forbidden resources are left out. */
+  allows(action: Action, name: string): boolean {
+    return !this.isRestricted || this.has(PERMISSIONS[action], name);
+  }
+
+  /** Like {@link allows}. @param permission a constant, since decisions are remembered by its identity */
+  has(permission: Permission, name: string): boolean {
+    if (!this.isRestricted) return true;
+    return this.#context.metadataState() !== 'behind' && this.#context.policy.grants(this.subject, permission, name);
+  }
+
+  /** Decides about a resource that the caller has named, whether it exists or not. A denial is audited. */
+  refusal(action: NamedAction, name: string): Denial | undefined {
+    return this.allows(action, name) ? undefined : this.#deny(action, name, { showsName: true });
+  }
+
+  clusterRefusal(action: ClusterAction): Denial | undefined {
+    return this.allows(action, CLUSTER_RESOURCE)
+      ? undefined
+      : this.#deny(action, CLUSTER_RESOURCE, { showsName: false });
+  }
+
+  /** Decides about a topic that the caller has given by id. An unknown id is refused, since no ACL can be found for it. */
+  topicIdRefusal(action: NamedAction, topicId: TopicId): Denial | undefined {
+    if (!this.isRestricted) return undefined;
+    const name = topicById(this.#context.image(), topicId)?.name;
+    if (name === undefined) return this.#context.metadataState() === 'behind' ? NOT_CURRENT : UNKNOWN_ID;
+    if (this.allows(action, name)) return undefined;
+    return this.#deny(action, name, { showsName: this.allows('describeTopic', name) });
+  }
+
+  /** Decides about a producer id without a transactional id. */
+  producerIdRefusal(): Denial | undefined {
+    if (!this.isRestricted || this.#context.policy.grantsSomeWrite(this.subject)) return undefined;
+    const denial = this.clusterRefusal('initProducerId');
+    return (
+      denial && { ...denial, message: `${this.#principal} may not write to any topic; ask an administrator for an ACL` }
+    );
+  }
+
+  /** Refuses a change of the cluster while the right to it may have been revoked without this broker's knowledge. */
+  unconfirmedRefusal(): Denial | undefined {
+    if (!this.isRestricted || this.#context.metadataState() === 'current') return undefined;
+    return { code: 'NOT_CONTROLLER', message: 'no active controller has confirmed the ACLs of this broker; try again' };
+  }
+
+  /** Audits a change that the caller was allowed to try. Error messages are left out, since they may quote a secret. */
+  changed(action: Action, resource: string, error: ErrorCode | undefined): void {
+    const outcome = error === undefined ? 'succeeded' : 'failed';
+    this.#context.audit.record({
+      principal: this.#principal,
+      peer: this.#peer,
+      action,
+      resource,
+      outcome,
+      reason: error,
+    });
+  }
+
+  #deny(action: Action, name: string, { showsName }: { readonly showsName: boolean }): Denial {
+    if (this.#context.metadataState() === 'behind') return NOT_CURRENT;
+    const principal = this.#principal;
+    const { operation, on } = PERMISSIONS[action];
+    const resource = `${on} ${name}`;
+    const reason = `lacks the permission ${operation}`;
+    this.#context.audit.record({ principal, peer: this.#peer, action, resource, outcome: 'denied', reason });
+    const message = `${principal} ${reason} on ${showsName ? resource.slice(0, SHOWN_LENGTH_MAX) : `the ${on}`}; ask an administrator for an ACL`;
+    return { code: DENIAL_CODES[on], message };
+  }
+}
+
+function subjectOf({ principal, peer }: Caller): Subject {
+  // An IPv6 address may come with brackets and a zone.
+  const host = canonicalIp(peer.slice(0, peer.lastIndexOf(':')).replace(/^\[|%.*$|\]$/g, ''));
+  return { principal, host, key: `${host} ${principal}` };
+}

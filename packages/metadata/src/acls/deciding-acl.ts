@@ -1,0 +1,47 @@
+import { canonicalIp } from '@moldau/base';
+import type { Acl, AclOperation } from '@moldau/proto';
+import { ACL_WILDCARD, ALL_USERS } from './acl.ts';
+import type { AclSet } from './acl-set.ts';
+
+/** An operation of a client on one resource. The host is a {@link canonicalIp}. */
+export type AccessQuestion = Omit<Acl, 'patternType' | 'permission'>;
+
+/** The operation that is allowed together with another one. A denial implies nothing. */
+const IMPLIED: Partial<Record<AclOperation, AclOperation>> = {
+  read: 'describe',
+  write: 'describe',
+  delete: 'describe',
+  alter: 'describe',
+  'alter-configs': 'describe-configs',
+};
+
+/**
+ * Returns the ACL that decides: one that denies, otherwise one that allows. `no-acl-found` means that the resource has
+ * no ACLs for anybody.
+ */
+export function decidingAcl(acls: AclSet, question: AccessQuestion): Acl | 'no-matching-acl' | 'no-acl-found' {
+  const patterns = acls.patternsOf(question.resourceType, question.resourceName);
+  if (patterns.length === 0) return 'no-acl-found';
+  let allowing: Acl | undefined;
+  for (const pattern of patterns) {
+    for (const acl of [...acls.entries(pattern, question.principal), ...acls.entries(pattern, ALL_USERS)]) {
+      if (!applies(acl, question)) continue;
+      if (acl.permission !== 'allow') return acl;
+      allowing ??= acl;
+    }
+  }
+  return allowing ?? 'no-matching-acl';
+}
+
+/** Whether an ACL allows the client to write to some topic. Denials are not considered. */
+export function hasWriteAcl(acls: AclSet, client: Pick<AccessQuestion, 'principal' | 'host'>): boolean {
+  return [client.principal, ALL_USERS].some((principal) =>
+    [client.host, ACL_WILDCARD].some((host) => acls.hasWriter({ principal, host })),
+  );
+}
+
+function applies({ host, operation, permission }: Acl, question: AccessQuestion): boolean {
+  if (host !== ACL_WILDCARD && canonicalIp(host) !== question.host) return false;
+  if (operation === 'all' || operation === question.operation) return true;
+  return permission === 'allow' && IMPLIED[operation] === question.operation;
+}
