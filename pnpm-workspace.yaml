@@ -6,14 +6,17 @@ packages:
 catalog:
   "@grpc/grpc-js": ^1.14.0
   "@node-rs/crc32": ^1.10.0
+  "@peculiar/x509": ^3.0.0
   "@types/node": ^24.0.0
   commander: ^14.0.0
   fast-check: ^4.10.0
   level: ^10.0.0
+  node-forge: ^1.4.3
   picocolors: ^1.1.0
   pino: ^10.4.0
   protobufjs: ^8.8.0
   re2js: ^2.10.0
+  reflect-metadata: ^0.2.2
   vitest: ^5.1.0
 
 # A package version must be a week old before it is taken: most malicious releases are gone by then.

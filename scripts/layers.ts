@@ -27,10 +27,13 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   controller: { workspace: ['base', 'log', 'metadata', 'proto', 'raft'], npm: [] },
   broker: { workspace: ['base', 'log', 'metadata', 'proto', 'protocol', 'records'], npm: ['re2js'] },
   client: { workspace: ['base', 'host', 'proto', 'protocol', 'records', 'rpc'], npm: [] },
-  host: { workspace: ['base'], npm: ['@node-rs/crc32', 'level', 'pino'] },
-  rpc: { workspace: ['base'], npm: ['@grpc/grpc-js'] },
+  host: { workspace: ['base'], npm: ['@node-rs/crc32', 'level', 'node-forge', 'pino'] },
+  rpc: { workspace: ['base', 'host'], npm: ['@grpc/grpc-js'] },
   server: { workspace: ['base', 'broker', 'controller', 'host', 'log', 'metadata', 'proto', 'rpc'], npm: [] },
-  dev: { workspace: ['base', 'client', 'host', 'proto', 'rpc', 'server'], npm: ['picocolors'] },
+  dev: {
+    workspace: ['base', 'client', 'host', 'proto', 'rpc', 'server'],
+    npm: ['@peculiar/x509', 'picocolors', 'reflect-metadata'],
+  },
   chaos: { workspace: ['base', 'client', 'dev', 'history', 'host'], npm: [] },
   bench: { workspace: ['base', 'client', 'dev', 'host', 'proto', 'protocol', 'records', 'rpc'], npm: [] },
   cli: {

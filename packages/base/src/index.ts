@@ -14,7 +14,13 @@ export * from './ids.ts';
 export { parseIsoTime } from './iso-time.ts';
 export { counter, gauge, type MetricSample, type MetricsSource } from './metrics.ts';
 export { NO_BUGS, type PlantedBug, type PlantedBugs } from './planted-bugs.ts';
-export type { ByteListener, ByteStream, ByteStreamEvents, ByteStreams } from './ports/byte-streams.ts';
+export type {
+  ByteListener,
+  ByteListenOptions,
+  ByteStream,
+  ByteStreamEvents,
+  ByteStreams,
+} from './ports/byte-streams.ts';
 export type { Checksum } from './ports/checksum.ts';
 export type { Clock } from './ports/clock.ts';
 export type { Compression, NativeCodec } from './ports/compression.ts';
@@ -26,7 +32,9 @@ export type { LogFields, Logger, LogLevel, LogThreshold } from './ports/logger.t
 export type { Ports } from './ports/ports.ts';
 export { type Random, randomFraction, randomInteger } from './ports/random.ts';
 export * from './ports/rpc.ts';
+export * from './ports/rpc-admission.ts';
 export type { Timer, Timers } from './ports/timers.ts';
+export type { TlsClientOptions, TlsVersion } from './ports/tls.ts';
 export { ANONYMOUS_PRINCIPAL, userPrincipal } from './principal.ts';
 export { SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, type ScramKeys, scramKeys } from './scram-keys.ts';
 export { randomUuid, uuidFromBytes, uuidToBytes } from './uuid.ts';

@@ -1,9 +1,9 @@
 import type { Logger } from '@moldau/base';
 import {
+  NodeByteStreams,
   NodeRandom,
   NodeTimers,
   nativeChecksum,
-  nodeByteStreams,
   nodeCompression,
   pinoLogger,
   systemClock,
@@ -28,7 +28,7 @@ export function createClient(options: NodeClientOptions): Client {
     timers: new NodeTimers(systemClock),
     random: new NodeRandom(),
     rpc: new GrpcRpc(systemClock, logger),
-    byteStreams: nodeByteStreams,
+    byteStreams: new NodeByteStreams(),
     checksum: nativeChecksum,
     compression: nodeCompression,
     logger,

@@ -1,7 +1,8 @@
+export { CONNECTION_LIMITS, ConnectionCount, type ConnectionLimits } from './connection-limit.ts';
 export { openLevelStore } from './level-store.ts';
 export { LogOutput, type LogOutputOptions } from './log-output.ts';
 export { nativeChecksum } from './native-checksum.ts';
-export { nodeByteStreams } from './node-byte-streams.ts';
+export { NodeByteStreams } from './node-byte-streams.ts';
 export { nodeCompression, zstdMissing } from './node-compression.ts';
 export { nodeCrypto } from './node-crypto.ts';
 export { NodeDisk } from './node-disk.ts';
@@ -10,3 +11,8 @@ export { NodeTimers } from './node-timers.ts';
 export { type LoggerOptions, pinoLogger } from './pino-logger.ts';
 export { EXIT_CODE_STOPPED, realPorts } from './real-ports.ts';
 export { systemClock } from './system-clock.ts';
+export { type KeyPair, readKeyStore, readTrustStore, STORE_BYTES_MAX } from './tls/key-store.ts';
+export { KeyStoreError } from './tls/key-store-error.ts';
+export { subjectName } from './tls/subject-name.ts';
+export { type Arrival, connectionKey, TlsAcceptor, type TlsListenerOptions } from './tls/tls-acceptor.ts';
+export { TlsDialer, tlsErrorText, tlsRefusal } from './tls/tls-dialer.ts';

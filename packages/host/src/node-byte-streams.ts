@@ -1,6 +1,8 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
+import { TLSSocket } from 'node:tls';
 import {
   type ByteListener,
+  type ByteListenOptions,
   type ByteStream,
   type ByteStreamEvents,
   type ByteStreams,
@@ -9,7 +11,10 @@ import {
   ListenError,
   parseAddress,
   type RpcCloseReason,
+  type TlsClientOptions,
 } from '@moldau/base';
+import { TlsAcceptor, type TlsListenerOptions } from './tls/tls-acceptor.ts';
+import { TlsDialer, tlsRefusal } from './tls/tls-dialer.ts';
 
 /**
  * Above this number of queued bytes the writer is asked to wait. One large response fits, and a slow reader costs
@@ -25,41 +30,73 @@ const SOCKET_OPTIONS = { noDelay: true, keepAlive: true, keepAliveInitialDelay: 
 
 const ENDED: RpcCloseReason = { code: 'ended', message: 'closed' };
 
-/** TCP connections. */
-export const nodeByteStreams: ByteStreams = {
-  async listen({ address, open }): Promise<ByteListener> {
+export interface ByteStreamsOptions {
+  /** TLS of the connections that this side makes. */
+  readonly tls?: TlsClientOptions | undefined;
+  /** TLS of listeners, by their names. */
+  readonly listeners?: ReadonlyMap<string, TlsListenerOptions>;
+}
+
+/** TCP connections, with or without TLS. */
+export class NodeByteStreams implements ByteStreams {
+  readonly #dialer: TlsDialer | undefined;
+  readonly #listeners: ByteStreamsOptions['listeners'];
+
+  /** @throws Error of OpenSSL if a key, a certificate or the passphrase of `tls` is wrong */
+  constructor({ tls, listeners }: ByteStreamsOptions = {}) {
+    this.#dialer = tls && TlsDialer.of(tls);
+    this.#listeners = listeners;
+  }
+
+  async listen({ address, listener = '', open }: ByteListenOptions): Promise<ByteListener> {
     const { host, port } = parseAddress(dialAddress(address));
     const sockets = new Set<SocketStream>();
-    const server = createServer({ ...SOCKET_OPTIONS, highWaterMark: HIGH_WATER_BYTES }, (socket) => {
-      const stream = new SocketStream(socket, () => sockets.delete(stream));
+    const serve = (socket: Socket, principal?: string): void => {
+      const stream = new SocketStream(socket, () => sockets.delete(stream), principal);
       sockets.add(stream);
       stream.start(open(stream));
+    };
+    const server = createServer({ ...SOCKET_OPTIONS, highWaterMark: HIGH_WATER_BYTES }, serve);
+    const options = this.#listeners?.get(listener);
+    const acceptor = options && new TlsAcceptor(options);
+    acceptor?.guard(server, ({ socket, tls, refusal, authenticated }) => {
+      // A login that follows is limited by the code that performs it.
+      authenticated();
+      if (refusal === undefined) serve(socket.resume(), tls?.principal);
+      else socket.destroy();
     });
-    const bound = await bind(server, address, { host, port });
-    return new SocketListener(server, sockets, formatAddress({ host: parseAddress(address).host, port: bound }));
-  },
+    const bound = formatAddress({
+      host: parseAddress(address).host,
+      port: await bind(server, address, { host, port }),
+    });
+    return new SocketListener(server, sockets, bound, acceptor);
+  }
 
-  connect(address, events): ByteStream {
+  connect(address: string, events: ByteStreamEvents): ByteStream {
     const { host, port } = parseAddress(dialAddress(address));
     const socket = connect({ ...SOCKET_OPTIONS, host, port });
-    const stream = new SocketStream(socket, () => undefined);
+    const secured = this.#dialer?.secure(socket, parseAddress(address).host);
+    const stream = new SocketStream(secured ?? socket, () => undefined);
     stream.start(events);
     return stream;
-  },
-};
+  }
+}
 
 class SocketListener implements ByteListener {
   readonly address: string;
   readonly #server: Server;
   readonly #sockets: ReadonlySet<SocketStream>;
+  readonly #acceptor: TlsAcceptor | undefined;
 
-  constructor(server: Server, sockets: ReadonlySet<SocketStream>, address: string) {
+  constructor(server: Server, sockets: ReadonlySet<SocketStream>, address: string, acceptor: TlsAcceptor | undefined) {
+    this.#acceptor = acceptor;
     this.#server = server;
     this.#sockets = sockets;
     this.address = address;
   }
 
   close(options: { readonly graceMs: number }): Promise<void> {
+    this.#acceptor?.close();
     return new Promise((resolve) => {
       const timer = setTimeout(() => {
         for (const socket of this.#sockets) socket.destroy();
@@ -77,17 +114,21 @@ class SocketListener implements ByteListener {
  */
 class SocketStream implements ByteStream {
   readonly peer: string;
+  readonly certificatePrincipal: string | undefined;
   readonly #socket: Socket;
   readonly #onClosed: () => void;
   #closing = false;
-  #failure: NodeJS.ErrnoException | undefined;
+  #failure: RpcCloseReason | undefined;
 
-  constructor(socket: Socket, onClosed: () => void) {
+  constructor(socket: Socket, onClosed: () => void, certificatePrincipal?: string) {
+    this.certificatePrincipal = certificatePrincipal;
     this.#socket = socket;
     this.#onClosed = onClosed;
     this.peer = formatAddress({ host: socket.remoteAddress ?? 'unknown', port: socket.remotePort ?? 0 });
     socket.on('error', (error) => {
-      this.#failure = error;
+      this.#failure ??= reasonOf(socket, error);
+      // An error of TLS after the handshake leaves the socket open.
+      socket.destroy();
     });
   }
 
@@ -100,7 +141,7 @@ class SocketStream implements ByteStream {
     });
     this.#socket.on('close', () => {
       this.#onClosed();
-      events.onClose(this.#reason());
+      events.onClose(this.#closing ? ENDED : (this.#failure ?? ENDED));
     });
   }
 
@@ -141,12 +182,11 @@ class SocketStream implements ByteStream {
     this.#closing = true;
     this.#socket.destroy();
   }
+}
 
-  #reason(): RpcCloseReason {
-    const failure = this.#failure;
-    if (this.#closing || failure === undefined) return ENDED;
-    return { code: failure.code === 'ECONNREFUSED' ? 'refused' : 'broken', message: failure.message };
-  }
+function reasonOf(socket: Socket, error: NodeJS.ErrnoException): RpcCloseReason {
+  const refusal = socket instanceof TLSSocket ? tlsRefusal(socket, error) : undefined;
+  return refusal ?? { code: error.code === 'ECONNREFUSED' ? 'refused' : 'broken', message: error.message };
 }
 
 function bind(server: Server, address: string, to: { readonly host: string; readonly port: number }): Promise<number> {

@@ -1,7 +1,7 @@
 import type { Logger, LogThreshold, Ports } from '@moldau/base';
 import { openLevelStore } from './level-store.ts';
 import { nativeChecksum } from './native-checksum.ts';
-import { nodeByteStreams } from './node-byte-streams.ts';
+import { NodeByteStreams } from './node-byte-streams.ts';
 import { nodeCompression } from './node-compression.ts';
 import { nodeCrypto } from './node-crypto.ts';
 import { NodeDisk } from './node-disk.ts';
@@ -23,7 +23,7 @@ export function realPorts(options: {
     timers: new NodeTimers(systemClock),
     random: new NodeRandom(),
     disk: new NodeDisk(),
-    byteStreams: nodeByteStreams,
+    byteStreams: new NodeByteStreams(),
     checksum: nativeChecksum,
     compression: nodeCompression,
     crypto: nodeCrypto,

@@ -6,6 +6,8 @@ const CLOSE_CODE = 'moldau-close';
 const CLOSE_MESSAGE = 'moldau-close-message';
 const ERROR_CODE = 'moldau-error';
 
+const CARRIED = new RegExp(`<${CLOSE_CODE} (\\w+) ([^ >]*)>`);
+
 /** Trailers are HTTP/2 headers, whose size is limited. */
 const MESSAGE_LENGTH_MAX = 1_000;
 
@@ -19,6 +21,7 @@ const STATUS_OF_CLOSE: Readonly<Record<RpcCloseCode, status>> = {
   cancelled: status.CANCELLED,
   overloaded: status.RESOURCE_EXHAUSTED,
   unimplemented: status.UNIMPLEMENTED,
+  unauthenticated: status.UNAUTHENTICATED,
   failed: status.INTERNAL,
 };
 
@@ -52,6 +55,19 @@ export function failedStatus(message: string): Partial<StatusObject> {
   return { code: STATUS_OF_CLOSE.failed, details: wireText(message) };
 }
 
+/** Returns the status of a call that is not admitted. */
+export function refusalStatus(reason: RpcCloseReason): StatusObject {
+  return { code: STATUS_OF_CLOSE[reason.code], details: wireText(reason.message), metadata: closeTrailers(reason) };
+}
+
+/**
+ * Returns an error that carries a reason of this side to {@link reasonOf}. grpc-js keeps only the text of an error of
+ * credentials, within a text of its own.
+ */
+export function carried({ code, message }: RpcCloseReason): Error {
+  return new Error(`<${CLOSE_CODE} ${code} ${encodeURIComponent(wireText(message))}>`);
+}
+
 /** Returns the RequestError that a unary handler threw for its caller, if it did. */
 export function requestErrorOf({ details, metadata }: StatusObject): RequestError | undefined {
   const code = metadata.get(ERROR_CODE)[0];
@@ -66,6 +82,8 @@ export function requestErrorOf({ details, metadata }: StatusObject): RequestErro
 export function reasonOf({ code, details, metadata }: StatusObject): RpcCloseReason {
   const given = metadata.get(CLOSE_CODE)[0];
   if (given !== undefined) return closeReason(given, decodeText(String(metadata.get(CLOSE_MESSAGE)[0] ?? '')));
+  const [, ownCode, ownMessage] = CARRIED.exec(details) ?? [];
+  if (ownMessage !== undefined) return closeReason(ownCode, decodeText(ownMessage));
   const message = inPlainWords(details);
   switch (code) {
     case status.OK:
@@ -78,6 +96,8 @@ export function reasonOf({ code, details, metadata }: StatusObject): RpcCloseRea
       return { code: 'overloaded', message };
     case status.UNIMPLEMENTED:
       return { code: 'unimplemented', message };
+    case status.UNAUTHENTICATED:
+      return { code: 'unauthenticated', message };
     case status.CANCELLED:
       // A call cancelled by this side does not get here, so the peer's process ended.
       return { code: 'broken', message };

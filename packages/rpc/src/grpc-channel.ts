@@ -1,14 +1,25 @@
-import { Client, connectivityState, Metadata, type ServiceError, type StatusObject } from '@grpc/grpc-js';
+import {
+  type CallOptions,
+  Client,
+  connectivityState,
+  Metadata,
+  type ServiceError,
+  type StatusObject,
+} from '@grpc/grpc-js';
 import {
   type AbortSignalLike,
   dialAddress,
+  parseAddress,
   type RpcChannel,
+  type RpcConnectOptions,
   RpcError,
   type RpcStream,
   type RpcStreamEvents,
   type StreamMethod,
   type UnaryMethod,
 } from '@moldau/base';
+import type { TlsDialer } from '@moldau/host';
+import { callCredentials } from './call-credentials.ts';
 import { ClientStream } from './client-stream.ts';
 import { reasonOf, requestErrorOf } from './close-reason.ts';
 import { DialCredentials } from './dial-credentials.ts';
@@ -27,9 +38,16 @@ const DIAL_MS_MAX = 5_000;
 
 const CANCELLED = { code: 'cancelled', message: 'the channel was closed' } as const;
 
+interface ChannelOptions extends Omit<RpcConnectOptions, 'purpose'> {
+  readonly dialer?: TlsDialer | undefined;
+  readonly dialMsMax?: number;
+}
+
 export class GrpcChannel implements RpcChannel {
   readonly address: string;
   readonly #clientId: string;
+  readonly #dialer: TlsDialer | undefined;
+  readonly #callOptions: CallOptions;
   readonly #dialMsMax: number;
   /** Functions that cancel the open calls and streams. */
   readonly #open = new Set<() => void>();
@@ -38,9 +56,11 @@ export class GrpcChannel implements RpcChannel {
   #dialTimer: ReturnType<typeof setTimeout> | undefined;
   #closed = false;
 
-  constructor(address: string, options: { readonly clientId: string; readonly dialMsMax?: number }) {
+  constructor(address: string, options: ChannelOptions) {
     this.address = address;
     this.#clientId = encodeURIComponent(options.clientId);
+    this.#dialer = options.dialer;
+    this.#callOptions = options.authorization ? { credentials: callCredentials(options.authorization) } : {};
     this.#dialMsMax = options.dialMsMax ?? DIAL_MS_MAX;
     this.#client = this.#newClient();
   }
@@ -69,7 +89,7 @@ export class GrpcChannel implements RpcChannel {
         same,
         bytes,
         this.#metadata(),
-        { deadline },
+        { ...this.#callOptions, deadline },
         settle,
       );
       const cancel = (): void => {
@@ -90,7 +110,13 @@ export class GrpcChannel implements RpcChannel {
       return CLOSED_STREAM;
     }
     this.#watchDial();
-    const call = this.#client.makeBidiStreamRequest(method.path, same<Buffer>, same<Buffer>, this.#metadata(), {});
+    const call = this.#client.makeBidiStreamRequest(
+      method.path,
+      same<Buffer>,
+      same<Buffer>,
+      this.#metadata(),
+      this.#callOptions,
+    );
     const stream = new ClientStream(call, method, events, () => this.#open.delete(cancel));
     const cancel = (): void => stream.cancel();
     this.#open.add(cancel);
@@ -106,7 +132,8 @@ export class GrpcChannel implements RpcChannel {
   }
 
   #newClient(): Client {
-    return new Client(dialAddress(this.address), new DialCredentials(), CLIENT_OPTIONS);
+    const credentials = new DialCredentials(parseAddress(this.address).host, this.#dialer);
+    return new Client(dialAddress(this.address), credentials, CLIENT_OPTIONS);
   }
 
   #isConnected(): boolean {

@@ -10,27 +10,37 @@ import {
   setLogVerbosity,
 } from '@grpc/grpc-js';
 import {
+  anonymousCaller,
+  assert,
+  type Caller,
   type Clock,
   dialAddress,
   formatAddress,
   InvariantError,
   ListenError,
+  LOGIN_EXPIRED,
   type Logger,
   parseAddress,
   RequestError,
   type RpcContext,
   type RpcHandler,
   type RpcListener,
+  type RpcListenOptions,
 } from '@moldau/base';
+import { ConnectionCount, type ConnectionLimits, TlsAcceptor, type TlsListenerOptions } from '@moldau/host';
+import { Admission } from './admission.ts';
 import { failedStatus, requestErrorStatus } from './close-reason.ts';
-import { ConnectionCount, type ConnectionLimits } from './connection-limit.ts';
 import { CLIENT_ID_HEADER } from './grpc-channel.ts';
-import { FLOW_CONTROL_WINDOW_BYTES, SERVER_OPTIONS } from './grpc-options.ts';
+import { SERVER_OPTIONS, widen } from './grpc-options.ts';
 import { asBuffer, asBytes, same } from './message-bytes.ts';
 import { ServerStream } from './server-stream.ts';
+import { stopForBug } from './stop-for-bug.ts';
 
 /** Interval between log lines about refused connections, which come in large numbers. */
 const REFUSALS_TOLD_MS = 10_000;
+
+/** The longest delay of a timer. A login that lasts longer is checked again after it. */
+const TIMER_MS_MAX = 2 ** 31 - 1;
 
 type UnaryHandler = Extract<RpcHandler, { readonly handle: unknown }>;
 type StreamHandler = Extract<RpcHandler, { readonly open: unknown }>;
@@ -41,40 +51,47 @@ setLogVerbosity(logVerbosity.NONE);
 
 interface CallLike {
   readonly metadata: Metadata;
+  getPath(): string;
   getPeer(): string;
   getDeadline(): Date | number;
 }
 
-export interface ListenOptions {
-  readonly address: string;
-  readonly listener: string;
-  readonly handlers: readonly RpcHandler[];
+export interface ListenOptions extends RpcListenOptions {
+  readonly tls: TlsListenerOptions | undefined;
   readonly connectionLimits: ConnectionLimits;
 }
 
 export class GrpcListener implements RpcListener {
   readonly address: string;
   readonly #server: Server;
+  readonly #acceptor: TlsAcceptor | undefined;
 
-  private constructor(server: Server, address: string) {
+  private constructor(server: Server, address: string, acceptor: TlsAcceptor | undefined) {
+    this.#acceptor = acceptor;
     this.#server = server;
     this.address = address;
   }
 
   /** @throws ListenError */
   static async listen(clock: Clock, logger: Logger, options: ListenOptions): Promise<GrpcListener> {
-    const server = new Server(SERVER_OPTIONS);
-    const service = new Service(clock, logger, options.listener);
+    const { tls, authenticate } = options;
+    const admission = (tls ?? authenticate) && new Admission(options, logger, tls !== undefined);
+    const server = new Server({
+      ...SERVER_OPTIONS,
+      ...(admission && { interceptors: [admission.interceptor] }),
+      ...(tls && { 'grpc.max_concurrent_streams': tls.limits.callsMax }),
+    });
+    const service = new Service(clock, logger, options.listener, admission);
     for (const handler of options.handlers) service.register(server, handler);
     const port = await bind(server, options.address);
     const connections = new ConnectionCount(options.connectionLimits);
     let toldMs = Number.NEGATIVE_INFINITY;
-    onSession(server, logger, (session) => {
+    const onSession = (session: ServerHttp2Session): void => {
       const peer = session.socket.remoteAddress ?? '';
       if (connections.enter(peer)) {
         session.once('close', () => connections.leave(peer));
-        session.settings({ initialWindowSize: FLOW_CONTROL_WINDOW_BYTES });
-        session.setLocalWindowSize(FLOW_CONTROL_WINDOW_BYTES);
+        if (admission === undefined) widen(session);
+        else admission.onSession(session);
         return;
       }
       // The client learns of the refusal by the reset, and tries again later.
@@ -84,11 +101,19 @@ export class GrpcListener implements RpcListener {
       logger.warn('connection refused: max.connections or max.connections.per.ip is reached', {
         peer,
       });
-    });
-    return new GrpcListener(server, formatAddress({ host: parseAddress(options.address).host, port }));
+    };
+    const acceptor = tls && new TlsAcceptor(tls, 'h2');
+    const http2Servers = http2ServersOf(server, logger);
+    assert(tls === undefined || http2Servers.length > 0, 'grpc-js shows the servers that TLS is added to');
+    for (const http2Server of http2Servers) {
+      http2Server.on('session', onSession);
+      acceptor?.guard(http2Server, (arrival) => admission?.onArrival(arrival));
+    }
+    return new GrpcListener(server, formatAddress({ host: parseAddress(options.address).host, port }), acceptor);
   }
 
   close(options: { readonly graceMs: number }): Promise<void> {
+    this.#acceptor?.close();
     return new Promise((resolve) => {
       const timer = setTimeout(() => {
         this.#server.forceShutdown();
@@ -106,8 +131,10 @@ class Service {
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #listener: string;
+  readonly #admission: Admission | undefined;
 
-  constructor(clock: Clock, logger: Logger, listener: string) {
+  constructor(clock: Clock, logger: Logger, listener: string, admission: Admission | undefined) {
+    this.#admission = admission;
     this.#clock = clock;
     this.#logger = logger;
     this.#listener = listener;
@@ -155,30 +182,32 @@ class Service {
     const gone = new AbortController();
     const stream = new ServerStream(call, method, this.#logger, () => gone.abort());
     stream.start((side) => open(side, this.#context(call, gone.signal)));
+    const { expiresAtMs } = this.#callerOf(call);
+    if (expiresAtMs === undefined || gone.signal.aborted) return;
+    const leftMs = Math.min(Math.max(0, expiresAtMs - this.#clock.nowMs()), TIMER_MS_MAX);
+    const expiry = setTimeout(() => stream.close(LOGIN_EXPIRED), leftMs);
+    gone.signal.addEventListener('abort', () => clearTimeout(expiry));
+  }
+
+  #callerOf(call: CallLike): Caller {
+    return this.#admission === undefined ? anonymousCaller(call.getPath()) : this.#admission.callerOf(call.metadata);
   }
 
   #context(call: CallLike, signal: AbortSignal): RpcContext {
     // grpc-js measures the deadline by the wall clock, so use only the remaining time.
     const leftMs = Number(call.getDeadline()) - Date.now();
+    const { principal, isNode, isToken = false } = this.#callerOf(call);
     return {
       peer: call.getPeer(),
-      principal: 'anonymous',
+      principal,
+      isNode,
+      isToken,
       clientId: clientIdOf(call.metadata),
       listener: this.#listener,
       deadlineMs: this.#clock.nowMs() + leftMs,
       signal,
     };
   }
-}
-
-/**
- * Rethrows outside the promise, so that the process's handler of uncaught errors stops the process: its state is
- * unknown.
- */
-function stopForBug(bug: unknown): void {
-  setImmediate(() => {
-    throw bug;
-  });
 }
 
 function clientIdOf(metadata: Metadata): string {
@@ -200,17 +229,15 @@ function bind(server: Server, address: string): Promise<number> {
 }
 
 /**
- * Calls `see` for each HTTP/2 session. grpc-js has no option for the flow-control windows of its servers, nor for the
- * number of connections. Without this access everything still works, but uploads over long distances are slow and the
- * number of connections is unlimited.
+ * grpc-js has no option for the flow-control windows of its servers, for the number of connections, or for TLS and
+ * plaintext on one port. Without this access a listener without TLS still works, but uploads over long distances are
+ * slow and the number of connections is unlimited.
  */
-function onSession(server: Server, logger: Logger, see: (session: ServerHttp2Session) => void): void {
+function http2ServersOf(server: Server, logger: Logger): Http2Server[] {
   const servers: unknown = Reflect.get(server, 'http2Servers');
-  if (!(servers instanceof Map) || servers.size === 0) {
-    logger.warn(
-      'flow-control windows stay at 64 KiB and connections are unlimited: this version of grpc-js hides its servers',
-    );
-    return;
-  }
-  for (const http2Server of (servers as Map<Http2Server, unknown>).keys()) http2Server.on('session', see);
+  if (servers instanceof Map && servers.size > 0) return [...(servers as Map<Http2Server, unknown>).keys()];
+  logger.warn(
+    'flow-control windows stay at 64 KiB and connections are unlimited: this version of grpc-js hides its servers',
+  );
+  return [];
 }

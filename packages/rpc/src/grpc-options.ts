@@ -1,3 +1,4 @@
+import type { ServerHttp2Session } from 'node:http2';
 import type { ChannelOptions } from '@grpc/grpc-js';
 
 /**
@@ -11,7 +12,7 @@ const MESSAGE_BYTES_MAX = 40 * 1024 * 1024;
  * Maximum unread bytes in transit, per stream and per connection. The default of 64 KiB allows 1.3 MB/s at 50 ms
  * between data centers; 8 MiB allows 160 MB/s.
  */
-export const FLOW_CONTROL_WINDOW_BYTES: number = 8 * 1024 * 1024;
+const FLOW_CONTROL_WINDOW_BYTES = 8 * 1024 * 1024;
 
 /**
  * A node opens one or two streams on a connection, a client one of each kind. Further calls wait. Each stream may hold
@@ -61,3 +62,9 @@ export const CLIENT_OPTIONS: ChannelOptions = {
   // A proxy in the environment is for the web, not for the nodes of a cluster.
   'grpc.enable_http_proxy': 0,
 };
+
+/** Gives an accepted connection its full windows and number of streams. */
+export function widen(session: ServerHttp2Session): void {
+  session.settings({ initialWindowSize: FLOW_CONTROL_WINDOW_BYTES, maxConcurrentStreams: STREAMS_PER_CONNECTION_MAX });
+  session.setLocalWindowSize(FLOW_CONTROL_WINDOW_BYTES);
+}

@@ -1,30 +1,53 @@
-import type { Clock, Logger, ProbeResult, Rpc, RpcChannel, RpcListener } from '@moldau/base';
-import { CONNECTION_LIMITS, type ConnectionLimits } from './connection-limit.ts';
+import type {
+  Clock,
+  Logger,
+  ProbeResult,
+  Rpc,
+  RpcChannel,
+  RpcConnectOptions,
+  RpcListener,
+  RpcListenOptions,
+  TlsClientOptions,
+} from '@moldau/base';
+import { CONNECTION_LIMITS, type ConnectionLimits, TlsDialer, type TlsListenerOptions } from '@moldau/host';
 import { GrpcChannel } from './grpc-channel.ts';
-import { GrpcListener, type ListenOptions } from './grpc-listener.ts';
+import { GrpcListener } from './grpc-listener.ts';
 import { probeAddress } from './probe.ts';
+
+/** The limits apply to each listener. */
+export interface GrpcOptions extends Partial<ConnectionLimits> {
+  /** TLS of the connections that this side makes. */
+  readonly tls?: TlsClientOptions | TlsDialer | undefined;
+  /** TLS of listeners, by their names in capitals. */
+  readonly listeners?: ReadonlyMap<string, TlsListenerOptions>;
+}
 
 /** The production {@link Rpc}: gRPC over HTTP/2. */
 export class GrpcRpc implements Rpc {
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #connectionLimits: ConnectionLimits;
+  readonly #dialer: TlsDialer | undefined;
+  readonly #listeners: GrpcOptions['listeners'];
 
-  /** `connectionLimits` apply to each listener. */
-  constructor(clock: Clock, logger: Logger, connectionLimits: ConnectionLimits = CONNECTION_LIMITS) {
+  /** @throws Error of OpenSSL if a key, a certificate or the passphrase of `tls` is wrong */
+  constructor(clock: Clock, logger: Logger, { tls, listeners, ...limits }: GrpcOptions = {}) {
     this.#clock = clock;
     this.#logger = logger;
-    this.#connectionLimits = connectionLimits;
+    this.#connectionLimits = { ...CONNECTION_LIMITS, ...limits };
+    this.#dialer = tls instanceof TlsDialer ? tls : tls && TlsDialer.of(tls);
+    this.#listeners = listeners;
   }
 
-  listen(options: Omit<ListenOptions, 'connectionLimits'>): Promise<RpcListener> {
+  listen(options: RpcListenOptions): Promise<RpcListener> {
     const connectionLimits = this.#connectionLimits;
-    return GrpcListener.listen(this.#clock, this.#logger, { ...options, connectionLimits });
+    const tls = this.#listeners?.get(options.listener.toUpperCase());
+    return GrpcListener.listen(this.#clock, this.#logger, { ...options, connectionLimits, tls });
   }
 
   /** Every channel has its own connection, whatever its purpose. */
-  connect(address: string, options: { readonly purpose: string; readonly clientId: string }): RpcChannel {
-    return new GrpcChannel(address, { clientId: options.clientId });
+  connect(address: string, { clientId, authorization }: RpcConnectOptions): RpcChannel {
+    return new GrpcChannel(address, { clientId, authorization, dialer: this.#dialer });
   }
 
   probe(address: string, options: { readonly timeoutMs: number }): Promise<ProbeResult> {

@@ -1,4 +1,4 @@
-import { NodeTimers, nodeByteStreams, pinoLogger, systemClock } from '@moldau/host';
+import { NodeByteStreams, NodeTimers, pinoLogger, systemClock } from '@moldau/host';
 import { GrpcRpc } from '@moldau/rpc';
 import { byteStreamsSuite, rpcSuite } from '@moldau/sim-host/suites';
 import { Life } from '../src/node/life.ts';
@@ -19,8 +19,8 @@ rpcSuite('gRPC of a mortal node', async () => {
 });
 
 byteStreamsSuite('TCP of a mortal node', async () => ({
-  server: new MortalByteStreams(new Life(), nodeByteStreams),
-  client: new MortalByteStreams(new Life(), nodeByteStreams),
+  server: new MortalByteStreams(new Life(), new NodeByteStreams()),
+  client: new MortalByteStreams(new Life(), new NodeByteStreams()),
   address: '127.0.0.1:0',
   timers,
   run: (body) => body(),

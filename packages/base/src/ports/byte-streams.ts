@@ -34,7 +34,7 @@ export interface ByteStreamEvents {
   onReady(): void;
   /**
    * `ended`: either side closed on purpose. `refused`: no process listens there. `broken`: the connection was lost or
-   * destroyed.
+   * destroyed. `unauthenticated`: one side refused the TLS handshake.
    */
   onClose(reason: RpcCloseReason): void;
 }
@@ -46,13 +46,17 @@ export interface ByteListener {
   close(options: { readonly graceMs: number }): Promise<void>;
 }
 
+export interface ByteListenOptions {
+  readonly address: string;
+  /** Name of the listener, which selects its TLS settings. */
+  readonly listener?: string;
+  /** Called for each accepted connection, after its TLS handshake. */
+  readonly open: (stream: ByteStream) => ByteStreamEvents;
+}
+
 export interface ByteStreams {
   /** @throws ListenError when the address is in use or cannot be bound */
-  listen(options: {
-    readonly address: string;
-    /** Called for each accepted connection. */
-    readonly open: (stream: ByteStream) => ByteStreamEvents;
-  }): Promise<ByteListener>;
+  listen(options: ByteListenOptions): Promise<ByteListener>;
   /**
    * Never throws: a connection that cannot be made closes with the reason. Bytes written before it is established are
    * queued.

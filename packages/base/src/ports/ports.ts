@@ -20,7 +20,7 @@ export interface Ports {
   readonly random: Random;
   readonly disk: Disk;
   readonly rpc: Rpc;
-  /** For listeners that speak a protocol over plain TCP. */
+  /** For listeners that speak a protocol over TCP or TLS. */
   readonly byteStreams: ByteStreams;
   readonly checksum: Checksum;
   readonly compression: Compression;

@@ -32,6 +32,7 @@ export interface StreamMethod<Request, Response> {
  * - `cancelled`: by this side
  * - `overloaded`: a limit of the peer was reached
  * - `unimplemented`: the peer does not know the method
+ * - `unauthenticated`: a certificate or the login was refused, and no message was read
  * - `failed`: the peer's handler threw; the message says why
  */
 export type RpcCloseCode =
@@ -42,6 +43,7 @@ export type RpcCloseCode =
   | 'cancelled'
   | 'overloaded'
   | 'unimplemented'
+  | 'unauthenticated'
   | 'failed';
 
 export interface RpcCloseReason {
@@ -95,8 +97,12 @@ export interface RpcStreamEvents<Incoming> {
 export interface RpcContext {
   /** Host and port of the peer as this side sees it. */
   readonly peer: string;
-  /** Authenticated identity of the caller; "anonymous" until authentication exists. */
+  /** `User:name`, by the caller's login or else its certificate. */
   readonly principal: string;
+  /** Whether the caller is a node of the cluster. Without TLS, every caller of a service for nodes counts as one. */
+  readonly isNode: boolean;
+  /** Whether the caller has logged in with a delegation token. */
+  readonly isToken: boolean;
   readonly clientId: string;
   /** Name of the listener that received the request. */
   readonly listener: string;
@@ -164,17 +170,54 @@ export interface RpcChannel {
 /** Result of a bare connection attempt. `refused` proves that no process listens; `silent` proves nothing. */
 export type ProbeResult = 'accepted' | 'refused' | 'silent';
 
+/** An accepted login. */
+export interface Login {
+  readonly principal: string;
+  /** Monotonic time ({@link Clock.nowMs}) at which the streams of this login close, with `broken`. */
+  readonly expiresAtMs?: number | undefined;
+  /** Whether the credentials were a delegation token. */
+  readonly isToken?: boolean | undefined;
+}
+
+/** Checks the login of one call. It refuses with an RpcError, whose code and message reach the caller. */
+export type Authenticate = (call: {
+  readonly authorization: string | undefined;
+  readonly certificatePrincipal: string | undefined;
+  readonly peer: string;
+}) => Promise<Login>;
+
+export interface RpcListenOptions {
+  readonly address: string;
+  /** Name of the listener, which selects its TLS settings. */
+  readonly listener: string;
+  readonly handlers: readonly RpcHandler[];
+  /** Called before a message is read, for each call of a service for clients that does not come from a node. */
+  readonly authenticate?: Authenticate | undefined;
+  /** Reports a call of a service for nodes that was refused, because its caller is not a node. */
+  readonly onDenied?: (call: { readonly path: string; readonly peer: string; readonly principal: string }) => void;
+}
+
+export interface RpcConnectOptions {
+  readonly purpose: string;
+  readonly clientId: string;
+  /** Returns the header `authorization` of each call. If it rejects, see {@link authorizationFailure}. */
+  readonly authorization?: (() => Promise<string>) | undefined;
+}
+
+/** Returns the reason with which a call ends when its `authorization` rejects. */
+export function authorizationFailure(error: unknown): RpcCloseReason {
+  if (error instanceof RpcError) return { code: error.code, message: error.message };
+  const why = error instanceof Error ? error.message : String(error);
+  return { code: 'unauthenticated', message: `the credentials are not available: ${why}` };
+}
+
 export interface Rpc {
   /** @throws ListenError when the address is in use or cannot be bound */
-  listen(options: {
-    readonly address: string;
-    readonly listener: string;
-    readonly handlers: readonly RpcHandler[];
-  }): Promise<RpcListener>;
+  listen(options: RpcListenOptions): Promise<RpcListener>;
   /**
    * Opens a channel. Channels of different purposes never share a connection, so that control, replication, catch-up
    * and client traffic do not queue behind one another.
    */
-  connect(address: string, options: { readonly purpose: string; readonly clientId: string }): RpcChannel;
+  connect(address: string, options: RpcConnectOptions): RpcChannel;
   probe(address: string, options: { readonly timeoutMs: number }): Promise<ProbeResult>;
 }

@@ -62,6 +62,7 @@ export class KafkaListeners {
     const context = { ...this.#context, listener: name };
     const listener = await this.#ports.byteStreams.listen({
       address: listenAddress,
+      listener: name,
       open: (stream) => this.#accept(stream, context),
     });
     this.#byteListeners.push(listener);

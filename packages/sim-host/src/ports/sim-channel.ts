@@ -1,9 +1,11 @@
 import {
   type AbortSignalLike,
+  authorizationFailure,
   type Logger,
   RequestError,
   type RpcChannel,
   type RpcCloseReason,
+  type RpcConnectOptions,
   RpcError,
   type RpcStream,
   type RpcStreamEvents,
@@ -32,17 +34,19 @@ export class SimChannel implements RpcChannel {
   readonly #network: SimNetwork;
   readonly #end: Endpoint;
   readonly #clientId: string;
+  readonly #authorization: RpcConnectOptions['authorization'];
   readonly #logger: Logger;
   readonly #open = new Set<() => void>();
   #standing: Standing | undefined;
   #waiting: Waiting[] | undefined;
   #closed = false;
 
-  constructor(network: SimNetwork, end: Endpoint, address: string, options: { clientId: string; logger: Logger }) {
+  constructor(network: SimNetwork, end: Endpoint, address: string, options: RpcConnectOptions & { logger: Logger }) {
     this.#network = network;
     this.#end = end;
     this.address = address;
     this.#clientId = options.clientId;
+    this.#authorization = options.authorization;
     this.#logger = options.logger;
   }
 
@@ -78,7 +82,7 @@ export class SimChannel implements RpcChannel {
       this.#open.add(cancel);
       options.signal?.addEventListener('abort', abort, { once: true });
       wire.receive = (frame) => settle(() => settleAnswer(method, frame, resolve, reject));
-      wire.send({ kind: 'open', path: method.path, clientId: this.#clientId, timeoutMs: options.timeoutMs });
+      this.#sendOpen(wire, method.path, options.timeoutMs);
       wire.send({ kind: 'message', bytes });
     });
   }
@@ -110,7 +114,7 @@ export class SimChannel implements RpcChannel {
       return stream;
     }
     this.#open.add(cancel);
-    wire.send({ kind: 'open', path: method.path, clientId: this.#clientId, timeoutMs: Infinity });
+    this.#sendOpen(wire, method.path, Infinity);
     release = this.#attach(wire);
     return stream;
   }
@@ -119,6 +123,23 @@ export class SimChannel implements RpcChannel {
     if (this.#closed) return;
     this.#closed = true;
     for (const cancel of [...this.#open]) cancel();
+  }
+
+  #sendOpen(wire: Wire, path: string, timeoutMs: number): void {
+    const open = { kind: 'open', path, clientId: this.#clientId, timeoutMs } as const;
+    if (this.#authorization === undefined) {
+      wire.send(open);
+      return;
+    }
+    const sendFirst = wire.hold();
+    this.#authorization().then(
+      (authorization) => sendFirst({ ...open, authorization }),
+      (error: unknown) => {
+        const lost = { kind: 'lost', reason: authorizationFailure(error) } as const;
+        sendFirst(lost);
+        this.#end.life.after(0, 'io', () => wire.receive(lost));
+      },
+    );
   }
 
   /**

@@ -21,16 +21,26 @@ export class Wire {
   #send: ((frame: Frame) => void) | undefined;
   #incoming: Pipe | undefined;
   #paused = false;
+  #isHeld = false;
 
   attach(send: (frame: Frame) => void, incoming: Pipe): void {
     this.#send = send;
     this.#incoming = incoming;
     if (this.#paused) incoming.pause();
-    for (const frame of this.#waiting.splice(0)) send(frame);
+    for (const frame of this.#waiting.splice(0)) this.send(frame);
+  }
+
+  /** Holds frames back. Returns the function that sends one frame ahead of them, and then them. */
+  hold(): (first: Frame) => void {
+    this.#isHeld = true;
+    return (first) => {
+      this.#isHeld = false;
+      for (const frame of [first, ...this.#waiting.splice(0)]) this.send(frame);
+    };
   }
 
   send(frame: Frame): void {
-    if (this.#send === undefined) this.#waiting.push(frame);
+    if (this.#send === undefined || this.#isHeld) this.#waiting.push(frame);
     else this.#send(frame);
   }
 

@@ -4,7 +4,13 @@ import type { Life } from './sim-process.ts';
 
 /** Frames between the two ends of one call or stream. */
 export type Frame =
-  | { readonly kind: 'open'; readonly path: string; readonly clientId: string; readonly timeoutMs: number }
+  | {
+      readonly kind: 'open';
+      readonly path: string;
+      readonly clientId: string;
+      readonly timeoutMs: number;
+      readonly authorization?: string;
+    }
   | { readonly kind: 'message'; readonly bytes: Uint8Array }
   | { readonly kind: 'error'; readonly code: ErrorCode; readonly message: string }
   | { readonly kind: 'close'; readonly reason: RpcCloseReason }

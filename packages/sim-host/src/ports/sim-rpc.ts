@@ -1,4 +1,12 @@
-import type { Logger, ProbeResult, Rpc, RpcChannel, RpcHandler, RpcListener } from '@moldau/base';
+import type {
+  Logger,
+  ProbeResult,
+  Rpc,
+  RpcChannel,
+  RpcConnectOptions,
+  RpcListener,
+  RpcListenOptions,
+} from '@moldau/base';
 import { SimChannel } from './sim-channel.ts';
 import type { Endpoint } from './sim-connection.ts';
 import { dial, listenAt } from './sim-listener.ts';
@@ -18,7 +26,7 @@ export class SimRpc implements Rpc {
     this.#logger = logger;
   }
 
-  listen(options: { address: string; listener: string; handlers: readonly RpcHandler[] }): Promise<RpcListener> {
+  listen(options: RpcListenOptions): Promise<RpcListener> {
     const onHandlerError = (error: unknown): void => this.#network.onHandlerError(this.#end.life, error);
     const service = { ...options, logger: this.#logger, onHandlerError };
     return listenAt(this.#network, this.#end, options.address, (peer, wire, done) =>
@@ -26,8 +34,8 @@ export class SimRpc implements Rpc {
     );
   }
 
-  connect(address: string, options: { readonly purpose: string; readonly clientId: string }): RpcChannel {
-    return new SimChannel(this.#network, this.#end, address, { clientId: options.clientId, logger: this.#logger });
+  connect(address: string, options: RpcConnectOptions): RpcChannel {
+    return new SimChannel(this.#network, this.#end, address, { ...options, logger: this.#logger });
   }
 
   probe(address: string, options: { readonly timeoutMs: number }): Promise<ProbeResult> {

@@ -1,10 +1,17 @@
 import {
   type AbortSignalLike,
+  admitCall,
+  type Caller,
   InvariantError,
+  LOGIN_EXPIRED,
   type Logger,
   RequestError,
+  type RpcCloseReason,
   type RpcContext,
+  RpcError,
   type RpcHandler,
+  type RpcListenOptions,
+  type RpcStream,
 } from '@moldau/base';
 import { SimClock } from './sim-clock.ts';
 import type { Wire } from './sim-connection.ts';
@@ -16,9 +23,7 @@ type OpenFrame = Extract<Frame, { readonly kind: 'open' }>;
 type UnaryHandler = Extract<RpcHandler, { readonly handle: unknown }>;
 type StreamHandler = Extract<RpcHandler, { readonly open: unknown }>;
 
-export interface ServiceOptions {
-  readonly listener: string;
-  readonly handlers: readonly RpcHandler[];
+export interface ServiceOptions extends RpcListenOptions {
   readonly logger: Logger;
   readonly onHandlerError: (error: unknown) => void;
 }
@@ -26,30 +31,69 @@ export interface ServiceOptions {
 /** Handles the server's side of a new call or stream. The first frame names its method. */
 export function acceptExchange(life: Life, peer: string, service: ServiceOptions, wire: Wire, done: () => void): void {
   wire.receive = (frame) => {
+    wire.receive = () => undefined;
     if (frame.kind !== 'open') return done();
-    const handler = service.handlers.find(({ method }) => method.path === frame.path);
+    const { path, authorization } = frame;
+    const handler = service.handlers.find(({ method }) => method.path === path);
     const gone = new SimAbort();
-    const context = contextOf(life, peer, service, frame, gone);
     const finish = (): void => {
       gone.abort();
       done();
     };
-    if (handler === undefined) {
+    const refuse = (reason: RpcCloseReason): void => {
       wire.receive = () => undefined;
-      wire.send({ kind: 'close', reason: { code: 'unimplemented', message: `no handler for ${frame.path}` } });
+      wire.send({ kind: 'close', reason });
       finish();
-    } else if ('handle' in handler) {
-      serveUnary(life, handler, service, wire, context, finish);
-    } else {
-      serveStream(life, handler, service, wire, context, finish);
-    }
+    };
+    if (handler === undefined) return refuse({ code: 'unimplemented', message: `no handler for ${path}` });
+    const call = contextOf(life, peer, service, frame, gone);
+    const serve = ({ principal, isNode, isToken = false, expiresAtMs }: Caller): void => {
+      const context = { ...call, principal, isNode, isToken };
+      if ('handle' in handler) {
+        serveUnary(life, handler, service, wire, context, finish);
+        return;
+      }
+      const stream = serveStream(life, handler, service, wire, context, finish);
+      if (expiresAtMs === undefined) return;
+      const leftMs = Math.max(0, expiresAtMs - new SimClock(life).nowMs());
+      const expiry = life.after(leftMs, 'timer', () => stream.close(LOGIN_EXPIRED));
+      gone.addEventListener('abort', () => expiry.cancel());
+    };
+    const admitted = admitCall({ path, peer: call.peer, authorization, tls: undefined }, service);
+    if (!(admitted instanceof Promise)) return serve(admitted);
+    // A paused wire delivers only the loss of the caller.
+    wire.pause();
+    wire.receive = finish;
+    const proceed = (act: () => void): void =>
+      void life.after(0, 'io', () => {
+        if (gone.aborted) return;
+        wire.resume();
+        act();
+      });
+    admitted.then(
+      (caller) => proceed(() => serve(caller)),
+      (error: unknown) => proceed(() => refuse(refusalOf(error, service))),
+    );
   };
 }
 
-function contextOf(life: Life, peer: string, service: ServiceOptions, open: OpenFrame, signal: SimAbort): RpcContext {
+function refusalOf(error: unknown, { logger, onHandlerError }: ServiceOptions): RpcCloseReason {
+  if (error instanceof RpcError) return { code: error.code, message: error.message };
+  if (error instanceof InvariantError) throw error;
+  logger.error('login check failed', { err: error });
+  onHandlerError(error);
+  return { code: 'failed', message: 'the login could not be checked' };
+}
+
+function contextOf(
+  life: Life,
+  peer: string,
+  service: ServiceOptions,
+  open: OpenFrame,
+  signal: SimAbort,
+): Omit<RpcContext, keyof Caller> {
   return {
     peer: `${peer}:0`,
-    principal: 'anonymous',
     clientId: open.clientId,
     listener: service.listener,
     deadlineMs: new SimClock(life).nowMs() + open.timeoutMs,
@@ -64,7 +108,7 @@ function serveStream(
   wire: Wire,
   context: RpcContext,
   onFinished: () => void,
-): void {
+): RpcStream<unknown> {
   const stream = new StreamEnd({
     role: 'server',
     life,
@@ -77,6 +121,7 @@ function serveStream(
     onFinished,
   });
   stream.start((side) => open(side, context));
+  return stream;
 }
 
 function serveUnary(

@@ -9,6 +9,7 @@ import {
   utf8Encode,
 } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
+import { loginSuite } from './rpc-login-suite.ts';
 import {
   ASK,
   abortable,
@@ -40,6 +41,7 @@ export function rpcSuite(name: string, make: () => Promise<RpcWorld>): void {
     describe('closing a stream', () => closeSuite(make));
     describe('broken streams', () => lossSuite(make));
     describe('flow control', () => flowSuite(make));
+    describe('logins', () => loginSuite(make));
     describe('connections', () => connectionSuite(make));
   });
 }
@@ -54,7 +56,7 @@ function answerSuite(make: () => Promise<RpcWorld>): void {
       });
       const served = await serve(world, [handler]);
       expect(await served.channel.call(ASK, { text: 'is it' }, PATIENCE)).toEqual({ text: 'is it, yes' });
-      expect(seen).toMatchObject({ principal: 'anonymous', clientId: 'tester ě', listener: 'toys' });
+      expect(seen).toMatchObject({ principal: 'User:ANONYMOUS', clientId: 'tester ě', listener: 'toys' });
       expect(seen?.peer).not.toBe('');
       expect(Number.isFinite(seen?.deadlineMs)).toBe(true);
       await end(served);

@@ -37,18 +37,18 @@ export const toyCodec: Codec<Toy> = {
 };
 export const ASK: UnaryMethod<Toy, Toy> = {
   kind: 'unary',
-  path: '/moldau.Toy/Ask',
+  path: '/moldau.api.Toy/Ask',
   request: toyCodec,
   response: toyCodec,
 };
 export const TALK: StreamMethod<Toy, Toy> = {
   kind: 'stream',
-  path: '/moldau.Toy/Talk',
+  path: '/moldau.api.Toy/Talk',
   request: toyCodec,
   response: toyCodec,
 };
-export const UNKNOWN_ASK: UnaryMethod<Toy, Toy> = { ...ASK, path: '/moldau.Toy/Unknown' };
-export const UNKNOWN_TALK: StreamMethod<Toy, Toy> = { ...TALK, path: '/moldau.Toy/UnknownTalk' };
+export const UNKNOWN_ASK: UnaryMethod<Toy, Toy> = { ...ASK, path: '/moldau.api.Toy/Unknown' };
+export const UNKNOWN_TALK: StreamMethod<Toy, Toy> = { ...TALK, path: '/moldau.api.Toy/UnknownTalk' };
 export const PATIENCE = { timeoutMs: 10_000 } as const;
 export const BLOCK: string = 'x'.repeat(256 * 1024);
 /** More than any transport holds for one stream, on both sides together. */

@@ -2,7 +2,7 @@ import type { Logger, LogThreshold, MetadataOffset, Ports } from '@moldau/base';
 import { start as startBroker } from '@moldau/broker';
 import { start as startController } from '@moldau/controller';
 import type { NodePlan } from '@moldau/dev';
-import { NodeRandom, nativeChecksum, nodeByteStreams, nodeCompression, nodeCrypto } from '@moldau/host';
+import { NodeByteStreams, NodeRandom, nativeChecksum, nodeCompression, nodeCrypto } from '@moldau/host';
 import { GrpcRpc } from '@moldau/rpc';
 import { brokerConfig, controllerConfig, type NodeConfig, type RunningRole } from '@moldau/server/composition';
 import type { TurnableClock } from '../clock/turnable-clock.ts';
@@ -113,7 +113,7 @@ export class ClusterNode {
       random: new NodeRandom(),
       disk: new MortalDisk(life, this.#machine.openDisk()),
       rpc: new MortalRpc(life, new GrpcRpc(clock, logger, connectionLimits)),
-      byteStreams: new MortalByteStreams(life, nodeByteStreams),
+      byteStreams: new MortalByteStreams(life, new NodeByteStreams()),
       checksum: nativeChecksum,
       compression: nodeCompression,
       crypto: nodeCrypto,

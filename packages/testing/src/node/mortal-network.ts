@@ -1,14 +1,16 @@
 import type {
   AbortSignalLike,
   ByteListener,
+  ByteListenOptions,
   ByteStream,
   ByteStreamEvents,
   ByteStreams,
   ProbeResult,
   Rpc,
   RpcChannel,
-  RpcHandler,
+  RpcConnectOptions,
   RpcListener,
+  RpcListenOptions,
   RpcStream,
   RpcStreamEvents,
   StreamMethod,
@@ -26,15 +28,11 @@ export class MortalRpc implements Rpc {
     this.#rpc = rpc;
   }
 
-  listen(options: {
-    readonly address: string;
-    readonly listener: string;
-    readonly handlers: readonly RpcHandler[];
-  }): Promise<RpcListener> {
+  listen(options: RpcListenOptions): Promise<RpcListener> {
     return mortalListener(this.#life, () => this.#rpc.listen(options));
   }
 
-  connect(address: string, options: { readonly purpose: string; readonly clientId: string }): RpcChannel {
+  connect(address: string, options: RpcConnectOptions): RpcChannel {
     return new MortalChannel(this.#life, this.#rpc.connect(address, options));
   }
 
@@ -87,10 +85,7 @@ export class MortalByteStreams implements ByteStreams {
     this.#streams = streams;
   }
 
-  listen(options: {
-    readonly address: string;
-    readonly open: (stream: ByteStream) => ByteStreamEvents;
-  }): Promise<ByteListener> {
+  listen(options: ByteListenOptions): Promise<ByteListener> {
     return mortalListener(this.#life, () => this.#streams.listen(options));
   }
 

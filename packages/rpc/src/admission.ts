@@ -1,0 +1,108 @@
+/**
+ * Admits the calls of a listener with TLS or logins. grpc-js reads no message of a call until its interceptors have
+ * passed on the metadata, so a caller that is not admitted can fill only the initial flow-control window of its streams.
+ */
+import type { ServerHttp2Session } from 'node:http2';
+import { type Metadata, ServerInterceptingCall, type ServerInterceptor } from '@grpc/grpc-js';
+import {
+  type ArrivingCall,
+  admitCall,
+  type Caller,
+  InvariantError,
+  type Logger,
+  present,
+  type RpcCloseReason,
+  RpcError,
+  type RpcListenOptions,
+} from '@moldau/base';
+import { type Arrival, connectionKey } from '@moldau/host';
+import { AUTHORIZATION_HEADER } from './call-credentials.ts';
+import { refusalStatus } from './close-reason.ts';
+import { widen } from './grpc-options.ts';
+import { stopForBug } from './stop-for-bug.ts';
+
+interface Connection {
+  readonly arrival: Arrival;
+  /** Set until the first call is admitted. */
+  narrowSession?: ServerHttp2Session | undefined;
+}
+
+export class Admission {
+  readonly #options: RpcListenOptions;
+  readonly #logger: Logger;
+  readonly #hasTls: boolean;
+  readonly #connections = new Map<string, Connection>();
+  readonly #callers = new WeakMap<Metadata, Caller>();
+
+  constructor(options: RpcListenOptions, logger: Logger, hasTls: boolean) {
+    this.#options = options;
+    this.#logger = logger;
+    this.#hasTls = hasTls;
+  }
+
+  /** A refused connection is handed over too, so that its calls can be answered with the reason. */
+  onArrival(arrival: Arrival): void {
+    const key = connectionKey(arrival.socket);
+    this.#connections.set(key, { arrival });
+    arrival.socket.once('close', () => {
+      if (this.#connections.get(key)?.arrival === arrival) this.#connections.delete(key);
+    });
+    arrival.handOver();
+  }
+
+  onSession(session: ServerHttp2Session): void {
+    const connection = this.#connections.get(connectionKey(session.socket));
+    if (connection !== undefined) connection.narrowSession = session;
+    else if (this.#hasTls) session.destroy();
+    else widen(session);
+  }
+
+  /** Returns the caller of a call that {@link interceptor} has passed on. */
+  callerOf(metadata: Metadata): Caller {
+    return present(this.#callers.get(metadata), 'a served call was admitted');
+  }
+
+  readonly interceptor: ServerInterceptor = ({ path }, call) => {
+    let isCancelled = false;
+    const onReceiveMetadata = (metadata: Metadata, serve: (metadata: Metadata) => void): void => {
+      const connection = this.#connections.get(connectionKey(call.getConnectionInfo()));
+      const authorization = metadata.get(AUTHORIZATION_HEADER)[0]?.toString();
+      this.#admit({ path, peer: call.getPeer(), authorization, tls: connection?.arrival.tls }, connection)
+        .then(
+          (caller) => {
+            // A handler that starts now would never hear of the cancellation.
+            if (isCancelled) return;
+            this.#callers.set(metadata, caller);
+            serve(metadata);
+          },
+          (error: unknown) => call.sendStatus(refusalStatus(this.#reasonOf(error))),
+        )
+        .catch(stopForBug);
+    };
+    const onCancel = (): void => {
+      isCancelled = true;
+    };
+    return new ServerInterceptingCall(call, { start: (next) => next({ onReceiveMetadata, onCancel }) });
+  };
+
+  async #admit(call: ArrivingCall, connection: Connection | undefined): Promise<Caller> {
+    if (!this.#hasTls) return await admitCall(call, this.#options);
+    if (connection === undefined) throw new RpcError({ code: 'broken', message: 'the connection is closed' });
+    const { arrival } = connection;
+    if (arrival.refusal !== undefined) throw new RpcError({ code: 'unauthenticated', message: arrival.refusal });
+    // Where TLS is optional, a client that has not moved yet is served as before.
+    const hasMoved = call.tls !== undefined || call.authorization !== undefined;
+    const caller = await admitCall(call, hasMoved ? this.#options : {});
+    arrival.authenticated();
+    if (connection.narrowSession?.destroyed === false) widen(connection.narrowSession);
+    connection.narrowSession = undefined;
+    return caller;
+  }
+
+  #reasonOf(error: unknown): RpcCloseReason {
+    if (error instanceof RpcError) return error;
+    if (error instanceof InvariantError) throw error;
+    this.#logger.error('login check failed', { err: error });
+    return { code: 'failed', message: 'the login could not be checked: see the log of that node' };
+  }
+}
