@@ -4,6 +4,7 @@ export { AclSet } from './acls/acl-set.ts';
 export * from './acls/deciding-acl.ts';
 export { BROKER_CONFIGS } from './configs/broker-configs.ts';
 export type { ConfigDefinition, ConfigScope, ConfigType } from './configs/config-definition.ts';
+export { isSecret } from './configs/config-definition.ts';
 export {
   canonicalValue,
   configDefinition,

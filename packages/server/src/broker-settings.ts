@@ -1,5 +1,5 @@
 import type { GroupSettings, ShareSettings, TransactionSettings } from '@moldau/broker';
-import { NODE_CONFIGS } from '@moldau/metadata';
+import { isSecret, NODE_CONFIGS } from '@moldau/metadata';
 import type { Settings } from './settings/setting.ts';
 
 /** Returns the settings of the group coordinator. */
@@ -49,12 +49,12 @@ export function shareSettings(settings: Settings): Partial<ShareSettings> {
   };
 }
 
-/** Values that were set in this node's own configuration, as written. DescribeConfigs shows them. */
+/** Values that were set in this node's own configuration, as written, without secrets. DescribeConfigs shows them. */
 export function givenNodeConfigs(settings: Settings): ReadonlyMap<string, string> {
   const given = new Map<string, string>();
-  for (const { name } of NODE_CONFIGS) {
+  for (const { name, type } of NODE_CONFIGS) {
     const text = settings.given(name);
-    if (text !== undefined) given.set(name, text);
+    if (text !== undefined && !isSecret(type)) given.set(name, text);
   }
   return given;
 }

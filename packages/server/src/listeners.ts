@@ -1,25 +1,27 @@
 import { type Address, formatAddress, isWildcard, parseAddress } from './settings/address.ts';
-import { ConfigError, type Settings } from './settings/setting.ts';
+import { ConfigError, LISTENER_PREFIX, listenerPrefix, type Settings } from './settings/setting.ts';
 
 /** Roles of a node. Each has one gRPC listener, for the other processes of Moldau. */
 export type Role = 'broker' | 'controller';
 
+const PROTOCOLS = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const;
+type SecurityProtocol = (typeof PROTOCOLS)[number];
+
 /** Address to listen on, and the address that other machines connect to. */
 export interface ListenerConfig {
+  /** In capitals. */
+  readonly name: string;
+  readonly protocol: SecurityProtocol;
   readonly listen: Address;
   /** Undefined: the address that the server listens on, which for port 0 is known only then. */
   readonly advertised: string | undefined;
 }
 
-/** Listener for Kafka clients. A broker may have several, for clients in different networks (KIP-103). */
-interface KafkaListener extends ListenerConfig {
-  readonly name: string;
-}
-
 export interface Listeners {
   readonly roles: ReadonlyMap<Role, ListenerConfig>;
-  /** In the order of the setting. Empty: the broker does not serve Kafka clients. */
-  readonly kafka: readonly KafkaListener[];
+  /** For Kafka clients in different networks (KIP-103), in the order of the setting. It may be empty. */
+  readonly kafka: readonly ListenerConfig[];
+  readonly admin: ListenerConfig;
 }
 
 /** Names of the gRPC listeners. */
@@ -28,14 +30,12 @@ const ROLES: ReadonlyMap<string, Role> = new Map([
   ['CONTROLLER', 'controller'],
 ]);
 
-const PLAINTEXT = 'PLAINTEXT';
-/**
- * Protocols of listeners that are not in `listener.security.protocol.map`: Kafka's names of protocols, and our own
- * names.
- */
-const PROTOCOLS: ReadonlyMap<string, string> = new Map([
-  ...[PLAINTEXT, 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'].map((name): [string, string] => [name, name]),
-  ...[...ROLES.keys(), 'KAFKA'].map((name): [string, string] => [name, PLAINTEXT]),
+const ADMIN = 'ADMIN';
+
+/** Protocols of listeners that are not in `listener.security.protocol.map`. */
+const USUAL_PROTOCOLS: ReadonlyMap<string, SecurityProtocol> = new Map([
+  ...PROTOCOLS.map((name) => [name, name] as const),
+  ...[...ROLES.keys(), 'KAFKA'].map((name) => [name, 'PLAINTEXT'] as const),
 ]);
 
 /** @throws ConfigError with the setting, if a listener is missing, has no role, or contradicts another setting */
@@ -49,10 +49,16 @@ export function readListeners(settings: Settings, roles: ReadonlySet<Role>): Lis
     if (roles.has(role) && !listen.has(name))
       throw new ConfigError(`listeners has no ${name}://host:port: a ${role} needs it`);
   }
-  checkProtocols(settings, [...listen.keys()]);
+  const protocols = protocolMap(settings);
   const ofRoles = new Map<Role, ListenerConfig>();
-  const kafka: KafkaListener[] = [];
+  const kafka: ListenerConfig[] = [];
   for (const [name, address] of listen) {
+    const protocol = protocols.get(name);
+    if (protocol === undefined) {
+      throw new ConfigError(
+        `listeners has ${name}, but listener.security.protocol.map has no protocol for it: add ${name}:PLAINTEXT there for Kafka clients`,
+      );
+    }
     const role = ROLES.get(name) ?? 'broker';
     if (!roles.has(role))
       throw new ConfigError(
@@ -64,11 +70,30 @@ export function readListeners(settings: Settings, roles: ReadonlySet<Role>): Lis
         `advertised.listeners must have an address for ${name}: clients cannot connect to ${(dialled ?? address).host}`,
       );
     }
-    const listener = { listen: address, advertised: dialled && formatAddress(dialled) };
+    const listener = { name, protocol, listen: address, advertised: dialled && formatAddress(dialled) };
     if (ROLES.has(name)) ofRoles.set(role, listener);
-    else kafka.push({ name, ...listener });
+    else kafka.push(listener);
   }
-  return { roles: ofRoles, kafka };
+  const listeners = { roles: ofRoles, kafka, admin: adminListener(settings) };
+  if (hasTls(listeners.admin) && listen.has(ADMIN))
+    throw new ConfigError(
+      `listeners has ${ADMIN}, which is the name of an admin.listener with TLS: choose another name`,
+    );
+  checkPrefixes(settings, listeners);
+  return listeners;
+}
+
+export function allListeners({ admin, roles, kafka }: Listeners): ListenerConfig[] {
+  return [admin, ...roles.values(), ...kafka];
+}
+
+export function hasTls({ protocol }: ListenerConfig): boolean {
+  return protocol === 'SSL' || protocol === 'SASL_SSL';
+}
+
+/** Whether a listener of this name needs a role that the node lacks. Nodes of all roles may share their TLS settings. */
+export function isOfOtherRole(name: string, { roles }: Listeners): boolean {
+  return name !== ADMIN && !roles.has(ROLES.get(name) ?? 'broker');
 }
 
 /** Addresses by the name of their listener, in capitals as in Kafka. */
@@ -85,28 +110,38 @@ function namedAddresses(settings: Settings, setting: string): Map<string, Addres
   return addresses;
 }
 
-/** Refuses a protocol with encryption or authentication, because the listener would not have them. */
-function checkProtocols(settings: Settings, names: readonly string[]): void {
+function protocolMap(settings: Settings): ReadonlyMap<string, SecurityProtocol> {
   const setting = 'listener.security.protocol.map';
-  const given = new Map<string, string>();
+  const given = new Map<string, SecurityProtocol>();
   for (const text of settings.list(setting)) {
-    const [name = '', protocol = '', ...more] = text.split(':').map((part) => part.trim().toUpperCase());
-    if (name === '' || more.length > 0 || PROTOCOLS.get(protocol) !== protocol)
-      throw new ConfigError(`${setting} must be a list of NAME:${PLAINTEXT}, not ${JSON.stringify(text)}`);
+    const [name = '', written, ...more] = text.split(':').map((part) => part.trim().toUpperCase());
+    const protocol = PROTOCOLS.find((each) => each === written);
+    if (name === '' || more.length > 0 || protocol === undefined)
+      throw new ConfigError(`${setting} must be a list of NAME:${PROTOCOLS.join('|')}, not ${JSON.stringify(text)}`);
     if (given.has(name)) throw new ConfigError(`${setting} has ${name} twice`);
     given.set(name, protocol);
   }
-  for (const name of names) {
-    const protocol = given.get(name) ?? PROTOCOLS.get(name);
-    if (protocol === undefined) {
-      throw new ConfigError(
-        `listeners has ${name}, but ${setting} has no protocol for it: add ${name}:${PLAINTEXT} there for Kafka clients`,
-      );
-    }
-    if (protocol !== PLAINTEXT) {
-      throw new ConfigError(
-        `the listener ${name} has the protocol ${protocol}, but only ${PLAINTEXT} is supported: there is no encryption or authentication yet`,
-      );
-    }
+  if (given.get('CONTROLLER')?.startsWith('SASL'))
+    throw new ConfigError(`${setting} gives CONTROLLER SASL, but nodes authenticate with certificates: use SSL`);
+  if (given.get('GRPC') === 'SASL_PLAINTEXT')
+    throw new ConfigError(
+      `${setting} gives GRPC SASL_PLAINTEXT, but other nodes need TLS to authenticate there: use SASL_SSL`,
+    );
+  return new Map([...USUAL_PROTOCOLS, ...given]);
+}
+
+function adminListener(settings: Settings): ListenerConfig {
+  const text = settings.text('admin.listener') ?? '';
+  const listen = parseAddress(text.replace(/^https?:\/\//i, ''), 'admin.listener');
+  return { name: ADMIN, protocol: /^https:\/\//i.test(text) ? 'SSL' : 'PLAINTEXT', listen, advertised: undefined };
+}
+
+/** A misspelt prefix would leave a listener with weaker settings than the operator believes. */
+function checkPrefixes(settings: Settings, listeners: Listeners): void {
+  const prefixes = allListeners(listeners).map(({ name }) => listenerPrefix(name));
+  for (const setting of settings.prefixedNames) {
+    const [name = ''] = setting.slice(LISTENER_PREFIX.length).toUpperCase().split('.');
+    if (!prefixes.includes(listenerPrefix(name)) && !isOfOtherRole(name, listeners))
+      throw new ConfigError(`${setting} is for the listener ${name}, but listeners has none of that name`);
   }
 }

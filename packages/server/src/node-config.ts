@@ -1,10 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import path from 'node:path';
 import { type NodeId, uuidFromBytes, uuidToBytes } from '@moldau/base';
-import { type ListenerConfig, type Listeners, type Role, readListeners } from './listeners.ts';
-import { type Address, formatAddress, isLoopback, parseAddress } from './settings/address.ts';
+import { refuseExposure } from './exposure.ts';
+import { allListeners, type ListenerConfig, type Listeners, type Role, readListeners } from './listeners.ts';
+import { type Address, formatAddress, parseAddress } from './settings/address.ts';
 import { CLUSTER_DEFAULT_NAMES, GREATER_UNITS } from './settings/definitions.ts';
 import { ConfigError, type Settings } from './settings/setting.ts';
+import { readTls, type TlsConfig } from './tls/tls-config.ts';
 
 /** One controller of `controller.quorum.voters`. */
 interface VoterAddress {
@@ -19,7 +21,7 @@ export interface NodeConfig {
   readonly clusterId: string | undefined;
   readonly voters: readonly VoterAddress[];
   readonly listeners: Listeners;
-  readonly admin: Address;
+  readonly tls: TlsConfig;
   /** Data directories of a broker; empty for a controller. */
   readonly logDirs: readonly string[];
   /** Directory for the metadata and `node.json`. */
@@ -40,10 +42,9 @@ export function nodeConfig(settings: Settings): NodeConfig {
   const nodeId = settings.integer('node.id');
   const voters = parseVoters(settings.list('controller.quorum.voters'));
   const listeners = readListeners(settings, roles);
-  const admin = parseAddress(settings.text('admin.listener') ?? '', 'admin.listener');
-  const addresses = [admin, ...[...listeners.roles.values(), ...listeners.kafka].map(({ listen }) => listen)];
-  refuseExposure(addresses, settings);
-  refuseSharedPorts(addresses);
+  const tls = readTls(settings, listeners);
+  if (!settings.flag('insecure.listeners')) refuseExposure(listeners, tls);
+  refuseSharedPorts(allListeners(listeners).map(({ listen }) => listen));
   const clusterId = settings.text('cluster.id');
   if (clusterId !== undefined) checkClusterId(clusterId);
   checkRoles(settings, { roles, nodeId, voters });
@@ -64,7 +65,7 @@ export function nodeConfig(settings: Settings): NodeConfig {
     clusterId,
     voters,
     listeners,
-    admin,
+    tls,
     logDirs,
     nodeDir,
     rack: settings.text('broker.rack'),
@@ -136,17 +137,6 @@ function checkSessionTimeouts(settings: Settings): void {
 function isWithin(inner: string, outer: string): boolean {
   const relative = path.relative(outer, inner);
   return relative === '' || !(relative.startsWith('..') || path.isAbsolute(relative));
-}
-
-function refuseExposure(addresses: readonly Address[], settings: Settings): void {
-  if (settings.flag('insecure.listeners')) return;
-  for (const address of addresses) {
-    if (isLoopback(address.host)) continue;
-    throw new ConfigError(
-      `${formatAddress(address)} can be reached from other machines, and there is no authentication yet. ` +
-        'Listen on 127.0.0.1, or set insecure.listeners=true on a network where everyone may have full access',
-    );
-  }
 }
 
 function refuseSharedPorts(addresses: readonly Address[]): void {

@@ -3,12 +3,14 @@ import type { AdminServer } from './admin/admin-server.ts';
 import type { HealthFact } from './admin/health.ts';
 import { LoopLag, processMetrics } from './admin/process-metrics.ts';
 import type { RunningRole } from './running-role.ts';
+import type { NodeTls } from './tls/node-tls.ts';
 
 /** Open resources of a node. They are closed in the opposite order, also after an incomplete start. */
 export class OpenNode {
   readonly startedAtMs: number = Date.now();
   readonly roles: RunningRole[] = [];
   readonly lag: LoopLag = new LoopLag();
+  tls: NodeTls | undefined;
   admin: AdminServer | undefined;
   readonly #roleCount: number;
 
@@ -37,6 +39,7 @@ export class OpenNode {
     // In a combined node the broker stops before the controller, because it hands over its leadership through it.
     for (const role of this.roles.splice(0).reverse()) await role.close();
     await this.admin?.close();
+    this.tls?.close();
     this.lag.close();
   }
 }

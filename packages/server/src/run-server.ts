@@ -11,7 +11,7 @@ import {
   type Ports,
   RequestError,
 } from '@moldau/base';
-import { EXIT_CODE_STOPPED, pinoLogger, realPorts, zstdMissing } from '@moldau/host';
+import { EXIT_CODE_STOPPED, NodeByteStreams, pinoLogger, realPorts, zstdMissing } from '@moldau/host';
 import { GrpcRpc } from '@moldau/rpc';
 import { startAdminServer } from './admin/admin-server.ts';
 import { LostLines } from './admin/lost-lines.ts';
@@ -25,6 +25,7 @@ import { propertiesText } from './settings/properties.ts';
 import { readSettings } from './settings/read-settings.ts';
 import { ConfigError } from './settings/setting.ts';
 import { type StopReason, StopRequest } from './stop-request.ts';
+import { NodeTls } from './tls/node-tls.ts';
 
 /** Arguments of `moldau server`. */
 export interface ServerOptions {
@@ -145,19 +146,24 @@ async function runNode(config: NodeConfig, logging: Logging, stop: StopRequest):
       real.stopProcess(reason);
     }
   };
+  await mkdir(config.nodeDir, { recursive: true });
+  const tls = await NodeTls.open(config, real);
   const rpc = new GrpcRpc(real.clock, logger, {
+    tls: tls.dialer,
+    listeners: tls.listeners,
     connectionsMax: config.settings.integer('max.connections'),
     connectionsPerAddressMax: config.settings.integer('max.connections.per.ip'),
   });
-  const ports: Ports = { ...real, stopProcess, rpc };
-  await mkdir(config.nodeDir, { recursive: true });
+  const ports: Ports = { ...real, stopProcess, rpc, byteStreams: new NodeByteStreams({ listeners: tls.listeners }) };
   const open = new OpenNode(config.roles.size);
+  open.tls = tls;
   try {
-    open.admin = await startAdminServer(config.admin, {
+    open.admin = await startAdminServer(config.listeners.admin.listen, {
+      https: tls.admin && { tls: tls.admin, principals: config.tls.adminPrincipals },
       lag: open.lag,
       lagMsMax: config.settings.integer('health.loop.lag.ms.max'),
       facts: () => open.health(),
-      metrics: () => [...open.metrics(), logging.lostLines],
+      metrics: () => [...open.metrics(), tls, logging.lostLines],
     });
     await startRoles(config, ports, open.roles);
   } catch (error) {

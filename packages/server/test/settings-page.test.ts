@@ -3,7 +3,6 @@ import { fileURLToPath } from 'node:url';
 import {
   BROKER_CONFIGS,
   type ConfigDefinition,
-  type ConfigScope,
   type ConfigType,
   GROUP_CONFIGS,
   NODE_CONFIGS,
@@ -32,9 +31,9 @@ function values(type: ConfigType): string {
     case 'boolean':
       return 'true, false';
     case 'text':
-      return 'text';
+      return type.secret ? 'secret' : 'text';
     case 'choice':
-      return type.values.join(', ');
+      return type.values.map((value) => value || 'empty').join(', ');
     case 'list':
       if ('of' in type) return 'list of partition:broker, or *';
       return type.values === undefined ? 'list' : `list of ${type.values.join(', ')}`;
@@ -45,7 +44,9 @@ function row(definition: ConfigDefinition): string {
   const { name, defaultName, scopes, type, defaultValue, fixed, doc } = definition;
   const hasNoDefault = scopes.every((scope) => scope === 'topic' || scope === 'group') && scopes.length > 0;
   const setting = hasNoDefault ? name : defaultName;
-  const places: readonly (ConfigScope | 'node')[] = hasNoDefault ? scopes : ['node', ...scopes];
+  const places: readonly string[] = hasNoDefault
+    ? scopes
+    : ['node', ...(definition.perListener ? ['listener'] : scopes)];
   const shown = defaultValue === undefined || defaultValue === '' ? '' : `\`${defaultValue}\``;
   const topicName = name === setting ? '' : `\`${name}\``;
   const allowed = fixed === undefined ? values(type) : (defaultValue ?? '');

@@ -172,7 +172,7 @@ describe('node config', () => {
   test('broker with a listener for Kafka clients', () => {
     const sets = ['listeners=GRPC://127.0.0.1:1,KAFKA://127.0.0.1:9092', 'advertised.listeners=KAFKA://kafka-1:9092'];
     expect(configOf(BROKER, { sets }).listeners.kafka).toEqual([
-      { name: 'KAFKA', listen: { host: '127.0.0.1', port: 9092 }, advertised: 'kafka-1:9092' },
+      { name: 'KAFKA', protocol: 'PLAINTEXT', listen: { host: '127.0.0.1', port: 9092 }, advertised: 'kafka-1:9092' },
     ]);
     expect(configOf(BROKER).listeners.kafka).toEqual([]);
   });
@@ -184,8 +184,18 @@ describe('node config', () => {
       'listener.security.protocol.map=INTERNAL:plaintext,SSL:SSL',
     ];
     expect(configOf(BROKER, { sets }).listeners.kafka).toEqual([
-      { name: 'INTERNAL', listen: { host: '127.0.0.1', port: 9092 }, advertised: 'broker-1:9092' },
-      { name: 'PLAINTEXT', listen: { host: '127.0.0.1', port: 29_092 }, advertised: 'localhost:29092' },
+      {
+        name: 'INTERNAL',
+        protocol: 'PLAINTEXT',
+        listen: { host: '127.0.0.1', port: 9092 },
+        advertised: 'broker-1:9092',
+      },
+      {
+        name: 'PLAINTEXT',
+        protocol: 'PLAINTEXT',
+        listen: { host: '127.0.0.1', port: 29_092 },
+        advertised: 'localhost:29092',
+      },
     ]);
   });
 
@@ -228,17 +238,17 @@ describe('node config', () => {
     [
       'a listener with encryption',
       ['listeners=GRPC://127.0.0.1:1,SSL://127.0.0.1:9093'],
-      'the listener SSL has the protocol SSL, but only PLAINTEXT is supported',
+      'the listener SSL has TLS, but ssl.keystore.location is missing',
     ],
     [
-      'a listener with authentication in the map',
-      ['listeners=GRPC://127.0.0.1:1,CLIENT://127.0.0.1:9092', 'listener.security.protocol.map=CLIENT:SASL_PLAINTEXT'],
-      'the listener CLIENT has the protocol SASL_PLAINTEXT, but only PLAINTEXT is supported',
+      'gRPC logins without TLS',
+      ['listener.security.protocol.map=GRPC:SASL_PLAINTEXT'],
+      'other nodes need TLS to authenticate there: use SASL_SSL',
     ],
     [
       'an unknown protocol',
       ['listener.security.protocol.map=CLIENT:TLS'],
-      'listener.security.protocol.map must be a list of NAME:PLAINTEXT, not "CLIENT:TLS"',
+      'listener.security.protocol.map must be a list of NAME:PLAINTEXT|SSL|SASL_PLAINTEXT|SASL_SSL, not "CLIENT:TLS"',
     ],
     ['a listener without an address', ['listeners=GRPC'], 'listeners must be a list of NAME://host:port, not "GRPC"'],
     ['an address off loopback', ['listeners=GRPC://10.0.0.1:1'], '10.0.0.1:1 can be reached from other machines'],

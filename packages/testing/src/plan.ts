@@ -53,9 +53,11 @@ function refuseOther(name: 'brokers' | 'controllers', wanted: number | undefined
 
 function configOf(node: NodePlan, of: Parameters<typeof nodeProperties>[1]): NodeConfig {
   try {
-    return nodeConfig(
+    const config = nodeConfig(
       readSettings({ file: { path: WHERE, text: nodeProperties(node, of) }, env: {}, sets: [] }).settings,
     );
+    if (config.tls.listeners.length > 0) throw new ConfigError('a cluster within a test has no listeners with TLS');
+    return config;
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     // The line numbers belong to a text that the user did not write.

@@ -16,7 +16,8 @@ export type ConfigType =
     }
   | { readonly kind: 'decimal'; readonly min: number; readonly max: number }
   | { readonly kind: 'boolean' }
-  | { readonly kind: 'text' }
+  /** The value of a `secret` is never shown. */
+  | { readonly kind: 'text'; readonly secret?: true }
   | { readonly kind: 'choice'; readonly values: readonly string[] }
   /** Comma-separated items. With `values`, each item must be one of them. */
   | { readonly kind: 'list'; readonly values?: readonly string[] }
@@ -36,6 +37,8 @@ export interface ConfigDefinition {
   readonly scopes: readonly ConfigScope[];
   /** One or two sentences with the unit, for the guide and DescribeConfigs. */
   readonly doc: string;
+  /** Set when `listener.name.NAME.` before the name gives one listener its own value. */
+  readonly perListener?: true;
   /** Set when only the default is accepted. Says why, and what to do instead. */
   readonly fixed?: string;
   /**
@@ -59,4 +62,23 @@ export function int(min: number, max: number = INT32_MAX): ConfigType {
 
 export function long(min: number, max: number = Number.MAX_SAFE_INTEGER): ConfigType {
   return { kind: 'integer', bits: 64, min, max };
+}
+
+/** A config that is read from the node's own configuration at start, and does not change until the node stops. */
+export function ofNode(
+  name: string,
+  type: ConfigType,
+  defaultValue: string | undefined,
+  doc: string,
+): ConfigDefinition {
+  return { name, defaultName: name, type, defaultValue, scopes: [], doc };
+}
+
+/** A config of a node that each of its listeners may override. */
+export function ofListener(...definition: Parameters<typeof ofNode>): ConfigDefinition {
+  return { ...ofNode(...definition), perListener: true };
+}
+
+export function isSecret(type: ConfigType): boolean {
+  return type.kind === 'text' && type.secret === true;
 }

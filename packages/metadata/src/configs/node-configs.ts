@@ -1,13 +1,9 @@
-import { type ConfigDefinition, type ConfigType, int, long, short } from './config-definition.ts';
+import { type ConfigDefinition, type ConfigType, int, long, ofNode, short } from './config-definition.ts';
+import { TLS_CONFIGS } from './tls-configs.ts';
 
 const TEXT: ConfigType = { kind: 'text' };
 const LIST: ConfigType = { kind: 'list' };
 const BOOLEAN: ConfigType = { kind: 'boolean' };
-
-/** A config that is read from the node's own configuration at start, and does not change until the node stops. */
-function ofNode(name: string, type: ConfigType, defaultValue: string | undefined, doc: string): ConfigDefinition {
-  return { name, defaultName: name, type, defaultValue, scopes: [], doc };
-}
 
 /** Identity and addresses of the node. */
 const IDENTITY: readonly ConfigDefinition[] = [
@@ -41,14 +37,19 @@ const IDENTITY: readonly ConfigDefinition[] = [
     'listener.security.protocol.map',
     LIST,
     undefined,
-    'NAME:PLAINTEXT for each listener of Kafka clients whose name is neither KAFKA nor PLAINTEXT. There is no other protocol yet.',
+    'NAME:PROTOCOL for each listener that is not named after its protocol: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL. GRPC, CONTROLLER and KAFKA are PLAINTEXT unless listed.',
   ),
-  ofNode('admin.listener', TEXT, '127.0.0.1:0', 'host:port of /livez, /readyz and /metrics (HTTP).'),
+  ofNode(
+    'admin.listener',
+    TEXT,
+    '127.0.0.1:0',
+    'host:port of /livez, /readyz and /metrics. With https:// before it the listener has TLS, and its name in other settings is ADMIN.',
+  ),
   ofNode(
     'insecure.listeners',
     BOOLEAN,
     'false',
-    'Allows addresses that other machines can reach. Nothing authenticates them yet: only for a network where everybody may read, write and delete everything.',
+    'Allows listeners without TLS or without authentication on addresses that other machines can reach: only for a network where everybody may read, write and delete everything.',
   ),
   ofNode('broker.rack', TEXT, undefined, 'Rack or zone of the broker; replicas of a partition are spread over racks.'),
   ofNode(
@@ -344,6 +345,7 @@ export const NODE_CONFIGS: readonly ConfigDefinition[] = [
   ...DIRECTORIES,
   ...TIMES,
   ...LIMITS,
+  ...TLS_CONFIGS,
   ...KAFKA,
   ...GROUPS,
   ...TRANSACTIONS,

@@ -1,6 +1,7 @@
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import type { MetricsSource } from '@moldau/base';
+import { createServer, type IncomingMessage, type Server, type ServerResponse, STATUS_CODES } from 'node:http';
+import type { AddressInfo, Socket } from 'node:net';
+import { ANONYMOUS_PRINCIPAL, type MetricsSource } from '@moldau/base';
+import { TlsAcceptor, type TlsListenerOptions } from '@moldau/host';
 import { type Address, formatAddress } from '../settings/address.ts';
 import { ConfigError } from '../settings/setting.ts';
 import { expose } from './exposition.ts';
@@ -14,10 +15,17 @@ const HEADER_BYTES_MAX = 8 * 1024;
 
 /** Data source of the admin port. It is read for each request. */
 export interface AdminSubject {
+  /** With TLS, only nodes and these principals read metrics and details, which name topics, groups and users. */
+  readonly https?: { readonly tls: TlsListenerOptions; readonly principals: ReadonlySet<string> } | undefined;
   readonly lag: LoopLag;
   readonly lagMsMax: number;
   facts(): readonly HealthFact[];
   metrics(): readonly MetricsSource[];
+}
+
+interface Answer {
+  readonly status: number;
+  readonly body: string;
 }
 
 export interface AdminServer {
@@ -28,11 +36,26 @@ export interface AdminServer {
 
 /** Serves /livez, /readyz and /metrics. @throws ConfigError if it cannot listen on the address */
 export async function startAdminServer(address: Address, subject: AdminSubject): Promise<AdminServer> {
+  const { https } = subject;
+  const strangers = new WeakSet<Socket>();
   const server = createServer(
     { requestTimeout: REQUEST_TIMEOUT_MS, headersTimeout: REQUEST_TIMEOUT_MS, maxHeaderSize: HEADER_BYTES_MAX },
-    (request, response) => answer(request, response, subject),
+    (request, response) => {
+      const isStranger = strangers.has(request.socket);
+      // The time limit of an unauthenticated connection must not hit a later probe.
+      if (isStranger) response.setHeader('connection', 'close');
+      answer(request, response, isStranger ? probe(request, subject) : route(request, subject));
+    },
   );
   server.maxConnections = CONNECTIONS_MAX;
+  const acceptor = https && new TlsAcceptor({ ...https.tls, limits: limitsOf(https.tls) }, 'http/1.1');
+  acceptor?.guard(server, ({ socket, tls, refusal, authenticated, handOver }) => {
+    const isListed = [ANONYMOUS_PRINCIPAL, tls?.principal ?? ''].some((each) => https?.principals.has(each));
+    if (tls === undefined || tls.isNode || isListed) authenticated();
+    else strangers.add(socket);
+    if (refusal === undefined) handOver();
+    else socket.destroy();
+  });
   await listen(server, address);
   const { port } = server.address() as AddressInfo;
   return {
@@ -40,9 +63,15 @@ export async function startAdminServer(address: Address, subject: AdminSubject):
     close: () =>
       new Promise((resolve, reject) => {
         server.close((error) => (error ? reject(error) : resolve()));
+        acceptor?.close();
         server.closeAllConnections();
       }),
   };
+}
+
+/** One address must not take all connections, or it could fail the probes of a healthy node. */
+function limitsOf({ limits }: TlsListenerOptions): TlsListenerOptions['limits'] {
+  return { ...limits, connectionsPerAddressMax: Math.min(limits.connectionsPerAddressMax, CONNECTIONS_MAX / 4) };
 }
 
 function listen(server: Server, address: Address): Promise<void> {
@@ -57,8 +86,7 @@ function listen(server: Server, address: Address): Promise<void> {
   });
 }
 
-function answer(request: IncomingMessage, response: ServerResponse, subject: AdminSubject): void {
-  const { status, body } = route(request, subject);
+function answer(request: IncomingMessage, response: ServerResponse, { status, body }: Answer): void {
   response.writeHead(status, {
     'content-type': 'text/plain; version=0.0.4; charset=utf-8',
     'cache-control': 'no-store',
@@ -66,7 +94,15 @@ function answer(request: IncomingMessage, response: ServerResponse, subject: Adm
   response.end(request.method === 'HEAD' ? undefined : body);
 }
 
-function route(request: IncomingMessage, subject: AdminSubject): { status: number; body: string } {
+/** Answers a client without a permitted certificate, such as a kubelet. It learns only whether the node is well. */
+function probe(request: IncomingMessage, subject: AdminSubject): Answer {
+  if (!/^\/(livez|readyz)(\?|$)/.test(request.url ?? ''))
+    return { status: 403, body: 'forbidden: show a client certificate whose principal is in admin.principals\n' };
+  const { status } = route(request, subject);
+  return { status, body: `${STATUS_CODES[status]}\n` };
+}
+
+function route(request: IncomingMessage, subject: AdminSubject): Answer {
   if (request.method !== 'GET' && request.method !== 'HEAD')
     return { status: 405, body: 'only GET and HEAD are supported\n' };
   const [path, query = ''] = (request.url ?? '').split('?', 2);

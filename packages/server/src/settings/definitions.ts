@@ -4,8 +4,9 @@ import type { SettingDefinition } from './setting.ts';
 const INT_MAX = 2_147_483_647;
 
 /** Settings of one node. */
-const OF_NODE: readonly SettingDefinition[] = NODE_CONFIGS.map(({ name, type, defaultValue, doc }) => ({
+const OF_NODE: readonly SettingDefinition[] = NODE_CONFIGS.map(({ name, type, defaultValue, doc, perListener }) => ({
   name,
+  ...(perListener && { perListener }),
   type,
   doc,
   ...(defaultValue !== undefined && { default: defaultValue }),

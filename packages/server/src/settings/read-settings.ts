@@ -1,5 +1,6 @@
-import { canonicalValue } from '@moldau/metadata';
+import { canonicalValue, isSecret } from '@moldau/metadata';
 import { SETTING_DEFINITIONS } from './definitions.ts';
+import { prefixedDefinition } from './listener-prefix.ts';
 import { nearestName } from './nearest-name.ts';
 import { parseProperties } from './properties.ts';
 import { ConfigError, parseSetting, type SettingDefinition, Settings, type SettingValue } from './setting.ts';
@@ -44,26 +45,31 @@ export function readSettings(sources: SettingSources): { settings: Settings; war
   const problems: string[] = [];
   const warnings: string[] = [];
   const given = new Map<string, Given>();
-  const give = (name: string, text: string, where: string): void => {
+  const definitions = new Map(BY_NAME);
+  const give = (definition: SettingDefinition, text: string, where: string): void => {
+    const { name, type } = definition;
     const before = given.get(name);
     if (before && before.text !== text) {
-      warnings.push(`${name} is set twice: ${where} (${text}) wins over ${before.where} (${before.text})`);
+      const shown = (value: string): string => (isSecret(type) ? '' : ` (${value})`);
+      warnings.push(`${name} is set twice: ${where}${shown(text)} wins over ${before.where}${shown(before.text)}`);
     }
+    definitions.set(name, definition);
     given.set(name, { text, where });
   };
   for (const source of [fileEntries(sources), environmentEntries(sources), setEntries(sources)]) {
     const seen = new Map<string, string>();
-    for (const { name, text, where } of source) {
+    for (const { name: written, text, where } of source) {
+      const definition = BY_NAME.get(written) ?? prefixedDefinition(written);
+      const name = definition?.name ?? written;
       const twice = seen.get(name);
-      const definition = BY_NAME.get(name);
       if (definition === undefined) problems.push(unknownSetting(name, where));
       else if (twice !== undefined) problems.push(`${name} is set twice: ${twice} and ${where}. Keep one of them`);
-      else give(name, canonicalValue(definition.type, text), where);
+      else give(definition, canonicalValue(definition.type, text), where);
       seen.set(name, where);
     }
   }
   const values = new Map<string, SettingValue>();
-  for (const definition of SETTING_DEFINITIONS) {
+  for (const definition of definitions.values()) {
     const entry = given.get(definition.name);
     const text = entry?.text ?? definition.default;
     if (text === undefined) continue;
@@ -110,6 +116,8 @@ function setEntries({ sets }: SettingSources): Entry[] {
 }
 
 function unknownSetting(name: string, where: string): string {
+  // A key that lacks the backslashes at its line ends must not be printed.
+  if (/^[A-Za-z\d+/]{20,}$/.test(name)) return `${where} looks like a line of PEM text: end the line before it with \\`;
   const near = nearestName(name, BY_NAME.keys());
   const hint = near ? `Did you mean ${near}?` : 'See docs/reference/settings.md';
   return `${name} (${where}) is not a setting of Moldau. ${hint}`;

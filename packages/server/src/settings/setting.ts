@@ -11,6 +11,15 @@ export interface SettingDefinition {
   readonly doc: string;
   /** Default in the syntax of the properties file. Without one the setting has no value unless it is set. */
   readonly default?: string;
+  /** Set when each listener may have its own value. */
+  readonly perListener?: true;
+}
+
+export const LISTENER_PREFIX = 'listener.name.';
+
+/** Returns what precedes the settings of one listener. An environment variable cannot tell `.`, `-` and `_` apart. */
+export function listenerPrefix(listener: string): string {
+  return `${LISTENER_PREFIX}${listener.toLowerCase().replace(/[.-]/g, '_')}.`;
 }
 
 export type SettingValue = number | boolean | string | readonly string[];
@@ -65,39 +74,60 @@ export function parseSetting(definition: SettingDefinition, text: string, where:
 export class Settings {
   readonly #values: ReadonlyMap<string, SettingValue>;
   readonly #given: ReadonlyMap<string, string>;
+  readonly #prefix: string;
 
   /** @param given texts that were set, as written */
-  constructor(values: ReadonlyMap<string, SettingValue>, given: ReadonlyMap<string, string>) {
+  constructor(values: ReadonlyMap<string, SettingValue>, given: ReadonlyMap<string, string>, prefix = '') {
     this.#values = values;
     this.#given = given;
+    this.#prefix = prefix;
+  }
+
+  /** Returns the settings as one listener sees them: a value with its prefix wins. */
+  ofListener(listener: string): Settings {
+    return new Settings(this.#values, this.#given, listenerPrefix(listener));
+  }
+
+  /** Whether the listener of {@link ofListener} has its own value. */
+  isPrefixed(name: string): boolean {
+    return this.#prefix !== '' && this.#given.has(this.#prefix + name);
+  }
+
+  /** Names of the settings that were given for single listeners. */
+  get prefixedNames(): string[] {
+    return [...this.#given.keys()].filter((name) => name.startsWith(LISTENER_PREFIX));
   }
 
   /** Returns the text that was set, after validation; undefined if the default applies. */
   given(name: string): string | undefined {
-    return this.#given.get(name);
+    return this.#given.get(this.#key(name));
   }
 
   integer(name: string): number {
-    const value = this.#values.get(name);
+    const value = this.#values.get(this.#key(name));
     assert(typeof value === 'number', 'the setting has a value, which is a number', { name });
     return value;
   }
 
   flag(name: string): boolean {
-    const value = this.#values.get(name);
+    const value = this.#values.get(this.#key(name));
     assert(typeof value === 'boolean', 'the setting is true or false', { name });
     return value;
   }
 
   text(name: string): string | undefined {
-    const value = this.#values.get(name);
+    const value = this.#values.get(this.#key(name));
     assert(value === undefined || typeof value === 'string', 'the setting is a text', { name });
     return value;
   }
 
   list(name: string): readonly string[] {
-    const value = this.#values.get(name) ?? [];
+    const value = this.#values.get(this.#key(name)) ?? [];
     assert(typeof value === 'object', 'the setting is a list', { name });
     return value;
+  }
+
+  #key(name: string): string {
+    return this.isPrefixed(name) ? this.#prefix + name : name;
   }
 }

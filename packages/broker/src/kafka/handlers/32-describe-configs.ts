@@ -1,5 +1,6 @@
 import { RequestError } from '@moldau/base';
 import type { ConfigType, ResolvedConfig } from '@moldau/metadata';
+import { isSecret } from '@moldau/metadata';
 import { describeConfigs, type RequestOf, type ResponseInput } from '@moldau/protocol';
 import { describeResource } from '../../service/describe-configs.ts';
 import { describeLoggers } from '../broker-loggers.ts';
@@ -17,6 +18,7 @@ const STRING = 2;
 const INTEGERS = { 32: 3, 16: 4, 64: 5 } as const;
 const DOUBLE = 6;
 const LIST = 7;
+const PASSWORD = 9;
 
 /** Kafka's number for the source of a logger's level. */
 const OF_LOGGERS = 6;
@@ -79,8 +81,7 @@ function entryOf(config: ResolvedConfig, { includeSynonyms, includeDocumentation
     value,
     readOnly: isReadOnly,
     configSource: CONFIG_SOURCES[source],
-    // There are no password configs yet.
-    isSensitive: false,
+    isSensitive: isSecret(definition.type),
     synonyms: includeSynonyms ? synonyms.map((each) => ({ ...each, source: CONFIG_SOURCES[each.source] })) : [],
     configType: typeNumber(definition.type),
     documentation: includeDocumentation ? definition.doc : null,
@@ -108,6 +109,6 @@ function typeNumber(type: ConfigType): number {
       return LIST;
     case 'choice':
     case 'text':
-      return STRING;
+      return isSecret(type) ? PASSWORD : STRING;
   }
 }

@@ -1,0 +1,27 @@
+import { allListeners, type Listeners } from './listeners.ts';
+import { formatAddress, isLoopback } from './settings/address.ts';
+import { ConfigError } from './settings/setting.ts';
+import type { ListenerTls, TlsConfig } from './tls/tls-config.ts';
+
+/** @throws ConfigError if other machines can use a listener without TLS or without authentication */
+export function refuseExposure(listeners: Listeners, config: TlsConfig): void {
+  for (const listener of allListeners(listeners)) {
+    if (isLoopback(listener.listen.host)) continue;
+    const tls = config.listeners.find((each) => each.listener === listener);
+    // These two serve only the principals that their settings name.
+    const isClosed = listener === listeners.admin || listener === listeners.roles.get('controller');
+    const danger = dangerOf(tls, isClosed);
+    if (danger === undefined) continue;
+    throw new ConfigError(
+      `${formatAddress(listener.listen)} can be reached from other machines, and the listener ${listener.name} ${danger}. ` +
+        'Lock it (moldau security init), listen on 127.0.0.1, or set insecure.listeners=true on a network where everyone may have full access',
+    );
+  }
+}
+
+function dangerOf(tls: ListenerTls | undefined, isClosed: boolean): string | undefined {
+  if (tls === undefined) return 'has no TLS';
+  if (tls.isOptional) return 'is in ssl.optional.listeners';
+  const authenticates = isClosed || tls.listener.protocol === 'SASL_SSL' || tls.clientAuth === 'required';
+  return authenticates ? undefined : 'has neither SASL nor ssl.client.auth=required';
+}

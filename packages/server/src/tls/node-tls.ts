@@ -1,0 +1,83 @@
+import type { MetricSample, MetricsSource, Ports, Timer } from '@moldau/base';
+import { type KeyPair, readKeyStore, readTrustStore, TlsDialer, type TlsListenerOptions } from '@moldau/host';
+import type { NodeConfig } from '../node-config.ts';
+import { SecuredListener } from './secured-listener.ts';
+import type { StoreSource } from './tls-config.ts';
+import { WatchedStore } from './watched-store.ts';
+
+type TlsPorts = Pick<Ports, 'clock' | 'timers' | 'logger' | 'stopProcess'>;
+
+/** TLS of a running node: loads its stores, keeps them current, and gives the production ports their options. */
+export class NodeTls implements MetricsSource {
+  /** Options of the gRPC and Kafka listeners, by their names. */
+  readonly listeners: Map<string, TlsListenerOptions> = new Map();
+  readonly admin: TlsListenerOptions | undefined;
+  /** For connections to other nodes. */
+  readonly dialer: TlsDialer | undefined;
+  readonly #ports: TlsPorts;
+  readonly #intervalMs: number;
+  readonly #keyStores = new Map<string, WatchedStore<KeyPair>>();
+  readonly #trustStores = new Map<string, WatchedStore<string>>();
+  readonly #secured: SecuredListener[] = [];
+  #timer: Timer | undefined;
+  #isClosed = false;
+
+  private constructor({ tls, listeners, settings }: NodeConfig, ports: TlsPorts) {
+    this.#ports = ports;
+    this.#intervalMs = settings.integer('ssl.reload.interval.ms');
+    const limits = {
+      timeoutMs: settings.integer('connection.authentication.timeout.ms'),
+      connectionsMax: settings.integer('max.unauthenticated.connections'),
+      connectionsPerAddressMax: settings.integer('max.unauthenticated.connections.per.ip'),
+      callsMax: settings.integer('max.unauthenticated.calls'),
+    };
+    for (const each of tls.listeners) {
+      const { listener, keyStore, trustStore, isNode } = each;
+      const keys = shared(this.#keyStores, keyStore, (bytes) => readKeyStore(bytes, keyStore));
+      const trust =
+        trustStore && shared(this.#trustStores, trustStore, (bytes) => readTrustStore(bytes, trustStore.storePassword));
+      const secured = new SecuredListener(each, () => ({ ...keys.content, ca: trust?.content }), ports);
+      this.#secured.push(secured);
+      if (listener === listeners.admin) this.admin = secured.options(limits);
+      else this.listeners.set(listener.name, secured.options(limits));
+      if (each !== tls.dialsAs) continue;
+      const checkHostName = settings.text('ssl.endpoint.identification.algorithm') !== '';
+      this.dialer = new TlsDialer({ context: () => secured.context, checkHostName, isNode });
+    }
+  }
+
+  /** @throws ConfigError if a store cannot be used */
+  static async open(config: NodeConfig, ports: TlsPorts): Promise<NodeTls> {
+    const tls = new NodeTls(config, ports);
+    if (config.tls.listeners.length > 0) await tls.#refresh();
+    return tls;
+  }
+
+  *samples(): Iterable<MetricSample> {
+    for (const listener of this.#secured) yield* listener.samples();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#timer?.cancel();
+  }
+
+  async #refresh(): Promise<void> {
+    for (const store of [...this.#keyStores.values(), ...this.#trustStores.values()]) await store.refresh();
+    for (const listener of this.#secured) await listener.refresh();
+    if (this.#isClosed) return;
+    this.#timer = this.#ports.timers.after(this.#intervalMs, () => void this.#refresh().catch(this.#ports.stopProcess));
+  }
+}
+
+/** Listeners with the same store share it, so that it is read and decrypted once. */
+function shared<Content>(
+  stores: Map<string, WatchedStore<Content>>,
+  source: StoreSource,
+  parse: (bytes: Uint8Array) => Promise<Content>,
+): WatchedStore<Content> {
+  const key = JSON.stringify(source);
+  const store = stores.get(key) ?? new WatchedStore(source, parse);
+  stores.set(key, store);
+  return store;
+}
