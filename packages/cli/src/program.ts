@@ -55,6 +55,7 @@ export function buildProgram(io: CliIo, act: Act): Command {
   addReassign(program, act);
   addDebug(program, act);
   addServer(program, act);
+  addSecurity(program, act);
   addDev(program, act);
   addChaos(program, act);
   addKafkaTools(program);
@@ -384,6 +385,26 @@ function addServer(program: Command, act: Act): void {
     .action((options, command: Command) =>
       act(command, async (context) => (await import('./commands/server.ts')).serve(context, options)),
     );
+}
+
+function addSecurity(program: Command, act: Act): void {
+  const security = program.command('security').description('a small authority for the certificates of a cluster');
+  for (const [action, description] of [
+    ['init', 'make an authority, and certificates for nodes (default: this machine) and the user admin'],
+    ['issue', 'make certificates for further nodes and users'],
+    ['renew', 'replace the keys and certificates of nodes and users; default: all'],
+  ] as const) {
+    security
+      .command(action)
+      .description(description)
+      .option('--dir <directory>', 'directory of the authority', 'moldau-security')
+      .option('--node <hosts>', 'names and addresses of one machine, HOST,...; repeatable', collect)
+      .option('--user <name>', 'user of a client certificate; repeatable', collect)
+      .option('--days <count>', 'how long the certificates are valid; default 365', integer(1))
+      .action((options, command: Command) =>
+        act(command, async (context) => (await import('./commands/security.ts')).certify(context, action, options)),
+      );
+  }
 }
 
 function addDev(program: Command, act: Act): void {

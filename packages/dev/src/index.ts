@@ -22,3 +22,6 @@ export { openIdentity } from './supervisor/identity-file.ts';
 export { LocalCluster, type LocalClusterOptions } from './supervisor/local-cluster.ts';
 export type { NodeProcess } from './supervisor/node-process.ts';
 export { isAlive } from './supervisor/pid.ts';
+export { type IssuedCertificate, initAuthority, issueCertificates, renewCertificates } from './authority/authority.ts';
+export { makeCertificate } from './authority/certificates.ts';
+export { lockedNodeSettings } from './authority/holder.ts';

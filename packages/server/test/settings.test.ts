@@ -164,6 +164,8 @@ describe('node config', () => {
     expect(config).toMatchObject({ nodeId: 1, nodeDir: '/meta', logDirs: ['/data/a', '/data/b'], rack: 'z1' });
     expect(config.voters).toEqual([{ nodeId: 11, address: '127.0.0.1:19090' }]);
     expect(config.listeners.roles.get('broker')).toEqual({
+      name: 'GRPC',
+      protocol: 'PLAINTEXT',
       listen: { host: '127.0.0.1', port: 19100 },
       advertised: 'broker-1:9999',
     });

@@ -1,0 +1,177 @@
+/**
+ * A small certificate authority in a directory. Only its owner can read any of it, and git ignores it.
+ *
+ * ```
+ * authority.pem   the key and the certificate of the authority
+ * ca.pem          the certificate alone
+ * nodes/HOST/     keystore.pem, ca.pem, security.properties
+ * users/NAME/     keystore.pem, ca.pem, client.properties
+ * ```
+ */
+import { randomBytes, X509Certificate } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { type KeyPair, KeyStoreError, readKeyStore } from '@moldau/host';
+import { DevError, DevUsageError } from '../supervisor/cluster-plan.ts';
+import { canIssue, hostsOf, makeCertificate } from './certificates.ts';
+import { ADMINISTRATOR, type Holder, KEY_STORE, NODE_COMMON_NAME, nodeHolder, propertiesFile, TRUST_STORE, userHolder } from './holder.ts';
+
+export interface AuthorityOptions {
+  readonly directory: string;
+  /** For each machine its names and addresses, separated by commas. */
+  readonly nodes?: readonly string[];
+  readonly users?: readonly string[];
+  /** How long certificates are valid; never longer than the authority. Default 365. */
+  readonly days?: number | undefined;
+  /** Checks everything and writes nothing. */
+  readonly dryRun?: boolean | undefined;
+}
+
+export interface IssuedCertificate extends Holder {
+  readonly folder: string;
+  readonly validToMs: number;
+}
+
+const AUTHORITY_FILE = 'authority.pem';
+const AUTHORITY_DAYS = 3650;
+const DAYS_DEFAULT = 365;
+const DAY_MS = 86_400_000;
+const THIS_MACHINE = 'localhost,127.0.0.1,::1';
+
+/** Makes an authority, and certificates for the nodes (default: this machine) and an administrator. @throws DevError */
+export function initAuthority(options: AuthorityOptions): Promise<IssuedCertificate[]> {
+  const { directory, nodes = [], users = [] } = options;
+  return explained(async () => {
+    const holders = holdersOf({ nodes: nodes.length > 0 ? nodes : [THIS_MACHINE], users: [...new Set([ADMINISTRATOR, ...users])] });
+    if ((await namesIn(directory)).length > 0) {
+      throw new DevError(`${directory} is not empty, and nothing is overwritten`, {
+        hint: 'add certificates with moldau security issue, or choose another --dir',
+      });
+    }
+    // The name is unique, so that a trust store can have an old and a new authority.
+    const commonName = `Moldau authority ${randomBytes(4).toString('hex')}`;
+    const authority = await makeCertificate({ kind: 'authority', commonName, validToMs: Date.now() + AUTHORITY_DAYS * DAY_MS });
+    if (!options.dryRun) await create(directory, [[AUTHORITY_FILE, authority.key + authority.cert], [TRUST_STORE, authority.cert], ['.gitignore', '*\n']]);
+    return await sign(options, authority, holders, createFolder);
+  });
+}
+
+/** Makes certificates for further nodes and users. @throws DevError */
+export function issueCertificates(options: AuthorityOptions): Promise<IssuedCertificate[]> {
+  return explained(async () => {
+    const holders = holdersOf(options);
+    if (holders.length === 0) throw new DevUsageError('name at least one --node or --user');
+    const authority = await readAuthority(options.directory);
+    const taken = holders.map((holder) => folderOf(options, holder)).find((folder) => existsSync(folder));
+    if (taken === undefined) return await sign(options, authority, holders, createFolder);
+    throw new DevError(`${taken} exists, and nothing is overwritten`, { hint: 'use moldau security renew' });
+  });
+}
+
+/** Replaces the key stores of these holders (default: all). A node keeps its hosts and gains the given ones. @throws DevError */
+export function renewCertificates(options: AuthorityOptions): Promise<IssuedCertificate[]> {
+  return explained(async () => {
+    const named = holdersOf(options);
+    const authority = await readAuthority(options.directory);
+    const holders: Holder[] = [];
+    for (const holder of named.length > 0 ? named : await allHolders(options.directory)) {
+      const old = await readStore(path.join(folderOf(options, holder), KEY_STORE), 'use moldau security issue');
+      holders.push({ ...holder, hosts: [...new Set([...(await hostsOf(old)), ...holder.hosts])] });
+    }
+    return await sign(options, authority, holders, replaceKeyStore);
+  });
+}
+
+interface Signed {
+  readonly holder: Holder;
+  readonly folder: string;
+  readonly keyStore: string;
+  readonly trustStore: string;
+}
+
+async function sign(options: AuthorityOptions, authority: KeyPair, holders: readonly Holder[], save: (signed: Signed) => Promise<void>): Promise<IssuedCertificate[]> {
+  const validToMs = Date.now() + (options.days ?? DAYS_DEFAULT) * DAY_MS;
+  const issued: IssuedCertificate[] = [];
+  for (const holder of holders) {
+    const commonName = holder.kind === 'node' ? NODE_COMMON_NAME : holder.name;
+    const { key, cert } = await makeCertificate({ ...holder, commonName, validToMs }, authority);
+    const folder = folderOf(options, holder);
+    if (!options.dryRun) await save({ holder, folder, keyStore: key + cert, trustStore: authority.cert });
+    issued.push({ ...holder, folder, validToMs: new X509Certificate(cert).validToDate.getTime() });
+  }
+  return issued;
+}
+
+function createFolder({ holder, folder, keyStore, trustStore }: Signed): Promise<void> {
+  return create(folder, [[KEY_STORE, keyStore], [TRUST_STORE, trustStore], propertiesFile(holder, folder)]);
+}
+
+async function replaceKeyStore({ folder, keyStore }: Signed): Promise<void> {
+  const next = `${KEY_STORE}.${randomBytes(4).toString('hex')}`;
+  await create(folder, [[next, keyStore]]);
+  await rename(path.join(folder, next), path.join(folder, KEY_STORE));
+}
+
+async function create(folder: string, files: readonly (readonly [name: string, text: string])[]): Promise<void> {
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  for (const [name, text] of files) await writeFile(path.join(folder, name), text, { flag: 'wx', mode: 0o600, flush: true });
+}
+
+function holdersOf({ nodes = [], users = [] }: Pick<AuthorityOptions, 'nodes' | 'users'>): Holder[] {
+  const holders = [...nodes.map(nodeHolder), ...users.map(userHolder)];
+  const seen = new Set<string>();
+  for (const option of holders.map(({ kind, name }) => `--${kind} ${name}`)) {
+    if (seen.has(option)) throw new DevUsageError(`${option} is given twice`);
+    seen.add(option);
+  }
+  return holders;
+}
+
+async function allHolders(directory: string): Promise<Holder[]> {
+  const holders: Holder[] = [];
+  for (const kind of ['node', 'user'] as const) {
+    for (const name of await namesIn(path.join(directory, `${kind}s`))) {
+      const holder = { kind, name, hosts: [] };
+      if (existsSync(path.join(folderOf({ directory }, holder), KEY_STORE))) holders.push(holder);
+    }
+  }
+  return holders;
+}
+
+function folderOf({ directory }: AuthorityOptions, { kind, name }: Holder): string {
+  return path.resolve(directory, `${kind}s`, name);
+}
+
+async function namesIn(directory: string): Promise<string[]> {
+  return existsSync(directory) ? (await readdir(directory)).sort() : [];
+}
+
+async function readAuthority(directory: string): Promise<KeyPair> {
+  const file = path.join(directory, AUTHORITY_FILE);
+  const hint = 'make an authority with moldau security init, or name its --dir';
+  const authority = await readStore(file, hint);
+  const { ca, validToDate } = new X509Certificate(authority.cert);
+  if (!ca || !canIssue(authority)) throw new DevError(`${file} is not an authority with a P-256 key`, { hint });
+  if (validToDate.getTime() < Date.now()) throw new DevError(`${file} has expired`, { hint });
+  return authority;
+}
+
+async function readStore(file: string, hint: string): Promise<KeyPair> {
+  if (!existsSync(file)) throw new DevError(`${file} does not exist`, { hint });
+  try {
+    return await readKeyStore(await readFile(file));
+  } catch (cause) {
+    throw cause instanceof KeyStoreError ? new DevError(`${file} cannot be used: ${cause.message}`, { cause }) : cause;
+  }
+}
+
+/** Reports a refusal of the file system as an obstacle, not as a bug. */
+async function explained<T>(work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (cause) {
+    if (!(cause instanceof Error && 'syscall' in cause)) throw cause;
+    throw new DevError(cause.message, { cause, hint: '--dir must be a directory that you may read and write' });
+  }
+}
