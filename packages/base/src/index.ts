@@ -37,4 +37,5 @@ export type { Timer, Timers } from './ports/timers.ts';
 export type { TlsClientOptions, TlsVersion } from './ports/tls.ts';
 export { ANONYMOUS_PRINCIPAL, userPrincipal } from './principal.ts';
 export { SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, type ScramKeys, scramKeys } from './scram-keys.ts';
+export { printable, printableLines } from './printable.ts';
 export { randomUuid, uuidFromBytes, uuidToBytes } from './uuid.ts';

@@ -1,4 +1,5 @@
 import { createInterface } from 'node:readline';
+import { printable, printableLines } from '@moldau/base';
 import type { Admin, Client } from '@moldau/client';
 import { createColors } from 'picocolors';
 import { bootstrapAddresses } from './bootstrap.ts';
@@ -148,7 +149,7 @@ export class Context {
   note(text: string): void {
     if (this.options.quiet === true) return;
     this.#progress?.erase();
-    this.io.stderr.write(`${text}\n`);
+    this.io.stderr.write(`${printable(text)}\n`);
   }
 
   /**
@@ -163,9 +164,10 @@ export class Context {
     }
     const colors = createColors(this.#hasColor());
     const subject = name === undefined || message.includes(name) ? '' : `${name}: `;
-    this.io.stderr.write(`${colors.red('error')}: ${subject}${message}\n`);
+    // Further lines of a message are indented, so that a server's text cannot pass for a hint.
+    this.io.stderr.write(`${colors.red('error')}: ${printableLines(subject + message).replaceAll('\n', '\n    ')}\n`);
     if (code !== 'USAGE' && code !== 'FAILED') this.io.stderr.write(`  why: ${code}\n`);
-    if (hint !== undefined && hint !== '') this.io.stderr.write(`  try: ${hint}\n`);
+    if (hint !== undefined && hint !== '') this.io.stderr.write(`  try: ${printable(hint)}\n`);
   }
 
   /** Colors the text green or red, if stdout shows colors. */
@@ -195,7 +197,7 @@ export class Context {
     const answer = await new Promise<string>((resolve) => {
       signal.addEventListener('abort', () => resolve(''), { once: true });
       lines.once('close', () => resolve(''));
-      lines.question(question, resolve);
+      lines.question(printable(question), resolve);
     });
     lines.close();
     return answer;

@@ -1,4 +1,8 @@
+import { printable, printableLines } from '@moldau/base';
+
 const LEVEL_WIDTH = 5;
+/** Other values are quoted, so that a client's text cannot pass for further fields. */
+const ONE_WORD = /^[^\s"]+$/;
 
 /**
  * Formats an event for people: `12:30:01.123 warn  disk is slow path=/data latencyMs=812`, followed by the stack of an
@@ -7,13 +11,13 @@ const LEVEL_WIDTH = 5;
 export function humanLine(json: string): string {
   const { time, level, event, err, ...fields } = JSON.parse(json) as Record<string, unknown>;
   const shown = Object.entries(fields).map(
-    ([name, value]) => `${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`,
+    ([name, value]) => `${name}=${typeof value === 'string' && ONE_WORD.test(value) ? value : JSON.stringify(value)}`,
   );
   const head = [String(time).slice(11, 23), String(level).padEnd(LEVEL_WIDTH), String(event), ...shown].join(' ');
-  return `${head}\n${stackOf(err)}`;
+  return `${printable(head)}\n${stackOf(err)}`;
 }
 
 function stackOf(err: unknown): string {
   if (typeof err !== 'object' || err === null || !('stack' in err)) return '';
-  return `${String(err.stack).replace(/^/gm, '  ')}\n`;
+  return `${printableLines(String(err.stack)).replace(/^/gm, '  ')}\n`;
 }

@@ -56,3 +56,13 @@ test('pino logger: readable lines show the fields, and the stack of an error bel
     /^\d\d:\d\d:\d\d\.\d{3} warn {2}disk is slow path=\/data latencyMs=812\n {2}Error: why\n {6}at /,
   );
 });
+
+test('logger: text of a client adds neither lines, fields nor control characters to a readable line', () => {
+  const text = logged({ human: true }, (logger) =>
+    logger.warn('refused', { clientId: 'a user=root\n12:00', group: '\u001b[2J\u009b', err: new Error('\u0007\rx') }),
+  );
+  expect(text.slice(19).split('\n', 2)).toEqual([
+    String.raw`refused clientId="a user=root\n12:00" group=\u001b[2J\u009b`,
+    String.raw`  Error: \u0007\u000dx`,
+  ]);
+});

@@ -85,7 +85,8 @@ export async function checkRun(context: Context, file: string): Promise<number> 
 
 async function showOutcome(context: Context, { verdict, historyFile, reportFile }: ChaosOutcome): Promise<number> {
   const { checks } = verdict;
-  context.note(`history: ${historyFile}\nreport:  ${reportFile}`);
+  context.note(`history: ${historyFile}`);
+  context.note(`report:  ${reportFile}`);
   await context.show({ ...CHECKS, items: checks });
   const violated = checks.filter(({ result }) => result === 'violated');
   for (const { name, findings } of violated) {

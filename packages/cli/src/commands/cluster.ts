@@ -108,7 +108,7 @@ async function showHealth(context: Context, items: readonly Check[]): Promise<nu
       { header: 'CHECK', value: (each) => each.check },
       { header: 'DETAIL', value: (each) => each.detail },
       // Last column: the escape codes of the colors would count as width.
-      { header: 'OK', value: (each) => context.paint(each.ok, each.ok ? 'yes' : 'NO') },
+      { header: 'OK', value: (each) => (each.ok ? 'yes' : 'NO'), paint: (text, { ok }) => context.paint(ok, text) },
     ],
   });
   return items.every(({ ok }) => ok) ? EXIT.done : EXIT.no;

@@ -14,7 +14,7 @@ export interface RecordPrinter {
 
 /** @param format value of `-f`; undefined prints each value on a line @throws CliError for an invalid format */
 export function recordPrinter(context: Context, format: string | undefined): RecordPrinter {
-  const render = recordFormat(format ?? '%v\n');
+  const render = recordFormat(format ?? '%v\n', { isTerminal: context.io.stdout.isTTY });
   if (context.options.output === 'table') {
     return {
       print: (messages) => write(context.io.stdout, Buffer.concat(messages.map(render))),

@@ -1,3 +1,5 @@
+import { printableLines } from '@moldau/base';
+
 /** One failure, in JSON output. */
 export interface JsonError {
   readonly code: string;
@@ -12,7 +14,13 @@ export interface JsonError {
  * that.
  */
 export function toJson(value: unknown, indent?: number): string {
-  return JSON.stringify(value, (_, each: unknown) => (typeof each === 'bigint' ? bigintJson(each) : each), indent);
+  const json = JSON.stringify(
+    value,
+    (_, each: unknown) => (typeof each === 'bigint' ? bigintJson(each) : each),
+    indent,
+  );
+  // JSON itself escapes only the control characters of ASCII.
+  return printableLines(json);
 }
 
 /** The document that every command prints with `-o json`, also after a failure. */

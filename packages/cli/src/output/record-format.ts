@@ -1,3 +1,4 @@
+import { printableLines } from '@moldau/base';
 import type { Message } from '@moldau/client';
 import { usageError } from '../cli-error.ts';
 import { unescaped } from '../input/escapes.ts';
@@ -20,11 +21,15 @@ export const FORMAT_HELP =
   '%t topic, %p partition, %o offset, %k key, %v value, %h headers, %d time, %% a percent sign; \\n and \\t. No line end is added';
 
 /**
- * Returns a function that prints a record by a printf-like format. Keys and values are written unchanged.
+ * Returns a function that prints a record by a printf-like format. Keys and values are written unchanged, except to
+ * a terminal, which would obey their control characters.
  *
  * @throws CliError
  */
-export function recordFormat(format: string): (message: Message) => Uint8Array {
+export function recordFormat(
+  format: string,
+  { isTerminal = false }: { readonly isTerminal?: boolean | undefined } = {},
+): (message: Message) => Uint8Array {
   const parts: (string | ((message: Message) => string | Uint8Array))[] = [];
   for (const [token, escaped, verb] of format.matchAll(/\\(.)|%(.?)|[^\\%]+|\\$/gsu)) {
     if (escaped !== undefined) parts.push(unescaped(token));
@@ -33,7 +38,7 @@ export function recordFormat(format: string): (message: Message) => Uint8Array {
     else {
       const show = VERBS[verb];
       if (show === undefined) throw usageError(`${token} is not part of the format`, FORMAT_HELP);
-      parts.push(show);
+      parts.push(isTerminal ? (message) => printableLines(Buffer.from(show(message)).toString()) : show);
     }
   }
   return (message) => Buffer.concat(parts.map((part) => bytesOf(typeof part === 'string' ? part : part(message))));

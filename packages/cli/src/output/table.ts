@@ -1,9 +1,13 @@
+import { printable } from '@moldau/base';
+
 /** One column of a table: its header and its value for an item. */
 export interface Column<T> {
   readonly header: string;
   readonly value: (item: T) => string | number | bigint | boolean;
   /** Whether the column is right-aligned, as numbers are. */
   readonly right?: boolean;
+  /** Colors the text of a cell. A value cannot do that, because its control characters are escaped. */
+  readonly paint?: (text: string, item: T) => string;
 }
 
 const GAP = '  ';
@@ -25,7 +29,7 @@ export class Table<T> {
 
   /** Returns the text of these rows; the first time with the headers above them. */
   rows(items: readonly T[]): string {
-    const rows = items.map((item) => this.#columns.map((column) => cell(column.value(item))));
+    const rows = items.map((item) => this.#columns.map((column) => cell(column, item)));
     const all = [...this.#headers, ...rows];
     this.#headers = [];
     for (const row of all) {
@@ -47,7 +51,7 @@ export class Table<T> {
 }
 
 /** An empty cell would shift the columns for programs that split at spaces. */
-function cell(value: string | number | bigint | boolean): string {
-  const text = String(value);
-  return text === '' ? '-' : text;
+function cell<T>({ value, paint }: Column<T>, item: T): string {
+  const text = printable(String(value(item))) || '-';
+  return paint?.(text, item) ?? text;
 }

@@ -1,3 +1,4 @@
+import { printable } from '@moldau/base';
 import type pc from 'picocolors';
 import type { NodeStatus } from '../supervisor/control.ts';
 
@@ -85,5 +86,5 @@ function partitionLine({ partition, leader, replicas, isr, highWatermark }: Part
 
 function orderLine({ symbol, date, side, quantity, price }: OrderView, colors: Colors): string {
   const sided = side === 'buy' ? colors.green('buy ') : colors.red('sell');
-  return `${date}  ${sided} ${String(quantity).padStart(4)} ${symbol.padEnd(6)} at ${price.toFixed(2).padStart(9)}`;
+  return `${printable(date)}  ${sided} ${String(quantity).padStart(4)} ${printable(symbol).padEnd(6)} at ${price.toFixed(2).padStart(9)}`;
 }
