@@ -13,11 +13,13 @@ import { KafkaRpc } from './kafka/kafka-rpc.ts';
 import type { ClientPorts } from './ports.ts';
 import { Producer } from './producer/producer.ts';
 import type { ProducerOptions } from './producer/producer-options.ts';
+import { Credentials } from './security/credentials.ts';
+import { type ClientSecurity, checkSecurity } from './security/security-options.ts';
 import { throwIfAborted } from './waiting.ts';
 import { Worker } from './worker/worker.ts';
 import type { Job, WorkerOptions } from './worker/worker-options.ts';
 
-export interface ClientOptions {
+export interface ClientOptions extends Pick<ClientSecurity, 'sasl'> {
   /**
    * Addresses of some brokers. The client finds the others through them. `host:port` is a gRPC listener of a Moldau
    * cluster, `kafka://host:port` a Kafka listener of any cluster. All addresses of a list use the same protocol.
@@ -61,13 +63,20 @@ export class Client {
   constructor(ports: ClientPorts, options: ClientOptions) {
     checkObject('options', options);
     if (options.clientId !== undefined) checkText('clientId', options.clientId);
+    checkSecurity(options);
+    if ('tls' in options && options.tls)
+      throw new MoldauError(
+        'INVALID_ARGUMENT',
+        'tls is an option of createClient: new Client uses its ports as they are',
+      );
     const bootstrap = parseBootstrap(options.bootstrap);
     throwIfAborted(options.signal);
     this.#ports = ports;
     const { clientId = 'moldau' } = options;
     this.#isKafka = bootstrap.protocol === 'kafka';
-    const rpc = this.#isKafka ? kafkaRpc(ports, clientId) : ports.rpc;
-    this.#connections = new Connections({ rpc, logger: ports.logger }, clientId);
+    const credentials = options.sasl && new Credentials(ports, options.sasl);
+    const rpc = this.#isKafka ? kafkaRpc(ports, clientId, credentials) : ports.rpc;
+    this.#connections = new Connections({ rpc, logger: ports.logger }, clientId, credentials);
     this.#calls = new BrokerCalls(ports, this.#connections, {
       bootstrap,
       attemptTimeoutMs: options.attemptTimeoutMs ?? ATTEMPT_TIMEOUT_MS,
@@ -170,9 +179,9 @@ export class Client {
 const CLIENT_ID_BYTES_MAX = 1_024;
 
 /** @throws MoldauError INVALID_ARGUMENT */
-function kafkaRpc({ byteStreams, ...ports }: ClientPorts, clientId: string): KafkaRpc {
+function kafkaRpc({ byteStreams, ...ports }: ClientPorts, clientId: string, credentials?: Credentials): KafkaRpc {
   if (utf8Encode(clientId).length > CLIENT_ID_BYTES_MAX)
     throw new MoldauError('INVALID_ARGUMENT', `clientId has more than ${CLIENT_ID_BYTES_MAX} bytes`);
-  if (byteStreams !== undefined) return new KafkaRpc({ ...ports, byteStreams });
+  if (byteStreams !== undefined) return new KafkaRpc({ ...ports, byteStreams, credentials });
   throw new MoldauError('INVALID_ARGUMENT', 'kafka:// addresses need the port byteStreams: pass it to the client');
 }

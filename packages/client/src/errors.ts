@@ -8,6 +8,7 @@ import { type ErrorCode, errorCodeFromNumber, isRetriable, RequestError, RpcErro
  * - `OUTCOME_UNKNOWN`: the records were sent and not acknowledged. The log may contain them, so sending them again may
  *   create duplicates.
  * - `UNREACHABLE`: no broker could be reached.
+ * - `AUTHENTICATION_FAILED`: a login or a certificate was refused, by a broker or by this client.
  * - `INVALID_ARGUMENT`: the arguments of the call are invalid.
  * - `BAD_RECORD`: a codec rejected a record, or a part of it is not bytes.
  * - `LOG_TRUNCATED`: the log no longer contains records that this consumer has delivered.
@@ -20,6 +21,7 @@ export type ClientErrorCode =
   | 'TIMED_OUT'
   | 'OUTCOME_UNKNOWN'
   | 'UNREACHABLE'
+  | 'AUTHENTICATION_FAILED'
   | 'INVALID_ARGUMENT'
   | 'BAD_RECORD'
   | 'LOG_TRUNCATED'
@@ -86,6 +88,7 @@ function isCodeRetriable(code: ClientErrorCode): boolean {
     case 'ABORTED':
     case 'CLOSED':
     case 'OUTCOME_UNKNOWN':
+    case 'AUTHENTICATION_FAILED':
     case 'INVALID_ARGUMENT':
     case 'BAD_RECORD':
     case 'LOG_TRUNCATED':
@@ -118,6 +121,8 @@ export function errorFromCall(error: unknown, details: MoldauErrorDetails = {}):
         ...details,
         cause: error,
       });
+    case 'unauthenticated':
+      return new MoldauError('AUTHENTICATION_FAILED', error.message, { ...details, cause: error });
     case 'failed':
       return new MoldauError('UNKNOWN_SERVER_ERROR', `the broker failed: ${error.message}`, {
         ...details,

@@ -1,9 +1,10 @@
-export type { AbortSignalLike, Codec } from '@moldau/base';
+export type { AbortSignalLike, Codec, TlsClientOptions } from '@moldau/base';
 export type { RecordHeader } from '@moldau/records';
 export { Admin, type AdminOptions, type ChangeOptions } from './admin/admin.ts';
 export type * from './admin/admin-types.ts';
 export type * from './admin/group-types.ts';
 export type * from './admin/transaction-types.ts';
+export type { NewPassword, UserDescription } from './admin/user-admin.ts';
 export { Client, type ClientOptions } from './client.ts';
 export { bytes, float64, int32, int64, json, string } from './codec.ts';
 export { Consumer, type MessageBatch } from './consumer/consumer.ts';
@@ -31,6 +32,13 @@ export { partitionOfKey } from './producer/partitioner.ts';
 export { Producer } from './producer/producer.ts';
 export type { Acks, CompressionType, DeliveryReport, ProducerOptions } from './producer/producer-options.ts';
 export type { HeadersInit, Message, ProducerRecord, RecordMetadata } from './record.ts';
+export type {
+  ClientSecurity,
+  OAuthLogin,
+  PasswordLogin,
+  SaslOptions,
+  ScramMechanismName,
+} from './security/security-options.ts';
 export { type OffsetCommitter, Transaction } from './transactions/transaction.ts';
 export { Worker } from './worker/worker.ts';
 export type { Job, WorkerBackoff, WorkerOptions } from './worker/worker-options.ts';

@@ -1,17 +1,23 @@
-import type { Logger } from '@moldau/base';
+import type { Logger, Ports, TlsClientOptions } from '@moldau/base';
 import {
   NodeByteStreams,
   NodeRandom,
   NodeTimers,
   nativeChecksum,
   nodeCompression,
+  nodeCrypto,
   pinoLogger,
   systemClock,
+  tlsErrorText,
 } from '@moldau/host';
 import { GrpcRpc } from '@moldau/rpc';
+import { checkObject } from './checks.ts';
 import { Client, type ClientOptions } from './client.ts';
+import { parseBootstrap } from './cluster/bootstrap.ts';
+import { MoldauError } from './errors.ts';
+import { type ClientSecurity, checkSecurity } from './security/security-options.ts';
 
-export interface NodeClientOptions extends ClientOptions {
+export interface NodeClientOptions extends ClientOptions, ClientSecurity {
   /** Default: warnings and errors on standard error, as text in a terminal and as JSON lines elsewhere. */
   readonly logger?: Logger;
 }
@@ -22,16 +28,34 @@ export interface NodeClientOptions extends ClientOptions {
  * @throws MoldauError INVALID_ARGUMENT, ABORTED
  */
 export function createClient(options: NodeClientOptions): Client {
-  const logger = options?.logger ?? pinoLogger({ level: 'warn' });
+  checkObject('options', options);
+  checkSecurity(options);
+  const { tls: wanted, ...others } = options;
+  const tls = wanted === true ? {} : wanted || undefined;
+  if (tls === undefined && options.sasl !== undefined && parseBootstrap(options.bootstrap).protocol === 'grpc') {
+    const why = 'it sends the password or token itself, also with SCRAM. Add TLS, or use a kafka:// address';
+    throw new MoldauError('INVALID_ARGUMENT', `a login over gRPC needs TLS: ${why}`);
+  }
+  const logger = options.logger ?? pinoLogger({ level: 'warn' });
   const ports = {
     clock: systemClock,
     timers: new NodeTimers(systemClock),
     random: new NodeRandom(),
-    rpc: new GrpcRpc(systemClock, logger),
-    byteStreams: new NodeByteStreams(),
+    ...network(tls, logger),
     checksum: nativeChecksum,
     compression: nodeCompression,
+    crypto: nodeCrypto,
     logger,
   };
-  return new Client(ports, options);
+  return new Client(ports, others);
+}
+
+function network(tls: TlsClientOptions | undefined, logger: Logger): Pick<Ports, 'rpc' | 'byteStreams'> {
+  try {
+    return { rpc: new GrpcRpc(systemClock, logger, { tls }), byteStreams: new NodeByteStreams({ tls }) };
+  } catch (cause) {
+    if (!(cause instanceof Error)) throw cause;
+    const message = `the key or certificate of tls cannot be used (${tlsErrorText(cause)}): check them and tls.passphrase`;
+    throw new MoldauError('INVALID_ARGUMENT', message, { cause });
+  }
 }

@@ -1,4 +1,5 @@
 import type { Ports } from '@moldau/base';
+import { MoldauError } from './errors.ts';
 
 /**
  * Interfaces to the outside that a client uses. `createClient` passes the real ones; the simulator and tests pass
@@ -7,4 +8,12 @@ import type { Ports } from '@moldau/base';
 export type ClientPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'rpc' | 'checksum' | 'compression' | 'logger'> & {
   /** Required for clusters that the client reaches by the Kafka protocol. */
   readonly byteStreams?: Ports['byteStreams'];
+  /** Required for SCRAM, and for setting passwords. */
+  readonly crypto?: Ports['crypto'];
 };
+
+/** @throws MoldauError INVALID_ARGUMENT */
+export function cryptoOf({ crypto }: ClientPorts): Ports['crypto'] {
+  if (crypto !== undefined) return crypto;
+  throw new MoldauError('INVALID_ARGUMENT', 'passwords need the port crypto: pass it to the client');
+}

@@ -64,7 +64,8 @@ test.each<readonly [unknown, RegExp]>([
   ['127.0.0.1:9092', /bootstrap must be a list of addresses/],
   [[], /the bootstrap list is empty/],
   [['kafka://a'], /no host:port/],
-  [['kafka+ssl://a:1'], /no TLS and SASL yet/],
+  [['kafka+ssl://a:1'], /use the options tls and sasl/],
+  [['kafka://ann:secret@a:1'], /^an address cannot contain a login: use the option sasl$/],
   [['http://a:1'], /there is no protocol http:/],
   [['a:1', 'kafka://b:1'], /has another protocol/],
 ])('bootstrap list: %j is refused', (bootstrap, message) => {

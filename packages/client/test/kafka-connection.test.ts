@@ -83,7 +83,7 @@ test('Kafka connection: the error says that the server is not a broker', async (
 });
 
 test('Kafka connection: the error mentions TLS or SASL if the listener may require it', async () => {
-  expect(await list(clientOf(() => 'end'))).toMatch(/is it a Kafka listener without TLS\?/);
+  expect(await list(clientOf(() => 'end'))).toMatch(/do both sides or neither use TLS\?/);
   const login = clientOf((apiKey, correlationId, apiVersion) =>
     apiKey === apiVersions.key ? versions(correlationId, apiVersion) : 'end',
   );

@@ -1,5 +1,12 @@
 import { type AbortSignalLike, errorCodeFromNumber, NO_ERROR, type RpcChannel, type UnaryMethod } from '@moldau/base';
-import { ApiService, type MetadataResponse, type Outcome, type QuorumReplica } from '@moldau/proto';
+import {
+  ApiService,
+  type DescribedScramUser,
+  type MetadataResponse,
+  type Outcome,
+  type QuorumReplica,
+  type ScramOutcome,
+} from '@moldau/proto';
 import { checkList, checkNumber, checkObject, checkPartition, checkPartitions, checkText } from '../checks.ts';
 import { deleteRecords } from '../cluster/delete-records.ts';
 import { describedMetadata } from '../cluster/described-metadata.ts';
@@ -32,6 +39,7 @@ import { alterGroupOffsets, deleteGroup, deleteGroupOffsets, describeGroup, list
 import type { GroupDescription, GroupListing, GroupOffset } from './group-types.ts';
 import { abortTransaction, describeTransaction, listTransactions } from './transaction-admin.ts';
 import type { TransactionDescription, TransactionListing } from './transaction-types.ts';
+import { checkNewPassword, type NewPassword, passwordChange, type UserDescription, userOf } from './user-admin.ts';
 
 export interface AdminOptions {
   readonly signal?: AbortSignalLike | undefined;
@@ -56,6 +64,7 @@ const MADE_ONCE: ReadonlySet<string> = new Set(
     ApiService.createTopics,
     ApiService.deleteTopics,
     ApiService.createPartitions,
+    ApiService.alterScramCredentials,
     ApiService.addVoter,
     ApiService.removeVoter,
   ].map(({ path }) => path),
@@ -271,6 +280,48 @@ export class Admin {
    */
   async replaceLogDir(brokerId: number, logDir: string, options: AdminOptions = {}): Promise<void> {
     await this.#askBroker(brokerId, ApiService.replaceLogDir, { logDir }, options);
+  }
+
+  /** Describes users that have a password, sorted; all if no names are given. @throws MoldauError RESOURCE_NOT_FOUND */
+  async describeUsers(names: readonly string[] = [], options: AdminOptions = {}): Promise<readonly UserDescription[]> {
+    const users = await this.#users(names, options);
+    throwRefusedUsers(users);
+    return users
+      .map(({ user, credentials }) => userOf(user, credentials))
+      .sort((left, right) => (left.name < right.name ? -1 : 1));
+  }
+
+  /**
+   * Creates a user, or replaces the password. The brokers get a salted hash, which allows a SCRAM login: use TLS.
+   *
+   * @throws MoldauError UNACCEPTABLE_CREDENTIAL
+   */
+  async setPassword(user: NewPassword, options: AdminOptions = {}): Promise<UserDescription> {
+    checkNewPassword(user);
+    const found = (await this.#users([user.name], options)).filter(({ outcome }) => !isUnknownUser(outcome));
+    throwRefusedUsers(found);
+    const change = await passwordChange(this.#source.ports, user, found[0]?.credentials ?? []);
+    throwRefusedUsers((await this.#change(ApiService.alterScramCredentials, change, options)).outcomes);
+    return userOf(user.name, change.upsertions);
+  }
+
+  /** Deletes the passwords of up to 50 users. Their ACLs stay. @throws MoldauError RESOURCE_NOT_FOUND */
+  async deleteUsers(names: readonly string[], options: AdminOptions = {}): Promise<void> {
+    checkList('names', names);
+    // For the brokers, an empty list means all users.
+    if (names.length === 0) return;
+    const users = await this.#users(names, options);
+    const deletions = users.flatMap(({ user, credentials }) =>
+      credentials.map(({ mechanism }) => ({ user, mechanism })),
+    );
+    const { outcomes } = await this.#change(ApiService.alterScramCredentials, { deletions, upsertions: [] }, options);
+    throwRefusedUsers([...outcomes, ...users.filter(({ credentials }) => credentials.length === 0)]);
+  }
+
+  async #users(names: readonly string[], options: AdminOptions): Promise<readonly DescribedScramUser[]> {
+    checkList('names', names);
+    for (const [index, name] of names.entries()) checkText(`names[${index}]`, name);
+    return (await this.#ask(ApiService.describeScramCredentials, { users: [...new Set(names)] }, options)).users;
   }
 
   /** Describes the quorum of controllers. */
@@ -564,6 +615,20 @@ function throwRefused(asked: readonly Asked[], outcomes: readonly (Outcome | und
   });
   const first = items.find((item) => item.error !== undefined)?.error;
   if (first !== undefined) throw new PartialFailureError(first, items);
+}
+
+/** @throws PartialFailureError */
+function throwRefusedUsers(users: readonly ScramOutcome[]): void {
+  throwRefused(
+    users.map(({ user }) => ({ name: user, topic: undefined })),
+    users.map(({ user, outcome }) =>
+      outcome && isUnknownUser(outcome) ? { ...outcome, message: `there is no user ${user}` } : outcome,
+    ),
+  );
+}
+
+function isUnknownUser(outcome: Outcome | undefined): boolean {
+  return outcome !== undefined && errorCodeFromNumber(outcome.errorCode) === 'RESOURCE_NOT_FOUND';
 }
 
 function memberOf({ nodeId, directoryId, address, logEndOffset, lastContactMs }: QuorumReplica): QuorumMember {

@@ -34,6 +34,7 @@ export function parseBootstrap(bootstrap: unknown): Bootstrap {
 }
 
 function partsOf(given: unknown): { readonly protocol: WireProtocol | undefined; readonly address: string } {
+  if (String(given).includes('@')) throw invalid('an address cannot contain a login: use the option sasl');
   const [, scheme, address = '', port] = ADDRESS.exec(String(given)) ?? [];
   if (!(Number(port) > 0 && Number(port) <= PORT_MAX))
     throw invalid(`'${String(given)}' in the bootstrap list is no host:port: ${EXAMPLE}`);
@@ -43,9 +44,7 @@ function partsOf(given: unknown): { readonly protocol: WireProtocol | undefined;
 function protocolOf(scheme: string): WireProtocol {
   if (scheme === 'kafka') return 'kafka';
   if (scheme.startsWith('kafka+'))
-    throw invalid(
-      `${scheme}:// is not supported: this client has no TLS and SASL yet, so use kafka:// and a listener without them`,
-    );
+    throw invalid(`${scheme}:// is not supported: write kafka://, and use the options tls and sasl`);
   throw invalid(`there is no protocol ${scheme}://: ${EXAMPLE}`);
 }
 

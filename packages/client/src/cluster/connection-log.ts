@@ -2,7 +2,7 @@ import type { Logger, Rpc, RpcChannel, RpcCloseCode, RpcStreamEvents } from '@mo
 import { RequestError, RpcError } from '@moldau/base';
 
 /** Close codes that mean a lost connection. The others are responses, or were caused by this client. */
-const LOSSES: ReadonlySet<RpcCloseCode> = new Set(['refused', 'broken', 'deadline']);
+const LOSSES: ReadonlySet<RpcCloseCode> = new Set(['refused', 'broken', 'deadline', 'unauthenticated']);
 
 /**
  * Logs which brokers this client reaches: changes as info, repeated failures as debug. It observes all calls and
@@ -10,18 +10,17 @@ const LOSSES: ReadonlySet<RpcCloseCode> = new Set(['refused', 'broken', 'deadlin
  */
 export class ConnectionLog {
   readonly #logger: Logger;
+  readonly #onRefused: () => void;
   readonly #reached = new Map<string, boolean>();
 
-  constructor(logger: Logger) {
+  /** @param onRefused called when a login or a certificate is refused */
+  constructor(logger: Logger, onRefused: () => void) {
+    this.#onRefused = onRefused;
     this.#logger = logger;
   }
 
   /** Connects, and returns a channel that reports to this log. */
-  connect(
-    rpc: Pick<Rpc, 'connect'>,
-    address: string,
-    options: { readonly purpose: string; readonly clientId: string },
-  ): RpcChannel {
+  connect(rpc: Pick<Rpc, 'connect'>, address: string, options: Parameters<Rpc['connect']>[1]): RpcChannel {
     const channel = rpc.connect(address, options);
     return {
       address,
@@ -62,6 +61,7 @@ export class ConnectionLog {
   }
 
   #ended(address: string, code: RpcCloseCode, reason: string): void {
+    if (code === 'unauthenticated') this.#onRefused();
     if (!LOSSES.has(code)) return;
     const wasReached = this.#reached.get(address);
     this.#reached.set(address, false);

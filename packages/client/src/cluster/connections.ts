@@ -1,6 +1,7 @@
 import type { Rpc, RpcChannel } from '@moldau/base';
 import { MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
+import type { Credentials } from '../security/credentials.ts';
 import { ConnectionLog } from './connection-log.ts';
 
 /**
@@ -10,6 +11,7 @@ import { ConnectionLog } from './connection-log.ts';
 export class Connections {
   readonly #rpc: Pick<Rpc, 'connect'>;
   readonly #clientId: string;
+  readonly #credentials: Credentials | undefined;
   readonly #log: ConnectionLog;
   readonly #channels = new Map<string, RpcChannel>();
   #closed = false;
@@ -17,10 +19,12 @@ export class Connections {
   constructor(
     { rpc, logger }: { readonly rpc: Pick<Rpc, 'connect'>; readonly logger: ClientPorts['logger'] },
     clientId: string,
+    credentials?: Credentials,
   ) {
     this.#rpc = rpc;
     this.#clientId = clientId;
-    this.#log = new ConnectionLog(logger);
+    this.#credentials = credentials;
+    this.#log = new ConnectionLog(logger, () => credentials?.onRefused());
   }
 
   /** @throws MoldauError CLOSED, so that work that still runs when the client closes opens no new connection */
@@ -28,7 +32,12 @@ export class Connections {
     if (this.#closed) throw new MoldauError('CLOSED', 'the client is closed');
     const open = this.#channels.get(address);
     if (open !== undefined) return open;
-    const channel = this.#log.connect(this.#rpc, address, { purpose: 'client', clientId: this.#clientId });
+    const credentials = this.#credentials;
+    const channel = this.#log.connect(this.#rpc, address, {
+      purpose: 'client',
+      clientId: this.#clientId,
+      ...(credentials && { authorization: () => credentials.authorization() }),
+    });
     this.#channels.set(address, channel);
     return channel;
   }
@@ -37,5 +46,6 @@ export class Connections {
     this.#closed = true;
     for (const channel of this.#channels.values()) channel.close();
     this.#channels.clear();
+    this.#credentials?.close();
   }
 }

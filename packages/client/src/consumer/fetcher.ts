@@ -322,7 +322,8 @@ export class Fetcher {
   #onStreamLost(lane: Lane, reason: RpcCloseReason): void {
     const { topic, partition } = lane.reader;
     const error = errorFromCall(new RpcError(reason), { topic, partition });
-    if (reason.code === 'unimplemented' && error instanceof MoldauError) this.#fail(lane, error);
+    const isFinal = reason.code === 'unimplemented' || reason.code === 'unauthenticated';
+    if (isFinal && error instanceof MoldauError) this.#fail(lane, error);
     else this.#retry(lane, true);
   }
 

@@ -19,6 +19,7 @@ import { METADATA_CALLS } from './calls/metadata-calls.ts';
 import { OFFSET_CALLS } from './calls/offset-calls.ts';
 import { TOPIC_CALLS } from './calls/topic-calls.ts';
 import { TRANSACTION_CALLS } from './calls/transaction-calls.ts';
+import { USER_CALLS } from './calls/user-calls.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import type { KafkaCall, KafkaCallContext } from './kafka-call.ts';
 import { KafkaConnection, type KafkaPorts, type RequestFor } from './kafka-connection.ts';
@@ -33,9 +34,15 @@ export interface KafkaChannelParts {
 }
 
 const CALLS: ReadonlyMap<unknown, KafkaCall> = new Map(
-  [...METADATA_CALLS, ...TOPIC_CALLS, ...OFFSET_CALLS, ...GROUP_CALLS, ...TRANSACTION_CALLS, ...CLUSTER_CALLS].map(
-    (call) => [call.method, call],
-  ),
+  [
+    ...METADATA_CALLS,
+    ...TOPIC_CALLS,
+    ...OFFSET_CALLS,
+    ...GROUP_CALLS,
+    ...TRANSACTION_CALLS,
+    ...CLUSTER_CALLS,
+    ...USER_CALLS,
+  ].map((call) => [call.method, call]),
 );
 
 const CANCELLED: RpcCloseReason = { code: 'cancelled', message: 'the channel was closed' };

@@ -22,12 +22,15 @@ import {
   type ResponseOf,
   responseCorrelationId,
 } from '@moldau/protocol';
+import type { Credentials } from '../security/credentials.ts';
+import { logIn } from './kafka-login.ts';
 
 /** Ports of a connection. */
 export interface KafkaPorts {
   readonly byteStreams: ByteStreams;
   readonly timers: Timers;
   readonly logger: Logger;
+  readonly credentials?: Credentials | undefined;
 }
 
 /** Creates the request for the version that both sides support. */
@@ -57,15 +60,19 @@ interface Pending {
 const RESPONSE_BYTES_MAX = 256 * 1024 * 1024;
 /** Maximum time for the connection and its first response. */
 const OPEN_MS_MAX = 10_000;
+/** Maximum time for a login, including the wait for a token. */
+const LOGIN_MS_MAX = 40_000;
 /** Version of ApiVersions that brokers since 2.4 support. Older ones answer in version 0. */
 const API_VERSIONS_VERSION = 3;
 const UNSUPPORTED_VERSION = errorNumber('UNSUPPORTED_VERSION');
 const SOFTWARE = { clientSoftwareName: 'moldau', clientSoftwareVersion: '1' };
 
 /**
- * A connection to one broker. Its first request asks for the supported versions. Other requests wait for that, and are
- * then sent without waiting for one another. The broker answers in order. States: opening -> open -> closed; opening ->
- * closed.
+ * A connection to one broker. Its first request asks for the supported versions. Other requests wait for that and for
+ * the login, and are then sent without waiting for one another. The broker answers in order.
+ *
+ * States: opening -> open; with credentials opening -> loggingIn -> open -> loginDue -> loggingIn. It can close in each.
+ * A further login starts when a request waits and none is pending, so no request is lost if it is refused.
  */
 export class KafkaConnection {
   readonly address: string;
@@ -76,7 +83,10 @@ export class KafkaConnection {
   readonly #frames = new FrameSplitter(RESPONSE_BYTES_MAX);
   readonly #pending = new Map<number, Pending>();
   readonly #openTimer: Timer;
-  /** Requests that wait for the supported versions. */
+  #state: 'opening' | 'loggingIn' | 'open' | 'loginDue' = 'opening';
+  /** Ends the login that runs, or the session after it. */
+  #loginTimer: Timer | undefined;
+  /** Requests that wait until the connection is open. */
   #waiting: { readonly send: () => void; readonly fail: (error: unknown) => void }[] = [];
   #versions: ReadonlyMap<number, { readonly min: number; readonly max: number }> | undefined;
   #correlationNext = 0;
@@ -110,7 +120,8 @@ export class KafkaConnection {
 
   /** Whether the socket accepts more data. */
   ready(): boolean {
-    return !this.isClosed && (this.#versions === undefined || this.#stream.ready());
+    if (this.isClosed) return false;
+    return this.#state === 'opening' || (this.#waiting.length === 0 && this.#stream.ready());
   }
 
   /**
@@ -179,8 +190,11 @@ export class KafkaConnection {
 
   #inTurn(send: () => void, fail: (error: unknown) => void): void {
     if (this.#closed !== undefined) fail(new RpcError(this.#closed));
-    else if (this.#versions === undefined) this.#waiting.push({ send, fail });
-    else attempt(send, fail);
+    else if (this.#state === 'open') attempt(send, fail);
+    else {
+      this.#waiting.push({ send, fail });
+      this.#logInIfDue();
+    }
   }
 
   #send<A extends Api>(api: A, apiVersion: number, request: RequestInput<A>, pending: Pending | undefined): void {
@@ -196,14 +210,64 @@ export class KafkaConnection {
       const { errorCode, apiKeys } = decodeResponse(apiVersions, version, frame);
       if (errorCode === UNSUPPORTED_VERSION && version > 0) this.#negotiate(0);
       else if (errorCode !== NO_ERROR) throw new MalformedBytesError(`ApiVersions is answered with error ${errorCode}`);
-      else this.#open(new Map(apiKeys.map(({ apiKey, minVersion: min, maxVersion: max }) => [apiKey, { min, max }])));
+      else
+        this.#onVersions(
+          new Map(apiKeys.map(({ apiKey, minVersion: min, maxVersion: max }) => [apiKey, { min, max }])),
+        );
     };
     this.#send(apiVersions, version, SOFTWARE, { read, fail: () => undefined });
   }
 
-  #open(versions: ReadonlyMap<number, { readonly min: number; readonly max: number }>): void {
+  #onVersions(versions: ReadonlyMap<number, { readonly min: number; readonly max: number }>): void {
     this.#openTimer.cancel();
     this.#versions = versions;
+    const { credentials } = this.#ports;
+    if (credentials === undefined) this.#open();
+    else this.#logIn(credentials);
+  }
+
+  #logInIfDue(): void {
+    const { credentials } = this.#ports;
+    const isDue = this.#state === 'loginDue' && this.#waiting.length > 0 && this.#pending.size === 0;
+    if (isDue && credentials !== undefined) this.#logIn(credentials);
+  }
+
+  #logIn(credentials: Credentials): void {
+    const login = `the ${credentials.mechanism} login at ${this.address}`;
+    this.#state = 'loggingIn';
+    this.#loginTimer = this.#ports.timers.after(LOGIN_MS_MAX, () =>
+      this.#fail({ code: 'refused', message: `${login} did not end within ${LOGIN_MS_MAX} ms` }),
+    );
+    logIn(credentials, (api, request) => this.#askAtOnce(api, request)).then(
+      (sessionMs) => this.#onLoggedIn(sessionMs),
+      (error: Error) => {
+        const code = error instanceof RpcError ? error.code : 'unauthenticated';
+        this.#fail({ code, message: `${login} failed: ${error.message}` });
+      },
+    );
+  }
+
+  #askAtOnce<A extends Api>(api: A, request: RequestInput<A>): Promise<ResponseOf<A>> {
+    return new Promise((resolve, fail) => {
+      if (this.#closed !== undefined) throw new RpcError(this.#closed);
+      const version = this.#versionOf(api);
+      this.#send(api, version, request, { read: (frame) => resolve(decodeResponse(api, version, frame)), fail });
+    });
+  }
+
+  #onLoggedIn(sessionMs: number | undefined): void {
+    if (this.#closed !== undefined) return;
+    this.#loginTimer?.cancel();
+    if (sessionMs !== undefined) {
+      this.#loginTimer = this.#ports.timers.after(sessionMs, () => {
+        this.#state = 'loginDue';
+      });
+    }
+    this.#open();
+  }
+
+  #open(): void {
+    this.#state = 'open';
     for (const { send, fail } of this.#waiting.splice(0)) attempt(send, fail);
     if (this.#isEnding) this.#stream.end();
     else this.#events.onReady();
@@ -241,23 +305,26 @@ export class KafkaConnection {
     // Deleted after decoding: if that fails, this request fails with all others.
     pending.read(frame);
     this.#pending.delete(correlationId);
+    this.#logInIfDue();
   }
 
   /**
-   * Returns the reason of a lost connection. Before the versions are known no request was sent, so `refused` means that
-   * nothing was changed.
+   * Returns the reason of a lost connection. Before the versions are known and during a login no request is pending, so
+   * `refused` means that nothing was changed.
    */
   #lossOf({ code, message }: RpcCloseReason): RpcCloseReason {
-    if (this.#isEnding) return { code, message };
+    if (this.#isEnding || code === 'unauthenticated') return { code, message };
+    if (this.#state === 'loggingIn')
+      return { code: 'refused', message: `${this.address} closed the connection during the login (${message})` };
     if (this.#versions === undefined && code !== 'refused') {
-      const hint = 'is it a Kafka listener without TLS?';
+      const hint = 'is it a Kafka listener, and do both sides or neither use TLS?';
       return {
         code: 'refused',
         message: `${this.address} closed the connection before it answered: ${hint} (${message})`,
       };
     }
     if (code !== 'ended') return { code, message };
-    const hint = this.#isAnswered ? '' : ': perhaps it wants a login (SASL), which this client does not support yet';
+    const hint = this.#isAnswered || this.#ports.credentials ? '' : ': perhaps it wants a login (SASL)';
     return { code: 'broken', message: `${this.address} closed the connection${hint}` };
   }
 
@@ -265,6 +332,7 @@ export class KafkaConnection {
     if (this.#closed !== undefined) return;
     this.#closed = reason;
     this.#openTimer.cancel();
+    this.#loginTimer?.cancel();
     this.#stream.destroy();
     const lost = [...this.#pending.values(), ...this.#waiting.splice(0)];
     this.#pending.clear();

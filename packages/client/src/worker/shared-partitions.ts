@@ -167,6 +167,8 @@ export class SharedPartitions {
         onClose: ({ code, message }) => {
           if (!isCurrent()) return;
           if (code === 'unimplemented') this.#events.onFailure(unsupported(message));
+          else if (code === 'unauthenticated')
+            this.#events.onFailure(new MoldauError('AUTHENTICATION_FAILED', message));
           else this.#retry(lane);
         },
       },

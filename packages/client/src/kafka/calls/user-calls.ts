@@ -1,0 +1,55 @@
+import { errorNumber, NO_ERROR } from '@moldau/base';
+import {
+  ApiService,
+  type RemoveScramCredentialRecord,
+  type ScramMechanism,
+  type ScramOutcome,
+  type ScramUpsertion,
+} from '@moldau/proto';
+import { alterUserScramCredentials, describeUserScramCredentials } from '@moldau/protocol';
+import { inRequests, type KafkaCall, type KafkaCallContext, kafkaCall, throwRefusal } from '../kafka-call.ts';
+import { outcomeOf } from './topic-calls.ts';
+
+type Change = ScramUpsertion | RemoveScramCredentialRecord;
+
+/** In the order of Kafka's numbers. */
+const MECHANISMS: readonly ScramMechanism[] = ['unspecified', 'sha-256', 'sha-512'];
+const DUPLICATE_RESOURCE = errorNumber('DUPLICATE_RESOURCE');
+
+export const USER_CALLS: readonly KafkaCall[] = [
+  kafkaCall(ApiService.describeScramCredentials, async ({ users }, { ask }) => {
+    const wanted = users.length === 0 ? null : users.map((name) => ({ name }));
+    const { errorCode, errorMessage, results } = await ask(describeUserScramCredentials, () => ({ users: wanted }));
+    throwRefusal(errorCode, errorMessage);
+    return {
+      users: results.map((result) => ({
+        user: result.user,
+        outcome: outcomeOf(result),
+        credentials: result.credentialInfos.map(({ mechanism, iterations }) => {
+          return { mechanism: MECHANISMS[mechanism] ?? 'unspecified', iterations };
+        }),
+      })),
+    };
+  }),
+
+  kafkaCall(ApiService.alterScramCredentials, async ({ upsertions, deletions }, context) => {
+    const changes = [...upsertions, ...deletions];
+    const outcomes = new Map((await alter(changes, context)).map((each) => [each.user, each]));
+    // Kafka changes only one credential of a user in a request. Moldau changes all of them together.
+    const apart = changes.filter(({ user }) => outcomes.get(user)?.outcome?.errorCode === DUPLICATE_RESOURCE);
+    for (const [index, part] of inRequests(apart, ({ user }) => user).entries()) {
+      const left = part.filter(({ user }) => index === 0 || outcomes.get(user)?.outcome?.errorCode === NO_ERROR);
+      for (const each of await alter(left, context)) outcomes.set(each.user, each);
+    }
+    return { metadataOffset: 0, outcomes: [...outcomes.values()], notice: '' };
+  }),
+];
+
+async function alter(changes: readonly Change[], { ask }: KafkaCallContext): Promise<readonly ScramOutcome[]> {
+  const named = changes.map((each) => ({ ...each, name: each.user, mechanism: MECHANISMS.indexOf(each.mechanism) }));
+  const { results } = await ask(alterUserScramCredentials, () => ({
+    deletions: named.filter((each) => !('salt' in each)),
+    upsertions: named.filter((each) => 'salt' in each),
+  }));
+  return results.map((result) => ({ user: result.user, outcome: outcomeOf(result) }));
+}

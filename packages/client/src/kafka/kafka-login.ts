@@ -1,0 +1,36 @@
+import { errorCodeFromNumber, NO_ERROR, RequestError } from '@moldau/base';
+import { type Api, type RequestInput, type ResponseOf, saslAuthenticate, saslHandshake } from '@moldau/protocol';
+import type { Credentials } from '../security/credentials.ts';
+
+/** Sends a request ahead of those that wait for the login. */
+type Ask = <A extends Api>(api: A, request: RequestInput<A>) => Promise<ResponseOf<A>>;
+
+/** Requests that are sent just before the next login must arrive within the rest of the session. */
+const SESSION_SHARE = 0.8;
+/** Kafka refuses more than one login a second on a connection. */
+const SESSION_MS_MIN = 1_000;
+/** Node's timers cannot wait for 25 days, and an early login does no harm. */
+const SESSION_MS_MAX = 24 * 3_600_000;
+
+/**
+ * Logs in on a connection, for the first time or again (KIP-368). Returns the time in ms after which a request needs a
+ * new login; undefined: never.
+ *
+ * @throws RequestError, MalformedBytesError: the login has failed; RpcError
+ */
+export async function logIn(credentials: Credentials, ask: Ask): Promise<number | undefined> {
+  const { errorCode, mechanisms } = await ask(saslHandshake, { mechanism: credentials.mechanism });
+  if (errorCode !== NO_ERROR) {
+    const why = mechanisms.length > 0 ? `offers only ${mechanisms.join(', ')}` : 'has no SASL';
+    throw new RequestError(errorCodeFromNumber(errorCode), `the listener ${why}`);
+  }
+  let sessionMs = 0;
+  await credentials.exchange(async (authBytes) => {
+    const answer = await ask(saslAuthenticate, { authBytes });
+    const code = errorCodeFromNumber(answer.errorCode);
+    if (answer.errorCode !== NO_ERROR) throw new RequestError(code, answer.errorMessage ?? code);
+    sessionMs = answer.sessionLifetimeMs;
+    return answer.authBytes;
+  });
+  return sessionMs > 0 ? Math.min(Math.max(sessionMs * SESSION_SHARE, SESSION_MS_MIN), SESSION_MS_MAX) : undefined;
+}

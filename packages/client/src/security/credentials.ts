@@ -1,0 +1,95 @@
+import { MalformedBytesError } from '@moldau/base';
+import {
+  encodeAuthorization,
+  encodeOAuthBearer,
+  encodePlain,
+  type SaslMechanism,
+  SCRAM_HASHES,
+} from '@moldau/protocol';
+import { MoldauError } from '../errors.ts';
+import type { ClientPorts } from '../ports.ts';
+import { delay, Ending } from '../waiting.ts';
+import { BearerTokens } from './bearer-tokens.ts';
+import { type SaslStep, ScramLogin } from './scram-login.ts';
+import { MECHANISMS, type OAuthLogin, type PasswordLogin, type SaslOptions } from './security-options.ts';
+
+/** One mechanism on both transports. */
+interface Mechanism {
+  authorization(): Promise<string>;
+  exchange(step: SaslStep): Promise<void>;
+  onRefused?(): void;
+}
+
+/** The client never repeats a refused login, but a program may call it in a loop. Then each login waits this long. */
+const PAUSE_MS = 500;
+/** Enough for the status, the scope and the address with which RFC 7628 explains a refusal. */
+const REFUSAL_BYTES_MAX = 500;
+
+/** The login of a client, for all its connections. */
+export class Credentials {
+  readonly mechanism: SaslMechanism;
+  readonly #ports: ClientPorts;
+  readonly #login: Mechanism;
+  readonly #closed = new Ending();
+  #pausedUntilMs = -Infinity;
+
+  /** @throws MoldauError INVALID_ARGUMENT */
+  constructor(ports: ClientPorts, sasl: SaslOptions) {
+    this.mechanism = MECHANISMS[sasl.mechanism];
+    this.#ports = ports;
+    this.#login = sasl.mechanism === 'oauthbearer' ? withToken(ports, sasl, this.#closed) : withPassword(ports, sasl);
+  }
+
+  /** Returns the metadata of a gRPC call. @throws RpcError */
+  async authorization(): Promise<string> {
+    await this.#pause();
+    return await this.#login.authorization();
+  }
+
+  /** Exchanges the messages of SASL. @throws RpcError, MalformedBytesError */
+  async exchange(step: SaslStep): Promise<void> {
+    await this.#pause();
+    await this.#login.exchange(step);
+  }
+
+  onRefused(): void {
+    this.#pausedUntilMs = this.#ports.clock.nowMs() + PAUSE_MS;
+    this.#login.onRefused?.();
+  }
+
+  close(): void {
+    this.#closed.end(new MoldauError('CLOSED', 'the client is closed'));
+  }
+
+  async #pause(): Promise<void> {
+    const leftMs = this.#pausedUntilMs - this.#ports.clock.nowMs();
+    if (leftMs > 0) await delay(this.#ports.timers, leftMs);
+  }
+}
+
+function withPassword(ports: ClientPorts, sasl: PasswordLogin): Mechanism {
+  const login = { user: sasl.username, password: sasl.password };
+  const basic = encodeAuthorization({ scheme: 'basic', ...login });
+  const authorization = (): Promise<string> => Promise.resolve(basic);
+  if (sasl.mechanism === 'plain')
+    return { authorization, exchange: async (step) => void (await step(encodePlain(login))) };
+  const scram = new ScramLogin(ports, SCRAM_HASHES[MECHANISMS[sasl.mechanism]], sasl);
+  return { authorization, exchange: (step) => scram.exchange(step) };
+}
+
+function withToken(ports: ClientPorts, { token, extensions }: OAuthLogin, closed: Ending): Mechanism {
+  const tokens = new BearerTokens(ports, token, closed);
+  return {
+    authorization: async () => encodeAuthorization({ scheme: 'bearer', token: await tokens.current() }),
+    exchange: async (step) => {
+      // Kafka refuses a token with a message, and without an error code (RFC 7628, 3.2.2).
+      const refusal = (await step(encodeOAuthBearer(await tokens.current(), extensions))).subarray(
+        0,
+        REFUSAL_BYTES_MAX,
+      );
+      if (refusal.length > 0)
+        throw new MalformedBytesError(`the token was refused: ${String.fromCharCode(...refusal)}`);
+    },
+    onRefused: () => tokens.discard(),
+  };
+}
