@@ -170,7 +170,9 @@ class Running {
 
   constructor(program: string, args: readonly string[], { cwd = ROOT, node, env }: Options = {}) {
     // Commands and variables of the checkout must not affect the program.
-    const own = Object.entries(process.env).filter(([name]) => !/^(npm_|NODE_|INIT_CWD|MOLDAU_)/i.test(name));
+    const own = Object.entries(process.env).filter(
+      ([name]) => !/^(npm_|NODE_|INIT_CWD|MOLDAU_(?!CONFIG_DIR))/i.test(name),
+    );
     const folders = (process.env['PATH'] ?? '').split(path.delimiter).filter((each) => !each.startsWith(ROOT));
     const PATH = [...(node === undefined ? [] : [node]), ...folders].join(path.delimiter);
     this.#child = spawn(program, args, {

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import type { ClientSecurity } from '@moldau/client';
 import { DevUsageError } from '@moldau/dev';
 import { type Ground, onOwnCluster } from './ground.ts';
 import type { Entry } from './history-file/entry.ts';
@@ -20,6 +21,8 @@ export interface ChaosOptions {
    * cluster.
    */
   readonly bootstrap?: readonly string[] | undefined;
+  /** TLS and login for the existing cluster. */
+  readonly security?: ClientSecurity | undefined;
   /** Directory for the history and the report. It is created if missing. */
   readonly directory: string;
   /** Aborts the run. */
@@ -42,14 +45,17 @@ const HISTORY_FILE = 'history.jsonl';
  *
  * @throws DevError, and MoldauError, which includes ABORTED
  */
-export async function runChaos({ scenario, bootstrap, directory, signal, note }: ChaosOptions): Promise<ChaosOutcome> {
+export async function runChaos(options: ChaosOptions): Promise<ChaosOutcome> {
+  const { scenario, bootstrap, security = {}, directory, signal, note } = options;
+  if ((security.tls || security.sasl) && scenario.workloads.some((each) => 'client' in each && each.client === 'kafka'))
+    throw new DevUsageError('workloads with the client kafka cannot use TLS or a login: give them the client moldau');
   mkdirSync(directory, { recursive: true });
   const historyFile = path.join(directory, HISTORY_FILE);
   const progress = new Progress(scenario, note);
   const history = new HistoryWriter(historyFile, (entry) => progress.add(entry));
   const work = (ground: Ground): Promise<void> => runScenario(scenario, { ...ground, history, signal });
   if (bootstrap) {
-    await onNamedCluster(bootstrap, note, work);
+    await onNamedCluster({ bootstrap, security }, note, work);
     history.close();
     return checkChaos(historyFile);
   }

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type { ClientSecurity } from '@moldau/client';
 import { LocalCluster, type NodePlan } from '@moldau/dev';
 import { logDirectory, secondLogDirectory } from './faults/log-directories.ts';
 import { mountSmallDisk, type SmallDisk } from './faults/small-disk.ts';
@@ -10,6 +11,7 @@ import type { FaultSpec, Scenario } from './scenarios/scenario.ts';
 export interface Ground {
   /** gRPC addresses of brokers. */
   readonly bootstrap: readonly string[];
+  readonly security: ClientSecurity;
   /** Prefix of all topics that the run creates. */
   readonly topicPrefix: string;
   /** The run's own cluster. Undefined for an existing cluster, on which the run does only what a client can do. */
@@ -64,7 +66,7 @@ export async function onOwnCluster(
       },
     );
     await cluster.untilReady();
-    await work({ bootstrap: cluster.bootstrap, topicPrefix: 'chaos', cluster, links });
+    await work({ bootstrap: cluster.bootstrap, security: {}, topicPrefix: 'chaos', cluster, links });
   } finally {
     await cluster?.close();
     links?.close();

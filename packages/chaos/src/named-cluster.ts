@@ -6,6 +6,8 @@ import { createClient, MoldauError } from '@moldau/client';
 import type { Ground } from './ground.ts';
 import { type FaultSpec, faultName, type Scenario } from './scenarios/scenario.ts';
 
+type Access = Pick<Ground, 'bootstrap' | 'security'>;
+
 /** Enough time to inject by hand a fault that the run cannot. */
 const WAIT_MS = 10_000;
 
@@ -22,20 +24,24 @@ export function fromOutside(scenario: Scenario): { readonly scenario: Scenario; 
 
 /** Runs the work on the cluster, and then deletes the topics and groups that it created. @throws MoldauError */
 export async function onNamedCluster(
-  bootstrap: readonly string[],
+  access: Access,
   note: (line: string) => void,
   work: (ground: Ground) => Promise<void>,
 ): Promise<void> {
   const topicPrefix = `chaos-${randomBytes(4).toString('hex')}`;
   try {
-    await work({ bootstrap, topicPrefix, cluster: undefined, links: undefined });
+    await work({ ...access, topicPrefix, cluster: undefined, links: undefined });
   } finally {
-    await removeTraces(bootstrap, topicPrefix, note);
+    await removeTraces(access, topicPrefix, note);
   }
 }
 
-async function removeTraces(bootstrap: readonly string[], prefix: string, note: (line: string) => void): Promise<void> {
-  await using client = createClient({ bootstrap, clientId: 'chaos-cleaner' });
+async function removeTraces(
+  { bootstrap, security }: Access,
+  prefix: string,
+  note: (line: string) => void,
+): Promise<void> {
+  await using client = createClient({ bootstrap, ...security, clientId: 'chaos-cleaner' });
   const admin = client.admin();
   try {
     const groups = (await admin.listGroups()).filter(({ groupId }) => groupId.startsWith(prefix));

@@ -26,5 +26,6 @@ export async function processorCommand(
   if (kind === 'kafka') {
     return { program: 'java', argv: await javaArguments(KAFKA_PROCESSOR, [input, output], context) };
   }
-  return { program: process.execPath, argv: [PROCESSOR, context.bootstrap.join(','), input, output] };
+  const { bootstrap, security } = context;
+  return { program: process.execPath, argv: [PROCESSOR, bootstrap.join(','), input, output], security };
 }

@@ -21,10 +21,10 @@ export interface RunContext extends Ground {
 
 /** Runs the workloads and faults on a ready cluster, and records what the clients saw. @throws MoldauError ABORTED */
 export async function runScenario(scenario: Scenario, context: RunContext): Promise<void> {
-  const { bootstrap, topicPrefix, history, signal } = context;
+  const { bootstrap, security, topicPrefix, history, signal } = context;
   const connect = (clientId: string): Client =>
     // Clients log the faults that they deal with. Only errors matter here.
-    createClient({ bootstrap, clientId, logger: pinoLogger({ level: 'error' }) });
+    createClient({ bootstrap, ...security, clientId, logger: pinoLogger({ level: 'error' }) });
   await using client = connect('chaos');
   // Has its own connections, so that observation does not wait behind the load.
   await using observer = connect('chaos-observer');
@@ -46,7 +46,7 @@ export async function runScenario(scenario: Scenario, context: RunContext): Prom
   const watch = await watchLeaders(observer, loaded, history);
   const workloads = await Promise.all(
     scenario.workloads.map((spec, load) =>
-      startWorkload(spec, { client, bootstrap, history, load, topic: topics[load] ?? '', signal }),
+      startWorkload(spec, { client, bootstrap, security, history, load, topic: topics[load] ?? '', signal }),
     ),
   );
   const run: Run = { ...context, observer, topics: created, workloads };

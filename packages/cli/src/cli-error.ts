@@ -42,6 +42,7 @@ export interface Explanation {
 const HINTS: Readonly<Record<string, string>> = {
   UNREACHABLE:
     'start a cluster with npx moldau dev up, or give its brokers with -b: HOST:PORT for GRPC listeners, kafka://HOST:PORT for Kafka listeners',
+  AUTHENTICATION_FAILED: 'check the certificates and the login of --profile or --command-config',
   TIMED_OUT: 'check the cluster with npx moldau cluster health, or allow more time: --timeout 60s',
   UNKNOWN_TOPIC_OR_PARTITION: 'list the topics with npx moldau topic list',
   TOPIC_ALREADY_EXISTS: 'see the existing topic with npx moldau topic describe NAME, or choose another name',

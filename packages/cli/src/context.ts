@@ -1,18 +1,17 @@
-import { createInterface } from 'node:readline';
 import { printable, printableLines } from '@moldau/base';
 import type { Admin, Client } from '@moldau/client';
 import { createColors } from 'picocolors';
-import { bootstrapAddresses } from './bootstrap.ts';
 import { EXIT, type Explanation, explain, usageError } from './cli-error.ts';
+import type { Target, TargetOptions } from './connection/target.ts';
 import { durationMs } from './input/duration.ts';
+import { prompt } from './input/prompt.ts';
 import { type CliIo, write } from './io.ts';
 import { envelope, type JsonError, toJson } from './output/json.ts';
 import { type Listed, Listing, type OutputFormat } from './output/listing.ts';
 import { type Done, Progress } from './output/progress.ts';
 
 /** Global options of every command. */
-export interface GlobalOptions {
-  readonly bootstrapServer?: string;
+export interface GlobalOptions extends TargetOptions {
   readonly output: OutputFormat;
   readonly headers: boolean;
   readonly timeout: string;
@@ -43,6 +42,7 @@ const SILENCE_MS_MAX = 1_000;
 export class Context {
   readonly io: CliIo;
   readonly options: GlobalOptions;
+  #target: Promise<Target> | undefined;
   #connecting: Promise<Client> | undefined;
   #contact: Promise<void> | undefined;
   #client: Client | undefined;
@@ -79,6 +79,14 @@ export class Context {
     });
     await this.#contact;
     return client;
+  }
+
+  /** Returns the cluster of this run. Its secrets are read once. @throws CliError */
+  target(): Promise<Target> {
+    this.#target ??= import('./connection/target.ts').then(({ findTarget }) =>
+      findTarget(this.options, this.io, (text) => this.note(text)),
+    );
+    return this.#target;
   }
 
   async admin(): Promise<Admin> {
@@ -186,39 +194,25 @@ export class Context {
     if (this.io.stdin.isTTY !== true)
       throw usageError(`${what}: this needs a confirmation, and there is no terminal to ask on`, 'add -y');
     const question = typed === undefined ? 'Continue? [y/N]' : `Type ${typed.what} (${typed.text}) to go on:`;
-    const answer = (await this.#ask(`${what}. ${question} `)).trim();
+    const profile = (await this.#target)?.profile;
+    const where = profile === undefined ? '' : `profile ${profile}: `;
+    const answer = (await prompt(this.io, `${where}${what}. ${question} `)).trim();
     const isYes = typed === undefined ? /^y(es)?$/i.test(answer) : answer === typed.text;
     if (!isYes) throw usageError('nothing was changed');
   }
 
-  async #ask(question: string): Promise<string> {
-    const lines = createInterface({ input: this.io.stdin, output: this.io.stderr });
-    const signal = this.io.interrupted();
-    const answer = await new Promise<string>((resolve) => {
-      signal.addEventListener('abort', () => resolve(''), { once: true });
-      lines.once('close', () => resolve(''));
-      lines.question(printable(question), resolve);
-    });
-    lines.close();
-    return answer;
-  }
-
   async #connect(): Promise<Client> {
-    const bootstrap = await this.#bootstrap();
+    const { bootstrap, security } = await this.target();
     const { pinoLogger } = await import('@moldau/host');
     const level = this.options.verbose > 1 ? 'debug' : this.options.verbose === 1 ? 'info' : 'silent';
     const logger = pinoLogger({ level });
-    this.#client = await this.io.createClient({ bootstrap, clientId: 'moldau-cli', logger });
+    this.#client = await this.io.createClient({ bootstrap, ...security, clientId: 'moldau-cli', logger });
     return this.#client;
-  }
-
-  #bootstrap(): Promise<readonly string[]> {
-    return bootstrapAddresses(this.options.bootstrapServer, this.io);
   }
 
   /** Sends a request that any broker can answer. Prints a note if that takes long. */
   async #firstContact(client: Client): Promise<void> {
-    const addresses = (await this.#bootstrap()).join(', ');
+    const addresses = (await this.target()).bootstrap.join(', ');
     const timer = setTimeout(() => {
       if (!this.#saidWaiting) this.note(`no answer yet from ${addresses}; waiting for up to ${this.options.timeout}`);
       this.#saidWaiting = true;

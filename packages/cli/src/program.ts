@@ -20,8 +20,10 @@ export function buildProgram(io: CliIo, act: Act): Command {
     .description('Moldau: an event-streaming platform')
     .option(
       '-b, --bootstrap-server <addresses>',
-      'brokers to connect to first, HOST:PORT,... or kafka://HOST:PORT,... (env MOLDAU_BOOTSTRAP_SERVER; default: the local cluster)',
+      'brokers to connect to first, HOST:PORT,... or kafka://HOST:PORT,... (env MOLDAU_BOOTSTRAP_SERVER; default: the current profile, else the local cluster)',
     )
+    .option('--profile <name>', 'addresses, TLS and login from this profile (env MOLDAU_PROFILE)')
+    .option('--command-config <file>', "TLS and login from a properties file of Kafka's clients")
     .addOption(
       new Option('-o, --output <format>', 'output format').choices(['table', 'json', 'jsonl']).default('table'),
     )
@@ -50,6 +52,8 @@ export function buildProgram(io: CliIo, act: Act): Command {
   addRecords(program, act);
   addGroup(program, act);
   addTransaction(program, act);
+  addUser(program, act);
+  addProfile(program, act);
   addCluster(program, act);
   addLeader(program, act);
   addReassign(program, act);
@@ -251,6 +255,81 @@ function addTransaction(program: Command, act: Act): void {
     .description('abort an open transaction, for example of a producer that is gone; its producer is stopped')
     .action((id: string, _, command: Command) =>
       act(command, async (context) => (await load()).abortTransaction(context, id)),
+    );
+}
+
+function addUser(program: Command, act: Act): void {
+  const load = () => import('./commands/user.ts');
+  const user = program.command('user').alias('users').description('users and their passwords');
+  for (const [verb, work, description, usual] of [
+    ['create', 'createUser', 'create a user', ['both', '4096']],
+    ['passwd', 'changePassword', 'change the password of a user', ['unchanged', 'unchanged']],
+  ] as const) {
+    user
+      .command(`${verb} <name>`)
+      .description(`${description}; asks for the password, or reads it from standard input`)
+      .option('--password-env <variable>', 'read the password from this variable')
+      .addOption(
+        new Option('--mechanism <name>', `only this one; default: ${usual[0]}`).choices([
+          'scram-sha-256',
+          'scram-sha-512',
+        ]),
+      )
+      .option('--iterations <count>', `rounds of the hash, 4096 to 16384; default: ${usual[1]}`, integer(1))
+      .action((name: string, options, command: Command) =>
+        act(command, async (context) => (await load())[work](context, name, options)),
+      );
+  }
+  user
+    .command('list')
+    .description('list all users that have a password')
+    .action((_, command: Command) => act(command, async (context) => (await load()).listUsers(context)));
+  user
+    .command('delete <names...>')
+    .description('delete the passwords of users')
+    .action((names: string[], _, command: Command) =>
+      act(command, async (context) => (await load()).deleteUsers(context, names)),
+    );
+}
+
+function addProfile(program: Command, act: Act): void {
+  const load = () => import('./commands/profile.ts');
+  const profile = program.command('profile').alias('profiles').description('addresses and logins of clusters');
+  profile
+    .command('create <name>')
+    .description('store the addresses of -b with these options, or with the path of --command-config; stores no secret')
+    .option('--tls', 'use TLS, and trust the public authorities')
+    .option('--ca <file>', 'use TLS, and trust these authorities (PEM)')
+    .option('--cert <file>', 'certificate for mutual TLS: PEM, or PKCS12 with its key')
+    .option('--key <file>', 'key of the certificate (PEM), if --cert does not contain it')
+    .option('--key-password-env <variable>', 'variable with the password of the key')
+    .option('--key-password-command <command>', 'command that prints the password of the key')
+    .option('--user <name>', 'log in as this user; by default each command asks for the password')
+    .option('--mechanism <name>', 'scram-sha-256 (default), scram-sha-512 or plain', (text) => text.toLowerCase())
+    .option('--password-env <variable>', 'variable with the password')
+    .option('--password-command <command>', 'command that prints the password')
+    .option('--delegation-token', 'user and password are the id and the HMAC of a delegation token')
+    .option('--token-env <variable>', 'variable with an OAuth token')
+    .option('--token-command <command>', 'command that prints an OAuth token')
+    .action((name: string, options, command: Command) =>
+      act(command, async (context) => (await load()).createProfile(context, name, options)),
+    );
+  profile
+    .command('use [name]')
+    .description('make a profile the current one, which commands use by default')
+    .option('--none', 'use the local cluster again')
+    .action((name: string | undefined, options, command: Command) =>
+      act(command, async (context) => (await load()).useProfile(context, name, options)),
+    );
+  profile
+    .command('list')
+    .description('list all profiles')
+    .action((_, command: Command) => act(command, async (context) => (await load()).listProfiles(context)));
+  profile
+    .command('delete <name>')
+    .description('delete a profile')
+    .action((name: string, _, command: Command) =>
+      act(command, async (context) => (await load()).deleteProfile(context, name)),
     );
 }
 
@@ -462,7 +541,7 @@ function addChaos(program: Command, act: Act): void {
   chaos
     .command('run <scenario>')
     .description(
-      'run a scenario from the list or a file on a new cluster (with -b on that one), then check the history; exit code 1: a guarantee was broken',
+      'run a scenario from the list or a file on a new cluster (with -b or --profile on that one), then check the history; exit code 1: a guarantee was broken',
     )
     .option('--cycles <count>', 'number of times the faults are repeated', integer(1))
     .option('--out <directory>', 'directory for the history and the report; default: a new one in .moldau/chaos')

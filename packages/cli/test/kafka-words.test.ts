@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { bootstrapAddresses } from '../src/bootstrap.ts';
+import { bootstrapAddresses } from '../src/connection/bootstrap.ts';
 import { inOurWords } from '../src/input/kafka-words.ts';
 import type { CliIo } from '../src/io.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';

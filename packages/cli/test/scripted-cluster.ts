@@ -9,8 +9,8 @@ import {
   type RpcStream,
   type RpcStreamEvents,
 } from '@moldau/base';
-import { Client } from '@moldau/client';
-import { NodeRandom, NodeTimers, nodeCompression, pinoLogger, systemClock } from '@moldau/host';
+import { Client, type NodeClientOptions } from '@moldau/client';
+import { NodeRandom, NodeTimers, nodeCompression, nodeCrypto, pinoLogger, systemClock } from '@moldau/host';
 import {
   ApiService,
   type FetchRequest,
@@ -49,6 +49,8 @@ export class ScriptedCluster {
   readonly topics = new Map<string, Partition[]>();
   /** Requests other than reads: path and request. */
   readonly changes: [path: string, request: unknown][] = [];
+  /** The options of each client that a command has created. */
+  readonly clients: NodeClientOptions[] = [];
   readonly groups = new ScriptedGroups();
   readonly transactions: ScriptedTransactions = new ScriptedTransactions();
   brokerIds: readonly number[] = [1, 2, 3];
@@ -119,6 +121,8 @@ export class ScriptedCluster {
       nowMs: options.nowMs ?? (() => performance.now()),
       interrupted: () => options.signal ?? new AbortController().signal,
       createClient: (client) => {
+        this.clients.push(client);
+        const { tls: _, ...options } = client;
         const timers = new NodeTimers(systemClock);
         return new Client(
           {
@@ -128,9 +132,10 @@ export class ScriptedCluster {
             rpc,
             checksum: pureChecksum,
             compression: nodeCompression,
+            crypto: nodeCrypto,
             logger: QUIET,
           },
-          client,
+          options,
         );
       },
     };

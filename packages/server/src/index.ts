@@ -3,6 +3,8 @@ import type { ServerOptions } from './run-server.ts';
 
 export { type NodeInfo, readNodeInfo } from './node-file.ts';
 export type { ServerOptions } from './run-server.ts';
+export { parseProperties, propertiesText } from './settings/properties.ts';
+export { ConfigError } from './settings/setting.ts';
 
 /**
  * Entry file of a node that runs in its own process: `node FILE --config node.properties`. It is TypeScript in a

@@ -10,6 +10,7 @@ import process from 'node:process';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Client, createClient, MoldauError, string, type Transaction } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
+import { securityOfParent } from '../shared-security.ts';
 
 /** The shortest timeout that brokers allow, so that other members take over soon. */
 const SESSION_MS = 6_000;
@@ -59,6 +60,7 @@ async function work(client: Client): Promise<void> {
 
 await using client = createClient({
   bootstrap: bootstrap.split(','),
+  ...(await securityOfParent()),
   clientId: transactionalId,
   logger: pinoLogger({ level: 'error' }),
 });

@@ -1,4 +1,4 @@
-import type { Client } from '@moldau/client';
+import type { Client, ClientSecurity } from '@moldau/client';
 import type { HistoryWriter } from '../history-file/history-writer.ts';
 import type { AckGaps } from '../report/ack-gaps.ts';
 
@@ -7,6 +7,7 @@ export interface WorkloadContext {
   readonly client: Client;
   /** gRPC addresses of brokers, for clients in other processes. */
   readonly bootstrap: readonly string[];
+  readonly security: ClientSecurity;
   readonly history: HistoryWriter;
   /** Index of the workload in the scenario. */
   readonly load: number;

@@ -9,8 +9,7 @@ import {
   runChaos,
   type Scenario,
 } from '@moldau/chaos';
-import { bootstrapAddresses } from '../bootstrap.ts';
-import { EXIT } from '../cli-error.ts';
+import { EXIT, usageError } from '../cli-error.ts';
 import type { Context } from '../context.ts';
 import type { Listed } from '../output/listing.ts';
 
@@ -44,14 +43,18 @@ export async function listScenarios(context: Context): Promise<number> {
 export async function runScenario(context: Context, name: string, options: ChaosRunOptions): Promise<number> {
   const found = findScenario(name, context.io.directory);
   const wanted = { ...found, ...(options.cycles !== undefined && { cycles: options.cycles }) };
-  // Only the flag counts: a cluster in the shell's environment may be in real use, and must not get faults and load.
-  const { bootstrapServer } = context.options;
-  const bootstrap = bootstrapServer === undefined ? undefined : await bootstrapAddresses(bootstrapServer, context.io);
+  // Only flags count: the cluster of the environment or of the current profile may be in real use, and must get no load.
+  const { bootstrapServer, profile, commandConfig } = context.options;
+  const isNamed = (bootstrapServer ?? profile) !== undefined;
+  if (bootstrapServer === '' || (!isNamed && commandConfig !== undefined))
+    throw usageError('a run on an existing cluster needs its addresses', 'add -b HOST:PORT');
+  const { bootstrap, security } = isNamed ? await context.target() : {};
   const scenario = bootstrap === undefined ? wanted : await confirmedFor(context, bootstrap, wanted);
   const directory = path.resolve(context.io.directory, options.out ?? defaultDirectory(scenario.name));
   const outcome = await runChaos({
     scenario,
     bootstrap,
+    security,
     directory,
     signal: context.io.interrupted(),
     note: (line) => context.note(line),

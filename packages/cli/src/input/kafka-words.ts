@@ -10,6 +10,8 @@ const RENAMED: ReadonlyMap<string, string> = new Map([
   ['--topic', ''],
   ['--max-messages', '-n'],
   ['--partition', '-p'],
+  ['--producer.config', '--command-config'],
+  ['--consumer.config', '--command-config'],
 ]);
 const PROPERTIES: ReadonlySet<string> = new Set(['--property', '--reader-property', '--formatter-property']);
 const PROPERTY_HINT = 'supported are parse.key, print.key and key.separator; for more, use -K and -f';

@@ -86,5 +86,5 @@ function partitionLine({ partition, leader, replicas, isr, highWatermark }: Part
 
 function orderLine({ symbol, date, side, quantity, price }: OrderView, colors: Colors): string {
   const sided = side === 'buy' ? colors.green('buy ') : colors.red('sell');
-  return `${printable(date)}  ${sided} ${String(quantity).padStart(4)} ${printable(symbol).padEnd(6)} at ${price.toFixed(2).padStart(9)}`;
+  return `${printable(String(date))}  ${sided} ${String(quantity).padStart(4)} ${printable(symbol).padEnd(6)} at ${price.toFixed(2).padStart(9)}`;
 }

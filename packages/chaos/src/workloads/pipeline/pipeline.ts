@@ -19,10 +19,10 @@ export async function pipeline(spec: PipelineSpec, context: WorkloadContext): Pr
   const output = outputTopic(input);
   const onError = (code: string, message: string): void =>
     history.write({ kind: 'error', atMs: history.atMs, load, code, message });
-  const { program, argv } = await processorCommand(spec.client, { input, output }, context);
+  const command = await processorCommand(spec.client, { input, output }, context);
   const processors = Array.from({ length: spec.processors }, (_, index) => {
     const name = `processor-${index + 1}`;
-    return new ProcessorProcess(name, { program, argv: [...argv, `${input}-${name}`] }, onError);
+    return new ProcessorProcess(name, { ...command, argv: [...command.argv, `${input}-${name}`] }, onError);
   });
   const watch = new OutputWatch(
     client,

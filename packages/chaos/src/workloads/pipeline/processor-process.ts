@@ -1,6 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
+import { present } from '@moldau/base';
+import type { ClientSecurity } from '@moldau/client';
 import { endsWithUs } from '@moldau/dev';
+import { shareSecurity } from '../../shared-security.ts';
 
 /** A processor that does not end by itself within this time is killed. */
 const STOP_MS = 20_000;
@@ -8,6 +11,8 @@ const STOP_MS = 20_000;
 export interface ProcessorCommand {
   readonly program: string;
   readonly argv: readonly string[];
+  /** For a program of Node, which asks for it. */
+  readonly security?: ClientSecurity;
 }
 
 /** One processor of a pipeline as a child process, which can be killed and started again. */
@@ -26,12 +31,17 @@ export class ProcessorProcess {
   }
 
   start(): void {
-    const { program, argv } = this.#command;
+    const { program, argv, security } = this.#command;
     // Has its own process group, because Ctrl-C goes to this process, which then stops everything in order.
-    const child = spawn(program, argv, { detached: true, stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn(program, argv, {
+      detached: true,
+      stdio: ['ignore', 'pipe', 'inherit', security ? 'ipc' : 'ignore'],
+      serialization: 'advanced',
+    });
+    if (security) shareSecurity(child, security);
     endsWithUs(child);
     this.#child = child;
-    createInterface({ input: child.stdout }).on('line', (line) => {
+    createInterface({ input: present(child.stdout ?? undefined, 'the output is a pipe') }).on('line', (line) => {
       const [code = ''] = line.split(' ', 1);
       this.#onError(code, `${this.name}: ${line.slice(code.length + 1)}`);
     });

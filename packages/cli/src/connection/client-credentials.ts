@@ -1,0 +1,47 @@
+import { CliError, EXIT } from '../cli-error.ts';
+import { inputUpTo } from '../input/small-file.ts';
+import { SECRET_BYTES_MAX } from './secret.ts';
+
+/** A client of an OAuth server. */
+export interface ClientCredentials {
+  readonly endpoint: URL;
+  readonly clientId: string;
+  readonly clientSecret: string;
+  readonly scope: string | undefined;
+  /** Whether id and secret are form-encoded in the header. RFC 6749 asks for that, but Kafka's default is not to. */
+  readonly isEncoded: boolean;
+}
+
+const REQUEST_MS_MAX = 10_000;
+
+/** Requests an access token with the grant `client_credentials` (RFC 6749, 4.4). @throws CliError */
+export async function requestToken(credentials: ClientCredentials): Promise<string> {
+  const { endpoint, clientId, clientSecret, scope, isEncoded } = credentials;
+  const failed = (why: string): CliError =>
+    new CliError('FAILED', `${endpoint.origin}${endpoint.pathname} ${why}`, { exitCode: EXIT.someFailed });
+  const pair = [clientId, clientSecret].map((each) => (isEncoded ? encodeURIComponent(each) : each)).join(':');
+  const response = await fetch(endpoint, {
+    method: 'POST',
+    headers: { accept: 'application/json', authorization: `Basic ${Buffer.from(pair).toString('base64')}` },
+    body: new URLSearchParams({ grant_type: 'client_credentials', ...(scope !== undefined && { scope }) }),
+    // The secret goes only to the configured address.
+    redirect: 'manual',
+    signal: AbortSignal.timeout(REQUEST_MS_MAX),
+  }).catch((error: unknown) => {
+    throw failed(`cannot be reached: ${error instanceof Error ? (error.cause ?? error.name) : error}`);
+  });
+  const body = await inputUpTo(response.body ?? [], SECRET_BYTES_MAX, 'the answer of the OAuth server');
+  const { access_token: token, error } = fieldsOf(Buffer.from(body).toString());
+  if (response.ok && typeof token === 'string') return token;
+  throw failed(`answered ${response.status} ${typeof error === 'string' ? error : 'without a token'}`);
+}
+
+/** Proxies answer with pages. Then the status alone says what is wrong. */
+function fieldsOf(text: string): Readonly<Record<string, unknown>> {
+  try {
+    return { ...JSON.parse(text) };
+  } catch (error) {
+    if (error instanceof SyntaxError) return {};
+    throw error;
+  }
+}

@@ -1,0 +1,37 @@
+import { createReadStream } from 'node:fs';
+import { propertiesText } from '@moldau/server';
+import { usageError } from '../cli-error.ts';
+
+/** Several times the size of a bundle of all public authorities. */
+const FILE_BYTES_MAX = 1024 * 1024;
+
+/** Reads a file of settings or certificates, which may be a pipe. @throws CliError */
+export async function readSmallFile(file: string): Promise<Uint8Array> {
+  try {
+    return await inputUpTo(createReadStream(file), FILE_BYTES_MAX, file);
+  } catch (error) {
+    if (!(error instanceof Error && 'syscall' in error && 'code' in error)) throw error;
+    throw usageError(error.code === 'ENOENT' ? `there is no file ${file}` : `${file} cannot be read: ${error.code}`);
+  }
+}
+
+/** Reads such a file in the encodings that a node accepts for its settings. @throws CliError */
+export async function readSmallText(file: string): Promise<string> {
+  return propertiesText(await readSmallFile(file));
+}
+
+/** Reads a stream to its end. @throws CliError as soon as it has more bytes */
+export async function inputUpTo(
+  input: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  bytesMax: number,
+  what: string,
+): Promise<Uint8Array> {
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const chunk of input) {
+    bytes += chunk.length;
+    if (bytes > bytesMax) throw usageError(`${what} has more than ${bytesMax} bytes`);
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
+}
