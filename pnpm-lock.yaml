@@ -442,6 +442,10 @@ importers:
       '@moldau/rpc':
         specifier: workspace:*
         version: link:../rpc
+    devDependencies:
+      '@moldau/sim-host':
+        specifier: workspace:*
+        version: link:../sim-host
 
   packages/sim:
     dependencies:

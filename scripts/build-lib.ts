@@ -42,7 +42,7 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   { name: 'replicas', modules: /^(log|metadata|raft)\// },
   { name: 'controller', modules: /^controller\// },
   { name: 'broker', modules: /^broker\// },
-  { name: 'supervisor', modules: /^(dev\/src\/(supervisor|cluster-facts)|server\/src\/(index|node-file))/ },
+  { name: 'supervisor', modules: /^(dev\/src\/(supervisor|cluster-facts)|server\/src\/(index|entry-file|node-file))/ },
   { name: 'node', modules: /^(host|server)\// },
   { name: 'cli', modules: /^cli\// },
 ];
@@ -64,6 +64,7 @@ const TESTING = { testing: 'packages/testing/src/index.ts' };
 const COMMAND = {
   moldau: 'packages/cli/src/main.ts',
   main: 'packages/server/src/main.ts',
+  'store-thread/main': 'packages/server/src/store-thread/main.ts',
   'clock-offset/main': 'packages/chaos/src/clock-offset/main.ts',
   'processor/main': 'packages/chaos/src/processor/main.ts',
 };

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { initAuthority } from '@moldau/dev';
 import { afterAll, expect, test } from 'vitest';
 import { moldau } from './support/command.ts';
 import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
@@ -29,8 +30,11 @@ test(
   'metrics page: its table has every metric of a node that is broker and controller',
   async () => {
     const properties = combined(await freePort(), path.join(nodes.root, NAME));
-    const listeners = `${properties['listeners']},KAFKA://127.0.0.1:0`;
-    const { admin, kafka } = await nodes.untilReady(NAME, nodes.start(NAME, { ...properties, listeners }));
+    const listeners = `${properties['listeners']},KAFKA://127.0.0.1:0,SSL://127.0.0.1:0`;
+const directory = path.join(nodes.root, 'security');
+await initAuthority({ directory });
+const tls = { 'ssl.keystore.location': path.join(directory, 'nodes/localhost/keystore.pem') };
+    const { admin, kafka } = await nodes.untilReady(NAME, nodes.start(NAME, { ...properties, ...tls, listeners }));
     const use = (...argv: string[]): ReturnType<typeof moldau> =>
       moldau(['-b', `kafka://${kafka}`, ...argv], { stdin: 'hello\n' });
     // Metrics of topics, of requests and of their errors exist only after the first of these.

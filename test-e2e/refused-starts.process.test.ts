@@ -61,7 +61,7 @@ describe('settings', () => {
     ['controller.quorum.voters=1@nowhere', 'controller.quorum.voters'],
     ['listeners=CONTROLLER://127.0.0.1:0', 'listeners has no GRPC://host:port: a broker needs it'],
     ['listeners=GRPC://0.0.0.0:0', 'advertised.listeners must have an address for GRPC'],
-    ['admin.listener=192.0.2.1:0', 'can be reached from other machines, and there is no authentication yet'],
+    ['admin.listener=192.0.2.1:0', 'can be reached from other machines, and the listener ADMIN has no TLS'],
     ['cluster.id=short', 'cluster.id must be 16 random bytes as 22 characters of URL-safe base64'],
   ])('an invalid value: --set %s', async (set, message) => {
     expect(await refused(nodes.start('wrong', settings, ['--set', set]))).toContain(`${message}`);

@@ -23,5 +23,4 @@ export { LocalCluster, type LocalClusterOptions } from './supervisor/local-clust
 export type { NodeProcess } from './supervisor/node-process.ts';
 export { isAlive } from './supervisor/pid.ts';
 export { type IssuedCertificate, initAuthority, issueCertificates, renewCertificates } from './authority/authority.ts';
-export { makeCertificate } from './authority/certificates.ts';
 export { lockedNodeSettings } from './authority/holder.ts';

@@ -53,8 +53,7 @@ export class Admission {
   onSession(session: ServerHttp2Session): void {
     const connection = this.#connections.get(connectionKey(session.socket));
     if (connection !== undefined) connection.narrowSession = session;
-    else if (this.#hasTls) session.destroy();
-    else widen(session);
+    else if (!this.#hasTls) widen(session);
   }
 
   /** Returns the caller of a call that {@link interceptor} has passed on. */

@@ -94,8 +94,9 @@ export class GrpcListener implements RpcListener {
         else admission.onSession(session);
         return;
       }
-      // The client learns of the refusal by the reset, and tries again later.
-      session.destroy();
+      // The client learns of the refusal by the reset, and tries again later. In the next tick Node passes bytes that
+// were read already to the session, and it throws if the session is destroyed by then.
+      process.nextTick(() => session.destroy());
       if (clock.nowMs() - toldMs < REFUSALS_TOLD_MS) return;
       toldMs = clock.nowMs();
       logger.warn('connection refused: max.connections or max.connections.per.ip is reached', {

@@ -1,16 +1,10 @@
-import path from 'node:path';
 import type { ServerOptions } from './run-server.ts';
 
+export { SERVER_ENTRY_FILE } from './entry-file.ts';
 export { type NodeInfo, readNodeInfo } from './node-file.ts';
 export type { ServerOptions } from './run-server.ts';
 export { parseProperties, propertiesText } from './settings/properties.ts';
 export { ConfigError } from './settings/setting.ts';
-
-/**
- * Entry file of a node that runs in its own process: `node FILE --config node.properties`. It is TypeScript in a
- * checkout and JavaScript in a built package.
- */
-export const SERVER_ENTRY_FILE: string = path.join(import.meta.dirname, `main${path.extname(import.meta.filename)}`);
 
 /**
  * Runs one node until it must stop: at SIGTERM or SIGINT, or when its supervisor is gone. Resolves with the exit code,

@@ -85,7 +85,8 @@ export class TlsAcceptor {
       this.#accept(raw, (arrival) => {
         const handOver = (): void => {
           for (const handler of handlers) handler.call(server, arrival.socket);
-          if (arrival.tls === undefined) arrival.socket.resume();
+          // HTTP/2 takes the bytes that were put back in the next tick. A flowing socket would have dropped them.
+if (arrival.tls === undefined) process.nextTick(() => arrival.socket.resume());
         };
         onArrival({ ...arrival, handOver });
       }),

@@ -1,8 +1,9 @@
 import type { MetricSample, MetricsSource, Ports, Timer } from '@moldau/base';
-import { type KeyPair, readKeyStore, readTrustStore, TlsDialer, type TlsListenerOptions } from '@moldau/host';
+import { type KeyPair, TlsDialer, type TlsListenerOptions } from '@moldau/host';
 import type { NodeConfig } from '../node-config.ts';
 import { SecuredListener } from './secured-listener.ts';
 import type { StoreSource } from './tls-config.ts';
+import { readKeys, readTrust } from './store-reader.ts';
 import { WatchedStore } from './watched-store.ts';
 
 type TlsPorts = Pick<Ports, 'clock' | 'timers' | 'logger' | 'stopProcess'>;
@@ -33,9 +34,9 @@ export class NodeTls implements MetricsSource {
     };
     for (const each of tls.listeners) {
       const { listener, keyStore, trustStore, isNode } = each;
-      const keys = shared(this.#keyStores, keyStore, (bytes) => readKeyStore(bytes, keyStore));
+      const keys = shared(this.#keyStores, keyStore, readKeys);
       const trust =
-        trustStore && shared(this.#trustStores, trustStore, (bytes) => readTrustStore(bytes, trustStore.storePassword));
+        trustStore && shared(this.#trustStores, trustStore, readTrust);
       const secured = new SecuredListener(each, () => ({ ...keys.content, ca: trust?.content }), ports);
       this.#secured.push(secured);
       if (listener === listeners.admin) this.admin = secured.options(limits);
@@ -74,10 +75,10 @@ export class NodeTls implements MetricsSource {
 function shared<Content>(
   stores: Map<string, WatchedStore<Content>>,
   source: StoreSource,
-  parse: (bytes: Uint8Array) => Promise<Content>,
+  parse: (bytes: Uint8Array, source: StoreSource) => Promise<Content>,
 ): WatchedStore<Content> {
   const key = JSON.stringify(source);
-  const store = stores.get(key) ?? new WatchedStore(source, parse);
+  const store = stores.get(key) ?? new WatchedStore(source, (bytes) => parse(bytes, source));
   stores.set(key, store);
   return store;
 }

@@ -1,0 +1,8 @@
+import path from 'node:path';
+
+/**
+ * Entry file of a node that runs in its own process: `node FILE --config node.properties`. It is TypeScript in a
+ * checkout and JavaScript in a built package.
+ */
+export const SERVER_ENTRY_FILE: string = path.join(import.meta.dirname, `main${path.extname(import.meta.filename)}`);
+
