@@ -31,9 +31,9 @@ test(
   async () => {
     const properties = combined(await freePort(), path.join(nodes.root, NAME));
     const listeners = `${properties['listeners']},KAFKA://127.0.0.1:0,SSL://127.0.0.1:0`;
-const directory = path.join(nodes.root, 'security');
-await initAuthority({ directory });
-const tls = { 'ssl.keystore.location': path.join(directory, 'nodes/localhost/keystore.pem') };
+    const directory = path.join(nodes.root, 'security');
+    await initAuthority({ directory });
+    const tls = { 'ssl.keystore.location': path.join(directory, 'nodes/localhost/keystore.pem') };
     const { admin, kafka } = await nodes.untilReady(NAME, nodes.start(NAME, { ...properties, ...tls, listeners }));
     const use = (...argv: string[]): ReturnType<typeof moldau> =>
       moldau(['-b', `kafka://${kafka}`, ...argv], { stdin: 'hello\n' });

@@ -1,3 +1,5 @@
+export { type IssuedCertificate, initAuthority, issueCertificates, renewCertificates } from './authority/authority.ts';
+export { lockedNodeSettings } from './authority/holder.ts';
 export { activeController, ensureTopic, type PartitionFacts, partitionsOf } from './cluster-facts.ts';
 export { html, Markup } from './markup.ts';
 export { endsWithUs } from './programs/ends-with-us.ts';
@@ -22,5 +24,3 @@ export { openIdentity } from './supervisor/identity-file.ts';
 export { LocalCluster, type LocalClusterOptions } from './supervisor/local-cluster.ts';
 export type { NodeProcess } from './supervisor/node-process.ts';
 export { isAlive } from './supervisor/pid.ts';
-export { type IssuedCertificate, initAuthority, issueCertificates, renewCertificates } from './authority/authority.ts';
-export { lockedNodeSettings } from './authority/holder.ts';

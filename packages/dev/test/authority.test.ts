@@ -25,10 +25,16 @@ test('authority: nodes get their hosts and settings, users cannot be servers, an
   expect(node.validTo).toBe(ca.validTo);
   const clientAuth = '1.3.6.1.5.5.7.3.2';
   expect(certificateOf('users/admin')).toMatchObject({ subject: 'CN=admin', ca: false, keyUsage: [clientAuth] });
-  const { settings } = readSettings({ file: { path: '', text: read('nodes/b1.test/security.properties') }, env: {}, sets: [] });
+  const { settings } = readSettings({
+    file: { path: '', text: read('nodes/b1.test/security.properties') },
+    env: {},
+    sets: [],
+  });
   expect(settings.text('ssl.keystore.location')).toBe(path.join(directory, 'nodes/b1.test/keystore.pem'));
   const names = ['.', ...readdirSync(directory, { recursive: true, encoding: 'utf8' })];
-  expect(new Set(names.map((name) => statSync(path.join(directory, name)).mode & 0o777))).toEqual(new Set([0o700, 0o600]));
+  expect(new Set(names.map((name) => statSync(path.join(directory, name)).mode & 0o777))).toEqual(
+    new Set([0o700, 0o600]),
+  );
 });
 
 test('authority: only a renewal replaces a certificate, and it keeps the hosts', async () => {
@@ -38,7 +44,11 @@ test('authority: only a renewal replaces a certificate, and it keeps the hosts',
   await expect(issueCertificates({ directory, users: ['ann', 'admin'] })).rejects.toThrow('admin exists');
   await expect(renewCertificates({ directory, users: ['ann'] })).rejects.toThrow('does not exist');
   await issueCertificates({ directory, users: ['ann'] });
-  expect((await renewCertificates({ directory, dryRun: true })).map(({ name }) => name)).toEqual(['localhost', 'admin', 'ann']);
+  expect((await renewCertificates({ directory, dryRun: true })).map(({ name }) => name)).toEqual([
+    'localhost',
+    'admin',
+    'ann',
+  ]);
   expect(certificateOf('nodes/localhost').serialNumber).toBe(before.serialNumber);
   await renewCertificates({ directory, nodes: ['localhost,b.test'] });
   const after = certificateOf('nodes/localhost');

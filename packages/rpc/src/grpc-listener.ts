@@ -95,7 +95,7 @@ export class GrpcListener implements RpcListener {
         return;
       }
       // The client learns of the refusal by the reset, and tries again later. In the next tick Node passes bytes that
-// were read already to the session, and it throws if the session is destroyed by then.
+      // were read already to the session, and it throws if the session is destroyed by then.
       process.nextTick(() => session.destroy());
       if (clock.nowMs() - toldMs < REFUSALS_TOLD_MS) return;
       toldMs = clock.nowMs();

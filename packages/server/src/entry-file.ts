@@ -5,4 +5,3 @@ import path from 'node:path';
  * checkout and JavaScript in a built package.
  */
 export const SERVER_ENTRY_FILE: string = path.join(import.meta.dirname, `main${path.extname(import.meta.filename)}`);
-

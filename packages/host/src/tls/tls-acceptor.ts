@@ -86,7 +86,7 @@ export class TlsAcceptor {
         const handOver = (): void => {
           for (const handler of handlers) handler.call(server, arrival.socket);
           // HTTP/2 takes the bytes that were put back in the next tick. A flowing socket would have dropped them.
-if (arrival.tls === undefined) process.nextTick(() => arrival.socket.resume());
+          if (arrival.tls === undefined) process.nextTick(() => arrival.socket.resume());
         };
         onArrival({ ...arrival, handOver });
       }),

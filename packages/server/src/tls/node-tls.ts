@@ -2,8 +2,8 @@ import type { MetricSample, MetricsSource, Ports, Timer } from '@moldau/base';
 import { type KeyPair, TlsDialer, type TlsListenerOptions } from '@moldau/host';
 import type { NodeConfig } from '../node-config.ts';
 import { SecuredListener } from './secured-listener.ts';
-import type { StoreSource } from './tls-config.ts';
 import { readKeys, readTrust } from './store-reader.ts';
+import type { StoreSource } from './tls-config.ts';
 import { WatchedStore } from './watched-store.ts';
 
 type TlsPorts = Pick<Ports, 'clock' | 'timers' | 'logger' | 'stopProcess'>;
@@ -35,8 +35,7 @@ export class NodeTls implements MetricsSource {
     for (const each of tls.listeners) {
       const { listener, keyStore, trustStore, isNode } = each;
       const keys = shared(this.#keyStores, keyStore, readKeys);
-      const trust =
-        trustStore && shared(this.#trustStores, trustStore, readTrust);
+      const trust = trustStore && shared(this.#trustStores, trustStore, readTrust);
       const secured = new SecuredListener(each, () => ({ ...keys.content, ca: trust?.content }), ports);
       this.#secured.push(secured);
       if (listener === listeners.admin) this.admin = secured.options(limits);

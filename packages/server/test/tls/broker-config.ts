@@ -19,6 +19,8 @@ const BROKER: Given = {
 
 /** Returns the configuration of a broker with mutual TLS. An undefined value removes a setting. */
 export function brokerWithTls(given: Given, env: Given = {}): NodeConfig {
-  const sets = Object.entries({ ...BROKER, ...given }).flatMap(([name, text]) => (text === undefined ? [] : [`${name}=${text}`]));
+  const sets = Object.entries({ ...BROKER, ...given }).flatMap(([name, text]) =>
+    text === undefined ? [] : [`${name}=${text}`],
+  );
   return nodeConfig(readSettings({ env, sets }).settings);
 }

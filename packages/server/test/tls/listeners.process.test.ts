@@ -6,7 +6,17 @@ import { get } from 'node:https';
 import { connect } from 'node:net';
 import { text as readText } from 'node:stream/consumers';
 import { connect as connectTls } from 'node:tls';
-import { type Logger, parseAddress, present, RpcError, type RpcListenOptions, type TlsClientOptions, unaryHandler, utf8Decode, utf8Encode } from '@moldau/base';
+import {
+  type Logger,
+  parseAddress,
+  present,
+  RpcError,
+  type RpcListenOptions,
+  type TlsClientOptions,
+  unaryHandler,
+  utf8Decode,
+  utf8Encode,
+} from '@moldau/base';
 import { NodeByteStreams, NodeTimers, systemClock, type TlsDialer } from '@moldau/host';
 import { GrpcRpc } from '@moldau/rpc';
 import { byteStreamsSuite, rpcSuite } from '@moldau/sim-host/suites';
@@ -61,8 +71,13 @@ async function openTls(given: Given = {}, clock = systemClock) {
 async function serve(given: Given = {}, hooks: Pick<RpcListenOptions, 'authenticate' | 'onDenied'> = {}) {
   const opened = await openTls(given);
   const { listeners } = opened.tls;
-  const handlers = [FOR_CLIENTS, FOR_NODES].map((method) => unaryHandler(method, async (_, { principal, isNode }) => (isNode ? `node ${principal}` : principal)));
-  const grpc = await new GrpcRpc(systemClock, loggerInto([]), { listeners, connectionsMax: opened.config.settings.integer('max.connections') }).listen({ address: ANY_PORT, listener: 'grpc', handlers, ...hooks });
+  const handlers = [FOR_CLIENTS, FOR_NODES].map((method) =>
+    unaryHandler(method, async (_, { principal, isNode }) => (isNode ? `node ${principal}` : principal)),
+  );
+  const grpc = await new GrpcRpc(systemClock, loggerInto([]), {
+    listeners,
+    connectionsMax: opened.config.settings.integer('max.connections'),
+  }).listen({ address: ANY_PORT, listener: 'grpc', handlers, ...hooks });
   const kafka = await new NodeByteStreams({ listeners }).listen({
     address: ANY_PORT,
     listener: 'KAFKA',
@@ -74,9 +89,15 @@ async function serve(given: Given = {}, hooks: Pick<RpcListenOptions, 'authentic
   });
   onTestFinished(async () => void (await Promise.all([grpc, kafka].map((each) => each.close({ graceMs: 0 })))));
   const caller = (tls?: TlsClientOptions | TlsDialer, method = FOR_CLIENTS): (() => Promise<string>) => {
-    const channel = new GrpcRpc(systemClock, loggerInto([]), { tls }).connect(grpc.address, { purpose: '', clientId: '' });
+    const channel = new GrpcRpc(systemClock, loggerInto([]), { tls }).connect(grpc.address, {
+      purpose: '',
+      clientId: '',
+    });
     onTestFinished(() => channel.close());
-    return () => channel.call(method, 'who', { timeoutMs: PATIENCE.timeout }).catch(({ code, message }: RpcError) => `${code}: ${message}`);
+    return () =>
+      channel
+        .call(method, 'who', { timeoutMs: PATIENCE.timeout })
+        .catch(({ code, message }: RpcError) => `${code}: ${message}`);
   };
   const send = (tls?: TlsClientOptions): Promise<string> =>
     new Promise((resolve) => {
@@ -93,7 +114,11 @@ async function serve(given: Given = {}, hooks: Pick<RpcListenOptions, 'authentic
 const WORLD = { address: ANY_PORT, timers, run: <T>(body: () => Promise<T>) => body(), end: () => Promise.resolve() };
 
 async function listenerNamed(name: string) {
-  return { listeners: new Map([[name, present((await openTls({ 'ssl.client.auth': 'none' })).tls.listeners.get('KAFKA'), 'it has TLS')]]) };
+  return {
+    listeners: new Map([
+      [name, present((await openTls({ 'ssl.client.auth': 'none' })).tls.listeners.get('KAFKA'), 'it has TLS')],
+    ]),
+  };
 }
 
 rpcSuite('gRPC over TLS', async () => ({
@@ -118,15 +143,36 @@ describe('TLS listeners', () => {
     ['a certificate that is not asked for', { [AUTH]: 'none' }, as('ann'), /^User:ANONYMOUS$/, /^nobody$/],
     ['no requested certificate', { [AUTH]: 'requested' }, { ca }, /^User:ANONYMOUS$/, /^nobody$/],
     ['no required certificate', {}, { ca }, /^unauthenticated: .*requires a client certificate/],
-    ['no required certificate in TLS 1.2', { 'ssl.enabled.protocols': 'TLSv1.2' }, { ca }, /^unauthenticated: .*requires a client certificate/],
+    [
+      'no required certificate in TLS 1.2',
+      { 'ssl.enabled.protocols': 'TLSv1.2' },
+      { ca },
+      /^unauthenticated: .*requires a client certificate/,
+    ],
     ['a foreign certificate', {}, as('foreign'), /^unauthenticated: .*does not accept/, CLOSED],
-    ['a foreign requested certificate', { [AUTH]: 'requested' }, as('foreign'), /^unauthenticated: .*does not accept/, CLOSED],
+    [
+      'a foreign requested certificate',
+      { [AUTH]: 'requested' },
+      as('foreign'),
+      /^unauthenticated: .*does not accept/,
+      CLOSED,
+    ],
     ['another authority', {}, { ca: ssl.text('other-ca.crt') }, /^unauthenticated: .*add the server's authority/],
     ['another host name', {}, { ...as('ann'), servername: 'b.test' }, /^unauthenticated: .*connect by a name/],
     ['an unchecked host name', {}, { ...as('ann'), servername: 'b.test', checkHostName: false }, /^User:CN=ann$/],
-    ['another version', { 'ssl.enabled.protocols': 'TLSv1.2' }, { ca, minVersion: 'TLSv1.3' }, /^unauthenticated: .*no version/],
+    [
+      'another version',
+      { 'ssl.enabled.protocols': 'TLSv1.2' },
+      { ca, minVersion: 'TLSv1.3' },
+      /^unauthenticated: .*no version/,
+    ],
     ['no TLS', {}, undefined, /^unauthenticated: the listener requires TLS/, CLOSED],
-    ['TLS at a listener without it', { 'listener.security.protocol.map': '' }, { ca }, /^unauthenticated: .*does not use TLS/],
+    [
+      'TLS at a listener without it',
+      { 'listener.security.protocol.map': '' },
+      { ca },
+      /^unauthenticated: .*does not use TLS/,
+    ],
   ])('a client with %s', async (_, given, client, overGrpc, overBytes = overGrpc) => {
     const { call, send } = await serve(given);
     expect(await call(client)).toMatch(overGrpc);
@@ -151,11 +197,15 @@ describe('TLS listeners', () => {
     const denied: string[] = [];
     const { call, tls } = await serve(
       { [AUTH]: 'requested', [RULES]: 'RULE:^.*$/CN=node/' },
-      { authenticate: async () => ({ principal: 'User:CN=node' }), onDenied: ({ principal }) => void denied.push(principal) },
+      {
+        authenticate: async () => ({ principal: 'User:CN=node' }),
+        onDenied: ({ principal }) => void denied.push(principal),
+      },
     );
     for (const method of [FOR_CLIENTS, FOR_NODES]) expect(await call(tls.dialer, method)).toBe('node User:CN=node');
     expect(await call(as('ann'))).toBe('User:CN=node');
-    for (const client of [as('ann'), { ca }, as('foreign'), undefined]) expect(await call(client, FOR_NODES)).toMatch(/^unauthenticated: /);
+    for (const client of [as('ann'), { ca }, as('foreign'), undefined])
+      expect(await call(client, FOR_NODES)).toMatch(/^unauthenticated: /);
     expect(denied).toEqual(['User:CN=node', 'User:ANONYMOUS']);
   });
 
@@ -165,7 +215,10 @@ describe('TLS listeners', () => {
   });
 
   test('the admin listener shows metrics and details only to its principals and to nodes', async () => {
-    const { tls, config } = await openTls({ 'admin.listener': `https://${ANY_PORT}`, 'admin.principals': 'User:CN=ann' });
+    const { tls, config } = await openTls({
+      'admin.listener': `https://${ANY_PORT}`,
+      'admin.principals': 'User:CN=ann',
+    });
     const lag = new LoopLag();
     const admin = await startAdminServer(config.listeners.admin.listen, {
       https: { tls: present(tls.admin, 'it has TLS'), principals: config.tls.adminPrincipals },
@@ -198,7 +251,11 @@ describe('unauthenticated connections', () => {
     const [silent, begun] = [connect(parseAddress(kafka.address)), connect(parseAddress(kafka.address))];
     begun.write(Uint8Array.of(0x16));
     const idle = connectTls({ ...parseAddress(grpc.address), ...as('ann'), ALPNProtocols: ['h2'] });
-    await Promise.all([silent, begun, idle].map((each) => new Promise((closed) => each.resume().on('error', closed).on('close', closed))));
+    await Promise.all(
+      [silent, begun, idle].map(
+        (each) => new Promise((closed) => each.resume().on('error', closed).on('close', closed)),
+      ),
+    );
     expect(log()).toContain('has not authenticated within 300 ms');
   });
 
@@ -231,9 +288,13 @@ describe('unauthenticated connections', () => {
   test('they have few streams and small windows, and further calls wait', async () => {
     const { grpc, caller } = await serve();
     const session = connectHttp2(`https://${grpc.address}`, as('ann'));
-    expect(await once(session, 'remoteSettings')).toMatchObject([{ maxConcurrentStreams: 4, initialWindowSize: 65_535 }]);
+    expect(await once(session, 'remoteSettings')).toMatchObject([
+      { maxConcurrentStreams: 4, initialWindowSize: 65_535 },
+    ]);
     session.request({ ':method': 'POST', ':path': FOR_CLIENTS.path, 'content-type': 'application/grpc' });
-    expect(await once(session, 'remoteSettings')).toMatchObject([{ maxConcurrentStreams: 256, initialWindowSize: 2 ** 23 }]);
+    expect(await once(session, 'remoteSettings')).toMatchObject([
+      { maxConcurrentStreams: 256, initialWindowSize: 2 ** 23 },
+    ]);
     session.destroy();
     expect(new Set(await Promise.all(Array.from({ length: 50 }, caller(as('ann')))))).toEqual(new Set(['User:CN=ann']));
   });
@@ -264,8 +325,13 @@ describe('reload', () => {
       'ssl.key.location': ssl.path('tls.key'),
       'ssl.truststore.location': ssl.path('tls.ca'),
     });
-    mount('..2', { 'tls.key': ['renewed.key'], 'tls.crt': ['renewed.crt', 'middle.crt'], 'tls.ca': ['ca.crt', 'other-ca.crt'] });
-    for (const { address } of [grpc, kafka]) await expect.poll(() => servedSerial(address), PATIENCE).toBe(serialOf('renewed'));
+    mount('..2', {
+      'tls.key': ['renewed.key'],
+      'tls.crt': ['renewed.crt', 'middle.crt'],
+      'tls.ca': ['ca.crt', 'other-ca.crt'],
+    });
+    for (const { address } of [grpc, kafka])
+      await expect.poll(() => servedSerial(address), PATIENCE).toBe(serialOf('renewed'));
     await expect.poll(() => send(as('foreign')), PATIENCE).toBe('User:CN=node');
     expect(await call(tls.dialer, FOR_NODES)).toBe('node User:CN=node');
   });
@@ -292,7 +358,8 @@ describe('reload', () => {
   });
 
   test('PKCS12 stores are loaded, and the chain of the key store is not trusted', async () => {
-    const store = (name: string, content: string): string => ssl.write(name, ssl.run(`pkcs12 -export -passout pass:secret ${content}`));
+    const store = (name: string, content: string): string =>
+      ssl.write(name, ssl.run(`pkcs12 -export -passout pass:secret ${content}`));
     const { send, log } = await serve({
       'listener.security.protocol.map': 'KAFKA:SSL',
       'ssl.keystore.location': store('keys.p12', '-in foreign.pem -certfile other-ca.crt'),

@@ -13,7 +13,8 @@ const PASSWORDS = { storePassword: 'secret', keyPassword: 'secret' };
 const PEM = ssl.text('leaf.pem', 'middle.crt');
 const P12 = 'pkcs12 -export -passout pass:secret';
 const STORE = `${P12} -in leaf.pem -certfile middle.crt`;
-const encrypted = (flags = ''): string => ssl.run(`pkey -in leaf.key -aes256 -passout pass:secret${flags}`) + ssl.text('leaf.crt', 'middle.crt');
+const encrypted = (flags = ''): string =>
+  ssl.run(`pkey -in leaf.key -aes256 -passout pass:secret${flags}`) + ssl.text('leaf.crt', 'middle.crt');
 
 describe('stores', () => {
   test.each<[string, () => string | Buffer]>([
@@ -25,7 +26,10 @@ describe('stores', () => {
     ['PKCS12', () => ssl.run(STORE)],
     ['PKCS12 with old ciphers', () => ssl.run(`${STORE} -keypbe PBE-SHA1-3DES -certpbe PBE-SHA1-3DES -macalg sha1`)],
   ])('%s gives the key and its chain', async (_, store) => {
-    expect(await readKeyStore(Buffer.from(store()), PASSWORDS)).toEqual({ key: ssl.text('leaf.key'), cert: ssl.text('leaf.crt', 'middle.crt') });
+    expect(await readKeyStore(Buffer.from(store()), PASSWORDS)).toEqual({
+      key: ssl.text('leaf.key'),
+      cert: ssl.text('leaf.crt', 'middle.crt'),
+    });
   });
 
   test('PKCS12 may have an RSA key, or no key', async () => {

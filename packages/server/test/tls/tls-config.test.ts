@@ -30,7 +30,10 @@ describe('TLS settings', () => {
   });
 
   test('a secret is in no warning and is not described', () => {
-    const { settings, warnings } = readSettings({ env: { MOLDAU_SSL_KEY_PASSWORD: 'one' }, sets: ['ssl.key.password=two'] });
+    const { settings, warnings } = readSettings({
+      env: { MOLDAU_SSL_KEY_PASSWORD: 'one' },
+      sets: ['ssl.key.password=two'],
+    });
     expect(warnings).toEqual(['ssl.key.password is set twice: --set wins over environment MOLDAU_SSL_KEY_PASSWORD']);
     expect(givenNodeConfigs(settings).size).toBe(0);
   });
@@ -84,7 +87,10 @@ describe('mapping rules', () => {
     expect(parseMappingRules(rules)(subject)).toBe(principal);
   });
 
-  test.each(['default', 'RULE:a/b', 'RULE:a/b/X', 'RULE:(/b/', 'RULE:\\p{Alpha}/b/', 'DEFAULT,,'])('%s is refused', (rules) => {
-    expect(() => parseMappingRules(rules)).toThrow('ssl.principal.mapping.rules has');
-  });
+  test.each(['default', 'RULE:a/b', 'RULE:a/b/X', 'RULE:(/b/', 'RULE:\\p{Alpha}/b/', 'DEFAULT,,'])(
+    '%s is refused',
+    (rules) => {
+      expect(() => parseMappingRules(rules)).toThrow('ssl.principal.mapping.rules has');
+    },
+  );
 });
