@@ -76,6 +76,8 @@ export const ONLY_IN: Readonly<Record<string, { readonly imports: readonly strin
 /** Folders of the broker that both of its APIs use. */
 const BROKER_ROOMS = [
   'service',
+  'authorization',
+  'audit',
   'quotas',
   'transactions',
   'groups',
@@ -94,11 +96,22 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
   broker: {
     kafka: BROKER_ROOMS,
     grpc: BROKER_ROOMS,
-    service: ['quotas', 'transactions', 'groups', 'coordinator', 'partition', 'controller-link'],
+    authorization: ['audit'],
+    audit: [],
+    service: [
+      'authorization',
+      'audit',
+      'quotas',
+      'transactions',
+      'groups',
+      'coordinator',
+      'partition',
+      'controller-link',
+    ],
     quotas: [],
     transactions: ['coordinator', 'partition', 'controller-link'],
     groups: ['coordinator', 'partition', 'controller-link'],
-    share: ['service', 'coordinator', 'partition', 'controller-link'],
+    share: ['service', 'authorization', 'coordinator', 'partition', 'controller-link'],
     coordinator: ['partition', 'controller-link'],
     replication: ['partition', 'directories'],
     'controller-link': ['partition'],

@@ -45,6 +45,7 @@ import { offsetsTopic } from './groups/offsets-topic.ts';
 import { grpcHandlers } from './grpc/handlers.ts';
 import { logDirHandlers } from './grpc/log-dir-requests.ts';
 import { shareHandler } from './grpc/share-stream.ts';
+import { transactionJoinHandler } from './grpc/transaction-requests.ts';
 import { type BrokerInspection, inspectPartition } from './inspection.ts';
 import { KafkaCounters } from './kafka/kafka-counters.ts';
 import type { KafkaListeners } from './kafka/kafka-listeners.ts';
@@ -60,6 +61,8 @@ import { ReplicationClient } from './replication/replication-client.ts';
 import { ReplicationQuotas } from './replication/replication-quotas.ts';
 import { ReplicationServer } from './replication/replication-server.ts';
 import { BatchPreparation } from './service/batch-preparation.ts';
+import { ClientGroups } from './service/client-groups.ts';
+import { ClientTransactions } from './service/client-transactions.ts';
 import { InFlightBytes } from './service/in-flight-bytes.ts';
 import { ProducerIds } from './service/producer-ids.ts';
 import type { RequestContext } from './service/request-context.ts';
@@ -164,7 +167,7 @@ export class Broker {
     this.#bugs = config.plantedBugs ?? NO_BUGS;
     this.#turn = new Turn(ports.timers, ports.stopProcess);
     this.#recurring = new Recurring(ports);
-    this.#audit = new AuditLog(ports.clock, logger);
+    this.#audit = new AuditLog(ports.clock, ports.auditLogger ?? logger);
     this.#authorizer = new Authorizer(config.authorizer, {
       audit: this.#audit,
       image: () => this.#observer.image,
@@ -212,7 +215,13 @@ export class Broker {
     const states = new ShareStateClient(channels, shareTopic, shareSettings.writeTimeoutMs + SHARE_STATE_GRACE_MS);
     const settings = { ...GROUP_SETTINGS_DEFAULT, ...config.groups };
     this.groups = new GroupCoordinator(
-      { ...ports, logger, transactionPartitions: this.#transactionPartitions, shareStates: states },
+      {
+        ...ports,
+        logger,
+        transactionPartitions: this.#transactionPartitions,
+        shareStates: states,
+        hasAuthorizer: this.#authorizer.isEnabled,
+      },
       new InternalTopic(
         controllers,
         offsetsTopic(settings, () => this.#observer.image.features),
@@ -306,8 +315,9 @@ export class Broker {
         this.#server.handler(),
         ...grpcHandlers(services),
         ...this.shareStates.handlers(),
-        shareHandler(services.requests, this.share, this.#ports.random),
-        ...logDirHandlers(this.#opened.directories, (name) => this.replaceDirectory(name)),
+        transactionJoinHandler(this.transactions),
+        shareHandler(services, this.share, this.#ports.random),
+        ...logDirHandlers(this.#authorizer, this.#opened.directories, (name) => this.replaceDirectory(name)),
       ],
     });
     this.#address = advertisedAddress ?? this.#listener.address;
@@ -604,8 +614,9 @@ export class Broker {
       observer: this.#observer,
       link: this.#opened.link,
       producerIds: this.#producerIds,
-      groups: this.groups,
-      transactions: this.transactions,
+      groups: (caller) => new ClientGroups(this.groups, this.#authorizer.admit(caller)),
+      transactions: (caller) =>
+        new ClientTransactions(this.transactions, this.#authorizer.admit(caller), this.#observer.image),
     };
   }
 

@@ -51,7 +51,7 @@ export interface BrokerConfig {
   /** Name of the machine. Replicas of a partition are placed on different hosts if possible. */
   readonly host?: string;
   /** Checks ACLs. Default: every client may do everything. */
-  readonly authorizer?: AuthorizerSettings;
+  readonly authorizer?: AuthorizerSettings | undefined;
   /** Overrides of the defaults for data directories. */
   readonly log?: Partial<LogDirectoryConfig>;
   /** Joins partitions to transactions, for tests of a broker without a transaction coordinator. */

@@ -1,4 +1,5 @@
 import { concatBytes, errorCodeFromNumber, errorNumber, present, utf8Decode, utf8Encode } from '@moldau/base';
+import { EMPTY_IMAGE } from '@moldau/metadata';
 import {
   type Api,
   ApiTable,
@@ -24,8 +25,11 @@ import {
   ZERO_UUID,
 } from '@moldau/protocol';
 import { expect, test } from 'vitest';
+import { AuditLog } from '../src/audit/audit-log.ts';
+import { Authorizer } from '../src/authorization/authorizer.ts';
 import { groupHandlers } from '../src/kafka/handlers/group-handlers.ts';
 import { ClientQuotaManager } from '../src/quotas/client-quota-manager.ts';
+import { ClientGroups } from '../src/service/client-groups.ts';
 import { GroupWorld } from './support/group-world.ts';
 
 const SIZE_BYTES = 4;
@@ -38,7 +42,9 @@ class TestClient {
 
   constructor(world: GroupWorld) {
     this.#world = world;
-    this.#handlers = groupHandlers(world.broker(1).groups);
+    const audit = new AuditLog(world.client.clock, world.client.logger);
+    const open = new Authorizer(undefined, { audit, image: () => EMPTY_IMAGE, metadataState: () => 'current' });
+    this.#handlers = groupHandlers((caller) => new ClientGroups(world.broker(1).groups, open.admit(caller)));
     this.#table = new ApiTable(this.#handlers.map(({ api }) => api));
   }
 

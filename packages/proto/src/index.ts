@@ -4,3 +4,4 @@ export * from './gen/controller-v1.ts';
 export * from './gen/coordination-v1.ts';
 export * from './gen/metadata-v1.ts';
 export * from './gen/replication-v1.ts';
+export * from './kafka-acls.ts';

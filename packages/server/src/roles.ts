@@ -2,6 +2,7 @@ import path from 'node:path';
 import type { Ports } from '@moldau/base';
 import type { BrokerConfig, KafkaListenersConfig } from '@moldau/broker';
 import type { ControllerConfig } from '@moldau/controller';
+import { authorizerSettings } from './authorizer-settings.ts';
 import { givenNodeConfigs, groupSettings, shareSettings, transactionSettings } from './broker-settings.ts';
 import type { ListenerConfig, Role } from './listeners.ts';
 import type { NodeConfig } from './node-config.ts';
@@ -75,6 +76,7 @@ export function brokerConfig(config: NodeConfig): BrokerConfig {
     controllers: config.voters.map(({ address }) => address),
     ...(rack !== undefined && { rack }),
     ...(host !== undefined && { host }),
+    authorizer: authorizerSettings(settings),
     groups: groupSettings(settings),
     transactions: transactionSettings(settings),
     share: shareSettings(settings),

@@ -64,7 +64,8 @@ export async function runServer(options: ServerOptions): Promise<number> {
     for (const warning of warnings) logger.warn('setting given twice', { warning });
     stopOnBugs(logger);
     goOnAfterHangUp(logger);
-    return await runNode(config, { logger, logThreshold, lostLines }, stop);
+    const auditLogger = pinoLogger({ onLost }).child({ node: config.nodeId });
+    return await runNode(config, { logger, auditLogger, logThreshold, lostLines }, stop);
   } catch (error) {
     if (!isObstacle(error)) throw error;
     options.onRefused(error.message);
@@ -131,6 +132,7 @@ function goOnAfterHangUp(logger: Logger): void {
 }
 
 interface Logging extends Pick<Ports, 'logger' | 'logThreshold'> {
+  readonly auditLogger: Logger;
   readonly lostLines: MetricsSource;
 }
 
@@ -154,7 +156,7 @@ async function runNode(config: NodeConfig, logging: Logging, stop: StopRequest):
     connectionsMax: config.settings.integer('max.connections'),
     connectionsPerAddressMax: config.settings.integer('max.connections.per.ip'),
   });
-  const ports: Ports = { ...real, stopProcess, rpc, byteStreams: new NodeByteStreams({ listeners: tls.listeners }) };
+  const ports: Ports = { ...real, auditLogger: logging.auditLogger, stopProcess, rpc, byteStreams: new NodeByteStreams({ listeners: tls.listeners }) };
   const open = new OpenNode(config.roles.size);
   open.tls = tls;
   try {

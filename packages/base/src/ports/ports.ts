@@ -27,6 +27,8 @@ export interface Ports {
   readonly crypto: Crypto;
   readonly logger: Logger;
   readonly logThreshold: LogThreshold;
+  /** Writes the audit log, whatever the threshold is. Default: `logger`. */
+  readonly auditLogger?: Logger;
   /** Opens the store in this directory, or creates it. */
   readonly openStore: (directory: string) => Promise<KeyValueStore>;
   /**

@@ -151,7 +151,8 @@ export class GroupCoordinator {
   #nextExpiryMs: number;
 
   constructor(
-    ports: Pick<Ports, 'clock' | 'random' | 'timers' | 'checksum' | 'stopProcess' | 'logger'> & OtherCoordinators,
+    ports: Pick<Ports, 'clock' | 'random' | 'timers' | 'checksum' | 'stopProcess' | 'logger'> &
+      OtherCoordinators & { readonly hasAuthorizer: boolean },
     topic: InternalTopic,
     settings: GroupSettings = GROUP_SETTINGS_DEFAULT,
     bugs: PlantedBugs = NO_BUGS,
@@ -160,7 +161,7 @@ export class GroupCoordinator {
     this.#ports = ports;
     this.#settings = settings;
     this.#topic = topic;
-    this.#patterns = new TopicPatterns(() => topic.image);
+    this.#patterns = new TopicPatterns(() => topic.image, ports.hasAuthorizer);
     this.#nextExpiryMs = clock.nowMs() + settings.offsetsRetentionCheckMs;
     this.#context = {
       clock,
@@ -185,7 +186,7 @@ export class GroupCoordinator {
     this.#shards.leads(partition);
   }
 
-  /** Topics were created or deleted, or have more partitions. */
+  /** Topics were created or deleted, have more partitions, or other ACLs. */
   topicsChanged(delta: ClusterDelta): void {
     const created = delta.topicsCreated.map(({ name }) => name);
     const names = new Set([...created, ...delta.topicsDeleted.map(({ name }) => name)]);
@@ -193,7 +194,7 @@ export class GroupCoordinator {
       const name = before === undefined ? this.#topic.image.topics.get(after.topicId)?.name : undefined;
       if (name !== undefined) names.add(name);
     }
-    if (names.size === 0) return;
+    if (names.size === 0 && delta.acls.length === 0) return;
     this.#patterns.topicsCreated(created);
     for (const shard of this.#shards) shard.modern.topicsChanged(names);
   }

@@ -1,24 +1,29 @@
 import { errorNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import type { ConfigResource, ResolvedConfig } from '@moldau/metadata';
 import { ApiService, ConfigEntry, DescribedResource } from '@moldau/proto';
+import type { Access } from '../authorization/access.ts';
 import { describeResource } from '../service/describe-configs.ts';
 import type { RequestContext } from '../service/request-context.ts';
+import type { Services } from '../service/services.ts';
 
 /**
  * Handles DescribeConfigs. All brokers answer, but only the described broker knows its static settings, so other
  * brokers omit them.
  */
-export function describeConfigsHandler(context: RequestContext): RpcHandler {
-  return unaryHandler(ApiService.describeConfigs, ({ resources }) =>
-    Promise.resolve({
-      resources: resources.map(({ resourceType: type, resourceName: name }) => described(context, { type, name })),
-    }),
-  );
+export function describeConfigsHandler({ requests, authorizer }: Services): RpcHandler {
+  return unaryHandler(ApiService.describeConfigs, ({ resources }, call) => {
+    const access = authorizer.admit(call);
+    return Promise.resolve({
+      resources: resources.map(({ resourceType: type, resourceName: name }) =>
+        described(requests, access, { type, name }),
+      ),
+    });
+  });
 }
 
-function described(context: RequestContext, resource: ConfigResource): DescribedResource {
+function described(context: RequestContext, access: Access, resource: ConfigResource): DescribedResource {
   try {
-    const entries = describeResource(context, resource).map(entryOf);
+    const entries = describeResource(context, access, resource).map(entryOf);
     return DescribedResource.create({ outcome: { errorCode: 0, message: '' }, entries });
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;

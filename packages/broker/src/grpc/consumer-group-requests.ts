@@ -1,14 +1,15 @@
 import { errorNumber, type RpcHandler, unaryHandler } from '@moldau/base';
 import { ApiService, ConsumerGroupHeartbeatResponse, DescribeGroupResponse, GroupMember } from '@moldau/proto';
 import { encodeConsumerAssignment, encodeConsumerSubscription } from '@moldau/protocol';
-import type { GroupCoordinator } from '../groups/group-coordinator.ts';
 import type { ModernDescription } from '../groups/modern/modern-description.ts';
 import { fromAssignment, toAssignment } from '../groups/modern/modern-records.ts';
+import type { GroupsOf } from '../service/services.ts';
 
 /** Handlers for groups whose coordinator assigns the partitions (KIP-848). */
-export function consumerGroupHandlers(groups: GroupCoordinator): RpcHandler[] {
+export function consumerGroupHandlers(groups: GroupsOf): RpcHandler[] {
   return [
-    unaryHandler(ApiService.consumerGroupHeartbeat, async (request, { clientId, peer }) => {
+    unaryHandler(ApiService.consumerGroupHeartbeat, async (request, call) => {
+      const { clientId, peer } = call;
       const { groupId, memberId, memberEpoch, subscription, rebalanceTimeoutMs, owned } = request;
       const heartbeat = {
         memberId,
@@ -24,7 +25,7 @@ export function consumerGroupHandlers(groups: GroupCoordinator): RpcHandler[] {
         assignor: orNull(request.assignor),
         owned: owned === undefined ? null : toAssignment(owned.topics),
       };
-      const answer = await groups.modernHeartbeat('consumer', groupId, heartbeat, { needsMemberId: true });
+      const answer = await groups(call).modernHeartbeat('consumer', groupId, heartbeat, { needsMemberId: true });
       const { heartbeatIntervalMs } = answer;
       if (answer.error !== undefined) {
         const errorCode = errorNumber(answer.error);

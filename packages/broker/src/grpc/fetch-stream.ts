@@ -1,6 +1,7 @@
 import {
   concatBytes,
   errorNumber,
+  type RpcContext,
   type RpcHandler,
   type RpcStream,
   type RpcStreamEvents,
@@ -8,12 +9,13 @@ import {
 } from '@moldau/base';
 import type { ReadResult } from '@moldau/log';
 import { ApiService, FetchPush, type FetchRequest, type FetchResponse, type FetchSubscribe } from '@moldau/proto';
+import type { Access } from '../authorization/access.ts';
 import { type StreamReads, takeNext } from '../partition/disk-reads.ts';
 import { LogCursor } from '../partition/log-cursor.ts';
 import type { Partition, PartitionReader } from '../partition/partition.ts';
 import type { ClientQuotaManager } from '../quotas/client-quota-manager.ts';
 import type { ClientThrottle } from '../quotas/client-throttle.ts';
-import { type FetchRefusal, passedByRetention, readableEnd, readFault, startFetch } from '../service/fetch.ts';
+import { type FetchRefusal, interruption, readableEnd, readFault, startFetch } from '../service/fetch.ts';
 import { leaderInstead } from '../service/leadership.ts';
 import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../service/request-context.ts';
 import type { Services } from '../service/services.ts';
@@ -32,7 +34,7 @@ const ENDS_PER_MESSAGE_MAX = 10_000;
 const CREDIT_BYTES_MAX = 256 * 1024 * 1024;
 
 export function fetchHandler(services: Services): RpcHandler {
-  return streamHandler(ApiService.fetch, (stream, { clientId }) => new FetchStream(services, stream, clientId));
+  return streamHandler(ApiService.fetch, (stream, call) => new FetchStream(services, stream, call));
 }
 
 type Ended = Omit<FetchRefusal, 'kind'>;
@@ -78,6 +80,7 @@ class FetchSubscription implements PartitionReader {
 class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
   queued = false;
   readonly #context: RequestContext;
+  readonly #access: Access;
   readonly #stream: RpcStream<FetchResponse>;
   readonly #clientId: string;
   readonly #quotas: ClientQuotaManager;
@@ -91,7 +94,9 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
   #isPaused = false;
   #closed = false;
 
-  constructor({ requests, quotas }: Services, stream: RpcStream<FetchResponse>, clientId: string) {
+  constructor({ requests, quotas, authorizer }: Services, stream: RpcStream<FetchResponse>, call: RpcContext) {
+    const { clientId } = call;
+    this.#access = authorizer.admitStream(call);
     this.#context = requests;
     this.#stream = stream;
     this.#clientId = clientId;
@@ -188,7 +193,7 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
 
   #subscribe(request: FetchSubscribe): Ended | undefined {
     const { subscription: number } = request;
-    const start = startFetch(this.#context, { ...request, from: 'leader' });
+    const start = startFetch(this.#context, this.#access, { ...request, from: 'leader' });
     if (start.kind === 'refused') return start;
     if (this.#subscriptions.has(number) || this.#subscriptions.size >= SUBSCRIPTIONS_MAX) {
       start.partition.counters.failedFetchRequests++;
@@ -213,9 +218,9 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
       partition.holdConsumers();
       return 0;
     }
-    const passed = passedByRetention(partition, cursor.position);
-    if (passed !== undefined) {
-      this.#endWith(subscription, passed);
+    const ended = interruption(this.#access, partition, cursor.position);
+    if (ended !== undefined) {
+      this.#endWith(subscription, ended);
       return 0;
     }
     const end = readableEnd(partition, isCommittedOnly);

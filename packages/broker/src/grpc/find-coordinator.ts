@@ -4,8 +4,8 @@ import type { Services } from '../service/services.ts';
 
 /** Any broker names the coordinator of a group or of a transactional id. */
 export function findCoordinatorHandler({ groups, transactions }: Services): RpcHandler {
-  return unaryHandler(ApiService.findCoordinator, async ({ groupId, transactionalId }) => {
-    const found = transactionalId === '' ? groups.find(groupId) : transactions.find(transactionalId);
+  return unaryHandler(ApiService.findCoordinator, async ({ groupId, transactionalId }, call) => {
+    const found = transactionalId === '' ? groups(call).find(groupId) : transactions(call).find(transactionalId);
     const { brokerId, grpcAddress } = await found;
     return { brokerId, grpcAddress };
   });

@@ -1,43 +1,51 @@
 import { RequestError, type RpcHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
-import type { ClusterImage } from '@moldau/metadata';
-import { ApiService, ControllerService } from '@moldau/proto';
-import { askController, changeMetadata } from '../controller-link/controller-requests.ts';
-import { costOfCreation, costOfDeletion, costOfGrowth } from '../service/mutation-costs.ts';
+import { ApiService } from '@moldau/proto';
+import {
+  forwardAddVoter,
+  forwardAlterClientQuotas,
+  forwardAlterScramCredentials,
+  forwardCreateAcls,
+  forwardDeleteAcls,
+  forwardElectLeaders,
+  forwardReassignments,
+  forwardRemoveVoter,
+  forwardUnregisterBroker,
+  forwardUpdateFeatures,
+} from '../service/forwarding/cluster-changes.ts';
+import { forwardAlterConfigs } from '../service/forwarding/config-changes.ts';
+import type { Forward } from '../service/forwarding/forward.ts';
+import {
+  forwardCreatePartitions,
+  forwardCreateTopics,
+  forwardDeleteTopics,
+} from '../service/forwarding/topic-changes.ts';
 import type { Services } from '../service/services.ts';
 
 /** Handlers that forward administrative requests to the active controller. */
-export function forwardedHandlers(access: Services): RpcHandler[] {
-  const change = <Request, Response extends { readonly metadataOffset: number }>(
+export function forwardedHandlers(services: Services): RpcHandler[] {
+  const handler = <Request, Response>(
     method: UnaryMethod<Request, Response>,
-    to: UnaryMethod<Request, Response>,
-  ): RpcHandler => unaryHandler(method, (request) => changeMetadata(access, to, request));
-  const mutate = <Request, Response extends { readonly metadataOffset: number }>(
-    method: UnaryMethod<Request, Response>,
-    to: UnaryMethod<Request, Response>,
-    costOf: (image: ClusterImage, request: Request) => number,
+    forward: Forward<Request, Response>,
   ): RpcHandler =>
-    unaryHandler(method, async (request, { clientId }) => {
-      chargeMutations(access, clientId, costOf(access.requests.image(), request));
-      return await changeMetadata(access, to, request);
+    unaryHandler(method, async (request, call) => {
+      const charge = (cost: number): void => chargeMutations(services, call.clientId, cost);
+      return await forward({ services, access: services.authorizer.admit(call), charge }, request);
     });
-  const ask = <Request, Response>(
-    method: UnaryMethod<Request, Response>,
-    to: UnaryMethod<Request, Response>,
-  ): RpcHandler => unaryHandler(method, (request) => askController(access, to, request));
   return [
-    mutate(ApiService.createTopics, ControllerService.createTopics, costOfCreation),
-    mutate(ApiService.deleteTopics, ControllerService.deleteTopics, costOfDeletion),
-    mutate(ApiService.createPartitions, ControllerService.createPartitions, costOfGrowth),
-    change(ApiService.alterConfigs, ControllerService.alterConfigs),
-    change(ApiService.alterPartitionReassignments, ControllerService.alterPartitionReassignments),
-    change(ApiService.alterClientQuotas, ControllerService.alterClientQuotas),
-    change(ApiService.alterScramCredentials, ControllerService.alterScramCredentials),
-    change(ApiService.electLeaders, ControllerService.electLeaders),
-    change(ApiService.updateFeatures, ControllerService.updateFeatures),
-    change(ApiService.unregisterBroker, ControllerService.unregisterBroker),
-    // Voters are not part of the metadata. The quorum answers when the change is complete.
-    ask(ApiService.addVoter, ControllerService.addVoter),
-    ask(ApiService.removeVoter, ControllerService.removeVoter),
+    handler(ApiService.createTopics, forwardCreateTopics),
+    handler(ApiService.deleteTopics, forwardDeleteTopics),
+    handler(ApiService.createPartitions, forwardCreatePartitions),
+    handler(ApiService.alterConfigs, forwardAlterConfigs),
+    handler(ApiService.alterPartitionReassignments, forwardReassignments),
+    handler(ApiService.alterClientQuotas, forwardAlterClientQuotas),
+    handler(ApiService.alterScramCredentials, forwardAlterScramCredentials),
+    handler(ApiService.electLeaders, forwardElectLeaders),
+    handler(ApiService.updateFeatures, forwardUpdateFeatures),
+    handler(ApiService.unregisterBroker, forwardUnregisterBroker),
+    handler(ApiService.addVoter, forwardAddVoter),
+    handler(ApiService.removeVoter, forwardRemoveVoter),
+    handler(ApiService.createAcls, forwardCreateAcls),
+    handler(ApiService.deleteAcls, forwardDeleteAcls),
   ];
 }
 

@@ -13,8 +13,8 @@ import {
   ListGroupsResponse,
   SyncGroupResponse,
 } from '@moldau/proto';
-import type { GroupCoordinator } from '../groups/group-coordinator.ts';
 import { NO_BYTES } from '../groups/group-types.ts';
+import type { GroupsOf } from '../service/services.ts';
 import { consumerGroupHandlers, describeAsClassic } from './consumer-group-requests.ts';
 
 /** Maximum number of offsets in one request. They fit into one batch and one append. */
@@ -23,7 +23,7 @@ const OFFSETS_MAX = 10_000;
 const LEAVING_MAX = 1000;
 
 /** Handlers for members and for tools that inspect groups. They use the same coordinator as the Kafka API. */
-export function groupHandlers(groups: GroupCoordinator): RpcHandler[] {
+export function groupHandlers(groups: GroupsOf): RpcHandler[] {
   return [
     ...memberHandlers(groups),
     ...offsetHandlers(groups),
@@ -32,11 +32,12 @@ export function groupHandlers(groups: GroupCoordinator): RpcHandler[] {
   ];
 }
 
-function memberHandlers(groups: GroupCoordinator): RpcHandler[] {
+function memberHandlers(groups: GroupsOf): RpcHandler[] {
   return [
-    unaryHandler(ApiService.joinGroup, async (request, { clientId, peer }) => {
+    unaryHandler(ApiService.joinGroup, async (request, call) => {
+      const { clientId, peer } = call;
       const { groupId, memberId, sessionTimeoutMs, rebalanceTimeoutMs, protocolType } = request;
-      const answer = await groups.join(groupId, {
+      const answer = await groups(call).join(groupId, {
         memberId,
         instanceId: orNull(request.instanceId),
         clientId,
@@ -62,9 +63,9 @@ function memberHandlers(groups: GroupCoordinator): RpcHandler[] {
         members: members.map((each) => ({ ...each, instanceId: each.instanceId ?? '' })),
       });
     }),
-    unaryHandler(ApiService.syncGroup, async (request) => {
+    unaryHandler(ApiService.syncGroup, async (request, call) => {
       const { groupId, memberId, generation, assignments } = request;
-      const { error, assignment } = await groups.sync(groupId, {
+      const { error, assignment } = await groups(call).sync(groupId, {
         memberId,
         instanceId: orNull(request.instanceId),
         generation,
@@ -74,33 +75,33 @@ function memberHandlers(groups: GroupCoordinator): RpcHandler[] {
       });
       return SyncGroupResponse.create({ errorCode: outcome(error), assignment });
     }),
-    unaryHandler(ApiService.groupHeartbeat, ({ groupId, memberId, instanceId, generation }) => {
-      const error = groups.heartbeat(groupId, { memberId, instanceId: orNull(instanceId), generation });
+    unaryHandler(ApiService.groupHeartbeat, ({ groupId, memberId, instanceId, generation }, call) => {
+      const error = groups(call).heartbeat(groupId, { memberId, instanceId: orNull(instanceId), generation });
       return Promise.resolve({ errorCode: outcome(error) });
     }),
-    unaryHandler(ApiService.leaveGroup, ({ groupId, members }) => {
+    unaryHandler(ApiService.leaveGroup, ({ groupId, members }, call) => {
       checkCount(members.length, LEAVING_MAX, 'members');
       const leaving = members.map((each) => ({ memberId: each.memberId, instanceId: orNull(each.instanceId) }));
-      const left = groups.leave(groupId, leaving);
+      const left = groups(call).leave(groupId, leaving);
       const memberErrorCodes = left.error === undefined ? left.outcomes.map(outcome) : [];
       return Promise.resolve(LeaveGroupResponse.create({ errorCode: outcome(left.error), memberErrorCodes }));
     }),
   ];
 }
 
-function offsetHandlers(groups: GroupCoordinator): RpcHandler[] {
+function offsetHandlers(groups: GroupsOf): RpcHandler[] {
   return [
-    unaryHandler(ApiService.commitOffsets, async ({ groupId, memberId, instanceId, generation, offsets }) => {
+    unaryHandler(ApiService.commitOffsets, async ({ groupId, memberId, instanceId, generation, offsets }, call) => {
       checkCount(offsets.length, OFFSETS_MAX, 'offsets');
       const from = { memberId, instanceId: orNull(instanceId), generation };
-      const outcomes = await groups.commit(groupId, { ...from, offsets });
+      const outcomes = await groups(call).commit(groupId, { ...from, offsets });
       return CommitOffsetsResponse.create({ errorCodes: outcomes.map(outcome) });
     }),
-    unaryHandler(ApiService.commitTransactionOffsets, async (request) => {
+    unaryHandler(ApiService.commitTransactionOffsets, async (request, call) => {
       const { groupId, transactionalId, producerId, producerEpoch, memberId, instanceId, generation, offsets } =
         request;
       checkCount(offsets.length, OFFSETS_MAX, 'offsets');
-      const outcomes = await groups.commitInTransaction(groupId, {
+      const outcomes = await groups(call).commitInTransaction(groupId, {
         transactionalId,
         producerId,
         producerEpoch,
@@ -112,12 +113,12 @@ function offsetHandlers(groups: GroupCoordinator): RpcHandler[] {
       });
       return CommitTransactionOffsetsResponse.create({ offsetErrorCodes: outcomes.map(outcome) });
     }),
-    unaryHandler(ApiService.fetchOffsets, ({ groupId, all, topics }) => {
+    unaryHandler(ApiService.fetchOffsets, ({ groupId, all, topics }, call) => {
       const partitions = topics.reduce((sum, each) => sum + each.partitions.length, 0);
       checkCount(partitions, OFFSETS_MAX, 'offsets');
       const wanted = all ? null : topics.map((each) => ({ ...each, topicId: '' }));
       // Consumers name the partitions that they will read, and must not start before the end of a transaction.
-      const found = groups.fetchOffsets(groupId, wanted, { requireStable: !all });
+      const found = groups(call).fetchOffsets(groupId, wanted, { requireStable: !all });
       const error =
         found.error ?? found.topics.flatMap((each) => each.partitions).find((each) => each.error !== undefined)?.error;
       if (found.error !== undefined || error !== undefined)
@@ -130,21 +131,22 @@ function offsetHandlers(groups: GroupCoordinator): RpcHandler[] {
       );
       return Promise.resolve(FetchOffsetsResponse.create({ offsets }));
     }),
-    unaryHandler(ApiService.deleteOffsets, async ({ groupId, offsets }) => {
+    unaryHandler(ApiService.deleteOffsets, async ({ groupId, offsets }, call) => {
       checkCount(offsets.length, OFFSETS_MAX, 'offsets');
-      const deleted = await groups.deleteOffsets(groupId, offsets);
+      const deleted = await groups(call).deleteOffsets(groupId, offsets);
       const errorCodes = deleted.error === undefined ? deleted.outcomes.map(outcome) : [];
       return DeleteOffsetsResponse.create({ errorCode: outcome(deleted.error), errorCodes });
     }),
   ];
 }
 
-function overviewHandlers(groups: GroupCoordinator): RpcHandler[] {
+function overviewHandlers(groups: GroupsOf): RpcHandler[] {
   return [
-    unaryHandler(ApiService.describeGroup, ({ groupId }) => {
-      const modern = groups.describeModern('consumer', groupId);
+    unaryHandler(ApiService.describeGroup, ({ groupId }, call) => {
+      const modern = groups(call).describeModern('consumer', groupId);
       if (modern.error === undefined) return Promise.resolve(describeAsClassic(modern.group));
-      const found = groups.describe(groupId);
+      const isDenied = modern.error === 'GROUP_AUTHORIZATION_FAILED' || modern.error === 'TOPIC_AUTHORIZATION_FAILED';
+      const found = isDenied ? modern : groups(call).describe(groupId);
       if (found.error !== undefined)
         return Promise.resolve(DescribeGroupResponse.create({ errorCode: outcome(found.error) }));
       const { state, protocolType, protocol, generation, members } = found.group;
@@ -169,13 +171,13 @@ function overviewHandlers(groups: GroupCoordinator): RpcHandler[] {
         }),
       );
     }),
-    unaryHandler(ApiService.listGroups, () => {
-      const { groups: found, isLoading } = groups.list();
+    unaryHandler(ApiService.listGroups, (_, call) => {
+      const { groups: found, isLoading } = groups(call).list();
       const errorCode = outcome(isLoading ? 'COORDINATOR_LOAD_IN_PROGRESS' : undefined);
       return Promise.resolve(ListGroupsResponse.create({ errorCode, groups: found }));
     }),
-    unaryHandler(ApiService.deleteGroup, async ({ groupId }) => ({
-      errorCode: outcome(await groups.deleteGroup(groupId)),
+    unaryHandler(ApiService.deleteGroup, async ({ groupId }, call) => ({
+      errorCode: outcome(await groups(call).deleteGroup(groupId)),
     })),
   ];
 }

@@ -13,14 +13,14 @@ import { transactionHandlers } from './transaction-requests.ts';
 
 /** All handlers of the gRPC API. */
 export function grpcHandlers(services: Services): RpcHandler[] {
-  const { requests, observer, link, groups } = services;
+  const { requests, groups } = services;
   return [
     produceHandler(services),
     fetchHandler(services),
-    ...offsetHandlers(requests),
+    ...offsetHandlers(services),
     markerHandler(requests),
-    describeConfigsHandler(requests),
-    ...metadataHandlers(observer, link, requests.isCurrent),
+    describeConfigsHandler(services),
+    ...metadataHandlers(services),
     ...forwardedHandlers(services),
     findCoordinatorHandler(services),
     ...groupHandlers(groups),

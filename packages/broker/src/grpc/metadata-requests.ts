@@ -1,47 +1,50 @@
 import { errorNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { type ClusterImage, isReplicaOffline, type TopicImage, topicByName } from '@moldau/metadata';
 import { ApiService, BrokerInfo, ControllerService, MetadataResponse, PartitionInfo, TopicInfo } from '@moldau/proto';
-import type { ControllerLink } from '../controller-link/controller-link.ts';
-import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
+import { type Access, enforce } from '../authorization/access.ts';
+import { checkAccess, listAcls } from '../service/acls.ts';
 import { describeClientQuotas } from '../service/client-quotas.ts';
 import { checkCurrent } from '../service/leadership.ts';
 import { describeScramCredentials } from '../service/scram-credentials.ts';
+import type { Services } from '../service/services.ts';
 
 /** Maximum wait for newer metadata. After this the client should use another broker. */
 const WAIT_MS_MAX = 1000;
 const FORWARD_TIMEOUT_MS = 2000;
 
 /** Handlers that answer from the applied metadata, which every broker has. */
-export function metadataHandlers(
-  observer: MetadataObserver,
-  link: ControllerLink,
-  isCurrent: () => boolean,
-): RpcHandler[] {
+export function metadataHandlers(services: Services): RpcHandler[] {
+  const { observer, link, authorizer, requests } = services;
   return [
-    unaryHandler(ApiService.metadata, async ({ topics, minMetadataOffset, brokersOnly }) => {
+    unaryHandler(ApiService.metadata, async ({ topics, minMetadataOffset, brokersOnly }, call) => {
       if (!(await observer.awaitOffset(minMetadataOffset, WAIT_MS_MAX))) {
         const message = `this broker has applied metadata up to ${observer.image.offset}, not ${minMetadataOffset}`;
         throw new RequestError('REQUEST_TIMED_OUT', `${message}; try again, or use another broker`);
       }
-      if (!brokersOnly) checkCurrent(isCurrent);
+      if (!brokersOnly) checkCurrent(requests.isCurrent);
       const { image } = observer;
       return MetadataResponse.create({
         metadataOffset: image.offset,
         clusterId: image.clusterId,
         controllerId: link.active?.nodeId ?? -1,
         brokers: brokerInfos(image),
-        topics: brokersOnly ? [] : topicInfos(image, topics),
+        topics: brokersOnly ? [] : topicInfos(image, authorizer.admit(call), topics),
       });
     }),
-    unaryHandler(ApiService.describeClientQuotas, (request) =>
-      Promise.resolve({ entries: describeClientQuotas(observer.image, request) }),
+    unaryHandler(ApiService.describeClientQuotas, (request, call) =>
+      Promise.resolve({ entries: describeClientQuotas(observer.image, authorizer.admit(call), request) }),
     ),
-    unaryHandler(ApiService.describeScramCredentials, ({ users }) =>
-      Promise.resolve({ users: describeScramCredentials(observer.image, users) }),
+    unaryHandler(ApiService.describeScramCredentials, ({ users }, call) =>
+      Promise.resolve({ users: describeScramCredentials(observer.image, authorizer.admit(call), users) }),
     ),
-    unaryHandler(ApiService.describeQuorum, (request) =>
-      link.call(ControllerService.describeQuorum, request, FORWARD_TIMEOUT_MS),
+    unaryHandler(ApiService.describeQuorum, (request, call) => {
+      enforce(authorizer.admit(call).clusterRefusal('describeQuorum'));
+      return link.call(ControllerService.describeQuorum, request, FORWARD_TIMEOUT_MS);
+    }),
+    unaryHandler(ApiService.describeAcls, (filter, call) =>
+      Promise.resolve({ acls: listAcls(services, call, filter) }),
     ),
+    unaryHandler(ApiService.checkAccess, (request, call) => Promise.resolve(checkAccess(services, call, request))),
   ];
 }
 
@@ -60,9 +63,13 @@ function brokerInfos(image: ClusterImage): BrokerInfo[] {
   );
 }
 
-function topicInfos(image: ClusterImage, names: readonly string[]): TopicInfo[] {
-  if (names.length === 0) return [...image.topics.values()].map(topicInfo);
+function topicInfos(image: ClusterImage, access: Access, names: readonly string[]): TopicInfo[] {
+  if (names.length === 0)
+    return [...image.topics.values()].filter(({ name }) => access.allows('describeTopic', name)).map(topicInfo);
   return names.map((name) => {
+    const denial = access.refusal('describeTopic', name);
+    if (denial !== undefined)
+      return TopicInfo.create({ errorCode: errorNumber(denial.code), message: denial.message, name });
     const topic = topicByName(image, name);
     if (topic !== undefined) return topicInfo(topic);
     const errorCode = errorNumber('UNKNOWN_TOPIC_OR_PARTITION');

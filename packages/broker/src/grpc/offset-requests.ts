@@ -6,11 +6,13 @@ import {
   type ListOffsetsItem,
   ListOffsetsResult,
 } from '@moldau/proto';
+import type { Access } from '../authorization/access.ts';
 import { deleteRecords } from '../service/delete-records.ts';
 import { describeProducers } from '../service/describe-producers.ts';
 import { leaderInstead } from '../service/leadership.ts';
 import { findOffset } from '../service/list-offsets.ts';
 import type { RequestContext } from '../service/request-context.ts';
+import type { Services } from '../service/services.ts';
 
 /**
  * Maximum number of items in one request. Offsets are searched one after the other, and each may read the disk; each
@@ -18,21 +20,24 @@ import type { RequestContext } from '../service/request-context.ts';
  */
 const ITEMS_MAX = 10_000;
 
-export function offsetHandlers(context: RequestContext): RpcHandler[] {
+export function offsetHandlers({ requests: context, authorizer }: Services): RpcHandler[] {
   return [
-    unaryHandler(ApiService.listOffsets, async ({ items, readCommitted }) => {
+    unaryHandler(ApiService.listOffsets, async ({ items, readCommitted }, call) => {
+      const access = authorizer.admit(call);
       checkCount(items, 'offsets');
       const results: ListOffsetsResult[] = [];
-      for (const item of items) results.push(await listOffset(context, item, readCommitted));
+      for (const item of items) results.push(await listOffset(context, access, item, readCommitted));
       return { results };
     }),
-    unaryHandler(ApiService.deleteRecords, async ({ items, timeoutMs }) => {
+    unaryHandler(ApiService.deleteRecords, async ({ items, timeoutMs }, call) => {
+      const access = authorizer.admit(call);
       checkCount(items, 'partitions');
-      return { results: await Promise.all(items.map((item) => deleteBelow(context, item, timeoutMs))) };
+      return { results: await Promise.all(items.map((item) => deleteBelow(context, access, item, timeoutMs))) };
     }),
-    unaryHandler(ApiService.describeProducers, ({ topicId, partition }) => {
+    unaryHandler(ApiService.describeProducers, ({ topicId, partition }, call) => {
+      const access = authorizer.admit(call);
       try {
-        const producers = describeProducers(context, { topicId, partition });
+        const producers = describeProducers(context, access, { topicId, partition });
         return Promise.resolve({ errorCode: NO_ERROR, producers });
       } catch (error) {
         if (!(error instanceof RequestError)) throw error;
@@ -44,11 +49,12 @@ export function offsetHandlers(context: RequestContext): RpcHandler[] {
 
 async function listOffset(
   context: RequestContext,
+  access: Access,
   item: ListOffsetsItem,
   isCommittedOnly: boolean,
 ): Promise<ListOffsetsResult> {
   try {
-    return ListOffsetsResult.create(await findOffset(context, item, isCommittedOnly));
+    return ListOffsetsResult.create(await findOffset(context, access, item, isCommittedOnly));
   } catch (error) {
     return ListOffsetsResult.create({ ...refusal(context, item, error), offset: -1, timestamp: -1, leaderEpoch: -1 });
   }
@@ -56,11 +62,12 @@ async function listOffset(
 
 async function deleteBelow(
   context: RequestContext,
+  access: Access,
   item: DeleteRecordsItem,
   timeoutMs: number,
 ): Promise<DeleteRecordsResult> {
   try {
-    return DeleteRecordsResult.create({ logStartOffset: await deleteRecords(context, item, timeoutMs) });
+    return DeleteRecordsResult.create({ logStartOffset: await deleteRecords(context, access, item, timeoutMs) });
   } catch (error) {
     return DeleteRecordsResult.create({ ...refusal(context, item, error), logStartOffset: -1 });
   }

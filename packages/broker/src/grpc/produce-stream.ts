@@ -2,6 +2,7 @@ import {
   type ErrorCode,
   errorNumber,
   type Offset,
+  type RpcContext,
   type RpcHandler,
   type RpcStream,
   type RpcStreamEvents,
@@ -9,6 +10,7 @@ import {
   streamHandler,
 } from '@moldau/base';
 import { ApiService, type ProduceItem, type ProduceRequest, type ProduceResponse, ProduceResult } from '@moldau/proto';
+import type { Access } from '../authorization/access.ts';
 import type { Partition, ProduceWait } from '../partition/partition.ts';
 import type { ClientThrottle } from '../quotas/client-throttle.ts';
 import type { ConnectionBytes } from '../service/in-flight-bytes.ts';
@@ -39,13 +41,14 @@ interface PendingProduce extends ProduceWait {
 }
 
 export function produceHandler(services: Services): RpcHandler {
-  return streamHandler(ApiService.produce, (stream, { clientId }) => new ProduceStream(services, stream, clientId));
+  return streamHandler(ApiService.produce, (stream, call) => new ProduceStream(services, stream, call));
 }
 
 /** The stream of one producer. All answers of a turn leave in one message. */
 class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
   queued = false;
   readonly #context: RequestContext;
+  readonly #access: Access;
   readonly #stream: RpcStream<ProduceResponse>;
   readonly #clientId: string;
   readonly #inFlight: ConnectionBytes;
@@ -56,7 +59,13 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
   #results: ProduceResult[] = [];
   #closed = false;
 
-  constructor({ requests, inFlight, quotas }: Services, stream: RpcStream<ProduceResponse>, clientId: string) {
+  constructor(
+    { requests, inFlight, quotas, authorizer }: Services,
+    stream: RpcStream<ProduceResponse>,
+    call: RpcContext,
+  ) {
+    const { clientId } = call;
+    this.#access = authorizer.admitStream(call);
     this.#context = requests;
     this.#stream = stream;
     this.#clientId = clientId;
@@ -132,7 +141,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
   }
 
   #produce(item: ProduceItem): void {
-    const outcome = produce(this.#context, item);
+    const outcome = produce(this.#context, this.#access, item);
     if (outcome instanceof Promise) this.#takeLater(item, outcome).catch(this.#context.stopProcess);
     else this.#take(item, outcome);
   }

@@ -19,15 +19,17 @@ import {
   type ShareResult,
   type ShareSubscribe,
 } from '@moldau/proto';
+import type { Access } from '../authorization/access.ts';
 import { leaderInstead } from '../service/leadership.ts';
 import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../service/request-context.ts';
+import type { Services } from '../service/services.ts';
 import type {
   DeliveredRecords,
   LedSharePartition,
   RecordsRequest,
   RecordsWanted,
 } from '../share/led-share-partition.ts';
-import type { ShareGroups } from '../share/share-groups.ts';
+import { type ShareGroups, shareDenial } from '../share/share-groups.ts';
 import type { AcknowledgeType } from '../share/share-partition.ts';
 import type { SharePartitionKey } from '../share/share-records.ts';
 import type { TurnTask } from '../turn.ts';
@@ -39,9 +41,13 @@ const PUSH_BYTES_MAX = 1024 * 1024;
 /** Longest delay of a released record: a year. */
 const DELAY_MS_MAX = 366 * 24 * 60 * 60_000;
 
-export function shareHandler(requests: RequestContext, share: ShareGroups, random: Random): RpcHandler {
+export function shareHandler({ requests, authorizer }: Services, share: ShareGroups, random: Random): RpcHandler {
   // The id is not shown to other members, so that nobody can acknowledge their records.
-  return streamHandler(ShareApiService.share, (stream) => new ShareStream(requests, share, stream, randomUuid(random)));
+  return streamHandler(
+    ShareApiService.share,
+    (stream, call) =>
+      new ShareStream(requests, share, stream, { memberId: randomUuid(random), access: authorizer.admitStream(call) }),
+  );
 }
 
 /** A member's subscription to one partition. It stands in the queue of the partition while it has credit. */
@@ -66,7 +72,10 @@ class ShareSubscription implements RecordsRequest {
   wants(): RecordsWanted | undefined {
     const recordsMax = Math.min(this.credit, this.#stream.recordsLeft);
     if (!this.isOpen || recordsMax <= 0 || !this.#stream.isReady) return undefined;
-    return { recordsMax, bytesMax: PUSH_BYTES_MAX, isWholeBatches: false };
+    const denial = shareDenial(this.#stream.access, this.key);
+    if (denial === undefined) return { recordsMax, bytesMax: PUSH_BYTES_MAX, isWholeBatches: false };
+    this.failed(denial);
+    return undefined;
   }
 
   deliver({ acquired, parts, bytes, release }: DeliveredRecords): void {
@@ -86,6 +95,7 @@ class ShareSubscription implements RecordsRequest {
 /** The stream of one member. */
 class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
   queued = false;
+  readonly access: Access;
   readonly #context: RequestContext;
   readonly #share: ShareGroups;
   readonly #stream: RpcStream<ShareResponse>;
@@ -99,7 +109,13 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
   #recordsMax = Number.POSITIVE_INFINITY;
   #isClosed = false;
 
-  constructor(context: RequestContext, share: ShareGroups, stream: RpcStream<ShareResponse>, memberId: string) {
+  constructor(
+    context: RequestContext,
+    share: ShareGroups,
+    stream: RpcStream<ShareResponse>,
+    { memberId, access }: { readonly memberId: string; readonly access: Access },
+  ) {
+    this.access = access;
     this.#context = context;
     this.#share = share;
     this.#stream = stream;
@@ -202,7 +218,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
       this.#sendEnd(number, key, { code: 'INVALID_REQUEST', message });
       return;
     }
-    const led = this.#share.lead(key, this.#memberId);
+    const led = this.#share.lead(key, this.#memberId, this.access);
     if ('code' in led) {
       this.#sendEnd(number, key, led);
       return;
@@ -218,6 +234,11 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
     const type: AcknowledgeType | 'unspecified' = outcome;
     if (subscription === undefined || type === 'unspecified' || delayMs < 0 || delayMs > DELAY_MS_MAX) {
       this.#answer(correlation, 'INVALID_REQUEST');
+      return;
+    }
+    const denial = shareDenial(this.access, subscription.key);
+    if (denial !== undefined) {
+      this.#answer(correlation, denial.code);
       return;
     }
     const dueMs = delayMs > 0 ? this.#context.clock.wallMs() + delayMs : 0;

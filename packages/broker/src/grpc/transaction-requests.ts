@@ -9,35 +9,45 @@ import {
   ListTransactionsResponse,
 } from '@moldau/proto';
 import { PatternError } from '../coordinator/name-pattern.ts';
+import type { ClientTransactions } from '../service/client-transactions.ts';
 import type { Services } from '../service/services.ts';
 import type { TransactionCoordinator } from '../transactions/transaction-coordinator.ts';
 
-/** Handlers for producers with transactions, for operators, and for the leaders of partitions. */
-export function transactionHandlers({ transactions, producerIds }: Services): RpcHandler[] {
+/** Handlers for producers with transactions and for operators. */
+export function transactionHandlers({ transactions, producerIds, authorizer }: Services): RpcHandler[] {
   return [
-    unaryHandler(ApiService.initProducerId, async ({ transactionalId, transactionTimeoutMs: timeoutMs, current }) => {
-      if (transactionalId === '') return InitProducerIdResponse.create({ producerId: await producerIds.take() });
-      checkAllowed(transactions);
-      const { error, ...producer } = await transactions.initialize(transactionalId, { timeoutMs, current });
-      return InitProducerIdResponse.create({ errorCode: outcome(error), message: reason(error), ...producer });
-    }),
-    unaryHandler(ApiService.endTransaction, async ({ transactionalId, ...request }) => {
-      checkAllowed(transactions);
-      const { error, ...producer } = await transactions.end(transactionalId, { ...request, canRaiseEpoch: true });
+    unaryHandler(
+      ApiService.initProducerId,
+      async ({ transactionalId, transactionTimeoutMs: timeoutMs, current }, call) => {
+        if (transactionalId === '')
+          return InitProducerIdResponse.create({ producerId: await producerIds.takeFor(authorizer.admit(call)) });
+        checkAllowed(transactions(call));
+        const { error, ...producer } = await transactions(call).initialize(transactionalId, { timeoutMs, current });
+        return InitProducerIdResponse.create({ errorCode: outcome(error), message: reason(error), ...producer });
+      },
+    ),
+    unaryHandler(ApiService.endTransaction, async ({ transactionalId, ...request }, call) => {
+      checkAllowed(transactions(call));
+      const { error, ...producer } = await transactions(call).end(transactionalId, { ...request, canRaiseEpoch: true });
       return EndTransactionResponse.create({ errorCode: outcome(error), message: reason(error), ...producer });
     }),
-    unaryHandler(CoordinationService.addPartitionsToTransaction, async ({ transactionalId, ...request }) => {
-      const errors = await transactions.join(transactionalId, request);
-      return AddPartitionsToTransactionResponse.create({ partitionErrorCodes: errors.map(outcome) });
-    }),
+
     ...operatorHandlers(transactions),
   ];
 }
 
-function operatorHandlers(transactions: TransactionCoordinator): RpcHandler[] {
+/** Serves the leaders of partitions, which are nodes. */
+export function transactionJoinHandler(transactions: TransactionCoordinator): RpcHandler {
+  return unaryHandler(CoordinationService.addPartitionsToTransaction, async ({ transactionalId, ...request }) => {
+    const errors = await transactions.join(transactionalId, request);
+    return AddPartitionsToTransactionResponse.create({ partitionErrorCodes: errors.map(outcome) });
+  });
+}
+
+function operatorHandlers(transactions: Services['transactions']): RpcHandler[] {
   return [
-    unaryHandler(ApiService.describeTransaction, ({ transactionalId }) => {
-      const found = transactions.describe(transactionalId);
+    unaryHandler(ApiService.describeTransaction, ({ transactionalId }, call) => {
+      const found = transactions(call).describe(transactionalId);
       if (found.error !== undefined)
         return Promise.resolve(DescribeTransactionResponse.create({ errorCode: outcome(found.error) }));
       const { state, producerId, producerEpoch, timeoutMs, startedMs } = found.transaction;
@@ -47,17 +57,17 @@ function operatorHandlers(transactions: TransactionCoordinator): RpcHandler[] {
       const described = { state, producerId, producerEpoch, timeoutMs, startedMs, partitions };
       return Promise.resolve(DescribeTransactionResponse.create(described));
     }),
-    unaryHandler(ApiService.abortTransaction, async ({ transactionalId }) => {
-      const error = await transactions.abort(transactionalId);
+    unaryHandler(ApiService.abortTransaction, async ({ transactionalId }, call) => {
+      const error = await transactions(call).abort(transactionalId);
       return { errorCode: outcome(error), message: reason(error) };
     }),
     unaryHandler(
       ApiService.listTransactions,
-      ({ states, producerIds, runningLongerThanMs, transactionalIdPattern }) => {
+      ({ states, producerIds, runningLongerThanMs, transactionalIdPattern }, call) => {
         const openLongerThanMs = runningLongerThanMs === 0 ? undefined : runningLongerThanMs;
         try {
           const filter = { states, producerIds, openLongerThanMs, pattern: transactionalIdPattern };
-          const { transactions: found, isLoading } = transactions.list(filter);
+          const { transactions: found, isLoading } = transactions(call).list(filter);
           const errorCode = outcome(isLoading ? 'COORDINATOR_LOAD_IN_PROGRESS' : undefined);
           return Promise.resolve(ListTransactionsResponse.create({ errorCode, transactions: found }));
         } catch (error) {
@@ -70,7 +80,7 @@ function operatorHandlers(transactions: TransactionCoordinator): RpcHandler[] {
 }
 
 /** @throws RequestError */
-function checkAllowed({ isAllowed }: TransactionCoordinator): void {
+function checkAllowed({ isAllowed }: ClientTransactions): void {
   if (!isAllowed) throw new RequestError('UNSUPPORTED_VERSION', 'transactions need level 6 of metadata.version');
 }
 
@@ -88,6 +98,8 @@ const REASONS: Partial<Readonly<Record<ErrorCode, string>>> = {
   INVALID_PRODUCER_ID_MAPPING: 'the transactional id does not belong to this producer; start a new producer',
   INVALID_TXN_STATE: 'the transaction is not open, or its outcome is decided already',
   INVALID_TRANSACTION_TIMEOUT: 'the timeout must be between 1 ms and transaction.max.timeout.ms of the broker',
+  TRANSACTIONAL_ID_AUTHORIZATION_FAILED:
+    'the client lacks the permission write on this transactional id; ask an administrator for an ACL',
   TRANSACTIONAL_ID_NOT_FOUND: 'there is no such transactional id',
   INVALID_REQUEST: 'the transactional id is empty or too long',
 };

@@ -1,6 +1,7 @@
-import { errorNumber, NO_ERROR, RequestError, type UnaryMethod } from '@moldau/base';
+import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
 import type { Outcome } from '@moldau/proto';
-import { askController, changeMetadata } from '../controller-link/controller-requests.ts';
+import type { Denial } from '../authorization/access.ts';
+import type { Forward } from '../service/forwarding/forward.ts';
 import type { KafkaContext } from './kafka-context.ts';
 import type { KafkaCall } from './kafka-handler.ts';
 
@@ -15,7 +16,7 @@ const DECISION_WAIT_MS_MIN = 1_000;
  */
 const DECISION_WAIT_MS_MAX = 30_000;
 /** Wait for requests without a timeout field, in ms. */
-export const DECISION_WAIT_MS: number = 10_000;
+const DECISION_WAIT_MS = 10_000;
 
 /** An outcome as Kafka responses carry it. */
 export interface ToldOutcome {
@@ -27,30 +28,23 @@ export interface ToldOutcome {
  * Sends a request to the active controller. A refusal of the whole request is returned: it goes into the result of each
  * item.
  */
-export function askCluster<Request, Response>(
-  context: KafkaContext,
-  method: UnaryMethod<Request, Response>,
+export function changeCluster<Request, Response>(
+  services: KafkaContext,
+  call: KafkaCall,
+  forward: Forward<Request, Response>,
   request: Request,
-  timeoutMs: number,
+  timeoutMs: number = DECISION_WAIT_MS,
 ): Promise<Response | RequestError> {
-  return orRefusal(askController(context, method, request, decisionWaitMs(timeoutMs)));
-}
-
-/** Like {@link askCluster}, for a metadata change. Resolves after this broker has applied the change. */
-export function changeCluster<Request, Response extends { readonly metadataOffset: number }>(
-  context: KafkaContext,
-  method: UnaryMethod<Request, Response>,
-  request: Request,
-  timeoutMs: number,
-): Promise<Response | RequestError> {
-  return orRefusal(changeMetadata(context, method, request, decisionWaitMs(timeoutMs)));
+  const access = services.authorizer.admit(call);
+  return orRefusal(forward({ services, access, timeoutMs: decisionWaitMs(timeoutMs) }, request));
 }
 
 function decisionWaitMs(timeoutMs: number): number {
   return Math.min(Math.max(timeoutMs, DECISION_WAIT_MS_MIN), DECISION_WAIT_MS_MAX);
 }
 
-async function orRefusal<Response>(response: Promise<Response>): Promise<Response | RequestError> {
+/** Returns a RequestError instead of throwing it. */
+export async function orRefusal<Response>(response: Promise<Response>): Promise<Response | RequestError> {
   try {
     return await response;
   } catch (error) {
@@ -71,8 +65,9 @@ export function mutationRefusal(call: KafkaCall, cost: number, strictFromVersion
 }
 
 /** Converts an outcome. `undefined` means success. */
-export function told(outcome: Outcome | RequestError | undefined): ToldOutcome {
-  if (outcome instanceof RequestError) return { errorCode: errorNumber(outcome.code), errorMessage: outcome.message };
+export function told(outcome: Outcome | Denial | undefined): ToldOutcome {
+  if (outcome !== undefined && 'code' in outcome)
+    return { errorCode: errorNumber(outcome.code), errorMessage: outcome.message };
   if (outcome === undefined || outcome.errorCode === NO_ERROR) return { errorCode: NO_ERROR, errorMessage: null };
   return { errorCode: outcome.errorCode, errorMessage: outcome.message };
 }

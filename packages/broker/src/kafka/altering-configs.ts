@@ -1,7 +1,8 @@
 import { errorCodeFromNumber, NO_ERROR, RequestError } from '@moldau/base';
 import { type ConfigResource, configProblem } from '@moldau/metadata';
-import { AlterConfigsRequest, ConfigChange, ControllerService, type ListChange, type Outcome } from '@moldau/proto';
-import { changeMetadata } from '../controller-link/controller-requests.ts';
+import { AlterConfigsRequest, ConfigChange, type ListChange, type Outcome } from '@moldau/proto';
+import { type Access, enforce } from '../authorization/access.ts';
+import { forwardAlterConfigs } from '../service/forwarding/config-changes.ts';
 import { askedLevel } from './broker-loggers.ts';
 import {
   BROKER_LOGGER,
@@ -36,6 +37,7 @@ interface Alteration {
 /** Changes configs. Each resource has its own outcome and is changed completely or not at all. */
 export async function alterConfigs(
   context: KafkaContext,
+  access: Access,
   asked: readonly AskedAlteration[],
   options: { readonly replace: boolean; readonly validateOnly: boolean },
 ): Promise<ResourceOutcome[]> {
@@ -45,7 +47,7 @@ export async function alterConfigs(
     try {
       if (counts.get(keyOf(alteration.resource)) !== 1)
         throw new RequestError('INVALID_REQUEST', 'The request names this resource twice. Name it once.');
-      return understand(context, alteration, options.validateOnly);
+      return understand(context, access, alteration, options.validateOnly);
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       return error;
@@ -53,7 +55,7 @@ export async function alterConfigs(
   });
   const valid = understood.filter((each): each is Alteration => each !== undefined && !(each instanceof RequestError));
   const outcomes = new Map(valid.map((each, index) => [each, index] as const));
-  const answers = valid.length === 0 ? [] : await ask(context, valid, options);
+  const answers = valid.length === 0 ? [] : await ask(context, access, valid, options);
   return asked.map(({ resource }, index) => {
     const alteration = understood[index];
     const error =
@@ -70,10 +72,13 @@ export async function alterConfigs(
  */
 function understand(
   { requests, logThreshold }: KafkaContext,
+  access: Access,
   { resource, changes }: AskedAlteration,
   validateOnly: boolean,
 ): Alteration | undefined {
   const known = configResourceOf(resource, requests.nodeId);
+  // Changes of other resources are authorized when they are forwarded.
+  if (known === undefined) enforce(access.clusterRefusal('alterClusterConfigs'));
   const asked = changes();
   if (new Set(asked.map(({ name }) => name)).size !== asked.length)
     throw new RequestError('INVALID_REQUEST', 'The request names a config of this resource twice. Name it once.');
@@ -82,6 +87,7 @@ function understand(
     const level = askedLevel(asked) ?? before;
     if (validateOnly || level === before) return undefined;
     requests.logger.info('log level changed', { before, level });
+    access.changed('alterClusterConfigs', `broker-logger ${requests.nodeId}: set level=${level}`, undefined);
     logThreshold.level = level;
     return undefined;
   }
@@ -102,6 +108,7 @@ function understand(
 /** Sends the changes to the controllers. Returns the error of each, `undefined` for success. */
 async function ask(
   context: KafkaContext,
+  access: Access,
   alterations: readonly Alteration[],
   { replace, validateOnly }: { readonly replace: boolean; readonly validateOnly: boolean },
 ): Promise<(RequestError | undefined)[]> {
@@ -114,7 +121,7 @@ async function ask(
     validateOnly,
   });
   try {
-    const answer = await changeMetadata(context, ControllerService.alterConfigs, request);
+    const answer = await forwardAlterConfigs({ services: context, access }, request);
     return alterations.map(({ resource }, index) => errorOf(answer.resourceOutcomes[index], resource));
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;

@@ -1,7 +1,8 @@
 import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
 import { clusterConfig, topicNameProblem } from '@moldau/metadata';
-import { ControllerService, CreateTopicsRequest, NewTopic } from '@moldau/proto';
-import { changeMetadata } from '../controller-link/controller-requests.ts';
+import { CreateTopicsRequest, NewTopic } from '@moldau/proto';
+import type { Access } from '../authorization/access.ts';
+import { forwardCreateTopics } from '../service/forwarding/topic-changes.ts';
 import { costOfCreation } from '../service/mutation-costs.ts';
 import type { KafkaContext } from './kafka-context.ts';
 import type { KafkaCall } from './kafka-handler.ts';
@@ -11,16 +12,35 @@ import { awaitServed } from './served-topics.ts';
 const TOPICS_MAX = 100;
 const TOPIC_ALREADY_EXISTS = errorNumber('TOPIC_ALREADY_EXISTS');
 
-/** Creates the missing topics that a client asks for, if the cluster allows it (`auto.create.topics.enable`). */
-export async function createMissing(context: KafkaContext, call: KafkaCall, names: readonly string[]): Promise<void> {
-  const wanted = names.filter((name) => topicNameProblem(name) === undefined).slice(0, TOPICS_MAX);
-  if (wanted.length === 0 || !clusterConfig(context.requests.image()).autoCreateTopics) return;
+/**
+ * Creates the missing topics that a client asks for, if the cluster allows it (`auto.create.topics.enable`). Returns
+ * those that this client may not create.
+ */
+export async function createMissing(
+  context: KafkaContext,
+  call: KafkaCall,
+  access: Access,
+  names: readonly string[],
+): Promise<ReadonlySet<string>> {
+  if (!clusterConfig(context.requests.image()).autoCreateTopics) return new Set();
+  const denied = new Set(names.filter((name) => access.refusal('createTopic', name) !== undefined));
+  const wanted = names.filter((name) => !denied.has(name) && topicNameProblem(name) === undefined);
+  if (wanted.length > 0) await create(context, call, access, wanted.slice(0, TOPICS_MAX));
+  return denied;
+}
+
+async function create(
+  context: KafkaContext,
+  call: KafkaCall,
+  access: Access,
+  wanted: readonly string[],
+): Promise<void> {
   const topics = wanted.map((name) => NewTopic.create({ name, partitions: -1, replicationFactor: -1 }));
   const request = CreateTopicsRequest.create({ topics });
   // The response has no place for a refusal, so the client waits after the creation.
   call.throttle.allowsMutations(call.clientId, costOfCreation(context.requests.image(), request), { isStrict: false });
   try {
-    const created = await changeMetadata(context, ControllerService.createTopics, request);
+    const created = await forwardCreateTopics({ services: context, access }, request);
     await awaitServed(context, wanted);
     for (const [index, { outcome }] of created.topics.entries()) {
       const fields = { topic: wanted[index], message: outcome?.message };

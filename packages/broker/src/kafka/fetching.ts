@@ -1,13 +1,14 @@
 import type { NodeId, Offset, Timer, TopicId } from '@moldau/base';
 import type { AbortedTransaction } from '@moldau/log';
+import type { Access } from '../authorization/access.ts';
 import { type StreamReads, takeNext } from '../partition/disk-reads.ts';
 import { LogCursor } from '../partition/log-cursor.ts';
 import type { Partition, PartitionReader, ReadFrom } from '../partition/partition.ts';
-import { type FetchRefusal, passedByRetention, readableEnd, readFault, startFetch } from '../service/fetch.ts';
-import { notLedHere, unknownTopicHere } from '../service/leadership.ts';
+import { type FetchRefusal, interruption, readableEnd, readFault, startFetch } from '../service/fetch.ts';
+import { notLedHere } from '../service/leadership.ts';
 import type { TurnTask } from '../turn.ts';
 import type { WantedPartition } from './fetch-sessions.ts';
-import { type KafkaContext, topicOf } from './kafka-context.ts';
+import { type KafkaContext, topicFor } from './kafka-context.ts';
 import type { KafkaCall } from './kafka-handler.ts';
 import { ReadReplicas } from './read-replicas.ts';
 
@@ -119,6 +120,7 @@ export class Fetching implements TurnTask {
   readonly partitions: readonly PartitionFetch[];
   readonly #context: KafkaContext;
   readonly #call: KafkaCall;
+  readonly #access: Access;
   readonly #from: ReadFrom;
   readonly #replicas: ReadReplicas;
   readonly #bounds: Omit<FetchBounds, 'rackId'>;
@@ -137,6 +139,7 @@ export class Fetching implements TurnTask {
   constructor(context: KafkaContext, call: KafkaCall, wanted: readonly WantedPartition[], bounds: FetchBounds) {
     this.#context = context;
     this.#call = call;
+    this.#access = context.authorizer.admit(call);
     this.#from = call.apiVersion >= ANY_REPLICA_FROM_VERSION ? 'any replica' : 'leader';
     this.#replicas = new ReadReplicas(context.requests, bounds.rackId);
     const room = Math.min(ANSWER_BYTES_MAX, Math.max(ANSWER_BYTES_MIN, context.inFlight.room * ROOM_SHARE));
@@ -211,14 +214,20 @@ export class Fetching implements TurnTask {
 
   #open(wanted: WantedPartition, usesIds: boolean): PartitionFetch {
     const { requests } = this.#context;
-    const topicId = topicOf(requests.image(), wanted)?.topicId;
-    if (topicId === undefined) {
-      const refused = unknownTopicHere(requests, usesIds ? 'id' : 'name');
-      return new PartitionFetch(this, wanted, { topicId: wanted.topicId, kind: 'refused', ...refused });
-    }
+    const topic = topicFor(requests, this.#access, 'consume', usesIds ? { topicId: wanted.topicId } : wanted);
+    if ('code' in topic)
+      return new PartitionFetch(this, wanted, { topicId: wanted.topicId, kind: 'refused', ...topic });
+    const { topicId } = topic;
     const { partition, offset, leaderEpoch, lastFetchedEpoch } = wanted;
     const from = this.#from;
-    const start = startFetch(requests, { topicId, partition, offset, leaderEpoch, lastFetchedEpoch, from });
+    const start = startFetch(requests, this.#access, {
+      topicId,
+      partition,
+      offset,
+      leaderEpoch,
+      lastFetchedEpoch,
+      from,
+    });
     if (start.kind === 'refused') return new PartitionFetch(this, wanted, { topicId, ...start });
     start.partition.counters.fetchRequests++;
     const readInstead = this.#replicas.choose(start.partition, offset);
@@ -250,10 +259,10 @@ export class Fetching implements TurnTask {
       if (of.position < end && room < ownRoom) this.#holdBack(of);
       return false;
     }
-    const passed = passedByRetention(partition, of.position);
-    if (passed !== undefined) {
+    const ended = interruption(this.#access, partition, of.position);
+    if (ended !== undefined) {
       this.#endRead(of);
-      of.fail(passed);
+      of.fail(ended);
       return false;
     }
     const minOneBatch = this.#bytes === 0 && [...this.#pending.values()].every((bytes) => bytes === 0);

@@ -10,9 +10,10 @@ import {
   type TopicId,
 } from '@moldau/base';
 import { type BrokerState, type ClusterImage, type TopicImage, topicById, topicByName } from '@moldau/metadata';
-import { ZERO_UUID } from '@moldau/protocol';
+import type { Access, Denial } from '../authorization/access.ts';
+import type { NamedAction } from '../authorization/permissions.ts';
 import type { DataDirectories } from '../directories/data-directories.ts';
-import { leaderInstead } from '../service/leadership.ts';
+import { leaderInstead, unknownTopicHere } from '../service/leadership.ts';
 import type { RequestContext } from '../service/request-context.ts';
 import type { Services } from '../service/services.ts';
 import type { ShareGroups } from '../share/share-groups.ts';
@@ -56,12 +57,20 @@ export function liveKafkaNodes(image: ClusterImage, listener: string): KafkaNode
   return [...image.brokers.values()].flatMap((broker) => (broker.fenced ? [] : (kafkaNode(broker, listener) ?? [])));
 }
 
-/** Finds a topic by id, or by name in versions without topic ids. */
-export function topicOf(
-  image: ClusterImage,
-  of: { readonly name: string; readonly topicId: TopicId },
-): TopicImage | undefined {
-  return of.topicId === ZERO_UUID ? topicByName(image, of.name) : topicById(image, of.topicId);
+/**
+ * Finds a topic by id, or by name in versions without topic ids. The permission is checked first, so that a denial does
+ * not tell whether the name exists.
+ */
+export function topicFor(
+  requests: RequestContext,
+  access: Access,
+  action: NamedAction,
+  of: { readonly name: string } | { readonly topicId: TopicId },
+): TopicImage | Denial {
+  const image = requests.image();
+  if ('name' in of)
+    return access.refusal(action, of.name) ?? topicByName(image, of.name) ?? unknownTopicHere(requests, 'name');
+  return access.topicIdRefusal(action, of.topicId) ?? topicById(image, of.topicId) ?? unknownTopicHere(requests, 'id');
 }
 
 /** Collects the current leaders for the refused partitions of one response (KIP-951). */
@@ -95,18 +104,4 @@ export class LeaderHints {
     this.#nodes.set(leader.leaderId, node);
     return { leaderId: leader.leaderId, leaderEpoch: leader.leaderEpoch };
   }
-}
-
-/**
- * Bit fields of Kafka's ACL operations. Without an authorizer, every operation that applies to the resource is allowed.
- */
-export const TOPIC_OPERATIONS_ALLOWED: number = bits([3, 4, 5, 6, 7, 8, 10, 11]);
-export const CLUSTER_OPERATIONS_ALLOWED: number = bits([5, 7, 8, 9, 10, 11, 12]);
-/** Read, delete, describe. */
-export const GROUP_OPERATIONS_ALLOWED: number = bits([3, 6, 8]);
-/** Value for operations that the client did not request. */
-export const OPERATIONS_UNTOLD = -2_147_483_648;
-
-function bits(operations: readonly number[]): number {
-  return operations.reduce((sum, operation) => sum + 2 ** operation, 0);
 }

@@ -1,5 +1,6 @@
 import type { ErrorCode } from '@moldau/base';
 import type { RequestOf, shareAcknowledge, shareFetch } from '@moldau/protocol';
+import type { Access } from '../authorization/access.ts';
 import type { ShareGroups } from '../share/share-groups.ts';
 import type { Acknowledgement, AcknowledgeType } from '../share/share-partition.ts';
 import type { SharedPartition } from '../share/share-sessions.ts';
@@ -18,10 +19,10 @@ export interface AcknowledgeOutcome extends SharedPartition {
 /** Applies the acknowledgements of a request. Resolves when each partition has stored them or has an error. */
 export function acknowledgeAll(
   share: ShareGroups,
-  from: { readonly groupId: string; readonly memberId: string; readonly mayRenew: boolean },
+  from: { readonly access: Access; readonly groupId: string; readonly memberId: string; readonly mayRenew: boolean },
   topics: Topics,
 ): Promise<readonly AcknowledgeOutcome[]> {
-  const { groupId, memberId, mayRenew } = from;
+  const { access, groupId, memberId, mayRenew } = from;
   const outcomes: Promise<AcknowledgeOutcome>[] = [];
   const refuse = (of: SharedPartition, error: AcknowledgeOutcome['error']): void => {
     outcomes.push(Promise.resolve({ ...of, error }));
@@ -35,7 +36,7 @@ export function acknowledgeAll(
         refuse(of, { code: 'INVALID_REQUEST', message: 'the acknowledgements are not valid' });
         continue;
       }
-      const led = share.lead({ groupId, ...of }, memberId);
+      const led = share.lead({ groupId, ...of }, memberId, access);
       if ('code' in led) refuse(of, led);
       else
         outcomes.push(led.acknowledge(memberId, acknowledgements).then((code) => ({ ...of, error: explained(code) })));

@@ -1,9 +1,10 @@
 import { type ErrorCode, errorCodeFromNumber, NO_ERROR, RequestError, type TopicId } from '@moldau/base';
 import { type TopicImage, topicById, topicByName } from '@moldau/metadata';
 import type { ShareStateSummary } from '@moldau/proto';
-import type { GroupCoordinator } from '../groups/group-coordinator.ts';
+import { type Access, type Denial, enforce } from '../authorization/access.ts';
 import type { SharedPartition } from '../share/share-sessions.ts';
 import type { KafkaContext } from './kafka-context.ts';
+import type { KafkaCall } from './kafka-handler.ts';
 
 /** Maximum number of partitions whose offsets one request changes. */
 const PARTITIONS_MAX = 10_000;
@@ -21,14 +22,17 @@ export interface TopicOffsets {
   readonly topic: TopicImage | undefined;
   readonly topicName: string;
   readonly offsets: readonly ShareOffset[];
+  readonly denial?: Denial;
 }
 
 /** Returns the positions of a group, for the given partitions or for all that it has read. @throws RequestError */
 export async function shareOffsets(
   { share, requests }: KafkaContext,
+  access: Access,
   groupId: string,
   wanted: readonly { readonly topicName: string; readonly partitions: readonly number[] }[] | null,
 ): Promise<readonly TopicOffsets[]> {
+  enforce(access.refusal('describeGroupOffsets', groupId));
   const image = requests.image();
   const states = new Map((await share.states.list(groupId)).map((state) => [nameOf(state), state]));
   const highWatermarks = await share.states.highWatermarks([...states.values()]);
@@ -38,8 +42,20 @@ export async function shareOffsets(
     const { startOffset, leaderEpoch } = state;
     return { ...of, startOffset, leaderEpoch, lag: lagOf(state, highWatermarks.get(state)) };
   };
-  const all = wanted ?? readTopics(states.values(), (id) => topicById(image, id)?.name);
+  const all =
+    wanted ??
+    readTopics(states.values(), (id) => topicById(image, id)?.name).filter(({ topicName }) =>
+      access.allows('describeTopicOffsets', topicName),
+    );
   return all.map(({ topicName, partitions }) => {
+    const denial = access.refusal('describeTopicOffsets', topicName);
+    if (denial !== undefined)
+      return {
+        topic: undefined,
+        topicName,
+        offsets: partitions.map((partition) => offsetOf({ topicId: '', partition })),
+        denial,
+      };
     const topic = topicByName(image, topicName);
     const topicId = topic?.topicId;
     const offsets = topicId === undefined ? [] : partitions.map((partition) => offsetOf({ topicId, partition }));
@@ -50,10 +66,11 @@ export async function shareOffsets(
 /** Replaces or deletes positions (`startOffset` -1), and returns the errors in their order. */
 export async function resetShareOffsets(
   { share, groups }: KafkaContext,
-  groupId: string,
+  call: KafkaCall,
+  { groupId, action }: { readonly groupId: string; readonly action: 'alterGroupOffsets' | 'deleteGroupOffsets' },
   states: readonly (SharedPartition & { readonly startOffset: number })[],
 ): Promise<readonly (ErrorCode | undefined)[]> {
-  const fault = share.isEnabled ? memberFault(groups, groupId) : 'UNSUPPORTED_VERSION';
+  const fault = share.isEnabled ? groups(call).shareOffsetsFault(groupId, action) : 'UNSUPPORTED_VERSION';
   if (fault !== undefined) throw new RequestError(fault, MESSAGES[fault] ?? fault);
   if (states.length > PARTITIONS_MAX) {
     throw new RequestError('INVALID_REQUEST', `change the offsets of at most ${PARTITIONS_MAX} partitions at once`);
@@ -63,16 +80,10 @@ export async function resetShareOffsets(
 }
 
 const MESSAGES: Partial<Record<ErrorCode, string>> = {
+  GROUP_AUTHORIZATION_FAILED: 'the client may not change the offsets of this group; ask an administrator for an ACL',
   NON_EMPTY_GROUP: 'the group has members; stop them first',
   UNSUPPORTED_VERSION: 'share groups need level 6 of metadata.version',
 };
-
-/** Members would go on from the old offsets. */
-function memberFault(groups: GroupCoordinator, groupId: string): ErrorCode | undefined {
-  const found = groups.describeModern('share', groupId);
-  if (found.error === 'GROUP_ID_NOT_FOUND') return undefined;
-  return found.error ?? (found.group.state === 'Empty' ? undefined : 'NON_EMPTY_GROUP');
-}
 
 function readTopics(
   states: Iterable<ShareStateSummary>,

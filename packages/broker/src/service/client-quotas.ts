@@ -1,14 +1,17 @@
 import { RequestError } from '@moldau/base';
 import type { ClientQuotas, ClusterImage, QuotaEntity } from '@moldau/metadata';
 import type { DescribeClientQuotasRequest, DescribedQuotas, QuotaFilter } from '@moldau/proto';
+import { type Access, enforce } from '../authorization/access.ts';
 
 const TYPES: readonly string[] = ['user', 'client-id', 'ip'];
 
 /** Returns the entities with quotas that match all filters. @throws RequestError */
 export function describeClientQuotas(
   image: ClusterImage,
+  access: Access,
   { filters, strict }: DescribeClientQuotasRequest,
 ): DescribedQuotas[] {
+  enforce(access.clusterRefusal('describeQuotas'));
   checkFilters(filters);
   const fits = ({ entity }: ClientQuotas): boolean => {
     if (strict && entity.length > filters.length) return false;

@@ -1,6 +1,7 @@
 import { type ErrorCode, type Offset, RequestError } from '@moldau/base';
 import { isInternalTopic, listValue, topicConfigValue } from '@moldau/metadata';
 import type { DeleteRecordsItem } from '@moldau/proto';
+import { type Access, enforce } from '../authorization/access.ts';
 import { type LedPartition, ledPartition } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
 
@@ -23,9 +24,11 @@ const WAIT_MS_MAX = 300_000;
  */
 export async function deleteRecords(
   context: RequestContext,
+  access: Access,
   item: DeleteRecordsItem,
   timeoutMs: number,
 ): Promise<Offset> {
+  enforce(access.topicIdRefusal('deleteRecords', item.topicId));
   const partition = ledPartition(context, item);
   const { leader } = partition;
   checkPolicy(context, partition.topic);

@@ -7,6 +7,7 @@ import {
   type TopicId,
 } from '@moldau/base';
 import { isSoleCopy } from '@moldau/metadata';
+import type { Access } from '../authorization/access.ts';
 import type { Partition, ReadFrom } from '../partition/partition.ts';
 import { epochFault, notLedHere } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
@@ -34,8 +35,11 @@ export interface FetchRefusal {
 /** Checks whether the partition can be read on this broker from this position. */
 export function startFetch(
   context: RequestContext,
+  access: Access,
   ask: FetchAsk,
 ): FetchRefusal | { readonly kind: 'reads'; readonly partition: Partition } {
+  const denial = access.topicIdRefusal('consume', ask.topicId);
+  if (denial !== undefined) return { kind: 'refused', ...denial };
   const partition = context.partition(ask.topicId, ask.partition);
   if (partition?.servesReads(ask.from) !== true) {
     if (partition !== undefined) partition.counters.failedFetchRequests++;
@@ -52,7 +56,10 @@ export function startFetch(
 }
 
 /** Returns why a running consumer cannot continue from its position; undefined when it can. */
-export function passedByRetention({ log }: Partition, position: Offset): FetchRefusal | undefined {
+export function interruption(access: Access, { log, topic }: Partition, position: Offset): FetchRefusal | undefined {
+  // The right may have been revoked since the fetch began.
+  const denial = access.refusal('consume', topic);
+  if (denial !== undefined) return { kind: 'refused', ...denial };
   if (position >= log.startOffset) return undefined;
   return { kind: 'refused', code: 'OFFSET_OUT_OF_RANGE', message: 'the record at this position was deleted' };
 }

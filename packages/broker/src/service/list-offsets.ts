@@ -1,5 +1,6 @@
 import { type LeaderEpoch, type Offset, RequestError } from '@moldau/base';
 import type { ListOffsetsItem } from '@moldau/proto';
+import { type Access, enforce } from '../authorization/access.ts';
 import { readableEnd } from './fetch.ts';
 import { epochFault, type LedPartition, ledPartition } from './leadership.ts';
 import { recordByTime } from './record-by-time.ts';
@@ -30,9 +31,11 @@ export interface FoundOffset {
  */
 export async function findOffset(
   context: RequestContext,
+  access: Access,
   item: ListOffsetsItem,
   isCommittedOnly: boolean,
 ): Promise<FoundOffset> {
+  enforce(access.topicIdRefusal('listOffsets', item.topicId));
   const found = await offsetOf(context, item, ledPartition(context, item), isCommittedOnly);
   // The leadership may have ended during a read of the disk.
   return { timestamp: -1, leaderEpoch: ledPartition(context, item).log.epochs.latest, ...found };

@@ -2,6 +2,7 @@ import { assert, type ErrorCode, type LeaderEpoch, type Offset, type PartitionId
 import { allowsTransactions, isInternalTopic } from '@moldau/metadata';
 import type { Acknowledged } from '@moldau/proto';
 import { type BatchHeader, isTransactional, type RecordBatches, withAppendTime } from '@moldau/records';
+import type { Access } from '../authorization/access.ts';
 import { beginsUnjoined } from '../coordinator/transaction-partitions.ts';
 import type { Partition } from '../partition/partition.ts';
 import { isConverted, needsPreparation } from './batch-preparation.ts';
@@ -70,10 +71,16 @@ export type ProduceOutcome =
  * Checks and appends the batches. Their order in the log is the order of the calls. Batches that need no preparation
  * are appended synchronously; otherwise the result is a promise.
  */
-export function produce(context: RequestContext, ask: ProduceAsk): ProduceOutcome | Promise<ProduceOutcome> {
+export function produce(
+  context: RequestContext,
+  access: Access,
+  ask: ProduceAsk,
+): ProduceOutcome | Promise<ProduceOutcome> {
+  const denial = access.topicIdRefusal('produce', ask.topicId);
+  if (denial !== undefined) return { kind: 'refused', ...denial };
   const partition = context.partition(ask.topicId, ask.partition);
   if (partition === undefined) return { kind: 'refused', ...notLedHere(context, ask) };
-  const outcome = checkAndAppend(context, ask, partition);
+  const outcome = checkAndAppend(context, access, ask, partition);
   if (outcome instanceof Promise) return outcome.then((later) => counted(partition, later));
   return counted(partition, outcome);
 }
@@ -99,6 +106,7 @@ function counted(partition: Partition, outcome: ProduceOutcome): ProduceOutcome 
 
 function checkAndAppend(
   context: RequestContext,
+  access: Access,
   ask: ProduceAsk,
   partition: Partition,
 ): ProduceOutcome | Promise<ProduceOutcome> {
@@ -109,6 +117,11 @@ function checkAndAppend(
   counters.bytesIn += ask.records.length;
   const batches = checkBatches(ask.records, config, context);
   if (!Array.isArray(batches)) return batches;
+  // The batches say whether they are transactional, not the request.
+  if (access.isRestricted && batches.some((batch) => isTransactional(batch.header))) {
+    const denial = access.refusal('writeTransaction', ask.transactionalId);
+    if (denial !== undefined) return { kind: 'refused', ...denial };
+  }
   const records = { bytes: ask.records, batches };
   const header = batches[0]?.header;
   if (header !== undefined && isTransactional(header))

@@ -1,5 +1,6 @@
 import { type BrokerEpoch, type NodeId, type ProducerId, RequestError, RpcError } from '@moldau/base';
 import { AllocateProducerIdsRequest, ControllerService } from '@moldau/proto';
+import { type Access, enforce } from '../authorization/access.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 
 const ALLOCATE_TIMEOUT_MS = 5000;
@@ -17,6 +18,12 @@ export class ProducerIds {
     this.#link = link;
     this.#nodeId = nodeId;
     this.#brokerEpoch = brokerEpoch;
+  }
+
+  /** Returns an id for a client without transactions. @throws RequestError */
+  async takeFor(access: Access): Promise<ProducerId> {
+    enforce(access.producerIdRefusal());
+    return await this.take();
   }
 
   /** @throws RequestError REQUEST_TIMED_OUT when the controller grants no ids now */

@@ -1,9 +1,15 @@
 import { errorNumber, NO_ERROR } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
 import type { DescribedScramUser, ScramCredentialInfo } from '@moldau/proto';
+import { type Access, enforce } from '../authorization/access.ts';
 
-/** Returns the mechanisms and iterations of these users, or of all users, but no secrets. */
-export function describeScramCredentials(image: ClusterImage, users: readonly string[]): DescribedScramUser[] {
+/** Returns the mechanisms and iterations of these users, or of all users, but no secrets. @throws RequestError */
+export function describeScramCredentials(
+  image: ClusterImage,
+  access: Access,
+  users: readonly string[],
+): DescribedScramUser[] {
+  enforce(access.clusterRefusal('describeUsers'));
   const found = new Map<string, ScramCredentialInfo[]>();
   for (const { user, mechanism, iterations } of image.credentials.values()) {
     const credentials = found.get(user) ?? [];

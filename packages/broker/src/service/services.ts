@@ -1,10 +1,11 @@
 import type { AuditLog } from '../audit/audit-log.ts';
+import type { Caller } from '../authorization/access.ts';
 import type { Authorizer } from '../authorization/authorizer.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
-import type { GroupCoordinator } from '../groups/group-coordinator.ts';
 import type { ClientQuotaManager } from '../quotas/client-quota-manager.ts';
-import type { TransactionCoordinator } from '../transactions/transaction-coordinator.ts';
+import type { ClientGroups } from './client-groups.ts';
+import type { ClientTransactions } from './client-transactions.ts';
 import type { InFlightBytes } from './in-flight-bytes.ts';
 import type { ProducerIds } from './producer-ids.ts';
 import type { RequestContext } from './request-context.ts';
@@ -19,6 +20,10 @@ export interface Services {
   readonly observer: MetadataObserver;
   readonly link: ControllerLink;
   readonly producerIds: ProducerIds;
-  readonly groups: GroupCoordinator;
-  readonly transactions: TransactionCoordinator;
+  readonly groups: GroupsOf;
+  /** @throws RequestError as {@link Authorizer.admit} does */
+  readonly transactions: (caller: Caller) => ClientTransactions;
 }
+
+/** Returns the groups for one request. @throws RequestError as {@link Authorizer.admit} does */
+export type GroupsOf = (caller: Caller) => ClientGroups;

@@ -1,7 +1,8 @@
 import type { ErrorCode, Timer, Timers } from '@moldau/base';
+import type { Access } from '../authorization/access.ts';
 import type { Turn, TurnTask } from '../turn.ts';
 import type { DeliveredRecords, LedSharePartition, RecordsRequest, RecordsWanted } from './led-share-partition.ts';
-import type { ShareRefusal } from './share-groups.ts';
+import { type ShareRefusal, shareDenial } from './share-groups.ts';
 import type { SharedPartition } from './share-sessions.ts';
 
 // One ShareFetch request. It asks all its partitions at once and is answered at the end of the turn in which the first
@@ -36,7 +37,10 @@ export class SharedFetch implements RecordsRequest {
   }
 
   wants(): RecordsWanted | undefined {
-    return this.#owner.wanted();
+    const denial = this.led && shareDenial(this.#owner.access, this.led.key);
+    if (denial === undefined) return this.#owner.wanted();
+    this.failed(denial);
+    return undefined;
   }
 
   deliver(records: DeliveredRecords): void {
@@ -53,6 +57,7 @@ export class SharedFetch implements RecordsRequest {
 export class ShareFetching implements TurnTask {
   queued = false;
   readonly partitions: readonly SharedFetch[];
+  readonly access: Access;
   readonly #ports: { readonly timers: Timers; readonly turn: Turn };
   readonly #bounds: ShareFetchBounds;
   #records = 0;
@@ -64,11 +69,12 @@ export class ShareFetching implements TurnTask {
 
   constructor(
     ports: { readonly timers: Timers; readonly turn: Turn },
-    memberId: string,
+    { memberId, access }: { readonly memberId: string; readonly access: Access },
     partitions: readonly { readonly of: SharedPartition; readonly led: LedSharePartition | ShareRefusal }[],
     bounds: ShareFetchBounds,
   ) {
     this.#ports = ports;
+    this.access = access;
     this.#bounds = bounds;
     this.partitions = partitions.map(({ of, led }) => new SharedFetch(this, memberId, of, led));
     this.#hasNews = this.partitions.some(({ refused }) => refused !== undefined);

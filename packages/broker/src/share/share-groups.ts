@@ -1,8 +1,9 @@
 import type { MetricSample, Ports } from '@moldau/base';
 import { allowsShareGroups, isInternalTopic, type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
+import type { Access, Denial } from '../authorization/access.ts';
 import type { ControllerAccess } from '../controller-link/controller-requests.ts';
 import type { BrokerChannels } from '../coordinator/broker-channels.ts';
-import { type ElsewhereRefusal, notLedHere } from '../service/leadership.ts';
+import { notLedHere } from '../service/leadership.ts';
 import type { RequestContext } from '../service/request-context.ts';
 import { DeadLetters } from './dead-letters.ts';
 import { LedSharePartition } from './led-share-partition.ts';
@@ -18,16 +19,12 @@ import type { ShareStateClient } from './share-state-client.ts';
 const GROUP_ID_LENGTH_MAX = 4096;
 
 /** Why records of a partition cannot be delivered here. */
-export type ShareRefusal =
-  | ElsewhereRefusal
-  | {
-      readonly code:
-        | 'INVALID_GROUP_ID'
-        | 'INVALID_TOPIC_EXCEPTION'
-        | 'UNSUPPORTED_VERSION'
-        | 'COORDINATOR_NOT_AVAILABLE';
-      readonly message: string;
-    };
+export type ShareRefusal = Denial;
+
+/** Decides whether a member may take or acknowledge records. It is asked again before each delivery. */
+export function shareDenial(access: Access, { groupId, topicId }: SharePartitionKey): Denial | undefined {
+  return access.refusal('joinGroup', groupId) ?? access.topicIdRefusal('consume', topicId);
+}
 
 /** Delivers records of the partitions that this broker leads to the members of share groups. */
 export class ShareGroups {
@@ -75,7 +72,9 @@ export class ShareGroups {
   }
 
   /** Returns the share partition for a member that wants records or acknowledges some. */
-  lead(key: SharePartitionKey, memberId: string): LedSharePartition | ShareRefusal {
+  lead(key: SharePartitionKey, memberId: string, access: Access): LedSharePartition | ShareRefusal {
+    const denial = shareDenial(access, key);
+    if (denial !== undefined) return denial;
     if (!this.isEnabled) {
       return {
         code: 'UNSUPPORTED_VERSION',

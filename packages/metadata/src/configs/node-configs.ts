@@ -330,6 +330,27 @@ const SHARE_GROUPS: readonly ConfigDefinition[] = [
   ),
 ];
 
+const AUTHORIZATION: readonly ConfigDefinition[] = [
+  ofNode(
+    'authorizer.class.name',
+    TEXT,
+    undefined,
+    'org.apache.kafka.metadata.authorizer.StandardAuthorizer, or StandardAuthorizer for short: the broker checks ACLs. Absent or empty: every client may do everything. Give all brokers the same value.',
+  ),
+  ofNode(
+    'super.users',
+    TEXT,
+    undefined,
+    'Principals that may do everything, whatever the ACLs say, separated by semicolons: User:admin;User:ops.',
+  ),
+  ofNode(
+    'allow.everyone.if.no.acl.found',
+    BOOLEAN,
+    'false',
+    'Whether every client may use a resource to which no ACL applies. This includes the cluster, and so the right to change ACLs and users.',
+  ),
+];
+
 const LOGGING: readonly ConfigDefinition[] = [
   ofNode(
     'log.level',
@@ -350,5 +371,6 @@ export const NODE_CONFIGS: readonly ConfigDefinition[] = [
   ...GROUPS,
   ...TRANSACTIONS,
   ...SHARE_GROUPS,
+  ...AUTHORIZATION,
   ...LOGGING,
 ];

@@ -12,7 +12,19 @@ export interface ClusterTopics {
   nameOf(topicId: TopicId): string | undefined;
   /** Returns the names of the topics that a regular expression matches. */
   matching(pattern: string): readonly string[];
+  /** Whether ACLs may hide topics from members. */
+  readonly mayBeHidden?: boolean;
 }
+
+/** The topics that a member may describe. */
+export interface TopicView {
+  /** Equal for members that see the same topics. */
+  readonly key: string;
+  sees(topic: string): boolean;
+}
+
+/** Returns undefined for a member that has sent no heartbeat to this coordinator yet. */
+type ViewOf = (memberId: string) => TopicView | undefined;
 
 /** Kafka's names of the assignors. The first one is the default. */
 export const CONSUMER_ASSIGNORS: ReadonlyMap<string, Assignor> = new Map([
@@ -28,12 +40,14 @@ export class GroupDraft {
   readonly records: ModernRecord[] = [];
   readonly #state: ModernState;
   readonly #bugs: PlantedBugs;
+  readonly #viewOf: ViewOf;
   /** Changed members; null for removed ones. */
   readonly #members = new Map<string, MemberMetadata | null>();
   readonly #targets = new Map<string, Assignment>();
   #epoch: number;
 
-  constructor(state: ModernState, bugs: PlantedBugs) {
+  constructor(state: ModernState, bugs: PlantedBugs, viewOf: ViewOf) {
+    this.#viewOf = viewOf;
     this.#state = state;
     this.#bugs = bugs;
     this.#epoch = state.epoch;
@@ -123,7 +137,10 @@ export class GroupDraft {
     const members = this.#allMembers();
     const subscriptions = new Subscriptions(topics);
     const toAssign = members.map(([memberId, metadata]): MemberToAssign => {
-      return { memberId, topics: subscriptions.of(metadata), previous: this.#targetOf(memberId) };
+      const previous = this.#targetOf(memberId);
+      const isFiltered = topics.mayBeHidden === true && hasPattern(metadata);
+      const view = isFiltered ? (this.#viewOf(memberId) ?? viewOfAssigned(previous, topics)) : undefined;
+      return { memberId, topics: subscriptions.of(metadata, view), previous };
     });
     const assignor = this.#state.type === 'share' ? simpleAssignor : consumerAssignor(members);
     const assignments = assignor(toAssign, subscriptions.partitions());
@@ -152,12 +169,13 @@ class Subscriptions {
   }
 
   /** Returns the same array for equal subscriptions. */
-  of({ topics, pattern }: MemberMetadata): readonly TopicId[] {
-    const key = JSON.stringify([pattern, topics]);
+  of({ topics, pattern }: MemberMetadata, view: TopicView | undefined): readonly TopicId[] {
+    const key = JSON.stringify([pattern, topics, view?.key]);
     let found = this.#found.get(key);
     if (found === undefined) {
       const names = new Set(topics);
-      if (pattern !== null && pattern !== '') for (const name of this.#topics.matching(pattern)) names.add(name);
+      const matching = pattern === null || pattern === '' ? [] : this.#topics.matching(pattern);
+      for (const name of matching) if (view?.sees(name) ?? true) names.add(name);
       found = [...names].sort().flatMap((name) => this.#topicOf(name) ?? []);
       this.#found.set(key, found);
     }
@@ -175,6 +193,17 @@ class Subscriptions {
     if (found !== undefined) this.#partitions.set(name, found);
     return found?.topicId;
   }
+}
+
+export function hasPattern({ pattern }: MemberMetadata): boolean {
+  return pattern !== null && pattern !== '';
+}
+
+/** Principals are not stored. Until its next heartbeat a member keeps its topics and gets no others. */
+function viewOfAssigned(assigned: Assignment, topics: ClusterTopics): TopicView {
+  const topicIds = [...assigned.keys()];
+  const names = new Set(topicIds.map((topicId) => topics.nameOf(topicId)));
+  return { key: topicIds.join(), sees: (topic) => names.has(topic) };
 }
 
 function sameSubscription(one: MemberMetadata, other: MemberMetadata): boolean {

@@ -2,7 +2,7 @@ import { type ErrorCode, NO_BUGS, type PlantedBugs } from '@moldau/base';
 import type { GroupSettings } from '../group-settings.ts';
 import type { GroupNow } from '../group-types.ts';
 import { type Assignment, isPartOf, NO_PARTITIONS, sameAssignment } from './assignment.ts';
-import { type ClusterTopics, GroupDraft, sameNames } from './group-draft.ts';
+import { type ClusterTopics, GroupDraft, hasPattern, sameNames, type TopicView } from './group-draft.ts';
 import type { MemberMetadata, ModernGroupType, ModernRecord } from './modern-records.ts';
 import type { ModernState } from './modern-state.ts';
 import { type CurrentAssignment, NOTHING_ASSIGNED } from './reconciliation.ts';
@@ -47,6 +47,8 @@ export interface ModernHeartbeat {
   readonly assignor: string | null;
   /** The partitions that the member has. */
   readonly owned: Assignment | null;
+  /** Limits what the pattern matches. Undefined without an authorizer. */
+  readonly view?: TopicView | undefined;
 }
 
 export interface ModernHeartbeatAnswer {
@@ -84,6 +86,8 @@ export class ModernGroup {
   /** End of the session of each member. */
   readonly #sessions = new Map<string, number>();
   readonly #duties = new Map<string, Duty>();
+  /** Of the members with a pattern, from their last heartbeats. */
+  readonly #views = new Map<string, TopicView>();
   /** {@link overdue} has no work before this time. It is not exact: a heartbeat moves a deadline without updating it. */
   #dueMs: number = NEVER;
   #emptySinceMs: number | undefined;
@@ -144,6 +148,7 @@ export class ModernGroup {
       if (record.value === null) {
         this.#sessions.delete(record.member);
         this.#duties.delete(record.member);
+        this.#views.delete(record.member);
       } else if (!this.#sessions.has(record.member)) {
         this.touch(record.member, now);
       }
@@ -175,8 +180,10 @@ export class ModernGroup {
     this.#duties.delete(memberId);
   }
 
-  draft(): GroupDraft {
-    return new GroupDraft(this.stored, this.#bugs);
+  draft(sender?: ModernHeartbeat): GroupDraft {
+    return new GroupDraft(this.stored, this.#bugs, (memberId) =>
+      memberId === sender?.memberId ? sender.view : this.#views.get(memberId),
+    );
   }
 
   heartbeat(request: ModernHeartbeat, now: GroupNow): Decision<ModernHeartbeatAnswer> {
@@ -190,7 +197,8 @@ export class ModernGroup {
       return refuse('GROUP_MAX_SIZE_REACHED', `The group has its maximum of ${this.#sizeMax} members.`);
     }
     const metadata = updated(before, request);
-    const draft = this.draft();
+    if (hasPattern(metadata)) this.#keepView(request);
+    const draft = this.draft(request);
     if (from.takesOver !== undefined && from.takesOver !== memberId) {
       draft.removeMember(from.takesOver);
       draft.setTarget(memberId, stored.target(from.takesOver));
@@ -264,6 +272,12 @@ export class ModernGroup {
       this.#dueMs = Math.min(this.#dueMs, deadlineMs);
     }
     return found;
+  }
+
+  #keepView({ memberId, view }: ModernHeartbeat): void {
+    if (view === undefined || !this.stored.members.has(memberId) || this.#views.get(memberId)?.key === view.key) return;
+    this.#views.set(memberId, view);
+    this.isOutdated = true;
   }
 
   get #sizeMax(): number {

@@ -18,13 +18,15 @@ interface Matches {
  * each expression. Internal topics never match.
  */
 export class TopicPatterns implements ClusterTopics {
+  readonly mayBeHidden: boolean;
   readonly #image: () => ClusterImage;
   /** The least recently used one is first. */
   readonly #matches = new Map<string, Matches>();
   /** Names of the topics that were created since the first one in {@link #matches}. */
   #created: string[] = [];
 
-  constructor(image: () => ClusterImage) {
+  constructor(image: () => ClusterImage, mayBeHidden = false) {
+    this.mayBeHidden = mayBeHidden;
     this.#image = image;
   }
 

@@ -1,8 +1,8 @@
 import { type ErrorCode, errorNumber, type Offset, type TopicId } from '@moldau/base';
 import { produce, type RequestOf, type ResponseInput } from '@moldau/protocol';
 import { BATCH_MAGIC, BATCH_PREFIX_BYTES, batchBytesAt, batchCodecAt, batchMagicAt } from '@moldau/records';
+import type { Access } from '../../authorization/access.ts';
 import type { Partition, ProduceWait } from '../../partition/partition.ts';
-import { unknownTopicHere } from '../../service/leadership.ts';
 import {
   ACKS_NONE,
   afterAppend,
@@ -11,7 +11,7 @@ import {
   produce as produceBatches,
 } from '../../service/produce.ts';
 import type { ProduceRefusal } from '../../service/record-rules.ts';
-import { type KafkaContext, LeaderHints, topicOf } from '../kafka-context.ts';
+import { type KafkaContext, LeaderHints, topicFor } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 type ProduceRequest = RequestOf<typeof produce>;
@@ -49,6 +49,7 @@ class Producing {
   readonly #context: KafkaContext;
   readonly #request: ProduceRequest;
   readonly #call: KafkaCall;
+  readonly #access: Access;
   readonly #hints: LeaderHints;
   readonly #topics: { readonly topic: TopicData; readonly slots: Slot[] }[] = [];
   #waiting = 0;
@@ -59,16 +60,22 @@ class Producing {
     this.#context = context;
     this.#request = request;
     this.#call = call;
+    this.#access = context.authorizer.admit(call);
     this.#hints = new LeaderHints(context.requests, call.listener);
   }
 
   run(): Promise<ProduceResponse | undefined> | ProduceResponse | undefined {
     const usesIds = this.#call.apiVersion >= TOPIC_IDS_FROM_VERSION;
     for (const topic of this.#request.topicData) {
-      const known = topicOf(this.#context.requests.image(), topic);
+      const known = topicFor(
+        this.#context.requests,
+        this.#access,
+        'produce',
+        usesIds ? { topicId: topic.topicId } : topic,
+      );
       const slots = topic.partitionData.map(({ index, records }) => {
-        const slot: Slot = { index, topicId: known?.topicId ?? topic.topicId, result: undefined };
-        if (known === undefined) this.#refuse(slot, unknownTopicHere(this.#context.requests, usesIds ? 'id' : 'name'));
+        const slot: Slot = { index, topicId: 'code' in known ? topic.topicId : known.topicId, result: undefined };
+        if ('code' in known) this.#refuse(slot, known);
         // Copy the batch: the log keeps it for a while. Without the copy, each batch would keep the whole request in
         // memory.
         else this.#produce(slot, records?.slice() ?? NO_RECORDS);
@@ -116,7 +123,7 @@ class Producing {
       transactionalId: this.#request.transactionalId ?? '',
       produceVersion: this.#call.apiVersion,
     };
-    const outcome = produceBatches(this.#context.requests, ask);
+    const outcome = produceBatches(this.#context.requests, this.#access, ask);
     if (outcome instanceof Promise) {
       // The request no longer counts as in flight, but its batch still waits.
       this.#call.hold(records.length);

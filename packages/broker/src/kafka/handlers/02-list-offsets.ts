@@ -1,9 +1,8 @@
 import { type ErrorCode, errorNumber, RequestError } from '@moldau/base';
-import { topicByName } from '@moldau/metadata';
 import { listOffsets, type RequestOf, type ResponseInput } from '@moldau/protocol';
-import { unknownTopicHere } from '../../service/leadership.ts';
+import type { Access } from '../../authorization/access.ts';
 import { findOffset } from '../../service/list-offsets.ts';
-import type { KafkaContext } from '../kafka-context.ts';
+import { type KafkaContext, topicFor } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 type Topic = RequestOf<typeof listOffsets>['topics'][number];
@@ -13,13 +12,14 @@ type PartitionResult = TopicResult['partitions'][number];
 const READ_COMMITTED = 1;
 
 export function listOffsetsHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(listOffsets, async ({ topics, isolationLevel }) => {
+  return kafkaHandler(listOffsets, async ({ topics, isolationLevel }, call) => {
+    const access = context.authorizer.admit(call);
     const answered: TopicResult[] = [];
     // One after the other, since each may read from disk.
     for (const { name, partitions } of topics) {
       const results: PartitionResult[] = [];
       for (const asked of partitions)
-        results.push(await listOffset(context, name, asked, isolationLevel === READ_COMMITTED));
+        results.push(await listOffset(context, access, name, asked, isolationLevel === READ_COMMITTED));
       answered.push({ name, partitions: results });
     }
     return { topics: answered };
@@ -28,16 +28,18 @@ export function listOffsetsHandler(context: KafkaContext): KafkaHandler {
 
 async function listOffset(
   { requests }: KafkaContext,
+  access: Access,
   name: string,
   { partitionIndex, currentLeaderEpoch, timestamp }: Topic['partitions'][number],
   isCommittedOnly: boolean,
 ): Promise<PartitionResult> {
   const refused = (code: ErrorCode): PartitionResult => ({ partitionIndex, errorCode: errorNumber(code) });
-  const topicId = topicByName(requests.image(), name)?.topicId;
-  if (topicId === undefined) return refused(unknownTopicHere(requests, 'name').code);
+  const topic = topicFor(requests, access, 'listOffsets', { name });
+  if ('code' in topic) return refused(topic.code);
+  const { topicId } = topic;
   try {
     const item = { topicId, partition: partitionIndex, leaderEpoch: currentLeaderEpoch, timestamp };
-    return { partitionIndex, errorCode: 0, ...(await findOffset(requests, item, isCommittedOnly)) };
+    return { partitionIndex, errorCode: 0, ...(await findOffset(requests, access, item, isCommittedOnly)) };
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
     return refused(error.code);

@@ -1,16 +1,12 @@
 import { type ErrorCode, errorNumber, type TopicId } from '@moldau/base';
 import { isInternalTopic, type TopicImage, topicById, topicByName, topicNameProblem } from '@moldau/metadata';
 import { metadata, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/protocol';
+import type { Access } from '../../authorization/access.ts';
 import { checkCurrent, unknownTopic } from '../../service/leadership.ts';
 import type { RequestContext } from '../../service/request-context.ts';
+import { clusterOperations, OPERATIONS_UNTOLD, topicOperations } from '../authorized-operations.ts';
 import { createMissing } from '../auto-creation.ts';
-import {
-  CLUSTER_OPERATIONS_ALLOWED,
-  type KafkaContext,
-  liveKafkaNodes,
-  OPERATIONS_UNTOLD,
-  TOPIC_OPERATIONS_ALLOWED,
-} from '../kafka-context.ts';
+import { type KafkaContext, liveKafkaNodes } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { partitionFacts } from '../partition-facts.ts';
 
@@ -23,17 +19,29 @@ type Wanted =
   | { readonly kind: 'all' }
   | { readonly kind: 'some'; readonly names: Set<string>; readonly ids: Set<TopicId> };
 
+interface Asking {
+  readonly wanted: Wanted;
+  readonly listener: string;
+  readonly access: Access;
+  /** Missing topics that the client may not create. */
+  readonly denied: ReadonlySet<string>;
+}
+
 export function metadataHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(metadata, (request, call) => {
+    const access = context.authorizer.admit(call);
     const { apiVersion, listener } = call;
     const wanted = wantedTopics(request, apiVersion);
     const image = context.requests.image();
     const missing =
       wanted.kind === 'some' && request.allowAutoTopicCreation && context.requests.isCurrent()
-        ? [...wanted.names].filter((name) => topicByName(image, name) === undefined)
+        ? [...wanted.names].filter(
+            (name) => topicByName(image, name) === undefined && access.allows('describeTopic', name),
+          )
         : [];
-    const answer = (): MetadataResponse => describe(context, request, { wanted, listener });
-    return missing.length === 0 ? answer() : createMissing(context, call, missing).then(answer);
+    const answer = (denied: ReadonlySet<string>): MetadataResponse =>
+      describe(context, request, { wanted, listener, access, denied });
+    return missing.length === 0 ? answer(new Set()) : createMissing(context, call, access, missing).then(answer);
   });
 }
 
@@ -49,28 +57,27 @@ function wantedTopics({ topics }: MetadataRequest, apiVersion: number): Wanted {
   };
 }
 
-function describe(
-  context: KafkaContext,
-  request: MetadataRequest,
-  { wanted, listener }: { readonly wanted: Wanted; readonly listener: string },
-): MetadataResponse {
+function describe(context: KafkaContext, request: MetadataRequest, asking: Asking): MetadataResponse {
   const image = context.requests.image();
-  const brokers = liveKafkaNodes(image, listener);
-  const operations = request.includeTopicAuthorizedOperations ? TOPIC_OPERATIONS_ALLOWED : OPERATIONS_UNTOLD;
+  const brokers = liveKafkaNodes(image, asking.listener);
   const { nodeId } = context.requests;
   return {
     brokers,
     clusterId: image.clusterId === '' ? null : image.clusterId,
     // Every broker forwards requests to the controller, so this one can be named if it is in the list.
     controllerId: brokers.some((broker) => broker.nodeId === nodeId) ? nodeId : (brokers[0]?.nodeId ?? -1),
-    topics: describeTopics(context.requests, wanted, operations),
+    topics: describeTopics(context.requests, asking, request.includeTopicAuthorizedOperations),
     clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
-      ? CLUSTER_OPERATIONS_ALLOWED
+      ? clusterOperations(asking.access)
       : OPERATIONS_UNTOLD,
   };
 }
 
-function describeTopics(requests: RequestContext, wanted: Wanted, topicAuthorizedOperations: number): Topic[] {
+function describeTopics(
+  requests: RequestContext,
+  { wanted, access, denied }: Asking,
+  withOperations: boolean,
+): Topic[] {
   const image = requests.image();
   const found = (topic: TopicImage): Topic => ({
     errorCode: 0,
@@ -78,11 +85,11 @@ function describeTopics(requests: RequestContext, wanted: Wanted, topicAuthorize
     topicId: topic.topicId,
     isInternal: isInternalTopic(topic.name),
     partitions: topic.partitions.map((state) => partitionFacts(image, state)),
-    topicAuthorizedOperations,
+    topicAuthorizedOperations: withOperations ? topicOperations(access, topic.name) : OPERATIONS_UNTOLD,
   });
   if (wanted.kind === 'all') {
     checkCurrent(requests.isCurrent);
-    return [...image.topics.values()].map(found);
+    return [...image.topics.values()].filter(({ name }) => access.allows('describeTopic', name)).map(found);
   }
   const missing = (code: ErrorCode, name: string | null, topicId: TopicId): Topic => ({
     errorCode: errorNumber(code),
@@ -91,12 +98,16 @@ function describeTopics(requests: RequestContext, wanted: Wanted, topicAuthorize
     partitions: [],
   });
   const byName = [...wanted.names].map((name) => {
+    const code = denied.has(name) ? 'TOPIC_AUTHORIZATION_FAILED' : access.refusal('describeTopic', name)?.code;
+    if (code !== undefined) return missing(code, name, ZERO_UUID);
     const topic = topicByName(image, name);
     if (topic !== undefined) return found(topic);
     const isValid = topicNameProblem(name) === undefined;
     return missing(isValid ? unknownTopic(requests, 'name').code : 'INVALID_TOPIC_EXCEPTION', name, ZERO_UUID);
   });
   const byId = [...wanted.ids].map((topicId) => {
+    const denial = access.topicIdRefusal('describeTopic', topicId);
+    if (denial !== undefined) return missing(denial.code, null, topicId);
     const topic = topicById(image, topicId);
     return topic === undefined ? missing(unknownTopic(requests, 'id').code, null, topicId) : found(topic);
   });

@@ -1,15 +1,16 @@
 import { offsetCommit } from '@moldau/protocol';
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import { answeredTopics, offsetsToCommit } from '../committed-topics.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 /** First version that names topics by id. */
 const BY_ID_FROM = 10;
 
-export function offsetCommitHandler(groups: GroupCoordinator): KafkaHandler {
-  return kafkaHandler(offsetCommit, async (request, { apiVersion }) => {
+export function offsetCommitHandler(groups: GroupsOf): KafkaHandler {
+  return kafkaHandler(offsetCommit, async (request, call) => {
+    const { apiVersion } = call;
     const { groupId, memberId, groupInstanceId, retentionTimeMs, topics } = request;
-    const outcomes = await groups.commit(groupId, {
+    const outcomes = await groups(call).commit(groupId, {
       memberId,
       instanceId: groupInstanceId,
       generation: request.generationIdOrMemberEpoch,

@@ -1,6 +1,8 @@
-import { type ErrorCode, NO_LEADER_EPOCH, type Offset } from '@moldau/base';
+import { NO_LEADER_EPOCH, type Offset } from '@moldau/base';
 import { offsetFetch } from '@moldau/protocol';
-import type { FetchedTopic, GroupCoordinator, PartitionsWanted } from '../../groups/group-coordinator.ts';
+import type { FetchedTopic, PartitionsWanted } from '../../groups/group-coordinator.ts';
+import { type ClientGroups, refusedTopic } from '../../service/client-groups.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -12,17 +14,18 @@ const BY_ID_FROM = 10;
 /** First version with an error code for the whole group. */
 const GROUP_ERROR_FROM = 2;
 
-export function offsetFetchHandler(groups: GroupCoordinator): KafkaHandler {
-  return kafkaHandler(offsetFetch, (request, { apiVersion }) => {
+export function offsetFetchHandler(groups: GroupsOf): KafkaHandler {
+  return kafkaHandler(offsetFetch, (request, call) => {
+    const { apiVersion } = call;
     const { requireStable } = request;
     const fetch = (groupId: string, topics: readonly TopicAsked[] | null): ReturnType<typeof fetchGroup> =>
-      fetchGroup(groups, groupId, topics, { apiVersion, requireStable });
+      fetchGroup(groups(call), groupId, topics, { apiVersion, requireStable });
     if (apiVersion >= GROUPS_FROM) {
       return {
         groups: request.groups.map(({ groupId, memberId, memberEpoch, topics }) => {
           // Requests from outside the group name no member.
           const isMember = memberId !== null && memberEpoch >= 0;
-          const error = isMember ? groups.offsetFetchFault(groupId, memberId, memberEpoch) : undefined;
+          const error = isMember ? groups(call).offsetFetchFault(groupId, memberId, memberEpoch) : undefined;
           if (error !== undefined) return { groupId, topics: [], errorCode: outcomeNumber(error) };
           return fetch(groupId, topics);
         }),
@@ -40,7 +43,7 @@ interface TopicAsked {
 }
 
 function fetchGroup(
-  groups: GroupCoordinator,
+  groups: ClientGroups,
   groupId: string,
   asked: readonly TopicAsked[] | null,
   { apiVersion, requireStable }: { readonly apiVersion: number; readonly requireStable: boolean },
@@ -52,12 +55,8 @@ function fetchGroup(
   const found = groups.fetchOffsets(groupId, wanted, { requireStable });
   if (found.error === undefined)
     return { groupId, topics: found.topics.map(answerTopic), errorCode: outcomeNumber(undefined) };
-  const refused = apiVersion >= GROUP_ERROR_FROM ? [] : (wanted ?? []).map((each) => refuseTopic(each, found.error));
+  const refused = apiVersion >= GROUP_ERROR_FROM ? [] : (wanted ?? []).map((each) => refusedTopic(each, found.error));
   return { groupId, topics: refused.map(answerTopic), errorCode: outcomeNumber(found.error) };
-}
-
-function refuseTopic({ topic, topicId, partitions }: PartitionsWanted, error: ErrorCode): FetchedTopic {
-  return { topic, topicId, partitions: partitions.map((partition) => ({ partition, entry: undefined, error })) };
 }
 
 function answerTopic({ topic, topicId, partitions }: FetchedTopic) {

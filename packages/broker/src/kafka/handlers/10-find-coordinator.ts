@@ -2,7 +2,7 @@ import { type ErrorCode, RequestError } from '@moldau/base';
 import { findCoordinator } from '@moldau/protocol';
 import { type KafkaContext, kafkaNode } from '../kafka-context.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
-import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
+import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 const GROUP = 0;
 const TRANSACTION = 1;
@@ -10,9 +10,9 @@ const TRANSACTION = 1;
 const BATCHED_FROM = 4;
 
 export function findCoordinatorHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(findCoordinator, async ({ key, keyType, coordinatorKeys }, { apiVersion, listener }) => {
-    const find = (each: string): Promise<Found> => coordinatorOf(context, each, { keyType, listener });
-    if (apiVersion < BATCHED_FROM) return find(key);
+  return kafkaHandler(findCoordinator, async ({ key, keyType, coordinatorKeys }, call) => {
+    const find = (each: string): Promise<Found> => coordinatorOf(context, each, { keyType, call });
+    if (call.apiVersion < BATCHED_FROM) return find(key);
     return { coordinators: await Promise.all(coordinatorKeys.map(find)) };
   });
 }
@@ -29,13 +29,14 @@ interface Found {
 async function coordinatorOf(
   { groups, transactions }: KafkaContext,
   key: string,
-  { keyType, listener }: { readonly keyType: number; readonly listener: string },
+  { keyType, call }: { readonly keyType: number; readonly call: KafkaCall },
 ): Promise<Found> {
   if (keyType !== GROUP && keyType !== TRANSACTION)
     return refused(key, 'INVALID_REQUEST', `there is no coordinator of type ${keyType}`);
+  const coordinator = keyType === TRANSACTION ? transactions(call) : groups(call);
   try {
-    const broker = await (keyType === TRANSACTION ? transactions : groups).find(key);
-    const node = kafkaNode(broker, listener);
+    const broker = await coordinator.find(key);
+    const node = kafkaNode(broker, call.listener);
     if (node === undefined) {
       return refused(key, 'COORDINATOR_NOT_AVAILABLE', `broker ${broker.brokerId} has no listener for Kafka clients`);
     }

@@ -1,5 +1,5 @@
 import { joinGroup } from '@moldau/protocol';
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { clientHost } from './client-host.ts';
@@ -11,10 +11,10 @@ const NULLABLE_FROM = 7;
 /** First version in which the group leader can be told to skip the assignment. */
 const SKIPS_FROM = 9;
 
-export function joinGroupHandler(groups: GroupCoordinator): KafkaHandler {
+export function joinGroupHandler(groups: GroupsOf): KafkaHandler {
   return kafkaHandler(joinGroup, async (request, call) => {
     const { groupId, memberId, groupInstanceId, sessionTimeoutMs, rebalanceTimeoutMs, protocolType } = request;
-    const answer = await groups.join(groupId, {
+    const answer = await groups(call).join(groupId, {
       memberId,
       instanceId: groupInstanceId,
       clientId: call.clientId,

@@ -1,12 +1,12 @@
 import { heartbeat } from '@moldau/protocol';
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
-export function heartbeatHandler(groups: GroupCoordinator): KafkaHandler {
-  return kafkaHandler(heartbeat, ({ groupId, generationId, memberId, groupInstanceId }) => ({
+export function heartbeatHandler(groups: GroupsOf): KafkaHandler {
+  return kafkaHandler(heartbeat, ({ groupId, generationId, memberId, groupInstanceId }, call) => ({
     errorCode: outcomeNumber(
-      groups.heartbeat(groupId, { memberId, instanceId: groupInstanceId, generation: generationId }),
+      groups(call).heartbeat(groupId, { memberId, instanceId: groupInstanceId, generation: generationId }),
     ),
   }));
 }

@@ -1,18 +1,19 @@
 import { leaveGroup } from '@moldau/protocol';
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 /** First version with several members. */
 const BATCHED_FROM = 3;
 
-export function leaveGroupHandler(groups: GroupCoordinator): KafkaHandler {
-  return kafkaHandler(leaveGroup, ({ groupId, memberId, members }, { apiVersion }) => {
+export function leaveGroupHandler(groups: GroupsOf): KafkaHandler {
+  return kafkaHandler(leaveGroup, ({ groupId, memberId, members }, call) => {
+    const { apiVersion } = call;
     const isBatched = apiVersion >= BATCHED_FROM;
     const leaving = isBatched
       ? members.map((each) => ({ memberId: each.memberId, instanceId: each.groupInstanceId }))
       : [{ memberId, instanceId: null }];
-    const left = groups.leave(groupId, leaving);
+    const left = groups(call).leave(groupId, leaving);
     if (left.error !== undefined) return { errorCode: outcomeNumber(left.error), members: [] };
     if (!isBatched) return { errorCode: outcomeNumber(left.outcomes[0]), members: [] };
     return {

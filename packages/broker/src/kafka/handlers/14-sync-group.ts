@@ -1,12 +1,12 @@
 import { syncGroup } from '@moldau/protocol';
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
-export function syncGroupHandler(groups: GroupCoordinator): KafkaHandler {
-  return kafkaHandler(syncGroup, async (request) => {
+export function syncGroupHandler(groups: GroupsOf): KafkaHandler {
+  return kafkaHandler(syncGroup, async (request, call) => {
     const { groupId, memberId, groupInstanceId, generationId, protocolType, protocolName } = request;
-    const answer = await groups.sync(groupId, {
+    const answer = await groups(call).sync(groupId, {
       memberId,
       instanceId: groupInstanceId,
       generation: generationId,

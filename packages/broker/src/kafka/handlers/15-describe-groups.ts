@@ -1,8 +1,9 @@
 import { NO_ERROR } from '@moldau/base';
 import { describeGroups, type ResponseInput } from '@moldau/protocol';
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
 import { NO_BYTES } from '../../groups/group-types.ts';
-import { GROUP_OPERATIONS_ALLOWED, OPERATIONS_UNTOLD } from '../kafka-context.ts';
+import type { ClientGroups } from '../../service/client-groups.ts';
+import type { GroupsOf } from '../../service/services.ts';
+import { groupOperations, OPERATIONS_UNTOLD } from '../authorized-operations.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -11,17 +12,21 @@ const NOT_FOUND_FROM = 6;
 
 type Described = ResponseInput<typeof describeGroups>['groups'][number];
 
-export function describeGroupsHandler(groups: GroupCoordinator): KafkaHandler {
-  return kafkaHandler(describeGroups, ({ groups: ids, includeAuthorizedOperations }, { apiVersion }) => ({
+export function describeGroupsHandler(groups: GroupsOf): KafkaHandler {
+  return kafkaHandler(describeGroups, ({ groups: ids, includeAuthorizedOperations }, call) => ({
     groups: ids.map((groupId) => {
-      const described = describe(groups, groupId, apiVersion);
+      const own = groups(call);
+      const described = describe(own, groupId, call.apiVersion);
       const areShown = includeAuthorizedOperations && described.errorCode === NO_ERROR;
-      return { ...described, authorizedOperations: areShown ? GROUP_OPERATIONS_ALLOWED : OPERATIONS_UNTOLD };
+      return {
+        ...described,
+        authorizedOperations: areShown ? groupOperations(own.access, groupId) : OPERATIONS_UNTOLD,
+      };
     }),
   }));
 }
 
-function describe(groups: GroupCoordinator, groupId: string, apiVersion: number): Described {
+function describe(groups: ClientGroups, groupId: string, apiVersion: number): Described {
   const found = groups.describe(groupId);
   const nothing = { groupId, protocolType: '', protocolData: '', members: [] };
   if (found.error === 'GROUP_ID_NOT_FOUND') {

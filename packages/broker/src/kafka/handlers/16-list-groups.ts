@@ -1,11 +1,11 @@
 import { listGroups } from '@moldau/protocol';
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
-export function listGroupsHandler(groups: GroupCoordinator): KafkaHandler {
-  return kafkaHandler(listGroups, ({ statesFilter, typesFilter }) => {
-    const { groups: all, isLoading } = groups.list();
+export function listGroupsHandler(groups: GroupsOf): KafkaHandler {
+  return kafkaHandler(listGroups, ({ statesFilter, typesFilter }, call) => {
+    const { groups: all, isLoading } = groups(call).list();
     const states = new Set(statesFilter.map((state) => state.toLowerCase()));
     const types = new Set(typesFilter.map((type) => type.toLowerCase()));
     const found = all.filter(({ state, type }) => {

@@ -1,7 +1,8 @@
-import { NO_ERROR, present, RequestError } from '@moldau/base';
+import { errorNumber, NO_ERROR, present, RequestError } from '@moldau/base';
 import { describeConfigs, type ResolvedConfig } from '@moldau/metadata';
-import { ControllerService, type CreatedTopic, CreateTopicsRequest, NewTopic } from '@moldau/proto';
+import { type CreatedTopic, CreateTopicsRequest, NewTopic } from '@moldau/proto';
 import { createTopics, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/protocol';
+import { forwardCreateTopics } from '../../service/forwarding/topic-changes.ts';
 import { costOfCreation } from '../../service/mutation-costs.ts';
 import { changeCluster, mutationRefusal, repeated, told } from '../administration.ts';
 import { CONFIG_SOURCES } from '../config-resources.ts';
@@ -22,8 +23,11 @@ const QUOTA_ERROR_FROM_VERSION = 6;
 /** Memory that the configs of one topic take in the response. */
 const CONFIGS_BYTES = 4 * 1024;
 
+const HIDDEN_CONFIGS = { configs: [], topicConfigErrorCode: errorNumber('TOPIC_AUTHORIZATION_FAILED') };
+
 export function createTopicsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(createTopics, async ({ topics, timeoutMs, validateOnly }, call) => {
+    const access = context.authorizer.admit(call);
     const twice = repeated(topics.map(({ name }) => name));
     const results: Result[] = [...twice].map((name) =>
       refused(name, new RequestError('INVALID_REQUEST', 'The request names this topic twice.')),
@@ -36,13 +40,13 @@ export function createTopicsHandler(context: KafkaContext): KafkaHandler {
     for (const topic of topics) {
       if (twice.has(topic.name)) continue;
       const request = newTopic(topic);
-      const refusal = problemOf(topic) ?? refusalByQuota(request);
+      const refusal = access.refusal('createTopic', topic.name) ?? problemOf(topic) ?? refusalByQuota(request);
       if (refusal === undefined) asked.push({ topic, request });
       else results.push(refused(topic.name, refusal));
     }
     if (asked.length === 0) return { topics: results };
     const request = CreateTopicsRequest.create({ topics: asked.map((each) => each.request), validateOnly });
-    const answer = await changeCluster(context, ControllerService.createTopics, request, timeoutMs);
+    const answer = await changeCluster(context, call, forwardCreateTopics, request, timeoutMs);
     if (!validateOnly)
       await awaitServed(
         context,
@@ -51,7 +55,8 @@ export function createTopicsHandler(context: KafkaContext): KafkaHandler {
     const configsOf = topicConfigs(context, call, asked.length);
     for (const [index, { topic }] of asked.entries()) {
       const created = answer instanceof RequestError ? answer : present(answer.topics[index], topic.name);
-      results.push(resultOf(topic, created, configsOf));
+      const result = resultOf(topic, created, configsOf);
+      results.push(access.allows('describeTopicConfigs', topic.name) ? result : { ...result, ...HIDDEN_CONFIGS });
     }
     return { topics: results };
   });

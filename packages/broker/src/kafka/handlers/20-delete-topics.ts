@@ -1,7 +1,9 @@
 import { RequestError } from '@moldau/base';
 import { topicByName } from '@moldau/metadata';
-import { ControllerService } from '@moldau/proto';
 import { deleteTopics, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/protocol';
+import type { Access } from '../../authorization/access.ts';
+import { topicDeletionRefusal } from '../../authorization/topic-deletion.ts';
+import { forwardDeleteTopics } from '../../service/forwarding/topic-changes.ts';
 import { costOfDeletion } from '../../service/mutation-costs.ts';
 import { changeCluster, mutationRefusal, outcomeAt, repeated, told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
@@ -15,7 +17,7 @@ const QUOTA_ERROR_FROM_VERSION = 5;
 
 export function deleteTopicsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(deleteTopics, async (request, call) => {
-    const valid = sorted(context, request);
+    const valid = sorted(context, context.authorizer.admit(call), request);
     const { responses } = valid;
     const isAllowed = (named: Named): boolean => {
       const { name, topicId } = named;
@@ -27,7 +29,7 @@ export function deleteTopicsHandler(context: KafkaContext): KafkaHandler {
     const names = valid.names.filter((name) => isAllowed({ name, topicId: ZERO_UUID }));
     const topicIds = valid.topicIds.filter((topicId) => isAllowed({ name: null, topicId }));
     if (names.length + topicIds.length === 0) return { responses };
-    const answer = await changeCluster(context, ControllerService.deleteTopics, { names, topicIds }, request.timeoutMs);
+    const answer = await changeCluster(context, call, forwardDeleteTopics, { names, topicIds }, request.timeoutMs);
     const asked = [
       ...names.map((name): Named => ({ name, topicId: ZERO_UUID })),
       ...topicIds.map((topicId): Named => ({ name: null, topicId })),
@@ -50,25 +52,35 @@ export function deleteTopicsHandler(context: KafkaContext): KafkaHandler {
 /** Splits the request into topics to delete and refusals. A topic that is named more than once is not deleted. */
 function sorted(
   { requests }: KafkaContext,
+  access: Access,
   { topics, topicNames }: Request,
 ): { readonly responses: Result[]; readonly names: string[]; readonly topicIds: string[] } {
   const responses: Result[] = [];
   const refuse = (named: Named, message: string): void => {
     responses.push({ ...told(new RequestError('INVALID_REQUEST', message)), ...named });
   };
-  const names: string[] = [...topicNames];
+  const image = requests.image();
+  // Decided first: later refusals and the quota would tell which topics exist, and which id a name has.
+  const take = (named: Named): void => {
+    const { name, topicId } = named;
+    const denial =
+      name === null ? access.topicIdRefusal('deleteTopic', topicId) : topicDeletionRefusal(access, image, name);
+    if (denial !== undefined) responses.push({ ...told(denial), ...named });
+    else if (name === null) topicIds.push(topicId);
+    else names.push(name);
+  };
+  const names: string[] = [];
   const topicIds: string[] = [];
+  for (const name of topicNames) take({ name, topicId: ZERO_UUID });
   for (const named of topics) {
     const { name, topicId } = named;
     if (name === null && topicId === ZERO_UUID) refuse(named, 'The name and the id are missing. Use one of them.');
     else if (name !== null && topicId !== ZERO_UUID) refuse(named, 'Both a name and an id are set. Use one of them.');
-    else if (name === null) topicIds.push(topicId);
-    else names.push(name);
+    else take(named);
   }
   const [namesTwice, idsTwice] = [repeated(names), repeated(topicIds)];
   for (const name of namesTwice) refuse({ name, topicId: ZERO_UUID }, 'The request names this topic twice.');
   for (const topicId of idsTwice) refuse({ name: null, topicId }, 'The request names this topic id twice.');
-  const image = requests.image();
   const idsOfNames = new Map(names.map((name) => [topicByName(image, name)?.topicId, name]));
   const crossed = topicIds.flatMap((topicId) => {
     const name = idsOfNames.get(topicId);

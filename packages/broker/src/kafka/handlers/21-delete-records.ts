@@ -1,9 +1,8 @@
 import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
-import { topicByName } from '@moldau/metadata';
 import { deleteRecords, type RequestOf, type ResponseInput } from '@moldau/protocol';
+import type { Access } from '../../authorization/access.ts';
 import { deleteRecords as deleteBelow } from '../../service/delete-records.ts';
-import { unknownTopicHere } from '../../service/leadership.ts';
-import type { KafkaContext } from '../kafka-context.ts';
+import { type KafkaContext, topicFor } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 type Asked = RequestOf<typeof deleteRecords>['topics'][number]['partitions'][number];
@@ -11,29 +10,36 @@ type Result = ResponseInput<typeof deleteRecords>['topics'][number]['partitions'
 
 /** Partitions are processed in parallel. */
 export function deleteRecordsHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(deleteRecords, async ({ topics, timeoutMs }) => ({
-    topics: await Promise.all(
-      topics.map(async ({ name, partitions }) => ({
-        name,
-        partitions: await Promise.all(partitions.map((asked) => resultOf(context, name, asked, timeoutMs))),
-      })),
-    ),
-  }));
+  return kafkaHandler(deleteRecords, async ({ topics, timeoutMs }, call) => {
+    const access = context.authorizer.admit(call);
+    return {
+      topics: await Promise.all(
+        topics.map(async ({ name, partitions }) => ({
+          name,
+          partitions: await Promise.all(partitions.map((asked) => resultOf(context, access, name, asked, timeoutMs))),
+        })),
+      ),
+    };
+  });
 }
 
 async function resultOf(
   { requests }: KafkaContext,
+  access: Access,
   name: string,
   { partitionIndex, offset: beforeOffset }: Asked,
   timeoutMs: number,
 ): Promise<Result> {
   try {
-    const topicId = topicByName(requests.image(), name)?.topicId;
-    if (topicId === undefined) {
-      const { code, message } = unknownTopicHere(requests, 'name');
-      throw new RequestError(code, message);
-    }
-    const lowWatermark = await deleteBelow(requests, { topicId, partition: partitionIndex, beforeOffset }, timeoutMs);
+    const topic = topicFor(requests, access, 'deleteRecords', { name });
+    if ('code' in topic) throw new RequestError(topic.code, topic.message);
+    const { topicId } = topic;
+    const lowWatermark = await deleteBelow(
+      requests,
+      access,
+      { topicId, partition: partitionIndex, beforeOffset },
+      timeoutMs,
+    );
     return { partitionIndex, errorCode: NO_ERROR, lowWatermark };
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;

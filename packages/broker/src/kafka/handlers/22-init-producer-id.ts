@@ -1,5 +1,6 @@
 import { type ErrorCode, RequestError } from '@moldau/base';
 import { initProducerId, type ResponseInput } from '@moldau/protocol';
+import type { Access } from '../../authorization/access.ts';
 import type { ProducerIdentity } from '../../transactions/transaction.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -9,22 +10,26 @@ const KNOWN_ERRORS = { producerFenced: 4, transactionAbortable: 5 };
 const NONE = -1;
 
 export function initProducerIdHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(initProducerId, async (request, { apiVersion }) => {
+  return kafkaHandler(initProducerId, async (request, call) => {
+    const { apiVersion } = call;
     const { transactionalId, transactionTimeoutMs: timeoutMs, producerId, producerEpoch } = request;
-    if (transactionalId === null) return await withoutTransactions(context);
+    if (transactionalId === null) return await withoutTransactions(context, context.authorizer.admit(call));
     // This error code stops the producer in every client; on UNSUPPORTED_VERSION librdkafka would try again forever.
-    if (!context.transactions.isAllowed) return refused('TRANSACTIONAL_ID_AUTHORIZATION_FAILED', apiVersion);
+    if (!context.transactions(call).isAllowed) return refused('TRANSACTIONAL_ID_AUTHORIZATION_FAILED', apiVersion);
     if ((producerId === NONE) !== (producerEpoch === NONE)) return refused('INVALID_REQUEST', apiVersion);
     const current = producerId === NONE ? undefined : { producerId, producerEpoch };
-    const answer = await context.transactions.initialize(transactionalId, { timeoutMs, current });
+    const answer = await context.transactions(call).initialize(transactionalId, { timeoutMs, current });
     return answer.error === undefined ? accepted(answer) : refused(answer.error, apiVersion);
   });
 }
 
 /** A producer that already has an id gets a new one. No state of the old id is carried over. */
-async function withoutTransactions({ producerIds }: KafkaContext): Promise<ResponseInput<typeof initProducerId>> {
+async function withoutTransactions(
+  { producerIds }: KafkaContext,
+  access: Access,
+): Promise<ResponseInput<typeof initProducerId>> {
   try {
-    return accepted({ producerId: await producerIds.take(), producerEpoch: 0 });
+    return accepted({ producerId: await producerIds.takeFor(access), producerEpoch: 0 });
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
     // Happens while a broker starts. Every client retries on this code; on REQUEST_TIMED_OUT older Java clients and

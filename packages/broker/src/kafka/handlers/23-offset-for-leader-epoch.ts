@@ -1,30 +1,35 @@
 import { type ErrorCode, errorNumber } from '@moldau/base';
-import { topicByName } from '@moldau/metadata';
 import { offsetForLeaderEpoch, type RequestOf, type ResponseInput } from '@moldau/protocol';
-import { epochFault, isLedHere, notLedHere, unknownTopicHere } from '../../service/leadership.ts';
-import type { KafkaContext } from '../kafka-context.ts';
+import type { Access } from '../../authorization/access.ts';
+import { epochFault, isLedHere, notLedHere } from '../../service/leadership.ts';
+import { type KafkaContext, topicFor } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 type Topic = RequestOf<typeof offsetForLeaderEpoch>['topics'][number];
 type EpochEnd = ResponseInput<typeof offsetForLeaderEpoch>['topics'][number]['partitions'][number];
 
 export function offsetForLeaderEpochHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(offsetForLeaderEpoch, ({ topics }) => ({
-    topics: topics.map(({ topic, partitions }) => ({
-      topic,
-      partitions: partitions.map((asked) => epochEnd(context, topic, asked)),
-    })),
-  }));
+  return kafkaHandler(offsetForLeaderEpoch, ({ topics }, call) => {
+    const access = context.authorizer.admit(call);
+    return {
+      topics: topics.map(({ topic, partitions }) => ({
+        topic,
+        partitions: partitions.map((asked) => epochEnd(context, access, topic, asked)),
+      })),
+    };
+  });
 }
 
 function epochEnd(
   { requests }: KafkaContext,
-  topic: string,
+  access: Access,
+  name: string,
   { partition: number, currentLeaderEpoch, leaderEpoch }: Topic['partitions'][number],
 ): EpochEnd {
   const refused = (code: ErrorCode): EpochEnd => ({ errorCode: errorNumber(code), partition: number });
-  const topicId = topicByName(requests.image(), topic)?.topicId;
-  if (topicId === undefined) return refused(unknownTopicHere(requests, 'name').code);
+  const topic = topicFor(requests, access, 'findEpochEnd', { name });
+  if ('code' in topic) return refused(topic.code);
+  const { topicId } = topic;
   const partition = requests.partition(topicId, number);
   if (!isLedHere(partition)) return refused(notLedHere(requests, { topicId, partition: number }).code);
   const fault = epochFault(currentLeaderEpoch, partition.leader.leaderEpoch);

@@ -9,8 +9,12 @@ const KNOWN_ERRORS = { producerFenced: 2, transactionAbortable: 4 };
 const RAISING_FROM = 5;
 
 export function endTxnHandler({ transactions }: KafkaContext): KafkaHandler {
-  return kafkaHandler(endTxn, async ({ transactionalId, ...request }, { apiVersion }) => {
-    const answer = await transactions.end(transactionalId, { ...request, canRaiseEpoch: apiVersion >= RAISING_FROM });
+  return kafkaHandler(endTxn, async ({ transactionalId, ...request }, call) => {
+    const { apiVersion } = call;
+    const answer = await transactions(call).end(transactionalId, {
+      ...request,
+      canRaiseEpoch: apiVersion >= RAISING_FROM,
+    });
     if (answer.error !== undefined) return { errorCode: transactionError(answer.error, apiVersion, KNOWN_ERRORS) };
     return { errorCode: NO_ERROR, producerId: answer.producerId, producerEpoch: answer.producerEpoch };
   });

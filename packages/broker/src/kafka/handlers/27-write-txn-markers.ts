@@ -13,7 +13,7 @@ type Marker = RequestOf<typeof writeTxnMarkers>['markers'][number];
 const EPOCH_RAISING_VERSION = 2;
 
 /** Ends transactions for operators: `kafka-transactions abort`. The coordinators use the gRPC API. */
-export function writeTxnMarkersHandler({ requests }: KafkaContext): KafkaHandler {
+export function writeTxnMarkersHandler({ requests, authorizer }: KafkaContext): KafkaHandler {
   const write = async (name: string, partitionIndex: number, end: TransactionEnd) => {
     const topicId = topicByName(requests.image(), name)?.topicId;
     const code =
@@ -22,10 +22,19 @@ export function writeTxnMarkersHandler({ requests }: KafkaContext): KafkaHandler
         : await writeMarker(requests, { topicId, partition: partitionIndex }, end);
     return { partitionIndex, errorCode: code === undefined ? NO_ERROR : errorNumber(code) };
   };
-  return kafkaHandler(writeTxnMarkers, async ({ markers }) => {
+  return kafkaHandler(writeTxnMarkers, async ({ markers }, call) => {
+    const denial = authorizer.admit(call).clusterRefusal('writeMarkers');
     const written = markers.map(async (marker) => {
       const end = endOf(marker);
       const topics = marker.topics.map(async ({ name, partitionIndexes }) => {
+        if (denial !== undefined)
+          return {
+            name,
+            partitions: partitionIndexes.map((partitionIndex) => ({
+              partitionIndex,
+              errorCode: errorNumber(denial.code),
+            })),
+          };
         return { name, partitions: await Promise.all(partitionIndexes.map((index) => write(name, index, end))) };
       });
       return { producerId: marker.producerId, topics: await Promise.all(topics) };

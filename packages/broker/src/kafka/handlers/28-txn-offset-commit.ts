@@ -1,5 +1,5 @@
 import { txnOffsetCommit } from '@moldau/protocol';
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import { answeredTopics, offsetsToCommit } from '../committed-topics.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -8,10 +8,11 @@ const ADDED_FROM = 5;
 /** First version that names topics by id. */
 const BY_ID_FROM = 6;
 
-export function txnOffsetCommitHandler(groups: GroupCoordinator): KafkaHandler {
-  return kafkaHandler(txnOffsetCommit, async (request, { apiVersion }) => {
+export function txnOffsetCommitHandler(groups: GroupsOf): KafkaHandler {
+  return kafkaHandler(txnOffsetCommit, async (request, call) => {
+    const { apiVersion } = call;
     const { transactionalId, producerId, producerEpoch, memberId, groupInstanceId, topics } = request;
-    const outcomes = await groups.commitInTransaction(request.groupId, {
+    const outcomes = await groups(call).commitInTransaction(request.groupId, {
       transactionalId,
       producerId,
       producerEpoch,

@@ -1,7 +1,30 @@
-import { describeAcls } from '@moldau/protocol';
+import { RequestError } from '@moldau/base';
+import { aclFilterFromKafka, aclToKafka, type KafkaAcl } from '@moldau/proto';
+import { describeAcls, type ResponseInput } from '@moldau/protocol';
+import { listAcls } from '../../service/acls.ts';
+import { told } from '../administration.ts';
+import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
-import { NO_AUTHORIZER } from '../no-authorizer.ts';
 
-export function describeAclsHandler(): KafkaHandler {
-  return kafkaHandler(describeAcls, () => ({ ...NO_AUTHORIZER, resources: [] }));
+export function describeAclsHandler(context: KafkaContext): KafkaHandler {
+  return kafkaHandler(describeAcls, (filter, call) => {
+    try {
+      const acls = listAcls(context, call, aclFilterFromKafka(filter));
+      return { ...told(undefined), resources: byPattern(acls.map(aclToKafka)) };
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
+      return { ...told(error), resources: [] };
+    }
+  });
+}
+
+function byPattern(acls: readonly KafkaAcl[]): ResponseInput<typeof describeAcls>['resources'] {
+  const resources = new Map<string, KafkaAcl & { readonly acls: KafkaAcl[] }>();
+  for (const acl of acls) {
+    const key = `${acl.resourceType} ${acl.patternType} ${acl.resourceName}`;
+    const resource = resources.get(key) ?? { ...acl, acls: [] };
+    resource.acls.push(acl);
+    resources.set(key, resource);
+  }
+  return [...resources.values()];
 }

@@ -1,7 +1,19 @@
+import { RequestError } from '@moldau/base';
+import { aclFromKafka } from '@moldau/proto';
 import { createAcls } from '@moldau/protocol';
+import { forwardCreateAcls } from '../../service/forwarding/cluster-changes.ts';
+import { changeCluster, outcomeAt, told } from '../administration.ts';
+import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
-import { NO_AUTHORIZER } from '../no-authorizer.ts';
 
-export function createAclsHandler(): KafkaHandler {
-  return kafkaHandler(createAcls, ({ creations }) => ({ results: creations.map(() => NO_AUTHORIZER) }));
+export function createAclsHandler(context: KafkaContext): KafkaHandler {
+  return kafkaHandler(createAcls, async ({ creations }, call) => {
+    const acls = creations.map((each) => aclFromKafka({ ...each, patternType: each.resourcePatternType }));
+    const answer = await changeCluster(context, call, forwardCreateAcls, { acls });
+    return {
+      results: acls.map((_, index) =>
+        told(answer instanceof RequestError ? answer : outcomeAt(answer.outcomes, index)),
+      ),
+    };
+  });
 }

@@ -1,9 +1,21 @@
+import { RequestError } from '@moldau/base';
+import { aclFilterFromKafka, aclToKafka } from '@moldau/proto';
 import { deleteAcls } from '@moldau/protocol';
+import { forwardDeleteAcls } from '../../service/forwarding/cluster-changes.ts';
+import { changeCluster, told } from '../administration.ts';
+import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
-import { NO_AUTHORIZER } from '../no-authorizer.ts';
 
-export function deleteAclsHandler(): KafkaHandler {
-  return kafkaHandler(deleteAcls, ({ filters }) => ({
-    filterResults: filters.map(() => ({ ...NO_AUTHORIZER, matchingAcls: [] })),
-  }));
+export function deleteAclsHandler(context: KafkaContext): KafkaHandler {
+  return kafkaHandler(deleteAcls, async ({ filters }, call) => {
+    const answer = await changeCluster(context, call, forwardDeleteAcls, { filters: filters.map(aclFilterFromKafka) });
+    if (answer instanceof RequestError)
+      return { filterResults: filters.map(() => ({ ...told(answer), matchingAcls: [] })) };
+    return {
+      filterResults: answer.results.map(({ outcome, acls }) => ({
+        ...told(outcome),
+        matchingAcls: acls.map((acl) => ({ ...told(undefined), ...aclToKafka(acl) })),
+      })),
+    };
+  });
 }

@@ -2,6 +2,7 @@ import { RequestError } from '@moldau/base';
 import type { ConfigType, ResolvedConfig } from '@moldau/metadata';
 import { isSecret } from '@moldau/metadata';
 import { describeConfigs, type RequestOf, type ResponseInput } from '@moldau/protocol';
+import { type Access, enforce } from '../../authorization/access.ts';
 import { describeResource } from '../../service/describe-configs.ts';
 import { describeLoggers } from '../broker-loggers.ts';
 import { BROKER_LOGGER, CONFIG_SOURCES, configResourceOf, refused, succeeded } from '../config-resources.ts';
@@ -32,12 +33,13 @@ const RESOURCES_PER_TURN = 100;
 
 export function describeConfigsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(describeConfigs, async (request, call) => {
+    const access = context.authorizer.admit(call);
     const { resources } = request;
     call.hold(Math.min(resources.length, RESOURCES_MAX) * RESOURCE_BYTES);
     const results: Result[] = [];
     for (const [index, resource] of resources.entries()) {
       if (index >= RESOURCES_MAX) results.push({ ...refused(resource, TOO_MANY), configs: [] });
-      else results.push(describe(context, request, resource));
+      else results.push(describe(context, access, request, resource));
       if (index % RESOURCES_PER_TURN === RESOURCES_PER_TURN - 1) {
         await new Promise<void>((resolve) => context.timers.afterPoll(resolve));
       }
@@ -51,9 +53,15 @@ const TOO_MANY = new RequestError(
   `Request the configs of at most ${RESOURCES_MAX} resources at once.`,
 );
 
-function describe({ requests, logThreshold }: KafkaContext, request: Request, resource: Resource): Result {
+function describe(
+  { requests, logThreshold }: KafkaContext,
+  access: Access,
+  request: Request,
+  resource: Resource,
+): Result {
   try {
     const known = configResourceOf(resource, requests.nodeId);
+    if (known === undefined) enforce(access.clusterRefusal('describeClusterConfigs'));
     const { resourceType, configurationKeys: names } = resource;
     const isAsked = ({ name }: { readonly name: string }): boolean =>
       names === null || names.length === 0 || names.includes(name);
@@ -61,7 +69,7 @@ function describe({ requests, logThreshold }: KafkaContext, request: Request, re
       return { ...succeeded(resource), configs: describeLoggers(logThreshold).filter(isAsked).map(loggerEntryOf) };
     // Client metrics have no configs here.
     if (known === undefined) return { ...succeeded(resource), configs: [] };
-    const configs = describeResource(requests, known)
+    const configs = describeResource(requests, access, known)
       .filter(isAsked)
       // For the cluster, show only values that are set: the others may differ between brokers.
       .filter(({ source }) => known.type !== 'cluster' || source === 'cluster')

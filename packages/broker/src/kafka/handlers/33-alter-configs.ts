@@ -7,7 +7,7 @@ import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 /** Configs that the request does not name are reset to their defaults. */
 export function alterConfigsHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(alterConfigs, async ({ resources, validateOnly }) => {
+  return kafkaHandler(alterConfigs, async ({ resources, validateOnly }, call) => {
     const asked = resources.map((resource) => ({
       resource,
       changes: () => {
@@ -16,7 +16,7 @@ export function alterConfigsHandler(context: KafkaContext): KafkaHandler {
         return resource.configs.map(changeOf);
       },
     }));
-    return { responses: await alter(context, asked, { replace: true, validateOnly }) };
+    return { responses: await alter(context, context.authorizer.admit(call), asked, { replace: true, validateOnly }) };
   });
 }
 

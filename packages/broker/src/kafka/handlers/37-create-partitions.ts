@@ -1,6 +1,7 @@
 import { RequestError } from '@moldau/base';
-import { ControllerService, GrowTopic } from '@moldau/proto';
+import { GrowTopic } from '@moldau/proto';
 import { createPartitions, type RequestOf, type ResponseInput } from '@moldau/protocol';
+import { forwardCreatePartitions } from '../../service/forwarding/topic-changes.ts';
 import { costOfGrowth } from '../../service/mutation-costs.ts';
 import { changeCluster, mutationRefusal, outcomeAt, repeated, told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
@@ -15,6 +16,7 @@ const QUOTA_ERROR_FROM_VERSION = 3;
 /** The response contains every topic of the request: librdkafka treats a missing topic as a failure. */
 export function createPartitionsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(createPartitions, async ({ topics, timeoutMs, validateOnly }, call) => {
+    const access = context.authorizer.admit(call);
     const twice = repeated(topics.map(({ name }) => name));
     const results: Result[] = [...twice].map((name) => ({
       ...told(new RequestError('INVALID_REQUEST', 'The request names this topic twice.')),
@@ -24,13 +26,13 @@ export function createPartitionsHandler(context: KafkaContext): KafkaHandler {
       const { name } = topic;
       if (twice.has(name)) return false;
       const cost = costOfGrowth(context.requests.image(), { topics: [growTopic(topic)], validateOnly });
-      const refusal = mutationRefusal(call, cost, QUOTA_ERROR_FROM_VERSION);
+      const refusal = access.refusal('createPartitions', name) ?? mutationRefusal(call, cost, QUOTA_ERROR_FROM_VERSION);
       if (refusal !== undefined) results.push({ ...told(refusal), name });
       return refusal === undefined;
     });
     if (asked.length === 0) return { results };
     const request = { topics: asked.map(growTopic), validateOnly };
-    const answer = await changeCluster(context, ControllerService.createPartitions, request, timeoutMs);
+    const answer = await changeCluster(context, call, forwardCreatePartitions, request, timeoutMs);
     if (!validateOnly)
       await awaitServed(
         context,

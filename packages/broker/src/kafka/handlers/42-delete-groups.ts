@@ -1,12 +1,15 @@
 import { deleteGroups } from '@moldau/protocol';
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
-export function deleteGroupsHandler(groups: GroupCoordinator): KafkaHandler {
-  return kafkaHandler(deleteGroups, async ({ groupsNames }) => ({
+export function deleteGroupsHandler(groups: GroupsOf): KafkaHandler {
+  return kafkaHandler(deleteGroups, async ({ groupsNames }, call) => ({
     results: await Promise.all(
-      groupsNames.map(async (groupId) => ({ groupId, errorCode: outcomeNumber(await groups.deleteGroup(groupId)) })),
+      groupsNames.map(async (groupId) => ({
+        groupId,
+        errorCode: outcomeNumber(await groups(call).deleteGroup(groupId)),
+      })),
     ),
   }));
 }

@@ -1,7 +1,9 @@
 import { errorNumber, NO_ERROR, NO_LEADER, RequestError } from '@moldau/base';
 import type { ClusterImage, PartitionState } from '@moldau/metadata';
-import { ControllerService, type PartitionName } from '@moldau/proto';
+import type { PartitionName } from '@moldau/proto';
 import { electLeaders, type ResponseInput } from '@moldau/protocol';
+import { enforce } from '../../authorization/access.ts';
+import { forwardElectLeaders } from '../../service/forwarding/cluster-changes.ts';
 import { checkCurrent } from '../../service/leadership.ts';
 import { changeCluster, outcomeAt, told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
@@ -15,12 +17,15 @@ const UNCLEAN = 1;
 
 /** A request for all partitions returns only those that needed an election. */
 export function electLeadersHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(electLeaders, async ({ electionType, topicPartitions, timeoutMs }) => {
+  return kafkaHandler(electLeaders, async ({ electionType, topicPartitions, timeoutMs }, call) => {
     if (electionType !== PREFERRED && electionType !== UNCLEAN)
       return { errorCode: errorNumber('INVALID_REQUEST'), replicaElectionResults: [] };
     const unclean = electionType === UNCLEAN;
     let partitions: PartitionName[];
     try {
+      // A denial of named partitions is reported for each of them.
+      if (!topicPartitions?.some((each) => each.partitions.length > 0))
+        enforce(context.authorizer.admit(call).clusterRefusal('electLeaders'));
       partitions = topicPartitions === null ? electable(context, unclean) : topicPartitions.flatMap(namesOf);
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
@@ -28,7 +33,7 @@ export function electLeadersHandler(context: KafkaContext): KafkaHandler {
     }
     // To the controllers an empty list means all partitions.
     if (partitions.length === 0) return { errorCode: NO_ERROR, replicaElectionResults: [] };
-    const answer = await changeCluster(context, ControllerService.electLeaders, { partitions, unclean }, timeoutMs);
+    const answer = await changeCluster(context, call, forwardElectLeaders, { partitions, unclean }, timeoutMs);
     const results = new Map<string, PartitionResult[]>();
     for (const [index, { topic, partition: partitionId }] of partitions.entries()) {
       const outcome = told(answer instanceof RequestError ? answer : outcomeAt(answer.outcomes, index));

@@ -12,9 +12,11 @@ const APPEND = 2;
 const SUBTRACT = 3;
 
 export function incrementalAlterConfigsHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(incrementalAlterConfigs, async ({ resources, validateOnly }) => {
+  return kafkaHandler(incrementalAlterConfigs, async ({ resources, validateOnly }, call) => {
     const asked = resources.map((resource) => ({ resource, changes: () => resource.configs.map(changeOf) }));
-    return { responses: await alterConfigs(context, asked, { replace: false, validateOnly }) };
+    return {
+      responses: await alterConfigs(context, context.authorizer.admit(call), asked, { replace: false, validateOnly }),
+    };
   });
 }
 

@@ -1,6 +1,7 @@
 import { RequestError } from '@moldau/base';
-import { ControllerService, type PartitionReassignment } from '@moldau/proto';
+import type { PartitionReassignment } from '@moldau/proto';
 import { alterPartitionReassignments, type RequestOf, type ResponseInput } from '@moldau/protocol';
+import { forwardReassignments } from '../../service/forwarding/cluster-changes.ts';
 import { changeCluster, outcomeAt, told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -9,10 +10,10 @@ type Request = RequestOf<typeof alterPartitionReassignments>;
 type Response = ResponseInput<typeof alterPartitionReassignments>;
 
 export function alterPartitionReassignmentsHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(alterPartitionReassignments, async (request): Promise<Response> => {
+  return kafkaHandler(alterPartitionReassignments, async (request, call): Promise<Response> => {
     const { allowReplicationFactorChange, timeoutMs } = request;
     const asked = { reassignments: reassignmentsOf(request), allowReplicationFactorChange };
-    const answer = await changeCluster(context, ControllerService.alterPartitionReassignments, asked, timeoutMs);
+    const answer = await changeCluster(context, call, forwardReassignments, asked, timeoutMs);
     if (answer instanceof RequestError) return { allowReplicationFactorChange, ...told(answer), responses: [] };
     let next = 0;
     const responses = request.topics.map(({ name, partitions }) => ({

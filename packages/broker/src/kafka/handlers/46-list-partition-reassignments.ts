@@ -1,5 +1,6 @@
 import { isReassigning, type PartitionState, type TopicImage, topicByName } from '@moldau/metadata';
 import { listPartitionReassignments, type ResponseInput } from '@moldau/protocol';
+import { told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -10,7 +11,9 @@ type Topic = ResponseInput<typeof listPartitionReassignments>['topics'][number];
  * broker.
  */
 export function listPartitionReassignmentsHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(listPartitionReassignments, ({ topics }) => {
+  return kafkaHandler(listPartitionReassignments, ({ topics }, call) => {
+    const denial = context.authorizer.admit(call).clusterRefusal('listReassignments');
+    if (denial !== undefined) return { ...told(denial), topics: [] };
     const image = context.requests.image();
     if (topics === null) return { errorCode: 0, topics: [...image.topics.values()].flatMap((each) => moving(each)) };
     // Like Kafka, leave out unknown topics and partitions.

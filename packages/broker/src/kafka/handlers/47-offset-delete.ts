@@ -1,14 +1,14 @@
 import { offsetDelete } from '@moldau/protocol';
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
-export function offsetDeleteHandler(groups: GroupCoordinator): KafkaHandler {
-  return kafkaHandler(offsetDelete, async ({ groupId, topics }) => {
+export function offsetDeleteHandler(groups: GroupsOf): KafkaHandler {
+  return kafkaHandler(offsetDelete, async ({ groupId, topics }, call) => {
     const wanted = topics.flatMap(({ name, partitions }) =>
       partitions.map(({ partitionIndex }) => ({ topic: name, partition: partitionIndex })),
     );
-    const deleted = await groups.deleteOffsets(groupId, wanted);
+    const deleted = await groups(call).deleteOffsets(groupId, wanted);
     if (deleted.error !== undefined) return { errorCode: outcomeNumber(deleted.error), topics: [] };
     let next = 0;
     return {

@@ -9,10 +9,10 @@ type Component = RequestOf<typeof describeClientQuotas>['components'][number];
 
 const MATCHES: readonly QuotaMatch[] = ['name', 'default', 'any'];
 
-export function describeClientQuotasHandler({ requests }: KafkaContext): KafkaHandler {
-  return kafkaHandler(describeClientQuotas, ({ components, strict }) => {
+export function describeClientQuotasHandler({ requests, authorizer }: KafkaContext): KafkaHandler {
+  return kafkaHandler(describeClientQuotas, ({ components, strict }, call) => {
     try {
-      const entries = describe(requests.image(), { filters: components.map(filterOf), strict });
+      const entries = describe(requests.image(), authorizer.admit(call), { filters: components.map(filterOf), strict });
       return {
         errorCode: NO_ERROR,
         entries: entries.map(({ entity, values }) => ({

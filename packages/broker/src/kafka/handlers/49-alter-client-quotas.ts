@@ -1,7 +1,7 @@
 import { errorNumber, RequestError } from '@moldau/base';
-import { AlterClientQuotasRequest, ControllerService } from '@moldau/proto';
+import { AlterClientQuotasRequest } from '@moldau/proto';
 import { alterClientQuotas, type RequestOf, type ResponseInput } from '@moldau/protocol';
-import { changeMetadata } from '../../controller-link/controller-requests.ts';
+import { forwardAlterClientQuotas } from '../../service/forwarding/cluster-changes.ts';
 import { outcomeAt } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -11,9 +11,12 @@ type Response = ResponseInput<typeof alterClientQuotas>;
 
 /** A success has no message: sarama treats any message as a failure. */
 export function alterClientQuotasHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(alterClientQuotas, async (request) => {
+  return kafkaHandler(alterClientQuotas, async (request, call) => {
     try {
-      const answer = await changeMetadata(context, ControllerService.alterClientQuotas, toController(request));
+      const answer = await forwardAlterClientQuotas(
+        { services: context, access: context.authorizer.admit(call) },
+        toController(request),
+      );
       return respond(request, (index) => outcomeAt(answer.outcomes, index));
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;

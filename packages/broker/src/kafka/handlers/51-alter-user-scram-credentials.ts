@@ -1,7 +1,7 @@
 import { errorNumber, RequestError } from '@moldau/base';
-import { type AlterScramCredentialsRequest, ControllerService } from '@moldau/proto';
+import type { AlterScramCredentialsRequest } from '@moldau/proto';
 import { alterUserScramCredentials, type RequestOf } from '@moldau/protocol';
-import { changeMetadata } from '../../controller-link/controller-requests.ts';
+import { forwardAlterScramCredentials } from '../../service/forwarding/cluster-changes.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { scramMechanism } from '../scram-mechanisms.ts';
@@ -9,9 +9,12 @@ import { scramMechanism } from '../scram-mechanisms.ts';
 type Request = RequestOf<typeof alterUserScramCredentials>;
 
 export function alterUserScramCredentialsHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(alterUserScramCredentials, async (request) => {
+  return kafkaHandler(alterUserScramCredentials, async (request, call) => {
     try {
-      const answer = await changeMetadata(context, ControllerService.alterScramCredentials, toController(request));
+      const answer = await forwardAlterScramCredentials(
+        { services: context, access: context.authorizer.admit(call) },
+        toController(request),
+      );
       return {
         results: answer.outcomes.map(({ user, outcome }) => {
           const { errorCode, message } = outcome ?? { errorCode: 0, message: '' };

@@ -1,7 +1,8 @@
 import { errorNumber, NO_ERROR, parseAddress, RequestError } from '@moldau/base';
 import { ControllerService, type DescribeQuorumResponse, type QuorumReplica } from '@moldau/proto';
 import { describeQuorum, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/protocol';
-import { askCluster, DECISION_WAIT_MS, told } from '../administration.ts';
+import { askController } from '../../controller-link/controller-requests.ts';
+import { orRefusal, told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { CONTROLLER_LISTENER } from '../raft-voters.ts';
@@ -16,9 +17,11 @@ const TOPIC = '__cluster_metadata';
 const UNKNOWN = -1;
 
 export function describeQuorumHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(describeQuorum, async ({ topics }) => {
+  return kafkaHandler(describeQuorum, async ({ topics }, call) => {
+    const denial = context.authorizer.admit(call).clusterRefusal('describeQuorum');
+    if (denial !== undefined) return { ...told(denial), topics: [] };
     if (!isOfQuorum(topics)) return unknownPartitions(topics);
-    const answer = await askCluster(context, ControllerService.describeQuorum, {}, DECISION_WAIT_MS);
+    const answer = await orRefusal(askController(context, ControllerService.describeQuorum, {}));
     if (answer instanceof RequestError) return { ...told(answer), topics: [] };
     const partition = partitionOf(answer, context.requests.clock.wallMs());
     return {

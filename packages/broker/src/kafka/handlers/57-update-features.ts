@@ -1,10 +1,10 @@
 import { RequestError } from '@moldau/base';
-import { ControllerService } from '@moldau/proto';
 import { type RequestOf, updateFeatures } from '@moldau/protocol';
+import { forwardUpdateFeatures } from '../../service/forwarding/cluster-changes.ts';
 import { changeCluster, repeated, told } from '../administration.ts';
 import { builtInLevel, KAFKA_FEATURES } from '../features.ts';
 import type { KafkaContext } from '../kafka-context.ts';
-import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
+import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 type Update = RequestOf<typeof updateFeatures>['featureUpdates'][number];
 
@@ -12,10 +12,12 @@ const UPGRADE_TYPES: readonly number[] = [1, 2, 3];
 
 /** Changes all levels or none. The cluster sets the level of only one feature so far; the others are built in. */
 export function updateFeaturesHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(updateFeatures, async ({ featureUpdates, timeoutMs, validateOnly }) => {
+  return kafkaHandler(updateFeatures, async ({ featureUpdates, timeoutMs, validateOnly }, call) => {
+    const denial = context.authorizer.admit(call).clusterRefusal('updateFeatures');
+    if (denial !== undefined) return { ...told(denial), results: [] };
     const { features } = context.requests.image();
     const error =
-      problemOf(featureUpdates, features) ?? (await update(context, featureUpdates, { timeoutMs, validateOnly }));
+      problemOf(featureUpdates, features) ?? (await update(context, call, featureUpdates, { timeoutMs, validateOnly }));
     const results = error === undefined ? featureUpdates.map(({ feature }) => ({ ...told(undefined), feature })) : [];
     return { ...told(error), results };
   });
@@ -44,13 +46,14 @@ function problemOf(updates: readonly Update[], features: ReadonlyMap<string, num
 
 async function update(
   context: KafkaContext,
+  call: KafkaCall,
   updates: readonly Update[],
   { timeoutMs, validateOnly }: { readonly timeoutMs: number; readonly validateOnly: boolean },
 ): Promise<RequestError | undefined> {
   for (const { feature: name, maxVersionLevel: level } of updates) {
     if (builtInLevel(name, context.requests.image().features) !== undefined) continue;
     const request = { name, level, validateOnly };
-    const answer = await changeCluster(context, ControllerService.updateFeatures, request, timeoutMs);
+    const answer = await changeCluster(context, call, forwardUpdateFeatures, request, timeoutMs);
     if (answer instanceof RequestError) return answer;
   }
   return undefined;

@@ -1,13 +1,15 @@
 import { errorNumber } from '@moldau/base';
 import { describeCluster } from '@moldau/protocol';
-import { CLUSTER_OPERATIONS_ALLOWED, type KafkaContext, kafkaNode, OPERATIONS_UNTOLD } from '../kafka-context.ts';
+import { clusterOperations, OPERATIONS_UNTOLD } from '../authorized-operations.ts';
+import { type KafkaContext, kafkaNode } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 const BROKERS = 1;
 const CONTROLLERS = 2;
 
 export function describeClusterHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(describeCluster, (request, { listener }) => {
+  return kafkaHandler(describeCluster, (request, call) => {
+    const { listener } = call;
     const { clusterId, brokers } = context.requests.image();
     const { endpointType } = request;
     if (endpointType !== BROKERS) {
@@ -26,7 +28,7 @@ export function describeClusterHandler(context: KafkaContext): KafkaHandler {
         return [{ brokerId: node.nodeId, host: node.host, port: node.port, rack: node.rack, isFenced: broker.fenced }];
       }),
       clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
-        ? CLUSTER_OPERATIONS_ALLOWED
+        ? clusterOperations(context.authorizer.admit(call))
         : OPERATIONS_UNTOLD,
     };
   });

@@ -1,20 +1,17 @@
 import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
-import { topicByName } from '@moldau/metadata';
 import { describeProducers } from '@moldau/protocol';
+import type { Access } from '../../authorization/access.ts';
 import { describeProducers as describe } from '../../service/describe-producers.ts';
-import { unknownTopicHere } from '../../service/leadership.ts';
-import type { KafkaContext } from '../kafka-context.ts';
+import { type KafkaContext, topicFor } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
-export function describeProducersHandler({ requests }: KafkaContext): KafkaHandler {
-  const describeOne = (name: string, partitionIndex: number) => {
+export function describeProducersHandler({ requests, authorizer }: KafkaContext): KafkaHandler {
+  const describeOne = (access: Access, name: string, partitionIndex: number) => {
     try {
-      const topicId = topicByName(requests.image(), name)?.topicId;
-      if (topicId === undefined) {
-        const { code, message } = unknownTopicHere(requests, 'name');
-        throw new RequestError(code, message);
-      }
-      const producers = describe(requests, { topicId, partition: partitionIndex });
+      const topic = topicFor(requests, access, 'describeProducers', { name });
+      if ('code' in topic) throw new RequestError(topic.code, topic.message);
+      const { topicId } = topic;
+      const producers = describe(requests, access, { topicId, partition: partitionIndex });
       const activeProducers = producers.map(({ transactionStartOffset: currentTxnStartOffset, ...producer }) => {
         return { ...producer, currentTxnStartOffset };
       });
@@ -25,9 +22,12 @@ export function describeProducersHandler({ requests }: KafkaContext): KafkaHandl
       return { partitionIndex, errorCode: errorNumber(code), errorMessage: message, activeProducers: [] };
     }
   };
-  return kafkaHandler(describeProducers, ({ topics }) => ({
-    topics: topics.map(({ name, partitionIndexes }) => {
-      return { name, partitions: partitionIndexes.map((index) => describeOne(name, index)) };
-    }),
-  }));
+  return kafkaHandler(describeProducers, ({ topics }, call) => {
+    const access = authorizer.admit(call);
+    return {
+      topics: topics.map(({ name, partitionIndexes }) => {
+        return { name, partitions: partitionIndexes.map((index) => describeOne(access, name, index)) };
+      }),
+    };
+  });
 }

@@ -7,9 +7,9 @@ import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 type Described = ResponseInput<typeof describeTransactions>['transactionStates'][number];
 
 export function describeTransactionsHandler({ transactions }: KafkaContext): KafkaHandler {
-  return kafkaHandler(describeTransactions, ({ transactionalIds }) => ({
+  return kafkaHandler(describeTransactions, ({ transactionalIds }, call) => ({
     transactionStates: transactionalIds.map((transactionalId): Described => {
-      const found = transactions.describe(transactionalId);
+      const found = transactions(call).describe(transactionalId);
       if (found.error !== undefined) return { ...UNKNOWN, transactionalId, errorCode: outcomeNumber(found.error) };
       const { state, timeoutMs, startedMs, producerId, producerEpoch, partitions } = found.transaction;
       return {

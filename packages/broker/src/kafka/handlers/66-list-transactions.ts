@@ -9,13 +9,13 @@ import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 const KNOWN_STATES: ReadonlySet<string> = new Set([...TRANSACTION_STATES, 'Dead', 'PrepareEpochFence']);
 
 export function listTransactionsHandler({ transactions }: KafkaContext): KafkaHandler {
-  return kafkaHandler(listTransactions, (request) => {
+  return kafkaHandler(listTransactions, (request, call) => {
     const { stateFilters: states, producerIdFilters: producerIds, durationFilter, transactionalIdPattern } = request;
     const unknownStateFilters = states.filter((state) => !KNOWN_STATES.has(state));
     const openLongerThanMs = durationFilter < 0 ? undefined : durationFilter;
     try {
       const filter = { states, producerIds, openLongerThanMs, pattern: transactionalIdPattern ?? '' };
-      const { transactions: found, isLoading } = transactions.list(filter);
+      const { transactions: found, isLoading } = transactions(call).list(filter);
       return {
         errorCode: outcomeNumber(isLoading ? 'COORDINATOR_LOAD_IN_PROGRESS' : undefined),
         unknownStateFilters,

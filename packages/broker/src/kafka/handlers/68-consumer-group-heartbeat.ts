@@ -1,6 +1,6 @@
 import { consumerGroupHeartbeat } from '@moldau/protocol';
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
 import { toAssignment } from '../../groups/modern/modern-records.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { clientHost } from './client-host.ts';
 import { heartbeatResponse } from './modern-groups.ts';
@@ -8,7 +8,7 @@ import { heartbeatResponse } from './modern-groups.ts';
 /** First version in which clients generate their member ids. */
 const OWN_MEMBER_ID_FROM = 1;
 
-export function consumerGroupHeartbeatHandler(groups: GroupCoordinator): KafkaHandler {
+export function consumerGroupHeartbeatHandler(groups: GroupsOf): KafkaHandler {
   return kafkaHandler(consumerGroupHeartbeat, async (request, call) => {
     const { groupId, memberId, memberEpoch, instanceId, rackId, rebalanceTimeoutMs, topicPartitions } = request;
     const heartbeat = {
@@ -25,6 +25,6 @@ export function consumerGroupHeartbeatHandler(groups: GroupCoordinator): KafkaHa
       owned: topicPartitions && toAssignment(topicPartitions),
     };
     const needsMemberId = call.apiVersion >= OWN_MEMBER_ID_FROM;
-    return heartbeatResponse(await groups.modernHeartbeat('consumer', groupId, heartbeat, { needsMemberId }));
+    return heartbeatResponse(await groups(call).modernHeartbeat('consumer', groupId, heartbeat, { needsMemberId }));
   });
 }

@@ -1,5 +1,5 @@
 import { consumerGroupDescribe } from '@moldau/protocol';
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { describedGroups } from './modern-groups.ts';
 
@@ -7,9 +7,9 @@ import { describedGroups } from './modern-groups.ts';
 const CLASSIC = 0;
 const CONSUMER = 1;
 
-export function consumerGroupDescribeHandler(groups: GroupCoordinator): KafkaHandler {
-  return kafkaHandler(consumerGroupDescribe, (request) =>
-    describedGroups(groups, 'consumer', request, (member) => ({
+export function consumerGroupDescribeHandler(groups: GroupsOf): KafkaHandler {
+  return kafkaHandler(consumerGroupDescribe, (request, call) =>
+    describedGroups(groups(call), 'consumer', request, (member) => ({
       memberId: member.memberId,
       instanceId: member.instanceId,
       rackId: member.rackId,

@@ -17,7 +17,10 @@ import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 const ALL_KINDS_FROM_VERSION = 1;
 
 export function listConfigResourcesHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(listConfigResources, ({ resourceTypes }, { apiVersion }) => {
+  return kafkaHandler(listConfigResources, ({ resourceTypes }, call) => {
+    const denial = context.authorizer.admit(call).clusterRefusal('describeClusterConfigs');
+    if (denial !== undefined) return { errorCode: errorNumber(denial.code), configResources: [] };
+    const { apiVersion } = call;
     const all = apiVersion < ALL_KINDS_FROM_VERSION ? [CLIENT_METRICS] : RESOURCE_TYPES;
     const wanted = new Set(resourceTypes.length === 0 ? all : resourceTypes);
     if ([...wanted].some((type) => !RESOURCE_TYPES.includes(type)))

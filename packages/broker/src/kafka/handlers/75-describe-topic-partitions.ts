@@ -1,9 +1,11 @@
 import { errorNumber } from '@moldau/base';
 import { type ClusterImage, isInternalTopic, type TopicImage, topicByName, topicNameProblem } from '@moldau/metadata';
 import { describeTopicPartitions, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/protocol';
+import type { Access } from '../../authorization/access.ts';
 import { checkCurrent, unknownTopic } from '../../service/leadership.ts';
 import type { RequestContext } from '../../service/request-context.ts';
-import { type KafkaContext, TOPIC_OPERATIONS_ALLOWED } from '../kafka-context.ts';
+import { topicOperations } from '../authorized-operations.ts';
+import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { partitionFacts } from '../partition-facts.ts';
 
@@ -15,28 +17,35 @@ type Topic = Response['topics'][number];
 const PARTITIONS_MAX = 2000;
 
 export function describeTopicPartitionsHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(describeTopicPartitions, (request) => page(context.requests, request));
+  return kafkaHandler(describeTopicPartitions, (request, call) =>
+    page(context.requests, context.authorizer.admit(call), request),
+  );
 }
 
-function page(requests: RequestContext, { topics, responsePartitionLimit, cursor }: Request): Response {
+function page(requests: RequestContext, access: Access, { topics, responsePartitionLimit, cursor }: Request): Response {
   if (topics.length === 0) checkCurrent(requests.isCurrent);
   const image = requests.image();
   const names =
-    topics.length === 0 ? [...image.topics.values()].map(({ name }) => name) : topics.map(({ name }) => name);
+    topics.length === 0
+      ? [...image.topics.values()].map(({ name }) => name).filter((name) => access.allows('describeTopic', name))
+      : topics.map(({ name }) => name);
   const from = cursor?.topicName ?? '';
   const wanted = [...new Set(names)].filter((name) => name >= from).sort(byBytes);
   const described: Topic[] = [];
   let room = Math.max(1, Math.min(responsePartitionLimit, PARTITIONS_MAX));
   for (const name of wanted) {
-    const topic = topicByName(image, name);
+    const topic = access.allows('describeTopic', name) ? topicByName(image, name) : undefined;
     if (topic === undefined) {
-      described.push(unknown(requests, name));
+      described.push(unknown(requests, access, name));
       continue;
     }
     const start = name === cursor?.topicName ? Math.max(0, cursor.partitionIndex) : 0;
     if (room === 0) return { topics: described, nextCursor: { topicName: name, partitionIndex: start } };
     const end = Math.min(topic.partitions.length, start + room);
-    described.push(describe(image, topic, { start, end }));
+    described.push({
+      ...describe(image, topic, { start, end }),
+      topicAuthorizedOperations: topicOperations(access, name),
+    });
     room -= Math.max(0, end - start);
     if (end < topic.partitions.length) {
       return { topics: described, nextCursor: { topicName: name, partitionIndex: end } };
@@ -56,13 +65,13 @@ function describe(image: ClusterImage, topic: TopicImage, of: { readonly start: 
       eligibleLeaderReplicas: state.elr,
       lastKnownElr: [],
     })),
-    topicAuthorizedOperations: TOPIC_OPERATIONS_ALLOWED,
   };
 }
 
-function unknown(requests: RequestContext, name: string): Topic {
+function unknown(requests: RequestContext, access: Access, name: string): Topic {
   const isValid = topicNameProblem(name) === undefined;
-  const errorCode = errorNumber(isValid ? unknownTopic(requests, 'name').code : 'INVALID_TOPIC_EXCEPTION');
+  const missing = isValid ? unknownTopic(requests, 'name').code : 'INVALID_TOPIC_EXCEPTION';
+  const errorCode = errorNumber(access.refusal('describeTopic', name)?.code ?? missing);
   return { errorCode, name, topicId: ZERO_UUID, partitions: [] };
 }
 

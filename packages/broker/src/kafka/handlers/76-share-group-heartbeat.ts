@@ -1,10 +1,10 @@
 import { shareGroupHeartbeat } from '@moldau/protocol';
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { clientHost } from './client-host.ts';
 import { heartbeatResponse } from './modern-groups.ts';
 
-export function shareGroupHeartbeatHandler(groups: GroupCoordinator): KafkaHandler {
+export function shareGroupHeartbeatHandler(groups: GroupsOf): KafkaHandler {
   return kafkaHandler(shareGroupHeartbeat, async (request, call) => {
     const { groupId, memberId, memberEpoch, rackId, subscribedTopicNames } = request;
     const heartbeat = {
@@ -20,6 +20,6 @@ export function shareGroupHeartbeatHandler(groups: GroupCoordinator): KafkaHandl
       assignor: null,
       owned: null,
     };
-    return heartbeatResponse(await groups.modernHeartbeat('share', groupId, heartbeat, { needsMemberId: true }));
+    return heartbeatResponse(await groups(call).modernHeartbeat('share', groupId, heartbeat, { needsMemberId: true }));
   });
 }

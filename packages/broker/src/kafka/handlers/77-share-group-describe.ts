@@ -1,11 +1,11 @@
 import { shareGroupDescribe } from '@moldau/protocol';
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { describedGroups } from './modern-groups.ts';
 
-export function shareGroupDescribeHandler(groups: GroupCoordinator): KafkaHandler {
-  return kafkaHandler(shareGroupDescribe, (request) =>
-    describedGroups(groups, 'share', request, (member) => ({
+export function shareGroupDescribeHandler(groups: GroupsOf): KafkaHandler {
+  return kafkaHandler(shareGroupDescribe, (request, call) =>
+    describedGroups(groups(call), 'share', request, (member) => ({
       memberId: member.memberId,
       rackId: member.rackId,
       memberEpoch: member.epoch,

@@ -33,6 +33,9 @@ export function shareFetchHandler(context: KafkaContext): KafkaHandler {
     if (groupId === null || memberId === null || memberId === '') {
       return refused('INVALID_REQUEST', 'the request names no group or no member');
     }
+    const access = context.authorizer.admit(call);
+    const denial = access.refusal('joinGroup', groupId);
+    if (denial !== undefined) return refused(denial.code, denial.message);
     if (isRenewAck && (request.maxWaitMs > 0 || request.maxRecords > 0 || request.maxBytes > 0)) {
       return refused('INVALID_REQUEST', 'a request that renews locks cannot fetch records');
     }
@@ -54,7 +57,7 @@ export function shareFetchHandler(context: KafkaContext): KafkaHandler {
     });
     if (opened.kind === 'refused') return refused(opened.code, 'open a new share session');
     const { session } = opened;
-    const acknowledged = acknowledgeAll(share, { groupId, memberId, mayRenew: isRenewAck }, request.topics);
+    const acknowledged = acknowledgeAll(share, { access, groupId, memberId, mayRenew: isRenewAck }, request.topics);
     if (opened.kind === 'last') {
       const outcomes = await acknowledged;
       share.sessions.end(session);
@@ -63,9 +66,9 @@ export function shareFetchHandler(context: KafkaContext): KafkaHandler {
     call.hold(session.partitions.size * PARTITION_BYTES);
     const partitions = [...session.partitions.values()].map((of) => ({
       of,
-      led: share.lead({ groupId, ...of }, memberId),
+      led: share.lead({ groupId, ...of }, memberId, access),
     }));
-    const fetching = new ShareFetching({ timers, turn: requests.turn }, memberId, partitions, {
+    const fetching = new ShareFetching({ timers, turn: requests.turn }, { memberId, access }, partitions, {
       waitMs: request.maxWaitMs,
       bytesMax: Math.min(request.maxBytes, context.quotas.responseBytesMax(call.clientId)),
       recordsMax: request.maxRecords,

@@ -20,9 +20,12 @@ export function shareAcknowledgeHandler(context: KafkaContext): KafkaHandler {
     if (groupId === null || memberId === null || memberId === '') {
       return refused('INVALID_REQUEST', 'the request names no group or no member');
     }
+    const access = context.authorizer.admit(call);
+    const denial = access.refusal('joinGroup', groupId);
+    if (denial !== undefined) return refused(denial.code, denial.message);
     const opened = share.sessions.acknowledge({ groupId, memberId, epoch: request.shareSessionEpoch });
     if (opened.kind === 'refused') return refused(opened.code, 'open a new share session');
-    const outcomes = await acknowledgeAll(share, { groupId, memberId, mayRenew }, request.topics);
+    const outcomes = await acknowledgeAll(share, { access, groupId, memberId, mayRenew }, request.topics);
     if (opened.kind === 'last') share.sessions.end(opened.session);
     const hints = new LeaderHints(requests, call.listener);
     const topics = new Map<TopicId, Outcome[]>();

@@ -1,7 +1,7 @@
 import { formatAddress, RequestError } from '@moldau/base';
-import { ControllerService } from '@moldau/proto';
 import { addRaftVoter, type RequestOf } from '@moldau/protocol';
-import { askCluster, told } from '../administration.ts';
+import { forwardAddVoter } from '../../service/forwarding/cluster-changes.ts';
+import { changeCluster, told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { CONTROLLER_LISTENER, voterProblem } from '../raft-voters.ts';
@@ -12,14 +12,14 @@ type Request = RequestOf<typeof addRaftVoter>;
  * Answers when the new voter set is committed, also if the client would accept an earlier answer (`ackWhenCommitted`).
  */
 export function addRaftVoterHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(addRaftVoter, async (request) => {
+  return kafkaHandler(addRaftVoter, async (request, call) => {
     const address = addressOf(request);
     if (address instanceof RequestError) return told(voterProblem(context, request) ?? address);
     const problem = voterProblem(context, request);
     if (problem !== undefined) return told(problem);
     const { voterId: nodeId, voterDirectoryId: directoryId, timeoutMs } = request;
     const voter = { nodeId, directoryId, address };
-    const answer = await askCluster(context, ControllerService.addVoter, voter, timeoutMs);
+    const answer = await changeCluster(context, call, forwardAddVoter, voter, timeoutMs);
     return told(answer instanceof RequestError ? answer : undefined);
   });
 }

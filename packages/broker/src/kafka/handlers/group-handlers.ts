@@ -1,4 +1,4 @@
-import type { GroupCoordinator } from '../../groups/group-coordinator.ts';
+import type { GroupsOf } from '../../service/services.ts';
 import type { KafkaHandler } from '../kafka-handler.ts';
 import { offsetCommitHandler } from './08-offset-commit.ts';
 import { offsetFetchHandler } from './09-offset-fetch.ts';
@@ -17,7 +17,7 @@ import { shareGroupHeartbeatHandler } from './76-share-group-heartbeat.ts';
 import { shareGroupDescribeHandler } from './77-share-group-describe.ts';
 
 /** Handlers of all APIs about consumer groups. */
-export function groupHandlers(groups: GroupCoordinator): readonly KafkaHandler[] {
+export function groupHandlers(groups: GroupsOf): readonly KafkaHandler[] {
   return [
     offsetCommitHandler(groups),
     offsetFetchHandler(groups),

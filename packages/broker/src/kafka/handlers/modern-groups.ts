@@ -1,8 +1,9 @@
-import { NO_ERROR } from '@moldau/base';
-import type { GroupCoordinator, ModernHeartbeatOutcome } from '../../groups/group-coordinator.ts';
+import { type ErrorCode, NO_ERROR } from '@moldau/base';
+import type { ModernHeartbeatOutcome } from '../../groups/group-coordinator.ts';
 import type { DescribedMember } from '../../groups/modern/modern-description.ts';
 import { fromAssignment, type ModernGroupType } from '../../groups/modern/modern-records.ts';
-import { GROUP_OPERATIONS_ALLOWED, OPERATIONS_UNTOLD } from '../kafka-context.ts';
+import type { ClientGroups } from '../../service/client-groups.ts';
+import { groupOperations, OPERATIONS_UNTOLD } from '../authorized-operations.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 
 // Responses that consumer groups of KIP-848 and share groups have in common.
@@ -35,6 +36,11 @@ export function heartbeatResponse(answer: ModernHeartbeatOutcome): HeartbeatResp
   };
 }
 
+const DENIALS: Partial<Record<ErrorCode, string>> = {
+  GROUP_AUTHORIZATION_FAILED: 'The client may not describe this group.',
+  TOPIC_AUTHORIZATION_FAILED: 'The group reads topics that the client may not describe.',
+};
+
 interface DescribedGroup<M> {
   readonly errorCode: number;
   readonly errorMessage?: string;
@@ -49,7 +55,7 @@ interface DescribedGroup<M> {
 
 /** Describes the groups of one type. @param describe returns a member as the response contains it */
 export function describedGroups<M>(
-  groups: GroupCoordinator,
+  groups: ClientGroups,
   type: ModernGroupType,
   request: { readonly groupIds: readonly string[]; readonly includeAuthorizedOperations: boolean },
   describe: (member: DescribedMember) => M,
@@ -57,7 +63,8 @@ export function describedGroups<M>(
   const described = request.groupIds.map((groupId): DescribedGroup<M> => {
     const found = groups.describeModern(type, groupId);
     if (found.error !== undefined) {
-      const errorMessage = `Group ${groupId} is not a ${type} group that this broker coordinates.`;
+      const errorMessage =
+        DENIALS[found.error] ?? `Group ${groupId} is not a ${type} group that this broker coordinates.`;
       const nothing = { groupState: '', groupEpoch: 0, assignmentEpoch: 0, assignorName: '', members: [] };
       return { ...nothing, errorCode: outcomeNumber(found.error), errorMessage, groupId };
     }
@@ -70,7 +77,9 @@ export function describedGroups<M>(
       assignmentEpoch: epoch,
       assignorName: assignor,
       members: members.map(describe),
-      authorizedOperations: request.includeAuthorizedOperations ? GROUP_OPERATIONS_ALLOWED : OPERATIONS_UNTOLD,
+      authorizedOperations: request.includeAuthorizedOperations
+        ? groupOperations(groups.access, groupId)
+        : OPERATIONS_UNTOLD,
     };
   });
   return { groups: described };

@@ -7,9 +7,11 @@ import {
   type ResponseInput,
   ZERO_UUID,
 } from '@moldau/protocol';
+import type { Access } from '../../authorization/access.ts';
+import { told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
-import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
+import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { resetShareOffsets, shareOffsets } from '../share-offsets.ts';
 
 const UNKNOWN_TOPIC = {
@@ -21,14 +23,14 @@ type DescribedGroup = ResponseInput<typeof describeShareGroupOffsets>['groups'][
 
 /** Handlers for tools that inspect and change the positions of share groups. */
 export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
-  const { requests } = context;
   return [
-    kafkaHandler(describeShareGroupOffsets, async ({ groups }) => ({
-      groups: await Promise.all(groups.map(({ groupId, topics }) => describe(context, groupId, topics))),
+    kafkaHandler(describeShareGroupOffsets, async ({ groups }, call) => ({
+      groups: await Promise.all(
+        groups.map(({ groupId, topics }) => describe(context, context.authorizer.admit(call), groupId, topics)),
+      ),
     })),
-    kafkaHandler(alterShareGroupOffsets, async ({ groupId, topics }) => {
-      const image = requests.image();
-      const found = topics.map(({ topicName }) => topicByName(image, topicName));
+    kafkaHandler(alterShareGroupOffsets, async ({ groupId, topics }, call) => {
+      const { found, refusalAt } = topicsToChange(context, call, topics);
       const states = topics.flatMap(({ partitions }, index) => {
         const topic = found[index];
         return partitions.flatMap(({ partitionIndex: partition, startOffset }) => {
@@ -37,32 +39,34 @@ export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
         });
       });
       return await orRefused(async () => {
-        const errors = (await resetShareOffsets(context, groupId, states)).values();
+        const errors = (
+          await resetShareOffsets(context, call, { groupId, action: 'alterGroupOffsets' }, states)
+        ).values();
         const responses = topics.map(({ topicName, partitions }, index) => ({
           topicName,
           topicId: found[index]?.topicId ?? ZERO_UUID,
           partitions: partitions.map(({ partitionIndex }) => {
             const exists = found[index]?.partitions[partitionIndex] !== undefined;
-            return { partitionIndex, ...(exists ? outcome(errors.next().value) : UNKNOWN_TOPIC) };
+            return { partitionIndex, ...(exists ? outcome(errors.next().value) : refusalAt(index)) };
           }),
         }));
         return { errorCode: NO_ERROR, responses };
       });
     }),
-    kafkaHandler(deleteShareGroupOffsets, async ({ groupId, topics }) => {
-      const found = topics.map(({ topicName }) => topicByName(requests.image(), topicName));
+    kafkaHandler(deleteShareGroupOffsets, async ({ groupId, topics }, call) => {
+      const { found, refusalAt } = topicsToChange(context, call, topics);
       const states = found.flatMap((topic) => {
         return (topic?.partitions ?? []).map(({ topicId, partition }) => ({ topicId, partition, startOffset: -1 }));
       });
       return await orRefused(async () => {
-        const errors = await resetShareOffsets(context, groupId, states);
+        const errors = await resetShareOffsets(context, call, { groupId, action: 'deleteGroupOffsets' }, states);
         const responses = topics.map(({ topicName }, index) => {
           const topicId = found[index]?.topicId;
           const error = errors.find((each, at) => each !== undefined && states[at]?.topicId === topicId);
           return {
             topicName,
             topicId: topicId ?? ZERO_UUID,
-            ...(topicId === undefined ? UNKNOWN_TOPIC : outcome(error)),
+            ...(topicId === undefined ? refusalAt(index) : outcome(error)),
           };
         });
         return { errorCode: NO_ERROR, responses };
@@ -71,19 +75,38 @@ export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
   ];
 }
 
+/** Finds the topics whose offsets the client may change. The others are undefined, and `refusalAt` says why. */
+function topicsToChange(
+  { requests, authorizer }: KafkaContext,
+  call: KafkaCall,
+  topics: readonly { readonly topicName: string }[],
+) {
+  const access = authorizer.admit(call);
+  const denials = topics.map(({ topicName }) => access.refusal('alterTopicOffsets', topicName));
+  return {
+    found: topics.map(({ topicName }, index) =>
+      denials[index] === undefined ? topicByName(requests.image(), topicName) : undefined,
+    ),
+    refusalAt: (index: number) => (denials[index] === undefined ? UNKNOWN_TOPIC : told(denials[index])),
+  };
+}
+
 async function describe(
   context: KafkaContext,
+  access: Access,
   groupId: string,
-  wanted: Parameters<typeof shareOffsets>[2],
+  wanted: Parameters<typeof shareOffsets>[3],
 ): Promise<DescribedGroup> {
   try {
-    const topics = (await shareOffsets(context, groupId, wanted)).map(({ topic, topicName, offsets }) => ({
-      topicName,
-      topicId: topic?.topicId ?? ZERO_UUID,
-      partitions: offsets.map(({ partition, startOffset, leaderEpoch, lag }) => {
-        return { partitionIndex: partition, startOffset, leaderEpoch, lag, errorCode: NO_ERROR };
+    const topics = (await shareOffsets(context, access, groupId, wanted)).map(
+      ({ topic, topicName, offsets, denial }) => ({
+        topicName,
+        topicId: topic?.topicId ?? ZERO_UUID,
+        partitions: offsets.map(({ partition, startOffset, leaderEpoch, lag }) => {
+          return { partitionIndex: partition, startOffset, leaderEpoch, lag, ...told(denial) };
+        }),
       }),
-    }));
+    );
     return { groupId, topics, errorCode: NO_ERROR };
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;

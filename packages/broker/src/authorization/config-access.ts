@@ -1,0 +1,35 @@
+import {
+  type ClusterImage,
+  type ConfigResource,
+  createsDeadLetterTopics,
+  keptValue,
+  topicByName,
+} from '@moldau/metadata';
+import type { ConfigChange } from '@moldau/proto';
+import type { Access, Denial } from './access.ts';
+
+const DEAD_LETTER_TOPIC = 'errors.deadletterqueue.topic.name';
+
+/** Configs of topics and groups need a permission on these. All other configs need it on the cluster. */
+export function configRefusal(
+  access: Access,
+  verb: 'describe' | 'alter',
+  { type, name }: ConfigResource,
+): Denial | undefined {
+  if (type === 'topic') return access.refusal(`${verb}TopicConfigs`, name);
+  if (type === 'group') return access.refusal(`${verb}GroupConfigs`, name);
+  return access.clusterRefusal(`${verb}ClusterConfigs`);
+}
+
+/** Brokers write and create dead-letter topics with their own rights. So the client that names one needs these rights too. */
+export function deadLetterRefusal(
+  access: Access,
+  image: ClusterImage,
+  { resourceType, name, value }: ConfigChange,
+): Denial | undefined {
+  if (resourceType !== 'group' || name !== DEAD_LETTER_TOPIC || value === undefined) return undefined;
+  const topic = keptValue(resourceType, name, value);
+  if (topic === '') return undefined;
+  const isCreated = createsDeadLetterTopics(image) && topicByName(image, topic) === undefined;
+  return access.refusal('produce', topic) ?? (isCreated ? access.refusal('createTopic', topic) : undefined);
+}

@@ -1,0 +1,28 @@
+import type { Denial } from './access.ts';
+
+/** The items of a request, divided into those that are served and those that are denied. */
+export class Screening<Item> {
+  readonly allowed: readonly Item[];
+  readonly #items: readonly { readonly item: Item; readonly denial: Denial | undefined }[];
+
+  constructor(items: readonly Item[], refusalOf: (item: Item) => Denial | undefined) {
+    this.#items = items.map((item) => ({ item, denial: refusalOf(item) }));
+    this.allowed = this.#items.filter(({ denial }) => denial === undefined).map(({ item }) => item);
+  }
+
+  /**
+   * Returns the results in the order of the request. They end before the first missing one.
+   *
+   * @param results in the order of {@link allowed}
+   */
+  merge<Result>(results: readonly Result[], refused: (denial: Denial, item: Item) => Result): Result[] {
+    const served = results.values();
+    const merged: Result[] = [];
+    for (const { item, denial } of this.#items) {
+      const next = denial === undefined ? served.next() : { done: false as const, value: refused(denial, item) };
+      if (next.done === true) break;
+      merged.push(next.value);
+    }
+    return merged;
+  }
+}

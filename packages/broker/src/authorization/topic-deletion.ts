@@ -1,0 +1,10 @@
+import { type ClusterImage, topicByName } from '@moldau/metadata';
+import type { Access, Denial } from './access.ts';
+
+/** Decides about deleting a topic by name. A caller that may describe the topic learns when it does not exist. */
+export function topicDeletionRefusal(access: Access, image: ClusterImage, name: string): Denial | undefined {
+  if (access.allows('deleteTopic', name)) return undefined;
+  if (access.allows('describeTopic', name) && topicByName(image, name) === undefined)
+    return { code: 'UNKNOWN_TOPIC_OR_PARTITION', message: 'There is no such topic. Check the name.' };
+  return access.refusal('deleteTopic', name);
+}

@@ -1,0 +1,100 @@
+import {
+  ControllerService,
+  type CreatePartitionsRequest,
+  CreatePartitionsResponse,
+  type CreateTopicsRequest,
+  CreateTopicsResponse,
+  type DeleteTopicsRequest,
+  DeleteTopicsResponse,
+} from '@moldau/proto';
+import { Screening } from '../../authorization/screening.ts';
+import { topicDeletionRefusal } from '../../authorization/topic-deletion.ts';
+import { changeMetadata } from '../../controller-link/controller-requests.ts';
+import { costOfCreation, costOfDeletion, costOfGrowth } from '../mutation-costs.ts';
+import { audited, type Change, deniedOutcome, type Forwarding } from './forward.ts';
+
+export async function forwardCreateTopics(
+  { services, access, timeoutMs, charge }: Forwarding,
+  { topics, validateOnly }: CreateTopicsRequest,
+): Promise<CreateTopicsResponse> {
+  const screening = new Screening(topics, ({ name }) => access.refusal('createTopic', name));
+  const allowed = { topics: screening.allowed, validateOnly };
+  charge?.(costOfCreation(services.observer.image, allowed));
+  const changesOf = (answer?: CreateTopicsResponse): Change[] =>
+    (validateOnly ? [] : allowed.topics).map(({ name, configs }, index) => {
+      const own = configs.size === 0 ? '' : ` with ${[...configs.keys()].join(', ')}`;
+      return { action: 'createTopic', resource: `topic ${name}${own}`, outcome: answer?.topics[index]?.outcome };
+    });
+  const response =
+    allowed.topics.length === 0
+      ? CreateTopicsResponse.create({})
+      : await audited(
+          access,
+          () => changeMetadata(services, ControllerService.createTopics, allowed, timeoutMs),
+          changesOf,
+        );
+  const nothing = { topicId: '', partitions: -1, replicationFactor: -1 };
+  return {
+    ...response,
+    topics: screening.merge(response.topics, (denial) => ({ ...nothing, outcome: deniedOutcome(denial) })),
+  };
+}
+
+export async function forwardDeleteTopics(
+  { services, access, timeoutMs, charge }: Forwarding,
+  { names, topicIds }: DeleteTopicsRequest,
+): Promise<DeleteTopicsResponse> {
+  const { image } = services.observer;
+  const byName = new Screening(names, (name) => topicDeletionRefusal(access, image, name));
+  const byId = new Screening(topicIds, (topicId) => access.topicIdRefusal('deleteTopic', topicId));
+  const allowed = { names: byName.allowed, topicIds: byId.allowed };
+  charge?.(costOfDeletion(image, allowed));
+  const all = [...allowed.names, ...allowed.topicIds];
+  const changesOf = (answer?: DeleteTopicsResponse): Change[] =>
+    all.map((given, index) => {
+      return {
+        action: 'deleteTopic',
+        resource: `topic ${answer?.topics[index]?.name || given}`,
+        outcome: answer?.outcomes[index],
+      };
+    });
+  const { metadataOffset, outcomes, topics } =
+    all.length === 0
+      ? DeleteTopicsResponse.create({})
+      : await audited(
+          access,
+          () => changeMetadata(services, ControllerService.deleteTopics, allowed, timeoutMs),
+          changesOf,
+        );
+  const firstId = allowed.names.length;
+  return {
+    metadataOffset,
+    outcomes: [...byName.merge(outcomes, deniedOutcome), ...byId.merge(outcomes.slice(firstId), deniedOutcome)],
+    topics: [
+      ...byName.merge(topics, (_, name) => ({ name, topicId: '' })),
+      ...byId.merge(topics.slice(firstId), (_, topicId) => ({ name: '', topicId })),
+    ],
+  };
+}
+
+export async function forwardCreatePartitions(
+  { services, access, timeoutMs, charge }: Forwarding,
+  { topics, validateOnly }: CreatePartitionsRequest,
+): Promise<CreatePartitionsResponse> {
+  const screening = new Screening(topics, ({ name }) => access.refusal('createPartitions', name));
+  const allowed = { topics: screening.allowed, validateOnly };
+  charge?.(costOfGrowth(services.observer.image, allowed));
+  const changesOf = (answer?: CreatePartitionsResponse): Change[] =>
+    (validateOnly ? [] : allowed.topics).map(({ name }, index) => {
+      return { action: 'createPartitions', resource: `topic ${name}`, outcome: answer?.outcomes[index] };
+    });
+  const response =
+    allowed.topics.length === 0
+      ? CreatePartitionsResponse.create({})
+      : await audited(
+          access,
+          () => changeMetadata(services, ControllerService.createPartitions, allowed, timeoutMs),
+          changesOf,
+        );
+  return { ...response, outcomes: screening.merge(response.outcomes, deniedOutcome) };
+}

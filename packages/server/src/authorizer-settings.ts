@@ -1,0 +1,28 @@
+import type { AuthorizerSettings } from '@moldau/broker';
+import { isPrincipal } from '@moldau/metadata';
+import { ConfigError, type Settings } from './settings/setting.ts';
+
+const STANDARD = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
+/** The last one is Kafka's authorizer for ZooKeeper, which has the same rules. */
+const NAMES: readonly string[] = [STANDARD, 'StandardAuthorizer', 'kafka.security.authorizer.AclAuthorizer'];
+
+/** Returns undefined if the broker checks no ACLs. @throws ConfigError */
+export function authorizerSettings(settings: Settings): AuthorizerSettings | undefined {
+  const name = settings.text('authorizer.class.name') ?? '';
+  if (name === '') return undefined;
+  if (!NAMES.includes(name))
+    throw new ConfigError(
+      `authorizer.class.name: ${JSON.stringify(name)} is not built in, and Moldau loads no classes. Use ${STANDARD}`,
+    );
+  const superUsers = (settings.text('super.users') ?? '')
+    .split(';')
+    .map((each) => each.trim())
+    .filter((each) => each !== '');
+  // The names of certificates contain commas, so only a comma before another principal is a mistake.
+  const wrong = superUsers.find((each) => !isPrincipal(each) || /,\s*User:/.test(each));
+  if (wrong !== undefined)
+    throw new ConfigError(
+      `super.users: ${JSON.stringify(wrong)} is not a principal. Write them as User:admin;User:ops`,
+    );
+  return { superUsers: new Set(superUsers), allowsIfNoAclFound: settings.flag('allow.everyone.if.no.acl.found') };
+}
