@@ -4,7 +4,7 @@ export const EXIT = {
   someFailed: 1,
   /** Wrong usage, or a confirmation that was denied or could not be asked for. */
   usage: 2,
-  /** The cluster is not healthy. */
+  /** The cluster is not healthy, or a checked operation is denied. */
   no: 3,
   unreachable: 5,
   interrupted: 130,
@@ -39,6 +39,9 @@ export interface Explanation {
   readonly exitCode: number;
 }
 
+const ACL_HINT =
+  'an administrator sees the deciding rule with npx moldau acl check, and adds one with npx moldau acl create';
+
 const HINTS: Readonly<Record<string, string>> = {
   UNREACHABLE:
     'start a cluster with npx moldau dev up, or give its brokers with -b: HOST:PORT for GRPC listeners, kafka://HOST:PORT for Kafka listeners',
@@ -56,6 +59,10 @@ const HINTS: Readonly<Record<string, string>> = {
     'see the ISR with npx moldau topic describe NAME, and try again when the preferred leader is in it',
   ELIGIBLE_LEADERS_NOT_AVAILABLE:
     'start a broker of its ISR or ELR, or see --unclean in npx moldau leader elect --help',
+  TOPIC_AUTHORIZATION_FAILED: ACL_HINT,
+  GROUP_AUTHORIZATION_FAILED: ACL_HINT,
+  CLUSTER_AUTHORIZATION_FAILED: ACL_HINT,
+  TRANSACTIONAL_ID_AUTHORIZATION_FAILED: ACL_HINT,
   GROUP_ID_NOT_FOUND: 'list the groups with npx moldau group list',
   NON_EMPTY_GROUP: 'stop its consumers; npx moldau group describe NAME --members shows them',
   TRANSACTIONAL_ID_NOT_FOUND: 'list the transactional ids with npx moldau txn list',

@@ -1,5 +1,6 @@
 export type { AbortSignalLike, Codec, TlsClientOptions } from '@moldau/base';
 export type { RecordHeader } from '@moldau/records';
+export type * from './admin/acl-types.ts';
 export { Admin, type AdminOptions, type ChangeOptions } from './admin/admin.ts';
 export type * from './admin/admin-types.ts';
 export type * from './admin/group-types.ts';

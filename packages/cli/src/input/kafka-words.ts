@@ -59,6 +59,7 @@ export const KAFKA_TOOLS: ReadonlyMap<string, string> = new Map([
   ['kafka-console-consumer', 'consume TOPIC'],
   ['kafka-consumer-groups', 'group list, group describe GROUP, group seek GROUP --to start, group delete GROUP'],
   ['kafka-configs', 'topic config set TOPIC NAME=VALUE, cluster config set NAME=VALUE'],
+  ['kafka-acls', 'acl list, acl create --user NAME --read TOPIC --read group:GROUP, acl delete --user NAME'],
   ['kafka-delete-records', 'topic delete-records TOPIC --before PLACE'],
   ['kafka-reassign-partitions', 'reassign apply TOPIC'],
   ['kafka-leader-election', 'leader elect --all'],

@@ -9,13 +9,15 @@ import {
 } from '@moldau/proto';
 import { checkList, checkNumber, checkObject, checkPartition, checkPartitions, checkText } from '../checks.ts';
 import { deleteRecords } from '../cluster/delete-records.ts';
-import { describedMetadata } from '../cluster/described-metadata.ts';
+import { describedMetadata, movingMetadata } from '../cluster/described-metadata.ts';
 import { EARLIEST, LATEST, listOffsets } from '../cluster/list-offsets.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
 import { errorFromCall, errorFromWire, type ItemOutcome, MoldauError, PartialFailureError } from '../errors.ts';
 import type { GroupSource } from '../group/group-source.ts';
 import type { PartitionName } from '../partition-name.ts';
 import { abortable } from '../waiting.ts';
+import { decisionOf, sortedAcls, wireAcl, wireFilter } from './acl-admin.ts';
+import type { AccessCheck, AccessDecision, Acl, AclFilter, NewAcl } from './acl-types.ts';
 import type {
   ClusterDescription,
   ConfigAlteration,
@@ -160,13 +162,18 @@ export class Admin {
   }
 
   /** Describes topics; all of them if no names are given. @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION */
-  async describeTopics(
-    names: readonly string[] = [],
-    options: AdminOptions = {},
+  describeTopics(names: readonly string[] = [], options: AdminOptions = {}): Promise<readonly TopicDescription[]> {
+    return this.#describeTopics(names, options, describedMetadata);
+  }
+
+  async #describeTopics(
+    names: readonly string[],
+    options: AdminOptions,
+    method: typeof describedMetadata,
   ): Promise<readonly TopicDescription[]> {
     checkList('names', names);
     checkTopicNames(names);
-    const { topics } = await this.#metadata({ topics: names, brokersOnly: false }, options, describedMetadata);
+    const { topics } = await this.#metadata({ topics: names, brokersOnly: false }, options, method);
     throwRefused(
       topics.map(({ name }) => ({ name, topic: name })),
       topics.map(({ name, errorCode, message }) => ({
@@ -418,7 +425,7 @@ export class Admin {
     topics: readonly string[] = [],
     options: AdminOptions = {},
   ): Promise<readonly OngoingReassignment[]> {
-    const described = await this.describeTopics(topics, options);
+    const described = await this.#describeTopics(topics, options, movingMetadata);
     return described.flatMap(({ name, partitions }) =>
       partitions
         .filter(({ addingReplicas, removingReplicas }) => addingReplicas.length + removingReplicas.length > 0)
@@ -439,6 +446,40 @@ export class Admin {
    */
   async updateFeatures(name: string, level: number, options: AdminOptions = {}): Promise<void> {
     await this.#change(ApiService.updateFeatures, { name, level, validateOnly: false }, options);
+  }
+
+  /** Creates ACLs. One that exists is no error. @throws MoldauError SECURITY_DISABLED, INVALID_REQUEST */
+  async createAcls(acls: readonly NewAcl[], options: AdminOptions = {}): Promise<void> {
+    checkList('acls', acls);
+    const request = { acls: acls.map((acl, index) => wireAcl(`acls[${index}]`, acl)) };
+    const { outcomes } = await this.#change(ApiService.createAcls, request, options);
+    throwRefused(
+      acls.map((_, index) => ({ name: `acls[${index}]`, topic: undefined })),
+      outcomes,
+    );
+  }
+
+  /** Returns the ACLs that a filter selects, or all, sorted. @throws MoldauError SECURITY_DISABLED */
+  async describeAcls(filter: AclFilter = {}, options: AdminOptions = {}): Promise<readonly Acl[]> {
+    return sortedAcls((await this.#ask(ApiService.describeAcls, wireFilter('filter', filter), options)).acls);
+  }
+
+  /** Deletes the ACLs that any filter selects, and returns them. `{}` selects all. @throws MoldauError SECURITY_DISABLED */
+  async deleteAcls(filters: readonly AclFilter[], options: AdminOptions = {}): Promise<readonly Acl[]> {
+    checkList('filters', filters);
+    const request = { filters: filters.map((filter, index) => wireFilter(`filters[${index}]`, filter)) };
+    const { results } = await this.#change(ApiService.deleteAcls, request, options);
+    throwRefused(
+      filters.map((_, index) => ({ name: `filters[${index}]`, topic: undefined })),
+      results.map(({ outcome }) => outcome),
+    );
+    return sortedAcls(results.flatMap(({ acls }) => acls));
+  }
+
+  /** Asks a broker whether it would allow an operation, and why. Needs gRPC addresses. @throws MoldauError */
+  async checkAccess(check: AccessCheck, options: AdminOptions = {}): Promise<AccessDecision> {
+    const request = { ...wireAcl('check', check), host: check.host ?? '' };
+    return decisionOf(await this.#ask(ApiService.checkAccess, request, options));
   }
 
   /**

@@ -143,6 +143,18 @@ export class ClusterMetadata {
     return missing !== undefined && nowMs - missing.sinceMs >= forMs ? missing.error : undefined;
   }
 
+  /** Returns the error for a topic that this client may not describe. Waiting does not help, so it is reported at once. */
+  denied(name: string): MoldauError | undefined {
+    const error = this.#missing.get(name)?.error;
+    return error?.code === 'TOPIC_AUTHORIZATION_FAILED' ? error : undefined;
+  }
+
+  /** An earlier denial is forgotten: the right may have been granted since. */
+  #want(name: string): void {
+    this.#wanted.add(name);
+    if (this.denied(name) !== undefined) this.#missing.delete(name);
+  }
+
   async #lookUp(name: string, options: TopicOptions): Promise<KnownTopic> {
     const { clock, timers, random } = this.#ports;
     const { timeoutMs, signal, missingMs = MISSING_MS } = options;
@@ -152,8 +164,10 @@ export class ClusterMetadata {
     let missingAnswers = 0;
     const late = (): MoldauError => missing ?? this.#calls.unanswered(timeoutMs);
     for (let attempts = 1; ; attempts++) {
-      this.#wanted.add(name);
+      this.#want(name);
       const failure = await within(timers, this.#refreshed(), { timeoutMs: deadlineMs - clock.nowMs(), signal, late });
+      const denial = this.denied(name);
+      if (denial !== undefined) throw denial;
       const found = this.#topics.get(name);
       // A refresh that started before the topic was wanted did not request it.
       if (failure === undefined && found !== undefined) return found;
@@ -189,7 +203,7 @@ export class ClusterMetadata {
 
   /** Fetches metadata until each of these topics is either cached or known to be missing. @throws MoldauError */
   async ask(names: readonly string[]): Promise<void> {
-    for (const name of names) this.#wanted.add(name);
+    for (const name of names) this.#want(name);
     await this.refresh();
     // A refresh that was already running did not request all of them.
     if (!names.every((name) => this.#topics.has(name) || this.#missing.has(name))) await this.refresh();
@@ -204,7 +218,7 @@ export class ClusterMetadata {
 
   /** Like {@link refreshSoon}, and makes sure that this topic is requested. */
   lookAgain(topic: string): void {
-    this.#wanted.add(topic);
+    this.#want(topic);
     this.refreshSoon();
   }
 

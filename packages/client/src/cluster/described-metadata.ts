@@ -6,3 +6,6 @@ import { ApiService, type MetadataRequest, type MetadataResponse } from '@moldau
  * Kafka cluster needs a further request, which would be too much for each refresh of the leaders.
  */
 export const describedMetadata: UnaryMethod<MetadataRequest, MetadataResponse> = { ...ApiService.metadata };
+
+/** The same, but fails if the client may not list reassignments. {@link describedMetadata} then leaves them out. */
+export const movingMetadata: UnaryMethod<MetadataRequest, MetadataResponse> = { ...ApiService.metadata };

@@ -14,6 +14,8 @@ const MEANINGS: Partial<Record<ErrorCode, string>> = {
   INVALID_GROUP_ID: 'a group cannot have this name',
   GROUP_MAX_SIZE_REACHED:
     'it has the maximum number of members, or their metadata has the maximum size: see group.max.size',
+  GROUP_AUTHORIZATION_FAILED: 'this client lacks a permission on the group: ask an administrator for an ACL',
+  TOPIC_AUTHORIZATION_FAILED: 'this client lacks a permission on a topic of the group: ask an administrator for an ACL',
   GROUP_ID_NOT_FOUND: 'there is no such group',
   NON_EMPTY_GROUP: 'it has members: stop its consumers first',
   GROUP_SUBSCRIBED_TO_TOPIC: 'its members read this topic',

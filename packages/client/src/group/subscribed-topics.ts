@@ -29,6 +29,9 @@ export class SubscribedTopics {
     if (this.#wanted instanceof RegExp) await this.#match(this.#wanted, signal);
     await this.#source.metadata.ask(this.#names);
     for (const topic of this.#names) {
+      const denial = this.#source.metadata.denied(topic);
+      // A pattern no longer matches such a topic at the next look.
+      if (denial !== undefined && !(this.#wanted instanceof RegExp)) throw denial;
       const isThere = this.#source.metadata.topic(topic) !== undefined;
       if (isThere) this.#told.delete(topic);
       else if (!this.#told.has(topic)) {

@@ -13,6 +13,7 @@ import {
 import { ApiService, type FetchResponse, type ProduceResponse } from '@moldau/proto';
 import { type Api, metadata, type ResponseOf } from '@moldau/protocol';
 import { abortable } from '../waiting.ts';
+import { ACL_CALLS } from './calls/acl-calls.ts';
 import { CLUSTER_CALLS } from './calls/cluster-calls.ts';
 import { GROUP_CALLS } from './calls/group-calls.ts';
 import { METADATA_CALLS } from './calls/metadata-calls.ts';
@@ -42,6 +43,7 @@ const CALLS: ReadonlyMap<unknown, KafkaCall> = new Map(
     ...TRANSACTION_CALLS,
     ...CLUSTER_CALLS,
     ...USER_CALLS,
+    ...ACL_CALLS,
   ].map((call) => [call.method, call]),
 );
 

@@ -108,6 +108,11 @@ export class SharedPartitions {
 
   #work(): void {
     const { metadata, ports } = this.#source;
+    const denial = metadata.denied(this.#of.topic);
+    if (denial !== undefined) {
+      this.#events.onFailure(denial);
+      return;
+    }
     const topic = metadata.topic(this.#of.topic);
     this.#updateLanes(topic);
     let retryAtMs = Infinity;

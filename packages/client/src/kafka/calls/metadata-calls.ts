@@ -1,4 +1,4 @@
-import { formatAddress, NO_ERROR, RequestError } from '@moldau/base';
+import { errorNumber, formatAddress, NO_ERROR, RequestError } from '@moldau/base';
 import {
   ApiService,
   type MetadataRequest,
@@ -7,7 +7,7 @@ import {
   type TopicInfo,
 } from '@moldau/proto';
 import { listPartitionReassignments, metadata, type ResponseOf } from '@moldau/protocol';
-import { describedMetadata } from '../../cluster/described-metadata.ts';
+import { describedMetadata, movingMetadata } from '../../cluster/described-metadata.ts';
 import { partitionKey } from '../../partition-name.ts';
 import { delay } from '../../waiting.ts';
 import { idOf, type KafkaMetadata, type KafkaTopic } from '../cluster-facts.ts';
@@ -18,7 +18,12 @@ const LOOK_AGAIN_MS = 20;
 
 export const METADATA_CALLS: readonly KafkaCall[] = [
   kafkaCall(ApiService.metadata, async (request, context) => infoOf(await ask(request, context))),
-  kafkaCall(describedMetadata, async (request, context) => withMoves(infoOf(await ask(request, context)), context)),
+  kafkaCall(describedMetadata, async (request, context) =>
+    withMoves(infoOf(await ask(request, context)), context, 'if allowed'),
+  ),
+  kafkaCall(movingMetadata, async (request, context) =>
+    withMoves(infoOf(await ask(request, context)), context, 'always'),
+  ),
 ];
 
 /** Requests metadata until it includes the changes of this client. The request does not create missing topics. */
@@ -81,8 +86,13 @@ function topicOf({ errorCode, name, topicId, partitions }: KafkaTopic): TopicInf
 }
 
 /** Adds ongoing reassignments, which Kafka's metadata does not contain. */
-async function withMoves(found: MetadataResponse, context: KafkaCallContext): Promise<MetadataResponse> {
+async function withMoves(
+  found: MetadataResponse,
+  context: KafkaCallContext,
+  when: 'always' | 'if allowed',
+): Promise<MetadataResponse> {
   const response = await context.ask(listPartitionReassignments, () => ({ topics: null }));
+  if (when === 'if allowed' && response.errorCode === errorNumber('CLUSTER_AUTHORIZATION_FAILED')) return found;
   throwRefusal(response.errorCode, response.errorMessage);
   const moves = movesOf(response);
   if (moves.size === 0) return found;

@@ -147,7 +147,7 @@ export function outcomeOf(outcome: KafkaOutcome | undefined): Outcome {
 }
 
 /** @throws RequestError NOT_CONTROLLER */
-function throwNotController(outcomes: readonly { readonly errorCode: number }[]): void {
+export function throwNotController(outcomes: readonly { readonly errorCode: number }[]): void {
   const refused = outcomes.find(({ errorCode }) => errorCode === NOT_CONTROLLER);
   if (refused !== undefined) throwRefusal(NOT_CONTROLLER, 'this broker is not the controller');
 }

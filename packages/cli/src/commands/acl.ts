@@ -1,0 +1,145 @@
+import { unreachable } from '@moldau/base';
+import type { AccessCheck, AccessDecision, Acl, AclFilter } from '@moldau/client';
+import { aclProblem, aclText } from '@moldau/metadata';
+import { EXIT, usageError } from '../cli-error.ts';
+import { type Context, itemErrors } from '../context.ts';
+import { parsePrincipal, parseResource, type Right } from '../input/acl-rights.ts';
+import { counted } from '../output/counted.ts';
+import type { Column } from '../output/table.ts';
+
+/** Options of `acl create`, `delete` and `check`. */
+export interface AclOptions {
+  readonly user: readonly string[];
+  readonly host?: readonly string[];
+  readonly deny?: boolean;
+  readonly rights: readonly Right[];
+}
+
+const COLUMNS: readonly Column<Acl>[] = [
+  { header: 'PRINCIPAL', value: (each) => each.principal },
+  { header: 'PERMISSION', value: (each) => each.permission },
+  { header: 'OPERATION', value: (each) => each.operation },
+  { header: 'TYPE', value: (each) => each.resourceType },
+  { header: 'NAME', value: (each) => each.resourceName },
+  { header: 'PATTERN', value: (each) => each.patternType },
+  { header: 'HOST', value: (each) => each.host },
+];
+
+export async function createAcls(context: Context, options: AclOptions): Promise<number> {
+  const acls = combinations(options).map((each): Acl => ({ ...each, host: each.host ?? '*' }));
+  const problem = acls.map(aclProblem).find((each) => each !== undefined);
+  if (problem !== undefined) throw usageError(problem);
+  const listed = { kind: 'CreatedAclList', columns: COLUMNS };
+  try {
+    if (context.options.dryRun === true) context.note('nothing was created: --dry-run');
+    else await (await context.admin()).createAcls(acls, context.call);
+    return await context.show({ ...listed, items: acls });
+  } catch (error) {
+    const partial = itemErrors(error);
+    if (partial === undefined) throw error;
+    const done = new Set(partial.done);
+    return await context.show({
+      ...listed,
+      items: acls.filter((_, index) => done.has(`acls[${index}]`)),
+      errors: partial.errors,
+    });
+  }
+}
+
+/** For one resource, lists all ACLs that apply to it. */
+export async function listAcls(
+  context: Context,
+  resource: string | undefined,
+  user: string | undefined,
+): Promise<number> {
+  const pattern = resource === undefined ? undefined : parseResource(resource);
+  const filter: AclFilter = {
+    ...pattern,
+    ...(pattern?.patternType === 'literal' && { patternType: 'match' }),
+    principal: user === undefined ? undefined : parsePrincipal(user),
+  };
+  const items = await (await context.admin()).describeAcls(filter, context.call);
+  return await context.show({ kind: 'AclList', items, columns: COLUMNS });
+}
+
+/** Deletes exactly the ACLs that it has shown. */
+export async function deleteAcls(context: Context, options: AclOptions): Promise<number> {
+  const permission = options.deny === true ? 'deny' : undefined;
+  const filters: AclFilter[] =
+    options.rights.length > 0 ? combinations(options) : clients(options).map((each) => ({ ...each, permission }));
+  const admin = await context.admin();
+  const found = (await Promise.all(filters.map((filter) => admin.describeAcls(filter, context.call)))).flat();
+  const listed = { kind: 'DeletedAclList', columns: COLUMNS };
+  if (found.length === 0 || context.options.dryRun === true) {
+    context.note(
+      `nothing was deleted: ${found.length === 0 ? 'there is no such ACL; see npx moldau acl list' : '--dry-run'}`,
+    );
+    return await context.show({ ...listed, items: found });
+  }
+  if (context.options.yes !== true) for (const acl of found) context.note(aclText(acl));
+  await context.confirm(`this deletes ${counted(found.length, 'ACL')}`);
+  return await context.show({ ...listed, items: await admin.deleteAcls(found, context.call) });
+}
+
+type Checked = Omit<AccessCheck, 'host'> & Omit<AccessDecision, 'acl'> & { readonly acl: Acl | null };
+
+const CHECKED: readonly Column<Checked>[] = [
+  { header: 'RESULT', value: (each) => (each.allowed ? 'allowed' : 'denied') },
+  { header: 'PRINCIPAL', value: (each) => each.principal },
+  { header: 'OPERATION', value: (each) => each.operation },
+  { header: 'RESOURCE', value: (each) => `${each.resourceType} ${each.resourceName}` },
+  { header: 'HOST', value: (each) => each.host },
+  { header: 'RULE', value: ruleOf },
+];
+
+export async function checkAcls(context: Context, options: AclOptions): Promise<number> {
+  const checks = combinations(options).map(
+    ({ principal, host, operation, resourceType, resourceName, patternType }) => {
+      if (patternType === 'prefixed' || operation === 'all')
+        throw usageError('a check needs one operation and one name, not --all or a prefix');
+      return { principal, host, operation, resourceType, resourceName };
+    },
+  );
+  const admin = await context.admin();
+  const items: Checked[] = [];
+  for (const check of checks) {
+    const decision = await admin.checkAccess(check, context.call);
+    items.push({ ...check, ...decision, acl: decision.acl ?? null });
+  }
+  await context.show({ kind: 'AccessDecisionList', items, columns: CHECKED });
+  return items.every(({ allowed }) => allowed) ? EXIT.done : EXIT.no;
+}
+
+function ruleOf({ allowed, reason, acl }: Checked): string {
+  switch (reason) {
+    case 'acl':
+      return acl === null ? 'an ACL' : aclText(acl);
+    case 'super-user':
+      return 'the principal is in super.users';
+    case 'no-authorizer':
+      return 'authorizer.class.name is not set';
+    case 'no-matching-acl':
+      return 'the resource has ACLs, but none allows this';
+    case 'no-acl-found':
+      return `the resource has no ACL, and allow.everyone.if.no.acl.found=${allowed}`;
+    default:
+      return unreachable(reason);
+  }
+}
+
+function clients({
+  user,
+  host: hosts,
+}: AclOptions): { readonly principal: string; readonly host: string | undefined }[] {
+  return user.flatMap((name) => (hosts ?? [undefined]).map((host) => ({ principal: parsePrincipal(name), host })));
+}
+
+/** Returns every right for every user and host. @throws CliError */
+function combinations(options: AclOptions): (Omit<Acl, 'host'> & { readonly host: string | undefined })[] {
+  if (options.rights.length === 0)
+    throw usageError('the operation is missing', 'add one, such as --write orders or --read group:billing');
+  const permission = options.deny === true ? 'deny' : 'allow';
+  return clients(options).flatMap((client) =>
+    options.rights.map(({ operation, resource }) => ({ ...client, permission, operation, ...parseResource(resource) })),
+  );
+}
