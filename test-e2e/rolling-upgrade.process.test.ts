@@ -25,7 +25,7 @@ const CLIENT = 'confluent-kafka';
 const TOPIC = 'kept';
 const GROUP = { group: 'readers', topic: TOPIC, sessionMs: 10_000, heartbeatMs: 1000 };
 const SEND_EVERY_MS = 20;
-const LEVEL = 6;
+const LEVEL = 7;
 
 const CONTROLLERS = [11, 12, 13];
 const BROKERS = [1, 2, 3];

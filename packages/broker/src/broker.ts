@@ -311,6 +311,8 @@ export class Broker {
     this.#listener = await this.#ports.rpc.listen({
       address: listenAddress,
       listener: listenerName,
+      onDenied: ({ path, ...caller }) =>
+        this.#audit.record({ ...caller, action: path, outcome: 'denied', reason: 'is not a node' }),
       handlers: [
         this.#server.handler(),
         ...grpcHandlers(services),

@@ -156,7 +156,13 @@ async function runNode(config: NodeConfig, logging: Logging, stop: StopRequest):
     connectionsMax: config.settings.integer('max.connections'),
     connectionsPerAddressMax: config.settings.integer('max.connections.per.ip'),
   });
-  const ports: Ports = { ...real, auditLogger: logging.auditLogger, stopProcess, rpc, byteStreams: new NodeByteStreams({ listeners: tls.listeners }) };
+  const ports: Ports = {
+    ...real,
+    auditLogger: logging.auditLogger,
+    stopProcess,
+    rpc,
+    byteStreams: new NodeByteStreams({ listeners: tls.listeners }),
+  };
   const open = new OpenNode(config.roles.size);
   open.tls = tls;
   try {

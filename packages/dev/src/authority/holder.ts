@@ -54,14 +54,25 @@ export function lockedNodeSettings(folder: string): Map<string, string> {
     ['ssl.principal.mapping.rules', 'RULE:^CN=([^,]+)$/$1/,DEFAULT'],
     ['node.principals', `User:CN=${NODE_COMMON_NAME},OU=${NODE_UNIT}`],
     ['admin.principals', `User:${ADMINISTRATOR}`],
+    ['authorizer.class.name', 'org.apache.kafka.metadata.authorizer.StandardAuthorizer'],
+    ['super.users', `User:${ADMINISTRATOR}`],
   ]);
 }
 
 /** Returns name and text of the properties file in the folder of a holder. */
 export function propertiesFile({ kind }: Holder, folder: string): readonly [string, string] {
   return kind === 'node'
-    ? ['security.properties', propertiesText('Append this file to the settings of each node of the machine.', lockedNodeSettings(folder))]
-    : ['client.properties', propertiesText("For --command-config of moldau and of Kafka's tools.", [['security.protocol', 'SSL'], ...storeSettings(folder)])];
+    ? [
+        'security.properties',
+        propertiesText('Append this file to the settings of each node of the machine.', lockedNodeSettings(folder)),
+      ]
+    : [
+        'client.properties',
+        propertiesText("For --command-config of moldau and of Kafka's tools.", [
+          ['security.protocol', 'SSL'],
+          ...storeSettings(folder),
+        ]),
+      ];
 }
 
 function storeSettings(folder: string): [string, string][] {
@@ -76,7 +87,9 @@ function storeSettings(folder: string): [string, string][] {
 function propertiesText(comment: string, settings: Iterable<readonly [string, string]>): string {
   // Java reads the file as Latin-1.
   const escaped = (value: string): string =>
-    value.replaceAll('\\', '\\\\').replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+    value
+      .replaceAll('\\', '\\\\')
+      .replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
   // The first line end is for a file before this one that lacks its last.
   return `\n# ${comment}\n${[...settings].map(([name, value]) => `${name}=${escaped(value)}\n`).join('')}`;
 }

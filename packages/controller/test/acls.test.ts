@@ -1,0 +1,66 @@
+import { errorNumber } from '@moldau/base';
+import { type ClusterImage, EMPTY_IMAGE, encodeBatch } from '@moldau/metadata';
+import { type Acl, AclFilter } from '@moldau/proto';
+import { expect, test } from 'vitest';
+import { createAcls, deleteAcls } from '../src/managers/acls.ts';
+import { apply, refused } from './images.ts';
+
+const ACL: Acl = {
+  resourceType: 'topic',
+  resourceName: 't',
+  patternType: 'literal',
+  principal: 'User:a',
+  host: '*',
+  operation: 'read',
+  permission: 'allow',
+};
+const ANY = AclFilter.create({ resourceType: 'any', patternType: 'any', operation: 'any', permission: 'any' });
+const TOO_MANY = errorNumber('POLICY_VIOLATION');
+
+function atLevel(level: number): ClusterImage {
+  return apply(EMPTY_IMAGE, [{ record: { kind: 'featureLevel', value: { name: 'metadata.version', level } } }]);
+}
+
+function many(length: number, fields: (index: number) => Partial<Acl>): Acl[] {
+  return Array.from({ length }, (_, index) => ({ ...ACL, ...fields(index) }));
+}
+
+test('ACLs: none is written below level 7', () => {
+  expect(refused(() => createAcls(atLevel(6), { acls: [ACL] })).code).toBe('UNSUPPORTED_VERSION');
+});
+
+test('ACLs: a filter with an unknown value deletes nothing', () => {
+  const image = apply(atLevel(7), createAcls(atLevel(7), { acls: [ACL] }).records);
+  const { records, respond } = deleteAcls(image, { filters: [{ ...ANY, operation: 'unspecified' }] });
+  expect([records, respond(1).results[0]?.outcome?.errorCode]).toEqual([[], errorNumber('INVALID_REQUEST')]);
+});
+
+test('ACLs: the largest request fits into a log entry, and larger ones are refused', () => {
+  const named = (count: number, length: number) => ({
+    acls: many(count, (index) => ({ resourceName: `${index}`.padEnd(length, '語') })),
+  });
+  expect(encodeBatch(createAcls(atLevel(7), named(10_000, 194)).records, 0).length).toBeLessThan(7 * 1024 * 1024);
+  for (const request of [named(10_000, 195), named(10_001, 5)])
+    expect(refused(() => createAcls(atLevel(7), request)).code).toBe('POLICY_VIOLATION');
+});
+
+test('ACLs: the hosts of one principal on one resource are limited', () => {
+  const { outcomes } = createAcls(atLevel(7), { acls: many(1001, (index) => ({ host: `::${index}` })) }).respond(1);
+  expect(outcomes.slice(-2).map(({ errorCode }) => errorCode)).toEqual([0, TOO_MANY]);
+});
+
+test('ACLs: a full cluster refuses more, and bounds the work of a deletion', () => {
+  const acls = many(100_000, (index) => ({ resourceName: `t${index}` }));
+  const image = apply(
+    atLevel(7),
+    acls.map((value) => ({ record: { kind: 'acl', value } })),
+  );
+  const codes = (filters: readonly AclFilter[]) =>
+    deleteAcls(image, { filters })
+      .respond(1)
+      .results.map(({ outcome }) => outcome?.errorCode);
+  expect(createAcls(image, { acls: [ACL] }).respond(1).outcomes).toMatchObject([{ errorCode: TOO_MANY }]);
+  expect(codes([ANY])).toEqual([TOO_MANY]);
+  expect(codes(Array.from({ length: 11 }, () => ({ ...ANY, principal: 'User:b' }))).slice(-2)).toEqual([0, TOO_MANY]);
+  expect(deleteAcls(image, { filters: acls.slice(0, 1000) }).records).toHaveLength(1000);
+});

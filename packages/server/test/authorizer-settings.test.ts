@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { authorizerSettings } from '../src/authorizer-settings.ts';
+import { readSettings } from '../src/settings/read-settings.ts';
+
+const ON = 'authorizer.class.name=StandardAuthorizer';
+const read = (...sets: string[]) => authorizerSettings(readSettings({ env: {}, sets }).settings);
+
+test('authorizer settings: ACLs are checked only with a class name', () => {
+  expect([read('super.users=User:a'), read('authorizer.class.name=')]).toEqual([undefined, undefined]);
+  expect(read(ON, 'super.users=User:a; User:CN=b,OU=c;')).toEqual({
+    superUsers: new Set(['User:a', 'User:CN=b,OU=c']),
+    allowsIfNoAclFound: false,
+  });
+});
+
+test('authorizer settings: another class and mistyped super users are refused', () => {
+  expect(() => read('authorizer.class.name=com.example.Own')).toThrow('is not built in');
+  for (const users of ['admin', 'User:a,User:b'])
+    expect(() => read(ON, `super.users=${users}`)).toThrow('is not a principal');
+});

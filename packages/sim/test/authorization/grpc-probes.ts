@@ -1,0 +1,313 @@
+import { METADATA_VERSION_DEFAULT } from '@moldau/metadata';
+import {
+  ApiService,
+  CommittedOffset,
+  ConfigChange,
+  FetchSubscribe,
+  NewTopic,
+  ProduceItem,
+  ShareApiService,
+  ShareSubscribe,
+} from '@moldau/proto';
+import { ANY_ACL, allow } from './acl-world.ts';
+import { batch, beginTransaction, commit, DIRECTORY_ID, joinAsConsumer, type Probe, produce } from './probe.ts';
+
+const PRODUCED = ProduceItem.create({ acks: -1, timeoutMs: 1000 });
+
+export const GRPC_PROBES: readonly Probe[] = [
+  [
+    'Produce',
+    ({ world, topicId }) => world.stream(ApiService.produce, { items: [{ ...PRODUCED, topicId, records: batch() }] }),
+  ],
+  [
+    'Produce, transactional',
+    ({ world, topicId, transactionalId, producer }) =>
+      world.stream(ApiService.produce, {
+        items: [{ ...PRODUCED, topicId, transactionalId, records: batch(producer) }],
+      }),
+  ],
+  [
+    'Fetch',
+    ({ world, topicId }) =>
+      world.stream(ApiService.fetch, {
+        subscribe: [FetchSubscribe.create({ topicId, lastFetchedEpoch: -1, creditBytes: 1000 })],
+      }),
+    { after: produce },
+  ],
+  [
+    'ListOffsets',
+    ({ world, topicId }) =>
+      world.call(ApiService.listOffsets, { items: [{ topicId, partition: 0, leaderEpoch: -1, timestamp: -1 }] }),
+  ],
+  [
+    'DeleteRecords',
+    ({ world, topicId }) =>
+      world.call(ApiService.deleteRecords, { timeoutMs: 1000, items: [{ topicId, partition: 0, beforeOffset: -1 }] }),
+  ],
+  ['InitProducerId', ({ world }) => world.call(ApiService.initProducerId, {})],
+  ['DescribeProducers', ({ world, topicId }) => world.call(ApiService.describeProducers, { topicId })],
+  ['Metadata', ({ world, topic }) => world.call(ApiService.metadata, { topics: [topic] })],
+  ['Metadata, all topics', ({ world }) => world.call(ApiService.metadata, {})],
+  ['Metadata, brokers only', ({ world }) => world.call(ApiService.metadata, { brokersOnly: true })],
+  [
+    'CreateTopics',
+    ({ world, topic }) =>
+      world.call(ApiService.createTopics, {
+        topics: [NewTopic.create({ name: topic, partitions: 1, replicationFactor: 1 })],
+      }),
+    { isNew: true },
+  ],
+  ['DeleteTopics', ({ world, topic }) => world.call(ApiService.deleteTopics, { names: [topic] })],
+  ['DeleteTopics', ({ world, topicId }) => world.call(ApiService.deleteTopics, { topicIds: [topicId] })],
+  [
+    'CreatePartitions',
+    ({ world, topic }) =>
+      world.call(ApiService.createPartitions, { topics: [{ name: topic, partitions: 2, assignments: [] }] }),
+  ],
+  [
+    'AlterConfigs, topic',
+    ({ world, topic }) =>
+      world.call(ApiService.alterConfigs, {
+        changes: [
+          ConfigChange.create({ resourceType: 'topic', resourceName: topic, name: 'retention.ms', value: '1000000' }),
+        ],
+      }),
+  ],
+  [
+    'DescribeConfigs, topic',
+    ({ world, topic }) =>
+      world.call(ApiService.describeConfigs, { resources: [{ resourceType: 'topic', resourceName: topic }] }),
+  ],
+  [
+    'AlterConfigs, group',
+    ({ world, groupId }) =>
+      world.call(ApiService.alterConfigs, {
+        changes: [
+          ConfigChange.create({
+            resourceType: 'group',
+            resourceName: groupId,
+            name: 'share.auto.offset.reset',
+            value: 'earliest',
+          }),
+        ],
+      }),
+  ],
+  [
+    'DescribeConfigs, group',
+    ({ world, groupId }) =>
+      world.call(ApiService.describeConfigs, { resources: [{ resourceType: 'group', resourceName: groupId }] }),
+  ],
+  [
+    'AlterConfigs, broker',
+    ({ world }) =>
+      world.call(ApiService.alterConfigs, {
+        changes: [
+          ConfigChange.create({
+            resourceType: 'broker',
+            resourceName: '1',
+            name: 'log.cleaner.backoff.ms',
+            value: '20000',
+          }),
+        ],
+      }),
+  ],
+  [
+    'DescribeConfigs, broker',
+    ({ world }) =>
+      world.call(ApiService.describeConfigs, { resources: [{ resourceType: 'broker', resourceName: '1' }] }),
+  ],
+  [
+    'AlterConfigs, dead-letter topic',
+    ({ world, topic, groupId }) =>
+      world.call(ApiService.alterConfigs, {
+        changes: [
+          ConfigChange.create({
+            resourceType: 'group',
+            resourceName: groupId,
+            name: 'errors.deadletterqueue.topic.name',
+            value: topic,
+          }),
+        ],
+      }),
+  ],
+  ['FindCoordinator, group', ({ world, groupId }) => world.call(ApiService.findCoordinator, { groupId })],
+  [
+    'JoinGroup',
+    ({ world, groupId }) =>
+      world.call(ApiService.joinGroup, {
+        groupId,
+        sessionTimeoutMs: 10_000,
+        protocolType: 'p',
+        protocols: [{ name: 'p', metadata: Uint8Array.of() }],
+      }),
+    { gets: 'MEMBER_ID_REQUIRED' },
+  ],
+  [
+    'SyncGroup',
+    ({ world, groupId }) => world.call(ApiService.syncGroup, { groupId, memberId: 'm' }),
+    { gets: 'UNKNOWN_MEMBER_ID' },
+  ],
+  [
+    'GroupHeartbeat',
+    ({ world, groupId }) => world.call(ApiService.groupHeartbeat, { groupId, memberId: 'm' }),
+    { gets: 'UNKNOWN_MEMBER_ID' },
+  ],
+  [
+    'LeaveGroup',
+    ({ world, groupId }) =>
+      world.call(ApiService.leaveGroup, { groupId, members: [{ memberId: 'm', instanceId: '' }] }),
+    { gets: 'UNKNOWN_MEMBER_ID' },
+  ],
+  [
+    'ConsumerGroupHeartbeat',
+    ({ world, topic, groupId }) =>
+      world.call(ApiService.consumerGroupHeartbeat, {
+        groupId,
+        memberId: 'm',
+        rebalanceTimeoutMs: 30_000,
+        subscription: { topics: [topic], pattern: '' },
+        owned: { topics: [] },
+      }),
+  ],
+  [
+    'CommitOffsets',
+    ({ world, topic, groupId }) =>
+      world.call(ApiService.commitOffsets, { groupId, generation: -1, offsets: [CommittedOffset.create({ topic })] }),
+  ],
+  [
+    'FetchOffsets',
+    ({ world, topic, groupId }) =>
+      world.call(ApiService.fetchOffsets, { groupId, topics: [{ topic, partitions: [0] }] }),
+    { after: commit },
+  ],
+  [
+    'FetchOffsets, all topics',
+    ({ world, groupId }) => world.call(ApiService.fetchOffsets, { groupId, all: true }),
+    { after: commit },
+  ],
+  [
+    'DeleteOffsets',
+    ({ world, topic, groupId }) =>
+      world.call(ApiService.deleteOffsets, { groupId, offsets: [CommittedOffset.create({ topic })] }),
+    { after: commit },
+  ],
+  [
+    'DescribeGroup, classic',
+    ({ world, groupId }) => world.call(ApiService.describeGroup, { groupId }),
+    { after: commit },
+  ],
+  [
+    'DescribeGroup, consumer',
+    ({ world, groupId }) => world.call(ApiService.describeGroup, { groupId }),
+    { after: joinAsConsumer },
+  ],
+  ['ListGroups', ({ world }) => world.call(ApiService.listGroups, {}), { after: commit }],
+  ['DeleteGroup', ({ world, groupId }) => world.call(ApiService.deleteGroup, { groupId }), { after: commit }],
+  [
+    'Share',
+    ({ world, topicId, groupId }) =>
+      world.stream(ShareApiService.share, {
+        subscribe: [ShareSubscribe.create({ groupId, topicId, creditRecords: 1 })],
+      }),
+  ],
+  [
+    'FindCoordinator, transactional',
+    ({ world, transactionalId }) => world.call(ApiService.findCoordinator, { transactionalId }),
+  ],
+  [
+    'InitProducerId, transactional',
+    ({ world, transactionalId }) =>
+      world.call(ApiService.initProducerId, { transactionalId, transactionTimeoutMs: 10_000 }),
+  ],
+  [
+    'CommitTransactionOffsets',
+    ({ world, topic, groupId, transactionalId, producer }) =>
+      world.call(ApiService.commitTransactionOffsets, {
+        transactionalId,
+        ...producer,
+        groupId,
+        generation: -1,
+        offsets: [CommittedOffset.create({ topic })],
+      }),
+  ],
+  [
+    'EndTransaction',
+    ({ world, transactionalId, producer }) => world.call(ApiService.endTransaction, { transactionalId, ...producer }),
+    { after: beginTransaction },
+  ],
+  [
+    'AbortTransaction',
+    ({ world, transactionalId }) => world.call(ApiService.abortTransaction, { transactionalId }),
+    { after: beginTransaction },
+  ],
+  [
+    'DescribeTransaction',
+    ({ world, transactionalId }) => world.call(ApiService.describeTransaction, { transactionalId }),
+    { after: beginTransaction },
+  ],
+  ['ListTransactions', ({ world }) => world.call(ApiService.listTransactions, {})],
+  ['DescribeAcls', ({ world }) => world.call(ApiService.describeAcls, { ...ANY_ACL })],
+  [
+    'CheckAccess',
+    ({ world, topic }) =>
+      world.call(ApiService.checkAccess, {
+        principal: 'User:ann',
+        operation: 'read',
+        resourceType: 'topic',
+        resourceName: topic,
+      }),
+  ],
+  ['CreateAcls', ({ world }) => world.call(ApiService.createAcls, { acls: [allow('read', 'topic', 'other')] })],
+  ['DeleteAcls', ({ world }) => world.call(ApiService.deleteAcls, { filters: [ANY_ACL] })],
+  ['DescribeScramCredentials', ({ world }) => world.call(ApiService.describeScramCredentials, {})],
+  [
+    'AlterScramCredentials',
+    ({ world }) => world.call(ApiService.alterScramCredentials, { deletions: [{ user: 'bob', mechanism: 'sha-256' }] }),
+    { gets: 'RESOURCE_NOT_FOUND' },
+  ],
+  ['DescribeClientQuotas', ({ world }) => world.call(ApiService.describeClientQuotas, {})],
+  [
+    'AlterClientQuotas',
+    ({ world }) =>
+      world.call(ApiService.alterClientQuotas, {
+        alterations: [
+          { entity: [{ type: 'user', name: 'bob' }], changes: [{ key: 'producer_byte_rate', value: 1000 }] },
+        ],
+      }),
+  ],
+  ['DescribeLogDirs', ({ world }) => world.call(ApiService.describeLogDirs, {})],
+  [
+    'ReplaceLogDir',
+    ({ world }) => world.call(ApiService.replaceLogDir, { logDir: '/other' }),
+    { gets: 'LOG_DIR_NOT_FOUND' },
+  ],
+  [
+    'AlterPartitionReassignments',
+    ({ world, topic }) =>
+      world.call(ApiService.alterPartitionReassignments, {
+        reassignments: [{ topic, partition: 0, replicas: { brokerIds: [1] } }],
+      }),
+  ],
+  ['ElectLeaders', ({ world }) => world.call(ApiService.electLeaders, {})],
+  [
+    'UpdateFeatures',
+    ({ world }) => world.call(ApiService.updateFeatures, { name: 'metadata.version', level: METADATA_VERSION_DEFAULT }),
+  ],
+  [
+    'UnregisterBroker',
+    ({ world }) => world.call(ApiService.unregisterBroker, { brokerId: 9 }),
+    { gets: 'BROKER_ID_NOT_REGISTERED' },
+  ],
+  ['DescribeQuorum', ({ world }) => world.call(ApiService.describeQuorum, {})],
+  [
+    'AddVoter',
+    ({ world }) =>
+      world.call(ApiService.addVoter, { nodeId: 11, directoryId: DIRECTORY_ID, address: 'controller:19090' }),
+    { gets: 'DUPLICATE_VOTER' },
+  ],
+  [
+    'RemoveVoter',
+    ({ world }) => world.call(ApiService.removeVoter, { nodeId: 12, directoryId: DIRECTORY_ID }),
+    { gets: 'VOTER_NOT_FOUND' },
+  ],
+];
