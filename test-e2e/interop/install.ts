@@ -109,7 +109,7 @@ async function installDebian(folder: string): Promise<void> {
 }
 
 /** Installs the jars and compiles our program, each time, because it may have changed. */
-async function installJava(): Promise<Installed> {
+export async function installJava(): Promise<Installed> {
   try {
     const jars = await installedJars({
       name: 'kafka-tools',

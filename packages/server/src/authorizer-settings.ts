@@ -8,8 +8,8 @@ const NAMES: readonly string[] = [STANDARD, 'StandardAuthorizer', 'kafka.securit
 
 /** Returns undefined if the broker checks no ACLs. @throws ConfigError */
 export function authorizerSettings(settings: Settings): AuthorizerSettings | undefined {
-  const name = settings.text('authorizer.class.name') ?? '';
-  if (name === '') return undefined;
+  const name = settings.text('authorizer.class.name');
+  if (name === undefined) return undefined;
   if (!NAMES.includes(name))
     throw new ConfigError(
       `authorizer.class.name: ${JSON.stringify(name)} is not built in, and Moldau loads no classes. Use ${STANDARD}`,

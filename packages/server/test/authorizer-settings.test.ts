@@ -6,7 +6,7 @@ const ON = 'authorizer.class.name=StandardAuthorizer';
 const read = (...sets: string[]) => authorizerSettings(readSettings({ env: {}, sets }).settings);
 
 test('authorizer settings: ACLs are checked only with a class name', () => {
-  expect([read('super.users=User:a'), read('authorizer.class.name=')]).toEqual([undefined, undefined]);
+  expect(read('super.users=User:a')).toBeUndefined();
   expect(read(ON, 'super.users=User:a; User:CN=b,OU=c;')).toEqual({
     superUsers: new Set(['User:a', 'User:CN=b,OU=c']),
     allowsIfNoAclFound: false,

@@ -11,7 +11,7 @@ export class Exchange implements KafkaCall {
   readonly clientId: string;
   readonly peer: string;
   readonly listener: string;
-  readonly principal = 'anonymous';
+  readonly principal = 'User:ANONYMOUS';
   /** Time at which the last byte of the request arrived, in ms. */
   readonly startedMs: number;
   readonly requestBytes: number;

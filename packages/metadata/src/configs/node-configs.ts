@@ -335,7 +335,7 @@ const AUTHORIZATION: readonly ConfigDefinition[] = [
     'authorizer.class.name',
     TEXT,
     undefined,
-    'org.apache.kafka.metadata.authorizer.StandardAuthorizer, or StandardAuthorizer for short: the broker checks ACLs. Absent or empty: every client may do everything. Give all brokers the same value.',
+    'org.apache.kafka.metadata.authorizer.StandardAuthorizer, or StandardAuthorizer for short: the broker checks ACLs. Absent: every client may do everything. Give all brokers the same value.',
   ),
   ofNode(
     'super.users',

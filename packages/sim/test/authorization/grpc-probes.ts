@@ -12,6 +12,7 @@ import {
 import { ANY_ACL, allow } from './acl-world.ts';
 import { batch, beginTransaction, commit, DIRECTORY_ID, joinAsConsumer, type Probe, produce } from './probe.ts';
 
+const OFFSET = { topicId: '', partition: 0, offset: 0, leaderEpoch: -1, metadata: '' };
 const PRODUCED = ProduceItem.create({ acks: -1, timeoutMs: 1000 });
 
 export const GRPC_PROBES: readonly Probe[] = [
@@ -172,7 +173,7 @@ export const GRPC_PROBES: readonly Probe[] = [
   [
     'CommitOffsets',
     ({ world, topic, groupId }) =>
-      world.call(ApiService.commitOffsets, { groupId, generation: -1, offsets: [CommittedOffset.create({ topic })] }),
+      world.call(ApiService.commitOffsets, { groupId, generation: -1, offsets: [{ ...OFFSET, topic }] }),
   ],
   [
     'FetchOffsets',
@@ -188,7 +189,7 @@ export const GRPC_PROBES: readonly Probe[] = [
   [
     'DeleteOffsets',
     ({ world, topic, groupId }) =>
-      world.call(ApiService.deleteOffsets, { groupId, offsets: [CommittedOffset.create({ topic })] }),
+      world.call(ApiService.deleteOffsets, { groupId, offsets: [{ ...OFFSET, topic }] }),
     { after: commit },
   ],
   [
@@ -227,7 +228,7 @@ export const GRPC_PROBES: readonly Probe[] = [
         ...producer,
         groupId,
         generation: -1,
-        offsets: [CommittedOffset.create({ topic })],
+        offsets: [{ ...OFFSET, topic }],
       }),
   ],
   [
@@ -279,7 +280,7 @@ export const GRPC_PROBES: readonly Probe[] = [
   [
     'ReplaceLogDir',
     ({ world }) => world.call(ApiService.replaceLogDir, { logDir: '/other' }),
-    { gets: 'LOG_DIR_NOT_FOUND' },
+    { gets: 'INVALID_REQUEST' },
   ],
   [
     'AlterPartitionReassignments',

@@ -14,6 +14,8 @@ type PartitionResult = TopicResult['partitionResult'][number];
 
 const PREFERRED = 0;
 const UNCLEAN = 1;
+/** First version with an error code for the whole request. */
+const ERROR_FROM_VERSION = 1;
 
 /** A request for all partitions returns only those that needed an election. */
 export function electLeadersHandler(context: KafkaContext): KafkaHandler {
@@ -44,7 +46,7 @@ export function electLeadersHandler(context: KafkaContext): KafkaHandler {
       else others.push(result);
     }
     return {
-      errorCode: answer instanceof RequestError ? errorNumber(answer.code) : NO_ERROR,
+      errorCode: answer instanceof RequestError && call.apiVersion >= ERROR_FROM_VERSION ? errorNumber(answer.code) : NO_ERROR,
       replicaElectionResults: [...results].map(([topic, partitionResult]) => ({ topic, partitionResult })),
     };
   });
