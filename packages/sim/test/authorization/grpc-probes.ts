@@ -1,7 +1,6 @@
 import { METADATA_VERSION_DEFAULT } from '@moldau/metadata';
 import {
   ApiService,
-  CommittedOffset,
   ConfigChange,
   FetchSubscribe,
   NewTopic,
@@ -188,8 +187,7 @@ export const GRPC_PROBES: readonly Probe[] = [
   ],
   [
     'DeleteOffsets',
-    ({ world, topic, groupId }) =>
-      world.call(ApiService.deleteOffsets, { groupId, offsets: [{ ...OFFSET, topic }] }),
+    ({ world, topic, groupId }) => world.call(ApiService.deleteOffsets, { groupId, offsets: [{ ...OFFSET, topic }] }),
     { after: commit },
   ],
   [

@@ -46,7 +46,8 @@ export function electLeadersHandler(context: KafkaContext): KafkaHandler {
       else others.push(result);
     }
     return {
-      errorCode: answer instanceof RequestError && call.apiVersion >= ERROR_FROM_VERSION ? errorNumber(answer.code) : NO_ERROR,
+      errorCode:
+        answer instanceof RequestError && call.apiVersion >= ERROR_FROM_VERSION ? errorNumber(answer.code) : NO_ERROR,
       replicaElectionResults: [...results].map(([topic, partitionResult]) => ({ topic, partitionResult })),
     };
   });
