@@ -1,11 +1,5 @@
 import { MalformedBytesError } from '@moldau/base';
-import {
-  encodeAuthorization,
-  encodeOAuthBearer,
-  encodePlain,
-  type SaslMechanism,
-  SCRAM_HASHES,
-} from '@moldau/protocol';
+import { encodeAuthorization, encodeOAuthBearer, encodePlain, SCRAM_HASHES } from '@moldau/protocol';
 import { MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
 import { delay, Ending } from '../waiting.ts';
@@ -27,7 +21,8 @@ const REFUSAL_BYTES_MAX = 500;
 
 /** The login of a client, for all its connections. */
 export class Credentials {
-  readonly mechanism: SaslMechanism;
+  /** Its name in SaslHandshake. */
+  readonly mechanism: string;
   readonly #ports: ClientPorts;
   readonly #login: Mechanism;
   readonly #closed = new Ending();
