@@ -10,6 +10,7 @@ catalog:
   "@types/node": ^24.0.0
   commander: ^14.0.0
   fast-check: ^4.10.0
+  jose: ^6.1.0
   level: ^10.0.0
   node-forge: ^1.4.3
   picocolors: ^1.1.0

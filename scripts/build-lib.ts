@@ -38,7 +38,10 @@ const DATA: Readonly<Record<string, string>> = {
 const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   { name: 'base', modules: /^base\// },
   // Without code that only a node uses: LevelDB would load with every command.
-  { name: 'core', modules: /^(client|proto|protocol|records|rpc|host\/src\/(?!level-store|node-disk|real-ports))/ },
+  {
+    name: 'core',
+    modules: /^(client|proto|protocol|records|rpc|host\/src\/(?!jwks-|level-store|node-disk|real-ports))/,
+  },
   { name: 'replicas', modules: /^(log|metadata|raft)\// },
   { name: 'controller', modules: /^controller\// },
   { name: 'broker', modules: /^broker\// },

@@ -27,7 +27,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   controller: { workspace: ['base', 'log', 'metadata', 'proto', 'raft'], npm: [] },
   broker: { workspace: ['base', 'log', 'metadata', 'proto', 'protocol', 'records'], npm: ['re2js'] },
   client: { workspace: ['base', 'host', 'proto', 'protocol', 'records', 'rpc'], npm: [] },
-  host: { workspace: ['base'], npm: ['@node-rs/crc32', 'level', 'node-forge', 'pino'] },
+  host: { workspace: ['base'], npm: ['@node-rs/crc32', 'jose', 'level', 'node-forge', 'pino'] },
   rpc: { workspace: ['base', 'host'], npm: ['@grpc/grpc-js'] },
   server: { workspace: ['base', 'broker', 'controller', 'host', 'log', 'metadata', 'proto', 'rpc'], npm: [] },
   dev: {

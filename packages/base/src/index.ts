@@ -12,6 +12,7 @@ export { canonicalIp } from './canonical-ip.ts';
 export * from './errors.ts';
 export * from './ids.ts';
 export { parseIsoTime } from './iso-time.ts';
+export { JobQueue } from './job-queue.ts';
 export { counter, gauge, type MetricSample, type MetricsSource } from './metrics.ts';
 export { NO_BUGS, type PlantedBug, type PlantedBugs } from './planted-bugs.ts';
 export type {
@@ -35,6 +36,7 @@ export * from './ports/rpc.ts';
 export * from './ports/rpc-admission.ts';
 export type { Timer, Timers } from './ports/timers.ts';
 export type { TlsClientOptions, TlsVersion } from './ports/tls.ts';
+export type { TokenVerdict, TokenVerifier } from './ports/token-verifier.ts';
 export { ANONYMOUS_PRINCIPAL, userPrincipal } from './principal.ts';
 export { SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, type ScramKeys, scramKeys } from './scram-keys.ts';
 export { printable, printableLines } from './printable.ts';

@@ -19,11 +19,11 @@ import {
   type DiskLock,
   type DiskOpenMode,
   type DiskSpace,
+  JobQueue,
 } from '@moldau/base';
 import { Level } from 'level';
 import { diskError } from './disk-errors.ts';
 import { diskSpace } from './disk-space.ts';
-import { JobQueue } from './job-queue.ts';
 
 /** Each data directory has a journal, with at most one write and one sync in progress. */
 const JOURNAL_JOBS_MAX = 8;

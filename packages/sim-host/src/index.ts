@@ -10,4 +10,5 @@ export { Life, SimProcess, type SimProcessOptions } from './ports/sim-process.ts
 export { SimRandom } from './ports/sim-random.ts';
 export { entriesBetween, openSimStore } from './ports/sim-store.ts';
 export { SimTimers, type SimTimersOptions } from './ports/sim-timers.ts';
+export { SimTokenVerifier } from './ports/sim-token-verifier.ts';
 export { type FileNode, Tree } from './ports/sim-tree.ts';

@@ -1,5 +1,13 @@
 import { pureChecksum } from '@moldau/base';
-import { Scheduler, SimCompression, SimProcess, SimRandom, SimTimers, simCrypto } from '../src/index.ts';
+import {
+  Scheduler,
+  SimCompression,
+  SimProcess,
+  SimRandom,
+  SimTimers,
+  SimTokenVerifier,
+  simCrypto,
+} from '../src/index.ts';
 import {
   byteStreamsSuite,
   checksumSuite,
@@ -12,6 +20,7 @@ import {
   randomSuite,
   rpcSuite,
   timersSuite,
+  tokenVerifierSuite,
 } from '../src/suites/index.ts';
 import { byteStreamsWorld, diskWorld, loggerWorld, rpcWorld, storeWorld, timersWorld } from './simulated-worlds.ts';
 
@@ -35,4 +44,14 @@ cryptoSuite('simulated crypto', () => {
   const scheduler = new Scheduler(random);
   const timers = new SimTimers(new SimProcess(scheduler, { name: 'p' }).start(), random.fork('timers'));
   return { crypto: simCrypto(timers), run: (work) => scheduler.settle(work) };
+});
+tokenVerifierSuite('simulated token verifier', async () => {
+  const verifier = new SimTokenVerifier((await timersWorld()).clock);
+  return {
+    verifier,
+    issue: async (subject, expiryMs) => verifier.issue(subject, expiryMs),
+    stopProvider: () => {
+      verifier.isDown = true;
+    },
+  };
 });

@@ -11,3 +11,4 @@ export { rpcSuite } from './rpc-suite.ts';
 export type { RpcWorld } from './rpc-toys.ts';
 export type { SuiteWorld } from './suite-world.ts';
 export { type TimersWorld, timersSuite } from './timers-suite.ts';
+export { tokenVerifierSuite } from './token-verifier-suite.ts';

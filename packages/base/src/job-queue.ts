@@ -1,4 +1,4 @@
-import { assert } from '@moldau/base';
+import { assert } from './assert.ts';
 
 /** Runs at most `runningMax` jobs at a time, in the order of the calls. Callers limit the number of waiting jobs. */
 export class JobQueue {

@@ -1,0 +1,11 @@
+/** What a verifier says about a token. A reason is shown to the client, and never quotes the token. */
+export type TokenVerdict =
+  | { readonly kind: 'valid'; readonly subject: string; readonly expiryTimestampMs: number }
+  | { readonly kind: 'invalid'; readonly reason: string }
+  /** The keys of the identity provider cannot be read now. The same token may be valid later. */
+  | { readonly kind: 'unavailable' };
+
+/** Verifies the OAuth bearer tokens of one identity provider. */
+export interface TokenVerifier {
+  verify(token: string): Promise<TokenVerdict>;
+}

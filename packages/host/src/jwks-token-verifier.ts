@@ -1,0 +1,152 @@
+import { createReadStream } from 'node:fs';
+import type { Ports, TokenVerdict, TokenVerifier } from '@moldau/base';
+import type { JWTPayload, JWTVerifyGetKey } from 'jose';
+
+/** Only signatures with a private key: with HMAC, whoever can read the key set could make tokens. */
+const ALGORITHMS = [
+  'RS256',
+  'RS384',
+  'RS512',
+  'PS256',
+  'PS384',
+  'PS512',
+  'ES256',
+  'ES384',
+  'ES512',
+  'EdDSA',
+  'Ed25519',
+];
+/** Key sets have a few KiB. */
+const KEY_SET_BYTES_MAX = 1024 * 1024;
+/** Clients wait meanwhile, and give up after about ten seconds. */
+const READ_TIMEOUT_MS = 4000;
+/** Least time between two reads. Anybody can send tokens that name unknown keys. */
+const READ_PAUSE_MS = 1000;
+/** After a failed read, the known keys serve for this time before the next attempt. */
+const RETRY_MS = 30_000;
+
+export interface JwksOptions {
+  /** Address of the key set: `https:`, `http:` or `file:`. Redirects are not followed. */
+  readonly url: URL;
+  /** The keys are read again by the first login after this time. */
+  readonly refreshMs: number;
+  /** A token must name one of them. Empty: it must name none. */
+  readonly audiences: readonly string[];
+  /** Undefined: any issuer. */
+  readonly issuer: string | undefined;
+  readonly clockSkewSeconds: number;
+  /** The claim with the name of the user. */
+  readonly subjectClaim: string;
+}
+
+type VerifierPorts = Pick<Ports, 'clock' | 'timers' | 'logger'>;
+
+/** Verifies JSON Web Tokens with a cached key set (KIP-768). `jose` is loaded by the first login. */
+export class JwksTokenVerifier implements TokenVerifier {
+  readonly #ports: VerifierPorts;
+  readonly #options: JwksOptions;
+  #keys: JWTVerifyGetKey | undefined;
+  #reading: Promise<boolean> | undefined;
+  #readMs = Number.NEGATIVE_INFINITY;
+  #freshUntilMs = Number.NEGATIVE_INFINITY;
+
+  constructor(ports: VerifierPorts, options: JwksOptions) {
+    this.#ports = ports;
+    this.#options = options;
+  }
+
+  async verify(token: string): Promise<TokenVerdict> {
+    const cached = this.#ports.clock.nowMs() < this.#freshUntilMs ? await this.#judge(token) : undefined;
+    if (cached !== undefined) return cached;
+    this.#reading ??= this.#read().finally(() => {
+      this.#reading = undefined;
+    });
+    const isRead = await this.#reading;
+    const verdict = await this.#judge(token);
+    return verdict ?? (isRead ? invalid('the identity provider does not list its key') : { kind: 'unavailable' });
+  }
+
+  /** Returns undefined if the key of the token is unknown. */
+  async #judge(token: string): Promise<TokenVerdict | undefined> {
+    if (this.#keys === undefined) return undefined;
+    const { errors, jwtVerify } = await import('jose');
+    const { audiences, issuer, clockSkewSeconds } = this.#options;
+    try {
+      const { payload } = await jwtVerify(token, this.#keys, {
+        algorithms: ALGORITHMS,
+        clockTolerance: clockSkewSeconds,
+        currentDate: new Date(this.#ports.clock.wallMs()),
+        ...(audiences.length > 0 && { audience: [...audiences] }),
+        ...(issuer !== undefined && { issuer }),
+      });
+      return this.#judgeClaims(payload);
+    } catch (error) {
+      if (error instanceof errors.JWKSNoMatchingKey) return undefined;
+      if (error instanceof errors.JWTExpired) return invalid('it has expired');
+      if (error instanceof errors.JWTClaimValidationFailed) return wrongClaim(error.claim);
+      // A weak or broken key of the provider causes errors of other classes.
+      if (!(error instanceof errors.JOSEError)) this.#ports.logger.warn('an OAuth key cannot be used', { err: error });
+      return invalid('it is not a JSON Web Token with a valid signature');
+    }
+  }
+
+  #judgeClaims(payload: JWTPayload): TokenVerdict {
+    const { audiences, subjectClaim, clockSkewSeconds } = this.#options;
+    const subject = payload[subjectClaim];
+    if (typeof subject !== 'string' || subject.trim() === '') return wrongClaim(subjectClaim);
+    if (payload.exp === undefined) return wrongClaim('exp');
+    // The token is meant for another service (RFC 7519, 4.1.3).
+    if (audiences.length === 0 && payload.aud !== undefined) return wrongClaim('aud');
+    return { kind: 'valid', subject, expiryTimestampMs: (payload.exp + clockSkewSeconds) * 1000 };
+  }
+
+  /** Returns whether the keys were read. Otherwise the known ones stay, so that logins survive an outage. */
+  async #read(): Promise<boolean> {
+    const { clock, timers, logger } = this.#ports;
+    const { url, refreshMs } = this.#options;
+    const { createLocalJWKSet } = await import('jose');
+    const pauseMs = this.#readMs + READ_PAUSE_MS - clock.nowMs();
+    if (pauseMs > 0) await new Promise<void>((resolve) => timers.after(pauseMs, resolve));
+    this.#readMs = clock.nowMs();
+    const abort = new AbortController();
+    const timer = timers.after(READ_TIMEOUT_MS, () => abort.abort(new Error(`no answer in ${READ_TIMEOUT_MS} ms`)));
+    try {
+      this.#keys = createLocalJWKSet(JSON.parse(await readText(url, abort.signal)));
+      this.#freshUntilMs = clock.nowMs() + refreshMs;
+      return true;
+    } catch (error) {
+      logger.warn('the OAuth keys cannot be read', { address: url.host + url.pathname, err: error });
+      this.#freshUntilMs = Math.max(this.#freshUntilMs, clock.nowMs() + RETRY_MS);
+      return false;
+    } finally {
+      timer.cancel();
+    }
+  }
+}
+
+async function readText(url: URL, signal: AbortSignal): Promise<string> {
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const chunk of await open(url, signal)) {
+    bytes += chunk.length;
+    if (bytes > KEY_SET_BYTES_MAX) throw new Error(`the key set has more than ${KEY_SET_BYTES_MAX} bytes`);
+    chunks.push(chunk);
+  }
+  return new TextDecoder().decode(Buffer.concat(chunks));
+}
+
+async function open(url: URL, signal: AbortSignal): Promise<AsyncIterable<Uint8Array>> {
+  if (url.protocol === 'file:') return createReadStream(url, { signal });
+  const { status, body } = await fetch(url, { signal, redirect: 'manual' });
+  if (status === 200 && body !== null) return body;
+  await body?.cancel();
+  throw new Error(`the server answered with status ${status}`);
+}
+
+function invalid(reason: string): TokenVerdict {
+  return { kind: 'invalid', reason };
+}
+
+function wrongClaim(claim: string): TokenVerdict {
+  return invalid(`its claim "${claim}" is missing or not accepted`);
+}
