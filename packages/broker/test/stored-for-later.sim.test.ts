@@ -101,7 +101,7 @@ test.each<[string, RequestInput<typeof describeClientQuotas>['components'], 'INV
   expect(answer.errorMessage).not.toBe(null);
 });
 
-test('SCRAM credentials: they are stored and described without secrets, and the answer says that they are not used', async () => {
+test('SCRAM credentials: they are stored and described without secrets', async () => {
   const [world, client] = await broker();
   const secret = 'NOBODY-MAY-SEE-THIS';
   const upsertion = { iterations: 4096, salt: utf8Encode('salt'), saltedPassword: utf8Encode(secret) };
@@ -117,7 +117,7 @@ test('SCRAM credentials: they are stored and described without secrets, and the 
     ['a', 0],
     ['b', 0],
   ]);
-  expect(set.results[0]?.errorMessage).toMatch(/stored/);
+  expect(set.results[0]?.errorMessage).toBeNull();
   const before = client.receivedBytes;
   const all = await client.ask(describeUserScramCredentials, 0, { users: null });
   expect(all.results).toMatchObject([

@@ -7,6 +7,7 @@ import { registerBroker, unregisterBroker } from './managers/brokers.ts';
 import { alterClientQuotas } from './managers/client-quotas.ts';
 import { alterConfigs } from './managers/configs.ts';
 import type { Decision, DecisionContext } from './managers/decision.ts';
+import { createDelegationToken, setDelegationTokenExpiry } from './managers/delegation-tokens.ts';
 import { updateFeatures } from './managers/features.ts';
 import { allocateProducerIds } from './managers/producer-ids.ts';
 import { alterPartitionReassignments } from './managers/reassignments.ts';
@@ -18,7 +19,7 @@ import type { QuorumNode } from './quorum-node.ts';
 
 /** Returns the handlers of one controller. Only the active controller answers requests that change metadata. */
 export function controllerHandlers(
-  ports: Pick<Ports, 'crypto'>,
+  ports: Pick<Ports, 'crypto' | 'clock'>,
   controller: QuorumController,
   quorum: QuorumNode,
 ): readonly RpcHandler[] {
@@ -50,6 +51,12 @@ export function controllerHandlers(
     decided(service.unregisterBroker, unregisterBroker),
     decided(service.createAcls, createAcls),
     decided(service.deleteAcls, deleteAcls),
+    decided(service.createDelegationToken, (image, request, { random }) =>
+      createDelegationToken(image, request, { random, wallMs: ports.clock.wallMs() }),
+    ),
+    decided(service.setDelegationTokenExpiry, (image, request) =>
+      setDelegationTokenExpiry(image, request, ports.clock.wallMs()),
+    ),
     streamHandler(service.heartbeat, (stream) => controller.heartbeats(stream)),
     streamHandler(service.followMetadata, (stream) => controller.follow(stream)),
     unaryHandler(service.describeQuorum, async () => describeQuorum(controller, quorum)),

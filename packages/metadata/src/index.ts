@@ -25,6 +25,7 @@ export { advanceImage, applyBatch, decodeBatch, encodeBatch, METADATA_BATCH_VERS
 export * from './image/client-quotas.ts';
 export type { BrokerDelta, ClusterDelta, ImageCopies, PartitionDelta } from './image/cluster-delta.ts';
 export * from './image/cluster-image.ts';
+export * from './image/delegation-tokens.ts';
 export { diffImages } from './image/diff-images.ts';
 export type { BatchPosition } from './image/image-builder.ts';
 export { MetadataError } from './image/metadata-error.ts';

@@ -54,6 +54,21 @@ export const record = {
   quota: (user: string, key: string, value: number | undefined): MetadataRecord => ({
     record: { kind: 'clientQuota', value: { entity: [{ type: 'user', name: user }], key, value } },
   }),
+  token: (tokenId: string, expiryTimestampMs: number): MetadataRecord => ({
+    record: {
+      kind: 'delegationToken',
+      value: {
+        tokenId,
+        owner: 'User:a',
+        requester: 'User:b',
+        renewers: ['User:c'],
+        issueTimestampMs: 1,
+        expiryTimestampMs,
+        maxTimestampMs: 9000,
+      },
+    },
+  }),
+  noToken: (tokenId: string): MetadataRecord => ({ record: { kind: 'removeDelegationToken', value: { tokenId } } }),
   credential: (user: string, seed: number): MetadataRecord => ({
     record: {
       kind: 'scramCredential',
@@ -119,6 +134,7 @@ export function contents(image: ClusterImage): unknown {
     topics: sorted(image.topics.entries()),
     topicIds: sorted(image.topicIds.entries()),
     quotas: sorted(image.quotas).map(([key, { entity, values }]) => [key, entity, sorted(values)]),
+    tokens: sorted(image.tokens),
     credentials: sorted(image.credentials),
     configs: sorted(image.configs).map(([key, configs]) => [key, configs.type, configs.name, sorted(configs.values)]),
   };

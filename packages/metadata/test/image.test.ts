@@ -32,7 +32,7 @@ const EXAMPLE = [
   [record.topic('T2', 'orders'), record.partition(partitionState('T2', 0, [1]))],
   [record.config('topic', 'prices', 'retention.ms', '1000'), record.config('cluster', '', 'num.partitions', '6')],
   [{ record: { kind: 'producerIds', value: { brokerId: 1, brokerEpoch: 2, nextProducerId: 1000 } } }],
-  [record.quota('alice', 'producer_byte_rate', 1024.5), record.credential('alice', 3)],
+  [record.quota('alice', 'producer_byte_rate', 1024.5), record.credential('alice', 3), record.token('t', 5)],
 ] as const;
 
 function example(): ClusterImage {
@@ -230,9 +230,9 @@ function play(
                   : kind === 6
                     ? [record.quota(`user-${topic}`, 'producer_byte_rate', value === 0 ? undefined : value)]
                     : kind === 7
-                      ? [record.credential(`user-${topic}`, value)]
+                      ? [record.credential(`user-${topic}`, value), record.token(`t-${topic}`, value)]
                       : kind === 8
-                        ? [record.noCredential(`user-${topic}`)]
+                        ? [record.noCredential(`user-${topic}`), record.noToken(`t-${topic}`)]
                         : [
                             record.config(
                               'topic',
@@ -273,11 +273,12 @@ test('metadata: snapshot, diff and store agree with applying every record', asyn
           if (old === undefined) expect(touched).toContain(`${topic.topicId}:${state.partition}`);
         }
       }
-      const differ = (name: 'quotas' | 'credentials'): string[] => {
+      const differ = (name: 'quotas' | 'tokens' | 'credentials'): string[] => {
         const keys = new Set([...early[name].keys(), ...late[name].keys()]);
         return [...keys].filter((key) => !isDeepStrictEqual(early[name].get(key), late[name].get(key)));
       };
       expect([...jump.quotas].sort()).toEqual(differ('quotas').sort());
+      expect([...jump.tokens].sort()).toEqual(differ('tokens').sort());
       expect([...jump.credentials].sort()).toEqual(differ('credentials').sort());
       for (const topic of early.topics.values()) {
         expect(jump.topicsDeleted.includes(topic)).toBe(!late.topics.has(topic.topicId));

@@ -33,6 +33,8 @@ export interface ClusterDelta {
   readonly acls: readonly Acl[];
   /** Keys of entities with a changed quota. */
   readonly quotas: readonly string[];
+  /** Ids of delegation tokens that changed. */
+  readonly tokens: readonly string[];
   /** Keys of SCRAM credentials that changed. */
   readonly credentials: readonly string[];
   readonly producerIdsChanged: boolean;

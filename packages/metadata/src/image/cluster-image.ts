@@ -12,6 +12,7 @@ import type { ConfigResourceType, RegisterBrokerRecord } from '@moldau/proto';
 import { AclSet } from '../acls/acl-set.ts';
 import type { PartitionState } from '../partition/partition-state.ts';
 import type { ClientQuotas } from './client-quotas.ts';
+import type { DelegationToken } from './delegation-tokens.ts';
 import type { ScramCredential } from './scram-credentials.ts';
 import { ShardedMap } from './sharded-map.ts';
 
@@ -55,6 +56,8 @@ export interface ClusterImage {
   readonly acls: AclSet;
   /** By {@link quotaEntityKey}. */
   readonly quotas: ReadonlyMap<string, ClientQuotas>;
+  /** Delegation tokens by id, including expired ones that are not removed yet. */
+  readonly tokens: ReadonlyMap<string, DelegationToken>;
   /** By {@link scramKey}. */
   readonly credentials: ReadonlyMap<string, ScramCredential>;
   /** All lower producer ids are allocated. */
@@ -82,6 +85,7 @@ export const EMPTY_IMAGE: ClusterImage = {
   configs: new Map(),
   acls: AclSet.EMPTY,
   quotas: new Map(),
+  tokens: new Map(),
   credentials: new Map(),
   nextProducerId: 0,
 };

@@ -32,6 +32,7 @@ export function diffImages(before: ClusterImage, after: ClusterImage): ClusterDe
     configs: diffConfigs(before, after),
     acls: diffAcls(before, after),
     quotas: diffQuotas(before, after),
+    tokens: diffTokens(before, after),
     credentials: diffCredentials(before, after),
     producerIdsChanged: before.nextProducerId !== after.nextProducerId,
     copies: { images: 0, topicShards: 0, topics: 0 },
@@ -70,6 +71,12 @@ function diffQuotas({ quotas: before }: ClusterImage, { quotas: after }: Cluster
   const none: ReadonlyMap<string, number> = new Map();
   return changedKeys(before, after).filter(
     (key) => changedKeys(before.get(key)?.values ?? none, after.get(key)?.values ?? none).length > 0,
+  );
+}
+
+function diffTokens({ tokens: before }: ClusterImage, { tokens: after }: ClusterImage): string[] {
+  return changedKeys(before, after).filter(
+    (id) => before.get(id)?.expiryTimestampMs !== after.get(id)?.expiryTimestampMs,
   );
 }
 

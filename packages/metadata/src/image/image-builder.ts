@@ -33,6 +33,7 @@ import {
   configResourceKey,
   type TopicImage,
 } from './cluster-image.ts';
+import type { DelegationToken } from './delegation-tokens.ts';
 import { MetadataError } from './metadata-error.ts';
 import { type ScramCredential, scramKey } from './scram-credentials.ts';
 
@@ -72,6 +73,8 @@ export class ImageBuilder {
   readonly #aclsChanged: Acl[] = [];
   #quotas: Map<string, ClientQuotas> | undefined;
   readonly #quotasChanged = new Set<string>();
+  #tokens: Map<string, DelegationToken> | undefined;
+  readonly #tokensChanged = new Set<string>();
   #credentials: Map<string, ScramCredential> | undefined;
   readonly #credentialsChanged = new Set<string>();
 
@@ -127,6 +130,12 @@ export class ImageBuilder {
       case 'clientQuota':
         this.#clientQuota(record.value);
         return;
+      case 'delegationToken':
+        this.#token(record.value.tokenId, record.value);
+        return;
+      case 'removeDelegationToken':
+        this.#token(record.value.tokenId, undefined);
+        return;
       case 'scramCredential':
         this.#scramCredential(record.value, record.value);
         return;
@@ -170,6 +179,7 @@ export class ImageBuilder {
       configs: this.#finishConfigs(),
       acls: this.#acls?.finish() ?? this.#base.acls,
       quotas: this.#quotas ?? this.#base.quotas,
+      tokens: this.#tokens ?? this.#base.tokens,
       credentials: this.#credentials ?? this.#base.credentials,
       nextProducerId: this.#nextProducerId,
     };
@@ -183,6 +193,7 @@ export class ImageBuilder {
       configs: [...this.#configsChanged.values()].map(({ resource }) => resource),
       acls: this.#aclsChanged,
       quotas: [...this.#quotasChanged],
+      tokens: [...this.#tokensChanged],
       credentials: [...this.#credentialsChanged],
       producerIdsChanged: image.nextProducerId !== this.#base.nextProducerId,
       copies: { images: 1, topicShards, topics: this.#topicEdits.size },
@@ -332,6 +343,13 @@ export class ImageBuilder {
     if (values.size === 0) this.#quotas.delete(key);
     else this.#quotas.set(key, { entity, values });
     this.#quotasChanged.add(key);
+  }
+
+  #token(tokenId: string, token: DelegationToken | undefined): void {
+    this.#tokens ??= new Map(this.#base.tokens);
+    if (token === undefined) this.#tokens.delete(tokenId);
+    else this.#tokens.set(tokenId, token);
+    this.#tokensChanged.add(tokenId);
   }
 
   #scramCredential(of: RemoveScramCredentialRecord, credential: ScramCredential | undefined): void {

@@ -12,6 +12,7 @@
  *     feature/NAME             featureLevel
  *     quota/ENTITY             the entity's clientQuota records
  *     scram/MECHANISM/USER     scramCredential
+ *     token/ID                 delegationToken
  *     topic/ID                 topic
  *     topic/ID/NUMBER          partition; sorted after its topic
  */
@@ -23,6 +24,7 @@ import type { PartitionState } from '../partition/partition-state.ts';
 import { decodeBatch, encodeBatch } from './apply-batch.ts';
 import type { ClusterDelta } from './cluster-delta.ts';
 import { type ClusterImage, configResourceKey, EMPTY_IMAGE, type TopicImage } from './cluster-image.ts';
+import { tokenRecord } from './delegation-tokens.ts';
 import { type BatchPosition, ImageBuilder } from './image-builder.ts';
 import {
   brokerRecords,
@@ -89,6 +91,7 @@ export class MetadataStore {
     for (const configs of image.configs.values()) putConfigs(image, configResourceKey(configs), changes);
     for (const acl of image.acls.values()) putAcl(image, acl, changes);
     for (const key of image.quotas.keys()) putQuotas(image, key, changes);
+    for (const id of image.tokens.keys()) putToken(image, id, changes);
     for (const key of image.credentials.keys()) putCredential(image, key, changes);
     for (const topic of image.topics.values()) {
       putTopic(topic, changes);
@@ -142,6 +145,7 @@ function deltaChanges(delta: ClusterDelta, image: ClusterImage, changes: Changes
   for (const resource of delta.configs) putConfigs(image, configResourceKey(resource), changes);
   for (const acl of delta.acls) putAcl(image, acl, changes);
   for (const key of delta.quotas) putQuotas(image, key, changes);
+  for (const id of delta.tokens) putToken(image, id, changes);
   for (const key of delta.credentials) putCredential(image, key, changes);
   for (const topic of delta.topicsCreated) putTopic(topic, changes);
   for (const { after } of delta.partitions) putPartition(after, changes);
@@ -179,6 +183,11 @@ function putAcl(image: ClusterImage, value: Acl, changes: Changes): void {
 function putQuotas(image: ClusterImage, key: string, changes: Changes): void {
   const quotas = image.quotas.get(key);
   put(changes, `quota/${key}`, quotas === undefined ? undefined : quotaRecords(quotas));
+}
+
+function putToken(image: ClusterImage, id: string, changes: Changes): void {
+  const token = image.tokens.get(id);
+  put(changes, `token/${id}`, token === undefined ? undefined : [tokenRecord(token)]);
 }
 
 function putCredential(image: ClusterImage, key: string, changes: Changes): void {

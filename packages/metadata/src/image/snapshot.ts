@@ -11,6 +11,7 @@ import { decodeBatch, encodeBatch, METADATA_BATCH_VERSION } from './apply-batch.
 import type { ClientQuotas } from './client-quotas.ts';
 import type { BrokerState, ClusterImage, ConfigsImage } from './cluster-image.ts';
 import { EMPTY_IMAGE } from './cluster-image.ts';
+import { tokenRecord } from './delegation-tokens.ts';
 import { type BatchPosition, ImageBuilder } from './image-builder.ts';
 import { MetadataError } from './metadata-error.ts';
 import type { ScramCredential } from './scram-credentials.ts';
@@ -104,6 +105,7 @@ function* imageToRecords(image: ClusterImage): IterableIterator<MetadataRecord> 
   for (const configs of image.configs.values()) yield* configRecords(configs);
   for (const value of image.acls.values()) yield { record: { kind: 'acl', value } };
   for (const quotas of image.quotas.values()) yield* quotaRecords(quotas);
+  for (const token of image.tokens.values()) yield tokenRecord(token);
   for (const credential of image.credentials.values()) yield scramRecord(credential);
   if (image.nextProducerId > 0) yield producerIdsRecord(image.nextProducerId);
 }
