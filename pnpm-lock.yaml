@@ -24,6 +24,9 @@ catalogs:
     fast-check:
       specifier: ^4.10.0
       version: 4.10.2
+    jose:
+      specifier: ^6.1.0
+      version: 6.3.1
     level:
       specifier: ^10.0.0
       version: 10.0.0
@@ -62,6 +65,9 @@ importers:
       commander:
         specifier: ^14.0.0
         version: 14.0.3
+      jose:
+        specifier: ^6.1.0
+        version: 6.3.1
       level:
         specifier: ^10.0.0
         version: 10.0.0
@@ -340,6 +346,9 @@ importers:
       '@node-rs/crc32':
         specifier: 'catalog:'
         version: 1.10.8
+      jose:
+        specifier: 'catalog:'
+        version: 6.3.1
       level:
         specifier: 'catalog:'
         version: 10.0.0
@@ -1659,6 +1668,9 @@ packages:
     resolution: {integrity: sha512-AC/7JofJvZGrrneWNaEnJeOLUx+JlGt7tNa0wZiRPT4MY1wmfKjt2+6O2p2uz2+skll8OZZmJMNqeke7kKbNgQ==}
     hasBin: true
 
+  jose@6.3.1:
+    resolution: {integrity: sha512-mk93iX+xGxYGLrE4ClUZQ7ejfBIr6BO8ZZJ0/sFHlMAA1lJJRkVTN1eOOf+OWHvX6d0yEAixxyPOE7P6oZhOEg==}
+
   knip@6.44.2:
     resolution: {integrity: sha512-6URO7pnqtOnyvSsXfW6+8C9j1lfcicxUCysXO0RgMtHTZ96HqCXh29op8iabeQW5JeIc8dJWwzSdJVWDokeScQ==}
     engines: {node: ^20.19.0 || >=22.12.0}
@@ -2902,6 +2914,8 @@ snapshots:
   is-fullwidth-code-point@3.0.0: {}
 
   jiti@2.7.0: {}
+
+  jose@6.3.1: {}
 
   knip@6.44.2:
     dependencies:

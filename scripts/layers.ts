@@ -76,6 +76,7 @@ export const ONLY_IN: Readonly<Record<string, { readonly imports: readonly strin
 /** Folders of the broker that both of its APIs use. */
 const BROKER_ROOMS = [
   'service',
+  'authentication',
   'authorization',
   'audit',
   'quotas',
@@ -96,9 +97,11 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
   broker: {
     kafka: BROKER_ROOMS,
     grpc: BROKER_ROOMS,
+    authentication: ['audit', 'quotas'],
     authorization: ['audit'],
     audit: [],
     service: [
+      'authentication',
       'authorization',
       'audit',
       'quotas',

@@ -1,6 +1,7 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
 import { effectiveMinIsr, isReassigning, replicationFactor } from '@moldau/metadata';
 import type { AuditLog } from './audit/audit-log.ts';
+import type { LoginGate } from './authentication/login-gate.ts';
 import type { BrokerCounters, TopicCounters } from './counters.ts';
 import type { DataDirectories } from './directories/data-directories.ts';
 import type { GroupCoordinator } from './groups/group-coordinator.ts';
@@ -22,6 +23,7 @@ export function* brokerSamples(of: {
   readonly transactions: TransactionCoordinator;
   readonly share: ShareGroups;
   readonly audit: AuditLog;
+  readonly logins: LoginGate;
   readonly inFlightBytes: number;
   readonly diskReads: number;
   readonly quotas: ReplicationQuotas;
@@ -71,6 +73,7 @@ export function* brokerSamples(of: {
   yield counter(`${topicMetrics}_replicationbytesin_total`, 'Bytes fetched from leaders', counters.replicationBytesIn);
   yield counter(`${topicMetrics}_replicationbytesout_total`, 'Bytes pushed to followers', counters.replicationBytesOut);
   yield* of.quotas.samples();
+  yield* of.logins.samples();
   yield* of.clientQuotas.samples();
   for (const [topic, each] of replicas.topicCounters()) yield* topicSamples(topicMetrics, topic, each);
   yield counter('moldau_broker_truncations_total', 'Logs truncated to match their leader', counters.truncations);

@@ -23,6 +23,7 @@ import {
 } from '@moldau/metadata';
 import { ReplicaReport } from '@moldau/proto';
 import { AuditLog } from './audit/audit-log.ts';
+import { type Authentication, createAuthentication } from './authentication/authentication.ts';
 import type { MetadataState } from './authorization/access.ts';
 import { Authorizer } from './authorization/authorizer.ts';
 import { pause } from './backoff.ts';
@@ -42,6 +43,7 @@ import type { DataDirectories } from './directories/data-directories.ts';
 import { GroupCoordinator } from './groups/group-coordinator.ts';
 import { GROUP_SETTINGS_DEFAULT } from './groups/group-settings.ts';
 import { offsetsTopic } from './groups/offsets-topic.ts';
+import { CallLogins } from './grpc/call-logins.ts';
 import { grpcHandlers } from './grpc/handlers.ts';
 import { logDirHandlers } from './grpc/log-dir-requests.ts';
 import { shareHandler } from './grpc/share-stream.ts';
@@ -133,6 +135,7 @@ export class Broker {
   readonly #preparation: BatchPreparation;
   readonly #turn: Turn;
   readonly #audit: AuditLog;
+  readonly #authentication: Authentication;
   readonly #authorizer: Authorizer;
   readonly #observer: MetadataObserver;
   readonly #registration: Registration;
@@ -168,6 +171,11 @@ export class Broker {
     this.#turn = new Turn(ports.timers, ports.stopProcess);
     this.#recurring = new Recurring(ports);
     this.#audit = new AuditLog(ports.clock, ports.auditLogger ?? logger);
+    this.#authentication = createAuthentication(ports, config.authentication, {
+      audit: this.#audit,
+      image: () => this.#observer.image,
+      isCurrent: () => this.#metadataState() !== 'behind',
+    });
     this.#authorizer = new Authorizer(config.authorizer, {
       audit: this.#audit,
       image: () => this.#observer.image,
@@ -306,11 +314,12 @@ export class Broker {
     for (const directory of this.#opened.directories.opened) {
       if (directory.isOffline) this.directoryFailed(directory, directory.failure);
     }
-    const { listenAddress, listenerName = 'grpc', advertisedAddress } = this.#config;
+    const { listenAddress, listenerName = 'grpc', advertisedAddress, sasl } = this.#config;
     const services = this.#services();
     this.#listener = await this.#ports.rpc.listen({
       address: listenAddress,
       listener: listenerName,
+      authenticate: sasl && new CallLogins(this.#authentication, sasl).authenticate,
       onDenied: ({ path, ...caller }) =>
         this.#audit.record({ ...caller, action: path, outcome: 'denied', reason: 'is not a node' }),
       handlers: [
@@ -609,6 +618,7 @@ export class Broker {
   #services(): Services {
     return {
       requests: this.#requestContext(),
+      authentication: this.#authentication,
       authorizer: this.#authorizer,
       audit: this.#audit,
       inFlight: this.#inFlight,
@@ -709,6 +719,7 @@ export class Broker {
       transactions: this.transactions,
       share: this.share,
       audit: this.#audit,
+      logins: this.#authentication.gate,
       inFlightBytes: this.#inFlight.bytes,
       diskReads: this.#diskReads.count,
       quotas: this.#quotas,

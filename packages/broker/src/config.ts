@@ -1,5 +1,6 @@
 import type { ClusterId, NodeId, PlantedBugs } from '@moldau/base';
 import type { LogDirectoryConfig, LogObserver } from '@moldau/log';
+import type { AuthenticationSettings, SaslConfig } from './authentication/authentication-settings.ts';
 import type { AuthorizerSettings } from './authorization/policy.ts';
 import type { TransactionPartitions } from './coordinator/transaction-partitions.ts';
 import type { GroupSettings } from './groups/group-settings.ts';
@@ -16,6 +17,8 @@ export interface KafkaListenerConfig {
   readonly listenAddress: string;
   /** What these clients dial, `host:port`. Default: what was listened on. */
   readonly advertisedAddress?: string;
+  /** Default: clients do not log in. */
+  readonly sasl?: SaslConfig | undefined;
 }
 
 export interface KafkaListenersConfig {
@@ -43,6 +46,10 @@ export interface BrokerConfig {
   readonly listenerName?: string;
   /** `host:port` that other nodes and gRPC clients connect to. Default: the listen address. */
   readonly advertisedAddress?: string;
+  /** How gRPC clients log in. Default: they do not. */
+  readonly sasl?: SaslConfig | undefined;
+  /** Overrides of the defaults for logins and delegation tokens. */
+  readonly authentication?: Partial<AuthenticationSettings>;
   /** Listens for Kafka clients. Default: it does not, and does not exist for them. */
   readonly kafka?: KafkaListenersConfig;
   /** gRPC addresses of some quorum nodes; the others are learnt from them. At least one. */

@@ -1,3 +1,4 @@
+export type { AuthenticationSettings, SaslConfig } from './authentication/authentication-settings.ts';
 export type { AuthorizerSettings } from './authorization/policy.ts';
 export { Broker } from './broker.ts';
 export type { BrokerHealthFact } from './broker-health.ts';

@@ -82,15 +82,15 @@ describe('client limit', () => {
   test('a changed quota is in force with the next look', () => {
     let image = quotas([[{ 'client-id': 'c' }, { producer_byte_rate: 1 }]]);
     const table = new LimitTable(() => image);
-    expect(table.ofClient('producer_byte_rate', 'c')?.perSecond).toBe(1);
-    expect(table.ofClient('producer_byte_rate', 'd')).toBe(undefined);
+    expect(table.ofClient('producer_byte_rate', { principal: 'User:ANONYMOUS', clientId: 'c' })?.perSecond).toBe(1);
+    expect(table.ofClient('producer_byte_rate', { principal: 'User:ANONYMOUS', clientId: 'd' })).toBe(undefined);
     expect(table.limitsTime).toBe(false);
     image = quotas([[{ user: 'ANONYMOUS' }, { producer_byte_rate: 2, request_percentage: 3 }]]);
-    expect(table.ofClient('producer_byte_rate', 'c')?.perSecond).toBe(2);
-    expect(table.ofClient('producer_byte_rate', 'd')?.perSecond).toBe(2);
+    expect(table.ofClient('producer_byte_rate', { principal: 'User:ANONYMOUS', clientId: 'c' })?.perSecond).toBe(2);
+    expect(table.ofClient('producer_byte_rate', { principal: 'User:ANONYMOUS', clientId: 'd' })?.perSecond).toBe(2);
     expect(table.limitsTime).toBe(true);
     image = new Map();
-    expect(table.ofClient('producer_byte_rate', 'c')).toBe(undefined);
+    expect(table.ofClient('producer_byte_rate', { principal: 'User:ANONYMOUS', clientId: 'c' })).toBe(undefined);
   });
 
   test('quotas of IP addresses: an own one counts before the default, in any spelling', () => {

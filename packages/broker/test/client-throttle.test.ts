@@ -3,6 +3,8 @@ import { type ClientQuotas, quotaEntityKey } from '@moldau/metadata';
 import { describe, expect, test } from 'vitest';
 import { ClientQuotaManager } from '../src/quotas/client-quota-manager.ts';
 
+const CLIENT = { principal: 'User:ann', clientId: 'c' };
+
 /** The time advances when the test says so. */
 class Ports {
   nowMs = 5000;
@@ -53,7 +55,7 @@ function opened() {
 describe('client throttle', () => {
   test('the time of requests is counted in percent, and a client waits for at most one second', () => {
     const { ports, steps, throttle } = opened();
-    const work = (ms: number) => throttle.timed('c', () => ports.pass(ms));
+    const work = (ms: number) => throttle.timed(CLIENT, () => ports.pass(ms));
     work(10_000);
     expect(throttle.leftMs).toBe(0);
     ports.set('request_percentage', 5);
@@ -72,26 +74,26 @@ describe('client throttle', () => {
   test('a pause may last longer than a timer', () => {
     const { ports, steps, throttle } = opened();
     ports.set('producer_byte_rate', 1);
-    throttle.charge('producer_byte_rate', 'c', 10 + 40 * 3600);
+    throttle.charge('producer_byte_rate', CLIENT, 10 + 40 * 3600);
     expect(throttle.leftMs).toBe(40 * 3_600_000);
     for (let hour = 1; hour < 40; hour++) ports.pass(3_600_000);
     expect([steps, throttle.leftMs]).toEqual([[true], 3_600_000]);
     ports.pass(3_600_000);
     expect([steps, throttle.isPaused]).toEqual([[true, false], false]);
-    throttle.charge('producer_byte_rate', 'c', 1e14);
+    throttle.charge('producer_byte_rate', CLIENT, 1e14);
     expect(throttle.leftMs).toBe(2 ** 31 - 1);
   });
 
   test('a new connection shares the wait of the last one, unless the quota has changed', () => {
     const { ports, manager, throttle } = opened();
     ports.set('producer_byte_rate', 1);
-    throttle.charge('producer_byte_rate', 'c', 1010);
+    throttle.charge('producer_byte_rate', CLIENT, 1010);
     throttle.close();
     expect(ports.timerCount).toBe(0);
     ports.pass(60_000);
     const leftMs = (clientId: string): number => {
       const next = manager.open(() => undefined);
-      next.inherit('producer_byte_rate', clientId);
+      next.inherit('producer_byte_rate', { ...CLIENT, clientId });
       return next.leftMs;
     };
     expect([leftMs('c'), leftMs('other')]).toEqual([940_000, 0]);
@@ -103,7 +105,7 @@ describe('client throttle', () => {
     const { ports, steps, throttle } = opened();
     ports.set('producer_byte_rate', 1);
     throttle.close();
-    throttle.charge('producer_byte_rate', 'c', 1000);
+    throttle.charge('producer_byte_rate', CLIENT, 1000);
     expect([steps, ports.timerCount]).toEqual([[], 0]);
   });
 });

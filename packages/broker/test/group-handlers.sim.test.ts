@@ -63,6 +63,8 @@ class TestClient {
     const call = {
       apiVersion,
       ...who,
+      isToken: false,
+      sasl: undefined,
       requestBytes: frame.length,
       throttle: new ClientQuotaManager(this.#world.client, () => new Map()).open(() => undefined),
       hold: () => undefined,

@@ -1,4 +1,3 @@
-export { CONNECTION_LIMITS, ConnectionCount, type ConnectionLimits } from './connection-limit.ts';
 export { JwksTokenVerifier } from './jwks-token-verifier.ts';
 export { openLevelStore } from './level-store.ts';
 export { LogOutput, type LogOutputOptions } from './log-output.ts';

@@ -99,6 +99,7 @@ export {
 } from './message/response.ts';
 export { type StoredValue, storedValue } from './message/stored-value.ts';
 export * from './sasl/authorization.ts';
+export * from './sasl/bare-frame.ts';
 export * from './sasl/mechanisms.ts';
 export * from './sasl/oauth-bearer.ts';
 export * from './sasl/plain.ts';

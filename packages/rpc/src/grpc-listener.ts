@@ -14,6 +14,8 @@ import {
   assert,
   type Caller,
   type Clock,
+  ConnectionCount,
+  type ConnectionLimits,
   dialAddress,
   formatAddress,
   InvariantError,
@@ -27,7 +29,7 @@ import {
   type RpcListener,
   type RpcListenOptions,
 } from '@moldau/base';
-import { ConnectionCount, type ConnectionLimits, TlsAcceptor, type TlsListenerOptions } from '@moldau/host';
+import { TlsAcceptor, type TlsListenerOptions } from '@moldau/host';
 import { Admission } from './admission.ts';
 import { failedStatus, requestErrorStatus } from './close-reason.ts';
 import { CLIENT_ID_HEADER } from './grpc-channel.ts';

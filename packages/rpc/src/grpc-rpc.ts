@@ -9,7 +9,8 @@ import type {
   RpcListenOptions,
   TlsClientOptions,
 } from '@moldau/base';
-import { CONNECTION_LIMITS, type ConnectionLimits, TlsDialer, type TlsListenerOptions } from '@moldau/host';
+import { CONNECTION_LIMITS, type ConnectionLimits } from '@moldau/base';
+import { TlsDialer, type TlsListenerOptions } from '@moldau/host';
 import { GrpcChannel } from './grpc-channel.ts';
 import { GrpcListener } from './grpc-listener.ts';
 import { probeAddress } from './probe.ts';

@@ -7,6 +7,7 @@ import { givenNodeConfigs, groupSettings, shareSettings, transactionSettings } f
 import type { ListenerConfig, Role } from './listeners.ts';
 import type { NodeConfig } from './node-config.ts';
 import type { RunningRole } from './running-role.ts';
+import { authenticationSettings, type SaslPorts, saslConfig } from './sasl-settings.ts';
 import { formatAddress } from './settings/address.ts';
 import { ConfigError } from './settings/setting.ts';
 
@@ -27,7 +28,7 @@ export async function startRoles(config: NodeConfig, ports: Ports, running: Runn
   }
   if (config.roles.has('broker')) {
     const [{ start }, { DirectoryRefusedError }] = await Promise.all([import('@moldau/broker'), import('@moldau/log')]);
-    running.push(await refusedAsConfig(start(ports, brokerConfig(config)), DirectoryRefusedError));
+    running.push(await refusedAsConfig(start(ports, brokerConfig(config, ports)), DirectoryRefusedError));
   }
 }
 
@@ -64,7 +65,7 @@ export function controllerConfig(config: NodeConfig): ControllerConfig {
 }
 
 /** Returns the configuration of the broker of a node. */
-export function brokerConfig(config: NodeConfig): BrokerConfig {
+export function brokerConfig(config: NodeConfig, ports: SaslPorts): BrokerConfig {
   const { settings, clusterId, rack, host } = config;
   return {
     nodeId: config.nodeId,
@@ -72,10 +73,12 @@ export function brokerConfig(config: NodeConfig): BrokerConfig {
     logDirectories: config.logDirs,
     metadataDirectory: path.join(config.nodeDir, 'metadata'),
     ...addresses(listenerOf(config, 'broker')),
-    ...(config.listeners.kafka.length > 0 && { kafka: kafkaListeners(config) }),
+    ...(config.listeners.kafka.length > 0 && { kafka: kafkaListeners(config, ports) }),
     controllers: config.voters.map(({ address }) => address),
     ...(rack !== undefined && { rack }),
     ...(host !== undefined && { host }),
+    sasl: saslConfig(settings, listenerOf(config, 'broker'), ports),
+    authentication: authenticationSettings(settings),
     authorizer: authorizerSettings(settings),
     groups: groupSettings(settings),
     transactions: transactionSettings(settings),
@@ -90,14 +93,21 @@ export function brokerConfig(config: NodeConfig): BrokerConfig {
   };
 }
 
-function kafkaListeners({ settings, listeners }: NodeConfig): KafkaListenersConfig {
+function kafkaListeners({ settings, listeners }: NodeConfig, ports: SaslPorts): KafkaListenersConfig {
   const limits = {
     frameBytesMax: settings.integer('socket.request.max.bytes'),
     connectionsMax: settings.integer('max.connections'),
     connectionsPerAddressMax: settings.integer('max.connections.per.ip'),
     idleMs: settings.integer('connections.max.idle.ms'),
   };
-  return { listeners: listeners.kafka.map((each) => ({ name: each.name, ...addresses(each) })), limits };
+  return {
+    listeners: listeners.kafka.map((each) => ({
+      name: each.name,
+      ...addresses(each),
+      sasl: saslConfig(settings, each, ports),
+    })),
+    limits,
+  };
 }
 
 function addresses({ listen, advertised }: ListenerConfig): { listenAddress: string; advertisedAddress?: string } {

@@ -13,6 +13,7 @@ import type { Access } from '../authorization/access.ts';
 import { type StreamReads, takeNext } from '../partition/disk-reads.ts';
 import { LogCursor } from '../partition/log-cursor.ts';
 import type { Partition, PartitionReader } from '../partition/partition.ts';
+import type { QuotaClient } from '../quotas/client-limit.ts';
 import type { ClientQuotaManager } from '../quotas/client-quota-manager.ts';
 import type { ClientThrottle } from '../quotas/client-throttle.ts';
 import { type FetchRefusal, interruption, readableEnd, readFault, startFetch } from '../service/fetch.ts';
@@ -82,7 +83,7 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
   readonly #context: RequestContext;
   readonly #access: Access;
   readonly #stream: RpcStream<FetchResponse>;
-  readonly #clientId: string;
+  readonly #client: QuotaClient;
   readonly #quotas: ClientQuotaManager;
   readonly #throttle: ClientThrottle;
   readonly #subscriptions = new Map<number, FetchSubscription>();
@@ -95,14 +96,13 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
   #closed = false;
 
   constructor({ requests, quotas, authorizer }: Services, stream: RpcStream<FetchResponse>, call: RpcContext) {
-    const { clientId } = call;
     this.#access = authorizer.admitStream(call);
     this.#context = requests;
     this.#stream = stream;
-    this.#clientId = clientId;
+    this.#client = call;
     this.#quotas = quotas;
     this.#throttle = quotas.open(() => requests.turn.send(this));
-    this.#throttle.inherit('consumer_byte_rate', clientId);
+    this.#throttle.inherit('consumer_byte_rate', call);
     this.#reads = requests.diskReads.open((subscription) => this.dirty(subscription));
   }
 
@@ -166,7 +166,7 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
     else this.#reads.stall();
     if (!isReady) return;
     const pushes = this.#ends.splice(0, ENDS_PER_MESSAGE_MAX);
-    if (!this.#throttle.isPaused) this.#throttle.timed(this.#clientId, () => this.#takeDirty(pushes));
+    if (!this.#throttle.isPaused) this.#throttle.timed(this.#client, () => this.#takeDirty(pushes));
     if (pushes.length > 0) this.#stream.send({ pushes });
     // The message contains a copy.
     for (const read of this.#taken.splice(0)) read.release();
@@ -180,7 +180,7 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
 
   /** Takes the next records of the subscriptions that may have some, up to the size of a message. */
   #takeDirty(pushes: FetchPush[]): void {
-    const bytesMax = Math.min(PUSH_BYTES_MAX, this.#quotas.responseBytesMax(this.#clientId));
+    const bytesMax = Math.min(PUSH_BYTES_MAX, this.#quotas.responseBytesMax(this.#client));
     let bytes = 0;
     for (const subscription of [...this.#dirty]) {
       if (bytes >= bytesMax) break;
@@ -188,7 +188,7 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
       if (subscription.creditBytes > 0)
         bytes += this.#take(subscription, Math.min(bytesMax - bytes, subscription.creditBytes), pushes);
     }
-    if (bytes > 0) this.#throttle.charge('consumer_byte_rate', this.#clientId, bytes);
+    if (bytes > 0) this.#throttle.charge('consumer_byte_rate', this.#client, bytes);
   }
 
   #subscribe(request: FetchSubscribe): Ended | undefined {

@@ -1,5 +1,6 @@
 import { RequestError, type RpcHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
+import type { QuotaClient } from '../quotas/client-limit.ts';
 import {
   forwardAddVoter,
   forwardAlterClientQuotas,
@@ -28,7 +29,7 @@ export function forwardedHandlers(services: Services): RpcHandler[] {
     forward: Forward<Request, Response>,
   ): RpcHandler =>
     unaryHandler(method, async (request, call) => {
-      const charge = (cost: number): void => chargeMutations(services, call.clientId, cost);
+      const charge = (cost: number): void => chargeMutations(services, call, cost);
       return await forward({ services, access: services.authorizer.admit(call), charge }, request);
     });
   return [
@@ -50,13 +51,13 @@ export function forwardedHandlers(services: Services): RpcHandler[] {
 }
 
 /** @throws RequestError while the client exceeds its `controller_mutation_rate` */
-function chargeMutations({ quotas }: Pick<Services, 'quotas'>, clientId: string, cost: number): void {
+function chargeMutations({ quotas }: Pick<Services, 'quotas'>, client: QuotaClient, cost: number): void {
   if (cost === 0) return;
   const key = 'controller_mutation_rate';
-  const delayMs = quotas.delayMs(key, clientId);
+  const delayMs = quotas.delayMs(key, client);
   if (delayMs > 0) {
     const message = `the client exceeds its quota ${key}; nothing was changed; try again in ${delayMs} ms`;
     throw new RequestError('THROTTLING_QUOTA_EXCEEDED', message);
   }
-  quotas.charge(key, clientId, cost);
+  quotas.charge(key, client, cost);
 }

@@ -12,6 +12,7 @@ import {
 import { ApiService, type ProduceItem, type ProduceRequest, type ProduceResponse, ProduceResult } from '@moldau/proto';
 import type { Access } from '../authorization/access.ts';
 import type { Partition, ProduceWait } from '../partition/partition.ts';
+import type { QuotaClient } from '../quotas/client-limit.ts';
 import type { ClientThrottle } from '../quotas/client-throttle.ts';
 import type { ConnectionBytes } from '../service/in-flight-bytes.ts';
 import { leaderInstead } from '../service/leadership.ts';
@@ -50,7 +51,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
   readonly #context: RequestContext;
   readonly #access: Access;
   readonly #stream: RpcStream<ProduceResponse>;
-  readonly #clientId: string;
+  readonly #client: QuotaClient;
   readonly #inFlight: ConnectionBytes;
   readonly #throttle: ClientThrottle;
   /** Whether too many bytes are in flight. */
@@ -64,15 +65,14 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
     stream: RpcStream<ProduceResponse>,
     call: RpcContext,
   ) {
-    const { clientId } = call;
     this.#access = authorizer.admitStream(call);
     this.#context = requests;
     this.#stream = stream;
-    this.#clientId = clientId;
+    this.#client = call;
     this.#inFlight = inFlight.open({ pause: () => this.#hold(true), resume: () => this.#hold(false) });
     this.#throttle = quotas.open(() => this.#steer());
     // A producer opens a new stream when the old one was paused for longer than its timeout.
-    this.#throttle.inherit('producer_byte_rate', clientId);
+    this.#throttle.inherit('producer_byte_rate', call);
   }
 
   onMessage(request: ProduceRequest, memory: Uint8Array): void {
@@ -80,11 +80,11 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
       this.#stream.close({ code: 'failed', message: `send at most ${ITEMS_PER_MESSAGE_MAX} batches at once` });
       return;
     }
-    this.#throttle.charge('producer_byte_rate', this.#clientId, memory.length);
+    this.#throttle.charge('producer_byte_rate', this.#client, memory.length);
     // Each log gets its own copy, which it can release. Otherwise the batches of several logs would keep the whole
     // message in memory. slice() is not enough: for a Buffer it returns a view, and the memory of the message is
     // released below.
-    this.#throttle.timed(this.#clientId, () => {
+    this.#throttle.timed(this.#client, () => {
       for (const item of request.items) this.#produce({ ...item, records: new Uint8Array(item.records) });
     });
     release(memory);

@@ -59,7 +59,7 @@ export async function orRefusal<Response>(response: Promise<Response>): Promise<
  */
 export function mutationRefusal(call: KafkaCall, cost: number, strictFromVersion: number): RequestError | undefined {
   const isStrict = call.apiVersion >= strictFromVersion;
-  if (cost === 0 || call.throttle.allowsMutations(call.clientId, cost, { isStrict })) return undefined;
+  if (cost === 0 || call.throttle.allowsMutations(call, cost, { isStrict })) return undefined;
   const message = 'The client exceeds its quota controller_mutation_rate. Nothing was changed. Try again later.';
   return new RequestError('THROTTLING_QUOTA_EXCEEDED', message);
 }

@@ -38,7 +38,7 @@ async function create(
   const topics = wanted.map((name) => NewTopic.create({ name, partitions: -1, replicationFactor: -1 }));
   const request = CreateTopicsRequest.create({ topics });
   // The response has no place for a refusal, so the client waits after the creation.
-  call.throttle.allowsMutations(call.clientId, costOfCreation(context.requests.image(), request), { isStrict: false });
+  call.throttle.allowsMutations(call, costOfCreation(context.requests.image(), request), { isStrict: false });
   try {
     const created = await forwardCreateTopics({ services: context, access }, request);
     await awaitServed(context, wanted);

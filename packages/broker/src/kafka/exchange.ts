@@ -3,6 +3,9 @@ import type { ClientThrottle } from '../quotas/client-throttle.ts';
 import type { ConnectionBytes } from '../service/in-flight-bytes.ts';
 import type { KafkaCounters } from './kafka-counters.ts';
 import type { KafkaCall } from './kafka-handler.ts';
+import type { SaslSession } from './sasl-session.ts';
+
+type Connection = Pick<KafkaCall, 'principal' | 'sasl' | 'disconnect' | 'whenDisconnected'>;
 
 /** One request of a connection, until the socket has taken the last byte of its response. */
 export class Exchange implements KafkaCall {
@@ -11,14 +14,16 @@ export class Exchange implements KafkaCall {
   readonly clientId: string;
   readonly peer: string;
   readonly listener: string;
-  readonly principal = 'User:ANONYMOUS';
+  readonly principal: string;
+  readonly isToken: boolean;
+  readonly sasl: SaslSession | undefined;
   /** Time at which the last byte of the request arrived, in ms. */
   readonly startedMs: number;
   readonly requestBytes: number;
   readonly throttle: ClientThrottle;
   readonly #counters: KafkaCounters;
   #frame: Uint8Array | undefined;
-  readonly #connection: Pick<KafkaCall, 'disconnect' | 'whenDisconnected'>;
+  readonly #connection: Connection;
   readonly #inFlight: ConnectionBytes;
   #parts: readonly Uint8Array[] | undefined;
   #bytes = 0;
@@ -29,7 +34,7 @@ export class Exchange implements KafkaCall {
   readonly #onSent: (() => void)[] = [];
 
   constructor(
-    connection: Pick<KafkaCall, 'disconnect' | 'whenDisconnected'>,
+    connection: Connection,
     inFlight: ConnectionBytes,
     of: {
       readonly correlationId: number;
@@ -50,6 +55,9 @@ export class Exchange implements KafkaCall {
     this.clientId = of.clientId;
     this.peer = of.peer;
     this.listener = of.listener;
+    this.principal = connection.principal;
+    this.sasl = connection.sasl;
+    this.isToken = connection.sasl?.identity?.isToken ?? false;
     this.startedMs = of.startedMs;
     this.requestBytes = of.frame.length;
     this.throttle = of.throttle;

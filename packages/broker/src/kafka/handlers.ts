@@ -5,6 +5,7 @@ import { fetchHandler } from './handlers/01-fetch.ts';
 import { listOffsetsHandler } from './handlers/02-list-offsets.ts';
 import { metadataHandler } from './handlers/03-metadata.ts';
 import { findCoordinatorHandler } from './handlers/10-find-coordinator.ts';
+import { saslHandshakeHandler } from './handlers/17-sasl-handshake.ts';
 import { apiVersionsHandler } from './handlers/18-api-versions.ts';
 import { createTopicsHandler } from './handlers/19-create-topics.ts';
 import { deleteTopicsHandler } from './handlers/20-delete-topics.ts';
@@ -17,6 +18,7 @@ import { deleteAclsHandler } from './handlers/31-delete-acls.ts';
 import { describeConfigsHandler } from './handlers/32-describe-configs.ts';
 import { alterConfigsHandler } from './handlers/33-alter-configs.ts';
 import { describeLogDirsHandler } from './handlers/35-describe-log-dirs.ts';
+import { saslAuthenticateHandler } from './handlers/36-sasl-authenticate.ts';
 import { createPartitionsHandler } from './handlers/37-create-partitions.ts';
 import { electLeadersHandler } from './handlers/43-elect-leaders.ts';
 import { incrementalAlterConfigsHandler } from './handlers/44-incremental-alter-configs.ts';
@@ -39,6 +41,7 @@ import { addRaftVoterHandler } from './handlers/80-add-raft-voter.ts';
 import { removeRaftVoterHandler } from './handlers/81-remove-raft-voter.ts';
 import { groupHandlers } from './handlers/group-handlers.ts';
 import { shareOffsetHandlers } from './handlers/share-offset-handlers.ts';
+import { tokenHandlers } from './handlers/token-handlers.ts';
 import { transactionHandlers } from './handlers/transaction-handlers.ts';
 import type { KafkaContext } from './kafka-context.ts';
 import type { KafkaHandler, KafkaInterceptor } from './kafka-handler.ts';
@@ -73,6 +76,9 @@ function handlersOf(context: KafkaContext): KafkaHandler[] {
     alterClientQuotasHandler(context),
     describeUserScramCredentialsHandler(context),
     alterUserScramCredentialsHandler(context),
+    saslHandshakeHandler(),
+    saslAuthenticateHandler(),
+    ...tokenHandlers(context),
     describeQuorumHandler(context),
     updateFeaturesHandler(context),
     describeClusterHandler(context),

@@ -1,4 +1,5 @@
 import {
+  ANONYMOUS_PRINCIPAL,
   type ByteStream,
   type ByteStreamEvents,
   type Clock,
@@ -10,11 +11,15 @@ import {
   type Api,
   decodeRequest,
   encodeApiVersionsFallback,
+  encodeBareFrame,
   encodeResponse,
   FrameSplitter,
   openRequest,
+  type RequestHeader,
   type ResponseInput,
 } from '@moldau/protocol';
+import type { Authentication } from '../authentication/authentication.ts';
+import type { SaslConfig } from '../authentication/authentication-settings.ts';
 import type { ClientQuotaManager } from '../quotas/client-quota-manager.ts';
 import type { ClientThrottle } from '../quotas/client-throttle.ts';
 import type { ConnectionBytes, InFlightBytes } from '../service/in-flight-bytes.ts';
@@ -25,6 +30,7 @@ import type { KafkaCounters } from './kafka-counters.ts';
 import type { KafkaHandler } from './kafka-handler.ts';
 import type { KafkaLimits } from './kafka-limits.ts';
 import { OutgoingBytes } from './outgoing-bytes.ts';
+import { SaslSession } from './sasl-session.ts';
 
 // One client connection. Requests are processed concurrently in the order of arrival, and answered in that order. No
 // further requests and bytes are read while a limit is reached: unanswered requests, bytes in flight, unsent responses,
@@ -52,10 +58,15 @@ const UNSENT_BYTES_MAX = 1024 * 1024;
 const WRITE_BYTES = 1024 * 1024;
 /** Memory that a waiting request takes besides its bytes. */
 const EXCHANGE_BYTES = 1024;
+/** Requests before the first login. Clients need five: ApiVersions twice, the handshake, and two messages. */
+const LOGIN_REQUESTS_MAX = 10;
 
 /** Context that all connections share. */
 export interface KafkaConnectionContext {
   readonly listener: string;
+  /** Undefined: the listener has no SASL. */
+  readonly sasl: SaslConfig | undefined;
+  readonly authentication: Authentication;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly turn: Turn;
@@ -66,12 +77,14 @@ export interface KafkaConnectionContext {
   readonly apis: KafkaApis;
   /** Called with the change in the number of bytes held for an incomplete request. */
   readonly unfinished: (bytes: number) => void;
+  readonly loggedIn: (connection: KafkaConnection) => void;
   readonly closed: (connection: KafkaConnection) => void;
   readonly stopProcess: (reason: unknown) => void;
 }
 
 export class KafkaConnection implements ByteStreamEvents, TurnTask {
   queued = false;
+  readonly sasl: SaslSession | undefined;
   readonly #context: KafkaConnectionContext;
   readonly #stream: ByteStream;
   readonly #splitter: FrameSplitter;
@@ -88,6 +101,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
   #requests = 0;
   #heardMs: number;
   #endingMs = 0;
+  #loginDeadlineMs: number;
   /** Time since which the peer has not read anything. */
   #stalledMs: number | undefined;
   /** State of an incomplete frame when it last made progress, and the time of that. */
@@ -97,9 +111,17 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
   constructor(context: KafkaConnectionContext, stream: ByteStream) {
     this.#context = context;
     this.#stream = stream;
-    this.#splitter = new FrameSplitter(context.limits.frameBytesMax);
+    const { sasl: config, authentication, counters, limits } = context;
+    const { messageBytesMax, timeoutMs } = authentication.settings;
+    this.#splitter = new FrameSplitter(config === undefined ? limits.frameBytesMax : messageBytesMax);
+    const loggedIn = (): void => {
+      this.#splitter.frameBytesMax = limits.frameBytesMax;
+      context.loggedIn(this);
+    };
+    this.sasl = config && new SaslSession({ authentication, config, counters, peer: stream.peer, loggedIn });
     this.#openedMs = context.clock.nowMs();
     this.#heardMs = this.#openedMs;
+    this.#loginDeadlineMs = this.#openedMs + timeoutMs;
     this.#inFlight = context.inFlight.open({
       pause: () => {
         this.#isHeld = true;
@@ -118,6 +140,18 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
 
   get peer(): string {
     return this.#stream.peer;
+  }
+
+  /** On a SASL listener a certificate does not count, as in Kafka. */
+  get principal(): string {
+    return (
+      (this.sasl === undefined ? this.#stream.certificatePrincipal : this.sasl.identity?.principal) ??
+      ANONYMOUS_PRINCIPAL
+    );
+  }
+
+  get #awaitsLogin(): boolean {
+    return this.sasl !== undefined && this.sasl.identity === undefined;
   }
 
   /** Bytes held for an incomplete frame. */
@@ -171,6 +205,8 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
     if (this.#state !== 'open') return;
     if (this.#stalledMs !== undefined && nowMs - this.#stalledMs >= limits.writeStallMs) {
       this.cut('the client does not read its responses');
+    } else if (this.#awaitsLogin && nowMs >= this.#loginDeadlineMs) {
+      this.cut('the client did not log in within connection.authentication.timeout.ms');
     } else if (this.#requests === 0 && nowMs - this.#openedMs >= limits.firstRequestMs) {
       this.cut('the client sent no request');
     } else if (this.#isFrameStalled(nowMs)) {
@@ -183,6 +219,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
 
   /** Delays the first request of a connection that was opened too early. */
   delay(waitMs: number): void {
+    this.#loginDeadlineMs += waitMs;
     this.#throttle.wait(waitMs);
   }
 
@@ -198,14 +235,16 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
       const frame = this.#nextFrame();
       if (frame === undefined) break;
       this.#requests++;
-      this.#serve(frame);
+      if (this.#awaitsLogin && this.#requests > LOGIN_REQUESTS_MAX) this.#refuse('too many requests before the login');
+      else if (this.sasl?.expectsBareFrame) this.#serveBare(this.sasl, frame);
+      else this.#serve(frame);
     }
     this.#unfinished(this.#state === 'open' ? this.#splitter.heldBytes : 0);
     this.#steer();
   }
 
   #mayTake(): boolean {
-    if (this.#state !== 'open' || this.#isHeld || this.#throttle.isPaused) return false;
+    if (this.#state !== 'open' || this.#isHeld || this.#throttle.isPaused || this.sasl?.stopsReading) return false;
     const { count, bytes } = this.#outgoing;
     return this.#exchanges.length + count < EXCHANGES_MAX && bytes < UNSENT_BYTES_MAX;
   }
@@ -231,6 +270,37 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
       this.#refuse(`API ${header.apiKey} version ${header.apiVersion} is not supported`);
       return;
     }
+    const objection =
+      opened.kind === 'request' ? this.sasl?.objection(opened.api, this.#context.clock.nowMs()) : undefined;
+    if (objection !== undefined) {
+      this.disconnect(objection);
+      return;
+    }
+    const exchange = this.#begin(header, frame);
+    if (opened.kind === 'unserved-api-versions') {
+      this.#context.counters.request('ApiVersions');
+      this.#answered(exchange, encodeApiVersionsFallback(header.correlationId));
+      return;
+    }
+    const { api, body } = opened;
+    this.#context.counters.request(api.name);
+    const request = this.#orRefuse(() => decodeRequest(api, header.apiVersion, body));
+    if (request !== undefined) this.#ask(this.#context.apis.handler(api.key), request, exchange);
+  }
+
+  /** A bare frame cannot carry an error, so a failure only closes the connection. */
+  #serveBare(sasl: SaslSession, frame: Uint8Array): void {
+    const exchange = this.#begin({ correlationId: 0, apiVersion: 0, clientId: null }, frame);
+    sasl
+      .authenticate(frame)
+      .then((answer) => {
+        if (this.#state === 'open')
+          this.#answered(exchange, answer.kind === 'reply' ? encodeBareFrame(answer.authBytes) : []);
+      })
+      .catch(this.#context.stopProcess);
+  }
+
+  #begin(header: Omit<RequestHeader, 'apiKey'>, frame: Uint8Array): Exchange {
     const exchange = new Exchange(this, this.#inFlight, {
       correlationId: header.correlationId,
       apiVersion: header.apiVersion,
@@ -244,20 +314,14 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
     });
     this.#exchanges.push(exchange);
     exchange.hold(frame.length + EXCHANGE_BYTES);
-    if (opened.kind === 'unserved-api-versions') {
-      this.#context.counters.request('ApiVersions');
-      this.#answered(exchange, encodeApiVersionsFallback(header.correlationId));
-      return;
-    }
-    const { api, body } = opened;
-    this.#context.counters.request(api.name);
-    const request = this.#orRefuse(() => decodeRequest(api, header.apiVersion, body));
-    if (request !== undefined) this.#ask(this.#context.apis.handler(api.key), request, exchange);
+    return exchange;
   }
 
   #ask(handler: KafkaHandler, request: unknown, exchange: Exchange): void {
     try {
-      const answer = this.#throttle.timed(exchange.clientId, () => handler.serve(request, exchange));
+      const serve = (): unknown => handler.serve(request, exchange);
+      // Before the login there is no user whose quota could be charged.
+      const answer = this.#awaitsLogin ? serve() : this.#throttle.timed(exchange, serve);
       if (!(answer instanceof Promise)) {
         this.#answer(handler, exchange, answer);
         return;
@@ -311,6 +375,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
       const { parts, bytes } = first;
       this.#outgoing.push({ parts, taken: () => answered.release(), sent: () => answered.sent() }, bytes);
     }
+    if (this.sasl?.isFailed && this.#exchanges.length === 0) this.#end();
     this.#context.turn.send(this);
   }
 

@@ -23,6 +23,9 @@ export class KafkaCounters {
   connectionsThrottled = 0;
   /** Connections whose reading is paused until some of their requests have finished. */
   connectionsMuted = 0;
+  /** Logins that a connection has renewed, and connections that were closed because they had not. */
+  sessionsRenewed = 0;
+  sessionsExpired = 0;
   /** Unanswered requests, and the bytes that they hold. */
   requestsInFlight = 0;
   bytesInFlight = 0;
@@ -66,6 +69,12 @@ export class KafkaCounters {
       this.connectionsThrottled,
     );
     yield gauge(`${server}_connection_muted_count`, 'Connections whose reading is paused', this.connectionsMuted);
+    yield counter(`${server}_successful_reauthentication_total`, 'Renewed logins', this.sessionsRenewed);
+    yield counter(
+      `${server}_expired_connections_killed_total`,
+      'Connections closed because their login had expired',
+      this.sessionsExpired,
+    );
     yield gauge('moldau_kafka_requests_in_flight', 'Unanswered requests', this.requestsInFlight);
     yield gauge('moldau_kafka_bytes_in_flight', 'Bytes of unanswered requests and their responses', this.bytesInFlight);
     for (const [request, of] of this.#requests) yield* requestSamples(request, of);

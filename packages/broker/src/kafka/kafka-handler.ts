@@ -1,6 +1,7 @@
 import type { Api, RequestOf, ResponseInput } from '@moldau/protocol';
 import type { ClientThrottle } from '../quotas/client-throttle.ts';
 import { errorsIn } from './response-errors.ts';
+import type { SaslSession } from './sasl-session.ts';
 
 /** Context of one request: its client and its connection (design: rule 8). */
 export interface KafkaCall {
@@ -11,8 +12,12 @@ export interface KafkaCall {
   readonly peer: string;
   /** Name of the listener that the client connected to. */
   readonly listener: string;
-  /** "anonymous" until authentication exists. */
+  /** `User:name`, by the login of the connection or else by its certificate. */
   readonly principal: string;
+  /** Whether the client has logged in with a delegation token. */
+  readonly isToken: boolean;
+  /** Undefined on a listener without SASL. */
+  readonly sasl: SaslSession | undefined;
   /** Size of the request. */
   readonly requestBytes: number;
   /** The quotas of the client. What a handler charges may pause the connection. */

@@ -1,4 +1,11 @@
-import { type ByteListener, type ByteStream, type ByteStreamEvents, type Ports, parseAddress } from '@moldau/base';
+import {
+  type ByteListener,
+  type ByteStream,
+  type ByteStreamEvents,
+  ConnectionCount,
+  type Ports,
+  parseAddress,
+} from '@moldau/base';
 import type { KafkaListenerConfig } from '../config.ts';
 import { ConnectionRate } from './connection-rate.ts';
 import { HostRates } from './host-rates.ts';
@@ -13,7 +20,8 @@ const REFUSALS_TOLD_MS = 10_000;
 /** Maximum wait of a new connection, in ms. Above it the connection is refused: clients give up at about that time. */
 const THROTTLE_MS_MAX = 10_000;
 
-export interface KafkaListenersContext extends Omit<KafkaConnectionContext, 'listener' | 'closed' | 'unfinished'> {
+export interface KafkaListenersContext
+  extends Omit<KafkaConnectionContext, 'listener' | 'sasl' | 'loggedIn' | 'closed' | 'unfinished'> {
   /** Current limit of new connections per second. */
   readonly connectionRateMax: () => number;
 }
@@ -28,9 +36,11 @@ interface OpenListener {
 /** The listeners that Kafka clients connect to, and their connections. */
 export class KafkaListeners {
   readonly #ports: Pick<Ports, 'byteStreams' | 'timers' | 'clock'>;
-  readonly #context: Omit<KafkaConnectionContext, 'listener'>;
+  readonly #context: Omit<KafkaConnectionContext, 'listener' | 'sasl'>;
   readonly #connections = new Set<KafkaConnection>();
-  readonly #perHost = new Map<string, number>();
+  readonly #counts: ConnectionCount;
+  /** Connections to SASL listeners that have not logged in, with the counts of their listener. */
+  readonly #pending = new Map<KafkaConnection, ConnectionCount>();
   readonly #rate = new ConnectionRate();
   readonly #hostRates = new HostRates();
   readonly #connectionRateMax: () => number;
@@ -44,8 +54,10 @@ export class KafkaListeners {
   constructor(ports: Pick<Ports, 'byteStreams' | 'timers' | 'clock'>, context: KafkaListenersContext) {
     this.#ports = ports;
     this.#connectionRateMax = context.connectionRateMax;
+    this.#counts = new ConnectionCount(context.limits);
     this.#context = {
       ...context,
+      loggedIn: (connection) => this.#endPending(connection),
       closed: (connection) => this.#closed(connection),
       unfinished: (bytes) => this.#unfinished(bytes),
     };
@@ -58,12 +70,15 @@ export class KafkaListeners {
   }
 
   /** @throws ListenError */
-  async open({ name, listenAddress, advertisedAddress }: KafkaListenerConfig): Promise<void> {
-    const context = { ...this.#context, listener: name };
+  async open({ name, listenAddress, advertisedAddress, sasl }: KafkaListenerConfig): Promise<void> {
+    const context = { ...this.#context, listener: name, sasl };
+    const { pendingMax, pendingPerAddressMax } = context.authentication.settings;
+    const pending =
+      sasl && new ConnectionCount({ connectionsMax: pendingMax, connectionsPerAddressMax: pendingPerAddressMax });
     const listener = await this.#ports.byteStreams.listen({
       address: listenAddress,
       listener: name,
-      open: (stream) => this.#accept(stream, context),
+      open: (stream) => this.#accept(stream, context, pending),
     });
     this.#byteListeners.push(listener);
     this.#listeners.push({ name, address: advertisedAddress ?? listener.address });
@@ -74,12 +89,12 @@ export class KafkaListeners {
     await Promise.all(this.#byteListeners.map((listener) => listener.close(options)));
   }
 
-  #accept(stream: ByteStream, context: KafkaConnectionContext): ByteStreamEvents {
-    const { counters, limits } = context;
+  #accept(stream: ByteStream, context: KafkaConnectionContext, pending: ConnectionCount | undefined): ByteStreamEvents {
+    const { counters } = context;
     const host = hostOf(stream.peer);
-    const ofHost = this.#perHost.get(host) ?? 0;
-    if (this.#connections.size >= limits.connectionsMax || ofHost >= limits.connectionsPerAddressMax) {
-      return this.#refuse(stream, 'too many connections');
+    if (this.#counts.isFull(host)) return this.#refuse(stream, 'too many connections');
+    if (pending?.isFull(host)) {
+      return this.#refuse(stream, 'too many connections have not logged in');
     }
     const nowMs = this.#ports.clock.nowMs();
     const rates = this.#ratesOf(host, nowMs);
@@ -91,7 +106,11 @@ export class KafkaListeners {
     }
     const connection = new KafkaConnection(context, stream);
     this.#connections.add(connection);
-    this.#perHost.set(host, ofHost + 1);
+    this.#counts.enter(host);
+    if (pending !== undefined) {
+      this.#pending.set(connection, pending);
+      pending.enter(host);
+    }
     counters.connections++;
     counters.connectionsAccepted++;
     if (waitMs > 0) {
@@ -132,10 +151,13 @@ export class KafkaListeners {
   #closed(connection: KafkaConnection): void {
     if (!this.#connections.delete(connection)) return;
     this.#context.counters.connections--;
-    const host = hostOf(connection.peer);
-    const left = (this.#perHost.get(host) ?? 0) - 1;
-    if (left > 0) this.#perHost.set(host, left);
-    else this.#perHost.delete(host);
+    this.#counts.leave(hostOf(connection.peer));
+    this.#endPending(connection);
+  }
+
+  #endPending(connection: KafkaConnection): void {
+    this.#pending.get(connection)?.leave(hostOf(connection.peer));
+    this.#pending.delete(connection);
   }
 
   /**

@@ -24,6 +24,7 @@ export async function openKafkaListeners(
     turn: context.requests.turn,
     inFlight: context.inFlight,
     quotas: context.quotas,
+    authentication: context.authentication,
     counters,
     connectionRateMax: () => brokerDynamicConfig(requests.image(), requests.nodeId).connectionCreationRateMax,
     limits: { ...KAFKA_LIMITS, ...config.limits },

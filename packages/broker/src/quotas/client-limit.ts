@@ -10,6 +10,12 @@ export type ClientQuotaKey =
   | 'request_percentage'
   | 'controller_mutation_rate';
 
+/** Whose quotas a request counts for. */
+export interface QuotaClient {
+  readonly principal: string;
+  readonly clientId: string;
+}
+
 /** A limit in force, and the clients that share it. */
 export interface ClientLimit {
   readonly key: ClientQuotaKey;

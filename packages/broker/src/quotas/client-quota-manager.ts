@@ -1,5 +1,5 @@
 import { type Clock, gauge, type MetricSample, type Timers } from '@moldau/base';
-import type { ClientLimit, ClientQuotaKey, QuotaImage } from './client-limit.ts';
+import type { ClientLimit, ClientQuotaKey, QuotaClient, QuotaImage } from './client-limit.ts';
 import { ClientThrottle } from './client-throttle.ts';
 import { IdleTable } from './idle-table.ts';
 import { LimitTable } from './limit-table.ts';
@@ -91,32 +91,32 @@ export class ClientQuotaManager {
   }
 
   /** Returns the limit of a client per second, or `undefined` if it has none. */
-  limit(key: ClientQuotaKey, clientId: string): number | undefined {
-    return this.#limits.ofClient(key, clientId)?.perSecond;
+  limit(key: ClientQuotaKey, client: QuotaClient): number | undefined {
+    return this.#limits.ofClient(key, client)?.perSecond;
   }
 
   /** Returns the maximum size of a response to this consumer. One batch may be larger. */
-  responseBytesMax(clientId: string): number {
-    const perSecond = this.limit('consumer_byte_rate', clientId);
+  responseBytesMax(client: QuotaClient): number {
+    const perSecond = this.limit('consumer_byte_rate', client);
     if (perSecond === undefined) return Number.POSITIVE_INFINITY;
     return Math.max(1, Math.floor((perSecond * RESPONSE_MS_MAX) / 1000));
   }
 
   /** Returns the rest of the longest wait of the clients that share this limit, in ms. */
-  waitMs(key: ClientQuotaKey, clientId: string): number {
-    const limit = this.#limits.ofClient(key, clientId);
+  waitMs(key: ClientQuotaKey, client: QuotaClient): number {
+    const limit = this.#limits.ofClient(key, client);
     return limit === undefined ? 0 : this.#usage(limit).waitMs(limit, this.#ports.clock.nowMs());
   }
 
   /** Returns the time after which the client's rate is within its limit, in ms. */
-  delayMs(key: ClientQuotaKey, clientId: string): number {
-    const limit = this.#limits.ofClient(key, clientId);
+  delayMs(key: ClientQuotaKey, client: QuotaClient): number {
+    const limit = this.#limits.ofClient(key, client);
     return limit === undefined ? 0 : this.#usage(limit).delayMs(limit, this.#ports.clock.nowMs());
   }
 
   /** Counts what a client has used. Returns how long it must wait, in ms. */
-  charge(key: ClientQuotaKey, clientId: string, amount: number): number {
-    const limit = this.#limits.ofClient(key, clientId);
+  charge(key: ClientQuotaKey, client: QuotaClient, amount: number): number {
+    const limit = this.#limits.ofClient(key, client);
     if (limit === undefined) return 0;
     const usage = this.#usage(limit);
     const nowMs = this.#ports.clock.nowMs();
@@ -126,20 +126,20 @@ export class ClientQuotaManager {
   }
 
   /** Takes back what was charged for a response that is not sent after all. */
-  refund(key: ClientQuotaKey, clientId: string, amount: number): void {
-    const limit = this.#limits.ofClient(key, clientId);
+  refund(key: ClientQuotaKey, client: QuotaClient, amount: number): void {
+    const limit = this.#limits.ofClient(key, client);
     if (limit !== undefined) this.#usage(limit).rate.add(-amount, this.#ports.clock.nowMs());
   }
 
   /** Whether the client has used something of this quota lately. */
-  hasUsed(key: ClientQuotaKey, clientId: string): boolean {
-    const limit = this.#limits.ofClient(key, clientId);
+  hasUsed(key: ClientQuotaKey, client: QuotaClient): boolean {
+    const limit = this.#limits.ofClient(key, client);
     return limit !== undefined && this.#usage(limit).rate.sum(this.#ports.clock.nowMs()) > 0;
   }
 
   /** Records that a connection of the client begins to wait. */
-  throttled(key: ClientQuotaKey, clientId: string, delayMs: number): void {
-    const limit = this.#limits.ofClient(key, clientId);
+  throttled(key: ClientQuotaKey, client: QuotaClient, delayMs: number): void {
+    const limit = this.#limits.ofClient(key, client);
     if (limit !== undefined) this.#usage(limit).throttled(limit, delayMs, this.#ports.clock.nowMs());
   }
 
@@ -157,7 +157,9 @@ export class ClientQuotaManager {
 
   #usage(limit: ClientLimit): QuotaUsage {
     const { key, user, clientId } = limit;
-    return this.#usages.use(`${key} ${user} ${clientId}`, this.#ports.clock.nowMs(), () => new QuotaUsage(limit));
+    // Both names may contain spaces.
+    const name = `${key} ${user.length} ${user} ${clientId}`;
+    return this.#usages.use(name, this.#ports.clock.nowMs(), () => new QuotaUsage(limit));
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Clock, Timer, Timers } from '@moldau/base';
-import type { ClientQuotaKey } from './client-limit.ts';
+import type { ClientQuotaKey, QuotaClient } from './client-limit.ts';
 import type { ClientQuotaManager } from './client-quota-manager.ts';
 
 /** Longest time of one timer, in ms. A longer pause sets another one: the timers of Node end after 24 days. */
@@ -10,7 +10,7 @@ const INT_MAX = 2 ** 31 - 1;
 /** The quota that a connection waits for. */
 interface Cause {
   readonly key: ClientQuotaKey;
-  readonly clientId: string;
+  readonly client: QuotaClient;
 }
 
 /**
@@ -55,17 +55,17 @@ export class ClientThrottle {
   }
 
   /** Counts what the client has used, and pauses the connection if that is too much. */
-  charge(key: ClientQuotaKey, clientId: string, amount: number): void {
-    this.#pause(this.#quotas.charge(key, clientId, amount), { key, clientId });
+  charge(key: ClientQuotaKey, client: QuotaClient, amount: number): void {
+    this.#pause(this.#quotas.charge(key, client, amount), { key, client });
   }
 
   /** Does the work of a request, and counts its time if any client has a quota for it (KIP-124). */
-  timed<T>(clientId: string, work: () => T): T {
+  timed<T>(client: QuotaClient, work: () => T): T {
     if (!this.#quotas.limitsTime) return work();
     const { clock } = this.#ports;
     const startMs = clock.nowMs();
     const result = work();
-    this.charge('request_percentage', clientId, ((clock.nowMs() - startMs) / 1000) * 100);
+    this.charge('request_percentage', client, ((clock.nowMs() - startMs) / 1000) * 100);
     return result;
   }
 
@@ -74,13 +74,13 @@ export class ClientThrottle {
    * client must ask again. A response always fits if the client has received nothing lately. Otherwise a batch that is
    * larger than the quota allows within ten seconds would never arrive.
    */
-  fits(clientId: string, bytes: number): boolean {
+  fits(client: QuotaClient, bytes: number): boolean {
     const key = 'consumer_byte_rate';
-    const isFirst = !this.#quotas.hasUsed(key, clientId);
-    const delayMs = this.#quotas.charge(key, clientId, bytes);
-    this.#pause(delayMs, { key, clientId });
+    const isFirst = !this.#quotas.hasUsed(key, client);
+    const delayMs = this.#quotas.charge(key, client, bytes);
+    this.#pause(delayMs, { key, client });
     if (delayMs === 0 || isFirst) return true;
-    this.#quotas.refund(key, clientId, bytes);
+    this.#quotas.refund(key, client, bytes);
     return false;
   }
 
@@ -88,21 +88,21 @@ export class ClientThrottle {
    * Whether the client may create or delete this many partitions (KIP-599). A strict quota refuses while it is
    * exceeded. Otherwise the change is allowed and the client waits after it, because it does not know the error code.
    */
-  allowsMutations(clientId: string, partitions: number, { isStrict }: { readonly isStrict: boolean }): boolean {
-    const cause = { key: 'controller_mutation_rate', clientId } as const;
-    const delayMs = isStrict ? this.#quotas.delayMs(cause.key, clientId) : 0;
+  allowsMutations(client: QuotaClient, partitions: number, { isStrict }: { readonly isStrict: boolean }): boolean {
+    const cause = { key: 'controller_mutation_rate', client } as const;
+    const delayMs = isStrict ? this.#quotas.delayMs(cause.key, client) : 0;
     if (delayMs > 0) {
       this.#pause(delayMs, cause);
       return false;
     }
-    const overMs = this.#quotas.charge(cause.key, clientId, partitions);
+    const overMs = this.#quotas.charge(cause.key, client, partitions);
     if (!isStrict) this.#pause(overMs, cause);
     return true;
   }
 
   /** Pauses a new connection while others of the client wait. Otherwise the client could avoid the wait. */
-  inherit(key: ClientQuotaKey, clientId: string): void {
-    this.#pause(this.#quotas.waitMs(key, clientId), { key, clientId });
+  inherit(key: ClientQuotaKey, client: QuotaClient): void {
+    this.#pause(this.#quotas.waitMs(key, client), { key, client });
   }
 
   /** Pauses a connection that was opened too early. */
@@ -113,11 +113,11 @@ export class ClientThrottle {
   /** Applies changed quotas to the current pause. It stays as it is if the limit is the same. */
   reconsider(): void {
     if (this.#cause === undefined) return;
-    const { key, clientId } = this.#cause;
-    const perSecond = this.#quotas.limit(key, clientId);
+    const { key, client } = this.#cause;
+    const perSecond = this.#quotas.limit(key, client);
     if (perSecond === this.#perSecond) return;
     this.#perSecond = perSecond;
-    this.#untilMs = this.#ports.clock.nowMs() + this.#quotas.delayMs(key, clientId);
+    this.#untilMs = this.#ports.clock.nowMs() + this.#quotas.delayMs(key, client);
     this.#await();
   }
 
@@ -129,13 +129,13 @@ export class ClientThrottle {
 
   #pause(delayMs: number, cause: Cause | undefined): void {
     if (delayMs === 0 || this.#isClosed) return;
-    if (cause !== undefined) this.#quotas.throttled(cause.key, cause.clientId, delayMs);
+    if (cause !== undefined) this.#quotas.throttled(cause.key, cause.client, delayMs);
     const untilMs = this.#ports.clock.nowMs() + delayMs;
     if (this.isPaused && untilMs <= this.#untilMs) return;
     const wasPaused = this.isPaused;
     this.#untilMs = untilMs;
     this.#cause = cause;
-    this.#perSecond = cause && this.#quotas.limit(cause.key, cause.clientId);
+    this.#perSecond = cause && this.#quotas.limit(cause.key, cause.client);
     this.#await();
     if (!wasPaused) this.#steer(true);
   }

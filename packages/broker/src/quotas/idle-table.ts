@@ -23,6 +23,11 @@ export class IdleTable<T> {
     return value;
   }
 
+  /** Returns the value of the key, if it is still there. This does not count as a use. */
+  peek(key: string): T | undefined {
+    return this.#entries.get(key)?.value;
+  }
+
   *values(nowMs: number): Iterable<T> {
     this.#forget(nowMs);
     for (const { value } of this.#entries.values()) yield value;

@@ -1,9 +1,7 @@
 import { canonicalIp, isIpAddress } from '@moldau/base';
 import { quotaEntityKey } from '@moldau/metadata';
+import type { QuotaClient } from './client-limit.ts';
 import { type ClientLimit, type ClientQuotaKey, clientLimit, type QuotaImage } from './client-limit.ts';
-
-/** Until clients can authenticate, each of them is Kafka's anonymous user. */
-const ANONYMOUS = 'ANONYMOUS';
 
 /** Number of clients whose limits are kept. Above it they are looked up again. */
 const CACHED_MAX = 10_000;
@@ -14,7 +12,7 @@ const DEFAULT_IP = quotaEntityKey([{ type: 'ip', name: undefined }]);
 export class LimitTable {
   readonly #quotas: () => QuotaImage;
   #source: QuotaImage = new Map();
-  /** By quota and client id. */
+  /** By quota, user and client id. */
   readonly #clients = new Map<string, ClientLimit | undefined>();
   /** New connections per second, by canonical IP address. */
   readonly #addresses = new Map<string, number>();
@@ -30,13 +28,13 @@ export class LimitTable {
     return this.#limitsTime;
   }
 
-  ofClient(key: ClientQuotaKey, clientId: string): ClientLimit | undefined {
+  ofClient(key: ClientQuotaKey, { principal, clientId }: QuotaClient): ClientLimit | undefined {
     const quotas = this.#refresh();
     if (quotas.size === 0) return undefined;
-    const cacheKey = `${key} ${clientId}`;
+    const cacheKey = `${key} ${principal.length} ${principal} ${clientId}`;
     const cached = this.#clients.get(cacheKey);
     if (cached !== undefined || this.#clients.has(cacheKey)) return cached;
-    const limit = clientLimit(quotas, key, { user: ANONYMOUS, clientId });
+    const limit = clientLimit(quotas, key, { user: principal.slice(principal.indexOf(':') + 1), clientId });
     if (this.#clients.size >= CACHED_MAX) this.#clients.clear();
     this.#clients.set(cacheKey, limit);
     return limit;

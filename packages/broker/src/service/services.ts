@@ -1,4 +1,5 @@
 import type { AuditLog } from '../audit/audit-log.ts';
+import type { Authentication } from '../authentication/authentication.ts';
 import type { Caller } from '../authorization/access.ts';
 import type { Authorizer } from '../authorization/authorizer.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
@@ -13,6 +14,7 @@ import type { RequestContext } from './request-context.ts';
 /** The services behind the gRPC API and the Kafka API. */
 export interface Services {
   readonly requests: RequestContext;
+  readonly authentication: Authentication;
   readonly authorizer: Authorizer;
   readonly audit: AuditLog;
   readonly inFlight: InFlightBytes;

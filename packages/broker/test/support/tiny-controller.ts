@@ -311,12 +311,14 @@ export class TinyController {
   #scripted(): RpcHandler[] {
     const { createPartitions, electLeaders, updateFeatures, unregisterBroker, addVoter, removeVoter } =
       ControllerService;
-    return [createPartitions, electLeaders, updateFeatures, unregisterBroker, addVoter, removeVoter].map((method) =>
-      unaryHandler(method as unknown as UnaryMethod<unknown, unknown>, (request) => {
-        const answer = this.answers.get(method.path);
-        if (answer === undefined) throw new Error(`the test has no answer for ${method.path}`);
-        return Promise.resolve(answer(request));
-      }),
+    const tokens = [ControllerService.createDelegationToken, ControllerService.setDelegationTokenExpiry];
+    return [...tokens, createPartitions, electLeaders, updateFeatures, unregisterBroker, addVoter, removeVoter].map(
+      (method) =>
+        unaryHandler(method as unknown as UnaryMethod<unknown, unknown>, (request) => {
+          const answer = this.answers.get(method.path);
+          if (answer === undefined) throw new Error(`the test has no answer for ${method.path}`);
+          return Promise.resolve(answer(request));
+        }),
     );
   }
 

@@ -8,8 +8,7 @@
 import { constants } from 'node:crypto';
 import { type Server, Socket } from 'node:net';
 import { createServer, type SecureContextOptions, type TLSSocket, type Server as TlsServer } from 'node:tls';
-import { userPrincipal } from '@moldau/base';
-import { ConnectionCount, type ConnectionLimits } from '../connection-limit.ts';
+import { ConnectionCount, type ConnectionLimits, userPrincipal } from '@moldau/base';
 import { subjectName } from './subject-name.ts';
 import { tlsErrorText } from './tls-dialer.ts';
 

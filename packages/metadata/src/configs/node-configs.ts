@@ -1,4 +1,5 @@
 import { type ConfigDefinition, type ConfigType, int, long, ofNode, short } from './config-definition.ts';
+import { SASL_CONFIGS } from './sasl-configs.ts';
 import { TLS_CONFIGS } from './tls-configs.ts';
 
 const TEXT: ConfigType = { kind: 'text' };
@@ -367,6 +368,7 @@ export const NODE_CONFIGS: readonly ConfigDefinition[] = [
   ...TIMES,
   ...LIMITS,
   ...TLS_CONFIGS,
+  ...SASL_CONFIGS,
   ...KAFKA,
   ...GROUPS,
   ...TRANSACTIONS,

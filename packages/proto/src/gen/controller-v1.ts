@@ -3,7 +3,7 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { Acl, BrokerList, FeatureRange, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
+import { Acl, BrokerList, DelegationTokenRecord, FeatureRange, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -2221,6 +2221,124 @@ export const AlterClientQuotasResponse: MessageCodec<AlterClientQuotasResponse> 
   },
 });
 
+/** The broker has authorised the requester, and has applied its limits to the times. */
+export interface CreateDelegationTokenRequest {
+  readonly owner: string;
+  readonly requester: string;
+  readonly renewers: readonly string[];
+  /** The token expires after this time unless it is renewed. */
+  readonly periodMs: number;
+  readonly maxLifetimeMs: number;
+}
+export const CreateDelegationTokenRequest: MessageCodec<CreateDelegationTokenRequest> = messageCodec<CreateDelegationTokenRequest>({
+  empty: () => ({ owner: '', requester: '', renewers: [], periodMs: 0, maxLifetimeMs: 0 }),
+  write(w, m) {
+    if (m.owner !== '') w.uint32(10).string(m.owner);
+    if (m.requester !== '') w.uint32(18).string(m.requester);
+    for (const item of m.renewers) w.uint32(26).string(item);
+    if (m.periodMs !== 0) int64Write(w.uint32(32), m.periodMs);
+    if (m.maxLifetimeMs !== 0) int64Write(w.uint32(40), m.maxLifetimeMs);
+  },
+  read(r, end) {
+    let owner: string = '';
+    let requester: string = '';
+    const renewers: string[] = [];
+    let periodMs: number = 0;
+    let maxLifetimeMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          owner = r.string();
+          break;
+        case 18:
+          requester = r.string();
+          break;
+        case 26:
+          renewers.push(r.string());
+          break;
+        case 32:
+          periodMs = int64Read(r);
+          break;
+        case 40:
+          maxLifetimeMs = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { owner, requester, renewers, periodMs, maxLifetimeMs };
+  },
+});
+
+export interface SetDelegationTokenExpiryRequest {
+  readonly tokenId: string;
+  /** Who asks for the change. */
+  readonly principal: string;
+  /** The token expires after this time; negative: it is removed. */
+  readonly periodMs: number;
+}
+export const SetDelegationTokenExpiryRequest: MessageCodec<SetDelegationTokenExpiryRequest> = messageCodec<SetDelegationTokenExpiryRequest>({
+  empty: () => ({ tokenId: '', principal: '', periodMs: 0 }),
+  write(w, m) {
+    if (m.tokenId !== '') w.uint32(10).string(m.tokenId);
+    if (m.principal !== '') w.uint32(18).string(m.principal);
+    if (m.periodMs !== 0) int64Write(w.uint32(24), m.periodMs);
+  },
+  read(r, end) {
+    let tokenId: string = '';
+    let principal: string = '';
+    let periodMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          tokenId = r.string();
+          break;
+        case 18:
+          principal = r.string();
+          break;
+        case 24:
+          periodMs = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { tokenId, principal, periodMs };
+  },
+});
+
+export interface DelegationTokenResponse {
+  readonly metadataOffset: number;
+  readonly token: DelegationTokenRecord | undefined;
+}
+export const DelegationTokenResponse: MessageCodec<DelegationTokenResponse> = messageCodec<DelegationTokenResponse>({
+  empty: () => ({ metadataOffset: 0, token: undefined }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.token !== undefined) writeNested(w, 18, DelegationTokenRecord, m.token);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    let token: DelegationTokenRecord | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          token = readNested(r, DelegationTokenRecord);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, token };
+  },
+});
+
 /** Naming a user twice with the same mechanism, in deletions and upsertions together, refuses all changes of that user. */
 export interface AlterScramCredentialsRequest {
   readonly deletions: readonly RemoveScramCredentialRecord[];
@@ -3070,6 +3188,8 @@ export const ControllerService: {
   /** Moves replicas to other brokers, or cancels a move (KIP-455). Answered when the move has begun. */
   readonly alterPartitionReassignments: UnaryMethod<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse>;
   readonly electLeaders: UnaryMethod<ElectLeadersRequest, ElectLeadersResponse>;
+  readonly createDelegationToken: UnaryMethod<CreateDelegationTokenRequest, DelegationTokenResponse>;
+  readonly setDelegationTokenExpiry: UnaryMethod<SetDelegationTokenExpiryRequest, DelegationTokenResponse>;
   readonly alterClientQuotas: UnaryMethod<AlterClientQuotasRequest, AlterClientQuotasResponse>;
   readonly alterScramCredentials: UnaryMethod<AlterScramCredentialsRequest, AlterScramCredentialsResponse>;
   readonly updateFeatures: UnaryMethod<UpdateFeaturesRequest, UpdateFeaturesResponse>;
@@ -3093,6 +3213,8 @@ export const ControllerService: {
   alterConfigs: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterConfigs', request: AlterConfigsRequest, response: AlterConfigsResponse },
   alterPartitionReassignments: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterPartitionReassignments', request: AlterPartitionReassignmentsRequest, response: AlterPartitionReassignmentsResponse },
   electLeaders: { kind: 'unary', path: '/moldau.controller.v1.Controller/ElectLeaders', request: ElectLeadersRequest, response: ElectLeadersResponse },
+  createDelegationToken: { kind: 'unary', path: '/moldau.controller.v1.Controller/CreateDelegationToken', request: CreateDelegationTokenRequest, response: DelegationTokenResponse },
+  setDelegationTokenExpiry: { kind: 'unary', path: '/moldau.controller.v1.Controller/SetDelegationTokenExpiry', request: SetDelegationTokenExpiryRequest, response: DelegationTokenResponse },
   alterClientQuotas: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterClientQuotas', request: AlterClientQuotasRequest, response: AlterClientQuotasResponse },
   alterScramCredentials: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterScramCredentials', request: AlterScramCredentialsRequest, response: AlterScramCredentialsResponse },
   updateFeatures: { kind: 'unary', path: '/moldau.controller.v1.Controller/UpdateFeatures', request: UpdateFeaturesRequest, response: UpdateFeaturesResponse },

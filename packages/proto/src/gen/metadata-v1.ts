@@ -84,6 +84,8 @@ export interface MetadataRecord {
     | { readonly kind: 'removeScramCredential'; readonly value: RemoveScramCredentialRecord }
     | { readonly kind: 'acl'; readonly value: Acl }
     | { readonly kind: 'removeAcl'; readonly value: Acl }
+    | { readonly kind: 'delegationToken'; readonly value: DelegationTokenRecord }
+    | { readonly kind: 'removeDelegationToken'; readonly value: RemoveDelegationTokenRecord }
     | undefined;
 }
 export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<MetadataRecord>({
@@ -137,6 +139,12 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
         break;
       case 'removeAcl':
         writeNested(w, 130, Acl, m.record.value);
+        break;
+      case 'delegationToken':
+        writeNested(w, 138, DelegationTokenRecord, m.record.value);
+        break;
+      case 'removeDelegationToken':
+        writeNested(w, 146, RemoveDelegationTokenRecord, m.record.value);
         break;
     }
   },
@@ -192,6 +200,12 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
           break;
         case 130:
           record = { kind: 'removeAcl', value: readNested(r, Acl) };
+          break;
+        case 138:
+          record = { kind: 'delegationToken', value: readNested(r, DelegationTokenRecord) };
+          break;
+        case 146:
+          record = { kind: 'removeDelegationToken', value: readNested(r, RemoveDelegationTokenRecord) };
           break;
         default:
           r.skipType(tag & 7);
@@ -1168,8 +1182,94 @@ export const Acl: MessageCodec<Acl> = messageCodec<Acl>({
   },
 });
 
+/** Creates a delegation token or changes its expiry. Needs level 7. Principals are written as "User:name". */
+export interface DelegationTokenRecord {
+  readonly tokenId: string;
+  readonly owner: string;
+  readonly requester: string;
+  readonly renewers: readonly string[];
+  readonly issueTimestampMs: number;
+  readonly expiryTimestampMs: number;
+  /** The token cannot be renewed beyond this time. */
+  readonly maxTimestampMs: number;
+}
+export const DelegationTokenRecord: MessageCodec<DelegationTokenRecord> = messageCodec<DelegationTokenRecord>({
+  empty: () => ({ tokenId: '', owner: '', requester: '', renewers: [], issueTimestampMs: 0, expiryTimestampMs: 0, maxTimestampMs: 0 }),
+  write(w, m) {
+    if (m.tokenId !== '') w.uint32(10).string(m.tokenId);
+    if (m.owner !== '') w.uint32(18).string(m.owner);
+    if (m.requester !== '') w.uint32(26).string(m.requester);
+    for (const item of m.renewers) w.uint32(34).string(item);
+    if (m.issueTimestampMs !== 0) int64Write(w.uint32(40), m.issueTimestampMs);
+    if (m.expiryTimestampMs !== 0) int64Write(w.uint32(48), m.expiryTimestampMs);
+    if (m.maxTimestampMs !== 0) int64Write(w.uint32(56), m.maxTimestampMs);
+  },
+  read(r, end) {
+    let tokenId: string = '';
+    let owner: string = '';
+    let requester: string = '';
+    const renewers: string[] = [];
+    let issueTimestampMs: number = 0;
+    let expiryTimestampMs: number = 0;
+    let maxTimestampMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          tokenId = r.string();
+          break;
+        case 18:
+          owner = r.string();
+          break;
+        case 26:
+          requester = r.string();
+          break;
+        case 34:
+          renewers.push(r.string());
+          break;
+        case 40:
+          issueTimestampMs = int64Read(r);
+          break;
+        case 48:
+          expiryTimestampMs = int64Read(r);
+          break;
+        case 56:
+          maxTimestampMs = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { tokenId, owner, requester, renewers, issueTimestampMs, expiryTimestampMs, maxTimestampMs };
+  },
+});
+
+export interface RemoveDelegationTokenRecord {
+  readonly tokenId: string;
+}
+export const RemoveDelegationTokenRecord: MessageCodec<RemoveDelegationTokenRecord> = messageCodec<RemoveDelegationTokenRecord>({
+  empty: () => ({ tokenId: '' }),
+  write(w, m) {
+    if (m.tokenId !== '') w.uint32(10).string(m.tokenId);
+  },
+  read(r, end) {
+    let tokenId: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          tokenId = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { tokenId };
+  },
+});
+
 /**
- * Verifies a user's SCRAM login (RFC 5802). This version stores credentials but does not use them. The keys do not
+ * Verifies a user's password, for SCRAM (RFC 5802) and for logins that send the password itself. The keys do not
  * allow a login, but they allow guessing the password offline, so they must not appear in responses or logs.
  */
 export interface ScramCredentialRecord {

@@ -94,7 +94,7 @@ export class ClusterNode {
 
   #open(ports: Ports): Promise<RunningRole> {
     if (this.plan.role === 'controller') return startController(ports, controllerConfig(this.#config));
-    const config = brokerConfig(this.#config);
+    const config = brokerConfig(this.#config, ports);
     const interceptor = this.#surroundings.faults.interceptorOf(this.plan.id);
     return startBroker(ports, { ...config, ...(config.kafka && { kafka: { ...config.kafka, interceptor } }) });
   }

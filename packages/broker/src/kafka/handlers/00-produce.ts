@@ -27,7 +27,7 @@ const TOPIC_IDS_FROM_VERSION = 13;
 
 export function produceHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(produce, (request, call) => {
-    call.throttle.charge('producer_byte_rate', call.clientId, call.requestBytes);
+    call.throttle.charge('producer_byte_rate', call, call.requestBytes);
     return new Producing(context, request, call).run();
   });
 }

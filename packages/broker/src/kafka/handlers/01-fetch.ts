@@ -24,11 +24,11 @@ export function fetchHandler(context: KafkaContext): KafkaHandler {
       rackId: request.rackId,
       waitMs: request.maxWaitMs,
       bytesMin: request.minBytes,
-      bytesMax: Math.min(request.maxBytes, context.quotas.responseBytesMax(call.clientId)),
+      bytesMax: Math.min(request.maxBytes, context.quotas.responseBytesMax(call)),
       isCommittedOnly,
     });
     const answer = (): FetchResponse => {
-      if (fetching.bytes > 0 && !call.throttle.fits(call.clientId, fetching.bytes)) return withoutRecords(opened);
+      if (fetching.bytes > 0 && !call.throttle.fits(call, fetching.bytes)) return withoutRecords(opened);
       return respond(new LeaderHints(context.requests, call.listener), opened, fetching, isCommittedOnly);
     };
     /** The client is over its quota: it fetches the same records again after the throttle time (KIP-219). */

@@ -70,14 +70,14 @@ export function shareFetchHandler(context: KafkaContext): KafkaHandler {
     }));
     const fetching = new ShareFetching({ timers, turn: requests.turn }, { memberId, access }, partitions, {
       waitMs: request.maxWaitMs,
-      bytesMax: Math.min(request.maxBytes, context.quotas.responseBytesMax(call.clientId)),
+      bytesMax: Math.min(request.maxBytes, context.quotas.responseBytesMax(call)),
       recordsMax: request.maxRecords,
       isWholeBatches: request.shareAcquireMode !== RECORD_LIMIT_MODE,
     });
     call.onClose(() => fetching.end());
     await fetching.run();
     // The records are acquired, so they are sent in any case. The client waits afterwards if it is over its quota.
-    if (fetching.bytes > 0) call.throttle.charge('consumer_byte_rate', call.clientId, fetching.bytes);
+    if (fetching.bytes > 0) call.throttle.charge('consumer_byte_rate', call, fetching.bytes);
     return respond(context, call, groupId, fetching.partitions, await acknowledged);
   });
 }

@@ -21,12 +21,16 @@ export class ConnectionCount {
     this.#limits = limits;
   }
 
+  isFull(address: string): boolean {
+    const { connectionsMax, connectionsPerAddressMax } = this.#limits;
+    return this.#count >= connectionsMax || (this.#byAddress.get(address) ?? 0) >= connectionsPerAddressMax;
+  }
+
   /** Returns whether another connection from this address is allowed. If so, it is counted until {@link leave}. */
   enter(address: string): boolean {
-    const fromThere = this.#byAddress.get(address) ?? 0;
-    if (this.#count >= this.#limits.connectionsMax || fromThere >= this.#limits.connectionsPerAddressMax) return false;
+    if (this.isFull(address)) return false;
     this.#count++;
-    this.#byAddress.set(address, fromThere + 1);
+    this.#byAddress.set(address, (this.#byAddress.get(address) ?? 0) + 1);
     return true;
   }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ConnectionCount } from '../src/connection-limit.ts';
+import { ConnectionCount } from '../src/index.ts';
 
 test('connection limit: one address and all addresses together are limited', () => {
   const count = new ConnectionCount({ connectionsMax: 3, connectionsPerAddressMax: 2 });

@@ -1,0 +1,138 @@
+// The login of one connection to a SASL listener (KIP-43, KIP-152), and its renewal (KIP-368).
+//
+//   idle ──SaslHandshake──> awaiting ──message──> checking ──accepted──> idle, with an identity
+//                               ^────challenge───────┘
+//     any ──refused, or a request out of order──> failed
+//
+// Nothing is read while a message is checked. A failed connection closes when its responses are sent. Other requests
+// are served while there is an identity that has not expired, also during a renewal.
+import type { ErrorCode } from '@moldau/base';
+import { type Api, apiVersions, type SaslMechanism, saslAuthenticate, saslHandshake } from '@moldau/protocol';
+import type { Authentication } from '../authentication/authentication.ts';
+import type { SaslConfig } from '../authentication/authentication-settings.ts';
+import { failureText, type Identity, type LoginFailure, sessionMs } from '../authentication/identity.ts';
+import { malformed } from '../authentication/login-gate.ts';
+import { type SaslStep, saslServer } from '../authentication/sasl-server.ts';
+import type { KafkaCounters } from './kafka-counters.ts';
+
+const LOGIN_APIS: ReadonlySet<Api> = new Set([apiVersions, saslHandshake, saslAuthenticate]);
+/** Longest lifetime that a client is told. Clients put it into a timer, and those of Node end after 24 days. */
+const LIFETIME_MS_MAX = 2 ** 31 - 1;
+
+type State =
+  | { readonly kind: 'idle' | 'checking' | 'failed' }
+  | { readonly kind: 'awaiting'; readonly step: SaslStep; readonly isBare: boolean };
+
+/** The answer to a message. Without an error code the connection only closes, and the client tries again. */
+type SaslAnswer =
+  | { readonly kind: 'reply'; readonly authBytes: Uint8Array; readonly sessionLifetimeMs: number }
+  | { readonly kind: 'failure'; readonly code: ErrorCode | undefined; readonly message: string };
+
+interface SessionContext {
+  readonly authentication: Authentication;
+  readonly config: SaslConfig;
+  readonly counters: KafkaCounters;
+  readonly peer: string;
+  /** Called after the first login. */
+  readonly loggedIn: () => void;
+}
+
+export class SaslSession {
+  readonly #context: SessionContext;
+  #state: State = { kind: 'idle' };
+  #mechanism: SaslMechanism | undefined;
+  #identity: Identity | undefined;
+  #expiresAtMs = Number.POSITIVE_INFINITY;
+
+  constructor(context: SessionContext) {
+    this.#context = context;
+  }
+
+  /** Undefined before the first login. */
+  get identity(): Identity | undefined {
+    return this.#identity;
+  }
+
+  get mechanisms(): readonly SaslMechanism[] {
+    return this.#context.config.mechanisms;
+  }
+
+  get isFailed(): boolean {
+    return this.#state.kind === 'failed';
+  }
+
+  get stopsReading(): boolean {
+    return this.#state.kind === 'checking' || this.isFailed;
+  }
+
+  /** Whether the next frame is a message without a request header, as after SaslHandshake version 0. */
+  get expectsBareFrame(): boolean {
+    return this.#state.kind === 'awaiting' && this.#state.isBare;
+  }
+
+  /** Returns why a request closes the connection, or undefined if it may be served. */
+  objection(api: Api, nowMs: number): string | undefined {
+    if ((this.#identity !== undefined && nowMs < this.#expiresAtMs) || LOGIN_APIS.has(api)) return undefined;
+    if (this.#identity === undefined) return this.#refuse(`the client sent ${api.name} without a SASL login`).reason;
+    this.#context.counters.sessionsExpired++;
+    return 'the login has expired, and the client did not renew it';
+  }
+
+  /** Begins a login. Returns the error code of the response. */
+  handshake(name: string, { isBare }: { readonly isBare: boolean }): ErrorCode | undefined {
+    const { authentication, config, peer } = this.#context;
+    const mechanism = config.mechanisms.find((each) => each === name);
+    if (mechanism === undefined) {
+      this.#refuse(`the listener accepts only ${config.mechanisms.join(', ')}`);
+      return 'UNSUPPORTED_SASL_MECHANISM';
+    }
+    if (this.#state.kind !== 'idle' || (this.#identity !== undefined && (isBare || mechanism !== this.#mechanism))) {
+      this.#refuse('a second SaslHandshake must follow a complete login, with the same mechanism and version 1');
+      return 'ILLEGAL_SASL_STATE';
+    }
+    this.#mechanism = mechanism;
+    this.#state = { kind: 'awaiting', step: saslServer(authentication, config, mechanism, peer), isBare };
+    return undefined;
+  }
+
+  /** Takes the next message of the mechanism. */
+  async authenticate(message: Uint8Array): Promise<SaslAnswer> {
+    const state = this.#state;
+    if (state.kind !== 'awaiting') {
+      return this.#fail(this.#refuse('SaslAuthenticate must follow SaslHandshake'), 'ILLEGAL_SASL_STATE');
+    }
+    if (message.length > this.#context.authentication.settings.messageBytesMax) {
+      return this.#fail(this.#refuse('the message exceeds sasl.server.max.receive.size'));
+    }
+    this.#state = { kind: 'checking' };
+    const outcome = await state.step(message.slice()).catch((error: unknown) => this.#refuse(malformed(error).reason));
+    if (outcome.kind === 'accepted') return this.#accept(outcome.identity, outcome.reply ?? new Uint8Array(0));
+    if (outcome.kind !== 'challenge') return this.#fail(outcome);
+    this.#state = { ...state, step: outcome.next };
+    return { kind: 'reply', authBytes: outcome.reply, sessionLifetimeMs: 0 };
+  }
+
+  #accept(identity: Identity, authBytes: Uint8Array): SaslAnswer {
+    const { authentication, config, counters, loggedIn } = this.#context;
+    const { clock } = authentication.ports;
+    if (this.#identity === undefined) loggedIn();
+    else if (this.#identity.principal === identity.principal) counters.sessionsRenewed++;
+    else return this.#fail(this.#refuse('a connection cannot change its user'));
+    const lifetimeMs = sessionMs(identity, config, clock.wallMs());
+    this.#identity = identity;
+    this.#expiresAtMs = clock.nowMs() + lifetimeMs;
+    this.#state = { kind: 'idle' };
+    const sessionLifetimeMs = Number.isFinite(lifetimeMs) ? Math.min(lifetimeMs, LIFETIME_MS_MAX) : 0;
+    return { kind: 'reply', authBytes, sessionLifetimeMs };
+  }
+
+  #refuse(reason: string): LoginFailure {
+    this.#state = { kind: 'failed' };
+    return this.#context.authentication.gate.refuse(this.#context.peer, reason, this.#identity?.principal);
+  }
+
+  #fail(failure: LoginFailure, code: ErrorCode = 'SASL_AUTHENTICATION_FAILED'): SaslAnswer {
+    this.#state = { kind: 'failed' };
+    return { kind: 'failure', code: failure.kind === 'refused' ? code : undefined, message: failureText(failure) };
+  }
+}

@@ -1,0 +1,65 @@
+import { pinoLogger, realPorts } from '@moldau/host';
+import { describe, expect, test } from 'vitest';
+import { nodeConfig } from '../src/node-config.ts';
+import { brokerConfig } from '../src/roles.ts';
+import { readSettings } from '../src/settings/read-settings.ts';
+
+const BROKER = [
+  'process.roles=broker',
+  'node.id=1',
+  'controller.quorum.voters=11@127.0.0.1:19090',
+  'listeners=GRPC://127.0.0.1:0,A://127.0.0.1:0,B://127.0.0.1:0,KAFKA://127.0.0.1:0',
+  'listener.security.protocol.map=A:SASL_PLAINTEXT,B:SASL_PLAINTEXT',
+  'log.dirs=/data',
+  'metadata.log.dir=/meta',
+];
+const OAUTH = 'sasl.enabled.mechanisms=OAUTHBEARER';
+const JWKS = 'sasl.oauthbearer.jwks.endpoint.url';
+const ports = realPorts({
+  logger: pinoLogger({ level: 'error', write: () => undefined }),
+  logThreshold: { level: 'error' },
+});
+
+/** Only reads the settings: no address is contacted. */
+function configOf(...sets: string[]) {
+  return brokerConfig(nodeConfig(readSettings({ env: {}, sets: [...BROKER, ...sets] }).settings), ports);
+}
+
+describe('SASL settings', () => {
+  test('each SASL listener has the settings of the node or its own, and other listeners have none', () => {
+    const config = configOf(
+      'connections.max.reauth.ms=5000',
+      `listener.name.b.${OAUTH}`,
+      `listener.name.b.oauthbearer.${JWKS}=http://[::1]/keys`,
+    );
+    expect(config.sasl).toBeUndefined();
+    expect(config.kafka?.listeners.map(({ sasl }) => sasl)).toEqual([
+      { mechanisms: ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'], sessionMsMax: 5000 },
+      { mechanisms: ['OAUTHBEARER'], sessionMsMax: 5000, tokenVerifier: expect.anything() },
+      undefined,
+    ]);
+  });
+
+  test.each([
+    [['sasl.enabled.mechanisms='], /nobody could log in/],
+    [['sasl.enabled.mechanisms=GSSAPI'], /must be a list of PLAIN/],
+    [[OAUTH], /endpoint.url is missing/],
+    [[OAUTH, `${JWKS}=keys.json`], /must be an https:/],
+    [[OAUTH, `${JWKS}=ftp://127.0.0.1/keys`], /must be an https:/],
+    [[OAUTH, `${JWKS}=https://me:SECRET@127.0.0.1/keys`], /without a user or a password/],
+    [[OAUTH, `${JWKS}=http://provider.invalid/keys`], /could replace the keys/],
+    [['delegation.token.secret.key=SECRET'], /at least 16/],
+  ])('%j is refused, and no secret is quoted', (sets, message) => {
+    expect(() => configOf(...sets)).toThrow(message);
+    expect(() => configOf(...sets)).not.toThrow(/SECRET/);
+  });
+
+  test('the key of delegation tokens is neither described nor part of a warning', () => {
+    const set = 'delegation.token.secret.key=SECRET-0123456789';
+    const config = configOf(set);
+    expect(config.authentication?.tokenSecret).toBe('SECRET-0123456789');
+    expect(JSON.stringify([...(config.givenConfigs ?? [])])).not.toContain('SECRET-');
+    const { warnings } = readSettings({ env: { MOLDAU_DELEGATION_TOKEN_SECRET_KEY: 'SECRET-other' }, sets: [set] });
+    expect(warnings).toEqual([expect.not.stringContaining('SECRET-')]);
+  });
+});
