@@ -28,3 +28,8 @@ function groupsOf(text: string): number[] {
     return [a * 256 + b, c * 256 + d];
   });
 }
+
+/** Returns the canonical host of a peer. An IPv6 address may come with or without brackets, and with a zone. */
+export function peerHost(peer: string): string {
+  return canonicalIp(peer.slice(0, peer.lastIndexOf(':')).replace(/^\[|%.*$|\]$/g, ''));
+}

@@ -8,7 +8,7 @@ export { ByteReader, MalformedBytesError } from './bytes/reader.ts';
 export { release } from './bytes/release.ts';
 export { utf8Decode, utf8Encode } from './bytes/utf8.ts';
 export { ByteWriter, varlongSize } from './bytes/writer.ts';
-export { canonicalIp } from './canonical-ip.ts';
+export { canonicalIp, peerHost } from './canonical-ip.ts';
 export { CONNECTION_LIMITS, ConnectionCount, type ConnectionLimits } from './connection-limit.ts';
 export * from './errors.ts';
 export * from './ids.ts';

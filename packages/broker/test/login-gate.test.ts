@@ -68,13 +68,24 @@ describe('lockout', () => {
     expect((await Promise.all(guesses)).filter(({ kind }) => kind === 'refused')).toHaveLength(11);
   });
 
-  test('an IPv6 network counts as one address, and the oldest debt is forgotten when the table is full', () => {
+  test('an IPv6 network counts as one address, however a transport writes it', async () => {
+    const { world, attempt } = open();
+    for (let last = 1; last <= 6; last++) await world.settle(attempt(WRONG, { host: `[2001:db8::${last}]` }));
+    const others = [
+      attempt(WRONG, { host: '2001:db8::7%eth0' }),
+      attempt(RIGHT, { host: '2001:db8:0:1::1' }),
+      attempt(RIGHT, { host: '2001:db8::99' }),
+    ];
+    expect((await world.settle(Promise.all(others))).map(({ seconds }) => seconds)).toEqual([0, 0, 1]);
+  });
+
+  test('the oldest debt is forgotten when the table is full', () => {
     const lockout = new Lockout(1000);
-    const waitMs = (host: string) => lockout.waitMs({ host, name: 'ann' }, 0);
-    for (let last = 1; last <= 7; last++) lockout.failed({ host: `2001:db8::${last}`, name: 'ann' }, 0);
-    expect([waitMs('2001:db8::99'), waitMs('2001:db8:0:1::1')]).toEqual([2000, 0]);
+    const first = { host: 'first', name: 'ann' };
+    for (let guess = 0; guess < 7; guess++) lockout.failed(first, 0);
+    expect(lockout.waitMs(first, 0)).toBe(2000);
     for (let host = 0; host < 10_000; host++) lockout.failed({ host: `host-${host}`, name: 'ann' }, 0);
-    expect(waitMs('2001:db8::1')).toBe(0);
+    expect(lockout.waitMs(first, 0)).toBe(0);
   });
 });
 

@@ -3,7 +3,6 @@
 // those to right passwords: otherwise a guesser would take every slow answer for a refusal, and not wait for it.
 //
 // A name alone has no debt, so nobody can lock a user out from another address.
-import { canonicalIp, isIpAddress } from '@moldau/base';
 import { IdleTable } from '../quotas/idle-table.ts';
 
 /** Longest wait of an answer. Beyond it a password is not checked, so the debt stops growing. */
@@ -15,6 +14,7 @@ const ADDRESS_SHARE = 0.1;
 const DEBTS_MAX = 20_000;
 
 interface Guesser {
+  /** As `peerHost` returns it. */
   readonly host: string;
   /** Undefined for a bearer token, which counts only for the address. */
   readonly name: string | undefined;
@@ -45,7 +45,7 @@ export class Lockout {
 
 function accounts({ host, name }: Guesser): readonly { readonly key: string; readonly share: number }[] {
   // One machine often has a whole /64 of IPv6.
-  const address = isIpAddress(host) ? canonicalIp(host).split(':', 4).join(':') : host;
+  const address = host.split(':', 4).join(':');
   const ofAddress = { key: address, share: ADDRESS_SHARE };
   return name === undefined ? [ofAddress] : [ofAddress, { key: `${address} ${name}`, share: 1 }];
 }

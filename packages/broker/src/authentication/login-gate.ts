@@ -6,7 +6,7 @@ import {
   MalformedBytesError,
   type MetricSample,
   type Ports,
-  parseAddress,
+  peerHost,
   userPrincipal,
 } from '@moldau/base';
 import type { AuditLog } from '../audit/audit-log.ts';
@@ -58,7 +58,7 @@ export class LoginGate {
 
   /** Resolves when the client may learn the outcome. */
   async pass(attempt: Attempt): Promise<LoginOutcome> {
-    const { host } = parseAddress(attempt.peer);
+    const host = peerHost(attempt.peer);
     if (!this.#context.isCurrent()) return this.#postpone('the broker is loading the metadata');
     if (!this.#pending.enter(host)) return this.#postpone('too many logins are being checked');
     try {

@@ -1,4 +1,4 @@
-import { canonicalIp, type ErrorCode, RequestError, type TopicId } from '@moldau/base';
+import { type ErrorCode, peerHost, RequestError, type TopicId } from '@moldau/base';
 import { CLUSTER_RESOURCE, type ClusterImage, topicById } from '@moldau/metadata';
 import type { AuditLog } from '../audit/audit-log.ts';
 import {
@@ -151,7 +151,6 @@ export class Access {
 }
 
 function subjectOf({ principal, peer }: Caller): Subject {
-  // An IPv6 address may come with brackets and a zone.
-  const host = canonicalIp(peer.slice(0, peer.lastIndexOf(':')).replace(/^\[|%.*$|\]$/g, ''));
+  const host = peerHost(peer);
   return { principal, host, key: `${host} ${principal}` };
 }

@@ -37,7 +37,7 @@ export class SimByteStreams implements ByteStreams {
     return listenAt(this.#network, this.#end, address, (peer, wire, done) => {
       // The first frame shows that the connection is established. It arrives as an event of the listening process.
       wire.receive = () => {
-        const stream = new StreamEnd(this.#network, life, wire, `${peer}:0`, done);
+        const stream = new StreamEnd(this.#network, life, wire, peer, done);
         stream.start(open(stream));
       };
     });

@@ -12,6 +12,7 @@ const SYN_AGAIN_MS = 1_000;
  * port still accepts connections, or resets them after accepting (measured: 18 of 40 first probes, up to 19 ms).
  */
 const LINGER_MS_MAX = 20;
+const PORTS = 65_536;
 
 /** Handles a new call, stream or byte stream from `peer` in the listening process. */
 export type Serve = (peer: string, wire: Wire, done: () => void) => void;
@@ -24,6 +25,7 @@ export class SimListener implements RpcListener {
   readonly #serve: Serve;
   readonly #connections = new Set<SimConnection>();
   readonly #forget: () => void;
+  #accepted = 0;
 
   constructor(network: SimNetwork, end: Endpoint, address: string, serve: Serve) {
     this.#network = network;
@@ -44,7 +46,9 @@ export class SimListener implements RpcListener {
     for (const each of this.#connections) if (!each.usable) this.#connections.delete(each);
     const connection = new SimConnection(this.#network, client, this.#end);
     this.#connections.add(connection);
-    const accept: Accept = (wire, done) => this.#serve(client.host, wire, done);
+    // Each connection comes from its own port.
+    const peer = `${client.host}:${this.#accepted++ % PORTS}`;
+    const accept: Accept = (wire, done) => this.#serve(peer, wire, done);
     return { connection, accept };
   }
 

@@ -93,7 +93,7 @@ function contextOf(
   signal: SimAbort,
 ): Omit<RpcContext, keyof Caller> {
   return {
-    peer: `${peer}:0`,
+    peer,
     clientId: open.clientId,
     listener: service.listener,
     deadlineMs: new SimClock(life).nowMs() + open.timeoutMs,
