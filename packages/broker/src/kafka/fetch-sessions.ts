@@ -39,6 +39,8 @@ export interface ToldOffsets {
 
 export class FetchSession {
   readonly sessionId: number;
+  /** The only one who may use the session: its responses name its topics. */
+  readonly principal: string;
   readonly usesTopicIds: boolean;
   /** In reading order. A partition that returned records moves to the end. */
   readonly partitions: Map<string, WantedPartition> = new Map();
@@ -46,7 +48,8 @@ export class FetchSession {
   epoch = 1;
   usedMs: number;
 
-  constructor(sessionId: number, usesTopicIds: boolean, nowMs: number) {
+  constructor(sessionId: number, principal: string, usesTopicIds: boolean, nowMs: number) {
+    this.principal = principal;
     this.sessionId = sessionId;
     this.usesTopicIds = usesTopicIds;
     this.usedMs = nowMs;
@@ -88,17 +91,17 @@ export class FetchSessions {
     this.#random = random;
   }
 
-  open(request: FetchRequest, apiVersion: number): OpenedFetch {
+  open(request: FetchRequest, apiVersion: number, principal: string): OpenedFetch {
     const { sessionId, sessionEpoch } = request;
     const usesTopicIds = apiVersion >= TOPIC_IDS_FROM_VERSION;
     if (apiVersion < SESSIONS_FROM_VERSION) return { kind: 'full', wanted: wantedOf(request), session: undefined };
     if (sessionEpoch === FIRST_EPOCH || sessionEpoch === LAST_EPOCH) {
-      this.#remove(this.#sessions.get(sessionId));
+      this.#remove(this.#own(sessionId, principal));
       const wanted = wantedOf(request);
-      const session = sessionEpoch === FIRST_EPOCH ? this.#create(wanted, usesTopicIds) : undefined;
+      const session = sessionEpoch === FIRST_EPOCH ? this.#create(wanted, principal, usesTopicIds) : undefined;
       return { kind: 'full', wanted, session };
     }
-    const session = this.#sessions.get(sessionId);
+    const session = this.#own(sessionId, principal);
     if (session === undefined) return { kind: 'refused', code: 'FETCH_SESSION_ID_NOT_FOUND' };
     if (session.epoch !== sessionEpoch) return { kind: 'refused', code: 'INVALID_FETCH_SESSION_EPOCH' };
     if (session.usesTopicIds !== usesTopicIds) return { kind: 'refused', code: 'FETCH_SESSION_TOPIC_ID_ERROR' };
@@ -119,7 +122,12 @@ export class FetchSessions {
     this.#remove(session);
   }
 
-  #create(wanted: readonly WantedPartition[], usesTopicIds: boolean): FetchSession | undefined {
+  #own(sessionId: number, principal: string): FetchSession | undefined {
+    const session = this.#sessions.get(sessionId);
+    return session?.principal === principal ? session : undefined;
+  }
+
+  #create(wanted: readonly WantedPartition[], principal: string, usesTopicIds: boolean): FetchSession | undefined {
     const nowMs = this.#clock.nowMs();
     const isFull = (): boolean =>
       this.#sessions.size >= SESSIONS_MAX || this.#partitions + wanted.length > PARTITIONS_MAX;
@@ -132,7 +140,7 @@ export class FetchSessions {
     while (sessionId === NO_SESSION || this.#sessions.has(sessionId)) {
       sessionId = randomInteger(this.#random, 1, SESSION_ID_END);
     }
-    const session = new FetchSession(sessionId, usesTopicIds, nowMs);
+    const session = new FetchSession(sessionId, principal, usesTopicIds, nowMs);
     for (const each of wanted) session.partitions.set(partitionKey(each), each);
     this.#sessions.set(sessionId, session);
     this.#partitions += session.partitions.size;

@@ -5,7 +5,7 @@
 import { assert, canonicalIp } from '@moldau/base';
 import type { Acl, AclResourceType } from '@moldau/proto';
 import { ShardedMap, type ShardedMapEdit } from '../image/sharded-map.ts';
-import { ACL_WILDCARD } from './acl.ts';
+import { ACL_TEXT_LENGTH_MAX, ACL_WILDCARD } from './acl.ts';
 
 /** The resources that an ACL applies to. */
 export type ResourcePattern = Pick<Acl, 'resourceType' | 'patternType' | 'resourceName'>;
@@ -50,7 +50,10 @@ export class AclSet {
 
   /** Returns the patterns that match a resource and have ACLs. */
   patternsOf(resourceType: AclResourceType, name: string): ResourcePattern[] {
-    const candidates: ResourcePattern[] = [{ resourceType, patternType: 'literal', resourceName: name }];
+    const candidates: ResourcePattern[] = [];
+    // A client may send a very long name for many partitions. It is not hashed each time.
+    if (name.length <= ACL_TEXT_LENGTH_MAX)
+      candidates.push({ resourceType, patternType: 'literal', resourceName: name });
     for (const length of this.#indexes.prefixLengths.keys()) {
       if (length <= name.length)
         candidates.push({ resourceType, patternType: 'prefixed', resourceName: name.slice(0, length) });

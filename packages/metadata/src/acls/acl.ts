@@ -9,7 +9,7 @@ export const ALL_USERS = 'User:*';
 export const CLUSTER_RESOURCE = 'kafka-cluster';
 
 /** Longest resource name and principal. A check looks up at most this many prefixes. */
-const TEXT_LENGTH_MAX = 512;
+export const ACL_TEXT_LENGTH_MAX = 512;
 
 /** Returns a text that only equal ACLs share. */
 export function aclKey({
@@ -52,8 +52,8 @@ export function aclProblem(acl: Acl): string | undefined {
   if (patternType !== 'literal' && patternType !== 'prefixed')
     return `The pattern type of an ACL cannot be ${patternType}. Use literal or prefixed.`;
   for (const [field, text] of Object.entries({ 'resource name': resourceName, principal, host })) {
-    if (text === '' || text.length > TEXT_LENGTH_MAX)
-      return `The ${field} of an ACL has ${text.length} characters. Give 1 to ${TEXT_LENGTH_MAX}.`;
+    if (text === '' || text.length > ACL_TEXT_LENGTH_MAX)
+      return `The ${field} of an ACL has ${text.length} characters. Give 1 to ${ACL_TEXT_LENGTH_MAX}.`;
     // Half of a surrogate pair would be stored as another text.
     if (/\p{Cs}/u.test(text)) return `The ${field} of an ACL is not valid Unicode.`;
   }

@@ -293,3 +293,30 @@ test('audit log: changes of a super user are written with their outcomes and wit
   ]);
   expect(JSON.stringify(world.audit())).not.toContain('hunter2');
 });
+
+test('audit log: many failures of one request are summed up, and hide no success', async () => {
+  const { world } = await opened();
+  await world.call(ApiService.deleteTopics, {
+    names: [...Array.from({ length: 150 }, (_, index) => `t${index}`), 'orders'],
+  });
+  const resources = world.audit().map(({ resource }) => resource);
+  expect([resources.length, resources[0], resources.at(-1)]).toEqual([102, 'topic orders', '50 more']);
+});
+
+test('dead letters: naming a topic that the brokers would create needs the right to create it', async () => {
+  const { world } = await opened();
+  const set = async (change: Partial<ConfigChange>) =>
+    (await world.call(ApiService.alterConfigs, { changes: [ConfigChange.create(change)] })).outcomes[0]?.errorCode;
+  await set({ resourceType: 'cluster', name: 'errors.deadletterqueue.auto.create.topics.enable', value: 'true' });
+  const change = {
+    resourceType: 'group',
+    resourceName: 'g',
+    name: 'errors.deadletterqueue.topic.name',
+    value: ' dlq.g',
+  } as const;
+  const rights = [allow('alter-configs', 'group'), allow('write', 'topic', 'dlq.g')];
+  await world.setAcls(rights);
+  expect(await set(change)).toBe(errorNumber(TOPIC_DENIED));
+  await world.setAcls([...rights, allow('create', 'topic', 'dlq.g')]);
+  expect(await set(change)).toBe(0);
+});

@@ -17,7 +17,7 @@ export function fetchHandler(context: KafkaContext): KafkaHandler {
   const { clock } = context.requests;
   const sessions = new FetchSessions(clock, context.random);
   return kafkaHandler(fetch, (request, call) => {
-    const opened = sessions.open(request, call.apiVersion);
+    const opened = sessions.open(request, call.apiVersion, call.principal);
     if (opened.kind === 'refused') return { errorCode: errorNumber(opened.code), responses: [] };
     const isCommittedOnly = request.isolationLevel === READ_COMMITTED;
     const fetching = new Fetching(context, call, opened.wanted, {

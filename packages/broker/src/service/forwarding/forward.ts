@@ -1,10 +1,13 @@
 // A broker authorizes an administrative request, sends the allowed part to the active controller as a node, and audits
 // the outcome. The controller does not know the client.
-import { errorCodeFromNumber, errorNumber, NO_ERROR, RequestError } from '@moldau/base';
+import { type ErrorCode, errorCodeFromNumber, errorNumber, NO_ERROR, RequestError } from '@moldau/base';
 import type { Outcome } from '@moldau/proto';
 import { type Access, type Denial, enforce } from '../../authorization/access.ts';
 import type { Action } from '../../authorization/permissions.ts';
 import type { Services } from '../services.ts';
+
+/** Failed items of one request that get their own events. A request may have a million. */
+const FAILURES_MAX = 100;
 
 /** Who sends a request, and through which broker. */
 export interface Forwarding {
@@ -38,16 +41,25 @@ export async function audited<Response>(
   enforce(access.unconfirmedRefusal());
   try {
     const response = await send();
-    for (const { action, resource, outcome } of changesOf(response)) {
-      const code = outcome?.errorCode ?? NO_ERROR;
-      access.changed(action, resource, code === NO_ERROR ? undefined : errorCodeFromNumber(code));
-    }
+    record(access, changesOf(response), undefined);
     return response;
   } catch (error) {
-    if (error instanceof RequestError)
-      for (const { action, resource } of changesOf(undefined)) access.changed(action, resource, error.code);
+    if (error instanceof RequestError) record(access, changesOf(undefined), error.code);
     throw error;
   }
+}
+
+function record(access: Access, changes: readonly Change[], errorOfAll: ErrorCode | undefined): void {
+  const failed: (Change & { readonly error: ErrorCode })[] = [];
+  for (const change of changes) {
+    const code = change.outcome?.errorCode ?? NO_ERROR;
+    const error = code === NO_ERROR ? errorOfAll : errorCodeFromNumber(code);
+    if (error === undefined) access.changed(change.action, change.resource, undefined);
+    else failed.push({ ...change, error });
+  }
+  for (const { action, resource, error } of failed.slice(0, FAILURES_MAX)) access.changed(action, resource, error);
+  const next = failed[FAILURES_MAX];
+  if (next !== undefined) access.changed(next.action, `${failed.length - FAILURES_MAX} more`, next.error);
 }
 
 export function deniedOutcome({ code, message }: Denial): Outcome {

@@ -1,0 +1,19 @@
+import type { fetch, RequestOf } from '@moldau/protocol';
+import { expect, test } from 'vitest';
+import { FetchSessions } from '../src/kafka/fetch-sessions.ts';
+import { BrokerWorld } from './support/broker-world.ts';
+
+test('fetch sessions: another principal can neither use nor close a session', () => {
+  const { clock, random } = new BrokerWorld('sessions').client;
+  const sessions = new FetchSessions(clock, random);
+  const topics = [{ topic: 'orders', partitions: [{ partition: 0 }] }];
+  const open = (principal: string, sessionId: number, sessionEpoch: number) => {
+    const request: unknown = { sessionId, sessionEpoch, topics, forgottenTopicsData: [] };
+    return sessions.open(request as RequestOf<typeof fetch>, 12, principal);
+  };
+  const first = open('User:ann', 0, 0);
+  const sessionId = first.kind === 'full' ? (first.session?.sessionId ?? 0) : 0;
+  expect(open('User:bob', sessionId, 1)).toEqual({ kind: 'refused', code: 'FETCH_SESSION_ID_NOT_FOUND' });
+  open('User:bob', sessionId, -1);
+  expect(open('User:ann', sessionId, 1).kind).toBe('incremental');
+});
