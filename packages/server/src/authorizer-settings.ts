@@ -26,3 +26,9 @@ export function authorizerSettings(settings: Settings): AuthorizerSettings | und
     );
   return { superUsers: new Set(superUsers), allowsIfNoAclFound: settings.flag('allow.everyone.if.no.acl.found') };
 }
+
+/** Returns the settings that suggest a protected broker, but have no effect without an authorizer. */
+export function idleAuthorizerSettings(settings: Settings): string[] {
+  if (settings.text('authorizer.class.name') !== undefined) return [];
+  return ['super.users', 'allow.everyone.if.no.acl.found'].filter((name) => settings.given(name) !== undefined);
+}

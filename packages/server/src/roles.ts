@@ -2,7 +2,7 @@ import path from 'node:path';
 import type { Ports } from '@moldau/base';
 import type { BrokerConfig, KafkaListenersConfig } from '@moldau/broker';
 import type { ControllerConfig } from '@moldau/controller';
-import { authorizerSettings } from './authorizer-settings.ts';
+import { authorizerSettings, idleAuthorizerSettings } from './authorizer-settings.ts';
 import { givenNodeConfigs, groupSettings, shareSettings, transactionSettings } from './broker-settings.ts';
 import type { ListenerConfig, Role } from './listeners.ts';
 import type { NodeConfig } from './node-config.ts';
@@ -27,6 +27,9 @@ export async function startRoles(config: NodeConfig, ports: Ports, running: Runn
     running.push(await refusedAsConfig(start(ports, controllerConfig(config)), QuorumDirectoryError));
   }
   if (config.roles.has('broker')) {
+    const ignored = idleAuthorizerSettings(config.settings);
+    if (ignored.length > 0)
+      ports.logger.warn('every client may do everything, because authorizer.class.name is not set', { ignored });
     const [{ start }, { DirectoryRefusedError }] = await Promise.all([import('@moldau/broker'), import('@moldau/log')]);
     running.push(await refusedAsConfig(start(ports, brokerConfig(config, ports)), DirectoryRefusedError));
   }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { authorizerSettings } from '../src/authorizer-settings.ts';
+import { authorizerSettings, idleAuthorizerSettings } from '../src/authorizer-settings.ts';
 import { readSettings } from '../src/settings/read-settings.ts';
 
 const ON = 'authorizer.class.name=StandardAuthorizer';
@@ -17,4 +17,9 @@ test('authorizer settings: another class and mistyped super users are refused', 
   expect(() => read('authorizer.class.name=com.example.Own')).toThrow('is not built in');
   for (const users of ['admin', 'User:a,User:b'])
     expect(() => read(ON, `super.users=${users}`)).toThrow('is not a principal');
+});
+
+test('authorizer settings: those that have no effect are named', () => {
+  const idle = (...sets: string[]) => idleAuthorizerSettings(readSettings({ env: {}, sets }).settings);
+  expect([idle(), idle('super.users=User:a'), idle(ON, 'super.users=User:a')]).toEqual([[], ['super.users'], []]);
 });

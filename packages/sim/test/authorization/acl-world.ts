@@ -38,7 +38,7 @@ import {
 } from '@moldau/sim-host';
 
 const CONTROLLER = 'controller:19090';
-export const BOOTSTRAP = { gRPC: 'broker:19100', Kafka: 'kafka://broker:9092' } as const;
+export const BOOTSTRAP = { gRPC: 'broker-1:19100', Kafka: 'kafka://broker-1:9092' } as const;
 export const ANY_ACL = AclFilter.create({
   resourceType: 'any',
   patternType: 'any',
@@ -64,7 +64,7 @@ export const EVERYTHING = (['topic', 'group', 'cluster', 'transactional-id'] as 
   allow('all', type),
 );
 
-/** A controller, a broker that checks ACLs, and an anonymous client. Tests prepare the cluster directly at the controller. */
+/** A controller, brokers that check ACLs, and an anonymous client. Tests prepare the cluster directly at the controller. */
 export class AclWorld {
   readonly #random = new SimRandom('acls');
   readonly scheduler = new Scheduler(this.#random.fork('scheduler'));
@@ -77,7 +77,7 @@ export class AclWorld {
   readonly #grpc = this.#client.rpc.connect(BOOTSTRAP.gRPC, { purpose: 'test', clientId: 'test' });
   #kafka: ByteStream | undefined;
   readonly #answers: ((frame: Uint8Array | undefined) => void)[] = [];
-  #broker: Broker | undefined;
+  readonly #brokers = new Map<number, Broker>();
 
   static async open(settings: Partial<AuthorizerSettings> = {}): Promise<AclWorld> {
     const world = new AclWorld();
@@ -88,7 +88,7 @@ export class AclWorld {
   }
 
   get metadataOffset(): number {
-    return present(this.#broker, 'the broker').inspect().image.offset;
+    return present(this.#brokers.get(1), 'the broker').inspect().image.offset;
   }
 
   async startController(): Promise<void> {
@@ -107,31 +107,37 @@ export class AclWorld {
     );
   }
 
-  async startBroker(settings: Partial<AuthorizerSettings> = {}): Promise<void> {
-    const small = { topicPartitions: 1, topicReplicationFactor: 1 };
-    this.#broker = await this.settle(
-      startBroker(this.#boot('broker'), {
-        nodeId: 1,
+  async startBroker(settings: Partial<AuthorizerSettings> = {}, nodeId = 1): Promise<void> {
+    const small = { topicPartitions: 1, topicReplicationFactor: 3 };
+    const broker = await this.settle(
+      startBroker(this.#boot(`broker-${nodeId}`), {
+        nodeId,
         logDirectories: ['/data/log'],
         metadataDirectory: '/data/meta',
-        listenAddress: BOOTSTRAP.gRPC,
+        listenAddress: `broker-${nodeId}:19100`,
         controllers: [CONTROLLER],
-        kafka: { listeners: [{ name: 'KAFKA', listenAddress: 'broker:9092' }] },
+        kafka: { listeners: [{ name: 'KAFKA', listenAddress: `broker-${nodeId}:9092` }] },
         authorizer: { superUsers: new Set(), allowsIfNoAclFound: false, ...settings },
         groups: { ...small, initialRebalanceDelayMs: 0 },
         transactions: { ...small, topicMinIsr: 1 },
         share: small,
       }),
     );
+    this.#brokers.set(nodeId, broker);
   }
 
-  kill(host: 'broker' | 'controller'): void {
+  async stopBroker(nodeId: number): Promise<void> {
+    await this.settle(present(this.#brokers.get(nodeId), 'the broker').close());
+    this.kill(`broker-${nodeId}`);
+  }
+
+  kill(host: `broker-${number}` | 'controller'): void {
     this.#machines.get(host)?.process.kill();
   }
 
   /** Replaces all ACLs. Those that stay are in force all the time. */
   async setAcls(acls: readonly Acl[]): Promise<void> {
-    const before = [...present(this.#broker, 'the broker').inspect().image.acls.values()];
+    const before = [...present(this.#brokers.get(1), 'the broker').inspect().image.acls.values()];
     const kept = new Set(acls.map(aclKey));
     await this.#call(this.#controller, ControllerService.createAcls, { acls });
     await this.#call(this.#controller, ControllerService.deleteAcls, {
@@ -141,8 +147,8 @@ export class AclWorld {
   }
 
   /** Returns the id. */
-  async createTopic(name: string): Promise<string> {
-    const topics = [NewTopic.create({ name, partitions: 1, replicationFactor: 1 })];
+  async createTopic(name: string, brokers = 1): Promise<string> {
+    const topics = [NewTopic.create({ name, partitions: brokers, replicationFactor: brokers })];
     const created = await this.#call(this.#controller, ControllerService.createTopics, { topics });
     await this.run(200);
     return present(created.topics[0], name).topicId;
@@ -214,7 +220,7 @@ export class AclWorld {
 
   #connect(): ByteStream {
     const splitter = new FrameSplitter(1024 * 1024);
-    return this.#client.byteStreams.connect('broker:9092', {
+    return this.#client.byteStreams.connect('broker-1:9092', {
       onBytes: (bytes) => {
         splitter.append(bytes);
         for (let frame = splitter.next(); frame !== undefined; frame = splitter.next()) this.#answers.shift()?.(frame);

@@ -88,6 +88,52 @@ describe.each(['gRPC', 'Kafka'] as const)('client over %s', (protocol) => {
     expect(await world.settle(next)).toMatchObject({ code: TOPIC_DENIED });
   });
 
+  test('a producer and a group consumer with few rights get no error during a rolling restart', async () => {
+    const world = await AclWorld.open();
+    for (const id of [2, 3]) await world.startBroker({}, id);
+    await world.run(2000);
+    await world.createTopic('orders', 3);
+    await world.setAcls([
+      allow('write', 'topic', 'orders'),
+      allow('read', 'topic', 'orders'),
+      allow('read', 'group', 'g'),
+    ]);
+    const client = world.client(protocol);
+    const producer = client.producer({ value: string() });
+    const [errors, seen]: [unknown[], Set<unknown>] = [[], new Set()];
+    const consume = async (): Promise<void> => {
+      for await (const { value } of client.consumer({
+        group: 'g',
+        topics: ['orders'],
+        value: string(),
+      }))
+        seen.add(value);
+    };
+    consume().catch((error: unknown) => errors.push(error));
+    let sent = 0;
+    const load = async (): Promise<void> => {
+      for (let step = 0; step < 20; step++) {
+        producer
+          .send('orders', { value: `${sent}`, partition: sent++ % 3 })
+          .catch((error: unknown) => errors.push(error));
+        await world.run(100);
+      }
+    };
+    for (const id of [1, 2, 3]) {
+      await load();
+      await world.stopBroker(id);
+      // Without the controller, the broker listens with its stored ACLs for long enough to get requests.
+      world.kill('controller');
+      await world.startBroker({}, id);
+      await load();
+      await world.startController();
+      await load();
+      await world.run(3000);
+    }
+    await world.run(10_000);
+    expect([errors, seen.size, world.audit()]).toEqual([[], sent, []]);
+  });
+
   test('a topic is described without a right on the cluster', async () => {
     const { world } = await opened();
     await world.setAcls([sees]);
@@ -184,7 +230,7 @@ test('regular expressions: a member is assigned only topics that it may describe
   };
   await world.setAcls(rights);
   expect(await assigned()).toEqual(new Set([topicId]));
-  world.kill('broker');
+  world.kill('broker-1');
   await world.startBroker();
   await world.run(5000);
   expect(await assigned()).toEqual(new Set([topicId]));
@@ -198,7 +244,7 @@ test('regular expressions: a member is assigned only topics that it may describe
 
 test('old metadata: a restarted broker neither allows nor denies by its stored ACLs', async () => {
   const { world } = await opened();
-  world.kill('broker');
+  world.kill('broker-1');
   await world.setAcls([{ ...allow('all', 'topic'), permission: 'deny' }]);
   world.kill('controller');
   await world.startBroker({ allowsIfNoAclFound: true });
