@@ -77,7 +77,7 @@ export class NodeByteStreams implements ByteStreams {
     const socket = connect({ ...SOCKET_OPTIONS, host, port });
     const secured = this.#dialer?.secure(socket, parseAddress(address).host);
     const stream = new SocketStream(secured ?? socket, () => undefined);
-    stream.start(events);
+    stream.start(events, (reason) => (secured === undefined ? reason : withCertificateHint(secured, reason)));
     return stream;
   }
 }
@@ -132,7 +132,8 @@ class SocketStream implements ByteStream {
     });
   }
 
-  start(events: ByteStreamEvents): void {
+  /** @param explain adds to the reason of a close that this side has not asked for */
+  start(events: ByteStreamEvents, explain = (reason: RpcCloseReason): RpcCloseReason => reason): void {
     this.#socket.on('data', (buffer: Buffer) => {
       if (!this.#closing) events.onBytes(new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.length));
     });
@@ -141,7 +142,7 @@ class SocketStream implements ByteStream {
     });
     this.#socket.on('close', () => {
       this.#onClosed();
-      events.onClose(this.#closing ? ENDED : (this.#failure ?? ENDED));
+      events.onClose(this.#closing ? ENDED : explain(this.#failure ?? ENDED));
     });
   }
 
@@ -182,6 +183,13 @@ class SocketStream implements ByteStream {
     this.#closing = true;
     this.#socket.destroy();
   }
+}
+
+/** Node sends no alert when it refuses the certificate of a client. It only closes, as it does for other reasons. */
+function withCertificateHint(socket: TLSSocket, reason: RpcCloseReason): RpcCloseReason {
+  if (!socket.authorized || socket.bytesRead > 0 || reason.code === 'unauthenticated') return reason;
+  const hint = 'right after the TLS handshake: if the server refuses the client certificate, its log says why';
+  return { code: reason.code, message: `${reason.message} ${hint}` };
 }
 
 function reasonOf(socket: Socket, error: NodeJS.ErrnoException): RpcCloseReason {

@@ -15,7 +15,7 @@ import {
   RpcError,
   type RpcListenOptions,
 } from '@moldau/base';
-import { type Arrival, connectionKey } from '@moldau/host';
+import { type Arrival, connectionKey, type TlsListenerOptions } from '@moldau/host';
 import { AUTHORIZATION_HEADER } from './call-credentials.ts';
 import { refusalStatus } from './close-reason.ts';
 import { widen } from './grpc-options.ts';
@@ -34,10 +34,19 @@ export class Admission {
   readonly #connections = new Map<string, Connection>();
   readonly #callers = new WeakMap<Metadata, Caller>();
 
-  constructor(options: RpcListenOptions, logger: Logger, hasTls: boolean) {
-    this.#options = options;
+  constructor(options: RpcListenOptions, logger: Logger, tls: TlsListenerOptions | undefined) {
+    this.#options = {
+      ...options,
+      onDenied: (call) => {
+        tls?.onRefused({
+          peer: call.peer,
+          reason: `${call.principal} is not in node.principals and called ${call.path}`,
+        });
+        options.onDenied?.(call);
+      },
+    };
     this.#logger = logger;
-    this.#hasTls = hasTls;
+    this.#hasTls = tls !== undefined;
   }
 
   /** A refused connection is handed over too, so that its calls can be answered with the reason. */

@@ -77,7 +77,7 @@ export class GrpcListener implements RpcListener {
   /** @throws ListenError */
   static async listen(clock: Clock, logger: Logger, options: ListenOptions): Promise<GrpcListener> {
     const { tls, authenticate } = options;
-    const admission = (tls ?? authenticate) && new Admission(options, logger, tls !== undefined);
+    const admission = (tls ?? authenticate) && new Admission(options, logger, tls);
     const server = new Server({
       ...SERVER_OPTIONS,
       ...(admission && { interceptors: [admission.interceptor] }),

@@ -181,7 +181,7 @@ describe('TLS listeners', () => {
 
   test('a refused handshake is logged with its peer and its reason', async () => {
     const { send, log } = await serve();
-    await send(as('foreign'));
+    expect(await send(as('foreign'))).toContain('its log says why');
     await expect.poll(log, PATIENCE).toMatch(/"peer":"127.0.0.1","reason":"the server does not accept the client cert/);
   });
 
@@ -195,7 +195,7 @@ describe('TLS listeners', () => {
 
   test("only a node's certificate opens the services of nodes, whatever rules and logins say", async () => {
     const denied: string[] = [];
-    const { call, tls } = await serve(
+    const { call, tls, log } = await serve(
       { [AUTH]: 'requested', [RULES]: 'RULE:^.*$/CN=node/' },
       {
         authenticate: async () => ({ principal: 'User:CN=node' }),
@@ -206,6 +206,7 @@ describe('TLS listeners', () => {
     expect(await call(as('ann'))).toBe('User:CN=node');
     for (const client of [as('ann'), { ca }, as('foreign'), undefined])
       expect(await call(client, FOR_NODES)).toMatch(/^unauthenticated: /);
+    expect(log()).toContain(`is not in node.principals and called ${FOR_NODES.path}`);
     expect(denied).toEqual(['User:CN=node', 'User:ANONYMOUS']);
   });
 
