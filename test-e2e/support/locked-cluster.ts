@@ -1,7 +1,14 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { findFreePorts, HOST, initAuthority, LocalCluster, type LocalClusterOptions, lockedNodeSettings } from '@moldau/dev';
+import {
+  findFreePorts,
+  HOST,
+  initAuthority,
+  LocalCluster,
+  type LocalClusterOptions,
+  lockedNodeSettings,
+} from '@moldau/dev';
 
 /** Real processes with the settings of `moldau security init`. The super user is the certificate of `admin`. */
 export interface LockedCluster {
@@ -18,7 +25,9 @@ export interface LockedCluster {
 
 /** Starts one controller and one broker, unless the options say otherwise. `users` get certificates. */
 export async function startLockedCluster(
-  options: Pick<LocalClusterOptions, 'brokers' | 'controllers' | 'settings'> & { readonly users?: readonly string[] } = {},
+  options: Pick<LocalClusterOptions, 'brokers' | 'controllers' | 'settings'> & {
+    readonly users?: readonly string[];
+  } = {},
 ): Promise<LockedCluster> {
   const { brokers = 1, controllers = 1, settings = [], users = [] } = options;
   const data = mkdtempSync(path.join(tmpdir(), 'moldau-e2e-'));

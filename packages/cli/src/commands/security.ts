@@ -9,7 +9,8 @@ export interface SecurityOptions {
   readonly days?: number;
 }
 
-const COPY = "copy each folder to the same path on its machine, and append a node's security.properties to its settings";
+const COPY =
+  "copy each folder to the same path on its machine, and append a node's security.properties to its settings";
 
 const ACTIONS = {
   init: { run: initAuthority, next: `${COPY}; authority.pem signs all certificates, so keep it off the nodes` },

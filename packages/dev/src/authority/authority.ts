@@ -15,7 +15,16 @@ import path from 'node:path';
 import { type KeyPair, KeyStoreError, readKeyStore } from '@moldau/host';
 import { DevError, DevUsageError } from '../supervisor/cluster-plan.ts';
 import { canIssue, hostsOf, makeCertificate } from './certificates.ts';
-import { ADMINISTRATOR, type Holder, KEY_STORE, NODE_COMMON_NAME, nodeHolder, propertiesFile, TRUST_STORE, userHolder } from './holder.ts';
+import {
+  ADMINISTRATOR,
+  type Holder,
+  KEY_STORE,
+  NODE_COMMON_NAME,
+  nodeHolder,
+  propertiesFile,
+  TRUST_STORE,
+  userHolder,
+} from './holder.ts';
 
 export interface AuthorityOptions {
   readonly directory: string;
@@ -43,7 +52,10 @@ const THIS_MACHINE = 'localhost,127.0.0.1,::1';
 export function initAuthority(options: AuthorityOptions): Promise<IssuedCertificate[]> {
   const { directory, nodes = [], users = [] } = options;
   return explained(async () => {
-    const holders = holdersOf({ nodes: nodes.length > 0 ? nodes : [THIS_MACHINE], users: [...new Set([ADMINISTRATOR, ...users])] });
+    const holders = holdersOf({
+      nodes: nodes.length > 0 ? nodes : [THIS_MACHINE],
+      users: [...new Set([ADMINISTRATOR, ...users])],
+    });
     if ((await namesIn(directory)).length > 0) {
       throw new DevError(`${directory} is not empty, and nothing is overwritten`, {
         hint: 'add certificates with moldau security issue, or choose another --dir',
@@ -51,8 +63,17 @@ export function initAuthority(options: AuthorityOptions): Promise<IssuedCertific
     }
     // The name is unique, so that a trust store can have an old and a new authority.
     const commonName = `Moldau authority ${randomBytes(4).toString('hex')}`;
-    const authority = await makeCertificate({ kind: 'authority', commonName, validToMs: Date.now() + AUTHORITY_DAYS * DAY_MS });
-    if (!options.dryRun) await create(directory, [[AUTHORITY_FILE, authority.key + authority.cert], [TRUST_STORE, authority.cert], ['.gitignore', '*\n']]);
+    const authority = await makeCertificate({
+      kind: 'authority',
+      commonName,
+      validToMs: Date.now() + AUTHORITY_DAYS * DAY_MS,
+    });
+    if (!options.dryRun)
+      await create(directory, [
+        [AUTHORITY_FILE, authority.key + authority.cert],
+        [TRUST_STORE, authority.cert],
+        ['.gitignore', '*\n'],
+      ]);
     return await sign(options, authority, holders, createFolder);
   });
 }
@@ -90,7 +111,12 @@ interface Signed {
   readonly trustStore: string;
 }
 
-async function sign(options: AuthorityOptions, authority: KeyPair, holders: readonly Holder[], save: (signed: Signed) => Promise<void>): Promise<IssuedCertificate[]> {
+async function sign(
+  options: AuthorityOptions,
+  authority: KeyPair,
+  holders: readonly Holder[],
+  save: (signed: Signed) => Promise<void>,
+): Promise<IssuedCertificate[]> {
   const validToMs = Date.now() + (options.days ?? DAYS_DEFAULT) * DAY_MS;
   const issued: IssuedCertificate[] = [];
   for (const holder of holders) {
@@ -115,7 +141,8 @@ async function replaceKeyStore({ folder, keyStore }: Signed): Promise<void> {
 
 async function create(folder: string, files: readonly (readonly [name: string, text: string])[]): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  for (const [name, text] of files) await writeFile(path.join(folder, name), text, { flag: 'wx', mode: 0o600, flush: true });
+  for (const [name, text] of files)
+    await writeFile(path.join(folder, name), text, { flag: 'wx', mode: 0o600, flush: true });
 }
 
 function holdersOf({ nodes = [], users = [] }: Pick<AuthorityOptions, 'nodes' | 'users'>): Holder[] {

@@ -44,7 +44,9 @@ export async function makeCertificate(request: CertificateRequest, issuer?: KeyP
       new x509.KeyUsagesExtension(isAuthority ? keyCertSign | cRLSign : digitalSignature, true),
       await x509.SubjectKeyIdentifierExtension.create(publicKey),
       await x509.AuthorityKeyIdentifierExtension.create(parent?.publicKey ?? publicKey),
-      ...(isAuthority ? [] : [new x509.ExtendedKeyUsageExtension(kind === 'node' ? [serverAuth, clientAuth] : [clientAuth])]),
+      ...(isAuthority
+        ? []
+        : [new x509.ExtendedKeyUsageExtension(kind === 'node' ? [serverAuth, clientAuth] : [clientAuth])]),
       ...(names.length === 0 ? [] : [new x509.SubjectAlternativeNameExtension(names)]),
     ],
   });
