@@ -41,3 +41,27 @@ test('gRPC share stream: its limit applies to all subscriptions together, which 
   expect(acquired().slice(3)).toHaveLength(2);
   stream.close();
 });
+
+test('gRPC share stream: a member over the quota of its user waits for the next records', async () => {
+  const world = new ShareWorld('share quota');
+  await world.openWith(1, { 'share.auto.offset.reset': 'earliest' });
+  const { topicId } = world;
+  const value = { entity: [{ type: 'user', name: 'ANONYMOUS' }], key: 'consumer_byte_rate', value: 100 };
+  world.controller.commit([{ record: { kind: 'clientQuota', value } }]);
+  await world.producer(1).produce(topicId, ['x'.repeat(1500)]);
+  const pushes: SharePush[] = [];
+  const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
+  const stream = channel.open(ShareApiService.share, {
+    onMessage: (message) => void pushes.push(...message.pushes),
+    onReady: () => undefined,
+    onClose: () => undefined,
+  });
+  stream.send(
+    ShareRequest.create({ subscribe: [{ subscription: 1, groupId: 'g', topicId, partition: 0, creditRecords: 100 }] }),
+  );
+  await world.until(() => pushes.length === 1);
+  await world.producer(1).produce(topicId, ['next']);
+  await world.run(4000);
+  expect(pushes).toHaveLength(1);
+  await world.until(() => pushes.length === 2, 3000);
+});

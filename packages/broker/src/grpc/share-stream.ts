@@ -1,9 +1,11 @@
 import {
+  byteLength,
   concatBytes,
   type ErrorCode,
   errorNumber,
   NO_ERROR,
   type Random,
+  type RpcContext,
   type RpcHandler,
   type RpcStream,
   type RpcStreamEvents,
@@ -20,6 +22,7 @@ import {
   type ShareSubscribe,
 } from '@moldau/proto';
 import type { Access } from '../authorization/access.ts';
+import type { ClientThrottle } from '../quotas/client-throttle.ts';
 import { leaderInstead } from '../service/leadership.ts';
 import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../service/request-context.ts';
 import type { Services } from '../service/services.ts';
@@ -41,12 +44,11 @@ const PUSH_BYTES_MAX = 1024 * 1024;
 /** Longest delay of a released record: a year. */
 const DELAY_MS_MAX = 366 * 24 * 60 * 60_000;
 
-export function shareHandler({ requests, authorizer }: Services, share: ShareGroups, random: Random): RpcHandler {
+export function shareHandler(services: Services, share: ShareGroups, random: Random): RpcHandler {
   // The id is not shown to other members, so that nobody can acknowledge their records.
   return streamHandler(
     ShareApiService.share,
-    (stream, call) =>
-      new ShareStream(requests, share, stream, { memberId: randomUuid(random), access: authorizer.admitStream(call) }),
+    (stream, call) => new ShareStream(services, share, stream, { memberId: randomUuid(random), call }),
   );
 }
 
@@ -100,6 +102,8 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
   readonly #share: ShareGroups;
   readonly #stream: RpcStream<ShareResponse>;
   readonly #memberId: string;
+  readonly #call: RpcContext;
+  readonly #throttle: ClientThrottle;
   readonly #subscriptions = new Map<number, ShareSubscription>();
   /** Subscriptions that may ask for more at the end of the turn. */
   readonly #waiting = new Set<ShareSubscription>();
@@ -110,20 +114,25 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
   #isClosed = false;
 
   constructor(
-    context: RequestContext,
+    { requests, authorizer, quotas }: Services,
     share: ShareGroups,
     stream: RpcStream<ShareResponse>,
-    { memberId, access }: { readonly memberId: string; readonly access: Access },
+    { memberId, call }: { readonly memberId: string; readonly call: RpcContext },
   ) {
-    this.access = access;
-    this.#context = context;
+    this.access = authorizer.admitStream(call);
+    this.#context = requests;
     this.#share = share;
     this.#stream = stream;
     this.#memberId = memberId;
+    this.#call = call;
+    this.#throttle = quotas.open((isPaused) => {
+      if (!isPaused) this.onReady();
+    });
+    this.#throttle.inherit('consumer_byte_rate', call);
   }
 
   get isReady(): boolean {
-    return !this.#isClosed && this.#stream.ready();
+    return !this.#isClosed && !this.#throttle.isPaused && this.#stream.ready();
   }
 
   /** Number of records that may be pushed now, over all subscriptions. */
@@ -162,6 +171,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
 
   onClose(): void {
     this.#isClosed = true;
+    this.#throttle.close();
     for (const subscription of this.#subscriptions.values()) this.#stop(subscription);
     for (const groupId of new Set([...this.#subscriptions.values()].map(({ key }) => key.groupId))) {
       this.#share.leave(groupId, this.#memberId);
@@ -188,6 +198,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
     }));
     const push = { subscription: number, records: concatBytes(parts), acquired: shared, lockMs: led.config.lockMs };
     this.#stream.send({ pushes: [SharePush.create(push)], results: [] });
+    this.#throttle.charge('consumer_byte_rate', this.#call, byteLength(parts));
   }
 
   end(
