@@ -61,7 +61,7 @@ describe('delegation tokens', () => {
     expect([await world.serves(client), await call(basic('t1', login.password))]).toEqual([false, 'unauthenticated']);
     expect([(await world.login(login)).outcome, await visible(bob)]).toEqual([FAILED, []]);
     const log = world.ring.lines().join('\n');
-    expect(log).toMatch(/CreateDelegationToken.*t1 of User:bob.*succeeded/);
+    expect(log).toMatch(/createToken.*t1 of User:bob.*succeeded/);
     for (const secret of [SECRET, login.password]) expect(log).not.toContain(secret);
   });
 
@@ -91,7 +91,7 @@ describe('delegation tokens', () => {
       ];
       expect(new Set(responses.map(outcomeOf))).toEqual(new Set(['DELEGATION_TOKEN_REQUEST_NOT_ALLOWED']));
     }
-    expect(world.ring.lines().join('\n')).toMatch(/User:bob.*RenewDelegationToken.*denied/);
+    expect(world.ring.lines().join('\n')).toMatch(/User:bob.*renewToken.*denied/);
   });
 
   test('without a key there are no tokens', async () => {
@@ -116,6 +116,17 @@ describe('delegation tokens', () => {
     expect(outcomeOf(await create(bob, { renewers: [{ principalType: 'Group', principalName: 'g' }] }))).toBe(
       'INVALID_PRINCIPAL_TYPE',
     );
+  });
+
+  test('only a user with CreateTokens acts for the owner, and only to remove a token', async () => {
+    const { asked, ann, bob, hmac } = await open();
+    await bob.ask(expireDelegationToken, 2, { hmac: (await create(ann)).hmac, expiryTimePeriodMs: -1 });
+    for (const expiryTimePeriodMs of [1000, -1]) await ann.ask(expireDelegationToken, 2, { hmac, expiryTimePeriodMs });
+    expect(asked.slice(2)).toMatchObject([
+      { tokenId: 't2', principal: 'User:bob' },
+      { tokenId: 't1', principal: 'User:ann' },
+      { tokenId: 't1', principal: 'User:bob' },
+    ]);
   });
 
   test('tokens of other users need a permission, to create and to see', async () => {

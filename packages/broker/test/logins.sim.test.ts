@@ -46,7 +46,7 @@ describe('Kafka logins', () => {
         expect(await world.serves(client)).toBe(false);
       }
       expect(world.metric('failed_authentication_total')).toBe(2);
-      expect(world.ring.lines().join('\n')).toMatch(/Login.*User:nobody.*denied/);
+      expect(world.ring.lines().join('\n')).toMatch(/login.*user nobody.*denied/);
       expect(world.ring.lines().join('\n')).not.toContain('pässword');
     },
   );

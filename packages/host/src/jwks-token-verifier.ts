@@ -28,6 +28,8 @@ const RETRY_MS = 30_000;
 export interface JwksOptions {
   /** Address of the key set: `https:`, `http:` or `file:`. Redirects are not followed. */
   readonly url: URL;
+  /** Decodes the key set, which may be a file that an editor has saved. */
+  readonly decodeText: (bytes: Uint8Array) => string;
   /** The keys are read again by the first login after this time. */
   readonly refreshMs: number;
   /** A token must name one of them. Empty: it must name none. */
@@ -103,7 +105,7 @@ export class JwksTokenVerifier implements TokenVerifier {
   /** Returns whether the keys were read. Otherwise the known ones stay, so that logins survive an outage. */
   async #read(): Promise<boolean> {
     const { clock, timers, logger } = this.#ports;
-    const { url, refreshMs } = this.#options;
+    const { url, refreshMs, decodeText } = this.#options;
     const { createLocalJWKSet } = await import('jose');
     const pauseMs = this.#readMs + READ_PAUSE_MS - clock.nowMs();
     if (pauseMs > 0) await new Promise<void>((resolve) => timers.after(pauseMs, resolve));
@@ -111,7 +113,7 @@ export class JwksTokenVerifier implements TokenVerifier {
     const abort = new AbortController();
     const timer = timers.after(READ_TIMEOUT_MS, () => abort.abort(new Error(`no answer in ${READ_TIMEOUT_MS} ms`)));
     try {
-      this.#keys = createLocalJWKSet(JSON.parse(await readText(url, abort.signal)));
+      this.#keys = createLocalJWKSet(JSON.parse(decodeText(await readBytes(url, abort.signal))));
       this.#freshUntilMs = clock.nowMs() + refreshMs;
       return true;
     } catch (error) {
@@ -124,7 +126,7 @@ export class JwksTokenVerifier implements TokenVerifier {
   }
 }
 
-async function readText(url: URL, signal: AbortSignal): Promise<string> {
+async function readBytes(url: URL, signal: AbortSignal): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   let bytes = 0;
   for await (const chunk of await open(url, signal)) {
@@ -132,7 +134,7 @@ async function readText(url: URL, signal: AbortSignal): Promise<string> {
     if (bytes > KEY_SET_BYTES_MAX) throw new Error(`the key set has more than ${KEY_SET_BYTES_MAX} bytes`);
     chunks.push(chunk);
   }
-  return new TextDecoder().decode(Buffer.concat(chunks));
+  return Buffer.concat(chunks);
 }
 
 async function open(url: URL, signal: AbortSignal): Promise<AsyncIterable<Uint8Array>> {

@@ -3,6 +3,7 @@ import type { AuthenticationSettings, SaslConfig } from '@moldau/broker';
 import { JwksTokenVerifier } from '@moldau/host';
 import type { ListenerConfig } from './listeners.ts';
 import { isLoopback } from './settings/address.ts';
+import { propertiesText } from './settings/properties.ts';
 import { ConfigError, type Settings } from './settings/setting.ts';
 
 const JWKS_URL = 'sasl.oauthbearer.jwks.endpoint.url';
@@ -48,6 +49,7 @@ export function saslConfig(
   if (!mechanisms.includes('OAUTHBEARER')) return config;
   const tokenVerifier = new JwksTokenVerifier(ports, {
     url: jwksUrl(settings, name),
+    decodeText: propertiesText,
     refreshMs: settings.integer('sasl.oauthbearer.jwks.endpoint.refresh.ms'),
     audiences: settings.list('sasl.oauthbearer.expected.audience'),
     issuer: settings.text('sasl.oauthbearer.expected.issuer'),

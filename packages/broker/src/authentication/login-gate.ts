@@ -7,7 +7,6 @@ import {
   type MetricSample,
   type Ports,
   peerHost,
-  userPrincipal,
 } from '@moldau/base';
 import type { AuditLog } from '../audit/audit-log.ts';
 import { pause } from '../backoff.ts';
@@ -73,7 +72,7 @@ export class LoginGate {
     this.#counts.refused++;
     // The claimed user is not the principal of the event: anybody could use up that user's share of the audit log.
     const who = { principal: ANONYMOUS_PRINCIPAL, peer, resource: claimed };
-    this.#context.audit.record({ ...who, action: 'Login', outcome: 'denied', reason });
+    this.#context.audit.record({ ...who, action: 'login', outcome: 'denied', reason });
     return { kind: 'refused', reason };
   }
 
@@ -104,7 +103,7 @@ export class LoginGate {
     if (outcome.kind === 'accepted') this.#counts.accepted++;
     else {
       this.#lockout.failed(guesser, nowMs);
-      this.refuse(peer, outcome.reason, name && userPrincipal(name));
+      this.refuse(peer, outcome.reason, name && `user ${name}`);
       // Counted from the start, which hides how long the check took.
       waitMs = Math.max(waitMs, startMs + this.#context.settings.refusalMs - nowMs);
     }

@@ -128,7 +128,7 @@ export class SaslSession {
 
   #refuse(reason: string): LoginFailure {
     this.#state = { kind: 'failed' };
-    return this.#context.authentication.gate.refuse(this.#context.peer, reason, this.#identity?.principal);
+    return this.#context.authentication.gate.refuse(this.#context.peer, reason);
   }
 
   #fail(failure: LoginFailure, code: ErrorCode = 'SASL_AUTHENTICATION_FAILED'): SaslAnswer {

@@ -17,7 +17,7 @@ export async function createToken(
   caller: TokenCaller,
   { owner, renewers, maxLifetimeMs }: Pick<DelegationToken, 'owner' | 'renewers'> & { readonly maxLifetimeMs: number },
 ): Promise<TokenWithSecret> {
-  const action = 'CreateDelegationToken';
+  const action = 'createToken';
   const secret = secretFor(services, caller, action);
   const refusal =
     owner === caller.principal ? undefined : services.authorizer.admit(caller).refusal('createTokens', owner);
@@ -49,7 +49,7 @@ export function renewToken(
   wantedMs: number,
 ): Promise<DelegationToken> {
   const periodMs = atMost(wantedMs, services.authentication.settings.tokenPeriodMs);
-  return setExpiry(services, caller, { action: 'RenewDelegationToken', hmac, periodMs });
+  return setExpiry(services, caller, { action: 'renewToken', hmac, periodMs });
 }
 
 /** A negative period removes the token. @throws RequestError */
@@ -59,7 +59,7 @@ export function expireToken(
   hmac: Uint8Array,
   periodMs: number,
 ): Promise<DelegationToken> {
-  return setExpiry(services, caller, { action: 'ExpireDelegationToken', hmac, periodMs });
+  return setExpiry(services, caller, { action: 'expireToken', hmac, periodMs });
 }
 
 /**
@@ -73,7 +73,7 @@ export function describeTokens(
   caller: TokenCaller,
   principals: ReadonlySet<string> | undefined,
 ): TokenWithSecret[] {
-  const secret = secretFor(services, caller, 'DescribeDelegationToken');
+  const secret = secretFor(services, caller, 'describeToken');
   const access = services.authorizer.admit(caller);
   const wallMs = services.requests.clock.wallMs();
   const isWanted = ({ owner, requester, renewers }: DelegationToken): boolean =>
@@ -96,7 +96,11 @@ async function setExpiry(
   return await audited(services, caller, action, async () => {
     const token = secret.find(services.requests.image().tokens.values(), hmac);
     if (token === undefined) throw new RequestError('DELEGATION_TOKEN_NOT_FOUND', 'There is no such token.');
-    const request = { tokenId: token.tokenId, principal: caller.principal, periodMs };
+    // Whoever may create tokens for the owner may also remove them, such as those of a deleted user.
+    const { authorizer } = services;
+    const actsAsOwner =
+      periodMs < 0 && authorizer.isEnabled && authorizer.admit(caller).allows('createTokens', token.owner);
+    const request = { tokenId: token.tokenId, principal: actsAsOwner ? token.owner : caller.principal, periodMs };
     return await changeMetadata(services, ControllerService.setDelegationTokenExpiry, request);
   });
 }
@@ -127,7 +131,7 @@ async function audited(
 ): Promise<DelegationToken> {
   try {
     const token = present((await change()).token, 'the controller answers with the token');
-    const resource = `DelegationToken:${token.tokenId} of ${token.owner}`;
+    const resource = `delegation-token ${token.tokenId} of ${token.owner}`;
     audit.record({ principal, peer, action, resource, outcome: 'succeeded' });
     return token;
   } catch (error) {
