@@ -129,6 +129,8 @@ const CONFIG_KEYS: readonly number[] = [32, 33, 44, 74];
 const STORED_KEYS: readonly number[] = [48, 49, 50, 51];
 /** Every version is tested in acls.sim.test.ts. */
 const ACL_KEYS: readonly number[] = [29, 30, 31];
+/** Tested in logins.sim.test.ts and delegation-tokens.sim.test.ts. */
+const LOGIN_KEYS = [17, 36, 38, 39, 40, 41];
 /** Every version is tested in kafka-topics.sim.test.ts, delete-records.sim.test.ts and kafka-cluster.sim.test.ts. */
 const ADMIN_KEYS: readonly number[] = [19, 20, 21, 35, 37, 43, 55, 57, 64, 80, 81];
 /** Every version is tested in group-handlers.sim.test.ts. */
@@ -160,6 +162,7 @@ test('ApiVersions: every advertised version is answered, and no other API is adv
       ...ADMIN_KEYS,
       ...STORED_KEYS,
       ...ACL_KEYS,
+      ...LOGIN_KEYS,
       18,
       22,
       23,
@@ -181,6 +184,7 @@ test('ApiVersions: every advertised version is answered, and no other API is adv
         ...ADMIN_KEYS,
         ...STORED_KEYS,
         ...ACL_KEYS,
+        ...LOGIN_KEYS,
       ].includes(each.apiKey),
   )) {
     const api = APIS.find(({ key }) => key === apiKey);
