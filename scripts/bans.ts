@@ -25,7 +25,8 @@ export const BANS: readonly Ban[] = [
   {
     pattern: /biome-ignor[e] lint\/style\/noRestricted/,
     message: 'this rule has no exceptions: use a port',
-    files: /^packages\/(?!sim\/src\/command\/|sim-host\/src\/ports\/(scheduler|sim-compression)\.ts$)[^/]+\/src\//,
+    files:
+      /^packages\/(?!sim\/src\/command\/|sim-host\/src\/ports\/(scheduler|sim-compression|sim-crypto)\.ts$)[^/]+\/src\//,
   },
   { pattern: /oxlint-disabl[e]|eslint-disabl[e]/, message: 'await the promise, or add a handler', files: CODE },
   {
@@ -46,7 +47,7 @@ export const BANS: readonly Ban[] = [
   {
     pattern: /^\s*(export )?declar[e] /,
     message: 'declares a global of the platform: use a port, and the web types of base',
-    files: /^packages\/(?!base\/src\/bytes\/utf8\.ts$)[^/]+\/src\/(?!gen\/).*\.ts$/,
+    files: /^packages\/(?!base\/src\/bytes\/(base64|utf8)\.ts$)[^/]+\/src\/(?!gen\/).*\.ts$/,
   },
   {
     pattern: /\.(localeCompar[e]|toLocal[e]\w*)\b/,
