@@ -38,11 +38,14 @@ const DATA: Readonly<Record<string, string>> = {
 const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   { name: 'base', modules: /^base\// },
   // Without code that only a node uses: LevelDB would load with every command.
-  { name: 'core', modules: /^(client|proto|protocol|records|rpc|host\/src\/(?!level-store|node-disk|real-ports))/ },
+  {
+    name: 'core',
+    modules: /^(client|proto|protocol|records|rpc|host\/src\/(?!jwks-|level-store|node-disk|real-ports))/,
+  },
   { name: 'replicas', modules: /^(log|metadata|raft)\// },
   { name: 'controller', modules: /^controller\// },
   { name: 'broker', modules: /^broker\// },
-  { name: 'supervisor', modules: /^(dev\/src\/(supervisor|cluster-facts)|server\/src\/(index|node-file))/ },
+  { name: 'supervisor', modules: /^(dev\/src\/(supervisor|cluster-facts)|server\/src\/(index|entry-file|node-file))/ },
   { name: 'node', modules: /^(host|server)\// },
   { name: 'cli', modules: /^cli\// },
 ];
@@ -64,6 +67,7 @@ const TESTING = { testing: 'packages/testing/src/index.ts' };
 const COMMAND = {
   moldau: 'packages/cli/src/main.ts',
   main: 'packages/server/src/main.ts',
+  'store-thread/main': 'packages/server/src/store-thread/main.ts',
   'clock-offset/main': 'packages/chaos/src/clock-offset/main.ts',
   'processor/main': 'packages/chaos/src/processor/main.ts',
 };

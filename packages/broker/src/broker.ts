@@ -22,6 +22,10 @@ import {
   SUPPORTED_FEATURES,
 } from '@moldau/metadata';
 import { ReplicaReport } from '@moldau/proto';
+import { AuditLog } from './audit/audit-log.ts';
+import { type Authentication, createAuthentication } from './authentication/authentication.ts';
+import type { MetadataState } from './authorization/access.ts';
+import { Authorizer } from './authorization/authorizer.ts';
 import { pause } from './backoff.ts';
 import { type BrokerHealthFact, brokerHealth } from './broker-health.ts';
 import { brokerSamples } from './broker-metrics.ts';
@@ -39,9 +43,11 @@ import type { DataDirectories } from './directories/data-directories.ts';
 import { GroupCoordinator } from './groups/group-coordinator.ts';
 import { GROUP_SETTINGS_DEFAULT } from './groups/group-settings.ts';
 import { offsetsTopic } from './groups/offsets-topic.ts';
+import { CallLogins } from './grpc/call-logins.ts';
 import { grpcHandlers } from './grpc/handlers.ts';
 import { logDirHandlers } from './grpc/log-dir-requests.ts';
 import { shareHandler } from './grpc/share-stream.ts';
+import { transactionJoinHandler } from './grpc/transaction-requests.ts';
 import { type BrokerInspection, inspectPartition } from './inspection.ts';
 import { KafkaCounters } from './kafka/kafka-counters.ts';
 import type { KafkaListeners } from './kafka/kafka-listeners.ts';
@@ -57,6 +63,8 @@ import { ReplicationClient } from './replication/replication-client.ts';
 import { ReplicationQuotas } from './replication/replication-quotas.ts';
 import { ReplicationServer } from './replication/replication-server.ts';
 import { BatchPreparation } from './service/batch-preparation.ts';
+import { ClientGroups } from './service/client-groups.ts';
+import { ClientTransactions } from './service/client-transactions.ts';
 import { InFlightBytes } from './service/in-flight-bytes.ts';
 import { ProducerIds } from './service/producer-ids.ts';
 import type { RequestContext } from './service/request-context.ts';
@@ -126,6 +134,9 @@ export class Broker {
   readonly #clientQuotas: ClientQuotaManager;
   readonly #preparation: BatchPreparation;
   readonly #turn: Turn;
+  readonly #audit: AuditLog;
+  readonly #authentication: Authentication;
+  readonly #authorizer: Authorizer;
   readonly #observer: MetadataObserver;
   readonly #registration: Registration;
   readonly #replicas: ReplicaManager;
@@ -159,6 +170,17 @@ export class Broker {
     this.#bugs = config.plantedBugs ?? NO_BUGS;
     this.#turn = new Turn(ports.timers, ports.stopProcess);
     this.#recurring = new Recurring(ports);
+    this.#audit = new AuditLog(ports.clock, ports.auditLogger ?? logger);
+    this.#authentication = createAuthentication(ports, config.authentication, {
+      audit: this.#audit,
+      image: () => this.#observer.image,
+      isCurrent: () => this.#metadataState() !== 'behind',
+    });
+    this.#authorizer = new Authorizer(config.authorizer, {
+      audit: this.#audit,
+      image: () => this.#observer.image,
+      metadataState: () => this.#metadataState(),
+    });
     this.#preparation = new BatchPreparation(ports);
     const brokerEpoch = (): BrokerEpoch | undefined => this.#registration.brokerEpoch;
     this.#observer = new MetadataObserver(ports, logger, link, opened.store, {
@@ -201,7 +223,13 @@ export class Broker {
     const states = new ShareStateClient(channels, shareTopic, shareSettings.writeTimeoutMs + SHARE_STATE_GRACE_MS);
     const settings = { ...GROUP_SETTINGS_DEFAULT, ...config.groups };
     this.groups = new GroupCoordinator(
-      { ...ports, logger, transactionPartitions: this.#transactionPartitions, shareStates: states },
+      {
+        ...ports,
+        logger,
+        transactionPartitions: this.#transactionPartitions,
+        shareStates: states,
+        hasAuthorizer: this.#authorizer.isEnabled,
+      },
       new InternalTopic(
         controllers,
         offsetsTopic(settings, () => this.#observer.image.features),
@@ -286,17 +314,21 @@ export class Broker {
     for (const directory of this.#opened.directories.opened) {
       if (directory.isOffline) this.directoryFailed(directory, directory.failure);
     }
-    const { listenAddress, listenerName = 'grpc', advertisedAddress } = this.#config;
+    const { listenAddress, listenerName = 'grpc', advertisedAddress, sasl } = this.#config;
     const services = this.#services();
     this.#listener = await this.#ports.rpc.listen({
       address: listenAddress,
       listener: listenerName,
+      authenticate: sasl && new CallLogins(this.#authentication, sasl).authenticate,
+      onDenied: ({ path, ...caller }) =>
+        this.#audit.record({ ...caller, action: path, outcome: 'denied', reason: 'is not a node' }),
       handlers: [
         this.#server.handler(),
         ...grpcHandlers(services),
         ...this.shareStates.handlers(),
-        shareHandler(services.requests, this.share, this.#ports.random),
-        ...logDirHandlers(this.#opened.directories, (name) => this.replaceDirectory(name)),
+        transactionJoinHandler(this.transactions),
+        shareHandler(services, this.share, this.#ports.random),
+        ...logDirHandlers(this.#authorizer, this.#opened.directories, (name) => this.replaceDirectory(name)),
       ],
     });
     this.#address = advertisedAddress ?? this.#listener.address;
@@ -586,13 +618,17 @@ export class Broker {
   #services(): Services {
     return {
       requests: this.#requestContext(),
+      authentication: this.#authentication,
+      authorizer: this.#authorizer,
+      audit: this.#audit,
       inFlight: this.#inFlight,
       quotas: this.#clientQuotas,
       observer: this.#observer,
       link: this.#opened.link,
       producerIds: this.#producerIds,
-      groups: this.groups,
-      transactions: this.transactions,
+      groups: (caller) => new ClientGroups(this.groups, this.#authorizer.admit(caller)),
+      transactions: (caller) =>
+        new ClientTransactions(this.transactions, this.#authorizer.admit(caller), this.#observer.image),
     };
   }
 
@@ -623,6 +659,11 @@ export class Broker {
     return await openKafkaListeners(this.#ports, this.#logger, config, this.#kafkaCounters, behind);
   }
 
+  #metadataState(): MetadataState {
+    if (!this.#isActive || (this.#lease.fenced && this.#observer.lag > 0)) return 'behind';
+    return this.#lease.over(this.#ports.clock.nowMs()) ? 'unconfirmed' : 'current';
+  }
+
   #brokerView(id: NodeId): BrokerView | undefined {
     const broker = this.#observer.image.brokers.get(id);
     return broker && { epoch: broker.brokerEpoch, fenced: broker.fenced, shuttingDown: broker.shuttingDown };
@@ -635,6 +676,7 @@ export class Broker {
     this.transactions.sweep();
     this.shareStates.sweep();
     this.share.sweep();
+    this.#audit.sweep();
   }
 
   #checkLag(stalledMs: number): void {
@@ -676,6 +718,8 @@ export class Broker {
       groups: this.groups,
       transactions: this.transactions,
       share: this.share,
+      audit: this.#audit,
+      logins: this.#authentication.gate,
       inFlightBytes: this.#inFlight.bytes,
       diskReads: this.#diskReads.count,
       quotas: this.#quotas,

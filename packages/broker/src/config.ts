@@ -1,5 +1,7 @@
 import type { ClusterId, NodeId, PlantedBugs } from '@moldau/base';
 import type { LogDirectoryConfig, LogObserver } from '@moldau/log';
+import type { AuthenticationSettings, SaslConfig } from './authentication/authentication-settings.ts';
+import type { AuthorizerSettings } from './authorization/policy.ts';
 import type { TransactionPartitions } from './coordinator/transaction-partitions.ts';
 import type { GroupSettings } from './groups/group-settings.ts';
 import type { KafkaInterceptor } from './kafka/kafka-handler.ts';
@@ -15,6 +17,8 @@ export interface KafkaListenerConfig {
   readonly listenAddress: string;
   /** What these clients dial, `host:port`. Default: what was listened on. */
   readonly advertisedAddress?: string;
+  /** Default: clients do not log in. */
+  readonly sasl?: SaslConfig | undefined;
 }
 
 export interface KafkaListenersConfig {
@@ -42,6 +46,10 @@ export interface BrokerConfig {
   readonly listenerName?: string;
   /** `host:port` that other nodes and gRPC clients connect to. Default: the listen address. */
   readonly advertisedAddress?: string;
+  /** How gRPC clients log in. Default: they do not. */
+  readonly sasl?: SaslConfig | undefined;
+  /** Overrides of the defaults for logins and delegation tokens. */
+  readonly authentication?: Partial<AuthenticationSettings>;
   /** Listens for Kafka clients. Default: it does not, and does not exist for them. */
   readonly kafka?: KafkaListenersConfig;
   /** gRPC addresses of some quorum nodes; the others are learnt from them. At least one. */
@@ -49,6 +57,8 @@ export interface BrokerConfig {
   readonly rack?: string;
   /** Name of the machine. Replicas of a partition are placed on different hosts if possible. */
   readonly host?: string;
+  /** Checks ACLs. Default: every client may do everything. */
+  readonly authorizer?: AuthorizerSettings | undefined;
   /** Overrides of the defaults for data directories. */
   readonly log?: Partial<LogDirectoryConfig>;
   /** Joins partitions to transactions, for tests of a broker without a transaction coordinator. */

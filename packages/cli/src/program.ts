@@ -2,6 +2,7 @@ import type { ConfigTarget } from '@moldau/client';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { packageVersion } from './commands/version.ts';
 import type { Context } from './context.ts';
+import { OPERATION_FLAGS, RESOURCE_HELP, type Right } from './input/acl-rights.ts';
 import { ENCODINGS } from './input/encoding.ts';
 import { KAFKA_TOOLS } from './input/kafka-words.ts';
 import { OFFSET_HELP } from './input/start-offset.ts';
@@ -20,8 +21,10 @@ export function buildProgram(io: CliIo, act: Act): Command {
     .description('Moldau: an event-streaming platform')
     .option(
       '-b, --bootstrap-server <addresses>',
-      'brokers to connect to first, HOST:PORT,... or kafka://HOST:PORT,... (env MOLDAU_BOOTSTRAP_SERVER; default: the local cluster)',
+      'brokers to connect to first, HOST:PORT,... or kafka://HOST:PORT,... (env MOLDAU_BOOTSTRAP_SERVER; default: the current profile, else the local cluster)',
     )
+    .option('--profile <name>', 'addresses, TLS and login from this profile (env MOLDAU_PROFILE)')
+    .option('--command-config <file>', "TLS and login from a properties file of Kafka's clients")
     .addOption(
       new Option('-o, --output <format>', 'output format').choices(['table', 'json', 'jsonl']).default('table'),
     )
@@ -50,11 +53,15 @@ export function buildProgram(io: CliIo, act: Act): Command {
   addRecords(program, act);
   addGroup(program, act);
   addTransaction(program, act);
+  addUser(program, act);
+  addProfile(program, act);
   addCluster(program, act);
+  addAcl(program, act);
   addLeader(program, act);
   addReassign(program, act);
   addDebug(program, act);
   addServer(program, act);
+  addSecurity(program, act);
   addDev(program, act);
   addChaos(program, act);
   addKafkaTools(program);
@@ -232,6 +239,43 @@ function addGroup(program: Command, act: Act): void {
   addConfig(group, act, 'group');
 }
 
+function addAcl(program: Command, act: Act): void {
+  const load = () => import('./commands/acl.ts');
+  const acl = program.command('acl').alias('acls').description('who may do what');
+  const withRights = (verb: 'create' | 'delete' | 'check', description: string, hostDefault: string): Command => {
+    const rights: Right[] = [];
+    const command = acl
+      .command(verb)
+      .description(description)
+      .requiredOption('--user <name>', "whose right it is; '*' is every user; repeatable", collect)
+      .option('--host <ip>', `address of the client; repeatable; default: ${hostDefault}`, collect)
+      .addHelpText('after', `\n${RESOURCE_HELP}`)
+      .action((options) =>
+        act(command, async (context) => (await load())[`${verb}Acls`](context, { ...options, rights })),
+      );
+    for (const [operation, help] of OPERATION_FLAGS)
+      command.option(`--${operation} <resource>`, help, (resource) => rights.push({ operation, resource }));
+    return command;
+  };
+  withRights('create', 'allow operations: --user ann --read orders --read group:billing', 'any').option(
+    '--deny',
+    'deny them instead; a denial outweighs all other ACLs',
+  );
+  acl
+    .command('list [resource]')
+    .description('list all ACLs, or those that apply to a resource')
+    .option('--user <name>', 'only ACLs that name this user')
+    .addHelpText('after', `\n${RESOURCE_HELP}`)
+    .action((resource: string | undefined, options: { user?: string }, command: Command) =>
+      act(command, async (context) => (await load()).listAcls(context, resource, options.user)),
+    );
+  withRights('delete', 'delete ACLs, named as for create; without an operation, all of the user', 'all').option(
+    '--deny',
+    'delete ACLs that deny',
+  );
+  withRights('check', 'show the rule that decides: --user ann --write orders; exit code 3 if denied', 'your own');
+}
+
 function addTransaction(program: Command, act: Act): void {
   const load = () => import('./commands/transaction.ts');
   const transaction = program.command('txn').description('transactions of producers');
@@ -250,6 +294,81 @@ function addTransaction(program: Command, act: Act): void {
     .description('abort an open transaction, for example of a producer that is gone; its producer is stopped')
     .action((id: string, _, command: Command) =>
       act(command, async (context) => (await load()).abortTransaction(context, id)),
+    );
+}
+
+function addUser(program: Command, act: Act): void {
+  const load = () => import('./commands/user.ts');
+  const user = program.command('user').alias('users').description('users and their passwords');
+  for (const [verb, work, description, usual] of [
+    ['create', 'createUser', 'create a user', ['both', '4096']],
+    ['passwd', 'changePassword', 'change the password of a user', ['unchanged', 'unchanged']],
+  ] as const) {
+    user
+      .command(`${verb} <name>`)
+      .description(`${description}; asks for the password, or reads it from standard input`)
+      .option('--password-env <variable>', 'read the password from this variable')
+      .addOption(
+        new Option('--mechanism <name>', `only this one; default: ${usual[0]}`).choices([
+          'scram-sha-256',
+          'scram-sha-512',
+        ]),
+      )
+      .option('--iterations <count>', `rounds of the hash, 4096 to 16384; default: ${usual[1]}`, integer(1))
+      .action((name: string, options, command: Command) =>
+        act(command, async (context) => (await load())[work](context, name, options)),
+      );
+  }
+  user
+    .command('list')
+    .description('list all users that have a password')
+    .action((_, command: Command) => act(command, async (context) => (await load()).listUsers(context)));
+  user
+    .command('delete <names...>')
+    .description('delete the passwords of users')
+    .action((names: string[], _, command: Command) =>
+      act(command, async (context) => (await load()).deleteUsers(context, names)),
+    );
+}
+
+function addProfile(program: Command, act: Act): void {
+  const load = () => import('./commands/profile.ts');
+  const profile = program.command('profile').alias('profiles').description('addresses and logins of clusters');
+  profile
+    .command('create <name>')
+    .description('store the addresses of -b with these options, or with the path of --command-config; stores no secret')
+    .option('--tls', 'use TLS, and trust the public authorities')
+    .option('--ca <file>', 'use TLS, and trust these authorities (PEM)')
+    .option('--cert <file>', 'certificate for mutual TLS: PEM, or PKCS12 with its key')
+    .option('--key <file>', 'key of the certificate (PEM), if --cert does not contain it')
+    .option('--key-password-env <variable>', 'variable with the password of the key')
+    .option('--key-password-command <command>', 'command that prints the password of the key')
+    .option('--user <name>', 'log in as this user; by default each command asks for the password')
+    .option('--mechanism <name>', 'scram-sha-256 (default), scram-sha-512 or plain', (text) => text.toLowerCase())
+    .option('--password-env <variable>', 'variable with the password')
+    .option('--password-command <command>', 'command that prints the password')
+    .option('--delegation-token', 'user and password are the id and the HMAC of a delegation token')
+    .option('--token-env <variable>', 'variable with an OAuth token')
+    .option('--token-command <command>', 'command that prints an OAuth token')
+    .action((name: string, options, command: Command) =>
+      act(command, async (context) => (await load()).createProfile(context, name, options)),
+    );
+  profile
+    .command('use [name]')
+    .description('make a profile the current one, which commands use by default')
+    .option('--none', 'use the local cluster again')
+    .action((name: string | undefined, options, command: Command) =>
+      act(command, async (context) => (await load()).useProfile(context, name, options)),
+    );
+  profile
+    .command('list')
+    .description('list all profiles')
+    .action((_, command: Command) => act(command, async (context) => (await load()).listProfiles(context)));
+  profile
+    .command('delete <name>')
+    .description('delete a profile')
+    .action((name: string, _, command: Command) =>
+      act(command, async (context) => (await load()).deleteProfile(context, name)),
     );
 }
 
@@ -386,6 +505,26 @@ function addServer(program: Command, act: Act): void {
     );
 }
 
+function addSecurity(program: Command, act: Act): void {
+  const security = program.command('security').description('a small authority for the certificates of a cluster');
+  for (const [action, description] of [
+    ['init', 'make an authority, and certificates for nodes (default: this machine) and the user admin'],
+    ['issue', 'make certificates for further nodes and users'],
+    ['renew', 'replace the keys and certificates of nodes and users; default: all'],
+  ] as const) {
+    security
+      .command(action)
+      .description(description)
+      .option('--dir <directory>', 'directory of the authority', 'moldau-security')
+      .option('--node <hosts>', 'names and addresses of one machine, HOST,...; repeatable', collect)
+      .option('--user <name>', 'user of a client certificate; repeatable', collect)
+      .option('--days <count>', 'how long the certificates are valid; default 365', integer(1))
+      .action((options, command: Command) =>
+        act(command, async (context) => (await import('./commands/security.ts')).certify(context, action, options)),
+      );
+  }
+}
+
 function addDev(program: Command, act: Act): void {
   const load = () => import('./commands/dev.ts');
   const data = (): Option => new Option('--data <directory>', 'data directory of the cluster; default .moldau');
@@ -441,7 +580,7 @@ function addChaos(program: Command, act: Act): void {
   chaos
     .command('run <scenario>')
     .description(
-      'run a scenario from the list or a file on a new cluster (with -b on that one), then check the history; exit code 1: a guarantee was broken',
+      'run a scenario from the list or a file on a new cluster (with -b or --profile on that one), then check the history; exit code 1: a guarantee was broken',
     )
     .option('--cycles <count>', 'number of times the faults are repeated', integer(1))
     .option('--out <directory>', 'directory for the history and the report; default: a new one in .moldau/chaos')

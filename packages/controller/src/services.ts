@@ -1,11 +1,13 @@
-import { type RpcHandler, streamHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
+import { type Ports, type RpcHandler, streamHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
 import { ControllerService, type DescribeQuorumResponse, type QuorumReplica } from '@moldau/proto';
 import { type Replica, replicaName } from '@moldau/raft';
+import { createAcls, deleteAcls } from './managers/acls.ts';
 import { registerBroker, unregisterBroker } from './managers/brokers.ts';
 import { alterClientQuotas } from './managers/client-quotas.ts';
 import { alterConfigs } from './managers/configs.ts';
 import type { Decision, DecisionContext } from './managers/decision.ts';
+import { createDelegationToken, setDelegationTokenExpiry } from './managers/delegation-tokens.ts';
 import { updateFeatures } from './managers/features.ts';
 import { allocateProducerIds } from './managers/producer-ids.ts';
 import { alterPartitionReassignments } from './managers/reassignments.ts';
@@ -16,7 +18,11 @@ import type { QuorumController } from './quorum-controller.ts';
 import type { QuorumNode } from './quorum-node.ts';
 
 /** Returns the handlers of one controller. Only the active controller answers requests that change metadata. */
-export function controllerHandlers(controller: QuorumController, quorum: QuorumNode): readonly RpcHandler[] {
+export function controllerHandlers(
+  ports: Pick<Ports, 'crypto' | 'clock'>,
+  controller: QuorumController,
+  quorum: QuorumNode,
+): readonly RpcHandler[] {
   const decided = <Request, Response>(
     method: UnaryMethod<Request, Response>,
     decide: (image: ClusterImage, request: Request, context: DecisionContext) => Decision<Response>,
@@ -35,7 +41,7 @@ export function controllerHandlers(controller: QuorumController, quorum: QuorumN
     decided(service.alterConfigs, alterConfigs),
     decided(service.alterPartitionReassignments, alterPartitionReassignments),
     decided(service.alterClientQuotas, alterClientQuotas),
-    decided(service.alterScramCredentials, alterScramCredentials),
+    decided(service.alterScramCredentials, (image, request) => alterScramCredentials(image, request, ports.crypto)),
     decided(service.electLeaders, electLeaders),
     unaryHandler(service.updateFeatures, async (request) => {
       requireLeading(controller);
@@ -43,6 +49,14 @@ export function controllerHandlers(controller: QuorumController, quorum: QuorumN
       return controller.submit((image) => updateFeatures(image, request, voters));
     }),
     decided(service.unregisterBroker, unregisterBroker),
+    decided(service.createAcls, createAcls),
+    decided(service.deleteAcls, deleteAcls),
+    decided(service.createDelegationToken, (image, request, { random }) =>
+      createDelegationToken(image, request, { random, wallMs: ports.clock.wallMs() }),
+    ),
+    decided(service.setDelegationTokenExpiry, (image, request) =>
+      setDelegationTokenExpiry(image, request, ports.clock.wallMs()),
+    ),
     streamHandler(service.heartbeat, (stream) => controller.heartbeats(stream)),
     streamHandler(service.followMetadata, (stream) => controller.follow(stream)),
     unaryHandler(service.describeQuorum, async () => describeQuorum(controller, quorum)),

@@ -1,3 +1,5 @@
+export { type IssuedCertificate, initAuthority, issueCertificates, renewCertificates } from './authority/authority.ts';
+export { lockedNodeSettings } from './authority/holder.ts';
 export { activeController, ensureTopic, type PartitionFacts, partitionsOf } from './cluster-facts.ts';
 export { html, Markup } from './markup.ts';
 export { endsWithUs } from './programs/ends-with-us.ts';

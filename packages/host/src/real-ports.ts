@@ -1,8 +1,9 @@
 import type { Logger, LogThreshold, Ports } from '@moldau/base';
 import { openLevelStore } from './level-store.ts';
 import { nativeChecksum } from './native-checksum.ts';
-import { nodeByteStreams } from './node-byte-streams.ts';
+import { NodeByteStreams } from './node-byte-streams.ts';
 import { nodeCompression } from './node-compression.ts';
+import { nodeCrypto } from './node-crypto.ts';
 import { NodeDisk } from './node-disk.ts';
 import { NodeRandom } from './node-random.ts';
 import { NodeTimers } from './node-timers.ts';
@@ -22,9 +23,10 @@ export function realPorts(options: {
     timers: new NodeTimers(systemClock),
     random: new NodeRandom(),
     disk: new NodeDisk(),
-    byteStreams: nodeByteStreams,
+    byteStreams: new NodeByteStreams(),
     checksum: nativeChecksum,
     compression: nodeCompression,
+    crypto: nodeCrypto,
     logger,
     logThreshold,
     openStore: openLevelStore,

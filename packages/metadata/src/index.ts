@@ -1,5 +1,10 @@
+export * from './acls/acl.ts';
+export { selectAcls } from './acls/acl-filter.ts';
+export { AclSet } from './acls/acl-set.ts';
+export * from './acls/deciding-acl.ts';
 export { BROKER_CONFIGS } from './configs/broker-configs.ts';
 export type { ConfigDefinition, ConfigScope, ConfigType } from './configs/config-definition.ts';
+export { isSecret } from './configs/config-definition.ts';
 export {
   canonicalValue,
   configDefinition,
@@ -20,6 +25,7 @@ export { advanceImage, applyBatch, decodeBatch, encodeBatch, METADATA_BATCH_VERS
 export * from './image/client-quotas.ts';
 export type { BrokerDelta, ClusterDelta, ImageCopies, PartitionDelta } from './image/cluster-delta.ts';
 export * from './image/cluster-image.ts';
+export * from './image/delegation-tokens.ts';
 export { diffImages } from './image/diff-images.ts';
 export type { BatchPosition } from './image/image-builder.ts';
 export { MetadataError } from './image/metadata-error.ts';

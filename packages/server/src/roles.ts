@@ -2,10 +2,12 @@ import path from 'node:path';
 import type { Ports } from '@moldau/base';
 import type { BrokerConfig, KafkaListenersConfig } from '@moldau/broker';
 import type { ControllerConfig } from '@moldau/controller';
+import { authorizerSettings, idleAuthorizerSettings } from './authorizer-settings.ts';
 import { givenNodeConfigs, groupSettings, shareSettings, transactionSettings } from './broker-settings.ts';
 import type { ListenerConfig, Role } from './listeners.ts';
 import type { NodeConfig } from './node-config.ts';
 import type { RunningRole } from './running-role.ts';
+import { authenticationSettings, type SaslPorts, saslConfig } from './sasl-settings.ts';
 import { formatAddress } from './settings/address.ts';
 import { ConfigError } from './settings/setting.ts';
 
@@ -25,8 +27,11 @@ export async function startRoles(config: NodeConfig, ports: Ports, running: Runn
     running.push(await refusedAsConfig(start(ports, controllerConfig(config)), QuorumDirectoryError));
   }
   if (config.roles.has('broker')) {
+    const ignored = idleAuthorizerSettings(config.settings);
+    if (ignored.length > 0)
+      ports.logger.warn('every client may do everything, because authorizer.class.name is not set', { ignored });
     const [{ start }, { DirectoryRefusedError }] = await Promise.all([import('@moldau/broker'), import('@moldau/log')]);
-    running.push(await refusedAsConfig(start(ports, brokerConfig(config)), DirectoryRefusedError));
+    running.push(await refusedAsConfig(start(ports, brokerConfig(config, ports)), DirectoryRefusedError));
   }
 }
 
@@ -63,7 +68,7 @@ export function controllerConfig(config: NodeConfig): ControllerConfig {
 }
 
 /** Returns the configuration of the broker of a node. */
-export function brokerConfig(config: NodeConfig): BrokerConfig {
+export function brokerConfig(config: NodeConfig, ports: SaslPorts): BrokerConfig {
   const { settings, clusterId, rack, host } = config;
   return {
     nodeId: config.nodeId,
@@ -71,10 +76,13 @@ export function brokerConfig(config: NodeConfig): BrokerConfig {
     logDirectories: config.logDirs,
     metadataDirectory: path.join(config.nodeDir, 'metadata'),
     ...addresses(listenerOf(config, 'broker')),
-    ...(config.listeners.kafka.length > 0 && { kafka: kafkaListeners(config) }),
+    ...(config.listeners.kafka.length > 0 && { kafka: kafkaListeners(config, ports) }),
     controllers: config.voters.map(({ address }) => address),
     ...(rack !== undefined && { rack }),
     ...(host !== undefined && { host }),
+    sasl: saslConfig(settings, listenerOf(config, 'broker'), ports),
+    authentication: authenticationSettings(settings),
+    authorizer: authorizerSettings(settings),
     groups: groupSettings(settings),
     transactions: transactionSettings(settings),
     share: shareSettings(settings),
@@ -88,14 +96,21 @@ export function brokerConfig(config: NodeConfig): BrokerConfig {
   };
 }
 
-function kafkaListeners({ settings, listeners }: NodeConfig): KafkaListenersConfig {
+function kafkaListeners({ settings, listeners }: NodeConfig, ports: SaslPorts): KafkaListenersConfig {
   const limits = {
     frameBytesMax: settings.integer('socket.request.max.bytes'),
     connectionsMax: settings.integer('max.connections'),
     connectionsPerAddressMax: settings.integer('max.connections.per.ip'),
     idleMs: settings.integer('connections.max.idle.ms'),
   };
-  return { listeners: listeners.kafka.map((each) => ({ name: each.name, ...addresses(each) })), limits };
+  return {
+    listeners: listeners.kafka.map((each) => ({
+      name: each.name,
+      ...addresses(each),
+      sasl: saslConfig(settings, each, ports),
+    })),
+    limits,
+  };
 }
 
 function addresses({ listen, advertised }: ListenerConfig): { listenAddress: string; advertisedAddress?: string } {

@@ -1,16 +1,26 @@
 import { pureChecksum } from '@moldau/base';
-import { Scheduler, SimCompression, SimProcess, SimRandom, SimTimers } from '../src/index.ts';
+import {
+  Scheduler,
+  SimCompression,
+  SimProcess,
+  SimRandom,
+  SimTimers,
+  SimTokenVerifier,
+  simCrypto,
+} from '../src/index.ts';
 import {
   byteStreamsSuite,
   checksumSuite,
   clockSuite,
   compressionSuite,
+  cryptoSuite,
   diskSuite,
   keyValueStoreSuite,
   loggerSuite,
   randomSuite,
   rpcSuite,
   timersSuite,
+  tokenVerifierSuite,
 } from '../src/suites/index.ts';
 import { byteStreamsWorld, diskWorld, loggerWorld, rpcWorld, storeWorld, timersWorld } from './simulated-worlds.ts';
 
@@ -28,4 +38,20 @@ compressionSuite('simulated compression', () => {
   const scheduler = new Scheduler(random);
   const timers = new SimTimers(new SimProcess(scheduler, { name: 'p' }).start(), random.fork('timers'));
   return { compression: new SimCompression(timers, random.fork('work')), run: (work) => scheduler.settle(work) };
+});
+cryptoSuite('simulated crypto', () => {
+  const random = new SimRandom('crypto');
+  const scheduler = new Scheduler(random);
+  const timers = new SimTimers(new SimProcess(scheduler, { name: 'p' }).start(), random.fork('timers'));
+  return { crypto: simCrypto(timers), run: (work) => scheduler.settle(work) };
+});
+tokenVerifierSuite('simulated token verifier', async () => {
+  const verifier = new SimTokenVerifier((await timersWorld()).clock);
+  return {
+    verifier,
+    issue: async (subject, expiryMs) => verifier.issue(subject, expiryMs),
+    stopProvider: () => {
+      verifier.isDown = true;
+    },
+  };
 });

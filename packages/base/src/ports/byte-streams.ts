@@ -7,6 +7,8 @@ import type { RpcCloseReason } from './rpc.ts';
 export interface ByteStream {
   /** `host:port` of the peer as this side sees it. */
   readonly peer: string;
+  /** On an accepted connection, the principal of the peer's verified certificate, if it has sent one. */
+  readonly certificatePrincipal?: string | undefined;
   /**
    * Queues the parts, one after the other. Their bytes must not change until `sent` is called, which happens after this
    * call returns and only if all of them were sent. Returns false when the queue is above the transport's limit: write
@@ -32,7 +34,7 @@ export interface ByteStreamEvents {
   onReady(): void;
   /**
    * `ended`: either side closed on purpose. `refused`: no process listens there. `broken`: the connection was lost or
-   * destroyed.
+   * destroyed. `unauthenticated`: one side refused the TLS handshake.
    */
   onClose(reason: RpcCloseReason): void;
 }
@@ -44,13 +46,17 @@ export interface ByteListener {
   close(options: { readonly graceMs: number }): Promise<void>;
 }
 
+export interface ByteListenOptions {
+  readonly address: string;
+  /** Name of the listener, which selects its TLS settings. */
+  readonly listener?: string;
+  /** Called for each accepted connection, after its TLS handshake. */
+  readonly open: (stream: ByteStream) => ByteStreamEvents;
+}
+
 export interface ByteStreams {
   /** @throws ListenError when the address is in use or cannot be bound */
-  listen(options: {
-    readonly address: string;
-    /** Called for each accepted connection. */
-    readonly open: (stream: ByteStream) => ByteStreamEvents;
-  }): Promise<ByteListener>;
+  listen(options: ByteListenOptions): Promise<ByteListener>;
   /**
    * Never throws: a connection that cannot be made closes with the reason. Bytes written before it is established are
    * queued.

@@ -2,6 +2,7 @@ import type { ByteStreams } from './byte-streams.ts';
 import type { Checksum } from './checksum.ts';
 import type { Clock } from './clock.ts';
 import type { Compression } from './compression.ts';
+import type { Crypto } from './crypto.ts';
 import type { Disk } from './disk.ts';
 import type { KeyValueStore } from './key-value-store.ts';
 import type { Logger, LogThreshold } from './logger.ts';
@@ -19,12 +20,15 @@ export interface Ports {
   readonly random: Random;
   readonly disk: Disk;
   readonly rpc: Rpc;
-  /** For listeners that speak a protocol over plain TCP. */
+  /** For listeners that speak a protocol over TCP or TLS. */
   readonly byteStreams: ByteStreams;
   readonly checksum: Checksum;
   readonly compression: Compression;
+  readonly crypto: Crypto;
   readonly logger: Logger;
   readonly logThreshold: LogThreshold;
+  /** Writes the audit log, whatever the threshold is. Default: `logger`. */
+  readonly auditLogger?: Logger;
   /** Opens the store in this directory, or creates it. */
   readonly openStore: (directory: string) => Promise<KeyValueStore>;
   /**

@@ -1,6 +1,7 @@
 import {
   concatBytes,
   errorNumber,
+  type RpcContext,
   type RpcHandler,
   type RpcStream,
   type RpcStreamEvents,
@@ -8,12 +9,14 @@ import {
 } from '@moldau/base';
 import type { ReadResult } from '@moldau/log';
 import { ApiService, FetchPush, type FetchRequest, type FetchResponse, type FetchSubscribe } from '@moldau/proto';
+import type { Access } from '../authorization/access.ts';
 import { type StreamReads, takeNext } from '../partition/disk-reads.ts';
 import { LogCursor } from '../partition/log-cursor.ts';
 import type { Partition, PartitionReader } from '../partition/partition.ts';
+import type { QuotaClient } from '../quotas/client-limit.ts';
 import type { ClientQuotaManager } from '../quotas/client-quota-manager.ts';
 import type { ClientThrottle } from '../quotas/client-throttle.ts';
-import { type FetchRefusal, passedByRetention, readableEnd, readFault, startFetch } from '../service/fetch.ts';
+import { type FetchRefusal, interruption, readableEnd, readFault, startFetch } from '../service/fetch.ts';
 import { leaderInstead } from '../service/leadership.ts';
 import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../service/request-context.ts';
 import type { Services } from '../service/services.ts';
@@ -32,7 +35,7 @@ const ENDS_PER_MESSAGE_MAX = 10_000;
 const CREDIT_BYTES_MAX = 256 * 1024 * 1024;
 
 export function fetchHandler(services: Services): RpcHandler {
-  return streamHandler(ApiService.fetch, (stream, { clientId }) => new FetchStream(services, stream, clientId));
+  return streamHandler(ApiService.fetch, (stream, call) => new FetchStream(services, stream, call));
 }
 
 type Ended = Omit<FetchRefusal, 'kind'>;
@@ -78,8 +81,9 @@ class FetchSubscription implements PartitionReader {
 class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
   queued = false;
   readonly #context: RequestContext;
+  readonly #access: Access;
   readonly #stream: RpcStream<FetchResponse>;
-  readonly #clientId: string;
+  readonly #client: QuotaClient;
   readonly #quotas: ClientQuotaManager;
   readonly #throttle: ClientThrottle;
   readonly #subscriptions = new Map<number, FetchSubscription>();
@@ -91,13 +95,14 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
   #isPaused = false;
   #closed = false;
 
-  constructor({ requests, quotas }: Services, stream: RpcStream<FetchResponse>, clientId: string) {
+  constructor({ requests, quotas, authorizer }: Services, stream: RpcStream<FetchResponse>, call: RpcContext) {
+    this.#access = authorizer.admitStream(call);
     this.#context = requests;
     this.#stream = stream;
-    this.#clientId = clientId;
+    this.#client = call;
     this.#quotas = quotas;
     this.#throttle = quotas.open(() => requests.turn.send(this));
-    this.#throttle.inherit('consumer_byte_rate', clientId);
+    this.#throttle.inherit('consumer_byte_rate', call);
     this.#reads = requests.diskReads.open((subscription) => this.dirty(subscription));
   }
 
@@ -161,7 +166,7 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
     else this.#reads.stall();
     if (!isReady) return;
     const pushes = this.#ends.splice(0, ENDS_PER_MESSAGE_MAX);
-    if (!this.#throttle.isPaused) this.#throttle.timed(this.#clientId, () => this.#takeDirty(pushes));
+    if (!this.#throttle.isPaused) this.#throttle.timed(this.#client, () => this.#takeDirty(pushes));
     if (pushes.length > 0) this.#stream.send({ pushes });
     // The message contains a copy.
     for (const read of this.#taken.splice(0)) read.release();
@@ -175,7 +180,7 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
 
   /** Takes the next records of the subscriptions that may have some, up to the size of a message. */
   #takeDirty(pushes: FetchPush[]): void {
-    const bytesMax = Math.min(PUSH_BYTES_MAX, this.#quotas.responseBytesMax(this.#clientId));
+    const bytesMax = Math.min(PUSH_BYTES_MAX, this.#quotas.responseBytesMax(this.#client));
     let bytes = 0;
     for (const subscription of [...this.#dirty]) {
       if (bytes >= bytesMax) break;
@@ -183,12 +188,12 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
       if (subscription.creditBytes > 0)
         bytes += this.#take(subscription, Math.min(bytesMax - bytes, subscription.creditBytes), pushes);
     }
-    if (bytes > 0) this.#throttle.charge('consumer_byte_rate', this.#clientId, bytes);
+    if (bytes > 0) this.#throttle.charge('consumer_byte_rate', this.#client, bytes);
   }
 
   #subscribe(request: FetchSubscribe): Ended | undefined {
     const { subscription: number } = request;
-    const start = startFetch(this.#context, { ...request, from: 'leader' });
+    const start = startFetch(this.#context, this.#access, { ...request, from: 'leader' });
     if (start.kind === 'refused') return start;
     if (this.#subscriptions.has(number) || this.#subscriptions.size >= SUBSCRIPTIONS_MAX) {
       start.partition.counters.failedFetchRequests++;
@@ -213,9 +218,9 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
       partition.holdConsumers();
       return 0;
     }
-    const passed = passedByRetention(partition, cursor.position);
-    if (passed !== undefined) {
-      this.#endWith(subscription, passed);
+    const ended = interruption(this.#access, partition, cursor.position);
+    if (ended !== undefined) {
+      this.#endWith(subscription, ended);
       return 0;
     }
     const end = readableEnd(partition, isCommittedOnly);

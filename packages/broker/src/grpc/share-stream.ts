@@ -1,9 +1,11 @@
 import {
+  byteLength,
   concatBytes,
   type ErrorCode,
   errorNumber,
   NO_ERROR,
   type Random,
+  type RpcContext,
   type RpcHandler,
   type RpcStream,
   type RpcStreamEvents,
@@ -19,15 +21,18 @@ import {
   type ShareResult,
   type ShareSubscribe,
 } from '@moldau/proto';
+import type { Access } from '../authorization/access.ts';
+import type { ClientThrottle } from '../quotas/client-throttle.ts';
 import { leaderInstead } from '../service/leadership.ts';
 import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../service/request-context.ts';
+import type { Services } from '../service/services.ts';
 import type {
   DeliveredRecords,
   LedSharePartition,
   RecordsRequest,
   RecordsWanted,
 } from '../share/led-share-partition.ts';
-import type { ShareGroups } from '../share/share-groups.ts';
+import { type ShareGroups, shareDenial } from '../share/share-groups.ts';
 import type { AcknowledgeType } from '../share/share-partition.ts';
 import type { SharePartitionKey } from '../share/share-records.ts';
 import type { TurnTask } from '../turn.ts';
@@ -39,9 +44,12 @@ const PUSH_BYTES_MAX = 1024 * 1024;
 /** Longest delay of a released record: a year. */
 const DELAY_MS_MAX = 366 * 24 * 60 * 60_000;
 
-export function shareHandler(requests: RequestContext, share: ShareGroups, random: Random): RpcHandler {
+export function shareHandler(services: Services, share: ShareGroups, random: Random): RpcHandler {
   // The id is not shown to other members, so that nobody can acknowledge their records.
-  return streamHandler(ShareApiService.share, (stream) => new ShareStream(requests, share, stream, randomUuid(random)));
+  return streamHandler(
+    ShareApiService.share,
+    (stream, call) => new ShareStream(services, share, stream, { memberId: randomUuid(random), call }),
+  );
 }
 
 /** A member's subscription to one partition. It stands in the queue of the partition while it has credit. */
@@ -66,7 +74,10 @@ class ShareSubscription implements RecordsRequest {
   wants(): RecordsWanted | undefined {
     const recordsMax = Math.min(this.credit, this.#stream.recordsLeft);
     if (!this.isOpen || recordsMax <= 0 || !this.#stream.isReady) return undefined;
-    return { recordsMax, bytesMax: PUSH_BYTES_MAX, isWholeBatches: false };
+    const denial = shareDenial(this.#stream.access, this.key);
+    if (denial === undefined) return { recordsMax, bytesMax: PUSH_BYTES_MAX, isWholeBatches: false };
+    this.failed(denial);
+    return undefined;
   }
 
   deliver({ acquired, parts, bytes, release }: DeliveredRecords): void {
@@ -86,10 +97,13 @@ class ShareSubscription implements RecordsRequest {
 /** The stream of one member. */
 class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
   queued = false;
+  readonly access: Access;
   readonly #context: RequestContext;
   readonly #share: ShareGroups;
   readonly #stream: RpcStream<ShareResponse>;
   readonly #memberId: string;
+  readonly #call: RpcContext;
+  readonly #throttle: ClientThrottle;
   readonly #subscriptions = new Map<number, ShareSubscription>();
   /** Subscriptions that may ask for more at the end of the turn. */
   readonly #waiting = new Set<ShareSubscription>();
@@ -99,15 +113,26 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
   #recordsMax = Number.POSITIVE_INFINITY;
   #isClosed = false;
 
-  constructor(context: RequestContext, share: ShareGroups, stream: RpcStream<ShareResponse>, memberId: string) {
-    this.#context = context;
+  constructor(
+    { requests, authorizer, quotas }: Services,
+    share: ShareGroups,
+    stream: RpcStream<ShareResponse>,
+    { memberId, call }: { readonly memberId: string; readonly call: RpcContext },
+  ) {
+    this.access = authorizer.admitStream(call);
+    this.#context = requests;
     this.#share = share;
     this.#stream = stream;
     this.#memberId = memberId;
+    this.#call = call;
+    this.#throttle = quotas.open((isPaused) => {
+      if (!isPaused) this.onReady();
+    });
+    this.#throttle.inherit('consumer_byte_rate', call);
   }
 
   get isReady(): boolean {
-    return !this.#isClosed && this.#stream.ready();
+    return !this.#isClosed && !this.#throttle.isPaused && this.#stream.ready();
   }
 
   /** Number of records that may be pushed now, over all subscriptions. */
@@ -146,6 +171,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
 
   onClose(): void {
     this.#isClosed = true;
+    this.#throttle.close();
     for (const subscription of this.#subscriptions.values()) this.#stop(subscription);
     for (const groupId of new Set([...this.#subscriptions.values()].map(({ key }) => key.groupId))) {
       this.#share.leave(groupId, this.#memberId);
@@ -172,6 +198,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
     }));
     const push = { subscription: number, records: concatBytes(parts), acquired: shared, lockMs: led.config.lockMs };
     this.#stream.send({ pushes: [SharePush.create(push)], results: [] });
+    this.#throttle.charge('consumer_byte_rate', this.#call, byteLength(parts));
   }
 
   end(
@@ -202,7 +229,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
       this.#sendEnd(number, key, { code: 'INVALID_REQUEST', message });
       return;
     }
-    const led = this.#share.lead(key, this.#memberId);
+    const led = this.#share.lead(key, this.#memberId, this.access);
     if ('code' in led) {
       this.#sendEnd(number, key, led);
       return;
@@ -218,6 +245,11 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
     const type: AcknowledgeType | 'unspecified' = outcome;
     if (subscription === undefined || type === 'unspecified' || delayMs < 0 || delayMs > DELAY_MS_MAX) {
       this.#answer(correlation, 'INVALID_REQUEST');
+      return;
+    }
+    const denial = shareDenial(this.access, subscription.key);
+    if (denial !== undefined) {
+      this.#answer(correlation, denial.code);
       return;
     }
     const dueMs = delayMs > 0 ? this.#context.clock.wallMs() + delayMs : 0;

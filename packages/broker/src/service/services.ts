@@ -1,8 +1,12 @@
+import type { AuditLog } from '../audit/audit-log.ts';
+import type { Authentication } from '../authentication/authentication.ts';
+import type { Caller } from '../authorization/access.ts';
+import type { Authorizer } from '../authorization/authorizer.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
-import type { GroupCoordinator } from '../groups/group-coordinator.ts';
 import type { ClientQuotaManager } from '../quotas/client-quota-manager.ts';
-import type { TransactionCoordinator } from '../transactions/transaction-coordinator.ts';
+import type { ClientGroups } from './client-groups.ts';
+import type { ClientTransactions } from './client-transactions.ts';
 import type { InFlightBytes } from './in-flight-bytes.ts';
 import type { ProducerIds } from './producer-ids.ts';
 import type { RequestContext } from './request-context.ts';
@@ -10,11 +14,18 @@ import type { RequestContext } from './request-context.ts';
 /** The services behind the gRPC API and the Kafka API. */
 export interface Services {
   readonly requests: RequestContext;
+  readonly authentication: Authentication;
+  readonly authorizer: Authorizer;
+  readonly audit: AuditLog;
   readonly inFlight: InFlightBytes;
   readonly quotas: ClientQuotaManager;
   readonly observer: MetadataObserver;
   readonly link: ControllerLink;
   readonly producerIds: ProducerIds;
-  readonly groups: GroupCoordinator;
-  readonly transactions: TransactionCoordinator;
+  readonly groups: GroupsOf;
+  /** @throws RequestError as {@link Authorizer.admit} does */
+  readonly transactions: (caller: Caller) => ClientTransactions;
 }
+
+/** Returns the groups for one request. @throws RequestError as {@link Authorizer.admit} does */
+export type GroupsOf = (caller: Caller) => ClientGroups;

@@ -10,6 +10,8 @@ const RENAMED: ReadonlyMap<string, string> = new Map([
   ['--topic', ''],
   ['--max-messages', '-n'],
   ['--partition', '-p'],
+  ['--producer.config', '--command-config'],
+  ['--consumer.config', '--command-config'],
 ]);
 const PROPERTIES: ReadonlySet<string> = new Set(['--property', '--reader-property', '--formatter-property']);
 const PROPERTY_HINT = 'supported are parse.key, print.key and key.separator; for more, use -K and -f';
@@ -57,6 +59,7 @@ export const KAFKA_TOOLS: ReadonlyMap<string, string> = new Map([
   ['kafka-console-consumer', 'consume TOPIC'],
   ['kafka-consumer-groups', 'group list, group describe GROUP, group seek GROUP --to start, group delete GROUP'],
   ['kafka-configs', 'topic config set TOPIC NAME=VALUE, cluster config set NAME=VALUE'],
+  ['kafka-acls', 'acl list, acl create --user NAME --read TOPIC --read group:GROUP, acl delete --user NAME'],
   ['kafka-delete-records', 'topic delete-records TOPIC --before PLACE'],
   ['kafka-reassign-partitions', 'reassign apply TOPIC'],
   ['kafka-leader-election', 'leader elect --all'],

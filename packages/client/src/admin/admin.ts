@@ -1,14 +1,23 @@
 import { type AbortSignalLike, errorCodeFromNumber, NO_ERROR, type RpcChannel, type UnaryMethod } from '@moldau/base';
-import { ApiService, type MetadataResponse, type Outcome, type QuorumReplica } from '@moldau/proto';
+import {
+  ApiService,
+  type DescribedScramUser,
+  type MetadataResponse,
+  type Outcome,
+  type QuorumReplica,
+  type ScramOutcome,
+} from '@moldau/proto';
 import { checkList, checkNumber, checkObject, checkPartition, checkPartitions, checkText } from '../checks.ts';
 import { deleteRecords } from '../cluster/delete-records.ts';
-import { describedMetadata } from '../cluster/described-metadata.ts';
+import { describedMetadata, movingMetadata } from '../cluster/described-metadata.ts';
 import { EARLIEST, LATEST, listOffsets } from '../cluster/list-offsets.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
 import { errorFromCall, errorFromWire, type ItemOutcome, MoldauError, PartialFailureError } from '../errors.ts';
 import type { GroupSource } from '../group/group-source.ts';
 import type { PartitionName } from '../partition-name.ts';
 import { abortable } from '../waiting.ts';
+import { decisionOf, sortedAcls, wireAcl, wireFilter } from './acl-admin.ts';
+import type { AccessCheck, AccessDecision, Acl, AclFilter, NewAcl } from './acl-types.ts';
 import type {
   ClusterDescription,
   ConfigAlteration,
@@ -32,6 +41,7 @@ import { alterGroupOffsets, deleteGroup, deleteGroupOffsets, describeGroup, list
 import type { GroupDescription, GroupListing, GroupOffset } from './group-types.ts';
 import { abortTransaction, describeTransaction, listTransactions } from './transaction-admin.ts';
 import type { TransactionDescription, TransactionListing } from './transaction-types.ts';
+import { checkNewPassword, type NewPassword, passwordChange, type UserDescription, userOf } from './user-admin.ts';
 
 export interface AdminOptions {
   readonly signal?: AbortSignalLike | undefined;
@@ -56,6 +66,7 @@ const MADE_ONCE: ReadonlySet<string> = new Set(
     ApiService.createTopics,
     ApiService.deleteTopics,
     ApiService.createPartitions,
+    ApiService.alterScramCredentials,
     ApiService.addVoter,
     ApiService.removeVoter,
   ].map(({ path }) => path),
@@ -151,13 +162,18 @@ export class Admin {
   }
 
   /** Describes topics; all of them if no names are given. @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION */
-  async describeTopics(
-    names: readonly string[] = [],
-    options: AdminOptions = {},
+  describeTopics(names: readonly string[] = [], options: AdminOptions = {}): Promise<readonly TopicDescription[]> {
+    return this.#describeTopics(names, options, describedMetadata);
+  }
+
+  async #describeTopics(
+    names: readonly string[],
+    options: AdminOptions,
+    method: typeof describedMetadata,
   ): Promise<readonly TopicDescription[]> {
     checkList('names', names);
     checkTopicNames(names);
-    const { topics } = await this.#metadata({ topics: names, brokersOnly: false }, options, describedMetadata);
+    const { topics } = await this.#metadata({ topics: names, brokersOnly: false }, options, method);
     throwRefused(
       topics.map(({ name }) => ({ name, topic: name })),
       topics.map(({ name, errorCode, message }) => ({
@@ -273,6 +289,48 @@ export class Admin {
     await this.#askBroker(brokerId, ApiService.replaceLogDir, { logDir }, options);
   }
 
+  /** Describes users that have a password, sorted; all if no names are given. @throws MoldauError RESOURCE_NOT_FOUND */
+  async describeUsers(names: readonly string[] = [], options: AdminOptions = {}): Promise<readonly UserDescription[]> {
+    const users = await this.#users(names, options);
+    throwRefusedUsers(users);
+    return users
+      .map(({ user, credentials }) => userOf(user, credentials))
+      .sort((left, right) => (left.name < right.name ? -1 : 1));
+  }
+
+  /**
+   * Creates a user, or replaces the password. The brokers get a salted hash, which allows a SCRAM login: use TLS.
+   *
+   * @throws MoldauError UNACCEPTABLE_CREDENTIAL
+   */
+  async setPassword(user: NewPassword, options: AdminOptions = {}): Promise<UserDescription> {
+    checkNewPassword(user);
+    const found = (await this.#users([user.name], options)).filter(({ outcome }) => !isUnknownUser(outcome));
+    throwRefusedUsers(found);
+    const change = await passwordChange(this.#source.ports, user, found[0]?.credentials ?? []);
+    throwRefusedUsers((await this.#change(ApiService.alterScramCredentials, change, options)).outcomes);
+    return userOf(user.name, change.upsertions);
+  }
+
+  /** Deletes the passwords of up to 50 users. Their ACLs stay. @throws MoldauError RESOURCE_NOT_FOUND */
+  async deleteUsers(names: readonly string[], options: AdminOptions = {}): Promise<void> {
+    checkList('names', names);
+    // For the brokers, an empty list means all users.
+    if (names.length === 0) return;
+    const users = await this.#users(names, options);
+    const deletions = users.flatMap(({ user, credentials }) =>
+      credentials.map(({ mechanism }) => ({ user, mechanism })),
+    );
+    const { outcomes } = await this.#change(ApiService.alterScramCredentials, { deletions, upsertions: [] }, options);
+    throwRefusedUsers([...outcomes, ...users.filter(({ credentials }) => credentials.length === 0)]);
+  }
+
+  async #users(names: readonly string[], options: AdminOptions): Promise<readonly DescribedScramUser[]> {
+    checkList('names', names);
+    for (const [index, name] of names.entries()) checkText(`names[${index}]`, name);
+    return (await this.#ask(ApiService.describeScramCredentials, { users: [...new Set(names)] }, options)).users;
+  }
+
   /** Describes the quorum of controllers. */
   async describeQuorum(options: AdminOptions = {}): Promise<QuorumDescription> {
     const found = await this.#ask(ApiService.describeQuorum, {}, options);
@@ -367,7 +425,7 @@ export class Admin {
     topics: readonly string[] = [],
     options: AdminOptions = {},
   ): Promise<readonly OngoingReassignment[]> {
-    const described = await this.describeTopics(topics, options);
+    const described = await this.#describeTopics(topics, options, movingMetadata);
     return described.flatMap(({ name, partitions }) =>
       partitions
         .filter(({ addingReplicas, removingReplicas }) => addingReplicas.length + removingReplicas.length > 0)
@@ -388,6 +446,40 @@ export class Admin {
    */
   async updateFeatures(name: string, level: number, options: AdminOptions = {}): Promise<void> {
     await this.#change(ApiService.updateFeatures, { name, level, validateOnly: false }, options);
+  }
+
+  /** Creates ACLs. One that exists is no error. @throws MoldauError SECURITY_DISABLED, INVALID_REQUEST */
+  async createAcls(acls: readonly NewAcl[], options: AdminOptions = {}): Promise<void> {
+    checkList('acls', acls);
+    const request = { acls: acls.map((acl, index) => wireAcl(`acls[${index}]`, acl)) };
+    const { outcomes } = await this.#change(ApiService.createAcls, request, options);
+    throwRefused(
+      acls.map((_, index) => ({ name: `acls[${index}]`, topic: undefined })),
+      outcomes,
+    );
+  }
+
+  /** Returns the ACLs that a filter selects, or all, sorted. @throws MoldauError SECURITY_DISABLED */
+  async describeAcls(filter: AclFilter = {}, options: AdminOptions = {}): Promise<readonly Acl[]> {
+    return sortedAcls((await this.#ask(ApiService.describeAcls, wireFilter('filter', filter), options)).acls);
+  }
+
+  /** Deletes the ACLs that any filter selects, and returns them. `{}` selects all. @throws MoldauError SECURITY_DISABLED */
+  async deleteAcls(filters: readonly AclFilter[], options: AdminOptions = {}): Promise<readonly Acl[]> {
+    checkList('filters', filters);
+    const request = { filters: filters.map((filter, index) => wireFilter(`filters[${index}]`, filter)) };
+    const { results } = await this.#change(ApiService.deleteAcls, request, options);
+    throwRefused(
+      filters.map((_, index) => ({ name: `filters[${index}]`, topic: undefined })),
+      results.map(({ outcome }) => outcome),
+    );
+    return sortedAcls(results.flatMap(({ acls }) => acls));
+  }
+
+  /** Asks a broker whether it would allow an operation, and why. Needs gRPC addresses. @throws MoldauError */
+  async checkAccess(check: AccessCheck, options: AdminOptions = {}): Promise<AccessDecision> {
+    const request = { ...wireAcl('check', check), host: check.host ?? '' };
+    return decisionOf(await this.#ask(ApiService.checkAccess, request, options));
   }
 
   /**
@@ -564,6 +656,20 @@ function throwRefused(asked: readonly Asked[], outcomes: readonly (Outcome | und
   });
   const first = items.find((item) => item.error !== undefined)?.error;
   if (first !== undefined) throw new PartialFailureError(first, items);
+}
+
+/** @throws PartialFailureError */
+function throwRefusedUsers(users: readonly ScramOutcome[]): void {
+  throwRefused(
+    users.map(({ user }) => ({ name: user, topic: undefined })),
+    users.map(({ user, outcome }) =>
+      outcome && isUnknownUser(outcome) ? { ...outcome, message: `there is no user ${user}` } : outcome,
+    ),
+  );
+}
+
+function isUnknownUser(outcome: Outcome | undefined): boolean {
+  return outcome !== undefined && errorCodeFromNumber(outcome.errorCode) === 'RESOURCE_NOT_FOUND';
 }
 
 function memberOf({ nodeId, directoryId, address, logEndOffset, lastContactMs }: QuorumReplica): QuorumMember {

@@ -13,12 +13,14 @@ import {
 import { ApiService, type FetchResponse, type ProduceResponse } from '@moldau/proto';
 import { type Api, metadata, type ResponseOf } from '@moldau/protocol';
 import { abortable } from '../waiting.ts';
+import { ACL_CALLS } from './calls/acl-calls.ts';
 import { CLUSTER_CALLS } from './calls/cluster-calls.ts';
 import { GROUP_CALLS } from './calls/group-calls.ts';
 import { METADATA_CALLS } from './calls/metadata-calls.ts';
 import { OFFSET_CALLS } from './calls/offset-calls.ts';
 import { TOPIC_CALLS } from './calls/topic-calls.ts';
 import { TRANSACTION_CALLS } from './calls/transaction-calls.ts';
+import { USER_CALLS } from './calls/user-calls.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import type { KafkaCall, KafkaCallContext } from './kafka-call.ts';
 import { KafkaConnection, type KafkaPorts, type RequestFor } from './kafka-connection.ts';
@@ -33,9 +35,16 @@ export interface KafkaChannelParts {
 }
 
 const CALLS: ReadonlyMap<unknown, KafkaCall> = new Map(
-  [...METADATA_CALLS, ...TOPIC_CALLS, ...OFFSET_CALLS, ...GROUP_CALLS, ...TRANSACTION_CALLS, ...CLUSTER_CALLS].map(
-    (call) => [call.method, call],
-  ),
+  [
+    ...METADATA_CALLS,
+    ...TOPIC_CALLS,
+    ...OFFSET_CALLS,
+    ...GROUP_CALLS,
+    ...TRANSACTION_CALLS,
+    ...CLUSTER_CALLS,
+    ...USER_CALLS,
+    ...ACL_CALLS,
+  ].map((call) => [call.method, call]),
 );
 
 const CANCELLED: RpcCloseReason = { code: 'cancelled', message: 'the channel was closed' };

@@ -108,6 +108,11 @@ export class SharedPartitions {
 
   #work(): void {
     const { metadata, ports } = this.#source;
+    const denial = metadata.denied(this.#of.topic);
+    if (denial !== undefined) {
+      this.#events.onFailure(denial);
+      return;
+    }
     const topic = metadata.topic(this.#of.topic);
     this.#updateLanes(topic);
     let retryAtMs = Infinity;
@@ -167,6 +172,8 @@ export class SharedPartitions {
         onClose: ({ code, message }) => {
           if (!isCurrent()) return;
           if (code === 'unimplemented') this.#events.onFailure(unsupported(message));
+          else if (code === 'unauthenticated')
+            this.#events.onFailure(new MoldauError('AUTHENTICATION_FAILED', message));
           else this.#retry(lane);
         },
       },

@@ -9,8 +9,10 @@ import type {
   TopicId,
 } from '@moldau/base';
 import type { ConfigResourceType, RegisterBrokerRecord } from '@moldau/proto';
+import { AclSet } from '../acls/acl-set.ts';
 import type { PartitionState } from '../partition/partition-state.ts';
 import type { ClientQuotas } from './client-quotas.ts';
+import type { DelegationToken } from './delegation-tokens.ts';
 import type { ScramCredential } from './scram-credentials.ts';
 import { ShardedMap } from './sharded-map.ts';
 
@@ -51,8 +53,11 @@ export interface ClusterImage {
   readonly topicIds: ShardedMap<TopicId>;
   /** Values that are set, by {@link configResourceKey}. Configs at their default are not included. */
   readonly configs: ReadonlyMap<string, ConfigsImage>;
+  readonly acls: AclSet;
   /** By {@link quotaEntityKey}. */
   readonly quotas: ReadonlyMap<string, ClientQuotas>;
+  /** Delegation tokens by id, including expired ones that are not removed yet. */
+  readonly tokens: ReadonlyMap<string, DelegationToken>;
   /** By {@link scramKey}. */
   readonly credentials: ReadonlyMap<string, ScramCredential>;
   /** All lower producer ids are allocated. */
@@ -78,7 +83,9 @@ export const EMPTY_IMAGE: ClusterImage = {
   topics: ShardedMap.empty<TopicImage>(),
   topicIds: ShardedMap.empty<TopicId>(),
   configs: new Map(),
+  acls: AclSet.EMPTY,
   quotas: new Map(),
+  tokens: new Map(),
   credentials: new Map(),
   nextProducerId: 0,
 };

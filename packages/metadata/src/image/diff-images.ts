@@ -1,4 +1,5 @@
 import { bytesEqual } from '@moldau/base';
+import type { Acl } from '@moldau/proto';
 import type { BrokerDelta, ClusterDelta, PartitionDelta } from './cluster-delta.ts';
 import type { ClusterImage, ConfigResource, TopicImage } from './cluster-image.ts';
 
@@ -29,7 +30,9 @@ export function diffImages(before: ClusterImage, after: ClusterImage): ClusterDe
     topicsDeleted,
     partitions,
     configs: diffConfigs(before, after),
+    acls: diffAcls(before, after),
     quotas: diffQuotas(before, after),
+    tokens: diffTokens(before, after),
     credentials: diffCredentials(before, after),
     producerIdsChanged: before.nextProducerId !== after.nextProducerId,
     copies: { images: 0, topicShards: 0, topics: 0 },
@@ -59,10 +62,21 @@ function diffConfigs(before: ClusterImage, after: ClusterImage): ConfigResource[
   return changed.map(({ type, name }) => ({ type, name }));
 }
 
+function diffAcls({ acls: before }: ClusterImage, { acls: after }: ClusterImage): Acl[] {
+  if (before === after) return [];
+  return [...before.values(), ...after.values()].filter((acl) => before.has(acl) !== after.has(acl));
+}
+
 function diffQuotas({ quotas: before }: ClusterImage, { quotas: after }: ClusterImage): string[] {
   const none: ReadonlyMap<string, number> = new Map();
   return changedKeys(before, after).filter(
     (key) => changedKeys(before.get(key)?.values ?? none, after.get(key)?.values ?? none).length > 0,
+  );
+}
+
+function diffTokens({ tokens: before }: ClusterImage, { tokens: after }: ClusterImage): string[] {
+  return changedKeys(before, after).filter(
+    (id) => before.get(id)?.expiryTimestampMs !== after.get(id)?.expiryTimestampMs,
   );
 }
 

@@ -3,8 +3,10 @@
  * builder, which copies each touched part once: a topic's partition array at the first change to that topic, a map at
  * its first change. The original image does not change.
  */
+
 import { assert, type ControllerEpoch, type MetadataOffset, type NodeId, present, type TopicId } from '@moldau/base';
 import type {
+  Acl,
   BrokerStateRecord,
   ClientQuotaRecord,
   ConfigRecord,
@@ -18,6 +20,7 @@ import type {
   TopicRecord,
   UnregisterBrokerRecord,
 } from '@moldau/proto';
+import type { AclSetEdit } from '../acls/acl-set.ts';
 import { SUPPORTED_FEATURES, supportsFeature } from '../features.ts';
 import type { PartitionState, ReplicaState } from '../partition/partition-state.ts';
 import { type ClientQuotas, quotaEntityKey, quotaEntityOf } from './client-quotas.ts';
@@ -30,6 +33,7 @@ import {
   configResourceKey,
   type TopicImage,
 } from './cluster-image.ts';
+import type { DelegationToken } from './delegation-tokens.ts';
 import { MetadataError } from './metadata-error.ts';
 import { type ScramCredential, scramKey } from './scram-credentials.ts';
 
@@ -65,8 +69,12 @@ export class ImageBuilder {
     { readonly resource: ConfigResource; readonly values: Map<string, string> }
   >();
 
+  #acls: AclSetEdit | undefined;
+  readonly #aclsChanged: Acl[] = [];
   #quotas: Map<string, ClientQuotas> | undefined;
   readonly #quotasChanged = new Set<string>();
+  #tokens: Map<string, DelegationToken> | undefined;
+  readonly #tokensChanged = new Set<string>();
   #credentials: Map<string, ScramCredential> | undefined;
   readonly #credentialsChanged = new Set<string>();
 
@@ -113,8 +121,20 @@ export class ImageBuilder {
       case 'config':
         this.#config(record.value);
         return;
+      case 'acl':
+        this.#editAcls(record.value).add(record.value);
+        return;
+      case 'removeAcl':
+        this.#editAcls(record.value).remove(record.value);
+        return;
       case 'clientQuota':
         this.#clientQuota(record.value);
+        return;
+      case 'delegationToken':
+        this.#token(record.value.tokenId, record.value);
+        return;
+      case 'removeDelegationToken':
+        this.#token(record.value.tokenId, undefined);
         return;
       case 'scramCredential':
         this.#scramCredential(record.value, record.value);
@@ -157,7 +177,9 @@ export class ImageBuilder {
       topics: this.#topics.finish(),
       topicIds: this.#topicIds.finish(),
       configs: this.#finishConfigs(),
+      acls: this.#acls?.finish() ?? this.#base.acls,
       quotas: this.#quotas ?? this.#base.quotas,
+      tokens: this.#tokens ?? this.#base.tokens,
       credentials: this.#credentials ?? this.#base.credentials,
       nextProducerId: this.#nextProducerId,
     };
@@ -169,7 +191,9 @@ export class ImageBuilder {
       topicsDeleted: this.#topicsDeleted,
       partitions,
       configs: [...this.#configsChanged.values()].map(({ resource }) => resource),
+      acls: this.#aclsChanged,
       quotas: [...this.#quotasChanged],
+      tokens: [...this.#tokensChanged],
       credentials: [...this.#credentialsChanged],
       producerIdsChanged: image.nextProducerId !== this.#base.nextProducerId,
       copies: { images: 1, topicShards, topics: this.#topicEdits.size },
@@ -303,6 +327,12 @@ export class ImageBuilder {
     else values.set(record.name, record.value);
   }
 
+  #editAcls(changed: Acl): AclSetEdit {
+    this.#aclsChanged.push(changed);
+    this.#acls ??= this.#base.acls.edit();
+    return this.#acls;
+  }
+
   #clientQuota({ entity: parts, key: name, value }: ClientQuotaRecord): void {
     const entity = quotaEntityOf(parts);
     const key = quotaEntityKey(entity);
@@ -313,6 +343,13 @@ export class ImageBuilder {
     if (values.size === 0) this.#quotas.delete(key);
     else this.#quotas.set(key, { entity, values });
     this.#quotasChanged.add(key);
+  }
+
+  #token(tokenId: string, token: DelegationToken | undefined): void {
+    this.#tokens ??= new Map(this.#base.tokens);
+    if (token === undefined) this.#tokens.delete(tokenId);
+    else this.#tokens.set(tokenId, token);
+    this.#tokensChanged.add(tokenId);
   }
 
   #scramCredential(of: RemoveScramCredentialRecord, credential: ScramCredential | undefined): void {

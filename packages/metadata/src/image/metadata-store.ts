@@ -4,6 +4,7 @@
  * offset. Entries can also vanish from the store without an error (one flipped bit in the store's own log removes
  * others with it). The digest detects that: a broker must never take a missing topic for a deleted one.
  *
+ *     acl/FIELDS               acl
  *     applied                  version, offset, epoch, number of all other entries, and their digest
  *     broker/ID                registerBroker, brokerState
  *     cluster, producer-ids    one record each
@@ -11,15 +12,19 @@
  *     feature/NAME             featureLevel
  *     quota/ENTITY             the entity's clientQuota records
  *     scram/MECHANISM/USER     scramCredential
+ *     token/ID                 delegationToken
  *     topic/ID                 topic
  *     topic/ID/NUMBER          partition; sorted after its topic
  */
+
 import { ByteReader, ByteWriter, crc32c, type KeyValueChange, type KeyValueStore, utf8Encode } from '@moldau/base';
-import type { MetadataRecord } from '@moldau/proto';
+import type { Acl, MetadataRecord } from '@moldau/proto';
+import { aclKey } from '../acls/acl.ts';
 import type { PartitionState } from '../partition/partition-state.ts';
 import { decodeBatch, encodeBatch } from './apply-batch.ts';
 import type { ClusterDelta } from './cluster-delta.ts';
 import { type ClusterImage, configResourceKey, EMPTY_IMAGE, type TopicImage } from './cluster-image.ts';
+import { tokenRecord } from './delegation-tokens.ts';
 import { type BatchPosition, ImageBuilder } from './image-builder.ts';
 import {
   brokerRecords,
@@ -84,7 +89,9 @@ export class MetadataStore {
     for (const name of image.features.keys()) putFeature(image, name, changes);
     for (const brokerId of image.brokers.keys()) putBroker(image, brokerId, changes);
     for (const configs of image.configs.values()) putConfigs(image, configResourceKey(configs), changes);
+    for (const acl of image.acls.values()) putAcl(image, acl, changes);
     for (const key of image.quotas.keys()) putQuotas(image, key, changes);
+    for (const id of image.tokens.keys()) putToken(image, id, changes);
     for (const key of image.credentials.keys()) putCredential(image, key, changes);
     for (const topic of image.topics.values()) {
       putTopic(topic, changes);
@@ -136,7 +143,9 @@ function deltaChanges(delta: ClusterDelta, image: ClusterImage, changes: Changes
   for (const name of delta.features) putFeature(image, name, changes);
   for (const { brokerId } of delta.brokers) putBroker(image, brokerId, changes);
   for (const resource of delta.configs) putConfigs(image, configResourceKey(resource), changes);
+  for (const acl of delta.acls) putAcl(image, acl, changes);
   for (const key of delta.quotas) putQuotas(image, key, changes);
+  for (const id of delta.tokens) putToken(image, id, changes);
   for (const key of delta.credentials) putCredential(image, key, changes);
   for (const topic of delta.topicsCreated) putTopic(topic, changes);
   for (const { after } of delta.partitions) putPartition(after, changes);
@@ -167,9 +176,18 @@ function putConfigs(image: ClusterImage, key: string, changes: Changes): void {
   put(changes, `config/${key}`, configs === undefined ? undefined : configRecords(configs));
 }
 
+function putAcl(image: ClusterImage, value: Acl, changes: Changes): void {
+  put(changes, `acl/${aclKey(value)}`, image.acls.has(value) ? [{ record: { kind: 'acl', value } }] : undefined);
+}
+
 function putQuotas(image: ClusterImage, key: string, changes: Changes): void {
   const quotas = image.quotas.get(key);
   put(changes, `quota/${key}`, quotas === undefined ? undefined : quotaRecords(quotas));
+}
+
+function putToken(image: ClusterImage, id: string, changes: Changes): void {
+  const token = image.tokens.get(id);
+  put(changes, `token/${id}`, token === undefined ? undefined : [tokenRecord(token)]);
 }
 
 function putCredential(image: ClusterImage, key: string, changes: Changes): void {

@@ -12,6 +12,18 @@ export const directoryVerdictCodec: EnumCodec<DirectoryVerdict> = enumCodec([[0,
 export type ConfigResourceType = 'unspecified' | 'topic' | 'broker' | 'cluster' | 'founding' | 'group';
 export const configResourceTypeCodec: EnumCodec<ConfigResourceType> = enumCodec([[0, 'unspecified'], [1, 'topic'], [2, 'broker'], [3, 'cluster'], [4, 'founding'], [5, 'group']]);
 
+export type AclResourceType = 'unspecified' | 'any' | 'topic' | 'group' | 'cluster' | 'transactional-id' | 'delegation-token' | 'user';
+export const aclResourceTypeCodec: EnumCodec<AclResourceType> = enumCodec([[0, 'unspecified'], [1, 'any'], [2, 'topic'], [3, 'group'], [4, 'cluster'], [5, 'transactional-id'], [6, 'delegation-token'], [7, 'user']]);
+
+export type AclPatternType = 'unspecified' | 'any' | 'match' | 'literal' | 'prefixed';
+export const aclPatternTypeCodec: EnumCodec<AclPatternType> = enumCodec([[0, 'unspecified'], [1, 'any'], [2, 'match'], [3, 'literal'], [4, 'prefixed']]);
+
+export type AclOperation = 'unspecified' | 'any' | 'all' | 'read' | 'write' | 'create' | 'delete' | 'alter' | 'describe' | 'cluster-action' | 'describe-configs' | 'alter-configs' | 'idempotent-write' | 'create-tokens' | 'describe-tokens' | 'two-phase-commit';
+export const aclOperationCodec: EnumCodec<AclOperation> = enumCodec([[0, 'unspecified'], [1, 'any'], [2, 'all'], [3, 'read'], [4, 'write'], [5, 'create'], [6, 'delete'], [7, 'alter'], [8, 'describe'], [9, 'cluster-action'], [10, 'describe-configs'], [11, 'alter-configs'], [12, 'idempotent-write'], [13, 'create-tokens'], [14, 'describe-tokens'], [15, 'two-phase-commit']]);
+
+export type AclPermission = 'unspecified' | 'any' | 'deny' | 'allow';
+export const aclPermissionCodec: EnumCodec<AclPermission> = enumCodec([[0, 'unspecified'], [1, 'any'], [2, 'deny'], [3, 'allow']]);
+
 export type ScramMechanism = 'unspecified' | 'sha-256' | 'sha-512';
 export const scramMechanismCodec: EnumCodec<ScramMechanism> = enumCodec([[0, 'unspecified'], [1, 'sha-256'], [2, 'sha-512']]);
 
@@ -70,6 +82,10 @@ export interface MetadataRecord {
     | { readonly kind: 'clientQuota'; readonly value: ClientQuotaRecord }
     | { readonly kind: 'scramCredential'; readonly value: ScramCredentialRecord }
     | { readonly kind: 'removeScramCredential'; readonly value: RemoveScramCredentialRecord }
+    | { readonly kind: 'acl'; readonly value: Acl }
+    | { readonly kind: 'removeAcl'; readonly value: Acl }
+    | { readonly kind: 'delegationToken'; readonly value: DelegationTokenRecord }
+    | { readonly kind: 'removeDelegationToken'; readonly value: RemoveDelegationTokenRecord }
     | undefined;
 }
 export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<MetadataRecord>({
@@ -117,6 +133,18 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
         break;
       case 'removeScramCredential':
         writeNested(w, 114, RemoveScramCredentialRecord, m.record.value);
+        break;
+      case 'acl':
+        writeNested(w, 122, Acl, m.record.value);
+        break;
+      case 'removeAcl':
+        writeNested(w, 130, Acl, m.record.value);
+        break;
+      case 'delegationToken':
+        writeNested(w, 138, DelegationTokenRecord, m.record.value);
+        break;
+      case 'removeDelegationToken':
+        writeNested(w, 146, RemoveDelegationTokenRecord, m.record.value);
         break;
     }
   },
@@ -166,6 +194,18 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
           break;
         case 114:
           record = { kind: 'removeScramCredential', value: readNested(r, RemoveScramCredentialRecord) };
+          break;
+        case 122:
+          record = { kind: 'acl', value: readNested(r, Acl) };
+          break;
+        case 130:
+          record = { kind: 'removeAcl', value: readNested(r, Acl) };
+          break;
+        case 138:
+          record = { kind: 'delegationToken', value: readNested(r, DelegationTokenRecord) };
+          break;
+        case 146:
+          record = { kind: 'removeDelegationToken', value: readNested(r, RemoveDelegationTokenRecord) };
           break;
         default:
           r.skipType(tag & 7);
@@ -1076,7 +1116,160 @@ export const QuotaEntityPart: MessageCodec<QuotaEntityPart> = messageCodec<Quota
 });
 
 /**
- * Verifies a user's SCRAM login (RFC 5802). This version stores credentials but does not use them. The keys do not
+ * Allows or denies an operation. An ACL has no id: all fields together identify it. The enums have Kafka's numbers;
+ * their values ANY and MATCH are for filters only.
+ */
+export interface Acl {
+  readonly resourceType: AclResourceType;
+  /** A name or a prefix. The literal name "*" stands for all names. */
+  readonly resourceName: string;
+  readonly patternType: AclPatternType;
+  /** "User:name", or "User:*" for all. */
+  readonly principal: string;
+  /** IP address of the client, or "*" for all. */
+  readonly host: string;
+  readonly operation: AclOperation;
+  readonly permission: AclPermission;
+}
+export const Acl: MessageCodec<Acl> = messageCodec<Acl>({
+  empty: () => ({ resourceType: aclResourceTypeCodec.empty, resourceName: '', patternType: aclPatternTypeCodec.empty, principal: '', host: '', operation: aclOperationCodec.empty, permission: aclPermissionCodec.empty }),
+  write(w, m) {
+    if (m.resourceType !== aclResourceTypeCodec.empty) w.uint32(8).int32(aclResourceTypeCodec.number(m.resourceType));
+    if (m.resourceName !== '') w.uint32(18).string(m.resourceName);
+    if (m.patternType !== aclPatternTypeCodec.empty) w.uint32(24).int32(aclPatternTypeCodec.number(m.patternType));
+    if (m.principal !== '') w.uint32(34).string(m.principal);
+    if (m.host !== '') w.uint32(42).string(m.host);
+    if (m.operation !== aclOperationCodec.empty) w.uint32(48).int32(aclOperationCodec.number(m.operation));
+    if (m.permission !== aclPermissionCodec.empty) w.uint32(56).int32(aclPermissionCodec.number(m.permission));
+  },
+  read(r, end) {
+    let resourceType: AclResourceType = aclResourceTypeCodec.empty;
+    let resourceName: string = '';
+    let patternType: AclPatternType = aclPatternTypeCodec.empty;
+    let principal: string = '';
+    let host: string = '';
+    let operation: AclOperation = aclOperationCodec.empty;
+    let permission: AclPermission = aclPermissionCodec.empty;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          resourceType = aclResourceTypeCodec.name(r.int32());
+          break;
+        case 18:
+          resourceName = r.string();
+          break;
+        case 24:
+          patternType = aclPatternTypeCodec.name(r.int32());
+          break;
+        case 34:
+          principal = r.string();
+          break;
+        case 42:
+          host = r.string();
+          break;
+        case 48:
+          operation = aclOperationCodec.name(r.int32());
+          break;
+        case 56:
+          permission = aclPermissionCodec.name(r.int32());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { resourceType, resourceName, patternType, principal, host, operation, permission };
+  },
+});
+
+/** Creates a delegation token or changes its expiry. Needs level 7. Principals are written as "User:name". */
+export interface DelegationTokenRecord {
+  readonly tokenId: string;
+  readonly owner: string;
+  readonly requester: string;
+  readonly renewers: readonly string[];
+  readonly issueTimestampMs: number;
+  readonly expiryTimestampMs: number;
+  /** The token cannot be renewed beyond this time. */
+  readonly maxTimestampMs: number;
+}
+export const DelegationTokenRecord: MessageCodec<DelegationTokenRecord> = messageCodec<DelegationTokenRecord>({
+  empty: () => ({ tokenId: '', owner: '', requester: '', renewers: [], issueTimestampMs: 0, expiryTimestampMs: 0, maxTimestampMs: 0 }),
+  write(w, m) {
+    if (m.tokenId !== '') w.uint32(10).string(m.tokenId);
+    if (m.owner !== '') w.uint32(18).string(m.owner);
+    if (m.requester !== '') w.uint32(26).string(m.requester);
+    for (const item of m.renewers) w.uint32(34).string(item);
+    if (m.issueTimestampMs !== 0) int64Write(w.uint32(40), m.issueTimestampMs);
+    if (m.expiryTimestampMs !== 0) int64Write(w.uint32(48), m.expiryTimestampMs);
+    if (m.maxTimestampMs !== 0) int64Write(w.uint32(56), m.maxTimestampMs);
+  },
+  read(r, end) {
+    let tokenId: string = '';
+    let owner: string = '';
+    let requester: string = '';
+    const renewers: string[] = [];
+    let issueTimestampMs: number = 0;
+    let expiryTimestampMs: number = 0;
+    let maxTimestampMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          tokenId = r.string();
+          break;
+        case 18:
+          owner = r.string();
+          break;
+        case 26:
+          requester = r.string();
+          break;
+        case 34:
+          renewers.push(r.string());
+          break;
+        case 40:
+          issueTimestampMs = int64Read(r);
+          break;
+        case 48:
+          expiryTimestampMs = int64Read(r);
+          break;
+        case 56:
+          maxTimestampMs = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { tokenId, owner, requester, renewers, issueTimestampMs, expiryTimestampMs, maxTimestampMs };
+  },
+});
+
+export interface RemoveDelegationTokenRecord {
+  readonly tokenId: string;
+}
+export const RemoveDelegationTokenRecord: MessageCodec<RemoveDelegationTokenRecord> = messageCodec<RemoveDelegationTokenRecord>({
+  empty: () => ({ tokenId: '' }),
+  write(w, m) {
+    if (m.tokenId !== '') w.uint32(10).string(m.tokenId);
+  },
+  read(r, end) {
+    let tokenId: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          tokenId = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { tokenId };
+  },
+});
+
+/**
+ * Verifies a user's password, for SCRAM (RFC 5802) and for logins that send the password itself. The keys do not
  * allow a login, but they allow guessing the password offline, so they must not appear in responses or logs.
  */
 export interface ScramCredentialRecord {

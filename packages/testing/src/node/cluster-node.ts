@@ -2,7 +2,7 @@ import type { Logger, LogThreshold, MetadataOffset, Ports } from '@moldau/base';
 import { start as startBroker } from '@moldau/broker';
 import { start as startController } from '@moldau/controller';
 import type { NodePlan } from '@moldau/dev';
-import { NodeRandom, nativeChecksum, nodeByteStreams, nodeCompression } from '@moldau/host';
+import { NodeByteStreams, NodeRandom, nativeChecksum, nodeCompression, nodeCrypto } from '@moldau/host';
 import { GrpcRpc } from '@moldau/rpc';
 import { brokerConfig, controllerConfig, type NodeConfig, type RunningRole } from '@moldau/server/composition';
 import type { TurnableClock } from '../clock/turnable-clock.ts';
@@ -94,7 +94,7 @@ export class ClusterNode {
 
   #open(ports: Ports): Promise<RunningRole> {
     if (this.plan.role === 'controller') return startController(ports, controllerConfig(this.#config));
-    const config = brokerConfig(this.#config);
+    const config = brokerConfig(this.#config, ports);
     const interceptor = this.#surroundings.faults.interceptorOf(this.plan.id);
     return startBroker(ports, { ...config, ...(config.kafka && { kafka: { ...config.kafka, interceptor } }) });
   }
@@ -113,9 +113,10 @@ export class ClusterNode {
       random: new NodeRandom(),
       disk: new MortalDisk(life, this.#machine.openDisk()),
       rpc: new MortalRpc(life, new GrpcRpc(clock, logger, connectionLimits)),
-      byteStreams: new MortalByteStreams(life, nodeByteStreams),
+      byteStreams: new MortalByteStreams(life, new NodeByteStreams()),
       checksum: nativeChecksum,
       compression: nodeCompression,
+      crypto: nodeCrypto,
       logger,
       logThreshold,
       openStore: (directory) => life.does(async () => new MortalStore(life, await this.#machine.openStore(directory))),

@@ -17,18 +17,18 @@ export function fetchHandler(context: KafkaContext): KafkaHandler {
   const { clock } = context.requests;
   const sessions = new FetchSessions(clock, context.random);
   return kafkaHandler(fetch, (request, call) => {
-    const opened = sessions.open(request, call.apiVersion);
+    const opened = sessions.open(request, call.apiVersion, call.principal);
     if (opened.kind === 'refused') return { errorCode: errorNumber(opened.code), responses: [] };
     const isCommittedOnly = request.isolationLevel === READ_COMMITTED;
     const fetching = new Fetching(context, call, opened.wanted, {
       rackId: request.rackId,
       waitMs: request.maxWaitMs,
       bytesMin: request.minBytes,
-      bytesMax: Math.min(request.maxBytes, context.quotas.responseBytesMax(call.clientId)),
+      bytesMax: Math.min(request.maxBytes, context.quotas.responseBytesMax(call)),
       isCommittedOnly,
     });
     const answer = (): FetchResponse => {
-      if (fetching.bytes > 0 && !call.throttle.fits(call.clientId, fetching.bytes)) return withoutRecords(opened);
+      if (fetching.bytes > 0 && !call.throttle.fits(call, fetching.bytes)) return withoutRecords(opened);
       return respond(new LeaderHints(context.requests, call.listener), opened, fetching, isCommittedOnly);
     };
     /** The client is over its quota: it fetches the same records again after the throttle time (KIP-219). */

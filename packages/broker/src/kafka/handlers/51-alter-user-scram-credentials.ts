@@ -1,25 +1,24 @@
 import { errorNumber, RequestError } from '@moldau/base';
-import { type AlterScramCredentialsRequest, ControllerService } from '@moldau/proto';
+import type { AlterScramCredentialsRequest } from '@moldau/proto';
 import { alterUserScramCredentials, type RequestOf } from '@moldau/protocol';
-import { changeMetadata } from '../../controller-link/controller-requests.ts';
+import { forwardAlterScramCredentials } from '../../service/forwarding/cluster-changes.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { scramMechanism } from '../scram-mechanisms.ts';
 
 type Request = RequestOf<typeof alterUserScramCredentials>;
 
-/**
- * Clients read the message of a result only if its code is not 0. So the message of a stored credential can say that it
- * has no effect yet.
- */
 export function alterUserScramCredentialsHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(alterUserScramCredentials, async (request) => {
+  return kafkaHandler(alterUserScramCredentials, async (request, call) => {
     try {
-      const answer = await changeMetadata(context, ControllerService.alterScramCredentials, toController(request));
+      const answer = await forwardAlterScramCredentials(
+        { services: context, access: context.authorizer.admit(call) },
+        toController(request),
+      );
       return {
         results: answer.outcomes.map(({ user, outcome }) => {
           const { errorCode, message } = outcome ?? { errorCode: 0, message: '' };
-          return { user, errorCode, errorMessage: errorCode === 0 ? answer.notice : message };
+          return { user, errorCode, errorMessage: errorCode === 0 ? null : message };
         }),
       };
     } catch (error) {
