@@ -214,11 +214,6 @@ describe('malformed input: header', () => {
     ['a truncated header', '0003 0001 000000', '4 bytes are wanted at 4, 3 are left'],
     ['an empty frame', '', '2 bytes are wanted at 0, 0 are left'],
     ['a client id with a negative length', '0003 0001 00000001 fffe', 'the client id has the length -2'],
-    [
-      'a client id above the limit',
-      `0003 0001 00000001 0401 ${'61'.repeat(1025)}`,
-      'the client id has the length 1025',
-    ],
     ['a client id that is not UTF-8', '0003 0001 00000001 0001 ff', 'a string is not UTF-8'],
     ['too many tagged fields', `0012 0003 00000001 ffff ffffff7f ${'0000'.repeat(99)}`, 'tagged fields'],
   ];
@@ -228,6 +223,11 @@ describe('malformed input: header', () => {
       expect(() => openRequest(hexToBytes(frame), EVERYTHING)).toThrow(message);
     });
   }
+
+  test('a client id above the limit is cut between two characters', () => {
+    const frame = hexToBytes(`0003 0001 00000001 0401 ${'61'.repeat(1023)} c3a9`);
+    expect(openRequest(frame, EVERYTHING)).toMatchObject({ header: { clientId: 'a'.repeat(1023) } });
+  });
 });
 
 describe('object budget', () => {

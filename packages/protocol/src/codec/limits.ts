@@ -26,5 +26,16 @@ export const TAGS_MAX = 128;
 /** Longest string: its length has 16 bits, and flexible versions keep that limit. */
 export const STRING_BYTES_MAX = 32_767;
 
-/** Longest client id. The client id appears in log lines and metrics, and a few words are enough for it. */
+/**
+ * A longer client id is cut, because it appears in log lines and metrics. It cannot be refused: Kafka's Java client puts
+ * its group id or transactional id into it, and reconnects without end when its connection is closed.
+ */
 export const CLIENT_ID_BYTES_MAX = 1024;
+
+/** Cuts a text before the character that crosses the limit. Bytes 10xxxxxx continue a character. */
+export function cutText(text: Uint8Array, bytesMax = STRING_BYTES_MAX): Uint8Array {
+  if (text.length <= bytesMax) return text;
+  let end = bytesMax;
+  while (end > 0 && ((text[end] ?? 0) & 0b1100_0000) === 0b1000_0000) end -= 1;
+  return text.subarray(0, end);
+}

@@ -1,7 +1,7 @@
 import { assert, RequestError, unreachable, utf8Encode } from '@moldau/base';
 import type { ScalarType } from '../definition/field.ts';
 import { type Encode, type Place, writeCount } from './encoding.ts';
-import { STRING_BYTES_MAX } from './limits.ts';
+import { cutText, STRING_BYTES_MAX } from './limits.ts';
 import type { WireWriter } from './wire-writer.ts';
 
 /** Compiles the encoder of any scalar type except records, which may come in parts. */
@@ -43,7 +43,7 @@ export function scalarEncoder(type: Exclude<ScalarType, 'records'>, place: Place
     case 'string':
       return textEncoder(place, (text) => text);
     case 'prose':
-      return textEncoder(place, cut);
+      return textEncoder(place, cutText);
     case 'bytes':
       return bytesEncoder(place);
     default:
@@ -83,14 +83,6 @@ function textEncoder({ wire, nullable, path }: Place, shorten: (text: Uint8Array
 function writeTextLength(writer: WireWriter, flexible: boolean, length: number): void {
   if (flexible) writer.unsignedVarint(length + 1);
   else writer.int16(length);
-}
-
-/** Cuts a text before the character that crosses the limit. Bytes 10xxxxxx continue a character. */
-function cut(text: Uint8Array): Uint8Array {
-  if (text.length <= STRING_BYTES_MAX) return text;
-  let end = STRING_BYTES_MAX;
-  while (((text[end] ?? 0) & 0b1100_0000) === 0b1000_0000) end -= 1;
-  return text.subarray(0, end);
 }
 
 function bytesEncoder({ wire, nullable, path }: Place): Encode {

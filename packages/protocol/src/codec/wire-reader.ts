@@ -1,6 +1,6 @@
 import { ByteReader, MalformedBytesError, utf8Decode, uuidFromBytes } from '@moldau/base';
 import { ZERO_UUID } from '../definition/field.ts';
-import { type DecodeLimits, STRING_BYTES_MAX, TAGS_MAX } from './limits.ts';
+import { cutText, type DecodeLimits, STRING_BYTES_MAX, TAGS_MAX } from './limits.ts';
 
 /** Longest encoding of an unsigned 32-bit number. */
 const UNSIGNED_VARINT_BYTES_MAX = 5;
@@ -59,10 +59,11 @@ export class WireReader extends ByteReader {
     return this.unsignedVarint() - 1;
   }
 
-  text(length: number): string {
+  /** Reads a string, and returns at most its first `keptBytesMax` bytes. */
+  text(length: number, keptBytesMax = length): string {
     if (length > STRING_BYTES_MAX) throw new MalformedBytesError(`a string has ${length} bytes; the limit is 32767`);
     if (length === 0) return '';
-    const bytes = this.bytes(length);
+    const bytes = cutText(this.bytes(length), keptBytesMax);
     try {
       return utf8Decode(bytes);
     } catch (cause) {

@@ -67,10 +67,13 @@ function readHeader(reader: WireReader): RequestHeader {
   const apiVersion = reader.int16();
   const correlationId = reader.int32();
   const length = reader.int16();
-  if (length < -1 || length > CLIENT_ID_BYTES_MAX) {
-    throw new MalformedBytesError(`the client id has the length ${length}; the limit is ${CLIENT_ID_BYTES_MAX} bytes`);
-  }
-  return { apiKey, apiVersion, correlationId, clientId: length === -1 ? null : reader.text(length) };
+  if (length < -1) throw new MalformedBytesError(`the client id has the length ${length}`);
+  return {
+    apiKey,
+    apiVersion,
+    correlationId,
+    clientId: length === -1 ? null : reader.text(length, CLIENT_ID_BYTES_MAX),
+  };
 }
 
 /**
