@@ -79,8 +79,9 @@ async function transact(options) {
   await producer.connect();
   for (let index = 0; index < count; index++) {
     const transaction = await producer.transaction();
-    const messages = [0, 1].map((partition) => ({ partition, value: String(index) }));
-    await transaction.send({ topic, messages });
+    // One partition per call. When one broker of a call fails, kafkajs also repeats the requests that the others have not
+    // answered yet, with new sequences (producer/sendMessages.js), so that their records are written twice.
+    for (const partition of [0, 1]) await transaction.send({ topic, messages: [{ partition, value: String(index) }] });
     await (index % 2 === 0 ? transaction.commit() : transaction.abort());
   }
   await producer.disconnect();
