@@ -108,7 +108,7 @@ async function installDebian(folder: string): Promise<void> {
   await step(kcat.program, ['-V'], kcat.env);
 }
 
-/** Installs the jars and compiles our program, each time, because it may have changed. */
+/** Installs the jars and compiles our programs, each time, because they may have changed. */
 async function installJava(): Promise<Installed> {
   try {
     const jars = await installedJars({
@@ -117,7 +117,8 @@ async function installJava(): Promise<Installed> {
       signal: AbortSignal.timeout(STEP_TIMEOUT_MS),
     });
     const folder = path.resolve(path.dirname(jars), '..');
-    await step('javac', ['-cp', jars, '-d', path.join(folder, 'classes'), path.join(PROGRAMS, 'JavaClient.java')]);
+    const sources = readdirSync(PROGRAMS).flatMap((name) => (name.endsWith('.java') ? path.join(PROGRAMS, name) : []));
+    await step('javac', ['-cp', jars, '-d', path.join(folder, 'classes'), ...sources]);
     return { folder };
   } catch (error) {
     if (!(error instanceof DevError || error instanceof StepError)) throw error;

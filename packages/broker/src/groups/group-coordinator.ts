@@ -294,6 +294,8 @@ export class GroupCoordinator {
     const fault = this.#modernFault(type) ?? heartbeatFault(type, request, { needsMemberId });
     if (fault !== undefined) return { ...fault, heartbeatIntervalMs };
     const shard = this.#shardOf(groupId);
+    if (shard === 'INVALID_GROUP_ID')
+      return { ...refuse(shard, `A group id has 1 to ${GROUP_ID_LENGTH_MAX} characters.`), heartbeatIntervalMs };
     if (typeof shard === 'string') return { ...refuse(shard, 'Find the coordinator again.'), heartbeatIntervalMs };
     const memberId = request.memberId === '' ? memberUuid(this.#ports.random.bytes(16)) : request.memberId;
     const clientId = request.clientId.slice(0, CLIENT_ID_LENGTH_MAX);
