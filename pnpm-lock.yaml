@@ -161,6 +161,9 @@ importers:
       '@moldau/rpc':
         specifier: workspace:*
         version: link:../rpc
+      '@moldau/testing':
+        specifier: workspace:*
+        version: link:../testing
 
   packages/broker:
     dependencies:

@@ -32,7 +32,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   server: { workspace: ['base', 'broker', 'controller', 'host', 'log', 'metadata', 'proto', 'rpc'], npm: [] },
   dev: { workspace: ['base', 'client', 'host', 'proto', 'rpc', 'server'], npm: ['picocolors'] },
   chaos: { workspace: ['base', 'client', 'dev', 'history', 'host'], npm: [] },
-  bench: { workspace: ['base', 'client', 'dev', 'host', 'proto', 'protocol', 'records', 'rpc'], npm: [] },
+  bench: { workspace: ['base', 'client', 'dev', 'host', 'proto', 'protocol', 'records', 'rpc', 'testing'], npm: [] },
   cli: {
     workspace: ['base', 'chaos', 'client', 'dev', 'host', 'log', 'metadata', 'proto', 'records', 'rpc', 'server'],
     npm: ['commander', 'picocolors'],
