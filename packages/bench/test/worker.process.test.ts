@@ -4,6 +4,7 @@ import path from 'node:path';
 import { createClient, type Job, json, string } from '@moldau/client';
 import { LocalCluster } from '@moldau/dev';
 import { pinoLogger } from '@moldau/host';
+import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 // Workers and a cluster of real processes.
@@ -58,3 +59,23 @@ test('workers: share jobs, try failed ones again, and wait for delayed ones', as
   expect(laterMs).toBeGreaterThanOrEqual(3_000);
   expect(laterMs).toBeLessThan(10_000);
 }, 120_000);
+
+test('workers: read past the gaps that compaction has left between batches', async () => {
+  const configs = { 'cleanup.policy': 'compact', 'segment.bytes': '1048576', 'min.cleanable.dirty.ratio': '0' };
+  const topics = [{ name: 'states', partitions: 1, configs }];
+  await using embedded = await startCluster({ topics, settings: { 'log.cleaner.backoff.ms': 50 } });
+  const client = embedded.client();
+  const admin = client.admin();
+  await admin.alterConfigs([{ type: 'group', name: 'g', setting: 'share.auto.offset.reset', value: 'earliest' }]);
+  const producer = client.producer({ key: string() });
+  // Each batch fills a segment, and more than half of a read.
+  for (const key of 'aabbcd') await producer.send('states', { key, value: new Uint8Array(600_000) });
+  // The restart moves the records to the segments.
+  await embedded.stop(1);
+  await embedded.start(1);
+  const first = () => admin.listOffsets([{ topic: 'states', partition: 0, at: { timestamp: 0 } }]);
+  await expect.poll(first, { timeout: 20_000 }).toMatchObject([{ offset: 1n }]);
+  const offsets: bigint[] = [];
+  await using _ = client.worker('states', { group: 'g' }, ({ offset }) => offsets.push(offset));
+  await expect.poll(() => offsets, { timeout: 20_000 }).toEqual([1n, 3n, 4n, 5n]);
+});

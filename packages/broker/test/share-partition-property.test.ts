@@ -1,3 +1,4 @@
+import { present } from '@moldau/base';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SharePartition, type ShareRules, type StateChanges } from '../src/share/share-partition.ts';
@@ -314,4 +315,23 @@ test('share partition: the work grows with the runs, not with the records', () =
   partition.acknowledge('m', [{ first: 10, end, type: 'accept' }], now);
   expect(partition.runs).toBe(2);
   expect(partition.changes()?.batches).toEqual([{ first: 10, end, state: 'acknowledged', deliveryCount: 1, dueMs: 0 }]);
+});
+
+test('share partition: records that are done behind a waiting one are one run, also in the stored state', () => {
+  const { partition, state, now } = new Model();
+  partition.read(0, [{ end: 1, due: now.wallMs + 1 }]);
+  for (let first = 1; first < 100; first += 2) {
+    // A record and the marker of its transaction.
+    partition.read(first, [
+      { end: first + 1, due: 0 },
+      { end: first + 2, due: 'absent' },
+    ]);
+    partition.acquire('m', { first, end: first + 2, recordsMax: 1 }, now);
+    partition.acknowledge('m', [{ first, end: first + 1, type: first % 3 === 0 ? 'reject' : 'accept' }], now);
+    const changes = present(partition.changes(), 'the changes');
+    state.apply(state.change({ stateEpoch: 7, leaderEpoch: 1, sequence: first }, changes.startOffset, changes.batches));
+    partition.stored(changes);
+  }
+  expect(partition.runs).toBe(2);
+  expect(state.value.batches).toMatchObject([{ first: 1, end: 101 }]);
 });

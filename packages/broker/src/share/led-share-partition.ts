@@ -11,7 +11,6 @@ import type { ShareContext } from './share-context.ts';
 import {
   type Acknowledgement,
   type AcquiredRecords,
-  type ReadRecords,
   type ShareNow,
   SharePartition,
   type ShareRules,
@@ -30,6 +29,8 @@ import type { SharePartitionKey } from './share-records.ts';
 
 /** Maximum bytes of one read, whatever the request allows. */
 const READ_BYTES_MAX = 1024 * 1024;
+/** A read has room for this many times the records that are wanted, because their sizes differ. */
+const READ_AHEAD = 2;
 /** Time that a member waits for the answer to an acknowledgement. The change is stored later if it can be. */
 const ANSWER_MS_MAX = 15_000;
 const RETRY_MS = { msMin: 50, msMax: 2000 };
@@ -86,6 +87,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #state: SharePartition | undefined;
   #stateEpoch = 0;
   #sequence = 0;
+  /** Mean size of a record in the last read. A member that wants few records must not cost a large read. */
+  #recordBytes = READ_BYTES_MAX;
   #isReading = false;
   #isWriting = false;
   #isBurying = false;
@@ -235,7 +238,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       const from = state.next(this.#now());
       const end = this.config.isCommittedOnly ? this.partition.lastStableOffset : this.partition.highWatermark;
       if (from === undefined || from >= end) return;
-      const read = this.#read(from, end, wanted.bytesMax);
+      const read = this.#read(from, end, Math.min(wanted.bytesMax, READ_AHEAD * wanted.recordsMax * this.#recordBytes));
       if (read instanceof Promise) {
         this.#isReading = true;
         read.then((ready) => this.#readEnded(ready)).catch((error: unknown) => this.#readFailed(error));
@@ -278,8 +281,11 @@ export class LedSharePartition implements PartitionReader, TurnTask {
 
   #examine(from: Offset, read: ReadResult): ReadBatches | Promise<ReadBatches> {
     const batches = read.parts.flatMap((part) => splitBatches(part).map((batch) => ({ ...batch, part })));
+    const records = batches.reduce((sum, { header }) => sum + header.recordCount, 0);
+    if (records > 0) this.#recordBytes = Math.ceil(read.bytes / records);
     const later: Promise<void>[] = [];
     const times = batches.map((batch, index) => {
+      if (this.#state?.hasRead(batch.header.baseOffset, batchEndOffset(batch.header))) return [];
       if (isAborted(batch.header, read.aborted ?? []))
         return [{ end: batchEndOffset(batch.header), due: 'absent' }] as const;
       const known = readBatch(this.#context, batch.part, batch);
@@ -292,14 +298,16 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       return [];
     });
     const noted = (): ReadBatches => {
-      for (const [index, { header }] of batches.entries()) this.#note(header.baseOffset, times[index] ?? []);
+      let next = from;
+      for (const [index, { header }] of batches.entries()) {
+        // Compaction leaves gaps between batches.
+        this.#state?.read(next, [{ end: header.baseOffset, due: 'absent' }]);
+        this.#state?.read(header.baseOffset, times[index] ?? []);
+        next = batchEndOffset(header);
+      }
       return { from, read, batches };
     };
     return later.length === 0 ? noted() : Promise.all(later).then(noted);
-  }
-
-  #note(baseOffset: Offset, records: readonly ReadRecords[]): void {
-    this.#state?.read(baseOffset, records);
   }
 
   /** Acquires the records for the first request that still wants some. */

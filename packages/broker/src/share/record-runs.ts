@@ -1,4 +1,4 @@
-import { assert, type Offset } from '@moldau/base';
+import { assert, type Offset, present } from '@moldau/base';
 
 /** Consecutive records `[first, end)` in the same state. */
 export interface Run<S> {
@@ -7,13 +7,28 @@ export interface Run<S> {
   readonly state: S;
 }
 
+/** A number by which runs are searched. Results are kept for each function, so it must be a constant. */
+export type Measure<S> = (state: S) => number;
+
+/** A change copies one block, and a search skips whole blocks. About the square root of the limit of runs. */
+const BLOCK_RUNS_MAX = 128;
+
+/** Consecutive runs, at least one. Never changed, only replaced. */
+interface Block<S> {
+  readonly runs: readonly Run<S>[];
+  readonly end: Offset;
+  /** The least value of its runs, for the measures that were searched. */
+  readonly least: Map<Measure<S>, number>;
+}
+
 /**
- * The states of the records `[startOffset, endOffset)`, as runs without gaps. Memory and time grow with the number of
+ * The states of the records `[startOffset, endOffset)`, as runs without gaps. Memory grows with the number of
  * runs, not with the number of records. States are immutable; neighbours with equal states are joined.
  */
 export class RecordRuns<S> {
   readonly #join: (left: S, right: S) => S | undefined;
-  #runs: Run<S>[] = [];
+  readonly #blocks: Block<S>[] = [];
+  #count = 0;
   #startOffset: Offset;
   #endOffset: Offset;
 
@@ -34,27 +49,38 @@ export class RecordRuns<S> {
 
   /** Number of runs. */
   get count(): number {
-    return this.#runs.length;
+    return this.#count;
   }
 
   /** The first run; undefined when there are no records. */
   get head(): Run<S> | undefined {
-    return this.#runs[0];
+    return this.#blocks[0]?.runs[0];
   }
 
   /** Returns the runs that overlap `[first, end)`, in order. They are not cut at these offsets. */
   *within(first: Offset = this.#startOffset, end: Offset = this.#endOffset): Iterable<Run<S>> {
-    for (let at = this.#indexOf(first); at < this.#runs.length; at++) {
-      const run = this.#runs[at];
-      if (run === undefined || run.first >= end) return;
-      if (run.end > first) yield run;
+    for (let block = indexOf(this.#blocks, first); block < this.#blocks.length; block++) {
+      const runs = this.#blocks[block]?.runs ?? [];
+      for (let at = indexOf(runs, first); at < runs.length; at++) {
+        const run = runs[at];
+        if (run === undefined || run.first >= end) return;
+        yield run;
+      }
+    }
+  }
+
+  /** Returns the runs whose measure is at most `bound`, in order. */
+  *atMost(measure: Measure<S>, bound: number): Iterable<Run<S>> {
+    for (const block of this.#blocks) {
+      if (leastOf(block, measure) <= bound) yield* block.runs.filter(({ state }) => measure(state) <= bound);
     }
   }
 
   /** Adds the records `[endOffset, end)`. */
   append(end: Offset, state: S): void {
-    if (end <= this.#endOffset) return;
-    this.#replace(this.#runs.length, this.#runs.length, [{ first: this.#endOffset, end, state }]);
+    const first = this.#endOffset;
+    if (end <= first) return;
+    this.#replace(first, end, [{ first, end, state }]);
     this.#endOffset = end;
   }
 
@@ -62,57 +88,78 @@ export class RecordRuns<S> {
   update(first: Offset, end: Offset, change: (state: S) => S): void {
     if (first >= end) return;
     assert(first >= this.#startOffset && end <= this.#endOffset, 'only known records change', { first, end });
-    const from = this.#indexOf(first);
-    let to = from;
-    const changed: Run<S>[] = [];
-    for (; to < this.#runs.length; to++) {
-      const run = this.#runs[to];
-      if (run === undefined || run.first >= end) break;
-      if (run.first < first) changed.push({ first: run.first, end: first, state: run.state });
-      changed.push({
-        first: Math.max(run.first, first),
-        end: Math.min(run.end, end),
-        state: change(run.state),
-      });
-      if (run.end > end) changed.push({ first: end, end: run.end, state: run.state });
-    }
-    this.#replace(from, to, changed);
+    const changed = Array.from(this.within(first, end), (run) => {
+      return { first: Math.max(run.first, first), end: Math.min(run.end, end), state: change(run.state) };
+    });
+    this.#replace(first, end, changed);
   }
 
   /** Forgets the records below the offset. The remaining ones begin there, even if there are none. */
   startAt(offset: Offset): void {
     if (offset <= this.#startOffset) return;
-    const at = this.#indexOf(offset);
-    const cut = this.#runs[at];
-    this.#runs.splice(0, at);
-    if (cut !== undefined) this.#runs[0] = { first: Math.max(cut.first, offset), end: cut.end, state: cut.state };
+    this.#replace(this.#startOffset, offset, []);
     this.#startOffset = offset;
     this.#endOffset = Math.max(this.#endOffset, offset);
   }
 
-  /** Returns the index of the run with the offset, or of the first one after it. */
-  #indexOf(offset: Offset): number {
-    let [low, high] = [0, this.#runs.length];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.#runs[middle]?.end ?? 0) <= offset) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+  /** Replaces the records `[first, end)` by the runs, and joins these with each other and with their neighbours. */
+  #replace(first: Offset, end: Offset, runs: readonly Run<S>[]): void {
+    const from = indexOf(this.#blocks, first - 1);
+    const last = indexOf(this.#blocks, end);
+    // A small block takes the next one with it, so that the blocks stay few.
+    const isSmall = (this.#blocks[last]?.runs.length ?? 0) < BLOCK_RUNS_MAX / 2;
+    const blocks = this.#blocks.slice(from, last + (isSmall ? 2 : 1));
+    const before = blocks.reduce<readonly Run<S>[]>((all, block) => all.concat(block.runs), []);
+    const [leftAt, rightAt] = [indexOf(before, first - 1), indexOf(before, end)];
+    const [left, right] = [before[leftAt], before[rightAt]];
+    const middle = this.#joined([
+      ...(left !== undefined && left.first < first ? [{ ...left, end: first }] : []),
+      ...runs,
+      ...(right === undefined ? [] : [{ ...right, first: end }]),
+    ]);
+    const after = before.slice(0, leftAt).concat(middle, before.slice(rightAt + 1));
+    this.#blocks.splice(from, blocks.length, ...inBlocks(after));
+    this.#count += after.length - before.length;
   }
 
-  /** Replaces the runs `[from, to)` and joins them with each other and with their neighbours. */
-  #replace(from: number, to: number, runs: readonly Run<S>[]): void {
-    const [left, right] = [this.#runs[from - 1], this.#runs[to]];
+  #joined(runs: readonly Run<S>[]): Run<S>[] {
     const joined: Run<S>[] = [];
-    for (const run of [...(left === undefined ? [] : [left]), ...runs, ...(right === undefined ? [] : [right])]) {
+    for (const run of runs) {
       const before = joined.at(-1);
       const state = before && this.#join(before.state, run.state);
       if (before === undefined || state === undefined) joined.push(run);
       else joined[joined.length - 1] = { first: before.first, end: run.end, state };
     }
-    const start = left === undefined ? from : from - 1;
-    const deleted = to - start + (right === undefined ? 0 : 1);
-    this.#runs.splice(start, deleted, ...joined);
+    return joined;
   }
+}
+
+/** Returns the index of the first item that ends after the offset. */
+function indexOf(items: readonly { readonly end: Offset }[], offset: Offset): number {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((items[middle]?.end ?? 0) <= offset) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Divides the runs into as few blocks as possible, of about the same size. */
+function inBlocks<S>(all: readonly Run<S>[]): readonly Block<S>[] {
+  const size = Math.ceil(all.length / Math.ceil(all.length / BLOCK_RUNS_MAX));
+  const blocks: Block<S>[] = [];
+  for (let at = 0; at < all.length; at += size) {
+    const runs = all.slice(at, at + size);
+    blocks.push({ runs, end: present(runs.at(-1), 'a run of a block').end, least: new Map() });
+  }
+  return blocks;
+}
+
+function leastOf<S>({ runs, least }: Block<S>, measure: Measure<S>): number {
+  const known = least.get(measure);
+  if (known !== undefined) return known;
+  const value = runs.reduce((min, { state }) => Math.min(min, measure(state)), Number.POSITIVE_INFINITY);
+  least.set(measure, value);
+  return value;
 }

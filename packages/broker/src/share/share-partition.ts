@@ -119,22 +119,16 @@ export class SharePartition {
   #storedChange = 0;
   #storedStart: Offset;
   #locks = 0;
-  /** No lock ends before this time. */
-  #lockEndMsMin = Number.POSITIVE_INFINITY;
-  /** No waiting record is due before this time. */
-  #dueMsMin = Number.POSITIVE_INFINITY;
-  #mayHaveDeadLetters = true;
 
   /** Restores the stored state. The batches are in order and do not overlap. */
   constructor(rules: ShareRules, stored: { readonly startOffset: Offset; readonly batches: readonly StateBatch[] }) {
     this.rules = rules;
     this.#storedStart = stored.startOffset;
-    this.#runs = new RecordRuns(stored.startOffset, (left, right) => this.#join(left, right));
+    this.#runs = new RecordRuns(stored.startOffset, joined);
     for (const { first, end, state: kind, deliveryCount, dueMs } of stored.batches) {
       if (end <= this.#runs.endOffset) continue;
       this.#runs.append(first, UNREAD);
       this.#runs.append(end, { ...UNREAD, kind, deliveryCount, dueMs });
-      if (kind === 'available' && dueMs > 0) this.#dueMsMin = Math.min(this.#dueMsMin, dueMs);
     }
     this.#advance();
   }
@@ -159,23 +153,21 @@ export class SharePartition {
     return this.#runs.count;
   }
 
-  /** Number of records at or above the start offset that are acknowledged or archived. */
-  get doneCount(): number {
-    let count = 0;
-    for (const { first, end, state } of this.#runs.within()) if (isDone(state)) count += end - first;
-    return count;
-  }
-
   /**
    * Returns the first record that may be acquired now, or must be read to find out. Undefined when all known records are
    * acquired, done or wait, and no more may be read.
    */
   next({ wallMs }: ShareNow): Offset | undefined {
     if (this.#locks >= this.rules.locksMax) return undefined;
-    for (const { first, state } of this.#runs.within()) {
-      if (state.kind === 'unread' || isDue(state, wallMs)) return first;
-    }
+    const [ready] = this.#runs.atMost(readyMs, wallMs);
+    if (ready !== undefined) return ready.first;
     return this.#runs.count < RUNS_MAX ? this.#runs.endOffset : undefined;
+  }
+
+  /** Whether all records of `[first, end)` were read before. */
+  hasRead(first: Offset, end: Offset): boolean {
+    for (const { state } of this.#runs.within(first, end)) if (state.kind === 'unread') return false;
+    return end <= this.endOffset;
   }
 
   /** Adds what was read about the records from `first` on. Records that were read before keep their state. */
@@ -186,7 +178,6 @@ export class SharePartition {
       const isAbsent = due === 'absent';
       const dueMs = isAbsent ? 0 : due;
       const state: RecordState = { ...UNREAD, kind: isAbsent ? 'archived' : 'available', dueMs };
-      if (dueMs > 0) this.#dueMsMin = Math.min(this.#dueMsMin, dueMs);
       const known = Math.min(end, this.endOffset);
       this.#runs.update(from, known, (before) => (before.kind === 'unread' ? state : before));
       if (end > this.endOffset) {
@@ -214,7 +205,6 @@ export class SharePartition {
       });
       this.#locks += until - first;
     }
-    if (acquired.length > 0) this.#lockEndMsMin = Math.min(this.#lockEndMsMin, lockEndMs);
     return acquired;
   }
 
@@ -240,7 +230,6 @@ export class SharePartition {
       }
       this.#locks -= until - begin;
       this.#runs.update(begin, until, (state) => this.#after(state, type, { dueMs, change }));
-      if (type === 'release' && dueMs > 0) this.#dueMsMin = Math.min(this.#dueMsMin, dueMs);
     }
     this.#advance();
     return { error: undefined, change };
@@ -248,21 +237,16 @@ export class SharePartition {
 
   /** Releases all records that the member has acquired. */
   releaseAll(memberId: string): void {
-    this.#releaseIf((state) => state.memberId === memberId);
+    const acquired = [...this.#runs.atMost(unlockedMs, Number.MAX_VALUE)];
+    this.#release(acquired.filter(({ state }) => state.memberId === memberId));
   }
 
-  /** Must be called periodically. Ends locks that have timed out. Returns whether records have become available. */
+  /** Must be called periodically. Ends locks that have timed out. Returns whether there is something to store or deliver. */
   tick(now: ShareNow): boolean {
-    let isNews = false;
-    if (this.#lockEndMsMin <= now.ms) {
-      isNews = this.#releaseIf((state) => state.lockEndMs <= now.ms);
-      this.#lockEndMsMin = this.#least(({ kind, lockEndMs }) => (kind === 'acquired' ? lockEndMs : undefined));
-    }
-    if (this.#dueMsMin > now.wallMs) return isNews;
-    this.#dueMsMin = this.#least((state) => {
-      return state.kind === 'available' && state.dueMs > now.wallMs ? state.dueMs : undefined;
-    });
-    return true;
+    const expired = [...this.#runs.atMost(unlockedMs, now.ms)];
+    this.#release(expired);
+    const [ready] = this.#runs.atMost(readyMs, now.wallMs);
+    return expired.length > 0 || ready !== undefined;
   }
 
   /** The records below the offset were deleted from the log. */
@@ -279,12 +263,8 @@ export class SharePartition {
 
   /** Returns records that must be copied to the dead-letter topic; undefined when there are none. */
   deadLetters(): AcquiredRecords | undefined {
-    if (!this.#mayHaveDeadLetters) return undefined;
-    for (const { first, end, state } of this.#runs.within()) {
-      if (state.kind === 'archiving') return { first, end, deliveryCount: state.deliveryCount };
-    }
-    this.#mayHaveDeadLetters = false;
-    return undefined;
+    const [dead] = this.#runs.atMost(zeroIfArchiving, 0);
+    return dead && { first: dead.first, end: dead.end, deliveryCount: dead.state.deliveryCount };
   }
 
   /** The records were copied to the dead-letter topic, or cannot be. */
@@ -306,10 +286,8 @@ export class SharePartition {
   changes(): StateChanges | undefined {
     const isNews = this.#change > this.#storedChange || this.startOffset !== this.#storedStart;
     if (!isNews) return undefined;
-    const batches: StateBatch[] = [];
-    for (const { first, end, state } of this.#runs.within()) {
-      if (state.change > this.#storedChange) batches.push({ first, end, ...storedState(state) });
-    }
+    const changed = this.#runs.atMost(negatedChange, -(this.#storedChange + 1));
+    const batches = Array.from(changed, ({ first, end, state }) => ({ first, end, ...storedState(state) }));
     return { change: this.#change, startOffset: this.startOffset, batches };
   }
 
@@ -338,19 +316,6 @@ export class SharePartition {
     return end;
   }
 
-  #join(left: RecordState, right: RecordState): RecordState | undefined {
-    const isSame =
-      left.kind === right.kind &&
-      left.deliveryCount === right.deliveryCount &&
-      left.dueMs === right.dueMs &&
-      left.memberId === right.memberId &&
-      left.lockEndMs === right.lockEndMs;
-    if (!isSame || left.change === right.change) return isSame ? left : undefined;
-    // A stored run beside a new one stays apart, so that only the new one is written.
-    if (left.change > this.#storedChange !== right.change > this.#storedChange) return undefined;
-    return left.change > right.change ? left : right;
-  }
-
   #isAcquiredBy(memberId: string, first: Offset, end: Offset): boolean {
     if (end <= this.#logStart) return true;
     const from = Math.max(first, this.#logStart);
@@ -368,34 +333,19 @@ export class SharePartition {
   ): RecordState {
     const state = { ...UNREAD, deliveryCount, change };
     const isGivenUp = type === 'reject' || (type === 'release' && deliveryCount >= this.rules.deliveriesMax);
-    if (isGivenUp && this.rules.hasDeadLetters) {
-      this.#mayHaveDeadLetters = true;
-      return { ...state, kind: 'archiving' };
-    }
-    if (isGivenUp) return { ...state, kind: 'archived' };
+    if (isGivenUp) return { ...state, kind: this.rules.hasDeadLetters ? 'archiving' : 'archived' };
     if (type === 'release') return { ...state, kind: 'available', dueMs };
     return { ...state, kind: type === 'accept' ? 'acknowledged' : 'archived' };
   }
 
-  #releaseIf(isReleased: (state: RecordState) => boolean): boolean {
-    const released: Run<RecordState>[] = [];
-    for (const run of this.#runs.within()) {
-      if (run.state.kind === 'acquired' && isReleased(run.state)) released.push(run);
-    }
-    if (released.length === 0) return false;
+  #release(released: readonly Run<RecordState>[]): void {
+    if (released.length === 0) return;
     const change = ++this.#change;
     for (const { first, end } of released) {
       this.#locks -= end - first;
       this.#runs.update(first, end, (state) => this.#after(state, 'release', { dueMs: 0, change }));
     }
     this.#advance();
-    return true;
-  }
-
-  #least(timeOf: (state: RecordState) => number | undefined): number {
-    let least = Number.POSITIVE_INFINITY;
-    for (const { state } of this.#runs.within()) least = Math.min(least, timeOf(state) ?? least);
-    return least;
   }
 
   /** Moves the start offset behind all records that are done. */
@@ -404,6 +354,38 @@ export class SharePartition {
       this.#runs.startAt(head.end);
     }
   }
+}
+
+/**
+ * Returns the state of two neighbours as one run, which is stored again if either has changed. Records that are done are
+ * joined however they ended: behind one waiting record they would otherwise use up the runs.
+ */
+function joined(left: RecordState, right: RecordState): RecordState | undefined {
+  const isSame =
+    left.kind === right.kind &&
+    left.deliveryCount === right.deliveryCount &&
+    left.dueMs === right.dueMs &&
+    left.memberId === right.memberId &&
+    left.lockEndMs === right.lockEndMs;
+  if (!isSame && !(isDone(left) && isDone(right))) return undefined;
+  return left.change >= right.change ? left : right;
+}
+
+/** Unix time in ms from which the records may be acquired, or must be read. */
+function readyMs({ kind, dueMs }: RecordState): number {
+  return kind === 'available' || kind === 'unread' ? dueMs : Number.POSITIVE_INFINITY;
+}
+
+function unlockedMs({ kind, lockEndMs }: RecordState): number {
+  return kind === 'acquired' ? lockEndMs : Number.POSITIVE_INFINITY;
+}
+
+function zeroIfArchiving({ kind }: RecordState): number {
+  return kind === 'archiving' ? 0 : 1;
+}
+
+function negatedChange({ change }: RecordState): number {
+  return -change;
 }
 
 function isDone({ kind }: RecordState): boolean {

@@ -39,17 +39,15 @@ export class ShareState {
   #snapshot: ShareStateValue;
   /** All changes since the snapshot. */
   #update: ShareStateValue;
-  #batches: readonly StateBatch[];
 
   constructor(snapshot: ShareStateValue) {
     this.#snapshot = snapshot;
     this.#update = { ...snapshot, batches: [] };
-    this.#batches = snapshot.batches;
   }
 
-  /** The whole state. */
+  /** The whole state. It is computed here, so that a small change does not copy a large state. */
   get value(): ShareStateValue {
-    return { ...this.#update, batches: this.#batches };
+    return { ...this.#update, batches: this.#overSnapshot(this.#update.batches, this.#update.startOffset) };
   }
 
   /** Returns the error for a writer that another one has replaced. */
@@ -70,7 +68,7 @@ export class ShareState {
     if (stateEpoch === this.#snapshot.stateEpoch && update.length <= updateBatchesMax) {
       return { kind: 'update', value: { ...value, snapshotEpoch, batches: update } };
     }
-    const all = mergedBatches(this.#batches, batches, startOffset).filter((batch) => !isUntouched(batch));
+    const all = this.#overSnapshot(update, startOffset);
     return {
       kind: 'snapshot',
       value: { ...value, snapshotEpoch: (snapshotEpoch + 1) % SNAPSHOT_EPOCH_END, batches: all },
@@ -82,14 +80,14 @@ export class ShareState {
     if (kind === 'snapshot') {
       this.#snapshot = value;
       this.#update = { ...value, batches: [] };
-      this.#batches = value.batches;
     } else if (value.snapshotEpoch === this.#snapshot.snapshotEpoch) {
       // The record of an update contains no state epoch, because a new one begins with a snapshot.
       this.#update = { ...value, stateEpoch: this.#snapshot.stateEpoch };
-      this.#batches = mergedBatches(this.#snapshot.batches, value.batches, value.startOffset).filter(
-        (batch) => !isUntouched(batch),
-      );
     }
+  }
+
+  #overSnapshot(update: readonly StateBatch[], startOffset: Offset): readonly StateBatch[] {
+    return mergedBatches(this.#snapshot.batches, update, startOffset).filter((batch) => !isUntouched(batch));
   }
 }
 
@@ -113,7 +111,7 @@ function mergedBatches(
     const last = merged.at(-1);
     if (last !== undefined && last.end === from && isSameState(last, batch)) {
       merged[merged.length - 1] = { ...last, end };
-    } else merged.push({ ...batch, first: from, end });
+    } else merged.push(from === batch.first && end === batch.end ? batch : { ...batch, first: from, end });
   };
   let at = 0;
   /** The records of `before` below it are in the result or replaced. */
