@@ -266,6 +266,28 @@ describe.each<readonly [string, (directory: string) => Promise<Cluster>]>([
     expect(await admin.listTopics()).not.toContain('managed');
   });
 
+  withCluster('a worker repeats a failed job and skips markers, and the next one gets only new jobs', async () => {
+    const topic = await newTopic('jobs');
+    await client
+      .admin()
+      .alterConfigs([{ type: 'group', name: 'workers', setting: 'share.auto.offset.reset', value: 'earliest' }]);
+    await using producer = client.producer({ ...TEXT, transactionalId: 'jobs' });
+    const send = (value: string) => producer.transaction((transaction) => transaction.send(topic, { value }));
+    const handle = async (expected: readonly string[]): Promise<void> => {
+      const seen: string[] = [];
+      const options = { ...TEXT, group: 'workers', concurrency: 4, retries: 1, backoff: { firstMs: 0 } };
+      await using worker = client.worker(topic, options, ({ value, attempt }) => {
+        seen.push(`${value} ${attempt}`);
+        if (value === 'bad') throw new Error('no tea left');
+      });
+      await Promise.race([worker.closed, expect.poll(() => seen.toSorted(), { timeout: 40_000 }).toEqual(expected)]);
+    };
+    for (const value of ['a', 'bad', 'c']) await send(value);
+    await handle(['a 1', 'bad 1', 'bad 2', 'c 1']);
+    await send('d');
+    await handle(['d 1']);
+  });
+
   withCluster(
     'a topic that was just created accepts records at once, and an unknown one is reported within a second',
     async () => {

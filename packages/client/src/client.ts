@@ -128,12 +128,12 @@ export class Client {
     handler: (job: Job<K, V>) => unknown,
   ): Worker<K, V> {
     this.#throwIfClosed();
-    if (this.#isKafka) {
-      const message = 'workers need the gRPC addresses of a Moldau cluster: this client has kafka:// addresses';
-      throw new MoldauError('UNSUPPORTED_VERSION', message);
-    }
     const onClosed = (): void => void this.#open.delete(worker);
-    const worker: Worker<K, V> = new Worker<K, V>(this.#source, topic, options, { handler, onClosed });
+    const worker: Worker<K, V> = new Worker<K, V>(this.#source, topic, options, {
+      handler,
+      onClosed,
+      isKafka: this.#isKafka,
+    });
     this.#open.add(worker);
     return worker;
   }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { Client } from '../src/index.ts';
+import { acknowledgementBatches } from '../src/kafka/share-acknowledgements.ts';
 import { workerBackoffMs } from '../src/worker/worker-options.ts';
 import { FakeCluster } from './fake-cluster.ts';
 
@@ -21,10 +22,28 @@ test('worker: the handler is required', () => {
   expect(() => client.worker('t', { group: 'g' }, handler)).toThrow('must be a function, not undefined');
 });
 
-test('worker: clusters that are reached by the Kafka protocol are refused', () => {
+test('worker: a backoff is refused with the Kafka protocol', () => {
   const { ports } = new FakeCluster(1).client();
   const client = new Client(ports, { bootstrap: ['kafka://broker-1:1'] });
-  expect(() => client.worker('t', { group: 'g' }, () => undefined)).toThrow('workers need the gRPC addresses');
+  expect(() => client.worker('t', { group: 'g', backoff: { firstMs: 1 } }, () => undefined)).toThrow(
+    'cannot delay a failed record',
+  );
+});
+
+test('worker: Kafka gets acknowledgements in order, with the last outcome of each record', () => {
+  const outcomes = [
+    [7, 'renew'],
+    [9, 'accept'],
+    [5, 'release'],
+    [6, 'accept'],
+    [7, 'accept'],
+  ] as const;
+  const given = outcomes.map(([firstOffset, outcome]) => ({ firstOffset, endOffset: firstOffset + 1, outcome }));
+  expect(acknowledgementBatches(given)).toEqual([
+    { firstOffset: 5, lastOffset: 5, acknowledgeTypes: [2] },
+    { firstOffset: 6, lastOffset: 7, acknowledgeTypes: [1] },
+    { firstOffset: 9, lastOffset: 9, acknowledgeTypes: [1] },
+  ]);
 });
 
 test('worker: the backoff doubles up to its maximum', () => {

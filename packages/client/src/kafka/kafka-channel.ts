@@ -1,6 +1,7 @@
 import {
   type AbortSignalLike,
   type Clock,
+  present,
   RequestError,
   type RpcChannel,
   type RpcCloseReason,
@@ -10,13 +11,14 @@ import {
   type StreamMethod,
   type UnaryMethod,
 } from '@moldau/base';
-import { ApiService, type FetchResponse, type ProduceResponse } from '@moldau/proto';
+import { ApiService, ShareApiService } from '@moldau/proto';
 import { type Api, metadata, type ResponseOf } from '@moldau/protocol';
 import { abortable } from '../waiting.ts';
 import { CLUSTER_CALLS } from './calls/cluster-calls.ts';
 import { GROUP_CALLS } from './calls/group-calls.ts';
 import { METADATA_CALLS } from './calls/metadata-calls.ts';
 import { OFFSET_CALLS } from './calls/offset-calls.ts';
+import { SHARE_CALLS } from './calls/share-calls.ts';
 import { TOPIC_CALLS } from './calls/topic-calls.ts';
 import { TRANSACTION_CALLS } from './calls/transaction-calls.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
@@ -24,6 +26,7 @@ import type { KafkaCall, KafkaCallContext } from './kafka-call.ts';
 import { KafkaConnection, type KafkaPorts, type RequestFor } from './kafka-connection.ts';
 import { KafkaFetchStream } from './kafka-fetch-stream.ts';
 import { KafkaProduceStream } from './kafka-produce-stream.ts';
+import { KafkaShareStream } from './kafka-share-stream.ts';
 
 /** Objects that all channels share. */
 export interface KafkaChannelParts {
@@ -33,10 +36,22 @@ export interface KafkaChannelParts {
 }
 
 const CALLS: ReadonlyMap<unknown, KafkaCall> = new Map(
-  [...METADATA_CALLS, ...TOPIC_CALLS, ...OFFSET_CALLS, ...GROUP_CALLS, ...TRANSACTION_CALLS, ...CLUSTER_CALLS].map(
-    (call) => [call.method, call],
-  ),
+  [
+    ...METADATA_CALLS,
+    ...TOPIC_CALLS,
+    ...OFFSET_CALLS,
+    ...GROUP_CALLS,
+    ...SHARE_CALLS,
+    ...TRANSACTION_CALLS,
+    ...CLUSTER_CALLS,
+  ].map((call) => [call.method, call]),
 );
+
+const STREAMS = {
+  [ApiService.produce.path]: KafkaProduceStream,
+  [ApiService.fetch.path]: KafkaFetchStream,
+  [ShareApiService.share.path]: KafkaShareStream,
+};
 
 const CANCELLED: RpcCloseReason = { code: 'cancelled', message: 'the channel was closed' };
 
@@ -103,14 +118,9 @@ export class KafkaChannel implements RpcChannel {
         events.onClose(reason);
       },
     };
-    // The method determines the type of the events.
-    const stream = (method.path === ApiService.produce.path
-      ? new KafkaProduceStream(ports, of, watched as unknown as RpcStreamEvents<ProduceResponse>)
-      : new KafkaFetchStream(
-          ports,
-          of,
-          watched as unknown as RpcStreamEvents<FetchResponse>,
-        )) as unknown as RpcStream<Request>;
+    const Stream = present(STREAMS[method.path], 'a stream of the Kafka protocol');
+    // The method determines the types of the messages.
+    const stream = new Stream(ports, of, watched as RpcStreamEvents<unknown>) as unknown as RpcStream<Request>;
     this.#streams.add(stream);
     return stream;
   }

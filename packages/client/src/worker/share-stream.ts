@@ -14,8 +14,9 @@ import {
   type ShareCredit,
   type SharePush,
   type ShareRequest,
-  type ShareSubscribe,
 } from '@moldau/proto';
+import { MoldauError } from '../errors.ts';
+import type { MemberSubscribe } from '../kafka/kafka-share-stream.ts';
 
 /** Callbacks of one subscription. */
 export interface ShareEvents {
@@ -37,7 +38,7 @@ export class ShareStream {
   readonly #subscriptions = new Map<number, ShareEvents>();
   readonly #unanswered = new Map<number, (error: ErrorCode | undefined) => void>();
   #numberNext = 1;
-  #subscribe: ShareSubscribe[] = [];
+  #subscribe: MemberSubscribe[] = [];
   #unsubscribe: number[] = [];
   #credit: ShareCredit[] = [];
   #acknowledgements: ShareAcknowledgement[] = [];
@@ -68,7 +69,7 @@ export class ShareStream {
   }
 
   /** Returns the number of the subscription on this stream. */
-  subscribe(to: Pick<ShareSubscribe, 'groupId' | 'topicId' | 'partition'>, events: ShareEvents): number {
+  subscribe(to: Pick<MemberSubscribe, 'groupId' | 'memberId' | 'topicId' | 'partition'>, events: ShareEvents): number {
     assert(!this.#isClosed, 'a subscription needs an open stream');
     const subscription = this.#numberNext++;
     this.#subscriptions.set(subscription, events);
@@ -149,4 +150,10 @@ export class ShareStream {
     for (const events of this.#subscriptions.values()) events.onClose(reason);
     for (const correlation of [...this.#unanswered.keys()]) this.#answer(correlation, 'NETWORK_EXCEPTION');
   }
+}
+
+/** Returns the error for a cluster that is too old for workers. */
+export function withoutShareGroups(reason: string): MoldauError {
+  const needed = 'upgrade it to Kafka 4.2, or Moldau to level 6 of metadata.version';
+  return new MoldauError('UNSUPPORTED_VERSION', `the cluster cannot serve workers (${reason}): ${needed}`);
 }

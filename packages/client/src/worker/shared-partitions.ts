@@ -2,10 +2,11 @@ import { NO_ERROR, type Timer } from '@moldau/base';
 import type { SharePush } from '@moldau/proto';
 import type { KnownTopic, Leader } from '../cluster/cluster-metadata.ts';
 import type { LeaderSource } from '../cluster/leader-calls.ts';
-import { errorFromWire, MoldauError } from '../errors.ts';
+import { errorFromWire, type MoldauError } from '../errors.ts';
 import { backoffMs } from '../waiting.ts';
 import { idleShares } from './idle-shares.ts';
-import { ShareStream } from './share-stream.ts';
+import type { ShareMembership } from './share-membership.ts';
+import { ShareStream, withoutShareGroups } from './share-stream.ts';
 
 /** Where a push came from. Its records are acknowledged there. */
 export interface PushSource {
@@ -39,10 +40,12 @@ const QUIET_MS = 10;
 /** Time after which another broker is preferred, so that the records of all brokers are handled. */
 const TURN_MS = 1_000;
 
-/** Keeps a member of a share group subscribed to all partitions of a topic, at their leaders. */
+/** Keeps a member of a share group subscribed to its partitions of a topic, at their leaders. */
 export class SharedPartitions {
   readonly #source: LeaderSource;
   readonly #of: { readonly group: string; readonly topic: string };
+  /** Without one, all partitions are read. */
+  readonly #membership: ShareMembership | undefined;
   readonly #events: SharedPartitionsEvents;
   readonly #lanes = new Map<number, Lane>();
   /** By address. */
@@ -63,10 +66,12 @@ export class SharedPartitions {
   constructor(
     source: LeaderSource,
     of: { readonly group: string; readonly topic: string },
+    membership: ShareMembership | undefined,
     events: SharedPartitionsEvents,
   ) {
     this.#source = source;
     this.#of = of;
+    this.#membership = membership;
     this.#events = events;
     this.#removeListener = source.metadata.onChange(() => this.#workSoon());
     this.#refresh();
@@ -76,6 +81,11 @@ export class SharedPartitions {
   idleAre(idle: number): void {
     this.#idle = idle;
     this.#allow();
+  }
+
+  /** The assignment of the membership may have changed. */
+  assigned(): void {
+    this.#workSoon();
   }
 
   /** Ends the subscriptions. Records can still be acknowledged. */
@@ -115,8 +125,9 @@ export class SharedPartitions {
     for (const lane of this.#lanes.values()) {
       const leader = metadata.leader(this.#of.topic, lane.partition);
       const isOld = leader !== undefined && leader.leaderEpoch > (lane.subscribed?.leader.leaderEpoch ?? Infinity);
-      if (isOld) this.#leave(lane);
-      if (lane.subscribed !== undefined) continue;
+      const isAssigned = this.#membership?.isAssigned(lane) ?? true;
+      if (isOld || !isAssigned) this.#leave(lane);
+      if (lane.subscribed !== undefined || !isAssigned) continue;
       if (nowMs < lane.retryAtMs) retryAtMs = Math.min(retryAtMs, lane.retryAtMs);
       else if (leader !== undefined) this.#subscribe(lane, leader);
       else {
@@ -157,7 +168,7 @@ export class SharedPartitions {
     const isCurrent = (): boolean =>
       lane.subscribed?.stream === stream && lane.subscribed.subscription === subscription;
     const subscription = stream.subscribe(
-      { groupId: this.#of.group, topicId, partition },
+      { groupId: this.#of.group, memberId: this.#membership?.memberId ?? '', topicId, partition },
       {
         onPush: (push) => {
           // Records that the broker pushed before the subscription ended belong to this member, too.
@@ -166,7 +177,7 @@ export class SharedPartitions {
         },
         onClose: ({ code, message }) => {
           if (!isCurrent()) return;
-          if (code === 'unimplemented') this.#events.onFailure(unsupported(message));
+          if (code === 'unimplemented') this.#events.onFailure(withoutShareGroups(message));
           else this.#retry(lane);
         },
       },
@@ -236,8 +247,4 @@ export class SharedPartitions {
       this.#allow();
     });
   }
-}
-
-function unsupported(reason: string): MoldauError {
-  return new MoldauError('UNSUPPORTED_VERSION', `the brokers have no share groups (${reason}): upgrade the cluster`);
 }

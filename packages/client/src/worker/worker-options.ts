@@ -21,7 +21,10 @@ export interface WorkerOptions<K = Uint8Array, V = Uint8Array> {
    * also limits this.
    */
   readonly retries?: number;
-  /** Time until a record whose handler threw is delivered again. Other records are handled meanwhile. */
+  /**
+   * Time until a record whose handler threw is delivered again. Other records are handled meanwhile. The Kafka protocol
+   * cannot delay a record: with `kafka://` addresses it is delivered again at once, and a backoff is refused.
+   */
   readonly backoff?: WorkerBackoff;
   /** Default: bytes. A record that a codec rejects is given up at once. */
   readonly key?: Codec<K>;
@@ -50,13 +53,18 @@ export interface WorkerSettings {
 const CONCURRENCY_MAX = 10_000;
 const BACKOFF_MS_MAX = 30 * 24 * 60 * 60_000;
 
-/** @throws MoldauError INVALID_ARGUMENT */
-export function workerSettings<K, V>(topic: string, options: WorkerOptions<K, V>, handler: unknown): WorkerSettings {
+/** @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION */
+export function workerSettings<K, V>(
+  topic: string,
+  options: WorkerOptions<K, V>,
+  handler: unknown,
+  isKafka: boolean,
+): WorkerSettings {
   checkText('topic', topic);
   checkObject('options', options);
   if (typeof handler !== 'function')
     throw invalid(`the handler of a worker must be a function, not ${kindOf(handler)}`);
-  const { group, concurrency = 1, retries = 4, backoff = {} } = options;
+  const { group, concurrency = 1, retries = 4, backoff = isKafka ? { firstMs: 0 } : {} } = options;
   checkText('group', group);
   if (group === '') throw invalid('group must not be empty');
   if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX)
@@ -67,6 +75,10 @@ export function workerSettings<K, V>(topic: string, options: WorkerOptions<K, V>
   for (const [name, ms] of Object.entries({ firstMs, maxMs })) {
     if (!(ms >= 0 && ms <= BACKOFF_MS_MAX))
       throw invalid(`backoff.${name} must be from 0 to ${BACKOFF_MS_MAX} ms, not ${ms}`);
+  }
+  if (isKafka && Math.min(firstMs, maxMs) > 0) {
+    const advice = 'leave backoff out, or use the gRPC addresses of a Moldau cluster';
+    throw new MoldauError('UNSUPPORTED_VERSION', `the Kafka protocol cannot delay a failed record: ${advice}`);
   }
   return { group, concurrency, retries, backoff: { firstMs, maxMs } };
 }

@@ -1,11 +1,12 @@
 import type { ErrorCode, Timer } from '@moldau/base';
 import type { ShareOutcome, SharePush } from '@moldau/proto';
-import type { LeaderSource } from '../cluster/leader-calls.ts';
 import { codecOrBytes } from '../codec.ts';
 import { decodeMessage, type MessageDecoder } from '../consumer/message-decoder.ts';
 import { MoldauError } from '../errors.ts';
+import type { GroupSource } from '../group/group-source.ts';
 import type { Message } from '../record.ts';
 import { type Deferred, deferred, within } from '../waiting.ts';
+import { ShareMembership } from './share-membership.ts';
 import { type PushSource, SharedPartitions } from './shared-partitions.ts';
 import { type SharedRecord, sharedRecords } from './shared-records.ts';
 import {
@@ -40,17 +41,19 @@ const CONFIRM_MS_MAX = 5_000;
 export class Worker<K = Uint8Array, V = Uint8Array> {
   /** Resolves when the worker is closed. Rejects with the error if the group or the topic cannot be read. */
   readonly closed: Promise<void>;
-  readonly #source: LeaderSource;
+  readonly #source: GroupSource;
   readonly #of: { readonly group: string; readonly topic: string };
   readonly #settings: WorkerSettings;
   readonly #decoder: MessageDecoder<K, V>;
   readonly #handler: (job: Job<K, V>) => unknown;
+  /** Only the Kafka protocol has one. */
+  readonly #membership: ShareMembership | undefined;
   readonly #partitions: SharedPartitions;
   readonly #removeSignal: () => void;
   readonly #onClosed: () => void;
   readonly #finished: Deferred<void> = deferred();
   readonly #held = new Set<HeldRecord>();
-  /** Records that arrived while all handlers were busy. There are fewer than the cluster has brokers. */
+  /** Records that arrived while all handlers were busy. Each broker has sent at most as many as were idle. */
   readonly #waiting: HeldRecord[] = [];
   /** Number of records whose batches are being decompressed. */
   #arriving = 0;
@@ -62,14 +65,18 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   #isClosing = false;
   #failure: MoldauError | undefined;
 
-  /** @throws MoldauError INVALID_ARGUMENT */
+  /** @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION */
   constructor(
-    source: LeaderSource,
+    source: GroupSource,
     topic: string,
     options: WorkerOptions<K, V>,
-    { handler, onClosed }: { readonly handler: (job: Job<K, V>) => unknown; readonly onClosed: () => void },
+    {
+      handler,
+      onClosed,
+      isKafka,
+    }: { readonly handler: (job: Job<K, V>) => unknown; readonly onClosed: () => void; readonly isKafka: boolean },
   ) {
-    this.#settings = workerSettings(topic, options, handler);
+    this.#settings = workerSettings(topic, options, handler, isKafka);
     const { key, value, signal } = options;
     this.#source = source;
     this.#of = { group: this.#settings.group, topic };
@@ -81,10 +88,12 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     });
     // The failure is logged, so programs need not wait for it.
     this.closed.catch(() => undefined);
-    this.#partitions = new SharedPartitions(source, this.#of, {
+    this.#membership = isKafka ? new ShareMembership(source, this.#of) : undefined;
+    this.#partitions = new SharedPartitions(source, this.#of, this.#membership, {
       onPush: (push, from) => this.#onPush(push, from),
       onFailure: (error) => this.#fail(error),
     });
+    this.#membership?.run(() => this.#partitions.assigned()).catch((error: unknown) => this.#fail(asFailure(error)));
     const onAbort = (): void => this.#closeSoon();
     signal?.addEventListener('abort', onAbort, { once: true });
     this.#removeSignal = () => signal?.removeEventListener('abort', onAbort);
@@ -114,6 +123,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#removeSignal();
     this.#partitions.unsubscribe();
     for (const held of this.#waiting.splice(0)) this.#acknowledge(held, 'release');
+    await this.#membership?.leave();
     const { timers } = this.#source.ports;
     while (this.#running > 0 || this.#arriving > 0) await this.#nextSettled();
     const late = (): MoldauError => new MoldauError('TIMED_OUT', 'the last acknowledgements were not answered');
@@ -165,7 +175,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
         for (const record of records) {
           const held = { ...record, from, lockMs: push.lockMs, lockedMs };
           this.#held.add(held);
-          this.#waiting.push(held);
+          if (held.record === 'absent') this.#acknowledge(held, 'accept');
+          else this.#waiting.push(held);
         }
         this.#renewLater(push.lockMs);
         if (this.#isClosing) for (const held of this.#waiting.splice(0)) this.#acknowledge(held, 'release');
@@ -233,7 +244,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   /** @throws MoldauError BAD_RECORD, CORRUPT_MESSAGE */
   #decode({ record, offset, from }: HeldRecord): Message<K, V> {
     const at = { topic: this.#of.topic, partition: from.partition };
-    const message = record && decodeMessage(this.#decoder, at, record);
+    const message = typeof record === 'string' ? undefined : decodeMessage(this.#decoder, at, record);
     if (message !== undefined) return message;
     throw new MoldauError('CORRUPT_MESSAGE', `the record at offset ${offset} cannot be read`, at);
   }

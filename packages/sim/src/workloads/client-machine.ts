@@ -16,6 +16,7 @@ export function clientMachine(
   world: World,
   host: string,
   run: (client: Client, ports: Ports, life: number) => void,
+  bootstrap: readonly string[] = bootstrapBrokers(),
 ): Machine<Client> {
   const machine: Machine<Client> = new Machine<Client>(world.parts, {
     host,
@@ -23,7 +24,7 @@ export function clientMachine(
     disk: new SimDisk(world.random.fork(`disk ${host}`)),
     boot: async (ports) => {
       const client = new Client(ports, {
-        bootstrap: bootstrapBrokers(),
+        bootstrap,
         clientId: host,
         attemptTimeoutMs: ATTEMPT_TIMEOUT_MS,
       });

@@ -2,6 +2,7 @@ import type { Ports } from '@moldau/base';
 import { type Job, string, type Worker, type WorkerOptions } from '@moldau/client';
 import { beforeAll, expect, test } from 'vitest';
 import { clientMachine, sleep } from '../../src/workloads/client-machine.ts';
+import { bootstrapBrokers, bootstrapKafka } from '../../src/world/nodes.ts';
 import { GroupWorld } from './group-world.ts';
 
 // Workers of one group, in a cluster of three brokers.
@@ -9,6 +10,8 @@ import { GroupWorld } from './group-world.ts';
 // With this seed all clocks are right.
 const world = new GroupWorld(54);
 const PARTITIONS = 6;
+const BOOTSTRAPS = { gRPC: bootstrapBrokers(), Kafka: bootstrapKafka().map((address) => `kafka://${address}`) };
+const PROTOCOLS = ['gRPC', 'Kafka'] as const;
 
 beforeAll(() => world.open(1));
 
@@ -46,7 +49,10 @@ function hire(
   topic: string,
   name: string,
   handle: Handler,
-  options: Partial<WorkerOptions<Uint8Array, string>> = {},
+  {
+    protocol = 'gRPC',
+    ...options
+  }: Partial<WorkerOptions<Uint8Array, string> & { protocol: keyof typeof BOOTSTRAPS }> = {},
 ): Hand {
   const hand: Hand = {
     jobs: [],
@@ -56,23 +62,28 @@ function hire(
     isClosed: false,
     kill: () => machine.kill(),
   };
-  const machine = clientMachine(world.world, `${topic}-${name}`, (client, ports) => {
-    hand.worker = client.worker(topic, { group: topic, value: string(), ...options }, async (job) => {
-      hand.jobs.push({ value: job.value, attempt: job.attempt, atMs: world.world.nowMs });
-      hand.runningMax = Math.max(hand.runningMax, ++hand.running);
-      try {
-        await handle(job, ports);
-      } finally {
-        hand.running--;
-      }
-    });
-    hand.worker.closed.then(
-      () => {
-        hand.isClosed = true;
-      },
-      (error: unknown) => world.world.fail(error),
-    );
-  });
+  const machine = clientMachine(
+    world.world,
+    `${topic}-${name}`,
+    (client, ports) => {
+      hand.worker = client.worker(topic, { group: topic, value: string(), ...options }, async (job) => {
+        hand.jobs.push({ value: job.value, attempt: job.attempt, atMs: world.world.nowMs });
+        hand.runningMax = Math.max(hand.runningMax, ++hand.running);
+        try {
+          await handle(job, ports);
+        } finally {
+          hand.running--;
+        }
+      });
+      hand.worker.closed.then(
+        () => {
+          hand.isClosed = true;
+        },
+        (error: unknown) => world.world.fail(error),
+      );
+    },
+    BOOTSTRAPS[protocol],
+  );
   machine.start();
   return hand;
 }
@@ -147,15 +158,19 @@ test('workers: jobs with a time are handled when they are due', async () => {
   hand.kill();
 });
 
-test('workers: a job that takes longer than the lock is not given to another worker', async () => {
-  await newJobs('long', { 'share.record.lock.duration.ms': '2000' });
-  await send('long', ['0']);
-  const hands = ['a', 'b'].map((name) => hire('long', name, (_, ports) => sleep(ports, 20_000)));
-  await world.run(30_000);
-  expect(hands.flatMap(({ jobs }) => jobs)).toHaveLength(1);
-  expect(hands.reduce((sum, { running }) => sum + running, 0)).toBe(0);
-  for (const hand of hands) hand.kill();
-});
+test.each(PROTOCOLS)(
+  'workers over %s: a job that takes longer than the lock is not given to another worker',
+  async (protocol) => {
+    const topic = `long-${protocol}`;
+    await newJobs(topic, { 'share.record.lock.duration.ms': '2000' });
+    await send(topic, ['0']);
+    const hands = ['a', 'b'].map((name) => hire(topic, name, (_, ports) => sleep(ports, 20_000), { protocol }));
+    await world.run(30_000);
+    expect(hands.flatMap(({ jobs }) => jobs)).toHaveLength(1);
+    expect(hands.reduce((sum, { running }) => sum + running, 0)).toBe(0);
+    for (const hand of hands) hand.kill();
+  },
+);
 
 test('workers: jobs of a worker that fails are handled by another one', async () => {
   await newJobs('killed');
@@ -170,36 +185,53 @@ test('workers: jobs of a worker that fails are handled by another one', async ()
   second.kill();
 });
 
-test('workers: close waits for running handlers, and the other jobs stay for other workers', async () => {
-  await newJobs('closed');
-  await send('closed', numbers(20));
-  const first = hire('closed', 'a', (_, ports) => sleep(ports, 5_000), { concurrency: 3 });
-  await world.until(() => first.running === 3, 'three jobs');
-  const closing = first.worker?.close();
-  await world.run(1_000);
-  expect(first.isClosed).toBe(false);
-  const second = hire('closed', 'b', () => undefined);
-  await world.until(() => first.isClosed && second.jobs.length === 17, 'the other jobs');
-  await closing;
-  await world.run(5_000);
-  expect(first.jobs).toHaveLength(3);
-  expect(valuesOf([first, second])).toEqual(numbers(20).map(Number));
-  first.kill();
-  second.kill();
-});
+test.each(PROTOCOLS)(
+  'workers over %s: close waits for running handlers, and the other jobs stay for other workers',
+  async (protocol) => {
+    const topic = `closed-${protocol}`;
+    await newJobs(topic);
+    await send(topic, numbers(20));
+    const first = hire(topic, 'a', (_, ports) => sleep(ports, 5_000), { protocol, concurrency: 3 });
+    await world.until(() => first.running === 3, 'three jobs');
+    const closing = first.worker?.close();
+    await world.run(1_000);
+    expect(first.isClosed).toBe(false);
+    const second = hire(topic, 'b', () => undefined, { protocol });
+    await world.until(() => first.isClosed && second.jobs.length === 17, 'the other jobs');
+    await closing;
+    await world.run(5_000);
+    expect(first.jobs).toHaveLength(3);
+    expect(valuesOf([first, second])).toEqual(numbers(20).map(Number));
+    first.kill();
+    second.kill();
+  },
+);
 
-test('workers: go on when a broker fails, and handle each job', async () => {
-  await newJobs('failover');
-  const hands = ['a', 'b'].map((name) => hire('failover', name, (_, ports) => sleep(ports, 20), { concurrency: 2 }));
-  await send('failover', numbers(100));
+test.each(PROTOCOLS)('workers over %s: go on when a broker fails, and handle each job', async (protocol) => {
+  const topic = `failover-${protocol}`;
+  await newJobs(topic);
+  const hands = ['a', 'b'].map((name) =>
+    hire(topic, name, (_, ports) => sleep(ports, 20), { protocol, concurrency: 2 }),
+  );
+  await send(topic, numbers(100));
   await world.run(300);
   world.world.brokers.get(2)?.kill();
   await world.run(5_000);
-  await send('failover', numbers(200).slice(100));
+  await send(topic, numbers(200).slice(100));
   await world.until(() => new Set(valuesOf(hands)).size === 200, 'all jobs');
   world.world.brokers.get(2)?.start();
   await world.run(10_000);
   // Those that the failed broker had not confirmed are handled again.
   expect(valuesOf(hands).length).toBeLessThan(220);
+  for (const hand of hands) hand.kill();
+});
+
+test('workers over Kafka: each reads the partitions that the coordinator assigns', async () => {
+  await newJobs('assigned');
+  const hands = ['a', 'b'].map((name) => hire('assigned', name, () => undefined, { protocol: 'Kafka' }));
+  await world.run(12_000);
+  await send('assigned', numbers(60));
+  await world.until(() => valuesOf(hands).length === 60, 'all jobs');
+  expect(hands.map((hand) => new Set(valuesOf([hand]).map((value) => value % PARTITIONS)).size)).toEqual([3, 3]);
   for (const hand of hands) hand.kill();
 });
