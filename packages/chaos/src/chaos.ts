@@ -83,11 +83,12 @@ export function checkChaos(historyFile: string): ChaosOutcome {
 /** Reports each fault when it is over. */
 class Progress {
   readonly #counter = new FigureCounter();
-  readonly #total: number;
+  /** Empty if the number of faults depends on their duration. */
+  readonly #ofTotal: string;
   readonly #note: (line: string) => void;
 
-  constructor({ cycles, faults }: Scenario, note: (line: string) => void) {
-    this.#total = cycles * faults.length;
+  constructor({ cycles, durationMs, faults }: Scenario, note: (line: string) => void) {
+    this.#ofTotal = durationMs > 0 ? '' : `/${cycles * faults.length}`;
     this.#note = note;
   }
 
@@ -99,6 +100,8 @@ class Progress {
     const last = faults.at(-1);
     if (!last) return;
     const afterwards = last.repairsMs === undefined ? '' : `, ${last.repairGapMs.toFixed(0)} ms during the repair`;
-    this.#note(`${faults.length}/${this.#total}  ${last.detail}: longest gap ${last.gapMs.toFixed(0)} ms${afterwards}`);
+    this.#note(
+      `${faults.length}${this.#ofTotal}  ${last.detail}: longest gap ${last.gapMs.toFixed(0)} ms${afterwards}`,
+    );
   }
 }

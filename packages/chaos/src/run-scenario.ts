@@ -54,7 +54,8 @@ export async function runScenario(scenario: Scenario, context: RunContext): Prom
     // The first records of a new load are slow, and their gaps belong to no fault.
     await untilHeard(run, 'the start');
     for (const { gaps } of workloads) gaps?.reset();
-    for (let cycle = 1; cycle <= scenario.cycles; cycle++) {
+    const endMs = performance.now() + scenario.durationMs;
+    for (let cycle = 1; cycle <= scenario.cycles || performance.now() < endMs; cycle++) {
       for (const fault of scenario.faults) {
         await pause(scenario.quietMs, signal);
         await doFault(fault, run);

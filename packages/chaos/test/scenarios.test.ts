@@ -1,14 +1,16 @@
+import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { builtInScenarios, findScenario } from '../src/scenarios/find-scenario.ts';
 import { readScenario } from '../src/scenarios/read-scenario.ts';
 
 const read = (scenario: object) => readScenario(JSON.stringify({ name: 'x', ...scenario }), 'x.json');
+const find = (name: string) => findScenario(name, '.', (file) => readFile(file, 'utf8'));
 const produce = [{ kind: 'produce' }];
 
-test('scenarios: built-in ones are valid and named like their files', () => {
+test('scenarios: built-in ones are valid and named like their files', async () => {
   const names = builtInScenarios().map(({ name }) => name);
   expect(names).toContain('kill-leader');
-  for (const name of names) expect(findScenario(name, '.').name).toBe(name);
+  for (const name of names) expect((await find(name)).name).toBe(name);
 });
 
 test('scenarios: missing fields have defaults', () => {
@@ -28,6 +30,7 @@ test('scenarios: missing fields have defaults', () => {
       },
     ],
     cycles: 1,
+    durationMs: 0,
     quietMs: 500,
     faults: [{ kind: 'kill', node: 'broker-2', downMs: 500 }],
     goals: {},
@@ -47,6 +50,7 @@ test.each([
   [{ workloads: [{ kind: 'bank', accounts: 1 }] }, 'accounts must be a whole number from 2 to 10000, not 1'],
   [{ workloads: [{ kind: 'pipeline', processors: 0 }] }, 'processors must be a whole number from 1 to 20, not 0'],
   [{ workloads: produce, cycle: 2 }, 'x.json has an unknown field "cycle"; known fields: cluster, name, about'],
+  [{ workloads: produce, durationMs: 1 }, 'durationMs repeats the faults, but there are none'],
   [{ workloads: produce, cycles: 0 }, 'cycles must be a whole number from 1 to 10000, not 0'],
   [{ workloads: produce, cycles: '2' }, 'cycles must be a whole number from 1 to 10000, not "2"'],
   [
@@ -74,7 +78,7 @@ test.each([
   expect(() => read(scenario)).toThrow(message);
 });
 
-test('scenarios: an unknown name or file is refused', () => {
-  expect(() => findScenario('nope', '.')).toThrow('there is no scenario "nope"');
-  expect(() => findScenario('./nope.json', '.')).toThrow('there is no file');
+test('scenarios: an unknown name or file is refused', async () => {
+  await expect(find('nope')).rejects.toThrow('there is no scenario "nope"');
+  await expect(find('./nope.json')).rejects.toThrow('there is no file');
 });

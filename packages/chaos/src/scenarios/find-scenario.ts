@@ -16,7 +16,11 @@ export function builtInScenarios(): readonly Scenario[] {
 /**
  * Returns a built-in scenario by name, or reads a file if the name has a slash or ends in .json. @throws DevUsageError
  */
-export function findScenario(name: string, directory: string): Scenario {
+export async function findScenario(
+  name: string,
+  directory: string,
+  readText: (file: string) => Promise<string>,
+): Promise<Scenario> {
   if (builtInNames().includes(name)) return readBuiltIn(name);
   if (!name.endsWith(EXTENSION) && !name.includes('/')) {
     throw new DevUsageError(`there is no scenario ${JSON.stringify(name)}`, {
@@ -27,7 +31,7 @@ export function findScenario(name: string, directory: string): Scenario {
   const found = statSync(file, { throwIfNoEntry: false });
   if (!found?.isFile()) throw new DevUsageError(`there is no file ${file}`);
   if (found.size > FILE_BYTES_MAX) throw new DevUsageError(`${file} is larger than 1 MiB`);
-  return readScenario(readFileSync(file, 'utf8'), name);
+  return readScenario(await readText(file), name);
 }
 
 function builtInNames(): readonly string[] {

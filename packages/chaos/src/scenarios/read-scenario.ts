@@ -17,6 +17,8 @@ const WORKLOADS_MAX = 10;
 const FAULTS_MAX = 100;
 const CYCLES = { min: 1, max: 10_000 } as const;
 const DURATION_MS = { min: 0, max: 600_000 } as const;
+/** A day. */
+const RUN_MS = { min: 0, max: 86_400_000 } as const;
 const QUIET_MS = 500;
 const GOAL_MS = { min: 1, max: 600_000 } as const;
 const ERRORS = { min: 0, max: 1_000_000 } as const;
@@ -62,6 +64,7 @@ export function scenarioOf(fields: Fields, where: string): Scenario {
     },
     workloads: fields.list('workloads', WORKLOADS_MAX).map(readWorkload),
     cycles: fields.integer('cycles', CYCLES, 1),
+    durationMs: fields.integer('durationMs', RUN_MS, 0),
     quietMs: fields.integer('quietMs', DURATION_MS, QUIET_MS),
     faults: fields.list('faults', FAULTS_MAX).map(readFault),
     goals: readGoals(fields.object('goals')),
@@ -76,6 +79,9 @@ export function scenarioOf(fields: Fields, where: string): Scenario {
     throw new DevUsageError(
       `${where}: workloads must contain a "produce", "pipeline" or "bank", on which gaps are measured`,
     );
+  }
+  if (scenario.durationMs > 0 && scenario.faults.length === 0) {
+    throw new DevUsageError(`${where}: durationMs repeats the faults, but there are none: add one, such as "wait"`);
   }
   checkCluster(scenario, where);
   return scenario;

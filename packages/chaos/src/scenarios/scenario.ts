@@ -7,6 +7,8 @@ export interface Scenario {
   readonly workloads: readonly WorkloadSpec[];
   /** Number of times that the list of faults is repeated. */
   readonly cycles: number;
+  /** Further cycles follow until the faults have gone on for this time, in ms. */
+  readonly durationMs: number;
   /** Undisturbed time before each fault in ms, so that a gap belongs to its fault. */
   readonly quietMs: number;
   readonly faults: readonly FaultSpec[];

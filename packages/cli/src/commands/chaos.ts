@@ -12,6 +12,7 @@ import {
 import { bootstrapAddresses } from '../bootstrap.ts';
 import { EXIT } from '../cli-error.ts';
 import type { Context } from '../context.ts';
+import { readTextFile } from '../input/text-file.ts';
 import type { Listed } from '../output/listing.ts';
 
 export interface ChaosRunOptions {
@@ -42,8 +43,8 @@ export async function listScenarios(context: Context): Promise<number> {
 
 /** @throws DevError */
 export async function runScenario(context: Context, name: string, options: ChaosRunOptions): Promise<number> {
-  const found = findScenario(name, context.io.directory);
-  const wanted = { ...found, ...(options.cycles !== undefined && { cycles: options.cycles }) };
+  const found = await findScenario(name, context.io.directory, readTextFile);
+  const wanted = { ...found, ...(options.cycles !== undefined && { cycles: options.cycles, durationMs: 0 }) };
   // Only the flag counts: a cluster in the shell's environment may be in real use, and must not get faults and load.
   const { bootstrapServer } = context.options;
   const bootstrap = bootstrapServer === undefined ? undefined : await bootstrapAddresses(bootstrapServer, context.io);
