@@ -3,7 +3,7 @@ import type { PartitionLeader } from '../partition/partition-leader.ts';
 import type { CoordinatorFault } from './coordinator-log.ts';
 import { type InternalTopic, partitionForKey } from './internal-topic.ts';
 
-/** What a coordinator keeps for one partition of its topic during one leader epoch of this broker. */
+/** The state of a coordinator for one partition of its topic during one leader epoch of this broker. */
 interface Shard {
   readonly partition: number;
   readonly hasEnded: boolean;

@@ -35,7 +35,7 @@ const READ_AHEAD = 2;
 const ANSWER_MS_MAX = 15_000;
 const RETRY_MS = { msMin: 50, msMax: 2000 };
 
-/** What a request for records accepts. */
+/** The limits of a request for records. */
 export interface RecordsWanted {
   readonly recordsMax: number;
   readonly bytesMax: number;

@@ -1,7 +1,7 @@
 import { assert, type ErrorCode, type Offset } from '@moldau/base';
 import { RecordRuns, type Run } from './record-runs.ts';
 
-// What one share group has done with the records of one partition. Pure: takes requests and times, returns results.
+// The delivery state of one share group in one partition. Pure: takes requests and times, returns results.
 //
 //   unread ──read──> available ──acquire──> acquired ──accept──> acknowledged
 //                        ^                     │ └──reject, or the delivery limit──> archiving ──copied──> archived
@@ -20,7 +20,7 @@ import { RecordRuns, type Run } from './record-runs.ts';
  */
 const RUNS_MAX = 20_000;
 
-/** What a member did with records. `gap`: they do not exist. */
+/** The outcome that a member reports for records. `gap`: they do not exist. */
 export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew';
 
 /** An acknowledgement of the records `[first, end)`. */
@@ -62,7 +62,7 @@ export interface StateChanges {
 
 export type AcknowledgeResult = { readonly error: ErrorCode } | { readonly error: undefined; readonly change: number };
 
-/** What is known about the records up to `end` after their batch was read. */
+/** The due time of the records up to `end`, from their batch. */
 export interface ReadRecords {
   readonly end: Offset;
   /** Unix time in ms at which they are due; 0: at once; `absent`: they do not exist or must not be delivered. */

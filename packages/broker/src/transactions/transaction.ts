@@ -75,7 +75,7 @@ export interface Transaction extends ProducerIdentity {
   readonly updatedMs: number;
 }
 
-/** What a request leads to. */
+/** The outcome of a request. */
 export type Decision =
   | { readonly kind: 'refused'; readonly error: ErrorCode }
   /**

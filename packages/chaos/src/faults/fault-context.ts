@@ -3,7 +3,7 @@ import type { LocalCluster } from '@moldau/dev';
 import type { Links } from '../links/links.ts';
 import type { Victim } from '../scenarios/scenario.ts';
 
-/** What a fault works with, and how it reports its progress. */
+/** The cluster of a fault, and the callbacks for its progress. */
 export interface FaultContext {
   readonly cluster: LocalCluster;
   readonly client: Client;

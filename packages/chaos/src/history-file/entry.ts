@@ -70,7 +70,7 @@ export interface FaultEntry extends Happened {
   readonly phase: FaultPhase;
   /** For example `kill leader`. */
   readonly name: string;
-  /** What was done, and to which nodes. */
+  /** The action and its nodes. */
   readonly detail: string;
 }
 

@@ -26,7 +26,7 @@ export class HistoryWriter {
   }
 
   write(entry: Entry): void {
-    // What happens before this entry, such as the start of the cluster, is not part of the run.
+    // Events before this entry, such as the start of the cluster, are not part of the run.
     if (entry.kind === 'run') this.#startedAtMs = performance.now();
     this.#text += `${JSON.stringify(entry)}\n`;
     if (this.#text.length >= BUFFER_CHARS) this.#flush();

@@ -2,7 +2,7 @@ import type { Entry, ErrorEntry, FaultEntry, LeadersEntry, SentEntry, VisibleEnt
 import { AckGaps } from './ack-gaps.ts';
 import { LatencyHistogram } from './latency-histogram.ts';
 
-/** What producers saw in one interval of the run. */
+/** The figures of the producers in one interval of the run. */
 export interface Slot {
   readonly acknowledged: number;
   /** Number of outputs of pipelines that readers got. */

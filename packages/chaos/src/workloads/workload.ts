@@ -2,7 +2,7 @@ import type { Client } from '@moldau/client';
 import type { HistoryWriter } from '../history-file/history-writer.ts';
 import type { AckGaps } from '../report/ack-gaps.ts';
 
-/** What a workload works with. */
+/** The client, topic and history of a workload. */
 export interface WorkloadContext {
   readonly client: Client;
   /** gRPC addresses of brokers, for clients in other processes. */

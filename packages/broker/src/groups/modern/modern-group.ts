@@ -61,7 +61,7 @@ export interface Refusal {
   readonly message: string;
 }
 
-/** What follows from a request: a refusal, or records to write and the answer once they are replicated. */
+/** The outcome of a request: a refusal, or records to write and the answer once they are replicated. */
 export type Decision<T> =
   | Refusal
   | { readonly error: undefined; readonly records: readonly ModernRecord[]; readonly answer: T };
@@ -70,7 +70,7 @@ export function refuse(error: ErrorCode, message: string): Refusal {
   return { error, message };
 }
 
-/** What a member was asked to do, and when it must have done it. */
+/** A step that a member must take, and its deadline. */
 interface Duty {
   readonly epoch: number;
   readonly deadlineMs: number;

@@ -26,7 +26,7 @@ interface ClassicMetadata {
   readonly protocols: readonly { readonly name: string; readonly metadata: Uint8Array }[];
 }
 
-/** What a member has told about itself. */
+/** The subscription and identity of a member. */
 export interface MemberMetadata {
   readonly instanceId: string | null;
   readonly rackId: string | null;

@@ -18,7 +18,7 @@ import {
  */
 export type MemberState = 'stable' | 'unrevoked' | 'unreleased';
 
-/** What a member has, and its epoch. */
+/** The partitions and the epoch of a member. */
 export interface CurrentAssignment {
   readonly epoch: number;
   /** The epoch before this one, which the member still has if the answer with the new one was lost. */
