@@ -35,7 +35,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     npm: ['@peculiar/x509', 'picocolors', 'reflect-metadata'],
   },
   chaos: { workspace: ['base', 'client', 'dev', 'history', 'host'], npm: [] },
-  bench: { workspace: ['base', 'client', 'dev', 'host', 'proto', 'protocol', 'records', 'rpc'], npm: [] },
+  bench: { workspace: ['base', 'client', 'dev', 'host', 'proto', 'protocol', 'records', 'rpc', 'testing'], npm: [] },
   cli: {
     workspace: ['base', 'chaos', 'client', 'dev', 'host', 'log', 'metadata', 'proto', 'records', 'rpc', 'server'],
     npm: ['commander', 'picocolors'],

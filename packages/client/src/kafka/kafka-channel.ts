@@ -1,6 +1,7 @@
 import {
   type AbortSignalLike,
   type Clock,
+  present,
   RequestError,
   type RpcChannel,
   type RpcCloseReason,
@@ -10,7 +11,7 @@ import {
   type StreamMethod,
   type UnaryMethod,
 } from '@moldau/base';
-import { ApiService, type FetchResponse, type ProduceResponse } from '@moldau/proto';
+import { ApiService, ShareApiService } from '@moldau/proto';
 import { type Api, metadata, type ResponseOf } from '@moldau/protocol';
 import { abortable } from '../waiting.ts';
 import { ACL_CALLS } from './calls/acl-calls.ts';
@@ -18,6 +19,7 @@ import { CLUSTER_CALLS } from './calls/cluster-calls.ts';
 import { GROUP_CALLS } from './calls/group-calls.ts';
 import { METADATA_CALLS } from './calls/metadata-calls.ts';
 import { OFFSET_CALLS } from './calls/offset-calls.ts';
+import { SHARE_CALLS } from './calls/share-calls.ts';
 import { TOPIC_CALLS } from './calls/topic-calls.ts';
 import { TRANSACTION_CALLS } from './calls/transaction-calls.ts';
 import { USER_CALLS } from './calls/user-calls.ts';
@@ -26,6 +28,7 @@ import type { KafkaCall, KafkaCallContext } from './kafka-call.ts';
 import { KafkaConnection, type KafkaPorts, type RequestFor } from './kafka-connection.ts';
 import { KafkaFetchStream } from './kafka-fetch-stream.ts';
 import { KafkaProduceStream } from './kafka-produce-stream.ts';
+import { KafkaShareStream } from './kafka-share-stream.ts';
 
 /** Objects that all channels share. */
 export interface KafkaChannelParts {
@@ -40,12 +43,19 @@ const CALLS: ReadonlyMap<unknown, KafkaCall> = new Map(
     ...TOPIC_CALLS,
     ...OFFSET_CALLS,
     ...GROUP_CALLS,
+    ...SHARE_CALLS,
     ...TRANSACTION_CALLS,
     ...CLUSTER_CALLS,
     ...USER_CALLS,
     ...ACL_CALLS,
   ].map((call) => [call.method, call]),
 );
+
+const STREAMS = {
+  [ApiService.produce.path]: KafkaProduceStream,
+  [ApiService.fetch.path]: KafkaFetchStream,
+  [ShareApiService.share.path]: KafkaShareStream,
+};
 
 const CANCELLED: RpcCloseReason = { code: 'cancelled', message: 'the channel was closed' };
 
@@ -112,14 +122,9 @@ export class KafkaChannel implements RpcChannel {
         events.onClose(reason);
       },
     };
-    // The method determines the type of the events.
-    const stream = (method.path === ApiService.produce.path
-      ? new KafkaProduceStream(ports, of, watched as unknown as RpcStreamEvents<ProduceResponse>)
-      : new KafkaFetchStream(
-          ports,
-          of,
-          watched as unknown as RpcStreamEvents<FetchResponse>,
-        )) as unknown as RpcStream<Request>;
+    const Stream = present(STREAMS[method.path], 'a stream of the Kafka protocol');
+    // The method determines the types of the messages.
+    const stream = new Stream(ports, of, watched as RpcStreamEvents<unknown>) as unknown as RpcStream<Request>;
     this.#streams.add(stream);
     return stream;
   }
