@@ -1,28 +1,20 @@
-import { type ErrorCode, errorCodeFromNumber, isRetriable, NO_ERROR, type Ports, randomUuid } from '@moldau/base';
+import { type ErrorCode, errorCodeFromNumber, NO_ERROR } from '@moldau/base';
 import { consumerGroupHeartbeat } from '@moldau/protocol';
-import type { SimRandom } from '@moldau/sim-host';
-import type { World } from '../../world/world.ts';
-import { sleep } from '../client-machine.ts';
 import { LASTING_TOPICS } from '../topics.ts';
-import { knowsTopics, partitionsIn, speakTopicIds, toTopicPartitions } from './assigned-partitions.ts';
-import { CoordinatorClient, type MemberIdentity } from './coordinator-client.ts';
+import { partitionsIn, toTopicPartitions } from './assigned-partitions.ts';
+import type { MemberIdentity } from './coordinator-client.ts';
 import { nameOf } from './group-assignors.ts';
-import { isCoordinatorCode, type MemberOrders, type MemberPlan } from './group-member.ts';
-import type { KafkaCluster, TopicPartition } from './kafka-cluster.ts';
+import { isCoordinatorCode, type MemberSurroundings } from './group-member.ts';
+import type { TopicPartition } from './kafka-cluster.ts';
 import { KafkaFetcher } from './kafka-fetcher.ts';
-import { LinkLost } from './kafka-link.ts';
 import { MemberCommits } from './member-commits.ts';
+import { LEAVING, type MemberHabits, ModernMember } from './modern-member.ts';
 
 const WAIT_MS = 200;
-const REST_MS_MAX = 300;
-const LEAVING = -1;
 const LEAVING_FOR_A_WHILE = -2;
 /** Coordinators' clocks may run fast by this share. */
 const CLOCK_TOLERANCE = 0.03;
-/** As in {@link GroupMember}, per turn. */
-const SLOW = 0.02;
-const LEAVE = 0.01;
-const VANISH = 0.01;
+const HABITS: MemberHabits = { restMsMax: 300, slow: 0.02, leave: 0.01, vanish: 0.01 };
 /** Share of revocations without a last commit, and of those after which a commit with the old epoch arrives late. */
 const HASTY = 0.3;
 const ZOMBIE = 0.6;
@@ -43,14 +35,7 @@ type Commitment = ReturnType<MemberCommits['remember']>;
  * One run of a member with `group.protocol=consumer` (KIP-848). It sends heartbeats, reads what the coordinator assigns,
  * and gives up what the coordinator takes away.
  */
-export class AssignedMember {
-  readonly #world: World;
-  readonly #ports: Ports;
-  readonly #random: SimRandom;
-  readonly #plan: MemberPlan;
-  readonly #orders: MemberOrders;
-  readonly #cluster: KafkaCluster;
-  readonly #coordinator: CoordinatorClient;
+export class AssignedMember extends ModernMember {
   readonly #fetcher: KafkaFetcher;
   readonly #commits: MemberCommits;
   readonly #assignor: (typeof ASSIGNORS)[number];
@@ -60,39 +45,17 @@ export class AssignedMember {
   #assigned: ReadonlySet<string> = new Set();
   /** Partitions in the last answered heartbeat; undefined if the next one must contain everything. */
   #reported: string | undefined;
-  #memberId: string;
-  #epoch = 0;
-  #beatMs = 0;
   #commitMs = 0;
   /** True time since which the coordinator may be waiting for the member to give up partitions. */
   #dutySinceMs: number | undefined;
   #late: Commitment | undefined;
 
-  constructor(
-    world: World,
-    ports: Ports,
-    random: SimRandom,
-    plan: MemberPlan,
-    orders: MemberOrders,
-    open: () => KafkaCluster,
-    name: string,
-  ) {
-    this.#world = world;
-    this.#ports = ports;
-    this.#random = random;
-    this.#plan = plan;
-    this.#orders = orders;
-    this.#cluster = open();
-    speakTopicIds(this.#cluster);
-    this.#coordinator = new CoordinatorClient(open(), this.#cluster, plan.group);
-    this.#fetcher = new KafkaFetcher(world, this.#cluster);
-    this.#commits = new MemberCommits(world, this.#coordinator, plan.group, name);
+  constructor(surroundings: MemberSurroundings, name: string) {
+    super(surroundings, HABITS);
+    const { world, random, plan } = surroundings;
+    this.#fetcher = new KafkaFetcher(world, this.cluster);
+    this.#commits = new MemberCommits(world, this.coordinator, plan.group, name);
     this.#assignor = ASSIGNORS[Math.floor(random.between(0, ASSIGNORS.length))] ?? null;
-    this.#memberId = randomUuid(ports.random);
-  }
-
-  get generation(): number {
-    return this.#epoch;
   }
 
   get owned(): Iterable<string> {
@@ -101,9 +64,9 @@ export class AssignedMember {
 
   /** What the member has not read and committed yet; undefined if it has everything. */
   get complaint(): string | undefined {
-    if (this.#epoch === 0 || this.#reported === undefined) return 'is not in the group';
+    if (this.epoch === 0 || this.#reported === undefined) return 'is not in the group';
     for (const [name, at] of this.#owned) {
-      const end = this.#world.ghost.end(at);
+      const end = this.world.ghost.end(at);
       const offset = this.#fetcher.position(name)?.offset ?? -1;
       if (end === undefined || (offset >= end && this.#commits.keptOffset(name) === offset)) continue;
       return `is at ${offset} of ${name}, which ends at ${end}`;
@@ -112,56 +75,44 @@ export class AssignedMember {
   }
 
   get #identity(): MemberIdentity {
-    return { memberId: this.#memberId, instanceId: this.#plan.instanceId, generation: this.#epoch };
+    return { memberId: this.memberId, instanceId: this.plan.instanceId, generation: this.epoch };
   }
 
-  async run(): Promise<void> {
-    while (!this.#orders.isOver) {
-      await this.#try(() => this.#turn());
-      await sleep(this.#ports, this.#random.between(0, REST_MS_MAX));
-    }
-    await this.#try(() => this.#leave());
-    this.#cluster.close();
-    this.#coordinator.close();
-  }
-
-  async #try(act: () => Promise<void>): Promise<void> {
-    try {
-      await act();
-    } catch (error) {
-      if (!(error instanceof LinkLost)) throw error;
-      this.#coordinator.forget();
-      this.#reported = undefined;
-    }
-  }
-
-  /** @throws LinkLost */
-  async #turn(): Promise<void> {
-    const { clock } = this.#ports;
-    if (!(await knowsTopics(this.#cluster))) return;
-    if (clock.nowMs() >= this.#beatMs) await this.#beat();
-    if (this.#epoch === 0) return;
+  protected async turn(): Promise<void> {
+    const { clock } = this.ports;
+    if (clock.nowMs() >= this.beatMs) await this.#beat();
+    if (this.epoch === 0) return;
     await this.#giveUp();
     await this.#resume();
     await this.#fetcher.poll(WAIT_MS);
     if (clock.nowMs() >= this.#commitMs) {
-      this.#commitMs = clock.nowMs() + this.#plan.commitMs;
-      this.#hear(await this.#commits.commit(this.#identity, this.#fetcher.positions));
+      this.#commitMs = clock.nowMs() + this.plan.commitMs;
+      await this.#commit();
     }
-    if (this.#orders.loading) await this.#stray();
+    // After a silence, the member does not know yet whether it is still in the group.
+    await this.stray(() => this.#commit());
+  }
+
+  protected linkLost(): void {
+    this.#reported = undefined;
+  }
+
+  /** @throws LinkLost */
+  async #commit(): Promise<void> {
+    this.#hear(await this.#commits.commit(this.#identity, this.#fetcher.positions));
   }
 
   /** @throws LinkLost */
   async #beat(): Promise<void> {
-    const { group, instanceId, rebalanceTimeoutMs } = this.#plan;
-    const sentMs = this.#world.nowMs;
+    const { group, instanceId, rebalanceTimeoutMs } = this.plan;
+    const sentMs = this.world.nowMs;
     this.#dutySinceMs ??= sentMs;
     const owned = [...this.#owned.keys()].sort().join();
-    const isFull = this.#epoch === 0 || this.#reported === undefined || this.#random.chance(FULL);
-    const answer = await this.#coordinator.ask(consumerGroupHeartbeat, {
+    const isFull = this.epoch === 0 || this.#reported === undefined || this.random.chance(FULL);
+    const answer = await this.coordinator.ask(consumerGroupHeartbeat, {
       groupId: group,
-      memberId: this.#memberId,
-      memberEpoch: this.#epoch,
+      memberId: this.memberId,
+      memberEpoch: this.epoch,
       instanceId,
       ...(isFull && {
         rebalanceTimeoutMs,
@@ -169,24 +120,24 @@ export class AssignedMember {
         serverAssignor: this.#assignor,
       }),
       topicPartitions:
-        isFull || owned !== this.#reported ? toTopicPartitions(this.#cluster, this.#owned.values()) : null,
+        isFull || owned !== this.#reported ? toTopicPartitions(this.cluster, this.#owned.values()) : null,
     });
     if (answer.errorCode !== NO_ERROR) {
       this.#hear(errorCodeFromNumber(answer.errorCode));
       return;
     }
-    this.#beatMs = this.#ports.clock.nowMs() + this.#plan.heartbeatMs;
+    this.beatMs = this.ports.clock.nowMs() + this.plan.heartbeatMs;
     this.#reported = owned;
-    if (answer.memberEpoch > this.#epoch) this.#world.coverage.memberEpochs++;
-    this.#epoch = answer.memberEpoch;
+    if (answer.memberEpoch > this.epoch) this.world.coverage.memberEpochs++;
+    this.epoch = answer.memberEpoch;
     if (answer.assignment !== null) {
-      const assigned = partitionsIn(this.#cluster, answer.assignment.topicPartitions);
+      const assigned = partitionsIn(this.cluster, answer.assignment.topicPartitions);
       this.#assigned = new Set(assigned.map(nameOf));
       for (const at of assigned) this.#owned.set(nameOf(at), at);
     }
     if (this.#lost.length === 0) this.#dutySinceMs = undefined;
     this.#noteOwned(sentMs);
-    if (this.#late !== undefined && this.#late.from.generation < this.#epoch) {
+    if (this.#late !== undefined && this.#late.from.generation < this.epoch) {
       this.#commits.commitLate(this.#late);
       this.#late = undefined;
     }
@@ -197,16 +148,16 @@ export class AssignedMember {
   }
 
   #noteOwned(sentMs: number): void {
-    const { group, sessionTimeoutMs, rebalanceTimeoutMs } = this.#plan;
+    const { group, sessionTimeoutMs, rebalanceTimeoutMs } = this.plan;
     const sessionEndMs = sentMs + sessionTimeoutMs * (1 - CLOCK_TOLERANCE);
     const dutyEndMs = (this.#dutySinceMs ?? sentMs) + rebalanceTimeoutMs * (1 - CLOCK_TOLERANCE);
-    this.#world.ghost.groupSeen({
+    this.world.ghost.groupSeen({
       kind: 'owns',
       group,
-      memberId: this.#memberId,
-      epoch: this.#epoch,
+      memberId: this.memberId,
+      epoch: this.epoch,
       partitions: [...this.#owned.keys()],
-      atMs: this.#world.nowMs,
+      atMs: this.world.nowMs,
       untilMs: this.#dutySinceMs === undefined ? sessionEndMs : Math.min(sessionEndMs, dutyEndMs),
     });
   }
@@ -215,10 +166,10 @@ export class AssignedMember {
   async #giveUp(): Promise<void> {
     const lost = this.#lost;
     if (lost.length === 0) return;
-    if (this.#random.chance(ZOMBIE)) this.#late = this.#commits.remember(this.#identity, this.#fetcher.positions);
-    if (!this.#random.chance(HASTY)) this.#hear(await this.#commits.commit(this.#identity, this.#fetcher.positions));
+    if (this.random.chance(ZOMBIE)) this.#late = this.#commits.remember(this.#identity, this.#fetcher.positions);
+    if (!this.random.chance(HASTY)) await this.#commit();
     this.#letGo(lost);
-    this.#beatMs = 0;
+    this.beatMs = 0;
   }
 
   /** Starts reading new partitions at their committed offsets. @throws LinkLost */
@@ -236,41 +187,27 @@ export class AssignedMember {
   /** @throws Error for an unexpected error code */
   #hear(code: ErrorCode | undefined): void {
     if (code === undefined) return;
-    if (isCoordinatorCode(code)) {
-      if (code !== 'COORDINATOR_LOAD_IN_PROGRESS') this.#coordinator.forget();
-      this.#reported = undefined;
-    } else if (REJOIN_CODES.includes(code)) this.#joinAgain();
-    else if (code === 'STALE_MEMBER_EPOCH') this.#beatMs = 0;
-    else if (!isRetriable(code)) throw new Error(`unexpected error ${code} for a member of ${this.#plan.group}`);
+    if (isCoordinatorCode(code)) this.#reported = undefined;
+    if (REJOIN_CODES.includes(code)) this.#joinAgain();
+    else if (code === 'STALE_MEMBER_EPOCH') this.beatMs = 0;
+    else this.retryAfter(code);
   }
 
   #joinAgain(): void {
     this.#letGo([...this.#owned.keys()]);
     this.#assigned = new Set();
     this.#reported = undefined;
-    this.#epoch = 0;
-    this.#beatMs = 0;
+    this.epoch = 0;
+    this.beatMs = 0;
   }
 
-  /** The member may be silent for too long, leave, or vanish without a request. */
-  async #stray(): Promise<void> {
-    if (this.#random.chance(SLOW)) {
-      await sleep(this.#ports, this.#plan.sessionTimeoutMs * this.#random.between(0.5, 2));
-      // The member does not know yet whether it is still in the group.
-      this.#hear(await this.#commits.commit(this.#identity, this.#fetcher.positions));
-    }
-    if (this.#random.chance(LEAVE)) await this.#leave();
-    else if (this.#random.chance(VANISH)) this.#startAnew();
-  }
-
-  /** @throws LinkLost */
-  async #leave(): Promise<void> {
-    const { group, instanceId } = this.#plan;
-    const memberId = this.#memberId;
-    const isBack = instanceId !== null && !this.#orders.isOver;
-    this.#startAnew();
+  protected async leave(): Promise<void> {
+    const { group, instanceId } = this.plan;
+    const memberId = this.memberId;
+    const isBack = instanceId !== null && !this.orders.isOver;
+    this.startAnew();
     // An error means that the coordinator has moved, or that the member is gone already.
-    await this.#coordinator.ask(consumerGroupHeartbeat, {
+    await this.coordinator.ask(consumerGroupHeartbeat, {
       groupId: group,
       memberId,
       memberEpoch: isBack ? LEAVING_FOR_A_WHILE : LEAVING,
@@ -278,16 +215,14 @@ export class AssignedMember {
     });
   }
 
-  /** Continues as another member, like a restarted program. */
-  #startAnew(): void {
+  protected dropAll(): void {
     this.#joinAgain();
-    this.#memberId = randomUuid(this.#ports.random);
     this.#dutySinceMs = undefined;
   }
 
   #letGo(partitions: readonly string[]): void {
     if (partitions.length === 0) return;
-    this.#world.ghost.groupSeen({ kind: 'let-go', group: this.#plan.group, memberId: this.#memberId, partitions });
+    this.world.ghost.groupSeen({ kind: 'let-go', group: this.plan.group, memberId: this.memberId, partitions });
     for (const name of partitions) {
       this.#owned.delete(name);
       this.#fetcher.drop(name);

@@ -50,6 +50,17 @@ export interface MemberOrders {
   readonly isOver: boolean;
 }
 
+/** What each run of a member is given. */
+export interface MemberSurroundings {
+  readonly world: World;
+  readonly ports: Ports;
+  readonly random: SimRandom;
+  readonly plan: MemberPlan;
+  readonly orders: MemberOrders;
+  /** Creates a client with connections of its own. */
+  readonly open: () => KafkaCluster;
+}
+
 /**
  * One run of a group member that behaves like Kafka's own consumer, eager (`range`) or cooperative. It joins, fetches
  * committed offsets, reads, commits, sends heartbeats, and reacts to each error code as the protocol requires.
@@ -75,15 +86,7 @@ export class GroupMember {
   #isSilent = false;
   #isReading = false;
 
-  constructor(
-    world: World,
-    ports: Ports,
-    random: SimRandom,
-    plan: MemberPlan,
-    orders: MemberOrders,
-    open: () => KafkaCluster,
-    name: string,
-  ) {
+  constructor({ world, ports, random, plan, orders, open }: MemberSurroundings, name: string) {
     this.#world = world;
     this.#ports = ports;
     this.#random = random;

@@ -114,11 +114,10 @@ export class GroupWorkload {
       group,
       machine: kafkaMachine(world, host, (open, ports, life) => {
         const name = `${host}.${life}`;
-        if (group === SHARE_GROUP)
-          seat.member = new ShareMember(world, ports, random, plan, this.#orders, open, this.#shared);
-        else if (group === ASSIGNED_GROUP)
-          seat.member = new AssignedMember(world, ports, random, plan, this.#orders, open, name);
-        else seat.member = new GroupMember(world, ports, random, plan, this.#orders, open, name);
+        const surroundings = { world, ports, random, plan, orders: this.#orders, open };
+        if (group === SHARE_GROUP) seat.member = new ShareMember(surroundings, this.#shared);
+        else if (group === ASSIGNED_GROUP) seat.member = new AssignedMember(surroundings, name);
+        else seat.member = new GroupMember(surroundings, name);
         return seat.member.run();
       }),
       member: undefined,

@@ -1,15 +1,12 @@
-import { type ErrorCode, errorCodeFromNumber, isRetriable, NO_ERROR, type Ports, randomUuid } from '@moldau/base';
+import { type ErrorCode, errorCodeFromNumber, isRetriable, NO_ERROR } from '@moldau/base';
 import { shareGroupHeartbeat } from '@moldau/protocol';
-import type { SimRandom } from '@moldau/sim-host';
-import type { World } from '../../world/world.ts';
-import { sleep } from '../client-machine.ts';
 import { LASTING_TOPICS } from '../topics.ts';
-import { knowsTopics, partitionsIn, speakTopicIds } from './assigned-partitions.ts';
-import { CoordinatorClient } from './coordinator-client.ts';
+import { partitionsIn } from './assigned-partitions.ts';
 import { nameOf } from './group-assignors.ts';
-import { isCoordinatorCode, type MemberOrders, type MemberPlan } from './group-member.ts';
-import type { KafkaCluster, TopicPartition } from './kafka-cluster.ts';
-import { type KafkaLink, LinkLost } from './kafka-link.ts';
+import type { MemberSurroundings } from './group-member.ts';
+import type { TopicPartition } from './kafka-cluster.ts';
+import type { KafkaLink } from './kafka-link.ts';
+import { LEAVING, type MemberHabits, ModernMember } from './modern-member.ts';
 import type { ShareProgress } from './share-progress.ts';
 import {
   type Acknowledgements,
@@ -21,16 +18,11 @@ import {
 } from './share-session.ts';
 
 const WAIT_MS = 200;
-const REST_MS_MAX = 200;
 const RECORDS_MIN = 3;
 const RECORDS_MAX = 40;
 /** Records per fetch when the load is over, so that the rest does not take long. */
 const RECORDS_AT_END = 500;
-const LEAVING = -1;
-/** Per turn, as in {@link GroupMember}. */
-const SLOW = 0.04;
-const LEAVE = 0.01;
-const VANISH = 0.02;
+const HABITS: MemberHabits = { restMsMax: 200, slow: 0.04, leave: 0.01, vanish: 0.02 };
 /** Shares of the records that are released, rejected, and left until their locks end. All others are accepted. */
 const RELEASE = 0.1;
 const REJECT = 0.03;
@@ -43,49 +35,19 @@ const REFUSALS: readonly ErrorCode[] = ['INVALID_RECORD_STATE'];
 const MOVED: readonly ErrorCode[] = ['NOT_LEADER_OR_FOLLOWER', 'FENCED_LEADER_EPOCH', 'UNKNOWN_TOPIC_ID'];
 
 /** One run of a member of a share group (KIP-932). */
-export class ShareMember {
-  readonly #world: World;
-  readonly #ports: Ports;
-  readonly #random: SimRandom;
-  readonly #plan: MemberPlan;
-  readonly #orders: MemberOrders;
+export class ShareMember extends ModernMember {
   readonly #progress: ShareProgress;
-  readonly #cluster: KafkaCluster;
-  readonly #coordinator: CoordinatorClient;
   readonly #recordsMax: number;
   readonly #sessions = new Map<KafkaLink, ShareSession>();
   readonly #assigned = new Map<string, TopicPartition>();
   /** What the member will do with the records that it received on each connection. */
   readonly #pending = new Map<KafkaLink, readonly Acknowledgements[]>();
-  #memberId: string;
-  #epoch = 0;
-  #beatMs = 0;
   #isStale = true;
 
-  constructor(
-    world: World,
-    ports: Ports,
-    random: SimRandom,
-    plan: MemberPlan,
-    orders: MemberOrders,
-    open: () => KafkaCluster,
-    progress: ShareProgress,
-  ) {
-    this.#world = world;
-    this.#ports = ports;
-    this.#random = random;
-    this.#plan = plan;
-    this.#orders = orders;
+  constructor(surroundings: MemberSurroundings, progress: ShareProgress) {
+    super(surroundings, HABITS);
     this.#progress = progress;
-    this.#cluster = open();
-    speakTopicIds(this.#cluster);
-    this.#coordinator = new CoordinatorClient(open(), this.#cluster, plan.group);
-    this.#recordsMax = Math.round(random.between(RECORDS_MIN, RECORDS_MAX));
-    this.#memberId = randomUuid(ports.random);
-  }
-
-  get generation(): number {
-    return this.#epoch;
+    this.#recordsMax = Math.round(this.random.between(RECORDS_MIN, RECORDS_MAX));
   }
 
   get owned(): Iterable<string> {
@@ -94,7 +56,7 @@ export class ShareMember {
 
   /** What the group has not acknowledged yet; undefined if it has everything. */
   get complaint(): string | undefined {
-    if (this.#epoch === 0) return 'is not in the group';
+    if (this.epoch === 0) return 'is not in the group';
     for (const [name, at] of this.#assigned) {
       const offset = this.#progress.missing(at);
       if (offset !== undefined) return `and others have not acknowledged ${offset} of ${name}`;
@@ -102,87 +64,63 @@ export class ShareMember {
     return undefined;
   }
 
-  async run(): Promise<void> {
-    while (!this.#orders.isOver) {
-      await this.#try(() => this.#turn());
-      await sleep(this.#ports, this.#random.between(0, REST_MS_MAX));
-    }
-    await this.#try(() => this.#leave());
-    this.#cluster.close();
-    this.#coordinator.close();
+  protected linkLost(): void {
+    this.#isStale = true;
   }
 
-  async #try(act: () => Promise<void>): Promise<void> {
-    try {
-      await act();
-    } catch (error) {
-      if (!(error instanceof LinkLost)) throw error;
-      this.#coordinator.forget();
-      this.#isStale = true;
-    }
-  }
-
-  /** @throws LinkLost */
-  async #turn(): Promise<void> {
-    if (!(await knowsTopics(this.#cluster))) return;
-    if (this.#isStale) this.#isStale = !(await this.#cluster.refresh(LASTING_TOPICS));
-    if (this.#ports.clock.nowMs() >= this.#beatMs) await this.#beat();
+  protected async turn(): Promise<void> {
+    if (this.#isStale) this.#isStale = !(await this.cluster.refresh(LASTING_TOPICS));
+    if (this.ports.clock.nowMs() >= this.beatMs) await this.#beat();
     const byLink = new Map<KafkaLink, TopicPartition[]>();
     for (const at of this.#assigned.values()) {
-      const leader = this.#cluster.leader(at.topic, at.partition);
+      const leader = this.cluster.leader(at.topic, at.partition);
       if (leader === undefined) this.#isStale = true;
       else byLink.set(leader.link, [...(byLink.get(leader.link) ?? []), at]);
     }
     for (const [link, partitions] of byLink) {
-      if (this.#epoch === 0) return;
+      if (this.epoch === 0) return;
       await this.#fetch(link, partitions);
-      if (this.#orders.loading) await this.#stray();
-      if (!this.#random.chance(WITH_FETCH)) await this.#acknowledge(link);
+      await this.stray();
+      if (!this.random.chance(WITH_FETCH)) await this.#acknowledge(link);
     }
   }
 
   /** @throws LinkLost */
   async #beat(): Promise<void> {
-    const { group } = this.#plan;
-    const answer = await this.#coordinator.ask(shareGroupHeartbeat, {
+    const { group } = this.plan;
+    const answer = await this.coordinator.ask(shareGroupHeartbeat, {
       groupId: group,
-      memberId: this.#memberId,
-      memberEpoch: this.#epoch,
-      subscribedTopicNames: this.#epoch === 0 ? LASTING_TOPICS : null,
+      memberId: this.memberId,
+      memberEpoch: this.epoch,
+      subscribedTopicNames: this.epoch === 0 ? LASTING_TOPICS : null,
     });
     if (answer.errorCode !== NO_ERROR) {
-      this.#hear(errorCodeFromNumber(answer.errorCode));
+      const code = errorCodeFromNumber(answer.errorCode);
+      if (code === 'UNKNOWN_MEMBER_ID' || code === 'FENCED_MEMBER_EPOCH') this.epoch = 0;
+      else this.retryAfter(code);
       return;
     }
-    this.#beatMs = this.#ports.clock.nowMs() + this.#plan.heartbeatMs;
-    this.#epoch = answer.memberEpoch;
-    const atMs = this.#world.nowMs;
-    const told = { group, memberId: this.#memberId, epoch: this.#epoch, partitions: [], atMs, untilMs: atMs };
-    this.#world.ghost.groupSeen({ kind: 'owns', ...told });
+    this.beatMs = this.ports.clock.nowMs() + this.plan.heartbeatMs;
+    this.epoch = answer.memberEpoch;
+    const atMs = this.world.nowMs;
+    const told = { group, memberId: this.memberId, epoch: this.epoch, partitions: [], atMs, untilMs: atMs };
+    this.world.ghost.groupSeen({ kind: 'owns', ...told });
     if (answer.assignment === null) return;
-    const assigned = partitionsIn(this.#cluster, answer.assignment.topicPartitions);
+    const assigned = partitionsIn(this.cluster, answer.assignment.topicPartitions);
     this.#assigned.clear();
     for (const at of assigned) this.#assigned.set(nameOf(at), at);
-  }
-
-  /** @throws Error for an unexpected error code */
-  #hear(code: ErrorCode): void {
-    if (isCoordinatorCode(code)) {
-      if (code !== 'COORDINATOR_LOAD_IN_PROGRESS') this.#coordinator.forget();
-    } else if (code === 'UNKNOWN_MEMBER_ID' || code === 'FENCED_MEMBER_EPOCH') this.#epoch = 0;
-    else if (!isRetriable(code)) throw new Error(`unexpected error ${code} for a member of ${this.#plan.group}`);
   }
 
   /** @throws LinkLost */
   async #fetch(link: KafkaLink, partitions: readonly TopicPartition[]): Promise<void> {
     const known = this.#sessions.get(link);
-    const session = known ?? new ShareSession(link, { groupId: this.#plan.group, memberId: this.#memberId });
+    const session = known ?? new ShareSession(link, { groupId: this.plan.group, memberId: this.memberId });
     this.#sessions.set(link, session);
-    const wanted = partitions.map(({ topic, partition }) => ({ topicId: this.#cluster.topicId(topic), partition }));
+    const wanted = partitions.map(({ topic, partition }) => ({ topicId: this.cluster.topicId(topic), partition }));
     const carried = this.#takePending(link);
-    const asked = this.#world.ghost.groups.now;
-    const recordsMax = this.#orders.loading ? this.#recordsMax : RECORDS_AT_END;
-    const of = { waitMs: WAIT_MS, recordsMax, isExact: this.#random.chance(0.5) };
+    const asked = this.world.ghost.groups.now;
+    const recordsMax = this.orders.loading ? this.#recordsMax : RECORDS_AT_END;
+    const of = { waitMs: WAIT_MS, recordsMax, isExact: this.random.chance(0.5) };
     const answered = await this.#unlessLost(carried, session.fetch(wanted, carried, of));
     const received: Acknowledgements[] = [];
     for (const each of answered) {
@@ -216,8 +154,8 @@ export class ShareMember {
       }),
     );
     if (records.length === 0) return [];
-    const { group } = this.#plan;
-    this.#world.ghost.groupSeen({ kind: 'delivered', group, partition: nameOf(at), asked, records });
+    const { group } = this.plan;
+    this.world.ghost.groupSeen({ kind: 'delivered', group, partition: nameOf(at), asked, records });
     for (const { offset } of records) this.#progress.delivered(at, offset);
     return records.flatMap((record) => {
       const type = this.#decide();
@@ -226,10 +164,10 @@ export class ShareMember {
   }
 
   #decide(): AcknowledgeType | undefined {
-    if (!this.#orders.loading) return 'accept';
-    if (this.#random.chance(IGNORE)) return undefined;
-    if (this.#random.chance(RELEASE)) return 'release';
-    return this.#random.chance(REJECT) ? 'reject' : 'accept';
+    if (!this.orders.loading) return 'accept';
+    if (this.random.chance(IGNORE)) return undefined;
+    if (this.random.chance(RELEASE)) return 'release';
+    return this.random.chance(REJECT) ? 'reject' : 'accept';
   }
 
   /** @throws LinkLost */
@@ -267,9 +205,9 @@ export class ShareMember {
       else if (!isRetriable(code)) throw new Error(`unexpected error ${code} of an acknowledgement`);
       return;
     }
-    const { ghost, coverage } = this.#world;
+    const { ghost, coverage } = this.world;
     const { records } = sent;
-    const of = { group: this.#plan.group, partition: nameOf(this.#placeOf(sent)) };
+    const of = { group: this.plan.group, partition: nameOf(this.#placeOf(sent)) };
     const released = records.filter(({ type }) => type === 'release');
     const done = records.filter(({ type }) => type !== 'release');
     if (released.length > 0) ghost.groupSeen({ kind: 'confirmed', ...of, outcome: 'released', records: released });
@@ -278,31 +216,19 @@ export class ShareMember {
   }
 
   #placeOf({ topicId, partition }: SharedPartition): TopicPartition {
-    return { topic: this.#cluster.topicOfId(topicId) ?? '', partition };
+    return { topic: this.cluster.topicOfId(topicId) ?? '', partition };
   }
 
-  /** The member may keep records for longer than their locks, leave, or vanish without a request. */
-  async #stray(): Promise<void> {
-    if (this.#random.chance(SLOW)) await sleep(this.#ports, this.#plan.sessionTimeoutMs * this.#random.between(0.5, 2));
-    if (this.#random.chance(LEAVE)) await this.#leave();
-    else if (this.#random.chance(VANISH)) this.#startAnew();
-  }
-
-  /** @throws LinkLost */
-  async #leave(): Promise<void> {
+  protected async leave(): Promise<void> {
     const sessions = [...this.#sessions.values()];
-    const memberId = this.#memberId;
-    this.#startAnew();
+    const memberId = this.memberId;
+    this.startAnew();
     for (const session of sessions) await session.end();
     // An error means that the coordinator has moved, or that the member is gone already.
-    await this.#coordinator.ask(shareGroupHeartbeat, { groupId: this.#plan.group, memberId, memberEpoch: LEAVING });
+    await this.coordinator.ask(shareGroupHeartbeat, { groupId: this.plan.group, memberId, memberEpoch: LEAVING });
   }
 
-  /** Continues as another member, like a restarted program. */
-  #startAnew(): void {
-    this.#memberId = randomUuid(this.#ports.random);
-    this.#epoch = 0;
-    this.#beatMs = 0;
+  protected dropAll(): void {
     this.#pending.clear();
     this.#assigned.clear();
     this.#sessions.clear();
