@@ -15,6 +15,12 @@ test('read buffers: returned memory serves the next read, and old views of it ar
   expect(second[0]).toBe(7);
 });
 
+test('read buffers: small reads use returned memory too', () => {
+  const buffers = new ReadBuffers();
+  buffers.give(buffers.take(1000).fill(7));
+  expect(buffers.take(1000)[0]).toBe(7);
+});
+
 test('read buffers: two reads never share memory', () => {
   const buffers = new ReadBuffers();
   buffers.give(buffers.take(MIB));

@@ -4,7 +4,7 @@
 const KEPT_BYTES_MAX = 17 * 1024 * 1024;
 /** Sizes are rounded up to a multiple of this, so that reads of similar size share buffers. */
 const SIZE_STEP_BYTES = 64 * 1024;
-/** Smallest part of a buffer that a read must use. Smaller reads would hold far more memory than they need. */
+/** Smallest part of a buffer that a rounded read must use. Smaller reads would hold far more memory than they need. */
 const USED_SHARE_MIN = 1 / 2;
 
 /**
@@ -17,10 +17,13 @@ export class ReadBuffers {
 
   /** Returns a buffer of this size. Its content is undefined. */
   take(bytes: number): Uint8Array {
-    const found = this.#kept.findIndex(({ byteLength }) => byteLength >= bytes && bytes >= byteLength * USED_SHARE_MIN);
+    const rounded = Math.ceil(bytes / SIZE_STEP_BYTES) * SIZE_STEP_BYTES;
+    const found = this.#kept.findIndex(
+      ({ byteLength }) => byteLength >= bytes && rounded >= byteLength * USED_SHARE_MIN,
+    );
     const [kept] = found < 0 ? [] : this.#kept.splice(found, 1);
     if (kept !== undefined) this.#keptBytes -= kept.byteLength;
-    return new Uint8Array(kept ?? new ArrayBuffer(Math.ceil(bytes / SIZE_STEP_BYTES) * SIZE_STEP_BYTES), 0, bytes);
+    return new Uint8Array(kept ?? new ArrayBuffer(rounded), 0, bytes);
   }
 
   /**
