@@ -80,6 +80,54 @@ describe('share groups', () => {
     expect(accepted.responses[0]?.partitions[0]?.errorCode).toBe(0);
   });
 
+  test('a partition is forgotten by the fetch that carries its last acknowledgements', async () => {
+    const world = await openWorld('share forgotten');
+    const { topicId } = world;
+    const member = await firstMember(world);
+    await world.producer(world.leader).produce(topicId, ['0', '1']);
+    expect(await member.fetch({ maxRecords: 1 })).toHaveLength(1);
+    const acknowledgementBatches = [{ firstOffset: 0, lastOffset: 0, acknowledgeTypes: [ACCEPT] }];
+    const topics = [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches }] }];
+    expect(await member.fetch({ topics, forgottenTopicsData: [{ topicId, partitions: [0] }] })).toEqual([]);
+    await member.leave();
+    expect(await new ShareMember(world, 'b').fetch()).toEqual([{ offset: 1, text: '1', deliveryCount: 1 }]);
+  });
+
+  test.each(['has an error', 'has records in memory'])(
+    'records on the disk are delivered while another partition %s',
+    async (other) => {
+      const world = new ShareWorld(`share disk ${other}`);
+      await world.openWith(1, { 'share.auto.offset.reset': 'earliest' });
+      const busy = world.controller.createTopic('busy', [[1]]);
+      await world.producer(1).produce(world.topicId, ['old']);
+      // After a restart no record is in memory.
+      world.kill(1);
+      await world.startBroker(1);
+      await world.run(3000);
+      await world.producer(1).produce(
+        busy,
+        Array.from({ length: 20 }, () => 'new'),
+      );
+      const topics = [
+        {
+          topicId: busy,
+          partitions: [{ partitionIndex: other === 'has an error' ? 1 : 0, acknowledgementBatches: [] }],
+        },
+        { topicId: world.topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: [] }] },
+      ];
+      const member = new ShareMember(world, 'a');
+      // This request only makes the broker load the state of both partitions.
+      await member.fetched(member.sendFetch({ topics, maxWaitMs: 0 }));
+      await world.run(3000);
+      const served: string[] = [];
+      for (const _ of topics) {
+        const { responses } = await member.fetched(member.sendFetch({ maxRecords: 1 }));
+        served.push(...responses.map(({ topicId }) => topicId));
+      }
+      expect(served).toContain(world.topicId);
+    },
+  );
+
   test('a fetch waits for new records', async () => {
     const world = await openWorld('share waits');
     const member = await firstMember(world);

@@ -55,6 +55,8 @@ export interface RecordsRequest {
   /** Called before records are acquired. Undefined: the request has ended. */
   wants(): RecordsWanted | undefined;
   deliver(records: DeliveredRecords): void;
+  /** Called when a read that took time has brought nothing for this request. It stays in the queue. */
+  passedOver?(): void;
   failed(error: { readonly code: ErrorCode; readonly message: string }): void;
 }
 
@@ -111,6 +113,11 @@ export class LedSharePartition implements PartitionReader, TurnTask {
 
   get hasEnded(): boolean {
     return this.#hasEnded;
+  }
+
+  /** Whether records are being read from the disk, or decompressed. */
+  get isReading(): boolean {
+    return this.#isReading;
   }
 
   /** Undefined while the state is being loaded. */
@@ -252,6 +259,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#isReading = false;
     if (this.#hasEnded) ready.read.release();
     else this.#hand(ready);
+    for (const request of this.#queue) request.passedOver?.();
     this.#context.requests.turn.send(this);
   }
 

@@ -7,9 +7,14 @@ import type { SharedPartition } from './share-sessions.ts';
 // One ShareFetch request. It asks all its partitions at once and is answered at the end of the turn in which the first
 // records arrive, even if they have fewer bytes than the client would wait for: their locks are running already. While it
 // waits, it only stands in the queues of its partitions.
+//
+// The first partition, another one in each request, has a head start for one read. Otherwise records on the disk would
+// never be delivered while another partition has records in memory, or an error.
 
 /** Maximum wait for records, in ms. After it the response is empty, and the client asks again. */
 const WAIT_MS_MAX = 60_000;
+/** Longest head start, in ms: a disk that hangs must not hold up the partitions on other disks. */
+const HEAD_START_MS_MAX = 500;
 
 export interface ShareFetchBounds {
   readonly waitMs: number;
@@ -44,6 +49,10 @@ export class SharedFetch implements RecordsRequest {
     this.#owner.delivered(records);
   }
 
+  passedOver(): void {
+    this.#owner.endHeadStart();
+  }
+
   failed(refused: { readonly code: ErrorCode; readonly message: string }): void {
     this.refused = refused;
     this.#owner.changed();
@@ -61,6 +70,8 @@ export class ShareFetching implements TurnTask {
   #isOver = false;
   #timer: Timer | undefined;
   #done: (() => void) | undefined;
+  /** Set during the head start. */
+  #resume: (() => void) | undefined;
 
   constructor(
     ports: { readonly timers: Timers; readonly turn: Turn },
@@ -80,11 +91,29 @@ export class ShareFetching implements TurnTask {
 
   /** Returns undefined if there are records or errors at once, else a promise that resolves when it is over. */
   run(): Promise<void> | undefined {
-    for (const each of this.partitions) {
+    const [first] = this.partitions;
+    if (first?.led === undefined || this.wanted() === undefined) return this.#askOthers();
+    first.led.request(first);
+    if (!first.led.isReading) return this.#askOthers();
+    this.#timer = this.#ports.timers.after(HEAD_START_MS_MAX, () => this.endHeadStart());
+    return new Promise<void>((resume) => {
+      this.#resume = resume;
+    }).then(() => this.#askOthers());
+  }
+
+  endHeadStart(): void {
+    if (this.#resume === undefined) return;
+    this.#timer?.cancel();
+    this.#resume();
+    this.#resume = undefined;
+  }
+
+  #askOthers(): Promise<void> | undefined {
+    for (const each of this.partitions.slice(1)) {
       if (this.wanted() === undefined) break;
       each.led?.request(each);
     }
-    if (this.#hasNews || this.#bounds.waitMs <= 0 || this.partitions.length === 0) {
+    if (this.#isOver || this.#hasNews || this.#bounds.waitMs <= 0 || this.partitions.length === 0) {
       this.end();
       return undefined;
     }
@@ -110,6 +139,7 @@ export class ShareFetching implements TurnTask {
 
   changed(): void {
     this.#hasNews = true;
+    this.endHeadStart();
     if (this.#done !== undefined) this.#ports.turn.send(this);
   }
 
@@ -123,6 +153,7 @@ export class ShareFetching implements TurnTask {
     this.#isOver = true;
     this.#timer?.cancel();
     for (const each of this.partitions) each.led?.cancel(each);
+    this.endHeadStart();
     this.#done?.();
   }
 }

@@ -63,8 +63,9 @@ export class ShareSessions {
     const opened = this.acknowledge(request);
     if (opened.kind !== 'open') return opened;
     const { partitions } = opened.session;
-    for (const each of forgotten) partitions.delete(nameOf(each));
     for (const each of added) if (partitions.size < PARTITIONS_MAX) partitions.set(nameOf(each), each);
+    // A request with the last acknowledgements of a partition names it in both lists. It is forgotten, as in Kafka.
+    for (const each of forgotten) partitions.delete(nameOf(each));
     // The next request begins with another partition, so that each of them gets its turn.
     const [first] = partitions;
     if (first !== undefined) {
