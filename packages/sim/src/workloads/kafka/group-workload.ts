@@ -58,26 +58,24 @@ export class GroupWorkload {
     return [...this.#seats.map(({ machine }) => machine), this.#alone];
   }
 
-  /** Returns what is missing until every group has assigned, read and committed everything. */
-  complaints(): string[] {
+  /** Yields what is missing until every group has assigned, read and committed everything. */
+  *complaints(): Iterable<string> {
     const image = newestImage(this.#world.watch.observation);
-    const found: string[] = [];
+    for (const { group, machine, member } of this.#seats) {
+      const complaint = machine.running ? member?.complaint : 'does not run';
+      if (complaint !== undefined) yield `${group}: ${machine.host} ${complaint}`;
+    }
     for (const group of new Set(this.#seats.map((seat) => seat.group))) {
       const seats = this.#seats.filter((seat) => seat.group === group);
-      for (const { machine, member } of seats) {
-        const complaint = machine.running ? member?.complaint : 'does not run';
-        if (complaint !== undefined) found.push(`${group}: ${machine.host} ${complaint}`);
-      }
       const generations = new Set(seats.map(({ member }) => member?.generation));
-      if (generations.size > 1) found.push(`${group} is in generations ${[...generations].join()}`);
+      if (generations.size > 1) yield `${group} is in generations ${[...generations].join()}`;
       const owned = new Set(seats.flatMap(({ member }) => [...(member?.owned ?? [])]));
       for (const { topicId, partition } of image === undefined ? [] : partitionsOf(image)) {
         const topic = image?.topics.get(topicId)?.name ?? '';
         const name = `${topic}/${partition}`;
-        if (LASTING_TOPICS.includes(topic) && !owned.has(name)) found.push(`${group}: no member reads ${name}`);
+        if (LASTING_TOPICS.includes(topic) && !owned.has(name)) yield `${group}: no member reads ${name}`;
       }
     }
-    return found;
   }
 
   /** Makes all members leave for good. */
@@ -113,6 +111,7 @@ export class GroupWorkload {
     const seat: Seat = {
       group,
       machine: kafkaMachine(world, host, (open, ports, life) => {
+        if (seat.member instanceof ShareMember) seat.member.linkLost();
         const name = `${host}.${life}`;
         const surroundings = { world, ports, random, plan, orders: this.#orders, open };
         if (group === SHARE_GROUP) seat.member = new ShareMember(surroundings, this.#shared);

@@ -42,6 +42,8 @@ export class ShareMember extends ModernMember {
   readonly #assigned = new Map<string, TopicPartition>();
   /** What the member will do with the records that it received on each connection. */
   readonly #pending = new Map<KafkaLink, readonly Acknowledgements[]>();
+  /** Acknowledgements that were sent and are not answered yet. */
+  #unanswered: readonly Acknowledgements[] = [];
   #isStale = true;
 
   constructor(surroundings: MemberSurroundings, progress: ShareProgress) {
@@ -64,7 +66,13 @@ export class ShareMember extends ModernMember {
     return undefined;
   }
 
-  protected linkLost(): void {
+  /**
+   * Also called when the member's process was killed. Without an answer, acknowledged records may be done. If they are
+   * not, they are delivered again.
+   */
+  linkLost(): void {
+    for (const each of this.#unanswered) this.#mayBeDone(each);
+    this.#unanswered = [];
     this.#isStale = true;
   }
 
@@ -121,7 +129,7 @@ export class ShareMember extends ModernMember {
     const asked = this.world.ghost.groups.now;
     const recordsMax = this.orders.loading ? this.#recordsMax : RECORDS_AT_END;
     const of = { waitMs: WAIT_MS, recordsMax, isExact: this.random.chance(0.5) };
-    const answered = await this.#unlessLost(carried, session.fetch(wanted, carried, of));
+    const answered = await this.#answerTo(carried, session.fetch(wanted, carried, of));
     const received: Acknowledgements[] = [];
     for (const each of answered) {
       const sent = carried.find((other) => isSame(other, each));
@@ -175,21 +183,19 @@ export class ShareMember extends ModernMember {
     const session = this.#sessions.get(link);
     const acknowledged = this.#takePending(link);
     if (session === undefined || acknowledged.length === 0) return;
-    const answered = await this.#unlessLost(acknowledged, session.acknowledge(acknowledged));
+    const answered = await this.#answerTo(acknowledged, session.acknowledge(acknowledged));
     for (const { errorCode, ...of } of answered ?? []) {
       const sent = acknowledged.find((each) => isSame(each, of));
       if (sent !== undefined) this.#settle(sent, errorCode);
     }
   }
 
-  /** Without an answer, the records may be done. If they are not, they are delivered again. @throws LinkLost */
-  async #unlessLost<T>(acknowledged: readonly Acknowledgements[], answer: Promise<T>): Promise<T> {
-    try {
-      return await answer;
-    } catch (error) {
-      for (const each of acknowledged) this.#mayBeDone(each);
-      throw error;
-    }
+  /** @throws LinkLost */
+  async #answerTo<T>(acknowledged: readonly Acknowledgements[], pending: Promise<T>): Promise<T> {
+    this.#unanswered = acknowledged;
+    const answer = await pending;
+    this.#unanswered = [];
+    return answer;
   }
 
   #mayBeDone({ records, ...of }: Acknowledgements): void {
