@@ -326,6 +326,7 @@ export class Broker {
 
   /** Returns the current state for the checkers of the simulation. */
   inspect(): BrokerInspection {
+    const subscriptions = this.#client.subscriptionCounts();
     return {
       nodeId: this.#config.nodeId,
       brokerEpoch: this.#registration.brokerEpoch,
@@ -333,7 +334,7 @@ export class Broker {
       leaseOver: this.#lease.over(this.#ports.clock.nowMs()),
       image: this.#observer.image,
       partitions: [...this.#replicas.partitions()].map((partition) =>
-        inspectPartition(partition, this.#client.subscriptionsOf(partition)),
+        inspectPartition(partition, subscriptions.get(partition) ?? 0),
       ),
     };
   }

@@ -1,5 +1,5 @@
-import type { BrokerEpoch, LeaderEpoch, NodeId, Offset, PartitionEpoch, ProducerId, TopicId } from '@moldau/base';
-import type { EpochEntry } from '@moldau/log';
+import type { BrokerEpoch, LeaderEpoch, NodeId, Offset, PartitionEpoch, TopicId } from '@moldau/base';
+import type { EpochEntry, PartitionLog } from '@moldau/log';
 import type { ClusterImage } from '@moldau/metadata';
 import type { Partition } from './partition/partition.ts';
 
@@ -26,10 +26,8 @@ export interface PartitionInspection {
   readonly highWatermark: Offset;
   readonly startOffset: Offset;
   readonly lastStableOffset: Offset;
-  /** Producers with an open transaction, and its first offset. */
-  readonly openTransactions: readonly { readonly producerId: ProducerId; readonly firstOffset: Offset }[];
-  /** Number of aborted transactions that the log lists. */
-  readonly abortedCount: number;
+  /** Computed only when it is read, because the simulation inspects every replica after each event. */
+  readonly log: Pick<PartitionLog, 'openTransactions' | 'abortedTransactionCount'>;
   readonly flushedEnd: Offset;
   readonly endOffset: Offset;
   readonly epochs: readonly EpochEntry[];
@@ -68,8 +66,7 @@ export function inspectPartition(partition: Partition, subscriptionCount: number
     highWatermark: partition.highWatermark,
     startOffset: log.startOffset,
     lastStableOffset: partition.lastStableOffset,
-    openTransactions: log.openTransactions,
-    abortedCount: log.abortedTransactionCount,
+    log,
     flushedEnd: log.flushedEnd,
     endOffset: log.endOffset,
     epochs: log.epochs.entries,

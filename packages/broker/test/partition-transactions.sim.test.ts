@@ -117,10 +117,13 @@ test('transactions: consumers with read_committed wait for the end, and get the 
   expect(offsetsIn(records)).toEqual([0, 1, 2]);
   await world.until(() => consumer.pushes.length > 0);
   expect(consumer.pushes).toMatchObject([{ highWatermark: 3, lastStableOffset: 3, abortedTransactions }]);
-  expect(world.replica(1, world.topicId)).toMatchObject({ lastStableOffset: 3, openTransactions: [], abortedCount: 1 });
+  expect(world.replica(1, world.topicId)).toMatchObject({
+    lastStableOffset: 3,
+    log: { openTransactions: [], abortedTransactionCount: 1 },
+  });
   // All replicas have the same state.
   await world.until(() => world.replica(2, world.topicId)?.lastStableOffset === 3);
-  expect(world.replica(2, world.topicId)).toMatchObject({ openTransactions: [], abortedCount: 1 });
+  expect(world.replica(2, world.topicId)).toMatchObject({ log: { openTransactions: [], abortedTransactionCount: 1 } });
 });
 
 test('transactions: the latest offset depends on the isolation level', async () => {
@@ -202,7 +205,11 @@ async function lateBatch(world: TransactionWorld): Promise<number> {
 test('transactions: a marker that arrives before the answer wins over the batch', async () => {
   const world = new TransactionWorld('guard');
   expect(await lateBatch(world)).toBe(errorNumber('NOT_ENOUGH_REPLICAS'));
-  expect(world.replica(1, world.topicId)).toMatchObject({ endOffset: 1, lastStableOffset: 1, openTransactions: [] });
+  expect(world.replica(1, world.topicId)).toMatchObject({
+    endOffset: 1,
+    lastStableOffset: 1,
+    log: { openTransactions: [] },
+  });
 });
 
 test('planted bug: without verification, a late batch blocks consumers for good', async () => {

@@ -33,11 +33,6 @@ export interface Observation {
   readonly changed?: ReadonlySet<string> | undefined;
 }
 
-/** Returns whether the partition has changed since the last observation. */
-export function isChanged({ changed }: Observation, key: string): boolean {
-  return changed === undefined || changed.has(key);
-}
-
 /** One running controller's replica of the metadata log. */
 export interface QuorumView {
   readonly nodeId: NodeId;
@@ -88,6 +83,8 @@ export interface CoordinatorView extends CoordinatorInspection {
 /** One replica on one running broker. */
 export interface ReplicaView {
   readonly brokerId: NodeId;
+  /** The life of its broker. */
+  readonly life: number;
   readonly topicId: TopicId;
   readonly partition: PartitionId;
   /** topicId:partition */

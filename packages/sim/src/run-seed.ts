@@ -161,12 +161,11 @@ async function runWorld(world: World): Promise<void> {
   for (const machine of [...producers.map((each) => each.machine), ...groups.machines, ...transactions.machines]) {
     if (!machine.running) machine.start();
   }
-  const waiting = (): string[] => {
+  await runUntilContent(world, options.healMsMax, function* () {
     const pending = producers.reduce((sum, producer) => sum + producer.pending, 0);
-    return [...complaints(world), ...(pending > 0 ? [`${pending} records are neither acknowledged nor refused`] : [])];
-  };
-  if (!(await world.runUntil(() => waiting().length === 0, options.healMsMax)))
-    throw new BrokenPromise('liveness', waiting().join('; '));
+    if (pending > 0) yield `${pending} records are neither acknowledged nor refused`;
+    yield* complaints(world);
+  });
   if (!(await world.runUntil(() => openTransactions(world).length === 0, TRANSACTIONS_MS_MAX))) {
     world.ghost.transactionSeen({ kind: 'hanging', what: openTransactions(world).join('; ') });
     world.check();
@@ -175,16 +174,26 @@ async function runWorld(world: World): Promise<void> {
     throw new BrokenPromise('liveness', 'the transactions cannot be read back');
   const forgotten = forgottenTransactions(world);
   if (forgotten.length > 0) throw new BrokenPromise('transactions-are-the-replay', forgotten.join('; '));
-  if (!(await world.runUntil(() => groups.complaints().length === 0, GROUPS_MS_MAX)))
-    throw new BrokenPromise('liveness', groups.complaints().join('; '));
+  await runUntilContent(world, GROUPS_MS_MAX, () => groups.complaints());
   groups.end();
   await readBack(world, context);
   // A member that is still there would be expelled while the brokers stop, and only one broker would write that to its
   // log.
-  const remaining = (): string[] => [...groups.remaining(), ...complaints(world)];
-  if (!(await world.runUntil(() => remaining().length === 0, GROUPS_MS_MAX)))
-    throw new BrokenPromise('liveness', remaining().join('; '));
+  await runUntilContent(world, GROUPS_MS_MAX, function* () {
+    if (producers.some(({ owed }) => owed > 0)) yield 'records for deleted topics are not refused';
+    yield* groups.remaining();
+    yield* complaints(world);
+  });
   await stopAndCompare(world);
+}
+
+/** Runs until there is no complaint. After each event, only the first one is computed. @throws BrokenPromise */
+async function runUntilContent(world: World, timeoutMs: number, complain: () => Iterable<string>): Promise<void> {
+  const isContent = (): boolean => {
+    const [first] = complain();
+    return first === undefined;
+  };
+  if (!(await world.runUntil(isContent, timeoutMs))) throw new BrokenPromise('liveness', [...complain()].join('; '));
 }
 
 async function readBack(world: World, { history, topics }: WorkloadContext): Promise<void> {

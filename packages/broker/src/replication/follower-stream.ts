@@ -22,7 +22,6 @@ import {
   type StartAt,
   type Subscribe,
 } from '@moldau/proto';
-import type { Partition } from '../partition/partition.ts';
 import type { Turn, TurnTask } from '../turn.ts';
 import type { FollowerReplica } from './follower-replica.ts';
 import type { ReplicationQuotas } from './replication-quotas.ts';
@@ -106,11 +105,9 @@ export class FollowerStream implements TurnTask {
     return this.#replicas.size === 0;
   }
 
-  /** Number of open subscriptions for the partition. */
-  subscriptionsOf(partition: Partition): number {
-    let count = 0;
-    for (const replica of this.#replicas.values()) if (replica.partition === partition) count++;
-    return count;
+  /** The replica of each open subscription. */
+  subscribed(): Iterable<FollowerReplica> {
+    return this.#replicas.values();
   }
 
   /** The replica may have a new end or credit to report. */

@@ -128,11 +128,12 @@ export class ReplicationClient {
     return count;
   }
 
-  /** Number of open subscriptions for the partition, over all streams. */
-  subscriptionsOf(partition: Partition): number {
-    let count = 0;
-    for (const stream of this.#streams.values()) count += stream.subscriptionsOf(partition);
-    return count;
+  /** Number of open subscriptions of each partition, over all streams. */
+  subscriptionCounts(): ReadonlyMap<Partition, number> {
+    const counts = new Map<Partition, number>();
+    for (const stream of this.#streams.values())
+      for (const { partition } of stream.subscribed()) counts.set(partition, (counts.get(partition) ?? 0) + 1);
+    return counts;
   }
 
   close(): void {

@@ -1,16 +1,16 @@
-import {
-  type BrokerEpoch,
-  type ControllerEpoch,
-  type DirectoryId,
-  type MetadataOffset,
-  type NodeId,
-  type Offset,
-  type PartitionId,
-  type TopicId,
-  topicPartitionKey,
+import type {
+  BrokerEpoch,
+  ControllerEpoch,
+  DirectoryId,
+  MetadataOffset,
+  NodeId,
+  Offset,
+  PartitionId,
+  TopicId,
 } from '@moldau/base';
 import { type GroupEvent, GroupHistory } from './group-history.ts';
 import type { PartitionGhost, Witnessed, WitnessKind } from './partition-ghost.ts';
+import { partitionKey } from './partition-key.ts';
 import { ReplicaCopies } from './replica-copies.ts';
 import type { ReplicaLog } from './replica-log.ts';
 import { type TransactionEvent, TransactionHistory } from './transaction-history.ts';
@@ -62,8 +62,8 @@ export class Ghost {
   /** What members of consumer groups did and saw. */
   readonly groups: GroupHistory = new GroupHistory();
   readonly transactions: TransactionHistory = new TransactionHistory();
-  /** Maps `broker epoch` of a registration to the latest possible end of its lease, in true time. */
-  readonly #leaseEnds = new Map<string, number>();
+  /** Maps broker and epoch of a registration to the latest possible end of its lease, in true time. */
+  readonly #leaseEnds = new Map<NodeId, Map<BrokerEpoch, number>>();
 
   /** Returns the log that the broker serves. */
   log(brokerId: NodeId, key: string): ReplicaLog {
@@ -95,9 +95,11 @@ export class Ghost {
   }
 
   /** Returns all logs of a partition, whether served or not. */
-  *logsOf(key: string): Iterable<readonly [NodeId, ReplicaLog]> {
+  logsOf(key: string): readonly (readonly [NodeId, ReplicaLog])[] {
+    const logs: [NodeId, ReplicaLog][] = [];
     for (const [brokerId, copies] of this.#copies.get(key) ?? [])
-      for (const { log } of copies.all()) yield [brokerId, log];
+      for (const { log } of copies.all()) logs.push([brokerId, log]);
+    return logs;
   }
 
   /** Returns the broker's copies of all partitions. */
@@ -142,7 +144,7 @@ export class Ghost {
    * complete.
    */
   end({ topic, partition }: { readonly topic: string; readonly partition: PartitionId }): Offset | undefined {
-    return this.promised(topicPartitionKey(this.topicIds.get(topic) ?? '', partition))?.trueHighWatermark;
+    return this.promised(partitionKey(this.topicIds.get(topic) ?? '', partition))?.trueHighWatermark;
   }
 
   /** Records that a client asks to delete the topic. From now on it may be gone at any time. */
@@ -186,13 +188,13 @@ export class Ghost {
 
   /** Records that a controller has answered a heartbeat of this registration. */
   leaseRenewed(brokerId: NodeId, brokerEpoch: BrokerEpoch, endMs: number): void {
-    const name = `${brokerId} ${brokerEpoch}`;
-    this.#leaseEnds.set(name, Math.max(endMs, this.leaseEndMs(brokerId, brokerEpoch)));
+    const ends = this.#leaseEnds.get(brokerId) ?? new Map<BrokerEpoch, number>();
+    this.#leaseEnds.set(brokerId, ends.set(brokerEpoch, Math.max(endMs, this.leaseEndMs(brokerId, brokerEpoch))));
   }
 
   /** Returns the end of the lease in true time; minus infinity if no heartbeat of this registration was answered. */
   leaseEndMs(brokerId: NodeId, brokerEpoch: BrokerEpoch): number {
-    return this.#leaseEnds.get(`${brokerId} ${brokerEpoch}`) ?? Number.NEGATIVE_INFINITY;
+    return this.#leaseEnds.get(brokerId)?.get(brokerEpoch) ?? Number.NEGATIVE_INFINITY;
   }
 
   /** Records a term that the replica has sent. */

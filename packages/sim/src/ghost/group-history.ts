@@ -63,13 +63,12 @@ export class GroupHistory {
   }
 }
 
-/** Returns an iterator factory that gives each event once over repeated calls. */
+/** Returns a function that gives each event once over repeated calls. */
 export function groupEvents(): (history: GroupHistory) => Iterable<readonly [index: number, event: GroupEvent]> {
   let next = 0;
-  return function* ({ events }) {
-    for (; next < events.length; next++) {
-      const event = events[next];
-      if (event !== undefined) yield [next, event];
-    }
+  return ({ events }) => {
+    const first = next;
+    next = events.length;
+    return first === next ? [] : events.slice(first).map((event, index) => [first + index, event] as const);
   };
 }

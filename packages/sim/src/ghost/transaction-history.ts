@@ -76,13 +76,12 @@ export class TransactionHistory {
   readonly replicatedEnds: Map<string, Offset> = new Map();
 }
 
-/** Returns an iterator factory that gives each event once over repeated calls. */
+/** Returns a function that gives each event once over repeated calls. */
 export function transactionEvents(): (history: TransactionHistory) => Iterable<TransactionEvent> {
   let next = 0;
-  return function* ({ events }) {
-    for (; next < events.length; next++) {
-      const event = events[next];
-      if (event !== undefined) yield event;
-    }
+  return ({ events }) => {
+    const first = next;
+    next = events.length;
+    return first === next ? [] : events.slice(first);
   };
 }

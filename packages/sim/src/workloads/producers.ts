@@ -1,7 +1,9 @@
 import type { Ports } from '@moldau/base';
 import { topicPartitionKey } from '@moldau/base';
 import { type Client, type ClientErrorCode, string } from '@moldau/client';
+import { topicByName } from '@moldau/metadata';
 import type { SimRandom } from '@moldau/sim-host';
+import { newestImage } from '../checkers/partition-state.ts';
 import { recordValue } from '../history/history.ts';
 import type { Machine } from '../world/machine.ts';
 import { clientMachine, expectMoldauError } from './client-machine.ts';
@@ -50,7 +52,9 @@ export class ProducerWorkload {
   readonly #random: SimRandom;
   /** The first producer always counts in the history check. */
   readonly #isFirst: boolean;
-  #pending = 0;
+  readonly #isKafka: boolean;
+  /** Number of records of the current life without an outcome, by topic. */
+  readonly #pending = new Map<string, number>();
 
   constructor(context: WorkloadContext, number: number) {
     const { world } = context;
@@ -58,23 +62,42 @@ export class ProducerWorkload {
     this.#name = `p${number}`;
     this.#isFirst = number === 0;
     this.#random = world.random.fork(`workload ${this.#name}`);
-    this.machine =
-      number < world.options.kafkaProducers
-        ? kafkaMachine(world, this.#name, (open, ports, life) => {
-            const fail = (error: unknown): void => failUnlessPlanted(world, error);
-            this.#run(ports, life, (name) => {
-              const sender = new KafkaProducer(open(), DELIVERY_TIMEOUT_MS, fail);
-              return { name, sender, isPromising: true, sequences: new Map() };
-            });
-          })
-        : clientMachine(world, this.#name, (client, ports, life) => {
-            this.#run(ports, life, (name) => this.#openSession(client, name));
+    this.#isKafka = number < world.options.kafkaProducers;
+    this.machine = this.#isKafka
+      ? kafkaMachine(world, this.#name, (open, ports, life) => {
+          const fail = (error: unknown): void => failUnlessPlanted(world, error);
+          this.#run(ports, life, (name) => {
+            const sender = new KafkaProducer(open(), DELIVERY_TIMEOUT_MS, fail);
+            return { name, sender, isPromising: true, sequences: new Map() };
           });
+        })
+      : clientMachine(world, this.#name, (client, ports, life) => {
+          this.#run(ports, life, (name) => this.#openSession(client, name));
+        });
   }
 
-  /** Number of records of the current life without an outcome. */
+  /** Number of records without an outcome that may still be written. */
   get pending(): number {
-    return this.machine.running ? this.#pending : 0;
+    const image = newestImage(this.#context.world.watch.observation);
+    return this.#count((topic) => image === undefined || topicByName(image, topic) !== undefined);
+  }
+
+  /**
+   * Number of records for which the production client owes an outcome, also for deleted topics. The simulation's own Kafka
+   * producer only lets those expire, which tests nothing.
+   */
+  get owed(): number {
+    return this.#isKafka ? 0 : this.#count(() => true);
+  }
+
+  #count(isCounted: (topic: string) => boolean): number {
+    let sum = 0;
+    for (const [topic, count] of this.#pending) if (count > 0 && isCounted(topic)) sum += count;
+    return this.machine.running ? sum : 0;
+  }
+
+  #addPending(topic: string, count: number): void {
+    this.#pending.set(topic, (this.#pending.get(topic) ?? 0) + count);
   }
 
   #openSession(client: Client, name: string): Session {
@@ -93,7 +116,7 @@ export class ProducerWorkload {
   }
 
   #run(ports: Ports, life: number, open: (name: string) => Session): void {
-    this.#pending = 0;
+    this.#pending.clear();
     let count = 0;
     let session = open(`${this.#name}.${life}.${count}`);
     const { recordsPerSecond } = this.#context.world.options;
@@ -102,7 +125,7 @@ export class ProducerWorkload {
       const delayMs = this.#random.between(0, isPause ? PAUSE_MS_MAX : 2_000 / recordsPerSecond);
       ports.timers.after(delayMs, () => {
         if (session.sender.isRetired) session = open(`${this.#name}.${life}.${++count}`);
-        if (this.#context.loading && this.#pending < PENDING_MAX) this.#send(session);
+        if (this.#context.loading && this.#count(() => true) < PENDING_MAX) this.#send(session);
         next();
       });
     };
@@ -122,7 +145,7 @@ export class ProducerWorkload {
     sequences.set(key, sequence + 1);
     const isTombstone = isCompacted && this.#random.chance(TOMBSTONE_SHARE);
     const settle = history.sent({ key, sequence }, topic, partition, isTombstone);
-    this.#pending++;
+    this.#addPending(topic, 1);
     const padding = 'x'.repeat(Math.floor(this.#random.between(0, VALUE_PADDING_BYTES_MAX)));
     const text = recordValue({ key, sequence });
     const record = isCompacted
@@ -130,7 +153,7 @@ export class ProducerWorkload {
       : { key: padding, value: text };
     const answered = sender.send(topic, { ...record, partition }).then(
       ({ offset }) => {
-        this.#pending--;
+        this.#addPending(topic, -1);
         if (!isPromising) return;
         world.coverage.acknowledgedRecords++;
         // The broker no longer knows the offset of a batch that was sent again late.
@@ -140,7 +163,7 @@ export class ProducerWorkload {
         world.ghost.witness('acknowledged', place, { offset: Number(offset), value: record.value ?? '' });
       },
       (error: unknown) => {
-        this.#pending--;
+        this.#addPending(topic, -1);
         const { code } = expectMoldauError(world, error, LASTING.includes(topic) ? SEND_CODES : SEND_CODES_PASSING);
         if (isPromising && REFUSALS.includes(code)) settle({ kind: 'refused' });
       },

@@ -1,15 +1,25 @@
-import { NO_LEADER } from '@moldau/base';
+import { NO_LEADER, type Offset } from '@moldau/base';
 import { isReassigning } from '@moldau/metadata';
 import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
 import type { Observation } from '../observation.ts';
 import { CONTROLLER_IDS } from './names.ts';
 import type { World } from './world.ts';
 
-/** Returns whether all replicas end at the leader's high watermark. */
-function isReplicated({ brokers }: Observation, key: string): boolean {
-  const replicas = brokers.flatMap((broker) => broker.replicas.filter((replica) => replica.key === key));
-  const end = replicas.find(({ role }) => role === 'leader')?.highWatermark;
-  return replicas.every(({ endOffset }) => endOffset === end);
+const lagging = new WeakMap<Observation, ReadonlySet<string>>();
+
+/** Returns the partitions with a replica that does not end at the leader's high watermark. */
+function unreplicated(observation: Observation): ReadonlySet<string> {
+  const known = lagging.get(observation);
+  if (known !== undefined) return known;
+  const ends = new Map<string, Offset>();
+  for (const { replicas } of observation.brokers)
+    for (const { key, role, highWatermark } of replicas)
+      if (role === 'leader' && !ends.has(key)) ends.set(key, highWatermark);
+  const found = new Set<string>();
+  for (const { replicas } of observation.brokers)
+    for (const { key, endOffset } of replicas) if (endOffset !== ends.get(key)) found.add(key);
+  lagging.set(observation, found);
+  return found;
 }
 
 /** Returns what the healed cluster still lacks; empty if it is whole. */
@@ -36,15 +46,15 @@ export function complaints(world: World): string[] {
     else if (view.image.offset < leader.commitIndex) found.push(`broker ${brokerId} is at ${view.image.offset}`);
   }
   for (const { key, topicId, state } of partitionsOf(image)) {
-    const name = `${image.topics.get(topicId)?.name}/${state.partition}`;
+    const name = (): string => `${image.topics.get(topicId)?.name}/${state.partition}`;
     if (world.ghost.unsettled.get(key)?.exempt === undefined && world.ghost.unsettled.has(key))
-      found.push(`${name} has not started its epoch after an unclean election`);
+      found.push(`${name()} has not started its epoch after an unclean election`);
     if (world.ghost.promised(key) === undefined) continue;
-    if (state.leader === NO_LEADER) found.push(`${name} has no leader, isr ${state.isr} elr ${state.elr}`);
+    if (state.leader === NO_LEADER) found.push(`${name()} has no leader, isr ${state.isr} elr ${state.elr}`);
     else if (isReassigning(state))
-      found.push(`${name} is being reassigned, adding ${state.addingReplicas}, isr ${state.isr}`);
-    else if (state.isr.length < state.replicas.length) found.push(`${name} has isr ${state.isr} elr ${state.elr}`);
-    else if (!isReplicated(observation, key)) found.push(`${name} has records that are not replicated yet`);
+      found.push(`${name()} is being reassigned, adding ${state.addingReplicas}, isr ${state.isr}`);
+    else if (state.isr.length < state.replicas.length) found.push(`${name()} has isr ${state.isr} elr ${state.elr}`);
+    else if (unreplicated(observation).has(key)) found.push(`${name()} has records that are not replicated yet`);
   }
   return found;
 }

@@ -107,6 +107,7 @@ export function image(
 export function replica(brokerId: number, options: Partial<ReplicaView> = {}): ReplicaView {
   return {
     brokerId,
+    life: 1,
     topicId: 'T',
     partition: 0,
     key: KEY,

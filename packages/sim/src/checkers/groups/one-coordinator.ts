@@ -1,4 +1,4 @@
-import type { NodeId } from '@moldau/base';
+import type { LeaderEpoch, NodeId } from '@moldau/base';
 import { complain, type Invariant } from '../checker.ts';
 import { replicaOf } from '../partition-state.ts';
 
@@ -12,22 +12,23 @@ export const oneCoordinator: Invariant = {
     'A broker coordinates groups only while it is the serving leader of their partition, in the epoch in which it loaded the partition. No two brokers do so in one epoch.',
   create() {
     const check = complain(oneCoordinator.name);
-    /** Maps `partition epoch` to the broker that answered in it. */
-    const answered = new Map<string, NodeId>();
+    /** Maps each partition and epoch to the broker that answered in it. */
+    const answered = new Map<string, Map<LeaderEpoch, NodeId>>();
     return ({ brokers }) => {
       for (const broker of brokers) {
         for (const { key, leaderEpoch, answers } of broker.coordinators) {
           if (!answers) continue;
           const { brokerId } = broker;
-          const what = `broker ${brokerId} answers for the groups of ${key} in epoch ${leaderEpoch}`;
+          const what = (): string => `broker ${brokerId} answers for the groups of ${key} in epoch ${leaderEpoch}`;
           const replica = replicaOf(broker, key);
           check(
             replica?.role === 'leader' && replica.serving && replica.leaderEpoch === leaderEpoch,
-            () => `${what}, but is ${replica?.role} in epoch ${replica?.leaderEpoch}`,
+            () => `${what()}, but is ${replica?.role} in epoch ${replica?.leaderEpoch}`,
           );
-          const other = answered.get(`${key} ${leaderEpoch}`);
-          check(other === undefined || other === brokerId, () => `${what}, as broker ${other} did`);
-          answered.set(`${key} ${leaderEpoch}`, brokerId);
+          const byEpoch = answered.get(key) ?? new Map<LeaderEpoch, NodeId>();
+          const other = byEpoch.get(leaderEpoch);
+          check(other === undefined || other === brokerId, () => `${what()}, as broker ${other} did`);
+          answered.set(key, byEpoch.set(leaderEpoch, brokerId));
         }
       }
     };

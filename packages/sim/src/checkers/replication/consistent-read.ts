@@ -1,4 +1,4 @@
-import { isChanged } from '../../observation.ts';
+import { changedGhosts } from '../changes.ts';
 import { complain, type Invariant } from '../checker.ts';
 
 export const consistentRead: Invariant = {
@@ -7,8 +7,7 @@ export const consistentRead: Invariant = {
   create() {
     const check = complain(consistentRead.name);
     return (observation) => {
-      for (const [key, partition] of observation.ghost.partitions) {
-        if (!isChanged(observation, key)) continue;
+      for (const { key, partition } of changedGhosts(observation)) {
         check(partition.conflicts.length === 0, () => `${key}: ${partition.conflicts.join('; ')}`);
       }
     };

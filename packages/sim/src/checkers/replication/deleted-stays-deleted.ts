@@ -1,7 +1,6 @@
 import type { Offset } from '@moldau/base';
-import { isChanged } from '../../observation.ts';
+import { changedPartitions } from '../changes.ts';
 import { complain, type Invariant } from '../checker.ts';
-import { newestImage, partitionsOf, registeredBrokers, replicaOf } from '../partition-state.ts';
 
 /**
  * A replica whose broker was fenced when the request was answered may still hold the deleted records, and may be
@@ -17,17 +16,13 @@ export const deletedStaysDeleted: Invariant = {
     /** Maps `broker topicId:partition` to the highest confirmed start offset that the replica's log has reached. */
     const gone = new Map<string, Offset>();
     return (observation) => {
-      const image = newestImage(observation);
-      if (image === undefined) return;
-      const registered = registeredBrokers(observation, image);
-      for (const { key, state } of partitionsOf(image)) {
+      for (const { key, state, registered } of changedPartitions(observation)) {
         const deletedStart = observation.ghost.partition(key)?.deletedStart ?? 0;
-        if (deletedStart === 0 || !isChanged(observation, key)) continue;
+        if (deletedStart === 0) continue;
         const isNews = answered.get(key) !== deletedStart;
         answered.set(key, deletedStart);
-        for (const broker of registered) {
-          const replica = state.isr.includes(broker.brokerId) ? replicaOf(broker, key) : undefined;
-          if (replica === undefined) continue;
+        for (const { broker, replica } of registered) {
+          if (!state.isr.includes(broker.brokerId)) continue;
           const name = `${broker.brokerId} ${key}`;
           const what = `broker ${broker.brokerId}, in the ISR of ${key}, starts at ${replica.startOffset}`;
           check(

@@ -23,12 +23,17 @@ export const deposedLeaderIsSilent: Invariant = {
       for (const broker of observation.brokers) {
         for (const replica of broker.replicas) {
           if (replica.role !== 'leader' || !replica.serving) continue;
-          const what = `broker ${broker.brokerId} still serves ${replica.key} in epoch ${replica.leaderEpoch}`;
-          check(replica.isNamed, () => `${what} although it knows that it is fenced or deposed`);
-          check(!broker.leaseOver || !replica.isrStreamDown, () => `${what} without a lease and without its followers`);
+          const what = (): string =>
+            `broker ${broker.brokerId} still serves ${replica.key} in epoch ${replica.leaderEpoch}`;
+          check(replica.isNamed, () => `${what()} although it knows that it is fenced or deposed`);
+          check(
+            !broker.leaseOver || !replica.isrStreamDown,
+            () => `${what()} without a lease and without its followers`,
+          );
         }
       }
       for (const node of observation.quorum) {
+        if (node.role !== 'leader') continue;
         const reign = `${node.nodeId} ${node.life} ${node.term}`;
         const { majoritySilentMs } = node;
         if (majoritySilentMs <= SILENCE_MS_MAX) {

@@ -1,6 +1,5 @@
-import { isChanged } from '../../observation.ts';
+import { changedPartitions } from '../changes.ts';
 import { complain, type Invariant } from '../checker.ts';
-import { newestImage, partitionsOf, registeredBrokers, replicaOf } from '../partition-state.ts';
 import { WitnessTracker } from './witness-tracker.ts';
 
 /** LeaderCandidateCompleteness of Vanlightly's TLA+ specification of Kafka's replication. */
@@ -12,19 +11,13 @@ export const leaderCandidateCompleteness: Invariant = {
     const check = complain(leaderCandidateCompleteness.name);
     const tracker = new WitnessTracker();
     return (observation) => {
-      const image = newestImage(observation);
-      if (image === undefined) return;
-      const registered = registeredBrokers(observation, image);
-      for (const { key, state } of partitionsOf(image)) {
-        if (!isChanged(observation, key)) continue;
+      for (const { key, state, registered } of changedPartitions(observation)) {
         const ghost = observation.ghost.partition(key);
         if (ghost === undefined) continue;
-        for (const broker of registered) {
-          const eligible = state.isr.includes(broker.brokerId) || state.elr.includes(broker.brokerId);
-          const replica = eligible ? replicaOf(broker, key) : undefined;
-          if (replica === undefined) continue;
+        for (const { broker, replica } of registered) {
+          if (!state.isr.includes(broker.brokerId) && !state.elr.includes(broker.brokerId)) continue;
           const log = observation.ghost.log(broker.brokerId, key);
-          const lacking = tracker.lacking(`${broker.brokerId} ${key}`, log, ghost, observation.nowMs);
+          const lacking = tracker.lacking(log, ghost, observation.nowMs);
           check(
             lacking === undefined,
             () => `broker ${broker.brokerId} may lead ${key} (isr ${state.isr} elr ${state.elr}) but ${lacking}`,

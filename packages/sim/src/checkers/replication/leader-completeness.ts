@@ -1,5 +1,5 @@
+import { currentLeaders } from '../changes.ts';
 import { complain, type Invariant } from '../checker.ts';
-import { currentLeaders } from '../partition-state.ts';
 import { WitnessTracker } from './witness-tracker.ts';
 
 export const partitionLeaderCompleteness: Invariant = {
@@ -12,7 +12,7 @@ export const partitionLeaderCompleteness: Invariant = {
       for (const { key, broker, state, ghost } of currentLeaders(observation)) {
         if (ghost === undefined) continue;
         const log = observation.ghost.log(broker.brokerId, key);
-        const lacking = tracker.lacking(`${broker.brokerId} ${key}`, log, ghost, observation.nowMs);
+        const lacking = tracker.lacking(log, ghost, observation.nowMs);
         check(
           lacking === undefined,
           () => `leader ${broker.brokerId} of ${key} in epoch ${state.leaderEpoch} ${lacking}`,

@@ -1,4 +1,4 @@
-import { isChanged } from '../../observation.ts';
+import { changedGhosts } from '../changes.ts';
 import { complain, type Invariant } from '../checker.ts';
 
 /**
@@ -15,9 +15,9 @@ export const nothingAcknowledgedIsLost: Invariant = {
     const looked = new Map<string, { readonly rewrites: number; readonly count: number }>();
     return (observation) => {
       const { ghost } = observation;
-      for (const [key, partition] of ghost.partitions) {
-        if (partition.exempt !== undefined || !isChanged(observation, key)) continue;
-        const logs = Array.from(ghost.logsOf(key), ([, log]) => log);
+      for (const { key, partition } of changedGhosts(observation)) {
+        if (partition.exempt !== undefined) continue;
+        const logs = ghost.logsOf(key).map(([, log]) => log);
         const rewrites = logs.reduce((sum, log) => sum + log.rewrites, 0);
         const { witnessed, legalStart } = partition;
         const before = looked.get(key);

@@ -1,4 +1,4 @@
-import { isChanged } from '../../observation.ts';
+import { changedGhosts } from '../changes.ts';
 import { complain, type Invariant } from '../checker.ts';
 
 /**
@@ -15,8 +15,8 @@ export const nothingSafeIsCut: Invariant = {
       const { ghost } = observation;
       check(ghost.truncationsBelowHighWatermark.length === 0, () => ghost.truncationsBelowHighWatermark.join('; '));
       check(ghost.unfoundedDeletions.length === 0, () => ghost.unfoundedDeletions.join('; '));
-      for (const [key, { legalStart }] of ghost.partitions) {
-        if (!isChanged(observation, key)) continue;
+      for (const { key, partition } of changedGhosts(observation)) {
+        const { legalStart } = partition;
         for (const [brokerId, { startOffset }] of ghost.logsOf(key)) {
           check(
             startOffset <= legalStart,

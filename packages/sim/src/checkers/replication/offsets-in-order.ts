@@ -1,11 +1,13 @@
 import type { Offset } from '@moldau/base';
 import type { ReplicaLog } from '../../ghost/replica-log.ts';
-import { isChanged, type ReplicaView } from '../../observation.ts';
+import type { ReplicaView } from '../../observation.ts';
+import { changedReplicas } from '../changes.ts';
 import { complain, type Invariant } from '../checker.ts';
 
 interface Looked {
   readonly rewrites: number;
-  readonly history: string;
+  readonly life: number;
+  readonly epochs: ReplicaView['epochs'];
   readonly end: Offset;
 }
 
@@ -16,38 +18,37 @@ export const offsetsInOrder: Invariant = {
     'Log start <= high watermark <= log end, flushed end <= log end, offsets have no gaps except in compacted topics, and the epoch history ascends and agrees with the epoch of each record.',
   create() {
     const check = complain(offsetsInOrder.name);
-    const looked = new Map<string, Looked>();
+    const looked = new Map<ReplicaLog, Looked>();
     return (observation) => {
-      const { brokers, ghost } = observation;
-      for (const broker of brokers) {
-        for (const replica of broker.replicas) {
-          if (!isChanged(observation, replica.key)) continue;
-          const { startOffset, highWatermark, flushedEnd, endOffset } = replica;
-          const place = `broker ${broker.brokerId} ${replica.key}`;
-          check(
-            startOffset <= highWatermark && highWatermark <= endOffset && flushedEnd <= endOffset,
-            () =>
-              `${place}: start ${startOffset} high watermark ${highWatermark} flushed ${flushedEnd} end ${endOffset}`,
-          );
-          const log = ghost.log(broker.brokerId, replica.key);
-          check(
-            log.endOffset === endOffset,
-            () => `${place}: the log ends at ${endOffset}, but records up to ${log.endOffset} were appended`,
-          );
-          check(
-            log.recordCount === log.endOffset - log.startOffset ||
-              ghost.partition(replica.key)?.compaction !== undefined,
-            () => `${place}: ${log.recordCount} records in [${log.startOffset}, ${log.endOffset})`,
-          );
-          const name = `${broker.brokerId} ${broker.life} ${replica.key}`;
-          const history = replica.epochs.map(({ epoch, startOffset: start }) => `${epoch}@${start}`).join();
-          const before = looked.get(name);
-          if (before?.rewrites === log.rewrites && before.history === history && before.end === endOffset) continue;
-          const isGrown = before?.rewrites === log.rewrites && before.history === history;
-          const fault = historyFault(replica, log, isGrown ? before.end : 0);
-          check(fault === undefined, () => `${place}: ${fault}`);
-          looked.set(name, { rewrites: log.rewrites, history, end: endOffset });
-        }
+      const { ghost } = observation;
+      for (const replica of changedReplicas(observation)) {
+        const { startOffset, highWatermark, flushedEnd, endOffset } = replica;
+        const place = (): string => `broker ${replica.brokerId} ${replica.key}`;
+        check(
+          startOffset <= highWatermark && highWatermark <= endOffset && flushedEnd <= endOffset,
+          () =>
+            `${place()}: start ${startOffset} high watermark ${highWatermark} flushed ${flushedEnd} end ${endOffset}`,
+        );
+        const log = ghost.log(replica.brokerId, replica.key);
+        check(
+          log.endOffset === endOffset,
+          () => `${place()}: the log ends at ${endOffset}, but records up to ${log.endOffset} were appended`,
+        );
+        check(
+          log.recordCount === log.endOffset - log.startOffset || ghost.partition(replica.key)?.compaction !== undefined,
+          () => `${place()}: ${log.recordCount} records in [${log.startOffset}, ${log.endOffset})`,
+        );
+        const before = looked.get(log);
+        const isGrown =
+          before?.life === replica.life &&
+          before.rewrites === log.rewrites &&
+          sameEpochs(before.epochs, replica.epochs);
+        if (isGrown && before.end === endOffset) continue;
+        const fault = historyFault(replica, log, isGrown ? before.end : 0);
+        check(fault === undefined, () => `${place()}: ${fault}`);
+        // The log changes its history in place.
+        const epochs = isGrown ? before.epochs : replica.epochs.map((entry) => ({ ...entry }));
+        looked.set(log, { life: replica.life, rewrites: log.rewrites, epochs, end: endOffset });
       }
     };
   },
@@ -70,4 +71,13 @@ function historyFault({ epochs, endOffset }: ReplicaView, log: ReplicaLog, from:
       return `offset ${offset} has epoch ${record.epoch}, the history says ${epoch}`;
   }
   return undefined;
+}
+
+function sameEpochs(left: ReplicaView['epochs'], right: ReplicaView['epochs']): boolean {
+  return (
+    left.length === right.length &&
+    left.every(
+      ({ epoch, startOffset }, index) => right[index]?.epoch === epoch && right[index].startOffset === startOffset,
+    )
+  );
 }

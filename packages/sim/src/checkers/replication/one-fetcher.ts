@@ -1,4 +1,4 @@
-import { isChanged } from '../../observation.ts';
+import { changedReplicas } from '../changes.ts';
 import { complain, type Invariant } from '../checker.ts';
 
 /** A replica that catches up opens its new subscription only after the old one is closed. */
@@ -8,16 +8,13 @@ export const oneFetcher: Invariant = {
   create() {
     const check = complain(oneFetcher.name);
     return (observation) => {
-      for (const broker of observation.brokers) {
-        for (const replica of broker.replicas) {
-          if (!isChanged(observation, replica.key)) continue;
-          const most = replica.role === 'follower' ? 1 : 0;
-          check(
-            replica.fetcherCount <= most,
-            () =>
-              `broker ${broker.brokerId}, ${replica.role} of ${replica.key}, has ${replica.fetcherCount} subscriptions`,
-          );
-        }
+      for (const replica of changedReplicas(observation)) {
+        const most = replica.role === 'follower' ? 1 : 0;
+        check(
+          replica.fetcherCount <= most,
+          () =>
+            `broker ${replica.brokerId}, ${replica.role} of ${replica.key}, has ${replica.fetcherCount} subscriptions`,
+        );
       }
     };
   },

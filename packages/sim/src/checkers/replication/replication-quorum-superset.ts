@@ -1,5 +1,5 @@
+import { currentLeaders } from '../changes.ts';
 import { complain, type Invariant } from '../checker.ts';
-import { currentLeaders } from '../partition-state.ts';
 
 /** ReplicationQuorumSuperset of Vanlightly's specification. */
 export const replicationQuorumSuperset: Invariant = {

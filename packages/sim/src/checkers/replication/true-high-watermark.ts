@@ -1,5 +1,6 @@
+import type { ReplicaView } from '../../observation.ts';
+import { currentLeaders } from '../changes.ts';
 import { complain, type Invariant } from '../checker.ts';
-import { currentLeaders } from '../partition-state.ts';
 
 /**
  * A new leader's high watermark may be too low until it reaches the start of its epoch. Until then the leader answers
@@ -11,24 +12,28 @@ export const trueHighWatermark: Invariant = {
     'The established high watermark of a leader covers every acknowledged record and never decreases. Before a leader has established it, the leader reports no end offset to clients.',
   create() {
     const check = complain(trueHighWatermark.name);
-    const last = new Map<string, number>();
+    /** The last view of each partition's leader. Current leaders never return to an earlier reign. */
+    const last = new Map<string, ReplicaView>();
     return (observation) => {
       const { shortEnds } = observation.ghost;
       check(shortEnds.length === 0, () => shortEnds.join('; '));
-      for (const { key, broker, replica, ghost } of currentLeaders(observation)) {
-        const reign = `${key} ${broker.brokerId} ${broker.life} ${replica.leaderEpoch}`;
-        const before = last.get(reign) ?? 0;
+      for (const { key, replica, ghost } of currentLeaders(observation)) {
+        const { brokerId, life, leaderEpoch } = replica;
+        const reign = (): string => `${key} ${brokerId} ${life} ${leaderEpoch}`;
+        const seen = last.get(key);
+        const isSame = seen?.brokerId === brokerId && seen.life === life && seen.leaderEpoch === leaderEpoch;
+        const before = isSame ? seen.highWatermark : 0;
         check(
           replica.highWatermark >= before,
-          () => `${reign}: high watermark from ${before} back to ${replica.highWatermark}`,
+          () => `${reign()}: high watermark from ${before} back to ${replica.highWatermark}`,
         );
-        last.set(reign, replica.highWatermark);
+        last.set(key, replica);
         const epochStart = replica.epochs.findLast(({ epoch }) => epoch === replica.leaderEpoch)?.startOffset;
         if (ghost === undefined || epochStart === undefined || replica.highWatermark < epochStart) continue;
         check(
           replica.highWatermark >= ghost.trueHighWatermark,
           () =>
-            `${reign}: high watermark ${replica.highWatermark}, but records up to ${ghost.trueHighWatermark} are acknowledged`,
+            `${reign()}: high watermark ${replica.highWatermark}, but records up to ${ghost.trueHighWatermark} are acknowledged`,
         );
       }
     };

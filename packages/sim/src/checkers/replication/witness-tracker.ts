@@ -6,14 +6,14 @@ import type { ReplicaLog } from '../../ghost/replica-log.ts';
  * new.
  */
 export class WitnessTracker {
-  readonly #looked = new Map<string, { rewrites: number; count: number }>();
+  readonly #looked = new Map<ReplicaLog, { rewrites: number; count: number }>();
 
   /**
    * Describes the first witnessed offset whose record is missing from the log or differs; undefined if there is none.
    * Records that compaction may remove can be missing.
    */
-  lacking(name: string, log: ReplicaLog, ghost: PartitionGhost, nowMs: number): string | undefined {
-    const looked = this.#looked.get(name);
+  lacking(log: ReplicaLog, ghost: PartitionGhost, nowMs: number): string | undefined {
+    const looked = this.#looked.get(log);
     const from = looked?.rewrites === log.rewrites ? looked.count : 0;
     for (let at = from; at < ghost.witnessed.length; at++) {
       const offset = ghost.witnessed[at] ?? 0;
@@ -22,7 +22,7 @@ export class WitnessTracker {
       if (found === ghost.valueAt(offset) || (found === undefined && ghost.mayLack(offset, nowMs))) continue;
       return `has ${found} at ${offset}, ${ghost.valueAt(offset)} was witnessed there; its log is [${log.startOffset}, ${log.endOffset})`;
     }
-    this.#looked.set(name, { rewrites: log.rewrites, count: ghost.witnessed.length });
+    this.#looked.set(log, { rewrites: log.rewrites, count: ghost.witnessed.length });
     return undefined;
   }
 }

@@ -1,6 +1,6 @@
 import type { Offset } from '@moldau/base';
 import { transactionEvents } from '../../ghost/transaction-history.ts';
-import { isChanged } from '../../observation.ts';
+import { changedReplicas } from '../changes.ts';
 import { complain, type Invariant } from '../checker.ts';
 import { PartitionTransactions } from './partition-transactions.ts';
 
@@ -14,14 +14,12 @@ export const lastStableOffset: Invariant = {
     const partitions = new PartitionTransactions();
     return (observation) => {
       for (const event of events(observation.ghost.transactions)) partitions.note(event);
-      for (const { brokerId, replicas } of observation.brokers) {
-        for (const { key, role, highWatermark, lastStableOffset: stable } of replicas) {
-          if (role === 'offline' || !isChanged(observation, key)) continue;
-          const isOpen = (end: Offset | undefined): boolean => end === undefined || end > highWatermark;
-          const open = partitions.of(key).find(({ marker }) => isOpen(marker?.endOffset));
-          const limit = Math.min(highWatermark, open?.firstOffset ?? highWatermark);
-          check(stable <= limit, () => `broker ${brokerId}: ${key} is stable up to ${stable}, at most ${limit} is`);
-        }
+      for (const { brokerId, key, role, highWatermark, lastStableOffset: stable } of changedReplicas(observation)) {
+        if (role === 'offline') continue;
+        const isOpen = (end: Offset | undefined): boolean => end === undefined || end > highWatermark;
+        const open = partitions.of(key).find(({ marker }) => isOpen(marker?.endOffset));
+        const limit = Math.min(highWatermark, open?.firstOffset ?? highWatermark);
+        check(stable <= limit, () => `broker ${brokerId}: ${key} is stable up to ${stable}, at most ${limit} is`);
       }
     };
   },

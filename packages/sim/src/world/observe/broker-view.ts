@@ -1,7 +1,8 @@
-import { type NodeId, topicPartitionKey } from '@moldau/base';
+import type { NodeId } from '@moldau/base';
 import type { Broker, PartitionInspection } from '@moldau/broker';
 import { partitionOf, topicByName } from '@moldau/metadata';
 import type { Ghost } from '../../ghost/ghost.ts';
+import { partitionKey } from '../../ghost/partition-key.ts';
 import type { BrokerView, CoordinatorView, ReplicaView } from '../../observation.ts';
 import { OFFSETS_TOPIC } from './topic-ghosts.ts';
 
@@ -23,24 +24,25 @@ export function brokerView(
   const isUnfenced = registered?.brokerEpoch === brokerEpoch && !registered.fenced;
   const leaseOver = nowMs > ghost.leaseEndMs(brokerId, brokerEpoch) + ROUNDING_MS;
   const replicas = partitions.map((each) => {
-    const state = partitionOf(image, each.topicId, each.partition);
+    const state = each.role === 'leader' ? partitionOf(image, each.topicId, each.partition) : undefined;
     const isNamed = isUnfenced && state?.leader === brokerId && state.leaderEpoch === each.leaderEpoch;
-    return replicaView(brokerId, each, isNamed);
+    return replicaView(brokerId, life, each, isNamed);
   });
   const offsetsTopicId = topicByName(image, OFFSETS_TOPIC)?.topicId ?? '';
-  const coordinators = broker.groups.inspectAll().map((each) => {
-    return { ...each, key: topicPartitionKey(offsetsTopicId, each.partition) };
+  const coordinators = broker.groups.inspectAll().map(({ partition, leaderEpoch, answers }) => {
+    return { partition, leaderEpoch, answers, key: partitionKey(offsetsTopicId, partition) };
   });
   return { brokerId, life, brokerEpoch, image, leaseOver, replicas, coordinators };
 }
 
-function replicaView(brokerId: NodeId, partition: PartitionInspection, isNamed: boolean): ReplicaView {
+function replicaView(brokerId: NodeId, life: number, partition: PartitionInspection, isNamed: boolean): ReplicaView {
   // Runs a million times per seed. Copying field by field is several times faster than object spread.
   return {
     brokerId,
+    life,
     topicId: partition.topicId,
     partition: partition.partition,
-    key: topicPartitionKey(partition.topicId, partition.partition),
+    key: partitionKey(partition.topicId, partition.partition),
     role: partition.role === 'idle' ? 'offline' : partition.role,
     leaderEpoch: partition.leaderEpoch,
     serving: partition.serves,
@@ -60,7 +62,7 @@ function replicaView(brokerId: NodeId, partition: PartitionInspection, isNamed: 
 }
 
 /** Returns the partitions whose replicas changed; undefined if the broker itself changed. */
-export function changedReplicas(before: BrokerView | undefined, after: BrokerView | undefined): string[] | undefined {
+export function changedKeys(before: BrokerView | undefined, after: BrokerView | undefined): string[] | undefined {
   if (before === undefined && after === undefined) return [];
   if (before === undefined || after === undefined) return undefined;
   if (before.life !== after.life || before.brokerEpoch !== after.brokerEpoch || before.image !== after.image)
@@ -68,8 +70,9 @@ export function changedReplicas(before: BrokerView | undefined, after: BrokerVie
   if (before.replicas.length !== after.replicas.length) return undefined;
   if (!sameCoordinators(before.coordinators, after.coordinators)) return undefined;
   const changed: string[] = [];
-  for (const [index, replica] of after.replicas.entries()) {
-    const earlier = before.replicas[index];
+  let index = 0;
+  for (const replica of after.replicas) {
+    const earlier = before.replicas[index++];
     if (earlier?.key !== replica.key) return undefined;
     if (!sameReplica(earlier, replica)) changed.push(replica.key);
   }
@@ -107,5 +110,6 @@ function sameReplica(left: ReplicaView, right: ReplicaView): boolean {
 }
 
 function sameMembers(left: readonly NodeId[], right: readonly NodeId[]): boolean {
+  if (left === right) return true;
   return left.length === right.length && left.every((member, index) => member === right[index]);
 }

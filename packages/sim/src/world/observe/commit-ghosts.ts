@@ -1,23 +1,22 @@
-import { isChanged, type Observation } from '../../observation.ts';
+import { changedReplicas } from '../../checkers/changes.ts';
+import type { Observation } from '../../observation.ts';
 
 /**
  * Records everything below a leader's high watermark as known, since an acknowledgement or a fetch response may already
  * carry it. A wrong step then shows when it is made, and not only when a client happens to notice.
  */
 export function noteCommitted(observation: Observation): void {
-  const { ghost, brokers, nowMs } = observation;
-  for (const { brokerId, replicas } of brokers) {
-    for (const { role, key, highWatermark, leaderEpoch } of replicas) {
-      if (role !== 'leader' || !isChanged(observation, key)) continue;
-      const partition = ghost.partition(key);
-      if (partition === undefined || highWatermark <= partition.committedEnd) continue;
-      if (leaderEpoch < partition.uncleanEpoch) continue;
-      const log = ghost.log(brokerId, key);
-      for (let offset = Math.max(partition.committedEnd, log.startOffset); offset < highWatermark; offset++) {
-        const record = log.at(offset);
-        if (record !== undefined) partition.replicated(offset, record, nowMs);
-      }
-      partition.committedEnd = highWatermark;
+  const { ghost, nowMs } = observation;
+  for (const { brokerId, role, key, highWatermark, leaderEpoch } of changedReplicas(observation)) {
+    if (role !== 'leader') continue;
+    const partition = ghost.partition(key);
+    if (partition === undefined || highWatermark <= partition.committedEnd) continue;
+    if (leaderEpoch < partition.uncleanEpoch) continue;
+    const log = ghost.log(brokerId, key);
+    for (let offset = Math.max(partition.committedEnd, log.startOffset); offset < highWatermark; offset++) {
+      const record = log.at(offset);
+      if (record !== undefined) partition.replicated(offset, record, nowMs);
     }
+    partition.committedEnd = highWatermark;
   }
 }

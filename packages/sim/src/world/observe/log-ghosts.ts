@@ -2,12 +2,13 @@
  * Keeps the ghost's copy of each log: every change given to the log, and after a start the recovered log. The latter is
  * read from the simulated disk, without asking the broker.
  */
-import { type DirectoryId, MalformedBytesError, type NodeId, pureChecksum, topicPartitionKey } from '@moldau/base';
+import { type DirectoryId, MalformedBytesError, type NodeId, pureChecksum } from '@moldau/base';
 import type { BrokerInspection } from '@moldau/broker';
 import { type PartitionFrame, type PartitionLog, segmentName } from '@moldau/log';
 import { BATCH_HEADER_BYTES, type BatchHeader, isChecksumRight, parseBatchHeader } from '@moldau/records';
 import type { Coverage } from '../../coverage.ts';
 import type { Ghost } from '../../ghost/ghost.ts';
+import { partitionKey } from '../../ghost/partition-key.ts';
 import type { ReplicaCopies } from '../../ghost/replica-copies.ts';
 import type { ReplicaLog } from '../../ghost/replica-log.ts';
 import type { BrokerView } from '../../observation.ts';
@@ -49,7 +50,7 @@ export interface SeenLogObserver {
 
 export function logGhosts(world: LogSurroundings, brokerId: NodeId): SeenLogObserver {
   const copiesOf = ({ name }: SeenLog): ReplicaCopies =>
-    world.ghost.copies(brokerId, topicPartitionKey(name.topicId, name.partition));
+    world.ghost.copies(brokerId, partitionKey(name.topicId, name.partition));
   return {
     opened(data) {
       world.ghost.directoryOpened(brokerId, data.path, data.directoryId);
@@ -67,14 +68,14 @@ export function logGhosts(world: LogSurroundings, brokerId: NodeId): SeenLogObse
       }
     },
     changed(log, frame) {
-      const key = topicPartitionKey(log.name.topicId, log.name.partition);
+      const key = partitionKey(log.name.topicId, log.name.partition);
       world.ghost.touched.add(key);
       noteFaults(world, brokerId, log, frame);
       change(world, key, copiesOf(log), log.directory, frame);
       noteAppended(world.ghost, log, frame);
     },
     compacted(log) {
-      world.ghost.touched.add(topicPartitionKey(log.name.topicId, log.name.partition));
+      world.ghost.touched.add(partitionKey(log.name.topicId, log.name.partition));
       world.coverage.compactions++;
       compact(world, brokerId, log, copiesOf(log).at(log.directory));
     },
@@ -143,7 +144,7 @@ function change(
   switch (frame.kind) {
     case 'append':
       for (const { offset, record } of ghost.append(frame.batches))
-        world.ghost.partition(key)?.appended({ offset, ...record });
+        world.ghost.partition(key)?.appended({ offset, epoch: record.epoch, value: record.value });
       return;
     case 'truncate':
       world.coverage.truncations++;
@@ -178,7 +179,7 @@ function noteFaults(
   frame: PartitionFrame,
 ): void {
   const { ghost } = world;
-  const key = topicPartitionKey(name.topicId, name.partition);
+  const key = partitionKey(name.topicId, name.partition);
   if (frame.kind === 'truncate') {
     // A damaged replica may truncate anywhere, because it cannot be elected.
     if (damagedAt !== undefined) return;

@@ -2,9 +2,10 @@ import { topicPartitionKey, utf8Decode } from '@moldau/base';
 import { decodeTransactionRecord } from '@moldau/broker';
 import type { PartitionFrame, PartitionLog } from '@moldau/log';
 import { type BatchAt, batchEndOffset, markerIn, readBatchRecords, splitBatches } from '@moldau/records';
+import { changedReplicas } from '../../checkers/changes.ts';
 import type { Ghost } from '../../ghost/ghost.ts';
 import type { TransactionBatch, TransactionMarker, TransactionStep } from '../../ghost/transaction-history.ts';
-import { isChanged, type Observation } from '../../observation.ts';
+import type { Observation } from '../../observation.ts';
 
 export const TRANSACTIONS_TOPIC = '__transaction_state';
 /** The topic of the transactional producers. All its batches belong to transactions. */
@@ -26,20 +27,18 @@ export function noteAppended(ghost: Ghost, { name }: Pick<PartitionLog, 'name'>,
 
 /** Reports these batches in the order of their log as soon as they are replicated. */
 export function noteReplicated(observation: Observation): void {
-  const { ghost, brokers } = observation;
+  const { ghost } = observation;
   const topicIds = [TRANSACTIONS_TOPIC, LEDGER_TOPIC].map((name) => ghost.topicIds.get(name));
   if (topicIds.every((topicId) => topicId === undefined)) return;
   const { appended, replicatedEnds, events } = ghost.transactions;
-  for (const { brokerId, replicas } of brokers) {
-    for (const { role, key, topicId, highWatermark } of replicas) {
-      if (role !== 'leader' || !isChanged(observation, key) || !topicIds.includes(topicId)) continue;
-      let offset = replicatedEnds.get(key) ?? 0;
-      const log = ghost.log(brokerId, key);
-      for (; offset < highWatermark; offset++) {
-        events.push(...(appended.get(`${key} ${offset} ${log.at(offset)?.epoch}`) ?? []));
-      }
-      replicatedEnds.set(key, offset);
+  for (const { brokerId, role, key, topicId, highWatermark } of changedReplicas(observation)) {
+    if (role !== 'leader' || !topicIds.includes(topicId)) continue;
+    let offset = replicatedEnds.get(key) ?? 0;
+    const log = ghost.log(brokerId, key);
+    for (; offset < highWatermark; offset++) {
+      events.push(...(appended.get(`${key} ${offset} ${log.at(offset)?.epoch}`) ?? []));
     }
+    replicatedEnds.set(key, offset);
   }
 }
 

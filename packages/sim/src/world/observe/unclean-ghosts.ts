@@ -51,7 +51,7 @@ function settle(observation: Observation): void {
     const start = replica?.epochs.at(-1);
     if (partition === undefined || replica?.role !== 'leader' || start?.epoch !== state.leaderEpoch) continue;
     if (replica.flushedEnd < start.startOffset) continue;
-    const logs = [...ghost.logsOf(key)];
+    const logs = ghost.logsOf(key);
     partition.beginAnew(state.leaderEpoch, ghost.log(state.leader, key), logs);
     // Forces the checkers to compare these logs again.
     for (const [, log] of logs) log.rewrites++;

@@ -7,7 +7,7 @@ import { coverageWatcher } from '../../coverage.ts';
 import type { BrokerView, Observation } from '../../observation.ts';
 import type { Machine } from '../machine.ts';
 import type { World } from '../world.ts';
-import { brokerView, changedReplicas } from './broker-view.ts';
+import { brokerView, changedKeys } from './broker-view.ts';
 import { noteCommitted } from './commit-ghosts.ts';
 import { quorumView, type SeenQuorumView, sameQuorumView } from './quorum-view.ts';
 import { topicGhosts } from './topic-ghosts.ts';
@@ -112,7 +112,7 @@ export class Watch {
       if (!isActive(watched, machine)) continue;
       const before = watched.view;
       watched.view = machine.node && brokerView(brokerId, machine.lifeNumber, machine.node, this.#world);
-      const changed = changedReplicas(before, watched.view);
+      const changed = changedKeys(before, watched.view);
       if (changed === undefined) this.#changed = undefined;
       else for (const key of changed) this.#changed?.add(key);
     }
