@@ -101,6 +101,7 @@ describe('share groups', () => {
       const busy = world.controller.createTopic('busy', [[1]]);
       await world.producer(1).produce(world.topicId, ['old']);
       // After a restart no record is in memory.
+      await world.settle(world.broker(1).close());
       world.kill(1);
       await world.startBroker(1);
       await world.run(3000);
@@ -122,9 +123,10 @@ describe('share groups', () => {
       const served: string[] = [];
       for (const _ of topics) {
         const { responses } = await member.fetched(member.sendFetch({ maxRecords: 1 }));
-        served.push(...responses.map(({ topicId }) => topicId));
+        for (const { topicId, partitions } of responses)
+          if (partitions[0]?.acquiredRecords.length === 1) served.push(topicId);
       }
-      expect(served).toContain(world.topicId);
+      expect(served).toEqual(other === 'has an error' ? [world.topicId] : [world.topicId, busy]);
     },
   );
 
