@@ -162,8 +162,7 @@ async function runWorld(world: World): Promise<void> {
     if (!machine.running) machine.start();
   }
   await runUntilContent(world, options.healMsMax, function* () {
-    const pending = producers.reduce((sum, producer) => sum + producer.pending, 0);
-    if (pending > 0) yield `${pending} records are neither acknowledged nor refused`;
+    if (producers.some(({ isWriting }) => isWriting)) yield 'records are neither acknowledged nor refused';
     yield* complaints(world);
   });
   if (!(await world.runUntil(() => openTransactions(world).length === 0, TRANSACTIONS_MS_MAX))) {
@@ -180,7 +179,7 @@ async function runWorld(world: World): Promise<void> {
   // A member that is still there would be expelled while the brokers stop, and only one broker would write that to its
   // log.
   await runUntilContent(world, GROUPS_MS_MAX, function* () {
-    if (producers.some(({ owed }) => owed > 0)) yield 'records for deleted topics are not refused';
+    if (producers.some(({ owesOutcome }) => owesOutcome)) yield 'records that cannot be written have no outcome';
     yield* groups.remaining();
     yield* complaints(world);
   });

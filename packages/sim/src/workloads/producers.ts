@@ -1,3 +1,5 @@
+import type { World } from '../world/world.ts';
+import type { TopicPartition } from './kafka/kafka-cluster.ts';
 import type { Ports } from '@moldau/base';
 import { topicPartitionKey } from '@moldau/base';
 import { type Client, type ClientErrorCode, string } from '@moldau/client';
@@ -53,8 +55,8 @@ export class ProducerWorkload {
   /** The first producer always counts in the history check. */
   readonly #isFirst: boolean;
   readonly #isKafka: boolean;
-  /** Number of records of the current life without an outcome, by topic. */
-  readonly #pending = new Map<string, number>();
+  /** Partition of each record of the current life that has no outcome yet. */
+  readonly #pending = new Set<TopicPartition>();
 
   constructor(context: WorkloadContext, number: number) {
     const { world } = context;
@@ -76,28 +78,17 @@ export class ProducerWorkload {
         });
   }
 
-  /** Number of records without an outcome that may still be written. */
-  get pending(): number {
-    const image = newestImage(this.#context.world.watch.observation);
-    return this.#count((topic) => image === undefined || topicByName(image, topic) !== undefined);
+  /** Whether a record without an outcome may still be written. */
+  get isWriting(): boolean {
+    return this.machine.running && [...this.#pending].some((at) => !isClosed(this.#context.world, at));
   }
 
   /**
-   * Number of records for which the production client owes an outcome, also for deleted topics. The simulation's own Kafka
-   * producer only lets those expire, which tests nothing.
+   * Whether the production client owes the outcome of any record. The simulation's own Kafka producer only lets records
+   * for closed partitions expire, which tests nothing.
    */
-  get owed(): number {
-    return this.#isKafka ? 0 : this.#count(() => true);
-  }
-
-  #count(isCounted: (topic: string) => boolean): number {
-    let sum = 0;
-    for (const [topic, count] of this.#pending) if (count > 0 && isCounted(topic)) sum += count;
-    return this.machine.running ? sum : 0;
-  }
-
-  #addPending(topic: string, count: number): void {
-    this.#pending.set(topic, (this.#pending.get(topic) ?? 0) + count);
+  get owesOutcome(): boolean {
+    return !this.#isKafka && this.machine.running && this.#pending.size > 0;
   }
 
   #openSession(client: Client, name: string): Session {
@@ -125,7 +116,7 @@ export class ProducerWorkload {
       const delayMs = this.#random.between(0, isPause ? PAUSE_MS_MAX : 2_000 / recordsPerSecond);
       ports.timers.after(delayMs, () => {
         if (session.sender.isRetired) session = open(`${this.#name}.${life}.${++count}`);
-        if (this.#context.loading && this.#count(() => true) < PENDING_MAX) this.#send(session);
+        if (this.#context.loading && this.#pending.size < PENDING_MAX) this.#send(session);
         next();
       });
     };
@@ -145,7 +136,8 @@ export class ProducerWorkload {
     sequences.set(key, sequence + 1);
     const isTombstone = isCompacted && this.#random.chance(TOMBSTONE_SHARE);
     const settle = history.sent({ key, sequence }, topic, partition, isTombstone);
-    this.#addPending(topic, 1);
+    const at = { topic, partition };
+    this.#pending.add(at);
     const padding = 'x'.repeat(Math.floor(this.#random.between(0, VALUE_PADDING_BYTES_MAX)));
     const text = recordValue({ key, sequence });
     const record = isCompacted
@@ -153,7 +145,7 @@ export class ProducerWorkload {
       : { key: padding, value: text };
     const answered = sender.send(topic, { ...record, partition }).then(
       ({ offset }) => {
-        this.#addPending(topic, -1);
+        this.#pending.delete(at);
         if (!isPromising) return;
         world.coverage.acknowledgedRecords++;
         // The broker no longer knows the offset of a batch that was sent again late.
@@ -163,11 +155,19 @@ export class ProducerWorkload {
         world.ghost.witness('acknowledged', place, { offset: Number(offset), value: record.value ?? '' });
       },
       (error: unknown) => {
-        this.#addPending(topic, -1);
+        this.#pending.delete(at);
         const { code } = expectMoldauError(world, error, LASTING.includes(topic) ? SEND_CODES : SEND_CODES_PASSING);
         if (isPromising && REFUSALS.includes(code)) settle({ kind: 'refused' });
       },
     );
     answered.catch((error: unknown) => world.fail(error));
   }
+}
+
+/** Returns whether the partition will never take a record again: it is deleted, or no replica may be elected. */
+function isClosed({ watch, ghost }: World, { topic, partition }: TopicPartition): boolean {
+  const image = newestImage(watch.observation);
+  const state = image && topicByName(image, topic)?.partitions[partition];
+  if (state === undefined) return true;
+  return state.isr.length + state.elr.length === 0 && !ghost.uncleanAsked.has(topicPartitionKey(state.topicId, partition));
 }

@@ -15,21 +15,30 @@ async function run(seed: number, planted?: PlantedBug): Promise<SeedResult> {
   return (await runJob({ seed, only: undefined, planted })).result;
 }
 
+const results = new Map<number, SeedResult>();
+
+/** Runs the seed once for all tests. */
+async function resultOf(seed: number): Promise<SeedResult> {
+  const result = results.get(seed) ?? (await run(seed));
+  results.set(seed, result);
+  return result;
+}
+
 test.each([7, 10])('simulation: seed %i replays event by event', async (seed) => {
-  const [first, second] = [await run(seed), await run(seed)];
+  const [first, second] = [await resultOf(seed), await run(seed)];
   expect(second.traceHash).toBe(first.traceHash);
   expect(second.eventCount).toBe(first.eventCount);
   expect(second.coverage).toEqual(first.coverage);
 });
 
 test('simulation: two seeds run differently', async () => {
-  expect((await run(7)).traceHash).not.toBe((await run(10)).traceHash);
+  expect((await resultOf(7)).traceHash).not.toBe((await resultOf(10)).traceHash);
 });
 
 const seen = emptyCoverage();
 
 test.each(SEEDS)('simulation: seed %i loses nothing, and the cluster recovers', async (seed) => {
-  const { failure, coverage, isThin } = await run(seed);
+  const { failure, coverage, isThin } = await resultOf(seed);
   addCoverage(seen, coverage);
   expect(failure?.message).toBeUndefined();
   expect(isThin).toBe(false);
