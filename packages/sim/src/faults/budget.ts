@@ -1,9 +1,9 @@
 /**
  * Keeps faults within what the cluster promises to survive, so that every loss is a bug:
  *
- * - At most one broker's disk is destroyed or returns wrong data at a time. The next one is harmed only after every
- *   partition has all its replicas in sync again. A flipped bit may stay undetected, so after one no other broker's
- *   disk is harmed.
+ * - At most one broker's disk is destroyed or returns wrong data at a time. The next one is harmed only after it is
+ *   repaired and every partition has all its replicas in sync again. A flipped bit may stay undetected, so after one no
+ *   other broker's disk is harmed.
  * - At most one controller is without its disk or out of the quorum, until it is a voter again and has caught up. After
  *   a flipped bit, which a controller detects only when it starts, no other controller is harmed.
  * - A partition with durability `replicated` may stay without a leader if min.insync.replicas of its replicas crash
@@ -122,12 +122,13 @@ export class FaultBudget {
     }
   }
 
-  /** Returns the only in-sync replica, if it may accept records alone and its disk cannot be trusted. */
-  #harmedAlone({ isr }: PartitionState, leastMinIsr: number): readonly NodeId[] {
-    const [only, ...others] = isr;
+  /** Returns the only eligible replica, if it may hold records alone and its disk cannot be trusted. */
+  #harmedAlone({ isr, elr }: PartitionState, leastMinIsr: number): readonly NodeId[] {
+    // One commit may shrink the ISR to a single replica and fence it, so that it is seen only in the ELR.
+    const [only, ...others] = isr.length > 0 ? isr : elr;
     if (leastMinIsr > 1 || only === undefined || others.length > 0) return [];
     const isHarmed = this.#harmedBroker?.brokerId === only && !this.#isWhole(this.#harmedBroker);
-    return isHarmed || this.#rottenBroker === only ? isr : [];
+    return isHarmed || this.#rottenBroker === only ? [only] : [];
   }
 
   /** Returns the replicas that have crashed and have not been in sync since. */
@@ -148,6 +149,9 @@ export class FaultBudget {
   #isWhole({ brokerId, brokerEpoch }: { readonly brokerId: NodeId; readonly brokerEpoch: number }): boolean {
     const image = this.#image;
     const broker = image?.brokers.get(brokerId);
+    const disk = this.#world.brokers.get(brokerId)?.disk;
+    // An error that has not struck yet outlives a restart.
+    if (disk?.isFailing || disk?.capacityBytes !== Infinity) return false;
     return broker !== undefined && broker.brokerEpoch > brokerEpoch && this.#hasFullIsr();
   }
 

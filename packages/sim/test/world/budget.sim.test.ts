@@ -1,0 +1,59 @@
+import { type NodeId, present } from '@moldau/base';
+import { topicByName } from '@moldau/metadata';
+import { expect, test } from 'vitest';
+import { newestImage } from '../../src/checkers/partition-state.ts';
+import { FaultBudget } from '../../src/faults/budget.ts';
+import { History } from '../../src/history/history.ts';
+import { drawOptions } from '../../src/options.ts';
+import { AdministratorWorkload } from '../../src/workloads/administrator.ts';
+import { RISKED_TOPIC, Topics } from '../../src/workloads/topics.ts';
+import { complaints } from '../../src/world/liveness.ts';
+import { World } from '../../src/world/world.ts';
+
+const WAIT_MS = 20_000;
+
+/** Boots a cluster with the lasting topics and a flushed `risked`, without load or faults. */
+async function boot() {
+  const world = new World({ ...drawOptions(1, []), partitionsPerTopic: 1, reassignEveryMs: 0, uncleanEveryMs: 300 });
+  const context = { world, history: new History(), topics: new Topics(), loading: true };
+  const budget = new FaultBudget(world);
+  const administrator = new AdministratorWorkload(context);
+  const until = async (holds: () => boolean): Promise<void> => expect(await world.runUntil(holds, WAIT_MS)).toBe(true);
+  const broker = (brokerId: NodeId) => present(world.brokers.get(brokerId), 'a broker');
+  for (const machine of [...world.machines(), administrator.machine]) machine.start();
+  await until(() => administrator.ready && complaints(world).length === 0);
+  administrator.machine.kill();
+  return { world, budget, until, broker };
+}
+
+test('fault budget: no second disk is harmed while an error of the first may still strike', async () => {
+  const { world, budget, until, broker } = await boot();
+  expect(budget.takeBroker(1, false)).toBe(true);
+  const repair = broker(1).disk.inject({ pathPart: 'a file that is made later', code: 'EIO' });
+  broker(1).stop(() => broker(1).start());
+  await until(() => broker(1).lifeNumber === 2 && complaints(world).length === 0);
+  expect(budget.takeBroker(2, false)).toBe(false);
+  repair();
+  expect(budget.takeBroker(2, false)).toBe(true);
+});
+
+test('fault budget: a partition is exempt if one commit leaves a harmed replica as its only eligible one', async () => {
+  const { world, budget, until, broker } = await boot();
+  const risked = () =>
+    topicByName(present(newestImage(world.watch.observation), 'metadata'), RISKED_TOPIC)?.partitions[0];
+  expect(budget.takeBroker(3, true)).toBe(true);
+  // With stalled followers, the quorum commits the fencing of several brokers together.
+  for (const { node, process } of world.controllers.values()) if (!node?.inspect().active) process.stall(600);
+  for (const brokerId of [1, 2, 3]) {
+    world.crashed(broker(brokerId).host);
+    broker(brokerId).kill();
+    await world.runFor(100);
+  }
+  await until(() => (risked()?.isr.length ?? 0) < 2);
+  expect(risked()).toMatchObject({ isr: [], elr: [3] });
+  broker(3).replaceDisk();
+  for (const brokerId of [1, 2, 3]) broker(brokerId).start();
+  await world.runUntil(() => complaints(world).length === 0, WAIT_MS);
+  expect(risked()).toMatchObject({ isr: [], elr: [] });
+  expect(complaints(world)).toEqual([]);
+});
