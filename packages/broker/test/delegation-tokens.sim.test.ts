@@ -159,6 +159,14 @@ describe('delegation tokens', () => {
     await allow('user', 'User:joe', 'describe-tokens');
     expect(await visible(bob)).toEqual(['t1', 't2', 't3', 't4']);
     await allow('user', 'User:joe', 'create-tokens');
-    expect(outcomeOf(await create(bob, forJoe))).toBe('ok');
+    const created = await create(bob, forJoe);
+    expect(outcomeOf(created)).toBe('ok');
+    // Without a controller the permission may have been revoked. The broker refuses at once, without asking.
+    world.network.partition('broker-1', 'controller');
+    await world.until(() => world.broker(1).inspect().leaseOver);
+    const startMs = world.scheduler.nowMs;
+    const removed = await bob.ask(expireDelegationToken, 2, { hmac: created.hmac, expiryTimePeriodMs: -1 });
+    expect([removed, await create(bob, forJoe)].map(outcomeOf)).toEqual(['NOT_CONTROLLER', 'NOT_CONTROLLER']);
+    expect(world.scheduler.nowMs - startMs).toBeLessThan(50);
   });
 });

@@ -4,7 +4,7 @@ import { ANONYMOUS_PRINCIPAL, present, RequestError, userPrincipal } from '@mold
 import { type DelegationToken, mayRenewToken } from '@moldau/metadata';
 import { ControllerService } from '@moldau/proto';
 import type { TokenSecret } from '../authentication/token-secret.ts';
-import type { Caller } from '../authorization/access.ts';
+import { type Caller, enforce } from '../authorization/access.ts';
 import { changeMetadata } from '../controller-link/controller-requests.ts';
 import type { Services } from './services.ts';
 
@@ -19,9 +19,10 @@ export async function createToken(
 ): Promise<TokenWithSecret> {
   const action = 'createToken';
   const secret = secretFor(services, caller, action);
-  const refusal =
-    owner === caller.principal ? undefined : services.authorizer.admit(caller).refusal('createTokens', owner);
-  if (refusal !== undefined) throw new RequestError(refusal.code, refusal.message);
+  if (owner !== caller.principal) {
+    const access = services.authorizer.admit(caller);
+    enforce(access.unconfirmedRefusal() ?? access.refusal('createTokens', owner));
+  }
   const { tokenPeriodMs, tokenLifetimeMsMax } = services.authentication.settings;
   const token = await audited(services, caller, action, async () => {
     if (![owner, ...renewers].every((principal) => principal.startsWith(userPrincipal('')))) {
@@ -97,9 +98,9 @@ async function setExpiry(
     const token = secret.find(services.requests.image().tokens.values(), hmac);
     if (token === undefined) throw new RequestError('DELEGATION_TOKEN_NOT_FOUND', 'There is no such token.');
     // Whoever may create tokens for the owner may also remove them, such as those of a deleted user.
-    const { authorizer } = services;
-    const actsAsOwner =
-      periodMs < 0 && authorizer.isEnabled && authorizer.admit(caller).allows('createTokens', token.owner);
+    const access = services.authorizer.admit(caller);
+    const actsAsOwner = periodMs < 0 && access.hasAuthorizer && access.allows('createTokens', token.owner);
+    if (actsAsOwner) enforce(access.unconfirmedRefusal());
     const request = { tokenId: token.tokenId, principal: actsAsOwner ? token.owner : caller.principal, periodMs };
     return await changeMetadata(services, ControllerService.setDelegationTokenExpiry, request);
   });
