@@ -112,3 +112,10 @@ test('Kafka connection: calls after an unanswered one use a new connection', asy
   expect(await list(peer)).toBe('');
   expect(peer.dials.length).toBe(2);
 });
+
+test('Kafka connection: a timeout also says why an earlier attempt failed', async () => {
+  let count = 0;
+  expect(await list(clientOf(() => (count++ === 0 ? 'end' : undefined)))).toMatch(
+    /in time.*earlier.*closed the connection/,
+  );
+});

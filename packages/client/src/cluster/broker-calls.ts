@@ -54,6 +54,8 @@ export class BrokerCalls {
   #silent: { readonly address: string; readonly untilMs: number } | undefined;
   /** Error of the last attempt, if it reached no broker. */
   #silence: MoldauError | undefined;
+  /** Last failure of a connection since a broker answered. An attempt that runs out of time would hide its reason. */
+  #unreachable: MoldauError | undefined;
 
   constructor(
     ports: ClientPorts,
@@ -117,6 +119,7 @@ export class BrokerCalls {
       try {
         const answer = await abortable(attempt(channel, { timeoutMs, signal }), signal);
         this.#silence = undefined;
+        this.#unreachable = undefined;
         return answer;
       } catch (error) {
         throwIfAborted(signal);
@@ -127,6 +130,7 @@ export class BrokerCalls {
         if (isStranger ? strangers.size === this.#addresses().length : !failure.retriable) throw failure;
         if (options.isMadeOnce === true && failure.code === 'REQUEST_TIMED_OUT') throw failure;
         this.#silence = isSilence(failure) ? failure : undefined;
+        if (failure.code === 'UNREACHABLE') this.#unreachable = failure;
         if (failure.code === 'TIMED_OUT') {
           this.#silent = { address: channel.address, untilMs: clock.nowMs() + AVOIDED_MS };
         }
@@ -174,9 +178,10 @@ export class BrokerCalls {
   #givenUp(last: MoldauError, timeoutMs: number): MoldauError {
     if (!isSilence(last)) return last;
     const asked = this.#addresses().join(', ');
+    const before = last.code === 'TIMED_OUT' && this.#unreachable ? `; earlier ${this.#unreachable.message}` : '';
     return new MoldauError(
       last.code,
-      `none of ${asked} answered within ${timeoutMs} ms: ${HINTS[this.#protocol]} (${last.message})`,
+      `none of ${asked} answered within ${timeoutMs} ms: ${HINTS[this.#protocol]} (${last.message}${before})`,
       { attempts: last.attempts, cause: last },
     );
   }

@@ -23,6 +23,9 @@ export function attemptEnd(
   if (!('correlation' in end)) {
     const failure = errorFromCall(new RpcError(end), where);
     const error = failure instanceof MoldauError ? failure : new MoldauError('UNREACHABLE', end.message, where);
+    // The broker has read no batch of a stream whose login it refuses.
+    if (end.code === 'unauthenticated')
+      return { outcome: 'refused', baseOffset: -1, error, refresh: false, identityLost: false };
     const outcome = end.code === 'refused' ? 'notAppended' : 'unknown';
     return { outcome, baseOffset: -1, error, refresh: true, identityLost: false };
   }
