@@ -8,6 +8,8 @@ type Rival = (typeof RIVALS)[number];
 /** Options of `npm run bench -- --against`. */
 export interface AgainstOptions {
   readonly rivals: readonly Rival[];
+  /** Whether Moldau takes part with TLS and with TLS + SCRAM, instead of its second durability. */
+  readonly security: boolean;
   readonly rows: readonly Row[];
   readonly rounds: number;
   readonly times: Times;
@@ -35,6 +37,7 @@ replication factor 3. Prints the median, lowest and highest value of the rounds,
 are measured with the same client, NATS with its own tool.
 
   --against LIST   kafka, nats or both; none measures only Moldau
+  --security       measure Moldau (flushed) without TLS, with TLS also between its nodes, and with TLS + SCRAM; rivals have no TLS
   --list           print only the names of the rows
   --rows NAME,...  rows to measure, default all
   --rounds N       measurements of each row, default ${ROUNDS}
@@ -53,6 +56,7 @@ export function againstOptions(argv: string[]): AgainstOptions {
     options: {
       against: { type: 'string', default: '' },
       list: { type: 'boolean', default: false },
+      security: { type: 'boolean', default: false },
       rows: { type: 'string' },
       rounds: { type: 'string' },
       seconds: { type: 'string' },
@@ -67,6 +71,7 @@ export function againstOptions(argv: string[]): AgainstOptions {
   const usual = values.quick ? QUICK : { rounds: ROUNDS, warmUpSeconds: WARM_UP_SECONDS, seconds: SECONDS, share: 1 };
   return {
     rivals: rivalsOf(values.against),
+    security: values.security,
     rows: rowsOf(values.rows),
     rounds: wholeNumber('--rounds', values.rounds ?? String(usual.rounds), 1),
     times: {

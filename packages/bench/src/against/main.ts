@@ -6,6 +6,7 @@ import { DevError, KAFKA_VERSION, runScript } from '@moldau/dev';
 import { AGAINST_USAGE, type AgainstOptions, againstOptions } from './against-options.ts';
 import { kafka } from './contestants/kafka.ts';
 import { moldau } from './contestants/moldau.ts';
+import { SECURITIES } from './contestants/moldau-security.ts';
 import { nats } from './contestants/nats.ts';
 import { htmlPage } from './report/html.ts';
 import { tableText } from './report/table.ts';
@@ -47,7 +48,9 @@ async function resultsOf(options: AgainstOptions, data: string, signal: AbortSig
   const figures = await measureAll({
     contestants: [
       moldau('flushed', rivals),
-      moldau('replicated', rivals),
+      ...(options.security
+        ? SECURITIES.map((security) => moldau('flushed', rivals, security))
+        : [moldau('replicated', rivals)]),
       ...options.rivals.map((name) => makers[name](rivals)),
     ],
     rows: options.rows,

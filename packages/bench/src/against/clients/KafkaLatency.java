@@ -1,9 +1,13 @@
+import java.io.StringReader;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -23,15 +27,17 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * every record that it delayed.
  *
  * Arguments: bootstrap servers, topic, record size in bytes, records per second, consumers, warm-up in milliseconds,
- * measurement in milliseconds. Prints a line for `acknowledged`, and with consumers one for `received`: p50, p99 and
- * p99.9 in microseconds.
+ * measurement in milliseconds, and optionally a properties file. Prints a line for `acknowledged`, and with consumers one
+ * for `received`: p50, p99 and p99.9 in microseconds.
  */
 public class KafkaLatency {
   /** Maximum time for the remaining records after the last one was sent. */
   private static final long LAST_RECORDS_SECONDS = 30;
 
   public static void main(String[] args) throws Exception {
-    String servers = args[0];
+    Properties servers = new Properties();
+    if (args.length > 7) servers.load(new StringReader(Files.readString(Path.of(args[7]))));
+    servers.put("bootstrap.servers", args[0]);
     String topic = args[1];
     int recordBytes = Integer.parseInt(args[2]);
     int rate = Integer.parseInt(args[3]);
@@ -55,7 +61,8 @@ public class KafkaLatency {
 
     // Without linger, no record waits in the client for others to share its batch. Only the way to the broker and back
     // is measured.
-    Map<String, Object> settings = Map.of("bootstrap.servers", servers, "acks", "all", "linger.ms", 0);
+    Properties settings = (Properties) servers.clone();
+    settings.putAll(Map.of("acks", "all", "linger.ms", 0));
     try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
       producer.partitionsFor(topic);
       byte[] random = new byte[recordBytes];
@@ -84,8 +91,9 @@ public class KafkaLatency {
 
   /** Reads every partition from its current end. */
   private static void follow(
-      String servers, String topic, CountDownLatch ready, CountDownLatch receipts, long[] latencies, int first, int warmUp) {
-    Map<String, Object> settings = Map.of("bootstrap.servers", servers, "enable.auto.commit", false);
+      Properties servers, String topic, CountDownLatch ready, CountDownLatch receipts, long[] latencies, int first, int warmUp) {
+    Properties settings = (Properties) servers.clone();
+    settings.put("enable.auto.commit", false);
     try (var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
       List<TopicPartition> partitions = new ArrayList<>();
       consumer.partitionsFor(topic).forEach((each) -> partitions.add(new TopicPartition(topic, each.partition())));

@@ -36,6 +36,8 @@ const PAYLOADS = 5_000;
 
 export interface KafkaClientOptions {
   readonly bootstrap: readonly string[];
+  /** Another listener for the load, and the properties file with which clients connect to it. */
+  readonly listener?: { readonly bootstrap: readonly string[]; readonly configFile: string } | undefined;
   /** Class path with Kafka's tools. */
   readonly classPath: string;
   /** Directory for input files of the tools. */
@@ -73,7 +75,10 @@ export class KafkaClient implements LoadClient {
   async measureLatency(load: LatencyLoad): Promise<Latencies> {
     const topic = await this.#freshTopic(load.partitions);
     const counts = [RECORD_BYTES, load.recordsPerSecond, load.consumers, load.warmUpMs, load.durationMs];
-    const argv = [LATENCY_PROGRAM, this.#options.bootstrap.join(','), topic, ...counts.map(String)];
+    const { listener } = this.#options;
+    const { bootstrap } = listener ?? this.#options;
+    const argv = [LATENCY_PROGRAM, bootstrap.join(','), topic, ...counts.map(String)];
+    if (listener) argv.push(listener.configFile);
     return latencies(await this.#java(load.warmUpMs + load.durationMs, undefined, argv));
   }
 
@@ -99,8 +104,7 @@ export class KafkaClient implements LoadClient {
     const output = await this.#java((readers * records * RECORD_BYTES) / BYTES_PER_MS_MIN, undefined, [
       READERS_PROGRAM,
       String(readers),
-      '--bootstrap-server',
-      this.#options.bootstrap.join(','),
+      ...this.#connecting(),
       '--topic',
       topic,
       '--num-records',
@@ -120,14 +124,19 @@ export class KafkaClient implements LoadClient {
     return topic;
   }
 
+  #connecting(): string[] {
+    const { listener } = this.#options;
+    const { bootstrap } = listener ?? this.#options;
+    return ['--bootstrap-server', bootstrap.join(','), ...(listener ? ['--command-config', listener.configFile] : [])];
+  }
+
   /** Returns the arguments for ProducerPerformance. Properties of its producer can follow them. */
   #producing(topic: string, records: number, recordBytes: number): string[] {
     const payloads = path.join(this.#options.directory, 'payloads');
     writeFileSync(payloads, payloadLines(PAYLOADS, recordBytes));
     return [
       PRODUCER,
-      '--bootstrap-server',
-      this.#options.bootstrap.join(','),
+      ...this.#connecting(),
       '--topic',
       topic,
       '--num-records',

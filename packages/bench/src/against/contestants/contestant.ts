@@ -31,6 +31,8 @@ export interface Cluster {
 
 /** Number of nodes that store records, and replication factor. */
 export const BROKERS = 3;
+/** Number of Moldau's controllers. */
+export const CONTROLLERS = 3;
 /** Maximum time until a cluster is ready, with an empty disk or after a kill with gigabytes of data. */
 export const READY_DEADLINE_MS = 120_000;
 export const READY_POLL_MS = 20;

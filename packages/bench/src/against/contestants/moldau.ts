@@ -2,29 +2,36 @@ import { DevError, LocalCluster } from '@moldau/dev';
 import { KafkaAdmin } from '../clients/kafka-admin.ts';
 import { KafkaClient } from '../clients/kafka-client.ts';
 import type { Rivals } from '../rivals.ts';
-import { BROKERS, type Cluster, type Contestant } from './contestant.ts';
+import { BROKERS, type Cluster, CONTROLLERS, type Contestant } from './contestant.ts';
+import { type Security, secured } from './moldau-security.ts';
 
 const RESTARTED = 'broker-1';
 
 /** Three controllers and three brokers of this checkout, measured with Kafka's client. */
-export function moldau(durability: 'flushed' | 'replicated', rivals: Rivals): Contestant {
+export function moldau(durability: 'flushed' | 'replicated', rivals: Rivals, security?: Security): Contestant {
   return {
-    name: `Moldau, ${durability}`,
+    name: `Moldau, ${security ?? durability}`,
     system: 'moldau',
     start: async (directory, signal) => {
       const classPath = await rivals.kafkaClassPath();
+      const locks = security && (await secured(security, directory));
       const cluster = await LocalCluster.start({
         data: directory,
         brokers: BROKERS,
-        controllers: 3,
+        controllers: CONTROLLERS,
         port: 0,
         restart: false,
+        ...locks?.cluster,
       });
       const topicConfigs = new Map([['durability', durability]]);
+      const bootstrap = cluster.kafkaBootstrap;
       return new MoldauCluster(
         cluster,
-        new KafkaAdmin(cluster.kafkaBootstrap, signal),
-        new KafkaClient({ bootstrap: cluster.kafkaBootstrap, classPath, directory, topicConfigs, signal }),
+        async () => {
+          await new KafkaAdmin(bootstrap, signal).untilReady();
+          await locks?.createUser(bootstrap);
+        },
+        new KafkaClient({ bootstrap, listener: locks?.listener, classPath, directory, topicConfigs, signal }),
       );
     },
   };
@@ -32,12 +39,12 @@ export function moldau(durability: 'flushed' | 'replicated', rivals: Rivals): Co
 
 class MoldauCluster implements Cluster {
   readonly client: KafkaClient;
+  readonly untilReady: () => Promise<void>;
   readonly #cluster: LocalCluster;
-  readonly #admin: KafkaAdmin;
 
-  constructor(cluster: LocalCluster, admin: KafkaAdmin, client: KafkaClient) {
+  constructor(cluster: LocalCluster, untilReady: () => Promise<void>, client: KafkaClient) {
     this.#cluster = cluster;
-    this.#admin = admin;
+    this.untilReady = untilReady;
     this.client = client;
   }
 
@@ -47,10 +54,6 @@ class MoldauCluster implements Cluster {
 
   pids(): number[] {
     return [...this.#pids('controller'), ...this.#pids('broker')];
-  }
-
-  untilReady(): Promise<void> {
-    return this.#admin.untilReady();
   }
 
   async restartBroker(): Promise<void> {
