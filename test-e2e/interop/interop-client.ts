@@ -1,3 +1,5 @@
+import type { LoginAttempt } from './login-attempt.ts';
+
 /** A record to send, with its exact bytes. */
 export interface Sample {
   readonly key: Buffer | null;
@@ -85,6 +87,8 @@ export interface InteropClient {
   readonly version: string;
   /** Returns the error for each sample; undefined if it was acknowledged. */
   send(topic: string, samples: readonly Sample[], options?: SendOptions): Promise<readonly (string | undefined)[]>;
+  /** Sends one record with each login. Returns the error for each; undefined if it was acknowledged. */
+  logIn(topic: string, attempts: readonly LoginAttempt[]): Promise<readonly (string | undefined)[]>;
   stream(topic: string, options?: SendOptions): ValueStream;
   /** Reads up to `count` records of these topics, from the beginning or from a time. */
   read(topics: readonly string[], count: number, fromMs?: number): Promise<readonly ReadRecord[]>;

@@ -11,6 +11,7 @@ import type {
   SendOptions,
   ValueStream,
 } from './interop-client.ts';
+import type { LoginAttempt } from './login-attempt.ts';
 
 /** Separators after the key and after the record: bytes that no sample contains. */
 const KEY_END = '\u001e';
@@ -52,6 +53,22 @@ export class KcatClient implements InteropClient {
       );
     }
     return refusals;
+  }
+
+  async logIn(topic: string, attempts: readonly LoginAttempt[]): Promise<(string | undefined)[]> {
+    const errors: (string | undefined)[] = [];
+    for (const { bootstrap, value, librdkafka } of attempts) {
+      const settings = Object.entries(librdkafka).flatMap((setting) => ['-X', setting.join('=')]);
+      const process = new ClientProcess(this.#command, ['-b', bootstrap, '-P', '-t', topic, ...settings]);
+      process.write(`${value}\n`);
+      errors.push(
+        await process.finish().then(
+          () => undefined,
+          () => process.complaints,
+        ),
+      );
+    }
+    return errors;
   }
 
   stream(topic: string, options: SendOptions = {}): ValueStream {

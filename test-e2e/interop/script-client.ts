@@ -11,6 +11,7 @@ import {
   sampleOf,
   type ValueStream,
 } from './interop-client.ts';
+import type { LoginAttempt } from './login-attempt.ts';
 
 /** One line of output of the programs in `clients/`. */
 interface Line extends AdminAnswer {
@@ -58,6 +59,12 @@ export class ScriptClient implements InteropClient {
     for (const sample of samples) process.write(lineOf(sample));
     await process.finish();
     return samples.map((_, index) => (told.has(index) ? told.get(index) : 'the client reported no result'));
+  }
+
+  async logIn(topic: string, attempts: readonly LoginAttempt[]): Promise<(string | undefined)[]> {
+    const errors: (string | undefined)[] = [];
+    await this.#start('login', { topic, attempts }, ({ error }) => errors.push(error)).finish();
+    return errors;
   }
 
   stream(topic: string, options: SendOptions = {}): ValueStream {

@@ -22,7 +22,7 @@ const installed = await installClients();
 /** The clients that are installed. */
 export const present: readonly ClientName[] = CLIENTS.filter((name) => whyMissing(name, installed) === undefined);
 const clients = new Map<ClientName, InteropClient>();
-const table = new Table();
+const table = new Table(CLIENTS, '## Tested clients');
 let running: InteropCluster | undefined;
 
 /** Returns the cluster of this run, which the first hook starts. */

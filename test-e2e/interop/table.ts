@@ -1,5 +1,4 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { CLIENTS, type ClientName } from './clients.ts';
 
 /** `lacks`: the client does not have the feature. `untested`: this suite does not test it with the client. */
 export type Outcome = 'passed' | 'failed' | 'lacks' | 'untested';
@@ -17,9 +16,17 @@ const BEGIN = '<!-- begin: npm run interop -- --table -->';
 const END = '<!-- end -->';
 
 /** Results of each feature with each client. */
-export class Table {
+export class Table<ClientName extends string> {
+  readonly #clients: readonly ClientName[];
+  readonly #heading: string;
   readonly #outcomes = new Map<string, Map<ClientName, Outcome>>();
   readonly #versions = new Map<ClientName, string>();
+
+  /** @param heading the line of the page after which the markers of this table are the first */
+  constructor(clients: readonly ClientName[], heading: string) {
+    this.#clients = clients;
+    this.#heading = heading;
+  }
 
   version(client: ClientName, version: string): void {
     this.#versions.set(client, version);
@@ -36,18 +43,21 @@ export class Table {
 
   get isWhole(): boolean {
     const isGood = (outcome?: Outcome): boolean => outcome !== undefined && outcome !== 'failed';
-    return [...this.#outcomes.values()].every((row) => CLIENTS.every((client) => isGood(row.get(client))));
+    return [...this.#outcomes.values()].every((row) => this.#clients.every((client) => isGood(row.get(client))));
   }
 
   /** Returns the table as Markdown. */
   toString(): string {
     const rows = [
-      ['', ...CLIENTS],
-      ['version', ...CLIENTS.map((client) => this.#versions.get(client) ?? 'not installed')],
-      ...[...this.#outcomes].map(([feature, row]) => [feature, ...CLIENTS.map((client) => markOf(row.get(client)))]),
+      ['', ...this.#clients],
+      ['version', ...this.#clients.map((client) => this.#versions.get(client) ?? 'not installed')],
+      ...[...this.#outcomes].map(([feature, row]) => [
+        feature,
+        ...this.#clients.map((client) => markOf(row.get(client))),
+      ]),
     ];
     const lines = rows.map((cells) => `| ${cells.join(' | ')} |`);
-    return [lines[0], `|${'---|'.repeat(CLIENTS.length + 1)}`, ...lines.slice(1)].join('\n');
+    return [lines[0], `|${'---|'.repeat(this.#clients.length + 1)}`, ...lines.slice(1)].join('\n');
   }
 
   /**
@@ -58,8 +68,9 @@ export class Table {
   writeInto(file: string): void {
     if (!this.isWhole) throw new Error(`${file} was not changed: a feature failed or was not tested`);
     const page = readFileSync(file, 'utf8');
-    const [begin, end] = [page.indexOf(BEGIN), page.indexOf(END)];
-    if (begin < 0 || end < begin) throw new Error(`${file} has no markers for the table`);
+    const section = page.indexOf(`\n${this.#heading}\n`);
+    const [begin, end] = [page.indexOf(BEGIN, section), page.indexOf(END, section)];
+    if (section < 0 || begin < 0 || end < begin) throw new Error(`${file} has no markers for the table`);
     writeFileSync(file, `${page.slice(0, begin + BEGIN.length)}\n\n${this}\n\n${page.slice(end)}`);
   }
 }

@@ -1,5 +1,6 @@
 import { connect, type Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
+import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import {
   type Api,
   decodeResponse,
@@ -44,9 +45,13 @@ export class KafkaWire {
     });
   }
 
-  static async open(address: string, options: { readonly allowHalfOpen?: boolean } = {}): Promise<KafkaWire> {
+  static async open(
+    address: string,
+    { tls, ...options }: { readonly allowHalfOpen?: boolean; readonly tls?: ConnectionOptions } = {},
+  ): Promise<KafkaWire> {
     const [host = '', port] = address.split(':');
-    const socket = connect({ host, port: Number(port), ...options });
+    const target = { host, port: Number(port), ...options };
+    const socket = tls ? connectTls({ ...target, ...tls }) : connect(target);
     const wire = new KafkaWire(socket);
     await until(`a connection to ${address}`, () => !socket.connecting);
     return wire;

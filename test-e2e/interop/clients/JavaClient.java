@@ -52,6 +52,7 @@ public final class JavaClient {
         switch (args[0]) {
             case "version" -> say(Map.of("version", version()));
             case "produce" -> produce(options);
+            case "login" -> login(options);
             case "transact" -> transact(options);
             case "consume" -> consume(options);
             case "member" -> member(options);
@@ -93,6 +94,25 @@ public final class JavaClient {
                     if (error == null) say(Map.of("sent", index, "partition", place.partition(), "offset", place.offset()));
                     else say(Map.of("failed", index, "error", error.getClass().getSimpleName()));
                 });
+            }
+        }
+    }
+
+    /** Sends one record with each of the logins. */
+    private static void login(JsonNode options) throws InterruptedException {
+        for (JsonNode attempt : options.get("attempts")) {
+            Properties config = config(attempt);
+            attempt.get("java").properties().forEach(each -> config.put(each.getKey(), each.getValue().asText()));
+            String endpoint = config.getProperty("sasl.oauthbearer.token.endpoint.url", "");
+            System.setProperty("org.apache.kafka.sasl.oauthbearer.allowed.urls", endpoint);
+            config.put("enable.idempotence", "false");
+            config.put("max.block.ms", "10000");
+            byte[] value = attempt.get("value").asText().getBytes(StandardCharsets.UTF_8);
+            try (var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
+                producer.send(new ProducerRecord<>(options.get("topic").asText(), value)).get();
+                say(Map.of());
+            } catch (ExecutionException error) {
+                say(Map.of("error", error.getCause().toString()));
             }
         }
     }

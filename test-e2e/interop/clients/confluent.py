@@ -54,6 +54,22 @@ def produce(options):
     producer.flush(90)
 
 
+def login(options):
+    """Sends one record with each of the logins."""
+    for attempt in options["attempts"]:
+        outcomes = []
+        config = {"bootstrap.servers": attempt["bootstrap"], "error_cb": outcomes.append, **attempt["librdkafka"]}
+        producer = Producer(config)
+        producer.produce(options["topic"], attempt["value"], on_delivery=lambda error, _: outcomes.append(error))
+        while not outcomes:
+            producer.poll(0.05)
+        say(**({} if outcomes[0] is None else {"error": str(outcomes[0])}))
+        # librdkafka would repeat a refused login.
+        producer.purge()
+        producer.flush()
+        del producer
+
+
 def transact(options):
     producer = Producer({"bootstrap.servers": options["bootstrap"], "transactional.id": options["transactionalId"]})
     producer.init_transactions(60)
@@ -196,6 +212,7 @@ command, given = order()
 {
     "version": version,
     "produce": produce,
+    "login": login,
     "transact": transact,
     "consume": consume,
     "member": member,

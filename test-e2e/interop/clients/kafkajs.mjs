@@ -4,7 +4,7 @@ import zlib from 'node:zlib';
 import kafkajs from 'kafkajs';
 import snappy from 'kafkajs-snappy';
 import { compressFrame, decompressFrame } from 'lz4-napi';
-import { administer, namesOf, obey, say, stopped, tellRecord, wantedTogether } from './lines.mjs';
+import { administer, namesOf, obey, say, stopped, tellRecord, tryLogins, wantedTogether } from './lines.mjs';
 
 const { CompressionCodecs, CompressionTypes, ConfigResourceTypes, Kafka, PartitionAssigners, Partitioners } = kafkajs;
 // kafkajs includes gzip. Users must add the other codecs.
@@ -26,18 +26,30 @@ const CODECS = { none: 'None', gzip: 'GZIP', snappy: 'Snappy', lz4: 'LZ4', zstd:
  */
 const ASSIGNORS = { roundrobin: (given) => ({ ...PartitionAssigners.roundRobin(given), name: 'roundrobin' }) };
 
-function kafka({ bootstrap }) {
+function kafka({ bootstrap }, more = {}) {
   return new Kafka({
     clientId: 'interop',
     brokers: bootstrap.split(','),
     logLevel: kafkajs.logLevel.NOTHING,
     // With the default it gives up before a new leader is elected on a busy machine.
     retry: { retries: 10 },
+    ...more,
   });
 }
 
 function version() {
   say({ version: createRequire(import.meta.url)('kafkajs/package.json').version });
+}
+
+async function login({ topic, attempts }) {
+  await tryLogins(attempts, async ({ bootstrap, value, tls, mechanism, username, password, token }) => {
+    const sasl = mechanism && { mechanism, username, password, oauthBearerProvider: async () => ({ value: token }) };
+    const client = kafka({ bootstrap }, { ssl: tls, sasl, retry: { retries: 0 } });
+    const producer = client.producer({ createPartitioner: Partitioners.DefaultPartitioner });
+    await producer.connect();
+    await producer.send({ topic, messages: [{ value }] });
+    await producer.disconnect();
+  });
 }
 
 async function produce(options) {
@@ -197,4 +209,4 @@ async function admin(options) {
   await client.disconnect();
 }
 
-await obey({ version, produce, transact, consume, member, admin });
+await obey({ version, login, produce, transact, consume, member, admin });

@@ -73,6 +73,19 @@ export async function administer(admin, steps) {
   }
 }
 
+/** Calls `send` with each of the logins, and prints the result of each. */
+export async function tryLogins(attempts, send) {
+  const messages = (error) => [error.message, ...[error.cause ?? [], error.errors ?? []].flat().flatMap(messages)];
+  for (const attempt of attempts) {
+    say(
+      await send(attempt).then(
+        () => ({}),
+        (error) => ({ error: messages(error).join(' ') }),
+      ),
+    );
+  }
+}
+
 /** Returns the names of an error and of all errors that it contains. */
 export function namesOf(error) {
   const own = error.apiId ?? error.type ?? error.code ?? error.message;

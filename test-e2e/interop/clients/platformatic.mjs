@@ -7,7 +7,7 @@ import {
   IncrementalAlterConfigOperationTypes,
   Producer,
 } from '@platformatic/kafka';
-import { administer, namesOf, obey, say, stopped, tellRecord, wantedTogether } from './lines.mjs';
+import { administer, namesOf, obey, say, stopped, tellRecord, tryLogins, wantedTogether } from './lines.mjs';
 
 function base({ bootstrap }) {
   // With the default it gives up before a new leader is elected on a busy machine.
@@ -18,6 +18,15 @@ function version() {
   // The package does not export its package.json.
   const file = new URL('../package.json', import.meta.resolve('@platformatic/kafka'));
   say({ version: JSON.parse(readFileSync(file, 'utf8')).version });
+}
+
+async function login({ topic, attempts }) {
+  await tryLogins(attempts, async ({ bootstrap, value, tls, mechanism, username, password, token }) => {
+    const sasl = mechanism && { mechanism: mechanism.toUpperCase(), ...(token ? { token } : { username, password }) };
+    const producer = new Producer({ ...base({ bootstrap }), retries: 0, tls, ...(sasl && { sasl }) });
+    await producer.send({ messages: [{ topic, value: Buffer.from(value) }] });
+    await producer.close();
+  });
 }
 
 async function produce(options) {
@@ -159,4 +168,4 @@ async function admin(options) {
   await client.close();
 }
 
-await obey({ version, produce, consume, member, admin });
+await obey({ version, login, produce, consume, member, admin });
