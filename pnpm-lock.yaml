@@ -62,6 +62,9 @@ importers:
       '@node-rs/crc32':
         specifier: ^1.10.0
         version: 1.10.8
+      '@peculiar/x509':
+        specifier: ^3.0.0
+        version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
       commander:
         specifier: ^14.0.0
         version: 14.0.3
@@ -71,6 +74,9 @@ importers:
       level:
         specifier: ^10.0.0
         version: 10.0.0
+      node-forge:
+        specifier: ^1.4.3
+        version: 1.4.5
       picocolors:
         specifier: ^1.1.0
         version: 1.1.1
@@ -83,6 +89,9 @@ importers:
       re2js:
         specifier: ^2.10.0
         version: 2.10.0
+      reflect-metadata:
+        specifier: ^0.2.2
+        version: 0.2.2
     devDependencies:
       '@biomejs/biome':
         specifier: ^2.6.0

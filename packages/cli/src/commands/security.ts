@@ -21,7 +21,7 @@ const ACTIONS = {
 /** Makes certificates in a directory. It connects to no cluster. @throws DevError */
 export async function certify(
   context: Context,
-  action: keyof typeof ACTIONS,
+  action: 'init' | 'issue' | 'renew',
   { dir, node = [], user = [], days }: SecurityOptions,
 ): Promise<number> {
   const { run, next } = ACTIONS[action];
