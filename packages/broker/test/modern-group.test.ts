@@ -149,3 +149,46 @@ test('share groups: members share partitions and do not wait for each other', ()
   expect(group.beat({ memberId: 'a', epoch: 1 })).toMatchObject({ epoch: 2 });
   expect(group.beat({ memberId: 'a', epoch: 7 }).error).toBe('FENCED_MEMBER_EPOCH');
 });
+
+/** Returns a group in which `size` members have just joined, for as many partitions. */
+function formed(size: number, type: 'consumer' | 'share' = 'consumer'): ModernDriver {
+  const driver = new ModernDriver({ t: size }, { type });
+  for (let index = 0; index < size; index++) driver.beat(join(`m${index}`));
+  return driver;
+}
+
+/** Lets all members follow their targets, and returns the partitions of each. */
+function reconciled(driver: ModernDriver): (readonly number[])[] {
+  const { stored } = driver.group;
+  const members = [...stored.members.keys()];
+  for (const memberId of [...members, ...members, ...members]) {
+    const { epoch, assigned } = stored.current(memberId);
+    driver.beat({ memberId, epoch, owned: assigned });
+  }
+  return members.map((memberId) => stored.current(memberId).assigned.get('t') ?? []);
+}
+
+test.each([
+  ['consumer', 'the same'],
+  ['consumer', 'a new'],
+  ['share', 'the same'],
+] as const)('large groups: joins of a %s group share one assignment by %s coordinator', (type, coordinator) => {
+  const driver = formed(150, type);
+  expect(reconciled(driver).filter((each) => each.length > 0)).toHaveLength(100);
+  expect(driver.group.state).toBe('Reconciling');
+  if (coordinator === 'a new') driver.failover(0);
+  driver.pass(1000);
+  expect(reconciled(driver).map((each) => each.length)).toEqual(new Array(150).fill(1));
+  expect([driver.group.state, driver.group.stored.epoch]).toEqual(['Stable', 151]);
+});
+
+test('large groups: a later leave does not postpone the assignment', () => {
+  const driver = formed(150);
+  driver.pass(1000);
+  driver.beat({ memberId: 'm0', epoch: -1 });
+  driver.pass(900);
+  driver.beat({ memberId: 'm1', epoch: -1 });
+  expect(reconciled(driver).flat()).toHaveLength(148);
+  driver.pass(100);
+  expect(new Set(reconciled(driver).flat()).size).toBe(150);
+});

@@ -355,3 +355,15 @@ test('share groups: members get partitions, and a group has one type', async () 
   ]);
   expect(await share('a', -1)).toMatchObject({ errorCode: 0, memberEpoch: -1 });
 });
+
+test('server-side assignment: a member that joins a large group gets its partitions after a second', async () => {
+  const world = new World('large');
+  await world.start(1);
+  for (let index = 0; index < 100; index++) await world.joins(`m${index}`, { subscribedTopicNames: ['other'] });
+  expect(await world.joins('a')).toMatchObject({ memberEpoch: 101, assignment: { topicPartitions: [] } });
+  await world.run(1200);
+  expect(await world.beat({ memberEpoch: 101 })).toMatchObject({
+    memberEpoch: 102,
+    assignment: { topicPartitions: [{ topicId: world.topicId }] },
+  });
+});

@@ -94,7 +94,7 @@ export class ModernDriver {
       this.nowMs += Math.min(left, 1000);
       const overdue = this.group.overdue(this.now, 0);
       if (overdue.length > 0) this.#append(this.group.remove(overdue), () => undefined);
-      if (!this.group.isOutdated) continue;
+      if (!this.group.needsRefresh(this.now)) continue;
       this.group.isOutdated = false;
       this.#append(this.group.refresh(), () => undefined);
     }

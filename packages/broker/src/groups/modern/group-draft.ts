@@ -32,6 +32,9 @@ export const CONSUMER_ASSIGNORS: ReadonlyMap<string, Assignor> = new Map([
   ['range', rangeAssignor],
 ]);
 
+/** A larger group collects joins and leaves for one assignment, because each assignment visits all members. */
+export const SMALL_GROUP_SIZE_MAX = 100;
+
 /**
  * The changes that an event makes to a group, as records. The group itself changes only when they are in the log, so a
  * refused write has no effect.
@@ -76,19 +79,27 @@ export class GroupDraft {
     this.records.push({ ...this.#of, part: 'current', member: memberId, value: current });
   }
 
-  /** Computes the target assignment in a new epoch if the member is new or has changed its subscription. */
+  /** Begins a new epoch if the member is new or has changed its subscription. */
   assignIfChanged(memberId: string, before: MemberMetadata | undefined, topics: ClusterTopics): void {
     const after = this.#members.get(memberId);
-    if (after && (before === undefined || !sameSubscription(before, after))) this.assign(topics);
+    if (!after) return;
+    if (before === undefined && after.classic === null) this.resize(this.#state.members.size + 1, topics);
+    else if (before === undefined || !sameSubscription(before, after)) {
+      this.#assign(topics);
+      this.#raiseEpoch();
+    }
   }
 
-  /** Computes the target assignment in a new epoch. */
-  assign(topics: ClusterTopics): void {
-    this.#assign(topics);
+  /**
+   * Begins a new epoch after a join or leave. A large group keeps its targets until the next {@link refresh}, unless it
+   * has classic members: the additional epoch would make them join once more.
+   */
+  resize(size: number, topics: ClusterTopics): void {
+    if (size <= SMALL_GROUP_SIZE_MAX || this.#state.classicMembers > 0) this.#assign(topics);
     this.#raiseEpoch();
   }
 
-  /** Computes the target assignment again because topics may have changed. The epoch rises only if the target changes. */
+  /** Computes the target assignment for the present topics and members. The epoch rises only if the target changes. */
   refresh(topics: ClusterTopics): void {
     this.#assign(topics);
     if (this.records.length > 0) this.#raiseEpoch();

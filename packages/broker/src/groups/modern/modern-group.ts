@@ -2,7 +2,14 @@ import { type ErrorCode, NO_BUGS, type PlantedBugs } from '@moldau/base';
 import type { GroupSettings } from '../group-settings.ts';
 import type { GroupNow } from '../group-types.ts';
 import { type Assignment, isPartOf, NO_PARTITIONS, sameAssignment } from './assignment.ts';
-import { type ClusterTopics, GroupDraft, hasPattern, sameNames, type TopicView } from './group-draft.ts';
+import {
+  type ClusterTopics,
+  GroupDraft,
+  hasPattern,
+  SMALL_GROUP_SIZE_MAX,
+  sameNames,
+  type TopicView,
+} from './group-draft.ts';
 import type { MemberMetadata, ModernGroupType, ModernRecord } from './modern-records.ts';
 import type { ModernState } from './modern-state.ts';
 import { type CurrentAssignment, NOTHING_ASSIGNED } from './reconciliation.ts';
@@ -12,6 +19,7 @@ import { type CurrentAssignment, NOTHING_ASSIGNED } from './reconciliation.ts';
 // replicated.
 //
 //   group:   each change of members, subscriptions or topics computes the target assignment in a new group epoch
+//            In a large group a join or leave only raises the epoch. One assignment for all of them follows.
 //   member:  stable ── new epoch ──> unrevoked ── has given up ──> unreleased ── all are free ──> stable
 //            A step is skipped if there is nothing to give up or to wait for. Each heartbeat takes at most one step.
 //
@@ -22,6 +30,9 @@ import { type CurrentAssignment, NOTHING_ASSIGNED } from './reconciliation.ts';
 export const LEAVING = -1;
 /** Epoch of a static member that will come back before its session ends. */
 export const LEAVING_FOR_A_WHILE = -2;
+
+/** A large group collects joins and leaves for this time, which is well below the usual heartbeat interval. */
+const ASSIGNMENT_DELAY_MS = 1000;
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -90,8 +101,10 @@ export class ModernGroup {
   readonly #views = new Map<string, TopicView>();
   /** {@link overdue} has no work before this time. It is not exact: a heartbeat moves a deadline without updating it. */
   #dueMs: number = NEVER;
+  /** Time at which a large group is assigned after joins and leaves. */
+  #assignmentDueMs: number = NEVER;
   #emptySinceMs: number | undefined;
-  /** Whether topics may have changed since the target assignment was computed. */
+  /** Whether the next sweep must compute the target assignment, for example because topics have changed. */
   isOutdated = false;
 
   constructor(stored: ModernState, settings: ModernSettings, topics: ClusterTopics, bugs: PlantedBugs = NO_BUGS) {
@@ -124,6 +137,7 @@ export class ModernGroup {
   /** Visits all members, so use it for descriptions and metrics only. */
   get state(): ModernGroupState {
     if (this.size === 0) return 'Empty';
+    if (this.#assignmentDueMs !== NEVER) return 'Reconciling';
     for (const memberId of this.stored.members.keys()) {
       const { state, epoch } = this.stored.current(memberId);
       if (state !== 'stable' || epoch !== this.stored.epoch) return 'Reconciling';
@@ -143,7 +157,11 @@ export class ModernGroup {
 
   /** Applies a record that was appended to the log. */
   apply(record: ModernRecord, now: GroupNow): void {
+    const sizeBefore = this.size;
     this.stored.apply(record);
+    if (this.size !== sizeBefore && this.size > SMALL_GROUP_SIZE_MAX) {
+      this.#assignmentDueMs = Math.min(this.#assignmentDueMs, now.ms + ASSIGNMENT_DELAY_MS);
+    }
     if (record.part === 'member') {
       if (record.value === null) {
         this.#sessions.delete(record.member);
@@ -242,16 +260,21 @@ export class ModernGroup {
     return member.classic === null ? 'STALE_MEMBER_EPOCH' : 'ILLEGAL_GENERATION';
   }
 
-  /** Returns the records that remove members and give their partitions to others. */
+  /** Returns the records that remove members in a new epoch. */
   remove(memberIds: readonly string[]): readonly ModernRecord[] {
     const draft = this.draft();
     for (const memberId of memberIds) draft.removeMember(memberId);
-    draft.assign(this.#topics);
+    draft.resize(this.size - memberIds.length, this.#topics);
     return draft.records;
   }
 
-  /** Returns the records of a new target assignment, if topics have changed so that there is one. */
+  needsRefresh(now: GroupNow): boolean {
+    return this.isOutdated || now.ms >= this.#assignmentDueMs;
+  }
+
+  /** Returns the records of a new target assignment, if there is one. Set {@link isOutdated} if the log refuses them. */
   refresh(): readonly ModernRecord[] {
+    this.#assignmentDueMs = NEVER;
     const draft = this.draft();
     draft.refresh(this.#topics);
     return draft.records;

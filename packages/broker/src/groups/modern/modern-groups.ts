@@ -21,7 +21,7 @@ import { ModernGroup, type ModernHeartbeat, type ModernHeartbeatAnswer, type Ref
 import type { ModernGroupType, ModernRecord } from './modern-records.ts';
 import { ModernState } from './modern-state.ts';
 
-/** Maximum number of groups in one sweep whose target assignment is computed again because topics have changed. */
+/** Maximum number of groups in one sweep whose target assignment is computed again. */
 const REFRESHES_PER_SWEEP = 100;
 
 type Outcome = (error: ErrorCode | undefined) => void;
@@ -148,7 +148,7 @@ export class ModernGroups {
     for (const group of this.groups.values()) group.topicsChanged(names);
   }
 
-  /** Removes members whose time is over, follows changes of topics, and ends migrations. */
+  /** Removes members whose time is over, refreshes target assignments, and ends migrations. */
   sweep(stalledMs: number): void {
     const now = this.#now();
     let refreshes = 0;
@@ -160,7 +160,7 @@ export class ModernGroups {
           this.#context.logger.info('members of a group sent no heartbeat or released no partitions in time', fields);
         }
       }
-      if (group.isOutdated && refreshes++ < REFRESHES_PER_SWEEP) this.#refresh(groupId, group);
+      if (group.needsRefresh(now) && refreshes++ < REFRESHES_PER_SWEEP) this.#refresh(groupId, group);
       if (group.size > 0 && group.stored.classicMembers === group.size) this.#downgrade(groupId, group);
     }
   }

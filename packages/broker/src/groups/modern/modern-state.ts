@@ -61,7 +61,7 @@ export class ModernState {
         this.#epoch = record.value ?? 0;
         return;
       case 'assignment-epoch':
-        // Always equal to the group epoch, since the target is computed at once.
+        // Always equal to the group epoch, since each epoch begins with its target.
         return;
       case 'member':
         this.#setMember(record.member, record.value);
