@@ -6,6 +6,7 @@ export { byteLength, bytesEqual, concatBytes } from './bytes/concat.ts';
 export { crc32c, joinCrc32c, pureChecksum } from './bytes/crc32c.ts';
 export { ByteReader, MalformedBytesError } from './bytes/reader.ts';
 export { release } from './bytes/release.ts';
+export { BYTE_ORDER_MARKS, byteOrderMark, savedText } from './bytes/saved-text.ts';
 export { utf8Decode, utf8Encode } from './bytes/utf8.ts';
 export { ByteWriter, varlongSize } from './bytes/writer.ts';
 export { canonicalIp, peerHost } from './canonical-ip.ts';

@@ -85,7 +85,8 @@ async function readConfig({
     try {
       file = { path: configFile, text: propertiesText(await readFile(configFile)) };
     } catch (error) {
-      throw new ConfigError(`--config ${configFile} cannot be read: ${String(error)}`, { cause: error });
+      const why = error instanceof Error ? error.message : String(error);
+      throw new ConfigError(`--config ${configFile} cannot be read: ${why}`, { cause: error });
     }
   }
   const { settings, warnings } = readSettings({ ...(file && { file }), env, sets });

@@ -127,6 +127,15 @@ describe('sources', () => {
     expect(propertiesText(bytes)).toBe('log.dirs=/donn\u00e9es');
   });
 
+  test.each(['\udc00=3\nd=4', 'c=\ud800\nd=4', 'c=\ud800'])(
+    'properties file: the UTF-16 %j is refused with its line',
+    (rest) => {
+      const bytes = Buffer.from(`\ufeffa=\u010a\u{1f40a}\r\nb=2\n${rest}`, 'utf16le');
+      expect(() => propertiesText(bytes)).toThrow('line 3 is not UTF-16LE');
+      expect(() => propertiesText(bytes.swap16())).toThrow('line 3 is not UTF-16BE');
+    },
+  );
+
   test.each([
     ['log.cleanup.policy=', ''],
     ['auto.create.topics.enable= TRUE ', 'true'],

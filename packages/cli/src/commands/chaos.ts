@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { savedText } from '@moldau/base';
 import {
   builtInScenarios,
   type ChaosOutcome,
@@ -11,7 +12,7 @@ import {
 } from '@moldau/chaos';
 import { EXIT, usageError } from '../cli-error.ts';
 import type { Context } from '../context.ts';
-import { readTextFile } from '../input/text-file.ts';
+import { readSmallText } from '../input/small-file.ts';
 import type { Listed } from '../output/listing.ts';
 
 export interface ChaosRunOptions {
@@ -42,7 +43,7 @@ export async function listScenarios(context: Context): Promise<number> {
 
 /** @throws DevError */
 export async function runScenario(context: Context, name: string, options: ChaosRunOptions): Promise<number> {
-  const found = await findScenario(name, context.io.directory, readTextFile);
+  const found = await findScenario(name, context.io.directory, (file) => readSmallText(file, savedText));
   const wanted = { ...found, ...(options.cycles !== undefined && { cycles: options.cycles, durationMs: 0 }) };
   // Only flags count: the cluster of the environment or of the current profile may be in real use, and must get no load.
   const { bootstrapServer, profile, commandConfig } = context.options;

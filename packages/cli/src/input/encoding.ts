@@ -1,16 +1,9 @@
-import { bytesEqual, utf8Decode } from '@moldau/base';
+import { BYTE_ORDER_MARKS, byteOrderMark, bytesEqual, utf8Decode } from '@moldau/base';
 import { usageError } from '../cli-error.ts';
 
 /** Supported encodings of the input. */
 export const ENCODINGS = ['utf-8', 'utf-16le', 'utf-16be', 'latin1'] as const;
 export type Encoding = (typeof ENCODINGS)[number];
-
-/** Byte order marks that editors and shells on Windows write. */
-const MARKS: readonly { readonly encoding: Encoding; readonly bytes: Uint8Array }[] = [
-  { encoding: 'utf-8', bytes: Uint8Array.of(0xef, 0xbb, 0xbf) },
-  { encoding: 'utf-16le', bytes: Uint8Array.of(0xff, 0xfe) },
-  { encoding: 'utf-16be', bytes: Uint8Array.of(0xfe, 0xff) },
-];
 
 /**
  * Converts text to UTF-8 and removes its byte order mark. Without `wanted` the mark selects the encoding; without a
@@ -25,7 +18,7 @@ export async function* inUtf8(
   let head: Uint8Array = new Uint8Array(0);
   let convert: Converter | undefined;
   const begin = (): Uint8Array => {
-    const mark = MARKS.find(({ bytes }) => bytesEqual(head.subarray(0, bytes.length), bytes));
+    const mark = byteOrderMark(head);
     const encoding = wanted ?? mark?.encoding ?? 'utf-8';
     convert = converterFrom(encoding);
     return convert(head.subarray(mark?.encoding === encoding ? mark.bytes.length : 0), { stream: true });
@@ -38,7 +31,7 @@ export async function* inUtf8(
     }
     head = Buffer.concat([head, bytes]);
     // A first chunk that cannot be part of a mark, such as a line of one character, is passed on at once.
-    const mayGrowToMark = MARKS.some(
+    const mayGrowToMark = BYTE_ORDER_MARKS.some(
       (mark) => head.length < mark.bytes.length && bytesEqual(mark.bytes.subarray(0, head.length), head),
     );
     if (!mayGrowToMark) yield begin();

@@ -1,4 +1,5 @@
 import { createReadStream } from 'node:fs';
+import { MalformedBytesError } from '@moldau/base';
 import { propertiesText } from '@moldau/server';
 import { usageError } from '../cli-error.ts';
 
@@ -15,9 +16,16 @@ export async function readSmallFile(file: string): Promise<Uint8Array> {
   }
 }
 
-/** Reads such a file in the encodings that a node accepts for its settings. @throws CliError */
-export async function readSmallText(file: string): Promise<string> {
-  return propertiesText(await readSmallFile(file));
+/** Reads such a file as text, by default in the encodings that a node accepts for its settings. @throws CliError */
+export async function readSmallText(
+  file: string,
+  decode: (bytes: Uint8Array) => string = propertiesText,
+): Promise<string> {
+  try {
+    return decode(await readSmallFile(file));
+  } catch (error) {
+    throw error instanceof MalformedBytesError ? usageError(`${file}: ${error.message}`) : error;
+  }
 }
 
 /** Reads a stream to its end. @throws CliError as soon as it has more bytes */

@@ -1,3 +1,4 @@
+import { byteOrderMark, MalformedBytesError, savedText } from '@moldau/base';
 import { ConfigError } from './setting.ts';
 
 /** One `name=value` with the number of its first line, from 1. */
@@ -13,23 +14,17 @@ const CONTINUED = /(?<!\\)(?:\\\\)*\\$/;
 const NAME_AND_VALUE = /^((?:\\.|[^\\=: \t\f])*)[ \t\f]*[=:]?[ \t\f]*(.*)$/s;
 const ESCAPES: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r', f: '\f' };
 
-/** Encodings of files that shells and editors on Windows save, by their byte order marks. */
-const UTF_16: readonly { readonly encoding: string; readonly mark: readonly [number, number] }[] = [
-  { encoding: 'utf-16le', mark: [0xff, 0xfe] },
-  { encoding: 'utf-16be', mark: [0xfe, 0xff] },
-];
-
 /**
  * Decodes a file by its byte order mark. Without a mark it is UTF-8 if valid, else Latin-1, which is Java's encoding
  * for such files.
+ *
+ * @throws MalformedBytesError with the line that is not valid UTF-16
  */
 export function propertiesText(bytes: Uint8Array): string {
-  const marked = UTF_16.find(({ mark }) => bytes[0] === mark[0] && bytes[1] === mark[1]);
-  if (marked !== undefined) return new TextDecoder(marked.encoding).decode(bytes);
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return savedText(bytes);
   } catch (error) {
-    if (!(error instanceof TypeError)) throw error;
+    if (!(error instanceof MalformedBytesError) || byteOrderMark(bytes)?.encoding.startsWith('utf-16')) throw error;
     return Buffer.from(bytes).toString('latin1');
   }
 }
