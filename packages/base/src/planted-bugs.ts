@@ -115,6 +115,8 @@ export type PlantedBug =
   | 'retention-above-high-watermark'
   /** Compaction removes the last value of a key too. */
   | 'compaction-drops-last-value'
+  /** Compaction removes a transaction marker without waiting for its records to go and for its delete horizon. */
+  | 'compaction-drops-marker-early'
   /** Compaction takes records into account that are not replicated yet, and may never be. */
   | 'compaction-above-high-watermark'
   /** The age of records follows the wall clock even when it jumps. */

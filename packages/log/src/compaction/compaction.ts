@@ -112,12 +112,13 @@ export class Compaction {
     const groups = segmentGroups(segments.segments, mapEnd, segmentBytesMax);
     let [sourceBytes, keptBytes, waitingBytes] = [0, 0, 0];
     let waiting: Replacement[] = [];
+    const { plantedBugs } = this.#host;
     const transactions = new SweptTransactions();
     const isSwept = (marker: BatchHeader): boolean => transactions.isSwept(marker);
     for (const [index, sources] of groups.entries()) {
       const bytes = sources.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
       if (!this.#log.isCurrent() || !(await this.#host.hasSpace(waitingBytes + bytes))) break;
-      const survival = { map, mapEnd, nowMs: this.#host.nowMs(), tombstoneMs, isNeeded, isSwept };
+      const survival = { map, mapEnd, nowMs: this.#host.nowMs(), tombstoneMs, isNeeded, isSwept, plantedBugs };
       const { compacted, isChanged } = await this.#copy(sources, survival, transactions);
       if (isChanged) waiting.push({ sources, compacted });
       else await compacted.abandon();

@@ -200,13 +200,13 @@ export class PartitionGhost {
       const open = this.#open.get(transaction.producerId) ?? new Map<Offset, GhostRecord>();
       this.#open.set(transaction.producerId, open.set(offset, record));
     } else {
-      // Compaction removes the records of aborted transactions, and markers without records.
+      // Compaction removes the records of aborted transactions. A marker stays at least as long as a tombstone.
       for (const [at, each] of this.#open.get(transaction.producerId) ?? []) {
         if (transaction.outcome === 'commit') this.#keep(at, each, nowMs);
         else this.#keyed.set(at, { key: '', removableMs: nowMs });
       }
       this.#open.delete(transaction.producerId);
-      this.#keyed.set(offset, { key: '', removableMs: nowMs });
+      this.#keyed.set(offset, { key: '', removableMs: nowMs + this.compaction.tombstoneMs * (1 - CLOCK_TOLERANCE) });
     }
   }
 
