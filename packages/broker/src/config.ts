@@ -15,7 +15,7 @@ export interface KafkaListenerConfig {
   readonly name: string;
   /** `host:port`; port 0 lets the system choose. */
   readonly listenAddress: string;
-  /** What these clients dial, `host:port`. Default: what was listened on. */
+  /** The address that these clients dial, `host:port`. Default: the listen address. */
   readonly advertisedAddress?: string;
   /** Default: clients do not log in. */
   readonly sasl?: SaslConfig | undefined;

@@ -36,7 +36,7 @@ export interface QuorumNode {
   /** Undefined until this node has founded or joined a quorum. */
   readonly clusterId: ClusterId | undefined;
   readonly directoryId: DirectoryId;
-  /** What is wrong with the other nodes: they belong to another cluster, or use another protocol version. */
+  /** Problems of the other nodes: they belong to another cluster, or use another protocol version. */
   readonly complaint: string | undefined;
   /** The Raft state machine, read-only. Undefined until it runs. */
   readonly machine: Pick<Raft, 'status' | 'entryAt' | 'termAt' | 'followers'> | undefined;

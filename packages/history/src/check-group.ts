@@ -9,7 +9,7 @@ import { type Finding, Findings } from './findings.ts';
 import { LogIndex } from './log-index.ts';
 import { RecordTable } from './record-table.ts';
 
-/** What a member saw. Events are in the order in which they happened, over all members. */
+/** An event that a member saw. Events are in the order in which they happened, over all members. */
 export type GroupEvent =
   /** The member reads this partition from now on. */
   | { readonly kind: 'assigned'; readonly member: string; readonly partition: number }

@@ -37,7 +37,7 @@ export const SUPPORTED_FEATURES: readonly FeatureRange[] = [
   { name: METADATA_VERSION, minLevel: 1, maxLevel: SECURITY_LEVEL },
 ];
 
-/** What a new cluster starts with. */
+/** The level with which a new cluster starts. */
 export const METADATA_VERSION_DEFAULT: number = SECURITY_LEVEL;
 
 /**

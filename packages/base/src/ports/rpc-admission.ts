@@ -5,7 +5,7 @@ import { type Login, type RpcCloseReason, RpcError, type RpcListenOptions } from
 /** Services for clients. Any other service, also a new one, is only for nodes. */
 const CLIENT_SERVICES = '/moldau.api.';
 
-/** What is known of a call before its first message. */
+/** The facts that are known of a call before its first message. */
 export interface ArrivingCall {
   readonly path: string;
   readonly peer: string;

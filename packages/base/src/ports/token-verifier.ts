@@ -1,4 +1,4 @@
-/** What a verifier says about a token. A reason is shown to the client, and never quotes the token. */
+/** The verdict of a verifier on a token. A reason is shown to the client, and never quotes the token. */
 export type TokenVerdict =
   | { readonly kind: 'valid'; readonly subject: string; readonly expiryTimestampMs: number }
   | { readonly kind: 'invalid'; readonly reason: string }

@@ -6,7 +6,7 @@ import { Credentials } from './credentials.ts';
 import { LoginGate } from './login-gate.ts';
 import { TokenSecret } from './token-secret.ts';
 
-/** What the logins on all listeners of a broker share. */
+/** The state that the logins on all listeners of a broker share. */
 export interface Authentication {
   readonly ports: Pick<Ports, 'clock' | 'timers' | 'random' | 'crypto'>;
   readonly settings: AuthenticationSettings;

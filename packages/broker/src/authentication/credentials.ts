@@ -16,7 +16,7 @@ import type { TokenSecret } from './token-secret.ts';
 /** The one answer to an unknown user, a wrong password, and an unknown or expired delegation token. */
 const WRONG: LoginOutcome = { kind: 'refused', reason: 'the user name or the password is wrong' };
 
-/** What a SCRAM client must hash its password with, and the check of its proof. */
+/** The parameters with which a SCRAM client must hash its password, and the check of its proof. */
 export interface ScramChallenge {
   readonly salt: Uint8Array;
   readonly iterations: number;

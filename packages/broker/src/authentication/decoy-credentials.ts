@@ -8,7 +8,7 @@ import type { ClusterImage, ScramCredential } from '@moldau/metadata';
 const BASE_36 = utf8Encode('0123456789abcdefghijklmnopqrstuvwxyz');
 const BLOCK_BYTES = 64;
 
-/** What a client can see of a credential, apart from chance. */
+/** The properties of a credential that a client can see and that are not random. */
 interface Shape {
   readonly iterations: number;
   readonly saltBytes: number;

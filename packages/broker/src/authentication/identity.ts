@@ -1,6 +1,6 @@
 import type { SaslConfig } from './authentication-settings.ts';
 
-/** Who a client has proved to be. */
+/** The identity that a client has proved. */
 export interface Identity {
   readonly principal: string;
   /** Whether the proof was a delegation token. */

@@ -11,7 +11,7 @@ export interface Permission {
   readonly orOnCluster?: AclOperation;
 }
 
-/** What each action needs, for gRPC and Kafka clients alike. docs/reference/permissions.md lists it by request. */
+/** The permission that each action needs, for gRPC and Kafka clients alike. docs/reference/permissions.md lists it by request. */
 export const PERMISSIONS = {
   produce: { operation: 'write', on: 'topic' },
   consume: { operation: 'read', on: 'topic' },

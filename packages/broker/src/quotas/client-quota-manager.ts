@@ -26,7 +26,7 @@ const TIME_DELAY_MS_MAX = SAMPLE_MS;
  */
 const RESPONSE_MS_MAX = 200;
 
-/** What the clients that share a limit have used lately. */
+/** The recent usage of the clients that share a limit. */
 class QuotaUsage {
   readonly limit: Pick<ClientLimit, 'key' | 'user' | 'clientId'>;
   readonly rate = new SampledRate();

@@ -13,7 +13,7 @@ const ADDING_VERSION = 12;
 /** First version of Produce whose producers know TRANSACTION_ABORTABLE. */
 const ABORTABLE_VERSION = 11;
 
-/** What a request says about the transaction of its batches. */
+/** The transaction of a request's batches, as the request names it. */
 export interface TransactionAsk {
   /** Empty if there is none. */
   readonly transactionalId: string;

@@ -84,7 +84,7 @@ export type OffsetReset =
   | { readonly durationMs: number };
 
 /**
- * Who assigns the partitions of a group: with `classic` one of the members, with `consumer` the coordinator (KIP-848).
+ * A member assigns the partitions of a group with `classic`, and the coordinator does with `consumer` (KIP-848).
  * Then only the members whose partitions change take part in a rebalance.
  */
 export type GroupProtocolName = 'classic' | 'consumer';

@@ -62,7 +62,7 @@ export class ClusterCheck {
     this.#hasLeader = of.hasLeader;
   }
 
-  /** What was recently found to be wrong with the other nodes. */
+  /** Problems of the other nodes that were found recently. */
   get complaint(): string | undefined {
     const complaint = this.#complaint;
     const isRecent = complaint !== undefined && this.#ports.clock.nowMs() - complaint.atMs < WARN_EVERY_MS;

@@ -3,7 +3,7 @@ import { createPrivateKey, KeyObject, randomBytes, webcrypto } from 'node:crypto
 import { isIP } from 'node:net';
 import type { KeyPair } from '@moldau/host';
 
-/** What a certificate says. */
+/** The contents of a certificate. */
 export interface CertificateRequest {
   readonly kind: 'authority' | 'node' | 'user';
   readonly commonName: string;

@@ -59,7 +59,7 @@ const OTHER_CLUSTER_HINT = 'leave the option out, or start another cluster with 
 /** An invalid choice, or an obstacle that the user can remove. */
 export class DevError extends Error {
   override readonly name = 'DevError';
-  /** What to do. Empty if the message says it. */
+  /** The remedy. Empty if the message says it. */
   readonly hint: string;
   /** Whether the command line is wrong, whatever the state of the cluster. */
   readonly isUsage: boolean = false;

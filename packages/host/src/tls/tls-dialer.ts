@@ -17,7 +17,7 @@ export interface DialerOptions extends Pick<TlsClientOptions, 'servername' | 'ch
   readonly isNode?: ((subject: string) => boolean) | undefined;
 }
 
-/** What to do about a failure, by the codes of Node and OpenSSL. The first match counts. */
+/** The remedy for a failure, by the codes of Node and OpenSSL. The first match counts. */
 const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/ALTNAME/, 'connect by a name that the certificate has, or issue it for this one'],
   [/SELF_SIGNED|UNABLE_TO_(GET|VERIFY)|SIGNATURE_FAILURE/, "add the server's authority to the trusted certificates"],

@@ -43,7 +43,7 @@ const LEVELS: Readonly<Record<Codec, number>> = { gzip: -1, snappy: 0, lz4: 9, z
 /** A larger batch could not be sent to followers: their journals hold it as one frame. */
 const BATCH_BYTES_MAX = FRAME_PAYLOAD_BYTES_MAX - APPEND_PREFIX_BYTES;
 
-/** What a pass keeps. */
+/** The rules by which a pass keeps records. */
 export interface Survival {
   /** Last offset of each key below `mapEnd`, as far as the keys occur in the dirty part of the log. */
   readonly map: OffsetMap;

@@ -32,7 +32,7 @@ export interface CompactionPorts extends CompressionPorts {
   readonly random: Random;
 }
 
-/** What the cleaner of the data directory does for a compaction. */
+/** The services that the cleaner of the data directory gives to a compaction. */
 export interface CompactionHost {
   readonly plantedBugs: PlantedBugs;
   /** Time of the age clock. */

@@ -12,7 +12,7 @@ export interface CompactibleLog {
   readonly compactedEnd: Offset;
 }
 
-/** What the next compaction of a log would do. */
+/** The plan for the next compaction of a log. */
 export interface CompactionPlan {
   /** Offset from which on the log has not been compacted. */
   readonly dirtyStart: Offset;

@@ -39,7 +39,7 @@ export interface SegmentFacts {
   readonly abortedCount: number;
 }
 
-/** What distinguishes the segments of a log. */
+/** The values that distinguish the segments of a log. */
 export type SegmentId = Pick<Segment, 'baseOffset' | 'generation'>;
 
 /** Returns the name of the segment's files without their endings. */

@@ -150,7 +150,7 @@ export interface ProduceResult {
    */
   readonly baseOffset: number;
   readonly logStartOffset: number;
-  /** What the broker waited for before it acknowledged the records. */
+  /** The condition that the broker waited for before it acknowledged the records. */
   readonly acknowledged: Acknowledged;
   /** With NOT_LEADER_OR_FOLLOWER and FENCED_LEADER_EPOCH: the leader that this broker knows (KIP-951). */
   readonly currentLeader: CurrentLeader | undefined;

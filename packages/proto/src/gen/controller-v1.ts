@@ -19,7 +19,7 @@ export const quorumEntryKindCodec: EnumCodec<QuorumEntryKind> = enumCodec([[0, '
 /** Result of one item of a request. error_code is 0 for success, otherwise Kafka's number. */
 export interface Outcome {
   readonly errorCode: number;
-  /** What is wrong and how to fix it; empty on success. */
+  /** The problem and its remedy; empty on success. */
   readonly message: string;
 }
 export const Outcome: MessageCodec<Outcome> = messageCodec<Outcome>({
@@ -2273,7 +2273,7 @@ export const CreateDelegationTokenRequest: MessageCodec<CreateDelegationTokenReq
 
 export interface SetDelegationTokenExpiryRequest {
   readonly tokenId: string;
-  /** Who asks for the change. */
+  /** The requester of the change. */
   readonly principal: string;
   /** The token expires after this time; negative: it is removed. */
   readonly periodMs: number;

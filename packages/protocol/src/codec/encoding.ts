@@ -4,7 +4,7 @@ import type { WireWriter } from './wire-writer.ts';
 /** Writes one value. The value comes from our own code, so a value of the wrong type is a bug. */
 export type Encode = (writer: WireWriter, value: unknown) => void;
 
-/** What an encoder needs to know about its field. */
+/** The facts that an encoder needs about its field. */
 export interface Place {
   readonly wire: WireVersion;
   readonly nullable: boolean;

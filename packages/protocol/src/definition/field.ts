@@ -1,5 +1,5 @@
 /**
- * What a definition can say. A definition is data: the wire type of each field and the versions that have it. The
+ * The parts of a definition. A definition is data: the wire type of each field and the versions that have it. The
  * codec, the TypeScript types and the limits are derived from it.
  */
 

@@ -11,7 +11,7 @@ export const createDelegationToken = defineApi({
     ownerPrincipalType: { type: 'string', versions: '3+', nullable: '3+', default: null },
     /** Name of the owner; null or empty: the caller. */
     ownerPrincipalName: { type: 'string', versions: '3+', nullable: '3+', default: null },
-    /** Who may renew and expire the token besides its owner. */
+    /** The principals that may renew and expire the token besides its owner. */
     renewers: {
       type: 'array',
       of: {

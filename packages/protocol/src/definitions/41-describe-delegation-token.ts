@@ -44,7 +44,7 @@ export const describeDelegationToken = defineApi({
         tokenId: { type: 'string' },
         /** The secret of the token. It must never be logged. */
         hmac: { type: 'bytes' },
-        /** Who may renew and expire the token besides its owner. */
+        /** The principals that may renew and expire the token besides its owner. */
         renewers: {
           type: 'array',
           of: {

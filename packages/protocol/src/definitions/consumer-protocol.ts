@@ -1,6 +1,6 @@
 import { defineStruct } from '../definition/api.ts';
 
-/** What a consumer sends to its group when it joins: the metadata of JoinGroup's protocols. Versions 0 to 3. */
+/** The subscription that a consumer sends to its group when it joins: the metadata of JoinGroup's protocols. Versions 0 to 3. */
 export const consumerSubscription = defineStruct({
   /** Names of the subscribed topics. */
   topics: { type: 'array', of: 'string' },
@@ -25,7 +25,7 @@ export const consumerSubscription = defineStruct({
   rackId: { type: 'string', versions: '3+', nullable: '3+', ignorable: true, default: null },
 });
 
-/** What the group leader assigns to a consumer: the assignment of SyncGroup. Versions 0 to 3 have the same layout. */
+/** The partitions that the group leader assigns to a consumer: the assignment of SyncGroup. Versions 0 to 3 have the same layout. */
 export const consumerAssignment = defineStruct({
   /** Assigned partitions, by topic. */
   assignedPartitions: {

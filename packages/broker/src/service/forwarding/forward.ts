@@ -9,7 +9,7 @@ import type { Services } from '../services.ts';
 /** Failed items of one request that get their own events. A request may have a million. */
 const FAILURES_MAX = 100;
 
-/** Who sends a request, and through which broker. */
+/** The sender of a request, and the broker that forwards it. */
 export interface Forwarding {
   readonly services: Pick<Services, 'link' | 'observer'>;
   readonly access: Access;
