@@ -1,4 +1,12 @@
-import { ByteReader, ByteWriter, type Checksum, MalformedBytesError, type Offset, varlongSize } from '@moldau/base';
+import {
+  ByteReader,
+  ByteWriter,
+  type Checksum,
+  MalformedBytesError,
+  type Offset,
+  type PlantedBugs,
+  varlongSize,
+} from '@moldau/base';
 import {
   BATCH_HEADER_BYTES,
   BATCH_MAGIC,
@@ -35,7 +43,7 @@ const LEVELS: Readonly<Record<Codec, number>> = { gzip: -1, snappy: 0, lz4: 9, z
 /** A larger batch could not be sent to followers: their journals hold it as one frame. */
 const BATCH_BYTES_MAX = FRAME_PAYLOAD_BYTES_MAX - APPEND_PREFIX_BYTES;
 
-/** What a pass keeps. */
+/** The rules by which a pass keeps records. */
 export interface Survival {
   /** Last offset of each key below `mapEnd`, as far as the keys occur in the dirty part of the log. */
   readonly map: OffsetMap;
@@ -56,6 +64,7 @@ export interface Survival {
   readonly isAborted: (header: BatchHeader) => boolean;
   /** Whether the transaction that this marker ends has no batch left. Called once for each marker. */
   readonly isSwept: (marker: BatchHeader) => boolean;
+  readonly plantedBugs?: PlantedBugs;
 }
 
 /** Returns the delete horizon of the batch; undefined when it has none. */
@@ -111,6 +120,7 @@ async function cleanedMarker(
   header: BatchHeader,
   survival: Survival,
 ): Promise<Uint8Array | undefined> {
+  if (survival.plantedBugs?.has('compaction-drops-marker-early') && !survival.isNeeded(header)) return undefined;
   if (!survival.isSwept(header) || survival.isNeeded(header)) return batch;
   const horizonMs = ownHorizonMs(header, survival);
   if (horizonMs !== undefined) return horizonMs <= survival.nowMs ? undefined : batch;
