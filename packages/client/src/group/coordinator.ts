@@ -70,7 +70,7 @@ export class Coordinator {
   /**
    * Repeats the call until the response has no retriable error. Other errors in the response are returned, not thrown.
    *
-   * @throws MoldauError the last failure when the time is over
+   * @throws MoldauError TIMED_OUT or UNREACHABLE when the time is over
    */
   async askUntil<Request, Response>(
     method: UnaryMethod<Request, Response>,
@@ -93,9 +93,10 @@ export class Coordinator {
         code = number === NO_ERROR ? undefined : errorCodeFromNumber(number);
         if (code === undefined || !isRetriable(code)) return response;
       } catch (error) {
-        if (!(error instanceof MoldauError && error.retriable) || isLast) throw error;
+        if (!(error instanceof MoldauError && error.retriable)) throw error;
+        if (isLast) throw timedOut(error, timeoutMs);
       }
-      if (isLast && code !== undefined) throw this.#errorOf(code);
+      if (isLast && code !== undefined) throw timedOut(this.#errorOf(code), timeoutMs);
       await delay(timers, waitMs, signal);
     }
   }
@@ -123,4 +124,10 @@ export class Coordinator {
   #forget(address: string): void {
     if (this.#found?.grpcAddress === address) this.#found = undefined;
   }
+}
+
+function timedOut(last: MoldauError, timeoutMs: number): MoldauError {
+  if (last.code === 'UNREACHABLE' || last.code === 'TIMED_OUT') return last;
+  const message = `${last.message} (${last.code}); gave up after ${Math.round(timeoutMs)} ms`;
+  return new MoldauError('TIMED_OUT', message, { cause: last });
 }
