@@ -3,6 +3,7 @@ import { METADATA_VERSION } from '@moldau/metadata';
 import {
   ShareAcknowledgement,
   ShareApiService,
+  ShareCoordinationService,
   type ShareOutcome,
   type SharePush,
   ShareRequest,
@@ -129,6 +130,35 @@ describe('share groups', () => {
       expect(served).toEqual(other === 'has an error' ? [world.topicId] : [world.topicId, busy]);
     },
   );
+
+  test('a leader that has not heard of its successor stops delivering', async () => {
+    const world = new ShareWorld('share deposed');
+    await world.openWith(1);
+    const member = await firstMember(world);
+    await world.producer(1).produce(world.topicId, ['0', '1']);
+    expect(await member.fetch({ maxRecords: 1 })).toHaveLength(1);
+    const successor = { groupId: 'g', topicId: world.topicId, partition: 0, leaderEpoch: 1 };
+    const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client' });
+    const opened = channel.call(ShareCoordinationService.openShareState, successor, { timeoutMs: 1000 });
+    expect(await world.settle(opened)).toMatchObject({ errorCode: 0 });
+    await world.run(250);
+    await expect(member.fetch()).rejects.toThrow('NOT_LEADER_OR_FOLLOWER');
+  });
+
+  test('a new leader confirms nothing while its predecessor may still deliver', async () => {
+    const world = await openWorld('share successor');
+    await firstMember(world);
+    const predecessor = world.leader;
+    await world.producer(predecessor).produce(world.topicId, ['0']);
+    await world.settle(world.broker(predecessor).close());
+    await world.run(3000);
+    const startMs = world.scheduler.nowMs;
+    const member = new ShareMember(world, 'b');
+    expect(await member.fetch()).toHaveLength(1);
+    expect(world.scheduler.nowMs - startMs).toBeLessThan(100);
+    expect(await member.acknowledge(0)).toBe(undefined);
+    expect(world.scheduler.nowMs - startMs).toBeGreaterThan(250);
+  });
 
   test('a fetch waits for new records', async () => {
     const world = await openWorld('share waits');

@@ -75,7 +75,12 @@ class ShareSubscription implements RecordsRequest {
     this.#stream.push(this, acquired, parts);
     // The message contains a copy.
     release();
+    this.#stream.endHeadStart(this);
     this.#stream.wait(this);
+  }
+
+  passedOver(): void {
+    this.#stream.endHeadStart(this);
   }
 
   failed(reason: { readonly code: ErrorCode; readonly message: string }): void {
@@ -93,6 +98,8 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
   readonly #subscriptions = new Map<number, ShareSubscription>();
   /** Subscriptions that may ask for more at the end of the turn. */
   readonly #waiting = new Set<ShareSubscription>();
+  /** The others wait while its delivery is prepared. Otherwise faster partitions would always use up the limit. */
+  #ahead: ShareSubscription | undefined;
   #results: ShareResult[] = [];
   /** Number of pushed records, and its limit. */
   #records = 0;
@@ -159,6 +166,12 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
     this.#context.turn.send(this);
   }
 
+  endHeadStart(subscription: ShareSubscription): void {
+    if (this.#ahead !== subscription) return;
+    this.#ahead = undefined;
+    this.#context.turn.send(this);
+  }
+
   push(to: ShareSubscription, acquired: DeliveredRecords['acquired'], parts: readonly Uint8Array[]): void {
     const { number, led } = to;
     // It becomes the last one, so that all partitions get a turn when the limit is low.
@@ -187,10 +200,13 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
     const results = this.#results;
     this.#results = [];
     if (results.length > 0) this.#stream.send({ pushes: [], results });
-    const waiting = [...this.#waiting];
-    this.#waiting.clear();
-    for (const subscription of waiting) {
-      if (subscription.wants() !== undefined) subscription.led.request(subscription);
+    for (const subscription of [...this.#waiting]) {
+      if (this.#ahead !== undefined) return;
+      this.#waiting.delete(subscription);
+      if (subscription.wants() === undefined) continue;
+      subscription.led.request(subscription);
+      if (subscription.led.prepares(subscription) && this.recordsLeft <= subscription.credit)
+        this.#ahead = subscription;
     }
   }
 
@@ -235,6 +251,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
   #stop(subscription: ShareSubscription): void {
     subscription.isOpen = false;
     subscription.led.cancel(subscription);
+    this.endHeadStart(subscription);
     this.#waiting.delete(subscription);
   }
 

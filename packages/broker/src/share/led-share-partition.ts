@@ -27,11 +27,21 @@ import type { SharePartitionKey } from './share-records.ts';
 // asked again when it gets them, because its client may have gone or have enough from other partitions.
 //
 // One write of the state is under way at a time. It contains all changes before it, and is repeated until it succeeds.
+//
+// A leader whose metadata lags may not know that it is deposed, and would deliver what its successor has finished. So it
+// delivers only under a lease, which each accepted write renews. The successor fences these writes when it opens the
+// state, and confirms no acknowledgement until that lease has ended.
 
 /** Maximum bytes of one read, whatever the request allows. */
 const READ_BYTES_MAX = 1024 * 1024;
 /** Time that a member waits for the answer to an acknowledgement. The change is stored later if it can be. */
 const ANSWER_MS_MAX = 15_000;
+/** Duration of the lease from the moment at which a write is sent. Short, because a failover waits for its end. */
+const LEASE_MS = 250;
+/** The same with room for a predecessor whose clock runs slow. */
+const PREDECESSOR_LEASE_MS = LEASE_MS * 1.1;
+/** Longest preparation that a member waits for before it asks other partitions: a disk or a coordinator may hang. */
+const HEAD_START_MS_MAX = 500;
 const RETRY_MS = { msMin: 50, msMax: 2000 };
 
 /** What a request for records accepts. */
@@ -55,8 +65,8 @@ export interface RecordsRequest {
   /** Called before records are acquired. Undefined: the request has ended. */
   wants(): RecordsWanted | undefined;
   deliver(records: DeliveredRecords): void;
-  /** Called when a read that took time has brought nothing for this request. It stays in the queue. */
-  passedOver?(): void;
+  /** Called when the preparation of a delivery has brought nothing for this request, or takes too long. */
+  passedOver(): void;
   failed(error: { readonly code: ErrorCode; readonly message: string }): void;
 }
 
@@ -83,11 +93,15 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   readonly #context: ShareContext;
   readonly #leader: PartitionLeader;
   readonly #ended: (ended: LedSharePartition) => void;
-  readonly #queue = new Set<RecordsRequest>();
+  /** Each request with the time that the lease must cover for it. A slow write therefore cannot keep it waiting forever. */
+  readonly #queue = new Map<RecordsRequest, number>();
   #answers: WaitingAnswer[] = [];
   #state: SharePartition | undefined;
   #stateEpoch = 0;
   #sequence = 0;
+  #leaseEndMs = Number.NEGATIVE_INFINITY;
+  #predecessorEndMs = Number.NEGATIVE_INFINITY;
+  #isRenewing = false;
   #isReading = false;
   #isWriting = false;
   #isBurying = false;
@@ -115,9 +129,9 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     return this.#hasEnded;
   }
 
-  /** Whether records are being read from the disk, or decompressed. */
-  get isReading(): boolean {
-    return this.#isReading;
+  /** Whether a delivery waits for the disk, for decompression or for the lease. */
+  get #isPreparing(): boolean {
+    return this.#isReading || this.#isRenewing;
   }
 
   /** Undefined while the state is being loaded. */
@@ -148,8 +162,13 @@ export class LedSharePartition implements PartitionReader, TurnTask {
 
   /** Queues a request for records. It may be answered before this returns. */
   request(request: RecordsRequest): void {
-    this.#queue.add(request);
+    if (!this.#queue.has(request)) this.#queue.set(request, this.#now().ms);
     this.#serve();
+  }
+
+  /** Whether the request waits for the preparation of a delivery. It will be called when that has ended or takes too long. */
+  prepares(request: RecordsRequest): boolean {
+    return this.#isPreparing && this.#queue.has(request);
   }
 
   cancel(request: RecordsRequest): void {
@@ -186,6 +205,11 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       this.#answers.shift()?.done('REQUEST_TIMED_OUT');
     }
     if (this.#state === undefined) return;
+    this.#answer();
+    for (const [request, sinceMs] of this.#queue) {
+      if (!this.#isPreparing || now.ms - sinceMs >= HEAD_START_MS_MAX) request.passedOver();
+      if (!this.#isPreparing) this.#queue.set(request, now.ms);
+    }
     this.#state.rules = this.#rules;
     if (this.#state.tick(now)) this.#context.requests.turn.send(this);
   }
@@ -204,7 +228,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#hasEnded = true;
     this.partition.removeConsumer(this);
     for (const { done } of this.#answers.splice(0)) done(reason.code);
-    const queue = [...this.#queue];
+    const queue = [...this.#queue.keys()];
     this.#queue.clear();
     this.#ended(this);
     for (const request of queue) request.failed(reason);
@@ -227,9 +251,10 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #serve(): void {
     const state = this.#state;
     if (state === undefined || this.#isReading || this.#hasEnded) return;
-    for (const request of this.#queue) {
+    for (const [request, sinceMs] of this.#queue) {
       const wanted = request.wants();
       if (wanted === undefined) {
+        request.passedOver();
         this.#queue.delete(request);
         continue;
       }
@@ -242,6 +267,10 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       const from = state.next(this.#now());
       const end = this.config.isCommittedOnly ? this.partition.lastStableOffset : this.partition.highWatermark;
       if (from === undefined || from >= end) return;
+      if (sinceMs >= this.#leaseEndMs) {
+        this.#renewLease(state);
+        return;
+      }
       const read = this.#read(from, end, wanted.bytesMax);
       if (read instanceof Promise) {
         this.#isReading = true;
@@ -255,18 +284,38 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     }
   }
 
+  #renewLease(state: SharePartition): void {
+    if (this.#isRenewing) return;
+    this.#isRenewing = true;
+    state.touch();
+    this.#context.requests.turn.send(this);
+  }
+
+  /** The coordinator has accepted a request that was sent at this time. */
+  #leaseRenewed(sentMs: number): void {
+    this.#leaseEndMs = sentMs + LEASE_MS;
+    if (!this.#isRenewing) return;
+    this.#isRenewing = false;
+    this.#serve();
+    this.#passOver();
+  }
+
+  #passOver(): void {
+    if (!this.#isPreparing) for (const request of this.#queue.keys()) request.passedOver();
+  }
+
   #readEnded(ready: ReadBatches): void {
     this.#isReading = false;
     if (this.#hasEnded) ready.read.release();
     else this.#hand(ready);
-    for (const request of this.#queue) request.passedOver?.();
+    this.#passOver();
     this.#context.requests.turn.send(this);
   }
 
   #readFailed(error: unknown): void {
     this.#isReading = false;
     const { kind: _kind, ...reason } = readFault(this.#context.requests, this.partition, error);
-    const queue = [...this.#queue];
+    const queue = [...this.#queue.keys()];
     this.#queue.clear();
     for (const request of queue) request.failed(reason);
   }
@@ -312,10 +361,14 @@ export class LedSharePartition implements PartitionReader, TurnTask {
 
   /** Acquires the records for the first request that still wants some. */
   #hand({ from, read, batches }: ReadBatches): void {
-    for (const request of this.#queue) {
+    for (const [request, sinceMs] of this.#queue) {
+      if (sinceMs >= this.#leaseEndMs) break;
       const wanted = request.wants();
       this.#queue.delete(request);
-      if (wanted === undefined) continue;
+      if (wanted === undefined) {
+        request.passedOver();
+        continue;
+      }
       const batchEnds = batches.map(({ header }) => batchEndOffset(header));
       const { recordsMax, isWholeBatches } = wanted;
       const of = { first: from, end: read.nextOffset, recordsMax, ...(isWholeBatches && { batchEnds }) };
@@ -324,7 +377,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         // All of them wait for their time. The request keeps its place.
         const others = [...this.#queue];
         this.#queue.clear();
-        for (const each of [request, ...others]) this.#queue.add(each);
+        this.#queue.set(request, sinceMs);
+        for (const other of others) this.#queue.set(...other);
         break;
       }
       const parts = batches.flatMap(({ part, header, position }) => {
@@ -347,10 +401,14 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     const { leaderEpoch } = this.#leader;
     while (!this.#hasEnded) {
       try {
+        const sentMs = this.#now().ms;
         const opened = await states.open(this.key, leaderEpoch);
         this.#stateEpoch = opened.stateEpoch;
         this.#sequence = opened.sequence;
+        this.#leaseRenewed(sentMs);
         let { startOffset } = opened;
+        // No leader has delivered from a state without a start offset.
+        if (leaderEpoch > 0 && startOffset >= 0) this.#predecessorEndMs = this.#now().ms + PREDECESSOR_LEASE_MS;
         if (startOffset < 0) {
           // The high watermark may be too low until it has reached the start of this epoch.
           if (!this.#leader.reachedEpochStart) throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'not settled');
@@ -379,10 +437,12 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     for (let changes = this.#state?.changes(); changes !== undefined; changes = this.#state?.changes()) {
       if (this.#hasEnded) break;
       try {
+        const sentMs = this.#now().ms;
         await this.#context.states.write(this.key, this.#nextWriter(), changes);
         this.#state?.stored(changes);
         backoff.reset();
         this.#answer();
+        this.#leaseRenewed(sentMs);
       } catch (error) {
         this.#failed(error);
         await pause(this.#context.timers, backoff.next());
@@ -412,6 +472,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   }
 
   #answer(): void {
+    if (this.#now().ms < this.#predecessorEndMs) return;
     while (this.#answers[0] !== undefined && this.#state?.isStored(this.#answers[0].change)) {
       const answer = this.#answers.shift();
       if (answer === undefined) return;

@@ -13,8 +13,6 @@ import type { SharedPartition } from './share-sessions.ts';
 
 /** Maximum wait for records, in ms. After it the response is empty, and the client asks again. */
 const WAIT_MS_MAX = 60_000;
-/** Longest head start, in ms: a disk that hangs must not hold up the partitions on other disks. */
-const HEAD_START_MS_MAX = 500;
 
 export interface ShareFetchBounds {
   readonly waitMs: number;
@@ -94,17 +92,14 @@ export class ShareFetching implements TurnTask {
     const [first] = this.partitions;
     if (first?.led === undefined || this.wanted() === undefined) return this.#askOthers();
     first.led.request(first);
-    if (!first.led.isReading) return this.#askOthers();
-    this.#timer = this.#ports.timers.after(HEAD_START_MS_MAX, () => this.endHeadStart());
+    if (!first.led.prepares(first)) return this.#askOthers();
     return new Promise<void>((resume) => {
       this.#resume = resume;
     }).then(() => this.#askOthers());
   }
 
   endHeadStart(): void {
-    if (this.#resume === undefined) return;
-    this.#timer?.cancel();
-    this.#resume();
+    this.#resume?.();
     this.#resume = undefined;
   }
 

@@ -298,6 +298,11 @@ export class SharePartition {
     this.#advance();
   }
 
+  /** Makes {@link changes} return something to store, even if nothing has changed. */
+  touch(): void {
+    this.#change++;
+  }
+
   isStored(change: number): boolean {
     return change <= this.#storedChange;
   }
