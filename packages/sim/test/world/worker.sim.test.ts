@@ -166,7 +166,10 @@ test('workers: jobs of a worker that fails are handled by another one', async ()
   const second = hire('killed', 'b', () => undefined, { concurrency: 5 });
   await world.until(() => second.jobs.length >= 20, 'all jobs');
   expect(valuesOf([second])).toEqual(numbers(20).map(Number));
-  expect(second.jobs.filter(({ attempt }) => attempt === 2)).toHaveLength(5);
+  const repeated = second.jobs.filter(({ attempt }) => attempt === 2).map(({ value }) => value);
+  expect(repeated).toEqual(expect.arrayContaining(first.jobs.map(({ value }) => value)));
+  // A broker may push a few more jobs while the worker moves its free slots to another broker.
+  expect(repeated.length).toBeLessThan(10);
   second.kill();
 });
 
