@@ -176,7 +176,6 @@ export const PLANTED_CASES: readonly PlantedCase[] = [
     },
   },
   {
-    // The value that replaces the removed one must be truncated, or at least not be replicated yet.
     bug: 'compaction-drops-marker-early',
     inverts: 'compaction removes a transaction marker in its first pass',
     primary: 'replication/leader-candidate-completeness',
@@ -186,6 +185,7 @@ export const PLANTED_CASES: readonly PlantedCase[] = [
     },
   },
   {
+    // The value that replaces the removed one must be truncated, or at least not be replicated yet.
     bug: 'compaction-above-high-watermark',
     inverts: 'compaction removes a value because of a later one that is not replicated yet',
     primary: CANDIDATES,

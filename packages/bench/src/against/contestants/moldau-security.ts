@@ -9,7 +9,7 @@ import { BROKERS, CONTROLLERS } from './contestant.ts';
 export const SECURITIES = ['TLS', 'TLS + SCRAM'] as const;
 export type Security = (typeof SECURITIES)[number];
 
-/** What differs from a cluster without security. */
+/** The differences from a cluster without security. */
 export interface Secured {
   readonly cluster: Pick<LocalClusterOptions, 'port' | 'settings' | 'settingsOf'>;
   readonly listener: NonNullable<KafkaClientOptions['listener']>;
