@@ -53,83 +53,6 @@ function isIpv6(text) {
 	const count = hex.length + (isMixed ? 2 : 0);
 	return halves.length === 2 ? count < 8 : count === 8;
 }
-// packages/base/src/bytes/concat.ts
-function concatBytes(parts) {
-	const whole = new Uint8Array(byteLength(parts));
-	let at = 0;
-	for (const part of parts) {
-		whole.set(part, at);
-		at += part.length;
-	}
-	return whole;
-}
-function byteLength(parts) {
-	return parts.reduce((sum, part) => sum + part.length, 0);
-}
-function bytesEqual(left, right) {
-	if (left.length !== right.length) return false;
-	for (let index = 0; index < left.length; index++) if (left[index] !== right[index]) return false;
-	return true;
-}
-// packages/base/src/bytes/crc32c.ts
-const POLYNOMIAL = 2197175160;
-const SLICES = 8;
-const TABLES = buildTables();
-function buildTables() {
-	const tables = new Uint32Array(SLICES * 256);
-	for (let byte = 0; byte < 256; byte++) {
-		let crc = byte;
-		for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? crc >>> 1 ^ POLYNOMIAL : crc >>> 1;
-		tables[byte] = crc >>> 0;
-	}
-	for (let slice = 1; slice < SLICES; slice++) for (let byte = 0; byte < 256; byte++) {
-		const previous = tables[(slice - 1) * 256 + byte] ?? 0;
-		tables[slice * 256 + byte] = (previous >>> 8 ^ (tables[previous & 255] ?? 0)) >>> 0;
-	}
-	return tables;
-}
-function crc32c(bytes, previous = 0) {
-	const tables = TABLES;
-	const length = bytes.length;
-	let crc = ~previous;
-	let at = 0;
-	for (; at + SLICES <= length; at += SLICES) {
-		crc ^= byteAt(bytes, at) | byteAt(bytes, at + 1) << 8 | byteAt(bytes, at + 2) << 16 | byteAt(bytes, at + 3) << 24;
-		crc = entry(tables, 7, crc & 255) ^ entry(tables, 6, crc >>> 8 & 255) ^ entry(tables, 5, crc >>> 16 & 255) ^ entry(tables, 4, crc >>> 24) ^ entry(tables, 3, byteAt(bytes, at + 4)) ^ entry(tables, 2, byteAt(bytes, at + 5)) ^ entry(tables, 1, byteAt(bytes, at + 6)) ^ entry(tables, 0, byteAt(bytes, at + 7));
-	}
-	for (; at < length; at++) crc = entry(tables, 0, (crc ^ byteAt(bytes, at)) & 255) ^ crc >>> 8;
-	return ~crc >>> 0;
-}
-function joinCrc32c(first, second, secondBytes) {
-	let product = first;
-	for (let left = secondBytes, power = 0; left > 0; left = Math.floor(left / 2), power++) if (left % 2 === 1) product = multiply(BYTE_POWERS[power] ?? 0, product);
-	return (product ^ second) >>> 0;
-}
-const BYTE_POWERS = buildBytePowers();
-function buildBytePowers() {
-	const powers = [8388608];
-	while (powers.length < 53) {
-		const last = powers.at(-1) ?? 0;
-		powers.push(multiply(last, last));
-	}
-	return powers;
-}
-function multiply(left, right) {
-	let product = 0;
-	let shifted = right;
-	for (let bits = left | 0; bits !== 0; bits <<= 1) {
-		if (bits < 0) product ^= shifted;
-		shifted = shifted & 1 ? shifted >>> 1 ^ POLYNOMIAL : shifted >>> 1;
-	}
-	return product >>> 0;
-}
-function byteAt(bytes, index) {
-	return bytes[index];
-}
-function entry(tables, slice, byte) {
-	return tables[slice * 256 + byte];
-}
-const pureChecksum = { crc32c };
 // packages/base/src/bytes/reader.ts
 var MalformedBytesError = class extends Error {
 	name = "MalformedBytesError";
@@ -207,6 +130,91 @@ function safe(value) {
 function zigzagDecode(value) {
 	return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
 }
+// packages/base/src/bytes/base64.ts
+function base64Encode(bytes) {
+	return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+}
+function base64Decode(text) {
+	if (text.length % 4 !== 0 || !/^[A-Za-z0-9+/]*={0,2}$/.test(text)) throw new MalformedBytesError("a value is not base64");
+	return Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
+}
+// packages/base/src/bytes/concat.ts
+function concatBytes(parts) {
+	const whole = new Uint8Array(byteLength(parts));
+	let at = 0;
+	for (const part of parts) {
+		whole.set(part, at);
+		at += part.length;
+	}
+	return whole;
+}
+function byteLength(parts) {
+	return parts.reduce((sum, part) => sum + part.length, 0);
+}
+function bytesEqual(left, right) {
+	if (left.length !== right.length) return false;
+	for (let index = 0; index < left.length; index++) if (left[index] !== right[index]) return false;
+	return true;
+}
+// packages/base/src/bytes/crc32c.ts
+const POLYNOMIAL = 2197175160;
+const SLICES = 8;
+const TABLES = buildTables();
+function buildTables() {
+	const tables = new Uint32Array(SLICES * 256);
+	for (let byte = 0; byte < 256; byte++) {
+		let crc = byte;
+		for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? crc >>> 1 ^ POLYNOMIAL : crc >>> 1;
+		tables[byte] = crc >>> 0;
+	}
+	for (let slice = 1; slice < SLICES; slice++) for (let byte = 0; byte < 256; byte++) {
+		const previous = tables[(slice - 1) * 256 + byte] ?? 0;
+		tables[slice * 256 + byte] = (previous >>> 8 ^ (tables[previous & 255] ?? 0)) >>> 0;
+	}
+	return tables;
+}
+function crc32c(bytes, previous = 0) {
+	const tables = TABLES;
+	const length = bytes.length;
+	let crc = ~previous;
+	let at = 0;
+	for (; at + SLICES <= length; at += SLICES) {
+		crc ^= byteAt(bytes, at) | byteAt(bytes, at + 1) << 8 | byteAt(bytes, at + 2) << 16 | byteAt(bytes, at + 3) << 24;
+		crc = entry(tables, 7, crc & 255) ^ entry(tables, 6, crc >>> 8 & 255) ^ entry(tables, 5, crc >>> 16 & 255) ^ entry(tables, 4, crc >>> 24) ^ entry(tables, 3, byteAt(bytes, at + 4)) ^ entry(tables, 2, byteAt(bytes, at + 5)) ^ entry(tables, 1, byteAt(bytes, at + 6)) ^ entry(tables, 0, byteAt(bytes, at + 7));
+	}
+	for (; at < length; at++) crc = entry(tables, 0, (crc ^ byteAt(bytes, at)) & 255) ^ crc >>> 8;
+	return ~crc >>> 0;
+}
+function joinCrc32c(first, second, secondBytes) {
+	let product = first;
+	for (let left = secondBytes, power = 0; left > 0; left = Math.floor(left / 2), power++) if (left % 2 === 1) product = multiply(BYTE_POWERS[power] ?? 0, product);
+	return (product ^ second) >>> 0;
+}
+const BYTE_POWERS = buildBytePowers();
+function buildBytePowers() {
+	const powers = [8388608];
+	while (powers.length < 53) {
+		const last = powers.at(-1) ?? 0;
+		powers.push(multiply(last, last));
+	}
+	return powers;
+}
+function multiply(left, right) {
+	let product = 0;
+	let shifted = right;
+	for (let bits = left | 0; bits !== 0; bits <<= 1) {
+		if (bits < 0) product ^= shifted;
+		shifted = shifted & 1 ? shifted >>> 1 ^ POLYNOMIAL : shifted >>> 1;
+	}
+	return product >>> 0;
+}
+function byteAt(bytes, index) {
+	return bytes[index];
+}
+function entry(tables, slice, byte) {
+	return tables[slice * 256 + byte];
+}
+const pureChecksum = { crc32c };
 // packages/base/src/bytes/release.ts
 const RELEASE_BYTES_MIN = 16384;
 function release(bytes) {
@@ -214,203 +222,44 @@ function release(bytes) {
 	if (bytes.length !== buffer.byteLength || buffer.byteLength < RELEASE_BYTES_MIN) return;
 	if (buffer instanceof ArrayBuffer) buffer.transfer(0);
 }
-// packages/base/src/bytes/sha2.ts
-const SHA_256 = {
-	blockBytes: 64,
-	digest: sha256
-};
-const SHA_512 = {
-	blockBytes: 128,
-	digest: sha512
-};
-function hmac({ blockBytes, digest }, key, message) {
-	const block = new Uint8Array(blockBytes);
-	block.set(key.length > blockBytes ? digest(key) : key);
-	const inner = digest(concatBytes([block.map((byte) => byte ^ 54), message]));
-	return digest(concatBytes([block.map((byte) => byte ^ 92), inner]));
+// packages/base/src/bytes/saved-text.ts
+const BYTE_ORDER_MARKS = [
+	{
+		encoding: "utf-8",
+		bytes: Uint8Array.of(239, 187, 191)
+	},
+	{
+		encoding: "utf-16le",
+		bytes: Uint8Array.of(255, 254)
+	},
+	{
+		encoding: "utf-16be",
+		bytes: Uint8Array.of(254, 255)
+	}
+];
+function byteOrderMark(text) {
+	return BYTE_ORDER_MARKS.find(({ bytes }) => bytes.every((byte, index) => text[index] === byte));
 }
-const ROUNDS_256 = 64;
-const ROUNDS_512 = 80;
-const BITS_64 = 2n ** 64n - 1n;
-const PRIMES = firstPrimes(ROUNDS_512);
-const ROUND_CONSTANTS = PRIMES.map((prime) => root(3n, prime << 192n) & BITS_64);
-const INITIAL = PRIMES.slice(0, 8).map((prime) => root(2n, prime << 128n) & BITS_64);
-const K_HIGH = Int32Array.from(ROUND_CONSTANTS, high);
-const K_LOW = Int32Array.from(ROUND_CONSTANTS, low);
-const H_HIGH = Int32Array.from(INITIAL, high);
-const H_LOW = Int32Array.from(INITIAL, low);
-function sha256(bytes) {
-	const view = new DataView(padded(bytes, SHA_256.blockBytes).buffer);
-	const state = H_HIGH.slice();
-	const w = new Int32Array(ROUNDS_256);
-	for (let at = 0; at < view.byteLength; at += SHA_256.blockBytes) {
-		for (let i = 0; i < 16; i++) w[i] = view.getInt32(at + i * 4);
-		for (let i = 16; i < ROUNDS_256; i++) {
-			const [x, y] = [word(w, i - 15), word(w, i - 2)];
-			const s0 = rotate(x, 7) ^ rotate(x, 18) ^ x >>> 3;
-			const s1 = rotate(y, 17) ^ rotate(y, 19) ^ y >>> 10;
-			w[i] = word(w, i - 16) + s0 + word(w, i - 7) + s1;
+function savedText(bytes) {
+	const encoding = byteOrderMark(bytes)?.encoding ?? "utf-8";
+	const decoder = new TextDecoder(encoding, { fatal: true });
+	let text = "";
+	let start = 0;
+	try {
+		for (let index = 0; index < bytes.length; index++) {
+			if (!isLineEnd(bytes[index]) && !isLineEnd(bytes[index - 1])) continue;
+			text += decoder.decode(bytes.subarray(start, index + 1), { stream: true });
+			start = index + 1;
 		}
-		const v = state.slice();
-		for (let i = 0; i < ROUNDS_256; i++) {
-			const [a, b, c, d] = [
-				word(v, 0),
-				word(v, 1),
-				word(v, 2),
-				word(v, 3)
-			];
-			const [e, f, g, h] = [
-				word(v, 4),
-				word(v, 5),
-				word(v, 6),
-				word(v, 7)
-			];
-			const t1 = h + (rotate(e, 6) ^ rotate(e, 11) ^ rotate(e, 25)) + (e & f ^ ~e & g) + word(K_HIGH, i) + word(w, i);
-			const s0 = rotate(a, 2) ^ rotate(a, 13) ^ rotate(a, 22);
-			v.copyWithin(1, 0, 7);
-			v[4] = d + t1;
-			v[0] = t1 + s0 + (a & b ^ a & c ^ b & c);
-		}
-		for (let i = 0; i < 8; i++) state[i] = word(state, i) + word(v, i);
-	}
-	const digest = /* @__PURE__ */ new DataView(/* @__PURE__ */ new ArrayBuffer(32));
-	for (const [i, each] of state.entries()) digest.setInt32(i * 4, each);
-	return new Uint8Array(digest.buffer);
-}
-function sha512(bytes) {
-	const view = new DataView(padded(bytes, SHA_512.blockBytes).buffer);
-	const state = Pairs.of(H_HIGH, H_LOW);
-	const w = new Pairs(ROUNDS_512);
-	const constants = Pairs.of(K_HIGH, K_LOW);
-	for (let at = 0; at < view.byteLength; at += SHA_512.blockBytes) {
-		for (let i = 0; i < 16; i++) w.set(i, [view.getInt32(at + i * 8), view.getInt32(at + i * 8 + 4)]);
-		for (let i = 16; i < ROUNDS_512; i++) {
-			const [x, y] = [w.get(i - 15), w.get(i - 2)];
-			const s0 = xor(rotate64(x, 1), rotate64(x, 8), shift64(x, 7));
-			const s1 = xor(rotate64(y, 19), rotate64(y, 61), shift64(y, 6));
-			w.set(i, sum(w.get(i - 16), s0, w.get(i - 7), s1));
-		}
-		let [a, b, c, d] = [
-			state.get(0),
-			state.get(1),
-			state.get(2),
-			state.get(3)
-		];
-		let [e, f, g, h] = [
-			state.get(4),
-			state.get(5),
-			state.get(6),
-			state.get(7)
-		];
-		for (let i = 0; i < ROUNDS_512; i++) {
-			const s1 = xor(rotate64(e, 14), rotate64(e, 18), rotate64(e, 41));
-			const choice = [e[0] & f[0] ^ ~e[0] & g[0], e[1] & f[1] ^ ~e[1] & g[1]];
-			const t1 = sum(h, s1, choice, constants.get(i), w.get(i));
-			const s0 = xor(rotate64(a, 28), rotate64(a, 34), rotate64(a, 39));
-			const majority = [a[0] & b[0] ^ a[0] & c[0] ^ b[0] & c[0], a[1] & b[1] ^ a[1] & c[1] ^ b[1] & c[1]];
-			[h, g, f, e, d, c, b, a] = [
-				g,
-				f,
-				e,
-				sum(d, t1),
-				c,
-				b,
-				a,
-				sum(t1, s0, majority)
-			];
-		}
-		for (const [i, each] of [
-			a,
-			b,
-			c,
-			d,
-			e,
-			f,
-			g,
-			h
-		].entries()) state.set(i, sum(state.get(i), each));
-	}
-	const digest = /* @__PURE__ */ new DataView(/* @__PURE__ */ new ArrayBuffer(64));
-	for (let i = 0; i < 8; i++) {
-		const [upper, lower] = state.get(i);
-		digest.setInt32(i * 8, upper);
-		digest.setInt32(i * 8 + 4, lower);
-	}
-	return new Uint8Array(digest.buffer);
-}
-var Pairs = class Pairs {
-	#upper;
-	#lower;
-	constructor(count) {
-		this.#upper = new Int32Array(count);
-		this.#lower = new Int32Array(count);
-	}
-	static of(upper, lower) {
-		const pairs = new Pairs(upper.length);
-		pairs.#upper.set(upper);
-		pairs.#lower.set(lower);
-		return pairs;
-	}
-	get(index) {
-		return [word(this.#upper, index), word(this.#lower, index)];
-	}
-	set(index, [upper, lower]) {
-		this.#upper[index] = upper;
-		this.#lower[index] = lower;
-	}
-};
-function sum(...pairs) {
-	let [upper, lower] = [0, 0];
-	for (const [each, eachLower] of pairs) {
-		upper += each;
-		lower += eachLower >>> 0;
-	}
-	return [upper + Math.floor(lower / 2 ** 32) | 0, lower | 0];
-}
-function xor(left, middle, right) {
-	return [left[0] ^ middle[0] ^ right[0], left[1] ^ middle[1] ^ right[1]];
-}
-function rotate64([upper, lower], bits) {
-	if (bits >= 32) return rotate64([lower, upper], bits - 32);
-	if (bits === 0) return [upper, lower];
-	return [upper >>> bits | lower << 32 - bits, lower >>> bits | upper << 32 - bits];
-}
-function shift64([upper, lower], bits) {
-	return [upper >>> bits, lower >>> bits | upper << 32 - bits];
-}
-function rotate(value, bits) {
-	return value >>> bits | value << 32 - bits;
-}
-function word(words, index) {
-	return words[index] ?? 0;
-}
-function padded(bytes, blockBytes) {
-	const lengthBytes = blockBytes / 8;
-	const size = Math.ceil((bytes.length + 1 + lengthBytes) / blockBytes) * blockBytes;
-	const message = new Uint8Array(size);
-	message.set(bytes);
-	message[bytes.length] = 128;
-	new DataView(message.buffer).setBigUint64(size - 8, BigInt(bytes.length) * 8n);
-	return message;
-}
-function firstPrimes(count) {
-	const primes = [];
-	for (let candidate = 2n; primes.length < count; candidate++) if (primes.every((prime) => candidate % prime !== 0n)) primes.push(candidate);
-	return primes;
-}
-function root(degree, of) {
-	let guess = 1n << BigInt(Math.ceil(of.toString(2).length / Number(degree)));
-	for (;;) {
-		const next = ((degree - 1n) * guess + of / guess ** (degree - 1n)) / degree;
-		if (next >= guess) return guess;
-		guess = next;
+		return text + decoder.decode(bytes.subarray(start));
+	} catch (error) {
+		if (!(error instanceof TypeError)) throw error;
+		const line = text.split(/\r\n|\r|\n/).length;
+		throw new MalformedBytesError(`line ${line} is not ${encoding.toUpperCase()}: save the file as UTF-8`, { cause: error });
 	}
 }
-function high(value) {
-	return Number(BigInt.asIntN(32, value >> 32n));
-}
-function low(value) {
-	return Number(BigInt.asIntN(32, value));
+function isLineEnd(byte) {
+	return byte === 10 || byte === 13;
 }
 // packages/base/src/bytes/utf8.ts
 const encoder = new TextEncoder();
@@ -430,9 +279,9 @@ var ByteWriter = class {
 	#bytes;
 	#view;
 	#position = 0;
-	constructor(capacity = CAPACITY_INITIAL) {
-		this.#bytes = new Uint8Array(capacity);
-		this.#view = new DataView(this.#bytes.buffer);
+	constructor(initial = CAPACITY_INITIAL) {
+		this.#bytes = typeof initial === "number" ? new Uint8Array(initial) : initial;
+		this.#view = new DataView(this.#bytes.buffer, this.#bytes.byteOffset);
 	}
 	get position() {
 		return this.#position;
@@ -515,6 +364,63 @@ function zigzagEncode(value) {
 	assert(Number.isSafeInteger(encoded), "a varint fits 53 bits", { value });
 	return encoded;
 }
+// packages/base/src/canonical-ip.ts
+const MAPPED = "0:0:0:0:0:ffff:";
+function canonicalIp(address) {
+	if (!address.includes(":")) return address;
+	const [head = "", tail] = address.toLowerCase().split("::");
+	const first = groupsOf(head);
+	const last = groupsOf(tail ?? "");
+	const zeros = Array.from({ length: tail === void 0 ? 0 : 8 - first.length - last.length }, () => 0);
+	const groups = [
+		...first,
+		...zeros,
+		...last
+	];
+	const text = groups.map((group) => group.toString(16)).join(":");
+	if (!text.startsWith(MAPPED)) return text;
+	return groups.slice(-2).flatMap((group) => [Math.floor(group / 256), group % 256]).join(".");
+}
+function groupsOf(text) {
+	if (text === "") return [];
+	return text.split(":").flatMap((group) => {
+		if (!group.includes(".")) return [Number.parseInt(group, 16)];
+		const [a = 0, b = 0, c = 0, d = 0] = group.split(".").map(Number);
+		return [a * 256 + b, c * 256 + d];
+	});
+}
+function peerHost(peer) {
+	return canonicalIp(peer.slice(0, peer.lastIndexOf(":")).replace(/^\[|%.*$|\]$/g, ""));
+}
+// packages/base/src/connection-limit.ts
+const CONNECTION_LIMITS = {
+	connectionsMax: 1e4,
+	connectionsPerAddressMax: 1e3
+};
+var ConnectionCount = class {
+	#limits;
+	#byAddress = /* @__PURE__ */ new Map();
+	#count = 0;
+	constructor(limits) {
+		this.#limits = limits;
+	}
+	isFull(address) {
+		const { connectionsMax, connectionsPerAddressMax } = this.#limits;
+		return this.#count >= connectionsMax || (this.#byAddress.get(address) ?? 0) >= connectionsPerAddressMax;
+	}
+	enter(address) {
+		if (this.isFull(address)) return false;
+		this.#count++;
+		this.#byAddress.set(address, (this.#byAddress.get(address) ?? 0) + 1);
+		return true;
+	}
+	leave(address) {
+		const left = (this.#byAddress.get(address) ?? 0) - 1;
+		this.#count--;
+		if (left > 0) this.#byAddress.set(address, left);
+		else this.#byAddress.delete(address);
+	}
+};
 // packages/base/src/errors.ts
 const ERROR_CODES = {
 	UNKNOWN_SERVER_ERROR: {
@@ -755,6 +661,34 @@ const ERROR_CODES = {
 	},
 	REASSIGNMENT_IN_PROGRESS: {
 		code: 60,
+		retriable: false
+	},
+	DELEGATION_TOKEN_AUTH_DISABLED: {
+		code: 61,
+		retriable: false
+	},
+	DELEGATION_TOKEN_NOT_FOUND: {
+		code: 62,
+		retriable: false
+	},
+	DELEGATION_TOKEN_OWNER_MISMATCH: {
+		code: 63,
+		retriable: false
+	},
+	DELEGATION_TOKEN_REQUEST_NOT_ALLOWED: {
+		code: 64,
+		retriable: false
+	},
+	DELEGATION_TOKEN_AUTHORIZATION_FAILED: {
+		code: 65,
+		retriable: false
+	},
+	DELEGATION_TOKEN_EXPIRED: {
+		code: 66,
+		retriable: false
+	},
+	INVALID_PRINCIPAL_TYPE: {
+		code: 67,
 		retriable: false
 	},
 	NON_EMPTY_GROUP: {
@@ -1044,6 +978,27 @@ function zoneMinutes(zone) {
 	const minutes = Number(digits.slice(0, 2)) * 60 + Number(digits.slice(2));
 	return zone.startsWith("-") ? -minutes : minutes;
 }
+// packages/base/src/job-queue.ts
+var JobQueue = class {
+	#runningMax;
+	#waiting = [];
+	#running = 0;
+	constructor(runningMax) {
+		assert(runningMax > 0, "a queue runs at least one job", { runningMax });
+		this.#runningMax = runningMax;
+	}
+	async run(job) {
+		if (this.#running < this.#runningMax) this.#running++;
+		else await new Promise((resolve) => this.#waiting.push(resolve));
+		try {
+			return await job();
+		} finally {
+			const next = this.#waiting.shift();
+			if (next === void 0) this.#running--;
+			else next();
+		}
+	}
+};
 // packages/base/src/metrics.ts
 function gauge(name, help, value, labels = {}) {
 	return {
@@ -1132,6 +1087,90 @@ function streamHandler(method, open) {
 		open
 	};
 }
+function authorizationFailure(error) {
+	if (error instanceof RpcError) return {
+		code: error.code,
+		message: error.message
+	};
+	return {
+		code: "unauthenticated",
+		message: `the credentials are not available: ${error instanceof Error ? error.message : String(error)}`
+	};
+}
+// packages/base/src/principal.ts
+const ANONYMOUS_PRINCIPAL = "User:ANONYMOUS";
+function userPrincipal(name) {
+	return `User:${name}`;
+}
+// packages/base/src/ports/rpc-admission.ts
+const CLIENT_SERVICES = "/moldau.api.";
+const LOGIN_EXPIRED = {
+	code: "broken",
+	message: "the login has expired"
+};
+function anonymousCaller(path) {
+	return {
+		principal: ANONYMOUS_PRINCIPAL,
+		isNode: !path.startsWith(CLIENT_SERVICES)
+	};
+}
+function admitCall({ path, peer, authorization, tls }, { authenticate, onDenied }) {
+	const principal = tls?.principal ?? "User:ANONYMOUS";
+	if (tls?.isNode) return {
+		principal,
+		isNode: true
+	};
+	if (path.startsWith(CLIENT_SERVICES)) {
+		if (authenticate === void 0) return {
+			principal,
+			isNode: false
+		};
+		return authenticate({
+			authorization,
+			certificatePrincipal: tls?.principal,
+			peer
+		}).then((accepted) => ({
+			...accepted,
+			isNode: false
+		}));
+	}
+	if (tls === void 0) return anonymousCaller(path);
+	onDenied?.({
+		path,
+		peer,
+		principal
+	});
+	const message = `${path} is only for nodes, and the caller has no certificate that node.principals names`;
+	return Promise.reject(new RpcError({
+		code: "unauthenticated",
+		message
+	}));
+}
+// packages/base/src/printable.ts
+const UNPRINTABLE = /[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
+function printable(text) {
+	return text.replace(UNPRINTABLE, escaped);
+}
+function printableLines(text) {
+	return text.replace(UNPRINTABLE, (found) => found === "\n" || found === "	" ? found : escaped(found));
+}
+function escaped(character) {
+	return character === "\n" ? "\\n" : `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
+}
+// packages/base/src/scram-keys.ts
+const CLIENT_KEY = utf8Encode("Client Key");
+const SERVER_KEY = utf8Encode("Server Key");
+const SCRAM_ITERATIONS_MIN = 4096;
+const SCRAM_ITERATIONS_MAX = 16384;
+function scramKeys(crypto, hash, saltedPassword) {
+	const clientKey = crypto.hmac(hash, saltedPassword, CLIENT_KEY);
+	const serverKey = crypto.hmac(hash, saltedPassword, SERVER_KEY);
+	return {
+		clientKey,
+		storedKey: crypto.hash(hash, clientKey),
+		serverKey
+	};
+}
 // packages/base/src/uuid.ts
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const UUID_BYTES = 16;
@@ -1174,4 +1213,4 @@ function uuidToBytes(text) {
 	}
 	return bytes;
 }
-export { ByteReader, ByteWriter, DiskError, ERROR_CODES, InvariantError, ListenError, MalformedBytesError, NO_BUGS, RequestError, RpcError, SHA_256, SHA_512, assert, byteLength, bytesEqual, concatBytes, counter, crc32c, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, gauge, hmac, isIpAddress, isMissing, isRetriable, joinCrc32c, parseAddress, parseIsoTime, present, pureChecksum, randomFraction, randomInteger, randomUuid, release, streamHandler, topicPartitionKey, unaryHandler, unreachable, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize };
+export { ANONYMOUS_PRINCIPAL, BYTE_ORDER_MARKS, ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DiskError, ERROR_CODES, InvariantError, JobQueue, LOGIN_EXPIRED, ListenError, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, byteLength, byteOrderMark, bytesEqual, canonicalIp, concatBytes, counter, crc32c, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, gauge, isIpAddress, isMissing, isRetriable, joinCrc32c, parseAddress, parseIsoTime, peerHost, present, printable, printableLines, pureChecksum, randomFraction, randomInteger, randomUuid, release, savedText, scramKeys, streamHandler, topicPartitionKey, unaryHandler, unreachable, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize };

@@ -1,7 +1,245 @@
-import { ByteReader, ByteWriter, DiskError, MalformedBytesError, NO_BUGS, RequestError, RpcError, assert, bytesEqual, concatBytes, counter, errorCodeFromNumber, errorNumber, formatAddress, gauge, isIpAddress, isRetriable, parseAddress, parseIsoTime, present, randomFraction, randomInteger, randomUuid, release, streamHandler, topicPartitionKey, unaryHandler, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes } from "./base.js";
-import { AgeClock, DirectoryRefusedError, LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory, MetadataStore, SUPPORTED_FEATURES, SnapshotLoader, advanceImage, allowsCompaction, allowsDirectWrites, allowsServerAssignment, allowsShareGroups, allowsTransactions, applyBatch, brokerDynamicConfig, clusterConfig, configProblem, createsDeadLetterTopics, deadLetterTopicProblem, decodeBatch, describeConfigs, describeNodeConfigs, diffImages, effectiveMinIsr, firstOf as firstOf$1, hasReplica, isActive, isInternalTopic, isReassigning, isReplicaOffline, isSoleCopy, isThrottled, listValue, partitionOf as partitionOf$2, quotaEntityKey, replicationFactor, shareGroupConfig, topicById, topicByName, topicConfig, topicConfigValue, topicNameProblem } from "./replicas.js";
-import { Accepted, AddPartitionsToTransactionResponse, AllocateProducerIdsRequest, AlterClientQuotasRequest, AlterConfigsRequest, AlterPartitionRequest, ApiService, ApiTable, BatchBuilder, BrokerInfo, CommitOffsetsResponse, CommitTransactionOffsetsResponse, CommittedOffset, ConfigChange, ConfigEntry, ConsumerGroupHeartbeatResponse, ControllerService, CoordinationService, CreateTopicsRequest, CreateTopicsResponse, CurrentLeader, DeleteOffsetsResponse, DeleteRecordsResult, DescribeGroupResponse, DescribeTransactionResponse, DescribedResource, Diverging, EndTransactionResponse, FetchOffsetsResponse, FetchPush, FollowMetadataRequest, FollowerMessage, FrameSplitter, GroupMember, GrowTopic, HeartbeatRequest, Hello, InitProducerIdResponse, JoinGroupResponse, LeaveGroupResponse, ListGroupsResponse, ListOffsetsResult, ListShareStatesResponse, ListTransactionsResponse, MetadataResponse, NewTopic, OpenShareStateResponse, PartitionInfo, ProduceItem, ProduceResult, Push, RegisterBrokerRecord, RegisterBrokerRequest, Rejected, ReplicaReport, ReplicationService, ReportReplicasRequest, ShareApiService, ShareCoordinationService, SharePush, StartAt, Subscribe, SyncGroupResponse, TopicInfo, ZERO_UUID, addOffsetsToTxn, addPartitionsToTxn, addRaftVoter, alterClientQuotas, alterConfigs as alterConfigs$1, alterPartitionReassignments, alterShareGroupOffsets, alterUserScramCredentials, apiVersions, batchBytesAt, batchCodecAt, batchEndOffset, batchMagicAt, codecOf, compress, compressionCodec, consumerGroupDescribe, consumerGroupHeartbeat, createAcls, createPartitions, createTopics, decodeConsumerAssignment, decodeConsumerSubscription, decodeMarker, decodeRequest, decompress, decompressedRecords, deleteAcls, deleteGroups, deleteRecords as deleteRecords$1, deleteShareGroupOffsets, deleteTopics, describeAcls, describeClientQuotas as describeClientQuotas$1, describeCluster, describeConfigs as describeConfigs$1, describeGroups, describeLogDirs, describeProducers as describeProducers$1, describeQuorum, describeShareGroupOffsets, describeTopicPartitions, describeTransactions, describeUserScramCredentials, electLeaders, encodeApiVersionsFallback, encodeConsumerAssignment, encodeConsumerSubscription, encodeResponse, endTxn, fetch, findCoordinator, heartbeat, inSteps, incrementalAlterConfigs, initProducerId, isAppendTime, isControl, isTransactional, joinGroup, leaveGroup, listConfigResources, listGroups, listOffsets, listPartitionReassignments, listTransactions, metadata, offsetCommit, offsetDelete, offsetFetch, offsetForLeaderEpoch, openRequest, parseBatchHeader, produce as produce$1, readBatchRecords, readRecords, recordBatches, recordCountMax, removeRaftVoter, shareAcknowledge, shareFetch, shareGroupDescribe, shareGroupHeartbeat, splitBatches, storedValue, syncGroup, txnOffsetCommit, unregisterBroker, updateFeatures, validateBatches, walkRecords, withAppendTime, withRecords, writeTxnMarkers } from "./core.js";
+import { ANONYMOUS_PRINCIPAL, ByteReader, ByteWriter, ConnectionCount, DiskError, JobQueue, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MIN, assert, base64Encode, byteLength, bytesEqual, canonicalIp, concatBytes, counter, errorCodeFromNumber, errorNumber, formatAddress, gauge, isIpAddress, isRetriable, parseAddress, parseIsoTime, peerHost, present, randomFraction, randomInteger, randomUuid, release, scramKeys, streamHandler, topicPartitionKey, unaryHandler, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes } from "./base.js";
+import { AgeClock, CLUSTER_RESOURCE, DirectoryRefusedError, LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory, MetadataStore, SUPPORTED_FEATURES, SnapshotLoader, aclText, advanceImage, allowsCompaction, allowsDirectWrites, allowsServerAssignment, allowsShareGroups, allowsTransactions, applyBatch, brokerDynamicConfig, clusterConfig, configProblem, configResourceKey, createsDeadLetterTopics, deadLetterTopicProblem, decidingAcl, decodeBatch, describeConfigs, describeNodeConfigs, diffImages, effectiveMinIsr, firstOf as firstOf$1, hasReplica, hasWriteAcl, isActive, isInternalTopic, isPrincipal, isReassigning, isReplicaOffline, isSecret, isSoleCopy, isThrottled, keptValue, listValue, mayRenewToken, partitionOf as partitionOf$2, quotaEntityKey, replicationFactor, scramKey, selectAcls, shareGroupConfig, topicById, topicByName, topicConfig, topicConfigValue, topicNameProblem } from "./replicas.js";
+import { Accepted, AddPartitionsToTransactionResponse, AllocateProducerIdsRequest, AlterClientQuotasRequest, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionRequest, ApiService, ApiTable, BatchBuilder, BrokerInfo, CommitOffsetsResponse, CommitTransactionOffsetsResponse, CommittedOffset, ConfigChange, ConfigEntry, ConsumerGroupHeartbeatResponse, ControllerService, CoordinationService, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, CurrentLeader, DelegationTokenRecord, DeleteOffsetsResponse, DeleteRecordsResult, DeleteTopicsResponse, DescribeGroupResponse, DescribeTransactionResponse, DescribedResource, Diverging, EndTransactionResponse, FetchOffsetsResponse, FetchPush, FollowMetadataRequest, FollowerMessage, FrameSplitter, GroupMember, GrowTopic, HeartbeatRequest, Hello, InitProducerIdResponse, JoinGroupResponse, LeaveGroupResponse, ListGroupsResponse, ListOffsetsResult, ListShareStatesResponse, ListTransactionsResponse, MetadataResponse, NewTopic, OpenShareStateResponse, PartitionInfo, ProduceItem, ProduceResult, Push, RegisterBrokerRecord, RegisterBrokerRequest, Rejected, ReplicaReport, ReplicationService, ReportReplicasRequest, SCRAM_HASHES, ShareApiService, ShareCoordinationService, SharePush, StartAt, Subscribe, SyncGroupResponse, TopicInfo, ZERO_UUID, aclFilterFromKafka, aclFromKafka, aclOperationCodec, aclToKafka, addOffsetsToTxn, addPartitionsToTxn, addRaftVoter, alterClientQuotas, alterConfigs as alterConfigs$1, alterPartitionReassignments, alterShareGroupOffsets, alterUserScramCredentials, apiVersions, batchBytesAt, batchCodecAt, batchEndOffset, batchMagicAt, codecOf, compress, compressionCodec, consumerGroupDescribe, consumerGroupHeartbeat, createAcls, createDelegationToken, createPartitions, createTopics, decodeAuthorization, decodeConsumerAssignment, decodeConsumerSubscription, decodeMarker, decodeOAuthBearer, decodePlain, decodeRequest, decodeScramClientFirst, decompress, decompressedRecords, deleteAcls, deleteGroups, deleteRecords as deleteRecords$1, deleteShareGroupOffsets, deleteTopics, describeAcls, describeClientQuotas as describeClientQuotas$1, describeCluster, describeConfigs as describeConfigs$1, describeDelegationToken, describeGroups, describeLogDirs, describeProducers as describeProducers$1, describeQuorum, describeShareGroupOffsets, describeTopicPartitions, describeTransactions, describeUserScramCredentials, electLeaders, encodeApiVersionsFallback, encodeBareFrame, encodeConsumerAssignment, encodeConsumerSubscription, encodeResponse, encodeScramServerFirst, endTxn, expireDelegationToken, fetch, findCoordinator, heartbeat, inSteps, incrementalAlterConfigs, initProducerId, isAppendTime, isControl, isTransactional, joinGroup, leaveGroup, listConfigResources, listGroups, listOffsets, listPartitionReassignments, listTransactions, metadata, offsetCommit, offsetDelete, offsetFetch, offsetForLeaderEpoch, openRequest, parseBatchHeader, produce as produce$1, readBatchRecords, readRecords, recordBatches, recordCountMax, removeRaftVoter, renewDelegationToken, saslAuthenticate, saslHandshake, shareAcknowledge, shareFetch, shareGroupDescribe, shareGroupHeartbeat, splitBatches, storedValue, syncGroup, txnOffsetCommit, unregisterBroker, updateFeatures, validateBatches, verifyScram, walkRecords, withAppendTime, withRecords, writeTxnMarkers } from "./core.js";
 import { RE2JS, RE2JSException } from "re2js";
+// packages/broker/src/audit/audit-log.ts
+const DENIED_PER_SECOND_MAX = 100;
+const DENIED_PER_PRINCIPAL_MAX = 20;
+const TEXT_LENGTH_MAX = 1200;
+var AuditLog = class {
+	#clock;
+	#logger;
+	#counts = {
+		succeeded: 0,
+		denied: 0,
+		failed: 0
+	};
+	#dropped = 0;
+	#second = newSecond(Number.NEGATIVE_INFINITY);
+	constructor(clock, logger) {
+		this.#clock = clock;
+		this.#logger = logger;
+	}
+	record({ principal, peer, action, resource, outcome, reason }) {
+		this.#counts[outcome]++;
+		if (outcome === "denied" && !this.#takeRoom(principal)) return;
+		this.#logger.info("audit", {
+			principal: cut(principal),
+			peer,
+			action,
+			...resource !== void 0 && { resource: cut(resource) },
+			outcome,
+			...reason !== void 0 && { reason: cut(reason) }
+		});
+	}
+	sweep() {
+		const nowMs = this.#clock.nowMs();
+		const { startMs, dropped } = this.#second;
+		if (nowMs - startMs < 1e3) return;
+		if (dropped > 0) this.#logger.warn("audit events dropped", { dropped });
+		this.#second = newSecond(nowMs);
+	}
+	*samples() {
+		for (const [outcome, count] of Object.entries(this.#counts)) yield counter("moldau_audit_events_total", "Events of the audit log, dropped ones included", count, { outcome });
+		yield counter("moldau_audit_events_dropped_total", "Refusals above the rate of the audit log", this.#dropped);
+	}
+	#takeRoom(principal) {
+		this.sweep();
+		const second = this.#second;
+		const own = second.byPrincipal.get(principal) ?? 0;
+		if (second.written >= DENIED_PER_SECOND_MAX || own >= DENIED_PER_PRINCIPAL_MAX) {
+			second.dropped++;
+			this.#dropped++;
+			return false;
+		}
+		second.written++;
+		second.byPrincipal.set(principal, own + 1);
+		return true;
+	}
+};
+function newSecond(startMs) {
+	return {
+		startMs,
+		written: 0,
+		dropped: 0,
+		byPrincipal: /* @__PURE__ */ new Map()
+	};
+}
+function cut(text) {
+	return text.length <= TEXT_LENGTH_MAX ? text : `${text.slice(0, TEXT_LENGTH_MAX)}…`;
+}
+// packages/broker/src/authentication/authentication-settings.ts
+const AUTHENTICATION_SETTINGS_DEFAULT = {
+	messageBytesMax: 65536,
+	timeoutMs: 1e4,
+	pendingMax: 512,
+	pendingPerAddressMax: 128,
+	hashesMax: 2,
+	refusalMs: 100,
+	lockoutMs: 1e3,
+	tokenSecret: void 0,
+	tokenPeriodMs: 864e5,
+	tokenLifetimeMsMax: 6048e5
+};
+// packages/broker/src/authentication/decoy-credentials.ts
+const BASE_36 = utf8Encode("0123456789abcdefghijklmnopqrstuvwxyz");
+const BLOCK_BYTES = 64;
+const SHAPE_DEFAULT = {
+	iterations: SCRAM_ITERATIONS_MIN,
+	saltBytes: 32,
+	isText: false
+};
+var DecoyCredentials = class {
+	#crypto;
+	#source;
+	#shapes = {};
+	constructor(crypto) {
+		this.#crypto = crypto;
+	}
+	of({ clusterId, credentials }, user, mechanism) {
+		if (credentials !== this.#source) this.#shapes = {};
+		this.#source = credentials;
+		this.#shapes[mechanism] ??= shapesOf(credentials, mechanism);
+		const shapes = this.#shapes[mechanism];
+		const derive = (purpose) => this.#crypto.hmac("sha-512", utf8Encode(clusterId), utf8Encode(`${purpose} ${user}`));
+		const [choice = 0] = derive("shape");
+		const { iterations, saltBytes, isText } = shapes[choice % shapes.length] ?? SHAPE_DEFAULT;
+		const blocks = Array.from({ length: Math.ceil(saltBytes / BLOCK_BYTES) }, (_, at) => derive(`${mechanism}/${at}`));
+		const bytes = concatBytes(blocks).slice(0, saltBytes);
+		return {
+			user,
+			mechanism,
+			iterations,
+			salt: isText ? bytes.map((byte) => BASE_36[byte % BASE_36.length] ?? 0) : bytes,
+			storedKey: /* @__PURE__ */ new Uint8Array(0),
+			serverKey: /* @__PURE__ */ new Uint8Array(0)
+		};
+	}
+};
+function shapesOf(credentials, of) {
+	const shapes = /* @__PURE__ */ new Map();
+	for (const { mechanism, iterations, salt } of credentials.values()) {
+		if (mechanism !== of) continue;
+		const shape = {
+			iterations,
+			saltBytes: salt.length,
+			isText: salt.every((byte) => BASE_36.includes(byte))
+		};
+		shapes.set(JSON.stringify(shape), shape);
+	}
+	return [...shapes].sort(([left], [right]) => left < right ? -1 : 1).map(([, shape]) => shape);
+}
+// packages/broker/src/authentication/credentials.ts
+const WRONG = {
+	kind: "refused",
+	reason: "the user name or the password is wrong"
+};
+var Credentials = class {
+	#ports;
+	#image;
+	#secret;
+	#decoys;
+	constructor(ports, image, secret) {
+		this.#ports = ports;
+		this.#image = image;
+		this.#secret = secret;
+		this.#decoys = new DecoyCredentials(ports.crypto);
+	}
+	async checkPassword({ user, password }) {
+		const { crypto } = this.#ports;
+		for (const hash of ["sha-256", "sha-512"]) {
+			const credential = this.#credential(user, hash);
+			const salted = await crypto.pbkdf2(hash, {
+				...credential,
+				password: utf8Encode(password)
+			});
+			if (crypto.equal(scramKeys(crypto, hash, salted).storedKey, credential.storedKey)) return this.#acceptUser(credential);
+		}
+		return WRONG;
+	}
+	async checkPasswordOrToken({ user, password }) {
+		const ofToken = this.#tokenPassword(user);
+		if (ofToken !== void 0 && this.#ports.crypto.equal(ofToken, utf8Encode(password))) return this.#acceptToken(user);
+		return await this.checkPassword({
+			user,
+			password
+		});
+	}
+	userChallenge(user, hash) {
+		const credential = this.#credential(user, hash);
+		return {
+			salt: credential.salt,
+			iterations: credential.iterations,
+			check: async (opening, clientFinal) => {
+				const reply = verifyScram(this.#ports.crypto, opening, credential, clientFinal);
+				return reply === void 0 ? WRONG : {
+					...this.#acceptUser(credential),
+					reply
+				};
+			}
+		};
+	}
+	tokenChallenge(tokenId, hash) {
+		const { crypto } = this.#ports;
+		const salting = {
+			salt: utf8Encode(tokenId),
+			iterations: SCRAM_ITERATIONS_MIN
+		};
+		return {
+			...salting,
+			check: async (opening, clientFinal) => {
+				const password = this.#tokenPassword(tokenId);
+				if (password === void 0) return WRONG;
+				const keys = scramKeys(crypto, hash, await crypto.pbkdf2(hash, {
+					...salting,
+					password
+				}));
+				const reply = verifyScram(crypto, opening, keys, clientFinal);
+				return reply === void 0 ? WRONG : {
+					...this.#acceptToken(tokenId),
+					reply
+				};
+			}
+		};
+	}
+	#credential(user, mechanism) {
+		const decoy = this.#decoys.of(this.#image(), user, mechanism);
+		return this.#image().credentials.get(scramKey(decoy)) ?? decoy;
+	}
+	#tokenPassword(tokenId) {
+		return this.#secret && utf8Encode(base64Encode(this.#secret.hmac(tokenId)));
+	}
+	#acceptUser(credential) {
+		const identity = {
+			principal: userPrincipal(credential.user),
+			isToken: false,
+			expiryTimestampMs: Number.POSITIVE_INFINITY,
+			isCurrent: () => {
+				const stored = this.#image().credentials.get(scramKey(credential));
+				return stored !== void 0 && this.#ports.crypto.equal(stored.storedKey, credential.storedKey);
+			}
+		};
+		return identity.isCurrent() ? {
+			kind: "accepted",
+			identity
+		} : WRONG;
+	}
+	#acceptToken(tokenId) {
+		const token = this.#image().tokens.get(tokenId);
+		if (token === void 0 || token.expiryTimestampMs <= this.#ports.clock.wallMs()) return WRONG;
+		const { owner: principal, expiryTimestampMs } = token;
+		const isCurrent = () => this.#image().tokens.get(tokenId) === token;
+		return {
+			kind: "accepted",
+			identity: {
+				principal,
+				isToken: true,
+				expiryTimestampMs,
+				isCurrent
+			}
+		};
+	}
+};
 // packages/broker/src/backoff.ts
 var Backoff = class {
 	#random;
@@ -26,6 +264,665 @@ var Backoff = class {
 function pause(timers, ms) {
 	return new Promise((resolve) => timers.after(ms, resolve));
 }
+// packages/broker/src/quotas/idle-table.ts
+var IdleTable = class {
+	#bounds;
+	#entries = /* @__PURE__ */ new Map();
+	constructor(bounds) {
+		this.#bounds = bounds;
+	}
+	use(key, nowMs, create) {
+		const known = this.#entries.get(key);
+		if (known !== void 0) {
+			known.usedMs = nowMs;
+			this.#entries.delete(key);
+			this.#entries.set(key, known);
+			return known.value;
+		}
+		const value = create();
+		this.#entries.set(key, {
+			value,
+			usedMs: nowMs
+		});
+		this.#forget(nowMs);
+		return value;
+	}
+	peek(key) {
+		return this.#entries.get(key)?.value;
+	}
+	*values(nowMs) {
+		this.#forget(nowMs);
+		for (const { value } of this.#entries.values()) yield value;
+	}
+	#forget(nowMs) {
+		for (const [key, { usedMs }] of this.#entries) {
+			if (this.#entries.size <= this.#bounds.sizeMax && nowMs - usedMs < this.#bounds.idleMs) return;
+			this.#entries.delete(key);
+		}
+	}
+};
+// packages/broker/src/authentication/lockout.ts
+const LOCKOUT_WAIT_MS_MAX = 5e3;
+const FAILURES_FREE = 5;
+const ADDRESS_SHARE = .1;
+const DEBTS_MAX = 2e4;
+var Lockout = class {
+	#lockoutMs;
+	#debts;
+	constructor(lockoutMs) {
+		this.#lockoutMs = lockoutMs;
+		this.#debts = new IdleTable({
+			idleMs: 6 * lockoutMs + LOCKOUT_WAIT_MS_MAX,
+			sizeMax: DEBTS_MAX
+		});
+	}
+	waitMs(guesser, nowMs) {
+		const paidAtMs = Math.max(...accounts(guesser).map(({ key }) => this.#debts.peek(key)?.paidAtMs ?? nowMs));
+		return Math.max(0, paidAtMs - nowMs - FAILURES_FREE * this.#lockoutMs);
+	}
+	failed(guesser, nowMs) {
+		for (const { key, share } of accounts(guesser)) {
+			const debt = this.#debts.use(key, nowMs, () => ({ paidAtMs: nowMs }));
+			debt.paidAtMs = Math.max(debt.paidAtMs, nowMs) + share * this.#lockoutMs;
+		}
+	}
+};
+function accounts({ host, name }) {
+	const address = host.split(":", 4).join(":");
+	const ofAddress = {
+		key: address,
+		share: ADDRESS_SHARE
+	};
+	return name === void 0 ? [ofAddress] : [ofAddress, {
+		key: `${address} ${name}`,
+		share: 1
+	}];
+}
+// packages/broker/src/authentication/login-gate.ts
+const NAME_LENGTH_MAX$1 = 255;
+const LOCKED = {
+	kind: "postponed",
+	reason: "too many logins from this address have failed"
+};
+var LoginGate = class {
+	#ports;
+	#context;
+	#lockout;
+	#hashing;
+	#pending;
+	#counts = {
+		accepted: 0,
+		refused: 0,
+		postponed: 0,
+		delayed: 0
+	};
+	constructor(ports, context) {
+		const { lockoutMs, hashesMax, pendingMax, pendingPerAddressMax } = context.settings;
+		this.#ports = ports;
+		this.#context = context;
+		this.#lockout = new Lockout(lockoutMs);
+		this.#hashing = new JobQueue(hashesMax);
+		this.#pending = new ConnectionCount({
+			connectionsMax: pendingMax,
+			connectionsPerAddressMax: pendingPerAddressMax
+		});
+	}
+	async pass(attempt) {
+		const host = peerHost(attempt.peer);
+		if (!this.#context.isCurrent()) return this.#postpone("the broker is loading the metadata");
+		if (!this.#pending.enter(host)) return this.#postpone("too many logins are being checked");
+		try {
+			return await this.#judge(attempt, host);
+		} finally {
+			this.#pending.leave(host);
+		}
+	}
+	refuse(peer, reason, claimed) {
+		this.#counts.refused++;
+		const who = {
+			principal: ANONYMOUS_PRINCIPAL,
+			peer,
+			resource: claimed
+		};
+		this.#context.audit.record({
+			...who,
+			action: "login",
+			outcome: "denied",
+			reason
+		});
+		return {
+			kind: "refused",
+			reason
+		};
+	}
+	*samples() {
+		const { accepted, refused, postponed, delayed } = this.#counts;
+		const server = "kafka_server_socket_server";
+		yield counter(`${server}_successful_authentication_total`, "Logins with a right password or token", accepted);
+		yield counter(`${server}_failed_authentication_total`, "Refused logins", refused);
+		yield counter("moldau_logins_delayed_total", "Logins whose answer waited because of the lockout", delayed);
+		yield counter("moldau_logins_postponed_total", "Logins that must be tried again: lockout, overload, or missing metadata or OAuth keys", postponed);
+	}
+	async #judge({ peer, user, isHashed, check }, host) {
+		const { clock, timers } = this.#ports;
+		const startMs = clock.nowMs();
+		const name = user?.slice(0, NAME_LENGTH_MAX$1);
+		const guesser = {
+			host,
+			name
+		};
+		const checkUnlessLocked = async () => this.#lockout.waitMs(guesser, clock.nowMs()) > 5e3 ? LOCKED : await check().catch(malformed);
+		const outcome = await (isHashed ? this.#hashing.run(checkUnlessLocked) : checkUnlessLocked());
+		const nowMs = clock.nowMs();
+		let waitMs = this.#lockout.waitMs(guesser, nowMs);
+		if (waitMs > 5e3) return this.#postpone(LOCKED.reason);
+		if (outcome.kind === "postponed") return this.#postpone(outcome.reason);
+		if (waitMs > 0) this.#counts.delayed++;
+		if (outcome.kind === "accepted") this.#counts.accepted++;
+		else {
+			this.#lockout.failed(guesser, nowMs);
+			this.refuse(peer, outcome.reason, name && `user ${name}`);
+			waitMs = Math.max(waitMs, startMs + this.#context.settings.refusalMs - nowMs);
+		}
+		if (waitMs > 0) await pause(timers, waitMs);
+		return outcome;
+	}
+	#postpone(reason) {
+		this.#counts.postponed++;
+		return {
+			kind: "postponed",
+			reason
+		};
+	}
+};
+function malformed(error) {
+	if (!(error instanceof MalformedBytesError)) throw error;
+	return {
+		kind: "refused",
+		reason: error.message
+	};
+}
+// packages/broker/src/authentication/token-secret.ts
+var TokenSecret = class {
+	#crypto;
+	#key;
+	#hmacs = /* @__PURE__ */ new WeakMap();
+	constructor(crypto, key) {
+		this.#crypto = crypto;
+		this.#key = utf8Encode(key);
+	}
+	hmac(tokenId) {
+		return this.#crypto.hmac("sha-512", this.#key, utf8Encode(tokenId));
+	}
+	find(tokens, hmac) {
+		for (const token of tokens) {
+			const own = this.#hmacs.get(token) ?? this.hmac(token.tokenId);
+			this.#hmacs.set(token, own);
+			if (this.#crypto.equal(own, hmac)) return token;
+		}
+	}
+};
+// packages/broker/src/authentication/authentication.ts
+function createAuthentication(ports, given, broker) {
+	const settings = {
+		...AUTHENTICATION_SETTINGS_DEFAULT,
+		...given
+	};
+	const tokenSecret = settings.tokenSecret === void 0 ? void 0 : new TokenSecret(ports.crypto, settings.tokenSecret);
+	return {
+		ports,
+		settings,
+		gate: new LoginGate(ports, {
+			...broker,
+			settings
+		}),
+		credentials: new Credentials(ports, broker.image, tokenSecret),
+		tokenSecret
+	};
+}
+// packages/broker/src/authorization/permissions.ts
+const PERMISSIONS = {
+	produce: {
+		operation: "write",
+		on: "topic"
+	},
+	consume: {
+		operation: "read",
+		on: "topic"
+	},
+	describeTopic: {
+		operation: "describe",
+		on: "topic"
+	},
+	listOffsets: {
+		operation: "describe",
+		on: "topic"
+	},
+	findEpochEnd: {
+		operation: "describe",
+		on: "topic",
+		orOnCluster: "cluster-action"
+	},
+	describeProducers: {
+		operation: "read",
+		on: "topic"
+	},
+	deleteRecords: {
+		operation: "delete",
+		on: "topic"
+	},
+	createTopic: {
+		operation: "create",
+		on: "topic",
+		orOnCluster: "create"
+	},
+	deleteTopic: {
+		operation: "delete",
+		on: "topic",
+		orOnCluster: "delete"
+	},
+	createPartitions: {
+		operation: "alter",
+		on: "topic"
+	},
+	describeTopicConfigs: {
+		operation: "describe-configs",
+		on: "topic"
+	},
+	alterTopicConfigs: {
+		operation: "alter-configs",
+		on: "topic"
+	},
+	describeTopicOffsets: {
+		operation: "describe",
+		on: "topic"
+	},
+	alterTopicOffsets: {
+		operation: "read",
+		on: "topic"
+	},
+	joinGroup: {
+		operation: "read",
+		on: "group"
+	},
+	describeGroup: {
+		operation: "describe",
+		on: "group"
+	},
+	listGroup: {
+		operation: "describe",
+		on: "group",
+		orOnCluster: "describe"
+	},
+	deleteGroup: {
+		operation: "delete",
+		on: "group"
+	},
+	describeGroupOffsets: {
+		operation: "describe",
+		on: "group"
+	},
+	alterGroupOffsets: {
+		operation: "read",
+		on: "group"
+	},
+	deleteGroupOffsets: {
+		operation: "delete",
+		on: "group"
+	},
+	describeGroupConfigs: {
+		operation: "describe-configs",
+		on: "group"
+	},
+	alterGroupConfigs: {
+		operation: "alter-configs",
+		on: "group"
+	},
+	writeTransaction: {
+		operation: "write",
+		on: "transactional-id"
+	},
+	describeTransaction: {
+		operation: "describe",
+		on: "transactional-id"
+	},
+	initProducerId: {
+		operation: "idempotent-write",
+		on: "cluster"
+	},
+	writeMarkers: {
+		operation: "alter",
+		on: "cluster",
+		orOnCluster: "cluster-action"
+	},
+	verifyTransactions: {
+		operation: "cluster-action",
+		on: "cluster"
+	},
+	describeCluster: {
+		operation: "describe",
+		on: "cluster"
+	},
+	describeClusterConfigs: {
+		operation: "describe-configs",
+		on: "cluster"
+	},
+	alterClusterConfigs: {
+		operation: "alter-configs",
+		on: "cluster"
+	},
+	describeQuotas: {
+		operation: "describe-configs",
+		on: "cluster"
+	},
+	alterQuotas: {
+		operation: "alter-configs",
+		on: "cluster"
+	},
+	describeUsers: {
+		operation: "describe",
+		on: "cluster"
+	},
+	alterUsers: {
+		operation: "alter",
+		on: "cluster"
+	},
+	describeAcls: {
+		operation: "describe",
+		on: "cluster"
+	},
+	createAcls: {
+		operation: "alter",
+		on: "cluster"
+	},
+	deleteAcls: {
+		operation: "alter",
+		on: "cluster"
+	},
+	describeLogDirs: {
+		operation: "describe",
+		on: "cluster"
+	},
+	replaceLogDir: {
+		operation: "alter",
+		on: "cluster"
+	},
+	listReassignments: {
+		operation: "describe",
+		on: "cluster"
+	},
+	reassignPartitions: {
+		operation: "alter",
+		on: "cluster"
+	},
+	electLeaders: {
+		operation: "alter",
+		on: "cluster"
+	},
+	updateFeatures: {
+		operation: "alter",
+		on: "cluster"
+	},
+	unregisterBroker: {
+		operation: "alter",
+		on: "cluster"
+	},
+	describeQuorum: {
+		operation: "describe",
+		on: "cluster"
+	},
+	addVoter: {
+		operation: "alter",
+		on: "cluster"
+	},
+	removeVoter: {
+		operation: "alter",
+		on: "cluster"
+	},
+	createTokens: {
+		operation: "create-tokens",
+		on: "user"
+	},
+	describeTokens: {
+		operation: "describe-tokens",
+		on: "user"
+	},
+	describeToken: {
+		operation: "describe",
+		on: "delegation-token"
+	}
+};
+const DENIAL_CODES = {
+	topic: "TOPIC_AUTHORIZATION_FAILED",
+	group: "GROUP_AUTHORIZATION_FAILED",
+	cluster: "CLUSTER_AUTHORIZATION_FAILED",
+	"transactional-id": "TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
+	"delegation-token": "DELEGATION_TOKEN_AUTHORIZATION_FAILED",
+	user: "DELEGATION_TOKEN_AUTHORIZATION_FAILED"
+};
+// packages/broker/src/authorization/access.ts
+const NOT_CURRENT = {
+	code: "NOT_LEADER_OR_FOLLOWER",
+	message: "this broker does not have the current ACLs yet; try again, or use another broker"
+};
+const SHOWN_LENGTH_MAX = 100;
+const UNKNOWN_ID = {
+	code: "UNKNOWN_TOPIC_ID",
+	message: "this broker does not know this topic (yet)"
+};
+function enforce(denial) {
+	if (denial !== void 0) throw new RequestError(denial.code, denial.message);
+}
+var Access = class {
+	isRestricted;
+	#context;
+	#principal;
+	#peer;
+	#subject;
+	constructor(context, { principal, peer }, isRestricted) {
+		this.#context = context;
+		this.#principal = principal;
+		this.#peer = peer;
+		this.isRestricted = isRestricted;
+	}
+	get hasAuthorizer() {
+		return this.#context.isEnabled;
+	}
+	get subject() {
+		this.#subject ??= subjectOf({
+			principal: this.#principal,
+			peer: this.#peer
+		});
+		return this.#subject;
+	}
+	allows(action, name) {
+		return !this.isRestricted || this.has(PERMISSIONS[action], name);
+	}
+	has(permission, name) {
+		if (!this.isRestricted) return true;
+		return this.#context.metadataState() !== "behind" && this.#context.policy.grants(this.subject, permission, name);
+	}
+	refusal(action, name) {
+		return this.allows(action, name) ? void 0 : this.#deny(action, name, { showsName: true });
+	}
+	clusterRefusal(action) {
+		return this.allows(action, "kafka-cluster") ? void 0 : this.#deny(action, CLUSTER_RESOURCE, { showsName: false });
+	}
+	topicIdRefusal(action, topicId) {
+		if (!this.isRestricted) return void 0;
+		const name = topicById(this.#context.image(), topicId)?.name;
+		if (name === void 0) return this.#context.metadataState() === "behind" ? NOT_CURRENT : UNKNOWN_ID;
+		if (this.allows(action, name)) return void 0;
+		return this.#deny(action, name, { showsName: this.allows("describeTopic", name) });
+	}
+	producerIdRefusal() {
+		if (!this.isRestricted || this.#context.policy.grantsSomeWrite(this.subject)) return void 0;
+		const denial = this.clusterRefusal("initProducerId");
+		return denial && {
+			...denial,
+			message: `${this.#principal} may not write to any topic; ask an administrator for an ACL`
+		};
+	}
+	unconfirmedRefusal() {
+		if (!this.isRestricted || this.#context.metadataState() === "current") return void 0;
+		return {
+			code: "NOT_CONTROLLER",
+			message: "no active controller has confirmed the ACLs of this broker; try again"
+		};
+	}
+	changed(action, resource, error) {
+		const outcome = error === void 0 ? "succeeded" : "failed";
+		this.#context.audit.record({
+			principal: this.#principal,
+			peer: this.#peer,
+			action,
+			resource,
+			outcome,
+			reason: error
+		});
+	}
+	#deny(action, name, { showsName }) {
+		if (this.#context.metadataState() === "behind") return NOT_CURRENT;
+		const principal = this.#principal;
+		const { operation, on } = PERMISSIONS[action];
+		const resource = `${on} ${name}`;
+		const reason = `lacks the permission ${operation}`;
+		this.#context.audit.record({
+			principal,
+			peer: this.#peer,
+			action,
+			resource,
+			outcome: "denied",
+			reason
+		});
+		const message = `${principal} ${reason} on ${showsName ? resource.slice(0, SHOWN_LENGTH_MAX) : `the ${on}`}; ask an administrator for an ACL`;
+		return {
+			code: DENIAL_CODES[on],
+			message
+		};
+	}
+};
+function subjectOf({ principal, peer }) {
+	const host = peerHost(peer);
+	return {
+		principal,
+		host,
+		key: `${host} ${principal}`
+	};
+}
+// packages/broker/src/authorization/policy.ts
+const DECISIONS_MAX = 5e4;
+const NAME_LENGTH_MAX = 255;
+var Policy = class {
+	acls;
+	#settings;
+	#decisions = /* @__PURE__ */ new Map();
+	#count = 0;
+	constructor(settings, acls) {
+		this.#settings = settings;
+		this.acls = acls;
+	}
+	verdict(question) {
+		const settings = this.#settings;
+		if (settings === void 0) return {
+			allowed: true,
+			reason: "no-authorizer",
+			acl: void 0
+		};
+		if (settings.superUsers.has(question.principal)) return {
+			allowed: true,
+			reason: "super-user",
+			acl: void 0
+		};
+		const found = decidingAcl(this.acls, question);
+		if (typeof found !== "string") return {
+			allowed: found.permission === "allow",
+			reason: "acl",
+			acl: found
+		};
+		return {
+			allowed: found === "no-acl-found" && settings.allowsIfNoAclFound,
+			reason: found,
+			acl: void 0
+		};
+	}
+	grants(subject, permission, name) {
+		const known = this.#decisions.get(subject.key)?.get(permission)?.get(name);
+		if (known !== void 0) return known;
+		const { principal, host } = subject;
+		const { operation, on, orOnCluster } = permission;
+		const isGranted = this.verdict({
+			principal,
+			host,
+			operation,
+			resourceType: on,
+			resourceName: name
+		}).allowed || orOnCluster !== void 0 && this.verdict({
+			principal,
+			host,
+			operation: orOnCluster,
+			resourceType: "cluster",
+			resourceName: "kafka-cluster"
+		}).allowed;
+		if (name.length <= NAME_LENGTH_MAX) this.#roomFor(subject, permission).set(name, isGranted);
+		return isGranted;
+	}
+	grantsSomeWrite({ principal, host }) {
+		const all = this.verdict({
+			principal,
+			host,
+			operation: "write",
+			resourceType: "topic",
+			resourceName: "*"
+		});
+		return all.allowed || all.acl === void 0 && hasWriteAcl(this.acls, {
+			principal,
+			host
+		});
+	}
+	#roomFor({ key }, permission) {
+		if (++this.#count > DECISIONS_MAX) {
+			this.#decisions.clear();
+			this.#count = 1;
+		}
+		const permissions = this.#decisions.get(key) ?? /* @__PURE__ */ new Map();
+		const names = permissions.get(permission) ?? /* @__PURE__ */ new Map();
+		this.#decisions.set(key, permissions.set(permission, names));
+		return names;
+	}
+};
+// packages/broker/src/authorization/authorizer.ts
+var Authorizer = class {
+	audit;
+	image;
+	metadataState;
+	#settings;
+	#policy;
+	constructor(settings, context) {
+		this.#settings = settings;
+		this.audit = context.audit;
+		this.image = context.image;
+		this.metadataState = context.metadataState;
+	}
+	get isEnabled() {
+		return this.#settings !== void 0;
+	}
+	get policy() {
+		const { acls } = this.image();
+		if (this.#policy?.acls !== acls) this.#policy = new Policy(this.#settings, acls);
+		return this.#policy;
+	}
+	admit(caller) {
+		const access = this.admitStream(caller);
+		if (access.isRestricted && this.metadataState() === "behind") throw new RequestError("REQUEST_TIMED_OUT", NOT_CURRENT.message);
+		return access;
+	}
+	admitStream(caller) {
+		const settings = this.#settings;
+		const isRestricted = settings !== void 0 && caller.isNode !== true && !settings.superUsers.has(caller.principal);
+		return new Access(this, caller, isRestricted);
+	}
+};
 // packages/broker/src/broker-health.ts
 function brokerHealth(of) {
 	const { brokerEpoch, fenced, isActive, offlineDirectories } = of;
@@ -74,6 +971,7 @@ function* brokerSamples(of) {
 	yield counter(`${topicMetrics}_replicationbytesin_total`, "Bytes fetched from leaders", counters.replicationBytesIn);
 	yield counter(`${topicMetrics}_replicationbytesout_total`, "Bytes pushed to followers", counters.replicationBytesOut);
 	yield* of.quotas.samples();
+	yield* of.logins.samples();
 	yield* of.clientQuotas.samples();
 	for (const [topic, each] of replicas.topicCounters()) yield* topicSamples(topicMetrics, topic, each);
 	yield counter("moldau_broker_truncations_total", "Logs truncated to match their leader", counters.truncations);
@@ -94,6 +992,7 @@ function* brokerSamples(of) {
 	yield* of.groups.samples();
 	yield* of.transactions.samples();
 	yield* of.share.samples();
+	yield* of.audit.samples();
 }
 function* topicSamples(prefix, topic, counters) {
 	const labels = { topic };
@@ -2808,7 +3707,7 @@ function joinClassic(group, topics, join, sizeMax) {
 }
 function syncClassic(group, topics, sync, now) {
 	const { memberId } = sync;
-	const error = memberFault$1(group, sync);
+	const error = memberFault(group, sync);
 	if (error !== void 0) return refusedSync(error);
 	const protocol = group.stored.members.get(memberId)?.classic?.protocols[0]?.name ?? null;
 	if (!((sync.protocolType ?? CONSUMER$1) === CONSUMER$1 && (sync.protocol ?? protocol) === protocol)) return refusedSync("INCONSISTENT_GROUP_PROTOCOL");
@@ -2827,7 +3726,7 @@ function syncClassic(group, topics, sync, now) {
 	};
 }
 function heartbeatClassic(group, from, now) {
-	const error = memberFault$1(group, from);
+	const error = memberFault(group, from);
 	if (error !== void 0) return error;
 	const { memberId } = from;
 	group.touch(memberId, now);
@@ -2891,7 +3790,7 @@ function fits({ stored }, protocols) {
 	}
 	return names.size > 0;
 }
-function memberFault$1({ stored }, from) {
+function memberFault({ stored }, from) {
 	const { memberId, instanceId, generation } = from;
 	const named = instanceId === null ? memberId : stored.staticMember(instanceId);
 	if (named === void 0 || !stored.members.get(named)?.classic) return "UNKNOWN_MEMBER_ID";
@@ -3210,10 +4109,12 @@ var GroupDraft = class {
 	records = [];
 	#state;
 	#bugs;
+	#viewOf;
 	#members = /* @__PURE__ */ new Map();
 	#targets = /* @__PURE__ */ new Map();
 	#epoch;
-	constructor(state, bugs) {
+	constructor(state, bugs, viewOf) {
+		this.#viewOf = viewOf;
 		this.#state = state;
 		this.#bugs = bugs;
 		this.#epoch = state.epoch;
@@ -3265,10 +4166,15 @@ var GroupDraft = class {
 	}
 	assignIfChanged(memberId, before, topics) {
 		const after = this.#members.get(memberId);
-		if (after && (before === void 0 || !sameSubscription(before, after))) this.assign(topics);
+		if (!after) return;
+		if (before === void 0 && after.classic === null) this.resize(this.#state.members.size + 1, topics);
+		else if (before === void 0 || !sameSubscription(before, after)) {
+			this.#assign(topics);
+			this.#raiseEpoch();
+		}
 	}
-	assign(topics) {
-		this.#assign(topics);
+	resize(size, topics) {
+		if (size <= 100 || this.#state.classicMembers > 0) this.#assign(topics);
 		this.#raiseEpoch();
 	}
 	refresh(topics) {
@@ -3327,10 +4233,12 @@ var GroupDraft = class {
 		const members = this.#allMembers();
 		const subscriptions = new Subscriptions(topics);
 		const toAssign = members.map(([memberId, metadata]) => {
+			const previous = this.#targetOf(memberId);
+			const view = topics.mayBeHidden === true && hasPattern(metadata) ? this.#viewOf(memberId) ?? viewOfAssigned(previous, topics) : void 0;
 			return {
 				memberId,
-				topics: subscriptions.of(metadata),
-				previous: this.#targetOf(memberId)
+				topics: subscriptions.of(metadata, view),
+				previous
 			};
 		});
 		const assignments = (this.#state.type === "share" ? simpleAssignor : consumerAssignor(members))(toAssign, subscriptions.partitions());
@@ -3350,12 +4258,17 @@ var Subscriptions = class {
 	constructor(topics) {
 		this.#topics = topics;
 	}
-	of({ topics, pattern }) {
-		const key = JSON.stringify([pattern, topics]);
+	of({ topics, pattern }, view) {
+		const key = JSON.stringify([
+			pattern,
+			topics,
+			view?.key
+		]);
 		let found = this.#found.get(key);
 		if (found === void 0) {
 			const names = new Set(topics);
-			if (pattern !== null && pattern !== "") for (const name of this.#topics.matching(pattern)) names.add(name);
+			const matching = pattern === null || pattern === "" ? [] : this.#topics.matching(pattern);
+			for (const name of matching) if (view?.sees(name) ?? true) names.add(name);
 			found = [...names].sort().flatMap((name) => this.#topicOf(name) ?? []);
 			this.#found.set(key, found);
 		}
@@ -3371,6 +4284,17 @@ var Subscriptions = class {
 		return found?.topicId;
 	}
 };
+function hasPattern({ pattern }) {
+	return pattern !== null && pattern !== "";
+}
+function viewOfAssigned(assigned, topics) {
+	const topicIds = [...assigned.keys()];
+	const names = new Set(topicIds.map((topicId) => topics.nameOf(topicId)));
+	return {
+		key: topicIds.join(),
+		sees: (topic) => names.has(topic)
+	};
+}
 function sameSubscription(one, other) {
 	if (one.pattern !== other.pattern || one.assignor !== other.assignor) return false;
 	return sameNames(one.topics, other.topics);
@@ -3390,6 +4314,7 @@ function assignorName(members) {
 	for (const name of CONSUMER_ASSIGNORS.keys()) if ((votes.get(name) ?? 0) > (votes.get(best) ?? 0)) best = name;
 	return best;
 }
+const ASSIGNMENT_DELAY_MS = 1e3;
 const NEVER = Number.POSITIVE_INFINITY;
 function refuse(error, message) {
 	return {
@@ -3404,7 +4329,9 @@ var ModernGroup = class {
 	#bugs;
 	#sessions = /* @__PURE__ */ new Map();
 	#duties = /* @__PURE__ */ new Map();
+	#views = /* @__PURE__ */ new Map();
 	#dueMs = NEVER;
+	#assignmentDueMs = NEVER;
 	#emptySinceMs;
 	isOutdated = false;
 	constructor(stored, settings, topics, bugs = NO_BUGS) {
@@ -3427,6 +4354,7 @@ var ModernGroup = class {
 	}
 	get state() {
 		if (this.size === 0) return "Empty";
+		if (this.#assignmentDueMs !== NEVER) return "Reconciling";
 		for (const memberId of this.stored.members.keys()) {
 			const { state, epoch } = this.stored.current(memberId);
 			if (state !== "stable" || epoch !== this.stored.epoch) return "Reconciling";
@@ -3442,11 +4370,14 @@ var ModernGroup = class {
 		this.isOutdated = true;
 	}
 	apply(record, now) {
+		const sizeBefore = this.size;
 		this.stored.apply(record);
+		if (this.size !== sizeBefore && this.size > 100) this.#assignmentDueMs = Math.min(this.#assignmentDueMs, now.ms + ASSIGNMENT_DELAY_MS);
 		if (record.part === "member") {
 			if (record.value === null) {
 				this.#sessions.delete(record.member);
 				this.#duties.delete(record.member);
+				this.#views.delete(record.member);
 			} else if (!this.#sessions.has(record.member)) this.touch(record.member, now);
 			this.#emptySinceMs = this.size === 0 ? now.ageMs : void 0;
 		}
@@ -3472,8 +4403,8 @@ var ModernGroup = class {
 	met(memberId) {
 		this.#duties.delete(memberId);
 	}
-	draft() {
-		return new GroupDraft(this.stored, this.#bugs);
+	draft(sender) {
+		return new GroupDraft(this.stored, this.#bugs, (memberId) => memberId === sender?.memberId ? sender.view : this.#views.get(memberId));
 	}
 	heartbeat(request, now) {
 		if (request.epoch < 0) return this.#leave(request);
@@ -3484,7 +4415,8 @@ var ModernGroup = class {
 		const before = stored.members.get(from.takesOver ?? memberId);
 		if (before === void 0 && this.size >= this.#sizeMax) return refuse("GROUP_MAX_SIZE_REACHED", `The group has its maximum of ${this.#sizeMax} members.`);
 		const metadata = updated(before, request);
-		const draft = this.draft();
+		if (hasPattern(metadata)) this.#keepView(request);
+		const draft = this.draft(request);
 		if (from.takesOver !== void 0 && from.takesOver !== memberId) {
 			draft.removeMember(from.takesOver);
 			draft.setTarget(memberId, stored.target(from.takesOver));
@@ -3531,10 +4463,14 @@ var ModernGroup = class {
 	remove(memberIds) {
 		const draft = this.draft();
 		for (const memberId of memberIds) draft.removeMember(memberId);
-		draft.assign(this.#topics);
+		draft.resize(this.size - memberIds.length, this.#topics);
 		return draft.records;
 	}
+	needsRefresh(now) {
+		return this.isOutdated || now.ms >= this.#assignmentDueMs;
+	}
 	refresh() {
+		this.#assignmentDueMs = NEVER;
 		const draft = this.draft();
 		draft.refresh(this.#topics);
 		return draft.records;
@@ -3550,6 +4486,11 @@ var ModernGroup = class {
 			this.#dueMs = Math.min(this.#dueMs, deadlineMs);
 		}
 		return found;
+	}
+	#keepView({ memberId, view }) {
+		if (view === void 0 || !this.stored.members.has(memberId) || this.#views.get(memberId)?.key === view.key) return;
+		this.#views.set(memberId, view);
+		this.isOutdated = true;
 	}
 	get #sizeMax() {
 		return this.type === "share" ? this.#settings.shareGroupSizeMax : this.#settings.consumerGroupSizeMax;
@@ -3889,7 +4830,7 @@ var ModernGroups = class {
 				};
 				if (this.#write(groupId, group.remove(overdue), ignored$1)) this.#context.logger.info("members of a group sent no heartbeat or released no partitions in time", fields);
 			}
-			if (group.isOutdated && refreshes++ < REFRESHES_PER_SWEEP) this.#refresh(groupId, group);
+			if (group.needsRefresh(now) && refreshes++ < REFRESHES_PER_SWEEP) this.#refresh(groupId, group);
 			if (group.size > 0 && group.stored.classicMembers === group.size) this.#downgrade(groupId, group);
 		}
 	}
@@ -4697,10 +5638,12 @@ function compile$1(pattern) {
 const PATTERNS_KEPT_MAX = 1e3;
 const CREATED_MAX = 1e4;
 var TopicPatterns = class {
+	mayBeHidden;
 	#image;
 	#matches = /* @__PURE__ */ new Map();
 	#created = [];
-	constructor(image) {
+	constructor(image, mayBeHidden = false) {
+		this.mayBeHidden = mayBeHidden;
 		this.#image = image;
 	}
 	fault(pattern) {
@@ -4770,7 +5713,7 @@ var GroupCoordinator = class {
 		this.#ports = ports;
 		this.#settings = settings;
 		this.#topic = topic;
-		this.#patterns = new TopicPatterns(() => topic.image);
+		this.#patterns = new TopicPatterns(() => topic.image, ports.hasAuthorizer);
 		this.#nextExpiryMs = clock.nowMs() + settings.offsetsRetentionCheckMs;
 		this.#context = {
 			clock,
@@ -4797,7 +5740,7 @@ var GroupCoordinator = class {
 			const name = before === void 0 ? this.#topic.image.topics.get(after.topicId)?.name : void 0;
 			if (name !== void 0) names.add(name);
 		}
-		if (names.size === 0) return;
+		if (names.size === 0 && delta.acls.length === 0) return;
 		this.#patterns.topicsCreated(created);
 		for (const shard of this.#shards) shard.modern.topicsChanged(names);
 	}
@@ -4872,6 +5815,10 @@ var GroupCoordinator = class {
 			heartbeatIntervalMs
 		};
 		const shard = this.#shardOf(groupId);
+		if (shard === "INVALID_GROUP_ID") return {
+			...refuse(shard, `A group id has 1 to ${GROUP_ID_LENGTH_MAX$1} characters.`),
+			heartbeatIntervalMs
+		};
 		if (typeof shard === "string") return {
 			...refuse(shard, "Find the coordinator again."),
 			heartbeatIntervalMs
@@ -5167,6 +6114,143 @@ function offsetsTopic(settings, features) {
 		}
 	};
 }
+// packages/broker/src/authentication/bearer-token.ts
+async function checkBearerToken({ tokenVerifier }, { token, authorizationId = "" }) {
+	assert(tokenVerifier !== void 0, "a listener with OAUTHBEARER has a token verifier");
+	const verdict = await tokenVerifier.verify(token);
+	if (verdict.kind === "unavailable") return {
+		kind: "postponed",
+		reason: "the keys of the identity provider cannot be read"
+	};
+	if (verdict.kind === "invalid") return {
+		kind: "refused",
+		reason: `the token is invalid: ${verdict.reason}`
+	};
+	const { subject, expiryTimestampMs } = verdict;
+	if (authorizationId !== "" && authorizationId !== subject) return {
+		kind: "refused",
+		reason: "the authorization id differs from the subject of the token"
+	};
+	return {
+		kind: "accepted",
+		identity: {
+			principal: userPrincipal(subject),
+			isToken: false,
+			expiryTimestampMs,
+			isCurrent: () => true
+		}
+	};
+}
+// packages/broker/src/authentication/identity.ts
+function sessionMs({ expiryTimestampMs }, { sessionMsMax }, wallMs) {
+	const leftMs = Math.max(1, Math.floor(expiryTimestampMs - wallMs));
+	return sessionMsMax === 0 ? leftMs : Math.min(leftMs, sessionMsMax);
+}
+function failureText({ kind, reason }) {
+	return kind === "refused" ? `Authentication failed: ${reason}` : `The login must be tried again later: ${reason}`;
+}
+// packages/broker/src/grpc/call-logins.ts
+const CONNECTIONS_MAX = 1e4;
+const KEPT_MS = 3e5;
+const DIGEST_KEY_BYTES = 32;
+var CallLogins = class {
+	#authentication;
+	#config;
+	#digestKey;
+	#connections = new IdleTable({
+		idleMs: KEPT_MS,
+		sizeMax: CONNECTIONS_MAX
+	});
+	constructor(authentication, config) {
+		this.#authentication = authentication;
+		this.#config = config;
+		this.#digestKey = authentication.ports.random.bytes(DIGEST_KEY_BYTES);
+	}
+	authenticate = async ({ authorization, certificatePrincipal, peer }) => {
+		if (authorization !== void 0) return this.#login(await this.#keptOrChecked({
+			authorization,
+			peer
+		}));
+		if (certificatePrincipal !== void 0) return { principal: certificatePrincipal };
+		return this.#login(this.#authentication.gate.refuse(peer, "the listener needs a login, and the client sent none"));
+	};
+	#login(outcome) {
+		if (outcome.kind !== "accepted") {
+			const code = outcome.kind === "refused" ? "unauthenticated" : "overloaded";
+			throw new RpcError({
+				code,
+				message: failureText(outcome)
+			});
+		}
+		const { clock } = this.#authentication.ports;
+		const { principal, isToken } = outcome.identity;
+		const expiresAtMs = clock.nowMs() + sessionMs(outcome.identity, this.#config, clock.wallMs());
+		return {
+			principal,
+			isToken,
+			...Number.isFinite(expiresAtMs) && { expiresAtMs }
+		};
+	}
+	async #keptOrChecked(call) {
+		const { clock, crypto } = this.#authentication.ports;
+		const digest = crypto.hmac("sha-256", this.#digestKey, utf8Encode(call.authorization));
+		const connection = this.#connections.use(call.peer, clock.nowMs(), () => ({}));
+		const { last } = connection;
+		if (last !== void 0 && crypto.equal(last.digest, digest) && this.#holds(last)) return await last.checking;
+		const kept = {
+			digest,
+			untilMs: clock.nowMs() + KEPT_MS,
+			checking: this.#check(call)
+		};
+		connection.last = kept;
+		kept.outcome = await kept.checking;
+		return kept.outcome;
+	}
+	#holds({ outcome, untilMs }) {
+		if (outcome === void 0) return true;
+		const { clock } = this.#authentication.ports;
+		if (outcome.kind !== "accepted" || clock.nowMs() >= untilMs) return false;
+		return clock.wallMs() < outcome.identity.expiryTimestampMs && outcome.identity.isCurrent();
+	}
+	async #check({ authorization, peer }) {
+		const { gate, credentials, settings } = this.#authentication;
+		const { mechanisms } = this.#config;
+		if (authorization.length > settings.messageBytesMax) return gate.refuse(peer, "the authorization exceeds sasl.server.max.receive.size");
+		let given;
+		try {
+			given = decodeAuthorization(authorization);
+		} catch (error) {
+			return gate.refuse(peer, malformed(error).reason);
+		}
+		if (given.scheme === "bearer" && mechanisms.includes("OAUTHBEARER")) return await gate.pass({
+			peer,
+			user: void 0,
+			isHashed: false,
+			check: () => checkBearerToken(this.#config, given)
+		});
+		if (given.scheme === "basic" && mechanisms.some((each) => each !== "OAUTHBEARER")) return await gate.pass({
+			peer,
+			user: given.user,
+			isHashed: true,
+			check: () => credentials.checkPasswordOrToken(given)
+		});
+		return gate.refuse(peer, `the listener accepts only ${mechanisms.join(", ")}`);
+	}
+};
+// packages/broker/src/authorization/config-access.ts
+const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+function configRefusal(access, verb, { type, name }) {
+	if (type === "topic") return access.refusal(`${verb}TopicConfigs`, name);
+	if (type === "group") return access.refusal(`${verb}GroupConfigs`, name);
+	return access.clusterRefusal(`${verb}ClusterConfigs`);
+}
+function deadLetterRefusal(access, image, { resourceType, name, value }) {
+	if (resourceType !== "group" || name !== DEAD_LETTER_TOPIC || value === void 0) return void 0;
+	const topic = keptValue(resourceType, name, value);
+	if (topic === "") return void 0;
+	const isCreated = createsDeadLetterTopics(image) && topicByName(image, topic) === void 0;
+	return access.refusal("produce", topic) ?? (isCreated ? access.refusal("createTopic", topic) : void 0);
+}
 // packages/broker/src/service/leadership.ts
 const NOT_HEARD = "this broker has not heard from the controllers since it started; try again, or use another broker";
 function checkCurrent(isCurrent) {
@@ -5233,7 +6317,8 @@ function epochFault(known, current) {
 	};
 }
 // packages/broker/src/service/describe-configs.ts
-function describeResource(context, resource) {
+function describeResource(context, access, resource) {
+	enforce(configRefusal(access, "describe", resource));
 	const { image, nodeId, givenConfigs } = context;
 	const { type, name } = resource;
 	if (type === "unspecified" || type === "founding") throw new RequestError("INVALID_REQUEST", "the resource type is missing; use topic, group, broker or cluster");
@@ -5246,15 +6331,18 @@ function describeResource(context, resource) {
 	return [...dynamic, ...describeNodeConfigs(givenConfigs)];
 }
 // packages/broker/src/grpc/config-requests.ts
-function describeConfigsHandler$1(context) {
-	return unaryHandler(ApiService.describeConfigs, ({ resources }) => Promise.resolve({ resources: resources.map(({ resourceType: type, resourceName: name }) => described$1(context, {
-		type,
-		name
-	})) }));
+function describeConfigsHandler$1({ requests, authorizer }) {
+	return unaryHandler(ApiService.describeConfigs, ({ resources }, call) => {
+		const access = authorizer.admit(call);
+		return Promise.resolve({ resources: resources.map(({ resourceType: type, resourceName: name }) => described$1(requests, access, {
+			type,
+			name
+		})) });
+	});
 }
-function described$1(context, resource) {
+function described$1(context, access, resource) {
 	try {
-		const entries = describeResource(context, resource).map(entryOf$2);
+		const entries = describeResource(context, access, resource).map(entryOf$2);
 		return DescribedResource.create({
 			outcome: {
 				errorCode: 0,
@@ -5503,7 +6591,12 @@ var LogCursor = class {
 	}
 };
 // packages/broker/src/service/fetch.ts
-function startFetch(context, ask) {
+function startFetch(context, access, ask) {
+	const denial = access.topicIdRefusal("consume", ask.topicId);
+	if (denial !== void 0) return {
+		kind: "refused",
+		...denial
+	};
 	const partition = context.partition(ask.topicId, ask.partition);
 	if (partition?.servesReads(ask.from) !== true) {
 		if (partition !== void 0) partition.counters.failedFetchRequests++;
@@ -5523,7 +6616,12 @@ function startFetch(context, ask) {
 		...fault
 	};
 }
-function passedByRetention({ log }, position) {
+function interruption(access, { log, topic }, position) {
+	const denial = access.refusal("consume", topic);
+	if (denial !== void 0) return {
+		kind: "refused",
+		...denial
+	};
 	if (position >= log.startOffset) return void 0;
 	return {
 		kind: "refused",
@@ -5597,7 +6695,7 @@ const ENDS_WAITING_MAX = 1e3;
 const ENDS_PER_MESSAGE_MAX = 1e4;
 const CREDIT_BYTES_MAX = 268435456;
 function fetchHandler$1(services) {
-	return streamHandler(ApiService.fetch, (stream, { clientId }) => new FetchStream(services, stream, clientId));
+	return streamHandler(ApiService.fetch, (stream, call) => new FetchStream(services, stream, call));
 }
 var FetchSubscription = class {
 	number;
@@ -5633,8 +6731,9 @@ var FetchSubscription = class {
 var FetchStream = class {
 	queued = false;
 	#context;
+	#access;
 	#stream;
-	#clientId;
+	#client;
 	#quotas;
 	#throttle;
 	#subscriptions = /* @__PURE__ */ new Map();
@@ -5644,13 +6743,14 @@ var FetchStream = class {
 	#ends = [];
 	#isPaused = false;
 	#closed = false;
-	constructor({ requests, quotas }, stream, clientId) {
+	constructor({ requests, quotas, authorizer }, stream, call) {
+		this.#access = authorizer.admitStream(call);
 		this.#context = requests;
 		this.#stream = stream;
-		this.#clientId = clientId;
+		this.#client = call;
 		this.#quotas = quotas;
 		this.#throttle = quotas.open(() => requests.turn.send(this));
-		this.#throttle.inherit("consumer_byte_rate", clientId);
+		this.#throttle.inherit("consumer_byte_rate", call);
 		this.#reads = requests.diskReads.open((subscription) => this.dirty(subscription));
 	}
 	onMessage(request) {
@@ -5712,7 +6812,7 @@ var FetchStream = class {
 		else this.#reads.stall();
 		if (!isReady) return;
 		const pushes = this.#ends.splice(0, ENDS_PER_MESSAGE_MAX);
-		if (!this.#throttle.isPaused) this.#throttle.timed(this.#clientId, () => this.#takeDirty(pushes));
+		if (!this.#throttle.isPaused) this.#throttle.timed(this.#client, () => this.#takeDirty(pushes));
 		if (pushes.length > 0) this.#stream.send({ pushes });
 		for (const read of this.#taken.splice(0)) read.release();
 		if (this.#isPaused && this.#ends.length <= ENDS_WAITING_MAX) {
@@ -5722,18 +6822,18 @@ var FetchStream = class {
 		if (this.#dirty.size > 0 && !this.#throttle.isPaused || this.#ends.length > 0) this.#context.turn.send(this);
 	}
 	#takeDirty(pushes) {
-		const bytesMax = Math.min(PUSH_BYTES_MAX$2, this.#quotas.responseBytesMax(this.#clientId));
+		const bytesMax = Math.min(PUSH_BYTES_MAX$2, this.#quotas.responseBytesMax(this.#client));
 		let bytes = 0;
 		for (const subscription of [...this.#dirty]) {
 			if (bytes >= bytesMax) break;
 			this.#dirty.delete(subscription);
 			if (subscription.creditBytes > 0) bytes += this.#take(subscription, Math.min(bytesMax - bytes, subscription.creditBytes), pushes);
 		}
-		if (bytes > 0) this.#throttle.charge("consumer_byte_rate", this.#clientId, bytes);
+		if (bytes > 0) this.#throttle.charge("consumer_byte_rate", this.#client, bytes);
 	}
 	#subscribe(request) {
 		const { subscription: number } = request;
-		const start = startFetch(this.#context, {
+		const start = startFetch(this.#context, this.#access, {
 			...request,
 			from: "leader"
 		});
@@ -5757,9 +6857,9 @@ var FetchStream = class {
 			partition.holdConsumers();
 			return 0;
 		}
-		const passed = passedByRetention(partition, cursor.position);
-		if (passed !== void 0) {
-			this.#endWith(subscription, passed);
+		const ended = interruption(this.#access, partition, cursor.position);
+		if (ended !== void 0) {
+			this.#endWith(subscription, ended);
 			return 0;
 		}
 		const end = readableEnd(partition, isCommittedOnly);
@@ -5814,13 +6914,226 @@ var FetchStream = class {
 };
 // packages/broker/src/grpc/find-coordinator.ts
 function findCoordinatorHandler$1({ groups, transactions }) {
-	return unaryHandler(ApiService.findCoordinator, async ({ groupId, transactionalId }) => {
-		const { brokerId, grpcAddress } = await (transactionalId === "" ? groups.find(groupId) : transactions.find(transactionalId));
+	return unaryHandler(ApiService.findCoordinator, async ({ groupId, transactionalId }, call) => {
+		const { brokerId, grpcAddress } = await (transactionalId === "" ? groups(call).find(groupId) : transactions(call).find(transactionalId));
 		return {
 			brokerId,
 			grpcAddress
 		};
 	});
+}
+// packages/broker/src/service/acls.ts
+function listAcls({ authorizer, requests }, caller, filter) {
+	const access = authorizer.admit(caller);
+	enforce(access.clusterRefusal("describeAcls"));
+	checkAuthorizer(access);
+	checkCurrent(requests.isCurrent);
+	return selectAcls(requests.image().acls, filter).selected;
+}
+function checkAccess({ authorizer, requests }, caller, request) {
+	const access = authorizer.admit(caller);
+	enforce(access.clusterRefusal("describeAcls"));
+	checkCurrent(requests.isCurrent);
+	const problem = questionProblem(request);
+	if (problem !== void 0) throw new RequestError("INVALID_REQUEST", problem);
+	const host = request.host === "" ? access.subject.host : canonicalIp(request.host);
+	return {
+		...authorizer.policy.verdict({
+			...request,
+			host
+		}),
+		host
+	};
+}
+function checkAuthorizer({ hasAuthorizer }) {
+	if (hasAuthorizer) return;
+	throw new RequestError("SECURITY_DISABLED", "No authorizer is configured: every client has full access. Set authorizer.class.name on the brokers.");
+}
+function questionProblem({ principal, host, operation, resourceType }) {
+	if (!isPrincipal(principal)) return "The principal is not valid. Write it as User:name.";
+	if (host !== "" && !isIpAddress(host)) return "The host is not valid. Give an IP address.";
+	return [operation, resourceType].some((each) => [
+		"unspecified",
+		"any",
+		"all"
+	].includes(each)) ? "The operation or the resource type is not valid. Name one of each." : void 0;
+}
+// packages/broker/src/service/forwarding/forward.ts
+const FAILURES_MAX = 100;
+async function audited$1(access, send, changesOf) {
+	enforce(access.unconfirmedRefusal());
+	try {
+		const response = await send();
+		record(access, changesOf(response), void 0);
+		return response;
+	} catch (error) {
+		if (error instanceof RequestError) record(access, changesOf(void 0), error.code);
+		throw error;
+	}
+}
+function record(access, changes, errorOfAll) {
+	const failed = [];
+	for (const change of changes) {
+		const code = change.outcome?.errorCode ?? 0;
+		const error = code === 0 ? errorOfAll : errorCodeFromNumber(code);
+		if (error === void 0) access.changed(change.action, change.resource, void 0);
+		else failed.push({
+			...change,
+			error
+		});
+	}
+	for (const { action, resource, error } of failed.slice(0, FAILURES_MAX)) access.changed(action, resource, error);
+	const next = failed[FAILURES_MAX];
+	if (next !== void 0) access.changed(next.action, `${failed.length - FAILURES_MAX} more`, next.error);
+}
+function deniedOutcome({ code, message }) {
+	return {
+		errorCode: errorNumber(code),
+		message
+	};
+}
+// packages/broker/src/service/forwarding/cluster-changes.ts
+const forwardCreateAcls = withAuthorizer(onCluster("createAcls", ControllerService.createAcls, changeMetadata, ({ acls }, answer) => acls.map((acl, index) => ({
+	resource: aclText(acl),
+	outcome: answer?.outcomes[index]
+}))));
+const forwardDeleteAcls = withAuthorizer(onCluster("deleteAcls", ControllerService.deleteAcls, changeMetadata, ({ filters }, answer) => filters.flatMap((filter, index) => {
+	const { acls = [], outcome } = answer?.results[index] ?? {};
+	return (acls.length > 0 ? acls.map(aclText) : [`filter ${JSON.stringify(filter)}`]).map((resource) => ({
+		resource,
+		outcome
+	}));
+})));
+const forwardAlterScramCredentials = onCluster("alterUsers", ControllerService.alterScramCredentials, changeMetadata, ({ deletions, upsertions }, answer) => {
+	const outcomes = new Map(answer?.outcomes.map(({ user, outcome }) => [user, outcome]));
+	return [...deletions, ...upsertions].map(({ user, mechanism }, index) => ({
+		resource: `user ${user}: ${index < deletions.length ? "delete" : "set"} scram-${mechanism}`,
+		outcome: outcomes.get(user)
+	}));
+});
+const forwardAlterClientQuotas = onCluster("alterQuotas", ControllerService.alterClientQuotas, changeMetadata, ({ alterations, validateOnly }, answer) => (validateOnly ? [] : alterations).map(({ entity, changes }, index) => {
+	const of = entity.map(({ type, name = "(default)" }) => `${type} ${name}`);
+	const values = changes.map(({ key, value }) => value === void 0 ? `reset ${key}` : `set ${key}=${value}`);
+	return {
+		resource: `${of.join(", ")}: ${values.join(", ")}`,
+		outcome: answer?.outcomes[index]
+	};
+}));
+const forwardReassignments = onCluster("reassignPartitions", ControllerService.alterPartitionReassignments, changeMetadata, ({ reassignments }, answer) => reassignments.map(({ topic, partition }, index) => ({
+	resource: `partition ${topic}-${partition}`,
+	outcome: answer?.outcomes[index]
+})));
+const forwardElectLeaders = onCluster("electLeaders", ControllerService.electLeaders, changeMetadata, ({ partitions, unclean }, answer) => {
+	if (!unclean) return [{ resource: `preferred leaders of ${partitions.length || "all"} partitions` }];
+	return partitions.map(({ topic, partition }, index) => ({
+		resource: `unclean leader of ${topic}-${partition}`,
+		outcome: answer?.outcomes[index]
+	}));
+});
+const forwardUpdateFeatures = onCluster("updateFeatures", ControllerService.updateFeatures, changeMetadata, ({ name, level, validateOnly }) => validateOnly ? [] : [{ resource: `feature ${name}=${level}` }]);
+const forwardUnregisterBroker = onCluster("unregisterBroker", ControllerService.unregisterBroker, changeMetadata, ({ brokerId }) => [{ resource: `broker ${brokerId}` }]);
+const forwardAddVoter = onCluster("addVoter", ControllerService.addVoter, askController, ({ nodeId }) => [{ resource: `controller ${nodeId}` }]);
+const forwardRemoveVoter = onCluster("removeVoter", ControllerService.removeVoter, askController, ({ nodeId }) => [{ resource: `controller ${nodeId}` }]);
+function onCluster(action, method, send, changesOf) {
+	return async ({ services, access, timeoutMs }, request) => {
+		enforce(access.clusterRefusal(action));
+		return await audited$1(access, () => send(services, method, request, timeoutMs), (answer) => changesOf(request, answer).map((change) => ({
+			...change,
+			action
+		})));
+	};
+}
+function withAuthorizer(forward) {
+	return async (by, request) => {
+		checkAuthorizer(by.access);
+		return await forward(by, request);
+	};
+}
+// packages/broker/src/authorization/screening.ts
+var Screening = class {
+	allowed;
+	#items;
+	constructor(items, refusalOf) {
+		this.#items = items.map((item) => ({
+			item,
+			denial: refusalOf(item)
+		}));
+		this.allowed = this.#items.filter(({ denial }) => denial === void 0).map(({ item }) => item);
+	}
+	merge(results, refused) {
+		const served = results.values();
+		const merged = [];
+		for (const { item, denial } of this.#items) {
+			const next = denial === void 0 ? served.next() : {
+				done: false,
+				value: refused(denial, item)
+			};
+			if (next.done === true) break;
+			merged.push(next.value);
+		}
+		return merged;
+	}
+};
+// packages/broker/src/service/forwarding/config-changes.ts
+async function forwardAlterConfigs(by, request) {
+	const denials = denialsOf(by, request);
+	const changes = new Screening(request.changes, (each) => denials.get(keyOf$2(each)));
+	const resources = new Screening(request.resources, (each) => denials.get(keyOf$2(each)));
+	const allowed = {
+		...request,
+		changes: changes.allowed,
+		resources: resources.allowed
+	};
+	const send = () => changeMetadata(by.services, ControllerService.alterConfigs, allowed, by.timeoutMs);
+	const response = allowed.changes.length + allowed.resources.length === 0 ? AlterConfigsResponse.create({}) : await audited$1(by.access, send, (answer) => changesOf(allowed, answer));
+	return {
+		metadataOffset: response.metadataOffset,
+		outcomes: changes.merge(response.outcomes, deniedOutcome),
+		resourceOutcomes: resources.merge(response.resourceOutcomes, deniedOutcome)
+	};
+}
+function denialsOf({ access, services }, { resources, changes }) {
+	const denials = /* @__PURE__ */ new Map();
+	for (const each of [...resources, ...changes]) {
+		const resource = {
+			type: each.resourceType,
+			name: each.resourceName
+		};
+		if (!denials.has(keyOf$2(each))) denials.set(keyOf$2(each), configRefusal(access, "alter", resource));
+	}
+	for (const each of changes) denials.set(keyOf$2(each), denials.get(keyOf$2(each)) ?? deadLetterRefusal(access, services.observer.image, each));
+	return denials;
+}
+function changesOf({ resources, changes, validateOnly }, answer) {
+	if (validateOnly) return [];
+	return [...resources.flatMap((each, index) => each.replace ? [changeOf$2(each, "reset all", answer?.resourceOutcomes[index])] : []), ...changes.map((each, index) => changeOf$2(each, textOf$1(each, answer?.outcomes[index]), answer?.outcomes[index]))];
+}
+function textOf$1({ name, value, listChange }, outcome) {
+	if (value === void 0) return `reset ${name}`;
+	const verb = listChange === "unspecified" ? "set" : listChange;
+	return outcome?.errorCode === 0 ? `${verb} ${name}=${value}` : `${verb} ${name}`;
+}
+function changeOf$2({ resourceType: type, resourceName: name }, text, outcome) {
+	return {
+		action: type === "topic" ? "alterTopicConfigs" : type === "group" ? "alterGroupConfigs" : "alterClusterConfigs",
+		resource: `${name === "" ? type : `${type} ${name}`}: ${text}`,
+		outcome
+	};
+}
+function keyOf$2({ resourceType: type, resourceName: name }) {
+	return configResourceKey({
+		type,
+		name
+	});
+}
+// packages/broker/src/authorization/topic-deletion.ts
+function topicDeletionRefusal(access, image, name) {
+	if (access.allows("deleteTopic", name)) return void 0;
+	if (access.allows("describeTopic", name) && topicByName(image, name) === void 0) return {
+		code: "UNKNOWN_TOPIC_OR_PARTITION",
+		message: "There is no such topic. Check the name."
+	};
+	return access.refusal("deleteTopic", name);
 }
 // packages/broker/src/service/mutation-costs.ts
 function costOfCreation(image, { topics, validateOnly }) {
@@ -5845,42 +7158,127 @@ function costOfGrowth(image, { topics, validateOnly }) {
 function total(items, costOf) {
 	return items.reduce((sum, item) => sum + costOf(item), 0);
 }
-// packages/broker/src/grpc/forwarded-requests.ts
-function forwardedHandlers(access) {
-	const change = (method, to) => unaryHandler(method, (request) => changeMetadata(access, to, request));
-	const mutate = (method, to, costOf) => unaryHandler(method, async (request, { clientId }) => {
-		chargeMutations(access, clientId, costOf(access.requests.image(), request));
-		return await changeMetadata(access, to, request);
+// packages/broker/src/service/forwarding/topic-changes.ts
+async function forwardCreateTopics({ services, access, timeoutMs, charge }, { topics, validateOnly }) {
+	const screening = new Screening(topics, ({ name }) => access.refusal("createTopic", name));
+	const allowed = {
+		topics: screening.allowed,
+		validateOnly
+	};
+	charge?.(costOfCreation(services.observer.image, allowed));
+	const changesOf = (answer) => (validateOnly ? [] : allowed.topics).map(({ name, configs }, index) => {
+		return {
+			action: "createTopic",
+			resource: `topic ${name}${configs.size === 0 ? "" : ` with ${[...configs.keys()].join(", ")}`}`,
+			outcome: answer?.topics[index]?.outcome
+		};
 	});
-	const ask = (method, to) => unaryHandler(method, (request) => askController(access, to, request));
+	const response = allowed.topics.length === 0 ? CreateTopicsResponse.create({}) : await audited$1(access, () => changeMetadata(services, ControllerService.createTopics, allowed, timeoutMs), changesOf);
+	const nothing = {
+		topicId: "",
+		partitions: -1,
+		replicationFactor: -1
+	};
+	return {
+		...response,
+		topics: screening.merge(response.topics, (denial) => ({
+			...nothing,
+			outcome: deniedOutcome(denial)
+		}))
+	};
+}
+async function forwardDeleteTopics({ services, access, timeoutMs, charge }, { names, topicIds }) {
+	const { image } = services.observer;
+	const byName = new Screening(names, (name) => topicDeletionRefusal(access, image, name));
+	const byId = new Screening(topicIds, (topicId) => access.topicIdRefusal("deleteTopic", topicId));
+	const allowed = {
+		names: byName.allowed,
+		topicIds: byId.allowed
+	};
+	charge?.(costOfDeletion(image, allowed));
+	const all = [...allowed.names, ...allowed.topicIds];
+	const changesOf = (answer) => all.map((given, index) => {
+		return {
+			action: "deleteTopic",
+			resource: `topic ${answer?.topics[index]?.name || given}`,
+			outcome: answer?.outcomes[index]
+		};
+	});
+	const { metadataOffset, outcomes, topics } = all.length === 0 ? DeleteTopicsResponse.create({}) : await audited$1(access, () => changeMetadata(services, ControllerService.deleteTopics, allowed, timeoutMs), changesOf);
+	const firstId = allowed.names.length;
+	return {
+		metadataOffset,
+		outcomes: [...byName.merge(outcomes, deniedOutcome), ...byId.merge(outcomes.slice(firstId), deniedOutcome)],
+		topics: [...byName.merge(topics, (_, name) => ({
+			name,
+			topicId: ""
+		})), ...byId.merge(topics.slice(firstId), (_, topicId) => ({
+			name: "",
+			topicId
+		}))]
+	};
+}
+async function forwardCreatePartitions({ services, access, timeoutMs, charge }, { topics, validateOnly }) {
+	const screening = new Screening(topics, ({ name }) => access.refusal("createPartitions", name));
+	const allowed = {
+		topics: screening.allowed,
+		validateOnly
+	};
+	charge?.(costOfGrowth(services.observer.image, allowed));
+	const changesOf = (answer) => (validateOnly ? [] : allowed.topics).map(({ name }, index) => {
+		return {
+			action: "createPartitions",
+			resource: `topic ${name}`,
+			outcome: answer?.outcomes[index]
+		};
+	});
+	const response = allowed.topics.length === 0 ? CreatePartitionsResponse.create({}) : await audited$1(access, () => changeMetadata(services, ControllerService.createPartitions, allowed, timeoutMs), changesOf);
+	return {
+		...response,
+		outcomes: screening.merge(response.outcomes, deniedOutcome)
+	};
+}
+// packages/broker/src/grpc/forwarded-requests.ts
+function forwardedHandlers(services) {
+	const handler = (method, forward) => unaryHandler(method, async (request, call) => {
+		const charge = (cost) => chargeMutations(services, call, cost);
+		return await forward({
+			services,
+			access: services.authorizer.admit(call),
+			charge
+		}, request);
+	});
 	return [
-		mutate(ApiService.createTopics, ControllerService.createTopics, costOfCreation),
-		mutate(ApiService.deleteTopics, ControllerService.deleteTopics, costOfDeletion),
-		mutate(ApiService.createPartitions, ControllerService.createPartitions, costOfGrowth),
-		change(ApiService.alterConfigs, ControllerService.alterConfigs),
-		change(ApiService.alterPartitionReassignments, ControllerService.alterPartitionReassignments),
-		change(ApiService.alterClientQuotas, ControllerService.alterClientQuotas),
-		change(ApiService.alterScramCredentials, ControllerService.alterScramCredentials),
-		change(ApiService.electLeaders, ControllerService.electLeaders),
-		change(ApiService.updateFeatures, ControllerService.updateFeatures),
-		change(ApiService.unregisterBroker, ControllerService.unregisterBroker),
-		ask(ApiService.addVoter, ControllerService.addVoter),
-		ask(ApiService.removeVoter, ControllerService.removeVoter)
+		handler(ApiService.createTopics, forwardCreateTopics),
+		handler(ApiService.deleteTopics, forwardDeleteTopics),
+		handler(ApiService.createPartitions, forwardCreatePartitions),
+		handler(ApiService.alterConfigs, forwardAlterConfigs),
+		handler(ApiService.alterPartitionReassignments, forwardReassignments),
+		handler(ApiService.alterClientQuotas, forwardAlterClientQuotas),
+		handler(ApiService.alterScramCredentials, forwardAlterScramCredentials),
+		handler(ApiService.electLeaders, forwardElectLeaders),
+		handler(ApiService.updateFeatures, forwardUpdateFeatures),
+		handler(ApiService.unregisterBroker, forwardUnregisterBroker),
+		handler(ApiService.addVoter, forwardAddVoter),
+		handler(ApiService.removeVoter, forwardRemoveVoter),
+		handler(ApiService.createAcls, forwardCreateAcls),
+		handler(ApiService.deleteAcls, forwardDeleteAcls)
 	];
 }
-function chargeMutations({ quotas }, clientId, cost) {
+function chargeMutations({ quotas }, client, cost) {
 	if (cost === 0) return;
 	const key = "controller_mutation_rate";
-	const delayMs = quotas.delayMs(key, clientId);
+	const delayMs = quotas.delayMs(key, client);
 	if (delayMs > 0) {
 		const message = `the client exceeds its quota ${key}; nothing was changed; try again in ${delayMs} ms`;
 		throw new RequestError("THROTTLING_QUOTA_EXCEEDED", message);
 	}
-	quotas.charge(key, clientId, cost);
+	quotas.charge(key, client, cost);
 }
 // packages/broker/src/grpc/consumer-group-requests.ts
 function consumerGroupHandlers(groups) {
-	return [unaryHandler(ApiService.consumerGroupHeartbeat, async (request, { clientId, peer }) => {
+	return [unaryHandler(ApiService.consumerGroupHeartbeat, async (request, call) => {
+		const { clientId, peer } = call;
 		const { groupId, memberId, memberEpoch, subscription, rebalanceTimeoutMs, owned } = request;
 		const heartbeat = {
 			memberId,
@@ -5895,7 +7293,7 @@ function consumerGroupHandlers(groups) {
 			assignor: orNull$1(request.assignor),
 			owned: owned === void 0 ? null : toAssignment(owned.topics)
 		};
-		const answer = await groups.modernHeartbeat("consumer", groupId, heartbeat, { needsMemberId: true });
+		const answer = await groups(call).modernHeartbeat("consumer", groupId, heartbeat, { needsMemberId: true });
 		const { heartbeatIntervalMs } = answer;
 		if (answer.error !== void 0) {
 			const errorCode = errorNumber(answer.error);
@@ -5951,9 +7349,10 @@ function groupHandlers$1(groups) {
 }
 function memberHandlers(groups) {
 	return [
-		unaryHandler(ApiService.joinGroup, async (request, { clientId, peer }) => {
+		unaryHandler(ApiService.joinGroup, async (request, call) => {
+			const { clientId, peer } = call;
 			const { groupId, memberId, sessionTimeoutMs, rebalanceTimeoutMs, protocolType } = request;
-			const answer = await groups.join(groupId, {
+			const answer = await groups(call).join(groupId, {
 				memberId,
 				instanceId: orNull(request.instanceId),
 				clientId,
@@ -5983,9 +7382,9 @@ function memberHandlers(groups) {
 				}))
 			});
 		}),
-		unaryHandler(ApiService.syncGroup, async (request) => {
+		unaryHandler(ApiService.syncGroup, async (request, call) => {
 			const { groupId, memberId, generation, assignments } = request;
-			const { error, assignment } = await groups.sync(groupId, {
+			const { error, assignment } = await groups(call).sync(groupId, {
 				memberId,
 				instanceId: orNull(request.instanceId),
 				generation,
@@ -5998,21 +7397,21 @@ function memberHandlers(groups) {
 				assignment
 			});
 		}),
-		unaryHandler(ApiService.groupHeartbeat, ({ groupId, memberId, instanceId, generation }) => {
-			const error = groups.heartbeat(groupId, {
+		unaryHandler(ApiService.groupHeartbeat, ({ groupId, memberId, instanceId, generation }, call) => {
+			const error = groups(call).heartbeat(groupId, {
 				memberId,
 				instanceId: orNull(instanceId),
 				generation
 			});
 			return Promise.resolve({ errorCode: outcome$3(error) });
 		}),
-		unaryHandler(ApiService.leaveGroup, ({ groupId, members }) => {
+		unaryHandler(ApiService.leaveGroup, ({ groupId, members }, call) => {
 			checkCount$1(members.length, LEAVING_MAX, "members");
 			const leaving = members.map((each) => ({
 				memberId: each.memberId,
 				instanceId: orNull(each.instanceId)
 			}));
-			const left = groups.leave(groupId, leaving);
+			const left = groups(call).leave(groupId, leaving);
 			const memberErrorCodes = left.error === void 0 ? left.outcomes.map(outcome$3) : [];
 			return Promise.resolve(LeaveGroupResponse.create({
 				errorCode: outcome$3(left.error),
@@ -6023,23 +7422,23 @@ function memberHandlers(groups) {
 }
 function offsetHandlers$1(groups) {
 	return [
-		unaryHandler(ApiService.commitOffsets, async ({ groupId, memberId, instanceId, generation, offsets }) => {
+		unaryHandler(ApiService.commitOffsets, async ({ groupId, memberId, instanceId, generation, offsets }, call) => {
 			checkCount$1(offsets.length, OFFSETS_MAX, "offsets");
 			const from = {
 				memberId,
 				instanceId: orNull(instanceId),
 				generation
 			};
-			const outcomes = await groups.commit(groupId, {
+			const outcomes = await groups(call).commit(groupId, {
 				...from,
 				offsets
 			});
 			return CommitOffsetsResponse.create({ errorCodes: outcomes.map(outcome$3) });
 		}),
-		unaryHandler(ApiService.commitTransactionOffsets, async (request) => {
+		unaryHandler(ApiService.commitTransactionOffsets, async (request, call) => {
 			const { groupId, transactionalId, producerId, producerEpoch, memberId, instanceId, generation, offsets } = request;
 			checkCount$1(offsets.length, OFFSETS_MAX, "offsets");
-			const outcomes = await groups.commitInTransaction(groupId, {
+			const outcomes = await groups(call).commitInTransaction(groupId, {
 				transactionalId,
 				producerId,
 				producerEpoch,
@@ -6051,13 +7450,13 @@ function offsetHandlers$1(groups) {
 			});
 			return CommitTransactionOffsetsResponse.create({ offsetErrorCodes: outcomes.map(outcome$3) });
 		}),
-		unaryHandler(ApiService.fetchOffsets, ({ groupId, all, topics }) => {
+		unaryHandler(ApiService.fetchOffsets, ({ groupId, all, topics }, call) => {
 			checkCount$1(topics.reduce((sum, each) => sum + each.partitions.length, 0), OFFSETS_MAX, "offsets");
 			const wanted = all ? null : topics.map((each) => ({
 				...each,
 				topicId: ""
 			}));
-			const found = groups.fetchOffsets(groupId, wanted, { requireStable: !all });
+			const found = groups(call).fetchOffsets(groupId, wanted, { requireStable: !all });
 			const error = found.error ?? found.topics.flatMap((each) => each.partitions).find((each) => each.error !== void 0)?.error;
 			if (found.error !== void 0 || error !== void 0) return Promise.resolve(FetchOffsetsResponse.create({ errorCode: outcome$3(error) }));
 			const offsets = found.topics.flatMap(({ topic, partitions: each }) => each.map(({ partition, entry }) => {
@@ -6072,9 +7471,9 @@ function offsetHandlers$1(groups) {
 			}));
 			return Promise.resolve(FetchOffsetsResponse.create({ offsets }));
 		}),
-		unaryHandler(ApiService.deleteOffsets, async ({ groupId, offsets }) => {
+		unaryHandler(ApiService.deleteOffsets, async ({ groupId, offsets }, call) => {
 			checkCount$1(offsets.length, OFFSETS_MAX, "offsets");
-			const deleted = await groups.deleteOffsets(groupId, offsets);
+			const deleted = await groups(call).deleteOffsets(groupId, offsets);
 			const errorCodes = deleted.error === void 0 ? deleted.outcomes.map(outcome$3) : [];
 			return DeleteOffsetsResponse.create({
 				errorCode: outcome$3(deleted.error),
@@ -6085,10 +7484,10 @@ function offsetHandlers$1(groups) {
 }
 function overviewHandlers(groups) {
 	return [
-		unaryHandler(ApiService.describeGroup, ({ groupId }) => {
-			const modern = groups.describeModern("consumer", groupId);
+		unaryHandler(ApiService.describeGroup, ({ groupId }, call) => {
+			const modern = groups(call).describeModern("consumer", groupId);
 			if (modern.error === void 0) return Promise.resolve(describeAsClassic(modern.group));
-			const found = groups.describe(groupId);
+			const found = modern.error === "GROUP_AUTHORIZATION_FAILED" || modern.error === "TOPIC_AUTHORIZATION_FAILED" ? modern : groups(call).describe(groupId);
 			if (found.error !== void 0) return Promise.resolve(DescribeGroupResponse.create({ errorCode: outcome$3(found.error) }));
 			const { state, protocolType, protocol, generation, members } = found.group;
 			const isStable = state === "Stable";
@@ -6107,15 +7506,15 @@ function overviewHandlers(groups) {
 				}))
 			}));
 		}),
-		unaryHandler(ApiService.listGroups, () => {
-			const { groups: found, isLoading } = groups.list();
+		unaryHandler(ApiService.listGroups, (_, call) => {
+			const { groups: found, isLoading } = groups(call).list();
 			const errorCode = outcome$3(isLoading ? "COORDINATOR_LOAD_IN_PROGRESS" : void 0);
 			return Promise.resolve(ListGroupsResponse.create({
 				errorCode,
 				groups: found
 			}));
 		}),
-		unaryHandler(ApiService.deleteGroup, async ({ groupId }) => ({ errorCode: outcome$3(await groups.deleteGroup(groupId)) }))
+		unaryHandler(ApiService.deleteGroup, async ({ groupId }, call) => ({ errorCode: outcome$3(await groups(call).deleteGroup(groupId)) }))
 	];
 }
 function outcome$3(error) {
@@ -6193,7 +7592,8 @@ const TYPES$1 = [
 	"client-id",
 	"ip"
 ];
-function describeClientQuotas(image, { filters, strict }) {
+function describeClientQuotas(image, access, { filters, strict }) {
+	enforce(access.clusterRefusal("describeQuotas"));
 	checkFilters(filters);
 	const fits = ({ entity }) => {
 		if (strict && entity.length > filters.length) return false;
@@ -6226,7 +7626,8 @@ function checkFilters(filters) {
 	if (types.has("ip") && types.size > 1) throw new RequestError("INVALID_REQUEST", "An ip cannot be combined with a user or a client-id.");
 }
 // packages/broker/src/service/scram-credentials.ts
-function describeScramCredentials(image, users) {
+function describeScramCredentials(image, access, users) {
+	enforce(access.clusterRefusal("describeUsers"));
 	const found = /* @__PURE__ */ new Map();
 	for (const { user, mechanism, iterations } of image.credentials.values()) {
 		const credentials = found.get(user) ?? [];
@@ -6263,26 +7664,32 @@ function describeScramCredentials(image, users) {
 // packages/broker/src/grpc/metadata-requests.ts
 const WAIT_MS_MAX$4 = 1e3;
 const FORWARD_TIMEOUT_MS = 2e3;
-function metadataHandlers(observer, link, isCurrent) {
+function metadataHandlers(services) {
+	const { observer, link, authorizer, requests } = services;
 	return [
-		unaryHandler(ApiService.metadata, async ({ topics, minMetadataOffset, brokersOnly }) => {
+		unaryHandler(ApiService.metadata, async ({ topics, minMetadataOffset, brokersOnly }, call) => {
 			if (!await observer.awaitOffset(minMetadataOffset, WAIT_MS_MAX$4)) {
 				const message = `this broker has applied metadata up to ${observer.image.offset}, not ${minMetadataOffset}`;
 				throw new RequestError("REQUEST_TIMED_OUT", `${message}; try again, or use another broker`);
 			}
-			if (!brokersOnly) checkCurrent(isCurrent);
+			if (!brokersOnly) checkCurrent(requests.isCurrent);
 			const { image } = observer;
 			return MetadataResponse.create({
 				metadataOffset: image.offset,
 				clusterId: image.clusterId,
 				controllerId: link.active?.nodeId ?? -1,
 				brokers: brokerInfos(image),
-				topics: brokersOnly ? [] : topicInfos(image, topics)
+				topics: brokersOnly ? [] : topicInfos(image, authorizer.admit(call), topics)
 			});
 		}),
-		unaryHandler(ApiService.describeClientQuotas, (request) => Promise.resolve({ entries: describeClientQuotas(observer.image, request) })),
-		unaryHandler(ApiService.describeScramCredentials, ({ users }) => Promise.resolve({ users: describeScramCredentials(observer.image, users) })),
-		unaryHandler(ApiService.describeQuorum, (request) => link.call(ControllerService.describeQuorum, request, FORWARD_TIMEOUT_MS))
+		unaryHandler(ApiService.describeClientQuotas, (request, call) => Promise.resolve({ entries: describeClientQuotas(observer.image, authorizer.admit(call), request) })),
+		unaryHandler(ApiService.describeScramCredentials, ({ users }, call) => Promise.resolve({ users: describeScramCredentials(observer.image, authorizer.admit(call), users) })),
+		unaryHandler(ApiService.describeQuorum, (request, call) => {
+			enforce(authorizer.admit(call).clusterRefusal("describeQuorum"));
+			return link.call(ControllerService.describeQuorum, request, FORWARD_TIMEOUT_MS);
+		}),
+		unaryHandler(ApiService.describeAcls, (filter, call) => Promise.resolve({ acls: listAcls(services, call, filter) })),
+		unaryHandler(ApiService.checkAccess, (request, call) => Promise.resolve(checkAccess(services, call, request)))
 	];
 }
 function brokerInfos(image) {
@@ -6297,9 +7704,15 @@ function brokerInfos(image) {
 		shuttingDown: broker.shuttingDown
 	}));
 }
-function topicInfos(image, names) {
-	if (names.length === 0) return [...image.topics.values()].map(topicInfo);
+function topicInfos(image, access, names) {
+	if (names.length === 0) return [...image.topics.values()].filter(({ name }) => access.allows("describeTopic", name)).map(topicInfo);
 	return names.map((name) => {
+		const denial = access.refusal("describeTopic", name);
+		if (denial !== void 0) return TopicInfo.create({
+			errorCode: errorNumber(denial.code),
+			message: denial.message,
+			name
+		});
 		const topic = topicByName(image, name);
 		if (topic !== void 0) return topicInfo(topic);
 		const errorCode = errorNumber("UNKNOWN_TOPIC_OR_PARTITION");
@@ -6332,7 +7745,8 @@ function topicInfo(topic) {
 const ALL = -1;
 const WAITS_MAX = 1e3;
 const WAIT_MS_MAX$3 = 3e5;
-async function deleteRecords(context, item, timeoutMs) {
+async function deleteRecords(context, access, item, timeoutMs) {
+	enforce(access.topicIdRefusal("deleteRecords", item.topicId));
 	const partition = ledPartition(context, item);
 	const { leader } = partition;
 	checkPolicy(context, partition.topic);
@@ -6368,7 +7782,8 @@ function offsetOf$1({ beforeOffset }, { log, leader }) {
 	throw new RequestError("OFFSET_OUT_OF_RANGE", message);
 }
 // packages/broker/src/service/describe-producers.ts
-function describeProducers(context, at) {
+function describeProducers(context, access, at) {
+	enforce(access.topicIdRefusal("describeProducers", at.topicId));
 	return ledPartition(context, at).log.producers.map(({ lastAppendMs, transactionStart, ...producer }) => ({
 		...producer,
 		lastTimestamp: lastAppendMs,
@@ -6425,7 +7840,8 @@ const NOT_FOUND = {
 	offset: -1,
 	leaderEpoch: -1
 };
-async function findOffset(context, item, isCommittedOnly) {
+async function findOffset(context, access, item, isCommittedOnly) {
+	enforce(access.topicIdRefusal("listOffsets", item.topicId));
 	const found = await offsetOf(context, item, ledPartition(context, item), isCommittedOnly);
 	return {
 		timestamp: -1,
@@ -6459,21 +7875,24 @@ async function offsetOf(context, item, partition, isCommittedOnly) {
 }
 // packages/broker/src/grpc/offset-requests.ts
 const ITEMS_MAX = 1e4;
-function offsetHandlers(context) {
+function offsetHandlers({ requests: context, authorizer }) {
 	return [
-		unaryHandler(ApiService.listOffsets, async ({ items, readCommitted }) => {
+		unaryHandler(ApiService.listOffsets, async ({ items, readCommitted }, call) => {
+			const access = authorizer.admit(call);
 			checkCount(items, "offsets");
 			const results = [];
-			for (const item of items) results.push(await listOffset$1(context, item, readCommitted));
+			for (const item of items) results.push(await listOffset$1(context, access, item, readCommitted));
 			return { results };
 		}),
-		unaryHandler(ApiService.deleteRecords, async ({ items, timeoutMs }) => {
+		unaryHandler(ApiService.deleteRecords, async ({ items, timeoutMs }, call) => {
+			const access = authorizer.admit(call);
 			checkCount(items, "partitions");
-			return { results: await Promise.all(items.map((item) => deleteBelow(context, item, timeoutMs))) };
+			return { results: await Promise.all(items.map((item) => deleteBelow(context, access, item, timeoutMs))) };
 		}),
-		unaryHandler(ApiService.describeProducers, ({ topicId, partition }) => {
+		unaryHandler(ApiService.describeProducers, ({ topicId, partition }, call) => {
+			const access = authorizer.admit(call);
 			try {
-				const producers = describeProducers(context, {
+				const producers = describeProducers(context, access, {
 					topicId,
 					partition
 				});
@@ -6491,29 +7910,29 @@ function offsetHandlers(context) {
 		})
 	];
 }
-async function listOffset$1(context, item, isCommittedOnly) {
+async function listOffset$1(context, access, item, isCommittedOnly) {
 	try {
-		return ListOffsetsResult.create(await findOffset(context, item, isCommittedOnly));
+		return ListOffsetsResult.create(await findOffset(context, access, item, isCommittedOnly));
 	} catch (error) {
 		return ListOffsetsResult.create({
-			...refusal(context, item, error),
+			...refusal$1(context, item, error),
 			offset: -1,
 			timestamp: -1,
 			leaderEpoch: -1
 		});
 	}
 }
-async function deleteBelow(context, item, timeoutMs) {
+async function deleteBelow(context, access, item, timeoutMs) {
 	try {
-		return DeleteRecordsResult.create({ logStartOffset: await deleteRecords(context, item, timeoutMs) });
+		return DeleteRecordsResult.create({ logStartOffset: await deleteRecords(context, access, item, timeoutMs) });
 	} catch (error) {
 		return DeleteRecordsResult.create({
-			...refusal(context, item, error),
+			...refusal$1(context, item, error),
 			logStartOffset: -1
 		});
 	}
 }
-function refusal(context, item, error) {
+function refusal$1(context, item, error) {
 	if (!(error instanceof RequestError)) throw error;
 	const { code, message } = error;
 	return {
@@ -6755,13 +8174,18 @@ function joinRefusal(error, produceVersion) {
 	}
 }
 const ACKS_LEADER = 1;
-function produce(context, ask) {
+function produce(context, access, ask) {
+	const denial = access.topicIdRefusal("produce", ask.topicId);
+	if (denial !== void 0) return {
+		kind: "refused",
+		...denial
+	};
 	const partition = context.partition(ask.topicId, ask.partition);
 	if (partition === void 0) return {
 		kind: "refused",
 		...notLedHere(context, ask)
 	};
-	const outcome = checkAndAppend(context, ask, partition);
+	const outcome = checkAndAppend(context, access, ask, partition);
 	if (outcome instanceof Promise) return outcome.then((later) => counted(partition, later));
 	return counted(partition, outcome);
 }
@@ -6777,7 +8201,7 @@ function counted(partition, outcome) {
 	if (outcome.kind === "refused") partition.counters.failedProduceRequests++;
 	return outcome;
 }
-function checkAndAppend(context, ask, partition) {
+function checkAndAppend(context, access, ask, partition) {
 	const refusal = leaderRefusal(context, ask, partition);
 	if (refusal !== void 0) return refusal;
 	const { config, counters } = partition;
@@ -6785,6 +8209,13 @@ function checkAndAppend(context, ask, partition) {
 	counters.bytesIn += ask.records.length;
 	const batches = checkBatches(ask.records, config, context);
 	if (!Array.isArray(batches)) return batches;
+	if (access.isRestricted && batches.some((batch) => isTransactional(batch.header))) {
+		const denial = access.refusal("writeTransaction", ask.transactionalId);
+		if (denial !== void 0) return {
+			kind: "refused",
+			...denial
+		};
+	}
 	const records = {
 		bytes: ask.records,
 		batches
@@ -6889,29 +8320,31 @@ function append(context, ask, partition, checked) {
 // packages/broker/src/grpc/produce-stream.ts
 const RESULT_BYTES = 128;
 function produceHandler$1(services) {
-	return streamHandler(ApiService.produce, (stream, { clientId }) => new ProduceStream(services, stream, clientId));
+	return streamHandler(ApiService.produce, (stream, call) => new ProduceStream(services, stream, call));
 }
 var ProduceStream = class {
 	queued = false;
 	#context;
+	#access;
 	#stream;
-	#clientId;
+	#client;
 	#inFlight;
 	#throttle;
 	#isHeld = false;
 	#isPaused = false;
 	#results = [];
 	#closed = false;
-	constructor({ requests, inFlight, quotas }, stream, clientId) {
+	constructor({ requests, inFlight, quotas, authorizer }, stream, call) {
+		this.#access = authorizer.admitStream(call);
 		this.#context = requests;
 		this.#stream = stream;
-		this.#clientId = clientId;
+		this.#client = call;
 		this.#inFlight = inFlight.open({
 			pause: () => this.#hold(true),
 			resume: () => this.#hold(false)
 		});
 		this.#throttle = quotas.open(() => this.#steer());
-		this.#throttle.inherit("producer_byte_rate", clientId);
+		this.#throttle.inherit("producer_byte_rate", call);
 	}
 	onMessage(request, memory) {
 		if (request.items.length > 1e5) {
@@ -6921,8 +8354,8 @@ var ProduceStream = class {
 			});
 			return;
 		}
-		this.#throttle.charge("producer_byte_rate", this.#clientId, memory.length);
-		this.#throttle.timed(this.#clientId, () => {
+		this.#throttle.charge("producer_byte_rate", this.#client, memory.length);
+		this.#throttle.timed(this.#client, () => {
 			for (const item of request.items) this.#produce({
 				...item,
 				records: new Uint8Array(item.records)
@@ -6983,7 +8416,7 @@ var ProduceStream = class {
 		else this.#stream.resume();
 	}
 	#produce(item) {
-		const outcome = produce(this.#context, item);
+		const outcome = produce(this.#context, this.#access, item);
 		if (outcome instanceof Promise) this.#takeLater(item, outcome).catch(this.#context.stopProcess);
 		else this.#take(item, outcome);
 	}
@@ -7044,12 +8477,12 @@ var ProduceStream = class {
 	}
 };
 // packages/broker/src/grpc/transaction-requests.ts
-function transactionHandlers$1({ transactions, producerIds }) {
+function transactionHandlers$1({ transactions, producerIds, authorizer }) {
 	return [
-		unaryHandler(ApiService.initProducerId, async ({ transactionalId, transactionTimeoutMs: timeoutMs, current }) => {
-			if (transactionalId === "") return InitProducerIdResponse.create({ producerId: await producerIds.take() });
-			checkAllowed(transactions);
-			const { error, ...producer } = await transactions.initialize(transactionalId, {
+		unaryHandler(ApiService.initProducerId, async ({ transactionalId, transactionTimeoutMs: timeoutMs, current }, call) => {
+			if (transactionalId === "") return InitProducerIdResponse.create({ producerId: await producerIds.takeFor(authorizer.admit(call)) });
+			checkAllowed(transactions(call));
+			const { error, ...producer } = await transactions(call).initialize(transactionalId, {
 				timeoutMs,
 				current
 			});
@@ -7059,9 +8492,9 @@ function transactionHandlers$1({ transactions, producerIds }) {
 				...producer
 			});
 		}),
-		unaryHandler(ApiService.endTransaction, async ({ transactionalId, ...request }) => {
-			checkAllowed(transactions);
-			const { error, ...producer } = await transactions.end(transactionalId, {
+		unaryHandler(ApiService.endTransaction, async ({ transactionalId, ...request }, call) => {
+			checkAllowed(transactions(call));
+			const { error, ...producer } = await transactions(call).end(transactionalId, {
 				...request,
 				canRaiseEpoch: true
 			});
@@ -7071,17 +8504,19 @@ function transactionHandlers$1({ transactions, producerIds }) {
 				...producer
 			});
 		}),
-		unaryHandler(CoordinationService.addPartitionsToTransaction, async ({ transactionalId, ...request }) => {
-			const errors = await transactions.join(transactionalId, request);
-			return AddPartitionsToTransactionResponse.create({ partitionErrorCodes: errors.map(outcome$2) });
-		}),
 		...operatorHandlers(transactions)
 	];
 }
+function transactionJoinHandler(transactions) {
+	return unaryHandler(CoordinationService.addPartitionsToTransaction, async ({ transactionalId, ...request }) => {
+		const errors = await transactions.join(transactionalId, request);
+		return AddPartitionsToTransactionResponse.create({ partitionErrorCodes: errors.map(outcome$2) });
+	});
+}
 function operatorHandlers(transactions) {
 	return [
-		unaryHandler(ApiService.describeTransaction, ({ transactionalId }) => {
-			const found = transactions.describe(transactionalId);
+		unaryHandler(ApiService.describeTransaction, ({ transactionalId }, call) => {
+			const found = transactions(call).describe(transactionalId);
 			if (found.error !== void 0) return Promise.resolve(DescribeTransactionResponse.create({ errorCode: outcome$2(found.error) }));
 			const { state, producerId, producerEpoch, timeoutMs, startedMs } = found.transaction;
 			const described = {
@@ -7097,14 +8532,14 @@ function operatorHandlers(transactions) {
 			};
 			return Promise.resolve(DescribeTransactionResponse.create(described));
 		}),
-		unaryHandler(ApiService.abortTransaction, async ({ transactionalId }) => {
-			const error = await transactions.abort(transactionalId);
+		unaryHandler(ApiService.abortTransaction, async ({ transactionalId }, call) => {
+			const error = await transactions(call).abort(transactionalId);
 			return {
 				errorCode: outcome$2(error),
 				message: reason(error)
 			};
 		}),
-		unaryHandler(ApiService.listTransactions, ({ states, producerIds, runningLongerThanMs, transactionalIdPattern }) => {
+		unaryHandler(ApiService.listTransactions, ({ states, producerIds, runningLongerThanMs, transactionalIdPattern }, call) => {
 			const openLongerThanMs = runningLongerThanMs === 0 ? void 0 : runningLongerThanMs;
 			try {
 				const filter = {
@@ -7113,7 +8548,7 @@ function operatorHandlers(transactions) {
 					openLongerThanMs,
 					pattern: transactionalIdPattern
 				};
-				const { transactions: found, isLoading } = transactions.list(filter);
+				const { transactions: found, isLoading } = transactions(call).list(filter);
 				const errorCode = outcome$2(isLoading ? "COORDINATOR_LOAD_IN_PROGRESS" : void 0);
 				return Promise.resolve(ListTransactionsResponse.create({
 					errorCode,
@@ -7140,19 +8575,20 @@ const REASONS = {
 	INVALID_PRODUCER_ID_MAPPING: "the transactional id does not belong to this producer; start a new producer",
 	INVALID_TXN_STATE: "the transaction is not open, or its outcome is decided already",
 	INVALID_TRANSACTION_TIMEOUT: "the timeout must be between 1 ms and transaction.max.timeout.ms of the broker",
+	TRANSACTIONAL_ID_AUTHORIZATION_FAILED: "the client lacks the permission write on this transactional id; ask an administrator for an ACL",
 	TRANSACTIONAL_ID_NOT_FOUND: "there is no such transactional id",
 	INVALID_REQUEST: "the transactional id is empty or too long"
 };
 // packages/broker/src/grpc/handlers.ts
 function grpcHandlers(services) {
-	const { requests, observer, link, groups } = services;
+	const { requests, groups } = services;
 	return [
 		produceHandler$1(services),
 		fetchHandler$1(services),
-		...offsetHandlers(requests),
+		...offsetHandlers(services),
 		markerHandler(requests),
-		describeConfigsHandler$1(requests),
-		...metadataHandlers(observer, link, requests.isCurrent),
+		describeConfigsHandler$1(services),
+		...metadataHandlers(services),
 		...forwardedHandlers(services),
 		findCoordinatorHandler$1(services),
 		...groupHandlers$1(groups),
@@ -7160,8 +8596,9 @@ function grpcHandlers(services) {
 	];
 }
 // packages/broker/src/grpc/log-dir-requests.ts
-function logDirHandlers(directories, replace) {
-	return [unaryHandler(ApiService.describeLogDirs, () => {
+function logDirHandlers(authorizer, directories, replace) {
+	return [unaryHandler(ApiService.describeLogDirs, (_, call) => {
+		enforce(authorizer.admit(call).clusterRefusal("describeLogDirs"));
 		const online = directories.online.map(({ directoryId, path }) => ({
 			directoryId,
 			path,
@@ -7172,18 +8609,1465 @@ function logDirHandlers(directories, replace) {
 			problem: reason
 		}));
 		return Promise.resolve({ logDirs: [...online, ...offline] });
-	}), unaryHandler(ApiService.replaceLogDir, async ({ logDir }) => {
-		await replace(logDir);
+	}), unaryHandler(ApiService.replaceLogDir, async ({ logDir }, call) => {
+		const access = authorizer.admit(call);
+		enforce(access.clusterRefusal("replaceLogDir"));
+		await audited$1(access, () => replace(logDir), () => [{
+			action: "replaceLogDir",
+			resource: `directory ${logDir}`
+		}]);
 		return {};
 	})];
 }
+// packages/broker/src/share/dead-letters.ts
+const RECORDS_MAX = 500;
+const READ_BYTES = 1048576;
+const WRITE_TIMEOUT_MS$1 = 1e4;
+const ATTEMPTS_MAX = 10;
+const RETRY_MS$1 = {
+	msMin: 100,
+	msMax: 5e3
+};
+const PREFIX = "__dlq.errors.";
+var DeadLetters = class {
+	#ports;
+	#requests;
+	#controllers;
+	#channels;
+	#counters;
+	constructor(ports, requests, controllers, channels, counters) {
+		this.#ports = ports;
+		this.#requests = requests;
+		this.#controllers = controllers;
+		this.#channels = channels;
+		this.#counters = counters;
+	}
+	async copy(records, isOver) {
+		const backoff = new Backoff(this.#ports.random, RETRY_MS$1);
+		const { groupId, partition, config, first } = records;
+		const end = Math.min(records.end, first + RECORDS_MAX);
+		for (let attempt = 1;; attempt++) {
+			try {
+				const copied = await this.#attempt({
+					...records,
+					end
+				});
+				this.#counters.deadLetters += copied - first;
+				return copied;
+			} catch (error) {
+				if (!(error instanceof RequestError)) throw error;
+				if (isOver()) return first;
+				if (!error.retriable || attempt === ATTEMPTS_MAX) {
+					const { topic, partition: number } = partition;
+					const fields = {
+						groupId,
+						topic,
+						partition: number,
+						first,
+						end,
+						deadLetterTopic: config.deadLetterTopic
+					};
+					this.#requests.logger.error("records of a share group are given up without a dead letter", {
+						...fields,
+						err: error
+					});
+					this.#counters.deadLettersFailed += end - first;
+					return end;
+				}
+			}
+			await pause(this.#ports.timers, backoff.next());
+		}
+	}
+	async #attempt(records) {
+		const { config, partition: source, first } = records;
+		const topic = await this.#topic(config.deadLetterTopic);
+		const found = config.copiesDeadLetters ? await this.#read(records) : /* @__PURE__ */ new Map();
+		const { batch, end } = this.#batch(records, found, topicConfig(this.#requests.image(), topic.name).maxMessageBytes);
+		const partition = source.partition % topic.partitions.length;
+		const leader = this.#channels.to(topic.partitions[partition]?.leader ?? -1);
+		if (leader === void 0) throw new RequestError("LEADER_NOT_AVAILABLE", "the dead-letter topic has no leader now");
+		await this.#write(leader, {
+			topicId: topic.topicId,
+			partition,
+			records: batch
+		});
+		return Math.max(end, first + 1);
+	}
+	async #topic(name) {
+		const image = this.#requests.image();
+		const topic = topicByName(image, name);
+		const problem = deadLetterTopicProblem(image, name, topic !== void 0);
+		if (problem !== void 0) throw new RequestError("INVALID_TOPIC_EXCEPTION", `topic ${name} cannot take dead letters: ${problem}`);
+		if (topic !== void 0) return topic;
+		if (!createsDeadLetterTopics(image)) throw new RequestError("INVALID_TOPIC_EXCEPTION", `there is no topic ${name}, which errors.deadletterqueue.topic.name names`);
+		const configs = /* @__PURE__ */ new Map([["errors.deadletterqueue.group.enable", "true"]]);
+		const topics = [NewTopic.create({
+			name,
+			partitions: -1,
+			replicationFactor: -1,
+			configs
+		})];
+		await changeMetadata(this.#controllers, ControllerService.createTopics, CreateTopicsRequest.create({ topics }));
+		const created = topicByName(this.#requests.image(), name);
+		if (created === void 0) throw new RequestError("LEADER_NOT_AVAILABLE", `topic ${name} is being created`);
+		return created;
+	}
+	async #read({ partition, first, end }) {
+		const found = /* @__PURE__ */ new Map();
+		const from = Math.max(first, partition.log.startOffset);
+		if (from >= end) return found;
+		const limits = {
+			maxBytes: READ_BYTES,
+			end: partition.highWatermark,
+			minOneBatch: true
+		};
+		const read = await this.#requests.diskReads.run(async () => partition.log.read(from, limits));
+		for (const part of read.parts) for (const { header, position } of splitBatches(part)) try {
+			const plain = await decompressedRecords(this.#ports, part.subarray(position), header);
+			for (const record of readRecords(plain, header)) if (record.offset >= first && record.offset < end) found.set(record.offset, record);
+		} catch (error) {
+			if (!(error instanceof MalformedBytesError)) throw error;
+		}
+		return found;
+	}
+	#batch(records, found, bytesMax) {
+		const builder = new BatchBuilder();
+		const timestampMs = this.#requests.clock.wallMs();
+		let { first: offset } = records;
+		for (; offset < records.end; offset++) {
+			const source = found.get(offset);
+			const origin = originOf(records, offset);
+			const names = new Set(origin.map(({ name }) => name));
+			const headers = [...(source?.headers ?? []).filter(({ name }) => !names.has(name)), ...origin];
+			const copy = {
+				key: source?.key ?? null,
+				value: source?.value ?? null,
+				headers
+			};
+			if (builder.recordCount > 0 && builder.sizeBytesWith(copy, timestampMs) > bytesMax) break;
+			builder.append(copy, timestampMs);
+		}
+		return {
+			batch: builder.finish(this.#requests.checksum),
+			end: offset
+		};
+	}
+	#write(leader, of) {
+		return new Promise((resolve, reject) => {
+			const stream = leader.open(ApiService.produce, {
+				onMessage: ({ results: [result] }) => {
+					if (result?.errorCode === 0) resolve();
+					else reject(new RequestError(errorCodeFromNumber(result?.errorCode ?? -1), result?.message ?? ""));
+					stream.close();
+				},
+				onReady: () => void 0,
+				onClose: ({ message }) => reject(new RequestError("NETWORK_EXCEPTION", message))
+			});
+			const item = ProduceItem.create({
+				...of,
+				correlation: 1,
+				leaderEpoch: -1,
+				acks: -1,
+				timeoutMs: WRITE_TIMEOUT_MS$1
+			});
+			stream.send({ items: [item] });
+		});
+	}
+};
+function originOf({ groupId, partition, deliveryCount, config }, offset) {
+	const reason = deliveryCount >= config.deliveriesMax ? "delivery count limit reached" : "rejected by a consumer";
+	return [
+		["topic", partition.topic],
+		["partition", `${partition.partition}`],
+		["offset", `${offset}`],
+		["group", groupId],
+		["delivery.count", `${deliveryCount}`],
+		["message", reason]
+	].map(([name, text]) => ({
+		name: `${PREFIX}${name}`,
+		value: utf8Encode(text)
+	}));
+}
+// packages/broker/src/share/record-runs.ts
+const BLOCK_RUNS_MAX = 128;
+var RecordRuns = class {
+	#join;
+	#blocks = [];
+	#count = 0;
+	#startOffset;
+	#endOffset;
+	constructor(startOffset, join) {
+		this.#join = join;
+		this.#startOffset = startOffset;
+		this.#endOffset = startOffset;
+	}
+	get startOffset() {
+		return this.#startOffset;
+	}
+	get endOffset() {
+		return this.#endOffset;
+	}
+	get count() {
+		return this.#count;
+	}
+	get head() {
+		return this.#blocks[0]?.runs[0];
+	}
+	*within(first = this.#startOffset, end = this.#endOffset) {
+		for (let block = indexOf(this.#blocks, first); block < this.#blocks.length; block++) {
+			const runs = this.#blocks[block]?.runs ?? [];
+			for (let at = indexOf(runs, first); at < runs.length; at++) {
+				const run = runs[at];
+				if (run === void 0 || run.first >= end) return;
+				yield run;
+			}
+		}
+	}
+	*atMost(measure, bound) {
+		for (const block of this.#blocks) if (leastOf(block, measure) <= bound) yield* block.runs.filter(({ state }) => measure(state) <= bound);
+	}
+	append(end, state) {
+		const first = this.#endOffset;
+		if (end <= first) return;
+		this.#replace(first, end, [{
+			first,
+			end,
+			state
+		}]);
+		this.#endOffset = end;
+	}
+	update(first, end, change) {
+		if (first >= end) return;
+		assert(first >= this.#startOffset && end <= this.#endOffset, "only known records change", {
+			first,
+			end
+		});
+		const changed = Array.from(this.within(first, end), (run) => {
+			return {
+				first: Math.max(run.first, first),
+				end: Math.min(run.end, end),
+				state: change(run.state)
+			};
+		});
+		this.#replace(first, end, changed);
+	}
+	startAt(offset) {
+		if (offset <= this.#startOffset) return;
+		this.#replace(this.#startOffset, offset, []);
+		this.#startOffset = offset;
+		this.#endOffset = Math.max(this.#endOffset, offset);
+	}
+	#replace(first, end, runs) {
+		const from = indexOf(this.#blocks, first - 1);
+		const last = indexOf(this.#blocks, end);
+		const isSmall = (this.#blocks[last]?.runs.length ?? 0) < BLOCK_RUNS_MAX / 2;
+		const blocks = this.#blocks.slice(from, last + (isSmall ? 2 : 1));
+		const before = blocks.reduce((all, block) => all.concat(block.runs), []);
+		const [leftAt, rightAt] = [indexOf(before, first - 1), indexOf(before, end)];
+		const [left, right] = [before[leftAt], before[rightAt]];
+		const middle = this.#joined([
+			...left !== void 0 && left.first < first ? [{
+				...left,
+				end: first
+			}] : [],
+			...runs,
+			...right === void 0 ? [] : [{
+				...right,
+				first: end
+			}]
+		]);
+		const after = before.slice(0, leftAt).concat(middle, before.slice(rightAt + 1));
+		this.#blocks.splice(from, blocks.length, ...inBlocks(after));
+		this.#count += after.length - before.length;
+	}
+	#joined(runs) {
+		const joined = [];
+		for (const run of runs) {
+			const before = joined.at(-1);
+			const state = before && this.#join(before.state, run.state);
+			if (before === void 0 || state === void 0) joined.push(run);
+			else joined[joined.length - 1] = {
+				first: before.first,
+				end: run.end,
+				state
+			};
+		}
+		return joined;
+	}
+};
+function indexOf(items, offset) {
+	let [low, high] = [0, items.length];
+	while (low < high) {
+		const middle = low + high >>> 1;
+		if ((items[middle]?.end ?? 0) <= offset) low = middle + 1;
+		else high = middle;
+	}
+	return low;
+}
+function inBlocks(all) {
+	const size = Math.ceil(all.length / Math.ceil(all.length / BLOCK_RUNS_MAX));
+	const blocks = [];
+	for (let at = 0; at < all.length; at += size) {
+		const runs = all.slice(at, at + size);
+		blocks.push({
+			runs,
+			end: present(runs.at(-1), "a run of a block").end,
+			least: /* @__PURE__ */ new Map()
+		});
+	}
+	return blocks;
+}
+function leastOf({ runs, least }, measure) {
+	const known = least.get(measure);
+	if (known !== void 0) return known;
+	const value = runs.reduce((min, { state }) => Math.min(min, measure(state)), Number.POSITIVE_INFINITY);
+	least.set(measure, value);
+	return value;
+}
+// packages/broker/src/share/share-partition.ts
+const RUNS_MAX = 2e4;
+const UNREAD = {
+	kind: "unread",
+	deliveryCount: 0,
+	dueMs: 0,
+	memberId: "",
+	lockEndMs: 0,
+	change: 0
+};
+var SharePartition = class {
+	rules;
+	#runs;
+	#logStart = 0;
+	#change = 0;
+	#storedChange = 0;
+	#storedStart;
+	#locks = 0;
+	constructor(rules, stored) {
+		this.rules = rules;
+		this.#storedStart = stored.startOffset;
+		this.#runs = new RecordRuns(stored.startOffset, joined);
+		for (const { first, end, state: kind, deliveryCount, dueMs } of stored.batches) {
+			if (end <= this.#runs.endOffset) continue;
+			this.#runs.append(first, UNREAD);
+			this.#runs.append(end, {
+				...UNREAD,
+				kind,
+				deliveryCount,
+				dueMs
+			});
+		}
+		this.#advance();
+	}
+	get startOffset() {
+		return this.#runs.startOffset;
+	}
+	get endOffset() {
+		return this.#runs.endOffset;
+	}
+	get locks() {
+		return this.#locks;
+	}
+	get runs() {
+		return this.#runs.count;
+	}
+	next({ wallMs }) {
+		if (this.#locks >= this.rules.locksMax) return void 0;
+		const [ready] = this.#runs.atMost(readyMs, wallMs);
+		if (ready !== void 0) return ready.first;
+		return this.#runs.count < RUNS_MAX ? this.#runs.endOffset : void 0;
+	}
+	hasRead(first, end) {
+		for (const { state } of this.#runs.within(first, end)) if (state.kind === "unread") return false;
+		return end <= this.endOffset;
+	}
+	read(first, records) {
+		let from = Math.max(first, this.startOffset);
+		for (const { end, due } of records) {
+			if (end <= from) continue;
+			const isAbsent = due === "absent";
+			const dueMs = isAbsent ? 0 : due;
+			const state = {
+				...UNREAD,
+				kind: isAbsent ? "archived" : "available",
+				dueMs
+			};
+			const known = Math.min(end, this.endOffset);
+			this.#runs.update(from, known, (before) => before.kind === "unread" ? state : before);
+			if (end > this.endOffset) {
+				this.#runs.append(from, UNREAD);
+				this.#runs.append(end, state);
+			}
+			from = end;
+		}
+		this.#advance();
+	}
+	acquire(memberId, of, now) {
+		const end = this.#endOfAcquisition(of, now);
+		const acquired = [];
+		for (const run of this.#runs.within(of.first, end)) {
+			if (!isDue(run.state, now.wallMs)) continue;
+			const [first, until] = [Math.max(run.first, of.first), Math.min(run.end, end)];
+			acquired.push({
+				first,
+				end: until,
+				deliveryCount: run.state.deliveryCount + 1
+			});
+		}
+		const lockEndMs = now.ms + this.rules.lockMs;
+		for (const { first, end: until, deliveryCount } of acquired) {
+			this.#runs.update(first, until, ({ change }) => {
+				return {
+					kind: "acquired",
+					deliveryCount,
+					dueMs: 0,
+					memberId,
+					lockEndMs,
+					change
+				};
+			});
+			this.#locks += until - first;
+		}
+		return acquired;
+	}
+	acknowledge(memberId, acknowledgements, now) {
+		let from = 0;
+		for (const { first, end } of acknowledgements) {
+			if (first < from || end <= first) return { error: "INVALID_REQUEST" };
+			from = end;
+			if (!this.#isAcquiredBy(memberId, first, end)) return { error: "INVALID_RECORD_STATE" };
+		}
+		const change = acknowledgements.some(({ type }) => type !== "renew") ? ++this.#change : 0;
+		for (const { first, end, type, dueMs = 0 } of acknowledgements) {
+			const [begin, until] = [Math.max(first, this.startOffset), Math.max(end, this.startOffset)];
+			if (type === "renew") {
+				const lockEndMs = now.ms + this.rules.lockMs;
+				this.#runs.update(begin, until, (state) => ({
+					...state,
+					lockEndMs
+				}));
+				continue;
+			}
+			this.#locks -= until - begin;
+			this.#runs.update(begin, until, (state) => this.#after(state, type, {
+				dueMs,
+				change
+			}));
+		}
+		this.#advance();
+		return {
+			error: void 0,
+			change
+		};
+	}
+	releaseAll(memberId) {
+		const acquired = [...this.#runs.atMost(unlockedMs, Number.MAX_VALUE)];
+		this.#release(acquired.filter(({ state }) => state.memberId === memberId));
+	}
+	tick(now) {
+		const expired = [...this.#runs.atMost(unlockedMs, now.ms)];
+		this.#release(expired);
+		const [ready] = this.#runs.atMost(readyMs, now.wallMs);
+		return expired.length > 0 || ready !== void 0;
+	}
+	logStartsAt(offset) {
+		if (offset <= this.#logStart) return;
+		this.#logStart = offset;
+		if (offset <= this.startOffset) return;
+		for (const { first, end, state } of this.#runs.within(this.startOffset, offset)) if (state.kind === "acquired") this.#locks -= Math.min(end, offset) - first;
+		this.#runs.startAt(offset);
+		this.#advance();
+	}
+	deadLetters() {
+		const [dead] = this.#runs.atMost(zeroIfArchiving, 0);
+		return dead && {
+			first: dead.first,
+			end: dead.end,
+			deliveryCount: dead.state.deliveryCount
+		};
+	}
+	archived(first, end) {
+		const from = Math.max(first, this.startOffset);
+		if (from >= end) return;
+		const change = ++this.#change;
+		this.#runs.update(from, end, (state) => {
+			return state.kind === "archiving" ? {
+				...state,
+				kind: "archived",
+				change
+			} : state;
+		});
+		this.#advance();
+	}
+	touch() {
+		this.#change++;
+	}
+	isStored(change) {
+		return change <= this.#storedChange;
+	}
+	changes() {
+		if (!(this.#change > this.#storedChange || this.startOffset !== this.#storedStart)) return void 0;
+		const changed = this.#runs.atMost(negatedChange, -(this.#storedChange + 1));
+		const batches = Array.from(changed, ({ first, end, state }) => ({
+			first,
+			end,
+			...storedState(state)
+		}));
+		return {
+			change: this.#change,
+			startOffset: this.startOffset,
+			batches
+		};
+	}
+	stored({ change, startOffset }) {
+		assert(change >= this.#storedChange, "changes are stored in order", { change });
+		this.#storedChange = change;
+		this.#storedStart = startOffset;
+	}
+	#endOfAcquisition({ first, end, recordsMax, batchEnds }, { wallMs }) {
+		let left = Math.min(recordsMax, this.rules.locksMax - this.#locks);
+		if (left <= 0) return first;
+		for (const run of this.#runs.within(first, end)) {
+			if (!isDue(run.state, wallMs)) continue;
+			const from = Math.max(run.first, first);
+			const count = Math.min(run.end, end) - from;
+			if (count < left) {
+				left -= count;
+				continue;
+			}
+			const enough = from + left;
+			return Math.min(end, batchEnds?.find((batchEnd) => batchEnd >= enough) ?? enough);
+		}
+		return end;
+	}
+	#isAcquiredBy(memberId, first, end) {
+		if (end <= this.#logStart) return true;
+		const from = Math.max(first, this.#logStart);
+		if (from < this.startOffset || end > this.endOffset) return false;
+		for (const { state } of this.#runs.within(from, end)) if (state.kind !== "acquired" || state.memberId !== memberId) return false;
+		return true;
+	}
+	#after({ deliveryCount }, type, { dueMs, change }) {
+		const state = {
+			...UNREAD,
+			deliveryCount,
+			change
+		};
+		if (type === "reject" || type === "release" && deliveryCount >= this.rules.deliveriesMax) return {
+			...state,
+			kind: this.rules.hasDeadLetters ? "archiving" : "archived"
+		};
+		if (type === "release") return {
+			...state,
+			kind: "available",
+			dueMs
+		};
+		return {
+			...state,
+			kind: type === "accept" ? "acknowledged" : "archived"
+		};
+	}
+	#release(released) {
+		if (released.length === 0) return;
+		const change = ++this.#change;
+		for (const { first, end } of released) {
+			this.#locks -= end - first;
+			this.#runs.update(first, end, (state) => this.#after(state, "release", {
+				dueMs: 0,
+				change
+			}));
+		}
+		this.#advance();
+	}
+	#advance() {
+		for (let { head } = this.#runs; head !== void 0 && isDone(head.state); head = this.#runs.head) this.#runs.startAt(head.end);
+	}
+};
+function joined(left, right) {
+	if (!(left.kind === right.kind && left.deliveryCount === right.deliveryCount && left.dueMs === right.dueMs && left.memberId === right.memberId && left.lockEndMs === right.lockEndMs) && !(isDone(left) && isDone(right))) return void 0;
+	return left.change >= right.change ? left : right;
+}
+function readyMs({ kind, dueMs }) {
+	return kind === "available" || kind === "unread" ? dueMs : Number.POSITIVE_INFINITY;
+}
+function unlockedMs({ kind, lockEndMs }) {
+	return kind === "acquired" ? lockEndMs : Number.POSITIVE_INFINITY;
+}
+function zeroIfArchiving({ kind }) {
+	return kind === "archiving" ? 0 : 1;
+}
+function negatedChange({ change }) {
+	return -change;
+}
+function isDone({ kind }) {
+	return kind === "acknowledged" || kind === "archived";
+}
+function isDue({ kind, dueMs }, wallMs) {
+	return kind === "available" && dueMs <= wallMs;
+}
+function storedState({ kind, deliveryCount, dueMs }) {
+	if (kind === "acquired") return {
+		state: "available",
+		deliveryCount: deliveryCount - 1,
+		dueMs: 0
+	};
+	assert(kind !== "unread", "unread records have no changes");
+	return {
+		state: kind,
+		deliveryCount,
+		dueMs
+	};
+}
+// packages/broker/src/share/delivery-times.ts
+const DELIVER_AT = "deliver-at";
+const DELIVER_AFTER = "deliver-after";
+const UNIT_MS = {
+	ms: 1,
+	s: 1e3,
+	m: 6e4,
+	h: 36e5,
+	d: 864e5
+};
+const DURATION = /^(?:\d{1,12}(?:ms|[smhd]))+$/;
+const DURATION_PARTS = /(\d+)(ms|[smhd])/g;
+const UNIX_MS = /^\d{1,15}$/;
+const RECORDS_PER_STEP = 1e4;
+function* deliveryTimes(records, header) {
+	const reader = new ByteReader(records);
+	const runs = [];
+	const add = (lastDelta, due) => {
+		const end = header.baseOffset + lastDelta + 1;
+		if (runs.at(-1)?.due === due) runs[runs.length - 1] = {
+			end,
+			due
+		};
+		else runs.push({
+			end,
+			due
+		});
+	};
+	let nextDelta = 0;
+	for (let index = 0; index < header.recordCount; index++) {
+		const end = reader.varint() + reader.position;
+		reader.skip(1);
+		const timestampDelta = reader.varlong();
+		const offsetDelta = reader.varint();
+		if (offsetDelta < nextDelta || offsetDelta > header.lastOffsetDelta) throw new MalformedBytesError(`offset delta ${offsetDelta} follows ${nextDelta - 1} in a batch`);
+		if (offsetDelta > nextDelta) add(offsetDelta - 1, "absent");
+		skipNullable(reader);
+		skipNullable(reader);
+		add(offsetDelta, dueOf(reader, isAppendTime(header) ? header.maxTimestamp : header.baseTimestamp + timestampDelta));
+		if (reader.position !== end) throw new MalformedBytesError("the fields of a record do not end with it");
+		nextDelta = offsetDelta + 1;
+		if (index % RECORDS_PER_STEP === 9999) yield;
+	}
+	if (nextDelta <= header.lastOffsetDelta) add(header.lastOffsetDelta, "absent");
+	return runs;
+}
+function parseDeliverAt(text) {
+	if (UNIX_MS.test(text)) return Number(text);
+	const time = parseIsoTime(text);
+	return time?.hasZone === true ? Math.max(0, time.unixMs) : void 0;
+}
+function parseDuration(text) {
+	if (!DURATION.test(text)) return void 0;
+	let ms = 0;
+	for (const [, count, unit = ""] of text.matchAll(DURATION_PARTS)) ms += Number(count) * (UNIT_MS[unit] ?? 0);
+	return Number.isSafeInteger(ms) ? ms : void 0;
+}
+function dueOf(reader, timestampMs) {
+	let dueMs = 0;
+	for (let count = reader.varint(); count > 0; count--) {
+		const nameBytes = reader.varint();
+		if (!(nameBytes === 10 || nameBytes === 13)) {
+			reader.skip(nameBytes);
+			skipNullable(reader);
+			continue;
+		}
+		const name = textOf(reader.bytes(nameBytes));
+		const valueBytes = reader.varint();
+		const value = valueBytes < 0 ? "" : textOf(reader.bytes(valueBytes));
+		if (name === DELIVER_AT) dueMs = parseDeliverAt(value) ?? dueMs;
+		else if (name === DELIVER_AFTER) {
+			const delayMs = parseDuration(value);
+			if (delayMs !== void 0) dueMs = Math.max(0, timestampMs) + delayMs;
+		}
+	}
+	return Number.isSafeInteger(dueMs) ? dueMs : 0;
+}
+function skipNullable(reader) {
+	const length = reader.varint();
+	if (length > 0) reader.skip(length);
+}
+function textOf(bytes) {
+	try {
+		return utf8Decode(bytes);
+	} catch {
+		return "";
+	}
+}
+// packages/broker/src/share/share-readings.ts
+const AT_ONCE_BYTES_MAX = 262144;
+function readBatch(ports, bytes, { header, position }) {
+	const end = batchEndOffset(header);
+	if (isControl(header) || header.recordCount === 0) return [{
+		end,
+		due: "absent"
+	}];
+	const batch = bytes.subarray(position, position + header.sizeBytes);
+	if (compressionCodec(header) !== 0 || header.sizeBytes > AT_ONCE_BYTES_MAX) return decompressedRecords(ports, batch, header).then((records) => inSteps(deliveryTimes(records, header), ports.timers)).catch((error) => unreadable(error, end));
+	try {
+		const steps = deliveryTimes(batch.subarray(61), header);
+		for (let step = steps.next();; step = steps.next()) if (step.done === true) return step.value;
+	} catch (error) {
+		return unreadable(error, end);
+	}
+}
+function isAborted(header, transactions) {
+	if (!isTransactional(header)) return false;
+	const { producerId, baseOffset } = header;
+	return transactions.some((each) => {
+		return each.producerId === producerId && each.firstOffset <= baseOffset && baseOffset < each.markerOffset;
+	});
+}
+function unreadable(error, end) {
+	if (!(error instanceof MalformedBytesError)) throw error;
+	return [{
+		end,
+		due: 0
+	}];
+}
+// packages/broker/src/share/led-share-partition.ts
+const READ_BYTES_MAX = 1048576;
+const READ_AHEAD = 2;
+const ANSWER_MS_MAX = 15e3;
+const LEASE_MS = 250;
+const PREDECESSOR_LEASE_MS = LEASE_MS * 1.1;
+const HEAD_START_MS_MAX = 500;
+const RETRY_MS = {
+	msMin: 50,
+	msMax: 2e3
+};
+var LedSharePartition = class {
+	queued = false;
+	key;
+	partition;
+	members = /* @__PURE__ */ new Set();
+	#context;
+	#leader;
+	#ended;
+	#queue = /* @__PURE__ */ new Map();
+	#answers = [];
+	#state;
+	#stateEpoch = 0;
+	#sequence = 0;
+	#recordBytes = READ_BYTES_MAX;
+	#leaseEndMs = Number.NEGATIVE_INFINITY;
+	#predecessorEndMs = Number.NEGATIVE_INFINITY;
+	#isRenewing = false;
+	#isReading = false;
+	#isWriting = false;
+	#isBurying = false;
+	#config;
+	#hasEnded = false;
+	constructor(context, key, partition, leader, ended) {
+		this.#context = context;
+		this.key = key;
+		this.partition = partition;
+		this.#leader = leader;
+		this.#ended = ended;
+		partition.addConsumer(this);
+		this.#open().catch(context.requests.stopProcess);
+	}
+	get hasEnded() {
+		return this.#hasEnded;
+	}
+	get #isPreparing() {
+		return this.#isReading || this.#isRenewing;
+	}
+	get state() {
+		return this.#state;
+	}
+	get config() {
+		const image = this.#context.requests.image();
+		if (this.#config?.of !== image.configs) this.#config = {
+			of: image.configs,
+			value: shareGroupConfig(image, this.key.groupId)
+		};
+		return this.#config.value;
+	}
+	get #rules() {
+		const { config } = this;
+		return {
+			...config,
+			hasDeadLetters: config.deadLetterTopic !== ""
+		};
+	}
+	get isIdle() {
+		if (this.#queue.size > 0 || this.#answers.length > 0 || this.#isWriting || this.#isReading || this.#isBurying) return false;
+		return this.#state !== void 0 && this.#state.locks === 0 && this.#state.changes() === void 0;
+	}
+	request(request) {
+		if (!this.#queue.has(request)) this.#queue.set(request, this.#now().ms);
+		this.#serve();
+	}
+	prepares(request) {
+		return this.#isPreparing && this.#queue.has(request);
+	}
+	cancel(request) {
+		this.#queue.delete(request);
+	}
+	acknowledge(memberId, acknowledgements) {
+		if (this.#hasEnded) return Promise.resolve("NOT_LEADER_OR_FOLLOWER");
+		if (this.#state === void 0) return Promise.resolve("INVALID_RECORD_STATE");
+		const now = this.#now();
+		const result = this.#state.acknowledge(memberId, acknowledgements, now);
+		if (result.error !== void 0) return Promise.resolve(result.error);
+		this.#context.requests.turn.send(this);
+		if (result.change === 0) return Promise.resolve(void 0);
+		const count = acknowledgements.reduce((sum, { first, end }) => sum + end - first, 0);
+		if (this.#context.requests.bugs.has("share-acknowledged-before-stored")) return Promise.resolve(void 0);
+		return new Promise((done) => {
+			this.#answers.push({
+				change: result.change,
+				count,
+				deadlineMs: now.ms + ANSWER_MS_MAX,
+				done
+			});
+		});
+	}
+	releaseAll(memberId) {
+		this.#state?.releaseAll(memberId);
+		this.#context.requests.turn.send(this);
+	}
+	tick() {
+		const now = this.#now();
+		while (this.#answers[0] !== void 0 && this.#answers[0].deadlineMs <= now.ms) this.#answers.shift()?.done("REQUEST_TIMED_OUT");
+		if (this.#state === void 0) return;
+		this.#answer();
+		for (const [request, sinceMs] of this.#queue) {
+			if (!this.#isPreparing || now.ms - sinceMs >= HEAD_START_MS_MAX) request.passedOver();
+			if (!this.#isPreparing) this.#queue.set(request, now.ms);
+		}
+		this.#state.rules = this.#rules;
+		if (this.#state.tick(now)) this.#context.requests.turn.send(this);
+	}
+	moved() {
+		this.#state?.logStartsAt(this.partition.log.startOffset);
+		if (this.#queue.size > 0) this.#context.requests.turn.send(this);
+	}
+	leadershipEnded() {
+		this.end({
+			code: "NOT_LEADER_OR_FOLLOWER",
+			message: "the leader has changed; refresh the metadata"
+		});
+	}
+	end(reason) {
+		if (this.#hasEnded) return;
+		this.#hasEnded = true;
+		this.partition.removeConsumer(this);
+		for (const { done } of this.#answers.splice(0)) done(reason.code);
+		const queue = [...this.#queue.keys()];
+		this.#queue.clear();
+		this.#ended(this);
+		for (const request of queue) request.failed(reason);
+	}
+	runTurn() {
+		this.#serve();
+		if (this.#hasEnded) return;
+		if (!this.#isWriting) this.#write().catch(this.#context.requests.stopProcess);
+		if (!this.#isBurying) this.#bury().catch(this.#context.requests.stopProcess);
+	}
+	#now() {
+		const { clock } = this.#context.requests;
+		return {
+			ms: clock.nowMs(),
+			wallMs: clock.wallMs()
+		};
+	}
+	#serve() {
+		const state = this.#state;
+		if (state === void 0 || this.#isReading || this.#hasEnded) return;
+		for (const [request, sinceMs] of this.#queue) {
+			const wanted = request.wants();
+			if (wanted === void 0) {
+				request.passedOver();
+				this.#queue.delete(request);
+				continue;
+			}
+			if (!this.partition.servesAsLeader()) {
+				this.partition.holdConsumers();
+				return;
+			}
+			state.logStartsAt(this.partition.log.startOffset);
+			const from = state.next(this.#now());
+			const end = this.config.isCommittedOnly ? this.partition.lastStableOffset : this.partition.highWatermark;
+			if (from === void 0 || from >= end) return;
+			if (sinceMs >= this.#leaseEndMs) {
+				this.#renewLease(state);
+				return;
+			}
+			const read = this.#read(from, end, Math.min(wanted.bytesMax, READ_AHEAD * wanted.recordsMax * this.#recordBytes));
+			if (read instanceof Promise) {
+				this.#isReading = true;
+				read.then((ready) => this.#readEnded(ready)).catch((error) => this.#readFailed(error));
+				return;
+			}
+			this.#hand(read);
+			if (this.#queue.size > 0) this.#context.requests.turn.send(this);
+			return;
+		}
+	}
+	#renewLease(state) {
+		if (this.#isRenewing) return;
+		this.#isRenewing = true;
+		state.touch();
+		this.#context.requests.turn.send(this);
+	}
+	#leaseRenewed(sentMs) {
+		this.#leaseEndMs = sentMs + LEASE_MS;
+		if (!this.#isRenewing) return;
+		this.#isRenewing = false;
+		this.#serve();
+		this.#passOver();
+	}
+	#passOver() {
+		if (!this.#isPreparing) for (const request of this.#queue.keys()) request.passedOver();
+	}
+	#readEnded(ready) {
+		this.#isReading = false;
+		if (this.#hasEnded) ready.read.release();
+		else this.#hand(ready);
+		this.#passOver();
+		this.#context.requests.turn.send(this);
+	}
+	#readFailed(error) {
+		this.#isReading = false;
+		const { kind: _kind, ...reason } = readFault(this.#context.requests, this.partition, error);
+		const queue = [...this.#queue.keys()];
+		this.#queue.clear();
+		for (const request of queue) request.failed(reason);
+	}
+	#read(from, end, bytesMax) {
+		const { log } = this.partition;
+		const withAborted = this.config.isCommittedOnly;
+		const limits = {
+			maxBytes: Math.min(bytesMax, READ_BYTES_MAX),
+			end,
+			minOneBatch: true,
+			withAborted
+		};
+		if (from >= log.memoryStart) {
+			const read = log.read(from, limits);
+			return read instanceof Promise ? read.then((result) => this.#examine(from, result)) : this.#examine(from, read);
+		}
+		const { diskReads } = this.#context.requests;
+		return diskReads.run(async () => log.read(from, limits)).then((result) => this.#examine(from, result));
+	}
+	#examine(from, read) {
+		const batches = read.parts.flatMap((part) => splitBatches(part).map((batch) => ({
+			...batch,
+			part
+		})));
+		const records = batches.reduce((sum, { header }) => sum + header.recordCount, 0);
+		if (records > 0) this.#recordBytes = Math.ceil(read.bytes / records);
+		const later = [];
+		const times = batches.map((batch, index) => {
+			if (this.#state?.hasRead(batch.header.baseOffset, batchEndOffset(batch.header))) return [];
+			if (isAborted(batch.header, read.aborted ?? [])) return [{
+				end: batchEndOffset(batch.header),
+				due: "absent"
+			}];
+			const known = readBatch(this.#context, batch.part, batch);
+			if (!(known instanceof Promise)) return known;
+			later.push(known.then((ready) => {
+				times[index] = ready;
+			}));
+			return [];
+		});
+		const noted = () => {
+			let next = from;
+			for (const [index, { header }] of batches.entries()) {
+				this.#state?.read(next, [{
+					end: header.baseOffset,
+					due: "absent"
+				}]);
+				this.#state?.read(header.baseOffset, times[index] ?? []);
+				next = batchEndOffset(header);
+			}
+			return {
+				from,
+				read,
+				batches
+			};
+		};
+		return later.length === 0 ? noted() : Promise.all(later).then(noted);
+	}
+	#hand({ from, read, batches }) {
+		for (const [request, sinceMs] of this.#queue) {
+			if (sinceMs >= this.#leaseEndMs) break;
+			const wanted = request.wants();
+			this.#queue.delete(request);
+			if (wanted === void 0) {
+				request.passedOver();
+				continue;
+			}
+			const batchEnds = batches.map(({ header }) => batchEndOffset(header));
+			const { recordsMax, isWholeBatches } = wanted;
+			const of = {
+				first: from,
+				end: read.nextOffset,
+				recordsMax,
+				...isWholeBatches && { batchEnds }
+			};
+			const acquired = this.#state?.acquire(request.memberId, of, this.#now()) ?? [];
+			if (acquired.length === 0) {
+				const others = [...this.#queue];
+				this.#queue.clear();
+				this.#queue.set(request, sinceMs);
+				for (const other of others) this.#queue.set(...other);
+				break;
+			}
+			const parts = batches.flatMap(({ part, header, position }) => {
+				return acquired.some(({ first, end }) => first < batchEndOffset(header) && end > header.baseOffset) ? [part.subarray(position, position + header.sizeBytes)] : [];
+			});
+			const bytes = parts.reduce((sum, part) => sum + part.length, 0);
+			this.#context.counters.deliveries += acquired.reduce((sum, { first, end }) => sum + end - first, 0);
+			request.deliver({
+				acquired,
+				parts,
+				bytes,
+				release: read.release
+			});
+			return;
+		}
+		read.release();
+	}
+	async #open() {
+		const backoff = new Backoff(this.#context.random, RETRY_MS);
+		const { states } = this.#context;
+		const { leaderEpoch } = this.#leader;
+		while (!this.#hasEnded) {
+			try {
+				const sentMs = this.#now().ms;
+				const opened = await states.open(this.key, leaderEpoch);
+				this.#stateEpoch = opened.stateEpoch;
+				this.#sequence = opened.sequence;
+				this.#leaseRenewed(sentMs);
+				let { startOffset } = opened;
+				if (leaderEpoch > 0 && startOffset >= 0) this.#predecessorEndMs = this.#now().ms + PREDECESSOR_LEASE_MS;
+				if (startOffset < 0) {
+					if (!this.#leader.reachedEpochStart) throw new RequestError("COORDINATOR_NOT_AVAILABLE", "not settled");
+					startOffset = this.#firstOffset();
+					await states.write(this.key, this.#nextWriter(), {
+						startOffset,
+						batches: []
+					});
+				}
+				if (this.#hasEnded) return;
+				this.#state = new SharePartition(this.#rules, {
+					...opened,
+					startOffset
+				});
+				this.#state.logStartsAt(this.partition.log.startOffset);
+				this.#context.requests.turn.send(this);
+				return;
+			} catch (error) {
+				this.#failed(error);
+			}
+			await pause(this.#context.timers, backoff.next());
+		}
+	}
+	#firstOffset() {
+		return this.config.offsetReset === "earliest" ? this.partition.log.startOffset : this.partition.highWatermark;
+	}
+	async #write() {
+		const backoff = new Backoff(this.#context.random, RETRY_MS);
+		this.#isWriting = true;
+		for (let changes = this.#state?.changes(); changes !== void 0; changes = this.#state?.changes()) {
+			if (this.#hasEnded) break;
+			try {
+				const sentMs = this.#now().ms;
+				await this.#context.states.write(this.key, this.#nextWriter(), changes);
+				this.#state?.stored(changes);
+				backoff.reset();
+				this.#answer();
+				this.#leaseRenewed(sentMs);
+			} catch (error) {
+				this.#failed(error);
+				await pause(this.#context.timers, backoff.next());
+			}
+		}
+		this.#isWriting = false;
+	}
+	async #bury() {
+		this.#isBurying = true;
+		for (let dead = this.#state?.deadLetters(); dead !== void 0; dead = this.#state?.deadLetters()) {
+			const { config, partition } = this;
+			const isWanted = config.deadLetterTopic !== "";
+			const of = {
+				...dead,
+				groupId: this.key.groupId,
+				partition,
+				config
+			};
+			const end = isWanted ? await this.#context.deadLetters.copy(of, () => this.#hasEnded) : dead.end;
+			if (this.#hasEnded) break;
+			this.#state?.archived(dead.first, end);
+			this.#context.requests.turn.send(this);
+		}
+		this.#isBurying = false;
+	}
+	#nextWriter() {
+		return {
+			stateEpoch: this.#stateEpoch,
+			leaderEpoch: this.#leader.leaderEpoch,
+			sequence: ++this.#sequence
+		};
+	}
+	#answer() {
+		if (this.#now().ms < this.#predecessorEndMs) return;
+		while (this.#answers[0] !== void 0 && this.#state?.isStored(this.#answers[0].change)) {
+			const answer = this.#answers.shift();
+			if (answer === void 0) return;
+			this.#context.counters.acknowledgements += answer.count;
+			answer.done(this.partition.servesAsLeader() ? void 0 : "NOT_LEADER_OR_FOLLOWER");
+		}
+	}
+	#failed(error) {
+		if (!(error instanceof RequestError)) throw error;
+		const { code, message } = error;
+		const { groupId, topicId, partition } = this.key;
+		this.#context.requests.logger.debug("state of a share group is not available", {
+			groupId,
+			topicId,
+			partition,
+			code
+		});
+		if (code === "FENCED_STATE_EPOCH" || code === "FENCED_LEADER_EPOCH") this.end({
+			code: "NOT_LEADER_OR_FOLLOWER",
+			message: `the state of the share group was replaced (${message}); try again`
+		});
+	}
+};
+// packages/broker/src/share/share-counters.ts
+var ShareCounters = class {
+	deliveries = 0;
+	acknowledgements = 0;
+	deadLetters = 0;
+	deadLettersFailed = 0;
+};
+// packages/broker/src/share/share-metrics.ts
+function* shareSamples(led, sessions, counters) {
+	let [partitions, locks, runs] = [
+		0,
+		0,
+		0
+	];
+	for (const { state } of led) {
+		partitions++;
+		locks += state?.locks ?? 0;
+		runs += state?.runs ?? 0;
+	}
+	const metrics = "moldau_broker_share";
+	yield gauge(`${metrics}_partitions`, "Partitions that share groups read at this broker, once for each group", partitions);
+	yield gauge(`${metrics}_sessions`, "Members of share groups that fetch with the Kafka API", sessions);
+	yield gauge(`${metrics}_acquired_records`, "Records that members have acquired", locks);
+	yield gauge(`${metrics}_runs`, "Runs of records with the same state, which the memory grows with", runs);
+	yield counter(`${metrics}_deliveries_total`, "Records delivered to members of share groups", counters.deliveries);
+	yield counter(`${metrics}_acknowledgements_total`, "Records whose acknowledgement was stored, of any type", counters.acknowledgements);
+	yield counter(`${metrics}_dead_letters_total`, "Records copied to dead-letter topics", counters.deadLetters);
+	yield counter(`${metrics}_dead_letters_failed_total`, "Records given up without the dead letter that the group wants", counters.deadLettersFailed);
+}
+// packages/broker/src/share/share-records.ts
+const KEYS = ["snapshot", "update"];
+const VALUE_VERSION = 0;
+const TAG = 0;
+const INT64_BYTES = 8;
+const UUID_BYTES = 16;
+const STATES = /* @__PURE__ */ new Map([
+	["available", 0],
+	["acknowledged", 2],
+	["archiving", 3],
+	["archived", 4]
+]);
+const STATES_BY_NUMBER = new Map([...STATES].map(([state, number]) => [number, state]));
+function coordinatorKey({ groupId, topicId, partition }) {
+	return `${groupId}:${topicId}:${partition}`;
+}
+const SHARE_RECORDS = {
+	encode: encodeShareRecord,
+	decode: decodeShareRecord,
+	tooLarge: "INVALID_REQUEST"
+};
+function encodeShareRecord({ kind, key, value }) {
+	const writer = string(new ByteWriter(64).int16(KEYS.indexOf(kind)), key.groupId);
+	writer.bytes(uuidToBytes(key.topicId)).int32(key.partition);
+	return {
+		key: writer.finish(),
+		value: value && encodeValue(kind, value)
+	};
+}
+function encodeValue(kind, value) {
+	const writer = new ByteWriter(64 + 32 * value.batches.length).int16(VALUE_VERSION);
+	writer.int8(value.snapshotEpoch >> 8).uint8(value.snapshotEpoch & 255);
+	if (kind === "snapshot") writer.int32(value.stateEpoch);
+	writer.int32(value.leaderEpoch).int64(value.startOffset);
+	unsigned(writer, value.batches.length + 1);
+	for (const { first, end, state, deliveryCount, dueMs } of value.batches) {
+		writer.int64(first).int64(end - 1).int8(STATES.get(state) ?? 0).int16(deliveryCount);
+		tagged(writer, dueMs);
+	}
+	tagged(writer, value.sequence);
+	return writer.finish();
+}
+function decodeShareRecord(keyBytes, valueBytes) {
+	const reader = new ByteReader(keyBytes);
+	const kind = KEYS[reader.int16()];
+	if (kind === void 0) return void 0;
+	return {
+		kind,
+		key: {
+			groupId: readString(reader),
+			topicId: uuidFromBytes(reader.bytes(UUID_BYTES)),
+			partition: reader.int32()
+		},
+		value: valueBytes && decodeValue(kind, valueBytes)
+	};
+}
+function decodeValue(kind, bytes) {
+	const reader = new ByteReader(bytes);
+	const version = reader.int16();
+	if (version !== VALUE_VERSION) throw new MalformedBytesError(`unknown version ${version} of a share state record`);
+	const snapshotEpoch = reader.uint8() * 256 + reader.uint8();
+	const stateEpoch = kind === "snapshot" ? reader.int32() : -1;
+	const leaderEpoch = reader.int32();
+	const startOffset = reader.int64();
+	const batches = [];
+	for (let count = readUnsigned(reader) - 1; count > 0; count--) {
+		const first = reader.int64();
+		const end = reader.int64() + 1;
+		const number = reader.int8();
+		const state = STATES_BY_NUMBER.get(number);
+		if (state === void 0) throw new MalformedBytesError(`unknown delivery state ${number}`);
+		const deliveryCount = reader.int16();
+		batches.push({
+			first,
+			end,
+			state,
+			deliveryCount,
+			dueMs: readTagged(reader)
+		});
+	}
+	return {
+		snapshotEpoch,
+		stateEpoch,
+		leaderEpoch,
+		startOffset,
+		batches,
+		sequence: readTagged(reader)
+	};
+}
+function tagged(writer, value) {
+	if (value === 0) writer.uint8(0);
+	else writer.uint8(1).uint8(TAG).uint8(INT64_BYTES).int64(value);
+}
+function readTagged(reader) {
+	let value = 0;
+	for (let count = readUnsigned(reader); count > 0; count--) {
+		const tag = readUnsigned(reader);
+		const bytes = reader.bytes(readUnsigned(reader));
+		if (tag === TAG && bytes.length === INT64_BYTES) value = new ByteReader(bytes).int64();
+	}
+	return value;
+}
+// packages/broker/src/share/share-sessions.ts
+const FIRST_EPOCH$1 = 0;
+const LAST_EPOCH$1 = -1;
+const EPOCH_MAX$1 = 2 ** 31 - 1;
+const PARTITIONS_MAX$3 = 1e4;
+var ShareSessions = class {
+	#sessionsMax;
+	#ended;
+	#sessions = /* @__PURE__ */ new Map();
+	constructor(sessionsMax, ended) {
+		this.#sessionsMax = sessionsMax;
+		this.#ended = ended;
+	}
+	get count() {
+		return this.#sessions.size;
+	}
+	fetch(request) {
+		const { epoch, added, forgotten } = request;
+		if (epoch === FIRST_EPOCH$1) return this.#create(request);
+		const opened = this.acknowledge(request);
+		if (opened.kind !== "open") return opened;
+		const { partitions } = opened.session;
+		for (const each of added) if (partitions.size < PARTITIONS_MAX$3) partitions.set(nameOf$1(each), each);
+		for (const each of forgotten) partitions.delete(nameOf$1(each));
+		const [first] = partitions;
+		if (first !== void 0) {
+			partitions.delete(first[0]);
+			partitions.set(...first);
+		}
+		return opened;
+	}
+	acknowledge({ groupId, memberId, epoch }) {
+		if (epoch === FIRST_EPOCH$1) return {
+			kind: "refused",
+			code: "INVALID_SHARE_SESSION_EPOCH"
+		};
+		const session = this.#sessions.get(keyOf$1(groupId, memberId));
+		if (session === void 0) return {
+			kind: "refused",
+			code: "SHARE_SESSION_NOT_FOUND"
+		};
+		if (epoch === LAST_EPOCH$1) return {
+			kind: "last",
+			session
+		};
+		if (epoch !== session.epoch) return {
+			kind: "refused",
+			code: "INVALID_SHARE_SESSION_EPOCH"
+		};
+		session.epoch = epoch === EPOCH_MAX$1 ? 1 : epoch + 1;
+		return {
+			kind: "open",
+			session
+		};
+	}
+	end(session) {
+		const { groupId, memberId } = session;
+		const key = keyOf$1(groupId, memberId);
+		if (this.#sessions.get(key) !== session) return;
+		this.#sessions.delete(key);
+		session.forget();
+		this.#ended(groupId, memberId);
+	}
+	#create({ groupId, memberId, added, whenDisconnected }) {
+		const key = keyOf$1(groupId, memberId);
+		const before = this.#sessions.get(key);
+		if (before !== void 0) this.end(before);
+		if (this.#sessions.size >= this.#sessionsMax) return {
+			kind: "refused",
+			code: "SHARE_SESSION_LIMIT_REACHED"
+		};
+		const session = {
+			groupId,
+			memberId,
+			epoch: 1,
+			partitions: new Map(added.slice(0, PARTITIONS_MAX$3).map((each) => [nameOf$1(each), each])),
+			forget: () => void 0
+		};
+		session.forget = whenDisconnected(() => this.end(session));
+		this.#sessions.set(key, session);
+		return {
+			kind: "open",
+			session
+		};
+	}
+};
+function keyOf$1(groupId, memberId) {
+	return `${memberId} ${groupId}`;
+}
+function nameOf$1({ topicId, partition }) {
+	return `${topicId} ${partition}`;
+}
+// packages/broker/src/share/share-groups.ts
+const GROUP_ID_LENGTH_MAX = 4096;
+function shareDenial(access, { groupId, topicId }) {
+	return access.refusal("joinGroup", groupId) ?? access.topicIdRefusal("consume", topicId);
+}
+var ShareGroups = class {
+	sessions;
+	states;
+	#context;
+	#settings;
+	#counters = new ShareCounters();
+	#led = /* @__PURE__ */ new Map();
+	constructor(ports, of) {
+		const { compression, timers, random } = ports;
+		const { requests, channels, controllers, states, settings } = of;
+		this.states = states;
+		this.#settings = settings;
+		this.#context = {
+			compression,
+			timers,
+			random,
+			requests,
+			states,
+			deadLetters: new DeadLetters(ports, requests, controllers, channels, this.#counters),
+			counters: this.#counters
+		};
+		this.sessions = new ShareSessions(settings.sessionsMax, (groupId, memberId) => this.leave(groupId, memberId));
+	}
+	get isEnabled() {
+		return allowsShareGroups(this.#context.requests.image().features);
+	}
+	configOf(groupId) {
+		return shareGroupConfig(this.#context.requests.image(), groupId);
+	}
+	lead(key, memberId, access) {
+		const denial = shareDenial(access, key);
+		if (denial !== void 0) return denial;
+		if (!this.isEnabled) return {
+			code: "UNSUPPORTED_VERSION",
+			message: "share groups need level 6 of metadata.version; upgrade the cluster"
+		};
+		if (key.groupId === "" || key.groupId.length > GROUP_ID_LENGTH_MAX) return {
+			code: "INVALID_GROUP_ID",
+			message: `a group id has 1 to ${GROUP_ID_LENGTH_MAX} characters`
+		};
+		const { requests } = this.#context;
+		const partition = requests.partition(key.topicId, key.partition);
+		if (partition?.servesAsLeader() !== true || partition.leader === void 0) return notLedHere(requests, key);
+		if (isInternalTopic(partition.topic)) return {
+			code: "INVALID_TOPIC_EXCEPTION",
+			message: `share groups cannot read ${partition.topic}`
+		};
+		const name = coordinatorKey(key);
+		let led = this.#led.get(name);
+		if (led === void 0) {
+			if (this.#led.size >= this.#settings.statesMax) return {
+				code: "COORDINATOR_NOT_AVAILABLE",
+				message: "this broker serves too many partitions of share groups"
+			};
+			led = new LedSharePartition(this.#context, key, partition, partition.leader, (ended) => {
+				if (this.#led.get(name) === ended) this.#led.delete(name);
+			});
+			this.#led.set(name, led);
+		}
+		led.members.add(memberId);
+		return led;
+	}
+	leave(groupId, memberId) {
+		for (const led of this.#led.values()) if (led.key.groupId === groupId && led.members.delete(memberId)) led.releaseAll(memberId);
+	}
+	sweep() {
+		for (const led of [...this.#led.values()]) {
+			led.tick();
+			if (led.members.size === 0 && led.isIdle) led.end({
+				code: "NOT_LEADER_OR_FOLLOWER",
+				message: "nobody reads"
+			});
+		}
+	}
+	samples() {
+		return shareSamples(this.#led.values(), this.sessions.count, this.#counters);
+	}
+	close() {
+		for (const led of [...this.#led.values()]) led.leadershipEnded();
+	}
+};
 // packages/broker/src/grpc/share-stream.ts
 const SUBSCRIPTIONS_MAX$1 = 1e4;
 const CREDIT_RECORDS_MAX = 1e5;
 const PUSH_BYTES_MAX$1 = 1048576;
 const DELAY_MS_MAX = 316224e5;
-function shareHandler(requests, share, random) {
-	return streamHandler(ShareApiService.share, (stream) => new ShareStream(requests, share, stream, randomUuid(random)));
+function shareHandler(services, share, random) {
+	return streamHandler(ShareApiService.share, (stream, call) => new ShareStream(services, share, stream, {
+		memberId: randomUuid(random),
+		call
+	}));
 }
 var ShareSubscription = class {
 	number;
@@ -7204,18 +10088,24 @@ var ShareSubscription = class {
 	wants() {
 		const recordsMax = Math.min(this.credit, this.#stream.recordsLeft);
 		if (!this.isOpen || recordsMax <= 0 || !this.#stream.isReady) return void 0;
-		return {
+		const denial = shareDenial(this.#stream.access, this.key);
+		if (denial === void 0) return {
 			recordsMax,
 			bytesMax: PUSH_BYTES_MAX$1,
 			isWholeBatches: false
 		};
+		this.failed(denial);
 	}
 	deliver({ acquired, parts, bytes, release }) {
 		for (const { first, end } of acquired) this.credit -= end - first;
 		this.led.partition.counters.bytesOut += bytes;
 		this.#stream.push(this, acquired, parts);
 		release();
+		this.#stream.endHeadStart(this);
 		this.#stream.wait(this);
+	}
+	passedOver() {
+		this.#stream.endHeadStart(this);
 	}
 	failed(reason) {
 		this.#stream.end(this, reason);
@@ -7223,24 +10113,34 @@ var ShareSubscription = class {
 };
 var ShareStream = class {
 	queued = false;
+	access;
 	#context;
 	#share;
 	#stream;
 	#memberId;
+	#call;
+	#throttle;
 	#subscriptions = /* @__PURE__ */ new Map();
 	#waiting = /* @__PURE__ */ new Set();
+	#ahead;
 	#results = [];
 	#records = 0;
 	#recordsMax = Number.POSITIVE_INFINITY;
 	#isClosed = false;
-	constructor(context, share, stream, memberId) {
-		this.#context = context;
+	constructor({ requests, authorizer, quotas }, share, stream, { memberId, call }) {
+		this.access = authorizer.admitStream(call);
+		this.#context = requests;
 		this.#share = share;
 		this.#stream = stream;
 		this.#memberId = memberId;
+		this.#call = call;
+		this.#throttle = quotas.open((isPaused) => {
+			if (!isPaused) this.onReady();
+		});
+		this.#throttle.inherit("consumer_byte_rate", call);
 	}
 	get isReady() {
-		return !this.#isClosed && this.#stream.ready();
+		return !this.#isClosed && !this.#throttle.isPaused && this.#stream.ready();
 	}
 	get recordsLeft() {
 		return this.#recordsMax - this.#records;
@@ -7276,12 +10176,18 @@ var ShareStream = class {
 	}
 	onClose() {
 		this.#isClosed = true;
+		this.#throttle.close();
 		for (const subscription of this.#subscriptions.values()) this.#stop(subscription);
 		for (const groupId of new Set([...this.#subscriptions.values()].map(({ key }) => key.groupId))) this.#share.leave(groupId, this.#memberId);
 		this.#subscriptions.clear();
 	}
 	wait(subscription) {
 		this.#waiting.add(subscription);
+		this.#context.turn.send(this);
+	}
+	endHeadStart(subscription) {
+		if (this.#ahead !== subscription) return;
+		this.#ahead = void 0;
 		this.#context.turn.send(this);
 	}
 	push(to, acquired, parts) {
@@ -7304,6 +10210,7 @@ var ShareStream = class {
 			pushes: [SharePush.create(push)],
 			results: []
 		});
+		this.#throttle.charge("consumer_byte_rate", this.#call, byteLength(parts));
 	}
 	end(subscription, { code, message }) {
 		this.#stop(subscription);
@@ -7320,9 +10227,13 @@ var ShareStream = class {
 			pushes: [],
 			results
 		});
-		const waiting = [...this.#waiting];
-		this.#waiting.clear();
-		for (const subscription of waiting) if (subscription.wants() !== void 0) subscription.led.request(subscription);
+		for (const subscription of [...this.#waiting]) {
+			if (this.#ahead !== void 0) return;
+			this.#waiting.delete(subscription);
+			if (subscription.wants() === void 0) continue;
+			subscription.led.request(subscription);
+			if (subscription.led.prepares(subscription) && this.recordsLeft <= subscription.credit) this.#ahead = subscription;
+		}
 	}
 	#subscribe(request) {
 		const { subscription: number, groupId, topicId, partition } = request;
@@ -7339,7 +10250,7 @@ var ShareStream = class {
 			});
 			return;
 		}
-		const led = this.#share.lead(key, this.#memberId);
+		const led = this.#share.lead(key, this.#memberId, this.access);
 		if ("code" in led) {
 			this.#sendEnd(number, key, led);
 			return;
@@ -7354,6 +10265,11 @@ var ShareStream = class {
 		const type = outcome;
 		if (subscription === void 0 || type === "unspecified" || delayMs < 0 || delayMs > DELAY_MS_MAX) {
 			this.#answer(correlation, "INVALID_REQUEST");
+			return;
+		}
+		const denial = shareDenial(this.access, subscription.key);
+		if (denial !== void 0) {
+			this.#answer(correlation, denial.code);
 			return;
 		}
 		const dueMs = delayMs > 0 ? this.#context.clock.wallMs() + delayMs : 0;
@@ -7374,6 +10290,7 @@ var ShareStream = class {
 	#stop(subscription) {
 		subscription.isOpen = false;
 		subscription.led.cancel(subscription);
+		this.endHeadStart(subscription);
 		this.#waiting.delete(subscription);
 	}
 	#sendEnd(subscription, of, { code, message }) {
@@ -7410,8 +10327,7 @@ function inspectPartition(partition, subscriptionCount) {
 		highWatermark: partition.highWatermark,
 		startOffset: log.startOffset,
 		lastStableOffset: partition.lastStableOffset,
-		openTransactions: log.openTransactions,
-		abortedCount: log.abortedTransactionCount,
+		log,
 		flushedEnd: log.flushedEnd,
 		endOffset: log.endOffset,
 		epochs: log.epochs.entries,
@@ -7436,6 +10352,8 @@ var KafkaCounters = class {
 	bytesOut = 0;
 	connectionsThrottled = 0;
 	connectionsMuted = 0;
+	sessionsRenewed = 0;
+	sessionsExpired = 0;
 	requestsInFlight = 0;
 	bytesInFlight = 0;
 	#requests = /* @__PURE__ */ new Map();
@@ -7461,6 +10379,8 @@ var KafkaCounters = class {
 		yield counter(`${server}_outgoing_byte_total`, "Bytes sent to Kafka clients", this.bytesOut);
 		yield counter(`${server}_connection_throttled_total`, "Connections delayed by the rate limit", this.connectionsThrottled);
 		yield gauge(`${server}_connection_muted_count`, "Connections whose reading is paused", this.connectionsMuted);
+		yield counter(`${server}_successful_reauthentication_total`, "Renewed logins", this.sessionsRenewed);
+		yield counter(`${server}_expired_connections_killed_total`, "Connections closed because their login had expired", this.sessionsExpired);
 		yield gauge("moldau_kafka_requests_in_flight", "Unanswered requests", this.requestsInFlight);
 		yield gauge("moldau_kafka_bytes_in_flight", "Bytes of unanswered requests and their responses", this.bytesInFlight);
 		for (const [request, of] of this.#requests) yield* requestSamples(request, of);
@@ -7506,8 +10426,10 @@ function kafkaNode(broker, listener) {
 function liveKafkaNodes(image, listener) {
 	return [...image.brokers.values()].flatMap((broker) => broker.fenced ? [] : kafkaNode(broker, listener) ?? []);
 }
-function topicOf(image, of) {
-	return of.topicId === "AAAAAAAAAAAAAAAAAAAAAA" ? topicByName(image, of.name) : topicById(image, of.topicId);
+function topicFor(requests, access, action, of) {
+	const image = requests.image();
+	if ("name" in of) return access.refusal(action, of.name) ?? topicByName(image, of.name) ?? unknownTopicHere(requests, "name");
+	return access.topicIdRefusal(action, of.topicId) ?? topicById(image, of.topicId) ?? unknownTopicHere(requests, "id");
 }
 var LeaderHints = class {
 	#context;
@@ -7532,34 +10454,6 @@ var LeaderHints = class {
 		};
 	}
 };
-const TOPIC_OPERATIONS_ALLOWED = bits([
-	3,
-	4,
-	5,
-	6,
-	7,
-	8,
-	10,
-	11
-]);
-const CLUSTER_OPERATIONS_ALLOWED = bits([
-	5,
-	7,
-	8,
-	9,
-	10,
-	11,
-	12
-]);
-const GROUP_OPERATIONS_ALLOWED = bits([
-	3,
-	6,
-	8
-]);
-const OPERATIONS_UNTOLD = -2147483648;
-function bits(operations) {
-	return operations.reduce((sum, operation) => sum + 2 ** operation, 0);
-}
 // packages/broker/src/kafka/response-errors.ts
 const NAME = "errorCode";
 function errorsIn({ response }) {
@@ -7601,7 +10495,7 @@ const TIMEOUT_MS_MAX = 6e5;
 const TOPIC_IDS_FROM_VERSION$2 = 13;
 function produceHandler(context) {
 	return kafkaHandler(produce$1, (request, call) => {
-		call.throttle.charge("producer_byte_rate", call.clientId, call.requestBytes);
+		call.throttle.charge("producer_byte_rate", call, call.requestBytes);
 		return new Producing(context, request, call).run();
 	});
 }
@@ -7609,6 +10503,7 @@ var Producing = class {
 	#context;
 	#request;
 	#call;
+	#access;
 	#hints;
 	#topics = [];
 	#waiting = 0;
@@ -7618,19 +10513,20 @@ var Producing = class {
 		this.#context = context;
 		this.#request = request;
 		this.#call = call;
+		this.#access = context.authorizer.admit(call);
 		this.#hints = new LeaderHints(context.requests, call.listener);
 	}
 	run() {
 		const usesIds = this.#call.apiVersion >= TOPIC_IDS_FROM_VERSION$2;
 		for (const topic of this.#request.topicData) {
-			const known = topicOf(this.#context.requests.image(), topic);
+			const known = topicFor(this.#context.requests, this.#access, "produce", usesIds ? { topicId: topic.topicId } : topic);
 			const slots = topic.partitionData.map(({ index, records }) => {
 				const slot = {
 					index,
-					topicId: known?.topicId ?? topic.topicId,
+					topicId: "code" in known ? topic.topicId : known.topicId,
 					result: void 0
 				};
-				if (known === void 0) this.#refuse(slot, unknownTopicHere(this.#context.requests, usesIds ? "id" : "name"));
+				if ("code" in known) this.#refuse(slot, known);
 				else this.#produce(slot, records?.slice() ?? NO_RECORDS$2);
 				return slot;
 			});
@@ -7675,7 +10571,7 @@ var Producing = class {
 			transactionalId: this.#request.transactionalId ?? "",
 			produceVersion: this.#call.apiVersion
 		};
-		const outcome = produce(this.#context.requests, ask);
+		const outcome = produce(this.#context.requests, this.#access, ask);
 		if (outcome instanceof Promise) {
 			this.#call.hold(records.length);
 			this.#takeLater(slot, outcome).catch(this.#context.requests.stopProcess);
@@ -7774,23 +10670,25 @@ function holdsSeveral(records) {
 }
 // packages/broker/src/kafka/fetch-sessions.ts
 const SESSIONS_MAX = 1e3;
-const PARTITIONS_MAX$3 = 25e4;
+const PARTITIONS_MAX$2 = 25e4;
 const EVICT_AFTER_MS = 12e4;
 const SESSION_ID_END = 2 ** 31;
-const EPOCH_MAX$1 = 2 ** 31 - 1;
+const EPOCH_MAX = 2 ** 31 - 1;
 const NO_SESSION = 0;
-const FIRST_EPOCH$1 = 0;
-const LAST_EPOCH$1 = -1;
+const FIRST_EPOCH = 0;
+const LAST_EPOCH = -1;
 const SESSIONS_FROM_VERSION = 7;
 const TOPIC_IDS_FROM_VERSION$1 = 13;
 var FetchSession = class {
 	sessionId;
+	principal;
 	usesTopicIds;
 	partitions = /* @__PURE__ */ new Map();
 	told = /* @__PURE__ */ new Map();
 	epoch = 1;
 	usedMs;
-	constructor(sessionId, usesTopicIds, nowMs) {
+	constructor(sessionId, principal, usesTopicIds, nowMs) {
+		this.principal = principal;
 		this.sessionId = sessionId;
 		this.usesTopicIds = usesTopicIds;
 		this.usedMs = nowMs;
@@ -7814,7 +10712,7 @@ var FetchSessions = class {
 		this.#clock = clock;
 		this.#random = random;
 	}
-	open(request, apiVersion) {
+	open(request, apiVersion, principal) {
 		const { sessionId, sessionEpoch } = request;
 		const usesTopicIds = apiVersion >= TOPIC_IDS_FROM_VERSION$1;
 		if (apiVersion < SESSIONS_FROM_VERSION) return {
@@ -7822,16 +10720,16 @@ var FetchSessions = class {
 			wanted: wantedOf(request),
 			session: void 0
 		};
-		if (sessionEpoch === FIRST_EPOCH$1 || sessionEpoch === LAST_EPOCH$1) {
-			this.#remove(this.#sessions.get(sessionId));
+		if (sessionEpoch === FIRST_EPOCH || sessionEpoch === LAST_EPOCH) {
+			this.#remove(this.#own(sessionId, principal));
 			const wanted = wantedOf(request);
 			return {
 				kind: "full",
 				wanted,
-				session: sessionEpoch === FIRST_EPOCH$1 ? this.#create(wanted, usesTopicIds) : void 0
+				session: sessionEpoch === FIRST_EPOCH ? this.#create(wanted, principal, usesTopicIds) : void 0
 			};
 		}
-		const session = this.#sessions.get(sessionId);
+		const session = this.#own(sessionId, principal);
 		if (session === void 0) return {
 			kind: "refused",
 			code: "FETCH_SESSION_ID_NOT_FOUND"
@@ -7853,7 +10751,7 @@ var FetchSessions = class {
 				session: void 0
 			};
 		}
-		session.epoch = session.epoch === EPOCH_MAX$1 ? 1 : session.epoch + 1;
+		session.epoch = session.epoch === EPOCH_MAX ? 1 : session.epoch + 1;
 		session.usedMs = this.#clock.nowMs();
 		this.#sessions.delete(session.sessionId);
 		this.#sessions.set(session.sessionId, session);
@@ -7866,9 +10764,13 @@ var FetchSessions = class {
 	forget(session) {
 		this.#remove(session);
 	}
-	#create(wanted, usesTopicIds) {
+	#own(sessionId, principal) {
+		const session = this.#sessions.get(sessionId);
+		return session?.principal === principal ? session : void 0;
+	}
+	#create(wanted, principal, usesTopicIds) {
 		const nowMs = this.#clock.nowMs();
-		const isFull = () => this.#sessions.size >= SESSIONS_MAX || this.#partitions + wanted.length > PARTITIONS_MAX$3;
+		const isFull = () => this.#sessions.size >= SESSIONS_MAX || this.#partitions + wanted.length > PARTITIONS_MAX$2;
 		for (const oldest of this.#sessions.values()) {
 			if (!isFull() || nowMs - oldest.usedMs < EVICT_AFTER_MS) break;
 			this.#remove(oldest);
@@ -7876,7 +10778,7 @@ var FetchSessions = class {
 		if (wanted.length === 0 || isFull()) return void 0;
 		let sessionId = NO_SESSION;
 		while (sessionId === NO_SESSION || this.#sessions.has(sessionId)) sessionId = randomInteger(this.#random, 1, SESSION_ID_END);
-		const session = new FetchSession(sessionId, usesTopicIds, nowMs);
+		const session = new FetchSession(sessionId, principal, usesTopicIds, nowMs);
 		for (const each of wanted) session.partitions.set(partitionKey(each), each);
 		this.#sessions.set(sessionId, session);
 		this.#partitions += session.partitions.size;
@@ -7894,7 +10796,7 @@ var FetchSessions = class {
 			session.told.delete(key);
 		}
 		for (const each of wantedOf(request)) {
-			const isRoom = this.#partitions + session.partitions.size - before < PARTITIONS_MAX$3;
+			const isRoom = this.#partitions + session.partitions.size - before < PARTITIONS_MAX$2;
 			const key = partitionKey(each);
 			if (isRoom || session.partitions.has(key)) session.partitions.set(key, each);
 		}
@@ -7998,6 +10900,7 @@ var Fetching = class {
 	partitions;
 	#context;
 	#call;
+	#access;
 	#from;
 	#replicas;
 	#bounds;
@@ -8013,6 +10916,7 @@ var Fetching = class {
 	constructor(context, call, wanted, bounds) {
 		this.#context = context;
 		this.#call = call;
+		this.#access = context.authorizer.admit(call);
 		this.#from = call.apiVersion >= ANY_REPLICA_FROM_VERSION ? "any replica" : "leader";
 		this.#replicas = new ReadReplicas(context.requests, bounds.rackId);
 		const room = Math.min(ANSWER_BYTES_MAX, Math.max(ANSWER_BYTES_MIN, context.inFlight.room * ROOM_SHARE));
@@ -8084,18 +10988,16 @@ var Fetching = class {
 	}
 	#open(wanted, usesIds) {
 		const { requests } = this.#context;
-		const topicId = topicOf(requests.image(), wanted)?.topicId;
-		if (topicId === void 0) {
-			const refused = unknownTopicHere(requests, usesIds ? "id" : "name");
-			return new PartitionFetch(this, wanted, {
-				topicId: wanted.topicId,
-				kind: "refused",
-				...refused
-			});
-		}
+		const topic = topicFor(requests, this.#access, "consume", usesIds ? { topicId: wanted.topicId } : wanted);
+		if ("code" in topic) return new PartitionFetch(this, wanted, {
+			topicId: wanted.topicId,
+			kind: "refused",
+			...topic
+		});
+		const { topicId } = topic;
 		const { partition, offset, leaderEpoch, lastFetchedEpoch } = wanted;
 		const from = this.#from;
-		const start = startFetch(requests, {
+		const start = startFetch(requests, this.#access, {
 			topicId,
 			partition,
 			offset,
@@ -8141,10 +11043,10 @@ var Fetching = class {
 			if (of.position < end && room < ownRoom) this.#holdBack(of);
 			return false;
 		}
-		const passed = passedByRetention(partition, of.position);
-		if (passed !== void 0) {
+		const ended = interruption(this.#access, partition, of.position);
+		if (ended !== void 0) {
 			this.#endRead(of);
-			of.fail(passed);
+			of.fail(ended);
 			return false;
 		}
 		const minOneBatch = this.#bytes === 0 && [...this.#pending.values()].every((bytes) => bytes === 0);
@@ -8223,7 +11125,7 @@ function fetchHandler(context) {
 	const { clock } = context.requests;
 	const sessions = new FetchSessions(clock, context.random);
 	return kafkaHandler(fetch, (request, call) => {
-		const opened = sessions.open(request, call.apiVersion);
+		const opened = sessions.open(request, call.apiVersion, call.principal);
 		if (opened.kind === "refused") return {
 			errorCode: errorNumber(opened.code),
 			responses: []
@@ -8233,11 +11135,11 @@ function fetchHandler(context) {
 			rackId: request.rackId,
 			waitMs: request.maxWaitMs,
 			bytesMin: request.minBytes,
-			bytesMax: Math.min(request.maxBytes, context.quotas.responseBytesMax(call.clientId)),
+			bytesMax: Math.min(request.maxBytes, context.quotas.responseBytesMax(call)),
 			isCommittedOnly
 		});
 		const answer = () => {
-			if (fetching.bytes > 0 && !call.throttle.fits(call.clientId, fetching.bytes)) return withoutRecords(opened);
+			if (fetching.bytes > 0 && !call.throttle.fits(call, fetching.bytes)) return withoutRecords(opened);
 			return respond$2(new LeaderHints(context.requests, call.listener), opened, fetching, isCommittedOnly);
 		};
 		const withoutRecords = ({ kind, session }) => {
@@ -8330,11 +11232,12 @@ function partitionData(of, hints, isCommittedOnly) {
 // packages/broker/src/kafka/handlers/02-list-offsets.ts
 const READ_COMMITTED = 1;
 function listOffsetsHandler(context) {
-	return kafkaHandler(listOffsets, async ({ topics, isolationLevel }) => {
+	return kafkaHandler(listOffsets, async ({ topics, isolationLevel }, call) => {
+		const access = context.authorizer.admit(call);
 		const answered = [];
 		for (const { name, partitions } of topics) {
 			const results = [];
-			for (const asked of partitions) results.push(await listOffset(context, name, asked, isolationLevel === READ_COMMITTED));
+			for (const asked of partitions) results.push(await listOffset(context, access, name, asked, isolationLevel === READ_COMMITTED));
 			answered.push({
 				name,
 				partitions: results
@@ -8343,18 +11246,19 @@ function listOffsetsHandler(context) {
 		return { topics: answered };
 	});
 }
-async function listOffset({ requests }, name, { partitionIndex, currentLeaderEpoch, timestamp }, isCommittedOnly) {
+async function listOffset({ requests }, access, name, { partitionIndex, currentLeaderEpoch, timestamp }, isCommittedOnly) {
 	const refused = (code) => ({
 		partitionIndex,
 		errorCode: errorNumber(code)
 	});
-	const topicId = topicByName(requests.image(), name)?.topicId;
-	if (topicId === void 0) return refused(unknownTopicHere(requests, "name").code);
+	const topic = topicFor(requests, access, "listOffsets", { name });
+	if ("code" in topic) return refused(topic.code);
+	const { topicId } = topic;
 	try {
 		return {
 			partitionIndex,
 			errorCode: 0,
-			...await findOffset(requests, {
+			...await findOffset(requests, access, {
 				topicId,
 				partition: partitionIndex,
 				leaderEpoch: currentLeaderEpoch,
@@ -8365,6 +11269,50 @@ async function listOffset({ requests }, name, { partitionIndex, currentLeaderEpo
 		if (!(error instanceof RequestError)) throw error;
 		return refused(error.code);
 	}
+}
+// packages/broker/src/kafka/authorized-operations.ts
+const OPERATIONS_UNTOLD = -2147483648;
+const CONFIGS = ["describe-configs", "alter-configs"];
+const OF_TOPIC = permissions("topic", [
+	"read",
+	"write",
+	"create",
+	"delete",
+	"alter",
+	"describe",
+	...CONFIGS
+]);
+const OF_CLUSTER = permissions("cluster", [
+	"create",
+	"alter",
+	"describe",
+	"cluster-action",
+	"idempotent-write",
+	...CONFIGS
+]);
+const OF_GROUP = permissions("group", [
+	"read",
+	"delete",
+	"describe"
+]);
+const OF_GROUP_CONFIGS = permissions("group", CONFIGS);
+function topicOperations(access, topic) {
+	return bits(access, OF_TOPIC, topic);
+}
+function groupOperations(access, groupId) {
+	return bits(access, OF_GROUP, groupId) + (access.hasAuthorizer ? bits(access, OF_GROUP_CONFIGS, groupId) : 0);
+}
+function clusterOperations(access) {
+	return access.allows("describeCluster", "kafka-cluster") ? bits(access, OF_CLUSTER, CLUSTER_RESOURCE) : 0;
+}
+function permissions(on, operations) {
+	return operations.map((operation) => ({
+		operation,
+		on
+	}));
+}
+function bits(access, all, name) {
+	return all.reduce((sum, each) => access.has(each, name) ? sum + 2 ** aclOperationCodec.number(each.operation) : sum, 0);
 }
 // packages/broker/src/kafka/served-topics.ts
 const LOOK_EVERY_MS = 5;
@@ -8396,18 +11344,26 @@ function isServed({ requests }, replica) {
 // packages/broker/src/kafka/auto-creation.ts
 const TOPICS_MAX = 100;
 const TOPIC_ALREADY_EXISTS = errorNumber("TOPIC_ALREADY_EXISTS");
-async function createMissing(context, call, names) {
-	const wanted = names.filter((name) => topicNameProblem(name) === void 0).slice(0, TOPICS_MAX);
-	if (wanted.length === 0 || !clusterConfig(context.requests.image()).autoCreateTopics) return;
+async function createMissing(context, call, access, names) {
+	if (!clusterConfig(context.requests.image()).autoCreateTopics) return /* @__PURE__ */ new Set();
+	const denied = new Set(names.filter((name) => access.refusal("createTopic", name) !== void 0));
+	const wanted = names.filter((name) => !denied.has(name) && topicNameProblem(name) === void 0);
+	if (wanted.length > 0) await create(context, call, access, wanted.slice(0, TOPICS_MAX));
+	return denied;
+}
+async function create(context, call, access, wanted) {
 	const topics = wanted.map((name) => NewTopic.create({
 		name,
 		partitions: -1,
 		replicationFactor: -1
 	}));
 	const request = CreateTopicsRequest.create({ topics });
-	call.throttle.allowsMutations(call.clientId, costOfCreation(context.requests.image(), request), { isStrict: false });
+	call.throttle.allowsMutations(call, costOfCreation(context.requests.image(), request), { isStrict: false });
 	try {
-		const created = await changeMetadata(context, ControllerService.createTopics, request);
+		const created = await forwardCreateTopics({
+			services: context,
+			access
+		}, request);
 		await awaitServed(context, wanted);
 		for (const [index, { outcome }] of created.topics.entries()) {
 			const fields = {
@@ -8443,15 +11399,18 @@ function partitionFacts(image, state) {
 // packages/broker/src/kafka/handlers/03-metadata.ts
 function metadataHandler(context) {
 	return kafkaHandler(metadata, (request, call) => {
+		const access = context.authorizer.admit(call);
 		const { apiVersion, listener } = call;
 		const wanted = wantedTopics(request, apiVersion);
 		const image = context.requests.image();
-		const missing = wanted.kind === "some" && request.allowAutoTopicCreation && context.requests.isCurrent() ? [...wanted.names].filter((name) => topicByName(image, name) === void 0) : [];
-		const answer = () => describe$5(context, request, {
+		const missing = wanted.kind === "some" && request.allowAutoTopicCreation && context.requests.isCurrent() ? [...wanted.names].filter((name) => topicByName(image, name) === void 0 && access.allows("describeTopic", name)) : [];
+		const answer = (denied) => describe$5(context, request, {
 			wanted,
-			listener
+			listener,
+			access,
+			denied
 		});
-		return missing.length === 0 ? answer() : createMissing(context, call, missing).then(answer);
+		return missing.length === 0 ? answer(/* @__PURE__ */ new Set()) : createMissing(context, call, access, missing).then(answer);
 	});
 }
 function wantedTopics({ topics }, apiVersion) {
@@ -8464,20 +11423,19 @@ function wantedTopics({ topics }, apiVersion) {
 		names: new Set(byName.map(({ name }) => name ?? ""))
 	};
 }
-function describe$5(context, request, { wanted, listener }) {
+function describe$5(context, request, asking) {
 	const image = context.requests.image();
-	const brokers = liveKafkaNodes(image, listener);
-	const operations = request.includeTopicAuthorizedOperations ? TOPIC_OPERATIONS_ALLOWED : OPERATIONS_UNTOLD;
+	const brokers = liveKafkaNodes(image, asking.listener);
 	const { nodeId } = context.requests;
 	return {
 		brokers,
 		clusterId: image.clusterId === "" ? null : image.clusterId,
 		controllerId: brokers.some((broker) => broker.nodeId === nodeId) ? nodeId : brokers[0]?.nodeId ?? -1,
-		topics: describeTopics(context.requests, wanted, operations),
-		clusterAuthorizedOperations: request.includeClusterAuthorizedOperations ? CLUSTER_OPERATIONS_ALLOWED : OPERATIONS_UNTOLD
+		topics: describeTopics(context.requests, asking, request.includeTopicAuthorizedOperations),
+		clusterAuthorizedOperations: request.includeClusterAuthorizedOperations ? clusterOperations(asking.access) : OPERATIONS_UNTOLD
 	};
 }
-function describeTopics(requests, wanted, topicAuthorizedOperations) {
+function describeTopics(requests, { wanted, access, denied }, withOperations) {
 	const image = requests.image();
 	const found = (topic) => ({
 		errorCode: 0,
@@ -8485,11 +11443,11 @@ function describeTopics(requests, wanted, topicAuthorizedOperations) {
 		topicId: topic.topicId,
 		isInternal: isInternalTopic(topic.name),
 		partitions: topic.partitions.map((state) => partitionFacts(image, state)),
-		topicAuthorizedOperations
+		topicAuthorizedOperations: withOperations ? topicOperations(access, topic.name) : OPERATIONS_UNTOLD
 	});
 	if (wanted.kind === "all") {
 		checkCurrent(requests.isCurrent);
-		return [...image.topics.values()].map(found);
+		return [...image.topics.values()].filter(({ name }) => access.allows("describeTopic", name)).map(found);
 	}
 	const missing = (code, name, topicId) => ({
 		errorCode: errorNumber(code),
@@ -8498,12 +11456,16 @@ function describeTopics(requests, wanted, topicAuthorizedOperations) {
 		partitions: []
 	});
 	const byName = [...wanted.names].map((name) => {
+		const code = denied.has(name) ? "TOPIC_AUTHORIZATION_FAILED" : access.refusal("describeTopic", name)?.code;
+		if (code !== void 0) return missing(code, name, ZERO_UUID);
 		const topic = topicByName(image, name);
 		if (topic !== void 0) return found(topic);
 		const isValid = topicNameProblem(name) === void 0;
 		return missing(isValid ? unknownTopic(requests, "name").code : "INVALID_TOPIC_EXCEPTION", name, ZERO_UUID);
 	});
 	const byId = [...wanted.ids].map((topicId) => {
+		const denial = access.topicIdRefusal("describeTopic", topicId);
+		if (denial !== void 0) return missing(denial.code, null, topicId);
 		const topic = topicById(image, topicId);
 		return topic === void 0 ? missing(unknownTopic(requests, "id").code, null, topicId) : found(topic);
 	});
@@ -8518,20 +11480,21 @@ const GROUP$1 = 0;
 const TRANSACTION = 1;
 const BATCHED_FROM$2 = 4;
 function findCoordinatorHandler(context) {
-	return kafkaHandler(findCoordinator, async ({ key, keyType, coordinatorKeys }, { apiVersion, listener }) => {
+	return kafkaHandler(findCoordinator, async ({ key, keyType, coordinatorKeys }, call) => {
 		const find = (each) => coordinatorOf(context, each, {
 			keyType,
-			listener
+			call
 		});
-		if (apiVersion < BATCHED_FROM$2) return find(key);
+		if (call.apiVersion < BATCHED_FROM$2) return find(key);
 		return { coordinators: await Promise.all(coordinatorKeys.map(find)) };
 	});
 }
-async function coordinatorOf({ groups, transactions }, key, { keyType, listener }) {
+async function coordinatorOf({ groups, transactions }, key, { keyType, call }) {
 	if (keyType !== GROUP$1 && keyType !== TRANSACTION) return refused$4(key, "INVALID_REQUEST", `there is no coordinator of type ${keyType}`);
+	const coordinator = keyType === TRANSACTION ? transactions(call) : groups(call);
 	try {
-		const broker = await (keyType === TRANSACTION ? transactions : groups).find(key);
-		const node = kafkaNode(broker, listener);
+		const broker = await coordinator.find(key);
+		const node = kafkaNode(broker, call.listener);
 		if (node === void 0) return refused$4(key, "COORDINATOR_NOT_AVAILABLE", `broker ${broker.brokerId} has no listener for Kafka clients`);
 		const { nodeId, host, port } = node;
 		return {
@@ -8556,6 +11519,15 @@ function refused$4(key, error, errorMessage) {
 		errorCode: outcomeNumber(error),
 		errorMessage
 	};
+}
+// packages/broker/src/kafka/handlers/17-sasl-handshake.ts
+function saslHandshakeHandler() {
+	return kafkaHandler(saslHandshake, ({ mechanism }, { sasl, apiVersion }) => {
+		return {
+			errorCode: outcomeNumber(sasl === void 0 ? "ILLEGAL_SASL_STATE" : sasl.handshake(mechanism, { isBare: apiVersion === 0 })),
+			mechanisms: sasl?.mechanisms ?? []
+		};
+	});
 }
 // packages/broker/src/kafka/features.ts
 const BUILT_IN = [
@@ -8649,11 +11621,12 @@ function apiVersionsHandler(context, advertised) {
 const DECISION_WAIT_MS_MIN = 1e3;
 const DECISION_WAIT_MS_MAX = 3e4;
 const DECISION_WAIT_MS = 1e4;
-function askCluster(context, method, request, timeoutMs) {
-	return orRefusal(askController(context, method, request, decisionWaitMs(timeoutMs)));
-}
-function changeCluster(context, method, request, timeoutMs) {
-	return orRefusal(changeMetadata(context, method, request, decisionWaitMs(timeoutMs)));
+function changeCluster(services, call, forward, request, timeoutMs = DECISION_WAIT_MS) {
+	return orRefusal(forward({
+		services,
+		access: services.authorizer.admit(call),
+		timeoutMs: decisionWaitMs(timeoutMs)
+	}, request));
 }
 function decisionWaitMs(timeoutMs) {
 	return Math.min(Math.max(timeoutMs, DECISION_WAIT_MS_MIN), DECISION_WAIT_MS_MAX);
@@ -8668,11 +11641,11 @@ async function orRefusal(response) {
 }
 function mutationRefusal(call, cost, strictFromVersion) {
 	const isStrict = call.apiVersion >= strictFromVersion;
-	if (cost === 0 || call.throttle.allowsMutations(call.clientId, cost, { isStrict })) return void 0;
+	if (cost === 0 || call.throttle.allowsMutations(call, cost, { isStrict })) return void 0;
 	return new RequestError("THROTTLING_QUOTA_EXCEEDED", "The client exceeds its quota controller_mutation_rate. Nothing was changed. Try again later.");
 }
 function told(outcome) {
-	if (outcome instanceof RequestError) return {
+	if (outcome !== void 0 && "code" in outcome) return {
 		errorCode: errorNumber(outcome.code),
 		errorMessage: outcome.message
 	};
@@ -8777,8 +11750,13 @@ const METADATA_TOPIC = "__cluster_metadata";
 const CONFIGS_FROM_VERSION = 5;
 const QUOTA_ERROR_FROM_VERSION$2 = 6;
 const CONFIGS_BYTES = 4096;
+const HIDDEN_CONFIGS = {
+	configs: [],
+	topicConfigErrorCode: errorNumber("TOPIC_AUTHORIZATION_FAILED")
+};
 function createTopicsHandler(context) {
 	return kafkaHandler(createTopics, async ({ topics, timeoutMs, validateOnly }, call) => {
+		const access = context.authorizer.admit(call);
 		const twice = repeated(topics.map(({ name }) => name));
 		const results = [...twice].map((name) => refused$2(name, new RequestError("INVALID_REQUEST", "The request names this topic twice.")));
 		const asked = [];
@@ -8791,7 +11769,7 @@ function createTopicsHandler(context) {
 		for (const topic of topics) {
 			if (twice.has(topic.name)) continue;
 			const request = newTopic(topic);
-			const refusal = problemOf$1(topic) ?? refusalByQuota(request);
+			const refusal = access.refusal("createTopic", topic.name) ?? problemOf$1(topic) ?? refusalByQuota(request);
 			if (refusal === void 0) asked.push({
 				topic,
 				request
@@ -8799,16 +11777,18 @@ function createTopicsHandler(context) {
 			else results.push(refused$2(topic.name, refusal));
 		}
 		if (asked.length === 0) return { topics: results };
-		const request = CreateTopicsRequest.create({
+		const answer = await changeCluster(context, call, forwardCreateTopics, CreateTopicsRequest.create({
 			topics: asked.map((each) => each.request),
 			validateOnly
-		});
-		const answer = await changeCluster(context, ControllerService.createTopics, request, timeoutMs);
+		}), timeoutMs);
 		if (!validateOnly) await awaitServed(context, asked.map((each) => each.topic.name));
 		const configsOf = topicConfigs(context, call, asked.length);
 		for (const [index, { topic }] of asked.entries()) {
-			const created = answer instanceof RequestError ? answer : present(answer.topics[index], topic.name);
-			results.push(resultOf$1(topic, created, configsOf));
+			const result = resultOf$1(topic, answer instanceof RequestError ? answer : present(answer.topics[index], topic.name), configsOf);
+			results.push(access.allows("describeTopicConfigs", topic.name) ? result : {
+				...result,
+				...HIDDEN_CONFIGS
+			});
 		}
 		return { topics: results };
 	});
@@ -8905,7 +11885,7 @@ function entryOf$1({ name, value, source, isReadOnly }) {
 const QUOTA_ERROR_FROM_VERSION$1 = 5;
 function deleteTopicsHandler(context) {
 	return kafkaHandler(deleteTopics, async (request, call) => {
-		const valid = sorted(context, request);
+		const valid = sorted(context, context.authorizer.admit(call), request);
 		const { responses } = valid;
 		const isAllowed = (named) => {
 			const { name, topicId } = named;
@@ -8932,7 +11912,7 @@ function deleteTopicsHandler(context) {
 			topicId
 		}));
 		if (names.length + topicIds.length === 0) return { responses };
-		const answer = await changeCluster(context, ControllerService.deleteTopics, {
+		const answer = await changeCluster(context, call, forwardDeleteTopics, {
 			names,
 			topicIds
 		}, request.timeoutMs);
@@ -8959,7 +11939,7 @@ function deleteTopicsHandler(context) {
 		return { responses };
 	});
 }
-function sorted({ requests }, { topics, topicNames }) {
+function sorted({ requests }, access, { topics, topicNames }) {
 	const responses = [];
 	const refuse = (named, message) => {
 		responses.push({
@@ -8967,14 +11947,28 @@ function sorted({ requests }, { topics, topicNames }) {
 			...named
 		});
 	};
-	const names = [...topicNames];
+	const image = requests.image();
+	const take = (named) => {
+		const { name, topicId } = named;
+		const denial = name === null ? access.topicIdRefusal("deleteTopic", topicId) : topicDeletionRefusal(access, image, name);
+		if (denial !== void 0) responses.push({
+			...told(denial),
+			...named
+		});
+		else if (name === null) topicIds.push(topicId);
+		else names.push(name);
+	};
+	const names = [];
 	const topicIds = [];
+	for (const name of topicNames) take({
+		name,
+		topicId: ZERO_UUID
+	});
 	for (const named of topics) {
 		const { name, topicId } = named;
 		if (name === null && topicId === "AAAAAAAAAAAAAAAAAAAAAA") refuse(named, "The name and the id are missing. Use one of them.");
 		else if (name !== null && topicId !== "AAAAAAAAAAAAAAAAAAAAAA") refuse(named, "Both a name and an id are set. Use one of them.");
-		else if (name === null) topicIds.push(topicId);
-		else names.push(name);
+		else take(named);
 	}
 	const [namesTwice, idsTwice] = [repeated(names), repeated(topicIds)];
 	for (const name of namesTwice) refuse({
@@ -8985,7 +11979,6 @@ function sorted({ requests }, { topics, topicNames }) {
 		name: null,
 		topicId
 	}, "The request names this topic id twice.");
-	const image = requests.image();
 	const idsOfNames = new Map(names.map((name) => [topicByName(image, name)?.topicId, name]));
 	const crossed = topicIds.flatMap((topicId) => {
 		const name = idsOfNames.get(topicId);
@@ -9008,22 +12001,23 @@ function sorted({ requests }, { topics, topicNames }) {
 }
 // packages/broker/src/kafka/handlers/21-delete-records.ts
 function deleteRecordsHandler(context) {
-	return kafkaHandler(deleteRecords$1, async ({ topics, timeoutMs }) => ({ topics: await Promise.all(topics.map(async ({ name, partitions }) => ({
-		name,
-		partitions: await Promise.all(partitions.map((asked) => resultOf(context, name, asked, timeoutMs)))
-	}))) }));
+	return kafkaHandler(deleteRecords$1, async ({ topics, timeoutMs }, call) => {
+		const access = context.authorizer.admit(call);
+		return { topics: await Promise.all(topics.map(async ({ name, partitions }) => ({
+			name,
+			partitions: await Promise.all(partitions.map((asked) => resultOf(context, access, name, asked, timeoutMs)))
+		}))) };
+	});
 }
-async function resultOf({ requests }, name, { partitionIndex, offset: beforeOffset }, timeoutMs) {
+async function resultOf({ requests }, access, name, { partitionIndex, offset: beforeOffset }, timeoutMs) {
 	try {
-		const topicId = topicByName(requests.image(), name)?.topicId;
-		if (topicId === void 0) {
-			const { code, message } = unknownTopicHere(requests, "name");
-			throw new RequestError(code, message);
-		}
+		const topic = topicFor(requests, access, "deleteRecords", { name });
+		if ("code" in topic) throw new RequestError(topic.code, topic.message);
+		const { topicId } = topic;
 		return {
 			partitionIndex,
 			errorCode: 0,
-			lowWatermark: await deleteRecords(requests, {
+			lowWatermark: await deleteRecords(requests, access, {
 				topicId,
 				partition: partitionIndex,
 				beforeOffset
@@ -9040,18 +12034,22 @@ async function resultOf({ requests }, name, { partitionIndex, offset: beforeOffs
 }
 // packages/broker/src/kafka/handlers/23-offset-for-leader-epoch.ts
 function offsetForLeaderEpochHandler(context) {
-	return kafkaHandler(offsetForLeaderEpoch, ({ topics }) => ({ topics: topics.map(({ topic, partitions }) => ({
-		topic,
-		partitions: partitions.map((asked) => epochEnd(context, topic, asked))
-	})) }));
+	return kafkaHandler(offsetForLeaderEpoch, ({ topics }, call) => {
+		const access = context.authorizer.admit(call);
+		return { topics: topics.map(({ topic, partitions }) => ({
+			topic,
+			partitions: partitions.map((asked) => epochEnd(context, access, topic, asked))
+		})) };
+	});
 }
-function epochEnd({ requests }, topic, { partition: number, currentLeaderEpoch, leaderEpoch }) {
+function epochEnd({ requests }, access, name, { partition: number, currentLeaderEpoch, leaderEpoch }) {
 	const refused = (code) => ({
 		errorCode: errorNumber(code),
 		partition: number
 	});
-	const topicId = topicByName(requests.image(), topic)?.topicId;
-	if (topicId === void 0) return refused(unknownTopicHere(requests, "name").code);
+	const topic = topicFor(requests, access, "findEpochEnd", { name });
+	if ("code" in topic) return refused(topic.code);
+	const { topicId } = topic;
 	const partition = requests.partition(topicId, number);
 	if (!isLedHere(partition)) return refused(notLedHere(requests, {
 		topicId,
@@ -9069,7 +12067,7 @@ function epochEnd({ requests }, topic, { partition: number, currentLeaderEpoch, 
 }
 // packages/broker/src/kafka/handlers/27-write-txn-markers.ts
 const EPOCH_RAISING_VERSION = 2;
-function writeTxnMarkersHandler({ requests }) {
+function writeTxnMarkersHandler({ requests, authorizer }) {
 	const write = async (name, partitionIndex, end) => {
 		const topicId = topicByName(requests.image(), name)?.topicId;
 		const code = topicId === void 0 ? unknownTopicHere(requests, "name").code : await writeMarker(requests, {
@@ -9081,10 +12079,18 @@ function writeTxnMarkersHandler({ requests }) {
 			errorCode: code === void 0 ? 0 : errorNumber(code)
 		};
 	};
-	return kafkaHandler(writeTxnMarkers, async ({ markers }) => {
+	return kafkaHandler(writeTxnMarkers, async ({ markers }, call) => {
+		const denial = authorizer.admit(call).clusterRefusal("writeMarkers");
 		const written = markers.map(async (marker) => {
 			const end = endOf(marker);
 			const topics = marker.topics.map(async ({ name, partitionIndexes }) => {
+				if (denial !== void 0) return {
+					name,
+					partitions: partitionIndexes.map((partitionIndex) => ({
+						partitionIndex,
+						errorCode: errorNumber(denial.code)
+					}))
+				};
 				return {
 					name,
 					partitions: await Promise.all(partitionIndexes.map((index) => write(name, index, end)))
@@ -9109,28 +12115,64 @@ function endOf({ producerId, producerEpoch, transactionResult, coordinatorEpoch,
 		raisesEpoch: transactionVersion >= EPOCH_RAISING_VERSION
 	};
 }
-// packages/broker/src/kafka/no-authorizer.ts
-const NO_AUTHORIZER = {
-	errorCode: errorNumber("SECURITY_DISABLED"),
-	errorMessage: "No authorizer is configured: every client has full access, and ACLs are not stored."
-};
 // packages/broker/src/kafka/handlers/29-describe-acls.ts
-function describeAclsHandler() {
-	return kafkaHandler(describeAcls, () => ({
-		...NO_AUTHORIZER,
-		resources: []
-	}));
+function describeAclsHandler(context) {
+	return kafkaHandler(describeAcls, (filter, call) => {
+		try {
+			const acls = listAcls(context, call, aclFilterFromKafka(filter));
+			return {
+				...told(void 0),
+				resources: byPattern(acls.map(aclToKafka))
+			};
+		} catch (error) {
+			if (!(error instanceof RequestError)) throw error;
+			return {
+				...told(error),
+				resources: []
+			};
+		}
+	});
+}
+function byPattern(acls) {
+	const resources = /* @__PURE__ */ new Map();
+	for (const acl of acls) {
+		const key = `${acl.resourceType} ${acl.patternType} ${acl.resourceName}`;
+		const resource = resources.get(key) ?? {
+			...acl,
+			acls: []
+		};
+		resource.acls.push(acl);
+		resources.set(key, resource);
+	}
+	return [...resources.values()];
 }
 // packages/broker/src/kafka/handlers/30-create-acls.ts
-function createAclsHandler() {
-	return kafkaHandler(createAcls, ({ creations }) => ({ results: creations.map(() => NO_AUTHORIZER) }));
+function createAclsHandler(context) {
+	return kafkaHandler(createAcls, async ({ creations }, call) => {
+		const acls = creations.map((each) => aclFromKafka({
+			...each,
+			patternType: each.resourcePatternType
+		}));
+		const answer = await changeCluster(context, call, forwardCreateAcls, { acls });
+		return { results: acls.map((_, index) => told(answer instanceof RequestError ? answer : outcomeAt(answer.outcomes, index))) };
+	});
 }
 // packages/broker/src/kafka/handlers/31-delete-acls.ts
-function deleteAclsHandler() {
-	return kafkaHandler(deleteAcls, ({ filters }) => ({ filterResults: filters.map(() => ({
-		...NO_AUTHORIZER,
-		matchingAcls: []
-	})) }));
+function deleteAclsHandler(context) {
+	return kafkaHandler(deleteAcls, async ({ filters }, call) => {
+		const answer = await changeCluster(context, call, forwardDeleteAcls, { filters: filters.map(aclFilterFromKafka) });
+		if (answer instanceof RequestError) return { filterResults: filters.map(() => ({
+			...told(answer),
+			matchingAcls: []
+		})) };
+		return { filterResults: answer.results.map(({ outcome, acls }) => ({
+			...told(outcome),
+			matchingAcls: acls.map((acl) => ({
+				...told(void 0),
+				...aclToKafka(acl)
+			}))
+		})) };
+	});
 }
 // packages/broker/src/kafka/broker-loggers.ts
 const ROOT = "root";
@@ -9172,12 +12214,14 @@ const INTEGERS = {
 };
 const DOUBLE = 6;
 const LIST = 7;
+const PASSWORD = 9;
 const OF_LOGGERS = 6;
 const RESOURCES_MAX = 1e4;
 const RESOURCE_BYTES = 16384;
 const RESOURCES_PER_TURN = 100;
 function describeConfigsHandler(context) {
 	return kafkaHandler(describeConfigs$1, async (request, call) => {
+		const access = context.authorizer.admit(call);
 		const { resources } = request;
 		call.hold(Math.min(resources.length, RESOURCES_MAX) * RESOURCE_BYTES);
 		const results = [];
@@ -9186,16 +12230,17 @@ function describeConfigsHandler(context) {
 				...refused$3(resource, TOO_MANY),
 				configs: []
 			});
-			else results.push(describe$4(context, request, resource));
+			else results.push(describe$4(context, access, request, resource));
 			if (index % RESOURCES_PER_TURN === 99) await new Promise((resolve) => context.timers.afterPoll(resolve));
 		}
 		return { results };
 	});
 }
 const TOO_MANY = new RequestError("INVALID_REQUEST", `Request the configs of at most ${RESOURCES_MAX} resources at once.`);
-function describe$4({ requests, logThreshold }, request, resource) {
+function describe$4({ requests, logThreshold }, access, request, resource) {
 	try {
 		const known = configResourceOf(resource, requests.nodeId);
+		if (known === void 0) enforce(access.clusterRefusal("describeClusterConfigs"));
 		const { resourceType, configurationKeys: names } = resource;
 		const isAsked = ({ name }) => names === null || names.length === 0 || names.includes(name);
 		if (resourceType === 8) return {
@@ -9206,7 +12251,7 @@ function describe$4({ requests, logThreshold }, request, resource) {
 			...succeeded(resource),
 			configs: []
 		};
-		const configs = describeResource(requests, known).filter(isAsked).filter(({ source }) => known.type !== "cluster" || source === "cluster").map((config) => entryOf(config, request)).map((entry) => known.type === "cluster" ? withoutDefault(entry) : entry);
+		const configs = describeResource(requests, access, known).filter(isAsked).filter(({ source }) => known.type !== "cluster" || source === "cluster").map((config) => entryOf(config, request)).map((entry) => known.type === "cluster" ? withoutDefault(entry) : entry);
 		return {
 			...succeeded(resource),
 			configs
@@ -9226,7 +12271,7 @@ function entryOf(config, { includeSynonyms, includeDocumentation }) {
 		value,
 		readOnly: isReadOnly,
 		configSource: CONFIG_SOURCES[source],
-		isSensitive: false,
+		isSensitive: isSecret(definition.type),
 		synonyms: includeSynonyms ? synonyms.map((each) => ({
 			...each,
 			source: CONFIG_SOURCES[each.source]
@@ -9258,17 +12303,17 @@ function typeNumber(type) {
 		case "decimal": return DOUBLE;
 		case "list": return LIST;
 		case "choice":
-		case "text": return STRING;
+		case "text": return isSecret(type) ? PASSWORD : STRING;
 	}
 }
 // packages/broker/src/kafka/altering-configs.ts
-async function alterConfigs(context, asked, options) {
+async function alterConfigs(context, access, asked, options) {
 	const counts = /* @__PURE__ */ new Map();
-	for (const { resource } of asked) counts.set(keyOf$1(resource), (counts.get(keyOf$1(resource)) ?? 0) + 1);
+	for (const { resource } of asked) counts.set(keyOf(resource), (counts.get(keyOf(resource)) ?? 0) + 1);
 	const understood = asked.map((alteration) => {
 		try {
-			if (counts.get(keyOf$1(alteration.resource)) !== 1) throw new RequestError("INVALID_REQUEST", "The request names this resource twice. Name it once.");
-			return understand(context, alteration, options.validateOnly);
+			if (counts.get(keyOf(alteration.resource)) !== 1) throw new RequestError("INVALID_REQUEST", "The request names this resource twice. Name it once.");
+			return understand(context, access, alteration, options.validateOnly);
 		} catch (error) {
 			if (!(error instanceof RequestError)) throw error;
 			return error;
@@ -9276,15 +12321,16 @@ async function alterConfigs(context, asked, options) {
 	});
 	const valid = understood.filter((each) => each !== void 0 && !(each instanceof RequestError));
 	const outcomes = new Map(valid.map((each, index) => [each, index]));
-	const answers = valid.length === 0 ? [] : await ask(context, valid, options);
+	const answers = valid.length === 0 ? [] : await ask(context, access, valid, options);
 	return asked.map(({ resource }, index) => {
 		const alteration = understood[index];
 		const error = alteration === void 0 || alteration instanceof RequestError ? alteration : answers[outcomes.get(alteration) ?? -1];
 		return error === void 0 ? succeeded(resource) : refused$3(resource, error);
 	});
 }
-function understand({ requests, logThreshold }, { resource, changes }, validateOnly) {
+function understand({ requests, logThreshold }, access, { resource, changes }, validateOnly) {
 	const known = configResourceOf(resource, requests.nodeId);
+	if (known === void 0) enforce(access.clusterRefusal("alterClusterConfigs"));
 	const asked = changes();
 	if (new Set(asked.map(({ name }) => name)).size !== asked.length) throw new RequestError("INVALID_REQUEST", "The request names a config of this resource twice. Name it once.");
 	if (resource.resourceType === 8) {
@@ -9295,6 +12341,7 @@ function understand({ requests, logThreshold }, { resource, changes }, validateO
 			before,
 			level
 		});
+		access.changed("alterClusterConfigs", `broker-logger ${requests.nodeId}: set level=${level}`, void 0);
 		logThreshold.level = level;
 		return;
 	}
@@ -9309,7 +12356,7 @@ function understand({ requests, logThreshold }, { resource, changes }, validateO
 		changes: asked.filter((change) => !isVain(change))
 	};
 }
-async function ask(context, alterations, { replace, validateOnly }) {
+async function ask(context, access, alterations, { replace, validateOnly }) {
 	const named = ({ resource }) => ({
 		resourceType: resource.type,
 		resourceName: resource.name
@@ -9326,7 +12373,10 @@ async function ask(context, alterations, { replace, validateOnly }) {
 		validateOnly
 	});
 	try {
-		const answer = await changeMetadata(context, ControllerService.alterConfigs, request);
+		const answer = await forwardAlterConfigs({
+			services: context,
+			access
+		}, request);
 		return alterations.map(({ resource }, index) => errorOf(answer.resourceOutcomes[index], resource));
 	} catch (error) {
 		if (!(error instanceof RequestError)) throw error;
@@ -9338,19 +12388,20 @@ function errorOf(outcome, { type }) {
 	const code = errorCodeFromNumber(outcome.errorCode);
 	return new RequestError(code === "INVALID_CONFIG" && type !== "topic" && type !== "group" ? "INVALID_REQUEST" : code, outcome.message);
 }
-function keyOf$1({ resourceType, resourceName }) {
+function keyOf({ resourceType, resourceName }) {
 	return `${resourceType} ${resourceName}`;
 }
 // packages/broker/src/kafka/handlers/33-alter-configs.ts
 function alterConfigsHandler(context) {
-	return kafkaHandler(alterConfigs$1, async ({ resources, validateOnly }) => {
-		return { responses: await alterConfigs(context, resources.map((resource) => ({
+	return kafkaHandler(alterConfigs$1, async ({ resources, validateOnly }, call) => {
+		const asked = resources.map((resource) => ({
 			resource,
 			changes: () => {
 				if (resource.resourceType === 8) throw new RequestError("INVALID_REQUEST", "Use IncrementalAlterConfigs to change log levels.");
 				return resource.configs.map(changeOf$1);
 			}
-		})), {
+		}));
+		return { responses: await alterConfigs(context, context.authorizer.admit(call), asked, {
 			replace: true,
 			validateOnly
 		}) };
@@ -9366,7 +12417,12 @@ function changeOf$1({ name, value }) {
 }
 // packages/broker/src/kafka/handlers/35-describe-log-dirs.ts
 function describeLogDirsHandler(context) {
-	return kafkaHandler(describeLogDirs, async ({ topics }) => {
+	return kafkaHandler(describeLogDirs, async ({ topics }, call) => {
+		const denial = context.authorizer.admit(call).clusterRefusal("describeLogDirs");
+		if (denial !== void 0) return {
+			errorCode: errorNumber(denial.code),
+			results: []
+		};
 		const isAsked = filterOf$1(topics);
 		const { online, offline } = context.directories;
 		const usable = online.map((directory) => describe$3(context, directory, isAsked));
@@ -9437,10 +12493,30 @@ function partitionOf$1({ name, sizeBytes }) {
 		isFutureKey: false
 	};
 }
+// packages/broker/src/kafka/handlers/36-sasl-authenticate.ts
+function saslAuthenticateHandler() {
+	return kafkaHandler(saslAuthenticate, async (request, { sasl }) => {
+		if (sasl === void 0) return refusal("ILLEGAL_SASL_STATE", "This listener has no SASL. Connect without a login.");
+		const answer = await sasl.authenticate(request.authBytes);
+		if (answer.kind === "reply") return {
+			...answer,
+			errorCode: 0
+		};
+		return answer.code === void 0 ? void 0 : refusal(answer.code, answer.message);
+	});
+}
+function refusal(code, errorMessage) {
+	return {
+		errorCode: errorNumber(code),
+		errorMessage,
+		authBytes: /* @__PURE__ */ new Uint8Array(0)
+	};
+}
 // packages/broker/src/kafka/handlers/37-create-partitions.ts
 const QUOTA_ERROR_FROM_VERSION = 3;
 function createPartitionsHandler(context) {
 	return kafkaHandler(createPartitions, async ({ topics, timeoutMs, validateOnly }, call) => {
+		const access = context.authorizer.admit(call);
 		const twice = repeated(topics.map(({ name }) => name));
 		const results = [...twice].map((name) => ({
 			...told(new RequestError("INVALID_REQUEST", "The request names this topic twice.")),
@@ -9449,10 +12525,11 @@ function createPartitionsHandler(context) {
 		const asked = topics.filter((topic) => {
 			const { name } = topic;
 			if (twice.has(name)) return false;
-			const refusal = mutationRefusal(call, costOfGrowth(context.requests.image(), {
+			const cost = costOfGrowth(context.requests.image(), {
 				topics: [growTopic(topic)],
 				validateOnly
-			}), QUOTA_ERROR_FROM_VERSION);
+			});
+			const refusal = access.refusal("createPartitions", name) ?? mutationRefusal(call, cost, QUOTA_ERROR_FROM_VERSION);
 			if (refusal !== void 0) results.push({
 				...told(refusal),
 				name
@@ -9460,11 +12537,10 @@ function createPartitionsHandler(context) {
 			return refusal === void 0;
 		});
 		if (asked.length === 0) return { results };
-		const request = {
+		const answer = await changeCluster(context, call, forwardCreatePartitions, {
 			topics: asked.map(growTopic),
 			validateOnly
-		};
-		const answer = await changeCluster(context, ControllerService.createPartitions, request, timeoutMs);
+		}, timeoutMs);
 		if (!validateOnly) await awaitServed(context, asked.map(({ name }) => name));
 		for (const [index, { name }] of asked.entries()) results.push({
 			...told(answer instanceof RequestError ? answer : outcomeAt(answer.outcomes, index)),
@@ -9488,8 +12564,9 @@ function growTopic({ name, count, assignments }) {
 // packages/broker/src/kafka/handlers/43-elect-leaders.ts
 const PREFERRED = 0;
 const UNCLEAN = 1;
+const ERROR_FROM_VERSION = 1;
 function electLeadersHandler(context) {
-	return kafkaHandler(electLeaders, async ({ electionType, topicPartitions, timeoutMs }) => {
+	return kafkaHandler(electLeaders, async ({ electionType, topicPartitions, timeoutMs }, call) => {
 		if (electionType !== PREFERRED && electionType !== UNCLEAN) return {
 			errorCode: errorNumber("INVALID_REQUEST"),
 			replicaElectionResults: []
@@ -9497,6 +12574,7 @@ function electLeadersHandler(context) {
 		const unclean = electionType === UNCLEAN;
 		let partitions;
 		try {
+			if (!topicPartitions?.some((each) => each.partitions.length > 0)) enforce(context.authorizer.admit(call).clusterRefusal("electLeaders"));
 			partitions = topicPartitions === null ? electable(context, unclean) : topicPartitions.flatMap(namesOf$1);
 		} catch (error) {
 			if (!(error instanceof RequestError)) throw error;
@@ -9509,7 +12587,7 @@ function electLeadersHandler(context) {
 			errorCode: 0,
 			replicaElectionResults: []
 		};
-		const answer = await changeCluster(context, ControllerService.electLeaders, {
+		const answer = await changeCluster(context, call, forwardElectLeaders, {
 			partitions,
 			unclean
 		}, timeoutMs);
@@ -9526,7 +12604,7 @@ function electLeadersHandler(context) {
 			else others.push(result);
 		}
 		return {
-			errorCode: answer instanceof RequestError ? errorNumber(answer.code) : 0,
+			errorCode: answer instanceof RequestError && call.apiVersion >= ERROR_FROM_VERSION ? errorNumber(answer.code) : 0,
 			replicaElectionResults: [...results].map(([topic, partitionResult]) => ({
 				topic,
 				partitionResult
@@ -9557,11 +12635,12 @@ const DELETE = 1;
 const APPEND = 2;
 const SUBTRACT = 3;
 function incrementalAlterConfigsHandler(context) {
-	return kafkaHandler(incrementalAlterConfigs, async ({ resources, validateOnly }) => {
-		return { responses: await alterConfigs(context, resources.map((resource) => ({
+	return kafkaHandler(incrementalAlterConfigs, async ({ resources, validateOnly }, call) => {
+		const asked = resources.map((resource) => ({
 			resource,
 			changes: () => resource.configs.map(changeOf)
-		})), {
+		}));
+		return { responses: await alterConfigs(context, context.authorizer.admit(call), asked, {
 			replace: false,
 			validateOnly
 		}) };
@@ -9595,13 +12674,13 @@ function changeOf({ name, configOperation, value }) {
 }
 // packages/broker/src/kafka/handlers/45-alter-partition-reassignments.ts
 function alterPartitionReassignmentsHandler(context) {
-	return kafkaHandler(alterPartitionReassignments, async (request) => {
+	return kafkaHandler(alterPartitionReassignments, async (request, call) => {
 		const { allowReplicationFactorChange, timeoutMs } = request;
 		const asked = {
 			reassignments: reassignmentsOf(request),
 			allowReplicationFactorChange
 		};
-		const answer = await changeCluster(context, ControllerService.alterPartitionReassignments, asked, timeoutMs);
+		const answer = await changeCluster(context, call, forwardReassignments, asked, timeoutMs);
 		if (answer instanceof RequestError) return {
 			allowReplicationFactorChange,
 			...told(answer),
@@ -9630,7 +12709,12 @@ function reassignmentsOf({ topics }) {
 }
 // packages/broker/src/kafka/handlers/46-list-partition-reassignments.ts
 function listPartitionReassignmentsHandler(context) {
-	return kafkaHandler(listPartitionReassignments, ({ topics }) => {
+	return kafkaHandler(listPartitionReassignments, ({ topics }, call) => {
+		const denial = context.authorizer.admit(call).clusterRefusal("listReassignments");
+		if (denial !== void 0) return {
+			...told(denial),
+			topics: []
+		};
 		const image = context.requests.image();
 		if (topics === null) return {
 			errorCode: 0,
@@ -9668,12 +12752,12 @@ const MATCHES = [
 	"default",
 	"any"
 ];
-function describeClientQuotasHandler({ requests }) {
-	return kafkaHandler(describeClientQuotas$1, ({ components, strict }) => {
+function describeClientQuotasHandler({ requests, authorizer }) {
+	return kafkaHandler(describeClientQuotas$1, ({ components, strict }, call) => {
 		try {
 			return {
 				errorCode: 0,
-				entries: describeClientQuotas(requests.image(), {
+				entries: describeClientQuotas(requests.image(), authorizer.admit(call), {
 					filters: components.map(filterOf),
 					strict
 				}).map(({ entity, values }) => ({
@@ -9706,9 +12790,12 @@ function filterOf({ entityType: type, matchType, match: name }) {
 }
 // packages/broker/src/kafka/handlers/49-alter-client-quotas.ts
 function alterClientQuotasHandler(context) {
-	return kafkaHandler(alterClientQuotas, async (request) => {
+	return kafkaHandler(alterClientQuotas, async (request, call) => {
 		try {
-			const answer = await changeMetadata(context, ControllerService.alterClientQuotas, toController$1(request));
+			const answer = await forwardAlterClientQuotas({
+				services: context,
+				access: context.authorizer.admit(call)
+			}, toController$1(request));
 			return respond$1(request, (index) => outcomeAt(answer.outcomes, index));
 		} catch (error) {
 			if (!(error instanceof RequestError)) throw error;
@@ -9757,28 +12844,38 @@ function scramMechanismNumber(mechanism) {
 	return MECHANISMS.indexOf(mechanism);
 }
 // packages/broker/src/kafka/handlers/50-describe-user-scram-credentials.ts
-function describeUserScramCredentialsHandler({ requests }) {
-	return kafkaHandler(describeUserScramCredentials, ({ users }) => {
-		return {
-			errorCode: 0,
-			results: describeScramCredentials(requests.image(), users?.map(({ name }) => name) ?? []).map(({ user, outcome, credentials }) => ({
-				user,
-				errorCode: outcome?.errorCode ?? 0,
-				errorMessage: outcome?.message || null,
-				credentialInfos: credentials.map(({ mechanism, iterations }) => ({
-					mechanism: scramMechanismNumber(mechanism),
-					iterations
+function describeUserScramCredentialsHandler({ requests, authorizer }) {
+	return kafkaHandler(describeUserScramCredentials, ({ users }, call) => {
+		try {
+			return {
+				errorCode: 0,
+				results: describeScramCredentials(requests.image(), authorizer.admit(call), users?.map(({ name }) => name) ?? []).map(({ user, outcome, credentials }) => ({
+					user,
+					errorCode: outcome?.errorCode ?? 0,
+					errorMessage: outcome?.message || null,
+					credentialInfos: credentials.map(({ mechanism, iterations }) => ({
+						mechanism: scramMechanismNumber(mechanism),
+						iterations
+					}))
 				}))
-			}))
-		};
+			};
+		} catch (error) {
+			if (!(error instanceof RequestError)) throw error;
+			return {
+				...told(error),
+				results: []
+			};
+		}
 	});
 }
 // packages/broker/src/kafka/handlers/51-alter-user-scram-credentials.ts
 function alterUserScramCredentialsHandler(context) {
-	return kafkaHandler(alterUserScramCredentials, async (request) => {
+	return kafkaHandler(alterUserScramCredentials, async (request, call) => {
 		try {
-			const answer = await changeMetadata(context, ControllerService.alterScramCredentials, toController(request));
-			return { results: answer.outcomes.map(({ user, outcome }) => {
+			return { results: (await forwardAlterScramCredentials({
+				services: context,
+				access: context.authorizer.admit(call)
+			}, toController(request))).outcomes.map(({ user, outcome }) => {
 				const { errorCode, message } = outcome ?? {
 					errorCode: 0,
 					message: ""
@@ -9786,7 +12883,7 @@ function alterUserScramCredentialsHandler(context) {
 				return {
 					user,
 					errorCode,
-					errorMessage: errorCode === 0 ? answer.notice : message
+					errorMessage: errorCode === 0 ? null : message
 				};
 			}) };
 		} catch (error) {
@@ -9834,9 +12931,14 @@ function voterProblem({ requests }, voter) {
 const TOPIC = "__cluster_metadata";
 const UNKNOWN$1 = -1;
 function describeQuorumHandler(context) {
-	return kafkaHandler(describeQuorum, async ({ topics }) => {
+	return kafkaHandler(describeQuorum, async ({ topics }, call) => {
+		const denial = context.authorizer.admit(call).clusterRefusal("describeQuorum");
+		if (denial !== void 0) return {
+			...told(denial),
+			topics: []
+		};
 		if (!isOfQuorum(topics)) return unknownPartitions(topics);
-		const answer = await askCluster(context, ControllerService.describeQuorum, {}, DECISION_WAIT_MS);
+		const answer = await orRefusal(askController(context, ControllerService.describeQuorum, {}));
 		if (answer instanceof RequestError) return {
 			...told(answer),
 			topics: []
@@ -9916,9 +13018,14 @@ const UPGRADE_TYPES = [
 	3
 ];
 function updateFeaturesHandler(context) {
-	return kafkaHandler(updateFeatures, async ({ featureUpdates, timeoutMs, validateOnly }) => {
+	return kafkaHandler(updateFeatures, async ({ featureUpdates, timeoutMs, validateOnly }, call) => {
+		const denial = context.authorizer.admit(call).clusterRefusal("updateFeatures");
+		if (denial !== void 0) return {
+			...told(denial),
+			results: []
+		};
 		const { features } = context.requests.image();
-		const error = problemOf(featureUpdates, features) ?? await update(context, featureUpdates, {
+		const error = problemOf(featureUpdates, features) ?? await update(context, call, featureUpdates, {
 			timeoutMs,
 			validateOnly
 		});
@@ -9945,15 +13052,14 @@ function problemOf(updates, features) {
 		if (fixed !== void 0 && fixed !== level) return invalid(`The level of ${feature} is fixed at ${fixed}.`);
 	}
 }
-async function update(context, updates, { timeoutMs, validateOnly }) {
+async function update(context, call, updates, { timeoutMs, validateOnly }) {
 	for (const { feature: name, maxVersionLevel: level } of updates) {
 		if (builtInLevel(name, context.requests.image().features) !== void 0) continue;
-		const request = {
+		const answer = await changeCluster(context, call, forwardUpdateFeatures, {
 			name,
 			level,
 			validateOnly
-		};
-		const answer = await changeCluster(context, ControllerService.updateFeatures, request, timeoutMs);
+		}, timeoutMs);
 		if (answer instanceof RequestError) return answer;
 	}
 }
@@ -9961,7 +13067,8 @@ async function update(context, updates, { timeoutMs, validateOnly }) {
 const BROKERS = 1;
 const CONTROLLERS = 2;
 function describeClusterHandler(context) {
-	return kafkaHandler(describeCluster, (request, { listener }) => {
+	return kafkaHandler(describeCluster, (request, call) => {
+		const { listener } = call;
 		const { clusterId, brokers } = context.requests.image();
 		const { endpointType } = request;
 		if (endpointType !== BROKERS) return {
@@ -9987,23 +13094,21 @@ function describeClusterHandler(context) {
 					isFenced: broker.fenced
 				}];
 			}),
-			clusterAuthorizedOperations: request.includeClusterAuthorizedOperations ? CLUSTER_OPERATIONS_ALLOWED : OPERATIONS_UNTOLD
+			clusterAuthorizedOperations: request.includeClusterAuthorizedOperations ? clusterOperations(context.authorizer.admit(call)) : OPERATIONS_UNTOLD
 		};
 	});
 }
 // packages/broker/src/kafka/handlers/61-describe-producers.ts
-function describeProducersHandler({ requests }) {
-	const describeOne = (name, partitionIndex) => {
+function describeProducersHandler({ requests, authorizer }) {
+	const describeOne = (access, name, partitionIndex) => {
 		try {
-			const topicId = topicByName(requests.image(), name)?.topicId;
-			if (topicId === void 0) {
-				const { code, message } = unknownTopicHere(requests, "name");
-				throw new RequestError(code, message);
-			}
+			const topic = topicFor(requests, access, "describeProducers", { name });
+			if ("code" in topic) throw new RequestError(topic.code, topic.message);
+			const { topicId } = topic;
 			return {
 				partitionIndex,
 				errorCode: 0,
-				activeProducers: describeProducers(requests, {
+				activeProducers: describeProducers(requests, access, {
 					topicId,
 					partition: partitionIndex
 				}).map(({ transactionStartOffset: currentTxnStartOffset, ...producer }) => {
@@ -10024,24 +13129,33 @@ function describeProducersHandler({ requests }) {
 			};
 		}
 	};
-	return kafkaHandler(describeProducers$1, ({ topics }) => ({ topics: topics.map(({ name, partitionIndexes }) => {
-		return {
-			name,
-			partitions: partitionIndexes.map((index) => describeOne(name, index))
-		};
-	}) }));
+	return kafkaHandler(describeProducers$1, ({ topics }, call) => {
+		const access = authorizer.admit(call);
+		return { topics: topics.map(({ name, partitionIndexes }) => {
+			return {
+				name,
+				partitions: partitionIndexes.map((index) => describeOne(access, name, index))
+			};
+		}) };
+	});
 }
 // packages/broker/src/kafka/handlers/64-unregister-broker.ts
 function unregisterBrokerHandler(context) {
-	return kafkaHandler(unregisterBroker, async ({ brokerId }) => {
-		const answer = await changeCluster(context, ControllerService.unregisterBroker, { brokerId }, DECISION_WAIT_MS);
+	return kafkaHandler(unregisterBroker, async ({ brokerId }, call) => {
+		const answer = await changeCluster(context, call, forwardUnregisterBroker, { brokerId });
 		return told(answer instanceof RequestError ? answer : void 0);
 	});
 }
 // packages/broker/src/kafka/handlers/74-list-config-resources.ts
 const ALL_KINDS_FROM_VERSION = 1;
 function listConfigResourcesHandler(context) {
-	return kafkaHandler(listConfigResources, ({ resourceTypes }, { apiVersion }) => {
+	return kafkaHandler(listConfigResources, ({ resourceTypes }, call) => {
+		const denial = context.authorizer.admit(call).clusterRefusal("describeClusterConfigs");
+		if (denial !== void 0) return {
+			errorCode: errorNumber(denial.code),
+			configResources: []
+		};
+		const { apiVersion } = call;
 		const all = apiVersion < ALL_KINDS_FROM_VERSION ? [16] : RESOURCE_TYPES;
 		const wanted = new Set(resourceTypes.length === 0 ? all : resourceTypes);
 		if ([...wanted].some((type) => !RESOURCE_TYPES.includes(type))) return {
@@ -10069,22 +13183,22 @@ function namesOf(image, resourceType) {
 	return [];
 }
 // packages/broker/src/kafka/handlers/75-describe-topic-partitions.ts
-const PARTITIONS_MAX$2 = 2e3;
+const PARTITIONS_MAX$1 = 2e3;
 function describeTopicPartitionsHandler(context) {
-	return kafkaHandler(describeTopicPartitions, (request) => page(context.requests, request));
+	return kafkaHandler(describeTopicPartitions, (request, call) => page(context.requests, context.authorizer.admit(call), request));
 }
-function page(requests, { topics, responsePartitionLimit, cursor }) {
+function page(requests, access, { topics, responsePartitionLimit, cursor }) {
 	if (topics.length === 0) checkCurrent(requests.isCurrent);
 	const image = requests.image();
-	const names = topics.length === 0 ? [...image.topics.values()].map(({ name }) => name) : topics.map(({ name }) => name);
+	const names = topics.length === 0 ? [...image.topics.values()].map(({ name }) => name).filter((name) => access.allows("describeTopic", name)) : topics.map(({ name }) => name);
 	const from = cursor?.topicName ?? "";
 	const wanted = [...new Set(names)].filter((name) => name >= from).sort(byBytes);
 	const described = [];
-	let room = Math.max(1, Math.min(responsePartitionLimit, PARTITIONS_MAX$2));
+	let room = Math.max(1, Math.min(responsePartitionLimit, PARTITIONS_MAX$1));
 	for (const name of wanted) {
-		const topic = topicByName(image, name);
+		const topic = access.allows("describeTopic", name) ? topicByName(image, name) : void 0;
 		if (topic === void 0) {
-			described.push(unknown(requests, name));
+			described.push(unknown(requests, access, name));
 			continue;
 		}
 		const start = name === cursor?.topicName ? Math.max(0, cursor.partitionIndex) : 0;
@@ -10096,10 +13210,13 @@ function page(requests, { topics, responsePartitionLimit, cursor }) {
 			}
 		};
 		const end = Math.min(topic.partitions.length, start + room);
-		described.push(describe$2(image, topic, {
-			start,
-			end
-		}));
+		described.push({
+			...describe$2(image, topic, {
+				start,
+				end
+			}),
+			topicAuthorizedOperations: topicOperations(access, name)
+		});
 		room -= Math.max(0, end - start);
 		if (end < topic.partitions.length) return {
 			topics: described,
@@ -10121,14 +13238,13 @@ function describe$2(image, topic, of) {
 			...partitionFacts(image, state),
 			eligibleLeaderReplicas: state.elr,
 			lastKnownElr: []
-		})),
-		topicAuthorizedOperations: TOPIC_OPERATIONS_ALLOWED
+		}))
 	};
 }
-function unknown(requests, name) {
-	const isValid = topicNameProblem(name) === void 0;
+function unknown(requests, access, name) {
+	const missing = topicNameProblem(name) === void 0 ? unknownTopic(requests, "name").code : "INVALID_TOPIC_EXCEPTION";
 	return {
-		errorCode: errorNumber(isValid ? unknownTopic(requests, "name").code : "INVALID_TOPIC_EXCEPTION"),
+		errorCode: errorNumber(access.refusal("describeTopic", name)?.code ?? missing),
 		name,
 		topicId: ZERO_UUID,
 		partitions: []
@@ -10154,11 +13270,16 @@ var SharedFetch = class {
 		this.refused = "code" in led ? led : void 0;
 	}
 	wants() {
-		return this.#owner.wanted();
+		const denial = this.led && shareDenial(this.#owner.access, this.led.key);
+		if (denial === void 0) return this.#owner.wanted();
+		this.failed(denial);
 	}
 	deliver(records) {
 		this.records = records;
 		this.#owner.delivered(records);
+	}
+	passedOver() {
+		this.#owner.endHeadStart();
 	}
 	failed(refused) {
 		this.refused = refused;
@@ -10168,6 +13289,7 @@ var SharedFetch = class {
 var ShareFetching = class {
 	queued = false;
 	partitions;
+	access;
 	#ports;
 	#bounds;
 	#records = 0;
@@ -10176,8 +13298,10 @@ var ShareFetching = class {
 	#isOver = false;
 	#timer;
 	#done;
-	constructor(ports, memberId, partitions, bounds) {
+	#resume;
+	constructor(ports, { memberId, access }, partitions, bounds) {
 		this.#ports = ports;
+		this.access = access;
 		this.#bounds = bounds;
 		this.partitions = partitions.map(({ of, led }) => new SharedFetch(this, memberId, of, led));
 		this.#hasNews = this.partitions.some(({ refused }) => refused !== void 0);
@@ -10186,11 +13310,24 @@ var ShareFetching = class {
 		return this.#bytes;
 	}
 	run() {
-		for (const each of this.partitions) {
+		const [first] = this.partitions;
+		if (first?.led === void 0 || this.wanted() === void 0) return this.#askOthers();
+		first.led.request(first);
+		if (!first.led.prepares(first)) return this.#askOthers();
+		return new Promise((resume) => {
+			this.#resume = resume;
+		}).then(() => this.#askOthers());
+	}
+	endHeadStart() {
+		this.#resume?.();
+		this.#resume = void 0;
+	}
+	#askOthers() {
+		for (const each of this.partitions.slice(1)) {
 			if (this.wanted() === void 0) break;
 			each.led?.request(each);
 		}
-		if (this.#hasNews || this.#bounds.waitMs <= 0 || this.partitions.length === 0) {
+		if (this.#isOver || this.#hasNews || this.#bounds.waitMs <= 0 || this.partitions.length === 0) {
 			this.end();
 			return;
 		}
@@ -10216,6 +13353,7 @@ var ShareFetching = class {
 	}
 	changed() {
 		this.#hasNews = true;
+		this.endHeadStart();
 		if (this.#done !== void 0) this.#ports.turn.send(this);
 	}
 	runTurn() {
@@ -10226,6 +13364,7 @@ var ShareFetching = class {
 		this.#isOver = true;
 		this.#timer?.cancel();
 		for (const each of this.partitions) each.led?.cancel(each);
+		this.endHeadStart();
 		this.#done?.();
 	}
 };
@@ -10238,7 +13377,7 @@ const TYPES = [
 	"renew"
 ];
 function acknowledgeAll(share, from, topics) {
-	const { groupId, memberId, mayRenew } = from;
+	const { access, groupId, memberId, mayRenew } = from;
 	const outcomes = [];
 	const refuse = (of, error) => {
 		outcomes.push(Promise.resolve({
@@ -10263,7 +13402,7 @@ function acknowledgeAll(share, from, topics) {
 		const led = share.lead({
 			groupId,
 			...of
-		}, memberId);
+		}, memberId, access);
 		if ("code" in led) refuse(of, led);
 		else outcomes.push(led.acknowledge(memberId, acknowledgements).then((code) => ({
 			...of,
@@ -10330,6 +13469,9 @@ function shareFetchHandler(context) {
 		};
 		if (!share.isEnabled) return refused("UNSUPPORTED_VERSION", "share groups need level 6 of metadata.version");
 		if (groupId === null || memberId === null || memberId === "") return refused("INVALID_REQUEST", "the request names no group or no member");
+		const access = context.authorizer.admit(call);
+		const denial = access.refusal("joinGroup", groupId);
+		if (denial !== void 0) return refused(denial.code, denial.message);
 		if (isRenewAck && (request.maxWaitMs > 0 || request.maxRecords > 0 || request.maxBytes > 0)) return refused("INVALID_REQUEST", "a request that renews locks cannot fetch records");
 		if (request.topics.some(({ partitions }) => {
 			return partitions.some(({ acknowledgementBatches }) => acknowledgementBatches.length > 0);
@@ -10350,6 +13492,7 @@ function shareFetchHandler(context) {
 		if (opened.kind === "refused") return refused(opened.code, "open a new share session");
 		const { session } = opened;
 		const acknowledged = acknowledgeAll(share, {
+			access,
 			groupId,
 			memberId,
 			mayRenew: isRenewAck
@@ -10365,20 +13508,23 @@ function shareFetchHandler(context) {
 			led: share.lead({
 				groupId,
 				...of
-			}, memberId)
+			}, memberId, access)
 		}));
 		const fetching = new ShareFetching({
 			timers,
 			turn: requests.turn
-		}, memberId, partitions, {
+		}, {
+			memberId,
+			access
+		}, partitions, {
 			waitMs: request.maxWaitMs,
-			bytesMax: Math.min(request.maxBytes, context.quotas.responseBytesMax(call.clientId)),
+			bytesMax: Math.min(request.maxBytes, context.quotas.responseBytesMax(call)),
 			recordsMax: request.maxRecords,
 			isWholeBatches: request.shareAcquireMode !== RECORD_LIMIT_MODE
 		});
 		call.onClose(() => fetching.end());
 		await fetching.run();
-		if (fetching.bytes > 0) call.throttle.charge("consumer_byte_rate", call.clientId, fetching.bytes);
+		if (fetching.bytes > 0) call.throttle.charge("consumer_byte_rate", call, fetching.bytes);
 		return respond(context, call, groupId, fetching.partitions, await acknowledged);
 	});
 }
@@ -10469,6 +13615,9 @@ function shareAcknowledgeHandler(context) {
 		};
 		if (!share.isEnabled) return refused("UNSUPPORTED_VERSION", "share groups need level 6 of metadata.version");
 		if (groupId === null || memberId === null || memberId === "") return refused("INVALID_REQUEST", "the request names no group or no member");
+		const access = context.authorizer.admit(call);
+		const denial = access.refusal("joinGroup", groupId);
+		if (denial !== void 0) return refused(denial.code, denial.message);
 		const opened = share.sessions.acknowledge({
 			groupId,
 			memberId,
@@ -10476,6 +13625,7 @@ function shareAcknowledgeHandler(context) {
 		});
 		if (opened.kind === "refused") return refused(opened.code, "open a new share session");
 		const outcomes = await acknowledgeAll(share, {
+			access,
 			groupId,
 			memberId,
 			mayRenew
@@ -10509,18 +13659,17 @@ function shareAcknowledgeHandler(context) {
 }
 // packages/broker/src/kafka/handlers/80-add-raft-voter.ts
 function addRaftVoterHandler(context) {
-	return kafkaHandler(addRaftVoter, async (request) => {
+	return kafkaHandler(addRaftVoter, async (request, call) => {
 		const address = addressOf(request);
 		if (address instanceof RequestError) return told(voterProblem(context, request) ?? address);
 		const problem = voterProblem(context, request);
 		if (problem !== void 0) return told(problem);
 		const { voterId: nodeId, voterDirectoryId: directoryId, timeoutMs } = request;
-		const voter = {
+		const answer = await changeCluster(context, call, forwardAddVoter, {
 			nodeId,
 			directoryId,
 			address
-		};
-		const answer = await askCluster(context, ControllerService.addVoter, voter, timeoutMs);
+		}, timeoutMs);
 		return told(answer instanceof RequestError ? answer : void 0);
 	});
 }
@@ -10533,14 +13682,14 @@ function addressOf({ listeners }) {
 }
 // packages/broker/src/kafka/handlers/81-remove-raft-voter.ts
 function removeRaftVoterHandler(context) {
-	return kafkaHandler(removeRaftVoter, async (request) => {
+	return kafkaHandler(removeRaftVoter, async (request, call) => {
 		const problem = voterProblem(context, request);
 		if (problem !== void 0) return told(problem);
 		const voter = {
 			nodeId: request.voterId,
 			directoryId: request.voterDirectoryId
 		};
-		const answer = await askCluster(context, ControllerService.removeVoter, voter, DECISION_WAIT_MS);
+		const answer = await changeCluster(context, call, forwardRemoveVoter, voter);
 		return told(answer instanceof RequestError ? answer : void 0);
 	});
 }
@@ -10569,9 +13718,10 @@ function answeredTopics(topics, outcomes) {
 // packages/broker/src/kafka/handlers/08-offset-commit.ts
 const BY_ID_FROM$2 = 10;
 function offsetCommitHandler(groups) {
-	return kafkaHandler(offsetCommit, async (request, { apiVersion }) => {
+	return kafkaHandler(offsetCommit, async (request, call) => {
+		const { apiVersion } = call;
 		const { groupId, memberId, groupInstanceId, retentionTimeMs, topics } = request;
-		return { topics: answeredTopics(topics, await groups.commit(groupId, {
+		return { topics: answeredTopics(topics, await groups(call).commit(groupId, {
 			memberId,
 			instanceId: groupInstanceId,
 			generation: request.generationIdOrMemberEpoch,
@@ -10580,20 +13730,161 @@ function offsetCommitHandler(groups) {
 		})) };
 	});
 }
+// packages/broker/src/service/client-groups.ts
+var ClientGroups = class {
+	access;
+	#groups;
+	constructor(groups, access) {
+		this.#groups = groups;
+		this.access = access;
+	}
+	async find(groupId, action = "describeGroup") {
+		enforce(this.access.refusal(action, groupId));
+		return await this.#groups.find(groupId);
+	}
+	join(groupId, request) {
+		const error = this.#denied("joinGroup", groupId);
+		return error === void 0 ? this.#groups.join(groupId, request) : Promise.resolve(refusedJoin(error, request.memberId));
+	}
+	sync(groupId, request) {
+		const error = this.#denied("joinGroup", groupId);
+		return error === void 0 ? this.#groups.sync(groupId, request) : Promise.resolve(refusedSync(error));
+	}
+	heartbeat(groupId, from) {
+		return this.#denied("joinGroup", groupId) ?? this.#groups.heartbeat(groupId, from);
+	}
+	leave(groupId, members) {
+		const error = this.#denied("joinGroup", groupId);
+		return error === void 0 ? this.#groups.leave(groupId, members) : { error };
+	}
+	modernHeartbeat(type, groupId, request, options) {
+		const { access } = this;
+		const denial = access.refusal("joinGroup", groupId) ?? this.#firstHidden(request.topics ?? []);
+		if (denial !== void 0) return Promise.resolve({
+			error: denial.code,
+			message: denial.message,
+			heartbeatIntervalMs: 0
+		});
+		const view = access.hasAuthorizer ? {
+			key: access.subject.key,
+			sees: (topic) => access.allows("describeTopic", topic)
+		} : void 0;
+		return this.#groups.modernHeartbeat(type, groupId, {
+			...request,
+			view
+		}, options);
+	}
+	commit(groupId, request) {
+		const error = this.#denied("alterGroupOffsets", groupId);
+		return this.#commit(request.offsets, error, (offsets) => this.#groups.commit(groupId, {
+			...request,
+			offsets
+		}));
+	}
+	commitInTransaction(groupId, request) {
+		const error = this.#denied("writeTransaction", request.transactionalId) ?? this.#denied("alterGroupOffsets", groupId);
+		return this.#commit(request.offsets, error, (offsets) => this.#groups.commitInTransaction(groupId, {
+			...request,
+			offsets
+		}));
+	}
+	offsetFetchFault(groupId, memberId, epoch) {
+		return this.#denied("describeGroupOffsets", groupId) ?? this.#groups.offsetFetchFault(groupId, memberId, epoch);
+	}
+	fetchOffsets(groupId, wanted, options) {
+		const error = this.#denied("describeGroupOffsets", groupId);
+		if (error !== void 0) return { error };
+		const screening = wanted && new Screening(wanted, (each) => this.#topicRefusal("describeTopicOffsets", each));
+		const found = this.#groups.fetchOffsets(groupId, screening?.allowed ?? null, options);
+		if (found.error !== void 0) return found;
+		return {
+			error: void 0,
+			topics: screening?.merge(found.topics, ({ code }, each) => refusedTopic(each, code)) ?? found.topics.filter(({ topic }) => this.access.allows("describeTopicOffsets", topic))
+		};
+	}
+	async deleteOffsets(groupId, wanted) {
+		const error = this.#denied("deleteGroupOffsets", groupId);
+		if (error !== void 0) return { error };
+		const screening = new Screening(wanted, ({ topic }) => this.access.refusal("alterTopicOffsets", topic));
+		const deleted = await this.#groups.deleteOffsets(groupId, screening.allowed);
+		if (deleted.error !== void 0) return deleted;
+		return {
+			error: void 0,
+			outcomes: screening.merge(deleted.outcomes, ({ code }) => code)
+		};
+	}
+	shareOffsetsFault(groupId, action) {
+		const error = this.#denied(action, groupId);
+		if (error !== void 0) return error;
+		const found = this.#groups.describeModern("share", groupId);
+		if (found.error === "GROUP_ID_NOT_FOUND") return void 0;
+		return found.error ?? (found.group.state === "Empty" ? void 0 : "NON_EMPTY_GROUP");
+	}
+	describe(groupId) {
+		const error = this.#denied("describeGroup", groupId);
+		return error === void 0 ? this.#groups.describe(groupId) : { error };
+	}
+	describeModern(type, groupId) {
+		const error = this.#denied("describeGroup", groupId);
+		if (error !== void 0) return { error };
+		const found = this.#groups.describeModern(type, groupId);
+		if (found.error !== void 0) return found;
+		const assignments = found.group.members.flatMap(({ assigned, target }) => [...assigned, ...target]);
+		const hidden = this.#firstHidden(assignments.map(({ topicName }) => topicName));
+		return hidden === void 0 ? found : { error: hidden.code };
+	}
+	list() {
+		const { groups, isLoading } = this.#groups.list();
+		return {
+			groups: groups.filter(({ groupId }) => this.access.allows("listGroup", groupId)),
+			isLoading
+		};
+	}
+	async deleteGroup(groupId) {
+		return this.#denied("deleteGroup", groupId) ?? await this.#groups.deleteGroup(groupId);
+	}
+	async #commit(offsets, error, store) {
+		if (error !== void 0) return offsets.map(() => error);
+		const screening = new Screening(offsets, (each) => this.#topicRefusal("alterTopicOffsets", each));
+		return screening.merge(await store(screening.allowed), ({ code }) => code);
+	}
+	#denied(action, name) {
+		return this.access.refusal(action, name)?.code;
+	}
+	#topicRefusal(action, { topic, topicId }) {
+		return topic === "" ? this.access.topicIdRefusal(action, topicId) : this.access.refusal(action, topic);
+	}
+	#firstHidden(topics) {
+		const hidden = topics.find((topic) => !this.access.allows("describeTopic", topic));
+		return hidden === void 0 ? void 0 : this.access.refusal("describeTopic", hidden);
+	}
+};
+function refusedTopic({ topic, topicId, partitions }, error) {
+	return {
+		topic,
+		topicId,
+		partitions: partitions.map((partition) => ({
+			partition,
+			entry: void 0,
+			error
+		}))
+	};
+}
 // packages/broker/src/kafka/handlers/09-offset-fetch.ts
 const NO_OFFSET = -1;
 const GROUPS_FROM = 8;
 const BY_ID_FROM$1 = 10;
 const GROUP_ERROR_FROM = 2;
 function offsetFetchHandler(groups) {
-	return kafkaHandler(offsetFetch, (request, { apiVersion }) => {
+	return kafkaHandler(offsetFetch, (request, call) => {
+		const { apiVersion } = call;
 		const { requireStable } = request;
-		const fetch = (groupId, topics) => fetchGroup(groups, groupId, topics, {
+		const fetch = (groupId, topics) => fetchGroup(groups(call), groupId, topics, {
 			apiVersion,
 			requireStable
 		});
 		if (apiVersion >= GROUPS_FROM) return { groups: request.groups.map(({ groupId, memberId, memberEpoch, topics }) => {
-			const error = memberId !== null && memberEpoch >= 0 ? groups.offsetFetchFault(groupId, memberId, memberEpoch) : void 0;
+			const error = memberId !== null && memberEpoch >= 0 ? groups(call).offsetFetchFault(groupId, memberId, memberEpoch) : void 0;
 			if (error !== void 0) return {
 				groupId,
 				topics: [],
@@ -10624,19 +13915,8 @@ function fetchGroup(groups, groupId, asked, { apiVersion, requireStable }) {
 	};
 	return {
 		groupId,
-		topics: (apiVersion >= GROUP_ERROR_FROM ? [] : (wanted ?? []).map((each) => refuseTopic(each, found.error))).map(answerTopic),
+		topics: (apiVersion >= GROUP_ERROR_FROM ? [] : (wanted ?? []).map((each) => refusedTopic(each, found.error))).map(answerTopic),
 		errorCode: outcomeNumber(found.error)
-	};
-}
-function refuseTopic({ topic, topicId, partitions }, error) {
-	return {
-		topic,
-		topicId,
-		partitions: partitions.map((partition) => ({
-			partition,
-			entry: void 0,
-			error
-		}))
 	};
 }
 function answerTopic({ topic, topicId, partitions }) {
@@ -10663,7 +13943,7 @@ const SKIPS_FROM = 9;
 function joinGroupHandler(groups) {
 	return kafkaHandler(joinGroup, async (request, call) => {
 		const { groupId, memberId, groupInstanceId, sessionTimeoutMs, rebalanceTimeoutMs, protocolType } = request;
-		const answer = await groups.join(groupId, {
+		const answer = await groups(call).join(groupId, {
 			memberId,
 			instanceId: groupInstanceId,
 			clientId: call.clientId,
@@ -10696,7 +13976,7 @@ function joinGroupHandler(groups) {
 }
 // packages/broker/src/kafka/handlers/12-heartbeat.ts
 function heartbeatHandler(groups) {
-	return kafkaHandler(heartbeat, ({ groupId, generationId, memberId, groupInstanceId }) => ({ errorCode: outcomeNumber(groups.heartbeat(groupId, {
+	return kafkaHandler(heartbeat, ({ groupId, generationId, memberId, groupInstanceId }, call) => ({ errorCode: outcomeNumber(groups(call).heartbeat(groupId, {
 		memberId,
 		instanceId: groupInstanceId,
 		generation: generationId
@@ -10705,7 +13985,8 @@ function heartbeatHandler(groups) {
 // packages/broker/src/kafka/handlers/13-leave-group.ts
 const BATCHED_FROM$1 = 3;
 function leaveGroupHandler(groups) {
-	return kafkaHandler(leaveGroup, ({ groupId, memberId, members }, { apiVersion }) => {
+	return kafkaHandler(leaveGroup, ({ groupId, memberId, members }, call) => {
+		const { apiVersion } = call;
 		const isBatched = apiVersion >= BATCHED_FROM$1;
 		const leaving = isBatched ? members.map((each) => ({
 			memberId: each.memberId,
@@ -10714,7 +13995,7 @@ function leaveGroupHandler(groups) {
 			memberId,
 			instanceId: null
 		}];
-		const left = groups.leave(groupId, leaving);
+		const left = groups(call).leave(groupId, leaving);
 		if (left.error !== void 0) return {
 			errorCode: outcomeNumber(left.error),
 			members: []
@@ -10735,9 +14016,9 @@ function leaveGroupHandler(groups) {
 }
 // packages/broker/src/kafka/handlers/14-sync-group.ts
 function syncGroupHandler(groups) {
-	return kafkaHandler(syncGroup, async (request) => {
+	return kafkaHandler(syncGroup, async (request, call) => {
 		const { groupId, memberId, groupInstanceId, generationId, protocolType, protocolName } = request;
-		const answer = await groups.sync(groupId, {
+		const answer = await groups(call).sync(groupId, {
 			memberId,
 			instanceId: groupInstanceId,
 			generation: generationId,
@@ -10756,12 +14037,13 @@ function syncGroupHandler(groups) {
 // packages/broker/src/kafka/handlers/15-describe-groups.ts
 const NOT_FOUND_FROM = 6;
 function describeGroupsHandler(groups) {
-	return kafkaHandler(describeGroups, ({ groups: ids, includeAuthorizedOperations }, { apiVersion }) => ({ groups: ids.map((groupId) => {
-		const described = describe$1(groups, groupId, apiVersion);
+	return kafkaHandler(describeGroups, ({ groups: ids, includeAuthorizedOperations }, call) => ({ groups: ids.map((groupId) => {
+		const own = groups(call);
+		const described = describe$1(own, groupId, call.apiVersion);
 		const areShown = includeAuthorizedOperations && described.errorCode === 0;
 		return {
 			...described,
-			authorizedOperations: areShown ? GROUP_OPERATIONS_ALLOWED : OPERATIONS_UNTOLD
+			authorizedOperations: areShown ? groupOperations(own.access, groupId) : OPERATIONS_UNTOLD
 		};
 	}) }));
 }
@@ -10808,8 +14090,8 @@ function describe$1(groups, groupId, apiVersion) {
 }
 // packages/broker/src/kafka/handlers/16-list-groups.ts
 function listGroupsHandler(groups) {
-	return kafkaHandler(listGroups, ({ statesFilter, typesFilter }) => {
-		const { groups: all, isLoading } = groups.list();
+	return kafkaHandler(listGroups, ({ statesFilter, typesFilter }, call) => {
+		const { groups: all, isLoading } = groups(call).list();
 		const states = new Set(statesFilter.map((state) => state.toLowerCase()));
 		const types = new Set(typesFilter.map((type) => type.toLowerCase()));
 		const found = all.filter(({ state, type }) => {
@@ -10830,9 +14112,10 @@ function listGroupsHandler(groups) {
 const ADDED_FROM = 5;
 const BY_ID_FROM = 6;
 function txnOffsetCommitHandler(groups) {
-	return kafkaHandler(txnOffsetCommit, async (request, { apiVersion }) => {
+	return kafkaHandler(txnOffsetCommit, async (request, call) => {
+		const { apiVersion } = call;
 		const { transactionalId, producerId, producerEpoch, memberId, groupInstanceId, topics } = request;
-		return { topics: answeredTopics(topics, await groups.commitInTransaction(request.groupId, {
+		return { topics: answeredTopics(topics, await groups(call).commitInTransaction(request.groupId, {
 			transactionalId,
 			producerId,
 			producerEpoch,
@@ -10846,19 +14129,19 @@ function txnOffsetCommitHandler(groups) {
 }
 // packages/broker/src/kafka/handlers/42-delete-groups.ts
 function deleteGroupsHandler(groups) {
-	return kafkaHandler(deleteGroups, async ({ groupsNames }) => ({ results: await Promise.all(groupsNames.map(async (groupId) => ({
+	return kafkaHandler(deleteGroups, async ({ groupsNames }, call) => ({ results: await Promise.all(groupsNames.map(async (groupId) => ({
 		groupId,
-		errorCode: outcomeNumber(await groups.deleteGroup(groupId))
+		errorCode: outcomeNumber(await groups(call).deleteGroup(groupId))
 	}))) }));
 }
 // packages/broker/src/kafka/handlers/47-offset-delete.ts
 function offsetDeleteHandler(groups) {
-	return kafkaHandler(offsetDelete, async ({ groupId, topics }) => {
+	return kafkaHandler(offsetDelete, async ({ groupId, topics }, call) => {
 		const wanted = topics.flatMap(({ name, partitions }) => partitions.map(({ partitionIndex }) => ({
 			topic: name,
 			partition: partitionIndex
 		})));
-		const deleted = await groups.deleteOffsets(groupId, wanted);
+		const deleted = await groups(call).deleteOffsets(groupId, wanted);
 		if (deleted.error !== void 0) return {
 			errorCode: outcomeNumber(deleted.error),
 			topics: []
@@ -10893,11 +14176,15 @@ function heartbeatResponse(answer) {
 		assignment: answer.assignment && { topicPartitions: fromAssignment(answer.assignment) }
 	};
 }
+const DENIALS = {
+	GROUP_AUTHORIZATION_FAILED: "The client may not describe this group.",
+	TOPIC_AUTHORIZATION_FAILED: "The group reads topics that the client may not describe."
+};
 function describedGroups(groups, type, request, describe) {
 	return { groups: request.groupIds.map((groupId) => {
 		const found = groups.describeModern(type, groupId);
 		if (found.error !== void 0) {
-			const errorMessage = `Group ${groupId} is not a ${type} group that this broker coordinates.`;
+			const errorMessage = DENIALS[found.error] ?? `Group ${groupId} is not a ${type} group that this broker coordinates.`;
 			return {
 				groupState: "",
 				groupEpoch: 0,
@@ -10918,7 +14205,7 @@ function describedGroups(groups, type, request, describe) {
 			assignmentEpoch: epoch,
 			assignorName: assignor,
 			members: members.map(describe),
-			authorizedOperations: request.includeAuthorizedOperations ? GROUP_OPERATIONS_ALLOWED : OPERATIONS_UNTOLD
+			authorizedOperations: request.includeAuthorizedOperations ? groupOperations(groups.access, groupId) : OPERATIONS_UNTOLD
 		};
 	}) };
 }
@@ -10941,14 +14228,14 @@ function consumerGroupHeartbeatHandler(groups) {
 			owned: topicPartitions && toAssignment(topicPartitions)
 		};
 		const needsMemberId = call.apiVersion >= OWN_MEMBER_ID_FROM;
-		return heartbeatResponse(await groups.modernHeartbeat("consumer", groupId, heartbeat, { needsMemberId }));
+		return heartbeatResponse(await groups(call).modernHeartbeat("consumer", groupId, heartbeat, { needsMemberId }));
 	});
 }
 // packages/broker/src/kafka/handlers/69-consumer-group-describe.ts
 const CLASSIC = 0;
 const CONSUMER = 1;
 function consumerGroupDescribeHandler(groups) {
-	return kafkaHandler(consumerGroupDescribe, (request) => describedGroups(groups, "consumer", request, (member) => ({
+	return kafkaHandler(consumerGroupDescribe, (request, call) => describedGroups(groups(call), "consumer", request, (member) => ({
 		memberId: member.memberId,
 		instanceId: member.instanceId,
 		rackId: member.rackId,
@@ -10979,12 +14266,12 @@ function shareGroupHeartbeatHandler(groups) {
 			assignor: null,
 			owned: null
 		};
-		return heartbeatResponse(await groups.modernHeartbeat("share", groupId, heartbeat, { needsMemberId: true }));
+		return heartbeatResponse(await groups(call).modernHeartbeat("share", groupId, heartbeat, { needsMemberId: true }));
 	});
 }
 // packages/broker/src/kafka/handlers/77-share-group-describe.ts
 function shareGroupDescribeHandler(groups) {
-	return kafkaHandler(shareGroupDescribe, (request) => describedGroups(groups, "share", request, (member) => ({
+	return kafkaHandler(shareGroupDescribe, (request, call) => describedGroups(groups(call), "share", request, (member) => ({
 		memberId: member.memberId,
 		rackId: member.rackId,
 		memberEpoch: member.epoch,
@@ -11015,13 +14302,14 @@ function groupHandlers(groups) {
 	];
 }
 // packages/broker/src/kafka/share-offsets.ts
-const PARTITIONS_MAX$1 = 1e4;
-async function shareOffsets({ share, requests }, groupId, wanted) {
+const PARTITIONS_MAX = 1e4;
+async function shareOffsets({ share, requests }, access, groupId, wanted) {
+	enforce(access.refusal("describeGroupOffsets", groupId));
 	const image = requests.image();
-	const states = new Map((await share.states.list(groupId)).map((state) => [nameOf$1(state), state]));
+	const states = new Map((await share.states.list(groupId)).map((state) => [nameOf(state), state]));
 	const highWatermarks = await share.states.highWatermarks([...states.values()]);
 	const offsetOf = (of) => {
-		const state = states.get(nameOf$1(of));
+		const state = states.get(nameOf(of));
 		if (state === void 0) return {
 			...of,
 			startOffset: -1,
@@ -11036,7 +14324,17 @@ async function shareOffsets({ share, requests }, groupId, wanted) {
 			lag: lagOf(state, highWatermarks.get(state))
 		};
 	};
-	return (wanted ?? readTopics(states.values(), (id) => topicById(image, id)?.name)).map(({ topicName, partitions }) => {
+	return (wanted ?? readTopics(states.values(), (id) => topicById(image, id)?.name).filter(({ topicName }) => access.allows("describeTopicOffsets", topicName))).map(({ topicName, partitions }) => {
+		const denial = access.refusal("describeTopicOffsets", topicName);
+		if (denial !== void 0) return {
+			topic: void 0,
+			topicName,
+			offsets: partitions.map((partition) => offsetOf({
+				topicId: "",
+				partition
+			})),
+			denial
+		};
 		const topic = topicByName(image, topicName);
 		const topicId = topic?.topicId;
 		return {
@@ -11049,21 +14347,17 @@ async function shareOffsets({ share, requests }, groupId, wanted) {
 		};
 	});
 }
-async function resetShareOffsets({ share, groups }, groupId, states) {
-	const fault = share.isEnabled ? memberFault(groups, groupId) : "UNSUPPORTED_VERSION";
+async function resetShareOffsets({ share, groups }, call, { groupId, action }, states) {
+	const fault = share.isEnabled ? groups(call).shareOffsetsFault(groupId, action) : "UNSUPPORTED_VERSION";
 	if (fault !== void 0) throw new RequestError(fault, MESSAGES[fault] ?? fault);
-	if (states.length > PARTITIONS_MAX$1) throw new RequestError("INVALID_REQUEST", `change the offsets of at most ${PARTITIONS_MAX$1} partitions at once`);
+	if (states.length > PARTITIONS_MAX) throw new RequestError("INVALID_REQUEST", `change the offsets of at most ${PARTITIONS_MAX} partitions at once`);
 	return (await share.states.reset(groupId, states)).map((code) => code === 0 ? void 0 : errorCodeFromNumber(code));
 }
 const MESSAGES = {
+	GROUP_AUTHORIZATION_FAILED: "the client may not change the offsets of this group; ask an administrator for an ACL",
 	NON_EMPTY_GROUP: "the group has members; stop them first",
 	UNSUPPORTED_VERSION: "share groups need level 6 of metadata.version"
 };
-function memberFault(groups, groupId) {
-	const found = groups.describeModern("share", groupId);
-	if (found.error === "GROUP_ID_NOT_FOUND") return void 0;
-	return found.error ?? (found.group.state === "Empty" ? void 0 : "NON_EMPTY_GROUP");
-}
 function readTopics(states, topicName) {
 	const topics = /* @__PURE__ */ new Map();
 	for (const { topicId, partition } of states) {
@@ -11079,7 +14373,7 @@ function lagOf({ startOffset, completedCount }, highWatermark) {
 	if (highWatermark === void 0 || startOffset < 0) return -1;
 	return Math.max(0, highWatermark - startOffset - completedCount);
 }
-function nameOf$1({ topicId, partition }) {
+function nameOf({ topicId, partition }) {
 	return `${topicId} ${partition}`;
 }
 // packages/broker/src/kafka/handlers/share-offset-handlers.ts
@@ -11088,12 +14382,10 @@ const UNKNOWN_TOPIC = {
 	errorMessage: "there is no such partition"
 };
 function shareOffsetHandlers(context) {
-	const { requests } = context;
 	return [
-		kafkaHandler(describeShareGroupOffsets, async ({ groups }) => ({ groups: await Promise.all(groups.map(({ groupId, topics }) => describe(context, groupId, topics))) })),
-		kafkaHandler(alterShareGroupOffsets, async ({ groupId, topics }) => {
-			const image = requests.image();
-			const found = topics.map(({ topicName }) => topicByName(image, topicName));
+		kafkaHandler(describeShareGroupOffsets, async ({ groups }, call) => ({ groups: await Promise.all(groups.map(({ groupId, topics }) => describe(context, context.authorizer.admit(call), groupId, topics))) })),
+		kafkaHandler(alterShareGroupOffsets, async ({ groupId, topics }, call) => {
+			const { found, refusalAt } = topicsToChange(context, call, topics);
 			const states = topics.flatMap(({ partitions }, index) => {
 				const topic = found[index];
 				return partitions.flatMap(({ partitionIndex: partition, startOffset }) => {
@@ -11106,7 +14398,10 @@ function shareOffsetHandlers(context) {
 				});
 			});
 			return await orRefused(async () => {
-				const errors = (await resetShareOffsets(context, groupId, states)).values();
+				const errors = (await resetShareOffsets(context, call, {
+					groupId,
+					action: "alterGroupOffsets"
+				}, states)).values();
 				return {
 					errorCode: 0,
 					responses: topics.map(({ topicName, partitions }, index) => ({
@@ -11115,15 +14410,15 @@ function shareOffsetHandlers(context) {
 						partitions: partitions.map(({ partitionIndex }) => {
 							return {
 								partitionIndex,
-								...found[index]?.partitions[partitionIndex] !== void 0 ? outcome$1(errors.next().value) : UNKNOWN_TOPIC
+								...found[index]?.partitions[partitionIndex] !== void 0 ? outcome$1(errors.next().value) : refusalAt(index)
 							};
 						})
 					}))
 				};
 			});
 		}),
-		kafkaHandler(deleteShareGroupOffsets, async ({ groupId, topics }) => {
-			const found = topics.map(({ topicName }) => topicByName(requests.image(), topicName));
+		kafkaHandler(deleteShareGroupOffsets, async ({ groupId, topics }, call) => {
+			const { found, refusalAt } = topicsToChange(context, call, topics);
 			const states = found.flatMap((topic) => {
 				return (topic?.partitions ?? []).map(({ topicId, partition }) => ({
 					topicId,
@@ -11132,7 +14427,10 @@ function shareOffsetHandlers(context) {
 				}));
 			});
 			return await orRefused(async () => {
-				const errors = await resetShareOffsets(context, groupId, states);
+				const errors = await resetShareOffsets(context, call, {
+					groupId,
+					action: "deleteGroupOffsets"
+				}, states);
 				return {
 					errorCode: 0,
 					responses: topics.map(({ topicName }, index) => {
@@ -11141,7 +14439,7 @@ function shareOffsetHandlers(context) {
 						return {
 							topicName,
 							topicId: topicId ?? "AAAAAAAAAAAAAAAAAAAAAA",
-							...topicId === void 0 ? UNKNOWN_TOPIC : outcome$1(error)
+							...topicId === void 0 ? refusalAt(index) : outcome$1(error)
 						};
 					})
 				};
@@ -11149,11 +14447,19 @@ function shareOffsetHandlers(context) {
 		})
 	];
 }
-async function describe(context, groupId, wanted) {
+function topicsToChange({ requests, authorizer }, call, topics) {
+	const access = authorizer.admit(call);
+	const denials = topics.map(({ topicName }) => access.refusal("alterTopicOffsets", topicName));
+	return {
+		found: topics.map(({ topicName }, index) => denials[index] === void 0 ? topicByName(requests.image(), topicName) : void 0),
+		refusalAt: (index) => denials[index] === void 0 ? UNKNOWN_TOPIC : told(denials[index])
+	};
+}
+async function describe(context, access, groupId, wanted) {
 	try {
 		return {
 			groupId,
-			topics: (await shareOffsets(context, groupId, wanted)).map(({ topic, topicName, offsets }) => ({
+			topics: (await shareOffsets(context, access, groupId, wanted)).map(({ topic, topicName, offsets, denial }) => ({
 				topicName,
 				topicId: topic?.topicId ?? "AAAAAAAAAAAAAAAAAAAAAA",
 				partitions: offsets.map(({ partition, startOffset, leaderEpoch, lag }) => {
@@ -11162,7 +14468,7 @@ async function describe(context, groupId, wanted) {
 						startOffset,
 						leaderEpoch,
 						lag,
-						errorCode: 0
+						...told(denial)
 					};
 				})
 			})),
@@ -11196,6 +14502,178 @@ function outcome$1(error) {
 		errorMessage: error ?? null
 	};
 }
+// packages/broker/src/service/delegation-tokens.ts
+async function createToken(services, caller, { owner, renewers, maxLifetimeMs }) {
+	const action = "createToken";
+	const secret = secretFor(services, caller, action);
+	if (owner !== caller.principal) {
+		const access = services.authorizer.admit(caller);
+		enforce(access.unconfirmedRefusal() ?? access.refusal("createTokens", owner));
+	}
+	const { tokenPeriodMs, tokenLifetimeMsMax } = services.authentication.settings;
+	const token = await audited(services, caller, action, async () => {
+		if (![owner, ...renewers].every((principal) => principal.startsWith(userPrincipal("")))) throw new RequestError("INVALID_PRINCIPAL_TYPE", "The owner and the renewers of a token must have the type User.");
+		return await changeMetadata(services, ControllerService.createDelegationToken, {
+			owner,
+			requester: caller.principal,
+			renewers,
+			periodMs: tokenPeriodMs,
+			maxLifetimeMs: atMost(maxLifetimeMs, tokenLifetimeMsMax)
+		});
+	});
+	return {
+		...token,
+		hmac: secret.hmac(token.tokenId)
+	};
+}
+function renewToken(services, caller, hmac, wantedMs) {
+	return setExpiry(services, caller, {
+		action: "renewToken",
+		hmac,
+		periodMs: atMost(wantedMs, services.authentication.settings.tokenPeriodMs)
+	});
+}
+function expireToken(services, caller, hmac, periodMs) {
+	return setExpiry(services, caller, {
+		action: "expireToken",
+		hmac,
+		periodMs
+	});
+}
+function describeTokens(services, caller, principals) {
+	const secret = secretFor(services, caller, "describeToken");
+	const access = services.authorizer.admit(caller);
+	const wallMs = services.requests.clock.wallMs();
+	const isWanted = ({ owner, requester, renewers }) => principals === void 0 || [
+		owner,
+		requester,
+		...renewers
+	].some((each) => principals.has(each));
+	const isVisible = (token) => mayRenewToken(token, caller.principal) || access.allows("describeToken", token.tokenId) || access.allows("describeTokens", token.owner);
+	return [...services.requests.image().tokens.values()].filter((token) => token.expiryTimestampMs > wallMs && isWanted(token) && isVisible(token)).map((token) => ({
+		...token,
+		hmac: secret.hmac(token.tokenId)
+	}));
+}
+async function setExpiry(services, caller, { action, hmac, periodMs }) {
+	const secret = secretFor(services, caller, action);
+	return await audited(services, caller, action, async () => {
+		const token = secret.find(services.requests.image().tokens.values(), hmac);
+		if (token === void 0) throw new RequestError("DELEGATION_TOKEN_NOT_FOUND", "There is no such token.");
+		const access = services.authorizer.admit(caller);
+		const actsAsOwner = periodMs < 0 && access.hasAuthorizer && access.allows("createTokens", token.owner);
+		if (actsAsOwner) enforce(access.unconfirmedRefusal());
+		const request = {
+			tokenId: token.tokenId,
+			principal: actsAsOwner ? token.owner : caller.principal,
+			periodMs
+		};
+		return await changeMetadata(services, ControllerService.setDelegationTokenExpiry, request);
+	});
+}
+function secretFor({ authentication, audit }, { principal, peer, isToken }, action) {
+	if (isToken || principal === "User:ANONYMOUS") {
+		const reason = "Delegation tokens need a login by password, OAuth or certificate.";
+		audit.record({
+			principal,
+			peer,
+			action,
+			outcome: "denied",
+			reason
+		});
+		throw new RequestError("DELEGATION_TOKEN_REQUEST_NOT_ALLOWED", reason);
+	}
+	if (authentication.tokenSecret !== void 0) return authentication.tokenSecret;
+	throw new RequestError("DELEGATION_TOKEN_AUTH_DISABLED", "Delegation tokens are off. Set delegation.token.secret.key.");
+}
+async function audited({ audit }, { principal, peer }, action, change) {
+	try {
+		const token = present((await change()).token, "the controller answers with the token");
+		const resource = `delegation-token ${token.tokenId} of ${token.owner}`;
+		audit.record({
+			principal,
+			peer,
+			action,
+			resource,
+			outcome: "succeeded"
+		});
+		return token;
+	} catch (error) {
+		if (!(error instanceof RequestError)) throw error;
+		audit.record({
+			principal,
+			peer,
+			action,
+			outcome: error.retriable ? "failed" : "denied",
+			reason: error.message
+		});
+		throw error;
+	}
+}
+function atMost(wantedMs, msMax) {
+	return wantedMs > 0 ? Math.min(wantedMs, msMax) : msMax;
+}
+// packages/broker/src/kafka/handlers/token-handlers.ts
+const NO_EXPIRY = { expiryTimestampMs: -1 };
+function tokenHandlers(context) {
+	return [
+		kafkaHandler(createDelegationToken, ({ ownerPrincipalType, ownerPrincipalName, renewers, maxLifetimeMs }, call) => {
+			const owner = ownerPrincipalName ? `${ownerPrincipalType}:${ownerPrincipalName}` : call.principal;
+			const wanted = {
+				owner,
+				renewers: renewers.map(fromKafka),
+				maxLifetimeMs
+			};
+			return answer(kafkaToken({
+				...DelegationTokenRecord.create({
+					owner,
+					requester: call.principal
+				}),
+				hmac: /* @__PURE__ */ new Uint8Array(0)
+			}), async () => kafkaToken(await createToken(context, call, wanted)));
+		}),
+		kafkaHandler(renewDelegationToken, ({ hmac, renewPeriodMs }, call) => answer(NO_EXPIRY, () => renewToken(context, call, hmac, renewPeriodMs))),
+		kafkaHandler(expireDelegationToken, ({ hmac, expiryTimePeriodMs }, call) => answer(NO_EXPIRY, () => expireToken(context, call, hmac, expiryTimePeriodMs))),
+		kafkaHandler(describeDelegationToken, ({ owners }, call) => {
+			const principals = owners === null ? void 0 : new Set(owners.map(fromKafka));
+			return answer({ tokens: [] }, async () => ({ tokens: describeTokens(context, call, principals).map(kafkaToken) }));
+		})
+	];
+}
+async function answer(ifRefused, serve) {
+	try {
+		return {
+			...await serve(),
+			errorCode: 0
+		};
+	} catch (error) {
+		if (!(error instanceof RequestError)) throw error;
+		return {
+			...ifRefused,
+			errorCode: errorNumber(error.code)
+		};
+	}
+}
+function kafkaToken({ owner, requester, renewers, ...token }) {
+	const { principalType, principalName } = toKafka(requester);
+	return {
+		...token,
+		...toKafka(owner),
+		tokenRequesterPrincipalType: principalType,
+		tokenRequesterPrincipalName: principalName,
+		renewers: renewers.map(toKafka)
+	};
+}
+function toKafka(principal) {
+	const colon = principal.indexOf(":");
+	return {
+		principalType: principal.slice(0, colon),
+		principalName: principal.slice(colon + 1)
+	};
+}
+function fromKafka({ principalType, principalName }) {
+	return `${principalType}:${principalName}`;
+}
 // packages/broker/src/kafka/transaction-errors.ts
 function transactionError(error, apiVersion, since) {
 	if (error === void 0) return 0;
@@ -11210,26 +14688,27 @@ const KNOWN_ERRORS$3 = {
 };
 const NONE = -1;
 function initProducerIdHandler(context) {
-	return kafkaHandler(initProducerId, async (request, { apiVersion }) => {
+	return kafkaHandler(initProducerId, async (request, call) => {
+		const { apiVersion } = call;
 		const { transactionalId, transactionTimeoutMs: timeoutMs, producerId, producerEpoch } = request;
-		if (transactionalId === null) return await withoutTransactions(context);
-		if (!context.transactions.isAllowed) return refused$1("TRANSACTIONAL_ID_AUTHORIZATION_FAILED", apiVersion);
+		if (transactionalId === null) return await withoutTransactions(context, context.authorizer.admit(call));
+		if (!context.transactions(call).isAllowed) return refused$1("TRANSACTIONAL_ID_AUTHORIZATION_FAILED", apiVersion);
 		if (producerId === NONE !== (producerEpoch === NONE)) return refused$1("INVALID_REQUEST", apiVersion);
 		const current = producerId === NONE ? void 0 : {
 			producerId,
 			producerEpoch
 		};
-		const answer = await context.transactions.initialize(transactionalId, {
+		const answer = await context.transactions(call).initialize(transactionalId, {
 			timeoutMs,
 			current
 		});
 		return answer.error === void 0 ? accepted(answer) : refused$1(answer.error, apiVersion);
 	});
 }
-async function withoutTransactions({ producerIds }) {
+async function withoutTransactions({ producerIds }, access) {
 	try {
 		return accepted({
-			producerId: await producerIds.take(),
+			producerId: await producerIds.takeFor(access),
 			producerEpoch: 0
 		});
 	} catch (error) {
@@ -11258,9 +14737,11 @@ const KNOWN_ERRORS$2 = {
 };
 const BATCHED_FROM = 4;
 function addPartitionsToTxnHandler(context) {
-	return kafkaHandler(addPartitionsToTxn, async (request, { apiVersion }) => {
-		if (apiVersion >= BATCHED_FROM) return { resultsByTransaction: await Promise.all(request.transactions.map((each) => add$1(context, each, apiVersion))) };
-		return { resultsByTopicV3AndBelow: (await add$1(context, {
+	return kafkaHandler(addPartitionsToTxn, async (request, call) => {
+		const { apiVersion } = call;
+		const transactions = context.transactions(call);
+		if (apiVersion >= BATCHED_FROM) return { resultsByTransaction: await Promise.all(request.transactions.map((each) => add$1(transactions, each, apiVersion))) };
+		return { resultsByTopicV3AndBelow: (await add$1(transactions, {
 			transactionalId: request.v3AndBelowTransactionalId,
 			producerId: request.v3AndBelowProducerId,
 			producerEpoch: request.v3AndBelowProducerEpoch,
@@ -11269,12 +14750,18 @@ function addPartitionsToTxnHandler(context) {
 		}, apiVersion)).topicResults };
 	});
 }
-async function add$1(context, transaction, apiVersion) {
-	const { transactionalId, topics } = transaction;
-	const errors = (await errorsOf(context, transaction, topics.flatMap(({ name, partitions: numbers }) => numbers.map((partition) => ({
-		topic: name,
-		partition
-	}))))).values();
+async function add$1(transactions, transaction, apiVersion) {
+	const { transactionalId, topics, producerId, producerEpoch } = transaction;
+	const addition = {
+		transactionalId,
+		producerId,
+		producerEpoch,
+		partitions: topics.flatMap(({ name, partitions: numbers }) => numbers.map((partition) => ({
+			topic: name,
+			partition
+		})))
+	};
+	const errors = (await (apiVersion >= BATCHED_FROM ? transactions.addAsBroker(addition, transaction) : transactions.add(addition))).values();
 	return {
 		transactionalId,
 		topicResults: topics.map(({ name, partitions: numbers }) => ({
@@ -11288,38 +14775,34 @@ async function add$1(context, transaction, apiVersion) {
 		}))
 	};
 }
-async function errorsOf({ transactions, requests }, { transactionalId, verifyOnly, ...from }, partitions) {
-	if (verifyOnly) return await Promise.all(partitions.map((each) => transactions.verify(transactionalId, from, each)));
-	const image = requests.image();
-	const isUnknown = ({ topic, partition }) => topicByName(image, topic)?.partitions[partition] === void 0;
-	if (partitions.some(isUnknown)) return partitions.map((each) => isUnknown(each) ? "UNKNOWN_TOPIC_OR_PARTITION" : "OPERATION_NOT_ATTEMPTED");
-	const error = await transactions.add(transactionalId, from, partitions);
-	return partitions.map(() => error);
-}
 // packages/broker/src/kafka/handlers/25-add-offsets-to-txn.ts
 const KNOWN_ERRORS$1 = {
 	producerFenced: 2,
 	transactionAbortable: 4
 };
 function addOffsetsToTxnHandler(context) {
-	return kafkaHandler(addOffsetsToTxn, async (request, { apiVersion }) => {
-		return { errorCode: transactionError(await add(context, request), apiVersion, KNOWN_ERRORS$1) };
+	return kafkaHandler(addOffsetsToTxn, async (request, call) => {
+		const { apiVersion } = call;
+		return { errorCode: transactionError(await add(context, call, request), apiVersion, KNOWN_ERRORS$1) };
 	});
 }
-async function add({ groups, transactions, requests }, { transactionalId, groupId, ...from }) {
+async function add({ groups, transactions, requests }, call, { transactionalId, groupId, ...from }) {
+	const own = transactions(call);
+	const fault = own.writeFault(transactionalId);
+	if (fault !== void 0) return fault;
 	if (groupId === "") return "INVALID_GROUP_ID";
 	try {
-		await groups.find(groupId);
+		await groups(call).find(groupId, "alterGroupOffsets");
 	} catch (error) {
 		if (!(error instanceof RequestError)) throw error;
 		return error.code;
 	}
 	const count = topicByName(requests.image(), OFFSETS_TOPIC)?.partitions.length;
 	if (count === void 0) return "COORDINATOR_NOT_AVAILABLE";
-	return await transactions.add(transactionalId, from, [{
+	return await own.addOffsets(transactionalId, from, {
 		topic: OFFSETS_TOPIC,
 		partition: partitionForKey(groupId, count)
-	}]);
+	});
 }
 // packages/broker/src/kafka/handlers/26-end-txn.ts
 const KNOWN_ERRORS = {
@@ -11328,8 +14811,9 @@ const KNOWN_ERRORS = {
 };
 const RAISING_FROM = 5;
 function endTxnHandler({ transactions }) {
-	return kafkaHandler(endTxn, async ({ transactionalId, ...request }, { apiVersion }) => {
-		const answer = await transactions.end(transactionalId, {
+	return kafkaHandler(endTxn, async ({ transactionalId, ...request }, call) => {
+		const { apiVersion } = call;
+		const answer = await transactions(call).end(transactionalId, {
 			...request,
 			canRaiseEpoch: apiVersion >= RAISING_FROM
 		});
@@ -11343,8 +14827,8 @@ function endTxnHandler({ transactions }) {
 }
 // packages/broker/src/kafka/handlers/65-describe-transactions.ts
 function describeTransactionsHandler({ transactions }) {
-	return kafkaHandler(describeTransactions, ({ transactionalIds }) => ({ transactionStates: transactionalIds.map((transactionalId) => {
-		const found = transactions.describe(transactionalId);
+	return kafkaHandler(describeTransactions, ({ transactionalIds }, call) => ({ transactionStates: transactionalIds.map((transactionalId) => {
+		const found = transactions(call).describe(transactionalId);
 		if (found.error !== void 0) return {
 			...UNKNOWN,
 			transactionalId,
@@ -11621,7 +15105,7 @@ const KNOWN_STATES = /* @__PURE__ */ new Set([
 	"PrepareEpochFence"
 ]);
 function listTransactionsHandler({ transactions }) {
-	return kafkaHandler(listTransactions, (request) => {
+	return kafkaHandler(listTransactions, (request, call) => {
 		const { stateFilters: states, producerIdFilters: producerIds, durationFilter, transactionalIdPattern } = request;
 		const unknownStateFilters = states.filter((state) => !KNOWN_STATES.has(state));
 		const openLongerThanMs = durationFilter < 0 ? void 0 : durationFilter;
@@ -11632,7 +15116,7 @@ function listTransactionsHandler({ transactions }) {
 				openLongerThanMs,
 				pattern: transactionalIdPattern ?? ""
 			};
-			const { transactions: found, isLoading } = transactions.list(filter);
+			const { transactions: found, isLoading } = transactions(call).list(filter);
 			return {
 				errorCode: outcomeNumber(isLoading ? "COORDINATOR_LOAD_IN_PROGRESS" : void 0),
 				unknownStateFilters,
@@ -11677,9 +15161,9 @@ function handlersOf(context) {
 		...groupHandlers(context.groups),
 		...transactionHandlers(context),
 		writeTxnMarkersHandler(context),
-		describeAclsHandler(),
-		createAclsHandler(),
-		deleteAclsHandler(),
+		describeAclsHandler(context),
+		createAclsHandler(context),
+		deleteAclsHandler(context),
 		describeConfigsHandler(context),
 		alterConfigsHandler(context),
 		describeLogDirsHandler(context),
@@ -11692,6 +15176,9 @@ function handlersOf(context) {
 		alterClientQuotasHandler(context),
 		describeUserScramCredentialsHandler(context),
 		alterUserScramCredentialsHandler(context),
+		saslHandshakeHandler(),
+		saslAuthenticateHandler(),
+		...tokenHandlers(context),
 		describeQuorumHandler(context),
 		updateFeaturesHandler(context),
 		describeClusterHandler(context),
@@ -11747,40 +15234,6 @@ var ConnectionRate = class {
 		this.#dueMs -= 1e3 / perSecond;
 	}
 };
-// packages/broker/src/quotas/idle-table.ts
-var IdleTable = class {
-	#bounds;
-	#entries = /* @__PURE__ */ new Map();
-	constructor(bounds) {
-		this.#bounds = bounds;
-	}
-	use(key, nowMs, create) {
-		const known = this.#entries.get(key);
-		if (known !== void 0) {
-			known.usedMs = nowMs;
-			this.#entries.delete(key);
-			this.#entries.set(key, known);
-			return known.value;
-		}
-		const value = create();
-		this.#entries.set(key, {
-			value,
-			usedMs: nowMs
-		});
-		this.#forget(nowMs);
-		return value;
-	}
-	*values(nowMs) {
-		this.#forget(nowMs);
-		for (const { value } of this.#entries.values()) yield value;
-	}
-	#forget(nowMs) {
-		for (const [key, { usedMs }] of this.#entries) {
-			if (this.#entries.size <= this.#bounds.sizeMax && nowMs - usedMs < this.#bounds.idleMs) return;
-			this.#entries.delete(key);
-		}
-	}
-};
 // packages/broker/src/kafka/host-rates.ts
 const HOSTS_MAX = 1e4;
 const IDLE_MS = 11e3;
@@ -11800,7 +15253,9 @@ var Exchange = class {
 	clientId;
 	peer;
 	listener;
-	principal = "anonymous";
+	principal;
+	isToken;
+	sasl;
 	startedMs;
 	requestBytes;
 	throttle;
@@ -11823,6 +15278,9 @@ var Exchange = class {
 		this.clientId = of.clientId;
 		this.peer = of.peer;
 		this.listener = of.listener;
+		this.principal = connection.principal;
+		this.sasl = connection.sasl;
+		this.isToken = connection.sasl?.identity?.isToken ?? false;
 		this.startedMs = of.startedMs;
 		this.requestBytes = of.frame.length;
 		this.throttle = of.throttle;
@@ -11936,13 +15394,175 @@ var OutgoingBytes = class {
 		this.#bytes = 0;
 	}
 };
+// packages/broker/src/authentication/sasl-server.ts
+function saslServer(authentication, config, mechanism, peer) {
+	if (mechanism === "PLAIN") return plain(authentication, peer);
+	if (mechanism === "OAUTHBEARER") return oauthBearer(authentication, config, peer);
+	return scram(authentication, SCRAM_HASHES[mechanism], peer);
+}
+function plain({ gate, credentials }, peer) {
+	return async (message) => {
+		const given = asItself(decodePlain(message));
+		return await gate.pass({
+			peer,
+			user: given.user,
+			isHashed: true,
+			check: () => credentials.checkPassword(given)
+		});
+	};
+}
+function oauthBearer({ gate }, config, peer) {
+	return async (message) => {
+		const given = decodeOAuthBearer(message);
+		return await gate.pass({
+			peer,
+			user: void 0,
+			isHashed: false,
+			check: () => checkBearerToken(config, given)
+		});
+	};
+}
+function scram({ gate, credentials, ports }, hash, peer) {
+	return async (clientFirst) => {
+		const { user, nonce, isToken } = asItself(decodeScramClientFirst(clientFirst));
+		const challenge = isToken ? credentials.tokenChallenge(user, hash) : credentials.userChallenge(user, hash);
+		const serverFirst = encodeScramServerFirst({
+			...challenge,
+			nonce: nonce + randomUuid(ports.random)
+		});
+		const opening = {
+			hash,
+			clientFirst,
+			serverFirst
+		};
+		const next = (clientFinal) => gate.pass({
+			peer,
+			user,
+			isHashed: isToken,
+			check: () => challenge.check(opening, clientFinal)
+		});
+		return {
+			kind: "challenge",
+			reply: serverFirst,
+			next
+		};
+	};
+}
+function asItself(given) {
+	if (given.authorizationId === "" || given.authorizationId === given.user) return given;
+	throw new MalformedBytesError("the authorization id differs from the user name");
+}
+// packages/broker/src/kafka/sasl-session.ts
+const LOGIN_APIS = /* @__PURE__ */ new Set([
+	apiVersions,
+	saslHandshake,
+	saslAuthenticate
+]);
+const LIFETIME_MS_MAX = 2 ** 31 - 1;
+var SaslSession = class {
+	#context;
+	#state = { kind: "idle" };
+	#mechanism;
+	#identity;
+	#expiresAtMs = Number.POSITIVE_INFINITY;
+	constructor(context) {
+		this.#context = context;
+	}
+	get identity() {
+		return this.#identity;
+	}
+	get mechanisms() {
+		return this.#context.config.mechanisms;
+	}
+	get isFailed() {
+		return this.#state.kind === "failed";
+	}
+	get stopsReading() {
+		return this.#state.kind === "checking" || this.isFailed;
+	}
+	get expectsBareFrame() {
+		return this.#state.kind === "awaiting" && this.#state.isBare;
+	}
+	objection(api, nowMs) {
+		if (this.#identity !== void 0 && nowMs < this.#expiresAtMs || LOGIN_APIS.has(api)) return void 0;
+		if (this.#identity === void 0) return this.#refuse(`the client sent ${api.name} without a SASL login`).reason;
+		this.#context.counters.sessionsExpired++;
+		return "the login has expired, and the client did not renew it";
+	}
+	handshake(name, { isBare }) {
+		const { authentication, config, peer } = this.#context;
+		const mechanism = config.mechanisms.find((each) => each === name);
+		if (mechanism === void 0) {
+			this.#refuse(`the listener accepts only ${config.mechanisms.join(", ")}`);
+			return "UNSUPPORTED_SASL_MECHANISM";
+		}
+		if (this.#state.kind !== "idle" || this.#identity !== void 0 && (isBare || mechanism !== this.#mechanism)) {
+			this.#refuse("a second SaslHandshake must follow a complete login, with the same mechanism and version 1");
+			return "ILLEGAL_SASL_STATE";
+		}
+		this.#mechanism = mechanism;
+		this.#state = {
+			kind: "awaiting",
+			step: saslServer(authentication, config, mechanism, peer),
+			isBare
+		};
+	}
+	async authenticate(message) {
+		const state = this.#state;
+		if (state.kind !== "awaiting") return this.#fail(this.#refuse("SaslAuthenticate must follow SaslHandshake"), "ILLEGAL_SASL_STATE");
+		if (message.length > this.#context.authentication.settings.messageBytesMax) return this.#fail(this.#refuse("the message exceeds sasl.server.max.receive.size"));
+		this.#state = { kind: "checking" };
+		const outcome = await state.step(message.slice()).catch((error) => this.#refuse(malformed(error).reason));
+		if (outcome.kind === "accepted") return this.#accept(outcome.identity, outcome.reply ?? /* @__PURE__ */ new Uint8Array(0));
+		if (outcome.kind !== "challenge") return this.#fail(outcome);
+		this.#state = {
+			...state,
+			step: outcome.next
+		};
+		return {
+			kind: "reply",
+			authBytes: outcome.reply,
+			sessionLifetimeMs: 0
+		};
+	}
+	#accept(identity, authBytes) {
+		const { authentication, config, counters, loggedIn } = this.#context;
+		const { clock } = authentication.ports;
+		if (this.#identity === void 0) loggedIn();
+		else if (this.#identity.principal === identity.principal) counters.sessionsRenewed++;
+		else return this.#fail(this.#refuse("a connection cannot change its user"));
+		const lifetimeMs = sessionMs(identity, config, clock.wallMs());
+		this.#identity = identity;
+		this.#expiresAtMs = clock.nowMs() + lifetimeMs;
+		this.#state = { kind: "idle" };
+		return {
+			kind: "reply",
+			authBytes,
+			sessionLifetimeMs: Number.isFinite(lifetimeMs) ? Math.min(lifetimeMs, LIFETIME_MS_MAX) : 0
+		};
+	}
+	#refuse(reason) {
+		this.#state = { kind: "failed" };
+		return this.#context.authentication.gate.refuse(this.#context.peer, reason);
+	}
+	#fail(failure, code = "SASL_AUTHENTICATION_FAILED") {
+		this.#state = { kind: "failed" };
+		return {
+			kind: "failure",
+			code: failure.kind === "refused" ? code : void 0,
+			message: failureText(failure)
+		};
+	}
+};
 // packages/broker/src/kafka/kafka-connection.ts
 const EXCHANGES_MAX = 256;
 const UNSENT_BYTES_MAX = 1048576;
 const WRITE_BYTES = 1048576;
 const EXCHANGE_BYTES = 1024;
+const LOGIN_REQUESTS_MAX = 10;
 var KafkaConnection = class {
 	queued = false;
+	sasl;
 	#context;
 	#stream;
 	#splitter;
@@ -11958,15 +15578,30 @@ var KafkaConnection = class {
 	#requests = 0;
 	#heardMs;
 	#endingMs = 0;
+	#loginDeadlineMs;
 	#stalledMs;
 	#frame;
 	#unfinishedBytes = 0;
 	constructor(context, stream) {
 		this.#context = context;
 		this.#stream = stream;
-		this.#splitter = new FrameSplitter(context.limits.frameBytesMax);
+		const { sasl: config, authentication, counters, limits } = context;
+		const { messageBytesMax, timeoutMs } = authentication.settings;
+		this.#splitter = new FrameSplitter(config === void 0 ? limits.frameBytesMax : messageBytesMax);
+		const loggedIn = () => {
+			this.#splitter.frameBytesMax = limits.frameBytesMax;
+			context.loggedIn(this);
+		};
+		this.sasl = config && new SaslSession({
+			authentication,
+			config,
+			counters,
+			peer: stream.peer,
+			loggedIn
+		});
 		this.#openedMs = context.clock.nowMs();
 		this.#heardMs = this.#openedMs;
+		this.#loginDeadlineMs = this.#openedMs + timeoutMs;
 		this.#inFlight = context.inFlight.open({
 			pause: () => {
 				this.#isHeld = true;
@@ -11984,6 +15619,12 @@ var KafkaConnection = class {
 	}
 	get peer() {
 		return this.#stream.peer;
+	}
+	get principal() {
+		return (this.sasl === void 0 ? this.#stream.certificatePrincipal : this.sasl.identity?.principal) ?? "User:ANONYMOUS";
+	}
+	get #awaitsLogin() {
+		return this.sasl !== void 0 && this.sasl.identity === void 0;
 	}
 	get unfinishedBytes() {
 		return this.#unfinishedBytes;
@@ -12025,6 +15666,7 @@ var KafkaConnection = class {
 		if (this.#state === "ending" && nowMs - this.#endingMs >= limits.endingMs) this.#stream.destroy();
 		if (this.#state !== "open") return;
 		if (this.#stalledMs !== void 0 && nowMs - this.#stalledMs >= limits.writeStallMs) this.cut("the client does not read its responses");
+		else if (this.#awaitsLogin && nowMs >= this.#loginDeadlineMs) this.cut("the client did not log in within connection.authentication.timeout.ms");
 		else if (this.#requests === 0 && nowMs - this.#openedMs >= limits.firstRequestMs) this.cut("the client sent no request");
 		else if (this.#isFrameStalled(nowMs)) this.cut("the rest of a request did not arrive");
 		else if (this.#exchanges.length === 0 && nowMs - this.#heardMs >= limits.idleMs) {
@@ -12033,6 +15675,7 @@ var KafkaConnection = class {
 		}
 	}
 	delay(waitMs) {
+		this.#loginDeadlineMs += waitMs;
 		this.#throttle.wait(waitMs);
 	}
 	cut(reason) {
@@ -12045,13 +15688,15 @@ var KafkaConnection = class {
 			const frame = this.#nextFrame();
 			if (frame === void 0) break;
 			this.#requests++;
-			this.#serve(frame);
+			if (this.#awaitsLogin && this.#requests > LOGIN_REQUESTS_MAX) this.#refuse("too many requests before the login");
+			else if (this.sasl?.expectsBareFrame) this.#serveBare(this.sasl, frame);
+			else this.#serve(frame);
 		}
 		this.#unfinished(this.#state === "open" ? this.#splitter.heldBytes : 0);
 		this.#steer();
 	}
 	#mayTake() {
-		if (this.#state !== "open" || this.#isHeld || this.#throttle.isPaused) return false;
+		if (this.#state !== "open" || this.#isHeld || this.#throttle.isPaused || this.sasl?.stopsReading) return false;
 		const { count, bytes } = this.#outgoing;
 		return this.#exchanges.length + count < EXCHANGES_MAX && bytes < UNSENT_BYTES_MAX;
 	}
@@ -12074,6 +15719,33 @@ var KafkaConnection = class {
 			this.#refuse(`API ${header.apiKey} version ${header.apiVersion} is not supported`);
 			return;
 		}
+		const objection = opened.kind === "request" ? this.sasl?.objection(opened.api, this.#context.clock.nowMs()) : void 0;
+		if (objection !== void 0) {
+			this.disconnect(objection);
+			return;
+		}
+		const exchange = this.#begin(header, frame);
+		if (opened.kind === "unserved-api-versions") {
+			this.#context.counters.request("ApiVersions");
+			this.#answered(exchange, encodeApiVersionsFallback(header.correlationId));
+			return;
+		}
+		const { api, body } = opened;
+		this.#context.counters.request(api.name);
+		const request = this.#orRefuse(() => decodeRequest(api, header.apiVersion, body));
+		if (request !== void 0) this.#ask(this.#context.apis.handler(api.key), request, exchange);
+	}
+	#serveBare(sasl, frame) {
+		const exchange = this.#begin({
+			correlationId: 0,
+			apiVersion: 0,
+			clientId: null
+		}, frame);
+		sasl.authenticate(frame).then((answer) => {
+			if (this.#state === "open") this.#answered(exchange, answer.kind === "reply" ? encodeBareFrame(answer.authBytes) : []);
+		}).catch(this.#context.stopProcess);
+	}
+	#begin(header, frame) {
 		const exchange = new Exchange(this, this.#inFlight, {
 			correlationId: header.correlationId,
 			apiVersion: header.apiVersion,
@@ -12087,19 +15759,12 @@ var KafkaConnection = class {
 		});
 		this.#exchanges.push(exchange);
 		exchange.hold(frame.length + EXCHANGE_BYTES);
-		if (opened.kind === "unserved-api-versions") {
-			this.#context.counters.request("ApiVersions");
-			this.#answered(exchange, encodeApiVersionsFallback(header.correlationId));
-			return;
-		}
-		const { api, body } = opened;
-		this.#context.counters.request(api.name);
-		const request = this.#orRefuse(() => decodeRequest(api, header.apiVersion, body));
-		if (request !== void 0) this.#ask(this.#context.apis.handler(api.key), request, exchange);
+		return exchange;
 	}
 	#ask(handler, request, exchange) {
 		try {
-			const answer = this.#throttle.timed(exchange.clientId, () => handler.serve(request, exchange));
+			const serve = () => handler.serve(request, exchange);
+			const answer = this.#awaitsLogin ? serve() : this.#throttle.timed(exchange, serve);
 			if (!(answer instanceof Promise)) {
 				this.#answer(handler, exchange, answer);
 				return;
@@ -12152,6 +15817,7 @@ var KafkaConnection = class {
 				sent: () => answered.sent()
 			}, bytes);
 		}
+		if (this.sasl?.isFailed && this.#exchanges.length === 0) this.#end();
 		this.#context.turn.send(this);
 	}
 	#send() {
@@ -12235,7 +15901,8 @@ var KafkaListeners = class {
 	#ports;
 	#context;
 	#connections = /* @__PURE__ */ new Set();
-	#perHost = /* @__PURE__ */ new Map();
+	#counts;
+	#pending = /* @__PURE__ */ new Map();
 	#rate = new ConnectionRate();
 	#hostRates = new HostRates();
 	#connectionRateMax;
@@ -12248,8 +15915,10 @@ var KafkaListeners = class {
 	constructor(ports, context) {
 		this.#ports = ports;
 		this.#connectionRateMax = context.connectionRateMax;
+		this.#counts = new ConnectionCount(context.limits);
 		this.#context = {
 			...context,
+			loggedIn: (connection) => this.#endPending(connection),
 			closed: (connection) => this.#closed(connection),
 			unfinished: (bytes) => this.#unfinished(bytes)
 		};
@@ -12258,14 +15927,21 @@ var KafkaListeners = class {
 	get listeners() {
 		return this.#listeners;
 	}
-	async open({ name, listenAddress, advertisedAddress }) {
+	async open({ name, listenAddress, advertisedAddress, sasl }) {
 		const context = {
 			...this.#context,
-			listener: name
+			listener: name,
+			sasl
 		};
+		const { pendingMax, pendingPerAddressMax } = context.authentication.settings;
+		const pending = sasl && new ConnectionCount({
+			connectionsMax: pendingMax,
+			connectionsPerAddressMax: pendingPerAddressMax
+		});
 		const listener = await this.#ports.byteStreams.listen({
 			address: listenAddress,
-			open: (stream) => this.#accept(stream, context)
+			listener: name,
+			open: (stream) => this.#accept(stream, context, pending)
 		});
 		this.#byteListeners.push(listener);
 		this.#listeners.push({
@@ -12277,11 +15953,11 @@ var KafkaListeners = class {
 		this.#isClosed = true;
 		await Promise.all(this.#byteListeners.map((listener) => listener.close(options)));
 	}
-	#accept(stream, context) {
-		const { counters, limits } = context;
+	#accept(stream, context, pending) {
+		const { counters } = context;
 		const host = hostOf(stream.peer);
-		const ofHost = this.#perHost.get(host) ?? 0;
-		if (this.#connections.size >= limits.connectionsMax || ofHost >= limits.connectionsPerAddressMax) return this.#refuse(stream, "too many connections");
+		if (this.#counts.isFull(host)) return this.#refuse(stream, "too many connections");
+		if (pending?.isFull(host)) return this.#refuse(stream, "too many connections have not logged in");
 		const nowMs = this.#ports.clock.nowMs();
 		const rates = this.#ratesOf(host, nowMs);
 		const waitMs = Math.max(...rates.map(({ rate, perSecond }) => rate.take(nowMs, perSecond)));
@@ -12292,7 +15968,11 @@ var KafkaListeners = class {
 		}
 		const connection = new KafkaConnection(context, stream);
 		this.#connections.add(connection);
-		this.#perHost.set(host, ofHost + 1);
+		this.#counts.enter(host);
+		if (pending !== void 0) {
+			this.#pending.set(connection, pending);
+			pending.enter(host);
+		}
 		counters.connections++;
 		counters.connectionsAccepted++;
 		if (waitMs > 0) {
@@ -12338,10 +16018,12 @@ var KafkaListeners = class {
 	#closed(connection) {
 		if (!this.#connections.delete(connection)) return;
 		this.#context.counters.connections--;
-		const host = hostOf(connection.peer);
-		const left = (this.#perHost.get(host) ?? 0) - 1;
-		if (left > 0) this.#perHost.set(host, left);
-		else this.#perHost.delete(host);
+		this.#counts.leave(hostOf(connection.peer));
+		this.#endPending(connection);
+	}
+	#endPending(connection) {
+		this.#pending.get(connection)?.leave(hostOf(connection.peer));
+		this.#pending.delete(connection);
 	}
 	#unfinished(bytes) {
 		this.#unfinishedBytes += bytes;
@@ -12386,6 +16068,7 @@ async function openKafkaListeners(ports, logger, config, counters, behind) {
 		turn: context.requests.turn,
 		inFlight: context.inFlight,
 		quotas: context.quotas,
+		authentication: context.authentication,
 		counters,
 		connectionRateMax: () => brokerDynamicConfig(requests.image(), requests.nodeId).connectionCreationRateMax,
 		limits: {
@@ -13429,50 +17112,50 @@ var ClientThrottle = class {
 		if (!this.isPaused) return 0;
 		return Math.min(INT_MAX, Math.max(1, Math.ceil(this.#untilMs - this.#ports.clock.nowMs())));
 	}
-	charge(key, clientId, amount) {
-		this.#pause(this.#quotas.charge(key, clientId, amount), {
+	charge(key, client, amount) {
+		this.#pause(this.#quotas.charge(key, client, amount), {
 			key,
-			clientId
+			client
 		});
 	}
-	timed(clientId, work) {
+	timed(client, work) {
 		if (!this.#quotas.limitsTime) return work();
 		const { clock } = this.#ports;
 		const startMs = clock.nowMs();
 		const result = work();
-		this.charge("request_percentage", clientId, (clock.nowMs() - startMs) / 1e3 * 100);
+		this.charge("request_percentage", client, (clock.nowMs() - startMs) / 1e3 * 100);
 		return result;
 	}
-	fits(clientId, bytes) {
+	fits(client, bytes) {
 		const key = "consumer_byte_rate";
-		const isFirst = !this.#quotas.hasUsed(key, clientId);
-		const delayMs = this.#quotas.charge(key, clientId, bytes);
+		const isFirst = !this.#quotas.hasUsed(key, client);
+		const delayMs = this.#quotas.charge(key, client, bytes);
 		this.#pause(delayMs, {
 			key,
-			clientId
+			client
 		});
 		if (delayMs === 0 || isFirst) return true;
-		this.#quotas.refund(key, clientId, bytes);
+		this.#quotas.refund(key, client, bytes);
 		return false;
 	}
-	allowsMutations(clientId, partitions, { isStrict }) {
+	allowsMutations(client, partitions, { isStrict }) {
 		const cause = {
 			key: "controller_mutation_rate",
-			clientId
+			client
 		};
-		const delayMs = isStrict ? this.#quotas.delayMs(cause.key, clientId) : 0;
+		const delayMs = isStrict ? this.#quotas.delayMs(cause.key, client) : 0;
 		if (delayMs > 0) {
 			this.#pause(delayMs, cause);
 			return false;
 		}
-		const overMs = this.#quotas.charge(cause.key, clientId, partitions);
+		const overMs = this.#quotas.charge(cause.key, client, partitions);
 		if (!isStrict) this.#pause(overMs, cause);
 		return true;
 	}
-	inherit(key, clientId) {
-		this.#pause(this.#quotas.waitMs(key, clientId), {
+	inherit(key, client) {
+		this.#pause(this.#quotas.waitMs(key, client), {
 			key,
-			clientId
+			client
 		});
 	}
 	wait(delayMs) {
@@ -13480,11 +17163,11 @@ var ClientThrottle = class {
 	}
 	reconsider() {
 		if (this.#cause === void 0) return;
-		const { key, clientId } = this.#cause;
-		const perSecond = this.#quotas.limit(key, clientId);
+		const { key, client } = this.#cause;
+		const perSecond = this.#quotas.limit(key, client);
 		if (perSecond === this.#perSecond) return;
 		this.#perSecond = perSecond;
-		this.#untilMs = this.#ports.clock.nowMs() + this.#quotas.delayMs(key, clientId);
+		this.#untilMs = this.#ports.clock.nowMs() + this.#quotas.delayMs(key, client);
 		this.#await();
 	}
 	close() {
@@ -13493,13 +17176,13 @@ var ClientThrottle = class {
 	}
 	#pause(delayMs, cause) {
 		if (delayMs === 0 || this.#isClosed) return;
-		if (cause !== void 0) this.#quotas.throttled(cause.key, cause.clientId, delayMs);
+		if (cause !== void 0) this.#quotas.throttled(cause.key, cause.client, delayMs);
 		const untilMs = this.#ports.clock.nowMs() + delayMs;
 		if (this.isPaused && untilMs <= this.#untilMs) return;
 		const wasPaused = this.isPaused;
 		this.#untilMs = untilMs;
 		this.#cause = cause;
-		this.#perSecond = cause && this.#quotas.limit(cause.key, cause.clientId);
+		this.#perSecond = cause && this.#quotas.limit(cause.key, cause.client);
 		this.#await();
 		if (!wasPaused) this.#steer(true);
 	}
@@ -13575,33 +17258,7 @@ function partOf(type, part, name) {
 		name: part === "name" ? name : void 0
 	}];
 }
-// packages/broker/src/quotas/ip-address.ts
-const MAPPED = "0:0:0:0:0:ffff:";
-function canonicalIp(address) {
-	if (!address.includes(":")) return address;
-	const [head = "", tail] = address.toLowerCase().split("::");
-	const first = groupsOf(head);
-	const last = groupsOf(tail ?? "");
-	const zeros = Array.from({ length: tail === void 0 ? 0 : 8 - first.length - last.length }, () => 0);
-	const groups = [
-		...first,
-		...zeros,
-		...last
-	];
-	const text = groups.map((group) => group.toString(16)).join(":");
-	if (!text.startsWith(MAPPED)) return text;
-	return groups.slice(-2).flatMap((group) => [Math.floor(group / 256), group % 256]).join(".");
-}
-function groupsOf(text) {
-	if (text === "") return [];
-	return text.split(":").flatMap((group) => {
-		if (!group.includes(".")) return [Number.parseInt(group, 16)];
-		const [a = 0, b = 0, c = 0, d = 0] = group.split(".").map(Number);
-		return [a * 256 + b, c * 256 + d];
-	});
-}
 // packages/broker/src/quotas/limit-table.ts
-const ANONYMOUS = "ANONYMOUS";
 const CACHED_MAX = 1e4;
 const CONNECTIONS = "connection_creation_rate";
 const DEFAULT_IP = quotaEntityKey([{
@@ -13621,14 +17278,14 @@ var LimitTable = class {
 		this.#refresh();
 		return this.#limitsTime;
 	}
-	ofClient(key, clientId) {
+	ofClient(key, { principal, clientId }) {
 		const quotas = this.#refresh();
 		if (quotas.size === 0) return void 0;
-		const cacheKey = `${key} ${clientId}`;
+		const cacheKey = `${key} ${principal.length} ${principal} ${clientId}`;
 		const cached = this.#clients.get(cacheKey);
 		if (cached !== void 0 || this.#clients.has(cacheKey)) return cached;
 		const limit = clientLimit(quotas, key, {
-			user: ANONYMOUS,
+			user: principal.slice(principal.indexOf(":") + 1),
 			clientId
 		});
 		if (this.#clients.size >= CACHED_MAX) this.#clients.clear();
@@ -13781,24 +17438,24 @@ var ClientQuotaManager = class {
 	connectionRateMax(host) {
 		return this.#limits.ofHost(host);
 	}
-	limit(key, clientId) {
-		return this.#limits.ofClient(key, clientId)?.perSecond;
+	limit(key, client) {
+		return this.#limits.ofClient(key, client)?.perSecond;
 	}
-	responseBytesMax(clientId) {
-		const perSecond = this.limit("consumer_byte_rate", clientId);
+	responseBytesMax(client) {
+		const perSecond = this.limit("consumer_byte_rate", client);
 		if (perSecond === void 0) return Number.POSITIVE_INFINITY;
 		return Math.max(1, Math.floor(perSecond * RESPONSE_MS_MAX / 1e3));
 	}
-	waitMs(key, clientId) {
-		const limit = this.#limits.ofClient(key, clientId);
+	waitMs(key, client) {
+		const limit = this.#limits.ofClient(key, client);
 		return limit === void 0 ? 0 : this.#usage(limit).waitMs(limit, this.#ports.clock.nowMs());
 	}
-	delayMs(key, clientId) {
-		const limit = this.#limits.ofClient(key, clientId);
+	delayMs(key, client) {
+		const limit = this.#limits.ofClient(key, client);
 		return limit === void 0 ? 0 : this.#usage(limit).delayMs(limit, this.#ports.clock.nowMs());
 	}
-	charge(key, clientId, amount) {
-		const limit = this.#limits.ofClient(key, clientId);
+	charge(key, client, amount) {
+		const limit = this.#limits.ofClient(key, client);
 		if (limit === void 0) return 0;
 		const usage = this.#usage(limit);
 		const nowMs = this.#ports.clock.nowMs();
@@ -13806,16 +17463,16 @@ var ClientQuotaManager = class {
 		if (key === "controller_mutation_rate") usage.bucket.take(amount, limit.perSecond, nowMs);
 		return usage.delayMs(limit, nowMs);
 	}
-	refund(key, clientId, amount) {
-		const limit = this.#limits.ofClient(key, clientId);
+	refund(key, client, amount) {
+		const limit = this.#limits.ofClient(key, client);
 		if (limit !== void 0) this.#usage(limit).rate.add(-amount, this.#ports.clock.nowMs());
 	}
-	hasUsed(key, clientId) {
-		const limit = this.#limits.ofClient(key, clientId);
+	hasUsed(key, client) {
+		const limit = this.#limits.ofClient(key, client);
 		return limit !== void 0 && this.#usage(limit).rate.sum(this.#ports.clock.nowMs()) > 0;
 	}
-	throttled(key, clientId, delayMs) {
-		const limit = this.#limits.ofClient(key, clientId);
+	throttled(key, client, delayMs) {
+		const limit = this.#limits.ofClient(key, client);
 		if (limit !== void 0) this.#usage(limit).throttled(limit, delayMs, this.#ports.clock.nowMs());
 	}
 	*samples() {
@@ -13832,7 +17489,8 @@ var ClientQuotaManager = class {
 	}
 	#usage(limit) {
 		const { key, user, clientId } = limit;
-		return this.#usages.use(`${key} ${user} ${clientId}`, this.#ports.clock.nowMs(), () => new QuotaUsage(limit));
+		const name = `${key} ${user.length} ${user} ${clientId}`;
+		return this.#usages.use(name, this.#ports.clock.nowMs(), () => new QuotaUsage(limit));
 	}
 };
 const METRICS = {
@@ -14046,10 +17704,8 @@ var FollowerStream = class {
 	get isIdle() {
 		return this.#replicas.size === 0;
 	}
-	subscriptionsOf(partition) {
-		let count = 0;
-		for (const replica of this.#replicas.values()) if (replica.partition === partition) count++;
-		return count;
+	subscribed() {
+		return this.#replicas.values();
 	}
 	progressed(replica) {
 		this.#progressed.add(replica);
@@ -14210,10 +17866,10 @@ var ReplicationClient = class {
 		for (const replica of this.#replicas.values()) if (replica.stage !== "following") count++;
 		return count;
 	}
-	subscriptionsOf(partition) {
-		let count = 0;
-		for (const stream of this.#streams.values()) count += stream.subscriptionsOf(partition);
-		return count;
+	subscriptionCounts() {
+		const counts = /* @__PURE__ */ new Map();
+		for (const stream of this.#streams.values()) for (const { partition } of stream.subscribed()) counts.set(partition, (counts.get(partition) ?? 0) + 1);
+		return counts;
 	}
 	close() {
 		this.#closed = true;
@@ -15036,6 +18692,83 @@ var ReplicationServer = class {
 		}
 	}
 };
+// packages/broker/src/service/client-transactions.ts
+var ClientTransactions = class {
+	#transactions;
+	#access;
+	#image;
+	constructor(transactions, access, image) {
+		this.#transactions = transactions;
+		this.#access = access;
+		this.#image = image;
+	}
+	get isAllowed() {
+		return this.#transactions.isAllowed;
+	}
+	async find(transactionalId) {
+		enforce(this.#access.refusal("describeTransaction", transactionalId));
+		return await this.#transactions.find(transactionalId);
+	}
+	initialize(transactionalId, request) {
+		const error = this.writeFault(transactionalId);
+		return error === void 0 ? this.#transactions.initialize(transactionalId, request) : Promise.resolve({ error });
+	}
+	end(transactionalId, request) {
+		const error = this.writeFault(transactionalId);
+		return error === void 0 ? this.#transactions.end(transactionalId, request) : Promise.resolve({ error });
+	}
+	async abort(transactionalId) {
+		return this.writeFault(transactionalId) ?? await this.#transactions.abort(transactionalId);
+	}
+	async add(addition) {
+		const error = this.writeFault(addition.transactionalId);
+		if (error !== void 0) return addition.partitions.map(() => error);
+		return await this.#addAll(addition, (topic) => this.#access.refusal("produce", topic)?.code);
+	}
+	async addAsBroker(addition, { verifyOnly }) {
+		const { transactionalId, partitions, ...from } = addition;
+		const error = this.#access.clusterRefusal("verifyTransactions")?.code;
+		if (error !== void 0) return partitions.map(() => error);
+		if (!verifyOnly) return await this.#addAll(addition, () => void 0);
+		return await Promise.all(partitions.map((each) => this.#transactions.verify(transactionalId, from, each)));
+	}
+	async addOffsets(transactionalId, from, partition) {
+		return this.writeFault(transactionalId) ?? await this.#transactions.add(transactionalId, from, [partition]);
+	}
+	describe(transactionalId) {
+		const error = this.#access.refusal("describeTransaction", transactionalId)?.code;
+		if (error !== void 0) return { error };
+		const found = this.#transactions.describe(transactionalId);
+		if (found.error !== void 0) return found;
+		const visible = [...found.transaction.partitions].filter(([topic]) => this.#access.allows("describeTopic", topic));
+		return {
+			error: void 0,
+			transaction: {
+				...found.transaction,
+				partitions: new Map(visible)
+			}
+		};
+	}
+	list(filter) {
+		const { transactions, isLoading } = this.#transactions.list(filter);
+		return {
+			transactions: transactions.filter(({ transactionalId }) => this.#access.allows("describeTransaction", transactionalId)),
+			isLoading
+		};
+	}
+	writeFault(transactionalId) {
+		return this.#access.refusal("writeTransaction", transactionalId)?.code;
+	}
+	async #addAll({ transactionalId, partitions, ...from }, denialOf) {
+		const faults = partitions.map(({ topic, partition }) => {
+			const exists = topicByName(this.#image, topic)?.partitions[partition] !== void 0;
+			return denialOf(topic) ?? (exists ? void 0 : "UNKNOWN_TOPIC_OR_PARTITION");
+		});
+		if (faults.some((fault) => fault !== void 0)) return faults.map((fault) => fault ?? "OPERATION_NOT_ATTEMPTED");
+		const error = await this.#transactions.add(transactionalId, from, partitions);
+		return partitions.map(() => error);
+	}
+};
 // packages/broker/src/service/in-flight-bytes.ts
 const CONNECTION_BYTES_MAX = 33554432;
 const BROKER_BYTES_MAX = 268435456;
@@ -15135,6 +18868,10 @@ var ProducerIds = class {
 		this.#nodeId = nodeId;
 		this.#brokerEpoch = brokerEpoch;
 	}
+	async takeFor(access) {
+		enforce(access.producerIdRefusal());
+		return await this.take();
+	}
 	async take() {
 		while (this.#next >= this.#end) {
 			this.#allocating ??= this.#allocate().finally(() => {
@@ -15159,1373 +18896,6 @@ var ProducerIds = class {
 			if (!(error instanceof RpcError)) throw error;
 			throw new RequestError("REQUEST_TIMED_OUT", "the controller did not grant producer ids; try again", { cause: error });
 		}
-	}
-};
-// packages/broker/src/share/dead-letters.ts
-const RECORDS_MAX = 500;
-const READ_BYTES = 1048576;
-const WRITE_TIMEOUT_MS$1 = 1e4;
-const ATTEMPTS_MAX = 10;
-const RETRY_MS$1 = {
-	msMin: 100,
-	msMax: 5e3
-};
-const PREFIX = "__dlq.errors.";
-var DeadLetters = class {
-	#ports;
-	#requests;
-	#controllers;
-	#channels;
-	#counters;
-	constructor(ports, requests, controllers, channels, counters) {
-		this.#ports = ports;
-		this.#requests = requests;
-		this.#controllers = controllers;
-		this.#channels = channels;
-		this.#counters = counters;
-	}
-	async copy(records, isOver) {
-		const backoff = new Backoff(this.#ports.random, RETRY_MS$1);
-		const { groupId, partition, config, first } = records;
-		const end = Math.min(records.end, first + RECORDS_MAX);
-		for (let attempt = 1;; attempt++) {
-			try {
-				const copied = await this.#attempt({
-					...records,
-					end
-				});
-				this.#counters.deadLetters += copied - first;
-				return copied;
-			} catch (error) {
-				if (!(error instanceof RequestError)) throw error;
-				if (isOver()) return first;
-				if (!error.retriable || attempt === ATTEMPTS_MAX) {
-					const { topic, partition: number } = partition;
-					const fields = {
-						groupId,
-						topic,
-						partition: number,
-						first,
-						end,
-						deadLetterTopic: config.deadLetterTopic
-					};
-					this.#requests.logger.error("records of a share group are given up without a dead letter", {
-						...fields,
-						err: error
-					});
-					this.#counters.deadLettersFailed += end - first;
-					return end;
-				}
-			}
-			await pause(this.#ports.timers, backoff.next());
-		}
-	}
-	async #attempt(records) {
-		const { config, partition: source, first } = records;
-		const topic = await this.#topic(config.deadLetterTopic);
-		const found = config.copiesDeadLetters ? await this.#read(records) : /* @__PURE__ */ new Map();
-		const { batch, end } = this.#batch(records, found, topicConfig(this.#requests.image(), topic.name).maxMessageBytes);
-		const partition = source.partition % topic.partitions.length;
-		const leader = this.#channels.to(topic.partitions[partition]?.leader ?? -1);
-		if (leader === void 0) throw new RequestError("LEADER_NOT_AVAILABLE", "the dead-letter topic has no leader now");
-		await this.#write(leader, {
-			topicId: topic.topicId,
-			partition,
-			records: batch
-		});
-		return Math.max(end, first + 1);
-	}
-	async #topic(name) {
-		const image = this.#requests.image();
-		const topic = topicByName(image, name);
-		const problem = deadLetterTopicProblem(image, name, topic !== void 0);
-		if (problem !== void 0) throw new RequestError("INVALID_TOPIC_EXCEPTION", `topic ${name} cannot take dead letters: ${problem}`);
-		if (topic !== void 0) return topic;
-		if (!createsDeadLetterTopics(image)) throw new RequestError("INVALID_TOPIC_EXCEPTION", `there is no topic ${name}, which errors.deadletterqueue.topic.name names`);
-		const configs = /* @__PURE__ */ new Map([["errors.deadletterqueue.group.enable", "true"]]);
-		const topics = [NewTopic.create({
-			name,
-			partitions: -1,
-			replicationFactor: -1,
-			configs
-		})];
-		await changeMetadata(this.#controllers, ControllerService.createTopics, CreateTopicsRequest.create({ topics }));
-		const created = topicByName(this.#requests.image(), name);
-		if (created === void 0) throw new RequestError("LEADER_NOT_AVAILABLE", `topic ${name} is being created`);
-		return created;
-	}
-	async #read({ partition, first, end }) {
-		const found = /* @__PURE__ */ new Map();
-		const from = Math.max(first, partition.log.startOffset);
-		if (from >= end) return found;
-		const limits = {
-			maxBytes: READ_BYTES,
-			end: partition.highWatermark,
-			minOneBatch: true
-		};
-		const read = await this.#requests.diskReads.run(async () => partition.log.read(from, limits));
-		for (const part of read.parts) for (const { header, position } of splitBatches(part)) try {
-			const plain = await decompressedRecords(this.#ports, part.subarray(position), header);
-			for (const record of readRecords(plain, header)) if (record.offset >= first && record.offset < end) found.set(record.offset, record);
-		} catch (error) {
-			if (!(error instanceof MalformedBytesError)) throw error;
-		}
-		return found;
-	}
-	#batch(records, found, bytesMax) {
-		const builder = new BatchBuilder();
-		const timestampMs = this.#requests.clock.wallMs();
-		let { first: offset } = records;
-		for (; offset < records.end; offset++) {
-			const source = found.get(offset);
-			const origin = originOf(records, offset);
-			const names = new Set(origin.map(({ name }) => name));
-			const headers = [...(source?.headers ?? []).filter(({ name }) => !names.has(name)), ...origin];
-			const copy = {
-				key: source?.key ?? null,
-				value: source?.value ?? null,
-				headers
-			};
-			if (builder.recordCount > 0 && builder.sizeBytesWith(copy, timestampMs) > bytesMax) break;
-			builder.append(copy, timestampMs);
-		}
-		return {
-			batch: builder.finish(this.#requests.checksum),
-			end: offset
-		};
-	}
-	#write(leader, of) {
-		return new Promise((resolve, reject) => {
-			const stream = leader.open(ApiService.produce, {
-				onMessage: ({ results: [result] }) => {
-					if (result?.errorCode === 0) resolve();
-					else reject(new RequestError(errorCodeFromNumber(result?.errorCode ?? -1), result?.message ?? ""));
-					stream.close();
-				},
-				onReady: () => void 0,
-				onClose: ({ message }) => reject(new RequestError("NETWORK_EXCEPTION", message))
-			});
-			const item = ProduceItem.create({
-				...of,
-				correlation: 1,
-				leaderEpoch: -1,
-				acks: -1,
-				timeoutMs: WRITE_TIMEOUT_MS$1
-			});
-			stream.send({ items: [item] });
-		});
-	}
-};
-function originOf({ groupId, partition, deliveryCount, config }, offset) {
-	const reason = deliveryCount >= config.deliveriesMax ? "delivery count limit reached" : "rejected by a consumer";
-	return [
-		["topic", partition.topic],
-		["partition", `${partition.partition}`],
-		["offset", `${offset}`],
-		["group", groupId],
-		["delivery.count", `${deliveryCount}`],
-		["message", reason]
-	].map(([name, text]) => ({
-		name: `${PREFIX}${name}`,
-		value: utf8Encode(text)
-	}));
-}
-// packages/broker/src/share/record-runs.ts
-var RecordRuns = class {
-	#join;
-	#runs = [];
-	#startOffset;
-	#endOffset;
-	constructor(startOffset, join) {
-		this.#join = join;
-		this.#startOffset = startOffset;
-		this.#endOffset = startOffset;
-	}
-	get startOffset() {
-		return this.#startOffset;
-	}
-	get endOffset() {
-		return this.#endOffset;
-	}
-	get count() {
-		return this.#runs.length;
-	}
-	get head() {
-		return this.#runs[0];
-	}
-	*within(first = this.#startOffset, end = this.#endOffset) {
-		for (let at = this.#indexOf(first); at < this.#runs.length; at++) {
-			const run = this.#runs[at];
-			if (run === void 0 || run.first >= end) return;
-			if (run.end > first) yield run;
-		}
-	}
-	append(end, state) {
-		if (end <= this.#endOffset) return;
-		this.#replace(this.#runs.length, this.#runs.length, [{
-			first: this.#endOffset,
-			end,
-			state
-		}]);
-		this.#endOffset = end;
-	}
-	update(first, end, change) {
-		if (first >= end) return;
-		assert(first >= this.#startOffset && end <= this.#endOffset, "only known records change", {
-			first,
-			end
-		});
-		const from = this.#indexOf(first);
-		let to = from;
-		const changed = [];
-		for (; to < this.#runs.length; to++) {
-			const run = this.#runs[to];
-			if (run === void 0 || run.first >= end) break;
-			if (run.first < first) changed.push({
-				first: run.first,
-				end: first,
-				state: run.state
-			});
-			changed.push({
-				first: Math.max(run.first, first),
-				end: Math.min(run.end, end),
-				state: change(run.state)
-			});
-			if (run.end > end) changed.push({
-				first: end,
-				end: run.end,
-				state: run.state
-			});
-		}
-		this.#replace(from, to, changed);
-	}
-	startAt(offset) {
-		if (offset <= this.#startOffset) return;
-		const at = this.#indexOf(offset);
-		const cut = this.#runs[at];
-		this.#runs.splice(0, at);
-		if (cut !== void 0) this.#runs[0] = {
-			first: Math.max(cut.first, offset),
-			end: cut.end,
-			state: cut.state
-		};
-		this.#startOffset = offset;
-		this.#endOffset = Math.max(this.#endOffset, offset);
-	}
-	#indexOf(offset) {
-		let [low, high] = [0, this.#runs.length];
-		while (low < high) {
-			const middle = low + high >>> 1;
-			if ((this.#runs[middle]?.end ?? 0) <= offset) low = middle + 1;
-			else high = middle;
-		}
-		return low;
-	}
-	#replace(from, to, runs) {
-		const [left, right] = [this.#runs[from - 1], this.#runs[to]];
-		const joined = [];
-		for (const run of [
-			...left === void 0 ? [] : [left],
-			...runs,
-			...right === void 0 ? [] : [right]
-		]) {
-			const before = joined.at(-1);
-			const state = before && this.#join(before.state, run.state);
-			if (before === void 0 || state === void 0) joined.push(run);
-			else joined[joined.length - 1] = {
-				first: before.first,
-				end: run.end,
-				state
-			};
-		}
-		const start = left === void 0 ? from : from - 1;
-		const deleted = to - start + (right === void 0 ? 0 : 1);
-		this.#runs.splice(start, deleted, ...joined);
-	}
-};
-// packages/broker/src/share/share-partition.ts
-const RUNS_MAX = 2e4;
-const UNREAD = {
-	kind: "unread",
-	deliveryCount: 0,
-	dueMs: 0,
-	memberId: "",
-	lockEndMs: 0,
-	change: 0
-};
-var SharePartition = class {
-	rules;
-	#runs;
-	#logStart = 0;
-	#change = 0;
-	#storedChange = 0;
-	#storedStart;
-	#locks = 0;
-	#lockEndMsMin = Number.POSITIVE_INFINITY;
-	#dueMsMin = Number.POSITIVE_INFINITY;
-	#mayHaveDeadLetters = true;
-	constructor(rules, stored) {
-		this.rules = rules;
-		this.#storedStart = stored.startOffset;
-		this.#runs = new RecordRuns(stored.startOffset, (left, right) => this.#join(left, right));
-		for (const { first, end, state: kind, deliveryCount, dueMs } of stored.batches) {
-			if (end <= this.#runs.endOffset) continue;
-			this.#runs.append(first, UNREAD);
-			this.#runs.append(end, {
-				...UNREAD,
-				kind,
-				deliveryCount,
-				dueMs
-			});
-			if (kind === "available" && dueMs > 0) this.#dueMsMin = Math.min(this.#dueMsMin, dueMs);
-		}
-		this.#advance();
-	}
-	get startOffset() {
-		return this.#runs.startOffset;
-	}
-	get endOffset() {
-		return this.#runs.endOffset;
-	}
-	get locks() {
-		return this.#locks;
-	}
-	get runs() {
-		return this.#runs.count;
-	}
-	get doneCount() {
-		let count = 0;
-		for (const { first, end, state } of this.#runs.within()) if (isDone(state)) count += end - first;
-		return count;
-	}
-	next({ wallMs }) {
-		if (this.#locks >= this.rules.locksMax) return void 0;
-		for (const { first, state } of this.#runs.within()) if (state.kind === "unread" || isDue(state, wallMs)) return first;
-		return this.#runs.count < RUNS_MAX ? this.#runs.endOffset : void 0;
-	}
-	read(first, records) {
-		let from = Math.max(first, this.startOffset);
-		for (const { end, due } of records) {
-			if (end <= from) continue;
-			const isAbsent = due === "absent";
-			const dueMs = isAbsent ? 0 : due;
-			const state = {
-				...UNREAD,
-				kind: isAbsent ? "archived" : "available",
-				dueMs
-			};
-			if (dueMs > 0) this.#dueMsMin = Math.min(this.#dueMsMin, dueMs);
-			const known = Math.min(end, this.endOffset);
-			this.#runs.update(from, known, (before) => before.kind === "unread" ? state : before);
-			if (end > this.endOffset) {
-				this.#runs.append(from, UNREAD);
-				this.#runs.append(end, state);
-			}
-			from = end;
-		}
-		this.#advance();
-	}
-	acquire(memberId, of, now) {
-		const end = this.#endOfAcquisition(of, now);
-		const acquired = [];
-		for (const run of this.#runs.within(of.first, end)) {
-			if (!isDue(run.state, now.wallMs)) continue;
-			const [first, until] = [Math.max(run.first, of.first), Math.min(run.end, end)];
-			acquired.push({
-				first,
-				end: until,
-				deliveryCount: run.state.deliveryCount + 1
-			});
-		}
-		const lockEndMs = now.ms + this.rules.lockMs;
-		for (const { first, end: until, deliveryCount } of acquired) {
-			this.#runs.update(first, until, ({ change }) => {
-				return {
-					kind: "acquired",
-					deliveryCount,
-					dueMs: 0,
-					memberId,
-					lockEndMs,
-					change
-				};
-			});
-			this.#locks += until - first;
-		}
-		if (acquired.length > 0) this.#lockEndMsMin = Math.min(this.#lockEndMsMin, lockEndMs);
-		return acquired;
-	}
-	acknowledge(memberId, acknowledgements, now) {
-		let from = 0;
-		for (const { first, end } of acknowledgements) {
-			if (first < from || end <= first) return { error: "INVALID_REQUEST" };
-			from = end;
-			if (!this.#isAcquiredBy(memberId, first, end)) return { error: "INVALID_RECORD_STATE" };
-		}
-		const change = acknowledgements.some(({ type }) => type !== "renew") ? ++this.#change : 0;
-		for (const { first, end, type, dueMs = 0 } of acknowledgements) {
-			const [begin, until] = [Math.max(first, this.startOffset), Math.max(end, this.startOffset)];
-			if (type === "renew") {
-				const lockEndMs = now.ms + this.rules.lockMs;
-				this.#runs.update(begin, until, (state) => ({
-					...state,
-					lockEndMs
-				}));
-				continue;
-			}
-			this.#locks -= until - begin;
-			this.#runs.update(begin, until, (state) => this.#after(state, type, {
-				dueMs,
-				change
-			}));
-			if (type === "release" && dueMs > 0) this.#dueMsMin = Math.min(this.#dueMsMin, dueMs);
-		}
-		this.#advance();
-		return {
-			error: void 0,
-			change
-		};
-	}
-	releaseAll(memberId) {
-		this.#releaseIf((state) => state.memberId === memberId);
-	}
-	tick(now) {
-		let isNews = false;
-		if (this.#lockEndMsMin <= now.ms) {
-			isNews = this.#releaseIf((state) => state.lockEndMs <= now.ms);
-			this.#lockEndMsMin = this.#least(({ kind, lockEndMs }) => kind === "acquired" ? lockEndMs : void 0);
-		}
-		if (this.#dueMsMin > now.wallMs) return isNews;
-		this.#dueMsMin = this.#least((state) => {
-			return state.kind === "available" && state.dueMs > now.wallMs ? state.dueMs : void 0;
-		});
-		return true;
-	}
-	logStartsAt(offset) {
-		if (offset <= this.#logStart) return;
-		this.#logStart = offset;
-		if (offset <= this.startOffset) return;
-		for (const { first, end, state } of this.#runs.within(this.startOffset, offset)) if (state.kind === "acquired") this.#locks -= Math.min(end, offset) - first;
-		this.#runs.startAt(offset);
-		this.#advance();
-	}
-	deadLetters() {
-		if (!this.#mayHaveDeadLetters) return void 0;
-		for (const { first, end, state } of this.#runs.within()) if (state.kind === "archiving") return {
-			first,
-			end,
-			deliveryCount: state.deliveryCount
-		};
-		this.#mayHaveDeadLetters = false;
-	}
-	archived(first, end) {
-		const from = Math.max(first, this.startOffset);
-		if (from >= end) return;
-		const change = ++this.#change;
-		this.#runs.update(from, end, (state) => {
-			return state.kind === "archiving" ? {
-				...state,
-				kind: "archived",
-				change
-			} : state;
-		});
-		this.#advance();
-	}
-	isStored(change) {
-		return change <= this.#storedChange;
-	}
-	changes() {
-		if (!(this.#change > this.#storedChange || this.startOffset !== this.#storedStart)) return void 0;
-		const batches = [];
-		for (const { first, end, state } of this.#runs.within()) if (state.change > this.#storedChange) batches.push({
-			first,
-			end,
-			...storedState(state)
-		});
-		return {
-			change: this.#change,
-			startOffset: this.startOffset,
-			batches
-		};
-	}
-	stored({ change, startOffset }) {
-		assert(change >= this.#storedChange, "changes are stored in order", { change });
-		this.#storedChange = change;
-		this.#storedStart = startOffset;
-	}
-	#endOfAcquisition({ first, end, recordsMax, batchEnds }, { wallMs }) {
-		let left = Math.min(recordsMax, this.rules.locksMax - this.#locks);
-		if (left <= 0) return first;
-		for (const run of this.#runs.within(first, end)) {
-			if (!isDue(run.state, wallMs)) continue;
-			const from = Math.max(run.first, first);
-			const count = Math.min(run.end, end) - from;
-			if (count < left) {
-				left -= count;
-				continue;
-			}
-			const enough = from + left;
-			return Math.min(end, batchEnds?.find((batchEnd) => batchEnd >= enough) ?? enough);
-		}
-		return end;
-	}
-	#join(left, right) {
-		const isSame = left.kind === right.kind && left.deliveryCount === right.deliveryCount && left.dueMs === right.dueMs && left.memberId === right.memberId && left.lockEndMs === right.lockEndMs;
-		if (!isSame || left.change === right.change) return isSame ? left : void 0;
-		if (left.change > this.#storedChange !== right.change > this.#storedChange) return void 0;
-		return left.change > right.change ? left : right;
-	}
-	#isAcquiredBy(memberId, first, end) {
-		if (end <= this.#logStart) return true;
-		const from = Math.max(first, this.#logStart);
-		if (from < this.startOffset || end > this.endOffset) return false;
-		for (const { state } of this.#runs.within(from, end)) if (state.kind !== "acquired" || state.memberId !== memberId) return false;
-		return true;
-	}
-	#after({ deliveryCount }, type, { dueMs, change }) {
-		const state = {
-			...UNREAD,
-			deliveryCount,
-			change
-		};
-		const isGivenUp = type === "reject" || type === "release" && deliveryCount >= this.rules.deliveriesMax;
-		if (isGivenUp && this.rules.hasDeadLetters) {
-			this.#mayHaveDeadLetters = true;
-			return {
-				...state,
-				kind: "archiving"
-			};
-		}
-		if (isGivenUp) return {
-			...state,
-			kind: "archived"
-		};
-		if (type === "release") return {
-			...state,
-			kind: "available",
-			dueMs
-		};
-		return {
-			...state,
-			kind: type === "accept" ? "acknowledged" : "archived"
-		};
-	}
-	#releaseIf(isReleased) {
-		const released = [];
-		for (const run of this.#runs.within()) if (run.state.kind === "acquired" && isReleased(run.state)) released.push(run);
-		if (released.length === 0) return false;
-		const change = ++this.#change;
-		for (const { first, end } of released) {
-			this.#locks -= end - first;
-			this.#runs.update(first, end, (state) => this.#after(state, "release", {
-				dueMs: 0,
-				change
-			}));
-		}
-		this.#advance();
-		return true;
-	}
-	#least(timeOf) {
-		let least = Number.POSITIVE_INFINITY;
-		for (const { state } of this.#runs.within()) least = Math.min(least, timeOf(state) ?? least);
-		return least;
-	}
-	#advance() {
-		for (let { head } = this.#runs; head !== void 0 && isDone(head.state); head = this.#runs.head) this.#runs.startAt(head.end);
-	}
-};
-function isDone({ kind }) {
-	return kind === "acknowledged" || kind === "archived";
-}
-function isDue({ kind, dueMs }, wallMs) {
-	return kind === "available" && dueMs <= wallMs;
-}
-function storedState({ kind, deliveryCount, dueMs }) {
-	if (kind === "acquired") return {
-		state: "available",
-		deliveryCount: deliveryCount - 1,
-		dueMs: 0
-	};
-	assert(kind !== "unread", "unread records have no changes");
-	return {
-		state: kind,
-		deliveryCount,
-		dueMs
-	};
-}
-// packages/broker/src/share/delivery-times.ts
-const DELIVER_AT = "deliver-at";
-const DELIVER_AFTER = "deliver-after";
-const UNIT_MS = {
-	ms: 1,
-	s: 1e3,
-	m: 6e4,
-	h: 36e5,
-	d: 864e5
-};
-const DURATION = /^(?:\d{1,12}(?:ms|[smhd]))+$/;
-const DURATION_PARTS = /(\d+)(ms|[smhd])/g;
-const UNIX_MS = /^\d{1,15}$/;
-const RECORDS_PER_STEP = 1e4;
-function* deliveryTimes(records, header) {
-	const reader = new ByteReader(records);
-	const runs = [];
-	const add = (lastDelta, due) => {
-		const end = header.baseOffset + lastDelta + 1;
-		if (runs.at(-1)?.due === due) runs[runs.length - 1] = {
-			end,
-			due
-		};
-		else runs.push({
-			end,
-			due
-		});
-	};
-	let nextDelta = 0;
-	for (let index = 0; index < header.recordCount; index++) {
-		const end = reader.varint() + reader.position;
-		reader.skip(1);
-		const timestampDelta = reader.varlong();
-		const offsetDelta = reader.varint();
-		if (offsetDelta < nextDelta || offsetDelta > header.lastOffsetDelta) throw new MalformedBytesError(`offset delta ${offsetDelta} follows ${nextDelta - 1} in a batch`);
-		if (offsetDelta > nextDelta) add(offsetDelta - 1, "absent");
-		skipNullable(reader);
-		skipNullable(reader);
-		add(offsetDelta, dueOf(reader, isAppendTime(header) ? header.maxTimestamp : header.baseTimestamp + timestampDelta));
-		if (reader.position !== end) throw new MalformedBytesError("the fields of a record do not end with it");
-		nextDelta = offsetDelta + 1;
-		if (index % RECORDS_PER_STEP === 9999) yield;
-	}
-	if (nextDelta <= header.lastOffsetDelta) add(header.lastOffsetDelta, "absent");
-	return runs;
-}
-function parseDeliverAt(text) {
-	if (UNIX_MS.test(text)) return Number(text);
-	const time = parseIsoTime(text);
-	return time?.hasZone === true ? Math.max(0, time.unixMs) : void 0;
-}
-function parseDuration(text) {
-	if (!DURATION.test(text)) return void 0;
-	let ms = 0;
-	for (const [, count, unit = ""] of text.matchAll(DURATION_PARTS)) ms += Number(count) * (UNIT_MS[unit] ?? 0);
-	return Number.isSafeInteger(ms) ? ms : void 0;
-}
-function dueOf(reader, timestampMs) {
-	let dueMs = 0;
-	for (let count = reader.varint(); count > 0; count--) {
-		const nameBytes = reader.varint();
-		if (!(nameBytes === 10 || nameBytes === 13)) {
-			reader.skip(nameBytes);
-			skipNullable(reader);
-			continue;
-		}
-		const name = textOf(reader.bytes(nameBytes));
-		const valueBytes = reader.varint();
-		const value = valueBytes < 0 ? "" : textOf(reader.bytes(valueBytes));
-		if (name === DELIVER_AT) dueMs = parseDeliverAt(value) ?? dueMs;
-		else if (name === DELIVER_AFTER) {
-			const delayMs = parseDuration(value);
-			if (delayMs !== void 0) dueMs = Math.max(0, timestampMs) + delayMs;
-		}
-	}
-	return Number.isSafeInteger(dueMs) ? dueMs : 0;
-}
-function skipNullable(reader) {
-	const length = reader.varint();
-	if (length > 0) reader.skip(length);
-}
-function textOf(bytes) {
-	try {
-		return utf8Decode(bytes);
-	} catch {
-		return "";
-	}
-}
-// packages/broker/src/share/share-readings.ts
-const AT_ONCE_BYTES_MAX = 262144;
-function readBatch(ports, bytes, { header, position }) {
-	const end = batchEndOffset(header);
-	if (isControl(header) || header.recordCount === 0) return [{
-		end,
-		due: "absent"
-	}];
-	const batch = bytes.subarray(position, position + header.sizeBytes);
-	if (compressionCodec(header) !== 0 || header.sizeBytes > AT_ONCE_BYTES_MAX) return decompressedRecords(ports, batch, header).then((records) => inSteps(deliveryTimes(records, header), ports.timers)).catch((error) => unreadable(error, end));
-	try {
-		const steps = deliveryTimes(batch.subarray(61), header);
-		for (let step = steps.next();; step = steps.next()) if (step.done === true) return step.value;
-	} catch (error) {
-		return unreadable(error, end);
-	}
-}
-function isAborted(header, transactions) {
-	if (!isTransactional(header)) return false;
-	const { producerId, baseOffset } = header;
-	return transactions.some((each) => {
-		return each.producerId === producerId && each.firstOffset <= baseOffset && baseOffset < each.markerOffset;
-	});
-}
-function unreadable(error, end) {
-	if (!(error instanceof MalformedBytesError)) throw error;
-	return [{
-		end,
-		due: 0
-	}];
-}
-// packages/broker/src/share/led-share-partition.ts
-const READ_BYTES_MAX = 1048576;
-const ANSWER_MS_MAX = 15e3;
-const RETRY_MS = {
-	msMin: 50,
-	msMax: 2e3
-};
-var LedSharePartition = class {
-	queued = false;
-	key;
-	partition;
-	members = /* @__PURE__ */ new Set();
-	#context;
-	#leader;
-	#ended;
-	#queue = /* @__PURE__ */ new Set();
-	#answers = [];
-	#state;
-	#stateEpoch = 0;
-	#sequence = 0;
-	#isReading = false;
-	#isWriting = false;
-	#isBurying = false;
-	#config;
-	#hasEnded = false;
-	constructor(context, key, partition, leader, ended) {
-		this.#context = context;
-		this.key = key;
-		this.partition = partition;
-		this.#leader = leader;
-		this.#ended = ended;
-		partition.addConsumer(this);
-		this.#open().catch(context.requests.stopProcess);
-	}
-	get hasEnded() {
-		return this.#hasEnded;
-	}
-	get state() {
-		return this.#state;
-	}
-	get config() {
-		const image = this.#context.requests.image();
-		if (this.#config?.of !== image.configs) this.#config = {
-			of: image.configs,
-			value: shareGroupConfig(image, this.key.groupId)
-		};
-		return this.#config.value;
-	}
-	get #rules() {
-		const { config } = this;
-		return {
-			...config,
-			hasDeadLetters: config.deadLetterTopic !== ""
-		};
-	}
-	get isIdle() {
-		if (this.#queue.size > 0 || this.#answers.length > 0 || this.#isWriting || this.#isReading || this.#isBurying) return false;
-		return this.#state !== void 0 && this.#state.locks === 0 && this.#state.changes() === void 0;
-	}
-	request(request) {
-		this.#queue.add(request);
-		this.#serve();
-	}
-	cancel(request) {
-		this.#queue.delete(request);
-	}
-	acknowledge(memberId, acknowledgements) {
-		if (this.#hasEnded) return Promise.resolve("NOT_LEADER_OR_FOLLOWER");
-		if (this.#state === void 0) return Promise.resolve("INVALID_RECORD_STATE");
-		const now = this.#now();
-		const result = this.#state.acknowledge(memberId, acknowledgements, now);
-		if (result.error !== void 0) return Promise.resolve(result.error);
-		this.#context.requests.turn.send(this);
-		if (result.change === 0) return Promise.resolve(void 0);
-		const count = acknowledgements.reduce((sum, { first, end }) => sum + end - first, 0);
-		if (this.#context.requests.bugs.has("share-acknowledged-before-stored")) return Promise.resolve(void 0);
-		return new Promise((done) => {
-			this.#answers.push({
-				change: result.change,
-				count,
-				deadlineMs: now.ms + ANSWER_MS_MAX,
-				done
-			});
-		});
-	}
-	releaseAll(memberId) {
-		this.#state?.releaseAll(memberId);
-		this.#context.requests.turn.send(this);
-	}
-	tick() {
-		const now = this.#now();
-		while (this.#answers[0] !== void 0 && this.#answers[0].deadlineMs <= now.ms) this.#answers.shift()?.done("REQUEST_TIMED_OUT");
-		if (this.#state === void 0) return;
-		this.#state.rules = this.#rules;
-		if (this.#state.tick(now)) this.#context.requests.turn.send(this);
-	}
-	moved() {
-		this.#state?.logStartsAt(this.partition.log.startOffset);
-		if (this.#queue.size > 0) this.#context.requests.turn.send(this);
-	}
-	leadershipEnded() {
-		this.end({
-			code: "NOT_LEADER_OR_FOLLOWER",
-			message: "the leader has changed; refresh the metadata"
-		});
-	}
-	end(reason) {
-		if (this.#hasEnded) return;
-		this.#hasEnded = true;
-		this.partition.removeConsumer(this);
-		for (const { done } of this.#answers.splice(0)) done(reason.code);
-		const queue = [...this.#queue];
-		this.#queue.clear();
-		this.#ended(this);
-		for (const request of queue) request.failed(reason);
-	}
-	runTurn() {
-		this.#serve();
-		if (this.#hasEnded) return;
-		if (!this.#isWriting) this.#write().catch(this.#context.requests.stopProcess);
-		if (!this.#isBurying) this.#bury().catch(this.#context.requests.stopProcess);
-	}
-	#now() {
-		const { clock } = this.#context.requests;
-		return {
-			ms: clock.nowMs(),
-			wallMs: clock.wallMs()
-		};
-	}
-	#serve() {
-		const state = this.#state;
-		if (state === void 0 || this.#isReading || this.#hasEnded) return;
-		for (const request of this.#queue) {
-			const wanted = request.wants();
-			if (wanted === void 0) {
-				this.#queue.delete(request);
-				continue;
-			}
-			if (!this.partition.servesAsLeader()) {
-				this.partition.holdConsumers();
-				return;
-			}
-			state.logStartsAt(this.partition.log.startOffset);
-			const from = state.next(this.#now());
-			const end = this.config.isCommittedOnly ? this.partition.lastStableOffset : this.partition.highWatermark;
-			if (from === void 0 || from >= end) return;
-			const read = this.#read(from, end, wanted.bytesMax);
-			if (read instanceof Promise) {
-				this.#isReading = true;
-				read.then((ready) => this.#readEnded(ready)).catch((error) => this.#readFailed(error));
-				return;
-			}
-			this.#hand(read);
-			if (this.#queue.size > 0) this.#context.requests.turn.send(this);
-			return;
-		}
-	}
-	#readEnded(ready) {
-		this.#isReading = false;
-		if (this.#hasEnded) ready.read.release();
-		else this.#hand(ready);
-		this.#context.requests.turn.send(this);
-	}
-	#readFailed(error) {
-		this.#isReading = false;
-		const { kind: _kind, ...reason } = readFault(this.#context.requests, this.partition, error);
-		const queue = [...this.#queue];
-		this.#queue.clear();
-		for (const request of queue) request.failed(reason);
-	}
-	#read(from, end, bytesMax) {
-		const { log } = this.partition;
-		const withAborted = this.config.isCommittedOnly;
-		const limits = {
-			maxBytes: Math.min(bytesMax, READ_BYTES_MAX),
-			end,
-			minOneBatch: true,
-			withAborted
-		};
-		if (from >= log.memoryStart) {
-			const read = log.read(from, limits);
-			return read instanceof Promise ? read.then((result) => this.#examine(from, result)) : this.#examine(from, read);
-		}
-		const { diskReads } = this.#context.requests;
-		return diskReads.run(async () => log.read(from, limits)).then((result) => this.#examine(from, result));
-	}
-	#examine(from, read) {
-		const batches = read.parts.flatMap((part) => splitBatches(part).map((batch) => ({
-			...batch,
-			part
-		})));
-		const later = [];
-		const times = batches.map((batch, index) => {
-			if (isAborted(batch.header, read.aborted ?? [])) return [{
-				end: batchEndOffset(batch.header),
-				due: "absent"
-			}];
-			const known = readBatch(this.#context, batch.part, batch);
-			if (!(known instanceof Promise)) return known;
-			later.push(known.then((ready) => {
-				times[index] = ready;
-			}));
-			return [];
-		});
-		const noted = () => {
-			for (const [index, { header }] of batches.entries()) this.#note(header.baseOffset, times[index] ?? []);
-			return {
-				from,
-				read,
-				batches
-			};
-		};
-		return later.length === 0 ? noted() : Promise.all(later).then(noted);
-	}
-	#note(baseOffset, records) {
-		this.#state?.read(baseOffset, records);
-	}
-	#hand({ from, read, batches }) {
-		for (const request of this.#queue) {
-			const wanted = request.wants();
-			this.#queue.delete(request);
-			if (wanted === void 0) continue;
-			const batchEnds = batches.map(({ header }) => batchEndOffset(header));
-			const { recordsMax, isWholeBatches } = wanted;
-			const of = {
-				first: from,
-				end: read.nextOffset,
-				recordsMax,
-				...isWholeBatches && { batchEnds }
-			};
-			const acquired = this.#state?.acquire(request.memberId, of, this.#now()) ?? [];
-			if (acquired.length === 0) {
-				const others = [...this.#queue];
-				this.#queue.clear();
-				for (const each of [request, ...others]) this.#queue.add(each);
-				break;
-			}
-			const parts = batches.flatMap(({ part, header, position }) => {
-				return acquired.some(({ first, end }) => first < batchEndOffset(header) && end > header.baseOffset) ? [part.subarray(position, position + header.sizeBytes)] : [];
-			});
-			const bytes = parts.reduce((sum, part) => sum + part.length, 0);
-			this.#context.counters.deliveries += acquired.reduce((sum, { first, end }) => sum + end - first, 0);
-			request.deliver({
-				acquired,
-				parts,
-				bytes,
-				release: read.release
-			});
-			return;
-		}
-		read.release();
-	}
-	async #open() {
-		const backoff = new Backoff(this.#context.random, RETRY_MS);
-		const { states } = this.#context;
-		const { leaderEpoch } = this.#leader;
-		while (!this.#hasEnded) {
-			try {
-				const opened = await states.open(this.key, leaderEpoch);
-				this.#stateEpoch = opened.stateEpoch;
-				this.#sequence = opened.sequence;
-				let { startOffset } = opened;
-				if (startOffset < 0) {
-					if (!this.#leader.reachedEpochStart) throw new RequestError("COORDINATOR_NOT_AVAILABLE", "not settled");
-					startOffset = this.#firstOffset();
-					await states.write(this.key, this.#nextWriter(), {
-						startOffset,
-						batches: []
-					});
-				}
-				if (this.#hasEnded) return;
-				this.#state = new SharePartition(this.#rules, {
-					...opened,
-					startOffset
-				});
-				this.#state.logStartsAt(this.partition.log.startOffset);
-				this.#context.requests.turn.send(this);
-				return;
-			} catch (error) {
-				this.#failed(error);
-			}
-			await pause(this.#context.timers, backoff.next());
-		}
-	}
-	#firstOffset() {
-		return this.config.offsetReset === "earliest" ? this.partition.log.startOffset : this.partition.highWatermark;
-	}
-	async #write() {
-		const backoff = new Backoff(this.#context.random, RETRY_MS);
-		this.#isWriting = true;
-		for (let changes = this.#state?.changes(); changes !== void 0; changes = this.#state?.changes()) {
-			if (this.#hasEnded) break;
-			try {
-				await this.#context.states.write(this.key, this.#nextWriter(), changes);
-				this.#state?.stored(changes);
-				backoff.reset();
-				this.#answer();
-			} catch (error) {
-				this.#failed(error);
-				await pause(this.#context.timers, backoff.next());
-			}
-		}
-		this.#isWriting = false;
-	}
-	async #bury() {
-		this.#isBurying = true;
-		for (let dead = this.#state?.deadLetters(); dead !== void 0; dead = this.#state?.deadLetters()) {
-			const { config, partition } = this;
-			const isWanted = config.deadLetterTopic !== "";
-			const of = {
-				...dead,
-				groupId: this.key.groupId,
-				partition,
-				config
-			};
-			const end = isWanted ? await this.#context.deadLetters.copy(of, () => this.#hasEnded) : dead.end;
-			if (this.#hasEnded) break;
-			this.#state?.archived(dead.first, end);
-			this.#context.requests.turn.send(this);
-		}
-		this.#isBurying = false;
-	}
-	#nextWriter() {
-		return {
-			stateEpoch: this.#stateEpoch,
-			leaderEpoch: this.#leader.leaderEpoch,
-			sequence: ++this.#sequence
-		};
-	}
-	#answer() {
-		while (this.#answers[0] !== void 0 && this.#state?.isStored(this.#answers[0].change)) {
-			const answer = this.#answers.shift();
-			if (answer === void 0) return;
-			this.#context.counters.acknowledgements += answer.count;
-			answer.done(this.partition.servesAsLeader() ? void 0 : "NOT_LEADER_OR_FOLLOWER");
-		}
-	}
-	#failed(error) {
-		if (!(error instanceof RequestError)) throw error;
-		const { code, message } = error;
-		const { groupId, topicId, partition } = this.key;
-		this.#context.requests.logger.debug("state of a share group is not available", {
-			groupId,
-			topicId,
-			partition,
-			code
-		});
-		if (code === "FENCED_STATE_EPOCH" || code === "FENCED_LEADER_EPOCH") this.end({
-			code: "NOT_LEADER_OR_FOLLOWER",
-			message: `the state of the share group was replaced (${message}); try again`
-		});
-	}
-};
-// packages/broker/src/share/share-counters.ts
-var ShareCounters = class {
-	deliveries = 0;
-	acknowledgements = 0;
-	deadLetters = 0;
-	deadLettersFailed = 0;
-};
-// packages/broker/src/share/share-metrics.ts
-function* shareSamples(led, sessions, counters) {
-	let [partitions, locks, runs] = [
-		0,
-		0,
-		0
-	];
-	for (const { state } of led) {
-		partitions++;
-		locks += state?.locks ?? 0;
-		runs += state?.runs ?? 0;
-	}
-	const metrics = "moldau_broker_share";
-	yield gauge(`${metrics}_partitions`, "Partitions that share groups read at this broker, once for each group", partitions);
-	yield gauge(`${metrics}_sessions`, "Members of share groups that fetch with the Kafka API", sessions);
-	yield gauge(`${metrics}_acquired_records`, "Records that members have acquired", locks);
-	yield gauge(`${metrics}_runs`, "Runs of records with the same state, which the memory grows with", runs);
-	yield counter(`${metrics}_deliveries_total`, "Records delivered to members of share groups", counters.deliveries);
-	yield counter(`${metrics}_acknowledgements_total`, "Records whose acknowledgement was stored, of any type", counters.acknowledgements);
-	yield counter(`${metrics}_dead_letters_total`, "Records copied to dead-letter topics", counters.deadLetters);
-	yield counter(`${metrics}_dead_letters_failed_total`, "Records given up without the dead letter that the group wants", counters.deadLettersFailed);
-}
-// packages/broker/src/share/share-records.ts
-const KEYS = ["snapshot", "update"];
-const VALUE_VERSION = 0;
-const TAG = 0;
-const INT64_BYTES = 8;
-const UUID_BYTES = 16;
-const STATES = /* @__PURE__ */ new Map([
-	["available", 0],
-	["acknowledged", 2],
-	["archiving", 3],
-	["archived", 4]
-]);
-const STATES_BY_NUMBER = new Map([...STATES].map(([state, number]) => [number, state]));
-function coordinatorKey({ groupId, topicId, partition }) {
-	return `${groupId}:${topicId}:${partition}`;
-}
-const SHARE_RECORDS = {
-	encode: encodeShareRecord,
-	decode: decodeShareRecord,
-	tooLarge: "INVALID_REQUEST"
-};
-function encodeShareRecord({ kind, key, value }) {
-	const writer = string(new ByteWriter(64).int16(KEYS.indexOf(kind)), key.groupId);
-	writer.bytes(uuidToBytes(key.topicId)).int32(key.partition);
-	return {
-		key: writer.finish(),
-		value: value && encodeValue(kind, value)
-	};
-}
-function encodeValue(kind, value) {
-	const writer = new ByteWriter(64 + 32 * value.batches.length).int16(VALUE_VERSION);
-	writer.int8(value.snapshotEpoch >> 8).uint8(value.snapshotEpoch & 255);
-	if (kind === "snapshot") writer.int32(value.stateEpoch);
-	writer.int32(value.leaderEpoch).int64(value.startOffset);
-	unsigned(writer, value.batches.length + 1);
-	for (const { first, end, state, deliveryCount, dueMs } of value.batches) {
-		writer.int64(first).int64(end - 1).int8(STATES.get(state) ?? 0).int16(deliveryCount);
-		tagged(writer, dueMs);
-	}
-	tagged(writer, value.sequence);
-	return writer.finish();
-}
-function decodeShareRecord(keyBytes, valueBytes) {
-	const reader = new ByteReader(keyBytes);
-	const kind = KEYS[reader.int16()];
-	if (kind === void 0) return void 0;
-	return {
-		kind,
-		key: {
-			groupId: readString(reader),
-			topicId: uuidFromBytes(reader.bytes(UUID_BYTES)),
-			partition: reader.int32()
-		},
-		value: valueBytes && decodeValue(kind, valueBytes)
-	};
-}
-function decodeValue(kind, bytes) {
-	const reader = new ByteReader(bytes);
-	const version = reader.int16();
-	if (version !== VALUE_VERSION) throw new MalformedBytesError(`unknown version ${version} of a share state record`);
-	const snapshotEpoch = reader.uint8() * 256 + reader.uint8();
-	const stateEpoch = kind === "snapshot" ? reader.int32() : -1;
-	const leaderEpoch = reader.int32();
-	const startOffset = reader.int64();
-	const batches = [];
-	for (let count = readUnsigned(reader) - 1; count > 0; count--) {
-		const first = reader.int64();
-		const end = reader.int64() + 1;
-		const number = reader.int8();
-		const state = STATES_BY_NUMBER.get(number);
-		if (state === void 0) throw new MalformedBytesError(`unknown delivery state ${number}`);
-		const deliveryCount = reader.int16();
-		batches.push({
-			first,
-			end,
-			state,
-			deliveryCount,
-			dueMs: readTagged(reader)
-		});
-	}
-	return {
-		snapshotEpoch,
-		stateEpoch,
-		leaderEpoch,
-		startOffset,
-		batches,
-		sequence: readTagged(reader)
-	};
-}
-function tagged(writer, value) {
-	if (value === 0) writer.uint8(0);
-	else writer.uint8(1).uint8(TAG).uint8(INT64_BYTES).int64(value);
-}
-function readTagged(reader) {
-	let value = 0;
-	for (let count = readUnsigned(reader); count > 0; count--) {
-		const tag = readUnsigned(reader);
-		const bytes = reader.bytes(readUnsigned(reader));
-		if (tag === TAG && bytes.length === INT64_BYTES) value = new ByteReader(bytes).int64();
-	}
-	return value;
-}
-// packages/broker/src/share/share-sessions.ts
-const FIRST_EPOCH = 0;
-const LAST_EPOCH = -1;
-const EPOCH_MAX = 2 ** 31 - 1;
-const PARTITIONS_MAX = 1e4;
-var ShareSessions = class {
-	#sessionsMax;
-	#ended;
-	#sessions = /* @__PURE__ */ new Map();
-	constructor(sessionsMax, ended) {
-		this.#sessionsMax = sessionsMax;
-		this.#ended = ended;
-	}
-	get count() {
-		return this.#sessions.size;
-	}
-	fetch(request) {
-		const { epoch, added, forgotten } = request;
-		if (epoch === FIRST_EPOCH) return this.#create(request);
-		const opened = this.acknowledge(request);
-		if (opened.kind !== "open") return opened;
-		const { partitions } = opened.session;
-		for (const each of forgotten) partitions.delete(nameOf(each));
-		for (const each of added) if (partitions.size < PARTITIONS_MAX) partitions.set(nameOf(each), each);
-		const [first] = partitions;
-		if (first !== void 0) {
-			partitions.delete(first[0]);
-			partitions.set(...first);
-		}
-		return opened;
-	}
-	acknowledge({ groupId, memberId, epoch }) {
-		if (epoch === FIRST_EPOCH) return {
-			kind: "refused",
-			code: "INVALID_SHARE_SESSION_EPOCH"
-		};
-		const session = this.#sessions.get(keyOf(groupId, memberId));
-		if (session === void 0) return {
-			kind: "refused",
-			code: "SHARE_SESSION_NOT_FOUND"
-		};
-		if (epoch === LAST_EPOCH) return {
-			kind: "last",
-			session
-		};
-		if (epoch !== session.epoch) return {
-			kind: "refused",
-			code: "INVALID_SHARE_SESSION_EPOCH"
-		};
-		session.epoch = epoch === EPOCH_MAX ? 1 : epoch + 1;
-		return {
-			kind: "open",
-			session
-		};
-	}
-	end(session) {
-		const { groupId, memberId } = session;
-		const key = keyOf(groupId, memberId);
-		if (this.#sessions.get(key) !== session) return;
-		this.#sessions.delete(key);
-		session.forget();
-		this.#ended(groupId, memberId);
-	}
-	#create({ groupId, memberId, added, whenDisconnected }) {
-		const key = keyOf(groupId, memberId);
-		const before = this.#sessions.get(key);
-		if (before !== void 0) this.end(before);
-		if (this.#sessions.size >= this.#sessionsMax) return {
-			kind: "refused",
-			code: "SHARE_SESSION_LIMIT_REACHED"
-		};
-		const session = {
-			groupId,
-			memberId,
-			epoch: 1,
-			partitions: new Map(added.slice(0, PARTITIONS_MAX).map((each) => [nameOf(each), each])),
-			forget: () => void 0
-		};
-		session.forget = whenDisconnected(() => this.end(session));
-		this.#sessions.set(key, session);
-		return {
-			kind: "open",
-			session
-		};
-	}
-};
-function keyOf(groupId, memberId) {
-	return `${memberId} ${groupId}`;
-}
-function nameOf({ topicId, partition }) {
-	return `${topicId} ${partition}`;
-}
-// packages/broker/src/share/share-groups.ts
-const GROUP_ID_LENGTH_MAX = 4096;
-var ShareGroups = class {
-	sessions;
-	states;
-	#context;
-	#settings;
-	#counters = new ShareCounters();
-	#led = /* @__PURE__ */ new Map();
-	constructor(ports, of) {
-		const { compression, timers, random } = ports;
-		const { requests, channels, controllers, states, settings } = of;
-		this.states = states;
-		this.#settings = settings;
-		this.#context = {
-			compression,
-			timers,
-			random,
-			requests,
-			states,
-			deadLetters: new DeadLetters(ports, requests, controllers, channels, this.#counters),
-			counters: this.#counters
-		};
-		this.sessions = new ShareSessions(settings.sessionsMax, (groupId, memberId) => this.leave(groupId, memberId));
-	}
-	get isEnabled() {
-		return allowsShareGroups(this.#context.requests.image().features);
-	}
-	configOf(groupId) {
-		return shareGroupConfig(this.#context.requests.image(), groupId);
-	}
-	lead(key, memberId) {
-		if (!this.isEnabled) return {
-			code: "UNSUPPORTED_VERSION",
-			message: "share groups need level 6 of metadata.version; upgrade the cluster"
-		};
-		if (key.groupId === "" || key.groupId.length > GROUP_ID_LENGTH_MAX) return {
-			code: "INVALID_GROUP_ID",
-			message: `a group id has 1 to ${GROUP_ID_LENGTH_MAX} characters`
-		};
-		const { requests } = this.#context;
-		const partition = requests.partition(key.topicId, key.partition);
-		if (partition?.servesAsLeader() !== true || partition.leader === void 0) return notLedHere(requests, key);
-		if (isInternalTopic(partition.topic)) return {
-			code: "INVALID_TOPIC_EXCEPTION",
-			message: `share groups cannot read ${partition.topic}`
-		};
-		const name = coordinatorKey(key);
-		let led = this.#led.get(name);
-		if (led === void 0) {
-			if (this.#led.size >= this.#settings.statesMax) return {
-				code: "COORDINATOR_NOT_AVAILABLE",
-				message: "this broker serves too many partitions of share groups"
-			};
-			led = new LedSharePartition(this.#context, key, partition, partition.leader, (ended) => {
-				if (this.#led.get(name) === ended) this.#led.delete(name);
-			});
-			this.#led.set(name, led);
-		}
-		led.members.add(memberId);
-		return led;
-	}
-	leave(groupId, memberId) {
-		for (const led of this.#led.values()) if (led.key.groupId === groupId && led.members.delete(memberId)) led.releaseAll(memberId);
-	}
-	sweep() {
-		for (const led of [...this.#led.values()]) {
-			led.tick();
-			if (led.members.size === 0 && led.isIdle) led.end({
-				code: "NOT_LEADER_OR_FOLLOWER",
-				message: "nobody reads"
-			});
-		}
-	}
-	samples() {
-		return shareSamples(this.#led.values(), this.sessions.count, this.#counters);
-	}
-	close() {
-		for (const led of [...this.#led.values()]) led.leadershipEnded();
 	}
 };
 // packages/broker/src/share/share-settings.ts
@@ -16556,19 +18926,17 @@ const SNAPSHOT_EPOCH_END = 2 ** 16;
 var ShareState = class {
 	#snapshot;
 	#update;
-	#batches;
 	constructor(snapshot) {
 		this.#snapshot = snapshot;
 		this.#update = {
 			...snapshot,
 			batches: []
 		};
-		this.#batches = snapshot.batches;
 	}
 	get value() {
 		return {
 			...this.#update,
-			batches: this.#batches
+			batches: this.#overSnapshot(this.#update.batches, this.#update.startOffset)
 		};
 	}
 	fault({ stateEpoch, leaderEpoch, sequence }) {
@@ -16596,7 +18964,7 @@ var ShareState = class {
 				batches: update
 			}
 		};
-		const all = mergedBatches(this.#batches, batches, startOffset).filter((batch) => !isUntouched(batch));
+		const all = this.#overSnapshot(update, startOffset);
 		return {
 			kind: "snapshot",
 			value: {
@@ -16613,14 +18981,13 @@ var ShareState = class {
 				...value,
 				batches: []
 			};
-			this.#batches = value.batches;
-		} else if (value.snapshotEpoch === this.#snapshot.snapshotEpoch) {
-			this.#update = {
-				...value,
-				stateEpoch: this.#snapshot.stateEpoch
-			};
-			this.#batches = mergedBatches(this.#snapshot.batches, value.batches, value.startOffset).filter((batch) => !isUntouched(batch));
-		}
+		} else if (value.snapshotEpoch === this.#snapshot.snapshotEpoch) this.#update = {
+			...value,
+			stateEpoch: this.#snapshot.stateEpoch
+		};
+	}
+	#overSnapshot(update, startOffset) {
+		return mergedBatches(this.#snapshot.batches, update, startOffset).filter((batch) => !isUntouched(batch));
 	}
 };
 function completedCount({ batches }) {
@@ -16638,7 +19005,7 @@ function mergedBatches(before, later, startOffset) {
 			...last,
 			end
 		};
-		else merged.push({
+		else merged.push(from === batch.first && end === batch.end ? batch : {
 			...batch,
 			first: from,
 			end
@@ -18073,6 +20440,9 @@ var Broker = class {
 	#clientQuotas;
 	#preparation;
 	#turn;
+	#audit;
+	#authentication;
+	#authorizer;
 	#observer;
 	#registration;
 	#replicas;
@@ -18102,6 +20472,17 @@ var Broker = class {
 		this.#bugs = config.plantedBugs ?? NO_BUGS;
 		this.#turn = new Turn(ports.timers, ports.stopProcess);
 		this.#recurring = new Recurring(ports);
+		this.#audit = new AuditLog(ports.clock, ports.auditLogger ?? logger);
+		this.#authentication = createAuthentication(ports, config.authentication, {
+			audit: this.#audit,
+			image: () => this.#observer.image,
+			isCurrent: () => this.#metadataState() !== "behind"
+		});
+		this.#authorizer = new Authorizer(config.authorizer, {
+			audit: this.#audit,
+			image: () => this.#observer.image,
+			metadataState: () => this.#metadataState()
+		});
 		this.#preparation = new BatchPreparation(ports);
 		const brokerEpoch = () => this.#registration.brokerEpoch;
 		this.#observer = new MetadataObserver(ports, logger, link, opened.store, {
@@ -18163,7 +20544,8 @@ var Broker = class {
 			...ports,
 			logger,
 			transactionPartitions: this.#transactionPartitions,
-			shareStates: states
+			shareStates: states,
+			hasAuthorizer: this.#authorizer.isEnabled
 		}, new InternalTopic(controllers, offsetsTopic(settings, () => this.#observer.image.features)), settings, this.#bugs);
 		this.shareStates = new ShareStateCoordinator({
 			...ports,
@@ -18242,17 +20624,25 @@ var Broker = class {
 	}
 	async open() {
 		for (const directory of this.#opened.directories.opened) if (directory.isOffline) this.directoryFailed(directory, directory.failure);
-		const { listenAddress, listenerName = "grpc", advertisedAddress } = this.#config;
+		const { listenAddress, listenerName = "grpc", advertisedAddress, sasl } = this.#config;
 		const services = this.#services();
 		this.#listener = await this.#ports.rpc.listen({
 			address: listenAddress,
 			listener: listenerName,
+			authenticate: sasl && new CallLogins(this.#authentication, sasl).authenticate,
+			onDenied: ({ path, ...caller }) => this.#audit.record({
+				...caller,
+				action: path,
+				outcome: "denied",
+				reason: "is not a node"
+			}),
 			handlers: [
 				this.#server.handler(),
 				...grpcHandlers(services),
 				...this.shareStates.handlers(),
-				shareHandler(services.requests, this.share, this.#ports.random),
-				...logDirHandlers(this.#opened.directories, (name) => this.replaceDirectory(name))
+				transactionJoinHandler(this.transactions),
+				shareHandler(services, this.share, this.#ports.random),
+				...logDirHandlers(this.#authorizer, this.#opened.directories, (name) => this.replaceDirectory(name))
 			]
 		});
 		this.#address = advertisedAddress ?? this.#listener.address;
@@ -18281,13 +20671,14 @@ var Broker = class {
 		});
 	}
 	inspect() {
+		const subscriptions = this.#client.subscriptionCounts();
 		return {
 			nodeId: this.#config.nodeId,
 			brokerEpoch: this.#registration.brokerEpoch,
 			fenced: this.#lease.fenced,
 			leaseOver: this.#lease.over(this.#ports.clock.nowMs()),
 			image: this.#observer.image,
-			partitions: [...this.#replicas.partitions()].map((partition) => inspectPartition(partition, this.#client.subscriptionsOf(partition)))
+			partitions: [...this.#replicas.partitions()].map((partition) => inspectPartition(partition, subscriptions.get(partition) ?? 0))
 		};
 	}
 	async replaceDirectory(name) {
@@ -18494,13 +20885,16 @@ var Broker = class {
 	#services() {
 		return {
 			requests: this.#requestContext(),
+			authentication: this.#authentication,
+			authorizer: this.#authorizer,
+			audit: this.#audit,
 			inFlight: this.#inFlight,
 			quotas: this.#clientQuotas,
 			observer: this.#observer,
 			link: this.#opened.link,
 			producerIds: this.#producerIds,
-			groups: this.groups,
-			transactions: this.transactions
+			groups: (caller) => new ClientGroups(this.groups, this.#authorizer.admit(caller)),
+			transactions: (caller) => new ClientTransactions(this.transactions, this.#authorizer.admit(caller), this.#observer.image)
 		};
 	}
 	#requestContext() {
@@ -18531,6 +20925,10 @@ var Broker = class {
 		};
 		return await openKafkaListeners(this.#ports, this.#logger, config, this.#kafkaCounters, behind);
 	}
+	#metadataState() {
+		if (!this.#isActive || this.#lease.fenced && this.#observer.lag > 0) return "behind";
+		return this.#lease.over(this.#ports.clock.nowMs()) ? "unconfirmed" : "current";
+	}
 	#brokerView(id) {
 		const broker = this.#observer.image.brokers.get(id);
 		return broker && {
@@ -18546,6 +20944,7 @@ var Broker = class {
 		this.transactions.sweep();
 		this.shareStates.sweep();
 		this.share.sweep();
+		this.#audit.sweep();
 	}
 	#checkLag(stalledMs) {
 		const nowMs = this.#ports.clock.nowMs();
@@ -18576,6 +20975,8 @@ var Broker = class {
 			groups: this.groups,
 			transactions: this.transactions,
 			share: this.share,
+			audit: this.#audit,
+			logins: this.#authentication.gate,
 			inFlightBytes: this.#inFlight.bytes,
 			diskReads: this.#diskReads.count,
 			quotas: this.#quotas,

@@ -1,21 +1,22 @@
+import { assert, present, savedText, unreachable } from "./base.js";
 import { DevError, DevUsageError, HOST as HOST$1, LocalCluster, activeController, ensureTopic, findFreePorts, partitionsOf } from "./supervisor.js";
-import { assert, unreachable } from "./base.js";
 import { MoldauError, createClient, pinoLogger, string } from "./core.js";
 import { _usingCtx } from "./usingCtx.js";
-import { EXIT, bootstrapAddresses } from "./cli.js";
+import { shareSecurity } from "./shared-security.js";
+import { EXIT, readSmallText, usageError } from "./cli.js";
 import { closeSync, existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, readSync, readdirSync, renameSync, rmSync, statSync, statfsSync, writeFileSync, writeSync } from "node:fs";
 import { createInterface } from "node:readline";
-import { readFile, readdir, readlink } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
+import { readFile, readdir, readlink } from "node:fs/promises";
 import { setTimeout as setTimeout$1 } from "node:timers/promises";
 import { createConnection, createServer } from "node:net";
 import { createHash, randomBytes, randomInt } from "node:crypto";
 import { tmpdir } from "node:os";
+import { once } from "node:events";
 import process$1 from "node:process";
 import { execFile, spawn } from "node:child_process";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { once } from "node:events";
 // packages/dev/src/markup.ts
 var Markup = class {
 	text;
@@ -449,6 +450,7 @@ async function onOwnCluster(scenario, { data, note }, work) {
 		await cluster.untilReady();
 		await work({
 			bootstrap: cluster.bootstrap,
+			security: {},
 			topicPrefix: "chaos",
 			cluster,
 			links
@@ -573,6 +575,10 @@ const DURATION_MS = {
 	min: 0,
 	max: 6e5
 };
+const RUN_MS = {
+	min: 0,
+	max: 864e5
+};
 const QUIET_MS = 500;
 const GOAL_MS = {
 	min: 1,
@@ -637,6 +643,7 @@ function scenarioOf(fields, where) {
 		},
 		workloads: fields.list("workloads", WORKLOADS_MAX).map(readWorkload),
 		cycles: fields.integer("cycles", CYCLES, 1),
+		durationMs: fields.integer("durationMs", RUN_MS, 0),
 		quietMs: fields.integer("quietMs", DURATION_MS, QUIET_MS),
 		faults: fields.list("faults", FAULTS_MAX).map(readFault),
 		goals: readGoals(fields.object("goals"))
@@ -645,6 +652,7 @@ function scenarioOf(fields, where) {
 	fields.end();
 	if (!/^[\w.-]{1,60}$/.test(scenario.name)) throw new DevUsageError(`${where}: name must have 1 to 60 letters, digits, ".", "_" and "-"`);
 	if (!scenario.workloads.some(({ kind }) => MEASURED.has(kind))) throw new DevUsageError(`${where}: workloads must contain a "produce", "pipeline" or "bank", on which gaps are measured`);
+	if (scenario.durationMs > 0 && scenario.faults.length === 0) throw new DevUsageError(`${where}: durationMs repeats the faults, but there are none: add one, such as "wait"`);
 	checkCluster(scenario, where);
 	return scenario;
 }
@@ -1153,24 +1161,25 @@ function fromOutside(scenario) {
 		left: [...left]
 	};
 }
-async function onNamedCluster(bootstrap, note, work) {
+async function onNamedCluster(access, note, work) {
 	const topicPrefix = `chaos-${randomBytes(4).toString("hex")}`;
 	try {
 		await work({
-			bootstrap,
+			...access,
 			topicPrefix,
 			cluster: void 0,
 			links: void 0
 		});
 	} finally {
-		await removeTraces(bootstrap, topicPrefix, note);
+		await removeTraces(access, topicPrefix, note);
 	}
 }
-async function removeTraces(bootstrap, prefix, note) {
+async function removeTraces({ bootstrap, security }, prefix, note) {
 	try {
 		var _usingCtx$3 = _usingCtx();
 		const admin = _usingCtx$3.a(createClient({
 			bootstrap,
+			...security,
 			clientId: "chaos-cleaner"
 		})).admin();
 		try {
@@ -3256,14 +3265,16 @@ async function processorCommand(kind, { input, output }, context) {
 		program: "java",
 		argv: await javaArguments(KAFKA_PROCESSOR, [input, output], context)
 	};
+	const { bootstrap, security } = context;
 	return {
 		program: process$1.execPath,
 		argv: [
 			PROCESSOR,
-			context.bootstrap.join(","),
+			bootstrap.join(","),
 			input,
 			output
-		]
+		],
+		security
 	};
 }
 // packages/chaos/src/workloads/pipeline/output-watch.ts
@@ -3335,18 +3346,21 @@ var ProcessorProcess = class {
 		this.#onError = onError;
 	}
 	start() {
-		const { program, argv } = this.#command;
+		const { program, argv, security } = this.#command;
 		const child = spawn(program, argv, {
 			detached: true,
 			stdio: [
 				"ignore",
 				"pipe",
-				"inherit"
-			]
+				"inherit",
+				security ? "ipc" : "ignore"
+			],
+			serialization: "advanced"
 		});
+		if (security) shareSecurity(child, security);
 		endsWithUs(child);
 		this.#child = child;
-		createInterface({ input: child.stdout }).on("line", (line) => {
+		createInterface({ input: present(child.stdout ?? void 0, "the output is a pipe") }).on("line", (line) => {
 			const [code = ""] = line.split(" ", 1);
 			this.#onError(code, `${this.name}: ${line.slice(code.length + 1)}`);
 		});
@@ -3434,15 +3448,15 @@ async function pipeline(spec, context) {
 		code,
 		message
 	});
-	const { program, argv } = await processorCommand(spec.client, {
+	const command = await processorCommand(spec.client, {
 		input,
 		output
 	}, context);
 	const processors = Array.from({ length: spec.processors }, (_, index) => {
 		const name = `processor-${index + 1}`;
 		return new ProcessorProcess(name, {
-			program,
-			argv: [...argv, `${input}-${name}`]
+			...command,
+			argv: [...command.argv, `${input}-${name}`]
 		}, onError);
 	});
 	const watch = new OutputWatch(client, {
@@ -3555,9 +3569,10 @@ function topicConfigs(spec) {
 async function runScenario$1(scenario, context) {
 	try {
 		var _usingCtx$1 = _usingCtx();
-		const { bootstrap, topicPrefix, history, signal } = context;
+		const { bootstrap, security, topicPrefix, history, signal } = context;
 		const connect = (clientId) => createClient({
 			bootstrap,
+			...security,
 			clientId,
 			logger: pinoLogger({ level: "error" })
 		});
@@ -3592,6 +3607,7 @@ async function runScenario$1(scenario, context) {
 		const workloads = await Promise.all(scenario.workloads.map((spec, load) => startWorkload(spec, {
 			client,
 			bootstrap,
+			security,
 			history,
 			load,
 			topic: topics[load] ?? "",
@@ -3606,7 +3622,8 @@ async function runScenario$1(scenario, context) {
 		try {
 			await untilHeard(run, "the start");
 			for (const { gaps } of workloads) gaps?.reset();
-			for (let cycle = 1; cycle <= scenario.cycles; cycle++) for (const fault of scenario.faults) {
+			const endMs = performance.now() + scenario.durationMs;
+			for (let cycle = 1; cycle <= scenario.cycles || performance.now() < endMs; cycle++) for (const fault of scenario.faults) {
 				await pause(scenario.quietMs, signal);
 				await doFault(fault, run);
 			}
@@ -3681,7 +3698,9 @@ async function untilHeard({ workloads, signal }, event) {
 }
 // packages/chaos/src/chaos.ts
 const HISTORY_FILE = "history.jsonl";
-async function runChaos({ scenario, bootstrap, directory, signal, note }) {
+async function runChaos(options) {
+	const { scenario, bootstrap, security = {}, directory, signal, note } = options;
+	if ((security.tls || security.sasl) && scenario.workloads.some((each) => "client" in each && each.client === "kafka")) throw new DevUsageError("workloads with the client kafka cannot use TLS or a login: give them the client moldau");
 	mkdirSync(directory, { recursive: true });
 	const historyFile = path.join(directory, HISTORY_FILE);
 	const progress = new Progress(scenario, note);
@@ -3692,7 +3711,10 @@ async function runChaos({ scenario, bootstrap, directory, signal, note }) {
 		signal
 	});
 	if (bootstrap) {
-		await onNamedCluster(bootstrap, note, work);
+		await onNamedCluster({
+			bootstrap,
+			security
+		}, note, work);
 		history.close();
 		return checkChaos(historyFile);
 	}
@@ -3726,10 +3748,10 @@ function checkChaos(historyFile) {
 }
 var Progress = class {
 	#counter = new FigureCounter();
-	#total;
+	#ofTotal;
 	#note;
-	constructor({ cycles, faults }, note) {
-		this.#total = cycles * faults.length;
+	constructor({ cycles, durationMs, faults }, note) {
+		this.#ofTotal = durationMs > 0 ? "" : `/${cycles * faults.length}`;
 		this.#note = note;
 	}
 	add(entry) {
@@ -3740,7 +3762,7 @@ var Progress = class {
 		const last = faults.at(-1);
 		if (!last) return;
 		const afterwards = last.repairsMs === void 0 ? "" : `, ${last.repairGapMs.toFixed(0)} ms during the repair`;
-		this.#note(`${faults.length}/${this.#total}  ${last.detail}: longest gap ${last.gapMs.toFixed(0)} ms${afterwards}`);
+		this.#note(`${faults.length}${this.#ofTotal}  ${last.detail}: longest gap ${last.gapMs.toFixed(0)} ms${afterwards}`);
 	}
 };
 // packages/chaos/src/scenarios/find-scenario.ts
@@ -3750,14 +3772,14 @@ const FILE_BYTES_MAX = 1048576;
 function builtInScenarios() {
 	return builtInNames().map((name) => readBuiltIn(name));
 }
-function findScenario(name, directory) {
+async function findScenario(name, directory, readText) {
 	if (builtInNames().includes(name)) return readBuiltIn(name);
 	if (!name.endsWith(EXTENSION) && !name.includes("/")) throw new DevUsageError(`there is no scenario ${JSON.stringify(name)}`, { hint: "list the built-in ones with npx moldau chaos list, or name a file: ./NAME.json" });
 	const file = path.resolve(directory, name);
 	const found = statSync(file, { throwIfNoEntry: false });
 	if (!found?.isFile()) throw new DevUsageError(`there is no file ${file}`);
 	if (found.size > FILE_BYTES_MAX) throw new DevUsageError(`${file} is larger than 1 MiB`);
-	return readScenario(readFileSync(file, "utf8"), name);
+	return readScenario(await readText(file), name);
 }
 function builtInNames() {
 	return readdirSync(BUILT_IN).filter((file) => file.endsWith(EXTENSION)).map((file) => file.slice(0, -5)).sort();
@@ -3798,15 +3820,21 @@ async function listScenarios(context) {
 }
 async function runScenario(context, name, options) {
 	const wanted = {
-		...findScenario(name, context.io.directory),
-		...options.cycles !== void 0 && { cycles: options.cycles }
+		...await findScenario(name, context.io.directory, (file) => readSmallText(file, savedText)),
+		...options.cycles !== void 0 && {
+			cycles: options.cycles,
+			durationMs: 0
+		}
 	};
-	const { bootstrapServer } = context.options;
-	const bootstrap = bootstrapServer === void 0 ? void 0 : await bootstrapAddresses(bootstrapServer, context.io);
+	const { bootstrapServer, profile, commandConfig } = context.options;
+	const isNamed = (bootstrapServer ?? profile) !== void 0;
+	if (bootstrapServer === "" || !isNamed && commandConfig !== void 0) throw usageError("a run on an existing cluster needs its addresses", "add -b HOST:PORT");
+	const { bootstrap, security } = isNamed ? await context.target() : {};
 	const scenario = bootstrap === void 0 ? wanted : await confirmedFor(context, bootstrap, wanted);
 	return await showOutcome(context, await runChaos({
 		scenario,
 		bootstrap,
+		security,
 		directory: path.resolve(context.io.directory, options.out ?? defaultDirectory(scenario.name)),
 		signal: context.io.interrupted(),
 		note: (line) => context.note(line)
@@ -3824,7 +3852,8 @@ async function checkRun(context, file) {
 }
 async function showOutcome(context, { verdict, historyFile, reportFile }) {
 	const { checks } = verdict;
-	context.note(`history: ${historyFile}\nreport:  ${reportFile}`);
+	context.note(`history: ${historyFile}`);
+	context.note(`report:  ${reportFile}`);
 	await context.show({
 		...CHECKS,
 		items: checks

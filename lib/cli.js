@@ -1,10 +1,16 @@
-import { assert, bytesEqual, parseIsoTime, utf8Decode, utf8Encode } from "./base.js";
-import { readFileSync } from "node:fs";
-import { createInterface } from "node:readline";
+import { BYTE_ORDER_MARKS, MalformedBytesError, assert, byteOrderMark, bytesEqual, parseIsoTime, printable, printableLines, utf8Decode, utf8Encode } from "./base.js";
+import { ConfigError, parseProperties, propertiesText } from "./node.js";
+import { KeyStoreError, readKeyStore, readTrustStore } from "./core.js";
+import { readNodeInfo } from "./supervisor.js";
+import { createReadStream, existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createColors } from "picocolors";
-import { readdir } from "node:fs/promises";
+import { createInterface } from "node:readline";
 import path from "node:path";
+import { readdir } from "node:fs/promises";
 import { setTimeout as setTimeout$1 } from "node:timers/promises";
+import { randomUUID } from "node:crypto";
+import { exec } from "node:child_process";
+import { fileURLToPath } from "node:url";
 // packages/cli/src/cli-error.ts
 const EXIT = {
 	done: 0,
@@ -30,8 +36,10 @@ var CliError = class extends Error {
 function usageError(message, hint = "") {
 	return new CliError("USAGE", message, { hint });
 }
+const ACL_HINT = "an administrator sees the deciding rule with npx moldau acl check, and adds one with npx moldau acl create";
 const HINTS = {
 	UNREACHABLE: "start a cluster with npx moldau dev up, or give its brokers with -b: HOST:PORT for GRPC listeners, kafka://HOST:PORT for Kafka listeners",
+	AUTHENTICATION_FAILED: "check the certificates and the login of --profile or --command-config",
 	TIMED_OUT: "check the cluster with npx moldau cluster health, or allow more time: --timeout 60s",
 	UNKNOWN_TOPIC_OR_PARTITION: "list the topics with npx moldau topic list",
 	TOPIC_ALREADY_EXISTS: "see the existing topic with npx moldau topic describe NAME, or choose another name",
@@ -43,6 +51,10 @@ const HINTS = {
 	ELECTION_NOT_NEEDED: "see the leaders of a topic with npx moldau topic describe NAME",
 	PREFERRED_LEADER_NOT_AVAILABLE: "see the ISR with npx moldau topic describe NAME, and try again when the preferred leader is in it",
 	ELIGIBLE_LEADERS_NOT_AVAILABLE: "start a broker of its ISR or ELR, or see --unclean in npx moldau leader elect --help",
+	TOPIC_AUTHORIZATION_FAILED: ACL_HINT,
+	GROUP_AUTHORIZATION_FAILED: ACL_HINT,
+	CLUSTER_AUTHORIZATION_FAILED: ACL_HINT,
+	TRANSACTIONAL_ID_AUTHORIZATION_FAILED: ACL_HINT,
 	GROUP_ID_NOT_FOUND: "list the groups with npx moldau group list",
 	NON_EMPTY_GROUP: "stop its consumers; npx moldau group describe NAME --members shows them",
 	TRANSACTIONAL_ID_NOT_FOUND: "list the transactional ids with npx moldau txn list",
@@ -94,43 +106,6 @@ function exitCodeOf(code) {
 	if (code === "ABORTED") return EXIT.interrupted;
 	return UNREACHABLE.has(code) ? EXIT.unreachable : EXIT.someFailed;
 }
-// packages/cli/src/bootstrap.ts
-const DATA_DIRECTORY = ".moldau";
-const DEFAULT_ADDRESSES = [
-	"127.0.0.1:19100",
-	"127.0.0.1:19101",
-	"127.0.0.1:19102"
-];
-async function bootstrapAddresses(flag, io) {
-	const named = flag ?? io.env["MOLDAU_BOOTSTRAP_SERVER"];
-	if (named === void 0 || named === "") {
-		const found = (await localBrokers(io.directory)).map(({ grpc }) => grpc);
-		return found.length > 0 ? found : DEFAULT_ADDRESSES;
-	}
-	const addresses = named.split(",").map((address) => address.trim()).filter((address) => address !== "");
-	if (addresses.length === 0) throw usageError(`${JSON.stringify(named)} contains no address`, "write HOST:PORT,HOST:PORT");
-	for (const address of addresses) if (!/^.+:\d+$/.test(address)) throw usageError(`${JSON.stringify(address)} is not an address`, "write HOST:PORT,HOST:PORT");
-	const local = await localBrokers(io.directory);
-	return [...new Set(addresses.map((each) => local.find(({ kafka }) => isSameHere(each, kafka))?.grpc ?? each))];
-}
-async function localBrokers(directory) {
-	const data = path.join(directory, DATA_DIRECTORY);
-	const names = await namesIn(data);
-	if (names.length === 0) return [];
-	const { readNodeInfo } = await import("./server-index.js");
-	return (await Promise.all(names.map((name) => readNodeInfo(path.join(data, name))))).filter((node) => node !== void 0).filter(({ role }) => role !== "controller");
-}
-function isSameHere(address, kafka) {
-	return kafka !== void 0 && address.replace(/^(localhost|\[::1\]):/, "127.0.0.1:") === kafka;
-}
-async function namesIn(directory) {
-	try {
-		return (await readdir(directory)).sort();
-	} catch (error) {
-		if (error instanceof Error && "code" in error && (error.code === "ENOENT" || error.code === "ENOTDIR")) return [];
-		throw error;
-	}
-}
 // packages/cli/src/input/duration.ts
 const UNITS_MS = {
 	ms: 1,
@@ -144,6 +119,26 @@ function durationMs(text) {
 	const unitMs = UNITS_MS[unit];
 	if (amount === void 0 || unitMs === void 0) throw usageError(`${JSON.stringify(text)} is not a duration`, "write 500ms, 30s, 15m, 2h or 7d");
 	return Number(amount) * unitMs;
+}
+// packages/cli/src/input/prompt.ts
+async function prompt(io, question, { isHidden = false } = {}) {
+	const { stdin: input, stderr } = io;
+	const lines = createInterface(isHidden ? {
+		input,
+		terminal: true
+	} : {
+		input,
+		output: stderr
+	});
+	const answer = await new Promise((resolve) => {
+		io.interrupted().addEventListener("abort", () => resolve(""), { once: true });
+		lines.once("close", () => resolve(""));
+		lines.question(printable(question), resolve);
+		if (isHidden) stderr.write(printable(question));
+	});
+	lines.close();
+	if (isHidden) stderr.write("\n");
+	return answer;
 }
 // packages/cli/src/io.ts
 function write(stream, chunk) {
@@ -160,7 +155,8 @@ function write(stream, chunk) {
 }
 // packages/cli/src/output/json.ts
 function toJson(value, indent) {
-	return JSON.stringify(value, (_, each) => typeof each === "bigint" ? bigintJson(each) : each, indent);
+	const json = JSON.stringify(value, (_, each) => typeof each === "bigint" ? bigintJson(each) : each, indent);
+	return printableLines(json);
 }
 function envelope(kind, items, errors = []) {
 	const parts = new EnvelopeParts(kind);
@@ -205,7 +201,7 @@ var Table = class {
 		this.#widths = columns.map(() => 0);
 	}
 	rows(items) {
-		const rows = items.map((item) => this.#columns.map((column) => cell(column.value(item))));
+		const rows = items.map((item) => this.#columns.map((column) => cell(column, item)));
 		const all = [...this.#headers, ...rows];
 		this.#headers = [];
 		for (const row of all) row.forEach((text, index) => {
@@ -220,9 +216,9 @@ var Table = class {
 		}).join(GAP).trimEnd()}\n`;
 	}
 };
-function cell(value) {
-	const text = String(value);
-	return text === "" ? "-" : text;
+function cell({ value, paint }, item) {
+	const text = printable(String(value(item))) || "-";
+	return paint?.(text, item) ?? text;
 }
 // packages/cli/src/output/listing.ts
 const ALIGNED_ROWS = 500;
@@ -323,6 +319,7 @@ const SILENCE_MS_MAX = 1e3;
 var Context = class {
 	io;
 	options;
+	#target;
 	#connecting;
 	#contact;
 	#client;
@@ -349,6 +346,10 @@ var Context = class {
 		});
 		await this.#contact;
 		return client;
+	}
+	target() {
+		this.#target ??= import("./target.js").then(({ findTarget }) => findTarget(this.options, this.io, (text) => this.note(text)));
+		return this.#target;
 	}
 	async admin() {
 		return (await this.client()).admin();
@@ -409,7 +410,7 @@ var Context = class {
 	note(text) {
 		if (this.options.quiet === true) return;
 		this.#progress?.erase();
-		this.io.stderr.write(`${text}\n`);
+		this.io.stderr.write(`${printable(text)}\n`);
 	}
 	tellError({ code, message, hint, name }) {
 		this.#progress?.erase();
@@ -424,9 +425,9 @@ var Context = class {
 		}
 		const colors = createColors(this.#hasColor());
 		const subject = name === void 0 || message.includes(name) ? "" : `${name}: `;
-		this.io.stderr.write(`${colors.red("error")}: ${subject}${message}\n`);
+		this.io.stderr.write(`${colors.red("error")}: ${printableLines(subject + message).replaceAll("\n", "\n    ")}\n`);
 		if (code !== "USAGE" && code !== "FAILED") this.io.stderr.write(`  why: ${code}\n`);
-		if (hint !== void 0 && hint !== "") this.io.stderr.write(`  try: ${hint}\n`);
+		if (hint !== void 0 && hint !== "") this.io.stderr.write(`  try: ${printable(hint)}\n`);
 	}
 	paint(good, text) {
 		const colors = createColors(this.#hasColor() && this.io.stdout.isTTY === true);
@@ -436,39 +437,25 @@ var Context = class {
 		if (this.options.yes === true) return;
 		if (this.io.stdin.isTTY !== true) throw usageError(`${what}: this needs a confirmation, and there is no terminal to ask on`, "add -y");
 		const question = typed === void 0 ? "Continue? [y/N]" : `Type ${typed.what} (${typed.text}) to go on:`;
-		const answer = (await this.#ask(`${what}. ${question} `)).trim();
+		const profile = (await this.#target)?.profile;
+		const where = profile === void 0 ? "" : `profile ${profile}: `;
+		const answer = (await prompt(this.io, `${where}${what}. ${question} `)).trim();
 		if (!(typed === void 0 ? /^y(es)?$/i.test(answer) : answer === typed.text)) throw usageError("nothing was changed");
 	}
-	async #ask(question) {
-		const lines = createInterface({
-			input: this.io.stdin,
-			output: this.io.stderr
-		});
-		const signal = this.io.interrupted();
-		const answer = await new Promise((resolve) => {
-			signal.addEventListener("abort", () => resolve(""), { once: true });
-			lines.once("close", () => resolve(""));
-			lines.question(question, resolve);
-		});
-		lines.close();
-		return answer;
-	}
 	async #connect() {
-		const bootstrap = await this.#bootstrap();
+		const { bootstrap, security } = await this.target();
 		const { pinoLogger } = await import("./host-index.js");
 		const logger = pinoLogger({ level: this.options.verbose > 1 ? "debug" : this.options.verbose === 1 ? "info" : "silent" });
 		this.#client = await this.io.createClient({
 			bootstrap,
+			...security,
 			clientId: "moldau-cli",
 			logger
 		});
 		return this.#client;
 	}
-	#bootstrap() {
-		return bootstrapAddresses(this.options.bootstrapServer, this.io);
-	}
 	async #firstContact(client) {
-		const addresses = (await this.#bootstrap()).join(", ");
+		const addresses = (await this.target()).bootstrap.join(", ");
 		const timer = setTimeout(() => {
 			if (!this.#saidWaiting) this.note(`no answer yet from ${addresses}; waiting for up to ${this.options.timeout}`);
 			this.#saidWaiting = true;
@@ -535,6 +522,60 @@ async function version(context) {
 		}]
 	});
 }
+// packages/cli/src/input/acl-rights.ts
+const OPERATION_FLAGS = /* @__PURE__ */ new Map([
+	["read", "consume a topic; be a member of a group"],
+	["write", "produce to a topic; use a transactional id"],
+	["create", "create a topic"],
+	["delete", "delete a topic, its records, or a group"],
+	["alter", "add partitions to a topic; on the cluster: change ACLs, users, replicas"],
+	["describe", "see it; read, write, delete and alter include this"],
+	["describe-configs", "see its settings"],
+	["alter-configs", "see and change its settings"],
+	["idempotent-write", "on the cluster: get a producer id; write on any topic includes this"],
+	["cluster-action", "on the cluster: send requests of Kafka's brokers"],
+	["create-tokens", "create delegation tokens for a user"],
+	["describe-tokens", "see the delegation tokens of a user"],
+	["all", "every operation"]
+]);
+const RESOURCE_HELP = "A resource is TOPIC, topic:NAME, group:NAME, txn:ID, user:NAME, token:ID or cluster. '*' is any name, 'orders-*' a prefix.";
+const TYPES = /* @__PURE__ */ new Map([
+	["topic", "topic"],
+	["group", "group"],
+	["txn", "transactional-id"],
+	["user", "user"],
+	["token", "delegation-token"]
+]);
+function parseResource(text) {
+	if (text === "cluster") return {
+		resourceType: "cluster",
+		resourceName: "kafka-cluster",
+		patternType: "literal"
+	};
+	const colon = text.indexOf(":");
+	const resourceType = colon < 0 ? "topic" : TYPES.get(text.slice(0, colon));
+	const given = text.slice(colon + 1);
+	if (resourceType === void 0 || given === "") throw usageError(`${JSON.stringify(text)} is not a resource`, RESOURCE_HELP);
+	if (given === "*") return {
+		resourceType,
+		resourceName: given,
+		patternType: "literal"
+	};
+	const name = resourceType === "user" ? parsePrincipal(given) : given;
+	if (name.endsWith("*")) return {
+		resourceType,
+		resourceName: name.slice(0, -1),
+		patternType: "prefixed"
+	};
+	return {
+		resourceType,
+		resourceName: name,
+		patternType: "literal"
+	};
+}
+function parsePrincipal(user) {
+	return user.startsWith("User:") ? user : `User:${user}`;
+}
 // packages/cli/src/input/encoding.ts
 const ENCODINGS = [
 	"utf-8",
@@ -542,25 +583,11 @@ const ENCODINGS = [
 	"utf-16be",
 	"latin1"
 ];
-const MARKS = [
-	{
-		encoding: "utf-8",
-		bytes: Uint8Array.of(239, 187, 191)
-	},
-	{
-		encoding: "utf-16le",
-		bytes: Uint8Array.of(255, 254)
-	},
-	{
-		encoding: "utf-16be",
-		bytes: Uint8Array.of(254, 255)
-	}
-];
 async function* inUtf8(input, wanted) {
 	let head = /* @__PURE__ */ new Uint8Array(0);
 	let convert;
 	const begin = () => {
-		const mark = MARKS.find(({ bytes }) => bytesEqual(head.subarray(0, bytes.length), bytes));
+		const mark = byteOrderMark(head);
 		const encoding = wanted ?? mark?.encoding ?? "utf-8";
 		convert = converterFrom(encoding);
 		return convert(head.subarray(mark?.encoding === encoding ? mark.bytes.length : 0), { stream: true });
@@ -572,7 +599,7 @@ async function* inUtf8(input, wanted) {
 			continue;
 		}
 		head = Buffer.concat([head, bytes]);
-		if (!MARKS.some((mark) => head.length < mark.bytes.length && bytesEqual(mark.bytes.subarray(0, head.length), head))) yield begin();
+		if (!BYTE_ORDER_MARKS.some((mark) => head.length < mark.bytes.length && bytesEqual(mark.bytes.subarray(0, head.length), head))) yield begin();
 	}
 	if (convert === void 0) yield begin();
 	if (convert !== void 0) yield convert(/* @__PURE__ */ new Uint8Array(0), { stream: false });
@@ -644,15 +671,15 @@ function parseStartOffset(text, nowMs) {
 	throw usageError(`${JSON.stringify(text)} is not a position`, OFFSET_HELP);
 }
 // packages/cli/src/input/escapes.ts
-const ESCAPES = {
+const ESCAPES$1 = {
 	n: "\n",
 	t: "	",
 	r: "\r",
 	"0": "\0",
 	"\\": "\\"
 };
-function unescaped(text) {
-	return text.replace(/\\(.)/gsu, (token, letter) => ESCAPES[letter] ?? token);
+function unescaped$1(text) {
+	return text.replace(/\\(.)/gsu, (token, letter) => ESCAPES$1[letter] ?? token);
 }
 // packages/cli/src/output/record-json.ts
 function jsonRecord(message) {
@@ -687,8 +714,8 @@ function recordOfJson(line) {
 	if (!Array.isArray(headers)) throw usageError("\"headers\" must be a list of {\"name\", \"value\"}");
 	if (timestamp !== void 0 && typeof timestamp !== "number") throw usageError("\"timestamp\" must be a number of ms");
 	return {
-		key: bytesOf$1("key" in parsed ? parsed.key : null, "key"),
-		value: bytesOf$1(value, "value"),
+		key: bytesOf$2("key" in parsed ? parsed.key : null, "key"),
+		value: bytesOf$2(value, "value"),
 		headers: headers.map(headerOf),
 		timestamp
 	};
@@ -709,10 +736,10 @@ function headerOf(header) {
 	if (typeof header !== "object" || header === null || !("name" in header) || typeof header.name !== "string") throw usageError("each header must have a \"name\" and a \"value\"");
 	return {
 		name: header.name,
-		value: bytesOf$1("value" in header ? header.value : null, `header ${header.name}`)
+		value: bytesOf$2("value" in header ? header.value : null, `header ${header.name}`)
 	};
 }
-function bytesOf$1(json, what) {
+function bytesOf$2(json, what) {
 	if (json === null) return null;
 	if (typeof json === "string") return utf8Encode(json);
 	if (typeof json === "object" && "base64" in json && typeof json.base64 === "string") return bytesOfBase64(json.base64, what);
@@ -740,20 +767,47 @@ const VERBS = {
 	d: ({ timestamp }) => timeText(timestamp)
 };
 const FORMAT_HELP = "%t topic, %p partition, %o offset, %k key, %v value, %h headers, %d time, %% a percent sign; \\n and \\t. No line end is added";
-function recordFormat(format) {
+function recordFormat(format, { isTerminal = false } = {}) {
 	const parts = [];
-	for (const [token, escaped, verb] of format.matchAll(/\\(.)|%(.?)|[^\\%]+|\\$/gsu)) if (escaped !== void 0) parts.push(unescaped(token));
+	for (const [token, escaped, verb] of format.matchAll(/\\(.)|%(.?)|[^\\%]+|\\$/gsu)) if (escaped !== void 0) parts.push(unescaped$1(token));
 	else if (verb === "%") parts.push("%");
 	else if (verb === void 0) parts.push(token);
 	else {
 		const show = VERBS[verb];
 		if (show === void 0) throw usageError(`${token} is not part of the format`, FORMAT_HELP);
-		parts.push(show);
+		parts.push(isTerminal ? (message) => printableLines(Buffer.from(show(message)).toString()) : show);
 	}
-	return (message) => Buffer.concat(parts.map((part) => bytesOf(typeof part === "string" ? part : part(message))));
+	return (message) => Buffer.concat(parts.map((part) => bytesOf$1(typeof part === "string" ? part : part(message))));
 }
-function bytesOf(part) {
+function bytesOf$1(part) {
 	return typeof part === "string" ? Buffer.from(part) : part;
+}
+// packages/cli/src/input/small-file.ts
+const FILE_BYTES_MAX = 1048576;
+async function readSmallFile(file) {
+	try {
+		return await inputUpTo(createReadStream(file), FILE_BYTES_MAX, file);
+	} catch (error) {
+		if (!(error instanceof Error && "syscall" in error && "code" in error)) throw error;
+		throw usageError(error.code === "ENOENT" ? `there is no file ${file}` : `${file} cannot be read: ${error.code}`);
+	}
+}
+async function readSmallText(file, decode = propertiesText) {
+	try {
+		return decode(await readSmallFile(file));
+	} catch (error) {
+		throw error instanceof MalformedBytesError ? usageError(`${file}: ${error.message}`) : error;
+	}
+}
+async function inputUpTo(input, bytesMax, what) {
+	const chunks = [];
+	let bytes = 0;
+	for await (const chunk of input) {
+		bytes += chunk.length;
+		if (bytes > bytesMax) throw usageError(`${what} has more than ${bytesMax} bytes`);
+		chunks.push(chunk);
+	}
+	return Buffer.concat(chunks);
 }
 // packages/cli/src/commands/replace-directory.ts
 async function replaceDirectory(context, brokerId, directory) {
@@ -1155,6 +1209,469 @@ function settings(texts) {
 		return [text.slice(0, at), text.slice(at + 1)];
 	});
 }
+// packages/cli/src/connection/bootstrap.ts
+const DATA_DIRECTORY = ".moldau";
+const DEFAULT_ADDRESSES = [
+	"127.0.0.1:19100",
+	"127.0.0.1:19101",
+	"127.0.0.1:19102"
+];
+async function bootstrapAddresses(named, io) {
+	if (named === void 0 || named === "") {
+		const found = (await localBrokers(io.directory)).map(({ grpc }) => grpc);
+		return found.length > 0 ? found : DEFAULT_ADDRESSES;
+	}
+	const addresses = addressList(named);
+	const local = await localBrokers(io.directory);
+	return [...new Set(addresses.map((each) => local.find(({ kafka }) => isSameHere(each, kafka))?.grpc ?? each))];
+}
+function addressList(named) {
+	if (named.includes("@")) throw usageError("an address cannot contain a login", "npx moldau profile create --help");
+	const addresses = named.split(",").map((address) => address.trim()).filter((address) => address !== "");
+	if (addresses.length === 0) throw usageError(`${JSON.stringify(named)} contains no address`, "write HOST:PORT,HOST:PORT");
+	for (const address of addresses) if (!/^.+:\d+$/.test(address)) throw usageError(`${JSON.stringify(address)} is not an address`, "write HOST:PORT,HOST:PORT");
+	return addresses;
+}
+async function localBrokers(directory) {
+	const data = path.join(directory, DATA_DIRECTORY);
+	const names = await namesIn(data);
+	return (await Promise.all(names.map((name) => readNodeInfo(path.join(data, name))))).filter((node) => node !== void 0).filter(({ role }) => role !== "controller");
+}
+function isSameHere(address, kafka) {
+	return kafka !== void 0 && address.replace(/^(localhost|\[::1\]):/, "127.0.0.1:") === kafka;
+}
+async function namesIn(directory) {
+	try {
+		return (await readdir(directory)).sort();
+	} catch (error) {
+		if (error instanceof Error && "code" in error && (error.code === "ENOENT" || error.code === "ENOTDIR")) return [];
+		throw error;
+	}
+}
+// packages/cli/src/connection/secret.ts
+const SECRET_BYTES_MAX = 65536;
+const COMMAND_MS_MAX = 12e4;
+async function readSecret(what, { env, command }, io) {
+	if (env !== void 0) return nonEmpty(io.env[env], `${variableOf(env)} for the ${what} is not set`);
+	if (command !== void 0) return nonEmpty(await firstLineOf(command, what, io), `the command for the ${what} printed nothing`);
+	if (io.stdin.isTTY === true) return nonEmpty(await prompt(io, `Type the ${what}: `, { isHidden: true }), `no ${what} was typed`);
+	throw usageError(`there is no terminal to ask for the ${what}`, "create the profile with --password-env or --password-command");
+}
+function variableOf(name) {
+	return /^[A-Z_][A-Z_\d]*$/.test(name) ? `the variable ${name}` : "the variable";
+}
+function nonEmpty(secret, otherwise) {
+	if (secret === void 0 || secret === "") throw usageError(otherwise);
+	return secret;
+}
+function firstLineOf(command, what, io) {
+	const options = {
+		env: io.env,
+		timeout: COMMAND_MS_MAX,
+		maxBuffer: SECRET_BYTES_MAX,
+		signal: io.interrupted()
+	};
+	return new Promise((resolve, reject) => {
+		const child = exec(command, options, (error, stdout) => {
+			if (error === null) return resolve(stdout.split(/\r?\n/, 1)[0]);
+			reject(new CliError("FAILED", `the command for the ${what} ended with ${error.code ?? error.signal}`, { exitCode: options.signal.aborted ? EXIT.interrupted : EXIT.someFailed }));
+		});
+		child.stdin?.end();
+		child.stderr?.pipe(io.stderr, { end: false });
+	});
+}
+// packages/cli/src/connection/client-credentials.ts
+const REQUEST_MS_MAX = 1e4;
+async function requestToken(credentials) {
+	const { endpoint, clientId, clientSecret, scope, isEncoded } = credentials;
+	const failed = (why) => new CliError("FAILED", `${endpoint.origin}${endpoint.pathname} ${why}`, { exitCode: EXIT.someFailed });
+	const pair = [clientId, clientSecret].map((each) => isEncoded ? encodeURIComponent(each) : each).join(":");
+	const response = await fetch(endpoint, {
+		method: "POST",
+		headers: {
+			accept: "application/json",
+			authorization: `Basic ${Buffer.from(pair).toString("base64")}`
+		},
+		body: new URLSearchParams({
+			grant_type: "client_credentials",
+			...scope !== void 0 && { scope }
+		}),
+		redirect: "manual",
+		signal: AbortSignal.timeout(REQUEST_MS_MAX)
+	}).catch((error) => {
+		throw failed(`cannot be reached: ${error instanceof Error ? error.cause ?? error.name : error}`);
+	});
+	const body = await inputUpTo(response.body ?? [], SECRET_BYTES_MAX, "the answer of the OAuth server");
+	const { access_token: token, error } = fieldsOf(Buffer.from(body).toString());
+	if (response.ok && typeof token === "string") return token;
+	throw failed(`answered ${response.status} ${typeof error === "string" ? error : "without a token"}`);
+}
+function fieldsOf(text) {
+	try {
+		return { ...JSON.parse(text) };
+	} catch (error) {
+		if (error instanceof SyntaxError) return {};
+		throw error;
+	}
+}
+// packages/cli/src/connection/jaas.ts
+const TOKEN = /\/\*[\s\S]*?(?:\*\/|$)|\/.*|(["'])((?:\\.|(?!\1)[^\\\n])*)\1?|([^\s"'/=;]+)|([=;])/g;
+const ESCAPES = {
+	a: "\x07",
+	b: "\b",
+	f: "\f",
+	n: "\n",
+	r: "\r",
+	t: "	",
+	v: "\v"
+};
+function jaasOptions(text) {
+	const words = [];
+	let shape = "";
+	for (const [, , quoted, bare, sign] of text.matchAll(TOKEN)) {
+		const word = quoted === void 0 ? bare : unescaped(quoted);
+		if (word !== void 0) words.push(word);
+		shape += word === void 0 ? sign ?? "" : "w";
+	}
+	if (!/^ww(?:w=w)*;$/.test(shape) || !/^(?:required|requisite|sufficient|optional)$/i.test(words[1] ?? "")) throw usageError("sasl.jaas.config is malformed", "write MODULE required username=\"NAME\" password=\"SECRET\";");
+	const options = /* @__PURE__ */ new Map();
+	for (let at = 2; at < words.length; at += 2) options.set(words[at] ?? "", words[at + 1] ?? "");
+	return options;
+}
+function unescaped(text) {
+	return text.replace(/\\(?:([0-3]?[0-7]{1,2})|(.))/g, (_, octal, letter) => octal === void 0 ? ESCAPES[letter] ?? letter : String.fromCharCode(Number.parseInt(octal, 8)));
+}
+// packages/cli/src/connection/tls-files.ts
+async function readTls(files) {
+	const { trustStore, trustStorePassword, keyStore, key, keyPassword, keyStorePassword: storePassword } = files;
+	if (key !== void 0 && keyStore === void 0) throw usageError("there is a key, but no certificate");
+	const ca = trustStore && await opened(trustStore, readTrustStore(await bytesOf(trustStore), trustStorePassword));
+	if (keyStore === void 0) return { ca };
+	const bytes = Buffer.concat(await Promise.all((key ? [keyStore, key] : [keyStore]).map(bytesOf)));
+	return {
+		ca,
+		...await opened(keyStore, readKeyStore(bytes, {
+			storePassword,
+			keyPassword
+		}))
+	};
+}
+async function bytesOf(source) {
+	return typeof source === "string" ? await readSmallFile(source) : source;
+}
+async function opened(source, opening) {
+	try {
+		return await opening;
+	} catch (error) {
+		if (!(error instanceof KeyStoreError)) throw error;
+		throw usageError(`${typeof source === "string" ? source : "a value in PEM"}: ${error.message}`);
+	}
+}
+// packages/cli/src/connection/command-config.ts
+const PROTOCOLS = [
+	"plaintext",
+	"ssl",
+	"sasl_plaintext",
+	"sasl_ssl"
+];
+const MECHANISMS$1 = [
+	"plain",
+	"scram-sha-256",
+	"scram-sha-512",
+	"oauthbearer"
+];
+const ENDPOINT = "sasl.oauthbearer.token.endpoint.url";
+const EXTENSION$1 = "extension_";
+const ALIASES = /* @__PURE__ */ new Map([
+	["sasl.mechanisms", "sasl.mechanism"],
+	["ssl.ca.location", "ssl.truststore.location"],
+	["ssl.certificate.location", "ssl.keystore.location"],
+	["sasl.oauthbearer.client.id", "sasl.oauthbearer.client.credentials.client.id"],
+	["sasl.oauthbearer.client.secret", "sasl.oauthbearer.client.credentials.client.secret"]
+]);
+async function readCommandConfig(file, { directory }) {
+	const text = await readSmallText(path.resolve(directory, file));
+	try {
+		const settings = new Map(parseProperties(text, file).map(({ name, value }) => [ALIASES.get(name) ?? name, value.trim()]));
+		const servers = settings.get("bootstrap.servers")?.replaceAll(/\b\w+:\/\//g, "");
+		return {
+			bootstrapServer: servers ? `kafka://${servers}` : void 0,
+			security: await securityOf$1(settings, directory)
+		};
+	} catch (error) {
+		if (error instanceof CliError) throw usageError(`${file}: ${error.message}`, error.hint);
+		throw error instanceof ConfigError ? usageError(error.message) : error;
+	}
+}
+async function securityOf$1(settings, directory) {
+	if (settings.has("config.providers")) throw usageError("config.providers is not supported", "a profile reads secrets from commands and variables");
+	if (![...settings.keys()].some((name) => /^(?:security\.protocol$|ssl\.|sasl\.)/.test(name))) return {};
+	const protocol = choice(settings, "security.protocol", PROTOCOLS);
+	return {
+		tls: protocol.endsWith("ssl") ? await tlsOf$1(settings, directory) : void 0,
+		sasl: protocol.startsWith("sasl") ? saslOf$1(settings) : void 0
+	};
+}
+async function tlsOf$1(settings, directory) {
+	const value = (name) => settings.get(`ssl.${name}`) || void 0;
+	const file = (name) => {
+		const location = value(`${name}.location`);
+		return location && path.resolve(directory, location);
+	};
+	const inline = (name) => {
+		const pem = value(name);
+		return pem === void 0 ? void 0 : Buffer.from(pem);
+	};
+	const stores = await readTls({
+		trustStore: inline("truststore.certificates") ?? file("truststore"),
+		trustStorePassword: value("truststore.password"),
+		keyStore: inline("keystore.certificate.chain") ?? file("keystore"),
+		keyStorePassword: value("keystore.password"),
+		key: inline("keystore.key") ?? file("key"),
+		keyPassword: value("key.password")
+	});
+	const identification = settings.get("ssl.endpoint.identification.algorithm");
+	return {
+		...stores,
+		checkHostName: identification !== "" && identification !== "none",
+		...value("enabled.protocols") === "TLSv1.3" && { minVersion: "TLSv1.3" }
+	};
+}
+function saslOf$1(settings) {
+	const mechanism = choice(settings, "sasl.mechanism", MECHANISMS$1);
+	const entry = settings.get("sasl.jaas.config");
+	const jaas = entry === void 0 ? /* @__PURE__ */ new Map() : jaasOptions(entry);
+	if (mechanism === "oauthbearer") {
+		const extensions = [...jaas].flatMap(([name, value]) => name.startsWith(EXTENSION$1) ? [[name.slice(10), value]] : []);
+		return {
+			mechanism,
+			token: providerOf(settings, jaas),
+			extensions: Object.fromEntries(extensions)
+		};
+	}
+	const [username, password] = ["username", "password"].map((name) => jaas.get(name) ?? settings.get(`sasl.${name}`));
+	if (!username || !password) throw usageError("sasl.jaas.config needs username and password");
+	return {
+		mechanism,
+		username,
+		password,
+		tokenAuth: jaas.get("tokenauth")?.toLowerCase() === "true"
+	};
+}
+function providerOf(settings, jaas) {
+	const endpoint = URL.parse(settings.get(ENDPOINT) ?? "");
+	if (endpoint?.href.startsWith("file:///")) return async () => (await readSmallText(fileURLToPath(endpoint))).trim();
+	if (endpoint === null || !/^https?:$/.test(endpoint.protocol)) throw usageError(`${ENDPOINT} must begin with https://, http:// or file:///`);
+	const clientId = settings.get("sasl.oauthbearer.client.credentials.client.id") ?? jaas.get("clientId");
+	const clientSecret = settings.get("sasl.oauthbearer.client.credentials.client.secret") ?? jaas.get("clientSecret");
+	if (!clientId || !clientSecret) throw usageError("sasl.jaas.config needs clientId and clientSecret");
+	const scope = settings.get("sasl.oauthbearer.scope") ?? jaas.get("scope");
+	const isEncoded = settings.get("sasl.oauthbearer.header.urlencode") === "true";
+	return () => requestToken({
+		endpoint,
+		clientId,
+		clientSecret,
+		scope,
+		isEncoded
+	});
+}
+function choice(settings, name, choices) {
+	const found = choices.find((each) => each === settings.get(name)?.toLowerCase());
+	if (found === void 0) throw usageError(`${name} must be one of ${choices.join(", ").toUpperCase()}`);
+	return found;
+}
+// packages/cli/src/connection/profile.ts
+const FILES = [
+	"commandConfig",
+	"ca",
+	"cert",
+	"key"
+];
+const TEXTS = [
+	"bootstrapServer",
+	"keyPasswordEnv",
+	"keyPasswordCommand",
+	"user",
+	"mechanism",
+	"passwordEnv",
+	"passwordCommand",
+	"tokenEnv",
+	"tokenCommand"
+];
+const SWITCHES = ["tls", "delegationToken"];
+const MECHANISMS = [
+	"scram-sha-256",
+	"scram-sha-512",
+	"plain"
+];
+const NEEDS = [
+	["key", "cert"],
+	["keyPasswordEnv", "cert"],
+	["keyPasswordCommand", "cert"],
+	["mechanism", "user"],
+	["delegationToken", "user"],
+	["passwordEnv", "user"],
+	["passwordCommand", "user"]
+];
+const ALTERNATIVES = [
+	[
+		"commandConfig",
+		"user",
+		"tokenEnv",
+		"tokenCommand"
+	],
+	["commandConfig", "tls"],
+	["commandConfig", "ca"],
+	["commandConfig", "cert"],
+	["passwordEnv", "passwordCommand"],
+	["keyPasswordEnv", "keyPasswordCommand"]
+];
+function checkProfile(given) {
+	if (typeof given !== "object" || given === null || !("bootstrapServer" in given)) throw usageError("a profile needs addresses", "add -b HOST:PORT,HOST:PORT");
+	for (const [name, value] of Object.entries(given)) checkOption(name, value);
+	for (const [name, other] of NEEDS) if (name in given && !(other in given)) throw usageError(`${flagOf(name)} needs ${flagOf(other)}`);
+	for (const names of ALTERNATIVES) {
+		const found = names.filter((name) => name in given);
+		if (found.length > 1) throw usageError(`${found.map(flagOf).join(" and ")} exclude each other`);
+	}
+}
+function checkOption(name, value) {
+	const flag = flagOf(name);
+	if (SWITCHES.some((each) => each === name)) {
+		if (typeof value !== "boolean") throw usageError(`${flag} must be true or false`);
+		return;
+	}
+	if (![...FILES, ...TEXTS].some((each) => each === name)) throw usageError(`a profile has no option ${flag}`);
+	if (typeof value !== "string" || value === "") throw usageError(`${flag} needs a text`);
+	if (name.endsWith("Env") && !/^[A-Za-z_]\w*$/.test(value)) throw usageError(`${flag} needs the name of a variable, not its value`, "leave out the $");
+	if (name === "mechanism" && !MECHANISMS.some((each) => each === value)) throw usageError(`${flag} must be one of ${MECHANISMS.join(", ")}`);
+}
+function flagOf(name) {
+	return `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+}
+function filesOf(profile, directory) {
+	return Object.fromEntries(FILES.flatMap((name) => profile[name] === void 0 ? [] : [[name, path.resolve(directory, profile[name])]]));
+}
+function hasTls({ tls, ca, cert }) {
+	return tls === true || ca !== void 0 || cert !== void 0;
+}
+function mechanismOf(profile) {
+	if (profile.user !== void 0) return MECHANISMS.find((each) => each === profile.mechanism) ?? MECHANISMS[0];
+	return (profile.tokenEnv ?? profile.tokenCommand) === void 0 ? void 0 : "oauthbearer";
+}
+async function securityOf(profile, io) {
+	if (profile.commandConfig !== void 0) return (await readCommandConfig(profile.commandConfig, io)).security;
+	return {
+		tls: hasTls(profile) ? await tlsOf(profile, io) : void 0,
+		sasl: await saslOf(profile, io)
+	};
+}
+async function tlsOf(profile, io) {
+	const { ca, cert, key, keyPasswordEnv: env, keyPasswordCommand: command } = profile;
+	return await readTls({
+		trustStore: ca,
+		keyStore: cert,
+		key,
+		keyPassword: (env ?? command) !== void 0 ? await readSecret("password of the key", {
+			env,
+			command
+		}, io) : void 0
+	});
+}
+async function saslOf(profile, io) {
+	const mechanism = mechanismOf(profile);
+	if (mechanism === void 0) return void 0;
+	if (mechanism === "oauthbearer") {
+		const source = {
+			env: profile.tokenEnv,
+			command: profile.tokenCommand
+		};
+		return {
+			mechanism,
+			token: () => readSecret("token", source, io)
+		};
+	}
+	const { user: username = "", passwordEnv: env, passwordCommand: command, delegationToken: tokenAuth } = profile;
+	return {
+		mechanism,
+		username,
+		password: await readSecret(`password of ${username}`, {
+			env,
+			command
+		}, io),
+		tokenAuth
+	};
+}
+// packages/cli/src/connection/profile-store.ts
+const NAME = /^\w[\w.-]{0,63}$/;
+const EXTENSION = ".json";
+const CURRENT = "current";
+const WRITABLE_BY_OTHERS = 18;
+var ProfileStore = class {
+	#directory;
+	constructor({ MOLDAU_CONFIG_DIR, XDG_CONFIG_HOME, HOME }) {
+		const shared = XDG_CONFIG_HOME || HOME && path.join(HOME, ".config");
+		const own = MOLDAU_CONFIG_DIR || shared && path.join(shared, "moldau");
+		this.#directory = own ? path.join(own, "profiles") : void 0;
+	}
+	names() {
+		if (this.#directory === void 0 || !existsSync(this.#directory)) return [];
+		return readdirSync(this.#directory).filter((file) => file.endsWith(EXTENSION)).map((file) => path.basename(file, EXTENSION)).sort();
+	}
+	mustHave(name) {
+		if (!this.names().includes(name)) throw usageError(`there is no profile ${name}`, "npx moldau profile list");
+	}
+	async read(name) {
+		this.mustHave(name);
+		const file = this.#fileOf(name);
+		const open = [file, path.dirname(file)].find((each) => (statSync(each).mode & WRITABLE_BY_OTHERS) !== 0);
+		if (open !== void 0) throw usageError(`other users can change ${open}`, "check it, then run chmod go= on it");
+		try {
+			const profile = JSON.parse(await readSmallText(file));
+			checkProfile(profile);
+			return profile;
+		} catch (error) {
+			if (!(error instanceof SyntaxError || error instanceof CliError)) throw error;
+			throw usageError(`${file} is not a profile: ${error instanceof CliError ? error.message : "it is not JSON"}`, "correct it, or create the profile again");
+		}
+	}
+	write(name, profile) {
+		replaceFile(this.#fileOf(name), JSON.stringify(profile, void 0, 2));
+	}
+	async delete(name) {
+		if (await this.current() === name) this.use(void 0);
+		rmSync(this.#fileOf(name));
+	}
+	async current() {
+		if (this.#directory === void 0 || !existsSync(this.#path(CURRENT))) return void 0;
+		return (await readSmallText(this.#path(CURRENT))).trim() || void 0;
+	}
+	use(name) {
+		if (name === void 0) rmSync(this.#path(CURRENT), { force: true });
+		else replaceFile(this.#path(CURRENT), name);
+	}
+	#fileOf(name) {
+		if (NAME.test(name)) return this.#path(name + EXTENSION);
+		throw usageError(`a profile cannot be named ${name}`, "use up to 64 letters, digits, dots, - and _");
+	}
+	#path(file) {
+		if (this.#directory !== void 0) return path.join(this.#directory, file);
+		throw usageError("there is no directory for profiles", "set HOME or MOLDAU_CONFIG_DIR");
+	}
+};
+function replaceFile(file, text) {
+	mkdirSync(path.dirname(file), {
+		recursive: true,
+		mode: 448
+	});
+	const draft = `${file}.${randomUUID()}`;
+	writeFileSync(draft, `${text}\n`, {
+		mode: 384,
+		flag: "wx",
+		flush: true
+	});
+	renameSync(draft, file);
+}
 // packages/cli/src/commands/partition-offsets.ts
 const OFFSETS_TIMEOUT_MS_MAX = 5e3;
 async function partitionOffsets(context, admin, topics) {
@@ -1181,4 +1698,4 @@ async function partitionOffsets(context, admin, topics) {
 		return /* @__PURE__ */ new Map();
 	}
 }
-export { CliError, Context, ENCODINGS, EXIT, FORMAT_HELP, LINE_BYTES_MAX, OFFSET_HELP, activeError, bootstrapAddresses, checkPartitions, counted, deleteGroups, describeGroups, envelope, explain, findTopic, inUtf8, isWholeTopic, itemErrors, jsonBytes, jsonHeaders, jsonRecord, keyOf, lines, listGroups, nameOf, packageVersion, parseStartOffset, partitionOffsets, partitionsOf, placesOf, recordFormat, recordOfJson, replaceDirectory, settings, textOf, timeText, topicOf, unescaped, usageError, version, write };
+export { CliError, Context, ENCODINGS, EXIT, FORMAT_HELP, LINE_BYTES_MAX, OFFSET_HELP, OPERATION_FLAGS, ProfileStore, RESOURCE_HELP, SECRET_BYTES_MAX, activeError, addressList, bootstrapAddresses, checkPartitions, checkProfile, counted, deleteGroups, describeGroups, envelope, explain, filesOf, findTopic, hasTls, inUtf8, inputUpTo, isWholeTopic, itemErrors, jsonBytes, jsonHeaders, jsonRecord, keyOf, lines, listGroups, mechanismOf, nameOf, packageVersion, parsePrincipal, parseResource, parseStartOffset, partitionOffsets, partitionsOf, placesOf, readCommandConfig, readSecret, readSmallFile, readSmallText, recordFormat, recordOfJson, replaceDirectory, securityOf, settings, textOf, timeText, topicOf, unescaped$1 as unescaped, usageError, version, write };

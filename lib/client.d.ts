@@ -257,6 +257,34 @@ declare const ERROR_CODES: {
     readonly code: 60;
     readonly retriable: false;
   };
+  readonly DELEGATION_TOKEN_AUTH_DISABLED: {
+    readonly code: 61;
+    readonly retriable: false;
+  };
+  readonly DELEGATION_TOKEN_NOT_FOUND: {
+    readonly code: 62;
+    readonly retriable: false;
+  };
+  readonly DELEGATION_TOKEN_OWNER_MISMATCH: {
+    readonly code: 63;
+    readonly retriable: false;
+  };
+  readonly DELEGATION_TOKEN_REQUEST_NOT_ALLOWED: {
+    readonly code: 64;
+    readonly retriable: false;
+  };
+  readonly DELEGATION_TOKEN_AUTHORIZATION_FAILED: {
+    readonly code: 65;
+    readonly retriable: false;
+  };
+  readonly DELEGATION_TOKEN_EXPIRED: {
+    readonly code: 66;
+    readonly retriable: false;
+  };
+  readonly INVALID_PRINCIPAL_TYPE: {
+    readonly code: 67;
+    readonly retriable: false;
+  };
   readonly NON_EMPTY_GROUP: {
     readonly code: 68;
     readonly retriable: false;
@@ -533,9 +561,10 @@ interface StreamMethod<Request, Response> {
  * - `cancelled`: by this side
  * - `overloaded`: a limit of the peer was reached
  * - `unimplemented`: the peer does not know the method
+ * - `unauthenticated`: a certificate or the login was refused, and no message was read
  * - `failed`: the peer's handler threw; the message says why
  */
-type RpcCloseCode = "ended" | "refused" | "broken" | "deadline" | "cancelled" | "overloaded" | "unimplemented" | "failed";
+type RpcCloseCode = "ended" | "refused" | "broken" | "deadline" | "cancelled" | "overloaded" | "unimplemented" | "unauthenticated" | "failed";
 interface RpcCloseReason {
   readonly code: RpcCloseCode;
   readonly message: string;
@@ -573,8 +602,12 @@ interface RpcStreamEvents<Incoming> {
 interface RpcContext {
   /** Host and port of the peer as this side sees it. */
   readonly peer: string;
-  /** Authenticated identity of the caller; "anonymous" until authentication exists. */
+  /** `User:name`, by the caller's login or else its certificate. */
   readonly principal: string;
+  /** Whether the caller is a node of the cluster. Without TLS, every caller of a service for nodes counts as one. */
+  readonly isNode: boolean;
+  /** Whether the caller has logged in with a delegation token. */
+  readonly isToken: boolean;
   readonly clientId: string;
   /** Name of the listener that received the request. */
   readonly listener: string;
@@ -619,21 +652,48 @@ interface RpcChannel {
 }
 /** Result of a bare connection attempt. `refused` proves that no process listens; `silent` proves nothing. */
 type ProbeResult = "accepted" | "refused" | "silent";
+/** An accepted login. */
+interface Login {
+  readonly principal: string;
+  /** Monotonic time ({@link Clock.nowMs}) at which the streams of this login close, with `broken`. */
+  readonly expiresAtMs?: number | undefined;
+  /** Whether the credentials were a delegation token. */
+  readonly isToken?: boolean | undefined;
+}
+/** Checks the login of one call. It refuses with an RpcError, whose code and message reach the caller. */
+type Authenticate = (call: {
+  readonly authorization: string | undefined;
+  readonly certificatePrincipal: string | undefined;
+  readonly peer: string;
+}) => Promise<Login>;
+interface RpcListenOptions {
+  readonly address: string;
+  /** Name of the listener, which selects its TLS settings. */
+  readonly listener: string;
+  readonly handlers: readonly RpcHandler[];
+  /** Called before a message is read, for each call of a service for clients that does not come from a node. */
+  readonly authenticate?: Authenticate | undefined;
+  /** Reports a call of a service for nodes that was refused, because its caller is not a node. */
+  readonly onDenied?: (call: {
+    readonly path: string;
+    readonly peer: string;
+    readonly principal: string;
+  }) => void;
+}
+interface RpcConnectOptions {
+  readonly purpose: string;
+  readonly clientId: string;
+  /** Returns the header `authorization` of each call. If it rejects, see {@link authorizationFailure}. */
+  readonly authorization?: (() => Promise<string>) | undefined;
+}
 interface Rpc {
   /** @throws ListenError when the address is in use or cannot be bound */
-  listen(options: {
-    readonly address: string;
-    readonly listener: string;
-    readonly handlers: readonly RpcHandler[];
-  }): Promise<RpcListener>;
+  listen(options: RpcListenOptions): Promise<RpcListener>;
   /**
    * Opens a channel. Channels of different purposes never share a connection, so that control, replication, catch-up
    * and client traffic do not queue behind one another.
    */
-  connect(address: string, options: {
-    readonly purpose: string;
-    readonly clientId: string;
-  }): RpcChannel;
+  connect(address: string, options: RpcConnectOptions): RpcChannel;
   probe(address: string, options: {
     readonly timeoutMs: number;
   }): Promise<ProbeResult>;
@@ -645,6 +705,8 @@ interface Rpc {
 interface ByteStream {
   /** `host:port` of the peer as this side sees it. */
   readonly peer: string;
+  /** On an accepted connection, the principal of the peer's verified certificate, if it has sent one. */
+  readonly certificatePrincipal?: string | undefined;
   /**
    * Queues the parts, one after the other. Their bytes must not change until `sent` is called, which happens after this
    * call returns and only if all of them were sent. Returns false when the queue is above the transport's limit: write
@@ -669,7 +731,7 @@ interface ByteStreamEvents {
   onReady(): void;
   /**
    * `ended`: either side closed on purpose. `refused`: no process listens there. `broken`: the connection was lost or
-   * destroyed.
+   * destroyed. `unauthenticated`: one side refused the TLS handshake.
    */
   onClose(reason: RpcCloseReason): void;
 }
@@ -681,13 +743,16 @@ interface ByteListener {
     readonly graceMs: number;
   }): Promise<void>;
 }
+interface ByteListenOptions {
+  readonly address: string;
+  /** Name of the listener, which selects its TLS settings. */
+  readonly listener?: string;
+  /** Called for each accepted connection, after its TLS handshake. */
+  readonly open: (stream: ByteStream) => ByteStreamEvents;
+}
 interface ByteStreams {
   /** @throws ListenError when the address is in use or cannot be bound */
-  listen(options: {
-    readonly address: string;
-    /** Called for each accepted connection. */
-    readonly open: (stream: ByteStream) => ByteStreamEvents;
-  }): Promise<ByteListener>;
+  listen(options: ByteListenOptions): Promise<ByteListener>;
   /**
    * Never throws: a connection that cannot be made closes with the reason. Bytes written before it is established are
    * queued.
@@ -714,6 +779,20 @@ interface Compression {
   decompress(codec: NativeCodec, bytes: Uint8Array, bytesMax: number): Promise<Uint8Array>;
   /** `level`: zlib's (-1 is its default, or 1 to 9) or zstd's (up to 22). */
   compress(codec: NativeCodec, bytes: Uint8Array, level: number): Promise<Uint8Array>;
+}
+type HashName = "sha-256" | "sha-512";
+/** The cryptographic functions of logins. Each result depends only on the arguments, and has the size of the hash. */
+interface Crypto {
+  hash(hash: HashName, bytes: Uint8Array): Uint8Array;
+  hmac(hash: HashName, key: Uint8Array, message: Uint8Array): Uint8Array;
+  /** Takes milliseconds, off the event loop. Callers limit the iterations and the number of concurrent calls. */
+  pbkdf2(hash: HashName, input: {
+    readonly password: Uint8Array;
+    readonly salt: Uint8Array;
+    readonly iterations: number;
+  }): Promise<Uint8Array>;
+  /** Compares secrets. The time depends only on their lengths. */
+  equal(left: Uint8Array, right: Uint8Array): boolean;
 }
 /**
  * The lane of a file's work. Lanes have separate queues with a limited number of jobs each, so that the journal's flush
@@ -861,18 +940,41 @@ interface Ports {
   readonly random: Random;
   readonly disk: Disk;
   readonly rpc: Rpc;
-  /** For listeners that speak a protocol over plain TCP. */
+  /** For listeners that speak a protocol over TCP or TLS. */
   readonly byteStreams: ByteStreams;
   readonly checksum: Checksum;
   readonly compression: Compression;
+  readonly crypto: Crypto;
   readonly logger: Logger;
   readonly logThreshold: LogThreshold;
+  /** Writes the audit log, whatever the threshold is. Default: `logger`. */
+  readonly auditLogger?: Logger;
   /** Opens the store in this directory, or creates it. */
   readonly openStore: (directory: string) => Promise<KeyValueStore>;
   /**
    * Ends the process at once after a failed assertion or the loss of the metadata disk. Does not return in production.
    */
   readonly stopProcess: (reason: unknown) => void;
+}
+type TlsVersion = "TLSv1.2" | "TLSv1.3";
+/** TLS of a client. Certificates and keys are the contents of files, not their paths. */
+interface TlsClientOptions {
+  /** Trusted authorities, as PEM. Default: the public authorities that Node trusts. */
+  readonly ca?: string | Uint8Array | readonly (string | Uint8Array)[] | undefined;
+  /** The client's certificate followed by its chain, as PEM. */
+  readonly cert?: string | Uint8Array | undefined;
+  /** The key of `cert`, as PEM. */
+  readonly key?: string | Uint8Array | undefined;
+  /** Key, certificate and chain as PKCS12, instead of `cert` and `key`. */
+  readonly pfx?: Uint8Array | undefined;
+  /** Password of `key` or `pfx`. */
+  readonly passphrase?: string | undefined;
+  /** The name that each server's certificate must have. Default: the host of its address. */
+  readonly servername?: string | undefined;
+  /** Default true. With false, any certificate of a trusted authority is accepted for any host. */
+  readonly checkHostName?: boolean | undefined;
+  /** Default TLSv1.2. */
+  readonly minVersion?: TlsVersion | undefined;
 }
 /**
  * One record of an uncompressed batch. All numbers are zigzag varints.
@@ -889,6 +991,47 @@ interface RecordHeader {
   readonly name: string;
   readonly value: Uint8Array | null;
 }
+type AclResourceType = "topic" | "group" | "cluster" | "transactional-id" | "delegation-token" | "user";
+type AclOperation = "all" | "read" | "write" | "create" | "delete" | "alter" | "describe" | "cluster-action" | "describe-configs" | "alter-configs" | "idempotent-write" | "create-tokens" | "describe-tokens" | "two-phase-commit";
+/** Allows or denies an operation. A denial outweighs all ACLs that allow. */
+interface Acl {
+  /** `User:name`, or `User:*` for all users. */
+  readonly principal: string;
+  readonly operation: AclOperation;
+  readonly resourceType: AclResourceType;
+  /** A name, a prefix, or `*` for all names. The cluster is called `kafka-cluster`. */
+  readonly resourceName: string;
+  readonly patternType: "literal" | "prefixed";
+  /** IP address of the client, or `*` for all. */
+  readonly host: string;
+  readonly permission: "allow" | "deny";
+}
+type Optional<T> = { readonly [Field in keyof T]?: T[Field] | undefined; };
+/** An {@link Acl}. By default it is literal, and allows from all hosts. */
+type NewAcl = Pick<Acl, "principal" | "operation" | "resourceType" | "resourceName"> & Optional<Acl>;
+/** Selects the ACLs that are equal in all given fields. */
+interface AclFilter extends Optional<Omit<Acl, "patternType">> {
+  /** `match` selects all ACLs that apply to `resourceName`: literal ones, `*` and prefixes. */
+  readonly patternType?: Acl["patternType"] | "match" | undefined;
+}
+/** An operation of a principal on one resource. */
+interface AccessCheck extends Pick<Acl, "principal" | "operation" | "resourceType" | "resourceName"> {
+  /** IP address. Default: that of this client. */
+  readonly host?: string | undefined;
+}
+/** How a broker decides an {@link AccessCheck}. */
+interface AccessDecision {
+  readonly allowed: boolean;
+  /**
+   * `no-matching-acl`: the resource has ACLs, but none that applies. `no-acl-found`: it has none, so
+   * `allow.everyone.if.no.acl.found` decides.
+   */
+  readonly reason: "acl" | "super-user" | "no-authorizer" | "no-matching-acl" | "no-acl-found";
+  /** With the reason `acl`: the one that decides. */
+  readonly acl: Acl | undefined;
+  /** The address for which the broker has decided. */
+  readonly host: string;
+}
 /**
  * Kafka's error codes as a broker returns them, and codes of the client:
  *
@@ -897,12 +1040,13 @@ interface RecordHeader {
  * - `OUTCOME_UNKNOWN`: the records were sent and not acknowledged. The log may contain them, so sending them again may
  *   create duplicates.
  * - `UNREACHABLE`: no broker could be reached.
+ * - `AUTHENTICATION_FAILED`: a login or a certificate was refused, by a broker or by this client.
  * - `INVALID_ARGUMENT`: the arguments of the call are invalid.
  * - `BAD_RECORD`: a codec rejected a record, or a part of it is not bytes.
  * - `LOG_TRUNCATED`: the log no longer contains records that this consumer has delivered.
  * - `NO_COMMITTED_OFFSET`: the group has no committed offset for a partition, and `autoOffsetReset` is `none`.
  */
-type ClientErrorCode = ErrorCode | "ABORTED" | "CLOSED" | "TIMED_OUT" | "OUTCOME_UNKNOWN" | "UNREACHABLE" | "INVALID_ARGUMENT" | "BAD_RECORD" | "LOG_TRUNCATED" | "NO_COMMITTED_OFFSET";
+type ClientErrorCode = ErrorCode | "ABORTED" | "CLOSED" | "TIMED_OUT" | "OUTCOME_UNKNOWN" | "UNREACHABLE" | "AUTHENTICATION_FAILED" | "INVALID_ARGUMENT" | "BAD_RECORD" | "LOG_TRUNCATED" | "NO_COMMITTED_OFFSET";
 /** Details of a failure besides its code. */
 interface MoldauErrorDetails {
   readonly topic?: string | undefined;
@@ -946,6 +1090,8 @@ export declare class PartialFailureError extends MoldauError {
 type ClientPorts = Pick<Ports, "clock" | "timers" | "random" | "rpc" | "checksum" | "compression" | "logger"> & {
   /** Required for clusters that the client reaches by the Kafka protocol. */
   readonly byteStreams?: Ports["byteStreams"];
+  /** Required for SCRAM, and for setting passwords. */
+  readonly crypto?: Ports["crypto"];
 };
 /** Protocol between client and brokers: gRPC for Moldau, the Kafka protocol for all clusters. */
 type WireProtocol = "grpc" | "kafka";
@@ -954,6 +1100,47 @@ interface Bootstrap {
   readonly protocol: WireProtocol;
   /** `host:port` of some brokers. */
   readonly addresses: readonly string[];
+}
+type ScramMechanismName = "scram-sha-256" | "scram-sha-512";
+/** Login of a user, or with a delegation token. */
+interface PasswordLogin {
+  readonly mechanism: "plain" | ScramMechanismName;
+  readonly username: string;
+  readonly password: string;
+  /** Whether `username` is the id of a delegation token, and `password` its HMAC in base64. Needs SCRAM. */
+  readonly tokenAuth?: boolean | undefined;
+}
+/** Login with an OAuth token. */
+interface OAuthLogin {
+  readonly mechanism: "oauthbearer";
+  /** Returns a token. It is called again after half the lifetime of a JWT, and after a minute for other tokens. */
+  readonly token: () => string | Promise<string>;
+  /** Further values for the broker (KIP-342). Only the Kafka protocol carries them. */
+  readonly extensions?: Readonly<Record<string, string>> | undefined;
+}
+type SaslOptions = PasswordLogin | OAuthLogin;
+/** Encryption and login of all connections of a client. */
+interface ClientSecurity {
+  /** `true` trusts the public authorities. Certificates and keys are contents, not paths. Default: no TLS. */
+  readonly tls?: boolean | TlsClientOptions | undefined;
+  /** Default: no login, except by the certificate of `tls`. */
+  readonly sasl?: SaslOptions | undefined;
+}
+/** Sends one message of a mechanism, and resolves with the broker's. */
+type SaslStep = (message: Uint8Array) => Promise<Uint8Array>;
+/** The login of a client, for all its connections. */
+declare class Credentials {
+  #private;
+  /** Its name in SaslHandshake. */
+  readonly mechanism: string;
+  /** @throws MoldauError INVALID_ARGUMENT */
+  constructor(ports: ClientPorts, sasl: SaslOptions);
+  /** Returns the metadata of a gRPC call. @throws RpcError */
+  authorization(): Promise<string>;
+  /** Exchanges the messages of SASL. @throws RpcError, MalformedBytesError */
+  exchange(step: SaslStep): Promise<void>;
+  onRefused(): void;
+  close(): void;
 }
 /**
  * Channels to brokers, one for each address. Their number is limited by the number of brokers that the cluster has or
@@ -964,7 +1151,7 @@ declare class Connections {
   constructor({ rpc, logger }: {
     readonly rpc: Pick<Rpc, "connect">;
     readonly logger: ClientPorts["logger"];
-  }, clientId: string);
+  }, clientId: string, credentials?: Credentials);
   /** @throws MoldauError CLOSED, so that work that still runs when the client closes opens no new connection */
   channel(address: string): RpcChannel;
   close(): void;
@@ -1077,6 +1264,8 @@ declare class ClusterMetadata {
   awaitTopic(name: string, options: TopicOptions): Promise<KnownTopic>;
   /** Returns the error for a missing topic, if the brokers have reported it as missing for at least `forMs`. */
   gone(name: string, forMs: number): MoldauError | undefined;
+  /** Returns the error for a topic that this client may not describe. Waiting does not help, so it is reported at once. */
+  denied(name: string): MoldauError | undefined;
   /** Requests metadata from a broker. Concurrent calls share one request. @throws MoldauError */
   refresh(): Promise<void>;
   /** Fetches metadata until each of these topics is either cached or known to be missing. @throws MoldauError */
@@ -1338,6 +1527,22 @@ interface TransactionDescription extends TransactionListing {
   /** Partitions of the open transaction. */
   readonly partitions: readonly PartitionName[];
 }
+/** A user with a password. */
+interface UserDescription {
+  readonly name: string;
+  readonly credentials: readonly {
+    readonly mechanism: ScramMechanismName;
+    readonly iterations: number;
+  }[];
+}
+interface NewPassword {
+  readonly name: string;
+  readonly password: string;
+  /** Default: those that the user has, and both for a new user. */
+  readonly mechanisms?: readonly ScramMechanismName[] | undefined;
+  /** 4,096 to 16,384. Default: those that the user has, and 4,096 for a new user. */
+  readonly iterations?: number | undefined;
+}
 interface AdminOptions {
   readonly signal?: AbortSignalLike | undefined;
   /** Maximum time for all attempts, in ms; default 30,000. */
@@ -1404,6 +1609,16 @@ export declare class Admin {
    * @throws MoldauError INVALID_REQUEST when the broker has no such offline directory
    */
   replaceLogDir(brokerId: number, logDir: string, options?: AdminOptions): Promise<void>;
+  /** Describes users that have a password, sorted; all if no names are given. @throws MoldauError RESOURCE_NOT_FOUND */
+  describeUsers(names?: readonly string[], options?: AdminOptions): Promise<readonly UserDescription[]>;
+  /**
+   * Creates a user, or replaces the password. The brokers get a salted hash, which allows a SCRAM login: use TLS.
+   *
+   * @throws MoldauError UNACCEPTABLE_CREDENTIAL
+   */
+  setPassword(user: NewPassword, options?: AdminOptions): Promise<UserDescription>;
+  /** Deletes the passwords of up to 50 users. Their ACLs stay. @throws MoldauError RESOURCE_NOT_FOUND */
+  deleteUsers(names: readonly string[], options?: AdminOptions): Promise<void>;
   /** Describes the quorum of controllers. */
   describeQuorum(options?: AdminOptions): Promise<QuorumDescription>;
   /**
@@ -1449,6 +1664,14 @@ export declare class Admin {
    * @throws MoldauError INVALID_UPDATE_VERSION, FEATURE_UPDATE_FAILED
    */
   updateFeatures(name: string, level: number, options?: AdminOptions): Promise<void>;
+  /** Creates ACLs. One that exists is no error. @throws MoldauError SECURITY_DISABLED, INVALID_REQUEST */
+  createAcls(acls: readonly NewAcl[], options?: AdminOptions): Promise<void>;
+  /** Returns the ACLs that a filter selects, or all, sorted. @throws MoldauError SECURITY_DISABLED */
+  describeAcls(filter?: AclFilter, options?: AdminOptions): Promise<readonly Acl[]>;
+  /** Deletes the ACLs that any filter selects, and returns them. `{}` selects all. @throws MoldauError SECURITY_DISABLED */
+  deleteAcls(filters: readonly AclFilter[], options?: AdminOptions): Promise<readonly Acl[]>;
+  /** Asks a broker whether it would allow an operation, and why. Needs gRPC addresses. @throws MoldauError */
+  checkAccess(check: AccessCheck, options?: AdminOptions): Promise<AccessDecision>;
   /**
    * Returns all groups, sorted.
    *
@@ -1665,7 +1888,7 @@ type OffsetReset = "earliest" | "latest" | "none" | {
   readonly durationMs: number;
 };
 /**
- * Who assigns the partitions of a group: with `classic` one of the members, with `consumer` the coordinator (KIP-848).
+ * A member assigns the partitions of a group with `classic`, and the coordinator does with `consumer` (KIP-848).
  * Then only the members whose partitions change take part in a rebalance.
  */
 type GroupProtocolName = "classic" | "consumer";
@@ -2045,7 +2268,10 @@ interface WorkerOptions<K = Uint8Array, V = Uint8Array> {
    * also limits this.
    */
   readonly retries?: number;
-  /** Time until a record whose handler threw is delivered again. Other records are handled meanwhile. */
+  /**
+   * Time until a record whose handler threw is delivered again. Other records are handled meanwhile. The Kafka protocol
+   * cannot delay a record: with `kafka://` addresses it is delivered again at once, and a backoff is refused.
+   */
   readonly backoff?: WorkerBackoff;
   /** Default: bytes. A record that a codec rejects is given up at once. */
   readonly key?: Codec<K>;
@@ -2070,10 +2296,11 @@ export declare class Worker<K = Uint8Array, V = Uint8Array> {
   #private;
   /** Resolves when the worker is closed. Rejects with the error if the group or the topic cannot be read. */
   readonly closed: Promise<void>;
-  /** @throws MoldauError INVALID_ARGUMENT */
-  constructor(source: LeaderSource, topic: string, options: WorkerOptions<K, V>, { handler, onClosed }: {
+  /** @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION */
+  constructor(source: GroupSource, topic: string, options: WorkerOptions<K, V>, { handler, onClosed, isKafka }: {
     readonly handler: (job: Job<K, V>) => unknown;
     readonly onClosed: () => void;
+    readonly isKafka: boolean;
   });
   /**
    * Takes no more records, releases those that wait, and resolves when the running handlers have ended and their records
@@ -2085,7 +2312,7 @@ export declare class Worker<K = Uint8Array, V = Uint8Array> {
   }): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
 }
-interface ClientOptions {
+interface ClientOptions extends Pick<ClientSecurity, "sasl"> {
   /**
    * Addresses of some brokers. The client finds the others through them. `host:port` is a gRPC listener of a Moldau
    * cluster, `kafka://host:port` a Kafka listener of any cluster. All addresses of a list use the same protocol.
@@ -2150,7 +2377,7 @@ export declare function int32(): Codec<number>;
 export declare function int64(): Codec<bigint>;
 /** Codec for 64-bit floating-point numbers, big-endian, like Kafka's DoubleSerializer. */
 export declare function float64(): Codec<number>;
-interface NodeClientOptions extends ClientOptions {
+interface NodeClientOptions extends ClientOptions, ClientSecurity {
   /** Default: warnings and errors on standard error, as text in a terminal and as JSON lines elsewhere. */
   readonly logger?: Logger;
 }
@@ -2165,4 +2392,4 @@ export declare function createClient(options: NodeClientOptions): Client;
  * folded.
  */
 export declare function partitionOfKey(key: Uint8Array, partitionCount: number): PartitionId;
-export type { AbortSignalLike, Acks, AdminOptions, Assignment, AssignmentOptions, AssignorName, BrokerDescription, ChangeOptions, ClientErrorCode, ClientOptions, ClientPorts, ClusterDescription, Codec, CommittedOffset, CompressionType, ConfigAlteration, ConfigDescription, ConfigTarget, ConfigValue, ConsumerOptions, CreatedTopicInfo, Delivery, DeliveryReport, ExactlyOnceOptions, GroupDescription, GroupLag, GroupListing, GroupMemberDescription, GroupOffset, GroupOptions, GroupProtocolName, GroupState, HeadersInit, Isolation, ItemOutcome, Job, LogDirDescription, MembershipOptions, Message, MessageBatch, NewTopicSpec, NodeClientOptions, OffsetAndMetadata, OffsetCommitter, OffsetReset, OffsetSpec, OngoingReassignment, PartitionDescription, PartitionGrowth, PartitionMove, PartitionName, PartitionOffset, ProducerOptions, ProducerRecord, QuorumDescription, QuorumMember, ReadOptions, RebalanceListener, RecordDeletion, RecordHeader, RecordMetadata, ReplicaPlacement, RunOptions, StartFrom, TopicDescription, TransactionDescription, TransactionListing, TransactionState, VoterIdentity, WorkerBackoff, WorkerOptions };
+export type { AbortSignalLike, AccessCheck, AccessDecision, Acks, Acl, AclFilter, AclOperation, AclResourceType, AdminOptions, Assignment, AssignmentOptions, AssignorName, BrokerDescription, ChangeOptions, ClientErrorCode, ClientOptions, ClientPorts, ClientSecurity, ClusterDescription, Codec, CommittedOffset, CompressionType, ConfigAlteration, ConfigDescription, ConfigTarget, ConfigValue, ConsumerOptions, CreatedTopicInfo, Delivery, DeliveryReport, ExactlyOnceOptions, GroupDescription, GroupLag, GroupListing, GroupMemberDescription, GroupOffset, GroupOptions, GroupProtocolName, GroupState, HeadersInit, Isolation, ItemOutcome, Job, LogDirDescription, MembershipOptions, Message, MessageBatch, NewAcl, NewPassword, NewTopicSpec, NodeClientOptions, OAuthLogin, OffsetAndMetadata, OffsetCommitter, OffsetReset, OffsetSpec, OngoingReassignment, PartitionDescription, PartitionGrowth, PartitionMove, PartitionName, PartitionOffset, PasswordLogin, ProducerOptions, ProducerRecord, QuorumDescription, QuorumMember, ReadOptions, RebalanceListener, RecordDeletion, RecordHeader, RecordMetadata, ReplicaPlacement, RunOptions, SaslOptions, ScramMechanismName, StartFrom, TlsClientOptions, TopicDescription, TransactionDescription, TransactionListing, TransactionState, UserDescription, VoterIdentity, WorkerBackoff, WorkerOptions };

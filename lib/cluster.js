@@ -135,7 +135,8 @@ async function showHealth(context, items) {
 			},
 			{
 				header: "OK",
-				value: (each) => context.paint(each.ok, each.ok ? "yes" : "NO")
+				value: (each) => each.ok ? "yes" : "NO",
+				paint: (text, { ok }) => context.paint(ok, text)
 			}
 		]
 	});

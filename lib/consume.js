@@ -2,7 +2,7 @@ import { EXIT, jsonRecord, parseStartOffset, placesOf, recordFormat, usageError,
 import { _usingCtx } from "./usingCtx.js";
 // packages/cli/src/commands/record-printer.ts
 function recordPrinter(context, format) {
-	const render = recordFormat(format ?? "%v\n");
+	const render = recordFormat(format ?? "%v\n", { isTerminal: context.io.stdout.isTTY });
 	if (context.options.output === "table") return {
 		print: (messages) => write(context.io.stdout, Buffer.concat(messages.map(render))),
 		end: () => Promise.resolve(EXIT.done)

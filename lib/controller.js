@@ -1,5 +1,5 @@
-import { EMPTY_IMAGE, FrameLog, HARD_STATE_INITIAL, METADATA_VERSION, RAFT_LIMITS, Raft, SUPPORTED_FEATURES, advanceImage, allPartitions, allowsShareGroups, allowsTransactions, applyBatch, assignmentProblem, cancelReassignment, changePartition, clusterConfig, configProblem, configResourceKey, confirmsLeadership, decodeBatch, decodeSnapshot as decodeSnapshot$1, decodeVoters, describeConfigs, directoryForReplica, encodeBatch, encodeSnapshot as encodeSnapshot$1, encodeVoters, foundingEntry, imageToBatches, isActive, isEligibleMember, isInternalTopic, isReassigning, judgeAlterPartition, keptValue, listValue, namesListeners, partitionContext, partitionsAfterMinIsrChange, partitionsAfterRemoval, partitionsAtRegistration, partitionsToPreferredLeaders, partitionsWithBroker, partitionsWithoutBroker, partitionsWithoutReplicas, placeReplicas, quotaEntityKey, quotaEntityOf, reassign, replicaName, replicationFactor, sameSnapshot, scramKey, supportsFeature, targetReplicas, topicById, topicByName, topicCollisionKey, topicDurability, topicNameProblem } from "./replicas.js";
-import { ByteReader, ByteWriter, MalformedBytesError, NO_BUGS, RequestError, RpcError, SHA_256, SHA_512, assert, counter, crc32c, errorNumber, gauge, hmac, isIpAddress, isMissing, present, randomInteger, randomUuid, streamHandler, topicPartitionKey, unaryHandler, utf8Decode, utf8Encode } from "./base.js";
+import { EMPTY_IMAGE, FrameLog, HARD_STATE_INITIAL, METADATA_VERSION, RAFT_LIMITS, Raft, SUPPORTED_FEATURES, aclKey, aclProblem, advanceImage, allPartitions, allowsSecurityRecords, allowsShareGroups, allowsTransactions, applyBatch, assignmentProblem, cancelReassignment, changePartition, clusterConfig, configProblem, configResourceKey, confirmsLeadership, decodeBatch, decodeSnapshot as decodeSnapshot$1, decodeVoters, describeConfigs, directoryForReplica, encodeBatch, encodeSnapshot as encodeSnapshot$1, encodeVoters, foundingEntry, imageToBatches, isActive, isEligibleMember, isInternalTopic, isReassigning, judgeAlterPartition, keptValue, listValue, mayRenewToken, namesListeners, partitionContext, partitionsAfterMinIsrChange, partitionsAfterRemoval, partitionsAtRegistration, partitionsToPreferredLeaders, partitionsWithBroker, partitionsWithoutBroker, partitionsWithoutReplicas, placeReplicas, quotaEntityKey, quotaEntityOf, reassign, replicaName, replicationFactor, sameSnapshot, scramKey, selectAcls, supportsFeature, targetReplicas, tokenRecord, topicById, topicByName, topicCollisionKey, topicDurability, topicNameProblem } from "./replicas.js";
+import { ByteReader, ByteWriter, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, assert, counter, crc32c, errorNumber, gauge, isIpAddress, isMissing, present, randomInteger, randomUuid, scramKeys, streamHandler, topicPartitionKey, unaryHandler, utf8Decode, utf8Encode } from "./base.js";
 import { ConfigChange, ControllerService, QuorumService } from "./core.js";
 // packages/controller/src/config.ts
 const CONTROLLER_TIMES = {
@@ -37,7 +37,7 @@ function foundCluster(clusterId, initialConfigs) {
 			kind: "featureLevel",
 			value: {
 				name: METADATA_VERSION,
-				level: 6
+				level: 7
 			}
 		} },
 		...configs
@@ -2567,89 +2567,8 @@ function refusal(code, sequence, cluster) {
 		committedOffset: cluster.committed.offset
 	};
 }
-// packages/controller/src/managers/scram-credentials.ts
-const CREDENTIALS_NOTICE = "Credentials are stored, but this version does not authenticate clients.";
-const CLIENT_KEY = utf8Encode("Client Key");
-const SERVER_KEY = utf8Encode("Server Key");
-const ITERATIONS_MIN = 4096;
-const ITERATIONS_MAX = 16384;
-const SECRET_BYTES_MAX = 1024;
-const USER_LENGTH_MAX = 255;
-const ITEMS_MAX = 100;
-const CREDENTIALS_MAX = 1e4;
-function alterScramCredentials(image, { deletions, upsertions }) {
-	const items = [...deletions, ...upsertions];
-	if (items.length > ITEMS_MAX) throw new RequestError("INVALID_REQUEST", `${items.length} credentials are too many for one request: give at most ${ITEMS_MAX}.`);
-	const outcomes = /* @__PURE__ */ new Map();
-	const seen = /* @__PURE__ */ new Set();
-	const judge = (of, check) => {
-		const problem = attempt(() => {
-			checkNamed(of, seen);
-			check();
-		});
-		if (!((outcomes.get(of.user) ?? OK) !== OK)) outcomes.set(of.user, problem === void 0 ? OK : refusal$1(problem.code, problem.message));
-	};
-	for (const deletion of deletions) judge(deletion, () => checkDeletion(image, deletion));
-	let count = image.credentials.size;
-	for (const upsertion of upsertions) judge(upsertion, () => {
-		checkUpsertion(upsertion);
-		if (!image.credentials.has(scramKey(upsertion)) && ++count > CREDENTIALS_MAX) throw new RequestError("UNACCEPTABLE_CREDENTIAL", `A cluster has at most ${CREDENTIALS_MAX} credentials. Remove some.`);
-	});
-	const isTaken = ({ user }) => outcomes.get(user) === OK;
-	return {
-		records: [...deletions.filter(isTaken).map(({ user, mechanism }) => {
-			return { record: {
-				kind: "removeScramCredential",
-				value: {
-					user,
-					mechanism
-				}
-			} };
-		}), ...upsertions.filter(isTaken).map(credentialRecord)],
-		respond: (metadataOffset) => ({
-			metadataOffset,
-			outcomes: [...outcomes].map(([user, outcome]) => ({
-				user,
-				outcome
-			})),
-			notice: CREDENTIALS_NOTICE
-		})
-	};
-}
-function credentialRecord({ user, mechanism, iterations, salt, saltedPassword }) {
-	const hash = mechanism === "sha-256" ? SHA_256 : SHA_512;
-	return { record: {
-		kind: "scramCredential",
-		value: {
-			user,
-			mechanism,
-			iterations,
-			salt,
-			storedKey: hash.digest(hmac(hash, saltedPassword, CLIENT_KEY)),
-			serverKey: hmac(hash, saltedPassword, SERVER_KEY)
-		}
-	} };
-}
-function checkNamed(of, seen) {
-	const { user, mechanism } = of;
-	if (user === "") throw new RequestError("UNACCEPTABLE_CREDENTIAL", "The name of the user is empty.");
-	if (user.length > USER_LENGTH_MAX) throw new RequestError("UNACCEPTABLE_CREDENTIAL", `The name of the user is longer than ${USER_LENGTH_MAX}.`);
-	if (mechanism === "unspecified") throw new RequestError("UNSUPPORTED_SASL_MECHANISM", "There is no such mechanism. Give SCRAM-SHA-256 or SCRAM-SHA-512.");
-	const key = scramKey(of);
-	if (seen.has(key)) throw new RequestError("DUPLICATE_RESOURCE", "A credential is altered twice in one request. Name it once.");
-	seen.add(key);
-}
-function checkDeletion(image, deletion) {
-	if (image.credentials.has(scramKey(deletion))) return;
-	throw new RequestError("RESOURCE_NOT_FOUND", "There is no such credential to delete.");
-}
-function checkUpsertion({ iterations, salt, saltedPassword }) {
-	if (iterations < ITERATIONS_MIN) throw new RequestError("UNACCEPTABLE_CREDENTIAL", `Too few iterations: give at least ${ITERATIONS_MIN}.`);
-	if (iterations > ITERATIONS_MAX) throw new RequestError("UNACCEPTABLE_CREDENTIAL", `Too many iterations: give at most ${ITERATIONS_MAX}.`);
-	for (const [name, { length }] of [["salt", salt], ["salted password", saltedPassword]]) if (length === 0 || length > SECRET_BYTES_MAX) throw new RequestError("UNACCEPTABLE_CREDENTIAL", `The ${name} has ${length} bytes: give 1 to ${SECRET_BYTES_MAX}.`);
-}
 // packages/controller/src/metadata-feed/committed-log.ts
-const ENTRIES_MAX = 1e4;
+const ENTRIES_MAX$1 = 1e4;
 const BYTES_MAX = 16777216;
 var CommittedLog = class {
 	#entries = [];
@@ -2668,7 +2587,7 @@ var CommittedLog = class {
 		});
 		this.#entries.push(entry);
 		this.#bytes += entry.bytes.length;
-		if (this.#entries.length > ENTRIES_MAX || this.#bytes > BYTES_MAX) this.#trim(Math.ceil(this.#entries.length / 2));
+		if (this.#entries.length > ENTRIES_MAX$1 || this.#bytes > BYTES_MAX) this.#trim(Math.ceil(this.#entries.length / 2));
 	}
 	reset(before) {
 		this.#entries = [];
@@ -3050,7 +2969,6 @@ var QuorumController = class {
 	#watch;
 	#term = 0;
 	#pumping = false;
-	#hasNoticedCredentials = false;
 	#counts = {
 		elections: 0,
 		fencings: 0,
@@ -3126,7 +3044,6 @@ var QuorumController = class {
 		for (const { before, after } of delta.brokers) if (before?.fenced === false && after?.fenced === true) this.#counts.fencings++;
 		this.#counts.batchesApplied++;
 		this.#counts.imageCopies += delta.copies.images;
-		if (this.#watch !== void 0) this.#noticeCredentials(delta);
 		this.#watch?.applied(delta);
 		this.#pumpAtEndOfTurn();
 	}
@@ -3169,11 +3086,6 @@ var QuorumController = class {
 		this.#watch?.end();
 		this.#watch = void 0;
 	}
-	#noticeCredentials({ credentials }) {
-		if (credentials.length === 0 || this.#hasNoticedCredentials) return;
-		this.#hasNoticedCredentials = true;
-		this.#ports.logger.warn("stored settings have no effect yet", { notice: CREDENTIALS_NOTICE });
-	}
 	#write(records) {
 		try {
 			this.writer.write(records);
@@ -3208,6 +3120,92 @@ var QuorumController = class {
 		}));
 	}
 };
+// packages/controller/src/managers/acls.ts
+const ACLS_MAX = 1e5;
+const ENTRIES_MAX = 1e3;
+const ITEMS_MAX$1 = 1e4;
+const CHARACTERS_MAX = 2e6;
+const VISITS_MAX = 1e6;
+function createAcls(image, { acls }) {
+	if (!allowsSecurityRecords(image.features)) throw new RequestError("UNSUPPORTED_VERSION", "ACLs need level 7 of metadata.version. Raise it first.");
+	checkSize({
+		count: acls.length,
+		characters: charactersOf(acls)
+	});
+	const after = image.acls.edit();
+	const records = [];
+	const outcomes = acls.map((acl) => {
+		const problem = aclProblem(acl);
+		if (problem !== void 0) return refusal$1("INVALID_REQUEST", problem);
+		if (after.has(acl)) return OK;
+		if (after.size >= ACLS_MAX) return refusal$1("POLICY_VIOLATION", `A cluster has at most ${ACLS_MAX} ACLs. Delete some, or use prefixes.`);
+		if (after.entriesLike(acl).length >= ENTRIES_MAX) return refusal$1("POLICY_VIOLATION", `A principal has at most ${ENTRIES_MAX} ACLs on one resource. Name fewer hosts.`);
+		after.add(acl);
+		records.push({ record: {
+			kind: "acl",
+			value: acl
+		} });
+		return OK;
+	});
+	return {
+		records,
+		respond: (metadataOffset) => ({
+			metadataOffset,
+			outcomes
+		})
+	};
+}
+function deleteAcls(image, { filters }) {
+	checkSize({
+		count: filters.length,
+		characters: 0
+	});
+	let visits = 0;
+	let size = {
+		count: 0,
+		characters: 0
+	};
+	const select = (filter) => {
+		if (visits >= VISITS_MAX) throw new RequestError("POLICY_VIOLATION", "The request has too many filters without a resource or a principal. Send this one again.");
+		const { selected, visited } = selectAcls(image.acls, filter);
+		visits += visited;
+		const larger = {
+			count: size.count + selected.length,
+			characters: size.characters + charactersOf(selected)
+		};
+		checkSize(larger);
+		size = larger;
+		return selected;
+	};
+	const results = filters.map((filter) => {
+		const acls = attempt(() => select(filter));
+		return acls instanceof RequestError ? {
+			outcome: refusal$1(acls.code, acls.message),
+			acls: []
+		} : {
+			outcome: OK,
+			acls
+		};
+	});
+	const deleted = new Map(results.flatMap(({ acls }) => acls).map((acl) => [aclKey(acl), acl]));
+	return {
+		records: Array.from(deleted.values(), (value) => ({ record: {
+			kind: "removeAcl",
+			value
+		} })),
+		respond: (metadataOffset) => ({
+			metadataOffset,
+			results
+		})
+	};
+}
+function checkSize({ count, characters }) {
+	if (count <= ITEMS_MAX$1 && characters <= CHARACTERS_MAX) return;
+	throw new RequestError("POLICY_VIOLATION", `One request changes at most ${ITEMS_MAX$1} ACLs with ${CHARACTERS_MAX} characters in their names. Split it.`);
+}
+function charactersOf(acls) {
+	return acls.reduce((sum, { resourceName, principal }) => sum + resourceName.length + principal.length, 0);
+}
 // packages/controller/src/managers/client-quotas.ts
 const CHANGES_MAX = 1e3;
 const ENTITIES_MAX = 1e4;
@@ -3435,6 +3433,62 @@ function resourceOf({ resourceType, resourceName }) {
 }
 function keyOf(named) {
 	return configResourceKey(resourceOf(named));
+}
+// packages/controller/src/managers/delegation-tokens.ts
+const TOKENS_MAX = 1e4;
+const TOKENS_PER_REQUESTER_MAX = 1e3;
+const PRINCIPALS_LENGTH_MAX = 4096;
+const REMOVALS_MAX = 1e3;
+function createDelegationToken(image, { owner, requester, renewers, periodMs, maxLifetimeMs }, { random, wallMs }) {
+	if (!allowsSecurityRecords(image.features)) throw new RequestError("UNSUPPORTED_VERSION", "Delegation tokens need level 7 of metadata.version. Raise it when all nodes are upgraded.");
+	if ([
+		owner,
+		requester,
+		...renewers
+	].join("").length > PRINCIPALS_LENGTH_MAX) throw new RequestError("INVALID_REQUEST", `The principals of a token have at most ${PRINCIPALS_LENGTH_MAX} characters. Name fewer renewers.`);
+	const all = [...image.tokens.values()];
+	const live = all.filter(({ expiryTimestampMs }) => expiryTimestampMs > wallMs);
+	if (live.length >= TOKENS_MAX || live.filter((each) => each.requester === requester).length >= TOKENS_PER_REQUESTER_MAX) throw new RequestError("POLICY_VIOLATION", `A cluster has at most ${TOKENS_MAX} tokens, and ${TOKENS_PER_REQUESTER_MAX} of one requester. Expire some.`);
+	const maxTimestampMs = Math.min(wallMs + maxLifetimeMs, Number.MAX_SAFE_INTEGER);
+	const token = {
+		tokenId: randomUuid(random),
+		owner,
+		requester,
+		renewers,
+		issueTimestampMs: wallMs,
+		expiryTimestampMs: Math.min(wallMs + periodMs, maxTimestampMs),
+		maxTimestampMs
+	};
+	return {
+		records: [...all.filter(({ expiryTimestampMs }) => expiryTimestampMs <= wallMs).slice(0, REMOVALS_MAX).map(removal), tokenRecord(token)],
+		respond: (metadataOffset) => ({
+			metadataOffset,
+			token
+		})
+	};
+}
+function setDelegationTokenExpiry(image, { tokenId, principal, periodMs }, wallMs) {
+	const before = image.tokens.get(tokenId);
+	if (before === void 0) throw new RequestError("DELEGATION_TOKEN_NOT_FOUND", "There is no such token.");
+	if (!mayRenewToken(before, principal)) throw new RequestError("DELEGATION_TOKEN_OWNER_MISMATCH", "Only its owner, requester and renewers may change a token.");
+	if (periodMs >= 0 && before.expiryTimestampMs <= wallMs) throw new RequestError("DELEGATION_TOKEN_EXPIRED", "The token has expired. Create a new one.");
+	const token = {
+		...before,
+		expiryTimestampMs: Math.min(wallMs + Math.max(0, periodMs), before.maxTimestampMs)
+	};
+	return {
+		records: [periodMs < 0 ? removal(token) : tokenRecord(token)],
+		respond: (metadataOffset) => ({
+			metadataOffset,
+			token
+		})
+	};
+}
+function removal({ tokenId }) {
+	return { record: {
+		kind: "removeDelegationToken",
+		value: { tokenId }
+	} };
 }
 // packages/controller/src/managers/producer-ids.ts
 const BLOCK_SIZE = 1e3;
@@ -3784,8 +3838,85 @@ function requestFor(partition, assignment, { plantedBugs }) {
 		isr: [.../* @__PURE__ */ new Set([...partition.isr, ...joining])]
 	};
 }
+// packages/controller/src/managers/scram-credentials.ts
+const SECRET_BYTES_MAX = 1024;
+const USER_LENGTH_MAX = 255;
+const ITEMS_MAX = 100;
+const CREDENTIALS_MAX = 1e4;
+function alterScramCredentials(image, { deletions, upsertions }, crypto) {
+	const items = [...deletions, ...upsertions];
+	if (items.length > ITEMS_MAX) throw new RequestError("INVALID_REQUEST", `${items.length} credentials are too many for one request: give at most ${ITEMS_MAX}.`);
+	const outcomes = /* @__PURE__ */ new Map();
+	const seen = /* @__PURE__ */ new Set();
+	const judge = (of, check) => {
+		const problem = attempt(() => {
+			checkNamed(of, seen);
+			check();
+		});
+		if (!((outcomes.get(of.user) ?? OK) !== OK)) outcomes.set(of.user, problem === void 0 ? OK : refusal$1(problem.code, problem.message));
+	};
+	for (const deletion of deletions) judge(deletion, () => checkDeletion(image, deletion));
+	let count = image.credentials.size;
+	for (const upsertion of upsertions) judge(upsertion, () => {
+		checkUpsertion(upsertion);
+		if (!image.credentials.has(scramKey(upsertion)) && ++count > CREDENTIALS_MAX) throw new RequestError("UNACCEPTABLE_CREDENTIAL", `A cluster has at most ${CREDENTIALS_MAX} credentials. Remove some.`);
+	});
+	const isTaken = ({ user }) => outcomes.get(user) === OK;
+	return {
+		records: [...deletions.filter(isTaken).map(({ user, mechanism }) => {
+			return { record: {
+				kind: "removeScramCredential",
+				value: {
+					user,
+					mechanism
+				}
+			} };
+		}), ...upsertions.filter(isTaken).map((upsertion) => credentialRecord(crypto, upsertion))],
+		respond: (metadataOffset) => ({
+			metadataOffset,
+			outcomes: [...outcomes].map(([user, outcome]) => ({
+				user,
+				outcome
+			})),
+			notice: ""
+		})
+	};
+}
+function credentialRecord(crypto, { user, mechanism, iterations, salt, saltedPassword }) {
+	assert(mechanism !== "unspecified", "the mechanism was checked");
+	const { storedKey, serverKey } = scramKeys(crypto, mechanism, saltedPassword);
+	return { record: {
+		kind: "scramCredential",
+		value: {
+			user,
+			mechanism,
+			iterations,
+			salt,
+			storedKey,
+			serverKey
+		}
+	} };
+}
+function checkNamed(of, seen) {
+	const { user, mechanism } = of;
+	if (user === "") throw new RequestError("UNACCEPTABLE_CREDENTIAL", "The name of the user is empty.");
+	if (user.length > USER_LENGTH_MAX) throw new RequestError("UNACCEPTABLE_CREDENTIAL", `The name of the user is longer than ${USER_LENGTH_MAX}.`);
+	if (mechanism === "unspecified") throw new RequestError("UNSUPPORTED_SASL_MECHANISM", "There is no such mechanism. Give SCRAM-SHA-256 or SCRAM-SHA-512.");
+	const key = scramKey(of);
+	if (seen.has(key)) throw new RequestError("DUPLICATE_RESOURCE", "A credential is altered twice in one request. Name it once.");
+	seen.add(key);
+}
+function checkDeletion(image, deletion) {
+	if (image.credentials.has(scramKey(deletion))) return;
+	throw new RequestError("RESOURCE_NOT_FOUND", "There is no such credential to delete.");
+}
+function checkUpsertion({ iterations, salt, saltedPassword }) {
+	if (iterations < 4096) throw new RequestError("UNACCEPTABLE_CREDENTIAL", `Too few iterations: give at least ${SCRAM_ITERATIONS_MIN}.`);
+	if (iterations > 16384) throw new RequestError("UNACCEPTABLE_CREDENTIAL", `Too many iterations: give at most ${SCRAM_ITERATIONS_MAX}.`);
+	for (const [name, { length }] of [["salt", salt], ["salted password", saltedPassword]]) if (length === 0 || length > SECRET_BYTES_MAX) throw new RequestError("UNACCEPTABLE_CREDENTIAL", `The ${name} has ${length} bytes: give 1 to ${SECRET_BYTES_MAX}.`);
+}
 // packages/controller/src/services.ts
-function controllerHandlers(controller, quorum) {
+function controllerHandlers(ports, controller, quorum) {
 	const decided = (method, decide) => unaryHandler(method, (request) => controller.submit((image, context) => decide(image, request, context)));
 	const service = ControllerService;
 	return [
@@ -3799,7 +3930,7 @@ function controllerHandlers(controller, quorum) {
 		decided(service.alterConfigs, alterConfigs),
 		decided(service.alterPartitionReassignments, alterPartitionReassignments),
 		decided(service.alterClientQuotas, alterClientQuotas),
-		decided(service.alterScramCredentials, alterScramCredentials),
+		decided(service.alterScramCredentials, (image, request) => alterScramCredentials(image, request, ports.crypto)),
 		decided(service.electLeaders, electLeaders),
 		unaryHandler(service.updateFeatures, async (request) => {
 			requireLeading(controller);
@@ -3807,6 +3938,13 @@ function controllerHandlers(controller, quorum) {
 			return controller.submit((image) => updateFeatures(image, request, voters));
 		}),
 		decided(service.unregisterBroker, unregisterBroker),
+		decided(service.createAcls, createAcls),
+		decided(service.deleteAcls, deleteAcls),
+		decided(service.createDelegationToken, (image, request, { random }) => createDelegationToken(image, request, {
+			random,
+			wallMs: ports.clock.wallMs()
+		})),
+		decided(service.setDelegationTokenExpiry, (image, request) => setDelegationTokenExpiry(image, request, ports.clock.wallMs())),
 		streamHandler(service.heartbeat, (stream) => controller.heartbeats(stream)),
 		streamHandler(service.followMetadata, (stream) => controller.follow(stream)),
 		unaryHandler(service.describeQuorum, async () => describeQuorum(controller, quorum)),
@@ -3887,7 +4025,7 @@ async function listen(ports, config, controller, quorum) {
 		return await ports.rpc.listen({
 			address: config.listenAddress,
 			listener: "CONTROLLER",
-			handlers: [...controllerHandlers(controller, quorum), ...quorum.handlers]
+			handlers: [...controllerHandlers(ports, controller, quorum), ...quorum.handlers]
 		});
 	} catch (error) {
 		controller.close();

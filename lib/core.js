@@ -1,12 +1,14 @@
-import { ByteReader, ByteWriter, DiskError, ERROR_CODES, InvariantError, ListenError, MalformedBytesError, RequestError, RpcError, assert, byteLength, concatBytes, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, isRetriable, joinCrc32c, parseAddress, present, randomFraction, randomInteger, randomUuid, release, unreachable, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize } from "./base.js";
+import { ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DiskError, ERROR_CODES, InvariantError, LOGIN_EXPIRED, ListenError, MalformedBytesError, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, byteLength, concatBytes, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, isRetriable, joinCrc32c, parseAddress, present, printable, printableLines, randomFraction, randomInteger, randomUuid, release, scramKeys, unreachable, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize } from "./base.js";
 import { writeSync } from "node:fs";
+import { promisify } from "node:util";
 import { crc32c } from "@node-rs/crc32";
-import { connect, createServer } from "node:net";
+import { Socket, connect, createServer, isIP } from "node:net";
+import { TLSSocket, checkServerIdentity, connect as connect$1, createSecureContext, createServer as createServer$1 } from "node:tls";
+import { X509Certificate, constants as constants$1, createHash, createHmac, createPrivateKey, pbkdf2, randomFillSync, timingSafeEqual } from "node:crypto";
 import zlib from "node:zlib";
-import { randomFillSync } from "node:crypto";
 import { isatty } from "node:tty";
 import { pino, stdTimeFunctions } from "pino";
-import { ChannelCredentials, Client, Metadata, Server, ServerCredentials, connectivityState, credentials, logVerbosity, setLogVerbosity, status } from "@grpc/grpc-js";
+import { CallCredentials, ChannelCredentials, Client, Metadata, Server, ServerCredentials, ServerInterceptingCall, connectivityState, credentials, logVerbosity, setLogVerbosity, status } from "@grpc/grpc-js";
 import protobuf from "protobufjs/minimal.js";
 // packages/host/src/disk-errors.ts
 const CODES = {
@@ -91,6 +93,322 @@ function isSystemError(error) {
 const nativeChecksum = { crc32c: (bytes, previous) => crc32c(bytes, previous) };
 const CHECK = nativeChecksum.crc32c(utf8Encode("123456789"));
 assert(CHECK === 3808858755, "the native checksum is CRC-32C", { found: CHECK });
+// packages/host/src/tls/subject-name.ts
+const KEYWORDS = /* @__PURE__ */ new Map([
+	["2.5.4.3", "CN"],
+	["2.5.4.6", "C"],
+	["2.5.4.7", "L"],
+	["2.5.4.8", "ST"],
+	["2.5.4.9", "STREET"],
+	["2.5.4.10", "O"],
+	["2.5.4.11", "OU"],
+	["0.9.2342.19200300.100.1.1", "UID"],
+	["0.9.2342.19200300.100.1.25", "DC"]
+]);
+const UTF8_STRING = 12;
+const BMP_STRING = 30;
+const BYTE_STRINGS = [
+	19,
+	20,
+	22,
+	27
+];
+const VERSION_TAG = 160;
+const SUBJECT_INDEX = 4;
+function subjectName({ raw }) {
+	try {
+		const [signed] = elementsOf(elementsOf(raw)[0]?.content);
+		const subject = elementsOf(signed?.content).filter(({ tag }) => tag !== VERSION_TAG)[SUBJECT_INDEX];
+		const names = elementsOf(subject?.content).map(({ content }) => elementsOf(content).map(attributeText).join("+"));
+		return names.length === 0 ? void 0 : names.reverse().join(",");
+	} catch (error) {
+		if (error instanceof RangeError) return void 0;
+		throw error;
+	}
+}
+function elementsOf(bytes) {
+	if (bytes === void 0) throw new RangeError("an element is missing");
+	const elements = [];
+	for (let at = 0; at < bytes.length;) {
+		const first = bytes.readUInt8(at + 1);
+		const isShort = first < 128;
+		const start = at + 2 + (isShort ? 0 : first - 128);
+		const end = start + (isShort ? first : bytes.readUIntBE(at + 2, first - 128));
+		if (end > bytes.length) throw new RangeError("an element is longer than its parent");
+		elements.push({
+			tag: bytes.readUInt8(at),
+			content: bytes.subarray(start, end),
+			whole: bytes.subarray(at, end)
+		});
+		at = end;
+	}
+	return elements;
+}
+function attributeText({ content }) {
+	const [type, value] = elementsOf(content);
+	if (type === void 0 || value === void 0) throw new RangeError("an attribute has no value");
+	const oid = oidText(type.content);
+	const keyword = KEYWORDS.get(oid);
+	const text = keyword === void 0 ? void 0 : stringOf(value);
+	return `${keyword ?? oid}=${text === void 0 ? `#${value.whole.toString("hex")}` : escaped(text)}`;
+}
+function oidText(bytes) {
+	const arcs = [];
+	let arc = 0n;
+	for (const byte of bytes) {
+		arc = arc << 7n | BigInt(byte & 127);
+		if (byte >= 128) continue;
+		arcs.push(arc);
+		arc = 0n;
+	}
+	const [both = 0n, ...rest] = arcs;
+	const first = both < 80n ? both / 40n : 2n;
+	return [
+		first,
+		both - 40n * first,
+		...rest
+	].join(".");
+}
+function stringOf({ tag, content }) {
+	if (tag === UTF8_STRING) return content.toString("utf8");
+	if (tag === BMP_STRING) return Buffer.from(content).swap16().toString("utf16le");
+	return BYTE_STRINGS.includes(tag) ? content.toString("latin1") : void 0;
+}
+function escaped(text) {
+	const inner = text.replace(/[,=+<>#;"\\]/g, "\\$&").replaceAll("\0", "\\00");
+	return inner.replace(/[ \r]+/g, (blanks, at) => at === 0 || at + blanks.length === inner.length ? blanks.replace(/./gs, "\\$&") : blanks);
+}
+// packages/host/src/tls/tls-dialer.ts
+const ADVICE = [
+	[/ALTNAME/, "connect by a name that the certificate has, or issue it for this one"],
+	[/SELF_SIGNED|UNABLE_TO_(GET|VERIFY)|SIGNATURE_FAILURE/, "add the server's authority to the trusted certificates"],
+	[/EXPIRED|NOT_YET_VALID/, "renew the certificate, or correct the clock"],
+	[/WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/, "the listener does not use TLS"],
+	[/PROTOCOL_VERSION|UNSUPPORTED_PROTOCOL/, "the two sides have no version of TLS in common"],
+	[/ALERT_(.*CERTIFICATE|UNKNOWN_CA)/, "the server requires a client certificate of an authority that it trusts"],
+	[/ALERT_HANDSHAKE_FAILURE/, "the server requires a client certificate or other ciphers"]
+];
+var TlsDialer = class TlsDialer {
+	#options;
+	constructor(options) {
+		this.#options = options;
+	}
+	static of({ ca, cert, key, pfx, passphrase, minVersion, servername, checkHostName }) {
+		const context = createSecureContext({
+			ca: ca === void 0 ? void 0 : [ca].flat().map((each) => Buffer.from(each)),
+			cert: cert && Buffer.from(cert),
+			key: key && Buffer.from(key),
+			pfx: pfx && Buffer.from(pfx),
+			passphrase,
+			minVersion: minVersion ?? "TLSv1.2"
+		});
+		return new TlsDialer({
+			context: () => context,
+			servername,
+			checkHostName
+		});
+	}
+	secure(socket, host, protocols) {
+		const name = this.#options.servername ?? host;
+		return connect$1({
+			socket,
+			secureContext: this.#options.context(),
+			rejectUnauthorized: true,
+			...isIP(name) === 0 && { servername: name },
+			ALPNProtocols: protocols,
+			checkServerIdentity: (_, certificate) => this.#mismatch(name, certificate)
+		});
+	}
+	#mismatch(name, certificate) {
+		const { isNode, checkHostName = true } = this.#options;
+		if (isNode !== void 0) {
+			const subject = subjectName(certificate) ?? "";
+			if (!isNode(subject)) return /* @__PURE__ */ new Error(`the server is User:${subject}, which node.principals does not name`);
+		}
+		return checkHostName ? checkServerIdentity(name, certificate) : void 0;
+	}
+};
+function tlsRefusal(socket, error) {
+	if (socket.authorized && socket.bytesRead > 0) return void 0;
+	const reason = tlsErrorText(error);
+	const name = error.code === "EPROTO" ? reason.toUpperCase().replaceAll(" ", "_") : error.code ?? "";
+	const advice = ADVICE.find(([codes]) => codes.test(name))?.[1];
+	if (advice === void 0 && !socket.authorizationError) return void 0;
+	return {
+		code: "unauthenticated",
+		message: `the TLS handshake failed (${reason})${advice ? `: ${advice}` : ""}`
+	};
+}
+function tlsErrorText({ message }) {
+	return /:error:[\dA-F]+:[^:]*:[^:]*:([^:]+)/.exec(message)?.[1] ?? message.replace(/; if the root CA.*/s, "");
+}
+// packages/host/src/tls/tls-acceptor.ts
+const HANDSHAKE_RECORD = 22;
+const SECURE_OPTIONS = constants$1.SSL_OP_NO_TICKET | constants$1.SSL_OP_NO_RENEGOTIATION;
+var TlsAcceptor = class {
+	#options;
+	#protocol;
+	#count;
+	#unauthenticated = /* @__PURE__ */ new Map();
+	#current;
+	constructor(options, protocol) {
+		this.#options = options;
+		this.#protocol = protocol;
+		this.#count = new ConnectionCount(options.limits);
+	}
+	guard(server, onArrival) {
+		const handlers = server.listeners("connection");
+		server.removeAllListeners("connection");
+		server.on("connection", (raw) => this.#accept(raw, (arrival) => {
+			const handOver = () => {
+				for (const handler of handlers) handler.call(server, arrival.socket);
+				if (arrival.tls === void 0) process.nextTick(() => arrival.socket.resume());
+			};
+			onArrival({
+				...arrival,
+				handOver
+			});
+		}));
+	}
+	close() {
+		for (const { raw } of this.#unauthenticated.values()) raw.destroy();
+	}
+	#accept(raw, onArrival) {
+		const peer = raw.remoteAddress ?? "unknown";
+		const { timeoutMs } = this.#options.limits;
+		const refuse = (reason) => {
+			this.#options.onRefused({
+				peer,
+				reason
+			});
+			raw.destroy();
+		};
+		const leave = () => void raw.destroy();
+		raw.on("error", leave).once("end", leave);
+		if (!this.#count.enter(peer)) {
+			refuse("max.unauthenticated.connections or max.unauthenticated.connections.per.ip is reached");
+			return;
+		}
+		const key = connectionKey(raw);
+		const timer = setTimeout(() => refuse(`the client has not authenticated within ${timeoutMs} ms`), timeoutMs);
+		const release = () => {
+			if (this.#unauthenticated.get(key)?.raw !== raw) return;
+			this.#unauthenticated.delete(key);
+			this.#count.leave(peer);
+			clearTimeout(timer);
+		};
+		const arrive = (outcome) => {
+			if (outcome.refusal !== void 0) this.#options.onRefused({
+				peer,
+				reason: outcome.refusal
+			});
+			onArrival({
+				...outcome,
+				authenticated: release
+			});
+		};
+		const lost = this.#unauthenticated.get(key);
+		lost?.raw.destroy();
+		lost?.release();
+		this.#unauthenticated.set(key, {
+			raw,
+			release,
+			arrive
+		});
+		raw.once("close", release).once("data", (first) => {
+			raw.off("end", leave).pause().unshift(first);
+			if (first[0] === HANDSHAKE_RECORD) this.#tlsServer().emit("connection", raw);
+			else if (this.#options.isOptional) {
+				raw.once("close", this.#options.onPlaintext());
+				arrive({
+					socket: raw,
+					tls: void 0,
+					refusal: void 0
+				});
+			} else arrive({
+				socket: raw,
+				tls: void 0,
+				refusal: "the listener requires TLS, and the client does not use it"
+			});
+		});
+	}
+	#tlsServer() {
+		const credentials = this.#options.credentials();
+		if (this.#current?.credentials === credentials) return this.#current.server;
+		const { clientAuth, isNode } = this.#options;
+		const server = createServer$1({
+			...credentials,
+			secureOptions: SECURE_OPTIONS,
+			ALPNProtocols: this.#protocol && [this.#protocol],
+			requestCert: clientAuth !== "none" || isNode !== void 0,
+			rejectUnauthorized: clientAuth === "required" && this.#protocol !== "h2"
+		});
+		server.on("secureConnection", (socket) => {
+			socket.on("error", () => socket.destroy());
+			const connection = this.#unauthenticated.get(connectionKey(socket));
+			if (connection === void 0) socket.destroy();
+			else connection.arrive({
+				socket,
+				...this.#identify(socket)
+			});
+		});
+		server.on("tlsClientError", (error, socket) => {
+			const reason = socket.authorizationError ? untrusted(socket) : `the handshake failed: ${tlsErrorText(error)}`;
+			this.#options.onRefused({
+				peer: peerOf(socket),
+				reason
+			});
+			socket.destroy();
+		});
+		this.#current = {
+			credentials,
+			server
+		};
+		return server;
+	}
+	#identify(socket) {
+		const { clientAuth, isNode } = this.#options;
+		const nobody = (refusal) => ({
+			tls: {
+				principal: void 0,
+				isNode: false
+			},
+			refusal
+		});
+		const certificate = socket.getPeerX509Certificate();
+		const subject = certificate !== void 0 && socket.authorized ? subjectName(certificate) : void 0;
+		if (subject !== void 0 && isNode?.(subject)) return {
+			tls: {
+				principal: userPrincipal(subject),
+				isNode: true
+			},
+			refusal: void 0
+		};
+		if (clientAuth === "none" || clientAuth === "requested" && certificate === void 0) return nobody();
+		if (certificate === void 0) return nobody("the listener requires a client certificate");
+		if (!socket.authorized) return nobody(untrusted(socket));
+		if (subject === void 0) return nobody("the client certificate has no subject");
+		const principal = this.#options.principalOf(subject);
+		if (principal === void 0) return nobody(`no rule of ssl.principal.mapping.rules matches ${subject}`);
+		return {
+			tls: {
+				principal,
+				isNode: false
+			},
+			refusal: void 0
+		};
+	}
+};
+function connectionKey(ends) {
+	return `${ends.localAddress} ${ends.remoteAddress} ${ends.remotePort}`;
+}
+function untrusted(socket) {
+	return `the server does not accept the client certificate (${String(socket.authorizationError)})`;
+}
+function peerOf(socket) {
+	const raw = Reflect.get(socket, "_parent");
+	return (raw instanceof Socket ? raw : socket).remoteAddress ?? "unknown";
+}
 // packages/host/src/node-byte-streams.ts
 const HIGH_WATER_BYTES = 1048576;
 const SOCKET_OPTIONS = {
@@ -102,35 +420,50 @@ const ENDED$1 = {
 	code: "ended",
 	message: "closed"
 };
-const nodeByteStreams = {
-	async listen({ address, open }) {
+var NodeByteStreams = class {
+	#dialer;
+	#listeners;
+	constructor({ tls, listeners } = {}) {
+		this.#dialer = tls && TlsDialer.of(tls);
+		this.#listeners = listeners;
+	}
+	async listen({ address, listener = "", open }) {
 		const { host, port } = parseAddress(dialAddress(address));
 		const sockets = /* @__PURE__ */ new Set();
+		const serve = (socket, principal) => {
+			const stream = new SocketStream(socket, () => sockets.delete(stream), principal);
+			sockets.add(stream);
+			stream.start(open(stream));
+		};
 		const server = createServer({
 			...SOCKET_OPTIONS,
 			highWaterMark: HIGH_WATER_BYTES
-		}, (socket) => {
-			const stream = new SocketStream(socket, () => sockets.delete(stream));
-			sockets.add(stream);
-			stream.start(open(stream));
-		});
-		const bound = await bind$1(server, address, {
-			host,
-			port
+		}, serve);
+		const options = this.#listeners?.get(listener);
+		const acceptor = options && new TlsAcceptor(options);
+		acceptor?.guard(server, ({ socket, tls, refusal, authenticated }) => {
+			authenticated();
+			if (refusal === void 0) serve(socket.resume(), tls?.principal);
+			else socket.destroy();
 		});
 		return new SocketListener(server, sockets, formatAddress({
 			host: parseAddress(address).host,
-			port: bound
-		}));
-	},
+			port: await bind$1(server, address, {
+				host,
+				port
+			})
+		}), acceptor);
+	}
 	connect(address, events) {
 		const { host, port } = parseAddress(dialAddress(address));
-		const stream = new SocketStream(connect({
+		const socket = connect({
 			...SOCKET_OPTIONS,
 			host,
 			port
-		}), () => void 0);
-		stream.start(events);
+		});
+		const secured = this.#dialer?.secure(socket, parseAddress(address).host);
+		const stream = new SocketStream(secured ?? socket, () => void 0);
+		stream.start(events, (reason) => secured === void 0 ? reason : withCertificateHint(secured, reason));
 		return stream;
 	}
 };
@@ -138,12 +471,15 @@ var SocketListener = class {
 	address;
 	#server;
 	#sockets;
-	constructor(server, sockets, address) {
+	#acceptor;
+	constructor(server, sockets, address, acceptor) {
+		this.#acceptor = acceptor;
 		this.#server = server;
 		this.#sockets = sockets;
 		this.address = address;
 	}
 	close(options) {
+		this.#acceptor?.close();
 		return new Promise((resolve) => {
 			const timer = setTimeout(() => {
 				for (const socket of this.#sockets) socket.destroy();
@@ -157,11 +493,13 @@ var SocketListener = class {
 };
 var SocketStream = class {
 	peer;
+	certificatePrincipal;
 	#socket;
 	#onClosed;
 	#closing = false;
 	#failure;
-	constructor(socket, onClosed) {
+	constructor(socket, onClosed, certificatePrincipal) {
+		this.certificatePrincipal = certificatePrincipal;
 		this.#socket = socket;
 		this.#onClosed = onClosed;
 		this.peer = formatAddress({
@@ -169,10 +507,11 @@ var SocketStream = class {
 			port: socket.remotePort ?? 0
 		});
 		socket.on("error", (error) => {
-			this.#failure = error;
+			this.#failure ??= reasonOf$1(socket, error);
+			socket.destroy();
 		});
 	}
-	start(events) {
+	start(events, explain = (reason) => reason) {
 		this.#socket.on("data", (buffer) => {
 			if (!this.#closing) events.onBytes(new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.length));
 		});
@@ -181,7 +520,7 @@ var SocketStream = class {
 		});
 		this.#socket.on("close", () => {
 			this.#onClosed();
-			events.onClose(this.#reason());
+			events.onClose(this.#closing ? ENDED$1 : explain(this.#failure ?? ENDED$1));
 		});
 	}
 	write(parts, sent) {
@@ -214,15 +553,20 @@ var SocketStream = class {
 		this.#closing = true;
 		this.#socket.destroy();
 	}
-	#reason() {
-		const failure = this.#failure;
-		if (this.#closing || failure === void 0) return ENDED$1;
-		return {
-			code: failure.code === "ECONNREFUSED" ? "refused" : "broken",
-			message: failure.message
-		};
-	}
 };
+function withCertificateHint(socket, reason) {
+	if (!socket.authorized || socket.bytesRead > 0 || reason.code === "unauthenticated") return reason;
+	return {
+		code: reason.code,
+		message: `${reason.message} right after the TLS handshake: if the server refuses the client certificate, its log says why`
+	};
+}
+function reasonOf$1(socket, error) {
+	return (socket instanceof TLSSocket ? tlsRefusal(socket, error) : void 0) ?? {
+		code: error.code === "ECONNREFUSED" ? "refused" : "broken",
+		message: error.message
+	};
+}
 function bind$1(server, address, to) {
 	return new Promise((resolve, reject) => {
 		server.once("error", (error) => reject(ListenError.of(address, error)));
@@ -270,6 +614,18 @@ const nodeCompression = {
 		});
 	}
 };
+// packages/host/src/node-crypto.ts
+const HASH_BYTES = {
+	"sha-256": 32,
+	"sha-512": 64
+};
+const derive = promisify(pbkdf2);
+const nodeCrypto = {
+	hash: (hash, bytes) => new Uint8Array(createHash(hash).update(bytes).digest()),
+	hmac: (hash, key, message) => new Uint8Array(createHmac(hash, key).update(message).digest()),
+	pbkdf2: async (hash, { password, salt, iterations }) => new Uint8Array(await derive(password, salt, iterations, HASH_BYTES[hash], hash)),
+	equal: (left, right) => left.length === right.length && timingSafeEqual(left, right)
+};
 // packages/host/src/disk-space.ts
 function diskSpace({ bavail, blocks, bsize, frsize = bsize }) {
 	return {
@@ -277,27 +633,6 @@ function diskSpace({ bavail, blocks, bsize, frsize = bsize }) {
 		totalBytes: blocks * frsize
 	};
 }
-// packages/host/src/job-queue.ts
-var JobQueue = class {
-	#runningMax;
-	#waiting = [];
-	#running = 0;
-	constructor(runningMax) {
-		assert(runningMax > 0, "a queue runs at least one job", { runningMax });
-		this.#runningMax = runningMax;
-	}
-	async run(job) {
-		if (this.#running < this.#runningMax) this.#running++;
-		else await new Promise((resolve) => this.#waiting.push(resolve));
-		try {
-			return await job();
-		} finally {
-			const next = this.#waiting.shift();
-			if (next === void 0) this.#running--;
-			else next();
-		}
-	}
-};
 // packages/host/src/node-random.ts
 const POOL_BYTES = 4096;
 var NodeRandom = class {
@@ -350,19 +685,21 @@ var NodeTimers = class {
 };
 // packages/host/src/human-line.ts
 const LEVEL_WIDTH = 5;
+const ONE_WORD = /^[^\s"]+$/;
 function humanLine(json) {
 	const { time, level, event, err, ...fields } = JSON.parse(json);
-	const shown = Object.entries(fields).map(([name, value]) => `${name}=${typeof value === "string" ? value : JSON.stringify(value)}`);
-	return `${[
+	const shown = Object.entries(fields).map(([name, value]) => `${name}=${typeof value === "string" && ONE_WORD.test(value) ? value : JSON.stringify(value)}`);
+	const head = [
 		String(time).slice(11, 23),
 		String(level).padEnd(LEVEL_WIDTH),
 		String(event),
 		...shown
-	].join(" ")}\n${stackOf(err)}`;
+	].join(" ");
+	return `${printable(head)}\n${stackOf(err)}`;
 }
 function stackOf(err) {
 	if (typeof err !== "object" || err === null || !("stack" in err)) return "";
-	return `${String(err.stack).replace(/^/gm, "  ")}\n`;
+	return `${printableLines(String(err.stack)).replace(/^/gm, "  ")}\n`;
 }
 // packages/host/src/pino-logger.ts
 function pinoLogger(options = {}) {
@@ -429,36 +766,103 @@ const systemClock = {
 	nowMs: () => performance.now(),
 	wallMs: () => Date.now()
 };
-// packages/rpc/src/connection-limit.ts
-const CONNECTION_LIMITS = {
-	connectionsMax: 1e4,
-	connectionsPerAddressMax: 1e3
+// packages/host/src/tls/key-store-error.ts
+var KeyStoreError = class extends Error {
+	name = "KeyStoreError";
 };
-var ConnectionCount = class {
-	#limits;
-	#byAddress = /* @__PURE__ */ new Map();
-	#count = 0;
-	constructor(limits) {
-		this.#limits = limits;
+// packages/host/src/tls/pkcs12.ts
+async function readPkcs12(bytes, password) {
+	const { asn1, pkcs12, pki } = (await import("node-forge")).default;
+	const { certBag, keyBag, pkcs8ShroudedKeyBag } = pki.oids;
+	const der = (value) => Buffer.from(asn1.toDer(value).getBytes(), "binary");
+	try {
+		const bags = pkcs12.pkcs12FromAsn1(asn1.fromDer(bytes.toString("binary")), password).safeContents.flatMap(({ safeBags }) => safeBags);
+		return {
+			keys: bags.filter(({ type }) => type === keyBag || type === pkcs8ShroudedKeyBag).map((bag) => der(bag.key ? pki.wrapRsaPrivateKey(pki.privateKeyToAsn1(bag.key)) : bag.asn1)).map((key) => createPrivateKey({
+				key,
+				format: "der",
+				type: "pkcs8"
+			})),
+			certificates: bags.filter(({ type }) => type === certBag).map((bag) => new X509Certificate(der(bag.cert ? pki.certificateToAsn1(bag.cert) : bag.asn1)))
+		};
+	} catch (cause) {
+		throw new KeyStoreError(problemOf(String(cause), password), { cause });
 	}
-	enter(address) {
-		const fromThere = this.#byAddress.get(address) ?? 0;
-		if (this.#count >= this.#limits.connectionsMax || fromThere >= this.#limits.connectionsPerAddressMax) return false;
-		this.#count++;
-		this.#byAddress.set(address, fromThere + 1);
-		return true;
+}
+function problemOf(failure, password) {
+	if (/[^ -~]/.test(password)) return "the password of a PKCS12 store must be ASCII, as in Java";
+	return /password/i.test(failure) ? "its password is missing or wrong" : `it is not a whole PKCS12 store (${failure})`;
+}
+// packages/host/src/tls/key-store.ts
+const STORE_BYTES_MAX = 1048576;
+const JAVA_MAGICS = ["feedfeed", "cececece"];
+const DER_SEQUENCE = 48;
+const DER_LONG_LENGTH = 128;
+async function readKeyStore(bytes, passwords = {}) {
+	const { keys, certificates } = await entriesOf(bytes, passwords);
+	const [key] = keys;
+	if (key === void 0) throw new KeyStoreError("it has no private key");
+	if (keys.length > 1) throw new KeyStoreError(`it has ${keys.length} private keys: keep one of them`);
+	const own = certificates.find((each) => each.checkPrivateKey(key));
+	if (own === void 0) throw new KeyStoreError("it has no certificate that belongs to its private key");
+	return {
+		key: key.export({
+			type: "pkcs8",
+			format: "pem"
+		}).toString(),
+		cert: chainOf(own, certificates).join("")
+	};
+}
+async function readTrustStore(bytes, password) {
+	const { certificates } = await entriesOf(bytes, { storePassword: password });
+	if (certificates.length === 0) throw new KeyStoreError("it has no certificate");
+	return certificates.join("");
+}
+function chainOf(own, certificates) {
+	const chain = /* @__PURE__ */ new Set([own]);
+	for (const signed of chain) {
+		const issuer = certificates.find((each) => signed.checkIssued(each) && signed.verify(each.publicKey));
+		if (issuer !== void 0) chain.add(issuer);
 	}
-	leave(address) {
-		const left = (this.#byAddress.get(address) ?? 0) - 1;
-		this.#count--;
-		if (left > 0) this.#byAddress.set(address, left);
-		else this.#byAddress.delete(address);
+	return [...chain];
+}
+async function entriesOf(bytes, { storePassword, keyPassword }) {
+	if (bytes.length > 1048576) throw new KeyStoreError(`it is larger than ${STORE_BYTES_MAX} bytes`);
+	const buffer = Buffer.from(bytes);
+	if (JAVA_MAGICS.includes(buffer.toString("hex", 0, 4))) throw new KeyStoreError("it has Java's own format JKS. Convert it: keytool -importkeystore -srckeystore OLD.jks -destkeystore NEW.p12 -deststoretype PKCS12");
+	if (buffer[0] === DER_SEQUENCE && (buffer[1] ?? 0) >= DER_LONG_LENGTH) return await readPkcs12(buffer, storePassword ?? keyPassword ?? "");
+	return readPem(buffer.toString("latin1").replaceAll("\0", ""), keyPassword ?? storePassword);
+}
+function readPem(text, passphrase) {
+	const keys = [];
+	const certificates = [];
+	const blocks = text.split("-----BEGIN ").slice(1);
+	if (blocks.length === 0) throw new KeyStoreError("it is neither PEM nor PKCS12");
+	for (const block of blocks) {
+		const [, label, body] = /^([A-Z\d ]{1,40})-----(.*?)-----END \1-----/s.exec(block) ?? [];
+		if (label === void 0 || body === void 0) throw new KeyStoreError("it ends within a PEM block");
+		const hasHeaders = body.includes("Proc-Type:");
+		const pem = `-----BEGIN ${label}-----\n${hasHeaders ? body.trim() : (body.replace(/\s/g, "").match(/.{1,64}/g) ?? []).join("\n")}\n-----END ${label}-----\n`;
+		try {
+			if (label.endsWith("CERTIFICATE")) certificates.push(new X509Certificate(pem));
+			if (label.endsWith("PRIVATE KEY")) keys.push(createPrivateKey({
+				key: pem,
+				passphrase: passphrase ?? ""
+			}));
+		} catch (cause) {
+			throw new KeyStoreError(hasHeaders || label.startsWith("ENCRYPTED") ? "the password of its key is missing or wrong" : `its ${label} is damaged`, { cause });
+		}
 	}
-};
+	return {
+		keys,
+		certificates
+	};
+}
 // packages/rpc/src/close-reason.ts
 const CLOSE_CODE = "moldau-close";
 const CLOSE_MESSAGE = "moldau-close-message";
 const ERROR_CODE = "moldau-error";
+const CARRIED = new RegExp(`<${CLOSE_CODE} (\\w+) ([^ >]*)>`);
 const MESSAGE_LENGTH_MAX = 1e3;
 const ENDED = {
 	code: "ended",
@@ -472,6 +876,7 @@ const STATUS_OF_CLOSE = {
 	cancelled: status.CANCELLED,
 	overloaded: status.RESOURCE_EXHAUSTED,
 	unimplemented: status.UNIMPLEMENTED,
+	unauthenticated: status.UNAUTHENTICATED,
 	failed: status.INTERNAL
 };
 function wireText(message) {
@@ -504,6 +909,16 @@ function failedStatus(message) {
 		details: wireText(message)
 	};
 }
+function refusalStatus(reason) {
+	return {
+		code: STATUS_OF_CLOSE[reason.code],
+		details: wireText(reason.message),
+		metadata: closeTrailers(reason)
+	};
+}
+function carried({ code, message }) {
+	return /* @__PURE__ */ new Error(`<${CLOSE_CODE} ${code} ${encodeURIComponent(wireText(message))}>`);
+}
 function requestErrorOf({ details, metadata }) {
 	const code = metadata.get(ERROR_CODE)[0];
 	if (typeof code !== "string") return void 0;
@@ -512,6 +927,8 @@ function requestErrorOf({ details, metadata }) {
 function reasonOf({ code, details, metadata }) {
 	const given = metadata.get(CLOSE_CODE)[0];
 	if (given !== void 0) return closeReason(given, decodeText(String(metadata.get(CLOSE_MESSAGE)[0] ?? "")));
+	const [, ownCode, ownMessage] = CARRIED.exec(details) ?? [];
+	if (ownMessage !== void 0) return closeReason(ownCode, decodeText(ownMessage));
 	const message = inPlainWords(details);
 	switch (code) {
 		case status.OK: return ENDED;
@@ -529,6 +946,10 @@ function reasonOf({ code, details, metadata }) {
 		};
 		case status.UNIMPLEMENTED: return {
 			code: "unimplemented",
+			message
+		};
+		case status.UNAUTHENTICATED: return {
+			code: "unauthenticated",
 			message
 		};
 		case status.CANCELLED: return {
@@ -557,6 +978,20 @@ function decodeText(text) {
 	} catch {
 		return text;
 	}
+}
+// packages/rpc/src/call-credentials.ts
+const AUTHORIZATION_HEADER = "authorization";
+function callCredentials(authorization) {
+	return CallCredentials.createFromMetadataGenerator((_, done) => {
+		metadataOf(authorization).then((metadata) => done(null, metadata), (error) => done(carried(authorizationFailure(error))));
+	});
+}
+async function metadataOf(authorization) {
+	const value = await authorization();
+	if (/[^ -~]/.test(value)) throw new Error("they contain a character that is not printable ASCII");
+	const metadata = new Metadata();
+	metadata.set(AUTHORIZATION_HEADER, value);
+	return metadata;
 }
 // packages/rpc/src/message-bytes.ts
 const CLOSE_MARK = 0;
@@ -714,8 +1149,15 @@ var ClientStream = class {
 // packages/rpc/src/dial-credentials.ts
 const PLAIN = credentials.createInsecure();
 var DialCredentials = class extends ChannelCredentials {
+	#host;
+	#dialer;
+	constructor(host, dialer) {
+		super();
+		this.#host = host;
+		this.#dialer = dialer;
+	}
 	_isSecure() {
-		return false;
+		return this.#dialer !== void 0;
 	}
 	_equals(other) {
 		return other === this;
@@ -727,10 +1169,11 @@ var DialCredentials = class extends ChannelCredentials {
 		return {
 			waitForReady: () => plain.waitForReady(),
 			getCallCredentials: () => plain.getCallCredentials(),
-			connect(socket) {
+			connect: (socket) => {
 				if (isOver) return Promise.reject(/* @__PURE__ */ new Error("the channel was closed"));
-				dialled = socket;
-				return plain.connect(socket);
+				const secured = this.#dialer?.secure(socket, this.#host, ["h2"]);
+				dialled = secured ?? socket;
+				return secured === void 0 ? plain.connect(socket) : handshake(secured);
 			},
 			destroy() {
 				isOver = true;
@@ -740,6 +1183,20 @@ var DialCredentials = class extends ChannelCredentials {
 		};
 	}
 };
+function handshake(socket) {
+	return new Promise((resolve, reject) => {
+		socket.once("secureConnect", () => resolve({
+			socket,
+			secure: true
+		}));
+		const lost = {
+			code: "broken",
+			message: "it closed the connection during the TLS handshake"
+		};
+		socket.on("error", (error) => reject(carried(tlsRefusal(socket, error) ?? lost)));
+		socket.once("close", () => reject(carried(lost)));
+	});
+}
 // packages/rpc/src/grpc-options.ts
 const MESSAGE_BYTES_MAX$1 = 41943040;
 const FLOW_CONTROL_WINDOW_BYTES = 8388608;
@@ -771,6 +1228,13 @@ const CLIENT_OPTIONS = {
 	"grpc.service_config_disable_resolution": 1,
 	"grpc.enable_http_proxy": 0
 };
+function widen(session) {
+	session.settings({
+		initialWindowSize: FLOW_CONTROL_WINDOW_BYTES,
+		maxConcurrentStreams: STREAMS_PER_CONNECTION_MAX
+	});
+	session.setLocalWindowSize(FLOW_CONTROL_WINDOW_BYTES);
+}
 // packages/rpc/src/grpc-channel.ts
 const CLIENT_ID_HEADER = "moldau-client-id";
 const DIAL_MS_MAX = 5e3;
@@ -781,6 +1245,8 @@ const CANCELLED$1 = {
 var GrpcChannel = class {
 	address;
 	#clientId;
+	#dialer;
+	#callOptions;
 	#dialMsMax;
 	#open = /* @__PURE__ */ new Set();
 	#client;
@@ -789,6 +1255,8 @@ var GrpcChannel = class {
 	constructor(address, options) {
 		this.address = address;
 		this.#clientId = encodeURIComponent(options.clientId);
+		this.#dialer = options.dialer;
+		this.#callOptions = options.authorization ? { credentials: callCredentials(options.authorization) } : {};
 		this.#dialMsMax = options.dialMsMax ?? DIAL_MS_MAX;
 		this.#client = this.#newClient();
 	}
@@ -809,7 +1277,10 @@ var GrpcChannel = class {
 				else settleAnswer(method, answer, resolve, reject);
 			};
 			const deadline = Date.now() + options.timeoutMs;
-			const call = this.#client.makeUnaryRequest(method.path, same, same, bytes, this.#metadata(), { deadline }, settle);
+			const call = this.#client.makeUnaryRequest(method.path, same, same, bytes, this.#metadata(), {
+				...this.#callOptions,
+				deadline
+			}, settle);
 			const cancel = () => {
 				cancelled = true;
 				call.cancel();
@@ -824,7 +1295,7 @@ var GrpcChannel = class {
 			return CLOSED_STREAM;
 		}
 		this.#watchDial();
-		const stream = new ClientStream(this.#client.makeBidiStreamRequest(method.path, same, same, this.#metadata(), {}), method, events, () => this.#open.delete(cancel));
+		const stream = new ClientStream(this.#client.makeBidiStreamRequest(method.path, same, same, this.#metadata(), this.#callOptions), method, events, () => this.#open.delete(cancel));
 		const cancel = () => stream.cancel();
 		this.#open.add(cancel);
 		return stream;
@@ -837,7 +1308,8 @@ var GrpcChannel = class {
 		this.#client.close();
 	}
 	#newClient() {
-		return new Client(dialAddress(this.address), new DialCredentials(), CLIENT_OPTIONS);
+		const credentials = new DialCredentials(parseAddress(this.address).host, this.#dialer);
+		return new Client(dialAddress(this.address), credentials, CLIENT_OPTIONS);
 	}
 	#isConnected() {
 		return this.#client.getChannel().getConnectivityState(false) === connectivityState.READY;
@@ -884,6 +1356,101 @@ function settleAnswer(method, answer, resolve, reject) {
 		}));
 	}
 }
+// packages/rpc/src/stop-for-bug.ts
+function stopForBug(bug) {
+	setImmediate(() => {
+		throw bug;
+	});
+}
+// packages/rpc/src/admission.ts
+var Admission = class {
+	#options;
+	#logger;
+	#hasTls;
+	#connections = /* @__PURE__ */ new Map();
+	#callers = /* @__PURE__ */ new WeakMap();
+	constructor(options, logger, tls) {
+		this.#options = {
+			...options,
+			onDenied: (call) => {
+				tls?.onRefused({
+					peer: call.peer,
+					reason: `${call.principal} is not in node.principals and called ${call.path}`
+				});
+				options.onDenied?.(call);
+			}
+		};
+		this.#logger = logger;
+		this.#hasTls = tls !== void 0;
+	}
+	onArrival(arrival) {
+		const key = connectionKey(arrival.socket);
+		this.#connections.set(key, { arrival });
+		arrival.socket.once("close", () => {
+			if (this.#connections.get(key)?.arrival === arrival) this.#connections.delete(key);
+		});
+		arrival.handOver();
+	}
+	onSession(session) {
+		const connection = this.#connections.get(connectionKey(session.socket));
+		if (connection !== void 0) connection.narrowSession = session;
+		else if (!this.#hasTls) widen(session);
+	}
+	callerOf(metadata) {
+		return present(this.#callers.get(metadata), "a served call was admitted");
+	}
+	interceptor = ({ path }, call) => {
+		let isCancelled = false;
+		const onReceiveMetadata = (metadata, serve) => {
+			const connection = this.#connections.get(connectionKey(call.getConnectionInfo()));
+			const authorization = metadata.get(AUTHORIZATION_HEADER)[0]?.toString();
+			this.#admit({
+				path,
+				peer: call.getPeer(),
+				authorization,
+				tls: connection?.arrival.tls
+			}, connection).then((caller) => {
+				if (isCancelled) return;
+				this.#callers.set(metadata, caller);
+				serve(metadata);
+			}, (error) => call.sendStatus(refusalStatus(this.#reasonOf(error)))).catch(stopForBug);
+		};
+		const onCancel = () => {
+			isCancelled = true;
+		};
+		return new ServerInterceptingCall(call, { start: (next) => next({
+			onReceiveMetadata,
+			onCancel
+		}) });
+	};
+	async #admit(call, connection) {
+		if (!this.#hasTls) return await admitCall(call, this.#options);
+		if (connection === void 0) throw new RpcError({
+			code: "broken",
+			message: "the connection is closed"
+		});
+		const { arrival } = connection;
+		if (arrival.refusal !== void 0) throw new RpcError({
+			code: "unauthenticated",
+			message: arrival.refusal
+		});
+		const hasMoved = call.tls !== void 0 || call.authorization !== void 0;
+		const caller = await admitCall(call, hasMoved ? this.#options : {});
+		arrival.authenticated();
+		if (connection.narrowSession?.destroyed === false) widen(connection.narrowSession);
+		connection.narrowSession = void 0;
+		return caller;
+	}
+	#reasonOf(error) {
+		if (error instanceof RpcError) return error;
+		if (error instanceof InvariantError) throw error;
+		this.#logger.error("login check failed", { err: error });
+		return {
+			code: "failed",
+			message: "the login could not be checked: see the log of that node"
+		};
+	}
+};
 // packages/rpc/src/server-stream.ts
 const CALLER_GONE = {
 	code: "broken",
@@ -994,40 +1561,57 @@ var ServerStream = class {
 };
 // packages/rpc/src/grpc-listener.ts
 const REFUSALS_TOLD_MS = 1e4;
+const TIMER_MS_MAX = 2 ** 31 - 1;
 setLogVerbosity(logVerbosity.NONE);
 var GrpcListener = class GrpcListener {
 	address;
 	#server;
-	constructor(server, address) {
+	#acceptor;
+	constructor(server, address, acceptor) {
+		this.#acceptor = acceptor;
 		this.#server = server;
 		this.address = address;
 	}
 	static async listen(clock, logger, options) {
-		const server = new Server(SERVER_OPTIONS);
-		const service = new Service(clock, logger, options.listener);
+		const { tls, authenticate } = options;
+		const admission = (tls ?? authenticate) && new Admission(options, logger, tls);
+		const server = new Server({
+			...SERVER_OPTIONS,
+			...admission && { interceptors: [admission.interceptor] },
+			...tls && { "grpc.max_concurrent_streams": tls.limits.callsMax }
+		});
+		const service = new Service(clock, logger, options.listener, admission);
 		for (const handler of options.handlers) service.register(server, handler);
 		const port = await bind(server, options.address);
 		const connections = new ConnectionCount(options.connectionLimits);
 		let toldMs = Number.NEGATIVE_INFINITY;
-		onSession(server, logger, (session) => {
+		const onSession = (session) => {
 			const peer = session.socket.remoteAddress ?? "";
 			if (connections.enter(peer)) {
 				session.once("close", () => connections.leave(peer));
-				session.settings({ initialWindowSize: FLOW_CONTROL_WINDOW_BYTES });
-				session.setLocalWindowSize(FLOW_CONTROL_WINDOW_BYTES);
+				if (admission === void 0) widen(session);
+				else admission.onSession(session);
 				return;
 			}
-			session.destroy();
+			process.nextTick(() => session.destroy());
 			if (clock.nowMs() - toldMs < REFUSALS_TOLD_MS) return;
 			toldMs = clock.nowMs();
 			logger.warn("connection refused: max.connections or max.connections.per.ip is reached", { peer });
-		});
+		};
+		const acceptor = tls && new TlsAcceptor(tls, "h2");
+		const http2Servers = http2ServersOf(server, logger);
+		assert(tls === void 0 || http2Servers.length > 0, "grpc-js shows the servers that TLS is added to");
+		for (const http2Server of http2Servers) {
+			http2Server.on("session", onSession);
+			acceptor?.guard(http2Server, (arrival) => admission?.onArrival(arrival));
+		}
 		return new GrpcListener(server, formatAddress({
 			host: parseAddress(options.address).host,
 			port
-		}));
+		}), acceptor);
 	}
 	close(options) {
+		this.#acceptor?.close();
 		return new Promise((resolve) => {
 			const timer = setTimeout(() => {
 				this.#server.forceShutdown();
@@ -1044,7 +1628,9 @@ var Service = class {
 	#clock;
 	#logger;
 	#listener;
-	constructor(clock, logger, listener) {
+	#admission;
+	constructor(clock, logger, listener, admission) {
+		this.#admission = admission;
 		this.#clock = clock;
 		this.#logger = logger;
 		this.#listener = listener;
@@ -1094,13 +1680,25 @@ var Service = class {
 	}
 	#serveStream({ method, open }, call) {
 		const gone = new AbortController();
-		new ServerStream(call, method, this.#logger, () => gone.abort()).start((side) => open(side, this.#context(call, gone.signal)));
+		const stream = new ServerStream(call, method, this.#logger, () => gone.abort());
+		stream.start((side) => open(side, this.#context(call, gone.signal)));
+		const { expiresAtMs } = this.#callerOf(call);
+		if (expiresAtMs === void 0 || gone.signal.aborted) return;
+		const leftMs = Math.min(Math.max(0, expiresAtMs - this.#clock.nowMs()), TIMER_MS_MAX);
+		const expiry = setTimeout(() => stream.close(LOGIN_EXPIRED), leftMs);
+		gone.signal.addEventListener("abort", () => clearTimeout(expiry));
+	}
+	#callerOf(call) {
+		return this.#admission === void 0 ? anonymousCaller(call.getPath()) : this.#admission.callerOf(call.metadata);
 	}
 	#context(call, signal) {
 		const leftMs = Number(call.getDeadline()) - Date.now();
+		const { principal, isNode, isToken = false } = this.#callerOf(call);
 		return {
 			peer: call.getPeer(),
-			principal: "anonymous",
+			principal,
+			isNode,
+			isToken,
 			clientId: clientIdOf(call.metadata),
 			listener: this.#listener,
 			deadlineMs: this.#clock.nowMs() + leftMs,
@@ -1108,11 +1706,6 @@ var Service = class {
 		};
 	}
 };
-function stopForBug(bug) {
-	setImmediate(() => {
-		throw bug;
-	});
-}
 function clientIdOf(metadata) {
 	const header = String(metadata.get("moldau-client-id")[0] ?? "");
 	try {
@@ -1129,13 +1722,11 @@ function bind(server, address) {
 		});
 	});
 }
-function onSession(server, logger, see) {
+function http2ServersOf(server, logger) {
 	const servers = Reflect.get(server, "http2Servers");
-	if (!(servers instanceof Map) || servers.size === 0) {
-		logger.warn("flow-control windows stay at 64 KiB and connections are unlimited: this version of grpc-js hides its servers");
-		return;
-	}
-	for (const http2Server of servers.keys()) http2Server.on("session", see);
+	if (servers instanceof Map && servers.size > 0) return [...servers.keys()];
+	logger.warn("flow-control windows stay at 64 KiB and connections are unlimited: this version of grpc-js hides its servers");
+	return [];
 }
 // packages/rpc/src/probe.ts
 function probeAddress(address, timeoutMs) {
@@ -1156,20 +1747,33 @@ var GrpcRpc = class {
 	#clock;
 	#logger;
 	#connectionLimits;
-	constructor(clock, logger, connectionLimits = CONNECTION_LIMITS) {
+	#dialer;
+	#listeners;
+	constructor(clock, logger, { tls, listeners, ...limits } = {}) {
 		this.#clock = clock;
 		this.#logger = logger;
-		this.#connectionLimits = connectionLimits;
+		this.#connectionLimits = {
+			...CONNECTION_LIMITS,
+			...limits
+		};
+		this.#dialer = tls instanceof TlsDialer ? tls : tls && TlsDialer.of(tls);
+		this.#listeners = listeners;
 	}
 	listen(options) {
 		const connectionLimits = this.#connectionLimits;
+		const tls = this.#listeners?.get(options.listener.toUpperCase());
 		return GrpcListener.listen(this.#clock, this.#logger, {
 			...options,
-			connectionLimits
+			connectionLimits,
+			tls
 		});
 	}
-	connect(address, options) {
-		return new GrpcChannel(address, { clientId: options.clientId });
+	connect(address, { clientId, authorization }) {
+		return new GrpcChannel(address, {
+			clientId,
+			authorization,
+			dialer: this.#dialer
+		});
 	}
 	probe(address, options) {
 		return probeAddress(address, options.timeoutMs);
@@ -1323,7 +1927,7 @@ function enumCodec(values) {
 	};
 }
 // packages/proto/src/gen/metadata-v1.ts
-const NO_BYTES$5 = /* @__PURE__ */ new Uint8Array(0);
+const NO_BYTES$6 = /* @__PURE__ */ new Uint8Array(0);
 const directoryVerdictCodec = enumCodec([
 	[0, "unspecified"],
 	[1, "clean"],
@@ -1338,6 +1942,47 @@ const configResourceTypeCodec = enumCodec([
 	[3, "cluster"],
 	[4, "founding"],
 	[5, "group"]
+]);
+const aclResourceTypeCodec = enumCodec([
+	[0, "unspecified"],
+	[1, "any"],
+	[2, "topic"],
+	[3, "group"],
+	[4, "cluster"],
+	[5, "transactional-id"],
+	[6, "delegation-token"],
+	[7, "user"]
+]);
+const aclPatternTypeCodec = enumCodec([
+	[0, "unspecified"],
+	[1, "any"],
+	[2, "match"],
+	[3, "literal"],
+	[4, "prefixed"]
+]);
+const aclOperationCodec = enumCodec([
+	[0, "unspecified"],
+	[1, "any"],
+	[2, "all"],
+	[3, "read"],
+	[4, "write"],
+	[5, "create"],
+	[6, "delete"],
+	[7, "alter"],
+	[8, "describe"],
+	[9, "cluster-action"],
+	[10, "describe-configs"],
+	[11, "alter-configs"],
+	[12, "idempotent-write"],
+	[13, "create-tokens"],
+	[14, "describe-tokens"],
+	[15, "two-phase-commit"]
+]);
+const aclPermissionCodec = enumCodec([
+	[0, "unspecified"],
+	[1, "any"],
+	[2, "deny"],
+	[3, "allow"]
 ]);
 const scramMechanismCodec = enumCodec([
 	[0, "unspecified"],
@@ -1424,7 +2069,19 @@ const MetadataRecord = messageCodec({
 			case "scramCredential":
 				writeNested(w, 106, ScramCredentialRecord, m.record.value);
 				break;
-			case "removeScramCredential": writeNested(w, 114, RemoveScramCredentialRecord, m.record.value);
+			case "removeScramCredential":
+				writeNested(w, 114, RemoveScramCredentialRecord, m.record.value);
+				break;
+			case "acl":
+				writeNested(w, 122, Acl, m.record.value);
+				break;
+			case "removeAcl":
+				writeNested(w, 130, Acl, m.record.value);
+				break;
+			case "delegationToken":
+				writeNested(w, 138, DelegationTokenRecord, m.record.value);
+				break;
+			case "removeDelegationToken": writeNested(w, 146, RemoveDelegationTokenRecord, m.record.value);
 		}
 	},
 	read(r, end) {
@@ -1514,6 +2171,30 @@ const MetadataRecord = messageCodec({
 					record = {
 						kind: "removeScramCredential",
 						value: readNested(r, RemoveScramCredentialRecord)
+					};
+					break;
+				case 122:
+					record = {
+						kind: "acl",
+						value: readNested(r, Acl)
+					};
+					break;
+				case 130:
+					record = {
+						kind: "removeAcl",
+						value: readNested(r, Acl)
+					};
+					break;
+				case 138:
+					record = {
+						kind: "delegationToken",
+						value: readNested(r, DelegationTokenRecord)
+					};
+					break;
+				case 146:
+					record = {
+						kind: "removeDelegationToken",
+						value: readNested(r, RemoveDelegationTokenRecord)
 					};
 					break;
 				default: r.skipType(tag & 7);
@@ -2374,14 +3055,163 @@ const QuotaEntityPart = messageCodec({
 		};
 	}
 });
+const Acl = messageCodec({
+	empty: () => ({
+		resourceType: aclResourceTypeCodec.empty,
+		resourceName: "",
+		patternType: aclPatternTypeCodec.empty,
+		principal: "",
+		host: "",
+		operation: aclOperationCodec.empty,
+		permission: aclPermissionCodec.empty
+	}),
+	write(w, m) {
+		if (m.resourceType !== aclResourceTypeCodec.empty) w.uint32(8).int32(aclResourceTypeCodec.number(m.resourceType));
+		if (m.resourceName !== "") w.uint32(18).string(m.resourceName);
+		if (m.patternType !== aclPatternTypeCodec.empty) w.uint32(24).int32(aclPatternTypeCodec.number(m.patternType));
+		if (m.principal !== "") w.uint32(34).string(m.principal);
+		if (m.host !== "") w.uint32(42).string(m.host);
+		if (m.operation !== aclOperationCodec.empty) w.uint32(48).int32(aclOperationCodec.number(m.operation));
+		if (m.permission !== aclPermissionCodec.empty) w.uint32(56).int32(aclPermissionCodec.number(m.permission));
+	},
+	read(r, end) {
+		let resourceType = aclResourceTypeCodec.empty;
+		let resourceName = "";
+		let patternType = aclPatternTypeCodec.empty;
+		let principal = "";
+		let host = "";
+		let operation = aclOperationCodec.empty;
+		let permission = aclPermissionCodec.empty;
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 8:
+					resourceType = aclResourceTypeCodec.name(r.int32());
+					break;
+				case 18:
+					resourceName = r.string();
+					break;
+				case 24:
+					patternType = aclPatternTypeCodec.name(r.int32());
+					break;
+				case 34:
+					principal = r.string();
+					break;
+				case 42:
+					host = r.string();
+					break;
+				case 48:
+					operation = aclOperationCodec.name(r.int32());
+					break;
+				case 56:
+					permission = aclPermissionCodec.name(r.int32());
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return {
+			resourceType,
+			resourceName,
+			patternType,
+			principal,
+			host,
+			operation,
+			permission
+		};
+	}
+});
+const DelegationTokenRecord = messageCodec({
+	empty: () => ({
+		tokenId: "",
+		owner: "",
+		requester: "",
+		renewers: [],
+		issueTimestampMs: 0,
+		expiryTimestampMs: 0,
+		maxTimestampMs: 0
+	}),
+	write(w, m) {
+		if (m.tokenId !== "") w.uint32(10).string(m.tokenId);
+		if (m.owner !== "") w.uint32(18).string(m.owner);
+		if (m.requester !== "") w.uint32(26).string(m.requester);
+		for (const item of m.renewers) w.uint32(34).string(item);
+		if (m.issueTimestampMs !== 0) int64Write(w.uint32(40), m.issueTimestampMs);
+		if (m.expiryTimestampMs !== 0) int64Write(w.uint32(48), m.expiryTimestampMs);
+		if (m.maxTimestampMs !== 0) int64Write(w.uint32(56), m.maxTimestampMs);
+	},
+	read(r, end) {
+		let tokenId = "";
+		let owner = "";
+		let requester = "";
+		const renewers = [];
+		let issueTimestampMs = 0;
+		let expiryTimestampMs = 0;
+		let maxTimestampMs = 0;
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 10:
+					tokenId = r.string();
+					break;
+				case 18:
+					owner = r.string();
+					break;
+				case 26:
+					requester = r.string();
+					break;
+				case 34:
+					renewers.push(r.string());
+					break;
+				case 40:
+					issueTimestampMs = int64Read(r);
+					break;
+				case 48:
+					expiryTimestampMs = int64Read(r);
+					break;
+				case 56:
+					maxTimestampMs = int64Read(r);
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return {
+			tokenId,
+			owner,
+			requester,
+			renewers,
+			issueTimestampMs,
+			expiryTimestampMs,
+			maxTimestampMs
+		};
+	}
+});
+const RemoveDelegationTokenRecord = messageCodec({
+	empty: () => ({ tokenId: "" }),
+	write(w, m) {
+		if (m.tokenId !== "") w.uint32(10).string(m.tokenId);
+	},
+	read(r, end) {
+		let tokenId = "";
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 10:
+					tokenId = r.string();
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return { tokenId };
+	}
+});
 const ScramCredentialRecord = messageCodec({
 	empty: () => ({
 		user: "",
 		mechanism: scramMechanismCodec.empty,
 		iterations: 0,
-		salt: NO_BYTES$5,
-		storedKey: NO_BYTES$5,
-		serverKey: NO_BYTES$5
+		salt: NO_BYTES$6,
+		storedKey: NO_BYTES$6,
+		serverKey: NO_BYTES$6
 	}),
 	write(w, m) {
 		if (m.user !== "") w.uint32(10).string(m.user);
@@ -2395,9 +3225,9 @@ const ScramCredentialRecord = messageCodec({
 		let user = "";
 		let mechanism = scramMechanismCodec.empty;
 		let iterations = 0;
-		let salt = NO_BYTES$5;
-		let storedKey = NO_BYTES$5;
-		let serverKey = NO_BYTES$5;
+		let salt = NO_BYTES$6;
+		let storedKey = NO_BYTES$6;
+		let serverKey = NO_BYTES$6;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -2463,7 +3293,7 @@ const RemoveScramCredentialRecord = messageCodec({
 	}
 });
 // packages/proto/src/gen/controller-v1.ts
-const NO_BYTES$4 = /* @__PURE__ */ new Uint8Array(0);
+const NO_BYTES$5 = /* @__PURE__ */ new Uint8Array(0);
 const replicaFaultCodec = enumCodec([
 	[0, "unspecified"],
 	[1, "damaged"],
@@ -2795,7 +3625,7 @@ const SnapshotChunk = messageCodec({
 	empty: () => ({
 		offset: 0,
 		epoch: 0,
-		batch: NO_BYTES$4,
+		batch: NO_BYTES$5,
 		last: false
 	}),
 	write(w, m) {
@@ -2807,7 +3637,7 @@ const SnapshotChunk = messageCodec({
 	read(r, end) {
 		let offset = 0;
 		let epoch = 0;
-		let batch = NO_BYTES$4;
+		let batch = NO_BYTES$5;
 		let last = false;
 		while (r.pos < end) {
 			const tag = r.uint32();
@@ -2869,7 +3699,7 @@ const CommittedBatch = messageCodec({
 	empty: () => ({
 		offset: 0,
 		epoch: 0,
-		batch: NO_BYTES$4
+		batch: NO_BYTES$5
 	}),
 	write(w, m) {
 		if (m.offset !== 0) int64Write(w.uint32(8), m.offset);
@@ -2879,7 +3709,7 @@ const CommittedBatch = messageCodec({
 	read(r, end) {
 		let offset = 0;
 		let epoch = 0;
-		let batch = NO_BYTES$4;
+		let batch = NO_BYTES$5;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -4076,6 +4906,199 @@ const UnregisterBrokerResponse = messageCodec({
 		return { metadataOffset };
 	}
 });
+const CreateAclsRequest = messageCodec({
+	empty: () => ({ acls: [] }),
+	write(w, m) {
+		for (const item of m.acls) writeNested(w, 10, Acl, item);
+	},
+	read(r, end) {
+		const acls = [];
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 10:
+					acls.push(readNested(r, Acl));
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return { acls };
+	}
+});
+const CreateAclsResponse = messageCodec({
+	empty: () => ({
+		metadataOffset: 0,
+		outcomes: []
+	}),
+	write(w, m) {
+		if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+		for (const item of m.outcomes) writeNested(w, 18, Outcome, item);
+	},
+	read(r, end) {
+		let metadataOffset = 0;
+		const outcomes = [];
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 8:
+					metadataOffset = int64Read(r);
+					break;
+				case 18:
+					outcomes.push(readNested(r, Outcome));
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return {
+			metadataOffset,
+			outcomes
+		};
+	}
+});
+const AclFilter = messageCodec({
+	empty: () => ({
+		resourceType: aclResourceTypeCodec.empty,
+		resourceName: void 0,
+		patternType: aclPatternTypeCodec.empty,
+		principal: void 0,
+		host: void 0,
+		operation: aclOperationCodec.empty,
+		permission: aclPermissionCodec.empty
+	}),
+	write(w, m) {
+		if (m.resourceType !== aclResourceTypeCodec.empty) w.uint32(8).int32(aclResourceTypeCodec.number(m.resourceType));
+		if (m.resourceName !== void 0) w.uint32(18).string(m.resourceName);
+		if (m.patternType !== aclPatternTypeCodec.empty) w.uint32(24).int32(aclPatternTypeCodec.number(m.patternType));
+		if (m.principal !== void 0) w.uint32(34).string(m.principal);
+		if (m.host !== void 0) w.uint32(42).string(m.host);
+		if (m.operation !== aclOperationCodec.empty) w.uint32(48).int32(aclOperationCodec.number(m.operation));
+		if (m.permission !== aclPermissionCodec.empty) w.uint32(56).int32(aclPermissionCodec.number(m.permission));
+	},
+	read(r, end) {
+		let resourceType = aclResourceTypeCodec.empty;
+		let resourceName = void 0;
+		let patternType = aclPatternTypeCodec.empty;
+		let principal = void 0;
+		let host = void 0;
+		let operation = aclOperationCodec.empty;
+		let permission = aclPermissionCodec.empty;
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 8:
+					resourceType = aclResourceTypeCodec.name(r.int32());
+					break;
+				case 18:
+					resourceName = r.string();
+					break;
+				case 24:
+					patternType = aclPatternTypeCodec.name(r.int32());
+					break;
+				case 34:
+					principal = r.string();
+					break;
+				case 42:
+					host = r.string();
+					break;
+				case 48:
+					operation = aclOperationCodec.name(r.int32());
+					break;
+				case 56:
+					permission = aclPermissionCodec.name(r.int32());
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return {
+			resourceType,
+			resourceName,
+			patternType,
+			principal,
+			host,
+			operation,
+			permission
+		};
+	}
+});
+const DeleteAclsRequest = messageCodec({
+	empty: () => ({ filters: [] }),
+	write(w, m) {
+		for (const item of m.filters) writeNested(w, 10, AclFilter, item);
+	},
+	read(r, end) {
+		const filters = [];
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 10:
+					filters.push(readNested(r, AclFilter));
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return { filters };
+	}
+});
+const DeleteAclsResponse = messageCodec({
+	empty: () => ({
+		metadataOffset: 0,
+		results: []
+	}),
+	write(w, m) {
+		if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+		for (const item of m.results) writeNested(w, 18, DeletedAcls, item);
+	},
+	read(r, end) {
+		let metadataOffset = 0;
+		const results = [];
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 8:
+					metadataOffset = int64Read(r);
+					break;
+				case 18:
+					results.push(readNested(r, DeletedAcls));
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return {
+			metadataOffset,
+			results
+		};
+	}
+});
+const DeletedAcls = messageCodec({
+	empty: () => ({
+		outcome: void 0,
+		acls: []
+	}),
+	write(w, m) {
+		if (m.outcome !== void 0) writeNested(w, 10, Outcome, m.outcome);
+		for (const item of m.acls) writeNested(w, 18, Acl, item);
+	},
+	read(r, end) {
+		let outcome = void 0;
+		const acls = [];
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 10:
+					outcome = readNested(r, Outcome);
+					break;
+				case 18:
+					acls.push(readNested(r, Acl));
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return {
+			outcome,
+			acls
+		};
+	}
+});
 const DescribeQuorumRequest = messageCodec({
 	empty: () => ({}),
 	write() {},
@@ -4432,6 +5455,124 @@ const AlterClientQuotasResponse = messageCodec({
 		};
 	}
 });
+const CreateDelegationTokenRequest = messageCodec({
+	empty: () => ({
+		owner: "",
+		requester: "",
+		renewers: [],
+		periodMs: 0,
+		maxLifetimeMs: 0
+	}),
+	write(w, m) {
+		if (m.owner !== "") w.uint32(10).string(m.owner);
+		if (m.requester !== "") w.uint32(18).string(m.requester);
+		for (const item of m.renewers) w.uint32(26).string(item);
+		if (m.periodMs !== 0) int64Write(w.uint32(32), m.periodMs);
+		if (m.maxLifetimeMs !== 0) int64Write(w.uint32(40), m.maxLifetimeMs);
+	},
+	read(r, end) {
+		let owner = "";
+		let requester = "";
+		const renewers = [];
+		let periodMs = 0;
+		let maxLifetimeMs = 0;
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 10:
+					owner = r.string();
+					break;
+				case 18:
+					requester = r.string();
+					break;
+				case 26:
+					renewers.push(r.string());
+					break;
+				case 32:
+					periodMs = int64Read(r);
+					break;
+				case 40:
+					maxLifetimeMs = int64Read(r);
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return {
+			owner,
+			requester,
+			renewers,
+			periodMs,
+			maxLifetimeMs
+		};
+	}
+});
+const SetDelegationTokenExpiryRequest = messageCodec({
+	empty: () => ({
+		tokenId: "",
+		principal: "",
+		periodMs: 0
+	}),
+	write(w, m) {
+		if (m.tokenId !== "") w.uint32(10).string(m.tokenId);
+		if (m.principal !== "") w.uint32(18).string(m.principal);
+		if (m.periodMs !== 0) int64Write(w.uint32(24), m.periodMs);
+	},
+	read(r, end) {
+		let tokenId = "";
+		let principal = "";
+		let periodMs = 0;
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 10:
+					tokenId = r.string();
+					break;
+				case 18:
+					principal = r.string();
+					break;
+				case 24:
+					periodMs = int64Read(r);
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return {
+			tokenId,
+			principal,
+			periodMs
+		};
+	}
+});
+const DelegationTokenResponse = messageCodec({
+	empty: () => ({
+		metadataOffset: 0,
+		token: void 0
+	}),
+	write(w, m) {
+		if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+		if (m.token !== void 0) writeNested(w, 18, DelegationTokenRecord, m.token);
+	},
+	read(r, end) {
+		let metadataOffset = 0;
+		let token = void 0;
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 8:
+					metadataOffset = int64Read(r);
+					break;
+				case 18:
+					token = readNested(r, DelegationTokenRecord);
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return {
+			metadataOffset,
+			token
+		};
+	}
+});
 const AlterScramCredentialsRequest = messageCodec({
 	empty: () => ({
 		deletions: [],
@@ -4467,8 +5608,8 @@ const ScramUpsertion = messageCodec({
 		user: "",
 		mechanism: scramMechanismCodec.empty,
 		iterations: 0,
-		salt: NO_BYTES$4,
-		saltedPassword: NO_BYTES$4
+		salt: NO_BYTES$5,
+		saltedPassword: NO_BYTES$5
 	}),
 	write(w, m) {
 		if (m.user !== "") w.uint32(10).string(m.user);
@@ -4481,8 +5622,8 @@ const ScramUpsertion = messageCodec({
 		let user = "";
 		let mechanism = scramMechanismCodec.empty;
 		let iterations = 0;
-		let salt = NO_BYTES$4;
-		let saltedPassword = NO_BYTES$4;
+		let salt = NO_BYTES$5;
+		let saltedPassword = NO_BYTES$5;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -4929,7 +6070,7 @@ const QuorumEntry = messageCodec({
 	empty: () => ({
 		term: 0,
 		kind: quorumEntryKindCodec.empty,
-		payload: NO_BYTES$4
+		payload: NO_BYTES$5
 	}),
 	write(w, m) {
 		if (m.term !== 0) int64Write(w.uint32(8), m.term);
@@ -4939,7 +6080,7 @@ const QuorumEntry = messageCodec({
 	read(r, end) {
 		let term = 0;
 		let kind = quorumEntryKindCodec.empty;
-		let payload = NO_BYTES$4;
+		let payload = NO_BYTES$5;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -5135,7 +6276,7 @@ const QuorumSnapshotChunk = messageCodec({
 	empty: () => ({
 		snapshot: void 0,
 		positionBytes: 0,
-		bytes: NO_BYTES$4
+		bytes: NO_BYTES$5
 	}),
 	write(w, m) {
 		if (m.snapshot !== void 0) writeNested(w, 10, QuorumSnapshot, m.snapshot);
@@ -5145,7 +6286,7 @@ const QuorumSnapshotChunk = messageCodec({
 	read(r, end) {
 		let snapshot = void 0;
 		let positionBytes = 0;
-		let bytes = NO_BYTES$4;
+		let bytes = NO_BYTES$5;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -5323,6 +6464,18 @@ const ControllerService = {
 		request: ElectLeadersRequest,
 		response: ElectLeadersResponse
 	},
+	createDelegationToken: {
+		kind: "unary",
+		path: "/moldau.controller.v1.Controller/CreateDelegationToken",
+		request: CreateDelegationTokenRequest,
+		response: DelegationTokenResponse
+	},
+	setDelegationTokenExpiry: {
+		kind: "unary",
+		path: "/moldau.controller.v1.Controller/SetDelegationTokenExpiry",
+		request: SetDelegationTokenExpiryRequest,
+		response: DelegationTokenResponse
+	},
 	alterClientQuotas: {
 		kind: "unary",
 		path: "/moldau.controller.v1.Controller/AlterClientQuotas",
@@ -5346,6 +6499,18 @@ const ControllerService = {
 		path: "/moldau.controller.v1.Controller/UnregisterBroker",
 		request: UnregisterBrokerRequest,
 		response: UnregisterBrokerResponse
+	},
+	createAcls: {
+		kind: "unary",
+		path: "/moldau.controller.v1.Controller/CreateAcls",
+		request: CreateAclsRequest,
+		response: CreateAclsResponse
+	},
+	deleteAcls: {
+		kind: "unary",
+		path: "/moldau.controller.v1.Controller/DeleteAcls",
+		request: DeleteAclsRequest,
+		response: DeleteAclsResponse
 	},
 	describeQuorum: {
 		kind: "unary",
@@ -5381,7 +6546,7 @@ const QuorumService = {
 	}
 };
 // packages/proto/src/gen/api-v1.ts
-const NO_BYTES$3 = /* @__PURE__ */ new Uint8Array(0);
+const NO_BYTES$4 = /* @__PURE__ */ new Uint8Array(0);
 const acknowledgedCodec = enumCodec([
 	[0, "unspecified"],
 	[1, "appended"],
@@ -5393,6 +6558,14 @@ const quotaMatchCodec = enumCodec([
 	[1, "name"],
 	[2, "default"],
 	[3, "any"]
+]);
+const accessReasonCodec = enumCodec([
+	[0, "unspecified"],
+	[1, "no-authorizer"],
+	[2, "super-user"],
+	[3, "acl"],
+	[4, "no-matching-acl"],
+	[5, "no-acl-found"]
 ]);
 const shareOutcomeCodec = enumCodec([
 	[0, "unspecified"],
@@ -5428,7 +6601,7 @@ const ProduceItem = messageCodec({
 		leaderEpoch: 0,
 		acks: 0,
 		timeoutMs: 0,
-		records: NO_BYTES$3,
+		records: NO_BYTES$4,
 		transactionalId: ""
 	}),
 	write(w, m) {
@@ -5448,7 +6621,7 @@ const ProduceItem = messageCodec({
 		let leaderEpoch = 0;
 		let acks = 0;
 		let timeoutMs = 0;
-		let records = NO_BYTES$3;
+		let records = NO_BYTES$4;
 		let transactionalId = "";
 		while (r.pos < end) {
 			const tag = r.uint32();
@@ -5785,7 +6958,7 @@ const FetchPush = messageCodec({
 		message: "",
 		highWatermark: 0,
 		logStartOffset: 0,
-		records: NO_BYTES$3,
+		records: NO_BYTES$4,
 		currentLeader: void 0,
 		diverging: void 0,
 		lastStableOffset: 0,
@@ -5809,7 +6982,7 @@ const FetchPush = messageCodec({
 		let message = "";
 		let highWatermark = 0;
 		let logStartOffset = 0;
-		let records = NO_BYTES$3;
+		let records = NO_BYTES$4;
 		let currentLeader = void 0;
 		let diverging = void 0;
 		let lastStableOffset = 0;
@@ -7163,6 +8336,120 @@ const ScramCredentialInfo = messageCodec({
 		};
 	}
 });
+const DescribeAclsResponse = messageCodec({
+	empty: () => ({ acls: [] }),
+	write(w, m) {
+		for (const item of m.acls) writeNested(w, 10, Acl, item);
+	},
+	read(r, end) {
+		const acls = [];
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 10:
+					acls.push(readNested(r, Acl));
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return { acls };
+	}
+});
+const CheckAccessRequest = messageCodec({
+	empty: () => ({
+		principal: "",
+		host: "",
+		operation: aclOperationCodec.empty,
+		resourceType: aclResourceTypeCodec.empty,
+		resourceName: ""
+	}),
+	write(w, m) {
+		if (m.principal !== "") w.uint32(10).string(m.principal);
+		if (m.host !== "") w.uint32(18).string(m.host);
+		if (m.operation !== aclOperationCodec.empty) w.uint32(24).int32(aclOperationCodec.number(m.operation));
+		if (m.resourceType !== aclResourceTypeCodec.empty) w.uint32(32).int32(aclResourceTypeCodec.number(m.resourceType));
+		if (m.resourceName !== "") w.uint32(42).string(m.resourceName);
+	},
+	read(r, end) {
+		let principal = "";
+		let host = "";
+		let operation = aclOperationCodec.empty;
+		let resourceType = aclResourceTypeCodec.empty;
+		let resourceName = "";
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 10:
+					principal = r.string();
+					break;
+				case 18:
+					host = r.string();
+					break;
+				case 24:
+					operation = aclOperationCodec.name(r.int32());
+					break;
+				case 32:
+					resourceType = aclResourceTypeCodec.name(r.int32());
+					break;
+				case 42:
+					resourceName = r.string();
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return {
+			principal,
+			host,
+			operation,
+			resourceType,
+			resourceName
+		};
+	}
+});
+const CheckAccessResponse = messageCodec({
+	empty: () => ({
+		allowed: false,
+		reason: accessReasonCodec.empty,
+		acl: void 0,
+		host: ""
+	}),
+	write(w, m) {
+		if (m.allowed !== false) w.uint32(8).bool(m.allowed);
+		if (m.reason !== accessReasonCodec.empty) w.uint32(16).int32(accessReasonCodec.number(m.reason));
+		if (m.acl !== void 0) writeNested(w, 26, Acl, m.acl);
+		if (m.host !== "") w.uint32(34).string(m.host);
+	},
+	read(r, end) {
+		let allowed = false;
+		let reason = accessReasonCodec.empty;
+		let acl = void 0;
+		let host = "";
+		while (r.pos < end) {
+			const tag = r.uint32();
+			switch (tag) {
+				case 8:
+					allowed = r.bool();
+					break;
+				case 16:
+					reason = accessReasonCodec.name(r.int32());
+					break;
+				case 26:
+					acl = readNested(r, Acl);
+					break;
+				case 34:
+					host = r.string();
+					break;
+				default: r.skipType(tag & 7);
+			}
+		}
+		return {
+			allowed,
+			reason,
+			acl,
+			host
+		};
+	}
+});
 const FindCoordinatorRequest = messageCodec({
 	empty: () => ({
 		groupId: "",
@@ -7291,7 +8578,7 @@ const JoinGroupRequest = messageCodec({
 const GroupProtocol = messageCodec({
 	empty: () => ({
 		name: "",
-		metadata: NO_BYTES$3
+		metadata: NO_BYTES$4
 	}),
 	write(w, m) {
 		if (m.name !== "") w.uint32(10).string(m.name);
@@ -7299,7 +8586,7 @@ const GroupProtocol = messageCodec({
 	},
 	read(r, end) {
 		let name = "";
-		let metadata = NO_BYTES$3;
+		let metadata = NO_BYTES$4;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -7394,7 +8681,7 @@ const JoinedMember = messageCodec({
 	empty: () => ({
 		memberId: "",
 		instanceId: "",
-		metadata: NO_BYTES$3
+		metadata: NO_BYTES$4
 	}),
 	write(w, m) {
 		if (m.memberId !== "") w.uint32(10).string(m.memberId);
@@ -7404,7 +8691,7 @@ const JoinedMember = messageCodec({
 	read(r, end) {
 		let memberId = "";
 		let instanceId = "";
-		let metadata = NO_BYTES$3;
+		let metadata = NO_BYTES$4;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -7495,7 +8782,7 @@ const SyncGroupRequest = messageCodec({
 const MemberAssignment = messageCodec({
 	empty: () => ({
 		memberId: "",
-		assignment: NO_BYTES$3
+		assignment: NO_BYTES$4
 	}),
 	write(w, m) {
 		if (m.memberId !== "") w.uint32(10).string(m.memberId);
@@ -7503,7 +8790,7 @@ const MemberAssignment = messageCodec({
 	},
 	read(r, end) {
 		let memberId = "";
-		let assignment = NO_BYTES$3;
+		let assignment = NO_BYTES$4;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -7525,7 +8812,7 @@ const MemberAssignment = messageCodec({
 const SyncGroupResponse = messageCodec({
 	empty: () => ({
 		errorCode: 0,
-		assignment: NO_BYTES$3
+		assignment: NO_BYTES$4
 	}),
 	write(w, m) {
 		if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
@@ -7533,7 +8820,7 @@ const SyncGroupResponse = messageCodec({
 	},
 	read(r, end) {
 		let errorCode = 0;
-		let assignment = NO_BYTES$3;
+		let assignment = NO_BYTES$4;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -8182,8 +9469,8 @@ const GroupMember$1 = messageCodec({
 		instanceId: "",
 		clientId: "",
 		clientHost: "",
-		subscription: NO_BYTES$3,
-		assignment: NO_BYTES$3
+		subscription: NO_BYTES$4,
+		assignment: NO_BYTES$4
 	}),
 	write(w, m) {
 		if (m.memberId !== "") w.uint32(10).string(m.memberId);
@@ -8198,8 +9485,8 @@ const GroupMember$1 = messageCodec({
 		let instanceId = "";
 		let clientId = "";
 		let clientHost = "";
-		let subscription = NO_BYTES$3;
-		let assignment = NO_BYTES$3;
+		let subscription = NO_BYTES$4;
+		let assignment = NO_BYTES$4;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -9413,7 +10700,7 @@ const ShareResponse = messageCodec({
 const SharePush = messageCodec({
 	empty: () => ({
 		subscription: 0,
-		records: NO_BYTES$3,
+		records: NO_BYTES$4,
 		acquired: [],
 		lockMs: 0,
 		errorCode: 0,
@@ -9431,7 +10718,7 @@ const SharePush = messageCodec({
 	},
 	read(r, end) {
 		let subscription = 0;
-		let records = NO_BYTES$3;
+		let records = NO_BYTES$4;
 		const acquired = [];
 		let lockMs = 0;
 		let errorCode = 0;
@@ -9615,6 +10902,18 @@ const ApiService = {
 		request: DescribeQuorumRequest,
 		response: DescribeQuorumResponse
 	},
+	describeAcls: {
+		kind: "unary",
+		path: "/moldau.api.v1.Api/DescribeAcls",
+		request: AclFilter,
+		response: DescribeAclsResponse
+	},
+	checkAccess: {
+		kind: "unary",
+		path: "/moldau.api.v1.Api/CheckAccess",
+		request: CheckAccessRequest,
+		response: CheckAccessResponse
+	},
 	createTopics: {
 		kind: "unary",
 		path: "/moldau.api.v1.Api/CreateTopics",
@@ -9686,6 +10985,18 @@ const ApiService = {
 		path: "/moldau.api.v1.Api/RemoveVoter",
 		request: RemoveVoterRequest,
 		response: RemoveVoterResponse
+	},
+	createAcls: {
+		kind: "unary",
+		path: "/moldau.api.v1.Api/CreateAcls",
+		request: CreateAclsRequest,
+		response: CreateAclsResponse
+	},
+	deleteAcls: {
+		kind: "unary",
+		path: "/moldau.api.v1.Api/DeleteAcls",
+		request: DeleteAclsRequest,
+		response: DeleteAclsResponse
 	},
 	findCoordinator: {
 		kind: "unary",
@@ -10528,7 +11839,7 @@ const ShareCoordinationService = {
 	}
 };
 // packages/proto/src/gen/replication-v1.ts
-const NO_BYTES$2 = /* @__PURE__ */ new Uint8Array(0);
+const NO_BYTES$3 = /* @__PURE__ */ new Uint8Array(0);
 const streamKindCodec = enumCodec([
 	[0, "unspecified"],
 	[1, "live"],
@@ -10915,7 +12226,7 @@ const StartAt = messageCodec({
 		subscription: 0,
 		offset: 0,
 		epochs: [],
-		producerState: NO_BYTES$2,
+		producerState: NO_BYTES$3,
 		highWatermark: 0
 	}),
 	write(w, m) {
@@ -10929,7 +12240,7 @@ const StartAt = messageCodec({
 		let subscription = 0;
 		let offset = 0;
 		const epochs = [];
-		let producerState = NO_BYTES$2;
+		let producerState = NO_BYTES$3;
 		let highWatermark = 0;
 		while (r.pos < end) {
 			const tag = r.uint32();
@@ -11041,7 +12352,7 @@ const Push = messageCodec({
 		leaderEpoch: 0,
 		highWatermark: 0,
 		logStart: 0,
-		records: NO_BYTES$2,
+		records: NO_BYTES$3,
 		handOver: false
 	}),
 	write(w, m) {
@@ -11057,7 +12368,7 @@ const Push = messageCodec({
 		let leaderEpoch = 0;
 		let highWatermark = 0;
 		let logStart = 0;
-		let records = NO_BYTES$2;
+		let records = NO_BYTES$3;
 		let handOver = false;
 		while (r.pos < end) {
 			const tag = r.uint32();
@@ -11099,6 +12410,51 @@ const ReplicationService = { replicate: {
 	request: FollowerMessage,
 	response: LeaderMessage
 } };
+// packages/proto/src/kafka-acls.ts
+function aclFromKafka(acl) {
+	return {
+		resourceType: aclResourceTypeCodec.name(acl.resourceType),
+		resourceName: acl.resourceName,
+		patternType: aclPatternTypeCodec.name(acl.patternType),
+		principal: acl.principal,
+		host: acl.host,
+		operation: aclOperationCodec.name(acl.operation),
+		permission: aclPermissionCodec.name(acl.permissionType)
+	};
+}
+function aclToKafka(acl) {
+	return {
+		resourceType: aclResourceTypeCodec.number(acl.resourceType),
+		resourceName: acl.resourceName,
+		patternType: aclPatternTypeCodec.number(acl.patternType),
+		principal: acl.principal,
+		host: acl.host,
+		operation: aclOperationCodec.number(acl.operation),
+		permissionType: aclPermissionCodec.number(acl.permission)
+	};
+}
+function aclFilterFromKafka(filter) {
+	return {
+		resourceType: aclResourceTypeCodec.name(filter.resourceTypeFilter),
+		resourceName: filter.resourceNameFilter ?? void 0,
+		patternType: aclPatternTypeCodec.name(filter.patternTypeFilter),
+		principal: filter.principalFilter ?? void 0,
+		host: filter.hostFilter ?? void 0,
+		operation: aclOperationCodec.name(filter.operation),
+		permission: aclPermissionCodec.name(filter.permissionType)
+	};
+}
+function aclFilterToKafka(filter) {
+	return {
+		resourceTypeFilter: aclResourceTypeCodec.number(filter.resourceType),
+		resourceNameFilter: filter.resourceName ?? null,
+		patternTypeFilter: aclPatternTypeCodec.number(filter.patternType),
+		principalFilter: filter.principal ?? null,
+		hostFilter: filter.host ?? null,
+		operation: aclOperationCodec.number(filter.operation),
+		permissionType: aclPermissionCodec.number(filter.permission)
+	};
+}
 // packages/client/src/errors.ts
 var MoldauError = class extends Error {
 	name = "MoldauError";
@@ -11138,6 +12494,7 @@ function isCodeRetriable(code) {
 		case "ABORTED":
 		case "CLOSED":
 		case "OUTCOME_UNKNOWN":
+		case "AUTHENTICATION_FAILED":
 		case "INVALID_ARGUMENT":
 		case "BAD_RECORD":
 		case "LOG_TRUNCATED":
@@ -11162,6 +12519,10 @@ function errorFromCall(error, details = {}) {
 			cause: error
 		});
 		case "unimplemented": return new MoldauError("UNSUPPORTED_VERSION", `the broker does not know this call: ${error.message}`, {
+			...details,
+			cause: error
+		});
+		case "unauthenticated": return new MoldauError("AUTHENTICATION_FAILED", error.message, {
 			...details,
 			cause: error
 		});
@@ -11194,19 +12555,19 @@ function partitionKey({ topic, partition }) {
 // packages/client/src/checks.ts
 function checkObject(name, given) {
 	if (typeof given === "object" && given !== null && !Array.isArray(given)) return;
-	throw invalid$5(`${name} must be an object, not ${kindOf(given)}`);
+	throw invalid$6(`${name} must be an object, not ${kindOf(given)}`);
 }
 function checkList(name, given) {
-	if (!Array.isArray(given)) throw invalid$5(`${name} must be a list, not ${kindOf(given)}`);
+	if (!Array.isArray(given)) throw invalid$6(`${name} must be a list, not ${kindOf(given)}`);
 	const odd = given.findIndex((each) => each === void 0 || each === null);
-	if (odd >= 0) throw invalid$5(`${name}[${odd}] is ${kindOf(given[odd])}`);
+	if (odd >= 0) throw invalid$6(`${name}[${odd}] is ${kindOf(given[odd])}`);
 }
 function checkNumber(name, given) {
 	if (given === void 0 || Number.isInteger(given) && Math.abs(Number(given)) < 2 ** 31) return;
-	throw invalid$5(`${name} must be a whole number, not ${typeof given === "number" ? given : kindOf(given)}`);
+	throw invalid$6(`${name} must be a whole number, not ${typeof given === "number" ? given : kindOf(given)}`);
 }
 function checkText(name, given) {
-	if (typeof given !== "string") throw invalid$5(`${name} must be text, not ${kindOf(given)}`);
+	if (typeof given !== "string") throw invalid$6(`${name} must be text, not ${kindOf(given)}`);
 }
 function checkPartitions(name, given) {
 	checkList(name, given);
@@ -11217,7 +12578,7 @@ function checkPartitions(name, given) {
 			topic,
 			partition
 		});
-		if (keys.has(key)) throw invalid$5(`${name} contains partition ${partition} of topic ${topic} twice`, {
+		if (keys.has(key)) throw invalid$6(`${name} contains partition ${partition} of topic ${topic} twice`, {
 			topic,
 			partition
 		});
@@ -11226,14 +12587,14 @@ function checkPartitions(name, given) {
 }
 function checkPartition(name, given) {
 	checkNumber(name, given);
-	if (!(Number(given) >= 0)) throw invalid$5(`${name} must be at least 0, not ${String(given)}`);
+	if (!(Number(given) >= 0)) throw invalid$6(`${name} must be at least 0, not ${String(given)}`);
 }
 function kindOf(value) {
 	if (value === null || value === void 0) return String(value);
 	if (Array.isArray(value)) return "an array";
 	return typeof value === "object" ? "an object" : `a ${typeof value}`;
 }
-function invalid$5(message, details = {}) {
+function invalid$6(message, details = {}) {
 	return new MoldauError("INVALID_ARGUMENT", message, details);
 }
 // packages/client/src/waiting.ts
@@ -11435,6 +12796,7 @@ async function deleteRecords$1(source, queries, options) {
 }
 // packages/client/src/cluster/described-metadata.ts
 const describedMetadata = { ...ApiService.metadata };
+const movingMetadata = { ...ApiService.metadata };
 // packages/client/src/cluster/list-offsets.ts
 async function listOffsets$1(source, queries, options) {
 	const { metadata } = source;
@@ -11465,6 +12827,112 @@ async function listOffsets$1(source, queries, options) {
 function checkTopicName(name) {
 	if (typeof name === "string" && name !== "") return;
 	throw new MoldauError("INVALID_ARGUMENT", `the name of a topic must be text that is not empty, not ${name === "" ? "empty" : String(name)}`);
+}
+// packages/client/src/admin/acl-admin.ts
+const FIELDS = /* @__PURE__ */ new Map([
+	["principal", void 0],
+	["operation", [
+		"all",
+		"read",
+		"write",
+		"create",
+		"delete",
+		"alter",
+		"describe",
+		"cluster-action",
+		"describe-configs",
+		"alter-configs",
+		"idempotent-write",
+		"create-tokens",
+		"describe-tokens",
+		"two-phase-commit"
+	]],
+	["resourceType", [
+		"topic",
+		"group",
+		"cluster",
+		"transactional-id",
+		"delegation-token",
+		"user"
+	]],
+	["resourceName", void 0],
+	["patternType", [
+		"literal",
+		"prefixed",
+		"match"
+	]],
+	["host", void 0],
+	["permission", ["allow", "deny"]]
+]);
+function wireAcl(name, acl) {
+	checkFields(name, acl);
+	const { principal, operation, resourceType, resourceName, patternType = "literal", host = "*", permission = "allow" } = acl;
+	const required = {
+		principal,
+		operation,
+		resourceType,
+		resourceName
+	};
+	for (const [field, value] of Object.entries(required)) checkText(`${name}.${field}`, value);
+	return {
+		...required,
+		patternType,
+		host,
+		permission
+	};
+}
+function wireFilter(name, filter) {
+	checkFields(name, filter);
+	const { principal, operation = "any", resourceType = "any", resourceName, patternType = "any", host, permission = "any" } = filter;
+	return {
+		principal,
+		operation,
+		resourceType,
+		resourceName,
+		patternType,
+		host,
+		permission
+	};
+}
+function sortedAcls(acls) {
+	return [...new Map(acls.map(aclOf).map((acl) => [JSON.stringify(acl), acl]))].sort(([left], [right]) => left < right ? -1 : 1).map(([, acl]) => acl);
+}
+function decisionOf({ allowed, reason, acl, host }) {
+	if (reason === "unspecified") throw unknownValue();
+	return {
+		allowed,
+		reason,
+		acl: acl && aclOf(acl),
+		host
+	};
+}
+function aclOf({ principal, resourceType, resourceName, patternType, operation, host, permission }) {
+	if (!(isKnown(resourceType) && isKnown(patternType) && isKnown(operation) && isKnown(permission))) throw unknownValue();
+	return {
+		principal,
+		resourceType,
+		resourceName,
+		patternType,
+		operation,
+		host,
+		permission
+	};
+}
+function isKnown(value) {
+	return value !== "unspecified" && value !== "any" && value !== "match";
+}
+function unknownValue() {
+	return new MoldauError("UNSUPPORTED_VERSION", "the cluster has a kind of ACL that this client does not know: upgrade the client");
+}
+function checkFields(name, given) {
+	checkObject(name, given);
+	for (const [field, value] of Object.entries(given)) {
+		if (!FIELDS.has(field)) throw new MoldauError("INVALID_ARGUMENT", `${name} has no field ${field}: use ${[...FIELDS.keys()].join(", ")}`);
+		if (value === void 0) continue;
+		checkText(`${name}.${field}`, value);
+		const values = FIELDS.get(field);
+		if (values?.includes(String(value)) === false) throw new MoldauError("INVALID_ARGUMENT", `${name}.${field} must be one of ${values.join(", ")}`);
+	}
 }
 // packages/client/src/transactions/transaction-errors.ts
 const FENCED = "another producer with this id was started, or the transaction was open for longer than transactionTimeoutMs and was aborted: give each producer its own id, and create a new producer to continue";
@@ -11501,6 +12969,8 @@ const MEANINGS = {
 	INVALID_SESSION_TIMEOUT: "the broker does not allow this sessionTimeoutMs: see group.min.session.timeout.ms and group.max.session.timeout.ms",
 	INVALID_GROUP_ID: "a group cannot have this name",
 	GROUP_MAX_SIZE_REACHED: "it has the maximum number of members, or their metadata has the maximum size: see group.max.size",
+	GROUP_AUTHORIZATION_FAILED: "this client lacks a permission on the group: ask an administrator for an ACL",
+	TOPIC_AUTHORIZATION_FAILED: "this client lacks a permission on a topic of the group: ask an administrator for an ACL",
 	GROUP_ID_NOT_FOUND: "there is no such group",
 	NON_EMPTY_GROUP: "it has members: stop its consumers first",
 	GROUP_SUBSCRIBED_TO_TOPIC: "its members read this topic",
@@ -11835,9 +13305,10 @@ var Coordinator = class {
 				code = number === 0 ? void 0 : errorCodeFromNumber(number);
 				if (code === void 0 || !isRetriable(code)) return response;
 			} catch (error) {
-				if (!(error instanceof MoldauError && error.retriable) || isLast) throw error;
+				if (!(error instanceof MoldauError && error.retriable)) throw error;
+				if (isLast) throw timedOut(error, timeoutMs);
 			}
-			if (isLast && code !== void 0) throw this.#errorOf(code);
+			if (isLast && code !== void 0) throw timedOut(this.#errorOf(code), timeoutMs);
 			await delay(timers, waitMs, signal);
 		}
 	}
@@ -11864,6 +13335,10 @@ var Coordinator = class {
 		if (this.#found?.grpcAddress === address) this.#found = void 0;
 	}
 };
+function timedOut(last, timeoutMs) {
+	if (last.code === "UNREACHABLE" || last.code === "TIMED_OUT") return last;
+	return new MoldauError("TIMED_OUT", `${last.message} (${last.code}); gave up after ${Math.round(timeoutMs)} ms`, { cause: last });
+}
 // packages/client/src/group/group-offsets.ts
 const OFFSETS_PER_REQUEST = 1e4;
 async function fetchCommitted(coordinator, wanted, options) {
@@ -13203,6 +14678,21 @@ const listGroups$1 = defineApi({
 		}
 	}
 });
+// packages/protocol/src/definitions/17-sasl-handshake.ts
+const saslHandshake = defineApi({
+	key: 17,
+	name: "SaslHandshake",
+	versions: "0-1",
+	flexibleFrom: "never",
+	request: { mechanism: { type: "string" } },
+	response: {
+		errorCode: { type: "int16" },
+		mechanisms: {
+			type: "array",
+			of: "string"
+		}
+	}
+});
 // packages/protocol/src/definitions/18-api-versions.ts
 const apiVersions = defineApi({
 	key: 18,
@@ -14254,6 +15744,29 @@ const describeLogDirs = defineApi({
 		}
 	}
 });
+// packages/protocol/src/definitions/36-sasl-authenticate.ts
+const saslAuthenticate = defineApi({
+	key: 36,
+	name: "SaslAuthenticate",
+	versions: "0-2",
+	flexibleFrom: 2,
+	request: { authBytes: { type: "bytes" } },
+	response: {
+		errorCode: { type: "int16" },
+		errorMessage: {
+			type: "prose",
+			nullable: "0+",
+			default: null
+		},
+		authBytes: { type: "bytes" },
+		sessionLifetimeMs: {
+			type: "int64Clamped",
+			versions: "1+",
+			default: 0,
+			ignorable: true
+		}
+	}
+});
 // packages/protocol/src/definitions/37-create-partitions.ts
 const createPartitions = defineApi({
 	key: 37,
@@ -14295,6 +15808,148 @@ const createPartitions = defineApi({
 					default: null
 				}
 			}
+		}
+	}
+});
+// packages/protocol/src/definitions/38-create-delegation-token.ts
+const createDelegationToken = defineApi({
+	key: 38,
+	name: "CreateDelegationToken",
+	versions: "1-3",
+	flexibleFrom: 2,
+	request: {
+		ownerPrincipalType: {
+			type: "string",
+			versions: "3+",
+			nullable: "3+",
+			default: null
+		},
+		ownerPrincipalName: {
+			type: "string",
+			versions: "3+",
+			nullable: "3+",
+			default: null
+		},
+		renewers: {
+			type: "array",
+			of: {
+				principalType: { type: "string" },
+				principalName: { type: "string" }
+			}
+		},
+		maxLifetimeMs: { type: "int64Clamped" }
+	},
+	response: {
+		errorCode: { type: "int16" },
+		principalType: { type: "string" },
+		principalName: { type: "string" },
+		tokenRequesterPrincipalType: {
+			type: "string",
+			versions: "3+",
+			ignorable: true
+		},
+		tokenRequesterPrincipalName: {
+			type: "string",
+			versions: "3+",
+			ignorable: true
+		},
+		issueTimestampMs: { type: "int64" },
+		expiryTimestampMs: { type: "int64Clamped" },
+		maxTimestampMs: { type: "int64Clamped" },
+		tokenId: { type: "string" },
+		hmac: { type: "bytes" },
+		throttleTimeMs: {
+			type: "int32",
+			default: 0
+		}
+	}
+});
+// packages/protocol/src/definitions/39-renew-delegation-token.ts
+const renewDelegationToken = defineApi({
+	key: 39,
+	name: "RenewDelegationToken",
+	versions: "1-2",
+	flexibleFrom: 2,
+	request: {
+		hmac: { type: "bytes" },
+		renewPeriodMs: { type: "int64Clamped" }
+	},
+	response: {
+		errorCode: { type: "int16" },
+		expiryTimestampMs: { type: "int64Clamped" },
+		throttleTimeMs: {
+			type: "int32",
+			default: 0
+		}
+	}
+});
+// packages/protocol/src/definitions/40-expire-delegation-token.ts
+const expireDelegationToken = defineApi({
+	key: 40,
+	name: "ExpireDelegationToken",
+	versions: "1-2",
+	flexibleFrom: 2,
+	request: {
+		hmac: { type: "bytes" },
+		expiryTimePeriodMs: { type: "int64Clamped" }
+	},
+	response: {
+		errorCode: { type: "int16" },
+		expiryTimestampMs: { type: "int64Clamped" },
+		throttleTimeMs: {
+			type: "int32",
+			default: 0
+		}
+	}
+});
+// packages/protocol/src/definitions/41-describe-delegation-token.ts
+const describeDelegationToken = defineApi({
+	key: 41,
+	name: "DescribeDelegationToken",
+	versions: "1-3",
+	flexibleFrom: 2,
+	request: { owners: {
+		type: "array",
+		nullable: "0+",
+		of: {
+			principalType: { type: "string" },
+			principalName: { type: "string" }
+		}
+	} },
+	response: {
+		errorCode: { type: "int16" },
+		tokens: {
+			type: "array",
+			of: {
+				principalType: { type: "string" },
+				principalName: { type: "string" },
+				tokenRequesterPrincipalType: {
+					type: "string",
+					versions: "3+",
+					ignorable: true
+				},
+				tokenRequesterPrincipalName: {
+					type: "string",
+					versions: "3+",
+					ignorable: true
+				},
+				issueTimestampMs: { type: "int64" },
+				expiryTimestampMs: { type: "int64Clamped" },
+				maxTimestampMs: { type: "int64Clamped" },
+				tokenId: { type: "string" },
+				hmac: { type: "bytes" },
+				renewers: {
+					type: "array",
+					of: {
+						principalType: { type: "string" },
+						principalName: { type: "string" }
+					}
+				}
+			}
+		},
+		throttleTimeMs: {
+			type: "int32",
+			default: 0
 		}
 	}
 });
@@ -16107,6 +17762,12 @@ const REQUEST_LIMITS = { objectsMax: 25e4 };
 const RESPONSE_LIMITS = { objectsMax: 4e6 };
 const STRING_BYTES_MAX = 32767;
 const CLIENT_ID_BYTES_MAX$1 = 1024;
+function cutText(text, bytesMax = STRING_BYTES_MAX) {
+	if (text.length <= bytesMax) return text;
+	let end = bytesMax;
+	while (end > 0 && ((text[end] ?? 0) & 192) === 128) end -= 1;
+	return text.subarray(0, end);
+}
 // packages/protocol/src/definition/versions.ts
 const VERSION_MAX = 32767;
 const parsed = /* @__PURE__ */ new Map();
@@ -16295,7 +17956,7 @@ function advertisedVersions({ key, versions, advertisedFrom }) {
 }
 // packages/protocol/src/codec/plan.ts
 const NOTHING$2 = Object.freeze([]);
-const NO_BYTES$1 = /* @__PURE__ */ new Uint8Array(0);
+const NO_BYTES$2 = /* @__PURE__ */ new Uint8Array(0);
 function planFields(fields, wire, path) {
 	return Object.entries(fields).map(([name, field]) => {
 		const place = placeOf(field, wire.version);
@@ -16338,7 +17999,7 @@ const DEFAULTS = {
 	uuid: ZERO_UUID,
 	string: "",
 	prose: "",
-	bytes: NO_BYTES$1,
+	bytes: NO_BYTES$2,
 	records: null
 };
 // packages/protocol/src/codec/decoder.ts
@@ -16584,7 +18245,7 @@ function scalarEncoder(type, place) {
 			};
 		}
 		case "string": return textEncoder(place, (text) => text);
-		case "prose": return textEncoder(place, cut);
+		case "prose": return textEncoder(place, cutText);
 		case "bytes": return bytesEncoder(place);
 		default: return unreachable(type);
 	}
@@ -16613,12 +18274,6 @@ function textEncoder({ wire, nullable, path }, shorten) {
 function writeTextLength(writer, flexible, length) {
 	if (flexible) writer.unsignedVarint(length + 1);
 	else writer.int16(length);
-}
-function cut(text) {
-	if (text.length <= 32767) return text;
-	let end = STRING_BYTES_MAX;
-	while (((text[end] ?? 0) & 192) === 128) end -= 1;
-	return text.subarray(0, end);
 }
 function bytesEncoder({ wire, nullable, path }) {
 	const must = `${path} must be a Uint8Array${nullable ? " or null" : ""}`;
@@ -16849,10 +18504,10 @@ var WireReader = class extends ByteReader {
 	compactLength() {
 		return this.unsignedVarint() - 1;
 	}
-	text(length) {
+	text(length, keptBytesMax = length) {
 		if (length > 32767) throw new MalformedBytesError(`a string has ${length} bytes; the limit is 32767`);
 		if (length === 0) return "";
-		const bytes = this.bytes(length);
+		const bytes = cutText(this.bytes(length), keptBytesMax);
 		try {
 			return utf8Decode(bytes);
 		} catch (cause) {
@@ -17058,12 +18713,12 @@ function readHeader(reader) {
 	const apiVersion = reader.int16();
 	const correlationId = reader.int32();
 	const length = reader.int16();
-	if (length < -1 || length > 1024) throw new MalformedBytesError(`the client id has the length ${length}; the limit is ${CLIENT_ID_BYTES_MAX$1} bytes`);
+	if (length < -1) throw new MalformedBytesError(`the client id has the length ${length}`);
 	return {
 		apiKey,
 		apiVersion,
 		correlationId,
-		clientId: length === -1 ? null : reader.text(length)
+		clientId: length === -1 ? null : reader.text(length, CLIENT_ID_BYTES_MAX$1)
 	};
 }
 function decodeRequest(api, version, body, limits = REQUEST_LIMITS) {
@@ -17165,6 +18820,152 @@ function storedValue(name, fields) {
 			});
 		}
 	};
+}
+// packages/protocol/src/sasl/sasl-text.ts
+function matchMessage(bytes, pattern, what) {
+	let text;
+	try {
+		text = utf8Decode(bytes);
+	} catch (error) {
+		throw new MalformedBytesError(`${what} is not UTF-8`, { cause: error });
+	}
+	const match = pattern.exec(text);
+	if (match === null) throw new MalformedBytesError(`${what} is malformed`);
+	return match;
+}
+function escapeName(name) {
+	return name.replaceAll("=", "=3D").replaceAll(",", "=2C");
+}
+function unescapeName(text) {
+	if (/=(?!2C|3D)/.test(text)) throw new MalformedBytesError("a name contains \"=\", which must be written as \"=3D\"");
+	return text.replaceAll("=2C", ",").replaceAll("=3D", "=");
+}
+// packages/protocol/src/sasl/authorization.ts
+function encodeAuthorization(authorization) {
+	if (authorization.scheme === "bearer") return `Bearer ${authorization.token}`;
+	const user = authorization.user.replaceAll("%", "%25").replaceAll(":", "%3A");
+	return `Basic ${base64Encode(utf8Encode(`${user}:${authorization.password}`))}`;
+}
+function decodeAuthorization(text) {
+	const [, scheme, value = ""] = /^(basic|bearer) +(\S+)$/i.exec(text) ?? [];
+	if (scheme === void 0) throw new MalformedBytesError("the authorization is neither Basic nor Bearer");
+	if (scheme.toLowerCase() === "bearer") return {
+		scheme: "bearer",
+		token: value
+	};
+	const [, user = "", password = ""] = matchMessage(base64Decode(value), /^([^:]+):([^\0]+)$/, "the Basic authorization");
+	return {
+		scheme: "basic",
+		user: user.replaceAll("%3A", ":").replaceAll("%25", "%"),
+		password
+	};
+}
+// packages/protocol/src/sasl/bare-frame.ts
+function encodeBareFrame(message) {
+	return framed((writer) => writer.bytes(message));
+}
+// packages/protocol/src/sasl/mechanisms.ts
+const SCRAM_HASHES = {
+	"SCRAM-SHA-256": "sha-256",
+	"SCRAM-SHA-512": "sha-512"
+};
+// packages/protocol/src/sasl/oauth-bearer.ts
+const SEPARATOR = "";
+const MESSAGE = new RegExp(`^[ny],(?:"?a=([^,]*))?,${SEPARATOR}(.*)${SEPARATOR}${SEPARATOR}$`, "s");
+function encodeOAuthBearer(token, extensions = {}) {
+	const pairs = Object.entries(extensions).map(([key, value]) => `${key}=${value}`);
+	return utf8Encode([
+		"n,,",
+		`auth=Bearer ${token}`,
+		...pairs,
+		"",
+		""
+	].join(SEPARATOR));
+}
+function decodeOAuthBearer(bytes) {
+	const [, authorizationId = "", pairs = ""] = matchMessage(bytes, MESSAGE, "the OAUTHBEARER message");
+	const auth = pairs.split(SEPARATOR).find((pair) => pair.startsWith("auth="));
+	const token = /^auth=bearer +(\S+)$/i.exec(auth ?? "")?.[1];
+	if (token === void 0) throw new MalformedBytesError("the OAUTHBEARER message has no bearer token");
+	return {
+		authorizationId: unescapeName(authorizationId),
+		token
+	};
+}
+// packages/protocol/src/sasl/plain.ts
+function encodePlain({ user, password }) {
+	return utf8Encode(`\0${user}\0${password}`);
+}
+function decodePlain(bytes) {
+	const [, authorizationId = "", user = "", password = ""] = matchMessage(bytes, /^([^\0]*)\0([^\0]+)\0([^\0]+)$/, "the PLAIN message");
+	return {
+		authorizationId,
+		user,
+		password
+	};
+}
+// packages/protocol/src/sasl/scram.ts
+const NO_BINDING = "biws";
+const TOKEN_EXTENSION = "tokenauth=true";
+const CLIENT_FIRST = /^([ny],(?:a=([^,]*))?,)(n=([^,\0]+),r=([!-+\--~]+)(,.*)?)$/s;
+const SERVER_FIRST = /^r=([^,]+),s=([^,]*),i=(\d{1,9})(?:,.*)?$/s;
+const CLIENT_FINAL = /^(c=([^,]*),r=([^,]+)(?:,.*)?),p=([^,]*)$/s;
+function encodeScramClientFirst({ user, nonce, isToken }) {
+	return utf8Encode(`n,,n=${escapeName(user)},r=${nonce}${isToken ? `,${TOKEN_EXTENSION}` : ""}`);
+}
+function decodeScramClientFirst(bytes) {
+	const [, header = "", authorizationId = "", bare = "", user = "", nonce = "", extensions = ""] = matchMessage(bytes, CLIENT_FIRST, "the client's first SCRAM message");
+	const isToken = extensions.toLowerCase().split(",").includes(TOKEN_EXTENSION);
+	return {
+		user: unescapeName(user),
+		nonce,
+		isToken,
+		authorizationId: unescapeName(authorizationId),
+		header,
+		bare
+	};
+}
+function encodeScramServerFirst({ nonce, salt, iterations }) {
+	return utf8Encode(`r=${nonce},s=${base64Encode(salt)},i=${iterations}`);
+}
+function decodeScramServerFirst(bytes) {
+	const [, nonce = "", salt = "", iterations] = matchMessage(bytes, SERVER_FIRST, "the server's first SCRAM message");
+	return {
+		nonce,
+		salt: base64Decode(salt),
+		iterations: Number(iterations)
+	};
+}
+function proveScram(crypto, opening, keys) {
+	const { nonce } = decodeScramServerFirst(opening.serverFirst);
+	if (!nonce.startsWith(decodeScramClientFirst(opening.clientFirst).nonce)) throw new MalformedBytesError("the server's SCRAM nonce does not begin with the client's");
+	const withoutProof = `c=${NO_BINDING},r=${nonce}`;
+	const { clientSignature, serverFinal } = sign(crypto, opening, keys, withoutProof);
+	const proof = base64Encode(xor(keys.clientKey, clientSignature));
+	return {
+		clientFinal: utf8Encode(`${withoutProof},p=${proof}`),
+		serverFinal
+	};
+}
+function verifyScram(crypto, opening, keys, clientFinal) {
+	const [, withoutProof = "", binding, nonce, proof = ""] = matchMessage(clientFinal, CLIENT_FINAL, "the client's final SCRAM message");
+	const first = decodeScramClientFirst(opening.clientFirst);
+	const expected = decodeScramServerFirst(opening.serverFirst).nonce;
+	if (nonce !== expected && nonce !== first.nonce + expected) throw new MalformedBytesError("the SCRAM nonce is not that of this login");
+	if (binding !== NO_BINDING && binding !== base64Encode(utf8Encode(first.header))) throw new MalformedBytesError("SCRAM channel binding is not supported");
+	const { clientSignature, serverFinal } = sign(crypto, opening, keys, withoutProof);
+	const clientKey = xor(base64Decode(proof), clientSignature);
+	return crypto.equal(crypto.hash(opening.hash, clientKey), keys.storedKey) ? serverFinal : void 0;
+}
+function sign(crypto, { hash, clientFirst, serverFirst }, { storedKey, serverKey }, withoutProof) {
+	const message = utf8Encode(`${decodeScramClientFirst(clientFirst).bare},${utf8Decode(serverFirst)},${withoutProof}`);
+	return {
+		clientSignature: crypto.hmac(hash, storedKey, message),
+		serverFinal: utf8Encode(`v=${base64Encode(crypto.hmac(hash, serverKey, message))}`)
+	};
+}
+function xor(left, right) {
+	return left.map((byte, index) => byte ^ (right[index] ?? 0));
 }
 // packages/client/src/group/assignor.ts
 function inOrder$1(members) {
@@ -17660,12 +19461,164 @@ function throwRefused$1(errorCode, transactionalId) {
 function codeOf$2({ errorCode }) {
 	return errorCode;
 }
+// packages/client/src/ports.ts
+function cryptoOf({ crypto }) {
+	if (crypto !== void 0) return crypto;
+	throw new MoldauError("INVALID_ARGUMENT", "passwords need the port crypto: pass it to the client");
+}
+// packages/client/src/security/security-options.ts
+const MECHANISMS$1 = {
+	plain: "PLAIN",
+	"scram-sha-256": "SCRAM-SHA-256",
+	"scram-sha-512": "SCRAM-SHA-512",
+	oauthbearer: "OAUTHBEARER"
+};
+const TLS_NAMES = [
+	"ca",
+	"cert",
+	"key",
+	"pfx",
+	"passphrase",
+	"servername",
+	"checkHostName",
+	"minVersion"
+];
+const INSTEAD = /* @__PURE__ */ new Map([["tls.rejectUnauthorized", "the certificate of a broker is always verified, so pass its authority as tls.ca"], ["sasl.oauthBearerProvider", "pass sasl.token, a function that returns the token as text"]]);
+function checkSecurity(options) {
+	if ("ssl" in options && options.ssl) throw invalid$5("there is no option ssl: call it tls");
+	const { tls, sasl } = options;
+	if (tls !== void 0 && typeof tls !== "boolean") checkTls(tls);
+	if (sasl === void 0) return;
+	checkObject("sasl", sasl);
+	if (!Object.keys(MECHANISMS$1).includes(sasl.mechanism)) throw invalid$5(`sasl.mechanism must be one of ${Object.keys(MECHANISMS$1).join(", ")}`);
+	if (sasl.mechanism === "oauthbearer") checkOAuth(sasl);
+	else checkPassword(sasl);
+}
+function checkCredential(name, given) {
+	checkText(name, given);
+	if (given === "" || given.includes("\0")) throw invalid$5(`${name} must not be empty or contain the character NUL`);
+}
+function checkTls(tls) {
+	checkObject("tls", tls);
+	checkNames("tls", tls, TLS_NAMES);
+	for (const name of [
+		"ca",
+		"cert",
+		"key"
+	]) if (tls[name] !== void 0) checkPem(`tls.${name}`, tls[name]);
+	for (const name of ["passphrase", "servername"]) checkType(`tls.${name}`, tls[name], "string");
+	checkType("tls.checkHostName", tls.checkHostName, "boolean");
+	if (![
+		void 0,
+		"TLSv1.2",
+		"TLSv1.3"
+	].includes(tls.minVersion)) throw invalid$5("tls.minVersion must be TLSv1.2 or TLSv1.3");
+	if (tls.pfx !== void 0 && !ArrayBuffer.isView(tls.pfx)) throw invalid$5(`tls.pfx must be the bytes of a PKCS12 file, not ${kindOf(tls.pfx)}`);
+	if (tls.cert === void 0 !== (tls.key === void 0)) throw invalid$5("tls.cert and tls.key need each other");
+}
+function checkPem(name, given) {
+	for (const each of [given].flat()) {
+		if (ArrayBuffer.isView(each)) continue;
+		if (typeof each !== "string") throw invalid$5(`${name} must be PEM as text or bytes, not ${kindOf(each)}`);
+		if (!each.includes("-----BEGIN ")) throw invalid$5(`${name} is not PEM: pass the content of the file, not its path`);
+	}
+}
+function checkPassword(sasl) {
+	checkNames("sasl", sasl, [
+		"mechanism",
+		"username",
+		"password",
+		"tokenAuth"
+	]);
+	checkCredential("sasl.username", sasl.username);
+	checkCredential("sasl.password", sasl.password);
+	checkType("sasl.tokenAuth", sasl.tokenAuth, "boolean");
+	if (sasl.tokenAuth && sasl.mechanism === "plain") throw invalid$5("sasl.tokenAuth needs a SCRAM mechanism");
+}
+function checkOAuth(sasl) {
+	checkNames("sasl", sasl, [
+		"mechanism",
+		"token",
+		"extensions"
+	]);
+	const { token, extensions = {} } = sasl;
+	if (typeof token !== "function") throw invalid$5(`sasl.token must be a function, not ${kindOf(token)}`);
+	checkObject("sasl.extensions", extensions);
+	for (const [name, value] of Object.entries(extensions)) {
+		checkText(`sasl.extensions.${name}`, value);
+		if (name === "auth" || !/^[A-Za-z]+$/.test(name) || !/^[ -~\t\r\n]+$/.test(value)) throw invalid$5(`sasl.extensions.${name} needs a name of letters other than auth, and a value of printable ASCII`);
+	}
+}
+function checkNames(option, given, known) {
+	const odd = Object.keys(given).find((name) => !known.includes(name));
+	if (odd === void 0) return;
+	const name = `${option}.${odd}`;
+	throw invalid$5(`there is no option ${name}: ${INSTEAD.get(name) ?? `use ${known.join(", ")}`}`);
+}
+function checkType(name, given, type) {
+	if (given !== void 0 && typeof given !== type) throw invalid$5(`${name} must be a ${type}, not ${kindOf(given)}`);
+}
+function invalid$5(message) {
+	return new MoldauError("INVALID_ARGUMENT", message);
+}
+// packages/client/src/admin/user-admin.ts
+const HASHES = ["sha-256", "sha-512"];
+const SALT_BYTES = 24;
+function userOf(name, found) {
+	return {
+		name,
+		credentials: HASHES.flatMap((hash) => found.filter(({ mechanism }) => mechanism === hash).map(({ iterations }) => ({
+			mechanism: `scram-${hash}`,
+			iterations
+		})))
+	};
+}
+function checkNewPassword(user) {
+	checkObject("user", user);
+	const { name, password, mechanisms, iterations = SCRAM_ITERATIONS_MIN } = user;
+	checkCredential("name", name);
+	checkCredential("password", password);
+	checkNumber("iterations", iterations);
+	if (iterations < 4096 || iterations > 16384) throw new MoldauError("INVALID_ARGUMENT", `iterations must be ${SCRAM_ITERATIONS_MIN} to ${SCRAM_ITERATIONS_MAX}`);
+	if (mechanisms === void 0) return;
+	checkList("mechanisms", mechanisms);
+	if (mechanisms.length === 0 || !mechanisms.every((each) => HASHES.some((hash) => each === `scram-${hash}`))) throw new MoldauError("INVALID_ARGUMENT", "mechanisms must be scram-sha-256, scram-sha-512 or both");
+}
+async function passwordChange(ports, { name: user, password, mechanisms, iterations: wanted }, before) {
+	const old = HASHES.filter((hash) => before.some(({ mechanism }) => mechanism === hash));
+	const usual = old.length > 0 ? old : HASHES;
+	const hashes = mechanisms ? HASHES.filter((hash) => mechanisms.includes(`scram-${hash}`)) : usual;
+	const iterations = wanted ?? Math.min(Math.max(4096, ...before.map((each) => each.iterations)), 16384);
+	const upsertions = hashes.map(async (mechanism) => {
+		const salt = ports.random.bytes(SALT_BYTES);
+		const input = {
+			password: utf8Encode(password),
+			salt,
+			iterations
+		};
+		return {
+			user,
+			mechanism,
+			iterations,
+			salt,
+			saltedPassword: await cryptoOf(ports).pbkdf2(mechanism, input)
+		};
+	});
+	return {
+		upsertions: await Promise.all(upsertions),
+		deletions: old.filter((hash) => !hashes.includes(hash)).map((mechanism) => ({
+			user,
+			mechanism
+		}))
+	};
+}
 // packages/client/src/admin/admin.ts
 const TIMEOUT_MS = 3e4;
 const MADE_ONCE = new Set([
 	ApiService.createTopics,
 	ApiService.deleteTopics,
 	ApiService.createPartitions,
+	ApiService.alterScramCredentials,
 	ApiService.addVoter,
 	ApiService.removeVoter
 ].map(({ path }) => path));
@@ -17743,13 +19696,16 @@ var Admin = class {
 		}, options);
 		return topics.map((topic) => topic.name).sort();
 	}
-	async describeTopics(names = [], options = {}) {
+	describeTopics(names = [], options = {}) {
+		return this.#describeTopics(names, options, describedMetadata);
+	}
+	async #describeTopics(names, options, method) {
 		checkList("names", names);
 		checkTopicNames(names);
 		const { topics } = await this.#metadata({
 			topics: names,
 			brokersOnly: false
-		}, options, describedMetadata);
+		}, options, method);
 		throwRefused(topics.map(({ name }) => ({
 			name,
 			topic: name
@@ -17844,6 +19800,38 @@ var Admin = class {
 	async replaceLogDir(brokerId, logDir, options = {}) {
 		await this.#askBroker(brokerId, ApiService.replaceLogDir, { logDir }, options);
 	}
+	async describeUsers(names = [], options = {}) {
+		const users = await this.#users(names, options);
+		throwRefusedUsers(users);
+		return users.map(({ user, credentials }) => userOf(user, credentials)).sort((left, right) => left.name < right.name ? -1 : 1);
+	}
+	async setPassword(user, options = {}) {
+		checkNewPassword(user);
+		const found = (await this.#users([user.name], options)).filter(({ outcome }) => !isUnknownUser(outcome));
+		throwRefusedUsers(found);
+		const change = await passwordChange(this.#source.ports, user, found[0]?.credentials ?? []);
+		throwRefusedUsers((await this.#change(ApiService.alterScramCredentials, change, options)).outcomes);
+		return userOf(user.name, change.upsertions);
+	}
+	async deleteUsers(names, options = {}) {
+		checkList("names", names);
+		if (names.length === 0) return;
+		const users = await this.#users(names, options);
+		const deletions = users.flatMap(({ user, credentials }) => credentials.map(({ mechanism }) => ({
+			user,
+			mechanism
+		})));
+		const { outcomes } = await this.#change(ApiService.alterScramCredentials, {
+			deletions,
+			upsertions: []
+		}, options);
+		throwRefusedUsers([...outcomes, ...users.filter(({ credentials }) => credentials.length === 0)]);
+	}
+	async #users(names, options) {
+		checkList("names", names);
+		for (const [index, name] of names.entries()) checkText(`names[${index}]`, name);
+		return (await this.#ask(ApiService.describeScramCredentials, { users: [...new Set(names)] }, options)).users;
+	}
 	async describeQuorum(options = {}) {
 		const found = await this.#ask(ApiService.describeQuorum, {}, options);
 		const { clusterId, leaderId, epoch } = found;
@@ -17900,7 +19888,7 @@ var Admin = class {
 		})), outcomes);
 	}
 	async listPartitionReassignments(topics = [], options = {}) {
-		return (await this.describeTopics(topics, options)).flatMap(({ name, partitions }) => partitions.filter(({ addingReplicas, removingReplicas }) => addingReplicas.length + removingReplicas.length > 0).map(({ partition, replicas, addingReplicas, removingReplicas }) => ({
+		return (await this.#describeTopics(topics, options, movingMetadata)).flatMap(({ name, partitions }) => partitions.filter(({ addingReplicas, removingReplicas }) => addingReplicas.length + removingReplicas.length > 0).map(({ partition, replicas, addingReplicas, removingReplicas }) => ({
 			topic: name,
 			partition,
 			replicas,
@@ -17914,6 +19902,35 @@ var Admin = class {
 			level,
 			validateOnly: false
 		}, options);
+	}
+	async createAcls(acls, options = {}) {
+		checkList("acls", acls);
+		const request = { acls: acls.map((acl, index) => wireAcl(`acls[${index}]`, acl)) };
+		const { outcomes } = await this.#change(ApiService.createAcls, request, options);
+		throwRefused(acls.map((_, index) => ({
+			name: `acls[${index}]`,
+			topic: void 0
+		})), outcomes);
+	}
+	async describeAcls(filter = {}, options = {}) {
+		return sortedAcls((await this.#ask(ApiService.describeAcls, wireFilter("filter", filter), options)).acls);
+	}
+	async deleteAcls(filters, options = {}) {
+		checkList("filters", filters);
+		const request = { filters: filters.map((filter, index) => wireFilter(`filters[${index}]`, filter)) };
+		const { results } = await this.#change(ApiService.deleteAcls, request, options);
+		throwRefused(filters.map((_, index) => ({
+			name: `filters[${index}]`,
+			topic: void 0
+		})), results.map(({ outcome }) => outcome));
+		return sortedAcls(results.flatMap(({ acls }) => acls));
+	}
+	async checkAccess(check, options = {}) {
+		const request = {
+			...wireAcl("check", check),
+			host: check.host ?? ""
+		};
+		return decisionOf(await this.#ask(ApiService.checkAccess, request, options));
 	}
 	listGroups(options = {}) {
 		return listGroups(this.#source, () => this.#brokerAddresses(options), callOptions(options));
@@ -18031,6 +20048,18 @@ function throwRefused(asked, outcomes) {
 	const first = items.find((item) => item.error !== void 0)?.error;
 	if (first !== void 0) throw new PartialFailureError(first, items);
 }
+function throwRefusedUsers(users) {
+	throwRefused(users.map(({ user }) => ({
+		name: user,
+		topic: void 0
+	})), users.map(({ user, outcome }) => outcome && isUnknownUser(outcome) ? {
+		...outcome,
+		message: `there is no user ${user}`
+	} : outcome));
+}
+function isUnknownUser(outcome) {
+	return outcome !== void 0 && errorCodeFromNumber(outcome.errorCode) === "RESOURCE_NOT_FOUND";
+}
 function memberOf({ nodeId, directoryId, address, logEndOffset, lastContactMs }) {
 	return {
 		nodeId,
@@ -18059,6 +20088,7 @@ function parseBootstrap(bootstrap) {
 	};
 }
 function partsOf(given) {
+	if (String(given).includes("@")) throw invalid$4("an address cannot contain a login: use the option sasl");
 	const [, scheme, address = "", port] = ADDRESS$1.exec(String(given)) ?? [];
 	if (!(Number(port) > 0 && Number(port) <= PORT_MAX)) throw invalid$4(`'${String(given)}' in the bootstrap list is no host:port: ${EXAMPLE}`);
 	return {
@@ -18068,7 +20098,7 @@ function partsOf(given) {
 }
 function protocolOf(scheme) {
 	if (scheme === "kafka") return "kafka";
-	if (scheme.startsWith("kafka+")) throw invalid$4(`${scheme}:// is not supported: this client has no TLS and SASL yet, so use kafka:// and a listener without them`);
+	if (scheme.startsWith("kafka+")) throw invalid$4(`${scheme}:// is not supported: write kafka://, and use the options tls and sasl`);
 	throw invalid$4(`there is no protocol ${scheme}://: ${EXAMPLE}`);
 }
 function invalid$4(message) {
@@ -18091,6 +20121,7 @@ var BrokerCalls = class {
 	#turn;
 	#silent;
 	#silence;
+	#unreachable;
 	constructor(ports, connections, { bootstrap, attemptTimeoutMs }) {
 		this.#ports = ports;
 		this.#connections = connections;
@@ -18134,6 +20165,7 @@ var BrokerCalls = class {
 					signal
 				}), signal);
 				this.#silence = void 0;
+				this.#unreachable = void 0;
 				return answer;
 			} catch (error) {
 				throwIfAborted(signal);
@@ -18147,6 +20179,7 @@ var BrokerCalls = class {
 				if (isStranger ? strangers.size === this.#addresses().length : !failure.retriable) throw failure;
 				if (options.isMadeOnce === true && failure.code === "REQUEST_TIMED_OUT") throw failure;
 				this.#silence = isSilence(failure) ? failure : void 0;
+				if (failure.code === "UNREACHABLE") this.#unreachable = failure;
 				if (failure.code === "TIMED_OUT") this.#silent = {
 					address: channel.address,
 					untilMs: clock.nowMs() + AVOIDED_MS
@@ -18194,7 +20227,8 @@ var BrokerCalls = class {
 	#givenUp(last, timeoutMs) {
 		if (!isSilence(last)) return last;
 		const asked = this.#addresses().join(", ");
-		return new MoldauError(last.code, `none of ${asked} answered within ${timeoutMs} ms: ${HINTS[this.#protocol]} (${last.message})`, {
+		const before = last.code === "TIMED_OUT" && this.#unreachable ? `; earlier ${this.#unreachable.message}` : "";
+		return new MoldauError(last.code, `none of ${asked} answered within ${timeoutMs} ms: ${HINTS[this.#protocol]} (${last.message}${before})`, {
 			attempts: last.attempts,
 			cause: last
 		});
@@ -18266,6 +20300,14 @@ var ClusterMetadata = class {
 		const nowMs = this.#ports.clock.nowMs();
 		return missing !== void 0 && nowMs - missing.sinceMs >= forMs ? missing.error : void 0;
 	}
+	denied(name) {
+		const error = this.#missing.get(name)?.error;
+		return error?.code === "TOPIC_AUTHORIZATION_FAILED" ? error : void 0;
+	}
+	#want(name) {
+		this.#wanted.add(name);
+		if (this.denied(name) !== void 0) this.#missing.delete(name);
+	}
 	async #lookUp(name, options) {
 		const { clock, timers, random } = this.#ports;
 		const { timeoutMs, signal, missingMs = MISSING_MS } = options;
@@ -18275,12 +20317,14 @@ var ClusterMetadata = class {
 		let missingAnswers = 0;
 		const late = () => missing ?? this.#calls.unanswered(timeoutMs);
 		for (let attempts = 1;; attempts++) {
-			this.#wanted.add(name);
+			this.#want(name);
 			const failure = await within(timers, this.#refreshed(), {
 				timeoutMs: deadlineMs - clock.nowMs(),
 				signal,
 				late
 			});
+			const denial = this.denied(name);
+			if (denial !== void 0) throw denial;
 			const found = this.#topics.get(name);
 			if (failure === void 0 && found !== void 0) return found;
 			if (failure === void 0) missing = this.#missing.get(name)?.error;
@@ -18308,7 +20352,7 @@ var ClusterMetadata = class {
 		return this.#refreshing;
 	}
 	async ask(names) {
-		for (const name of names) this.#wanted.add(name);
+		for (const name of names) this.#want(name);
 		await this.refresh();
 		if (!names.every((name) => this.#topics.has(name) || this.#missing.has(name))) await this.refresh();
 	}
@@ -18318,7 +20362,7 @@ var ClusterMetadata = class {
 		});
 	}
 	lookAgain(topic) {
-		this.#wanted.add(topic);
+		this.#want(topic);
 		this.refreshSoon();
 	}
 	learnLeader(topic, partition, hint) {
@@ -18426,12 +20470,15 @@ function errorOfTopic(topic) {
 const LOSSES = /* @__PURE__ */ new Set([
 	"refused",
 	"broken",
-	"deadline"
+	"deadline",
+	"unauthenticated"
 ]);
 var ConnectionLog = class {
 	#logger;
+	#onRefused;
 	#reached = /* @__PURE__ */ new Map();
-	constructor(logger) {
+	constructor(logger, onRefused) {
+		this.#onRefused = onRefused;
 		this.#logger = logger;
 	}
 	connect(rpc, address, options) {
@@ -18472,6 +20519,7 @@ var ConnectionLog = class {
 		this.#logger.info("client.broker_reached", { address });
 	}
 	#ended(address, code, reason) {
+		if (code === "unauthenticated") this.#onRefused();
 		if (!LOSSES.has(code)) return;
 		const wasReached = this.#reached.get(address);
 		this.#reached.set(address, false);
@@ -18496,21 +20544,25 @@ var ConnectionLog = class {
 var Connections = class {
 	#rpc;
 	#clientId;
+	#credentials;
 	#log;
 	#channels = /* @__PURE__ */ new Map();
 	#closed = false;
-	constructor({ rpc, logger }, clientId) {
+	constructor({ rpc, logger }, clientId, credentials) {
 		this.#rpc = rpc;
 		this.#clientId = clientId;
-		this.#log = new ConnectionLog(logger);
+		this.#credentials = credentials;
+		this.#log = new ConnectionLog(logger, () => credentials?.onRefused());
 	}
 	channel(address) {
 		if (this.#closed) throw new MoldauError("CLOSED", "the client is closed");
 		const open = this.#channels.get(address);
 		if (open !== void 0) return open;
+		const credentials = this.#credentials;
 		const channel = this.#log.connect(this.#rpc, address, {
 			purpose: "client",
-			clientId: this.#clientId
+			clientId: this.#clientId,
+			...credentials && { authorization: () => credentials.authorization() }
 		});
 		this.#channels.set(address, channel);
 		return channel;
@@ -18519,6 +20571,7 @@ var Connections = class {
 		this.#closed = true;
 		for (const channel of this.#channels.values()) channel.close();
 		this.#channels.clear();
+		this.#credentials?.close();
 	}
 };
 // packages/client/src/codec.ts
@@ -18548,7 +20601,7 @@ function json() {
 	};
 }
 // packages/client/src/group/member-protocol.ts
-const LEAVE_TIMEOUT_MS = 2e3;
+const LEAVE_TIMEOUT_MS$1 = 2e3;
 function codeOf$1({ errorCode }) {
 	return errorCode;
 }
@@ -18721,7 +20774,7 @@ var ClassicProtocol = class {
 		};
 		try {
 			await coordinator.ask(ApiService.leaveGroup, request, codeOf$1, {
-				timeoutMs: LEAVE_TIMEOUT_MS,
+				timeoutMs: LEAVE_TIMEOUT_MS$1,
 				signal
 			});
 		} catch (error) {
@@ -19098,7 +21151,7 @@ function without(partitions, others) {
 // packages/client/src/group/consumer-protocol.ts
 const LEAVING = -1;
 const LEAVING_FOR_A_WHILE = -2;
-const HEARTBEAT_TIMEOUT_MS = 1e4;
+const HEARTBEAT_TIMEOUT_MS$1 = 1e4;
 var ConsumerProtocol = class {
 	member;
 	#parts;
@@ -19126,7 +21179,7 @@ var ConsumerProtocol = class {
 		const { groupId } = coordinator;
 		try {
 			const limits = {
-				timeoutMs: HEARTBEAT_TIMEOUT_MS,
+				timeoutMs: HEARTBEAT_TIMEOUT_MS$1,
 				signal
 			};
 			const request = this.#request(isFull);
@@ -19216,7 +21269,7 @@ var ConsumerProtocol = class {
 		});
 		try {
 			const limits = {
-				timeoutMs: LEAVE_TIMEOUT_MS,
+				timeoutMs: LEAVE_TIMEOUT_MS$1,
 				signal
 			};
 			await coordinator.ask(ApiService.consumerGroupHeartbeat, request, codeOf$1, limits);
@@ -19504,12 +21557,13 @@ const CAPACITY_INITIAL = 1024;
 const TIMESTAMP_END_MS = 2 ** 52 - 1;
 var BatchBuilder = class {
 	#options;
-	#writer = new ByteWriter(CAPACITY_INITIAL);
+	#writer;
 	#baseTimestamp = 0;
 	#maxTimestamp = 0;
 	#count = 0;
 	constructor(options = {}) {
 		this.#options = options;
+		this.#writer = new ByteWriter(options.buffer ?? CAPACITY_INITIAL);
 	}
 	get recordCount() {
 		return this.#count;
@@ -20738,10 +22792,14 @@ var SubscribedTopics = class {
 	async look(signal) {
 		if (this.#wanted instanceof RegExp) await this.#match(this.#wanted, signal);
 		await this.#source.metadata.ask(this.#names);
-		for (const topic of this.#names) if (this.#source.metadata.topic(topic) !== void 0) this.#told.delete(topic);
-		else if (!this.#told.has(topic)) {
-			this.#told.add(topic);
-			this.#source.ports.logger.warn("consumer.topic_missing", { topic });
+		for (const topic of this.#names) {
+			const denial = this.#source.metadata.denied(topic);
+			if (denial !== void 0 && !(this.#wanted instanceof RegExp)) throw denial;
+			if (this.#source.metadata.topic(topic) !== void 0) this.#told.delete(topic);
+			else if (!this.#told.has(topic)) {
+				this.#told.add(topic);
+				this.#source.ports.logger.warn("consumer.topic_missing", { topic });
+			}
 		}
 	}
 	async #match(pattern, signal) {
@@ -21868,7 +23926,7 @@ var Fetcher = class {
 			topic,
 			partition
 		});
-		if (reason.code === "unimplemented" && error instanceof MoldauError) this.#fail(lane, error);
+		if ((reason.code === "unimplemented" || reason.code === "unauthenticated") && error instanceof MoldauError) this.#fail(lane, error);
 		else this.#retry(lane, true);
 	}
 	#fail(lane, error) {
@@ -22783,6 +24841,44 @@ function throwNotController(outcomes) {
 function inOrder(assignments) {
 	return [...assignments].sort((left, right) => left.partition - right.partition).map(({ brokerIds }) => ({ brokerIds }));
 }
+// packages/client/src/kafka/calls/acl-calls.ts
+const ACL_CALLS = [
+	kafkaCall(ApiService.describeAcls, async (filter, context) => {
+		const { errorCode, errorMessage, resources } = await context.ask(describeAcls, () => aclFilterToKafka(filter));
+		throwRefusal(errorCode, errorMessage);
+		return { acls: resources.flatMap(({ acls, ...pattern }) => acls.map((acl) => aclFromKafka({
+			...pattern,
+			...acl
+		}))) };
+	}),
+	kafkaCall(ApiService.createAcls, async ({ acls }, context) => {
+		const creations = acls.map(aclToKafka).map(({ patternType, ...acl }) => ({
+			...acl,
+			resourcePatternType: patternType
+		}));
+		const { results } = await context.ask(createAcls, () => ({ creations }));
+		throwNotController(results);
+		return {
+			metadataOffset: 0,
+			outcomes: acls.map((_, index) => outcomeOf$1(results[index]))
+		};
+	}),
+	kafkaCall(ApiService.deleteAcls, async ({ filters }, context) => {
+		const { filterResults } = await context.ask(deleteAcls, () => ({ filters: filters.map(aclFilterToKafka) }));
+		throwNotController(filterResults);
+		return {
+			metadataOffset: 0,
+			results: filters.map((_, index) => {
+				const result = filterResults[index];
+				const matching = result?.matchingAcls ?? [];
+				return {
+					outcome: outcomeOf$1(matching.find(({ errorCode }) => errorCode !== 0) ?? result),
+					acls: matching.map(aclFromKafka)
+				};
+			})
+		};
+	})
+];
 // packages/client/src/kafka/calls/cluster-calls.ts
 const RESOURCE_TYPES = {
 	unspecified: 0,
@@ -22800,7 +24896,7 @@ const SOURCES = {
 	5: "default",
 	8: "group"
 };
-const TYPES = {
+const TYPES$1 = {
 	1: "boolean",
 	2: "text",
 	3: "integer",
@@ -22939,7 +25035,7 @@ function entryOf(config) {
 		name,
 		value: value ?? "",
 		source,
-		type: TYPES[configType] ?? "",
+		type: TYPES$1[configType] ?? "",
 		documentation: documentation ?? "",
 		readOnly
 	};
@@ -22981,7 +25077,7 @@ var AskedTopics = class {
 	#ids = /* @__PURE__ */ new Map();
 	constructor(items) {
 		for (const item of items) {
-			this.#items.set(keyOf(item.topicId, item.partition), item);
+			this.#items.set(keyOf$1(item.topicId, item.partition), item);
 			this.#ids.set(item.topic, item.topicId);
 		}
 		this.topics = byTopicName(items, ({ topicId }) => topicId).map(({ name: topicId, items: of }) => {
@@ -22998,10 +25094,10 @@ var AskedTopics = class {
 	}
 	find({ topicId, name }, partition) {
 		const asked = topicId === "AAAAAAAAAAAAAAAAAAAAAA" ? this.#ids.get(name) : topicId;
-		return asked === void 0 ? void 0 : this.#items.get(keyOf(asked, partition));
+		return asked === void 0 ? void 0 : this.#items.get(keyOf$1(asked, partition));
 	}
 };
-function keyOf(topicId, partition) {
+function keyOf$1(topicId, partition) {
 	return `${topicId} ${partition}`;
 }
 // packages/client/src/kafka/calls/transaction-calls.ts
@@ -23456,7 +25552,11 @@ function orNull(text) {
 }
 // packages/client/src/kafka/calls/metadata-calls.ts
 const LOOK_AGAIN_MS$1 = 20;
-const METADATA_CALLS = [kafkaCall(ApiService.metadata, async (request, context) => infoOf(await ask(request, context))), kafkaCall(describedMetadata, async (request, context) => withMoves(infoOf(await ask(request, context)), context))];
+const METADATA_CALLS = [
+	kafkaCall(ApiService.metadata, async (request, context) => infoOf(await ask(request, context))),
+	kafkaCall(describedMetadata, async (request, context) => withMoves(infoOf(await ask(request, context)), context, "if allowed")),
+	kafkaCall(movingMetadata, async (request, context) => withMoves(infoOf(await ask(request, context)), context, "always"))
+];
 async function ask(request, context) {
 	const { facts, clock, timers } = context;
 	const { topics, brokersOnly } = request;
@@ -23515,8 +25615,9 @@ function topicOf({ errorCode, name, topicId, partitions }) {
 		}))
 	};
 }
-async function withMoves(found, context) {
+async function withMoves(found, context, when) {
 	const response = await context.ask(listPartitionReassignments, () => ({ topics: null }));
+	if (when === "if allowed" && response.errorCode === errorNumber("CLUSTER_AUTHORIZATION_FAILED")) return found;
 	throwRefusal(response.errorCode, response.errorMessage);
 	const moves = movesOf(response);
 	if (moves.size === 0) return found;
@@ -23619,9 +25720,88 @@ function byNumber(partitions) {
 function named(items, facts) {
 	return byTopicName(items.filter(({ topicId }) => facts.nameOf(topicId) !== void 0), ({ topicId }) => facts.nameOf(topicId) ?? "");
 }
+// packages/client/src/kafka/calls/share-calls.ts
+const SHARE_HEARTBEAT = {
+	kind: "unary",
+	path: shareGroupHeartbeat.name,
+	request: json(),
+	response: json()
+};
+const SHARE_CALLS = [kafkaCall(SHARE_HEARTBEAT, (request, context) => context.ask(shareGroupHeartbeat, () => request))];
+// packages/client/src/kafka/calls/user-calls.ts
+const MECHANISMS = [
+	"unspecified",
+	"sha-256",
+	"sha-512"
+];
+const DUPLICATE_RESOURCE = errorNumber("DUPLICATE_RESOURCE");
+const USER_CALLS = [kafkaCall(ApiService.describeScramCredentials, async ({ users }, { ask }) => {
+	const wanted = users.length === 0 ? null : users.map((name) => ({ name }));
+	const { errorCode, errorMessage, results } = await ask(describeUserScramCredentials, () => ({ users: wanted }));
+	throwRefusal(errorCode, errorMessage);
+	return { users: results.map((result) => ({
+		user: result.user,
+		outcome: outcomeOf$1(result),
+		credentials: result.credentialInfos.map(({ mechanism, iterations }) => {
+			return {
+				mechanism: MECHANISMS[mechanism] ?? "unspecified",
+				iterations
+			};
+		})
+	})) };
+}), kafkaCall(ApiService.alterScramCredentials, async ({ upsertions, deletions }, context) => {
+	const changes = [...upsertions, ...deletions];
+	const outcomes = new Map((await alter(changes, context)).map((each) => [each.user, each]));
+	const apart = changes.filter(({ user }) => outcomes.get(user)?.outcome?.errorCode === DUPLICATE_RESOURCE);
+	for (const [index, part] of inRequests(apart, ({ user }) => user).entries()) {
+		const left = part.filter(({ user }) => index === 0 || outcomes.get(user)?.outcome?.errorCode === 0);
+		for (const each of await alter(left, context)) outcomes.set(each.user, each);
+	}
+	return {
+		metadataOffset: 0,
+		outcomes: [...outcomes.values()],
+		notice: ""
+	};
+})];
+async function alter(changes, { ask }) {
+	const named = changes.map((each) => ({
+		...each,
+		name: each.user,
+		mechanism: MECHANISMS.indexOf(each.mechanism)
+	}));
+	const { results } = await ask(alterUserScramCredentials, () => ({
+		deletions: named.filter((each) => !("salt" in each)),
+		upsertions: named.filter((each) => "salt" in each)
+	}));
+	return results.map((result) => ({
+		user: result.user,
+		outcome: outcomeOf$1(result)
+	}));
+}
+// packages/client/src/kafka/kafka-login.ts
+const SESSION_SHARE = .8;
+const SESSION_MS_MIN = 1e3;
+const SESSION_MS_MAX = 864e5;
+async function logIn(credentials, ask) {
+	const { errorCode, mechanisms } = await ask(saslHandshake, { mechanism: credentials.mechanism });
+	if (errorCode !== 0) {
+		const why = mechanisms.length > 0 ? `offers only ${mechanisms.join(", ")}` : "has no SASL";
+		throw new RequestError(errorCodeFromNumber(errorCode), `the listener ${why}`);
+	}
+	let sessionMs = 0;
+	await credentials.exchange(async (authBytes) => {
+		const answer = await ask(saslAuthenticate, { authBytes });
+		const code = errorCodeFromNumber(answer.errorCode);
+		if (answer.errorCode !== 0) throw new RequestError(code, answer.errorMessage ?? code);
+		sessionMs = answer.sessionLifetimeMs;
+		return answer.authBytes;
+	});
+	return sessionMs > 0 ? Math.min(Math.max(sessionMs * SESSION_SHARE, SESSION_MS_MIN), SESSION_MS_MAX) : void 0;
+}
 // packages/client/src/kafka/kafka-connection.ts
 const RESPONSE_BYTES_MAX = 268435456;
 const OPEN_MS_MAX = 1e4;
+const LOGIN_MS_MAX = 4e4;
 const API_VERSIONS_VERSION = 3;
 const UNSUPPORTED_VERSION = errorNumber("UNSUPPORTED_VERSION");
 const SOFTWARE = {
@@ -23637,6 +25817,8 @@ var KafkaConnection = class {
 	#frames = new FrameSplitter(RESPONSE_BYTES_MAX);
 	#pending = /* @__PURE__ */ new Map();
 	#openTimer;
+	#state = "opening";
+	#loginTimer;
 	#waiting = [];
 	#versions;
 	#correlationNext = 0;
@@ -23667,7 +25849,8 @@ var KafkaConnection = class {
 		return this.#closed !== void 0 || this.#isEnding;
 	}
 	ready() {
-		return !this.isClosed && (this.#versions === void 0 || this.#stream.ready());
+		if (this.isClosed) return false;
+		return this.#state === "opening" || this.#waiting.length === 0 && this.#stream.ready();
 	}
 	ask(api, request, { timeoutMs, versionMax }) {
 		return new Promise((resolve, reject) => {
@@ -23723,11 +25906,14 @@ var KafkaConnection = class {
 	}
 	#inTurn(send, fail) {
 		if (this.#closed !== void 0) fail(new RpcError(this.#closed));
-		else if (this.#versions === void 0) this.#waiting.push({
-			send,
-			fail
-		});
-		else attempt(send, fail);
+		else if (this.#state === "open") attempt(send, fail);
+		else {
+			this.#waiting.push({
+				send,
+				fail
+			});
+			this.#logInIfDue();
+		}
 	}
 	#send(api, apiVersion, request, pending) {
 		const correlationId = this.#correlationNext;
@@ -23745,7 +25931,7 @@ var KafkaConnection = class {
 			const { errorCode, apiKeys } = decodeResponse(apiVersions, version, frame);
 			if (errorCode === UNSUPPORTED_VERSION && version > 0) this.#negotiate(0);
 			else if (errorCode !== 0) throw new MalformedBytesError(`ApiVersions is answered with error ${errorCode}`);
-			else this.#open(new Map(apiKeys.map(({ apiKey, minVersion: min, maxVersion: max }) => [apiKey, {
+			else this.#onVersions(new Map(apiKeys.map(({ apiKey, minVersion: min, maxVersion: max }) => [apiKey, {
 				min,
 				max
 			}])));
@@ -23755,9 +25941,52 @@ var KafkaConnection = class {
 			fail: () => void 0
 		});
 	}
-	#open(versions) {
+	#onVersions(versions) {
 		this.#openTimer.cancel();
 		this.#versions = versions;
+		const { credentials } = this.#ports;
+		if (credentials === void 0) this.#open();
+		else this.#logIn(credentials);
+	}
+	#logInIfDue() {
+		const { credentials } = this.#ports;
+		if (this.#state === "loginDue" && this.#waiting.length > 0 && this.#pending.size === 0 && credentials !== void 0) this.#logIn(credentials);
+	}
+	#logIn(credentials) {
+		const login = `the ${credentials.mechanism} login at ${this.address}`;
+		this.#state = "loggingIn";
+		this.#loginTimer = this.#ports.timers.after(LOGIN_MS_MAX, () => this.#fail({
+			code: "refused",
+			message: `${login} did not end within ${LOGIN_MS_MAX} ms`
+		}));
+		logIn(credentials, (api, request) => this.#askAtOnce(api, request)).then((sessionMs) => this.#onLoggedIn(sessionMs), (error) => {
+			const code = error instanceof RpcError ? error.code : "unauthenticated";
+			this.#fail({
+				code,
+				message: `${login} failed: ${error.message}`
+			});
+		});
+	}
+	#askAtOnce(api, request) {
+		return new Promise((resolve, fail) => {
+			if (this.#closed !== void 0) throw new RpcError(this.#closed);
+			const version = this.#versionOf(api);
+			this.#send(api, version, request, {
+				read: (frame) => resolve(decodeResponse(api, version, frame)),
+				fail
+			});
+		});
+	}
+	#onLoggedIn(sessionMs) {
+		if (this.#closed !== void 0) return;
+		this.#loginTimer?.cancel();
+		if (sessionMs !== void 0) this.#loginTimer = this.#ports.timers.after(sessionMs, () => {
+			this.#state = "loginDue";
+		});
+		this.#open();
+	}
+	#open() {
+		this.#state = "open";
 		for (const { send, fail } of this.#waiting.splice(0)) attempt(send, fail);
 		if (this.#isEnding) this.#stream.end();
 		else this.#events.onReady();
@@ -23791,21 +26020,26 @@ var KafkaConnection = class {
 		if (pending === void 0) throw new MalformedBytesError(`a response to request ${correlationId}, which was not sent`);
 		pending.read(frame);
 		this.#pending.delete(correlationId);
+		this.#logInIfDue();
 	}
 	#lossOf({ code, message }) {
-		if (this.#isEnding) return {
+		if (this.#isEnding || code === "unauthenticated") return {
 			code,
 			message
 		};
+		if (this.#state === "loggingIn") return {
+			code: "refused",
+			message: `${this.address} closed the connection during the login (${message})`
+		};
 		if (this.#versions === void 0 && code !== "refused") return {
 			code: "refused",
-			message: `${this.address} closed the connection before it answered: is it a Kafka listener without TLS? (${message})`
+			message: `${this.address} closed the connection before it answered: is it a Kafka listener, and do both sides or neither use TLS? (${message})`
 		};
 		if (code !== "ended") return {
 			code,
 			message
 		};
-		const hint = this.#isAnswered ? "" : ": perhaps it wants a login (SASL), which this client does not support yet";
+		const hint = this.#isAnswered || this.#ports.credentials ? "" : ": perhaps it wants a login (SASL)";
 		return {
 			code: "broken",
 			message: `${this.address} closed the connection${hint}`
@@ -23815,6 +26049,7 @@ var KafkaConnection = class {
 		if (this.#closed !== void 0) return;
 		this.#closed = reason;
 		this.#openTimer.cancel();
+		this.#loginTimer?.cancel();
 		this.#stream.destroy();
 		const lost = [...this.#pending.values(), ...this.#waiting.splice(0)];
 		this.#pending.clear();
@@ -23830,15 +26065,15 @@ function attempt(send, fail) {
 	}
 }
 // packages/client/src/kafka/kafka-fetch-stream.ts
-const WAIT_MS = 500;
+const WAIT_MS$1 = 500;
 const WAIT_MS_WHEN_FULL = 50;
-const ANSWER_BYTES_MAX = 16777216;
+const ANSWER_BYTES_MAX$1 = 16777216;
 const ANSWER_BYTES_MIN = 1048576;
 const ANSWER_MS_LONG = 5;
 const PARTITION_BYTES_MIN = 262144;
 const ROOM_BYTES_MIN = 1048576;
 const ROOM_WAIT_MS = 5;
-const ANSWER_TIMEOUT_MS = 3e4;
+const ANSWER_TIMEOUT_MS$1 = 3e4;
 const NAMED_VERSION_MAX$1 = 12;
 const DIVERGENCE_VERSION_MIN = 12;
 var KafkaFetchStream = class {
@@ -23934,14 +26169,14 @@ var KafkaFetchStream = class {
 		const open = [...this.#subscriptions.values()].filter(({ creditBytes }) => creditBytes > 0);
 		if (open.length === 0) return;
 		this.#isAsking = true;
-		const maxWaitMs = open.length === this.#subscriptions.size ? WAIT_MS : Math.ceil(Math.min(Math.max(this.#fullMs, ROOM_WAIT_MS), WAIT_MS_WHEN_FULL));
+		const maxWaitMs = open.length === this.#subscriptions.size ? WAIT_MS$1 : Math.ceil(Math.min(Math.max(this.#fullMs, ROOM_WAIT_MS), WAIT_MS_WHEN_FULL));
 		const partitionBytes = Math.max(Math.floor(this.#answerBytes / this.#busyCount), PARTITION_BYTES_MIN);
 		const askedMs = this.#ports.clock.nowMs();
 		const asked = new AskedTopics(open);
 		const request = (version) => ({
 			maxWaitMs,
 			minBytes: 1,
-			maxBytes: ANSWER_BYTES_MAX,
+			maxBytes: ANSWER_BYTES_MAX$1,
 			isolationLevel: open.some(({ readCommitted }) => readCommitted) ? 1 : 0,
 			topics: asked.topics.map(({ name, topicId, items }) => ({
 				topic: name,
@@ -23956,7 +26191,7 @@ var KafkaFetchStream = class {
 			}))
 		});
 		const options = {
-			timeoutMs: maxWaitMs + ANSWER_TIMEOUT_MS,
+			timeoutMs: maxWaitMs + ANSWER_TIMEOUT_MS$1,
 			versionMax: asked.haveIds ? void 0 : NAMED_VERSION_MAX$1
 		};
 		this.#connection.ask(fetch, request, options).then((response) => this.#answered(asked, response, this.#ports.clock.nowMs() - askedMs), (error) => this.#failed(error));
@@ -23988,7 +26223,7 @@ var KafkaFetchStream = class {
 		}
 		if (busyCount > 0) this.#busyCount = busyCount;
 		if (!isWaitedFor) this.#answerBytes = Math.max(this.#answerBytes / 2, ANSWER_BYTES_MIN);
-		else if (elapsedMs >= ANSWER_MS_LONG && bytes >= this.#answerBytes / 2) this.#answerBytes = Math.min(this.#answerBytes * 2, ANSWER_BYTES_MAX);
+		else if (elapsedMs >= ANSWER_MS_LONG && bytes >= this.#answerBytes / 2) this.#answerBytes = Math.min(this.#answerBytes * 2, ANSWER_BYTES_MAX$1);
 		this.#askSoon();
 		if (pushes.length > 0) this.#push(pushes);
 	}
@@ -24013,7 +26248,7 @@ var KafkaFetchStream = class {
 				diverging: isDiverging ? divergingEpoch : void 0
 			};
 		}
-		const all = data.records ?? NO_BYTES;
+		const all = data.records ?? NO_BYTES$1;
 		const records = all.subarray(0, wholeBatchesBytes(all));
 		if (records.length === 0) return push;
 		this.#subscriptions.delete(subscription);
@@ -24038,7 +26273,7 @@ var KafkaFetchStream = class {
 		}
 	}
 	#push(pushes) {
-		this.#events.onMessage({ pushes }, NO_BYTES);
+		this.#events.onMessage({ pushes }, NO_BYTES$1);
 	}
 	#failed(error) {
 		this.#isAsking = false;
@@ -24050,13 +26285,13 @@ var KafkaFetchStream = class {
 		});
 	}
 };
-const NO_BYTES = /* @__PURE__ */ new Uint8Array(0);
+const NO_BYTES$1 = /* @__PURE__ */ new Uint8Array(0);
 const NOTHING = {
 	errorCode: 0,
 	message: "",
 	highWatermark: -1,
 	logStartOffset: -1,
-	records: NO_BYTES,
+	records: NO_BYTES$1,
 	currentLeader: void 0,
 	diverging: void 0,
 	lastStableOffset: -1,
@@ -24201,15 +26436,269 @@ function bySize(items, bytesMax) {
 	return groups;
 }
 const NO_MEMORY = /* @__PURE__ */ new Uint8Array(0);
+// packages/client/src/kafka/share-acknowledgements.ts
+const TYPES = {
+	unspecified: 0,
+	accept: 1,
+	release: 2,
+	reject: 3,
+	renew: 4
+};
+function acknowledgementBatches(acknowledgements) {
+	const types = /* @__PURE__ */ new Map();
+	for (const { firstOffset, endOffset, outcome } of acknowledgements) for (let offset = firstOffset; offset < endOffset; offset++) types.set(offset, TYPES[outcome]);
+	const batches = [];
+	for (const [offset, type] of [...types].sort(([one], [other]) => one - other)) {
+		const last = batches.at(-1);
+		if (last?.lastOffset === offset - 1 && last.acknowledgeTypes[0] === type) last.lastOffset = offset;
+		else batches.push({
+			firstOffset: offset,
+			lastOffset: offset,
+			acknowledgeTypes: [type]
+		});
+	}
+	return batches;
+}
+// packages/client/src/kafka/kafka-share-stream.ts
+const WAIT_MS = 200;
+const ANSWER_TIMEOUT_MS = 3e4;
+const ANSWER_BYTES_MAX = 1048576;
+const VERSION_MIN = 2;
+const RECORD_LIMIT_MODE = 1;
+const EPOCH_MAX = 2 ** 31 - 1;
+const NO_BYTES = /* @__PURE__ */ new Uint8Array(0);
+var KafkaShareStream = class {
+	#facts;
+	#events;
+	#connection;
+	#subscriptions = /* @__PURE__ */ new Map();
+	#holders = /* @__PURE__ */ new Map();
+	#session = /* @__PURE__ */ new Map();
+	#acknowledgements = [];
+	#epoch = 0;
+	#records = 0;
+	#recordsMax = 0;
+	#isRunning = false;
+	constructor(ports, of, events) {
+		this.#facts = of.facts;
+		this.#events = events;
+		this.#connection = new KafkaConnection(ports, of.address, of.clientId, {
+			onReady: () => events.onReady(),
+			onClose: (reason) => events.onClose(reason)
+		});
+	}
+	send(request) {
+		for (const each of request.subscribe) this.#subscriptions.set(each.subscription, each);
+		for (const number of request.unsubscribe) this.#subscriptions.delete(number);
+		for (const each of request.acknowledgements) {
+			const holder = present(this.#holders.get(each.subscription), "the subscription of an acquired record");
+			if (each.outcome !== "renew") holder.records -= each.endOffset - each.firstOffset;
+			if (holder.records === 0) this.#holders.delete(each.subscription);
+			this.#acknowledgements.push({
+				...each,
+				of: holder.of
+			});
+		}
+		this.#recordsMax = request.limit?.records ?? this.#recordsMax;
+		if (!this.#isRunning) this.#run().catch((error) => this.#failed(error));
+		return true;
+	}
+	ready() {
+		return !this.#connection.isClosed;
+	}
+	pause() {
+		this.#connection.pause();
+	}
+	resume() {
+		this.#connection.resume();
+	}
+	close(reason = {
+		code: "ended",
+		message: "closed"
+	}) {
+		this.#connection.destroy(reason);
+	}
+	get #wantsRecords() {
+		return this.#subscriptions.size > 0 && this.#records < this.#recordsMax;
+	}
+	async #run() {
+		this.#isRunning = true;
+		while (this.#acknowledgements.length > 0 || this.#wantsRecords) {
+			if (this.#acknowledgements.length > 0) await this.#acknowledge();
+			if (this.#wantsRecords) await this.#fetch();
+		}
+		this.#isRunning = false;
+	}
+	async #fetch() {
+		const open = [...this.#subscriptions.values()];
+		const before = this.#session;
+		this.#session = new Map(open.map((each) => [keyOf(each), each]));
+		const added = open.filter((each) => before.get(keyOf(each)) !== each);
+		const forgotten = [...before.values()].filter((each) => !this.#session.has(keyOf(each)));
+		const maxRecords = this.#recordsMax - this.#records;
+		const request = {
+			...this.#nextInSession(open[0]),
+			maxWaitMs: WAIT_MS,
+			minBytes: 1,
+			maxBytes: ANSWER_BYTES_MAX,
+			maxRecords,
+			batchSize: maxRecords,
+			shareAcquireMode: RECORD_LIMIT_MODE,
+			topics: byTopicId(added, ({ partition }) => ({
+				partitionIndex: partition,
+				acknowledgementBatches: []
+			})),
+			forgottenTopicsData: byTopicId(forgotten, ({ partition }) => partition)
+		};
+		const inVersion = (version) => {
+			if (version >= VERSION_MIN) return request;
+			const message = `broker ${this.#connection.address} cannot renew the locks of records`;
+			throw new RequestError("UNSUPPORTED_VERSION", message);
+		};
+		const response = await this.#connection.ask(shareFetch, inVersion, { timeoutMs: ANSWER_TIMEOUT_MS });
+		throwRefusal(response.errorCode, response.errorMessage);
+		const pushes = response.responses.flatMap(({ topicId, partitions }) => partitions.flatMap((data) => this.#pushOf(topicId, data, response) ?? []));
+		this.#emit({
+			pushes,
+			results: []
+		});
+	}
+	#pushOf(topicId, data, { nodeEndpoints, acquisitionLockTimeoutMs: lockMs }) {
+		const of = this.#session.get(keyOf({
+			topicId,
+			partition: data.partitionIndex
+		}));
+		if (of === void 0) return void 0;
+		const { subscription } = of;
+		const { errorCode, records, acquiredRecords } = data;
+		if (errorCode !== 0) {
+			this.#subscriptions.delete(subscription);
+			const currentLeader = this.#facts.leaderOf(data.currentLeader, nodeEndpoints);
+			return SharePush.create({
+				subscription,
+				errorCode,
+				message: data.errorMessage ?? "",
+				currentLeader
+			});
+		}
+		if (acquiredRecords.length === 0) return void 0;
+		const acquired = acquiredRecords.map(({ lastOffset, ...each }) => ({
+			...each,
+			endOffset: lastOffset + 1
+		}));
+		const count = acquired.reduce((sum, { firstOffset, endOffset }) => sum + endOffset - firstOffset, 0);
+		this.#records += count;
+		this.#holders.set(subscription, {
+			of,
+			records: count + (this.#holders.get(subscription)?.records ?? 0)
+		});
+		return SharePush.create({
+			subscription,
+			records,
+			acquired,
+			lockMs
+		});
+	}
+	async #acknowledge() {
+		const all = this.#acknowledgements.splice(0);
+		const partitions = byTopicName(all, ({ of }) => keyOf(of)).map(({ items }) => ({
+			...present(items[0], "an acknowledgement").of,
+			items
+		}));
+		const request = {
+			...this.#nextInSession(partitions[0]),
+			isRenewAck: all.some(({ outcome }) => outcome === "renew"),
+			topics: byTopicId(partitions, ({ partition, items }) => ({
+				partitionIndex: partition,
+				acknowledgementBatches: acknowledgementBatches(items)
+			}))
+		};
+		const response = await this.#connection.ask(shareAcknowledge, () => request, { timeoutMs: ANSWER_TIMEOUT_MS });
+		throwRefusal(response.errorCode, response.errorMessage);
+		const codes = new Map(response.responses.flatMap(({ topicId, partitions: outcomes }) => outcomes.map(({ partitionIndex: partition, errorCode }) => [keyOf({
+			topicId,
+			partition
+		}), errorCode])));
+		const results = all.map(({ correlation, of }) => ({
+			correlation,
+			errorCode: codes.get(keyOf(of)) ?? errorNumber("UNKNOWN_SERVER_ERROR")
+		}));
+		this.#emit({
+			pushes: [],
+			results
+		});
+	}
+	#nextInSession(subscription) {
+		const { groupId, memberId } = present(subscription, "a partition of the request");
+		const shareSessionEpoch = this.#epoch;
+		this.#epoch = shareSessionEpoch % EPOCH_MAX + 1;
+		return {
+			groupId,
+			memberId,
+			shareSessionEpoch
+		};
+	}
+	#emit(response) {
+		if (!this.#connection.isClosed) this.#events.onMessage(response, NO_BYTES);
+	}
+	#failed(error) {
+		if (error instanceof RpcError) {
+			this.close(error);
+			return;
+		}
+		const code = error instanceof RequestError ? error.code : "UNKNOWN_SERVER_ERROR";
+		const message = error instanceof RequestError ? error.message : String(error);
+		if (code === "UNSUPPORTED_VERSION") {
+			this.close({
+				code: "unimplemented",
+				message
+			});
+			return;
+		}
+		const refusal = {
+			errorCode: errorNumber(code),
+			message
+		};
+		const pushes = [...this.#subscriptions.keys()].map((subscription) => SharePush.create({
+			subscription,
+			...refusal
+		}));
+		this.#emit({
+			pushes,
+			results: []
+		});
+		this.close({
+			code: "failed",
+			message
+		});
+	}
+};
+function keyOf({ topicId, partition }) {
+	return `${topicId} ${partition}`;
+}
+function byTopicId(items, partitionOf) {
+	return byTopicName(items, ({ topicId }) => topicId).map((topic) => ({
+		topicId: topic.name,
+		partitions: topic.items.map(partitionOf)
+	}));
+}
 // packages/client/src/kafka/kafka-channel.ts
 const CALLS = new Map([
 	...METADATA_CALLS,
 	...TOPIC_CALLS,
 	...OFFSET_CALLS,
 	...GROUP_CALLS,
+	...SHARE_CALLS,
 	...TRANSACTION_CALLS,
-	...CLUSTER_CALLS
+	...CLUSTER_CALLS,
+	...USER_CALLS,
+	...ACL_CALLS
 ].map((call) => [call.method, call]));
+const STREAMS = {
+	[ApiService.produce.path]: KafkaProduceStream,
+	[ApiService.fetch.path]: KafkaFetchStream,
+	[ShareApiService.share.path]: KafkaShareStream
+};
 const CANCELLED = {
 	code: "cancelled",
 	message: "the channel was closed"
@@ -24257,7 +26746,7 @@ var KafkaChannel = class {
 				events.onClose(reason);
 			}
 		};
-		const stream = method.path === ApiService.produce.path ? new KafkaProduceStream(ports, of, watched) : new KafkaFetchStream(ports, of, watched);
+		const stream = new (present(STREAMS[method.path], "a stream of the Kafka protocol"))(ports, of, watched);
 		this.#streams.add(stream);
 		return stream;
 	}
@@ -24719,6 +27208,28 @@ var Transactions = class {
 		});
 	}
 };
+// packages/client/src/producer/buffer-pool.ts
+const POOL_BYTES_MAX = 4194304;
+var BufferPool = class {
+	#bufferBytes;
+	#free = [];
+	#unallocated;
+	constructor({ acks, batchBytesMax, bufferBytesMax }) {
+		this.#bufferBytes = batchBytesMax;
+		this.#unallocated = acks === 0 ? 0 : Math.floor(Math.min(POOL_BYTES_MAX, bufferBytesMax) / batchBytesMax);
+	}
+	take() {
+		if (this.#free.length > 0 || this.#unallocated === 0) return this.#free.pop();
+		this.#unallocated--;
+		return new Uint8Array(this.#bufferBytes);
+	}
+	reuse(buffer) {
+		this.#free.push(buffer);
+	}
+	abandon() {
+		this.#unallocated++;
+	}
+};
 // packages/client/src/producer/failure-log.ts
 const INTERVAL_MS = 1e4;
 var FailureLog = class {
@@ -24980,6 +27491,8 @@ var ProducerBatch = class ProducerBatch {
 	attempts = 0;
 	lastError;
 	urgent = false;
+	#pool;
+	#pooled;
 	#builder;
 	#timestamps = [];
 	#settlements = [];
@@ -24991,12 +27504,17 @@ var ProducerBatch = class ProducerBatch {
 	#reservedBytes = 0;
 	#settled = false;
 	#parts;
-	constructor(partition, times, onSettled) {
+	constructor(partition, times, pool, onSettled) {
 		this.partition = partition;
 		this.createdMs = times.createdMs;
 		this.deadlineMs = times.deadlineMs;
 		this.isTransactional = times.isTransactional;
-		this.#builder = new BatchBuilder({ transactional: times.isTransactional });
+		this.#pool = pool;
+		this.#pooled = pool.take();
+		this.#builder = new BatchBuilder({
+			transactional: times.isTransactional,
+			buffer: this.#pooled
+		});
 		this.#onSettled = onSettled;
 	}
 	get recordCount() {
@@ -25081,10 +27599,11 @@ var ProducerBatch = class ProducerBatch {
 		const counted = parts.reduce((sum, { reservedBytes }) => sum + reservedBytes, 0);
 		last.#reservedBytes += this.#reservedBytes - counted;
 		this.#parts = parts;
+		this.#leavePool({ isReusable: false });
 		return parts;
 	}
 	#part() {
-		const part = new ProducerBatch(this.partition, this, this.#onSettled);
+		const part = new ProducerBatch(this.partition, this, this.#pool, this.#onSettled);
 		part.attempts = this.attempts;
 		part.lastError = this.lastError;
 		return part;
@@ -25093,9 +27612,15 @@ var ProducerBatch = class ProducerBatch {
 		this.#bytes ??= this.#builder.finish(CHECKSUM_LATER);
 		return this.#bytes;
 	}
+	#leavePool({ isReusable }) {
+		if (this.#pooled === void 0) return;
+		if (isReusable) this.#pool.reuse(this.#pooled);
+		else this.#pool.abandon();
+	}
 	succeed(baseOffset) {
 		assert(!this.#settled, "a batch is settled once");
 		this.#settled = true;
+		this.#leavePool({ isReusable: this.attempts === 1 });
 		for (let index = 0; index < this.#settlements.length; index++) {
 			const offset = baseOffset < 0 ? -1n : BigInt(baseOffset + index);
 			this.#settlements[index]?.resolve({
@@ -25109,6 +27634,7 @@ var ProducerBatch = class ProducerBatch {
 	fail(error) {
 		assert(!this.#settled, "a batch is settled once");
 		this.#settled = true;
+		this.#leavePool({ isReusable: false });
 		for (const settlement of this.#settlements) settlement?.reject(error);
 		this.#onSettled(this, -1n, error);
 	}
@@ -25166,6 +27692,13 @@ function attemptEnd(end, batch) {
 	if (!("correlation" in end)) {
 		const failure = errorFromCall(new RpcError(end), where);
 		const error = failure instanceof MoldauError ? failure : new MoldauError("UNREACHABLE", end.message, where);
+		if (end.code === "unauthenticated") return {
+			outcome: "refused",
+			baseOffset: -1,
+			error,
+			refresh: false,
+			identityLost: false
+		};
 		return {
 			outcome: end.code === "refused" ? "notAppended" : "unknown",
 			baseOffset: -1,
@@ -25694,6 +28227,7 @@ var Producer = class {
 	#missingMs;
 	#codecs;
 	#onDelivery;
+	#pool;
 	#sender;
 	#transactions;
 	#topics = /* @__PURE__ */ new Map();
@@ -25711,6 +28245,7 @@ var Producer = class {
 	constructor(context, options) {
 		this.#context = context;
 		this.#limits = producerLimits(options);
+		this.#pool = new BufferPool(this.#limits);
 		this.#missingMs = options.topicTimeoutMs;
 		this.#codecs = {
 			key: codecOrBytes(options.key),
@@ -25973,7 +28508,7 @@ var Producer = class {
 			deadlineMs: createdMs + this.#limits.deliveryTimeoutMs,
 			isTransactional: this.#transactions !== void 0
 		};
-		return new ProducerBatch(queue.partition, times, (batch, baseOffset, error) => {
+		return new ProducerBatch(queue.partition, times, this.#pool, (batch, baseOffset, error) => {
 			const { topic, partition } = queue;
 			const { recordCount } = batch;
 			if (error !== void 0 && batch.unawaitedCount > 0) this.#enqueuedFailed(error, batch.unawaitedCount);
@@ -26032,12 +28567,196 @@ function failureOf(error, topic) {
 		cause: error
 	});
 }
-// packages/client/src/worker/idle-shares.ts
-function idleShares(idle, brokers, isQuiet) {
-	return Array.from({ length: brokers }, (_, index) => {
-		const share = Math.floor(idle / brokers) + (index < idle % brokers ? 1 : 0);
-		return isQuiet && idle > 0 ? Math.max(share, 1) : share;
+// packages/client/src/security/bearer-tokens.ts
+const ASSUMED_LIFETIME_MS = 12e4;
+const INTERVAL_MS_MIN = 500;
+const MARGIN_MS = 1e4;
+const PROVIDER_MS_MAX = 3e4;
+var BearerTokens = class {
+	#ports;
+	#provider;
+	#closed;
+	#last;
+	#renewal;
+	#renewAtMs = 0;
+	constructor(ports, provider, closed) {
+		this.#ports = ports;
+		this.#provider = provider;
+		this.#closed = closed;
+	}
+	async current() {
+		const nowMs = this.#ports.clock.nowMs();
+		if (this.#renewal === void 0 || nowMs >= this.#renewAtMs) {
+			this.#renewal = this.#renew();
+			this.#renewal.catch(({ message: reason }) => {
+				if (this.#last && !this.#closed.aborted) this.#ports.logger.warn("client.token_renewal_failed", { reason });
+			});
+		}
+		return this.#last && nowMs < this.#last.expiresAtMs - MARGIN_MS ? this.#last.token : await this.#renewal;
+	}
+	discard() {
+		if (this.#last === void 0) return;
+		this.#last = {
+			...this.#last,
+			expiresAtMs: -Infinity
+		};
+		if (this.#renewAtMs !== Infinity) this.#renewal = void 0;
+	}
+	async #renew() {
+		const { clock, timers } = this.#ports;
+		this.#renewAtMs = Infinity;
+		let lifetimeMs = 0;
+		try {
+			const token = await within(timers, Promise.resolve(this.#provider()), {
+				timeoutMs: PROVIDER_MS_MAX,
+				signal: this.#closed,
+				late: () => new MoldauError("TIMED_OUT", `it did not answer within ${PROVIDER_MS_MAX} ms`)
+			});
+			if (typeof token !== "string" || !/^[!-~]+$/.test(token)) throw new MoldauError("INVALID_ARGUMENT", "sasl.token must return text of ASCII without spaces and line ends");
+			const expiry = expiryMs(token);
+			lifetimeMs = expiry === void 0 ? ASSUMED_LIFETIME_MS : expiry - clock.wallMs();
+			this.#last = {
+				token,
+				expiresAtMs: clock.nowMs() + lifetimeMs
+			};
+			return token;
+		} catch (error) {
+			const message = `the token provider failed: ${error instanceof Error ? error.message : String(error)}`;
+			throw new RpcError({
+				code: this.#last === void 0 ? "unauthenticated" : "refused",
+				message
+			});
+		} finally {
+			this.#renewAtMs = clock.nowMs() + Math.max(lifetimeMs / 2, INTERVAL_MS_MIN);
+		}
+	}
+};
+function expiryMs(token) {
+	const claims = (token.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/");
+	try {
+		const { exp } = JSON.parse(utf8Decode(base64Decode(claims.padEnd(Math.ceil(claims.length / 4) * 4, "="))));
+		return Number.isFinite(exp) ? exp * 1e3 : void 0;
+	} catch {
+		return;
+	}
+}
+// packages/client/src/security/scram-login.ts
+const NONCE_BYTES = 24;
+var ScramLogin = class {
+	#crypto;
+	#random;
+	#hash;
+	#login;
+	#derived;
+	constructor(ports, hash, login) {
+		this.#crypto = cryptoOf(ports);
+		this.#random = ports.random;
+		this.#hash = hash;
+		this.#login = login;
+	}
+	async exchange(step) {
+		const { username: user, tokenAuth: isToken = false } = this.#login;
+		const clientFirst = encodeScramClientFirst({
+			user,
+			isToken,
+			nonce: base64Encode(this.#random.bytes(NONCE_BYTES))
+		});
+		const serverFirst = await step(clientFirst);
+		const keys = await this.#keys(decodeScramServerFirst(serverFirst));
+		const { clientFinal, serverFinal } = proveScram(this.#crypto, {
+			hash: this.#hash,
+			clientFirst,
+			serverFirst
+		}, keys);
+		if (!this.#crypto.equal(await step(clientFinal), serverFinal)) throw new MalformedBytesError("the server's SCRAM signature is wrong, so it may not be a broker of this cluster");
+	}
+	#keys({ salt, iterations }) {
+		if (iterations < 4096 || iterations > 16384) {
+			const allowed = `${SCRAM_ITERATIONS_MIN} to ${SCRAM_ITERATIONS_MAX}`;
+			throw new MalformedBytesError(`the server asks for ${iterations} SCRAM iterations, not ${allowed}`);
+		}
+		const from = `${iterations} ${base64Encode(this.#crypto.hash(this.#hash, salt))}`;
+		if (this.#derived?.from !== from) {
+			const salted = this.#crypto.pbkdf2(this.#hash, {
+				password: utf8Encode(this.#login.password),
+				salt,
+				iterations
+			});
+			this.#derived = {
+				from,
+				keys: salted.then((each) => scramKeys(this.#crypto, this.#hash, each))
+			};
+		}
+		return this.#derived.keys;
+	}
+};
+// packages/client/src/security/credentials.ts
+const PAUSE_MS = 500;
+const REFUSAL_BYTES_MAX = 500;
+var Credentials = class {
+	mechanism;
+	#ports;
+	#login;
+	#closed = new Ending();
+	#pausedUntilMs = -Infinity;
+	constructor(ports, sasl) {
+		this.mechanism = MECHANISMS$1[sasl.mechanism];
+		this.#ports = ports;
+		this.#login = sasl.mechanism === "oauthbearer" ? withToken(ports, sasl, this.#closed) : withPassword(ports, sasl);
+	}
+	async authorization() {
+		await this.#pause();
+		return await this.#login.authorization();
+	}
+	async exchange(step) {
+		await this.#pause();
+		await this.#login.exchange(step);
+	}
+	onRefused() {
+		this.#pausedUntilMs = this.#ports.clock.nowMs() + PAUSE_MS;
+		this.#login.onRefused?.();
+	}
+	close() {
+		this.#closed.end(new MoldauError("CLOSED", "the client is closed"));
+	}
+	async #pause() {
+		const leftMs = this.#pausedUntilMs - this.#ports.clock.nowMs();
+		if (leftMs > 0) await delay(this.#ports.timers, leftMs);
+	}
+};
+function withPassword(ports, sasl) {
+	const login = {
+		user: sasl.username,
+		password: sasl.password
+	};
+	const basic = encodeAuthorization({
+		scheme: "basic",
+		...login
 	});
+	const authorization = () => Promise.resolve(basic);
+	if (sasl.mechanism === "plain") return {
+		authorization,
+		exchange: async (step) => void await step(encodePlain(login))
+	};
+	const scram = new ScramLogin(ports, SCRAM_HASHES[MECHANISMS$1[sasl.mechanism]], sasl);
+	return {
+		authorization,
+		exchange: (step) => scram.exchange(step)
+	};
+}
+function withToken(ports, { token, extensions }, closed) {
+	const tokens = new BearerTokens(ports, token, closed);
+	return {
+		authorization: async () => encodeAuthorization({
+			scheme: "bearer",
+			token: await tokens.current()
+		}),
+		exchange: async (step) => {
+			const refusal = (await step(encodeOAuthBearer(await tokens.current(), extensions))).subarray(0, REFUSAL_BYTES_MAX);
+			if (refusal.length > 0) throw new MalformedBytesError(`the token was refused: ${String.fromCharCode(...refusal)}`);
+		},
+		onRefused: () => tokens.discard()
+	};
 }
 // packages/client/src/worker/share-stream.ts
 const CREDIT_RECORDS = 1e5;
@@ -26152,6 +28871,98 @@ var ShareStream = class {
 		for (const correlation of [...this.#unanswered.keys()]) this.#answer(correlation, "NETWORK_EXCEPTION");
 	}
 };
+function withoutShareGroups(reason) {
+	return new MoldauError("UNSUPPORTED_VERSION", `the cluster cannot serve workers (${reason}): upgrade it to Kafka 4.2, or Moldau to level 6 of metadata.version`);
+}
+// packages/client/src/worker/share-membership.ts
+const JOIN_EPOCH = 0;
+const LEAVE_EPOCH = -1;
+const HEARTBEAT_TIMEOUT_MS = 1e4;
+const LEAVE_TIMEOUT_MS = 2e3;
+const UNASSIGNED_INTERVAL_MS = 500;
+var ShareMembership = class {
+	memberId;
+	#source;
+	#topic;
+	#coordinator;
+	#ending = new Ending();
+	#epoch = JOIN_EPOCH;
+	#assigned = /* @__PURE__ */ new Map();
+	constructor(source, { group, topic }) {
+		this.memberId = randomUuid(source.ports.random);
+		this.#source = source;
+		this.#topic = topic;
+		this.#coordinator = new Coordinator(source, group);
+	}
+	isAssigned({ topicId, partition }) {
+		return this.#assigned.get(topicId)?.has(partition) === true;
+	}
+	async run(onAssigned) {
+		const { timers, random, logger } = this.#source.ports;
+		let failedAttempts = 0;
+		for (let waitMs = 0;;) try {
+			await delay(timers, waitMs, this.#ending);
+			waitMs = await this.#heartbeat(onAssigned);
+			failedAttempts = 0;
+		} catch (err) {
+			if (!(err instanceof MoldauError)) throw err;
+			if (this.#ending.aborted) return;
+			if (err.code === "UNKNOWN_MEMBER_ID" || err.code === "FENCED_MEMBER_EPOCH") this.#epoch = JOIN_EPOCH;
+			else if (!err.retriable) throw err.code === "UNSUPPORTED_VERSION" ? withoutShareGroups(err.message) : err;
+			logger.debug("worker.heartbeat_failed", {
+				group: this.#coordinator.groupId,
+				err
+			});
+			waitMs = backoffMs(random, ++failedAttempts);
+		}
+	}
+	async leave() {
+		this.#ending.end(new MoldauError("CLOSED", "the worker is closed"));
+		try {
+			await this.#ask(LEAVE_EPOCH, { timeoutMs: LEAVE_TIMEOUT_MS });
+		} catch (err) {
+			if (!(err instanceof MoldauError)) throw err;
+			this.#source.ports.logger.debug("worker.leave_failed", {
+				group: this.#coordinator.groupId,
+				err
+			});
+		}
+	}
+	async #heartbeat(onAssigned) {
+		const options = {
+			timeoutMs: HEARTBEAT_TIMEOUT_MS,
+			signal: this.#ending
+		};
+		const { memberEpoch, assignment, heartbeatIntervalMs } = await this.#ask(this.#epoch, options);
+		this.#epoch = memberEpoch;
+		if (assignment !== null) {
+			this.#assigned = new Map(assignment.topicPartitions.map((each) => [each.topicId, new Set(each.partitions)]));
+			onAssigned();
+		}
+		return this.#assigned.size > 0 ? heartbeatIntervalMs : Math.min(heartbeatIntervalMs, UNASSIGNED_INTERVAL_MS);
+	}
+	async #ask(memberEpoch, options) {
+		const { groupId } = this.#coordinator;
+		const request = {
+			groupId,
+			memberId: this.memberId,
+			memberEpoch,
+			subscribedTopicNames: [this.#topic]
+		};
+		const response = await this.#coordinator.ask(SHARE_HEARTBEAT, request, ({ errorCode }) => errorCode, options);
+		if (response.errorCode === 0) return response;
+		const code = errorCodeFromNumber(response.errorCode);
+		const { errorMessage } = response;
+		throw errorMessage ? new MoldauError(code, `group ${groupId}: ${errorMessage}`) : groupError(code, groupId);
+	}
+};
+// packages/client/src/worker/idle-shares.ts
+function idleShares(idle, brokers, isQuiet) {
+	return Array.from({ length: brokers }, (_, index) => {
+		const share = Math.floor(idle / brokers) + (index < idle % brokers ? 1 : 0);
+		return isQuiet && idle > 0 ? Math.max(share, 1) : share;
+	});
+}
 // packages/client/src/worker/shared-partitions.ts
 const REFRESH_MS = 5e3;
 const QUIET_MS = 10;
@@ -26159,6 +28970,7 @@ const TURN_MS = 1e3;
 var SharedPartitions = class {
 	#source;
 	#of;
+	#membership;
 	#events;
 	#lanes = /* @__PURE__ */ new Map();
 	#streams = /* @__PURE__ */ new Map();
@@ -26173,9 +28985,10 @@ var SharedPartitions = class {
 	#retryTimer;
 	#quietTimer;
 	#isEnded = false;
-	constructor(source, of, events) {
+	constructor(source, of, membership, events) {
 		this.#source = source;
 		this.#of = of;
+		this.#membership = membership;
 		this.#events = events;
 		this.#removeListener = source.metadata.onChange(() => this.#workSoon());
 		this.#refresh();
@@ -26183,6 +28996,9 @@ var SharedPartitions = class {
 	idleAre(idle) {
 		this.#idle = idle;
 		this.#allow();
+	}
+	assigned() {
+		this.#workSoon();
 	}
 	unsubscribe() {
 		this.#isEnded = true;
@@ -26213,14 +29029,21 @@ var SharedPartitions = class {
 	}
 	#work() {
 		const { metadata, ports } = this.#source;
+		const denial = metadata.denied(this.#of.topic);
+		if (denial !== void 0) {
+			this.#events.onFailure(denial);
+			return;
+		}
 		const topic = metadata.topic(this.#of.topic);
 		this.#updateLanes(topic);
 		let retryAtMs = Infinity;
 		const nowMs = ports.clock.nowMs();
 		for (const lane of this.#lanes.values()) {
 			const leader = metadata.leader(this.#of.topic, lane.partition);
-			if (leader !== void 0 && leader.leaderEpoch > (lane.subscribed?.leader.leaderEpoch ?? Infinity)) this.#leave(lane);
-			if (lane.subscribed !== void 0) continue;
+			const isOld = leader !== void 0 && leader.leaderEpoch > (lane.subscribed?.leader.leaderEpoch ?? Infinity);
+			const isAssigned = this.#membership?.isAssigned(lane) ?? true;
+			if (isOld || !isAssigned) this.#leave(lane);
+			if (lane.subscribed !== void 0 || !isAssigned) continue;
 			if (nowMs < lane.retryAtMs) retryAtMs = Math.min(retryAtMs, lane.retryAtMs);
 			else if (leader !== void 0) this.#subscribe(lane, leader);
 			else {
@@ -26268,6 +29091,7 @@ var SharedPartitions = class {
 		const isCurrent = () => lane.subscribed?.stream === stream && lane.subscribed.subscription === subscription;
 		const subscription = stream.subscribe({
 			groupId: this.#of.group,
+			memberId: this.#membership?.memberId ?? "",
 			topicId,
 			partition
 		}, {
@@ -26281,7 +29105,8 @@ var SharedPartitions = class {
 			},
 			onClose: ({ code, message }) => {
 				if (!isCurrent()) return;
-				if (code === "unimplemented") this.#events.onFailure(unsupported(message));
+				if (code === "unimplemented") this.#events.onFailure(withoutShareGroups(message));
+				else if (code === "unauthenticated") this.#events.onFailure(new MoldauError("AUTHENTICATION_FAILED", message));
 				else this.#retry(lane);
 			}
 		});
@@ -26351,46 +29176,55 @@ var SharedPartitions = class {
 		});
 	}
 };
-function unsupported(reason) {
-	return new MoldauError("UNSUPPORTED_VERSION", `the brokers have no share groups (${reason}): upgrade the cluster`);
-}
 // packages/client/src/worker/shared-records.ts
 async function sharedRecords(ports, { records, acquired }) {
 	const readable = /* @__PURE__ */ new Map();
-	for (const { header, position } of splitOrNothing(records)) {
-		if (!acquired.some(({ firstOffset, endOffset }) => firstOffset < batchEndOffset(header) && endOffset > header.baseOffset) || !isChecksumRight(records, header, ports.checksum, position)) continue;
+	const batches = splitOrNothing(records);
+	const isCut = (batches ?? []).reduce((sum, { header }) => sum + header.sizeBytes, 0) < records.length;
+	let isDamaged = batches === void 0 || isCut && !covers(batches, acquired);
+	for (const { header, position } of batches ?? []) {
+		if (!acquired.some(({ firstOffset, endOffset }) => firstOffset < batchEndOffset(header) && endOffset > header.baseOffset)) continue;
+		const isIntact = isChecksumRight(records, header, ports.checksum, position);
+		isDamaged ||= !isIntact;
+		if (!isIntact || isControl(header)) continue;
 		const batch = new Uint8Array(records.buffer, records.byteOffset + position, header.sizeBytes);
 		try {
 			for (const record of readRecords(await decompressedRecords(ports, batch, header), header)) readable.set(record.offset, record);
 		} catch (error) {
 			if (!(error instanceof MalformedBytesError)) throw error;
+			isDamaged = true;
 		}
 	}
+	const missing = isDamaged ? "unreadable" : "absent";
 	return acquired.flatMap(({ firstOffset, endOffset, deliveryCount }) => Array.from({ length: endOffset - firstOffset }, (_, index) => {
 		const offset = firstOffset + index;
 		return {
 			offset,
 			deliveryCount,
-			record: readable.get(offset)
+			record: readable.get(offset) ?? missing
 		};
 	}));
 }
+function covers(batches, acquired) {
+	const last = batches.at(-1);
+	return last !== void 0 && acquired.every(({ endOffset }) => endOffset <= batchEndOffset(last.header));
+}
 function splitOrNothing(records) {
 	try {
-		return splitBatches(records);
+		return splitBatches(records.subarray(0, wholeBatchesBytes(records)));
 	} catch (error) {
-		if (error instanceof MalformedBytesError) return [];
+		if (error instanceof MalformedBytesError) return void 0;
 		throw error;
 	}
 }
 // packages/client/src/worker/worker-options.ts
 const CONCURRENCY_MAX = 1e4;
 const BACKOFF_MS_MAX = 2592e6;
-function workerSettings(topic, options, handler) {
+function workerSettings(topic, options, handler, isKafka) {
 	checkText("topic", topic);
 	checkObject("options", options);
 	if (typeof handler !== "function") throw invalid(`the handler of a worker must be a function, not ${kindOf(handler)}`);
-	const { group, concurrency = 1, retries = 4, backoff = {} } = options;
+	const { group, concurrency = 1, retries = 4, backoff = isKafka ? { firstMs: 0 } : {} } = options;
 	checkText("group", group);
 	if (group === "") throw invalid("group must not be empty");
 	if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX) throw invalid(`concurrency must be a whole number from 1 to ${CONCURRENCY_MAX}, not ${concurrency}`);
@@ -26401,6 +29235,7 @@ function workerSettings(topic, options, handler) {
 		firstMs,
 		maxMs
 	})) if (!(ms >= 0 && ms <= BACKOFF_MS_MAX)) throw invalid(`backoff.${name} must be from 0 to ${BACKOFF_MS_MAX} ms, not ${ms}`);
+	if (isKafka && Math.min(firstMs, maxMs) > 0) throw new MoldauError("UNSUPPORTED_VERSION", `the Kafka protocol cannot delay a failed record: leave backoff out, or use the gRPC addresses of a Moldau cluster`);
 	return {
 		group,
 		concurrency,
@@ -26427,6 +29262,7 @@ var Worker = class {
 	#settings;
 	#decoder;
 	#handler;
+	#membership;
 	#partitions;
 	#removeSignal;
 	#onClosed;
@@ -26440,8 +29276,8 @@ var Worker = class {
 	#renewTimer;
 	#isClosing = false;
 	#failure;
-	constructor(source, topic, options, { handler, onClosed }) {
-		this.#settings = workerSettings(topic, options, handler);
+	constructor(source, topic, options, { handler, onClosed, isKafka }) {
+		this.#settings = workerSettings(topic, options, handler, isKafka);
 		const { key, value, signal } = options;
 		this.#source = source;
 		this.#of = {
@@ -26459,10 +29295,12 @@ var Worker = class {
 			if (this.#failure !== void 0) throw this.#failure;
 		});
 		this.closed.catch(() => void 0);
-		this.#partitions = new SharedPartitions(source, this.#of, {
+		this.#membership = isKafka ? new ShareMembership(source, this.#of) : void 0;
+		this.#partitions = new SharedPartitions(source, this.#of, this.#membership, {
 			onPush: (push, from) => this.#onPush(push, from),
 			onFailure: (error) => this.#fail(error)
 		});
+		this.#membership?.run(() => this.#partitions.assigned()).catch((error) => this.#fail(asFailure(error)));
 		const onAbort = () => this.#closeSoon();
 		signal?.addEventListener("abort", onAbort, { once: true });
 		this.#removeSignal = () => signal?.removeEventListener("abort", onAbort);
@@ -26484,6 +29322,7 @@ var Worker = class {
 		this.#removeSignal();
 		this.#partitions.unsubscribe();
 		for (const held of this.#waiting.splice(0)) this.#acknowledge(held, "release");
+		await this.#membership?.leave();
 		const { timers } = this.#source.ports;
 		while (this.#running > 0 || this.#arriving > 0) await this.#nextSettled();
 		const late = () => new MoldauError("TIMED_OUT", "the last acknowledgements were not answered");
@@ -26548,7 +29387,8 @@ var Worker = class {
 					lockedMs
 				};
 				this.#held.add(held);
-				this.#waiting.push(held);
+				if (held.record === "absent") this.#acknowledge(held, "accept");
+				else this.#waiting.push(held);
 			}
 			this.#renewLater(push.lockMs);
 			if (this.#isClosing) for (const held of this.#waiting.splice(0)) this.#acknowledge(held, "release");
@@ -26624,7 +29464,7 @@ var Worker = class {
 			topic: this.#of.topic,
 			partition: from.partition
 		};
-		const message = record && decodeMessage(this.#decoder, at, record);
+		const message = typeof record === "string" ? void 0 : decodeMessage(this.#decoder, at, record);
 		if (message !== void 0) return message;
 		throw new MoldauError("CORRUPT_MESSAGE", `the record at offset ${offset} cannot be read`, at);
 	}
@@ -26699,16 +29539,19 @@ var Client$1 = class {
 	constructor(ports, options) {
 		checkObject("options", options);
 		if (options.clientId !== void 0) checkText("clientId", options.clientId);
+		checkSecurity(options);
+		if ("tls" in options && options.tls) throw new MoldauError("INVALID_ARGUMENT", "tls is an option of createClient: new Client uses its ports as they are");
 		const bootstrap = parseBootstrap(options.bootstrap);
 		throwIfAborted(options.signal);
 		this.#ports = ports;
 		const { clientId = "moldau" } = options;
 		this.#isKafka = bootstrap.protocol === "kafka";
-		const rpc = this.#isKafka ? kafkaRpc(ports, clientId) : ports.rpc;
+		const credentials = options.sasl && new Credentials(ports, options.sasl);
+		const rpc = this.#isKafka ? kafkaRpc(ports, clientId, credentials) : ports.rpc;
 		this.#connections = new Connections({
 			rpc,
 			logger: ports.logger
-		}, clientId);
+		}, clientId, credentials);
 		this.#calls = new BrokerCalls(ports, this.#connections, {
 			bootstrap,
 			attemptTimeoutMs: options.attemptTimeoutMs ?? ATTEMPT_TIMEOUT_MS
@@ -26747,11 +29590,11 @@ var Client$1 = class {
 	}
 	worker(topic, options, handler) {
 		this.#throwIfClosed();
-		if (this.#isKafka) throw new MoldauError("UNSUPPORTED_VERSION", "workers need the gRPC addresses of a Moldau cluster: this client has kafka:// addresses");
 		const onClosed = () => void this.#open.delete(worker);
 		const worker = new Worker(this.#source, topic, options, {
 			handler,
-			onClosed
+			onClosed,
+			isKafka: this.#isKafka
 		});
 		this.#open.add(worker);
 		return worker;
@@ -26777,26 +29620,43 @@ var Client$1 = class {
 	}
 };
 const CLIENT_ID_BYTES_MAX = 1024;
-function kafkaRpc({ byteStreams, ...ports }, clientId) {
+function kafkaRpc({ byteStreams, ...ports }, clientId, credentials) {
 	if (utf8Encode(clientId).length > CLIENT_ID_BYTES_MAX) throw new MoldauError("INVALID_ARGUMENT", `clientId has more than ${CLIENT_ID_BYTES_MAX} bytes`);
 	if (byteStreams !== void 0) return new KafkaRpc({
 		...ports,
-		byteStreams
+		byteStreams,
+		credentials
 	});
 	throw new MoldauError("INVALID_ARGUMENT", "kafka:// addresses need the port byteStreams: pass it to the client");
 }
 // packages/client/src/node.ts
 function createClient(options) {
-	const logger = options?.logger ?? pinoLogger({ level: "warn" });
+	checkObject("options", options);
+	checkSecurity(options);
+	const { tls: wanted, ...others } = options;
+	const tls = wanted === true ? {} : wanted || void 0;
+	if (tls === void 0 && options.sasl !== void 0 && parseBootstrap(options.bootstrap).protocol === "grpc") throw new MoldauError("INVALID_ARGUMENT", `a login over gRPC needs TLS: it sends the password or token itself, also with SCRAM. Add TLS, or use a kafka:// address`);
+	const logger = options.logger ?? pinoLogger({ level: "warn" });
 	return new Client$1({
 		clock: systemClock,
 		timers: new NodeTimers(systemClock),
 		random: new NodeRandom(),
-		rpc: new GrpcRpc(systemClock, logger),
-		byteStreams: nodeByteStreams,
+		...network(tls, logger),
 		checksum: nativeChecksum,
 		compression: nodeCompression,
+		crypto: nodeCrypto,
 		logger
-	}, options);
+	}, others);
 }
-export { Accepted, AddPartitionsToTransactionResponse, Admin, AllocateProducerIdsRequest, AlterClientQuotasRequest, AlterConfigsRequest, AlterPartitionRequest, ApiService, ApiTable, BatchBuilder, BrokerInfo, Client$1 as Client, CommitOffsetsResponse, CommitTransactionOffsetsResponse, CommittedOffset, ConfigChange, ConfigEntry, Consumer, ConsumerGroupHeartbeatResponse, ControllerService, CoordinationService, CreateTopicsRequest, CreateTopicsResponse, CurrentLeader, DeleteOffsetsResponse, DeleteRecordsResult, DescribeGroupResponse, DescribeTransactionResponse, DescribedResource, Diverging, EndTransactionResponse, FetchOffsetsResponse, FetchPush, FollowMetadataRequest, FollowerMessage, FrameSplitter, GroupMember$1 as GroupMember, GrowTopic, GrpcRpc, HeartbeatRequest, Hello, InitProducerIdResponse, JobQueue, JoinGroupResponse, LeaveGroupResponse, ListGroupsResponse, ListOffsetsResult, ListShareStatesResponse, ListTransactionsResponse, LogOutput, MetadataBatch, MetadataRecord, MetadataResponse, MoldauError, NewTopic, NodeRandom, NodeTimers, OpenShareStateResponse, PartialFailureError, PartitionInfo, ProduceItem, ProduceResult, Producer, Push, QuorumService, RegisterBrokerRecord, RegisterBrokerRequest, Rejected, ReplicaReport, ReplicationService, ReportReplicasRequest, SEQUENCE_MODULUS, ShareApiService, ShareCoordinationService, SharePush, StartAt, Subscribe, SyncGroupResponse, TIMESTAMP_END_MS, TopicInfo, Transaction, Worker, ZERO_UUID, addOffsetsToTxn, addPartitionsToTxn, addRaftVoter, alterClientQuotas, alterConfigs$1 as alterConfigs, alterPartitionReassignments, alterShareGroupOffsets, alterUserScramCredentials, apiVersions, assignBatch, batchBytesAt, batchCodecAt, batchEndOffset, batchMagicAt, batchPlaceAt, batchesCrc32c, bytes, codecOf, compress, compressionCodec, consumerGroupDescribe, consumerGroupHeartbeat, createAcls, createClient, createPartitions, createTopics, decodeConsumerAssignment, decodeConsumerSubscription, decodeMarker, decodeRequest, decompress, decompressedRecords, deleteAcls, deleteGroups, deleteRecords, deleteShareGroupOffsets, deleteTopics, describeAcls, describeClientQuotas, describeCluster, describeConfigs, describeGroups, describeLogDirs, describeProducers, describeQuorum, describeShareGroupOffsets, describeTopicPartitions, describeTransactions, describeUserScramCredentials, diskError, diskSpace, electLeaders, emptiedBatch, encodeApiVersionsFallback, encodeConsumerAssignment, encodeConsumerSubscription, encodeResponse, endTxn, fetch, findCoordinator, heartbeat, inSteps, incrementalAlterConfigs, initProducerId, isAppendTime, isChecksumRight, isControl, isTransactional, joinGroup, json, leaveGroup, listConfigResources, listGroups$1 as listGroups, listOffsets, listPartitionReassignments, listTransactions$1 as listTransactions, markerBatch, markerIn, metadata, nativeChecksum, nodeByteStreams, nodeCompression, offsetCommit, offsetDelete, offsetFetch, offsetForLeaderEpoch, openRequest, parseBatchHeader, partitionOfKey, pinoLogger, produce, readBatchRecords, readRecords, recordBatches, recordCountMax, removeRaftVoter, sequenceAfter, shareAcknowledge, shareFetch, shareGroupDescribe, shareGroupHeartbeat, splitBatches, storedValue, string, syncGroup, systemClock, txnOffsetCommit, unregisterBroker, updateFeatures, validateBatches, walkRecords, withAppendTime, withRecords, writeTxnMarkers, zstdMissing };
+function network(tls, logger) {
+	try {
+		return {
+			rpc: new GrpcRpc(systemClock, logger, { tls }),
+			byteStreams: new NodeByteStreams({ tls })
+		};
+	} catch (cause) {
+		if (!(cause instanceof Error)) throw cause;
+		throw new MoldauError("INVALID_ARGUMENT", `the key or certificate of tls cannot be used (${tlsErrorText(cause)}): check them and tls.passphrase`, { cause });
+	}
+}
+export { Accepted, AddPartitionsToTransactionResponse, Admin, AllocateProducerIdsRequest, AlterClientQuotasRequest, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionRequest, ApiService, ApiTable, BatchBuilder, BrokerInfo, Client$1 as Client, CommitOffsetsResponse, CommitTransactionOffsetsResponse, CommittedOffset, ConfigChange, ConfigEntry, Consumer, ConsumerGroupHeartbeatResponse, ControllerService, CoordinationService, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, CurrentLeader, DelegationTokenRecord, DeleteOffsetsResponse, DeleteRecordsResult, DeleteTopicsResponse, DescribeGroupResponse, DescribeTransactionResponse, DescribedResource, Diverging, EndTransactionResponse, FetchOffsetsResponse, FetchPush, FollowMetadataRequest, FollowerMessage, FrameSplitter, GroupMember$1 as GroupMember, GrowTopic, GrpcRpc, HeartbeatRequest, Hello, InitProducerIdResponse, JoinGroupResponse, KeyStoreError, LeaveGroupResponse, ListGroupsResponse, ListOffsetsResult, ListShareStatesResponse, ListTransactionsResponse, LogOutput, MetadataBatch, MetadataRecord, MetadataResponse, MoldauError, NewTopic, NodeByteStreams, NodeRandom, NodeTimers, OpenShareStateResponse, PartialFailureError, PartitionInfo, ProduceItem, ProduceResult, Producer, Push, QuorumService, RegisterBrokerRecord, RegisterBrokerRequest, Rejected, ReplicaReport, ReplicationService, ReportReplicasRequest, SCRAM_HASHES, SEQUENCE_MODULUS, STORE_BYTES_MAX, ShareApiService, ShareCoordinationService, SharePush, StartAt, Subscribe, SyncGroupResponse, TIMESTAMP_END_MS, TlsAcceptor, TlsDialer, TopicInfo, Transaction, Worker, ZERO_UUID, aclFilterFromKafka, aclFromKafka, aclOperationCodec, aclToKafka, addOffsetsToTxn, addPartitionsToTxn, addRaftVoter, alterClientQuotas, alterConfigs$1 as alterConfigs, alterPartitionReassignments, alterShareGroupOffsets, alterUserScramCredentials, apiVersions, assignBatch, batchBytesAt, batchCodecAt, batchEndOffset, batchMagicAt, batchPlaceAt, batchesCrc32c, bytes, codecOf, compress, compressionCodec, connectionKey, consumerGroupDescribe, consumerGroupHeartbeat, createAcls, createClient, createDelegationToken, createPartitions, createTopics, decodeAuthorization, decodeConsumerAssignment, decodeConsumerSubscription, decodeMarker, decodeOAuthBearer, decodePlain, decodeRequest, decodeScramClientFirst, decompress, decompressedRecords, deleteAcls, deleteGroups, deleteRecords, deleteShareGroupOffsets, deleteTopics, describeAcls, describeClientQuotas, describeCluster, describeConfigs, describeDelegationToken, describeGroups, describeLogDirs, describeProducers, describeQuorum, describeShareGroupOffsets, describeTopicPartitions, describeTransactions, describeUserScramCredentials, diskError, diskSpace, electLeaders, emptiedBatch, encodeApiVersionsFallback, encodeBareFrame, encodeConsumerAssignment, encodeConsumerSubscription, encodeResponse, encodeScramServerFirst, endTxn, expireDelegationToken, fetch, findCoordinator, heartbeat, inSteps, incrementalAlterConfigs, initProducerId, isAppendTime, isChecksumRight, isControl, isTransactional, joinGroup, json, leaveGroup, listConfigResources, listGroups$1 as listGroups, listOffsets, listPartitionReassignments, listTransactions$1 as listTransactions, markerBatch, markerIn, metadata, nativeChecksum, nodeCompression, nodeCrypto, offsetCommit, offsetDelete, offsetFetch, offsetForLeaderEpoch, openRequest, parseBatchHeader, partitionOfKey, pinoLogger, produce, readBatchRecords, readKeyStore, readRecords, readTrustStore, recordBatches, recordCountMax, removeRaftVoter, renewDelegationToken, saslAuthenticate, saslHandshake, sequenceAfter, shareAcknowledge, shareFetch, shareGroupDescribe, shareGroupHeartbeat, splitBatches, storedValue, string, subjectName, syncGroup, systemClock, tlsErrorText, tlsRefusal, txnOffsetCommit, unregisterBroker, updateFeatures, validateBatches, verifyScram, walkRecords, withAppendTime, withRecords, writeTxnMarkers, zstdMissing };

@@ -1,12 +1,14 @@
 #!/usr/bin/env node
-import { CliError, Context, ENCODINGS, EXIT, FORMAT_HELP, OFFSET_HELP, envelope, explain, packageVersion, usageError, write } from "./cli.js";
+import { CliError, Context, ENCODINGS, EXIT, FORMAT_HELP, OFFSET_HELP, OPERATION_FLAGS, RESOURCE_HELP, envelope, explain, packageVersion, usageError, write } from "./cli.js";
 import { fstatSync } from "node:fs";
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
 // packages/cli/src/input/kafka-words.ts
 const RENAMED = /* @__PURE__ */ new Map([
 	["--topic", ""],
 	["--max-messages", "-n"],
-	["--partition", "-p"]
+	["--partition", "-p"],
+	["--producer.config", "--command-config"],
+	["--consumer.config", "--command-config"]
 ]);
 const PROPERTIES = /* @__PURE__ */ new Set([
 	"--property",
@@ -52,6 +54,7 @@ const KAFKA_TOOLS = /* @__PURE__ */ new Map([
 	["kafka-console-consumer", "consume TOPIC"],
 	["kafka-consumer-groups", "group list, group describe GROUP, group seek GROUP --to start, group delete GROUP"],
 	["kafka-configs", "topic config set TOPIC NAME=VALUE, cluster config set NAME=VALUE"],
+	["kafka-acls", "acl list, acl create --user NAME --read TOPIC --read group:GROUP, acl delete --user NAME"],
 	["kafka-delete-records", "topic delete-records TOPIC --before PLACE"],
 	["kafka-reassign-partitions", "reassign apply TOPIC"],
 	["kafka-leader-election", "leader elect --all"],
@@ -59,7 +62,7 @@ const KAFKA_TOOLS = /* @__PURE__ */ new Map([
 ]);
 // packages/cli/src/program.ts
 function buildProgram(io, act) {
-	const program = new Command("moldau").description("Moldau: an event-streaming platform").option("-b, --bootstrap-server <addresses>", "brokers to connect to first, HOST:PORT,... or kafka://HOST:PORT,... (env MOLDAU_BOOTSTRAP_SERVER; default: the local cluster)").addOption(new Option("-o, --output <format>", "output format").choices([
+	const program = new Command("moldau").description("Moldau: an event-streaming platform").option("-b, --bootstrap-server <addresses>", "brokers to connect to first, HOST:PORT,... or kafka://HOST:PORT,... (env MOLDAU_BOOTSTRAP_SERVER; default: the current profile, else the local cluster)").option("--profile <name>", "addresses, TLS and login from this profile (env MOLDAU_PROFILE)").option("--command-config <file>", "TLS and login from a properties file of Kafka's clients").addOption(new Option("-o, --output <format>", "output format").choices([
 		"table",
 		"json",
 		"jsonl"
@@ -72,11 +75,15 @@ function buildProgram(io, act) {
 	addRecords(program, act);
 	addGroup(program, act);
 	addTransaction(program, act);
+	addUser(program, act);
+	addProfile(program, act);
 	addCluster(program, act);
+	addAcl(program, act);
 	addLeader(program, act);
 	addReassign(program, act);
 	addDebug(program, act);
 	addServer(program, act);
+	addSecurity(program, act);
 	addDev(program, act);
 	addChaos(program, act);
 	addKafkaTools(program);
@@ -134,12 +141,57 @@ function addGroup(program, act) {
 	group.command("delete <groups...>").description("delete empty groups and their committed offsets").action((groups, _, command) => act(command, async (context) => (await load()).deleteGroups(context, groups)));
 	addConfig(group, act, "group");
 }
+function addAcl(program, act) {
+	const load = () => import("./acl.js");
+	const acl = program.command("acl").alias("acls").description("who may do what");
+	const withRights = (verb, description, hostDefault) => {
+		const rights = [];
+		const command = acl.command(verb).description(description).requiredOption("--user <name>", "whose right it is; '*' is every user; repeatable", collect).option("--host <ip>", `address of the client; repeatable; default: ${hostDefault}`, collect).addHelpText("after", `\n${RESOURCE_HELP}`).action((options) => act(command, async (context) => (await load())[`${verb}Acls`](context, {
+			...options,
+			rights
+		})));
+		for (const [operation, help] of OPERATION_FLAGS) command.option(`--${operation} <resource>`, help, (resource) => rights.push({
+			operation,
+			resource
+		}));
+		return command;
+	};
+	withRights("create", "allow operations: --user ann --read orders --read group:billing", "any").option("--deny", "deny them instead; a denial outweighs all other ACLs");
+	acl.command("list [resource]").description("list all ACLs, or those that apply to a resource").option("--user <name>", "only ACLs that name this user").addHelpText("after", `\n${RESOURCE_HELP}`).action((resource, options, command) => act(command, async (context) => (await load()).listAcls(context, resource, options.user)));
+	withRights("delete", "delete ACLs, named as for create; without an operation, all of the user", "all").option("--deny", "delete ACLs that deny");
+	withRights("check", "show the rule that decides: --user ann --write orders; exit code 3 if denied", "your own");
+}
 function addTransaction(program, act) {
 	const load = () => import("./transaction.js");
 	const transaction = program.command("txn").description("transactions of producers");
 	transaction.command("list").description("list all transactional ids").action((_, command) => act(command, async (context) => (await load()).listTransactions(context)));
 	transaction.command("describe <id>").description("show the state, start and partitions of a transaction").action((id, _, command) => act(command, async (context) => (await load()).describeTransaction(context, id)));
 	transaction.command("abort <id>").description("abort an open transaction, for example of a producer that is gone; its producer is stopped").action((id, _, command) => act(command, async (context) => (await load()).abortTransaction(context, id)));
+}
+function addUser(program, act) {
+	const load = () => import("./user.js");
+	const user = program.command("user").alias("users").description("users and their passwords");
+	for (const [verb, work, description, usual] of [[
+		"create",
+		"createUser",
+		"create a user",
+		["both", "4096"]
+	], [
+		"passwd",
+		"changePassword",
+		"change the password of a user",
+		["unchanged", "unchanged"]
+	]]) user.command(`${verb} <name>`).description(`${description}; asks for the password, or reads it from standard input`).option("--password-env <variable>", "read the password from this variable").addOption(new Option("--mechanism <name>", `only this one; default: ${usual[0]}`).choices(["scram-sha-256", "scram-sha-512"])).option("--iterations <count>", `rounds of the hash, 4096 to 16384; default: ${usual[1]}`, integer(1)).action((name, options, command) => act(command, async (context) => (await load())[work](context, name, options)));
+	user.command("list").description("list all users that have a password").action((_, command) => act(command, async (context) => (await load()).listUsers(context)));
+	user.command("delete <names...>").description("delete the passwords of users").action((names, _, command) => act(command, async (context) => (await load()).deleteUsers(context, names)));
+}
+function addProfile(program, act) {
+	const load = () => import("./profile.js");
+	const profile = program.command("profile").alias("profiles").description("addresses and logins of clusters");
+	profile.command("create <name>").description("store the addresses of -b with these options, or with the path of --command-config; stores no secret").option("--tls", "use TLS, and trust the public authorities").option("--ca <file>", "use TLS, and trust these authorities (PEM)").option("--cert <file>", "certificate for mutual TLS: PEM, or PKCS12 with its key").option("--key <file>", "key of the certificate (PEM), if --cert does not contain it").option("--key-password-env <variable>", "variable with the password of the key").option("--key-password-command <command>", "command that prints the password of the key").option("--user <name>", "log in as this user; by default each command asks for the password").option("--mechanism <name>", "scram-sha-256 (default), scram-sha-512 or plain", (text) => text.toLowerCase()).option("--password-env <variable>", "variable with the password").option("--password-command <command>", "command that prints the password").option("--delegation-token", "user and password are the id and the HMAC of a delegation token").option("--token-env <variable>", "variable with an OAuth token").option("--token-command <command>", "command that prints an OAuth token").action((name, options, command) => act(command, async (context) => (await load()).createProfile(context, name, options)));
+	profile.command("use [name]").description("make a profile the current one, which commands use by default").option("--none", "use the local cluster again").action((name, options, command) => act(command, async (context) => (await load()).useProfile(context, name, options)));
+	profile.command("list").description("list all profiles").action((_, command) => act(command, async (context) => (await load()).listProfiles(context)));
+	profile.command("delete <name>").description("delete a profile").action((name, _, command) => act(command, async (context) => (await load()).deleteProfile(context, name)));
 }
 function addCluster(program, act) {
 	const load = () => import("./cluster.js");
@@ -173,6 +225,14 @@ function addDebug(program, act) {
 function addServer(program, act) {
 	program.command("server").description("run a node as broker, controller or both").option("--config <file>", "properties file").option("--set <name=value>", "setting that overrides file and environment; repeatable", collect).action((options, command) => act(command, async (context) => (await import("./server.js")).serve(context, options)));
 }
+function addSecurity(program, act) {
+	const security = program.command("security").description("a small authority for the certificates of a cluster");
+	for (const [action, description] of [
+		["init", "make an authority, and certificates for nodes (default: this machine) and the user admin"],
+		["issue", "make certificates for further nodes and users"],
+		["renew", "replace the keys and certificates of nodes and users; default: all"]
+	]) security.command(action).description(description).option("--dir <directory>", "directory of the authority", "moldau-security").option("--node <hosts>", "names and addresses of one machine, HOST,...; repeatable", collect).option("--user <name>", "user of a client certificate; repeatable", collect).option("--days <count>", "how long the certificates are valid; default 365", integer(1)).action((options, command) => act(command, async (context) => (await import("./security.js")).certify(context, action, options)));
+}
 function addDev(program, act) {
 	const load = () => import("./dev.js");
 	const data = () => new Option("--data <directory>", "data directory of the cluster; default .moldau");
@@ -192,7 +252,7 @@ function addChaos(program, act) {
 	const load = () => import("./chaos.js");
 	const chaos = program.command("chaos").description("inject faults into real processes under load, and check the results");
 	chaos.command("list").description("list the built-in scenarios").action((_, command) => act(command, async (context) => (await load()).listScenarios(context)));
-	chaos.command("run <scenario>").description("run a scenario from the list or a file on a new cluster (with -b on that one), then check the history; exit code 1: a guarantee was broken").option("--cycles <count>", "number of times the faults are repeated", integer(1)).option("--out <directory>", "directory for the history and the report; default: a new one in .moldau/chaos").action((name, options, command) => act(command, async (context) => (await load()).runScenario(context, name, options)));
+	chaos.command("run <scenario>").description("run a scenario from the list or a file on a new cluster (with -b or --profile on that one), then check the history; exit code 1: a guarantee was broken").option("--cycles <count>", "number of times the faults are repeated", integer(1)).option("--out <directory>", "directory for the history and the report; default: a new one in .moldau/chaos").action((name, options, command) => act(command, async (context) => (await load()).runScenario(context, name, options)));
 	chaos.command("check <file>").description("check the history of an earlier run again").action((file, _, command) => act(command, async (context) => (await load()).checkRun(context, file)));
 }
 function addKafkaTools(program) {

@@ -1,19 +1,148 @@
-import { DiskError, ListenError, RequestError, assert, byteLength, counter, uuidFromBytes, uuidToBytes } from "./base.js";
-import { GrpcRpc, JobQueue, NodeRandom, NodeTimers, diskError, diskSpace, nativeChecksum, nodeByteStreams, nodeCompression, pinoLogger, systemClock, zstdMissing } from "./core.js";
-import { BROKER_CONFIGS, GROUP_CONFIGS, NODE_CONFIGS, TOPIC_CONFIGS, canonicalValue, clusterConfigValue, integerValue } from "./replicas.js";
-import { removeNodeInfo, writeNodeInfo } from "./supervisor.js";
+import { ANONYMOUS_PRINCIPAL, DiskError, JobQueue, ListenError, MalformedBytesError, RequestError, assert, byteLength, byteOrderMark, counter, gauge, parseAddress as parseAddress$1, present, savedText, userPrincipal, uuidFromBytes, uuidToBytes } from "./base.js";
+import { GrpcRpc, KeyStoreError, NodeByteStreams, NodeRandom, NodeTimers, STORE_BYTES_MAX, TlsAcceptor, TlsDialer, diskError, diskSpace, nativeChecksum, nodeCompression, nodeCrypto, pinoLogger, readKeyStore, readTrustStore, subjectName, systemClock, tlsErrorText, zstdMissing } from "./core.js";
+import { BROKER_CONFIGS, GROUP_CONFIGS, NODE_CONFIGS, TOPIC_CONFIGS, canonicalValue, clusterConfigValue, integerValue, isPrincipal, isSecret } from "./replicas.js";
+import { SERVER_ENTRY_FILE, removeNodeInfo, writeNodeInfo } from "./supervisor.js";
 import { flushCompileCache } from "node:module";
-import { constants, readdirSync } from "node:fs";
-import { mkdir, open, readFile, readdir, rename, rm, stat, statfs, unlink } from "node:fs/promises";
+import { constants, createReadStream, readdirSync } from "node:fs";
 import path, { dirname, relative, resolve, sep } from "node:path";
+import { mkdir, open, readFile, readdir, rename, rm, stat, statfs, unlink } from "node:fs/promises";
 import { setTimeout } from "node:timers/promises";
 import { Level } from "level";
-import { isIPv4, isIPv6 } from "node:net";
-import { randomBytes } from "node:crypto";
-import { createServer as createServer$1 } from "node:http";
+import { isIP, isIPv4, isIPv6 } from "node:net";
+import { connect as connect$1, createSecureContext, createServer as createServer$1, getCiphers } from "node:tls";
+import { X509Certificate, randomBytes } from "node:crypto";
+import { STATUS_CODES, createServer as createServer$2 } from "node:http";
 import { setFlagsFromString } from "node:v8";
 import { monitorEventLoopDelay } from "node:perf_hooks";
-import { constants as constants$1 } from "node:os";
+import { constants as constants$2 } from "node:os";
+import { duplexPair } from "node:stream";
+import { once } from "node:events";
+import { Worker } from "node:worker_threads";
+// packages/host/src/jwks-token-verifier.ts
+const ALGORITHMS = [
+	"RS256",
+	"RS384",
+	"RS512",
+	"PS256",
+	"PS384",
+	"PS512",
+	"ES256",
+	"ES384",
+	"ES512",
+	"EdDSA",
+	"Ed25519"
+];
+const KEY_SET_BYTES_MAX = 1048576;
+const READ_TIMEOUT_MS = 4e3;
+const READ_PAUSE_MS = 1e3;
+const RETRY_MS = 3e4;
+var JwksTokenVerifier = class {
+	#ports;
+	#options;
+	#keys;
+	#reading;
+	#readMs = Number.NEGATIVE_INFINITY;
+	#freshUntilMs = Number.NEGATIVE_INFINITY;
+	constructor(ports, options) {
+		this.#ports = ports;
+		this.#options = options;
+	}
+	async verify(token) {
+		const cached = this.#ports.clock.nowMs() < this.#freshUntilMs ? await this.#judge(token) : void 0;
+		if (cached !== void 0) return cached;
+		this.#reading ??= this.#read().finally(() => {
+			this.#reading = void 0;
+		});
+		const isRead = await this.#reading;
+		return await this.#judge(token) ?? (isRead ? invalid("the identity provider does not list its key") : { kind: "unavailable" });
+	}
+	async #judge(token) {
+		if (this.#keys === void 0) return void 0;
+		const { errors, jwtVerify } = await import("jose");
+		const { audiences, issuer, clockSkewSeconds } = this.#options;
+		try {
+			const { payload } = await jwtVerify(token, this.#keys, {
+				algorithms: ALGORITHMS,
+				clockTolerance: clockSkewSeconds,
+				currentDate: new Date(this.#ports.clock.wallMs()),
+				...audiences.length > 0 && { audience: [...audiences] },
+				...issuer !== void 0 && { issuer }
+			});
+			return this.#judgeClaims(payload);
+		} catch (error) {
+			if (error instanceof errors.JWKSNoMatchingKey) return void 0;
+			if (error instanceof errors.JWTExpired) return invalid("it has expired");
+			if (error instanceof errors.JWTClaimValidationFailed) return wrongClaim(error.claim);
+			if (!(error instanceof errors.JOSEError)) this.#ports.logger.warn("an OAuth key cannot be used", { err: error });
+			return invalid("it is not a JSON Web Token with a valid signature");
+		}
+	}
+	#judgeClaims(payload) {
+		const { audiences, subjectClaim, clockSkewSeconds } = this.#options;
+		const subject = payload[subjectClaim];
+		if (typeof subject !== "string" || subject.trim() === "") return wrongClaim(subjectClaim);
+		if (payload.exp === void 0) return wrongClaim("exp");
+		if (audiences.length === 0 && payload.aud !== void 0) return wrongClaim("aud");
+		return {
+			kind: "valid",
+			subject,
+			expiryTimestampMs: (payload.exp + clockSkewSeconds) * 1e3
+		};
+	}
+	async #read() {
+		const { clock, timers, logger } = this.#ports;
+		const { url, refreshMs, decodeText } = this.#options;
+		const { createLocalJWKSet } = await import("jose");
+		const pauseMs = this.#readMs + READ_PAUSE_MS - clock.nowMs();
+		if (pauseMs > 0) await new Promise((resolve) => timers.after(pauseMs, resolve));
+		this.#readMs = clock.nowMs();
+		const abort = new AbortController();
+		const timer = timers.after(READ_TIMEOUT_MS, () => abort.abort(/* @__PURE__ */ new Error(`no answer in ${READ_TIMEOUT_MS} ms`)));
+		try {
+			this.#keys = createLocalJWKSet(JSON.parse(decodeText(await readBytes(url, abort.signal))));
+			this.#freshUntilMs = clock.nowMs() + refreshMs;
+			return true;
+		} catch (error) {
+			logger.warn("the OAuth keys cannot be read", {
+				address: url.host + url.pathname,
+				err: error
+			});
+			this.#freshUntilMs = Math.max(this.#freshUntilMs, clock.nowMs() + RETRY_MS);
+			return false;
+		} finally {
+			timer.cancel();
+		}
+	}
+};
+async function readBytes(url, signal) {
+	const chunks = [];
+	let bytes = 0;
+	for await (const chunk of await open$1(url, signal)) {
+		bytes += chunk.length;
+		if (bytes > KEY_SET_BYTES_MAX) throw new Error(`the key set has more than ${KEY_SET_BYTES_MAX} bytes`);
+		chunks.push(chunk);
+	}
+	return Buffer.concat(chunks);
+}
+async function open$1(url, signal) {
+	if (url.protocol === "file:") return createReadStream(url, { signal });
+	const { status, body } = await fetch(url, {
+		signal,
+		redirect: "manual"
+	});
+	if (status === 200 && body !== null) return body;
+	await body?.cancel();
+	throw new Error(`the server answered with status ${status}`);
+}
+function invalid(reason) {
+	return {
+		kind: "invalid",
+		reason
+	};
+}
+function wrongClaim(claim) {
+	return invalid(`its claim "${claim}" is missing or not accepted`);
+}
 // packages/host/src/level-store.ts
 async function openLevelStore(directory) {
 	const level = new Level(directory, {
@@ -266,9 +395,10 @@ function realPorts(options) {
 		timers: new NodeTimers(systemClock),
 		random: new NodeRandom(),
 		disk: new NodeDisk(),
-		byteStreams: nodeByteStreams,
+		byteStreams: new NodeByteStreams(),
 		checksum: nativeChecksum,
 		compression: nodeCompression,
+		crypto: nodeCrypto,
 		logger,
 		logThreshold,
 		openStore: openLevelStore,
@@ -279,6 +409,10 @@ function realPorts(options) {
 	};
 }
 // packages/server/src/settings/setting.ts
+const LISTENER_PREFIX = "listener.name.";
+function listenerPrefix(listener) {
+	return `${LISTENER_PREFIX}${listener.toLowerCase().replace(/[.-]/g, "_")}.`;
+}
 var ConfigError = class extends Error {
 	name = "ConfigError";
 };
@@ -318,35 +452,49 @@ function parseSetting(definition, text, where) {
 		}
 	}
 }
-var Settings = class {
+var Settings = class Settings {
 	#values;
 	#given;
-	constructor(values, given) {
+	#prefix;
+	constructor(values, given, prefix = "") {
 		this.#values = values;
 		this.#given = given;
+		this.#prefix = prefix;
+	}
+	ofListener(listener) {
+		return new Settings(this.#values, this.#given, listenerPrefix(listener));
+	}
+	isPrefixed(name) {
+		return this.#prefix !== "" && this.#given.has(this.#prefix + name);
+	}
+	get prefixedNames() {
+		return [...this.#given.keys()].filter((name) => name.startsWith(LISTENER_PREFIX));
 	}
 	given(name) {
-		return this.#given.get(name);
+		return this.#given.get(this.#key(name));
 	}
 	integer(name) {
-		const value = this.#values.get(name);
+		const value = this.#values.get(this.#key(name));
 		assert(typeof value === "number", "the setting has a value, which is a number", { name });
 		return value;
 	}
 	flag(name) {
-		const value = this.#values.get(name);
+		const value = this.#values.get(this.#key(name));
 		assert(typeof value === "boolean", "the setting is true or false", { name });
 		return value;
 	}
 	text(name) {
-		const value = this.#values.get(name);
+		const value = this.#values.get(this.#key(name));
 		assert(value === void 0 || typeof value === "string", "the setting is a text", { name });
 		return value;
 	}
 	list(name) {
-		const value = this.#values.get(name) ?? [];
+		const value = this.#values.get(this.#key(name)) ?? [];
 		assert(typeof value === "object", "the setting is a list", { name });
 		return value;
+	}
+	#key(name) {
+		return this.isPrefixed(name) ? this.#prefix + name : name;
 	}
 };
 // packages/server/src/settings/address.ts
@@ -423,12 +571,29 @@ const CONNECTIONS_MAX = 64;
 const REQUEST_TIMEOUT_MS = 5e3;
 const HEADER_BYTES_MAX = 8192;
 async function startAdminServer(address, subject) {
-	const server = createServer$1({
+	const { https } = subject;
+	const strangers = /* @__PURE__ */ new WeakSet();
+	const server = createServer$2({
 		requestTimeout: REQUEST_TIMEOUT_MS,
 		headersTimeout: REQUEST_TIMEOUT_MS,
 		maxHeaderSize: HEADER_BYTES_MAX
-	}, (request, response) => answer(request, response, subject));
+	}, (request, response) => {
+		const isStranger = strangers.has(request.socket);
+		if (isStranger) response.setHeader("connection", "close");
+		answer(request, response, isStranger ? probe(request, subject) : route(request, subject));
+	});
 	server.maxConnections = CONNECTIONS_MAX;
+	const acceptor = https && new TlsAcceptor({
+		...https.tls,
+		limits: limitsOf(https.tls)
+	}, "http/1.1");
+	acceptor?.guard(server, ({ socket, tls, refusal, authenticated, handOver }) => {
+		const isListed = [ANONYMOUS_PRINCIPAL, tls?.principal ?? ""].some((each) => https?.principals.has(each));
+		if (tls === void 0 || tls.isNode || isListed) authenticated();
+		else strangers.add(socket);
+		if (refusal === void 0) handOver();
+		else socket.destroy();
+	});
 	await listen(server, address);
 	const { port } = server.address();
 	return {
@@ -438,8 +603,15 @@ async function startAdminServer(address, subject) {
 		}),
 		close: () => new Promise((resolve, reject) => {
 			server.close((error) => error ? reject(error) : resolve());
+			acceptor?.close();
 			server.closeAllConnections();
 		})
+	};
+}
+function limitsOf({ limits }) {
+	return {
+		...limits,
+		connectionsPerAddressMax: Math.min(limits.connectionsPerAddressMax, CONNECTIONS_MAX / 4)
 	};
 }
 function listen(server, address) {
@@ -454,13 +626,23 @@ function listen(server, address) {
 		}, resolve);
 	});
 }
-function answer(request, response, subject) {
-	const { status, body } = route(request, subject);
+function answer(request, response, { status, body }) {
 	response.writeHead(status, {
 		"content-type": "text/plain; version=0.0.4; charset=utf-8",
 		"cache-control": "no-store"
 	});
 	response.end(request.method === "HEAD" ? void 0 : body);
+}
+function probe(request, subject) {
+	if (!/^\/(livez|readyz)(\?|$)/.test(request.url ?? "")) return {
+		status: 403,
+		body: "forbidden: show a client certificate whose principal is in admin.principals\n"
+	};
+	const { status } = route(request, subject);
+	return {
+		status,
+		body: `${STATUS_CODES[status]}\n`
+	};
 }
 function route(request, subject) {
 	if (request.method !== "GET" && request.method !== "HEAD") return {
@@ -515,41 +697,60 @@ function collectByAllMemory() {
 	if (Number.parseInt(process.versions.v8, 10) >= V8_MAJOR_MIN) setFlagsFromString("--external-memory-accounted-in-global-limit");
 }
 // packages/server/src/listeners.ts
-const ROLES = /* @__PURE__ */ new Map([["GRPC", "broker"], ["CONTROLLER", "controller"]]);
-const PLAINTEXT = "PLAINTEXT";
-const PROTOCOLS = new Map([...[
-	PLAINTEXT,
+const PROTOCOLS = [
+	"PLAINTEXT",
 	"SSL",
 	"SASL_PLAINTEXT",
 	"SASL_SSL"
-].map((name) => [name, name]), ...[...ROLES.keys(), "KAFKA"].map((name) => [name, PLAINTEXT])]);
+];
+const ROLES = /* @__PURE__ */ new Map([["GRPC", "broker"], ["CONTROLLER", "controller"]]);
+const ADMIN = "ADMIN";
+const USUAL_PROTOCOLS = new Map([...PROTOCOLS.map((name) => [name, name]), ...[...ROLES.keys(), "KAFKA"].map((name) => [name, "PLAINTEXT"])]);
 function readListeners(settings, roles) {
 	const listen = namedAddresses(settings, "listeners");
 	const advertised = namedAddresses(settings, "advertised.listeners");
 	for (const name of advertised.keys()) if (!listen.has(name)) throw new ConfigError(`advertised.listeners has ${name}, but listeners does not`);
 	for (const [name, role] of ROLES) if (roles.has(role) && !listen.has(name)) throw new ConfigError(`listeners has no ${name}://host:port: a ${role} needs it`);
-	checkProtocols(settings, [...listen.keys()]);
+	const protocols = protocolMap(settings);
 	const ofRoles = /* @__PURE__ */ new Map();
 	const kafka = [];
 	for (const [name, address] of listen) {
+		const protocol = protocols.get(name);
+		if (protocol === void 0) throw new ConfigError(`listeners has ${name}, but listener.security.protocol.map has no protocol for it: add ${name}:PLAINTEXT there for Kafka clients`);
 		const role = ROLES.get(name) ?? "broker";
 		if (!roles.has(role)) throw new ConfigError(`listeners has ${name}, but process.roles has no ${role}: add the role or remove the listener`);
 		const dialled = advertised.get(name);
 		if (isWildcard((dialled ?? address).host)) throw new ConfigError(`advertised.listeners must have an address for ${name}: clients cannot connect to ${(dialled ?? address).host}`);
 		const listener = {
+			name,
+			protocol,
 			listen: address,
 			advertised: dialled && formatAddress(dialled)
 		};
 		if (ROLES.has(name)) ofRoles.set(role, listener);
-		else kafka.push({
-			name,
-			...listener
-		});
+		else kafka.push(listener);
 	}
-	return {
+	const listeners = {
 		roles: ofRoles,
-		kafka
+		kafka,
+		admin: adminListener(settings)
 	};
+	if (hasTls(listeners.admin) && listen.has(ADMIN)) throw new ConfigError(`listeners has ${ADMIN}, which is the name of an admin.listener with TLS: choose another name`);
+	checkPrefixes(settings, listeners);
+	return listeners;
+}
+function allListeners({ admin, roles, kafka }) {
+	return [
+		admin,
+		...roles.values(),
+		...kafka
+	];
+}
+function hasTls({ protocol }) {
+	return protocol === "SSL" || protocol === "SASL_SSL";
+}
+function isOfOtherRole(name, { roles }) {
+	return name !== ADMIN && !roles.has(ROLES.get(name) ?? "broker");
 }
 function namedAddresses(settings, setting) {
 	const addresses = /* @__PURE__ */ new Map();
@@ -562,25 +763,56 @@ function namedAddresses(settings, setting) {
 	}
 	return addresses;
 }
-function checkProtocols(settings, names) {
+function protocolMap(settings) {
 	const setting = "listener.security.protocol.map";
 	const given = /* @__PURE__ */ new Map();
 	for (const text of settings.list(setting)) {
-		const [name = "", protocol = "", ...more] = text.split(":").map((part) => part.trim().toUpperCase());
-		if (name === "" || more.length > 0 || PROTOCOLS.get(protocol) !== protocol) throw new ConfigError(`${setting} must be a list of NAME:${PLAINTEXT}, not ${JSON.stringify(text)}`);
+		const [name = "", written, ...more] = text.split(":").map((part) => part.trim().toUpperCase());
+		const protocol = PROTOCOLS.find((each) => each === written);
+		if (name === "" || more.length > 0 || protocol === void 0) throw new ConfigError(`${setting} must be a list of NAME:${PROTOCOLS.join("|")}, not ${JSON.stringify(text)}`);
 		if (given.has(name)) throw new ConfigError(`${setting} has ${name} twice`);
 		given.set(name, protocol);
 	}
-	for (const name of names) {
-		const protocol = given.get(name) ?? PROTOCOLS.get(name);
-		if (protocol === void 0) throw new ConfigError(`listeners has ${name}, but ${setting} has no protocol for it: add ${name}:${PLAINTEXT} there for Kafka clients`);
-		if (protocol !== PLAINTEXT) throw new ConfigError(`the listener ${name} has the protocol ${protocol}, but only ${PLAINTEXT} is supported: there is no encryption or authentication yet`);
+	if (given.get("CONTROLLER")?.startsWith("SASL")) throw new ConfigError(`${setting} gives CONTROLLER SASL, but nodes authenticate with certificates: use SSL`);
+	if (given.get("GRPC") === "SASL_PLAINTEXT") throw new ConfigError(`${setting} gives GRPC SASL_PLAINTEXT, but other nodes need TLS to authenticate there: use SASL_SSL`);
+	return new Map([...USUAL_PROTOCOLS, ...given]);
+}
+function adminListener(settings) {
+	const text = settings.text("admin.listener") ?? "";
+	const listen = parseAddress(text.replace(/^https?:\/\//i, ""), "admin.listener");
+	return {
+		name: ADMIN,
+		protocol: /^https:\/\//i.test(text) ? "SSL" : "PLAINTEXT",
+		listen,
+		advertised: void 0
+	};
+}
+function checkPrefixes(settings, listeners) {
+	const prefixes = allListeners(listeners).map(({ name }) => listenerPrefix(name));
+	for (const setting of settings.prefixedNames) {
+		const [name = ""] = setting.slice(14).toUpperCase().split(".");
+		if (!prefixes.includes(listenerPrefix(name)) && !isOfOtherRole(name, listeners)) throw new ConfigError(`${setting} is for the listener ${name}, but listeners has none of that name`);
 	}
+}
+// packages/server/src/exposure.ts
+function refuseExposure(listeners, config) {
+	for (const listener of allListeners(listeners)) {
+		if (isLoopback(listener.listen.host)) continue;
+		const danger = dangerOf(config.listeners.find((each) => each.listener === listener), listener === listeners.admin || listener === listeners.roles.get("controller"));
+		if (danger === void 0) continue;
+		throw new ConfigError(`${formatAddress(listener.listen)} can be reached from other machines, and the listener ${listener.name} ${danger}. Lock it (moldau security init), listen on 127.0.0.1, or set insecure.listeners=true on a network where everyone may have full access`);
+	}
+}
+function dangerOf(tls, isClosed) {
+	if (tls === void 0) return "has no TLS";
+	if (tls.isOptional) return "is in ssl.optional.listeners";
+	return isClosed || tls.listener.protocol === "SASL_SSL" || tls.clientAuth === "required" ? void 0 : "has neither SASL nor ssl.client.auth=required";
 }
 // packages/server/src/settings/definitions.ts
 const INT_MAX = 2147483647;
-const OF_NODE = NODE_CONFIGS.map(({ name, type, defaultValue, doc }) => ({
+const OF_NODE = NODE_CONFIGS.map(({ name, type, defaultValue, doc, perListener }) => ({
 	name,
+	...perListener && { perListener },
 	type,
 	doc,
 	...defaultValue !== void 0 && { default: defaultValue }
@@ -616,6 +848,169 @@ const SETTING_DEFINITIONS = [
 	...CLUSTER_DEFAULTS,
 	...UNITS
 ];
+// packages/server/src/tls/mapping-rules.ts
+const RULE = /^(?:DEFAULT|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\s*(?:,\s*|$)/;
+const JAVA_ESCAPES = /^\\[AEGHPQRVXZaehpz]/;
+function parseMappingRules(text) {
+	const rules = [];
+	for (let rest = text.trim(); rest !== "";) {
+		const [whole, pattern, replacement = "", letterCase = ""] = RULE.exec(rest) ?? [];
+		if (whole === void 0) throw wrong(rest, "a rule is RULE:pattern/replacement/ or DEFAULT");
+		rules.push(pattern === void 0 ? (subject) => subject : ruleOf({
+			pattern,
+			replacement,
+			letterCase
+		}));
+		rest = rest.slice(whole.length);
+	}
+	return (subject) => {
+		for (const rule of rules) {
+			const name = rule(subject);
+			if (name !== void 0) return name === "" ? void 0 : userPrincipal(name);
+		}
+	};
+}
+function ruleOf({ pattern, replacement, letterCase }) {
+	const anywhere = compile(pattern);
+	const whole = new RegExp(`^(?:${anywhere.source})$`, anywhere.ignoreCase ? "i" : "");
+	const template = replacement.replace(/\\(.)|\$\{(\w+)\}|\$0/g, (_, escaped, group) => {
+		if (escaped !== void 0) return escaped === "$" ? "$$" : escaped;
+		return group === void 0 ? "$&" : `$<${group}>`;
+	});
+	return (subject) => {
+		if (!whole.test(subject)) return void 0;
+		const name = subject.replace(anywhere, template);
+		if (letterCase === "") return name;
+		return letterCase === "L" ? name.toLowerCase() : name.toUpperCase();
+	};
+}
+function compile(pattern) {
+	const foreign = pattern.match(/\\.|&&/g)?.find((each) => each === "&&" || JAVA_ESCAPES.test(each));
+	if (foreign !== void 0) throw wrong(pattern, `JavaScript's regular expressions have no ${foreign}`);
+	const source = pattern.replace(/^(\^?)\(\?i\)/, "$1");
+	try {
+		return new RegExp(source, source === pattern ? "g" : "gi");
+	} catch (error) {
+		if (!(error instanceof SyntaxError)) throw error;
+		throw wrong(pattern, error.message);
+	}
+}
+function wrong(text, why) {
+	return new ConfigError(`ssl.principal.mapping.rules has ${JSON.stringify(text)}: ${why}`);
+}
+// packages/server/src/tls/tls-config.ts
+function readTls(settings, all) {
+	const optional = settings.list("ssl.optional.listeners").map((name) => name.toUpperCase());
+	const nodes = principalsOf(settings, "node.principals");
+	const ofRoles = [...all.roles.values()];
+	const listeners = allListeners(all).filter(hasTls).map((listener) => {
+		const { name, protocol } = listener;
+		const own = settings.ofListener(name);
+		const isForNodes = ofRoles.includes(listener);
+		const isAdmin = listener === all.admin;
+		const isOptional = optional.includes(name);
+		const keyStore = keyStoreOf(own);
+		const trustStore = trustStoreOf(own);
+		const prefix = protocol === "SASL_SSL" || isAdmin ? listenerPrefix(name) : "";
+		const usual = isAdmin && trustStore !== void 0 ? "requested" : "none";
+		const clientAuth = own.given(`${prefix}ssl.client.auth`) ?? usual;
+		if (keyStore === void 0) throw new ConfigError(`the listener ${name} has TLS, but ssl.keystore.location is missing: moldau security init makes certificates`);
+		if (trustStore === void 0 && (isForNodes || clientAuth !== "none")) throw new ConfigError(`the listener ${name} checks certificates, but ssl.truststore.location is missing`);
+		if (isOptional && protocol === "SASL_SSL" && !isForNodes) throw new ConfigError(`ssl.optional.listeners has ${name}, but a Kafka listener with SASL cannot serve anonymous clients: give them a second listener`);
+		const knowsNodes = isForNodes || isAdmin && clientAuth !== "none";
+		return {
+			listener,
+			isForNodes,
+			isOptional,
+			keyStore,
+			trustStore,
+			clientAuth,
+			algorithms: algorithmsOf(own),
+			principalOf: parseMappingRules(own.text("ssl.principal.mapping.rules") ?? ""),
+			isNode: knowsNodes ? (subject) => nodes.has(userPrincipal(subject)) : void 0
+		};
+	});
+	for (const name of optional) if (!isOfOtherRole(name, all) && !listeners.some(({ listener }) => listener.name === name)) throw new ConfigError(`ssl.optional.listeners has ${name}, which is not a listener with TLS`);
+	const forNodes = listeners.filter(({ isForNodes }) => isForNodes);
+	if (forNodes.length > 0 && forNodes.length < ofRoles.length) throw new ConfigError("only one of GRPC and CONTROLLER has TLS, but nodes connect to both alike: give both TLS");
+	return {
+		listeners,
+		dialsAs: dialsAs(settings, forNodes),
+		adminPrincipals: principalsOf(settings, "admin.principals")
+	};
+}
+function dialsAs(settings, forNodes) {
+	const setting = "security.inter.broker.protocol";
+	const protocol = settings.text(setting);
+	if (protocol === "SSL" && forNodes.length === 0) throw new ConfigError(`${setting} is SSL, but listener.security.protocol.map gives GRPC and CONTROLLER no TLS`);
+	if (protocol !== "PLAINTEXT") return forNodes[0];
+	const strict = forNodes.find(({ isOptional }) => !isOptional)?.listener.name;
+	if (strict === void 0) return void 0;
+	throw new ConfigError(`${setting} is PLAINTEXT, but ${strict} requires TLS: add it to ssl.optional.listeners`);
+}
+function keyStoreOf(settings) {
+	const place = placeOf(settings, {
+		files: ["ssl.keystore.location", "ssl.key.location"],
+		texts: ["ssl.keystore.key", "ssl.keystore.certificate.chain"]
+	});
+	const storePassword = settings.text("ssl.keystore.password");
+	return place && {
+		...place,
+		storePassword,
+		keyPassword: settings.text("ssl.key.password")
+	};
+}
+function trustStoreOf(settings) {
+	const place = placeOf(settings, {
+		files: ["ssl.truststore.location"],
+		texts: ["ssl.truststore.certificates"]
+	});
+	return place && {
+		...place,
+		storePassword: settings.text("ssl.truststore.password"),
+		keyPassword: void 0
+	};
+}
+function placeOf(settings, names) {
+	const given = [...names.files, ...names.texts].filter((name) => settings.given(name) !== void 0);
+	const prefixed = given.filter((name) => settings.isPrefixed(name));
+	const used = prefixed.length > 0 ? prefixed : given;
+	if (used.length === 0) return void 0;
+	const values = used.map((name) => settings.text(name) ?? "");
+	if (used.every((name) => names.texts.includes(name))) return {
+		label: used.join(" with "),
+		files: [],
+		text: values.join("\n")
+	};
+	if (used.every((name) => names.files.includes(name))) return {
+		label: `${used[0]} ${values.join(" with ")}`,
+		files: values,
+		text: ""
+	};
+	throw new ConfigError(`${used.join(" and ")} give the same store as a file and as text: keep one form`);
+}
+function algorithmsOf(settings) {
+	const suites = settings.list("ssl.cipher.suites");
+	const hasSuite = (version) => suites.length === 0 || suites.some((suite) => suite.includes("_WITH_") === (version === "TLSv1.2"));
+	const versions = settings.list("ssl.enabled.protocols").filter(hasSuite);
+	if (versions.length === 0) throw new ConfigError("ssl.enabled.protocols and ssl.cipher.suites leave no version of TLS");
+	return {
+		minVersion: versions.includes("TLSv1.2") ? "TLSv1.2" : "TLSv1.3",
+		maxVersion: versions.includes("TLSv1.3") ? "TLSv1.3" : "TLSv1.2",
+		...suites.length > 0 && { ciphers: suites.map(openSslName).join(":") }
+	};
+}
+function openSslName(suite) {
+	const name = suite.includes("_WITH_") ? suite.replace(/^TLS_(RSA_)?|WITH_|CBC_|(?<=AES)_|(?<=POLY1305)_SHA256/g, "").replaceAll("_", "-") : suite;
+	if (suite.startsWith("TLS_") && getCiphers().includes(name.toLowerCase())) return name;
+	throw new ConfigError(`ssl.cipher.suites has the unknown suite ${suite}: use names such as TLS_AES_128_GCM_SHA256`);
+}
+function principalsOf(settings, name) {
+	const principals = (settings.text(name)?.match(/(?:\\.|[^;])+/g) ?? []).map((each) => each.trim());
+	const wrong = principals.find((each) => !/^User:./.test(each));
+	if (wrong === void 0) return new Set(principals);
+	throw new ConfigError(`${name} must be a list like User:a;User:b, but it has ${JSON.stringify(wrong)}`);
+}
 // packages/server/src/node-config.ts
 function nodeConfig(settings) {
 	for (const name of [
@@ -628,10 +1023,9 @@ function nodeConfig(settings) {
 	const nodeId = settings.integer("node.id");
 	const voters = parseVoters(settings.list("controller.quorum.voters"));
 	const listeners = readListeners(settings, roles);
-	const admin = parseAddress(settings.text("admin.listener") ?? "", "admin.listener");
-	const addresses = [admin, ...[...listeners.roles.values(), ...listeners.kafka].map(({ listen }) => listen)];
-	refuseExposure(addresses, settings);
-	refuseSharedPorts(addresses);
+	const tls = readTls(settings, listeners);
+	if (!settings.flag("insecure.listeners")) refuseExposure(listeners, tls);
+	refuseSharedPorts(allListeners(listeners).map(({ listen }) => listen));
 	const clusterId = settings.text("cluster.id");
 	if (clusterId !== void 0) checkClusterId(clusterId);
 	checkRoles(settings, {
@@ -654,7 +1048,7 @@ function nodeConfig(settings) {
 		clusterId,
 		voters,
 		listeners,
-		admin,
+		tls,
 		logDirs,
 		nodeDir,
 		rack: settings.text("broker.rack"),
@@ -704,13 +1098,6 @@ function checkSessionTimeouts(settings) {
 function isWithin(inner, outer) {
 	const relative = path.relative(outer, inner);
 	return relative === "" || !(relative.startsWith("..") || path.isAbsolute(relative));
-}
-function refuseExposure(addresses, settings) {
-	if (settings.flag("insecure.listeners")) return;
-	for (const address of addresses) {
-		if (isLoopback(address.host)) continue;
-		throw new ConfigError(`${formatAddress(address)} can be reached from other machines, and there is no authentication yet. Listen on 127.0.0.1, or set insecure.listeners=true on a network where everyone may have full access`);
-	}
 }
 function refuseSharedPorts(addresses) {
 	const seen = /* @__PURE__ */ new Set();
@@ -793,6 +1180,7 @@ var OpenNode = class {
 	startedAtMs = Date.now();
 	roles = [];
 	lag = new LoopLag();
+	tls;
 	admin;
 	#roleCount;
 	constructor(roleCount) {
@@ -815,9 +1203,33 @@ var OpenNode = class {
 	async close() {
 		for (const role of this.roles.splice(0).reverse()) await role.close();
 		await this.admin?.close();
+		this.tls?.close();
 		this.lag.close();
 	}
 };
+// packages/server/src/authorizer-settings.ts
+const STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+const NAMES = [
+	STANDARD,
+	"StandardAuthorizer",
+	"kafka.security.authorizer.AclAuthorizer"
+];
+function authorizerSettings(settings) {
+	const name = settings.text("authorizer.class.name");
+	if (name === void 0) return void 0;
+	if (!NAMES.includes(name)) throw new ConfigError(`authorizer.class.name: ${JSON.stringify(name)} is not built in, and Moldau loads no classes. Use ${STANDARD}`);
+	const superUsers = (settings.text("super.users") ?? "").split(";").map((each) => each.trim()).filter((each) => each !== "");
+	const wrong = superUsers.find((each) => !isPrincipal(each) || /,\s*User:/.test(each));
+	if (wrong !== void 0) throw new ConfigError(`super.users: ${JSON.stringify(wrong)} is not a principal. Write them as User:admin;User:ops`);
+	return {
+		superUsers: new Set(superUsers),
+		allowsIfNoAclFound: settings.flag("allow.everyone.if.no.acl.found")
+	};
+}
+function idleAuthorizerSettings(settings) {
+	if (settings.text("authorizer.class.name") !== void 0) return [];
+	return ["super.users", "allow.everyone.if.no.acl.found"].filter((name) => settings.given(name) !== void 0);
+}
 // packages/server/src/broker-settings.ts
 function groupSettings(settings) {
 	return {
@@ -862,100 +1274,11 @@ function shareSettings(settings) {
 }
 function givenNodeConfigs(settings) {
 	const given = /* @__PURE__ */ new Map();
-	for (const { name } of NODE_CONFIGS) {
+	for (const { name, type } of NODE_CONFIGS) {
 		const text = settings.given(name);
-		if (text !== void 0) given.set(name, text);
+		if (text !== void 0 && !isSecret(type)) given.set(name, text);
 	}
 	return given;
-}
-// packages/server/src/roles.ts
-const HANDOVER_SHARE = .6;
-async function startRoles(config, ports, running) {
-	if (config.roles.has("controller")) {
-		const { QuorumDirectoryError, start } = await import("./controller-index.js");
-		running.push(await refusedAsConfig(start(ports, controllerConfig(config)), QuorumDirectoryError));
-	}
-	if (config.roles.has("broker")) {
-		const [{ start }, { DirectoryRefusedError }] = await Promise.all([import("./broker-index.js"), import("./log-index.js")]);
-		running.push(await refusedAsConfig(start(ports, brokerConfig(config)), DirectoryRefusedError));
-	}
-}
-async function refusedAsConfig(starting, Refused) {
-	try {
-		return await starting;
-	} catch (error) {
-		if (error instanceof Refused) throw new ConfigError(error.message, { cause: error });
-		throw error;
-	}
-}
-function controllerConfig(config) {
-	const { settings, clusterId } = config;
-	const electionTimeoutMs = settings.integer("controller.quorum.election.timeout.ms");
-	return {
-		nodeId: config.nodeId,
-		directory: config.nodeDir,
-		...addresses(listenerOf(config, "controller")),
-		...clusterId !== void 0 && { clusterId },
-		initialVoters: config.voters,
-		initialConfigs: config.initialConfigs,
-		times: { sessionTimeoutMs: settings.integer("broker.session.timeout.ms") },
-		raftLimits: {
-			electionTimeoutMsMin: electionTimeoutMs,
-			electionTimeoutMsMax: 2 * electionTimeoutMs,
-			checkQuorumMs: electionTimeoutMs,
-			heartbeatMs: Math.floor(electionTimeoutMs / 6)
-		}
-	};
-}
-function brokerConfig(config) {
-	const { settings, clusterId, rack, host } = config;
-	return {
-		nodeId: config.nodeId,
-		...clusterId !== void 0 && { clusterId },
-		logDirectories: config.logDirs,
-		metadataDirectory: path.join(config.nodeDir, "metadata"),
-		...addresses(listenerOf(config, "broker")),
-		...config.listeners.kafka.length > 0 && { kafka: kafkaListeners(config) },
-		controllers: config.voters.map(({ address }) => address),
-		...rack !== void 0 && { rack },
-		...host !== void 0 && { host },
-		groups: groupSettings(settings),
-		transactions: transactionSettings(settings),
-		share: shareSettings(settings),
-		givenConfigs: givenNodeConfigs(settings),
-		log: {
-			scrubMs: settings.integer("log.scrub.interval.ms"),
-			producerExpiryMs: settings.integer("producer.id.expiration.ms")
-		},
-		retentionCheckMs: settings.integer("log.retention.check.interval.ms"),
-		controlledShutdownMs: Math.floor(settings.integer("controlled.shutdown.timeout.ms") * HANDOVER_SHARE)
-	};
-}
-function kafkaListeners({ settings, listeners }) {
-	const limits = {
-		frameBytesMax: settings.integer("socket.request.max.bytes"),
-		connectionsMax: settings.integer("max.connections"),
-		connectionsPerAddressMax: settings.integer("max.connections.per.ip"),
-		idleMs: settings.integer("connections.max.idle.ms")
-	};
-	return {
-		listeners: listeners.kafka.map((each) => ({
-			name: each.name,
-			...addresses(each)
-		})),
-		limits
-	};
-}
-function addresses({ listen, advertised }) {
-	return {
-		listenAddress: formatAddress(listen),
-		...advertised !== void 0 && { advertisedAddress: advertised }
-	};
-}
-function listenerOf(config, role) {
-	const listener = config.listeners.roles.get(role);
-	if (listener) return listener;
-	throw new ConfigError(`listeners has no listener for the ${role}`);
 }
 // packages/server/src/settings/properties.ts
 const CONTINUED = /(?<!\\)(?:\\\\)*\\$/;
@@ -966,20 +1289,11 @@ const ESCAPES = {
 	r: "\r",
 	f: "\f"
 };
-const UTF_16 = [{
-	encoding: "utf-16le",
-	mark: [255, 254]
-}, {
-	encoding: "utf-16be",
-	mark: [254, 255]
-}];
 function propertiesText(bytes) {
-	const marked = UTF_16.find(({ mark }) => bytes[0] === mark[0] && bytes[1] === mark[1]);
-	if (marked !== void 0) return new TextDecoder(marked.encoding).decode(bytes);
 	try {
-		return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+		return savedText(bytes);
 	} catch (error) {
-		if (!(error instanceof TypeError)) throw error;
+		if (!(error instanceof MalformedBytesError) || byteOrderMark(bytes)?.encoding.startsWith("utf-16")) throw error;
 		return Buffer.from(bytes).toString("latin1");
 	}
 }
@@ -1016,6 +1330,171 @@ function unescaped(text, where) {
 		return letter === void 0 ? "" : ESCAPES[letter] ?? letter;
 	});
 }
+// packages/server/src/sasl-settings.ts
+const JWKS_URL = "sasl.oauthbearer.jwks.endpoint.url";
+const TOKEN_SECRET = "delegation.token.secret.key";
+const TOKEN_SECRET_LENGTH_MIN = 16;
+function authenticationSettings(settings) {
+	const tokenSecret = settings.text(TOKEN_SECRET);
+	if (tokenSecret !== void 0 && tokenSecret.length < TOKEN_SECRET_LENGTH_MIN) throw new ConfigError(`${TOKEN_SECRET} can be guessed: give at least ${TOKEN_SECRET_LENGTH_MIN} random characters`);
+	return {
+		messageBytesMax: settings.integer("sasl.server.max.receive.size"),
+		timeoutMs: settings.integer("connection.authentication.timeout.ms"),
+		pendingMax: settings.integer("max.unauthenticated.connections"),
+		pendingPerAddressMax: settings.integer("max.unauthenticated.connections.per.ip"),
+		hashesMax: settings.integer("sasl.server.max.concurrent.hashes"),
+		refusalMs: settings.integer("connection.failed.authentication.delay.ms"),
+		lockoutMs: settings.integer("sasl.server.lockout.ms"),
+		tokenSecret,
+		tokenPeriodMs: settings.integer("delegation.token.expiry.time.ms"),
+		tokenLifetimeMsMax: settings.integer("delegation.token.max.lifetime.ms")
+	};
+}
+function saslConfig(ofNode, { name, protocol }, ports) {
+	if (protocol !== "SASL_PLAINTEXT" && protocol !== "SASL_SSL") return void 0;
+	const settings = ofNode.ofListener(name);
+	const mechanisms = settings.list("sasl.enabled.mechanisms");
+	if (mechanisms.length === 0) throw new ConfigError(`sasl.enabled.mechanisms is empty, so nobody could log in at the listener ${name}: name one`);
+	const config = {
+		mechanisms,
+		sessionMsMax: settings.integer("connections.max.reauth.ms")
+	};
+	if (!mechanisms.includes("OAUTHBEARER")) return config;
+	const tokenVerifier = new JwksTokenVerifier(ports, {
+		url: jwksUrl(settings, name),
+		decodeText: propertiesText,
+		refreshMs: settings.integer("sasl.oauthbearer.jwks.endpoint.refresh.ms"),
+		audiences: settings.list("sasl.oauthbearer.expected.audience"),
+		issuer: settings.text("sasl.oauthbearer.expected.issuer"),
+		clockSkewSeconds: settings.integer("sasl.oauthbearer.clock.skew.seconds"),
+		subjectClaim: settings.text("sasl.oauthbearer.sub.claim.name") ?? "sub"
+	});
+	return {
+		...config,
+		tokenVerifier
+	};
+}
+function jwksUrl(settings, listener) {
+	const text = settings.text(JWKS_URL);
+	if (text === void 0) throw new ConfigError(`${JWKS_URL} is missing: the listener ${listener} has OAUTHBEARER`);
+	const url = URL.parse(text);
+	if (url === null || ![
+		"https:",
+		"http:",
+		"file:"
+	].includes(url.protocol) || url.username + url.password !== "") throw new ConfigError(`${JWKS_URL} must be an https:, http: or file: URL without a user or a password`);
+	const isLocal = isLoopback(url.hostname.replace(/^\[(.*)\]$/, "$1"));
+	if (url.protocol === "http:" && !isLocal && !settings.flag("insecure.listeners")) throw new ConfigError(`${JWKS_URL} uses http:, so anybody on the way could replace the keys: use https:, or set insecure.listeners=true`);
+	return url;
+}
+// packages/server/src/roles.ts
+const HANDOVER_SHARE = .6;
+async function startRoles(config, ports, running) {
+	if (config.roles.has("controller")) {
+		const { QuorumDirectoryError, start } = await import("./controller-index.js");
+		running.push(await refusedAsConfig(start(ports, controllerConfig(config)), QuorumDirectoryError));
+	}
+	if (config.roles.has("broker")) {
+		const ignored = idleAuthorizerSettings(config.settings);
+		if (ignored.length > 0) ports.logger.warn("every client may do everything, because authorizer.class.name is not set", { ignored });
+		const [{ start }, { DirectoryRefusedError }] = await Promise.all([import("./broker-index.js"), import("./log-index.js")]);
+		running.push(await refusedAsConfig(start(ports, brokerConfig(config, ports)), DirectoryRefusedError));
+	}
+}
+async function refusedAsConfig(starting, Refused) {
+	try {
+		return await starting;
+	} catch (error) {
+		if (error instanceof Refused) throw new ConfigError(error.message, { cause: error });
+		throw error;
+	}
+}
+function controllerConfig(config) {
+	const { settings, clusterId } = config;
+	const electionTimeoutMs = settings.integer("controller.quorum.election.timeout.ms");
+	return {
+		nodeId: config.nodeId,
+		directory: config.nodeDir,
+		...addresses(listenerOf(config, "controller")),
+		...clusterId !== void 0 && { clusterId },
+		initialVoters: config.voters,
+		initialConfigs: config.initialConfigs,
+		times: { sessionTimeoutMs: settings.integer("broker.session.timeout.ms") },
+		raftLimits: {
+			electionTimeoutMsMin: electionTimeoutMs,
+			electionTimeoutMsMax: 2 * electionTimeoutMs,
+			checkQuorumMs: electionTimeoutMs,
+			heartbeatMs: Math.floor(electionTimeoutMs / 6)
+		}
+	};
+}
+function brokerConfig(config, ports) {
+	const { settings, clusterId, rack, host } = config;
+	return {
+		nodeId: config.nodeId,
+		...clusterId !== void 0 && { clusterId },
+		logDirectories: config.logDirs,
+		metadataDirectory: path.join(config.nodeDir, "metadata"),
+		...addresses(listenerOf(config, "broker")),
+		...config.listeners.kafka.length > 0 && { kafka: kafkaListeners(config, ports) },
+		controllers: config.voters.map(({ address }) => address),
+		...rack !== void 0 && { rack },
+		...host !== void 0 && { host },
+		sasl: saslConfig(settings, listenerOf(config, "broker"), ports),
+		authentication: authenticationSettings(settings),
+		authorizer: authorizerSettings(settings),
+		groups: groupSettings(settings),
+		transactions: transactionSettings(settings),
+		share: shareSettings(settings),
+		givenConfigs: givenNodeConfigs(settings),
+		log: {
+			scrubMs: settings.integer("log.scrub.interval.ms"),
+			producerExpiryMs: settings.integer("producer.id.expiration.ms")
+		},
+		retentionCheckMs: settings.integer("log.retention.check.interval.ms"),
+		controlledShutdownMs: Math.floor(settings.integer("controlled.shutdown.timeout.ms") * HANDOVER_SHARE)
+	};
+}
+function kafkaListeners({ settings, listeners }, ports) {
+	const limits = {
+		frameBytesMax: settings.integer("socket.request.max.bytes"),
+		connectionsMax: settings.integer("max.connections"),
+		connectionsPerAddressMax: settings.integer("max.connections.per.ip"),
+		idleMs: settings.integer("connections.max.idle.ms")
+	};
+	return {
+		listeners: listeners.kafka.map((each) => ({
+			name: each.name,
+			...addresses(each),
+			sasl: saslConfig(settings, each, ports)
+		})),
+		limits
+	};
+}
+function addresses({ listen, advertised }) {
+	return {
+		listenAddress: formatAddress(listen),
+		...advertised !== void 0 && { advertisedAddress: advertised }
+	};
+}
+function listenerOf(config, role) {
+	const listener = config.listeners.roles.get(role);
+	if (listener) return listener;
+	throw new ConfigError(`listeners has no listener for the ${role}`);
+}
+// packages/server/src/settings/listener-prefix.ts
+const PER_LISTENER = SETTING_DEFINITIONS.filter(({ perListener }) => perListener);
+function prefixedDefinition(name) {
+	if (!name.startsWith("listener.name.")) return void 0;
+	const rest = name.slice(14);
+	const definition = PER_LISTENER.find((each) => rest.endsWith(`.${each.name}`));
+	if (definition === void 0) return void 0;
+	const listener = rest.slice(0, -definition.name.length - 1).replace(/\.oauthbearer$/, "");
+	return {
+		...definition,
+		name: listenerPrefix(listener) + definition.name
+	};
+}
 // packages/server/src/settings/nearest-name.ts
 function nearestName(name, known) {
 	let best;
@@ -1040,7 +1519,11 @@ function editDistance(source, target) {
 }
 // packages/server/src/settings/read-settings.ts
 const ENV_PREFIX = "MOLDAU_";
-const ENV_OF_OTHERS = /* @__PURE__ */ new Set(["MOLDAU_BOOTSTRAP_SERVER"]);
+const ENV_OF_OTHERS = /* @__PURE__ */ new Set([
+	"MOLDAU_BOOTSTRAP_SERVER",
+	"MOLDAU_PROFILE",
+	"MOLDAU_CONFIG_DIR"
+]);
 const BY_NAME = new Map(SETTING_DEFINITIONS.map((one) => [one.name, one]));
 const BY_VARIABLE = new Map(SETTING_DEFINITIONS.map(({ name }) => [environmentVariable(name), name]));
 function environmentVariable(name) {
@@ -1050,9 +1533,15 @@ function readSettings(sources) {
 	const problems = [];
 	const warnings = [];
 	const given = /* @__PURE__ */ new Map();
-	const give = (name, text, where) => {
+	const definitions = new Map(BY_NAME);
+	const give = (definition, text, where) => {
+		const { name, type } = definition;
 		const before = given.get(name);
-		if (before && before.text !== text) warnings.push(`${name} is set twice: ${where} (${text}) wins over ${before.where} (${before.text})`);
+		if (before && before.text !== text) {
+			const shown = (value) => isSecret(type) ? "" : ` (${value})`;
+			warnings.push(`${name} is set twice: ${where}${shown(text)} wins over ${before.where}${shown(before.text)}`);
+		}
+		definitions.set(name, definition);
 		given.set(name, {
 			text,
 			where
@@ -1064,17 +1553,18 @@ function readSettings(sources) {
 		setEntries(sources)
 	]) {
 		const seen = /* @__PURE__ */ new Map();
-		for (const { name, text, where } of source) {
+		for (const { name: written, text, where } of source) {
+			const definition = BY_NAME.get(written) ?? prefixedDefinition(written);
+			const name = definition?.name ?? written;
 			const twice = seen.get(name);
-			const definition = BY_NAME.get(name);
 			if (definition === void 0) problems.push(unknownSetting(name, where));
 			else if (twice !== void 0) problems.push(`${name} is set twice: ${twice} and ${where}. Keep one of them`);
-			else give(name, canonicalValue(definition.type, text), where);
+			else give(definition, canonicalValue(definition.type, text), where);
 			seen.set(name, where);
 		}
 	}
 	const values = /* @__PURE__ */ new Map();
-	for (const definition of SETTING_DEFINITIONS) {
+	for (const definition of definitions.values()) {
 		const entry = given.get(definition.name);
 		const text = entry?.text ?? definition.default;
 		if (text === void 0) continue;
@@ -1124,6 +1614,7 @@ function setEntries({ sets }) {
 	});
 }
 function unknownSetting(name, where) {
+	if (/^[A-Za-z\d+/]{20,}$/.test(name)) return `${where} looks like a line of PEM text: end the line before it with \\`;
 	const near = nearestName(name, BY_NAME.keys());
 	return `${name} (${where}) is not a setting of Moldau. ${near ? `Did you mean ${near}?` : "See docs/reference/settings.md"}`;
 }
@@ -1158,9 +1649,287 @@ var StopRequest = class {
 	}
 	#signal(signal) {
 		if (this.#askedAtMs === void 0) this.ask(signal);
-		else if (this.#nowMs() - this.#askedAtMs >= SAME_SIGNAL_MS) this.#process.exit(128 + constants$1.signals[signal]);
+		else if (this.#nowMs() - this.#askedAtMs >= SAME_SIGNAL_MS) this.#process.exit(128 + constants$2.signals[signal]);
 	}
 };
+// packages/server/src/tls/credentials.ts
+async function checkedCredentials(tls, stores, wallMs) {
+	const refused = (why) => new ConfigError(`${tls.keyStore.label} cannot be used for ${tls.listener.name}: ${why}`);
+	const certificate = new X509Certificate(stores.cert);
+	const { validFromDate, validToDate } = certificate;
+	if (wallMs < validFromDate.getTime() || wallMs > validToDate.getTime()) throw refused(`its certificate is valid only from ${validFromDate.toISOString()} to ${validToDate.toISOString()}`);
+	const options = {
+		...tls.algorithms,
+		...stores
+	};
+	let context;
+	try {
+		context = createSecureContext(options);
+	} catch (error) {
+		throw refused(String(error));
+	}
+	if (tls.isForNodes) {
+		const subject = subjectName(certificate) ?? "";
+		if (!tls.isNode?.(subject)) throw refused(`node.principals does not have its subject, User:${subject}`);
+		const problem = await problemBetweenNodes(options);
+		if (problem !== void 0) throw refused(`nodes would refuse it (${problem}). It must be for servers and clients, from an authority of the trust store`);
+	}
+	const host = advertisedHost(tls);
+	const namesHost = (isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host)) !== void 0;
+	const expiresAtMs = {
+		keystore: firstExpiryMs(stores.cert),
+		...stores.ca !== void 0 && { truststore: firstExpiryMs(stores.ca) }
+	};
+	return {
+		options,
+		context,
+		certificate,
+		namesHost,
+		expiresAtMs
+	};
+}
+function advertisedHost({ listener }) {
+	return listener.advertised === void 0 ? listener.listen.host : parseAddress$1(listener.advertised).host;
+}
+function firstExpiryMs(certificates) {
+	return Math.min(...certificates.split(/(?=-----BEGIN)/).map((pem) => new X509Certificate(pem).validToDate.getTime()));
+}
+async function problemBetweenNodes(options) {
+	const [near, far] = duplexPair();
+	const problem = await new Promise((resolve) => {
+		const fail = (error) => resolve(tlsErrorText(error));
+		createServer$1({
+			...options,
+			requestCert: true,
+			rejectUnauthorized: false
+		}, (socket) => {
+			socket.on("error", fail);
+			resolve(socket.authorized ? void 0 : String(socket.authorizationError));
+		}).on("tlsClientError", fail).emit("connection", far);
+		connect$1({
+			...options,
+			socket: near,
+			rejectUnauthorized: true,
+			checkServerIdentity: () => void 0
+		}).on("error", fail);
+	});
+	near.destroy();
+	far.destroy();
+	return problem;
+}
+// packages/server/src/tls/secured-listener.ts
+const REFUSALS_TOLD_MS = 1e4;
+var SecuredListener = class {
+	tls;
+	#stores;
+	#clock;
+	#logger;
+	#credentials;
+	#problem;
+	#plaintextConnections = 0;
+	#refusals = 0;
+	#refusalsToldMs = Number.NEGATIVE_INFINITY;
+	constructor(tls, stores, { clock, logger }) {
+		this.tls = tls;
+		this.#stores = stores;
+		this.#clock = clock;
+		this.#logger = logger.child({ listener: tls.listener.name });
+	}
+	get context() {
+		return this.#current.context;
+	}
+	options(limits) {
+		return {
+			...this.tls,
+			limits,
+			credentials: () => this.#current.options,
+			onRefused: (refusal) => {
+				this.#refusals++;
+				if (this.#clock.nowMs() - this.#refusalsToldMs < REFUSALS_TOLD_MS) return;
+				this.#refusalsToldMs = this.#clock.nowMs();
+				this.#logger.warn("TLS listener refused a connection", {
+					...refusal,
+					refusalsTotal: this.#refusals
+				});
+			},
+			onPlaintext: () => {
+				this.#plaintextConnections++;
+				return () => void this.#plaintextConnections--;
+			}
+		};
+	}
+	async refresh() {
+		try {
+			await this.#load(this.#stores());
+			this.#problem = void 0;
+		} catch (error) {
+			if (!(error instanceof ConfigError) || this.#credentials === void 0) throw error;
+			if (error.message !== this.#problem) this.#logger.error("certificates not reloaded: the old ones stay in use", { reason: error.message });
+			this.#problem = error.message;
+		}
+	}
+	*samples() {
+		const labels = { listener: this.tls.listener.name };
+		for (const [store, atMs] of Object.entries(this.#current.expiresAtMs)) yield gauge("moldau_tls_certificate_expiry_time_seconds", "Unix time at which the first certificate of a store in use expires.", atMs / 1e3, {
+			...labels,
+			store
+		});
+		yield gauge("moldau_tls_reload_failed", "1 while a changed store cannot be used.", Number(this.#problem !== void 0), labels);
+		yield gauge("moldau_tls_plaintext_connections", "Open connections without TLS on a listener of ssl.optional.listeners.", this.#plaintextConnections, labels);
+		yield counter("moldau_tls_refused_connections_total", "Refusals for a handshake, a certificate, or a limit of unauthenticated connections.", this.#refusals, labels);
+	}
+	get #current() {
+		return present(this.#credentials, "the stores are loaded before a listener opens");
+	}
+	async #load(stores) {
+		const old = this.#credentials;
+		if (old?.options.cert === stores.cert && old.options.ca === stores.ca) return;
+		const loaded = await checkedCredentials(this.tls, stores, this.#clock.wallMs());
+		const host = advertisedHost(this.tls);
+		if (old?.namesHost && !loaded.namesHost) throw new ConfigError(`${this.tls.keyStore.label} cannot be used: its certificate no longer names ${host}`);
+		if (!loaded.namesHost && !isWildcard(host)) this.#logger.warn("certificate does not name the advertised host: clients that check it will fail", { host });
+		this.#credentials = loaded;
+		const { serialNumber, validToDate } = loaded.certificate;
+		this.#logger.info("certificates loaded", {
+			serialNumber,
+			validTo: validToDate.toISOString()
+		});
+	}
+};
+// packages/server/src/tls/store-reader.ts
+function readKeys(bytes, source) {
+	return source.storePassword ?? source.keyPassword ? inThread({
+		kind: "keys",
+		bytes,
+		source
+	}) : readKeyStore(bytes);
+}
+function readTrust(bytes, source) {
+	return source.storePassword ? inThread({
+		kind: "trust",
+		bytes,
+		source
+	}) : readTrustStore(bytes);
+}
+async function inThread(workerData) {
+	const { dir, base } = path.parse(SERVER_ENTRY_FILE);
+	const thread = new Worker(path.join(dir, "store-thread", base), { workerData });
+	const [answer] = await once(thread, "message").catch((cause) => {
+		throw new KeyStoreError(`the thread that reads it failed: ${String(cause)}`, { cause });
+	});
+	if ("problem" in answer) throw new KeyStoreError(answer.problem);
+	return answer.content;
+}
+// packages/server/src/tls/watched-store.ts
+var WatchedStore = class {
+	#source;
+	#parse;
+	#lastRead;
+	#parsed;
+	#outcome = new KeyStoreError("it has not been read");
+	constructor(source, parse) {
+		this.#source = source;
+		this.#parse = parse;
+	}
+	get content() {
+		const outcome = this.#outcome;
+		if (!(outcome instanceof KeyStoreError)) return outcome;
+		throw new ConfigError(`${this.#source.label} cannot be used: ${outcome.message}`, { cause: outcome });
+	}
+	async refresh() {
+		try {
+			const bytes = await this.#read();
+			const isSettled = this.#lastRead?.equals(bytes) ?? true;
+			this.#lastRead = bytes;
+			if (!isSettled || this.#parsed?.equals(bytes)) return;
+			this.#parsed = bytes;
+			this.#outcome = await this.#parse(bytes);
+		} catch (error) {
+			if (!(error instanceof KeyStoreError)) throw error;
+			this.#outcome = error;
+		}
+	}
+	async #read() {
+		const parts = [Buffer.from(this.#source.text)];
+		try {
+			for (const file of this.#source.files) {
+				const facts = await stat(file);
+				if (!facts.isFile() || facts.size > 1048576) throw new Error(`it is not a file of at most ${STORE_BYTES_MAX} bytes`);
+				parts.push(await readFile(file));
+			}
+		} catch (cause) {
+			this.#parsed = void 0;
+			throw new KeyStoreError(cause instanceof Error ? cause.message : String(cause), { cause });
+		}
+		return Buffer.concat(parts);
+	}
+};
+// packages/server/src/tls/node-tls.ts
+var NodeTls = class NodeTls {
+	listeners = /* @__PURE__ */ new Map();
+	admin;
+	dialer;
+	#ports;
+	#intervalMs;
+	#keyStores = /* @__PURE__ */ new Map();
+	#trustStores = /* @__PURE__ */ new Map();
+	#secured = [];
+	#timer;
+	#isClosed = false;
+	constructor({ tls, listeners, settings }, ports) {
+		this.#ports = ports;
+		this.#intervalMs = settings.integer("ssl.reload.interval.ms");
+		const limits = {
+			timeoutMs: settings.integer("connection.authentication.timeout.ms"),
+			connectionsMax: settings.integer("max.unauthenticated.connections"),
+			connectionsPerAddressMax: settings.integer("max.unauthenticated.connections.per.ip"),
+			callsMax: settings.integer("max.unauthenticated.calls")
+		};
+		for (const each of tls.listeners) {
+			const { listener, keyStore, trustStore, isNode } = each;
+			const keys = shared(this.#keyStores, keyStore, readKeys);
+			const trust = trustStore && shared(this.#trustStores, trustStore, readTrust);
+			const secured = new SecuredListener(each, () => ({
+				...keys.content,
+				ca: trust?.content
+			}), ports);
+			this.#secured.push(secured);
+			if (listener === listeners.admin) this.admin = secured.options(limits);
+			else this.listeners.set(listener.name, secured.options(limits));
+			if (each !== tls.dialsAs) continue;
+			const checkHostName = settings.text("ssl.endpoint.identification.algorithm") !== "";
+			this.dialer = new TlsDialer({
+				context: () => secured.context,
+				checkHostName,
+				isNode
+			});
+		}
+	}
+	static async open(config, ports) {
+		const tls = new NodeTls(config, ports);
+		if (config.tls.listeners.length > 0) await tls.#refresh();
+		return tls;
+	}
+	*samples() {
+		for (const listener of this.#secured) yield* listener.samples();
+	}
+	close() {
+		this.#isClosed = true;
+		this.#timer?.cancel();
+	}
+	async #refresh() {
+		for (const store of [...this.#keyStores.values(), ...this.#trustStores.values()]) await store.refresh();
+		for (const listener of this.#secured) await listener.refresh();
+		if (this.#isClosed) return;
+		this.#timer = this.#ports.timers.after(this.#intervalMs, () => void this.#refresh().catch(this.#ports.stopProcess));
+	}
+};
+function shared(stores, source, parse) {
+	const key = JSON.stringify(source);
+	const store = stores.get(key) ?? new WatchedStore(source, (bytes) => parse(bytes, source));
+	stores.set(key, store);
+	return store;
+}
 // packages/server/src/run-server.ts
 const EXIT_CODE_CANNOT_START = 1;
 const EXIT_CODE_STOP_TOO_SLOW = 1;
@@ -1185,6 +1954,7 @@ async function runServer(options) {
 		goOnAfterHangUp(logger);
 		return await runNode(config, {
 			logger,
+			auditLogger: pinoLogger({ onLost }).child({ node: config.nodeId }),
 			logThreshold,
 			lostLines
 		}, stop);
@@ -1204,7 +1974,7 @@ async function readConfig({ configFile, env, sets }) {
 			text: propertiesText(await readFile(configFile))
 		};
 	} catch (error) {
-		throw new ConfigError(`--config ${configFile} cannot be read: ${String(error)}`, { cause: error });
+		throw new ConfigError(`--config ${configFile} cannot be read: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
 	}
 	const { settings, warnings } = readSettings({
 		...file && { file },
@@ -1243,23 +2013,37 @@ async function runNode(config, logging, stop) {
 			stop.ask("refused by the cluster");
 		} else real.stopProcess(reason);
 	};
+	await mkdir(config.nodeDir, { recursive: true });
+	const tls = await NodeTls.open(config, real);
 	const rpc = new GrpcRpc(real.clock, logger, {
+		tls: tls.dialer,
+		listeners: tls.listeners,
 		connectionsMax: config.settings.integer("max.connections"),
 		connectionsPerAddressMax: config.settings.integer("max.connections.per.ip")
 	});
 	const ports = {
 		...real,
+		auditLogger: logging.auditLogger,
 		stopProcess,
-		rpc
+		rpc,
+		byteStreams: new NodeByteStreams({ listeners: tls.listeners })
 	};
-	await mkdir(config.nodeDir, { recursive: true });
 	const open = new OpenNode(config.roles.size);
+	open.tls = tls;
 	try {
-		open.admin = await startAdminServer(config.admin, {
+		open.admin = await startAdminServer(config.listeners.admin.listen, {
+			https: tls.admin && {
+				tls: tls.admin,
+				principals: config.tls.adminPrincipals
+			},
 			lag: open.lag,
 			lagMsMax: config.settings.integer("health.loop.lag.ms.max"),
 			facts: () => open.health(),
-			metrics: () => [...open.metrics(), logging.lostLines]
+			metrics: () => [
+				...open.metrics(),
+				tls,
+				logging.lostLines
+			]
 		});
 		await startRoles(config, ports, open.roles);
 	} catch (error) {
@@ -1328,4 +2112,4 @@ async function closeInTime(config, open, reason) {
 	deadline.abort();
 	return clean;
 }
-export { ConfigError, NodeDisk, brokerConfig, controllerConfig, nodeConfig, openLevelStore, readSettings, realPorts, runServer };
+export { ConfigError, JwksTokenVerifier, NodeDisk, brokerConfig, controllerConfig, nodeConfig, openLevelStore, parseProperties, propertiesText, readSettings, realPorts, runServer };

@@ -1,5 +1,296 @@
-import { ByteReader, ByteWriter, DiskError, MalformedBytesError, NO_BUGS, RequestError, assert, byteLength, bytesEqual, crc32c, isMissing, joinCrc32c, present, pureChecksum, randomFraction, randomInteger, randomUuid, release, topicPartitionKey, unreachable, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize } from "./base.js";
+import { ByteReader, ByteWriter, DiskError, MalformedBytesError, NO_BUGS, RequestError, assert, byteLength, bytesEqual, canonicalIp, crc32c, isIpAddress, isMissing, joinCrc32c, present, pureChecksum, randomFraction, randomInteger, randomUuid, release, topicPartitionKey, unreachable, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize } from "./base.js";
 import { MetadataBatch, MetadataRecord, SEQUENCE_MODULUS, TIMESTAMP_END_MS, assignBatch, batchBytesAt, batchEndOffset, batchMagicAt, batchPlaceAt, batchesCrc32c, codecOf, compress, compressionCodec, decompressedRecords, emptiedBatch, inSteps, isAppendTime, isChecksumRight, isControl, isTransactional, markerBatch, markerIn, parseBatchHeader, readBatchRecords, recordBatches, sequenceAfter, splitBatches, walkRecords, withRecords } from "./core.js";
+const ALL_USERS = "User:*";
+const CLUSTER_RESOURCE = "kafka-cluster";
+function aclKey({ resourceType, patternType, resourceName, principal, host, operation, permission }) {
+	return JSON.stringify([
+		resourceType,
+		patternType,
+		resourceName,
+		principal,
+		host,
+		operation,
+		permission
+	]);
+}
+function aclText({ resourceType, patternType, resourceName, principal, host, operation, permission }) {
+	const resource = `${resourceType}${patternType === "prefixed" ? " prefix" : ""} ${JSON.stringify(resourceName)}`;
+	return `${permission} ${principal} to ${operation === "all" ? "do everything" : operation} on ${resource} from ${host === "*" ? "any host" : host}`;
+}
+function isPrincipal(text) {
+	return /^[^:]+:./s.test(text);
+}
+function aclProblem(acl) {
+	const { resourceType, resourceName, patternType, principal, host, operation, permission } = acl;
+	for (const [field, value] of Object.entries({
+		"resource type": resourceType,
+		operation,
+		permission
+	})) if (value === "unspecified" || value === "any") return `The ${field} of an ACL cannot be ${value}. Name one.`;
+	if (patternType !== "literal" && patternType !== "prefixed") return `The pattern type of an ACL cannot be ${patternType}. Use literal or prefixed.`;
+	for (const [field, text] of Object.entries({
+		"resource name": resourceName,
+		principal,
+		host
+	})) {
+		if (text === "" || text.length > 512) return `The ${field} of an ACL has ${text.length} characters. Give 1 to 512.`;
+		if (/\p{Cs}/u.test(text)) return `The ${field} of an ACL is not valid Unicode.`;
+	}
+	if (resourceType === "cluster" && resourceName !== "kafka-cluster") return `The name of the cluster resource must be ${CLUSTER_RESOURCE}.`;
+	if (!isPrincipal(principal)) return `${JSON.stringify(principal)} is not a principal. Write it as User:name.`;
+	if (host !== "*" && !isIpAddress(host)) return `The host ${JSON.stringify(host)} would match no client. Give an IP address, or * for all.`;
+}
+// packages/metadata/src/acls/acl-filter.ts
+function selectAcls(acls, filter) {
+	const { resourceType, resourceName, patternType, principal, operation, permission } = filter;
+	if ([
+		resourceType,
+		patternType,
+		operation,
+		permission
+	].includes("unspecified")) throw new RequestError("INVALID_REQUEST", "The filter has an unknown resource type, pattern type, operation or permission. Name one, or any.");
+	const candidates = resourceType === "any" || resourceName === void 0 || principal === void 0 ? [...acls.values()] : acls.patternsOf(resourceType, resourceName).flatMap((pattern) => acls.entries(pattern, principal));
+	return {
+		selected: candidates.filter((acl) => selects(filter, acl)),
+		visited: candidates.length
+	};
+}
+function selects(filter, acl) {
+	return (filter.resourceType === "any" || filter.resourceType === acl.resourceType) && (filter.principal === void 0 || filter.principal === acl.principal) && (filter.host === void 0 || filter.host === acl.host) && (filter.operation === "any" || filter.operation === acl.operation) && (filter.permission === "any" || filter.permission === acl.permission) && selectsPattern(filter, acl);
+}
+function selectsPattern({ patternType, resourceName: name }, acl) {
+	if (patternType !== "any" && patternType !== "match" && patternType !== acl.patternType) return false;
+	if (name === void 0 || name === acl.resourceName) return true;
+	if (patternType !== "match") return false;
+	return acl.patternType === "prefixed" ? name.startsWith(acl.resourceName) : acl.resourceName === "*";
+}
+// packages/metadata/src/image/sharded-map.ts
+const SHARD_COUNT = 256;
+var ShardedMap = class ShardedMap {
+	size;
+	#shards;
+	constructor(shards, size) {
+		this.#shards = shards;
+		this.size = size;
+	}
+	static empty() {
+		return new ShardedMap(new Array(SHARD_COUNT).fill(void 0), 0);
+	}
+	get(key) {
+		return this.#shards[shardOf(key)]?.get(key);
+	}
+	has(key) {
+		return this.#shards[shardOf(key)]?.has(key) ?? false;
+	}
+	*entries() {
+		for (const shard of this.#shards) if (shard !== void 0) yield* shard;
+	}
+	*values() {
+		for (const shard of this.#shards) if (shard !== void 0) yield* shard.values();
+	}
+	edit() {
+		return new ShardedMapEdit(this, this.#shards, (shards, size) => new ShardedMap(shards, size));
+	}
+};
+var ShardedMapEdit = class {
+	#base;
+	#make;
+	#source;
+	#copies = /* @__PURE__ */ new Map();
+	#size;
+	constructor(base, source, make) {
+		this.#base = base;
+		this.#source = source;
+		this.#make = make;
+		this.#size = base.size;
+	}
+	get shardCopies() {
+		return this.#copies.size;
+	}
+	get(key) {
+		const shard = shardOf(key);
+		return (this.#copies.get(shard) ?? this.#source[shard])?.get(key);
+	}
+	set(key, value) {
+		const shard = this.#copy(key);
+		if (!shard.has(key)) this.#size++;
+		shard.set(key, value);
+	}
+	delete(key) {
+		if (this.get(key) === void 0) return;
+		this.#copy(key).delete(key);
+		this.#size--;
+	}
+	finish() {
+		if (this.#copies.size === 0) return this.#base;
+		const shards = [...this.#source];
+		for (const [index, shard] of this.#copies) shards[index] = shard.size === 0 ? void 0 : shard;
+		return this.#make(shards, this.#size);
+	}
+	#copy(key) {
+		const index = shardOf(key);
+		let shard = this.#copies.get(index);
+		if (shard === void 0) {
+			shard = new Map(this.#source[index]);
+			this.#copies.set(index, shard);
+		}
+		return shard;
+	}
+};
+function shardOf(key) {
+	let hash = 2166136261;
+	for (let index = 0; index < key.length; index++) hash = Math.imul(hash ^ key.charCodeAt(index), 16777619);
+	return (hash >>> 16 ^ hash) & 255;
+}
+// packages/metadata/src/acls/acl-set.ts
+var AclSet = class AclSet {
+	static EMPTY = new AclSet({
+		size: 0,
+		entries: ShardedMap.empty(),
+		patterns: ShardedMap.empty(),
+		writers: ShardedMap.empty(),
+		prefixLengths: /* @__PURE__ */ new Map()
+	});
+	size;
+	#indexes;
+	constructor(indexes) {
+		this.size = indexes.size;
+		this.#indexes = indexes;
+	}
+	has(acl) {
+		return this.entries(acl, acl.principal).some((each) => isSameEntry(each, acl));
+	}
+	entries(pattern, principal) {
+		return this.#indexes.entries.get(entriesKey(pattern, principal)) ?? [];
+	}
+	patternsOf(resourceType, name) {
+		const candidates = [];
+		if (name.length <= 512) candidates.push({
+			resourceType,
+			patternType: "literal",
+			resourceName: name
+		});
+		for (const length of this.#indexes.prefixLengths.keys()) if (length <= name.length) candidates.push({
+			resourceType,
+			patternType: "prefixed",
+			resourceName: name.slice(0, length)
+		});
+		if (name !== "*") candidates.push({
+			resourceType,
+			patternType: "literal",
+			resourceName: "*"
+		});
+		return candidates.filter((pattern) => this.#indexes.patterns.has(patternKey(pattern)));
+	}
+	hasWriter(of) {
+		return this.#indexes.writers.has(writerKey(of));
+	}
+	*values() {
+		for (const entries of this.#indexes.entries.values()) yield* entries;
+	}
+	edit() {
+		return new AclSetEdit(this.#indexes, (indexes) => new AclSet(indexes));
+	}
+};
+var AclSetEdit = class {
+	#make;
+	#entries;
+	#patterns;
+	#writers;
+	#prefixLengths;
+	#size;
+	constructor(base, make) {
+		this.#make = make;
+		this.#entries = base.entries.edit();
+		this.#patterns = base.patterns.edit();
+		this.#writers = base.writers.edit();
+		this.#prefixLengths = new Map(base.prefixLengths);
+		this.#size = base.size;
+	}
+	get size() {
+		return this.#size;
+	}
+	has(acl) {
+		return this.entriesLike(acl).some((each) => isSameEntry(each, acl));
+	}
+	entriesLike(acl) {
+		return this.#entries.get(entriesKey(acl, acl.principal)) ?? [];
+	}
+	add(acl) {
+		assert(!this.has(acl), "an ACL is added once");
+		this.#change(acl, [...this.entriesLike(acl), acl], 1);
+	}
+	remove(acl) {
+		assert(this.has(acl), "a removed ACL exists");
+		const others = this.entriesLike(acl).filter((each) => !isSameEntry(each, acl));
+		this.#change(acl, others, -1);
+	}
+	finish() {
+		return this.#make({
+			size: this.#size,
+			entries: this.#entries.finish(),
+			patterns: this.#patterns.finish(),
+			writers: this.#writers.finish(),
+			prefixLengths: this.#prefixLengths
+		});
+	}
+	#change(acl, entries, step) {
+		const { resourceType, resourceName, patternType, principal, operation, permission } = acl;
+		if (entries.length === 0) this.#entries.delete(entriesKey(acl, principal));
+		else this.#entries.set(entriesKey(acl, principal), entries);
+		this.#size += step;
+		count(this.#patterns, patternKey(acl), step);
+		if (patternType === "prefixed") count(this.#prefixLengths, resourceName.length, step);
+		if (resourceType === "topic" && permission === "allow" && (operation === "write" || operation === "all")) count(this.#writers, writerKey(acl), step);
+	}
+};
+function count(counts, key, step) {
+	const value = (counts.get(key) ?? 0) + step;
+	if (value === 0) counts.delete(key);
+	else counts.set(key, value);
+}
+function isSameEntry(one, other) {
+	return one.host === other.host && one.operation === other.operation && one.permission === other.permission;
+}
+function patternKey({ resourceType, patternType, resourceName }) {
+	return `${resourceType} ${patternType} ${resourceName}`;
+}
+function entriesKey(pattern, principal) {
+	return `${principal.length} ${principal} ${patternKey(pattern)}`;
+}
+function writerKey({ principal, host }) {
+	return `${canonicalIp(host)} ${principal}`;
+}
+// packages/metadata/src/acls/deciding-acl.ts
+const IMPLIED = {
+	read: "describe",
+	write: "describe",
+	delete: "describe",
+	alter: "describe",
+	"alter-configs": "describe-configs"
+};
+function decidingAcl(acls, question) {
+	const patterns = acls.patternsOf(question.resourceType, question.resourceName);
+	if (patterns.length === 0) return "no-acl-found";
+	let allowing;
+	for (const pattern of patterns) for (const acl of [...acls.entries(pattern, question.principal), ...acls.entries(pattern, ALL_USERS)]) {
+		if (!applies(acl, question)) continue;
+		if (acl.permission !== "allow") return acl;
+		allowing ??= acl;
+	}
+	return allowing ?? "no-matching-acl";
+}
+function hasWriteAcl(acls, client) {
+	return [client.principal, ALL_USERS].some((principal) => [client.host, "*"].some((host) => acls.hasWriter({
+		principal,
+		host
+	})));
+}
+function applies({ host, operation, permission }, question) {
+	if (host !== "*" && canonicalIp(host) !== question.host) return false;
+	if (operation === "all" || operation === question.operation) return true;
+	return permission === "allow" && IMPLIED[operation] === question.operation;
+}
 // packages/metadata/src/configs/config-definition.ts
 const INT32_MAX = 2 ** 31 - 1;
 const INT64_MAX$1 = "9223372036854775807";
@@ -26,6 +317,25 @@ function long(min, max = Number.MAX_SAFE_INTEGER) {
 		min,
 		max
 	};
+}
+function ofNode(name, type, defaultValue, doc) {
+	return {
+		name,
+		defaultName: name,
+		type,
+		defaultValue,
+		scopes: [],
+		doc
+	};
+}
+function ofListener(...definition) {
+	return {
+		...ofNode(...definition),
+		perListener: true
+	};
+}
+function isSecret(type) {
+	return type.kind === "text" && type.secret === true;
 }
 // packages/metadata/src/configs/broker-configs.ts
 const MIB$3 = 1048576;
@@ -206,20 +516,101 @@ const GROUP_CONFIGS = [
 		doc: "Whether the copies in the dead-letter topic have the key, value and headers of the record. Otherwise they only say which record it was."
 	}
 ];
+// packages/metadata/src/configs/sasl-configs.ts
+const SASL_CONFIGS = [
+	ofListener("sasl.enabled.mechanisms", {
+		kind: "list",
+		values: [
+			"PLAIN",
+			"SCRAM-SHA-256",
+			"SCRAM-SHA-512",
+			"OAUTHBEARER"
+		]
+	}, "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512", "Mechanisms of SASL listeners. Over gRPC, each of the first three allows passwords and delegation tokens."),
+	ofListener("connections.max.reauth.ms", long(0, 2 ** 31 - 1), "0", "A client must log in again after this time, so a deleted user loses its connections. 0: only when its token expires."),
+	ofNode("connection.failed.authentication.delay.ms", int(0, 5e3), "100", "A wrong password or token is refused after at least this time."),
+	ofNode("sasl.server.lockout.ms", int(0, 5e3), "1000", "After repeated wrong passwords, an address may try one password for a user in this time, and ten for all users. 0: no lockout."),
+	ofNode("sasl.server.max.receive.size", int(2048, 1048576), "65536", "Largest Kafka request before the login, and largest SASL message, in bytes."),
+	ofNode("sasl.server.max.concurrent.hashes", int(1, 16), "2", "Logins that run PBKDF2 at the same time: PLAIN, gRPC and delegation tokens. Each takes a thread; more wait."),
+	ofListener("sasl.oauthbearer.jwks.endpoint.url", { kind: "text" }, void 0, "The public keys of the identity provider: an https: or file: URL, or http: on this machine. Required for OAUTHBEARER."),
+	ofListener("sasl.oauthbearer.jwks.endpoint.refresh.ms", long(1e3), "3600000", "The keys are read again after this time, and when a token names an unknown key."),
+	ofListener("sasl.oauthbearer.expected.audience", { kind: "list" }, void 0, "The claim aud of a token must have one of these values. Unset: a token must not have this claim."),
+	ofListener("sasl.oauthbearer.expected.issuer", { kind: "text" }, void 0, "The claim iss of a token must have this value. Unset: it is not checked."),
+	ofListener("sasl.oauthbearer.sub.claim.name", { kind: "text" }, "sub", "The claim with the name of the user."),
+	ofListener("sasl.oauthbearer.clock.skew.seconds", int(0, 3600), "30", "The clocks of the broker and the identity provider may differ by this time."),
+	ofNode("delegation.token.secret.key", {
+		kind: "text",
+		secret: true
+	}, void 0, "Enables delegation tokens. At least 16 random characters, the same on all brokers. A new key invalidates the passwords of all tokens."),
+	ofNode("delegation.token.expiry.time.ms", long(1), "86400000", "A delegation token expires after this time unless it is renewed."),
+	ofNode("delegation.token.max.lifetime.ms", long(1), "604800000", "A delegation token cannot be renewed beyond this age.")
+];
+// packages/metadata/src/configs/tls-configs.ts
+const TEXT$1 = { kind: "text" };
+const SECRET = {
+	kind: "text",
+	secret: true
+};
+const STORE_TYPE = {
+	kind: "choice",
+	values: [
+		"PEM",
+		"PKCS12",
+		"JKS"
+	]
+};
+const STORE_TYPE_DOC = "Has no effect: the content of the file tells its format. A JKS file is refused.";
+const TLS_CONFIGS = [
+	ofListener("ssl.keystore.location", TEXT$1, void 0, "File with the key, its certificate and the chain: PEM or PKCS12."),
+	ofListener("ssl.keystore.type", STORE_TYPE, void 0, STORE_TYPE_DOC),
+	ofListener("ssl.keystore.password", SECRET, void 0, "Password of a PKCS12 key store."),
+	ofListener("ssl.key.location", TEXT$1, void 0, "PEM file with the key, if ssl.keystore.location has only certificates."),
+	ofListener("ssl.key.password", SECRET, void 0, "Password of an encrypted PEM key."),
+	ofListener("ssl.keystore.key", SECRET, void 0, "The key as PEM text, instead of a file."),
+	ofListener("ssl.keystore.certificate.chain", SECRET, void 0, "The certificate and the chain as PEM text, instead of a file."),
+	ofListener("ssl.truststore.location", TEXT$1, void 0, "File with the authorities of the certificates of clients and nodes: PEM or PKCS12."),
+	ofListener("ssl.truststore.type", STORE_TYPE, void 0, STORE_TYPE_DOC),
+	ofListener("ssl.truststore.password", SECRET, void 0, "Password of a PKCS12 trust store."),
+	ofListener("ssl.truststore.certificates", SECRET, void 0, "The authorities as PEM text, instead of a file."),
+	ofListener("ssl.client.auth", {
+		kind: "choice",
+		values: [
+			"none",
+			"requested",
+			"required"
+		]
+	}, "none", "Whether clients show a certificate. For a SASL_SSL listener and the admin listener it counts only with the prefix of that listener."),
+	ofListener("ssl.principal.mapping.rules", TEXT$1, "DEFAULT", "Turns the subject of a client certificate into a user name: a list of RULE:pattern/replacement/ (then L or U for lower or upper case) and DEFAULT, the whole subject. The first match counts."),
+	ofListener("ssl.enabled.protocols", {
+		kind: "list",
+		values: ["TLSv1.2", "TLSv1.3"]
+	}, "TLSv1.2,TLSv1.3", "Accepted versions of TLS."),
+	ofListener("ssl.cipher.suites", { kind: "list" }, void 0, "Accepted cipher suites, by Java's names. Default: those of Node."),
+	ofNode("ssl.endpoint.identification.algorithm", {
+		kind: "choice",
+		values: [
+			"https",
+			"HTTPS",
+			""
+		]
+	}, "https", "If it is empty, a node does not check that another node's certificate names the host that it has dialled."),
+	ofNode("ssl.reload.interval.ms", int(100, 864e5), "2000", "How often key stores and trust stores are read. A change is used when two reads in a row agree."),
+	ofNode("ssl.optional.listeners", { kind: "list" }, void 0, "Listeners with TLS that also serve anonymous connections without it, while a cluster moves to TLS."),
+	ofNode("security.inter.broker.protocol", {
+		kind: "choice",
+		values: ["PLAINTEXT", "SSL"]
+	}, void 0, "How this node connects to brokers and controllers. Default: SSL if its GRPC or CONTROLLER listener has TLS."),
+	ofNode("node.principals", TEXT$1, void 0, "Subjects of the certificates of brokers and controllers, as User:SUBJECT;User:SUBJECT. Mapping rules do not apply. Required if GRPC or CONTROLLER has TLS."),
+	ofNode("admin.principals", TEXT$1, void 0, "Who may read /metrics and the details of /readyz over HTTPS besides nodes, as User:NAME;User:NAME. User:ANONYMOUS allows everybody."),
+	ofNode("connection.authentication.timeout.ms", int(100, 6e5), "10000", "A connection is closed if its TLS handshake or its login takes longer."),
+	ofNode("max.unauthenticated.connections", int(1), "512", "Connections of one listener that have not finished their TLS handshake or their login; more are closed as they come."),
+	ofNode("max.unauthenticated.connections.per.ip", int(1), "128", "Of these, from one address."),
+	ofNode("max.unauthenticated.calls", int(1, 256), "4", "Concurrent calls of a gRPC connection until one of them is authenticated; more wait in the client. Each holds at most 128 KiB of unread messages.")
+];
 // packages/metadata/src/configs/node-configs.ts
 const TEXT = { kind: "text" };
 const LIST = { kind: "list" };
 const BOOLEAN = { kind: "boolean" };
-function ofNode(name, type, defaultValue, doc) {
-	return {
-		name,
-		defaultName: name,
-		type,
-		defaultValue,
-		scopes: [],
-		doc
-	};
-}
 const IDENTITY = [
 	ofNode("process.roles", {
 		kind: "list",
@@ -230,9 +621,9 @@ const IDENTITY = [
 	ofNode("controller.quorum.voters", LIST, void 0, "Where the controllers are: id@host:port of each. The voters of a new quorum, and where brokers look for the active controller. Required."),
 	ofNode("listeners", LIST, void 0, "Addresses to listen on: GRPC://host:port for a broker, CONTROLLER://host:port for a controller, and KAFKA://host:port (usually port 9092) for a broker that Kafka clients connect to, or several of other names; port 0 lets the system choose. An empty host means all interfaces."),
 	ofNode("advertised.listeners", LIST, void 0, "Addresses that others dial, where they differ from the listeners."),
-	ofNode("listener.security.protocol.map", LIST, void 0, "NAME:PLAINTEXT for each listener of Kafka clients whose name is neither KAFKA nor PLAINTEXT. There is no other protocol yet."),
-	ofNode("admin.listener", TEXT, "127.0.0.1:0", "host:port of /livez, /readyz and /metrics (HTTP)."),
-	ofNode("insecure.listeners", BOOLEAN, "false", "Allows addresses that other machines can reach. Nothing authenticates them yet: only for a network where everybody may read, write and delete everything."),
+	ofNode("listener.security.protocol.map", LIST, void 0, "NAME:PROTOCOL for each listener that is not named after its protocol: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL. GRPC, CONTROLLER and KAFKA are PLAINTEXT unless listed."),
+	ofNode("admin.listener", TEXT, "127.0.0.1:0", "host:port of /livez, /readyz and /metrics. With https:// before it the listener has TLS, and its name in other settings is ADMIN."),
+	ofNode("insecure.listeners", BOOLEAN, "false", "Allows listeners without TLS or without authentication on addresses that other machines can reach: only for a network where everybody may read, write and delete everything."),
 	ofNode("broker.rack", TEXT, void 0, "Rack or zone of the broker; replicas of a partition are spread over racks."),
 	ofNode("broker.host", TEXT, void 0, "Label of the machine, when several brokers share one; replicas of a partition are kept apart where they can be.")
 ];
@@ -291,6 +682,11 @@ const SHARE_GROUPS = [
 	ofNode("share.coordinator.state.topic.replication.factor", int(1, 16), "3", "Maximum number of replicas of __share_group_state when it is created; fewer if there are fewer brokers."),
 	ofNode("share.coordinator.state.topic.segment.bytes", int(65536), "16777216", "Segment size of __share_group_state when it is created, in bytes. Only closed segments are compacted.")
 ];
+const AUTHORIZATION = [
+	ofNode("authorizer.class.name", TEXT, void 0, "org.apache.kafka.metadata.authorizer.StandardAuthorizer, or StandardAuthorizer for short: the broker checks ACLs. Absent: every client may do everything. Give all brokers the same value."),
+	ofNode("super.users", TEXT, void 0, "Principals that may do everything, whatever the ACLs say, separated by semicolons: User:admin;User:ops."),
+	ofNode("allow.everyone.if.no.acl.found", BOOLEAN, "false", "Whether every client may use a resource to which no ACL applies. This includes the cluster, and so the right to change ACLs and users.")
+];
 const LOGGING = [ofNode("log.level", {
 	kind: "choice",
 	values: [
@@ -305,10 +701,13 @@ const NODE_CONFIGS = [
 	...DIRECTORIES,
 	...TIMES,
 	...LIMITS,
+	...TLS_CONFIGS,
+	...SASL_CONFIGS,
 	...KAFKA,
 	...GROUPS,
 	...TRANSACTIONS,
 	...SHARE_GROUPS,
+	...AUTHORIZATION,
 	...LOGGING
 ];
 // packages/metadata/src/configs/topic-configs.ts
@@ -753,84 +1152,6 @@ function byName(scope) {
 function scopeOf(type) {
 	return type === "unspecified" || type === "founding" ? void 0 : type;
 }
-// packages/metadata/src/image/sharded-map.ts
-const SHARD_COUNT = 256;
-var ShardedMap = class ShardedMap {
-	size;
-	#shards;
-	constructor(shards, size) {
-		this.#shards = shards;
-		this.size = size;
-	}
-	static empty() {
-		return new ShardedMap(new Array(SHARD_COUNT).fill(void 0), 0);
-	}
-	get(key) {
-		return this.#shards[shardOf(key)]?.get(key);
-	}
-	has(key) {
-		return this.#shards[shardOf(key)]?.has(key) ?? false;
-	}
-	*entries() {
-		for (const shard of this.#shards) if (shard !== void 0) yield* shard;
-	}
-	*values() {
-		for (const shard of this.#shards) if (shard !== void 0) yield* shard.values();
-	}
-	edit() {
-		return new ShardedMapEdit(this, this.#shards, (shards, size) => new ShardedMap(shards, size));
-	}
-};
-var ShardedMapEdit = class {
-	#base;
-	#make;
-	#source;
-	#copies = /* @__PURE__ */ new Map();
-	#size;
-	constructor(base, source, make) {
-		this.#base = base;
-		this.#source = source;
-		this.#make = make;
-		this.#size = base.size;
-	}
-	get shardCopies() {
-		return this.#copies.size;
-	}
-	get(key) {
-		const shard = shardOf(key);
-		return (this.#copies.get(shard) ?? this.#source[shard])?.get(key);
-	}
-	set(key, value) {
-		const shard = this.#copy(key);
-		if (!shard.has(key)) this.#size++;
-		shard.set(key, value);
-	}
-	delete(key) {
-		if (this.get(key) === void 0) return;
-		this.#copy(key).delete(key);
-		this.#size--;
-	}
-	finish() {
-		if (this.#copies.size === 0) return this.#base;
-		const shards = [...this.#source];
-		for (const [index, shard] of this.#copies) shards[index] = shard.size === 0 ? void 0 : shard;
-		return this.#make(shards, this.#size);
-	}
-	#copy(key) {
-		const index = shardOf(key);
-		let shard = this.#copies.get(index);
-		if (shard === void 0) {
-			shard = new Map(this.#source[index]);
-			this.#copies.set(index, shard);
-		}
-		return shard;
-	}
-};
-function shardOf(key) {
-	let hash = 2166136261;
-	for (let index = 0; index < key.length; index++) hash = Math.imul(hash ^ key.charCodeAt(index), 16777619);
-	return (hash >>> 16 ^ hash) & 255;
-}
 // packages/metadata/src/image/cluster-image.ts
 const EMPTY_IMAGE = {
 	offset: 0,
@@ -841,7 +1162,9 @@ const EMPTY_IMAGE = {
 	topics: ShardedMap.empty(),
 	topicIds: ShardedMap.empty(),
 	configs: /* @__PURE__ */ new Map(),
+	acls: AclSet.EMPTY,
 	quotas: /* @__PURE__ */ new Map(),
+	tokens: /* @__PURE__ */ new Map(),
 	credentials: /* @__PURE__ */ new Map(),
 	nextProducerId: 0
 };
@@ -1096,10 +1419,11 @@ const CONFIRMED_LEADERSHIP_LEVEL = 3;
 const LISTENERS_LEVEL = 4;
 const COMPACTION_LEVEL = 5;
 const COORDINATORS_LEVEL = 6;
+const SECURITY_LEVEL = 7;
 const SUPPORTED_FEATURES = [{
 	name: METADATA_VERSION,
 	minLevel: 1,
-	maxLevel: COORDINATORS_LEVEL
+	maxLevel: SECURITY_LEVEL
 }];
 function allowsDirectWrites(features) {
 	return (features.get("metadata.version") ?? 0) >= DIRECT_WRITES_LEVEL;
@@ -1121,6 +1445,9 @@ function allowsServerAssignment(features) {
 }
 function allowsShareGroups(features) {
 	return (features.get("metadata.version") ?? 0) >= COORDINATORS_LEVEL;
+}
+function allowsSecurityRecords(features) {
+	return (features.get("metadata.version") ?? 0) >= SECURITY_LEVEL;
 }
 function supportsFeature(ranges, name, level) {
 	return ranges.some((range) => range.name === name && range.minLevel <= level && level <= range.maxLevel);
@@ -1155,8 +1482,12 @@ var ImageBuilder = class {
 	#brokers;
 	#brokersChanged = /* @__PURE__ */ new Set();
 	#configsChanged = /* @__PURE__ */ new Map();
+	#acls;
+	#aclsChanged = [];
 	#quotas;
 	#quotasChanged = /* @__PURE__ */ new Set();
+	#tokens;
+	#tokensChanged = /* @__PURE__ */ new Set();
 	#credentials;
 	#credentialsChanged = /* @__PURE__ */ new Set();
 	constructor(base, at) {
@@ -1200,8 +1531,20 @@ var ImageBuilder = class {
 			case "config":
 				this.#config(record.value);
 				return;
+			case "acl":
+				this.#editAcls(record.value).add(record.value);
+				return;
+			case "removeAcl":
+				this.#editAcls(record.value).remove(record.value);
+				return;
 			case "clientQuota":
 				this.#clientQuota(record.value);
+				return;
+			case "delegationToken":
+				this.#token(record.value.tokenId, record.value);
+				return;
+			case "removeDelegationToken":
+				this.#token(record.value.tokenId, void 0);
 				return;
 			case "scramCredential":
 				this.#scramCredential(record.value, record.value);
@@ -1242,7 +1585,9 @@ var ImageBuilder = class {
 			topics: this.#topics.finish(),
 			topicIds: this.#topicIds.finish(),
 			configs: this.#finishConfigs(),
+			acls: this.#acls?.finish() ?? this.#base.acls,
 			quotas: this.#quotas ?? this.#base.quotas,
+			tokens: this.#tokens ?? this.#base.tokens,
 			credentials: this.#credentials ?? this.#base.credentials,
 			nextProducerId: this.#nextProducerId
 		};
@@ -1256,7 +1601,9 @@ var ImageBuilder = class {
 				topicsDeleted: this.#topicsDeleted,
 				partitions,
 				configs: [...this.#configsChanged.values()].map(({ resource }) => resource),
+				acls: this.#aclsChanged,
 				quotas: [...this.#quotasChanged],
+				tokens: [...this.#tokensChanged],
 				credentials: [...this.#credentialsChanged],
 				producerIdsChanged: image.nextProducerId !== this.#base.nextProducerId,
 				copies: {
@@ -1400,6 +1747,11 @@ var ImageBuilder = class {
 		if (record.value === void 0) values.delete(record.name);
 		else values.set(record.name, record.value);
 	}
+	#editAcls(changed) {
+		this.#aclsChanged.push(changed);
+		this.#acls ??= this.#base.acls.edit();
+		return this.#acls;
+	}
 	#clientQuota({ entity: parts, key: name, value }) {
 		const entity = quotaEntityOf(parts);
 		const key = quotaEntityKey(entity);
@@ -1413,6 +1765,12 @@ var ImageBuilder = class {
 			values
 		});
 		this.#quotasChanged.add(key);
+	}
+	#token(tokenId, token) {
+		this.#tokens ??= new Map(this.#base.tokens);
+		if (token === void 0) this.#tokens.delete(tokenId);
+		else this.#tokens.set(tokenId, token);
+		this.#tokensChanged.add(tokenId);
 	}
 	#scramCredential(of, credential) {
 		const key = scramKey(of);
@@ -1504,6 +1862,16 @@ function checkVersion(batch) {
 	if (batch.version === 1) return;
 	throw new MetadataError(`A metadata batch has format ${batch.version}; this version of Moldau reads format 1. Upgrade this node.`);
 }
+// packages/metadata/src/image/delegation-tokens.ts
+function mayRenewToken({ owner, requester, renewers }, principal) {
+	return principal === owner || principal === requester || renewers.includes(principal);
+}
+function tokenRecord(token) {
+	return { record: {
+		kind: "delegationToken",
+		value: token
+	} };
+}
 // packages/metadata/src/image/diff-images.ts
 function diffImages(before, after) {
 	const topicsCreated = [];
@@ -1530,7 +1898,9 @@ function diffImages(before, after) {
 		topicsDeleted,
 		partitions,
 		configs: diffConfigs(before, after),
+		acls: diffAcls(before, after),
 		quotas: diffQuotas(before, after),
+		tokens: diffTokens(before, after),
 		credentials: diffCredentials(before, after),
 		producerIdsChanged: before.nextProducerId !== after.nextProducerId,
 		copies: {
@@ -1566,9 +1936,16 @@ function diffConfigs(before, after) {
 		name
 	}));
 }
+function diffAcls({ acls: before }, { acls: after }) {
+	if (before === after) return [];
+	return [...before.values(), ...after.values()].filter((acl) => before.has(acl) !== after.has(acl));
+}
 function diffQuotas({ quotas: before }, { quotas: after }) {
 	const none = /* @__PURE__ */ new Map();
 	return changedKeys(before, after).filter((key) => changedKeys(before.get(key)?.values ?? none, after.get(key)?.values ?? none).length > 0);
+}
+function diffTokens({ tokens: before }, { tokens: after }) {
+	return changedKeys(before, after).filter((id) => before.get(id)?.expiryTimestampMs !== after.get(id)?.expiryTimestampMs);
 }
 function diffCredentials({ credentials: before }, { credentials: after }) {
 	return changedKeys(before, after).filter((key) => {
@@ -1669,7 +2046,12 @@ function* imageToRecords(image) {
 		} };
 	}
 	for (const configs of image.configs.values()) yield* configRecords(configs);
+	for (const value of image.acls.values()) yield { record: {
+		kind: "acl",
+		value
+	} };
 	for (const quotas of image.quotas.values()) yield* quotaRecords(quotas);
+	for (const token of image.tokens.values()) yield tokenRecord(token);
 	for (const credential of image.credentials.values()) yield scramRecord(credential);
 	if (image.nextProducerId > 0) yield producerIdsRecord(image.nextProducerId);
 }
@@ -1780,7 +2162,9 @@ var MetadataStore = class {
 		for (const name of image.features.keys()) putFeature(image, name, changes);
 		for (const brokerId of image.brokers.keys()) putBroker(image, brokerId, changes);
 		for (const configs of image.configs.values()) putConfigs(image, configResourceKey(configs), changes);
+		for (const acl of image.acls.values()) putAcl(image, acl, changes);
 		for (const key of image.quotas.keys()) putQuotas(image, key, changes);
+		for (const id of image.tokens.keys()) putToken(image, id, changes);
 		for (const key of image.credentials.keys()) putCredential(image, key, changes);
 		for (const topic of image.topics.values()) {
 			putTopic(topic, changes);
@@ -1827,7 +2211,9 @@ function deltaChanges(delta, image, changes) {
 	for (const name of delta.features) putFeature(image, name, changes);
 	for (const { brokerId } of delta.brokers) putBroker(image, brokerId, changes);
 	for (const resource of delta.configs) putConfigs(image, configResourceKey(resource), changes);
+	for (const acl of delta.acls) putAcl(image, acl, changes);
 	for (const key of delta.quotas) putQuotas(image, key, changes);
+	for (const id of delta.tokens) putToken(image, id, changes);
 	for (const key of delta.credentials) putCredential(image, key, changes);
 	for (const topic of delta.topicsCreated) putTopic(topic, changes);
 	for (const { after } of delta.partitions) putPartition(after, changes);
@@ -1855,9 +2241,19 @@ function putConfigs(image, key, changes) {
 	const configs = image.configs.get(key);
 	put(changes, `config/${key}`, configs === void 0 ? void 0 : configRecords(configs));
 }
+function putAcl(image, value, changes) {
+	put(changes, `acl/${aclKey(value)}`, image.acls.has(value) ? [{ record: {
+		kind: "acl",
+		value
+	} }] : void 0);
+}
 function putQuotas(image, key, changes) {
 	const quotas = image.quotas.get(key);
 	put(changes, `quota/${key}`, quotas === void 0 ? void 0 : quotaRecords(quotas));
+}
+function putToken(image, id, changes) {
+	const token = image.tokens.get(id);
+	put(changes, `token/${id}`, token === void 0 ? void 0 : [tokenRecord(token)]);
 }
 function putCredential(image, key, changes) {
 	const credential = image.credentials.get(key);
@@ -6065,6 +6461,7 @@ function newHorizonMs({ nowMs, tombstoneMs }) {
 	return Math.min(nowMs + tombstoneMs, TIMESTAMP_END_MS - 1);
 }
 async function cleanedMarker(ports, batch, header, survival) {
+	if (survival.plantedBugs?.has("compaction-drops-marker-early") && !survival.isNeeded(header)) return void 0;
 	if (!survival.isSwept(header) || survival.isNeeded(header)) return batch;
 	const horizonMs = ownHorizonMs(header, survival);
 	if (horizonMs !== void 0) return horizonMs <= survival.nowMs ? void 0 : batch;
@@ -6609,6 +7006,7 @@ var Compaction = class {
 			0
 		];
 		let waiting = [];
+		const { plantedBugs } = this.#host;
 		const transactions = new SweptTransactions();
 		const isSwept = (marker) => transactions.isSwept(marker);
 		for (const [index, sources] of groups.entries()) {
@@ -6620,7 +7018,8 @@ var Compaction = class {
 				nowMs: this.#host.nowMs(),
 				tombstoneMs,
 				isNeeded,
-				isSwept
+				isSwept,
+				plantedBugs
 			};
 			const { compacted, isChanged } = await this.#copy(sources, survival, transactions);
 			if (isChanged) waiting.push({
@@ -6979,10 +7378,11 @@ var ReadBuffers = class {
 	#kept = [];
 	#keptBytes = 0;
 	take(bytes) {
-		const found = this.#kept.findIndex(({ byteLength }) => byteLength >= bytes && bytes >= byteLength * USED_SHARE_MIN);
+		const rounded = Math.ceil(bytes / SIZE_STEP_BYTES) * SIZE_STEP_BYTES;
+		const found = this.#kept.findIndex(({ byteLength }) => byteLength >= bytes && rounded >= byteLength * USED_SHARE_MIN);
 		const [kept] = found < 0 ? [] : this.#kept.splice(found, 1);
 		if (kept !== void 0) this.#keptBytes -= kept.byteLength;
-		return new Uint8Array(kept ?? /* @__PURE__ */ new ArrayBuffer(Math.ceil(bytes / SIZE_STEP_BYTES) * SIZE_STEP_BYTES), 0, bytes);
+		return new Uint8Array(kept ?? new ArrayBuffer(rounded), 0, bytes);
 	}
 	give({ buffer }) {
 		if (!(buffer instanceof ArrayBuffer)) return;
@@ -10376,4 +10776,4 @@ var Raft = class {
 		});
 	}
 };
-export { AgeClock, BROKER_CONFIGS, DirectoryRefusedError, EMPTY_IMAGE, FRAME_PAYLOAD_BYTES_MAX, FrameLog, GROUP_CONFIGS, HARD_STATE_INITIAL, LOG_CONFIG_DEFAULT, LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory, METADATA_VERSION, MetadataStore, NODE_CONFIGS, NO_PRODUCERS, PartitionLog, RAFT_LIMITS, Raft, SUPPORTED_FEATURES, SnapshotLoader, TOPIC_CONFIGS, Taken, advanceImage, allPartitions, allowsCompaction, allowsDirectWrites, allowsServerAssignment, allowsShareGroups, allowsTransactions, applyBatch, assignmentProblem, bestSeat, brokerDynamicConfig, cancelReassignment, canonicalValue, changePartition, clusterConfig, clusterConfigValue, configProblem, configResourceKey, confirmsLeadership, countReplica, countReplicas, createsDeadLetterTopics, deadLetterTopicProblem, decodeBatch, decodeSnapshot, decodeVoters, describeConfigs, describeNodeConfigs, diffImages, directoryForReplica, dumpSegment, effectiveMinIsr, encodeBatch, encodeSnapshot, encodeVoters, firstOf, foundingEntry, hasReplica, imageToBatches, integerValue, isActive, isEligibleMember, isInternalTopic, isReassigning, isReplicaOffline, isSoleCopy, isThrottled, judgeAlterPartition, keptValue, listValue, namesListeners, partitionContext, partitionOf, partitionsAfterMinIsrChange, partitionsAfterRemoval, partitionsAtRegistration, partitionsToPreferredLeaders, partitionsWithBroker, partitionsWithoutBroker, partitionsWithoutReplicas, placeReplicas, quotaEntityKey, quotaEntityOf, reassign, replicaName, replicationFactor, sameSnapshot, scramKey, segmentName, shareGroupConfig, supportsFeature, takeSeats, targetReplicas, topicById, topicByName, topicCollisionKey, topicConfig, topicConfigValue, topicDurability, topicNameProblem };
+export { AgeClock, BROKER_CONFIGS, CLUSTER_RESOURCE, DirectoryRefusedError, EMPTY_IMAGE, FRAME_PAYLOAD_BYTES_MAX, FrameLog, GROUP_CONFIGS, HARD_STATE_INITIAL, LOG_CONFIG_DEFAULT, LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory, METADATA_VERSION, MetadataStore, NODE_CONFIGS, NO_PRODUCERS, PartitionLog, RAFT_LIMITS, Raft, SUPPORTED_FEATURES, SnapshotLoader, TOPIC_CONFIGS, Taken, aclKey, aclProblem, aclText, advanceImage, allPartitions, allowsCompaction, allowsDirectWrites, allowsSecurityRecords, allowsServerAssignment, allowsShareGroups, allowsTransactions, applyBatch, assignmentProblem, bestSeat, brokerDynamicConfig, cancelReassignment, canonicalValue, changePartition, clusterConfig, clusterConfigValue, configProblem, configResourceKey, confirmsLeadership, countReplica, countReplicas, createsDeadLetterTopics, deadLetterTopicProblem, decidingAcl, decodeBatch, decodeSnapshot, decodeVoters, describeConfigs, describeNodeConfigs, diffImages, directoryForReplica, dumpSegment, effectiveMinIsr, encodeBatch, encodeSnapshot, encodeVoters, firstOf, foundingEntry, hasReplica, hasWriteAcl, imageToBatches, integerValue, isActive, isEligibleMember, isInternalTopic, isPrincipal, isReassigning, isReplicaOffline, isSecret, isSoleCopy, isThrottled, judgeAlterPartition, keptValue, listValue, mayRenewToken, namesListeners, partitionContext, partitionOf, partitionsAfterMinIsrChange, partitionsAfterRemoval, partitionsAtRegistration, partitionsToPreferredLeaders, partitionsWithBroker, partitionsWithoutBroker, partitionsWithoutReplicas, placeReplicas, quotaEntityKey, quotaEntityOf, reassign, replicaName, replicationFactor, sameSnapshot, scramKey, segmentName, selectAcls, shareGroupConfig, supportsFeature, takeSeats, targetReplicas, tokenRecord, topicById, topicByName, topicCollisionKey, topicConfig, topicConfigValue, topicDurability, topicNameProblem };

@@ -1,9 +1,10 @@
 import { MoldauError, createClient, json, string } from "./core.js";
 import { dataOption, ensureTopic, partitionsOf, statusOf } from "./supervisor.js";
 import { _usingCtx } from "./usingCtx.js";
+import { printable } from "./base.js";
 import pc from "picocolors";
-import { readFile, rename, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { readFile, rename, writeFile } from "node:fs/promises";
 import { setTimeout } from "node:timers/promises";
 // packages/dev/src/example/topics.ts
 const PRICES = "prices";
@@ -188,7 +189,8 @@ function partitionLine({ partition, leader, replicas, isr, highWatermark }, colo
 	return `${String(partition).padStart(9)}  ${leads}  ${members}${padding}  ${String(highWatermark ?? "?").padStart(14)}`;
 }
 function orderLine({ symbol, date, side, quantity, price }, colors) {
-	return `${date}  ${side === "buy" ? colors.green("buy ") : colors.red("sell")} ${String(quantity).padStart(4)} ${symbol.padEnd(6)} at ${price.toFixed(2).padStart(9)}`;
+	const sided = side === "buy" ? colors.green("buy ") : colors.red("sell");
+	return `${printable(String(date))}  ${sided} ${String(quantity).padStart(4)} ${printable(symbol).padEnd(6)} at ${price.toFixed(2).padStart(9)}`;
 }
 // packages/dev/src/example/screen.ts
 const ESCAPE = "\x1B[";

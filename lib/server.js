@@ -1,5 +1,8 @@
-import { runServer } from "./supervisor.js";
 import { CliError, EXIT } from "./cli.js";
+// packages/server/src/index.ts
+async function runServer(options) {
+	return await (await import("./run-server.js")).runServer(options);
+}
 // packages/cli/src/commands/server.ts
 async function serve(context, { config, set = [] }) {
 	let refusal;

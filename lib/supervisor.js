@@ -1,8 +1,8 @@
 import { assert, uuidFromBytes } from "./base.js";
 import { LogOutput, MoldauError } from "./core.js";
 import { closeSync, existsSync, fstatSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, statSync, writeFileSync, writeSync } from "node:fs";
-import { readFile, rename, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { readFile, rename, rm, writeFile } from "node:fs/promises";
 import { setTimeout as setTimeout$1 } from "node:timers/promises";
 import { createServer } from "node:net";
 import { createHash, randomBytes, randomInt, timingSafeEqual } from "node:crypto";
@@ -28,27 +28,8 @@ async function readNodeInfo(directory) {
 		throw error;
 	}
 }
-// packages/dev/src/cluster-facts.ts
-async function ensureTopic(client, topic) {
-	try {
-		await client.admin().createTopics([topic]);
-	} catch (error) {
-		if (!(error instanceof MoldauError) || error.code !== "TOPIC_ALREADY_EXISTS") throw error;
-	}
-}
-async function partitionsOf(client, topic, timeoutMs) {
-	const [described] = await client.admin().describeTopics([topic], { timeoutMs });
-	return (described?.partitions ?? []).map(({ partition, leaderId, replicas, isr }) => ({
-		partition,
-		leader: leaderId,
-		replicas,
-		isr
-	}));
-}
-async function activeController(client) {
-	const { leaderId } = await client.admin().describeQuorum();
-	return leaderId;
-}
+// packages/server/src/entry-file.ts
+const SERVER_ENTRY_FILE = path.join(import.meta.dirname, `main${path.extname(import.meta.filename)}`);
 // packages/dev/src/supervisor/cluster-plan.ts
 const HOST = "127.0.0.1";
 const BROKERS_MAX = 9;
@@ -177,6 +158,27 @@ function listenersOf({ role, grpcPort, kafkaPort }) {
 	if (role === "controller") return `CONTROLLER://${HOST}:${grpcPort}`;
 	return `GRPC://${HOST}:${grpcPort}${kafkaPort === void 0 ? "" : `,KAFKA://${HOST}:${kafkaPort}`}`;
 }
+// packages/dev/src/cluster-facts.ts
+async function ensureTopic(client, topic) {
+	try {
+		await client.admin().createTopics([topic]);
+	} catch (error) {
+		if (!(error instanceof MoldauError) || error.code !== "TOPIC_ALREADY_EXISTS") throw error;
+	}
+}
+async function partitionsOf(client, topic, timeoutMs) {
+	const [described] = await client.admin().describeTopics([topic], { timeoutMs });
+	return (described?.partitions ?? []).map(({ partition, leaderId, replicas, isr }) => ({
+		partition,
+		leader: leaderId,
+		replicas,
+		isr
+	}));
+}
+async function activeController(client) {
+	const { leaderId } = await client.admin().describeQuorum();
+	return leaderId;
+}
 // packages/dev/src/supervisor/data-directory.ts
 const DATA_DEFAULT = ".moldau";
 function checkDataDirectory(data) {
@@ -298,11 +300,6 @@ function readSupervisorFile(data) {
 		if (error instanceof SyntaxError || error instanceof Error && "code" in error && error.code === "ENOENT") return void 0;
 		throw error;
 	}
-}
-// packages/server/src/index.ts
-const SERVER_ENTRY_FILE = path.join(import.meta.dirname, `main${path.extname(import.meta.filename)}`);
-async function runServer(options) {
-	return await (await import("./run-server.js")).runServer(options);
 }
 // packages/dev/src/supervisor/free-ports.ts
 const PORT_FIRST = 15e3;
@@ -738,4 +735,4 @@ async function refuseTakenPorts(plan) {
 async function leftoverRuns(plan) {
 	return (await Promise.all(plan.map(({ directory }) => readNodeInfo(directory)))).some((info) => info !== void 0 && isAlive(info.pid));
 }
-export { DATA_DEFAULT, DevError, DevUsageError, HOST, LocalCluster, SERVER_ENTRY_FILE, activeController, askSupervisor, checkDataDirectory, dataOption, ensureTopic, findFreePorts, newIdentity, nodeProperties, openIdentity, partitionsOf, planNodes, readNodeInfo, removeNodeInfo, runServer, runningSupervisor, serveControl, statusOf, writeNodeInfo };
+export { DATA_DEFAULT, DevError, DevUsageError, HOST, LocalCluster, SERVER_ENTRY_FILE, activeController, askSupervisor, checkDataDirectory, dataOption, ensureTopic, findFreePorts, newIdentity, nodeProperties, openIdentity, partitionsOf, planNodes, readNodeInfo, removeNodeInfo, runningSupervisor, serveControl, statusOf, writeNodeInfo };

@@ -244,6 +244,34 @@ declare const ERROR_CODES: {
     readonly code: 60;
     readonly retriable: false;
   };
+  readonly DELEGATION_TOKEN_AUTH_DISABLED: {
+    readonly code: 61;
+    readonly retriable: false;
+  };
+  readonly DELEGATION_TOKEN_NOT_FOUND: {
+    readonly code: 62;
+    readonly retriable: false;
+  };
+  readonly DELEGATION_TOKEN_OWNER_MISMATCH: {
+    readonly code: 63;
+    readonly retriable: false;
+  };
+  readonly DELEGATION_TOKEN_REQUEST_NOT_ALLOWED: {
+    readonly code: 64;
+    readonly retriable: false;
+  };
+  readonly DELEGATION_TOKEN_AUTHORIZATION_FAILED: {
+    readonly code: 65;
+    readonly retriable: false;
+  };
+  readonly DELEGATION_TOKEN_EXPIRED: {
+    readonly code: 66;
+    readonly retriable: false;
+  };
+  readonly INVALID_PRINCIPAL_TYPE: {
+    readonly code: 67;
+    readonly retriable: false;
+  };
   readonly NON_EMPTY_GROUP: {
     readonly code: 68;
     readonly retriable: false;

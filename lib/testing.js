@@ -1,5 +1,5 @@
 import { DiskError, ERROR_CODES, ListenError, assert, errorNumber, randomInteger, randomUuid, utf8Encode } from "./base.js";
-import { GrpcRpc, NodeRandom, NodeTimers, ZERO_UUID, createPartitions, createTopics, deleteRecords, deleteTopics, fetch, findCoordinator, heartbeat, initProducerId, joinGroup, leaveGroup, listOffsets, metadata, nativeChecksum, nodeByteStreams, nodeCompression, offsetCommit, offsetFetch, pinoLogger, produce, syncGroup, systemClock, zstdMissing } from "./core.js";
+import { GrpcRpc, NodeByteStreams, NodeRandom, NodeTimers, ZERO_UUID, createPartitions, createTopics, deleteRecords, deleteTopics, fetch, findCoordinator, heartbeat, initProducerId, joinGroup, leaveGroup, listOffsets, metadata, nativeChecksum, nodeCompression, nodeCrypto, offsetCommit, offsetFetch, pinoLogger, produce, syncGroup, systemClock, zstdMissing } from "./core.js";
 import { HOST, findFreePorts, newIdentity, nodeProperties, openIdentity, planNodes } from "./supervisor.js";
 import { start } from "./broker.js";
 import { start as start$1 } from "./controller.js";
@@ -801,7 +801,7 @@ var ClusterNode = class {
 	}
 	#open(ports) {
 		if (this.plan.role === "controller") return start$1(ports, controllerConfig(this.#config));
-		const config = brokerConfig(this.#config);
+		const config = brokerConfig(this.#config, ports);
 		const interceptor = this.#surroundings.faults.interceptorOf(this.plan.id);
 		return start(ports, {
 			...config,
@@ -825,9 +825,10 @@ var ClusterNode = class {
 			random: new NodeRandom(),
 			disk: new MortalDisk(life, this.#machine.openDisk()),
 			rpc: new MortalRpc(life, new GrpcRpc(clock, logger, connectionLimits)),
-			byteStreams: new MortalByteStreams(life, nodeByteStreams),
+			byteStreams: new MortalByteStreams(life, new NodeByteStreams()),
 			checksum: nativeChecksum,
 			compression: nodeCompression,
+			crypto: nodeCrypto,
 			logger,
 			logThreshold,
 			openStore: (directory) => life.does(async () => new MortalStore(life, await this.#machine.openStore(directory))),
@@ -1391,7 +1392,7 @@ function refuseOther(name, wanted, identity) {
 }
 function configOf(node, of) {
 	try {
-		return nodeConfig(readSettings({
+		const config = nodeConfig(readSettings({
 			file: {
 				path: WHERE,
 				text: nodeProperties(node, of)
@@ -1399,6 +1400,8 @@ function configOf(node, of) {
 			env: {},
 			sets: []
 		}).settings);
+		if (config.tls.listeners.length > 0) throw new ConfigError("a cluster within a test has no listeners with TLS");
+		return config;
 	} catch (error) {
 		if (!(error instanceof ConfigError)) throw error;
 		throw invalid(error.message.replaceAll(new RegExp(`${WHERE}:\\d+`, "g"), WHERE), error);

@@ -1,4 +1,5 @@
 import { MoldauError, createClient, pinoLogger, string } from "../core.js";
+import { securityOfParent } from "../shared-security.js";
 import { _usingCtx } from "../usingCtx.js";
 import { setTimeout } from "node:timers/promises";
 import process from "node:process";
@@ -59,6 +60,7 @@ try {
 	var transactions = 0;
 	var client = _usingCtx3.a(createClient({
 		bootstrap: bootstrap.split(","),
+		...await securityOfParent(),
 		clientId: transactionalId,
 		logger: pinoLogger({ level: "error" })
 	}));

@@ -1,1 +1,0 @@
-export { readNodeInfo } from "./supervisor.js";
