@@ -1,5 +1,3 @@
-import type { World } from '../world/world.ts';
-import type { TopicPartition } from './kafka/kafka-cluster.ts';
 import type { Ports } from '@moldau/base';
 import { topicPartitionKey } from '@moldau/base';
 import { type Client, type ClientErrorCode, string } from '@moldau/client';
@@ -8,8 +6,10 @@ import type { SimRandom } from '@moldau/sim-host';
 import { newestImage } from '../checkers/partition-state.ts';
 import { recordValue } from '../history/history.ts';
 import type { Machine } from '../world/machine.ts';
+import type { World } from '../world/world.ts';
 import { clientMachine, expectMoldauError } from './client-machine.ts';
 import type { WorkloadContext } from './context.ts';
+import type { TopicPartition } from './kafka/kafka-cluster.ts';
 import { failUnlessPlanted, kafkaMachine } from './kafka/kafka-machine.ts';
 import { KafkaProducer } from './kafka/kafka-producer.ts';
 import type { RecordSender } from './record-sender.ts';
@@ -169,5 +169,7 @@ function isClosed({ watch, ghost }: World, { topic, partition }: TopicPartition)
   const image = newestImage(watch.observation);
   const state = image && topicByName(image, topic)?.partitions[partition];
   if (state === undefined) return true;
-  return state.isr.length + state.elr.length === 0 && !ghost.uncleanAsked.has(topicPartitionKey(state.topicId, partition));
+  return (
+    state.isr.length + state.elr.length === 0 && !ghost.uncleanAsked.has(topicPartitionKey(state.topicId, partition))
+  );
 }
