@@ -1,5 +1,6 @@
 import { MalformedBytesError } from './reader.ts';
 
+// A web global that every runtime has. Pure packages are compiled without a library that declares it.
 declare const TextDecoder: new (
   encoding: string,
   options: { readonly fatal: boolean },
