@@ -1,0 +1,28 @@
+import { cpSync } from 'node:fs';
+import path from 'node:path';
+import { createClient } from '@moldau/client';
+import { afterAll, expect, test } from 'vitest';
+import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
+
+const nodes = new LoneNodes();
+afterAll(() => nodes.close());
+
+// The sample is the directory of a node with both roles, after `user create`, `topic create`, `acl create` and `produce`.
+test('stored node: a directory of level 7 opens with its user, ACLs and log', async () => {
+  const directory = path.join(nodes.root, 'stored');
+  cpSync(path.join(import.meta.dirname, 'samples/level-7'), directory, { recursive: true });
+  const node = nodes.start('stored', {
+    ...combined(await freePort(), directory),
+    'authorizer.class.name': 'StandardAuthorizer',
+    'super.users': 'User:ANONYMOUS',
+  });
+  const { grpc } = await nodes.untilReady('stored', node);
+  await using client = createClient({ bootstrap: [grpc] });
+  const admin = client.admin();
+  expect(await admin.describeUsers()).toMatchObject([{ name: 'ann' }]);
+  expect(await admin.describeAcls()).toMatchObject([
+    { principal: 'User:ann', operation: 'read', resourceName: 'orders' },
+    { principal: 'User:ann', operation: 'write', resourceName: 'orders' },
+  ]);
+  expect(await client.producer().send('orders', { value: null })).toMatchObject({ offset: 1n });
+});
