@@ -165,13 +165,13 @@ test('transactions: a coordinator that refuses until the time is over causes TIM
   await world.asAdmin(async (client) => {
     const topic = await newTopic(client, 1);
     await client.admin().alterConfigs([{ type: 'topic', name: topic, setting: 'min.insync.replicas', value: '3' }]);
-    const written = Promise.withResolvers<void>();
-    const open = producerOf(client, topic).transaction(async (tx) => {
-      await tx.send(topic, { value: 'open' });
-      written.resolve();
-      await new Promise(() => undefined);
+    await new Promise((written, failed) => {
+      const open = producerOf(client, topic).transaction(async (tx) => {
+        written(await tx.send(topic, { value: 'open' }));
+        await new Promise(() => undefined);
+      });
+      open.catch(failed);
     });
-    await Promise.race([written.promise, open]);
     // The marker that aborts the open transaction cannot be replicated now.
     world.world.brokers.get(3)?.kill();
     const successor = client.producer({ transactionalId: topic, deliveryTimeoutMs: 5_000, requestTimeoutMs: 1_000 });
