@@ -173,7 +173,8 @@ test('transactions: a coordinator that refuses until the time is over causes TIM
       open.catch(failed);
     });
     // The marker that aborts the open transaction cannot be replicated now.
-    world.world.brokers.get(3)?.kill();
+    const brokers = [...world.world.brokers.values()];
+    brokers.find(({ node }) => node?.inspect().partitions.some((each) => each.topic === topic))?.kill();
     const successor = client.producer({ transactionalId: topic, deliveryTimeoutMs: 5_000, requestTimeoutMs: 1_000 });
     await expect(successor.transaction(async () => undefined)).rejects.toMatchObject({
       code: 'TIMED_OUT',
