@@ -165,17 +165,16 @@ test('transactions: a coordinator that refuses until the time is over causes TIM
   await world.asAdmin(async (client) => {
     const topic = await newTopic(client, 1);
     await client.admin().alterConfigs([{ type: 'topic', name: topic, setting: 'min.insync.replicas', value: '3' }]);
-    await new Promise<void>((written, failed) => {
-      producerOf(client, topic)
-        .transaction(async (tx) => {
-          await tx.send(topic, { value: 'open' });
-          written();
-          await new Promise(() => undefined);
-        })
-        .catch(failed);
+    await new Promise((written, failed) => {
+      const open = producerOf(client, topic).transaction(async (tx) => {
+        written(await tx.send(topic, { value: 'open' }));
+        await new Promise(() => undefined);
+      });
+      open.catch(failed);
     });
     // The marker that aborts the open transaction cannot be replicated now.
-    world.world.brokers.get(3)?.kill();
+    const brokers = [...world.world.brokers.values()];
+    brokers.find(({ node }) => node?.inspect().partitions.some((each) => each.topic === topic))?.kill();
     const successor = client.producer({ transactionalId: topic, deliveryTimeoutMs: 5_000, requestTimeoutMs: 1_000 });
     await expect(successor.transaction(async () => undefined)).rejects.toMatchObject({
       code: 'TIMED_OUT',
