@@ -81,13 +81,13 @@ test(
         faults: [{ kind: 'kill', node: 'leader' }],
       }),
     );
+    expect(broken(checks)).toEqual([]);
     expect(checks.filter(({ result }) => result === 'kept').map(({ name }) => name)).toEqual([
       'pipeline 1, inputs',
       'pipeline 1, outputs',
       'bank 2, transfers',
       'bank 2, sum',
     ]);
-    expect(broken(checks)).toEqual([]);
   },
   TIMEOUT_MS,
 );

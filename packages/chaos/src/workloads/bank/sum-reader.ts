@@ -10,6 +10,7 @@ export class SumReader {
   readonly #ledger: Ledger;
   readonly #timer: NodeJS.Timeout;
   readonly #running: Promise<void>;
+  readonly #onSum: (state: Ledger['state']) => void;
   readonly #onError: (error: MoldauError) => void;
 
   constructor(
@@ -24,8 +25,9 @@ export class SumReader {
       signal,
     });
     this.#ledger = new Ledger(sum);
+    this.#onSum = events.onSum;
     this.#onError = events.onError;
-    this.#timer = setInterval(() => events.onSum(this.#ledger.state), SUM_MS);
+    this.#timer = setInterval(() => this.#onSum(this.#ledger.state), SUM_MS);
     this.#running = this.#run();
   }
 
@@ -36,6 +38,8 @@ export class SumReader {
   async close(): Promise<void> {
     await this.#consumer.close();
     await this.#running;
+    // The verdict takes the last sum for the final state. The last periodic one may lie within a transfer.
+    this.#onSum(this.#ledger.state);
   }
 
   async #run(): Promise<void> {
