@@ -70,7 +70,7 @@ export class Coordinator {
   /**
    * Repeats the call until the response has no retriable error. Other errors in the response are returned, not thrown.
    *
-   * @throws MoldauError TIMED_OUT or UNREACHABLE when the time is over
+   * @throws MoldauError when the time is over: for a transactional id TIMED_OUT or UNREACHABLE, for a group the last failure
    */
   async askUntil<Request, Response>(
     method: UnaryMethod<Request, Response>,
@@ -94,9 +94,9 @@ export class Coordinator {
         if (code === undefined || !isRetriable(code)) return response;
       } catch (error) {
         if (!(error instanceof MoldauError && error.retriable)) throw error;
-        if (isLast) throw timedOut(error, timeoutMs);
+        if (isLast) throw this.#late(error, timeoutMs);
       }
-      if (isLast && code !== undefined) throw timedOut(this.#errorOf(code), timeoutMs);
+      if (isLast && code !== undefined) throw this.#late(this.#errorOf(code), timeoutMs);
       await delay(timers, waitMs, signal);
     }
   }
@@ -116,6 +116,13 @@ export class Coordinator {
     return this.#found;
   }
 
+  /** Calls about a group keep the last code, such as UNKNOWN_TOPIC_OR_PARTITION, because programs rely on it. */
+  #late(last: MoldauError, timeoutMs: number): MoldauError {
+    if (this.#transactionalId === '' || last.code === 'UNREACHABLE' || last.code === 'TIMED_OUT') return last;
+    const message = `${last.message} (${last.code}); gave up after ${Math.round(timeoutMs)} ms`;
+    return new MoldauError('TIMED_OUT', message, { cause: last });
+  }
+
   #errorOf(code: ErrorCode): MoldauError {
     const id = this.#transactionalId;
     return id === '' ? groupError(code, this.groupId) : transactionError(code, id);
@@ -124,10 +131,4 @@ export class Coordinator {
   #forget(address: string): void {
     if (this.#found?.grpcAddress === address) this.#found = undefined;
   }
-}
-
-function timedOut(last: MoldauError, timeoutMs: number): MoldauError {
-  if (last.code === 'UNREACHABLE' || last.code === 'TIMED_OUT') return last;
-  const message = `${last.message} (${last.code}); gave up after ${Math.round(timeoutMs)} ms`;
-  return new MoldauError('TIMED_OUT', message, { cause: last });
 }
