@@ -11,6 +11,8 @@ const NO_PROFILES = {
 /** unit: pure parts; sim: simulated clusters; process: real processes and sockets on loopback, one file at a time. */
 export default defineConfig({
   test: {
+    // By default Vitest leaves one core idle, which is half of a small build machine.
+    maxWorkers: '100%',
     projects: [
       {
         test: {
