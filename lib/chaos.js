@@ -2695,6 +2695,7 @@ var SumReader = class {
 	#ledger;
 	#timer;
 	#running;
+	#onSum;
 	#onError;
 	constructor(client, { topic, sum, signal }, events) {
 		this.#consumer = client.consumer({
@@ -2707,8 +2708,9 @@ var SumReader = class {
 			signal
 		});
 		this.#ledger = new Ledger(sum);
+		this.#onSum = events.onSum;
 		this.#onError = events.onError;
-		this.#timer = setInterval(() => events.onSum(this.#ledger.state), SUM_MS);
+		this.#timer = setInterval(() => this.#onSum(this.#ledger.state), SUM_MS);
 		this.#running = this.#run();
 	}
 	get state() {
@@ -2717,6 +2719,7 @@ var SumReader = class {
 	async close() {
 		await this.#consumer.close();
 		await this.#running;
+		this.#onSum(this.#ledger.state);
 	}
 	async #run() {
 		for (;;) try {

@@ -11738,9 +11738,9 @@ var Coordinator = class {
 				if (code === void 0 || !isRetriable(code)) return response;
 			} catch (error) {
 				if (!(error instanceof MoldauError && error.retriable)) throw error;
-				if (isLast) throw timedOut(error, timeoutMs);
+				if (isLast) throw this.#late(error, timeoutMs);
 			}
-			if (isLast && code !== void 0) throw timedOut(this.#errorOf(code), timeoutMs);
+			if (isLast && code !== void 0) throw this.#late(this.#errorOf(code), timeoutMs);
 			await delay(timers, waitMs, signal);
 		}
 	}
@@ -11759,6 +11759,10 @@ var Coordinator = class {
 		});
 		return this.#found;
 	}
+	#late(last, timeoutMs) {
+		if (this.#transactionalId === "" || last.code === "UNREACHABLE" || last.code === "TIMED_OUT") return last;
+		return new MoldauError("TIMED_OUT", `${last.message} (${last.code}); gave up after ${Math.round(timeoutMs)} ms`, { cause: last });
+	}
 	#errorOf(code) {
 		const id = this.#transactionalId;
 		return id === "" ? groupError(code, this.groupId) : transactionError(code, id);
@@ -11767,10 +11771,6 @@ var Coordinator = class {
 		if (this.#found?.grpcAddress === address) this.#found = void 0;
 	}
 };
-function timedOut(last, timeoutMs) {
-	if (last.code === "UNREACHABLE" || last.code === "TIMED_OUT") return last;
-	return new MoldauError("TIMED_OUT", `${last.message} (${last.code}); gave up after ${Math.round(timeoutMs)} ms`, { cause: last });
-}
 // packages/client/src/group/group-offsets.ts
 const OFFSETS_PER_REQUEST = 1e4;
 async function fetchCommitted(coordinator, wanted, options) {
