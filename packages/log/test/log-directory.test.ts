@@ -1,4 +1,4 @@
-import type { DiskFile, DiskLane } from '@moldau/base';
+import { type DiskFile, type DiskLane, present } from '@moldau/base';
 import { recordBatches } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { TailCache } from '../src/directory/tail-cache.ts';
@@ -313,6 +313,59 @@ test('checkpoint: segments are written in their own disk lane, not behind reader
   await world.settle(directory.close({ clean: true }));
   expect(lanes.write).toEqual(new Set(['checkpoint']));
   expect(lanes.read).toContain('bulk');
+});
+
+describe('backlog of small appends', () => {
+  const APPENDS = 200;
+  const BATCH_BYTES = batchOf(['value']).length;
+  const DIRECT_BYTES = 2 * BATCH_BYTES;
+
+  const onlyLog = (directory: LogDirectory): PartitionLog => present(directory.get(TOPIC, 0), 'the log');
+  const checkpointsOf = (directory: LogDirectory): number =>
+    present(
+      [...directory.samples()].find(({ name }) => name === 'moldau_log_checkpoints_total'),
+      'the metric',
+    ).value;
+
+  /** Flushes small appends one by one to a log that has a segment. */
+  async function trickle(checkpointBytes: number): Promise<{
+    world: LogWorld;
+    unwrittenMax: number;
+    checkpoints: number;
+  }> {
+    const world = new LogWorld(5);
+    world.config = { ...SMALL, directBytesMin: DIRECT_BYTES, checkpointBytes };
+    const first = await world.open();
+    const created = await world.settle(first.create(REPLICA));
+    created.beginEpoch(0);
+    appended(created, batchOf(['value']));
+    await world.settle(first.close({ clean: true }));
+    world.kill();
+    const directory = await world.open();
+    const log = onlyLog(directory);
+    const before = checkpointsOf(directory);
+    let unwrittenMax = 0;
+    for (let count = 0; count < APPENDS; count++) {
+      appended(log, batchOf(['value']));
+      await world.pass(50);
+      expect(log.flushedEnd).toBe(log.endOffset);
+      unwrittenMax = Math.max(unwrittenMax, log.unwrittenBytes);
+    }
+    return { world, unwrittenMax, checkpoints: checkpointsOf(directory) - before };
+  }
+
+  test('flushes move it to the segment, so that little is left for a checkpoint', async () => {
+    const { world, unwrittenMax, checkpoints } = await trickle(1_000_000);
+    expect(checkpoints).toBe(0);
+    expect(unwrittenMax).toBe(4 * DIRECT_BYTES - BATCH_BYTES);
+    world.crash();
+    expect(await readAll(world, onlyLog(await world.open()))).toHaveLength(APPENDS + 1);
+  });
+
+  test('its copy in the journal still counts towards a checkpoint', async () => {
+    // Seven of eight appends pass through the journal.
+    expect((await trickle(50 * BATCH_BYTES)).checkpoints).toBe(3);
+  });
 });
 
 describe('failed sync', () => {

@@ -63,6 +63,13 @@ const LAZY_FLUSH_MS = 100;
 const SEGMENTS_PER_FLUSH_MAX = 4;
 
 /**
+ * Small appends are also written directly, once a log has gathered this many times `directBytesMin` of them. Otherwise
+ * a checkpoint would write up to `checkpointBytes` at once, and flushes would wait for the disk for tens of
+ * milliseconds.
+ */
+const BACKLOG_FACTOR = 4;
+
+/**
  * A checkpoint is due after this many times `checkpointBytes` of direct writes, since recovery after a crash reads them
  * again.
  */
@@ -95,7 +102,7 @@ export class DirectoryCore implements LogHost {
   #lazyBytes = 0;
   #lazyTimer: Timer | undefined;
   #checkpointTimer: Timer | undefined;
-  /** Bytes appended since the last checkpoint began that are not in segments yet. */
+  /** Bytes appended since the last checkpoint began, except those that direct writes kept out of the journal. */
   #bytesSinceCheckpoint = 0;
   /** Bytes written directly to segments since then. */
   #directBytesSinceCheckpoint = 0;
@@ -260,7 +267,7 @@ export class DirectoryCore implements LogHost {
 
   written(chunks: readonly Chunk[], savedBytes: number): void {
     const bytes = chunks.reduce((sum, chunk) => sum + chunk.bytes.length, 0);
-    this.#bytesSinceCheckpoint -= bytes;
+    this.#bytesSinceCheckpoint -= savedBytes;
     this.#memorySinceCheckpoint -= bytes + chunks.length * CHUNK_OVERHEAD_BYTES;
     this.#directBytesSinceCheckpoint += bytes;
     this.space.save(savedBytes);
@@ -420,13 +427,17 @@ export class DirectoryCore implements LogHost {
     if (!isEarly) this.#flushed(logs);
   }
 
-  /** Writes large appends directly to their segments, so that they are written only once. */
+  /** Writes large appends directly to their segments, so that they are written only once, and backlogs of small ones. */
   #extendSegments(logs: readonly PartitionLog[]): void {
     if (!this.#isDirectAllowed || this.#isCheckpointing) return;
-    const large = logs.filter((log) => log.pendingBytes >= this.config.directBytesMin);
-    large.sort((left, right) => right.pendingBytes - left.pendingBytes);
+    const { directBytesMin } = this.config;
+    const due = logs.filter(
+      ({ pendingBytes, backlogBytes }) =>
+        pendingBytes >= directBytesMin || (pendingBytes > 0 && backlogBytes >= directBytesMin * BACKLOG_FACTOR),
+    );
+    due.sort((left, right) => right.pendingBytes - left.pendingBytes);
     let left = SEGMENTS_PER_FLUSH_MAX;
-    for (const log of large) {
+    for (const log of due) {
       if (left === 0) return;
       if (log.extendSegment()) left--;
     }

@@ -98,6 +98,7 @@ export class PartitionLog {
   /** Appends that have not been passed to the journal yet. */
   #pending: AppendFrame[] = [];
   #pendingBytes = 0;
+  #backlogBytes = 0;
   /** Bytes of batches since the last state file. */
   #bytesSinceState: number;
   /** Number of truncations and resets. A read that spans one must be repeated. */
@@ -545,6 +546,11 @@ export class PartitionLog {
     return this.#pendingBytes;
   }
 
+  /** Bytes appended since a checkpoint or direct write last took this log's appends, including truncated ones. */
+  get backlogBytes(): number {
+    return this.#backlogBytes;
+  }
+
   /** Adds the pending appends to the journal's next flush. */
   journalAppends(): void {
     for (const frame of this.#pending) this.#host.put(frame);
@@ -569,6 +575,7 @@ export class PartitionLog {
     const isSynced = !this.#host.plantedBugs.has('segment-not-synced');
     this.#pending = [];
     this.#pendingBytes = 0;
+    this.#backlogBytes = 0;
     this.#at.captured = endOffset;
     const place = { segment: segment.baseOffset, positionBytes: segment.sizeBytes };
     const epochs = [...this.#epochs.entries];
@@ -635,6 +642,7 @@ export class PartitionLog {
     this.#isCutting = this.#isWiped || this.#cutTo !== undefined;
     this.#isWiped = false;
     this.#cutTo = undefined;
+    this.#backlogBytes = 0;
     this.#at.captured = this.#at.end;
     return capture;
   }
@@ -715,6 +723,7 @@ export class PartitionLog {
     this.#isDirty = true;
     this.#pending.push(frame);
     this.#pendingBytes += bytes.length;
+    this.#backlogBytes += bytes.length;
     this.#host.appended(this, frame);
   }
 
