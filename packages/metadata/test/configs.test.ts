@@ -266,6 +266,8 @@ test("configs: a broker's value takes precedence over the cluster's", () => {
     record.config('cluster', '', 'auto.create.topics.enable', 'false'),
   );
   expect([1, 2].map((id) => brokerDynamicConfig(image, id).replicaLagTimeMsMax)).toEqual([1000, 2000]);
+  const later = apply(image, record.config('broker', '2', 'replica.lag.time.max.ms', '3000'));
+  expect(brokerDynamicConfig(later, 2).replicaLagTimeMsMax).toBe(3000);
   expect(clusterConfig(image)).toEqual({ partitions: 6, replicationFactor: 3, autoCreateTopics: false });
 });
 

@@ -102,7 +102,18 @@ export interface BrokerDynamicConfig {
   readonly cleanerBackoffMs: number;
 }
 
+/** The last result for each image. A leader asks for it with every report of a follower. */
+const resolved = new WeakMap<ClusterImage, { readonly brokerId: NodeId; readonly config: BrokerDynamicConfig }>();
+
 export function brokerDynamicConfig(image: ClusterImage, brokerId: NodeId): BrokerDynamicConfig {
+  const known = resolved.get(image);
+  if (known?.brokerId === brokerId) return known.config;
+  const config = resolveBrokerConfig(image, brokerId);
+  resolved.set(image, { brokerId, config });
+  return config;
+}
+
+function resolveBrokerConfig(image: ClusterImage, brokerId: NodeId): BrokerDynamicConfig {
   const number = (name: string): number => integerValue(brokerConfigValue(image, brokerId, name));
   const selector = brokerConfigValue(image, brokerId, 'replica.selector.class');
   return {
