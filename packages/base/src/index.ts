@@ -4,6 +4,7 @@ export { assert, InvariantError, present, unreachable } from './assert.ts';
 export { base64Decode, base64Encode } from './bytes/base64.ts';
 export { byteLength, bytesEqual, concatBytes } from './bytes/concat.ts';
 export { crc32c, joinCrc32c, pureChecksum } from './bytes/crc32c.ts';
+export { readUpTo } from './bytes/read-up-to.ts';
 export { ByteReader, MalformedBytesError } from './bytes/reader.ts';
 export { release } from './bytes/release.ts';
 export { BYTE_ORDER_MARKS, byteOrderMark, savedText } from './bytes/saved-text.ts';

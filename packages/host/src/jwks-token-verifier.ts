@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import type { Ports, TokenVerdict, TokenVerifier } from '@moldau/base';
+import { type Ports, readUpTo, type TokenVerdict, type TokenVerifier } from '@moldau/base';
 import type { JWTPayload, JWTVerifyGetKey } from 'jose';
 
 /** Only signatures with a private key: with HMAC, whoever can read the key set could make tokens. */
@@ -113,7 +113,9 @@ export class JwksTokenVerifier implements TokenVerifier {
     const abort = new AbortController();
     const timer = timers.after(READ_TIMEOUT_MS, () => abort.abort(new Error(`no answer in ${READ_TIMEOUT_MS} ms`)));
     try {
-      this.#keys = createLocalJWKSet(JSON.parse(decodeText(await readBytes(url, abort.signal))));
+      const bytes = await readUpTo(await open(url, abort.signal), KEY_SET_BYTES_MAX);
+      if (bytes === undefined) throw new Error(`the key set has more than ${KEY_SET_BYTES_MAX} bytes`);
+      this.#keys = createLocalJWKSet(JSON.parse(decodeText(bytes)));
       this.#freshUntilMs = clock.nowMs() + refreshMs;
       return true;
     } catch (error) {
@@ -124,17 +126,6 @@ export class JwksTokenVerifier implements TokenVerifier {
       timer.cancel();
     }
   }
-}
-
-async function readBytes(url: URL, signal: AbortSignal): Promise<Uint8Array> {
-  const chunks: Uint8Array[] = [];
-  let bytes = 0;
-  for await (const chunk of await open(url, signal)) {
-    bytes += chunk.length;
-    if (bytes > KEY_SET_BYTES_MAX) throw new Error(`the key set has more than ${KEY_SET_BYTES_MAX} bytes`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks);
 }
 
 async function open(url: URL, signal: AbortSignal): Promise<AsyncIterable<Uint8Array>> {

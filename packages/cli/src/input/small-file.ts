@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import { MalformedBytesError } from '@moldau/base';
+import { MalformedBytesError, readUpTo } from '@moldau/base';
 import { propertiesText } from '@moldau/server';
 import { usageError } from '../cli-error.ts';
 
@@ -34,12 +34,7 @@ export async function inputUpTo(
   bytesMax: number,
   what: string,
 ): Promise<Uint8Array> {
-  const chunks: Uint8Array[] = [];
-  let bytes = 0;
-  for await (const chunk of input) {
-    bytes += chunk.length;
-    if (bytes > bytesMax) throw usageError(`${what} has more than ${bytesMax} bytes`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks);
+  const bytes = await readUpTo(input, bytesMax);
+  if (bytes === undefined) throw usageError(`${what} has more than ${bytesMax} bytes`);
+  return bytes;
 }
