@@ -1,5 +1,6 @@
 import type { AuthorizerSettings } from '@moldau/broker';
 import { isPrincipal } from '@moldau/metadata';
+import { splitPrincipals } from './settings/principal-list.ts';
 import { ConfigError, type Settings } from './settings/setting.ts';
 
 const STANDARD = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
@@ -14,10 +15,7 @@ export function authorizerSettings(settings: Settings): AuthorizerSettings | und
     throw new ConfigError(
       `authorizer.class.name: ${JSON.stringify(name)} is not built in, and Moldau loads no classes. Use ${STANDARD}`,
     );
-  const superUsers = (settings.text('super.users') ?? '')
-    .split(';')
-    .map((each) => each.trim())
-    .filter((each) => each !== '');
+  const superUsers = splitPrincipals(settings.text('super.users')).filter((each) => each !== '');
   // The names of certificates contain commas, so only a comma before another principal is a mistake.
   const wrong = superUsers.find((each) => !isPrincipal(each) || /,\s*User:/.test(each));
   if (wrong !== undefined)

@@ -13,6 +13,10 @@ test('authorizer settings: ACLs are checked only with a class name', () => {
   });
 });
 
+test('authorizer settings: an escaped semicolon is part of a super user', () => {
+  expect(read(ON, 'super.users=User:CN=a\\;b;User:c')?.superUsers).toEqual(new Set(['User:CN=a\\;b', 'User:c']));
+});
+
 test('authorizer settings: another class and mistyped super users are refused', () => {
   expect(() => read('authorizer.class.name=com.example.Own')).toThrow('is not built in');
   for (const users of ['admin', 'User:a,User:b'])

@@ -3,6 +3,7 @@ import { getCiphers, type SecureContextOptions } from 'node:tls';
 import { userPrincipal } from '@moldau/base';
 import type { TlsListenerOptions } from '@moldau/host';
 import { allListeners, hasTls, isOfOtherRole, type ListenerConfig, type Listeners } from '../listeners.ts';
+import { splitPrincipals } from '../settings/principal-list.ts';
 import { ConfigError, listenerPrefix, type Settings } from '../settings/setting.ts';
 import { parseMappingRules } from './mapping-rules.ts';
 
@@ -156,9 +157,9 @@ function openSslName(suite: string): string {
   throw new ConfigError(`ssl.cipher.suites has the unknown suite ${suite}: use names such as TLS_AES_128_GCM_SHA256`);
 }
 
-/** Splits at semicolons, as for `super.users`, because subjects contain commas. A subject escapes its semicolons. */
+/** @throws ConfigError */
 function principalsOf(settings: Settings, name: string): ReadonlySet<string> {
-  const principals = (settings.text(name)?.match(/(?:\\.|[^;])+/g) ?? []).map((each) => each.trim());
+  const principals = splitPrincipals(settings.text(name));
   const wrong = principals.find((each) => !/^User:./.test(each));
   if (wrong === undefined) return new Set(principals);
   throw new ConfigError(`${name} must be a list like User:a;User:b, but it has ${JSON.stringify(wrong)}`);
