@@ -105,6 +105,8 @@ export type PlantedBug =
   | 'torn-segment-taken-for-whole'
   /** A truncation is not written to the journal, so a replay restores the divergent tail. */
   | 'truncation-not-journaled'
+  /** The replay of a truncation keeps the high watermark of the checkpoint. */
+  | 'replayed-truncation-keeps-hw'
   /** The marker of a clean stop is not deleted, so the next crash counts as a clean stop. */
   | 'clean-marker-not-deleted'
   /** Invalid bytes below a durable end are cut instead of reported. */

@@ -36,7 +36,8 @@ export type FaultKind =
   | 'log-failure'
   | 'metadata-lag'
   | 'clock-jump'
-  | 'late-markers';
+  | 'late-markers'
+  | 'crash-after-truncation';
 
 export const FAULT_KINDS: readonly FaultKind[] = [
   'kill',
@@ -65,7 +66,11 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   'metadata-lag',
   'clock-jump',
   'late-markers',
+  'crash-after-truncation',
 ];
+
+/** Kinds that no seed draws. Each takes most of a run, and other faults would break its sequence. */
+export const UNDRAWN_KINDS: readonly FaultKind[] = ['crash-after-truncation'];
 
 /** Share of seeds that inject faults of a given kind. */
 const FAULT_SHARE = 0.4;
@@ -169,7 +174,7 @@ export function drawOptions(seed: number, only?: readonly FaultKind[]): SimOptio
   for (const kind of FAULT_KINDS) {
     // Each kind has its own random source, so that leaving one out or adding a new one does not change the others.
     const own = new SimRandom(seed).fork(`faults ${kind}`);
-    const happens = own.chance(FAULT_SHARE);
+    const happens = own.chance(FAULT_SHARE) && !UNDRAWN_KINDS.includes(kind);
     const everyMs = Math.round(own.between(1_500, 12_000));
     if (only ? only.includes(kind) : happens) faultEveryMs.set(kind, everyMs);
   }

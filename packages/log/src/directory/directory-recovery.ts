@@ -60,7 +60,7 @@ export async function recoverDirectory(
 ): Promise<RecoveredDirectory> {
   const { checkpoint, damaged } = await readCheckpoint(ports, ports.directory);
   ports.host.ageClock.continueFrom(checkpoint.writtenMs);
-  const redo = new Redo(checkpoint, ports.host.ageClock.nowMs());
+  const redo = new Redo(checkpoint, ports.host.ageClock.nowMs(), bugs);
   const options = {
     directory: `${ports.directory}/${JOURNAL_NAME}`,
     // Above 0, so that every checkpoint except the first, empty one requires a journal.

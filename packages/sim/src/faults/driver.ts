@@ -4,6 +4,7 @@ import type { World } from '../world/world.ts';
 import { bitRot } from './bit-rot.ts';
 import { FaultBudget } from './budget.ts';
 import { clockJump } from './clock-jump.ts';
+import { crashAfterTruncation } from './crash-after-truncation.ts';
 import { directoryAway, directoryReadOnly } from './directory-faults.ts';
 import { directoryRotten } from './directory-rot.ts';
 import { diskFull, ioError, slowDisk, storeFailure, syncFailure, wipe } from './disk-faults.ts';
@@ -41,6 +42,7 @@ const FAULTS: readonly Fault[] = [
   metadataLag,
   clockJump,
   lateMarkers,
+  crashAfterTruncation,
 ];
 
 /** Injects faults at random times, each kind at the rate that the options give, until {@link end}. */

@@ -186,7 +186,8 @@ export function losePower(
   });
 }
 
-function partitionsOfTopic({ watch, ghost }: World, topic: string): readonly PartitionFacts[] {
+/** Returns the topic's partitions as the newest metadata has them. */
+export function partitionsOfTopic({ watch, ghost }: World, topic: string): readonly PartitionFacts[] {
   const image = newestImage(watch.observation);
   const topicId = ghost.topicIds.get(topic);
   return image === undefined ? [] : partitionsOf(image).filter((each) => each.topicId === topicId);

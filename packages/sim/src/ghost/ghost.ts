@@ -58,6 +58,7 @@ export class Ghost {
   readonly truncationsBelowHighWatermark: string[] = [];
   readonly unfoundedDeletions: string[] = [];
   readonly shortEnds: string[] = [];
+  readonly unfoundedHighWatermarks: string[] = [];
   readonly staleAnswers: string[] = [];
   /** What members of consumer groups did and saw. */
   readonly groups: GroupHistory = new GroupHistory();

@@ -216,6 +216,12 @@ export const PLANTED_CASES: readonly PlantedCase[] = [
     only: ['power-loss-of-all', 'partition', 'kill'],
   },
   {
+    bug: 'replayed-truncation-keeps-hw',
+    inverts: 'a log that was truncated after an unclean election returns from a crash with its old high watermark',
+    primary: 'replication/true-high-watermark',
+    only: ['crash-after-truncation'],
+  },
+  {
     bug: 'reassignment-completes-before-isr',
     inverts: 'a reassignment removes the old replicas before the new ones are in the ISR',
     primary: 'metadata/reassignment-keeps-copies',

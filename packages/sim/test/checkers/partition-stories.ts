@@ -57,6 +57,14 @@ export const PARTITION_STORIES: Readonly<Record<string, readonly Story[]>> = {
         return [observation(), observation({ ghost: short })];
       },
     },
+    {
+      complaint: /recovers T:0 with high watermark 3/,
+      steps: () => {
+        const recovered = new Ghost();
+        recovered.unfoundedHighWatermarks.push('broker 1 recovers T:0 with high watermark 3');
+        return [observation(), observation({ ghost: recovered })];
+      },
+    },
   ],
   'replication/leader-candidate-completeness': [
     {

@@ -66,6 +66,20 @@ test('log ghost: follows appends, truncations and resets', () => {
   expect(ghost.isAlarmed).toBe(false);
 });
 
+test.each([
+  { what: 'covers a new record that is not replicated', epoch: 3, committedEnd: 0, reports: 1 },
+  { what: 'covers a new record that is replicated', epoch: 3, committedEnd: 1, reports: 0 },
+  { what: 'covers a record that the election has lost', epoch: 2, committedEnd: 0, reports: 0 },
+])('log ghost: after an unclean election, a recovered high watermark $what', ({ epoch, committedEnd, reports }) => {
+  const { ghost, partition, files, observer } = made();
+  partition.uncleanEpoch = 3;
+  partition.committedEnd = committedEnd;
+  const bytes = batch(0, epoch, 'a');
+  files.set(FIRST, bytes);
+  observer.opened(data([{ ...seen([{ baseOffset: 0, sizeBytes: bytes.length }], 1), highWatermark: 1 }]));
+  expect(ghost.unfoundedHighWatermarks).toHaveLength(reports);
+});
+
 test('log ghost: reports a truncation below the high watermark, but not one to it', () => {
   const { ghost, change } = made({ brokers: [broker(1, [replica(1, { highWatermark: 2 })])] });
   for (const [offset, value] of ['a', 'b', 'c'].entries()) change(append(offset, value));

@@ -9,14 +9,15 @@ import { complain, type Invariant } from '../checker.ts';
 export const trueHighWatermark: Invariant = {
   name: 'replication/true-high-watermark',
   sentence:
-    'The established high watermark of a leader covers every acknowledged record and never decreases. Before a leader has established it, the leader reports no end offset to clients.',
+    'The established high watermark of a leader covers every acknowledged record and never decreases. Before a leader has established it, the leader reports no end offset to clients. After an unclean election, no log is recovered with a high watermark above the replicated records.',
   create() {
     const check = complain(trueHighWatermark.name);
     /** The last view of each partition's leader. Current leaders never return to an earlier reign. */
     const last = new Map<string, ReplicaView>();
     return (observation) => {
-      const { shortEnds } = observation.ghost;
+      const { shortEnds, unfoundedHighWatermarks } = observation.ghost;
       check(shortEnds.length === 0, () => shortEnds.join('; '));
+      check(unfoundedHighWatermarks.length === 0, () => unfoundedHighWatermarks.join('; '));
       for (const { key, replica, ghost } of currentLeaders(observation)) {
         const { brokerId, life, leaderEpoch } = replica;
         const reign = (): string => `${key} ${brokerId} ${life} ${leaderEpoch}`;

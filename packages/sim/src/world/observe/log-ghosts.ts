@@ -32,7 +32,7 @@ interface LogHost {
 /** The parts of a log that its observer needs. */
 export type SeenLog = Pick<
   PartitionLog,
-  'name' | 'directory' | 'startOffset' | 'endOffset' | 'damagedAt' | 'segmentFacts'
+  'name' | 'directory' | 'startOffset' | 'endOffset' | 'highWatermark' | 'damagedAt' | 'segmentFacts'
 >;
 
 export interface SeenDirectory {
@@ -61,6 +61,7 @@ export function logGhosts(world: LogSurroundings, brokerId: NodeId): SeenLogObse
         // A directory that returns may hold an old copy. The broker goes on to serve the newer one in another directory.
         const isServed = copies.place === undefined || copies.place === log.directory;
         recover(world, brokerId, log, isServed ? copies.serve(log.directory) : copies.at(log.directory));
+        noteRecovered(world.ghost, brokerId, log, copies.at(log.directory));
       }
       for (const copies of world.ghost.copiesOn(brokerId)) {
         for (const { directory } of [...copies.all()])
@@ -102,6 +103,19 @@ function recover(world: LogSurroundings, brokerId: NodeId, log: SeenLog, ghost: 
   }
   ghost.advanceStart(log.startOffset);
   ghost.endAt(log.endOffset);
+}
+
+/** Judges only records written since an unclean election: older ones may have been replicated before it lost them. */
+function noteRecovered(ghost: Ghost, brokerId: NodeId, { name, highWatermark }: SeenLog, recovered: ReplicaLog): void {
+  const key = partitionKey(name.topicId, name.partition);
+  const partition = ghost.partition(key);
+  if (partition === undefined || partition.uncleanEpoch === 0 || highWatermark <= partition.committedEnd) return;
+  const last = recovered.at(highWatermark - 1);
+  if (last === undefined || last.epoch < partition.uncleanEpoch) return;
+  ghost.unfoundedHighWatermarks.push(
+    `broker ${brokerId} recovers ${key} with high watermark ${highWatermark}, but it is replicated up to ${partition.committedEnd}`,
+  );
+  ghost.isAlarmed = true;
 }
 
 /** Applies a compaction: only closed segments are compacted, and their files are complete. */
