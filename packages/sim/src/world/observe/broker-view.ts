@@ -1,6 +1,6 @@
 import type { NodeId } from '@moldau/base';
-import type { Broker, PartitionInspection } from '@moldau/broker';
-import { partitionOf, topicByName } from '@moldau/metadata';
+import type { Broker, CoordinatorInspection, PartitionInspection } from '@moldau/broker';
+import { type ClusterImage, partitionOf, topicByName } from '@moldau/metadata';
 import type { Ghost } from '../../ghost/ghost.ts';
 import { partitionKey } from '../../ghost/partition-key.ts';
 import type { BrokerView, CoordinatorView, ReplicaView } from '../../observation.ts';
@@ -12,38 +12,60 @@ const UNREGISTERED = -1;
 /** Tolerance for rounding when a lease ends in true time slightly before it ends by the broker's clock. */
 const ROUNDING_MS = 0.001;
 
-/** Returns the state of a running broker. */
+/**
+ * Returns the state of a running broker. Every replica is inspected, but an unchanged one keeps its view of `before`:
+ * most events change no replica or one.
+ */
 export function brokerView(
-  brokerId: NodeId,
-  life: number,
+  { brokerId, life }: Pick<BrokerView, 'brokerId' | 'life'>,
   broker: Broker,
   { ghost, nowMs }: { readonly ghost: Ghost; readonly nowMs: number },
+  before: BrokerView | undefined,
 ): BrokerView {
   const { brokerEpoch = UNREGISTERED, image, partitions } = broker.inspect();
-  const registered = image.brokers.get(brokerId);
-  const isUnfenced = registered?.brokerEpoch === brokerEpoch && !registered.fenced;
   const leaseOver = nowMs > ghost.leaseEndMs(brokerId, brokerEpoch) + ROUNDING_MS;
-  const replicas = partitions.map((each) => {
-    const state = each.role === 'leader' ? partitionOf(image, each.topicId, each.partition) : undefined;
-    const isNamed = isUnfenced && state?.leader === brokerId && state.leaderEpoch === each.leaderEpoch;
-    return replicaView(brokerId, life, each, isNamed);
+  const isSameMetadata = before?.life === life && before.brokerEpoch === brokerEpoch && before.image === image;
+  const earlier = isSameMetadata ? before.replicas : [];
+  const replicas = partitions.map((each, index) => {
+    const known = earlier[index];
+    if (known !== undefined && shows(known, each)) return known;
+    return replicaView(brokerId, life, each, isNamedLeader({ brokerId, brokerEpoch, image }, each));
   });
-  const offsetsTopicId = topicByName(image, OFFSETS_TOPIC)?.topicId ?? '';
-  const coordinators = broker.groups.inspectAll().map(({ partition, leaderEpoch, answers }) => {
-    return { partition, leaderEpoch, answers, key: partitionKey(offsetsTopicId, partition) };
-  });
+  const inspected = broker.groups.inspectAll();
+  const coordinators =
+    isSameMetadata && sameCoordinators(before.coordinators, inspected)
+      ? before.coordinators
+      : coordinatorViews(image, inspected);
   return { brokerId, life, brokerEpoch, image, leaseOver, replicas, coordinators };
 }
 
+function isNamedLeader(
+  { brokerId, brokerEpoch, image }: Pick<BrokerView, 'brokerId' | 'brokerEpoch' | 'image'>,
+  { role, topicId, partition, leaderEpoch }: PartitionInspection,
+): boolean {
+  if (role !== 'leader') return false;
+  const registered = image.brokers.get(brokerId);
+  const isUnfenced = registered?.brokerEpoch === brokerEpoch && !registered.fenced;
+  const state = partitionOf(image, topicId, partition);
+  return isUnfenced && state?.leader === brokerId && state.leaderEpoch === leaderEpoch;
+}
+
+function coordinatorViews(image: ClusterImage, inspected: readonly CoordinatorInspection[]): CoordinatorView[] {
+  const offsetsTopicId = topicByName(image, OFFSETS_TOPIC)?.topicId ?? '';
+  return inspected.map(({ partition, leaderEpoch, answers }) => {
+    return { partition, leaderEpoch, answers, key: partitionKey(offsetsTopicId, partition) };
+  });
+}
+
 function replicaView(brokerId: NodeId, life: number, partition: PartitionInspection, isNamed: boolean): ReplicaView {
-  // Runs a million times per seed. Copying field by field is several times faster than object spread.
+  // Copying field by field is several times faster than object spread.
   return {
     brokerId,
     life,
     topicId: partition.topicId,
     partition: partition.partition,
     key: partitionKey(partition.topicId, partition.partition),
-    role: partition.role === 'idle' ? 'offline' : partition.role,
+    role: roleOf(partition),
     leaderEpoch: partition.leaderEpoch,
     serving: partition.serves,
     isNamed,
@@ -61,6 +83,32 @@ function replicaView(brokerId: NodeId, life: number, partition: PartitionInspect
   };
 }
 
+function roleOf({ role }: PartitionInspection): ReplicaView['role'] {
+  return role === 'idle' ? 'offline' : role;
+}
+
+/** Returns whether {@link replicaView} would return an equal view, if the metadata is the same. */
+function shows(view: ReplicaView, partition: PartitionInspection): boolean {
+  return (
+    view.endOffset === partition.endOffset &&
+    view.flushedEnd === partition.flushedEnd &&
+    view.highWatermark === partition.highWatermark &&
+    view.startOffset === partition.startOffset &&
+    view.topicId === partition.topicId &&
+    view.partition === partition.partition &&
+    view.role === roleOf(partition) &&
+    view.leaderEpoch === partition.leaderEpoch &&
+    view.serving === partition.serves &&
+    view.isrStreamDown === partition.isrStreamDown &&
+    view.proposing === partition.hasOpenProposal &&
+    view.lastStableOffset === partition.lastStableOffset &&
+    view.fetcherCount === partition.subscriptionCount &&
+    view.epochs === partition.epochs &&
+    view.isr === partition.isr &&
+    view.maximalIsr === partition.maximalIsr
+  );
+}
+
 /** Returns the partitions whose replicas changed; undefined if the broker itself changed. */
 export function changedKeys(before: BrokerView | undefined, after: BrokerView | undefined): string[] | undefined {
   if (before === undefined && after === undefined) return [];
@@ -73,18 +121,20 @@ export function changedKeys(before: BrokerView | undefined, after: BrokerView | 
   let index = 0;
   for (const replica of after.replicas) {
     const earlier = before.replicas[index++];
+    if (earlier === replica) continue;
     if (earlier?.key !== replica.key) return undefined;
     if (!sameReplica(earlier, replica)) changed.push(replica.key);
   }
   return changed;
 }
 
-function sameCoordinators(left: readonly CoordinatorView[], right: readonly CoordinatorView[]): boolean {
+function sameCoordinators(left: readonly CoordinatorInspection[], right: readonly CoordinatorInspection[]): boolean {
+  if (left === right) return true;
   return (
     left.length === right.length &&
-    left.every(({ key, leaderEpoch, answers }, index) => {
+    left.every(({ partition, leaderEpoch, answers }, index) => {
       const other = right[index];
-      return other?.key === key && other.leaderEpoch === leaderEpoch && other.answers === answers;
+      return other?.partition === partition && other.leaderEpoch === leaderEpoch && other.answers === answers;
     })
   );
 }

@@ -1,3 +1,4 @@
+import type { NodeId } from '@moldau/base';
 import type { Broker } from '@moldau/broker';
 import type { Controller } from '@moldau/controller';
 import type { ClusterImage } from '@moldau/metadata';
@@ -20,7 +21,9 @@ const FULL_LOOK_MS = 250;
 type Check = (observation: Observation) => void;
 
 /** One node's view. It is renewed only after the node has run. */
-interface Watched<View> {
+interface Watched<Node, View> {
+  readonly nodeId: NodeId;
+  readonly machine: Machine<Node>;
   activity: number;
   view: View | undefined;
 }
@@ -34,8 +37,8 @@ export class Watch {
   readonly #all: readonly Check[];
   /** Checks for steps in which no controller has changed. */
   readonly #withoutQuorum: readonly Check[];
-  readonly #controllers = new Map<number, Watched<SeenQuorumView>>();
-  readonly #brokers = new Map<number, Watched<BrokerView>>();
+  readonly #controllers: readonly Watched<Controller, SeenQuorumView>[];
+  readonly #brokers: readonly Watched<Broker, BrokerView>[];
   /** Called with each newer committed image. */
   readonly imageListeners: ((image: ClusterImage) => void)[] = [];
   #observation: Observation;
@@ -46,6 +49,8 @@ export class Watch {
 
   constructor(world: World) {
     this.#world = world;
+    this.#controllers = watchedOf(world.controllers);
+    this.#brokers = watchedOf(world.brokers);
     const all = INVARIANTS.map((invariant) => ({ invariant, check: invariant.create() }));
     const tell = (image: ClusterImage): void => {
       for (const listener of this.imageListeners) listener(image);
@@ -97,9 +102,9 @@ export class Watch {
   }
 
   #renew(forced: boolean): void {
-    for (const [nodeId, machine] of this.#world.controllers) {
-      const watched = watchedOf(this.#controllers, nodeId);
-      if (!isActive(watched, machine)) continue;
+    for (const watched of this.#controllers) {
+      if (!isActive(watched)) continue;
+      const { nodeId, machine } = watched;
       const view = machine.node && quorumView(nodeId, machine.lifeNumber, machine.node);
       const before = watched.view;
       if (!forced && before !== undefined && view !== undefined && sameQuorumView(before, view)) continue;
@@ -107,11 +112,11 @@ export class Watch {
       this.#quorumChanged = true;
       if (before?.image !== view?.image) this.#changed = undefined;
     }
-    for (const [brokerId, machine] of this.#world.brokers) {
-      const watched = watchedOf(this.#brokers, brokerId);
-      if (!isActive(watched, machine)) continue;
-      const before = watched.view;
-      watched.view = machine.node && brokerView(brokerId, machine.lifeNumber, machine.node, this.#world);
+    for (const watched of this.#brokers) {
+      if (!isActive(watched)) continue;
+      const { nodeId: brokerId, machine, view: before } = watched;
+      const { node, lifeNumber: life } = machine;
+      watched.view = node && brokerView({ brokerId, life }, node, this.#world, before);
       const changed = changedKeys(before, watched.view);
       if (changed === undefined) this.#changed = undefined;
       else for (const key of changed) this.#changed?.add(key);
@@ -119,23 +124,19 @@ export class Watch {
   }
 }
 
-function watchedOf<View>(known: Map<number, Watched<View>>, nodeId: number): Watched<View> {
-  let watched = known.get(nodeId);
-  if (watched === undefined) {
-    watched = { activity: -1, view: undefined };
-    known.set(nodeId, watched);
-  }
-  return watched;
+function watchedOf<Node, View>(machines: ReadonlyMap<NodeId, Machine<Node>>): Watched<Node, View>[] {
+  return [...machines].map(([nodeId, machine]) => ({ nodeId, machine, activity: -1, view: undefined }));
 }
 
-function isActive(watched: Watched<unknown>, { process }: Machine<Controller> | Machine<Broker>): boolean {
-  if (watched.activity === process.activity) return false;
-  watched.activity = process.activity;
+function isActive<Node, View>(watched: Watched<Node, View>): boolean {
+  const { activity } = watched.machine.process;
+  if (watched.activity === activity) return false;
+  watched.activity = activity;
   return true;
 }
 
-function views<View>(known: ReadonlyMap<number, Watched<View>>): View[] {
+function views<Node, View>(known: readonly Watched<Node, View>[]): View[] {
   const all: View[] = [];
-  for (const { view } of known.values()) if (view !== undefined) all.push(view);
+  for (const { view } of known) if (view !== undefined) all.push(view);
   return all;
 }
