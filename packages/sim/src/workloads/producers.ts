@@ -1,7 +1,7 @@
 import type { Ports } from '@moldau/base';
 import { topicPartitionKey } from '@moldau/base';
 import { type Client, type ClientErrorCode, string } from '@moldau/client';
-import { topicByName } from '@moldau/metadata';
+import { type ClusterImage, topicByName } from '@moldau/metadata';
 import type { SimRandom } from '@moldau/sim-host';
 import { newestImage } from '../checkers/partition-state.ts';
 import { recordValue } from '../history/history.ts';
@@ -46,6 +46,13 @@ interface Session {
   readonly sequences: Map<string, number>;
 }
 
+/** A search for a pending record whose partition is not closed, with everything that {@link isClosed} depends on. */
+interface Search {
+  readonly image: ClusterImage | undefined;
+  readonly uncleanAskedCount: number;
+  readonly open: TopicPartition | undefined;
+}
+
 /** Sends records to all topics, one after another, and keeps their outcomes. */
 export class ProducerWorkload {
   readonly machine: Machine<Client | undefined>;
@@ -57,6 +64,8 @@ export class ProducerWorkload {
   readonly #isKafka: boolean;
   /** Partition of each record of the current life that has no outcome yet. */
   readonly #pending = new Set<TopicPartition>();
+  /** The result of the last search among the pending records. A new record makes it invalid. */
+  #search: Search | undefined;
 
   constructor(context: WorkloadContext, number: number) {
     const { world } = context;
@@ -80,7 +89,18 @@ export class ProducerWorkload {
 
   /** Whether a record without an outcome may still be written. */
   get isWriting(): boolean {
-    return this.machine.running && [...this.#pending].some((at) => !isClosed(this.#context.world, at));
+    if (!this.machine.running) return false;
+    const { world } = this.#context;
+    const image = newestImage(world.watch.observation);
+    const uncleanAskedCount = world.ghost.uncleanAsked.size;
+    // Healing asks after each event, and records for closed partitions stay pending for a long time.
+    if (this.#search?.uncleanAskedCount === uncleanAskedCount && this.#search.image === image) {
+      if (this.#search.open === undefined) return false;
+      if (this.#pending.has(this.#search.open)) return true;
+    }
+    const open = [...this.#pending].find((at) => !isClosed(world, at));
+    this.#search = { image, uncleanAskedCount, open };
+    return open !== undefined;
   }
 
   /**
@@ -138,6 +158,7 @@ export class ProducerWorkload {
     const settle = history.sent({ key, sequence }, topic, partition, isTombstone);
     const at = { topic, partition };
     this.#pending.add(at);
+    this.#search = undefined;
     const padding = 'x'.repeat(Math.floor(this.#random.between(0, VALUE_PADDING_BYTES_MAX)));
     const text = recordValue({ key, sequence });
     const record = isCompacted
