@@ -22,6 +22,7 @@ interface CurrentLeader extends RunningReplica, Pick<PartitionFacts, 'key' | 'st
 /** Returns all running replicas of the changed partitions. */
 export const changedReplicas: Listing<ReplicaView> = once((observation) => {
   const found: ReplicaView[] = [];
+  if (observation.changed?.size === 0) return found;
   for (const { replicas } of observation.brokers)
     for (const replica of replicas) if (isChanged(observation, replica.key)) found.push(replica);
   return found;
@@ -31,7 +32,7 @@ export const changedReplicas: Listing<ReplicaView> = once((observation) => {
 export const changedPartitions: Listing<ChangedPartition> = once((observation) => {
   const found: ChangedPartition[] = [];
   const image = newestImage(observation);
-  if (image === undefined) return found;
+  if (image === undefined || observation.changed?.size === 0) return found;
   const brokers = registeredBrokers(observation, image);
   for (const { key, state } of partitionsOf(image)) {
     if (!isChanged(observation, key)) continue;

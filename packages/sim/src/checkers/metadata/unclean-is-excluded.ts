@@ -1,4 +1,4 @@
-import { type DirectoryId, present, topicPartitionKey } from '@moldau/base';
+import { type DirectoryId, type NodeId, present, topicPartitionKey } from '@moldau/base';
 import { allPartitions, type BrokerState, type ClusterImage, topicDurability } from '@moldau/metadata';
 import type { DirectoryVerdict } from '@moldau/proto';
 import type { Observation } from '../../observation.ts';
@@ -17,7 +17,8 @@ export const uncleanIsExcluded: Invariant = {
   create() {
     const check = complain(uncleanIsExcluded.name);
     const tracker = new ImageTracker();
-    const registered = new Set<string>();
+    /** Maps each broker to its last life whose registration was judged. */
+    const registered = new Map<NodeId, number>();
     /** Judges the metadata batch that registers the broker. */
     const checkRegistration = ({ ghost }: Observation, image: ClusterImage, broker: BrokerState): void => {
       const { brokerId } = broker;
@@ -41,10 +42,10 @@ export const uncleanIsExcluded: Invariant = {
     const checkVerdicts = (observation: Observation): void => {
       const image = newestImage(observation);
       for (const { brokerId, life, brokerEpoch } of observation.brokers) {
+        if (registered.get(brokerId) === life) continue;
         const broker = image?.brokers.get(brokerId);
-        const name = `${brokerId} ${life}`;
-        if (broker?.brokerEpoch !== brokerEpoch || registered.has(name)) continue;
-        registered.add(name);
+        if (broker?.brokerEpoch !== brokerEpoch) continue;
+        registered.set(brokerId, life);
         const { afterCrash } = observation.ghost;
         check(
           !broker.directories.some(({ directoryId, verdict }) => verdict === 'clean' && afterCrash.has(directoryId)),

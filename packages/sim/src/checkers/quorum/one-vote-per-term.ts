@@ -1,4 +1,5 @@
-import type { ControllerEpoch } from '@moldau/base';
+import type { ControllerEpoch, NodeId } from '@moldau/base';
+import type { QuorumView } from '../../observation.ts';
 import { complain, type Invariant } from '../checker.ts';
 
 /**
@@ -11,16 +12,22 @@ export const oneVotePerTerm: Invariant = {
     'A replica votes once per term, also across crashes. Its term never decreases within a life, and never falls below a term in which it has sent a message.',
   create() {
     const terms = new Map<string, ControllerEpoch>();
+    /** The last view of each node, with the name of its replica. */
+    const judged = new Map<NodeId, { readonly node: QuorumView; readonly replica: string }>();
     const check = complain(oneVotePerTerm.name);
     return ({ quorum, ghost }) => {
       check(ghost.doubleVotes.length === 0, () => ghost.doubleVotes.join('; '));
       for (const node of quorum) {
-        const replica = `${node.nodeId}/${node.directoryId}`;
-        const life = `${replica}/${node.life}`;
-        const known = terms.get(life) ?? 0;
-        check(node.term >= known, () => `node ${node.nodeId} moved from term ${known} back to ${node.term}`);
-        terms.set(life, node.term);
-        const spoken = ghost.terms.get(replica) ?? 0;
+        let last = judged.get(node.nodeId);
+        if (last?.node !== node) {
+          last = { node, replica: `${node.nodeId}/${node.directoryId}` };
+          judged.set(node.nodeId, last);
+          const life = `${last.replica}/${node.life}`;
+          const known = terms.get(life) ?? 0;
+          check(node.term >= known, () => `node ${node.nodeId} moved from term ${known} back to ${node.term}`);
+          terms.set(life, node.term);
+        }
+        const spoken = ghost.terms.get(last.replica) ?? 0;
         check(
           node.term >= spoken,
           () => `node ${node.nodeId} sent messages in term ${spoken} and is back in term ${node.term}`,

@@ -1,4 +1,4 @@
-import type { MetadataOffset } from '@moldau/base';
+import type { MetadataOffset, NodeId } from '@moldau/base';
 import type { Observation, QuorumView } from '../../observation.ts';
 import { complain, type Invariant } from '../checker.ts';
 import { entryHash } from './log-tracker.ts';
@@ -10,8 +10,12 @@ export const stateMachineSafety: Invariant = {
     'No two nodes commit different entries at the same index, and each broker applies a prefix of the committed log.',
   create() {
     const seen = new Map<string, MetadataOffset>();
+    /** The last view of each node. The same view has committed nothing new. */
+    const judged = new Map<NodeId, QuorumView>();
     const check = complain(stateMachineSafety.name);
     const commit = (node: QuorumView, ghost: Observation['ghost']): void => {
+      if (judged.get(node.nodeId) === node) return;
+      judged.set(node.nodeId, node);
       const life = `${node.nodeId}/${node.directoryId}/${node.life}`;
       const from = Math.max(seen.get(life) ?? 0, node.baseIndex) + 1;
       for (let index = from; index <= node.commitIndex; index++) {

@@ -34,8 +34,9 @@ export const deposedLeaderIsSilent: Invariant = {
       }
       for (const node of observation.quorum) {
         if (node.role !== 'leader') continue;
-        const reign = `${node.nodeId} ${node.life} ${node.term}`;
         const { majoritySilentMs } = node;
+        if (majoritySilentMs <= SILENCE_MS_MAX && silentFrom.size === 0) continue;
+        const reign = `${node.nodeId} ${node.life} ${node.term}`;
         if (majoritySilentMs <= SILENCE_MS_MAX) {
           silentFrom.delete(reign);
           continue;

@@ -31,14 +31,18 @@ export const logsAgree: Invariant = {
         const legalStart = partition?.legalStart;
         for (const left of replicas) {
           const leftLog = ghost.log(left.brokerId, key);
-          const withLeft = compared.get(leftLog) ?? new Map<ReplicaLog, Compared>();
-          compared.set(leftLog, withLeft);
+          let withLeft = compared.get(leftLog);
+          if (withLeft === undefined) {
+            withLeft = new Map();
+            compared.set(leftLog, withLeft);
+          }
           for (const right of replicas) {
             if (right.brokerId <= left.brokerId) continue;
             const rightLog = ghost.log(right.brokerId, key);
             const end = Math.min(left.highWatermark, right.highWatermark);
             const rewrites = leftLog.rewrites + rightLog.rewrites;
             const before = withLeft.get(rightLog);
+            if (before?.rewrites === rewrites && before.end === end) continue;
             const from = before?.rewrites === rewrites ? before.end : 0;
             // The ghost knows nothing of a topic that is being deleted.
             const start = legalStart ?? Math.max(leftLog.startOffset, rightLog.startOffset);

@@ -14,6 +14,7 @@ export class WitnessTracker {
    */
   lacking(log: ReplicaLog, ghost: PartitionGhost, nowMs: number): string | undefined {
     const looked = this.#looked.get(log);
+    if (looked?.rewrites === log.rewrites && looked.count === ghost.witnessed.length) return undefined;
     const from = looked?.rewrites === log.rewrites ? looked.count : 0;
     for (let at = from; at < ghost.witnessed.length; at++) {
       const offset = ghost.witnessed[at] ?? 0;
