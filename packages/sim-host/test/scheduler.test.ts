@@ -19,6 +19,17 @@ describe('scheduler', () => {
     expect(world.nowMs).toBe(5);
   });
 
+  test('events keep their order among many cancelled ones', async () => {
+    const world = scheduler();
+    const ran: number[] = [];
+    for (let timeMs = 1_000; timeMs > 0; timeMs--) {
+      const timer = world.after(timeMs, () => ran.push(timeMs));
+      if (timeMs % 10 !== 0) timer.cancel();
+    }
+    await world.run({});
+    expect(ran).toEqual(Array.from({ length: 100 }, (_, index) => 10 * (index + 1)));
+  });
+
   test('all microtasks of an event run before the next event, however deeply nested', async () => {
     const world = scheduler();
     let depth = 0;

@@ -29,6 +29,12 @@ const PHASE_ORDER = { timer: 0, io: 1, endOfTurn: 2, afterPoll: 3 } as const sat
 /** Often enough for the test runner to stay responsive, and rare enough to cost nothing. */
 const EVENTS_PER_LOOP_PASS = 2048;
 
+/** A reaction to this promise is a microtask. Node's `queueMicrotask` also creates an async resource for each call. */
+const RESOLVED = Promise.resolve();
+
+/** The heap is cleared of cancelled entries when it has doubled, but not below this size. */
+const SWEEP_ENTRIES_MIN = 128;
+
 export interface ScheduleOptions {
   readonly phase?: Phase;
   /** Runs before the racing events of the same instant and phase, in the order of scheduling. */
@@ -60,6 +66,7 @@ interface Entry {
 export class Scheduler {
   readonly #random: Random;
   readonly #heap: Entry[] = [];
+  #sweepAtEntries = SWEEP_ENTRIES_MIN;
   #nowMs = 0;
   #sequence = 0;
   #eventCount = 0;
@@ -100,6 +107,7 @@ export class Scheduler {
       sequence: this.#sequence++,
       run,
     };
+    if (this.#heap.length >= this.#sweepAtEntries) this.#sweep();
     push(this.#heap, entry);
     return {
       cancel: () => {
@@ -120,7 +128,7 @@ export class Scheduler {
           const end = events === options.eventsMax ? 'events' : this.#step(options);
           if (end === undefined) {
             events++;
-            queueMicrotask(events % EVENTS_PER_LOOP_PASS === 0 ? viaLoop : viaTick);
+            RESOLVED.then(events % EVENTS_PER_LOOP_PASS === 0 ? viaLoop : viaTick, reject);
             return;
           }
           this.#running = false;
@@ -172,6 +180,12 @@ export class Scheduler {
     this.#mix(entry.sequence);
     entry.run?.();
     return undefined;
+  }
+
+  /** Most deadlines are cancelled long before their time. They would make the heap deep, and every event slow. */
+  #sweep(): void {
+    for (const entry of this.#heap.splice(0)) if (entry.run !== undefined) push(this.#heap, entry);
+    this.#sweepAtEntries = Math.max(SWEEP_ENTRIES_MIN, 2 * this.#heap.length);
   }
 
   #mix(word: number): void {

@@ -1,11 +1,5 @@
-import {
-  type ByteListener,
-  type ByteStream,
-  type ByteStreamEvents,
-  type ByteStreams,
-  concatBytes,
-  type RpcCloseReason,
-} from '@moldau/base';
+import type { ByteListener, ByteStream, ByteStreamEvents, ByteStreams, RpcCloseReason } from '@moldau/base';
+import { pooledCopy } from './pooled-copy.ts';
 import { type Endpoint, Wire } from './sim-connection.ts';
 import { type DialResult, dial, listenAt } from './sim-listener.ts';
 import type { SimNetwork } from './sim-network.ts';
@@ -95,7 +89,7 @@ class StreamEnd implements ByteStream {
 
   write(parts: readonly Uint8Array[], sent?: () => void): boolean {
     if (!this.#open) return false;
-    const bytes = concatBytes(parts);
+    const bytes = pooledCopy(parts);
     this.#outstandingBytes += bytes.length;
     for (const piece of this.#pieces(bytes)) this.#wire.send({ kind: 'message', bytes: piece });
     this.#full ||= !this.ready();

@@ -8,6 +8,7 @@
  * may run ahead of the data (which then reads as zeros), and a later write may survive while an earlier one is lost.
  */
 import { assert, randomInteger } from '@moldau/base';
+import { pooledCopy } from './pooled-copy.ts';
 import type { SimRandom } from './sim-random.ts';
 
 type FileChange =
@@ -38,7 +39,7 @@ export class FileImage {
 
   write(position: number, bytes: Uint8Array): void {
     this.#seen.write(position, bytes);
-    this.#unsynced.push({ kind: 'write', position, bytes: bytes.slice() });
+    this.#unsynced.push({ kind: 'write', position, bytes: pooledCopy([bytes]) });
     this.#changeCount++;
   }
 

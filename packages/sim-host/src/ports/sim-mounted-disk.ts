@@ -1,6 +1,5 @@
 import {
   assert,
-  concatBytes,
   type Disk,
   type DiskEntry,
   DiskError,
@@ -10,6 +9,7 @@ import {
   type DiskOpenMode,
   type DiskSpace,
 } from '@moldau/base';
+import { pooledCopy } from './pooled-copy.ts';
 import type { DiskOperation, SimDisk } from './sim-disk.ts';
 import type { Life } from './sim-process.ts';
 import type { FileNode } from './sim-tree.ts';
@@ -176,11 +176,11 @@ class MountedFile implements DiskFile {
     const { image } = this.#node;
     // The parts are copied when the write takes effect. A caller that changes them earlier writes wrong bytes, which
     // tests notice.
-    const some = (): void => image.writePrefix(position, concatBytes(parts), this.#disk.random);
+    const some = (): void => image.writePrefix(position, pooledCopy(parts), this.#disk.random);
     return this.#submit({
       operation: 'write',
       path: this.path,
-      perform: () => this.#write(position, concatBytes(parts)),
+      perform: () => this.#write(position, pooledCopy(parts)),
       fail: some,
       die: some,
     });

@@ -32,6 +32,9 @@ const QUALITY_DEFAULT: LinkQuality = { startMs: 0.05, endMs: 0.5, bytesPerMs: 1_
 /** Like the keepalive of real connections: 10 s of silence, and 20 s to wait for an answer. */
 const SILENCE_MS_MAX = 30_000;
 
+/** More than the hosts of any world. Names of links that are forgotten are only made again. */
+const SOURCES_MAX = 1_000;
+
 export interface Directed {
   /** Affects only the direction from the first host to the second. Default: both directions. */
   readonly oneWay?: boolean;
@@ -124,6 +127,7 @@ export class SimNetwork {
   }
 
   isCut(source: string, target: string): boolean {
+    if (this.#down.size === 0 && this.#cuts.size === 0) return false;
     return this.#down.has(source) || this.#down.has(target) || this.#cuts.has(linkName(source, target));
   }
 
@@ -140,19 +144,19 @@ export class SimNetwork {
   /** Returns the arrival time of data that is sent now. */
   arrivalMs(source: string, target: string, bytes: number): number {
     const link = linkName(source, target);
-    const { bytesPerMs } = this.#qualityOf(link);
+    const { bytesPerMs } = this.#qualityOf(source, target);
     const sentMs = Math.max(this.scheduler.nowMs, this.#freeAtMs.get(link) ?? 0) + bytes / bytesPerMs;
     this.#freeAtMs.set(link, sentMs);
     return sentMs + this.latencyMs(source, target);
   }
 
   latencyMs(source: string, target: string): number {
-    const { startMs, endMs } = this.#qualityOf(linkName(source, target));
+    const { startMs, endMs } = this.#qualityOf(source, target);
     return this.#random.between(startMs, endMs);
   }
 
   drawsReset(source: string, target: string): boolean {
-    return this.#random.chance(this.#qualityOf(linkName(source, target)).resetProbability);
+    return this.#random.chance(this.#qualityOf(source, target).resetProbability);
   }
 
   /** Returns a random integer in `[0, end)`. */
@@ -175,13 +179,23 @@ export class SimNetwork {
     for (const connection of [...this.connections]) if (connection.joins(source, target)) connection.giveUp();
   }
 
-  #qualityOf(link: string): LinkQuality {
-    return this.#qualities.get(link) ?? this.#quality;
+  #qualityOf(source: string, target: string): LinkQuality {
+    if (this.#qualities.size === 0) return this.#quality;
+    return this.#qualities.get(linkName(source, target)) ?? this.#quality;
   }
 }
 
+/** Maps source and target to the name of their link. Worlds use the same few hosts. */
+const linkNames = new Map<string, Map<string, string>>();
+
+/** Returns the same string each time. Every frame looks up its link, and a new string has to be hashed first. */
 function linkName(source: string, target: string): string {
-  return `${source} > ${target}`;
+  const known = linkNames.get(source)?.get(target);
+  if (known !== undefined) return known;
+  const name = `${source} > ${target}`;
+  if (linkNames.size >= SOURCES_MAX) linkNames.clear();
+  linkNames.set(source, (linkNames.get(source) ?? new Map<string, string>()).set(target, name));
+  return name;
 }
 
 function links(source: string, target: string, { oneWay = false }: Directed): string[] {

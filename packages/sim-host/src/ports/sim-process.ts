@@ -144,7 +144,7 @@ export class Life {
       pending = false;
       this.process.enter(run);
     };
-    const entry = this.scheduler.after(delayMs, fire, { phase, ...options });
+    const entry = this.scheduler.after(delayMs, fire, { phase, ordered: options.ordered === true });
     return {
       cancel: () => {
         pending = false;

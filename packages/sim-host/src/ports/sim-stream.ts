@@ -6,6 +6,7 @@ import {
   type RpcStream,
   type RpcStreamEvents,
 } from '@moldau/base';
+import { pooledCopy } from './pooled-copy.ts';
 import type { Wire } from './sim-connection.ts';
 import type { Frame } from './sim-pipe.ts';
 import type { Life } from './sim-process.ts';
@@ -63,7 +64,7 @@ export class StreamEnd<Outgoing, Incoming> implements RpcStream<Outgoing> {
 
   send(message: Outgoing): boolean {
     if (!this.#open) return false;
-    const bytes = this.#options.outgoing.encode(message).slice();
+    const bytes = pooledCopy([this.#options.outgoing.encode(message)]);
     this.#outstandingBytes += bytes.length;
     this.#full ||= !this.ready();
     this.#options.wire.send({ kind: 'message', bytes });
