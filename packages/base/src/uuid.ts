@@ -1,6 +1,8 @@
 import type { Random } from './ports/random.ts';
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
+/** The value of each ASCII character; -1 if it is not in the alphabet. */
+const VALUES = Int8Array.from({ length: 128 }, (_, code) => ALPHABET.indexOf(String.fromCharCode(code)));
 const UUID_BYTES = 16;
 const UUID_LENGTH = 22;
 
@@ -12,7 +14,8 @@ export function randomUuid(random: Random): string {
 /** @throws RangeError unless there are exactly 16 bytes */
 export function uuidFromBytes(bytes: Uint8Array): string {
   if (bytes.length !== UUID_BYTES) throw new RangeError(`a UUID has 16 bytes, not ${bytes.length}`);
-  let text = '';
+  // A string that is built by concatenation is a tree, which every lookup and comparison has to follow.
+  const codes: number[] = [];
   let pending = 0;
   let pendingBits = 0;
   for (const byte of bytes) {
@@ -20,11 +23,12 @@ export function uuidFromBytes(bytes: Uint8Array): string {
     pendingBits += 8;
     while (pendingBits >= 6) {
       pendingBits -= 6;
-      text += ALPHABET[(pending >> pendingBits) & 63];
+      codes.push(ALPHABET.charCodeAt((pending >> pendingBits) & 63));
     }
     pending &= (1 << pendingBits) - 1;
   }
-  return text + ALPHABET[(pending << (6 - pendingBits)) & 63];
+  codes.push(ALPHABET.charCodeAt((pending << (6 - pendingBits)) & 63));
+  return String.fromCharCode(...codes);
 }
 
 /** @throws RangeError unless the text is a UUID as {@link uuidFromBytes} writes it */
@@ -34,9 +38,9 @@ export function uuidToBytes(text: string): Uint8Array {
   let pending = 0;
   let pendingBits = 0;
   let count = 0;
-  for (const character of text) {
-    const value = ALPHABET.indexOf(character);
-    if (value < 0) throw new RangeError(`a UUID does not contain ${JSON.stringify(character)}`);
+  for (let index = 0; index < UUID_LENGTH; index++) {
+    const value = VALUES[text.charCodeAt(index)] ?? -1;
+    if (value < 0) throw new RangeError(`a UUID does not contain ${JSON.stringify(text[index])}`);
     pending = (pending << 6) | value;
     pendingBits += 6;
     if (pendingBits >= 8 && count < UUID_BYTES) {

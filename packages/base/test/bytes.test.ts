@@ -81,6 +81,15 @@ test('byte writer: a patched length replaces the placeholder', () => {
   expect(() => new ByteWriter().patchUint32(0, 1)).toThrow('a patch lies within the written bytes');
 });
 
+test('utf8: a text of any length and alphabet is decoded as it was encoded', () => {
+  const texts = (['binary-ascii', 'binary'] as const).map((unit) => fc.string({ unit, maxLength: 80, size: 'max' }));
+  fc.assert(
+    fc.property(fc.oneof(...texts, fc.constantFrom('\u007f', '\u0080', 'caf\u00e9')), (text) => {
+      expect(utf8Decode(utf8Encode(text))).toBe(text);
+    }),
+  );
+});
+
 test('utf8: invalid bytes are refused, and a byte order mark is kept', () => {
   expect(() => utf8Decode(Uint8Array.of(0xc3, 0x28))).toThrow(TypeError);
   expect(utf8Decode(utf8Encode('\ufeffVltava ☂'))).toBe('\ufeffVltava ☂');

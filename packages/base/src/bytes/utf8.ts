@@ -5,11 +5,22 @@ declare const TextDecoder: new (
   options: { fatal: boolean; ignoreBOM: boolean },
 ) => { decode(bytes: Uint8Array): string };
 
+/** V8 keeps arrays up to this size in its heap. A loop fills one faster than the encoder allocates its buffer. */
+const SHORT_LENGTH_MAX = 64;
+const ASCII_END = 128;
+
 const encoder = new TextEncoder();
 const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 export function utf8Encode(text: string): Uint8Array<ArrayBuffer> {
-  return encoder.encode(text);
+  if (text.length > SHORT_LENGTH_MAX) return encoder.encode(text);
+  const bytes = new Uint8Array(text.length);
+  for (let index = 0; index < text.length; index++) {
+    const code = text.charCodeAt(index);
+    if (code >= ASCII_END) return encoder.encode(text);
+    bytes[index] = code;
+  }
+  return bytes;
 }
 
 /** @throws TypeError when the bytes are not UTF-8 */
