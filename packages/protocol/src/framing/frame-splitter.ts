@@ -2,6 +2,7 @@ import { MalformedBytesError, release } from '@moldau/base';
 import { foreignOpening } from './foreign-opening.ts';
 
 const SIZE_BYTES = 4;
+const NO_BYTES = new Uint8Array(0);
 
 /**
  * The buffer of a frame that arrives in pieces has this many times the bytes that arrived so far, up to the size of the
@@ -29,10 +30,11 @@ export class FrameSplitter {
   #heldBytes = 0;
   /** The size of the current frame: its bytes so far, and their value once all four have arrived. */
   readonly #prefix = new Uint8Array(SIZE_BYTES);
+  readonly #prefixView = new DataView(this.#prefix.buffer);
   #prefixBytes = 0;
   #size = 0;
   /** Bytes of a frame that spans several chunks. */
-  #buffer = new Uint8Array(0);
+  #buffer = NO_BYTES;
   #bufferedBytes = 0;
   #fault: MalformedBytesError | undefined;
 
@@ -85,7 +87,7 @@ export class FrameSplitter {
       this.#prefix[this.#prefixBytes++] = byte;
       this.#position++;
     }
-    const size = new DataView(this.#prefix.buffer).getInt32(0);
+    const size = this.#prefixView.getInt32(0);
     if (size < 0 || size > this.frameBytesMax) {
       const foreign = foreignOpening(this.#prefix);
       const what = foreign === undefined ? '' : `; the first bytes are those of ${foreign}, not of the Kafka protocol`;
@@ -128,7 +130,7 @@ export class FrameSplitter {
     this.#prefixBytes = 0;
     this.#bufferedBytes = 0;
     // The returned frame is a view of the buffer, and the caller may keep it.
-    this.#buffer = new Uint8Array(0);
+    this.#buffer = NO_BYTES;
     return frame;
   }
 }
