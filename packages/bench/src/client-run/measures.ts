@@ -12,6 +12,8 @@ const CALLS_AT_ONCE = 8;
 /** All clients keep up with the first rate. The second needs a client that joins the records of several calls in one request. */
 const RECORDS_PER_SECOND = { latency: 200, 'latency-under-load': 1_000 } as const;
 const WARM_UP_MS = 1_500;
+/** The fractions of its multiples cover the range from 0 to 1 most evenly. */
+const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
 /**
  * Share of the topic that is read before the measurement starts, while the consumer joins the group and fetches for the
  * first time.
@@ -155,7 +157,7 @@ async function latencies(
     const tick = setInterval(() => {
       const nowMs = performance.now();
       for (;;) {
-        const dueMs = begunMs + (sent.length * 1_000) / recordsPerSecond;
+        const dueMs = begunMs + dueAfterMs(sent.length, recordsPerSecond);
         if (dueMs > nowMs) break;
         const record = producer.send(topic, [recordDueAt(dueMs)]).then(() => {
           if (dueMs >= startMs) acknowledged.push(performance.now() - dueMs);
@@ -172,6 +174,14 @@ async function latencies(
   await Promise.all([producer.close(), consumer.close()]);
   const rate = `at ${recordsPerSecond}/s`;
   return { ...percentiles(`acknowledged ${rate}`, acknowledged), ...percentiles(`delivered ${rate}`, delivered) };
+}
+
+/**
+ * Spreads the records evenly within their intervals. Node's timers fire at whole milliseconds: with equal distances, all
+ * records of a run would be late by the same fraction of one, which is more than clients differ.
+ */
+function dueAfterMs(index: number, recordsPerSecond: number): number {
+  return ((index + ((index * GOLDEN_RATIO) % 1)) * 1_000) / recordsPerSecond;
 }
 
 function percentiles(what: string, latenciesMs: readonly number[]): Figures {
