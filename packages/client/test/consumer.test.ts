@@ -2,7 +2,7 @@ import { pureChecksum, utf8Encode } from '@moldau/base';
 import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { type Consumer, type Message, MoldauError, string } from '../src/index.ts';
-import { codeOf, describeBothWays, FakeCluster } from './fake-cluster.ts';
+import { codeOf, describeBothWays, FakeCluster, holdTurn } from './fake-cluster.ts';
 
 const TEXT = { key: string(), value: string() };
 
@@ -47,6 +47,16 @@ describeBothWays('consumer', (way) => {
     const startMs = cluster.scheduler.nowMs;
     expect(await cluster.settle(take(consumer, batches - 1))).toHaveLength(batches - 1);
     expect(cluster.scheduler.nowMs - startMs).toBeLessThan(batches * 20);
+  });
+
+  test('a loop that waits gets a new record before the end of the turn', async () => {
+    const cluster = newCluster(3, 3);
+    const { client, ports } = cluster.client();
+    const values = valuesOf(client.consumer({ assignments: [{ topic: 't', from: 'earliest' }], ...TEXT }), 1);
+    await cluster.scheduler.run({ untilMs: 200 });
+    holdTurn(ports);
+    append(cluster, 2, ['a']);
+    expect(await cluster.settle(values)).toEqual(['a']);
   });
 
   test.each([{ partition: 1 }, {}])('new partitions of a known topic are found (%j)', async (assigned) => {

@@ -575,3 +575,14 @@ export function codeOf(promise: Promise<unknown>): Promise<string> {
     (error: unknown) => (error instanceof MoldauError ? error.code : `another error: ${String(error)}`),
   );
 }
+
+/** Keeps the client's turn from ending until the returned function is called. */
+export function holdTurn({ timers }: ClientPorts): () => void {
+  const endOfTurn = timers.endOfTurn.bind(timers);
+  const held: (() => void)[] = [];
+  timers.endOfTurn = (run) => void held.push(run);
+  return () => {
+    timers.endOfTurn = endOfTurn;
+    for (const run of held) endOfTurn(run);
+  };
+}

@@ -2,7 +2,7 @@ import { type ErrorCode, utf8Decode } from '@moldau/base';
 import { parseBatchHeader } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { type Client, MoldauError, type RecordMetadata, string } from '../src/index.ts';
-import { addressOf, codeOf, describeBothWays, FakeCluster, type Fate } from './fake-cluster.ts';
+import { addressOf, codeOf, describeBothWays, FakeCluster, type Fate, holdTurn } from './fake-cluster.ts';
 
 const TEXT = { key: string(), value: string() };
 
@@ -38,6 +38,24 @@ describeBothWays('producer', () => {
     expect(cluster.requests.length).toBe(1);
     const header = parseBatchHeader(cluster.requests[0]?.records ?? new Uint8Array(0));
     expect(header).toMatchObject({ recordCount: 50, baseSequence: 0, producerId: 1000, producerEpoch: 0 });
+  });
+
+  test('an idle producer sends before the end of the turn, a busy one gathers its records until then', async () => {
+    const cluster = new FakeCluster(2);
+    cluster.addTopic('t', 1);
+    const { client, ports } = cluster.client();
+    const producer = client.producer(TEXT);
+    await cluster.settle(producer.send('t', { value: 'first' }));
+    await cluster.scheduler.run({ untilMs: cluster.scheduler.nowMs + 100 });
+    const endTurn = holdTurn(ports);
+    const sent = [producer.send('t', { value: 'idle' })];
+    await Promise.resolve();
+    sent.push(producer.send('t', { value: 'busy' }));
+    await cluster.scheduler.run({ untilMs: cluster.scheduler.nowMs + 100 });
+    expect(valuesOf(cluster, 't', 0)).toEqual(['first', 'idle']);
+    endTurn();
+    await cluster.settle(Promise.all(sent));
+    expect(valuesOf(cluster, 't', 0)).toEqual(['first', 'idle', 'busy']);
   });
 
   test('linger combines the records of several turns, and flush sends them at once', async () => {

@@ -381,9 +381,11 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     try {
       if (!this.#isStarted) await this.start();
       for (;;) {
-        if (!this.#readers.turnToWaiting()) await this.#nextArrival();
+        const isIdle = !this.#readers.turnToWaiting();
+        if (isIdle) await this.#nextArrival();
         // A loop over prefetched records runs in microtasks alone. The sockets need the event loop between batches.
-        await this.#endOfTurn();
+        // Records that the loop has waited for are delivered at once.
+        if (!(isIdle && this.#readers.turnToWaiting())) await this.#endOfTurn();
         const value = this.#deliver(take);
         if (value !== undefined) return { done: false, value };
       }

@@ -33,6 +33,8 @@ const ANSWER_BYTES_MAX = 16 * 1024 * 1024;
  */
 const ANSWER_BYTES_MIN = 1024 * 1024;
 const ANSWER_MS_LONG = 5;
+/** Delivering this much takes about as long as sending a request. */
+const FEW_RECORDS_BYTES_MAX = 16 * 1024;
 /**
  * Minimum for one partition. A larger batch is returned only as the first one of a response, so this must be enough for
  * usual batches.
@@ -242,8 +244,9 @@ export class KafkaFetchStream implements RpcStream<FetchRequest> {
     if (!isWaitedFor) this.#answerBytes = Math.max(this.#answerBytes / 2, ANSWER_BYTES_MIN);
     else if (elapsedMs >= ANSWER_MS_LONG && bytes >= this.#answerBytes / 2)
       this.#answerBytes = Math.min(this.#answerBytes * 2, ANSWER_BYTES_MAX);
-    // The next response is on its way while these records are processed.
-    this.#askSoon();
+    // The next response is on its way while many records are processed. A few records do not wait for the request.
+    if (bytes > FEW_RECORDS_BYTES_MAX) this.#askSoon();
+    else this.#ports.timers.endOfTurn(() => this.#askSoon());
     if (pushes.length > 0) this.#push(pushes);
   }
 

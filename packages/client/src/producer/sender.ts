@@ -39,7 +39,8 @@ export interface SenderContext {
 
 /**
  * Sends batches from the partition queues to the partition leaders. All work is done once per turn of the event loop,
- * in `#drain`: batches that were queued in one turn leave in one message per broker.
+ * in `#drain`: batches that were queued in one turn leave in one message per broker. A producer without unsettled
+ * batches does not wait for the rest of the turn: it sends as soon as the calling code has returned.
  */
 export class Sender {
   readonly #context: SenderContext;
@@ -61,14 +62,20 @@ export class Sender {
 
   /** Must be called after a record was added to this queue. */
   queued(queue: PartitionQueue): void {
+    const isIdle = this.#busy.size === 0;
     this.#busy.add(queue);
-    this.drainSoon();
+    if (isIdle) this.#drainBy(queueMicrotask);
+    else this.drainSoon();
   }
 
   drainSoon(): void {
+    this.#drainBy((run) => this.#context.ports.timers.endOfTurn(run));
+  }
+
+  #drainBy(schedule: (run: () => void) => void): void {
     if (this.#draining || this.#ended) return;
     this.#draining = true;
-    this.#context.ports.timers.endOfTurn(() => {
+    schedule(() => {
       this.#draining = false;
       if (!this.#ended) this.#drain();
     });
