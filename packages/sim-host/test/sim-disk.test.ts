@@ -292,3 +292,21 @@ describe('disk faults', () => {
     expect(await world.scheduler.settle(opened)).toBe(true);
   });
 });
+
+test('slow directory: only its files and stores are slow, until it is repaired', async () => {
+  const world = machine(1);
+  const life = world.process.start();
+  const disk = world.disk.mount(life);
+  const isSlow = async (operation: Promise<unknown>): Promise<boolean> => {
+    const startMs = world.scheduler.nowMs;
+    await world.scheduler.settle(operation);
+    return world.scheduler.nowMs - startMs > 10;
+  };
+  const repair = world.disk.slowDown('/data-1', 100_000);
+  expect(await isSlow(disk.makeDirectory('/data-1'))).toBe(true);
+  expect(await isSlow(durableFile(disk, '/data-1/f', 'slow'))).toBe(true);
+  expect(await isSlow(openSimStore(world.disk, life, '/data-1/store'))).toBe(true);
+  expect(await isSlow(disk.makeDirectory('/data-10'))).toBe(false);
+  repair();
+  expect(await isSlow(durableFile(disk, '/data-1/g', 'fast'))).toBe(false);
+});

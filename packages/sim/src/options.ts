@@ -32,6 +32,7 @@ export type FaultKind =
   | 'voter-change'
   | 'directory-away'
   | 'directory-read-only'
+  | 'directory-slow'
   | 'directory-rotten'
   | 'log-failure'
   | 'metadata-lag'
@@ -61,6 +62,7 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   'voter-change',
   'directory-away',
   'directory-read-only',
+  'directory-slow',
   'directory-rotten',
   'log-failure',
   'metadata-lag',

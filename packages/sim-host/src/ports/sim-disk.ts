@@ -43,7 +43,7 @@ export interface DiskFault {
   readonly after?: number;
 }
 
-/** Each operation takes a time in `[startMs, endMs)`, times {@link SimDisk.slowness}. */
+/** Each operation takes a time in `[startMs, endMs)`, times {@link SimDisk.slownessAt} its path. */
 export interface DiskLatency {
   readonly startMs: number;
   readonly endMs: number;
@@ -71,6 +71,7 @@ export class SimDisk {
   #faults: { fault: DiskFault; before: number; left: number }[] = [];
   /** For each unmounted path, the function that mounts it again. */
   readonly #unmounted = new Set<() => void>();
+  readonly #slowDirectories = new Set<{ readonly path: string; readonly factor: number }>();
   #rotten = false;
 
   constructor(random: SimRandom, latency: DiskLatency = { startMs: LATENCY_MS_START, endMs: LATENCY_MS_END }) {
@@ -139,6 +140,21 @@ export class SimDisk {
     };
   }
 
+  /** Multiplies the latencies of this directory and of everything in it. Returns the function that ends this. */
+  slowDown(path: string, factor: number): () => void {
+    const entry = { path, factor };
+    this.#slowDirectories.add(entry);
+    return () => void this.#slowDirectories.delete(entry);
+  }
+
+  /** Returns the factor for latencies at this path. Of several slow directories around it, the slowest counts. */
+  slownessAt(path: string): number {
+    let factor = 1;
+    for (const slow of this.#slowDirectories)
+      if (`${path}/`.startsWith(`${slow.path}/`)) factor = Math.max(factor, slow.factor);
+    return factor * this.slowness;
+  }
+
   flipBit(path: string, position: number, bit = 0): void {
     const node = this.tree.find(path);
     if (node?.kind !== 'file') throw new DiskError('ENOENT', path, 'no such file to damage');
@@ -192,9 +208,9 @@ export class SimDisk {
   }
 
   /** Draws how long the next operation takes, in ms. Used by mounted disks. */
-  delayMs(operation: DiskOperation): number {
+  delayMs(operation: DiskOperation, path: string): number {
     const factor = operation === 'sync' || operation === 'syncDirectory' ? SYNC_FACTOR : 1;
-    return this.random.between(this.#latency.startMs, this.#latency.endMs) * factor * this.slowness;
+    return this.random.between(this.#latency.startMs, this.#latency.endMs) * factor * this.slownessAt(path);
   }
 
   /** Returns the injected error for this operation, if any, and counts it. Used by mounted disks. */

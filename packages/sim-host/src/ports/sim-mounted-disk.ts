@@ -91,7 +91,7 @@ export class MountedDisk implements Disk {
         if (job.die !== undefined) job.die();
         else this.#performByChance(job);
       });
-      life.scheduler.after(this.#disk.delayMs(job.operation), () => {
+      life.scheduler.after(this.#disk.delayMs(job.operation, job.path), () => {
         if (!life.alive) return;
         forget();
         this.#disk.syncsUnderWay -= isSync;

@@ -158,7 +158,7 @@ function afterLatency<T>(
     const forget = life.onEnd(() => {
       if (atDeath !== undefined && disk.random.chance(0.5)) unheard(atDeath);
     });
-    life.after(disk.random.between(0, latencyMsMax) * disk.slowness, 'io', () => {
+    life.after(disk.random.between(0, latencyMsMax) * disk.slownessAt(directory), 'io', () => {
       forget();
       const fault = disk.takeFault('store', directory);
       if (fault !== undefined) return reject(fault);

@@ -2,9 +2,9 @@
  * Brokers end, and find one of their data directories unusable when they start again: its disk is full, does not
  * answer, is read-only, or is not mounted, which leaves an empty directory in its place. Later the directory returns
  * unchanged. The fault may strike all brokers at once, as when a rack loses power or the same load fills all disks. It
- * destroys no data.
+ * destroys no data. A directory may also be slow, at a start or under a running broker.
  */
-import type { DiskOperation, SimDisk } from '@moldau/sim-host';
+import type { DiskOperation, SimDisk, SimRandom } from '@moldau/sim-host';
 import type { FaultKind } from '../options.ts';
 import type { Machine } from '../world/machine.ts';
 import { logDirectories } from '../world/nodes.ts';
@@ -15,11 +15,16 @@ import { type Fault, type FaultContext, pick } from './fault.ts';
 const ALL_SHARE = 0.4;
 /** Longest delay between the starts of brokers that ended together. */
 const START_MS_MAX = 500;
+/** Share of slow directories that a broker finds at its start. The others become slow while it runs. */
+const SLOW_AT_START_SHARE = 0.5;
+/** Range of the factor for latencies in a slow directory. A sync then takes from milliseconds to a second. */
+const SLOWNESS_MIN = 10;
+const SLOWNESS_MAX = 1_000;
 
 interface Way {
   readonly name: string;
   /** Takes the directory away while the machine has no process. Returns the function that brings it back. */
-  readonly take: (disk: SimDisk, path: string) => () => void;
+  readonly take: (disk: SimDisk, path: string, random: SimRandom) => () => void;
   /** Whether the process must also end before the directory comes back. */
   readonly endsProcess?: true;
 }
@@ -54,8 +59,31 @@ const READ_ONLY: Way = {
   },
 };
 
+const SLOW: Way = {
+  name: 'slow',
+  // Each order of magnitude is equally likely.
+  take: (disk, path, random) =>
+    disk.slowDown(path, SLOWNESS_MIN * (SLOWNESS_MAX / SLOWNESS_MIN) ** random.between(0, 1)),
+};
+
 export const directoryAway: Fault = takenAway('directory-away', AWAY);
 export const directoryReadOnly: Fault = takenAway('directory-read-only', [READ_ONLY]);
+const slowAtStart = takenAway('directory-slow', [SLOW]);
+
+/** One data directory is slow, while the broker's other directories and its copy of the metadata are not. */
+export const directorySlow: Fault = {
+  kind: 'directory-slow',
+  strike(context) {
+    const { world, random, healLater } = context;
+    if (random.chance(SLOW_AT_START_SHARE)) return slowAtStart.strike(context);
+    const machine = pick(random, world.brokers.values());
+    const path = pick(random, logDirectories(world.options));
+    if (machine === undefined || path === undefined) return false;
+    world.ring.add(machine.host, 'info', 'data directory slow', { path });
+    healLater(SLOW.take(machine.disk, path, random));
+    return true;
+  },
+};
 
 function takenAway(kind: FaultKind, ways: readonly Way[]): Fault {
   const strike = (context: FaultContext): boolean => {
@@ -100,7 +128,7 @@ function takeAway(
   // A new disk that has not been formatted yet is left alone: the broker would take the empty directory in its place
   // for it.
   const isThere = machine.disk.contents(`${path}/meta`) !== undefined;
-  const bringBack = isThere ? take(machine.disk, path) : undefined;
+  const bringBack = isThere ? take(machine.disk, path, random) : undefined;
   start();
   if (bringBack === undefined) return;
   healLater(() => {

@@ -5,7 +5,7 @@ import { bitRot } from './bit-rot.ts';
 import { FaultBudget } from './budget.ts';
 import { clockJump } from './clock-jump.ts';
 import { crashAfterTruncation } from './crash-after-truncation.ts';
-import { directoryAway, directoryReadOnly } from './directory-faults.ts';
+import { directoryAway, directoryReadOnly, directorySlow } from './directory-faults.ts';
 import { directoryRotten } from './directory-rot.ts';
 import { diskFull, ioError, slowDisk, storeFailure, syncFailure, wipe } from './disk-faults.ts';
 import type { Fault, FaultContext } from './fault.ts';
@@ -37,6 +37,7 @@ const FAULTS: readonly Fault[] = [
   voterChange,
   directoryAway,
   directoryReadOnly,
+  directorySlow,
   directoryRotten,
   logFailure,
   metadataLag,
