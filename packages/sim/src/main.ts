@@ -14,7 +14,7 @@ import {
 import { runJob } from './command/run-job.ts';
 import { serveJobs } from './command/worker.ts';
 import { addCoverage, type Coverage, emptyCoverage, SEEDS_JUDGED, shortfalls } from './coverage.ts';
-import { drawOptions, FAULT_KINDS, UNDRAWN_KINDS } from './options.ts';
+import { drawOptions, FAULT_KINDS } from './options.ts';
 import { Places } from './places.ts';
 import type { PartitionCounts } from './run-seed.ts';
 
@@ -53,7 +53,7 @@ async function runOne(job: Job, trace: boolean): Promise<boolean> {
 
 async function runMany(command: Command): Promise<boolean> {
   const total = emptyCoverage();
-  const places = new Places(command.only ?? FAULT_KINDS.filter((kind) => !UNDRAWN_KINDS.includes(kind)));
+  const places = new Places(command.only ?? FAULT_KINDS);
   const partitions: PartitionCounts = { all: 0, exempt: 0, exemptOnce: 0 };
   let passed = 0;
   let failed = 0;

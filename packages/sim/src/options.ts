@@ -71,11 +71,10 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   'crash-after-truncation',
 ];
 
-/** Kinds that no seed draws. Each takes most of a run, and other faults would break its sequence. */
-export const UNDRAWN_KINDS: readonly FaultKind[] = ['crash-after-truncation'];
-
 /** Share of seeds that inject faults of a given kind. */
 const FAULT_SHARE = 0.4;
+/** Share of seeds that inject `crash-after-truncation`, and no other kind. */
+const TRUNCATION_SHARE = 0.05;
 /** Shares of seeds with server-side assignment, and with a share group. */
 const ASSIGNED_SHARE = 0.6;
 const SHARED_SHARE = 0.6;
@@ -172,14 +171,7 @@ export interface SimOptions extends KafkaClientOptions {
 /** @param only if given, exactly these kinds of faults are injected */
 export function drawOptions(seed: number, only?: readonly FaultKind[]): SimOptions {
   const random = new SimRandom(seed).fork('options');
-  const faultEveryMs = new Map<FaultKind, number>();
-  for (const kind of FAULT_KINDS) {
-    // Each kind has its own random source, so that leaving one out or adding a new one does not change the others.
-    const own = new SimRandom(seed).fork(`faults ${kind}`);
-    const happens = own.chance(FAULT_SHARE) && !UNDRAWN_KINDS.includes(kind);
-    const everyMs = Math.round(own.between(1_500, 12_000));
-    if (only ? only.includes(kind) : happens) faultEveryMs.set(kind, everyMs);
-  }
+  const faultEveryMs = drawFaults(seed, only);
   const drawn = {
     seed,
     faultPhaseMs: Math.round(random.between(8_000, 20_000)),
@@ -201,12 +193,25 @@ export function drawOptions(seed: number, only?: readonly FaultKind[]): SimOptio
     reassignEveryMs: drawReassignments(seed),
     minIsrEveryMs: drawMinIsrChanges(seed),
     topicChangeEveryMs: drawTopicChanges(seed),
-    uncleanEveryMs: drawUncleanElections(seed),
+    uncleanEveryMs: drawUncleanElections(seed, faultEveryMs.has('crash-after-truncation')),
     ...drawTransactions(seed),
     tombstoneMs: drawCompaction(seed),
     logDirectories: 1 + Math.floor(new SimRandom(seed).fork('directories').between(0, LOG_DIRECTORIES_MAX)),
   };
   return { ...drawn, ...drawKafkaClients(new SimRandom(seed).fork('doors'), drawn.producers) };
+}
+
+function drawFaults(seed: number, only: readonly FaultKind[] | undefined): ReadonlyMap<FaultKind, number> {
+  const draws = FAULT_KINDS.map((kind) => {
+    // Each kind has its own random source, so that leaving one out or adding a new one does not change the others.
+    const own = new SimRandom(seed).fork(`faults ${kind}`);
+    const happens = own.chance(kind === 'crash-after-truncation' ? TRUNCATION_SHARE : FAULT_SHARE);
+    return { kind, happens, everyMs: Math.round(own.between(1_500, 12_000)) };
+  });
+  const drawn = draws.filter(({ happens }) => happens).map(({ kind }) => kind);
+  // This fault takes most of a run, and other faults would break its sequence.
+  const kinds = only ?? (drawn.includes('crash-after-truncation') ? ['crash-after-truncation'] : drawn);
+  return new Map(draws.filter(({ kind }) => kinds.includes(kind)).map(({ kind, everyMs }) => [kind, everyMs]));
 }
 
 function drawKafkaClients(random: SimRandom, producers: number): KafkaClientOptions {
@@ -248,9 +253,9 @@ function drawTopicChanges(seed: number): number {
   return random.chance(TOPIC_CHANGES_SHARE) ? Math.round(random.between(200, 3_000)) : 0;
 }
 
-function drawUncleanElections(seed: number): number {
+function drawUncleanElections(seed: number, areNeeded: boolean): number {
   const random = new SimRandom(seed).fork('unclean elections');
-  return random.chance(UNCLEAN_SHARE) ? Math.round(random.between(50, 1_000)) : 0;
+  return random.chance(UNCLEAN_SHARE) || areNeeded ? Math.round(random.between(50, 1_000)) : 0;
 }
 
 function drawTransactions(

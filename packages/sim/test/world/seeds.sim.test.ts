@@ -2,6 +2,7 @@ import type { PlantedBug } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { runJob } from '../../src/command/run-job.ts';
 import { addCoverage, emptyCoverage } from '../../src/coverage.ts';
+import { drawOptions } from '../../src/options.ts';
 import { catches, PLANTED_CASES } from '../../src/planted/table.ts';
 import type { SeedResult } from '../../src/run-seed.ts';
 
@@ -67,4 +68,19 @@ test.each(QUICK_BUGS)('planted bugs: the expected check catches %s', async (bug)
     if (failure !== undefined) failed.push(failure.check);
   }
   expect(planted && failed[0] !== undefined && catches(planted, failed[0]), failed[0]).toBe(true);
+});
+
+/** A nightly run has ten times as many seeds. */
+const ORDINARY_SEEDS_MAX = 1_000;
+
+test('planted bugs: an ordinary seed that draws crash-after-truncation catches replayed-truncation-keeps-hw', async () => {
+  for (let seed = 1; seed <= ORDINARY_SEEDS_MAX; seed++) {
+    if (!drawOptions(seed).faultEveryMs.has('crash-after-truncation')) continue;
+    const { failure } = await run(seed, 'replayed-truncation-keeps-hw');
+    if (failure === undefined) continue;
+    expect(failure.check).toBe('replication/true-high-watermark');
+    expect((await run(seed)).failure?.message).toBeUndefined();
+    return;
+  }
+  expect.fail('no seed catches the bug');
 });
