@@ -286,6 +286,22 @@ test('paused process: a dial is accepted, and given up without an answer', async
   expect(await world.scheduler.settle(world.channel().call(ASK, 'a', { timeoutMs: 1_000 }))).toBe('a!');
 });
 
+test('hung dials: only a dial that is given up without an answer is reported', async () => {
+  const world = new World('hung dials');
+  let hungCount = 0;
+  world.network.onHungDial = () => hungCount++;
+  const ask = (): Promise<string> => world.scheduler.settle(world.channel().call(ASK, 'a', { timeoutMs: 60_000 }));
+  await expect(ask()).rejects.toMatchObject({ code: 'refused' });
+  await world.startServer();
+  await ask();
+  expect(hungCount).toBe(0);
+  world.network.partition('client', 'server');
+  await expect(ask()).rejects.toMatchObject({ code: 'broken' });
+  // The kernel gives up the same dial later.
+  await world.runFor(200_000);
+  expect(hungCount).toBe(1);
+});
+
 test('paused process: it accepts connections, and gets its messages in order after it resumes', async () => {
   const world = await standing('paused');
   world.serverProcess.pause();

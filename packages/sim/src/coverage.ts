@@ -46,6 +46,8 @@ export interface Coverage {
   minIsrChanges: number;
   /** Leaders that an operator had elected uncleanly. */
   uncleanElections: number;
+  /** Dials that had no answer until their channel gave them up. */
+  hungDials: number;
 }
 
 /** Below this, hardly any record met a fault. */
@@ -86,6 +88,7 @@ const SUMS_MIN: Readonly<Coverage> = {
   topicChanges: 10,
   minIsrChanges: 10,
   uncleanElections: 1,
+  hungDials: 1,
 };
 
 /** As many seeds as the fixed ones of CI: fewer may all be quiet by chance. */
@@ -117,6 +120,7 @@ export function emptyCoverage(): Coverage {
     topicChanges: 0,
     minIsrChanges: 0,
     uncleanElections: 0,
+    hungDials: 0,
   };
 }
 

@@ -22,6 +22,8 @@ const TRAITS = {
     ({ transactionsCommitted }) => transactionsCommitted > 0,
   ],
   'a compacted topic': [({ tombstoneMs }) => tombstoneMs > 0, ({ compactions }) => compactions > 0],
+  // Cuts, pauses and machines without power cause them, so every seed counts as having drawn them.
+  'dials that hang': [() => true, ({ hungDials }) => hungDials > 0],
   'a wrong clock': [({ wrongClockMs }) => wrongClockMs !== 0, () => true],
   'drifting clocks': [({ clockDrift }) => clockDrift > 0, () => true],
   'several data directories': [({ logDirectories }) => logDirectories > 1, () => true],

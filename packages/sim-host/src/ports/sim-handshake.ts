@@ -30,6 +30,7 @@ export function dialChannel(
     }
     isOver = true;
     timer.cancel();
+    if (result === 'silent') network.onHungDial();
     tell(result);
   };
   const timer = client.life.after(network.dialMsMax, 'timer', () => {

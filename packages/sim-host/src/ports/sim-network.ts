@@ -51,6 +51,8 @@ export class SimNetwork {
   onHandlerError: (life: Life, error: unknown) => void = () => undefined;
   /** Time after which a channel gives up a dial, in ms. */
   dialMsMax: number = DIAL_MS_MAX;
+  /** Called when a channel gives up a dial that had no answer. */
+  onHungDial: () => void = () => undefined;
   readonly #random: SimRandom;
   readonly #qualities = new Map<string, LinkQuality>();
   readonly #freeAtMs = new Map<string, number>();

@@ -92,6 +92,9 @@ export class World {
     this.network.setDefaultQuality({ startMs: 0.05, endMs: options.networkDelayMsMax });
     if (plantedBugs.has('dial-without-deadline')) this.network.dialMsMax = 1_000_000;
     this.network.onHandlerError = (life, error) => this.#onHandlerError(life, error);
+    this.network.onHungDial = () => {
+      this.coverage.hungDials++;
+    };
     this.ring = new LogRing(this.scheduler);
     this.ring.onEvent('metadata continues from a snapshot', () => {
       this.coverage.metadataSnapshots++;
