@@ -54,7 +54,8 @@ export interface LogDirectoryConfig {
   readonly tailBytesMax: number;
   /**
    * A flush writes the waiting batches of one log directly to its segment, not to the journal, when they have at least
-   * this size. Default 48 KiB: slightly less than a full batch of 64 KiB.
+   * this size. Default 48 KiB: slightly less than a full batch of 64 KiB. Smaller appends follow when they add up to four
+   * times as much.
    */
   readonly directBytesMin: number;
   /** Bytes written to the journal since the last checkpoint that start the next one. Default 32 MiB. */

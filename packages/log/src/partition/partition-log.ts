@@ -66,8 +66,9 @@ const STATE_INTERVAL_BYTES = 4 * 1024 * 1024;
 
 /**
  * The log of one replica. Appends are synchronous and visible at once. The next flush writes small appends to the
- * journal and large ones directly to the last segment. A checkpoint later copies the journaled ones to the segments.
- * One owner changes the log, and makes no other change while a truncation or reset is not durable yet.
+ * journal and large ones directly to the last segment. A later direct write or a checkpoint copies the journaled ones
+ * to the segments. One owner changes the log, and makes no other change while a truncation or reset is not durable
+ * yet.
  */
 export class PartitionLog {
   readonly number: LogNumber;
