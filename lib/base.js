@@ -215,6 +215,17 @@ function entry(tables, slice, byte) {
 	return tables[slice * 256 + byte];
 }
 const pureChecksum = { crc32c };
+// packages/base/src/bytes/read-up-to.ts
+async function readUpTo(input, bytesMax) {
+	const chunks = [];
+	let bytes = 0;
+	for await (const chunk of input) {
+		bytes += chunk.length;
+		if (bytes > bytesMax) return void 0;
+		chunks.push(chunk);
+	}
+	return concatBytes(chunks);
+}
 // packages/base/src/bytes/release.ts
 const RELEASE_BYTES_MIN = 16384;
 function release(bytes) {
@@ -262,13 +273,22 @@ function isLineEnd(byte) {
 	return byte === 10 || byte === 13;
 }
 // packages/base/src/bytes/utf8.ts
+const SHORT_LENGTH_MAX = 64;
+const ASCII_END = 128;
 const encoder = new TextEncoder();
 const strictDecoder = new TextDecoder("utf-8", {
 	fatal: true,
 	ignoreBOM: true
 });
 function utf8Encode(text) {
-	return encoder.encode(text);
+	if (text.length > SHORT_LENGTH_MAX) return encoder.encode(text);
+	const bytes = new Uint8Array(text.length);
+	for (let index = 0; index < text.length; index++) {
+		const code = text.charCodeAt(index);
+		if (code >= ASCII_END) return encoder.encode(text);
+		bytes[index] = code;
+	}
+	return bytes;
 }
 function utf8Decode(bytes) {
 	return strictDecoder.decode(bytes);
@@ -1173,6 +1193,7 @@ function scramKeys(crypto, hash, saltedPassword) {
 }
 // packages/base/src/uuid.ts
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+const VALUES = Int8Array.from({ length: 128 }, (_, code) => ALPHABET.indexOf(String.fromCharCode(code)));
 const UUID_BYTES = 16;
 const UUID_LENGTH = 22;
 function randomUuid(random) {
@@ -1180,7 +1201,7 @@ function randomUuid(random) {
 }
 function uuidFromBytes(bytes) {
 	if (bytes.length !== UUID_BYTES) throw new RangeError(`a UUID has 16 bytes, not ${bytes.length}`);
-	let text = "";
+	const codes = [];
 	let pending = 0;
 	let pendingBits = 0;
 	for (const byte of bytes) {
@@ -1188,11 +1209,12 @@ function uuidFromBytes(bytes) {
 		pendingBits += 8;
 		while (pendingBits >= 6) {
 			pendingBits -= 6;
-			text += ALPHABET[pending >> pendingBits & 63];
+			codes.push(ALPHABET.charCodeAt(pending >> pendingBits & 63));
 		}
 		pending &= (1 << pendingBits) - 1;
 	}
-	return text + ALPHABET[pending << 6 - pendingBits & 63];
+	codes.push(ALPHABET.charCodeAt(pending << 6 - pendingBits & 63));
+	return String.fromCharCode(...codes);
 }
 function uuidToBytes(text) {
 	if (text.length !== UUID_LENGTH) throw new RangeError(`a UUID has 22 characters, not ${text.length}`);
@@ -1200,9 +1222,9 @@ function uuidToBytes(text) {
 	let pending = 0;
 	let pendingBits = 0;
 	let count = 0;
-	for (const character of text) {
-		const value = ALPHABET.indexOf(character);
-		if (value < 0) throw new RangeError(`a UUID does not contain ${JSON.stringify(character)}`);
+	for (let index = 0; index < UUID_LENGTH; index++) {
+		const value = VALUES[text.charCodeAt(index)] ?? -1;
+		if (value < 0) throw new RangeError(`a UUID does not contain ${JSON.stringify(text[index])}`);
 		pending = pending << 6 | value;
 		pendingBits += 6;
 		if (pendingBits >= 8 && count < UUID_BYTES) {
@@ -1213,4 +1235,4 @@ function uuidToBytes(text) {
 	}
 	return bytes;
 }
-export { ANONYMOUS_PRINCIPAL, BYTE_ORDER_MARKS, ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DiskError, ERROR_CODES, InvariantError, JobQueue, LOGIN_EXPIRED, ListenError, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, byteLength, byteOrderMark, bytesEqual, canonicalIp, concatBytes, counter, crc32c, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, gauge, isIpAddress, isMissing, isRetriable, joinCrc32c, parseAddress, parseIsoTime, peerHost, present, printable, printableLines, pureChecksum, randomFraction, randomInteger, randomUuid, release, savedText, scramKeys, streamHandler, topicPartitionKey, unaryHandler, unreachable, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize };
+export { ANONYMOUS_PRINCIPAL, BYTE_ORDER_MARKS, ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DiskError, ERROR_CODES, InvariantError, JobQueue, LOGIN_EXPIRED, ListenError, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, byteLength, byteOrderMark, bytesEqual, canonicalIp, concatBytes, counter, crc32c, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, gauge, isIpAddress, isMissing, isRetriable, joinCrc32c, parseAddress, parseIsoTime, peerHost, present, printable, printableLines, pureChecksum, randomFraction, randomInteger, randomUuid, readUpTo, release, savedText, scramKeys, streamHandler, topicPartitionKey, unaryHandler, unreachable, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize };

@@ -1,4 +1,4 @@
-import { BYTE_ORDER_MARKS, MalformedBytesError, assert, byteOrderMark, bytesEqual, parseIsoTime, printable, printableLines, utf8Decode, utf8Encode } from "./base.js";
+import { BYTE_ORDER_MARKS, MalformedBytesError, assert, byteOrderMark, bytesEqual, parseIsoTime, printable, printableLines, readUpTo, utf8Decode, utf8Encode } from "./base.js";
 import { ConfigError, parseProperties, propertiesText } from "./node.js";
 import { KeyStoreError, readKeyStore, readTrustStore } from "./core.js";
 import { readNodeInfo } from "./supervisor.js";
@@ -800,14 +800,9 @@ async function readSmallText(file, decode = propertiesText) {
 	}
 }
 async function inputUpTo(input, bytesMax, what) {
-	const chunks = [];
-	let bytes = 0;
-	for await (const chunk of input) {
-		bytes += chunk.length;
-		if (bytes > bytesMax) throw usageError(`${what} has more than ${bytesMax} bytes`);
-		chunks.push(chunk);
-	}
-	return Buffer.concat(chunks);
+	const bytes = await readUpTo(input, bytesMax);
+	if (bytes === void 0) throw usageError(`${what} has more than ${bytesMax} bytes`);
+	return bytes;
 }
 // packages/cli/src/commands/replace-directory.ts
 async function replaceDirectory(context, brokerId, directory) {

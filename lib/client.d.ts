@@ -1978,7 +1978,7 @@ interface ProducerLimits {
   readonly idempotent: boolean;
   /**
    * How long a batch waits for more records, in ms; default 0: until the end of the event loop's turn, or until a
-   * response makes room.
+   * response makes room. While no other record is unacknowledged, it waits only until the calling code has returned.
    */
   readonly lingerMs: number;
   /**

@@ -152,13 +152,22 @@ function release(bytes) {
 	if (buffer instanceof ArrayBuffer) buffer.transfer(0);
 }
 // packages/base/src/bytes/utf8.ts
+const SHORT_LENGTH_MAX = 64;
+const ASCII_END = 128;
 const encoder = new TextEncoder();
 const strictDecoder = new TextDecoder("utf-8", {
 	fatal: true,
 	ignoreBOM: true
 });
 function utf8Encode(text) {
-	return encoder.encode(text);
+	if (text.length > SHORT_LENGTH_MAX) return encoder.encode(text);
+	const bytes = new Uint8Array(text.length);
+	for (let index = 0; index < text.length; index++) {
+		const code = text.charCodeAt(index);
+		if (code >= ASCII_END) return encoder.encode(text);
+		bytes[index] = code;
+	}
+	return bytes;
 }
 function utf8Decode(bytes) {
 	return strictDecoder.decode(bytes);
@@ -934,6 +943,7 @@ function scramKeys(crypto, hash, saltedPassword) {
 }
 // packages/base/src/uuid.ts
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+const VALUES = Int8Array.from({ length: 128 }, (_, code) => ALPHABET.indexOf(String.fromCharCode(code)));
 const UUID_BYTES = 16;
 const UUID_LENGTH = 22;
 function randomUuid(random) {
@@ -941,7 +951,7 @@ function randomUuid(random) {
 }
 function uuidFromBytes(bytes) {
 	if (bytes.length !== UUID_BYTES) throw new RangeError(`a UUID has 16 bytes, not ${bytes.length}`);
-	let text = "";
+	const codes = [];
 	let pending = 0;
 	let pendingBits = 0;
 	for (const byte of bytes) {
@@ -949,11 +959,12 @@ function uuidFromBytes(bytes) {
 		pendingBits += 8;
 		while (pendingBits >= 6) {
 			pendingBits -= 6;
-			text += ALPHABET[pending >> pendingBits & 63];
+			codes.push(ALPHABET.charCodeAt(pending >> pendingBits & 63));
 		}
 		pending &= (1 << pendingBits) - 1;
 	}
-	return text + ALPHABET[pending << 6 - pendingBits & 63];
+	codes.push(ALPHABET.charCodeAt(pending << 6 - pendingBits & 63));
+	return String.fromCharCode(...codes);
 }
 function uuidToBytes(text) {
 	if (text.length !== UUID_LENGTH) throw new RangeError(`a UUID has 22 characters, not ${text.length}`);
@@ -961,9 +972,9 @@ function uuidToBytes(text) {
 	let pending = 0;
 	let pendingBits = 0;
 	let count = 0;
-	for (const character of text) {
-		const value = ALPHABET.indexOf(character);
-		if (value < 0) throw new RangeError(`a UUID does not contain ${JSON.stringify(character)}`);
+	for (let index = 0; index < UUID_LENGTH; index++) {
+		const value = VALUES[text.charCodeAt(index)] ?? -1;
+		if (value < 0) throw new RangeError(`a UUID does not contain ${JSON.stringify(text[index])}`);
 		pending = pending << 6 | value;
 		pendingBits += 6;
 		if (pendingBits >= 8 && count < UUID_BYTES) {
@@ -1122,7 +1133,7 @@ function enumCodec(values) {
 	};
 }
 // packages/proto/src/gen/metadata-v1.ts
-const NO_BYTES$5 = /* @__PURE__ */ new Uint8Array(0);
+const NO_BYTES$6 = /* @__PURE__ */ new Uint8Array(0);
 const directoryVerdictCodec = enumCodec([
 	[0, "unspecified"],
 	[1, "clean"],
@@ -2404,9 +2415,9 @@ const ScramCredentialRecord = messageCodec({
 		user: "",
 		mechanism: scramMechanismCodec.empty,
 		iterations: 0,
-		salt: NO_BYTES$5,
-		storedKey: NO_BYTES$5,
-		serverKey: NO_BYTES$5
+		salt: NO_BYTES$6,
+		storedKey: NO_BYTES$6,
+		serverKey: NO_BYTES$6
 	}),
 	write(w, m) {
 		if (m.user !== "") w.uint32(10).string(m.user);
@@ -2420,9 +2431,9 @@ const ScramCredentialRecord = messageCodec({
 		let user = "";
 		let mechanism = scramMechanismCodec.empty;
 		let iterations = 0;
-		let salt = NO_BYTES$5;
-		let storedKey = NO_BYTES$5;
-		let serverKey = NO_BYTES$5;
+		let salt = NO_BYTES$6;
+		let storedKey = NO_BYTES$6;
+		let serverKey = NO_BYTES$6;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -2488,7 +2499,7 @@ const RemoveScramCredentialRecord = messageCodec({
 	}
 });
 // packages/proto/src/gen/controller-v1.ts
-const NO_BYTES$4 = /* @__PURE__ */ new Uint8Array(0);
+const NO_BYTES$5 = /* @__PURE__ */ new Uint8Array(0);
 const replicaFaultCodec = enumCodec([
 	[0, "unspecified"],
 	[1, "damaged"],
@@ -2820,7 +2831,7 @@ const SnapshotChunk = messageCodec({
 	empty: () => ({
 		offset: 0,
 		epoch: 0,
-		batch: NO_BYTES$4,
+		batch: NO_BYTES$5,
 		last: false
 	}),
 	write(w, m) {
@@ -2832,7 +2843,7 @@ const SnapshotChunk = messageCodec({
 	read(r, end) {
 		let offset = 0;
 		let epoch = 0;
-		let batch = NO_BYTES$4;
+		let batch = NO_BYTES$5;
 		let last = false;
 		while (r.pos < end) {
 			const tag = r.uint32();
@@ -2894,7 +2905,7 @@ const CommittedBatch = messageCodec({
 	empty: () => ({
 		offset: 0,
 		epoch: 0,
-		batch: NO_BYTES$4
+		batch: NO_BYTES$5
 	}),
 	write(w, m) {
 		if (m.offset !== 0) int64Write(w.uint32(8), m.offset);
@@ -2904,7 +2915,7 @@ const CommittedBatch = messageCodec({
 	read(r, end) {
 		let offset = 0;
 		let epoch = 0;
-		let batch = NO_BYTES$4;
+		let batch = NO_BYTES$5;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -4803,8 +4814,8 @@ const ScramUpsertion = messageCodec({
 		user: "",
 		mechanism: scramMechanismCodec.empty,
 		iterations: 0,
-		salt: NO_BYTES$4,
-		saltedPassword: NO_BYTES$4
+		salt: NO_BYTES$5,
+		saltedPassword: NO_BYTES$5
 	}),
 	write(w, m) {
 		if (m.user !== "") w.uint32(10).string(m.user);
@@ -4817,8 +4828,8 @@ const ScramUpsertion = messageCodec({
 		let user = "";
 		let mechanism = scramMechanismCodec.empty;
 		let iterations = 0;
-		let salt = NO_BYTES$4;
-		let saltedPassword = NO_BYTES$4;
+		let salt = NO_BYTES$5;
+		let saltedPassword = NO_BYTES$5;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -5265,7 +5276,7 @@ const QuorumEntry = messageCodec({
 	empty: () => ({
 		term: 0,
 		kind: quorumEntryKindCodec.empty,
-		payload: NO_BYTES$4
+		payload: NO_BYTES$5
 	}),
 	write(w, m) {
 		if (m.term !== 0) int64Write(w.uint32(8), m.term);
@@ -5275,7 +5286,7 @@ const QuorumEntry = messageCodec({
 	read(r, end) {
 		let term = 0;
 		let kind = quorumEntryKindCodec.empty;
-		let payload = NO_BYTES$4;
+		let payload = NO_BYTES$5;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -5471,7 +5482,7 @@ const QuorumSnapshotChunk = messageCodec({
 	empty: () => ({
 		snapshot: void 0,
 		positionBytes: 0,
-		bytes: NO_BYTES$4
+		bytes: NO_BYTES$5
 	}),
 	write(w, m) {
 		if (m.snapshot !== void 0) writeNested(w, 10, QuorumSnapshot, m.snapshot);
@@ -5481,7 +5492,7 @@ const QuorumSnapshotChunk = messageCodec({
 	read(r, end) {
 		let snapshot = void 0;
 		let positionBytes = 0;
-		let bytes = NO_BYTES$4;
+		let bytes = NO_BYTES$5;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -5587,7 +5598,7 @@ const QuorumLeaderHint = messageCodec({
 	}
 });
 // packages/proto/src/gen/api-v1.ts
-const NO_BYTES$3 = /* @__PURE__ */ new Uint8Array(0);
+const NO_BYTES$4 = /* @__PURE__ */ new Uint8Array(0);
 const acknowledgedCodec = enumCodec([
 	[0, "unspecified"],
 	[1, "appended"],
@@ -5642,7 +5653,7 @@ const ProduceItem = messageCodec({
 		leaderEpoch: 0,
 		acks: 0,
 		timeoutMs: 0,
-		records: NO_BYTES$3,
+		records: NO_BYTES$4,
 		transactionalId: ""
 	}),
 	write(w, m) {
@@ -5662,7 +5673,7 @@ const ProduceItem = messageCodec({
 		let leaderEpoch = 0;
 		let acks = 0;
 		let timeoutMs = 0;
-		let records = NO_BYTES$3;
+		let records = NO_BYTES$4;
 		let transactionalId = "";
 		while (r.pos < end) {
 			const tag = r.uint32();
@@ -5999,7 +6010,7 @@ const FetchPush = messageCodec({
 		message: "",
 		highWatermark: 0,
 		logStartOffset: 0,
-		records: NO_BYTES$3,
+		records: NO_BYTES$4,
 		currentLeader: void 0,
 		diverging: void 0,
 		lastStableOffset: 0,
@@ -6023,7 +6034,7 @@ const FetchPush = messageCodec({
 		let message = "";
 		let highWatermark = 0;
 		let logStartOffset = 0;
-		let records = NO_BYTES$3;
+		let records = NO_BYTES$4;
 		let currentLeader = void 0;
 		let diverging = void 0;
 		let lastStableOffset = 0;
@@ -7619,7 +7630,7 @@ const JoinGroupRequest = messageCodec({
 const GroupProtocol = messageCodec({
 	empty: () => ({
 		name: "",
-		metadata: NO_BYTES$3
+		metadata: NO_BYTES$4
 	}),
 	write(w, m) {
 		if (m.name !== "") w.uint32(10).string(m.name);
@@ -7627,7 +7638,7 @@ const GroupProtocol = messageCodec({
 	},
 	read(r, end) {
 		let name = "";
-		let metadata = NO_BYTES$3;
+		let metadata = NO_BYTES$4;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -7722,7 +7733,7 @@ const JoinedMember = messageCodec({
 	empty: () => ({
 		memberId: "",
 		instanceId: "",
-		metadata: NO_BYTES$3
+		metadata: NO_BYTES$4
 	}),
 	write(w, m) {
 		if (m.memberId !== "") w.uint32(10).string(m.memberId);
@@ -7732,7 +7743,7 @@ const JoinedMember = messageCodec({
 	read(r, end) {
 		let memberId = "";
 		let instanceId = "";
-		let metadata = NO_BYTES$3;
+		let metadata = NO_BYTES$4;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -7823,7 +7834,7 @@ const SyncGroupRequest = messageCodec({
 const MemberAssignment = messageCodec({
 	empty: () => ({
 		memberId: "",
-		assignment: NO_BYTES$3
+		assignment: NO_BYTES$4
 	}),
 	write(w, m) {
 		if (m.memberId !== "") w.uint32(10).string(m.memberId);
@@ -7831,7 +7842,7 @@ const MemberAssignment = messageCodec({
 	},
 	read(r, end) {
 		let memberId = "";
-		let assignment = NO_BYTES$3;
+		let assignment = NO_BYTES$4;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -7853,7 +7864,7 @@ const MemberAssignment = messageCodec({
 const SyncGroupResponse = messageCodec({
 	empty: () => ({
 		errorCode: 0,
-		assignment: NO_BYTES$3
+		assignment: NO_BYTES$4
 	}),
 	write(w, m) {
 		if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
@@ -7861,7 +7872,7 @@ const SyncGroupResponse = messageCodec({
 	},
 	read(r, end) {
 		let errorCode = 0;
-		let assignment = NO_BYTES$3;
+		let assignment = NO_BYTES$4;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -8510,8 +8521,8 @@ const GroupMember$1 = messageCodec({
 		instanceId: "",
 		clientId: "",
 		clientHost: "",
-		subscription: NO_BYTES$3,
-		assignment: NO_BYTES$3
+		subscription: NO_BYTES$4,
+		assignment: NO_BYTES$4
 	}),
 	write(w, m) {
 		if (m.memberId !== "") w.uint32(10).string(m.memberId);
@@ -8526,8 +8537,8 @@ const GroupMember$1 = messageCodec({
 		let instanceId = "";
 		let clientId = "";
 		let clientHost = "";
-		let subscription = NO_BYTES$3;
-		let assignment = NO_BYTES$3;
+		let subscription = NO_BYTES$4;
+		let assignment = NO_BYTES$4;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -9741,7 +9752,7 @@ const ShareResponse = messageCodec({
 const SharePush = messageCodec({
 	empty: () => ({
 		subscription: 0,
-		records: NO_BYTES$3,
+		records: NO_BYTES$4,
 		acquired: [],
 		lockMs: 0,
 		errorCode: 0,
@@ -9759,7 +9770,7 @@ const SharePush = messageCodec({
 	},
 	read(r, end) {
 		let subscription = 0;
-		let records = NO_BYTES$3;
+		let records = NO_BYTES$4;
 		const acquired = [];
 		let lockMs = 0;
 		let errorCode = 0;
@@ -15264,6 +15275,7 @@ function foreignOpening(bytes) {
 }
 // packages/protocol/src/framing/frame-splitter.ts
 const SIZE_BYTES$1 = 4;
+const NO_BYTES$3 = /* @__PURE__ */ new Uint8Array(0);
 const BUFFER_GROWTH = 8;
 const BUFFER_BYTES_FIRST = 65536;
 var FrameSplitter = class {
@@ -15273,9 +15285,10 @@ var FrameSplitter = class {
 	#isViewed = false;
 	#heldBytes = 0;
 	#prefix = new Uint8Array(SIZE_BYTES$1);
+	#prefixView = new DataView(this.#prefix.buffer);
 	#prefixBytes = 0;
 	#size = 0;
-	#buffer = /* @__PURE__ */ new Uint8Array(0);
+	#buffer = NO_BYTES$3;
 	#bufferedBytes = 0;
 	#fault;
 	constructor(frameBytesMax) {
@@ -15310,7 +15323,7 @@ var FrameSplitter = class {
 			this.#prefix[this.#prefixBytes++] = byte;
 			this.#position++;
 		}
-		const size = new DataView(this.#prefix.buffer).getInt32(0);
+		const size = this.#prefixView.getInt32(0);
 		if (size < 0 || size > this.frameBytesMax) {
 			const foreign = foreignOpening(this.#prefix);
 			const what = foreign === void 0 ? "" : `; the first bytes are those of ${foreign}, not of the Kafka protocol`;
@@ -15347,7 +15360,7 @@ var FrameSplitter = class {
 		this.#heldBytes -= SIZE_BYTES$1 + frame.length;
 		this.#prefixBytes = 0;
 		this.#bufferedBytes = 0;
-		this.#buffer = /* @__PURE__ */ new Uint8Array(0);
+		this.#buffer = NO_BYTES$3;
 		return frame;
 	}
 };
@@ -21598,8 +21611,9 @@ var Consumer = class {
 		try {
 			if (!this.#isStarted) await this.start();
 			for (;;) {
-				if (!this.#readers.turnToWaiting()) await this.#nextArrival();
-				await this.#endOfTurn();
+				const isIdle = !this.#readers.turnToWaiting();
+				if (isIdle) await this.#nextArrival();
+				if (!(isIdle && this.#readers.turnToWaiting())) await this.#endOfTurn();
 				const value = this.#deliver(take);
 				if (value !== void 0) return {
 					done: false,
@@ -23205,6 +23219,7 @@ const WAIT_MS_WHEN_FULL = 50;
 const ANSWER_BYTES_MAX$1 = 16777216;
 const ANSWER_BYTES_MIN = 1048576;
 const ANSWER_MS_LONG = 5;
+const FEW_RECORDS_BYTES_MAX = 16384;
 const PARTITION_BYTES_MIN = 262144;
 const ROOM_BYTES_MIN = 1048576;
 const ROOM_WAIT_MS = 5;
@@ -23359,7 +23374,8 @@ var KafkaFetchStream = class {
 		if (busyCount > 0) this.#busyCount = busyCount;
 		if (!isWaitedFor) this.#answerBytes = Math.max(this.#answerBytes / 2, ANSWER_BYTES_MIN);
 		else if (elapsedMs >= ANSWER_MS_LONG && bytes >= this.#answerBytes / 2) this.#answerBytes = Math.min(this.#answerBytes * 2, ANSWER_BYTES_MAX$1);
-		this.#askSoon();
+		if (bytes > FEW_RECORDS_BYTES_MAX) this.#askSoon();
+		else this.#ports.timers.endOfTurn(() => this.#askSoon());
 		if (pushes.length > 0) this.#push(pushes);
 	}
 	#pushOf(each, data, response) {
@@ -24997,13 +25013,18 @@ var Sender = class {
 		this.#unsubscribe = context.metadata.onChange(() => this.#onMetadata());
 	}
 	queued(queue) {
+		const isIdle = this.#busy.size === 0;
 		this.#busy.add(queue);
-		this.drainSoon();
+		if (isIdle) this.#drainBy(queueMicrotask);
+		else this.drainSoon();
 	}
 	drainSoon() {
+		this.#drainBy((run) => this.#context.ports.timers.endOfTurn(run));
+	}
+	#drainBy(schedule) {
 		if (this.#draining || this.#ended) return;
 		this.#draining = true;
-		this.#context.ports.timers.endOfTurn(() => {
+		schedule(() => {
 			this.#draining = false;
 			if (!this.#ended) this.#drain();
 		});

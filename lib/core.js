@@ -1927,7 +1927,7 @@ function enumCodec(values) {
 	};
 }
 // packages/proto/src/gen/metadata-v1.ts
-const NO_BYTES$6 = /* @__PURE__ */ new Uint8Array(0);
+const NO_BYTES$7 = /* @__PURE__ */ new Uint8Array(0);
 const directoryVerdictCodec = enumCodec([
 	[0, "unspecified"],
 	[1, "clean"],
@@ -3209,9 +3209,9 @@ const ScramCredentialRecord = messageCodec({
 		user: "",
 		mechanism: scramMechanismCodec.empty,
 		iterations: 0,
-		salt: NO_BYTES$6,
-		storedKey: NO_BYTES$6,
-		serverKey: NO_BYTES$6
+		salt: NO_BYTES$7,
+		storedKey: NO_BYTES$7,
+		serverKey: NO_BYTES$7
 	}),
 	write(w, m) {
 		if (m.user !== "") w.uint32(10).string(m.user);
@@ -3225,9 +3225,9 @@ const ScramCredentialRecord = messageCodec({
 		let user = "";
 		let mechanism = scramMechanismCodec.empty;
 		let iterations = 0;
-		let salt = NO_BYTES$6;
-		let storedKey = NO_BYTES$6;
-		let serverKey = NO_BYTES$6;
+		let salt = NO_BYTES$7;
+		let storedKey = NO_BYTES$7;
+		let serverKey = NO_BYTES$7;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -3293,7 +3293,7 @@ const RemoveScramCredentialRecord = messageCodec({
 	}
 });
 // packages/proto/src/gen/controller-v1.ts
-const NO_BYTES$5 = /* @__PURE__ */ new Uint8Array(0);
+const NO_BYTES$6 = /* @__PURE__ */ new Uint8Array(0);
 const replicaFaultCodec = enumCodec([
 	[0, "unspecified"],
 	[1, "damaged"],
@@ -3625,7 +3625,7 @@ const SnapshotChunk = messageCodec({
 	empty: () => ({
 		offset: 0,
 		epoch: 0,
-		batch: NO_BYTES$5,
+		batch: NO_BYTES$6,
 		last: false
 	}),
 	write(w, m) {
@@ -3637,7 +3637,7 @@ const SnapshotChunk = messageCodec({
 	read(r, end) {
 		let offset = 0;
 		let epoch = 0;
-		let batch = NO_BYTES$5;
+		let batch = NO_BYTES$6;
 		let last = false;
 		while (r.pos < end) {
 			const tag = r.uint32();
@@ -3699,7 +3699,7 @@ const CommittedBatch = messageCodec({
 	empty: () => ({
 		offset: 0,
 		epoch: 0,
-		batch: NO_BYTES$5
+		batch: NO_BYTES$6
 	}),
 	write(w, m) {
 		if (m.offset !== 0) int64Write(w.uint32(8), m.offset);
@@ -3709,7 +3709,7 @@ const CommittedBatch = messageCodec({
 	read(r, end) {
 		let offset = 0;
 		let epoch = 0;
-		let batch = NO_BYTES$5;
+		let batch = NO_BYTES$6;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -5608,8 +5608,8 @@ const ScramUpsertion = messageCodec({
 		user: "",
 		mechanism: scramMechanismCodec.empty,
 		iterations: 0,
-		salt: NO_BYTES$5,
-		saltedPassword: NO_BYTES$5
+		salt: NO_BYTES$6,
+		saltedPassword: NO_BYTES$6
 	}),
 	write(w, m) {
 		if (m.user !== "") w.uint32(10).string(m.user);
@@ -5622,8 +5622,8 @@ const ScramUpsertion = messageCodec({
 		let user = "";
 		let mechanism = scramMechanismCodec.empty;
 		let iterations = 0;
-		let salt = NO_BYTES$5;
-		let saltedPassword = NO_BYTES$5;
+		let salt = NO_BYTES$6;
+		let saltedPassword = NO_BYTES$6;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -6070,7 +6070,7 @@ const QuorumEntry = messageCodec({
 	empty: () => ({
 		term: 0,
 		kind: quorumEntryKindCodec.empty,
-		payload: NO_BYTES$5
+		payload: NO_BYTES$6
 	}),
 	write(w, m) {
 		if (m.term !== 0) int64Write(w.uint32(8), m.term);
@@ -6080,7 +6080,7 @@ const QuorumEntry = messageCodec({
 	read(r, end) {
 		let term = 0;
 		let kind = quorumEntryKindCodec.empty;
-		let payload = NO_BYTES$5;
+		let payload = NO_BYTES$6;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -6276,7 +6276,7 @@ const QuorumSnapshotChunk = messageCodec({
 	empty: () => ({
 		snapshot: void 0,
 		positionBytes: 0,
-		bytes: NO_BYTES$5
+		bytes: NO_BYTES$6
 	}),
 	write(w, m) {
 		if (m.snapshot !== void 0) writeNested(w, 10, QuorumSnapshot, m.snapshot);
@@ -6286,7 +6286,7 @@ const QuorumSnapshotChunk = messageCodec({
 	read(r, end) {
 		let snapshot = void 0;
 		let positionBytes = 0;
-		let bytes = NO_BYTES$5;
+		let bytes = NO_BYTES$6;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -6546,7 +6546,7 @@ const QuorumService = {
 	}
 };
 // packages/proto/src/gen/api-v1.ts
-const NO_BYTES$4 = /* @__PURE__ */ new Uint8Array(0);
+const NO_BYTES$5 = /* @__PURE__ */ new Uint8Array(0);
 const acknowledgedCodec = enumCodec([
 	[0, "unspecified"],
 	[1, "appended"],
@@ -6601,7 +6601,7 @@ const ProduceItem = messageCodec({
 		leaderEpoch: 0,
 		acks: 0,
 		timeoutMs: 0,
-		records: NO_BYTES$4,
+		records: NO_BYTES$5,
 		transactionalId: ""
 	}),
 	write(w, m) {
@@ -6621,7 +6621,7 @@ const ProduceItem = messageCodec({
 		let leaderEpoch = 0;
 		let acks = 0;
 		let timeoutMs = 0;
-		let records = NO_BYTES$4;
+		let records = NO_BYTES$5;
 		let transactionalId = "";
 		while (r.pos < end) {
 			const tag = r.uint32();
@@ -6958,7 +6958,7 @@ const FetchPush = messageCodec({
 		message: "",
 		highWatermark: 0,
 		logStartOffset: 0,
-		records: NO_BYTES$4,
+		records: NO_BYTES$5,
 		currentLeader: void 0,
 		diverging: void 0,
 		lastStableOffset: 0,
@@ -6982,7 +6982,7 @@ const FetchPush = messageCodec({
 		let message = "";
 		let highWatermark = 0;
 		let logStartOffset = 0;
-		let records = NO_BYTES$4;
+		let records = NO_BYTES$5;
 		let currentLeader = void 0;
 		let diverging = void 0;
 		let lastStableOffset = 0;
@@ -8578,7 +8578,7 @@ const JoinGroupRequest = messageCodec({
 const GroupProtocol = messageCodec({
 	empty: () => ({
 		name: "",
-		metadata: NO_BYTES$4
+		metadata: NO_BYTES$5
 	}),
 	write(w, m) {
 		if (m.name !== "") w.uint32(10).string(m.name);
@@ -8586,7 +8586,7 @@ const GroupProtocol = messageCodec({
 	},
 	read(r, end) {
 		let name = "";
-		let metadata = NO_BYTES$4;
+		let metadata = NO_BYTES$5;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -8681,7 +8681,7 @@ const JoinedMember = messageCodec({
 	empty: () => ({
 		memberId: "",
 		instanceId: "",
-		metadata: NO_BYTES$4
+		metadata: NO_BYTES$5
 	}),
 	write(w, m) {
 		if (m.memberId !== "") w.uint32(10).string(m.memberId);
@@ -8691,7 +8691,7 @@ const JoinedMember = messageCodec({
 	read(r, end) {
 		let memberId = "";
 		let instanceId = "";
-		let metadata = NO_BYTES$4;
+		let metadata = NO_BYTES$5;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -8782,7 +8782,7 @@ const SyncGroupRequest = messageCodec({
 const MemberAssignment = messageCodec({
 	empty: () => ({
 		memberId: "",
-		assignment: NO_BYTES$4
+		assignment: NO_BYTES$5
 	}),
 	write(w, m) {
 		if (m.memberId !== "") w.uint32(10).string(m.memberId);
@@ -8790,7 +8790,7 @@ const MemberAssignment = messageCodec({
 	},
 	read(r, end) {
 		let memberId = "";
-		let assignment = NO_BYTES$4;
+		let assignment = NO_BYTES$5;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -8812,7 +8812,7 @@ const MemberAssignment = messageCodec({
 const SyncGroupResponse = messageCodec({
 	empty: () => ({
 		errorCode: 0,
-		assignment: NO_BYTES$4
+		assignment: NO_BYTES$5
 	}),
 	write(w, m) {
 		if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
@@ -8820,7 +8820,7 @@ const SyncGroupResponse = messageCodec({
 	},
 	read(r, end) {
 		let errorCode = 0;
-		let assignment = NO_BYTES$4;
+		let assignment = NO_BYTES$5;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -9469,8 +9469,8 @@ const GroupMember$1 = messageCodec({
 		instanceId: "",
 		clientId: "",
 		clientHost: "",
-		subscription: NO_BYTES$4,
-		assignment: NO_BYTES$4
+		subscription: NO_BYTES$5,
+		assignment: NO_BYTES$5
 	}),
 	write(w, m) {
 		if (m.memberId !== "") w.uint32(10).string(m.memberId);
@@ -9485,8 +9485,8 @@ const GroupMember$1 = messageCodec({
 		let instanceId = "";
 		let clientId = "";
 		let clientHost = "";
-		let subscription = NO_BYTES$4;
-		let assignment = NO_BYTES$4;
+		let subscription = NO_BYTES$5;
+		let assignment = NO_BYTES$5;
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -10700,7 +10700,7 @@ const ShareResponse = messageCodec({
 const SharePush = messageCodec({
 	empty: () => ({
 		subscription: 0,
-		records: NO_BYTES$4,
+		records: NO_BYTES$5,
 		acquired: [],
 		lockMs: 0,
 		errorCode: 0,
@@ -10718,7 +10718,7 @@ const SharePush = messageCodec({
 	},
 	read(r, end) {
 		let subscription = 0;
-		let records = NO_BYTES$4;
+		let records = NO_BYTES$5;
 		const acquired = [];
 		let lockMs = 0;
 		let errorCode = 0;
@@ -11839,7 +11839,7 @@ const ShareCoordinationService = {
 	}
 };
 // packages/proto/src/gen/replication-v1.ts
-const NO_BYTES$3 = /* @__PURE__ */ new Uint8Array(0);
+const NO_BYTES$4 = /* @__PURE__ */ new Uint8Array(0);
 const streamKindCodec = enumCodec([
 	[0, "unspecified"],
 	[1, "live"],
@@ -12226,7 +12226,7 @@ const StartAt = messageCodec({
 		subscription: 0,
 		offset: 0,
 		epochs: [],
-		producerState: NO_BYTES$3,
+		producerState: NO_BYTES$4,
 		highWatermark: 0
 	}),
 	write(w, m) {
@@ -12240,7 +12240,7 @@ const StartAt = messageCodec({
 		let subscription = 0;
 		let offset = 0;
 		const epochs = [];
-		let producerState = NO_BYTES$3;
+		let producerState = NO_BYTES$4;
 		let highWatermark = 0;
 		while (r.pos < end) {
 			const tag = r.uint32();
@@ -12352,7 +12352,7 @@ const Push = messageCodec({
 		leaderEpoch: 0,
 		highWatermark: 0,
 		logStart: 0,
-		records: NO_BYTES$3,
+		records: NO_BYTES$4,
 		handOver: false
 	}),
 	write(w, m) {
@@ -12368,7 +12368,7 @@ const Push = messageCodec({
 		let leaderEpoch = 0;
 		let highWatermark = 0;
 		let logStart = 0;
-		let records = NO_BYTES$3;
+		let records = NO_BYTES$4;
 		let handOver = false;
 		while (r.pos < end) {
 			const tag = r.uint32();
@@ -17844,6 +17844,7 @@ function foreignOpening(bytes) {
 }
 // packages/protocol/src/framing/frame-splitter.ts
 const SIZE_BYTES$1 = 4;
+const NO_BYTES$3 = /* @__PURE__ */ new Uint8Array(0);
 const BUFFER_GROWTH = 8;
 const BUFFER_BYTES_FIRST = 65536;
 var FrameSplitter = class {
@@ -17853,9 +17854,10 @@ var FrameSplitter = class {
 	#isViewed = false;
 	#heldBytes = 0;
 	#prefix = new Uint8Array(SIZE_BYTES$1);
+	#prefixView = new DataView(this.#prefix.buffer);
 	#prefixBytes = 0;
 	#size = 0;
-	#buffer = /* @__PURE__ */ new Uint8Array(0);
+	#buffer = NO_BYTES$3;
 	#bufferedBytes = 0;
 	#fault;
 	constructor(frameBytesMax) {
@@ -17890,7 +17892,7 @@ var FrameSplitter = class {
 			this.#prefix[this.#prefixBytes++] = byte;
 			this.#position++;
 		}
-		const size = new DataView(this.#prefix.buffer).getInt32(0);
+		const size = this.#prefixView.getInt32(0);
 		if (size < 0 || size > this.frameBytesMax) {
 			const foreign = foreignOpening(this.#prefix);
 			const what = foreign === void 0 ? "" : `; the first bytes are those of ${foreign}, not of the Kafka protocol`;
@@ -17927,7 +17929,7 @@ var FrameSplitter = class {
 		this.#heldBytes -= SIZE_BYTES$1 + frame.length;
 		this.#prefixBytes = 0;
 		this.#bufferedBytes = 0;
-		this.#buffer = /* @__PURE__ */ new Uint8Array(0);
+		this.#buffer = NO_BYTES$3;
 		return frame;
 	}
 };
@@ -24462,8 +24464,9 @@ var Consumer = class {
 		try {
 			if (!this.#isStarted) await this.start();
 			for (;;) {
-				if (!this.#readers.turnToWaiting()) await this.#nextArrival();
-				await this.#endOfTurn();
+				const isIdle = !this.#readers.turnToWaiting();
+				if (isIdle) await this.#nextArrival();
+				if (!(isIdle && this.#readers.turnToWaiting())) await this.#endOfTurn();
 				const value = this.#deliver(take);
 				if (value !== void 0) return {
 					done: false,
@@ -26070,6 +26073,7 @@ const WAIT_MS_WHEN_FULL = 50;
 const ANSWER_BYTES_MAX$1 = 16777216;
 const ANSWER_BYTES_MIN = 1048576;
 const ANSWER_MS_LONG = 5;
+const FEW_RECORDS_BYTES_MAX = 16384;
 const PARTITION_BYTES_MIN = 262144;
 const ROOM_BYTES_MIN = 1048576;
 const ROOM_WAIT_MS = 5;
@@ -26224,7 +26228,8 @@ var KafkaFetchStream = class {
 		if (busyCount > 0) this.#busyCount = busyCount;
 		if (!isWaitedFor) this.#answerBytes = Math.max(this.#answerBytes / 2, ANSWER_BYTES_MIN);
 		else if (elapsedMs >= ANSWER_MS_LONG && bytes >= this.#answerBytes / 2) this.#answerBytes = Math.min(this.#answerBytes * 2, ANSWER_BYTES_MAX$1);
-		this.#askSoon();
+		if (bytes > FEW_RECORDS_BYTES_MAX) this.#askSoon();
+		else this.#ports.timers.endOfTurn(() => this.#askSoon());
 		if (pushes.length > 0) this.#push(pushes);
 	}
 	#pushOf(each, data, response) {
@@ -27863,13 +27868,18 @@ var Sender = class {
 		this.#unsubscribe = context.metadata.onChange(() => this.#onMetadata());
 	}
 	queued(queue) {
+		const isIdle = this.#busy.size === 0;
 		this.#busy.add(queue);
-		this.drainSoon();
+		if (isIdle) this.#drainBy(queueMicrotask);
+		else this.drainSoon();
 	}
 	drainSoon() {
+		this.#drainBy((run) => this.#context.ports.timers.endOfTurn(run));
+	}
+	#drainBy(schedule) {
 		if (this.#draining || this.#ended) return;
 		this.#draining = true;
-		this.#context.ports.timers.endOfTurn(() => {
+		schedule(() => {
 			this.#draining = false;
 			if (!this.#ended) this.#drain();
 		});

@@ -1,4 +1,4 @@
-import { ANONYMOUS_PRINCIPAL, DiskError, JobQueue, ListenError, MalformedBytesError, RequestError, assert, byteLength, byteOrderMark, counter, gauge, parseAddress as parseAddress$1, present, savedText, userPrincipal, uuidFromBytes, uuidToBytes } from "./base.js";
+import { ANONYMOUS_PRINCIPAL, DiskError, JobQueue, ListenError, MalformedBytesError, RequestError, assert, byteLength, byteOrderMark, counter, gauge, parseAddress as parseAddress$1, present, readUpTo, savedText, userPrincipal, uuidFromBytes, uuidToBytes } from "./base.js";
 import { GrpcRpc, KeyStoreError, NodeByteStreams, NodeRandom, NodeTimers, STORE_BYTES_MAX, TlsAcceptor, TlsDialer, diskError, diskSpace, nativeChecksum, nodeCompression, nodeCrypto, pinoLogger, readKeyStore, readTrustStore, subjectName, systemClock, tlsErrorText, zstdMissing } from "./core.js";
 import { BROKER_CONFIGS, GROUP_CONFIGS, NODE_CONFIGS, TOPIC_CONFIGS, canonicalValue, clusterConfigValue, integerValue, isPrincipal, isSecret } from "./replicas.js";
 import { SERVER_ENTRY_FILE, removeNodeInfo, writeNodeInfo } from "./supervisor.js";
@@ -99,7 +99,9 @@ var JwksTokenVerifier = class {
 		const abort = new AbortController();
 		const timer = timers.after(READ_TIMEOUT_MS, () => abort.abort(/* @__PURE__ */ new Error(`no answer in ${READ_TIMEOUT_MS} ms`)));
 		try {
-			this.#keys = createLocalJWKSet(JSON.parse(decodeText(await readBytes(url, abort.signal))));
+			const bytes = await readUpTo(await open$1(url, abort.signal), KEY_SET_BYTES_MAX);
+			if (bytes === void 0) throw new Error(`the key set has more than ${KEY_SET_BYTES_MAX} bytes`);
+			this.#keys = createLocalJWKSet(JSON.parse(decodeText(bytes)));
 			this.#freshUntilMs = clock.nowMs() + refreshMs;
 			return true;
 		} catch (error) {
@@ -114,16 +116,6 @@ var JwksTokenVerifier = class {
 		}
 	}
 };
-async function readBytes(url, signal) {
-	const chunks = [];
-	let bytes = 0;
-	for await (const chunk of await open$1(url, signal)) {
-		bytes += chunk.length;
-		if (bytes > KEY_SET_BYTES_MAX) throw new Error(`the key set has more than ${KEY_SET_BYTES_MAX} bytes`);
-		chunks.push(chunk);
-	}
-	return Buffer.concat(chunks);
-}
 async function open$1(url, signal) {
 	if (url.protocol === "file:") return createReadStream(url, { signal });
 	const { status, body } = await fetch(url, {
@@ -848,6 +840,10 @@ const SETTING_DEFINITIONS = [
 	...CLUSTER_DEFAULTS,
 	...UNITS
 ];
+// packages/server/src/settings/principal-list.ts
+function splitPrincipals(text) {
+	return (text?.match(/(?:\\.|[^;])+/g) ?? []).map((each) => each.trim());
+}
 // packages/server/src/tls/mapping-rules.ts
 const RULE = /^(?:DEFAULT|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\s*(?:,\s*|$)/;
 const JAVA_ESCAPES = /^\\[AEGHPQRVXZaehpz]/;
@@ -1006,7 +1002,7 @@ function openSslName(suite) {
 	throw new ConfigError(`ssl.cipher.suites has the unknown suite ${suite}: use names such as TLS_AES_128_GCM_SHA256`);
 }
 function principalsOf(settings, name) {
-	const principals = (settings.text(name)?.match(/(?:\\.|[^;])+/g) ?? []).map((each) => each.trim());
+	const principals = splitPrincipals(settings.text(name));
 	const wrong = principals.find((each) => !/^User:./.test(each));
 	if (wrong === void 0) return new Set(principals);
 	throw new ConfigError(`${name} must be a list like User:a;User:b, but it has ${JSON.stringify(wrong)}`);
@@ -1218,7 +1214,7 @@ function authorizerSettings(settings) {
 	const name = settings.text("authorizer.class.name");
 	if (name === void 0) return void 0;
 	if (!NAMES.includes(name)) throw new ConfigError(`authorizer.class.name: ${JSON.stringify(name)} is not built in, and Moldau loads no classes. Use ${STANDARD}`);
-	const superUsers = (settings.text("super.users") ?? "").split(";").map((each) => each.trim()).filter((each) => each !== "");
+	const superUsers = splitPrincipals(settings.text("super.users")).filter((each) => each !== "");
 	const wrong = superUsers.find((each) => !isPrincipal(each) || /,\s*User:/.test(each));
 	if (wrong !== void 0) throw new ConfigError(`super.users: ${JSON.stringify(wrong)} is not a principal. Write them as User:admin;User:ops`);
 	return {

@@ -1235,7 +1235,7 @@ function describeConfigs(image, resource) {
 		...TOPIC_CONFIGS,
 		...GROUP_CONFIGS,
 		...BROKER_CONFIGS
-	].filter(shows).map((definition) => resolved(definition, nameOn(type, definition), {
+	].filter(shows).map((definition) => resolved$1(definition, nameOn(type, definition), {
 		synonyms: synonymsOf(image, resource, definition),
 		isReadOnly: false
 	}));
@@ -1255,7 +1255,7 @@ function describeNodeConfigs(given) {
 			value: defaultValue,
 			source: "default"
 		});
-		return resolved(definition, name, {
+		return resolved$1(definition, name, {
 			synonyms,
 			isReadOnly: true
 		});
@@ -1264,7 +1264,7 @@ function describeNodeConfigs(given) {
 function nameOn(type, { name, defaultName }) {
 	return type === "topic" || type === "group" ? name : defaultName;
 }
-function resolved(definition, name, rest) {
+function resolved$1(definition, name, rest) {
 	const [inForce] = rest.synonyms;
 	return {
 		definition,
@@ -1391,7 +1391,18 @@ function topicMinInsyncReplicas(image, topic) {
 function topicDurability(image, topic) {
 	return topicConfigValue(image, topic, "durability") === "replicated" ? "replicated" : "flushed";
 }
+const resolved = /* @__PURE__ */ new WeakMap();
 function brokerDynamicConfig(image, brokerId) {
+	const known = resolved.get(image);
+	if (known?.brokerId === brokerId) return known.config;
+	const config = resolveBrokerConfig(image, brokerId);
+	resolved.set(image, {
+		brokerId,
+		config
+	});
+	return config;
+}
+function resolveBrokerConfig(image, brokerId) {
 	const number = (name) => integerValue(brokerConfigValue(image, brokerId, name));
 	const selector = brokerConfigValue(image, brokerId, "replica.selector.class");
 	return {
@@ -4884,6 +4895,7 @@ var PartitionLog = class {
 	#isDirty = true;
 	#pending = [];
 	#pendingBytes = 0;
+	#backlogBytes = 0;
 	#bytesSinceState;
 	#generation = 0;
 	#replacedCount = 0;
@@ -5246,6 +5258,9 @@ var PartitionLog = class {
 	get pendingBytes() {
 		return this.#pendingBytes;
 	}
+	get backlogBytes() {
+		return this.#backlogBytes;
+	}
 	journalAppends() {
 		for (const frame of this.#pending) this.#host.put(frame);
 		this.#pending = [];
@@ -5265,6 +5280,7 @@ var PartitionLog = class {
 		const isSynced = !this.#host.plantedBugs.has("segment-not-synced");
 		this.#pending = [];
 		this.#pendingBytes = 0;
+		this.#backlogBytes = 0;
 		this.#at.captured = endOffset;
 		const place = {
 			segment: segment.baseOffset,
@@ -5329,6 +5345,7 @@ var PartitionLog = class {
 		this.#isCutting = this.#isWiped || this.#cutTo !== void 0;
 		this.#isWiped = false;
 		this.#cutTo = void 0;
+		this.#backlogBytes = 0;
 		this.#at.captured = this.#at.end;
 		return capture;
 	}
@@ -5392,6 +5409,7 @@ var PartitionLog = class {
 		this.#isDirty = true;
 		this.#pending.push(frame);
 		this.#pendingBytes += bytes.length;
+		this.#backlogBytes += bytes.length;
 		this.#host.appended(this, frame);
 	}
 	#take(bytes, batches) {
@@ -7877,8 +7895,10 @@ var Redo = class {
 	deleted = [];
 	nextLogNumber;
 	#nowMs;
-	constructor(checkpoint, nowMs) {
+	#bugs;
+	constructor(checkpoint, nowMs, bugs = NO_BUGS) {
 		this.#nowMs = nowMs;
+		this.#bugs = bugs;
 		this.nextLogNumber = checkpoint.nextLogNumber;
 		for (const log of checkpoint.logs) this.logs.set(log.number, {
 			...log,
@@ -7911,7 +7931,7 @@ var Redo = class {
 				written(log, frame, this.#nowMs);
 				return;
 			case "truncate":
-				truncate(log, frame.endOffset);
+				truncate(log, frame.endOffset, this.#bugs);
 				return;
 			case "delete":
 				this.logs.delete(frame.log);
@@ -7995,10 +8015,10 @@ function written(log, frame, nowMs) {
 	log.end = frame.endOffset;
 	log.operations = [];
 }
-function truncate(log, endOffset) {
+function truncate(log, endOffset, bugs) {
 	if (endOffset >= log.end) return;
 	log.end = endOffset;
-	log.highWatermark = Math.min(log.highWatermark, endOffset);
+	if (!bugs.has("replayed-truncation-keeps-hw")) log.highWatermark = Math.min(log.highWatermark, endOffset);
 	log.compactedEnd = Math.min(log.compactedEnd, endOffset);
 	log.abortedEnd = Math.min(log.abortedEnd, endOffset);
 	if (endOffset <= log.base) {
@@ -8080,7 +8100,7 @@ async function removeCleanMarker(ports, path, bugs) {
 async function recoverDirectory(ports, journalFileBytesMax, bugs) {
 	const { checkpoint, damaged } = await readCheckpoint(ports, ports.directory);
 	ports.host.ageClock.continueFrom(checkpoint.writtenMs);
-	const redo = new Redo(checkpoint, ports.host.ageClock.nowMs());
+	const redo = new Redo(checkpoint, ports.host.ageClock.nowMs(), bugs);
 	const options = {
 		directory: `${ports.directory}/${JOURNAL_NAME}`,
 		firstSequence: Math.max(checkpoint.sequence, 1),
@@ -8267,6 +8287,7 @@ var TailCache = class {
 const LAZY_FLUSH_BYTES = 1048576;
 const LAZY_FLUSH_MS = 100;
 const SEGMENTS_PER_FLUSH_MAX = 4;
+const BACKLOG_FACTOR = 4;
 const DIRECT_CHECKPOINT_FACTOR = 8;
 const NOTE_MS_MAX = 1e3;
 var DirectoryCore = class {
@@ -8394,7 +8415,7 @@ var DirectoryCore = class {
 	}
 	written(chunks, savedBytes) {
 		const bytes = chunks.reduce((sum, chunk) => sum + chunk.bytes.length, 0);
-		this.#bytesSinceCheckpoint -= bytes;
+		this.#bytesSinceCheckpoint -= savedBytes;
 		this.#memorySinceCheckpoint -= bytes + chunks.length * 512;
 		this.#directBytesSinceCheckpoint += bytes;
 		this.space.save(savedBytes);
@@ -8523,10 +8544,11 @@ var DirectoryCore = class {
 	}
 	#extendSegments(logs) {
 		if (!this.#isDirectAllowed || this.#isCheckpointing) return;
-		const large = logs.filter((log) => log.pendingBytes >= this.config.directBytesMin);
-		large.sort((left, right) => right.pendingBytes - left.pendingBytes);
+		const { directBytesMin } = this.config;
+		const due = logs.filter(({ pendingBytes, backlogBytes }) => pendingBytes >= directBytesMin || pendingBytes > 0 && backlogBytes >= directBytesMin * BACKLOG_FACTOR);
+		due.sort((left, right) => right.pendingBytes - left.pendingBytes);
 		let left = SEGMENTS_PER_FLUSH_MAX;
-		for (const log of large) {
+		for (const log of due) {
 			if (left === 0) return;
 			if (log.extendSegment()) left--;
 		}

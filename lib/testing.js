@@ -1,4 +1,4 @@
-import { DiskError, ERROR_CODES, ListenError, assert, errorNumber, randomInteger, randomUuid, utf8Encode } from "./base.js";
+import { DiskError, ERROR_CODES, ListenError, assert, byteLength, concatBytes, errorNumber, randomInteger, randomUuid, utf8Encode } from "./base.js";
 import { GrpcRpc, NodeByteStreams, NodeRandom, NodeTimers, ZERO_UUID, createPartitions, createTopics, deleteRecords, deleteTopics, fetch, findCoordinator, heartbeat, initProducerId, joinGroup, leaveGroup, listOffsets, metadata, nativeChecksum, nodeCompression, nodeCrypto, offsetCommit, offsetFetch, pinoLogger, produce, syncGroup, systemClock, zstdMissing } from "./core.js";
 import { HOST, findFreePorts, newIdentity, nodeProperties, openIdentity, planNodes } from "./supervisor.js";
 import { start } from "./broker.js";
@@ -836,6 +836,27 @@ var ClusterNode = class {
 		};
 	}
 };
+// packages/sim-host/src/ports/pooled-copy.ts
+const SLAB_BYTES = 16384;
+const POOLED_BYTES_MAX = 2048;
+let slab = /* @__PURE__ */ new ArrayBuffer(SLAB_BYTES);
+let usedBytes = 0;
+function pooledCopy(parts) {
+	const length = byteLength(parts);
+	if (length > POOLED_BYTES_MAX) return concatBytes(parts);
+	if (usedBytes + length > SLAB_BYTES) {
+		slab = /* @__PURE__ */ new ArrayBuffer(SLAB_BYTES);
+		usedBytes = 0;
+	}
+	const copy = new Uint8Array(slab, usedBytes, length);
+	usedBytes += length;
+	let at = 0;
+	for (const part of parts) {
+		copy.set(part, at);
+		at += part.length;
+	}
+	return copy;
+}
 // packages/sim-host/src/ports/sim-file-image.ts
 var FileImage = class {
 	#seen = new GrowingBytes();
@@ -856,7 +877,7 @@ var FileImage = class {
 		this.#unsynced.push({
 			kind: "write",
 			position,
-			bytes: bytes.slice()
+			bytes: pooledCopy([bytes])
 		});
 		this.#changeCount++;
 	}
