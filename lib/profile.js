@@ -1,4 +1,5 @@
-import { CliError, ProfileStore, addressList, checkProfile, filesOf, hasTls, mechanismOf, readCommandConfig, readSmallFile, usageError } from "./cli.js";
+import { CliError, usageError } from "./cli.js";
+import { ProfileStore, addressList, checkProfile, filesOf, hasTls, mechanismOf, readCommandConfig, readSmallFile } from "./cli-connection.js";
 // packages/cli/src/commands/profile.ts
 const PROFILES = {
 	kind: "ProfileList",

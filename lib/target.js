@@ -1,4 +1,5 @@
-import { ProfileStore, addressList, bootstrapAddresses, readCommandConfig, securityOf, usageError } from "./cli.js";
+import { usageError } from "./cli.js";
+import { ProfileStore, addressList, bootstrapAddresses, readCommandConfig, securityOf } from "./cli-connection.js";
 // packages/cli/src/connection/target.ts
 async function findTarget(options, io, note) {
 	if (options.commandConfig !== void 0) return await configuredTarget(options.commandConfig, options, io);

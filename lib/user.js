@@ -1,4 +1,5 @@
-import { CliError, EXIT, SECRET_BYTES_MAX, inUtf8, inputUpTo, readSecret, textOf, usageError } from "./cli.js";
+import { CliError, EXIT, inUtf8, textOf, usageError } from "./cli.js";
+import { SECRET_BYTES_MAX, inputUpTo, readSecret } from "./cli-connection.js";
 // packages/cli/src/commands/user.ts
 const USERS = {
 	kind: "UserList",

@@ -47,7 +47,9 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   { name: 'broker', modules: /^broker\// },
   { name: 'supervisor', modules: /^(dev\/src\/(supervisor|cluster-facts)|server\/src\/(index|entry-file|node-file))/ },
   { name: 'node', modules: /^(host|server)\// },
-  { name: 'cli', modules: /^cli\// },
+  // Every command loads this file, even `--help`. The code for profiles and their files needs the node's.
+  { name: 'cli', modules: /^cli\/(?!src\/(connection\/|input\/small-file))/ },
+  { name: 'cli-connection', modules: /^cli\// },
 ];
 
 export interface Built {

@@ -22,3 +22,14 @@ test('built package: finds a dependency that is missing in package.json', () => 
   const found = differences({ files: new Map(), dependencies: { ...dependencies, other: '^1.0.0' } });
   expect(found).toContain('dependencies in package.json');
 });
+
+test('built package: the command loads neither client nor node before it knows its subcommand', () => {
+  const loaded = new Set(['./moldau.js']);
+  for (const file of loaded) {
+    if (!file.startsWith('./')) continue;
+    const code = readFileSync(path.join(root, 'lib', file), 'utf8');
+    for (const [, imported = ''] of code.matchAll(/^import .*"([^"]+)";$/gm)) loaded.add(imported);
+  }
+  const own = [...loaded].filter((name) => !name.startsWith('node:'));
+  expect(own.sort()).toEqual(['./base.js', './cli.js', './moldau.js', 'commander', 'picocolors']);
+});
