@@ -341,7 +341,9 @@ export class Broker {
     this.#recurring.every(LAG_CHECK_MS, (stalledMs) => this.#checkLag(stalledMs));
     this.#recurring.every(this.#config.retentionCheckMs ?? RETENTION_CHECK_MS, () => this.#applyRetention());
     this.#recurring.every(REOPEN_MS, () => {
-      if (this.#opened.directories.offline.length > 0) this.#reopen().catch(this.#ports.stopProcess);
+      // A directory that returned while the broker had no session with the controller is not registered yet.
+      const { offline, isClaimed } = this.#opened.directories;
+      if (offline.length > 0 || !isClaimed) this.#reopen().catch(this.#ports.stopProcess);
     });
   }
 

@@ -1,4 +1,4 @@
-import { type DiskErrorCode, errorNumber, type UnaryMethod } from '@moldau/base';
+import { type DiskErrorCode, errorNumber, parseAddress, type UnaryMethod } from '@moldau/base';
 import { partitionOf } from '@moldau/metadata';
 import { ApiService } from '@moldau/proto';
 import { describeLogDirs, metadata } from '@moldau/protocol';
@@ -387,4 +387,19 @@ describe('replaced directory', () => {
     await world.until(() => topics.every((id) => partitionOf(world.controller.image, id, 0)?.isr.length === 3));
     for (const id of [1, 2, 3]) expect(ends(world, id, topics)).toEqual([5, 5, 5, 5]);
   });
+});
+
+test('offline directory: one that returns while no controller is reachable is registered later', async () => {
+  const { world, topics } = await filled('returns unheard', [1]);
+  await stop(world, 1);
+  const mend = await fails('open', 'EACCES')(world, 1);
+  await restart(world, 1);
+  const hosts = [world.node(1).host, parseAddress(world.controller.address).host] as const;
+  world.network.reset(...hosts);
+  world.network.partition(...hosts);
+  await mend();
+  await world.run(25_000);
+  world.network.healAll();
+  await world.until(() => topics.every((id) => world.replica(1, id)?.serves === true));
+  expect(ends(world, 1, topics)).toEqual([5, 5, 5, 5]);
 });
