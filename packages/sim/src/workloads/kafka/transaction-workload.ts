@@ -157,7 +157,10 @@ export class TransactionWorkload {
         const code = errorCodeFromNumber(errorCode);
         if (errorCode === NO_ERROR || code === 'TOPIC_ALREADY_EXISTS') {
           if (await cluster.refresh([LEDGER_TOPIC])) return;
-        } else if (!isRetriable(code)) throw new Error(`unexpected CreateTopics error ${code}`);
+        } else if (!isRetriable(code) && code !== 'INVALID_REPLICATION_FACTOR') {
+          // The replication factor is refused while too few brokers are unfenced.
+          throw new Error(`unexpected CreateTopics error ${code}`);
+        }
       } catch (error) {
         if (!(error instanceof LinkLost)) throw error;
       }
