@@ -47,6 +47,14 @@ export class InternalTopic {
     return this.#controllers.observer.image;
   }
 
+  /**
+   * A broker that starts without a copy of the metadata does not know the features yet. It must not refuse a request
+   * for a missing feature, because clients do not retry that.
+   */
+  get lacksMetadata(): boolean {
+    return this.image.offset === 0;
+  }
+
   get topic(): TopicImage | undefined {
     return topicByName(this.image, this.#definition.name);
   }

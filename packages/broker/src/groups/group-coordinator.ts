@@ -327,7 +327,7 @@ export class GroupCoordinator {
     request: TransactionCommitRequest,
   ): Promise<readonly (ErrorCode | undefined)[]> {
     const refuse = (error: ErrorCode): readonly ErrorCode[] => request.offsets.map(() => error);
-    if (this.#lacksMetadata) return refuse('NOT_COORDINATOR');
+    if (this.#topic.lacksMetadata) return refuse('NOT_COORDINATOR');
     if (!allowsTransactions(this.#topic.image.features)) return refuse('UNSUPPORTED_VERSION');
     const before = this.#shardOf(groupId);
     if (typeof before === 'string') return refuse(before);
@@ -529,14 +529,10 @@ export class GroupCoordinator {
       : Math.min(settings.consumerHeartbeatIntervalMs, Math.floor(settings.consumerSessionTimeoutMs / 3));
   }
 
-  /** A broker that starts without a copy of the metadata does not know the features. Clients do not retry their refusal. */
-  get #lacksMetadata(): boolean {
-    return this.#topic.image.offset === 0;
-  }
-
   /** Groups of a new kind are refused until all brokers can read their records. */
   #modernFault(type: ModernGroupType): Refusal | undefined {
-    if (this.#lacksMetadata) return refuse('NOT_COORDINATOR', 'This broker is starting. Find the coordinator again.');
+    if (this.#topic.lacksMetadata)
+      return refuse('NOT_COORDINATOR', 'This broker is starting. Find the coordinator again.');
     const { features } = this.#topic.image;
     if (type === 'share' ? allowsShareGroups(features) : allowsServerAssignment(features)) return undefined;
     const name = type === 'share' ? 'share groups' : 'group.protocol=consumer';

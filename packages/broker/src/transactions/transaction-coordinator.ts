@@ -179,9 +179,9 @@ export class TransactionCoordinator {
 
   // Called for clients and for the leaders of partitions.
 
-  /** Whether the level of `metadata.version` allows transactions. Logs the reason if it does not. */
+  /** Whether the level of `metadata.version` allows transactions, or is unknown. Logs the reason if it does not. */
   get isAllowed(): boolean {
-    if (allowsTransactions(this.#topic.image.features)) return true;
+    if (this.#topic.lacksMetadata || allowsTransactions(this.#topic.image.features)) return true;
     if (!this.#hasWarned) {
       const toAllow = 'raise metadata.version to level 6';
       this.#ports.logger.warn('transactions are refused, because metadata.version is below level 6', { toAllow });
@@ -197,6 +197,7 @@ export class TransactionCoordinator {
    *   be one
    */
   async find(transactionalId: string): Promise<BrokerState> {
+    if (this.#topic.lacksMetadata) throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'this broker is starting');
     // With a retriable code a producer would retry until its deadline, and then not report the reason.
     if (!this.isAllowed) throw new RequestError('INVALID_REQUEST', 'transactions need level 6 of metadata.version');
     if (!isValidId(transactionalId)) throw new RequestError('INVALID_REQUEST', INVALID_ID);
