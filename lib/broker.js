@@ -1732,6 +1732,9 @@ var InternalTopic = class {
 	get image() {
 		return this.#controllers.observer.image;
 	}
+	get lacksMetadata() {
+		return this.image.offset === 0;
+	}
 	get topic() {
 		return topicByName(this.image, this.#definition.name);
 	}
@@ -5849,6 +5852,7 @@ var GroupCoordinator = class {
 	}
 	async commitInTransaction(groupId, request) {
 		const refuse = (error) => request.offsets.map(() => error);
+		if (this.#topic.lacksMetadata) return refuse("NOT_COORDINATOR");
 		if (!allowsTransactions(this.#topic.image.features)) return refuse("UNSUPPORTED_VERSION");
 		const before = this.#shardOf(groupId);
 		if (typeof before === "string") return refuse(before);
@@ -6066,6 +6070,7 @@ var GroupCoordinator = class {
 		return type === "share" ? Math.min(settings.shareHeartbeatIntervalMs, Math.floor(settings.shareSessionTimeoutMs / 3)) : Math.min(settings.consumerHeartbeatIntervalMs, Math.floor(settings.consumerSessionTimeoutMs / 3));
 	}
 	#modernFault(type) {
+		if (this.#topic.lacksMetadata) return refuse("NOT_COORDINATOR", "This broker is starting. Find the coordinator again.");
 		const { features } = this.#topic.image;
 		if (type === "share" ? allowsShareGroups(features) : allowsServerAssignment(features)) return void 0;
 		return refuse("UNSUPPORTED_VERSION", `The metadata.version of the cluster is too low for ${type === "share" ? "share groups" : "group.protocol=consumer"}. Raise it first.`);
@@ -20231,12 +20236,13 @@ var TransactionCoordinator = class {
 		});
 	}
 	get isAllowed() {
-		if (allowsTransactions(this.#topic.image.features)) return true;
+		if (this.#topic.lacksMetadata || allowsTransactions(this.#topic.image.features)) return true;
 		if (!this.#hasWarned) this.#ports.logger.warn("transactions are refused, because metadata.version is below level 6", { toAllow: "raise metadata.version to level 6" });
 		this.#hasWarned = true;
 		return false;
 	}
 	async find(transactionalId) {
+		if (this.#topic.lacksMetadata) throw new RequestError("COORDINATOR_NOT_AVAILABLE", "this broker is starting");
 		if (!this.isAllowed) throw new RequestError("INVALID_REQUEST", "transactions need level 6 of metadata.version");
 		if (!isValidId(transactionalId)) throw new RequestError("INVALID_REQUEST", INVALID_ID);
 		return await this.#topic.coordinatorOf(transactionalId);
@@ -20658,7 +20664,8 @@ var Broker = class {
 		this.#recurring.every(LAG_CHECK_MS, (stalledMs) => this.#checkLag(stalledMs));
 		this.#recurring.every(this.#config.retentionCheckMs ?? RETENTION_CHECK_MS, () => this.#applyRetention());
 		this.#recurring.every(REOPEN_MS, () => {
-			if (this.#opened.directories.offline.length > 0) this.#reopen().catch(this.#ports.stopProcess);
+			const { offline, isClaimed } = this.#opened.directories;
+			if (offline.length > 0 || !isClaimed) this.#reopen().catch(this.#ports.stopProcess);
 		});
 	}
 	health() {
