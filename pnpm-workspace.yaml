@@ -4,16 +4,23 @@ packages:
 
 # Every version stands once, here. A package of the workspace says "catalog:".
 catalog:
+  "@bradenmacdonald/s3-lite-client": ^1.0.0
   "@grpc/grpc-js": ^1.14.0
   "@node-rs/crc32": ^1.10.0
   "@peculiar/x509": ^3.0.0
+  "@redis/client": ^6.3.0
   "@types/node": ^24.0.0
   commander: ^14.0.0
   fast-check: ^4.10.0
+  hyparquet-writer: ^0.17.0
   jose: ^6.1.0
   level: ^10.0.0
+  mqtt: ^5.16.0
+  mysql2: ^3.24.0
   nanotar: ^0.3.0
   node-forge: ^1.4.3
+  pg: ^8.23.0
+  pg-logical-replication: ^2.5.0
   picocolors: ^1.1.0
   pino: ^10.4.0
   protobufjs: ^8.8.0

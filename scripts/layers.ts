@@ -28,6 +28,20 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   broker: { workspace: ['base', 'log', 'metadata', 'proto', 'protocol', 'records'], npm: ['re2js'] },
   client: { workspace: ['base', 'host', 'proto', 'protocol', 'records', 'rpc'], npm: [] },
   mirror: { workspace: ['base', 'client', 'metadata', 'proto', 'records'], npm: [] },
+  streams: { workspace: ['base', 'client', 'host'], npm: ['level'] },
+  connect: { workspace: ['base', 'client', 'host'], npm: ['re2js'] },
+  connectors: {
+    workspace: ['base', 'client', 'connect'],
+    npm: [
+      '@bradenmacdonald/s3-lite-client',
+      '@redis/client',
+      'hyparquet-writer',
+      'mqtt',
+      'mysql2',
+      'pg',
+      'pg-logical-replication',
+    ],
+  },
   host: { workspace: ['base'], npm: ['@node-rs/crc32', 'jose', 'level', 'node-forge', 'pino'] },
   rpc: { workspace: ['base', 'host'], npm: ['@grpc/grpc-js'] },
   server: { workspace: ['base', 'broker', 'controller', 'host', 'log', 'metadata', 'proto', 'rpc'], npm: [] },
@@ -36,12 +50,17 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     npm: ['@peculiar/x509', 'picocolors', 'reflect-metadata'],
   },
   chaos: { workspace: ['base', 'client', 'dev', 'history', 'host'], npm: [] },
-  bench: { workspace: ['base', 'client', 'dev', 'host', 'proto', 'protocol', 'records', 'rpc', 'testing'], npm: [] },
+  bench: {
+    workspace: ['base', 'client', 'dev', 'host', 'proto', 'protocol', 'records', 'rpc', 'streams', 'testing'],
+    npm: [],
+  },
   cli: {
     workspace: [
       'base',
       'chaos',
       'client',
+      'connect',
+      'connectors',
       'dev',
       'host',
       'log',
@@ -51,6 +70,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'records',
       'rpc',
       'server',
+      'streams',
     ],
     npm: ['commander', 'nanotar', 'picocolors'],
   },
@@ -81,7 +101,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
 };
 
 /** Additional packages that tests may import. */
-export const TEST_LAYER: Layer = { workspace: ['host', 'sim-host'], npm: ['fast-check', 'vitest'] };
+export const TEST_LAYER: Layer = { workspace: ['host', 'sim-host', 'testing'], npm: ['fast-check', 'vitest'] };
 
 /** Imports that are allowed in only one file of a package: the rest of the client does not depend on Node. */
 export const ONLY_IN: Readonly<Record<string, { readonly imports: readonly string[]; readonly file: string }>> = {

@@ -1,0 +1,107 @@
+import type { Logger } from '@moldau/base';
+import type { PartitionName } from '@moldau/client';
+import type { ConnectRecord, Origin, SinkRecord } from '../data/record.ts';
+import type { ConfigOf, ConfigProblems, ConfigSchema } from './config.ts';
+
+export type JsonObject = Readonly<Record<string, string | number | boolean | null>>;
+
+interface Definition<S extends ConfigSchema> {
+  /** The value of `connector.class`. */
+  readonly name: string;
+  /** Other values of `connector.class` that select it. */
+  readonly aliases?: readonly string[];
+  readonly version: string;
+  readonly description: string;
+  readonly config: S;
+  /** Checks what concerns several fields. It runs when each field is valid, and accesses nothing outside. */
+  check?(config: ConfigOf<S>): ConfigProblems;
+}
+
+export interface TaskContext<C> {
+  /** Name of the connector. */
+  readonly connector: string;
+  readonly config: C;
+  /** From 0 up to, but not including, `taskCount`. Tasks divide the work by these two numbers. */
+  readonly taskId: number;
+  readonly taskCount: number;
+  /** Aborts when the task must stop. */
+  readonly signal: AbortSignal;
+  readonly logger: Logger;
+}
+
+/** Position in one part of the outside system, such as a file or a table. */
+export interface SourceOffset {
+  readonly partition: JsonObject;
+  /** null deletes the position. */
+  readonly offset: JsonObject | null;
+}
+
+/** Records, and the positions after them. With exactly-once delivery a batch is never split between transactions. */
+export interface SourceBatch {
+  readonly records: readonly ConnectRecord[];
+  readonly offsets?: readonly SourceOffset[] | undefined;
+  /** Called, in the order of the batches, when the records and the offsets are committed. */
+  onCommitted?(): void | Promise<void>;
+}
+
+export interface SourceContext<C> extends TaskContext<C> {
+  /** Returns the position that was committed when the task started. */
+  offset(partition: JsonObject): JsonObject | undefined;
+  /** Reports input that cannot become a record. Throws `error` unless `errors.tolerance` is `all`. */
+  reject(input: Uint8Array | string, error: Error): void;
+}
+
+export interface SourceConnector<S extends ConfigSchema = ConfigSchema> extends Definition<S> {
+  readonly type: 'source';
+  /** Returns how many tasks it can use. Default: 1. */
+  tasksMax?(config: ConfigOf<S>): number;
+  /** Whether a task continues exactly at its committed offsets. Default: false. */
+  isExactlyOnce?(config: ConfigOf<S>): boolean;
+  /** Returns what is wrong with an offset that an operator sets. */
+  checkOffset?(offset: SourceOffset): string | undefined;
+  /**
+   * Yields batches until `signal` aborts. The worker asks for the next one without waiting for the commit of the last.
+   * After a `RetriableError` it commits what it has, waits, and calls `poll` again with the new offsets.
+   */
+  poll(context: SourceContext<ConfigOf<S>>): AsyncIterable<SourceBatch>;
+}
+
+export interface SinkContext<C> extends TaskContext<C> {
+  /** Sends a record to the dead letter topic, if there is one. Throws `error` unless `errors.tolerance` is `all`. */
+  reject(record: SinkRecord, error: Error): void;
+}
+
+/**
+ * The worker makes one call at a time. After a `RetriableError` from any of them it closes the task, waits, opens a new
+ * one, and continues at the committed offsets.
+ */
+export interface SinkTask {
+  put(records: readonly SinkRecord[]): Promise<void>;
+  /**
+   * Called before each commit, with the offset after the last record of each partition. Returns the offsets up to which
+   * the records are durable. Without this method, or without a result, all records that `put` has taken are.
+   */
+  flush?(ends: readonly Origin[]): Promise<readonly Origin[] | undefined>;
+  /** Returns offsets to continue at, if the task stores them itself. */
+  assigned?(partitions: readonly PartitionName[]): Promise<readonly Origin[] | undefined>;
+  /** Called after the last `flush` of these partitions. The task discards what it still holds of them. */
+  revoked?(partitions: readonly PartitionName[]): Promise<void>;
+  close?(): Promise<void>;
+}
+
+export interface SinkConnector<S extends ConfigSchema = ConfigSchema> extends Definition<S> {
+  readonly type: 'sink';
+  open(context: SinkContext<ConfigOf<S>>): SinkTask | Promise<SinkTask>;
+}
+
+export type Connector = SourceConnector | SinkConnector;
+
+/** Defines a connector that brings data into topics. */
+export function defineSource<S extends ConfigSchema>(source: Omit<SourceConnector<S>, 'type'>): SourceConnector<S> {
+  return { ...source, type: 'source' };
+}
+
+/** Defines a connector that writes the records of topics to another system. */
+export function defineSink<S extends ConfigSchema>(sink: Omit<SinkConnector<S>, 'type'>): SinkConnector<S> {
+  return { ...sink, type: 'sink' };
+}

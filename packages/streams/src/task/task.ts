@@ -1,0 +1,79 @@
+import type { Message, RecordHeader } from '@moldau/client';
+import type { TopicRef } from '../topology/topology.ts';
+import type { ByteStore } from './byte-store.ts';
+
+/** An encoded record that a task sends. */
+export interface Output {
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly timestamp: number;
+  readonly headers: readonly RecordHeader[];
+  /** Bytes that choose the partition instead of the key, such as a windowed key without its window. */
+  readonly partitionKey?: Uint8Array | undefined;
+}
+
+/** A record that a codec or a function of the user has rejected. */
+export interface BadRecord {
+  readonly stage: 'deserialization' | 'processing' | 'serialization';
+  /** Name of the step. */
+  readonly step: string;
+  readonly error: unknown;
+  /** The input that was being processed; missing in a punctuation or a flush. */
+  readonly input: Message | undefined;
+}
+
+/** Why a step has dropped a record without an error. */
+export type DropReason = 'late' | 'no-key' | 'no-value' | 'no-timestamp';
+
+/** What a task needs from the runtime or the test driver. */
+export interface TaskHost {
+  readonly partition: number;
+  /** Stream time at the last commit, in ms; -1 if there is none. */
+  readonly streamTimeMs: number;
+  wallClockMs(): number;
+  /** Returns a store of this subtopology, or a global store. */
+  store(name: string): ByteStore;
+  send(topic: TopicRef, output: Output): void;
+  /** Returns if the task should skip the record. Throws if it should fail. */
+  onBadRecord(bad: BadRecord): void;
+  onDropped(step: string, reason: DropReason): void;
+}
+
+/** Keys are text here: a string key is itself, any other key is JSON. Times are Unix time in ms. */
+export interface StateQuery {
+  readonly key: string;
+  /** For window and session stores: only windows that overlap this time. */
+  readonly fromMs?: number | undefined;
+  readonly toMs?: number | undefined;
+}
+
+export interface StateEntry {
+  readonly key: unknown;
+  readonly value: unknown;
+  readonly timestamp: number;
+  readonly window?: { readonly startMs: number; readonly endMs: number } | undefined;
+}
+
+/** The steps of a subtopology for one partition. It is synchronous, and reaches the outside only through its host. */
+export interface Task {
+  /** The largest timestamp that it has processed, in ms; -1 if there is none. */
+  readonly streamTimeMs: number;
+  /** Returns the event time of a record, by which the runtime merges the sources of a task. */
+  timeOf(source: TopicRef, message: Message): number;
+  process(source: TopicRef, message: Message): void;
+  /** Runs the punctuations that are due by the wall clock. */
+  punctuate(): void;
+  /** Writes cached state to the stores, and sends the updates that were held back. Called before each commit. */
+  flush(): void;
+  /** Number of entries that wait for `flush`. */
+  readonly cachedCount: number;
+  close(): void;
+}
+
+/** Decodes the content of a store for queries. */
+export interface StoreReader {
+  /** Returns the bytes that choose the partition of a key. */
+  partitionKey(key: string): Uint8Array;
+  read(store: ByteStore, query: StateQuery, countMax: number): readonly StateEntry[];
+  decode(key: Uint8Array, value: Uint8Array): StateEntry;
+}

@@ -1,0 +1,41 @@
+import type { StoreReader, Task, TaskHost } from '../task/task.ts';
+
+/** A topic of a topology. The name of an internal topic in the cluster is `<applicationId>-<name>`. */
+export interface TopicRef {
+  readonly name: string;
+  /** Whether it is a repartition topic, which the application creates. */
+  readonly isInternal: boolean;
+  /** Number of partitions that the topology requires of an internal topic. Default: derived from the sources. */
+  readonly partitions?: number | undefined;
+}
+
+/** A state store. Its changelog is the topic `<applicationId>-<name>-changelog`; a global store has none. */
+export interface StoreSpec {
+  readonly name: string;
+  /** Layout of its keys and values, such as `window:tumbling:300000`. State of another layout cannot be used. */
+  readonly layout: string;
+  /** Whether the task calls `range`. */
+  readonly isOrdered: boolean;
+  /** Missing for the stores of joins and suppression, which cannot be queried. */
+  readonly reader?: StoreReader | undefined;
+}
+
+/** The steps that are connected without a topic between them. One task runs them for each partition. */
+export interface Subtopology {
+  /** Stays the same when other parts of the topology are edited. */
+  readonly name: string;
+  readonly sources: readonly TopicRef[];
+  readonly sinks: readonly TopicRef[];
+  readonly stores: readonly StoreSpec[];
+  /** Sets of sources that must have the same number of partitions. */
+  readonly copartitioned: readonly (readonly TopicRef[])[];
+  createTask(host: TaskHost): Task;
+}
+
+/** What a builder produces, and what the runtime and the test driver run. */
+export interface Topology {
+  /** A subtopology comes after those that write its sources, unless they form a cycle. */
+  readonly subtopologies: readonly Subtopology[];
+  /** One for each global table. Every instance runs one task of it, which reads all partitions. */
+  readonly globals: readonly Subtopology[];
+}
