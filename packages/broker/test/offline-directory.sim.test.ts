@@ -102,6 +102,19 @@ const TROUBLES: readonly Trouble[] = [
     },
   },
   {
+    what: 'hidden by another one',
+    reason: /\/data\/a: another data directory is at its path/,
+    paths: [A],
+    async begin(world, id) {
+      await world.moveDirectory(id, A, '/elsewhere/a');
+      await world.moveDirectory(id, B, A);
+      return async () => {
+        await world.moveDirectory(id, A, B);
+        await world.moveDirectory(id, '/elsewhere/a', A);
+      };
+    },
+  },
+  {
     what: 'gone from the configuration',
     reason: /\/data\/a: it is not in log.dirs/,
     paths: [B],

@@ -101,7 +101,10 @@ export class DataDirectories {
       isOffline ? [{ directoryId, path, reason: reasonOf(failure) }] : [],
     );
     const missed = this.#absent().flatMap(({ directoryId, path, isReplaced }) => {
-      const reason = this.#refusals.get(path)?.reason ?? 'it is not in log.dirs';
+      const isTaken = this.#opened.some((directory) => directory.path === path);
+      const reason =
+        this.#refusals.get(path)?.reason ??
+        (isTaken ? 'another data directory is at its path' : 'it is not in log.dirs');
       return isReplaced ? [] : [{ directoryId, path, reason }];
     });
     const named = new Set(missed.map(({ path }) => path));

@@ -125,9 +125,9 @@ function takeAway(
     machine.held = false;
     world.startLater(machine, random.between(0, START_MS_MAX));
   };
-  // A new disk that has not been formatted yet is left alone: the broker would take the empty directory in its place
-  // for it.
-  const isThere = machine.disk.contents(`${path}/meta`) !== undefined;
+  // A directory that is not formatted, or not yet in the broker's roster, is left alone. The broker would take the empty
+  // mount point for it, and the returning mount would hide what it wrote there.
+  const isThere = machine.disk.contents(`${path}/meta`) !== undefined && !(endsProcess && machine.isDiskNew);
   const bringBack = isThere ? take(machine.disk, path, random) : undefined;
   start();
   if (bringBack === undefined) return;

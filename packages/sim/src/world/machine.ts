@@ -55,6 +55,8 @@ export class Machine<Node> {
   readonly disk: SimDisk;
   /** Number of starts. */
   lifeNumber = 0;
+  /** No start has completed on this disk. */
+  isDiskNew = true;
   /** Files with a flipped bit that the node may not have noticed yet. */
   readonly rottenPaths: Set<string> = new Set();
   /** Whether a fault holds the machine down. Only that fault starts it again. */
@@ -101,7 +103,9 @@ export class Machine<Node> {
     this.lifeNumber++;
     this.#options.boot(this.#ports(life), life).then(
       (node) => {
-        if (life.alive) this.#node = node;
+        if (!life.alive) return;
+        this.#node = node;
+        this.isDiskNew = false;
       },
       (error: unknown) => {
         if (life.alive) this.#crash(error);
@@ -161,6 +165,7 @@ export class Machine<Node> {
   /** Replaces the disk with an empty one. The process must be down. */
   replaceDisk(): void {
     this.disk.wipe();
+    this.isDiskNew = true;
     this.rottenPaths.clear();
   }
 
