@@ -43,6 +43,8 @@ export interface MachineOptions<Node> {
   /** Production's `start`. */
   boot(ports: Ports, life: Life): Promise<Node>;
   stop(node: Node): Promise<void>;
+  /** Called before `stop` kills a process that is still starting or already stopping. */
+  onForcedStop?(): void;
   /** Called before the process ends for any reason. */
   onEnd?(): void;
   /** Called when the process ends by itself. */
@@ -133,6 +135,7 @@ export class Machine<Node> {
     const node = this.#node;
     const life = this.#life;
     if (node === undefined || life === undefined || this.#stopping) {
+      if (this.running) this.#options.onForcedStop?.();
       this.kill();
       then();
       return;

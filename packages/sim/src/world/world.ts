@@ -212,6 +212,7 @@ export class World {
         return bootBroker(ports, nodeId, this.options, this.plantedBugs, observer);
       },
       stop: (broker) => broker.close({ clean: true }),
+      onForcedStop: () => this.crashed(machine.host),
       onEnd: () => {
         this.#noteEnd(machine, open);
         open.clear();
@@ -234,7 +235,7 @@ export class World {
 
   #machine<Node>(
     host: string,
-    node: Pick<ConstructorParameters<typeof Machine<Node>>[1], 'boot' | 'stop' | 'onEnd'>,
+    node: Pick<ConstructorParameters<typeof Machine<Node>>[1], 'boot' | 'stop' | 'onEnd' | 'onForcedStop'>,
   ): Machine<Node> {
     const { clockDrift } = this.options;
     const random = this.random.fork(`machine ${host}`);
