@@ -43,7 +43,8 @@ export function assignCooperatively(members: readonly Subscriber[], topics: Read
   const free: TopicPartition[] = [];
   for (const at of all) {
     const owners = sorted.filter(({ owned }) => owned.has(nameOf(at)));
-    const keeper = owners.find(({ memberId }) => sizeOf(memberId) < most);
+    // A static member that has missed a generation may claim a partition that another member reads. Both must release it.
+    const keeper = owners.length > 1 ? undefined : owners.find(({ memberId }) => sizeOf(memberId) < most);
     if (keeper !== undefined) assignment.get(keeper.memberId)?.push(at);
     // If it has an owner, the owner must release it first.
     else if (owners.length === 0) free.push(at);
