@@ -43,6 +43,8 @@ export interface MachineOptions<Node> {
   /** Production's `start`. */
   boot(ports: Ports, life: Life): Promise<Node>;
   stop(node: Node): Promise<void>;
+  /** Called before `stop` kills a process that is still starting or already stopping. */
+  onForcedStop?(): void;
   /** Called before the process ends for any reason. */
   onEnd?(): void;
   /** Called when the process ends by itself. */
@@ -55,6 +57,8 @@ export class Machine<Node> {
   readonly disk: SimDisk;
   /** Number of starts. */
   lifeNumber = 0;
+  /** No start has completed on this disk. */
+  isDiskNew = true;
   /** Files with a flipped bit that the node may not have noticed yet. */
   readonly rottenPaths: Set<string> = new Set();
   /** Whether a fault holds the machine down. Only that fault starts it again. */
@@ -101,7 +105,9 @@ export class Machine<Node> {
     this.lifeNumber++;
     this.#options.boot(this.#ports(life), life).then(
       (node) => {
-        if (life.alive) this.#node = node;
+        if (!life.alive) return;
+        this.#node = node;
+        this.isDiskNew = false;
       },
       (error: unknown) => {
         if (life.alive) this.#crash(error);
@@ -129,6 +135,7 @@ export class Machine<Node> {
     const node = this.#node;
     const life = this.#life;
     if (node === undefined || life === undefined || this.#stopping) {
+      if (this.running) this.#options.onForcedStop?.();
       this.kill();
       then();
       return;
@@ -161,6 +168,7 @@ export class Machine<Node> {
   /** Replaces the disk with an empty one. The process must be down. */
   replaceDisk(): void {
     this.disk.wipe();
+    this.isDiskNew = true;
     this.rottenPaths.clear();
   }
 
