@@ -1,5 +1,9 @@
+export { BUILT_IN_PLUGINS } from './built-in-plugins.ts';
+export { parseJson, stringifyJson } from './data/json.ts';
 export type { ConnectRecord, Header, Origin, SinkRecord } from './data/record.ts';
 export { type Field, LOGICAL, type PrimitiveType, type Schema, type Struct, type Value } from './data/schema.ts';
+export { type Data, fieldOf, isList, isMap, isStruct, wholeNumber } from './data/value.ts';
+export { allowedPath } from './sdk/allowed-path.ts';
 export {
   type ConfigField,
   type ConfigOf,
@@ -22,4 +26,22 @@ export {
   type SourceOffset,
   type TaskContext,
 } from './sdk/connector.ts';
-export { DataError, RetriableError } from './sdk/errors.ts';
+export { ConfigError, DataError, RetriableError } from './sdk/errors.ts';
+export { checkConfig, configOf, type ParsedConfig, parseConfig } from './sdk/parse-config.ts';
+export {
+  type Converter,
+  type ConverterPlugin,
+  defineConverter,
+  defineHeaderConverter,
+  definePredicate,
+  defineTransform,
+  type HeaderConverterPlugin,
+  type Plugin,
+  type Predicate,
+  type PredicatePlugin,
+  type Transform,
+  type TransformPlugin,
+} from './sdk/plugin.ts';
+export type { DriverOptions } from './testing/driver-context.ts';
+export { SinkDriver } from './testing/sink-driver.ts';
+export { SourceDriver, type SourceDriverOptions } from './testing/source-driver.ts';

@@ -5,10 +5,11 @@ import type { ConfigOf, ConfigProblems, ConfigSchema } from './config.ts';
 
 export type JsonObject = Readonly<Record<string, string | number | boolean | null>>;
 
-interface Definition<S extends ConfigSchema> {
-  /** The value of `connector.class`. */
+/** What all plugins have. */
+export interface Definition<S extends ConfigSchema> {
+  /** Selects it in a configuration, for a connector as the value of `connector.class`. */
   readonly name: string;
-  /** Other values of `connector.class` that select it. */
+  /** Other names that select it. */
   readonly aliases?: readonly string[];
   readonly version: string;
   readonly description: string;
@@ -27,6 +28,8 @@ export interface TaskContext<C> {
   /** Aborts when the task must stop. */
   readonly signal: AbortSignal;
   readonly logger: Logger;
+  /** The worker's option `directories`: where connectors may use files. Default: nowhere. See `allowedPath`. */
+  readonly directories: readonly string[];
 }
 
 /** Position in one part of the outside system, such as a file or a table. */

@@ -1,0 +1,109 @@
+import { unreachable } from '@moldau/base';
+import type { ConfigField, ConfigOf, ConfigProblems, ConfigSchema, RawConfig } from './config.ts';
+import { ConfigError } from './errors.ts';
+
+/** What a plugin says about its configuration. */
+export interface Configurable<S extends ConfigSchema = ConfigSchema> {
+  readonly config: S;
+  check?(config: ConfigOf<S>): ConfigProblems;
+}
+
+export interface ParsedConfig<S extends ConfigSchema> {
+  /** The fields that are valid, with their defaults. */
+  readonly values: Partial<ConfigOf<S>>;
+  /** The messages never repeat a value, which may be a secret. */
+  readonly problems: ConfigProblems;
+  /** All values, if there is no problem. */
+  readonly config: ConfigOf<S> | undefined;
+}
+
+type Outcome = { readonly value: unknown } | { readonly problem: string };
+
+/** Reads the fields of a schema. Other names in `raw` are ignored, since several parts share one configuration. */
+export function parseConfig<S extends ConfigSchema>(schema: S, raw: RawConfig): ParsedConfig<S> {
+  const valid: [string, unknown][] = [];
+  const invalid: [string, string][] = [];
+  for (const [name, field] of Object.entries(schema)) {
+    const outcome = parseField(field, Object.hasOwn(raw, name) ? raw[name] : undefined);
+    if ('problem' in outcome) invalid.push([name, outcome.problem]);
+    else valid.push([name, outcome.value]);
+  }
+  const values = Object.fromEntries(valid) as ConfigOf<S>;
+  return { values, problems: Object.fromEntries(invalid), config: invalid.length === 0 ? values : undefined };
+}
+
+/**
+ * Reads the configuration of a plugin, and runs its `check`. It takes the names in `raw` that begin with `prefix`, such
+ * as `value.converter.`. The names of the problems have the prefix too.
+ */
+export function checkConfig<S extends ConfigSchema>(
+  plugin: Configurable<S>,
+  raw: RawConfig,
+  prefix = '',
+): ParsedConfig<S> {
+  const own = Object.entries(raw).flatMap(([name, text]) =>
+    name.startsWith(prefix) ? [[name.slice(prefix.length), text]] : [],
+  );
+  const { values, problems, config } = parseConfig(plugin.config, Object.fromEntries(own));
+  const all = Object.entries(config === undefined ? problems : (plugin.check?.(config) ?? {}));
+  return {
+    values,
+    problems: Object.fromEntries(all.map(([name, problem]) => [prefix + name, problem])),
+    config: all.length === 0 ? config : undefined,
+  };
+}
+
+/** Returns the configuration of a plugin as `checkConfig` reads it, or throws `ConfigError`. */
+export function configOf<S extends ConfigSchema>(plugin: Configurable<S>, raw: RawConfig, prefix = ''): ConfigOf<S> {
+  const { config, problems } = checkConfig(plugin, raw, prefix);
+  if (config === undefined) throw new ConfigError(problems);
+  return config;
+}
+
+function parseField(field: ConfigField<unknown>, text: string | undefined): Outcome {
+  if (field.default === undefined && (text ?? '').trim() === '') return { problem: 'A value is required.' };
+  if (text === undefined) return { value: field.default };
+  // Kafka trims passwords too, so configurations that work there rely on it.
+  const outcome = parseText(field, text.trim());
+  if ('problem' in outcome || outcome.value === field.default) return outcome;
+  const problem = field.check?.(outcome.value);
+  return problem === undefined ? outcome : { problem };
+}
+
+function parseText(field: ConfigField<unknown>, text: string): Outcome {
+  switch (field.type) {
+    case 'string':
+    case 'password': {
+      if (field.choices === undefined) return { value: text };
+      const value = field.choices.find((choice) => choice.toLowerCase() === text.toLowerCase());
+      return value === undefined ? { problem: `The value must be one of: ${field.choices.join(', ')}.` } : { value };
+    }
+    case 'boolean':
+      return /^(true|false)$/i.test(text)
+        ? { value: /^t/i.test(text) }
+        : { problem: 'The value must be true or false.' };
+    case 'list':
+      return {
+        value: text
+          .split(',')
+          .map((item) => item.trim())
+          .filter((item) => item !== ''),
+      };
+    case 'int':
+    case 'long': {
+      if (!/^[+-]?\d+$/.test(text)) return { problem: 'The value must be a whole number.' };
+      const max = field.type === 'int' ? 2 ** 31 - 1 : Number.MAX_SAFE_INTEGER;
+      return within(Number(text), { min: field.min ?? -max, max: field.max ?? max });
+    }
+    case 'double':
+      if (!/^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i.test(text)) return { problem: 'The value must be a number.' };
+      return within(Number(text), { min: field.min ?? -Number.MAX_VALUE, max: field.max ?? Number.MAX_VALUE });
+    default:
+      return unreachable(field.type);
+  }
+}
+
+function within(value: number, { min, max }: { readonly min: number; readonly max: number }): Outcome {
+  if (value < min) return { problem: `The value must be at least ${min}.` };
+  return value > max ? { problem: `The value must be at most ${max}.` } : { value };
+}

@@ -1,0 +1,67 @@
+/** The plugins that work on single records: converters, transforms and predicates. */
+
+import type { ConnectRecord } from '../data/record.ts';
+import type { Data } from '../data/value.ts';
+import type { ConfigOf, ConfigSchema } from './config.ts';
+import type { Connector, Definition } from './connector.ts';
+
+/** Turns keys, values or the values of headers into bytes and back. Both methods throw `DataError`. */
+export interface Converter {
+  encode(data: Data, topic: string): Uint8Array | null;
+  decode(bytes: Uint8Array | null, topic: string): Data;
+}
+
+/** Returns the changed record, or null to drop it. Throws `DataError`. */
+export type Transform = (record: ConnectRecord) => ConnectRecord | null;
+
+/** Decides whether a transform applies to a record. */
+export type Predicate = (record: ConnectRecord) => boolean;
+
+/** The values of `type` are those of the REST API. */
+interface Factory<Type extends string, S extends ConfigSchema, Made> extends Definition<S> {
+  readonly type: Type;
+  create(config: ConfigOf<S>): Made;
+}
+
+/** `key.converter`, `value.converter` and `header.converter` may name it. */
+export type ConverterPlugin<S extends ConfigSchema = ConfigSchema> = Factory<'converter', S, Converter>;
+/** Only `header.converter` may name it. */
+export type HeaderConverterPlugin<S extends ConfigSchema = ConfigSchema> = Factory<'header_converter', S, Converter>;
+export type TransformPlugin<S extends ConfigSchema = ConfigSchema> = Factory<'transformation', S, Transform>;
+export type PredicatePlugin<S extends ConfigSchema = ConfigSchema> = Factory<'predicate', S, Predicate>;
+
+export type Plugin = Connector | ConverterPlugin | HeaderConverterPlugin | TransformPlugin | PredicatePlugin;
+
+/** Defines a converter. */
+export function defineConverter<S extends ConfigSchema>(plugin: Omit<ConverterPlugin<S>, 'type'>): ConverterPlugin<S> {
+  return { ...plugin, type: 'converter' };
+}
+
+/** Defines a converter that suits only headers. */
+export function defineHeaderConverter<S extends ConfigSchema>(
+  plugin: Omit<HeaderConverterPlugin<S>, 'type'>,
+): HeaderConverterPlugin<S> {
+  return { ...plugin, type: 'header_converter' };
+}
+
+/** Defines a transform. */
+export function defineTransform<S extends ConfigSchema>(plugin: Omit<TransformPlugin<S>, 'type'>): TransformPlugin<S> {
+  return { ...plugin, type: 'transformation' };
+}
+
+/** Defines a predicate. */
+export function definePredicate<S extends ConfigSchema>(plugin: Omit<PredicatePlugin<S>, 'type'>): PredicatePlugin<S> {
+  return { ...plugin, type: 'predicate' };
+}
+
+/** Returns the first plugin of one of `types` that has this name or alias. */
+export function findPlugin<T extends Plugin['type']>(
+  plugins: readonly Plugin[],
+  types: readonly T[],
+  name: string,
+): Extract<Plugin, { type: T }> | undefined {
+  return plugins.find(
+    (plugin): plugin is Extract<Plugin, { type: T }> =>
+      types.some((type) => type === plugin.type) && (plugin.name === name || plugin.aliases?.includes(name) === true),
+  );
+}

@@ -1,0 +1,33 @@
+import type { Logger } from '@moldau/base';
+import type { ConfigOf, ConfigSchema, RawConfig } from '../sdk/config.ts';
+import type { TaskContext } from '../sdk/connector.ts';
+import { type Configurable, configOf } from '../sdk/parse-config.ts';
+
+export interface DriverOptions {
+  /** Default: 0. */
+  readonly taskId?: number;
+  /** Default: 1. */
+  readonly taskCount?: number;
+  /** Where the connector may use files. Default: nowhere. */
+  readonly directories?: readonly string[];
+  /** Default: none. */
+  readonly logger?: Logger;
+}
+
+const SILENT: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => SILENT };
+
+/** Returns what the contexts of all runs of a task share. Throws `ConfigError`. */
+export function driverContext<S extends ConfigSchema>(
+  connector: Configurable<S>,
+  raw: RawConfig,
+  options: DriverOptions,
+): Omit<TaskContext<ConfigOf<S>>, 'signal'> {
+  return {
+    connector: raw['name'] ?? 'test',
+    config: configOf(connector, raw),
+    taskId: options.taskId ?? 0,
+    taskCount: options.taskCount ?? 1,
+    directories: options.directories ?? [],
+    logger: options.logger ?? SILENT,
+  };
+}

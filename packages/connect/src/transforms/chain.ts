@@ -1,0 +1,119 @@
+import { present } from '@moldau/base';
+import type { ConnectRecord } from '../data/record.ts';
+import { type ConfigField, type ConfigProblems, type ConfigSchema, field, type RawConfig } from '../sdk/config.ts';
+import { ConfigError } from '../sdk/errors.ts';
+import { checkConfig, configOf, parseConfig } from '../sdk/parse-config.ts';
+import { findPlugin, type Plugin, type Predicate, type Transform } from '../sdk/plugin.ts';
+
+/** Transforms, and predicates, of one connector. Validation does work for each. */
+const ALIASES_MAX = 100;
+
+/** One transform of a connector, behind its predicate. */
+export interface ChainStep {
+  readonly alias: string;
+  /** Name of the plugin, for the headers of dead letters. */
+  readonly plugin: string;
+  readonly apply: Transform;
+}
+
+/**
+ * Validates `transforms`, `predicates` and the settings below them. `fields` has the full name of each setting that the
+ * chosen plugins have.
+ */
+export function checkChain(
+  raw: RawConfig,
+  plugins: readonly Plugin[],
+): { readonly fields: ConfigSchema; readonly problems: ConfigProblems } {
+  const { transforms = [], predicates = [] } = parseConfig(LISTS, raw).values;
+  const fields: Record<string, ConfigField<unknown>> = { ...LISTS };
+  const problems: Record<string, string> = {};
+  const add = (prefix: string, group: string, schema: ConfigSchema): void => {
+    for (const [name, setting] of Object.entries(schema)) fields[prefix + name] = { ...setting, group };
+  };
+  const entries = [
+    ...transforms.map((alias) => ({
+      prefix: `transforms.${alias}.`,
+      group: `Transforms: ${alias}`,
+      type: 'transformation' as const,
+    })),
+    ...predicates.map((alias) => ({
+      prefix: `predicates.${alias}.`,
+      group: `Predicates: ${alias}`,
+      type: 'predicate' as const,
+    })),
+  ];
+  for (const { prefix, group, type } of entries) {
+    const check = (name: string): string | undefined =>
+      findPlugin(plugins, [type], name)
+        ? undefined
+        : `This worker has no ${type} of that name. \`moldau connect plugins\` lists them.`;
+    add(prefix, group, { type: field.string({ doc: `Name of the ${type}.`, check }) });
+    if (type === 'transformation') add(prefix, group, conditionFields(predicates));
+    const plugin = findPlugin(plugins, [type], raw[`${prefix}type`]?.trim() ?? '');
+    if (plugin === undefined) continue;
+    add(prefix, group, plugin.config);
+    Object.assign(problems, checkConfig(plugin, raw, prefix).problems);
+  }
+  return { fields, problems: { ...parseConfig(fields, raw).problems, ...problems } };
+}
+
+/** Creates the transforms of a connector, in their order. Throws `ConfigError`. */
+export function createChain(raw: RawConfig, plugins: readonly Plugin[]): ChainStep[] {
+  const { problems } = checkChain(raw, plugins);
+  if (Object.keys(problems).length > 0) throw new ConfigError(problems);
+  const { transforms, predicates } = configOf({ config: LISTS }, raw);
+  const nameAt = (prefix: string): string => present(raw[`${prefix}type`], 'a checked type').trim();
+  const predicateOf = (prefix: string): Predicate => {
+    const plugin = present(findPlugin(plugins, ['predicate'], nameAt(prefix)), 'a checked predicate');
+    return plugin.create(configOf(plugin, raw, prefix));
+  };
+  return transforms.map((alias) => {
+    const prefix = `transforms.${alias}.`;
+    const plugin = present(findPlugin(plugins, ['transformation'], nameAt(prefix)), 'a checked transform');
+    const transform = plugin.create(configOf(plugin, raw, prefix));
+    const { predicate, negate } = configOf({ config: conditionFields(predicates) }, raw, prefix);
+    if (predicate === '') return { alias, plugin: plugin.name, apply: transform };
+    const test = predicateOf(`predicates.${predicate}.`);
+    return {
+      alias,
+      plugin: plugin.name,
+      apply: (record: ConnectRecord) => (test(record) === negate ? record : transform(record)),
+    };
+  });
+}
+
+function checkAliases(aliases: readonly string[]): string | undefined {
+  if (aliases.length > ALIASES_MAX) return `The list may have at most ${ALIASES_MAX} names.`;
+  return new Set(aliases).size < aliases.length ? 'The list has a name twice.' : undefined;
+}
+
+const LISTS = {
+  transforms: field.list({
+    doc: 'Your names for the transforms, in the order in which they apply.',
+    default: [],
+    importance: 'low',
+    group: 'Transforms',
+    check: checkAliases,
+  }),
+  predicates: field.list({
+    doc: 'Your names for the predicates that the transforms use.',
+    default: [],
+    importance: 'low',
+    group: 'Predicates',
+    check: checkAliases,
+  }),
+};
+
+function conditionFields(predicates: readonly string[]): {
+  predicate: ConfigField<string>;
+  negate: ConfigField<boolean>;
+} {
+  return {
+    predicate: field.string({
+      doc: 'The transform applies only to records for which this predicate holds.',
+      default: '',
+      check: (alias) => (predicates.includes(alias) ? undefined : 'The list `predicates` does not have this name.'),
+    }),
+    negate: field.boolean({ doc: 'The transform applies to the other records.', default: false }),
+  };
+}
