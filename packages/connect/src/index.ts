@@ -1,7 +1,9 @@
 export { BUILT_IN_PLUGINS } from './built-in-plugins.ts';
-export { parseJson, stringifyJson } from './data/json.ts';
+export { parseJson } from './data/json.ts';
+export { stringifyJson } from './data/json-writer.ts';
 export type { ConnectRecord, Header, Origin, SinkRecord } from './data/record.ts';
 export { type Field, LOGICAL, type PrimitiveType, type Schema, type Struct, type Value } from './data/schema.ts';
+export { textOf } from './data/text.ts';
 export { type Data, fieldOf, isList, isMap, isStruct, wholeNumber } from './data/value.ts';
 export { allowedPath } from './sdk/allowed-path.ts';
 export {

@@ -4,11 +4,10 @@
  */
 
 import { DataError } from '../sdk/errors.ts';
+import { NUMBER_LENGTH_MAX } from './numbers.ts';
 import type { Value } from './schema.ts';
-import { base64Of, checkDepth, isList, isMap, wholeNumber } from './value.ts';
+import { checkDepth, wholeNumber } from './value.ts';
 
-/** Characters of a number. Turning digits into a bigint takes quadratic time. */
-export const NUMBER_LENGTH_MAX = 1000;
 const NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?$/;
 /** A double holds any shorter number that has no exponent. */
 const SUSPECT_NUMBER = /^.{16}|[eE]/;
@@ -17,42 +16,22 @@ export type Json<N> = null | boolean | string | N | readonly Json<N>[] | { reado
 
 /** Parses JSON text. A whole number that is no safe integer becomes a bigint. Throws `DataError`. */
 export function parseJson(text: string): Value {
-  const spans = numberSpans(text);
-  const isPlain = !spans.some(([start, end]) => SUSPECT_NUMBER.test(text.slice(start, end)));
-  return isPlain ? parse(text) : parseSpans(text, spans, numberOf);
+  return parseJsonWith(text, numberOf);
 }
 
-/** Parses JSON text, and lets `number` make a value of the text of each number. */
-export function parseJsonWith<N>(text: string, number: (literal: string) => N): Json<N> {
-  return parseSpans(text, numberSpans(text), number);
+/** Parses JSON text. `exact` makes the value of each number whose digits a double may not hold. */
+export function parseJsonWith<N>(text: string, exact: (literal: string) => N): Json<N | number> {
+  const spans = numberSpans(text);
+  if (!spans.some(([start, end]) => SUSPECT_NUMBER.test(text.slice(start, end)))) return parse(text);
+  return parseSpans(text, spans, (literal) => (SUSPECT_NUMBER.test(literal) ? exact(literal) : Number(literal)));
 }
 
 /** Returns the value of a number in JSON. */
 export function numberOf(literal: string): number | bigint {
-  if (/^-?\d{16,}$/.test(literal)) return wholeNumber(BigInt(literal));
+  if (/^-?\d+$/.test(literal)) return wholeNumber(BigInt(literal));
   const number = Number(literal);
   if (!Number.isFinite(number)) throw new DataError('A number in the JSON text is too large for 64 bits.');
   return number;
-}
-
-/**
- * Returns a value as JSON text. Bytes become base64, and NaN and the infinities strings. A map becomes an object if all
- * its keys are strings, and otherwise a list of pairs. Throws `DataError`.
- */
-export function stringifyJson(value: Value): string {
-  return write(value, 0);
-}
-
-function write(value: Value, depth: number): string {
-  if (typeof value === 'bigint') return String(value);
-  if (typeof value === 'number' && !Number.isFinite(value)) return `"${value}"`;
-  if (value === null || typeof value !== 'object') return JSON.stringify(value ?? null);
-  if (value instanceof Uint8Array) return `"${base64Of(value)}"`;
-  checkDepth(depth);
-  if (isList(value)) return `[${value.map((item) => write(item, depth + 1)).join(',')}]`;
-  const entries = isMap(value) ? [...value] : Object.entries(value);
-  if (entries.some(([key]) => typeof key !== 'string')) return write(entries, depth);
-  return `{${entries.map(([key, item]) => `${JSON.stringify(key)}:${write(item, depth + 1)}`).join(',')}}`;
 }
 
 type Span = readonly [start: number, end: number];

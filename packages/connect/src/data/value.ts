@@ -2,7 +2,9 @@ import { DataError } from '../sdk/errors.ts';
 import type { Schema, Struct, Value } from './schema.ts';
 
 /** Levels of lists, maps and structs in one another. The code that walks them is recursive. */
-export const DEPTH_MAX = 200;
+const DEPTH_MAX = 200;
+/** Characters of a name in a message. */
+const NAME_SHOWN_MAX = 100;
 
 /** A value and its schema, if it has one. */
 export interface Data {
@@ -45,4 +47,34 @@ export function base64Of(bytes: Uint8Array): string {
 /** Refuses a list, map or struct that has `depth` others around it, if those are too many. */
 export function checkDepth(depth: number): void {
   if (depth >= DEPTH_MAX) throw new DataError(`The data has more than ${DEPTH_MAX} levels.`);
+}
+
+/** Returns the error for a value that does not have the type that is needed. It does not quote the value. */
+export function mismatch(expected: string, value: unknown): DataError {
+  return new DataError(`Expected ${expected}, but found ${kindOf(value)}.`);
+}
+
+function kindOf(value: unknown): string {
+  if (value === null || value === undefined) return 'null';
+  if (value instanceof Uint8Array) return 'bytes';
+  if (typeof value === 'object') return Array.isArray(value) ? 'an array' : 'an object';
+  return typeof value === 'bigint' ? 'a number' : `a ${typeof value}`;
+}
+
+/** Returns what stands for null under a schema: its default, if that is wanted, or null. Throws if a value is required. */
+export function insteadOfNull(schema: Schema, usesDefault: boolean): Value {
+  const value = usesDefault ? (schema.default ?? null) : null;
+  if (value === null && schema.optional !== true) throw mismatch(`a value of the type ${schema.type}`, null);
+  return value;
+}
+
+/** Adds the name of a field to the `DataError` of the work on it. */
+export function inField<T>(name: string, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    throw error instanceof DataError
+      ? new DataError(`Field ${JSON.stringify(name.slice(0, NAME_SHOWN_MAX))}: ${error.message}`)
+      : error;
+  }
 }

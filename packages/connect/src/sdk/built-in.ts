@@ -1,2 +1,28 @@
-/** Version of the converters, transforms and predicates that every worker has. */
-export const BUILT_IN_VERSION = '1.0.0';
+/** What the converters, transforms and predicates of every worker share. */
+
+import { type ConfigField, field } from './config.ts';
+import type { Definition } from './connector.ts';
+import { DataError } from './errors.ts';
+
+/** Names a plugin as Kafka's class of the same behaviour, and also by the last part of that name. */
+export function builtIn(path: string, description: string): Omit<Definition<never>, 'config' | 'check'> {
+  const short = path.slice(path.lastIndexOf('.') + 1);
+  // Kafka also lets a converter be named without its suffix.
+  const aliases = new Set([short, path.startsWith('transforms.') ? short : short.replace(/(Header)?Converter$/, '')]);
+  return { name: `org.apache.kafka.connect.${path}`, aliases: [...aliases], version: '1.0.0', description };
+}
+
+export const USES_DEFAULTS: { readonly 'replace.null.with.default': ConfigField<boolean> } = {
+  'replace.null.with.default': field.boolean({ doc: 'Null becomes the default of its schema.', default: true }),
+};
+
+/** Makes a `check` of the function that later reads a setting: returns the message of its `DataError`. */
+export function problemOf(read: () => unknown): string | undefined {
+  try {
+    read();
+    return undefined;
+  } catch (error) {
+    if (error instanceof DataError) return error.message;
+    throw error;
+  }
+}

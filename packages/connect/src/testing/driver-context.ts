@@ -1,4 +1,5 @@
 import type { Logger } from '@moldau/base';
+import { pinoLogger } from '@moldau/host';
 import type { ConfigOf, ConfigSchema, RawConfig } from '../sdk/config.ts';
 import type { TaskContext } from '../sdk/connector.ts';
 import { type Configurable, configOf } from '../sdk/parse-config.ts';
@@ -14,8 +15,6 @@ export interface DriverOptions {
   readonly logger?: Logger;
 }
 
-const SILENT: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => SILENT };
-
 /** Returns what the contexts of all runs of a task share. Throws `ConfigError`. */
 export function driverContext<S extends ConfigSchema>(
   connector: Configurable<S>,
@@ -28,6 +27,6 @@ export function driverContext<S extends ConfigSchema>(
     taskId: options.taskId ?? 0,
     taskCount: options.taskCount ?? 1,
     directories: options.directories ?? [],
-    logger: options.logger ?? SILENT,
+    logger: options.logger ?? pinoLogger({ level: 'silent' }),
   };
 }

@@ -42,7 +42,7 @@ export class SinkDriver<S extends ConfigSchema = ConfigSchema> implements AsyncD
       const name = { topic: record.topic, partition: record.partition ?? 0 };
       this.#log.push({ ...record, ...name, origin: { ...name, offset: this.#partition(name).end++ } });
     }
-    await this.#deliverThen(async () => {});
+    await this.#deliverThen();
   }
 
   /** Gives the task all that it has not had, calls `flush`, and commits what is durable. */
@@ -86,7 +86,7 @@ export class SinkDriver<S extends ConfigSchema = ConfigSchema> implements AsyncD
     return this.stop();
   }
 
-  async #deliverThen(action: (task: SinkTask) => Promise<void>): Promise<void> {
+  async #deliverThen(action?: (task: SinkTask) => Promise<void>): Promise<void> {
     try {
       const abort = this.#open?.abort ?? new AbortController();
       this.#open ??= { abort, task: await this.#connector.open({ ...this.#context, signal: abort.signal }) };
@@ -95,7 +95,7 @@ export class SinkDriver<S extends ConfigSchema = ConfigSchema> implements AsyncD
       const due = this.#log.filter(({ origin }) => origin.offset >= (this.#partition(origin).position ?? 0n));
       for (const { origin } of due) this.#partition(origin).position = origin.offset + 1n;
       if (due.length > 0) await task.put(due);
-      await action(task);
+      await action?.(task);
     } catch (error) {
       await this.stop();
       throw error;

@@ -1,0 +1,135 @@
+import { unreachable } from '@moldau/base';
+import { DataError } from '../sdk/errors.ts';
+import { decimalBytes, decimalText, floatOf, floatText, integerOf } from './numbers.ts';
+import { LOGICAL, type PrimitiveType, type Schema, type Value } from './schema.ts';
+import {
+  base64Of,
+  checkDepth,
+  type Data,
+  fieldOf,
+  inField,
+  insteadOfNull,
+  isList,
+  isMap,
+  isStruct,
+  mismatch,
+} from './value.ts';
+
+/** Characters of one value. A small record can stand for a huge text, since each null may become a long default. */
+const TEXT_LENGTH_MAX = 64 * 1024 * 1024;
+
+/** How values with a schema are written. */
+export interface JsonStyle {
+  readonly decimals: 'BASE64' | 'NUMERIC';
+  /** Whether null becomes the default of its schema. */
+  readonly usesDefaults: boolean;
+}
+
+/**
+ * Returns a value as JSON text. Bytes become base64, and NaN and the infinities strings. A map becomes an object if all
+ * its keys are strings, and otherwise a list of pairs. Throws `DataError`.
+ */
+export function stringifyJson(value: Value): string {
+  return writeJson({ value }, { decimals: 'NUMERIC', usesDefaults: false });
+}
+
+/** Like `stringifyJson`, but checks the value against its schema, and follows its order and its logical types. */
+export function writeJson({ value, schema }: Data, style: JsonStyle): string {
+  const writer = new Writer(style);
+  writer.write(value, schema, 0);
+  return writer.text;
+}
+
+class Writer {
+  text = '';
+  readonly #style: JsonStyle;
+
+  constructor(style: JsonStyle) {
+    this.#style = style;
+  }
+
+  write(given: Value | undefined, schema: Schema | undefined, depth: number): void {
+    const value = given ?? (schema === undefined ? null : insteadOfNull(schema, this.#style.usesDefaults));
+    if (value === null) this.text += 'null';
+    else if (schema === undefined) this.#untyped(value, depth);
+    else this.#typed(value, schema, depth);
+    if (this.text.length > TEXT_LENGTH_MAX)
+      throw new DataError(`The JSON text has more than ${TEXT_LENGTH_MAX} characters.`);
+  }
+
+  #untyped(value: Value, depth: number): void {
+    if (isList(value)) this.#each('[]', value, depth, (item) => this.write(item, undefined, depth + 1));
+    else if (isMap(value)) this.#map([...value], undefined, depth);
+    else if (isStruct(value)) this.#map(Object.entries(value), undefined, depth);
+    else if (value instanceof Uint8Array) this.text += `"${base64Of(value)}"`;
+    else if (typeof value === 'string') this.text += JSON.stringify(value);
+    else this.text += typeof value === 'number' && !Number.isFinite(value) ? `"${value}"` : String(value);
+  }
+
+  #typed(value: Value, schema: Schema, depth: number): void {
+    if (schema.type === 'array') {
+      if (!isList(value)) throw mismatch('an array', value);
+      this.#each('[]', value, depth, (item) => this.write(item, schema.items, depth + 1));
+    } else if (schema.type === 'map') {
+      if (!isMap(value)) throw mismatch('a Map', value);
+      this.#map([...value], schema, depth);
+    } else if (schema.type === 'struct') {
+      if (!isStruct(value)) throw mismatch('a struct', value);
+      this.#each('{}', schema.fields, depth, (field) => {
+        this.text += `${JSON.stringify(field.name)}:`;
+        inField(field.name, () => this.write(fieldOf(value, field.name), field.schema, depth + 1));
+      });
+    } else if (schema.name !== LOGICAL.decimal) this.text += primitiveJson(value, schema.type);
+    else if (this.#style.decimals === 'NUMERIC') this.text += decimalText(value, schema);
+    else this.text += `"${base64Of(decimalBytes(value, schema))}"`;
+  }
+
+  #map(
+    entries: readonly (readonly [Value, Value])[],
+    schema: (Schema & { type: 'map' }) | undefined,
+    depth: number,
+  ): void {
+    const isObject = (schema?.keys.type ?? 'string') === 'string' && entries.every(([key]) => typeof key === 'string');
+    this.#each(isObject ? '{}' : '[]', entries, depth, ([key, item]) => {
+      if (!isObject) this.text += '[';
+      this.write(key, schema?.keys, depth + 1);
+      this.text += isObject ? ':' : ',';
+      this.write(item, schema?.values, depth + 1);
+      if (!isObject) this.text += ']';
+    });
+  }
+
+  #each<T>(brackets: '[]' | '{}', items: readonly T[], depth: number, write: (item: T) => void): void {
+    checkDepth(depth);
+    this.text += brackets.charAt(0);
+    for (const [index, item] of items.entries()) {
+      if (index > 0) this.text += ',';
+      write(item);
+    }
+    this.text += brackets.charAt(1);
+  }
+}
+
+function primitiveJson(value: Value, type: PrimitiveType): string {
+  switch (type) {
+    case 'int8':
+    case 'int16':
+    case 'int32':
+    case 'int64':
+      return String(integerOf(value, type));
+    case 'float32':
+    case 'float64': {
+      const number = floatOf(value, type);
+      return Number.isFinite(number) ? floatText(number) : `"${number}"`;
+    }
+    case 'boolean':
+    case 'string':
+      if (typeof value !== type) throw mismatch(`a ${type}`, value);
+      return JSON.stringify(value);
+    case 'bytes':
+      if (!(value instanceof Uint8Array)) throw mismatch('bytes', value);
+      return `"${base64Of(value)}"`;
+    default:
+      return unreachable(type);
+  }
+}

@@ -1,0 +1,231 @@
+/** Transforms that add, remove, rename and move fields. */
+
+import type { ConnectRecord, SinkRecord } from '../data/record.ts';
+import type { Schema, Value } from '../data/schema.ts';
+import { timeSchema } from '../data/time.ts';
+import { checkDepth, type Data, isStruct, wholeNumber } from '../data/value.ts';
+import { builtIn, problemOf, USES_DEFAULTS } from '../sdk/built-in.ts';
+import { type ConfigField, field } from '../sdk/config.ts';
+import { DataError } from '../sdk/errors.ts';
+import { defineTransform, type TransformPlugin } from '../sdk/plugin.ts';
+import {
+  factsOf,
+  forBothSides,
+  identityOf,
+  KEY,
+  type Member,
+  memberOf,
+  membersOf,
+  names,
+  structMaker,
+  unlessNull,
+  VALUE,
+} from './members.ts';
+
+/** Characters of a name that Flatten makes. Each leaf repeats the names above it. */
+const FLAT_NAME_LENGTH_MAX = 1024;
+
+const insertion = (what: string): ConfigField<string> =>
+  field.string({ doc: `Field for ${what}. With \`!\` at its end, its schema is required.`, default: '' });
+
+const insertField = forBothSides('InsertField', 'Adds facts of the record, or a constant, as fields.', {
+  config: {
+    'topic.field': insertion('the topic'),
+    'partition.field': insertion('the partition'),
+    'offset.field': insertion('the offset, only in sinks'),
+    'timestamp.field': insertion('the timestamp'),
+    'static.field': insertion('`static.value`'),
+    'static.value': field.string({ doc: 'The constant.', default: '' }),
+    ...USES_DEFAULTS,
+  },
+  check(config) {
+    if (config['static.field'] !== '' && config['static.value'] === '')
+      return { 'static.value': 'A value is required with static.field.' };
+    const isIdle = Object.entries(config).every(([name, value]) => !name.endsWith('.field') || value === '');
+    return isIdle ? { 'static.field': 'InsertField needs at least one field to insert.' } : {};
+  },
+  create(config, side) {
+    const make = structMaker(identityOf);
+    const facts: readonly (readonly [string, Schema, (record: ConnectRecord) => Value | undefined])[] = [
+      [config['topic.field'], { type: 'string' }, (record) => record.topic],
+      [config['partition.field'], { type: 'int32' }, (record) => record.partition],
+      [config['offset.field'], { type: 'int64' }, offsetOf],
+      [config['timestamp.field'], timeSchema('timestamp'), (record) => record.timestamp],
+      [config['static.field'], { type: 'string' }, () => config['static.value']],
+    ];
+    const wanted = facts
+      .filter(([text]) => text !== '')
+      .map(([text, schema, read]) => ({
+        name: text.replace(/[!?]$/, ''),
+        schema: { ...schema, optional: !text.endsWith('!') },
+        read,
+      }));
+    return unlessNull(side, (data, record) => {
+      const added = wanted.map(({ name, schema, read }) => ({ name, schema, value: read(record) ?? null }));
+      const known = added.filter(({ value }) => value !== null || data.schema !== undefined);
+      return make([...membersOf(data, config['replace.null.with.default']), ...known], data);
+    });
+  },
+});
+
+function offsetOf({ origin }: ConnectRecord & Partial<Pick<SinkRecord, 'origin'>>): Value {
+  if (origin === undefined) throw new DataError('Only the records of a sink have an offset for offset.field.');
+  return wholeNumber(origin.offset);
+}
+
+const replaceField = forBothSides('ReplaceField', 'Removes and renames fields.', {
+  config: {
+    exclude: field.list({ doc: 'Fields to remove, even if `include` has them.', default: [] }),
+    include: field.list({ doc: 'If not empty, the only fields to keep.', default: [] }),
+    renames: field.list({
+      doc: 'Pairs such as `old:new`.',
+      default: [],
+      check: (pairs) =>
+        pairs.every((pair) => /^[^:]+:[^:]+$/.test(pair)) ? undefined : 'Each entry must have the form old:new.',
+    }),
+    ...USES_DEFAULTS,
+  },
+  create({ exclude, include, renames, 'replace.null.with.default': usesDefaults }, side) {
+    const make = structMaker(identityOf);
+    const newNames = new Map(renames.map((pair) => pair.split(':')).map(([from, to]) => [from, to]));
+    return unlessNull(side, (data) => {
+      const kept = membersOf(data, usesDefaults).filter(
+        ({ name }) => !exclude.includes(name) && (include.length === 0 || include.includes(name)),
+      );
+      return make(
+        kept.map((member) => ({ ...member, name: newNames.get(member.name) ?? member.name })),
+        data,
+      );
+    });
+  },
+});
+
+const extractField = forBothSides('ExtractField', 'Replaces a struct with one of its fields.', {
+  config: {
+    field: field.string({ doc: 'Name of the field.' }),
+    'field.syntax.version': field.choice(['V1', 'V2'], {
+      doc: 'With `V2`, dots lead into nested structs, and backticks enclose a name that has dots.',
+      default: 'V1',
+    }),
+    ...USES_DEFAULTS,
+  },
+  check(config) {
+    const problem = problemOf(() => pathOf(config.field, config['field.syntax.version']));
+    return problem === undefined ? {} : { field: problem };
+  },
+  create(config, side) {
+    const path = pathOf(config.field, config['field.syntax.version']);
+    const step = (data: Data, name: string): Data =>
+      data.value === null
+        ? { value: null, schema: memberOf({ ...data, value: {} }, name, false).schema }
+        : memberOf(data, name, config['replace.null.with.default']);
+    return (record) => side.set(record, path.reduce(step, side.get(record)));
+  },
+});
+
+function pathOf(text: string, syntax: 'V1' | 'V2'): readonly string[] {
+  if (syntax === 'V1') return [text];
+  const dotted = `${text}.`;
+  const steps = [...dotted.matchAll(/`(.*?)(?<!\\)`\.|(?!`)([^.]*)\./gsy)];
+  if (steps.map(([step]) => step).join('') !== dotted) throw new DataError('A backtick in the path is not closed.');
+  return steps.map(([, quoted, plain = '']) => quoted?.replaceAll('\\`.', '`.') ?? plain);
+}
+
+const hoistField = forBothSides('HoistField', 'Wraps the data in a struct with one field.', {
+  config: { field: field.string({ doc: 'Name of the field.' }) },
+  create(config, side) {
+    const make = structMaker();
+    return (record) => {
+      const data = side.get(record);
+      return side.set(record, make([{ ...data, name: config.field }], data));
+    };
+  },
+});
+
+const flatten = forBothSides('Flatten', 'Replaces nested structs with their fields, whose names it joins.', {
+  config: { delimiter: field.string({ doc: 'Stands between the names.', default: '.' }) },
+  create({ delimiter }, side) {
+    const make = structMaker(factsOf);
+    const leaves = (member: Member, depth: number): Member[] => {
+      const { name, value, schema } = member;
+      if (schema === undefined ? !isStruct(value) : schema.type !== 'struct') return [member];
+      checkDepth(depth);
+      return membersOf({ value: value ?? {}, schema }, value !== null).flatMap((inner) => {
+        const joined = name + delimiter + inner.name;
+        if (joined.length > FLAT_NAME_LENGTH_MAX)
+          throw new DataError(`A joined name has more than ${FLAT_NAME_LENGTH_MAX} characters.`);
+        return leaves({ ...within(member, inner), name: joined }, depth + 1);
+      });
+    };
+    return unlessNull(side, (data) =>
+      make(
+        membersOf(data, true).flatMap((member) => leaves(within(data, member), 1)),
+        data,
+      ),
+    );
+  },
+});
+
+/** A field of an optional struct may be missing once it stands alone. */
+function within(parent: Data, member: Member): Member {
+  return parent.schema?.optional === true && member.schema !== undefined
+    ? { ...member, schema: { ...member.schema, optional: true } }
+    : member;
+}
+
+const valueToKey = defineTransform({
+  ...builtIn('transforms.ValueToKey', 'Replaces the key with a struct of fields of the value.'),
+  config: { fields: names('Fields of the value.'), ...USES_DEFAULTS },
+  create({ fields, 'replace.null.with.default': usesDefaults }) {
+    const make = structMaker();
+    return (record) => {
+      const data = VALUE.get(record);
+      return KEY.set(
+        record,
+        make(
+          fields.map((name) => memberOf(data, name, usesDefaults)),
+          data,
+        ),
+      );
+    };
+  },
+});
+
+const setSchemaMetadata = forBothSides('SetSchemaMetadata', 'Sets the name or the version of the schema.', {
+  config: {
+    'schema.name': field.string({ doc: 'The new name.', default: '' }),
+    'schema.version': field.int({ doc: 'The new version; -1 keeps the old one.', default: -1, min: -1 }),
+    ...USES_DEFAULTS,
+  },
+  check: (config) =>
+    config['schema.name'] === '' && config['schema.version'] < 0
+      ? { 'schema.name': 'A name or a version is required.' }
+      : {},
+  create({ 'schema.name': name, 'schema.version': version, 'replace.null.with.default': usesDefaults }, side) {
+    const schemas = new WeakMap<Schema, Schema>();
+    const make = structMaker();
+    return (record) => {
+      const data = side.get(record);
+      if (data.schema === undefined && data.value === null) return record;
+      if (data.schema === undefined) throw new DataError('SetSchemaMetadata needs data with a schema.');
+      const schema = schemas.get(data.schema) ?? {
+        ...data.schema,
+        ...(name !== '' && { name }),
+        ...(version >= 0 && { version }),
+      };
+      schemas.set(data.schema, schema);
+      const { value } = isStruct(data.value) ? make(membersOf(data, usesDefaults), data) : data;
+      return side.set(record, { value, schema });
+    };
+  },
+});
+
+export const FIELD_TRANSFORMS: readonly TransformPlugin[] = [
+  ...insertField,
+  ...replaceField,
+  ...extractField,
+  ...hoistField,
+  ...flatten,
+  valueToKey,
+  ...setSchemaMetadata,
+];
