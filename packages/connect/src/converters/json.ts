@@ -41,11 +41,20 @@ export const jsonConverter: ConverterPlugin = defineConverter({
     const write = hasEnvelope ? envelopeWriter(style) : (data: Data) => writeJson(data, style);
     const read = hasEnvelope ? schemaReader(config['schema.content'], style) : readPlain;
     return {
-      encode: (data) => (data.value === null && data.schema === undefined ? null : utf8Encode(write(data))),
+      encode: (data) =>
+        data.value === null && data.schema === undefined ? null : utf8Encode(withJavaEscapes(write(data))),
       decode: (bytes) => (bytes === null ? { value: null } : read(utf8Text(bytes).replace(/^\uFEFF/, ''))),
     };
   },
 });
+
+/** Kafka escapes characters beyond 16 bits, and writes hex in capitals. A key with other bytes would change its partition. */
+function withJavaEscapes(text: string): string {
+  return text.replace(/\\\\|\\u(.{4})|([\ud800-\udfff])/g, (found, hex?: string, half?: string) => {
+    const code = hex ?? half?.charCodeAt(0).toString(16);
+    return code === undefined ? found : `\\u${code.toUpperCase()}`;
+  });
+}
 
 function readPlain(text: string): Data {
   return { value: text.trim() === '' ? null : parseJson(text) };

@@ -4,17 +4,16 @@ import type { ConnectRecord, SinkRecord } from '../data/record.ts';
 import type { Schema, Value } from '../data/schema.ts';
 import { timeSchema } from '../data/time.ts';
 import { checkDepth, type Data, isStruct, wholeNumber } from '../data/value.ts';
-import { builtIn, problemOf, USES_DEFAULTS } from '../sdk/built-in.ts';
+import { builtIn, USES_DEFAULTS } from '../sdk/built-in.ts';
 import { type ConfigField, field } from '../sdk/config.ts';
 import { DataError } from '../sdk/errors.ts';
 import { defineTransform, type TransformPlugin } from '../sdk/plugin.ts';
+import { checkPaths, PATH_SYNTAX, pathReader } from './field-path.ts';
 import {
-  factsOf,
   forBothSides,
   identityOf,
   KEY,
   type Member,
-  memberOf,
   membersOf,
   names,
   structMaker,
@@ -101,35 +100,13 @@ const replaceField = forBothSides('ReplaceField', 'Removes and renames fields.',
 });
 
 const extractField = forBothSides('ExtractField', 'Replaces a struct with one of its fields.', {
-  config: {
-    field: field.string({ doc: 'Name of the field.' }),
-    'field.syntax.version': field.choice(['V1', 'V2'], {
-      doc: 'With `V2`, dots lead into nested structs, and backticks enclose a name that has dots.',
-      default: 'V1',
-    }),
-    ...USES_DEFAULTS,
-  },
-  check(config) {
-    const problem = problemOf(() => pathOf(config.field, config['field.syntax.version']));
-    return problem === undefined ? {} : { field: problem };
-  },
+  config: { field: field.string({ doc: 'Name of the field.' }), ...PATH_SYNTAX, ...USES_DEFAULTS },
+  check: (config) => checkPaths('field', [config.field], config['field.syntax.version']),
   create(config, side) {
-    const path = pathOf(config.field, config['field.syntax.version']);
-    const step = (data: Data, name: string): Data =>
-      data.value === null
-        ? { value: null, schema: memberOf({ ...data, value: {} }, name, false).schema }
-        : memberOf(data, name, config['replace.null.with.default']);
-    return (record) => side.set(record, path.reduce(step, side.get(record)));
+    const read = pathReader(config.field, config['field.syntax.version'], config['replace.null.with.default']);
+    return (record) => side.set(record, read(side.get(record)));
   },
 });
-
-function pathOf(text: string, syntax: 'V1' | 'V2'): readonly string[] {
-  if (syntax === 'V1') return [text];
-  const dotted = `${text}.`;
-  const steps = [...dotted.matchAll(/`(.*?)(?<!\\)`\.|(?!`)([^.]*)\./gsy)];
-  if (steps.map(([step]) => step).join('') !== dotted) throw new DataError('A backtick in the path is not closed.');
-  return steps.map(([, quoted, plain = '']) => quoted?.replaceAll('\\`.', '`.') ?? plain);
-}
 
 const hoistField = forBothSides('HoistField', 'Wraps the data in a struct with one field.', {
   config: { field: field.string({ doc: 'Name of the field.' }) },
@@ -145,7 +122,7 @@ const hoistField = forBothSides('HoistField', 'Wraps the data in a struct with o
 const flatten = forBothSides('Flatten', 'Replaces nested structs with their fields, whose names it joins.', {
   config: { delimiter: field.string({ doc: 'Stands between the names.', default: '.' }) },
   create({ delimiter }, side) {
-    const make = structMaker(factsOf);
+    const make = structMaker(identityOf);
     const leaves = (member: Member, depth: number): Member[] => {
       const { name, value, schema } = member;
       if (schema === undefined ? !isStruct(value) : schema.type !== 'struct') return [member];
@@ -175,15 +152,18 @@ function within(parent: Data, member: Member): Member {
 
 const valueToKey = defineTransform({
   ...builtIn('transforms.ValueToKey', 'Replaces the key with a struct of fields of the value.'),
-  config: { fields: names('Fields of the value.'), ...USES_DEFAULTS },
-  create({ fields, 'replace.null.with.default': usesDefaults }) {
+  config: { fields: names('Fields of the value.'), ...PATH_SYNTAX, ...USES_DEFAULTS },
+  check: (config) => checkPaths('fields', config.fields, config['field.syntax.version']),
+  create({ fields, 'field.syntax.version': syntax, 'replace.null.with.default': usesDefaults }) {
     const make = structMaker();
+    const readers = fields.map((name) => ({ name, read: pathReader(name, syntax, usesDefaults) }));
     return (record) => {
       const data = VALUE.get(record);
+      if (data.value === null) throw new DataError('ValueToKey cannot make a key of a tombstone. Give it a predicate.');
       return KEY.set(
         record,
         make(
-          fields.map((name) => memberOf(data, name, usesDefaults)),
+          readers.map(({ name, read }) => ({ ...read(data), name })),
           data,
         ),
       );
