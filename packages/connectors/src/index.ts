@@ -1,1 +1,2 @@
-export {};
+export { sqlSink } from './sql/sink.ts';
+export { sqlSource } from './sql/source.ts';

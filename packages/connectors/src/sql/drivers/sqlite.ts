@@ -1,0 +1,129 @@
+import { DatabaseSync, type SQLInputValue, type StatementSync } from 'node:sqlite';
+import { DataError, RetriableError } from '@moldau/connect';
+import type { Kind } from '../column-type.ts';
+import {
+  type Cell,
+  type Column,
+  type Database,
+  type Dialect,
+  onConflictUpdate,
+  quoteName,
+  type Rows,
+  type Statement,
+  takePage,
+} from '../database.ts';
+
+/** Wait for the lock of another connection. It blocks the thread. */
+const BUSY_TIMEOUT_MS = 1000;
+
+/** Result codes: busy, locked, I/O error, disk full. */
+const PASSING = new Set([5, 6, 10, 13]);
+/** Result codes: too big, constraint, mismatch of types. */
+const REFUSED = new Set([18, 19, 20]);
+
+/** Decimals are text: SQLite would round them to 15 digits. */
+const TYPE_NAMES: Partial<Record<Kind, string>> = {
+  boolean: 'BOOLEAN',
+  int16: 'INTEGER',
+  int32: 'INTEGER',
+  int64: 'INTEGER',
+  float32: 'REAL',
+  float64: 'REAL',
+  number: 'NUMERIC',
+  bytes: 'BLOB',
+};
+
+const SQLITE: Dialect = {
+  quote: (name) => quoteName(name, { mark: '"', fits: true }),
+  fold: (name) => name.replace(/[A-Z]/g, (letter) => letter.toLowerCase()),
+  placeholder: () => '?',
+  typeName: (kind) => TYPE_NAMES[kind] ?? 'TEXT',
+  onConflict: onConflictUpdate,
+  isPast: (column, delayMs) =>
+    `iif(typeof(${column}) = 'text', unixepoch(${column}), ${column} / 1000) < CAST(unixepoch('subsec') - ${delayMs} / 1000.0 AS INTEGER)`,
+  columnNames: ({ schema = 'main', name }) => ({
+    sql: 'SELECT name FROM pragma_table_info(?, ?)',
+    parameters: [name, schema],
+  }),
+  begin: 'BEGIN IMMEDIATE',
+};
+
+/** An open file of SQLite. */
+export class SqliteDatabase implements Database {
+  readonly dialect: Dialect = SQLITE;
+  readonly #database: DatabaseSync;
+
+  private constructor(database: DatabaseSync) {
+    this.#database = database;
+  }
+
+  /** Creates a missing file, unless it only reads. */
+  static open(file: string, { isReadOnly }: { isReadOnly: boolean }): SqliteDatabase {
+    try {
+      return new SqliteDatabase(new DatabaseSync(file, { readOnly: isReadOnly, timeout: BUSY_TIMEOUT_MS }));
+    } catch (error) {
+      throw sqliteError(error, `SQLite, file ${JSON.stringify(file)}`);
+    }
+  }
+
+  async query({ sql, parameters = [] }: Statement): Promise<Rows> {
+    try {
+      const prepared = this.#prepare(sql);
+      const rows = prepared.all(...parameters.map(inputOf)) as unknown as Cell[][];
+      return { columns: columnsOf(prepared), rows };
+    } catch (error) {
+      throw sqliteError(error);
+    }
+  }
+
+  async *pages({ sql, parameters = [] }: Statement, rowsMax: number): AsyncIterable<Rows> {
+    try {
+      const prepared = this.#prepare(sql);
+      const rows = prepared.iterate(...parameters.map(inputOf)) as unknown as Iterator<Cell[]>;
+      for (let page = await takePage(rows, rowsMax); page.length > 0; page = await takePage(rows, rowsMax)) {
+        yield { columns: columnsOf(prepared), rows: page };
+      }
+    } catch (error) {
+      throw sqliteError(error);
+    }
+  }
+
+  close(): void {
+    if (this.#database.isOpen) this.#database.close();
+  }
+
+  #prepare(sql: string): StatementSync {
+    const prepared = this.#database.prepare(sql);
+    prepared.setReadBigInts(true);
+    prepared.setReturnArrays(true);
+    return prepared;
+  }
+}
+
+function inputOf(cell: Cell): SQLInputValue {
+  if (typeof cell === 'bigint' && BigInt.asIntN(64, cell) !== cell) {
+    throw new DataError(`SQLite has no integer as large as ${cell}.`);
+  }
+  // Node binds each number as a float, which a text column would store as `1.0`.
+  return typeof cell === 'boolean' || (typeof cell === 'number' && Number.isSafeInteger(cell)) ? BigInt(cell) : cell;
+}
+
+function columnsOf(prepared: StatementSync): Column[] {
+  return prepared.columns().map(({ name, type }) => ({ name, type: typeOf(type ?? ''), isLoose: true }));
+}
+
+/** Follows SQLite's rules for the affinity of a column. */
+function typeOf(declared: string): Column['type'] {
+  if (/INT/i.test(declared)) return { kind: 'int64' };
+  if (/CHAR|CLOB|TEXT/i.test(declared)) return { kind: 'string' };
+  if (/BLOB/i.test(declared)) return { kind: 'bytes' };
+  if (/REAL|FLOA|DOUB/i.test(declared)) return { kind: 'float64' };
+  return { kind: /BOOL/i.test(declared) ? 'boolean' : 'string' };
+}
+
+function sqliteError(error: unknown, what = 'SQLite'): unknown {
+  if (!(error instanceof Error && 'errcode' in error)) return error;
+  const code = Number(error.errcode) & 0xff;
+  const Class = PASSING.has(code) ? RetriableError : REFUSED.has(code) ? DataError : Error;
+  return new Class(`${what}: ${error.message}`, { cause: error });
+}

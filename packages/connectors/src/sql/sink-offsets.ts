@@ -1,0 +1,81 @@
+import type { PartitionName } from '@moldau/client';
+import { type Origin, RetriableError } from '@moldau/connect';
+import { type Database, quoteTable, type TableName, withParameters } from './database.ts';
+import type { RowField } from './sink-row.ts';
+import { statementsOf } from './sink-statements.ts';
+import type { SinkTables } from './sink-tables.ts';
+
+const KEY_COUNT = 3;
+
+/** The offsets of a sink in a table of its database. They change in the transaction that writes their records. */
+export class SinkOffsets {
+  readonly #database: Database;
+  readonly #table: TableName;
+  readonly #connector: string;
+
+  constructor(database: Database, table: TableName, connector: string) {
+    this.#database = database;
+    this.#table = table;
+    this.#connector = connector;
+  }
+
+  /** Creates the table if it is missing. */
+  async create(tables: SinkTables): Promise<void> {
+    const fields = this.#fields({ topic: '', partition: 0, offset: 0n });
+    await tables.ensure({ table: this.#table, keyCount: KEY_COUNT, fields }, { canCreate: true, canEvolve: false });
+  }
+
+  /** Returns the offset of the next record of each of these partitions that has one stored. */
+  async read(partitions: readonly PartitionName[]): Promise<Origin[]> {
+    const { dialect } = this.#database;
+    const select = `SELECT topic, partition_id, next_offset FROM ${quoteTable(dialect, this.#table)}`;
+    const { rows } = await this.#database.query(
+      withParameters(
+        dialect,
+        (bind) => `${select} WHERE connector = ${bind(this.#connector)} AND next_offset IS NOT NULL`,
+      ),
+    );
+    const wanted = new Set(partitions.map(keyOf));
+    return rows
+      .map(([topic, id, offset]) => ({ topic: String(topic), partition: Number(id), offset: BigInt(String(offset)) }))
+      .filter((stored) => wanted.has(keyOf(stored)));
+  }
+
+  /**
+   * Stores the offsets after these records, as the first step of a transaction. A task that has lost its partitions may
+   * still be writing. Both tasks therefore lock the rows, and the one that finds its records written gives up.
+   */
+  async advance(origins: readonly Origin[]): Promise<void> {
+    const firsts = new Map(origins.toReversed().map((origin) => [keyOf(origin), origin]));
+    const lasts = [...new Map(origins.map((origin) => [keyOf(origin), origin])).values()];
+    // An upsert of only the key locks the row, and leaves its offset as it is.
+    await this.#upsert(lasts.map((last) => this.#fields(last).slice(0, KEY_COUNT)));
+    for (const stored of await this.read(lasts)) {
+      if (stored.offset <= (firsts.get(keyOf(stored))?.offset ?? 0n)) continue;
+      throw new RetriableError(
+        `The database has the records of ${stored.topic}, partition ${stored.partition}, up to offset ${stored.offset}. ` +
+          `The task continues there. If the topic was created again, delete its rows in ${this.#table.name}.`,
+      );
+    }
+    await this.#upsert(lasts.map((last) => this.#fields({ ...last, offset: last.offset + 1n })));
+  }
+
+  async #upsert(rows: readonly RowField[][]): Promise<void> {
+    const changes = rows.map((fields) => ({ table: this.#table, isDelete: false, keyCount: KEY_COUNT, fields }));
+    for (const statement of statementsOf(this.#database.dialect, changes, 'upsert'))
+      await this.#database.query(statement);
+  }
+
+  #fields({ topic, partition, offset }: Origin): RowField[] {
+    return [
+      { name: 'connector', kind: 'string', cell: this.#connector },
+      { name: 'topic', kind: 'string', cell: topic },
+      { name: 'partition_id', kind: 'int32', cell: partition },
+      { name: 'next_offset', kind: 'int64', cell: offset },
+    ];
+  }
+}
+
+function keyOf({ topic, partition }: PartitionName): string {
+  return `${topic}:${partition}`;
+}

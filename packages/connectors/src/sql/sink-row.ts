@@ -1,0 +1,102 @@
+/** Turns a record into the change of a row. */
+
+import { type Data, DataError, fieldOf, isMap, isStruct, type SinkRecord } from '@moldau/connect';
+import { cellOfData, type Kind, kindOfData } from './column-type.ts';
+import type { Cell, TableName } from './database.ts';
+
+/** Below what each of the databases allows in a table. */
+const COLUMNS_MAX = 1000;
+const POSITION_COLUMNS = ['__connect_topic', '__connect_partition', '__connect_offset'];
+
+export interface RowRules {
+  /** `${topic}` in the name stands for the topic. */
+  readonly table: TableName;
+  readonly keyMode: 'none' | 'kafka' | 'record_key' | 'record_value';
+  readonly keyFields: readonly string[];
+  /** Empty: all. */
+  readonly valueFields: readonly string[];
+  readonly canDelete: boolean;
+}
+
+export interface RowField {
+  readonly name: string;
+  /** Absent for null without a schema. */
+  readonly kind: Kind | undefined;
+  readonly cell: Cell;
+}
+
+export interface SinkRow {
+  readonly record: SinkRecord;
+  readonly table: TableName;
+  readonly isDelete: boolean;
+  readonly keyCount: number;
+  /** The key comes first. */
+  readonly fields: readonly RowField[];
+}
+
+type Named = Data & { readonly name: string };
+
+/** Throws `DataError`. */
+export function rowOf(record: SinkRecord, rules: RowRules): SinkRow {
+  const isDelete = record.value === null;
+  if (isDelete && !rules.canDelete) {
+    throw new DataError('The record is a tombstone. Set delete.enabled=true, or drop tombstones with a transform.');
+  }
+  const values = isDelete ? [] : fieldsOf({ value: record.value, schema: record.valueSchema });
+  if (values === undefined) {
+    throw new DataError('The value is not a struct or a JSON object. The transform HoistField makes it one.');
+  }
+  const keys = keysOf(record, values, rules);
+  const isWanted = (name: string): boolean => rules.valueFields.length === 0 || rules.valueFields.includes(name);
+  const fields = [...keys, ...values.filter(({ name }) => isWanted(name) && !keys.some((key) => key.name === name))];
+  if (fields.length > COLUMNS_MAX) throw new DataError(`The record has more than ${COLUMNS_MAX} fields.`);
+  return {
+    record,
+    table: { schema: rules.table.schema, name: rules.table.name.split(/\$\{topic\}/).join(record.topic) },
+    isDelete,
+    keyCount: keys.length,
+    fields: fields.map((each) => ({ name: each.name, kind: kindOfData(each), cell: cellOfData(each) })),
+  };
+}
+
+function keysOf(record: SinkRecord, values: readonly Named[], { keyMode, keyFields }: RowRules): readonly Named[] {
+  if (keyMode === 'none') return [];
+  if (keyMode === 'kafka') {
+    const [topic = '', partition = '', offset = ''] = keyFields.length > 0 ? keyFields : POSITION_COLUMNS;
+    return [
+      { name: topic, value: record.origin.topic, schema: { type: 'string' } },
+      { name: partition, value: record.origin.partition, schema: { type: 'int32' } },
+      { name: offset, value: record.origin.offset, schema: { type: 'int64' } },
+    ];
+  }
+  const all = keyMode === 'record_value' ? values : recordKey(record, keyFields);
+  const names = keyFields.length > 0 ? keyFields : all.map(({ name }) => name);
+  if (names.length === 0) throw new DataError('The record has no field for the primary key.');
+  return names.map((name) => {
+    const found = all.find((each) => each.name === name);
+    if (found !== undefined && found.value !== null) return found;
+    throw new DataError(`The field ${JSON.stringify(name)} of the primary key is missing or null.`);
+  });
+}
+
+function recordKey({ key = null, keySchema }: SinkRecord, [name, second]: readonly string[]): readonly Named[] {
+  if (key === null) throw new DataError('The record has no key, and pk.mode is record_key.');
+  const data = { value: key, schema: keySchema };
+  const fields = fieldsOf(data);
+  if (fields !== undefined) return fields;
+  if (name !== undefined && second === undefined) return [{ ...data, name }];
+  throw new DataError('The key is a single value, so pk.fields must name exactly one column.');
+}
+
+function fieldsOf({ value, schema }: Data): Named[] | undefined {
+  if (isMap(value)) {
+    const values = schema?.type === 'map' ? schema.values : undefined;
+    return [...value].map(([name, each]) => ({ name: String(name), value: each, schema: values }));
+  }
+  if (!isStruct(value)) return undefined;
+  if (schema?.type !== 'struct') return Object.entries(value).map(([name, each]) => ({ name, value: each }));
+  return schema.fields.map((each) => {
+    const own = fieldOf(value, each.name);
+    return { ...each, value: own === undefined ? (each.schema.default ?? null) : own };
+  });
+}
