@@ -54,9 +54,6 @@ catalogs:
     pg:
       specifier: ^8.23.0
       version: 8.23.1
-    pg-logical-replication:
-      specifier: ^2.5.0
-      version: 2.5.0
     picocolors:
       specifier: ^1.1.0
       version: 1.1.1
@@ -425,9 +422,6 @@ importers:
       pg:
         specifier: 'catalog:'
         version: 8.23.1
-      pg-logical-replication:
-        specifier: 'catalog:'
-        version: 2.5.0
     devDependencies:
       '@moldau/testing':
         specifier: workspace:*
@@ -2089,9 +2083,6 @@ packages:
     resolution: {integrity: sha512-i/2XbnSz/uxRCU6+NdVJgKWDTM427+MqYbkQzD321DuCQJUqOuJKIA0IM2+W2xtYHdKOmZ4dR6fExsd4SXL+WQ==}
     engines: {node: '>=6'}
 
-  eventemitter2@6.4.9:
-    resolution: {integrity: sha512-JEPTiaOt9f04oa6NOkc4aH+nVp5I3wEjpHbIPqfgCdD5v5bUzy7xQqwcVO2aDQgOWhI28da57HksMrzK9HlRxg==}
-
   events-universal@1.0.1:
     resolution: {integrity: sha512-LUd5euvbMLpwOF8m6ivPCbhQeSiYVNb8Vs0fQ8QjXo0JTkEHpz8pxdQf0gStltaPpw0Cca8b39KxvK9cfKRiAw==}
 
@@ -2486,10 +2477,6 @@ packages:
   pg-int8@1.0.1:
     resolution: {integrity: sha512-WCtabS6t3c8SkpDBUlb1kjOs7l66xsGdKpIPZsg4wR+B3+u9UAum2odSsF9tnvxg80h4ZxLWMy4pRjOsFIqQpw==}
     engines: {node: '>=4.0.0'}
-
-  pg-logical-replication@2.5.0:
-    resolution: {integrity: sha512-5nzrBxiZBTRCWbu1wfzOVG2+BUPpcG+r8yUZW5ld+ia+kgSWwRxI3GukYp0f+/7L+3ecWuUnIMmEC4/CL8bGLg==}
-    engines: {node: '>=20.0.0'}
 
   pg-pool@3.14.0:
     resolution: {integrity: sha512-gKtPkFdQPU3DksooVLi9LsjZxrsBUZIpa+7aVx+LV5pNh0KzP4Zleud2po+ConrxbuXGBJ6Hfer6hdgpIBpBaw==}
@@ -4055,8 +4042,6 @@ snapshots:
 
   event-target-shim@5.0.1: {}
 
-  eventemitter2@6.4.9: {}
-
   events-universal@1.0.1:
     dependencies:
       bare-events: 2.10.3
@@ -4452,13 +4437,6 @@ snapshots:
   pg-connection-string@2.14.1: {}
 
   pg-int8@1.0.1: {}
-
-  pg-logical-replication@2.5.0:
-    dependencies:
-      eventemitter2: 6.4.9
-      pg: 8.23.1
-    transitivePeerDependencies:
-      - pg-native
 
   pg-pool@3.14.0(pg@8.23.1):
     dependencies:

@@ -20,7 +20,6 @@ catalog:
   nanotar: ^0.3.0
   node-forge: ^1.4.3
   pg: ^8.23.0
-  pg-logical-replication: ^2.5.0
   picocolors: ^1.1.0
   pino: ^10.4.0
   protobufjs: ^8.8.0

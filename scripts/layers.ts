@@ -32,15 +32,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   connect: { workspace: ['base', 'client', 'host'], npm: ['re2js'] },
   connectors: {
     workspace: ['base', 'client', 'connect'],
-    npm: [
-      '@bradenmacdonald/s3-lite-client',
-      '@redis/client',
-      'hyparquet-writer',
-      'mqtt',
-      'mysql2',
-      'pg',
-      'pg-logical-replication',
-    ],
+    npm: ['@bradenmacdonald/s3-lite-client', '@redis/client', 'hyparquet-writer', 'mqtt', 'mysql2', 'pg'],
   },
   host: { workspace: ['base'], npm: ['@node-rs/crc32', 'jose', 'level', 'node-forge', 'pino'] },
   rpc: { workspace: ['base', 'host'], npm: ['@grpc/grpc-js'] },

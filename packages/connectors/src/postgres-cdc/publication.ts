@@ -35,16 +35,25 @@ export async function ensurePublication(database: Database, rules: PublicationRu
   if (exists && mode !== 'filtered') return;
 
   const { rows } = await database.query({ sql: UNPUBLISHED, parameters: [name] });
-  const added = rows
-    .map(([schema, table, hasIdentity]) => ({ schema: String(schema), name: String(table), hasIdentity }))
+  const wanted = rows
+    .map(([schema, table, identity]) => ({
+      schema: String(schema),
+      name: String(table),
+      hasIdentity: identity === 't',
+    }))
     .filter((table) => mode === 'all_tables' || rules.isCaptured(table));
-  const blind = added.find(({ hasIdentity }) => hasIdentity !== 't');
-  if (blind !== undefined) {
-    throw new Error(
-      `The table ${quoteTable(dialect, blind)} has no replica identity. In a publication, PostgreSQL would refuse its UPDATE and ` +
-        'DELETE. Give it a primary key or REPLICA IDENTITY FULL, exclude it, or create the publication yourself.',
-    );
+  for (const blind of wanted.filter(({ hasIdentity }) => !hasIdentity)) {
+    const table = quoteTable(dialect, blind);
+    if (isFirstStart) {
+      throw new Error(
+        `The table ${table} has no replica identity. In a publication, PostgreSQL would refuse its UPDATE and DELETE. ` +
+          'Give it a primary key or REPLICA IDENTITY FULL, exclude it, or create the publication yourself.',
+      );
+    }
+    // A new table must not stop the capture of the others.
+    logger.warn('a table is not captured, because it has no replica identity', { table });
   }
+  const added = wanted.filter(({ hasIdentity }) => hasIdentity);
   const tables = added.map((table) => `ONLY ${quoteTable(dialect, table)}`).join(', ');
   if (!exists) {
     if (mode === 'filtered' && tables === '')

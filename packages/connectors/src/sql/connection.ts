@@ -39,7 +39,7 @@ const SERVER_URL =
   /^(?:jdbc:)?(postgres|postgresql|mariadb):\/\/(?:([\w.-]+)|\[([\da-f:.]+)\])(?::(\d{1,5}))?\/([^/?]+)$/;
 const PORTS = { postgresql: 5432, mariadb: 3306 };
 
-/** Opens the database. A connection that only reads cannot change it, whatever a configured query says. */
+/** Opens the database. A file of SQLite must lie in the allowed directories. */
 export async function openDatabase(
   { config, directories }: { readonly config: ConnectionConfig; readonly directories: readonly string[] },
   access: { readonly isReadOnly: boolean },

@@ -37,7 +37,7 @@ export const SERVER_FIELDS: {
   queryTimeoutMs: field.int({
     doc: 'Time after which a server that does not answer counts as lost, in ms.',
     default: 300_000,
-    min: 1000,
+    min: 1,
     group,
   }),
 };

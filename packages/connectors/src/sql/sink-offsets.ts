@@ -3,7 +3,7 @@ import { type Origin, RetriableError } from '@moldau/connect';
 import { type Database, quoteTable, type TableName, withParameters } from './database.ts';
 import type { RowField } from './sink-row.ts';
 import { statementsOf } from './sink-statements.ts';
-import type { SinkTables } from './sink-tables.ts';
+import { SinkTables } from './sink-tables.ts';
 
 const KEY_COUNT = 3;
 
@@ -20,9 +20,12 @@ export class SinkOffsets {
   }
 
   /** Creates the table if it is missing. */
-  async create(tables: SinkTables): Promise<void> {
+  async create(): Promise<void> {
     const fields = this.#fields({ topic: '', partition: 0, offset: 0n });
-    await tables.ensure({ table: this.#table, keyCount: KEY_COUNT, fields }, { canCreate: true, canEvolve: false });
+    await new SinkTables(this.#database).ensure(
+      { table: this.#table, keyCount: KEY_COUNT, fields },
+      { canCreate: true, canEvolve: false },
+    );
   }
 
   /** Returns the offset of the next record of each of these partitions that has one stored. */

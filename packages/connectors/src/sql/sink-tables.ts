@@ -2,9 +2,6 @@ import { DataError, RetriableError } from '@moldau/connect';
 import { type Database, quoteTable, type TableName } from './database.ts';
 import type { RowField, SinkRow } from './sink-row.ts';
 
-/** Transforms may make a table for each day, so the memory of columns is emptied at this size. */
-const TABLES_KNOWN_MAX = 1000;
-
 /** What a table must have. The key comes first. */
 type Needed = Pick<SinkRow, 'table' | 'keyCount'> & { readonly fields: readonly Pick<RowField, 'name' | 'kind'>[] };
 
@@ -13,7 +10,10 @@ export interface TableRights {
   readonly canEvolve: boolean;
 }
 
-/** Creates tables and adds columns. Call it outside of transactions: MariaDB would commit them. */
+/**
+ * Creates tables and adds columns. Call it outside of transactions: MariaDB would commit them. It remembers the columns, so each
+ * batch needs a new one: others change the tables too.
+ */
 export class SinkTables {
   readonly #database: Database;
   /** Folded names of the columns, by the quoted name of the table. */
@@ -58,7 +58,6 @@ export class SinkTables {
       columns = await this.#columns(needed.table);
       if (!columns.has(dialect.fold(field.name))) throw failure;
     }
-    if (this.#known.size >= TABLES_KNOWN_MAX) this.#known.clear();
     this.#known.set(table, columns);
     return columns;
   }

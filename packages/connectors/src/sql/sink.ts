@@ -1,9 +1,11 @@
+import type { PartitionName } from '@moldau/client';
 import {
   type ConfigOf,
   type ConfigProblems,
   DataError,
   defineSink,
   field,
+  type Origin,
   type SinkConnector,
   type SinkContext,
   type SinkRecord,
@@ -87,7 +89,6 @@ class SqlSinkTask implements SinkTask {
   readonly #context: SinkContext<Config>;
   readonly #database: Database;
   readonly #rules: RowRules;
-  readonly #tables: SinkTables;
   readonly #offsets: SinkOffsets | undefined;
 
   constructor(context: SinkContext<Config>, database: Database) {
@@ -101,15 +102,14 @@ class SqlSinkTask implements SinkTask {
       valueFields: config['fields.whitelist'],
       canDelete: config['delete.enabled'],
     };
-    this.#tables = new SinkTables(database);
     const offsetsTable = parseTableName(config['offsets.table']);
     this.#offsets = config['exactly.once'] ? new SinkOffsets(database, offsetsTable, connector) : undefined;
   }
 
-  readonly assigned: NonNullable<SinkTask['assigned']> = async (partitions) => {
-    await this.#offsets?.create(this.#tables);
+  async assigned(partitions: readonly PartitionName[]): Promise<readonly Origin[] | undefined> {
+    await this.#offsets?.create();
     return this.#offsets?.read(partitions);
-  };
+  }
 
   /** After an error the worker closes the task, which rolls the transaction back. */
   async put(records: readonly SinkRecord[]): Promise<void> {
@@ -131,10 +131,11 @@ class SqlSinkTask implements SinkTask {
   async #rowsOf(records: readonly SinkRecord[]): Promise<SinkRow[]> {
     const { config } = this.#context;
     const rights = { canCreate: config['auto.create'], canEvolve: config['auto.evolve'] };
+    const tables = new SinkTables(this.#database);
     const rows: SinkRow[] = [];
     for (const record of records) {
       try {
-        rows.push(await this.#tables.fit(rowOf(record, this.#rules), rights));
+        rows.push(await tables.fit(rowOf(record, this.#rules), rights));
       } catch (error) {
         if (!(error instanceof DataError)) throw error;
         this.#context.reject(record, error);

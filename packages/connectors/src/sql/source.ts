@@ -112,7 +112,7 @@ async function* poll(context: SourceContext<Config>, own: Own): AsyncIterable<So
 }
 
 function rulesOf(config: Config, { dialect }: Database, table: string | undefined): ReadRules {
-  // The line break ends a comment in the last line of the query.
+  // Within a SELECT the query cannot be SQLite's ATTACH or VACUUM INTO, which reach other files. The line break ends a comment.
   const query = `(${config.query.trimEnd().replace(/;$/, '')}\n)`;
   return {
     from: table === undefined ? query : quoteTable(dialect, parseTableName(table)),

@@ -1,0 +1,63 @@
+/** The connectors for databases against real servers. The cases are in other files, so that each server starts once. */
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, beforeAll, beforeEach, describe } from 'vitest';
+import { connectTo, DatabaseServer, installMariadb, installPostgres, runOn } from '../support/databases.ts';
+import type { Installed } from '../support/installed.ts';
+import { postgresCdcCases } from './postgres-cdc-cases.ts';
+import { type SqlFixture, sqlCases } from './sql-cases.ts';
+
+const [postgres, mariadb] = await Promise.all([installPostgres(), installMariadb()]);
+
+describe('SQLite', () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'moldau-sqlite-'));
+  afterAll(() => rmSync(folder, { recursive: true }));
+  const settings = { 'connection.url': 'jdbc:sqlite:test.db' };
+  sqlCases('sqlite', () => ({
+    settings,
+    directories: [folder],
+    sql: (...statements) => runOn(connectTo(settings, [folder]), statements),
+    async whileLost(action) {
+      const holder = await connectTo(settings, [folder]);
+      await holder.query({ sql: 'BEGIN EXCLUSIVE' });
+      await action().finally(() => holder.close());
+    },
+  }));
+});
+
+describe('MariaDB', () => {
+  const server = started(mariadb, DatabaseServer.mariadb);
+  sqlCases('mariadb', () => fixtureOf(server()));
+});
+
+describe('PostgreSQL', () => {
+  const server = started(postgres, (folder) => DatabaseServer.postgres(folder, ['fsync=off']));
+  sqlCases('postgresql', () => fixtureOf(server()));
+  postgresCdcCases(server);
+});
+
+function started(installed: Installed, start: (folder: string) => Promise<DatabaseServer>): () => DatabaseServer {
+  let server: DatabaseServer;
+  if (installed.missing !== undefined) beforeEach((context) => context.skip(installed.missing));
+  else {
+    beforeAll(async () => {
+      server = await start(installed.folder);
+      return () => server.close();
+    });
+  }
+  return () => server;
+}
+
+function fixtureOf(server: DatabaseServer): SqlFixture {
+  return {
+    settings: server.settings,
+    certificate: server.certificate,
+    sql: (...statements) => server.sql(...statements),
+    async whileLost(action) {
+      await server.crash();
+      await action().finally(() => server.start());
+    },
+  };
+}

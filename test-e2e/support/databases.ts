@@ -1,0 +1,230 @@
+/** PostgreSQL and MariaDB from Debian's packages, on loopback, with a password and with TLS for the name localhost. */
+
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  chmodSync,
+  chownSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import process from 'node:process';
+import { fileURLToPath } from 'node:url';
+import { configOf, RetriableError } from '@moldau/connect';
+import { endsWithUs, findFreePorts } from '@moldau/dev';
+import { CONNECTION_FIELDS, openDatabase } from '../../packages/connectors/src/sql/connection.ts';
+import type { Cell, Database } from '../../packages/connectors/src/sql/database.ts';
+import { unpackDebian } from './debian.ts';
+import { cached, type Installed } from './installed.ts';
+import { until } from './until.ts';
+
+const CACHE = fileURLToPath(new URL('../../node_modules/.cache', import.meta.url));
+export const USER = 'moldau';
+export const PASSWORD = 'se cret';
+/** The servers refuse to run as root. */
+const NOBODY = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : undefined;
+/** Large parts of the packages that the servers do not load. */
+const UNUSED = /\/(doc|man|locale|bitcode|libLLVM[^/]*|libz3[^/]*)$/;
+
+/** Returns the folder that has `usr/lib/postgresql`. */
+export async function installPostgres(): Promise<Installed> {
+  if (postgresPrograms('/') !== undefined) return { folder: '/' };
+  return cached(path.join(CACHE, 'postgresql'), (folder) => unpackDebian(folder, ['?name("^postgresql-[0-9]+$")']));
+}
+
+/** Returns the folder that has `usr/sbin/mariadbd`. */
+export function installMariadb(): Promise<Installed> {
+  return cached(path.join(CACHE, 'mariadb'), (folder) => unpackDebian(folder, ['mariadb-server-core']));
+}
+
+/** Opens a connection with the settings of the SQL connectors. */
+export function connectTo(settings: Readonly<Record<string, string>>, directories: string[] = []): Promise<Database> {
+  const config = configOf({ config: CONNECTION_FIELDS }, settings);
+  return openDatabase({ config, directories }, { isReadOnly: false });
+}
+
+/** Runs statements on a new connection. Returns the rows of the last. */
+export async function runOn(
+  opening: Promise<Database>,
+  statements: readonly string[],
+): Promise<readonly (readonly Cell[])[]> {
+  const database = await opening;
+  try {
+    let rows: readonly (readonly Cell[])[] = [];
+    for (const sql of statements) ({ rows } = await database.query({ sql }));
+    return rows;
+  } finally {
+    database.close();
+  }
+}
+
+/** A server with its data in a temporary folder. */
+export class DatabaseServer {
+  readonly port: number;
+  /** Of the SQL connectors. */
+  readonly settings: Readonly<Record<string, string>>;
+  readonly #product: 'postgresql' | 'mariadb';
+  readonly #folder = mkdtempSync(path.join(tmpdir(), 'moldau-database-'));
+  readonly #root: string;
+  #command: readonly string[] = [];
+  #child: ChildProcess | undefined;
+
+  private constructor(product: 'postgresql' | 'mariadb', installed: string, port: number) {
+    this.#product = product;
+    this.port = port;
+    this.settings = {
+      'connection.url': `jdbc:${product}://localhost:${port}/${product === 'mariadb' ? 'test' : 'postgres'}`,
+      'connection.user': USER,
+      'connection.password': PASSWORD,
+    };
+    if (NOBODY) chownSync(this.#folder, NOBODY.uid, NOBODY.gid);
+    // The checkout may lie in a folder that only root can enter.
+    this.#root = NOBODY && installed !== '/' ? this.#file('root') : installed;
+    if (this.#root !== installed) {
+      const options = { recursive: true, verbatimSymlinks: true, filter: (file: string) => !UNUSED.test(file) };
+      cpSync(installed, this.#root, options);
+    }
+    const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', 'key.pem'];
+    const name = ['-subj', '/CN=localhost', '-addext', 'subjectAltName=DNS:localhost'];
+    this.#run(['openssl', 'req', '-x509', ...key, ...name, '-out', 'cert.pem']);
+    chmodSync(this.#file('key.pem'), 0o600);
+  }
+
+  /** `settings` are `name=value`. */
+  static async postgres(installed: string, settings: readonly string[] = []): Promise<DatabaseServer> {
+    const server = new DatabaseServer('postgresql', installed, Number(await findFreePorts(1)));
+    const programs = postgresPrograms(server.#root);
+    writeFileSync(server.#file('password'), PASSWORD);
+    const login = ['-U', USER, '-A', 'scram-sha-256', '--pwfile', 'password'];
+    server.#run([`${programs}/initdb`, '-D', 'data', '-E', 'UTF8', '--locale', 'C', '--no-sync', ...login]);
+    const network = [`port=${server.port}`, 'listen_addresses=127.0.0.1', 'unix_socket_directories='];
+    const tls = ['ssl=on', 'ssl_cert_file=../cert.pem', 'ssl_key_file=../key.pem'];
+    // A zone and a style that differ from those of the connectors.
+    const all = [...network, ...tls, 'wal_level=logical', 'jit=off', 'timezone=ABC-3', 'datestyle=German', ...settings];
+    server.#command = [`${programs}/postgres`, '-D', 'data', ...all.flatMap((setting) => ['-c', setting])];
+    return server.#startFirst();
+  }
+
+  static async mariadb(installed: string): Promise<DatabaseServer> {
+    const server = new DatabaseServer('mariadb', installed, Number(await findFreePorts(1)));
+    const usr = path.join(server.#root, 'usr');
+    const data = server.#file('data');
+    mkdirSync(data);
+    if (NOBODY) chownSync(data, NOBODY.uid, NOBODY.gid);
+    const small = ['--innodb-log-file-size=4M', '--innodb-buffer-pool-size=16M', '--innodb-flush-log-at-trx-commit=2'];
+    const command = [`${usr}/sbin/mariadbd`, '--no-defaults', `--basedir=${usr}`, `--datadir=${data}`, ...small];
+    const [tables] = ['mysql/mysql', 'mariadb/mariadb']
+      .map((name) => `${usr}/share/${name}_system_tables.sql`)
+      .filter(existsSync);
+    server.#run(
+      [...command, '--bootstrap'],
+      `CREATE DATABASE mysql;\nUSE mysql;\n${readFileSync(String(tables), 'utf8')}`,
+    );
+    const login = `GRANT ALL ON *.* TO ${USER}@'%' IDENTIFIED BY '${PASSWORD}';`;
+    writeFileSync(server.#file('init.sql'), `CREATE DATABASE IF NOT EXISTS test CHARACTER SET utf8mb4;\n${login}\n`);
+    const files = Object.entries({
+      'init-file': 'init.sql',
+      socket: 'socket',
+      'ssl-cert': 'cert.pem',
+      'ssl-key': 'key.pem',
+    });
+    server.#command = [
+      ...command,
+      ...files.map(([option, name]) => `--${option}=${server.#file(name)}`),
+      ...[`--port=${server.port}`, '--bind-address=127.0.0.1', '--skip-name-resolve', '--default-time-zone=+03:00'],
+      ...['--sql-mode=', '--max-allowed-packet=1M'],
+    ];
+    return server.#startFirst();
+  }
+
+  /** The certificate of the server, which signed itself. */
+  get certificate(): string {
+    return readFileSync(this.#file('cert.pem'), 'utf8');
+  }
+
+  /** Runs statements on a new connection. Returns the rows of the last. */
+  sql(...statements: string[]): ReturnType<typeof runOn> {
+    return runOn(connectTo(this.settings), statements);
+  }
+
+  /** Resolves when the server takes queries. */
+  async start(): Promise<void> {
+    const [program = '', ...argv] = this.#command;
+    const child = spawn(program, argv, { ...this.#options(), stdio: ['ignore', 'ignore', 'pipe'] });
+    this.#child = child;
+    endsWithUs(child);
+    let log = '';
+    child.stderr.on('data', (chunk) => {
+      log = (log + chunk).slice(-2000);
+    });
+    await until(`${this.#product} takes queries`, async () => {
+      if (child.exitCode !== null) throw new Error(`${this.#product} has ended: ${log}`);
+      try {
+        return (await this.sql('SELECT 1')).length === 1;
+      } catch (error) {
+        if (error instanceof RetriableError) return false;
+        throw error;
+      }
+    });
+  }
+
+  /** Ends all processes of the server at once and without a checkpoint. The next start recovers from the log. */
+  crash(): Promise<void> {
+    return this.signal(this.#product === 'postgresql' ? 'SIGQUIT' : 'SIGKILL');
+  }
+
+  /** Sends a signal, and resolves when the server has ended. */
+  async signal(signal: NodeJS.Signals): Promise<void> {
+    const child = this.#child;
+    if (child?.kill(signal)) await once(child, 'exit');
+  }
+
+  async close(): Promise<void> {
+    await this.crash();
+    rmSync(this.#folder, { recursive: true, maxRetries: 20 });
+  }
+
+  async #startFirst(): Promise<DatabaseServer> {
+    try {
+      await this.start();
+    } catch (error) {
+      await this.close();
+      throw error;
+    }
+    return this;
+  }
+
+  #run([program = '', ...argv]: readonly string[], input = ''): void {
+    execFileSync(program, argv, { ...this.#options(), input, stdio: 'pipe' });
+  }
+
+  #options(): { cwd: string; env: NodeJS.ProcessEnv } {
+    const libraries = ['usr/lib', 'lib']
+      .map((folder) => path.join(this.#root, folder))
+      .filter(existsSync)
+      .flatMap((folder) =>
+        readdirSync(folder).flatMap((name) => (name.includes('-linux-') ? path.join(folder, name) : [])),
+      );
+    return { ...NOBODY, cwd: this.#folder, env: { PATH: '/usr/bin:/bin', LD_LIBRARY_PATH: libraries.join(':') } };
+  }
+
+  #file(name: string): string {
+    return path.join(this.#folder, name);
+  }
+}
+
+function postgresPrograms(root: string): string | undefined {
+  const versions = path.join(root, 'usr/lib/postgresql');
+  const folders = existsSync(versions)
+    ? readdirSync(versions).map((version) => path.join(versions, version, 'bin'))
+    : [];
+  return folders.findLast((folder) => existsSync(path.join(folder, 'initdb')));
+}
