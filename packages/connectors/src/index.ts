@@ -1,1 +1,2 @@
-export {};
+export { fileSink } from './files/file-sink.ts';
+export { fileSource } from './files/file-source.ts';

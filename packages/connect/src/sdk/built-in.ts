@@ -9,7 +9,7 @@ export function builtIn(path: string, description: string): Omit<Definition<neve
   const short = path.slice(path.lastIndexOf('.') + 1);
   // Kafka also lets a converter be named without its suffix.
   const aliases = new Set([short, path.startsWith('transforms.') ? short : short.replace(/(Header)?Converter$/, '')]);
-  return { name: `org.apache.kafka.connect.${path}`, aliases: [...aliases], version: '1.0.0', description };
+  return { name: `org.apache.kafka.connect.${path}`, aliases: [...aliases], version: '1', description };
 }
 
 export const USES_DEFAULTS: { readonly 'replace.null.with.default': ConfigField<boolean> } = {

@@ -1,0 +1,226 @@
+import type { FileHandle } from 'node:fs/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { byteOrderMark } from '@moldau/base';
+import {
+  allowedPath,
+  type ConfigOf,
+  type ConnectRecord,
+  DataError,
+  defineSource,
+  field,
+  parseJson,
+  type Schema,
+  type SourceBatch,
+  type SourceConnector,
+  type SourceContext,
+} from '@moldau/connect';
+import { type FileOffset, findContinuation, HASHED_BYTES, hashBefore, openAt, readFrom } from './file-offset.ts';
+import { decodeLine, ENCODINGS, type Encoding, linesOf } from './lines.ts';
+import { readAt, successorOf } from './open-file.ts';
+
+/** About what a topic accepts by default. */
+const LINE_BYTES_MAX = 1024 * 1024;
+/** A line of the greatest length, its CRLF in UTF-16, and the bytes of the hash. */
+const READ_BYTES = HASHED_BYTES + LINE_BYTES_MAX + 4;
+/** Of a line that is too long, the start is reported. */
+const REJECTED_BYTES_MAX = 1024;
+/** Time after which a last line without an end is worth a warning. */
+const PARTIAL_WARNING_MS = 10_000;
+const STRING: Schema = { type: 'string' };
+const START: FileOffset = { position: 0 };
+
+const CONFIG = {
+  file: field.string({ doc: 'The file, in a directory that the worker allows. The task waits until it exists.' }),
+  topic: field.string({ doc: 'The topic of the records.' }),
+  format: field.choice(['lines', 'json'], {
+    doc: 'Each line is a string, or a JSON value without a schema. `json` skips blank lines.',
+    default: 'lines',
+  }),
+  encoding: field.choice(ENCODINGS, {
+    doc: 'Encoding of a file without a byte order mark. `latin1` includes Windows-1252.',
+    default: 'utf-8',
+  }),
+  'partial.line.ms': field.int({
+    doc: 'A last line without a line end is read when the file has not grown for this time. With -1 it waits for its end, or for a rotation.',
+    default: -1,
+    min: -1,
+  }),
+  'batch.size': field.int({ doc: 'Most records in a batch.', default: 2000, min: 1, importance: 'low' }),
+  'poll.interval.ms': field.int({
+    doc: 'Wait at the end of the file.',
+    default: 200,
+    min: 1,
+    max: 60_000,
+    importance: 'low',
+  }),
+};
+
+type Context = SourceContext<ConfigOf<typeof CONFIG>>;
+
+export const fileSource: SourceConnector = defineSource({
+  name: 'FileSource',
+  aliases: ['org.apache.kafka.connect.file.FileStreamSourceConnector', 'FileStreamSourceConnector', 'FileStreamSource'],
+  version: '1',
+  description:
+    'Reads each line of a file exactly once, while the file grows, is truncated or is rotated. A line may have 1 MiB. ' +
+    'After a rotation it reads the old file to its end, if that is still in the folder and not compressed. Of several rotations before it reaches that end, it misses the files in between.',
+  config: CONFIG,
+  isExactlyOnce: () => true,
+  checkOffset({ partition, offset }) {
+    if (typeof partition['filename'] !== 'string')
+      return 'The partition needs "filename", with the value of the setting `file`.';
+    const position = offset === null ? 0 : offset['position'];
+    return Number.isSafeInteger(position) && Number(position) >= 0
+      ? undefined
+      : 'The offset needs "position", a number of bytes.';
+  },
+  async *poll(context) {
+    const { config, logger } = context;
+    let offset: FileOffset = { ...START, ...context.offset({ filename: config.file }) };
+    for (let isMissing = false; !context.signal.aborted; ) {
+      const path = allowedPath(context.directories, config.file);
+      const continued = await findContinuation(path, offset);
+      const handle = continued ?? (await openAt(path, START));
+      if (handle === undefined && !isMissing) logger.warn('the file does not exist yet', { file: config.file });
+      isMissing = handle === undefined;
+      if (handle === undefined) await pause(context);
+      else {
+        if (continued === undefined && offset.position > 0)
+          logger.warn('the file was truncated or replaced, and is read from its start', {
+            file: config.file,
+            positionBytes: offset.position,
+          });
+        try {
+          offset = yield* follow(context, handle, continued === undefined ? START : offset);
+        } finally {
+          await handle.close();
+        }
+      }
+    }
+  },
+});
+
+/** Reads one file until it is truncated or another one has its name. Returns the offset to look for next. */
+async function* follow(
+  context: Context,
+  handle: FileHandle,
+  first: FileOffset,
+): AsyncGenerator<SourceBatch, FileOffset> {
+  const { file, 'partial.line.ms': partialMs } = context.config;
+  const buffer = Buffer.allocUnsafeSlow(READ_BYTES);
+  let offset = first;
+  let still = { size: -1, sinceMs: 0, isWarned: false };
+  while (!context.signal.aborted) {
+    const path = allowedPath(context.directories, file);
+    // A writer keeps to the old file until it has written to the new one. So this must be known before the last read.
+    const successor = await successorOf(handle, path);
+    const isFinal = typeof successor === 'object' && successor.size > 0;
+    const { ino: inode, mtimeMs: modified, nlink, size } = await handle.stat();
+    // An editor saves a longer text as a new file, and deletes the old one.
+    if (isFinal && nlink === 0 && (await continues(path, offset))) return offset;
+    if (size !== still.size) still = { size, sinceMs: performance.now(), isWarned: false };
+    const stillMs = performance.now() - still.sinceMs;
+    const encoding = byteOrderMark(await readAt(handle, 0, Buffer.alloc(3)))?.encoding ?? context.config.encoding;
+    const read = await readFrom(handle, offset, buffer);
+    if (read === undefined) return offset;
+    const before = offset;
+    const isAtEnd = read.bytes.length < READ_BYTES;
+    const takesPartial =
+      isAtEnd &&
+      (isFinal || (partialMs >= 0 && stillMs >= partialMs && before.position - read.from + read.bytes.length === size));
+    for (const { records, end, skipping } of batchesOf(context, { ...read, offset, encoding, takesPartial })) {
+      offset = {
+        position: before.position + end - read.from,
+        hash: hashBefore(read.bytes, end),
+        inode,
+        modified,
+        ...(skipping && { skipping }),
+      };
+      yield { records, offsets: [{ partition: { filename: file }, offset }] };
+    }
+    if (isFinal && isAtEnd) return START;
+    if (offset !== before) continue;
+    // Up to two bytes may be the LF of a CRLF whose line was read.
+    if (size > offset.position + 2 && stillMs > PARTIAL_WARNING_MS && !still.isWarned) {
+      context.logger.warn('the last line of the file has no line end, and is not read; see partial.line.ms', { file });
+      still.isWarned = true;
+    }
+    await pause(context);
+  }
+  return offset;
+}
+
+/** Bytes of the file. `offset` is at `from` in them. */
+interface Piece {
+  readonly bytes: Buffer;
+  readonly from: number;
+  readonly offset: FileOffset;
+  readonly encoding: Encoding;
+  readonly takesPartial: boolean;
+}
+
+/** Records, and where they end in the bytes of their piece. */
+interface Batch {
+  readonly records: ConnectRecord[];
+  end: number;
+  skipping: boolean;
+}
+
+function* batchesOf(context: Context, { bytes, from, offset, encoding, takesPartial }: Piece): Iterable<Batch> {
+  const { config } = context;
+  let batch: Batch = { records: [], end: from, skipping: offset.skipping === true };
+  let yieldedEnd = from;
+  function* flush(): Iterable<Batch> {
+    if (batch.end > yieldedEnd) yield batch;
+    yieldedEnd = batch.end;
+    batch = { ...batch, records: [] };
+  }
+  for (const { start, end, next } of linesOf(bytes, from, encoding)) {
+    const line = bytes.subarray(start, end);
+    const isSkipped = batch.skipping && start === from;
+    if (end === next && !takesPartial && line.length <= LINE_BYTES_MAX) break;
+    const outcome = isSkipped ? undefined : recordOf(config, line, encoding);
+    if (outcome instanceof DataError) {
+      // The lines before it are delivered even if this ends the task.
+      yield* flush();
+      const where = `The line at byte ${offset.position + start - from} of ${JSON.stringify(config.file)} cannot be read.`;
+      context.reject(
+        Buffer.from(line.length > LINE_BYTES_MAX ? line.subarray(0, REJECTED_BYTES_MAX) : line),
+        new DataError(`${where} ${outcome.message}`),
+      );
+    } else if (outcome !== undefined) batch.records.push(outcome);
+    batch.skipping = end === next && !takesPartial;
+    // A writer may stop between the two bytes of a character in UTF-16.
+    batch.end = batch.skipping ? next - (line.length % 2) : next;
+    if (batch.records.length >= config['batch.size']) yield* flush();
+  }
+  yield* flush();
+}
+
+function recordOf(
+  { topic, format }: Context['config'],
+  line: Buffer,
+  encoding: Encoding,
+): ConnectRecord | DataError | undefined {
+  if (line.length > LINE_BYTES_MAX) return new DataError(`It has more than ${LINE_BYTES_MAX} bytes.`);
+  try {
+    const text = decodeLine(line, encoding);
+    if (format === 'lines') return { topic, value: text, valueSchema: STRING };
+    return text.trim() === '' ? undefined : { topic, value: parseJson(text) };
+  } catch (error) {
+    if (error instanceof DataError) return error;
+    throw error;
+  }
+}
+
+async function continues(path: string, offset: FileOffset): Promise<boolean> {
+  const handle = await openAt(path, offset);
+  await handle?.close();
+  return handle !== undefined;
+}
+
+async function pause({ config, signal }: Context): Promise<void> {
+  await sleep(config['poll.interval.ms'], undefined, { signal }).catch((error: unknown) => {
+    if (!signal.aborted) throw error;
+  });
+}
