@@ -1,11 +1,13 @@
 import type { ConfigTarget } from '@moldau/client';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { packageVersion } from './commands/version.ts';
+import { addConnect } from './connect-program.ts';
 import type { Context } from './context.ts';
 import { OPERATION_FLAGS, RESOURCE_HELP, type Right } from './input/acl-rights.ts';
 import { bytesPerSecond } from './input/byte-rate.ts';
 import { ENCODINGS } from './input/encoding.ts';
 import { KAFKA_TOOLS } from './input/kafka-words.ts';
+import { collect, integer } from './input/option-values.ts';
 import { OFFSET_HELP } from './input/start-offset.ts';
 import type { CliIo } from './io.ts';
 import { addMirror } from './mirror-program.ts';
@@ -62,6 +64,7 @@ export function buildProgram(io: CliIo, act: Act): Command {
   addLeader(program, act);
   addReassign(program, act);
   addMirror(program, act);
+  addConnect(program, act);
   addDebug(program, act);
   addServer(program, act);
   addSecurity(program, act);
@@ -700,14 +703,6 @@ function commandOf(program: Command, names: readonly string[]): Command {
   return found;
 }
 
-function integer(least: number): (text: string) => number {
-  return (text) => {
-    const value = Number(text);
-    if (/^\d+$/.test(text) && Number.isSafeInteger(value) && value >= least) return value;
-    throw new InvalidArgumentError(`It must be a whole number of at least ${least}.`);
-  };
-}
-
 function signedInteger(text: string): bigint {
   if (/^[+-]?\d+$/.test(text)) return BigInt(text);
   throw new InvalidArgumentError('It must be a whole number.');
@@ -715,9 +710,4 @@ function signedInteger(text: string): bigint {
 
 function integers(text: string): readonly number[] {
   return text.split(',').map((each) => integer(0)(each.trim()));
-}
-
-/** `before` has its default here and not in the option, because help would print that. */
-function collect(text: string, before: readonly string[] = []): readonly string[] {
-  return [...before, text];
 }

@@ -1,0 +1,175 @@
+import { request as httpRequest, type IncomingMessage } from 'node:http';
+import { request as httpsRequest } from 'node:https';
+import path from 'node:path';
+import { isLoopback, readUpTo } from '@moldau/base';
+import { CliError, EXIT, usageError } from '../../cli-error.ts';
+import { readSecret } from '../../connection/secret.ts';
+import type { Context } from '../../context.ts';
+import { readSmallFile } from '../../input/small-file.ts';
+import type { JsonError } from '../../output/json.ts';
+
+/** The configurations of some hundred large connectors. */
+const RESPONSE_BYTES_MAX = 64 * 1024 * 1024;
+const PASSWORD_VARIABLE = 'MOLDAU_CONNECT_PASSWORD';
+/** Code and hint by the status of a response. */
+const REFUSALS: Readonly<Record<number, readonly [code: string, hint: string]>> = {
+  400: ['INVALID_REQUEST', ''],
+  401: ['AUTHENTICATION_FAILED', `give --user, and the password in ${PASSWORD_VARIABLE}`],
+  404: ['NOT_FOUND', 'see what exists with npx moldau connect list, or npx moldau connect plugins'],
+  409: ['CONFLICT', 'run the command again'],
+};
+
+export interface RestOptions {
+  readonly url?: string;
+  readonly user?: string;
+  readonly ca?: string;
+}
+
+/** Sends one request, and returns the JSON of its response. The parts of the path are escaped. @throws CliError */
+export type Rest = (
+  method: string,
+  parts: readonly string[],
+  more?: { readonly query?: string; readonly body?: unknown },
+) => Promise<unknown>;
+
+/** Returns the client of a worker's REST API. It follows no redirect, so a password goes only to this address. @throws CliError */
+export async function restClient(context: Context, options: RestOptions): Promise<Rest> {
+  const { env, directory } = context.io;
+  const {
+    url: given = env['MOLDAU_CONNECT_URL'] || 'http://127.0.0.1:8083',
+    user = env['MOLDAU_CONNECT_USER'],
+    ca = env['MOLDAU_CONNECT_CA'],
+  } = options;
+  const url = URL.canParse(given) ? new URL(given) : undefined;
+  if (url?.protocol !== 'http:' && url?.protocol !== 'https:')
+    throw usageError('the address of the worker is not a URL', 'write --url http://HOST:PORT');
+  if (url.username !== '' || url.password !== '')
+    throw usageError('the URL must not have a login', `give --user, and the password in ${PASSWORD_VARIABLE}`);
+  if (user && url.protocol === 'http:' && !isLoopback(url.hostname.replace(/^\[|\]$/g, '')))
+    context.note(`the password goes to ${url.host} without TLS`);
+  const isTyped = env[PASSWORD_VARIABLE] === undefined && context.io.stdin.isTTY === true;
+  const settings = {
+    ...(user && {
+      auth: `${user}:${await readSecret(`password of ${user}`, isTyped ? {} : { env: PASSWORD_VARIABLE }, context.io)}`,
+    }),
+    ...(ca && { ca: Buffer.from(await readSmallFile(path.resolve(directory, ca))) }),
+    headers: { accept: 'application/json', 'content-type': 'application/json' },
+    agent: false,
+  };
+  return async (method, parts, { query, body } = {}) => {
+    const { timeoutMs, signal: interrupted } = context.call;
+    const signal = AbortSignal.any([interrupted, AbortSignal.timeout(timeoutMs)]);
+    const target =
+      [url.pathname.replace(/\/$/, ''), ...parts.map(segment)].join('/') + (query === undefined ? '' : `?${query}`);
+    const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+      const send = url.protocol === 'https:' ? httpsRequest : httpRequest;
+      send(url, { ...settings, method, path: target, signal }, resolve)
+        .on('error', reject)
+        .end(body === undefined ? undefined : JSON.stringify(body));
+    })
+      .then(async (response) => ({
+        status: response.statusCode ?? 0,
+        bytes: await readUpTo(response, RESPONSE_BYTES_MAX),
+      }))
+      .catch((error: Error) => {
+        if (interrupted.aborted)
+          throw new CliError('ABORTED', 'the command was interrupted', { exitCode: EXIT.interrupted });
+        throw new CliError(
+          signal.aborted ? 'TIMED_OUT' : 'UNREACHABLE',
+          `no answer from ${url.origin}: ${signal.aborted ? `none in ${context.options.timeout}` : error.message}`,
+          {
+            exitCode: EXIT.unreachable,
+            hint: /certificate/.test(error.message)
+              ? 'name its authority with --ca'
+              : 'start a worker with npx moldau connect worker, or name one with --url',
+          },
+        );
+      });
+    return bodyOf(answer.status, answer.bytes);
+  };
+}
+
+function segment(part: string): string {
+  // A server reads these as another path, such as the list of all connectors.
+  if (/^\.{0,2}$/.test(part) || /\p{Cs}/u.test(part)) throw usageError(`${JSON.stringify(part)} is not a name`);
+  return encodeURIComponent(part);
+}
+
+function bodyOf(status: number, bytes: Uint8Array | undefined): unknown {
+  if (bytes === undefined) throw strange(`has more than ${RESPONSE_BYTES_MAX} bytes`);
+  const body = jsonOf(Buffer.from(bytes).toString());
+  if (status >= 200 && status < 300) {
+    if (body === undefined && bytes.length > 0) throw strange('is not JSON');
+    return body;
+  }
+  const [code, hint] = REFUSALS[status] ?? ['FAILED', ''];
+  throw new CliError(code, textIn(body, 'message') || `the server answered with the status ${status}`, {
+    exitCode: EXIT.someFailed,
+    hint,
+  });
+}
+
+function strange(problem: string): CliError {
+  return new CliError('FAILED', `the answer ${problem}`, {
+    exitCode: EXIT.someFailed,
+    hint: 'check that --url names a worker',
+  });
+}
+
+/** Returns undefined for text that is not JSON. */
+export function jsonOf(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}
+
+export function isObject(json: unknown): json is Readonly<Record<string, unknown>> {
+  return typeof json === 'object' && json !== null && !Array.isArray(json);
+}
+
+/** Returns what is at a path in JSON, if anything. */
+export function valueIn(json: unknown, ...names: readonly string[]): unknown {
+  return names.reduce((outer, name) => (isObject(outer) && Object.hasOwn(outer, name) ? outer[name] : undefined), json);
+}
+
+/** Returns the string at a path in JSON, or an empty one. */
+export function textIn(json: unknown, ...names: readonly string[]): string {
+  const value = valueIn(json, ...names);
+  return typeof value === 'string' ? value : '';
+}
+
+/** Returns the list at a path in a response. @throws CliError */
+export function listIn(json: unknown, ...names: readonly string[]): readonly unknown[] {
+  const value = valueIn(json, ...names);
+  if (!Array.isArray(value)) throw strange('lacks a list');
+  return value;
+}
+
+/** Returns the members of the object at a path in a response. @throws CliError */
+export function entriesIn(json: unknown, ...names: readonly string[]): readonly (readonly [string, unknown])[] {
+  const value = valueIn(json, ...names);
+  if (!isObject(value)) throw strange('lacks an object');
+  return Object.entries(value);
+}
+
+/** Works on each name. A worker's refusal of one does not stop the others. */
+export async function forEachName<T>(
+  names: readonly string[],
+  work: (name: string) => Promise<T>,
+): Promise<{ readonly items: T[]; readonly errors: JsonError[] }> {
+  const items: T[] = [];
+  const errors: JsonError[] = [];
+  for (const name of new Set(names)) {
+    try {
+      items.push(await work(name));
+    } catch (error) {
+      if (!(error instanceof CliError) || error.exitCode !== EXIT.someFailed || error.code === 'AUTHENTICATION_FAILED')
+        throw error;
+      errors.push({ name, code: error.code, message: error.message, hint: error.hint });
+    }
+  }
+  return { items, errors };
+}

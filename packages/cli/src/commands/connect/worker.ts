@@ -1,0 +1,85 @@
+import { once } from 'node:events';
+import { statSync } from 'node:fs';
+import path from 'node:path';
+import { startWorker, type WorkerOptions } from '@moldau/connect';
+import { CONNECTORS_ENTRY_FILE } from '@moldau/connectors';
+import { pinoLogger } from '@moldau/host';
+import { CliError, EXIT, explain, usageError } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { durationMs } from '../../input/duration.ts';
+import { settings } from '../../input/settings.ts';
+import { readSmallFile, readSmallText } from '../../input/small-file.ts';
+import { packageVersion } from '../version.ts';
+import { propertiesOf } from './definitions.ts';
+
+interface Flags {
+  readonly listen?: string;
+  readonly group?: string;
+  readonly plugin?: readonly string[];
+  readonly allowDir?: readonly string[];
+  readonly secretEnv?: readonly string[];
+  readonly secretDir?: readonly string[];
+  readonly default?: readonly string[];
+  readonly cert?: string;
+  readonly key?: string;
+  readonly users?: string;
+  readonly insecure?: boolean;
+  readonly replicationFactor?: number;
+  readonly taskMemory?: number;
+  readonly sessionTimeout?: string;
+}
+
+/** Runs a worker with the shipped connectors until SIGTERM or SIGINT. */
+export async function runWorker(context: Context, flags: Flags): Promise<number> {
+  if (context.options.dryRun === true) throw usageError('a worker has no dry run', 'leave out --dry-run');
+  const options = await optionsOf(context, flags);
+  // As for other commands, a cluster that does not answer is reported within --timeout.
+  await context.client();
+  await context.close();
+  await using worker = await startWorker(options).catch((error: unknown) => {
+    if (!(error instanceof Error) || explain(error) !== undefined) throw error;
+    // The module of a plugin may throw anything.
+    throw new CliError('FAILED', `the worker cannot start: ${error.message}`, { exitCode: EXIT.someFailed });
+  });
+  await context.show({
+    kind: 'ConnectWorker',
+    items: [{ url: worker.url }],
+    columns: [{ header: 'URL', value: ({ url }) => url }],
+  });
+  const interrupted = context.io.interrupted();
+  if (!interrupted.aborted) await Promise.race([worker.closed, once(interrupted, 'abort')]);
+  return EXIT.done;
+}
+
+async function optionsOf(context: Context, flags: Flags): Promise<WorkerOptions> {
+  const { cert, key, users } = flags;
+  if ((cert === undefined) !== (key === undefined)) throw usageError('--cert and --key need each other');
+  const resolve = (file: string): string => path.resolve(context.io.directory, file);
+  const directories = (names: readonly string[] = []): string[] =>
+    names.map((name) => {
+      // An empty name, as from a variable that is not set, would allow the working directory.
+      if (name !== '' && statSync(resolve(name), { throwIfNoEntry: false })?.isDirectory()) return resolve(name);
+      throw usageError(`there is no directory ${JSON.stringify(name)}`);
+    });
+  const { bootstrap, security } = await context.target();
+  return {
+    client: { bootstrap, ...security, clientId: 'moldau-connect', logger: pinoLogger({ level: 'debug' }) },
+    groupId: flags.group,
+    listen: flags.listen,
+    plugins: [CONNECTORS_ENTRY_FILE, ...(flags.plugin ?? []).map(resolve)],
+    directories: directories(flags.allowDir),
+    configProviders: { env: flags.secretEnv, file: directories(flags.secretDir) },
+    connectorDefaults: Object.fromEntries(settings(flags.default ?? [])),
+    tls:
+      cert === undefined || key === undefined
+        ? undefined
+        : { cert: await readSmallFile(resolve(cert)), key: await readSmallFile(resolve(key)) },
+    users: users === undefined ? undefined : propertiesOf(await readSmallText(resolve(users)), users),
+    insecure: flags.insecure,
+    replicationFactor: flags.replicationFactor,
+    taskMemoryBytesMax: flags.taskMemory && flags.taskMemory * 2 ** 20,
+    sessionTimeoutMs: flags.sessionTimeout === undefined ? undefined : durationMs(flags.sessionTimeout),
+    logLevel: context.options.verbose > 0 ? 'debug' : 'info',
+    version: packageVersion(),
+  };
+}

@@ -1,0 +1,98 @@
+import type { Command } from 'commander';
+import type { Context } from './context.ts';
+import { collect, integer } from './input/option-values.ts';
+
+type Act = (command: Command, work: (context: Context) => Promise<number>) => Promise<void>;
+
+/** Adds `moldau connect`. `worker` connects to the cluster, and the other commands to the REST API of a worker. */
+export function addConnect(program: Command, act: Act): void {
+  const apply = () => import('./commands/connect/apply.ts');
+  const show = () => import('./commands/connect/show.ts');
+  const control = () => import('./commands/connect/control.ts');
+  const offsets = () => import('./commands/connect/offsets.ts');
+  const connect = program
+    .command('connect')
+    .description('connectors, which move data between topics and other systems');
+  connect
+    .command('worker')
+    .description('run connectors until this process is stopped; several workers share them')
+    .option('--listen <address>', 'HOST:PORT of the REST API; default 127.0.0.1:8083')
+    .option('--group <id>', 'workers with the same id share their connectors; default moldau-connect')
+    .option('--plugin <file>', 'module with your connectors, converters or transforms; repeatable', collect)
+    .option('--allow-dir <directory>', 'let connectors read and write the files below it; repeatable', collect)
+    .option('--secret-env <name>', `let \${env:NAME} read this variable; NAME* for a prefix; repeatable`, collect)
+    .option('--secret-dir <directory>', `let \${file:PATH:KEY} read the files below it; repeatable`, collect)
+    .option('--default <name=value>', 'setting of the connectors that do not have it; repeatable', collect)
+    .option('--cert <file>', 'certificate of the REST API with its chain, as PEM')
+    .option('--key <file>', 'key of that certificate, as PEM')
+    .option('--users <file>', 'logins of the REST API: lines of NAME=PASSWORD')
+    .option('--insecure', 'listen on any address without --cert and --users')
+    .option('-r, --replication-factor <count>', "of the worker's topics; default: that of the cluster", integer(1))
+    .option('--task-memory <MiB>', 'limit of each task; default 512', integer(128))
+    .option('--session-timeout <duration>', 'silence after which other workers take over; default 10s')
+    .action((options, command: Command) =>
+      act(command, async (context) => (await import('./commands/connect/worker.ts')).runWorker(context, options)),
+    );
+  const remote = (usage: string, description: string, parent = connect): Command =>
+    parent
+      .command(usage)
+      .description(description)
+      .option('--url <url>', 'REST API of a worker (env MOLDAU_CONNECT_URL); default http://127.0.0.1:8083')
+      .option(
+        '--user <name>',
+        'login there (env MOLDAU_CONNECT_USER); the password is typed, or in MOLDAU_CONNECT_PASSWORD',
+      )
+      .option('--ca <file>', 'authorities of its certificate (env MOLDAU_CONNECT_CA); default: the public ones');
+  remote('plugins [name]', 'list the plugins of a worker, or the settings of one').action(
+    (name: string | undefined, options, command: Command) =>
+      act(command, async (context) => (await show()).showPlugins(context, name, options)),
+  );
+  for (const [verb, description] of [
+    ['validate', 'check the connectors in a file; exit code 1 if one is not valid'],
+    ['apply', 'create or change the connectors in a file, and show the differences'],
+  ] as const) {
+    remote(verb, description)
+      .requiredOption(
+        '-f, --file <file>',
+        'JSON with one connector or a list, or a properties file; repeatable',
+        collect,
+      )
+      .action((options, command: Command) => act(command, async (context) => (await apply())[verb](context, options)));
+  }
+  remote('list', 'list all connectors').action((options, command: Command) =>
+    act(command, async (context) => (await show()).listConnectors(context, options)),
+  );
+  remote('status [names...]', 'show each task; exit code 3 if one is not in the state of its connector').action(
+    (names: string[], options, command: Command) =>
+      act(command, async (context) => (await show()).showStatus(context, names, options)),
+  );
+  for (const [verb, description] of [
+    ['pause', 'move no records; the tasks stay'],
+    ['resume', 'continue paused or stopped connectors'],
+    ['stop', 'end the tasks; the offsets can then be changed'],
+    ['restart', 'start the tasks again'],
+    ['delete', 'delete connectors; their offsets stay'],
+  ] as const) {
+    const each = remote(`${verb} <names...>`, description).action((names: string[], options, command: Command) =>
+      act(command, async (context) => (await control()).control(context, verb, names, options)),
+    );
+    if (verb === 'restart') each.option('--failed', 'only the tasks that have failed');
+  }
+  const group = connect.command('offsets').description('how far a connector has come');
+  remote('get <name>', 'show the committed offsets', group).action((name: string, options, command: Command) =>
+    act(command, async (context) => (await offsets()).getOffsets(context, name, options)),
+  );
+  remote('set <name>', 'change one offset of a stopped connector', group)
+    .argument('<partition>', 'JSON as offsets get shows it; for a sink also TOPIC/PARTITION')
+    .argument('<offset>', 'JSON, or null to delete it; for a sink also a number')
+    .action((name: string, partition: string, offset: string, options, command: Command) =>
+      act(command, async (context) => (await offsets()).setOffset(context, name, { partition, offset }, options)),
+    );
+  remote(
+    'reset <name>',
+    'delete all offsets of a stopped connector, so that it starts from the beginning',
+    group,
+  ).action((name: string, options, command: Command) =>
+    act(command, async (context) => (await offsets()).resetOffsets(context, name, options)),
+  );
+}
