@@ -23,3 +23,5 @@ export {
   type TaskContext,
 } from './sdk/connector.ts';
 export { DataError, RetriableError } from './sdk/errors.ts';
+export { startWorker } from './worker/start-worker.ts';
+export type { ConfigProviders, ConnectWorker, WorkerOptions } from './worker/worker-options.ts';
