@@ -11,7 +11,7 @@ import type { ConsumerOptions } from './consumer/consumer-options.ts';
 import { MoldauError } from './errors.ts';
 import type { GroupSource } from './group/group-source.ts';
 import { KafkaRpc } from './kafka/kafka-rpc.ts';
-import type { ClientPorts } from './ports.ts';
+import type { ClientPorts, LibraryPorts } from './ports.ts';
 import { Producer } from './producer/producer.ts';
 import type { ProducerOptions } from './producer/producer-options.ts';
 import { Credentials } from './security/credentials.ts';
@@ -148,6 +148,12 @@ export class Client {
     });
     this.#open.add(worker);
     return worker;
+  }
+
+  /** Clock, timers, random numbers and logger of this client, for libraries that are built on it. */
+  get ports(): LibraryPorts {
+    const { clock, timers, random, logger } = this.#ports;
+    return { clock, timers, random, logger };
   }
 
   admin(): Admin {

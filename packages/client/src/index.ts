@@ -24,11 +24,12 @@ export type {
 } from './consumer/consumer-options.ts';
 export type { Delivery, ExactlyOnceOptions, RunOptions } from './consumer/run-options.ts';
 export { type ClientErrorCode, type ItemOutcome, MoldauError, PartialFailureError } from './errors.ts';
-export type { AssignorName } from './group/assignor.ts';
+export type { AssignorName, PartitionCounts } from './group/assignor.ts';
 export type { CommittedOffset, OffsetAndMetadata } from './group/committed-offset.ts';
+export type { CustomAssignor, MemberShare, ReceivedShare, Subscriber } from './group/custom-assignor.ts';
 export { createClient, type NodeClientOptions } from './node.ts';
 export type { PartitionName } from './partition-name.ts';
-export type { ClientPorts } from './ports.ts';
+export type { ClientPorts, LibraryPorts } from './ports.ts';
 export { partitionOfKey } from './producer/partitioner.ts';
 export { Producer } from './producer/producer.ts';
 export type { Acks, CompressionType, DeliveryReport, ProducerOptions } from './producer/producer-options.ts';

@@ -15,6 +15,9 @@ export type ClientPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'rpc' | 'c
   readonly tracing?: Tracing;
 };
 
+/** The ports that a client shares with libraries that are built on it. */
+export type LibraryPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'logger'>;
+
 /** @throws MoldauError INVALID_ARGUMENT */
 export function cryptoOf({ crypto }: ClientPorts): Ports['crypto'] {
   if (crypto !== undefined) return crypto;

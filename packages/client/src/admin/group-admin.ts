@@ -7,7 +7,7 @@ import { Coordinator, type CoordinatorOptions } from '../group/coordinator.ts';
 import { groupError } from '../group/group-errors.ts';
 import { fetchCommitted, OFFSETS_PER_REQUEST } from '../group/group-offsets.ts';
 import type { GroupSource } from '../group/group-source.ts';
-import { assignedIn, viewsOf } from '../group/member-messages.ts';
+import { shareIn, viewsOf } from '../group/member-messages.ts';
 import { type PartitionName, partitionKey } from '../partition-name.ts';
 import { backoffMs, delay } from '../waiting.ts';
 import type {
@@ -132,7 +132,7 @@ function describeMember(
 
 function assignedOrNothing(bytes: Uint8Array): readonly PartitionName[] {
   try {
-    return assignedIn(bytes);
+    return shareIn(bytes).partitions;
   } catch (error) {
     if (error instanceof MalformedBytesError) return [];
     throw error;

@@ -2,6 +2,7 @@ import type { AbortSignalLike, Codec } from '@moldau/base';
 import { checkText } from '../checks.ts';
 import { MoldauError } from '../errors.ts';
 import type { AssignorName } from '../group/assignor.ts';
+import type { CustomAssignor } from '../group/custom-assignor.ts';
 import type { PartitionName } from '../partition-name.ts';
 
 /**
@@ -120,7 +121,7 @@ export interface MembershipOptions {
    * `range`, all members give up all partitions in each rebalance, as in Kafka (KIP-429). So a group changes its
    * assignor with two rolling restarts.
    */
-  readonly assignors?: readonly AssignorName[];
+  readonly assignors?: readonly (AssignorName | CustomAssignor)[];
   /**
    * Permanent name of this member (KIP-345). After a restart within the session timeout it gets the same partitions
    * without a rebalance. Two members must not use the same name at the same time: the older one ends with

@@ -241,6 +241,16 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     await this.#member().commit(offsets, options);
   }
 
+  /**
+   * Starts a rebalance of the group, for example because the user data of an assignor has changed. During a rebalance,
+   * another one follows it. Only for the classic protocol.
+   *
+   * @throws MoldauError INVALID_ARGUMENT
+   */
+  rejoin(): void {
+    this.#member().rejoin();
+  }
+
   /** Called by `Transaction.commitOffsets`. */
   async commitInTransaction(
     transaction: TransactionalIdentity,

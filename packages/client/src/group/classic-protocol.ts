@@ -1,9 +1,9 @@
 import { ApiService, type JoinGroupResponse, type MemberAssignment } from '@moldau/proto';
 import { MoldauError } from '../errors.ts';
-import type { Assignor } from './assignor.ts';
+import type { CustomAssignor } from './custom-assignor.ts';
 import { groupError } from './group-errors.ts';
 import { GroupMember, type MemberEffect } from './group-member.ts';
-import { assignedIn, assignmentsOf, joinRequest, viewsOf } from './member-messages.ts';
+import { assignmentsOf, joinRequest, shareIn, viewsOf } from './member-messages.ts';
 import {
   codeOf,
   errorOf,
@@ -20,9 +20,11 @@ const JOIN_SLACK_MS = 5_000;
 export class ClassicProtocol implements MemberProtocol {
   readonly member: GroupMember;
   readonly #parts: ProtocolParts;
-  #assignors: readonly Assignor[];
+  #assignors: readonly CustomAssignor[];
   #joined: JoinGroupResponse | undefined;
   #joinedTopics = '';
+  /** Whether the application has asked for a rebalance since the last join was sent. */
+  #isRejoinWanted = false;
   /** Basis of the last assignment that this member made as leader. */
   #shared: { readonly topics: readonly string[]; readonly fingerprint: string } | undefined;
 
@@ -60,7 +62,12 @@ export class ClassicProtocol implements MemberProtocol {
       this.member.isLeader &&
       this.#shared !== undefined &&
       topics.fingerprint(this.#shared.topics) !== this.#shared.fingerprint;
-    return wantsOthers || hasChanged ? this.member.rejoin(this.#nowMs()) : [];
+    return wantsOthers || hasChanged || this.#isRejoinWanted ? this.member.rejoin(this.#nowMs()) : [];
+  }
+
+  /** Makes the next {@link topicsChanged} join again. */
+  wantRejoin(): void {
+    this.#isRejoinWanted = true;
   }
 
   #nowMs(): number {
@@ -84,6 +91,7 @@ export class ClassicProtocol implements MemberProtocol {
     const { settings, topics, coordinator, signal } = this.#parts;
     const { names } = topics;
     this.#joinedTopics = names.join('\n');
+    this.#isRejoinWanted = false;
     const request = joinRequest({ ...settings, assignors: this.#assignors }, names, this.member);
     const timeoutMs = settings.maxPollIntervalMs + JOIN_SLACK_MS;
     const answer = await coordinator.ask(ApiService.joinGroup, request, codeOf, { timeoutMs, signal });
@@ -119,12 +127,17 @@ export class ClassicProtocol implements MemberProtocol {
     const timeoutMs = maxPollIntervalMs + JOIN_SLACK_MS;
     const answer = await coordinator.ask(ApiService.syncGroup, request, codeOf, { timeoutMs, signal });
     const error = errorOf(answer.errorCode);
-    const assigned = error === undefined ? assignedIn(answer.assignment) : [];
-    if (error === undefined) {
-      const fields = { group: groupId, memberId, generation, partitions: assigned.length };
-      source.ports.logger.info('consumer.group_generation', fields);
-    }
-    return this.member.synced(attempt, error, assigned, this.#nowMs());
+    if (error !== undefined) return this.member.synced(attempt, error, [], this.#nowMs());
+    const share = shareIn(answer.assignment);
+    const fields = { group: groupId, memberId, generation, partitions: share.partitions.length };
+    source.ports.logger.info('consumer.group_generation', fields);
+    if (this.member.awaitsSync(attempt))
+      this.#assignor?.onAssignment?.({ ...share, generation, memberId, isLeader: this.member.isLeader });
+    return this.member.synced(attempt, undefined, share.partitions, this.#nowMs());
+  }
+
+  get #assignor(): CustomAssignor | undefined {
+    return this.#assignors.find(({ name }) => name === this.member.protocol);
   }
 
   /** Assigns partitions to the members of this generation. */
@@ -135,9 +148,11 @@ export class ClassicProtocol implements MemberProtocol {
     const names = [...new Set(views.flatMap((each) => each.topics))];
     const counts = await topics.counts(names);
     this.#shared = { topics: names, fingerprint: topics.fingerprint(names) };
-    const assignor = this.#assignors.find(({ name }) => name === this.member.protocol);
+    const assignor = this.#assignor;
     if (assignor === undefined) throw groupError('INCONSISTENT_GROUP_PROTOCOL', settings.groupId);
-    return skipAssignment ? [] : assignmentsOf(assignor.assign(views, counts));
+    if (skipAssignment) return [];
+    const shares = assignor.assign(views, counts);
+    return assignmentsOf('then' in shares ? await shares : shares);
   }
 
   async #heartbeat(): Promise<readonly MemberEffect[]> {

@@ -1,6 +1,5 @@
 import { assert, type ErrorCode } from '@moldau/base';
 import { type PartitionName, partitionKey } from '../partition-name.ts';
-import type { AssignorName } from './assignor.ts';
 import type { Member } from './member-protocol.ts';
 
 // State machine of one group member. Pure: responses and times go in, effects come out.
@@ -81,7 +80,7 @@ export class GroupMember implements Member {
   #state: MemberState = 'out';
   #memberId = '';
   #generation = -1;
-  #protocol: AssignorName | undefined;
+  #protocol: string | undefined;
   #isLeader = false;
   #owned: readonly PartitionName[] = NOTHING;
   /** Number of the current attempt. Responses to earlier joins and syncs are ignored. */
@@ -122,7 +121,7 @@ export class GroupMember implements Member {
   }
 
   /** Assignor of the current generation. */
-  get protocol(): AssignorName | undefined {
+  get protocol(): string | undefined {
     return this.#protocol;
   }
 
@@ -162,7 +161,7 @@ export class GroupMember implements Member {
         this.#failures = 0;
         this.#memberId = answer.memberId;
         this.#generation = answer.generation;
-        this.#protocol = answer.protocol as AssignorName;
+        this.#protocol = answer.protocol;
         this.#isLeader = answer.leader === answer.memberId;
         this.#state = 'syncing';
         this.#heartbeatAtMs = nowMs + this.#settings.heartbeatIntervalMs;
@@ -175,6 +174,11 @@ export class GroupMember implements Member {
     }
   }
 
+  /** Whether the response to this sync is still awaited. */
+  awaitsSync(attempt: number): boolean {
+    return this.#state === 'syncing' && attempt === this.#attempt;
+  }
+
   /** @param assigned partitions of this member if there is no error */
   synced(
     attempt: number,
@@ -182,7 +186,7 @@ export class GroupMember implements Member {
     assigned: readonly PartitionName[],
     nowMs: number,
   ): readonly MemberEffect[] {
-    if (this.#state !== 'syncing' || attempt !== this.#attempt) return [];
+    if (!this.awaitsSync(attempt)) return [];
     if (error !== undefined) return this.#refused(error, nowMs);
     const revoke = without(this.#owned, assigned);
     const assign = without(assigned, this.#owned);

@@ -119,6 +119,14 @@ export class GroupMembership {
     if (isOut && nowMs < busySinceMs + this.#settings.maxPollIntervalMs) this.#run(this.#member.start(nowMs));
   }
 
+  /** @throws MoldauError INVALID_ARGUMENT */
+  rejoin(): void {
+    if (!(this.#protocol instanceof ClassicProtocol))
+      throw new MoldauError('INVALID_ARGUMENT', "with groupProtocol 'consumer' only the coordinator starts rebalances");
+    this.#protocol.wantRejoin();
+    this.#checkTopics();
+  }
+
   handedOut(): void {
     this.#busySinceMs = this.#nowMs();
   }

@@ -8,13 +8,14 @@ import {
   type RebalanceListener,
 } from '../consumer/consumer-options.ts';
 import { MoldauError } from '../errors.ts';
-import type { Assignor, AssignorName } from './assignor.ts';
+import type { AssignorName } from './assignor.ts';
 import { cooperativeStickyAssignor } from './cooperative-sticky-assignor.ts';
+import { asCustom, type CustomAssignor } from './custom-assignor.ts';
 import { rangeAssignor } from './range-assignor.ts';
 
-const ASSIGNORS: Readonly<Record<AssignorName, Assignor>> = {
-  range: rangeAssignor,
-  'cooperative-sticky': cooperativeStickyAssignor,
+const ASSIGNORS: Readonly<Record<AssignorName, CustomAssignor>> = {
+  range: asCustom(rangeAssignor),
+  'cooperative-sticky': asCustom(cooperativeStickyAssignor),
 };
 
 const DEFAULT_ASSIGNORS: readonly AssignorName[] = ['cooperative-sticky'];
@@ -26,9 +27,9 @@ export interface ClientGroupSettings {
   readonly topics: readonly string[] | RegExp;
   /** Empty if it is not a static member. */
   readonly instanceId: string;
-  readonly assignors: readonly Assignor[];
+  readonly assignors: readonly CustomAssignor[];
   /** Assignors to offer if the group supports none of `assignors`. Empty if there is no such fallback. */
-  readonly assignorsElse: readonly Assignor[];
+  readonly assignorsElse: readonly CustomAssignor[];
   readonly isCooperative: boolean;
   readonly autoOffsetReset: OffsetReset;
   readonly autoCommit: boolean;
@@ -68,12 +69,7 @@ export function groupSettings(options: MembershipOptions): ClientGroupSettings {
   }
   checkList('assignors', assignors);
   if (assignors.length === 0) throw invalid('assignors must not be empty');
-  const ways = assignors.map((name) => {
-    const assignor = ASSIGNORS[name];
-    if (assignor === undefined)
-      throw invalid(`there is no assignor ${name}: choose from ${Object.keys(ASSIGNORS).join(', ')}`);
-    return assignor;
-  });
+  const ways = assignors.map(assignorOf);
   if (typeof autoOffsetReset === 'object')
     checkTime('autoOffsetReset.durationMs', autoOffsetReset.durationMs, Infinity);
   const settings = {
@@ -82,7 +78,7 @@ export function groupSettings(options: MembershipOptions): ClientGroupSettings {
     topics,
     instanceId,
     assignors: ways,
-    assignorsElse: options.assignors === undefined ? [cooperativeStickyAssignor, rangeAssignor] : [],
+    assignorsElse: options.assignors === undefined ? [ASSIGNORS['cooperative-sticky'], ASSIGNORS.range] : [],
     isCooperative: ways.every(({ isCooperative }) => isCooperative),
     autoOffsetReset,
     autoCommit: options.autoCommit ?? true,
@@ -99,6 +95,17 @@ export function groupSettings(options: MembershipOptions): ClientGroupSettings {
   // Two heartbeats may be lost without a session timeout.
   checkTime('heartbeatIntervalMs', settings.heartbeatIntervalMs, Math.floor(settings.sessionTimeoutMs / 3));
   return settings;
+}
+
+function assignorOf(wanted: AssignorName | CustomAssignor): CustomAssignor {
+  if (typeof wanted !== 'object' || wanted === null) {
+    const assignor = ASSIGNORS[wanted];
+    if (assignor !== undefined) return assignor;
+    throw invalid(`there is no assignor ${wanted}: choose from ${Object.keys(ASSIGNORS).join(', ')}`);
+  }
+  const hasName = typeof wanted.name === 'string' && wanted.name !== '';
+  if (hasName && typeof wanted.userData === 'function' && typeof wanted.assign === 'function') return wanted;
+  throw invalid('an assignor needs a name, and the functions userData and assign');
 }
 
 function checkTime(name: string, timeMs: number, most: number): void {

@@ -7,8 +7,8 @@ import {
   encodeConsumerSubscription,
 } from '@moldau/protocol';
 import { byTopic, type PartitionName } from '../partition-name.ts';
-import type { GroupAssignment, MemberView } from './assignor.ts';
 import { generationOfUserData } from './cooperative-sticky-assignor.ts';
+import type { MemberShare, Subscriber } from './custom-assignor.ts';
 import type { GroupMember } from './group-member.ts';
 import type { ClientGroupSettings } from './group-settings.ts';
 
@@ -48,33 +48,32 @@ export function joinRequest(
  * Decodes the subscriptions of the members for the leader. A member whose subscription is malformed gets no partitions,
  * so that the other members need not wait for it.
  */
-export function viewsOf(members: readonly JoinedMember[], logger: Logger): readonly MemberView[] {
+export function viewsOf(members: readonly JoinedMember[], logger: Logger): readonly Subscriber[] {
   return members.map(({ memberId, instanceId, metadata }) => {
     try {
       const { topics, ownedPartitions, generationId, userData } = decodeConsumerSubscription(metadata);
       const generation = generationId >= 0 ? generationId : generationOfUserData(userData);
-      return { memberId, instanceId, topics, owned: named(ownedPartitions), generation };
+      return { memberId, instanceId, topics, owned: named(ownedPartitions), generation, userData };
     } catch (error) {
       if (!(error instanceof MalformedBytesError)) throw error;
       logger.warn('consumer.member_unreadable', { memberId, err: error });
-      return { memberId, instanceId, topics: [], owned: [], generation: -1 };
+      return { memberId, instanceId, topics: [], owned: [], generation: -1, userData: null };
     }
   });
 }
 
-export function assignmentsOf(assignment: GroupAssignment): readonly MemberAssignment[] {
-  return [...assignment].map(([memberId, partitions]) => ({
+export function assignmentsOf(shares: ReadonlyMap<string, MemberShare>): readonly MemberAssignment[] {
+  return [...shares].map(([memberId, { partitions, userData }]) => ({
     memberId,
-    assignment: encodeConsumerAssignment(ASSIGNMENT_VERSION, {
-      assignedPartitions: byTopic(partitions),
-      userData: null,
-    }),
+    assignment: encodeConsumerAssignment(ASSIGNMENT_VERSION, { assignedPartitions: byTopic(partitions), userData }),
   }));
 }
 
 /** Decodes an assignment. Empty bytes contain no partitions. @throws MalformedBytesError */
-export function assignedIn(bytes: Uint8Array): readonly PartitionName[] {
-  return bytes.length === 0 ? [] : named(decodeConsumerAssignment(bytes).assignedPartitions);
+export function shareIn(bytes: Uint8Array): MemberShare {
+  if (bytes.length === 0) return { partitions: [], userData: null };
+  const { assignedPartitions, userData } = decodeConsumerAssignment(bytes);
+  return { partitions: named(assignedPartitions), userData };
 }
 
 function named(

@@ -101,6 +101,8 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       const settings = { ...transactional, addsPartitions, timeoutMs: this.#limits.deliveryTimeoutMs };
       this.#transactions = new Transactions(context, settings, {
         send: (topic, record) => this.#send(topic, record, undefined),
+        enqueue: (topic, record) => this.#enqueue(topic, record),
+        ready: (signal) => this.ready({ signal }),
         flush: () => this.#flushed(),
         drop: (error) => this.#sender.drop(error),
         onReady: () => this.#sender.drainSoon(),
@@ -184,6 +186,10 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
    */
   enqueue(topic: string, record: ProducerRecord<K, V>): boolean {
     if (this.#transactions !== undefined) throw this.#onlyInTransactions();
+    return this.#enqueue(topic, record);
+  }
+
+  #enqueue(topic: string, record: ProducerRecord<K, V>): boolean {
     const encoded = this.#encode(topic, record);
     if (!this.#hasRoom(encoded.bytesMax)) {
       this.#refusedBytes = encoded.bytesMax;
@@ -466,7 +472,8 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   }
 
   #enqueuedFailed(error: MoldauError, recordCount: number): void {
-    this.#enqueueFailure ??= error;
+    if (this.#transactions === undefined) this.#enqueueFailure ??= error;
+    else this.#transactions.enqueuedFailed(error);
     this.#failureLog.failed(error, recordCount);
   }
 

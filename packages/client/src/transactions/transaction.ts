@@ -17,6 +17,8 @@ export interface OffsetCommitter {
 /** Parts of the producer that a transaction uses. */
 export interface TransactionParts<K, V> {
   readonly send: (topic: string, record: ProducerRecord<K, V>) => Promise<RecordMetadata>;
+  readonly enqueue: (topic: string, record: ProducerRecord<K, V>) => boolean;
+  readonly ready: () => Promise<void>;
   readonly commitOffsets: (
     consumer: OffsetCommitter,
     offsets: readonly OffsetAndMetadata[] | undefined,
@@ -48,6 +50,22 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
     // If the caller does not await the record, transaction() throws its error.
     sent.catch(() => undefined);
     return sent;
+  }
+
+  /**
+   * Accepts a record for the transaction without a promise. Returns false if the buffer is full: then the record was not
+   * accepted, and {@link ready} tells when to try again. If the record fails later, so does the transaction.
+   *
+   * @throws MoldauError like `producer.enqueue`, or an earlier failure. The transaction can then only be aborted
+   */
+  enqueue(topic: string, record: ProducerRecord<K, V>): boolean {
+    if (this.#hasEnded) throw over();
+    return this.#parts.enqueue(topic, record);
+  }
+
+  /** Resolves when there is space for the record that {@link enqueue} refused last. @throws MoldauError by rejection */
+  ready(): Promise<void> {
+    return this.#hasEnded ? Promise.reject(over()) : this.#parts.ready();
   }
 
   /**

@@ -21,6 +21,8 @@ export interface TransactionSettings {
 /** Parts of the producer that its transactions use. */
 export interface TransactionHooks<K, V> {
   readonly send: (topic: string, record: ProducerRecord<K, V>) => Promise<RecordMetadata>;
+  readonly enqueue: (topic: string, record: ProducerRecord<K, V>) => boolean;
+  readonly ready: (signal: AbortSignalLike) => Promise<void>;
   /** Resolves when all accepted records are acknowledged or failed. */
   readonly flush: () => Promise<void>;
   /** Fails all records that are not acknowledged. */
@@ -107,6 +109,11 @@ export class Transactions<K, V> {
     return false;
   }
 
+  /** Must be called when an enqueued record has failed. */
+  enqueuedFailed(error: MoldauError): void {
+    if (this.#open !== undefined) this.#failed(error, this.#open);
+  }
+
   /** Aborts the open transaction, so that consumers need not wait for its timeout. */
   async close(error: MoldauError): Promise<void> {
     this.#open?.end(error);
@@ -116,6 +123,8 @@ export class Transactions<K, V> {
   async #complete<T>(work: (transaction: Transaction<K, V>) => T | Promise<T>, open: Ending): Promise<T> {
     const transaction = new Transaction<K, V>({
       send: (topic, record) => this.#send(topic, record, open),
+      enqueue: (topic, record) => this.#enqueue(topic, record, open),
+      ready: () => this.#hooks.ready(open),
       commitOffsets: (consumer, offsets) => this.#commitOffsets(consumer, offsets, open),
     });
     try {
@@ -138,6 +147,15 @@ export class Transactions<K, V> {
     throwIfAborted(open);
     try {
       return await this.#hooks.send(topic, record);
+    } catch (error) {
+      throw this.#failed(error, open);
+    }
+  }
+
+  #enqueue(topic: string, record: ProducerRecord<K, V>, open: Ending): boolean {
+    throwIfAborted(open);
+    try {
+      return this.#hooks.enqueue(topic, record);
     } catch (error) {
       throw this.#failed(error, open);
     }

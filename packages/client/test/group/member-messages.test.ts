@@ -2,7 +2,7 @@ import { decodeConsumerSubscription, encodeConsumerSubscription } from '@moldau/
 import { LogRing, Scheduler, SimLogger, SimRandom } from '@moldau/sim-host';
 import { describe, expect, test } from 'vitest';
 import { groupSettings } from '../../src/group/group-settings.ts';
-import { assignedIn, assignmentsOf, joinRequest, viewsOf } from '../../src/group/member-messages.ts';
+import { assignmentsOf, joinRequest, shareIn, viewsOf } from '../../src/group/member-messages.ts';
 
 const ring = new LogRing(new Scheduler(new SimRandom(1)));
 const logger = new SimLogger(ring, 'test');
@@ -44,7 +44,7 @@ describe("encoding in Kafka's consumer protocol", () => {
   });
 
   test('assignment, version 0', () => {
-    const [one] = assignmentsOf(new Map([['m', OWNED]]));
+    const [one] = assignmentsOf(new Map([['m', { partitions: OWNED, userData: null }]]));
     expect(one?.memberId).toBe('m');
     expect(hex(one?.assignment ?? new Uint8Array())).toBe(
       [
@@ -54,8 +54,8 @@ describe("encoding in Kafka's consumer protocol", () => {
         'ff ff ff ff',
       ].join(' '),
     );
-    expect(assignedIn(one?.assignment ?? new Uint8Array())).toEqual(OWNED);
-    expect(assignedIn(new Uint8Array())).toEqual([]);
+    expect(shareIn(one?.assignment ?? new Uint8Array()).partitions).toEqual(OWNED);
+    expect(shareIn(new Uint8Array()).partitions).toEqual([]);
   });
 });
 
@@ -81,13 +81,13 @@ describe('subscriptions of other members', () => {
     });
     expect(decodeConsumerSubscription(metadata).topics).toEqual(['t']);
     expect(viewsOf([{ ...base, metadata }], logger)).toEqual([
-      { ...base, topics: ['t'], owned: [{ topic: 't', partition: 0 }], generation },
+      { ...base, topics: ['t'], owned: [{ topic: 't', partition: 0 }], generation, userData },
     ]);
   });
 
   test('a member with a malformed subscription gets no partitions, without an error for the others', () => {
     const [view] = viewsOf([{ ...base, metadata: new Uint8Array([0, 3, 9]) }], logger);
-    expect(view).toEqual({ ...base, topics: [], owned: [], generation: -1 });
+    expect(view).toEqual({ ...base, topics: [], owned: [], generation: -1, userData: null });
     expect(ring.lines().join()).toContain('consumer.member_unreadable');
   });
 });
