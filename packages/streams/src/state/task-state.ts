@@ -23,10 +23,10 @@ export interface Change {
 /** The next offset to read from each changelog, by the name of its store. A global task names its partitions instead. */
 export type Checkpoint = ReadonlyMap<string, bigint>;
 
-/** The committed content of a store. It is valid until the next `await`. */
+/** The committed content of a store. */
 export interface CommittedStore extends Pick<ByteStore, 'get' | 'range'> {
-  /** Returns the first `countMax` entries from the key `start` on, also of a store without `isOrdered`. */
-  scan(start: Uint8Array, countMax: number): Promise<readonly ByteEntry[]>;
+  /** Yields the entries from the key `start` on, also of a store without `isOrdered`. */
+  scan(start: Uint8Array): AsyncIterable<ByteEntry>;
 }
 
 /**
@@ -42,6 +42,11 @@ export interface TaskState {
   committed(name: string): CommittedStore;
   /** Offsets of the last `commit` or `restore`. A changelog that is missing here is read from its start. */
   readonly checkpoint: Checkpoint;
+  /**
+   * Unix time of the last `commit` or `restore` that changed something, in ms. State that is behind its changelog and
+   * older than `delete.retention.ms` may have missed tombstones: `wipe` it.
+   */
+  readonly savedAtMs: number;
   /** Memory of the writes that wait for `commit`, in bytes. The runtime bounds it by committing early. */
   readonly bufferedBytes: number;
   /** Returns the last write of each key since the previous `drain`, by store. A transaction may call it many times. */

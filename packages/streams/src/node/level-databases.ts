@@ -1,0 +1,130 @@
+/**
+ * Local state on disk: `lock/`, `instance-id`, and one LevelDB for each task in `tasks/`.
+ *
+ * The binding of LevelDB does not verify the checksums of its tables, so each value ends with the CRC-32C of its key
+ * and itself (4 bytes, big-endian).
+ */
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type Random, randomUuid } from '@moldau/base';
+import { NodeDisk, nativeChecksum } from '@moldau/host';
+import { Level } from 'level';
+import type { Binary } from '../state/binary.ts';
+import type { Database, Databases, Write } from '../state/databases.ts';
+import { LocalStateDirectory, type StatePorts } from '../state/local-state-directory.ts';
+import { StateCorruptError, type StateDirectory } from '../state/task-state.ts';
+
+const CHECKSUM_BYTES = 4;
+/** With the defaults of 4 and 2 MiB, a restore spends most of its time on compactions. */
+const LEVEL_SIZES = { writeBufferSize: 16 * 1024 * 1024, maxFileSize: 16 * 1024 * 1024 };
+
+/**
+ * Opens the local state in a directory, or creates it.
+ *
+ * @throws DiskError ELOCKED while another instance uses it
+ */
+export async function openStateDirectory(
+  path: string,
+  ports: StatePorts & { readonly random: Random },
+): Promise<StateDirectory> {
+  const directory = new LocalStateDirectory(await openLevelDatabases(path, ports.random), ports);
+  try {
+    await directory.load();
+  } catch (error) {
+    await directory.close();
+    throw error;
+  }
+  return directory;
+}
+
+/** Locks a directory, and returns its databases. */
+export async function openLevelDatabases(path: string, random: Random): Promise<Databases> {
+  const tasks = join(path, 'tasks');
+  await mkdir(tasks, { recursive: true, mode: 0o700 });
+  const lock = await new NodeDisk().lock(path);
+  try {
+    return {
+      instanceId: await instanceIdIn(join(path, 'instance-id'), random),
+      // Anything else in the folder was put there by somebody else, and must not be deleted as damaged.
+      list: async () => (await readdir(tasks)).filter((name) => /\.[0-9a-f]{8}$/.test(name)),
+      open: (name) => openDatabase(join(tasks, name)),
+      remove: (name) => rm(join(tasks, name), { recursive: true, force: true }),
+      close: () => lock.release(),
+    };
+  } catch (error) {
+    await lock.release();
+    throw error;
+  }
+}
+
+async function instanceIdIn(file: string, random: Random): Promise<string> {
+  const stored = (await readFile(file, { encoding: 'utf8', flag: 'a+' })).trim();
+  if (/^[\w-]{22}$/.test(stored)) return stored;
+  const id = randomUuid(random);
+  await writeFile(file, `${id}\n`, { flush: true });
+  return id;
+}
+
+async function openDatabase(path: string): Promise<Database> {
+  const level = new Level<Buffer, Buffer>(path, { keyEncoding: 'buffer', valueEncoding: 'buffer', ...LEVEL_SIZES });
+  try {
+    await level.open();
+  } catch (error) {
+    throw translated(error instanceof Error && error.cause !== undefined ? error.cause : error, path);
+  }
+  return {
+    get(binary) {
+      const key = bufferOf(binary);
+      try {
+        const stored = level.getSync(key);
+        return stored && verified(key, stored, path);
+      } catch (error) {
+        throw translated(error, path);
+      }
+    },
+    // Unlike a chained batch, an array frees its native copy without the garbage collector.
+    write: (writes) =>
+      level.batch(writes.map(operationOf)).catch((error: unknown) => Promise.reject(translated(error, path))),
+    async *entries({ start, end }) {
+      try {
+        for await (const [key, stored] of level.iterator({ gte: bufferOf(start), lt: bufferOf(end) })) {
+          yield [key.toString('latin1'), verified(key, stored, path)];
+        }
+      } catch (error) {
+        throw translated(error, path);
+      }
+    },
+    close: () => level.close(),
+  };
+}
+
+function bufferOf(binary: Binary): Buffer {
+  return Buffer.from(binary, 'latin1');
+}
+
+function operationOf([binary, value]: Write) {
+  const key = bufferOf(binary);
+  if (value === null) return { type: 'del', key } as const;
+  const stored = Buffer.allocUnsafe(value.length + CHECKSUM_BYTES);
+  stored.set(value);
+  stored.writeUInt32BE(checksumOf(key, value), value.length);
+  return { type: 'put', key, value: stored } as const;
+}
+
+function checksumOf(key: Buffer, value: Uint8Array): number {
+  return nativeChecksum.crc32c(value, nativeChecksum.crc32c(key));
+}
+
+function verified(key: Buffer, stored: Buffer, path: string): Uint8Array {
+  const length = stored.length - CHECKSUM_BYTES;
+  const value = new Uint8Array(stored.buffer, stored.byteOffset, Math.max(length, 0));
+  if (length >= 0 && stored.readUInt32BE(length) === checksumOf(key, value)) return value;
+  throw new StateCorruptError(`a value in ${path} does not match its checksum`);
+}
+
+/** LevelDB reports a missing manifest as an error of I/O. A full disk or a lack of permission is no damage. */
+function translated(error: unknown, path: string): unknown {
+  if (!(error instanceof Error && 'code' in error)) return error;
+  const isDamage = error.code === 'LEVEL_CORRUPTION' || /MANIFEST.*No such file/.test(error.message);
+  return isDamage ? new StateCorruptError(`${path} is damaged: ${error.message}`, { cause: error }) : error;
+}
