@@ -10,7 +10,7 @@ export { ConfigError } from './settings/setting.ts';
 
 /** Returns the answer of /metrics, for a program that is not a node. Loaded lazily, as the code of a node is. */
 export async function metricsText(sources: readonly MetricsSource[]): Promise<string | Uint8Array> {
-  return (await import('./admin/exposition.ts')).expose(sources);
+  return (await import('@moldau/host')).expose(sources);
 }
 
 /**
