@@ -102,10 +102,10 @@ export interface MembershipOptions {
   /** Name of the group. Its members share the partitions and continue at the committed offsets. */
   readonly group: string;
   /**
-   * Names of the topics, or a pattern for the names of all topics except internal ones (`__...`). Topics that are
-   * created later are read too.
+   * Names of the topics, or a pattern or test for the names of all topics except internal ones (`__...`). Topics that
+   * are created later are read too.
    */
-  readonly topics: readonly string[] | RegExp;
+  readonly topics: readonly string[] | RegExp | ((topic: string) => boolean);
   /**
    * Default `classic`. `consumer` needs Moldau with level 6 of `metadata.version`, or Kafka 4. The assignor and the times of
    * sessions and heartbeats are then settings of the brokers. A group changes its protocol when its members restart one

@@ -24,7 +24,7 @@ const DEFAULT_ASSIGNORS: readonly AssignorName[] = ['cooperative-sticky'];
 export interface ClientGroupSettings {
   readonly groupProtocol: GroupProtocolName;
   readonly groupId: string;
-  readonly topics: readonly string[] | RegExp;
+  readonly topics: MembershipOptions['topics'];
   /** Empty if it is not a static member. */
   readonly instanceId: string;
   readonly assignors: readonly CustomAssignor[];
@@ -54,7 +54,7 @@ export function groupSettings(options: MembershipOptions): ClientGroupSettings {
     autoOffsetReset = AUTO_OFFSET_RESET,
   } = options;
   if (typeof group !== 'string' || group === '') throw invalid('the name of a group must not be empty');
-  if (!(topics instanceof RegExp)) {
+  if (!(topics instanceof RegExp || typeof topics === 'function')) {
     checkList('topics', topics);
     if (topics.length === 0) throw invalid('a group member needs at least one topic');
     for (const topic of topics) checkTopicName(topic);

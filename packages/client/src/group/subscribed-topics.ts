@@ -1,5 +1,6 @@
 import type { AbortSignalLike } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
+import type { MembershipOptions } from '../consumer/consumer-options.ts';
 import type { PartitionCounts } from './assignor.ts';
 import type { GroupSource } from './group-source.ts';
 
@@ -10,14 +11,17 @@ const LOOK_TIMEOUT_MS = 10_000;
 /** Topics to which a member subscribes, by name or by pattern. */
 export class SubscribedTopics {
   readonly #source: GroupSource;
-  readonly #wanted: readonly string[] | RegExp;
+  /** undefined if the topics have fixed names. */
+  readonly #matches: ((topic: string) => boolean) | undefined;
   #names: readonly string[];
   readonly #told = new Set<string>();
 
-  constructor(source: GroupSource, wanted: readonly string[] | RegExp) {
+  constructor(source: GroupSource, wanted: MembershipOptions['topics']) {
     this.#source = source;
-    this.#wanted = wanted;
-    this.#names = wanted instanceof RegExp ? [] : [...new Set(wanted)].sort();
+    // `test` would continue after the last match if the pattern has the g flag.
+    const chosen = wanted instanceof RegExp ? (topic: string) => topic.search(wanted) >= 0 : wanted;
+    this.#matches = typeof chosen === 'function' ? chosen : undefined;
+    this.#names = typeof chosen === 'function' ? [] : [...new Set(chosen)].sort();
   }
 
   get names(): readonly string[] {
@@ -26,12 +30,12 @@ export class SubscribedTopics {
 
   /** Fetches the metadata of the topics. Logs a warning for each missing one, once. @throws MoldauError */
   async look(signal: AbortSignalLike): Promise<void> {
-    if (this.#wanted instanceof RegExp) await this.#match(this.#wanted, signal);
+    if (this.#matches !== undefined) await this.#match(this.#matches, signal);
     await this.#source.metadata.ask(this.#names);
     for (const topic of this.#names) {
       const denial = this.#source.metadata.denied(topic);
       // A pattern no longer matches such a topic at the next look.
-      if (denial !== undefined && !(this.#wanted instanceof RegExp)) throw denial;
+      if (denial !== undefined && this.#matches === undefined) throw denial;
       const isThere = this.#source.metadata.topic(topic) !== undefined;
       if (isThere) this.#told.delete(topic);
       else if (!this.#told.has(topic)) {
@@ -41,7 +45,7 @@ export class SubscribedTopics {
     }
   }
 
-  async #match(pattern: RegExp, signal: AbortSignalLike): Promise<void> {
+  async #match(matches: (topic: string) => boolean, signal: AbortSignalLike): Promise<void> {
     const { calls, metadata } = this.#source;
     const { topics, metadataOffset } = await calls.any(
       (channel, limits) =>
@@ -53,10 +57,9 @@ export class SubscribedTopics {
       { timeoutMs: LOOK_TIMEOUT_MS, signal },
     );
     metadata.saw(metadataOffset);
-    // `test` would continue after the last match if the pattern has the g flag.
     this.#names = topics
       .map(({ name }) => name)
-      .filter((name) => !INTERNAL.test(name) && name.search(pattern) >= 0)
+      .filter((name) => !INTERNAL.test(name) && matches(name))
       .sort();
   }
 
