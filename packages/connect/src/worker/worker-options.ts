@@ -25,15 +25,17 @@ export interface WorkerOptions {
   readonly users?: Readonly<Record<string, string>> | undefined;
   /** Allows any address without `tls` and `users`. Default false. */
   readonly insecure?: boolean | undefined;
+  /** Folders in which connectors may use files. Default: none. */
+  readonly directories?: readonly string[] | undefined;
   /** Default: none may be read. */
   readonly configProviders?: ConfigProviders | undefined;
   /** Settings of connectors that do not have their own, such as `value.converter`. */
   readonly connectorDefaults?: RawConfig | undefined;
   /** Of the topics that the worker creates for itself. Default: the cluster's `default.replication.factor`. */
   readonly replicationFactor?: number | undefined;
-  /** Time after which other workers take the tasks of a silent one, in ms; from 6,000, default 10,000. */
+  /** Time after which other workers take the tasks of a silent one, in ms; default 10,000. Brokers allow 6,000 and more. */
   readonly sessionTimeoutMs?: number | undefined;
-  /** Memory of one task, heap and buffers together; from 64 MiB, default 512 MiB. */
+  /** Limit of a task's heap, and of its buffers; from 128 MiB, default 512 MiB. */
   readonly taskMemoryBytesMax?: number | undefined;
   /** Time for which a task may block its thread, in ms; default 60,000. */
   readonly taskBlockMsMax?: number | undefined;

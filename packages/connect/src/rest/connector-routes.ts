@@ -1,0 +1,199 @@
+/** The routes below /connectors, except offsets. Each one first reads the topics to their ends. */
+import { isDeepStrictEqual } from 'node:util';
+import type { RawConfig } from '../sdk/config.ts';
+import {
+  type ConnectorRecord,
+  replaced,
+  runOf,
+  type TargetState,
+  taskNumbers,
+  withRestarts,
+  withState,
+} from '../storage/connector-record.ts';
+import { startingState } from '../tasks/local-tasks.ts';
+import { validate } from '../worker/validation.ts';
+import type { WorkerParts } from '../worker/worker-parts.ts';
+import { configIn, fieldsOf, isTrue, type Reply, RestError, type RestRequest, type Route } from './route.ts';
+
+/** The claims and shares of all tasks must fit into one record of the group's coordinator. */
+const GROUP_TASKS_MAX = 2_000;
+const STATES: readonly TargetState[] = ['RUNNING', 'PAUSED', 'STOPPED'];
+
+export function connectorRoutes(parts: WorkerParts): Route[] {
+  const { configs, statuses } = parts;
+  const read = (show: (record: ConnectorRecord, request: RestRequest) => unknown) => async (request: RestRequest) => {
+    await catchUp(parts);
+    return { body: show(existing(request.name, configs.get(request.name)), request) };
+  };
+  const setState = (state: TargetState, status: number) => async (request: RestRequest) => {
+    await configs.update(request.name, (current) => withState(existing(request.name, current), state));
+    return { status };
+  };
+  return [
+    ['GET', '/connectors', (request) => list(parts, request)],
+    ['POST', '/connectors', (request) => create(parts, request)],
+    ['GET', '/connectors/:name', read((record, { name }) => infoOf(name, record))],
+    ['DELETE', '/connectors/:name', ({ name }) => remove(parts, name)],
+    ['GET', '/connectors/:name/config', read(({ config }) => config)],
+    ['PUT', '/connectors/:name/config', (request) => put(parts, request)],
+    ['PATCH', '/connectors/:name/config', (request) => patch(parts, request)],
+    ['GET', '/connectors/:name/status', read((record, { name }) => statusOf(parts, name, record))],
+    ['PUT', '/connectors/:name/pause', setState('PAUSED', 202)],
+    ['PUT', '/connectors/:name/resume', setState('RUNNING', 202)],
+    ['PUT', '/connectors/:name/stop', setState('STOPPED', 204)],
+    ['POST', '/connectors/:name/restart', (request) => restart(parts, request)],
+    [
+      'GET',
+      '/connectors/:name/tasks',
+      read((record, { name }) => infoOf(name, record).tasks.map((id) => ({ id, config: record.config }))),
+    ],
+    [
+      'GET',
+      '/connectors/:name/tasks/:task/status',
+      read((record, request) => statusOf(parts, request.name, record).tasks[taskIn(request, record)]),
+    ],
+    [
+      'POST',
+      '/connectors/:name/tasks/:task/restart',
+      async (request) => {
+        await configs.update(request.name, (current) =>
+          withRestarts(current, [taskIn(request, existing(request.name, current))]),
+        );
+        return { status: 204 };
+      },
+    ],
+    [
+      'GET',
+      '/connectors/:name/topics',
+      async ({ name }) => {
+        await catchUp(parts);
+        return { body: { [name]: { topics: statuses.topicsOf(name) } } };
+      },
+    ],
+    ['PUT', '/connectors/:name/topics/reset', ({ name }) => statuses.resetTopics(name).then(() => ({ status: 202 }))],
+  ];
+}
+
+/** @throws RestError */
+export function existing(name: string, record: ConnectorRecord): ConnectorRecord {
+  if (record.state === 'DELETED') throw new RestError(404, `Connector ${name} not found`);
+  return record;
+}
+
+async function catchUp({ configs, statuses }: WorkerParts): Promise<void> {
+  await Promise.all([configs.log.readToEnd(), statuses.log.readToEnd()]);
+}
+
+async function list(parts: WorkerParts, { query }: RestRequest): Promise<Reply> {
+  await catchUp(parts);
+  const names = parts.configs.names();
+  const expand = query.getAll('expand');
+  if (expand.length === 0) return { body: names };
+  const expanded = (name: string, record: ConnectorRecord): object => ({
+    ...(expand.includes('status') && { status: statusOf(parts, name, record) }),
+    ...(expand.includes('info') && { info: infoOf(name, record) }),
+  });
+  return { body: Object.fromEntries(names.map((name) => [name, expanded(name, parts.configs.get(name))])) };
+}
+
+async function create(parts: WorkerParts, { body }: RestRequest): Promise<Reply> {
+  const fields = fieldsOf(body, 'The body');
+  const given = fields.get('name') ?? '';
+  if (typeof given !== 'string') throw new RestError(400, 'The name must be a string');
+  const name = given.trim();
+  const wanted = fields.get('initial_state') ?? 'RUNNING';
+  const state = STATES.find((each) => typeof wanted === 'string' && each === wanted.toUpperCase());
+  if (state === undefined) throw new RestError(400, `The initial_state must be one of ${STATES.join(', ')}`);
+  return await configure(parts, name, state, (current) => {
+    if (current.state !== 'DELETED') throw new RestError(409, `Connector ${name} already exists`);
+    return configIn(fields.get('config'));
+  });
+}
+
+function put(parts: WorkerParts, { name, body }: RestRequest): Promise<Reply> {
+  return configure(parts, name, 'RUNNING', () => configIn(body));
+}
+
+function patch(parts: WorkerParts, { name, body }: RestRequest): Promise<Reply> {
+  return configure(parts, name, 'RUNNING', (current) => {
+    const merged = new Map([...Object.entries(existing(name, current).config), ...fieldsOf(body, 'The configuration')]);
+    return configIn(Object.fromEntries([...merged].filter(([, value]) => value !== null)));
+  });
+}
+
+/** Creates or changes a connector. `firstState` applies only to a new one. */
+async function configure(
+  parts: WorkerParts,
+  name: string,
+  firstState: TargetState,
+  configFrom: (current: ConnectorRecord) => RawConfig,
+): Promise<Reply> {
+  const { configs, settings, plugins } = parts;
+  const { before, after } = await configs.update(name, async (current) => {
+    const config = { name, ...configFrom(current) };
+    if (config.name !== name || name !== name.trim())
+      throw new RestError(400, 'The name in the configuration must be that of the connector, without outer blanks');
+    const { plan, problems } = await validate(config, { ...settings, plugins });
+    if (plan === undefined) {
+      const lines = Object.entries(problems).map(([setting, problem]) => `${setting}: ${problem}`);
+      const title = `Connector configuration is invalid and contains the following ${lines.length} error(s):`;
+      throw new RestError(400, [title, ...lines].join('\n'));
+    }
+    const total = configs.names().reduce((sum, each) => sum + configs.get(each).taskCount, 0);
+    if (total - current.taskCount + plan.taskCount > GROUP_TASKS_MAX)
+      throw new RestError(400, `A group of workers has at most ${GROUP_TASKS_MAX} tasks: start another group`);
+    if (current.state === 'DELETED') return replaced(current, { ...plan, state: firstState });
+    return isDeepStrictEqual({ ...current, ...plan }, current) ? current : replaced(current, plan);
+  });
+  const body = infoOf(name, after);
+  return before.state === 'DELETED'
+    ? { status: 201, body, location: `/connectors/${encodeURIComponent(name)}` }
+    : { body };
+}
+
+async function remove({ configs, statuses }: WorkerParts, name: string): Promise<Reply> {
+  await configs.update(name, (current) =>
+    replaced(existing(name, current), { state: 'DELETED', config: {}, taskCount: 0 }),
+  );
+  await statuses.resetTopics(name);
+  return { status: 204 };
+}
+
+/** A connector has no instance besides its tasks, so without `includeTasks` there is nothing to restart. */
+async function restart(parts: WorkerParts, { name, query }: RestRequest): Promise<Reply> {
+  const includeTasks = isTrue(query, 'includeTasks');
+  const onlyFailed = isTrue(query, 'onlyFailed');
+  await parts.statuses.log.readToEnd();
+  const { after } = await parts.configs.update(name, (current) => {
+    const { tasks } = statusOf(parts, name, existing(name, current));
+    const chosen = tasks.filter(({ state }) => includeTasks && (!onlyFailed || state === 'FAILED'));
+    return withRestarts(
+      current,
+      chosen.map(({ id }) => id),
+    );
+  });
+  return includeTasks || onlyFailed ? { status: 202, body: statusOf(parts, name, after) } : { status: 204 };
+}
+
+function taskIn({ name, task }: RestRequest, record: ConnectorRecord): number {
+  const found = taskNumbers(record).find((number) => String(number) === task);
+  if (found === undefined) throw new RestError(404, `Task ${name}-${task} not found`);
+  return found;
+}
+
+function infoOf(name: string, record: ConnectorRecord) {
+  const tasks = taskNumbers(record).map((task) => ({ connector: name, task }));
+  return { name, config: record.config, tasks, type: record.type };
+}
+
+function statusOf({ statuses, membership }: WorkerParts, name: string, record: ConnectorRecord) {
+  const known = statuses.tasksOf(name, membership.workers);
+  const tasks = taskNumbers(record).map((id) => {
+    const last = known.findLast(({ task }) => task === id);
+    // What a worker says about an earlier run must not pass for the result of a restart or a new configuration.
+    const current = last?.run === runOf(record, id) ? last : undefined;
+    const state = current?.state ?? (last === undefined ? 'UNASSIGNED' : startingState(record, id));
+    return { id, state, worker_id: last?.address ?? '', trace: current?.trace };
+  });
+  return { name, connector: { state: record.state, worker_id: membership.leader }, tasks, type: record.type };
+}

@@ -1,0 +1,81 @@
+/** The routes below /connector-plugins, from which user interfaces build their forms. */
+import { type ConfigField, type ConfigSchema, field } from '../sdk/config.ts';
+import { findPlugin, type Plugin } from '../sdk/plugin.ts';
+import { PLUGIN_TYPES } from '../worker/plugins.ts';
+import { HIDDEN } from '../worker/secrets.ts';
+import { findConnector, validate } from '../worker/validation.ts';
+import type { WorkerParts } from '../worker/worker-parts.ts';
+import { configIn, isTrue, type Reply, RestError, type RestRequest, type Route } from './route.ts';
+
+const UNDEFINED_FIELD = field.string({ doc: '', default: '', importance: 'low' });
+
+export function pluginRoutes(parts: WorkerParts): Route[] {
+  const list = ({ query }: RestRequest): Reply => ({
+    body: parts.plugins
+      .filter(({ type }) => type === 'source' || type === 'sink' || !isTrue(query, 'connectorsOnly', true))
+      .map(({ name, type, version }) => ({ class: name, type, version })),
+  });
+  return [
+    ['GET', '/connector-plugins', list],
+    ['GET', '/connector-plugins/:name/config', ({ name }) => ({ body: definitions(named(parts, name).config) })],
+    ['PUT', '/connector-plugins/:name/config/validate', (request) => validation(parts, request)],
+  ];
+}
+
+function named({ plugins }: WorkerParts, name: string): Plugin {
+  const plugin = findPlugin(plugins, PLUGIN_TYPES, name);
+  if (plugin === undefined) throw new RestError(404, `Unknown plugin ${name}.`);
+  return plugin;
+}
+
+async function validation(parts: WorkerParts, { name, body }: RestRequest): Promise<Reply> {
+  const plugin = named(parts, name);
+  const config = { 'connector.class': plugin.name, ...configIn(body) };
+  if (findConnector(parts.plugins, config) !== plugin)
+    throw new RestError(400, `The path and connector.class must name the same connector, not ${name}`);
+  const { fields, problems, unresolved } = await validate(config, { ...parts.settings, plugins: parts.plugins });
+  const others = Object.keys(problems).filter((setting) => !Object.hasOwn(fields, setting));
+  const all = { ...fields, ...Object.fromEntries(others.map((setting) => [setting, UNDEFINED_FIELD])) };
+  const configs = definitions(all).map((definition) => {
+    const given = unresolved[definition.name];
+    const isHidden = given !== undefined && (definition.type === 'PASSWORD' || others.includes(definition.name));
+    const problem = problems[definition.name];
+    const value = {
+      name: definition.name,
+      value: isHidden ? HIDDEN : (given ?? definition.default_value),
+      recommended_values: all[definition.name]?.choices ?? [],
+      errors: problem === undefined ? [] : [problem],
+      visible: true,
+    };
+    return { definition, value };
+  });
+  const groups = [...new Set(configs.flatMap(({ definition }) => definition.group ?? []))];
+  return { body: { name: plugin.name, error_count: Object.keys(problems).length, groups, configs } };
+}
+
+function definitions(schema: ConfigSchema) {
+  const counts = new Map<string | undefined, number>();
+  return Object.entries(schema).map(([name, each]) => {
+    const order = (counts.get(each.group) ?? 0) + 1;
+    counts.set(each.group, order);
+    const required = each.default === undefined;
+    return {
+      name,
+      type: each.type.toUpperCase(),
+      required,
+      default_value: defaultText(each),
+      importance: (each.importance ?? (required ? 'high' : 'medium')).toUpperCase(),
+      documentation: each.doc,
+      group: each.group ?? null,
+      width: 'NONE',
+      display_name: name,
+      dependents: [],
+      order,
+    };
+  });
+}
+
+/** `String` joins a list with commas. */
+function defaultText({ default: value }: ConfigField<unknown>): string | null {
+  return value === undefined ? null : String(value);
+}

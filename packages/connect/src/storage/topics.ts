@@ -1,0 +1,52 @@
+import { type Admin, MoldauError, type NewTopicSpec } from '@moldau/client';
+
+/** The names of the topics of a group of workers. */
+export interface WorkerTopics {
+  readonly configs: string;
+  readonly offsets: string;
+  readonly status: string;
+}
+
+const CONFIGS = {
+  'cleanup.policy': 'compact',
+  // A new worker reads all records, and the active segment is never compacted.
+  'segment.bytes': String(16 * 1024 * 1024),
+  'segment.ms': String(24 * 3_600_000),
+  // A writer learns whether it has won from the records before its own. They must still be there.
+  'min.compaction.lag.ms': String(600_000),
+};
+
+export function workerTopics(groupId: string): WorkerTopics {
+  return { configs: `${groupId}-configs`, offsets: `${groupId}-offsets`, status: `${groupId}-status` };
+}
+
+/** Creates the topics of the workers, and refuses existing ones that would lose or reorder records. */
+export async function prepareTopics(admin: Admin, topics: WorkerTopics, replicationFactor?: number): Promise<void> {
+  const prepare = async (name: string): Promise<void> => {
+    if (await ensureTopic(admin, { name, partitions: 1, replicationFactor, configs: CONFIGS })) return;
+    const [description] = await admin.describeTopics([name]);
+    const [configs] = await admin.describeConfigs([{ type: 'topic', name }]);
+    const policy = configs?.entries.find((entry) => entry.name === 'cleanup.policy')?.value;
+    if (description?.partitions.length === 1 && policy === 'compact') return;
+    const message = `the topic ${name} must have one partition and cleanup.policy=compact: change it, or choose another group`;
+    throw new MoldauError('INVALID_CONFIG', message, { topic: name });
+  };
+  await Promise.all(Object.values(topics).map(prepare));
+}
+
+/** Creates a topic unless it exists, and returns whether it was missing. Only then it needs the right to create. */
+export async function ensureTopic(admin: Admin, topic: NewTopicSpec): Promise<boolean> {
+  if (await unless('UNKNOWN_TOPIC_OR_PARTITION', admin.describeTopics([topic.name]))) return false;
+  await unless('TOPIC_ALREADY_EXISTS', admin.createTopics([topic]));
+  return true;
+}
+
+/** Returns the result of a call, or undefined if it ends with the expected error. */
+export async function unless<T>(code: MoldauError['code'], call: Promise<T>): Promise<T | undefined> {
+  try {
+    return await call;
+  } catch (error) {
+    if (error instanceof MoldauError && error.code === code) return undefined;
+    throw error;
+  }
+}

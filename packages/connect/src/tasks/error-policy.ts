@@ -1,0 +1,124 @@
+/** What the settings `errors.*` do with a bad record (KIP-298). */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { utf8Encode } from '@moldau/base';
+import type { Admin, RecordHeader } from '@moldau/client';
+import type { Origin } from '../data/record.ts';
+import { ensureTopic } from '../storage/topics.ts';
+import type { CommonSettings } from '../worker/connector-settings.ts';
+import type { TaskSpec } from './messages.ts';
+import type { OutgoingRecord, Pipeline, Step } from './pipeline.ts';
+import { mayPass, waitMs } from './retries.ts';
+import type { WorkerLink } from './worker-link.ts';
+
+const MESSAGE_LENGTH_MAX = 2_000;
+
+export interface Failure extends Step {
+  readonly error: unknown;
+  /** The bad record, for the log. */
+  readonly content: unknown;
+  /** Only in sinks. */
+  readonly origin?: Origin | undefined;
+}
+
+export class ErrorPolicy {
+  /** Empty if there is none. */
+  readonly deadLetterTopic: string;
+  readonly isTolerant: boolean;
+  readonly #spec: TaskSpec;
+  readonly #settings: CommonSettings;
+  readonly #link: WorkerLink;
+
+  constructor(spec: TaskSpec, settings: CommonSettings, link: WorkerLink) {
+    this.deadLetterTopic = settings['errors.deadletterqueue.topic.name'];
+    this.isTolerant = settings['errors.tolerance'] === 'all';
+    this.#spec = spec;
+    this.#settings = settings;
+    this.#link = link;
+  }
+
+  async createTopic(admin: Admin): Promise<void> {
+    const replicas = this.#settings['errors.deadletterqueue.topic.replication.factor'];
+    const topic = { name: this.deadLetterTopic, partitions: 1, replicationFactor: replicas > 0 ? replicas : undefined };
+    if (topic.name !== '') await ensureTopic(admin, topic);
+  }
+
+  /**
+   * Calls `convert` for each input, with retries, and `onFailure` for each that stays bad.
+   *
+   * @throws Error at the first bad input, unless errors are tolerated
+   */
+  async each<T>(
+    inputs: readonly T[],
+    pipeline: Pipeline,
+    { convert, onFailure }: { convert(input: T): void; onFailure(input: T, step: Step & { error: unknown }): void },
+  ): Promise<void> {
+    for (const input of inputs) {
+      try {
+        convert(input);
+      } catch (first) {
+        const failed = await this.#retry(() => convert(input), first);
+        if (failed === undefined) continue;
+        const { stage, plugin } = pipeline.step;
+        onFailure(input, { stage, plugin, error: failed.error });
+        if (this.isTolerant) continue;
+        const message = `a record failed in ${stage} (${plugin}), and errors.tolerance is none`;
+        throw new Error(message, { cause: failed.error });
+      }
+    }
+  }
+
+  /** Counts and logs a bad record. */
+  note({ stage, plugin, error, content, origin }: Failure): void {
+    this.#link.counters.record_errors++;
+    if (!this.#settings['errors.log.enable']) return;
+    const shown = this.#settings['errors.log.include.messages'] ? { content: readable(content) } : {};
+    this.#link.logger.error('connect.bad_record', { stage, plugin, ...origin, ...shown, err: error });
+  }
+
+  /** Returns the dead letter for a record with these bytes. */
+  deadLetter(bytes: Pick<OutgoingRecord, 'key' | 'value' | 'headers' | 'timestamp'>, failure: Failure): OutgoingRecord {
+    const { key, value, timestamp, headers = [] } = bytes;
+    const reason = this.#settings['errors.deadletterqueue.context.headers.enable'] ? this.#headers(failure) : [];
+    return { topic: this.deadLetterTopic, key, value, timestamp, headers: [...headers, ...reason] };
+  }
+
+  #headers({ stage, plugin, error, origin }: Failure): RecordHeader[] {
+    const message = this.#link.hide(error instanceof Error ? error.message : String(error));
+    return Object.entries({
+      ...origin,
+      'connector.name': this.#spec.connector,
+      'task.id': this.#spec.task,
+      stage,
+      'class.name': plugin,
+      'exception.class.name': error instanceof Error ? error.name : typeof error,
+      'exception.message': message.slice(0, MESSAGE_LENGTH_MAX),
+      'exception.stacktrace': this.#link.traceOf(error),
+    }).map(([name, value]) => ({ name: `__connect.errors.${name}`, value: utf8Encode(String(value)) }));
+  }
+
+  /** Returns the last error, or undefined after a success. A stop throws, so that it does not skip the record. */
+  async #retry(convert: () => void, first: unknown): Promise<{ readonly error: unknown } | undefined> {
+    const timeoutMs = this.#settings['errors.retry.timeout'];
+    const endMs = timeoutMs < 0 ? Infinity : performance.now() + timeoutMs;
+    let error = first;
+    for (let failures = 0; mayPass(error) && performance.now() < endMs; failures++) {
+      const delayMs = Math.min(
+        waitMs(failures, this.#settings['errors.retry.delay.max.ms']),
+        endMs - performance.now(),
+      );
+      await sleep(Math.max(delayMs, 0), undefined, { signal: this.#link.stop });
+      this.#link.counters.record_retries++;
+      try {
+        convert();
+        return undefined;
+      } catch (next) {
+        error = next;
+      }
+    }
+    return { error };
+  }
+}
+
+function readable(content: unknown): unknown {
+  return content instanceof Uint8Array ? Buffer.from(content).toString() : content;
+}

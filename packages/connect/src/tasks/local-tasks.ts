@@ -1,0 +1,173 @@
+import type { Logger } from '@moldau/base';
+import type { NodeClientOptions } from '@moldau/client';
+import { fenceZombies } from '../cluster/fencing.ts';
+import type { SourceOffset } from '../sdk/connector.ts';
+import { ConfigError, RetriableError } from '../sdk/errors.ts';
+import { type ConnectorRecord, runOf, type TaskId, taskKey, transactionalId } from '../storage/connector-record.ts';
+import type { TaskState } from '../storage/status-store.ts';
+import { levelLogger } from '../worker/loggers.ts';
+import { traceOf } from '../worker/secrets.ts';
+import { validate } from '../worker/validation.ts';
+import type { WorkerParts } from '../worker/worker-parts.ts';
+import type { Counters, TaskSpec } from './messages.ts';
+import { runInThread } from './task-thread.ts';
+
+/** An idle thread with a client takes tens of MiB. */
+const THREADS_MAX = 200;
+
+/** A task of this worker. It is replaced when it must start again. */
+export interface LocalTask extends TaskId {
+  readonly run: number;
+  readonly isPaused: boolean;
+  readonly stop: AbortController;
+  state: TaskState;
+  trace?: string | undefined;
+  counters?: Counters;
+  memoryBytes?: number | undefined;
+  /** Present while it has a thread. */
+  running?: Promise<void> | undefined;
+}
+
+/** Returns the state of a task that has not reported one yet. */
+export function startingState(record: ConnectorRecord, task: number): TaskState {
+  return task in record.restarts ? 'RESTARTING' : 'UNASSIGNED';
+}
+
+/** The tasks of this worker. */
+export class LocalTasks {
+  readonly #parts: WorkerParts;
+  readonly #onChange: () => void;
+  readonly #tasks = new Map<string, LocalTask>();
+
+  constructor(parts: WorkerParts, onChange: () => void) {
+    this.#parts = parts;
+    this.#onChange = onChange;
+  }
+
+  get all(): readonly LocalTask[] {
+    return [...this.#tasks.values()];
+  }
+
+  /** Stops and starts tasks so that the assigned ones run as their records say. A task starts when its last run has ended. */
+  reconcile(assigned: ReadonlySet<string>): void {
+    const { configs } = this.#parts;
+    const wanted = new Map(configs.tasks().map((id) => [taskKey(id), id]));
+    for (const [key, task] of this.#tasks) {
+      const record = configs.get(task.connector);
+      const isCurrent = task.run === runOf(record, task.task) && task.isPaused === (record.state === 'PAUSED');
+      if (!(isCurrent && wanted.has(key) && assigned.has(key))) task.stop.abort();
+      if (task.stop.signal.aborted && task.running === undefined) this.#tasks.delete(key);
+    }
+    for (const [key, id] of wanted) if (assigned.has(key) && !this.#tasks.has(key)) this.#start(id);
+  }
+
+  /** Resolves when all tasks have stopped. */
+  async stopAll(): Promise<void> {
+    this.reconcile(new Set());
+    await Promise.all(this.all.flatMap(({ running }) => running ?? []));
+    this.#tasks.clear();
+  }
+
+  #start(id: TaskId): void {
+    const { configs, levels, output } = this.#parts;
+    const record = configs.get(id.connector);
+    const isPaused = record.state === 'PAUSED';
+    const state = isPaused ? 'PAUSED' : startingState(record, id.task);
+    const task: LocalTask = { ...id, run: runOf(record, id.task), isPaused, stop: new AbortController(), state };
+    this.#tasks.set(taskKey(id), task);
+    if (isPaused) return;
+    const logger = levelLogger(
+      () => levels.get(id.connector).level,
+      (level, event, fields) => output[level](event, { ...fields, ...id }),
+    );
+    task.running = this.#run(task, record, logger)
+      .catch((error: unknown) => traceOf(error, (text) => text))
+      .then((trace) => {
+        task.running = undefined;
+        task.memoryBytes = undefined;
+        if (task.stop.signal.aborted) logger[trace === undefined ? 'info' : 'warn']('connect.task_stopped', { trace });
+        else {
+          logger.error('connect.task_failed', { trace });
+          task.state = 'FAILED';
+          task.trace = trace;
+        }
+        this.#onChange();
+      });
+  }
+
+  async #run(task: LocalTask, record: ConnectorRecord, logger: Logger): Promise<string | undefined> {
+    const { settings, levels, statuses, configs } = this.#parts;
+    if (this.all.filter(({ running }) => running !== undefined).length >= THREADS_MAX)
+      throw new Error(`a worker runs at most ${THREADS_MAX} tasks: add a worker, then restart this task`);
+    const spec = await this.#specOf(task, record);
+    if (task.stop.signal.aborted) return undefined;
+    const { sasl } = settings.client;
+    return await runInThread(spec, {
+      memoryBytesMax: settings.taskMemoryBytesMax,
+      blockMsMax: settings.taskBlockMsMax,
+      stop: task.stop.signal,
+      logger,
+      logLevel: () => levels.get(task.connector).level,
+      offsets: () => this.#offsets(task.connector, record.epoch),
+      token: async () => (sasl?.mechanism === 'oauthbearer' ? await sasl.token() : ''),
+      onState: (state, trace) => {
+        if (trace === undefined) logger.info('connect.task_running');
+        else logger.warn('connect.task_restarting', { trace });
+        task.state = state;
+        task.trace = trace;
+        statuses.changed();
+      },
+      onBeat: (counters, topics) => {
+        task.counters = counters;
+        if (configs.get(task.connector).state !== 'DELETED') statuses.addTopics(task.connector, topics);
+      },
+      onMemory: (bytes) => {
+        task.memoryBytes = bytes;
+      },
+    });
+  }
+
+  /** This worker may have other plugins, files and variables than the one that accepted the configuration. */
+  async #specOf({ connector, task }: TaskId, record: ConnectorRecord): Promise<TaskSpec> {
+    const { settings, plugins } = this.#parts;
+    const { groupId } = settings;
+    const { plan, problems, resolved, secrets } = await validate(record.config, { ...settings, plugins });
+    if (plan === undefined) throw new ConfigError(problems);
+    return {
+      connector,
+      task,
+      taskCount: record.taskCount,
+      config: resolved,
+      secrets,
+      transactionalId: record.isExactlyOnce ? transactionalId(groupId, { connector, task }, record.epoch) : undefined,
+      groupId,
+      modules: settings.modules,
+      directories: settings.directories,
+      ...clientData(settings.client),
+      sessionTimeoutMs: settings.sessionTimeoutMs,
+      stopMsMax: settings.taskStopMsMax,
+    };
+  }
+
+  /**
+   * The task has its producer, and its state is in the log, before its epoch is checked. So whoever replaces the epoch
+   * later can fence it, or wait for it.
+   */
+  async #offsets(connector: string, epoch: number): Promise<readonly SourceOffset[]> {
+    const { client, configs, statuses, offsets, settings } = this.#parts;
+    await statuses.sync();
+    await configs.log.readToEnd();
+    if (configs.get(connector).epoch !== epoch) throw new RetriableError('the connector has changed');
+    await fenceZombies({ client, configs, groupId: settings.groupId }, connector);
+    return await offsets.read(connector);
+  }
+}
+
+/** Returns the options of a client without functions. */
+function clientData(options: NodeClientOptions): Pick<TaskSpec, 'client' | 'sasl'> {
+  const { sasl, logger: _logger, signal: _signal, openTelemetry: _openTelemetry, ...client } = options;
+  return {
+    client,
+    sasl: sasl?.mechanism === 'oauthbearer' ? { mechanism: sasl.mechanism, extensions: sasl.extensions } : sasl,
+  };
+}

@@ -1,0 +1,26 @@
+import { type ClientErrorCode, MoldauError } from '@moldau/client';
+import { RetriableError } from '../sdk/errors.ts';
+
+const FIRST_WAIT_MS = 300;
+/** The same call cannot be repeated after these, but a task that starts at its committed offsets can continue. */
+const ENDS_A_RUN: ReadonlySet<ClientErrorCode> = new Set([
+  'OUTCOME_UNKNOWN',
+  'PRODUCER_FENCED',
+  'INVALID_PRODUCER_ID_MAPPING',
+  'INVALID_TXN_STATE',
+  'TRANSACTION_ABORTABLE',
+  'UNKNOWN_MEMBER_ID',
+  'ILLEGAL_GENERATION',
+  'REBALANCE_IN_PROGRESS',
+]);
+
+/** Whether a failure may pass. A plugin may have its own copy of this package, so the name of the class counts too. */
+export function mayPass(error: unknown): boolean {
+  if (error instanceof MoldauError) return error.retriable || ENDS_A_RUN.has(error.code);
+  return error instanceof RetriableError || (error instanceof Error && error.name === 'RetriableError');
+}
+
+/** Returns the wait after some failures in a row, from 0. */
+export function waitMs(failures: number, waitMsMax: number): number {
+  return Math.min(FIRST_WAIT_MS * 2 ** failures, waitMsMax);
+}

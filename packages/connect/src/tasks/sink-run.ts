@@ -1,0 +1,260 @@
+/**
+ * One run of a sink task. The reader puts what the consumer delivers into a queue, and each `put` gets all that has
+ * gathered there. The loop and the callbacks of rebalances take turns in calling the connector.
+ */
+import { JobQueue } from '@moldau/base';
+import type { Consumer, Message, MessageBatch, PartitionName, Producer } from '@moldau/client';
+import { RE2JS } from 're2js';
+import type { Origin, SinkRecord } from '../data/record.ts';
+import type { ConfigOf } from '../sdk/config.ts';
+import type { SinkConnector, SinkTask } from '../sdk/connector.ts';
+import { configOf } from '../sdk/parse-config.ts';
+import { workerTopics } from '../storage/topics.ts';
+import { SINK_FIELDS } from '../worker/connector-settings.ts';
+import { sinkGroup } from '../worker/validation.ts';
+import { type Attempt, awaitEnd } from './attempt.ts';
+import { BatchQueue } from './batch-queue.ts';
+import type { Failure } from './error-policy.ts';
+
+const QUEUE_BYTES_MAX = 2 * 1024 * 1024;
+/** What a record counts in the queue besides its bytes. */
+const OVERHEAD_BYTES = 1_000;
+const HEARTBEAT_MS = 500;
+/** Time until the task notices a new topic or partition. */
+const METADATA_AGE_MS = 5_000;
+
+/** Offsets of a partition from which the task has got records. */
+interface Progress extends PartitionName {
+  readonly end: bigint;
+  readonly committed: bigint | undefined;
+}
+
+export class SinkRun {
+  readonly #attempt: Attempt;
+  readonly #connector: SinkConnector;
+  readonly #settings: ConfigOf<typeof SINK_FIELDS>;
+  readonly #consumer: Consumer;
+  readonly #deadLetterProducer: Producer;
+  readonly #queue = new BatchQueue<MessageBatch<Uint8Array, Uint8Array>>(QUEUE_BYTES_MAX);
+  readonly #calls = new JobQueue(1);
+  readonly #owned = new Set<string>();
+  readonly #progress = new Map<string, Progress>();
+  /** The bytes of the records that the connector holds, for their dead letters. */
+  readonly #originals = new WeakMap<Origin, Message>();
+  readonly #deadLetters: Promise<void>[] = [];
+  readonly #failures: unknown[] = [];
+  #task: SinkTask | undefined;
+
+  constructor(attempt: Attempt, connector: SinkConnector) {
+    const { client, spec } = attempt;
+    this.#attempt = attempt;
+    this.#connector = connector;
+    this.#settings = configOf({ config: SINK_FIELDS }, spec.config);
+    this.#deadLetterProducer = client.producer();
+    this.#consumer = client.consumer({
+      group: sinkGroup(spec.connector),
+      topics: this.#topics(),
+      autoCommit: false,
+      autoOffsetReset: this.#settings['consumer.override.auto.offset.reset'],
+      sessionTimeoutMs: spec.sessionTimeoutMs,
+      heartbeatIntervalMs: HEARTBEAT_MS,
+      metadataMaxAgeMs: METADATA_AGE_MS,
+      listener: {
+        onAssigned: (partitions) => this.#call((task) => this.#assign(task, partitions)),
+        onRevoked: (partitions) =>
+          this.#call(async (task) => {
+            await this.#commit(task);
+            await this.#revoke(task, partitions);
+          }),
+        onLost: (partitions) => this.#call((task) => this.#revoke(task, partitions)),
+      },
+    });
+  }
+
+  /** Resolves when the task stops, and what the connector has made durable is committed. */
+  async run(): Promise<void> {
+    const { link, context } = this.#attempt;
+    const opened = await this.#connector.open({ ...context, reject: (record, error) => this.#reject(record, error) });
+    this.#task = opened;
+    this.#attempt.started();
+    const close = (): void => this.#queue.close();
+    link.stop.addEventListener('abort', close);
+    const reading = this.#read().catch((error: unknown) => this.#fail(error));
+
+    const intervalMs = this.#settings['offset.flush.interval.ms'];
+    let commitAtMs = performance.now() + intervalMs;
+    while (!link.stop.aborted && !this.#queue.isClosed) {
+      await this.#call((task) => this.#put(task));
+      if (performance.now() >= commitAtMs) {
+        await this.#call((task) => this.#commit(task));
+        commitAtMs = performance.now() + intervalMs;
+      }
+      await this.#queue.items(commitAtMs - performance.now());
+    }
+    link.stop.removeEventListener('abort', close);
+    close();
+    await this.#call(async (task) => {
+      await this.#commit(task);
+      this.#task = undefined;
+    });
+    this.#attempt.abort();
+    const closeTask = async (): Promise<void> => await opened.close?.();
+    await awaitEnd(
+      this.#attempt,
+      closeTask().catch((error: unknown) => this.#fail(error)),
+      this.#failures[0],
+    );
+    await this.#consumer.close();
+    await reading;
+    if (this.#failures.length > 0) throw this.#failures[0];
+  }
+
+  #topics(): readonly string[] | ((topic: string) => boolean) {
+    const { spec, errors } = this.#attempt;
+    if (this.#settings.topics.length > 0) return this.#settings.topics;
+    const pattern = RE2JS.compile(this.#settings['topics.regex']);
+    const excluded = [errors.deadLetterTopic, ...Object.values(workerTopics(spec.groupId))];
+    return (topic) => !excluded.includes(topic) && pattern.matches(topic);
+  }
+
+  async #read(): Promise<void> {
+    for await (const batch of this.#consumer.batches()) {
+      let bytes = 0;
+      for (const { key, value, headers } of batch.messages) {
+        bytes += OVERHEAD_BYTES + (key?.length ?? 0) + (value?.length ?? 0);
+        for (const header of headers) bytes += header.value?.length ?? 0;
+      }
+      if (this.#owned.has(keyOf(batch))) this.#queue.push(batch, bytes);
+      await this.#queue.room();
+      if (this.#queue.isClosed) return;
+    }
+  }
+
+  /** Makes one call to the connector at a time, and none after a failure. {@link run} throws the failure. */
+  #call(work: (task: SinkTask) => Promise<void>): Promise<void> {
+    return this.#calls.run(async () => {
+      if (this.#task !== undefined) await work(this.#task).catch((error: unknown) => this.#fail(error));
+    });
+  }
+
+  #fail(error: unknown): void {
+    this.#failures.push(error);
+    this.#task = undefined;
+    this.#queue.close();
+  }
+
+  async #assign(task: SinkTask, partitions: readonly PartitionName[]): Promise<void> {
+    for (const partition of partitions) this.#owned.add(keyOf(partition));
+    const starts = (await task.assigned?.(partitions)) ?? [];
+    const assigned = this.#assigned();
+    const added = new Set(partitions.map(keyOf).filter((key) => assigned.has(key)));
+    for (const start of starts)
+      if (added.has(keyOf(start))) this.#consumer.seek(start.topic, start.partition, start.offset);
+  }
+
+  async #revoke(task: SinkTask, partitions: readonly PartitionName[]): Promise<void> {
+    for (const key of partitions.map(keyOf)) {
+      this.#owned.delete(key);
+      this.#progress.delete(key);
+    }
+    this.#queue.drop((batch) => !this.#owned.has(keyOf(batch)));
+    await task.revoked?.(partitions);
+  }
+
+  async #put(task: SinkTask): Promise<void> {
+    const { link, pipeline, errors } = this.#attempt;
+    const records: SinkRecord[] = [];
+    let bad: { readonly origin: Origin; readonly cause: unknown } | undefined;
+    for (const { topic, partition, messages } of this.#queue.take()) {
+      let last: Message | undefined;
+      let end = 0n;
+      link.topics.add(topic);
+      link.counters.records_read += messages.length;
+      try {
+        await errors.each(messages, pipeline, {
+          convert: (message) => {
+            last = message;
+            const record = pipeline.decode(message);
+            if (record === null) return;
+            if (errors.deadLetterTopic !== '') this.#originals.set(record.origin, message);
+            records.push(record);
+          },
+          onFailure: (message, step) =>
+            this.#report(message, {
+              ...step,
+              content: message.value,
+              origin: { topic, partition, offset: message.offset },
+            }),
+        });
+        end = (last?.offset ?? 0n) + 1n;
+      } catch (cause) {
+        end = last?.offset ?? 0n;
+        bad = { origin: { topic, partition, offset: end }, cause };
+      }
+      const key = keyOf({ topic, partition });
+      this.#progress.set(key, { topic, partition, end, committed: this.#progress.get(key)?.committed });
+      if (bad !== undefined) break;
+    }
+    if (records.length > 0) {
+      await task.put(records);
+      link.counters.records_written += records.length;
+      this.#attempt.progressed();
+    }
+    await this.#awaitDeadLetters();
+    if (bad === undefined) return;
+    // The committed offset then names the bad record, and an operator can move it on by one.
+    await this.#commit(task);
+    throw new Error(`the task cannot pass offset ${bad.origin.offset} of ${keyOf(bad.origin)}`, { cause: bad.cause });
+  }
+
+  async #commit(task: SinkTask): Promise<void> {
+    const all = [...this.#progress.values()];
+    if (all.every(({ end, committed }) => end === committed)) return;
+    const ends = all.map(({ topic, partition, end }) => ({ topic, partition, offset: end }));
+    const durable = (await task.flush?.(ends)) ?? ends;
+    await this.#awaitDeadLetters();
+    const assigned = this.#assigned();
+    const offsets = durable.flatMap((each) => {
+      const progress = this.#progress.get(keyOf(each));
+      if (progress === undefined || !assigned.has(keyOf(each))) return [];
+      const offset = each.offset > progress.end ? progress.end : each.offset;
+      return offset === progress.committed ? [] : [{ ...progress, offset }];
+    });
+    if (offsets.length === 0) return;
+    await this.#consumer.commit(offsets);
+    for (const each of offsets) this.#progress.set(keyOf(each), { ...each, committed: each.offset });
+    this.#attempt.link.counters.commits++;
+  }
+
+  /** The consumer may lose partitions during a call, before `onLost` has its turn. */
+  #assigned(): ReadonlySet<string> {
+    return new Set(this.#consumer.assignments().map(keyOf));
+  }
+
+  #reject(record: SinkRecord, error: Error): void {
+    const { origin, value: content } = record;
+    const failure = { stage: 'TASK_PUT', plugin: this.#connector.name, error, content, origin } as const;
+    this.#report(this.#originals.get(origin), failure);
+    if (!this.#attempt.errors.isTolerant) throw error;
+  }
+
+  #report(message: Message | undefined, failure: Failure): void {
+    const { errors, link } = this.#attempt;
+    errors.note(failure);
+    if (errors.deadLetterTopic === '') return;
+    if (message === undefined) throw new Error('reject needs a record with the `origin` object that put has received');
+    const letter = errors.deadLetter(message, failure);
+    const sent = this.#deadLetterProducer.send(letter.topic, letter).then(() => void link.counters.dead_letters++);
+    sent.catch((error: unknown) => this.#fail(error));
+    this.#deadLetters.push(sent);
+  }
+
+  /** No offset is committed before the dead letters below it are acknowledged. */
+  async #awaitDeadLetters(): Promise<void> {
+    while (this.#deadLetters.length > 0) await Promise.all(this.#deadLetters.splice(0));
+  }
+}
+
+function keyOf({ topic, partition }: PartitionName): string {
+  return `${topic}/${partition}`;
+}

@@ -1,0 +1,45 @@
+/** The rules `topic.creation.GROUP.*` for the topics that a source creates (KIP-158). */
+import type { NewTopicSpec } from '@moldau/client';
+import { RE2JS } from 're2js';
+import { type ConfigField, field, type RawConfig } from '../sdk/config.ts';
+import { configOf } from '../sdk/parse-config.ts';
+import { checkPattern, countField } from '../worker/connector-settings.ts';
+
+/** Returns the settings of one rule, without their prefix. All other names below it are settings of the topic. */
+export function ruleFields(name: string): {
+  include: ConfigField<readonly string[]>;
+  exclude: ConfigField<readonly string[]>;
+  partitions: ConfigField<number>;
+  'replication.factor': ConfigField<number>;
+} {
+  const group = `Topic Creation: ${name}`;
+  const check = (patterns: readonly string[]): string | undefined => patterns.map(checkPattern).find(Boolean);
+  const otherwise = "-1 is the value of the rule `default`, and there the cluster's.";
+  return {
+    include: field.list({ group, doc: 'Patterns of the topics of this rule.', default: [], check }),
+    exclude: field.list({ group, doc: 'Patterns of topics to leave out.', default: [], check }),
+    partitions: countField(group, `Number of partitions; ${otherwise}`),
+    'replication.factor': countField(group, `Number of replicas; ${otherwise}`),
+  };
+}
+
+/** Returns how to create a topic. */
+export function topicSpec(config: RawConfig, groups: readonly string[], name: string): NewTopicSpec {
+  const ruleOf = (group: string) => configOf({ config: ruleFields(group) }, config, `topic.creation.${group}.`);
+  const matches = (pattern: string): boolean => RE2JS.matches(pattern, name);
+  const group =
+    groups.find((each) => ruleOf(each).include.some(matches) && !ruleOf(each).exclude.some(matches)) ?? 'default';
+  const count = (setting: 'partitions' | 'replication.factor'): number | undefined =>
+    [ruleOf(group)[setting], ruleOf('default')[setting]].find((value) => value > 0);
+  const prefix = `topic.creation.${group}.`;
+  const configs = Object.entries(config)
+    .filter(([setting]) => setting.startsWith(prefix))
+    .map(([setting, value]): [string, string] => [setting.slice(prefix.length), value])
+    .filter(([setting]) => !Object.hasOwn(ruleFields(group), setting));
+  return {
+    name,
+    partitions: count('partitions'),
+    replicationFactor: count('replication.factor'),
+    configs: Object.fromEntries(configs),
+  };
+}

@@ -1,0 +1,78 @@
+/** Replaces `${env:NAME}`, `${file:PATH}` and `${file:PATH:KEY}` in configurations, so that secrets need not be stored. */
+import { readFile, stat } from 'node:fs/promises';
+import process from 'node:process';
+import { readProperties } from '@moldau/base';
+import { allowedPath } from '../sdk/allowed-path.ts';
+import type { ConfigProblems, RawConfig } from '../sdk/config.ts';
+import type { ConfigProviders } from './worker-options.ts';
+
+const REFERENCE = /\$\{(env|file):([^${}]*)\}/g;
+const FILE_BYTES_MAX = 65_536;
+/** Each one may read a file, and makes the configuration larger. */
+const REFERENCES_MAX = 100;
+
+export interface ResolvedConfig {
+  readonly config: RawConfig;
+  /** All that the providers have returned. */
+  readonly secrets: readonly string[];
+  readonly problems: ConfigProblems;
+}
+
+/** A reference that cannot be resolved. Its message does not tell what exists outside the allowed places. */
+class Unresolved extends Error {}
+
+export async function resolveConfig(raw: RawConfig, providers: ConfigProviders): Promise<ResolvedConfig> {
+  const config = new Map(Object.entries(raw));
+  const problems = new Map<string, string>();
+  const secrets: string[] = [];
+  let count = 0;
+  for (const [name, text] of config) {
+    // The REST API shows these two as they are stored.
+    if (name === 'name' || name === 'connector.class') continue;
+    const values: string[] = [];
+    try {
+      for (const [, provider, what = ''] of text.matchAll(REFERENCE)) {
+        if (++count > REFERENCES_MAX) throw new Unresolved(`At most ${REFERENCES_MAX} references are allowed.`);
+        values.push(provider === 'env' ? fromEnv(what, providers.env) : await fromFile(what, providers.file));
+      }
+      secrets.push(...values);
+      config.set(
+        name,
+        text.replace(REFERENCE, () => values.shift() ?? ''),
+      );
+    } catch (error) {
+      if (!(error instanceof Unresolved)) throw error;
+      problems.set(name, error.message);
+    }
+  }
+  return { config: Object.fromEntries(config), secrets, problems: Object.fromEntries(problems) };
+}
+
+function fromEnv(name: string, allowed: readonly string[] = []): string {
+  if (!allowed.some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each)))
+    throw new Unresolved(`The worker does not allow configurations to read the variable ${name}.`);
+  const value = process.env[name];
+  if (typeof value !== 'string') throw new Unresolved(`The worker has no variable ${name}.`);
+  return value;
+}
+
+async function fromFile(what: string, allowed: readonly string[] = []): Promise<string> {
+  const [path = '', ...rest] = what.split(':');
+  const key = rest.join(':');
+  let text: string | undefined;
+  let problem = `The worker does not allow configurations to read the file ${path}.`;
+  try {
+    const file = allowedPath(allowed, path);
+    problem = `The worker cannot read ${path} as a file of at most ${FILE_BYTES_MAX} bytes.`;
+    const facts = await stat(file);
+    if (facts.isFile() && facts.size <= FILE_BYTES_MAX) text = await readFile(file, 'utf8');
+    if (text !== undefined && key !== '') {
+      problem = `The file ${path} has no property ${key}.`;
+      text = readProperties(text, path).findLast(({ name }) => name === key)?.value;
+    }
+  } catch (cause) {
+    throw new Unresolved(problem, { cause });
+  }
+  if (text === undefined) throw new Unresolved(problem);
+  return text.trim();
+}

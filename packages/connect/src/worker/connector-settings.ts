@@ -1,0 +1,158 @@
+/** The settings that the worker reads from the configuration of a connector. They have Kafka's names. */
+import { RE2JS, RE2JSException } from 're2js';
+import { type ConfigField, type ConfigOf, field } from '../sdk/config.ts';
+
+const NAME_LENGTH_MAX = 200;
+/** Each task is a thread. */
+const TASKS_MAX = 128;
+const PATTERN_LENGTH_MAX = 1_000;
+const JSON_CONVERTER = 'org.apache.kafka.connect.json.JsonConverter';
+
+type Fields<T> = { readonly [Name in keyof T]: ConfigField<T[Name]> };
+
+const common = { group: 'Common' };
+const errors = { group: 'Error Handling' };
+
+export const COMMON_FIELDS: Fields<{
+  name: string;
+  'connector.class': string;
+  'tasks.max': number;
+  'key.converter': string;
+  'value.converter': string;
+  'header.converter': string;
+  'errors.tolerance': 'none' | 'all';
+  'errors.retry.timeout': number;
+  'errors.retry.delay.max.ms': number;
+  'errors.log.enable': boolean;
+  'errors.log.include.messages': boolean;
+  'errors.deadletterqueue.topic.name': string;
+  'errors.deadletterqueue.topic.replication.factor': number;
+  'errors.deadletterqueue.context.headers.enable': boolean;
+}> = {
+  name: field.string({ ...common, doc: 'Name of the connector.', check: checkName }),
+  'connector.class': field.string({ ...common, doc: 'Name or alias of the plugin.' }),
+  'tasks.max': field.int({ ...common, doc: 'Maximum number of tasks.', default: 1, min: 1, max: TASKS_MAX }),
+  'key.converter': field.string({ ...common, doc: 'Converter of keys.', default: JSON_CONVERTER }),
+  'value.converter': field.string({ ...common, doc: 'Converter of values.', default: JSON_CONVERTER }),
+  'header.converter': field.string({
+    ...common,
+    doc: 'Converter of the values of headers.',
+    default: 'org.apache.kafka.connect.storage.SimpleHeaderConverter',
+  }),
+  'errors.tolerance': field.choice(['none', 'all'], {
+    ...errors,
+    doc: 'With `none` a bad record fails the task. With `all` it is skipped.',
+    default: 'none',
+  }),
+  'errors.retry.timeout': field.long({
+    ...errors,
+    doc: 'Time for which a converter or transform is tried again after a `RetriableError`, in ms; -1 is without end.',
+    default: 0,
+    min: -1,
+  }),
+  'errors.retry.delay.max.ms': field.int({
+    ...errors,
+    doc: 'Longest wait before a retry, and before a restart of the task, in ms.',
+    default: 60_000,
+    min: 1,
+  }),
+  'errors.log.enable': field.boolean({ ...errors, doc: 'Logs each bad record.', default: false }),
+  'errors.log.include.messages': field.boolean({
+    ...errors,
+    doc: 'Also logs the start of its content.',
+    default: false,
+  }),
+  'errors.deadletterqueue.topic.name': field.string({
+    ...errors,
+    doc: 'Topic for bad records.',
+    default: '',
+    check: checkTopic,
+  }),
+  'errors.deadletterqueue.topic.replication.factor': countField(
+    errors.group,
+    "Replicas of that topic, if the task creates it; -1 is the cluster's default.",
+  ),
+  'errors.deadletterqueue.context.headers.enable': field.boolean({
+    ...errors,
+    doc: 'Adds the headers `__connect.errors.*` with the reason.',
+    default: false,
+  }),
+};
+
+export const SOURCE_FIELDS: Fields<{
+  'exactly.once.support': 'requested' | 'required' | 'disabled';
+  'topic.creation.groups': readonly string[];
+  'producer.override.compression.type': 'none' | 'gzip' | 'snappy' | 'lz4' | 'zstd';
+}> = {
+  'exactly.once.support': field.choice(['requested', 'required', 'disabled'], {
+    group: 'Exactly Once Support',
+    doc: '`requested` uses transactions if the connector can deliver exactly once. `required` refuses one that cannot.',
+    default: 'requested',
+  }),
+  'topic.creation.groups': field.list({
+    group: 'Topic Creation',
+    doc: 'Your names for rules of new topics. The first rule that includes a topic applies, and otherwise `default`.',
+    default: [],
+  }),
+  'producer.override.compression.type': field.choice(['none', 'gzip', 'snappy', 'lz4', 'zstd'], {
+    ...common,
+    doc: 'Compression of the records.',
+    default: 'none',
+  }),
+};
+
+export const SINK_FIELDS: Fields<{
+  topics: readonly string[];
+  'topics.regex': string;
+  'offset.flush.interval.ms': number;
+  'consumer.override.auto.offset.reset': 'earliest' | 'latest' | 'none';
+}> = {
+  topics: field.list({
+    ...common,
+    doc: 'Topics to read.',
+    default: [],
+    importance: 'high',
+    check: (topics) => topics.map(checkTopic).find((problem) => problem !== undefined),
+  }),
+  'topics.regex': field.string({
+    ...common,
+    doc: 'Reads the topics whose whole name matches this RE2 pattern, instead of `topics`.',
+    default: '',
+    check: checkPattern,
+  }),
+  'offset.flush.interval.ms': field.int({ ...common, doc: 'Time between commits, in ms.', default: 1_000, min: 1 }),
+  'consumer.override.auto.offset.reset': field.choice(['earliest', 'latest', 'none'], {
+    ...common,
+    doc: 'Where a partition without a committed offset starts.',
+    default: 'earliest',
+  }),
+};
+
+export type CommonSettings = ConfigOf<typeof COMMON_FIELDS>;
+
+/** Returns a field for a number of partitions or replicas, where -1 leaves the choice to another place. */
+export function countField(group: string, doc: string): ConfigField<number> {
+  const check = (count: number): string | undefined => (count === 0 ? 'The value must be -1 or positive.' : undefined);
+  return field.int({ group, doc, default: -1, min: -1, check });
+}
+
+export function checkPattern(pattern: string): string | undefined {
+  if (pattern.length > PATTERN_LENGTH_MAX) return `A pattern may have at most ${PATTERN_LENGTH_MAX} characters.`;
+  try {
+    RE2JS.compile(pattern);
+    return undefined;
+  } catch (error) {
+    if (error instanceof RE2JSException) return 'The value is no pattern in the syntax of RE2.';
+    throw error;
+  }
+}
+
+export function checkTopic(name: string): string | undefined {
+  return /^(?!\.\.?$)[\w.-]{1,249}$/.test(name) ? undefined : 'The name of a topic has 1 to 249 of: a-z A-Z 0-9 . _ -';
+}
+
+function checkName(name: string): string | undefined {
+  if (name.length > NAME_LENGTH_MAX) return `The name may have at most ${NAME_LENGTH_MAX} characters.`;
+  // No URL can have a dot alone as a segment, or half of a surrogate pair.
+  return /[\p{Cc}\p{Cs}]|^\.\.?$/u.test(name) ? 'The name must not be . or .. or have control characters.' : undefined;
+}

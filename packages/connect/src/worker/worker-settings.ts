@@ -1,0 +1,71 @@
+import { Worker } from 'node:worker_threads';
+import { isLoopback, parseAddress } from '@moldau/base';
+import { MoldauError } from '@moldau/client';
+import { workerTopics } from '../storage/topics.ts';
+import { checkTopic } from './connector-settings.ts';
+import { moduleUrl } from './plugins.ts';
+import type { WorkerOptions } from './worker-options.ts';
+
+const MIB = 1024 * 1024;
+/** V8 collects buffers only after they have grown by 64 MiB. */
+const TASK_MEMORY_BYTES_MIN = 128 * MIB;
+
+type Optional = 'tls' | 'users' | 'replicationFactor';
+
+/** The options with their defaults. */
+export type WorkerSettings = {
+  readonly [Name in Exclude<keyof WorkerOptions, Optional | 'plugins' | 'insecure'>]-?: NonNullable<
+    WorkerOptions[Name]
+  >;
+} & Pick<WorkerOptions, Optional> & { readonly modules: readonly string[] };
+
+/** @throws MoldauError INVALID_ARGUMENT */
+export function workerSettings(options: WorkerOptions): WorkerSettings {
+  const settings: WorkerSettings = {
+    client: options.client,
+    groupId: options.groupId ?? 'moldau-connect',
+    modules: options.plugins.map(moduleUrl),
+    listen: options.listen ?? '127.0.0.1:8083',
+    tls: options.tls,
+    users: options.users,
+    directories: options.directories ?? [],
+    configProviders: options.configProviders ?? {},
+    connectorDefaults: options.connectorDefaults ?? {},
+    replicationFactor: options.replicationFactor,
+    sessionTimeoutMs: atLeast('sessionTimeoutMs', options.sessionTimeoutMs ?? 10_000, 1_500),
+    taskMemoryBytesMax: atLeast('taskMemoryBytesMax', options.taskMemoryBytesMax ?? 512 * MIB, TASK_MEMORY_BYTES_MIN),
+    taskBlockMsMax: atLeast('taskBlockMsMax', options.taskBlockMsMax ?? 60_000, 1),
+    taskStopMsMax: atLeast('taskStopMsMax', options.taskStopMsMax ?? 10_000, 1),
+    logLevel: options.logLevel ?? 'info',
+    version: options.version ?? 'unknown',
+  };
+  const { groupId, listen, tls, users } = settings;
+  if (!('getHeapStatistics' in Worker.prototype)) refuse('a worker needs Node.js 22.16 or newer to bound memory');
+  const problem = checkTopic(workerTopics(groupId).configs);
+  if (groupId === '' || problem !== undefined)
+    refuse(`the group id must be the start of a topic's name. ${problem ?? ''}`);
+  if (!/^(\[[^\]]+\]|[^:]+):\d{1,5}$/.test(listen) || parseAddress(listen).port > 65_535)
+    refuse(`the address of the REST API must be host:port, not ${listen}`);
+  const logins = Object.entries(users ?? {});
+  if (
+    users !== undefined &&
+    (logins.length === 0 || logins.some(([user, password]) => user.includes(':') || !password))
+  )
+    refuse('the REST API needs at least one user, each with a password and without a colon in the name');
+  if (!isLoopback(parseAddress(listen).host) && !(tls && users) && options.insecure !== true) {
+    refuse(
+      `other machines can reach ${listen}, so the REST API needs TLS and users. ` +
+        'Set both, listen on 127.0.0.1, or make the worker insecure on a network where everyone may have full access',
+    );
+  }
+  return settings;
+}
+
+function atLeast(name: string, value: number, min: number): number {
+  if (!Number.isSafeInteger(value) || value < min) refuse(`${name} must be a whole number from ${min}, not ${value}`);
+  return value;
+}
+
+function refuse(message: string): never {
+  throw new MoldauError('INVALID_ARGUMENT', message);
+}

@@ -1,0 +1,187 @@
+import { type Client, string } from '@moldau/client';
+import { startCluster } from '@moldau/testing';
+import { afterAll, describe, expect, test } from 'vitest';
+import { offsetKey } from '../../src/storage/offset-store.ts';
+import { logRecord } from '../../src/storage/topic-log.ts';
+import { eventually, expectNumbers, readAll, TestWorker, told, write } from './rig.ts';
+
+const cluster = await startCluster();
+const client: Client = cluster.client();
+const rig = await TestWorker.start(cluster.bootstrap);
+afterAll(async () => {
+  await rig.worker.close();
+  await cluster.close();
+});
+const sink = { 'connector.class': 'Collect', 'offset.flush.interval.ms': 20, 'errors.retry.delay.max.ms': 20 };
+const deadLetters = (topic: string) => ({
+  'errors.tolerance': 'all',
+  'errors.deadletterqueue.topic.name': topic,
+  'errors.deadletterqueue.context.headers.enable': true,
+});
+
+describe.concurrent('source task', () => {
+  test('it continues at its offsets after outages, and at those that an operator sets', async () => {
+    await rig.put('a', {
+      'connector.class': 'numbers',
+      topic: 'a',
+      count: 20,
+      outages: 2,
+      'errors.retry.delay.max.ms': 20,
+      'topic.creation.groups': 'short',
+      'topic.creation.short.include': '.',
+      'topic.creation.short.retention.ms': 7_000_000,
+      'topic.creation.default.partitions': 3,
+    });
+    await eventually(() => expect(told('a')).toEqual(['start 0', 'start 0', 'start 0', 'committed 0']));
+    await expectNumbers(client, 'a', { count: 20 });
+    expect((await client.admin().describeTopics(['a']))[0]?.partitions).toHaveLength(3);
+    const [configs] = await client.admin().describeConfigs([{ type: 'topic', name: 'a' }]);
+    expect(configs?.entries).toContainEqual(expect.objectContaining({ name: 'retention.ms', value: '7000000' }));
+    await rig.tasks('a', 'RUNNING');
+    await eventually(async () => expect(await rig.metric('records_written_total', 'a')).toBe(20));
+    expect(await rig.metric('restarts_total', 'a')).toBe(2);
+    await eventually(async () => expect(await rig.get('/connectors/a/topics')).toEqual({ a: { topics: ['a'] } }));
+    expect((await rig.call('PUT', '/connectors/a/topics/reset')).status).toBe(202);
+    expect(await rig.get('/connectors/a/topics')).toEqual({ a: { topics: [] } });
+
+    const change = (offset: object) =>
+      rig.call('PATCH', '/connectors/a/offsets', { offsets: [{ partition: { part: 0 }, offset }] });
+    expect((await change({ next: 18 })).status).toBe(400);
+    await rig.call('PUT', '/connectors/a/stop');
+    expect((await change({ wrong: 1 })).body.message).toBe('An offset needs next.');
+    expect((await change({ next: 18 })).status).toBe(200);
+    await rig.call('PUT', '/connectors/a/resume');
+    await rig.offsets('a', { next: 20 });
+    expect(await readAll(client, 'a')).toHaveLength(22);
+    await rig.call('PUT', '/connectors/a/stop');
+    expect((await rig.call('DELETE', '/connectors/a/offsets')).status).toBe(200);
+    expect(await rig.get('/connectors/a/offsets')).toEqual({ offsets: [] });
+  });
+
+  test('a task that no longer exists is fenced, and a commit behind an open transaction is seen', async () => {
+    await using own = await TestWorker.start(cluster.bootstrap, { groupId: 'fence' });
+    const config = { 'connector.class': 'Numbers', topic: 'b', parts: 2, 'tasks.max': 2 };
+    await cluster.createTopic('b');
+    await own.call('POST', '/connectors', { name: 'b', config, initial_state: 'PAUSED' });
+    await using zombie = client.producer({ transactionalId: 'fence/b-1/1' });
+    await using stranger = client.producer({ transactionalId: 'stranger' });
+    await using plain = client.producer();
+    const offset = (name: string, part: number, next: number) => logRecord(offsetKey(name, { part }), { next });
+
+    const late = zombie.transaction(async (transaction) => {
+      await transaction.send('b', { value: string().encode('1:0') });
+      await transaction.send('fence-offsets', offset('b', 1, 1));
+      await stranger.transaction(async (open) => {
+        await open.send('fence-offsets', offset('other', 0, 1));
+        await plain.send('b', { value: string().encode('0:0') });
+        await plain.send('fence-offsets', offset('b', 0, 1));
+        await own.put('b', { ...config, 'tasks.max': 1 });
+        await own.call('PUT', '/connectors/b/resume');
+        await eventually(async () =>
+          expect((await client.admin().describeTransaction('fence/b-1/1')).state).not.toBe('Ongoing'),
+        );
+        await own.get('/connectors');
+        expect(told('b')).toEqual([]);
+      });
+    });
+    await expect(late).rejects.toMatchObject({ code: 'PRODUCER_FENCED' });
+    await own.offsets('b', { next: 10 }, { next: 10 });
+    await expectNumbers(client, 'b', { parts: 2 });
+  });
+
+  test('without transactions it skips what is tolerated, and keeps rejected input', async () => {
+    const config = { 'connector.class': 'Numbers', topic: 'c', 'bad.at': 6, 'exactly.once.support': 'disabled' };
+    await rig.put('c', { ...config, ...deadLetters('c-dead') });
+    await rig.offsets('c', { next: 10 });
+    expect(await readAll(client, 'c')).toHaveLength(9);
+    expect(await readAll(client, 'c-dead')).toMatchObject([
+      { value: 'unreadable', headers: { '__connect.errors.stage': 'TASK_POLL' } },
+    ]);
+    await eventually(async () => expect(await rig.metric('record_errors_total', 'c')).toBe(2));
+  });
+});
+
+describe.concurrent('sink task', () => {
+  test('it retries, drops, sends dead letters with their reason, and starts again after an outage', async () => {
+    await write(client, 'd-1', '"outage"', '{', '"reject"', '"slow"', '"drop"');
+    await write(client, 'not-d-1', '"other"');
+    await rig.put('d', {
+      ...sink,
+      ...deadLetters('d-dead'),
+      'topics.regex': 'd-.*',
+      'value.converter': 'JsonConverter',
+      'value.converter.schemas.enable': false,
+      transforms: 'moody',
+      'transforms.moody.type': 'Moody',
+      'errors.retry.timeout': -1,
+      'errors.log.enable': true,
+    });
+    await rig.offsets('d', { kafka_offset: 5 });
+    await eventually(() => expect(told('d')).toEqual(['d-1 outage', 'd-1 slow']));
+    const letters = await readAll(client, 'd-dead');
+    // The outage repeats the first one.
+    expect(letters.map(({ value }) => value)).toEqual(['{', '{', '"reject"']);
+    expect(letters[0]?.headers).toEqual({
+      '__connect.errors.topic': 'd-1',
+      '__connect.errors.partition': '0',
+      '__connect.errors.offset': '1',
+      '__connect.errors.connector.name': 'd',
+      '__connect.errors.task.id': '0',
+      '__connect.errors.stage': 'VALUE_CONVERTER',
+      '__connect.errors.class.name': 'org.apache.kafka.connect.json.JsonConverter',
+      '__connect.errors.exception.class.name': 'DataError',
+      '__connect.errors.exception.message': expect.stringContaining('JSON'),
+      '__connect.errors.exception.stacktrace': expect.stringContaining('    at '),
+    });
+    expect(letters[2]?.headers).toMatchObject({ '__connect.errors.stage': 'TASK_PUT' });
+    expect(rig.log.filter((line) => line.includes('connect.bad_record')).join()).not.toContain('"content"');
+  });
+
+  test('without tolerance it commits up to the bad record and fails, until an operator moves its offset', async () => {
+    await write(client, 'e', '1', '{', '3');
+    await rig.put('e', {
+      ...sink,
+      topics: 'e',
+      'value.converter': 'JsonConverter',
+      'value.converter.schemas.enable': false,
+    });
+    const [task] = await rig.tasks('e', 'FAILED');
+    expect(task?.trace).toMatch(/offset 1 of e\/0.*VALUE_CONVERTER.*DataError/s);
+    await rig.offsets('e', { kafka_offset: 1 });
+    await rig.call('PUT', '/connectors/e/stop');
+    const offsets = [{ partition: { kafka_topic: 'e', kafka_partition: 0 }, offset: { kafka_offset: 2 } }];
+    expect((await rig.call('PATCH', '/connectors/e/offsets', { offsets })).status).toBe(200);
+    await rig.call('PUT', '/connectors/e/resume');
+    await eventually(() => expect(told('e')).toEqual(['e 1', 'e 3']));
+    await rig.call('PUT', '/connectors/e/stop');
+    expect((await rig.call('DELETE', '/connectors/e/offsets')).status).toBe(200);
+    await rig.offsets('e');
+  });
+
+  test('a dead letter that the cluster refuses keeps its offset from being committed', async () => {
+    await cluster.createTopic('f-dead', { configs: { 'max.message.bytes': '100' } });
+    await write(client, 'f', 'reject');
+    await rig.put('f', { ...sink, topics: 'f', ...deadLetters('f-dead') });
+    expect((await rig.tasks('f', 'FAILED'))[0]?.trace).toContain('max.message.bytes');
+    await rig.offsets('f');
+  });
+
+  test('it starts where the connector says, and commits only what is durable', async () => {
+    await write(client, 'g', 'a', 'b', 'c', 'd');
+    await rig.put('g', { ...sink, topics: 'g', start: 1, durable: 3 });
+    await rig.offsets('g', { kafka_offset: 3 });
+    await eventually(() => expect(told('g')).toEqual(['g b', 'g c', 'g d']));
+  });
+});
+
+test.concurrent('worker: a source and a sink run over kafka://', async () => {
+  await using own = await TestWorker.start(
+    cluster.kafka.map((address) => `kafka://${address}`),
+    { groupId: 'kafka' },
+  );
+  await own.put('h', { 'connector.class': 'Numbers', topic: 'h', 'topic.creation.default.partitions': 1 });
+  await own.offsets('h', { next: 10 });
+  await own.put('h-out', { ...sink, topics: 'h' });
+  await own.offsets('h-out', { kafka_offset: expect.any(Number) });
+  await eventually(() => expect(told('h-out')).toHaveLength(10));
+});
