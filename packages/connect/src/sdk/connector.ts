@@ -1,7 +1,7 @@
 import type { Logger } from '@moldau/base';
 import type { PartitionName } from '@moldau/client';
 import type { ConnectRecord, Origin, SinkRecord } from '../data/record.ts';
-import type { ConfigOf, ConfigProblems, ConfigSchema } from './config.ts';
+import type { ConfigOf, ConfigProblems, ConfigSchema, RawConfig } from './config.ts';
 
 export type JsonObject = Readonly<Record<string, string | number | boolean | null>>;
 
@@ -16,6 +16,8 @@ export interface Definition<S extends ConfigSchema> {
   readonly config: S;
   /** Checks what concerns several fields. It runs when each field is valid, and accesses nothing outside. */
   check?(config: ConfigOf<S>): ConfigProblems;
+  /** Returns its own defaults for settings of the worker, such as `value.converter`. The configuration overrides them. */
+  defaults?(config: ConfigOf<S>): RawConfig;
 }
 
 export interface TaskContext<C> {
