@@ -1,0 +1,166 @@
+import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
+import { once } from 'node:events';
+import http, { type IncomingHttpHeaders, type IncomingMessage, type ServerResponse } from 'node:http';
+import https from 'node:https';
+import { parseAddress } from '@moldau/base';
+import { RetriableError } from '@moldau/connect';
+import type { TlsOptions } from '../services/tls.ts';
+
+/** Connections besides those of the waiting requests: idle ones, and those that get a refusal. */
+const SPARE_CONNECTIONS = 1000;
+/** Time in which a sender must transmit its request. */
+const RECEIVE_MS_MAX = 30_000;
+/** Time for the last answers when the server closes. */
+const CLOSE_MS_MAX = 1000;
+
+export interface WebhookOptions {
+  readonly listen: string;
+  readonly path: string;
+  readonly tls: TlsOptions;
+  /** Empty: none is required. */
+  readonly token: string;
+  /** Empty: no signature is required. */
+  readonly hmacSecret: string;
+  readonly hmacHeader: string;
+  readonly bodyBytesMax: number;
+  readonly waitingMax: number;
+  readonly commitTimeoutMs: number;
+}
+
+/** A request that was admitted. It counts as waiting until `answer`, also if its sender has left or timed out. */
+export interface Delivery {
+  readonly body: Buffer;
+  readonly headers: IncomingHttpHeaders;
+  isAwaited(): boolean;
+  answer(status: number, text?: string): void;
+}
+
+type Refusal = readonly [status: number, text: string];
+
+/** Admits the requests of a webhook, and holds them until they are answered. */
+export class WebhookServer {
+  readonly #options: WebhookOptions;
+  readonly #onDelivery: (delivery: Delivery) => void;
+  readonly #server: http.Server;
+  readonly #waiting = new Set<ServerResponse>();
+
+  constructor(options: WebhookOptions, onDelivery: (delivery: Delivery) => void) {
+    const { tls } = options;
+    const limits = { requestTimeout: RECEIVE_MS_MAX, connectionsCheckingInterval: RECEIVE_MS_MAX / 10 };
+    this.#options = options;
+    this.#onDelivery = onDelivery;
+    this.#server =
+      tls.cert === undefined
+        ? http.createServer(limits)
+        : https.createServer({
+            ...limits,
+            ...tls,
+            requestCert: tls.ca !== undefined,
+            handshakeTimeout: RECEIVE_MS_MAX,
+          });
+    this.#server.maxConnections = options.waitingMax + SPARE_CONNECTIONS;
+    this.#server.on('request', (request, response) => this.#receive(request, response));
+  }
+
+  async listen(onError: (error: Error) => void): Promise<void> {
+    const { listen } = this.#options;
+    try {
+      await once(this.#server.listen(parseAddress(listen)), 'listening');
+    } catch (error) {
+      const code = error instanceof Error && 'code' in error ? error.code : error;
+      // The previous task may still have the port.
+      if (code === 'EADDRINUSE') throw new RetriableError(`Another listener has the address ${listen}.`);
+      throw new Error(`The webhook cannot listen on ${listen} (${code}). Set listen to an address of the worker.`);
+    }
+    this.#server.on('error', (error) => onError(new RetriableError(`The listener failed: ${error.message}`)));
+  }
+
+  async close(): Promise<void> {
+    for (const response of this.#waiting) reply(response, [503, 'The task stops. Send the request again.']);
+    const timer = setTimeout(() => this.#server.closeAllConnections(), CLOSE_MS_MAX);
+    await new Promise((resolve) => this.#server.close(resolve));
+    clearTimeout(timer);
+  }
+
+  #receive(request: IncomingMessage, response: ServerResponse): void {
+    const refusal = this.#refusalOf(request);
+    if (refusal !== undefined) {
+      reply(response, refusal);
+      return;
+    }
+    this.#waiting.add(response);
+    const chunks: Buffer[] = [];
+    let bytes = 0;
+    let isHandedOn = false;
+    request.on('data', (chunk: Buffer) => {
+      bytes += chunk.length;
+      if (bytes <= this.#options.bodyBytesMax) chunks.push(chunk);
+      else reply(response, this.#tooLarge());
+    });
+    request.on('end', () => {
+      if (response.headersSent) return;
+      const body = Buffer.concat(chunks.splice(0));
+      isHandedOn = this.#isSigned(body, request.headers);
+      if (isHandedOn) this.#handOn(body, request.headers, response);
+      else reply(response, [401, 'The signature is missing or wrong.']);
+    });
+    response.on('close', () => isHandedOn || this.#waiting.delete(response));
+  }
+
+  #handOn(body: Buffer, headers: IncomingHttpHeaders, response: ServerResponse): void {
+    const late: Refusal = [503, 'The records are not committed yet. Send the request again.'];
+    const timer = setTimeout(() => reply(response, late), this.#options.commitTimeoutMs);
+    response.on('close', () => clearTimeout(timer));
+    this.#onDelivery({
+      body,
+      headers,
+      isAwaited: () => !response.headersSent && !response.destroyed,
+      answer: (status, text = '') => {
+        this.#waiting.delete(response);
+        reply(response, [status, text]);
+      },
+    });
+  }
+
+  #refusalOf({ url = '', method, headers }: IncomingMessage): Refusal | undefined {
+    const { path, token, hmacSecret, bodyBytesMax, waitingMax } = this.#options;
+    if (url.split('?')[0] !== path) return [404, 'There is no webhook at this path.'];
+    if (method !== 'POST') return [405, 'Use POST.'];
+    if (token !== '' && !isSame(/^bearer +(.*)/i.exec(headers.authorization ?? '')?.[1] ?? '', token))
+      return [401, 'The token is missing or wrong.'];
+    // Any web page can make a browser post to loopback.
+    if (token === '' && hmacSecret === '' && headers.origin !== undefined)
+      return [403, 'A webhook without a token or a signature takes no requests of browsers.'];
+    if ((headers['content-encoding'] ?? 'identity') !== 'identity') return [415, 'Send the body without compression.'];
+    if (Number(headers['content-length']) > bodyBytesMax) return this.#tooLarge();
+    return this.#waiting.size >= waitingMax ? [429, 'Too many requests wait. Send this one again.'] : undefined;
+  }
+
+  #isSigned(body: Buffer, headers: IncomingHttpHeaders): boolean {
+    const { hmacSecret, hmacHeader } = this.#options;
+    if (hmacSecret === '') return true;
+    const given = String(headers[hmacHeader.toLowerCase()]).replace(/^sha256=/, '');
+    const digest = createHmac('sha256', hmacSecret).update(body).digest();
+    return isSame(given.toLowerCase(), digest.toString('hex')) || isSame(given, digest.toString('base64'));
+  }
+
+  #tooLarge(): Refusal {
+    return [413, `The body has more than ${this.#options.bodyBytesMax} bytes.`];
+  }
+}
+
+/** The first answer counts. A refusal closes the connection, so that the rest of a body is not read. */
+function reply(response: ServerResponse, [status, text]: Refusal): void {
+  if (response.headersSent) return;
+  if (status >= 400) response.setHeader('connection', 'close').setHeader('content-type', 'text/plain; charset=utf-8');
+  if (status === 401) response.setHeader('www-authenticate', 'Bearer');
+  if (status === 405) response.setHeader('allow', 'POST');
+  if (status === 429 || status === 503) response.setHeader('retry-after', '1');
+  response.writeHead(status).end(text);
+}
+
+/** Takes the same time wherever the texts differ. */
+function isSame(one: string, other: string): boolean {
+  const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
+  return timingSafeEqual(digest(one), digest(other));
+}

@@ -1,0 +1,187 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { utf8Encode } from '@moldau/base';
+import { type Client, type MessageBatch, MoldauError, type PartitionName, partitionOfKey } from '@moldau/client';
+import {
+  type ConfigOf,
+  defineSource,
+  field,
+  type JsonObject,
+  type SourceBatch,
+  type SourceConnector,
+  type SourceContext,
+} from '@moldau/connect';
+import { ON_GAP, reportGap } from '../services/gap.ts';
+import { checkTopic } from '../services/names.ts';
+import { CLUSTER_FIELDS, checkCluster, clusterClient, clusterError } from './source-cluster.ts';
+
+/** The id of every topic in clusters older than Kafka 2.8. */
+const NO_TOPIC_ID = /^[A0-]*$/;
+
+const CONFIG = {
+  'source.topics': field.list({
+    default: [],
+    doc: 'The topics to copy. The task waits for those that do not exist.',
+    check: (names) => names.map(checkTopic).find((problem) => problem !== undefined),
+  }),
+  'source.topics.regex': field.string({
+    default: '',
+    doc: 'A pattern for the whole names of further topics. It leaves out names that begin with `__` or `topic.prefix`.',
+    check(pattern) {
+      try {
+        return void new RegExp(pattern);
+      } catch {
+        return 'The value must be a regular expression.';
+      }
+    },
+  }),
+  'topic.prefix': field.string({ default: '', doc: 'Text before the names of the copies.', check: checkTopic }),
+  'keep.partitions': field.boolean({
+    default: true,
+    doc: 'Whether a record keeps the number of its partition. Otherwise its key selects one.',
+  }),
+  'refresh.interval.ms': field.int({
+    default: 30_000,
+    min: 10,
+    doc: 'Time in ms between two searches for new topics and partitions.',
+  }),
+  'request.timeout.ms': field.int({ default: 30_000, min: 1, doc: 'Time in ms for one such search.' }),
+  'on.gap': ON_GAP,
+  ...CLUSTER_FIELDS,
+};
+
+type Context = SourceContext<ConfigOf<typeof CONFIG>>;
+
+/** A partition of the other cluster that this task copies. */
+interface Share extends PartitionName {
+  readonly topicId: string;
+}
+
+/** Copies the committed records of another cluster, each exactly once. */
+export const kafkaSource: SourceConnector = defineSource({
+  name: 'KafkaSource',
+  version: '1',
+  description: 'Copies the records of topics from another Kafka cluster, each exactly once.',
+  config: CONFIG,
+  defaults: () => ({
+    'key.converter': 'ByteArrayConverter',
+    'value.converter': 'ByteArrayConverter',
+    'header.converter': 'ByteArrayConverter',
+  }),
+  check: (config) =>
+    config['source.topics'].length === 0 && config['source.topics.regex'] === ''
+      ? { 'source.topics': 'Set source.topics or source.topics.regex.' }
+      : checkCluster(config),
+  tasksMax: () => Number.MAX_SAFE_INTEGER,
+  isExactlyOnce: () => true,
+  checkOffset: ({ partition, offset }) =>
+    typeof partition['topic'] === 'string' &&
+    Number.isInteger(partition['partition']) &&
+    (offset === null || (Number.isSafeInteger(offset['offset']) && Number(offset['offset']) >= 0))
+      ? undefined
+      : 'The partition must be like {"topic":"orders","partition":0}, and the offset like {"offset":12}.',
+  async *poll(context) {
+    const { config, signal, logger } = context;
+    if (signal.aborted) return;
+    const client = clusterClient(config, { clientId: 'moldau-kafka-source', signal, logger });
+    /** The offsets that this run has yielded. An empty one means the start of the log. */
+    const offsets = new Map<string, JsonObject>();
+    try {
+      while (!signal.aborted) yield* copy(context, client, offsets);
+    } catch (error) {
+      if (!signal.aborted) throw clusterError(error);
+    } finally {
+      await client.close();
+    }
+  },
+});
+
+/** Copies until the partitions of this task change, or one must start again. */
+async function* copy(context: Context, client: Client, offsets: Map<string, JsonObject>): AsyncGenerator<SourceBatch> {
+  const shares = await sharesOf(context, client);
+  const topicIds = new Map(shares.map(({ topic, topicId }) => [topic, topicId]));
+  const assignments = shares.map((share) => {
+    const { topic, partition } = share;
+    const stored = offsets.get(keyOf(share)) ?? context.offset({ topic, partition });
+    return { topic, partition, from: startOf(context, share, stored) };
+  });
+  const round = new AbortController();
+  const signal = AbortSignal.any([context.signal, round.signal]);
+  // Its failure is thrown below. Until then it only ends the round.
+  const watching = untilChanged(context, client, shares, signal).then(
+    () => round.abort('changed'),
+    (error) => round.abort(error),
+  );
+  const consumer = shares.length === 0 ? undefined : client.consumer({ assignments, signal });
+  try {
+    if (consumer === undefined) await watching;
+    for await (const batch of consumer?.batches() ?? []) {
+      const { topic, partition, messages } = batch;
+      const offset = { offset: Number(messages.at(-1)?.offset) + 1, topicId: topicIds.get(topic) ?? null };
+      offsets.set(keyOf(batch), offset);
+      yield { records: recordsOf(context, batch), offsets: [{ partition: { topic, partition }, offset }] };
+    }
+  } catch (error) {
+    if (!(error instanceof MoldauError)) throw error;
+    if (error.code === 'OFFSET_OUT_OF_RANGE') {
+      const { topic = '', partition = 0 } = error;
+      reportGap(context, `Partition ${partition} of the source topic ${topic} no longer has the next offset to copy.`);
+      offsets.set(keyOf({ topic, partition }), {});
+    } else if (!signal.aborted) throw error;
+  } finally {
+    round.abort('ended');
+    await consumer?.close();
+    await watching;
+  }
+  if (round.signal.reason instanceof Error) throw round.signal.reason;
+}
+
+/** A consumer waits for lost brokers without end. These searches notice them. */
+async function untilChanged(context: Context, client: Client, shares: Share[], signal: AbortSignal): Promise<void> {
+  do await sleep(context.config['refresh.interval.ms'], undefined, { signal });
+  while (JSON.stringify(await sharesOf({ ...context, signal }, client)) === JSON.stringify(shares));
+}
+
+async function sharesOf({ config, taskId, taskCount, signal }: Context, client: Client): Promise<Share[]> {
+  const { 'source.topics': listed, 'source.topics.regex': regex, 'topic.prefix': prefix } = config;
+  const pattern = new RegExp(`^(?:${regex})$`);
+  const isMatch = (name: string): boolean =>
+    pattern.test(name) && !name.startsWith('__') && (prefix === '' || !name.startsWith(prefix));
+  const options = { signal, timeoutMs: config['request.timeout.ms'] };
+  const admin = client.admin();
+  const names = (await admin.listTopics(options)).filter((name) => listed.includes(name) || isMatch(name));
+  const topics = names.length === 0 ? [] : await admin.describeTopics(names, options);
+  // A partition stays with its task when topics come and go, since the tasks notice that at different times.
+  return topics
+    .toSorted((one, other) => (one.name < other.name ? -1 : 1))
+    .flatMap(({ name, topicId, partitions }) =>
+      partitions.map(({ partition }) => ({ topic: name, partition, topicId })),
+    )
+    .filter(
+      ({ topic, partition }) => (partitionOfKey(utf8Encode(topic), taskCount) + partition) % taskCount === taskId,
+    );
+}
+
+function startOf(context: Context, { topic, topicId }: Share, stored: JsonObject = {}): bigint | 'earliest' {
+  const { offset, topicId: before } = stored;
+  if (typeof offset !== 'number') return 'earliest';
+  if (typeof before !== 'string' || before === topicId || NO_TOPIC_ID.test(before)) return BigInt(offset);
+  reportGap(context, `The source topic ${topic} was deleted and created again.`);
+  return 'earliest';
+}
+
+function recordsOf({ config }: Context, batch: MessageBatch<Uint8Array, Uint8Array>): SourceBatch['records'] {
+  const topic = config['topic.prefix'] + batch.topic;
+  const partition = config['keep.partitions'] ? batch.partition : undefined;
+  return batch.messages.map(({ key, value, timestamp, headers }) => ({
+    topic,
+    partition,
+    key,
+    value,
+    timestamp,
+    headers,
+  }));
+}
+
+function keyOf({ topic, partition }: PartitionName): string {
+  return `${topic}/${partition}`;
+}

@@ -1,0 +1,157 @@
+import {
+  type ConfigOf,
+  type ConnectRecord,
+  DataError,
+  defineSource,
+  field,
+  type SourceBatch,
+  type SourceConnector,
+  type SourceContext,
+  stringifyJson,
+} from '@moldau/connect';
+import { ON_GAP, reportGap } from '../services/gap.ts';
+import { checkTopic } from '../services/names.ts';
+import { textOf } from '../services/payload.ts';
+import { checkRedis, connectRedis, REDIS_FIELDS, type Redis } from './redis-connection.ts';
+import { advance, isAfter, type Position, positionOf, START, type StreamFacts } from './stream-position.ts';
+
+/** A read ends after this time without entries, so that a silent connection is noticed. */
+const BLOCK_MS = 5000;
+
+const CONFIG = {
+  'redis.streams': field.list({
+    doc: 'The keys of the streams. The tasks divide them.',
+    check: (keys) => (keys.length > 0 && new Set(keys).size === keys.length ? undefined : 'Name each stream once.'),
+  }),
+  topic: field.string({ doc: 'The topic of the records.', check: checkTopic }),
+  'key.field': field.string({ default: '', doc: 'The field whose text is the key. Default: the key of the stream.' }),
+  'value.field': field.string({
+    default: '',
+    doc: 'The field whose bytes are the value. Default: an object with all fields as text.',
+  }),
+  'batch.size': field.int({ default: 500, min: 1, max: 100_000, doc: 'Most entries of one read.' }),
+  'on.gap': ON_GAP,
+  ...REDIS_FIELDS,
+};
+
+type Context = SourceContext<ConfigOf<typeof CONFIG>>;
+type Entry = readonly [id: Buffer, namesAndValues: readonly Buffer[]];
+type ReadReply = readonly (readonly [stream: Buffer, entries: readonly Entry[]])[] | null;
+
+/** Reads Redis streams without a consumer group: the id of the last entry is the offset. */
+export const redisSource: SourceConnector = defineSource({
+  name: 'RedisStreamSource',
+  version: '1',
+  description: 'Reads the entries of Redis streams, each exactly once.',
+  config: CONFIG,
+  defaults: (config) => ({
+    'key.converter': 'StringConverter',
+    ...(config['value.field'] === '' ? {} : { 'value.converter': 'ByteArrayConverter' }),
+  }),
+  check: (config) => checkRedis(config),
+  tasksMax: (config) => config['redis.streams'].length,
+  isExactlyOnce: () => true,
+  checkOffset: ({ partition, offset }) =>
+    typeof partition['stream'] === 'string' && (offset === null || positionOf(offset) !== undefined)
+      ? undefined
+      : 'The partition must be like {"stream":"orders"}, and the offset like {"id":"1700000000000-0"}.',
+  async *poll(context) {
+    const { config, signal, taskId, taskCount } = context;
+    const streams = config['redis.streams'].filter((_, index) => index % taskCount === taskId);
+    const positions = new Map(streams.map((stream) => [stream, positionOf(context.offset({ stream }) ?? {}) ?? START]));
+    let redis: Redis | undefined;
+    try {
+      redis = await connectRedis(config, signal);
+      // The first round looks at each stream, also at one that has lost its entries.
+      for (let due = streams; !signal.aborted; due = await streamsWithNews(redis, positions)) {
+        for (const stream of due) {
+          const read = await readStream(context, redis, stream, positions.get(stream) ?? START);
+          if (read === undefined) continue;
+          positions.set(stream, read.position);
+          yield { records: read.records, offsets: [{ partition: { stream }, offset: { ...read.position } }] };
+        }
+      }
+    } catch (error) {
+      if (!signal.aborted) throw error;
+    } finally {
+      redis?.close();
+    }
+  },
+});
+
+async function streamsWithNews(redis: Redis, positions: ReadonlyMap<string, Position>): Promise<string[]> {
+  const after = [...positions.keys(), ...Array.from(positions.values(), ({ id }) => id)];
+  const [reply] = await redis.send<[ReadReply]>([['XREAD', 'COUNT', '1', 'BLOCK', `${BLOCK_MS}`, 'STREAMS', ...after]]);
+  // A stream that was replaced by one with lower ids never has news, so a quiet time is used to look at all.
+  return reply?.map(([stream]) => stream.toString()) ?? [...positions.keys()];
+}
+
+/** Returns undefined if nothing has changed. */
+async function readStream(
+  context: Context,
+  redis: Redis,
+  stream: string,
+  from: Position,
+): Promise<(Pick<SourceBatch, 'records'> & { readonly position: Position }) | undefined> {
+  const countMax = context.config['batch.size'];
+  const read = ['XREAD', 'COUNT', `${countMax}`, 'STREAMS', stream, from.id];
+  const commands = [['MULTI'], read, ['XINFO', 'STREAM', stream], ['EXEC']];
+  const [, , , [reply, info]] = await redis.send<[unknown, unknown, unknown, [ReadReply, unknown[]]]>(commands);
+  if (info instanceof Error && info.message === 'ERR no such key') return undefined;
+  const failure = redis.failureOf(reply) ?? redis.failureOf(info);
+  if (failure !== undefined) throw failure;
+  const facts = factsOf(info);
+  if (isAfter(from.id, facts.lastId)) {
+    reportGap(context, `The stream ${stream} ends before the entry ${from.id}: it was replaced, or lost its end.`);
+    // What the stream has may have been read before, but skipping it could lose entries.
+    return { records: [], position: START };
+  }
+  const entries = reply?.[0]?.[1] ?? [];
+  const ids = entries.map(([id]) => id.toString());
+  const { position, missingCount } = advance(from, { ids, isAll: ids.length < countMax }, facts);
+  if (missingCount > 0) reportGap(context, `The stream ${stream} has lost ${missingCount} entries that were not read.`);
+  if (position.id === from.id && position.count === from.count) return undefined;
+  return { records: entries.flatMap((entry) => recordsOf(context, stream, entry)), position };
+}
+
+function factsOf(info: readonly unknown[]): StreamFacts {
+  const facts = new Map(pairsOf(info).map(([name, value]) => [String(name), value]));
+  const [first, added] = [facts.get('first-entry'), facts.get('entries-added')];
+  return {
+    length: Number(facts.get('length')),
+    firstId: Array.isArray(first) ? String(first[0]) : undefined,
+    lastId: String(facts.get('last-generated-id')),
+    addedCount: added === undefined ? undefined : Number(added),
+  };
+}
+
+function recordsOf(context: Context, stream: string, [id, flat]: Entry): ConnectRecord[] {
+  const { topic, 'key.field': keyField, 'value.field': valueField } = context.config;
+  const pairs = pairsOf(flat);
+  const named = (name: string): Buffer => {
+    const bytes = pairs.findLast(([own]) => own.toString() === name)?.[1];
+    if (bytes === undefined) throw new DataError(`It has no field ${name}.`);
+    return bytes;
+  };
+  const headers = [
+    { name: 'redis.stream', value: stream },
+    { name: 'redis.id', value: id.toString() },
+  ];
+  try {
+    const key = keyField === '' ? stream : textOf(named(keyField));
+    const value = valueField === '' ? Object.fromEntries(pairs.map((pair) => pair.map(textOf))) : named(valueField);
+    return [{ topic, key, value, headers }];
+  } catch (error) {
+    if (!(error instanceof DataError)) throw error;
+    const reason = new DataError(`The entry ${id} of the stream ${stream} cannot be read. ${error.message}`);
+    context.reject(stringifyJson({ stream, id: id.toString(), fields: pairs }), reason);
+    return [];
+  }
+}
+
+function pairsOf<T>(flat: readonly T[]): [T, T][] {
+  return flat.flatMap((name, index): [T, T][] => {
+    const value = flat[index + 1];
+    return index % 2 === 0 && value !== undefined ? [[name, value]] : [];
+  });
+}

@@ -1,0 +1,58 @@
+/**
+ * Redis does not say which entries it has trimmed. From version 7 on it says how many a stream ever got. So a position
+ * also counts the entries up to it, and the entries that are neither counted nor left were deleted unread.
+ */
+
+const ID = /^\d{1,20}-\d{1,20}$/;
+
+/** The offset of a stream. */
+export interface Position {
+  /** The last entry that was read. */
+  readonly id: string;
+  /** Entries that the stream had got up to that one; null if that is unknown. */
+  readonly count: number | null;
+}
+
+/** What `XINFO STREAM` says. */
+export interface StreamFacts {
+  readonly length: number;
+  readonly firstId: string | undefined;
+  readonly lastId: string;
+  /** undefined before Redis 7. */
+  readonly addedCount: number | undefined;
+}
+
+export const START: Position = { id: '0-0', count: null };
+
+/** Returns the position that an offset has; undefined if it is none. */
+export function positionOf({ id, count = null }: Readonly<Record<string, unknown>>): Position | undefined {
+  return typeof id === 'string' && ID.test(id) && (count === null || typeof count === 'number')
+    ? { id, count }
+    : undefined;
+}
+
+/** Whether an id is greater than another. */
+export function isAfter(id: string, other: string): boolean {
+  const value = (text: string): bigint => text.split('-').reduce((sum, part) => (sum << 64n) + BigInt(part), 0n);
+  return value(id) > value(other);
+}
+
+/**
+ * Returns the position after the entries with these ids, and how many entries are found to be missing. `facts` must be
+ * of the same moment as the entries.
+ */
+export function advance(
+  from: Position,
+  { ids, isAll }: { readonly ids: readonly string[]; readonly isAll: boolean },
+  { length, firstId, addedCount }: StreamFacts,
+): { readonly position: Position; readonly missingCount: number } {
+  const id = ids.at(-1) ?? from.id;
+  const isAllUnread = firstId !== undefined && isAfter(firstId, from.id);
+  const unreadCount = isAll ? ids.length : isAllUnread ? length : undefined;
+  const before = addedCount === undefined || unreadCount === undefined ? from.count : addedCount - unreadCount;
+  return {
+    position: { id, count: before === null ? null : before + ids.length },
+    // A stream that was created again counts from 0.
+    missingCount: before === null || from.count === null ? 0 : Math.max(before - from.count, 0),
+  };
+}

@@ -1,0 +1,49 @@
+import { isUtf8 } from 'node:buffer';
+import {
+  type ConfigField,
+  DataError,
+  field,
+  type SinkContext,
+  type SinkRecord,
+  stringifyJson,
+  type Value,
+} from '@moldau/connect';
+
+/** What a sink writes of a record as JSON. */
+export type RecordForm = 'value' | 'envelope';
+
+export const RECORD_FORM: ConfigField<RecordForm> = field.choice(['value', 'envelope'], {
+  default: 'value',
+  doc: 'An envelope has topic, partition, offset, timestamp, key, value and headers. Only envelopes show tombstones.',
+});
+
+/** Returns a record as one line of JSON; undefined for a tombstone without an envelope. Throws `DataError`. */
+export function recordJson(record: SinkRecord, form: RecordForm): string | undefined {
+  const { origin, timestamp = null, key = null, value } = record;
+  if (form === 'value') return value === null ? undefined : stringifyJson(value);
+  const headers = (record.headers ?? []).map((header) => ({ name: header.name, value: header.value }));
+  return stringifyJson({ ...origin, timestamp, key, value, headers });
+}
+
+/** Returns bytes unchanged, text as UTF-8, and any other value as JSON. Throws `DataError`. */
+export function bytesOf(value: Value): Buffer {
+  if (value instanceof Uint8Array) return Buffer.from(value.buffer, value.byteOffset, value.length);
+  return Buffer.from(typeof value === 'string' ? value : stringifyJson(value));
+}
+
+/** Decodes UTF-8. Throws `DataError`, because a replacement character would hide the loss. */
+export function textOf(bytes: Buffer): string {
+  if (!isUtf8(bytes)) throw new DataError('The bytes are not text in UTF-8.');
+  return bytes.toString();
+}
+
+/** Returns what `make` returns. If it throws `DataError`, the record is rejected and the result is undefined. */
+export function orRejected<T>(context: SinkContext<unknown>, record: SinkRecord, make: () => T): T | undefined {
+  try {
+    return make();
+  } catch (error) {
+    if (!(error instanceof DataError)) throw error;
+    context.reject(record, error);
+    return undefined;
+  }
+}
