@@ -1,3 +1,5 @@
+export { fileSink } from './files/file-sink.ts';
+export { fileSource } from './files/file-source.ts';
 export { httpSink } from './http/http-sink.ts';
 export { webhookSource } from './http/webhook-source.ts';
 export { kafkaSource } from './kafka/kafka-source.ts';
