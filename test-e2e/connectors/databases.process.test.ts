@@ -3,9 +3,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, beforeEach, describe } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { connectTo, DatabaseServer, installMariadb, installPostgres, runOn } from '../support/databases.ts';
 import type { Installed } from '../support/installed.ts';
+import { runFaults } from './cdc-faults.ts';
 import { postgresCdcCases } from './postgres-cdc-cases.ts';
 import { type SqlFixture, sqlCases } from './sql-cases.ts';
 
@@ -36,6 +37,12 @@ describe('PostgreSQL', () => {
   const server = started(postgres, (folder) => DatabaseServer.postgres(folder, ['fsync=off']));
   sqlCases('postgresql', () => fixtureOf(server()));
   postgresCdcCases(server);
+
+  test('PostgresCdcSource: the topic has every row once after kills of worker, broker and database', async () => {
+    const result = await runFaults(server(), { seconds: 1, rate: 500, downMs: 0, say: () => undefined });
+    expect(result).toMatchObject({ missing: 0, surplus: 0 });
+    expect(result.rows).toBeGreaterThan(1000);
+  });
 });
 
 function started(installed: Installed, start: (folder: string) => Promise<DatabaseServer>): () => DatabaseServer {

@@ -7,18 +7,19 @@ import {
   SinkDriver,
   SourceDriver,
   type SourceDriverOptions,
-  type Struct,
 } from '@moldau/connect';
 import { extractNewRecordState, postgresCdcSource, sqlSink } from '@moldau/connectors';
 import { afterEach, describe, expect, test } from 'vitest';
 import { connectTo, type DatabaseServer, PASSWORD, USER } from '../support/databases.ts';
 import { until } from '../support/until.ts';
 
+type Row = { readonly id: number; readonly n?: number };
+
 interface Event {
   readonly op: string;
-  readonly before: Struct | null;
-  readonly after: Struct | null;
-  readonly source: Struct;
+  readonly before: Row | null;
+  readonly after: Row | null;
+  readonly source: { readonly ts_ms: number; readonly lsn: number };
 }
 
 const READ_MS = 30_000;
@@ -27,6 +28,7 @@ const QUIET_MS = 80;
 const LARGE = "(SELECT string_agg(md5(n::text), '') FROM generate_series(1, 300) n)";
 
 const eventOf = ({ value }: ConnectRecord): Event => value as unknown as Event;
+const offsetOf = ({ offsets }: SourceDriver): { lsn?: unknown; snapshot_table?: unknown } => offsets[0]?.offset ?? {};
 const brief = (record: ConnectRecord): string =>
   `${record.value === null ? 'tombstone' : eventOf(record).op} ${Object.values(record.key ?? {})}`.trim();
 
@@ -115,7 +117,7 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
       });
       expect(task.records.map((record) => eventOf(record).after)).toEqual([1, 2].map((id) => ({ id, ...row })));
       expect([created?.keySchema, created?.valueSchema]).toEqual([read?.keySchema, read?.valueSchema]);
-      expect(Math.abs(Number(created && eventOf(created).source['ts_ms']) - Date.now())).toBeLessThan(READ_MS);
+      expect(Math.abs(Number(created && eventOf(created).source.ts_ms) - Date.now())).toBeLessThan(READ_MS);
     });
 
     test('PostgresCdcSource: tombstones', async () => {
@@ -177,7 +179,7 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
         'INSERT INTO h.t VALUES (12001)',
       );
       for (const count of [1, 5000]) await task.read(count, READ_MS).then(() => stop(task));
-      expect(task.offsets[0]?.offset).toMatchObject({ changes: task.records.length });
+      expect(offsetOf(task)).toMatchObject({ changes: task.records.length });
       await task.read(12_001 - task.records.length, READ_MS);
       await stop(task);
       await sql('INSERT INTO h.t VALUES (12002)');
@@ -198,7 +200,7 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
         // Some stops fall among the changes that precede the rest of the snapshot.
         await task.read(round % 3 === 0 ? 1 : 45, READ_MS);
         await stop(task);
-        states.push(task.offsets[0]?.offset?.['snapshot_table']);
+        states.push(offsetOf(task).snapshot_table);
         for (const table of ['s.a', 's.b']) {
           await sql(`UPDATE ${table} SET n = n + 1 WHERE id % 3 = ${round % 3}; DELETE FROM ${table} WHERE id = ${round * 7};
             INSERT INTO ${table} VALUES (${100 + round}, 'a', 0), (${200 + round}, 'D', 0);
@@ -215,13 +217,13 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
         const { op, after } = eventOf(record);
         const key = `${record.topic} ${Object.values(record.key ?? {})}`;
         expect(rows.has(key), `${op} ${key}`).toBe(op === 'u' || op === 'd');
-        if (op === 'u') expect(after?.['n']).toBe(Number(rows.get(key)) + 1);
+        if (op === 'u') expect(after?.n).toBe(Number(rows.get(key)) + 1);
         if (after === null) rows.delete(key);
-        else rows.set(key, Number(after['n']));
+        else rows.set(key, Number(after.n));
       }
       const stored = await sql("SELECT 'a', * FROM s.a UNION ALL SELECT 'b', * FROM s.b");
       expect(rows).toEqual(new Map(stored.map(([table, id, name, n]) => [`db.s.${table} ${id},${name}`, Number(n)])));
-      const events = task.records.map((record) => `${record.topic} ${brief(record)} ${eventOf(record).source['lsn']}`);
+      const events = task.records.map((record) => `${record.topic} ${brief(record)} ${eventOf(record).source.lsn}`);
       expect(new Set(events).size).toBe(events.length);
     });
 
@@ -234,7 +236,7 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
       await stop(task);
       await sql('DELETE FROM n.t WHERE id = 1');
       await untilStreaming(task);
-      const events = task.records.map(eventOf).map(({ op, before, after }) => `${op} ${(after ?? before)?.['id']}`);
+      const events = task.records.map(eventOf).map(({ op, before, after }) => `${op} ${(after ?? before)?.id}`);
       expect(events).toEqual(['r 1', 'd 1', 'r 2', 'r 3']);
     });
 
@@ -256,9 +258,8 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
       const task = capture('l', { 'snapshot.mode': 'no_data' });
       await untilStreaming(task);
       const isSlotAt = async (comparison: string): Promise<boolean> =>
-        (await cell(
-          `SELECT confirmed_flush_lsn ${comparison} '${task.offsets[0]?.offset?.['lsn']}' FROM pg_replication_slots`,
-        )) === 't';
+        (await cell(`SELECT confirmed_flush_lsn ${comparison} '${offsetOf(task).lsn}' FROM pg_replication_slots`)) ===
+        't';
       await sql('INSERT INTO l.t VALUES (1)', 'INSERT INTO l.t VALUES (2)');
       await task.read(2, READ_MS);
       await until('the slot is confirmed', () => isSlotAt('='));

@@ -10,7 +10,8 @@ import {
   type Schema,
   SinkDriver,
   SourceDriver,
-  type Struct,
+  stringifyJson,
+  type Value,
 } from '@moldau/connect';
 import { sqlSink, sqlSource } from '@moldau/connectors';
 import { expect, test } from 'vitest';
@@ -33,7 +34,7 @@ const BY_TIME = { mode: 'timestamp', 'timestamp.column.name': 'at' };
 const BY_BOTH = { ...BY_ID, ...BY_TIME, mode: 'timestamp+incrementing' };
 const QUIET_MS = 60;
 
-const ids = (records: readonly ConnectRecord[]): unknown[] => records.map(({ value }) => (value as Struct)['id']);
+const ids = (records: readonly ConnectRecord[]): unknown[] => records.map(({ value }) => (value as { id?: Value }).id);
 const range = (start: number, end: number): number[] => Array.from({ length: end - start }, (_, at) => start + at);
 const numbered = (topic: string, all: number[]): ConnectRecord[] =>
   all.map((id) => ({ topic, key: id, value: { id } }));
@@ -205,7 +206,7 @@ export function sqlCases(product: 'sqlite' | 'mariadb' | 'postgresql', fixture: 
       topic: 'db-exact',
       value: { id: BIG, price: '12345678901234567890.10', at, ratio: 0.1, note: '😀' },
     });
-    expect([...((full?.value as Struct | undefined)?.['raw'] as Uint8Array)]).toEqual([0, 255]);
+    expect(stringifyJson(full?.value ?? null)).toContain('"raw":"AP8="');
     expect(await task.readFor(QUIET_MS)).toEqual([]);
     await using bulk = source({
       mode: 'bulk',
@@ -327,7 +328,7 @@ export function sqlCases(product: 'sqlite' | 'mariadb' | 'postgresql', fixture: 
       await using task = source({ mode: 'bulk', query, 'topic.prefix': 't', 'connection.sslmode': mode, ...more });
       return ids(await task.read(1))[0];
     };
-    const trusting = { 'connection.ssl.ca': certificate };
+    const trusting = { 'ssl.truststore.certificates': certificate };
     const byAddress = { ...trusting, 'connection.url': settings['connection.url']?.replace('localhost', '127.0.0.1') };
     expect([
       await version('require'),

@@ -1,6 +1,7 @@
 import { type ConfigField, type ConfigOf, defineSource, field, type SourceConnector } from '@moldau/connect';
+import { TLS_FIELDS } from '../services/tls.ts';
 import { DECIMAL_MODE } from '../sql/column-type.ts';
-import { checkTls, SERVER_FIELDS, type Server } from '../sql/server.ts';
+import { checkSslMode, SERVER_FIELDS, type Server, tlsOf } from '../sql/server.ts';
 import { untilStopped } from '../sql/until-stopped.ts';
 import type { CaptureRules } from './capture.ts';
 import { checkOffset } from './position.ts';
@@ -24,9 +25,7 @@ const CONFIG = {
   'database.password': SERVER_FIELDS.password,
   'database.dbname': field.string({ doc: 'The database to capture.', group, check: matches(/./, 'a name') }),
   'database.sslmode': SERVER_FIELDS.sslMode,
-  'database.ssl.ca': SERVER_FIELDS.ca,
-  'database.ssl.cert': SERVER_FIELDS.cert,
-  'database.ssl.key': SERVER_FIELDS.key,
+  ...TLS_FIELDS,
   'database.query.timeout.ms': SERVER_FIELDS.queryTimeoutMs,
   'topic.prefix': field.string({
     doc: 'Topics are named `PREFIX.SCHEMA.TABLE`. The offset is stored under this name.',
@@ -78,10 +77,7 @@ export const postgresCdcSource: SourceConnector = defineSource({
   version: VERSION,
   description: 'Reads the rows of PostgreSQL tables, and then each change of them from the write-ahead log.',
   config: CONFIG,
-  check(config) {
-    const problem = checkTls(serverOf(config).tls);
-    return problem === undefined ? {} : { 'database.sslmode': problem };
-  },
+  check: (config) => checkSslMode(config, config['database.sslmode']),
   isExactlyOnce: () => true,
   checkOffset({ partition: { server }, offset }) {
     if (typeof server !== 'string') return 'The partition needs `server`, which is the topic.prefix.';
@@ -123,12 +119,7 @@ function serverOf(config: Config): Server {
     database: config['database.dbname'],
     user: config['database.user'],
     password: config['database.password'],
-    tls: {
-      mode: config['database.sslmode'],
-      ca: config['database.ssl.ca'],
-      cert: config['database.ssl.cert'],
-      key: config['database.ssl.key'],
-    },
+    ...tlsOf(config, config['database.sslmode']),
     queryTimeoutMs: config['database.query.timeout.ms'],
   };
 }

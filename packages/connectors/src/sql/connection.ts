@@ -3,15 +3,17 @@
 import { isIP } from 'node:net';
 import { present } from '@moldau/base';
 import { allowedPath, type ConfigField, type ConfigOf, type ConfigProblems, field } from '@moldau/connect';
+import { TLS_FIELDS } from '../services/tls.ts';
 import type { Database } from './database.ts';
-import { checkTls, SERVER_FIELDS, type Server, type SslMode } from './server.ts';
+import { checkSslMode, SERVER_FIELDS, type Server, type SslMode, tlsOf } from './server.ts';
 
-type TextName = `connection.${'url' | 'user' | 'password' | 'ssl.ca' | 'ssl.cert' | 'ssl.key'}`;
+type TextName = `connection.${'url' | 'user' | 'password'}`;
 
-export const CONNECTION_FIELDS: Readonly<Record<TextName, ConfigField<string>>> & {
-  readonly 'connection.sslmode': ConfigField<SslMode>;
-  readonly 'query.timeout.ms': ConfigField<number>;
-} = {
+export const CONNECTION_FIELDS: Readonly<Record<TextName, ConfigField<string>>> &
+  typeof TLS_FIELDS & {
+    readonly 'connection.sslmode': ConfigField<SslMode>;
+    readonly 'query.timeout.ms': ConfigField<number>;
+  } = {
   'connection.url': field.string({
     doc: '`jdbc:postgresql://HOST:PORT/DATABASE`, `jdbc:mariadb://HOST:PORT/DATABASE` or `jdbc:sqlite:FILE`. The port and `jdbc:` are optional.',
     group: 'Connection',
@@ -23,9 +25,7 @@ export const CONNECTION_FIELDS: Readonly<Record<TextName, ConfigField<string>>> 
   'connection.user': field.string({ doc: 'User of PostgreSQL or MariaDB.', default: '', group: 'Connection' }),
   'connection.password': SERVER_FIELDS.password,
   'connection.sslmode': SERVER_FIELDS.sslMode,
-  'connection.ssl.ca': SERVER_FIELDS.ca,
-  'connection.ssl.cert': SERVER_FIELDS.cert,
-  'connection.ssl.key': SERVER_FIELDS.key,
+  ...TLS_FIELDS,
   'query.timeout.ms': SERVER_FIELDS.queryTimeoutMs,
 };
 
@@ -53,7 +53,7 @@ export async function openDatabase(
     ...target,
     user: config['connection.user'],
     password: config['connection.password'],
-    tls: tlsOf(config),
+    ...tlsOf(config, config['connection.sslmode']),
     queryTimeoutMs: config['query.timeout.ms'],
   };
   if (target.product === 'mariadb') return (await import('./drivers/mariadb.ts')).MariaDatabase.open(server, access);
@@ -65,22 +65,12 @@ export function checkConnection(config: ConnectionConfig): ConfigProblems {
   const target = parseUrl(config['connection.url']);
   if (target === undefined || target.product === 'sqlite') return {};
   if (config['connection.user'] === '') return { 'connection.user': 'A database server needs a user.' };
-  const tls = tlsOf(config);
+  const sslMode = config['connection.sslmode'];
   // mysql2 would compare the certificate with the name localhost.
-  if (target.product === 'mariadb' && tls.mode === 'verify-full' && isIP(target.host) !== 0) {
+  if (target.product === 'mariadb' && sslMode === 'verify-full' && isIP(target.host) !== 0) {
     return { 'connection.sslmode': 'With MariaDB, verify-full needs a host name. Use one, or verify-ca.' };
   }
-  const problem = checkTls(tls);
-  return problem === undefined ? {} : { 'connection.sslmode': problem };
-}
-
-function tlsOf(config: ConnectionConfig): Server['tls'] {
-  return {
-    mode: config['connection.sslmode'],
-    ca: config['connection.ssl.ca'],
-    cert: config['connection.ssl.cert'],
-    key: config['connection.ssl.key'],
-  };
+  return checkSslMode(config, sslMode);
 }
 
 function parseUrl(url: string): Target | undefined {

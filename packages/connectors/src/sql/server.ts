@@ -1,6 +1,7 @@
 /** How the connectors reach a database server. */
 
-import { type ConfigField, field } from '@moldau/connect';
+import { type ConfigField, type ConfigOf, type ConfigProblems, field } from '@moldau/connect';
+import { checkTls, type TLS_FIELDS, type TlsOptions, tlsOptions } from '../services/tls.ts';
 
 export type SslMode = 'disable' | 'require' | 'verify-ca' | 'verify-full';
 
@@ -10,8 +11,8 @@ export interface Server {
   readonly database: string;
   readonly user: string;
   readonly password: string;
-  /** Certificates and key are PEM, or empty. */
-  readonly tls: { readonly mode: SslMode; readonly ca: string; readonly cert: string; readonly key: string };
+  readonly sslMode: SslMode;
+  readonly tls: TlsOptions & { readonly rejectUnauthorized: boolean };
   readonly queryTimeoutMs: number;
 }
 
@@ -24,16 +25,14 @@ const group = 'Connection';
 export const SERVER_FIELDS: {
   readonly sslMode: ConfigField<SslMode>;
   readonly queryTimeoutMs: ConfigField<number>;
-} & Readonly<Record<'password' | 'ca' | 'cert' | 'key', ConfigField<string>>> = {
+  readonly password: ConfigField<string>;
+} = {
   password: field.password({ doc: 'Password of the user.', default: '', group }),
   sslMode: field.choice(['disable', 'require', 'verify-ca', 'verify-full'], {
     doc: "`require` encrypts with TLS. `verify-ca` also checks who signed the server's certificate, and `verify-full` also its name.",
     default: 'disable',
     group,
   }),
-  ca: field.string({ doc: 'Certificates to trust, as PEM text. Default: those of Node.js.', default: '', group }),
-  cert: field.string({ doc: 'Certificate of the client, as PEM text.', default: '', group }),
-  key: field.password({ doc: 'Private key of the client, as PEM text.', default: '', group }),
   queryTimeoutMs: field.int({
     doc: 'Time after which a server that does not answer counts as lost, in ms.',
     default: 300_000,
@@ -42,21 +41,15 @@ export const SERVER_FIELDS: {
   }),
 };
 
-/** Returns what is wrong with the mode of TLS. */
-export function checkTls({ mode, ca, cert, key }: Server['tls']): string | undefined {
-  if (mode === 'disable' && ca + cert + key !== '') return 'Certificates are set, but TLS is disabled.';
-  if (mode === 'require' && ca !== '') return '`require` checks no certificate. Use verify-ca or verify-full.';
-  return undefined;
+/** Returns what is wrong with the certificates in this mode. */
+export function checkSslMode(config: ConfigOf<typeof TLS_FIELDS>, sslMode: SslMode): ConfigProblems {
+  if (sslMode !== 'require' || tlsOptions(config).ca === undefined) return checkTls(config, sslMode !== 'disable');
+  return { 'ssl.truststore.certificates': 'The mode `require` checks no certificate. Use verify-ca or verify-full.' };
 }
 
-/** Returns the options of TLS that both drivers share. */
-export function tlsOptions({ mode, ca, cert, key }: Server['tls']): {
-  rejectUnauthorized: boolean;
-  ca?: string;
-  cert?: string;
-  key?: string;
-} {
-  return { rejectUnauthorized: mode !== 'require', ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) };
+/** Returns the part of a `Server` that concerns TLS. */
+export function tlsOf(config: ConfigOf<typeof TLS_FIELDS>, sslMode: SslMode): Pick<Server, 'sslMode' | 'tls'> {
+  return { sslMode, tls: { ...tlsOptions(config), rejectUnauthorized: sslMode !== 'require' } };
 }
 
 /** Whether an error has a code of the operating system, such as ECONNRESET. A refused certificate has none. */

@@ -3,7 +3,7 @@ import { DataError, RetriableError } from '@moldau/connect';
 import mysql, { type FieldPacket } from 'mysql2';
 import type { ColumnType, Kind } from '../column-type.ts';
 import { type Cell, type Database, type Dialect, quoteName, type Rows, type Statement, takePage } from '../database.ts';
-import { CONNECT_TIMEOUT_MS, isNetworkError, type Server, tlsOptions } from '../server.ts';
+import { CONNECT_TIMEOUT_MS, isNetworkError, type Server } from '../server.ts';
 
 const NAME_LENGTH_MAX = 64;
 /** Each number of rows makes another statement, and the server has one limit for all connections. */
@@ -87,13 +87,13 @@ export class MariaDatabase implements Database {
   #lost: Error | undefined;
   #rejectCall: ((error: unknown) => void) | undefined;
 
-  private constructor({ host, port, database, user, password, tls, queryTimeoutMs }: Server) {
+  private constructor({ host, port, database, user, password, sslMode, tls, queryTimeoutMs }: Server) {
     this.#queryTimeoutMs = queryTimeoutMs;
     // mysql2 only half closes a socket of its own, which stays open if the server is gone.
     this.#socket = connect({ host, port, noDelay: true, keepAlive: true, keepAliveInitialDelay: CONNECT_TIMEOUT_MS });
     this.#connection = mysql.createConnection({
       ...{ host, port, database, user, password, stream: this.#socket },
-      ...(tls.mode !== 'disable' && { ssl: { ...tlsOptions(tls), verifyIdentity: tls.mode === 'verify-full' } }),
+      ...(sslMode !== 'disable' && { ssl: { ...tls, verifyIdentity: sslMode === 'verify-full' } }),
       connectTimeout: CONNECT_TIMEOUT_MS,
       flags: ['-LOCAL_FILES'],
       maxPreparedStatements: PREPARED_STATEMENTS_MAX,

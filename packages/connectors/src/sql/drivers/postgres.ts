@@ -13,7 +13,7 @@ import {
   type Rows,
   type Statement,
 } from '../database.ts';
-import { CONNECT_TIMEOUT_MS, isNetworkError, type Server, tlsOptions } from '../server.ts';
+import { CONNECT_TIMEOUT_MS, isNetworkError, type Server } from '../server.ts';
 
 /** PostgreSQL cuts a longer name without an error. */
 const NAME_BYTES_MAX = 63;
@@ -90,15 +90,15 @@ export class PostgresDatabase implements Database {
   #lost: Error | undefined;
 
   private constructor(server: Server, isReplication: boolean) {
-    const { host, port, database, user, password, tls } = server;
+    const { host, port, database, user, password, sslMode, tls } = server;
     this.#queryTimeoutMs = server.queryTimeoutMs;
     this.client = new pg.Client({
       ...{ host, port, database, user, ...(isReplication && { replication: 'database' }) },
       // For an empty text pg would send the worker's PGPASSWORD, or one from its ~/.pgpass.
       password: () => password,
-      ssl: tls.mode !== 'disable' && {
-        ...tlsOptions(tls),
-        ...(tls.mode === 'verify-ca' && { checkServerIdentity: () => undefined }),
+      ssl: sslMode !== 'disable' && {
+        ...tls,
+        ...(sslMode === 'verify-ca' && { checkServerIdentity: () => undefined }),
       },
       application_name: 'moldau-connect',
       connectionTimeoutMillis: CONNECT_TIMEOUT_MS,
