@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { createClient } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { run } from '../src/run.ts';
 import { Collector } from './scripted-cluster.ts';
 
@@ -16,7 +16,7 @@ const env = {
   MOLDAU_CONNECT_URL: '',
   MOLDAU_CONNECT_USER: 'ann',
   MOLDAU_CONNECT_PASSWORD: 'sesame',
-  MOLDAU_CONFIG_DIR: directory,
+  XDG_CONFIG_HOME: directory,
 };
 const PATIENT = { timeout: 30_000 };
 const SOURCE = { name: 'in', 'connector.class': 'FileStreamSource', file: 'in.txt', topic: 'lines' };
@@ -64,10 +64,10 @@ beforeAll(async () => {
   const files = `--allow-dir . --users ${save('users', 'ann=sesame')} --plugin ${save('vault.mjs', plugin)}`;
   const stop = new AbortController();
   const worker = start(
-    `worker -b ${bootstrap} --listen 127.0.0.1:0 ${files} --default value.converter=String --no-headers`,
+    `worker -b ${bootstrap} --listen 127.0.0.1:0 ${files} --default value.converter=String --no-headers -q`,
     stop.signal,
   );
-  await expect.poll(() => worker.stdout.text + worker.stderr.text, PATIENT).toMatch(/^http:/);
+  await vi.waitFor(() => expect(worker.stdout.text + worker.stderr.text).toMatch(/^http:/), PATIENT);
   env.MOLDAU_CONNECT_URL = worker.stdout.text.trim();
   return async () => {
     stop.abort();

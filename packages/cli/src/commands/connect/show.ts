@@ -55,15 +55,13 @@ export async function showStatus(context: Context, names: readonly string[], opt
           ),
           errors: [],
         };
-  const items = statuses
-    .map(statusOf)
-    .flatMap(({ name, state, tasks }) =>
-      (tasks.length > 0 ? tasks : [{ task: null, state, worker: '', trace: '' }]).map((task) => ({
-        connector: name,
-        ...task,
-        healthy: task.state === state && state !== 'FAILED',
-      })),
-    );
+  const items = statuses.map(statusOf).flatMap(({ name, state, tasks }) =>
+    (tasks.length > 0 ? tasks : [{ task: null, state, worker: '', trace: '' }]).map((task) => ({
+      connector: name,
+      ...task,
+      healthy: task.state === state && state !== 'FAILED',
+    })),
+  );
   const code = await context.show({
     kind: 'ConnectorTaskList',
     items,

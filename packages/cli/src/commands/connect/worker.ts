@@ -79,7 +79,7 @@ async function optionsOf(context: Context, flags: Flags): Promise<WorkerOptions>
     replicationFactor: flags.replicationFactor,
     taskMemoryBytesMax: flags.taskMemory && flags.taskMemory * 2 ** 20,
     sessionTimeoutMs: flags.sessionTimeout === undefined ? undefined : durationMs(flags.sessionTimeout),
-    logLevel: context.options.verbose > 0 ? 'debug' : 'info',
+    logLevel: context.options.verbose > 0 ? 'debug' : context.options.quiet === true ? 'warn' : 'info',
     version: packageVersion(),
   };
 }
