@@ -1,0 +1,255 @@
+import { execFileSync, spawn } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { userInfo } from 'node:os';
+import path from 'node:path';
+import { type ConnectRecord, checkConfig, type RawConfig, SinkDriver, SourceDriver } from '@moldau/connect';
+import { mqttSink, mqttSource } from '@moldau/connectors';
+import { endsWithUs } from '@moldau/dev';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { until } from '../support/until.ts';
+import {
+  debianEnv,
+  failureOf,
+  freePort,
+  installServices,
+  makeCertificates,
+  range,
+  recordingLogger,
+  startRelay,
+  startServer,
+  tlsSettings,
+} from './services.ts';
+
+const { debian } = await installServices();
+const certificates = await makeCertificates();
+afterAll(() => certificates.remove());
+
+describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
+  const folder = debian.missing ?? debian.folder;
+  const env = debianEnv(folder);
+  let port: number;
+  let tlsPort: number;
+  let stop: () => Promise<void>;
+  /** The first level of the topics of a test, and the name of its connectors. */
+  let own: string;
+  let count = 0;
+
+  beforeAll(async () => {
+    [port, tlsPort] = [await freePort(), await freePort()];
+    const file = (name: string, ...lines: string[]): string => {
+      writeFileSync(path.join(certificates.folder, name), `${lines.join('\n')}\n`);
+      return path.join(certificates.folder, name);
+    };
+    const passwords = file('passwords', 'ann:s3cret');
+    execFileSync(path.join(folder, 'usr/bin/mosquitto_passwd'), ['-U', passwords], { env });
+    const settings = file(
+      'mosquitto.conf',
+      `user ${userInfo().username}`,
+      `password_file ${passwords}`,
+      `acl_file ${file('acls', 'user ann', 'topic deny locked/#', 'topic readwrite #')}`,
+      'max_packet_size 2000000',
+      'max_queued_messages 5000',
+      'set_tcp_nodelay true',
+      `listener ${tlsPort} 127.0.0.1`,
+      `cafile ${certificates.caFile}`,
+      `certfile ${certificates.serverFile}`,
+      `keyfile ${certificates.serverFile}`,
+      'require_certificate true',
+      `listener ${port} 127.0.0.1`,
+    );
+    stop = await startServer([path.join(folder, 'usr/sbin/mosquitto'), '-c', settings], { port, env });
+  });
+  afterAll(() => stop());
+  beforeEach(() => {
+    own = `test${count++}`;
+  });
+
+  const config = (more: RawConfig = {}): RawConfig => ({
+    name: own,
+    'mqtt.url': `mqtt://127.0.0.1:${port}`,
+    'mqtt.username': 'ann',
+    'mqtt.password': 's3cret',
+    'mqtt.topics': `${own}/#=t`,
+    'mqtt.topic': `${own}/\${topic}`,
+    ...more,
+  });
+  const clientArgs = (topic: string): string[] =>
+    `-h 127.0.0.1 -p ${port} -u ann -P s3cret -V 5 -q 1 -t ${own}/${topic}`.split(' ');
+  /** Publishes with the client of Mosquitto. */
+  const publish = (topic: string, input: string | Buffer, ...more: string[]): void =>
+    void execFileSync(path.join(folder, 'usr/bin/mosquitto_pub'), [...clientArgs(topic), ...more], { env, input });
+  const publishLines = (lines: readonly unknown[]): void => publish('a', `${lines.join('\n')}\n`, '-l');
+  const texts = (records: readonly ConnectRecord[]): string[] => records.map(({ value }) => String(value));
+
+  async function subscribed(more?: RawConfig): Promise<SourceDriver> {
+    const logger = recordingLogger();
+    const source = new SourceDriver(mqttSource, config(more), { logger });
+    await until('the source has subscribed', () => logger.lines.length > 0);
+    return source;
+  }
+
+  /** Subscribes with the client of Mosquitto. It prints a retained message first, which shows that it is ready. */
+  async function subscriber() {
+    publish('ready', '', '-r', '-m', 'ready');
+    const child = spawn(path.join(folder, 'usr/bin/mosquitto_sub'), [...clientArgs('#'), '-F', '%t %p'], { env });
+    endsWithUs(child);
+    let said = '';
+    child.stdout.on('data', (text) => {
+      said += text;
+    });
+    const lines = async (wanted: number): Promise<string[]> => {
+      await until(`${wanted} messages have come`, () => said.split('\n').length > wanted + 1);
+      return said.replaceAll(`${own}/`, '').split('\n').slice(1, -1);
+    };
+    await lines(0);
+    return { lines, [Symbol.dispose]: () => void child.kill() };
+  }
+
+  test('MqttSource: delivers by the first matching filter, with user properties, over TLS', async () => {
+    const tls = { 'mqtt.url': `mqtts://127.0.0.1:${tlsPort}`, ...tlsSettings(certificates.client) };
+    await using source = await subscribed({ ...tls, 'mqtt.topics': `${own}/+/heat=heat, $share/g/${own}/b/#=rest` });
+    publish('a/heat', Buffer.of(255, 0), '-s', '-D', 'publish', 'user-property', 'unit', 'K');
+    publish('b', 'x', '-s');
+    expect(await source.read(2)).toEqual([
+      { topic: 'heat', key: `${own}/a/heat`, value: Buffer.of(255, 0), headers: [{ name: 'unit', value: 'K' }] },
+      { topic: 'rest', key: `${own}/b`, value: Buffer.from('x'), headers: [] },
+    ]);
+  });
+
+  test.each(['5', '3.1.1'])('MqttSource: resumes with what was not committed, in version %s', async (version) => {
+    await using source = await subscribed({ 'mqtt.version': version });
+    publishLines(range(0, 10));
+    // The driver has read them, but commits only what is asked for.
+    await source.restart();
+    expect(texts(await source.read(10))).toEqual(range(0, 10).map(String));
+    publishLines([10]);
+    await source.stop();
+    publishLines(range(11, 1500));
+    expect(texts(await source.read(1490, 30_000))).toEqual(range(10, 1500).map(String));
+  });
+
+  test('MqttSource: delivers many messages for one commit, and reads on after its buffer was full', async () => {
+    await using source = await subscribed();
+    await source.stop();
+    publishLines(range(0, 100));
+    await source.restart();
+    const first = await source.read(1);
+    expect(first.length).toBeGreaterThan(1);
+    await source.read(100 - first.length);
+    for (const _ of range(0, 12)) publish('a', Buffer.alloc(1024 * 1024), '-s');
+    expect(await source.read(12)).toHaveLength(12);
+  });
+
+  test('MqttSource: resumes without repeating retained messages', async () => {
+    publish('a', 'old', '-s', '-r');
+    await using source = await subscribed();
+    expect(texts(await source.read(1))).toEqual(['old']);
+    await source.restart();
+    expect(await source.readFor(200)).toEqual([]);
+  });
+
+  test('MqttSource: lost server', async () => {
+    await using relay = await startRelay(port);
+    await using source = await subscribed({ 'mqtt.url': `mqtt://${relay.address}` });
+    await relay.cut();
+    publishLines([1]);
+    expect(await failureOf(source.read(1))).toMatch(/^RetriableError: The connection to 127/);
+    expect(await failureOf(source.read(1))).toMatch(/^RetriableError: .*ECONNREFUSED/);
+    await relay.mend();
+    expect(texts(await source.read(1))).toEqual(['1']);
+  });
+
+  test('MqttSource: bad input', async () => {
+    await using source = await subscribed({ format: 'json', 'errors.tolerance': 'all' });
+    publishLines(['{', '{"a":1}']);
+    expect(await source.read(1)).toMatchObject([{ value: { a: 1 } }]);
+    expect(source.rejected.map(({ input }) => String(input))).toEqual(['{']);
+  });
+
+  test.each(['5', '3.1.1'])('MqttSource: bad config in version %s', async (version) => {
+    for (const topics of ['a/#/b=t', 'a+=t', 'a', 'a=t/u'])
+      expect(checkConfig(mqttSource, config({ 'mqtt.topics': topics })).problems).toHaveProperty(['mqtt.topics']);
+    await using source = new SourceDriver(mqttSource, config({ 'mqtt.version': version, 'mqtt.password': 'wrong' }));
+    expect(await failureOf(source.read(1))).toMatch(/^Error: (?!.*wrong).*Check mqtt.username/);
+    await using untrusted = new SourceDriver(mqttSource, config({ 'mqtt.url': `mqtts://127.0.0.1:${tlsPort}` }));
+    expect(await failureOf(untrusted.read(1))).toMatch(/^Error: TLS with/);
+  });
+
+  test('MqttSource: tombstones come from empty messages', async () => {
+    await using source = await subscribed();
+    publish('a', '', '-n');
+    expect(await source.read(1)).toMatchObject([{ key: `${own}/a`, value: null }]);
+  });
+
+  test.each([
+    ['5', '0'],
+    ['5', '2'],
+    ['3.1.1', '1'],
+    ['3.1.1', '2'],
+  ])('MqttSink: delivers in version %s with QoS %s', async (version, qos) => {
+    using reader = await subscriber();
+    const more = { 'mqtt.version': version, 'mqtt.qos': qos, 'mqtt.topic': `${own}/\${topic}/\${key}` };
+    await using sink = new SinkDriver(mqttSink, config(more));
+    await sink.put(range(0, 100).map((n) => ({ topic: 't', key: 'k', value: { n } })));
+    expect(await reader.lines(100)).toEqual(range(0, 100).map((n) => `t/k {"n":${n}}`));
+  });
+
+  test('MqttSink: tasks have their own connections', async () => {
+    using reader = await subscriber();
+    await using first = new SinkDriver(mqttSink, config(), { taskId: 0, taskCount: 2 });
+    await using second = new SinkDriver(mqttSink, config(), { taskId: 1, taskCount: 2 });
+    for (const [value, sink] of [first, second, first].entries()) await sink.put([{ topic: 't', value }]);
+    expect(await reader.lines(3)).toEqual(['t 0', 't 1', 't 2']);
+  });
+
+  test('MqttSink: resumes at the committed offset', async () => {
+    using reader = await subscriber();
+    await using sink = new SinkDriver(mqttSink, config());
+    await sink.put([{ topic: 't', value: 1 }]);
+    await sink.commit();
+    await sink.put([{ topic: 't', value: 2 }]);
+    await sink.restart();
+    expect(await reader.lines(3)).toEqual(['t 1', 't 2', 't 2']);
+  });
+
+  test('MqttSink: lost server', async () => {
+    using reader = await subscriber();
+    await using relay = await startRelay(port);
+    await using sink = new SinkDriver(mqttSink, config({ 'mqtt.url': `mqtt://${relay.address}` }));
+    await sink.put([]);
+    await relay.cut();
+    expect(await failureOf(sink.put([{ topic: 't', value: 1 }]))).toMatch(/^RetriableError/);
+    expect(await failureOf(sink.commit())).toMatch(/^RetriableError: .*ECONNREFUSED/);
+    await relay.mend();
+    await sink.commit();
+    expect(await reader.lines(1)).toEqual(['t 1']);
+  });
+
+  test('MqttSink: bad input', async () => {
+    using reader = await subscriber();
+    await using sink = new SinkDriver(mqttSink, config({ 'mqtt.topic': `${own}/\${key}`, 'errors.tolerance': 'all' }));
+    const keys = [null, 'a/b', '#', 'a\0', Buffer.of(255)];
+    const large = { topic: 't', key: 'large', value: Buffer.alloc(2_000_001) };
+    await sink.put([large, ...[...keys, 'good'].map((key) => ({ topic: 't', key, value: 1 }))]);
+    expect(sink.rejected.map(({ record }) => record.key)).toEqual([...keys, 'large']);
+    expect(await reader.lines(1)).toEqual(['good 1']);
+  });
+
+  test('MqttSink: bad config', async () => {
+    for (const topic of ['a/#', `\${value}`])
+      expect(checkConfig(mqttSink, config({ 'mqtt.topic': topic })).problems).toHaveProperty(['mqtt.topic']);
+    await using sink = new SinkDriver(mqttSink, config({ 'mqtt.topic': 'locked/a', 'errors.tolerance': 'all' }));
+    expect(await failureOf(sink.put([{ topic: 't', value: 1 }]))).toMatch(/^Error: .*Not authorized.*permissions/);
+  });
+
+  test('MqttSink: tombstones delete retained messages', async () => {
+    await using sink = new SinkDriver(mqttSink, config({ 'mqtt.retain': 'true' }));
+    await sink.put([
+      { topic: 'a', value: 1 },
+      { topic: 'b', value: 2 },
+      { topic: 'a', value: null },
+    ]);
+    await using source = await subscribed();
+    expect(await source.read(1)).toMatchObject([{ key: `${own}/b` }]);
+  });
+});

@@ -1,0 +1,152 @@
+/** Installs and starts the servers that the connectors for services are tested with. */
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { connect, createServer, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import process from 'node:process';
+import { fileURLToPath } from 'node:url';
+import type { Logger } from '@moldau/base';
+import { endsWithUs, findFreePorts, initAuthority } from '@moldau/dev';
+import { unpackDebian } from '../support/debian.ts';
+import { cached, type Installed, step } from '../support/installed.ts';
+import { until } from '../support/until.ts';
+
+const CACHE = fileURLToPath(new URL('../../node_modules/.cache/services', import.meta.url));
+/** pyarrow is a reader of Parquet that shares no code with the writer. */
+const PYPI = ['moto[s3]==5.2.5', 'flask==3.1.3', 'flask-cors==6.0.5', 'pyarrow==27.0.0'];
+
+/** Installs both at the same time, whichever the first test file needs. */
+export async function installServices(): Promise<{ readonly debian: Installed; readonly python: Installed }> {
+  const [debian, python] = await Promise.all([
+    cached(path.join(CACHE, 'debian'), (folder) =>
+      unpackDebian(folder, ['mosquitto', 'mosquitto-clients', 'redis-server', 'redis-tools']),
+    ),
+    cached(path.join(CACHE, 'python'), async (folder) => {
+      await step('python3', ['-m', 'venv', folder]);
+      await step(path.join(folder, 'bin/pip'), ['install', '-q', '--no-compile', '--only-binary', ':all:', ...PYPI]);
+    }),
+  ]);
+  return { debian, python };
+}
+
+/** Returns the environment of a program that was unpacked with its libraries. */
+export function debianEnv(folder: string): Record<string, string> {
+  const machine = `${{ x64: 'x86_64', arm64: 'aarch64' }[process.arch as string] ?? process.arch}-linux-gnu`;
+  return { LD_LIBRARY_PATH: [`usr/lib/${machine}`, `lib/${machine}`].map((each) => path.join(folder, each)).join(':') };
+}
+
+/** Starts a server with no other environment than `env`, and waits until it listens. Returns what ends it. */
+export async function startServer(
+  [program = '', ...argv]: readonly string[],
+  { port, env }: { readonly port: number; readonly env: Record<string, string> },
+): Promise<() => Promise<void>> {
+  const child = spawn(program, argv, { env });
+  endsWithUs(child);
+  let said = '';
+  for (const output of [child.stdout, child.stderr])
+    output.on('data', (text) => {
+      said = (said + text).slice(-2000);
+    });
+  const exited = once(child, 'exit');
+  await until(`${program} listens`, () => {
+    if (child.exitCode !== null) throw new Error(`${program} has ended: ${said}`);
+    return isListening(port);
+  });
+  return async () => {
+    child.kill('SIGKILL');
+    await exited;
+  };
+}
+
+/** Whether a port of loopback takes connections. */
+export function isListening(port: number): Promise<boolean> {
+  const socket = connect(port, '127.0.0.1');
+  return once(socket, 'connect')
+    .then(
+      () => true,
+      () => false,
+    )
+    .finally(() => socket.destroy());
+}
+
+export async function freePort(): Promise<number> {
+  return Number((await findFreePorts(1))[0]);
+}
+
+/** Stands between a connector and its server. While it is cut, the server is lost. */
+export interface Relay extends AsyncDisposable {
+  readonly address: string;
+  cut(): Promise<void>;
+  mend(): Promise<void>;
+}
+
+export async function startRelay(target: number): Promise<Relay> {
+  const port = await freePort();
+  const sockets = new Set<Socket>();
+  const server = createServer((near) => {
+    const far = connect(target, '127.0.0.1');
+    sockets.add(near);
+    near.pipe(far).pipe(near);
+    near.on('error', () => far.destroy()).on('close', () => far.destroy());
+    far.on('error', () => near.destroy());
+  });
+  const mend = async (): Promise<void> => void (await once(server.listen(port, '127.0.0.1'), 'listening'));
+  const cut = async (): Promise<void> => {
+    for (const socket of sockets) socket.destroy();
+    await new Promise((resolve) => server.close(resolve));
+  };
+  await mend();
+  return { address: `127.0.0.1:${port}`, cut, mend, [Symbol.asyncDispose]: cut };
+}
+
+/** A temporary folder with an authority, and certificates for this machine and for a client. */
+export interface Certificates {
+  readonly folder: string;
+  readonly caFile: string;
+  /** Has the key and the certificate. */
+  readonly serverFile: string;
+  readonly server: { readonly ca: string; readonly cert: string; readonly key: string };
+  readonly client: { readonly ca: string; readonly cert: string; readonly key: string };
+  remove(): void;
+}
+
+export async function makeCertificates(): Promise<Certificates> {
+  const folder = mkdtempSync(path.join(tmpdir(), 'moldau-services-'));
+  const directory = path.join(folder, 'security');
+  await initAuthority({ directory });
+  const caFile = path.join(directory, 'ca.pem');
+  const serverFile = path.join(directory, 'nodes/localhost/keystore.pem');
+  const optionsOf = (file: string): Certificates['server'] => {
+    const store = readFileSync(file, 'utf8');
+    return { ca: readFileSync(caFile, 'utf8'), cert: store, key: store };
+  };
+  const client = optionsOf(path.join(directory, 'users/admin/keystore.pem'));
+  const remove = (): void => rmSync(folder, { recursive: true });
+  return { folder, caFile, serverFile, server: optionsOf(serverFile), client, remove };
+}
+
+/** Returns options of TLS as the settings of a connector. */
+export function tlsSettings({ ca, cert, key }: Certificates['server']): Record<string, string> {
+  return { 'ssl.truststore.certificates': ca, 'ssl.keystore.certificate.chain': cert, 'ssl.keystore.key': key };
+}
+
+/** Returns a logger that keeps each event with its fields as one line. */
+export function recordingLogger(): Logger & { readonly lines: string[] } {
+  const lines: string[] = [];
+  const log = (event: string, fields = {}): void => void lines.push(`${event} ${JSON.stringify(fields)}`);
+  const logger = { lines, debug: log, info: log, warn: log, error: log, child: () => logger };
+  return logger;
+}
+
+/** Returns the name and the message of the error with which a call fails. */
+export function failureOf(call: Promise<unknown>): Promise<string> {
+  return call.then(() => 'no failure', String);
+}
+
+/** Returns the numbers from `start` up to, but not including, `end`. */
+export function range(start: number, end: number): number[] {
+  return Array.from({ length: end - start }, (_, index) => start + index);
+}
