@@ -49,10 +49,17 @@ export function findConnector(plugins: readonly Plugin[], config: RawConfig): Co
 }
 
 export async function validate(raw: RawConfig, parts: ValidationParts): Promise<Validation> {
-  const unresolved = withDefaults(raw, parts.connectorDefaults);
-  const provided = await resolveConfig(unresolved, parts.configProviders);
-  const resolved = provided.config;
-  const connector = findConnector(parts.plugins, resolved);
+  const provided = await resolveConfig(withDefaults(raw, parts.connectorDefaults), parts.configProviders);
+  const connector = findConnector(parts.plugins, provided.config);
+  const own = connector && parseConfig(connector.config, provided.config).config;
+  const defaults = (own && connector.defaults?.(own)) ?? {};
+  const unresolved = withDefaults(withDefaults(raw, defaults), parts.connectorDefaults);
+  const resolved = Object.fromEntries(
+    Object.entries(unresolved).map(([name, text]) => [
+      name,
+      name in defaults && !(name in raw) ? text : (provided.config[name] ?? text),
+    ]),
+  );
   const { fields, problems } = check(connector, resolved, parts);
   if (Buffer.byteLength(JSON.stringify(raw)) > CONFIG_BYTES_MAX)
     problems.set('name', `The configuration has more than ${CONFIG_BYTES_MAX} bytes.`);
