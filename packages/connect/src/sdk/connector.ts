@@ -45,6 +45,8 @@ export interface SourceOffset {
 export interface SourceBatch {
   readonly records: readonly ConnectRecord[];
   readonly offsets?: readonly SourceOffset[] | undefined;
+  /** The worker creates the topics of these records with at least so many partitions, or adds the missing ones. */
+  readonly partitionCount?: number | undefined;
   /** Called, in the order of the batches, when the records and the offsets are committed. */
   onCommitted?(): void | Promise<void>;
 }

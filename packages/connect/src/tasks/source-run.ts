@@ -10,7 +10,7 @@ import type { JsonObject, SourceBatch, SourceConnector } from '../sdk/connector.
 import { configOf } from '../sdk/parse-config.ts';
 import { offsetKey } from '../storage/offset-store.ts';
 import { logRecord } from '../storage/topic-log.ts';
-import { ensureTopic, workerTopics } from '../storage/topics.ts';
+import { ensureTopic, unless, workerTopics } from '../storage/topics.ts';
 import { SOURCE_FIELDS } from '../worker/connector-settings.ts';
 import { type Attempt, aborted, awaitEnd } from './attempt.ts';
 import { BatchQueue } from './batch-queue.ts';
@@ -36,6 +36,7 @@ const BAD_RECORD: ReadonlySet<ClientErrorCode> = new Set([
 interface ReadyBatch {
   readonly records: readonly OutgoingRecord[];
   readonly offsets: readonly (readonly [key: string, record: ProducerRecord])[];
+  readonly partitionCount?: number | undefined;
   readonly onCommitted?: (() => void | Promise<void>) | undefined;
 }
 
@@ -45,7 +46,8 @@ export class SourceRun {
   readonly #settings: ConfigOf<typeof SOURCE_FIELDS>;
   readonly #producer: Producer;
   readonly #queue = new BatchQueue<ReadyBatch>(QUEUE_BYTES_MAX);
-  readonly #knownTopics = new Set<string>();
+  /** Topics that exist, with a number of partitions that they have at least. */
+  readonly #knownTopics = new Map<string, number>();
 
   constructor(attempt: Attempt, connector: SourceConnector) {
     const { config, transactionalId } = attempt.spec;
@@ -116,7 +118,7 @@ export class SourceRun {
       const key = offsetKey(spec.connector, partition);
       return [key, logRecord(key, offset)] as const;
     });
-    this.#push({ records, offsets, onCommitted: batch.onCommitted?.bind(batch) });
+    this.#push({ records, offsets, partitionCount: batch.partitionCount, onCommitted: batch.onCommitted?.bind(batch) });
   }
 
   #push(batch: ReadyBatch): void {
@@ -146,6 +148,8 @@ export class SourceRun {
       const batches = queue.take();
       const records = batches.flatMap((batch) => batch.records);
       const offsets = [...new Map(batches.flatMap((batch) => batch.offsets)).values()];
+      for (const { records: own, partitionCount = 1 } of batches)
+        for (const topic of new Set(own.map((record) => record.topic))) await this.#prepareTopic(topic, partitionCount);
       if (records.length + offsets.length > 0) await this.#commit(records, offsets);
       for (const { onCommitted } of batches) await onCommitted?.();
       this.#attempt.progressed();
@@ -159,7 +163,6 @@ export class SourceRun {
     const offsetsTopic = workerTopics(spec.groupId).offsets;
     const topics = new Set(records.map(({ topic }) => topic));
     topics.delete(errors.deadLetterTopic);
-    for (const topic of topics) await this.#prepareTopic(topic);
     const refused = new Set<OutgoingRecord>();
     if (spec.transactionalId !== undefined) {
       await producer.transaction(async (transaction) => {
@@ -190,12 +193,21 @@ export class SourceRun {
     if (!errors.isTolerant || record.topic === errors.deadLetterTopic) throw error;
   }
 
-  async #prepareTopic(topic: string): Promise<void> {
-    const { client, spec } = this.#attempt;
-    if (this.#knownTopics.has(topic)) return;
+  async #prepareTopic(topic: string, partitionCount: number): Promise<void> {
+    const { client, spec, errors } = this.#attempt;
+    if ((this.#knownTopics.get(topic) ?? 0) >= partitionCount || topic === errors.deadLetterTopic) return;
     if (Object.values(workerTopics(spec.groupId)).includes(topic))
       throw new Error(`a source must not write to ${topic}, which belongs to the workers`);
-    await ensureTopic(client.admin(), topicSpec(spec.config, this.#settings['topic.creation.groups'], topic));
-    this.#knownTopics.add(topic);
+    const admin = client.admin();
+    const rule = topicSpec(spec.config, this.#settings['topic.creation.groups'], topic);
+    const partitions = partitionCount > (rule.partitions ?? 1) ? partitionCount : rule.partitions;
+    const isNew = await ensureTopic(admin, { ...rule, partitions });
+    if (!isNew && partitionCount > 1) {
+      const [found] = await admin.describeTopics([topic]);
+      // Another task may add them at the same time.
+      if ((found?.partitions.length ?? 0) < partitionCount)
+        await unless('INVALID_PARTITIONS', admin.createPartitions([{ name: topic, partitions: partitionCount }]));
+    }
+    this.#knownTopics.set(topic, partitionCount);
   }
 }
