@@ -13,6 +13,7 @@ export function pluginRoutes(parts: WorkerParts): Route[] {
   const list = ({ query }: RestRequest): Reply => ({
     body: parts.plugins
       .filter(({ type }) => type === 'source' || type === 'sink' || !isTrue(query, 'connectorsOnly', true))
+      .sort((left, right) => (left.name < right.name ? -1 : 1))
       .map(({ name, type, version }) => ({ class: name, type, version })),
   });
   return [

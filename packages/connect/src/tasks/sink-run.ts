@@ -217,6 +217,7 @@ export class SinkRun {
     const offsets = durable.flatMap((each) => {
       const progress = this.#progress.get(keyOf(each));
       if (progress === undefined || !assigned.has(keyOf(each))) return [];
+      // biome-ignore lint/complexity/useMathMinMax: Math.min does not take a bigint
       const offset = each.offset > progress.end ? progress.end : each.offset;
       return offset === progress.committed ? [] : [{ ...progress, offset }];
     });

@@ -1,7 +1,12 @@
+import path from 'node:path';
+import process from 'node:process';
 import { type Client, string } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
 import { expect, vi } from 'vitest';
 import { type ConnectWorker, startWorker, type WorkerOptions } from '../../src/index.ts';
+
+// As under the command line. Each thread would otherwise strip the types of all sources again.
+process.env['NODE_COMPILE_CACHE'] ??= path.join(import.meta.dirname, '../../../../node_modules/.cache/node-compile');
 
 /** Threads start slowly on a busy machine. */
 const WAIT = { timeout: 50_000, interval: 50 };
@@ -52,16 +57,16 @@ export class TestWorker implements AsyncDisposable {
     return new URL(this.worker.url).host;
   }
 
-  async call(method: string, path: string, body?: unknown) {
+  async call(method: string, route: string, body?: unknown) {
     const json =
       body === undefined ? {} : { body: JSON.stringify(body), headers: { 'content-type': 'application/json' } };
-    const response = await fetch(this.worker.url + path, { method, ...json });
+    const response = await fetch(this.worker.url + route, { method, ...json });
     const text = await response.text();
-    return { status: response.status, body: text === '' || path === '/metrics' ? text : JSON.parse(text) };
+    return { status: response.status, body: text === '' || route === '/metrics' ? text : JSON.parse(text) };
   }
 
-  async get(path: string) {
-    return (await this.call('GET', path)).body;
+  async get(route: string) {
+    return (await this.call('GET', route)).body;
   }
 
   async put(name: string, config: object): Promise<void> {
