@@ -30,6 +30,7 @@ export {
 } from './sdk/connector.ts';
 export { ConfigError, DataError, RetriableError } from './sdk/errors.ts';
 export { checkConfig, configOf, type ParsedConfig, parseConfig } from './sdk/parse-config.ts';
+export { compilePattern } from './sdk/pattern.ts';
 export {
   type Converter,
   type ConverterPlugin,
