@@ -9,7 +9,11 @@ import {
   type SourceDriverOptions,
 } from '@moldau/connect';
 import { extractNewRecordState, postgresCdcSource, sqlSink } from '@moldau/connectors';
+import { pinoLogger } from '@moldau/host';
 import { afterEach, describe, expect, test } from 'vitest';
+import { Snapshot } from '../../packages/connectors/src/postgres-cdc/snapshot.ts';
+import type { Database } from '../../packages/connectors/src/sql/database.ts';
+import { PostgresDatabase } from '../../packages/connectors/src/sql/drivers/postgres.ts';
 import { connectTo, type DatabaseServer, PASSWORD, USER } from '../support/databases.ts';
 import { until } from '../support/until.ts';
 
@@ -251,6 +255,36 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
       });
       await untilStreaming(task);
       expect(task.records.map((record) => eventOf(record).after)).toEqual([{ id: 2 }]);
+    });
+
+    test('PostgresCdcSource: a snapshot starts again if a table is rewritten or replaced before it is locked', async () => {
+      await sql('CREATE SCHEMA r; CREATE TABLE r.t (id int PRIMARY KEY); CREATE PUBLICATION r FOR TABLE r.t');
+      const login = { host: '127.0.0.1', port: server().port, database: 'postgres', user: USER, password: PASSWORD };
+      const target = {
+        ...login,
+        sslMode: 'disable',
+        tls: { rejectUnauthorized: true },
+        queryTimeoutMs: READ_MS,
+      } as const;
+      const options = {
+        publication: 'r',
+        cursor: { table: 0 },
+        logger: pinoLogger({ level: 'error' }),
+        isCaptured: () => true,
+      };
+      for (const change of [
+        'ALTER TABLE r.t ALTER id TYPE int8',
+        'ALTER TABLE r.t RENAME TO old; CREATE TABLE r.t (id int)',
+      ]) {
+        const database = await PostgresDatabase.open(target, {});
+        const exporter = await PostgresDatabase.open(target, { isReplication: true });
+        const late: Pick<Database, 'query'> = {
+          query: (statement) => exporter.query(statement).finally(() => sql(change)),
+        };
+        const error = await Snapshot.take(database, late, options).catch((error) => error);
+        for (const each of [database, exporter]) each.close();
+        expect(error).toMatchObject({ name: 'RetriableError', message: expect.stringMatching(/table t was altered/) });
+      }
     });
 
     test('PostgresCdcSource: lost server', async () => {

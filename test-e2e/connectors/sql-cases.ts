@@ -238,6 +238,17 @@ export function sqlCases(product: 'sqlite' | 'mariadb' | 'postgresql', fixture: 
     expect([ids(await both.read(1)), ids(await timed.read(1))]).toEqual([[20], [20]]);
   });
 
+  test('SqlSource: a row waits until its timestamp is as old as the delay', async () => {
+    const ago = (minutes: number): string =>
+      new Date(Date.now() - minutes * 60_000).toISOString().slice(0, 23).replace('T', ' ');
+    await sql(
+      `CREATE TABLE young (id INT, at ${timestamp})`,
+      `INSERT INTO young VALUES (1, '${ago(11)}'), (2, '${ago(5)}'), (3, NULL)`,
+    );
+    await using task = source({ ...BY_BOTH, 'table.whitelist': 'young', 'timestamp.delay.interval.ms': '600000' });
+    expect(ids([...(await task.read(1)), ...(await task.readFor(QUIET_MS))])).toEqual([1]);
+  });
+
   test('SqlSource: tasks', async () => {
     await sql(...['t0', 't1', 't2'].map((name) => `CREATE TABLE ${name} AS SELECT 1 AS id`));
     const config = { ...BY_ID, 'table.whitelist': 't0,t1,t2' };

@@ -79,7 +79,11 @@ export class Snapshot {
   }
 
   /** Takes a view, and locks its tables against changes of their definition. `replication` may be closed afterwards. */
-  static async take(database: PostgresDatabase, replication: Database, options: SnapshotOptions): Promise<Snapshot> {
+  static async take(
+    database: PostgresDatabase,
+    replication: Pick<Database, 'query'>,
+    options: SnapshotOptions,
+  ): Promise<Snapshot> {
     // Only the creation of a slot gives a view together with its exact place in the WAL.
     const slot = `moldau_snapshot_${randomUUID().replaceAll('-', '')}`;
     const created = await replication.query({

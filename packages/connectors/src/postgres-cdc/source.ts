@@ -1,4 +1,12 @@
-import { type ConfigField, type ConfigOf, defineSource, field, type SourceConnector } from '@moldau/connect';
+import {
+  type ConfigField,
+  type ConfigOf,
+  compilePattern,
+  DataError,
+  defineSource,
+  field,
+  type SourceConnector,
+} from '@moldau/connect';
 import { TLS_FIELDS } from '../services/tls.ts';
 import { DECIMAL_MODE } from '../sql/column-type.ts';
 import { checkSslMode, SERVER_FIELDS, type Server, tlsOf } from '../sql/server.ts';
@@ -125,26 +133,27 @@ function serverOf(config: Config): Server {
 }
 
 function filterOf(config: Config, level: 'schema' | 'table' | 'column'): (name: string) => boolean {
-  const included = config[`${level}.include.list`].map(wholeName);
-  const excluded = config[`${level}.exclude.list`].map(wholeName);
+  const included = config[`${level}.include.list`].map(matcherOf);
+  const excluded = config[`${level}.exclude.list`].map(matcherOf);
   return (name) =>
-    (included.length === 0 || included.some((each) => each.test(name))) && !excluded.some((each) => each.test(name));
+    (included.length === 0 || included.some((each) => each(name))) && !excluded.some((each) => each(name));
 }
 
-function wholeName(pattern: string): RegExp {
-  return new RegExp(`^(?:${new RegExp(pattern).source})$`, 'is');
+function matcherOf(pattern: string): (name: string) => boolean {
+  const compiled = compilePattern(`(?is)${pattern}`);
+  return (name) => compiled.matches(name);
 }
 
 function patterns(doc: string): ConfigField<readonly string[]> {
   return field.list({
-    doc: `${doc} Each is a regular expression for the whole name, in any case.`,
+    doc: `${doc} Each is a regular expression (RE2) for the whole name, in any case.`,
     default: [],
     check(list) {
       try {
-        list.forEach(wholeName);
+        list.forEach(matcherOf);
         return undefined;
       } catch (error) {
-        if (!(error instanceof SyntaxError)) throw error;
+        if (!(error instanceof DataError)) throw error;
         return error.message;
       }
     },
