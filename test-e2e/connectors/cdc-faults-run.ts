@@ -8,13 +8,13 @@ const DOWN_MS = 1000;
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
 await runScript({
-  usage: `Usage: npm run program -- test-e2e/connectors/cdc-faults-run.ts [--seconds 90] [--rate 10000]
+  usage: `Usage: npm run program -- test-e2e/connectors/cdc-faults-run.ts [--seconds 120] [--rate 10000]
 
-Inserts --rate rows a second into PostgreSQL, and captures them with a worker on three brokers. In each 30 s it kills the
+Inserts --rate rows a second into PostgreSQL, and captures them with a worker on three brokers. In each 40 s it kills the
 worker, a broker and the database. Ends with 0 if the topic has every row once.
 `,
   read(args) {
-    const options = { seconds: { type: 'string', default: '90' }, rate: { type: 'string', default: '10000' } } as const;
+    const options = { seconds: { type: 'string', default: '120' }, rate: { type: 'string', default: '10000' } } as const;
     const { seconds, rate } = parseArgs({ args, options }).values;
     return { seconds: wholeNumber('--seconds', seconds, 1), rate: wholeNumber('--rate', rate, 1) };
   },

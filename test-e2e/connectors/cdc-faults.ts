@@ -15,7 +15,7 @@ const PARTITIONS = 3;
 const BROKERS = 3;
 const TRANSACTIONS_PER_SECOND = 100;
 /** Each round kills the worker, one broker and the database. */
-const ROUND_SECONDS = 30;
+const ROUND_SECONDS = 40;
 
 export interface FaultOptions {
   readonly seconds: number;
