@@ -46,6 +46,10 @@ test.each([
   expect(() => parseJson(text)).toThrow(DataError);
 });
 
+test('JSON: a whole number with a point keeps its digits', () => {
+  expect(parseJson('9007199254740993.0')).toBe(9007199254740993n);
+});
+
 test('JSON: 200 levels pass, and a cycle is refused', () => {
   const deepest = '['.repeat(200) + ']'.repeat(200);
   expect(stringifyJson(parseJson(deepest))).toBe(deepest);

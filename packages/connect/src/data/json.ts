@@ -28,7 +28,9 @@ export function parseJsonWith<N>(text: string, exact: (literal: string) => N): J
 
 /** Returns the value of a number in JSON. */
 export function numberOf(literal: string): number | bigint {
-  if (/^-?\d+$/.test(literal)) return wholeNumber(BigInt(literal));
+  // Some programs write every number with a point.
+  const [, whole] = /^(-?\d+)(?:\.0+)?$/.exec(literal) ?? [];
+  if (whole !== undefined) return wholeNumber(BigInt(whole));
   const number = Number(literal);
   if (!Number.isFinite(number)) throw new DataError('A number in the JSON text is too large for 64 bits.');
   return number;
