@@ -6,7 +6,7 @@ import { CommandProcess, moldau } from './support/command.ts';
 import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
 import { START_TIMEOUT_MS } from './support/until.ts';
 
-/* Runs what README.md and guide/client.md tell a new user to type, as it stands there. */
+/* Runs what README.md and the guides tell a new user to type, as it stands there. */
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const NAME = 'node';
@@ -69,4 +69,10 @@ test('client.md: the first program runs', async () => {
   expect(await run(block('docs/guide/client.md', 'ts', 'interface Order'))).toMatch(
     /^kept in partition \d at offset 0\nann \{ item: 'tea', count: 2 \}\n$/,
   );
+});
+
+test('write-a-connector.md: the plugins pass the test of the page', async () => {
+  const page = 'docs/guide/write-a-connector.md';
+  writeFileSync(path.join(folder, 'my-plugins.ts'), block(page, 'ts', 'defineSource'));
+  expect(await run(block(page, 'ts', 'SourceDriver'))).toBe('');
 });

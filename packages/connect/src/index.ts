@@ -47,5 +47,6 @@ export {
 export type { DriverOptions } from './testing/driver-context.ts';
 export { SinkDriver } from './testing/sink-driver.ts';
 export { SourceDriver, type SourceDriverOptions } from './testing/source-driver.ts';
+export { COMMON_FIELDS, SINK_FIELDS, SOURCE_FIELDS } from './worker/connector-settings.ts';
 export { startWorker } from './worker/start-worker.ts';
 export type { ConfigProviders, ConnectWorker, WorkerOptions } from './worker/worker-options.ts';
