@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -57,11 +57,12 @@ function save(name: string, content: object | string): string {
 }
 
 beforeAll(async () => {
+  mkdirSync(join(directory, 'data'));
   const cluster = await startCluster({ topics: ['lines'] });
   bootstrap = cluster.kafka.map((address) => `kafka://${address}`).join();
   const plugin = `export const vault = { type: 'sink', name: 'Vault', version: '1', description: '', open: () => ({ async put() {} }),
     config: { token: { type: 'password', doc: '' }, url: { type: 'string', doc: '', default: '' } } };`;
-  const files = `--allow-dir . --users ${save('users', 'ann=sesame')} --plugin ${save('vault.mjs', plugin)}`;
+  const files = `--allow-dir data --users ${save('users', 'ann=sesame')} --plugin ${save('vault.mjs', plugin)}`;
   const stop = new AbortController();
   const worker = start(
     `worker -b ${bootstrap} --listen 127.0.0.1:0 ${files} --default value.converter=String --no-headers -q`,
@@ -81,8 +82,8 @@ afterAll(() => rmSync(directory, { recursive: true }));
 test('connect: a file is copied through a topic, and again after the offsets are moved', async () => {
   const settled = () => expect.poll(async () => (await moldau('status in out')).code, PATIENT).toBe(0);
   const copied = (text: string) =>
-    expect.poll(() => readFileSync(join(directory, 'out.txt'), 'utf8'), PATIENT).toBe(text);
-  save('in.txt', 'a\nb\n');
+    expect.poll(() => readFileSync(join(directory, 'data/out.txt'), 'utf8'), PATIENT).toBe(text);
+  save('data/in.txt', 'a\nb\n');
   const sink = save(
     'out.properties',
     Buffer.from('\ufeff# sink\r\nname=out\r\nconnector.class=FileSink\r\nfile=out.txt\r\ntopics=lines\r\n', 'utf16le'),
@@ -124,12 +125,12 @@ test('connect: a file is copied through a topic, and again after the offsets are
 });
 
 test('connect: status shows why a task failed, and restart starts it again', async () => {
-  save('bad.txt', Buffer.from('\xfc\n', 'latin1'));
+  save('data/bad.txt', Buffer.from('\xfc\n', 'latin1'));
   await items(`apply -f ${save('bad.json', { ...SOURCE, name: 'a/b?c', file: 'bad.txt' })}`);
   await expect
     .poll(() => moldau('status a/b?c'), PATIENT)
     .toMatchObject({ code: 3, out: expect.stringMatching(/FAILED.*is not utf-8/) });
-  save('bad.txt', '');
+  save('data/bad.txt', '');
   await items('restart a/b?c --failed');
   await expect
     .poll(() => moldau('status'), PATIENT)
@@ -206,6 +207,7 @@ test('connect: wrong logins, addresses and options have their exit codes', async
     [`list --url ${url.replace('//', '//a:b@')}`, 2, 'must not have a login'],
     ['delete .. -y', 2, 'not a name'],
     [`${worker} --allow-dir none`, 2, 'no directory'],
+    [`${worker} --allow-dir . --plugin vault.mjs`, 2, 'would let connectors read and change'],
     [`${worker} --cert users`, 2, 'need each other'],
     [`${worker} --plugin none.mjs`, 1, 'cannot start'],
   ] as const) {

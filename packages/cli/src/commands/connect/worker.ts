@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { statSync } from 'node:fs';
+import { existsSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { startWorker, type WorkerOptions } from '@moldau/connect';
 import { CONNECTORS_ENTRY_FILE } from '@moldau/connectors';
@@ -61,13 +61,16 @@ async function optionsOf(context: Context, flags: Flags): Promise<WorkerOptions>
       if (name !== '' && statSync(resolve(name), { throwIfNoEntry: false })?.isDirectory()) return resolve(name);
       throw usageError(`there is no directory ${JSON.stringify(name)}`);
     });
+  const plugins = [CONNECTORS_ENTRY_FILE, ...(flags.plugin ?? []).map(resolve)];
+  const allowed = directories(flags.allowDir);
+  checkOutside(allowed, [...plugins, ...[key, users, context.options.commandConfig].flatMap((file) => (file ? [resolve(file)] : []))]);
   const { bootstrap, security } = await context.target();
   return {
     client: { bootstrap, ...security, clientId: 'moldau-connect', logger: pinoLogger({ level: 'debug' }) },
     groupId: flags.group,
     listen: flags.listen,
-    plugins: [CONNECTORS_ENTRY_FILE, ...(flags.plugin ?? []).map(resolve)],
-    directories: directories(flags.allowDir),
+    plugins,
+    directories: allowed,
     configProviders: { env: flags.secretEnv, file: directories(flags.secretDir) },
     connectorDefaults: Object.fromEntries(settings(flags.default ?? [])),
     tls:
@@ -82,4 +85,13 @@ async function optionsOf(context: Context, flags: Flags): Promise<WorkerOptions>
     logLevel: context.options.verbose > 0 ? 'debug' : context.options.quiet === true ? 'warn' : 'info',
     version: packageVersion(),
   };
+}
+
+/** Through a file connector, a user of the REST API could read the worker's secrets, or add to its code. */
+function checkOutside(directories: readonly string[], files: readonly string[]): void {
+  for (const directory of directories) {
+    const root = path.join(realpathSync(directory), path.sep);
+    const inside = files.find((file) => existsSync(file) && realpathSync(file).startsWith(root));
+    if (inside !== undefined) throw usageError(`--allow-dir ${directory} would let connectors read and change ${inside}`, 'allow a directory that has only data');
+  }
 }
