@@ -30,6 +30,7 @@ export {
 } from './sdk/connector.ts';
 export { ConfigError, DataError, RetriableError } from './sdk/errors.ts';
 export { checkConfig, configOf, type ParsedConfig, parseConfig } from './sdk/parse-config.ts';
+export { compilePattern } from './sdk/pattern.ts';
 export {
   type Converter,
   type ConverterPlugin,
@@ -47,5 +48,6 @@ export {
 export type { DriverOptions } from './testing/driver-context.ts';
 export { SinkDriver } from './testing/sink-driver.ts';
 export { SourceDriver, type SourceDriverOptions } from './testing/source-driver.ts';
+export { checkPattern, checkTopic } from './worker/connector-settings.ts';
 export { startWorker } from './worker/start-worker.ts';
 export type { ConfigProviders, ConnectWorker, WorkerOptions } from './worker/worker-options.ts';
