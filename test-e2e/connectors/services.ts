@@ -8,8 +8,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import type { Logger } from '@moldau/base';
+import { inspect } from 'node:util';
+import type { LogFields, Logger } from '@moldau/base';
 import { endsWithUs, findFreePorts, initAuthority } from '@moldau/dev';
+import { afterAll } from 'vitest';
 import { unpackDebian } from '../support/debian.ts';
 import { cached, type Installed, step } from '../support/installed.ts';
 import { until } from '../support/until.ts';
@@ -18,8 +20,10 @@ const CACHE = fileURLToPath(new URL('../../node_modules/.cache/services', import
 /** pyarrow is a reader of Parquet that shares no code with the writer. */
 const PYPI = ['moto[s3]==5.2.5', 'flask==3.1.3', 'flask-cors==6.0.5', 'pyarrow==27.0.0'];
 
-/** Installs both at the same time, whichever the first test file needs. */
-export async function installServices(): Promise<{ readonly debian: Installed; readonly python: Installed }> {
+export const { debian, python } = await installServices();
+export const certificates: Certificates = await makeCertificates();
+
+async function installServices(): Promise<{ readonly debian: Installed; readonly python: Installed }> {
   const [debian, python] = await Promise.all([
     cached(path.join(CACHE, 'debian'), (folder) =>
       unpackDebian(folder, ['mosquitto', 'mosquitto-clients', 'redis-server', 'redis-tools']),
@@ -110,10 +114,9 @@ export interface Certificates {
   readonly serverFile: string;
   readonly server: { readonly ca: string; readonly cert: string; readonly key: string };
   readonly client: { readonly ca: string; readonly cert: string; readonly key: string };
-  remove(): void;
 }
 
-export async function makeCertificates(): Promise<Certificates> {
+async function makeCertificates(): Promise<Certificates> {
   const folder = mkdtempSync(path.join(tmpdir(), 'moldau-services-'));
   const directory = path.join(folder, 'security');
   await initAuthority({ directory });
@@ -124,8 +127,8 @@ export async function makeCertificates(): Promise<Certificates> {
     return { ca: readFileSync(caFile, 'utf8'), cert: store, key: store };
   };
   const client = optionsOf(path.join(directory, 'users/admin/keystore.pem'));
-  const remove = (): void => rmSync(folder, { recursive: true });
-  return { folder, caFile, serverFile, server: optionsOf(serverFile), client, remove };
+  afterAll(() => rmSync(folder, { recursive: true }));
+  return { folder, caFile, serverFile, server: optionsOf(serverFile), client };
 }
 
 /** Returns options of TLS as the settings of a connector. */
@@ -133,12 +136,11 @@ export function tlsSettings({ ca, cert, key }: Certificates['server']): Record<s
   return { 'ssl.truststore.certificates': ca, 'ssl.keystore.certificate.chain': cert, 'ssl.keystore.key': key };
 }
 
-/** Returns a logger that keeps each event with its fields as one line. */
-export function recordingLogger(): Logger & { readonly lines: string[] } {
-  const lines: string[] = [];
-  const log = (event: string, fields = {}): void => void lines.push(`${event} ${JSON.stringify(fields)}`);
-  const logger = { lines, debug: log, info: log, warn: log, error: log, child: () => logger };
-  return logger;
+/** Returns a logger that keeps each event with its fields. */
+export function recordingLogger(lines: string[] = [], bound: LogFields = {}): Logger & { readonly lines: string[] } {
+  const log = (event: string, fields = {}): void => void lines.push(`${event} ${inspect({ ...bound, ...fields })}`);
+  const child = (fields: LogFields): Logger => recordingLogger(lines, { ...bound, ...fields });
+  return { lines, debug: log, info: log, warn: log, error: log, child };
 }
 
 /** Returns the name and the message of the error with which a call fails. */

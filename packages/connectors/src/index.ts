@@ -1,7 +1,3 @@
-export { postgresCdcSource } from './postgres-cdc/source.ts';
-export { extractNewRecordState } from './postgres-cdc/unwrap.ts';
-export { sqlSink } from './sql/sink.ts';
-export { sqlSource } from './sql/source.ts';
 export { CONNECTORS_ENTRY_FILE } from './entry-file.ts';
 export { fileSink } from './files/file-sink.ts';
 export { fileSource } from './files/file-source.ts';
@@ -10,6 +6,10 @@ export { webhookSource } from './http/webhook-source.ts';
 export { kafkaSource } from './kafka/kafka-source.ts';
 export { mqttSink } from './mqtt/mqtt-sink.ts';
 export { mqttSource } from './mqtt/mqtt-source.ts';
+export { postgresCdcSource } from './postgres-cdc/source.ts';
+export { extractNewRecordState } from './postgres-cdc/unwrap.ts';
 export { redisSink } from './redis/redis-sink.ts';
 export { redisSource } from './redis/redis-source.ts';
 export { s3Sink } from './s3/s3-sink.ts';
+export { sqlSink } from './sql/sink.ts';
+export { sqlSource } from './sql/source.ts';

@@ -89,6 +89,8 @@ export class Endpoint {
     try {
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
         request.on('response', resolve).on('error', reject).end(body);
+        // After the status 101 there is neither a response nor an error.
+        request.on('close', () => reject(new Error('it ended without a response')));
       });
       const { statusCode: status = 0, headers: all } = response;
       return { status, retryAfter: all['retry-after'], text: await beginningOf(response) };

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { getOrCreate } from '@moldau/base';
 import { type ConfigOf, defineSink, field, type SinkConnector, type SinkRecord } from '@moldau/connect';
 import { checkUrl } from '../services/connection.ts';
-import { bytesOf, orRejected, RECORD_FORM, recordJson } from '../services/payload.ts';
+import { bytesOf, keyConverterFor, orRejected, RECORD_FORM, recordJson } from '../services/payload.ts';
 import { checkTls, TLS_FIELDS, tlsOptions } from '../services/tls.ts';
 import { Endpoint } from './endpoint.ts';
 
@@ -71,7 +71,10 @@ export const httpSink: SinkConnector = defineSink({
   version: '1',
   description: 'Sends records to an HTTP endpoint, in batches or one by one.',
   config: CONFIG,
-  defaults: ({ format }) => (format === 'bytes' ? { 'value.converter': 'ByteArrayConverter' } : {}),
+  defaults: (config) => ({
+    ...keyConverterFor(config['record.form']),
+    ...(config.format === 'bytes' ? { 'value.converter': 'ByteArrayConverter' } : {}),
+  }),
   check(config) {
     if (config['http.token'] !== '' && config['http.username'] !== '')
       return { 'http.token': 'Use either a token or a user.' };
@@ -179,6 +182,13 @@ function headersAndSecrets(config: Config): { headers: Record<string, string>; s
   if (basic !== '') headers['authorization'] = `Basic ${basic}`;
   if (token !== '') headers['authorization'] = `Bearer ${token}`;
   const { pathname, search } = new URL(config['http.url']);
-  const secrets = [basic, password, token, search, pathname.slice(1), ...given.map(([, value]) => value)];
+  const secrets = [
+    basic,
+    password,
+    token,
+    search,
+    pathname.slice(1),
+    ...given.flatMap(([, value]) => value.split(' ')),
+  ];
   return { headers, secrets: secrets.filter((secret) => secret !== '') };
 }

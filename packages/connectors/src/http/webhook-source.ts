@@ -1,6 +1,8 @@
+import { isLoopback, parseAddress } from '@moldau/base';
 import {
   type ConfigOf,
   type ConnectRecord,
+  checkTopic,
   DataError,
   defineSource,
   field,
@@ -9,14 +11,12 @@ import {
   type Value,
 } from '@moldau/connect';
 import { Inbox } from '../services/inbox.ts';
-import { checkTopic } from '../services/names.ts';
 import { textOf } from '../services/payload.ts';
 import { checkTls, TLS_FIELDS, tlsOptions } from '../services/tls.ts';
 import { type Delivery, WebhookServer } from './webhook-server.ts';
 
 /** A record takes far more memory than a short line. */
 const LINES_MAX = 10_000;
-const LOOPBACK = /^(127(\.\d+){3}|\[::1\]|localhost):/;
 
 const CONFIG = {
   topic: field.string({ doc: 'The topic of the records.', check: checkTopic }),
@@ -80,7 +80,12 @@ export const webhookSource: SourceConnector = defineSource({
   }),
   check(config) {
     const { ca, cert, key } = tlsOptions(config);
-    if (!LOOPBACK.test(config.listen) && config.token === '' && config['hmac.secret'] === '' && ca === undefined)
+    if (
+      !isLoopback(parseAddress(config.listen).host) &&
+      config.token === '' &&
+      config['hmac.secret'] === '' &&
+      ca === undefined
+    )
       return { listen: 'Others can reach this address: set token, hmac.secret or ssl.truststore.certificates.' };
     return checkTls(config, (cert ?? key) !== undefined);
   },

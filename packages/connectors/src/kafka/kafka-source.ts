@@ -1,8 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { utf8Encode } from '@moldau/base';
+import { present, utf8Encode } from '@moldau/base';
 import { type Client, type MessageBatch, MoldauError, type PartitionName, partitionOfKey } from '@moldau/client';
 import {
   type ConfigOf,
+  checkPattern,
+  checkTopic,
+  compilePattern,
   defineSource,
   field,
   type JsonObject,
@@ -11,7 +14,6 @@ import {
   type SourceContext,
 } from '@moldau/connect';
 import { ON_GAP, reportGap } from '../services/gap.ts';
-import { checkTopic } from '../services/names.ts';
 import { CLUSTER_FIELDS, checkCluster, clusterClient, clusterError } from './source-cluster.ts';
 
 /** The id of every topic in clusters older than Kafka 2.8. */
@@ -25,14 +27,8 @@ const CONFIG = {
   }),
   'source.topics.regex': field.string({
     default: '',
-    doc: 'A pattern for the whole names of further topics. It leaves out names that begin with `__` or `topic.prefix`.',
-    check(pattern) {
-      try {
-        return void new RegExp(pattern);
-      } catch {
-        return 'The value must be a regular expression.';
-      }
-    },
+    doc: 'An RE2 pattern for the whole names of further topics. It leaves out names that begin with `__` or `topic.prefix`.',
+    check: checkPattern,
   }),
   'topic.prefix': field.string({ default: '', doc: 'Text before the names of the copies.', check: checkTopic }),
   'keep.partitions': field.boolean({
@@ -51,9 +47,10 @@ const CONFIG = {
 
 type Context = SourceContext<ConfigOf<typeof CONFIG>>;
 
-/** A partition of the other cluster that this task copies. */
-interface Share extends PartitionName {
+interface SourcePartition extends PartitionName {
   readonly topicId: string;
+  /** Of its topic. */
+  readonly partitionCount: number;
 }
 
 /** Copies the committed records of another cluster, each exactly once. */
@@ -95,30 +92,38 @@ export const kafkaSource: SourceConnector = defineSource({
   },
 });
 
-/** Copies until the partitions of this task change, or one must start again. */
+/** Copies until the partitions to copy change, or one must start again. */
 async function* copy(context: Context, client: Client, offsets: Map<string, JsonObject>): AsyncGenerator<SourceBatch> {
-  const shares = await sharesOf(context, client);
-  const topicIds = new Map(shares.map(({ topic, topicId }) => [topic, topicId]));
-  const assignments = shares.map((share) => {
-    const { topic, partition } = share;
-    const stored = offsets.get(keyOf(share)) ?? context.offset({ topic, partition });
-    return { topic, partition, from: startOf(context, share, stored) };
+  const all = await sourcePartitions(context, client);
+  const absent = context.config['source.topics'].filter((name) => !all.some(({ topic }) => topic === name));
+  if (absent.length > 0) context.logger.warn('kafka_source.topics_absent_or_not_allowed', { topics: absent });
+  const own = all.filter((each) => isOwn(context, each));
+  const topics = new Map(own.map((each) => [each.topic, each]));
+  const assignments = own.map((each) => {
+    const { topic, partition } = each;
+    const stored = offsets.get(keyOf(each)) ?? context.offset({ topic, partition });
+    return { topic, partition, from: startOf(context, each, stored) };
   });
   const round = new AbortController();
   const signal = AbortSignal.any([context.signal, round.signal]);
   // Its failure is thrown below. Until then it only ends the round.
-  const watching = untilChanged(context, client, shares, signal).then(
+  const watching = untilChanged({ ...context, signal }, client, all).then(
     () => round.abort('changed'),
     (error) => round.abort(error),
   );
-  const consumer = shares.length === 0 ? undefined : client.consumer({ assignments, signal });
+  const consumer = own.length === 0 ? undefined : client.consumer({ assignments, signal });
   try {
     if (consumer === undefined) await watching;
     for await (const batch of consumer?.batches() ?? []) {
       const { topic, partition, messages } = batch;
-      const offset = { offset: Number(messages.at(-1)?.offset) + 1, topicId: topicIds.get(topic) ?? null };
+      const { topicId, partitionCount } = present(topics.get(topic), 'the topic of a batch');
+      const offset = { offset: Number(messages.at(-1)?.offset) + 1, topicId };
       offsets.set(keyOf(batch), offset);
-      yield { records: recordsOf(context, batch), offsets: [{ partition: { topic, partition }, offset }] };
+      yield {
+        records: recordsOf(context, batch),
+        offsets: [{ partition: { topic, partition }, offset }],
+        partitionCount: context.config['keep.partitions'] ? partitionCount : undefined,
+      };
     }
   } catch (error) {
     if (!(error instanceof MoldauError)) throw error;
@@ -136,32 +141,33 @@ async function* copy(context: Context, client: Client, offsets: Map<string, Json
 }
 
 /** A consumer waits for lost brokers without end. These searches notice them. */
-async function untilChanged(context: Context, client: Client, shares: Share[], signal: AbortSignal): Promise<void> {
-  do await sleep(context.config['refresh.interval.ms'], undefined, { signal });
-  while (JSON.stringify(await sharesOf({ ...context, signal }, client)) === JSON.stringify(shares));
+async function untilChanged(context: Context, client: Client, known: readonly SourcePartition[]): Promise<void> {
+  do await sleep(context.config['refresh.interval.ms'], undefined, { signal: context.signal });
+  while (JSON.stringify(await sourcePartitions(context, client)) === JSON.stringify(known));
 }
 
-async function sharesOf({ config, taskId, taskCount, signal }: Context, client: Client): Promise<Share[]> {
+async function sourcePartitions({ config, signal }: Context, client: Client): Promise<SourcePartition[]> {
   const { 'source.topics': listed, 'source.topics.regex': regex, 'topic.prefix': prefix } = config;
-  const pattern = new RegExp(`^(?:${regex})$`);
+  const pattern = compilePattern(regex);
   const isMatch = (name: string): boolean =>
-    pattern.test(name) && !name.startsWith('__') && (prefix === '' || !name.startsWith(prefix));
+    pattern.matches(name) && !name.startsWith('__') && (prefix === '' || !name.startsWith(prefix));
   const options = { signal, timeoutMs: config['request.timeout.ms'] };
   const admin = client.admin();
   const names = (await admin.listTopics(options)).filter((name) => listed.includes(name) || isMatch(name));
   const topics = names.length === 0 ? [] : await admin.describeTopics(names, options);
-  // A partition stays with its task when topics come and go, since the tasks notice that at different times.
   return topics
     .toSorted((one, other) => (one.name < other.name ? -1 : 1))
     .flatMap(({ name, topicId, partitions }) =>
-      partitions.map(({ partition }) => ({ topic: name, partition, topicId })),
-    )
-    .filter(
-      ({ topic, partition }) => (partitionOfKey(utf8Encode(topic), taskCount) + partition) % taskCount === taskId,
+      partitions.map(({ partition }) => ({ topic: name, partition, topicId, partitionCount: partitions.length })),
     );
 }
 
-function startOf(context: Context, { topic, topicId }: Share, stored: JsonObject = {}): bigint | 'earliest' {
+/** A partition stays with its task when topics come and go, since the tasks notice that at different times. */
+function isOwn({ taskId, taskCount }: Context, { topic, partition }: PartitionName): boolean {
+  return (partitionOfKey(utf8Encode(topic), taskCount) + partition) % taskCount === taskId;
+}
+
+function startOf(context: Context, { topic, topicId }: SourcePartition, stored: JsonObject = {}): bigint | 'earliest' {
   const { offset, topicId: before } = stored;
   if (typeof offset !== 'number') return 'earliest';
   if (typeof before !== 'string' || before === topicId || NO_TOPIC_ID.test(before)) return BigInt(offset);

@@ -28,7 +28,7 @@ export const mqttSink: SinkConnector = defineSink({
     'mqtt.retain': field.boolean({ default: false, doc: 'Whether the broker keeps the last message of each topic.' }),
     ...MQTT_FIELDS,
   },
-  defaults: () => ({ 'key.converter': 'StringConverter', 'value.converter': 'ByteArrayConverter' }),
+  defaults: () => ({ 'key.converter': 'ByteArrayConverter', 'value.converter': 'ByteArrayConverter' }),
   check: (config) => checkMqtt(config),
   async open(context) {
     const { config, signal } = context;

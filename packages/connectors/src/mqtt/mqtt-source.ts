@@ -9,6 +9,7 @@
 import {
   type ConfigOf,
   type ConnectRecord,
+  checkTopic,
   DataError,
   defineSource,
   field,
@@ -18,7 +19,6 @@ import {
 } from '@moldau/connect';
 import type { IPublishPacket, MqttClient } from 'mqtt';
 import { Inbox } from '../services/inbox.ts';
-import { checkTopic } from '../services/names.ts';
 import { bytesOf, textOf } from '../services/payload.ts';
 import { checkMqtt, connectMqtt, MQTT_FIELDS } from './mqtt-connection.ts';
 import { isFilter, matches } from './mqtt-topics.ts';

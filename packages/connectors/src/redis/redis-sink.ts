@@ -42,7 +42,7 @@ export const redisSink: SinkConnector = defineSink({
   description: 'Appends records to Redis streams.',
   config: CONFIG,
   defaults: (config) => ({
-    'key.converter': 'StringConverter',
+    'key.converter': 'ByteArrayConverter',
     ...(config['value.field'] === '' ? {} : { 'value.converter': 'ByteArrayConverter' }),
   }),
   check: (config) => checkRedis(config),

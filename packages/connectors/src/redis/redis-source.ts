@@ -1,6 +1,7 @@
 import {
   type ConfigOf,
   type ConnectRecord,
+  checkTopic,
   DataError,
   defineSource,
   field,
@@ -10,7 +11,6 @@ import {
   stringifyJson,
 } from '@moldau/connect';
 import { ON_GAP, reportGap } from '../services/gap.ts';
-import { checkTopic } from '../services/names.ts';
 import { textOf } from '../services/payload.ts';
 import { checkRedis, connectRedis, REDIS_FIELDS, type Redis } from './redis-connection.ts';
 import { advance, isAfter, type Position, positionOf, START, type StreamFacts } from './stream-position.ts';

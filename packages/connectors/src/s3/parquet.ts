@@ -44,7 +44,7 @@ export async function parquet(compression: 'none' | 'gzip' | 'snappy'): Promise<
       return { data: { table, cells }, bytes: size.bytes, layout: table.layout };
     },
     async content(rows) {
-      const { columns } = present(rows[0], 'an object has a row').table;
+      const { columns } = present(rows[0], 'the first row of an object').table;
       const buffer = parquetWriteBuffer({
         schema: [{ name: 'root', num_children: columns.length }, ...columns.flatMap(({ column }) => column.elements)],
         columnData: columns.map(({ name }, index) => ({ name, data: rows.map(({ cells }) => cells[index]) })),

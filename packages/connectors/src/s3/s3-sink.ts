@@ -1,6 +1,6 @@
 import { defineSink, field, type SinkConnector } from '@moldau/connect';
 import { checkUrl } from '../services/connection.ts';
-import { RECORD_FORM } from '../services/payload.ts';
+import { keyConverterFor, RECORD_FORM } from '../services/payload.ts';
 import { Bucket } from './bucket.ts';
 import { jsonLines } from './object-format.ts';
 import { parquet } from './parquet.ts';
@@ -68,6 +68,7 @@ export const s3Sink: SinkConnector = defineSink({
     }),
     'request.timeout.ms': field.int({ default: 60_000, min: 1, doc: 'Time in ms for one request to S3.' }),
   },
+  defaults: (config) => keyConverterFor(config['record.form']),
   check(config) {
     if (config.format === 'json')
       return config.compression === 'snappy' ? { compression: 'snappy needs Parquet.' } : {};

@@ -3,13 +3,6 @@ import { bytesOf, textOf } from './payload.ts';
 
 const PLACEHOLDER = /\$\{(topic|partition|key)\}/g;
 
-/** Returns what is wrong with the name of a topic. */
-export function checkTopic(name: string): string | undefined {
-  return /^(?!\.\.?$)[\w.-]{1,249}$/.test(name)
-    ? undefined
-    : 'The name of a topic has 1 to 249 letters, digits, dots, underscores and hyphens.';
-}
-
 /** Returns what is wrong with a template for `fillTemplate`. */
 export function checkTemplate(template: string): string | undefined {
   if (template === '') return 'A value is required.';

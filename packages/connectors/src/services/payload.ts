@@ -3,6 +3,7 @@ import {
   type ConfigField,
   DataError,
   field,
+  type RawConfig,
   type SinkContext,
   type SinkRecord,
   stringifyJson,
@@ -16,6 +17,11 @@ export const RECORD_FORM: ConfigField<RecordForm> = field.choice(['value', 'enve
   default: 'value',
   doc: 'An envelope has topic, partition, offset, timestamp, key, value and headers. Only envelopes show tombstones.',
 });
+
+/** Returns the converter of keys for a sink with this form. A key that is not written must not fail the task. */
+export function keyConverterFor(form: RecordForm): RawConfig {
+  return { 'key.converter': form === 'envelope' ? 'StringConverter' : 'ByteArrayConverter' };
+}
 
 /** Returns a record as one line of JSON; undefined for a tombstone without an envelope. Throws `DataError`. */
 export function recordJson(record: SinkRecord, form: RecordForm): string | undefined {

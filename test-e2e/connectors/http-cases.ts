@@ -5,20 +5,18 @@ import https from 'node:https';
 import { text } from 'node:stream/consumers';
 import { type ConnectRecord, checkConfig, type RawConfig, SinkDriver, SourceDriver, type Value } from '@moldau/connect';
 import { httpSink, webhookSource } from '@moldau/connectors';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { until } from '../support/until.ts';
 import {
   type Certificates,
+  certificates,
   failureOf,
   freePort,
   isListening,
-  makeCertificates,
   startRelay,
   tlsSettings,
 } from './services.ts';
-
-const certificates = await makeCertificates();
-afterAll(() => certificates.remove());
+import { runInWorker } from './shared-worker.ts';
 
 interface Received {
   readonly body: string;
@@ -246,4 +244,23 @@ test('WebhookSource: tombstones come from null', async () => {
   const status = hook.post('null', { headers: { id: 'k' } });
   expect(await hook.source.read(1)).toMatchObject([{ key: 'k', value: null }]);
   expect(await status).toBe(204);
+});
+
+test('WebhookSource: delivers to the HttpSink in a worker', async () => {
+  using server = await receiver();
+  const port = await freePort();
+  const source = {
+    'connector.class': 'WebhookSource',
+    topic: 'hooks',
+    listen: `127.0.0.1:${port}`,
+    'key.header': 'id',
+  };
+  const sink = { 'connector.class': 'HttpSink', topics: 'hooks', 'http.url': server.url };
+  await using _source = await runInWorker('webhook', source);
+  await until('the webhook listens', () => isListening(port));
+  const answer = await fetch(`http://127.0.0.1:${port}`, { method: 'POST', headers: { id: 'k' }, body: '{"a":1}' });
+  expect(answer.status).toBe(204);
+  await using _sink = await runInWorker('http', sink);
+  await until('the request has come', () => server.requests.length > 0);
+  expect(server.bodies()).toEqual(['[{"a":1}]']);
 });

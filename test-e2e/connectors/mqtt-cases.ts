@@ -2,27 +2,25 @@ import { execFileSync, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type ConnectRecord, checkConfig, type RawConfig, SinkDriver, SourceDriver } from '@moldau/connect';
 import { mqttSink, mqttSource } from '@moldau/connectors';
 import { endsWithUs } from '@moldau/dev';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { until } from '../support/until.ts';
 import {
+  certificates,
+  debian,
   debianEnv,
   failureOf,
   freePort,
-  installServices,
-  makeCertificates,
   range,
   recordingLogger,
   startRelay,
   startServer,
   tlsSettings,
 } from './services.ts';
-
-const { debian } = await installServices();
-const certificates = await makeCertificates();
-afterAll(() => certificates.remove());
+import { firstRecords, runInWorker } from './shared-worker.ts';
 
 describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
   const folder = debian.missing ?? debian.folder;
@@ -128,16 +126,15 @@ describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
     expect(texts(await source.read(1490, 30_000))).toEqual(range(10, 1500).map(String));
   });
 
-  test('MqttSource: delivers many messages for one commit, and reads on after its buffer was full', async () => {
-    await using source = await subscribed();
-    await source.stop();
-    publishLines(range(0, 100));
-    await source.restart();
-    const first = await source.read(1);
-    expect(first.length).toBeGreaterThan(1);
-    await source.read(100 - first.length);
-    for (const _ of range(0, 12)) publish('a', Buffer.alloc(1024 * 1024), '-s');
-    expect(await source.read(12)).toHaveLength(12);
+  test('MqttSource: delivers several messages for one commit, but at most 8 MiB', async () => {
+    // The rejections show how far the task has read.
+    await using source = await subscribed({ format: 'json', 'errors.tolerance': 'all' });
+    for (const _ of range(0, 10)) publish('a', Buffer.alloc(1024 * 1024), '-s');
+    publishLines([1]);
+    await until('the buffer is full', () => source.rejected.length >= 8);
+    await sleep(100);
+    expect(source.rejected).toHaveLength(8);
+    expect(await source.read(1)).toMatchObject([{ value: 1 }]);
   });
 
   test('MqttSource: resumes without repeating retained messages', async () => {
@@ -251,5 +248,16 @@ describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
     ]);
     await using source = await subscribed();
     expect(await source.read(1)).toMatchObject([{ key: `${own}/b` }]);
+  });
+
+  test('MqttSource: delivers to the MqttSink in a worker', async () => {
+    using reader = await subscriber();
+    const both = config({ 'mqtt.topics': `${own}/in=readings`, topics: 'readings' });
+    await using source = await runInWorker('mqtt-in', { ...both, 'connector.class': 'MqttSource' });
+    await source.logged('mqtt_source.subscribed');
+    publish('in', 'no JSON', '-s');
+    await firstRecords('readings', 1);
+    await using _sink = await runInWorker('mqtt-out', { ...both, 'connector.class': 'MqttSink' });
+    expect(await reader.lines(2)).toEqual(['in no JSON', 'readings no JSON']);
   });
 });

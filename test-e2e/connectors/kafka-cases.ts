@@ -12,6 +12,7 @@ import { expect, test } from 'vitest';
 import { startLockedCluster } from '../support/locked-cluster.ts';
 import { until } from '../support/until.ts';
 import { failureOf, range, recordingLogger } from './services.ts';
+import { firstRecords, runInWorker } from './shared-worker.ts';
 
 async function otherCluster(partitions = 1) {
   const cluster = await startCluster({ topics: [{ name: 'a', partitions }] });
@@ -154,4 +155,21 @@ test('KafkaSource: tombstones', async () => {
   await other.send(null);
   await using source = other.source();
   expect(await source.read(1)).toMatchObject([{ key: null, value: null }]);
+});
+
+test('KafkaSource: delivers the same bytes to the same partitions in a worker', async () => {
+  await using other = await otherCluster(2);
+  const bytes = Uint8Array.of(255, 0);
+  const headers = [
+    { name: 'h', value: bytes },
+    { name: 'h', value: null },
+  ];
+  const record = { key: bytes, value: bytes, headers, timestamp: Date.now() - 1000, partition: 1 };
+  await other.cluster.client().producer().send('a', record);
+  const config = { ...other.config, 'connector.class': 'KafkaSource', 'exactly.once.support': 'required' };
+  await using _ = await runInWorker('kafka', config);
+  expect(await firstRecords('a', 1, 1)).toMatchObject([record]);
+  await other.admin.createPartitions([{ name: 'a', partitions: 3 }]);
+  await other.send('grown', 2);
+  expect(await firstRecords('a', 1, 2)).toHaveLength(1);
 });

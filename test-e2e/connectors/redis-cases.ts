@@ -3,22 +3,20 @@ import path from 'node:path';
 import { type ConnectRecord, checkConfig, type RawConfig, SinkDriver, SourceDriver } from '@moldau/connect';
 import { redisSink, redisSource } from '@moldau/connectors';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { until } from '../support/until.ts';
 import {
+  certificates,
+  debian,
   debianEnv,
   failureOf,
   freePort,
-  installServices,
-  makeCertificates,
   range,
   recordingLogger,
   startRelay,
   startServer,
   tlsSettings,
 } from './services.ts';
-
-const { debian } = await installServices();
-const certificates = await makeCertificates();
-afterAll(() => certificates.remove());
+import { firstRecords, runInWorker } from './shared-worker.ts';
 
 describe.skipIf(debian.missing !== undefined)('with Redis', () => {
   const folder = debian.missing ?? debian.folder;
@@ -218,5 +216,15 @@ describe.skipIf(debian.missing !== undefined)('with Redis', () => {
       await sink.put([{ topic: 't', key: 'k', value: null }]);
     }
     expect(entries()).toEqual(['id k']);
+  });
+
+  test('RedisStreamSource: delivers to the RedisStreamSink in a worker', async () => {
+    add(1, 4);
+    const both = config({ topic: 'entries', topics: 'entries' });
+    await using _source = await runInWorker('redis-in', { ...both, 'connector.class': 'RedisStreamSource' });
+    await firstRecords('entries', 3);
+    await using _sink = await runInWorker('redis-out', { ...both, 'connector.class': 'RedisStreamSink' });
+    await until('the entries have come', () => entries('entries').length >= 3);
+    expect(entries('entries')).toEqual(['n 1', 'n 2', 'n 3']);
   });
 });

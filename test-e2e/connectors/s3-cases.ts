@@ -1,17 +1,20 @@
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { json } from '@moldau/client';
 import { type ConnectRecord, checkConfig, LOGICAL, type RawConfig, type Schema, SinkDriver } from '@moldau/connect';
 import { s3Sink } from '@moldau/connectors';
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { failureOf, freePort, installServices, range, startRelay, startServer } from './services.ts';
+import { until } from '../support/until.ts';
+import { failureOf, freePort, python, range, startRelay, startServer } from './services.ts';
+import { client, runInWorker } from './shared-worker.ts';
 
-const { python } = await installServices();
 const READ_PARQUET = `
 import io, json, sys, pyarrow.parquet as pq
 for line in sys.stdin:
     table = pq.read_table(io.BytesIO(bytes.fromhex(line)))
-    print(json.dumps({'types': [str(each.type) for each in table.schema], 'rows': table.to_pylist()}, default=str))`;
+    for each in table.schema: print(each.name, each.type, json.dumps(table[each.name].to_pylist(), default=str))
+    print('--')`;
 
 describe.skipIf(python.missing !== undefined)('with moto', () => {
   const program = path.join(python.missing ?? python.folder, 'bin/python');
@@ -43,10 +46,9 @@ describe.skipIf(python.missing !== undefined)('with moto', () => {
     Promise.all((await names()).map((name) => request(`/${name.replaceAll('+', '%2B')}`)));
   const objects = async (): Promise<unknown[][]> =>
     (await contents()).map((bytes) => JSON.parse(`[${String(bytes).trim().replaceAll('\n', ',')}]`));
-  const parquets = async (): Promise<unknown[]> => {
+  const parquets = async (): Promise<string> => {
     const input = (await contents()).map((bytes) => bytes.toString('hex')).join('\n');
-    const lines = execFileSync(program, ['-c', READ_PARQUET], { input, encoding: 'utf8' }).trim().split('\n');
-    return lines.map((line) => JSON.parse(line));
+    return execFileSync(program, ['-c', READ_PARQUET], { input, encoding: 'utf8' });
   };
   const config = (more: RawConfig = {}): RawConfig => ({
     'store.url': `http://127.0.0.1:${port}`,
@@ -117,89 +119,24 @@ describe.skipIf(python.missing !== undefined)('with moto', () => {
     await using zipped = driver({ format: 'parquet', compression: 'gzip', 'rotate.age.ms': '0' });
     await zipped.put([{ topic: 'u', value: 7, valueSchema: { type: 'int16' } }]);
     expect(await parquets()).toMatchInlineSnapshot(`
-      [
-        {
-          "rows": [
-            {
-              "at": "1970-01-01 00:00:01.500000+00:00",
-              "day": "1970-01-02",
-              "flag": true,
-              "long": -4611686018427388000,
-              "points": [
-                {
-                  "label": "a",
-                },
-                null,
-                {
-                  "label": null,
-                },
-              ],
-              "price": "-0.05",
-              "raw": "b'a'",
-              "real": 0.1,
-              "tags": [
-                [
-                  "k",
-                  {
-                    "label": "v",
-                  },
-                ],
-              ],
-              "text": "žluť",
-              "time": "00:00:01.500000",
-              "tiny": -128,
-            },
-            {
-              "at": "1970-01-01 00:00:00+00:00",
-              "day": "1969-12-31",
-              "flag": false,
-              "long": 1,
-              "points": [],
-              "price": "12345678901234567890.10",
-              "raw": "b''",
-              "real": null,
-              "tags": null,
-              "text": null,
-              "time": "00:00:00",
-              "tiny": 127,
-            },
-          ],
-          "types": [
-            "bool",
-            "int8",
-            "int64",
-            "double",
-            "string",
-            "binary",
-            "decimal128(38, 2)",
-            "date32[day]",
-            "time32[ms]",
-            "timestamp[ms, tz=UTC]",
-            "list<element: struct<label: string>>",
-            "map<string, struct<label: string> ('tags')>",
-          ],
-        },
-        {
-          "rows": [
-            {
-              "value": "{"a":[1]}",
-            },
-          ],
-          "types": [
-            "string",
-          ],
-        },
-        {
-          "rows": [
-            {
-              "value": 7,
-            },
-          ],
-          "types": [
-            "int16",
-          ],
-        },
-      ]
+      "flag bool [true, false]
+      tiny int8 [-128, 127]
+      long int64 [-4611686018427387904, 1]
+      real double [0.1, null]
+      text string ["\\u017elu\\u0165", null]
+      raw binary ["b'a'", "b''"]
+      price decimal128(38, 2) ["-0.05", "12345678901234567890.10"]
+      day date32[day] ["1970-01-02", "1969-12-31"]
+      time time32[ms] ["00:00:01.500000", "00:00:00"]
+      at timestamp[ms, tz=UTC] ["1970-01-01 00:00:01.500000+00:00", "1970-01-01 00:00:00+00:00"]
+      points list<element: struct<label: string>> [[{"label": "a"}, null, {"label": null}], []]
+      tags map<string, struct<label: string> ('tags')> [[["k", {"label": "v"}]], null]
+      --
+      value string ["{\\"a\\":[1]}"]
+      --
+      value int16 [7]
+      --
+      "
     `);
   });
 
@@ -262,7 +199,7 @@ describe.skipIf(python.missing !== undefined)('with moto', () => {
     await using sink = driver({ format: 'parquet', 'rotate.age.ms': '0', 'errors.tolerance': 'all' });
     await sink.put([1, 128, 'x', 1.5, 2].map((value) => ({ topic: 't', value, valueSchema: { type: 'int8' } })));
     expect(sink.rejected.map(({ record }) => record.value)).toEqual([128, 'x', 1.5]);
-    expect(await parquets()).toEqual([{ types: ['int8'], rows: [{ value: 1 }, { value: 2 }] }]);
+    expect(await parquets()).toBe('value int8 [1, 2]\n--\n');
   });
 
   test('S3Sink: bad config', async () => {
@@ -280,5 +217,20 @@ describe.skipIf(python.missing !== undefined)('with moto', () => {
     expect(await objects()).toEqual([
       [{ topic: 't', partition: 0, offset: 0, timestamp: 5, key: 'k', value: null, headers }],
     ]);
+  });
+
+  test('S3Sink: delivers in a worker, also the last records of a quiet topic', async () => {
+    await client.admin().createTopics([{ name: 'lake', partitions: 1 }]);
+    const producer = client.producer({ value: json<number>() });
+    await Promise.all(range(0, 5).map((value) => producer.send('lake', { key: Uint8Array.of(255), value })));
+    const more = {
+      'connector.class': 'S3Sink',
+      topics: 'lake',
+      'rotate.age.ms': '200',
+      'offset.flush.interval.ms': '50',
+    };
+    await using _ = await runInWorker('s3', config(more));
+    await until('the records are uploaded', async () => (await objects()).flat().length >= 5);
+    expect((await objects()).flat()).toEqual(range(0, 5));
   });
 });

@@ -1,0 +1,57 @@
+import type { Client, Message } from '@moldau/client';
+import { type RawConfig, startWorker } from '@moldau/connect';
+import { startCluster } from '@moldau/testing';
+import { afterAll, expect } from 'vitest';
+import { until } from '../support/until.ts';
+import { recordingLogger } from './services.ts';
+
+const cluster = await startCluster();
+const logger = recordingLogger();
+const worker = await startWorker({
+  client: { bootstrap: cluster.bootstrap, logger },
+  plugins: [new URL('../../packages/connectors/src/index.ts', import.meta.url)],
+  listen: '127.0.0.1:0',
+  connectorDefaults: { 'value.converter': 'JsonConverter', 'value.converter.schemas.enable': 'false' },
+});
+afterAll(async () => {
+  await worker.close();
+  await cluster.close();
+});
+
+/** A client of the cluster of the worker. */
+export const client: Client = cluster.client();
+
+/** Creates a connector in a real worker, whose default for values is JSON without schemas. */
+export async function runInWorker(name: string, config: RawConfig) {
+  const url = `${worker.url}/connectors/${name}`;
+  const body = JSON.stringify({ ...config, name });
+  const created = await fetch(`${url}/config`, {
+    method: 'PUT',
+    headers: { 'content-type': 'application/json' },
+    body,
+  });
+  expect(await created.json()).toMatchObject({ name });
+  return {
+    /** Waits until the worker has logged an event of this connector. */
+    logged: (event: string) =>
+      until(event, () => logger.lines.some((line) => line.startsWith(event) && line.includes(`'${name}'`))),
+    async [Symbol.asyncDispose]() {
+      const status = await (await fetch(`${url}/status`)).text();
+      await fetch(url, { method: 'DELETE' });
+      expect(status).not.toContain('FAILED');
+    },
+  };
+}
+
+/** Waits for the first records of a partition. */
+export async function firstRecords(topic: string, count: number, partition = 0): Promise<Message[]> {
+  const admin = client.admin();
+  await until(`${topic} has partition ${partition}`, async () =>
+    (await admin.describeTopics()).some(({ name, partitions }) => name === topic && partitions.length > partition),
+  );
+  const assignments = [{ topic, partition, from: 'earliest' as const }];
+  await using consumer = client.consumer({ assignments, signal: AbortSignal.timeout(60_000) });
+  const messages: Message[] = [];
+  for await (const message of consumer) if (messages.push(message) === count) break;
+  return messages;
+}
