@@ -6,11 +6,17 @@ import type { Counters, FromTask, Questions, TaskSpec, ThreadData, ToTask } from
 import { mayPass } from './retries.ts';
 
 /** Time between looks at a thread. A task can exceed its memory by what it allocates in this time. */
-const WATCH_MS = 100;
+const WATCH_MS = 50;
 const BEAT_MS = 250;
 /** A thread loads its modules without a beat. */
 const START_MS_MAX = 120_000;
 const MIB = 1024 * 1024;
+/**
+ * V8 ends the whole process if a large array or map does not fit below the heap limit of a thread. So that limit is far
+ * above the task's, which the worker checks itself. Below 2 GiB, V8 lets a heap at most double before it collects.
+ */
+const HEAP_RESERVE_MIB = 1024;
+const YOUNG_HEAP_MIB = 48;
 
 export interface ThreadHost extends Questions {
   readonly memoryBytesMax: number;
@@ -32,12 +38,16 @@ export function runInThread(spec: TaskSpec, host: ThreadHost): Promise<string | 
   const { memoryBytesMax, blockMsMax, stop } = host;
   let logLevel = host.logLevel();
   const workerData: ThreadData = { spec, logLevel, beatMs: BEAT_MS };
-  const resourceLimits = { maxOldGenerationSizeMb: Math.ceil(memoryBytesMax / MIB) };
+  const limitMib = Math.floor(memoryBytesMax / MIB);
+  const resourceLimits = {
+    maxOldGenerationSizeMb: limitMib + Math.max(2 * limitMib, HEAP_RESERVE_MIB),
+    maxYoungGenerationSizeMb: YOUNG_HEAP_MIB,
+  };
   const thread = new Worker(TASK_ENTRY_FILE, { workerData, resourceLimits });
   const send = (message: ToTask): void => thread.postMessage(message);
   const hide = hider(spec.secrets);
   const tooLarge = (what: string): string =>
-    `the task used more than ${Math.floor(memoryBytesMax / MIB)} MiB of ${what}`;
+    `the task used more than ${limitMib} MiB of ${what}`;
 
   return new Promise((resolve) => {
     // Times are counted in looks, so that a pause of the whole process is not blamed on the task.
@@ -57,15 +67,14 @@ export function runInThread(spec: TaskSpec, host: ThreadHost): Promise<string | 
     };
     const fail = (message: string): void => end(`Error: ${message}, so the worker ended its thread`);
 
-    // `resourceLimits` leaves out buffers, and `--max-old-space-size` overrides it. This call interrupts a busy thread.
+    // This call interrupts a busy thread.
     const measure = async (): Promise<void> => {
       isMeasuring = true;
       const { used_heap_size: heap, external_memory: buffers } = await thread.getHeapStatistics();
       isMeasuring = false;
       host.onMemory(heap + buffers);
       if (buffers > memoryBytesMax) fail(tooLarge('buffers'));
-      // The young generation and garbage come on top of the limit.
-      else if (heap > memoryBytesMax * 2) fail(tooLarge('heap'));
+      else if (heap > memoryBytesMax) fail(tooLarge('heap'));
     };
     const watch = setInterval(() => {
       silenceMs += WATCH_MS;

@@ -35,7 +35,7 @@ export interface WorkerOptions {
   readonly replicationFactor?: number | undefined;
   /** Time after which other workers take the tasks of a silent one, in ms; default 10,000. Brokers allow 6,000 and more. */
   readonly sessionTimeoutMs?: number | undefined;
-  /** Limit of a task's heap, and of its buffers; from 128 MiB, default 512 MiB. */
+  /** Limit of a task's heap, and of its buffers, with their garbage; from 128 MiB, default 512 MiB. */
   readonly taskMemoryBytesMax?: number | undefined;
   /** Time for which a task may block its thread, in ms; default 60,000. */
   readonly taskBlockMsMax?: number | undefined;

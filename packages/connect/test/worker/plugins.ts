@@ -69,12 +69,13 @@ export const faulty = defineSource({
     if (fault === 'outage') throw new RetriableError('the database is gone');
     if (fault === 'uncaught') queueMicrotask(() => JSON.parse(password));
     if (fault === 'exit') process.exit(3);
-    while (fault === 'loop') Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
-    while (fault === 'heap') kept.push(new Array(100_000).fill(0.5));
-    while (fault === 'buffers') {
+    // At the heap limit of its thread, one growing array would end the whole process.
+    while (fault === 'heap' && kept.length < 50_000_000) kept.push(0.5);
+    while (fault === 'buffers' && kept.length < 100) {
       kept.push(Buffer.alloc(4_000_000));
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2);
     }
+    // The thread has no turn while its memory is measured.
+    while (['loop', 'heap', 'buffers'].includes(fault)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
     yield { records: [] };
     await sleep(1_000_000);
   },
