@@ -12,12 +12,14 @@ export { utf8Decode, utf8Encode } from './bytes/utf8.ts';
 export { ByteWriter, varlongSize } from './bytes/writer.ts';
 export { canonicalIp, peerHost } from './canonical-ip.ts';
 export { CONNECTION_LIMITS, ConnectionCount, type ConnectionLimits } from './connection-limit.ts';
+export { type Deferred, deferred } from './deferred.ts';
 export * from './errors.ts';
 export { getOrCreate } from './get-or-create.ts';
 export * from './ids.ts';
 export { parseIsoTime } from './iso-time.ts';
 export { JobQueue } from './job-queue.ts';
 export { counter, gauge, type MetricSample, type MetricsSource } from './metrics.ts';
+export { metricHeader, metricLine, metricsText } from './metrics-text.ts';
 export { NO_BUGS, type PlantedBug, type PlantedBugs } from './planted-bugs.ts';
 export type {
   ByteListener,

@@ -1,22 +1,7 @@
-import { type AbortSignalLike, type Random, randomFraction, type Timers } from '@moldau/base';
+import { type AbortSignalLike, deferred, type Random, randomFraction, type Timers } from '@moldau/base';
 import { MoldauError } from './errors.ts';
 
-/** A promise with the functions that settle it. */
-export interface Deferred<T> {
-  readonly promise: Promise<T>;
-  readonly resolve: (value: T) => void;
-  readonly reject: (error: unknown) => void;
-}
-
-export function deferred<T>(): Deferred<T> {
-  let resolve: (value: T) => void = () => undefined;
-  let reject: (error: unknown) => void = () => undefined;
-  const promise = new Promise<T>((accept, refuse) => {
-    resolve = accept;
-    reject = refuse;
-  });
-  return { promise, resolve, reject };
-}
+export { type Deferred, deferred } from '@moldau/base';
 
 /** Returns the error for an aborted signal. An {@link Ending} has its own. */
 function aborted(signal: AbortSignalLike): MoldauError {
