@@ -1,1 +1,14 @@
+export { bytes, type Codec, float64, int32, int64, json, string } from '@moldau/client';
+export type { AggregateOptions, StoreOptions } from './dsl/aggregations.ts';
+export { type Builder, type BuilderOptions, streams } from './dsl/builder.ts';
+export type { GroupedStream } from './dsl/grouped.ts';
+export type { Stream } from './dsl/stream.ts';
+export type { GroupedTable, Table, UpdateOptions } from './dsl/table.ts';
+export type { GlobalTable } from './steps/tables.ts';
+export type { SourceOptions } from './steps/topics.ts';
+export type { BadRecord, DropReason, StateEntry, StateQuery } from './task/task.ts';
+export { TestDriver, type TestDriverOptions, type TestInput } from './testing/test-driver.ts';
+export type { Duration } from './topology/duration.ts';
+export { type Topic, topic } from './topology/topic.ts';
 export type { Topology } from './topology/topology.ts';
+export { TopologyError } from './topology/topology-error.ts';

@@ -34,7 +34,7 @@ export interface TaskHost {
   /** Returns a store of this subtopology, or a global store. */
   store(name: string): ByteStore;
   send(topic: TopicRef, output: Output): void;
-  /** Returns if the task should skip the record. Throws if it should fail. */
+  /** Returns if the task should skip the record, which has then changed and sent nothing. Throws if it should fail. */
   onBadRecord(bad: BadRecord): void;
   onDropped(step: string, reason: DropReason): void;
 }
@@ -75,5 +75,6 @@ export interface StoreReader {
   /** Returns the bytes that choose the partition of a key. */
   partitionKey(key: string): Uint8Array;
   read(store: ByteStore, query: StateQuery, countMax: number): readonly StateEntry[];
-  decode(key: Uint8Array, value: Uint8Array): StateEntry;
+  /** Returns undefined for an entry that the step keeps for itself, such as its stream time. */
+  decode(key: Uint8Array, value: Uint8Array): StateEntry | undefined;
 }

@@ -1,0 +1,189 @@
+import type { Codec } from '@moldau/client';
+import { checkSameBuilder, extend, type Flow, labelOf, within, withNulls } from '../steps/flow.ts';
+import { latestValues } from '../steps/tables.ts';
+import { byKey, repartition, writeTopic } from '../steps/topics.ts';
+import { encodeDifferently } from '../stores/key-samples.ts';
+import { narrowed } from '../stores/layout.ts';
+import { guarded } from '../task/failure.ts';
+import type { Receive } from '../topology/graph.ts';
+import type { SinkTopic } from '../topology/topic.ts';
+import type { StoreOptions } from './aggregations.ts';
+import { GroupedStream } from './grouped.ts';
+import { Table } from './table.ts';
+
+type Predicate<K, V> = (value: V, key: K) => boolean;
+
+/** Records one after the other. Functions get the value first, and must not change their arguments. */
+export class Stream<K, V> {
+  /** For other steps of the builder. */
+  readonly flow: Flow<K, V>;
+
+  constructor(flow: Flow<K, V>) {
+    this.flow = flow;
+  }
+
+  filter<Part extends V>(predicate: (value: V, key: K) => value is Part): Stream<K, Part>;
+  filter(predicate: Predicate<K, V>): Stream<K, V>;
+  filter(predicate: Predicate<K, V>): Stream<K, V> {
+    return this.#sameRecords('filter', predicate, (matches, next) => (key, value, timestamp) => {
+      if (matches(value, key)) next(key, value, timestamp);
+    });
+  }
+
+  /** Calls a function for each record, and passes the record on. After a failure it may be called again. */
+  peek(action: (value: V, key: K) => void): Stream<K, V> {
+    return this.#sameRecords('peek', action, (act, next) => (key, value, timestamp) => {
+      act(value, key);
+      next(key, value, timestamp);
+    });
+  }
+
+  /** Like `peek`, as a last step. */
+  foreach(action: (value: V, key: K) => void): void {
+    this.#step('foreach', action, (act) => (key, value) => act(value, key));
+  }
+
+  mapValues<R>(mapper: (value: V, key: K) => R): Stream<K, R> {
+    const flow = this.#step<R, K, R>('mapValues', mapper, (map, next) => (key, value, timestamp) => {
+      next(key, map(value, key), timestamp);
+    });
+    return new Stream({ ...flow, key: this.flow.key });
+  }
+
+  flatMapValues<R>(mapper: (value: V, key: K) => Iterable<R>): Stream<K, R> {
+    const all = (value: V, key: K): readonly R[] => listOf(mapper(value, key));
+    const flow = this.#step<readonly R[], K, R>('flatMapValues', all, (map, next) => (key, value, timestamp) => {
+      for (const result of map(value, key)) next(key, result, timestamp);
+    });
+    return new Stream({ ...flow, key: this.flow.key });
+  }
+
+  selectKey<K2>(selector: (value: V, key: K) => K2): Stream<K2, V> {
+    const flow = this.#step<K2, K2, V>('selectKey', selector, (select, next) => (key, value, timestamp) => {
+      next(select(value, key), value, timestamp);
+    });
+    return new Stream({ ...flow, value: this.flow.value, isRekeyed: true });
+  }
+
+  /** Replaces each record with `[key, value]`. */
+  map<K2, V2>(mapper: (value: V, key: K) => readonly [K2, V2]): Stream<K2, V2> {
+    const one = (value: V, key: K): readonly [K2, V2] => checkedPair(mapper(value, key));
+    const flow = this.#step<readonly [K2, V2], K2, V2>('map', one, (map, next) => (key, value, timestamp) => {
+      const pair = map(value, key);
+      next(pair[0], pair[1], timestamp);
+    });
+    return new Stream({ ...flow, isRekeyed: true });
+  }
+
+  /** Replaces each record with any number of `[key, value]`. */
+  flatMap<K2, V2>(mapper: (value: V, key: K) => Iterable<readonly [K2, V2]>): Stream<K2, V2> {
+    const all = (value: V, key: K): (readonly [K2, V2])[] => listOf(mapper(value, key)).map(checkedPair);
+    const flow = this.#step<(readonly [K2, V2])[], K2, V2>('flatMap', all, (map, next) => (key, value, timestamp) => {
+      for (const pair of map(value, key)) next(pair[0], pair[1], timestamp);
+    });
+    return new Stream({ ...flow, isRekeyed: true });
+  }
+
+  /** Returns a stream for each predicate, and a last one for the rest. A record goes to the first that matches. */
+  branch<const P extends readonly Predicate<K, V>[]>(
+    ...predicates: P
+  ): [...{ [I in keyof P]: Stream<K, V> }, Stream<K, V>];
+  branch(...predicates: readonly Predicate<K, V>[]): Stream<K, V>[] {
+    const choose = guarded(labelOf(this.flow, 'branch'), (value: V, key: K) => {
+      const index = predicates.findIndex((matches) => matches(value, key));
+      return index < 0 ? predicates.length : index;
+    });
+    const { graph, outlet: input } = this.flow;
+    const { step } = graph.add({ kind: 'branch', inputs: [input.step] });
+    const outlets = Array.from({ length: predicates.length + 1 }, () => graph.outletOf<K, V>(step));
+    input.attach((task) => {
+      const branches = outlets.map((outlet) => outlet.open(task));
+      return (key, value, timestamp) => branches[choose(value, key)]?.(key, value, timestamp);
+    });
+    return outlets.map((outlet) => new Stream({ ...this.flow, outlet }));
+  }
+
+  /** Returns the records of both streams, with the codecs of this one. */
+  merge(other: Stream<K, V>): Stream<K, V> {
+    const [left, right] = [this.flow, other.flow];
+    checkSameBuilder(left, right);
+    const outlet = left.graph.add<K, V>({ kind: 'merge', inputs: [left.outlet.step, right.outlet.step] });
+    for (const flow of [left, right]) flow.outlet.attach((task) => outlet.open(task));
+    return new Stream({
+      graph: left.graph,
+      outlet,
+      key: left.key ?? right.key,
+      value: left.value ?? right.value,
+      origins: [...left.origins, ...right.origins],
+      isRekeyed: left.isRekeyed || right.isRekeyed || encodeDifferently(left.key, right.key),
+      anchor: [...new Set([left.anchor, right.anchor])].sort().join('-'),
+    });
+  }
+
+  /** Names the codecs of keys or values that a function has returned, for the steps that store or repartition them. */
+  withCodecs(codecs: { readonly key?: Codec<NonNullable<K>>; readonly value?: Codec<NonNullable<V>> }): Stream<K, V> {
+    const { key = this.flow.key, value = this.flow.value } = codecs;
+    const isRekeyed = this.flow.isRekeyed || encodeDifferently(key, this.flow.key);
+    return new Stream<K, V>({ ...this.flow, key, value, isRekeyed });
+  }
+
+  /** Sends the records through an internal topic. Aggregations and joins do that themselves after a change of keys. */
+  repartition(options: { readonly name?: string; readonly partitions?: number } = {}): Stream<K, V> {
+    return new Stream(repartition(this.flow, options.name ?? this.flow.anchor, options.partitions));
+  }
+
+  to(topic: SinkTopic<K, V>): void {
+    writeTopic(this.flow, topic);
+  }
+
+  /** Keeps the last value of each key. Null deletes the key. */
+  toTable({ store = `${this.flow.anchor}-table` }: StoreOptions = {}): Table<NonNullable<K>, NonNullable<V>> {
+    return new Table(latestValues(byKey(withNulls(this.flow), store), 'toTable', store), streamOf);
+  }
+
+  groupByKey(): GroupedStream<NonNullable<K>, V> {
+    const { flow } = this;
+    const keyed = within<K, V, NonNullable<K> | null, V>(
+      flow,
+      (next) => (key, value, timestamp) => next(key ?? null, value, timestamp),
+    );
+    return new GroupedStream({ ...keyed, key: narrowed<K, NonNullable<K>>(flow.key), value: flow.value }, streamOf);
+  }
+
+  /** Groups the records by a new key, through an internal topic. */
+  groupBy<G>(selector: (value: V, key: K) => NoInfer<G> | null | undefined, key: Codec<G>): GroupedStream<G, V> {
+    const { flow } = this.selectKey((value, oldKey): G | null => selector(value, oldKey) ?? null);
+    return new GroupedStream({ ...flow, key }, streamOf);
+  }
+
+  #step<R, K2, V2>(
+    kind: string,
+    run: (value: V, key: K) => R,
+    open: (run: (value: V, key: K) => R, next: Receive<K2, V2>) => Receive<K, V>,
+  ): Flow<K2, V2> {
+    const checked = guarded(labelOf(this.flow, kind), run);
+    return extend<K, V, K2, V2>(this.flow, { kind }, (next) => open(checked, next));
+  }
+
+  #sameRecords<R>(
+    kind: string,
+    run: (value: V, key: K) => R,
+    open: (run: (value: V, key: K) => R, next: Receive<K, V>) => Receive<K, V>,
+  ): Stream<K, V> {
+    return new Stream({ ...this.flow, outlet: this.#step(kind, run, open).outlet });
+  }
+}
+
+export function streamOf<K, V>(flow: Flow<K, V>): Stream<K, V> {
+  return new Stream(flow);
+}
+
+/** Runs a generator to its end within the guard of its step. */
+function listOf<T>(values: Iterable<T>): readonly T[] {
+  return Array.isArray(values) ? values : [...values];
+}
+
+function checkedPair<P extends readonly [unknown, unknown]>(pair: P): P {
+  if (Array.isArray(pair) && pair.length === 2) return pair;
+  throw new TypeError('the function must return [key, value]');
+}

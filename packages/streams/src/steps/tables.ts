@@ -1,0 +1,162 @@
+import type { Codec } from '@moldau/client';
+import { identityOf, narrowed, pack, unstamp } from '../stores/layout.ts';
+import { type CacheEntry, ObjectCache } from '../stores/object-cache.ts';
+import { keyValueSpec } from '../stores/readers.ts';
+import { StoreAccess } from '../stores/store-access.ts';
+import { decoderOf, encoderOf } from '../task/failure.ts';
+import { perTask, type TaskContext } from '../task/task-context.ts';
+import type { Graph } from '../topology/graph.ts';
+import type { Topic } from '../topology/topic.ts';
+import { ABSENT, extend, type Flow, labelOf, needed, type TableFlow } from './flow.ts';
+import { keepKeyed, readTopic } from './topics.ts';
+
+/** Memory of a held update without its value, roughly. */
+const HELD_BYTES = 200;
+
+export const NAME_THE_STORE = "give one of them a 'store'";
+
+/** A table of which each instance has all partitions. */
+export interface GlobalTable<K, V> {
+  readonly graph: Graph;
+  readonly store: string;
+  readonly lookup: (task: TaskContext) => (key: K) => V | null;
+}
+
+/** Replaces the value of a key in a table, and passes the update on. */
+type SetRow<V> = (value: V | null, timestamp: number) => void;
+
+/** Adds a step that keeps a table in a store. `update` decides what a record does to the row of its key. */
+export function storedTable<K, In, V>(
+  flow: Flow<K, In>,
+  { kind, store, value, layout }: { kind: string; store: string; value: Codec<V>; layout?: string | undefined },
+  update: (row: CacheEntry<V>, set: SetRow<V>, key: K, input: In, timestamp: number) => void,
+): TableFlow<K, V> {
+  flow.graph.claim('store', store, NAME_THE_STORE);
+  const codecs = { key: needed(flow.key, 'key', store), value };
+  const cacheOf = perTask((task) => new ObjectCache(new StoreAccess(task, store), codecs));
+  let isOldNeeded = false;
+  const stores = [keyValueSpec(store, codecs, { layout })];
+  const table = extend<K, In, K, V | null>(flow, { kind, stores }, (next, task) => {
+    const cache = cacheOf(task);
+    return (key, input, timestamp) => {
+      const row = cache.entry(key);
+      const old = isOldNeeded ? cache.copy(row) : null;
+      const set: SetRow<V> = (result, resultTimestamp) => {
+        cache.set(row, result, resultTimestamp);
+        next(key, result, resultTimestamp, old);
+      };
+      update(row, set, key, input, timestamp);
+    };
+  });
+  return {
+    ...table,
+    ...codecs,
+    anchor: store,
+    lookup(task) {
+      const cache = cacheOf(task);
+      return (key) => cache.entry(key);
+    },
+    needOld() {
+      isOldNeeded = true;
+    },
+  };
+}
+
+/** Keeps the last value of each key. */
+export function latestValues<K, V>(flow: Flow<K, V | null>, kind: string, store: string): TableFlow<K, V> {
+  const value = needed(narrowed<V | null, V>(flow.value), 'value', store);
+  return storedTable(flow, { kind, store, value }, (_row, set, _key, input, timestamp) => set(input, timestamp));
+}
+
+/** Adds a table without a store, whose rows are computed from those of another. `change` returns null to hide one. */
+export function tableView<K, V, R>(
+  table: TableFlow<K, V>,
+  kind: 'filter' | 'mapValues',
+  change: (value: V, key: K) => R | null,
+): TableFlow<K, R> {
+  const apply = (key: K, value: V | null = null): R | null => (value === null ? null : (change(value, key) ?? null));
+  let isOldNeeded = false;
+  const needOld = (): void => {
+    isOldNeeded = true;
+    table.needOld();
+  };
+  // A filter sends no tombstone for a row that it has never passed on.
+  if (kind === 'filter') needOld();
+  const view = extend<K, V | null, K, R | null>(table, { kind }, (next) => (key, value, timestamp, old) => {
+    const result = apply(key, value);
+    const oldResult = isOldNeeded ? apply(key, old) : null;
+    if (kind !== 'filter' || result !== null || oldResult !== null) next(key, result, timestamp, oldResult);
+  });
+  return {
+    ...view,
+    key: table.key,
+    closeDelayMs: table.closeDelayMs,
+    needOld,
+    lookup(task) {
+      const read = table.lookup(task);
+      return (key) => {
+        const { value, timestamp } = read(key);
+        const result = apply(key, value);
+        return result === null ? ABSENT : { value: result, timestamp };
+      };
+    },
+  };
+}
+
+/** Holds the updates of a table back until the next flush, and passes on the last one of each key. */
+export function latestUpdates<K, V>(table: Flow<K, V | null>): Flow<K, V | null> {
+  const step = labelOf(table, 'latest');
+  const encodeKey = encoderOf(step, needed(table.key, 'key', step));
+  const codec = needed(table.value, 'value', step);
+  const encode = encoderOf(step, codec);
+  const decode = decoderOf(step, codec, 'deserialization');
+  const latest = extend<K, V | null, K, V | null>(table, { kind: 'latest' }, (next, task) => {
+    const held = new Map<unknown, () => void>();
+    let heldBytes = 0;
+    task.onFlush.emit.push(() => {
+      for (const emit of held.values()) task.attempt(undefined, emit);
+      held.clear();
+      task.cacheBytes -= heldBytes;
+      heldBytes = 0;
+    });
+    return (key, value, timestamp) => {
+      const identity = identityOf(key, encodeKey);
+      const previous = held.get(identity);
+      // An object is held as bytes, because a record that fails later may change it in place.
+      const encoded = typeof value === 'object' && value !== null ? pack(encode(value)) : undefined;
+      held.set(identity, () => next(key, encoded === undefined ? value : decode(encoded), timestamp));
+      task.onUndo(() => void (previous === undefined ? held.delete(identity) : held.set(identity, previous)));
+      if (previous !== undefined) return;
+      const bytes = HELD_BYTES + 2 * (encoded?.length ?? 0);
+      heldBytes += bytes;
+      task.cacheBytes += bytes;
+      task.dirtyCount++;
+    };
+  });
+  return { ...latest, key: table.key, value: table.value };
+}
+
+/** Adds a global table. It has no cache, because other tasks read it than the one that writes it. */
+export function globalTable<K, V>(graph: Graph, from: Topic<K, V>, store: string): GlobalTable<K, V> {
+  const rows = keepKeyed(readTopic(graph, from, { kind: 'globalTable', isGlobal: true }), store);
+  graph.claim('store', store, NAME_THE_STORE);
+  const encodeKey = encoderOf(store, from.key);
+  const encode = encoderOf(store, from.value);
+  const decode = decoderOf(store, from.value, 'state');
+  extend(rows, { kind: 'materialize', stores: [keyValueSpec(store, from)] }, (_next, task) => {
+    const access = new StoreAccess(task, store);
+    return (key, value, time) =>
+      access.write(pack(encodeKey(key)), value === null ? undefined : pack(time, encode(value)));
+  });
+  return {
+    graph,
+    store,
+    lookup(task) {
+      const access = new StoreAccess(task, store);
+      return (key) => {
+        const stored = access.get(encodeKey(key));
+        return stored === undefined ? null : unstamp(stored, decode).value;
+      };
+    },
+  };
+}

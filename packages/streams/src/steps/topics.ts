@@ -1,0 +1,148 @@
+import type { Codec, Message } from '@moldau/client';
+import { narrowed } from '../stores/layout.ts';
+import { decoderOf, encoderOf, Failure, guarded } from '../task/failure.ts';
+import type { TaskContext } from '../task/task-context.ts';
+import type { Graph, OwnOutlet, Receive, SourceReader } from '../topology/graph.ts';
+import { type SinkTopic, type Topic, topic } from '../topology/topic.ts';
+import { extend, type Flow, isPresent, labelOf, needed, within } from './flow.ts';
+
+/** The producer refuses timestamps from here on. */
+const TIMESTAMP_END_MS = 2 ** 52 - 1;
+
+export interface SourceOptions<K, V> {
+  /** Returns the event time as Unix time in whole ms. Default, and for tombstones: the timestamp of the record. */
+  readonly timestamp?: ((value: V, key: K | null, message: Message) => number) | undefined;
+}
+
+/** Adds a step that reads a topic. */
+export function readTopic<K, V>(
+  graph: Graph,
+  from: Topic<K, V>,
+  options: SourceOptions<K, V> & { readonly kind: string; readonly isGlobal?: boolean },
+): Flow<K | null, V | null> {
+  const advice = from.isInternal ? "give one of them a 'name'" : 'read it once, and use that stream or table twice';
+  graph.claim('source', from.name, advice);
+  const { kind, isGlobal = false } = options;
+  const extract = options.timestamp && guarded(labelOf({ anchor: from.name }, 'timestamp'), options.timestamp);
+  const outlet: OwnOutlet<K | null, V | null> = graph.add({
+    kind,
+    inputs: [],
+    source: { topic: from, isGlobal, open: (task) => sourceReader(task, from, extract, outlet.open(task)) },
+  });
+  return { graph, outlet, key: from.key, value: from.value, origins: [from], isRekeyed: false, anchor: from.name };
+}
+
+function sourceReader<K, V>(
+  task: TaskContext,
+  from: Topic<K, V>,
+  extract: SourceOptions<K, V>['timestamp'],
+  next: Receive<K | null, V | null>,
+): SourceReader {
+  const decodeKey = decoderOf(from.name, from.key, 'deserialization');
+  const decodeValue = decoderOf(from.name, from.value, 'deserialization');
+  // The runtime asks for the time of a record before it passes it. The record is decoded once for both.
+  let decoded: Message | undefined;
+  let key: K | null = null;
+  let value: V | null = null;
+  let timestamp = -1;
+  const decode = (message: Message): void => {
+    if (decoded === message) return;
+    decoded = undefined;
+    key = message.key === null ? null : (decodeKey(message.key) ?? null);
+    value = message.value === null ? null : (decodeValue(message.value) ?? null);
+    timestamp = extract === undefined || value === null ? message.timestamp : extract(value, key, message);
+    decoded = message;
+  };
+  return {
+    timeOf(message) {
+      if (extract === undefined) return message.timestamp;
+      try {
+        decode(message);
+        return isTimestamp(timestamp) ? timestamp : -1;
+      } catch (error) {
+        // `process` meets the failure again, and reports it.
+        if (error instanceof Failure) return -1;
+        throw error;
+      }
+    },
+    process(message) {
+      decode(message);
+      decoded = undefined;
+      if (!isTimestamp(timestamp)) return task.host.onDropped(from.name, 'no-timestamp');
+      const before = task.streamTimeMs;
+      if (timestamp > before) {
+        task.streamTimeMs = timestamp;
+        task.onUndo(() => {
+          task.streamTimeMs = before;
+        });
+      }
+      next(key, value, timestamp);
+    },
+  };
+}
+
+export function isTimestamp(value: number): boolean {
+  return Number.isInteger(value) && value >= 0 && value < TIMESTAMP_END_MS;
+}
+
+/** Adds a step that writes to a topic. */
+export function writeTopic<K, V>(flow: Flow<K, V>, to: SinkTopic<K, V>): void {
+  const encodeKey = encoderOf(to.name, to.key);
+  const encodeValue = encoderOf(to.name, to.value);
+  const { partitionKey } = to.key;
+  extend(flow, { kind: 'to', sink: to }, (_next, task) => (key, value, timestamp) => {
+    const keyBytes = isPresent(key) ? encodeKey(key) : null;
+    task.send(to, {
+      key: keyBytes,
+      value: isPresent(value) ? encodeValue(value) : null,
+      timestamp,
+      headers: task.headers,
+      partitionKey: keyBytes === null ? undefined : partitionKey?.(keyBytes),
+    });
+  });
+}
+
+/** Returns a topic that the application creates. */
+export function internalTopic<K, V>(name: string, key: Codec<K>, value: Codec<V>, partitions?: number): Topic<K, V> {
+  return { ...topic(name, key, value, { partitions }), isInternal: true };
+}
+
+/** Sends the records through the topic `NAME-repartition`, to the partitions of their keys. */
+export function repartition<K, V>(flow: Flow<K, V>, name: string, partitions?: number): Flow<K, V> {
+  const { graph, key, value } = flow;
+  const through = internalTopic(
+    `${name}-repartition`,
+    needed(key, 'key', name),
+    needed(value, 'value', name),
+    partitions,
+  );
+  writeTopic(flow, through);
+  // The topic has null keys and values only if K and V include null.
+  return { ...(readTopic(graph, through, { kind: 'repartition' }) as Flow<K, V>), anchor: name };
+}
+
+/** Drops and counts the records that lack a key. */
+export function keepKeyed<K, V>(flow: Flow<K | null, V>, step: string): Flow<K, V> {
+  const keyed = within<K | null, V, K, V>(flow, (next, task) => (key, value, timestamp) => {
+    if (isPresent(key)) next(key, value, timestamp);
+    else task.host.onDropped(step, 'no-key');
+  });
+  return { ...keyed, key: narrowed(flow.key), value: flow.value };
+}
+
+/** Drops and counts tombstones. */
+export function keepValued<K, V>(flow: Flow<K, V | null>, step: string): Flow<K, V> {
+  const valued = within<K, V | null, K, V>(flow, (next, task) => (key, value, timestamp) => {
+    if (isPresent(value)) next(key, value, timestamp);
+    else task.host.onDropped(step, 'no-value');
+  });
+  return { ...valued, key: flow.key, value: narrowed(flow.value) };
+}
+
+/** Returns a flow in which each key is in one partition, and no record lacks a key. */
+export function byKey<K, V>(flow: Flow<K | null, V>, name: string): Flow<K, V> {
+  const keyed = keepKeyed(flow, name);
+  if (flow.isRekeyed) return repartition(keyed, name);
+  flow.graph.copartition(flow.origins);
+  return keyed;
+}

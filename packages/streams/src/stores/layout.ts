@@ -1,0 +1,60 @@
+// Numbers are big-endian and not negative, so that their bytes sort as they do. Most values of stores are "stamped":
+// the timestamp in 8 bytes, then the bytes of the codec.
+import type { Codec } from '@moldau/client';
+
+export const NUMBER_BYTES = 8;
+export const NO_BYTES: Uint8Array = new Uint8Array(0);
+/** Stays below the number of arguments that a call may have. */
+const CHARACTERS_PER_CALL = 4_096;
+
+/** A value with the timestamp of its last update. */
+export interface Stamped<V> {
+  readonly value: V;
+  readonly timestamp: number;
+}
+
+/** Concatenates bytes and numbers, which take 8 bytes each. */
+export function pack(...parts: readonly (Uint8Array | number)[]): Uint8Array {
+  let length = 0;
+  for (const part of parts) length += typeof part === 'number' ? NUMBER_BYTES : part.length;
+  const bytes = new Uint8Array(length);
+  let at = 0;
+  for (const part of parts) {
+    if (typeof part === 'number') {
+      // A DataView would move a small array out of V8's heap, which costs more than all the rest.
+      const high = Math.floor(part / 2 ** 32);
+      for (let shift = 24; shift >= 0; shift -= 8) bytes[at++] = high >>> shift;
+      for (let shift = 24; shift >= 0; shift -= 8) bytes[at++] = part >>> shift;
+    } else {
+      bytes.set(part, at);
+      at += part.length;
+    }
+  }
+  return bytes;
+}
+
+export function numberAt(bytes: Uint8Array, at: number): number {
+  let value = 0;
+  for (let index = at; index < at + NUMBER_BYTES; index++) value = value * 256 + (bytes[index] ?? Number.NaN);
+  return value;
+}
+
+export function unstamp<V>(bytes: Uint8Array, decode: (bytes: Uint8Array) => V): Stamped<V> {
+  return { value: decode(bytes.slice(NUMBER_BYTES)), timestamp: numberAt(bytes, 0) };
+}
+
+/** Returns text with one character for each byte. Such texts sort as their bytes do, and can be keys of a Map. */
+export function binaryText(bytes: Uint8Array): string {
+  if (bytes.length <= CHARACTERS_PER_CALL) return Reflect.apply(String.fromCharCode, undefined, bytes);
+  return binaryText(bytes.subarray(0, CHARACTERS_PER_CALL)) + binaryText(bytes.subarray(CHARACTERS_PER_CALL));
+}
+
+/** Returns what stands for a key in a Map. Only objects have to be encoded for that. */
+export function identityOf<K>(key: K, encode: (key: K) => Uint8Array): unknown {
+  return typeof key === 'object' ? binaryText(encode(key)) : key;
+}
+
+/** Returns the codec of a type for a part of that type. It decodes only what it has encoded. */
+export function narrowed<T, Part extends T>(codec: Codec<T> | undefined): Codec<Part> | undefined {
+  return codec as Codec<Part> | undefined;
+}

@@ -1,0 +1,34 @@
+import type { Codec } from '@moldau/client';
+import type { StateEntry, StoreReader } from '../task/task.ts';
+import type { Encoder } from '../topology/topic.ts';
+import type { StoreSpec } from '../topology/topology.ts';
+import { keyOfText } from './key-samples.ts';
+import { unstamp } from './layout.ts';
+
+/** Describes a store whose keys are the bytes of the codec, and whose values are stamped. */
+export function keyValueSpec<K, V>(
+  name: string,
+  codecs: { readonly key: Codec<K> & Pick<Encoder<K>, 'partitionKey'>; readonly value: Codec<V> },
+  {
+    layout = 'key-value',
+    isOrdered = false,
+  }: { readonly layout?: string | undefined; readonly isOrdered?: boolean } = {},
+): StoreSpec {
+  const decode = (key: Uint8Array, value: Uint8Array): StateEntry => ({
+    key: codecs.key.decode(key),
+    ...unstamp(value, (bytes) => codecs.value.decode(bytes)),
+  });
+  const reader: StoreReader = {
+    partitionKey(text) {
+      const key = keyOfText(codecs.key, text);
+      return codecs.key.partitionKey?.(key) ?? key;
+    },
+    read(store, query, countMax) {
+      const key = keyOfText(codecs.key, query.key);
+      const value = store.get(key);
+      return value === undefined || countMax < 1 ? [] : [decode(key, value)];
+    },
+    decode,
+  };
+  return { name, layout, isOrdered, reader };
+}

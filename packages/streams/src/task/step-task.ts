@@ -1,0 +1,40 @@
+import { present } from '@moldau/base';
+import type { SourceReader, Step } from '../topology/graph.ts';
+import type { TopicRef } from '../topology/topology.ts';
+import type { Task, TaskHost } from './task.ts';
+import { TaskContext } from './task-context.ts';
+
+/** Connects the steps of a subtopology for one partition. The stores of the host must be restored. */
+export function createTask(steps: readonly Step[], host: TaskHost, cacheBytesMax: number): Task {
+  const task = new TaskContext(host);
+  const readers = new Map(steps.flatMap(({ source }) => (source ? [[source.topic.name, source.open(task)]] : [])));
+  const readerOf = ({ name }: TopicRef): SourceReader => present(readers.get(name), 'the source');
+  const flush = (): void => {
+    const { emit, write, expire } = task.onFlush;
+    // A step is opened after the steps that follow it. In reverse, its updates reach them before they emit their own.
+    for (const run of [...emit.toReversed(), ...write, ...expire]) run();
+    task.dirtyCount = 0;
+    if (task.cacheBytes <= cacheBytesMax) return;
+    for (const evict of task.onEvict) evict();
+    task.cacheBytes = 0;
+  };
+  return {
+    get streamTimeMs() {
+      return task.streamTimeMs;
+    },
+    get cachedCount() {
+      return task.dirtyCount;
+    },
+    timeOf: (source, message) => readerOf(source).timeOf(message),
+    process(source, message) {
+      task.attempt(message, readerOf(source).process);
+      task.streamSchedules.runDue(task.streamTimeMs);
+      if (task.cacheBytes > cacheBytesMax) flush();
+    },
+    punctuate: () => task.wallSchedules.runDue(host.wallClockMs()),
+    flush,
+    close() {
+      for (const close of task.onClose) close();
+    },
+  };
+}

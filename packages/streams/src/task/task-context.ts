@@ -1,0 +1,102 @@
+// A record has all of its effects or none. Steps note how to undo each change of state, and their output waits until
+// the record has passed all of them. A skipped record therefore leaves nothing behind, and can be sent again.
+import type { Message, RecordHeader } from '@moldau/client';
+import type { TopicRef } from '../topology/topology.ts';
+import { Failure } from './failure.ts';
+import { Schedules } from './schedules.ts';
+import type { Output, TaskHost } from './task.ts';
+
+export const NO_HEADERS: readonly RecordHeader[] = [];
+
+/** What the steps of one task share. */
+export class TaskContext {
+  readonly host: TaskHost;
+  readonly streamSchedules: Schedules = new Schedules();
+  readonly wallSchedules: Schedules = new Schedules();
+  /** What `flush` calls, in this order: held updates change state, and expiry must see all written state. */
+  readonly onFlush: Readonly<Record<'emit' | 'write' | 'expire', (() => void)[]>> = { emit: [], write: [], expire: [] };
+  /** Called after a flush if the caches are too large. */
+  readonly onEvict: (() => void)[] = [];
+  readonly onClose: (() => void)[] = [];
+  streamTimeMs: number;
+  input: Message | undefined;
+  /** Headers of the record that is passing through the steps. */
+  headers: readonly RecordHeader[] = NO_HEADERS;
+  /** Number of entries that wait for a flush. */
+  dirtyCount = 0;
+  /** Estimated memory of the caches. */
+  cacheBytes = 0;
+  /** Objects that were cached before an undo may have been changed in place by the failed record. */
+  undoCount = 0;
+  readonly #undos: (() => void)[] = [];
+  readonly #outputs: { readonly topic: TopicRef; readonly output: Output }[] = [];
+  #depth = 0;
+
+  constructor(host: TaskHost) {
+    this.host = host;
+    this.streamTimeMs = host.streamTimeMs;
+  }
+
+  get isAttempting(): boolean {
+    return this.#depth > 0;
+  }
+
+  /**
+   * Runs steps, and undoes their effects if one fails. A result that an input only releases, such as a closed window,
+   * gets an attempt of its own within that of the input: its failure would otherwise fail every later input.
+   */
+  attempt<T extends Message | undefined>(input: T, run: (input: T) => void): void {
+    const { input: outerInput, headers: outerHeaders } = this;
+    const undosBefore = this.#undos.length;
+    const outputsBefore = this.#outputs.length;
+    this.input = input;
+    this.headers = input?.headers ?? NO_HEADERS;
+    this.#depth++;
+    try {
+      run(input);
+    } catch (error) {
+      if (!(error instanceof Failure)) throw error;
+      if (error.stage === 'state') throw this.#depth > 1 ? error : error.cause;
+      while (this.#undos.length > undosBefore) this.#undos.pop()?.();
+      this.#outputs.length = outputsBefore;
+      this.undoCount++;
+      this.#report({ stage: error.stage, step: error.step, error: error.cause, input });
+    } finally {
+      this.#depth--;
+      this.input = outerInput;
+      this.headers = outerHeaders;
+    }
+    if (this.#depth > 0) return;
+    for (const { topic, output } of this.#outputs) this.host.send(topic, output);
+    // Popping keeps the memory of the arrays; setting their length to 0 frees it for each record.
+    while (this.#outputs.pop() !== undefined);
+    while (this.#undos.pop() !== undefined);
+  }
+
+  onUndo(undo: () => void): void {
+    if (this.#depth > 0) this.#undos.push(undo);
+  }
+
+  send(topic: TopicRef, output: Output): void {
+    this.#outputs.push({ topic, output });
+  }
+
+  #report(bad: Parameters<TaskHost['onBadRecord']>[0]): void {
+    try {
+      this.host.onBadRecord(bad);
+    } catch (error) {
+      // The outer attempt must not take the verdict of the host for another bad record.
+      throw this.#depth > 1 ? new Failure('state', bad.step, error) : error;
+    }
+  }
+}
+
+/** Returns a function that creates its result once for each task. */
+export function perTask<T>(create: (task: TaskContext) => T): (task: TaskContext) => T {
+  const created = new WeakMap<TaskContext, T>();
+  return (task) => {
+    const value = created.get(task) ?? create(task);
+    created.set(task, value);
+    return value;
+  };
+}

@@ -1,0 +1,207 @@
+import { getOrCreate, present } from '@moldau/base';
+import { type Message, partitionOfKey, type RecordHeader } from '@moldau/client';
+import type { BadRecord, DropReason, Output, StateEntry, StateQuery, Task, TaskHost } from '../task/task.ts';
+import { type Duration, durationMs } from '../topology/duration.ts';
+import { partitionCounts } from '../topology/partition-counts.ts';
+import type { SinkTopic, Topic } from '../topology/topic.ts';
+import type { Subtopology, TopicRef, Topology } from '../topology/topology.ts';
+import { TopologyError } from '../topology/topology-error.ts';
+import { MemoryStore } from './memory-store.ts';
+
+/** A topology that reads its own output may never come to rest. */
+const ROUNDS_MAX = 10_000;
+
+export interface TestDriverOptions {
+  /** Partitions of each topic that declares none. Default 1. */
+  readonly partitions?: number | undefined;
+  /** Start of the wall clock, as Unix time in ms. Default 0. */
+  readonly wallClockMs?: number | undefined;
+  /** Returns to skip the record. Default: the error is thrown. */
+  readonly onBadRecord?: ((bad: BadRecord) => void) | undefined;
+}
+
+export interface TestInput<K, V> {
+  readonly key?: K | null | undefined;
+  readonly value: V | null;
+  /** Default: the wall clock. */
+  readonly timestamp?: number | undefined;
+  readonly headers?: readonly RecordHeader[] | undefined;
+  /** Default: that of the key; 0 without a key. */
+  readonly partition?: number | undefined;
+}
+
+interface Running {
+  readonly subtopology: Subtopology;
+  readonly partition: number;
+  readonly isGlobal: boolean;
+  task: Task;
+}
+
+/** Runs the tasks of a topology synchronously, with topics and stores in memory and a clock that the test turns. */
+export class TestDriver implements Disposable {
+  /** Number of records that steps have dropped. */
+  readonly dropped: Record<DropReason, number> = { late: 0, 'no-key': 0, 'no-value': 0, 'no-timestamp': 0 };
+  readonly #topology: Topology;
+  readonly #options: TestDriverOptions;
+  readonly #counts: ReadonlyMap<string, number>;
+  readonly #stores = new Map<string, Map<number, MemoryStore>>();
+  readonly #running: Running[] = [];
+  readonly #unread = new Map<string, Message[]>();
+  readonly #offsets = new Map<string, bigint>();
+  #queue: { readonly topic: TopicRef; readonly message: Message }[] = [];
+  #wallClockMs: number;
+
+  constructor(topology: Topology, options: TestDriverOptions = {}) {
+    this.#topology = topology;
+    this.#options = options;
+    this.#wallClockMs = options.wallClockMs ?? 0;
+    const sources = topology.subtopologies.flatMap((it) => it.sources);
+    const declared = (name: string): number | undefined => sources.find((it) => it.name === name)?.partitions;
+    this.#counts = partitionCounts(topology, (name) => declared(name) ?? options.partitions ?? 1);
+    for (const subtopology of [...topology.globals, ...topology.subtopologies]) {
+      const isGlobal = topology.globals.includes(subtopology);
+      const count = isGlobal ? 1 : Math.max(...subtopology.sources.map((source) => this.#countOf(source)));
+      for (let partition = 0; partition < count; partition++) {
+        this.#running.push({
+          subtopology,
+          partition,
+          isGlobal,
+          task: subtopology.createTask(this.#host(partition, -1)),
+        });
+      }
+    }
+  }
+
+  /** Processes records one after the other, each with all that follows from it. Then it commits. */
+  pipe<K, V>(
+    topic: SinkTopic<K, V>,
+    records: TestInput<NoInfer<K>, NoInfer<V>> | readonly TestInput<NoInfer<K>, NoInfer<V>>[],
+  ): void {
+    if (!this.#running.some(({ subtopology }) => sourceOf(subtopology, topic))) {
+      throw new TopologyError(`the topology does not read topic ${topic.name}`);
+    }
+    for (const { key, value, timestamp = this.#wallClockMs, headers = [], partition } of 'value' in records
+      ? [records]
+      : records) {
+      const keyBytes = key === null || key === undefined ? null : topic.key.encode(key);
+      const valueBytes = value === null || value === undefined ? null : topic.value.encode(value);
+      const partitionKey = keyBytes === null ? undefined : topic.key.partitionKey?.(keyBytes);
+      this.#append(topic, { key: keyBytes, value: valueBytes, timestamp, headers, partitionKey }, partition);
+      this.#settle({ commits: false });
+    }
+    this.#settle({ commits: true });
+  }
+
+  /** Returns what the topology has written to a topic since the last call. */
+  read<K, V>(topic: Topic<K, V>): Message<K, V>[] {
+    if (!this.#topology.subtopologies.some(({ sinks }) => sinks.some((sink) => isSame(sink, topic)))) {
+      throw new TopologyError(`the topology does not write topic ${topic.name}`);
+    }
+    return (this.#unread.get(topic.name)?.splice(0) ?? []).map(
+      ({ key, value, topic: name, partition, offset, timestamp, headers }) => ({
+        topic: name,
+        partition,
+        offset,
+        timestamp,
+        key: key === null ? null : topic.key.decode(key),
+        value: value === null ? null : topic.value.decode(value),
+        headers,
+      }),
+    );
+  }
+
+  /** Returns the entries of a store in all partitions, or those that a query finds. */
+  store(name: string, query?: StateQuery): StateEntry[] {
+    const reader = this.#running.flatMap((it) => it.subtopology.stores).find((it) => it.name === name)?.reader;
+    if (reader === undefined) throw new TopologyError(`the topology has no store ${name} that can be queried`);
+    return [...(this.#stores.get(name)?.values() ?? [])].flatMap((store) =>
+      query === undefined
+        ? store.range({}, Number.POSITIVE_INFINITY).flatMap(([key, value]) => reader.decode(key, value) ?? [])
+        : reader.read(store, query, Number.POSITIVE_INFINITY),
+    );
+  }
+
+  /** Turns the wall clock, and runs the punctuations that are due. Stream time advances only with records. */
+  advanceWallClock(by: Duration): void {
+    this.#wallClockMs += durationMs('the step of the clock', by);
+    for (const { task } of this.#running) task.punctuate();
+    this.#settle({ commits: true });
+  }
+
+  /** Replaces the tasks with new ones, which have only the stores and the stream time, as after a rebalance. */
+  restart(): void {
+    for (const running of this.#running) {
+      running.task.close();
+      running.task = running.subtopology.createTask(this.#host(running.partition, running.task.streamTimeMs));
+    }
+  }
+
+  [Symbol.dispose](): void {
+    for (const { task } of this.#running.splice(0)) task.close();
+  }
+
+  #host(partition: number, streamTimeMs: number): TaskHost {
+    return {
+      partition,
+      streamTimeMs,
+      wallClockMs: () => this.#wallClockMs,
+      store: (name) => {
+        const isGlobal = this.#topology.globals.some(({ stores }) => stores.some((store) => store.name === name));
+        const partitions = getOrCreate(this.#stores, name, () => new Map());
+        return getOrCreate(partitions, isGlobal ? 0 : partition, () => new MemoryStore());
+      },
+      send: (topic, output) => {
+        const message = this.#append(topic, output);
+        if (!topic.isInternal) getOrCreate(this.#unread, topic.name, () => []).push(message);
+      },
+      onBadRecord: (bad) => {
+        if (this.#options.onBadRecord === undefined) throw bad.error;
+        this.#options.onBadRecord(bad);
+      },
+      onDropped: (_step, reason) => void this.dropped[reason]++,
+    };
+  }
+
+  #countOf({ name, partitions }: TopicRef): number {
+    return this.#counts.get(name) ?? partitions ?? this.#options.partitions ?? 1;
+  }
+
+  #append(topic: TopicRef, { key, value, timestamp, headers, partitionKey }: Output, chosen?: number): Message {
+    const count = this.#countOf(topic);
+    const partition = chosen ?? (key === null ? 0 : partitionOfKey(partitionKey ?? key, count));
+    if (!(Number.isInteger(partition) && partition >= 0 && partition < count)) {
+      throw new TopologyError(`topic ${topic.name} has no partition ${partition}`);
+    }
+    const place = `${topic.name}/${partition}`;
+    const offset = this.#offsets.get(place) ?? 0n;
+    this.#offsets.set(place, offset + 1n);
+    const message = { topic: topic.name, partition, offset, timestamp, key, value, headers };
+    this.#queue.push({ topic, message });
+    return message;
+  }
+
+  #settle({ commits }: { readonly commits: boolean }): void {
+    for (let round = 0; round < ROUNDS_MAX; round++) {
+      if (commits && this.#queue.length === 0) for (const { task } of this.#running) task.flush();
+      const queue = this.#queue;
+      if (queue.length === 0) return;
+      this.#queue = [];
+      for (const { topic, message } of queue) {
+        for (const { subtopology, partition, isGlobal, task } of this.#running) {
+          const source = isGlobal || partition === message.partition ? sourceOf(subtopology, topic) : undefined;
+          if (source !== undefined) task.process(source, message);
+        }
+      }
+    }
+    const { name } = present(this.#queue[0], 'a record').topic;
+    throw new TopologyError(`records still circle through topic ${name} after ${ROUNDS_MAX} rounds`);
+  }
+}
+
+function sourceOf({ sources }: Subtopology, topic: TopicRef): TopicRef | undefined {
+  return sources.find((source) => isSame(source, topic));
+}
+
+function isSame(left: TopicRef, right: TopicRef): boolean {
+  return left.name === right.name && left.isInternal === right.isInternal;
+}

@@ -1,0 +1,61 @@
+import { present } from '@moldau/base';
+import { createTask } from '../task/step-task.ts';
+import type { Graph, Step } from './graph.ts';
+import { checkDeclaredPartitions } from './partition-counts.ts';
+import type { Subtopology, Topology } from './topology.ts';
+import { TopologyError } from './topology-error.ts';
+
+/** Splits the steps into subtopologies. @throws TopologyError */
+export function buildTopology(graph: Graph, cacheBytesMax: number): Topology {
+  const subtopologies: Subtopology[] = [];
+  const globals: Subtopology[] = [];
+  for (const steps of connectedSteps(graph.steps)) {
+    const readers = steps.flatMap((step) => step.source ?? []);
+    const sources = readers.map(({ topic }) => topic).sort(byName);
+    const sinks = new Map(steps.flatMap(({ sink }) => (sink ? [[`${sink.isInternal} ${sink.name}`, sink]] : [])));
+    (readers.some(({ isGlobal }) => isGlobal) ? globals : subtopologies).push({
+      name: present(sources[0], 'a source').name,
+      sources,
+      sinks: [...sinks.values()],
+      stores: [...new Set(steps.flatMap((step) => step.stores ?? []))],
+      copartitioned: graph.copartitioned.filter((topics) => topics.some((topic) => sources.includes(topic))),
+      createTask: (host) => createTask(steps, host, cacheBytesMax),
+    });
+  }
+  if (subtopologies.length + globals.length === 0) {
+    throw new TopologyError('the topology reads no topic: begin with stream() or table()');
+  }
+  const topology = { subtopologies: writersFirst(subtopologies.sort(byName)), globals };
+  checkDeclaredPartitions(topology);
+  graph.seal();
+  return topology;
+}
+
+/** Groups the steps that pass records to one another or share a store. */
+function connectedSteps(steps: readonly Step[]): Step[][] {
+  let groups: Step[][] = [];
+  for (const step of steps) {
+    const isLinked = (other: Step): boolean =>
+      step.inputs.includes(other) || (other.stores ?? []).some((store) => step.stores?.includes(store));
+    const linked = groups.filter((group) => group.some(isLinked));
+    groups = [...groups.filter((group) => !linked.includes(group)), [...linked.flat(), step]];
+  }
+  return groups;
+}
+
+function writersFirst(subtopologies: readonly Subtopology[]): Subtopology[] {
+  const seen = new Set<Subtopology>();
+  const visit = (reader: Subtopology): Subtopology[] => {
+    if (seen.has(reader)) return [];
+    seen.add(reader);
+    const writers = subtopologies.filter(({ sinks }) =>
+      sinks.some((sink) => reader.sources.some((it) => it.name === sink.name && it.isInternal === sink.isInternal)),
+    );
+    return [...writers.flatMap(visit), reader];
+  };
+  return subtopologies.flatMap(visit);
+}
+
+function byName(left: { readonly name: string }, right: { readonly name: string }): number {
+  return left.name < right.name ? -1 : 1;
+}
