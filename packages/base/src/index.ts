@@ -1,5 +1,5 @@
 export type { AbortSignalLike } from './abort.ts';
-export { dialAddress, formatAddress, isIpAddress, parseAddress } from './address.ts';
+export { dialAddress, formatAddress, isIpAddress, isLoopback, parseAddress } from './address.ts';
 export { assert, InvariantError, present, unreachable } from './assert.ts';
 export { base64Decode, base64Encode } from './bytes/base64.ts';
 export { byteLength, bytesEqual, concatBytes } from './bytes/concat.ts';

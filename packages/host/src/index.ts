@@ -1,3 +1,4 @@
+export { expose, sharedExposition } from './exposition.ts';
 export { JwksTokenVerifier } from './jwks-token-verifier.ts';
 export { openLevelStore } from './level-store.ts';
 export { LogOutput, type LogOutputOptions } from './log-output.ts';

@@ -1,5 +1,6 @@
+import { isLoopback } from '@moldau/base';
 import { allListeners, type Listeners } from './listeners.ts';
-import { formatAddress, isLoopback } from './settings/address.ts';
+import { formatAddress } from './settings/address.ts';
 import { ConfigError } from './settings/setting.ts';
 import type { ListenerTls, TlsConfig } from './tls/tls-config.ts';
 

@@ -1,4 +1,3 @@
-import type { MetricsSource } from '@moldau/base';
 import type { ServerOptions } from './run-server.ts';
 import type { StoppedReplacement } from './stopped-broker.ts';
 
@@ -7,11 +6,6 @@ export { type NodeInfo, readNodeInfo } from './node-file.ts';
 export type { ServerOptions } from './run-server.ts';
 export { parseProperties, propertiesText } from './settings/properties.ts';
 export { ConfigError } from './settings/setting.ts';
-
-/** Returns the answer of /metrics, for a program that is not a node. Loaded lazily, as the code of a node is. */
-export async function metricsText(sources: readonly MetricsSource[]): Promise<string | Uint8Array> {
-  return (await import('./admin/exposition.ts')).expose(sources);
-}
 
 /**
  * Runs one node until it must stop: at SIGTERM or SIGINT, or when its supervisor is gone. Resolves with the exit code,

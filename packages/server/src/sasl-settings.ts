@@ -1,8 +1,7 @@
-import type { Ports } from '@moldau/base';
+import { isLoopback, type Ports } from '@moldau/base';
 import type { AuthenticationSettings, SaslConfig } from '@moldau/broker';
 import { JwksTokenVerifier } from '@moldau/host';
 import type { ListenerConfig } from './listeners.ts';
-import { isLoopback } from './settings/address.ts';
 import { propertiesText } from './settings/properties.ts';
 import { ConfigError, type Settings } from './settings/setting.ts';
 

@@ -1,6 +1,6 @@
 import type { MetricSample, MetricsSource } from '@moldau/base';
+import { expose, sharedExposition } from '@moldau/host';
 import { expect, test } from 'vitest';
-import { expose, sharedExposition } from '../src/admin/exposition.ts';
 import { readiness } from '../src/admin/health.ts';
 
 const sample = (name: string, value: number, labels: Record<string, string> = {}): MetricSample => ({

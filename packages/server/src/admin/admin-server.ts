@@ -1,10 +1,9 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse, STATUS_CODES } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import { ANONYMOUS_PRINCIPAL, type MetricsSource } from '@moldau/base';
-import { TlsAcceptor, type TlsListenerOptions } from '@moldau/host';
+import { sharedExposition, TlsAcceptor, type TlsListenerOptions } from '@moldau/host';
 import { type Address, formatAddress } from '../settings/address.ts';
 import { ConfigError } from '../settings/setting.ts';
-import { sharedExposition } from './exposition.ts';
 import { type HealthFact, readiness } from './health.ts';
 import { type AskMayStop, MayStopRoute } from './may-stop.ts';
 import type { LoopLag } from './process-metrics.ts';

@@ -1,4 +1,4 @@
-import { isIPv4, isIPv6 } from 'node:net';
+import { isIPv6 } from 'node:net';
 import { ConfigError } from './setting.ts';
 
 /** Host and port. An IPv6 host has no brackets here. */
@@ -23,11 +23,6 @@ export function parseAddress(text: string, where: string): Address {
 
 export function formatAddress({ host, port }: Address): string {
   return isIPv6(host) ? `[${host}]:${port}` : `${host}:${port}`;
-}
-
-/** Whether only this machine can connect to the host. */
-export function isLoopback(host: string): boolean {
-  return host === 'localhost' || host === '::1' || (isIPv4(host) && host.startsWith('127.'));
 }
 
 export function isWildcard(host: string): boolean {

@@ -2,9 +2,8 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { formatAddress, type Logger, parseAddress } from '@moldau/base';
-import { pinoLogger } from '@moldau/host';
+import { expose, pinoLogger } from '@moldau/host';
 import { Copier, readLink } from '@moldau/mirror';
-import { metricsText } from '@moldau/server';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { certificateFiles, watchRenewal } from './renewal.ts';
@@ -77,6 +76,6 @@ async function route(
 ): Promise<readonly [status: number, body: string | Uint8Array]> {
   if (path === '/livez') return [200, 'live\n'];
   if (path === '/readyz') return copier.unreadable === undefined ? [200, 'ready\n'] : [503, 'not ready\n'];
-  if (path === '/metrics') return [200, await metricsText([copier])];
+  if (path === '/metrics') return [200, await expose([copier])];
   return [404, 'not found; available are /livez, /readyz and /metrics\n'];
 }
