@@ -19,7 +19,6 @@ export * from './ids.ts';
 export { parseIsoTime } from './iso-time.ts';
 export { JobQueue } from './job-queue.ts';
 export { counter, gauge, type MetricSample, type MetricsSource } from './metrics.ts';
-export { metricHeader, metricLine, metricsText } from './metrics-text.ts';
 export { NO_BUGS, type PlantedBug, type PlantedBugs } from './planted-bugs.ts';
 export type {
   ByteListener,

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { gauge, getOrCreate, type MetricSample, type MetricsSource, metricHeader, metricLine } from '@moldau/base';
+import { gauge, type MetricSample, type MetricsSource } from '@moldau/base';
 
 /** Limit of series per response, so that a scrape cannot overload the broker. The omitted series are counted. */
 const SERIES_MAX = 200_000;
@@ -33,8 +33,14 @@ export async function expose(sources: readonly MetricsSource[]): Promise<Buffer>
 }
 
 function add(families: Map<string, Family>, sample: MetricSample): void {
-  const family = getOrCreate(families, sample.name, () => ({ chunks: [], text: metricHeader(sample) }));
-  family.text += metricLine(sample);
+  const { name, help, type, suffix = '', value } = sample;
+  let family = families.get(name);
+  if (family === undefined) {
+    const text = `# HELP ${name} ${help.replaceAll('\\', '\\\\').replaceAll('\n', '\\n')}\n# TYPE ${name} ${type}\n`;
+    family = { chunks: [], text };
+    families.set(name, family);
+  }
+  family.text += `${name}${suffix}${labels(sample)} ${number(value)}\n`;
 }
 
 function encode(families: ReadonlyMap<string, Family>): void {
@@ -42,6 +48,20 @@ function encode(families: ReadonlyMap<string, Family>): void {
     if (family.text !== '') family.chunks.push(Buffer.from(family.text));
     family.text = '';
   }
+}
+
+function labels(sample: MetricSample): string {
+  const pairs = Object.entries(sample.labels).map(([name, value]) => `${name}="${escapeLabel(value)}"`);
+  return pairs.length === 0 ? '' : `{${pairs.join(',')}}`;
+}
+
+function escapeLabel(value: string): string {
+  return value.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n');
+}
+
+function number(value: number): string {
+  if (value === Number.POSITIVE_INFINITY) return '+Inf';
+  return value === Number.NEGATIVE_INFINITY ? '-Inf' : String(value);
 }
 
 /** Lets scrapes that overlap share one response, so that many scrapers cost as much as one. */
