@@ -1,3 +1,5 @@
+import { type RunOptions, runTopology } from '../node/run.ts';
+import type { Application } from '../runtime/application.ts';
 import { type GlobalTable, globalTable, latestValues } from '../steps/tables.ts';
 import { keepKeyed, keepValued, readTopic, type SourceOptions } from '../steps/topics.ts';
 import { buildTopology } from '../topology/build.ts';
@@ -61,6 +63,11 @@ export class Builder {
   /** Returns the topology. No step can be added afterwards. */
   build(): Topology {
     return buildTopology(this.#graph, this.#cacheBytesMax);
+  }
+
+  /** Builds the topology, and runs it as one instance of an application: see {@link runTopology}. */
+  async run(options: RunOptions): Promise<Application> {
+    return await runTopology(this.build(), options);
   }
 }
 

@@ -1,0 +1,35 @@
+import { expose } from '@moldau/host';
+import { type Application, startApplication } from '../runtime/application.ts';
+import { type ApplicationOptions, settingsOf } from '../runtime/options.ts';
+import { memoryStateDirectory } from '../state/memory-databases.ts';
+import type { StateDirectory } from '../state/task-state.ts';
+import type { Topology } from '../topology/topology.ts';
+
+/** Options of {@link runTopology}. */
+export interface RunOptions extends ApplicationOptions {
+  /**
+   * Folder for the state of this instance, which no other instance may use. Default: the state is kept in memory, and
+   * each start restores it from the changelogs.
+   */
+  readonly stateDirectory?: string | undefined;
+}
+
+/**
+ * Runs a topology as one instance of an application. Resolves when its topics are checked and created.
+ *
+ * @throws TopologyError if it does not fit the topics, or the state of an earlier topology; MoldauError; DiskError
+ */
+export async function runTopology(topology: Topology, options: RunOptions): Promise<Application> {
+  const settings = settingsOf(options);
+  return await startApplication(topology, settings, {
+    directory: await directoryOf(options),
+    expose: async (source) => (await expose([source])).toString(),
+  });
+}
+
+async function directoryOf({ stateDirectory, client }: RunOptions): Promise<StateDirectory> {
+  if (stateDirectory === undefined) return memoryStateDirectory(client.ports);
+  // LevelDB is a native module, which tests of a topology need not load.
+  const { openStateDirectory } = await import('./level-databases.ts');
+  return await openStateDirectory(stateDirectory, client.ports);
+}

@@ -1,0 +1,170 @@
+import { type MetricSample, type MetricsSource, present } from '@moldau/base';
+import { MoldauError } from '@moldau/client';
+import { taskId } from '../assignment/user-data.ts';
+import type { StateDirectory } from '../state/task-state.ts';
+import type { Topology } from '../topology/topology.ts';
+import type { Context } from './context.ts';
+import { GlobalTable } from './global-table.ts';
+import type { HostedStores, LocalPartition, PartitionHosts, StoreInfo } from './hosted-stores.ts';
+import { Counters, samplesOf } from './metrics.ts';
+import type { Settings } from './options.ts';
+import type { Plan } from './plan.ts';
+import { prepareTopics } from './prepare-topics.ts';
+import type { ApplicationState, TaskStatus } from './status.ts';
+import { TaskLoop } from './task-loop.ts';
+import { Stop } from './waiting.ts';
+
+/** What an instance needs besides its client. */
+export interface ApplicationPorts {
+  readonly directory: StateDirectory;
+  /** Converts metrics to the text format of Prometheus. */
+  readonly expose: (source: MetricsSource) => Promise<string>;
+}
+
+/**
+ * Starts an instance. Resolves when its topics are ready; it then loads its state and joins its group. The instance
+ * closes the directory, also if it cannot start.
+ *
+ * @throws TopologyError, MoldauError
+ */
+export async function startApplication(
+  topology: Topology,
+  settings: Settings,
+  ports: ApplicationPorts,
+): Promise<Application> {
+  try {
+    return new Application(settings, await prepareTopics(topology, settings), ports);
+  } catch (error) {
+    await ports.directory.close();
+    throw error;
+  }
+}
+
+/** One instance of an application. Close it with `close()` or `await using`. */
+export class Application implements HostedStores, MetricsSource {
+  /** Resolves after `close()`. Rejects with the error that has stopped the instance, which is also logged. */
+  readonly closed: Promise<void>;
+  readonly stores: ReadonlyMap<string, StoreInfo>;
+  readonly #context: Context;
+  readonly #expose: ApplicationPorts['expose'];
+  readonly #stop = new Stop();
+  readonly #globals: GlobalTable[] = [];
+  #loop: TaskLoop | undefined;
+  #isLoaded = false;
+  #isClosed = false;
+  #failure: { readonly error: unknown } | undefined;
+
+  constructor(settings: Settings, plan: Plan, { directory, expose }: ApplicationPorts) {
+    this.#expose = expose;
+    const { client, applicationId } = settings;
+    const logger = client.ports.logger.child({ applicationId });
+    const fail = (error: unknown): void => this.#fail(error);
+    this.#context = { ...client.ports, logger, settings, plan, directory, counters: new Counters(), fail };
+    const { subtopologies, globals } = plan.topology;
+    const infos = [
+      ...subtopologies.flatMap(({ stores }) =>
+        stores.map((spec) => ({
+          spec,
+          partitionCount: plan.topic(plan.names.changelog(spec.name)).partitionCount,
+          isGlobal: false,
+        })),
+      ),
+      ...globals.flatMap(({ stores }) => stores.map((spec) => ({ spec, partitionCount: 1, isGlobal: true }))),
+    ];
+    this.stores = new Map(infos.map((info) => [info.spec.name, info]));
+    this.closed = this.#run();
+    // The error is logged, so the caller need not wait for it.
+    this.closed.catch(() => undefined);
+  }
+
+  get state(): ApplicationState {
+    if (this.#failure !== undefined) return 'failed';
+    if (this.#stop.aborted) return this.#isClosed ? 'closed' : 'closing';
+    if (!this.#isLoaded) return 'restoring';
+    if (this.#loop === undefined) return 'running';
+    const { membership, tasks } = this.#loop;
+    if (membership.isRebalancing) return 'rebalancing';
+    if (membership.orders.isOutdated) return 'outdated';
+    return [...tasks.values()].some(({ phase }) => phase === 'restoring') ? 'restoring' : 'running';
+  }
+
+  /** Returns the tasks on this instance, with their progress. */
+  tasks(): readonly TaskStatus[] {
+    return [...this.#globals.map(({ status }) => status), ...(this.#loop?.statuses() ?? [])];
+  }
+
+  /** Returns the metrics of this instance in the text format of Prometheus. */
+  metrics(): Promise<string> {
+    return this.#expose(this);
+  }
+
+  samples(): Iterable<MetricSample> {
+    const { settings, counters } = this.#context;
+    return samplesOf(settings.applicationId, { counters, state: this.state, tasks: this.tasks() });
+  }
+
+  hosts(store: string, partition: number): PartitionHosts {
+    if (this.stores.get(store)?.isGlobal) return { active: this.#context.settings.queryAddress, standbys: [] };
+    const id = this.#taskOf(store, partition);
+    const hosts = this.#loop?.membership.orders.hosts ?? [];
+    return {
+      active: hosts.find(({ active }) => active.includes(id))?.queryAddress,
+      standbys: hosts.filter(({ standbys }) => standbys.includes(id)).map(({ queryAddress }) => queryAddress),
+    };
+  }
+
+  local(store: string, partition: number): LocalPartition | undefined {
+    if (this.#stop.aborted) return undefined;
+    if (this.stores.get(store)?.isGlobal) {
+      const table = this.#globals.find(({ subtopology }) => subtopology.stores.some(({ name }) => name === store));
+      const { state, lag } = table?.status ?? {};
+      return table && state && lag !== undefined ? { store: table.state.committed(store), state, lag } : undefined;
+    }
+    const task = this.#loop?.tasks.get(this.#taskOf(store, partition));
+    const lag = task?.stored?.copy.lag;
+    if (task?.stored === undefined || lag === undefined) return undefined;
+    return { store: task.stored.state.committed(store), state: task.phase, lag };
+  }
+
+  /** Commits, leaves the group, and closes the local state. Does not throw: {@link closed} has the failure. */
+  async close(): Promise<void> {
+    this.#stop.abort();
+    await Promise.allSettled([this.closed]);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close();
+  }
+
+  #taskOf(store: string, partition: number): string {
+    const found = this.#context.plan.layout.find(({ stores }) => stores.includes(store));
+    return taskId(present(found, `the store ${store}`).name, partition);
+  }
+
+  async #run(): Promise<void> {
+    const { directory, fail } = this.#context;
+    await this.#work().catch(fail);
+    for (const table of this.#globals.splice(0)) await table.close().catch(fail);
+    await directory.close().catch(fail);
+    this.#isClosed = true;
+    if (this.#failure !== undefined) throw this.#failure.error;
+  }
+
+  async #work(): Promise<void> {
+    const { plan, fail } = this.#context;
+    const stop = this.#stop;
+    for (const each of plan.topology.globals) this.#globals.push(await GlobalTable.open(this.#context, each));
+    await Promise.all(this.#globals.map((table) => table.load(stop).catch(fail)));
+    if (stop.aborted) return;
+    if (plan.layout.length > 0) this.#loop = new TaskLoop(this.#context, this.#globals, stop);
+    this.#isLoaded = true;
+    await Promise.all([this.#loop?.run().catch(fail), ...this.#globals.map((table) => table.follow(stop).catch(fail))]);
+  }
+
+  #fail(error: unknown): void {
+    if (this.#stop.aborted && error instanceof MoldauError && error.code === 'ABORTED') return;
+    this.#failure ??= { error };
+    this.#context.logger.error('streams.failed', { err: error });
+    this.#stop.abort();
+  }
+}

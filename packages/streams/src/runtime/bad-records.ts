@@ -1,0 +1,73 @@
+import { utf8Encode } from '@moldau/base';
+import type { ProducerRecord } from '@moldau/client';
+import type { BadRecord } from '../task/task.ts';
+import type { Context } from './context.ts';
+import { isCorruption } from './failures.ts';
+import { countIn } from './metrics.ts';
+import { checkAction } from './options.ts';
+
+/** A topic full of bad records must not flood the log. */
+const LOG_INTERVAL_MS = 10_000;
+/** Keeps a dead letter within the size that its record had, plus a little. */
+const HEADER_LENGTH_MAX = 4_096;
+
+/** The instance has stopped because of a record, with `onBadRecord: 'fail'`. `cause` is the original error. */
+export class BadRecordError extends Error {
+  override readonly name = 'BadRecordError';
+  readonly record: BadRecord;
+
+  constructor(record: BadRecord) {
+    const { stage, step, error, input } = record;
+    const place = input === undefined ? '' : ` at offset ${input.offset} of ${input.topic}/${input.partition}`;
+    const advice = 'correct the step, or set onBadRecord or deadLetterTopic';
+    super(`${stage} has failed in ${step}${place} (${messageOf(error)}): ${advice}`, { cause: error });
+    this.record = record;
+  }
+}
+
+/** Returns the function `onBadRecord` of a task. Without `send`, dead letters are only skipped. */
+export function badRecordHandler(
+  { settings, counters, clock, logger }: Context,
+  send?: (topic: string, record: ProducerRecord) => void,
+): (bad: BadRecord) => void {
+  const { onBadRecord, deadLetterTopic } = settings;
+  let logAtMs = 0;
+  return (bad) => {
+    const { stage, step, error, input } = bad;
+    if (isCorruption(error)) throw error;
+    countIn(counters.bad, step, stage);
+    const action = typeof onBadRecord === 'function' ? onBadRecord(bad) : onBadRecord;
+    checkAction(action, settings);
+    if (action === 'fail') throw new BadRecordError(bad);
+    if (action === 'dead-letter' && deadLetterTopic !== undefined) send?.(deadLetterTopic, deadLetterOf(bad));
+    if (clock.nowMs() < logAtMs) return;
+    logAtMs = clock.nowMs() + LOG_INTERVAL_MS;
+    const place = input && { topic: input.topic, partition: input.partition, offset: Number(input.offset) };
+    logger.warn('streams.bad_record', { action, stage, step, ...place, err: error });
+  };
+}
+
+/** Returns the input as it was read, with the headers of KIP-1034 after its own. */
+function deadLetterOf({ error, input, step }: BadRecord): ProducerRecord {
+  const facts = {
+    exception: error instanceof Error ? error.name : typeof error,
+    message: messageOf(error),
+    stacktrace: error instanceof Error ? (error.stack ?? '') : '',
+    step,
+    ...(input && { topic: input.topic, partition: input.partition, offset: input.offset }),
+  };
+  const added = Object.entries(facts).map(([name, value]) => ({
+    name: `__streams.errors.${name}`,
+    value: utf8Encode(String(value).slice(0, HEADER_LENGTH_MAX)),
+  }));
+  return {
+    key: input?.key,
+    value: input?.value ?? null,
+    timestamp: input?.timestamp,
+    headers: [...(input?.headers ?? []), ...added],
+  };
+}
+
+function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

@@ -1,0 +1,33 @@
+import { type ClientErrorCode, MoldauError } from '@moldau/client';
+import { StateCorruptError } from '../state/task-state.ts';
+
+/** After these errors the same work can succeed with a new producer, from the committed offsets. */
+const PASSING: ReadonlySet<ClientErrorCode> = new Set<ClientErrorCode>([
+  'PRODUCER_FENCED',
+  'OUTCOME_UNKNOWN',
+  'TRANSACTION_ABORTABLE',
+  'INVALID_TXN_STATE',
+  'OUT_OF_ORDER_SEQUENCE_NUMBER',
+  'UNKNOWN_PRODUCER_ID',
+  'ILLEGAL_GENERATION',
+  'UNKNOWN_MEMBER_ID',
+  'REBALANCE_IN_PROGRESS',
+]);
+
+const RETRY_MS_FIRST = 50;
+const RETRY_MS_MAX = 5_000;
+
+/** Whether the instance can go on after this error. */
+export function isPassing(error: unknown): boolean {
+  return error instanceof MoldauError && (error.retriable || PASSING.has(error.code));
+}
+
+/** Whether the error, or its cause, is damage of local state. */
+export function isCorruption(error: unknown): boolean {
+  return error instanceof StateCorruptError || (error instanceof Error && error.cause instanceof StateCorruptError);
+}
+
+/** Returns the wait before the next attempt, after this number of failures in a row (from 1). */
+export function retryMs(failureCount: number): number {
+  return Math.min(RETRY_MS_FIRST * 2 ** (failureCount - 1), RETRY_MS_MAX);
+}

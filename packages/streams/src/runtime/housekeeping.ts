@@ -1,0 +1,50 @@
+import { MoldauError, type OffsetAndMetadata, type RecordDeletion } from '@moldau/client';
+import type { Context } from './context.ts';
+import type { Stop } from './waiting.ts';
+
+const INTERVAL_MS = 30_000;
+/** Also bounds the purge in `close`. */
+const PURGE_TIMEOUT_MS = 5_000;
+/** State is kept for a while, because its task may come back, for example in a rolling restart. */
+const STATE_IDLE_MS = 600_000;
+
+/** Deletes the processed records of repartition topics, and the state of tasks that have moved away. */
+export class Housekeeping {
+  readonly #context: Context;
+  readonly #internal: ReadonlySet<string>;
+  readonly #due = new Map<string, RecordDeletion>();
+
+  constructor(context: Context) {
+    const { topology, names } = context.plan;
+    const sources = topology.subtopologies.flatMap((each) => each.sources);
+    this.#context = context;
+    this.#internal = new Set(sources.filter(({ isInternal }) => isInternal).map((source) => names.of(source)));
+  }
+
+  committed(offsets: readonly OffsetAndMetadata[]): void {
+    for (const { topic, partition, offset } of offsets)
+      if (this.#internal.has(topic) && offset > 0n)
+        this.#due.set(`${topic}/${partition}`, { topic, partition, before: offset });
+  }
+
+  async run(stop: Stop): Promise<void> {
+    const { timers, directory } = this.#context;
+    for (await stop.sleep(timers, INTERVAL_MS); !stop.aborted; await stop.sleep(timers, INTERVAL_MS)) {
+      await this.purge();
+      await directory.clean(STATE_IDLE_MS);
+    }
+  }
+
+  /** A failure is only logged, because the purge after the next commit includes these records. */
+  async purge(): Promise<void> {
+    const deletions = [...this.#due.values()];
+    this.#due.clear();
+    if (deletions.length === 0) return;
+    try {
+      await this.#context.settings.client.admin().deleteRecords(deletions, { timeoutMs: PURGE_TIMEOUT_MS });
+    } catch (error) {
+      if (!(error instanceof MoldauError)) throw error;
+      this.#context.logger.warn('streams.purge_failed', { code: error.code, reason: error.message });
+    }
+  }
+}

@@ -1,0 +1,199 @@
+import { type Consumer, MoldauError, type PartitionName } from '@moldau/client';
+import { taskId } from '../assignment/user-data.ts';
+import type { TaskState } from '../state/task-state.ts';
+import type { Subtopology } from '../topology/topology.ts';
+import type { Context } from './context.ts';
+import { isCorruption, isPassing, retryMs } from './failures.ts';
+import { decodeStreamTime } from './offset-metadata.ts';
+import { RunningTask, type Start, type TaskParts } from './running-task.ts';
+import { StateCopy } from './state-copy.ts';
+import { Stop } from './waiting.ts';
+
+/** A copy that lacks at most so many offsets restores them in a moment, so its task may move to it. */
+const CAUGHT_UP_LAG_MAX = 10_000;
+
+/** A task, and the partitions that this instance reads for it. A standby has none. */
+export interface Role {
+  readonly subtopology: Subtopology;
+  readonly partition: number;
+  readonly sources: readonly PartitionName[];
+}
+
+/**
+ * A task on this instance. Its state stays open when its role changes.
+ *
+ *     suspended -> standby
+ *     suspended -> restoring -> restored -> running
+ *     any -> suspended -> closed
+ *
+ * Standby and restore are work in the background, which is repeated after passing errors.
+ */
+export class LocalTask {
+  readonly id: string;
+  #role: Role;
+  readonly #context: Context;
+  readonly #parts: TaskParts & { readonly onRestored: () => void };
+  #stored: { readonly state: TaskState; readonly copy: StateCopy } | undefined;
+  #start: Start | undefined;
+  #running: RunningTask | undefined;
+  #stop: Stop | undefined;
+  /** Never rejects. */
+  #work: Promise<void> = Promise.resolve();
+
+  constructor(context: Context, parts: TaskParts & { readonly onRestored: () => void }, role: Role) {
+    this.id = taskId(role.subtopology.name, role.partition);
+    this.#context = context;
+    this.#parts = parts;
+    this.#role = role;
+  }
+
+  get role(): Role {
+    return this.#role;
+  }
+
+  get running(): RunningTask | undefined {
+    return this.#running;
+  }
+
+  get stored(): { readonly state: TaskState; readonly copy: StateCopy } | undefined {
+    return this.#stored;
+  }
+
+  get phase(): 'restoring' | 'running' | 'standby' {
+    if (this.#running !== undefined) return 'running';
+    return this.#role.sources.length > 0 ? 'restoring' : 'standby';
+  }
+
+  get isCaughtUp(): boolean {
+    return this.#running !== undefined || (this.#stored?.copy.lag ?? Infinity) <= CAUGHT_UP_LAG_MAX;
+  }
+
+  /** Whether it works in this role already. */
+  has({ sources }: Role): boolean {
+    const own = this.#role.sources;
+    const isSame =
+      own.length === sources.length && sources.every(({ topic }) => own.some((each) => each.topic === topic));
+    return isSame && this.#stop !== undefined;
+  }
+
+  /** Starts again in a role, from what is committed. */
+  begin(role: Role): void {
+    this.suspend();
+    const stop = new Stop();
+    this.#role = role;
+    this.#stop = stop;
+    this.#work = this.#work.then(() => this.#persist(role, stop)).catch((error: unknown) => this.#context.fail(error));
+  }
+
+  /** Lets it run, if it is restored. */
+  activate(): void {
+    const start = this.#start;
+    if (start === undefined) return;
+    this.#start = undefined;
+    this.#running = new RunningTask(this.#context, this.#parts, { ...this.#role, state: this.#stored?.state, start });
+  }
+
+  /** Forgets what is not committed. No commit may be under way. */
+  suspend(): void {
+    const running = this.#running;
+    this.#stop?.abort();
+    this.#stop = undefined;
+    this.#start = undefined;
+    this.#running = undefined;
+    running?.close();
+  }
+
+  async close(): Promise<void> {
+    try {
+      this.suspend();
+    } finally {
+      await this.#work;
+      await this.#stored?.state.close();
+    }
+  }
+
+  async #persist(role: Role, stop: Stop): Promise<void> {
+    const { logger, timers } = this.#context;
+    for (let failures = 1; !stop.aborted; failures++) {
+      try {
+        return await this.#prepare(role, stop);
+      } catch (error) {
+        if (stop.aborted && error instanceof MoldauError) return;
+        const isDiverged =
+          error instanceof MoldauError && (error.code === 'LOG_TRUNCATED' || error.code === 'OFFSET_OUT_OF_RANGE');
+        const isUseless = isDiverged || isCorruption(error);
+        if (!isUseless && !isPassing(error)) throw error;
+        logger.warn(isUseless ? 'streams.state_discarded' : 'streams.restore_failed', { task: this.id, err: error });
+        if (isUseless) await this.#stored?.state.wipe();
+        await stop.sleep(timers, retryMs(failures));
+      }
+    }
+  }
+
+  async #prepare(role: Role, stop: Stop): Promise<void> {
+    if (role.subtopology.stores.length > 0) this.#stored ??= await this.#open(role);
+    const { state, copy } = this.#stored ?? {};
+    state?.rollback();
+    // Throws if the state was found damaged while the task ran.
+    state?.drain();
+    // The offsets come first. Their lookup waits for the last transaction of the previous owner, so that the ends of the
+    // changelogs include it.
+    const start = role.sources.length > 0 ? await startOf(this.#context, this.#parts.consumer, role, stop) : undefined;
+    await copy?.locate(stop);
+    await (start === undefined ? copy?.follow(stop) : copy?.restore(stop));
+    if (stop.aborted) return;
+    this.#start = start;
+    this.#parts.onRestored();
+  }
+
+  async #open({ subtopology: { stores }, partition }: Role) {
+    const { directory, plan, settings } = this.#context;
+    const specs = stores.map((store) => ({
+      ...store,
+      changelogId: plan.topic(plan.names.changelog(store.name)).topicId,
+    }));
+    const state = await directory.open(this.id, specs);
+    const copy = new StateCopy(this.#context, {
+      id: this.id,
+      state,
+      logs: stores.map(({ name }) => ({ name, topic: plan.names.changelog(name), partition })),
+      markerCount: settings.guarantee === 'exactly-once' ? 1n : 0n,
+      apply: ({ name }, messages, offset) => state.restore(name, messages.filter(hasKey), offset),
+    });
+    return { state, copy };
+  }
+}
+
+function hasKey<T extends { readonly key: Uint8Array | null }>(
+  message: T,
+): message is T & { readonly key: Uint8Array } {
+  return message.key !== null;
+}
+
+async function startOf({ settings, plan }: Context, consumer: Consumer, role: Role, signal: Stop): Promise<Start> {
+  const admin = settings.client.admin();
+  const committed = await consumer.committed(role.sources, { signal });
+  const [starts, ends] = await Promise.all([
+    admin.listOffsets(
+      role.sources.map((each) => ({ ...each, at: 'earliest' })),
+      { signal },
+    ),
+    admin.listOffsets(
+      role.sources.map((each) => ({ ...each, at: 'latest' })),
+      { signal },
+    ),
+  ]);
+  const sources = role.sources.map(({ topic, partition }, index) => {
+    const offset = committed.find((each) => each.topic === topic)?.offset;
+    const isInternal = role.subtopology.sources.some((source) => source.isInternal && plan.names.of(source) === topic);
+    const first = (isInternal || settings.autoOffsetReset === 'earliest' ? starts : ends)[index]?.offset ?? 0n;
+    return {
+      topic,
+      partition,
+      offset: offset ?? first,
+      end: ends[index]?.offset ?? 0n,
+      isCommitted: offset !== undefined,
+    };
+  });
+  return { sources, streamTimeMs: Math.max(-1, ...committed.map(({ metadata }) => decodeStreamTime(metadata))) };
+}

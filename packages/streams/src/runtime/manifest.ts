@@ -1,0 +1,67 @@
+/**
+ * The manifest describes the topology that last started. It is the last record of the topic `<applicationId>-topology`,
+ * as JSON. The next topology is compared with it, so that an edit cannot lose or misread state unnoticed.
+ */
+import { utf8Decode } from '@moldau/base';
+import { TopologyError } from '../topology/topology-error.ts';
+
+/** Version of the format. */
+export const MANIFEST_VERSION = 1;
+
+export interface StoredStore {
+  readonly name: string;
+  readonly layout: string;
+  readonly changelog: string;
+  /** The entry no longer applies when the topic has another id, because the state is gone. */
+  readonly changelogId: string;
+  /** Topics from which its subtopology reads. Empty for a retired store. */
+  readonly sources: readonly string[];
+}
+
+export interface Manifest {
+  readonly version: number;
+  readonly stores: readonly StoredStore[];
+  readonly sources: readonly {
+    readonly topic: string;
+    readonly partitionCount: number;
+    readonly isInternal: boolean;
+  }[];
+}
+
+/** @throws TopologyError */
+export function decodeManifest(topic: string, bytes: Uint8Array): Manifest {
+  try {
+    const data = JSON.parse(utf8Decode(bytes));
+    if (data?.version === MANIFEST_VERSION && Array.isArray(data.stores) && Array.isArray(data.sources)) return data;
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+  }
+  throw new TopologyError(
+    `the last record of topic ${topic} is no manifest of version ${MANIFEST_VERSION}: ` +
+      'a newer @moldau/streams or another program has written it; upgrade, or choose another applicationId',
+  );
+}
+
+/**
+ * Returns why a topology cannot take over the state of earlier ones; nothing if it can.
+ *
+ * @param kept stores of the manifest whose changelogs still exist
+ */
+export function conflictsOf(
+  kept: readonly StoredStore[],
+  stores: readonly Pick<StoredStore, 'name' | 'layout' | 'sources'>[],
+  retired: readonly string[],
+): readonly string[] {
+  return kept.flatMap(({ name, layout, sources, changelog }) => {
+    const next = stores.find((store) => store.name === name);
+    const advice = `give the store a new name and add "${name}" to retiredStores, or delete the topic ${changelog}`;
+    if (next === undefined) {
+      if (sources.length === 0 || retired.includes(name)) return [];
+      return `store ${name} has state, but is no longer in the topology: give its step this name again, or add "${name}" to retiredStores`;
+    }
+    if (sources.length === 0) return `store ${name} was retired, so its state lacks the records since then: ${advice}`;
+    if (next.layout !== layout) return `store ${name} was written as ${layout}, and is now ${next.layout}: ${advice}`;
+    if (next.sources.some((source) => sources.includes(source))) return [];
+    return `store ${name} was computed from ${sources.join(', ')}, and now from ${next.sources.join(', ')}: ${advice}`;
+  });
+}

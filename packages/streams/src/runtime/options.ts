@@ -1,0 +1,100 @@
+import { type Client, type CompressionType, MoldauError } from '@moldau/client';
+import type { BadRecord } from '../task/task.ts';
+import type { TaskStatus } from './status.ts';
+
+/** `fail` stops the instance before the record. `dead-letter` skips it, and sends it to `deadLetterTopic`. */
+export type BadRecordAction = 'fail' | 'skip' | 'dead-letter';
+
+/** Options of an instance of an application. */
+export interface ApplicationOptions {
+  /** Name of the group, and prefix of the internal topics: up to 100 letters, digits, `.`, `_` and `-`. */
+  readonly applicationId: string;
+  /** Close it after the application. */
+  readonly client: Client;
+  /** Default `exactly-once`. With `at-least-once` a failure may repeat outputs and updates of state. */
+  readonly guarantee?: 'exactly-once' | 'at-least-once' | undefined;
+  /** Time between commits, in ms, from 1 to 600,000; default 100. Results of `exactly-once` are visible after a commit. */
+  readonly commitIntervalMs?: number | undefined;
+  /**
+   * Time after which the tasks of a silent instance move, in ms; default 10,000. Brokers allow 6,000 or more by default.
+   * A transaction may be open for this time plus `commitIntervalMs`.
+   */
+  readonly sessionTimeoutMs?: number | undefined;
+  /** How long a task with several sources waits for one that has no records, in ms; default 0. */
+  readonly idleWaitMs?: number | undefined;
+  /** Copies of each task's state on other instances, from 0 (default) to 16. The value of the group's leader applies. */
+  readonly standbyCount?: number | undefined;
+  /** Start in a source without a committed offset. Default `earliest`. */
+  readonly autoOffsetReset?: 'earliest' | 'latest' | undefined;
+  /** Of the internal topics, when they are created. Default: that of the cluster. */
+  readonly replicationFactor?: number | undefined;
+  /** Of all records that the application sends. Default `none`. */
+  readonly compression?: CompressionType | undefined;
+  /** Handling of a record that a codec or a step rejects. Default `dead-letter` with a `deadLetterTopic`, else `fail`. */
+  readonly onBadRecord?: BadRecordAction | ((bad: BadRecord) => BadRecordAction) | undefined;
+  /** An existing topic. */
+  readonly deadLetterTopic?: string | undefined;
+  /** Names of stores that earlier topologies had, and whose state may be given up. */
+  readonly retiredStores?: readonly string[] | undefined;
+  /** Address at which other instances reach the queries of this one. */
+  readonly queryAddress?: string | undefined;
+  /** Called when a task begins to restore, about once a second while it does, and with `lag` 0 at the end. */
+  readonly onRestore?: ((task: TaskStatus) => void) | undefined;
+}
+
+type Defaulted = 'guarantee' | 'commitIntervalMs' | 'sessionTimeoutMs' | 'idleWaitMs' | 'standbyCount';
+type AlsoDefaulted = 'autoOffsetReset' | 'compression' | 'onBadRecord' | 'retiredStores';
+
+/** Options with their defaults. */
+export type Settings = ApplicationOptions & {
+  readonly [Name in Defaulted | AlsoDefaulted]-?: NonNullable<ApplicationOptions[Name]>;
+};
+
+/** Checks the options. @throws MoldauError INVALID_ARGUMENT */
+export function settingsOf(options: ApplicationOptions): Settings {
+  const { applicationId, client, deadLetterTopic } = options;
+  if (typeof applicationId !== 'string' || !/^[\w.-]{1,100}$/.test(applicationId) || /^\.+$/.test(applicationId))
+    throw invalid('applicationId must have 1 to 100 letters, digits, ".", "_" and "-"');
+  if (client?.ports === undefined) throw invalid('client must be the result of createClient');
+  const settings = {
+    ...options,
+    guarantee: options.guarantee ?? 'exactly-once',
+    commitIntervalMs: options.commitIntervalMs ?? 100,
+    sessionTimeoutMs: options.sessionTimeoutMs ?? 10_000,
+    idleWaitMs: options.idleWaitMs ?? 0,
+    standbyCount: options.standbyCount ?? 0,
+    autoOffsetReset: options.autoOffsetReset ?? 'earliest',
+    compression: options.compression ?? 'none',
+    onBadRecord: options.onBadRecord ?? (deadLetterTopic === undefined ? 'fail' : 'dead-letter'),
+    retiredStores: options.retiredStores ?? [],
+  };
+  checkChoice('guarantee', settings.guarantee, ['exactly-once', 'at-least-once']);
+  checkChoice('autoOffsetReset', settings.autoOffsetReset, ['earliest', 'latest']);
+  checkChoice('compression', settings.compression, ['none', 'gzip', 'snappy', 'lz4', 'zstd']);
+  checkRange('commitIntervalMs', settings.commitIntervalMs, [1, 600_000]);
+  checkRange('sessionTimeoutMs', settings.sessionTimeoutMs, [100, 300_000]);
+  checkRange('idleWaitMs', settings.idleWaitMs, [0, 3_600_000]);
+  checkRange('standbyCount', settings.standbyCount, [0, 16]);
+  if (typeof settings.onBadRecord !== 'function') checkAction(settings.onBadRecord, settings);
+  if (!Array.isArray(settings.retiredStores)) throw invalid('retiredStores must be an array of names');
+  return settings;
+}
+
+/** @throws MoldauError INVALID_ARGUMENT */
+export function checkAction(action: BadRecordAction, { deadLetterTopic }: ApplicationOptions): void {
+  checkChoice('onBadRecord', action, ['fail', 'skip', 'dead-letter']);
+  if (action === 'dead-letter' && deadLetterTopic === undefined) throw invalid('dead-letter needs a deadLetterTopic');
+}
+
+function checkChoice(name: string, value: string, choices: readonly string[]): void {
+  if (!choices.includes(value)) throw invalid(`${name} must be one of ${choices.join(', ')}, not ${String(value)}`);
+}
+
+function checkRange(name: string, value: number, [least, most]: readonly [number, number]): void {
+  if (Number.isInteger(value) && value >= least && value <= most) return;
+  throw invalid(`${name} must be a whole number from ${least} to ${most}, not ${value}`);
+}
+
+function invalid(message: string): MoldauError {
+  return new MoldauError('INVALID_ARGUMENT', message);
+}

@@ -1,0 +1,227 @@
+import { present, utf8Encode } from '@moldau/base';
+import { type Client, type Message, MoldauError, PartialFailureError } from '@moldau/client';
+import type { Topology } from '../topology/topology.ts';
+import { TopologyError } from '../topology/topology-error.ts';
+import { retryMs } from './failures.ts';
+import { conflictsOf, decodeManifest, MANIFEST_VERSION, type Manifest } from './manifest.ts';
+import type { Settings } from './options.ts';
+import { type InternalTopic, internalTopics, type KnownTopic, layoutOf, type Plan, TopicNames } from './plan.ts';
+import { readLogs } from './read-logs.ts';
+import { Stop } from './waiting.ts';
+
+/** Timestamps are event time, and must not be replaced. Small segments free the disk soon. */
+const SHARED_CONFIGS = { 'message.timestamp.type': 'CreateTime', 'segment.bytes': String(64 * 1024 * 1024) };
+const COMPACTED_CONFIGS = { ...SHARED_CONFIGS, 'cleanup.policy': 'compact' };
+/** Records stay until the application has processed them, however old their timestamps are. */
+const REPARTITION_CONFIGS = { ...SHARED_CONFIGS, 'cleanup.policy': 'delete', 'retention.ms': '-1' };
+/** Attempts to find a new topic, whose creation other brokers learn a little later: about 16 s. */
+const LOOKUP_ATTEMPTS_MAX = 10;
+
+type Topics = ReadonlyMap<string, KnownTopic>;
+
+/**
+ * Checks the topology against the cluster and against its manifest. Only then it creates the missing internal topics,
+ * and stores the new manifest.
+ *
+ * @throws TopologyError, MoldauError
+ */
+export async function prepareTopics(topology: Topology, settings: Settings): Promise<Plan> {
+  const { client, applicationId, deadLetterTopic } = settings;
+  const names = new TopicNames(applicationId);
+  const all = new Set(await client.admin().listTopics());
+  const refs = [...topology.subtopologies, ...topology.globals].flatMap(({ sources, sinks }) => [...sources, ...sinks]);
+  const external = [
+    ...refs.flatMap(({ name, isInternal }) => (isInternal ? [] : name)),
+    ...[deadLetterTopic ?? []].flat(),
+  ];
+  const missing = [...new Set(external)].filter((name) => !all.has(name));
+  refuse(
+    applicationId,
+    missing.map((name) => `topic ${name} does not exist, or this user may not describe it`),
+  );
+
+  const existing = await describe(
+    client,
+    [...all].filter((name) => name.startsWith(`${applicationId}-`) || external.includes(name)),
+  );
+  const internal = internalTopics(topology, names, existing);
+  const stores = topology.subtopologies.flatMap((each) =>
+    each.stores.map(({ name, layout }) => ({ name, layout, sources: each.sources.map((source) => names.of(source)) })),
+  );
+  const previous = existing.has(names.manifest) ? await readManifest(client, names.manifest) : undefined;
+  const { stores: before = [], sources: sourcesBefore = [] } = previous?.manifest ?? {};
+  const kept = before.filter(({ changelog, changelogId }) => existing.get(changelog)?.topicId === changelogId);
+  const unused = sourcesBefore.flatMap(({ topic, isInternal }) =>
+    isInternal && existing.has(topic) && internal.every(({ name }) => name !== topic) ? topic : [],
+  );
+  refuse(applicationId, [
+    ...conflictsOf(kept, stores, settings.retiredStores),
+    ...internal.flatMap((each) => wrongCount(each, existing)),
+    ...(await unprocessed(settings, unused)),
+  ]);
+
+  await create(
+    settings,
+    internal.filter(({ name }) => !existing.has(name)),
+  );
+  const copied = [
+    ...internal.map(({ name }) => name),
+    ...topology.globals.flatMap(({ sources }) => sources.map(({ name }) => name)),
+  ];
+  const { described, configs } = await whenKnown(client, async () => ({
+    described: await describe(client, [...copied, ...external]),
+    configs: await configsOf(client, copied),
+  }));
+  refuse(
+    applicationId,
+    internal.flatMap((each) => [...wrongCount(each, described), ...wrongPolicy(each, configs.get(each.name))]),
+  );
+  const topics = new Map(
+    [...described].map(([name, known]) => [name, { ...known, tombstoneMs: configs.get(name)?.tombstoneMs }]),
+  );
+  const topic = (name: string): KnownTopic => present(topics.get(name), `the topic ${name}`);
+
+  const manifest: Manifest = {
+    version: MANIFEST_VERSION,
+    stores: [
+      ...stores.map((store) => {
+        const changelog = names.changelog(store.name);
+        return { ...store, changelog, changelogId: topic(changelog).topicId };
+      }),
+      ...kept.filter((old) => stores.every(({ name }) => name !== old.name)).map((old) => ({ ...old, sources: [] })),
+    ],
+    sources: topology.subtopologies
+      .flatMap(({ sources }) => sources)
+      .map((ref) => ({
+        topic: names.of(ref),
+        partitionCount: topic(names.of(ref)).partitionCount,
+        isInternal: ref.isInternal,
+      })),
+  };
+  const empty = stores.map(({ name }) => name).filter((name) => !existing.has(names.changelog(name)));
+  if (previous !== undefined && empty.length > 0)
+    client.ports.logger.warn('streams.stores_start_empty', { applicationId, stores: empty });
+  const isStored = previous !== undefined && JSON.stringify(previous.manifest) === JSON.stringify(manifest);
+  const revision = isStored ? previous.revision : await writeManifest(client, names.manifest, manifest);
+  return {
+    topology,
+    names,
+    topic,
+    revision,
+    layout: topology.subtopologies.map((each) => layoutOf(each, { names, topic })),
+  };
+}
+
+function refuse(applicationId: string, reasons: readonly string[]): void {
+  if (reasons.length > 0) throw new TopologyError(`application ${applicationId} cannot start: ${reasons.join('; ')}`);
+}
+
+function wrongCount({ name, partitionCount }: InternalTopic, topics: Topics): readonly string[] {
+  const actual = topics.get(name)?.partitionCount ?? partitionCount;
+  if (actual === partitionCount) return [];
+  const advice = 'keys would no longer meet their state, so run "moldau streams reset"';
+  return [`topic ${name} has ${actual} partitions, and the topology now needs ${partitionCount}: ${advice}`];
+}
+
+function wrongPolicy(
+  { name, isCompacted }: InternalTopic,
+  found: { readonly policy: string } | undefined,
+): readonly string[] {
+  const wanted = isCompacted ? 'compact' : 'delete';
+  return found?.policy === wanted
+    ? []
+    : [`topic ${name} would lose records with cleanup.policy=${found?.policy}: set it to ${wanted}`];
+}
+
+async function describe(client: Client, names: readonly string[]): Promise<Topics> {
+  const found = await client.admin().describeTopics([...new Set(names)]);
+  return new Map(found.map(({ name, topicId, partitions }) => [name, { topicId, partitionCount: partitions.length }]));
+}
+
+async function configsOf(client: Client, names: readonly string[]) {
+  const found = await client.admin().describeConfigs(names.map((name) => ({ type: 'topic', name })));
+  return new Map(
+    found.map(({ name, entries }) => {
+      const value = (setting: string): string | undefined => entries.find((entry) => entry.name === setting)?.value;
+      return [name, { policy: value('cleanup.policy') ?? '', tombstoneMs: Number(value('delete.retention.ms') ?? 0) }];
+    }),
+  );
+}
+
+/** Another instance may create the same topics at the same time. */
+async function create({ client, replicationFactor }: Settings, topics: readonly InternalTopic[]): Promise<void> {
+  if (topics.length === 0) return;
+  const specs = topics.map(({ name, partitionCount: partitions, isCompacted }) => {
+    return { name, partitions, replicationFactor, configs: isCompacted ? COMPACTED_CONFIGS : REPARTITION_CONFIGS };
+  });
+  try {
+    await client.admin().createTopics(specs);
+  } catch (error) {
+    if (!(error instanceof MoldauError)) throw error;
+    const errors = error instanceof PartialFailureError ? error.outcomes.flatMap((each) => each.error ?? []) : [error];
+    const refusal = errors.find(({ code }) => code !== 'TOPIC_ALREADY_EXISTS' && code !== 'REQUEST_TIMED_OUT');
+    if (refusal !== undefined) throw refusal;
+  }
+}
+
+async function whenKnown<T>(client: Client, lookUp: () => Promise<T>): Promise<T> {
+  for (let attempts = 1; ; attempts++) {
+    try {
+      return await lookUp();
+    } catch (error) {
+      const isUnknown = error instanceof MoldauError && error.code === 'UNKNOWN_TOPIC_OR_PARTITION';
+      if (!isUnknown || attempts === LOOKUP_ATTEMPTS_MAX) throw error;
+      await new Stop().sleep(client.ports.timers, retryMs(attempts));
+    }
+  }
+}
+
+async function readManifest(client: Client, topic: string) {
+  const [found] = await whenKnown(client, () => client.admin().listOffsets([{ topic, partition: 0, at: 'latest' }]));
+  const end = found?.offset ?? 0n;
+  if (end === 0n) return undefined;
+  let last: Message | undefined;
+  for await (const { messages } of readLogs(client, [{ topic, partition: 0, offset: end - 1n, end }], { until: 'end' }))
+    last = messages.at(-1) ?? last;
+  return { manifest: decodeManifest(topic, last?.value ?? new Uint8Array()), revision: Number(last?.offset) };
+}
+
+async function writeManifest(client: Client, topic: string, manifest: Manifest): Promise<number> {
+  await using producer = client.producer({ topicTimeoutMs: 10_000 });
+  await producer.send(topic, { key: utf8Encode('manifest'), value: utf8Encode(JSON.stringify(manifest)) });
+  // The response to a repeated request may lack the offset.
+  return present(await readManifest(client, topic), 'the manifest').revision;
+}
+
+/** Names the repartition topics that have records which no task would process any more. */
+async function unprocessed({ client, applicationId }: Settings, topics: readonly string[]): Promise<readonly string[]> {
+  if (topics.length === 0) return [];
+  const group = await client
+    .admin()
+    .describeGroup(applicationId)
+    .catch((error: unknown) => {
+      if (error instanceof MoldauError && error.code === 'GROUP_ID_NOT_FOUND') return undefined;
+      throw error;
+    });
+  const partitions = [...(await describe(client, topics))].flatMap(([topic, { partitionCount }]) =>
+    Array.from({ length: partitionCount }, (_, partition) => ({ topic, partition })),
+  );
+  const starts = await client.admin().listOffsets(partitions.map((each) => ({ ...each, at: 'earliest' })));
+  const ends = await client.admin().listOffsets(partitions.map((each) => ({ ...each, at: 'latest' })));
+  const cursors = starts.map(({ topic, partition, offset: start }, index) => {
+    const committed =
+      group?.partitions.find((each) => each.topic === topic && each.partition === partition)?.committedOffset ?? 0n;
+    return {
+      topic,
+      partition,
+      offset: BigInt(Math.max(Number(committed), Number(start))),
+      end: ends[index]?.offset ?? 0n,
+    };
+  });
+  for await (const { cursor, messages } of readLogs(client, cursors, { until: 'end' })) {
+    if (messages.length === 0) continue;
+    const advice = 'let the previous topology process them, or delete the topic';
+    return [`topic ${cursor.topic} has unprocessed records, and is no longer in the topology: ${advice}`];
+  }
+  return [];
+}

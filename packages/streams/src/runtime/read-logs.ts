@@ -1,0 +1,100 @@
+import { type AbortSignalLike, deferred, present } from '@moldau/base';
+import { type Client, type Message, MoldauError, type PartitionName } from '@moldau/client';
+import { Bell } from './waiting.ts';
+
+/** Position of a reader in a partition. `readLogs` advances it. */
+export interface Cursor extends PartitionName {
+  offset: bigint;
+  end: bigint;
+}
+
+/** Records of a partition, and the offset after them. Markers of transactions advance the offset without records. */
+export interface Chunk<C> {
+  readonly cursor: C;
+  readonly messages: readonly Message[];
+  readonly offset: bigint;
+}
+
+const PREFETCH_BYTES = 4 * 1024 * 1024;
+/** Large enough for efficient writes, and small enough not to hold up the running tasks. */
+const CHUNK_BYTES = 1024 * 1024;
+/** Memory of a decoded record besides its key and value. */
+const MESSAGE_OVERHEAD_BYTES = 300;
+/** Longest time for which records are collected. A task waits for a reader that ends. */
+const COLLECT_MS = { end: 10, stop: 100 };
+
+/** Returns the memory of decoded records. */
+export function bytesOf(messages: readonly Message[]): number {
+  let bytes = 0;
+  for (const { key, value, headers } of messages) {
+    bytes += MESSAGE_OVERHEAD_BYTES + (key?.length ?? 0) + (value?.length ?? 0);
+    for (const header of headers) bytes += MESSAGE_OVERHEAD_BYTES + (header.value?.length ?? 0);
+  }
+  return bytes;
+}
+
+/** Returns the number of offsets before the ends. */
+export function lagOf(cursors: readonly Cursor[]): number {
+  return cursors.reduce((sum, { offset, end }) => sum + Math.max(Number(end - offset), 0), 0);
+}
+
+/**
+ * Yields committed records, and fetches further ones meanwhile. With `until: 'end'` it returns at the ends of the
+ * cursors, so it waits for the transactions that are open below them. Otherwise the ends follow the partitions.
+ *
+ * @throws MoldauError, also ABORTED
+ */
+export async function* readLogs<C extends Cursor>(
+  client: Client,
+  cursors: readonly C[],
+  { until, signal }: { readonly until: 'end' | 'stop'; readonly signal?: AbortSignalLike },
+): AsyncGenerator<Chunk<C>> {
+  const isDone = (): boolean => until === 'end' && lagOf(cursors) === 0;
+  if (isDone()) return;
+  const assignments = cursors.map(({ topic, partition, offset }) => ({ topic, partition, from: offset }));
+  const consumer = client.consumer({ assignments, prefetchBytes: PREFETCH_BYTES, ...(signal && { signal }) });
+  const bell = new Bell(client.ports.timers);
+  const lanes = cursors.map((cursor): { cursor: C; messages: Message[] } => ({ cursor, messages: [] }));
+  let bytes = 0;
+  let room = deferred<void>();
+  let failure: { readonly error: unknown } | undefined;
+  const collect = async (): Promise<never> => {
+    for await (const { topic, partition, messages, highWatermark } of consumer.batches()) {
+      const found = lanes.find(({ cursor }) => cursor.topic === topic && cursor.partition === partition);
+      const lane = present(found, 'an assigned partition');
+      for (const message of messages) lane.messages.push(message);
+      if (until === 'stop' && highWatermark > lane.cursor.end) lane.cursor.end = highWatermark;
+      bytes += bytesOf(messages);
+      if (bytes < CHUNK_BYTES) continue;
+      bell.ring();
+      await room.promise;
+    }
+    throw new MoldauError('CLOSED', 'the client is closed');
+  };
+  const take = (): Chunk<C>[] => {
+    if (failure !== undefined) throw failure.error;
+    bytes = 0;
+    room.resolve();
+    room = deferred();
+    return lanes.flatMap(({ cursor, messages }) => {
+      const offset = consumer.position(cursor.topic, cursor.partition) ?? cursor.offset;
+      return offset > cursor.offset ? [{ cursor, messages: messages.splice(0), offset }] : [];
+    });
+  };
+  try {
+    await consumer.start();
+    collect().catch((error: unknown) => {
+      failure = { error };
+      bell.ring();
+    });
+    while (!isDone()) {
+      for (const chunk of await bell.wait(COLLECT_MS[until], take)) {
+        yield chunk;
+        chunk.cursor.offset = chunk.offset;
+      }
+    }
+  } finally {
+    room.resolve();
+    await consumer.close();
+  }
+}

@@ -1,0 +1,86 @@
+import type { Message, PartitionName } from '@moldau/client';
+import type { TopicRef } from '../topology/topology.ts';
+import { bytesOf, type Cursor } from './read-logs.ts';
+
+/**
+ * Longest wait for records that the broker has. Without the wait, the order of a join would depend on which fetch is
+ * answered first. Without the limit, one partition without a leader would stop the others of its task.
+ */
+const FETCH_WAIT_MS_MAX = 30_000;
+
+/** The records of one partition that were fetched and not processed. */
+export class SourceQueue implements PartitionName {
+  readonly source: TopicRef;
+  readonly topic: string;
+  readonly partition: number;
+  /** Offset after the last processed record. */
+  offset: bigint;
+  bytes = 0;
+  isPaused = false;
+  /** Event time of the first record, once it is known. */
+  headTimeMs: number | undefined;
+  readonly #batches: { readonly messages: readonly Message[]; readonly bytes: number }[] = [];
+  readonly #endAtStart: bigint;
+  #index = 0;
+  /** Time since which the broker has had records for it, while none arrived. */
+  #behindSinceMs: number | undefined;
+  /** Time since which it has been empty while another source had records. */
+  #idleSinceMs: number | undefined;
+
+  constructor(source: TopicRef, { topic, partition, offset, end }: Cursor) {
+    this.#endAtStart = end;
+    this.source = source;
+    this.topic = topic;
+    this.partition = partition;
+    this.offset = offset;
+  }
+
+  get head(): Message | undefined {
+    return this.#batches[0]?.messages[this.#index];
+  }
+
+  get count(): number {
+    return this.#batches.reduce((sum, { messages }) => sum + messages.length, -this.#index);
+  }
+
+  push(messages: readonly Message[], nowMs: number): void {
+    const bytes = bytesOf(messages);
+    this.#batches.push({ messages, bytes });
+    this.bytes += bytes;
+    this.#idleSinceMs = undefined;
+    this.#behindSinceMs = nowMs;
+  }
+
+  /** Removes the first record. */
+  shift(): void {
+    const [batch] = this.#batches;
+    this.headTimeMs = undefined;
+    if (batch === undefined || ++this.#index < batch.messages.length) return;
+    this.offset = (batch.messages.at(-1)?.offset ?? 0n) + 1n;
+    this.#batches.shift();
+    this.bytes -= batch.bytes;
+    this.#index = 0;
+  }
+
+  /** Next offset to process. */
+  get position(): bigint {
+    return this.head?.offset ?? this.offset;
+  }
+
+  /** Returns the offsets that have not reached this queue. The consumer knows its lag only after the first fetch. */
+  unread(lag: bigint | undefined): number {
+    return Math.max(Number(lag ?? this.#endAtStart - this.offset), 0);
+  }
+
+  /** Notes whether the partition has records that have not reached this queue. */
+  setBehind(isBehind: boolean, nowMs: number): void {
+    this.#behindSinceMs = isBehind ? (this.#behindSinceMs ?? nowMs) : undefined;
+  }
+
+  /** Whether other sources must wait for this one, which is empty. */
+  isAwaited(nowMs: number, idleWaitMs: number): boolean {
+    this.#idleSinceMs ??= nowMs;
+    const isFetching = this.#behindSinceMs !== undefined && nowMs - this.#behindSinceMs < FETCH_WAIT_MS_MAX;
+    return isFetching || nowMs - this.#idleSinceMs < idleWaitMs;
+  }
+}

@@ -1,0 +1,128 @@
+import type { AbortSignalLike } from '@moldau/base';
+import type { Message, PartitionName } from '@moldau/client';
+import type { TaskState } from '../state/task-state.ts';
+import { TopologyError } from '../topology/topology-error.ts';
+import type { Context } from './context.ts';
+import { type Cursor, lagOf, readLogs } from './read-logs.ts';
+import type { TaskStatus } from './status.ts';
+
+const PROGRESS_INTERVAL_MS = 1_000;
+
+/** A partition that local state is a copy of. */
+export interface CopiedLog extends PartitionName {
+  /** Its name in the checkpoint. */
+  readonly name: string;
+}
+
+export interface CopyParts {
+  readonly id: string;
+  readonly state: TaskState;
+  readonly logs: readonly CopiedLog[];
+  /** Offsets after a checkpoint that are known to hold no record: the marker of the task's own last transaction. */
+  readonly markerCount: bigint;
+  /** Stores records, and the offset after them. */
+  readonly apply: (log: CopiedLog, messages: readonly Message[], offset: bigint) => Promise<void>;
+}
+
+/** Brings local state up to date with its changelogs, or with the source of a global table. */
+export class StateCopy {
+  restoredCount = 0;
+  readonly #context: Context;
+  readonly #parts: CopyParts;
+  #cursors: readonly (CopiedLog & Cursor)[] | undefined;
+
+  constructor(context: Context, parts: CopyParts) {
+    this.#context = context;
+    this.#parts = parts;
+  }
+
+  /** undefined until the ends are known. */
+  get lag(): number | undefined {
+    return this.#cursors && lagOf(this.#cursors);
+  }
+
+  /**
+   * Finds the ends of the logs, and discards the state if it is no prefix of them. The ends are the high watermarks: a
+   * committed transaction may lie behind one that is still open.
+   *
+   * @throws MoldauError, TopologyError
+   */
+  async locate(signal: AbortSignalLike): Promise<void> {
+    const { settings, plan, logger } = this.#context;
+    const { id, state, logs } = this.#parts;
+    const admin = settings.client.admin();
+    this.#cursors = undefined;
+    const [topics, starts, ends] = await Promise.all([
+      admin.describeTopics([...new Set(logs.map(({ topic }) => topic))], { signal }),
+      admin.listOffsets(
+        logs.map((log) => ({ ...log, at: 'earliest' })),
+        { signal },
+      ),
+      admin.listOffsets(
+        logs.map((log) => ({ ...log, at: 'latest' })),
+        { signal },
+      ),
+    ]);
+    const replaced = topics.find(({ name, topicId }) => topicId !== plan.topic(name).topicId);
+    if (replaced !== undefined)
+      throw new TopologyError(`topic ${replaced.name} was deleted and created again: restart this instance`);
+    const whole = logs.map((log, index) => ({
+      ...log,
+      offset: starts[index]?.offset ?? 0n,
+      end: ends[index]?.offset ?? 0n,
+    }));
+    const reason = whole.map((log) => this.#mismatchOf(log)).find((each) => each !== undefined);
+    if (reason !== undefined) {
+      logger.warn('streams.state_discarded', { task: id, reason });
+      await state.wipe();
+    }
+    this.#cursors = whole.map((log) => ({ ...log, offset: state.checkpoint.get(log.name) ?? log.offset }));
+  }
+
+  /** Reads up to the ends that {@link locate} found, and reports the progress. */
+  async restore(signal: AbortSignalLike): Promise<void> {
+    const { clock, logger, settings } = this.#context;
+    if (this.lag === 0) return;
+    const startedMs = clock.nowMs();
+    let reportAtMs = 0;
+    const report = (event: string): void => {
+      const { restoredCount, lag } = this;
+      const status: TaskStatus = { id: this.#parts.id, state: 'restoring', lag, restoredCount };
+      reportAtMs = clock.nowMs() + PROGRESS_INTERVAL_MS;
+      logger.info(event, { task: status.id, lag, restoredCount, elapsedMs: Math.round(clock.nowMs() - startedMs) });
+      settings.onRestore?.(status);
+    };
+    report('streams.restore_started');
+    await this.#copy('end', signal, () => clock.nowMs() >= reportAtMs && report('streams.restore_progress'));
+    report('streams.restore_finished');
+  }
+
+  /** Reads until the signal aborts. @throws MoldauError, at the latest ABORTED */
+  async follow(signal: AbortSignalLike): Promise<void> {
+    await this.#copy('stop', signal, () => undefined);
+  }
+
+  async #copy(until: 'end' | 'stop', signal: AbortSignalLike, onChunk: () => unknown): Promise<void> {
+    const { settings, counters } = this.#context;
+    for await (const { cursor, messages, offset } of readLogs(settings.client, this.#cursors ?? [], {
+      until,
+      signal,
+    })) {
+      await this.#parts.apply(cursor, messages, offset);
+      this.restoredCount += messages.length;
+      counters.restored += messages.length;
+      onChunk();
+    }
+  }
+
+  #mismatchOf({ name, topic, offset: start, end }: CopiedLog & Cursor): string | undefined {
+    const { plan, clock } = this.#context;
+    const { state, markerCount } = this.#parts;
+    const checkpoint = state.checkpoint.get(name);
+    if (checkpoint === undefined) return undefined;
+    if (checkpoint > end) return `its checkpoint ${checkpoint} is ahead of ${topic}, which ends at ${end}`;
+    if (checkpoint < start) return `its checkpoint ${checkpoint} is before ${topic}, which starts at ${start}`;
+    const isOld = clock.wallMs() - state.savedAtMs > (plan.topic(topic).tombstoneMs ?? 0);
+    return isOld && checkpoint + markerCount < end ? `it is older than the tombstones of ${topic}` : undefined;
+  }
+}
