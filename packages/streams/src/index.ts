@@ -1,9 +1,19 @@
 export { bytes, type Codec, float64, int32, int64, json, string } from '@moldau/client';
 export type { AggregateOptions, StoreOptions } from './dsl/aggregations.ts';
 export { type Builder, type BuilderOptions, streams } from './dsl/builder.ts';
-export type { GroupedStream } from './dsl/grouped.ts';
-export type { Stream } from './dsl/stream.ts';
+export type { Aggregations, GroupedStream } from './dsl/grouped.ts';
+export type { Stream, TableJoinOptions } from './dsl/stream.ts';
 export type { GroupedTable, Table, UpdateOptions } from './dsl/table.ts';
+export type { ForeignJoinOptions } from './joins/foreign-key.ts';
+export type { JoinWindowOptions } from './joins/stream-stream.ts';
+export {
+  type KeyValueStore,
+  keyValueStore,
+  type Processor,
+  type ProcessorContext,
+  type ProcessorOptions,
+  type StoreDefinition,
+} from './steps/processor.ts';
 export type { GlobalTable } from './steps/tables.ts';
 export type { SourceOptions } from './steps/topics.ts';
 export type { BadRecord, DropReason, StateEntry, StateQuery } from './task/task.ts';
@@ -12,3 +22,5 @@ export type { Duration } from './topology/duration.ts';
 export { type Topic, topic } from './topology/topic.ts';
 export type { Topology } from './topology/topology.ts';
 export { TopologyError } from './topology/topology-error.ts';
+export { sessionWindowed, type Windowed, windowed } from './windows/windowed.ts';
+export { hopping, sessions, sliding, tumbling, type WindowOptions, type Windows } from './windows/windows.ts';

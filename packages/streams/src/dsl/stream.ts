@@ -1,6 +1,9 @@
 import type { Codec } from '@moldau/client';
+import { type JoinWindowOptions, joinStreams } from '../joins/stream-stream.ts';
+import { joinStreamGlobal, joinStreamTable } from '../joins/stream-table.ts';
 import { checkSameBuilder, extend, type Flow, labelOf, within, withNulls } from '../steps/flow.ts';
-import { latestValues } from '../steps/tables.ts';
+import { type Processor, type ProcessorOptions, processWith } from '../steps/processor.ts';
+import { type GlobalTable, latestValues } from '../steps/tables.ts';
 import { byKey, repartition, writeTopic } from '../steps/topics.ts';
 import { encodeDifferently } from '../stores/key-samples.ts';
 import { narrowed } from '../stores/layout.ts';
@@ -8,10 +11,18 @@ import { guarded } from '../task/failure.ts';
 import type { Receive } from '../topology/graph.ts';
 import type { SinkTopic } from '../topology/topic.ts';
 import type { StoreOptions } from './aggregations.ts';
-import { GroupedStream } from './grouped.ts';
+import { type GroupedStream, groupedStream } from './grouped.ts';
 import { Table } from './table.ts';
 
 type Predicate<K, V> = (value: V, key: K) => boolean;
+type Joiner<L, R, Out> = (value: L, other: R) => Out;
+/** Joins drop tombstones, and pass on a missing key as null. */
+type Joined<K, Out> = Stream<NonNullable<K> | null, Out>;
+
+export interface TableJoinOptions {
+  /** Name of the repartition topic, if the stream needs one. Default: derived from the topics or stores before it. */
+  readonly name?: string | undefined;
+}
 
 /** Records one after the other. Functions get the value first, and must not change their arguments. */
 export class Stream<K, V> {
@@ -147,13 +158,96 @@ export class Stream<K, V> {
       flow,
       (next) => (key, value, timestamp) => next(key ?? null, value, timestamp),
     );
-    return new GroupedStream({ ...keyed, key: narrowed<K, NonNullable<K>>(flow.key), value: flow.value }, streamOf);
+    return groupedStream({ ...keyed, key: narrowed<K, NonNullable<K>>(flow.key), value: flow.value }, streamOf);
   }
 
   /** Groups the records by a new key, through an internal topic. */
   groupBy<G>(selector: (value: V, key: K) => NoInfer<G> | null | undefined, key: Codec<G>): GroupedStream<G, V> {
     const { flow } = this.selectKey((value, oldKey): G | null => selector(value, oldKey) ?? null);
-    return new GroupedStream({ ...flow, key }, streamOf);
+    return groupedStream({ ...flow, key }, streamOf);
+  }
+
+  /** Joins each record with each record of the other stream that has its key and is near in time. */
+  join<R, Out>(
+    other: Joined<K, R>,
+    joiner: Joiner<NonNullable<V>, NonNullable<R>, Out>,
+    options: JoinWindowOptions,
+  ): Joined<K, Out> {
+    return new Stream(joinStreams(withNulls(this.flow), withNulls(other.flow), { both: joiner }, options));
+  }
+
+  /** Like `join`. A record of this stream without a partner is joined with null when its window has closed. */
+  leftJoin<R, Out>(
+    other: Joined<K, R>,
+    joiner: Joiner<NonNullable<V>, NonNullable<R> | null, Out>,
+    options: JoinWindowOptions,
+  ): Joined<K, Out> {
+    return new Stream(
+      joinStreams<NonNullable<K>, NonNullable<V>, NonNullable<R>, Out>(
+        withNulls(this.flow),
+        withNulls(other.flow),
+        { both: joiner, left: joiner },
+        options,
+      ),
+    );
+  }
+
+  /** Like `leftJoin`, for the records of both streams. */
+  outerJoin<R, Out>(
+    other: Joined<K, R>,
+    joiner: Joiner<NonNullable<V> | null, NonNullable<R> | null, Out>,
+    options: JoinWindowOptions,
+  ): Joined<K, Out> {
+    const joiners = { both: joiner, left: joiner, right: joiner };
+    return new Stream(
+      joinStreams<NonNullable<K>, NonNullable<V>, NonNullable<R>, Out>(
+        withNulls(this.flow),
+        withNulls(other.flow),
+        joiners,
+        options,
+      ),
+    );
+  }
+
+  /** Joins each record with the current row of its key. Changes of the table have no result. */
+  joinTable<R, Out>(
+    table: Table<NonNullable<K>, R>,
+    joiner: Joiner<NonNullable<V>, R, Out>,
+    options: TableJoinOptions = {},
+  ): Joined<K, Out> {
+    return new Stream(joinStreamTable(withNulls(this.flow), table.flow, { both: joiner }, options.name));
+  }
+
+  /** Like `joinTable`. A record without a row is joined with null. */
+  leftJoinTable<R, Out>(
+    table: Table<NonNullable<K>, R>,
+    joiner: Joiner<NonNullable<V>, R | null, Out>,
+    options: TableJoinOptions = {},
+  ): Joined<K, Out> {
+    return new Stream(joinStreamTable(withNulls(this.flow), table.flow, { both: joiner, left: joiner }, options.name));
+  }
+
+  /** Joins each record with the row whose key the selector returns. */
+  joinGlobal<G, R, Out>(
+    table: GlobalTable<G, R>,
+    selector: (value: NonNullable<V>, key: K) => NoInfer<G> | null | undefined,
+    joiner: Joiner<NonNullable<V>, R, Out>,
+  ): Stream<K, Out> {
+    return new Stream(joinStreamGlobal(this.flow, table, selector, { both: joiner }));
+  }
+
+  /** Like `joinGlobal`. A record without a row is joined with null. */
+  leftJoinGlobal<G, R, Out>(
+    table: GlobalTable<G, R>,
+    selector: (value: NonNullable<V>, key: K) => NoInfer<G> | null | undefined,
+    joiner: Joiner<NonNullable<V>, R | null, Out>,
+  ): Stream<K, Out> {
+    return new Stream(joinStreamGlobal(this.flow, table, selector, { both: joiner, left: joiner }));
+  }
+
+  /** Passes the records to a processor of your own. Its stores are not repartitioned: call `repartition` first. */
+  process<K2 = K, V2 = V>(processor: Processor<K, V, K2, V2>, options: ProcessorOptions = {}): Stream<K2, V2> {
+    return new Stream(processWith(this.flow, processor, options));
   }
 
   #step<R, K2, V2>(

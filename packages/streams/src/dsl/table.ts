@@ -1,4 +1,6 @@
 import type { Codec } from '@moldau/client';
+import { type ForeignJoinOptions, joinForeign } from '../joins/foreign-key.ts';
+import { joinTables } from '../joins/table-table.ts';
 import { aggregateTable, PRESENCE } from '../steps/aggregates.ts';
 import { type Flow, labelOf, type TableFlow } from '../steps/flow.ts';
 import { latestUpdates, latestValues, tableView } from '../steps/tables.ts';
@@ -6,6 +8,8 @@ import { writeTopic } from '../steps/topics.ts';
 import { narrowed } from '../stores/layout.ts';
 import { guarded } from '../task/failure.ts';
 import type { SinkTopic, Topic } from '../topology/topic.ts';
+import { suppress } from '../windows/suppress.ts';
+import type { Windowed } from '../windows/windowed.ts';
 import { type AggregateOptions, aggregating, counting, reducing, type StoreOptions } from './aggregations.ts';
 import type { Stream } from './stream.ts';
 
@@ -77,6 +81,49 @@ export class Table<K, V> {
         return this.#table(aggregateTable(flow, grouping, { ...aggregation, subtract }));
       },
     };
+  }
+
+  /** Joins the rows with the same key. A change of either row updates the result; null deletes it. */
+  join<R, Out>(other: Table<K, R>, joiner: (value: V, other: R) => Out | null): Table<K, Out> {
+    return this.#table(joinTables(this.flow, other.flow, { both: joiner }));
+  }
+
+  /** Like `join`. A row of this table without a partner is joined with null. */
+  leftJoin<R, Out>(other: Table<K, R>, joiner: (value: V, other: R | null) => Out | null): Table<K, Out> {
+    return this.#table(joinTables(this.flow, other.flow, { both: joiner, left: joiner }));
+  }
+
+  /** Like `leftJoin`, for the rows of both tables. */
+  outerJoin<R, Out>(other: Table<K, R>, joiner: (value: V | null, other: R | null) => Out | null): Table<K, Out> {
+    return this.#table(joinTables(this.flow, other.flow, { both: joiner, left: joiner, right: joiner }));
+  }
+
+  /** Joins each row with the row of the other table whose key the selector returns. The result has this table's keys. */
+  joinForeign<F, R, Out>(
+    other: Table<F, R>,
+    selector: (value: V, key: K) => NoInfer<F> | null | undefined,
+    joiner: (value: V, other: R) => NoInfer<Out> | null,
+    options: ForeignJoinOptions<Out>,
+  ): Table<K, Out> {
+    return this.#table(joinForeign(this.flow, other.flow, selector, { both: joiner }, options));
+  }
+
+  /** Like `joinForeign`. A row of this table without a partner is joined with null. */
+  leftJoinForeign<F, R, Out>(
+    other: Table<F, R>,
+    selector: (value: V, key: K) => NoInfer<F> | null | undefined,
+    joiner: (value: V, other: R | null) => NoInfer<Out> | null,
+    options: ForeignJoinOptions<Out>,
+  ): Table<K, Out> {
+    return this.#table(joinForeign(this.flow, other.flow, selector, { both: joiner, left: joiner }, options));
+  }
+
+  /** Passes on only the last result of each window, when a later record has closed the window. */
+  suppress<W>(
+    this: Table<Windowed<W>, V>,
+    { store = `${this.flow.anchor}-suppress` }: StoreOptions = {},
+  ): Table<Windowed<W>, V> {
+    return this.#table(suppress(this.flow, store));
   }
 
   /** Returns the updates. Null is a deleted row. */

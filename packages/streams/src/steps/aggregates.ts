@@ -12,6 +12,8 @@ export interface Aggregation<K, V, A> {
   readonly store: string;
   readonly value: Codec<A>;
   readonly add: (aggregate: A | null, value: V, key: K) => A | null;
+  /** Combines two sessions. */
+  readonly merge: ((aggregate: A | null, other: A, key: K) => A | null) | undefined;
 }
 
 /** What an update of a table does to a group. */

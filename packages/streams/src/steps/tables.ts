@@ -1,5 +1,5 @@
 import type { Codec } from '@moldau/client';
-import { identityOf, narrowed, pack, unstamp } from '../stores/layout.ts';
+import { copyOf, identityOf, narrowed, pack, unstamp } from '../stores/layout.ts';
 import { type CacheEntry, ObjectCache } from '../stores/object-cache.ts';
 import { keyValueSpec } from '../stores/readers.ts';
 import { StoreAccess } from '../stores/store-access.ts';
@@ -123,7 +123,7 @@ export function latestUpdates<K, V>(table: Flow<K, V | null>): Flow<K, V | null>
       const identity = identityOf(key, encodeKey);
       const previous = held.get(identity);
       // An object is held as bytes, because a record that fails later may change it in place.
-      const encoded = typeof value === 'object' && value !== null ? pack(encode(value)) : undefined;
+      const encoded = typeof value === 'object' && value !== null ? copyOf(encode(value)) : undefined;
       held.set(identity, () => next(key, encoded === undefined ? value : decode(encoded), timestamp));
       task.onUndo(() => void (previous === undefined ? held.delete(identity) : held.set(identity, previous)));
       if (previous !== undefined) return;
@@ -146,7 +146,7 @@ export function globalTable<K, V>(graph: Graph, from: Topic<K, V>, store: string
   extend(rows, { kind: 'materialize', stores: [keyValueSpec(store, from)] }, (_next, task) => {
     const access = new StoreAccess(task, store);
     return (key, value, time) =>
-      access.write(pack(encodeKey(key)), value === null ? undefined : pack(time, encode(value)));
+      access.write(copyOf(encodeKey(key)), value === null ? undefined : pack(time, encode(value)));
   });
   return {
     graph,

@@ -131,8 +131,8 @@ export function keepKeyed<K, V>(flow: Flow<K | null, V>, step: string): Flow<K, 
 }
 
 /** Drops and counts tombstones. */
-export function keepValued<K, V>(flow: Flow<K, V | null>, step: string): Flow<K, V> {
-  const valued = within<K, V | null, K, V>(flow, (next, task) => (key, value, timestamp) => {
+export function keepValued<K, V>(flow: Flow<K, V | null>, step: string): Flow<K, NonNullable<V>> {
+  const valued = within<K, V | null, K, NonNullable<V>>(flow, (next, task) => (key, value, timestamp) => {
     if (isPresent(value)) next(key, value, timestamp);
     else task.host.onDropped(step, 'no-value');
   });

@@ -4,6 +4,12 @@ import type { Codec } from '@moldau/client';
 
 export const NUMBER_BYTES = 8;
 export const NO_BYTES: Uint8Array = new Uint8Array(0);
+/** The first byte of a key in the stores of windows and joins, which hold entries of several kinds. */
+export const TAGS: Readonly<Record<'number' | 'entry' | 'queue', Uint8Array>> = {
+  number: Uint8Array.of(0),
+  entry: Uint8Array.of(1),
+  queue: Uint8Array.of(2),
+};
 /** Stays below the number of arguments that a call may have. */
 const CHARACTERS_PER_CALL = 4_096;
 
@@ -33,6 +39,11 @@ export function pack(...parts: readonly (Uint8Array | number)[]): Uint8Array {
   return bytes;
 }
 
+/** Copies bytes from `start` on. Their own `slice` may be that of Node's Buffer, which does not copy. */
+export function copyOf(bytes: Uint8Array, start = 0): Uint8Array {
+  return Uint8Array.prototype.slice.call(bytes, start);
+}
+
 export function numberAt(bytes: Uint8Array, at: number): number {
   let value = 0;
   for (let index = at; index < at + NUMBER_BYTES; index++) value = value * 256 + (bytes[index] ?? Number.NaN);
@@ -40,7 +51,7 @@ export function numberAt(bytes: Uint8Array, at: number): number {
 }
 
 export function unstamp<V>(bytes: Uint8Array, decode: (bytes: Uint8Array) => V): Stamped<V> {
-  return { value: decode(bytes.slice(NUMBER_BYTES)), timestamp: numberAt(bytes, 0) };
+  return { value: decode(copyOf(bytes, NUMBER_BYTES)), timestamp: numberAt(bytes, 0) };
 }
 
 /** Returns text with one character for each byte. Such texts sort as their bytes do, and can be keys of a Map. */

@@ -3,7 +3,7 @@
 // object in place, so only bytes can bring the previous value back. Counts need neither.
 import { type Codec, int64 } from '@moldau/client';
 import { decoderOf, encoderOf } from '../task/failure.ts';
-import { identityOf, NUMBER_BYTES, numberAt, pack, type Stamped } from './layout.ts';
+import { copyOf, identityOf, NUMBER_BYTES, numberAt, pack, type Stamped } from './layout.ts';
 import type { StoreAccess } from './store-access.ts';
 
 /** Memory of an entry without its key and value, roughly. */
@@ -62,14 +62,14 @@ export class ObjectCache<K, V> {
 
   /** Returns the value as an object that nobody else has. */
   copy({ value, encoded }: CacheEntry<V>): V | null {
-    return typeof value === 'object' && encoded !== undefined ? this.#decode(encoded.slice()) : value;
+    return typeof value === 'object' && encoded !== undefined ? this.#decode(copyOf(encoded)) : value;
   }
 
   set(entry: CacheEntry<V>, value: V | null, timestamp: number): void {
     const { task } = this.#store;
     const { value: oldValue, timestamp: oldTimestamp, encoded: oldEncoded } = entry;
     entry.encoded = value === null || this.#isCount ? undefined : owned(value, this.#encode(value));
-    entry.value = value;
+    entry.value = value instanceof Uint8Array && entry.encoded ? this.#decode(copyOf(entry.encoded)) : value;
     entry.timestamp = timestamp;
     task.cacheBytes += 2 * ((entry.encoded?.length ?? 0) - (oldEncoded?.length ?? 0));
     task.onUndo(() => {
@@ -87,10 +87,10 @@ export class ObjectCache<K, V> {
     const { task } = this.#store;
     const storeKey = this.#storeKey(owned(key, this.#encodeKey(key)), windowStartMs);
     const stored = this.#store.get(storeKey);
-    const encoded = stored?.slice(NUMBER_BYTES);
+    const encoded = stored && copyOf(stored, NUMBER_BYTES);
     const entry = {
       storeKey,
-      value: encoded === undefined ? null : this.#decode(encoded.slice()),
+      value: encoded === undefined ? null : this.#decode(copyOf(encoded)),
       timestamp: stored === undefined ? -1 : numberAt(stored, 0),
       encoded,
       isDirty: false,
@@ -113,5 +113,5 @@ export class ObjectCache<K, V> {
 
 /** Copies bytes that `bytes()` has passed on: they may be a view of a whole fetch, or be changed by an aggregator. */
 function owned(value: unknown, encoded: Uint8Array): Uint8Array {
-  return value === encoded ? pack(encoded) : encoded;
+  return value === encoded ? copyOf(encoded) : encoded;
 }

@@ -1,0 +1,66 @@
+import { checkSameBuilder, extend, type Flow, isPresent, labelOf, type TableFlow } from '../steps/flow.ts';
+import type { GlobalTable } from '../steps/tables.ts';
+import { keepKeyed, keepValued, repartition } from '../steps/topics.ts';
+import { guarded } from '../task/failure.ts';
+import type { TaskContext } from '../task/task-context.ts';
+import type { Receive } from '../topology/graph.ts';
+import { commonKey, guardedJoiners, type Joiners, kindOf } from './joiners.ts';
+
+/** Joins each record with the row that its key has at that moment. */
+export function joinStreamTable<K, L, R, Out>(
+  stream: Flow<K | null, L | null>,
+  table: TableFlow<K, R>,
+  joiners: Joiners<L, R, Out>,
+  name = `${stream.anchor}-${table.anchor}-join`,
+): Flow<K | null, Out> {
+  const key = commonKey<K | null>(name, stream, table);
+  const valued = keepValued({ ...stream, key }, name);
+  const usable: Flow<K | null, L> = joiners.left ? valued : keepKeyed(valued, name);
+  const input = usable.isRekeyed ? repartition(usable, name) : usable;
+  input.graph.copartition([...input.origins, ...table.origins]);
+  const step = { kind: `${kindOf(joiners)}Table`, inputs: [table.outlet.step] };
+  const joined = extend<K | null, L, K | null, Out>(input, step, (next, task) => {
+    const read = table.lookup(task);
+    return lookUpAndJoin(
+      { task, name, joiners, next },
+      (_value, rowKey) => rowKey,
+      (rowKey: K) => read(rowKey).value,
+    );
+  });
+  return { ...joined, key };
+}
+
+/** Joins each record with a row of a global table. */
+export function joinStreamGlobal<K, L, G, R, Out>(
+  stream: Flow<K, L | null>,
+  table: GlobalTable<G, R>,
+  selector: (value: NonNullable<L>, key: K) => G | null | undefined,
+  joiners: Joiners<NonNullable<L>, R, Out>,
+): Flow<K, Out> {
+  checkSameBuilder(stream, table);
+  const kind = `${kindOf(joiners)}Global`;
+  const name = labelOf(stream, kind);
+  const select = guarded(name, selector);
+  const joined = extend<K, NonNullable<L>, K, Out>(
+    keepValued(stream, name),
+    { kind, globalStore: table.store },
+    (next, task) => lookUpAndJoin({ task, name, joiners, next }, select, table.lookup(task)),
+  );
+  return { ...joined, key: stream.key };
+}
+
+function lookUpAndJoin<K, L, G, R, Out>(
+  step: { task: TaskContext; name: string; joiners: Joiners<L, R, Out>; next: Receive<K, Out> },
+  select: (value: L, key: K) => G | null | undefined,
+  read: (key: G) => R | null,
+): Receive<K, L> {
+  const { task, name, next } = step;
+  const { both, left } = guardedJoiners(name, step.joiners);
+  return (key, value, timestamp) => {
+    const rowKey = select(value, key);
+    const row = isPresent(rowKey) ? read(rowKey) : null;
+    if (row !== null) next(key, both(value, row), timestamp);
+    else if (left) next(key, left(value, null), timestamp);
+    else if (!isPresent(rowKey)) task.host.onDropped(name, 'no-key');
+  };
+}

@@ -1,0 +1,46 @@
+import { ABSENT, extend, needed, type TableFlow } from '../steps/flow.ts';
+import { NAME_THE_STORE } from '../steps/tables.ts';
+import { pack, unstamp } from '../stores/layout.ts';
+import { StoreAccess } from '../stores/store-access.ts';
+import { StoredNumber } from '../stores/stored-number.ts';
+import { TimeQueue } from '../stores/time-queue.ts';
+import { decoderOf, encoderOf } from '../task/failure.ts';
+import { perTask } from '../task/task-context.ts';
+import { TopologyError } from '../topology/topology-error.ts';
+import type { Windowed } from './windowed.ts';
+
+/** Keeps the last update of each window in a store, by its end, and passes it on when the window has closed. */
+export function suppress<K, V>(table: TableFlow<Windowed<K>, V>, name: string): TableFlow<Windowed<K>, V> {
+  const { closeDelayMs } = table;
+  if (closeDelayMs === undefined) throw new TopologyError(`${name} needs a table that windowedBy() has produced`);
+  table.graph.claim('store', name, NAME_THE_STORE);
+  const [keys, values] = [needed(table.key, 'key', name), needed(table.value, 'value', name)];
+  const [encodeKey, decodeKey] = [encoderOf(name, keys), decoderOf(name, keys, 'state')];
+  const [encode, decode] = [encoderOf(name, values), decoderOf(name, values, 'state')];
+  const queueOf = perTask((task) => new TimeQueue(new StoreAccess(task, name)));
+  const step = { kind: 'suppress', stores: [{ name, layout: 'suppress', isOrdered: true }] };
+  const closed = extend<Windowed<K>, V | null, Windowed<K>, V | null>(table, step, (next, task) => {
+    const queue = queueOf(task);
+    const streamTime = new StoredNumber(new StoreAccess(task, name), 'stream-time');
+    return (key, value, timestamp) => {
+      queue.set(key.endMs, encodeKey(key), value === null ? undefined : pack(timestamp, encode(value)));
+      const throughMs = streamTime.raise(timestamp) - closeDelayMs;
+      for (let due = queue.due(throughMs); due !== undefined; due = queue.due(throughMs)) {
+        queue.set(due.timeMs, due.id, undefined);
+        const [window, result] = [decodeKey(due.id), unstamp(due.value, decode)];
+        task.attempt(undefined, () => next(window, result.value, result.timestamp, null));
+      }
+    };
+  });
+  return {
+    ...table,
+    outlet: closed.outlet,
+    anchor: name,
+    // A window is passed on once, so no update replaces a value.
+    needOld: () => undefined,
+    lookup(task) {
+      const [read, queue] = [table.lookup(task), queueOf(task)];
+      return (key) => (queue.get(key.endMs, encodeKey(key)) === undefined ? read(key) : ABSENT);
+    },
+  };
+}

@@ -1,0 +1,128 @@
+import type { Codec } from '@moldau/client';
+import { type Aggregation, layoutOf } from '../steps/aggregates.ts';
+import { ABSENT, extend, type Flow, needed, type TableFlow } from '../steps/flow.ts';
+import { NAME_THE_STORE } from '../steps/tables.ts';
+import { keyOfText } from '../stores/key-samples.ts';
+import { pack, type Stamped, unstamp } from '../stores/layout.ts';
+import { StoreAccess } from '../stores/store-access.ts';
+import { StoredNumber } from '../stores/stored-number.ts';
+import { parseTimeKey, type TimeKey, TimeStore, type TimeStoreShape, timeEntries } from '../stores/time-store.ts';
+import { decoderOf, encoderOf } from '../task/failure.ts';
+import type { StateEntry, StoreReader } from '../task/task.ts';
+import { perTask } from '../task/task-context.ts';
+import type { Receive } from '../topology/graph.ts';
+import type { Windowed, WindowedCodec } from './windowed.ts';
+
+type Span = Omit<Windowed<unknown>, 'key'>;
+
+/** How one kind of windows uses its store. */
+export interface WindowShape<K> extends TimeStoreShape {
+  /** Everything that stored entries depend on. */
+  readonly layout: string;
+  readonly closeDelayMs: number;
+  codec(key: Codec<K>): WindowedCodec<K>;
+  placeOf(window: Span): Omit<TimeKey, 'key'>;
+  windowAt(place: Omit<TimeKey, 'key'>): Span;
+  /** Returns the earliest time in the store of a window that includes this time. */
+  earliestAt(timeMs: number): number;
+}
+
+/** The state of a windowed aggregation in one task. */
+export interface WindowState<K, A> {
+  readonly store: TimeStore;
+  /** The largest timestamp that has reached this step. */
+  readonly streamTime: StoredNumber;
+  readonly codecs: { readonly key: Codec<K>; readonly value: Codec<A> };
+  readonly encodeKey: (key: K) => Uint8Array;
+  /** Returns a stamped value, or undefined for null. */
+  readonly stamp: (value: A | null, timestamp: number) => Uint8Array | undefined;
+  /** Returns a new object each time. */
+  readonly read: (stamped: Uint8Array | undefined) => Stamped<A | null>;
+  readonly next: Receive<Windowed<K>, A | null>;
+  readonly isOldNeeded: boolean;
+  readonly countLate: () => void;
+}
+
+/** What a kind of windows does in one task. Without `lookup`, the store is read. */
+export interface WindowStep<K, V, A> {
+  readonly receive: Receive<K, V>;
+  readonly lookup?: (key: Windowed<K>) => Stamped<A | null>;
+}
+
+/** Adds the step of a windowed aggregation. */
+export function windowedTable<K, V, A>(
+  flow: Flow<K, V>,
+  aggregation: Aggregation<K, V, A>,
+  shape: WindowShape<K>,
+  open: (state: WindowState<K, A>) => WindowStep<K, V, A>,
+): TableFlow<Windowed<K>, A> {
+  const { kind, store: name, value } = aggregation;
+  flow.graph.claim('store', name, NAME_THE_STORE);
+  const codecs = { key: needed(flow.key, 'key', name), value };
+  const [encodeKey, encode] = [encoderOf(name, codecs.key), encoderOf(name, value)];
+  const decode = decoderOf(name, value, 'state');
+  const read = (stamped: Uint8Array | undefined): Stamped<A | null> => (stamped ? unstamp(stamped, decode) : ABSENT);
+  const spec = { name, layout: layoutOf(shape.layout, aggregation), isOrdered: true, reader: readerOf(shape, codecs) };
+  let isOldNeeded = false;
+  const lookups = perTask((): { find: (key: Windowed<K>) => Stamped<A | null> } => ({ find: () => ABSENT }));
+  const table = extend<K, V, Windowed<K>, A | null>(flow, { kind, stores: [spec] }, (next, task) => {
+    const store = new TimeStore(new StoreAccess(task, name), shape);
+    const { receive, lookup } = open({
+      store,
+      streamTime: new StoredNumber(store.access, 'stream-time'),
+      codecs,
+      encodeKey,
+      stamp: (result, timestamp) => (result === null ? undefined : pack(timestamp, encode(result))),
+      read,
+      next,
+      isOldNeeded,
+      countLate: () => task.host.onDropped(name, 'late'),
+    });
+    lookups(task).find = lookup ?? ((key) => read(store.get({ key: encodeKey(key.key), ...shape.placeOf(key) })));
+    return receive;
+  });
+  return {
+    ...table,
+    key: shape.codec(codecs.key),
+    value,
+    anchor: name,
+    closeDelayMs: shape.closeDelayMs,
+    lookup(task) {
+      // A join may be opened before this step.
+      const opened = lookups(task);
+      return (key) => opened.find(key);
+    },
+    needOld() {
+      isOldNeeded = true;
+    },
+  };
+}
+
+function readerOf<K, A>(shape: WindowShape<K>, codecs: WindowState<K, A>['codecs']): StoreReader {
+  const entryOf = (place: TimeKey, value: Uint8Array): StateEntry => ({
+    key: codecs.key.decode(place.key),
+    window: shape.windowAt(place),
+    ...unstamp(value, (bytes) => codecs.value.decode(bytes)),
+  });
+  return {
+    partitionKey: (text) => keyOfText(codecs.key, text),
+    read(store, { key: text, fromMs = 0, toMs = Number.POSITIVE_INFINITY }, countMax) {
+      const key = keyOfText(codecs.key, text);
+      const range = {
+        key,
+        fromMs: Math.max(0, shape.earliestAt(Math.ceil(fromMs))),
+        toMs: Number.MAX_SAFE_INTEGER - 1,
+      };
+      const found: StateEntry[] = [];
+      for (const { value, ...place } of timeEntries(store, shape.segmentMs, range)) {
+        if (found.length >= countMax || shape.windowAt(place).startMs > toMs) break;
+        found.push(entryOf({ key, ...place }, value));
+      }
+      return found;
+    },
+    decode(storeKey, value) {
+      const place = parseTimeKey(storeKey);
+      return place && entryOf(place, value);
+    },
+  };
+}
