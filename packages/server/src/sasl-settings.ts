@@ -1,5 +1,4 @@
-import type { Ports } from '@moldau/base';
-import { isLoopback } from '@moldau/base';
+import { isLoopback, type Ports } from '@moldau/base';
 import type { AuthenticationSettings, SaslConfig } from '@moldau/broker';
 import { JwksTokenVerifier } from '@moldau/host';
 import type { ListenerConfig } from './listeners.ts';
