@@ -16,6 +16,7 @@ import type { Database } from '../../packages/connectors/src/sql/database.ts';
 import { PostgresDatabase } from '../../packages/connectors/src/sql/drivers/postgres.ts';
 import { connectTo, type DatabaseServer, PASSWORD, USER } from '../support/databases.ts';
 import { until } from '../support/until.ts';
+import { firstRecords, runInWorker } from './shared-worker.ts';
 
 type Row = { readonly id: number; readonly n?: number };
 
@@ -42,19 +43,20 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
   const tasks: SourceDriver[] = [];
 
   /** Captures the schema `name`, with a slot and a publication of its own. */
+  const settingsOf = (name: string): RawConfig => ({
+    'database.hostname': '127.0.0.1',
+    'database.port': String(server().port),
+    'database.user': USER,
+    'database.password': PASSWORD,
+    'database.dbname': 'postgres',
+    'topic.prefix': 'db',
+    'slot.name': name,
+    'publication.name': `${name} 'of' "tests"`,
+    'schema.include.list': name,
+  });
+
   function capture(name: string, config: RawConfig = {}, options: SourceDriverOptions = {}): SourceDriver {
-    const settings = {
-      'database.hostname': '127.0.0.1',
-      'database.port': String(server().port),
-      'database.user': USER,
-      'database.password': PASSWORD,
-      'database.dbname': 'postgres',
-      'topic.prefix': 'db',
-      'slot.name': name,
-      'publication.name': `${name} 'of' "tests"`,
-      'schema.include.list': name,
-    };
-    const task = new SourceDriver(postgresCdcSource, { ...settings, ...config }, options);
+    const task = new SourceDriver(postgresCdcSource, { ...settingsOf(name), ...config }, options);
     tasks.push(task);
     return task;
   }
@@ -171,6 +173,38 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
       for (const table of ['c.t', 'c.whole']) {
         expect(await sql(`TABLE "db.${table}" ORDER BY id`)).toEqual(await sql(`TABLE ${table} ORDER BY id`));
       }
+    });
+
+    test('PostgresCdcSource: a worker copies a table exactly through JSON with schemas', async () => {
+      await sql(`CREATE SCHEMA w; CREATE TABLE w.t (id int8 PRIMARY KEY, price numeric(30, 2), free numeric, at timestamp,
+          zoned timestamptz, day date, raw bytea, doc jsonb, tag uuid, yes bool, ratio real);
+        INSERT INTO w.t SELECT 9007199254740993 + n, -12345678901234567890.10, 1e-40, now(), now(), 'infinity', '\\x00ff',
+          '{"n": 9007199254740993}', gen_random_uuid(), true, 0.1 FROM generate_series(0, 2) n;
+        CREATE UNIQUE INDEX by_tag ON w.t (tag); ALTER TABLE w.t ALTER tag SET NOT NULL, REPLICA IDENTITY USING INDEX by_tag`);
+      const json = { 'key.converter': 'JsonConverter', 'value.converter.schemas.enable': 'true' };
+      await using _source = await runInWorker('capture', {
+        'connector.class': 'PostgresConnector',
+        ...json,
+        ...settingsOf('w'),
+      });
+      await firstRecords('db.w.t', 3);
+      await using _sink = await runInWorker('copy', {
+        ...{
+          'connector.class': 'JdbcSinkConnector',
+          topics: 'db.w.t',
+          'table.name.format': 'w_copy',
+          ...json,
+          ...server().settings,
+        },
+        ...{ transforms: 'unwrap', 'transforms.unwrap.type': 'ExtractNewRecordState', 'exactly.once': 'true' },
+        ...{ 'insert.mode': 'upsert', 'pk.mode': 'record_key', 'delete.enabled': 'true', 'auto.create': 'true' },
+      });
+      await sql(`DELETE FROM w.t WHERE id = 9007199254740993; UPDATE w.t SET tag = gen_random_uuid() WHERE id = 9007199254740994;
+        INSERT INTO w.t (id, tag) VALUES (1, gen_random_uuid())`);
+      await until('the copy exists', async () => (await cell("SELECT to_regclass('w_copy')")) !== null);
+      await until('the copy has the last row', async () => (await cell('SELECT min(id) FROM w_copy')) === '1');
+      const columns = 'SELECT id, price, free, at, zoned, day, raw, doc, tag, yes, ratio FROM';
+      expect(await sql(`${columns} w_copy ORDER BY id`)).toEqual(await sql(`${columns} w.t ORDER BY id`));
     });
 
     test('PostgresCdcSource: resumes', async () => {
