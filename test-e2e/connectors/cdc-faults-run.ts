@@ -14,15 +14,18 @@ Inserts --rate rows a second into PostgreSQL, and captures them with a worker on
 worker, a broker and the database. Ends with 0 if the topic has every row once.
 `,
   read(args) {
-    const options = { seconds: { type: 'string', default: '120' }, rate: { type: 'string', default: '10000' } } as const;
+    const options = {
+      seconds: { type: 'string', default: '120' },
+      rate: { type: 'string', default: '10000' },
+    } as const;
     const { seconds, rate } = parseArgs({ args, options }).values;
     return { seconds: wholeNumber('--seconds', seconds, 1), rate: wholeNumber('--rate', rate, 1) };
   },
   async run(options) {
     const installed = await installPostgres();
     if (installed.missing !== undefined) throw new DevError(`PostgreSQL cannot be installed: ${installed.missing}`);
-    const postgres = await DatabaseServer.postgres(installed.folder);
-    const result = await runFaults(postgres, { ...options, downMs: DOWN_MS, say }).finally(() => postgres.close());
+    await using postgres = await DatabaseServer.postgres(installed.folder);
+    const result = await runFaults(postgres, { ...options, downMs: DOWN_MS, say });
     const { rows, missing, surplus, lagsMs } = result;
     const lag = (share: number): number | undefined => lagsMs[Math.floor((lagsMs.length - 1) * share)];
     const isExact = missing === 0 && surplus === 0;

@@ -145,8 +145,8 @@ class Load implements AsyncDisposable {
     const size = Math.ceil(rate / TRANSACTIONS_PER_SECOND);
     let database: Database | undefined;
     while (!this.#isStopped) {
-      const dueMs = ((this.lastId + size - rate) * 1000) / rate;
-      if (dueMs > this.elapsedMs) await sleep(dueMs - this.elapsedMs);
+      const waitMs = ((this.lastId + size - rate) * 1000) / rate - this.elapsedMs;
+      if (waitMs > 0) await sleep(waitMs);
       try {
         database ??= await connectTo(postgres.settings);
         await database.query({ sql: insert(this.lastId + 1, this.lastId + size) });

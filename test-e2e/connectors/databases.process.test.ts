@@ -51,7 +51,7 @@ function started(installed: Installed, start: (folder: string) => Promise<Databa
   else {
     beforeAll(async () => {
       server = await start(installed.folder);
-      return () => server.close();
+      return () => server[Symbol.asyncDispose]();
     });
   }
   return () => server;
@@ -64,7 +64,11 @@ function fixtureOf(server: DatabaseServer): SqlFixture {
     sql: (...statements) => server.sql(...statements),
     async whileLost(action) {
       await server.crash();
-      await action().finally(() => server.start());
+      try {
+        await action();
+      } finally {
+        await server.start();
+      }
     },
   };
 }

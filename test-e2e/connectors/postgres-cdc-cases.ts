@@ -313,7 +313,11 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
         const database = await PostgresDatabase.open(target, {});
         const exporter = await PostgresDatabase.open(target, { isReplication: true });
         const late: Pick<Database, 'query'> = {
-          query: (statement) => exporter.query(statement).finally(() => sql(change)),
+          async query(statement) {
+            const view = await exporter.query(statement);
+            await sql(change);
+            return view;
+          },
         };
         const error = await Snapshot.take(database, late, options).catch((error) => error);
         for (const each of [database, exporter]) each.close();

@@ -67,7 +67,7 @@ export async function runOn(
 }
 
 /** A server with its data in a temporary folder. */
-export class DatabaseServer {
+export class DatabaseServer implements AsyncDisposable {
   readonly port: number;
   /** Of the SQL connectors. */
   readonly settings: Readonly<Record<string, string>>;
@@ -187,7 +187,7 @@ export class DatabaseServer {
     if (child?.kill(signal)) await once(child, 'exit');
   }
 
-  async close(): Promise<void> {
+  async [Symbol.asyncDispose](): Promise<void> {
     await this.crash();
     rmSync(this.#folder, { recursive: true, maxRetries: 20 });
   }
@@ -196,7 +196,7 @@ export class DatabaseServer {
     try {
       await this.start();
     } catch (error) {
-      await this.close();
+      await this[Symbol.asyncDispose]();
       throw error;
     }
     return this;
