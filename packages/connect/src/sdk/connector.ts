@@ -1,20 +1,23 @@
 import type { Logger } from '@moldau/base';
 import type { PartitionName } from '@moldau/client';
 import type { ConnectRecord, Origin, SinkRecord } from '../data/record.ts';
-import type { ConfigOf, ConfigProblems, ConfigSchema } from './config.ts';
+import type { ConfigOf, ConfigProblems, ConfigSchema, RawConfig } from './config.ts';
 
 export type JsonObject = Readonly<Record<string, string | number | boolean | null>>;
 
-interface Definition<S extends ConfigSchema> {
-  /** The value of `connector.class`. */
+/** What all plugins have. */
+export interface Definition<S extends ConfigSchema> {
+  /** Selects it in a configuration, for a connector as the value of `connector.class`. */
   readonly name: string;
-  /** Other values of `connector.class` that select it. */
+  /** Other names that select it. */
   readonly aliases?: readonly string[];
   readonly version: string;
   readonly description: string;
   readonly config: S;
   /** Checks what concerns several fields. It runs when each field is valid, and accesses nothing outside. */
   check?(config: ConfigOf<S>): ConfigProblems;
+  /** Returns its own defaults for settings of the worker, such as `value.converter`. The configuration overrides them. */
+  defaults?(config: ConfigOf<S>): RawConfig;
 }
 
 export interface TaskContext<C> {
@@ -27,6 +30,8 @@ export interface TaskContext<C> {
   /** Aborts when the task must stop. */
   readonly signal: AbortSignal;
   readonly logger: Logger;
+  /** The worker's option `directories`: where connectors may use files. Default: nowhere. See `allowedPath`. */
+  readonly directories: readonly string[];
 }
 
 /** Position in one part of the outside system, such as a file or a table. */
@@ -40,6 +45,8 @@ export interface SourceOffset {
 export interface SourceBatch {
   readonly records: readonly ConnectRecord[];
   readonly offsets?: readonly SourceOffset[] | undefined;
+  /** The worker creates the topics of these records with at least so many partitions, or adds the missing ones. */
+  readonly partitionCount?: number | undefined;
   /** Called, in the order of the batches, when the records and the offsets are committed. */
   onCommitted?(): void | Promise<void>;
 }

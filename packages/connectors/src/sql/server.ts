@@ -1,0 +1,58 @@
+/** How the connectors reach a database server. */
+
+import { type ConfigField, type ConfigOf, type ConfigProblems, field } from '@moldau/connect';
+import { checkTls, type TLS_FIELDS, type TlsOptions, tlsOptions } from '../services/tls.ts';
+
+export type SslMode = 'disable' | 'require' | 'verify-ca' | 'verify-full';
+
+export interface Server {
+  readonly host: string;
+  readonly port: number;
+  readonly database: string;
+  readonly user: string;
+  readonly password: string;
+  readonly sslMode: SslMode;
+  readonly tls: TlsOptions & { readonly rejectUnauthorized: boolean };
+  readonly queryTimeoutMs: number;
+}
+
+/** A server that does not complete a login in this time counts as lost. */
+export const CONNECT_TIMEOUT_MS = 10_000;
+
+const group = 'Connection';
+
+/** Settings that have one name in the SQL connectors and another in change capture. */
+export const SERVER_FIELDS: {
+  readonly sslMode: ConfigField<SslMode>;
+  readonly queryTimeoutMs: ConfigField<number>;
+  readonly password: ConfigField<string>;
+} = {
+  password: field.password({ doc: 'Password of the user.', default: '', group }),
+  sslMode: field.choice(['disable', 'require', 'verify-ca', 'verify-full'], {
+    doc: "`require` encrypts with TLS. `verify-ca` also checks who signed the server's certificate, and `verify-full` also its name.",
+    default: 'disable',
+    group,
+  }),
+  queryTimeoutMs: field.int({
+    doc: 'Time after which a server that does not answer counts as lost, in ms.',
+    default: 300_000,
+    min: 1,
+    group,
+  }),
+};
+
+/** Returns what is wrong with the certificates in this mode. */
+export function checkSslMode(config: ConfigOf<typeof TLS_FIELDS>, sslMode: SslMode): ConfigProblems {
+  if (sslMode !== 'require' || tlsOptions(config).ca === undefined) return checkTls(config, sslMode !== 'disable');
+  return { 'ssl.truststore.certificates': 'The mode `require` checks no certificate. Use verify-ca or verify-full.' };
+}
+
+/** Returns the part of a `Server` that concerns TLS. */
+export function tlsOf(config: ConfigOf<typeof TLS_FIELDS>, sslMode: SslMode): Pick<Server, 'sslMode' | 'tls'> {
+  return { sslMode, tls: { ...tlsOptions(config), rejectUnauthorized: sslMode !== 'require' } };
+}
+
+/** Whether an error has a code of the operating system, such as ECONNRESET. A refused certificate has none. */
+export function isNetworkError(error: Error): boolean {
+  return 'code' in error && /^E(?!RR?_)[A-Z_]+$/.test(String(error.code));
+}
