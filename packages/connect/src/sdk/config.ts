@@ -3,7 +3,7 @@
 /** A configuration as the REST API has it. */
 export type RawConfig = Readonly<Record<string, string>>;
 
-export type ConfigType = 'string' | 'password' | 'int' | 'long' | 'double' | 'boolean' | 'list';
+type ConfigType = 'string' | 'password' | 'int' | 'long' | 'double' | 'boolean' | 'list';
 
 export interface FieldOptions<T> {
   /** One or two sentences, with the unit. */

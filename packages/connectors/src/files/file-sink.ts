@@ -110,8 +110,8 @@ async function openForLines(path: string): Promise<FileHandle> {
 }
 
 async function syncFolder(path: string): Promise<void> {
-  const folder = await open(path);
-  await folder.sync().finally(() => folder.close());
+  await using folder = await open(path);
+  await folder.sync();
 }
 
 async function retriableIfFull(write: () => Promise<void>): Promise<void> {

@@ -63,7 +63,10 @@ async function optionsOf(context: Context, flags: Flags): Promise<WorkerOptions>
     });
   const plugins = [CONNECTORS_ENTRY_FILE, ...(flags.plugin ?? []).map(resolve)];
   const allowed = directories(flags.allowDir);
-  checkOutside(allowed, [...plugins, ...[key, users, context.options.commandConfig].flatMap((file) => (file ? [resolve(file)] : []))]);
+  checkOutside(allowed, [
+    ...plugins,
+    ...[key, users, context.options.commandConfig].flatMap((file) => (file ? [resolve(file)] : [])),
+  ]);
   const { bootstrap, security } = await context.target();
   return {
     client: { bootstrap, ...security, clientId: 'moldau-connect', logger: pinoLogger({ level: 'debug' }) },
@@ -92,6 +95,10 @@ function checkOutside(directories: readonly string[], files: readonly string[]):
   for (const directory of directories) {
     const root = path.join(realpathSync(directory), path.sep);
     const inside = files.find((file) => existsSync(file) && realpathSync(file).startsWith(root));
-    if (inside !== undefined) throw usageError(`--allow-dir ${directory} would let connectors read and change ${inside}`, 'allow a directory that has only data');
+    if (inside !== undefined)
+      throw usageError(
+        `--allow-dir ${directory} would let connectors read and change ${inside}`,
+        'allow a directory that has only data',
+      );
   }
 }
