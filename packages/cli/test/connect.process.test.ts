@@ -208,7 +208,7 @@ test('connect: wrong logins, addresses and options have their exit codes', async
     ['delete .. -y', 2, 'not a name'],
     [`${worker} --allow-dir none`, 2, 'no directory'],
     [`${worker} --allow-dir . --plugin vault.mjs`, 2, 'would let connectors read and change'],
-    [`${worker} --cert users`, 2, 'need each other'],
+    [`${worker} --key users`, 2, 'needs --cert'],
     [`${worker} --plugin none.mjs`, 1, 'cannot start'],
   ] as const) {
     expect(await moldau(line), line).toMatchObject({ code, err: expect.stringContaining(message) });

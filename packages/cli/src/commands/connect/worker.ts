@@ -52,8 +52,8 @@ export async function runWorker(context: Context, flags: Flags): Promise<number>
 }
 
 async function optionsOf(context: Context, flags: Flags): Promise<WorkerOptions> {
-  const { cert, key, users } = flags;
-  if ((cert === undefined) !== (key === undefined)) throw usageError('--cert and --key need each other');
+  const { cert, key = cert, users } = flags;
+  if (cert === undefined && key !== undefined) throw usageError('--key needs --cert');
   const resolve = (file: string): string => path.resolve(context.io.directory, file);
   const directories = (names: readonly string[] = []): string[] =>
     names.map((name) => {
