@@ -27,7 +27,7 @@ export interface TaskContext<C> {
   /** From 0 up to, but not including, `taskCount`. Tasks divide the work by these two numbers. */
   readonly taskId: number;
   readonly taskCount: number;
-  /** Aborts when the task must stop. */
+  /** Aborts when the task must stop: after its last commit, or after half of the worker's `taskStopMsMax`. */
   readonly signal: AbortSignal;
   readonly logger: Logger;
   /** The worker's option `directories`: where connectors may use files. Default: nowhere. See `allowedPath`. */

@@ -1,6 +1,6 @@
 import type { Logger } from '@moldau/base';
 import type { NodeClientOptions } from '@moldau/client';
-import { fenceZombies } from '../cluster/fencing.ts';
+import { fence, fenceZombies } from '../cluster/fencing.ts';
 import type { SourceOffset } from '../sdk/connector.ts';
 import { ConfigError, RetriableError } from '../sdk/errors.ts';
 import { type ConnectorRecord, runOf, type TaskId, taskKey, transactionalId } from '../storage/connector-record.ts';
@@ -96,13 +96,13 @@ export class LocalTasks {
   }
 
   async #run(task: LocalTask, record: ConnectorRecord, logger: Logger): Promise<string | undefined> {
-    const { settings, levels, statuses, configs } = this.#parts;
+    const { settings, levels, statuses, configs, client } = this.#parts;
     if (this.all.filter(({ running }) => running !== undefined).length >= THREADS_MAX)
       throw new Error(`a worker runs at most ${THREADS_MAX} tasks: add a worker, then restart this task`);
     const spec = await this.#specOf(task, record);
     if (task.stop.signal.aborted) return undefined;
     const { sasl } = settings.client;
-    return await runInThread(spec, {
+    const trace = await runInThread(spec, {
       memoryBytesMax: settings.taskMemoryBytesMax,
       blockMsMax: settings.taskBlockMsMax,
       stop: task.stop.signal,
@@ -110,11 +110,11 @@ export class LocalTasks {
       logLevel: () => levels.get(task.connector).level,
       offsets: () => this.#offsets(task.connector, record.epoch),
       token: async () => (sasl?.mechanism === 'oauthbearer' ? await sasl.token() : ''),
-      onState: (state, trace) => {
-        if (trace === undefined) logger.info('connect.task_running');
-        else logger.warn('connect.task_restarting', { trace });
+      onState: (state, reason) => {
+        if (reason === undefined) logger.info('connect.task_running');
+        else logger.warn('connect.task_restarting', { trace: reason });
         task.state = state;
-        task.trace = trace;
+        task.trace = reason;
         statuses.changed();
       },
       onBeat: (counters, topics) => {
@@ -125,6 +125,10 @@ export class LocalTasks {
         task.memoryBytes = bytes;
       },
     });
+    // A thread that was ended may have left a transaction open, for which readers and other sources would wait.
+    if (trace !== undefined && spec.transactionalId !== undefined)
+      await fence(client, spec.transactionalId).catch((err: unknown) => logger.warn('connect.fencing_failed', { err }));
+    return trace;
   }
 
   /** This worker may have other plugins, files and variables than the one that accepted the configuration. */
@@ -157,7 +161,8 @@ export class LocalTasks {
     const { client, configs, statuses, offsets, settings } = this.#parts;
     await statuses.sync();
     await configs.log.readToEnd();
-    if (configs.get(connector).epoch !== epoch) throw new RetriableError('the connector has changed');
+    if (configs.get(connector).epoch !== epoch)
+      throw new RetriableError('the connector has changed while this task started');
     await fenceZombies({ client, configs, groupId: settings.groupId }, connector);
     return await offsets.read(connector);
   }

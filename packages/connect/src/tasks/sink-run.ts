@@ -4,11 +4,11 @@
  */
 import { JobQueue } from '@moldau/base';
 import type { Consumer, Message, MessageBatch, PartitionName, Producer } from '@moldau/client';
-import { RE2JS } from 're2js';
 import type { Origin, SinkRecord } from '../data/record.ts';
 import type { ConfigOf } from '../sdk/config.ts';
 import type { SinkConnector, SinkTask } from '../sdk/connector.ts';
 import { configOf } from '../sdk/parse-config.ts';
+import { compilePattern } from '../sdk/pattern.ts';
 import { workerTopics } from '../storage/topics.ts';
 import { SINK_FIELDS } from '../worker/connector-settings.ts';
 import { sinkGroup } from '../worker/validation.ts';
@@ -112,7 +112,7 @@ export class SinkRun {
   #topics(): readonly string[] | ((topic: string) => boolean) {
     const { spec, errors } = this.#attempt;
     if (this.#settings.topics.length > 0) return this.#settings.topics;
-    const pattern = RE2JS.compile(this.#settings['topics.regex']);
+    const pattern = compilePattern(this.#settings['topics.regex']);
     const excluded = [errors.deadLetterTopic, ...Object.values(workerTopics(spec.groupId))];
     return (topic) => !excluded.includes(topic) && pattern.matches(topic);
   }

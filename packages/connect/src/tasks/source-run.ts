@@ -64,7 +64,7 @@ export class SourceRun {
   async run(): Promise<void> {
     const { spec, link, context } = this.#attempt;
     // The first transaction fences the previous owner of the task. Only then are its offsets final.
-    if (spec.transactionalId !== undefined) await this.#producer.transaction(() => undefined, { signal: link.stop });
+    if (spec.transactionalId !== undefined) await this.#producer.transaction(() => undefined);
     const offsets = new Map(
       (await link.offsets()).map((each) => [offsetKey(spec.connector, each.partition), each.offset]),
     );

@@ -46,8 +46,7 @@ export function runInThread(spec: TaskSpec, host: ThreadHost): Promise<string | 
   const thread = new Worker(TASK_ENTRY_FILE, { workerData, resourceLimits });
   const send = (message: ToTask): void => thread.postMessage(message);
   const hide = hider(spec.secrets);
-  const tooLarge = (what: string): string =>
-    `the task used more than ${limitMib} MiB of ${what}`;
+  const tooLarge = (what: string): string => `the task used more than ${limitMib} MiB of ${what}`;
 
   return new Promise((resolve) => {
     // Times are counted in looks, so that a pause of the whole process is not blamed on the task.

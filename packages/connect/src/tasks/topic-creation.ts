@@ -1,8 +1,8 @@
 /** The rules `topic.creation.GROUP.*` for the topics that a source creates (KIP-158). */
 import type { NewTopicSpec } from '@moldau/client';
-import { RE2JS } from 're2js';
 import { type ConfigField, field, type RawConfig } from '../sdk/config.ts';
 import { configOf } from '../sdk/parse-config.ts';
+import { compilePattern } from '../sdk/pattern.ts';
 import { checkPattern, countField } from '../worker/connector-settings.ts';
 
 /** Returns the settings of one rule, without their prefix. All other names below it are settings of the topic. */
@@ -26,7 +26,7 @@ export function ruleFields(name: string): {
 /** Returns how to create a topic. */
 export function topicSpec(config: RawConfig, groups: readonly string[], name: string): NewTopicSpec {
   const ruleOf = (group: string) => configOf({ config: ruleFields(group) }, config, `topic.creation.${group}.`);
-  const matches = (pattern: string): boolean => RE2JS.matches(pattern, name);
+  const matches = (pattern: string): boolean => compilePattern(pattern).matches(name);
   const group =
     groups.find((each) => ruleOf(each).include.some(matches) && !ruleOf(each).exclude.some(matches)) ?? 'default';
   const count = (setting: 'partitions' | 'replication.factor'): number | undefined =>

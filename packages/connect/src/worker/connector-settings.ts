@@ -1,11 +1,11 @@
 /** The settings that the worker reads from the configuration of a connector. They have Kafka's names. */
-import { RE2JS, RE2JSException } from 're2js';
+import { problemOf } from '../sdk/built-in.ts';
 import { type ConfigField, type ConfigOf, field } from '../sdk/config.ts';
+import { compilePattern } from '../sdk/pattern.ts';
 
 const NAME_LENGTH_MAX = 200;
 /** Each task is a thread. */
 const TASKS_MAX = 128;
-const PATTERN_LENGTH_MAX = 1_000;
 const JSON_CONVERTER = 'org.apache.kafka.connect.json.JsonConverter';
 
 type Fields<T> = { readonly [Name in keyof T]: ConfigField<T[Name]> };
@@ -137,14 +137,7 @@ export function countField(group: string, doc: string): ConfigField<number> {
 }
 
 export function checkPattern(pattern: string): string | undefined {
-  if (pattern.length > PATTERN_LENGTH_MAX) return `A pattern may have at most ${PATTERN_LENGTH_MAX} characters.`;
-  try {
-    RE2JS.compile(pattern);
-    return undefined;
-  } catch (error) {
-    if (error instanceof RE2JSException) return 'The value is no pattern in the syntax of RE2.';
-    throw error;
-  }
+  return problemOf(() => compilePattern(pattern));
 }
 
 export function checkTopic(name: string): string | undefined {

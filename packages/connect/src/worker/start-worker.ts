@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Logger } from '@moldau/base';
+import { deferred, type Logger } from '@moldau/base';
 import { type Client, createClient } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
 import { Membership } from '../cluster/membership.ts';
@@ -67,12 +67,12 @@ interface Basics {
 /** Connects the parts of a worker. It stops when one of its loops fails. */
 class Worker implements ConnectWorker {
   readonly url: string;
-  readonly closed: Promise<void>;
+  readonly #closed = deferred<void>();
+  readonly closed: Promise<void> = this.#closed.promise;
   readonly #parts: WorkerParts & Basics;
   readonly #tasks: LocalTasks;
   readonly #ending = new AbortController();
   readonly #failures: unknown[] = [];
-  #onClosed: () => void = () => undefined;
   #closing: Promise<void> | undefined;
   /** Whether the topics were read to their ends. What came before is history. */
   #isCurrent = false;
@@ -120,9 +120,6 @@ class Worker implements ConnectWorker {
     this.#parts = { ...basics, configs, offsets, statuses, membership };
     this.#tasks = new LocalTasks(this.#parts, () => this.#reviewSoon());
     this.url = server.url;
-    this.closed = new Promise((resolve, reject) => {
-      this.#onClosed = () => (this.#failures.length > 0 ? reject(this.#failures[0]) : resolve());
-    });
     // The failure is logged, so the caller need not look at `closed`.
     this.closed.catch(() => undefined);
   }
@@ -148,7 +145,9 @@ class Worker implements ConnectWorker {
   }
 
   close(): Promise<void> {
-    this.#closing ??= this.#close().finally(this.#onClosed);
+    this.#closing ??= this.#close().finally(() =>
+      this.#failures.length > 0 ? this.#closed.reject(this.#failures[0]) : this.#closed.resolve(),
+    );
     return this.#closing;
   }
 

@@ -27,6 +27,10 @@ describe.concurrent('task thread', () => {
   ] as const)('the fault %s fails the task alone, without its password', async ([fault, trace]) => {
     await rig.put(fault, faulty(fault));
     expect((await rig.tasks(fault, 'FAILED'))[0]?.trace).toMatch(trace);
+    if (fault === 'exit') {
+      const fenced = await cluster.client().admin().describeTransaction('moldau-connect/exit-0/1');
+      expect(fenced.producerEpoch).toBe(1);
+    }
     expect((await rig.call('GET', '/health')).status).toBe(200);
     expect(rig.log.join()).toContain('db://ann:[hidden]@host');
     expect(rig.log.join()).not.toContain('sesame');

@@ -62,6 +62,7 @@ export const faulty = defineSource({
     }),
     password: field.password({ doc: 'It shows up in errors.', default: '' }),
   },
+  isExactlyOnce: ({ fault }) => fault === 'exit',
   async *poll({ config: { fault, password }, logger }) {
     const kept: unknown[] = [];
     logger.warn('login', { url: `db://ann:${encodeURIComponent(password)}@host`, options: { password } });
@@ -75,7 +76,8 @@ export const faulty = defineSource({
       kept.push(Buffer.alloc(4_000_000));
     }
     // The thread has no turn while its memory is measured.
-    while (['loop', 'heap', 'buffers'].includes(fault)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+    while (['loop', 'heap', 'buffers'].includes(fault))
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
     yield { records: [] };
     await sleep(1_000_000);
   },

@@ -138,7 +138,7 @@ describe('REST API', () => {
     [{ ...source, 'topic.creation.default.partitions': 0 }, 'must be -1 or positive'],
     [{ ...source, 'producer.override.bootstrap.servers': 'x:1' }, 'cannot be overridden'],
     [{ ...sink, 'topics.regex': 't' }, 'either topics or topics.regex'],
-    [{ ...sink, topics: '', 'topics.regex': '(a)\\1' }, 'syntax of RE2'],
+    [{ ...sink, topics: '', 'topics.regex': '(a)\\1' }, 'not valid in RE2'],
     [{ ...sink, 'errors.deadletterqueue.topic.name': 't' }, 'its own dead letters'],
     [{ ...source, count: reference('env:PATH') }, 'does not allow configurations to read the variable PATH'],
     [{ ...source, count: reference(`file:${allowed}/../outside`) }, 'does not allow configurations to read the file'],

@@ -166,6 +166,19 @@ describe.concurrent('sink task', () => {
     await rig.offsets('f');
   });
 
+  test('it commits before it gives a partition to another member of its group', async () => {
+    await cluster.createTopic('i', { partitions: 2 });
+    await using producer = client.producer({ value: string() });
+    await Promise.all([0, 1].map((partition) => producer.send('i', { partition, value: 'x' })));
+    await rig.put('i', { ...sink, topics: 'i', 'offset.flush.interval.ms': 1_000_000 });
+    await eventually(() => expect(told('i')).toEqual(['i x', 'i x']));
+    await rig.offsets('i');
+    await using other = client.consumer({ group: 'connect-i', topics: ['i'] });
+    await other.start();
+    await eventually(() => expect(told('i')).toEqual(['i x', 'i x', 'revoked']));
+    await rig.offsets('i', { kafka_offset: 1 }, { kafka_offset: 1 });
+  });
+
   test('it starts where the connector says, and commits only what is durable', async () => {
     await write(client, 'g', 'a', 'b', 'c', 'd');
     await rig.put('g', { ...sink, topics: 'g', start: 1, durable: 3 });
