@@ -43,10 +43,12 @@ test('group of workers: each record is written once while a worker freezes, retu
   await runOn(rig.id, rig.id);
   child.kill('SIGCONT');
   await runOn(rig.id, victim);
+  const stays = (await rig.tasks('n', 'RUNNING', 'RUNNING')).find(({ worker_id }) => worker_id === rig.id)?.id;
+  const startsOfStaying = (): number => told('n').filter((event) => event === `start ${stays}`).length;
+  const starts = startsOfStaying();
   child.kill('SIGKILL');
   await runOn(rig.id, rig.id);
-  // One task has run here all the time.
-  expect([0, 1].map((task) => told('n').filter((event) => event === `start ${task}`).length)).toContain(1);
+  expect([starts > 0, startsOfStaying()]).toEqual([true, starts]);
 
   const count = Math.max(...(await positions())) + 20_000;
   await rig.call('PATCH', '/connectors/n/config', { 'tasks.max': 1, count, 'pause.ms': 0 });
