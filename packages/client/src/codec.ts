@@ -62,17 +62,20 @@ function fixed<T>(
   sizeBytes: number,
   parts: { readonly write: (view: DataView, value: T) => void; readonly read: (view: DataView) => T },
 ): Codec<T> {
+  // A view of each small array would move it out of V8's heap, which takes much longer than the copy.
+  const scratch = new Uint8Array(sizeBytes);
+  const view = new DataView(scratch.buffer);
   return {
     encode(value) {
-      const encoded = new Uint8Array(sizeBytes);
-      parts.write(new DataView(encoded.buffer), value);
-      return encoded;
+      parts.write(view, value);
+      return scratch.slice();
     },
     decode(encoded) {
       if (encoded.length !== sizeBytes) {
         throw new MalformedBytesError(`a number of ${sizeBytes} bytes is expected, not ${encoded.length} bytes`);
       }
-      return parts.read(new DataView(encoded.buffer, encoded.byteOffset, sizeBytes));
+      scratch.set(encoded);
+      return parts.read(view);
     },
   };
 }
