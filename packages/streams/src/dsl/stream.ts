@@ -15,6 +15,8 @@ import { type GroupedStream, groupedStream } from './grouped.ts';
 import { Table } from './table.ts';
 
 type Predicate<K, V> = (value: V, key: K) => boolean;
+/** A stream as an argument. It may have narrower types. */
+type Records<K, V> = { readonly flow: Flow<K, V> };
 type Joiner<L, R, Out> = (value: L, other: R) => Out;
 /** Joins drop tombstones, and pass on a missing key as null. */
 type Joined<K, Out> = Stream<NonNullable<K> | null, Out>;
@@ -36,14 +38,14 @@ export class Stream<K, V> {
   filter<Part extends V>(predicate: (value: V, key: K) => value is Part): Stream<K, Part>;
   filter(predicate: Predicate<K, V>): Stream<K, V>;
   filter(predicate: Predicate<K, V>): Stream<K, V> {
-    return this.#sameRecords('filter', predicate, (matches, next) => (key, value, timestamp) => {
+    return passingStep(this.flow, 'filter', predicate, (matches, next) => (key, value, timestamp) => {
       if (matches(value, key)) next(key, value, timestamp);
     });
   }
 
   /** Calls a function for each record, and passes the record on. After a failure it may be called again. */
   peek(action: (value: V, key: K) => void): Stream<K, V> {
-    return this.#sameRecords('peek', action, (act, next) => (key, value, timestamp) => {
+    return passingStep(this.flow, 'peek', action, (act, next) => (key, value, timestamp) => {
       act(value, key);
       next(key, value, timestamp);
     });
@@ -51,11 +53,11 @@ export class Stream<K, V> {
 
   /** Like `peek`, as a last step. */
   foreach(action: (value: V, key: K) => void): void {
-    this.#step('foreach', action, (act) => (key, value) => act(value, key));
+    callingStep(this.flow, 'foreach', action, (act) => (key, value) => act(value, key));
   }
 
   mapValues<R>(mapper: (value: V, key: K) => R): Stream<K, R> {
-    const flow = this.#step<R, K, R>('mapValues', mapper, (map, next) => (key, value, timestamp) => {
+    const flow = callingStep<K, V, R, K, R>(this.flow, 'mapValues', mapper, (map, next) => (key, value, timestamp) => {
       next(key, map(value, key), timestamp);
     });
     return new Stream({ ...flow, key: this.flow.key });
@@ -63,35 +65,55 @@ export class Stream<K, V> {
 
   flatMapValues<R>(mapper: (value: V, key: K) => Iterable<R>): Stream<K, R> {
     const all = (value: V, key: K): readonly R[] => listOf(mapper(value, key));
-    const flow = this.#step<readonly R[], K, R>('flatMapValues', all, (map, next) => (key, value, timestamp) => {
-      for (const result of map(value, key)) next(key, result, timestamp);
-    });
+    const flow = callingStep<K, V, readonly R[], K, R>(
+      this.flow,
+      'flatMapValues',
+      all,
+      (map, next) => (key, value, timestamp) => {
+        for (const result of map(value, key)) next(key, result, timestamp);
+      },
+    );
     return new Stream({ ...flow, key: this.flow.key });
   }
 
   selectKey<K2>(selector: (value: V, key: K) => K2): Stream<K2, V> {
-    const flow = this.#step<K2, K2, V>('selectKey', selector, (select, next) => (key, value, timestamp) => {
-      next(select(value, key), value, timestamp);
-    });
+    const flow = callingStep<K, V, K2, K2, V>(
+      this.flow,
+      'selectKey',
+      selector,
+      (select, next) => (key, value, timestamp) => {
+        next(select(value, key), value, timestamp);
+      },
+    );
     return new Stream({ ...flow, value: this.flow.value, isRekeyed: true });
   }
 
   /** Replaces each record with `[key, value]`. */
   map<K2, V2>(mapper: (value: V, key: K) => readonly [K2, V2]): Stream<K2, V2> {
     const one = (value: V, key: K): readonly [K2, V2] => checkedPair(mapper(value, key));
-    const flow = this.#step<readonly [K2, V2], K2, V2>('map', one, (map, next) => (key, value, timestamp) => {
-      const pair = map(value, key);
-      next(pair[0], pair[1], timestamp);
-    });
+    const flow = callingStep<K, V, readonly [K2, V2], K2, V2>(
+      this.flow,
+      'map',
+      one,
+      (map, next) => (key, value, timestamp) => {
+        const pair = map(value, key);
+        next(pair[0], pair[1], timestamp);
+      },
+    );
     return new Stream({ ...flow, isRekeyed: true });
   }
 
   /** Replaces each record with any number of `[key, value]`. */
   flatMap<K2, V2>(mapper: (value: V, key: K) => Iterable<readonly [K2, V2]>): Stream<K2, V2> {
     const all = (value: V, key: K): (readonly [K2, V2])[] => listOf(mapper(value, key)).map(checkedPair);
-    const flow = this.#step<(readonly [K2, V2])[], K2, V2>('flatMap', all, (map, next) => (key, value, timestamp) => {
-      for (const pair of map(value, key)) next(pair[0], pair[1], timestamp);
-    });
+    const flow = callingStep<K, V, (readonly [K2, V2])[], K2, V2>(
+      this.flow,
+      'flatMap',
+      all,
+      (map, next) => (key, value, timestamp) => {
+        for (const pair of map(value, key)) next(pair[0], pair[1], timestamp);
+      },
+    );
     return new Stream({ ...flow, isRekeyed: true });
   }
 
@@ -115,12 +137,12 @@ export class Stream<K, V> {
   }
 
   /** Returns the records of both streams, with the codecs of this one. */
-  merge(other: Stream<K, V>): Stream<K, V> {
+  merge<K2 extends K | null>(other: Records<K2, V>): Stream<K | K2, V> {
     const [left, right] = [this.flow, other.flow];
     checkSameBuilder(left, right);
-    const outlet = left.graph.add<K, V>({ kind: 'merge', inputs: [left.outlet.step, right.outlet.step] });
+    const outlet = left.graph.add<K | K2, V>({ kind: 'merge', inputs: [left.outlet.step, right.outlet.step] });
     for (const flow of [left, right]) flow.outlet.attach((task) => outlet.open(task));
-    return new Stream({
+    return new Stream<K | K2, V>({
       graph: left.graph,
       outlet,
       key: left.key ?? right.key,
@@ -169,7 +191,7 @@ export class Stream<K, V> {
 
   /** Joins each record with each record of the other stream that has its key and is near in time. */
   join<R, Out>(
-    other: Joined<K, R>,
+    other: Records<NonNullable<K> | null, R>,
     joiner: Joiner<NonNullable<V>, NonNullable<R>, Out>,
     options: JoinWindowOptions,
   ): Joined<K, Out> {
@@ -178,7 +200,7 @@ export class Stream<K, V> {
 
   /** Like `join`. A record of this stream without a partner is joined with null when its window has closed. */
   leftJoin<R, Out>(
-    other: Joined<K, R>,
+    other: Records<NonNullable<K> | null, R>,
     joiner: Joiner<NonNullable<V>, NonNullable<R> | null, Out>,
     options: JoinWindowOptions,
   ): Joined<K, Out> {
@@ -194,7 +216,7 @@ export class Stream<K, V> {
 
   /** Like `leftJoin`, for the records of both streams. */
   outerJoin<R, Out>(
-    other: Joined<K, R>,
+    other: Records<NonNullable<K> | null, R>,
     joiner: Joiner<NonNullable<V> | null, NonNullable<R> | null, Out>,
     options: JoinWindowOptions,
   ): Joined<K, Out> {
@@ -249,23 +271,29 @@ export class Stream<K, V> {
   process<K2 = K, V2 = V>(processor: Processor<K, V, K2, V2>, options: ProcessorOptions = {}): Stream<K2, V2> {
     return new Stream(processWith(this.flow, processor, options));
   }
+}
 
-  #step<R, K2, V2>(
-    kind: string,
-    run: (value: V, key: K) => R,
-    open: (run: (value: V, key: K) => R, next: Receive<K2, V2>) => Receive<K, V>,
-  ): Flow<K2, V2> {
-    const checked = guarded(labelOf(this.flow, kind), run);
-    return extend<K, V, K2, V2>(this.flow, { kind }, (next) => open(checked, next));
-  }
+type OpenStep<K, V, R, K2, V2> = (run: (value: V, key: K) => R, next: Receive<K2, V2>) => Receive<K, V>;
 
-  #sameRecords<R>(
-    kind: string,
-    run: (value: V, key: K) => R,
-    open: (run: (value: V, key: K) => R, next: Receive<K, V>) => Receive<K, V>,
-  ): Stream<K, V> {
-    return new Stream({ ...this.flow, outlet: this.#step(kind, run, open).outlet });
-  }
+/** Adds a step that calls a function of the user for each record. */
+function callingStep<K, V, R, K2, V2>(
+  flow: Flow<K, V>,
+  kind: string,
+  run: (value: V, key: K) => R,
+  open: OpenStep<K, V, R, K2, V2>,
+): Flow<K2, V2> {
+  const checked = guarded(labelOf(flow, kind), run);
+  return extend<K, V, K2, V2>(flow, { kind }, (next) => open(checked, next));
+}
+
+/** Like {@link callingStep}, for a step that passes records on unchanged. */
+function passingStep<K, V, R>(
+  flow: Flow<K, V>,
+  kind: string,
+  run: (value: V, key: K) => R,
+  open: OpenStep<K, V, R, K, V>,
+): Stream<K, V> {
+  return new Stream({ ...flow, outlet: callingStep(flow, kind, run, open).outlet });
 }
 
 export function streamOf<K, V>(flow: Flow<K, V>): Stream<K, V> {

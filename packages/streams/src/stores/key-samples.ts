@@ -20,7 +20,11 @@ export function encodeDifferently(left: Codec<unknown> | undefined, right: Codec
 export function keyOfText(codec: Codec<unknown>, text: string): Uint8Array {
   const readings: (() => unknown)[] = [
     () => (/^-?\d+$/.test(text) ? BigInt(text) : undefined),
-    () => (text.startsWith('"') ? undefined : JSON.parse(text)),
+    () => {
+      const value: unknown = JSON.parse(text);
+      // Quotes are part of a key of `string()`. For `json()` they tell the text "12" from the number.
+      return typeof value !== 'string' || bytesEqual(codec.encode(value), utf8Encode(text)) ? value : undefined;
+    },
     () => text,
     () => utf8Encode(text),
   ];

@@ -1,0 +1,184 @@
+import { present } from '@moldau/base';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import {
+  type Builder,
+  bytes,
+  type Codec,
+  float64,
+  int32,
+  int64,
+  json,
+  sessions,
+  streams,
+  string,
+  tumbling,
+} from '../../src/index.ts';
+import { keyOfText } from '../../src/stores/key-samples.ts';
+import type { ByteEntry, KeyRange } from '../../src/task/byte-store.ts';
+import { MemoryStore } from '../../src/testing/memory-store.ts';
+import { holds, LEFT, pair, RIGHT } from './scenario.ts';
+
+const hex = (data: Uint8Array | null): string => Buffer.from(data ?? []).toString('hex');
+
+class CountingStore extends MemoryStore {
+  /** Calls, and entries that they have returned. */
+  work = 0;
+
+  override get(key: Uint8Array): Uint8Array | undefined {
+    this.work++;
+    return super.get(key);
+  }
+
+  override put(key: Uint8Array, value: Uint8Array): void {
+    this.work++;
+    super.put(key, value);
+  }
+
+  override range(range: KeyRange, countMax: number): readonly ByteEntry[] {
+    const found = super.range(range, countMax);
+    this.work += 1 + found.length;
+    return found;
+  }
+}
+
+/** Runs the first subtopology on stores that the test can watch. */
+function bareTask(define: (builder: Builder) => unknown) {
+  const builder = streams();
+  define(builder);
+  const subtopology = present(builder.build().subtopologies[0], 'a subtopology');
+  const stores = new Map(subtopology.stores.map(({ name }) => [name, new CountingStore()]));
+  const sent: string[] = [];
+  const task = subtopology.createTask({
+    partition: 0,
+    streamTimeMs: -1,
+    wallClockMs: () => 0,
+    store: (name) => present(stores.get(name), name),
+    send: (topic, { key, value }) => sent.push(`${topic.name} ${hex(key)} ${hex(value)}`),
+    onBadRecord: ({ error }) => expect.unreachable(String(error)),
+    onDropped: (step) => expect.unreachable(step),
+  });
+  return {
+    task,
+    sent,
+    stores,
+    process(key: string, timestamp: number, from = LEFT): void {
+      const record = { key: string().encode(key), value: string().encode('v'), timestamp, headers: [] };
+      task.process(from, { topic: from.name, partition: 0, offset: 0n, ...record });
+    },
+    work: () => [...stores.values()].reduce((sum, store) => sum + store.work, 0),
+    entries: () =>
+      [...stores].flatMap(([name, store]) =>
+        store.range({}, 1e9).map(([key, value]) => `${name} ${hex(key)} ${hex(value)}`),
+      ),
+  };
+}
+
+describe('stores', () => {
+  test('a count reads and writes its key once between two flushes', () => {
+    const { task, process, work } = bareTask((builder) => builder.stream(LEFT).groupByKey().count());
+    for (let index = 0; index < 100; index++) process('k', index);
+    expect([task.cachedCount, task.streamTimeMs]).toEqual([1, 99]);
+    task.flush();
+    expect([work(), task.cachedCount]).toEqual([2, 0]);
+  });
+
+  test.each<[string, (builder: Builder) => unknown]>([
+    ['a join', (it) => it.stream(LEFT).outerJoin(it.stream(RIGHT), pair, { within: '1h' })],
+    ['a session', (it) => it.stream(LEFT).groupByKey().windowedBy(sessions('1h')).count().suppress()],
+  ])('the work of %s for a record does not grow with the records of a hot key', (_name, define) => {
+    const { process, work } = bareTask(define);
+    for (let index = 0; index < 3_000; index++) process('hot', index);
+    expect(work()).toBeLessThan(3_000 * 12);
+  });
+
+  test('expiry deletes in bounded steps, and reads little else', () => {
+    const { task, process, entries, work } = bareTask((builder) =>
+      builder.stream(LEFT).groupByKey().windowedBy(tumbling(10)).count(),
+    );
+    for (let index = 0; index < 2_500; index++) process(String(index), 5);
+    task.flush();
+    process('k', 20);
+    const sizes = [1, 2, 3].map(() => {
+      task.flush();
+      return entries().length;
+    });
+    expect(sizes).toEqual([1_502, 502, 3]);
+    const before = work();
+    task.flush();
+    expect(work() - before).toBe(1);
+  });
+
+  test('changelogs and internal topics keep their format', () => {
+    const { task, process, entries, sent } = bareTask((builder) => {
+      const input = builder.stream(LEFT);
+      input.groupByKey().windowedBy(tumbling(10)).count({ store: 'window' }).suppress({ store: 'held' });
+      input.groupByKey().windowedBy(sessions(10)).reduce(pair, { store: 'session' });
+      input.leftJoin(builder.stream(RIGHT), pair, { within: 5, name: 'join' });
+      input.toTable({ store: 'table' }).groupBy(String, string()).reduce({ add: pair, subtract: pair, store: 'group' });
+    });
+    process('k', 17);
+    task.flush();
+    expect([...entries(), ...sent]).toMatchInlineSnapshot(`
+      [
+        "window 0000 0000000000000011",
+        "window 0001 000000000000000a",
+        "window 01000000000000000100000000000000016b000000000000000a0000000000000000 00000000000000110000000000000001",
+        "held 0000 0000000000000011",
+        "held 0200000000000000146b000000000000000a 00000000000000110000000000000001",
+        "session 0000 0000000000000011",
+        "session 0001 0000000000000011",
+        "session 01000000000000000000000000000000016b00000000000000110000000000000011 000000000000001176",
+        "join-left 0000 0000000000000011",
+        "join-left 0001 0000000000000011",
+        "join-left 0002 0000000000000000",
+        "join-left 01000000000000000100000000000000016b00000000000000110000000000000000 76",
+        "join-left 0200000000000000116b0000000000000000 76",
+        "table 6b 000000000000001176",
+        "group-repartition 76 0000000000000000000000000000000276",
+      ]
+    `);
+  });
+
+  test.each<[Codec<unknown>, string, unknown]>([
+    [string(), '12', '12'],
+    [string(), '{"a":1}', '{"a":1}'],
+    [string(), '"q"', '"q"'],
+    [string(), 'true', 'true'],
+    [int32(), '-12', -12],
+    [int64(), '9007199254740993', 9007199254740993n],
+    [float64(), '12', 12],
+    [json(), '{ "a": 1 }', { a: 1 }],
+    [json(), 'ann', 'ann'],
+    [json(), '"12"', '12'],
+    [bytes(), 'A', Uint8Array.of(65)],
+    [bytes(), '[1]', string().encode('[1]')],
+  ])('the key of a query is read as its codec needs it: %#', (codec, text, key) => {
+    expect(keyOfText(codec, text)).toEqual(codec.encode(key));
+  });
+
+  test('text that is no key of the codec is refused', () => {
+    expect(() => keyOfText(int32(), 'ann')).toThrow('"ann" is not a key of this store');
+  });
+
+  test('the store of the driver equals a sorted list', () => {
+    const store = new MemoryStore();
+    const key = (number: number): Uint8Array => Uint8Array.of(number >> 8, number);
+    const model = new Set<number>();
+    holds(
+      fc.tuple(fc.nat(3_000), fc.nat(900), fc.boolean(), fc.nat(3_000), fc.nat(3_000), fc.boolean()),
+      ([from, count, isPut, start, end, isReversed]) => {
+        for (let number = from; number < from + count; number++) {
+          if (isPut) store.put(key(number), key(number));
+          else store.delete(key(number));
+          model[isPut ? 'add' : 'delete'](number);
+        }
+        const inside = [...model]
+          .filter((number) => number >= start && number < end)
+          .sort((a, b) => (isReversed ? b - a : a - b));
+        const found = store.range({ start: key(start), end: key(end), isReversed }, 600);
+        expect(found.map(([it]) => hex(it))).toEqual(inside.slice(0, 600).map((it) => hex(key(it))));
+      },
+    );
+  });
+});
