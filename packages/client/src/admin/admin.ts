@@ -12,6 +12,7 @@ import { deleteRecords } from '../cluster/delete-records.ts';
 import { describedMetadata, movingMetadata } from '../cluster/described-metadata.ts';
 import { EARLIEST, LATEST, listOffsets } from '../cluster/list-offsets.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
+import { checkIsolation, ISOLATION, type Isolation } from '../consumer/consumer-options.ts';
 import { errorFromCall, errorFromWire, type ItemOutcome, MoldauError, PartialFailureError } from '../errors.ts';
 import type { GroupSource } from '../group/group-source.ts';
 import type { PartitionName } from '../partition-name.ts';
@@ -238,8 +239,18 @@ export class Admin {
     );
   }
 
-  /** Returns offsets in the order of `specs`. @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, LEADER_NOT_AVAILABLE */
-  async listOffsets(specs: readonly OffsetSpec[], options: AdminOptions = {}): Promise<readonly PartitionOffset[]> {
+  /**
+   * Returns offsets in the order of `specs`. `latest` is the start of the first open transaction, if there is one; with
+   * `isolation: 'read-uncommitted'` it is always the high watermark.
+   *
+   * @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, LEADER_NOT_AVAILABLE
+   */
+  async listOffsets(
+    specs: readonly OffsetSpec[],
+    options: AdminOptions & { readonly isolation?: Isolation | undefined } = {},
+  ): Promise<readonly PartitionOffset[]> {
+    const { isolation = ISOLATION } = options;
+    checkIsolation(isolation);
     checkList('specs', specs);
     checkTopicNames(specs.map(({ topic }) => topic));
     for (const [index, { partition }] of specs.entries()) checkPartition(`specs[${index}].partition`, partition);
@@ -248,7 +259,7 @@ export class Admin {
       partition,
       timestamp: at === 'earliest' ? EARLIEST : at === 'latest' ? LATEST : at.timestamp,
     }));
-    const found = await listOffsets(this.#source, queries, callOptions(options));
+    const found = await listOffsets(this.#source, queries, { ...callOptions(options), isolation });
     return specs.map(({ topic, partition }, index) => ({
       topic,
       partition,

@@ -79,19 +79,12 @@ function quotasOf(
   extras: Map<Candidate, number>,
 ): Map<Candidate, number> {
   const base = Math.floor(tasks.length / candidates.length);
+  // Those who have an extra task are equal. If their copies counted, each warm-up could change who has to give one up.
+  const claimOf = ({ owned, offsets }: Candidate): number =>
+    countIn(owned, tasks) > base ? tasks.length + 1 : countIn(offsets, tasks);
   const ranked = candidates
-    .map((candidate) => ({
-      candidate,
-      extra: extras.get(candidate) ?? 0,
-      owned: Math.min(tasks.filter((task) => candidate.owned.has(task)).length, base + 1),
-      stored: tasks.filter((task) => candidate.offsets.has(task)).length,
-    }))
-    .sort(
-      (left, right) =>
-        left.extra - right.extra ||
-        Number(right.owned > base) - Number(left.owned > base) ||
-        right.stored - left.stored,
-    );
+    .map((candidate) => ({ candidate, extra: extras.get(candidate) ?? 0, claim: claimOf(candidate) }))
+    .sort((left, right) => left.extra - right.extra || right.claim - left.claim);
   const quotas = new Map(candidates.map((candidate) => [candidate, base]));
   for (const { candidate, extra } of ranked.slice(0, tasks.length % candidates.length)) {
     quotas.set(candidate, base + 1);
@@ -103,16 +96,19 @@ function quotasOf(
 /** Fills the quotas, with the best pairs of task and candidate first. */
 function targetsOf(tasks: readonly string[], quotas: Map<Candidate, number>): ReadonlyMap<string, Candidate> {
   const candidates = [...quotas.keys()];
+  const takers = candidates.filter((each) => countIn(each.owned, tasks) < (quotas.get(each) ?? 0));
   const pairs = tasks.flatMap((task) => {
-    const ranked = byState(task, candidates);
-    // An owner with too many tasks gives up those that are cheapest to move.
-    const [, second] = ranked;
-    const moveCost = second === undefined ? 0 : -rankOf(task, second);
-    return ranked.map((candidate) => ({ task, candidate, rank: rankOf(task, candidate), moveCost }));
+    // An owner with too many tasks gives up those of which a taker has the most.
+    const moveCost = -Math.max(0, ...takers.map((each) => rankOf(task, each)));
+    const newest = Math.max(...candidates.map(({ offsets }) => offsets.get(task) ?? 0));
+    return candidates.map((candidate) => {
+      const deficit = candidate.caughtUp.has(task) ? 0 : newest - (candidate.offsets.get(task) ?? 0);
+      return { task, candidate, rank: rankOf(task, candidate), deficit, moveCost };
+    });
   });
   const targets = new Map<string, Candidate>();
   for (const { task, candidate } of pairs.sort(
-    (left, right) => right.rank - left.rank || right.moveCost - left.moveCost,
+    (left, right) => right.rank - left.rank || left.deficit - right.deficit || right.moveCost - left.moveCost,
   )) {
     const quota = quotas.get(candidate) ?? 0;
     if (quota === 0 || targets.has(task)) continue;
@@ -129,5 +125,9 @@ function byState(task: string, candidates: readonly Candidate[]): Candidate[] {
 }
 
 function rankOf(task: string, { owned, caughtUp, offsets }: Candidate): number {
-  return (caughtUp.has(task) ? 4 : 0) + (offsets.has(task) ? 2 : 0) + (owned.has(task) ? 1 : 0);
+  return (caughtUp.has(task) ? 4 : offsets.has(task) ? 2 : 0) + (owned.has(task) ? 1 : 0);
+}
+
+function countIn(set: { has(task: string): boolean }, tasks: readonly string[]): number {
+  return tasks.filter((task) => set.has(task)).length;
 }

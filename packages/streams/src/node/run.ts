@@ -1,3 +1,4 @@
+import { MoldauError } from '@moldau/client';
 import { expose } from '@moldau/host';
 import { type Application, startApplication } from '../runtime/application.ts';
 import { type ApplicationOptions, settingsOf } from '../runtime/options.ts';
@@ -29,6 +30,8 @@ export async function runTopology(topology: Topology, options: RunOptions): Prom
 
 async function directoryOf({ stateDirectory, client }: RunOptions): Promise<StateDirectory> {
   if (stateDirectory === undefined) return memoryStateDirectory(client.ports);
+  if (typeof stateDirectory !== 'string' || stateDirectory === '')
+    throw new MoldauError('INVALID_ARGUMENT', 'stateDirectory must be the path of a folder');
   // LevelDB is a native module, which tests of a topology need not load.
   const { openStateDirectory } = await import('./level-databases.ts');
   return await openStateDirectory(stateDirectory, client.ports);

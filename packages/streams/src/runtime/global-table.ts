@@ -39,7 +39,7 @@ export class GlobalTable {
         topic: source.name,
         partition,
       })),
-      markerCount: 0n,
+      isChangelog: false,
       apply: ({ name }, messages, offset) => {
         const task = present(this.#task, 'the task');
         for (const message of messages) task.process(source, message);

@@ -147,7 +147,7 @@ export class LocalTask {
   }
 
   async #open({ subtopology: { stores }, partition }: Role) {
-    const { directory, plan, settings } = this.#context;
+    const { directory, plan } = this.#context;
     const specs = stores.map((store) => ({
       ...store,
       changelogId: plan.topic(plan.names.changelog(store.name)).topicId,
@@ -157,7 +157,7 @@ export class LocalTask {
       id: this.id,
       state,
       logs: stores.map(({ name }) => ({ name, topic: plan.names.changelog(name), partition })),
-      markerCount: settings.guarantee === 'exactly-once' ? 1n : 0n,
+      isChangelog: true,
       apply: ({ name }, messages, offset) => state.restore(name, messages.filter(hasKey), offset),
     });
     return { state, copy };

@@ -207,7 +207,10 @@ async function unprocessed({ client, applicationId }: Settings, topics: readonly
     Array.from({ length: partitionCount }, (_, partition) => ({ topic, partition })),
   );
   const starts = await client.admin().listOffsets(partitions.map((each) => ({ ...each, at: 'earliest' })));
-  const ends = await client.admin().listOffsets(partitions.map((each) => ({ ...each, at: 'latest' })));
+  const ends = await client.admin().listOffsets(
+    partitions.map((each) => ({ ...each, at: 'latest' })),
+    { isolation: 'read-uncommitted' },
+  );
   const cursors = starts.map(({ topic, partition, offset: start }, index) => {
     const committed =
       group?.partitions.find((each) => each.topic === topic && each.partition === partition)?.committedOffset ?? 0n;

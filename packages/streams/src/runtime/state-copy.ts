@@ -18,8 +18,8 @@ export interface CopyParts {
   readonly id: string;
   readonly state: TaskState;
   readonly logs: readonly CopiedLog[];
-  /** Offsets after a checkpoint that are known to hold no record: the marker of the task's own last transaction. */
-  readonly markerCount: bigint;
+  /** Whether the logs are changelogs, rather than the source of a global table. */
+  readonly isChangelog: boolean;
   /** Stores records, and the offset after them. */
   readonly apply: (log: CopiedLog, messages: readonly Message[], offset: bigint) => Promise<void>;
 }
@@ -42,14 +42,14 @@ export class StateCopy {
   }
 
   /**
-   * Finds the ends of the logs, and discards the state if it is no prefix of them. The ends are the high watermarks: a
-   * committed transaction may lie behind one that is still open.
+   * Finds the ends of the logs, and discards the state if it is no prefix of them. A changelog ends at its high
+   * watermark, because a committed transaction may lie behind one that is still open.
    *
    * @throws MoldauError, TopologyError
    */
   async locate(signal: AbortSignalLike): Promise<void> {
     const { settings, plan, logger } = this.#context;
-    const { id, state, logs } = this.#parts;
+    const { id, state, logs, isChangelog } = this.#parts;
     const admin = settings.client.admin();
     this.#cursors = undefined;
     const [topics, starts, ends] = await Promise.all([
@@ -60,7 +60,7 @@ export class StateCopy {
       ),
       admin.listOffsets(
         logs.map((log) => ({ ...log, at: 'latest' })),
-        { signal },
+        { signal, isolation: isChangelog ? 'read-uncommitted' : 'read-committed' },
       ),
     ]);
     const replaced = topics.find(({ name, topicId }) => topicId !== plan.topic(name).topicId);
@@ -116,12 +116,14 @@ export class StateCopy {
   }
 
   #mismatchOf({ name, topic, offset: start, end }: CopiedLog & Cursor): string | undefined {
-    const { plan, clock } = this.#context;
-    const { state, markerCount } = this.#parts;
+    const { plan, clock, settings } = this.#context;
+    const { state, isChangelog } = this.#parts;
     const checkpoint = state.checkpoint.get(name);
     if (checkpoint === undefined) return undefined;
     if (checkpoint > end) return `its checkpoint ${checkpoint} is ahead of ${topic}, which ends at ${end}`;
     if (checkpoint < start) return `its checkpoint ${checkpoint} is before ${topic}, which starts at ${start}`;
+    // The marker of the task's own last transaction follows its checkpoint.
+    const markerCount = isChangelog && settings.guarantee === 'exactly-once' ? 1n : 0n;
     const isOld = clock.wallMs() - state.savedAtMs > (plan.topic(topic).tombstoneMs ?? 0);
     return isOld && checkpoint + markerCount < end ? `it is older than the tombstones of ${topic}` : undefined;
   }
