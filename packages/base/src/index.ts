@@ -1,5 +1,5 @@
 export type { AbortSignalLike } from './abort.ts';
-export { dialAddress, formatAddress, isIpAddress, parseAddress } from './address.ts';
+export { dialAddress, formatAddress, isIpAddress, isLoopback, parseAddress } from './address.ts';
 export { assert, InvariantError, present, unreachable } from './assert.ts';
 export { base64Decode, base64Encode } from './bytes/base64.ts';
 export { byteLength, bytesEqual, concatBytes } from './bytes/concat.ts';
@@ -12,6 +12,7 @@ export { utf8Decode, utf8Encode } from './bytes/utf8.ts';
 export { ByteWriter, varlongSize } from './bytes/writer.ts';
 export { canonicalIp, peerHost } from './canonical-ip.ts';
 export { CONNECTION_LIMITS, ConnectionCount, type ConnectionLimits } from './connection-limit.ts';
+export { type Deferred, deferred } from './deferred.ts';
 export * from './errors.ts';
 export { getOrCreate } from './get-or-create.ts';
 export * from './ids.ts';

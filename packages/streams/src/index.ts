@@ -6,6 +6,11 @@ export type { Stream, TableJoinOptions } from './dsl/stream.ts';
 export type { GroupedTable, Table, UpdateOptions } from './dsl/table.ts';
 export type { ForeignJoinOptions } from './joins/foreign-key.ts';
 export type { JoinWindowOptions } from './joins/stream-stream.ts';
+export { type RunOptions, runTopology } from './node/run.ts';
+export type { Application } from './runtime/application.ts';
+export { BadRecordError } from './runtime/bad-records.ts';
+export type { BadRecordAction } from './runtime/options.ts';
+export type { ApplicationState, TaskStatus } from './runtime/status.ts';
 export {
   type KeyValueStore,
   keyValueStore,
