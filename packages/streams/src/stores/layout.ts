@@ -1,6 +1,7 @@
 // Numbers are big-endian and not negative, so that their bytes sort as they do. Most values of stores are "stamped":
 // the timestamp in 8 bytes, then the bytes of the codec.
 import type { Codec } from '@moldau/client';
+import { toBinary } from '../state/binary.ts';
 
 export const NUMBER_BYTES = 8;
 export const NO_BYTES: Uint8Array = new Uint8Array(0);
@@ -10,8 +11,6 @@ export const TAGS: Readonly<Record<'number' | 'entry' | 'queue', Uint8Array>> = 
   entry: Uint8Array.of(1),
   queue: Uint8Array.of(2),
 };
-/** Stays below the number of arguments that a call may have. */
-const CHARACTERS_PER_CALL = 4_096;
 
 /** A value with the timestamp of its last update. */
 export interface Stamped<V> {
@@ -54,15 +53,9 @@ export function unstamp<V>(bytes: Uint8Array, decode: (bytes: Uint8Array) => V):
   return { value: decode(copyOf(bytes, NUMBER_BYTES)), timestamp: numberAt(bytes, 0) };
 }
 
-/** Returns text with one character for each byte. Such texts sort as their bytes do, and can be keys of a Map. */
-export function binaryText(bytes: Uint8Array): string {
-  if (bytes.length <= CHARACTERS_PER_CALL) return Reflect.apply(String.fromCharCode, undefined, bytes);
-  return binaryText(bytes.subarray(0, CHARACTERS_PER_CALL)) + binaryText(bytes.subarray(CHARACTERS_PER_CALL));
-}
-
 /** Returns what stands for a key in a Map. Only objects have to be encoded for that. */
 export function identityOf<K>(key: K, encode: (key: K) => Uint8Array): unknown {
-  return typeof key === 'object' ? binaryText(encode(key)) : key;
+  return typeof key === 'object' ? toBinary(encode(key)) : key;
 }
 
 /** Returns the codec of a type for a part of that type. It decodes only what it has encoded. */

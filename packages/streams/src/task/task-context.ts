@@ -6,7 +6,7 @@ import { Failure } from './failure.ts';
 import { Schedules } from './schedules.ts';
 import type { Output, TaskHost } from './task.ts';
 
-export const NO_HEADERS: readonly RecordHeader[] = [];
+const NO_HEADERS: readonly RecordHeader[] = [];
 
 /** What the steps of one task share. */
 export class TaskContext {

@@ -1,4 +1,4 @@
-import { binaryText } from '../stores/layout.ts';
+import { toBinary } from '../state/binary.ts';
 import type { ByteEntry, ByteStore, KeyRange } from '../task/byte-store.ts';
 
 /** An insertion moves at most this many keys. */
@@ -10,11 +10,11 @@ export class MemoryStore implements ByteStore {
   readonly #chunks: string[][] = [];
 
   get(key: Uint8Array): Uint8Array | undefined {
-    return this.#entries.get(binaryText(key))?.[1];
+    return this.#entries.get(toBinary(key))?.[1];
   }
 
   put(key: Uint8Array, value: Uint8Array): void {
-    const text = binaryText(key);
+    const text = toBinary(key);
     if (!this.#entries.has(text)) {
       const [index, at] = this.#find(text);
       const chunk = this.#chunks[index] ?? [];
@@ -26,7 +26,7 @@ export class MemoryStore implements ByteStore {
   }
 
   delete(key: Uint8Array): void {
-    const text = binaryText(key);
+    const text = toBinary(key);
     if (!this.#entries.delete(text)) return;
     const [index, at] = this.#find(text);
     this.#chunks[index]?.splice(at, 1);
@@ -34,7 +34,7 @@ export class MemoryStore implements ByteStore {
   }
 
   range({ start, end, isReversed }: KeyRange, countMax: number): readonly ByteEntry[] {
-    const [low, high] = [start ? binaryText(start) : '', end ? binaryText(end) : '\uffff'];
+    const [low, high] = [start ? toBinary(start) : '', end ? toBinary(end) : '\uffff'];
     const found: ByteEntry[] = [];
     const direction = isReversed ? -1 : 1;
     let [index, at] = this.#find(isReversed ? high : low);
