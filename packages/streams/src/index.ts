@@ -1,4 +1,13 @@
 export { bytes, type Codec, float64, int32, int64, json, string } from '@moldau/client';
+export {
+  type ApplicationDescription,
+  type ApplicationTopic,
+  describeApplication,
+  listApplicationIds,
+  planReset,
+  type ResetPlan,
+  resetApplication,
+} from './admin/applications.ts';
 export type { AggregateOptions, StoreOptions } from './dsl/aggregations.ts';
 export { type Builder, type BuilderOptions, streams } from './dsl/builder.ts';
 export type { Aggregations, GroupedStream } from './dsl/grouped.ts';
@@ -6,7 +15,10 @@ export type { Stream, TableJoinOptions } from './dsl/stream.ts';
 export type { GroupedTable, Table, UpdateOptions } from './dsl/table.ts';
 export type { ForeignJoinOptions } from './joins/foreign-key.ts';
 export type { JoinWindowOptions } from './joins/stream-stream.ts';
+export type { QueryOptions } from './node/query-options.ts';
 export { type RunOptions, runTopology } from './node/run.ts';
+export type { Query, QueryResult } from './queries/query.ts';
+export { QueryError, type QueryErrorCode } from './queries/query-error.ts';
 export type { Application } from './runtime/application.ts';
 export { BadRecordError } from './runtime/bad-records.ts';
 export type { BadRecordAction } from './runtime/options.ts';

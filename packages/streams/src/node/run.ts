@@ -4,6 +4,8 @@ import { type ApplicationOptions, settingsOf } from '../runtime/options.ts';
 import { memoryStateDirectory } from '../state/memory-databases.ts';
 import type { StateDirectory } from '../state/task-state.ts';
 import type { Topology } from '../topology/topology.ts';
+import type { QueryOptions } from './query-options.ts';
+import { startQueryServer } from './query-server.ts';
 
 /** Options of {@link runTopology}. */
 export interface RunOptions extends ApplicationOptions {
@@ -12,6 +14,8 @@ export interface RunOptions extends ApplicationOptions {
    * each start restores it from the changelogs.
    */
   readonly stateDirectory?: string | undefined;
+  /** Starts an HTTP server for queries, tasks and metrics; `{}` on a free port of loopback. Default: none. */
+  readonly queries?: QueryOptions | undefined;
 }
 
 /**
@@ -21,10 +25,23 @@ export interface RunOptions extends ApplicationOptions {
  */
 export async function runTopology(topology: Topology, options: RunOptions): Promise<Application> {
   const settings = settingsOf(options);
-  return await startApplication(topology, settings, {
-    directory: await directoryOf(options),
-    expose: async (source) => (await expose([source])).toString(),
-  });
+  const server = options.queries && (await startQueryServer(options.queries, options.client.ports.logger));
+  try {
+    const application = await startApplication(
+      topology,
+      { ...settings, queryAddress: server?.url },
+      {
+        directory: await directoryOf(options),
+        expose: async (source) => (await expose([source])).toString(),
+        queryServer: server,
+      },
+    );
+    server?.mount(application, topology);
+    return application;
+  } catch (error) {
+    await server?.close();
+    throw error;
+  }
 }
 
 async function directoryOf({ stateDirectory, client }: RunOptions): Promise<StateDirectory> {

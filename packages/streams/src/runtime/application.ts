@@ -1,6 +1,8 @@
 import { type MetricSample, type MetricsSource, present } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { taskId } from '../assignment/user-data.ts';
+import type { Query, QueryResult } from '../queries/query.ts';
+import { type AskInstance, StoreQueries } from '../queries/store-queries.ts';
 import type { StateDirectory } from '../state/task-state.ts';
 import type { Topology } from '../topology/topology.ts';
 import type { Context } from './context.ts';
@@ -19,6 +21,8 @@ export interface ApplicationPorts {
   readonly directory: StateDirectory;
   /** Converts metrics to the text format of Prometheus. */
   readonly expose: (source: MetricsSource) => Promise<string>;
+  /** Missing without a query server. */
+  readonly queryServer?: { readonly ask: AskInstance; close(): Promise<void> } | undefined;
 }
 
 /**
@@ -45,6 +49,9 @@ export class Application implements HostedStores, MetricsSource {
   /** Resolves after `close()`. Rejects with the error that has stopped the instance, which is also logged. */
   readonly closed: Promise<void>;
   readonly stores: ReadonlyMap<string, StoreInfo>;
+  /** Of its HTTP server, such as `http://127.0.0.1:8080`; undefined without the option `queries`. */
+  readonly url: string | undefined;
+  readonly #queryServer: ApplicationPorts['queryServer'];
   readonly #context: Context;
   readonly #expose: ApplicationPorts['expose'];
   readonly #stop = new Stop();
@@ -54,7 +61,9 @@ export class Application implements HostedStores, MetricsSource {
   #isClosed = false;
   #failure: { readonly error: unknown } | undefined;
 
-  constructor(settings: Settings, plan: Plan, { directory, expose }: ApplicationPorts) {
+  constructor(settings: Settings, plan: Plan, { directory, expose, queryServer }: ApplicationPorts) {
+    this.url = settings.queryAddress;
+    this.#queryServer = queryServer;
     this.#expose = expose;
     const { client, applicationId } = settings;
     const logger = client.ports.logger.child({ applicationId });
@@ -91,6 +100,11 @@ export class Application implements HostedStores, MetricsSource {
   /** Returns the tasks on this instance, with their progress. */
   tasks(): readonly TaskStatus[] {
     return [...this.#globals.map(({ status }) => status), ...(this.#loop?.statuses() ?? [])];
+  }
+
+  /** Reads the committed state of a store, and asks other instances for their partitions. @throws QueryError */
+  query(store: string, query: Query = {}): Promise<QueryResult> {
+    return new StoreQueries(this, this.#queryServer?.ask).query(store, query);
   }
 
   /** Returns the metrics of this instance in the text format of Prometheus. */
@@ -144,6 +158,7 @@ export class Application implements HostedStores, MetricsSource {
   async #run(): Promise<void> {
     const { directory, fail } = this.#context;
     await this.#work().catch(fail);
+    await this.#queryServer?.close().catch(fail);
     for (const table of this.#globals.splice(0)) await table.close().catch(fail);
     await directory.close().catch(fail);
     this.#isClosed = true;

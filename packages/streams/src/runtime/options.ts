@@ -36,8 +36,6 @@ export interface ApplicationOptions {
   readonly deadLetterTopic?: string | undefined;
   /** Names of stores that earlier topologies had, and whose state may be given up. */
   readonly retiredStores?: readonly string[] | undefined;
-  /** Address at which other instances reach the queries of this one. */
-  readonly queryAddress?: string | undefined;
   /** Called when a task begins to restore, about once a second while it does, and with `lag` 0 at the end. */
   readonly onRestore?: ((task: TaskStatus) => void) | undefined;
 }
@@ -48,6 +46,9 @@ type AlsoDefaulted = 'autoOffsetReset' | 'compression' | 'onBadRecord' | 'retire
 /** Options with their defaults. */
 export type Settings = ApplicationOptions & {
   readonly [Name in Defaulted | AlsoDefaulted]-?: NonNullable<ApplicationOptions[Name]>;
+} & {
+  /** URL at which other instances reach the queries of this one. */
+  readonly queryAddress?: string | undefined;
 };
 
 /** Checks the options. @throws MoldauError INVALID_ARGUMENT */

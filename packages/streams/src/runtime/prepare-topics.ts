@@ -1,5 +1,5 @@
 import { present, utf8Encode } from '@moldau/base';
-import { type Client, type Message, MoldauError, PartialFailureError } from '@moldau/client';
+import { type AdminOptions, type Client, type Message, MoldauError, PartialFailureError } from '@moldau/client';
 import type { Topology } from '../topology/topology.ts';
 import { TopologyError } from '../topology/topology-error.ts';
 import { retryMs } from './failures.ts';
@@ -176,12 +176,22 @@ async function whenKnown<T>(client: Client, lookUp: () => Promise<T>): Promise<T
   }
 }
 
-async function readManifest(client: Client, topic: string) {
-  const [found] = await whenKnown(client, () => client.admin().listOffsets([{ topic, partition: 0, at: 'latest' }]));
+/** Returns undefined for an empty topic. @throws TopologyError, MoldauError */
+export async function readManifest(
+  client: Client,
+  topic: string,
+  options: AdminOptions = {},
+): Promise<{ readonly manifest: Manifest; readonly revision: number } | undefined> {
+  const [found] = await whenKnown(client, () =>
+    client.admin().listOffsets([{ topic, partition: 0, at: 'latest' }], options),
+  );
   const end = found?.offset ?? 0n;
   if (end === 0n) return undefined;
   let last: Message | undefined;
-  for await (const { messages } of readLogs(client, [{ topic, partition: 0, offset: end - 1n, end }], { until: 'end' }))
+  for await (const { messages } of readLogs(client, [{ topic, partition: 0, offset: end - 1n, end }], {
+    ...options,
+    until: 'end',
+  }))
     last = messages.at(-1) ?? last;
   return { manifest: decodeManifest(topic, last?.value ?? new Uint8Array()), revision: Number(last?.offset) };
 }

@@ -47,7 +47,7 @@ export function lagOf(cursors: readonly Cursor[]): number {
 export async function* readLogs<C extends Cursor>(
   client: Client,
   cursors: readonly C[],
-  { until, signal }: { readonly until: 'end' | 'stop'; readonly signal?: AbortSignalLike },
+  { until, signal }: { readonly until: 'end' | 'stop'; readonly signal?: AbortSignalLike | undefined },
 ): AsyncGenerator<Chunk<C>> {
   const isDone = (): boolean => until === 'end' && lagOf(cursors) === 0;
   if (isDone()) return;

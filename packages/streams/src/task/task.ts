@@ -75,6 +75,6 @@ export interface StoreReader {
   /** Returns the bytes that choose the partition of a key. */
   partitionKey(key: string): Uint8Array;
   read(store: ByteStore, query: StateQuery, countMax: number): readonly StateEntry[];
-  /** Returns undefined for an entry that the step keeps for itself, such as its stream time. */
-  decode(key: Uint8Array, value: Uint8Array): StateEntry | undefined;
+  /** Returns undefined for an entry that the step keeps for itself, such as its stream time, or outside `span`. */
+  decode(key: Uint8Array, value: Uint8Array, span?: Omit<StateQuery, 'key'>): StateEntry | undefined;
 }

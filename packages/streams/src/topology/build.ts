@@ -1,5 +1,6 @@
 import { present } from '@moldau/base';
 import { createTask } from '../task/step-task.ts';
+import { describeSteps } from './describe.ts';
 import type { Graph, Step } from './graph.ts';
 import { checkDeclaredPartitions } from './partition-counts.ts';
 import type { Subtopology, Topology } from './topology.ts';
@@ -25,7 +26,11 @@ export function buildTopology(graph: Graph, cacheBytesMax: number): Topology {
   if (subtopologies.length + globals.length === 0) {
     throw new TopologyError('the topology reads no topic: begin with stream() or table()');
   }
-  const topology = { subtopologies: writersFirst(subtopologies.sort(byName)), globals };
+  const topology = {
+    subtopologies: writersFirst(subtopologies.sort(byName)),
+    globals,
+    describe: () => describeSteps(graph.steps),
+  };
   checkDeclaredPartitions(topology);
   graph.seal();
   return topology;

@@ -38,4 +38,6 @@ export interface Topology {
   readonly subtopologies: readonly Subtopology[];
   /** One for each global table. Every instance runs one task of it, which reads all partitions. */
   readonly globals: readonly Subtopology[];
+  /** Draws it as a Mermaid flowchart. */
+  describe(): string;
 }

@@ -120,9 +120,10 @@ function readerOf<K, A>(shape: WindowShape<K>, codecs: WindowState<K, A>['codecs
       }
       return found;
     },
-    decode(storeKey, value) {
+    decode(storeKey, value, { fromMs = 0, toMs = Number.POSITIVE_INFINITY } = {}) {
       const place = parseTimeKey(storeKey);
-      return place && entryOf(place, value);
+      const isWithin = place && place.timeMs >= shape.earliestAt(fromMs) && shape.windowAt(place).startMs <= toMs;
+      return isWithin ? entryOf(place, value) : undefined;
     },
   };
 }

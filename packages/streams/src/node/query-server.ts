@@ -1,0 +1,159 @@
+import { createHash, timingSafeEqual } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { createServer as createSecureServer } from 'node:https';
+import type { AddressInfo } from 'node:net';
+import { formatAddress, isLoopback, type Logger } from '@moldau/base';
+import { encodeExcerpt } from '../queries/excerpt.ts';
+import { queryOf } from '../queries/query.ts';
+import { QueryError } from '../queries/query-error.ts';
+import { type AskInstance, StoreQueries } from '../queries/store-queries.ts';
+import type { Application } from '../runtime/application.ts';
+import type { Topology } from '../topology/topology.ts';
+import { instanceAsker } from './ask-instance.ts';
+import { checkedListener, type QueryOptions } from './query-options.ts';
+
+/** Further connections are closed. */
+const CONNECTIONS_MAX = 256;
+/** Each may hold an excerpt in memory, and all take their time from the tasks. Further ones get 503. */
+const REQUESTS_MAX = 64;
+/** For the handshake, for the request, and for a client that does not read its answer. */
+const SILENCE_MS_MAX = 10_000;
+/** Limits the length of a key or cursor. */
+const HEADER_BYTES_MAX = 64 * 1024;
+
+const STATUS = { INVALID_QUERY: 400, UNAUTHORIZED: 401, NOT_FOUND: 404, ONLY_GET: 405, FAILED: 500, UNAVAILABLE: 503 };
+const STORE_PATH = /^\/v1\/stores\/([\w.-]+)(?:\/partitions\/(\d{1,9}))?$/;
+
+/** An HTTP server that answers 503 until `mount`: an instance needs its URL before it starts. */
+export interface QueryServer {
+  readonly url: string;
+  readonly ask: AskInstance;
+  mount(application: Application, topology: Topology): void;
+  close(): Promise<void>;
+}
+
+interface Subject {
+  readonly application: Application;
+  readonly topology: Topology;
+  readonly queries: StoreQueries;
+}
+
+interface Answer {
+  readonly status: number;
+  readonly body: string;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+}
+
+/** @throws MoldauError INVALID_ARGUMENT, or the error of the operating system */
+export async function startQueryServer(options: QueryOptions, logger: Logger): Promise<QueryServer> {
+  const { host, port } = checkedListener(options);
+  const { tls, advertise = formatAddress({ host, port }).replace(/:\d+$/, '') } = options;
+  const ask = instanceAsker(options);
+  let subject: Subject | undefined;
+  let requestCount = 0;
+
+  const answer = async (request: IncomingMessage): Promise<Answer> => {
+    const url = URL.parse(request.url ?? '', 'http://instance');
+    if (url === null) return failure('INVALID_QUERY', 'the URL is not valid');
+    if (requestCount > REQUESTS_MAX) return failure('UNAVAILABLE', `${REQUESTS_MAX} requests are in progress`);
+    const refusal = await refusalOf(request, url, options, isLoopback(host));
+    if (refusal !== undefined) return failure('UNAUTHORIZED', refusal, { 'www-authenticate': 'Bearer' });
+    if (request.method !== 'GET') return failure('ONLY_GET', 'only GET is supported', { allow: 'GET' });
+    return subject === undefined ? failure('UNAVAILABLE', 'the instance is starting') : await route(url, subject);
+  };
+  const respond = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+    requestCount++;
+    const { status, body, headers } = await answer(request).catch((error: unknown) => {
+      if (error instanceof QueryError) return failure(error.code, error.message);
+      logger.warn('a query has failed', { err: error });
+      return failure('FAILED', 'the query has failed; the log of the instance says why');
+    });
+    requestCount--;
+    const usual = { 'content-type': 'application/json', 'cache-control': 'no-store' };
+    response.writeHead(status, { ...usual, 'x-content-type-options': 'nosniff', ...headers }).end(body);
+  };
+
+  const limits = { requestTimeout: SILENCE_MS_MAX, headersTimeout: SILENCE_MS_MAX, maxHeaderSize: HEADER_BYTES_MAX };
+  const keys = tls && { cert: Buffer.from(tls.cert), key: Buffer.from(tls.key), handshakeTimeout: SILENCE_MS_MAX };
+  const server = keys ? createSecureServer({ ...limits, ...keys }) : createServer(limits);
+  server.on('request', (request, response) => void respond(request, response));
+  server.maxConnections = CONNECTIONS_MAX;
+  server.timeout = SILENCE_MS_MAX;
+  await once(server.listen({ host, port }), 'listening');
+  server.on('error', (error) => logger.warn('the query server cannot accept a connection', { err: error }));
+  const address = /:\d+$/.test(advertise) ? advertise : `${advertise}:${(server.address() as AddressInfo).port}`;
+  return {
+    url: `${tls ? 'https' : 'http'}://${address}`,
+    ask,
+    mount(application, topology) {
+      subject = { application, topology, queries: new StoreQueries(application, ask) };
+    },
+    async close() {
+      const closed = once(server.close(), 'close');
+      server.closeAllConnections();
+      await closed;
+    },
+  };
+}
+
+/** Returns why the request may not read. */
+async function refusalOf(
+  request: IncomingMessage,
+  url: URL,
+  { token, authorize, advertise }: QueryOptions,
+  isLocal: boolean,
+): Promise<string | undefined> {
+  if (token === undefined) {
+    // A web page can reach loopback through a name of its own that resolves to it.
+    const [asked = '', advertised] = [request.headers.host, advertise].map(
+      (address) => address && URL.parse(`http://${address}`)?.hostname.replace(/^\[|\]$/g, ''),
+    );
+    return !isLocal || isLoopback(asked) || asked === advertised ? undefined : 'without a token, ask for localhost';
+  }
+  const digest = (text: string) => createHash('sha256').update(text).digest();
+  const given = /^Bearer (.*)$/i.exec(request.headers.authorization ?? '')?.[1] ?? '';
+  if (timingSafeEqual(digest(given), digest(token))) return undefined;
+  const isAllowed = (await authorize?.(request, STORE_PATH.exec(url.pathname)?.[1])) === true;
+  return isAllowed ? undefined : 'the request has no token that may read this';
+}
+
+async function route({ pathname, searchParams }: URL, { application, topology, queries }: Subject): Promise<Answer> {
+  const [, store, partition] = STORE_PATH.exec(pathname) ?? [];
+  if (store !== undefined) {
+    const query = queryOf(searchParams);
+    if (partition === undefined) return json(await queries.query(store, query));
+    const excerpt = await queries.excerpt({ ...query, store, partition: Number(partition) });
+    return { status: 200, body: encodeExcerpt(excerpt) };
+  }
+  switch (pathname) {
+    case '/v1/stores':
+      return json({ stores: queries.stores() });
+    case '/v1/tasks':
+      return json({ state: application.state, tasks: application.tasks() });
+    case '/v1/topology':
+      return { status: 200, body: topology.describe(), headers: { 'content-type': 'text/plain; charset=utf-8' } };
+    case '/metrics': {
+      const headers = { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' };
+      return { status: 200, body: await application.metrics(), headers };
+    }
+    default:
+      return failure('NOT_FOUND', 'available are /v1/stores, /v1/stores/NAME, /v1/tasks, /v1/topology and /metrics');
+  }
+}
+
+function failure(code: keyof typeof STATUS, message: string, headers?: Answer['headers']): Answer {
+  return { status: STATUS[code], body: JSON.stringify({ code, message }), headers };
+}
+
+/** Writes 64-bit numbers and bytes as the command line does. */
+function json(document: unknown): Answer {
+  const body = JSON.stringify(document, function (this: Record<string, unknown>, name, value: unknown) {
+    // `value` has passed `toJSON`, which a Buffer has.
+    const original = this[name];
+    if (original instanceof Uint8Array) return { base64: Buffer.from(original).toString('base64') };
+    if (typeof value !== 'bigint') return value;
+    return Number.isSafeInteger(Number(value)) ? Number(value) : `${value}`;
+  });
+  return { status: 200, body };
+}

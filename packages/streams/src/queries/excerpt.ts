@@ -1,0 +1,112 @@
+/**
+ * The instance that has a partition answers with the stored bytes that a query needs, and the instance that was asked
+ * decodes them. The result has the types of the codecs wherever the partition is.
+ */
+import { fromBinary, toBinary } from '../state/binary.ts';
+import type { CommittedStore } from '../state/task-state.ts';
+import type { ByteEntry } from '../task/byte-store.ts';
+import type { StateQuery, StoreReader } from '../task/task.ts';
+import { QueryError } from './query-error.ts';
+
+/** A scan ends its page after this many bytes, and a query by key is refused above them. */
+export const EXCERPT_BYTES_MAX: number = 16 * 1024 * 1024;
+/** A query by key runs in one turn, and looks into every span of time that has windows. This takes under a second. */
+const TOUCHED_COUNT_MAX = 10_000;
+
+/** Entries of one partition. */
+export interface Excerpt {
+  readonly entries: readonly ByteEntry[];
+  /** The key at which a scan continues. */
+  readonly next?: Uint8Array | undefined;
+  readonly isStale: boolean;
+}
+
+/** Returns the entries that the reader touches for a query by key. @throws QueryError */
+export function entriesOfKey(
+  store: CommittedStore,
+  reader: StoreReader,
+  query: StateQuery,
+  countMax: number,
+): ByteEntry[] {
+  const entries: ByteEntry[] = [];
+  const refuse = (): never => {
+    throw new Error('a query cannot write');
+  };
+  const get = (key: Uint8Array) => {
+    const value = store.get(key);
+    if (value !== undefined) entries.push([key, value]);
+    return value;
+  };
+  const range: CommittedStore['range'] = (keys, count) => {
+    const found = store.range(keys, count);
+    entries.push(...found);
+    if (entries.length > TOUCHED_COUNT_MAX) {
+      throw new QueryError('INVALID_QUERY', 'the query passes too many windows of other keys: narrow its time');
+    }
+    return found;
+  };
+  reader.read({ get, range, put: refuse, delete: refuse }, query, countMax);
+  if (bytesOf(entries) <= EXCERPT_BYTES_MAX) return entries;
+  throw new QueryError('INVALID_QUERY', `the result has more than ${EXCERPT_BYTES_MAX} bytes: lower the limit`);
+}
+
+/** Returns one page of a scan. */
+export async function entriesFrom(
+  store: CommittedStore,
+  start: Uint8Array,
+  countMax: number,
+): Promise<Omit<Excerpt, 'isStale'>> {
+  const entries: ByteEntry[] = [];
+  let bytes = 0;
+  for await (const entry of store.scan(start)) {
+    bytes += bytesOf([entry]);
+    if (entries.length === countMax || (entries.length > 0 && bytes > EXCERPT_BYTES_MAX)) {
+      return { entries, next: entry[0] };
+    }
+    entries.push(entry);
+  }
+  return { entries };
+}
+
+/** Returns the number of bytes in keys and values. */
+export function bytesOf(entries: readonly ByteEntry[]): number {
+  return entries.reduce((sum, [key, value]) => sum + key.length + value.length, 0);
+}
+
+/** Returns the JSON that instances exchange. */
+export function encodeExcerpt({ entries, next, isStale }: Excerpt): string {
+  return JSON.stringify({ entries: entries.map((entry) => entry.map(toText)), next: next && toText(next), isStale });
+}
+
+/** The inverse of `encodeExcerpt`. Throws for other text. */
+export function decodeExcerpt(json: string): Excerpt {
+  const { entries, next, isStale }: { entries: [string, string][]; next?: string; isStale: boolean } = JSON.parse(json);
+  return {
+    entries: entries.map(([key, value]) => [fromText(key), fromText(value)]),
+    next: next === undefined ? undefined : fromText(next),
+    isStale,
+  };
+}
+
+/** Returns where a scan continues, as text that needs no escapes in a URL. */
+export function cursorOf(partition: number, key: Uint8Array): string {
+  return `${partition}.${toText(key)}`;
+}
+
+/** The inverse of `cursorOf`. @throws QueryError */
+export function placeOf(cursor = '0.'): { readonly partition: number; readonly key: Uint8Array } {
+  const [, partition, key = ''] = /^(\d{1,9})\.([\w-]*)$/.exec(cursor) ?? [];
+  if (partition === undefined || key.length % 4 === 1) {
+    throw new QueryError('INVALID_QUERY', 'the cursor is not that of a result');
+  }
+  return { partition: Number(partition), key: fromText(key) };
+}
+
+/** Base64 for URLs, without padding. */
+function toText(bytes: Uint8Array): string {
+  return btoa(toBinary(bytes)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+}
+
+function fromText(text: string): Uint8Array {
+  return fromBinary(atob(text.replaceAll('-', '+').replaceAll('_', '/')));
+}

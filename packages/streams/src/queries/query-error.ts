@@ -1,0 +1,13 @@
+/** Why a query has failed. Only `UNAVAILABLE` passes by itself. */
+export type QueryErrorCode = 'INVALID_QUERY' | 'NOT_FOUND' | 'UNAVAILABLE';
+
+/** A query of state has failed. */
+export class QueryError extends Error {
+  override readonly name = 'QueryError';
+  readonly code: QueryErrorCode;
+
+  constructor(code: QueryErrorCode, message: string, options?: { readonly cause: unknown }) {
+    super(options?.cause instanceof Error ? `${message}: ${options.cause.message}` : message, options);
+    this.code = code;
+  }
+}
