@@ -10,6 +10,7 @@ import { OFFSET_HELP } from './input/start-offset.ts';
 import type { CliIo } from './io.ts';
 import { addMirror } from './mirror-program.ts';
 import { FORMAT_HELP } from './output/record-format.ts';
+import { addStreams } from './streams-program.ts';
 
 /** Runs the code of a command in a new context, and stores its exit code. */
 export type Act = (command: Command, work: (context: Context) => Promise<number>) => Promise<void>;
@@ -62,6 +63,7 @@ export function buildProgram(io: CliIo, act: Act): Command {
   addLeader(program, act);
   addReassign(program, act);
   addMirror(program, act);
+  addStreams(program, act);
   addDebug(program, act);
   addServer(program, act);
   addSecurity(program, act);

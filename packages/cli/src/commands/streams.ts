@@ -1,0 +1,133 @@
+import {
+  type ApplicationDescription,
+  type ApplicationTopic,
+  describeApplication,
+  listApplicationIds,
+  planReset,
+  resetApplication,
+} from '@moldau/streams';
+import { CliError, EXIT, explain } from '../cli-error.ts';
+import type { Context } from '../context.ts';
+import { counted } from '../output/counted.ts';
+import type { JsonError } from '../output/json.ts';
+import type { Column } from '../output/table.ts';
+
+type Summary = ReturnType<typeof summaryOf>;
+
+const SUMMARY: readonly Column<Summary>[] = [
+  { header: 'APPLICATION', value: (row) => row.applicationId },
+  { header: 'STATE', value: (row) => row.state },
+  { header: 'INSTANCES', value: (row) => row.instanceCount, right: true },
+  { header: 'STORES', value: (row) => row.storeCount, right: true },
+  { header: 'LAG', value: (row) => row.lag ?? '?', right: true },
+];
+
+export async function listStreams(context: Context): Promise<number> {
+  const client = await context.client();
+  const items: Summary[] = [];
+  const errors: JsonError[] = [];
+  for (const name of await listApplicationIds(client, context.call)) {
+    try {
+      const application = await describeApplication(client, name, context.call);
+      if (application === undefined)
+        context.note(`skipped ${name}-topology: it has no manifest that this version reads`);
+      else items.push(summaryOf(application));
+    } catch (error) {
+      const explained = explain(error);
+      if (!explained?.code.endsWith('_AUTHORIZATION_FAILED')) throw error;
+      errors.push({ name, code: explained.code, message: explained.message, hint: explained.hint });
+    }
+  }
+  return await context.show({ kind: 'ApplicationList', items, columns: SUMMARY, errors });
+}
+
+/** `lag` is null if it is unknown, and for the topics that the group does not read. */
+const TOPIC: readonly Column<ApplicationTopic & { readonly lag: bigint | null }>[] = [
+  { header: 'TOPIC', value: (row) => row.topic },
+  { header: 'KIND', value: (row) => row.kind },
+  { header: 'PARTITIONS', value: (row) => row.partitionCount, right: true },
+  { header: 'LAG', value: (row) => row.lag ?? (isRead(row) ? '?' : '-'), right: true },
+  { header: 'STORE', value: (row) => row.store },
+  { header: 'LAYOUT', value: (row) => row.layout },
+];
+
+export async function describeStreams(context: Context, id: string): Promise<number> {
+  const application = await find(context, id);
+  const { state, instanceCount } = summaryOf(application);
+  const hosts = application.group?.members.map(({ clientId, host }) => `; ${clientId} on ${host}`) ?? [];
+  context.note(`${id}: ${state}, ${counted(instanceCount, 'instance')}${hosts.join('')}`);
+  const items = application.topics.map((topic) => ({ applicationId: id, ...topic, lag: lagOf(application, [topic]) }));
+  return await context.show({ kind: 'ApplicationTopicList', items, columns: TOPIC });
+}
+
+interface Deleted {
+  readonly kind: 'group' | ApplicationTopic['kind'];
+  readonly name: string;
+}
+
+const DELETED: readonly Column<Deleted>[] = [
+  { header: 'DELETED', value: (row) => row.name },
+  { header: 'KIND', value: (row) => row.kind },
+];
+
+export async function resetStreams(context: Context, id: string): Promise<number> {
+  const client = await context.client();
+  const application = await find(context, id);
+  const { instanceCount } = summaryOf(application);
+  if (instanceCount > 0) {
+    throw new CliError('NON_EMPTY_GROUP', `application ${id} still runs, with ${counted(instanceCount, 'instance')}`, {
+      exitCode: EXIT.someFailed,
+      hint: `stop them; npx moldau streams describe ${id} shows them, a killed one until its session ends`,
+    });
+  }
+  const plan = await planReset(client, application, context.call);
+  for (const topic of plan.kept) context.note(`${topic} stays: it is not certain that it belongs to ${id} alone`);
+  const items: Deleted[] = plan.topics.map(({ topic, kind }) => ({ kind, name: topic }));
+  const topics = items.map(({ name }) => name).join(', ');
+  const what = `this deletes the group ${id} with its committed offsets, and ${topics} with all state in them`;
+  if (application.group !== undefined) items.unshift({ kind: 'group', name: id });
+  const shown = { kind: 'ApplicationResetList', columns: DELETED };
+  if (context.options.dryRun === true) {
+    context.note(`${what}: --dry-run, nothing was deleted`);
+    return await context.show({ ...shown, items: [] });
+  }
+  await context.confirm(what, { text: id, what: 'the id of the application' });
+  try {
+    await resetApplication(client, plan, context.call);
+  } catch (error) {
+    context.note(`the reset is not complete: repeat it before ${id} starts again`);
+    throw error;
+  }
+  return await context.show({ ...shown, items });
+}
+
+async function find(context: Context, id: string): Promise<ApplicationDescription> {
+  const application = await describeApplication(await context.client(), id, context.call);
+  if (application !== undefined) return application;
+  const message = `there is no application ${id}: the topic ${id}-topology has no manifest that this version reads`;
+  throw new CliError('FAILED', message, { exitCode: EXIT.someFailed, hint: 'list them with npx moldau streams list' });
+}
+
+function summaryOf(application: ApplicationDescription) {
+  const { applicationId, group, topics } = application;
+  return {
+    applicationId,
+    state: group?.state ?? 'Empty',
+    instanceCount: group?.members.length ?? 0,
+    storeCount: topics.filter(({ kind }) => kind === 'changelog').length,
+    lag: lagOf(application, topics.filter(isRead)),
+  };
+}
+
+function isRead({ kind }: ApplicationTopic): boolean {
+  return kind === 'source' || kind === 'repartition';
+}
+
+/** Returns null unless the lag of every partition is known. */
+function lagOf({ group }: ApplicationDescription, topics: readonly ApplicationTopic[]): bigint | null {
+  const lags = (group?.partitions ?? []).flatMap(({ topic, lag }) =>
+    lag !== undefined && topics.some((each) => each.topic === topic) ? lag : [],
+  );
+  const count = topics.reduce((sum, { partitionCount }) => sum + partitionCount, 0);
+  return lags.length === count ? lags.reduce((sum, lag) => sum + lag, 0n) : null;
+}
