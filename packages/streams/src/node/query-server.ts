@@ -66,7 +66,7 @@ export async function startQueryServer(options: QueryOptions, logger: Logger): P
     requestCount++;
     const { status, body, headers } = await answer(request).catch((error: unknown) => {
       if (error instanceof QueryError) return failure(error.code, error.message);
-      logger.warn('a query has failed', { err: error });
+      logger.warn('streams.query_failed', { err: error });
       return failure('FAILED', 'the query has failed; the log of the instance says why');
     });
     requestCount--;
@@ -81,7 +81,7 @@ export async function startQueryServer(options: QueryOptions, logger: Logger): P
   server.maxConnections = CONNECTIONS_MAX;
   server.timeout = SILENCE_MS_MAX;
   await once(server.listen({ host, port }), 'listening');
-  server.on('error', (error) => logger.warn('the query server cannot accept a connection', { err: error }));
+  server.on('error', (error) => logger.warn('streams.query_connection_failed', { err: error }));
   const address = /:\d+$/.test(advertise) ? advertise : `${advertise}:${(server.address() as AddressInfo).port}`;
   return {
     url: `${tls ? 'https' : 'http'}://${address}`,

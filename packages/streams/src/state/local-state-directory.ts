@@ -79,7 +79,7 @@ export class LocalStateDirectory implements StateDirectory {
         if (this.#ports.clock.nowMs() - sinceMs < idleMs) continue;
         this.#idle.delete(task);
         await this.#databases.remove(nameOf(task));
-        this.#ports.logger.info('deleted the state of a task that runs elsewhere', { task });
+        this.#ports.logger.info('streams.idle_state_deleted', { task });
       }
     });
   }
@@ -101,7 +101,7 @@ export class LocalStateDirectory implements StateDirectory {
     if (head !== undefined) {
       const reason = head.task === task ? mismatchOf(head, stores) : `it belongs to the task ${head.task}`;
       if (reason === undefined) return { ...head, stores };
-      this.#ports.logger.info('discarded the local state of a task', { task, reason });
+      this.#ports.logger.info('streams.state_discarded', { task, reason });
       await database.wipe();
     }
     return { task, stores, checkpoint: new Map(), savedAtMs: this.#ports.clock.wallMs() };
@@ -112,7 +112,7 @@ export class LocalStateDirectory implements StateDirectory {
       return await database.open();
     } catch (error) {
       if (!(error instanceof StateCorruptError)) throw error;
-      this.#ports.logger.warn('discarded unreadable local state; the changelog restores it', { task, err: error });
+      this.#ports.logger.warn('streams.state_unreadable', { task, err: error });
       await database.wipe();
       return undefined;
     }

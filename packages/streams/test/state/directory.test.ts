@@ -134,7 +134,7 @@ describe('state directory', () => {
     await first.close();
     await damage(setup);
     const state = await (await setup.open()).open(TASK, STORES);
-    expect(setup.ports.events).toEqual(['discarded unreadable local state; the changelog restores it']);
+    expect(setup.ports.events).toEqual(['streams.state_unreadable']);
     expect([state.checkpoint.size, await contentOf(state)]).toEqual([0, []]);
   });
 
