@@ -1,0 +1,152 @@
+/** npm run bench -- streams: compares `@moldau/streams` with Kafka Streams on the same topics. */
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { type Admin, type Client, createClient, string } from '@moldau/client';
+import { DevError, installedJars, KAFKA_VERSION, LocalCluster, runScript } from '@moldau/dev';
+import { numberText } from '../against/report/numbers.ts';
+import { summarize } from '../against/statistics.ts';
+import { ApplicationProcess } from './application-process.ts';
+import { type Load, STREAMS_USAGE, type StreamsOptions, streamsOptions } from './streams-options.ts';
+
+const JARS = [`org.apache.kafka:kafka-streams:${KAFKA_VERSION}`, 'org.slf4j:slf4j-simple:1.7.36'];
+const OUR_PROGRAM = fileURLToPath(new URL('../streams-run/main.ts', import.meta.url));
+const JAVA_PROGRAM = fileURLToPath(new URL('KafkaStreamsLoad.java', import.meta.url));
+/** Without a limit the JVM takes a quarter of the machine's memory before it collects in earnest. */
+const JAVA_OPTIONS = ['-Xmx512m', '-Dorg.slf4j.simpleLogger.defaultLogLevel=error'];
+const PARTITIONS = 4;
+const KEYS = 10_000;
+const VALUE_BYTES = 100;
+const POLL_MS = 25;
+/** The processes of a load are killed after this time. */
+const LOAD_MS_MAX = 1_800_000;
+const FIGURES = ['records/s', 'CPU s per million', 'resident MiB'] as const;
+
+type Figures = Readonly<Record<(typeof FIGURES)[number], number>>;
+
+interface Bench extends StreamsOptions {
+  readonly admin: Admin;
+  readonly address: string;
+  readonly classPath: string;
+  readonly signal: AbortSignal;
+}
+
+await runScript({ usage: STREAMS_USAGE, read: (argv) => streamsOptions(argv.slice(1)), run: main });
+
+async function main(options: StreamsOptions): Promise<number> {
+  const stop = new AbortController();
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+    process.on(signal, () => stop.abort(new DevError(`stopped by ${signal}`)));
+  }
+  const classPath = await installedJars({ name: 'kafka-streams', packages: JARS, signal: stop.signal });
+  mkdirSync(options.data, { recursive: true });
+  const data = mkdtempSync(path.join(options.data, '.moldau-bench-'));
+  const nodes = { brokers: 1, controllers: 1, port: 0, restart: false };
+  const cluster = await LocalCluster.start({ ...nodes, data: path.join(data, 'cluster') });
+  try {
+    await cluster.untilReady();
+    await using client = createClient({ bootstrap: cluster.bootstrap, clientId: 'bench' });
+    await fill(client, options.records);
+    const [address = ''] = cluster.kafkaBootstrap;
+    const bench = { ...options, data, admin: client.admin(), address, classPath, signal: stop.signal };
+    const lines = [row(['', '@moldau/streams', `Kafka Streams ${KAFKA_VERSION}`, 'ratio'])];
+    for (const load of options.loads) lines.push(...(await compare(load, bench)));
+    process.stdout.write(`\n${lines.join('\n')}\n`);
+  } finally {
+    await cluster.killAll();
+    rmSync(data, { recursive: true, maxRetries: 20, retryDelay: 100 });
+  }
+  return 0;
+}
+
+/** Writes the table, and then the stream, whose later timestamps make each of its records find a partner. */
+async function fill(client: Client, records: number): Promise<void> {
+  await using producer = client.producer({ key: string(), value: string() });
+  const startMs = Date.now();
+  for (const [topic, count, timestamp] of [
+    ['users', KEYS, startMs - 1],
+    ['events', records, startMs],
+  ] as const) {
+    await client.admin().createTopics([{ name: topic, partitions: PARTITIONS }]);
+    for (let sent = 0; sent < count; ) {
+      const value = String(sent).padEnd(VALUE_BYTES, 'x');
+      if (producer.enqueue(topic, { key: `user-${sent % KEYS}`, value, timestamp })) sent++;
+      else await producer.ready();
+    }
+  }
+  await producer.flush();
+}
+
+/** Returns the lines of the table for one load. */
+async function compare(load: Load, bench: Bench): Promise<string[]> {
+  const signal = AbortSignal.any([bench.signal, AbortSignal.timeout(LOAD_MS_MAX)]);
+  const argv = [load, bench.address, path.join(bench.data, 'state')];
+  using ours = new ApplicationProcess([process.execPath, ...process.execArgv, OUR_PROGRAM, ...argv], signal);
+  using theirs = new ApplicationProcess(
+    ['java', ...JAVA_OPTIONS, '-cp', bench.classPath, JAVA_PROGRAM, ...argv],
+    signal,
+  );
+  const moldau = { name: 'moldau', application: ours, passes: [] as Figures[] };
+  const kafka = { name: 'kafka', application: theirs, passes: [] as Figures[] };
+  for (let round = 1 - bench.warmUps; round <= bench.rounds; round++) {
+    for (const { name, application, passes } of round % 2 === 0 ? [moldau, kafka] : [kafka, moldau]) {
+      const id = `${load}-${name}-${round + bench.warmUps}`;
+      const figures = await pass(application, { id, outputsMin: load === 'count' ? KEYS : bench.records }, bench);
+      const measured = FIGURES.map((figure) => `${numberText(figures[figure])} ${figure}`).join(', ');
+      process.stderr.write(`${load}, ${round < 1 ? 'warm-up' : `round ${round}`}, ${name}: ${measured}\n`);
+      if (round >= 1) passes.push(figures);
+    }
+  }
+  return FIGURES.map((figure) => {
+    const [one, other] = [moldau, kafka].map(({ passes }) => summarize(passes.map((each) => each[figure])));
+    if (one === undefined || other === undefined) throw new Error('no pass was measured');
+    const cells = [one, other].map(
+      ({ median, lowest, highest }) => `${numberText(median)} (${numberText(lowest)} to ${numberText(highest)})`,
+    );
+    return row([`${load}, ${figure}`, ...cells, (one.median / other.median).toFixed(2)]);
+  });
+}
+
+/** Measures a new application from its first record to the commit of its last one. */
+async function pass(
+  application: ApplicationProcess,
+  { id, outputsMin }: { readonly id: string; readonly outputsMin: number },
+  { admin, records }: Bench,
+): Promise<Figures> {
+  const output = `${id}-out`;
+  await admin.createTopics([{ name: output, partitions: PARTITIONS }]);
+  await application.begin(id);
+  const [startMs, before] = [performance.now(), application.usage()];
+  let [usage, residentBytes] = [before, 0];
+  for (let committed = 0; committed < records; ) {
+    await delay(POLL_MS);
+    const { partitions } = await admin.describeGroup(id);
+    committed = sum(partitions.map(({ topic, committedOffset = 0n }) => (topic === 'events' ? committedOffset : 0n)));
+    usage = application.usage();
+    residentBytes = Math.max(residentBytes, ...usage.residentBytes);
+  }
+  const seconds = (performance.now() - startMs) / 1_000;
+  await application.end();
+  const specs = Array.from({ length: PARTITIONS }, (_, partition) => ({ topic: output, partition }));
+  const ends = await admin.listOffsets(specs.map((spec) => ({ ...spec, at: 'latest' })));
+  const written = sum(ends.map(({ offset }) => offset));
+  if (written < Math.min(outputsMin, records)) throw new DevError(`${id} has written only ${written} records`);
+  await admin.deleteTopics([output]);
+  return {
+    'records/s': records / seconds,
+    'CPU s per million': ((usage.processorSeconds - before.processorSeconds) * 1e6) / records,
+    'resident MiB': residentBytes / 2 ** 20,
+  };
+}
+
+function sum(offsets: readonly bigint[]): number {
+  return Number(offsets.reduce((total, offset) => total + offset, 0n));
+}
+
+function row(cells: readonly string[]): string {
+  return cells
+    .map((cell) => cell.padEnd(30))
+    .join('')
+    .trimEnd();
+}

@@ -1,0 +1,52 @@
+import { parseArgs } from 'node:util';
+import { DevUsageError, wholeNumber } from '@moldau/dev';
+
+const LOADS = ['map', 'count', 'join'] as const;
+export type Load = (typeof LOADS)[number];
+
+/** Options of `npm run bench -- streams`. */
+export interface StreamsOptions {
+  readonly loads: readonly Load[];
+  readonly records: number;
+  readonly warmUps: number;
+  readonly rounds: number;
+  /** Directory for the data of the broker and the state of the applications. */
+  readonly data: string;
+}
+
+export const STREAMS_USAGE = `Usage: npm run bench -- streams [LOAD...] [options]
+
+Compares @moldau/streams with Kafka Streams at one Moldau broker, exactly once. Each library has one process for each
+load, and the two take turns. Prints medians, the range, and the ratio. It needs Linux, and Java with Maven.
+
+  LOAD             map (stateless), count (by key) or join (stream with table); default all
+  --records N      records of 100 bytes that each pass reads, default 500000
+  --warm-ups N     first passes of each process, which do not count; default 2
+  --rounds N       passes that count, default 3
+  --data DIR       directory for data, default the current directory
+`;
+
+/** @throws DevUsageError, and what parseArgs throws */
+export function streamsOptions(argv: string[]): StreamsOptions {
+  const { values, positionals } = parseArgs({
+    args: argv,
+    allowPositionals: true,
+    options: {
+      records: { type: 'string', default: '500000' },
+      'warm-ups': { type: 'string', default: '2' },
+      rounds: { type: 'string', default: '3' },
+      data: { type: 'string', default: '.' },
+    },
+  });
+  const unknown = positionals.find((name) => !LOADS.some((load) => load === name));
+  if (unknown !== undefined)
+    throw new DevUsageError(`a load is one of ${LOADS.join(', ')}, not ${JSON.stringify(unknown)}`);
+  if (values.data === '') throw new DevUsageError('--data must not be empty');
+  return {
+    loads: LOADS.filter((load) => positionals.length === 0 || positionals.includes(load)),
+    records: wholeNumber('--records', values.records, 1),
+    warmUps: wholeNumber('--warm-ups', values['warm-ups'], 0),
+    rounds: wholeNumber('--rounds', values.rounds, 1),
+    data: values.data,
+  };
+}

@@ -1,0 +1,164 @@
+import {
+  type Builder,
+  type Codec,
+  float64,
+  hopping,
+  int64,
+  session,
+  sessionWindowed,
+  sliding,
+  string,
+  type Table,
+  type Topic,
+  topic,
+  tumbling,
+  type Windowed,
+  windowed,
+} from '@moldau/streams';
+import type { Side } from './inputs.ts';
+
+/** A topology that StreamsCases.java has under the same name. */
+export interface Case {
+  /**
+   * What is determined by the input on a cluster. `updates`: the records of each output partition, in order. After a
+   * repartition topic the order depends on timing, so only the last record of each key is: `rows`, or without its
+   * timestamp `values`.
+   */
+  readonly determined: 'updates' | 'rows' | 'values';
+  add(steps: Steps): void;
+}
+
+const NEAR = { within: 50, grace: 30 };
+const TOTAL = { initial: () => '0 0', add: (total: string, value: string | null) => plus(total, value), value: string() };
+const pair = (left: string | null, right: string | null): string => `${left}+${right}`;
+const updates = (add: Case['add']): Case => ({ determined: 'updates', add });
+
+export const CASES: Readonly<Record<string, Case>> = {
+  'word-count': {
+    determined: 'rows',
+    add: (it) =>
+      it
+        .stream('left')
+        .flatMapValues((value) => value?.split(' ') ?? [])
+        .groupBy((word) => word, string())
+        .count()
+        .to(it.output(string(), int64())),
+  },
+  reduce: updates((it) =>
+    it
+      .stream('left')
+      .groupByKey()
+      .reduce((all, value) => `${all?.[0]}${value}`)
+      .to(it.texts),
+  ),
+  ...averages('tumbling', windowed(string()), (it) => it.grouped().windowedBy(tumbling(100, { grace: 30 })).aggregate(TOTAL)),
+  ...averages('hopping', windowed(string()), (it) => it.grouped().windowedBy(hopping(100, { advance: 40, grace: 30 })).aggregate(TOTAL)),
+  ...averages('sliding', windowed(string()), (it) => it.grouped().windowedBy(sliding(100, { grace: 30 })).aggregate(TOTAL)),
+  ...averages('session', sessionWindowed(string()), (it) => it.grouped().windowedBy(session(40, { grace: 30 })).aggregate({ ...TOTAL, merge: merged })),
+  'table-filter': updates((it) => it.table('left').filter((value) => amount(value) > 30).mapValues(letter).to(it.texts)),
+  'table-aggregate': {
+    determined: 'rows',
+    add: (it) =>
+      it
+        .table('left')
+        .groupBy(letter, string())
+        .aggregate({
+          initial: () => '0',
+          add: (sum, value) => String(Number(sum) + amount(value)),
+          subtract: (sum, value) => String(Number(sum) - amount(value)),
+          value: string(),
+        })
+        .to(it.texts),
+  },
+  'stream-stream-inner': updates((it) => it.stream('left').join(it.stream('right'), pair, NEAR).to(it.texts)),
+  'stream-stream-left': updates((it) => it.stream('left').leftJoin(it.stream('right'), pair, NEAR).to(it.texts)),
+  'stream-stream-outer': updates((it) => it.stream('left').outerJoin(it.stream('right'), pair, NEAR).to(it.texts)),
+  'stream-table-inner': updates((it) => it.stream('left').join(it.table('right'), pair).to(it.texts)),
+  'stream-table-left': updates((it) => it.stream('left').leftJoin(it.table('right'), pair).to(it.texts)),
+  'global-inner': updates((it) => it.stream('left').join(it.global(), pair, { key: reference }).to(it.texts)),
+  'global-left': updates((it) => it.stream('left').leftJoin(it.global(), pair, { key: reference }).to(it.texts)),
+  'table-table-inner': updates((it) => it.table('left').join(it.table('right'), pair).to(it.texts)),
+  'table-table-left': updates((it) => it.table('left').leftJoin(it.table('right'), pair).to(it.texts)),
+  'table-table-outer': updates((it) => it.table('left').outerJoin(it.table('right'), pair).to(it.texts)),
+  'foreign-key-inner': {
+    determined: 'values',
+    add: (it) => it.table('left').join(it.table('right'), pair, { foreignKey: reference }).to(it.texts),
+  },
+  'foreign-key-left': {
+    determined: 'values',
+    add: (it) => it.table('left').leftJoin(it.table('right'), pair, { foreignKey: reference }).to(it.texts),
+  },
+};
+
+/** The sources and the sink of a case, which reads NAME-left and NAME-right, and writes NAME-moldau. */
+export class Steps {
+  readonly texts: Topic<string, string>;
+  readonly #builder: Builder;
+  readonly #name: string;
+
+  constructor(builder: Builder, name: string) {
+    this.#builder = builder;
+    this.#name = name;
+    this.texts = this.output(string(), string());
+  }
+
+  input(side: Side): Topic<string, string> {
+    return topic(`${this.#name}-${side}`, string(), string());
+  }
+
+  output<K, V>(key: Codec<K>, value: Codec<V>): Topic<K, V> {
+    return topic(`${this.#name}-moldau`, key, value);
+  }
+
+  /** A stream of Kafka Streams has its tombstones. */
+  stream(side: Side) {
+    return this.#builder.stream(this.input(side), { tombstones: true });
+  }
+
+  grouped() {
+    return this.stream('left').groupByKey();
+  }
+
+  table(side: Side) {
+    return this.#builder.table(this.input(side));
+  }
+
+  global() {
+    return this.#builder.globalTable(this.input('right'));
+  }
+}
+
+/** Returns a case with all updates of the averages, and one with the last update of each window. */
+function averages(
+  name: string,
+  keys: Codec<Windowed<string>>,
+  totalsOf: (steps: Steps) => Table<Windowed<string>, string>,
+): Record<string, Case> {
+  const write = (it: Steps, totals: Table<Windowed<string>, string>): void =>
+    totals.mapValues((total) => amount(total) / Number(letter(total))).to(it.output(keys, float64()));
+  return {
+    [name]: updates((it) => write(it, totalsOf(it))),
+    [`${name}-suppressed`]: updates((it) => write(it, totalsOf(it).suppress())),
+  };
+}
+
+function letter(value: string): string {
+  return value.slice(0, value.indexOf(' '));
+}
+
+function amount(value: string): number {
+  return Number(value.slice(value.indexOf(' ')));
+}
+
+function reference(value: string | null): string | null {
+  return value === null || letter(value) === 'x' ? null : letter(value);
+}
+
+/** A total is the text `COUNT SUM`. */
+function plus(total: string, value: string | null): string {
+  return merged(total, `1 ${value === null ? 0 : amount(value)}`);
+}
+
+function merged(one: string, other: string): string {
+  return `${Number(letter(one)) + Number(letter(other))} ${amount(one) + amount(other)}`;
+}

@@ -1,0 +1,37 @@
+import fc from 'fast-check';
+
+export type Side = 'left' | 'right';
+
+/** A record for one of the two input topics of a case. A value such as `c 17` has a letter and an amount. */
+export interface Input {
+  readonly side: Side;
+  readonly key: string | null;
+  readonly value: string | null;
+  readonly timestamp: number;
+}
+
+/** Times are multiples of this, so that many records lie exactly on the bounds of windows. */
+const TICK_MS = 10;
+const KEYS = ['a', 'b', 'c', 'é'];
+
+const STEP = fc.record({
+  side: fc.constantFrom<Side>('left', 'right'),
+  key: fc.option(fc.constantFrom(...KEYS), { freq: 20 }),
+  // As a foreign key, f is never in the table, and x is null.
+  value: fc.option(
+    fc.tuple(fc.constantFrom(...KEYS, 'f', 'x'), fc.nat(99)).map((words) => words.join(' ')),
+    { freq: 7 },
+  ),
+  advanceTicks: fc.constantFrom(0, 0, 0, 1, 1, 1, 2, 3, 12),
+  // Most records are in order. The others are within the grace period, or too late.
+  delayTicks: fc.oneof({ arbitrary: fc.constant(0), weight: 3 }, fc.nat(6), fc.nat(25)),
+});
+
+/** Returns records with disorder, tombstones and missing keys. With an even seed, time begins at 0. */
+export function inputsOf(seed: number, count: number): Input[] {
+  let nowMs = seed % 2 === 0 ? 0 : Date.UTC(2024, 0);
+  return fc.sample(STEP, { seed, numRuns: count, unbiased: true }).map(({ advanceTicks, delayTicks, ...record }) => {
+    nowMs += advanceTicks * TICK_MS;
+    return { ...record, timestamp: Math.max(0, nowMs - delayTicks * TICK_MS) };
+  });
+}
