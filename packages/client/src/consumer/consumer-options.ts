@@ -2,6 +2,7 @@ import type { AbortSignalLike, Codec } from '@moldau/base';
 import { checkText } from '../checks.ts';
 import { MoldauError } from '../errors.ts';
 import type { AssignorName } from '../group/assignor.ts';
+import type { CustomAssignor } from '../group/custom-assignor.ts';
 import type { PartitionName } from '../partition-name.ts';
 
 /**
@@ -101,10 +102,10 @@ export interface MembershipOptions {
   /** Name of the group. Its members share the partitions and continue at the committed offsets. */
   readonly group: string;
   /**
-   * Names of the topics, or a pattern for the names of all topics except internal ones (`__...`). Topics that are
-   * created later are read too.
+   * Names of the topics, or a pattern or test for the names of all topics except internal ones (`__...`). Topics that
+   * are created later are read too.
    */
-  readonly topics: readonly string[] | RegExp;
+  readonly topics: readonly string[] | RegExp | ((topic: string) => boolean);
   /**
    * Default `classic`. `consumer` needs Moldau with level 6 of `metadata.version`, or Kafka 4. The assignor and the times of
    * sessions and heartbeats are then settings of the brokers. A group changes its protocol when its members restart one
@@ -120,7 +121,7 @@ export interface MembershipOptions {
    * `range`, all members give up all partitions in each rebalance, as in Kafka (KIP-429). So a group changes its
    * assignor with two rolling restarts.
    */
-  readonly assignors?: readonly AssignorName[];
+  readonly assignors?: readonly (AssignorName | CustomAssignor)[];
   /**
    * Permanent name of this member (KIP-345). After a restart within the session timeout it gets the same partitions
    * without a rebalance. Two members must not use the same name at the same time: the older one ends with
