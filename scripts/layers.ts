@@ -47,8 +47,9 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   server: { workspace: ['base', 'broker', 'controller', 'host', 'log', 'metadata', 'proto', 'rpc'], npm: [] },
   dev: {
     workspace: ['base', 'client', 'host', 'proto', 'rpc', 'server'],
-    npm: ['@peculiar/x509', 'picocolors', 'reflect-metadata'],
+    npm: ['@peculiar/x509', 'reflect-metadata'],
   },
+  example: { workspace: ['base', 'client', 'connect', 'connectors', 'dev', 'streams'], npm: ['picocolors'] },
   chaos: { workspace: ['base', 'client', 'dev', 'history', 'host'], npm: [] },
   bench: {
     workspace: ['base', 'client', 'dev', 'host', 'proto', 'protocol', 'records', 'rpc', 'streams', 'testing'],
@@ -62,6 +63,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'connect',
       'connectors',
       'dev',
+      'example',
       'host',
       'log',
       'metadata',

@@ -35,6 +35,11 @@ const NPM = ['kafkajs@2.2.4', '@platformatic/kafka@2.12.1', 'kafkajs-snappy@1.1.
 const DEBIAN = ['kcat'];
 /** Kafka's tools, which include its client. */
 const MAVEN = [`org.apache.kafka:kafka-tools:${KAFKA_VERSION}`, 'org.slf4j:slf4j-simple:1.7.36'];
+const MAVEN_STREAMS = [
+  `org.apache.kafka:kafka-streams:${KAFKA_VERSION}`,
+  `org.apache.kafka:kafka-streams-test-utils:${KAFKA_VERSION}`,
+  'org.slf4j:slf4j-simple:1.7.36',
+];
 
 /** Modules that must import successfully before the install counts as complete. */
 const PYTHON_MODULES = 'confluent_kafka, kafka, snappy, lz4.frame, zstandard';
@@ -90,16 +95,21 @@ async function installDebian(folder: string): Promise<void> {
   await step(kcat.program, ['-V'], kcat.env);
 }
 
+export function installJava(): Promise<Installed> {
+  return installJars({ name: 'kafka-tools', packages: MAVEN }, PROGRAMS);
+}
+
+export function installKafkaStreams(): Promise<Installed> {
+  const programs = fileURLToPath(new URL('streams', import.meta.url));
+  return installJars({ name: 'kafka-streams', packages: MAVEN_STREAMS }, programs);
+}
+
 /** Installs the jars and compiles our programs, each time, because they may have changed. */
-export async function installJava(): Promise<Installed> {
+async function installJars(wanted: { name: string; packages: readonly string[] }, programs: string): Promise<Installed> {
   try {
-    const jars = await installedJars({
-      name: 'kafka-tools',
-      packages: MAVEN,
-      signal: AbortSignal.timeout(STEP_TIMEOUT_MS),
-    });
+    const jars = await installedJars({ ...wanted, signal: AbortSignal.timeout(STEP_TIMEOUT_MS) });
     const folder = path.resolve(path.dirname(jars), '..');
-    const sources = readdirSync(PROGRAMS).flatMap((name) => (name.endsWith('.java') ? path.join(PROGRAMS, name) : []));
+    const sources = readdirSync(programs).flatMap((name) => (name.endsWith('.java') ? path.join(programs, name) : []));
     await step('javac', ['-cp', jars, '-d', path.join(folder, 'classes'), ...sources]);
     return { folder };
   } catch (error) {

@@ -615,6 +615,7 @@ function addDev(program: Command, act: Act): void {
     .option('--kafka-ports <ports>', 'ports for Kafka clients, one for each broker; default 9092,9093,9094')
     .option('--set <name=value>', 'setting of every node; repeatable', collect, [])
     .option('--restart', 'restart killed nodes')
+    .option('--connect', 'add a Connect worker; its REST API is on port 8083, or with --port on a free one')
     .option('--no-example', 'do not create the trading example')
     .action((options, command: Command) => act(command, async (context) => (await load()).up(context, options)));
   for (const [action, description] of [

@@ -5,7 +5,7 @@ import { devUp } from '../src/supervisor/dev-up.ts';
 const [data = '', options = '{}'] = process.argv.slice(2);
 const given: unknown = JSON.parse(options);
 try {
-  await devUp({ data, example: false, ...(given as object), stdout: process.stdout, stderr: process.stderr });
+  await devUp({ data, ...(given as object), stdout: process.stdout, stderr: process.stderr });
   process.exit(0);
 } catch (error) {
   if (!(error instanceof DevError)) throw error;

@@ -25,6 +25,8 @@ export interface Case {
    * timestamp `values`.
    */
   readonly determined: 'updates' | 'rows' | 'values';
+  /** Whether it reads the right side too. */
+  readonly isJoin?: true;
   add(steps: Steps): void;
 }
 
@@ -32,6 +34,7 @@ const NEAR = { within: 50, grace: 30 };
 const TOTAL = { initial: () => '0 0', add: (total: string, value: string | null) => plus(total, value), value: string() };
 const pair = (left: string | null, right: string | null): string => `${left}+${right}`;
 const updates = (add: Case['add']): Case => ({ determined: 'updates', add });
+const join = (add: Case['add']): Case => ({ determined: 'updates', isJoin: true, add });
 
 export const CASES: Readonly<Record<string, Case>> = {
   'word-count': {
@@ -70,22 +73,24 @@ export const CASES: Readonly<Record<string, Case>> = {
         })
         .to(it.texts),
   },
-  'stream-stream-inner': updates((it) => it.stream('left').join(it.stream('right'), pair, NEAR).to(it.texts)),
-  'stream-stream-left': updates((it) => it.stream('left').leftJoin(it.stream('right'), pair, NEAR).to(it.texts)),
-  'stream-stream-outer': updates((it) => it.stream('left').outerJoin(it.stream('right'), pair, NEAR).to(it.texts)),
-  'stream-table-inner': updates((it) => it.stream('left').join(it.table('right'), pair).to(it.texts)),
-  'stream-table-left': updates((it) => it.stream('left').leftJoin(it.table('right'), pair).to(it.texts)),
-  'global-inner': updates((it) => it.stream('left').join(it.global(), pair, { key: reference }).to(it.texts)),
-  'global-left': updates((it) => it.stream('left').leftJoin(it.global(), pair, { key: reference }).to(it.texts)),
-  'table-table-inner': updates((it) => it.table('left').join(it.table('right'), pair).to(it.texts)),
-  'table-table-left': updates((it) => it.table('left').leftJoin(it.table('right'), pair).to(it.texts)),
-  'table-table-outer': updates((it) => it.table('left').outerJoin(it.table('right'), pair).to(it.texts)),
+  'stream-stream-inner': join((it) => it.stream('left').join(it.stream('right'), pair, NEAR).to(it.texts)),
+  'stream-stream-left': join((it) => it.stream('left').leftJoin(it.stream('right'), pair, NEAR).to(it.texts)),
+  'stream-stream-outer': join((it) => it.stream('left').outerJoin(it.stream('right'), pair, NEAR).to(it.texts)),
+  'stream-table-inner': join((it) => it.stream('left').join(it.table('right'), pair).to(it.texts)),
+  'stream-table-left': join((it) => it.stream('left').leftJoin(it.table('right'), pair).to(it.texts)),
+  'global-inner': join((it) => it.stream('left').join(it.global(), pair, { key: reference }).to(it.texts)),
+  'global-left': join((it) => it.stream('left').leftJoin(it.global(), pair, { key: reference }).to(it.texts)),
+  'table-table-inner': join((it) => it.table('left').join(it.table('right'), pair).to(it.texts)),
+  'table-table-left': join((it) => it.table('left').leftJoin(it.table('right'), pair).to(it.texts)),
+  'table-table-outer': join((it) => it.table('left').outerJoin(it.table('right'), pair).to(it.texts)),
   'foreign-key-inner': {
     determined: 'values',
+    isJoin: true,
     add: (it) => it.table('left').join(it.table('right'), pair, { foreignKey: reference }).to(it.texts),
   },
   'foreign-key-left': {
     determined: 'values',
+    isJoin: true,
     add: (it) => it.table('left').leftJoin(it.table('right'), pair, { foreignKey: reference }).to(it.texts),
   },
 };

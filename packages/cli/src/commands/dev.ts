@@ -12,7 +12,11 @@ export interface DevUpCommandOptions {
   readonly set: readonly string[];
   readonly restart?: boolean;
   readonly example: boolean;
+  readonly connect?: boolean;
 }
+
+/** The usual port of Kafka Connect, which `moldau connect` uses by default. */
+const CONNECT_PORT = 8083;
 
 const NODES: Listed<NodeStatus> = {
   kind: 'DevNodeList',
@@ -32,7 +36,7 @@ const NODES: Listed<NodeStatus> = {
  *
  * @throws DevError
  */
-export async function up(context: Context, { kafkaPorts, set, ...options }: DevUpCommandOptions): Promise<number> {
+export async function up(context: Context, { kafkaPorts, set, example, connect = false, ...options }: DevUpCommandOptions): Promise<number> {
   const { stdout, stderr } = process;
   const isForPeople = context.options.output === 'table';
   let isShown = false;
@@ -46,6 +50,12 @@ export async function up(context: Context, { kafkaPorts, set, ...options }: DevU
     onReady: async (nodes) => {
       isShown = true;
       if (!isForPeople) await context.show({ ...NODES, items: nodes });
+    },
+    // The programs are loaded when the cluster is ready, so that they do not delay it.
+    run: async (dev) => {
+      if (!example && !connect) return;
+      const { runPrograms } = await import('./dev-programs.ts');
+      await runPrograms(dev, { example, connectPort: connect ? (options.port === undefined ? CONNECT_PORT : 0) : undefined });
     },
   });
   if (!isShown) await context.showNothing(NODES.kind);

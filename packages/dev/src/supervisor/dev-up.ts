@@ -1,4 +1,6 @@
 import { constants } from 'node:os';
+import type { Logger } from '@moldau/base';
+import { pinoLogger } from '@moldau/host';
 import { DevError, HOST } from './cluster-plan.ts';
 import { type NodeStatus, runningSupervisor, serveControl, statusOf } from './control.ts';
 import { checkDataDirectory, DATA_DEFAULT, dataOption } from './data-directory.ts';
@@ -21,12 +23,28 @@ export interface DevUpOptions {
   readonly settings?: ReadonlyMap<string, string>;
   /** Whether killed nodes are restarted after 300 ms. Default false. */
   readonly restart?: boolean;
-  /** Whether to run the trading example. Default true. */
-  readonly example?: boolean;
   /** Called with the nodes when all brokers are ready, after the "ready" line is written. */
   readonly onReady?: (nodes: readonly NodeStatus[]) => Promise<void>;
+  /** Runs programs on the ready cluster. The nodes stop only after it has returned. */
+  readonly run?: (context: DevContext) => Promise<void>;
   readonly stdout: NodeJS.WriteStream;
   readonly stderr: NodeJS.WriteStream;
+}
+
+/** What a program on the local cluster gets. */
+export interface DevContext {
+  readonly bootstrap: readonly string[];
+  /** Directory of the cluster. */
+  readonly data: string;
+  /** Option for printed commands that selects this cluster: empty, or ` --data DIR`. */
+  readonly dataOption: string;
+  readonly nodes: () => readonly NodeStatus[];
+  readonly notices: Notices;
+  /** Shows errors as notices. */
+  readonly logger: Logger;
+  readonly stdout: NodeJS.WriteStream;
+  /** Aborts when the cluster is asked to stop. */
+  readonly signal: AbortSignal;
 }
 
 /**
@@ -100,10 +118,16 @@ async function runUntilStopped(cluster: LocalCluster, running: Running): Promise
     const seconds = ((performance.now() - startedAtMs) / 1000).toFixed(1);
     options.stdout.write(`${readyLine(cluster, seconds)}\n`);
     await options.onReady?.(statusOf(cluster));
-    if (options.example ?? true) {
-      const { runExample } = await import('../example/run-example.ts');
-      await runExample({ cluster, data, notices, stdout: options.stdout, signal: stop.signal });
-    }
+    await options.run?.({
+      bootstrap: cluster.bootstrap,
+      data,
+      dataOption: dataOption(data),
+      nodes: () => statusOf(cluster),
+      notices,
+      logger: pinoLogger({ level: 'error', human: true, write: (line) => notices.tell(line.trimEnd()) }),
+      stdout: options.stdout,
+      signal: stop.signal,
+    });
     await stop.asked;
     notices.tell('stopping brokers, then controllers (press Ctrl-C again to kill all nodes now)');
   } finally {

@@ -1,6 +1,7 @@
 import { printable } from '@moldau/base';
+import type { NodeStatus } from '@moldau/dev';
 import type pc from 'picocolors';
-import type { NodeStatus } from '../supervisor/control.ts';
+import type { Order } from './topics.ts';
 
 /** The colour functions of picocolors, or ones that do nothing. */
 export type Colors = ReturnType<typeof pc.createColors>;
@@ -12,11 +13,14 @@ export interface ViewState {
   readonly nodes: readonly NodeStatus[];
   readonly acknowledgedPerSecond: number;
   readonly acknowledged: number;
-  /** Number of unacknowledged prices. */
-  readonly waiting: number;
+  /** The latest average of each symbol. */
+  readonly averages: ReadonlyMap<string, number>;
   readonly partitions: readonly PartitionView[];
-  readonly orders: readonly OrderView[];
+  /** Newest first. */
+  readonly orders: readonly Order[];
   readonly orderCount: number;
+  /** File with the orders, and its number of rows. */
+  readonly database: { readonly file: string; readonly rows: number };
   /** Recent events, oldest first. */
   readonly notices: readonly string[];
 }
@@ -31,14 +35,6 @@ export interface PartitionView {
   readonly highWatermark: bigint | undefined;
 }
 
-interface OrderView {
-  readonly symbol: string;
-  readonly date: string;
-  readonly side: 'buy' | 'sell';
-  readonly quantity: number;
-  readonly price: number;
-}
-
 /** Returns the lines of the screen. Stopped nodes, partitions without a leader and out-of-sync replicas are red. */
 export function renderView(view: ViewState, colors: Colors): string[] {
   return [
@@ -47,12 +43,13 @@ export function renderView(view: ViewState, colors: Colors): string[] {
     '',
     view.nodes.map((node) => nodeCell(node, colors)).join('   '),
     '',
-    `prices  ${colors.bold(String(view.acknowledgedPerSecond).padStart(6))} acknowledged/s   ${view.acknowledged} in all   ${view.waiting} waiting`,
+    `prices  ${colors.bold(String(view.acknowledgedPerSecond).padStart(6))} acknowledged/s   ${view.acknowledged} in all`,
+    `averages  ${[...view.averages].map(([symbol, average]) => `${printable(symbol)} ${average.toFixed(2)}`).sort().join('   ')}`,
     '',
     colors.dim('partition  leader  in sync    high watermark'),
     ...view.partitions.map((partition) => partitionLine(partition, colors)),
     '',
-    colors.dim(`orders (${view.orderCount})`),
+    colors.dim(`orders (${view.orderCount}), ${view.database.rows} rows in ${view.database.file}`),
     ...view.orders.map((order) => orderLine(order, colors)),
     '',
     ...view.notices.map((notice) => colors.yellow(notice)),
@@ -64,10 +61,10 @@ export function renderPlain(view: ViewState): string {
   const down = view.nodes.filter(({ state }) => state !== 'running').map(({ name, state }) => `${name} ${state}`);
   const behind = view.partitions.filter(({ isr, replicas }) => isr.length < replicas.length).length;
   return [
-    `prices ${view.acknowledgedPerSecond}/s acknowledged, ${view.acknowledged} in all, ${view.waiting} waiting`,
+    `prices ${view.acknowledgedPerSecond}/s acknowledged, ${view.acknowledged} in all`,
     `leaders ${view.partitions.map(({ leader }) => leader).join(',')}`,
     `${behind} of ${view.partitions.length} partitions not fully in sync`,
-    `orders ${view.orderCount}`,
+    `orders ${view.orderCount}, ${view.database.rows} rows in SQLite`,
     ...down,
   ].join('; ');
 }
@@ -84,7 +81,7 @@ function partitionLine({ partition, leader, replicas, isr, highWatermark }: Part
   return `${String(partition).padStart(9)}  ${leads}  ${members}${padding}  ${String(highWatermark ?? '?').padStart(14)}`;
 }
 
-function orderLine({ symbol, date, side, quantity, price }: OrderView, colors: Colors): string {
+function orderLine({ strategy = '', symbol, date, side, quantity, price }: Order, colors: Colors): string {
   const sided = side === 'buy' ? colors.green('buy ') : colors.red('sell');
-  return `${printable(String(date))}  ${sided} ${String(quantity).padStart(4)} ${printable(symbol).padEnd(6)} at ${price.toFixed(2).padStart(9)}`;
+  return `${printable(String(date))}  ${sided} ${String(quantity).padStart(4)} ${printable(symbol).padEnd(6)} at ${price.toFixed(2).padStart(9)}  ${printable(String(strategy))}`;
 }

@@ -1,0 +1,41 @@
+import { once } from 'node:events';
+import { mkdirSync } from 'node:fs';
+import path from 'node:path';
+import { type ConnectWorker, startWorker } from '@moldau/connect';
+import { CONNECTORS_ENTRY_FILE } from '@moldau/connectors';
+import { type DevContext, DevError } from '@moldau/dev';
+import { runExample } from '@moldau/example';
+import { packageVersion } from './version.ts';
+
+interface Programs {
+  readonly example: boolean;
+  /** Port of a worker's REST API; undefined for no worker. */
+  readonly connectPort: number | undefined;
+}
+
+/** Runs the trading example and a Connect worker on the local cluster, until it is asked to stop. @throws DevError */
+export async function runPrograms(dev: DevContext, { example, connectPort }: Programs): Promise<void> {
+  await using worker = connectPort === undefined ? undefined : await startConnect(dev, connectPort);
+  const tellAddress = (url: string): void => dev.notices.tell(`the example has a worker of its own: ${url}`);
+  if (example) await runExample(dev, worker && tellAddress);
+  if (!dev.signal.aborted) await once(dev.signal, 'abort');
+}
+
+async function startConnect({ bootstrap, logger, data, stdout }: DevContext, port: number): Promise<ConnectWorker> {
+  const directory = path.resolve(data, 'connect');
+  mkdirSync(directory, { recursive: true });
+  const worker = await startWorker({
+    client: { bootstrap, logger, clientId: 'moldau-connect' },
+    listen: `127.0.0.1:${port}`,
+    plugins: [CONNECTORS_ENTRY_FILE],
+    directories: [directory],
+    version: packageVersion(),
+  }).catch((error: unknown) => {
+    if (!(error instanceof Error)) throw error;
+    throw new DevError(`the Connect worker cannot start: ${error.message}`, {
+      hint: 'leave out --connect, and start one with npx moldau connect worker --listen 127.0.0.1:PORT',
+    });
+  });
+  stdout.write(`connect ${worker.url} files ${directory}\n`);
+  return worker;
+}

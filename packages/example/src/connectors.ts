@@ -1,0 +1,65 @@
+import { randomUUID } from 'node:crypto';
+import path from 'node:path';
+import type { NodeClientOptions } from '@moldau/client';
+import { type ConnectWorker, type RawConfig, startWorker } from '@moldau/connect';
+import { ORDERS, PRICES } from './topics.ts';
+
+/** TypeScript in a checkout, JavaScript in a built package. */
+const PLUGIN = path.join(import.meta.dirname, `example-plugin${path.extname(import.meta.filename)}`);
+export const DATABASE = 'orders.db';
+
+export interface ConnectorsOptions {
+  readonly client: NodeClientOptions;
+  /** Folder for the database. */
+  readonly directory: string;
+  /** Number of prices that were published without the connector. */
+  readonly skip: number;
+  /** Whether others may use the REST API of the worker. */
+  readonly isOpen: boolean;
+}
+
+/** Starts a worker with the source of the prices and the sink of the orders. Its group is for the example alone. */
+export async function startConnectors({ client, directory, skip, isOpen }: ConnectorsOptions): Promise<ConnectWorker> {
+  const password = randomUUID();
+  const worker = await startWorker({
+    client,
+    groupId: 'trading-connect',
+    plugins: [PLUGIN],
+    directories: [directory],
+    listen: '127.0.0.1:0',
+    users: isOpen ? undefined : { example: password },
+    // After a kill, the next worker waits this long for the tasks.
+    sessionTimeoutMs: 6_000,
+    connectorDefaults: {
+      'key.converter': 'org.apache.kafka.connect.storage.StringConverter',
+      'value.converter': 'org.apache.kafka.connect.json.JsonConverter',
+      'value.converter.schemas.enable': 'false',
+      'errors.retry.delay.max.ms': '1000',
+    },
+  });
+  const put = async (name: string, config: RawConfig): Promise<void> => {
+    const response = await fetch(`${worker.url}/connectors/${name}/config`, {
+      method: 'PUT',
+      headers: { 'content-type': 'application/json', authorization: `Basic ${btoa(`example:${password}`)}` },
+      body: JSON.stringify(config),
+    });
+    const answer = await response.text();
+    if (!response.ok) throw new Error(`the worker has refused the connector ${name}: ${answer}`);
+  };
+  try {
+    await put('trading-prices', { 'connector.class': 'PriceSource', topic: PRICES.name, skip: String(skip) });
+    await put('trading-orders', {
+      'connector.class': 'SqlSink',
+      topics: ORDERS.name,
+      'connection.url': `sqlite:${DATABASE}`,
+      'auto.create': 'true',
+      'auto.evolve': 'true',
+      'exactly.once': 'true',
+      'errors.tolerance': 'all',
+    });
+    return worker;
+  } catch (error) {
+    await worker.close();
+    throw error;
+  }
+}

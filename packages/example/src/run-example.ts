@@ -1,0 +1,61 @@
+import { once } from 'node:events';
+import { mkdirSync } from 'node:fs';
+import path from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { createClient } from '@moldau/client';
+import type { DevContext } from '@moldau/dev';
+import { DATABASE, startConnectors } from './connectors.ts';
+import { takeOverEarlierData } from './earlier-data.ts';
+import { runView } from './run-view.ts';
+import { Seen } from './seen.ts';
+import { SIGNALS_ID, signalsTopology } from './signals.ts';
+import { runStrategy, STRATEGIES } from './strategies.ts';
+import { ensureExampleTopics } from './topics.ts';
+
+const RESTART_MS = 2_000;
+
+/**
+ * Runs the connectors, the topology, the strategies and the live view until the signal aborts.
+ *
+ * @param onWorker makes the REST API of the example's worker usable, and gets its address
+ */
+export async function runExample(context: DevContext, onWorker?: (url: string) => void): Promise<void> {
+  const { bootstrap, logger, data, signal } = context;
+  const stopped = signal.aborted ? Promise.resolve() : once(signal, 'abort');
+  const options = { bootstrap, logger, clientId: 'trading-example' };
+  const directory = path.join(data, 'example');
+  mkdirSync(directory, { recursive: true });
+  await using client = createClient(options);
+  await ensureExampleTopics(client, Math.min(3, bootstrap.length));
+  const skip = await takeOverEarlierData(client, data);
+  const seen = new Seen();
+  await Promise.all([
+    runView(context, { client, seen, file: path.join(directory, DATABASE) }),
+    keepRunning(context, 'view', () => seen.follow(client, signal)),
+    keepRunning(context, 'connectors', async () => {
+      await using worker = await startConnectors({ client: options, directory, skip, isOpen: onWorker !== undefined });
+      onWorker?.(worker.url);
+      await Promise.race([worker.closed, stopped]);
+    }),
+    keepRunning(context, 'topology', async () => {
+      await using app = await signalsTopology().run({ applicationId: SIGNALS_ID, client, stateDirectory: directory });
+      await Promise.race([app.closed, stopped]);
+    }),
+    ...STRATEGIES.map((name) => keepRunning(context, `strategy ${name}`, () => runStrategy(client, name, signal))),
+  ]);
+}
+
+/** Starts a part again when it fails, as it does when the user has killed most nodes. The cluster must not end with it. */
+async function keepRunning({ notices, signal }: DevContext, name: string, run: () => Promise<void>): Promise<void> {
+  let told = '';
+  while (!signal.aborted) {
+    try {
+      await run();
+    } catch (error) {
+      const reason = error instanceof Error ? error.message : String(error);
+      if (reason !== told && !signal.aborted) notices.tell(`example, ${name}: ${reason}`);
+      told = reason;
+    }
+    await delay(RESTART_MS, undefined, { signal }).catch(() => undefined);
+  }
+}

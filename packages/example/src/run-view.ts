@@ -1,0 +1,99 @@
+import { existsSync } from 'node:fs';
+import { DatabaseSync } from 'node:sqlite';
+import { setTimeout as delay } from 'node:timers/promises';
+import { type Client, MoldauError } from '@moldau/client';
+import { type DevContext, partitionsOf } from '@moldau/dev';
+import pc from 'picocolors';
+import { type PartitionView, renderPlain, renderView, type ViewState } from './live-view.ts';
+import { Screen } from './screen.ts';
+import type { Seen } from './seen.ts';
+import { PRICES } from './topics.ts';
+
+const REDRAW_MS = 500;
+const PLAIN_LINE_MS = 5_000;
+const NOTICES_SHOWN = 6;
+/** Short, because the view shows old figures while it waits for a dead broker. */
+const DESCRIBE_TIMEOUT_MS = 1_000;
+
+interface Shown {
+  readonly client: Client;
+  readonly seen: Seen;
+  /** File with the orders. */
+  readonly file: string;
+}
+
+/** Shows the cluster and the example until the signal aborts. */
+export async function runView(context: DevContext, { client, seen, file }: Shown): Promise<void> {
+  const { notices, stdout, signal } = context;
+  const recent: string[] = [];
+  const screen = stdout.isTTY ? new Screen(stdout) : undefined;
+  if (screen) {
+    notices.showIn((line) => {
+      recent.push(line);
+      recent.splice(0, recent.length - NOTICES_SHOWN);
+    });
+  }
+  const intervalMs = screen ? REDRAW_MS : PLAIN_LINE_MS;
+  let partitions: PartitionView[] = [];
+  let rows = 0;
+  let before = { acknowledged: 0, atMs: performance.now() };
+  while (!signal.aborted) {
+    await delay(intervalMs, undefined, { signal }).catch(() => undefined);
+    partitions = await describe(client, partitions);
+    rows = rowsIn(file) ?? rows;
+    const acknowledged = seen.priceCount;
+    const nowMs = performance.now();
+    const view: ViewState = {
+      dataOption: context.dataOption,
+      nodes: context.nodes(),
+      acknowledgedPerSecond: Math.round((acknowledged - before.acknowledged) / ((nowMs - before.atMs) / 1000)),
+      acknowledged,
+      averages: seen.averages,
+      partitions,
+      orders: seen.orders,
+      orderCount: seen.orderCount,
+      database: { file, rows },
+      notices: recent,
+    };
+    before = { acknowledged, atMs: nowMs };
+    if (screen) screen.draw(renderView(view, pc));
+    else stdout.write(`${renderPlain(view)}\n`);
+  }
+  screen?.close();
+  notices.showIn(undefined);
+}
+
+/**
+ * Returns the current leaders, in-sync sets and high watermarks. Keeps the old values of those that cannot be read in
+ * time.
+ */
+async function describe(client: Client, before: PartitionView[]): Promise<PartitionView[]> {
+  let shown = before;
+  try {
+    const known = new Map(before.map(({ partition, highWatermark }) => [partition, highWatermark]));
+    const facts = await partitionsOf(client, PRICES.name, DESCRIBE_TIMEOUT_MS);
+    shown = facts.map((one) => ({ ...one, highWatermark: known.get(one.partition) }));
+    const specs = facts.map(({ partition }) => ({ topic: PRICES.name, partition, at: 'latest' as const }));
+    const ends = await client.admin().listOffsets(specs, { timeoutMs: DESCRIBE_TIMEOUT_MS });
+    return facts.map((one, index) => ({ ...one, highWatermark: ends[index]?.offset }));
+  } catch (error) {
+    if (error instanceof MoldauError) return shown;
+    throw error;
+  }
+}
+
+/** Returns undefined while the sink has not created its table, or holds the lock. */
+function rowsIn(file: string): number | undefined {
+  if (!existsSync(file)) return undefined;
+  let database: DatabaseSync | undefined;
+  try {
+    database = new DatabaseSync(file, { readOnly: true });
+    // Rows are only appended, so this is their number, without a scan.
+    return Number(database.prepare('SELECT max(rowid) AS last FROM orders').get()?.['last']);
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'ERR_SQLITE_ERROR') return undefined;
+    throw error;
+  } finally {
+    database?.close();
+  }
+}

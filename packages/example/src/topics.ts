@@ -1,0 +1,65 @@
+import type { Client, Codec } from '@moldau/client';
+import { ensureTopic } from '@moldau/dev';
+import { json, string, type Topic, topic } from '@moldau/streams';
+import type { Price } from './market-data.ts';
+
+/** `round` counts how often the data has started again. */
+export interface PriceEvent extends Price {
+  readonly round: number;
+}
+
+/** Shares of one symbol that each strategy holds. A negative number is a short position. */
+export type Positions = Readonly<Record<string, number>>;
+
+/** The last price of a symbol in a window, with the average of that window. */
+export interface Signal extends Price {
+  readonly average: number;
+  readonly positions: Positions;
+}
+
+export interface Order extends Price {
+  /** Missing in the orders of data folders from the time when there was one strategy. */
+  readonly strategy?: string;
+  readonly side: 'buy' | 'sell';
+  readonly quantity: number;
+  /** Partition and offset of the signal. */
+  readonly cause: string;
+}
+
+export const PARTITIONS = 6;
+
+// The key of each topic is the symbol, so that the records of one symbol stay in order.
+export const PRICES: Topic<string, PriceEvent> = topic('prices', string(), priced(), { partitions: PARTITIONS });
+export const SIGNALS: Topic<string, Signal> = topic('signals', string(), priced('average'), { partitions: PARTITIONS });
+export const ORDERS: Topic<string, Order> = topic('orders', string(), priced('quantity'), { partitions: 1 });
+
+const MIB = 1024 * 1024;
+/**
+ * The example may run for a long time. With the default retention by age, a week of it would take 24 GB on each of
+ * three brokers. With these limits a replica takes at most 72 MiB, which is 20 minutes of the busiest partition.
+ */
+const BOUNDED: Readonly<Record<string, string>> = {
+  'retention.bytes': String(64 * MIB),
+  'segment.bytes': String(8 * MIB),
+};
+
+/** Creates the topics if they do not exist. */
+export async function ensureExampleTopics(client: Client, replicationFactor: number): Promise<void> {
+  for (const { name, partitions = 1 } of [PRICES, SIGNALS, ORDERS]) {
+    await ensureTopic(client, { name, partitions, replicationFactor, configs: BOUNDED });
+  }
+}
+
+/** JSON with a symbol, a price and further numbers. Users who try `moldau produce` write other things to these topics. */
+function priced<T extends Price>(...numbers: readonly (keyof T)[]): Codec<T> {
+  const { encode, decode } = json<T>();
+  return {
+    encode,
+    decode(bytes) {
+      const value = decode(bytes);
+      const hasNumbers = [value?.price, ...numbers.map((name) => value?.[name])].every(Number.isFinite);
+      if (hasNumbers && typeof value.symbol === 'string') return value;
+      throw new TypeError('the value is not a record of the trading example');
+    },
+  };
+}
