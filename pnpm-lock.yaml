@@ -315,6 +315,9 @@ importers:
       '@moldau/dev':
         specifier: workspace:*
         version: link:../dev
+      '@moldau/example':
+        specifier: workspace:*
+        version: link:../example
       '@moldau/host':
         specifier: workspace:*
         version: link:../host
@@ -466,12 +469,37 @@ importers:
       '@peculiar/x509':
         specifier: 'catalog:'
         version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
-      picocolors:
-        specifier: 'catalog:'
-        version: 1.1.1
       reflect-metadata:
         specifier: 'catalog:'
         version: 0.2.2
+
+  packages/example:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../client
+      '@moldau/connect':
+        specifier: workspace:*
+        version: link:../connect
+      '@moldau/connectors':
+        specifier: workspace:*
+        version: link:../connectors
+      '@moldau/dev':
+        specifier: workspace:*
+        version: link:../dev
+      '@moldau/streams':
+        specifier: workspace:*
+        version: link:../streams
+      picocolors:
+        specifier: 'catalog:'
+        version: 1.1.1
+    devDependencies:
+      '@moldau/testing':
+        specifier: workspace:*
+        version: link:../testing
 
   packages/history: {}
 

@@ -105,7 +105,10 @@ export function installKafkaStreams(): Promise<Installed> {
 }
 
 /** Installs the jars and compiles our programs, each time, because they may have changed. */
-async function installJars(wanted: { name: string; packages: readonly string[] }, programs: string): Promise<Installed> {
+async function installJars(
+  wanted: { name: string; packages: readonly string[] },
+  programs: string,
+): Promise<Installed> {
   try {
     const jars = await installedJars({ ...wanted, signal: AbortSignal.timeout(STEP_TIMEOUT_MS) });
     const folder = path.resolve(path.dirname(jars), '..');

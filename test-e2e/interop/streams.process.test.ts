@@ -43,24 +43,27 @@ beforeAll(async () => {
 });
 afterAll(() => resources.disposeAsync());
 
-test.for(Object.entries(CASES))('Kafka Streams, test drivers: %s has the same updates', async ([name, each], context) => {
-  if (installed.missing !== undefined) return context.skip(installed.missing);
-  for (let seed = 1; seed <= SEEDS; seed++) {
-    const inputs = inputsOf(seed, DRIVEN_RECORDS).filter(({ side }) => side === 'left' || each.isJoin);
-    const builder = streams();
-    const steps = new Steps(builder, name);
-    each.add(steps);
-    using driver = new TestDriver(builder.build());
-    for (const [index, { side, ...record }] of inputs.entries()) {
-      driver.pipe(steps.input(side), record);
-      // What the tasks know must also be in their stores.
-      if (index % 25 === 0 && seed % 3 === 0) driver.restart();
+test.for(Object.entries(CASES))(
+  'Kafka Streams, test drivers: %s has the same updates',
+  async ([name, each], context) => {
+    if (installed.missing !== undefined) return context.skip(installed.missing);
+    for (let seed = 1; seed <= SEEDS; seed++) {
+      const inputs = inputsOf(seed, DRIVEN_RECORDS).filter(({ side }) => side === 'left' || each.isJoin);
+      const builder = streams();
+      const steps = new Steps(builder, name);
+      each.add(steps);
+      using driver = new TestDriver(builder.build());
+      for (const [index, { side, ...record }] of inputs.entries()) {
+        driver.pipe(steps.input(side), record);
+        // What the tasks know must also be in their stores.
+        if (index % 25 === 0 && seed % 3 === 0) driver.restart();
+      }
+      const expected = await kafka.drive(name, inputs);
+      expect(expected.length).toBeGreaterThan(0);
+      expect(driver.read(steps.output(bytes(), bytes())).map(lineOf), `seed ${seed}`).toEqual(expected);
     }
-    const expected = await kafka.drive(name, inputs);
-    expect(expected.length).toBeGreaterThan(0);
-    expect(driver.read(steps.output(bytes(), bytes())).map(lineOf), `seed ${seed}`).toEqual(expected);
-  }
-});
+  },
+);
 
 describe.skipIf(installed.missing !== undefined)('Kafka Streams, one cluster', () => {
   let outputs: readonly Message[];
@@ -77,7 +80,10 @@ describe.skipIf(installed.missing !== undefined)('Kafka Streams, one cluster', (
     '$name has the same $determined',
     ({ name, determined }) => {
       const [ours, expected] = ['moldau', 'kafka'].map((id) =>
-        comparable(outputs.filter(({ topic }) => topic === `${name}-${id}`), determined),
+        comparable(
+          outputs.filter(({ topic }) => topic === `${name}-${id}`),
+          determined,
+        ),
       );
       expect(expected?.length).toBeGreaterThan(0);
       expect(ours).toEqual(expected);
@@ -110,7 +116,9 @@ async function isAtRest(id: string): Promise<boolean> {
   kafka.process.mustLive();
   const admin = client.admin();
   const { partitions } = await admin.describeGroup(id);
-  const internal = (await admin.listTopics()).filter((name) => name.startsWith(`${id}-`) && !name.endsWith('-changelog'));
+  const internal = (await admin.listTopics()).filter(
+    (name) => name.startsWith(`${id}-`) && !name.endsWith('-changelog'),
+  );
   const topics = [...INPUT_TOPICS.filter((name) => !/^global-.*-right$/.test(name)), ...internal];
   const specs = topics.flatMap((topic) => Array.from({ length: PARTITIONS }, (_, partition) => ({ topic, partition })));
   const ends = await admin.listOffsets(specs.map((spec) => ({ ...spec, at: 'latest' })));
@@ -123,9 +131,13 @@ async function isAtRest(id: string): Promise<boolean> {
 /** Reads the output topics up to a last record, which it appends to each partition. */
 async function readOutputs(): Promise<Message[]> {
   const topics = NAMES.flatMap((name) => [`${name}-kafka`, `${name}-moldau`]);
-  const places = topics.flatMap((topic) => Array.from({ length: PARTITIONS }, (_, partition) => ({ topic, partition })));
+  const places = topics.flatMap((topic) =>
+    Array.from({ length: PARTITIONS }, (_, partition) => ({ topic, partition })),
+  );
   await using producer = client.producer();
-  await Promise.all(places.map(({ topic, partition }) => producer.send(topic, { partition, value: null, headers: { last: '' } })));
+  await Promise.all(
+    places.map(({ topic, partition }) => producer.send(topic, { partition, value: null, headers: { last: '' } })),
+  );
   await using consumer = client.consumer({ assignments: topics.map((topic) => ({ topic, from: 'earliest' })) });
   const messages: Message[] = [];
   let open = places.length;

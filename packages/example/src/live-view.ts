@@ -44,7 +44,10 @@ export function renderView(view: ViewState, colors: Colors): string[] {
     view.nodes.map((node) => nodeCell(node, colors)).join('   '),
     '',
     `prices  ${colors.bold(String(view.acknowledgedPerSecond).padStart(6))} acknowledged/s   ${view.acknowledged} in all`,
-    `averages  ${[...view.averages].map(([symbol, average]) => `${printable(symbol)} ${average.toFixed(2)}`).sort().join('   ')}`,
+    `averages  ${[...view.averages]
+      .map(([symbol, average]) => `${printable(symbol)} ${average.toFixed(2)}`)
+      .sort()
+      .join('   ')}`,
     '',
     colors.dim('partition  leader  in sync    high watermark'),
     ...view.partitions.map((partition) => partitionLine(partition, colors)),

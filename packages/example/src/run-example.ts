@@ -38,7 +38,14 @@ export async function runExample(context: DevContext, onWorker?: (url: string) =
       await Promise.race([worker.closed, stopped]);
     }),
     keepRunning(context, 'topology', async () => {
-      await using app = await signalsTopology().run({ applicationId: SIGNALS_ID, client, stateDirectory: directory });
+      await using app = await signalsTopology().run({
+        applicationId: SIGNALS_ID,
+        client,
+        stateDirectory: path.join(directory, 'state'),
+        commitIntervalMs: 500,
+        sessionTimeoutMs: 6_000,
+        onBadRecord: 'skip',
+      });
       await Promise.race([app.closed, stopped]);
     }),
     ...STRATEGIES.map((name) => keepRunning(context, `strategy ${name}`, () => runStrategy(client, name, signal))),

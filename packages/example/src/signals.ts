@@ -1,4 +1,5 @@
 import { type Builder, json, streams, tumbling } from '@moldau/streams';
+import type { Price } from './market-data.ts';
 import { ORDERS, PARTITIONS, type Positions, PRICES, SIGNALS } from './topics.ts';
 
 /** The id of the application, and so of its group. */
@@ -7,9 +8,7 @@ export const SIGNALS_ID = 'trading-signals';
 interface Total {
   readonly count: number;
   readonly sum: number;
-  /** Of the last price. */
-  readonly date: string;
-  readonly price: number;
+  readonly last: Price;
 }
 
 /** Averages the prices of each symbol over each second, and joins the averages with the sum of the orders. */
@@ -23,7 +22,7 @@ export function signalsTopology(): Builder {
     .aggregate({
       store: 'positions',
       value: json<Positions>(),
-      initial: () => ({}),
+      initial: (): Positions => ({}),
       add: (held, { strategy = 'trend', side, quantity }) => ({
         ...held,
         [strategy]: (held[strategy] ?? 0) + (side === 'buy' ? quantity : -quantity),
@@ -32,23 +31,25 @@ export function signalsTopology(): Builder {
   builder
     .stream(PRICES)
     .groupByKey()
-    .windowedBy(tumbling('1s', { grace: 0 }))
+    .windowedBy(tumbling('1s'))
     .aggregate({
       store: 'totals',
       value: json<Total>(),
-      initial: () => ({ count: 0, sum: 0, date: '', price: 0 }),
-      add: ({ count, sum }, { date, price }) => ({ count: count + 1, sum: sum + price, date, price }),
+      initial: () => ({ count: 0, sum: 0, last: { symbol: '', date: '', price: 0 } }),
+      add: ({ count, sum }, { symbol, date, price }) => ({
+        count: count + 1,
+        sum: sum + price,
+        last: { symbol, date, price },
+      }),
     })
     .suppress()
     .toStream()
     .filter((total) => total !== null)
     .selectKey((_total, { key }) => key)
     .withCodecs({ key: PRICES.key })
-    .leftJoin(positions, ({ count, sum, date, price }, held, symbol) => ({
-      symbol,
-      date,
-      price,
-      average: sum / count,
+    .leftJoinTable(positions, (total, held) => ({
+      ...total.last,
+      average: total.sum / total.count,
       positions: held ?? {},
     }))
     .to(SIGNALS);

@@ -48,6 +48,8 @@ final class StreamsCases {
             case "stream-stream-inner" -> write(stream("left").join(stream("right"), PAIR, NEAR));
             case "stream-stream-left" -> write(stream("left").leftJoin(stream("right"), PAIR, NEAR));
             case "stream-stream-outer" -> write(stream("left").outerJoin(stream("right"), PAIR, NEAR));
+            case "stream-stream-uneven" -> write(stream("left")
+                .outerJoin(stream("right"), PAIR, JoinWindows.ofTimeDifferenceWithNoGrace(ofMillis(60)).before(ofMillis(20))));
             case "stream-table-inner" -> write(stream("left").join(table("right"), PAIR));
             case "stream-table-left" -> write(stream("left").leftJoin(table("right"), PAIR));
             case "global-inner" -> write(stream("left").join(global(), (key, value) -> reference(value), PAIR));
@@ -62,7 +64,7 @@ final class StreamsCases {
     }
 
     private KStream<String, String> stream(String side) {
-        return builder.stream(name + "-" + side);
+        return builder.stream(name + "-" + side, Consumed.with(TEXT, TEXT));
     }
 
     private KTable<String, String> table(String side) {

@@ -4,7 +4,7 @@ import {
   float64,
   hopping,
   int64,
-  session,
+  sessions,
   sessionWindowed,
   sliding,
   string,
@@ -31,7 +31,11 @@ export interface Case {
 }
 
 const NEAR = { within: 50, grace: 30 };
-const TOTAL = { initial: () => '0 0', add: (total: string, value: string | null) => plus(total, value), value: string() };
+const TOTAL = {
+  initial: () => '0 0',
+  add: (total: string, value: string | null) => plus(total, value),
+  value: string(),
+};
 const pair = (left: string | null, right: string | null): string => `${left}+${right}`;
 const updates = (add: Case['add']): Case => ({ determined: 'updates', add });
 const join = (add: Case['add']): Case => ({ determined: 'updates', isJoin: true, add });
@@ -54,11 +58,37 @@ export const CASES: Readonly<Record<string, Case>> = {
       .reduce((all, value) => `${all?.[0]}${value}`)
       .to(it.texts),
   ),
-  ...averages('tumbling', windowed(string()), (it) => it.grouped().windowedBy(tumbling(100, { grace: 30 })).aggregate(TOTAL)),
-  ...averages('hopping', windowed(string()), (it) => it.grouped().windowedBy(hopping(100, { advance: 40, grace: 30 })).aggregate(TOTAL)),
-  ...averages('sliding', windowed(string()), (it) => it.grouped().windowedBy(sliding(100, { grace: 30 })).aggregate(TOTAL)),
-  ...averages('session', sessionWindowed(string()), (it) => it.grouped().windowedBy(session(40, { grace: 30 })).aggregate({ ...TOTAL, merge: merged })),
-  'table-filter': updates((it) => it.table('left').filter((value) => amount(value) > 30).mapValues(letter).to(it.texts)),
+  ...averages('tumbling', windowed(string()), (it) =>
+    it
+      .grouped()
+      .windowedBy(tumbling(100, { grace: 30 }))
+      .aggregate(TOTAL),
+  ),
+  ...averages('hopping', windowed(string()), (it) =>
+    it
+      .grouped()
+      .windowedBy(hopping(100, { advance: 40, grace: 30 }))
+      .aggregate(TOTAL),
+  ),
+  ...averages('sliding', windowed(string()), (it) =>
+    it
+      .grouped()
+      .windowedBy(sliding(100, { grace: 30 }))
+      .aggregate(TOTAL),
+  ),
+  ...averages('session', sessionWindowed(string()), (it) =>
+    it
+      .grouped()
+      .windowedBy(sessions(40, { grace: 30 }))
+      .aggregate({ ...TOTAL, merge: merged }),
+  ),
+  'table-filter': updates((it) =>
+    it
+      .table('left')
+      .filter((value) => amount(value) > 30)
+      .mapValues(letter)
+      .to(it.texts),
+  ),
   'table-aggregate': {
     determined: 'rows',
     add: (it) =>
@@ -76,22 +106,28 @@ export const CASES: Readonly<Record<string, Case>> = {
   'stream-stream-inner': join((it) => it.stream('left').join(it.stream('right'), pair, NEAR).to(it.texts)),
   'stream-stream-left': join((it) => it.stream('left').leftJoin(it.stream('right'), pair, NEAR).to(it.texts)),
   'stream-stream-outer': join((it) => it.stream('left').outerJoin(it.stream('right'), pair, NEAR).to(it.texts)),
-  'stream-table-inner': join((it) => it.stream('left').join(it.table('right'), pair).to(it.texts)),
-  'stream-table-left': join((it) => it.stream('left').leftJoin(it.table('right'), pair).to(it.texts)),
-  'global-inner': join((it) => it.stream('left').join(it.global(), pair, { key: reference }).to(it.texts)),
-  'global-left': join((it) => it.stream('left').leftJoin(it.global(), pair, { key: reference }).to(it.texts)),
+  'stream-stream-uneven': join((it) =>
+    it
+      .stream('left')
+      .outerJoin(it.stream('right'), pair, { within: { before: 20, after: 60 } })
+      .to(it.texts),
+  ),
+  'stream-table-inner': join((it) => it.stream('left').joinTable(it.table('right'), pair).to(it.texts)),
+  'stream-table-left': join((it) => it.stream('left').leftJoinTable(it.table('right'), pair).to(it.texts)),
+  'global-inner': join((it) => it.stream('left').joinGlobal(it.global(), reference, pair).to(it.texts)),
+  'global-left': join((it) => it.stream('left').leftJoinGlobal(it.global(), reference, pair).to(it.texts)),
   'table-table-inner': join((it) => it.table('left').join(it.table('right'), pair).to(it.texts)),
   'table-table-left': join((it) => it.table('left').leftJoin(it.table('right'), pair).to(it.texts)),
   'table-table-outer': join((it) => it.table('left').outerJoin(it.table('right'), pair).to(it.texts)),
   'foreign-key-inner': {
     determined: 'values',
     isJoin: true,
-    add: (it) => it.table('left').join(it.table('right'), pair, { foreignKey: reference }).to(it.texts),
+    add: (it) => it.table('left').joinForeign(it.table('right'), reference, pair, { value: string() }).to(it.texts),
   },
   'foreign-key-left': {
     determined: 'values',
     isJoin: true,
-    add: (it) => it.table('left').leftJoin(it.table('right'), pair, { foreignKey: reference }).to(it.texts),
+    add: (it) => it.table('left').leftJoinForeign(it.table('right'), reference, pair, { value: string() }).to(it.texts),
   },
 };
 

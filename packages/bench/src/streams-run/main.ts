@@ -27,8 +27,13 @@ function builderOf(output: string): Builder {
     hasBegun = true;
   });
   if (load === 'map') events.mapValues((value) => value.toUpperCase()).to(texts(output));
-  else if (load === 'join') events.join(builder.table(texts('users')), (event, user) => user + event).to(texts(output));
+  else if (load === 'join')
+    events.joinTable(builder.table(texts('users')), (event, user) => user + event).to(texts(output));
   // The cache of Kafka Streams also sends one update of each key for each commit.
-  else events.groupByKey().count().to(topic(output, string(), int64()), { updates: 'latest' });
+  else
+    events
+      .groupByKey()
+      .count()
+      .to(topic(output, string(), int64()), { updates: 'latest' });
   return builder;
 }

@@ -36,7 +36,10 @@ const NODES: Listed<NodeStatus> = {
  *
  * @throws DevError
  */
-export async function up(context: Context, { kafkaPorts, set, example, connect = false, ...options }: DevUpCommandOptions): Promise<number> {
+export async function up(
+  context: Context,
+  { kafkaPorts, set, example, connect = false, ...options }: DevUpCommandOptions,
+): Promise<number> {
   const { stdout, stderr } = process;
   const isForPeople = context.options.output === 'table';
   let isShown = false;
@@ -55,7 +58,10 @@ export async function up(context: Context, { kafkaPorts, set, example, connect =
     run: async (dev) => {
       if (!example && !connect) return;
       const { runPrograms } = await import('./dev-programs.ts');
-      await runPrograms(dev, { example, connectPort: connect ? (options.port === undefined ? CONNECT_PORT : 0) : undefined });
+      await runPrograms(dev, {
+        example,
+        connectPort: connect ? (options.port === undefined ? CONNECT_PORT : 0) : undefined,
+      });
     },
   });
   if (!isShown) await context.showNothing(NODES.kind);
