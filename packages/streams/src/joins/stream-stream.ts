@@ -1,8 +1,8 @@
 // Each side keeps its records in a store, and looks up those of the other side. In a left or outer join, a record
 // without a partner also waits in a queue. It leaves the queue when a partner comes, or alone when none can come.
-import { type Flow, needed } from '../steps/flow.ts';
-import { keepKeyed, keepValued, repartition } from '../steps/topics.ts';
-import { copyOf, NUMBER_BYTES, pack } from '../stores/layout.ts';
+import { type Flow, isPresent, needed } from '../steps/flow.ts';
+import { keepKeyed, repartition } from '../steps/topics.ts';
+import { copyOf, NUMBER_BYTES, narrowed, pack } from '../stores/layout.ts';
 import { StoreAccess } from '../stores/store-access.ts';
 import { StoredNumber } from '../stores/stored-number.ts';
 import { TimeQueue } from '../stores/time-queue.ts';
@@ -23,7 +23,7 @@ export interface JoinWindowOptions {
 
 interface Side<K, V, Out> {
   readonly name: string;
-  readonly flow: Flow<K | null, V>;
+  readonly flow: Flow<K | null, V | null>;
   /** How much later than a record of this side its partner may be. */
   readonly aheadMs: number;
   readonly alone: ((value: V) => Out) | undefined;
@@ -55,9 +55,9 @@ export function joinStreams<K, L, R, Out>(
     alone?: (value: V) => Out,
   ): Side<K, V, Out> => {
     graph.claim('store', store, "give one of the joins a 'name'");
-    const valued = keepValued({ ...from, key: keys }, name);
-    const usable: Flow<K | null, V> = alone ? valued : keepKeyed(valued, name);
-    const codec = needed(usable.value, 'value', store);
+    const all: Flow<K | null, V | null> = { ...from, key: keys };
+    const usable: Flow<K | null, V | null> = alone ? all : keepKeyed(all, name);
+    const codec = needed(narrowed<V | null, V>(usable.value), 'value', store);
     return {
       name: store,
       flow: usable.isRekeyed ? repartition(usable, store) : usable,
@@ -116,6 +116,11 @@ export function joinStreams<K, L, R, Out>(
       const [{ store, waiting, sequence }, partners] = [own.stateOf(task), other.stateOf(task)];
       return (key, value, timestamp) => {
         const nowMs = streamTime.raise(timestamp);
+        if (!isPresent(value)) {
+          // As in Kafka Streams, a tombstone joins nothing, but its time closes windows.
+          if (key !== null) store.noteWrite(timestamp);
+          return task.host.onDropped(name, 'no-value');
+        }
         if (key === null) return own.alone && next(key, own.alone(value), timestamp);
         const place = { key: encodeKey(key), timeMs: timestamp, detail: sequence.raise(sequence.value + 1) };
         const encoded = copyOf(own.encode(value));
