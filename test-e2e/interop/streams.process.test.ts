@@ -48,7 +48,7 @@ test.for(Object.entries(CASES))(
   async ([name, each], context) => {
     if (installed.missing !== undefined) return context.skip(installed.missing);
     for (let seed = 1; seed <= SEEDS; seed++) {
-      const inputs = inputsOf(seed, DRIVEN_RECORDS).filter(({ side }) => side === 'left' || each.isJoin);
+      const inputs = inputsOf(each, seed, DRIVEN_RECORDS);
       const builder = streams();
       const steps = new Steps(builder, name);
       each.add(steps);
@@ -60,7 +60,8 @@ test.for(Object.entries(CASES))(
       }
       const expected = await kafka.drive(name, inputs);
       expect(expected.length).toBeGreaterThan(0);
-      expect(driver.read(steps.output(bytes(), bytes())).map(lineOf), `seed ${seed}`).toEqual(expected);
+      const ours = driver.read(steps.output(bytes(), bytes())).map(lineOf);
+ expect(ordered(ours, each.determined), `seed ${seed}`).toEqual(ordered(expected, each.determined));
     }
   },
 );
@@ -97,9 +98,9 @@ describe.skipIf(installed.missing !== undefined)('Kafka Streams, one cluster', (
  */
 async function writeInputs(): Promise<void> {
   await using producer = client.producer({ key: string(), value: string() });
-  const sent = NAMES.flatMap((name, seed) =>
-    inputsOf(seed, CLUSTER_RECORDS)
-      .filter(({ side, key }) => key !== null && (side === 'left' || CASES[name]?.isJoin))
+  const sent = Object.entries(CASES).flatMap(([name, each], seed) =>
+    inputsOf(each, seed, CLUSTER_RECORDS)
+      .filter(({ key }) => key !== null)
       .map(({ side, key, value, timestamp }) =>
         producer.send(`${name}-${side}`, { key, value, timestamp: timestamp + (side === 'right' ? 1 : 0) }),
       ),
@@ -117,7 +118,7 @@ async function isAtRest(id: string): Promise<boolean> {
   const admin = client.admin();
   const { partitions } = await admin.describeGroup(id);
   const internal = (await admin.listTopics()).filter(
-    (name) => name.startsWith(`${id}-`) && !name.endsWith('-changelog'),
+    (name) => name.startsWith(`${id}-`) && !/-(changelog|topology)$/.test(name),
   );
   const topics = [...INPUT_TOPICS.filter((name) => !/^global-.*-right$/.test(name)), ...internal];
   const specs = topics.flatMap((topic) => Array.from({ length: PARTITIONS }, (_, partition) => ({ topic, partition })));
@@ -150,12 +151,18 @@ async function readOutputs(): Promise<Message[]> {
 
 function comparable(messages: readonly Message[], determined: Case['determined']): string[] {
   const placed = (message: Message): string => `${message.partition} ${lineOf(message)}`;
-  if (determined === 'updates') return messages.toSorted((a, b) => a.partition - b.partition).map(placed);
+  if (determined === 'updates' || determined === 'pairs') return ordered(messages.toSorted((a, b) => a.partition - b.partition).map(placed), determined);
   const rows = [...new Map(messages.map((message) => [hex(message.key), message])).values()];
   return rows
     .filter(({ value }) => value !== null)
     .map((row) => placed(determined === 'rows' ? row : { ...row, timestamp: 0 }))
     .sort();
+}
+
+/** For `pairs`, moves the results without a partner to the end, and sorts them. */
+function ordered(lines: readonly string[], determined: Case['determined']): string[] {
+  const isAlone = (line: string): boolean => determined === 'pairs' && line.includes(hex(Buffer.from('null')));
+  return [...lines.filter((line) => !isAlone(line)), ...lines.filter(isAlone).sort()];
 }
 
 function lineOf({ key, value, timestamp }: Message): string {

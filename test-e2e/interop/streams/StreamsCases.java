@@ -49,7 +49,7 @@ final class StreamsCases {
             case "stream-stream-left" -> write(stream("left").leftJoin(stream("right"), PAIR, NEAR));
             case "stream-stream-outer" -> write(stream("left").outerJoin(stream("right"), PAIR, NEAR));
             case "stream-stream-uneven" -> write(stream("left")
-                .outerJoin(stream("right"), PAIR, JoinWindows.ofTimeDifferenceWithNoGrace(ofMillis(60)).before(ofMillis(20))));
+                .outerJoin(stream("right"), PAIR, JoinWindows.ofTimeDifferenceAndGrace(ofMillis(60), ofMillis(30)).before(ofMillis(20))));
             case "stream-table-inner" -> write(stream("left").join(table("right"), PAIR));
             case "stream-table-left" -> write(stream("left").leftJoin(table("right"), PAIR));
             case "global-inner" -> write(stream("left").join(global(), (key, value) -> reference(value), PAIR));

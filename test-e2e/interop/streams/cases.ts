@@ -15,22 +15,25 @@ import {
   type Windowed,
   windowed,
 } from '@moldau/streams';
-import type { Side } from './inputs.ts';
+
+export type Side = 'left' | 'right';
 
 /** A topology that StreamsCases.java has under the same name. */
 export interface Case {
   /**
    * What is determined by the input on a cluster. `updates`: the records of each output partition, in order. After a
    * repartition topic the order depends on timing, so only the last record of each key is: `rows`, or without its
-   * timestamp `values`.
+   * timestamp `values`. `pairs`: all records, but those without a partner in any order, because Kafka Streams may send
+   * them some records after their window has closed.
    */
-  readonly determined: 'updates' | 'rows' | 'values';
+  readonly determined: 'updates' | 'rows' | 'values' | 'pairs';
   /** Whether it reads the right side too. */
   readonly isJoin?: true;
   add(steps: Steps): void;
 }
 
-const NEAR = { within: 50, grace: 30 };
+export const GRACE_MS = 30;
+const NEAR = { within: 50, grace: GRACE_MS };
 const TOTAL = {
   initial: () => '0 0',
   add: (total: string, value: string | null) => plus(total, value),
@@ -39,6 +42,7 @@ const TOTAL = {
 const pair = (left: string | null, right: string | null): string => `${left}+${right}`;
 const updates = (add: Case['add']): Case => ({ determined: 'updates', add });
 const join = (add: Case['add']): Case => ({ determined: 'updates', isJoin: true, add });
+const outerJoin = (add: Case['add']): Case => ({ determined: 'pairs', isJoin: true, add });
 
 export const CASES: Readonly<Record<string, Case>> = {
   'word-count': {
@@ -61,25 +65,25 @@ export const CASES: Readonly<Record<string, Case>> = {
   ...averages('tumbling', windowed(string()), (it) =>
     it
       .grouped()
-      .windowedBy(tumbling(100, { grace: 30 }))
+      .windowedBy(tumbling(100, { grace: GRACE_MS }))
       .aggregate(TOTAL),
   ),
   ...averages('hopping', windowed(string()), (it) =>
     it
       .grouped()
-      .windowedBy(hopping(100, { advance: 40, grace: 30 }))
+      .windowedBy(hopping(100, { advance: 40, grace: GRACE_MS }))
       .aggregate(TOTAL),
   ),
   ...averages('sliding', windowed(string()), (it) =>
     it
       .grouped()
-      .windowedBy(sliding(100, { grace: 30 }))
+      .windowedBy(sliding(100, { grace: GRACE_MS }))
       .aggregate(TOTAL),
   ),
   ...averages('session', sessionWindowed(string()), (it) =>
     it
       .grouped()
-      .windowedBy(sessions(40, { grace: 30 }))
+      .windowedBy(sessions(40, { grace: GRACE_MS }))
       .aggregate({ ...TOTAL, merge: merged }),
   ),
   'table-filter': updates((it) =>
@@ -104,12 +108,12 @@ export const CASES: Readonly<Record<string, Case>> = {
         .to(it.texts),
   },
   'stream-stream-inner': join((it) => it.stream('left').join(it.stream('right'), pair, NEAR).to(it.texts)),
-  'stream-stream-left': join((it) => it.stream('left').leftJoin(it.stream('right'), pair, NEAR).to(it.texts)),
-  'stream-stream-outer': join((it) => it.stream('left').outerJoin(it.stream('right'), pair, NEAR).to(it.texts)),
-  'stream-stream-uneven': join((it) =>
+  'stream-stream-left': outerJoin((it) => it.stream('left').leftJoin(it.stream('right'), pair, NEAR).to(it.texts)),
+  'stream-stream-outer': outerJoin((it) => it.stream('left').outerJoin(it.stream('right'), pair, NEAR).to(it.texts)),
+  'stream-stream-uneven': outerJoin((it) =>
     it
       .stream('left')
-      .outerJoin(it.stream('right'), pair, { within: { before: 20, after: 60 } })
+      .outerJoin(it.stream('right'), pair, { within: { before: 20, after: 60 }, grace: GRACE_MS })
       .to(it.texts),
   ),
   'stream-table-inner': join((it) => it.stream('left').joinTable(it.table('right'), pair).to(it.texts)),

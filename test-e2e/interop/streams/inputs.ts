@@ -1,6 +1,5 @@
 import fc from 'fast-check';
-
-export type Side = 'left' | 'right';
+import { type Case, GRACE_MS, type Side } from './cases.ts';
 
 /** A record for one of the two input topics of a case. A value such as `c 17` has a letter and an amount. */
 export interface Input {
@@ -28,10 +27,16 @@ const STEP = fc.record({
 });
 
 /** Returns records with disorder, tombstones and missing keys. With an even seed, time begins at 0. */
-export function inputsOf(seed: number, count: number): Input[] {
+export function inputsOf({ isJoin, determined }: Case, seed: number, count: number): Input[] {
   let nowMs = seed % 2 === 0 ? 0 : Date.UTC(2024, 0);
-  return fc.sample(STEP, { seed, numRuns: count, unbiased: true }).map(({ advanceTicks, delayTicks, ...record }) => {
+  const inputs = fc.sample(STEP, { seed, numRuns: count, unbiased: true }).map(({ advanceTicks, delayTicks, ...record }) => {
     nowMs += advanceTicks * TICK_MS;
-    return { ...record, timestamp: Math.max(0, nowMs - delayTicks * TICK_MS) };
+    // Whether the partner of a late record has already been sent alone would depend on the delay in Kafka Streams.
+    const isApart = determined === 'pairs' && delayTicks * TICK_MS >= GRACE_MS && record.key !== null;
+    const key = isApart ? `${record.key}-${record.side}` : record.key;
+    return { ...record, key, timestamp: Math.max(0, nowMs - delayTicks * TICK_MS) };
   });
+  // These close the windows in each partition.
+  const last = KEYS.map((key): Input => ({ side: 'left', key, value: 'a 1', timestamp: nowMs + 1_000 }));
+  return [...inputs.filter(({ side }) => side === 'left' || isJoin), ...last];
 }
