@@ -116,11 +116,8 @@ export function joinStreams<K, L, R, Out>(
       const [{ store, waiting, sequence }, partners] = [own.stateOf(task), other.stateOf(task)];
       return (key, value, timestamp) => {
         const nowMs = streamTime.raise(timestamp);
-        if (!isPresent(value)) {
-          // As in Kafka Streams, a tombstone joins nothing, but its time closes windows.
-          if (key !== null) store.noteWrite(timestamp);
-          return task.host.onDropped(name, 'no-value');
-        }
+        // As in Kafka Streams, a tombstone joins nothing, but its time closes windows.
+        if (!isPresent(value)) return task.host.onDropped(name, 'no-value');
         if (key === null) return own.alone && next(key, own.alone(value), timestamp);
         const place = { key: encodeKey(key), timeMs: timestamp, detail: sequence.raise(sequence.value + 1) };
         const encoded = copyOf(own.encode(value));
