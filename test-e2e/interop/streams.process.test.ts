@@ -143,7 +143,7 @@ async function readOutputs(): Promise<Message[]> {
   const messages: Message[] = [];
   let open = places.length;
   for await (const message of consumer) {
-    if (!message.headers.some(({ key }) => key === 'last')) messages.push(message);
+    if (!message.headers.some(({ name }) => name === 'last')) messages.push(message);
     else if (--open === 0) break;
   }
   return messages;

@@ -30,8 +30,8 @@ export const PARTITIONS = 6;
 
 // The key of each topic is the symbol, so that the records of one symbol stay in order.
 export const PRICES: Topic<string, PriceEvent> = topic('prices', string(), priced(), { partitions: PARTITIONS });
-export const SIGNALS: Topic<string, Signal> = topic('signals', string(), priced('average'), { partitions: PARTITIONS });
-export const ORDERS: Topic<string, Order> = topic('orders', string(), priced('quantity'), { partitions: 1 });
+export const SIGNALS: Topic<string, Signal> = topic('signals', string(), priced<Signal>((it) => Number.isFinite(it.average) && it.positions instanceof Object), { partitions: PARTITIONS });
+export const ORDERS: Topic<string, Order> = topic('orders', string(), priced<Order>((it) => Number.isFinite(it.quantity)), { partitions: 1 });
 
 const MIB = 1024 * 1024;
 /**
@@ -50,15 +50,14 @@ export async function ensureExampleTopics(client: Client, replicationFactor: num
   }
 }
 
-/** JSON with a symbol, a price and further numbers. Users who try `moldau produce` write other things to these topics. */
-function priced<T extends Price>(...numbers: readonly (keyof T)[]): Codec<T> {
+/** JSON that is checked, because users who try `moldau produce` write other things to these topics. */
+function priced<T extends Price>(hasRest: (value: T) => boolean = () => true): Codec<T> {
   const { encode, decode } = json<T>();
   return {
     encode,
     decode(bytes) {
       const value = decode(bytes);
-      const hasNumbers = [value?.price, ...numbers.map((name) => value?.[name])].every(Number.isFinite);
-      if (hasNumbers && typeof value.symbol === 'string') return value;
+      if (typeof value?.symbol === 'string' && Number.isFinite(value.price) && hasRest(value)) return value;
       throw new TypeError('the value is not a record of the trading example');
     },
   };

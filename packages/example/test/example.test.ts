@@ -1,10 +1,12 @@
 import pc from 'picocolors';
 import { describe, expect, test } from 'vitest';
-import { NEW_SYMBOL, onPrice, SLOW_COUNT } from '../src/example/crossover.ts';
-import { publishedCount } from '../src/example/feed-position.ts';
-import { renderPlain, renderView, type ViewState } from '../src/example/live-view.ts';
-import { loadMarketData, parsePrices } from '../src/example/market-data.ts';
-import type { PriceEvent } from '../src/example/topics.ts';
+import { TestDriver } from '@moldau/streams';
+import { signalsTopology } from '../src/signals.ts';
+import { decide } from '../src/strategies.ts';
+import { publishedCount } from '../src/earlier-data.ts';
+import { renderPlain, renderView, type ViewState } from '../src/live-view.ts';
+import { loadMarketData, parsePrices } from '../src/market-data.ts';
+import { ORDERS, PRICES, type PriceEvent, SIGNALS } from '../src/topics.ts';
 
 describe('market data', () => {
   test('the file has six symbols, sorted by date', async () => {
@@ -29,7 +31,7 @@ describe('market data', () => {
   });
 });
 
-describe('feed position', () => {
+describe('earlier data', () => {
   const prices = ['2000-01-01', '2000-01-02', '2000-01-03'].map((date) => ({ symbol: 'A', date, price: 1 }));
   const event = (index: number, round: number): PriceEvent => ({
     symbol: 'A',
@@ -49,36 +51,33 @@ describe('feed position', () => {
   });
 });
 
-describe('crossover', () => {
-  const feed = (prices: readonly number[]): { sides: string[]; state: typeof NEW_SYMBOL } => {
-    let state = NEW_SYMBOL;
-    const sides: string[] = [];
-    for (const price of prices) {
-      const next = onPrice(state, price);
-      state = next.state;
-      if (next.decision) sides.push(`${next.decision.side} ${next.decision.quantity}@${next.decision.price}`);
-    }
-    return { sides, state };
-  };
-  const flat = Array.from({ length: SLOW_COUNT }, () => 10);
+test('signals: a closed window has its average, its last price and the sum of the orders', () => {
+  using driver = new TestDriver(signalsTopology().build());
+  const [key, date] = ['IBM', '2001-01-01'];
+  const order = { symbol: key, date, price: 9, quantity: 100, cause: '0:0' };
+  driver.pipe(ORDERS, [
+    { key, value: { ...order, side: 'buy' } },
+    { key, value: { ...order, side: 'buy', strategy: 'trend' } },
+    { key, value: { ...order, side: 'sell', strategy: 'reversion' } },
+  ]);
+  const priceAt = (timestamp: number, price: number) => ({ key, timestamp, value: { symbol: key, date, price, round: 0 } });
+  driver.pipe(PRICES, [priceAt(0, 10), priceAt(999, 20)]);
+  expect(driver.read(SIGNALS)).toEqual([]);
+  driver.pipe(PRICES, priceAt(1000, 30));
+  expect(driver.read(SIGNALS)).toMatchObject([
+    { key, value: { symbol: key, date, price: 20, average: 15, positions: { trend: 200, reversion: -100 } } },
+  ]);
+});
 
-  test('no order is placed before the slow average is known', () => {
-    expect(feed([1, 2, 3, 4, 5, 6, 7]).sides).toEqual([]);
-  });
-
-  test('it buys once in a rise, and sells in the next fall', () => {
-    const { sides, state } = feed([...flat, 11, 12, 13, 5, 4]);
-    expect(sides).toEqual(['buy 100@11', 'sell 100@4']);
-    expect(state).toMatchObject({ position: 0, cash: 100 * (4 - 11) });
-  });
-
-  test('a restart does not change its decisions', () => {
-    const prices = [...flat, 11, 12, 13, 5, 4];
-    const half = feed(prices.slice(0, 21)).state;
-    let state = JSON.parse(JSON.stringify(half)) as typeof half;
-    for (const price of prices.slice(21)) state = onPrice(state, price).state;
-    expect(state).toEqual(feed(prices).state);
-  });
+test.for([
+  [102, {}, 'buy', 'sell'],
+  [98, {}, 'sell', 'buy'],
+  [100.5, {}, undefined, undefined],
+  [102, { trend: 500, reversion: -500 }, undefined, undefined],
+  [98, { trend: 500, reversion: -500 }, 'sell', 'buy'],
+] as const)('strategies: at %d against 100 with %j, trend does %s and reversion %s', ([price, positions, ...sides]) => {
+  const signal = { symbol: 'IBM', date: '2001-01-01', price, average: 100, positions };
+  expect([decide('trend', signal), decide('reversion', signal)]).toEqual(sides);
 });
 
 describe('live view', () => {
@@ -90,10 +89,11 @@ describe('live view', () => {
     ],
     acknowledgedPerSecond: 500,
     acknowledged: 1234,
-    waiting: 3,
+    averages: new Map([['MSFT', 30], ['IBM', 9.25]]),
     partitions: [{ partition: 0, leader: 1, replicas: [1, 2], isr: [1], highWatermark: 42n }],
-    orders: [{ symbol: 'IBM', date: '2001-01-01', side: 'buy', quantity: 100, price: 9.5 }],
+    orders: [{ symbol: 'IBM', date: '2001-01-01', side: 'buy', quantity: 100, price: 9.5, strategy: 'trend', cause: '0:0' }],
     orderCount: 17,
+    database: { file: 'd/orders.db', rows: 40 },
     notices: ['broker-2: ended by SIGKILL'],
   };
 
@@ -102,13 +102,14 @@ describe('live view', () => {
       [
         "● broker-1 7   ● broker-2 killed",
         "",
-        "prices     500 acknowledged/s   1234 in all   3 waiting",
+        "prices     500 acknowledged/s   1234 in all",
+        "averages  IBM 9.25   MSFT 30.00",
         "",
         "partition  leader  in sync    high watermark",
         "        0       1  1 2                    42",
         "",
-        "orders (17)",
-        "2001-01-01  buy   100 IBM    at      9.50",
+        "orders (17), 40 rows in d/orders.db",
+        "2001-01-01  buy   100 IBM    at      9.50  trend",
         "",
         "broker-2: ended by SIGKILL",
       ]
@@ -127,7 +128,7 @@ describe('live view', () => {
 
   test('without a terminal the view is one line', () => {
     expect(renderPlain(view)).toBe(
-      'prices 500/s acknowledged, 1234 in all, 3 waiting; leaders 1; 1 of 1 partitions not fully in sync; orders 17; broker-2 killed',
+      'prices 500/s acknowledged, 1234 in all; leaders 1; 1 of 1 partitions not fully in sync; orders 17, 40 rows in SQLite; broker-2 killed',
     );
   });
 });

@@ -57,7 +57,10 @@ public final class StreamsRunner {
     private static List<String> drive(JsonNode run, String folder) {
         String name = run.get("name").asText();
         Properties config = config(folder, "driver");
-        config.put("dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
+        // Stores in memory are faster. But in those of a join a tombstone lets records expire, unlike in RocksDB.
+        if (!name.startsWith("stream-stream")) {
+            config.put("dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
+        }
         try (TopologyTestDriver driver = new TopologyTestDriver(topology(name), config)) {
             for (JsonNode input : run.get("inputs")) {
                 driver.createInputTopic(name + "-" + input.get("side").asText(), new StringSerializer(), new StringSerializer())

@@ -1,0 +1,93 @@
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import { json, string } from '@moldau/client';
+import { isAlive } from '@moldau/dev';
+import { readNodeInfo } from '@moldau/server';
+import { startCluster } from '@moldau/testing';
+import { expect, onTestFinished, test } from 'vitest';
+import { loadMarketData } from '../packages/example/src/market-data.ts';
+import { CommandProcess, moldau } from './support/command.ts';
+import { until } from './support/until.ts';
+
+const EARLIER_PRICES = 300;
+const prices = await loadMarketData();
+
+test('trading example: it continues an earlier data folder, and after a kill has each price and order once', async () => {
+  const data = mkdtempSync(path.join(tmpdir(), 'moldau-example-'));
+  const commands: CommandProcess[] = [];
+  onTestFinished(async () => {
+    for (const command of commands) command.child.kill('SIGTERM');
+    await Promise.all(commands.map(({ ended }) => ended));
+    rmSync(data, { recursive: true, maxRetries: 20, retryDelay: 100 });
+  });
+  const up = async (...argv: string[]): Promise<CommandProcess> => {
+    const command = new CommandProcess(['dev', 'up', '--data', data, ...argv]);
+    commands.push(command);
+    await command.untilSaid(/^ready in .*$/m);
+    return command;
+  };
+  const rows = (): Record<string, unknown>[] => {
+    const file = path.join(data, 'example/orders.db');
+    if (!existsSync(file)) return [];
+    using database = new DatabaseSync(file, { readOnly: true, timeout: 10_000 });
+    const hasTable = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'orders'").get() !== undefined;
+    return hasTable ? database.prepare('SELECT * FROM orders ORDER BY rowid').all() : [];
+  };
+  const untilMoreRows = async (count: number): Promise<void> => {
+    const before = rows().length;
+    await until(`SQLite has ${count} more orders`, () => rows().length >= before + count);
+  };
+
+  const bootstrap = await writeEarlierFolder(data);
+  const read = async (topic: string): Promise<Record<string, unknown>[]> => {
+    const { out } = await moldau(['-b', bootstrap, 'consume', topic, '--until-end', '-f', '%v\\n']);
+    return out.split('\n').flatMap((line) => (line.startsWith('{') ? JSON.parse(line) : []));
+  };
+  const first = await up();
+  await untilMoreRows(6);
+  for (const topic of ['prices', 'signals', 'orders']) await moldau(['-b', bootstrap, 'produce', topic, '-K', ':'], { stdin: 'IBM:5\nIBM:hello\n' });
+  const nodes = await Promise.all(['broker-1', 'controller-11'].map((name) => readNodeInfo(path.join(data, name))));
+  const pids = nodes.flatMap((node) => node?.pid ?? []);
+  for (const pid of pids) process.kill(pid, 'SIGKILL');
+  await first.kill();
+  await until('the nodes have ended', () => !pids.some(isAlive));
+
+  const second = await up('--connect', '--port', '0');
+  await untilMoreRows(10);
+  const [, url] = /^connect (\S+)/m.exec(second.out) ?? [];
+  expect(await (await fetch(`${url}/connector-plugins`)).text()).toContain('SqlSink');
+  const [, own] = /a worker of its own: (\S+)/.exec(second.err) ?? [];
+  expect(await (await fetch(`${own}/connectors`)).json()).toEqual(expect.arrayContaining(['trading-prices', 'trading-orders']));
+
+  const stored = rows();
+  const orders = await read('orders');
+  expect(stored).toMatchObject(orders.slice(0, stored.length));
+  expect(new Set(orders.map(({ strategy, cause }) => `${strategy} ${cause}`)).size).toBe(orders.length);
+  expect(new Set(orders.map(({ strategy }) => strategy))).toEqual(new Set([undefined, 'trend', 'reversion']));
+  const index = (await read('prices')).filter(({ symbol }) => symbol === 'SP500');
+  const expected = prices.filter(({ symbol }) => symbol === 'SP500');
+  expect(index).toEqual(index.map((_, at) => ({ ...expected[at % expected.length], round: Math.floor(at / expected.length) })));
+  const signals = await read('signals');
+  // The earlier strategy has read the price of 1, so that causes no signal.
+  expect(signals.filter(({ average }) => average === 1)).toEqual([]);
+  expect(signals.some(({ symbol, positions }) => symbol === 'SP500' && Object.keys(Object(positions)).length === 2)).toBe(true);
+  second.child.kill('SIGTERM');
+  expect(await second.ended).toBe(0);
+});
+
+/** Writes what the example left when it had a feed and one strategy. Returns the address of the broker. */
+async function writeEarlierFolder(data: string): Promise<string> {
+  await using cluster = await startCluster({ disk: data, topics: [{ name: 'prices', partitions: 6 }, 'orders'] });
+  const producer = cluster.client().producer({ key: string(), value: json() });
+  await producer.send('prices', { key: 'IBM', value: { ...prices[0], symbol: 'IBM', price: 1 }, timestamp: Date.now() - 5_000 });
+  const sent = await Promise.all(
+    prices.slice(0, EARLIER_PRICES).map((price) => producer.send('prices', { key: price.symbol, value: { ...price, round: 0 } })),
+  );
+  const order = { symbol: 'IBM', date: '2000-01-01', cause: '0:0', side: 'buy', quantity: 100, price: 100.52 };
+  await producer.send('orders', { key: 'IBM', value: order });
+  const next = Object.fromEntries(sent.map(({ partition, offset }) => [partition, String(offset + 1n)]));
+  writeFileSync(path.join(data, 'example-strategy.json'), JSON.stringify({ next, symbols: {}, ordersEnd: '1' }));
+  return cluster.bootstrap.join();
+}
