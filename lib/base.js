@@ -38,6 +38,9 @@ function dialAddress(address) {
 function isIpAddress(text) {
 	return text.includes(":") ? isIpv6(text) : isIpv4(text);
 }
+function isLoopback(host) {
+	return host === "localhost" || host === "::1" || isIpv4(host) && host.startsWith("127.");
+}
 function isIpv4(text) {
 	const parts = text.split(".");
 	return parts.length === 4 && parts.every((part) => /^(?:0|[1-9]\d{0,2})$/.test(part) && Number(part) <= 255);
@@ -441,6 +444,19 @@ var ConnectionCount = class {
 		else this.#byAddress.delete(address);
 	}
 };
+// packages/base/src/deferred.ts
+function deferred() {
+	let resolve = () => void 0;
+	let reject = () => void 0;
+	return {
+		promise: new Promise((accept, refuse) => {
+			resolve = accept;
+			reject = refuse;
+		}),
+		resolve,
+		reject
+	};
+}
 // packages/base/src/errors.ts
 const ERROR_CODES = {
 	UNKNOWN_SERVER_ERROR: {
@@ -1190,6 +1206,48 @@ function printableLines(text) {
 function escaped(character) {
 	return character === "\n" ? "\\n" : `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
 }
+// packages/base/src/properties.ts
+const CONTINUED = /(?<!\\)(?:\\\\)*\\$/;
+const NAME_AND_VALUE = /^((?:\\.|[^\\=: \t\f])*)[ \t\f]*[=:]?[ \t\f]*(.*)$/s;
+const ESCAPES = {
+	t: "	",
+	n: "\n",
+	r: "\r",
+	f: "\f"
+};
+function readProperties(text, file) {
+	const properties = [];
+	let pending = "";
+	let begunAt = 0;
+	const take = (logical) => {
+		const [, name = "", value = ""] = NAME_AND_VALUE.exec(logical) ?? [];
+		const where = `${file}:${begunAt}`;
+		properties.push({
+			name: unescaped(name, where),
+			value: unescaped(value, where),
+			line: begunAt
+		});
+		pending = "";
+	};
+	for (const [index, raw] of text.split(/\r\n|\r|\n/).entries()) {
+		const line = raw.replace(/^[ \t\f]+/, "");
+		if (pending === "") {
+			if (line === "" || line.startsWith("#") || line.startsWith("!")) continue;
+			begunAt = index + 1;
+		}
+		if (CONTINUED.test(line)) pending += line.slice(0, -1);
+		else take(pending + line);
+	}
+	if (pending !== "") take(pending);
+	return properties;
+}
+function unescaped(text, where) {
+	return text.replace(/\\(?:u([\da-fA-F]{4})|(.)|$)/gsu, (_, code, letter) => {
+		if (code !== void 0) return String.fromCharCode(Number.parseInt(code, 16));
+		if (letter === "u") throw new SyntaxError(`${where}: \\u needs four hexadecimal digits. Write \\\\ for a backslash`);
+		return letter === void 0 ? "" : ESCAPES[letter] ?? letter;
+	});
+}
 // packages/base/src/scram-keys.ts
 const CLIENT_KEY = utf8Encode("Client Key");
 const SERVER_KEY = utf8Encode("Server Key");
@@ -1248,4 +1306,4 @@ function uuidToBytes(text) {
 	}
 	return bytes;
 }
-export { ANONYMOUS_PRINCIPAL, BYTE_ORDER_MARKS, ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DiskError, ERROR_CODES, InvariantError, JobQueue, LOGIN_EXPIRED, ListenError, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, byteLength, byteOrderMark, bytesEqual, canonicalIp, concatBytes, counter, crc32c, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, gauge, getOrCreate, isIpAddress, isMissing, isRetriable, joinCrc32c, parseAddress, parseIsoTime, peerHost, present, printable, printableLines, pureChecksum, randomFraction, randomInteger, randomUuid, readUpTo, release, savedText, scramKeys, streamHandler, topicPartitionKey, unaryHandler, unreachable, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo };
+export { ANONYMOUS_PRINCIPAL, BYTE_ORDER_MARKS, ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DiskError, ERROR_CODES, InvariantError, JobQueue, LOGIN_EXPIRED, ListenError, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, byteLength, byteOrderMark, bytesEqual, canonicalIp, concatBytes, counter, crc32c, deferred, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, gauge, getOrCreate, isIpAddress, isLoopback, isMissing, isRetriable, joinCrc32c, parseAddress, parseIsoTime, peerHost, present, printable, printableLines, pureChecksum, randomFraction, randomInteger, randomUuid, readProperties, readUpTo, release, savedText, scramKeys, streamHandler, topicPartitionKey, unaryHandler, unreachable, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo };

@@ -22132,7 +22132,8 @@ var DataDirectories = class DataDirectories {
 			reason: reasonOf(failure)
 		}] : []);
 		const missed = this.#absent().flatMap(({ directoryId, path, isReplaced }) => {
-			const reason = this.#refusals.get(path)?.reason ?? "it is not in log.dirs";
+			const isTaken = this.#opened.some((directory) => directory.path === path);
+			const reason = this.#refusals.get(path)?.reason ?? (isTaken ? "another data directory is at its path" : "it is not in log.dirs");
 			return isReplaced ? [] : [{
 				directoryId,
 				path,

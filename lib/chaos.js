@@ -17,8 +17,8 @@ import { createHash, randomBytes, randomInt } from "node:crypto";
 import process$1 from "node:process";
 import { tmpdir } from "node:os";
 import { once } from "node:events";
-import { execFile, spawn } from "node:child_process";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { execFile, spawn } from "node:child_process";
 // packages/dev/src/markup.ts
 var Markup = class {
 	text;

@@ -1,7 +1,7 @@
 import { CliError, CopyProgress, EXIT, bytesText, counted, durationMs, explain, itemErrors, prompt, usageError, write } from "./cli.js";
-import { MalformedBytesError, readUpTo } from "./base.js";
-import { ConfigError, parseProperties, propertiesText } from "./node.js";
+import { MalformedBytesError, isLoopback, readUpTo, savedText } from "./base.js";
 import { KeyStoreError, readKeyStore, readTrustStore } from "./core.js";
+import { ConfigError, parseProperties, propertiesText } from "./node.js";
 import { REASSIGNMENT_RATE, balanceReplicas, moveReplicas, spansZones, zonesOf } from "./replicas.js";
 import { readNodeInfo } from "./supervisor.js";
 import { createReadStream, existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -9,8 +9,10 @@ import path from "node:path";
 import { readdir } from "node:fs/promises";
 import { setTimeout } from "node:timers/promises";
 import { randomUUID } from "node:crypto";
-import { exec } from "node:child_process";
+import { request } from "node:http";
 import { fileURLToPath } from "node:url";
+import { request as request$1 } from "node:https";
+import { exec } from "node:child_process";
 // packages/cli/src/connection/secret.ts
 const SECRET_BYTES_MAX = 65536;
 const COMMAND_MS_MAX = 12e4;
@@ -882,6 +884,184 @@ async function removeVoter(context, options) {
 	context.note(`controller ${id} is no longer a voter`);
 	return await describeQuorum(context);
 }
+// packages/cli/src/commands/connect/rest-client.ts
+const RESPONSE_BYTES_MAX = 67108864;
+const PASSWORD_VARIABLE = "MOLDAU_CONNECT_PASSWORD";
+const REFUSALS = {
+	400: ["INVALID_REQUEST", ""],
+	401: ["AUTHENTICATION_FAILED", `give --user, and the password in ${PASSWORD_VARIABLE}`],
+	404: ["NOT_FOUND", "see what exists with npx moldau connect list, or npx moldau connect plugins"],
+	409: ["CONFLICT", "run the command again"]
+};
+async function restClient(context, options) {
+	const { env, directory } = context.io;
+	const { url: given = env["MOLDAU_CONNECT_URL"] || "http://127.0.0.1:8083", user = env["MOLDAU_CONNECT_USER"], ca = env["MOLDAU_CONNECT_CA"] } = options;
+	const url = URL.canParse(given) ? new URL(given) : void 0;
+	if (url?.protocol !== "http:" && url?.protocol !== "https:") throw usageError("the address of the worker is not a URL", "write --url http://HOST:PORT");
+	if (url.username !== "" || url.password !== "") throw usageError("the URL must not have a login", `give --user, and the password in ${PASSWORD_VARIABLE}`);
+	if (user && url.protocol === "http:" && !isLoopback(url.hostname.replace(/^\[|\]$/g, ""))) context.note(`the password goes to ${url.host} without TLS`);
+	const isTyped = env[PASSWORD_VARIABLE] === void 0 && context.io.stdin.isTTY === true;
+	const settings = {
+		...user && { auth: `${user}:${await readSecret(`password of ${user}`, isTyped ? {} : { env: PASSWORD_VARIABLE }, context.io)}` },
+		...ca && { ca: Buffer.from(await readSmallFile(path.resolve(directory, ca))) },
+		headers: {
+			accept: "application/json",
+			"content-type": "application/json"
+		},
+		agent: false
+	};
+	return async (method, parts, { query, body } = {}) => {
+		const { timeoutMs, signal: interrupted } = context.call;
+		const signal = AbortSignal.any([interrupted, AbortSignal.timeout(timeoutMs)]);
+		const target = [url.pathname.replace(/\/$/, ""), ...parts.map(segment)].join("/") + (query === void 0 ? "" : `?${query}`);
+		const answer = await new Promise((resolve, reject) => {
+			(url.protocol === "https:" ? request$1 : request)(url, {
+				...settings,
+				method,
+				path: target,
+				signal
+			}, resolve).on("error", reject).end(body === void 0 ? void 0 : JSON.stringify(body));
+		}).then(async (response) => ({
+			status: response.statusCode ?? 0,
+			bytes: await readUpTo(response, RESPONSE_BYTES_MAX)
+		})).catch((error) => {
+			if (interrupted.aborted) throw new CliError("ABORTED", "the command was interrupted", { exitCode: EXIT.interrupted });
+			throw new CliError(signal.aborted ? "TIMED_OUT" : "UNREACHABLE", `no answer from ${url.origin}: ${signal.aborted ? `none in ${context.options.timeout}` : error.message}`, {
+				exitCode: EXIT.unreachable,
+				hint: /certificate/.test(error.message) ? "name its authority with --ca" : "start a worker with npx moldau connect worker, or name one with --url"
+			});
+		});
+		return bodyOf(answer.status, answer.bytes);
+	};
+}
+function segment(part) {
+	if (/^\.{0,2}$/.test(part) || /\p{Cs}/u.test(part)) throw usageError(`${JSON.stringify(part)} is not a name`);
+	return encodeURIComponent(part);
+}
+function bodyOf(status, bytes) {
+	if (bytes === void 0) throw strange(`has more than ${RESPONSE_BYTES_MAX} bytes`);
+	const body = jsonOf(Buffer.from(bytes).toString());
+	if (status >= 200 && status < 300) {
+		if (body === void 0 && bytes.length > 0) throw strange("is not JSON");
+		return body;
+	}
+	const [code, hint] = REFUSALS[status] ?? ["FAILED", ""];
+	throw new CliError(code, textIn(body, "message") || `the server answered with the status ${status}`, {
+		exitCode: EXIT.someFailed,
+		hint
+	});
+}
+function strange(problem) {
+	return new CliError("FAILED", `the answer ${problem}`, {
+		exitCode: EXIT.someFailed,
+		hint: "check that --url names a worker"
+	});
+}
+function jsonOf(text) {
+	try {
+		return JSON.parse(text);
+	} catch (error) {
+		if (error instanceof SyntaxError) return void 0;
+		throw error;
+	}
+}
+function isObject(json) {
+	return typeof json === "object" && json !== null && !Array.isArray(json);
+}
+function valueIn(json, ...names) {
+	return names.reduce((outer, name) => isObject(outer) && Object.hasOwn(outer, name) ? outer[name] : void 0, json);
+}
+function textIn(json, ...names) {
+	const value = valueIn(json, ...names);
+	return typeof value === "string" ? value : "";
+}
+function listIn(json, ...names) {
+	const value = valueIn(json, ...names);
+	if (!Array.isArray(value)) throw strange("lacks a list");
+	return value;
+}
+function entriesIn(json, ...names) {
+	const value = valueIn(json, ...names);
+	if (!isObject(value)) throw strange("lacks an object");
+	return Object.entries(value);
+}
+async function forEachName(names, work) {
+	const items = [];
+	const errors = [];
+	for (const name of new Set(names)) try {
+		items.push(await work(name));
+	} catch (error) {
+		if (!(error instanceof CliError) || error.exitCode !== EXIT.someFailed || error.code === "AUTHENTICATION_FAILED") throw error;
+		errors.push({
+			name,
+			code: error.code,
+			message: error.message,
+			hint: error.hint
+		});
+	}
+	return {
+		items,
+		errors
+	};
+}
+// packages/cli/src/commands/connect/definitions.ts
+const JSON_START = /^\s*[[{]/;
+async function readDefinitions(directory, files) {
+	const definitions = [];
+	for (const file of files) {
+		const text = await readSmallText(path.resolve(directory, file), (bytes) => JSON_START.test(propertiesText(bytes)) ? savedText(bytes) : propertiesText(bytes));
+		const items = JSON_START.test(text) || /\.json$/i.test(file) ? [parseJson(text, file)].flat() : [propertiesOf(text, file)];
+		for (const [index, item] of items.entries()) {
+			const definition = definitionOf(item, items.length > 1 ? `${file}, connector ${index + 1}` : file);
+			if (definitions.some(({ name }) => name === definition.name)) throw usageError(`${file}: the connector ${definition.name} is defined twice`);
+			definitions.push(definition);
+		}
+	}
+	return definitions;
+}
+function propertiesOf(text, file) {
+	try {
+		return Object.fromEntries(parseProperties(text, file).map(({ name, value }) => [name, value]));
+	} catch (error) {
+		throw error instanceof ConfigError ? usageError(error.message) : error;
+	}
+}
+function parseJson(text, file) {
+	try {
+		return JSON.parse(text);
+	} catch (error) {
+		if (!(error instanceof SyntaxError)) throw error;
+		const [, position] = /at position (\d+)/.exec(error.message) ?? [];
+		const where = position === void 0 ? "" : ` in line ${text.slice(0, Number(position)).split(/\r\n?|\n/).length}`;
+		throw usageError(`${file} is not valid JSON${where}`, "JSON has double quotes, no comments, and no comma before } or ]");
+	}
+}
+function definitionOf(item, where) {
+	if (!isObject(item)) throw usageError(`${where}: a connector must be an object`);
+	const nested = valueIn(item, "config");
+	const config = new Map(Object.entries(isObject(nested) ? nested : item).map(([setting, value]) => [setting, settingOf(value, `${where}: ${setting}`)]));
+	const [name = "", other = name] = [item["name"], config.get("name")].flatMap((each) => typeof each === "string" ? [each.trim()] : []);
+	if (name === "" || !config.get("connector.class")?.trim()) throw usageError(`${where}: a connector needs a name and a connector.class`);
+	if (other !== name) throw usageError(`${where}: the connector has two different names`);
+	const stray = isObject(nested) ? Object.keys(item).find((key) => ![
+		"name",
+		"config",
+		"initial_state",
+		"tasks",
+		"type"
+	].includes(key)) : void 0;
+	if (stray !== void 0) throw usageError(`${where}: ${stray} stands outside of "config"`);
+	return {
+		name,
+		config: config.set("name", name),
+		initialState: isObject(nested) ? item["initial_state"] : void 0
+	};
+}
+function settingOf(value, where) {
+	if (typeof value === "string" || typeof value === "boolean") return String(value);
+	if (typeof value === "number" && Math.abs(value) <= Number.MAX_SAFE_INTEGER) return String(value);
+	throw usageError(`${where} must be a string`, "write a list as \"a,b\", and a long number in quotes");
+}
 // packages/cli/src/commands/topic-lookup.ts
 const TOPIC_NEWS_MS = 2e3;
 const RETRY_MS = 100;
@@ -1652,4 +1832,4 @@ function withSchemes(list) {
 	const [scheme = ""] = /^.*:\/\//.exec(addresses[0] ?? "") ?? [];
 	return addresses.map((address) => address.includes("://") ? address : scheme + address);
 }
-export { LOOK_INTERVAL_MS, MOVE_COLUMNS, ProfileStore, SECRET_BYTES_MAX, VOTER_SILENT_MS, activeError, addVoter, addressList, alterAll, awaitMoves, checkPartitions, checkProfile, clusterHealth, clusterInfo, commandConfigFiles, copyOf, deleteGroups, describeAll, describeGroups, describeQuorum, filesOf, findTarget, findTopic, hasTls, healthChecks, inputUpTo, isMoving, isWholeTopic, keyOf, listBrokers, listGroups, listed, mechanismOf, nameOf, partitionOffsets, partitionsByKey, partitionsOf$1 as partitionsOf, placesOf, planBalance, planCancel, planDrain, planMoves, readCommandConfig, readSecret, readSmallFile, readSmallText, removeVoter, replaceDirectory, runMoves, serving, showPlan, sumOf, targetOf, topicOf, withSizes };
+export { LOOK_INTERVAL_MS, MOVE_COLUMNS, ProfileStore, SECRET_BYTES_MAX, VOTER_SILENT_MS, activeError, addVoter, addressList, alterAll, awaitMoves, checkPartitions, checkProfile, clusterHealth, clusterInfo, commandConfigFiles, copyOf, deleteGroups, describeAll, describeGroups, describeQuorum, entriesIn, filesOf, findTarget, findTopic, forEachName, hasTls, healthChecks, inputUpTo, isMoving, isObject, isWholeTopic, jsonOf, keyOf, listBrokers, listGroups, listIn, listed, mechanismOf, nameOf, partitionOffsets, partitionsByKey, partitionsOf$1 as partitionsOf, placesOf, planBalance, planCancel, planDrain, planMoves, propertiesOf, readCommandConfig, readDefinitions, readSecret, readSmallFile, readSmallText, removeVoter, replaceDirectory, restClient, runMoves, serving, showPlan, sumOf, targetOf, textIn, topicOf, valueIn, withSizes };

@@ -835,6 +835,14 @@ var CopyProgress = class {
 		};
 	}
 };
+// packages/cli/src/input/settings.ts
+function settings(texts) {
+	return texts.map((text) => {
+		const at = text.indexOf("=");
+		if (at <= 0) throw usageError(`${JSON.stringify(text)} is not a setting`, "write NAME=VALUE");
+		return [text.slice(0, at), text.slice(at + 1)];
+	});
+}
 // packages/cli/src/input/lines.ts
 const NEWLINE = 10;
 const CARRIAGE_RETURN = 13;
@@ -863,13 +871,5 @@ async function* lines(input, lineBytesMax = LINE_BYTES_MAX) {
 }
 function withoutReturn(line) {
 	return line.at(-1) === CARRIAGE_RETURN ? line.subarray(0, -1) : line;
-}
-// packages/cli/src/input/settings.ts
-function settings(texts) {
-	return texts.map((text) => {
-		const at = text.indexOf("=");
-		if (at <= 0) throw usageError(`${JSON.stringify(text)} is not a setting`, "write NAME=VALUE");
-		return [text.slice(0, at), text.slice(at + 1)];
-	});
 }
 export { CliError, Context, CopyProgress, ENCODINGS, EXIT, FORMAT_HELP, LINE_BYTES_MAX, OFFSET_HELP, OPERATION_FLAGS, RESOURCE_HELP, Table, bytesText, counted, durationMs, envelope, explain, inUtf8, itemErrors, jsonBytes, jsonHeaders, jsonRecord, lines, packageVersion, parsePrincipal, parseResource, parseStartOffset, prompt, recordFormat, recordOfJson, settings, textOf, timeText, toJson, unescaped, usageError, version, write };

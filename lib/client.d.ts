@@ -1032,6 +1032,204 @@ interface AccessDecision {
   /** The address for which the broker has decided. */
   readonly host: string;
 }
+/** A partition of a topic by its name. */
+interface PartitionName {
+  readonly topic: string;
+  readonly partition: number;
+}
+/** Name of an assignor, as in Kafka. All members of a group need one in common. */
+type AssignorName = "range" | "cooperative-sticky";
+/** Group member as the leader of the group sees it. */
+interface MemberView {
+  readonly memberId: string;
+  /** Empty if it is not a static member. */
+  readonly instanceId: string;
+  readonly topics: readonly string[];
+  /** Partitions that it still reads, according to its subscription. */
+  readonly owned: readonly PartitionName[];
+  /** Generation in which these were assigned; -1 if there is none. */
+  readonly generation: number;
+}
+/** Number of partitions by topic. Topics that do not exist are missing or have 0. */
+type PartitionCounts = ReadonlyMap<string, number>;
+/** Group member with the user data of its subscription, as the leader of the group sees it. */
+interface Subscriber extends MemberView {
+  readonly userData: Uint8Array | null;
+}
+/** What the leader assigns to one member. */
+interface MemberShare {
+  readonly partitions: readonly PartitionName[];
+  readonly userData: Uint8Array | null;
+}
+/** The share that this member has received in a generation. */
+interface ReceivedShare extends MemberShare {
+  readonly generation: number;
+  readonly memberId: string;
+  readonly isLeader: boolean;
+}
+/**
+ * An assignor of the application, for the classic protocol. An error that one of its functions throws ends the loop
+ * over the consumer. After a retriable `MoldauError` the member joins again instead.
+ */
+interface CustomAssignor {
+  /** All members of a group need an assignor of the same name. */
+  readonly name: string;
+  /**
+   * Whether members keep their partitions during a rebalance. `assign` must then give no partition to a member while
+   * another one owns it. The owner gives it up and joins again, and the next generation can assign it (KIP-429).
+   */
+  readonly isCooperative: boolean;
+  /**
+   * Returns the user data of the subscription. Called before each join, with the last generation of the member: -1 if it
+   * is new, or if the group has removed it.
+   */
+  userData(generation: number): Uint8Array | null;
+  /** Returns the shares by member id. Called on the leader only. A member that is missing gets nothing. */
+  assign(members: readonly Subscriber[], counts: PartitionCounts): ReadonlyMap<string, MemberShare> | Promise<ReadonlyMap<string, MemberShare>>;
+  /** Called on each member in each generation, also if nothing has changed, before the callbacks of `listener`. */
+  onAssignment?(share: ReceivedShare): void;
+}
+/**
+ * Position at which reading starts: the start or the end of the log, an offset, or the first record with this Unix time
+ * in ms or a later one. If there is no such record, the end.
+ */
+type StartFrom = "earliest" | "latest" | bigint | {
+  readonly timestamp: number;
+};
+/** A partition, or all partitions of a topic if `partition` is missing. */
+interface Assignment {
+  readonly topic: string;
+  readonly partition?: number | undefined;
+  readonly from: StartFrom;
+}
+/**
+ * Handling of records that were sent in transactions. `read-committed`: only those of committed transactions, so a
+ * partition is read up to the start of its first open transaction. `read-uncommitted`: all, also those that are aborted
+ * later. Records without a transaction are read either way.
+ */
+type Isolation = "read-committed" | "read-uncommitted";
+/** Options of all consumers. */
+interface ReadOptions<K = Uint8Array, V = Uint8Array> {
+  /** Default: bytes. */
+  readonly key?: Codec<K>;
+  /** Default: bytes. */
+  readonly value?: Codec<V>;
+  /**
+   * Maximum size of the records that were fetched and not delivered, for all partitions together; default 16,777,216
+   * (16 MiB). Each partition gets an equal share of at least 65,536 bytes. The last batch of a share may exceed it.
+   * Compressed batches count with their compressed size. In addition, two batches of each partition are kept
+   * decompressed. Each may be 250 times as large as its compressed size (but always 4 MiB) and at most 128 MiB; larger
+   * ones fail with CORRUPT_MESSAGE.
+   */
+  readonly prefetchBytes?: number;
+  /**
+   * Handling of a record that a codec rejects: `fail` throws BAD_RECORD and keeps the position before the record,
+   * `skip` skips it, `raw` delivers it with `bad` set. Default `fail`. `skip` and `raw` also skip batches that are
+   * corrupt in the log, with a warning.
+   */
+  readonly onBadRecord?: "fail" | "skip" | "raw";
+  /** Default `read-committed`. */
+  readonly isolation?: Isolation;
+  /**
+   * Zone of this program, as the brokers there have it in `broker.rack`; at most 255 characters. If the cluster's
+   * `replica.selector.class` is rack-aware, records are read from an in-sync replica in this zone (KIP-392). The leader
+   * serves them when there is none, or when it fails. Default: always the leader.
+   */
+  readonly rack?: string | undefined;
+  /** Ends loops over the consumer with ABORTED. */
+  readonly signal?: AbortSignalLike;
+}
+/** Options of a consumer with fixed partitions. */
+interface AssignmentOptions<K = Uint8Array, V = Uint8Array> extends ReadOptions<K, V> {
+  readonly assignments: readonly Assignment[];
+  /**
+   * Handling of an offset that the log does not contain, for example after retention. Default `fail`, which throws
+   * OFFSET_OUT_OF_RANGE.
+   */
+  readonly onOffsetOutOfRange?: "fail" | "earliest" | "latest";
+  /**
+   * How long the consumer waits for a topic that no broker knows, in ms. Then it fails with UNKNOWN_TOPIC_OR_PARTITION,
+   * also when the topic was deleted during reading. Default: 5,000 for a topic that existed before, otherwise 800.
+   */
+  readonly topicTimeoutMs?: number;
+}
+/** Callbacks for changes of a group member's partitions. An error that they throw ends the loop over the consumer. */
+interface RebalanceListener {
+  /** Called with new partitions, before their first record is delivered. May call `seek`. */
+  onAssigned?(partitions: readonly PartitionName[]): void | Promise<void>;
+  /** Called before partitions move to another member. The last opportunity to commit for them. */
+  onRevoked?(partitions: readonly PartitionName[]): void | Promise<void>;
+  /** Called with partitions that another member may already read. Nothing can be committed for them. */
+  onLost?(partitions: readonly PartitionName[]): void | Promise<void>;
+}
+/** Start position of partitions without a committed offset, and of offsets that the log no longer contains. */
+type OffsetReset = "earliest" | "latest" | "none" | {
+  readonly durationMs: number;
+};
+/**
+ * A member assigns the partitions of a group with `classic`, and the coordinator does with `consumer` (KIP-848).
+ * Then only the members whose partitions change take part in a rebalance.
+ */
+type GroupProtocolName = "classic" | "consumer";
+/** Options of a group member. */
+interface MembershipOptions {
+  /** Name of the group. Its members share the partitions and continue at the committed offsets. */
+  readonly group: string;
+  /**
+   * Names of the topics, or a pattern or test for the names of all topics except internal ones (`__...`). Topics that
+   * are created later are read too.
+   */
+  readonly topics: readonly string[] | RegExp | ((topic: string) => boolean);
+  /**
+   * Default `classic`. `consumer` needs Moldau with level 6 of `metadata.version`, or Kafka 4. The assignor and the times of
+   * sessions and heartbeats are then settings of the brokers. A group changes its protocol when its members restart one
+   * after the other.
+   */
+  readonly groupProtocol?: GroupProtocolName;
+  /** Default `earliest`, so that the group skips no records. */
+  readonly autoOffsetReset?: OffsetReset;
+  /**
+   * Assignors that this member supports, the preferred one first. All members must have one in common. Default
+   * `['cooperative-sticky']`, with which partitions that do not move are read during a rebalance. `range` is added
+   * automatically in a group whose members do not support it, such as librdkafka's by default. If the list contains
+   * `range`, all members give up all partitions in each rebalance, as in Kafka (KIP-429). So a group changes its
+   * assignor with two rolling restarts.
+   */
+  readonly assignors?: readonly (AssignorName | CustomAssignor)[];
+  /**
+   * Permanent name of this member (KIP-345). After a restart within the session timeout it gets the same partitions
+   * without a rebalance. Two members must not use the same name at the same time: the older one ends with
+   * FENCED_INSTANCE_ID.
+   */
+  readonly instanceId?: string;
+  /**
+   * Whether to commit processed records every {@link autoCommitIntervalMs}, before partitions are given up, and in
+   * `close()`. Records count as processed when the loop requests the next ones. Default true.
+   */
+  readonly autoCommit?: boolean;
+  /** In ms, at least 1; default 5,000. */
+  readonly autoCommitIntervalMs?: number;
+  /**
+   * Time without a heartbeat after which the group removes the member, in ms. The broker allows 6,000 to 1,800,000.
+   * Default 45,000.
+   */
+  readonly sessionTimeoutMs?: number;
+  /** Time between heartbeats, in ms; at most a third of the session timeout. Default 3,000. */
+  readonly heartbeatIntervalMs?: number;
+  /**
+   * Maximum time between two requests of the loop for records, in ms; default 300,000. After it, other members get the
+   * partitions until the loop requests records again. A rebalance waits this long for the loop to finish its current
+   * records.
+   */
+  readonly maxPollIntervalMs?: number;
+  /** Time between checks for new, grown and deleted topics, in ms; default 30,000. */
+  readonly metadataMaxAgeMs?: number;
+  readonly listener?: RebalanceListener;
+}
+/** Options of a consumer that shares topics with the other members of its group. */
+interface GroupOptions<K = Uint8Array, V = Uint8Array> extends ReadOptions<K, V>, MembershipOptions {}
+/** Options of a consumer: with `assignments` it reads fixed partitions, with `group` and `topics` it joins a group. */
+type ConsumerOptions<K = Uint8Array, V = Uint8Array> = AssignmentOptions<K, V> | GroupOptions<K, V>;
 /** The wire writer of protobufjs. Write 64-bit numbers with `int64Write`. */
 type WireWriter = protobuf.Writer;
 declare class WireReader extends protobuf.Reader {
@@ -1117,11 +1315,6 @@ export declare class PartialFailureError extends MoldauError {
   override readonly name = "PartialFailureError";
   readonly outcomes: readonly ItemOutcome[];
   constructor(first: MoldauError, outcomes: readonly ItemOutcome[]);
-}
-/** A partition of a topic by its name. */
-interface PartitionName {
-  readonly topic: string;
-  readonly partition: number;
 }
 /** Headers to send: names with text (UTF-8), bytes or null, or a list in which names may repeat. */
 type HeadersInit = Readonly<Record<string, string | Uint8Array | null>> | readonly RecordHeader[];
@@ -1219,6 +1412,8 @@ type ClientPorts = Pick<Ports, "clock" | "timers" | "random" | "rpc" | "checksum
   /** Without it, operations are not reported. */
   readonly tracing?: Tracing;
 };
+/** The ports that a client shares with libraries that are built on it. */
+type LibraryPorts = Pick<Ports, "clock" | "timers" | "random" | "logger">;
 /** Protocol between client and brokers: gRPC for Moldau, the Kafka protocol for all clusters. */
 type WireProtocol = "grpc" | "kafka";
 /** Parsed bootstrap list. */
@@ -1704,8 +1899,15 @@ export declare class Admin {
    * @throws MoldauError INVALID_CONFIG, UNKNOWN_TOPIC_OR_PARTITION
    */
   alterConfigs(changes: readonly ConfigAlteration[], options?: ChangeOptions): Promise<void>;
-  /** Returns offsets in the order of `specs`. @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, LEADER_NOT_AVAILABLE */
-  listOffsets(specs: readonly OffsetSpec[], options?: AdminOptions): Promise<readonly PartitionOffset[]>;
+  /**
+   * Returns offsets in the order of `specs`. `latest` is the start of the first open transaction, if there is one; with
+   * `isolation: 'read-uncommitted'` it is always the high watermark.
+   *
+   * @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, LEADER_NOT_AVAILABLE
+   */
+  listOffsets(specs: readonly OffsetSpec[], options?: AdminOptions & {
+    readonly isolation?: Isolation | undefined;
+  }): Promise<readonly PartitionOffset[]>;
   /**
    * Deletes the records below an offset permanently. When it resolves, they are deleted from all replicas on running
    * brokers. It can be repeated. Returns the new start offsets of the partitions, in the order of `deletions`.
@@ -1880,6 +2082,8 @@ interface OffsetCommitter {
 /** Parts of the producer that a transaction uses. */
 interface TransactionParts<K, V> {
   readonly send: (topic: string, record: ProducerRecord<K, V>) => Promise<RecordMetadata>;
+  readonly enqueue: (topic: string, record: ProducerRecord<K, V>) => boolean;
+  readonly ready: () => Promise<void>;
   readonly commitOffsets: (consumer: OffsetCommitter, offsets: readonly OffsetAndMetadata[] | undefined) => Promise<void>;
 }
 /**
@@ -1897,6 +2101,15 @@ export declare class Transaction<K = Uint8Array, V = Uint8Array> {
    */
   send(topic: string, record: ProducerRecord<K, V>): Promise<RecordMetadata>;
   /**
+   * Accepts a record for the transaction without a promise. Returns false if the buffer is full: then the record was not
+   * accepted, and {@link ready} tells when to try again. If the record fails later, so does the transaction.
+   *
+   * @throws MoldauError like `producer.enqueue`, or an earlier failure. The transaction can then only be aborted
+   */
+  enqueue(topic: string, record: ProducerRecord<K, V>): boolean;
+  /** Resolves when there is space for the record that {@link enqueue} refused last. @throws MoldauError by rejection */
+  ready(): Promise<void>;
+  /**
    * Commits offsets of the consumer's group in the transaction: without `offsets`, those after all delivered records.
    * The consumer needs `autoCommit: false`.
    *
@@ -1907,149 +2120,6 @@ export declare class Transaction<K = Uint8Array, V = Uint8Array> {
   /** Accepts no more calls. Resolves when the offsets are stored. @throws MoldauError the first failed commit */
   end(): Promise<void>;
 }
-/** Name of an assignor, as in Kafka. All members of a group need one in common. */
-type AssignorName = "range" | "cooperative-sticky";
-/**
- * Position at which reading starts: the start or the end of the log, an offset, or the first record with this Unix time
- * in ms or a later one. If there is no such record, the end.
- */
-type StartFrom = "earliest" | "latest" | bigint | {
-  readonly timestamp: number;
-};
-/** A partition, or all partitions of a topic if `partition` is missing. */
-interface Assignment {
-  readonly topic: string;
-  readonly partition?: number | undefined;
-  readonly from: StartFrom;
-}
-/**
- * Handling of records that were sent in transactions. `read-committed`: only those of committed transactions, so a
- * partition is read up to the start of its first open transaction. `read-uncommitted`: all, also those that are aborted
- * later. Records without a transaction are read either way.
- */
-type Isolation = "read-committed" | "read-uncommitted";
-/** Options of all consumers. */
-interface ReadOptions<K = Uint8Array, V = Uint8Array> {
-  /** Default: bytes. */
-  readonly key?: Codec<K>;
-  /** Default: bytes. */
-  readonly value?: Codec<V>;
-  /**
-   * Maximum size of the records that were fetched and not delivered, for all partitions together; default 16,777,216
-   * (16 MiB). Each partition gets an equal share of at least 65,536 bytes. The last batch of a share may exceed it.
-   * Compressed batches count with their compressed size. In addition, two batches of each partition are kept
-   * decompressed. Each may be 250 times as large as its compressed size (but always 4 MiB) and at most 128 MiB; larger
-   * ones fail with CORRUPT_MESSAGE.
-   */
-  readonly prefetchBytes?: number;
-  /**
-   * Handling of a record that a codec rejects: `fail` throws BAD_RECORD and keeps the position before the record,
-   * `skip` skips it, `raw` delivers it with `bad` set. Default `fail`. `skip` and `raw` also skip batches that are
-   * corrupt in the log, with a warning.
-   */
-  readonly onBadRecord?: "fail" | "skip" | "raw";
-  /** Default `read-committed`. */
-  readonly isolation?: Isolation;
-  /**
-   * Zone of this program, as the brokers there have it in `broker.rack`; at most 255 characters. If the cluster's
-   * `replica.selector.class` is rack-aware, records are read from an in-sync replica in this zone (KIP-392). The leader
-   * serves them when there is none, or when it fails. Default: always the leader.
-   */
-  readonly rack?: string | undefined;
-  /** Ends loops over the consumer with ABORTED. */
-  readonly signal?: AbortSignalLike;
-}
-/** Options of a consumer with fixed partitions. */
-interface AssignmentOptions<K = Uint8Array, V = Uint8Array> extends ReadOptions<K, V> {
-  readonly assignments: readonly Assignment[];
-  /**
-   * Handling of an offset that the log does not contain, for example after retention. Default `fail`, which throws
-   * OFFSET_OUT_OF_RANGE.
-   */
-  readonly onOffsetOutOfRange?: "fail" | "earliest" | "latest";
-  /**
-   * How long the consumer waits for a topic that no broker knows, in ms. Then it fails with UNKNOWN_TOPIC_OR_PARTITION,
-   * also when the topic was deleted during reading. Default: 5,000 for a topic that existed before, otherwise 800.
-   */
-  readonly topicTimeoutMs?: number;
-}
-/** Callbacks for changes of a group member's partitions. An error that they throw ends the loop over the consumer. */
-interface RebalanceListener {
-  /** Called with new partitions, before their first record is delivered. May call `seek`. */
-  onAssigned?(partitions: readonly PartitionName[]): void | Promise<void>;
-  /** Called before partitions move to another member. The last opportunity to commit for them. */
-  onRevoked?(partitions: readonly PartitionName[]): void | Promise<void>;
-  /** Called with partitions that another member may already read. Nothing can be committed for them. */
-  onLost?(partitions: readonly PartitionName[]): void | Promise<void>;
-}
-/** Start position of partitions without a committed offset, and of offsets that the log no longer contains. */
-type OffsetReset = "earliest" | "latest" | "none" | {
-  readonly durationMs: number;
-};
-/**
- * A member assigns the partitions of a group with `classic`, and the coordinator does with `consumer` (KIP-848).
- * Then only the members whose partitions change take part in a rebalance.
- */
-type GroupProtocolName = "classic" | "consumer";
-/** Options of a group member. */
-interface MembershipOptions {
-  /** Name of the group. Its members share the partitions and continue at the committed offsets. */
-  readonly group: string;
-  /**
-   * Names of the topics, or a pattern for the names of all topics except internal ones (`__...`). Topics that are
-   * created later are read too.
-   */
-  readonly topics: readonly string[] | RegExp;
-  /**
-   * Default `classic`. `consumer` needs Moldau with level 6 of `metadata.version`, or Kafka 4. The assignor and the times of
-   * sessions and heartbeats are then settings of the brokers. A group changes its protocol when its members restart one
-   * after the other.
-   */
-  readonly groupProtocol?: GroupProtocolName;
-  /** Default `earliest`, so that the group skips no records. */
-  readonly autoOffsetReset?: OffsetReset;
-  /**
-   * Assignors that this member supports, the preferred one first. All members must have one in common. Default
-   * `['cooperative-sticky']`, with which partitions that do not move are read during a rebalance. `range` is added
-   * automatically in a group whose members do not support it, such as librdkafka's by default. If the list contains
-   * `range`, all members give up all partitions in each rebalance, as in Kafka (KIP-429). So a group changes its
-   * assignor with two rolling restarts.
-   */
-  readonly assignors?: readonly AssignorName[];
-  /**
-   * Permanent name of this member (KIP-345). After a restart within the session timeout it gets the same partitions
-   * without a rebalance. Two members must not use the same name at the same time: the older one ends with
-   * FENCED_INSTANCE_ID.
-   */
-  readonly instanceId?: string;
-  /**
-   * Whether to commit processed records every {@link autoCommitIntervalMs}, before partitions are given up, and in
-   * `close()`. Records count as processed when the loop requests the next ones. Default true.
-   */
-  readonly autoCommit?: boolean;
-  /** In ms, at least 1; default 5,000. */
-  readonly autoCommitIntervalMs?: number;
-  /**
-   * Time without a heartbeat after which the group removes the member, in ms. The broker allows 6,000 to 1,800,000.
-   * Default 45,000.
-   */
-  readonly sessionTimeoutMs?: number;
-  /** Time between heartbeats, in ms; at most a third of the session timeout. Default 3,000. */
-  readonly heartbeatIntervalMs?: number;
-  /**
-   * Maximum time between two requests of the loop for records, in ms; default 300,000. After it, other members get the
-   * partitions until the loop requests records again. A rebalance waits this long for the loop to finish its current
-   * records.
-   */
-  readonly maxPollIntervalMs?: number;
-  /** Time between checks for new, grown and deleted topics, in ms; default 30,000. */
-  readonly metadataMaxAgeMs?: number;
-  readonly listener?: RebalanceListener;
-}
-/** Options of a consumer that shares topics with the other members of its group. */
-interface GroupOptions<K = Uint8Array, V = Uint8Array> extends ReadOptions<K, V>, MembershipOptions {}
-/** Options of a consumer: with `assignments` it reads fixed partitions, with `group` and `topics` it joins a group. */
-type ConsumerOptions<K = Uint8Array, V = Uint8Array> = AssignmentOptions<K, V> | GroupOptions<K, V>;
 /** Condition for an acknowledgement: none, appended by the leader, or replicated to all in-sync replicas. */
 type Acks = 0 | 1 | "all";
 /** Compression types, with Kafka's names. */
@@ -2317,6 +2387,13 @@ export declare class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetC
     readonly signal?: AbortSignalLike;
     readonly timeoutMs?: number;
   }): Promise<void>;
+  /**
+   * Starts a rebalance of the group, for example because the user data of an assignor has changed. During a rebalance,
+   * another one follows it. Only for the classic protocol.
+   *
+   * @throws MoldauError INVALID_ARGUMENT
+   */
+  rejoin(): void;
   /** Called by `Transaction.commitOffsets`. */
   commitInTransaction(transaction: TransactionalIdentity, offsets: readonly OffsetAndMetadata[] | undefined, { signal }: {
     readonly signal: AbortSignalLike;
@@ -2455,6 +2532,8 @@ export declare class Client {
    * @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION, CLOSED
    */
   worker<K = Uint8Array, V = Uint8Array>(topic: string, options: WorkerOptions<K, V>, handler: (job: Job<K, V>) => unknown): Worker<K, V>;
+  /** Clock, timers, random numbers and logger of this client, for libraries that are built on it. */
+  get ports(): LibraryPorts;
   admin(): Admin;
   /**
    * Closes all producers, consumers and connections. Producers first deliver their records, unless `drain` is false.
@@ -2548,4 +2627,4 @@ export declare function createClient(options: NodeClientOptions): Client;
  * folded.
  */
 export declare function partitionOfKey(key: Uint8Array, partitionCount: number): PartitionId;
-export type { AbortSignalLike, AccessCheck, AccessDecision, Acks, Acl, AclFilter, AclOperation, AclResourceType, AdminOptions, Assignment, AssignmentOptions, AssignorName, BrokerDescription, ChangeOptions, ClientErrorCode, ClientOptions, ClientPorts, ClientSecurity, ClusterDescription, Codec, CommitContext, CommittedOffset, CompressionType, ConfigAlteration, ConfigDescription, ConfigTarget, ConfigValue, ConsumerOptions, CreatedTopicInfo, Delivery, DeliveryReport, ExactlyOnceOptions, GroupDescription, GroupLag, GroupListing, GroupMemberDescription, GroupOffset, GroupOptions, GroupProtocolName, GroupState, HeadersInit, Isolation, ItemOutcome, Job, LogDirDescription, MembershipOptions, Message, MessageBatch, NewAcl, NewPassword, NewTopicSpec, NodeClientOptions, OAuthLogin, OffsetAndMetadata, OffsetCommitter, OffsetReset, OffsetSpec, OngoingReassignment, OpenTelemetryApi, PartitionDescription, PartitionGrowth, PartitionMove, PartitionName, PartitionOffset, PasswordLogin, ProcessContext, ProducerOptions, ProducerRecord, QuorumDescription, QuorumMember, ReadOptions, RebalanceListener, ReceiveContext, RecordDeletion, RecordHeader, RecordMetadata, ReplicaPlacement, ReplicaSize, RunOptions, SaslOptions, ScramMechanismName, SendContext, StartFrom, StopAnswer, TlsClientOptions, TopicDescription, TraceChannel, Tracing, TransactionDescription, TransactionListing, TransactionState, UserDescription, VoterIdentity, WorkerBackoff, WorkerOptions };
+export type { AbortSignalLike, AccessCheck, AccessDecision, Acks, Acl, AclFilter, AclOperation, AclResourceType, AdminOptions, Assignment, AssignmentOptions, AssignorName, BrokerDescription, ChangeOptions, ClientErrorCode, ClientOptions, ClientPorts, ClientSecurity, ClusterDescription, Codec, CommitContext, CommittedOffset, CompressionType, ConfigAlteration, ConfigDescription, ConfigTarget, ConfigValue, ConsumerOptions, CreatedTopicInfo, CustomAssignor, Delivery, DeliveryReport, ExactlyOnceOptions, GroupDescription, GroupLag, GroupListing, GroupMemberDescription, GroupOffset, GroupOptions, GroupProtocolName, GroupState, HeadersInit, Isolation, ItemOutcome, Job, LibraryPorts, LogDirDescription, MemberShare, MembershipOptions, Message, MessageBatch, NewAcl, NewPassword, NewTopicSpec, NodeClientOptions, OAuthLogin, OffsetAndMetadata, OffsetCommitter, OffsetReset, OffsetSpec, OngoingReassignment, OpenTelemetryApi, PartitionCounts, PartitionDescription, PartitionGrowth, PartitionMove, PartitionName, PartitionOffset, PasswordLogin, ProcessContext, ProducerOptions, ProducerRecord, QuorumDescription, QuorumMember, ReadOptions, RebalanceListener, ReceiveContext, ReceivedShare, RecordDeletion, RecordHeader, RecordMetadata, ReplicaPlacement, ReplicaSize, RunOptions, SaslOptions, ScramMechanismName, SendContext, StartFrom, StopAnswer, Subscriber, TlsClientOptions, TopicDescription, TraceChannel, Tracing, TransactionDescription, TransactionListing, TransactionState, UserDescription, VoterIdentity, WorkerBackoff, WorkerOptions };

@@ -293,6 +293,19 @@ var ConnectionCount = class {
 		else this.#byAddress.delete(address);
 	}
 };
+// packages/base/src/deferred.ts
+function deferred() {
+	let resolve = () => void 0;
+	let reject = () => void 0;
+	return {
+		promise: new Promise((accept, refuse) => {
+			resolve = accept;
+			reject = refuse;
+		}),
+		resolve,
+		reject
+	};
+}
 // packages/base/src/errors.ts
 const ERROR_CODES = {
 	UNKNOWN_SERVER_ERROR: {
@@ -11757,18 +11770,6 @@ function invalid$6(message, details = {}) {
 	return new MoldauError("INVALID_ARGUMENT", message, details);
 }
 // packages/client/src/waiting.ts
-function deferred() {
-	let resolve = () => void 0;
-	let reject = () => void 0;
-	return {
-		promise: new Promise((accept, refuse) => {
-			resolve = accept;
-			reject = refuse;
-		}),
-		resolve,
-		reject
-	};
-}
 function aborted(signal) {
 	if (signal instanceof Ending && signal.reason !== void 0) return signal.reason;
 	return new MoldauError("ABORTED", "the signal of the caller aborted", { cause: signal.reason });
@@ -11986,6 +11987,30 @@ async function listOffsets$1(source, queries, options) {
 function checkTopicName(name) {
 	if (typeof name === "string" && name !== "") return;
 	throw new MoldauError("INVALID_ARGUMENT", `the name of a topic must be text that is not empty, not ${name === "" ? "empty" : String(name)}`);
+}
+// packages/client/src/consumer/consumer-options.ts
+function isOfGroup(options) {
+	return "group" in options;
+}
+function startAfterReset(reset, nowWallMs) {
+	return typeof reset === "object" ? { timestamp: Math.max(Math.floor(nowWallMs - reset.durationMs), 0) } : reset;
+}
+const ISOLATION = "read-committed";
+const AUTO_OFFSET_RESET = "earliest";
+const PREFETCH_BYTES = 16777216;
+const PARTITION_CREDIT_BYTES_MIN = 65536;
+function checkIsolation(isolation) {
+	if (isolation === "read-committed" || isolation === "read-uncommitted") return;
+	throw new MoldauError("INVALID_ARGUMENT", `isolation must be read-committed or read-uncommitted, not ${String(isolation)}`);
+}
+const RACK_LENGTH_MAX = 255;
+function checkRack(rack) {
+	checkText("rack", rack);
+	if (rack.length <= RACK_LENGTH_MAX) return;
+	throw new MoldauError("INVALID_ARGUMENT", `rack must have at most ${RACK_LENGTH_MAX} characters, not ${rack.length}`);
+}
+function checkStart(from) {
+	if (!(from === "earliest" || from === "latest" || typeof from === "bigint" && from >= 0n && from <= BigInt(Number.MAX_SAFE_INTEGER) || typeof from === "object" && Number.isSafeInteger(from.timestamp) && from.timestamp >= 0)) throw new MoldauError("INVALID_ARGUMENT", `a start position must be 'earliest', 'latest', an offset as bigint or {timestamp} in ms, not ${String(from)}`);
 }
 // packages/client/src/admin/acl-admin.ts
 const FIELDS = /* @__PURE__ */ new Map([
@@ -12227,8 +12252,11 @@ var GroupMember = class {
 			default: return this.#refused(error, nowMs);
 		}
 	}
+	awaitsSync(attempt) {
+		return this.#state === "syncing" && attempt === this.#attempt;
+	}
 	synced(attempt, error, assigned, nowMs) {
-		if (this.#state !== "syncing" || attempt !== this.#attempt) return [];
+		if (!this.awaitsSync(attempt)) return [];
 		if (error !== void 0) return this.#refused(error, nowMs);
 		const revoke = without$1(this.#owned, assigned);
 		const assign = without$1(assigned, this.#owned);
@@ -17130,7 +17158,8 @@ function viewsOf(members, logger) {
 				instanceId,
 				topics,
 				owned: named$1(ownedPartitions),
-				generation
+				generation,
+				userData
 			};
 		} catch (error) {
 			if (!(error instanceof MalformedBytesError)) throw error;
@@ -17143,22 +17172,31 @@ function viewsOf(members, logger) {
 				instanceId,
 				topics: [],
 				owned: [],
-				generation: -1
+				generation: -1,
+				userData: null
 			};
 		}
 	});
 }
-function assignmentsOf(assignment) {
-	return [...assignment].map(([memberId, partitions]) => ({
+function assignmentsOf(shares) {
+	return [...shares].map(([memberId, { partitions, userData }]) => ({
 		memberId,
 		assignment: encodeConsumerAssignment(ASSIGNMENT_VERSION, {
 			assignedPartitions: byTopic(partitions),
-			userData: null
+			userData
 		})
 	}));
 }
-function assignedIn(bytes) {
-	return bytes.length === 0 ? [] : named$1(decodeConsumerAssignment(bytes).assignedPartitions);
+function shareIn(bytes) {
+	if (bytes.length === 0) return {
+		partitions: [],
+		userData: null
+	};
+	const { assignedPartitions, userData } = decodeConsumerAssignment(bytes);
+	return {
+		partitions: named$1(assignedPartitions),
+		userData
+	};
 }
 function named$1(topics) {
 	return topics.flatMap(({ topic, partitions }) => partitions.map((partition) => ({
@@ -17246,7 +17284,7 @@ function describeMember({ ports: { logger } }, member, { protocolType }) {
 }
 function assignedOrNothing(bytes) {
 	try {
-		return assignedIn(bytes);
+		return shareIn(bytes).partitions;
 	} catch (error) {
 		if (error instanceof MalformedBytesError) return [];
 		throw error;
@@ -17803,6 +17841,8 @@ var Admin = class {
 		})), outcomes);
 	}
 	async listOffsets(specs, options = {}) {
+		const { isolation = ISOLATION } = options;
+		checkIsolation(isolation);
 		checkList("specs", specs);
 		checkTopicNames(specs.map(({ topic }) => topic));
 		for (const [index, { partition }] of specs.entries()) checkPartition(`specs[${index}].partition`, partition);
@@ -17811,7 +17851,10 @@ var Admin = class {
 			partition,
 			timestamp: at === "earliest" ? -2 : at === "latest" ? -1 : at.timestamp
 		}));
-		const found = await listOffsets$1(this.#source, queries, callOptions(options));
+		const found = await listOffsets$1(this.#source, queries, {
+			...callOptions(options),
+			isolation
+		});
 		return specs.map(({ topic, partition }, index) => ({
 			topic,
 			partition,
@@ -18494,6 +18537,7 @@ var ClusterMetadata = class {
 			return;
 		}
 		this.#missing.delete(name);
+		this.#wanted.add(name);
 		const before = this.#topics.get(name);
 		const leaders = [];
 		for (const info of topic.partitions) leaders[info.partition] = leaderOf(info, addresses);
@@ -18690,15 +18734,17 @@ function float64() {
 	});
 }
 function fixed(sizeBytes, parts) {
+	const scratch = new Uint8Array(sizeBytes);
+	const view = new DataView(scratch.buffer);
 	return {
 		encode(value) {
-			const encoded = new Uint8Array(sizeBytes);
-			parts.write(new DataView(encoded.buffer), value);
-			return encoded;
+			parts.write(view, value);
+			return scratch.slice();
 		},
 		decode(encoded) {
 			if (encoded.length !== sizeBytes) throw new MalformedBytesError(`a number of ${sizeBytes} bytes is expected, not ${encoded.length} bytes`);
-			return parts.read(new DataView(encoded.buffer, encoded.byteOffset, sizeBytes));
+			scratch.set(encoded);
+			return parts.read(view);
 		}
 	};
 }
@@ -18718,6 +18764,7 @@ var ClassicProtocol = class {
 	#assignors;
 	#joined;
 	#joinedTopics = "";
+	#isRejoinWanted = false;
 	#shared;
 	constructor(parts) {
 		this.#parts = parts;
@@ -18742,7 +18789,10 @@ var ClassicProtocol = class {
 		const { topics } = this.#parts;
 		const wantsOthers = topics.names.join("\n") !== this.#joinedTopics;
 		const hasChanged = this.member.isLeader && this.#shared !== void 0 && topics.fingerprint(this.#shared.topics) !== this.#shared.fingerprint;
-		return wantsOthers || hasChanged ? this.member.rejoin(this.#nowMs()) : [];
+		return wantsOthers || hasChanged || this.#isRejoinWanted ? this.member.rejoin(this.#nowMs()) : [];
+	}
+	wantRejoin() {
+		this.#isRejoinWanted = true;
 	}
 	#nowMs() {
 		return this.#parts.source.ports.clock.nowMs();
@@ -18766,6 +18816,7 @@ var ClassicProtocol = class {
 		const { settings, topics, coordinator, signal } = this.#parts;
 		const { names } = topics;
 		this.#joinedTopics = names.join("\n");
+		this.#isRejoinWanted = false;
 		const request = joinRequest({
 			...settings,
 			assignors: this.#assignors
@@ -18815,17 +18866,25 @@ var ClassicProtocol = class {
 			signal
 		});
 		const error = errorOf(answer.errorCode);
-		const assigned = error === void 0 ? assignedIn(answer.assignment) : [];
-		if (error === void 0) {
-			const fields = {
-				group: groupId,
-				memberId,
-				generation,
-				partitions: assigned.length
-			};
-			source.ports.logger.info("consumer.group_generation", fields);
-		}
-		return this.member.synced(attempt, error, assigned, this.#nowMs());
+		if (error !== void 0) return this.member.synced(attempt, error, [], this.#nowMs());
+		const share = shareIn(answer.assignment);
+		const fields = {
+			group: groupId,
+			memberId,
+			generation,
+			partitions: share.partitions.length
+		};
+		source.ports.logger.info("consumer.group_generation", fields);
+		if (this.member.awaitsSync(attempt)) this.#assignor?.onAssignment?.({
+			...share,
+			generation,
+			memberId,
+			isLeader: this.member.isLeader
+		});
+		return this.member.synced(attempt, void 0, share.partitions, this.#nowMs());
+	}
+	get #assignor() {
+		return this.#assignors.find(({ name }) => name === this.member.protocol);
 	}
 	async #share() {
 		const { settings, topics, source } = this.#parts;
@@ -18837,9 +18896,11 @@ var ClassicProtocol = class {
 			topics: names,
 			fingerprint: topics.fingerprint(names)
 		};
-		const assignor = this.#assignors.find(({ name }) => name === this.member.protocol);
+		const assignor = this.#assignor;
 		if (assignor === void 0) throw groupError("INCONSISTENT_GROUP_PROTOCOL", settings.groupId);
-		return skipAssignment ? [] : assignmentsOf(assignor.assign(views, counts));
+		if (skipAssignment) return [];
+		const shares = assignor.assign(views, counts);
+		return assignmentsOf("then" in shares ? await shares : shares);
 	}
 	async #heartbeat() {
 		const { settings, coordinator, signal } = this.#parts;
@@ -19399,30 +19460,6 @@ var ConsumerProtocol = class {
 		}
 	}
 };
-// packages/client/src/consumer/consumer-options.ts
-function isOfGroup(options) {
-	return "group" in options;
-}
-function startAfterReset(reset, nowWallMs) {
-	return typeof reset === "object" ? { timestamp: Math.max(Math.floor(nowWallMs - reset.durationMs), 0) } : reset;
-}
-const ISOLATION = "read-committed";
-const AUTO_OFFSET_RESET = "earliest";
-const PREFETCH_BYTES = 16777216;
-const PARTITION_CREDIT_BYTES_MIN = 65536;
-function checkIsolation(isolation) {
-	if (isolation === "read-committed" || isolation === "read-uncommitted") return;
-	throw new MoldauError("INVALID_ARGUMENT", `isolation must be read-committed or read-uncommitted, not ${String(isolation)}`);
-}
-const RACK_LENGTH_MAX = 255;
-function checkRack(rack) {
-	checkText("rack", rack);
-	if (rack.length <= RACK_LENGTH_MAX) return;
-	throw new MoldauError("INVALID_ARGUMENT", `rack must have at most ${RACK_LENGTH_MAX} characters, not ${rack.length}`);
-}
-function checkStart(from) {
-	if (!(from === "earliest" || from === "latest" || typeof from === "bigint" && from >= 0n && from <= BigInt(Number.MAX_SAFE_INTEGER) || typeof from === "object" && Number.isSafeInteger(from.timestamp) && from.timestamp >= 0)) throw new MoldauError("INVALID_ARGUMENT", `a start position must be 'earliest', 'latest', an offset as bigint or {timestamp} in ms, not ${String(from)}`);
-}
 const BASE_OFFSET_AT = 0;
 const LENGTH_AT = 8;
 const LEADER_EPOCH_AT = 12;
@@ -20737,23 +20774,24 @@ const INTERNAL = /^__/;
 const LOOK_TIMEOUT_MS = 1e4;
 var SubscribedTopics = class {
 	#source;
-	#wanted;
+	#matches;
 	#names;
 	#told = /* @__PURE__ */ new Set();
 	constructor(source, wanted) {
 		this.#source = source;
-		this.#wanted = wanted;
-		this.#names = wanted instanceof RegExp ? [] : [...new Set(wanted)].sort();
+		const chosen = wanted instanceof RegExp ? (topic) => topic.search(wanted) >= 0 : wanted;
+		this.#matches = typeof chosen === "function" ? chosen : void 0;
+		this.#names = typeof chosen === "function" ? [] : [...new Set(chosen)].sort();
 	}
 	get names() {
 		return this.#names;
 	}
 	async look(signal) {
-		if (this.#wanted instanceof RegExp) await this.#match(this.#wanted, signal);
+		if (this.#matches !== void 0) await this.#match(this.#matches, signal);
 		await this.#source.metadata.ask(this.#names);
 		for (const topic of this.#names) {
 			const denial = this.#source.metadata.denied(topic);
-			if (denial !== void 0 && !(this.#wanted instanceof RegExp)) throw denial;
+			if (denial !== void 0 && this.#matches === void 0) throw denial;
 			if (this.#source.metadata.topic(topic) !== void 0) this.#told.delete(topic);
 			else if (!this.#told.has(topic)) {
 				this.#told.add(topic);
@@ -20761,7 +20799,7 @@ var SubscribedTopics = class {
 			}
 		}
 	}
-	async #match(pattern, signal) {
+	async #match(matches, signal) {
 		const { calls, metadata } = this.#source;
 		const { topics, metadataOffset } = await calls.any((channel, limits) => channel.call(ApiService.metadata, {
 			topics: [],
@@ -20772,7 +20810,7 @@ var SubscribedTopics = class {
 			signal
 		});
 		metadata.saw(metadataOffset);
-		this.#names = topics.map(({ name }) => name).filter((name) => !INTERNAL.test(name) && name.search(pattern) >= 0).sort();
+		this.#names = topics.map(({ name }) => name).filter((name) => !INTERNAL.test(name) && matches(name)).sort();
 	}
 	async counts(topics) {
 		const { metadata } = this.#source;
@@ -20861,6 +20899,11 @@ var GroupMembership = class {
 		const isOut = this.#member.state === "out" && this.#protocol.hasJoined && !this.hasFailed;
 		const nowMs = this.#nowMs();
 		if (isOut && nowMs < busySinceMs + this.#settings.maxPollIntervalMs) this.#run(this.#member.start(nowMs));
+	}
+	rejoin() {
+		if (!(this.#protocol instanceof ClassicProtocol)) throw new MoldauError("INVALID_ARGUMENT", "with groupProtocol 'consumer' only the coordinator starts rebalances");
+		this.#protocol.wantRejoin();
+		this.#checkTopics();
 	}
 	handedOut() {
 		this.#busySinceMs = this.#nowMs();
@@ -21083,6 +21126,16 @@ var GroupMembership = class {
 		this.#run(this.#member.tick(nowMs));
 	}
 };
+// packages/client/src/group/custom-assignor.ts
+function asCustom(assignor) {
+	return {
+		...assignor,
+		assign: (members, counts) => new Map([...assignor.assign(members, counts)].map(([id, partitions]) => [id, {
+			partitions,
+			userData: null
+		}]))
+	};
+}
 // packages/client/src/group/range-assignor.ts
 const rangeAssignor = {
 	name: "range",
@@ -21109,15 +21162,15 @@ function assign(members, counts) {
 }
 // packages/client/src/group/group-settings.ts
 const ASSIGNORS = {
-	range: rangeAssignor,
-	"cooperative-sticky": cooperativeStickyAssignor
+	range: asCustom(rangeAssignor),
+	"cooperative-sticky": asCustom(cooperativeStickyAssignor)
 };
 const DEFAULT_ASSIGNORS = ["cooperative-sticky"];
 const TIMEOUT_MS_MAX = 2 ** 31 - 1;
 function groupSettings(options) {
 	const { group, topics, assignors = DEFAULT_ASSIGNORS, instanceId = "", autoOffsetReset = AUTO_OFFSET_RESET } = options;
 	if (typeof group !== "string" || group === "") throw invalid$3("the name of a group must not be empty");
-	if (!(topics instanceof RegExp)) {
+	if (!(topics instanceof RegExp || typeof topics === "function")) {
 		checkList("topics", topics);
 		if (topics.length === 0) throw invalid$3("a group member needs at least one topic");
 		for (const topic of topics) checkTopicName(topic);
@@ -21132,11 +21185,7 @@ function groupSettings(options) {
 	]) if (groupProtocol === "consumer" && options[name] !== void 0) throw invalid$3(`${name} is a setting of the brokers with groupProtocol 'consumer': leave it out`);
 	checkList("assignors", assignors);
 	if (assignors.length === 0) throw invalid$3("assignors must not be empty");
-	const ways = assignors.map((name) => {
-		const assignor = ASSIGNORS[name];
-		if (assignor === void 0) throw invalid$3(`there is no assignor ${name}: choose from ${Object.keys(ASSIGNORS).join(", ")}`);
-		return assignor;
-	});
+	const ways = assignors.map(assignorOf);
 	if (typeof autoOffsetReset === "object") checkTime("autoOffsetReset.durationMs", autoOffsetReset.durationMs, Infinity);
 	const settings = {
 		groupProtocol,
@@ -21144,7 +21193,7 @@ function groupSettings(options) {
 		topics,
 		instanceId,
 		assignors: ways,
-		assignorsElse: options.assignors === void 0 ? [cooperativeStickyAssignor, rangeAssignor] : [],
+		assignorsElse: options.assignors === void 0 ? [ASSIGNORS["cooperative-sticky"], ASSIGNORS.range] : [],
 		isCooperative: ways.every(({ isCooperative }) => isCooperative),
 		autoOffsetReset,
 		autoCommit: options.autoCommit ?? true,
@@ -21163,6 +21212,15 @@ function groupSettings(options) {
 	]) checkTime(name, settings[name], TIMEOUT_MS_MAX);
 	checkTime("heartbeatIntervalMs", settings.heartbeatIntervalMs, Math.floor(settings.sessionTimeoutMs / 3));
 	return settings;
+}
+function assignorOf(wanted) {
+	if (typeof wanted !== "object" || wanted === null) {
+		const assignor = ASSIGNORS[wanted];
+		if (assignor !== void 0) return assignor;
+		throw invalid$3(`there is no assignor ${wanted}: choose from ${Object.keys(ASSIGNORS).join(", ")}`);
+	}
+	if (typeof wanted.name === "string" && wanted.name !== "" && typeof wanted.userData === "function" && typeof wanted.assign === "function") return wanted;
+	throw invalid$3("an assignor needs a name, and the functions userData and assign");
 }
 function checkTime(name, timeMs, most) {
 	if (Number.isSafeInteger(timeMs) && timeMs >= 1 && timeMs <= most) return;
@@ -22381,6 +22439,9 @@ var Consumer = class {
 	}
 	async commit(offsets, options = {}) {
 		await this.#member().commit(offsets, options);
+	}
+	rejoin() {
+		this.#member().rejoin();
 	}
 	async commitInTransaction(transaction, offsets, { signal }) {
 		await this.#member().commit(offsets, {
@@ -25020,6 +25081,13 @@ var Transaction = class {
 		sent.catch(() => void 0);
 		return sent;
 	}
+	enqueue(topic, record) {
+		if (this.#hasEnded) throw over();
+		return this.#parts.enqueue(topic, record);
+	}
+	ready() {
+		return this.#hasEnded ? Promise.reject(over()) : this.#parts.ready();
+	}
 	commitOffsets(consumer, offsets) {
 		if (this.#hasEnded) return Promise.reject(over());
 		const commit = this.#parts.commitOffsets(consumer, offsets);
@@ -25204,6 +25272,9 @@ var Transactions = class {
 		this.#addSoon();
 		return false;
 	}
+	enqueuedFailed(error) {
+		if (this.#open !== void 0) this.#failed(error, this.#open);
+	}
 	async close(error) {
 		this.#open?.end(error);
 		await this.#abort();
@@ -25211,6 +25282,8 @@ var Transactions = class {
 	async #complete(work, open) {
 		const transaction = new Transaction({
 			send: (topic, record) => this.#send(topic, record, open),
+			enqueue: (topic, record) => this.#enqueue(topic, record, open),
+			ready: () => this.#hooks.ready(open),
 			commitOffsets: (consumer, offsets) => this.#commitOffsets(consumer, offsets, open)
 		});
 		try {
@@ -25235,6 +25308,14 @@ var Transactions = class {
 		throwIfAborted(open);
 		try {
 			return await this.#hooks.send(topic, record);
+		} catch (error) {
+			throw this.#failed(error, open);
+		}
+	}
+	#enqueue(topic, record, open) {
+		throwIfAborted(open);
+		try {
+			return this.#hooks.enqueue(topic, record);
 		} catch (error) {
 			throw this.#failed(error, open);
 		}
@@ -26406,6 +26487,8 @@ var Producer = class {
 			};
 			this.#transactions = new Transactions(context, settings, {
 				send: (topic, record) => this.#send(topic, record, void 0),
+				enqueue: (topic, record) => this.#enqueue(topic, record),
+				ready: (signal) => this.ready({ signal }),
 				flush: () => this.#flushed(),
 				drop: (error) => this.#sender.drop(error),
 				onReady: () => this.#sender.drainSoon()
@@ -26458,6 +26541,9 @@ var Producer = class {
 	}
 	enqueue(topic, record) {
 		if (this.#transactions !== void 0) throw this.#onlyInTransactions();
+		return this.#enqueue(topic, record);
+	}
+	#enqueue(topic, record) {
 		const encoded = this.#encode(topic, record);
 		if (!this.#hasRoom(encoded.bytesMax)) {
 			this.#refusedBytes = encoded.bytesMax;
@@ -26704,7 +26790,8 @@ var Producer = class {
 		});
 	}
 	#enqueuedFailed(error, recordCount) {
-		this.#enqueueFailure ??= error;
+		if (this.#transactions === void 0) this.#enqueueFailure ??= error;
+		else this.#transactions.enqueuedFailed(error);
 		this.#failureLog.failed(error, recordCount);
 	}
 	#release(reservedBytes) {
@@ -27757,6 +27844,15 @@ var Client = class {
 		});
 		this.#open.add(worker);
 		return worker;
+	}
+	get ports() {
+		const { clock, timers, random, logger } = this.#ports;
+		return {
+			clock,
+			timers,
+			random,
+			logger
+		};
 	}
 	admin() {
 		return this.#admin;

@@ -1,6 +1,7 @@
-import { ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DiskError, ERROR_CODES, InvariantError, LOGIN_EXPIRED, ListenError, MalformedBytesError, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, byteLength, concatBytes, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, isRetriable, joinCrc32c, parseAddress, present, printable, printableLines, randomFraction, randomInteger, randomUuid, release, scramKeys, unreachable, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo } from "./base.js";
+import { ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DiskError, ERROR_CODES, InvariantError, LOGIN_EXPIRED, ListenError, MalformedBytesError, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, byteLength, concatBytes, deferred, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, gauge, isRetriable, joinCrc32c, parseAddress, present, printable, printableLines, randomFraction, randomInteger, randomUuid, release, scramKeys, unreachable, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo } from "./base.js";
 import { writeSync } from "node:fs";
 import { promisify } from "node:util";
+import { setImmediate as setImmediate$1 } from "node:timers/promises";
 import { crc32c } from "@node-rs/crc32";
 import { Socket, connect, createServer, isIP } from "node:net";
 import { TLSSocket, checkServerIdentity, connect as connect$1, createSecureContext, createServer as createServer$1 } from "node:tls";
@@ -11,6 +12,62 @@ import { pino, stdTimeFunctions } from "pino";
 import { CallCredentials, ChannelCredentials, Client, Metadata, Server, ServerCredentials, ServerInterceptingCall, connectivityState, credentials, logVerbosity, setLogVerbosity, status } from "@grpc/grpc-js";
 import protobuf from "protobufjs/minimal.js";
 import { tracingChannel } from "node:diagnostics_channel";
+// packages/host/src/exposition.ts
+const SERIES_MAX = 2e5;
+const SERIES_PER_TURN = 2e3;
+async function expose(sources) {
+	const samples = sources.map((source) => [...source.samples()]);
+	const details = await Promise.all(sources.flatMap((source) => source.details?.() ?? []));
+	const families = /* @__PURE__ */ new Map();
+	let count = 0;
+	for (const part of [...samples, ...details]) for (const sample of part) {
+		if (++count <= SERIES_MAX) add(families, sample);
+		if (count % SERIES_PER_TURN !== 0) continue;
+		encode$2(families);
+		await setImmediate$1();
+	}
+	add(families, gauge("moldau_metrics_dropped_series", "Series omitted from this response because it has too many.", Math.max(0, count - SERIES_MAX)));
+	encode$2(families);
+	return Buffer.concat([...families.values()].flatMap(({ chunks }) => chunks));
+}
+function add(families, sample) {
+	const { name, help, type, suffix = "", value } = sample;
+	let family = families.get(name);
+	if (family === void 0) {
+		family = {
+			chunks: [],
+			text: `# HELP ${name} ${help.replaceAll("\\", "\\\\").replaceAll("\n", "\\n")}\n# TYPE ${name} ${type}\n`
+		};
+		families.set(name, family);
+	}
+	family.text += `${name}${suffix}${labels(sample)} ${number(value)}\n`;
+}
+function encode$2(families) {
+	for (const family of families.values()) {
+		if (family.text !== "") family.chunks.push(Buffer.from(family.text));
+		family.text = "";
+	}
+}
+function labels(sample) {
+	const pairs = Object.entries(sample.labels).map(([name, value]) => `${name}="${escapeLabel(value)}"`);
+	return pairs.length === 0 ? "" : `{${pairs.join(",")}}`;
+}
+function escapeLabel(value) {
+	return value.replaceAll("\\", "\\\\").replaceAll("\"", "\\\"").replaceAll("\n", "\\n");
+}
+function number(value) {
+	if (value === Number.POSITIVE_INFINITY) return "+Inf";
+	return value === Number.NEGATIVE_INFINITY ? "-Inf" : String(value);
+}
+function sharedExposition(sources) {
+	let running;
+	return () => {
+		running ??= expose(sources()).finally(() => {
+			running = void 0;
+		});
+		return running;
+	};
+}
 // packages/host/src/disk-errors.ts
 const CODES = {
 	ENOENT: "ENOENT",
@@ -13669,18 +13726,6 @@ function invalid$6(message, details = {}) {
 	return new MoldauError("INVALID_ARGUMENT", message, details);
 }
 // packages/client/src/waiting.ts
-function deferred() {
-	let resolve = () => void 0;
-	let reject = () => void 0;
-	return {
-		promise: new Promise((accept, refuse) => {
-			resolve = accept;
-			reject = refuse;
-		}),
-		resolve,
-		reject
-	};
-}
 function aborted(signal) {
 	if (signal instanceof Ending && signal.reason !== void 0) return signal.reason;
 	return new MoldauError("ABORTED", "the signal of the caller aborted", { cause: signal.reason });
@@ -13898,6 +13943,30 @@ async function listOffsets$1(source, queries, options) {
 function checkTopicName(name) {
 	if (typeof name === "string" && name !== "") return;
 	throw new MoldauError("INVALID_ARGUMENT", `the name of a topic must be text that is not empty, not ${name === "" ? "empty" : String(name)}`);
+}
+// packages/client/src/consumer/consumer-options.ts
+function isOfGroup(options) {
+	return "group" in options;
+}
+function startAfterReset(reset, nowWallMs) {
+	return typeof reset === "object" ? { timestamp: Math.max(Math.floor(nowWallMs - reset.durationMs), 0) } : reset;
+}
+const ISOLATION = "read-committed";
+const AUTO_OFFSET_RESET = "earliest";
+const PREFETCH_BYTES = 16777216;
+const PARTITION_CREDIT_BYTES_MIN = 65536;
+function checkIsolation(isolation) {
+	if (isolation === "read-committed" || isolation === "read-uncommitted") return;
+	throw new MoldauError("INVALID_ARGUMENT", `isolation must be read-committed or read-uncommitted, not ${String(isolation)}`);
+}
+const RACK_LENGTH_MAX = 255;
+function checkRack(rack) {
+	checkText("rack", rack);
+	if (rack.length <= RACK_LENGTH_MAX) return;
+	throw new MoldauError("INVALID_ARGUMENT", `rack must have at most ${RACK_LENGTH_MAX} characters, not ${rack.length}`);
+}
+function checkStart(from) {
+	if (!(from === "earliest" || from === "latest" || typeof from === "bigint" && from >= 0n && from <= BigInt(Number.MAX_SAFE_INTEGER) || typeof from === "object" && Number.isSafeInteger(from.timestamp) && from.timestamp >= 0)) throw new MoldauError("INVALID_ARGUMENT", `a start position must be 'earliest', 'latest', an offset as bigint or {timestamp} in ms, not ${String(from)}`);
 }
 // packages/client/src/admin/acl-admin.ts
 const FIELDS = /* @__PURE__ */ new Map([
@@ -14139,8 +14208,11 @@ var GroupMember = class {
 			default: return this.#refused(error, nowMs);
 		}
 	}
+	awaitsSync(attempt) {
+		return this.#state === "syncing" && attempt === this.#attempt;
+	}
 	synced(attempt, error, assigned, nowMs) {
-		if (this.#state !== "syncing" || attempt !== this.#attempt) return [];
+		if (!this.awaitsSync(attempt)) return [];
 		if (error !== void 0) return this.#refused(error, nowMs);
 		const revoke = without$1(this.#owned, assigned);
 		const assign = without$1(assigned, this.#owned);
@@ -20211,7 +20283,8 @@ function viewsOf(members, logger) {
 				instanceId,
 				topics,
 				owned: named$1(ownedPartitions),
-				generation
+				generation,
+				userData
 			};
 		} catch (error) {
 			if (!(error instanceof MalformedBytesError)) throw error;
@@ -20224,22 +20297,31 @@ function viewsOf(members, logger) {
 				instanceId,
 				topics: [],
 				owned: [],
-				generation: -1
+				generation: -1,
+				userData: null
 			};
 		}
 	});
 }
-function assignmentsOf(assignment) {
-	return [...assignment].map(([memberId, partitions]) => ({
+function assignmentsOf(shares) {
+	return [...shares].map(([memberId, { partitions, userData }]) => ({
 		memberId,
 		assignment: encodeConsumerAssignment(ASSIGNMENT_VERSION, {
 			assignedPartitions: byTopic(partitions),
-			userData: null
+			userData
 		})
 	}));
 }
-function assignedIn(bytes) {
-	return bytes.length === 0 ? [] : named$1(decodeConsumerAssignment(bytes).assignedPartitions);
+function shareIn(bytes) {
+	if (bytes.length === 0) return {
+		partitions: [],
+		userData: null
+	};
+	const { assignedPartitions, userData } = decodeConsumerAssignment(bytes);
+	return {
+		partitions: named$1(assignedPartitions),
+		userData
+	};
 }
 function named$1(topics) {
 	return topics.flatMap(({ topic, partitions }) => partitions.map((partition) => ({
@@ -20327,7 +20409,7 @@ function describeMember({ ports: { logger } }, member, { protocolType }) {
 }
 function assignedOrNothing(bytes) {
 	try {
-		return assignedIn(bytes);
+		return shareIn(bytes).partitions;
 	} catch (error) {
 		if (error instanceof MalformedBytesError) return [];
 		throw error;
@@ -20884,6 +20966,8 @@ var Admin = class {
 		})), outcomes);
 	}
 	async listOffsets(specs, options = {}) {
+		const { isolation = ISOLATION } = options;
+		checkIsolation(isolation);
 		checkList("specs", specs);
 		checkTopicNames(specs.map(({ topic }) => topic));
 		for (const [index, { partition }] of specs.entries()) checkPartition(`specs[${index}].partition`, partition);
@@ -20892,7 +20976,10 @@ var Admin = class {
 			partition,
 			timestamp: at === "earliest" ? -2 : at === "latest" ? -1 : at.timestamp
 		}));
-		const found = await listOffsets$1(this.#source, queries, callOptions(options));
+		const found = await listOffsets$1(this.#source, queries, {
+			...callOptions(options),
+			isolation
+		});
 		return specs.map(({ topic, partition }, index) => ({
 			topic,
 			partition,
@@ -21578,6 +21665,7 @@ var ClusterMetadata = class {
 			return;
 		}
 		this.#missing.delete(name);
+		this.#wanted.add(name);
 		const before = this.#topics.get(name);
 		const leaders = [];
 		for (const info of topic.partitions) leaders[info.partition] = leaderOf(info, addresses);
@@ -21749,6 +21837,30 @@ function json() {
 		decode: (value) => JSON.parse(utf8Decode(value))
 	};
 }
+function int64$1() {
+	return fixed(8, {
+		write(view, value) {
+			if (BigInt.asIntN(64, value) !== value) throw new RangeError(`${value} is no int64`);
+			view.setBigInt64(0, value);
+		},
+		read: (view) => view.getBigInt64(0)
+	});
+}
+function fixed(sizeBytes, parts) {
+	const scratch = new Uint8Array(sizeBytes);
+	const view = new DataView(scratch.buffer);
+	return {
+		encode(value) {
+			parts.write(view, value);
+			return scratch.slice();
+		},
+		decode(encoded) {
+			if (encoded.length !== sizeBytes) throw new MalformedBytesError(`a number of ${sizeBytes} bytes is expected, not ${encoded.length} bytes`);
+			scratch.set(encoded);
+			return parts.read(view);
+		}
+	};
+}
 // packages/client/src/group/member-protocol.ts
 const LEAVE_TIMEOUT_MS$1 = 2e3;
 function codeOf$1({ errorCode }) {
@@ -21765,6 +21877,7 @@ var ClassicProtocol = class {
 	#assignors;
 	#joined;
 	#joinedTopics = "";
+	#isRejoinWanted = false;
 	#shared;
 	constructor(parts) {
 		this.#parts = parts;
@@ -21789,7 +21902,10 @@ var ClassicProtocol = class {
 		const { topics } = this.#parts;
 		const wantsOthers = topics.names.join("\n") !== this.#joinedTopics;
 		const hasChanged = this.member.isLeader && this.#shared !== void 0 && topics.fingerprint(this.#shared.topics) !== this.#shared.fingerprint;
-		return wantsOthers || hasChanged ? this.member.rejoin(this.#nowMs()) : [];
+		return wantsOthers || hasChanged || this.#isRejoinWanted ? this.member.rejoin(this.#nowMs()) : [];
+	}
+	wantRejoin() {
+		this.#isRejoinWanted = true;
 	}
 	#nowMs() {
 		return this.#parts.source.ports.clock.nowMs();
@@ -21813,6 +21929,7 @@ var ClassicProtocol = class {
 		const { settings, topics, coordinator, signal } = this.#parts;
 		const { names } = topics;
 		this.#joinedTopics = names.join("\n");
+		this.#isRejoinWanted = false;
 		const request = joinRequest({
 			...settings,
 			assignors: this.#assignors
@@ -21862,17 +21979,25 @@ var ClassicProtocol = class {
 			signal
 		});
 		const error = errorOf(answer.errorCode);
-		const assigned = error === void 0 ? assignedIn(answer.assignment) : [];
-		if (error === void 0) {
-			const fields = {
-				group: groupId,
-				memberId,
-				generation,
-				partitions: assigned.length
-			};
-			source.ports.logger.info("consumer.group_generation", fields);
-		}
-		return this.member.synced(attempt, error, assigned, this.#nowMs());
+		if (error !== void 0) return this.member.synced(attempt, error, [], this.#nowMs());
+		const share = shareIn(answer.assignment);
+		const fields = {
+			group: groupId,
+			memberId,
+			generation,
+			partitions: share.partitions.length
+		};
+		source.ports.logger.info("consumer.group_generation", fields);
+		if (this.member.awaitsSync(attempt)) this.#assignor?.onAssignment?.({
+			...share,
+			generation,
+			memberId,
+			isLeader: this.member.isLeader
+		});
+		return this.member.synced(attempt, void 0, share.partitions, this.#nowMs());
+	}
+	get #assignor() {
+		return this.#assignors.find(({ name }) => name === this.member.protocol);
 	}
 	async #share() {
 		const { settings, topics, source } = this.#parts;
@@ -21884,9 +22009,11 @@ var ClassicProtocol = class {
 			topics: names,
 			fingerprint: topics.fingerprint(names)
 		};
-		const assignor = this.#assignors.find(({ name }) => name === this.member.protocol);
+		const assignor = this.#assignor;
 		if (assignor === void 0) throw groupError("INCONSISTENT_GROUP_PROTOCOL", settings.groupId);
-		return skipAssignment ? [] : assignmentsOf(assignor.assign(views, counts));
+		if (skipAssignment) return [];
+		const shares = assignor.assign(views, counts);
+		return assignmentsOf("then" in shares ? await shares : shares);
 	}
 	async #heartbeat() {
 		const { settings, coordinator, signal } = this.#parts;
@@ -22446,30 +22573,6 @@ var ConsumerProtocol = class {
 		}
 	}
 };
-// packages/client/src/consumer/consumer-options.ts
-function isOfGroup(options) {
-	return "group" in options;
-}
-function startAfterReset(reset, nowWallMs) {
-	return typeof reset === "object" ? { timestamp: Math.max(Math.floor(nowWallMs - reset.durationMs), 0) } : reset;
-}
-const ISOLATION = "read-committed";
-const AUTO_OFFSET_RESET = "earliest";
-const PREFETCH_BYTES = 16777216;
-const PARTITION_CREDIT_BYTES_MIN = 65536;
-function checkIsolation(isolation) {
-	if (isolation === "read-committed" || isolation === "read-uncommitted") return;
-	throw new MoldauError("INVALID_ARGUMENT", `isolation must be read-committed or read-uncommitted, not ${String(isolation)}`);
-}
-const RACK_LENGTH_MAX = 255;
-function checkRack(rack) {
-	checkText("rack", rack);
-	if (rack.length <= RACK_LENGTH_MAX) return;
-	throw new MoldauError("INVALID_ARGUMENT", `rack must have at most ${RACK_LENGTH_MAX} characters, not ${rack.length}`);
-}
-function checkStart(from) {
-	if (!(from === "earliest" || from === "latest" || typeof from === "bigint" && from >= 0n && from <= BigInt(Number.MAX_SAFE_INTEGER) || typeof from === "object" && Number.isSafeInteger(from.timestamp) && from.timestamp >= 0)) throw new MoldauError("INVALID_ARGUMENT", `a start position must be 'earliest', 'latest', an offset as bigint or {timestamp} in ms, not ${String(from)}`);
-}
 const BASE_OFFSET_AT = 0;
 const LENGTH_AT = 8;
 const LEADER_EPOCH_AT = 12;
@@ -23967,23 +24070,24 @@ const INTERNAL = /^__/;
 const LOOK_TIMEOUT_MS = 1e4;
 var SubscribedTopics = class {
 	#source;
-	#wanted;
+	#matches;
 	#names;
 	#told = /* @__PURE__ */ new Set();
 	constructor(source, wanted) {
 		this.#source = source;
-		this.#wanted = wanted;
-		this.#names = wanted instanceof RegExp ? [] : [...new Set(wanted)].sort();
+		const chosen = wanted instanceof RegExp ? (topic) => topic.search(wanted) >= 0 : wanted;
+		this.#matches = typeof chosen === "function" ? chosen : void 0;
+		this.#names = typeof chosen === "function" ? [] : [...new Set(chosen)].sort();
 	}
 	get names() {
 		return this.#names;
 	}
 	async look(signal) {
-		if (this.#wanted instanceof RegExp) await this.#match(this.#wanted, signal);
+		if (this.#matches !== void 0) await this.#match(this.#matches, signal);
 		await this.#source.metadata.ask(this.#names);
 		for (const topic of this.#names) {
 			const denial = this.#source.metadata.denied(topic);
-			if (denial !== void 0 && !(this.#wanted instanceof RegExp)) throw denial;
+			if (denial !== void 0 && this.#matches === void 0) throw denial;
 			if (this.#source.metadata.topic(topic) !== void 0) this.#told.delete(topic);
 			else if (!this.#told.has(topic)) {
 				this.#told.add(topic);
@@ -23991,7 +24095,7 @@ var SubscribedTopics = class {
 			}
 		}
 	}
-	async #match(pattern, signal) {
+	async #match(matches, signal) {
 		const { calls, metadata } = this.#source;
 		const { topics, metadataOffset } = await calls.any((channel, limits) => channel.call(ApiService.metadata, {
 			topics: [],
@@ -24002,7 +24106,7 @@ var SubscribedTopics = class {
 			signal
 		});
 		metadata.saw(metadataOffset);
-		this.#names = topics.map(({ name }) => name).filter((name) => !INTERNAL.test(name) && name.search(pattern) >= 0).sort();
+		this.#names = topics.map(({ name }) => name).filter((name) => !INTERNAL.test(name) && matches(name)).sort();
 	}
 	async counts(topics) {
 		const { metadata } = this.#source;
@@ -24091,6 +24195,11 @@ var GroupMembership = class {
 		const isOut = this.#member.state === "out" && this.#protocol.hasJoined && !this.hasFailed;
 		const nowMs = this.#nowMs();
 		if (isOut && nowMs < busySinceMs + this.#settings.maxPollIntervalMs) this.#run(this.#member.start(nowMs));
+	}
+	rejoin() {
+		if (!(this.#protocol instanceof ClassicProtocol)) throw new MoldauError("INVALID_ARGUMENT", "with groupProtocol 'consumer' only the coordinator starts rebalances");
+		this.#protocol.wantRejoin();
+		this.#checkTopics();
 	}
 	handedOut() {
 		this.#busySinceMs = this.#nowMs();
@@ -24313,6 +24422,16 @@ var GroupMembership = class {
 		this.#run(this.#member.tick(nowMs));
 	}
 };
+// packages/client/src/group/custom-assignor.ts
+function asCustom(assignor) {
+	return {
+		...assignor,
+		assign: (members, counts) => new Map([...assignor.assign(members, counts)].map(([id, partitions]) => [id, {
+			partitions,
+			userData: null
+		}]))
+	};
+}
 // packages/client/src/group/range-assignor.ts
 const rangeAssignor = {
 	name: "range",
@@ -24339,15 +24458,15 @@ function assign(members, counts) {
 }
 // packages/client/src/group/group-settings.ts
 const ASSIGNORS = {
-	range: rangeAssignor,
-	"cooperative-sticky": cooperativeStickyAssignor
+	range: asCustom(rangeAssignor),
+	"cooperative-sticky": asCustom(cooperativeStickyAssignor)
 };
 const DEFAULT_ASSIGNORS = ["cooperative-sticky"];
 const TIMEOUT_MS_MAX = 2 ** 31 - 1;
 function groupSettings(options) {
 	const { group, topics, assignors = DEFAULT_ASSIGNORS, instanceId = "", autoOffsetReset = AUTO_OFFSET_RESET } = options;
 	if (typeof group !== "string" || group === "") throw invalid$3("the name of a group must not be empty");
-	if (!(topics instanceof RegExp)) {
+	if (!(topics instanceof RegExp || typeof topics === "function")) {
 		checkList("topics", topics);
 		if (topics.length === 0) throw invalid$3("a group member needs at least one topic");
 		for (const topic of topics) checkTopicName(topic);
@@ -24362,11 +24481,7 @@ function groupSettings(options) {
 	]) if (groupProtocol === "consumer" && options[name] !== void 0) throw invalid$3(`${name} is a setting of the brokers with groupProtocol 'consumer': leave it out`);
 	checkList("assignors", assignors);
 	if (assignors.length === 0) throw invalid$3("assignors must not be empty");
-	const ways = assignors.map((name) => {
-		const assignor = ASSIGNORS[name];
-		if (assignor === void 0) throw invalid$3(`there is no assignor ${name}: choose from ${Object.keys(ASSIGNORS).join(", ")}`);
-		return assignor;
-	});
+	const ways = assignors.map(assignorOf);
 	if (typeof autoOffsetReset === "object") checkTime("autoOffsetReset.durationMs", autoOffsetReset.durationMs, Infinity);
 	const settings = {
 		groupProtocol,
@@ -24374,7 +24489,7 @@ function groupSettings(options) {
 		topics,
 		instanceId,
 		assignors: ways,
-		assignorsElse: options.assignors === void 0 ? [cooperativeStickyAssignor, rangeAssignor] : [],
+		assignorsElse: options.assignors === void 0 ? [ASSIGNORS["cooperative-sticky"], ASSIGNORS.range] : [],
 		isCooperative: ways.every(({ isCooperative }) => isCooperative),
 		autoOffsetReset,
 		autoCommit: options.autoCommit ?? true,
@@ -24393,6 +24508,15 @@ function groupSettings(options) {
 	]) checkTime(name, settings[name], TIMEOUT_MS_MAX);
 	checkTime("heartbeatIntervalMs", settings.heartbeatIntervalMs, Math.floor(settings.sessionTimeoutMs / 3));
 	return settings;
+}
+function assignorOf(wanted) {
+	if (typeof wanted !== "object" || wanted === null) {
+		const assignor = ASSIGNORS[wanted];
+		if (assignor !== void 0) return assignor;
+		throw invalid$3(`there is no assignor ${wanted}: choose from ${Object.keys(ASSIGNORS).join(", ")}`);
+	}
+	if (typeof wanted.name === "string" && wanted.name !== "" && typeof wanted.userData === "function" && typeof wanted.assign === "function") return wanted;
+	throw invalid$3("an assignor needs a name, and the functions userData and assign");
 }
 function checkTime(name, timeMs, most) {
 	if (Number.isSafeInteger(timeMs) && timeMs >= 1 && timeMs <= most) return;
@@ -25611,6 +25735,9 @@ var Consumer = class {
 	}
 	async commit(offsets, options = {}) {
 		await this.#member().commit(offsets, options);
+	}
+	rejoin() {
+		this.#member().rejoin();
 	}
 	async commitInTransaction(transaction, offsets, { signal }) {
 		await this.#member().commit(offsets, {
@@ -28252,6 +28379,13 @@ var Transaction = class {
 		sent.catch(() => void 0);
 		return sent;
 	}
+	enqueue(topic, record) {
+		if (this.#hasEnded) throw over();
+		return this.#parts.enqueue(topic, record);
+	}
+	ready() {
+		return this.#hasEnded ? Promise.reject(over()) : this.#parts.ready();
+	}
 	commitOffsets(consumer, offsets) {
 		if (this.#hasEnded) return Promise.reject(over());
 		const commit = this.#parts.commitOffsets(consumer, offsets);
@@ -28436,6 +28570,9 @@ var Transactions = class {
 		this.#addSoon();
 		return false;
 	}
+	enqueuedFailed(error) {
+		if (this.#open !== void 0) this.#failed(error, this.#open);
+	}
 	async close(error) {
 		this.#open?.end(error);
 		await this.#abort();
@@ -28443,6 +28580,8 @@ var Transactions = class {
 	async #complete(work, open) {
 		const transaction = new Transaction({
 			send: (topic, record) => this.#send(topic, record, open),
+			enqueue: (topic, record) => this.#enqueue(topic, record, open),
+			ready: () => this.#hooks.ready(open),
 			commitOffsets: (consumer, offsets) => this.#commitOffsets(consumer, offsets, open)
 		});
 		try {
@@ -28467,6 +28606,14 @@ var Transactions = class {
 		throwIfAborted(open);
 		try {
 			return await this.#hooks.send(topic, record);
+		} catch (error) {
+			throw this.#failed(error, open);
+		}
+	}
+	#enqueue(topic, record, open) {
+		throwIfAborted(open);
+		try {
+			return this.#hooks.enqueue(topic, record);
 		} catch (error) {
 			throw this.#failed(error, open);
 		}
@@ -29638,6 +29785,8 @@ var Producer = class {
 			};
 			this.#transactions = new Transactions(context, settings, {
 				send: (topic, record) => this.#send(topic, record, void 0),
+				enqueue: (topic, record) => this.#enqueue(topic, record),
+				ready: (signal) => this.ready({ signal }),
 				flush: () => this.#flushed(),
 				drop: (error) => this.#sender.drop(error),
 				onReady: () => this.#sender.drainSoon()
@@ -29690,6 +29839,9 @@ var Producer = class {
 	}
 	enqueue(topic, record) {
 		if (this.#transactions !== void 0) throw this.#onlyInTransactions();
+		return this.#enqueue(topic, record);
+	}
+	#enqueue(topic, record) {
 		const encoded = this.#encode(topic, record);
 		if (!this.#hasRoom(encoded.bytesMax)) {
 			this.#refusedBytes = encoded.bytesMax;
@@ -29936,7 +30088,8 @@ var Producer = class {
 		});
 	}
 	#enqueuedFailed(error, recordCount) {
-		this.#enqueueFailure ??= error;
+		if (this.#transactions === void 0) this.#enqueueFailure ??= error;
+		else this.#transactions.enqueuedFailed(error);
 		this.#failureLog.failed(error, recordCount);
 	}
 	#release(reservedBytes) {
@@ -30993,6 +31146,15 @@ var Client$1 = class {
 		this.#open.add(worker);
 		return worker;
 	}
+	get ports() {
+		const { clock, timers, random, logger } = this.#ports;
+		return {
+			clock,
+			timers,
+			random,
+			logger
+		};
+	}
 	admin() {
 		return this.#admin;
 	}
@@ -31227,4 +31389,4 @@ function network(tls, logger) {
 		throw new MoldauError("INVALID_ARGUMENT", `the key or certificate of tls cannot be used (${tlsErrorText(cause)}): check them and tls.passphrase`, { cause });
 	}
 }
-export { Accepted, AddPartitionsToTransactionResponse, Admin, AllocateProducerIdsRequest, AlterClientQuotasRequest, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionRequest, ApiService, ApiTable, BatchBuilder, BrokerInfo, Client$1 as Client, CommitOffsetsResponse, CommitTransactionOffsetsResponse, CommittedOffset, ConfigChange, ConfigEntry, Consumer, ConsumerGroupHeartbeatResponse, ControllerService, CoordinationService, Coordinator, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, CurrentLeader, DelegationTokenRecord, DeleteOffsetsResponse, DeleteRecordsResult, DeleteTopicsResponse, DescribeGroupResponse, DescribeTransactionResponse, DescribedResource, Diverging, EndTransactionResponse, Ending, FetchOffsetsResponse, FetchPush, FollowMetadataRequest, FollowerMessage, FrameSplitter, GroupMember$1 as GroupMember, GrowTopic, GrpcRpc, HeartbeatRequest, Hello, InitProducerIdResponse, JoinGroupResponse, KeyStoreError, LagService, LeaveGroupResponse, ListGroupsResponse, ListOffsetsResult, ListShareStatesResponse, ListTransactionsResponse, LogOutput, MetadataBatch, MetadataRecord, MetadataResponse, MirrorApiService, MirrorLink, MirrorProgress, MirroredAcls, MirroredResult, MoldauError, NewTopic, NodeByteStreams, NodeRandom, NodeTimers, OpenShareStateResponse, PartialFailureError, PartitionInfo, ProduceItem, ProduceResult, Producer, Push, QuorumService, RESET_PRODUCER_ID, RegisterBrokerRecord, RegisterBrokerRequest, Rejected, ReplicaReport, ReplicationService, ReportReplicasRequest, SCRAM_HASHES, SEQUENCE_MODULUS, STORE_BYTES_MAX, ShareApiService, ShareCoordinationService, SharePush, StartAt, Subscribe, SyncGroupResponse, TIMESTAMP_END_MS, TlsAcceptor, TlsDialer, TopicInfo, Transaction, Worker, ZERO_UUID, abortable, aclFilterFromKafka, aclFromKafka, aclOperationCodec, aclToKafka, addOffsetsToTxn, addPartitionsToTxn, addRaftVoter, alterClientQuotas, alterConfigs$1 as alterConfigs, alterPartitionReassignments, alterShareGroupOffsets, alterUserScramCredentials, apiVersions, askLeaders, assignBatch, batchBytesAt, batchCodecAt, batchEndOffset, batchMagicAt, batchPlaceAt, batchesCrc32c, bytes, codecOf, compress, compressionCodec, connectionKey, consumerGroupDescribe, consumerGroupHeartbeat, createAcls, createClient, createDelegationToken, createPartitions, createTopics, decodeAuthorization, decodeConsumerAssignment, decodeConsumerSubscription, decodeMarker, decodeOAuthBearer, decodePlain, decodeRequest, decodeScramClientFirst, decompress, decompressedRecords, deferred, delay, deleteAcls, deleteGroups, deleteRecords, deleteShareGroupOffsets, deleteTopics, describeAcls, describeClientQuotas, describeCluster, describeConfigs, describeDelegationToken, describeGroups, describeLogDirs, describeProducers, describeQuorum, describeShareGroupOffsets, describeTopicPartitions, describeTransactions, describeUserScramCredentials, diskError, diskSpace, electLeaders, emptiedBatch, encodeApiVersionsFallback, encodeBareFrame, encodeConsumerAssignment, encodeConsumerSubscription, encodeResponse, encodeScramServerFirst, endTxn, errorFromCall, errorFromWire, expireDelegationToken, fetch, fetchCommitted, findCoordinator, heartbeat, inSteps, incrementalAlterConfigs, initProducerId, isAppendTime, isChecksumRight, isControl, isProducerReset, isTransactional, joinGroup, json, leaveGroup, listConfigResources, listGroups$1 as listGroups, listOffsets, listOffsets$1, listPartitionReassignments, listTransactions$1 as listTransactions, markerBatch, markerIn, metadata, nativeChecksum, nodeCompression, nodeCrypto, offsetCommit, offsetDelete, offsetFetch, offsetForLeaderEpoch, openRequest, parseBatchHeader, partitionKey, partitionOfKey, partsOf$1 as partsOf, pinoLogger, produce, producerResetBatch, readBatchRecords, readKeyStore, readRecords, readTrustStore, recordBatches, recordCountMax, removeRaftVoter, renewDelegationToken, saslAuthenticate, saslHandshake, sequenceAfter, shareAcknowledge, shareFetch, shareGroupDescribe, shareGroupHeartbeat, splitBatches, storedValue, string, subjectName, syncGroup, systemClock, tlsErrorText, tlsRefusal, txnOffsetCommit, unregisterBroker, updateFeatures, validateBatches, verifyScram, walkRecords, withAppendTime, withRecords, writeTxnMarkers, zstdMissing };
+export { Accepted, AddPartitionsToTransactionResponse, Admin, AllocateProducerIdsRequest, AlterClientQuotasRequest, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionRequest, ApiService, ApiTable, BatchBuilder, BrokerInfo, Client$1 as Client, CommitOffsetsResponse, CommitTransactionOffsetsResponse, CommittedOffset, ConfigChange, ConfigEntry, Consumer, ConsumerGroupHeartbeatResponse, ControllerService, CoordinationService, Coordinator, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, CurrentLeader, DelegationTokenRecord, DeleteOffsetsResponse, DeleteRecordsResult, DeleteTopicsResponse, DescribeGroupResponse, DescribeTransactionResponse, DescribedResource, Diverging, EndTransactionResponse, Ending, FetchOffsetsResponse, FetchPush, FollowMetadataRequest, FollowerMessage, FrameSplitter, GroupMember$1 as GroupMember, GrowTopic, GrpcRpc, HeartbeatRequest, Hello, InitProducerIdResponse, JoinGroupResponse, KeyStoreError, LagService, LeaveGroupResponse, ListGroupsResponse, ListOffsetsResult, ListShareStatesResponse, ListTransactionsResponse, LogOutput, MetadataBatch, MetadataRecord, MetadataResponse, MirrorApiService, MirrorLink, MirrorProgress, MirroredAcls, MirroredResult, MoldauError, NewTopic, NodeByteStreams, NodeRandom, NodeTimers, OpenShareStateResponse, PartialFailureError, PartitionInfo, ProduceItem, ProduceResult, Producer, Push, QuorumService, RESET_PRODUCER_ID, RegisterBrokerRecord, RegisterBrokerRequest, Rejected, ReplicaReport, ReplicationService, ReportReplicasRequest, SCRAM_HASHES, SEQUENCE_MODULUS, STORE_BYTES_MAX, ShareApiService, ShareCoordinationService, SharePush, StartAt, Subscribe, SyncGroupResponse, TIMESTAMP_END_MS, TlsAcceptor, TlsDialer, TopicInfo, Transaction, Worker, ZERO_UUID, abortable, aclFilterFromKafka, aclFromKafka, aclOperationCodec, aclToKafka, addOffsetsToTxn, addPartitionsToTxn, addRaftVoter, alterClientQuotas, alterConfigs$1 as alterConfigs, alterPartitionReassignments, alterShareGroupOffsets, alterUserScramCredentials, apiVersions, askLeaders, assignBatch, batchBytesAt, batchCodecAt, batchEndOffset, batchMagicAt, batchPlaceAt, batchesCrc32c, bytes, codecOf, compress, compressionCodec, connectionKey, consumerGroupDescribe, consumerGroupHeartbeat, createAcls, createClient, createDelegationToken, createPartitions, createTopics, decodeAuthorization, decodeConsumerAssignment, decodeConsumerSubscription, decodeMarker, decodeOAuthBearer, decodePlain, decodeRequest, decodeScramClientFirst, decompress, decompressedRecords, delay, deleteAcls, deleteGroups, deleteRecords, deleteShareGroupOffsets, deleteTopics, describeAcls, describeClientQuotas, describeCluster, describeConfigs, describeDelegationToken, describeGroups, describeLogDirs, describeProducers, describeQuorum, describeShareGroupOffsets, describeTopicPartitions, describeTransactions, describeUserScramCredentials, diskError, diskSpace, electLeaders, emptiedBatch, encodeApiVersionsFallback, encodeBareFrame, encodeConsumerAssignment, encodeConsumerSubscription, encodeResponse, encodeScramServerFirst, endTxn, errorFromCall, errorFromWire, expireDelegationToken, expose, fetch, fetchCommitted, findCoordinator, heartbeat, inSteps, incrementalAlterConfigs, initProducerId, int64$1 as int64, isAppendTime, isChecksumRight, isControl, isProducerReset, isTransactional, joinGroup, json, leaveGroup, listConfigResources, listGroups$1 as listGroups, listOffsets, listOffsets$1, listPartitionReassignments, listTransactions$1 as listTransactions, markerBatch, markerIn, metadata, nativeChecksum, nodeCompression, nodeCrypto, offsetCommit, offsetDelete, offsetFetch, offsetForLeaderEpoch, openRequest, parseBatchHeader, partitionKey, partitionOfKey, partsOf$1 as partsOf, pinoLogger, produce, producerResetBatch, readBatchRecords, readKeyStore, readRecords, readTrustStore, recordBatches, recordCountMax, removeRaftVoter, renewDelegationToken, saslAuthenticate, saslHandshake, sequenceAfter, shareAcknowledge, shareFetch, shareGroupDescribe, shareGroupHeartbeat, sharedExposition, splitBatches, storedValue, string, subjectName, syncGroup, systemClock, tlsErrorText, tlsRefusal, txnOffsetCommit, unregisterBroker, updateFeatures, validateBatches, verifyScram, walkRecords, withAppendTime, withRecords, writeTxnMarkers, zstdMissing };

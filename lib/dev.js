@@ -1,6 +1,123 @@
-import { DevError, HOST, LocalCluster, askSupervisor, checkDataDirectory, dataOption, runningSupervisor, serveControl, statusOf } from "./supervisor.js";
+import { uuidFromBytes } from "./base.js";
+import { DevError, HOST, LocalCluster, checkDataDirectory, dataOption } from "./supervisor.js";
+import { pinoLogger } from "./core.js";
 import { EXIT, usageError } from "./cli.js";
-import { constants } from "node:os";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
+import { createServer } from "node:http";
+import { constants as constants$2 } from "node:os";
+// packages/dev/src/supervisor/control.ts
+const SUPERVISOR_FILE = "supervisor.json";
+const REQUEST_TIMEOUT_MS = 6e4;
+const PING_TIMEOUT_MS = 2e3;
+async function serveControl(data, cluster, onDown) {
+	const token = uuidFromBytes(randomBytes(16));
+	const server = createServer((request, response) => {
+		const reply = (status, body) => {
+			response.writeHead(status, { "content-type": "application/json" });
+			response.end(JSON.stringify(body));
+		};
+		if (request.method !== "POST" || !sameToken(request, token)) return reply(403, { error: "invalid token" });
+		if (request.url === "/down") response.once("finish", onDown);
+		perform(request.url ?? "", cluster).then((answer) => reply(200, answer), (error) => {
+			if (error instanceof DevError) reply(400, {
+				error: error.message,
+				hint: error.hint
+			});
+			else reply(500, { error: String(error instanceof Error ? error.message : error) });
+		});
+	});
+	await new Promise((resolve, reject) => {
+		server.once("error", reject);
+		server.listen({
+			host: HOST,
+			port: 0
+		}, resolve);
+	});
+	const address = server.address();
+	const file = path.join(data, SUPERVISOR_FILE);
+	const port = typeof address === "object" ? address?.port : void 0;
+	writeFileSync(file, JSON.stringify({
+		pid: process.pid,
+		address: `${HOST}:${port}`,
+		token
+	}), { mode: 384 });
+	return { close: async () => {
+		rmSync(file, { force: true });
+		server.closeAllConnections();
+		await new Promise((resolve) => server.close(resolve));
+	} };
+}
+async function askSupervisor(data, action, node) {
+	checkDataDirectory(data);
+	const answer = await request$1(data, node === void 0 ? `/${action}` : `/${action}/${node}`, REQUEST_TIMEOUT_MS);
+	if (answer) return answer;
+	const hint = `start it with npx moldau dev up${dataOption(data)}, or name another directory with --data DIR`;
+	throw new DevError(`no cluster runs on ${data}`, { hint });
+}
+async function runningSupervisor(data) {
+	return await request$1(data, "/status", PING_TIMEOUT_MS) && readSupervisorFile(data)?.pid;
+}
+async function request$1(data, url, timeoutMs) {
+	const file = readSupervisorFile(data);
+	if (!file) return void 0;
+	let response;
+	try {
+		response = await fetch(`http://${file.address}${url}`, {
+			method: "POST",
+			headers: { authorization: file.token },
+			signal: AbortSignal.timeout(timeoutMs)
+		});
+	} catch (error) {
+		if (error instanceof TypeError) return void 0;
+		throw error;
+	}
+	if (response.status === 403) return void 0;
+	const body = await response.json();
+	if (body.error !== void 0) throw new DevError(body.error, { hint: body.hint ?? "" });
+	return body;
+}
+async function perform(url, cluster) {
+	const [, action = "", node = ""] = url.split("/");
+	switch (action) {
+		case "status":
+		case "down": return { nodes: statusOf(cluster) };
+		case "kill": return {
+			killedPid: await cluster.kill(node),
+			nodes: statusOf(cluster)
+		};
+		case "stop":
+			await cluster.stop(node);
+			return { nodes: statusOf(cluster) };
+		case "start":
+			cluster.start(node);
+			return { nodes: statusOf(cluster) };
+		default: throw new DevError(`unknown action ${action}`);
+	}
+}
+function statusOf(cluster) {
+	return cluster.nodes.map(({ plan, state, pid }) => ({
+		name: plan.name,
+		state,
+		pid: pid ?? null,
+		grpc: `${HOST}:${plan.grpcPort}`,
+		kafka: plan.kafkaPort === void 0 ? "" : `${HOST}:${plan.kafkaPort}`,
+		admin: `${HOST}:${plan.adminPort}`
+	}));
+}
+function sameToken(request, token) {
+	const digest = (text) => createHash("sha256").update(text).digest();
+	return timingSafeEqual(digest(request.headers.authorization ?? ""), digest(token));
+}
+function readSupervisorFile(data) {
+	try {
+		return JSON.parse(readFileSync(path.join(data, SUPERVISOR_FILE), "utf8"));
+	} catch (error) {
+		if (error instanceof SyntaxError || error instanceof Error && "code" in error && error.code === "ENOENT") return void 0;
+		throw error;
+	}
+}
 // packages/dev/src/supervisor/notices.ts
 var Notices = class {
 	#stderr;
@@ -78,16 +195,20 @@ async function runUntilStopped(cluster, running) {
 		const seconds = ((performance.now() - startedAtMs) / 1e3).toFixed(1);
 		options.stdout.write(`${readyLine(cluster, seconds)}\n`);
 		await options.onReady?.(statusOf(cluster));
-		if (options.example ?? true) {
-			const { runExample } = await import("./run-example.js");
-			await runExample({
-				cluster,
-				data,
-				notices,
-				stdout: options.stdout,
-				signal: stop.signal
-			});
-		}
+		await options.run?.({
+			bootstrap: cluster.bootstrap,
+			data,
+			dataOption: dataOption(data),
+			nodes: () => statusOf(cluster),
+			notices,
+			logger: pinoLogger({
+				level: "error",
+				human: true,
+				write: (line) => notices.tell(line.trimEnd())
+			}),
+			stdout: options.stdout,
+			signal: stop.signal
+		});
 		await stop.asked;
 		notices.tell("stopping brokers, then controllers (press Ctrl-C again to kill all nodes now)");
 	} finally {
@@ -113,7 +234,7 @@ function stopSignal(now) {
 			return;
 		}
 		if (performance.now() - askedAtMs < SAME_SIGNAL_MS) return;
-		const leave = () => process.exit(128 + constants.signals[signal]);
+		const leave = () => process.exit(128 + constants$2.signals[signal]);
 		Promise.resolve(now()).then(leave, leave);
 	};
 	const signals = [
@@ -132,6 +253,7 @@ function stopSignal(now) {
 	};
 }
 // packages/cli/src/commands/dev.ts
+const CONNECT_PORT = 8083;
 const NODES = {
 	kind: "DevNodeList",
 	columns: [
@@ -162,7 +284,7 @@ const NODES = {
 		}
 	]
 };
-async function up(context, { kafkaPorts, set, ...options }) {
+async function up(context, { kafkaPorts, set, example, connect = false, ...options }) {
 	const { stdout, stderr } = process;
 	const isForPeople = context.options.output === "table";
 	let isShown = false;
@@ -177,6 +299,14 @@ async function up(context, { kafkaPorts, set, ...options }) {
 			if (!isForPeople) await context.show({
 				...NODES,
 				items: nodes
+			});
+		},
+		run: async (dev) => {
+			if (!example && !connect) return;
+			const { runPrograms } = await import("./dev-programs.js");
+			await runPrograms(dev, {
+				example,
+				connectPort: connect ? options.port === void 0 ? CONNECT_PORT : 0 : void 0
 			});
 		}
 	});

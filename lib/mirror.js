@@ -1,6 +1,6 @@
 import { EXIT, usageError } from "./cli.js";
-import { MalformedBytesError, RpcError, concatBytes, getOrCreate, present, utf8Decode } from "./base.js";
-import { ApiService, Coordinator, Ending, MirrorApiService, MirrorLink, MirrorProgress, MirroredAcls, MoldauError, abortable, askLeaders, batchEndOffset, bytes, deferred, delay, errorFromCall, errorFromWire, fetchCommitted, listOffsets$1 as listOffsets, partitionKey, partsOf, readBatchRecords, splitBatches, string } from "./core.js";
+import { MalformedBytesError, RpcError, concatBytes, deferred, getOrCreate, present, utf8Decode } from "./base.js";
+import { ApiService, Coordinator, Ending, MirrorApiService, MirrorLink, MirrorProgress, MirroredAcls, MoldauError, abortable, askLeaders, batchEndOffset, bytes, delay, errorFromCall, errorFromWire, fetchCommitted, listOffsets$1 as listOffsets, partitionKey, partsOf, readBatchRecords, splitBatches, string } from "./core.js";
 import { aclKey, configDefinition, configProblem, keptValue, topicNameProblem } from "./replicas.js";
 import { _usingCtx } from "./usingCtx.js";
 import { addressList, findTarget } from "./cli-commands.js";

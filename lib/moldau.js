@@ -60,6 +60,48 @@ const KAFKA_TOOLS = /* @__PURE__ */ new Map([
 	["kafka-leader-election", "leader elect --all"],
 	["kafka-server-start", "server --config FILE; a local cluster: dev up"]
 ]);
+// packages/cli/src/input/option-values.ts
+function integer(least) {
+	return (text) => {
+		const value = Number(text);
+		if (/^\d+$/.test(text) && Number.isSafeInteger(value) && value >= least) return value;
+		throw new InvalidArgumentError(`It must be a whole number of at least ${least}.`);
+	};
+}
+function collect(text, before = []) {
+	return [...before, text];
+}
+// packages/cli/src/connect-program.ts
+function addConnect(program, act) {
+	const apply = () => import("./apply2.js");
+	const show = () => import("./show.js");
+	const control = () => import("./control.js");
+	const offsets = () => import("./offsets.js");
+	const connect = program.command("connect").description("connectors, which move data between topics and other systems");
+	connect.command("worker").description("run connectors until this process is stopped; several workers share them").option("--listen <address>", "HOST:PORT of the REST API; default 127.0.0.1:8083").option("--group <id>", "workers with the same id share their connectors; default moldau-connect").option("--plugin <file>", "module with your connectors, converters or transforms; repeatable", collect).option("--allow-dir <directory>", "let connectors read and write the files below it; repeatable", collect).option("--secret-env <name>", `let \${env:NAME} read this variable; NAME* for a prefix; repeatable`, collect).option("--secret-dir <directory>", `let \${file:PATH:KEY} read the files below it; repeatable`, collect).option("--default <name=value>", "setting of the connectors that do not have it; repeatable", collect).option("--cert <file>", "certificate of the REST API with its chain, as PEM").option("--key <file>", "key of that certificate, unless it is in the same file").option("--users <file>", "logins of the REST API: lines of NAME=PASSWORD").option("--insecure", "listen on any address without --cert and --users").option("-r, --replication-factor <count>", "of the worker's topics; default: that of the cluster", integer(1)).option("--task-memory <MiB>", "limit of each task; default 512", integer(128)).option("--session-timeout <duration>", "silence after which other workers take over; default 10s").action((options, command) => act(command, async (context) => (await import("./worker.js")).runWorker(context, options)));
+	const remote = (usage, description, parent = connect) => parent.command(usage).description(description).option("--url <url>", "REST API of a worker (env MOLDAU_CONNECT_URL); default http://127.0.0.1:8083").option("--user <name>", "login there (env MOLDAU_CONNECT_USER); the password is typed, or in MOLDAU_CONNECT_PASSWORD").option("--ca <file>", "authorities of its certificate (env MOLDAU_CONNECT_CA); default: the public ones");
+	remote("plugins [name]", "list the plugins of a worker, or the settings of one").action((name, options, command) => act(command, async (context) => (await show()).showPlugins(context, name, options)));
+	for (const [verb, description] of [["validate", "check the connectors in a file; exit code 1 if one is not valid"], ["apply", "create or change the connectors in a file, and show the differences"]]) remote(verb, description).requiredOption("-f, --file <file>", "JSON with one connector or a list, or a properties file; repeatable", collect).action((options, command) => act(command, async (context) => (await apply())[verb](context, options)));
+	remote("list", "list all connectors").action((options, command) => act(command, async (context) => (await show()).listConnectors(context, options)));
+	remote("status [names...]", "show each task; exit code 3 if one is not in the state of its connector").action((names, options, command) => act(command, async (context) => (await show()).showStatus(context, names, options)));
+	for (const [verb, description] of [
+		["pause", "move no records; the tasks stay"],
+		["resume", "continue paused or stopped connectors"],
+		["stop", "end the tasks; the offsets can then be changed"],
+		["restart", "start the tasks again"],
+		["delete", "delete connectors; their offsets stay"]
+	]) {
+		const each = remote(`${verb} <names...>`, description).action((names, options, command) => act(command, async (context) => (await control()).control(context, verb, names, options)));
+		if (verb === "restart") each.option("--failed", "only the tasks that have failed");
+	}
+	const group = connect.command("offsets").description("how far a connector has come");
+	remote("get <name>", "show the committed offsets", group).action((name, options, command) => act(command, async (context) => (await offsets()).getOffsets(context, name, options)));
+	remote("set <name>", "change one offset of a stopped connector", group).argument("<partition>", "JSON as offsets get shows it; for a sink also TOPIC/PARTITION").argument("<offset>", "JSON, or null to delete it; for a sink also a number").action((name, partition, offset, options, command) => act(command, async (context) => (await offsets()).setOffset(context, name, {
+		partition,
+		offset
+	}, options)));
+	remote("reset <name>", "delete all offsets of a stopped connector, so that it starts from the beginning", group).action((name, options, command) => act(command, async (context) => (await offsets()).resetOffsets(context, name, options)));
+}
 // packages/cli/src/input/byte-rate.ts
 const UNITS_BYTES = /* @__PURE__ */ new Map([
 	["", 1],
@@ -111,6 +153,14 @@ function list(text) {
 function rate(text) {
 	return text === "0" ? 0 : bytesPerSecond(text);
 }
+// packages/cli/src/streams-program.ts
+function addStreams(program, act) {
+	const load = () => import("./streams-applications.js");
+	const streams = program.command("streams").description("applications of @moldau/streams");
+	streams.command("list").description("list all applications").action((_, command) => act(command, async (context) => (await load()).listStreams(context)));
+	streams.command("describe <application>").description("show the sources, internal topics, stores and lag of an application").action((id, _, command) => act(command, async (context) => (await load()).describeStreams(context, id)));
+	streams.command("reset <application>").description("delete the state and the offsets of a stopped application; shows what it will delete, then asks").action((id, _, command) => act(command, async (context) => (await load()).resetStreams(context, id)));
+}
 // packages/cli/src/program.ts
 function buildProgram(io, act) {
 	const program = new Command("moldau").description("Moldau: an event-streaming platform").option("-b, --bootstrap-server <addresses>", "brokers to connect to first, HOST:PORT,... or kafka://HOST:PORT,... (env MOLDAU_BOOTSTRAP_SERVER; default: the current profile, else the local cluster)").option("--profile <name>", "addresses, TLS and login from this profile (env MOLDAU_PROFILE)").option("--command-config <file>", "TLS and login from a properties file of Kafka's clients").addOption(new Option("-o, --output <format>", "output format").choices([
@@ -133,6 +183,8 @@ function buildProgram(io, act) {
 	addLeader(program, act);
 	addReassign(program, act);
 	addMirror(program, act);
+	addConnect(program, act);
+	addStreams(program, act);
 	addDebug(program, act);
 	addServer(program, act);
 	addSecurity(program, act);
@@ -299,7 +351,7 @@ function addDev(program, act) {
 	const load = () => import("./dev.js");
 	const data = () => new Option("--data <directory>", "data directory of the cluster; default .moldau");
 	const dev = program.command("dev").description("a local cluster for development");
-	dev.command("up").description("start the cluster and run it until Ctrl-C").addOption(data()).option("--brokers <count>", "default 3", integer(1)).option("--controllers <count>", "default 3", integer(1)).option("--port <port>", "first port of the range; 0: any free ports", integer(0)).option("--kafka-ports <ports>", "ports for Kafka clients, one for each broker; default 9092,9093,9094").option("--set <name=value>", "setting of every node; repeatable", collect, []).option("--restart", "restart killed nodes").option("--no-example", "do not create the trading example").action((options, command) => act(command, async (context) => (await load()).up(context, options)));
+	dev.command("up").description("start the cluster and run it until Ctrl-C").addOption(data()).option("--brokers <count>", "default 3", integer(1)).option("--controllers <count>", "default 3", integer(1)).option("--port <port>", "first port of the range; 0: any free ports", integer(0)).option("--kafka-ports <ports>", "ports for Kafka clients, one for each broker; default 9092,9093,9094").option("--set <name=value>", "setting of every node; repeatable", collect, []).option("--restart", "restart killed nodes").option("--connect", "add a Connect worker; its REST API is on port 8083, or with --port on a free one").option("--no-example", "do not create the trading example").action((options, command) => act(command, async (context) => (await load()).up(context, options)));
 	for (const [action, description] of [["down", "stop the cluster from another shell"], ["status", "show the nodes"]]) dev.command(action).description(description).addOption(data()).action((options, command) => act(command, async (context) => (await load()).control(context, action, options)));
 	for (const [action, description] of [
 		["kill", "kill a node with SIGKILL"],
@@ -329,22 +381,12 @@ function commandOf(program, names) {
 	}
 	return found;
 }
-function integer(least) {
-	return (text) => {
-		const value = Number(text);
-		if (/^\d+$/.test(text) && Number.isSafeInteger(value) && value >= least) return value;
-		throw new InvalidArgumentError(`It must be a whole number of at least ${least}.`);
-	};
-}
 function signedInteger(text) {
 	if (/^[+-]?\d+$/.test(text)) return BigInt(text);
 	throw new InvalidArgumentError("It must be a whole number.");
 }
 function integers(text) {
 	return text.split(",").map((each) => integer(0)(each.trim()));
-}
-function collect(text, before = []) {
-	return [...before, text];
 }
 // packages/cli/src/run.ts
 async function run(argv, io) {

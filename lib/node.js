@@ -1,14 +1,14 @@
-import { DiskError, JobQueue, ListenError, MalformedBytesError, RequestError, assert, byteLength, byteOrderMark, counter, gauge, parseAddress as parseAddress$1, present, readUpTo, savedText, userPrincipal, uuidFromBytes, uuidToBytes } from "./base.js";
-import { GrpcRpc, KeyStoreError, NodeByteStreams, NodeRandom, NodeTimers, STORE_BYTES_MAX, TlsAcceptor, TlsDialer, diskError, diskSpace, nativeChecksum, nodeCompression, nodeCrypto, pinoLogger, readKeyStore, readTrustStore, subjectName, systemClock, tlsErrorText, zstdMissing } from "./core.js";
+import { DiskError, JobQueue, ListenError, MalformedBytesError, RequestError, assert, byteLength, byteOrderMark, counter, gauge, isLoopback, parseAddress as parseAddress$1, present, readProperties, readUpTo, savedText, userPrincipal, uuidFromBytes, uuidToBytes } from "./base.js";
+import { GrpcRpc, KeyStoreError, NodeByteStreams, NodeRandom, NodeTimers, STORE_BYTES_MAX, TlsAcceptor, TlsDialer, diskError, diskSpace, nativeChecksum, nodeCompression, nodeCrypto, pinoLogger, readKeyStore, readTrustStore, sharedExposition, subjectName, systemClock, tlsErrorText, zstdMissing } from "./core.js";
 import { BROKER_CONFIGS, GROUP_CONFIGS, NODE_CONFIGS, SUPPORTED_FEATURES, TOPIC_CONFIGS, canonicalValue, clusterConfigValue, integerValue, isPrincipal, isSecret } from "./replicas.js";
 import { SERVER_ENTRY_FILE, removeNodeInfo, writeNodeInfo } from "./supervisor.js";
 import { flushCompileCache } from "node:module";
 import { constants, createReadStream, readFileSync, readdirSync } from "node:fs";
 import path, { dirname, relative, resolve, sep } from "node:path";
 import { mkdir, open, readFile, readdir, rename, rm, stat, statfs, unlink } from "node:fs/promises";
-import { setImmediate, setTimeout } from "node:timers/promises";
+import { setTimeout } from "node:timers/promises";
 import { Level } from "level";
-import { isIP, isIPv4, isIPv6 } from "node:net";
+import { isIP, isIPv6 } from "node:net";
 import { connect as connect$1, createSecureContext, createServer as createServer$1, getCiphers } from "node:tls";
 import { X509Certificate, randomBytes } from "node:crypto";
 import { STATUS_CODES, createServer as createServer$2 } from "node:http";
@@ -505,67 +505,8 @@ function parseAddress(text, where) {
 function formatAddress({ host, port }) {
 	return isIPv6(host) ? `[${host}]:${port}` : `${host}:${port}`;
 }
-function isLoopback(host) {
-	return host === "localhost" || host === "::1" || isIPv4(host) && host.startsWith("127.");
-}
 function isWildcard(host) {
 	return WILDCARDS.has(host);
-}
-// packages/server/src/admin/exposition.ts
-const SERIES_MAX = 2e5;
-const SERIES_PER_TURN = 2e3;
-async function expose(sources) {
-	const samples = sources.map((source) => [...source.samples()]);
-	const details = await Promise.all(sources.flatMap((source) => source.details?.() ?? []));
-	const families = /* @__PURE__ */ new Map();
-	let count = 0;
-	for (const part of [...samples, ...details]) for (const sample of part) {
-		if (++count <= SERIES_MAX) add(families, sample);
-		if (count % SERIES_PER_TURN !== 0) continue;
-		encode(families);
-		await setImmediate();
-	}
-	add(families, gauge("moldau_metrics_dropped_series", "Series omitted from this response because it has too many.", Math.max(0, count - SERIES_MAX)));
-	encode(families);
-	return Buffer.concat([...families.values()].flatMap(({ chunks }) => chunks));
-}
-function add(families, sample) {
-	const { name, help, type, suffix = "", value } = sample;
-	let family = families.get(name);
-	if (family === void 0) {
-		family = {
-			chunks: [],
-			text: `# HELP ${name} ${help.replaceAll("\\", "\\\\").replaceAll("\n", "\\n")}\n# TYPE ${name} ${type}\n`
-		};
-		families.set(name, family);
-	}
-	family.text += `${name}${suffix}${labels(sample)} ${number(value)}\n`;
-}
-function encode(families) {
-	for (const family of families.values()) {
-		if (family.text !== "") family.chunks.push(Buffer.from(family.text));
-		family.text = "";
-	}
-}
-function labels(sample) {
-	const pairs = Object.entries(sample.labels).map(([name, value]) => `${name}="${escapeLabel(value)}"`);
-	return pairs.length === 0 ? "" : `{${pairs.join(",")}}`;
-}
-function escapeLabel(value) {
-	return value.replaceAll("\\", "\\\\").replaceAll("\"", "\\\"").replaceAll("\n", "\\n");
-}
-function number(value) {
-	if (value === Number.POSITIVE_INFINITY) return "+Inf";
-	return value === Number.NEGATIVE_INFINITY ? "-Inf" : String(value);
-}
-function sharedExposition(sources) {
-	let running;
-	return () => {
-		running ??= expose(sources()).finally(() => {
-			running = void 0;
-		});
-		return running;
-	};
 }
 // packages/server/src/admin/health.ts
 function readiness(facts, verbose) {
@@ -1406,14 +1347,6 @@ function checkRoles(settings, { roles, nodeId, voters }) {
 	if (!roles.has("controller") && voters.some((voter) => voter.nodeId === nodeId)) throw new ConfigError(`node.id ${nodeId} is a controller in controller.quorum.voters, but process.roles has no controller: give the broker another id`);
 }
 // packages/server/src/settings/properties.ts
-const CONTINUED = /(?<!\\)(?:\\\\)*\\$/;
-const NAME_AND_VALUE = /^((?:\\.|[^\\=: \t\f])*)[ \t\f]*[=:]?[ \t\f]*(.*)$/s;
-const ESCAPES = {
-	t: "	",
-	n: "\n",
-	r: "\r",
-	f: "\f"
-};
 function propertiesText(bytes) {
 	try {
 		return savedText(bytes);
@@ -1423,37 +1356,11 @@ function propertiesText(bytes) {
 	}
 }
 function parseProperties(text, file) {
-	const properties = [];
-	let pending = "";
-	let begunAt = 0;
-	const take = (logical) => {
-		const [, name = "", value = ""] = NAME_AND_VALUE.exec(logical) ?? [];
-		const where = `${file}:${begunAt}`;
-		properties.push({
-			name: unescaped(name, where),
-			value: unescaped(value, where),
-			line: begunAt
-		});
-		pending = "";
-	};
-	for (const [index, raw] of text.split(/\r\n|\r|\n/).entries()) {
-		const line = raw.replace(/^[ \t\f]+/, "");
-		if (pending === "") {
-			if (line === "" || line.startsWith("#") || line.startsWith("!")) continue;
-			begunAt = index + 1;
-		}
-		if (CONTINUED.test(line)) pending += line.slice(0, -1);
-		else take(pending + line);
+	try {
+		return readProperties(text, file);
+	} catch (error) {
+		throw error instanceof SyntaxError ? new ConfigError(error.message, { cause: error }) : error;
 	}
-	if (pending !== "") take(pending);
-	return properties;
-}
-function unescaped(text, where) {
-	return text.replace(/\\(?:u([\da-fA-F]{4})|(.)|$)/gsu, (_, code, letter) => {
-		if (code !== void 0) return String.fromCharCode(Number.parseInt(code, 16));
-		if (letter === "u") throw new ConfigError(`${where}: \\u needs four hexadecimal digits. Write \\\\ for a backslash`);
-		return letter === void 0 ? "" : ESCAPES[letter] ?? letter;
-	});
 }
 // packages/server/src/settings/listener-prefix.ts
 const PER_LISTENER = SETTING_DEFINITIONS.filter(({ perListener }) => perListener);
@@ -2344,4 +2251,4 @@ async function closeInTime(config, open, reason) {
 	deadline.abort();
 	return clean;
 }
-export { ConfigError, JwksTokenVerifier, NodeDisk, brokerConfig, brokerMetadataDirectory, controllerConfig, expose, nodeConfig, openLevelStore, parseProperties, propertiesText, publicSettings, readConfig, readSettings, realPorts, runServer, sharedExposition };
+export { ConfigError, JwksTokenVerifier, NodeDisk, brokerConfig, brokerMetadataDirectory, controllerConfig, nodeConfig, openLevelStore, parseProperties, propertiesText, publicSettings, readConfig, readSettings, realPorts, runServer };

@@ -1,8 +1,7 @@
 import { MalformedBytesError, bytesEqual, counter, formatAddress, gauge, parseAddress, randomFraction } from "./base.js";
-import { Ending, MirrorLink, MoldauError, batchEndOffset, batchPlaceAt, delay, isControl, listOffsets$1 as listOffsets, partitionKey, partsOf, pinoLogger, splitBatches } from "./core.js";
+import { Ending, MirrorLink, MoldauError, batchEndOffset, batchPlaceAt, delay, expose, isControl, listOffsets$1 as listOffsets, partitionKey, partsOf, pinoLogger, splitBatches } from "./core.js";
 import { BatchReader, LinkStore, PartitionLag, appendMirrored, applyTopicPlan, changesTopics, checkTarget, compareTopics, configOf, describeMirrored, endOffsets, failureOf, hasCode, inSource, isCopy, lagRecords, lagSeconds, openSource, partitionsOf, readLink, setConfigs, syncAcls, syncGroups, targetTopics } from "./mirror.js";
 import { listValue } from "./replicas.js";
-import { metricsText } from "./supervisor.js";
 import { CliError, EXIT, usageError } from "./cli.js";
 import { ProfileStore, commandConfigFiles, readSmallFile } from "./cli-commands.js";
 import { _usingCtx } from "./usingCtx.js";
@@ -711,7 +710,7 @@ async function serve(listener, copier, logger) {
 async function route(path, copier) {
 	if (path === "/livez") return [200, "live\n"];
 	if (path === "/readyz") return copier.unreadable === void 0 ? [200, "ready\n"] : [503, "not ready\n"];
-	if (path === "/metrics") return [200, await metricsText([copier])];
+	if (path === "/metrics") return [200, await expose([copier])];
 	return [404, "not found; available are /livez, /readyz and /metrics\n"];
 }
 export { runMirror };

@@ -1,12 +1,11 @@
 import { assert, uuidFromBytes } from "./base.js";
 import { LogOutput, MoldauError } from "./core.js";
-import { closeSync, existsSync, fstatSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, statSync, writeFileSync, writeSync } from "node:fs";
+import { closeSync, existsSync, fstatSync, mkdirSync, openSync, readFileSync, renameSync, statSync, writeFileSync, writeSync } from "node:fs";
 import path from "node:path";
 import { readFile, rename, rm, writeFile } from "node:fs/promises";
 import { setTimeout as setTimeout$1 } from "node:timers/promises";
 import { createServer } from "node:net";
-import { createHash, randomBytes, randomInt, timingSafeEqual } from "node:crypto";
-import { createServer as createServer$1 } from "node:http";
+import { randomBytes, randomInt } from "node:crypto";
 import { tmpdir } from "node:os";
 import { spawn } from "node:child_process";
 // packages/server/src/node-file.ts
@@ -190,121 +189,7 @@ function dataOption(data) {
 	if (data === ".moldau") return "";
 	return ` --data ${/^[\w@%+=:,./-]+$/.test(data) ? data : `'${data.replaceAll("'", `'\\''`)}'`}`;
 }
-// packages/dev/src/supervisor/control.ts
-const SUPERVISOR_FILE = "supervisor.json";
-const REQUEST_TIMEOUT_MS$1 = 6e4;
-const PING_TIMEOUT_MS = 2e3;
-async function serveControl(data, cluster, onDown) {
-	const token = uuidFromBytes(randomBytes(16));
-	const server = createServer$1((request, response) => {
-		const reply = (status, body) => {
-			response.writeHead(status, { "content-type": "application/json" });
-			response.end(JSON.stringify(body));
-		};
-		if (request.method !== "POST" || !sameToken(request, token)) return reply(403, { error: "invalid token" });
-		if (request.url === "/down") response.once("finish", onDown);
-		perform(request.url ?? "", cluster).then((answer) => reply(200, answer), (error) => {
-			if (error instanceof DevError) reply(400, {
-				error: error.message,
-				hint: error.hint
-			});
-			else reply(500, { error: String(error instanceof Error ? error.message : error) });
-		});
-	});
-	await new Promise((resolve, reject) => {
-		server.once("error", reject);
-		server.listen({
-			host: HOST,
-			port: 0
-		}, resolve);
-	});
-	const address = server.address();
-	const file = path.join(data, SUPERVISOR_FILE);
-	const port = typeof address === "object" ? address?.port : void 0;
-	writeFileSync(file, JSON.stringify({
-		pid: process.pid,
-		address: `${HOST}:${port}`,
-		token
-	}), { mode: 384 });
-	return { close: async () => {
-		rmSync(file, { force: true });
-		server.closeAllConnections();
-		await new Promise((resolve) => server.close(resolve));
-	} };
-}
-async function askSupervisor(data, action, node) {
-	checkDataDirectory(data);
-	const answer = await request(data, node === void 0 ? `/${action}` : `/${action}/${node}`, REQUEST_TIMEOUT_MS$1);
-	if (answer) return answer;
-	const hint = `start it with npx moldau dev up${dataOption(data)}, or name another directory with --data DIR`;
-	throw new DevError(`no cluster runs on ${data}`, { hint });
-}
-async function runningSupervisor(data) {
-	return await request(data, "/status", PING_TIMEOUT_MS) && readSupervisorFile(data)?.pid;
-}
-async function request(data, url, timeoutMs) {
-	const file = readSupervisorFile(data);
-	if (!file) return void 0;
-	let response;
-	try {
-		response = await fetch(`http://${file.address}${url}`, {
-			method: "POST",
-			headers: { authorization: file.token },
-			signal: AbortSignal.timeout(timeoutMs)
-		});
-	} catch (error) {
-		if (error instanceof TypeError) return void 0;
-		throw error;
-	}
-	if (response.status === 403) return void 0;
-	const body = await response.json();
-	if (body.error !== void 0) throw new DevError(body.error, { hint: body.hint ?? "" });
-	return body;
-}
-async function perform(url, cluster) {
-	const [, action = "", node = ""] = url.split("/");
-	switch (action) {
-		case "status":
-		case "down": return { nodes: statusOf(cluster) };
-		case "kill": return {
-			killedPid: await cluster.kill(node),
-			nodes: statusOf(cluster)
-		};
-		case "stop":
-			await cluster.stop(node);
-			return { nodes: statusOf(cluster) };
-		case "start":
-			cluster.start(node);
-			return { nodes: statusOf(cluster) };
-		default: throw new DevError(`unknown action ${action}`);
-	}
-}
-function statusOf(cluster) {
-	return cluster.nodes.map(({ plan, state, pid }) => ({
-		name: plan.name,
-		state,
-		pid: pid ?? null,
-		grpc: `${HOST}:${plan.grpcPort}`,
-		kafka: plan.kafkaPort === void 0 ? "" : `${HOST}:${plan.kafkaPort}`,
-		admin: `${HOST}:${plan.adminPort}`
-	}));
-}
-function sameToken(request, token) {
-	const digest = (text) => createHash("sha256").update(text).digest();
-	return timingSafeEqual(digest(request.headers.authorization ?? ""), digest(token));
-}
-function readSupervisorFile(data) {
-	try {
-		return JSON.parse(readFileSync(path.join(data, SUPERVISOR_FILE), "utf8"));
-	} catch (error) {
-		if (error instanceof SyntaxError || error instanceof Error && "code" in error && error.code === "ENOENT") return void 0;
-		throw error;
-	}
-}
 // packages/server/src/index.ts
-async function metricsText(sources) {
-	return (await import("./exposition.js")).expose(sources);
-}
 async function runServer(options) {
 	return await (await import("./run-server.js")).runServer(options);
 }
@@ -745,4 +630,4 @@ async function refuseTakenPorts(plan) {
 async function leftoverRuns(plan) {
 	return (await Promise.all(plan.map(({ directory }) => readNodeInfo(directory)))).some((info) => info !== void 0 && isAlive(info.pid));
 }
-export { DATA_DEFAULT, DevError, DevUsageError, HOST, LocalCluster, SERVER_ENTRY_FILE, activeController, askSupervisor, checkDataDirectory, dataOption, ensureTopic, findFreePorts, metricsText, newIdentity, nodeProperties, openIdentity, partitionsOf, planNodes, readNodeInfo, removeNodeInfo, replaceDirectoryWhileStopped, runServer, runningSupervisor, serveControl, statusOf, writeNodeInfo };
+export { DATA_DEFAULT, DevError, DevUsageError, HOST, LocalCluster, SERVER_ENTRY_FILE, activeController, checkDataDirectory, dataOption, ensureTopic, findFreePorts, newIdentity, nodeProperties, openIdentity, partitionsOf, planNodes, readNodeInfo, removeNodeInfo, replaceDirectoryWhileStopped, runServer, writeNodeInfo };

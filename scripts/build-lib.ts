@@ -3,11 +3,12 @@
  * manager does not build a package that it installs from a git address. `npm run check` fails if it does not match the
  * sources.
  *
- *   client.js, client.d.ts   the client as one file: `moldau/client`, and the complete package `@moldau/client`
- * testing.js, testing.d.ts   a cluster within tests: `moldau/testing`, and with the shared files the package
- * `@moldau/testing`   moldau.js                the command; the code of its subcommands is loaded when they run
- * main.js                  one node, as the supervisor starts it
- *   base, core, ...          shared code
+ * - client.js: the client as one file, for `moldau/client` and the package `@moldau/client`
+ * - streams.js: for `moldau/streams` and `@moldau/streams`
+ * - testing.js, connect.js, connectors.js: with the shared files, for the exports and packages of these names
+ * - moldau.js: the command; the code of its subcommands is loaded when they run
+ * - main.js: one node, as the supervisor starts it
+ * - base, core, ...: shared code
  *
  * Files that a source finds relative to itself (`import.meta.dirname`) are directly in `lib/`.
  */
@@ -28,7 +29,7 @@ const DATA: Readonly<Record<string, string>> = {
   'packages/chaos/src/scenarios/built-in': 'built-in',
   'packages/chaos/src/workloads/kafka/KafkaProcessor.java': 'KafkaProcessor.java',
   'packages/chaos/src/workloads/kafka/KafkaSender.java': 'KafkaSender.java',
-  'packages/dev/src/example/prices.csv': 'prices.csv',
+  'packages/example/src/prices.csv': 'prices.csv',
 };
 
 /**
@@ -51,6 +52,10 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   { name: 'cli', modules: /^cli\/(?!src\/(connection\/|input\/small-file|commands\/(?!version)))/ },
   { name: 'cli-commands', modules: /^cli\/(?!src\/commands\/mirror\/)/ },
   { name: 'mirror', modules: /^(mirror|cli)\// },
+  { name: 'streams-shared', modules: /^streams\// },
+  { name: 'connect-shared', modules: /^connect\// },
+  // A driver is loaded when a task needs it.
+  { name: 'connectors-shared', modules: /^connectors\/(?!src\/sql\/drivers\/)/ },
 ];
 
 export interface Built {
@@ -67,25 +72,34 @@ interface Maps {
 
 const CLIENT = { client: 'packages/client/src/index.ts' };
 const TESTING = { testing: 'packages/testing/src/index.ts' };
+const STREAMS = { streams: 'packages/streams/src/index.ts' };
+const CONNECT = { connect: 'packages/connect/src/index.ts' };
+const CONNECTORS = { connectors: 'packages/connectors/src/index.ts' };
+const TASK_THREAD = { 'task-thread/main': 'packages/connect/src/task-thread/main.ts' };
 const COMMAND = {
   moldau: 'packages/cli/src/main.ts',
   main: 'packages/server/src/main.ts',
   'store-thread/main': 'packages/server/src/store-thread/main.ts',
   'clock-offset/main': 'packages/chaos/src/clock-offset/main.ts',
   'processor/main': 'packages/chaos/src/processor/main.ts',
+  'shipped/main': 'packages/connectors/src/shipped/main.ts',
+  'example-plugin': 'packages/example/src/example-plugin.ts',
 };
 
-/**
- * Makes the testing package import the client as a separate file, so that tests get the same classes and errors as its
- * cluster.
- */
-const clientBeside: RolldownPlugin = {
-  name: 'client-beside',
-  resolveId: (id, importer) =>
-    id === '@moldau/client' && moduleOf(importer ?? '').startsWith('testing/')
-      ? { id: './client.js', external: true }
-      : undefined,
-};
+const CLIENT_FILE = './client.js';
+
+/** Makes a package import the client from `specifier`, so that it has the same classes and errors as its user. */
+function clientOutside(name: string, specifier: string): RolldownPlugin {
+  return {
+    name: 'client-outside',
+    resolveId: (id, importer) =>
+      id === '@moldau/client' && moduleOf(importer ?? '').startsWith(`${name}/`)
+        ? { id: specifier, external: true }
+        : undefined,
+  };
+}
+
+const clientBeside = clientOutside('testing', CLIENT_FILE);
 
 /** Builds the client and its types. */
 export async function buildClient({ withMaps }: Maps): Promise<Built> {
@@ -97,10 +111,23 @@ export async function buildTesting(maps: Maps): Promise<Built> {
   return merge([await buildClient(maps), await buildPrograms(TESTING, maps), await buildTypes(TESTING)]);
 }
 
-function buildTypes(input: Readonly<Record<string, string>>): Promise<Built> {
+/** Builds the streams library and its types. It imports the client from `client`. */
+export async function buildStreams({ withMaps }: Maps, client: string): Promise<Built> {
+  const plugin = clientOutside('streams', client);
+  const options: RolldownOptions = { input: STREAMS, plugins: [plugin], preserveEntrySignatures: 'allow-extension' };
+  const code = await bundle(options, { sourcemap: withMaps, chunkFileNames: 'streams-[name].js' });
+  return merge([code, await buildTypes(STREAMS, plugin)]);
+}
+
+/** Builds the worker, the SDK of connectors, and their types. */
+export async function buildConnect(maps: Maps): Promise<Built> {
+  return merge([await buildPrograms({ ...CONNECT, ...TASK_THREAD }, maps), await buildTypes(CONNECT)]);
+}
+
+function buildTypes(input: Readonly<Record<string, string>>, plugin = clientBeside): Promise<Built> {
   const types = dts({ cwd: root, generator: 'oxc', tsconfig: 'tsconfig.base.json', dtsOnly: true });
   const comments = { legal: true, annotation: true, jsdoc: true };
-  return bundle({ input, plugins: [clientBeside, types] }, { comments });
+  return bundle({ input, plugins: [plugin, types] }, { comments });
 }
 
 /** Builds programs with much common code. Each loads only the code that it needs. */
@@ -123,8 +150,9 @@ function moduleOf(id: string): string {
 
 export async function buildLib(maps: Maps): Promise<Built> {
   const data = { files: new Map(dataFiles()), dependencies: {} };
-  const programs = await buildPrograms({ ...COMMAND, ...TESTING }, maps);
-  const built = merge([await buildClient(maps), programs, await buildTypes(TESTING), data]);
+  const programs = await buildPrograms({ ...COMMAND, ...TESTING, ...CONNECT, ...CONNECTORS, ...TASK_THREAD }, maps);
+  const types = await Promise.all([TESTING, CONNECT, CONNECTORS].map((input) => buildTypes(input)));
+  const built = merge([await buildClient(maps), await buildStreams(maps, CLIENT_FILE), programs, ...types, data]);
   for (const [file, content] of built.files) {
     if (typeof content !== 'string' || !file.endsWith('.js')) continue;
     for (const [, wanted = ''] of content.matchAll(/new URL\("([^"]+)", import\.meta\.url\)/g)) {

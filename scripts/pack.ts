@@ -1,5 +1,5 @@
 /**
- * `npm run pack` creates the packages `moldau`, `@moldau/client` and `@moldau/testing` as files that npm and pnpm can
+ * `npm run pack` creates the packages `moldau`, and `@moldau/client`, `testing`, `streams` and `connect`, as files that npm and pnpm can
  * install. They have the content of `lib/` and source maps. The files are written to the folder in the argument, by
  * default the checkout.
  */
@@ -8,7 +8,17 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import { type Built, buildClient, buildLib, buildTesting, NODE_MIN, readManifest, writeFiles } from './build-lib.ts';
+import {
+  type Built,
+  buildClient,
+  buildConnect,
+  buildLib,
+  buildStreams,
+  buildTesting,
+  NODE_MIN,
+  readManifest,
+  writeFiles,
+} from './build-lib.ts';
 import { root } from './check.ts';
 
 /** Fields of the root's package.json that concern only the checkout. */
@@ -31,6 +41,19 @@ try {
       guide: 'docs/guide/testing.md',
     }),
   );
+  pack(
+    library('streams', await buildStreams({ withMaps: true }, '@moldau/client'), {
+      description: 'Stream processing on Moldau or any Kafka cluster',
+      guide: 'docs/guide/streams.md',
+      peer: '@moldau/client',
+    }),
+  );
+  pack(
+    library('connect', await buildConnect({ withMaps: true }), {
+      description: 'The worker of Moldau Connect, and the SDK of its connectors',
+      guide: 'docs/guide/write-a-connector.md',
+    }),
+  );
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }
@@ -45,9 +68,9 @@ function command({ files }: Built): Built['files'] {
 
 /** Returns the files of a package with one entry point. */
 function library(
-  name: 'client' | 'testing',
+  name: string,
   { files, dependencies }: Built,
-  { description, guide }: { readonly description: string; readonly guide: string },
+  { description, guide, peer }: { readonly description: string; readonly guide: string; readonly peer?: string },
 ): Built['files'] {
   const { version, license } = readManifest();
   const manifest = {
@@ -59,6 +82,7 @@ function library(
     exports: { '.': { types: `./${name}.d.ts`, default: `./${name}.js` }, './package.json': './package.json' },
     engines,
     dependencies,
+    ...(peer !== undefined && { peerDependencies: { [peer]: version } }),
   };
   return new Map([['package.json', JSON.stringify(manifest, undefined, 2)], ['README.md', read(guide)], ...files]);
 }

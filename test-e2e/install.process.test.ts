@@ -24,18 +24,19 @@ const MANAGERS: Readonly<Record<string, readonly string[]>> = {
   npm: ['npm', 'install', '--no-audit', '--no-fund'],
   pnpm: ['npx', '--yes', `pnpm@${PNPM}`, 'add'],
 };
-/** Prefix of the packages `client` and `testing` in programs. */
+/** Prefix of the libraries in programs. */
 const WAYS = { packed: '@moldau/', git: 'moldau/' } as const;
 type Way = keyof typeof WAYS;
 const TYPES = `@types/node@${/"@types\/node": (.+)/.exec(readFileSync(path.join(ROOT, 'pnpm-workspace.yaml'), 'utf8'))?.[1]}`;
 
 const scratch = mkdtempSync(path.join(tmpdir(), 'moldau-install-'));
 /**
- * Folders with a `node` binary: the oldest version for clients, the oldest for a cluster, and that of this checkout.
+ * Folders with a `node` binary: the oldest versions for clients, for a cluster and for a Connect worker, and that of this checkout.
  */
 const nodes = {
   '22.12': path.join(scratch, 'nodes/node_modules/oldest/bin'),
   '22.15': path.join(scratch, 'nodes/node_modules/zstd/bin'),
+  '22.16': path.join(scratch, 'nodes/node_modules/worker/bin'),
   '24': path.dirname(process.execPath),
 } as const;
 /** Sources of each way to install. */
@@ -44,7 +45,7 @@ const sources: Record<Way, readonly string[]> = { packed: [], git: [] };
 beforeAll(async () => {
   const platform = `node-${process.platform}-${process.arch}`;
   mkdirSync(path.join(scratch, 'nodes'));
-  const older = [`oldest@npm:${platform}@22.12.0`, `zstd@npm:${platform}@22.15.0`];
+  const older = [`oldest@npm:${platform}@22.12.0`, `zstd@npm:${platform}@22.15.0`, `worker@npm:${platform}@22.16.0`];
   await run('npm', ['install', '--no-audit', '--no-fund', ...older], { cwd: path.join(scratch, 'nodes') });
 
   const packages = path.join(scratch, 'packages');
@@ -92,7 +93,7 @@ describe.each(Object.keys(MANAGERS))('with %s', (manager) => {
     });
 
     test.each([
-      { cluster: '22.15', client: '22.12' },
+      { cluster: '22.16', client: '22.12' },
       { cluster: '24', client: '24' },
     ] as const)(
       'a cluster on Node $cluster with programs on Node $client',
@@ -132,6 +133,13 @@ describe.each(['npm-packed', 'pnpm-git'])('tests of users with %s', (installed) 
       expect(said).toMatch(/^. pass 2$/m);
     },
   );
+});
+
+describe.each(['npm-git', 'pnpm-packed'])('streams and connectors of users with %s', (installed) => {
+  test('a connector in a worker feeds a topology with state on disk', { timeout: RUN_TIMEOUT_MS }, async () => {
+    const said = await run('node', ['out/pipeline.mjs'], { cwd: path.join(scratch, installed), node: nodes['22.16'] });
+    expect(said).toMatch(/^tea 2$/m);
+  });
 });
 
 describe('an outdated Node', () => {

@@ -5,7 +5,7 @@ type Act = (command: Command, work: (context: Context) => Promise<number>) => Pr
 
 /** Adds `moldau streams`. */
 export function addStreams(program: Command, act: Act): void {
-  const load = () => import('./commands/streams.ts');
+  const load = () => import('./commands/streams-applications.ts');
   const streams = program.command('streams').description('applications of @moldau/streams');
   streams
     .command('list')
