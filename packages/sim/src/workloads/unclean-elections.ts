@@ -23,7 +23,8 @@ async function run(context: WorkloadContext, admin: Admin, ports: Ports): Promis
   const random = world.random.fork('workload unclean elections');
   for (;;) {
     await sleep(ports, random.between(0, 2 * world.options.uncleanEveryMs));
-    if (!context.loading) return;
+    // The elected replica may lose its disk before it leads. The operator then has to elect another one.
+    if (!context.loading && world.ghost.unsettled.size === 0) return;
     const image = newestImage(world.watch.observation);
     const topicId = world.ghost.topicIds.get(RISKED_TOPIC);
     const found =
