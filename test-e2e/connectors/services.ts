@@ -9,7 +9,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
-import type { LogFields, Logger } from '@moldau/base';
+import type { DriverOptions } from '@moldau/connect';
 import { endsWithUs, findFreePorts, initAuthority } from '@moldau/dev';
 import { afterAll } from 'vitest';
 import { unpackDebian } from '../support/debian.ts';
@@ -136,10 +136,12 @@ export function tlsSettings({ ca, cert, key }: Certificates['server']): Record<s
   return { 'ssl.truststore.certificates': ca, 'ssl.keystore.certificate.chain': cert, 'ssl.keystore.key': key };
 }
 
+type Logger = NonNullable<DriverOptions['logger']>;
+
 /** Returns a logger that keeps each event with its fields. */
-export function recordingLogger(lines: string[] = [], bound: LogFields = {}): Logger & { readonly lines: string[] } {
+export function recordingLogger(lines: string[] = [], bound: object = {}): Logger & { readonly lines: string[] } {
   const log = (event: string, fields = {}): void => void lines.push(`${event} ${inspect({ ...bound, ...fields })}`);
-  const child = (fields: LogFields): Logger => recordingLogger(lines, { ...bound, ...fields });
+  const child = (fields: object): Logger => recordingLogger(lines, { ...bound, ...fields });
   return { lines, debug: log, info: log, warn: log, error: log, child };
 }
 

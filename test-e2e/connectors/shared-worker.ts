@@ -1,9 +1,14 @@
+import path from 'node:path';
+import process from 'node:process';
 import type { Client, Message } from '@moldau/client';
 import { type RawConfig, startWorker } from '@moldau/connect';
 import { startCluster } from '@moldau/testing';
 import { afterAll, expect } from 'vitest';
 import { until } from '../support/until.ts';
 import { recordingLogger } from './services.ts';
+
+// As under the command line. Each thread would otherwise strip the types of all sources again.
+process.env['NODE_COMPILE_CACHE'] ??= path.join(import.meta.dirname, '../../node_modules/.cache/node-compile');
 
 const cluster = await startCluster();
 const logger = recordingLogger();

@@ -52,14 +52,15 @@ export const mqttSink: SinkConnector = defineSink({
     const qos = ([0, 1, 2] as const)[config['mqtt.qos']] ?? 1;
     const options = { qos, retain: config['mqtt.retain'] };
     /** Resolves with the reason if the message is refused. */
-    function publish(record: SinkRecord): Promise<Error | undefined> | undefined {
-      return orRejected(context, record, () => {
+    function publish(record: SinkRecord): Promise<Error | undefined> {
+      const sent = orRejected(context, record, () => {
         const topic = topicOf(config['mqtt.topic'], record);
         const payload = record.value === null ? '' : bytesOf(record.value);
-        return new Promise((resolve) =>
+        return new Promise<Error | undefined>((resolve) =>
           client.publish(topic, payload, options, (error) => resolve(error ?? undefined)),
         );
       });
+      return sent ?? Promise.resolve(undefined);
     }
 
     await answered(new Promise((resolve) => client.once('connect', resolve)));

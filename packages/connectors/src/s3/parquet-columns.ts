@@ -10,7 +10,7 @@ const DECIMAL_DIGITS_MAX = 38;
 const VALUE_BYTES = 8;
 
 /** Adds up the size of a row. */
-export interface Size {
+interface Size {
   bytes: number;
 }
 
