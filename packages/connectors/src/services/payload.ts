@@ -7,6 +7,7 @@ import {
   type SinkContext,
   type SinkRecord,
   stringifyJson,
+  textOf,
   type Value,
 } from '@moldau/connect';
 
@@ -27,7 +28,11 @@ export function keyConverterFor(form: RecordForm): RawConfig {
 export function recordJson(record: SinkRecord, form: RecordForm): string | undefined {
   const { origin, timestamp = null, key = null, value } = record;
   if (form === 'value') return value === null ? undefined : stringifyJson(value);
-  const headers = (record.headers ?? []).map((header) => ({ name: header.name, value: header.value }));
+  const headers = (record.headers ?? []).map((header) => ({
+    name: header.name,
+    // The header converter reads a date as its number of days, which means nothing without the schema.
+    value: header.schema?.name === undefined || header.value === null ? header.value : textOf(header),
+  }));
   return stringifyJson({ ...origin, timestamp, key, value, headers });
 }
 
