@@ -2,12 +2,12 @@ import { isUtf8 } from 'node:buffer';
 import {
   type ConfigField,
   DataError,
+  textOf as dataText,
   field,
   type RawConfig,
   type SinkContext,
   type SinkRecord,
   stringifyJson,
-  textOf,
   type Value,
 } from '@moldau/connect';
 
@@ -31,7 +31,7 @@ export function recordJson(record: SinkRecord, form: RecordForm): string | undef
   const headers = (record.headers ?? []).map((header) => ({
     name: header.name,
     // The header converter reads a date as its number of days, which means nothing without the schema.
-    value: header.schema?.name === undefined || header.value === null ? header.value : textOf(header),
+    value: header.schema?.name === undefined || header.value === null ? header.value : dataText(header),
   }));
   return stringifyJson({ ...origin, timestamp, key, value, headers });
 }
