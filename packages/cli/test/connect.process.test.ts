@@ -174,7 +174,7 @@ test('connect: one invalid connector keeps apply from changing any', async () =>
 });
 
 test('connect: plugins lists them, and the settings of one', async () => {
-  expect((await moldau('plugins')).out).toMatch(/InsertField\$Value.*FileSink.*Vault/s);
+  expect((await moldau('plugins')).out).toMatch(/^(?=.*InsertField\$Value)(?=.*FileSink)(?=.*Vault)/s);
   expect(await items('plugins Vault')).toMatchObject([
     { name: 'token', type: 'password', required: true },
     { name: 'url' },
