@@ -1,6 +1,8 @@
 import { string } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
+import { offsetKey } from '../../src/storage/offset-store.ts';
+import { logRecord } from '../../src/storage/topic-log.ts';
 import { TestWorker } from './rig.ts';
 
 const connector = (revision: number, topic: string): string =>
@@ -65,4 +67,21 @@ test('worker topics: one that is not compacted is refused', async () => {
   await expect(TestWorker.start(cluster.bootstrap)).rejects.toThrow(
     'must have one partition and cleanup.policy=compact',
   );
+});
+
+test('worker topics: a read of offsets waits for an open transaction, which hides a later commit', async () => {
+  await using cluster = await startCluster();
+  await using rig = await TestWorker.start(cluster.bootstrap, { groupId: 'g' });
+  const config = { 'connector.class': 'Numbers', topic: 't' };
+  await rig.call('POST', '/connectors', { name: 'n', config, initial_state: 'STOPPED' });
+  const client = cluster.client();
+  const { reading } = await client.producer({ transactionalId: 'other' }).transaction(async (open) => {
+    await open.send('g-offsets', logRecord(offsetKey('other', {}), { next: 1 }));
+    await client.producer().send('g-offsets', logRecord(offsetKey('n', {}), { next: 7 }));
+    const started = rig.get('/connectors/n/offsets');
+    // A read that does not wait ends within these.
+    for (let request = 0; request < 5; request++) await rig.get('/connectors');
+    return { reading: started };
+  });
+  expect(await reading).toEqual({ offsets: [{ partition: {}, offset: { next: 7 } }] });
 });

@@ -1,8 +1,6 @@
 import { type Client, string } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import { afterAll, describe, expect, test } from 'vitest';
-import { offsetKey } from '../../src/storage/offset-store.ts';
-import { logRecord } from '../../src/storage/topic-log.ts';
 import { eventually, expectNumbers, readAll, TestWorker, told, write } from './rig.ts';
 
 const cluster = await startCluster();
@@ -58,34 +56,18 @@ describe.concurrent('source task', () => {
     expect(await rig.get('/connectors/a/offsets')).toEqual({ offsets: [] });
   });
 
-  test('a task that no longer exists is fenced, and a commit behind an open transaction is seen', async () => {
-    await using own = await TestWorker.start(cluster.bootstrap, { groupId: 'fence' });
+  test('the open transaction of a task that no longer exists is aborted', async () => {
     const config = { 'connector.class': 'Numbers', topic: 'b', parts: 2, 'tasks.max': 2 };
     await cluster.createTopic('b');
-    await own.call('POST', '/connectors', { name: 'b', config, initial_state: 'PAUSED' });
-    await using zombie = client.producer({ transactionalId: 'fence/b-1/1' });
-    await using stranger = client.producer({ transactionalId: 'stranger' });
-    await using plain = client.producer();
-    const offset = (name: string, part: number, next: number) => logRecord(offsetKey(name, { part }), { next });
-
+    await rig.call('POST', '/connectors', { name: 'b', config, initial_state: 'PAUSED' });
+    await using zombie = client.producer({ transactionalId: 'moldau-connect/b-1/1' });
     const late = zombie.transaction(async (transaction) => {
       await transaction.send('b', { value: string().encode('1:0') });
-      await transaction.send('fence-offsets', offset('b', 1, 1));
-      await stranger.transaction(async (open) => {
-        await open.send('fence-offsets', offset('other', 0, 1));
-        await plain.send('b', { value: string().encode('0:0') });
-        await plain.send('fence-offsets', offset('b', 0, 1));
-        await own.put('b', { ...config, 'tasks.max': 1 });
-        await own.call('PUT', '/connectors/b/resume');
-        await eventually(async () =>
-          expect((await client.admin().describeTransaction('fence/b-1/1')).state).not.toBe('Ongoing'),
-        );
-        await own.get('/connectors');
-        expect(told('b')).toEqual([]);
-      });
+      await rig.put('b', { ...config, 'tasks.max': 1 });
+      await rig.call('PUT', '/connectors/b/resume');
+      await rig.offsets('b', { next: 10 }, { next: 10 });
     });
     await expect(late).rejects.toMatchObject({ code: 'PRODUCER_FENCED' });
-    await own.offsets('b', { next: 10 }, { next: 10 });
     await expectNumbers(client, 'b', { parts: 2 });
   });
 
