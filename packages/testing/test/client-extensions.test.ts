@@ -86,3 +86,17 @@ describe.each(['grpc', 'kafka'])('client over %s', (protocol) => {
     expect(read).toEqual(sent);
   });
 });
+
+test('metadata: a topic whose first lookup was aborted still gets its new leader', async () => {
+  await using cluster = await startCluster({ brokers: 3, topics: ['t'] });
+  const client = cluster.client();
+  const stop = new AbortController();
+  const lookup = client.admin().listOffsets([{ topic: 't', partition: 0, at: 'latest' }], { signal: stop.signal });
+  stop.abort();
+  await expect(lookup).rejects.toMatchObject({ code: 'ABORTED' });
+  const [described] = await client.admin().describeTopics(['t']);
+  const producer = client.producer({ value: string(), deliveryTimeoutMs: 10_000 });
+  await producer.send('t', { value: 'before', partition: 0 });
+  await cluster.kill(described?.partitions[0]?.leaderId ?? -1);
+  expect(await producer.send('t', { value: 'after', partition: 0 })).toMatchObject({ offset: 1n });
+});

@@ -292,6 +292,8 @@ export class ClusterMetadata {
       return;
     }
     this.#missing.delete(name);
+    // Its lookup may have been aborted meanwhile. A cached topic that is not refreshed would keep dead leaders.
+    this.#wanted.add(name);
     const before = this.#topics.get(name);
     const leaders: Leader[] = [];
     for (const info of topic.partitions) leaders[info.partition] = leaderOf(info, addresses);
