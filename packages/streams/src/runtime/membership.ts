@@ -8,7 +8,7 @@ import type { Context } from './context.ts';
 import type { Role } from './local-task.ts';
 
 /** Name of the assignor, by which tools recognize the group of an application. */
-export const ASSIGNOR_NAME = 'moldau-streams';
+const ASSIGNOR_NAME = 'moldau-streams';
 /** Members learn of a rebalance from their heartbeats, so these are frequent. */
 const HEARTBEATS_PER_SESSION = 10;
 
@@ -24,6 +24,8 @@ export class Membership {
   #owned: readonly PartitionName[] = [];
   /** Partitions of the last assignment. They are owned when the consumer has their offsets. */
   #promised: readonly PartitionName[] = [];
+  /** Includes a copy that becomes active, so that it stays open until its partitions are owned. */
+  #standbys: ReadonlySet<string> = new Set();
   #isJoining = true;
   /** Set while the loop has not seen the last change. */
   #change: Deferred<void> | undefined;
@@ -106,14 +108,13 @@ export class Membership {
 
   #roles(): ReadonlyMap<string, Role> {
     const roles = new Map<string, Role>();
-    const standbys = new Set([...this.orders.standbys, ...this.#promised.map((each) => this.taskOf(each))]);
     for (const subtopology of this.#context.plan.topology.subtopologies) {
       const { plan } = this.#context;
       const [store] = subtopology.stores;
       const count = store === undefined ? 0 : plan.topic(plan.names.changelog(store.name)).partitionCount;
       for (let partition = 0; partition < count; partition++) {
         const id = taskId(subtopology.name, partition);
-        if (standbys.has(id)) roles.set(id, { subtopology, partition, sources: [] });
+        if (this.#standbys.has(id)) roles.set(id, { subtopology, partition, sources: [] });
       }
     }
     for (const source of this.#owned) {
@@ -160,6 +161,7 @@ export class Membership {
     logger.info('streams.assigned', { generation, active, standbys: orders.standbys, warmUps: orders.warmUps });
     counters.rebalances++;
     this.orders = orders;
+    this.#standbys = new Set([...orders.standbys, ...active.filter((id) => this.#standbys.has(id))]);
     this.#promised = partitions;
     this.#isJoining = false;
     void this.#own(this.#owned);

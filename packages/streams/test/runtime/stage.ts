@@ -1,10 +1,11 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { inspect } from 'node:util';
 import type { LogFields, Logger } from '@moldau/base';
 import { type Codec, createClient } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
-import { expect, onTestFinished } from 'vitest';
+import { expect, onTestFailed, onTestFinished } from 'vitest';
 import { type Application, type Builder, int64, type RunOptions, streams, string, topic } from '../../src/index.ts';
 
 export const WORDS = topic('words', string(), string());
@@ -18,7 +19,7 @@ export function counting(store = 'totals'): Builder {
 }
 
 export function until<T>(look: () => T | Promise<T>) {
-  return expect.poll(look, { interval: 10, timeout: 30_000 });
+  return expect.poll(look, { interval: 10, timeout: 15_000 });
 }
 
 export function idsOf(app: Application, state: string): string[] {
@@ -44,13 +45,15 @@ export async function stage({ protocol = 'grpc', brokers = 1, partitions = 2 } =
   onTestFinished(() => cluster.close());
   const bootstrap = protocol === 'grpc' ? cluster.bootstrap : cluster.kafka.map((each) => `kafka://${each}`);
   const events: ({ event: string } & LogFields)[] = [];
-  const log = (event: string, fields = {}): void => void events.push({ event, ...fields });
+  const log = (event: string, fields = {}): void =>
+    void events.push({ atMs: Math.round(performance.now()), event, ...fields });
   const logger: Logger = { debug: () => undefined, info: log, warn: log, error: log, child: () => logger };
   const connect = () => {
     const made = createClient({ bootstrap, logger });
     onTestFinished(() => made.close({ drain: false }));
     return made;
   };
+  onTestFailed(() => void process.stderr.write(`${inspect(events, { maxArrayLength: null })}\n`));
   const client = connect();
   const producer = client.producer({ key: string(), value: string() });
 

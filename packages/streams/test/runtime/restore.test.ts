@@ -1,0 +1,112 @@
+import { deferred, utf8Encode } from '@moldau/base';
+import { describe, expect, test } from 'vitest';
+import { streams, string, topic } from '../../src/index.ts';
+import { openStateDirectory } from '../../src/node/level-databases.ts';
+import { counting, idsOf, metric, stage, until, WORDS } from './stage.ts';
+
+const CHANGELOG = 'app-totals-changelog';
+
+/** Leaves a folder with the count 2 of `a`. */
+async function counted() {
+  const on = await stage({ partitions: 1 });
+  const stateDirectory = await on.folder();
+  const count = async (options: { stateDirectory?: string }, letters: string, total: number) => {
+    await on.say(letters);
+    const app = await on.run(counting(), options);
+    await until(on.totals).toMatchObject({ a: total });
+    await app.close();
+    await app.closed;
+    return metric(app, 'restored_records_total');
+  };
+  await count({ stateDirectory }, 'aab', 2);
+  const discarded = () => on.logged('streams.state_discarded').map(({ reason }) => reason);
+  return { ...on, stateDirectory, count, discarded };
+}
+
+describe('local state', () => {
+  test('that is current is kept, and one that is behind reads only the rest', async () => {
+    const { count, stateDirectory } = await counted();
+    expect(await count({ stateDirectory }, 'a', 3)).toBe(0);
+    await count({}, 'a', 4);
+    expect(await count({ stateDirectory }, 'a', 5)).toBe(1);
+  });
+
+  test('that is behind and older than the tombstones is discarded', async () => {
+    const { count, stateDirectory, admin, discarded } = await counted();
+    await admin.alterConfigs([{ type: 'topic', name: CHANGELOG, setting: 'delete.retention.ms', value: '0' }]);
+    await count({ stateDirectory }, 'a', 3);
+    expect(discarded()).toEqual([]);
+    await count({}, 'a', 4);
+    await count({ stateDirectory }, 'a', 5);
+    expect(discarded()).toEqual([expect.stringContaining('older than the tombstones')]);
+  });
+
+  test('that is ahead of its changelog is discarded', async () => {
+    const { count, stateDirectory, admin, client, discarded } = await counted();
+    const [{ topicId = '' } = {}] = await admin.describeTopics([CHANGELOG]);
+    const specs = counting()
+      .build()
+      .subtopologies.flatMap(({ stores }) => stores);
+    const directory = await openStateDirectory(stateDirectory, client.ports);
+    const state = await directory.open(
+      'words-0',
+      specs.map((spec) => ({ ...spec, changelogId: topicId })),
+    );
+    await state.restore('totals', [{ key: utf8Encode('a'), value: null }], 1_000n);
+    await directory.close();
+    await count({ stateDirectory }, 'a', 3);
+    expect(discarded()).toEqual([expect.stringContaining('is ahead of')]);
+  });
+
+  test('of a deleted changelog is discarded, with a warning', async () => {
+    const { count, stateDirectory, admin, logged } = await counted();
+    await admin.deleteTopics([CHANGELOG]);
+    await count({ stateDirectory }, 'a', 1);
+    expect(logged('streams.stores_start_empty')).toMatchObject([{ stores: ['totals'] }]);
+  });
+});
+
+test('restore: waits for an open transaction in its changelog, while other tasks run', async () => {
+  const { run, producer, client, totals } = await stage();
+  await (await run(counting())).close();
+  const [sent, ending] = [deferred<void>(), deferred<void>()];
+  const open = client.producer({ transactionalId: 'zombie' }).transaction(async (transaction) => {
+    await transaction.send(CHANGELOG, { key: utf8Encode('a'), value: utf8Encode('never committed'), partition: 0 });
+    sent.resolve();
+    await ending.promise;
+  });
+  await sent.promise;
+  await Promise.all(['a', 'b'].map((key, partition) => producer.send('words', { key, value: '', partition })));
+  const app = await run(counting());
+  await until(totals).toEqual({ b: 1 });
+  await until(() => app.tasks()).toContainEqual({ id: 'words-0', state: 'restoring', lag: 1, restoredCount: 0 });
+  expect(app.state).toBe('restoring');
+  ending.reject(new Error('abort'));
+  await expect(open).rejects.toThrow('abort');
+  await until(totals).toEqual({ a: 1, b: 1 });
+});
+
+test('global table: is loaded before the first record, and follows its topic', async () => {
+  const { run, producer, say, watch, cluster } = await stage();
+  await cluster.createTopic('joined', { partitions: 1 });
+  const builder = streams();
+  const table = builder.globalTable(topic('other', string(), string()));
+  builder
+    .stream(WORDS)
+    .leftJoinGlobal(
+      table,
+      (value) => value,
+      (_, row) => row ?? 'none',
+    )
+    .to(topic('joined', string(), string()));
+  await Promise.all([...'abcd'].map((key) => producer.send('other', { key, value: key.toUpperCase() })));
+  await say('abcd');
+  const joined = watch('joined', string());
+  const app = await run(builder);
+  await until(() => joined.map(({ value }) => value).sort()).toEqual(['A', 'B', 'C', 'D']);
+  expect(idsOf(app, 'running')).toContain('other-global');
+  await producer.send('other', { key: 'a', value: null });
+  await until(() => app.local('other', 0)?.store.get(utf8Encode('a'))).toBeUndefined();
+  await say('a');
+  await until(() => joined[4]?.value).toBe('none');
+});
