@@ -292,7 +292,7 @@ export class ClusterMetadata {
       return;
     }
     this.#missing.delete(name);
-    // Its lookup may have been aborted meanwhile. A cached topic that is not refreshed would keep dead leaders.
+    // Its lookup may have been given up meanwhile. A cached topic that no refresh requests would keep its leaders forever.
     this.#wanted.add(name);
     const before = this.#topics.get(name);
     const leaders: Leader[] = [];
