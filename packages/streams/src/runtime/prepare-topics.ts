@@ -39,6 +39,8 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
     applicationId,
     missing.map((name) => `topic ${name} does not exist, or this user may not describe it`),
   );
+  if (topology.subtopologies.some(({ sources }) => sources.some((source) => names.of(source) === deadLetterTopic)))
+    refuse(applicationId, [`topic ${deadLetterTopic} is a source, so its dead letters would be read again for ever`]);
 
   const existing = await describe(
     client,

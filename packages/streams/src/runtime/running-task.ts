@@ -135,7 +135,7 @@ export class RunningTask {
     }
   }
 
-  /** Processes records until the deadline. `waiting`: it has records, but those of another source may be older. */
+  /** Processes records until the deadline. `waiting`: it has records, and awaits a fetch of another source. */
   process(deadlineMs: number): 'idle' | 'waiting' | 'busy' {
     const { clock, counters } = this.#context;
     const { writer, consumer } = this.#parts;
@@ -149,7 +149,8 @@ export class RunningTask {
       const queue = this.isMerging ? this.#oldest(nowMs) : this.#queues[0];
       const message = queue?.head;
       if (queue === undefined || message === undefined) {
-        outcome = this.#queues.some(({ head }) => head !== undefined) ? 'waiting' : 'idle';
+        const hasRecords = this.#queues.some(({ head }) => head !== undefined);
+        outcome = hasRecords && this.#queues.some(({ isFetching }) => isFetching) ? 'waiting' : 'idle';
         break;
       }
       this.#isDirty = true;

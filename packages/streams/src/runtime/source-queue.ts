@@ -39,6 +39,11 @@ export class SourceQueue implements PartitionName {
     return this.#batches[0]?.messages[this.#index];
   }
 
+  /** Whether it is empty, and records for it are on their way. */
+  get isFetching(): boolean {
+    return this.head === undefined && this.#behindSinceMs !== undefined;
+  }
+
   get count(): number {
     return this.#batches.reduce((sum, { messages }) => sum + messages.length, -this.#index);
   }

@@ -38,15 +38,15 @@ describe.each(['grpc', 'kafka'])('exactly once over %s', (protocol) => {
   test('while instances come, warm up, and leave', async () => {
     const on = await stage({ protocol, partitions: 4 });
     const work = load(on);
-    const first = await on.run(counting(), { queryAddress: 'first:1' });
+    const first = await on.run(counting(), { queries: {} });
     await work.progress();
-    const second = await on.run(counting(), { queryAddress: 'second:1' });
+    const second = await on.run(counting(), { queries: {} });
     await until(() => [first, second].map((app) => idsOf(app, 'running').length)).toEqual([2, 2]);
     expect(on.logged('streams.assigned').some(({ warmUps }) => String(warmUps) !== '')).toBe(true);
     await work.progress();
     const hosts = [0, 1, 2, 3].map((partition) => second.hosts('totals', partition).active);
     expect(hosts).toEqual(
-      [0, 1, 2, 3].map((at) => (first.local('totals', at)?.state === 'running' ? 'first:1' : 'second:1')),
+      [0, 1, 2, 3].map((at) => (first.local('totals', at)?.state === 'running' ? first.url : second.url)),
     );
     await first.close();
     await work.end();

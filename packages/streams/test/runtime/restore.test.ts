@@ -2,6 +2,11 @@ import { deferred, utf8Encode } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
 import { streams, string, topic } from '../../src/index.ts';
 import { openStateDirectory } from '../../src/node/level-databases.ts';
+import { startApplication } from '../../src/runtime/application.ts';
+import { settingsOf } from '../../src/runtime/options.ts';
+import { LocalStateDirectory } from '../../src/state/local-state-directory.ts';
+import { memoryDatabases } from '../../src/state/memory-databases.ts';
+import { StateCorruptError } from '../../src/state/task-state.ts';
 import { counting, idsOf, metric, stage, until, WORDS } from './stage.ts';
 
 const CHANGELOG = 'app-totals-changelog';
@@ -56,6 +61,31 @@ describe('local state', () => {
     await directory.close();
     await count({ stateDirectory }, 'a', 3);
     expect(discarded()).toEqual([expect.stringContaining('is ahead of')]);
+  });
+
+  test('that is found damaged while its task runs is restored, and no record is skipped', async () => {
+    const { client, say, totals, logged } = await stage({ partitions: 1 });
+    const databases = memoryDatabases('instance');
+    let isDamaged = false;
+    const open = async (name: string) => {
+      const database = await databases.open(name);
+      isDamaged = false;
+      const get: typeof database.get = (key) => {
+        if (isDamaged) throw new StateCorruptError('a block has a wrong checksum');
+        return database.get(key);
+      };
+      return { ...database, get };
+    };
+    const directory = new LocalStateDirectory({ ...databases, open }, client.ports);
+    const settings = settingsOf({ applicationId: 'app', client, onBadRecord: 'skip' });
+    await using app = await startApplication(counting().build(), settings, { directory, expose: async () => '' });
+    await say('a');
+    await until(totals).toEqual({ a: 1 });
+    isDamaged = true;
+    await say('ab');
+    await until(totals).toEqual({ a: 2, b: 1 });
+    expect(logged('streams.state_discarded')).toHaveLength(1);
+    expect(metric(app, 'bad_records_total')).toBe(0);
   });
 
   test('of a deleted changelog is discarded, with a warning', async () => {

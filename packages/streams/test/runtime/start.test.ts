@@ -78,6 +78,7 @@ describe('topics', () => {
   test('that are missing, not co-partitioned, or not compacted are refused', async () => {
     const { run, admin, cluster } = await stage();
     await expect(run(counting(), { deadLetterTopic: 'nowhere' })).rejects.toThrow('topic nowhere does not exist');
+    await expect(run(counting(), { deadLetterTopic: 'words' })).rejects.toThrow('topic words is a source');
     await cluster.createTopic('three', { partitions: 3 });
     const join = streams();
     join.stream(WORDS).joinTable(join.table(topic('three', string(), string())), (left) => left);
