@@ -27,7 +27,7 @@ export interface Report {
 }
 
 /** The tasks of an instance that answers queries. */
-export interface Host {
+interface Host {
   readonly queryAddress: string;
   readonly active: readonly string[];
   readonly standbys: readonly string[];

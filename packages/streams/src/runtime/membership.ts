@@ -27,7 +27,7 @@ export class Membership {
   /** Includes a copy that becomes active, so that it stays open until its partitions are owned. */
   #standbys: ReadonlySet<string> = new Set();
   #isJoining = true;
-  /** Set while the loop has not seen the last change. */
+  /** Set while the loop has not seen the last change. Resolves when it has followed. */
   #change: Deferred<void> | undefined;
   #isEnded = false;
 
@@ -57,13 +57,17 @@ export class Membership {
       listener: {
         onAssigned: (partitions) => {
           this.consumer.pause(partitions);
-          void this.#own([...this.#owned, ...partitions]);
+          this.#own([...this.#owned, ...partitions]);
         },
-        onRevoked: (partitions) => this.#own(without(this.#owned, partitions)),
+        onRevoked: (partitions) => {
+          this.#own(without(this.#owned, partitions));
+          return this.#change?.promise;
+        },
         onLost: () => {
           this.isLost = true;
           this.#promised = [];
-          return this.#own([]);
+          this.#own([]);
+          return this.#change?.promise;
         },
       },
     });
@@ -164,16 +168,14 @@ export class Membership {
     this.#standbys = new Set([...orders.standbys, ...active.filter((id) => this.#standbys.has(id))]);
     this.#promised = partitions;
     this.#isJoining = false;
-    void this.#own(this.#owned);
+    this.#own(this.#owned);
   }
 
-  /** Resolves when the loop has followed. Never rejects. */
-  async #own(partitions: readonly PartitionName[]): Promise<void> {
+  #own(partitions: readonly PartitionName[]): void {
     this.#owned = partitions;
     if (this.#isEnded) return;
     this.#change ??= deferred();
     this.#onChange();
-    await this.#change.promise;
   }
 }
 

@@ -71,10 +71,9 @@ export class Writer {
     if (this.#isTransactional) {
       const { transaction, outcome, ended } = await this.#begin();
       this.#open = undefined;
-      // The end of the transaction waits for the offsets, and throws their error.
-      void transaction.commitOffsets(consumer, offsets);
-      outcome.resolve();
-      await ended;
+      transaction.commitOffsets(consumer, offsets).then(outcome.resolve, outcome.reject);
+      // The flush sends the lingering records while the offsets are under way.
+      await Promise.all([ended, present(this.#producer, 'a producer').flush()]);
     } else {
       await present(this.#producer, 'a producer').flush();
       await consumer.commit(offsets);
