@@ -1,0 +1,107 @@
+/** Computes the results from the input with plain maps, and compares them with the output topics and the stores. */
+import type { Client, Message } from '@moldau/client';
+import type { Topic } from '@moldau/streams';
+import { until } from '../support/until.ts';
+import { GRACE_MS, ITEMS, JOIN_MS, ORDERS, PAID, PAYMENTS, WINDOW_MS, WINDOWS } from './topology.ts';
+
+/** The lines that each output topic and each store must have, each once. */
+export type Results = Readonly<Record<'items' | 'windows' | 'paid' | 'per-item' | 'per-window', readonly string[]>>;
+
+export async function freshResults(client: Client): Promise<{ results: Results; figures: string }> {
+  const [orders, payments] = await Promise.all([committedIn(client, ORDERS), committedIn(client, PAYMENTS)]);
+  const paymentOf = new Map(payments.map((payment) => [payment.key, payment]));
+  const items = new Map<string, number>();
+  const windows = new Map<string, { count: number; partition: number; closesMs: number }>();
+  const streamTimes = new Map<number, number>();
+  const paid: string[] = [];
+  let lateCount = 0;
+  for (const { key: user, value: order, timestamp, partition } of orders) {
+    if (order === null) continue;
+    items.set(order.item, (items.get(order.item) ?? 0) + 1);
+    const payment = paymentOf.get(order.id);
+    if (payment && Math.abs(payment.timestamp - timestamp) <= JOIN_MS) {
+      paid.push(`${order.id} ${order.item} ${payment.value}`);
+    }
+    const streamTimeMs = Math.max(streamTimes.get(partition) ?? 0, timestamp);
+    streamTimes.set(partition, streamTimeMs);
+    const startMs = timestamp - (timestamp % WINDOW_MS);
+    const closesMs = startMs + WINDOW_MS + GRACE_MS;
+    const window = `${user}@${startMs}`;
+    if (closesMs <= streamTimeMs) lateCount++;
+    else windows.set(window, { count: (windows.get(window)?.count ?? 0) + 1, partition, closesMs });
+  }
+  const itemLines = [...items].map(([item, count]) => `${item} ${count}`);
+  const closed = [...windows].filter(([, { partition, closesMs }]) => closesMs <= (streamTimes.get(partition) ?? 0));
+  return {
+    results: {
+      items: itemLines,
+      windows: closed.map(([window, { count }]) => `${window} ${count}`),
+      paid,
+      'per-item': itemLines,
+      'per-window': [...windows].map(([window, { count }]) => `${window} ${count}`),
+    },
+    figures: `${orders.length} orders (${lateCount} late for their window), ${payments.length} payments`,
+  };
+}
+
+/** @param url the queries of one instance, which asks the others */
+export async function actualResults(client: Client, url: string): Promise<Results> {
+  const [items, windows, paid] = await Promise.all([
+    committedIn(client, ITEMS),
+    committedIn(client, WINDOWS),
+    committedIn(client, PAID),
+  ]);
+  const counts = new Map<string | null, bigint | null>();
+  const repeated: string[] = [];
+  for (const { key, value } of items) {
+    if ((value ?? 0n) <= (counts.get(key) ?? 0n)) repeated.push(`${key} ${value} after ${counts.get(key)}`);
+    counts.set(key, value);
+  }
+  return {
+    items: [...repeated, ...[...counts].map(([item, count]) => `${item} ${count}`)],
+    windows: windows.map(({ key, value }) => `${key?.key}@${key?.startMs} ${value}`),
+    paid: paid.map(({ key, value }) => `${key} ${value}`),
+    'per-item': await storeAt(url, 'per-item'),
+    'per-window': await storeAt(url, 'per-window'),
+  };
+}
+
+/** Returns the lines that are missing, and those that are wrong or repeated. */
+export function differences(expected: readonly string[], actual: readonly string[]) {
+  const missing = new Set(expected);
+  const extra = actual.filter((line) => !missing.delete(line));
+  return { missing: [...missing], extra };
+}
+
+async function committedIn<K, V>(client: Client, { name, key, value }: Topic<K, V>): Promise<Message<K, V>[]> {
+  await using consumer = client.consumer({ assignments: [{ topic: name, from: 'earliest' }], key, value });
+  await consumer.start();
+  const ends = await client.admin().listOffsets(consumer.assignments().map((each) => ({ ...each, at: 'latest' })));
+  const messages: Message<K, V>[] = [];
+  const reading = (async () => {
+    for await (const batch of consumer.batches()) for (const message of batch.messages) messages.push(message);
+  })();
+  // A partition ends with the marker of a transaction, which only the position shows.
+  const isRead = () => ends.every(({ partition, offset }) => (consumer.position(name, partition) ?? -1n) >= offset);
+  await Promise.race([reading, until(`${name} is read`, isRead)]);
+  await consumer.close();
+  await reading;
+  return messages;
+}
+
+interface Page {
+  readonly entries: readonly { key: string; value: number; window?: { startMs: number } }[];
+  readonly cursor?: string;
+}
+
+async function storeAt(url: string, store: string): Promise<string[]> {
+  const lines: string[] = [];
+  for (let cursor: string | undefined = '0.'; cursor !== undefined; ) {
+    const response = await fetch(`${url}/v1/stores/${store}?limit=1000&cursor=${cursor}`);
+    if (!response.ok) return [await response.text()];
+    const page = (await response.json()) as Page;
+    lines.push(...page.entries.map(({ key, value, window }) => `${key}${window ? `@${window.startMs}` : ''} ${value}`));
+    cursor = page.cursor;
+  }
+  return lines;
+}
