@@ -16,6 +16,7 @@ export const BENCH_USAGE = `Usage: npm run bench -- [options]
        npm run bench -- connections [options]
        npm run bench -- clients [options]
        npm run bench -- compaction [options]
+       npm run bench -- restore [options]
        npm run bench -- growth [LOAD...]
        npm run bench -- --against kafka,nats [options]
 
