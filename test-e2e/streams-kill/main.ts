@@ -72,7 +72,11 @@ async function main(options: Options): Promise<number> {
     }
     await untilAllRun(instances);
     const endMs = performance.now() + options.durationMs;
-    await Promise.all([produce(client, options.rate, endMs), killUntil(endMs, cluster, instances), watch(client, endMs)]);
+    await Promise.all([
+      produce(client, options.rate, endMs),
+      killUntil(endMs, cluster, instances),
+      watch(client, endMs),
+    ]);
     await untilAllRun(instances);
     const isEqual = await verify(client, `${instances[0]?.url}`);
     const logs = instances.map(({ name }) => readFileSync(path.join(data, `${name}.log`), 'utf8')).join('');

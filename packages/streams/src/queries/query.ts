@@ -57,7 +57,9 @@ export function queryOf(parameters: URLSearchParams): Query {
 /** The inverse of `queryOf`. */
 export function parametersOf({ key, fromMs, toMs, limit, cursor, allowStale }: Query): URLSearchParams {
   const all = Object.entries({ key, from: fromMs, to: toMs, limit, cursor, stale: allowStale });
-  return new URLSearchParams(all.flatMap(([name, value]): [string, string][] => (value === undefined ? [] : [[name, `${value}`]])));
+  return new URLSearchParams(
+    all.flatMap(([name, value]): [string, string][] => (value === undefined ? [] : [[name, `${value}`]])),
+  );
 }
 
 function timeOf(text: string | undefined): number | undefined {

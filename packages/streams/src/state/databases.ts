@@ -8,7 +8,7 @@ export interface Database {
   get(key: Binary): Uint8Array | undefined;
   /** Atomic, but not synced: a power loss may lose any writes, not only the latest. One call at a time. */
   write(writes: readonly Write[]): Promise<void>;
-  /** Yields the entries with `start <= key < end` in order, as they were when iteration began. */
+  /** Yields the entries with `start <= key < end` in order. It may miss writes that come meanwhile. */
   entries(range: { readonly start: Binary; readonly end: Binary }): AsyncIterable<readonly [Binary, Uint8Array]>;
   close(): Promise<void>;
 }

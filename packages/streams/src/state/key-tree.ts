@@ -12,7 +12,7 @@ import type { Write } from './databases.ts';
 import { StateCorruptError } from './task-state.ts';
 
 /** A new key rewrites its page, so pages are small. */
-const PAGE_KEYS_MAX = 64;
+const PAGE_KEYS_MAX = 32;
 const PAGE_BYTES_MAX = 4096;
 /** Both halves of a split page keep a key, however long the keys are. */
 const SPLIT_KEYS_MIN = 4;

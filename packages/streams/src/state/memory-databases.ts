@@ -4,6 +4,9 @@ import type { Database, Databases } from './databases.ts';
 import { LocalStateDirectory, type StatePorts } from './local-state-directory.ts';
 import type { StateDirectory } from './task-state.ts';
 
+/** More than the largest page of a query. */
+const BATCH_COUNT = 1024;
+
 /** Returns local state that lives in memory, and ends with the process. */
 export function memoryStateDirectory(ports: StatePorts & { readonly random: Random }): StateDirectory {
   return new LocalStateDirectory(memoryDatabases(randomUuid(ports.random)), ports);
@@ -32,8 +35,23 @@ function memoryDatabase(content: Map<Binary, Uint8Array>): Database {
       }
     },
     async *entries({ start, end }) {
-      yield* [...content].filter(([key]) => key >= start && key < end).sort(([a], [b]) => (a < b ? -1 : 1));
+      for (let batch = firstOf(content, { start, end }); batch.length > 0; ) {
+        yield* batch;
+        batch = batch.length < BATCH_COUNT ? [] : firstOf(content, { start: `${batch.at(-1)?.[0]}\0`, end });
+      }
     },
     close: () => Promise.resolve(),
   };
+}
+
+/** Returns the first entries of a range in one pass. Sorting a large store for each page would stop the tasks. */
+function firstOf(content: Map<Binary, Uint8Array>, { start, end }: { start: Binary; end: Binary }) {
+  const found: [Binary, Uint8Array][] = [];
+  const trim = () => found.sort(([a], [b]) => (a < b ? -1 : 1)).splice(BATCH_COUNT)[0]?.[0];
+  let bound = end;
+  content.forEach((value, key) => {
+    if (key >= start && key < bound && found.push([key, value]) === 2 * BATCH_COUNT) bound = trim() ?? bound;
+  });
+  trim();
+  return found;
 }

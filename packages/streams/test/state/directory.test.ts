@@ -5,7 +5,7 @@ import { utf8Decode, utf8Encode } from '@moldau/base';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { openLevelDatabases, openStateDirectory } from '../../src/node/level-databases.ts';
 import { StateCorruptError, StateLayoutError, type TaskState } from '../../src/state/task-state.ts';
-import { ORDERED, PLAIN, statePorts } from './ports.ts';
+import { collected, ORDERED, PLAIN, statePorts } from './ports.ts';
 
 const TASK = 'orders/../0';
 const STORES = [ORDERED, PLAIN];
@@ -33,7 +33,7 @@ function write(state: TaskState, key: string, value: string, offset: bigint): Pr
 }
 
 async function contentOf(state: TaskState): Promise<string[]> {
-  const entries = await Array.fromAsync(state.committed('counts').scan(new Uint8Array()));
+  const entries = await collected(state.committed('counts').scan(new Uint8Array()));
   return entries.map((entry) => entry.map(utf8Decode).join('='));
 }
 

@@ -5,7 +5,7 @@ import { LocalStateDirectory } from '../../src/state/local-state-directory.ts';
 import { memoryDatabases } from '../../src/state/memory-databases.ts';
 import type { Change } from '../../src/state/task-state.ts';
 import type { ByteStore } from '../../src/task/byte-store.ts';
-import { ORDERED, statePorts } from './ports.ts';
+import { collected, ORDERED, statePorts } from './ports.ts';
 
 const KEY_COUNT = 200;
 const index = fc.nat(KEY_COUNT);
@@ -85,16 +85,20 @@ test('task state: equals sorted arrays after any writes, commits and rollbacks, 
   await fc.assert(property, { numRuns: 40 });
 });
 
-test('task state: a store whose keys all expired keeps no pages', async () => {
+test('task state: a large store is scanned in order, and keeps no pages when its keys have expired', async () => {
   const databases = memoryDatabases('id');
   const state = await new LocalStateDirectory(databases, statePorts()).open('task', [ORDERED]);
   const keys = Array.from({ length: 10_000 }, (_, at) => fromBinary(`${(at * 7919) % 10_000}`));
   for (const [offset, value] of [Uint8Array.of(1), null].entries()) {
     const records = keys.map((key) => ({ key, value }));
     await state.restore('windows', records, BigInt(offset));
-    expect(state.store('windows').range({}, 20_000)).toHaveLength(value === null ? 0 : keys.length);
+    const expected = value === null ? '' : keys.map(toBinary).sort().join();
+    const scanned = await collected(state.committed('windows').scan(new Uint8Array()));
+    for (const entries of [scanned, state.store('windows').range({}, 20_000)]) {
+      expect(entries.map(([key]) => toBinary(key)).join()).toBe(expected);
+    }
   }
   const [name = ''] = await databases.list();
-  const left = await Array.fromAsync((await databases.open(name)).entries({ start: '', end: '\xff' }));
+  const left = await collected((await databases.open(name)).entries({ start: '', end: '\xff' }));
   expect(left.map(([key]) => key)).toEqual(['format', 'h/2', 'p/windows/last']);
 });

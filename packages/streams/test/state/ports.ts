@@ -13,3 +13,9 @@ export function statePorts() {
   const logger: Logger = { debug: log, info: log, warn: log, error: log, child: () => logger };
   return { events, time, logger, random: new NodeRandom(), clock: { nowMs: () => time.ms, wallMs: () => time.ms } };
 }
+
+export async function collected<T>(items: AsyncIterable<T>): Promise<T[]> {
+  const all: T[] = [];
+  for await (const item of items) all.push(item);
+  return all;
+}
