@@ -1,4 +1,5 @@
 import { constants } from 'node:os';
+import { setTimeout as delay } from 'node:timers/promises';
 import type { Logger } from '@moldau/base';
 import { pinoLogger } from '@moldau/host';
 import { DevError, HOST } from './cluster-plan.ts';
@@ -6,6 +7,9 @@ import { type NodeStatus, runningSupervisor, serveControl, statusOf } from './co
 import { checkDataDirectory, DATA_DEFAULT, dataOption } from './data-directory.ts';
 import { LocalCluster } from './local-cluster.ts';
 import { endedText, Notices } from './notices.ts';
+
+/** Programs commit when they stop. With too few brokers they would try that for minutes. */
+const PROGRAMS_STOP_MS = 5_000;
 
 /** Options of `npm start` and `moldau dev up`. */
 export interface DevUpOptions {
@@ -25,7 +29,7 @@ export interface DevUpOptions {
   readonly restart?: boolean;
   /** Called with the nodes when all brokers are ready, after the "ready" line is written. */
   readonly onReady?: (nodes: readonly NodeStatus[]) => Promise<void>;
-  /** Runs programs on the ready cluster. The nodes stop only after it has returned. */
+  /** Runs programs on the ready cluster. At a stop, the nodes wait some seconds for it to return. */
   readonly run?: (context: DevContext) => Promise<void>;
   readonly stdout: NodeJS.WriteStream;
   readonly stderr: NodeJS.WriteStream;
@@ -118,7 +122,7 @@ async function runUntilStopped(cluster: LocalCluster, running: Running): Promise
     const seconds = ((performance.now() - startedAtMs) / 1000).toFixed(1);
     options.stdout.write(`${readyLine(cluster, seconds)}\n`);
     await options.onReady?.(statusOf(cluster));
-    await options.run?.({
+    const programs = options.run?.({
       bootstrap: cluster.bootstrap,
       data,
       dataOption: dataOption(data),
@@ -128,6 +132,7 @@ async function runUntilStopped(cluster: LocalCluster, running: Running): Promise
       stdout: options.stdout,
       signal: stop.signal,
     });
+    await Promise.race([programs, stop.asked.then(() => delay(PROGRAMS_STOP_MS, undefined, { ref: false }))]);
     await stop.asked;
     notices.tell('stopping brokers, then controllers (press Ctrl-C again to kill all nodes now)');
   } finally {
