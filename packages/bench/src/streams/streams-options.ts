@@ -20,8 +20,8 @@ Compares @moldau/streams with Kafka Streams at one Moldau broker, exactly once. 
 load, and the two take turns. Prints medians, the range, and the ratio. It needs Linux, and Java with Maven.
 
   LOAD             map (stateless), count (by key) or join (stream with table); default all
-  --records N      records of 100 bytes that each pass reads, default 500000
-  --warm-ups N     first passes of each process, which do not count; default 2
+  --records N      records of 100 bytes that each pass reads, default 300000
+  --warm-ups N     first passes of each process, which do not count; default 3
   --rounds N       passes that count, default 3
   --data DIR       directory for data, default the current directory
 `;
@@ -32,8 +32,8 @@ export function streamsOptions(argv: string[]): StreamsOptions {
     args: argv,
     allowPositionals: true,
     options: {
-      records: { type: 'string', default: '500000' },
-      'warm-ups': { type: 'string', default: '2' },
+      records: { type: 'string', default: '300000' },
+      'warm-ups': { type: 'string', default: '3' },
       rounds: { type: 'string', default: '3' },
       data: { type: 'string', default: '.' },
     },
