@@ -496,10 +496,6 @@ importers:
       picocolors:
         specifier: 'catalog:'
         version: 1.1.1
-    devDependencies:
-      '@moldau/testing':
-        specifier: workspace:*
-        version: link:../testing
 
   packages/history: {}
 

@@ -47,7 +47,8 @@ test('trading example: it continues an earlier data folder, and after a kill has
   };
   const first = await up();
   await untilMoreRows(6);
-  for (const topic of ['prices', 'signals', 'orders']) await moldau(['-b', bootstrap, 'produce', topic, '-K', ':'], { stdin: 'IBM:5\nIBM:hello\n' });
+  for (const topic of ['prices', 'signals', 'orders'])
+    await moldau(['-b', bootstrap, 'produce', topic, '-K', ':'], { stdin: 'IBM:5\nIBM:hello\n' });
   const nodes = await Promise.all(['broker-1', 'controller-11'].map((name) => readNodeInfo(path.join(data, name))));
   const pids = nodes.flatMap((node) => node?.pid ?? []);
   for (const pid of pids) process.kill(pid, 'SIGKILL');
@@ -59,7 +60,9 @@ test('trading example: it continues an earlier data folder, and after a kill has
   const [, url] = /^connect (\S+)/m.exec(second.out) ?? [];
   expect(await (await fetch(`${url}/connector-plugins`)).text()).toContain('SqlSink');
   const [, own] = /a worker of its own: (\S+)/.exec(second.err) ?? [];
-  expect(await (await fetch(`${own}/connectors`)).json()).toEqual(expect.arrayContaining(['trading-prices', 'trading-orders']));
+  expect(await (await fetch(`${own}/connectors`)).json()).toEqual(
+    expect.arrayContaining(['trading-prices', 'trading-orders']),
+  );
 
   const stored = rows();
   const orders = await read('orders');
@@ -68,11 +71,15 @@ test('trading example: it continues an earlier data folder, and after a kill has
   expect(new Set(orders.map(({ strategy }) => strategy))).toEqual(new Set([undefined, 'trend', 'reversion']));
   const index = (await read('prices')).filter(({ symbol }) => symbol === 'SP500');
   const expected = prices.filter(({ symbol }) => symbol === 'SP500');
-  expect(index).toEqual(index.map((_, at) => ({ ...expected[at % expected.length], round: Math.floor(at / expected.length) })));
+  expect(index).toEqual(
+    index.map((_, at) => ({ ...expected[at % expected.length], round: Math.floor(at / expected.length) })),
+  );
   const signals = await read('signals');
   // The earlier strategy has read the price of 1, so that causes no signal.
   expect(signals.filter(({ average }) => average === 1)).toEqual([]);
-  expect(signals.some(({ symbol, positions }) => symbol === 'SP500' && Object.keys(Object(positions)).length === 2)).toBe(true);
+  expect(
+    signals.some(({ symbol, positions }) => symbol === 'SP500' && Object.keys(Object(positions)).length === 2),
+  ).toBe(true);
   second.child.kill('SIGTERM');
   expect(await second.ended).toBe(0);
 });
@@ -81,9 +88,15 @@ test('trading example: it continues an earlier data folder, and after a kill has
 async function writeEarlierFolder(data: string): Promise<string> {
   await using cluster = await startCluster({ disk: data, topics: [{ name: 'prices', partitions: 6 }, 'orders'] });
   const producer = cluster.client().producer({ key: string(), value: json() });
-  await producer.send('prices', { key: 'IBM', value: { ...prices[0], symbol: 'IBM', price: 1 }, timestamp: Date.now() - 5_000 });
+  await producer.send('prices', {
+    key: 'IBM',
+    value: { ...prices[0], symbol: 'IBM', price: 1 },
+    timestamp: Date.now() - 5_000,
+  });
   const sent = await Promise.all(
-    prices.slice(0, EARLIER_PRICES).map((price) => producer.send('prices', { key: price.symbol, value: { ...price, round: 0 } })),
+    prices
+      .slice(0, EARLIER_PRICES)
+      .map((price) => producer.send('prices', { key: price.symbol, value: { ...price, round: 0 } })),
   );
   const order = { symbol: 'IBM', date: '2000-01-01', cause: '0:0', side: 'buy', quantity: 100, price: 100.52 };
   await producer.send('orders', { key: 'IBM', value: order });

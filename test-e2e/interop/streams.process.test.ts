@@ -61,7 +61,7 @@ test.for(Object.entries(CASES))(
       const expected = await kafka.drive(name, inputs);
       expect(expected.length).toBeGreaterThan(0);
       const ours = driver.read(steps.output(bytes(), bytes())).map(lineOf);
- expect(ordered(ours, each.determined), `seed ${seed}`).toEqual(ordered(expected, each.determined));
+      expect(ordered(ours, each.determined), `seed ${seed}`).toEqual(ordered(expected, each.determined));
     }
   },
 );
@@ -151,7 +151,8 @@ async function readOutputs(): Promise<Message[]> {
 
 function comparable(messages: readonly Message[], determined: Case['determined']): string[] {
   const placed = (message: Message): string => `${message.partition} ${lineOf(message)}`;
-  if (determined === 'updates' || determined === 'pairs') return ordered(messages.toSorted((a, b) => a.partition - b.partition).map(placed), determined);
+  if (determined === 'updates' || determined === 'pairs')
+    return ordered(messages.toSorted((a, b) => a.partition - b.partition).map(placed), determined);
   const rows = [...new Map(messages.map((message) => [hex(message.key), message])).values()];
   return rows
     .filter(({ value }) => value !== null)

@@ -30,8 +30,18 @@ export const PARTITIONS = 6;
 
 // The key of each topic is the symbol, so that the records of one symbol stay in order.
 export const PRICES: Topic<string, PriceEvent> = topic('prices', string(), priced(), { partitions: PARTITIONS });
-export const SIGNALS: Topic<string, Signal> = topic('signals', string(), priced<Signal>((it) => Number.isFinite(it.average) && it.positions instanceof Object), { partitions: PARTITIONS });
-export const ORDERS: Topic<string, Order> = topic('orders', string(), priced<Order>((it) => Number.isFinite(it.quantity)), { partitions: 1 });
+export const SIGNALS: Topic<string, Signal> = topic(
+  'signals',
+  string(),
+  priced<Signal>((it) => Number.isFinite(it.average) && it.positions instanceof Object),
+  { partitions: PARTITIONS },
+);
+export const ORDERS: Topic<string, Order> = topic(
+  'orders',
+  string(),
+  priced<Order>((it) => Number.isFinite(it.quantity)),
+  { partitions: 1 },
+);
 
 const MIB = 1024 * 1024;
 /**

@@ -1,11 +1,11 @@
+import { TestDriver } from '@moldau/streams';
 import pc from 'picocolors';
 import { describe, expect, test } from 'vitest';
-import { TestDriver } from '@moldau/streams';
-import { signalsTopology } from '../src/signals.ts';
-import { decide } from '../src/strategies.ts';
 import { publishedCount } from '../src/earlier-data.ts';
 import { renderPlain, renderView, type ViewState } from '../src/live-view.ts';
 import { loadMarketData, parsePrices } from '../src/market-data.ts';
+import { signalsTopology } from '../src/signals.ts';
+import { decide } from '../src/strategies.ts';
 import { ORDERS, PRICES, type PriceEvent, SIGNALS } from '../src/topics.ts';
 
 describe('market data', () => {
@@ -60,7 +60,11 @@ test('signals: a closed window has its average, its last price and the sum of th
     { key, value: { ...order, side: 'buy', strategy: 'trend' } },
     { key, value: { ...order, side: 'sell', strategy: 'reversion' } },
   ]);
-  const priceAt = (timestamp: number, price: number) => ({ key, timestamp, value: { symbol: key, date, price, round: 0 } });
+  const priceAt = (timestamp: number, price: number) => ({
+    key,
+    timestamp,
+    value: { symbol: key, date, price, round: 0 },
+  });
   driver.pipe(PRICES, [priceAt(0, 10), priceAt(999, 20)]);
   expect(driver.read(SIGNALS)).toEqual([]);
   driver.pipe(PRICES, priceAt(1000, 30));
@@ -89,9 +93,14 @@ describe('live view', () => {
     ],
     acknowledgedPerSecond: 500,
     acknowledged: 1234,
-    averages: new Map([['MSFT', 30], ['IBM', 9.25]]),
+    averages: new Map([
+      ['MSFT', 30],
+      ['IBM', 9.25],
+    ]),
     partitions: [{ partition: 0, leader: 1, replicas: [1, 2], isr: [1], highWatermark: 42n }],
-    orders: [{ symbol: 'IBM', date: '2001-01-01', side: 'buy', quantity: 100, price: 9.5, strategy: 'trend', cause: '0:0' }],
+    orders: [
+      { symbol: 'IBM', date: '2001-01-01', side: 'buy', quantity: 100, price: 9.5, strategy: 'trend', cause: '0:0' },
+    ],
     orderCount: 17,
     database: { file: 'd/orders.db', rows: 40 },
     notices: ['broker-2: ended by SIGKILL'],
