@@ -95,3 +95,19 @@ test('streams commands: a reset keeps the topics that no manifest lists, or two'
   expect([code, err.match(/^\S+(?= stays)/gm)]).toEqual([0, kept]);
   expect(await topics()).toEqual([...kept, 'shop-eu-topology'].sort());
 });
+
+test('streams commands: a reset deletes the topics of a foreign-key join', async () => {
+  const { run, topics, client } = await setUp('grpc');
+  const builder = streams();
+  const tableOf = (name: string) => builder.table(topic(name, string(), string()));
+  tableOf('words').joinForeign(
+    tableOf('network-topology'),
+    (word) => word,
+    (word) => word,
+    { store: 'joined', value: string() },
+  );
+  await (await builder.run({ applicationId: 'shop', client })).close();
+  expect(await topics()).toEqual(expect.arrayContaining(['shop-joined-subscriptions', 'shop-joined-responses']));
+  expect((await run('reset', 'shop', '-y')).code).toBe(0);
+  expect(await topics()).toEqual([]);
+});

@@ -50,7 +50,7 @@ export async function describeApplication(
   const row = (topic: string, kind: ApplicationTopic['kind'], store = '', layout = ''): ApplicationTopic[] => {
     const partitionCount = existing.get(topic)?.partitions.length;
     // Whoever may write a manifest must not be able to make an administrator delete any topic.
-    const isNamed = kind === 'source' || (topic.startsWith(`${applicationId}-`) && topic.endsWith(SUFFIXES[kind]));
+    const isNamed = kind === 'source' || (topic.startsWith(`${applicationId}-`) && SUFFIXES[kind].test(topic));
     return partitionCount !== undefined && isNamed ? [{ topic, kind, partitionCount, store, layout }] : [];
   };
   const topics = [
@@ -64,7 +64,12 @@ export async function describeApplication(
   return { applicationId, group, topics };
 }
 
-const SUFFIXES = { repartition: '-repartition', changelog: '-changelog', manifest: MANIFEST_SUFFIX };
+/** A foreign-key join repartitions its subscriptions and responses. */
+const SUFFIXES = {
+  repartition: /-(repartition|subscriptions|responses)$/,
+  changelog: /-changelog$/,
+  manifest: /-topology$/,
+};
 
 /** What a reset deletes besides the group. */
 export interface ResetPlan {
@@ -90,7 +95,7 @@ export async function planReset(
   const kept = (await client.admin().listTopics(options)).filter(
     (name) =>
       name.startsWith(`${applicationId}-`) &&
-      (name.endsWith(SUFFIXES.changelog) || name.endsWith(SUFFIXES.repartition)) &&
+      (SUFFIXES.changelog.test(name) || SUFFIXES.repartition.test(name)) &&
       foreign.has(name) === owned.some(({ topic }) => topic === name),
   );
   return { applicationId, topics: owned.filter(({ topic }) => !foreign.has(topic)), kept };
