@@ -77,6 +77,9 @@ importers:
 
   .:
     dependencies:
+      '@bradenmacdonald/s3-lite-client':
+        specifier: ^1.0.0
+        version: 1.0.0
       '@grpc/grpc-js':
         specifier: ^1.14.0
         version: 1.14.7
@@ -86,21 +89,36 @@ importers:
       '@peculiar/x509':
         specifier: ^3.0.0
         version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
+      '@redis/client':
+        specifier: ^6.3.0
+        version: 6.4.0(@opentelemetry/api@1.9.1)
       commander:
         specifier: ^14.0.0
         version: 14.0.3
+      hyparquet-writer:
+        specifier: ^0.17.0
+        version: 0.17.0
       jose:
         specifier: ^6.1.0
         version: 6.3.1
       level:
         specifier: ^10.0.0
         version: 10.0.0
+      mqtt:
+        specifier: ^5.16.0
+        version: 5.17.0
+      mysql2:
+        specifier: ^3.24.0
+        version: 3.27.0(@types/node@24.19.2)
       nanotar:
         specifier: ^0.3.0
         version: 0.3.0
       node-forge:
         specifier: ^1.4.3
         version: 1.4.5
+      pg:
+        specifier: ^8.23.0
+        version: 8.23.1
       picocolors:
         specifier: ^1.1.0
         version: 1.1.1
@@ -3582,6 +3600,10 @@ snapshots:
     optionalDependencies:
       '@opentelemetry/api': 1.10.0
 
+  '@redis/client@6.4.0(@opentelemetry/api@1.9.1)':
+    optionalDependencies:
+      '@opentelemetry/api': 1.9.1
+
   '@rolldown/binding-android-arm-eabi@1.2.19':
     optional: true
 
@@ -4323,6 +4345,16 @@ snapshots:
       - utf-8-validate
 
   ms@2.1.3: {}
+
+  mysql2@3.27.0(@types/node@24.19.2):
+    dependencies:
+      '@types/node': 24.19.2
+      aws-ssl-profiles: 1.1.2
+      generate-function: 2.3.1
+      iconv-lite: 0.7.3
+      long: 5.3.2
+      lru.min: 1.1.5
+      sql-escaper: 1.10.5
 
   mysql2@3.27.0(@types/node@26.6.6):
     dependencies:
