@@ -61,6 +61,9 @@ test.each(['grpc', 'kafka'] as const)('streams commands: list, describe and rese
     err: expect.stringContaining('there is no application network'),
   });
 
+  expect((await run('list')).out).toMatch(/^shop +Stable +1 +1 +\d+$/m);
+  expect((await run('describe', 'shop')).out).toMatch(/^shop-counts-changelog +changelog +1 +- +counts +\S+$/m);
+
   const before = await topics();
   const running = await run('reset', 'shop', '-y');
   expect([running.code, running.err]).toEqual([1, expect.stringContaining('still runs, with 1 instance')]);

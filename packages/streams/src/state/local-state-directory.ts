@@ -42,7 +42,12 @@ export class LocalStateDirectory implements StateDirectory {
   async load(): Promise<void> {
     for (const name of await this.#databases.list()) {
       const database = new TaskDatabase(this.#databases, name);
-      const head = await this.#headOf(database, name).finally(() => database.close());
+      let head: Head | undefined;
+      try {
+        head = await this.#headOf(database, name);
+      } finally {
+        await database.close();
+      }
       if (head === undefined || nameOf(head.task) !== name) await this.#databases.remove(name);
       else this.#setIdle(head.task, head.checkpoint);
     }
