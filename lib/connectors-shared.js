@@ -478,7 +478,7 @@ function recordJson(record, form) {
 	if (form === "value") return value === null ? void 0 : stringifyJson(value);
 	const headers = (record.headers ?? []).map((header) => ({
 		name: header.name,
-		value: header.value
+		value: header.schema?.name === void 0 || header.value === null ? header.value : textOf$1(header)
 	}));
 	return stringifyJson({
 		...origin,
@@ -1572,7 +1572,7 @@ const mqttSink = defineSink({
 				const topic = topicOf(config["mqtt.topic"], record);
 				const payload = record.value === null ? "" : bytesOf$1(record.value);
 				return new Promise((resolve) => client.publish(topic, payload, options, (error) => resolve(error ?? void 0)));
-			});
+			}) ?? Promise.resolve(void 0);
 		}
 		await answered(new Promise((resolve) => client.once("connect", resolve)));
 		const window = Math.min(client.serverProperties?.receiveMaximum ?? IN_FLIGHT_DEFAULT, IN_FLIGHT_MAX);

@@ -811,6 +811,9 @@ var SourceQueue = class {
 	get head() {
 		return this.#batches[0]?.messages[this.#index];
 	}
+	get isFetching() {
+		return this.head === void 0 && this.#behindSinceMs !== void 0;
+	}
 	get count() {
 		return this.#batches.reduce((sum, { messages }) => sum + messages.length, -this.#index);
 	}
@@ -915,7 +918,7 @@ var RunningTask = class {
 			const queue = this.isMerging ? this.#oldest(nowMs) : this.#queues[0];
 			const message = queue?.head;
 			if (queue === void 0 || message === void 0) {
-				outcome = this.#queues.some(({ head }) => head !== void 0) ? "waiting" : "idle";
+				outcome = this.#queues.some(({ head }) => head !== void 0) && this.#queues.some(({ isFetching }) => isFetching) ? "waiting" : "idle";
 				break;
 			}
 			this.#isDirty = true;
@@ -1354,6 +1357,7 @@ var Membership = class {
 	#subtopologies;
 	#owned = [];
 	#promised = [];
+	#standbys = /* @__PURE__ */ new Set();
 	#isJoining = true;
 	#change;
 	#isEnded = false;
@@ -1381,11 +1385,15 @@ var Membership = class {
 					this.consumer.pause(partitions);
 					this.#own([...this.#owned, ...partitions]);
 				},
-				onRevoked: (partitions) => this.#own(without(this.#owned, partitions)),
+				onRevoked: (partitions) => {
+					this.#own(without(this.#owned, partitions));
+					return this.#change?.promise;
+				},
 				onLost: () => {
 					this.isLost = true;
 					this.#promised = [];
-					return this.#own([]);
+					this.#own([]);
+					return this.#change?.promise;
 				}
 			}
 		});
@@ -1422,14 +1430,13 @@ var Membership = class {
 	}
 	#roles() {
 		const roles = /* @__PURE__ */ new Map();
-		const standbys = /* @__PURE__ */ new Set([...this.orders.standbys, ...this.#promised.map((each) => this.taskOf(each))]);
 		for (const subtopology of this.#context.plan.topology.subtopologies) {
 			const { plan } = this.#context;
 			const [store] = subtopology.stores;
 			const count = store === void 0 ? 0 : plan.topic(plan.names.changelog(store.name)).partitionCount;
 			for (let partition = 0; partition < count; partition++) {
 				const id = taskId(subtopology.name, partition);
-				if (standbys.has(id)) roles.set(id, {
+				if (this.#standbys.has(id)) roles.set(id, {
 					subtopology,
 					partition,
 					sources: []
@@ -1479,16 +1486,16 @@ var Membership = class {
 		});
 		counters.rebalances++;
 		this.orders = orders;
+		this.#standbys = /* @__PURE__ */ new Set([...orders.standbys, ...active.filter((id) => this.#standbys.has(id))]);
 		this.#promised = partitions;
 		this.#isJoining = false;
 		this.#own(this.#owned);
 	}
-	async #own(partitions) {
+	#own(partitions) {
 		this.#owned = partitions;
 		if (this.#isEnded) return;
 		this.#change ??= deferred();
 		this.#onChange();
-		await this.#change.promise;
 	}
 };
 function without(partitions, others) {
@@ -1535,9 +1542,8 @@ var Writer = class {
 		if (this.#isTransactional) {
 			const { transaction, outcome, ended } = await this.#begin();
 			this.#open = void 0;
-			transaction.commitOffsets(consumer, offsets);
-			outcome.resolve();
-			await ended;
+			transaction.commitOffsets(consumer, offsets).then(outcome.resolve, outcome.reject);
+			await Promise.all([ended, present(this.#producer, "a producer").flush()]);
 		} else {
 			await present(this.#producer, "a producer").flush();
 			await consumer.commit(offsets);
@@ -1992,6 +1998,7 @@ var Application = class {
 	}
 };
 // packages/streams/src/state/memory-databases.ts
+const BATCH_COUNT = 1024;
 function memoryStateDirectory(ports) {
 	return new LocalStateDirectory(memoryDatabases(randomUuid(ports.random)), ports);
 }
@@ -2013,10 +2020,29 @@ function memoryDatabase(content) {
 			else content.set(key, new Uint8Array(value));
 		},
 		async *entries({ start, end }) {
-			yield* [...content].filter(([key]) => key >= start && key < end).sort(([a], [b]) => a < b ? -1 : 1);
+			for (let batch = firstOf(content, {
+				start,
+				end
+			}); batch.length > 0;) {
+				yield* batch;
+				batch = batch.length < BATCH_COUNT ? [] : firstOf(content, {
+					start: `${batch.at(-1)?.[0]}\0`,
+					end
+				});
+			}
 		},
 		close: () => Promise.resolve()
 	};
+}
+function firstOf(content, { start, end }) {
+	const found = [];
+	const trim = () => found.sort(([a], [b]) => a < b ? -1 : 1).splice(BATCH_COUNT)[0]?.[0];
+	let bound = end;
+	content.forEach((value, key) => {
+		if (key >= start && key < bound && found.push([key, value]) === 2 * BATCH_COUNT) bound = trim() ?? bound;
+	});
+	trim();
+	return found;
 }
 // packages/streams/src/node/ask-instance.ts
 const ASK_TIMEOUT_MS = 5e3;

@@ -4,6 +4,7 @@ import { pinoLogger } from "./core.js";
 import { EXIT, usageError } from "./cli.js";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import { createServer } from "node:http";
 import { constants as constants$2 } from "node:os";
@@ -139,6 +140,7 @@ function endedText({ plan, died, exit, startCommand }) {
 	return `${plan.name}: ${how}${where}${startCommand === void 0 ? "" : `. Start it again with ${startCommand}`}`;
 }
 // packages/dev/src/supervisor/dev-up.ts
+const PROGRAMS_STOP_MS = 5e3;
 async function devUp(options) {
 	const startedAtMs = performance.now();
 	const data = options.data ?? ".moldau";
@@ -195,7 +197,7 @@ async function runUntilStopped(cluster, running) {
 		const seconds = ((performance.now() - startedAtMs) / 1e3).toFixed(1);
 		options.stdout.write(`${readyLine(cluster, seconds)}\n`);
 		await options.onReady?.(statusOf(cluster));
-		await options.run?.({
+		const programs = options.run?.({
 			bootstrap: cluster.bootstrap,
 			data,
 			dataOption: dataOption(data),
@@ -209,6 +211,7 @@ async function runUntilStopped(cluster, running) {
 			stdout: options.stdout,
 			signal: stop.signal
 		});
+		await Promise.race([programs, stop.asked.then(() => setTimeout(PROGRAMS_STOP_MS, void 0, { ref: false }))]);
 		await stop.asked;
 		notices.tell("stopping brokers, then controllers (press Ctrl-C again to kill all nodes now)");
 	} finally {

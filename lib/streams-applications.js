@@ -14,7 +14,7 @@ async function describeApplication(client, applicationId, options = {}) {
 	if (manifest === void 0) return void 0;
 	const row = (topic, kind, store = "", layout = "") => {
 		const partitionCount = existing.get(topic)?.partitions.length;
-		const isNamed = kind === "source" || topic.startsWith(`${applicationId}-`) && topic.endsWith(SUFFIXES[kind]);
+		const isNamed = kind === "source" || topic.startsWith(`${applicationId}-`) && SUFFIXES[kind].test(topic);
 		return partitionCount !== void 0 && isNamed ? [{
 			topic,
 			kind,
@@ -35,9 +35,9 @@ async function describeApplication(client, applicationId, options = {}) {
 	};
 }
 const SUFFIXES = {
-	repartition: "-repartition",
-	changelog: "-changelog",
-	manifest: MANIFEST_SUFFIX
+	repartition: /-(repartition|subscriptions|responses)$/,
+	changelog: /-changelog$/,
+	manifest: /-topology$/
 };
 async function planReset(client, { applicationId, topics }, options = {}) {
 	const isRelated = (id) => id.startsWith(`${applicationId}-`) || applicationId.startsWith(`${id}-`);
@@ -47,7 +47,7 @@ async function planReset(client, { applicationId, topics }, options = {}) {
 		for (const { topic, kind } of other?.topics ?? []) if (kind !== "source") foreign.add(topic);
 	}
 	const owned = topics.filter(({ kind }) => kind !== "source");
-	const kept = (await client.admin().listTopics(options)).filter((name) => name.startsWith(`${applicationId}-`) && (name.endsWith(SUFFIXES.changelog) || name.endsWith(SUFFIXES.repartition)) && foreign.has(name) === owned.some(({ topic }) => topic === name));
+	const kept = (await client.admin().listTopics(options)).filter((name) => name.startsWith(`${applicationId}-`) && (SUFFIXES.changelog.test(name) || SUFFIXES.repartition.test(name)) && foreign.has(name) === owned.some(({ topic }) => topic === name));
 	return {
 		applicationId,
 		topics: owned.filter(({ topic }) => !foreign.has(topic)),

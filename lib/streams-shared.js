@@ -326,6 +326,7 @@ async function prepareTopics(topology, settings) {
 	const all = new Set(await client.admin().listTopics());
 	const external = [...[...topology.subtopologies, ...topology.globals].flatMap(({ sources, sinks }) => [...sources, ...sinks]).flatMap(({ name, isInternal }) => isInternal ? [] : name), ...[deadLetterTopic ?? []].flat()];
 	refuse(applicationId, [...new Set(external)].filter((name) => !all.has(name)).map((name) => `topic ${name} does not exist, or this user may not describe it`));
+	if (topology.subtopologies.some(({ sources }) => sources.some((source) => names.of(source) === deadLetterTopic))) refuse(applicationId, [`topic ${deadLetterTopic} is a source, so its dead letters would be read again for ever`]);
 	const existing = await describe(client, [...all].filter((name) => name.startsWith(`${applicationId}-`) || external.includes(name)));
 	const internal = internalTopics(topology, names, existing);
 	const stores = topology.subtopologies.flatMap((each) => each.stores.map(({ name, layout }) => ({
@@ -538,7 +539,7 @@ function keysOf(space) {
 	};
 }
 // packages/streams/src/state/key-tree.ts
-const PAGE_KEYS_MAX = 64;
+const PAGE_KEYS_MAX = 32;
 const PAGE_BYTES_MAX = 4096;
 const SPLIT_KEYS_MIN = 4;
 const CACHE_BYTES_MAX = 8388608;
@@ -1061,7 +1062,12 @@ var LocalStateDirectory = class {
 	async load() {
 		for (const name of await this.#databases.list()) {
 			const database = new TaskDatabase(this.#databases, name);
-			const head = await this.#headOf(database, name).finally(() => database.close());
+			let head;
+			try {
+				head = await this.#headOf(database, name);
+			} finally {
+				await database.close();
+			}
 			if (head === void 0 || nameOf(head.task) !== name) await this.#databases.remove(name);
 			else this.#setIdle(head.task, head.checkpoint);
 		}

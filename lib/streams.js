@@ -800,6 +800,7 @@ async function prepareTopics(topology, settings) {
 	const all = new Set(await client.admin().listTopics());
 	const external = [...[...topology.subtopologies, ...topology.globals].flatMap(({ sources, sinks }) => [...sources, ...sinks]).flatMap(({ name, isInternal }) => isInternal ? [] : name), ...[deadLetterTopic ?? []].flat()];
 	refuse(applicationId, [...new Set(external)].filter((name) => !all.has(name)).map((name) => `topic ${name} does not exist, or this user may not describe it`));
+	if (topology.subtopologies.some(({ sources }) => sources.some((source) => names.of(source) === deadLetterTopic))) refuse(applicationId, [`topic ${deadLetterTopic} is a source, so its dead letters would be read again for ever`]);
 	const existing = await describe(client, [...all].filter((name) => name.startsWith(`${applicationId}-`) || external.includes(name)));
 	const internal = internalTopics(topology, names, existing);
 	const stores = topology.subtopologies.flatMap((each) => each.stores.map(({ name, layout }) => ({
@@ -1004,7 +1005,7 @@ async function describeApplication(client, applicationId, options = {}) {
 	if (manifest === void 0) return void 0;
 	const row = (topic, kind, store = "", layout = "") => {
 		const partitionCount = existing.get(topic)?.partitions.length;
-		const isNamed = kind === "source" || topic.startsWith(`${applicationId}-`) && topic.endsWith(SUFFIXES[kind]);
+		const isNamed = kind === "source" || topic.startsWith(`${applicationId}-`) && SUFFIXES[kind].test(topic);
 		return partitionCount !== void 0 && isNamed ? [{
 			topic,
 			kind,
@@ -1025,9 +1026,9 @@ async function describeApplication(client, applicationId, options = {}) {
 	};
 }
 const SUFFIXES = {
-	repartition: "-repartition",
-	changelog: "-changelog",
-	manifest: MANIFEST_SUFFIX
+	repartition: /-(repartition|subscriptions|responses)$/,
+	changelog: /-changelog$/,
+	manifest: /-topology$/
 };
 async function planReset(client, { applicationId, topics }, options = {}) {
 	const isRelated = (id) => id.startsWith(`${applicationId}-`) || applicationId.startsWith(`${id}-`);
@@ -1037,7 +1038,7 @@ async function planReset(client, { applicationId, topics }, options = {}) {
 		for (const { topic, kind } of other?.topics ?? []) if (kind !== "source") foreign.add(topic);
 	}
 	const owned = topics.filter(({ kind }) => kind !== "source");
-	const kept = (await client.admin().listTopics(options)).filter((name) => name.startsWith(`${applicationId}-`) && (name.endsWith(SUFFIXES.changelog) || name.endsWith(SUFFIXES.repartition)) && foreign.has(name) === owned.some(({ topic }) => topic === name));
+	const kept = (await client.admin().listTopics(options)).filter((name) => name.startsWith(`${applicationId}-`) && (SUFFIXES.changelog.test(name) || SUFFIXES.repartition.test(name)) && foreign.has(name) === owned.some(({ topic }) => topic === name));
 	return {
 		applicationId,
 		topics: owned.filter(({ topic }) => !foreign.has(topic)),
@@ -1918,6 +1919,9 @@ var SourceQueue = class {
 	get head() {
 		return this.#batches[0]?.messages[this.#index];
 	}
+	get isFetching() {
+		return this.head === void 0 && this.#behindSinceMs !== void 0;
+	}
 	get count() {
 		return this.#batches.reduce((sum, { messages }) => sum + messages.length, -this.#index);
 	}
@@ -2022,7 +2026,7 @@ var RunningTask = class {
 			const queue = this.isMerging ? this.#oldest(nowMs) : this.#queues[0];
 			const message = queue?.head;
 			if (queue === void 0 || message === void 0) {
-				outcome = this.#queues.some(({ head }) => head !== void 0) ? "waiting" : "idle";
+				outcome = this.#queues.some(({ head }) => head !== void 0) && this.#queues.some(({ isFetching }) => isFetching) ? "waiting" : "idle";
 				break;
 			}
 			this.#isDirty = true;
@@ -2461,6 +2465,7 @@ var Membership = class {
 	#subtopologies;
 	#owned = [];
 	#promised = [];
+	#standbys = /* @__PURE__ */ new Set();
 	#isJoining = true;
 	#change;
 	#isEnded = false;
@@ -2488,11 +2493,15 @@ var Membership = class {
 					this.consumer.pause(partitions);
 					this.#own([...this.#owned, ...partitions]);
 				},
-				onRevoked: (partitions) => this.#own(without(this.#owned, partitions)),
+				onRevoked: (partitions) => {
+					this.#own(without(this.#owned, partitions));
+					return this.#change?.promise;
+				},
 				onLost: () => {
 					this.isLost = true;
 					this.#promised = [];
-					return this.#own([]);
+					this.#own([]);
+					return this.#change?.promise;
 				}
 			}
 		});
@@ -2529,14 +2538,13 @@ var Membership = class {
 	}
 	#roles() {
 		const roles = /* @__PURE__ */ new Map();
-		const standbys = /* @__PURE__ */ new Set([...this.orders.standbys, ...this.#promised.map((each) => this.taskOf(each))]);
 		for (const subtopology of this.#context.plan.topology.subtopologies) {
 			const { plan } = this.#context;
 			const [store] = subtopology.stores;
 			const count = store === void 0 ? 0 : plan.topic(plan.names.changelog(store.name)).partitionCount;
 			for (let partition = 0; partition < count; partition++) {
 				const id = taskId(subtopology.name, partition);
-				if (standbys.has(id)) roles.set(id, {
+				if (this.#standbys.has(id)) roles.set(id, {
 					subtopology,
 					partition,
 					sources: []
@@ -2586,16 +2594,16 @@ var Membership = class {
 		});
 		counters.rebalances++;
 		this.orders = orders;
+		this.#standbys = /* @__PURE__ */ new Set([...orders.standbys, ...active.filter((id) => this.#standbys.has(id))]);
 		this.#promised = partitions;
 		this.#isJoining = false;
 		this.#own(this.#owned);
 	}
-	async #own(partitions) {
+	#own(partitions) {
 		this.#owned = partitions;
 		if (this.#isEnded) return;
 		this.#change ??= deferred();
 		this.#onChange();
-		await this.#change.promise;
 	}
 };
 function without(partitions, others) {
@@ -2642,9 +2650,8 @@ var Writer = class {
 		if (this.#isTransactional) {
 			const { transaction, outcome, ended } = await this.#begin();
 			this.#open = void 0;
-			transaction.commitOffsets(consumer, offsets);
-			outcome.resolve();
-			await ended;
+			transaction.commitOffsets(consumer, offsets).then(outcome.resolve, outcome.reject);
+			await Promise.all([ended, present(this.#producer, "a producer").flush()]);
 		} else {
 			await present(this.#producer, "a producer").flush();
 			await consumer.commit(offsets);
@@ -3105,7 +3112,7 @@ function keysOf(space) {
 	};
 }
 // packages/streams/src/state/key-tree.ts
-const PAGE_KEYS_MAX = 64;
+const PAGE_KEYS_MAX = 32;
 const PAGE_BYTES_MAX = 4096;
 const SPLIT_KEYS_MIN = 4;
 const CACHE_BYTES_MAX = 8388608;
@@ -3628,7 +3635,12 @@ var LocalStateDirectory = class {
 	async load() {
 		for (const name of await this.#databases.list()) {
 			const database = new TaskDatabase(this.#databases, name);
-			const head = await this.#headOf(database, name).finally(() => database.close());
+			let head;
+			try {
+				head = await this.#headOf(database, name);
+			} finally {
+				await database.close();
+			}
 			if (head === void 0 || nameOf(head.task) !== name) await this.#databases.remove(name);
 			else this.#setIdle(head.task, head.checkpoint);
 		}
@@ -3737,6 +3749,7 @@ function nameOf(task) {
 	return `${task.replace(/[^\w.-]/g, "_").slice(0, NAME_LENGTH_MAX$1)}.${checksum}`;
 }
 // packages/streams/src/state/memory-databases.ts
+const BATCH_COUNT = 1024;
 function memoryStateDirectory(ports) {
 	return new LocalStateDirectory(memoryDatabases(randomUuid(ports.random)), ports);
 }
@@ -3758,10 +3771,29 @@ function memoryDatabase(content) {
 			else content.set(key, new Uint8Array(value));
 		},
 		async *entries({ start, end }) {
-			yield* [...content].filter(([key]) => key >= start && key < end).sort(([a], [b]) => a < b ? -1 : 1);
+			for (let batch = firstOf(content, {
+				start,
+				end
+			}); batch.length > 0;) {
+				yield* batch;
+				batch = batch.length < BATCH_COUNT ? [] : firstOf(content, {
+					start: `${batch.at(-1)?.[0]}\0`,
+					end
+				});
+			}
 		},
 		close: () => Promise.resolve()
 	};
+}
+function firstOf(content, { start, end }) {
+	const found = [];
+	const trim = () => found.sort(([a], [b]) => a < b ? -1 : 1).splice(BATCH_COUNT)[0]?.[0];
+	let bound = end;
+	content.forEach((value, key) => {
+		if (key >= start && key < bound && found.push([key, value]) === 2 * BATCH_COUNT) bound = trim() ?? bound;
+	});
+	trim();
+	return found;
 }
 // packages/streams/src/node/ask-instance.ts
 const ASK_TIMEOUT_MS = 5e3;
