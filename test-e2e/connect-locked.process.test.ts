@@ -22,19 +22,17 @@ test('connect worker: tasks use its TLS and OAuth login, and the ACLs of the gui
   onTestFinished(() => cluster.close());
   const { bootstrap } = cluster.local;
   await using admin = createClient({ bootstrap, tls: cluster.tls('admin') });
-  await admin
-    .admin()
-    .createAcls(
-      ACLS.flatMap(([resourceType, resourceName, ...operations]) =>
-        operations.map((operation) => ({
-          principal: 'User:ann',
-          operation,
-          resourceType,
-          resourceName,
-          patternType: 'prefixed' as const,
-        })),
-      ),
-    );
+  await admin.admin().createAcls(
+    ACLS.flatMap(([resourceType, resourceName, ...operations]) =>
+      operations.map((operation) => ({
+        principal: 'User:ann',
+        operation,
+        resourceType,
+        resourceName,
+        patternType: 'prefixed' as const,
+      })),
+    ),
+  );
   const sasl = { mechanism: 'oauthbearer', token: () => provider.token('ann') } as const;
   await using rig = await TestWorker.start(bootstrap, {
     client: { bootstrap, tls: cluster.tls(), sasl },

@@ -104,7 +104,7 @@ describe.each(Object.keys(MANAGERS))('with %s', (manager) => {
         const up = new Running('npx', ['moldau', 'dev', 'up', '--port', '0', ...data], options);
         try {
           const [, server = ''] = await up.says(/^ready in .* grpc ([\d.:]+)/m);
-          await up.says(/^prices \d+\/s acknowledged/m);
+          await up.says(/^prices [1-9]\d*\/s acknowledged/m);
           const client = { cwd: folder, node: nodes[used.client] };
           const command = path.join('node_modules', '.bin', 'moldau');
           await run(command, ['-b', server, 'topic', 'create', 'typed', 'module', 'common'], client);

@@ -26,7 +26,11 @@ builder
   .count()
   .to(topic('counts', string(), int64()));
 await using _app = await builder.run({ applicationId: 'counter', client, stateDirectory: 'state' });
-const consumer = client.consumer({ assignments: [{ topic: 'counts', from: 'earliest' }], key: string(), value: int64() });
+const consumer = client.consumer({
+  assignments: [{ topic: 'counts', from: 'earliest' }],
+  key: string(),
+  value: int64(),
+});
 for await (const { key, value } of consumer) {
   process.stdout.write(`${key} ${value}\n`);
   if (value === 2n) break;
