@@ -11,7 +11,7 @@ import {
   withState,
 } from '../storage/connector-record.ts';
 import { startingState } from '../tasks/local-tasks.ts';
-import { validate } from '../worker/validation.ts';
+import { findConnector, validate } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
 import { configIn, fieldsOf, isTrue, type Reply, RestError, type RestRequest, type Route } from './route.ts';
 
@@ -186,14 +186,16 @@ function infoOf(name: string, record: ConnectorRecord) {
   return { name, config: record.config, tasks, type: record.type };
 }
 
-function statusOf({ statuses, membership }: WorkerParts, name: string, record: ConnectorRecord) {
+function statusOf({ statuses, membership, plugins }: WorkerParts, name: string, record: ConnectorRecord) {
+  const version = findConnector(plugins, record.config)?.version;
   const known = statuses.tasksOf(name, membership.workers);
   const tasks = taskNumbers(record).map((id) => {
     const last = known.findLast(({ task }) => task === id);
     // What a worker says about an earlier run must not pass for the result of a restart or a new configuration.
     const current = last?.run === runOf(record, id) ? last : undefined;
     const state = current?.state ?? (last === undefined ? 'UNASSIGNED' : startingState(record, id));
-    return { id, state, worker_id: last?.address ?? '', trace: current?.trace };
+    return { id, state, worker_id: last?.address ?? '', version, trace: current?.trace };
   });
-  return { name, connector: { state: record.state, worker_id: membership.leader }, tasks, type: record.type };
+  const connector = { state: record.state, worker_id: membership.leader, version };
+  return { name, connector, tasks, type: record.type };
 }

@@ -71,6 +71,8 @@ function definitions(schema: ConfigSchema) {
       width: 'NONE',
       display_name: name,
       dependents: [],
+      order_in_group: order,
+      // Its name in Kafka 4.0.
       order,
     };
   });

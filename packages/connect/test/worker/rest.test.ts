@@ -51,7 +51,7 @@ describe('REST API', () => {
       info,
     ]);
     await rig.tasks(encodeURIComponent(name), 'PAUSED', 'PAUSED');
-    const state = { state: 'PAUSED', worker_id: rig.id };
+    const state = { state: 'PAUSED', worker_id: rig.id, version: '1.0.0' };
     const status = { name, connector: state, tasks: [0, 1].map((id) => ({ id, ...state })), type: 'source' };
     const steps: [string, string, unknown, number, unknown][] = [
       ['GET', '/', undefined, 200, { version: '1.2.3', commit: 'unknown', kafka_cluster_id: expect.any(String) }],
@@ -171,6 +171,7 @@ describe('REST API', () => {
       width: 'NONE',
       display_name: 'topic',
       dependents: [],
+      order_in_group: 1,
       order: 1,
     };
     expect(await rig.get('/connector-plugins/numbers/config')).toContainEqual(definition);
