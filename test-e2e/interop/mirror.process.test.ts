@@ -1,5 +1,7 @@
 import path from 'node:path';
 import { type Client, createClient, string } from '@moldau/client';
+import { SourceDriver } from '@moldau/connect';
+import { kafkaSource } from '@moldau/connectors';
 import { DevError } from '@moldau/dev';
 import { pinoLogger } from '@moldau/host';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
@@ -78,4 +80,23 @@ test('mirror: copies Apache Kafka, hides its aborted records, and fails over', a
   await cluster.send('orders', ['third']);
   const resumed = await cluster.run(['consume', 'orders', '-g', 'billing', '-n', '2', '-f', '%o %v\\n']);
   expect(resumed.out).toBe('6 second\n9 third\n');
+});
+
+// It is in this file because Apache Kafka takes long to start.
+test('KafkaSource reads Apache Kafka, and hides its aborted records', async (context) => {
+  if (kafka === undefined) return context.skip(missing);
+  const { client, node } = kafka;
+  await client.admin().createTopics([{ name: 'partner', partitions: 1, replicationFactor: 1 }]);
+  await using producer = client.producer({ value: string(), transactionalId: 'partner' });
+  const aborted = producer.transaction(async (each) => {
+    await each.send('partner', { value: 'aborted' });
+    throw new Error('no');
+  });
+  await expect(aborted).rejects.toThrow('no');
+  for (const value of ['first', 'second']) await producer.transaction((each) => each.send('partner', { value }));
+
+  const config = { 'source.bootstrap.servers': node.address, 'source.topics': 'partner' };
+  await using source = new SourceDriver(kafkaSource, config);
+  const records = await source.read(2, START_TIMEOUT_MS);
+  expect(records.map(({ value }) => String(Buffer.from(value as Uint8Array)))).toEqual(['first', 'second']);
 });

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { type Client, createClient, type Isolation, MoldauError, string } from '@moldau/client';
 import { DevError, LocalCluster } from '@moldau/dev';
 import { pinoLogger } from '@moldau/host';
+import { describeApplication, streams, topic as typedTopic } from '@moldau/streams';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { LoneKafka } from '../src/against/contestants/lone-kafka.ts';
 
@@ -219,6 +220,33 @@ describe.each<readonly [string, (directory: string) => Promise<Cluster>]>([
       ]);
     },
   );
+
+  withCluster('a streams application counts by a new key, and an instance without state continues', async () => {
+    const [from, to] = [await newTopic('words', 2), await newTopic('word-counts')];
+    const builder = streams();
+    builder
+      .stream(typedTopic(from, string(), string()))
+      .groupBy((word) => word, string())
+      .count({ store: 'counts' })
+      .toStream()
+      .mapValues((count, word) => `${word} ${count}`)
+      .to(typedTopic(to, string(), string()));
+    await using producer = client.producer(TEXT);
+    const expected: string[] = [];
+    for (const partition of [0, 1]) {
+      await producer.send(from, { value: 'tea', partition });
+      expected.push(`tea ${partition + 1}`);
+      await using app = await builder.run({ applicationId: 'counter', client });
+      expect(await Promise.race([app.closed, read(to, expected.length)])).toEqual(expected);
+    }
+    const described = await describeApplication(client, 'counter');
+    expect(described?.topics.map(({ kind }) => kind).sort()).toEqual([
+      'changelog',
+      'manifest',
+      'repartition',
+      'source',
+    ]);
+  });
 
   withCluster('the admin manages topics, partitions, configs, offsets, records and groups', async () => {
     const admin = client.admin();
