@@ -443,10 +443,6 @@ importers:
       pg:
         specifier: 'catalog:'
         version: 8.23.1
-    devDependencies:
-      '@moldau/testing':
-        specifier: workspace:*
-        version: link:../testing
 
   packages/controller:
     dependencies:
