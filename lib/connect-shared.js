@@ -3399,7 +3399,8 @@ function infoOf(name, record) {
 		type: record.type
 	};
 }
-function statusOf({ statuses, membership }, name, record) {
+function statusOf({ statuses, membership, plugins }, name, record) {
+	const version = findConnector(plugins, record.config)?.version;
 	const known = statuses.tasksOf(name, membership.workers);
 	const tasks = taskNumbers(record).map((id) => {
 		const last = known.findLast(({ task }) => task === id);
@@ -3408,6 +3409,7 @@ function statusOf({ statuses, membership }, name, record) {
 			id,
 			state: current?.state ?? (last === void 0 ? "UNASSIGNED" : startingState(record, id)),
 			worker_id: last?.address ?? "",
+			version,
 			trace: current?.trace
 		};
 	});
@@ -3415,7 +3417,8 @@ function statusOf({ statuses, membership }, name, record) {
 		name,
 		connector: {
 			state: record.state,
-			worker_id: membership.leader
+			worker_id: membership.leader,
+			version
 		},
 		tasks,
 		type: record.type
@@ -3712,6 +3715,7 @@ function definitions(schema) {
 			width: "NONE",
 			display_name: name,
 			dependents: [],
+			order_in_group: order,
 			order
 		};
 	});

@@ -4790,7 +4790,7 @@ function priced(hasRest = () => true) {
 // packages/example/src/connectors.ts
 const PLUGIN = path.join(import.meta.dirname, `example-plugin${path.extname(import.meta.filename)}`);
 const DATABASE = "orders.db";
-async function startConnectors({ client, directory, skip, isOpen }) {
+async function startConnectors({ client, directory, skip, guarantee, isOpen }) {
 	const password = randomUUID();
 	const worker = await startWorker({
 		client,
@@ -4823,7 +4823,8 @@ async function startConnectors({ client, directory, skip, isOpen }) {
 		await put("trading-prices", {
 			"connector.class": "PriceSource",
 			topic: PRICES.name,
-			skip: String(skip)
+			skip: String(skip),
+			"exactly.once.support": guarantee === "exactly-once" ? "required" : "disabled"
 		});
 		await put("trading-orders", {
 			"connector.class": "SqlSink",
@@ -4885,6 +4886,23 @@ function signalsTopology() {
 	return builder;
 }
 // packages/example/src/earlier-data.ts
+async function guaranteeOf(client) {
+	try {
+		var _usingCtx$5 = _usingCtx();
+		const producer = _usingCtx$5.a(client.producer({ transactionalId: "trading-probe" }));
+		try {
+			await producer.transaction(() => void 0);
+			return "exactly-once";
+		} catch (error) {
+			if (error instanceof MoldauError && error.code === "INVALID_REQUEST") return "at-least-once";
+			throw error;
+		}
+	} catch (_) {
+		_usingCtx$5.e = _;
+	} finally {
+		await _usingCtx$5.d();
+	}
+}
 async function takeOverEarlierData(client, data) {
 	const file = path.join(data, "example-strategy.json");
 	if (!existsSync(file)) return 0;
@@ -4908,7 +4926,7 @@ function publishedCount(prices, last) {
 }
 async function lastPrices(client) {
 	try {
-		var _usingCtx$5 = _usingCtx();
+		var _usingCtx3 = _usingCtx();
 		const admin = client.admin();
 		const [topic] = await admin.describeTopics([PRICES.name]);
 		const partitions = (topic?.partitions ?? []).map(({ partition }) => ({
@@ -4932,7 +4950,7 @@ async function lastPrices(client) {
 		});
 		const found = /* @__PURE__ */ new Map();
 		if (assignments.length === 0) return [];
-		const consumer = _usingCtx$5.a(client.consumer({
+		const consumer = _usingCtx3.a(client.consumer({
 			assignments,
 			value: PRICES.value,
 			onOffsetOutOfRange: "latest"
@@ -4943,9 +4961,9 @@ async function lastPrices(client) {
 		}
 		return [...found.values()].filter((value) => value !== null);
 	} catch (_) {
-		_usingCtx$5.e = _;
+		_usingCtx3.e = _;
 	} finally {
-		await _usingCtx$5.d();
+		await _usingCtx3.d();
 	}
 }
 // packages/example/src/live-view.ts
@@ -5165,24 +5183,26 @@ function decide(strategy, { price, average, positions }) {
 	if (price > average === (strategy === "trend")) return position < POSITION_MAX ? "buy" : void 0;
 	return position > -500 ? "sell" : void 0;
 }
-async function runStrategy(client, strategy, signal) {
+async function runStrategy(client, strategy, { guarantee, signal }) {
 	try {
 		var _usingCtx$3 = _usingCtx();
 		const id = `trading-${strategy}`;
+		const isExact = guarantee === "exactly-once";
 		const producer = _usingCtx$3.a(client.producer({
-			transactionalId: id,
+			...isExact && { transactionalId: id },
 			key: ORDERS.key,
 			value: ORDERS.value
 		}));
-		await producer.transaction(() => void 0, { signal });
-		await _usingCtx$3.a(client.consumer({
+		if (isExact) await producer.transaction(() => void 0, { signal });
+		const consumer = _usingCtx$3.a(client.consumer({
 			group: id,
 			instanceId: id,
 			topics: [SIGNALS.name],
 			value: SIGNALS.value,
-			autoCommit: false,
+			autoCommit: !isExact,
 			onBadRecord: "skip"
-		})).run(async ({ partition, offset, value }, transaction) => {
+		}));
+		const trade = async ({ partition, offset, value }, sender) => {
 			const side = value === null ? void 0 : decide(strategy, value);
 			if (value === null || side === void 0) return;
 			const { symbol, date, price } = value;
@@ -5195,15 +5215,17 @@ async function runStrategy(client, strategy, signal) {
 				price,
 				cause: `${partition}:${offset}`
 			};
-			await transaction.send(ORDERS.name, {
+			await sender.send(ORDERS.name, {
 				key: symbol,
 				value: order
 			});
-		}, {
+		};
+		if (isExact) await consumer.run(trade, {
 			delivery: "exactly-once",
 			producer,
 			signal
 		});
+		else await consumer.run((message) => trade(message, producer), { signal });
 	} catch (_) {
 		_usingCtx$3.e = _;
 	} finally {
@@ -5227,6 +5249,8 @@ async function runExample(context, onWorker) {
 		const client = _usingCtx$2.a(createClient(options));
 		await ensureExampleTopics(client, Math.min(3, bootstrap.length));
 		const skip = await takeOverEarlierData(client, data);
+		const guarantee = await guaranteeOf(client);
+		if (guarantee === "at-least-once") context.notices.tell("the example runs without transactions until metadata.version is raised to level 6");
 		const seen = new Seen();
 		await Promise.all([
 			runView(context, {
@@ -5242,6 +5266,7 @@ async function runExample(context, onWorker) {
 						client: options,
 						directory,
 						skip,
+						guarantee,
 						isOpen: onWorker !== void 0
 					}));
 					onWorker?.(worker.url);
@@ -5258,6 +5283,7 @@ async function runExample(context, onWorker) {
 					const app = _usingCtx4.a(await signalsTopology().run({
 						applicationId: SIGNALS_ID,
 						client,
+						guarantee,
 						stateDirectory: path.join(directory, "state"),
 						commitIntervalMs: 500,
 						sessionTimeoutMs: 6e3,
@@ -5270,7 +5296,10 @@ async function runExample(context, onWorker) {
 					await _usingCtx4.d();
 				}
 			}),
-			...STRATEGIES.map((name) => keepRunning(context, `strategy ${name}`, () => runStrategy(client, name, signal)))
+			...STRATEGIES.map((name) => keepRunning(context, `strategy ${name}`, () => runStrategy(client, name, {
+				guarantee,
+				signal
+			})))
 		]);
 	} catch (_) {
 		_usingCtx$2.e = _;

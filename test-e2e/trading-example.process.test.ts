@@ -6,9 +6,10 @@ import { json, string } from '@moldau/client';
 import { isAlive } from '@moldau/dev';
 import { readNodeInfo } from '@moldau/server';
 import { startCluster } from '@moldau/testing';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { loadMarketData } from '../packages/example/src/market-data.ts';
 import { CommandProcess, moldau } from './support/command.ts';
+import { installOld, OLD_COMMIT, OLD_VERSION } from './support/old-version.ts';
 import { until } from './support/until.ts';
 
 const EARLIER_PRICES = 300;
@@ -28,16 +29,9 @@ test('trading example: it continues an earlier data folder, and after a kill has
     await command.untilSaid(/^ready in .*$/m);
     return command;
   };
-  const rows = (): Record<string, unknown>[] => {
-    const file = path.join(data, 'example/orders.db');
-    if (!existsSync(file)) return [];
-    using database = new DatabaseSync(file, { readOnly: true, timeout: 10_000 });
-    const hasTable = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'orders'").get() !== undefined;
-    return hasTable ? database.prepare('SELECT * FROM orders ORDER BY rowid').all() : [];
-  };
   const untilMoreRows = async (count: number): Promise<void> => {
-    const before = rows().length;
-    await until(`SQLite has ${count} more orders`, () => rows().length >= before + count);
+    const before = rowsIn(data).length;
+    await until(`SQLite has ${count} more orders`, () => rowsIn(data).length >= before + count);
   };
 
   const bootstrap = await writeEarlierFolder(data);
@@ -64,7 +58,7 @@ test('trading example: it continues an earlier data folder, and after a kill has
     expect.arrayContaining(['trading-prices', 'trading-orders']),
   );
 
-  const stored = rows();
+  const stored = rowsIn(data);
   const orders = await read('orders');
   expect(stored).toMatchObject(orders.slice(0, stored.length));
   expect(new Set(orders.map(({ strategy, cause }) => `${strategy} ${cause}`)).size).toBe(orders.length);
@@ -83,6 +77,42 @@ test('trading example: it continues an earlier data folder, and after a kill has
   second.child.kill('SIGTERM');
   expect(await second.ended).toBe(0);
 });
+
+test(`trading example: it runs on the folder of commit ${OLD_COMMIT}, which has no transactions`, async (context) => {
+  const old = await installOld();
+  if (old.missing !== undefined) return context.skip(`commit ${OLD_COMMIT} cannot be installed: ${old.missing}`);
+  // Nodes of the old version take these variables of the command line for unknown settings.
+  for (const name of ['MOLDAU_CONFIG_DIR', 'MOLDAU_PROFILE', 'MOLDAU_BOOTSTRAP_SERVER']) vi.stubEnv(name, undefined);
+  const data = mkdtempSync(path.join(tmpdir(), 'moldau-example-'));
+  const argv = ['dev', 'up', '--data', data, '--port', '0', '--brokers', '1', '--controllers', '1'];
+  let command = new CommandProcess(argv, { file: path.join(OLD_VERSION, 'packages/cli/src/main.ts') });
+  const stop = (): Promise<number | null> => {
+    command.child.kill('SIGTERM');
+    return command.ended;
+  };
+  onTestFinished(async () => {
+    await stop();
+    vi.unstubAllEnvs();
+    rmSync(data, { recursive: true, maxRetries: 20, retryDelay: 100 });
+  });
+  await until('the old strategy has saved its state', () => existsSync(path.join(data, 'example-strategy.json')));
+  expect(await stop()).toBe(0);
+
+  command = new CommandProcess(argv);
+  await until('both strategies have an order in SQLite', () =>
+    ['trend', 'reversion'].every((name) => rowsIn(data).some(({ strategy }) => strategy === name)),
+  );
+  expect(command.err).toContain('the example runs without transactions');
+  expect(await stop()).toBe(0);
+});
+
+function rowsIn(data: string): Record<string, unknown>[] {
+  const file = path.join(data, 'example/orders.db');
+  if (!existsSync(file)) return [];
+  using database = new DatabaseSync(file, { readOnly: true, timeout: 10_000 });
+  const hasTable = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'orders'").get() !== undefined;
+  return hasTable ? database.prepare('SELECT * FROM orders ORDER BY rowid').all() : [];
+}
 
 /** Writes what the example left when it had a feed and one strategy. Returns the address of the broker. */
 async function writeEarlierFolder(data: string): Promise<string> {

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import type { NodeClientOptions } from '@moldau/client';
 import { type ConnectWorker, type RawConfig, startWorker } from '@moldau/connect';
+import type { Guarantee } from './earlier-data.ts';
 import { ORDERS, PRICES } from './topics.ts';
 
 /** TypeScript in a checkout, JavaScript in a built package. */
@@ -14,12 +15,19 @@ export interface ConnectorsOptions {
   readonly directory: string;
   /** Number of prices that were published without the connector. */
   readonly skip: number;
+  readonly guarantee: Guarantee;
   /** Whether others may use the REST API of the worker. */
   readonly isOpen: boolean;
 }
 
 /** Starts a worker with the source of the prices and the sink of the orders. Its group is for the example alone. */
-export async function startConnectors({ client, directory, skip, isOpen }: ConnectorsOptions): Promise<ConnectWorker> {
+export async function startConnectors({
+  client,
+  directory,
+  skip,
+  guarantee,
+  isOpen,
+}: ConnectorsOptions): Promise<ConnectWorker> {
   const password = randomUUID();
   const worker = await startWorker({
     client,
@@ -47,7 +55,12 @@ export async function startConnectors({ client, directory, skip, isOpen }: Conne
     if (!response.ok) throw new Error(`the worker has refused the connector ${name}: ${answer}`);
   };
   try {
-    await put('trading-prices', { 'connector.class': 'PriceSource', topic: PRICES.name, skip: String(skip) });
+    await put('trading-prices', {
+      'connector.class': 'PriceSource',
+      topic: PRICES.name,
+      skip: String(skip),
+      'exactly.once.support': guarantee === 'exactly-once' ? 'required' : 'disabled',
+    });
     await put('trading-orders', {
       'connector.class': 'SqlSink',
       topics: ORDERS.name,

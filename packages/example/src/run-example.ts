@@ -5,7 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { createClient } from '@moldau/client';
 import type { DevContext } from '@moldau/dev';
 import { DATABASE, startConnectors } from './connectors.ts';
-import { takeOverEarlierData } from './earlier-data.ts';
+import { guaranteeOf, takeOverEarlierData } from './earlier-data.ts';
 import { runView } from './run-view.ts';
 import { Seen } from './seen.ts';
 import { SIGNALS_ID, signalsTopology } from './signals.ts';
@@ -28,12 +28,21 @@ export async function runExample(context: DevContext, onWorker?: (url: string) =
   await using client = createClient(options);
   await ensureExampleTopics(client, Math.min(3, bootstrap.length));
   const skip = await takeOverEarlierData(client, data);
+  const guarantee = await guaranteeOf(client);
+  if (guarantee === 'at-least-once')
+    context.notices.tell('the example runs without transactions until metadata.version is raised to level 6');
   const seen = new Seen();
   await Promise.all([
     runView(context, { client, seen, file: path.join(directory, DATABASE) }),
     keepRunning(context, 'view', () => seen.follow(client, signal)),
     keepRunning(context, 'connectors', async () => {
-      await using worker = await startConnectors({ client: options, directory, skip, isOpen: onWorker !== undefined });
+      await using worker = await startConnectors({
+        client: options,
+        directory,
+        skip,
+        guarantee,
+        isOpen: onWorker !== undefined,
+      });
       onWorker?.(worker.url);
       await Promise.race([worker.closed, stopped]);
     }),
@@ -41,6 +50,7 @@ export async function runExample(context: DevContext, onWorker?: (url: string) =
       await using app = await signalsTopology().run({
         applicationId: SIGNALS_ID,
         client,
+        guarantee,
         stateDirectory: path.join(directory, 'state'),
         commitIntervalMs: 500,
         sessionTimeoutMs: 6_000,
@@ -48,7 +58,9 @@ export async function runExample(context: DevContext, onWorker?: (url: string) =
       });
       await Promise.race([app.closed, stopped]);
     }),
-    ...STRATEGIES.map((name) => keepRunning(context, `strategy ${name}`, () => runStrategy(client, name, signal))),
+    ...STRATEGIES.map((name) =>
+      keepRunning(context, `strategy ${name}`, () => runStrategy(client, name, { guarantee, signal })),
+    ),
   ]);
 }
 

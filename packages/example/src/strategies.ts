@@ -1,4 +1,5 @@
-import type { Client } from '@moldau/client';
+import type { Client, Message, Transaction } from '@moldau/client';
+import type { Guarantee } from './earlier-data.ts';
 import { ORDERS, type Order, SIGNALS, type Signal } from './topics.ts';
 
 /** `trend` expects that a price above its average rises further, `reversion` that it comes back. */
@@ -20,28 +21,39 @@ export function decide(strategy: Strategy, { price, average, positions }: Signal
 }
 
 /** Trades as a group of its own until the signal aborts. An order is committed together with the offset of its cause. */
-export async function runStrategy(client: Client, strategy: Strategy, signal: AbortSignal): Promise<void> {
+export async function runStrategy(
+  client: Client,
+  strategy: Strategy,
+  { guarantee, signal }: { readonly guarantee: Guarantee; readonly signal: AbortSignal },
+): Promise<void> {
   const id = `trading-${strategy}`;
-  await using producer = client.producer({ transactionalId: id, key: ORDERS.key, value: ORDERS.value });
+  const isExact = guarantee === 'exactly-once';
+  await using producer = client.producer({
+    ...(isExact && { transactionalId: id }),
+    key: ORDERS.key,
+    value: ORDERS.value,
+  });
   // Aborts what a killed process has left open, which would hold back the readers of the orders.
-  await producer.transaction(() => undefined, { signal });
+  if (isExact) await producer.transaction(() => undefined, { signal });
   await using consumer = client.consumer({
     group: id,
     // A static member replaces a killed one at once.
     instanceId: id,
     topics: [SIGNALS.name],
     value: SIGNALS.value,
-    autoCommit: false,
+    autoCommit: !isExact,
     onBadRecord: 'skip',
   });
-  await consumer.run(
-    async ({ partition, offset, value }, transaction) => {
-      const side = value === null ? undefined : decide(strategy, value);
-      if (value === null || side === undefined) return;
-      const { symbol, date, price } = value;
-      const order = { strategy, symbol, date, side, quantity: QUANTITY, price, cause: `${partition}:${offset}` };
-      await transaction.send(ORDERS.name, { key: symbol, value: order });
-    },
-    { delivery: 'exactly-once', producer, signal },
-  );
+  const trade = async (
+    { partition, offset, value }: Message<Uint8Array, Signal>,
+    sender: Pick<Transaction<string, Order>, 'send'>,
+  ): Promise<void> => {
+    const side = value === null ? undefined : decide(strategy, value);
+    if (value === null || side === undefined) return;
+    const { symbol, date, price } = value;
+    const order = { strategy, symbol, date, side, quantity: QUANTITY, price, cause: `${partition}:${offset}` };
+    await sender.send(ORDERS.name, { key: symbol, value: order });
+  };
+  if (isExact) await consumer.run(trade, { delivery: 'exactly-once', producer, signal });
+  else await consumer.run((message) => trade(message, producer), { signal });
 }
