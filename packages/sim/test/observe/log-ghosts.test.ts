@@ -37,7 +37,7 @@ function made({ brokers = [], applied, hasRetention = false }: Made = {}) {
 }
 
 function data(logs: readonly SeenLog[], path = DATA): SeenDirectory {
-  return { path, directoryId: `id of ${path}`, logs: () => logs };
+  return { path, directoryId: `id of ${path}`, verdict: 'crashed-intact', logs: () => logs };
 }
 
 function seen(
@@ -198,3 +198,19 @@ test('log ghost: a log that is missing after a start is empty', () => {
   observer.opened(data([]));
   expect(log.endOffset).toBe(0);
 });
+
+test.each([
+  { verdict: 'damaged', epoch: 1, isOutdated: true },
+  { verdict: 'damaged', epoch: 3, isOutdated: false },
+  { verdict: 'crashed-intact', epoch: 1, isOutdated: false },
+] as const)(
+  'log ghost: after an unclean election in epoch 3, a $verdict log of epoch $epoch is outdated: $isOutdated',
+  ({ verdict, epoch, isOutdated }) => {
+    const { ghost, partition, files, observer } = made();
+    partition.uncleanEpoch = 3;
+    const bytes = batch(0, epoch, 'a');
+    files.set(FIRST, bytes);
+    observer.opened({ ...data([seen([{ baseOffset: 0, sizeBytes: bytes.length }], 1)]), verdict });
+    expect(ghost.isOutdated(KEY, 1)).toBe(isOutdated);
+  },
+);

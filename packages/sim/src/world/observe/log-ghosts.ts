@@ -2,9 +2,11 @@
  * Keeps the ghost's copy of each log: every change given to the log, and after a start the recovered log. The latter is
  * read from the simulated disk, without asking the broker.
  */
+
 import { type DirectoryId, MalformedBytesError, type NodeId, pureChecksum } from '@moldau/base';
 import type { BrokerInspection } from '@moldau/broker';
 import { type PartitionFrame, type PartitionLog, segmentName } from '@moldau/log';
+import type { DirectoryVerdict } from '@moldau/proto';
 import { BATCH_HEADER_BYTES, type BatchHeader, isChecksumRight, parseBatchHeader } from '@moldau/records';
 import type { Coverage } from '../../coverage.ts';
 import type { Ghost } from '../../ghost/ghost.ts';
@@ -38,6 +40,7 @@ export type SeenLog = Pick<
 export interface SeenDirectory {
   readonly path: string;
   readonly directoryId: DirectoryId;
+  readonly verdict: DirectoryVerdict;
   logs(): Iterable<SeenLog>;
 }
 
@@ -62,6 +65,7 @@ export function logGhosts(world: LogSurroundings, brokerId: NodeId): SeenLogObse
         const isServed = copies.place === undefined || copies.place === log.directory;
         recover(world, brokerId, log, isServed ? copies.serve(log.directory) : copies.at(log.directory));
         noteRecovered(world.ghost, brokerId, log, copies.at(log.directory));
+        if (data.verdict === 'damaged') noteDamaged(world.ghost, brokerId, log, copies.at(log.directory));
       }
       for (const copies of world.ghost.copiesOn(brokerId)) {
         for (const { directory } of [...copies.all()])
@@ -116,6 +120,14 @@ function noteRecovered(ghost: Ghost, brokerId: NodeId, { name, highWatermark }: 
     `broker ${brokerId} recovers ${key} with high watermark ${highWatermark}, but it is replicated up to ${partition.committedEnd}`,
   );
   ghost.isAlarmed = true;
+}
+
+/** Damage may undo the truncation after an unclean election. The replica is then in no ISR, and truncates again. */
+function noteDamaged(ghost: Ghost, brokerId: NodeId, { name, endOffset }: SeenLog, recovered: ReplicaLog): void {
+  const partition = ghost.partition(partitionKey(name.topicId, name.partition));
+  const last = recovered.at(endOffset - 1);
+  if (partition !== undefined && last !== undefined && last.epoch < partition.uncleanEpoch)
+    partition.outdated.add(brokerId);
 }
 
 /** Applies a compaction: only closed segments are compacted, and their files are complete. */
