@@ -457,6 +457,19 @@ function deferred() {
 		reject
 	};
 }
+// packages/base/src/duration.ts
+const UNITS_MS = {
+	ms: 1,
+	s: 1e3,
+	m: 6e4,
+	h: 36e5,
+	d: 864e5
+};
+function parseDurationMs(text) {
+	const [, amount, unit = ""] = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)$/.exec(text) ?? [];
+	const unitMs = UNITS_MS[unit];
+	return unitMs === void 0 ? void 0 : Number(amount) * unitMs;
+}
 // packages/base/src/errors.ts
 const ERROR_CODES = {
 	UNKNOWN_SERVER_ERROR: {
@@ -1306,4 +1319,4 @@ function uuidToBytes(text) {
 	}
 	return bytes;
 }
-export { ANONYMOUS_PRINCIPAL, BYTE_ORDER_MARKS, ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DiskError, ERROR_CODES, InvariantError, JobQueue, LOGIN_EXPIRED, ListenError, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, byteLength, byteOrderMark, bytesEqual, canonicalIp, concatBytes, counter, crc32c, deferred, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, gauge, getOrCreate, isIpAddress, isLoopback, isMissing, isRetriable, joinCrc32c, parseAddress, parseIsoTime, peerHost, present, printable, printableLines, pureChecksum, randomFraction, randomInteger, randomUuid, readProperties, readUpTo, release, savedText, scramKeys, streamHandler, topicPartitionKey, unaryHandler, unreachable, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo };
+export { ANONYMOUS_PRINCIPAL, BYTE_ORDER_MARKS, ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DiskError, ERROR_CODES, InvariantError, JobQueue, LOGIN_EXPIRED, ListenError, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, byteLength, byteOrderMark, bytesEqual, canonicalIp, concatBytes, counter, crc32c, deferred, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, gauge, getOrCreate, isIpAddress, isLoopback, isMissing, isRetriable, joinCrc32c, parseAddress, parseDurationMs, parseIsoTime, peerHost, present, printable, printableLines, pureChecksum, randomFraction, randomInteger, randomUuid, readProperties, readUpTo, release, savedText, scramKeys, streamHandler, topicPartitionKey, unaryHandler, unreachable, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo };

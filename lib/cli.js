@@ -1,4 +1,4 @@
-import { BYTE_ORDER_MARKS, assert, byteOrderMark, bytesEqual, parseIsoTime, printable, printableLines, utf8Decode, utf8Encode } from "./base.js";
+import { BYTE_ORDER_MARKS, assert, byteOrderMark, bytesEqual, parseDurationMs, parseIsoTime, printable, printableLines, utf8Decode, utf8Encode } from "./base.js";
 import { readFileSync } from "node:fs";
 import { createColors } from "picocolors";
 import { createInterface } from "node:readline";
@@ -99,18 +99,10 @@ function exitCodeOf(code) {
 	return UNREACHABLE.has(code) ? EXIT.unreachable : EXIT.someFailed;
 }
 // packages/cli/src/input/duration.ts
-const UNITS_MS = {
-	ms: 1,
-	s: 1e3,
-	m: 6e4,
-	h: 36e5,
-	d: 864e5
-};
 function durationMs(text) {
-	const [, amount, unit = ""] = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)$/.exec(text) ?? [];
-	const unitMs = UNITS_MS[unit];
-	if (amount === void 0 || unitMs === void 0) throw usageError(`${JSON.stringify(text)} is not a duration`, "write 500ms, 30s, 15m, 2h or 7d");
-	return Number(amount) * unitMs;
+	const ms = parseDurationMs(text);
+	if (ms === void 0) throw usageError(`${JSON.stringify(text)} is not a duration`, "write 500ms, 30s, 15m, 2h or 7d");
+	return ms;
 }
 // packages/cli/src/input/prompt.ts
 async function prompt(io, question, { isHidden = false } = {}) {

@@ -1037,6 +1037,8 @@ interface PartitionName {
   readonly topic: string;
   readonly partition: number;
 }
+/** Returns a key for maps. It is unique, because topic names contain no slash. */
+export declare function partitionKey({ topic, partition }: PartitionName): string;
 /** Name of an assignor, as in Kafka. All members of a group need one in common. */
 type AssignorName = "range" | "cooperative-sticky";
 /** Group member as the leader of the group sees it. */

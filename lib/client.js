@@ -29732,4 +29732,4 @@ function network(tls, logger) {
 		throw new MoldauError("INVALID_ARGUMENT", `the key or certificate of tls cannot be used (${tlsErrorText(cause)}): check them and tls.passphrase`, { cause });
 	}
 }
-export { Admin, Client, Consumer, MoldauError, PartialFailureError, Producer, Transaction, Worker, bytes, createClient, float64, int32, int64, json, partitionOfKey, string };
+export { Admin, Client, Consumer, MoldauError, PartialFailureError, Producer, Transaction, Worker, bytes, createClient, float64, int32, int64, json, partitionKey, partitionOfKey, string };

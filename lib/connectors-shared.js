@@ -1,7 +1,7 @@
 import { byteOrderMark, getOrCreate, isIpAddress, isLoopback, parseAddress, present, printable, unreachable, utf8Encode } from "./base.js";
 import { DataError, LOGICAL, RetriableError, allowedPath, checkPattern, checkTopic, compilePattern, defineSink, defineSource, defineTransform, field, fieldOf, isList, isMap, isStruct, parseJson, stringifyJson, textOf as textOf$1, wholeNumber } from "./connect-shared.js";
 import { _usingCtx } from "./usingCtx.js";
-import { MoldauError, createClient, partitionOfKey } from "./core.js";
+import { MoldauError, createClient, partitionKey, partitionOfKey } from "./core.js";
 import { constants } from "node:fs";
 import path, { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
@@ -1293,7 +1293,7 @@ async function* copy(context, client, offsets) {
 		return {
 			topic,
 			partition,
-			from: startOf(context, each, offsets.get(keyOf$2(each)) ?? context.offset({
+			from: startOf(context, each, offsets.get(partitionKey(each)) ?? context.offset({
 				topic,
 				partition
 			}))
@@ -1318,7 +1318,7 @@ async function* copy(context, client, offsets) {
 				offset: Number(messages.at(-1)?.offset) + 1,
 				topicId
 			};
-			offsets.set(keyOf$2(batch), offset);
+			offsets.set(partitionKey(batch), offset);
 			yield {
 				records: recordsOf$2(context, batch),
 				offsets: [{
@@ -1336,7 +1336,7 @@ async function* copy(context, client, offsets) {
 		if (error.code === "OFFSET_OUT_OF_RANGE") {
 			const { topic = "", partition = 0 } = error;
 			reportGap(context, `Partition ${partition} of the source topic ${topic} no longer has the next offset to copy.`);
-			offsets.set(keyOf$2({
+			offsets.set(partitionKey({
 				topic,
 				partition
 			}), {});
@@ -1391,9 +1391,6 @@ function recordsOf$2({ config }, batch) {
 		timestamp,
 		headers
 	}));
-}
-function keyOf$2({ topic, partition }) {
-	return `${topic}/${partition}`;
 }
 // packages/connectors/src/services/names.ts
 const PLACEHOLDER$1 = /\$\{(topic|partition|key)\}/g;
@@ -3073,7 +3070,7 @@ var S3Task = class {
 		for (const record of records) {
 			const row = orRejected(this.#context, record, () => this.#format.row(record));
 			if (row === void 0) continue;
-			const key = keyOf$1(record.origin);
+			const key = partitionKey(record.origin);
 			const create = () => new PartitionObjects(this.#bucket, config["topics.dir"], record.origin);
 			const objects = getOrCreate(this.#objects, key, create);
 			if (await objects.contains(record)) continue;
@@ -3088,17 +3085,17 @@ var S3Task = class {
 		await this.#uploadOld();
 		return ends.map((end) => ({
 			...end,
-			offset: this.#drafts.get(keyOf$1(end))?.span.start ?? end.offset
+			offset: this.#drafts.get(partitionKey(end))?.span.start ?? end.offset
 		}));
 	}
 	async revoked(partitions) {
-		for (const key of partitions.map(keyOf$1)) {
+		for (const key of partitions.map(partitionKey)) {
 			this.#objects.delete(key);
 			this.#discard(key);
 		}
 	}
 	#append(objects, record, { data, bytes, layout }) {
-		const draft = getOrCreate(this.#drafts, keyOf$1(record.origin), () => {
+		const draft = getOrCreate(this.#drafts, partitionKey(record.origin), () => {
 			return {
 				objects,
 				layout,
@@ -3135,9 +3132,6 @@ var S3Task = class {
 };
 function heldBytes({ bytes, rows }) {
 	return bytes + rows.length * ROW_OVERHEAD_BYTES;
-}
-function keyOf$1({ topic, partition }) {
-	return `${topic}/${partition}`;
 }
 // packages/connectors/src/s3/s3-sink.ts
 const MIB = 1048576;
@@ -3489,19 +3483,19 @@ var SinkOffsets = class {
 		const { dialect } = this.#database;
 		const select = `SELECT topic, partition_id, next_offset FROM ${quoteTable(dialect, this.#table)}`;
 		const { rows } = await this.#database.query(withParameters(dialect, (bind) => `${select} WHERE connector = ${bind(this.#connector)} AND next_offset IS NOT NULL`));
-		const wanted = new Set(partitions.map(keyOf));
+		const wanted = new Set(partitions.map(partitionKey));
 		return rows.map(([topic, id, offset]) => ({
 			topic: String(topic),
 			partition: Number(id),
 			offset: BigInt(String(offset))
-		})).filter((stored) => wanted.has(keyOf(stored)));
+		})).filter((stored) => wanted.has(partitionKey(stored)));
 	}
 	async advance(origins) {
-		const firsts = new Map(origins.toReversed().map((origin) => [keyOf(origin), origin]));
-		const lasts = [...new Map(origins.map((origin) => [keyOf(origin), origin])).values()];
+		const firsts = new Map(origins.toReversed().map((origin) => [partitionKey(origin), origin]));
+		const lasts = [...new Map(origins.map((origin) => [partitionKey(origin), origin])).values()];
 		await this.#upsert(lasts.map((last) => this.#fields(last).slice(0, KEY_COUNT)));
 		for (const stored of await this.read(lasts)) {
-			if (stored.offset <= (firsts.get(keyOf(stored))?.offset ?? 0n)) continue;
+			if (stored.offset <= (firsts.get(partitionKey(stored))?.offset ?? 0n)) continue;
 			throw new RetriableError(`The database has the records of ${stored.topic}, partition ${stored.partition}, up to offset ${stored.offset}. The task continues there. If the topic was created again, delete its rows in ${this.#table.name}.`);
 		}
 		await this.#upsert(lasts.map((last) => this.#fields({
@@ -3543,9 +3537,6 @@ var SinkOffsets = class {
 		];
 	}
 };
-function keyOf({ topic, partition }) {
-	return `${topic}:${partition}`;
-}
 // packages/connectors/src/sql/sink-row.ts
 const COLUMNS_MAX = 1e3;
 const POSITION_COLUMNS = [

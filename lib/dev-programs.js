@@ -1,10 +1,10 @@
 import { startWorker } from "./connect-shared.js";
 import { CONNECTORS_ENTRY_FILE } from "./connectors-shared.js";
 import { DevError, ensureTopic, partitionsOf } from "./supervisor.js";
-import { MoldauError, bytes, createClient, expose, int64, json as json$1, partitionOfKey, string } from "./core.js";
+import { MoldauError, bytes, createClient, expose, int64, json as json$1, partitionKey, partitionOfKey, string } from "./core.js";
 import { Bell, LocalStateDirectory, Stop, TopologyError, bytesOf as bytesOf$1, checkDeclaredPartitions, fromBinary, isCorruption, isPassing, lagOf, prepareTopics, readLogs, retryMs, toBinary } from "./streams-shared.js";
 import { loadMarketData } from "./market-data.js";
-import { MalformedBytesError, bytesEqual, counter, deferred, formatAddress, gauge, getOrCreate, isLoopback, parseAddress, parseIsoTime, present, printable, randomUuid, readUpTo, unreachable, utf8Decode, utf8Encode } from "./base.js";
+import { MalformedBytesError, bytesEqual, counter, deferred, formatAddress, gauge, getOrCreate, isLoopback, parseAddress, parseDurationMs, parseIsoTime, present, printable, randomUuid, readUpTo, unreachable, utf8Decode, utf8Encode } from "./base.js";
 import { _usingCtx } from "./usingCtx.js";
 import { packageVersion } from "./cli.js";
 import { existsSync, mkdirSync } from "node:fs";
@@ -1261,8 +1261,8 @@ function assignGroup(members, counts, standbyCount) {
 	}));
 	const partitions = new Map(groups.flatMap((group) => [...group.partitions]));
 	const stateful = new Set(groups.flatMap((group) => group.isStateful ? [...group.partitions.keys()] : []));
-	const tasksByPartition = new Map([...partitions].flatMap(([task, all]) => all.map((each) => [keyOf(each), task])));
-	const ownedBy = ({ owned }) => owned.flatMap((each) => tasksByPartition.get(keyOf(each)) ?? []);
+	const tasksByPartition = new Map([...partitions].flatMap(([task, all]) => all.map((each) => [partitionKey(each), task])));
+	const ownedBy = ({ owned }) => owned.flatMap((each) => tasksByPartition.get(partitionKey(each)) ?? []);
 	const owners = members.map((member) => ({
 		member,
 		tasks: new Set(ownedBy(member))
@@ -1337,9 +1337,6 @@ function candidateOf({ memberId }, report, owned) {
 		caughtUp: new Set(caughtUp),
 		offsets: new Map(offsets)
 	};
-}
-function keyOf({ topic, partition }) {
-	return `${topic}/${partition}`;
 }
 // packages/streams/src/runtime/membership.ts
 const ASSIGNOR_NAME = "moldau-streams";
@@ -3311,17 +3308,9 @@ function parseTimeKey(storeKey) {
 	};
 }
 // packages/streams/src/topology/duration.ts
-const UNITS_MS = {
-	ms: 1,
-	s: 1e3,
-	m: 6e4,
-	h: 36e5,
-	d: 864e5
-};
 const DURATION_MS_MAX = 2 ** 48;
 function durationMs(what, duration, msMin = 0) {
-	const [, amount, unit = ""] = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)$/.exec(String(duration)) ?? [];
-	const ms = typeof duration === "number" ? duration : Math.round(Number(amount) * (UNITS_MS[unit] ?? 0));
+	const ms = typeof duration === "number" ? duration : Math.round(parseDurationMs(String(duration)) ?? NaN);
 	if (Number.isInteger(ms) && ms >= msMin && ms <= DURATION_MS_MAX) return ms;
 	throw new TopologyError(`${what} must be ${msMin} to 2^48 whole ms, or text such as '30s' or '5m', not ${JSON.stringify(duration)}`);
 }

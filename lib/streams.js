@@ -1,4 +1,4 @@
-import { MoldauError, PartialFailureError, bytes, bytes as bytes$1, float64, int32, int64, int64 as int64$1, json, partitionOfKey, string } from "./client.js";
+import { MoldauError, PartialFailureError, bytes, bytes as bytes$1, float64, int32, int64, int64 as int64$1, json, partitionKey, partitionOfKey, string } from "./client.js";
 import { setImmediate } from "node:timers/promises";
 import { createHash, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
@@ -318,6 +318,19 @@ function deferred() {
 		resolve,
 		reject
 	};
+}
+// packages/base/src/duration.ts
+const UNITS_MS = {
+	ms: 1,
+	s: 1e3,
+	m: 6e4,
+	h: 36e5,
+	d: 864e5
+};
+function parseDurationMs(text) {
+	const [, amount, unit = ""] = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)$/.exec(text) ?? [];
+	const unitMs = UNITS_MS[unit];
+	return unitMs === void 0 ? void 0 : Number(amount) * unitMs;
 }
 // packages/base/src/get-or-create.ts
 function getOrCreate(map, key, create) {
@@ -2369,8 +2382,8 @@ function assignGroup(members, counts, standbyCount) {
 	}));
 	const partitions = new Map(groups.flatMap((group) => [...group.partitions]));
 	const stateful = new Set(groups.flatMap((group) => group.isStateful ? [...group.partitions.keys()] : []));
-	const tasksByPartition = new Map([...partitions].flatMap(([task, all]) => all.map((each) => [keyOf(each), task])));
-	const ownedBy = ({ owned }) => owned.flatMap((each) => tasksByPartition.get(keyOf(each)) ?? []);
+	const tasksByPartition = new Map([...partitions].flatMap(([task, all]) => all.map((each) => [partitionKey(each), task])));
+	const ownedBy = ({ owned }) => owned.flatMap((each) => tasksByPartition.get(partitionKey(each)) ?? []);
 	const owners = members.map((member) => ({
 		member,
 		tasks: new Set(ownedBy(member))
@@ -2445,9 +2458,6 @@ function candidateOf({ memberId }, report, owned) {
 		caughtUp: new Set(caughtUp),
 		offsets: new Map(offsets)
 	};
-}
-function keyOf({ topic, partition }) {
-	return `${topic}/${partition}`;
 }
 // packages/streams/src/runtime/membership.ts
 const ASSIGNOR_NAME = "moldau-streams";
@@ -5062,17 +5072,9 @@ function parseTimeKey(storeKey) {
 	};
 }
 // packages/streams/src/topology/duration.ts
-const UNITS_MS = {
-	ms: 1,
-	s: 1e3,
-	m: 6e4,
-	h: 36e5,
-	d: 864e5
-};
 const DURATION_MS_MAX = 2 ** 48;
 function durationMs(what, duration, msMin = 0) {
-	const [, amount, unit = ""] = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)$/.exec(String(duration)) ?? [];
-	const ms = typeof duration === "number" ? duration : Math.round(Number(amount) * (UNITS_MS[unit] ?? 0));
+	const ms = typeof duration === "number" ? duration : Math.round(parseDurationMs(String(duration)) ?? NaN);
 	if (Number.isInteger(ms) && ms >= msMin && ms <= DURATION_MS_MAX) return ms;
 	throw new TopologyError(`${what} must be ${msMin} to 2^48 whole ms, or text such as '30s' or '5m', not ${JSON.stringify(duration)}`);
 }

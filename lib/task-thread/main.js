@@ -1,5 +1,5 @@
 import { JobQueue, present, utf8Encode } from "../base.js";
-import { MoldauError, createClient } from "../core.js";
+import { MoldauError, createClient, partitionKey } from "../core.js";
 import { COMMON_FIELDS, CONVERTER_TYPES, RetriableError, SINK_FIELDS, SOURCE_FIELDS, compilePattern, configOf, createChain, ensureTopic, findConnector, findPlugin, hider, levelLogger, loadPlugins, logRecord, mayPass, offsetKey, sinkGroup, topicSpec, traceOf, unless, waitMs, workerTopics } from "../connect-shared.js";
 import { inspect } from "node:util";
 import { setImmediate, setTimeout as setTimeout$1 } from "node:timers/promises";
@@ -350,7 +350,7 @@ var SinkRun = class {
 				bytes += OVERHEAD_BYTES$1 + (key?.length ?? 0) + (value?.length ?? 0);
 				for (const header of headers) bytes += header.value?.length ?? 0;
 			}
-			if (this.#owned.has(keyOf(batch))) this.#queue.push(batch, bytes);
+			if (this.#owned.has(partitionKey(batch))) this.#queue.push(batch, bytes);
 			await this.#queue.room();
 			if (this.#queue.isClosed) return;
 		}
@@ -366,18 +366,18 @@ var SinkRun = class {
 		this.#queue.close();
 	}
 	async #assign(task, partitions) {
-		for (const partition of partitions) this.#owned.add(keyOf(partition));
+		for (const partition of partitions) this.#owned.add(partitionKey(partition));
 		const starts = await task.assigned?.(partitions) ?? [];
 		const assigned = this.#assigned();
-		const added = new Set(partitions.map(keyOf).filter((key) => assigned.has(key)));
-		for (const start of starts) if (added.has(keyOf(start))) this.#consumer.seek(start.topic, start.partition, start.offset);
+		const added = new Set(partitions.map(partitionKey).filter((key) => assigned.has(key)));
+		for (const start of starts) if (added.has(partitionKey(start))) this.#consumer.seek(start.topic, start.partition, start.offset);
 	}
 	async #revoke(task, partitions) {
-		for (const key of partitions.map(keyOf)) {
+		for (const key of partitions.map(partitionKey)) {
 			this.#owned.delete(key);
 			this.#progress.delete(key);
 		}
-		this.#queue.drop((batch) => !this.#owned.has(keyOf(batch)));
+		this.#queue.drop((batch) => !this.#owned.has(partitionKey(batch)));
 		await task.revoked?.(partitions);
 	}
 	async #put(task) {
@@ -420,7 +420,7 @@ var SinkRun = class {
 					cause
 				};
 			}
-			const key = keyOf({
+			const key = partitionKey({
 				topic,
 				partition
 			});
@@ -440,7 +440,7 @@ var SinkRun = class {
 		await this.#awaitDeadLetters();
 		if (bad === void 0) return;
 		await this.#commit(task);
-		throw new Error(`the task cannot pass offset ${bad.origin.offset} of ${keyOf(bad.origin)}`, { cause: bad.cause });
+		throw new Error(`the task cannot pass offset ${bad.origin.offset} of ${partitionKey(bad.origin)}`, { cause: bad.cause });
 	}
 	async #commit(task) {
 		const all = [...this.#progress.values()];
@@ -454,8 +454,8 @@ var SinkRun = class {
 		await this.#awaitDeadLetters();
 		const assigned = this.#assigned();
 		const offsets = durable.flatMap((each) => {
-			const progress = this.#progress.get(keyOf(each));
-			if (progress === void 0 || !assigned.has(keyOf(each))) return [];
+			const progress = this.#progress.get(partitionKey(each));
+			if (progress === void 0 || !assigned.has(partitionKey(each))) return [];
 			const offset = each.offset > progress.end ? progress.end : each.offset;
 			return offset === progress.committed ? [] : [{
 				...progress,
@@ -464,14 +464,14 @@ var SinkRun = class {
 		});
 		if (offsets.length === 0) return;
 		await this.#consumer.commit(offsets);
-		for (const each of offsets) this.#progress.set(keyOf(each), {
+		for (const each of offsets) this.#progress.set(partitionKey(each), {
 			...each,
 			committed: each.offset
 		});
 		this.#attempt.link.counters.commits++;
 	}
 	#assigned() {
-		return new Set(this.#consumer.assignments().map(keyOf));
+		return new Set(this.#consumer.assignments().map(partitionKey));
 	}
 	#reject(record, error) {
 		const { origin, value: content } = record;
@@ -499,9 +499,6 @@ var SinkRun = class {
 		while (this.#deadLetters.length > 0) await Promise.all(this.#deadLetters.splice(0));
 	}
 };
-function keyOf({ topic, partition }) {
-	return `${topic}/${partition}`;
-}
 // packages/connect/src/tasks/source-run.ts
 const QUEUE_BYTES_MAX = 4194304;
 const OVERHEAD_BYTES = 400;

@@ -13,6 +13,7 @@ export { ByteWriter, varlongSize } from './bytes/writer.ts';
 export { canonicalIp, peerHost } from './canonical-ip.ts';
 export { CONNECTION_LIMITS, ConnectionCount, type ConnectionLimits } from './connection-limit.ts';
 export { type Deferred, deferred } from './deferred.ts';
+export { parseDurationMs } from './duration.ts';
 export * from './errors.ts';
 export { getOrCreate } from './get-or-create.ts';
 export * from './ids.ts';

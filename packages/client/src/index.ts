@@ -28,7 +28,7 @@ export type { AssignorName, PartitionCounts } from './group/assignor.ts';
 export type { CommittedOffset, OffsetAndMetadata } from './group/committed-offset.ts';
 export type { CustomAssignor, MemberShare, ReceivedShare, Subscriber } from './group/custom-assignor.ts';
 export { createClient, type NodeClientOptions } from './node.ts';
-export type { PartitionName } from './partition-name.ts';
+export { type PartitionName, partitionKey } from './partition-name.ts';
 export type { ClientPorts, LibraryPorts } from './ports.ts';
 export { partitionOfKey } from './producer/partitioner.ts';
 export { Producer } from './producer/producer.ts';

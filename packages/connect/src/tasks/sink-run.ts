@@ -3,7 +3,14 @@
  * gathered there. The loop and the callbacks of rebalances take turns in calling the connector.
  */
 import { JobQueue } from '@moldau/base';
-import type { Consumer, Message, MessageBatch, PartitionName, Producer } from '@moldau/client';
+import {
+  type Consumer,
+  type Message,
+  type MessageBatch,
+  type PartitionName,
+  type Producer,
+  partitionKey,
+} from '@moldau/client';
 import type { Origin, SinkRecord } from '../data/record.ts';
 import type { ConfigOf } from '../sdk/config.ts';
 import type { SinkConnector, SinkTask } from '../sdk/connector.ts';
@@ -124,7 +131,7 @@ export class SinkRun {
         bytes += OVERHEAD_BYTES + (key?.length ?? 0) + (value?.length ?? 0);
         for (const header of headers) bytes += header.value?.length ?? 0;
       }
-      if (this.#owned.has(keyOf(batch))) this.#queue.push(batch, bytes);
+      if (this.#owned.has(partitionKey(batch))) this.#queue.push(batch, bytes);
       await this.#queue.room();
       if (this.#queue.isClosed) return;
     }
@@ -144,20 +151,20 @@ export class SinkRun {
   }
 
   async #assign(task: SinkTask, partitions: readonly PartitionName[]): Promise<void> {
-    for (const partition of partitions) this.#owned.add(keyOf(partition));
+    for (const partition of partitions) this.#owned.add(partitionKey(partition));
     const starts = (await task.assigned?.(partitions)) ?? [];
     const assigned = this.#assigned();
-    const added = new Set(partitions.map(keyOf).filter((key) => assigned.has(key)));
+    const added = new Set(partitions.map(partitionKey).filter((key) => assigned.has(key)));
     for (const start of starts)
-      if (added.has(keyOf(start))) this.#consumer.seek(start.topic, start.partition, start.offset);
+      if (added.has(partitionKey(start))) this.#consumer.seek(start.topic, start.partition, start.offset);
   }
 
   async #revoke(task: SinkTask, partitions: readonly PartitionName[]): Promise<void> {
-    for (const key of partitions.map(keyOf)) {
+    for (const key of partitions.map(partitionKey)) {
       this.#owned.delete(key);
       this.#progress.delete(key);
     }
-    this.#queue.drop((batch) => !this.#owned.has(keyOf(batch)));
+    this.#queue.drop((batch) => !this.#owned.has(partitionKey(batch)));
     await task.revoked?.(partitions);
   }
 
@@ -191,7 +198,7 @@ export class SinkRun {
         end = last?.offset ?? 0n;
         bad = { origin: { topic, partition, offset: end }, cause };
       }
-      const key = keyOf({ topic, partition });
+      const key = partitionKey({ topic, partition });
       this.#progress.set(key, { topic, partition, end, committed: this.#progress.get(key)?.committed });
       if (bad !== undefined) break;
     }
@@ -204,7 +211,9 @@ export class SinkRun {
     if (bad === undefined) return;
     // The committed offset then names the bad record, and an operator can move it on by one.
     await this.#commit(task);
-    throw new Error(`the task cannot pass offset ${bad.origin.offset} of ${keyOf(bad.origin)}`, { cause: bad.cause });
+    throw new Error(`the task cannot pass offset ${bad.origin.offset} of ${partitionKey(bad.origin)}`, {
+      cause: bad.cause,
+    });
   }
 
   async #commit(task: SinkTask): Promise<void> {
@@ -215,21 +224,21 @@ export class SinkRun {
     await this.#awaitDeadLetters();
     const assigned = this.#assigned();
     const offsets = durable.flatMap((each) => {
-      const progress = this.#progress.get(keyOf(each));
-      if (progress === undefined || !assigned.has(keyOf(each))) return [];
+      const progress = this.#progress.get(partitionKey(each));
+      if (progress === undefined || !assigned.has(partitionKey(each))) return [];
       // biome-ignore lint/complexity/useMathMinMax: Math.min does not take a bigint
       const offset = each.offset > progress.end ? progress.end : each.offset;
       return offset === progress.committed ? [] : [{ ...progress, offset }];
     });
     if (offsets.length === 0) return;
     await this.#consumer.commit(offsets);
-    for (const each of offsets) this.#progress.set(keyOf(each), { ...each, committed: each.offset });
+    for (const each of offsets) this.#progress.set(partitionKey(each), { ...each, committed: each.offset });
     this.#attempt.link.counters.commits++;
   }
 
   /** The consumer may lose partitions during a call, before `onLost` has its turn. */
   #assigned(): ReadonlySet<string> {
-    return new Set(this.#consumer.assignments().map(keyOf));
+    return new Set(this.#consumer.assignments().map(partitionKey));
   }
 
   #reject(record: SinkRecord, error: Error): void {
@@ -254,8 +263,4 @@ export class SinkRun {
   async #awaitDeadLetters(): Promise<void> {
     while (this.#deadLetters.length > 0) await Promise.all(this.#deadLetters.splice(0));
   }
-}
-
-function keyOf({ topic, partition }: PartitionName): string {
-  return `${topic}/${partition}`;
 }

@@ -1,6 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { present, utf8Encode } from '@moldau/base';
-import { type Client, type MessageBatch, MoldauError, type PartitionName, partitionOfKey } from '@moldau/client';
+import {
+  type Client,
+  type MessageBatch,
+  MoldauError,
+  type PartitionName,
+  partitionKey,
+  partitionOfKey,
+} from '@moldau/client';
 import {
   type ConfigOf,
   checkPattern,
@@ -101,7 +108,7 @@ async function* copy(context: Context, client: Client, offsets: Map<string, Json
   const topics = new Map(own.map((each) => [each.topic, each]));
   const assignments = own.map((each) => {
     const { topic, partition } = each;
-    const stored = offsets.get(keyOf(each)) ?? context.offset({ topic, partition });
+    const stored = offsets.get(partitionKey(each)) ?? context.offset({ topic, partition });
     return { topic, partition, from: startOf(context, each, stored) };
   });
   const round = new AbortController();
@@ -118,7 +125,7 @@ async function* copy(context: Context, client: Client, offsets: Map<string, Json
       const { topic, partition, messages } = batch;
       const { topicId, partitionCount } = present(topics.get(topic), 'the topic of a batch');
       const offset = { offset: Number(messages.at(-1)?.offset) + 1, topicId };
-      offsets.set(keyOf(batch), offset);
+      offsets.set(partitionKey(batch), offset);
       yield {
         records: recordsOf(context, batch),
         offsets: [{ partition: { topic, partition }, offset }],
@@ -130,7 +137,7 @@ async function* copy(context: Context, client: Client, offsets: Map<string, Json
     if (error.code === 'OFFSET_OUT_OF_RANGE') {
       const { topic = '', partition = 0 } = error;
       reportGap(context, `Partition ${partition} of the source topic ${topic} no longer has the next offset to copy.`);
-      offsets.set(keyOf({ topic, partition }), {});
+      offsets.set(partitionKey({ topic, partition }), {});
     } else if (!signal.aborted) throw error;
   } finally {
     round.abort('ended');
@@ -186,8 +193,4 @@ function recordsOf({ config }: Context, batch: MessageBatch<Uint8Array, Uint8Arr
     timestamp,
     headers,
   }));
-}
-
-function keyOf({ topic, partition }: PartitionName): string {
-  return `${topic}/${partition}`;
 }

@@ -1,5 +1,5 @@
 import { getOrCreate } from '@moldau/base';
-import type { PartitionName } from '@moldau/client';
+import { type PartitionName, partitionKey } from '@moldau/client';
 import type { Origin, SinkContext, SinkRecord, SinkTask } from '@moldau/connect';
 import { orRejected } from '../services/payload.ts';
 import type { Bucket } from './bucket.ts';
@@ -47,7 +47,7 @@ export class S3Task<T> implements SinkTask {
     for (const record of records) {
       const row = orRejected(this.#context, record, () => this.#format.row(record));
       if (row === undefined) continue;
-      const key = keyOf(record.origin);
+      const key = partitionKey(record.origin);
       const create = (): PartitionObjects => new PartitionObjects(this.#bucket, config['topics.dir'], record.origin);
       const objects = getOrCreate(this.#objects, key, create);
       if (await objects.contains(record)) continue;
@@ -61,18 +61,18 @@ export class S3Task<T> implements SinkTask {
 
   async flush(ends: readonly Origin[]): Promise<readonly Origin[]> {
     await this.#uploadOld();
-    return ends.map((end) => ({ ...end, offset: this.#drafts.get(keyOf(end))?.span.start ?? end.offset }));
+    return ends.map((end) => ({ ...end, offset: this.#drafts.get(partitionKey(end))?.span.start ?? end.offset }));
   }
 
   async revoked(partitions: readonly PartitionName[]): Promise<void> {
-    for (const key of partitions.map(keyOf)) {
+    for (const key of partitions.map(partitionKey)) {
       this.#objects.delete(key);
       this.#discard(key);
     }
   }
 
   #append(objects: PartitionObjects, record: SinkRecord, { data, bytes, layout }: Row<T>): Draft<T> {
-    const draft = getOrCreate(this.#drafts, keyOf(record.origin), () => {
+    const draft = getOrCreate(this.#drafts, partitionKey(record.origin), () => {
       return { objects, layout, openedMs: performance.now(), rows: [], span: extended(undefined, record), bytes: 0 };
     });
     draft.rows.push(data);
@@ -108,8 +108,4 @@ export class S3Task<T> implements SinkTask {
 
 function heldBytes({ bytes, rows }: Draft<unknown>): number {
   return bytes + rows.length * ROW_OVERHEAD_BYTES;
-}
-
-function keyOf({ topic, partition }: PartitionName): string {
-  return `${topic}/${partition}`;
 }

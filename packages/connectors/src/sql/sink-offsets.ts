@@ -1,4 +1,4 @@
-import type { PartitionName } from '@moldau/client';
+import { type PartitionName, partitionKey } from '@moldau/client';
 import { type Origin, RetriableError } from '@moldau/connect';
 import { type Database, quoteTable, type TableName, withParameters } from './database.ts';
 import type { RowField } from './sink-row.ts';
@@ -38,10 +38,10 @@ export class SinkOffsets {
         (bind) => `${select} WHERE connector = ${bind(this.#connector)} AND next_offset IS NOT NULL`,
       ),
     );
-    const wanted = new Set(partitions.map(keyOf));
+    const wanted = new Set(partitions.map(partitionKey));
     return rows
       .map(([topic, id, offset]) => ({ topic: String(topic), partition: Number(id), offset: BigInt(String(offset)) }))
-      .filter((stored) => wanted.has(keyOf(stored)));
+      .filter((stored) => wanted.has(partitionKey(stored)));
   }
 
   /**
@@ -49,12 +49,12 @@ export class SinkOffsets {
    * still be writing. Both tasks therefore lock the rows, and the one that finds its records written gives up.
    */
   async advance(origins: readonly Origin[]): Promise<void> {
-    const firsts = new Map(origins.toReversed().map((origin) => [keyOf(origin), origin]));
-    const lasts = [...new Map(origins.map((origin) => [keyOf(origin), origin])).values()];
+    const firsts = new Map(origins.toReversed().map((origin) => [partitionKey(origin), origin]));
+    const lasts = [...new Map(origins.map((origin) => [partitionKey(origin), origin])).values()];
     // An upsert of only the key locks the row, and leaves its offset as it is.
     await this.#upsert(lasts.map((last) => this.#fields(last).slice(0, KEY_COUNT)));
     for (const stored of await this.read(lasts)) {
-      if (stored.offset <= (firsts.get(keyOf(stored))?.offset ?? 0n)) continue;
+      if (stored.offset <= (firsts.get(partitionKey(stored))?.offset ?? 0n)) continue;
       throw new RetriableError(
         `The database has the records of ${stored.topic}, partition ${stored.partition}, up to offset ${stored.offset}. ` +
           `The task continues there. If the topic was created again, delete its rows in ${this.#table.name}.`,
@@ -77,8 +77,4 @@ export class SinkOffsets {
       { name: 'next_offset', kind: 'int64', cell: offset },
     ];
   }
-}
-
-function keyOf({ topic, partition }: PartitionName): string {
-  return `${topic}:${partition}`;
 }

@@ -1,4 +1,10 @@
-import type { MemberShare, PartitionCounts, PartitionName, Subscriber } from '@moldau/client';
+import {
+  type MemberShare,
+  type PartitionCounts,
+  type PartitionName,
+  partitionKey,
+  type Subscriber,
+} from '@moldau/client';
 import { type Candidate, placeTasks } from './place-tasks.ts';
 import { decodeReport, encodeUserData, type Orders, type Report, type TaskLayout, taskId } from './user-data.ts';
 
@@ -30,8 +36,11 @@ export function assignGroup(
   }));
   const partitions = new Map(groups.flatMap((group) => [...group.partitions]));
   const stateful = new Set(groups.flatMap((group) => (group.isStateful ? [...group.partitions.keys()] : [])));
-  const tasksByPartition = new Map([...partitions].flatMap(([task, all]) => all.map((each) => [keyOf(each), task])));
-  const ownedBy = ({ owned }: Subscriber): string[] => owned.flatMap((each) => tasksByPartition.get(keyOf(each)) ?? []);
+  const tasksByPartition = new Map(
+    [...partitions].flatMap(([task, all]) => all.map((each) => [partitionKey(each), task])),
+  );
+  const ownedBy = ({ owned }: Subscriber): string[] =>
+    owned.flatMap((each) => tasksByPartition.get(partitionKey(each)) ?? []);
   const owners = members.map((member) => ({ member, tasks: new Set(ownedBy(member)) }));
   const current = reports
     .filter(({ report }) => JSON.stringify(report.layout) === JSON.stringify(layout))
@@ -99,8 +108,4 @@ function candidateOf({ memberId }: Subscriber, report: Report, owned: readonly s
     caughtUp: new Set(caughtUp),
     offsets: new Map(offsets),
   };
-}
-
-function keyOf({ topic, partition }: PartitionName): string {
-  return `${topic}/${partition}`;
 }
