@@ -30,6 +30,10 @@ function answered(commitId: string, outcome: 'kept' | 'refused' = 'kept'): Group
   return { kind: 'committed', commitId, outcome };
 }
 
+function fetched(commitId: string): GroupEvent {
+  return { kind: 'fetched', group: 'g', partition: 't/0', asked: 0, commitId };
+}
+
 function delivered(asked: number, offset: number, deliveryCount: number): GroupEvent {
   return { kind: 'delivered', group: 'g', partition: 't/0', asked, records: [{ offset, deliveryCount }] };
 }
@@ -78,6 +82,16 @@ export const MODERN_GROUP_STORIES: Readonly<Record<string, readonly Story[]>> = 
           [owns('a', 0), owns('b', 0), commit('x', 'a', 1, 7), answered('x', 'refused')],
           [commit('y', 'a', 1, 5), answered('y'), commit('z', 'a', 1, 3), answered('z')],
           [commit('w', 'b', 1, 4), answered('w')],
+        ),
+    },
+    {
+      complaint: /g t\/0: c commits 2 after 3 of b/,
+      // `b` continues at the offset to which `a` went back.
+      steps: () =>
+        seen(
+          [owns('a', 0), owns('b', 0), owns('c', 0), commit('x', 'a', 1, 16), answered('x'), commit('y', 'a', 1, 3)],
+          [fetched('y'), commit('z', 'b', 1, 3), answered('z')],
+          [fetched('z'), commit('w', 'c', 1, 2), answered('w')],
         ),
     },
   ],

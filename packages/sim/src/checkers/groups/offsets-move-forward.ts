@@ -25,9 +25,14 @@ export const offsetsMoveForward: Invariant = {
         else if (event.kind === 'commit' && members.has(`${event.group} ${event.memberId}`)) {
           const { group, partition, memberId, offset } = event;
           sent.set(event.commitId, { place: `${group} ${partition}`, index, memberId, offset });
+        } else if (event.kind === 'fetched') {
+          // A member may go back behind its own commit, and the next owner continues there.
+          const commit = sent.get(event.commitId);
+          const before = commit && highest.get(commit.place);
+          if (commit !== undefined && before?.memberId === commit.memberId && commit.offset < before.offset)
+            highest.set(commit.place, { ...before, offset: commit.offset });
         } else if (event.kind === 'committed') {
           const commit = sent.get(event.commitId);
-          sent.delete(event.commitId);
           if (commit === undefined || event.outcome !== 'kept') continue;
           const { place, memberId, offset } = commit;
           const before = highest.get(place);
