@@ -51,6 +51,13 @@ test('trading example: it continues an earlier data folder, and after a kill has
 
   const second = await up('--connect', '--port', '0');
   await untilMoreRows(10);
+  // The orders so far may all come from prices that had piled up, whose signals are older than any order.
+  await until('a signal has the positions of both strategies', async () =>
+    (await read('signals')).some(
+      ({ symbol, positions }) => symbol === 'SP500' && Object.keys(Object(positions)).length === 2,
+    ),
+  );
+  await second.untilSaid(/a worker of its own: \S+\s/);
   const [, url] = /^connect (\S+)/m.exec(second.out) ?? [];
   expect(await (await fetch(`${url}/connector-plugins`)).text()).toContain('SqlSink');
   const [, own] = /a worker of its own: (\S+)/.exec(second.err) ?? [];
@@ -68,12 +75,8 @@ test('trading example: it continues an earlier data folder, and after a kill has
   expect(index).toEqual(
     index.map((_, at) => ({ ...expected[at % expected.length], round: Math.floor(at / expected.length) })),
   );
-  const signals = await read('signals');
   // The earlier strategy has read the price of 1, so that causes no signal.
-  expect(signals.filter(({ average }) => average === 1)).toEqual([]);
-  expect(
-    signals.some(({ symbol, positions }) => symbol === 'SP500' && Object.keys(Object(positions)).length === 2),
-  ).toBe(true);
+  expect((await read('signals')).filter(({ average }) => average === 1)).toEqual([]);
   second.child.kill('SIGTERM');
   expect(await second.ended).toBe(0);
 });

@@ -18,10 +18,12 @@ describe.concurrent('group of workers', () => {
     {
       await using second = await TestWorker.start(cluster.bootstrap);
       await eventually(() => expect(told('move').slice(before)).toContain('start 1'));
-      expect(await first.tasks('move', 'RUNNING', 'RUNNING')).toMatchObject([
-        { worker_id: first.id },
-        { worker_id: second.id },
-      ]);
+      await eventually(async () =>
+        expect(await first.tasks('move', 'RUNNING', 'RUNNING')).toMatchObject([
+          { worker_id: first.id },
+          { worker_id: second.id },
+        ]),
+      );
     }
     const moves = () =>
       told('move')
