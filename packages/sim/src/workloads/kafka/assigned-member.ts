@@ -110,7 +110,8 @@ export class AssignedMember extends ModernMember {
     this.#dutySinceMs ??= sentMs;
     const mayBeStale = hasDeposedCoordinator(this.world.watch.observation);
     const owned = [...this.#owned.keys()].sort().join();
-    const isFull = this.epoch === 0 || this.#reported === undefined || this.random.chance(FULL);
+    const isJoin = this.epoch === 0;
+    const isFull = isJoin || this.#reported === undefined || this.random.chance(FULL);
     const answer = await this.coordinator.ask(consumerGroupHeartbeat, {
       groupId: group,
       memberId: this.memberId,
@@ -137,7 +138,8 @@ export class AssignedMember extends ModernMember {
       this.#assigned = new Set(assigned.map(nameOf));
       for (const at of assigned) this.#owned.set(nameOf(at), at);
     }
-    if (this.#lost.length === 0) this.#dutySinceMs = undefined;
+    // After a repeated join, the coordinator may wait for the release of partitions from an answer that was lost.
+    if (this.#lost.length === 0 && !isJoin) this.#dutySinceMs = undefined;
     // The answer of a deposed coordinator does not prolong the session at its successor.
     if (!mayBeStale) this.#noteOwned(sentMs);
     if (this.#late !== undefined && this.#late.from.generation < this.epoch) {
