@@ -93,8 +93,10 @@ export class ConsumerMember implements Member {
     this.#isBeating = false;
     if (error !== undefined) return this.heard(error, this.#epoch, nowMs);
     this.#failures = 0;
+    // The coordinator may have assigned partitions in a lost answer to the join. It keeps them until it gets a report.
+    const hasJoinedEmpty = this.#epoch < 0 && assigned?.length === 0;
     this.#epoch = epoch;
-    this.#mustReport ||= isPartial;
+    this.#mustReport ||= isPartial || hasJoinedEmpty;
     this.#beatAtMs = nowMs + (isPartial ? RETRY_MS_MAX : this.#mustReport ? 0 : intervalMs);
     this.#target = assigned ?? this.#target;
     return this.#state === 'changing' ? [] : this.#reconcile(nowMs);

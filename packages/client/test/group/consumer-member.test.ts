@@ -60,6 +60,17 @@ test('consumer member: sends everything again when an answer is missing', () => 
   expect(member.answered(3, answer({ error: 'UNKNOWN_MEMBER_ID' }), 6_051)).toEqual([]);
 });
 
+test('consumer member: reports once that it has no partitions after a join', () => {
+  const member = new ConsumerMember('m');
+  member.start(0);
+  member.unanswered(1, 0);
+  member.tick(50);
+  member.answered(2, answer({ assigned: [] }), 50);
+  expect(member.tick(50)).toEqual([{ kind: 'beat', attempt: 3, isFull: true }]);
+  member.answered(3, answer({ assigned: [] }), 50);
+  expect(member.dueMs).toBe(5_050);
+});
+
 test('consumer member: gives up its partitions before it leaves', () => {
   const member = memberWithTwo();
   expect(member.close()).toEqual([{ kind: 'change', losesAll: false, revoke: [A, B], assign: [] }]);
