@@ -19167,8 +19167,9 @@ var ConsumerMember = class {
 		this.#isBeating = false;
 		if (error !== void 0) return this.heard(error, this.#epoch, nowMs);
 		this.#failures = 0;
+		const hasJoinedEmpty = this.#epoch < 0 && assigned?.length === 0;
 		this.#epoch = epoch;
-		this.#mustReport ||= isPartial;
+		this.#mustReport ||= isPartial || hasJoinedEmpty;
 		this.#beatAtMs = nowMs + (isPartial ? RETRY_MS_MAX : this.#mustReport ? 0 : intervalMs);
 		this.#target = assigned ?? this.#target;
 		return this.#state === "changing" ? [] : this.#reconcile(nowMs);
