@@ -74,7 +74,7 @@ export class InternalTopic {
 
   async #ensure(): Promise<TopicImage> {
     if (this.topic === undefined) {
-      this.#creating ??= this.#create().finally(() => {
+      this.#creating ??= this.#create(this.#definition.replicationFactor).finally(() => {
         this.#creating = undefined;
       });
       await this.#creating;
@@ -84,14 +84,14 @@ export class InternalTopic {
     throw new RequestError('COORDINATOR_NOT_AVAILABLE', `topic ${this.#definition.name} is being created; try again`);
   }
 
-  async #create(): Promise<void> {
+  async #create(replicationFactor: number): Promise<void> {
     const { name } = this.#definition;
     let response = CreateTopicsResponse.create({});
     try {
       response = await changeMetadata(
         this.#controllers,
         ControllerService.createTopics,
-        this.#request(),
+        this.#request(replicationFactor),
         CREATE_TIMEOUT_MS,
       );
     } catch (error) {
@@ -100,28 +100,23 @@ export class InternalTopic {
       throw new RequestError('COORDINATOR_NOT_AVAILABLE', message, { cause: error });
     }
     const outcome = response.topics[0]?.outcome ?? { errorCode: 0, message: '' };
+    if (outcome.errorCode === 0) return;
+    const code = errorCodeFromNumber(outcome.errorCode);
     // Another broker may have created the topic at the same time.
-    if (outcome.errorCode !== 0 && errorCodeFromNumber(outcome.errorCode) !== 'TOPIC_ALREADY_EXISTS') {
-      const message = `topic ${name} could not be created: ${outcome.message}`;
-      throw new RequestError('COORDINATOR_NOT_AVAILABLE', message);
-    }
+    if (code === 'TOPIC_ALREADY_EXISTS') return;
+    // The topic keeps the number of replicas with which it is created. So brokers that are down count too, and only
+    // metadata that is as new as the refusal may lower the number.
+    const { offset, brokers } = this.image;
+    const isSmallCluster = offset >= response.metadataOffset && brokers.size > 0 && brokers.size < replicationFactor;
+    if (code === 'INVALID_REPLICATION_FACTOR' && isSmallCluster) return await this.#create(brokers.size);
+    throw new RequestError('COORDINATOR_NOT_AVAILABLE', `topic ${name} could not be created: ${outcome.message}`);
   }
 
-  #request(): CreateTopicsRequest {
-    const { name, partitions, replicationFactor, configs } = this.#definition;
-    // Count brokers that are down too, since the topic keeps the number of replicas with which it is created.
-    const brokers = Math.max(1, this.image.brokers.size);
+  #request(replicationFactor: number): CreateTopicsRequest {
+    const { name, partitions, configs } = this.#definition;
     return {
       validateOnly: false,
-      topics: [
-        {
-          name,
-          partitions,
-          replicationFactor: Math.min(replicationFactor, brokers),
-          assignments: [],
-          configs: new Map(configs),
-        },
-      ],
+      topics: [{ name, partitions, replicationFactor, assignments: [], configs: new Map(configs) }],
     };
   }
 }
