@@ -12,6 +12,7 @@ import { sharedUntilAcknowledged } from './groups/shared-until-acknowledged.ts';
 import { staleEpochsAreRefused } from './groups/stale-epochs-are-refused.ts';
 import { brokerEpochsAreUnique } from './metadata/broker-epochs-are-unique.ts';
 import { epochsGrow } from './metadata/epochs-grow.ts';
+import { internalTopicsAreReplicated } from './metadata/internal-topics-are-replicated.ts';
 import { isrAndElrSets } from './metadata/isr-and-elr-sets.ts';
 import { isrIsActive } from './metadata/isr-is-active.ts';
 import { leaderWasEligible } from './metadata/leader-was-eligible.ts';
@@ -64,6 +65,7 @@ export const QUORUM_INVARIANTS: readonly Invariant[] = [
   epochsGrow,
   reassignmentKeepsCopies,
   brokerEpochsAreUnique,
+  internalTopicsAreReplicated,
 ];
 
 /**
@@ -88,6 +90,7 @@ export const INVARIANTS: readonly Invariant[] = [
   uncleanIsExcluded,
   reassignmentKeepsCopies,
   brokerEpochsAreUnique,
+  internalTopicsAreReplicated,
   trueHighWatermark,
   leaderCandidateCompleteness,
   replicationQuorumSuperset,

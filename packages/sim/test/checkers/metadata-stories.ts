@@ -92,6 +92,15 @@ export const METADATA_STORIES: Readonly<Record<string, readonly Story[]>> = {
       steps: committed(image(1, partition()), image(2, partition({ leader: 4 }))),
     },
   ],
+  'metadata/internal-topics-are-replicated': [
+    {
+      complaint: /__consumer_offsets\/0 has the replication factor 1/,
+      steps: () => {
+        const single = { ...partition({ isr: [1] }), replicas: partition().replicas.slice(0, 1) };
+        return committed(image(1, single), image(2, single, undefined, '__consumer_offsets'))();
+      },
+    },
+  ],
   'metadata/isr-is-active': [
     {
       complaint: /broker 3 of isr 1,2,3 is fenced/,

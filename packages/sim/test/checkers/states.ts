@@ -92,9 +92,10 @@ export function image(
   offset: number,
   state: PartitionState,
   brokers: readonly BrokerState[] = [1, 2, 3].map((id) => brokerState(id)),
+  name = 'topic',
 ): ClusterImage {
   const topics = ShardedMap.empty<{ topicId: string; name: string; partitions: readonly PartitionState[] }>().edit();
-  topics.set('T', { topicId: 'T', name: 'topic', partitions: [state] });
+  topics.set('T', { topicId: 'T', name, partitions: [state] });
   return {
     ...EMPTY_IMAGE,
     offset,
