@@ -1988,7 +1988,7 @@ var InternalTopic = class {
 	}
 	async #ensure() {
 		if (this.topic === void 0) {
-			this.#creating ??= this.#create().finally(() => {
+			this.#creating ??= this.#create(this.#definition.replicationFactor).finally(() => {
 				this.#creating = void 0;
 			});
 			await this.#creating;
@@ -1997,11 +1997,11 @@ var InternalTopic = class {
 		if (topic !== void 0) return topic;
 		throw new RequestError("COORDINATOR_NOT_AVAILABLE", `topic ${this.#definition.name} is being created; try again`);
 	}
-	async #create() {
+	async #create(replicationFactor) {
 		const { name } = this.#definition;
 		let response = CreateTopicsResponse.create({});
 		try {
-			response = await changeMetadata(this.#controllers, ControllerService.createTopics, this.#request(), CREATE_TIMEOUT_MS);
+			response = await changeMetadata(this.#controllers, ControllerService.createTopics, this.#request(replicationFactor), CREATE_TIMEOUT_MS);
 		} catch (error) {
 			if (!(error instanceof RequestError)) throw error;
 			const message = `topic ${name} could not be created (${error.message}); try again`;
@@ -2011,20 +2011,22 @@ var InternalTopic = class {
 			errorCode: 0,
 			message: ""
 		};
-		if (outcome.errorCode !== 0 && errorCodeFromNumber(outcome.errorCode) !== "TOPIC_ALREADY_EXISTS") {
-			const message = `topic ${name} could not be created: ${outcome.message}`;
-			throw new RequestError("COORDINATOR_NOT_AVAILABLE", message);
-		}
+		if (outcome.errorCode === 0) return;
+		const code = errorCodeFromNumber(outcome.errorCode);
+		if (code === "TOPIC_ALREADY_EXISTS") return;
+		const { offset, brokers } = this.image;
+		const isSmallCluster = offset >= response.metadataOffset && brokers.size > 0 && brokers.size < replicationFactor;
+		if (code === "INVALID_REPLICATION_FACTOR" && isSmallCluster) return await this.#create(brokers.size);
+		throw new RequestError("COORDINATOR_NOT_AVAILABLE", `topic ${name} could not be created: ${outcome.message}`);
 	}
-	#request() {
-		const { name, partitions, replicationFactor, configs } = this.#definition;
-		const brokers = Math.max(1, this.image.brokers.size);
+	#request(replicationFactor) {
+		const { name, partitions, configs } = this.#definition;
 		return {
 			validateOnly: false,
 			topics: [{
 				name,
 				partitions,
-				replicationFactor: Math.min(replicationFactor, brokers),
+				replicationFactor,
 				assignments: [],
 				configs: new Map(configs)
 			}]
