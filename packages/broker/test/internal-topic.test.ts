@@ -1,5 +1,5 @@
 import { errorNumber } from '@moldau/base';
-import { type ClusterImage, EMPTY_IMAGE } from '@moldau/metadata';
+import { type BrokerState, EMPTY_IMAGE } from '@moldau/metadata';
 import { type CreateTopicsRequest, CreateTopicsResponse } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { InternalTopic } from '../src/coordinator/internal-topic.ts';
@@ -16,8 +16,8 @@ async function created(activeCount: number, known: { offset: number; brokerCount
     const outcome = { errorCode: fits ? 0 : errorNumber('INVALID_REPLICATION_FACTOR'), message: '' };
     return { ...CreateTopicsResponse.create({}), metadataOffset: CONTROLLER_OFFSET, topics: [{ outcome }] };
   };
-  const brokers = new Map(Array.from({ length: known.brokerCount }, (_, id) => [id, {}]));
-  const image = { ...EMPTY_IMAGE, offset: known.offset, brokers } as ClusterImage;
+  const brokers = new Map(Array.from({ length: known.brokerCount }, (_, id) => [id, {} as BrokerState]));
+  const image = { ...EMPTY_IMAGE, offset: known.offset, brokers };
   const observer = { image, awaitOffset: async (offset: number) => image.offset >= offset };
   const definition = { name: '__state', partitions: 1, replicationFactor: 3, configs: new Map() };
   const topic = new InternalTopic({ link: { call } as never, observer }, definition);
