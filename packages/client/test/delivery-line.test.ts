@@ -247,6 +247,40 @@ describe('delivery line', () => {
     },
   );
 
+  test('no batch is sent that would push an unanswered one out of the window of the broker', () => {
+    const line = new DeliveryLine<ModelBatch>({ inFlightMax: 5, sequenced: true });
+    const log = new ModelLog();
+    const oldest = newBatch(0, 1);
+    line.admit(oldest);
+    log.offer(oldest, 0);
+    for (let name = 1; name < 10 && line.mayAdmit; name++) {
+      const batch = newBatch(name, 1);
+      line.admit(batch);
+      log.offer(batch, 0);
+      line.answered(batch, 'delivered');
+    }
+    line.answered(oldest, 'unknown');
+    expect(line.takeResends()).toEqual([oldest]);
+    expect(log.offer(oldest, 0)).toBe('duplicate');
+    line.answered(oldest, 'delivered');
+    expect([log.names, line.mayAdmit]).toEqual([[0, 1, 2, 3, 4], true]);
+  });
+
+  test('the parts of a split batch also keep within the window', () => {
+    const line = new DeliveryLine<ModelBatch>({ inFlightMax: 2, sequenced: true });
+    const large = newBatch(0, 3);
+    const parts = [newBatch(0, 1), newBatch(0.3, 1), newBatch(0.6, 1)] as const;
+    line.admit(large);
+    line.answered(large, 'tooLarge');
+    line.renew(() => parts);
+    line.takeResends();
+    line.answered(parts[0], 'unknown');
+    line.answered(parts[1], 'delivered');
+    expect(line.takeResends()).toEqual([parts[0]]);
+    line.answered(parts[0], 'delivered');
+    expect(line.takeResends()).toEqual([parts[2]]);
+  });
+
   test('a batch that may have been appended is never renumbered', () => {
     const line = new DeliveryLine<ModelBatch>({ inFlightMax: 5, sequenced: true });
     const batch = newBatch(0, 1);

@@ -12,6 +12,8 @@ import { sequenceAfter } from '@moldau/records';
  *
  * - While a batch waits to be sent again, no new batch is sent. Batches are sent again only when none is in flight;
  *   then all waiting batches leave in order. So a later batch never passes an earlier one.
+ * - The broker recognises duplicates of only its latest `inFlightMax` batches. So no batch is sent that many places
+ *   after the oldest one, even if those between them are delivered.
  * - Sequence numbers start at 0 for each (producer id, epoch). A batch that leaves the line undelivered leaves a gap
  *   before the numbers of its successors: the line is `broken`. When no batch is in flight, the line is renewed under a
  *   higher epoch, which also fences requests of the old epoch that are still on their way. A batch that may have been
@@ -77,7 +79,7 @@ export class DeliveryLine<B extends LineBatch> {
   }
 
   get mayAdmit(): boolean {
-    return !this.#rewinding && !this.#broken && this.#batches.length < this.#inFlightMax;
+    return !this.#rewinding && !this.#broken && this.#isInWindow(this.#ordinalNext);
   }
 
   /** Assigns the sequence number. The batch then counts as sent. */
@@ -97,7 +99,7 @@ export class DeliveryLine<B extends LineBatch> {
    */
   takeResends(): readonly B[] {
     if (!this.#rewinding || this.#broken || this.#inFlightCount > 0) return [];
-    const resent = this.#batches.slice(0, this.#inFlightMax);
+    const resent = this.#batches.filter(({ ordinal }) => this.#isInWindow(ordinal));
     for (const batch of resent) batch.inFlight = true;
     this.#inFlightCount = resent.length;
     this.#rewinding = resent.length < this.#batches.length;
@@ -170,6 +172,10 @@ export class DeliveryLine<B extends LineBatch> {
     this.#broken = false;
     this.#rewinding = this.#batches.length > 0;
     return lost;
+  }
+
+  #isInWindow(ordinal: number): boolean {
+    return ordinal - (this.#batches[0]?.ordinal ?? ordinal) < this.#inFlightMax;
   }
 
   #break(): void {
