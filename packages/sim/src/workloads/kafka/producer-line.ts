@@ -1,8 +1,8 @@
 import { MoldauError } from '@moldau/client';
 import type { TopicPartition } from './kafka-cluster.ts';
 
-/** Kafka's limit for idempotent producers. */
-const IN_FLIGHT_MAX = 5;
+/** A broker recognises duplicates of this many latest batches of a producer. */
+const WINDOW_BATCHES = 5;
 const RECORDS_PER_BATCH_MAX = 10;
 
 export interface PendingRecord {
@@ -15,6 +15,8 @@ export interface PendingRecord {
 }
 
 export interface LineBatch {
+  /** Number of batches before it. */
+  readonly ordinal: number;
   readonly baseSequence: number;
   readonly records: readonly PendingRecord[];
   wasSent: boolean;
@@ -30,6 +32,7 @@ export class ProducerLine {
   readonly #queue: PendingRecord[] = [];
   #batches: LineBatch[] = [];
   #nextSequence = 0;
+  #nextOrdinal = 0;
   #isHeld = false;
   #isReturning = false;
 
@@ -56,7 +59,7 @@ export class ProducerLine {
 
   /** Returns the next batch to send, and marks it as in flight. */
   next(): LineBatch | undefined {
-    if (this.#isHeld || this.#inFlight >= IN_FLIGHT_MAX) return undefined;
+    if (this.#isHeld) return undefined;
     const batch = this.#batches.find(({ isInFlight }) => !isInFlight) ?? this.#begin();
     if (batch !== undefined) batch.isInFlight = true;
     return batch;
@@ -105,9 +108,13 @@ export class ProducerLine {
   }
 
   #begin(): LineBatch | undefined {
+    const ordinal = this.#nextOrdinal;
+    // Later batches may be answered before the oldest one. They must not push it out of the window.
+    if (ordinal - (this.#batches[0]?.ordinal ?? ordinal) >= WINDOW_BATCHES) return undefined;
     const records = this.#queue.splice(0, RECORDS_PER_BATCH_MAX);
     if (records.length === 0) return undefined;
-    const batch: LineBatch = { baseSequence: this.#nextSequence, records, wasSent: false, isInFlight: false };
+    const batch: LineBatch = { ordinal, baseSequence: this.#nextSequence, records, wasSent: false, isInFlight: false };
+    this.#nextOrdinal++;
     this.#nextSequence += records.length;
     this.#batches.push(batch);
     return batch;
