@@ -25479,7 +25479,7 @@ var DeliveryLine = class {
 		return this.#broken && this.#inFlightCount === 0;
 	}
 	get mayAdmit() {
-		return !this.#rewinding && !this.#broken && this.#batches.length < this.#inFlightMax;
+		return !this.#rewinding && !this.#broken && this.#isInWindow(this.#ordinalNext);
 	}
 	admit(batch) {
 		assert(this.mayAdmit, "a batch is admitted only when all batches before it are in flight");
@@ -25492,7 +25492,7 @@ var DeliveryLine = class {
 	}
 	takeResends() {
 		if (!this.#rewinding || this.#broken || this.#inFlightCount > 0) return [];
-		const resent = this.#batches.slice(0, this.#inFlightMax);
+		const resent = this.#batches.filter(({ ordinal }) => this.#isInWindow(ordinal));
 		for (const batch of resent) batch.inFlight = true;
 		this.#inFlightCount = resent.length;
 		this.#rewinding = resent.length < this.#batches.length;
@@ -25555,6 +25555,9 @@ var DeliveryLine = class {
 		this.#broken = false;
 		this.#rewinding = this.#batches.length > 0;
 		return lost;
+	}
+	#isInWindow(ordinal) {
+		return ordinal - (this.#batches[0]?.ordinal ?? ordinal) < this.#inFlightMax;
 	}
 	#break() {
 		if (this.#sequenced) this.#broken = true;
