@@ -116,6 +116,8 @@ async function isAtRest(id: string): Promise<boolean> {
   await delay(200);
   kafka.process.mustLive();
   const admin = client.admin();
+  // The group does not exist until the application has joined it.
+  if (!(await admin.listGroups()).some(({ groupId, state }) => groupId === id && state === 'Stable')) return false;
   const { partitions } = await admin.describeGroup(id);
   const internal = (await admin.listTopics()).filter(
     (name) => name.startsWith(`${id}-`) && !/-(changelog|topology)$/.test(name),
