@@ -45,7 +45,8 @@ describe.each([
     await producer.send('words', { value: 'a d' });
     const second = await run(build(), { guarantee, onRestore: (task) => progress.push(task) });
     await until(totals).toEqual({ a: 3, b: 1, c: 1, d: 2 });
-    expect(metric(second, 'restored_records_total')).toBe(4);
+    // A commit may fall between the two records of `a`.
+    expect(metric(second, 'restored_records_total')).toBeOneOf([4, 5]);
     expect(progress[0]?.lag).toBeGreaterThan(0);
     expect(progress.at(-1)?.lag).toBe(0);
   });
