@@ -19,12 +19,13 @@ export async function countPart(what: string, run: () => Promise<Tally>): Promis
   }
 }
 
-/** The fields of Vitest's JSON report that are used here. */
-interface Report {
+/** What test-reporter.ts writes. */
+export interface Report {
   readonly testResults: readonly FileResult[];
+  readonly unhandledErrors?: readonly string[];
 }
 
-interface FileResult {
+export interface FileResult {
   readonly name: string;
   readonly status: string;
   readonly message?: string;
@@ -38,8 +39,8 @@ interface TestResult {
 }
 
 /**
- * Counts tests. Each of these counts as one failure: a file that failed outside its tests, a run without a report, a
- * run that executed no test, and a non-zero exit code without a failure in the report.
+ * Counts tests. Each of these counts as one failure: a file that failed outside its tests, an unhandled error, a run
+ * without a report, a run that executed no test, and a non-zero exit code without a failure in the report.
  *
  * @param report the parsed JSON report; undefined if there is none
  */
@@ -47,7 +48,8 @@ export function countTests(report: unknown, exitCode: number): Tally {
   const files = isReport(report) ? report.testResults : [];
   const statuses = files.flatMap((file) => file.assertionResults.map(({ status }) => status));
   const passed = statuses.filter((status) => status === 'passed').length;
-  const failures = files.flatMap(failuresOf);
+  const unhandled = (isReport(report) && report.unhandledErrors) || [];
+  const failures = [...files.flatMap(failuresOf), ...unhandled.map((error) => `unhandled: ${firstLines(error)}`)];
   if (!isReport(report)) failures.push('the test run wrote no report');
   else if (passed + failures.length === 0) failures.push('no test was executed');
   if (exitCode !== 0 && failures.length === 0) failures.push(`the test run ended with code ${exitCode}`);
@@ -57,11 +59,15 @@ export function countTests(report: unknown, exitCode: number): Tally {
 /** Returns the failed tests of a file, or the file itself if it failed outside its tests. */
 function failuresOf(file: FileResult): string[] {
   const failed = file.assertionResults.filter(({ status }) => status === 'failed');
-  if (file.status === 'failed' && failed.length === 0) return [`${file.name}: ${file.message || 'the file failed'}`];
-  return failed.map(({ fullName, failureMessages = [] }) => {
-    const said = failureMessages.join('\n').split('\n').slice(0, LINES_TOLD).join('\n');
-    return `${file.name}: ${fullName}\n${said}`;
-  });
+  if (file.status === 'failed' && failed.length === 0)
+    return [`${file.name}: ${firstLines(file.message || 'the file failed')}`];
+  return failed.map(
+    ({ fullName, failureMessages = [] }) => `${file.name}: ${fullName}\n${firstLines(failureMessages.join('\n'))}`,
+  );
+}
+
+function firstLines(text: string): string {
+  return text.split('\n').slice(0, LINES_TOLD).join('\n');
 }
 
 function isReport(value: unknown): value is Report {

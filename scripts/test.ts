@@ -1,7 +1,7 @@
 /**
  * `npm test` runs the checks, then the tests, and on a build machine (CI=true) seeds of the simulation, of which some
  * are fixed and some are new. Arguments go to Vitest (`npm test -- --project unit packages/raft`). The last line is `N
- * passed, N failed`: the tests by Vitest's own report, plus one for each check and each seed. The lines before it
+ * passed, N failed`: the tests by Vitest's results, plus one for each check and each seed. The lines before it
  * repeat the failures.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
@@ -62,7 +62,13 @@ async function runTests(args: readonly string[]): Promise<Tally> {
   const folder = mkdtempSync(path.join(tmpdir(), 'moldau-test-'));
   const report = path.join(folder, 'report.json');
   try {
-    const exitCode = await runVitest(['--reporter=default', '--reporter=json', `--outputFile.json=${report}`, ...args]);
+    const reporter = path.join(root, 'scripts/test-reporter.ts');
+    const exitCode = await runVitest([
+      '--reporter=default',
+      `--reporter=${reporter}`,
+      `--outputFile=${report}`,
+      ...args,
+    ]);
     return countTests(readReport(report), exitCode);
   } finally {
     rmSync(folder, { recursive: true, force: true });
