@@ -112,7 +112,8 @@ test(`trading example: it runs on the folder of commit ${OLD_COMMIT}, which has 
 function rowsIn(data: string): Record<string, unknown>[] {
   const file = path.join(data, 'example/orders.db');
   if (!existsSync(file)) return [];
-  using database = new DatabaseSync(file, { readOnly: true, timeout: 10_000 });
+  // After a kill in a transaction, the first reader must roll back the journal. A read-only connection cannot.
+  using database = new DatabaseSync(file, { timeout: 10_000 });
   const hasTable = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'orders'").get() !== undefined;
   return hasTable ? database.prepare('SELECT * FROM orders ORDER BY rowid').all() : [];
 }
