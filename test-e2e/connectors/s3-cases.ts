@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import { json } from '@moldau/client';
 import { type ConnectRecord, checkConfig, LOGICAL, type RawConfig, type Schema, SinkDriver } from '@moldau/connect';
 import { s3Sink } from '@moldau/connectors';
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { until } from '../support/until.ts';
 import { failureOf, freePort, python, range, startRelay, startServer } from './services.ts';
 import { client, runInWorker } from './shared-worker.ts';
@@ -75,16 +75,16 @@ describe.skipIf(python.missing !== undefined)('with moto', () => {
   });
 
   test('S3Sink: delivers gzip, and rotates by size and by age', async () => {
-    using _ = { [Symbol.dispose]: () => void vi.useRealTimers() };
-    vi.useFakeTimers({ toFake: ['performance'] });
     await using sink = driver({ compression: 'gzip', 'rotate.bytes': '6' });
     await sink.put(numbers(0, 4));
-    vi.advanceTimersByTime(59_999);
     await sink.commit();
     expect(sink.committed('t')).toBe(3n);
-    vi.advanceTimersByTime(1);
-    await sink.commit();
-    expect(sink.committed('t')).toBe(4n);
+    // A fake clock would also be that of the shared cluster, which runs in this process.
+    await using aging = driver({ compression: 'gzip', 'rotate.age.ms': '200' });
+    const startMs = performance.now();
+    await aging.put(numbers(3, 4, 1));
+    await until('the object is old enough', () => aging.commit().then(() => aging.committed('t', 1) === 1n));
+    expect(performance.now() - startMs).toBeGreaterThanOrEqual(200);
     expect((await contents()).map((bytes) => String(gunzipSync(bytes)))).toEqual(['0\n1\n2\n', '3\n']);
   });
 
