@@ -90,8 +90,11 @@ test('mirror command: creates, copies, reports, drills, fails over and fails bac
   });
   const admin = /"address":"([^"]+)","event":"admin port/.exec(copier.err)?.[1];
   expect((await fetch(`http://${admin}/livez`)).status).toBe(200);
-  const metrics = await (await fetch(`http://${admin}/metrics`)).text();
-  expect(metrics).toContain('moldau_mirror_lag_records{mirror="dr",topic="orders",partition="0"} 0');
+  // The first copier may have done all the work, before this one has looked at the partition.
+  await until('the copier reports no lag', async () => {
+    const metrics = await (await fetch(`http://${admin}/metrics`)).text();
+    return metrics.includes('moldau_mirror_lag_records{mirror="dr",topic="orders",partition="0"} 0');
+  });
   expect(await west.run(['produce', 'orders'], 'x\n')).toMatchObject({
     code: 1,
     err: expect.stringContaining('read-only mirror'),
