@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { START_TIMEOUT_MS } from '../support/until.ts';
+import { START_TIMEOUT_MS, until } from '../support/until.ts';
 import { ClientProcess } from './client-process.ts';
 import { openClient } from './clients.ts';
 import { installClients, javaIn } from './install.ts';
@@ -26,6 +26,10 @@ test('transactions: kafka-transactions lists and describes them, and finds none 
   const client = await openClient('Java', installed, cluster.kafka);
   await cluster.createTopic('tool', 2);
   await client.transact('tool', 'tool', 1);
+  // A commit is answered before its markers are written.
+  await until('the commit is complete', async () => {
+    return (await cluster.client.admin().describeTransaction('tool')).state === 'CompleteCommit';
+  });
   expect(await tool('list')).toMatch(/^tool\s+\d+\s+\d+\s+CompleteCommit/m);
   expect(await tool('describe', '--transactional-id', 'tool')).toMatch(/\s1\s+CompleteCommit\b/);
   const hanging = await tool('find-hanging', '--broker-id', '4', '--topic', 'tool');
