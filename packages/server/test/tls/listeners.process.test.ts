@@ -265,14 +265,16 @@ describe('unauthenticated connections', () => {
   });
 
   test('their number is limited, and authenticated ones do not count', async () => {
-    const { grpc, call, log } = await serve({ 'max.unauthenticated.connections.per.ip': '1' });
+    const { grpc, call, caller, log } = await serve({ 'max.unauthenticated.connections.per.ip': '1' });
     expect([await call(as('ann')), await call(as('ann'))]).toEqual(['User:CN=ann', 'User:CN=ann']);
     const silent = connect(parseAddress(grpc.address));
     await once(silent, 'connect');
-    expect(await call(as('ann'))).toMatch(/^broken: /);
+    // A refused channel dials again by itself. It would take the only place from any other channel, and make no call.
+    const refused = caller(as('ann'));
+    expect(await refused()).toMatch(/^broken: /);
     expect(log()).toContain('max.unauthenticated.connections.per.ip is reached');
     silent.destroy();
-    await expect.poll(() => call(as('ann')), PATIENCE).toBe('User:CN=ann');
+    await expect.poll(refused, PATIENCE).toBe('User:CN=ann');
   });
 
   test('bad bytes, and connections above max.connections, end only themselves', async () => {
