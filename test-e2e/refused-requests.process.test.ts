@@ -25,7 +25,7 @@ async function refusal(
   record: { readonly value: string; readonly partition?: number },
   options: ProducerOptions<Uint8Array, string> = {},
 ): Promise<MoldauError> {
-  await using producer = cluster.client.producer({ value: string(), topicTimeoutMs: 300, ...options });
+  await using producer = cluster.client.producer({ value: string(), ...options });
   try {
     await producer.send(topic, record);
   } catch (error) {
@@ -58,10 +58,7 @@ describe('unknown topic', () => {
       topic: 'nope',
       message: 'topic nope does not exist: create it, or check its name',
     });
-    const consumer = cluster.client.consumer({
-      assignments: [{ topic: 'nope', from: 'earliest' }],
-      topicTimeoutMs: 300,
-    });
+    const consumer = cluster.client.consumer({ assignments: [{ topic: 'nope', from: 'earliest' }] });
     await expect(consumer.start()).rejects.toMatchObject({ code: 'UNKNOWN_TOPIC_OR_PARTITION' });
     await consumer.close();
     expect(await cluster.client.admin().listTopics()).toEqual(['kept']);
