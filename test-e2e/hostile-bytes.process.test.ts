@@ -97,6 +97,8 @@ beforeAll(async () => {
     const { topics } = await wire.ask(metadata, 5, { topics: [{ name: TOPIC }], allowAutoTopicCreation: true });
     return topics[0]?.errorCode === 0 && topics[0].partitions[0]?.leaderId === 1;
   });
+  // After 1 s the broker answers even if the new log is not open yet. The good client does not retry.
+  await until('the topic takes records', async () => (await produceOne(wire, batchOf('first'))).errorCode === 0);
   await wire.close();
 }, START_TIMEOUT_MS);
 afterAll(() => nodes.close());
