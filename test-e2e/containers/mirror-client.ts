@@ -39,6 +39,11 @@ for await (const _ of createInterface({ input: process.stdin })) {
 
 async function createMirror(): Promise<void> {
   await source.admin().createTopics([{ name: TOPIC, partitions: PARTITIONS.length, replicationFactor: 3 }]);
+  // The standby answers before its broker is unfenced, and refuses new topics until then.
+  await until('the standby has an active broker', async () => {
+    const { brokers } = await standby.admin().describeCluster();
+    return brokers.some(({ fenced }) => !fenced);
+  });
   await onStandby(['mirror', 'create', 'standby', '--topics', TOPIC, '--source', sourceAddresses]);
 }
 
