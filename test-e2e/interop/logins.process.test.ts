@@ -254,6 +254,8 @@ async function sendByCommand(
 async function newTopic(): Promise<string> {
   const name = crypto.randomUUID();
   await administrator.admin().createTopics([{ name, partitions: 1 }]);
+  // Waits until the leader has opened the log. Some clients send without retries.
+  await administrator.admin().listOffsets([{ topic: name, partition: 0, at: 'latest' }]);
   return name;
 }
 
