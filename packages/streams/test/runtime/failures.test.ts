@@ -38,9 +38,11 @@ describe.each(['grpc', 'kafka'])('exactly once over %s', (protocol) => {
   test('while instances come, warm up, and leave', async () => {
     const on = await stage({ protocol, partitions: 4 });
     const work = load(on);
-    const first = await on.run(counting(), { queries: {} });
+    // The session also limits a transaction. A stall of the machine must not abort one.
+    const options = { queries: {}, sessionTimeoutMs: 6_000 };
+    const first = await on.run(counting(), options);
     await work.progress();
-    const second = await on.run(counting(), { queries: {} });
+    const second = await on.run(counting(), options);
     await until(() => [first, second].map((app) => idsOf(app, 'running').length)).toEqual([2, 2]);
     expect(on.logged('streams.assigned').some(({ warmUps }) => String(warmUps) !== '')).toBe(true);
     await work.progress();
@@ -77,7 +79,8 @@ describe.each(['grpc', 'kafka'])('exactly once over %s', (protocol) => {
     await work.progress();
     const [{ transactionalId = '' } = {}] = await on.admin.listTransactions();
     await on.client.producer({ transactionalId }).transaction(() => undefined);
-    await until(() => on.logged('streams.work_discarded')).toMatchObject([{ err: { code: 'PRODUCER_FENCED' } }]);
+    // That producer repeats its request after the abort, and may fence the recovered instance again.
+    await until(() => on.logged('streams.work_discarded')[0]).toMatchObject({ err: { code: 'PRODUCER_FENCED' } });
     await work.progress();
     // A heartbeat may arrive before the coordinator has seen the new time.
     const memberId = async () => (await on.admin.describeGroup('app')).members[0]?.memberId;
