@@ -100,6 +100,12 @@ describe('one damaged replica of three', () => {
     const values = await filled(topic, 3);
     const victim = await leaderOf(topic);
     await cluster.local.stop(String(victim));
+    // The controller fences a stopped broker only after two probes of its address.
+    await until(`broker ${victim} is fenced`, async () => {
+      const { brokers } = await cluster.client.admin().describeCluster();
+      return brokers.some(({ brokerId, fenced }) => brokerId === victim && fenced);
+    });
+    await cluster.untilMetadataApplied();
     const health = await cluster.ask(['cluster', 'health']);
     expect(health).toMatchObject({ code: 3, errors: [] });
     expect(health.items).toContainEqual({ check: 'brokers', ok: false, detail: `1 of 3 fenced: ${victim}` });

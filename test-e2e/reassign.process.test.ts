@@ -18,14 +18,17 @@ async function replicas(topic: string): Promise<readonly (readonly number[])[]> 
 
 test('reassign: a broker is drained during writes and gets its share of replicas back, without loss of records', async () => {
   await cluster.run(['topic', 'create', 'moved', '-p', '6', '-r', '2']);
+  await cluster.untilMetadataApplied();
   const lines = Array.from({ length: 20_000 }, (_, n) => `line ${n}\n`);
   const produced = cluster.run(['produce', 'moved'], lines.join(''));
   const drained = await cluster.ask(['broker', 'drain', '3', '-y', '--wait']);
   expect(drained).toMatchObject({ code: 0, kind: 'ReassignmentPlan', errors: [] });
+  await cluster.untilMetadataApplied();
   expect((await replicas('moved')).flat()).not.toContain(3);
   expect((await produced).code).toBe(0);
   const evened = await cluster.ask(['reassign', 'apply', 'moved', '-y', '--wait']);
   expect(evened.code).toBe(0);
+  await cluster.untilMetadataApplied();
   const held = (await replicas('moved')).flat();
   expect([1, 2, 3].map((id) => held.filter((each) => each === id).length)).toEqual([4, 4, 4]);
   expect((await cluster.ask(['reassign', 'status'])).items).toEqual([]);

@@ -46,6 +46,7 @@ test('scale: a broker joins, gets its share, has its only disk replaced, and is 
   const lines = valuesOf('x'.repeat(200), 500);
   for (const partition of '012345') await cluster.run(['produce', 'prices', '-p', partition], lines.join('\n'));
   let third = await startThird();
+  await cluster.untilMetadataApplied();
 
   const balanced = await cluster.ask(['cluster', 'balance', '--rate', '200KiB', '-y']);
   expect(balanced).toMatchObject({ code: 0, errors: [] });

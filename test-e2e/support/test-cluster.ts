@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { type Client, createClient, type PartitionDescription, string } from '@moldau/client';
-import { LocalCluster, type LocalClusterOptions } from '@moldau/dev';
+import { HOST, LocalCluster, type LocalClusterOptions } from '@moldau/dev';
 import { type Envelope, envelopeOf, moldau, type Said } from './command.ts';
 import { until } from './until.ts';
 
@@ -82,6 +82,21 @@ export class TestCluster {
       const partition = await this.partition(topic);
       return partition?.isr.toSorted((a, b) => a - b).join() === isr.join() && partition.leaderId >= 0;
     });
+  }
+
+  /**
+   * Waits until each running broker has applied the metadata that is committed now. A command has a new client, which
+   * asks any broker and accepts older metadata than the command before it has seen.
+   */
+  async untilMetadataApplied(): Promise<void> {
+    const { commitOffset } = await this.client.admin().describeQuorum();
+    for (const { plan, state } of this.local.nodes) {
+      if (plan.role !== 'broker' || state !== 'running') continue;
+      await until(`${plan.name} has applied the metadata up to ${commitOffset}`, async () => {
+        const facts = await (await fetch(`http://${HOST}:${plan.adminPort}/readyz?verbose`)).text();
+        return BigInt(/metadata: applied up to (\d+)/.exec(facts)?.[1] ?? -1) >= commitOffset;
+      });
+    }
   }
 
   async close(): Promise<void> {
