@@ -43,6 +43,7 @@ test('may stop: nodes with both roles that all ask at once restart one after the
   });
 
   const events: string[] = [];
+  let last = 0;
   await Promise.all(
     running.map(async ({ id, command }) => {
       const answer = await fetch(`http://${address(2, id)}/may-stop?wait=100`);
@@ -51,10 +52,12 @@ test('may stop: nodes with both roles that all ask at once restart one after the
       command.child.kill('SIGTERM');
       expect(await command.ended).toBe(0);
       events.push('stopped');
+      last = id;
       await nodes.untilReady(String(id), start(id));
       await until(`node ${id} is in sync`, async () => (await fetch(`http://${address(2, id)}/readyz?in-sync`)).ok);
     }),
   );
   expect(events).toEqual(IDS.flatMap(() => ['allowed', 'stopped']));
-  expect((await moldau([...cluster, 'cluster', 'health'])).code).toBe(0);
+  // The other brokers may not have applied yet that the last node is in sync.
+  expect((await moldau(['-b', address(1, last), 'cluster', 'health'])).code).toBe(0);
 });
