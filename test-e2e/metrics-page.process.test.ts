@@ -46,9 +46,10 @@ beforeAll(async () => {
   await using client = createClient({ bootstrap: [`kafka://${kafka}`] });
   await client.admin().alterGroupOffsets('readers', [{ topic: 'greetings', partition: 0, offset: 0n }]);
   expect(await use('topic', 'describe', 'unknown')).toMatchObject({ code: 1 });
-  await until('a request has failed', async () => {
+  // A scrape leaves out the lag if the leader needs more than a second to answer.
+  await until('a request has failed, and the lag is known', async () => {
     exposition = await (await fetch(`http://${admin}/metrics`)).text();
-    return exposition.includes('requestmetrics_errors_total');
+    return exposition.includes('requestmetrics_errors_total') && exposition.includes('consumergroup_lag_seconds{');
   });
 }, START_TIMEOUT_MS);
 afterAll(() => nodes.close());
