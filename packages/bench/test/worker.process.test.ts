@@ -73,8 +73,17 @@ test('workers: read past the gaps that compaction has left between batches', asy
   // The restart moves the records to the segments.
   await embedded.stop(1);
   await embedded.start(1);
-  const first = () => admin.listOffsets([{ topic: 'states', partition: 0, at: { timestamp: 0 } }]);
-  await expect.poll(first, { timeout: 20_000 }).toMatchObject([{ offset: 1n }]);
+  // A compaction between two sends removes only the first record, so wait for both gaps.
+  const kept = async (): Promise<bigint[]> => {
+    await using consumer = client.consumer({ assignments: [{ topic: 'states', from: 'earliest' }] });
+    const found: bigint[] = [];
+    for await (const { offset } of consumer) {
+      found.push(offset);
+      if (offset === 5n) break;
+    }
+    return found;
+  };
+  await expect.poll(kept, { timeout: 20_000 }).toEqual([1n, 3n, 4n, 5n]);
   const offsets: bigint[] = [];
   await using _ = client.worker('states', { group: 'g' }, ({ offset }) => offsets.push(offset));
   await expect.poll(() => offsets, { timeout: 20_000 }).toEqual([1n, 3n, 4n, 5n]);
