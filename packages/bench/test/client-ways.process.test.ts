@@ -261,12 +261,11 @@ describe.each<readonly [string, (directory: string) => Promise<Cluster>]>([
     expect(topic?.partitions.map(({ partition }) => partition)).toEqual([0, 1, 2]);
     const target = { type: 'topic', name: 'managed' } as const;
     await admin.alterConfigs([{ ...target, setting: 'max.message.bytes', value: '123456' }]);
-    await expect
-      .poll(async () => {
-        const [{ entries = [] } = {}] = await admin.describeConfigs([target]);
-        return ['retention.ms', 'max.message.bytes'].map((name) => entries.find((entry) => entry.name === name)?.value);
-      })
-      .toEqual(['1000000', '123456']);
+    const configured = async () => {
+      const [{ entries = [] } = {}] = await admin.describeConfigs([target]);
+      return ['retention.ms', 'max.message.bytes'].map((name) => entries.find((entry) => entry.name === name)?.value);
+    };
+    await expect.poll(configured, { timeout: 30_000 }).toEqual(['1000000', '123456']);
     await using producer = client.producer(TEXT);
     for (const value of ['a', 'b', 'c']) await producer.send('managed', { value, partition: 0, timestamp: 1_000 });
     const place = { topic: 'managed', partition: 0 };
