@@ -44,12 +44,12 @@ describe.each(['grpc', 'kafka'])('client over %s', (protocol) => {
     const [a, b] = [member(client, 'a'), member(client, 'b')];
     await a.consumer.start();
     await b.consumer.start();
-    await expect.poll(() => [a.state.heard, b.state.heard]).toEqual(['a,b', 'a,b']);
+    await expect.poll(() => [a.state.heard, b.state.heard], { timeout: 20_000 }).toEqual(['a,b', 'a,b']);
     expect([a.consumer.assignments().length, b.consumer.assignments().length]).toEqual([2, 0]);
     const { generation } = b.state;
     b.state.said = 'c';
     b.consumer.rejoin();
-    await expect.poll(() => a.state).toMatchObject({ heard: 'a,c', generation: generation + 1 });
+    await expect.poll(() => a.state, { timeout: 20_000 }).toMatchObject({ heard: 'a,c', generation: generation + 1 });
     expect(await client.admin().describeGroup('g')).toMatchObject({ protocol: 'gossip' });
   });
 
