@@ -103,10 +103,11 @@ describe('startCluster', () => {
     const cluster = new EmbeddedCluster(nodes, { clock, faults, isKept: false });
     await cluster.open();
     isBroken = true;
-    // The broker writes the metadata that it applies to its store.
-    await cluster.createTopic('kept');
+    // The broker writes the metadata that it applies to its store. It may end before its response has left.
+    const creating = Promise.allSettled([cluster.createTopic('kept')]);
     while (nodes.every(({ isRunning }) => isRunning)) await pause();
     await expect(cluster.close()).rejects.toThrow('broker-1 ended by itself: the disk is gone');
+    await creating;
   });
 
   test('20 clusters run at the same time without affecting each other', async () => {
