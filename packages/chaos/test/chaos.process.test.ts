@@ -107,7 +107,9 @@ test(
       expect(cluster.nodes.map(({ pid }) => pid)).toEqual(pids);
       const { createClient } = await import('@moldau/client');
       await using client = createClient({ bootstrap: cluster.bootstrap });
-      expect((await client.admin().listTopics()).filter((name) => name.startsWith('chaos'))).toEqual([]);
+      // A new client may ask a broker that has not applied the deletion yet.
+      const traces = async () => (await client.admin().listTopics()).filter((name) => name.startsWith('chaos'));
+      await expect.poll(traces, { timeout: 30_000 }).toEqual([]);
     } finally {
       await cluster.close();
       rmSync(data, { recursive: true });

@@ -75,6 +75,9 @@ test('links: a slow link delays data in each direction', async () => {
 
 test('links: the proxy of an ended node refuses connections', async () => {
   const socket = await connect();
+  // The echo shows that the proxy has accepted the connection. The system would reset one that still waits.
+  socket.write('one');
+  expect(await echoed(socket)).toBe('one');
   proxy.nodeEnded();
   await once(socket, 'close');
   await expect(connect()).rejects.toMatchObject({ code: 'ECONNREFUSED' });
