@@ -200,8 +200,9 @@ describe('supervisor', () => {
       'running',
       'running',
     ]);
+    const exited = once(supervisor, 'exit');
     await askSupervisor(data, 'down');
-    expect((await once(supervisor, 'exit'))[0]).toBe(0);
+    expect((await exited)[0]).toBe(0);
     await expect(askSupervisor(data, 'status')).rejects.toThrow(`no cluster runs on ${data}`);
   });
 });
