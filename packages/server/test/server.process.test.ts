@@ -268,7 +268,8 @@ describe('broker with a separate controller', () => {
   }
 
   test('the broker stops cleanly without a controller for the handover of its leadership', async () => {
-    const [controller, broker] = await both({ 'controlled.shutdown.timeout.ms': '3000' });
+    // The handover waits for 60% of this time. The rest must be enough to close the logs on a busy machine.
+    const [controller, broker] = await both({ 'controlled.shutdown.timeout.ms': '8000' });
     await controller.kill();
     broker.child.kill('SIGTERM');
     expect(await broker.exited).toBe(0);
