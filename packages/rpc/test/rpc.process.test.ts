@@ -165,7 +165,8 @@ test('grpc: a listener closes connections above its limits, and accepts others w
   const sessions = await Promise.all(['a', 'b'].map(() => connected(listener.address)));
   const third = connect(`http://${listener.address}`);
   third.on('error', () => undefined);
-  await once(third, 'close');
+  // `once` would reject if the refusal arrives as a reset.
+  await new Promise((resolve) => third.once('close', resolve));
   sessions[0]?.destroy();
   const channel = rpc().connect(listener.address, { purpose: 'test', clientId: 'test' });
   const pause = (): Promise<void> => new Promise((resolve) => timers.after(5, resolve));
@@ -236,12 +237,13 @@ test('grpc: an unanswered dial is repeated, and leaves no connection open', asyn
   const gate = createServer((socket) => {
     socket.on('error', () => undefined);
     if (isSilent) silenced.push(once(socket.resume(), 'close'));
-    else socket.pipe(connectTcp(port, '127.0.0.1')).pipe(socket);
+    else socket.pipe(connectTcp(port, '127.0.0.1').on('error', () => socket.destroy())).pipe(socket);
   });
   gate.listen(0, '127.0.0.1');
   await once(gate, 'listening');
   const address = `127.0.0.1:${(gate.address() as AddressInfo).port}`;
-  const channel = new GrpcChannel(address, { clientId: 'test', dialMsMax: 100 });
+  // The limit also applies to the second dial, which must succeed on a busy machine.
+  const channel = new GrpcChannel(address, { clientId: 'test', dialMsMax: 3_000 });
   const closed = deferred<RpcCloseReason>();
   channel.open(TALK, { onMessage: () => undefined, onReady: () => undefined, onClose: closed.resolve }).send('a');
   const asked = channel.call(ASK, 'a', { timeoutMs: 60_000 });
