@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { type FileHandle, mkdtemp, open, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type DiskWorld, diskSuite, keyValueStoreSuite, type StoreWorld } from '@moldau/sim-host/suites';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { NodeDisk, openLevelStore } from '../src/index.ts';
 
 async function directory(): Promise<{ path: string; end: () => Promise<void> }> {
@@ -69,14 +69,18 @@ test('disk lanes: bulk work does not delay the journal', async () => {
   const disk = new NodeDisk();
   const bulk = await disk.open(join(path, 'bulk'), { lane: 'bulk', mode: 'create' });
   const journal = await disk.open(join(path, 'journal'), { lane: 'journal', mode: 'create' });
-  const finished: string[] = [];
-  const block = [new Uint8Array(64 * 1024)];
-  const jobs = Array.from({ length: 200 }, (_, index) =>
-    bulk.write(index * 65_536, block).then(() => finished.push('bulk')),
-  );
-  jobs.push(journal.write(0, block).then(() => finished.push('journal')));
+  // The lanes decide when a write starts. When it ends depends on how the system schedules the threads.
+  const handle = await open(join(path, 'bulk'));
+  const writev = vi.spyOn(Object.getPrototypeOf(handle) as FileHandle, 'writev');
+  onTestFinished(() => writev.mockRestore());
+  await handle.close();
+  const block = new Uint8Array(64 * 1024);
+  const frame = new Uint8Array(64 * 1024);
+  const jobs = Array.from({ length: 200 }, (_, index) => bulk.write(index * 65_536, [block]));
+  jobs.push(journal.write(0, [frame]));
   await Promise.all(jobs);
-  expect(finished.indexOf('journal')).toBeLessThan(100);
+  const started = writev.mock.calls.map(([parts]) => (parts[0] === frame ? 'journal' : 'bulk'));
+  expect(started.slice(0, 100)).toContain('journal');
   await bulk.close();
   await journal.close();
   await end();
