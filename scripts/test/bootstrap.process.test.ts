@@ -25,8 +25,8 @@ const node = mode === 'alien' ? 'echo wrong architecture >&2; exit 126' : 'PINNE
 fs.writeFileSync(path.join(pinned, 'node'), '#!/bin/sh\\n' + node + '\\n', { mode: 0o755 });
 if (mode === 'hold') {
   fs.writeFileSync('node_modules/half', '');
-  console.log('holding');
   fs.watch('.', () => fs.existsSync('go') && process.exit(0));
+  console.log('holding');
 }
 `;
 
