@@ -16,6 +16,7 @@ import {
 import { sqlSink, sqlSource } from '@moldau/connectors';
 import { expect, test } from 'vitest';
 import type { runOn } from '../support/databases.ts';
+import { until } from '../support/until.ts';
 
 export interface SqlFixture {
   readonly settings: RawConfig;
@@ -232,7 +233,11 @@ export function sqlCases(product: 'sqlite' | 'mariadb' | 'postgresql', fixture: 
     await timed.read(9);
     await timed.restart();
     expect(ids(await timed.read(14)).toSorted()).toEqual(range(0, 14).toSorted());
-    expect(await timed.readFor(QUIET_MS)).toEqual([]);
+    // That offset comes in a batch of its own, after the last row.
+    await until('the offset has the last timestamp', async () => {
+      expect(await timed.readFor(QUIET_MS)).toEqual([]);
+      return String(timed.offsets[0]?.offset?.['timestamp']).endsWith('.000003');
+    });
     await timed.restart();
     await sql("UPDATE ties SET at = '2024-01-01 00:00:00.000004' WHERE id = 20");
     expect([ids(await both.read(1)), ids(await timed.read(1))]).toEqual([[20], [20]]);
