@@ -327,7 +327,9 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
 
     test('PostgresCdcSource: lost server', async () => {
       await sql('CREATE SCHEMA l; CREATE TABLE l.t (id int PRIMARY KEY)');
-      const task = capture('l', { 'snapshot.mode': 'no_data' });
+      // After a periodic record in the WAL, the next confirmation saves the slot. With a batch for each row, that is
+      // not the last confirmation, so the slot falls back in the crash.
+      const task = capture('l', { 'snapshot.mode': 'no_data', 'max.batch.size': '1' });
       await untilStreaming(task);
       const isSlotAt = async (comparison: string): Promise<boolean> =>
         (await cell(`SELECT confirmed_flush_lsn ${comparison} '${offsetOf(task).lsn}' FROM pg_replication_slots`)) ===
