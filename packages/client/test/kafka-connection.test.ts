@@ -119,3 +119,10 @@ test('Kafka connection: a timeout also says why an earlier attempt failed', asyn
     /in time.*earlier.*closed the connection/,
   );
 });
+
+test('Kafka connection: a last attempt with almost no time does not hide that the broker is unreachable', async () => {
+  let count = 0;
+  const { cluster, client } = clientOf(() => (count++ === 0 ? 'end' : undefined));
+  expect(await cluster.settle(codeOf(client.admin().listTopics({ timeoutMs: 90 })))).toBe('UNREACHABLE');
+  expect(count).toBe(2);
+});

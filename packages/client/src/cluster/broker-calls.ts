@@ -28,6 +28,8 @@ export interface CallOptions {
  * would take its whole timeout. The same holds for the other brokers of its rack, which may have been lost with it.
  */
 const AVOIDED_MS = 10_000;
+/** An attempt with less time may end before its connection is refused. Its timeout does not mean a silent broker. */
+const TELLING_ATTEMPT_MS_MIN = 100;
 
 /** Advice when no broker answers. A gRPC client and a Kafka listener close the connection without a reason. */
 const HINTS: Readonly<Record<Bootstrap['protocol'], string>> = {
@@ -142,7 +144,10 @@ export class BrokerCalls {
         const waitMs = backoffMs(random, attempts);
         const { code, message: reason } = failure;
         logger.debug('client.attempt_failed', { address: channel.address, code, reason, attempts, waitMs });
-        if (clock.nowMs() + waitMs >= deadlineMs) throw this.#givenUp(failure, options.timeoutMs);
+        if (clock.nowMs() + waitMs >= deadlineMs) {
+          const isCutShort = code === 'TIMED_OUT' && timeoutMs < TELLING_ATTEMPT_MS_MIN;
+          throw this.#givenUp((isCutShort && this.#unreachable) || failure, options.timeoutMs);
+        }
         await delay(timers, waitMs, signal);
       }
     }
