@@ -129,10 +129,13 @@ export function runInThread(spec: TaskSpec, host: ThreadHost): Promise<string | 
         end(traceOf(error, hide));
       }
     });
-    thread.on('error', (error: NodeJS.ErrnoException | undefined) =>
-      error?.code === 'ERR_WORKER_OUT_OF_MEMORY' ? fail(tooLarge('heap')) : end(traceOf(error, hide)),
-    );
-    thread.on('exit', (code) => end(`Error: the task ended its thread with the exit code ${code}`));
+    // An error can overtake the last log lines. Node delivers those before the exit, which follows each error.
+    let uncaught: string | undefined;
+    thread.on('error', (error: NodeJS.ErrnoException | undefined) => {
+      if (error?.code === 'ERR_WORKER_OUT_OF_MEMORY') fail(tooLarge('heap'));
+      else uncaught ??= traceOf(error, hide);
+    });
+    thread.on('exit', (code) => end(uncaught ?? `Error: the task ended its thread with the exit code ${code}`));
     stop.addEventListener('abort', () => {
       stopMsLeft = spec.stopMsMax;
       send({ kind: 'stop' });

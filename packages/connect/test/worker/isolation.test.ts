@@ -32,8 +32,8 @@ describe.concurrent('task thread', () => {
       expect(fenced.producerEpoch).toBe(1);
     }
     expect((await rig.call('GET', '/health')).status).toBe(200);
-    // An uncaught error can overtake the last log line of its thread. The other tasks log the same line.
-    await eventually(() => expect(rig.log.join()).toContain('db://ann:[hidden]@host'));
+    const own = rig.log.filter((line) => line.includes(`"connector":"${fault}"`));
+    expect(own.join()).toContain('db://ann:[hidden]@host');
     expect(rig.log.join()).not.toContain('sesame');
   });
 
