@@ -21,7 +21,7 @@ export function servingEnvironment(env) {
 
 /** Runs Node in this terminal and forwards signals. Resolves with the exit code when it has ended. */
 export async function start(node, args, options) {
-  const child = spawn(node, args, { stdio: 'inherit', ...options });
+  // The child starts last. A signal right after its start would otherwise end only this process.
   const unhook = onSignals((signal) => {
     // A terminal sends Ctrl-C and hang-up to the whole foreground group, so the child already has the signal. A second
     // one would end it at once.
@@ -29,6 +29,7 @@ export async function start(node, args, options) {
     child.kill(signal);
   });
   const unwatch = onParentGone(() => child.kill('SIGTERM'));
+  const child = spawn(node, args, { stdio: 'inherit', ...options });
   return await new Promise((resolve, reject) => {
     child.on('error', reject);
     child.on('exit', (code, signal) => {
