@@ -44,7 +44,7 @@ function version() {
 async function login({ topic, attempts }) {
   await tryLogins(attempts, async ({ bootstrap, value, tls, mechanism, username, password, token }) => {
     const sasl = mechanism && { mechanism, username, password, oauthBearerProvider: async () => ({ value: token }) };
-    const client = kafka({ bootstrap }, { ssl: tls, sasl, retry: { retries: 0 } });
+    const client = kafka({ bootstrap }, { ssl: tls, sasl, retry: { retries: 0 }, connectionTimeout: 10_000 });
     const producer = client.producer({ createPartitioner: Partitioners.DefaultPartitioner });
     await producer.connect();
     await producer.send({ topic, messages: [{ value }] });
