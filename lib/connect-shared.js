@@ -2996,8 +2996,12 @@ function runInThread(spec, host) {
 				end(traceOf(error, hide));
 			}
 		});
-		thread.on("error", (error) => error?.code === "ERR_WORKER_OUT_OF_MEMORY" ? fail(tooLarge("heap")) : end(traceOf(error, hide)));
-		thread.on("exit", (code) => end(`Error: the task ended its thread with the exit code ${code}`));
+		let uncaught;
+		thread.on("error", (error) => {
+			if (error?.code === "ERR_WORKER_OUT_OF_MEMORY") fail(tooLarge("heap"));
+			else uncaught ??= traceOf(error, hide);
+		});
+		thread.on("exit", (code) => end(uncaught ?? `Error: the task ended its thread with the exit code ${code}`));
 		stop.addEventListener("abort", () => {
 			stopMsLeft = spec.stopMsMax;
 			send({ kind: "stop" });

@@ -21338,6 +21338,7 @@ function invalid$4(message) {
 }
 // packages/client/src/cluster/broker-calls.ts
 const AVOIDED_MS = 1e4;
+const TELLING_ATTEMPT_MS_MIN = 100;
 const HINTS = {
 	grpc: "check that the cluster runs and that these are gRPC listeners of its brokers; for a Kafka listener write kafka://HOST:PORT",
 	kafka: "check that the cluster runs and that these are Kafka listeners of its brokers; for a gRPC listener leave out kafka://"
@@ -21429,7 +21430,10 @@ var BrokerCalls = class {
 					attempts,
 					waitMs
 				});
-				if (clock.nowMs() + waitMs >= deadlineMs) throw this.#givenUp(failure, options.timeoutMs);
+				if (clock.nowMs() + waitMs >= deadlineMs) {
+					const isCutShort = code === "TIMED_OUT" && timeoutMs < TELLING_ATTEMPT_MS_MIN;
+					throw this.#givenUp(isCutShort && this.#unreachable || failure, options.timeoutMs);
+				}
 				await delay(timers, waitMs, signal);
 			}
 		}
