@@ -60,6 +60,8 @@ const MB = 1e6;
 const GB = 1e9;
 /** Time for work that a node still does after it is ready. */
 const SETTLE_MS = 3_000;
+/** Warm-up at a fixed rate on a cluster that is warm already: for the new client, and for the paths of small batches. */
+const PACED_WARM_UP_MS = 25_000;
 const HISTORY_TOPIC = 'history';
 const READERS = [1, 10];
 const LARGE_BATCH_BYTES = 250 * 1024;
@@ -79,6 +81,7 @@ const FULL_RATE = {
  */
 export const ROWS: readonly Row[] = [
   start(),
+  warm(),
   throughput('throughput', 'batches of 64 KiB', {}, { throughput: 2.5, memory: 0.3 }),
   throughput(
     'throughput-batches',
@@ -114,6 +117,22 @@ function start(): Row {
       await delay(SETTLE_MS);
       return [readyMs / 1000, brokerMegabytes(cluster)];
     },
+  };
+}
+
+/** Measures latency on the cluster that has just had the full load, so that no system still compiles its code. */
+function warm(): Row {
+  const full = throughput('warm', 'batches of 64 KiB, warm', {}, { throughput: 2.5 });
+  const paced = latency(1_000);
+  const pacedTimes = (times: Times): Times => ({ ...times, warmUpMs: Math.min(times.warmUpMs, PACED_WARM_UP_MS) });
+  return {
+    name: 'warm',
+    figures: [...full.figures, ...percentileFigures('latency at 1000 records/s, warm', { p99: 1 })],
+    producedBytes: (times) => full.producedBytes(times) + paced.producedBytes(pacedTimes(times)),
+    measure: async (run) => [
+      ...(await full.measure(run)),
+      ...(await paced.measure({ ...run, times: pacedTimes(run.times) })),
+    ],
   };
 }
 
