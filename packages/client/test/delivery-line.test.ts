@@ -292,3 +292,11 @@ describe('delivery line', () => {
     expect(line.batches).toEqual([]);
   });
 });
+
+test('delivery line: sequence numbers wrap to 0 after 2^31 - 1, and a retry keeps its number', () => {
+  const line = new DeliveryLine<ModelBatch>({ inFlightMax: 5, sequenced: true });
+  const batches = [2 ** 31 - 3, 2, 3, 1].map((recordCount, name) => newBatch(name, recordCount));
+  for (const batch of batches) line.admit(batch);
+  for (const batch of batches) line.answered(batch, 'unknown');
+  expect(line.takeResends().map(({ sequence }) => sequence)).toEqual([0, 2 ** 31 - 3, 2 ** 31 - 1, 2]);
+});

@@ -43,7 +43,7 @@ describe('idempotent producer', () => {
     expect(send(6)).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER');
     for (const sequence of [4, 6, 8, 10]) expect(send(sequence)).toEqual(['appended', sequence, sequence + 2]);
     expect(send(2)).toEqual(['duplicate', 2, 4]);
-    // Its offset is forgotten, but the later sequences prove that it is in the log.
+    // Its offset is forgotten, but the log still knows its sequences.
     expect(send(0)).toEqual(['duplicate', -1, 2]);
     expect(send(5, 1)).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER');
     expect(send(0, 1)).toEqual(['appended', 12, 14]);

@@ -18,7 +18,6 @@ import {
   isTransactional,
   type MarkedTransaction,
   RESET_PRODUCER_ID,
-  SEQUENCE_MODULUS,
   sequenceAfter,
 } from '@moldau/records';
 import type { Refusal } from './log-host.ts';
@@ -47,8 +46,8 @@ interface ProducerEntry {
   lastAppendMs: number;
   /** The last {@link BATCHES_REMEMBERED} batches of this epoch, oldest first. */
   batches: RememberedBatch[];
-  /** Number of records that are certainly in the log before the remembered batches, with the sequences before theirs. */
-  earlierCount: number;
+  /** Base sequences of up to {@link EARLIER_BATCHES_MAX} batches right before those, oldest first. Not stored. */
+  earlier: number[];
   marker: LastMarker | undefined;
 }
 
@@ -82,8 +81,11 @@ export interface ProducerDescription {
  */
 const BATCHES_REMEMBERED = 5;
 
+/** Number of older batches whose retry is still recognised. Each lost answer lets four later batches pass. */
+const EARLIER_BATCHES_MAX = 100;
+
 /**
- * Maximum number of producers per partition, about 300 bytes each. The least recently active one is forgotten first.
+ * Maximum number of producers per partition, 300 bytes to 1.5 KB each. The least recently active one is forgotten first.
  */
 const PRODUCERS_MAX = 20_000;
 
@@ -105,12 +107,14 @@ const ACCEPTED: SequenceVerdict = { kind: 'accepted' };
 
 /**
  * State of the idempotent producers of a partition and of their transactions (KIP-98). Sequence numbers are contiguous
- * within a producer epoch, and a batch that is sent again gets the offsets of its first append.
+ * within a producer epoch, and wrap to 0 after 2^31 - 1. A batch that is sent again gets the offsets of its first append.
  *
  * A producer that may have been forgotten here goes on with whatever sequence it has reached. One that never was here must start at
  * sequence 0: another number would let the second of two batches in flight be appended after a failover while the first is still on its
- * way. A batch from before the remembered ones is a duplicate if this log has seen all sequences in between. Its offset is
- * forgotten. Otherwise it was appended or never was: nobody can tell, so it is refused.
+ * way.
+ *
+ * A client takes a duplicate for a success. So a batch is a duplicate only if a known batch has its first and its last
+ * sequence. Any other batch with old sequences may or may not be in the log, and is refused.
  */
 export class ProducerState {
   /** In the order of the last append. */
@@ -240,11 +244,12 @@ export class ProducerState {
       baseOffset: header.baseOffset,
       endOffset: batchEndOffset(header),
     });
-    let earlierCount = continues ? known.earlierCount : 0;
+    const earlier = continues ? known.earlier : [];
     const forgotten = batches.length > BATCHES_REMEMBERED ? batches.shift() : undefined;
-    if (forgotten !== undefined) earlierCount += distance(forgotten.baseSequence, forgotten.lastSequence) + 1;
+    if (forgotten !== undefined) earlier.push(forgotten.baseSequence);
+    if (earlier.length > EARLIER_BATCHES_MAX) earlier.shift();
     if (isTransactional(header)) this.#transactions.note(header.producerId, header.baseOffset);
-    this.#put(header, { lastAppendMs: nowMs, batches, earlierCount, marker: known?.marker });
+    this.#put(header, { lastAppendMs: nowMs, batches, earlier, marker: known?.marker });
   }
 
   /** Called when the high watermark has risen. */
@@ -266,8 +271,8 @@ export class ProducerState {
     this.#transactions.end(producerId, baseOffset);
     this.#hasMarkers = true;
     const marker = { coordinatorEpoch, endOffset };
-    const earlierCount = known?.epoch === producerEpoch ? known.earlierCount : 0;
-    this.#put(header, { lastAppendMs: nowMs, batches, earlierCount, marker });
+    const earlier = known?.epoch === producerEpoch ? known.earlier : [];
+    this.#put(header, { lastAppendMs: nowMs, batches, earlier, marker });
   }
 
   /** Forgets all producers. The reset itself is remembered like a marker, so that a truncation of it is noticed. */
@@ -394,7 +399,7 @@ export class ProducerState {
         epoch: reader.int16(),
         lastAppendMs: reader.int64(),
         batches: [],
-        earlierCount: 0,
+        earlier: [],
         marker: undefined,
       };
       const batchCount = reader.int8();
@@ -430,23 +435,21 @@ export class ProducerState {
 export const NO_PRODUCERS: Uint8Array = new ProducerState().encode();
 
 function checkSequence(entry: ProducerEntry, header: BatchHeader): SequenceVerdict {
+  // The next sequence is tested first: after a wrap, an old batch may have had it too.
+  const expected = nextSequence(entry);
+  if (header.baseSequence === expected) return ACCEPTED;
   const lastSequence = sequenceAfter(header.baseSequence, header.lastOffsetDelta);
-  const same = entry.batches.find(
+  const same = entry.batches.findLast(
     (batch) => batch.baseSequence === header.baseSequence && batch.lastSequence === lastSequence,
   );
   if (same !== undefined) return { kind: 'duplicate', baseOffset: same.baseOffset, endOffset: same.endOffset };
   if (entry.batches.at(-1)?.baseSequence === SEQUENCE_UNKNOWN) return ACCEPTED;
   const [oldest] = entry.batches;
-  if (oldest !== undefined && distance(header.baseSequence, oldest.baseSequence) <= entry.earlierCount)
+  const index = entry.earlier.lastIndexOf(header.baseSequence);
+  const following = entry.earlier[index + 1] ?? oldest?.baseSequence;
+  if (oldest !== undefined && index >= 0 && following === sequenceAfter(lastSequence, 1))
     return { kind: 'duplicate', baseOffset: OFFSET_FORGOTTEN, endOffset: oldest.baseOffset };
-  const expected = nextSequence(entry);
-  if (header.baseSequence === expected) return ACCEPTED;
   return refuse('OUT_OF_ORDER_SEQUENCE_NUMBER', header, `is out of order; ${expected} is next`);
-}
-
-/** Returns the number of records from one sequence to a later one. */
-function distance(from: number, to: number): number {
-  return (to - from + SEQUENCE_MODULUS) % SEQUENCE_MODULUS;
 }
 
 function nextSequence({ batches }: ProducerEntry): number {
