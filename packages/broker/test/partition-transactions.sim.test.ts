@@ -2,7 +2,7 @@ import { type ErrorCode, errorNumber, type PlantedBug, pureChecksum, utf8Encode 
 import { METADATA_VERSION } from '@moldau/metadata';
 import { ApiService, CoordinationService, type ProduceResult } from '@moldau/proto';
 import { describeProducers, fetch, listOffsets, produce, type ResponseOf, writeTxnMarkers } from '@moldau/protocol';
-import { BatchBuilder, splitBatches } from '@moldau/records';
+import { BatchBuilder, RESET_PRODUCER_ID, splitBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { PartitionInTransaction } from '../src/coordinator/transaction-partitions.ts';
 import { BrokerWorld } from './support/broker-world.ts';
@@ -257,4 +257,29 @@ test('transactions: markers of earlier epochs and coordinators are refused', asy
   expect(await world.mark(1, true)).toBe(0);
   expect(await world.mark(1, true)).toBe(0);
   expect(await world.mark(0, true, true)).toBe(errorNumber('INVALID_PRODUCER_EPOCH'));
+});
+
+test.each<[Readonly<Record<string, number>>, ErrorCode]>([
+  [{ producerEpoch: -1 }, 'INVALID_PRODUCER_EPOCH'],
+  [{ producerEpoch: 32_768 }, 'INVALID_PRODUCER_EPOCH'],
+  [{ producerId: -1 }, 'INVALID_REQUEST'],
+  [{ producerId: -2 }, 'INVALID_REQUEST'],
+  [{ producerId: RESET_PRODUCER_ID }, 'INVALID_REQUEST'],
+  [{ coordinatorEpoch: -2 }, 'TRANSACTION_COORDINATOR_FENCED'],
+])('transactions: a marker with %o is refused with %s, and nothing is stored', async (values, code) => {
+  const world = new TransactionWorld('impossible markers');
+  await world.start();
+  await world.produce(batch(0));
+  const of = { producerId: 8, producerEpoch: 0, coordinatorEpoch: 0, ...values };
+  const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
+  const marker = { ...of, committed: false, keepsEpoch: true, partitions: [{ topicId: world.topicId, partition: 0 }] };
+  const call = channel.call(CoordinationService.writeTransactionMarkers, { markers: [marker] }, LIMITS);
+  expect((await world.settle(call)).results).toEqual([{ errorCodes: [errorNumber(code)] }]);
+  // The epoch has 16 bits in the Kafka protocol.
+  if (of.producerEpoch < 2 ** 15) {
+    const asked = { ...of, transactionResult: false, topics: [{ name: 't', partitionIndexes: [0] }] };
+    const { markers } = await world.kafka(1).ask(writeTxnMarkers, 1, { markers: [asked] });
+    expect(markers[0]?.topics[0]?.partitions).toMatchObject([{ errorCode: errorNumber(code) }]);
+  }
+  expect(world.replica(1, world.topicId)).toMatchObject({ endOffset: 1, lastStableOffset: 0 });
 });

@@ -1,7 +1,9 @@
 import { type ErrorCode, type PartitionId, RequestError, type TopicId } from '@moldau/base';
 import type { TransactionEnd } from '@moldau/log';
 import { allowsTransactions, isLevelTooLow } from '@moldau/metadata';
+import { RESET_PRODUCER_ID } from '@moldau/records';
 import type { ProduceWait } from '../partition/partition.ts';
+import { PRODUCER_EPOCH_MAX } from '../transactions/transaction.ts';
 import { ledPartition } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
 
@@ -18,6 +20,8 @@ export async function writeMarker(
   end: TransactionEnd,
 ): Promise<ErrorCode | undefined> {
   if (isLevelTooLow(context.image(), allowsTransactions)) return 'UNSUPPORTED_VERSION';
+  const fault = markerFault(end);
+  if (fault !== undefined) return fault;
   try {
     const partition = ledPartition(context, at);
     // A producer may have added the partition to its transaction, but has no records in it. A marker would take an offset
@@ -42,4 +46,14 @@ export async function writeMarker(
     if (error instanceof RequestError) return error.code;
     throw error;
   }
+}
+
+/** Returns the error for a marker that no transaction can have. */
+function markerFault({ producer, coordinatorEpoch }: TransactionEnd): ErrorCode | undefined {
+  const { producerId, producerEpoch } = producer;
+  // A control batch with the id of a reset would make the partition forget all its producers.
+  if (producerId < 0 || producerId >= RESET_PRODUCER_ID) return 'INVALID_REQUEST';
+  if (producerEpoch < 0 || producerEpoch > PRODUCER_EPOCH_MAX) return 'INVALID_PRODUCER_EPOCH';
+  // DescribeProducers shows -1 for a producer without markers, and an operator may send that back.
+  return coordinatorEpoch < -1 ? 'TRANSACTION_COORDINATOR_FENCED' : undefined;
 }
