@@ -43,7 +43,7 @@ const SUCCESSORS: Readonly<Record<TransactionState, readonly TransactionState[]>
 };
 
 /** The highest epoch. Only the coordinator uses it, so that it can always fence a producer. */
-const PRODUCER_EPOCH_MAX = 32_767;
+export const PRODUCER_EPOCH_MAX = 32_767;
 /** The highest epoch of a producer. The next one gets a new producer id. */
 const CLIENT_EPOCH_MAX = PRODUCER_EPOCH_MAX - 1;
 
@@ -131,7 +131,7 @@ export function initialize(
     if (newProducerId === undefined) return NEEDS_ID;
     return { kind: 'changed', next: created(newProducerId, timeoutMs, context) };
   }
-  const isCurrent = current !== undefined && isSame(current, producerOf(transaction));
+  const isCurrent = current !== undefined && checkProducer(transaction, current) === undefined;
   const isRepeated = current !== undefined && !isCurrent && isSame(current, transaction.previous);
   if (current !== undefined && !isCurrent && !isRepeated) return refused('PRODUCER_FENCED');
   const { state } = transaction;
@@ -215,12 +215,10 @@ export function end(transaction: Transaction | undefined, request: EndRequest, c
 /** Aborts an open transaction and fences its producer, for another producer, an operator, or after its timeout. */
 export function fence(transaction: Transaction, context: DecisionContext): Decision {
   if (transaction.state !== 'Ongoing') return refused('INVALID_TXN_STATE');
-  const producerEpoch = transaction.producerEpoch + 1;
-  return change(
-    transaction,
-    { state: 'PrepareAbort', producerEpoch, previous: undefined, isEpochRaised: true },
-    context,
-  );
+  // A stored transaction may be open with the highest epoch. Its markers keep it, since no producer can use it again.
+  const isEpochRaised = transaction.producerEpoch < PRODUCER_EPOCH_MAX;
+  const producerEpoch = transaction.producerEpoch + (isEpochRaised ? 1 : 0);
+  return change(transaction, { state: 'PrepareAbort', producerEpoch, previous: undefined, isEpochRaised }, context);
 }
 
 /** Called when all partitions have their markers. */
@@ -286,7 +284,8 @@ function repeatedEnd(state: Exclude<TransactionState, 'Empty' | 'Ongoing'>, comm
 function checkProducer(transaction: Transaction | undefined, from: ProducerIdentity): ErrorCode | undefined {
   const newest = transaction && producerOf(transaction);
   if (newest?.producerId !== from.producerId) return 'INVALID_PRODUCER_ID_MAPPING';
-  return newest.producerEpoch === from.producerEpoch ? undefined : 'PRODUCER_FENCED';
+  const isCurrent = newest.producerEpoch === from.producerEpoch && from.producerEpoch <= CLIENT_EPOCH_MAX;
+  return isCurrent ? undefined : 'PRODUCER_FENCED';
 }
 
 function isSame(one: ProducerIdentity, other: ProducerIdentity | undefined): boolean {
