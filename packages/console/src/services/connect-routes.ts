@@ -4,7 +4,7 @@ import { Hono } from 'hono';
 import type { Audit } from '../access/audit.ts';
 import { requireClusterRight } from '../access/cluster-rights.ts';
 import type { Viewers } from '../access/viewers.ts';
-import { type Config, HIDDEN, isHidden, withoutSecrets, withSecrets } from './connect-secrets.ts';
+import { type Config, checkDestination, HIDDEN, isHidden, withoutSecrets, withSecrets } from './connect-secrets.ts';
 import { askService, restOf, type ServiceOptions, type ServiceRequest, throwRefusal } from './service.ts';
 
 /** `configures` can make a connector read any topic that its worker may read. */
@@ -110,7 +110,7 @@ class Exchange {
     const isConfig = request.path[0] === 'connectors' && request.path[2] === 'config';
     const isCreation = request.path.length === 1 && request.method === 'POST';
     const given = fieldsOf(isCreation ? fieldsOf(body)['config'] : body);
-    const restored = (isConfig || isCreation) && (await this.#restored(request.path[1], given));
+    const restored = (isConfig || isCreation) && (await this.#restored(request, given));
     const answer = await this.#ask(request, restored ? restored.config : body);
     const secrets = restored ? restored.secrets : [];
     throwRefusal(this.#name, answer, (text) => secrets.reduce((rest, secret) => rest.replaceAll(secret, HIDDEN), text));
@@ -119,16 +119,25 @@ class Exchange {
     return jsonResponse(await this.#shown(answer.json, isConfig), answer.status);
   }
 
-  /** Returns undefined if nothing is hidden. A new connector has no secrets to keep. @throws HttpError */
-  async #restored(connector: string | undefined, given: Config): Promise<ReturnType<typeof withSecrets> | undefined> {
-    if (!Object.values(given).some(isHidden)) return undefined;
+  /**
+   * Returns undefined if the change keeps no secret. A PATCH keeps those that it omits, and a new connector has none.
+   * @throws HttpError
+   */
+  async #restored({ method, path }: Request, given: Config): Promise<ReturnType<typeof withSecrets> | undefined> {
+    const isPatch = method === 'PATCH';
+    const hasHidden = Object.values(given).some(isHidden);
+    if (!isPatch && !hasHidden) return undefined;
+    const connector = path[1];
     const answer =
       connector === undefined
         ? undefined
         : await this.#ask({ method: 'GET', path: ['connectors', connector, 'config'] });
     if (answer !== undefined && answer.status !== 404) throwRefusal(this.#name, answer);
     const current = fieldsOf(answer?.status === 200 ? answer.json : undefined);
-    return withSecrets(given, current, await this.#passwordsOf(current));
+    const declared = await this.#passwordsOf(current);
+    const restored = hasHidden ? withSecrets(given, current, declared) : undefined;
+    checkDestination(isPatch ? { ...withoutSecrets(current, declared), ...given } : given, current, declared);
+    return restored;
   }
 
   /** Configurations are below the name `config`, at several depths. A trace and the offset of a source may quote a record. */

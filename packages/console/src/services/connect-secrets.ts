@@ -13,6 +13,11 @@ const PASSWORD_AS_PARAMETER = /((?:password|pwd|secret|token|key|sig)=)([^&;]+)/
 /** A longer value is hidden whole if it may have a password, because the patterns take more than linear time. */
 const SEARCHED_LENGTH_MAX = 4_096;
 
+/** Settings that decide who gets a secret, and whether it is encrypted on its way. */
+const DESTINATION_NAME =
+  /host|port|url|uri|endpoint|server|address|prox|broker|region|bucket|ssl|tls|protocol|mechanism|auth|driver|connector\.class|^(database|connection)\./i;
+const DESTINATION_VALUE = /:\/\/|:\d+$/;
+
 export type Config = Readonly<Record<string, unknown>>;
 
 /** @param declared the settings that the plugin declares as passwords */
@@ -44,6 +49,24 @@ export function withSecrets(
   });
   // A secret may be a part of a longer one.
   return { config: Object.fromEntries(entries), secrets: secrets.sort((left, right) => right.length - left.length) };
+}
+
+/**
+ * Refuses a change that would send a secret which the viewer does not know to another place. `next` is the whole new
+ * configuration, with the hidden forms of the secrets that it keeps. @throws HttpError
+ */
+export function checkDestination(next: Config, current: Config, declared: ReadonlySet<string>): void {
+  const kept = Object.keys(next).filter((name) => isHidden(next[name]));
+  if (kept.length === 0) return;
+  const before = new Map(Object.entries(withoutSecrets(current, declared)));
+  const after = new Map(Object.entries(next));
+  const changed = [...after.keys(), ...before.keys()].find((name) => {
+    const [old, given] = [before, after].map((config) => String(config.get(name) ?? ''));
+    return old !== given && (DESTINATION_NAME.test(name) || DESTINATION_VALUE.test(given ?? ''));
+  });
+  if (changed === undefined) return;
+  const message = `${changed} is changed, and decides where secrets go: write ${kept.join(', ')} again`;
+  throw new HttpError(400, 'INVALID_ARGUMENT', message);
 }
 
 export function isHidden(value: unknown): boolean {
