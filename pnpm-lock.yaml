@@ -582,6 +582,9 @@ importers:
         specifier: 'catalog:'
         version: 4.13.27
     devDependencies:
+      '@moldau/registry':
+        specifier: workspace:*
+        version: link:../registry
       '@moldau/testing':
         specifier: workspace:*
         version: link:../testing

@@ -176,11 +176,12 @@ test('masking: each route that returns records hides what the rules name', async
 });
 
 describe('registry', () => {
-  test('a console that masks registers a schema, but imports none under a given id', async () => {
+  test('a console that masks registers a schema, but imports none and deletes none permanently', async () => {
     const { url, got } = await service({ 'POST /subjects/s/versions': [200, { id: 2 }] });
     const { viewer } = await open({ registry: { url }, masks: [{ topic: 'a', part: 'value', path: '$.card' }] });
     const target = '/api/registry/subjects/s/versions';
     expect((await viewer.ask('POST', target, { schema: '"int"', id: 1 })).json.code).toBe('MASKING');
+    expect((await viewer.ask('DELETE', '/api/registry/subjects/s?permanent=true')).json.code).toBe('MASKING');
     expect(got).toEqual([]);
     expect((await viewer.ask('POST', target, { schema: '"int"' })).json).toEqual({ id: 2 });
   });
@@ -276,6 +277,32 @@ describe('connect', () => {
       'connect=w connector=copy',
     ]);
   });
+
+  test.each([
+    ['PUT', { ...shown, host: 'other' }],
+    ['PUT', { ...shown, url: 'pg://ann:mine@other/x' }],
+    ['PUT', { ...shown, target: 'other:5432' }],
+    ['PUT', { ...shown, 'connector.class': 'Echo' }],
+    ['PATCH', { host: 'other' }],
+    ['PATCH', { 'database.sslmode': 'disable' }],
+    ['PATCH', { url: null }],
+  ])('a hidden secret is not sent to another place: %s %j', async (method, change) => {
+    const { url, got } = await service(answers);
+    const { viewer } = await open({ connect: new Map([['w', { url }]]) });
+    const reply = await viewer.ask(method, '/api/connect/w/connectors/c/config', change);
+    expect(reply.json.message).toMatch(/decides where secrets go: write pin.* again/);
+    expect(got.filter(({ request }) => !request.startsWith('GET'))).toEqual([]);
+  });
+
+  test.each([{ topics: 'b' }, { host: 'other', pin: 'mine', url: 'pg://ann:mine@other/x' }])(
+    'a change that moves no hidden secret is passed on: %j',
+    async (change) => {
+      const { url, got } = await service(answers);
+      const { viewer } = await open({ connect: new Map([['w', { url }]]) });
+      await viewer.ask('PATCH', '/api/connect/w/connectors/c/config', change);
+      expect(got.at(-1)).toMatchObject({ request: 'PATCH /connectors/c/config', body: JSON.stringify(change) });
+    },
+  );
 
   test('a console that masks shows no record in a trace or an offset, and configures no connector', async () => {
     const { url } = await service(answers);

@@ -1,4 +1,5 @@
 export * from './api-types.ts';
+export { contextOf, DEFAULT_CONTEXT, qualified, split } from './contexts.ts';
 export {
   type Framed,
   frame,

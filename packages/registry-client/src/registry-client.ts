@@ -11,7 +11,17 @@ import {
   subjectVersionOf,
   textOf,
 } from './answers.ts';
-import type { Mode, RegistryConfig, Schema, SchemaDefinition, SchemaVersion, SubjectVersion } from './api-types.ts';
+import {
+  ERROR_CODES,
+  type Mode,
+  type RegistryConfig,
+  type Schema,
+  type SchemaDefinition,
+  type SchemaVersion,
+  type SubjectVersion,
+} from './api-types.ts';
+import { qualified, split } from './contexts.ts';
+import { RegistryError } from './registry-error.ts';
 import {
   type Call,
   invalid,
@@ -20,6 +30,8 @@ import {
   Transport,
   unlessAborted,
 } from './transport.ts';
+
+const NOT_FOUND: readonly number[] = [ERROR_CODES.subjectNotFound, ERROR_CODES.versionNotFound];
 
 /** The options of a call: these, all optional, with a deadline and a signal. */
 type Options<T> = RegistryCallOptions & { readonly [Name in keyof T]?: T[Name] | undefined };
@@ -56,8 +68,8 @@ export class RegistryClient {
 
   /** Returns the schema of a guid. */
   async schemaByGuid(guid: string, { timeoutMs, signal }: RegistryCallOptions = {}): Promise<Schema> {
-    if (!/^[0-9a-f-]{36}$/i.test(guid)) throw invalid(`${JSON.stringify(guid)} is not a guid`);
-    const ask = async (): Promise<Schema> => schemaOf(await this.#get(`/schemas/guids/${guid}`, { timeoutMs }));
+    const path = guidPath(guid);
+    const ask = async (): Promise<Schema> => schemaOf(await this.#get(path, { timeoutMs }));
     return unlessAborted(this.#schemas.get(guid, ask), signal);
   }
 
@@ -136,6 +148,32 @@ export class RegistryClient {
     return schemaVersionOf(await this.#get(versionPath(subject, version), { ...options, query }));
   }
 
+  /**
+   * Returns the version that is stored under exactly this subject, also a soft-deleted one. `version` follows an alias,
+   * which can be set at any time. What a reference or an id means must not change with it.
+   */
+  async storedVersion(
+    subject: string,
+    version: number | 'latest',
+    options: RegistryCallOptions = {},
+  ): Promise<SchemaVersion> {
+    const call = { ...options, deleted: true };
+    try {
+      const found = await this.version(subject, version, call);
+      if (qualified(found.subject) === qualified(subject)) return found;
+    } catch (error) {
+      // The subject that an alias names may lack the version.
+      if (!(error instanceof RegistryError && NOT_FOUND.includes(error.errorCode))) throw error;
+    }
+    // The list follows no alias. It covers one context, which may be that of the registry's URL.
+    const stored = (await this.schemas({ ...call, subjectPrefix: subject })).findLast(
+      (each) => split(each.subject).name === split(subject).name && (version === 'latest' || each.version === version),
+    );
+    if (stored !== undefined) return stored;
+    const message = `version ${version} of the subject ${JSON.stringify(subject)} is not registered`;
+    throw new RegistryError('refused', message, { status: 404, errorCode: ERROR_CODES.versionNotFound });
+  }
+
   /** Returns the latest version whose metadata has all these properties. */
   async latestWithMetadata(
     subject: string,
@@ -163,6 +201,11 @@ export class RegistryClient {
   async versionsOfId(id: number, options: Options<Scope & Paged> = {}): Promise<SubjectVersion[]> {
     const query = pick(options, 'subject', 'deleted', 'offset', 'limit');
     return listOf(await this.#get(`/schemas/ids/${whole(id)}/versions`, { ...options, query }), subjectVersionOf);
+  }
+
+  /** Returns the contexts that have the schema of a guid. */
+  async contextsOfGuid(guid: string, options: RegistryCallOptions = {}): Promise<string[]> {
+    return listOf(await this.#get(`${guidPath(guid)}/ids`, options), (each) => textOf(objectOf(each)['context']));
   }
 
   /** Returns the deleted versions. A permanent delete needs a soft delete before it. */
@@ -256,6 +299,11 @@ function name(subject: string): string {
 function whole(number: number): number {
   if (!Number.isSafeInteger(number)) throw invalid(`an id or a version is a whole number, not ${String(number)}`);
   return number;
+}
+
+function guidPath(guid: string): string {
+  if (!/^[0-9a-f-]{36}$/i.test(guid)) throw invalid(`${JSON.stringify(guid)} is not a guid`);
+  return `/schemas/guids/${guid}`;
 }
 
 function versionPath(subject: string, version: number | 'latest'): string {

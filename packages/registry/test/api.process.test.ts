@@ -240,6 +240,17 @@ describe('registry', () => {
     expect(await get('/schemas?ruleType=CEL&latestOnly=true')).toMatchObject([{ subject, version: 4 }]);
   });
 
+  test('an alias changes neither a stored version nor the context of an id', async () => {
+    const id = await api.register('stored', record('Stored', 'a'));
+    await api.register('stored-too', record('Stored', 'b'));
+    for (const alias of ['stored-too', 'absent', ':.other:stored']) {
+      await api.setConfig({ alias }, { subject: 'stored' });
+      expect(await api.storedVersion('stored', 1)).toMatchObject({ subject: 'stored', id });
+      await expect(api.storedVersion('stored', 2)).rejects.toMatchObject({ status: 404 });
+    }
+    await expect(api.setConfig({ alias: ':.other:x' })).rejects.toThrow('Only a subject can be an alias');
+  });
+
   test('a config changes setting by setting, and an alias stands for its subject', async () => {
     expect((await send('PUT /config', { compatibility: 'full' })).json).toEqual({ compatibility: 'FULL' });
     await api.setConfig({ alias: 'first' }, { subject: 'nickname' });

@@ -9,6 +9,6 @@ export { type JsonNode, KINDS } from './json/node.ts';
 export { incompatibilities, parseSchema } from './parse-schema.ts';
 export { ProtobufSchema } from './protobuf/protobuf-schema.ts';
 export type { ProtoField, ProtoMessage, ProtoType } from './protobuf/types.ts';
-export { resolveSource } from './resolve-source.ts';
+export { fetchSource, resolveSource, type SchemaFinder, type SchemaKey } from './resolve-source.ts';
 export type { MessageName, Misfit, ReferencedText, Schema, SchemaSource } from './schema.ts';
-export { SchemaCache, type SchemaFinder, type SchemaKey } from './schema-cache.ts';
+export { SchemaCache } from './schema-cache.ts';

@@ -1,8 +1,8 @@
 import { RecentlyUsed } from '@moldau/base';
-import type { RegistryClient } from '@moldau/registry-client';
+import type { RegistryCallOptions } from '@moldau/registry-client';
 import { SchemaError } from './errors.ts';
 import { parseSchema } from './parse-schema.ts';
-import { resolveSource, sourceCharacters } from './resolve-source.ts';
+import { fetchSource, type SchemaFinder, type SchemaKey, sourceCharacters } from './resolve-source.ts';
 import type { Schema } from './schema.ts';
 
 /** Parsed schemas that a cache keeps. */
@@ -10,26 +10,22 @@ const SCHEMAS_KEPT_MAX = 1000;
 /** Characters of their texts and references. A parsed schema takes some 20 bytes for each. */
 const CHARACTERS_KEPT_MAX = 8 * 1024 * 1024;
 
-/** The id of a schema, or its guid. */
-export type SchemaKey = number | string;
-
-/** The calls of a `RegistryClient` that a cache needs. */
-export type SchemaFinder = Pick<RegistryClient, 'schemaById' | 'schemaByGuid' | 'version'>;
-
 /** A schema that cannot be parsed is kept too, so that each of its records does not parse it again. */
 type Entry = Schema | SchemaError;
 
 /** Parsed schemas by id. A loop over records calls `peek`, and awaits `get` only if that returns nothing. */
 export class SchemaCache {
   readonly #registry: SchemaFinder;
+  readonly #call: RegistryCallOptions;
   readonly #entries = new RecentlyUsed<SchemaKey, Entry>({
     entriesMax: SCHEMAS_KEPT_MAX,
     sizeMax: CHARACTERS_KEPT_MAX,
   });
   readonly #loading = new Map<SchemaKey, Promise<Entry>>();
 
-  constructor(registry: SchemaFinder) {
+  constructor(registry: SchemaFinder, call: RegistryCallOptions = {}) {
     this.#registry = registry;
+    this.#call = call;
   }
 
   /** Returns a schema that is loaded. */
@@ -55,9 +51,7 @@ export class SchemaCache {
   }
 
   async #load(key: SchemaKey): Promise<Entry> {
-    const registry = this.#registry;
-    const definition = await (typeof key === 'number' ? registry.schemaById(key) : registry.schemaByGuid(key));
-    const source = await resolveSource(registry, definition);
+    const source = await fetchSource(this.#registry, key, this.#call);
     try {
       const schema = parseSchema({ ...source, isRegistered: true });
       this.#entries.set(key, schema, sourceCharacters(source));

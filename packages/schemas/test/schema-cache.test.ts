@@ -17,7 +17,8 @@ function registry(schema: string, next: (subject: string) => string) {
   const finder: SchemaFinder = {
     schemaById: (id) => answer(String(id), schema, first),
     schemaByGuid: (guid) => answer(guid, schema, first),
-    version: (subject) =>
+    contextsOfGuid: async () => ['.'],
+    storedVersion: (subject) =>
       answer(subject, `{"items":{"$ref":"${next(subject)}"},"type":"array"}`, [reference(next(subject))]),
   };
   return { cache: new SchemaCache(finder), calls, state };

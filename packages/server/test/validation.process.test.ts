@@ -30,6 +30,7 @@ afterAll(() => Promise.all(closers.map((close) => close())));
 /** Each subject has one version. */
 class Registry {
   readonly versions = new Map<string, SchemaDefinition & { readonly id: number }>();
+  readonly aliases = new Map<string, string>();
   readonly requests: IncomingMessage[] = [];
   state: 'up' | 'failing' | 'silent' = 'up';
 
@@ -40,8 +41,10 @@ class Registry {
     const listed = [...this.versions].flatMap(([subject, each]) =>
       each.id === Number(id) ? { subject, version: 1 } : [],
     );
-    const found = first === 'subjects' ? this.versions.get(subject) : undefined;
-    const body = found ? { ...found, subject, version: 1 } : listed.length > 0 ? listed : undefined;
+    const all = [...this.versions].map(([subject, each]) => ({ ...each, subject, version: 1 }));
+    const named = this.aliases.get(subject) ?? subject;
+    const found = first === 'subjects' ? all.find((each) => each.subject === named) : undefined;
+    const body = first?.startsWith('schemas?') ? all : (found ?? (listed.length > 0 ? listed : undefined));
     response.statusCode = this.state === 'failing' ? 503 : body === undefined ? 404 : 200;
     response.end(
       JSON.stringify(response.statusCode === 200 ? body : { error_code: response.statusCode * 100 + 3, message: 'no' }),
@@ -114,6 +117,17 @@ describe('validator', () => {
       5: expect.stringContaining('the value does not fit schema 2: $: '),
       6: expect.stringContaining('the value has the schema id 3, which is unusable'),
       7: expect.stringContaining('the value does not begin with a schema id'),
+    });
+  });
+
+  test('an alias changes neither the schema of an id nor what it references', async () => {
+    const references = [{ name: 'part.json', subject: 'part', version: 1 }];
+    registry.versions.set('part', { id: 171, ...NUMBER });
+    registry.versions.set('aliased-value', { id: 172, schemaType: 'JSON', schema: '{"$ref":"part.json"}', references });
+    registry.versions.set('anything', { id: 173, schemaType: 'JSON', schema: '{}' });
+    registry.aliases.set('part', 'anything').set('aliased-value', 'anything');
+    expect(await reasons('aliased', [json(172, 1), json(172, 'x')])).toEqual({
+      1: expect.stringContaining('the value does not fit schema 172'),
     });
   });
 

@@ -32,11 +32,7 @@ export function registryRoutes({ viewers, audit, registry, isMasking }: Parts): 
     const changes = method !== 'GET' && !isQuestion;
     const run = async (): Promise<Response> => {
       await checkRights(registry, caller, changes);
-      if (isMasking && changes && 'id' in Object(body)) {
-        const message =
-          'an imported schema could rename masked fields, so this console imports none: use the command line';
-        throw new HttpError(403, 'MASKING', message);
-      }
+      if (isMasking && changes) checkKeepsNames(query, body);
       const login = registry.login ?? caller.login;
       const request = { method, path, query, login, body: body === undefined ? undefined : stringifyJson(body) };
       const answer = await askService(NAME, registry, request);
@@ -46,6 +42,18 @@ export function registryRoutes({ viewers, audit, registry, isMasking }: Parts): 
     if (!changes) return await run();
     return await audit.change({ c, caller, action: `${method} registry`, resource: `${path.join('/')}${query}` }, run);
   });
+}
+
+/**
+ * Masks name fields, so a console that masks must not give stored records another schema. An import can reuse an id. After
+ * a permanent delete, a guid can come back with other references. @throws HttpError
+ */
+function checkKeepsNames(query: string, body: unknown): void {
+  const isPermanent = new URLSearchParams(query).getAll('permanent').some((value) => value !== 'false');
+  const change = 'id' in Object(body) ? 'an import' : isPermanent ? 'a permanent delete' : undefined;
+  if (change === undefined) return;
+  const message = `${change} of a schema could rename masked fields, so this console refuses it: use the command line`;
+  throw new HttpError(403, 'MASKING', message);
 }
 
 /** A registry that gets the viewer's login and checks it decides alone. @throws HttpError */

@@ -1,5 +1,5 @@
 import { type RegistryClient, RegistryError } from '@moldau/registry-client';
-import { parseSchema, resolveSource, SchemaError, type SchemaSource } from '@moldau/schemas';
+import { fetchSource, parseSchema, SchemaError, type SchemaSource } from '@moldau/schemas';
 import type { FoundSchema, SchemaName } from './frame.ts';
 
 /** More schemas than the records of a topic have. Binary data that only looks like a frame names any number of them. */
@@ -45,7 +45,7 @@ export class SchemaFinder {
     if (this.#misses.size >= MISSES_MAX)
       return { missing: `the registry does not know ${MISSES_MAX} other schemas either` };
     try {
-      const source = await fetched(this.#registry, name);
+      const source = { ...(await fetchSource(this.#registry, name, { timeoutMs: LOOKUP_MS_MAX })), isRegistered: true };
       if (this.#sources.size >= SCHEMAS_MAX) this.#sources.clear();
       this.#sources.set(name, source);
       return source;
@@ -73,12 +73,4 @@ export function parsed(name: SchemaName, source: FoundSource): FoundSchema {
     if (!(error instanceof SchemaError)) throw error;
     return { missing: `schema ${name} cannot be read: ${error.message}` };
   }
-}
-
-async function fetched(registry: RegistryClient, name: SchemaName): Promise<SchemaSource> {
-  const options = { timeoutMs: LOOKUP_MS_MAX };
-  const found = await (typeof name === 'number'
-    ? registry.schemaById(name, options)
-    : registry.schemaByGuid(name, options));
-  return { ...(await resolveSource(registry, found, options)), isRegistered: true };
 }

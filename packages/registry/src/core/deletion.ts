@@ -1,10 +1,10 @@
 /** A soft delete hides versions, and their ids still resolve. A permanent delete removes what is soft-deleted. */
 import { present } from '@moldau/base';
+import { contextOf, DEFAULT_CONTEXT } from '@moldau/registry-client';
 import { type VersionName, versionOf, versionsOf } from './queries.ts';
 import { quoted, Refusal } from './refusal.ts';
 import type { Change, Plan, RegistryState, Version } from './registry-state.ts';
 import { checkWritable } from './settings.ts';
-import { contextOf, DEFAULT_CONTEXT } from './subject-name.ts';
 
 /** The subject loses its config and mode too. The result is the deleted versions. @throws Refusal */
 export function planSubjectDeletion(state: RegistryState, subject: string, permanent: boolean): Plan<number[]> {

@@ -1,8 +1,9 @@
 /** Finds versions. What is missing is a Refusal. */
+
+import { contextOf, DEFAULT_CONTEXT, qualified, split } from '@moldau/registry-client';
 import { NUMBER_MAX } from './fields.ts';
 import { quoted, Refusal } from './refusal.ts';
 import type { RegistryState, Version } from './registry-state.ts';
-import { contextOf, DEFAULT_CONTEXT, qualified, split } from './subject-name.ts';
 
 /** Which versions a request sees. */
 export type Visibility = 'live' | 'all' | 'deleted';
@@ -69,8 +70,8 @@ export function versionsWithGuid(state: RegistryState, guid: string): [Version, 
   throw new Refusal('schemaNotFound', `Schema ${quoted(guid)} not found. Check the guid.`);
 }
 
-/** Returns the subject that a name stands for. An alias of an alias is not followed. */
+/** Returns the subject that a name stands for. An alias of an alias is not followed, nor one of a whole context. */
 export function withoutAlias(state: RegistryState, subject: string): string {
   const alias = state.configs.get(subject)?.alias;
-  return alias ? qualified(alias, contextOf(subject)) : subject;
+  return alias && split(subject).name !== '' ? qualified(alias, contextOf(subject)) : subject;
 }

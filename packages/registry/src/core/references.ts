@@ -1,10 +1,10 @@
 import type { SchemaReference } from '@moldau/registry-client';
+import { contextOf, qualified } from '@moldau/registry-client';
 import type { ReferencedText, SchemaSource } from '@moldau/schemas';
 import type { Content } from './fields.ts';
 import { liveVersions } from './queries.ts';
 import { quoted, Refusal } from './refusal.ts';
 import type { RegistryState } from './registry-state.ts';
-import { contextOf, qualified } from './subject-name.ts';
 
 /** Direct and indirect references of one schema. */
 const REFERENCES_MAX = 1_000;

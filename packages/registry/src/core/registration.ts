@@ -1,5 +1,6 @@
 /** The decisions about a new version. Parsing and comparing schemas is slow, so `submissions.ts` does that between them. */
 import { isDeepStrictEqual } from 'node:util';
+import { contextOf, DEFAULT_CONTEXT } from '@moldau/registry-client';
 import { contractOf } from './data-contract.ts';
 import { type Content, NUMBER_MAX } from './fields.ts';
 import { guidOf } from './guid.ts';
@@ -8,7 +9,7 @@ import { checkReferencesLive, pinned } from './references.ts';
 import { quoted, Refusal } from './refusal.ts';
 import type { Change, Plan, RegistryState, Version } from './registry-state.ts';
 import { checkWritable, type EffectiveConfig, effectiveConfig, effectiveMode } from './settings.ts';
-import { checkSubject, contextOf, DEFAULT_CONTEXT } from './subject-name.ts';
+import { checkSubject } from './subject-name.ts';
 
 /** A schema that a caller sends for a subject. */
 export interface Submission {

@@ -1,7 +1,8 @@
 import { getOrCreate, unreachable } from '@moldau/base';
 import type { Mode, RegistryConfig, SubjectVersion } from '@moldau/registry-client';
+import { contextOf, DEFAULT_CONTEXT, qualified } from '@moldau/registry-client';
 import type { Content } from './fields.ts';
-import { contextOf, DEFAULT_CONTEXT, isInScope, qualified } from './subject-name.ts';
+import { isInScope } from './subject-name.ts';
 
 /** A version of a subject. It is immutable, and the API shows it as it is. */
 export interface Version extends SubjectVersion, Content {

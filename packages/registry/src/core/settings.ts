@@ -1,10 +1,11 @@
 /** Config and mode. A subject inherits from its context, and a context from the global scope. */
 import { isDeepStrictEqual } from 'node:util';
 import type { CompatibilityLevel, Mode, RegistryConfig } from '@moldau/registry-client';
+import { contextOf, qualified, split } from '@moldau/registry-client';
 import { liveVersions } from './queries.ts';
 import { quoted, Refusal } from './refusal.ts';
 import type { Change, Plan, RegistryState } from './registry-state.ts';
-import { checkScope, contextOf, GLOBAL_SCOPE, isInScope, qualified } from './subject-name.ts';
+import { checkScope, GLOBAL_SCOPE, isInScope } from './subject-name.ts';
 
 export type EffectiveConfig = RegistryConfig & { readonly compatibilityLevel: CompatibilityLevel };
 
@@ -54,6 +55,8 @@ export function planConfig(
 ): Plan<undefined> {
   checkScope(scope);
   checkWritable(state, scope);
+  if (given.alias && split(scope).name === '')
+    throw new Refusal('invalidSubject', 'Only a subject can be an alias. Send the setting to /config/SUBJECT.');
   const old = state.configs.get(scope) ?? {};
   const kept = Object.entries(old).filter(([name]) => !removed.includes(name));
   const config = { ...Object.fromEntries(kept), ...given };

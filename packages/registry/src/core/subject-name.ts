@@ -1,34 +1,13 @@
-/**
- * A subject of the context `.shop` is called `:.shop:orders-value`, and one of the default context `.` only
- * `orders-value`. A scope is what can have settings: a subject, a context (`:.shop:`), or the default context (``).
- */
+/** A scope is what can have settings: a subject, a context (`:.shop:`), or the default context (``). */
+import { contextOf, split } from '@moldau/registry-client';
 import { quoted, Refusal } from './refusal.ts';
 
-export const DEFAULT_CONTEXT = '.';
 /** The scope whose settings apply to all contexts. */
 export const GLOBAL_SCOPE = ':.__GLOBAL:';
 /** As the start of a prefix: any context. */
 export const ANY_CONTEXT = ':*:';
 /** A topic and the full name of a record, several times. */
 const SUBJECT_LENGTH_MAX = 1_024;
-
-export function split(subject: string): { readonly context: string; readonly name: string } {
-  if (!subject.startsWith(':.')) return { context: DEFAULT_CONTEXT, name: subject };
-  const end = subject.indexOf(':', 1);
-  if (end < 0) return { context: subject.slice(1), name: '' };
-  return { context: subject.slice(1, end), name: subject.slice(end + 1) };
-}
-
-export function contextOf(subject: string): string {
-  return split(subject).context;
-}
-
-/** Returns the one spelling of a subject or scope. A name without a context is in `context`. */
-export function qualified(subject: string, context: string = DEFAULT_CONTEXT): string {
-  const parts = subject.startsWith(':.') ? split(subject) : { context, name: subject };
-  const isPlain = parts.context === DEFAULT_CONTEXT && !parts.name.startsWith(':.');
-  return isPlain ? parts.name : `:${parts.context}:${parts.name}`;
-}
 
 export function isInScope(subject: string, scope: string): boolean {
   const { context, name } = split(scope);

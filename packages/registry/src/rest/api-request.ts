@@ -1,12 +1,12 @@
 import { type HttpEnv, mediaType, readText } from '@moldau/http';
-import { CONTENT_TYPE } from '@moldau/registry-client';
+import { CONTENT_TYPE, DEFAULT_CONTEXT, qualified } from '@moldau/registry-client';
 import type { Context } from 'hono';
 import { contentOf, type Fields, fieldsOf, flagOf, integerOf, optional } from '../core/fields.ts';
 import { type VersionName, type Visibility, versionNameOf, withoutAlias } from '../core/queries.ts';
 import { Refusal } from '../core/refusal.ts';
 import type { Submission } from '../core/registration.ts';
 import type { RegistryState } from '../core/registry-state.ts';
-import { ANY_CONTEXT, DEFAULT_CONTEXT, qualified } from '../core/subject-name.ts';
+import { ANY_CONTEXT } from '../core/subject-name.ts';
 
 /** The types of JSON, the preferred one first. */
 const MEDIA_TYPES: readonly string[] = [CONTENT_TYPE, 'application/vnd.schemaregistry+json', 'application/json'];

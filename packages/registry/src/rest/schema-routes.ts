@@ -1,8 +1,8 @@
-import { SCHEMA_TYPES } from '@moldau/registry-client';
+import { contextOf, SCHEMA_TYPES } from '@moldau/registry-client';
 import { RULE_LISTS, rulesOf } from '../core/fields.ts';
 import { isVisible, versionsWithGuid, versionsWithId } from '../core/queries.ts';
 import type { Version } from '../core/registry-state.ts';
-import { contextOf, hasPrefix } from '../core/subject-name.ts';
+import { hasPrefix } from '../core/subject-name.ts';
 import { type Call, type Route, Verbatim } from './route.ts';
 import { formatted } from './subject-routes.ts';
 

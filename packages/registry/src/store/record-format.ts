@@ -12,7 +12,7 @@
  * The last one is Moldau's own. It is a NOOP, which other registries skip.
  */
 import { unreachable } from '@moldau/base';
-import { guidText, SCHEMA_TYPES } from '@moldau/registry-client';
+import { contextOf, guidText, qualified, SCHEMA_TYPES, split } from '@moldau/registry-client';
 import {
   configOf,
   contentOf,
@@ -26,7 +26,6 @@ import {
 } from '../core/fields.ts';
 import { guidOf } from '../core/guid.ts';
 import type { Change, Version } from '../core/registry-state.ts';
-import { contextOf, qualified, split } from '../core/subject-name.ts';
 
 const HIGHEST_ID = '__highest_id';
 const TENANT = 'default';

@@ -149,7 +149,7 @@ export class SchemaCatalog {
       const call = { signal: AbortSignal.any([this.#closing.signal, AbortSignal.timeout(LOOKUP_MS_MAX)]) };
       const versions = await registry.versionsOfId(id, call).catch(noneIfNotFound);
       // `schemaById` has a cache, but a registry that was set up again gives its ids to other schemas.
-      const version = versions[0] && (await registry.version(versions[0].subject, versions[0].version, call));
+      const version = versions[0] && (await registry.storedVersion(versions[0].subject, versions[0].version, call));
       const source = version && (await resolveSource(registry, version, call));
       this.#outage = undefined;
       if (source !== undefined) return this.#keep(id, source, new Set(versions.map(({ subject }) => subject)));

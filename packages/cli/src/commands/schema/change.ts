@@ -2,7 +2,7 @@ import type { RegistryClient } from '@moldau/registry-client';
 import { CliError, EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { counted } from '../../output/counted.ts';
-import { type RegistryFlags, seenFrom, unlessMissing, versionOf, withRegistry } from './connection.ts';
+import { type RegistryFlags, unlessMissing, versionOf, withRegistry } from './connection.ts';
 import { type FileFlags, readSchemaFile } from './schema-file.ts';
 
 interface RegisterFlags extends RegistryFlags, FileFlags {
@@ -77,7 +77,7 @@ async function registration(
   subject: string,
   flags: RegisterFlags,
 ): Promise<Registration> {
-  const schema = await readSchemaFile(context, seenFrom(registry, subject), flags);
+  const schema = await readSchemaFile(context, { registry, subject }, flags);
   const call = () => ({ ...context.call, normalize: flags.normalize });
   const before = await unlessMissing(registry.lookup(subject, schema, call()));
   const { id = before?.id, asVersion = before?.version } = flags;

@@ -49,12 +49,6 @@ export async function unlessMissing<T>(call: Promise<T>): Promise<T | undefined>
   }
 }
 
-/** Returns the registry as the references of a subject see it: a name without a context is in that of the subject. */
-export function seenFrom(registry: RegistryClient, subject: string): Pick<RegistryClient, 'version'> {
-  const [prefix = ''] = /^:\.[^:]*:/.exec(subject) ?? [];
-  return { version: (name, ...others) => registry.version(name.startsWith(':.') ? name : prefix + name, ...others) };
-}
-
 /** @throws CliError */
 export function versionOf(text = 'latest'): number | 'latest' {
   if (text === 'latest') return text;

@@ -5,7 +5,7 @@ import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { write } from '../../io.ts';
 import { diffText, lineDiff } from '../../output/line-diff.ts';
-import { type RegistryFlags, seenFrom, versionOf, withRegistry } from './connection.ts';
+import { type RegistryFlags, versionOf, withRegistry } from './connection.ts';
 import { type FileFlags, readSchemaFile } from './schema-file.ts';
 import { readable } from './show.ts';
 
@@ -56,17 +56,19 @@ async function fileSides(
   { subject, from }: Arguments,
   flags: FileFlags,
 ): Promise<[Side, Side]> {
-  const inContext = seenFrom(registry, subject);
   const printed = async ({ name, schema }: Side): Promise<Side> => {
     try {
-      const { text } = parseSchema({ ...(await resolveSource(inContext, schema, context.call)), isRegistered: true });
+      const { text } = parseSchema({
+        ...(await resolveSource(registry, { ...schema, subject }, context.call)),
+        isRegistered: true,
+      });
       return { name, schema: { ...schema, schema: text } };
     } catch (error) {
       if (!(error instanceof SchemaError)) throw error;
       throw new CliError('INVALID_SCHEMA', `${name}: ${error.message}`, { exitCode: EXIT.someFailed });
     }
   };
-  const local = { name: flags.file, schema: await readSchemaFile(context, inContext, flags) };
+  const local = { name: flags.file, schema: await readSchemaFile(context, { registry, subject }, flags) };
   return [await printed(await sideOf(context, registry, subject, from)), await printed(local)];
 }
 

@@ -1,6 +1,8 @@
 import path from 'node:path';
 import { savedText } from '@moldau/base';
 import {
+  contextOf,
+  qualified,
   type RegistryClient,
   SCHEMA_TYPES,
   type SchemaDefinition,
@@ -43,10 +45,16 @@ export interface FileFlags {
   readonly reference?: readonly string[];
 }
 
+/** The subject that a file is for. A reference without a context is in that of the subject. */
+interface Target {
+  readonly registry: RegistryClient;
+  readonly subject: string;
+}
+
 /** Reads a schema, or a saved request or response of the REST API that contains one. @throws CliError */
 export async function readSchemaFile(
   context: Context,
-  registry: Pick<RegistryClient, 'version'>,
+  target: Target,
   { file, type, reference = [] }: FileFlags,
 ): Promise<SchemaDefinition> {
   const given = SCHEMA_TYPES.find((each) => each === type?.toUpperCase());
@@ -58,7 +66,7 @@ export async function readSchemaFile(
     schema: text,
     schemaType: given ?? BY_EXTENSION.get(path.extname(file).toLowerCase()) ?? typeOf(text, json),
   };
-  const references = await Promise.all(reference.map((each) => referenceOf(context, registry, each)));
+  const references = await Promise.all(reference.map((each) => referenceOf(context, target, each)));
   return { ...definition, ...(given && { schemaType: given }), ...(references.length > 0 && { references }) };
 }
 
@@ -100,11 +108,7 @@ function isAvroItem(items: unknown): boolean {
   return typeof items === 'string' || (isObject(items) && AVRO_TYPES.includes(items['type']));
 }
 
-async function referenceOf(
-  context: Context,
-  registry: Pick<RegistryClient, 'version'>,
-  text: string,
-): Promise<SchemaReference> {
+async function referenceOf(context: Context, target: Target, text: string): Promise<SchemaReference> {
   const [, name, subject, version] = /^([^=]+)=(.+?)(?:@(\d+|latest))?$/s.exec(text) ?? [];
   if (name === undefined || subject === undefined)
     throw usageError(
@@ -112,9 +116,7 @@ async function referenceOf(
       'write --reference NAME=SUBJECT or NAME=SUBJECT@VERSION',
     );
   const wanted = versionOf(version);
-  return {
-    name,
-    subject,
-    version: wanted === 'latest' ? (await registry.version(subject, wanted, context.call)).version : wanted,
-  };
+  if (wanted !== 'latest') return { name, subject, version: wanted };
+  const latest = await target.registry.version(qualified(subject, contextOf(target.subject)), wanted, context.call);
+  return { name, subject, version: latest.version };
 }

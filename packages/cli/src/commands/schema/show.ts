@@ -5,7 +5,7 @@ import type { Context } from '../../context.ts';
 import { write } from '../../io.ts';
 import { indentedJson } from '../../output/indented-json.ts';
 import type { Column } from '../../output/table.ts';
-import { type RegistryFlags, seenFrom, versionOf, withRegistry } from './connection.ts';
+import { type RegistryFlags, versionOf, withRegistry } from './connection.ts';
 import { type FileFlags, readSchemaFile } from './schema-file.ts';
 
 type Listed = Pick<SchemaVersion, 'subject' | 'version' | 'id' | 'schemaType' | 'references' | 'deleted'>;
@@ -67,7 +67,7 @@ export function check(
   flags: RegistryFlags & FileFlags & { readonly normalize?: boolean },
 ): Promise<number> {
   return withRegistry(context, flags, async (registry) => {
-    const schema = await readSchemaFile(context, seenFrom(registry, subject), flags);
+    const schema = await readSchemaFile(context, { registry, subject }, flags);
     const options = { normalize: flags.normalize, version: version === undefined ? undefined : versionOf(version) };
     const { isCompatible, messages } = await registry.checkCompatibility(subject, schema, {
       ...context.call,
