@@ -266,6 +266,7 @@ export class Broker {
       channels,
       controllers,
       states,
+      newProducerId: () => this.#producerIds.take(),
       settings: shareSettings,
     });
     this.#quotas = new ReplicationQuotas(ports, () => brokerDynamicConfig(this.#observer.image, nodeId));

@@ -395,18 +395,6 @@ describe('share groups', () => {
     expect(summaries).toMatchObject([{ startOffset: 3 }]);
   });
 
-  test('without a valid dead-letter topic, rejected records are only given up', async () => {
-    const world = await openWorld('share no dead letters', { 'errors.deadletterqueue.topic.name': 'jobs-dead' });
-    const member = await firstMember(world);
-    await world.producer(world.leader).produce(world.topicId, ['bad', 'good']);
-    expect(await member.fetch()).toHaveLength(2);
-    expect(await member.acknowledge(0, REJECT)).toBe(undefined);
-    await world.run(1000);
-    expect(await world.settle(world.broker(1).share.states.list('g'))).toMatchObject([{ startOffset: 1 }]);
-    const samples = [...world.broker(world.leader).metrics.samples()];
-    expect(samples.find(({ name }) => name === 'moldau_broker_share_dead_letters_failed_total')?.value).toBe(1);
-  });
-
   test('gRPC: records are pushed within the credit, and a released one waits as long as the member wants', async () => {
     const world = await openWorld('share stream');
     const pushes: SharePush[] = [];

@@ -306,6 +306,22 @@ test('share partition: an acknowledgement during a write is stored by the next o
   expect(partition.changes()?.batches).toContainEqual(expect.objectContaining({ end: 3, state: 'acknowledged' }));
 });
 
+test('share partition: deleted records are not delivered again, and stay while they may need a dead letter', () => {
+  const partition = new SharePartition({ ...RULES, hasDeadLetters: true }, { startOffset: 0, batches: [] });
+  const now = { ms: 0, wallMs: 0 };
+  partition.read(0, [{ end: 4, due: 0 }]);
+  partition.acquire('m', { first: 0, end: 3, recordsMax: 3 }, now);
+  partition.logStartsAt(6);
+  expect(partition.acknowledge('other', [{ first: 0, end: 6, type: 'reject' }], now).error).toBeUndefined();
+  partition.acknowledge('m', [{ first: 0, end: 1, type: 'reject' }], now);
+  partition.acknowledge('m', [{ first: 1, end: 2, type: 'release' }], now);
+  partition.releaseAll('m');
+  expect([partition.locks, partition.next(now)]).toEqual([0, 6]);
+  expect(partition.deadLetters(10)).toEqual([{ offset: 0, deliveryCount: 1 }]);
+  partition.archived([0]);
+  expect(partition.startOffset).toBe(6);
+});
+
 test('share partition: the work grows with the runs, not with the records', () => {
   const partition = new SharePartition({ ...RULES, locksMax: 10 ** 12 }, { startOffset: 0, batches: [] });
   const now = { ms: 0, wallMs: 0 };

@@ -41,6 +41,7 @@ export {
   codecOf,
   compress,
   decompress,
+  decompressedBytesMax,
   inSteps,
 } from './compression/compression.ts';
 export { decompressedRecords } from './compression/decompressed-records.ts';

@@ -1,13 +1,12 @@
 import {
+  type ErrorCode,
   errorCodeFromNumber,
-  MalformedBytesError,
   NO_ERROR,
   NO_LEADER,
   type Offset,
-  type Ports,
+  type PartitionId,
   RequestError,
-  type RpcChannel,
-  utf8Encode,
+  type TopicId,
 } from '@moldau/base';
 import {
   createsDeadLetterTopics,
@@ -18,111 +17,129 @@ import {
   topicConfig,
 } from '@moldau/metadata';
 import { ApiService, ControllerService, CreateTopicsRequest, NewTopic, ProduceItem } from '@moldau/proto';
-import {
-  BatchBuilder,
-  type BatchRecord,
-  decompressedRecords,
-  type RecordHeader,
-  readRecords,
-  splitBatches,
-} from '@moldau/records';
+import { type BatchProducer, sequenceAfter } from '@moldau/records';
 import { Backoff, pause } from '../backoff.ts';
-import { type ControllerAccess, changeMetadata } from '../controller-link/controller-requests.ts';
-import type { BrokerChannels } from '../coordinator/broker-channels.ts';
+import { changeMetadata } from '../controller-link/controller-requests.ts';
 import type { Partition } from '../partition/partition.ts';
-import type { RequestContext } from '../service/request-context.ts';
-import type { ShareCounters } from './share-counters.ts';
-import type { AcquiredRecords } from './share-partition.ts';
+import { type DeadLetter, type LetterBatch, letterBatch, reduced } from './dead-letter.ts';
+import { withContent } from './dead-letter-content.ts';
+import type { ShareContext } from './share-context.ts';
+import type { DeadRecord } from './share-partition.ts';
 
-// Copies of records that a share group has rejected or given up, as in Kafka 4.4 (KIP-1191). The copy and the state of the
-// record are not written together: after a failover between the two, the record is copied again.
+// Writes the dead letters of one share partition, as an idempotent producer with one batch under way. A batch whose fate
+// is unknown is sent again unchanged, so the dead-letter topic appends it once. The next leader of the share partition is
+// another producer: it repeats a batch that was written but not yet stored in the state.
 
-/** Maximum number of records in one batch. */
-const RECORDS_MAX = 500;
-const READ_BYTES = 1024 * 1024;
 const WRITE_TIMEOUT_MS = 10_000;
-/** Together about half a minute. After that the record is given up without a copy, as Kafka does. */
-const ATTEMPTS_MAX = 10;
+/** A leader that is cut off never answers. */
+const ANSWER_MS_MAX = WRITE_TIMEOUT_MS + 5000;
 const RETRY_MS = { msMin: 100, msMax: 5000 };
-const PREFIX = '__dlq.errors.';
+/** Time between two log lines about letters that wait. */
+const REPORT_EVERY_MS = 60_000;
+/** Refusals that other letters, or the same without their content, may not meet. */
+const ABOUT_CONTENT: ReadonlySet<ErrorCode> = new Set(['MESSAGE_TOO_LARGE', 'INVALID_RECORD']);
 
-/** The records that are copied, and the group that has given them up. */
-export interface DeadRecords extends AcquiredRecords {
-  readonly groupId: string;
-  readonly partition: Partition;
-  readonly config: ShareGroupConfig;
+/** The producer of one partition of a dead-letter topic. */
+interface Sender {
+  readonly topicId: TopicId;
+  readonly partition: PartitionId;
+  producer: BatchProducer;
+  /** A batch that may have been appended. */
+  unconfirmed: LetterBatch | undefined;
 }
 
 export class DeadLetters {
-  readonly #ports: Pick<Ports, 'compression' | 'timers' | 'random'>;
-  readonly #requests: RequestContext;
-  readonly #controllers: ControllerAccess;
-  readonly #channels: BrokerChannels;
-  readonly #counters: ShareCounters;
+  readonly #context: ShareContext;
+  readonly #groupId: string;
+  readonly #source: Partition;
+  readonly #backoff: Backoff;
+  #sender: Sender | undefined;
+  #reportedMs = Number.NEGATIVE_INFINITY;
 
-  constructor(
-    ports: Pick<Ports, 'compression' | 'timers' | 'random'>,
-    requests: RequestContext,
-    controllers: ControllerAccess,
-    channels: BrokerChannels,
-    counters: ShareCounters,
-  ) {
-    this.#ports = ports;
-    this.#requests = requests;
-    this.#controllers = controllers;
-    this.#channels = channels;
-    this.#counters = counters;
+  constructor(context: ShareContext, groupId: string, source: Partition) {
+    this.#context = context;
+    this.#groupId = groupId;
+    this.#source = source;
+    this.#backoff = new Backoff(context.random, RETRY_MS);
   }
 
   /**
-   * Copies the first of the records to the dead-letter topic. Returns the offset after the last one that was copied or
-   * cannot be copied.
-   *
-   * @param isOver whether the caller no longer leads the partition, and the next leader copies the records
+   * Makes one attempt to copy some of the records. Returns the offsets of those that need no letter any more. After a
+   * failure it returns none, when it is time for the next attempt.
    */
-  async copy(records: DeadRecords, isOver: () => boolean): Promise<Offset> {
-    const backoff = new Backoff(this.#ports.random, RETRY_MS);
-    const { groupId, partition, config, first } = records;
-    const end = Math.min(records.end, first + RECORDS_MAX);
-    for (let attempt = 1; ; attempt++) {
-      try {
-        const copied = await this.#attempt({ ...records, end });
-        this.#counters.deadLetters += copied - first;
-        return copied;
-      } catch (error) {
-        if (!(error instanceof RequestError)) throw error;
-        if (isOver()) return first;
-        if (!error.retriable || attempt === ATTEMPTS_MAX) {
-          const { topic, partition: number } = partition;
-          const fields = { groupId, topic, partition: number, first, end, deadLetterTopic: config.deadLetterTopic };
-          this.#requests.logger.error('records of a share group are given up without a dead letter', {
-            ...fields,
-            err: error,
-          });
-          this.#counters.deadLettersFailed += end - first;
-          return end;
-        }
+  async copy(records: readonly DeadRecord[], config: ShareGroupConfig): Promise<readonly Offset[]> {
+    const { requests, counters, timers } = this.#context;
+    const { topic, partition } = this.#source;
+    const { deadLetterTopic } = config;
+    const fields = { groupId: this.#groupId, topic, partition, deadLetterTopic, offset: records[0]?.offset };
+    if (deadLetterTopic === '') {
+      requests.logger.warn('records are given up without dead letters, because the group no longer names a topic', {
+        ...fields,
+        records: records.length,
+      });
+      counters.deadLettersFailed += records.length;
+      return records.map(({ offset }) => offset);
+    }
+    try {
+      const letters = await this.#attempt(records, config);
+      this.#backoff.reset();
+      counters.deadLetters += letters.length;
+      const bare = letters.filter(({ content }) => typeof content === 'string');
+      counters.deadLettersWithoutContent += bare.length;
+      if (bare[0] !== undefined) {
+        const first = { offset: bare[0].offset, reason: String(bare[0].content) };
+        requests.logger.warn('dead letters lack their content', { ...fields, ...first, records: bare.length });
       }
-      await pause(this.#ports.timers, backoff.next());
+      return letters.map(({ offset }) => offset);
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
+      if (requests.clock.nowMs() - this.#reportedMs >= REPORT_EVERY_MS) {
+        this.#reportedMs = requests.clock.nowMs();
+        requests.logger.warn('dead letters cannot be written now, and wait', { ...fields, reason: error.message });
+      }
+      await pause(timers, this.#backoff.next());
+      return [];
+    }
+  }
+
+  /** Returns the letters that it has written. @throws RequestError */
+  async #attempt(records: readonly DeadRecord[], config: ShareGroupConfig): Promise<readonly DeadLetter[]> {
+    const { requests } = this.#context;
+    const topic = await this.#topic(config.deadLetterTopic);
+    const sender = await this.#senderFor(topic);
+    if (sender.unconfirmed !== undefined) return await this.#send(sender, sender.unconfirmed);
+    let letters: readonly DeadLetter[] = records.map((record) => ({ ...record, content: undefined }));
+    if (config.copiesDeadLetters) letters = await withContent(this.#context, this.#source, letters);
+    const { deliveriesMax } = config;
+    const { topic: name, partition } = this.#source;
+    const of = {
+      origin: { groupId: this.#groupId, topic: name, partition, deliveriesMax },
+      producer: sender.producer,
+      wallMs: requests.clock.wallMs(),
+      bytesMax: topicConfig(requests.image(), topic.name).maxMessageBytes,
+    };
+    for (;;) {
+      const batch = await letterBatch({ ...this.#context, checksum: requests.checksum }, letters, of);
+      try {
+        // It may also be too large for a message between brokers, whose failure would not say why.
+        if (batch.records.length > of.bytesMax) {
+          const sizes = `${batch.records.length} bytes, but max.message.bytes is ${of.bytesMax}`;
+          throw new RequestError('MESSAGE_TOO_LARGE', `the letter has ${sizes}`);
+        }
+        return await this.#send(sender, batch);
+      } catch (error) {
+        const isAboutContent = error instanceof RequestError && ABOUT_CONTENT.has(error.code);
+        const fewer = isAboutContent ? reduced(batch.letters, error.message) : undefined;
+        if (fewer === undefined) throw error;
+        letters = fewer;
+      }
     }
   }
 
   /** @throws RequestError */
-  async #attempt(records: DeadRecords): Promise<Offset> {
-    const { config, partition: source, first } = records;
-    const topic = await this.#topic(config.deadLetterTopic);
-    const found = config.copiesDeadLetters ? await this.#read(records) : new Map<Offset, BatchRecord>();
-    const { batch, end } = this.#batch(records, found, topicConfig(this.#requests.image(), topic.name).maxMessageBytes);
-    const partition = source.partition % topic.partitions.length;
-    const leader = this.#channels.to(topic.partitions[partition]?.leader ?? NO_LEADER);
-    if (leader === undefined) throw new RequestError('LEADER_NOT_AVAILABLE', 'the dead-letter topic has no leader now');
-    await this.#write(leader, { topicId: topic.topicId, partition, records: batch });
-    return Math.max(end, first + 1);
-  }
-
-  /** @throws RequestError */
   async #topic(name: string): Promise<TopicImage> {
-    const image = this.#requests.image();
+    const { requests, controllers } = this.#context;
+    const image = requests.image();
     const topic = topicByName(image, name);
     const problem = deadLetterTopicProblem(image, name, topic !== undefined);
     if (problem !== undefined) {
@@ -137,90 +154,68 @@ export class DeadLetters {
     }
     const configs = new Map([['errors.deadletterqueue.group.enable', 'true']]);
     const topics = [NewTopic.create({ name, partitions: -1, replicationFactor: -1, configs })];
-    await changeMetadata(this.#controllers, ControllerService.createTopics, CreateTopicsRequest.create({ topics }));
-    const created = topicByName(this.#requests.image(), name);
-    if (created === undefined) throw new RequestError('LEADER_NOT_AVAILABLE', `topic ${name} is being created`);
-    return created;
+    const request = CreateTopicsRequest.create({ topics });
+    const answer = await changeMetadata(controllers, ControllerService.createTopics, request);
+    const created = topicByName(requests.image(), name);
+    if (created !== undefined) return created;
+    const why = answer.topics[0]?.outcome?.message ?? '';
+    throw new RequestError('LEADER_NOT_AVAILABLE', `topic ${name} is not created yet. ${why}`);
   }
 
-  /** Returns the records that still exist. */
-  async #read({ partition, first, end }: DeadRecords): Promise<Map<Offset, BatchRecord>> {
-    const found = new Map<Offset, BatchRecord>();
-    const from = Math.max(first, partition.log.startOffset);
-    if (from >= end) return found;
-    // The batch of the last record may go on behind it.
-    const limits = { maxBytes: READ_BYTES, end: partition.highWatermark, minOneBatch: true };
-    const read = await this.#requests.diskReads.run(async () => partition.log.read(from, limits));
-    for (const part of read.parts) {
-      for (const { header, position } of splitBatches(part)) {
-        try {
-          const plain = await decompressedRecords(this.#ports, part.subarray(position), header);
-          for (const record of readRecords(plain, header)) {
-            if (record.offset >= first && record.offset < end) found.set(record.offset, record);
-          }
-        } catch (error) {
-          // The dead letter then only says which record it was.
-          if (!(error instanceof MalformedBytesError)) throw error;
-        }
-      }
-    }
-    return found;
+  /** @throws RequestError */
+  async #senderFor({ topicId, partitions }: TopicImage): Promise<Sender> {
+    const partition = this.#source.partition % partitions.length;
+    const sender = this.#sender;
+    // When the topic gets more partitions, a batch in doubt must still go where it went.
+    if (sender?.topicId === topicId && (sender.partition === partition || sender.unconfirmed !== undefined))
+      return sender;
+    const producer = { producerId: await this.#context.newProducerId(), producerEpoch: 0, baseSequence: 0 };
+    this.#sender = { topicId, partition, producer, unconfirmed: undefined };
+    return this.#sender;
   }
 
-  #batch(
-    records: DeadRecords,
-    found: ReadonlyMap<Offset, BatchRecord>,
-    bytesMax: number,
-  ): { readonly batch: Uint8Array; readonly end: Offset } {
-    const builder = new BatchBuilder();
-    const timestampMs = this.#requests.clock.wallMs();
-    let { first: offset } = records;
-    for (; offset < records.end; offset++) {
-      const source = found.get(offset);
-      const origin = originOf(records, offset);
-      const names = new Set(origin.map(({ name }) => name));
-      const headers = [...(source?.headers ?? []).filter(({ name }) => !names.has(name)), ...origin];
-      const copy = { key: source?.key ?? null, value: source?.value ?? null, headers };
-      if (builder.recordCount > 0 && builder.sizeBytesWith(copy, timestampMs) > bytesMax) break;
-      builder.append(copy, timestampMs);
+  /** @throws RequestError */
+  async #send(sender: Sender, batch: LetterBatch): Promise<readonly DeadLetter[]> {
+    try {
+      await this.#write(sender, batch.records);
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
+      if (error.retriable) sender.unconfirmed = batch;
+      // The sequence may be used up. Another batch with it could be taken for a duplicate, and be lost.
+      else if (sender.unconfirmed !== undefined || !ABOUT_CONTENT.has(error.code)) this.#sender = undefined;
+      throw error;
     }
-    return { batch: builder.finish(this.#requests.checksum), end: offset };
+    const baseSequence = sequenceAfter(sender.producer.baseSequence, batch.letters.length);
+    sender.producer = { ...sender.producer, baseSequence };
+    sender.unconfirmed = undefined;
+    return batch.letters;
   }
 
   /** Resolves when the batch is replicated. @throws RequestError */
-  #write(leader: RpcChannel, of: Pick<ProduceItem, 'topicId' | 'partition' | 'records'>): Promise<void> {
+  #write({ topicId, partition }: Sender, records: Uint8Array): Promise<void> {
+    const { requests, channels, timers } = this.#context;
+    const leader = channels.to(requests.image().topics.get(topicId)?.partitions[partition]?.leader ?? NO_LEADER);
+    if (leader === undefined) throw new RequestError('LEADER_NOT_AVAILABLE', 'the dead-letter topic has no leader now');
     return new Promise((resolve, reject) => {
+      const end = (error?: RequestError): void => {
+        timer.cancel();
+        if (error === undefined) resolve();
+        else reject(error);
+        stream.close();
+      };
+      const timer = timers.after(ANSWER_MS_MAX, () => {
+        end(new RequestError('REQUEST_TIMED_OUT', 'the leader of the dead-letter topic does not answer'));
+      });
       const stream = leader.open(ApiService.produce, {
         onMessage: ({ results: [result] }) => {
-          if (result?.errorCode === NO_ERROR) resolve();
-          else reject(new RequestError(errorCodeFromNumber(result?.errorCode ?? -1), result?.message ?? ''));
-          stream.close();
+          if (result?.errorCode === NO_ERROR) end();
+          else end(new RequestError(errorCodeFromNumber(result?.errorCode ?? -1), result?.message ?? ''));
         },
         onReady: () => undefined,
-        onClose: ({ message }) => reject(new RequestError('NETWORK_EXCEPTION', message)),
+        onClose: ({ message }) => end(new RequestError('NETWORK_EXCEPTION', message)),
       });
-      const item = ProduceItem.create({
-        ...of,
-        correlation: 1,
-        leaderEpoch: -1,
-        acks: -1,
-        timeoutMs: WRITE_TIMEOUT_MS,
-      });
-      stream.send({ items: [item] });
+      const item = { topicId, partition, records, correlation: 1, leaderEpoch: -1, acks: -1 };
+      stream.send({ items: [ProduceItem.create({ ...item, timeoutMs: WRITE_TIMEOUT_MS })] });
     });
   }
-}
-
-/** Headers that say where a dead letter comes from, with Kafka's names. */
-function originOf({ groupId, partition, deliveryCount, config }: DeadRecords, offset: Offset): RecordHeader[] {
-  const reason = deliveryCount >= config.deliveriesMax ? 'delivery count limit reached' : 'rejected by a consumer';
-  const texts: readonly [name: string, text: string][] = [
-    ['topic', partition.topic],
-    ['partition', `${partition.partition}`],
-    ['offset', `${offset}`],
-    ['group', groupId],
-    ['delivery.count', `${deliveryCount}`],
-    ['message', reason],
-  ];
-  return texts.map(([name, text]) => ({ name: `${PREFIX}${name}`, value: utf8Encode(text) }));
 }

@@ -7,6 +7,7 @@ import type { Partition, PartitionReader } from '../partition/partition.ts';
 import type { PartitionLeader } from '../partition/partition-leader.ts';
 import { readFault } from '../service/fetch.ts';
 import type { TurnTask } from '../turn.ts';
+import { DeadLetters } from './dead-letters.ts';
 import type { ShareContext } from './share-context.ts';
 import {
   type Acknowledgement,
@@ -43,6 +44,8 @@ const LEASE_MS = 250;
 const PREDECESSOR_LEASE_MS = LEASE_MS * 1.1;
 /** Longest preparation that a member waits for before it asks other partitions: a disk or a coordinator may hang. */
 const HEAD_START_MS_MAX = 500;
+/** Maximum number of dead letters in one batch, and so of those that a failover can double. */
+const DEAD_LETTERS_MAX = 500;
 const RETRY_MS = { msMin: 50, msMax: 2000 };
 
 /** The limits of a request for records. */
@@ -108,6 +111,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #isReading = false;
   #isWriting = false;
   #isBurying = false;
+  #deadLetters: DeadLetters | undefined;
   /** The configs of the group are read again when those in the metadata have changed. */
   #config: { readonly of: unknown; readonly value: ShareGroupConfig } | undefined;
   #hasEnded = false;
@@ -190,9 +194,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (result.change === 0) return Promise.resolve(undefined);
     const count = acknowledgements.reduce((sum, { first, end }) => sum + end - first, 0);
     if (this.#context.requests.bugs.has('share-acknowledged-before-stored')) return Promise.resolve(undefined);
-    return new Promise((done) => {
-      this.#answers.push({ change: result.change, count, deadlineMs: now.ms + ANSWER_MS_MAX, done });
-    });
+    return this.#confirmed(result.change, count);
   }
 
   /** The member has left: its records are available for others. */
@@ -459,17 +461,25 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#isWriting = false;
   }
 
-  /** Copies rejected records to the dead-letter topic. */
+  /**
+   * Copies records that are given up to the dead-letter topic. Each batch follows a write of the state. So a record with
+   * a letter is never delivered again, a failover doubles one batch at most, and a leader that is replaced stops.
+   */
   async #bury(): Promise<void> {
+    const state = this.#state;
+    if (state === undefined) return;
     this.#isBurying = true;
-    for (let dead = this.#state?.deadLetters(); dead !== undefined; dead = this.#state?.deadLetters()) {
-      const { config, partition } = this;
-      // The topic may have been removed from the configs of the group since.
-      const isWanted = config.deadLetterTopic !== '';
-      const of = { ...dead, groupId: this.key.groupId, partition, config };
-      const end = isWanted ? await this.#context.deadLetters.copy(of, () => this.#hasEnded) : dead.end;
-      if (this.#hasEnded) break;
-      this.#state?.archived(dead.first, end);
+    while (!this.#hasEnded) {
+      const dead = state.deadLetters(DEAD_LETTERS_MAX);
+      if (dead.length === 0) break;
+      const confirmed = this.#confirmed(state.touch(), 0);
+      this.#context.requests.turn.send(this);
+      if ((await confirmed) !== undefined || this.#hasEnded) {
+        await pause(this.#context.timers, RETRY_MS.msMax);
+        continue;
+      }
+      this.#deadLetters ??= new DeadLetters(this.#context, this.key.groupId, this.partition);
+      state.archived(await this.#deadLetters.copy(dead, this.config));
       this.#context.requests.turn.send(this);
     }
     this.#isBurying = false;
@@ -477,6 +487,13 @@ export class LedSharePartition implements PartitionReader, TurnTask {
 
   #nextWriter(): { readonly stateEpoch: number; readonly leaderEpoch: number; readonly sequence: number } {
     return { stateEpoch: this.#stateEpoch, leaderEpoch: this.#leader.leaderEpoch, sequence: ++this.#sequence };
+  }
+
+  /** Resolves when the change is stored and no predecessor delivers, or with the error. `count`: acknowledged records. */
+  #confirmed(change: number, count: number): Promise<ErrorCode | undefined> {
+    return new Promise((done) => {
+      this.#answers.push({ change, count, deadlineMs: this.#now().ms + ANSWER_MS_MAX, done });
+    });
   }
 
   #answer(): void {

@@ -1,6 +1,7 @@
-import type { Ports } from '@moldau/base';
+import type { Ports, ProducerId } from '@moldau/base';
+import type { ControllerAccess } from '../controller-link/controller-requests.ts';
+import type { BrokerChannels } from '../coordinator/broker-channels.ts';
 import type { RequestContext } from '../service/request-context.ts';
-import type { DeadLetters } from './dead-letters.ts';
 import type { ShareCounters } from './share-counters.ts';
 import type { ShareStateClient } from './share-state-client.ts';
 
@@ -8,6 +9,9 @@ import type { ShareStateClient } from './share-state-client.ts';
 export interface ShareContext extends Pick<Ports, 'compression' | 'timers' | 'random'> {
   readonly requests: RequestContext;
   readonly states: ShareStateClient;
-  readonly deadLetters: DeadLetters;
+  readonly channels: BrokerChannels;
+  readonly controllers: ControllerAccess;
+  /** @throws RequestError */
+  readonly newProducerId: () => Promise<ProducerId>;
   readonly counters: ShareCounters;
 }

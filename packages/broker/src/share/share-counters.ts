@@ -4,7 +4,9 @@ export class ShareCounters {
   deliveries = 0;
   /** Records whose acknowledgement was stored. */
   acknowledgements = 0;
-  /** Records that were copied to dead-letter topics, and that could not be copied. */
+  /** Dead letters that were written, and those of them that lack the content that the group wants. */
   deadLetters = 0;
+  deadLettersWithoutContent = 0;
+  /** Records that waited for their dead letter when the topic was removed from the configs of the group. */
   deadLettersFailed = 0;
 }

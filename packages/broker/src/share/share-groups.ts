@@ -7,11 +7,7 @@ import {
   shareGroupConfig,
 } from '@moldau/metadata';
 import type { Access, Denial } from '../authorization/access.ts';
-import type { ControllerAccess } from '../controller-link/controller-requests.ts';
-import type { BrokerChannels } from '../coordinator/broker-channels.ts';
 import { notLedHere } from '../service/leadership.ts';
-import type { RequestContext } from '../service/request-context.ts';
-import { DeadLetters } from './dead-letters.ts';
 import { LedSharePartition } from './led-share-partition.ts';
 import type { ShareContext } from './share-context.ts';
 import { ShareCounters } from './share-counters.ts';
@@ -43,27 +39,13 @@ export class ShareGroups {
 
   constructor(
     ports: Pick<Ports, 'compression' | 'timers' | 'random'>,
-    of: {
-      readonly requests: RequestContext;
-      readonly channels: BrokerChannels;
-      readonly controllers: ControllerAccess;
-      readonly states: ShareStateClient;
-      readonly settings: ShareSettings;
-    },
+    of: Omit<ShareContext, keyof Ports | 'counters'> & { readonly settings: ShareSettings },
   ) {
     const { compression, timers, random } = ports;
-    const { requests, channels, controllers, states, settings } = of;
-    this.states = states;
+    const { settings, ...parts } = of;
+    this.states = parts.states;
     this.#settings = settings;
-    this.#context = {
-      compression,
-      timers,
-      random,
-      requests,
-      states,
-      deadLetters: new DeadLetters(ports, requests, controllers, channels, this.#counters),
-      counters: this.#counters,
-    };
+    this.#context = { compression, timers, random, ...parts, counters: this.#counters };
     this.sessions = new ShareSessions(settings.sessionsMax, (groupId, memberId) => this.leave(groupId, memberId));
   }
 

@@ -8,11 +8,12 @@ export function* shareSamples(
   sessions: number,
   counters: ShareCounters,
 ): Iterable<MetricSample> {
-  let [partitions, locks, runs] = [0, 0, 0];
+  let [partitions, locks, runs, waiting] = [0, 0, 0, 0];
   for (const { state } of led) {
     partitions++;
     locks += state?.locks ?? 0;
     runs += state?.runs ?? 0;
+    waiting += state?.deadCount ?? 0;
   }
   const metrics = 'moldau_broker_share';
   yield gauge(
@@ -30,9 +31,15 @@ export function* shareSamples(
     counters.acknowledgements,
   );
   yield counter(`${metrics}_dead_letters_total`, 'Records copied to dead-letter topics', counters.deadLetters);
+  yield gauge(`${metrics}_dead_letters_waiting`, 'Records that are given up and wait for their dead letter', waiting);
+  yield counter(
+    `${metrics}_dead_letters_without_content_total`,
+    'Dead letters that lack the key, value and headers that the group wants',
+    counters.deadLettersWithoutContent,
+  );
   yield counter(
     `${metrics}_dead_letters_failed_total`,
-    'Records given up without the dead letter that the group wants',
+    'Records that waited for their dead letter when the group stopped naming a topic',
     counters.deadLettersFailed,
   );
 }

@@ -40,6 +40,12 @@ export interface AcquiredRecords {
   readonly deliveryCount: number;
 }
 
+/** A record that is given up and waits for its dead letter. */
+export interface DeadRecord {
+  readonly offset: Offset;
+  readonly deliveryCount: number;
+}
+
 /** States that survive a failover. `archiving`: not yet copied to the dead-letter topic. */
 export type StoredState = 'available' | 'acknowledged' | 'archiving' | 'archived';
 
@@ -113,7 +119,7 @@ const UNREAD: RecordState = { kind: 'unread', deliveryCount: 0, dueMs: 0, member
 export class SharePartition {
   rules: ShareRules;
   readonly #runs: RecordRuns<RecordState>;
-  /** Records below it were deleted from the log, so acknowledgements of them are ignored. */
+  /** Records below it were deleted from the log. They are not delivered, and no acknowledgement of them is refused. */
   #logStart: Offset = 0;
   #change = 0;
   #storedChange = 0;
@@ -151,6 +157,13 @@ export class SharePartition {
   /** Number of runs, which the memory of this object is proportional to. */
   get runs(): number {
     return this.#runs.count;
+  }
+
+  /** Number of records that wait for their dead letter. */
+  get deadCount(): number {
+    let count = 0;
+    for (const { first, end } of this.#runs.atMost(zeroIfArchiving, 0)) count += end - first;
+    return count;
   }
 
   /**
@@ -222,14 +235,21 @@ export class SharePartition {
     // A lock is not stored, so a renewal is no change.
     const change = acknowledgements.some(({ type }) => type !== 'renew') ? ++this.#change : 0;
     for (const { first, end, type, dueMs = 0 } of acknowledgements) {
-      const [begin, until] = [Math.max(first, this.startOffset), Math.max(end, this.startOffset)];
-      if (type === 'renew') {
-        const lockEndMs = now.ms + this.rules.lockMs;
-        this.#runs.update(begin, until, (state) => ({ ...state, lockEndMs }));
-        continue;
+      // Deleted records may be done, or belong to another member.
+      const owned = [...this.#runs.within(first, end)].filter(
+        ({ state }) => state.memberId === memberId && state.kind === 'acquired',
+      );
+      for (const run of owned) {
+        const [begin, until] = [Math.max(first, run.first), Math.min(end, run.end)];
+        if (type === 'renew') {
+          const lockEndMs = now.ms + this.rules.lockMs;
+          this.#runs.update(begin, until, (state) => ({ ...state, lockEndMs }));
+          continue;
+        }
+        this.#locks -= until - begin;
+        this.#runs.update(begin, until, (state) => this.#after(state, type, { dueMs, change }));
+        this.#archiveDeleted(begin, until);
       }
-      this.#locks -= until - begin;
-      this.#runs.update(begin, until, (state) => this.#after(state, type, { dueMs, change }));
     }
     this.#advance();
     return { error: undefined, change };
@@ -249,38 +269,46 @@ export class SharePartition {
     return expired.length > 0 || ready !== undefined;
   }
 
-  /** The records below the offset were deleted from the log. */
+  /**
+   * The records below the offset were deleted from the log. Those that are acquired or given up stay, because they may
+   * need a dead letter.
+   */
   logStartsAt(offset: Offset): void {
     if (offset <= this.#logStart) return;
+    const first = Math.max(this.#logStart, this.startOffset);
     this.#logStart = offset;
-    if (offset <= this.startOffset) return;
-    for (const { first, end, state } of this.#runs.within(this.startOffset, offset)) {
-      if (state.kind === 'acquired') this.#locks -= Math.min(end, offset) - first;
+    this.#runs.append(offset, UNREAD);
+    this.#archiveDeleted(first, offset);
+    this.#advance();
+  }
+
+  /** Returns the first records that must be copied to the dead-letter topic. */
+  deadLetters(recordsMax: number): DeadRecord[] {
+    const dead: DeadRecord[] = [];
+    for (const { first, end, state } of this.#runs.atMost(zeroIfArchiving, 0)) {
+      for (let offset = first; offset < end; offset++) {
+        if (dead.push({ offset, deliveryCount: state.deliveryCount }) === recordsMax) return dead;
+      }
     }
-    this.#runs.startAt(offset);
-    this.#advance();
+    return dead;
   }
 
-  /** Returns records that must be copied to the dead-letter topic; undefined when there are none. */
-  deadLetters(): AcquiredRecords | undefined {
-    const [dead] = this.#runs.atMost(zeroIfArchiving, 0);
-    return dead && { first: dead.first, end: dead.end, deliveryCount: dead.state.deliveryCount };
-  }
-
-  /** The records were copied to the dead-letter topic, or cannot be. */
-  archived(first: Offset, end: Offset): void {
-    const from = Math.max(first, this.startOffset);
-    if (from >= end) return;
+  /** These records of {@link deadLetters} were copied to the dead-letter topic. */
+  archived(offsets: readonly Offset[]): void {
+    if (offsets.length === 0) return;
     const change = ++this.#change;
-    this.#runs.update(from, end, (state) => {
-      return state.kind === 'archiving' ? { ...state, kind: 'archived', change } : state;
-    });
+    for (const offset of offsets) {
+      this.#runs.update(offset, offset + 1, (state) => {
+        assert(state.kind === 'archiving', 'a record waits until its dead letter is written', { offset });
+        return { ...state, kind: 'archived', change };
+      });
+    }
     this.#advance();
   }
 
-  /** Makes {@link changes} return something to store, even if nothing has changed. */
-  touch(): void {
-    this.#change++;
+  /** Makes {@link changes} return something to store, even if nothing has changed. Returns the number of this change. */
+  touch(): number {
+    return ++this.#change;
   }
 
   isStored(change: number): boolean {
@@ -349,8 +377,16 @@ export class SharePartition {
     for (const { first, end } of released) {
       this.#locks -= end - first;
       this.#runs.update(first, end, (state) => this.#after(state, 'release', { dueMs: 0, change }));
+      this.#archiveDeleted(first, end);
     }
     this.#advance();
+  }
+
+  /** Ends those records of `[first, end)` that wait for a delivery, but are no longer in the log. */
+  #archiveDeleted(first: Offset, end: Offset): void {
+    this.#runs.update(first, Math.min(end, this.#logStart), (state) => {
+      return state.kind === 'available' || state.kind === 'unread' ? { ...state, kind: 'archived', dueMs: 0 } : state;
+    });
   }
 
   /** Moves the start offset behind all records that are done. */
