@@ -1,5 +1,6 @@
 import type { NodeId } from '@moldau/base';
 import { SimRandom } from '@moldau/sim-host';
+import { drawEnds, type End } from './ends.ts';
 import { drawJump } from './faults/clock-jump.ts';
 
 /**
@@ -167,6 +168,8 @@ export interface SimOptions extends KafkaClientOptions {
   readonly segmentBytes: number;
   /** Number of data directories of each broker (`log.dirs`). */
   readonly logDirectories: number;
+  /** Counters that start just below their ends. */
+  readonly ends: readonly End[];
   /** The brokers with their racks, instead of the usual ones. No seed draws it. */
   readonly racks?: ReadonlyMap<NodeId, string>;
   /** Brokers save the time line and exchange it, as in production. No seed draws it. */
@@ -201,6 +204,7 @@ export function drawOptions(seed: number, only?: readonly FaultKind[]): SimOptio
     uncleanEveryMs: drawUncleanElections(seed, faultEveryMs.has('crash-after-truncation')),
     ...drawTransactions(seed),
     tombstoneMs: drawCompaction(seed),
+    ends: drawEnds(seed),
     logDirectories: 1 + Math.floor(new SimRandom(seed).fork('directories').between(0, LOG_DIRECTORIES_MAX)),
   };
   return { ...drawn, ...drawKafkaClients(new SimRandom(seed).fork('doors'), drawn.producers) };
@@ -284,11 +288,11 @@ function drawCompaction(seed: number): number {
 }
 
 export function describeOptions(options: SimOptions): string {
-  const { faultEveryMs, racks, ...rest } = options;
+  const { faultEveryMs, racks, ends, ...rest } = options;
   const faults = [...faultEveryMs].map(([kind, everyMs]) => `${kind}/${everyMs}ms`).join(' ') || 'none';
   const text = (value: number | boolean | string): string =>
     String(typeof value === 'number' ? Math.round(value * 1000) / 1000 : value);
   const others = Object.entries(rest).map(([name, value]) => `${name}=${text(value)}`);
   if (racks !== undefined) others.push(`racks=${[...racks].map(([id, rack]) => `${id}:${rack}`).join()}`);
-  return `${others.join(' ')} faults: ${faults}`;
+  return `${others.join(' ')} ends: ${ends.join(', ') || 'none'}; faults: ${faults}`;
 }

@@ -1,4 +1,5 @@
 import type { Coverage } from './coverage.ts';
+import { ENDS, type End } from './ends.ts';
 import type { FaultKind, SimOptions } from './options.ts';
 
 /**
@@ -47,17 +48,17 @@ export class Places {
   readonly #visits = new Map<string, Visits>();
 
   constructor(kinds: readonly FaultKind[]) {
-    for (const name of [...kinds, ...Object.keys(TRAITS)]) this.#visits.set(name, { drawn: 0, met: 0 });
+    for (const name of [...kinds, ...ENDS, ...Object.keys(TRAITS)]) this.#visits.set(name, { drawn: 0, met: 0 });
   }
 
-  /** @param struck kinds of faults that struck */
-  add(options: SimOptions, struck: readonly FaultKind[], coverage: Coverage): void {
-    for (const kind of options.faultEveryMs.keys()) this.#count(kind, struck.includes(kind));
+  /** @param struck kinds of faults that struck, and ends that were crossed */
+  add(options: SimOptions, struck: readonly (FaultKind | End)[], coverage: Coverage): void {
+    for (const kind of [...options.faultEveryMs.keys(), ...options.ends]) this.#count(kind, struck.includes(kind));
     for (const [name, [isDrawn, isMet]] of Object.entries(TRAITS))
       if (isDrawn(options)) this.#count(name, isMet(coverage));
   }
 
-  /** Returns `name met/drawn` for each kind and option. */
+  /** Returns `name met/drawn` for each kind, end and option. */
   describe(): string {
     return [...this.#visits].map(([name, { drawn, met }]) => `${name} ${met}/${drawn}`).join(', ');
   }

@@ -9,6 +9,7 @@ import { type PlantedBugs, topicPartitionKey } from '@moldau/base';
 import { checkCompaction, checkHistory } from '@moldau/history';
 import { InvariantViolation } from './checkers/checker.ts';
 import { type Coverage, emptyCoverage, isEnough } from './coverage.ts';
+import type { End } from './ends.ts';
 import { FaultDriver } from './faults/driver.ts';
 import { History, readRecords } from './history/history.ts';
 import { type FaultKind, LONG_TOMBSTONES_MS, type SimOptions } from './options.ts';
@@ -28,7 +29,7 @@ import { groupDifferences, groupsInMemory } from './world/group-replay.ts';
 import { shareDifferences, sharesInMemory } from './world/group-share-replay.ts';
 import { complaints } from './world/liveness.ts';
 import { forgottenTransactions, openTransactions } from './world/transaction-state.ts';
-import { World } from './world/world.ts';
+import { ROUND_UPTIME_AFTER_MS, World } from './world/world.ts';
 
 const BOOT_MS_MAX = 60_000;
 /** Time for groups to settle on the healed cluster: a session timeout, a rebalance or two, and reading the backlog. */
@@ -68,8 +69,8 @@ export interface SeedResult {
   readonly seed: number;
   readonly failure: SeedFailure | undefined;
   readonly coverage: Coverage;
-  /** Kinds of faults that struck. */
-  readonly struck: readonly FaultKind[];
+  /** Kinds of faults that struck, and ends that were crossed. */
+  readonly struck: readonly (FaultKind | End)[];
   /** Whether the seed met too little to count. */
   readonly isThin: boolean;
   readonly traceHash: number;
@@ -157,6 +158,7 @@ async function runWorld(world: World): Promise<void> {
   await world.runFor(options.faultPhaseMs);
 
   driver.end();
+  if (world.clockStartMs > 0 && world.nowMs > ROUND_UPTIME_AFTER_MS) world.met.add('years of uptime');
   context.loading = false;
   for (const machine of [...producers.map((each) => each.machine), ...groups.machines, ...transactions.machines]) {
     if (!machine.running) machine.start();

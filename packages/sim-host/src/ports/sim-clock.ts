@@ -13,7 +13,8 @@ export class SimClock implements Clock {
   }
 
   nowMs(): number {
-    return this.#life.scheduler.nowMs * this.#life.process.clockRate;
+    const { process, scheduler } = this.#life;
+    return process.clockStartMs + scheduler.nowMs * process.clockRate;
   }
 
   wallMs(): number {

@@ -21,6 +21,8 @@ export interface SimProcessOptions {
   readonly name: string;
   /** Rate of the monotonic clock: 1 is exact, 1.0001 gains 100 µs per second. Default 1. */
   readonly clockRate?: number;
+  /** What the monotonic clock shows at virtual time 0, in ms. Default 0. */
+  readonly clockStartMs?: number;
   /** Offset of the wall clock in ms. Default 0. */
   readonly wallOffsetMs?: number;
   /** Handles errors that the process's code throws from an event. Without it, such an error fails the run. */
@@ -30,6 +32,7 @@ export interface SimProcessOptions {
 export class SimProcess {
   readonly name: string;
   readonly clockRate: number;
+  readonly clockStartMs: number;
   /** Offset of the wall clock in ms. May change at any time, which makes the clock jump. */
   wallOffsetMs: number;
   /** Counts how often the process's code ran. While it is unchanged, so is the process's visible state. */
@@ -44,6 +47,7 @@ export class SimProcess {
     this.#scheduler = scheduler;
     this.name = options.name;
     this.clockRate = options.clockRate ?? 1;
+    this.clockStartMs = options.clockStartMs ?? 0;
     this.wallOffsetMs = options.wallOffsetMs ?? 0;
     this.#onError = options.onError;
     assert(this.clockRate > 0, 'a clock rate must be above 0', { clockRate: this.clockRate });

@@ -53,6 +53,8 @@ export class PartitionGhost {
   readonly #lastOfKey = new Map<string, Offset>();
   /** Records of open transactions in a compacted topic, by producer. */
   readonly #open = new Map<ProducerId, Map<Offset, GhostRecord>>();
+  /** Offset of the run's first record. Below it lies the past of the aged topic, which has gaps and is not judged. */
+  firstOffset: Offset = 0;
   /** Highest offset below which a leader has confirmed a requested deletion; 0 if none. */
   deletedStart: Offset = 0;
   /** Whether the partition was ever exempt. */

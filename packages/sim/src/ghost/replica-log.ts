@@ -102,10 +102,7 @@ export class ReplicaLog {
 
   /** Copies the records at `[from, to)` from another log. The range continues this log. */
   recall(known: ReplicaLog, from: Offset, to: Offset): void {
-    for (let offset = from; offset < to; offset++) {
-      const record = known.at(offset);
-      if (record !== undefined) this.#records.set(offset, record);
-    }
+    for (const [offset, record] of known.#records) if (offset >= from && offset < to) this.#records.set(offset, record);
     this.#endOffset = Math.max(this.#endOffset, to);
   }
 

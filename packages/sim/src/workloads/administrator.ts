@@ -4,9 +4,10 @@ import type { SimRandom } from '@moldau/sim-host';
 import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
 import { pick } from '../faults/fault.ts';
 import type { Machine } from '../world/machine.ts';
+import { ageTopic, hasAgedTopic } from './aged-topic.ts';
 import { clientMachine, expectMoldauError, sleep } from './client-machine.ts';
 import type { WorkloadContext } from './context.ts';
-import { COMPACTED_TOPIC, FLUSHED_TOPIC, REPLICATED_TOPIC, RISKED_TOPIC } from './topics.ts';
+import { AGED_TOPIC, COMPACTED_TOPIC, FLUSHED_TOPIC, REPLICATED_TOPIC, RISKED_TOPIC } from './topics.ts';
 
 const REPLICATION_FACTOR = 3;
 /** Maximum number of temporary topics at a time. */
@@ -27,6 +28,7 @@ const RETENTIONS: readonly Readonly<Record<string, string>>[] = [
 const UNTOUCHED: Readonly<Record<string, string>> = { 'retention.ms': '3600000' };
 /** With one sufficient replica, few replicas remain eligible as leaders. */
 const RISKED: Readonly<Record<string, string>> = { ...UNTOUCHED, 'min.insync.replicas': '1' };
+const AGED: Readonly<Record<string, string>> = { ...UNTOUCHED, 'mirror.state': 'mirroring' };
 /** The smallest segments, so that the cleaner has work within a run. */
 const COMPACTED: Readonly<Record<string, string>> = {
   ...UNTOUCHED,
@@ -88,7 +90,7 @@ export class AdministratorWorkload {
     this.machine = clientMachine(context.world, 'admin', (client, ports) => {
       const admin = client.admin();
       const runs = [
-        this.#run(admin, ports),
+        this.#run(client, admin, ports),
         this.#changeMinIsr(admin, ports),
         this.#changeTopics(admin, ports),
         this.#ask(admin, ports),
@@ -97,8 +99,13 @@ export class AdministratorWorkload {
     });
   }
 
-  async #run(admin: Admin, ports: Ports): Promise<void> {
-    const { uncleanEveryMs, tombstoneMs } = this.#context.world.options;
+  async #run(client: Client, admin: Admin, ports: Ports): Promise<void> {
+    const { world, topics } = this.#context;
+    const { uncleanEveryMs, tombstoneMs } = world.options;
+    if (hasAgedTopic(world.options)) {
+      while (!(await this.#create(admin, AGED_TOPIC, 'flushed', AGED))) await sleep(ports, RETRY_MS);
+      topics.agedProducers = await ageTopic(world, client, ports);
+    }
     const compacted = { ...COMPACTED, 'delete.retention.ms': String(tombstoneMs) };
     while (!this.ready) {
       this.ready =
@@ -187,7 +194,8 @@ export class AdministratorWorkload {
     others: Readonly<Record<string, string>> = {},
   ): Promise<boolean> {
     const { options } = this.#context.world;
-    const { partitionsPerTopic: partitions, segmentBytes } = options;
+    const { partitionsPerTopic, segmentBytes } = options;
+    const partitions = name === AGED_TOPIC ? 1 : partitionsPerTopic;
     const configs = { durability, 'segment.bytes': String(segmentBytes), ...others };
     try {
       await admin.createTopics([{ name, partitions, replicationFactor: REPLICATION_FACTOR, configs }], {

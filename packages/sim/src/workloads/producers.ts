@@ -7,13 +7,14 @@ import { newestImage } from '../checkers/partition-state.ts';
 import { recordValue } from '../history/history.ts';
 import type { Machine } from '../world/machine.ts';
 import type { World } from '../world/world.ts';
+import { ROUND_OFFSET } from './aged-topic.ts';
 import { clientMachine, expectMoldauError } from './client-machine.ts';
 import type { WorkloadContext } from './context.ts';
 import type { TopicPartition } from './kafka/kafka-cluster.ts';
 import { failUnlessPlanted, kafkaMachine } from './kafka/kafka-machine.ts';
 import { KafkaProducer } from './kafka/kafka-producer.ts';
 import type { RecordSender } from './record-sender.ts';
-import { COMPACTED_TOPIC, LASTING_TOPICS } from './topics.ts';
+import { AGED_TOPIC, COMPACTED_TOPIC, LASTING_TOPICS } from './topics.ts';
 
 /** Time from `send` to the outcome. Longer than the faults, so that most records are acknowledged eventually. */
 const DELIVERY_TIMEOUT_MS = 25_000;
@@ -30,7 +31,7 @@ const VALUE_PADDING_BYTES_MAX = 400;
 const KEYS = 4;
 const TOMBSTONE_SHARE = 0.2;
 /** Topics that exist before the first record is sent. */
-const LASTING: readonly string[] = [...LASTING_TOPICS, COMPACTED_TOPIC];
+const LASTING: readonly string[] = [...LASTING_TOPICS, COMPACTED_TOPIC, AGED_TOPIC];
 /** `INVALID_ARGUMENT`: the topic has new partitions that the asked broker does not know yet. */
 const SEND_CODES: readonly ClientErrorCode[] = ['OUTCOME_UNKNOWN', 'INVALID_ARGUMENT'];
 /** For temporary topics. A lasting topic exists before the first record is sent. */
@@ -78,7 +79,9 @@ export class ProducerWorkload {
       ? kafkaMachine(world, this.#name, (open, ports, life) => {
           const fail = (error: unknown): void => failUnlessPlanted(world, error);
           this.#run(ports, life, (name) => {
-            const sender = new KafkaProducer(open(), DELIVERY_TIMEOUT_MS, fail);
+            const aged = context.topics.agedProducers.pop();
+            const past = aged && { ...aged, onWrapped: () => world.met.add('end of sequences') };
+            const sender = new KafkaProducer(open(), DELIVERY_TIMEOUT_MS, fail, past);
             return { name, sender, isPromising: true, sequences: new Map() };
           });
         })
@@ -171,6 +174,7 @@ export class ProducerWorkload {
         world.coverage.acknowledgedRecords++;
         // The broker no longer knows the offset of a batch that was sent again late.
         if (offset < 0n) return settle({ kind: 'kept' });
+        if (offset >= ROUND_OFFSET) world.met.add('end of offsets');
         settle({ kind: 'acknowledged', partition, offset });
         const place = topicPartitionKey(world.ghost.topicIds.get(topic) ?? '', partition);
         world.ghost.witness('acknowledged', place, { offset: Number(offset), value: record.value ?? '' });

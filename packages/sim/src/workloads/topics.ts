@@ -1,5 +1,9 @@
+import type { BatchProducer } from '@moldau/records';
+
 /** The topics that workloads may use: those whose creation was confirmed. */
 export class Topics {
+  /** Producers that have written to the aged topic before the run, each with its next sequence there. */
+  agedProducers: BatchProducer[] = [];
   readonly #partitions = new Map<string, number>();
 
   set(name: string, partitions: number): void {
@@ -24,6 +28,9 @@ export const RISKED_TOPIC = 'risked';
 
 /** A compacted topic, whose keys get new values again and again. Exists only in some seeds. */
 export const COMPACTED_TOPIC = 'compacted';
+
+/** A topic whose counters are close to their ends. Exists only in some seeds. */
+export const AGED_TOPIC = 'aged';
 
 /** The lasting topics, one of each durability. They exist in every seed and are never deleted. */
 export const FLUSHED_TOPIC = 'flushed';

@@ -34,6 +34,8 @@ export interface MachineParts {
   readonly ring: LogRing;
   readonly random: SimRandom;
   readonly tap: Tap;
+  /** What monotonic clocks show at virtual time 0. Default 0. */
+  readonly clockStartMs?: number;
 }
 
 export interface MachineOptions<Node> {
@@ -77,6 +79,7 @@ export class Machine<Node> {
     this.process = new SimProcess(parts.scheduler, {
       name: options.host,
       clockRate: options.clockRate,
+      clockStartMs: parts.clockStartMs ?? 0,
       onError: (error) => this.#crash(error),
     });
     this.#parts = parts;

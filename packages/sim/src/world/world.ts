@@ -9,6 +9,7 @@ import type { Controller } from '@moldau/controller';
 import type { LogObserver } from '@moldau/log';
 import { type Life, LogRing, Scheduler, SimDisk, SimNetwork, SimRandom } from '@moldau/sim-host';
 import { type Coverage, emptyCoverage } from '../coverage.ts';
+import type { End } from '../ends.ts';
 import { pick } from '../faults/fault.ts';
 import { Ghost } from '../ghost/ghost.ts';
 import type { FaultKind, SimOptions } from '../options.ts';
@@ -48,6 +49,11 @@ const EVENTS_MAX = 2_000_000;
 const RESTART_MS_MIN = 50;
 const RESTART_MS_MAX = 2_000;
 
+/** Uptimes at which milliseconds in 32 bits would wrap, without and with a sign. Both are about 8.7 years. */
+const ROUND_UPTIMES_MS = [2 ** 38, 2 ** 38 + 2 ** 31];
+/** Virtual time at which old clocks pass such an uptime: after the boot, and before the faults end. */
+export const ROUND_UPTIME_AFTER_MS = 7_000;
+
 /** A data directory in use, as far as its marker of a clean stop tells of it. */
 interface OpenDirectory {
   readonly markerPath: string;
@@ -64,8 +70,10 @@ export class World {
   readonly ring: LogRing;
   readonly ghost: Ghost = new Ghost();
   readonly coverage: Coverage = emptyCoverage();
-  /** Kinds of faults that have struck. */
-  readonly met: Set<FaultKind> = new Set();
+  /** Kinds of faults that have struck, and ends that were crossed. */
+  readonly met: Set<FaultKind | End> = new Set();
+  /** What all monotonic clocks show at virtual time 0. */
+  readonly clockStartMs: number;
   readonly controllers: Map<NodeId, Machine<Controller>> = new Map();
   readonly brokers: Map<NodeId, Machine<Broker>> = new Map();
   readonly feeds: MetadataFeeds = new MetadataFeeds();
@@ -87,6 +95,10 @@ export class World {
     this.options = options;
     this.plantedBugs = plantedBugs;
     this.random = new SimRandom(options.seed).fork('world');
+    const uptimeMs = options.ends.includes('years of uptime')
+      ? pick(this.random.fork('uptime'), ROUND_UPTIMES_MS)
+      : undefined;
+    this.clockStartMs = uptimeMs === undefined ? 0 : uptimeMs - ROUND_UPTIME_AFTER_MS;
     this.scheduler = new Scheduler(this.random.fork('scheduler'));
     this.network = new SimNetwork(this.scheduler, this.random.fork('network'));
     this.network.setDefaultQuality({ startMs: 0.05, endMs: options.networkDelayMsMax });
@@ -131,7 +143,7 @@ export class World {
   }
 
   get parts(): MachineParts {
-    const { scheduler, network, ring, random, ghost, feeds, lateMarkers } = this;
+    const { scheduler, network, ring, random, ghost, feeds, lateMarkers, clockStartMs } = this;
     const taps = [
       voteTap(ghost),
       leaseTap(this),
@@ -140,7 +152,7 @@ export class World {
       feeds.tap,
       lateMarkers.tap,
     ];
-    return { scheduler, network, ring, random, tap: joinTaps(taps) };
+    return { scheduler, network, ring, random, clockStartMs, tap: joinTaps(taps) };
   }
 
   /** Controllers and brokers. */

@@ -46,7 +46,7 @@ export const logsAgree: Invariant = {
             const from = before?.rewrites === rewrites ? before.end : 0;
             // The ghost knows nothing of a topic that is being deleted.
             const start = legalStart ?? Math.max(leftLog.startOffset, rightLog.startOffset);
-            for (let offset = Math.max(from, start); offset < end; offset++) {
+            for (let offset = Math.max(from, start, partition?.firstOffset ?? 0); offset < end; offset++) {
               const a = leftLog.at(offset);
               const b = rightLog.at(offset);
               // Each replica compacts its own log.

@@ -34,8 +34,10 @@ export const offsetsInOrder: Invariant = {
           log.endOffset === endOffset,
           () => `${place()}: the log ends at ${endOffset}, but records up to ${log.endOffset} were appended`,
         );
+        const { compaction, firstOffset = 0 } = ghost.partition(replica.key) ?? {};
+        const mayHaveGaps = compaction !== undefined || log.startOffset < firstOffset;
         check(
-          log.recordCount === log.endOffset - log.startOffset || ghost.partition(replica.key)?.compaction !== undefined,
+          log.recordCount === log.endOffset - log.startOffset || mayHaveGaps,
           () => `${place()}: ${log.recordCount} records in [${log.startOffset}, ${log.endOffset})`,
         );
         const before = looked.get(log);
@@ -44,7 +46,7 @@ export const offsetsInOrder: Invariant = {
           before.rewrites === log.rewrites &&
           sameEpochs(before.epochs, replica.epochs);
         if (isGrown && before.end === endOffset) continue;
-        const fault = historyFault(replica, log, isGrown ? before.end : 0);
+        const fault = historyFault(replica, log, Math.max(isGrown ? before.end : 0, firstOffset));
         check(fault === undefined, () => `${place()}: ${fault}`);
         // The log changes its history in place.
         const epochs = isGrown ? before.epochs : replica.epochs.map((entry) => ({ ...entry }));

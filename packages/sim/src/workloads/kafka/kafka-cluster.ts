@@ -49,6 +49,7 @@ export class KafkaCluster implements KafkaClientSide {
   readonly random: Random;
   readonly versions: SpokenVersions = new Map();
   readonly isNewest: boolean;
+  onCorrelationWrapped: (() => void) | undefined;
   readonly #bootstrap: readonly string[];
   readonly #addresses = new Map<NodeId, string>();
   readonly #links = new Map<string, KafkaLink>();

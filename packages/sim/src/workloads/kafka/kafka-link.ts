@@ -23,6 +23,7 @@ import {
 /** Larger than any response of a simulated broker. */
 const FRAME_BYTES_MAX = 32 * 1024 * 1024;
 const NEGOTIATION_MS = 3_000;
+const CORRELATION_NEAR_END = 2 ** 31 - 4;
 const NO_VERSION_MAX = 1_000;
 const UNSUPPORTED_VERSION = errorNumber('UNSUPPORTED_VERSION');
 
@@ -41,6 +42,8 @@ export interface KafkaClientSide {
   readonly versions: SpokenVersions;
   /** Whether the client uses the newest version that both sides know, like a current client. */
   readonly isNewest: boolean;
+  /** If set, connections start just below the highest correlation id. Called for each response after the wrap. */
+  readonly onCorrelationWrapped: (() => void) | undefined;
 }
 
 interface Waiting {
@@ -74,7 +77,8 @@ export class KafkaLink implements ByteStreamEvents {
   readonly #versions: SpokenVersions;
   readonly #isNewest: boolean;
   readonly #ready: Promise<readonly ApiVersionRange[]>;
-  #correlation = 0;
+  readonly #onCorrelationWrapped: (() => void) | undefined;
+  #correlation: number;
   #isLost = false;
 
   constructor(of: KafkaClientSide, address: string) {
@@ -84,6 +88,8 @@ export class KafkaLink implements ByteStreamEvents {
     this.#clientId = clientId;
     this.#versions = versions;
     this.#isNewest = isNewest;
+    this.#onCorrelationWrapped = of.onCorrelationWrapped;
+    this.#correlation = of.onCorrelationWrapped === undefined ? 0 : CORRELATION_NEAR_END;
     this.#stream = ports.byteStreams.connect(address, this);
     this.#ready = this.#negotiate();
     // Callers of `ask` get the error. There may be none yet.
@@ -121,6 +127,7 @@ export class KafkaLink implements ByteStreamEvents {
       if (first !== correlationId) throw new Error(`response ${correlationId} arrived, expected ${first}`);
       const waiting = this.#waiting.get(correlationId);
       this.#waiting.delete(correlationId);
+      if (correlationId < 0) this.#onCorrelationWrapped?.();
       waiting?.take(frame);
     }
   }
@@ -169,7 +176,9 @@ export class KafkaLink implements ByteStreamEvents {
     timeoutMs: number,
   ): Promise<ResponseOf<A>> {
     if (this.#isLost) return Promise.reject(new LinkLost('the connection is lost'));
-    const correlationId = ++this.#correlation;
+    // After 2^31 - 1 the ids are negative, as in Kafka's Java client.
+    this.#correlation = (this.#correlation + 1) | 0;
+    const correlationId = this.#correlation;
     this.#stream.write(encodeRequest(api, { apiVersion, correlationId, clientId: this.#clientId }, request));
     return new Promise((resolve, reject) => {
       const timer = this.#timers.after(timeoutMs, () => {

@@ -17,7 +17,12 @@ export function kafkaMachine(
     clockRate: 1,
     disk: new SimDisk(world.random.fork(`disk ${host}`)),
     boot: async (ports) => {
-      const open = (): KafkaCluster => new KafkaCluster(ports, ports.random, bootstrapKafka(), host);
+      const open = (): KafkaCluster => {
+        const cluster = new KafkaCluster(ports, ports.random, bootstrapKafka(), host);
+        if (world.options.ends.includes('end of correlation ids'))
+          cluster.onCorrelationWrapped = () => world.met.add('end of correlation ids');
+        return cluster;
+      };
       run(open, ports, machine.lifeNumber)?.catch((error: unknown) => failUnlessPlanted(world, error));
       return undefined;
     },

@@ -9,10 +9,10 @@ import {
 } from '@moldau/base';
 import type { MoldauError } from '@moldau/client';
 import { initProducerId, produce, type ResponseOf, ZERO_UUID } from '@moldau/protocol';
-import { BatchBuilder } from '@moldau/records';
+import { BatchBuilder, type BatchProducer } from '@moldau/records';
 import { sleep } from '../client-machine.ts';
 import type { RecordSender } from '../record-sender.ts';
-import { LASTING_TOPICS } from '../topics.ts';
+import { AGED_TOPIC, LASTING_TOPICS } from '../topics.ts';
 import type { KafkaCluster } from './kafka-cluster.ts';
 import { type KafkaLink, LinkLost } from './kafka-link.ts';
 import { type LineBatch, ProducerLine } from './producer-line.ts';
@@ -36,6 +36,12 @@ const OUT_OF_PLACE: readonly ErrorCode[] = ['OUT_OF_ORDER_SEQUENCE_NUMBER', 'UNK
 
 type PartitionAnswer = ResponseOf<typeof produce>['responses'][number]['partitionResponses'][number];
 
+/** A producer that has written to the first partition of the aged topic before, with its next sequence there. */
+interface ProducerPast extends BatchProducer {
+  /** Called when a batch is acknowledged whose sequence has wrapped. */
+  readonly onWrapped: () => void;
+}
+
 interface Sending {
   readonly line: ProducerLine;
   readonly batch: LineBatch;
@@ -49,6 +55,7 @@ export class KafkaProducer implements RecordSender {
   readonly #cluster: KafkaCluster;
   readonly #deliveryMs: number;
   readonly #fail: (error: unknown) => void;
+  readonly #past: ProducerPast | undefined;
   readonly #lines = new Map<string, ProducerLine>();
   #identity: { readonly producerId: ProducerId; readonly producerEpoch: ProducerEpoch } | undefined;
   #isFlushDue = false;
@@ -56,10 +63,14 @@ export class KafkaProducer implements RecordSender {
   /** The producer has lost track of a partition. It accepts no new records, and completes the outstanding ones. */
   isRetired = false;
 
-  constructor(cluster: KafkaCluster, deliveryMs: number, fail: (error: unknown) => void) {
+  constructor(cluster: KafkaCluster, deliveryMs: number, fail: (error: unknown) => void, past?: ProducerPast) {
     this.#cluster = cluster;
     this.#deliveryMs = deliveryMs;
     this.#fail = fail;
+    this.#past = past;
+    this.#identity = past;
+    if (past !== undefined)
+      this.#lines.set(`${AGED_TOPIC}/0`, new ProducerLine({ topic: AGED_TOPIC, partition: 0 }, past.baseSequence));
     this.#identify().catch(fail);
     this.#expireLater();
   }
@@ -165,6 +176,8 @@ export class KafkaProducer implements RecordSender {
     const { errorCode, baseOffset, currentLeader } = told;
     if (errorCode === NO_ERROR) {
       line.kept(batch, baseOffset);
+      const isAged = line.at.topic === AGED_TOPIC && line.at.partition === 0;
+      if (isAged && batch.baseSequence < (this.#past?.baseSequence ?? 0)) this.#past?.onWrapped();
       return;
     }
     const code = errorCodeFromNumber(errorCode);
@@ -176,7 +189,7 @@ export class KafkaProducer implements RecordSender {
     if (isRetriable(code) || REPEATABLE.includes(code) || isEarly) {
       this.#cluster.learn(line.at, currentLeader, endpoints);
       line.failed(batch);
-    } else if (OUT_OF_PLACE.includes(code) && !LASTING_TOPICS.includes(line.at.topic)) {
+    } else if (OUT_OF_PLACE.includes(code) && ![...LASTING_TOPICS, AGED_TOPIC].includes(line.at.topic)) {
       line.failed(batch);
       this.#abandon(line);
     } else throw unexpected(`Produce to ${line.at.topic}/${line.at.partition}`, errorCode);

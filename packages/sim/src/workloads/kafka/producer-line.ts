@@ -1,4 +1,5 @@
 import { MoldauError } from '@moldau/client';
+import { sequenceAfter } from '@moldau/records';
 import type { TopicPartition } from './kafka-cluster.ts';
 
 /** A broker recognises duplicates of this many latest batches of a producer. */
@@ -31,13 +32,14 @@ export class ProducerLine {
   readonly at: TopicPartition;
   readonly #queue: PendingRecord[] = [];
   #batches: LineBatch[] = [];
-  #nextSequence = 0;
+  #nextSequence: number;
   #nextOrdinal = 0;
   #isHeld = false;
   #isReturning = false;
 
-  constructor(at: TopicPartition) {
+  constructor(at: TopicPartition, firstSequence = 0) {
     this.at = at;
+    this.#nextSequence = firstSequence;
   }
 
   get isEmpty(): boolean {
@@ -115,7 +117,7 @@ export class ProducerLine {
     if (records.length === 0) return undefined;
     const batch: LineBatch = { ordinal, baseSequence: this.#nextSequence, records, wasSent: false, isInFlight: false };
     this.#nextOrdinal++;
-    this.#nextSequence += records.length;
+    this.#nextSequence = sequenceAfter(this.#nextSequence, records.length);
     this.#batches.push(batch);
     return batch;
   }

@@ -13,7 +13,8 @@ export function noteCommitted(observation: Observation): void {
     if (partition === undefined || highWatermark <= partition.committedEnd) continue;
     if (leaderEpoch < partition.uncleanEpoch) continue;
     const log = ghost.log(brokerId, key);
-    for (let offset = Math.max(partition.committedEnd, log.startOffset); offset < highWatermark; offset++) {
+    const from = Math.max(partition.committedEnd, partition.firstOffset, log.startOffset);
+    for (let offset = from; offset < highWatermark; offset++) {
       const record = log.at(offset);
       if (record !== undefined) partition.replicated(offset, record, nowMs);
     }
