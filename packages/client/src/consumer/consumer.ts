@@ -10,8 +10,7 @@ import type { GroupSource } from '../group/group-source.ts';
 import type { PartitionName } from '../partition-name.ts';
 import type { Message } from '../record.ts';
 import { tracedHandler } from '../tracing/tracing.ts';
-import type { OffsetCommitter, Transaction } from '../transactions/transaction.ts';
-import type { TransactionalIdentity } from '../transactions/transactional-id.ts';
+import type { OffsetCommitter, OffsetTransaction, Transaction } from '../transactions/transaction.ts';
 import { abortable, type Deferred, deferred, Ending, throwIfAborted } from '../waiting.ts';
 import { assignByHand, checkAssignments } from './assign-by-hand.ts';
 import { AwaitedFields } from './awaited-fields.ts';
@@ -179,6 +178,9 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       if (isExactlyOnce(options)) await options.producer.transaction(() => undefined);
       await this.start();
       this.#membership?.polled();
+      const recover = (): Promise<boolean> => this.#recover(settings.signal);
+      // What an earlier loop has got counts as processed, unless its transaction has failed.
+      if (await recover()) this.#readers.uncommitted.clear();
       const parts = {
         ports: this.#source.ports,
         readers: this.#readers,
@@ -190,6 +192,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
           return this.#arrival.promise;
         },
         wake: () => this.#arrival.resolve(),
+        recover,
       };
       const traced = tracedHandler(this.#source.ports.tracing, this.#group, handler);
       if (isExactlyOnce(options)) {
@@ -240,8 +243,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
    * for partitions of this member. While the group rebalances or its coordinator changes, it tries again until
    * `timeoutMs` (default 30,000).
    *
-   * @throws MoldauError UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION: another member has the partition now and reads
-   * uncommitted records again; FENCED_INSTANCE_ID, OFFSET_METADATA_TOO_LARGE, INVALID_ARGUMENT, TIMED_OUT, UNREACHABLE
+   * @throws MoldauError UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION: the member has lost the partition of the current
+   * records, so they are read again; FENCED_INSTANCE_ID, OFFSET_METADATA_TOO_LARGE, INVALID_ARGUMENT, TIMED_OUT, UNREACHABLE
    */
   async commit(
     offsets?: readonly OffsetAndMetadata[],
@@ -262,7 +265,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
 
   /** Called by `Transaction.commitOffsets`. */
   async commitInTransaction(
-    transaction: TransactionalIdentity,
+    transaction: OffsetTransaction,
     offsets: readonly OffsetAndMetadata[] | undefined,
     { signal }: { readonly signal: AbortSignalLike },
   ): Promise<void> {
@@ -412,16 +415,18 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       this.#isAsked = true;
       this.#readers.takeBack();
       this.#membership?.polled();
-      const value = this.#isStarted ? this.#deliver(take) : undefined;
-      return value === undefined ? this.#nextLater(take) : Promise.resolve({ done: false, value });
+      const mustRecover = this.#membership?.commits.askedForMore() === true;
+      const value = this.#isStarted && !mustRecover ? this.#deliver(take) : undefined;
+      return value === undefined ? this.#nextLater(take, mustRecover) : Promise.resolve({ done: false, value });
     } catch (error) {
       return this.#endOfLoop(error);
     }
   }
 
-  async #nextLater<T>(take: () => T | undefined): Promise<IteratorResult<T>> {
+  async #nextLater<T>(take: () => T | undefined, mustRecover: boolean): Promise<IteratorResult<T>> {
     try {
       if (!this.#isStarted) await this.start();
+      if (mustRecover) await this.#recover(undefined);
       for (;;) {
         const isIdle = !this.#readers.turnToWaiting();
         if (isIdle) await this.#nextArrival();
@@ -454,20 +459,32 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     return value;
   }
 
-  /** A loop over a consumer that was closed ends without an error. */
+  /** Returns to the first record that a failed transaction has not committed. Returns false if the signal has aborted. */
+  async #recover(signal: AbortSignalLike | undefined): Promise<boolean> {
+    const ending = new Ending(this.#ending, signal);
+    try {
+      await this.#membership?.commits.recover(ending);
+    } catch (error) {
+      if (signal?.aborted !== true) throw error;
+    } finally {
+      ending.unlink();
+    }
+    return signal?.aborted !== true;
+  }
+
+  /** A loop ends without an error if this consumer was closed. Any other CLOSED is that of a handler or a producer. */
   #endOfLoop(error: unknown): Promise<IteratorResult<never>> {
     this.#endReading();
-    const reason = this.#ending.reason ?? error;
-    if (reason instanceof MoldauError && reason.code === 'CLOSED')
-      return Promise.resolve({ done: true, value: undefined });
-    return Promise.reject(reason);
+    const { reason } = this.#ending;
+    if (reason?.code === 'CLOSED') return Promise.resolve({ done: true, value: undefined });
+    return Promise.reject(reason ?? error);
   }
 
   async #nextArrival(): Promise<void> {
     this.#arrival = deferred();
     // Records may have arrived since the last check.
     const hasFailed = this.#membership?.hasFailed || this.#readers.all.some((reader) => reader.failure !== undefined);
-    if (this.#readers.turnToWaiting() || hasFailed) return;
+    if (this.#readers.turnToWaiting() || hasFailed || this.#ending.aborted) return;
     await this.#arrival.promise;
   }
 

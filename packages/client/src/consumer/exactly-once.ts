@@ -6,6 +6,18 @@ import { delay, Ending } from '../waiting.ts';
 import { isLoss, RecordRun, type RunParts } from './record-run.ts';
 import { type RunSettings, retryWaitMs } from './run-options.ts';
 
+interface Participants<K, V, ProducedK, ProducedV> {
+  readonly consumer: OffsetCommitter;
+  readonly producer: Producer<ProducedK, ProducedV>;
+  readonly handler: (message: Message<K, V>, transaction: Transaction<ProducedK, ProducedV>) => unknown;
+}
+
+interface Failure {
+  readonly error: unknown;
+  /** Whether the handlers had succeeded. Only then does the code of the error speak of this transaction. */
+  readonly isHandled: boolean;
+}
+
 /**
  * Passes records to the handler in one transaction after the other. Each contains what the handler sends, and the
  * offsets of the records. So a record counts as handled exactly when its results are committed.
@@ -15,47 +27,51 @@ import { type RunSettings, retryWaitMs } from './run-options.ts';
 export async function runInTransactions<K, V, ProducedK, ProducedV>(
   parts: RunParts<K, V>,
   settings: RunSettings,
-  of: {
-    readonly consumer: OffsetCommitter;
-    readonly producer: Producer<ProducedK, ProducedV>;
-    readonly handler: (message: Message<K, V>, transaction: Transaction<ProducedK, ProducedV>) => unknown;
-  },
+  of: Participants<K, V, ProducedK, ProducedV>,
 ): Promise<void> {
-  const { signal } = settings;
+  const { ports } = parts;
   let failures = 0;
-  while (signal?.aborted !== true) {
-    const runs: RecordRun<K, V>[] = [];
-    try {
-      await of.producer.transaction(async (transaction) => {
-        const run = new RecordRun(parts, settings, (message) => of.handler(message, transaction));
-        runs.push(run);
-        if ((await run.runTransaction()) > 0) await transaction.commitOffsets(of.consumer);
-      });
-      for (const run of runs) run.release(true);
+  while (await parts.recover()) {
+    const failure = await runTransaction(parts, settings, of);
+    if (failure === undefined) {
       failures = 0;
-    } catch (error) {
-      const isCommitted = await isCommittedAfterAll(error, of.producer);
-      for (const run of runs) run.release(isCommitted);
-      // The records of a partition that moved are handled by its new member.
-      if (isCommitted || isLoss(error)) continue;
-      if (parts.ending.aborted || ++failures > settings.retries) throw error;
-      const { ports } = parts;
-      const waitMs = retryWaitMs(settings, failures);
-      ports.logger.warn('consumer.transaction_failed', { attempts: failures, waitMs, err: error });
-      const ending = new Ending(signal, parts.ending);
-      await delay(ports.timers, waitMs, ending).catch(() => undefined);
-      ending.unlink();
+      continue;
     }
+    const { error, isHandled } = failure;
+    if (isHandled && error instanceof MoldauError && error.code === 'OUTCOME_UNKNOWN') {
+      // The next transaction begins only when the commit is carried out. It throws if there is still no answer.
+      await of.producer.transaction(() => undefined);
+      continue;
+    }
+    // A rebalance is no failure: the records of a partition that moved are handled by its new member.
+    if (!(isHandled && isLoss(error))) failures++;
+    if (parts.ending.aborted || failures > settings.retries) throw error;
+    const waitMs = retryWaitMs(settings, Math.max(failures, 1));
+    ports.logger.warn('consumer.transaction_failed', { attempts: failures, waitMs, err: error });
+    const ending = new Ending(settings.signal, parts.ending);
+    await delay(ports.timers, waitMs, ending).catch(() => undefined);
+    ending.unlink();
   }
 }
 
-/**
- * Decides the outcome of a commit without an answer: the next transaction begins only when the commit is carried out.
- *
- * @throws MoldauError if it remains unknown
- */
-async function isCommittedAfterAll<K, V>(error: unknown, producer: Producer<K, V>): Promise<boolean> {
-  if (!(error instanceof MoldauError && error.code === 'OUTCOME_UNKNOWN')) return false;
-  await producer.transaction(() => undefined);
-  return true;
+async function runTransaction<K, V, ProducedK, ProducedV>(
+  parts: RunParts<K, V>,
+  settings: RunSettings,
+  of: Participants<K, V, ProducedK, ProducedV>,
+): Promise<Failure | undefined> {
+  let run: RecordRun<K, V> | undefined;
+  let isHandled = false;
+  try {
+    await of.producer.transaction(async (transaction) => {
+      run = new RecordRun(parts, settings, (message) => of.handler(message, transaction));
+      const count = await run.runTransaction();
+      isHandled = true;
+      if (count > 0) await transaction.commitOffsets(of.consumer);
+    });
+    run?.release(true);
+    return undefined;
+  } catch (error) {
+    run?.release(false);
+    return { error, isHandled };
+  }
 }

@@ -1,14 +1,16 @@
 import type { LeaderEpoch, Offset } from '@moldau/base';
-import type { PartitionName } from '../partition-name.ts';
+import { type PartitionName, partitionKey } from '../partition-name.ts';
 import type { Fetcher } from './fetcher.ts';
 import type { PartitionReader, Place } from './partition-reader.ts';
 import { type TakenRecord, TakenRecords } from './taken-records.ts';
+import { UncommittedRecords } from './uncommitted-records.ts';
 
 /**
  * Assigned partitions of a consumer. Selects the partition to deliver from, and remembers which records the application
  * processes.
  */
 export class ReaderSet {
+  readonly uncommitted: UncommittedRecords = new UncommittedRecords();
   readonly #fetcher: Fetcher;
   readonly #prepare: (reader: PartitionReader) => void;
   #readers: readonly PartitionReader[] = [];
@@ -19,6 +21,10 @@ export class ReaderSet {
   #handEpoch: LeaderEpoch = -1;
   /** Records that a run has taken, by partition. */
   readonly #taken = new Map<PartitionReader, TakenRecords>();
+  /** Those of partitions that were removed or have another position, as long as handlers need them. */
+  #dropped: readonly { readonly reader: PartitionReader; readonly taken: TakenRecords }[] = [];
+  /** Whether the partition was removed whose records the loop processes. */
+  #isHandLost = false;
 
   /** @param prepare starts the decompression of the next batches of a reader */
   constructor(fetcher: Fetcher, prepare: (reader: PartitionReader) => void) {
@@ -37,7 +43,23 @@ export class ReaderSet {
 
   /** Whether the application processes records of this partition. */
   isInHand(reader: PartitionReader): boolean {
-    return this.#hand === reader || this.#taken.get(reader)?.isBusy === true;
+    if (this.#hand === reader || this.#taken.get(reader)?.isBusy === true) return true;
+    return this.#dropped.some((each) => each.reader === reader && each.taken.isBusy);
+  }
+
+  /** Partitions that were removed while the application processed records, which it still does. */
+  get lostInHand(): readonly (PartitionName & { readonly isResumed: boolean })[] {
+    const lost = this.#dropped.filter(({ reader, taken }) => taken.isBusy && !this.has(reader));
+    const ofRun = lost.map(({ reader }) => {
+      const isResumed = [...this.#taken.keys()].some((each) => partitionKey(each) === partitionKey(reader));
+      return { topic: reader.topic, partition: reader.partition, isResumed };
+    });
+    return this.#isHandLost ? [...ofRun, ...this.uncommitted.orphans] : ofRun;
+  }
+
+  /** Whether a run has taken records since {@link rewindTaken}. */
+  get hasTaken(): boolean {
+    return this.#taken.size > 0;
   }
 
   find({ topic, partition }: PartitionName): PartitionReader | undefined {
@@ -58,24 +80,40 @@ export class ReaderSet {
     this.#readers = this.#readers.filter((each) => !gone.has(each));
     this.#fetcher.remove(readers);
     this.#turn = 0;
-    if (this.#hand !== undefined && gone.has(this.#hand)) this.#hand = undefined;
-    for (const reader of readers) this.#drop(reader);
+    if (this.#hand !== undefined && gone.has(this.#hand)) {
+      this.#hand = undefined;
+      this.#isHandLost = true;
+    }
+    for (const reader of readers) {
+      this.#drop(reader);
+      this.uncommitted.removed(reader);
+    }
   }
 
   /** Subscribes again, because the reader has a new position. */
   restart(reader: PartitionReader): void {
     if (this.#hand === reader) this.#hand = undefined;
     this.#drop(reader);
+    this.uncommitted.sought(reader);
     this.#fetcher.restart(reader);
   }
 
   /** Continues before the first record that a run has taken and not processed. */
   rewind(reader: PartitionReader): void {
     const place = this.#taken.get(reader)?.place;
-    if (place === undefined || !this.has(reader)) return;
-    reader.seek(BigInt(place.offset));
-    reader.startAt(place.offset, place.leaderEpoch);
-    this.restart(reader);
+    if (place !== undefined) this.#moveTo(reader, place);
+  }
+
+  /** Rewinds all partitions. No handler may be running. */
+  rewindTaken(): void {
+    for (const reader of [...this.#taken.keys()]) this.rewind(reader);
+    this.#taken.clear();
+    this.#dropped = [];
+  }
+
+  /** Continues before the first record of each partition that a loop has got and that is not committed. */
+  rewindUncommitted(): void {
+    for (const [reader, place] of this.uncommitted.clear()) this.#moveTo(reader, place);
   }
 
   grant(reader: PartitionReader, bytes: number): void {
@@ -104,17 +142,22 @@ export class ReaderSet {
     this.#hand = reader;
     this.#handOffset = offset;
     this.#handEpoch = leaderEpoch;
+    this.uncommitted.handedOut(reader, offset, leaderEpoch);
   }
 
   /** Sets the position up to which the application has processed its current records. */
   processedUpTo(reader: PartitionReader, place: Place): void {
-    if (this.#hand === reader) this.handOut(reader, place.offset, place.leaderEpoch);
+    if (this.#hand === reader) {
+      this.#handOffset = place.offset;
+      this.#handEpoch = place.leaderEpoch;
+    }
     this.#taken.get(reader)?.processedUpTo(place);
   }
 
   /** The application requests more records, so the previous ones are processed. */
   takeBack(): void {
     this.#hand = undefined;
+    this.#isHandLost = false;
   }
 
   /** Returns the position up to which all records are processed. */
@@ -150,8 +193,17 @@ export class ReaderSet {
     this.#fetcher.end();
   }
 
+  #moveTo(reader: PartitionReader, { offset, leaderEpoch }: Place): void {
+    reader.seek(BigInt(offset));
+    reader.startAt(offset, leaderEpoch);
+    this.restart(reader);
+  }
+
   #drop(reader: PartitionReader): void {
-    this.#taken.get(reader)?.drop();
+    const taken = this.#taken.get(reader);
+    if (taken === undefined) return;
+    taken.drop();
     this.#taken.delete(reader);
+    this.#dropped = [...this.#dropped, { reader, taken }].filter((each) => each.taken.isBusy);
   }
 }

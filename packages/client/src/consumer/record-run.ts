@@ -31,6 +31,8 @@ export interface RunParts<K, V> {
   /** Resolves when records arrive, or at the next {@link wake}. */
   readonly nextEvent: () => Promise<void>;
   readonly wake: () => void;
+  /** Returns to the first record that is not handled. Resolves with false if the signal of the run has aborted. */
+  readonly recover: () => Promise<boolean>;
 }
 
 interface Job<K, V> extends KeyedMessage<K, V> {
@@ -88,7 +90,7 @@ export class RecordRun<K, V> {
     for (this.#start(); this.#lanes.runningCount > 0; this.#start()) await this.#parts.nextEvent();
     this.#ending.unlink();
     const { readers, membership } = this.#parts;
-    for (const reader of readers.all) if (readers.takenCount(reader) > 0) readers.rewind(reader);
+    readers.rewindTaken();
     await membership?.autoCommit();
     if (this.#failure !== undefined) throw this.#failure.error;
   }
@@ -113,23 +115,18 @@ export class RecordRun<K, V> {
     this.#ending.unlink();
     if (this.#failure !== undefined) throw this.#failure.error;
     throwIfAborted(this.#parts.ending);
-    const held = this.#held ?? [];
-    if (held.every(({ isDropped }) => !isDropped)) return held.length;
-    const message = 'a partition was lost or has another position, so its records must be handled again';
-    throw new MoldauError('ILLEGAL_GENERATION', message, { retriable: true });
+    return this.#held?.length ?? 0;
   }
 
   /** The transaction has ended. If it was aborted, its records are taken again. */
-  release(committed: boolean): void {
+  release(isCommitted: boolean): void {
     const { readers, membership } = this.#parts;
     for (const record of this.#held ?? []) {
-      record.isProcessed = committed;
+      record.isProcessed = isCommitted;
       record.isBusy = false;
     }
-    for (const reader of new Set(this.#held?.map((record) => record.reader))) {
-      if (committed) readers.settled(reader);
-      else readers.rewind(reader);
-    }
+    if (isCommitted) for (const reader of new Set(this.#held?.map((record) => record.reader))) readers.settled(reader);
+    else if (membership?.commits.isInDoubt !== true) readers.rewindTaken();
     membership?.polled();
   }
 
@@ -234,11 +231,16 @@ export class RecordRun<K, V> {
         record.isProcessed = true;
         break;
       }
+      const { topic, partition, offset } = message;
+      // The handler's own commit was refused. The run outlives the loss of a partition, as it does without that commit.
+      if (this.#held === undefined && isLoss(failure.error) && !readers.has(record.reader)) {
+        ports.logger.warn('consumer.handler_failed', { topic, partition, offset: Number(offset), err: failure.error });
+        break;
+      }
       if (attempts > retries) {
         this.#fail(failure.error);
         break;
       }
-      const { topic, partition, offset } = message;
       const waitMs = retryWaitMs(this.#settings, attempts);
       const fields = { topic, partition, offset: Number(offset), attempts, waitMs, err: failure.error };
       ports.logger.warn('consumer.handler_failed', fields);

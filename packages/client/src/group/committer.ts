@@ -79,9 +79,10 @@ export class Committer {
     this.#refused = of.refused;
   }
 
-  /** Remembers the committed offset that was found at the assignment. */
-  isCommitted(reader: PartitionReader, offset: Offset): void {
-    this.#committed.set(reader, offset);
+  /** Remembers the committed offset of a partition. */
+  isCommitted(reader: PartitionReader, place: Place): void {
+    this.#committed.set(reader, place.offset);
+    this.#readers.uncommitted.committed(reader, place);
   }
 
   /** Returns the positions that are processed and not committed. */
@@ -136,7 +137,9 @@ export class Committer {
 
   /** @throws MoldauError ILLEGAL_GENERATION */
   #checkOwned(commits: readonly Commit[]): void {
-    const lost = commits.find(({ reader }) => !this.#readers.has(reader))?.reader;
+    // A member that was removed during a change keeps its readers until the application has processed its records.
+    const isMember = this.#member().generation >= 0;
+    const lost = commits.find(({ reader }) => !(isMember && this.#readers.has(reader)))?.reader;
     if (lost === undefined) return;
     const { topic, partition } = lost;
     throw groupError('ILLEGAL_GENERATION', this.#coordinator.groupId, { topic, partition });
@@ -150,8 +153,6 @@ export class Committer {
     const { groupId } = this.#coordinator;
     const { isSettled: wasSettled, ...member } = this.#member();
     const now = commits.slice(0, OFFSETS_PER_REQUEST);
-    const wait = groupError('REBALANCE_IN_PROGRESS', groupId, { retriable: true });
-    if (member.generation < 0) return { left: commits, failure: wait };
     let codes: readonly number[];
     try {
       codes = await this.#send({ groupId, ...member, offsets: now.map(toWire) }, limits);
@@ -165,7 +166,7 @@ export class Committer {
       const number = codes[index] ?? NO_ERROR;
       if (number === NO_ERROR) {
         // A transaction may still be aborted.
-        if (limits.transaction === undefined) this.#committed.set(each.reader, each.place.offset);
+        if (limits.transaction === undefined) this.isCommitted(each.reader, each.place);
         continue;
       }
       failed.push(each);

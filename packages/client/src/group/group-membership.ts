@@ -1,14 +1,14 @@
 import type { AbortSignalLike, Timer } from '@moldau/base';
-import { checkPartitions } from '../checks.ts';
 import type { OnUnreadable } from '../consumer/partition-reader.ts';
 import type { ReaderSet } from '../consumer/reader-set.ts';
 import { MoldauError } from '../errors.ts';
 import type { PartitionName } from '../partition-name.ts';
-import type { TransactionalIdentity } from '../transactions/transactional-id.ts';
+import type { OffsetTransaction } from '../transactions/transaction.ts';
 import { abortable, deferred, Ending, within } from '../waiting.ts';
+import { ApplicationCommits } from './application-commits.ts';
 import { ClassicProtocol } from './classic-protocol.ts';
 import type { CommittedOffset, OffsetAndMetadata } from './committed-offset.ts';
-import { type Commit, Committer } from './committer.ts';
+import { Committer } from './committer.ts';
 import { ConsumerProtocol } from './consumer-protocol.ts';
 import { Coordinator } from './coordinator.ts';
 import { groupError } from './group-errors.ts';
@@ -36,6 +36,7 @@ const CLOSE_TIMEOUT_MS = 5_000;
  * listener, and commits. It never interrupts the application, but waits until that has processed its current records.
  */
 export class GroupMembership {
+  readonly commits: ApplicationCommits;
   readonly #source: GroupSource;
   readonly #settings: ClientGroupSettings;
   readonly #hooks: MembershipHooks;
@@ -70,6 +71,11 @@ export class GroupMembership {
       readers: hooks.readers,
       member: () => this.#committingMember(),
       refused: (code, generation) => this.#run(this.#member.heard(code, generation, this.#nowMs())),
+    });
+    this.commits = new ApplicationCommits(source, {
+      coordinator: this.#coordinator,
+      committer: this.#committer,
+      readers: hooks.readers,
     });
     this.#partitions = new PartitionChanges(source, settings, {
       coordinator: this.#coordinator,
@@ -137,11 +143,11 @@ export class GroupMembership {
     options: {
       readonly signal?: AbortSignalLike;
       readonly timeoutMs?: number;
-      readonly transaction?: TransactionalIdentity;
+      readonly transaction?: OffsetTransaction;
     },
   ): Promise<void> {
     this.throwFailure();
-    const { transaction } = options;
+    const { transaction, timeoutMs = COMMIT_TIMEOUT_MS } = options;
     if (transaction !== undefined && this.#settings.autoCommit) {
       // An automatic commit that arrives late would set the group back.
       const message = 'offsets are committed in transactions only by consumers with autoCommit: false';
@@ -149,11 +155,8 @@ export class GroupMembership {
     }
     const signal = new Ending(this.#ending, options.signal);
     try {
-      if (offsets !== undefined) checkPartitions('offsets', offsets);
-      const commits = offsets === undefined ? this.#delivered() : offsets.map((each) => this.#asked(each));
-      for (const { reader, place } of commits) this.#hooks.readers.processedUpTo(reader, place);
-      const timeoutMs = options.timeoutMs ?? COMMIT_TIMEOUT_MS;
-      await this.#committer.commit(commits, { timeoutMs, signal, transaction });
+      if (transaction === undefined) await this.commits.commit(offsets, { timeoutMs, signal });
+      else await this.commits.commitIn(transaction, offsets, { timeoutMs, signal });
     } finally {
       signal.unlink();
     }
@@ -265,27 +268,6 @@ export class GroupMembership {
     this.#run(this.#member.changed(this.#nowMs()));
   }
 
-  #delivered(): readonly Commit[] {
-    return this.#hooks.readers.all.flatMap((reader) => {
-      const place = this.#hooks.readers.delivered(reader);
-      return place === undefined ? [] : [{ reader, place, metadata: '' }];
-    });
-  }
-
-  /** @throws MoldauError INVALID_ARGUMENT */
-  #asked({ topic, partition, offset, metadata = '' }: OffsetAndMetadata): Commit {
-    const reader = this.#hooks.readers.find({ topic, partition });
-    const details = { topic, partition };
-    if (reader === undefined)
-      throw new MoldauError('INVALID_ARGUMENT', `${topic}/${partition} is not assigned to this member`, details);
-    if (offset < 0n || offset > BigInt(Number.MAX_SAFE_INTEGER))
-      throw new MoldauError('INVALID_ARGUMENT', `${offset} is not a valid offset`, details);
-    const { place } = reader;
-    // The leader epoch is known only for the position after the last delivered record.
-    const leaderEpoch = place?.offset === Number(offset) ? place.leaderEpoch : -1;
-    return { reader, place: { offset: Number(offset), leaderEpoch }, metadata };
-  }
-
   #committingMember() {
     const { memberId, generation, isSettled } = this.#member;
     return { memberId, generation, isSettled, instanceId: this.#settings.instanceId };
@@ -311,6 +293,8 @@ export class GroupMembership {
       reader.topicId = topicId;
       if (!isAnother) continue;
       reader.seek('earliest');
+      // A commit must not store a position in the deleted topic.
+      reader.position = 0;
       readers.restart(reader);
     }
   }

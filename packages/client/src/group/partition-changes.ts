@@ -60,7 +60,7 @@ export class PartitionChanges {
     const assigned = assign.length === 0 ? [] : await this.#readersOf(assign, isOver);
     if (isOver()) return false;
     for (const { reader, committed } of assigned) {
-      if (committed !== undefined) this.#of.committer.isCommitted(reader, committed);
+      if (committed !== undefined) this.#of.committer.isCommitted(reader, { offset: committed, leaderEpoch: -1 });
       reader.withheld = true;
     }
     const readers = assigned.map(({ reader }) => reader);

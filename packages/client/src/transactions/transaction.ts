@@ -5,11 +5,23 @@ import type { ProducerRecord, RecordMetadata } from '../record.ts';
 import type { TypedTopic } from '../typed/typed-topic.ts';
 import type { TransactionalIdentity } from './transactional-id.ts';
 
+/** `unknown`: the commit was requested and not confirmed. */
+export type TransactionOutcome = 'committed' | 'aborted' | 'unknown';
+
+/** A transaction, as the consumer sees it whose offsets it contains. */
+export interface OffsetTransaction {
+  readonly identity: TransactionalIdentity;
+  /** The listener is called before `producer.transaction(...)` returns or throws. */
+  readonly onEnded: (listener: (outcome: TransactionOutcome) => void) => void;
+  /** Asks the coordinator again to end the transaction. Resolves also if that fails. @throws MoldauError of the signal */
+  readonly settle: (signal: AbortSignalLike) => Promise<void>;
+}
+
 /** A consumer whose group can commit offsets in a transaction. */
 export interface OffsetCommitter {
   /** Called by {@link Transaction.commitOffsets}. */
   commitInTransaction(
-    identity: TransactionalIdentity,
+    transaction: OffsetTransaction,
     offsets: readonly OffsetAndMetadata[] | undefined,
     options: { readonly signal: AbortSignalLike },
   ): Promise<void>;
@@ -84,10 +96,11 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
 
   /**
    * Commits offsets of the consumer's group in the transaction: without `offsets`, those after all delivered records.
-   * The consumer needs `autoCommit: false`.
+   * If the transaction then fails and is not repeated, the loop gets these records again. With `offsets` the consumer
+   * keeps its position. The consumer needs `autoCommit: false`.
    *
-   * @throws MoldauError by rejection: UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION: another member has the partition now;
-   * INVALID_ARGUMENT. The transaction can then only be aborted
+   * @throws MoldauError by rejection: UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION: the member has lost or given up a partition
+   * of these records, so go on with the next record; INVALID_ARGUMENT. The transaction can then only be aborted
    */
   commitOffsets(consumer: OffsetCommitter, offsets?: readonly OffsetAndMetadata[]): Promise<void> {
     if (this.#hasEnded) return Promise.reject(over());

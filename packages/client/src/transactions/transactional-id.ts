@@ -51,11 +51,16 @@ export class TransactionalId {
 
   /** Prepares the next transaction. @throws MoldauError */
   async prepare(limits: CoordinatorOptions): Promise<void> {
+    await this.settle(limits);
+    if (this.#identity === undefined || this.#mustRaiseEpoch) await this.#initialize(limits);
+  }
+
+  /** Ends the last transaction, if that has failed so far. @throws MoldauError */
+  async settle(limits: CoordinatorOptions): Promise<void> {
     if (this.#fenced !== undefined) throw this.#fenced;
     // The outcome of the last transaction is unknown. The same request again finishes it, or returns its response.
     if (this.#state === 'ending') await this.end(this.#committed, limits);
     if (this.#state === 'begun') await this.end(false, limits);
-    if (this.#identity === undefined || this.#mustRaiseEpoch) await this.#initialize(limits);
   }
 
   /** Must be called before the first record or offset of a transaction is sent. */

@@ -4,8 +4,8 @@ import type { OffsetAndMetadata } from '../group/committed-offset.ts';
 import type { GroupSource } from '../group/group-source.ts';
 import type { ProducerRecord, RecordMetadata } from '../record.ts';
 import type { TypedTopic } from '../typed/typed-topic.ts';
-import { Ending, throwIfAborted, within } from '../waiting.ts';
-import { type OffsetCommitter, Transaction } from './transaction.ts';
+import { abortable, Ending, throwIfAborted, within } from '../waiting.ts';
+import { type OffsetCommitter, type OffsetTransaction, Transaction, type TransactionOutcome } from './transaction.ts';
 import { isFencing, transactionError } from './transaction-errors.ts';
 import { type PartitionById, TransactionalId, type TransactionalIdentity } from './transactional-id.ts';
 
@@ -36,6 +36,8 @@ export interface TransactionHooks<K, V> {
 const FLUSH_MS_MAX = 5_000;
 /** Maximum time for an abort. The next transaction, or the coordinator after a while, completes it. */
 const ABORT_MS_MAX = 5_000;
+/** Maximum time for one attempt to end the last transaction. The consumer that waits for it tries again. */
+const SETTLE_MS_MAX = 5_000;
 
 interface AddedPartition extends PartitionById {
   isAdded: boolean;
@@ -55,6 +57,10 @@ export class Transactions<K, V> {
   /** Partitions of the open transaction. Only with `addsPartitions`. */
   readonly #partitions = new Map<string, AddedPartition>();
   #isAdding = false;
+  /** Consumers that wait for the outcome of the open transaction. */
+  readonly #listeners: ((outcome: TransactionOutcome) => void)[] = [];
+  /** Set while the last transaction is ended for a consumer. It never rejects. */
+  #settling: Promise<void> | undefined;
 
   constructor(source: GroupSource, settings: TransactionSettings, hooks: TransactionHooks<K, V>) {
     this.#source = source;
@@ -89,6 +95,7 @@ export class Transactions<K, V> {
     this.#open = open;
     try {
       throwIfAborted(open);
+      if (this.#settling !== undefined) await abortable(this.#settling, open);
       await this.#id.prepare({ timeoutMs: this.#settings.timeoutMs, signal: open });
       return await this.#complete(work, open);
     } finally {
@@ -128,12 +135,16 @@ export class Transactions<K, V> {
       ready: () => this.#hooks.ready(open),
       commitOffsets: (consumer, offsets) => this.#commitOffsets(consumer, offsets, open),
     });
+    let outcome: TransactionOutcome = 'aborted';
     try {
       const result = await work(transaction);
       await transaction.end();
       await this.#hooks.flush();
       throwIfAborted(open);
+      // Also a refusal leaves it unknown: an earlier attempt may have succeeded.
+      outcome = 'unknown';
       await this.#id.end(true, { timeoutMs: this.#settings.timeoutMs, signal: open });
+      outcome = 'committed';
       return result;
     } catch (error) {
       open.end(new MoldauError('CLOSED', 'the transaction has failed'));
@@ -141,7 +152,23 @@ export class Transactions<K, V> {
       await this.#flushBriefly();
       await this.#abort();
       throw error;
+    } finally {
+      for (const listener of this.#listeners.splice(0)) listener(outcome);
     }
+  }
+
+  /** Ends the last transaction, as the next one would. A consumer needs its outcome to find the next record. */
+  async #settle(signal: AbortSignalLike): Promise<void> {
+    if (this.#open !== undefined) return;
+    this.#settling ??= this.#id
+      .settle({ timeoutMs: SETTLE_MS_MAX, signal })
+      .catch((err: unknown) => {
+        this.#source.ports.logger.warn('producer.end_failed', { transactionalId: this.transactionalId, err });
+      })
+      .then(() => {
+        this.#settling = undefined;
+      });
+    await abortable(this.#settling, signal);
   }
 
   async #send(topic: string | TypedTopic, record: ProducerRecord<K, V>, open: Ending): Promise<RecordMetadata> {
@@ -167,12 +194,17 @@ export class Transactions<K, V> {
     offsets: readonly OffsetAndMetadata[] | undefined,
     open: Ending,
   ): Promise<void> {
-    throwIfAborted(open);
-    this.#id.begin();
+    // The consumer also hears of a transaction that has failed already, because it must read the records again.
+    if (!open.aborted) this.#id.begin();
     const { identity } = this.#id;
     assert(identity !== undefined, 'an open transaction has an identity');
     try {
-      await consumer.commitInTransaction(identity, offsets, { signal: open });
+      const transaction: OffsetTransaction = {
+        identity,
+        onEnded: (listener) => this.#listeners.push(listener),
+        settle: (signal) => this.#settle(signal),
+      };
+      await consumer.commitInTransaction(transaction, offsets, { signal: open });
     } catch (error) {
       throw this.#failed(error, open);
     }

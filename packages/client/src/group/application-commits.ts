@@ -1,0 +1,223 @@
+// The commits that the application asks for. They follow two rules:
+//
+// 1. A commit covers all records that it stands for, or it is refused. The coordinator cannot check that: it sees
+//    neither a partition that the request leaves out, nor in which generation a record was handed out.
+// 2. After a transaction with the consumer's offsets has failed, the next record is the first one that is not committed.
+//    If the outcome is unknown, the offsets of the group decide it.
+import type { AbortSignalLike } from '@moldau/base';
+import { checkPartitions } from '../checks.ts';
+import type { ReaderSet } from '../consumer/reader-set.ts';
+import { MoldauError } from '../errors.ts';
+import { type PartitionName, partitionKey } from '../partition-name.ts';
+import type { OffsetTransaction, TransactionOutcome } from '../transactions/transaction.ts';
+import { backoffMs, delay, throwIfAborted } from '../waiting.ts';
+import type { OffsetAndMetadata } from './committed-offset.ts';
+import type { Commit, Committer } from './committer.ts';
+import type { Coordinator } from './coordinator.ts';
+import { fetchCommitted } from './group-offsets.ts';
+import type { GroupSource } from './group-source.ts';
+
+interface Limits {
+  readonly timeoutMs: number;
+  readonly signal: AbortSignalLike;
+}
+
+/** Time after which the wait for the outcome of a transaction is logged. */
+const DECIDE_ATTEMPT_MS = 10_000;
+
+export class ApplicationCommits {
+  readonly #source: GroupSource;
+  readonly #coordinator: Coordinator;
+  readonly #committer: Committer;
+  readonly #readers: ReaderSet;
+  /** Transaction whose outcome is unknown, with its offsets. */
+  #doubt: { readonly transaction: OffsetTransaction; readonly commits: readonly Commit[] } | undefined;
+  /** Whether the last transaction has failed, and the application has not repeated it. */
+  #hasFailed = false;
+  /** A partition whose records the loop still has, although their failed transaction was committed after all. */
+  #committedAfterAll: PartitionName | undefined;
+  /** Whether the application was told of the orphans. */
+  #isRefused = false;
+
+  constructor(
+    source: GroupSource,
+    of: { readonly coordinator: Coordinator; readonly committer: Committer; readonly readers: ReaderSet },
+  ) {
+    this.#source = source;
+    this.#coordinator = of.coordinator;
+    this.#committer = of.committer;
+    this.#readers = of.readers;
+  }
+
+  /**
+   * Without a transaction, records that are read again break no promise. So the commit is refused only while the
+   * application still processes records of a lost partition.
+   *
+   * @throws MoldauError
+   */
+  async commit(offsets: readonly OffsetAndMetadata[] | undefined, limits: Limits): Promise<void> {
+    if (offsets !== undefined) checkPartitions('offsets', offsets);
+    if (this.#doubt !== undefined) await this.#decide(limits);
+    const readers = this.#readers;
+    const commits = offsets?.map((each) => this.#asked(each)) ?? this.#delivered();
+    // The offset of a partition that is read again may be that of a new record.
+    const lost = readers.lostInHand.filter((each) => offsets === undefined || !each.isResumed);
+    this.#refuse(lost, offsets, limits.signal);
+    if (offsets === undefined) this.#logOrphans();
+    for (const { reader, place } of commits) readers.processedUpTo(reader, place);
+    await this.#committer.commit(commits, limits);
+  }
+
+  /** With `offsets` the application keeps the positions itself, so the second rule does not apply. @throws MoldauError */
+  async commitIn(
+    transaction: OffsetTransaction,
+    offsets: readonly OffsetAndMetadata[] | undefined,
+    limits: Limits,
+  ): Promise<void> {
+    const readers = this.#readers;
+    let commits: readonly Commit[] = [];
+    if (offsets === undefined) this.#hasFailed = false;
+    else checkPartitions('offsets', offsets);
+    transaction.onEnded((outcome) => {
+      this.#ended(commits, outcome);
+      if (offsets !== undefined || outcome === 'committed') return;
+      this.#hasFailed = true;
+      if (outcome === 'unknown') this.#doubt = { transaction, commits: [...(this.#doubt?.commits ?? []), ...commits] };
+    });
+    if (this.#doubt !== undefined) await this.#decide(limits);
+    throwIfAborted(limits.signal);
+    if (offsets === undefined && this.#committedAfterAll !== undefined)
+      throw this.#refusal(this.#committedAfterAll, 'the last transaction with its records was committed after all');
+    const orphans = readers.uncommitted.orphans.filter((each) => offsets === undefined || !each.isResumed);
+    this.#refuse([...readers.lostInHand, ...orphans], offsets, limits.signal);
+    commits = offsets?.map((each) => this.#asked(each)) ?? [...this.#delivered(), ...this.#beforeSeeks()];
+    for (const { reader, place } of commits) readers.uncommitted.staged(reader, place);
+    await this.#committer.commit(commits, { ...limits, transaction: transaction.identity });
+  }
+
+  /** The application asks for more records. Returns whether {@link recover} must come first. */
+  askedForMore(): boolean {
+    if (this.#isRefused) this.#readers.uncommitted.forgetOrphans();
+    this.#isRefused = false;
+    return this.#hasFailed || this.#doubt !== undefined || this.#readers.hasTaken;
+  }
+
+  get isInDoubt(): boolean {
+    return this.#doubt !== undefined;
+  }
+
+  /**
+   * Returns to the first record that a failed transaction or run has not committed. It waits for an unknown outcome as
+   * long as a loop waits for records: until the cluster answers.
+   *
+   * @throws MoldauError
+   */
+  async recover(signal: AbortSignalLike): Promise<void> {
+    const { logger, timers, random } = this.#source.ports;
+    for (let attempts = 1; this.#doubt !== undefined; attempts++) {
+      try {
+        await this.#decide({ timeoutMs: DECIDE_ATTEMPT_MS, signal });
+      } catch (error) {
+        if (!(error instanceof MoldauError && error.retriable)) throw error;
+        const { code, message: reason } = error;
+        logger.warn('consumer.outcome_awaited', { group: this.#coordinator.groupId, code, reason });
+        await delay(timers, backoffMs(random, attempts), signal);
+      }
+    }
+    if (this.#hasFailed) this.#readers.rewindUncommitted();
+    this.#readers.rewindTaken();
+    this.#hasFailed = false;
+    this.#committedAfterAll = undefined;
+  }
+
+  #ended(commits: readonly Commit[], outcome: TransactionOutcome): void {
+    this.#readers.uncommitted.transactionEnded(outcome === 'committed');
+    if (outcome === 'committed') for (const commit of commits) this.#committed(commit);
+  }
+
+  #committed({ reader, place }: Commit): void {
+    this.#readers.processedUpTo(reader, place);
+    this.#committer.isCommitted(reader, place);
+  }
+
+  /** The coordinator returns the offsets only when no open transaction has newer ones. @throws MoldauError */
+  async #decide(limits: Limits): Promise<void> {
+    const doubt = this.#doubt;
+    if (doubt === undefined) return;
+    await doubt.transaction.settle(limits.signal);
+    const commits = doubt.commits.filter(({ reader }) => this.#readers.has(reader));
+    const partitions = new Set(commits.map(({ reader }) => reader));
+    const found = await fetchCommitted(this.#coordinator, [...partitions], limits);
+    if (this.#doubt !== doubt) return;
+    this.#doubt = undefined;
+    const offsets = new Map(found.map((each) => [partitionKey(each), each.offset]));
+    for (const commit of commits) {
+      const { reader, place } = commit;
+      if (offsets.get(partitionKey(reader)) !== BigInt(place.offset)) continue;
+      const wasUncommitted = this.#readers.uncommitted.has(reader);
+      this.#committed(commit);
+      if (wasUncommitted) this.#committedAfterAll = reader;
+    }
+  }
+
+  /** Throws if the commit stands for one of these partitions. @throws MoldauError ILLEGAL_GENERATION, CLOSED */
+  #refuse(
+    gone: readonly PartitionName[],
+    offsets: readonly PartitionName[] | undefined,
+    signal: AbortSignalLike,
+  ): void {
+    if (gone.length === 0) return;
+    const asked = offsets && new Set(offsets.map(partitionKey));
+    const found = gone.find((each) => asked?.has(partitionKey(each)) ?? true);
+    if (found === undefined) return;
+    throwIfAborted(signal);
+    this.#isRefused = true;
+    throw this.#refusal(
+      found,
+      'this consumer has lost or given it up since it got its records, so they are read again',
+    );
+  }
+
+  #refusal({ topic, partition }: PartitionName, reason: string): MoldauError {
+    const message = `group ${this.#coordinator.groupId}: the offset of ${topic}/${partition} cannot be committed, because ${reason}: go on with the next record`;
+    return new MoldauError('ILLEGAL_GENERATION', message, { topic, partition });
+  }
+
+  #logOrphans(): void {
+    const { uncommitted } = this.#readers;
+    const partitions = uncommitted.orphans.map(({ topic, partition }) => ({ topic, partition }));
+    if (partitions.length === 0) return;
+    this.#source.ports.logger.warn('consumer.commit_incomplete', { group: this.#coordinator.groupId, partitions });
+    uncommitted.forgetOrphans();
+  }
+
+  #delivered(): readonly Commit[] {
+    return this.#readers.all.flatMap((reader) => {
+      const place = this.#readers.delivered(reader);
+      return place === undefined ? [] : [{ reader, place, metadata: '' }];
+    });
+  }
+
+  /** The records before a seek need an offset in their transaction, also while the new position is unknown. */
+  #beforeSeeks(): readonly Commit[] {
+    const readers = this.#readers;
+    return readers.all
+      .filter((each) => readers.delivered(each) === undefined)
+      .filter((each) => readers.uncommitted.has(each) || readers.isInHand(each))
+      .map((reader) => ({ reader, place: { offset: reader.position, leaderEpoch: -1 }, metadata: '' }));
+  }
+
+  /** @throws MoldauError INVALID_ARGUMENT */
+  #asked({ topic, partition, offset, metadata = '' }: OffsetAndMetadata): Commit {
+    const reader = this.#readers.find({ topic, partition });
+    const details = { topic, partition };
+    if (reader === undefined)
+      throw new MoldauError('INVALID_ARGUMENT', `${topic}/${partition} is not assigned to this member`, details);
+    if (offset < 0n || offset > BigInt(Number.MAX_SAFE_INTEGER))
+      throw new MoldauError('INVALID_ARGUMENT', `${offset} is not a valid offset`, details);
+    const { place } = reader;
+    // The leader epoch is known only for the position after the last delivered record.
+    const leaderEpoch = place?.offset === Number(offset) ? place.leaderEpoch : -1;
+    return { reader, place: { offset: Number(offset), leaderEpoch }, metadata };
+  }
+}
