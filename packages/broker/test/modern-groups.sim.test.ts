@@ -191,7 +191,7 @@ test('server-side assignment: malformed heartbeats are refused', async () => {
     [{ topicPartitions: null }, 'INVALID_REQUEST'],
     [{ topicPartitions: world.of(1) }, 'INVALID_REQUEST'],
     [{ subscribedTopicNames: null }, 'INVALID_REQUEST'],
-    [{ subscribedTopicNames: ['a b'] }, 'INVALID_TOPIC_EXCEPTION'],
+    [{ subscribedTopicNames: ['a'.repeat(1025)] }, 'INVALID_REQUEST'],
     [{ serverAssignor: 'best' }, 'UNSUPPORTED_ASSIGNOR'],
     [{ memberEpoch: 4 }, 'UNKNOWN_MEMBER_ID'],
     [{ groupId: '' }, 'INVALID_GROUP_ID'],

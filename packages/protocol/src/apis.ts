@@ -29,6 +29,7 @@ import { createAcls } from './definitions/30-create-acls.ts';
 import { deleteAcls } from './definitions/31-delete-acls.ts';
 import { describeConfigs } from './definitions/32-describe-configs.ts';
 import { alterConfigs } from './definitions/33-alter-configs.ts';
+import { alterReplicaLogDirs } from './definitions/34-alter-replica-log-dirs.ts';
 import { describeLogDirs } from './definitions/35-describe-log-dirs.ts';
 import { saslAuthenticate } from './definitions/36-sasl-authenticate.ts';
 import { createPartitions } from './definitions/37-create-partitions.ts';
@@ -99,6 +100,7 @@ export const APIS: readonly Api[] = [
   deleteAcls,
   describeConfigs,
   alterConfigs,
+  alterReplicaLogDirs,
   describeLogDirs,
   saslAuthenticate,
   createPartitions,

@@ -33,6 +33,7 @@ export { createAcls } from './definitions/30-create-acls.ts';
 export { deleteAcls } from './definitions/31-delete-acls.ts';
 export { describeConfigs } from './definitions/32-describe-configs.ts';
 export { alterConfigs } from './definitions/33-alter-configs.ts';
+export { alterReplicaLogDirs } from './definitions/34-alter-replica-log-dirs.ts';
 export { describeLogDirs } from './definitions/35-describe-log-dirs.ts';
 export { saslAuthenticate } from './definitions/36-sasl-authenticate.ts';
 export { createPartitions } from './definitions/37-create-partitions.ts';

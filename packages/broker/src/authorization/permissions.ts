@@ -56,6 +56,7 @@ export const PERMISSIONS = {
   createAcls: { operation: 'alter', on: 'cluster' },
   deleteAcls: { operation: 'alter', on: 'cluster' },
   describeLogDirs: { operation: 'describe', on: 'cluster' },
+  alterReplicaLogDirs: { operation: 'alter', on: 'cluster' },
   replaceLogDir: { operation: 'alter', on: 'cluster' },
   listReassignments: { operation: 'describe', on: 'cluster' },
   reassignPartitions: { operation: 'alter', on: 'cluster' },

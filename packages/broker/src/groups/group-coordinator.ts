@@ -313,6 +313,13 @@ export class GroupCoordinator {
     return { ...outcome, heartbeatIntervalMs };
   }
 
+  /** Creates a share group without members, unless it exists. GROUP_ID_NOT_FOUND: a group of another type has the id. */
+  async createShareGroup(groupId: string): Promise<ErrorCode | undefined> {
+    const shard = this.#shardOf(groupId);
+    if (typeof shard === 'string') return shard;
+    return this.#modernFault('share')?.error ?? (await shard.modern.createShareGroup(groupId));
+  }
+
   /** Returns why a member cannot fetch offsets with this epoch; undefined if it can. */
   offsetFetchFault(groupId: string, memberId: string, epoch: number): ErrorCode | undefined {
     const shard = this.#shardOf(groupId, { mayBeEmpty: true });

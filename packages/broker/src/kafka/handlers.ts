@@ -17,6 +17,7 @@ import { createAclsHandler } from './handlers/30-create-acls.ts';
 import { deleteAclsHandler } from './handlers/31-delete-acls.ts';
 import { describeConfigsHandler } from './handlers/32-describe-configs.ts';
 import { alterConfigsHandler } from './handlers/33-alter-configs.ts';
+import { alterReplicaLogDirsHandler } from './handlers/34-alter-replica-log-dirs.ts';
 import { describeLogDirsHandler } from './handlers/35-describe-log-dirs.ts';
 import { saslAuthenticateHandler } from './handlers/36-sasl-authenticate.ts';
 import { createPartitionsHandler } from './handlers/37-create-partitions.ts';
@@ -66,6 +67,7 @@ function handlersOf(context: KafkaContext): KafkaHandler[] {
     deleteAclsHandler(context),
     describeConfigsHandler(context),
     alterConfigsHandler(context),
+    alterReplicaLogDirsHandler(context),
     describeLogDirsHandler(context),
     createPartitionsHandler(context),
     electLeadersHandler(context),

@@ -70,17 +70,23 @@ export async function resetShareOffsets(
   { groupId, action }: { readonly groupId: string; readonly action: 'alterGroupOffsets' | 'deleteGroupOffsets' },
   states: readonly (SharedPartition & { readonly startOffset: number })[],
 ): Promise<readonly (ErrorCode | undefined)[]> {
-  const fault = share.isEnabled ? groups(call).shareOffsetsFault(groupId, action) : 'UNSUPPORTED_VERSION';
-  if (fault !== undefined) throw new RequestError(fault, MESSAGES[fault] ?? fault);
+  throwFault(share.isEnabled ? groups(call).shareOffsetsFault(groupId, action) : 'UNSUPPORTED_VERSION');
   if (states.length > PARTITIONS_MAX) {
     throw new RequestError('INVALID_REQUEST', `change the offsets of at most ${PARTITIONS_MAX} partitions at once`);
   }
+  // Tools find, describe and delete the positions through their group.
+  if (action === 'alterGroupOffsets' && states.length > 0) throwFault(await groups(call).createShareGroup(groupId));
   const codes = await share.states.reset(groupId, states);
   return codes.map((code) => (code === NO_ERROR ? undefined : errorCodeFromNumber(code)));
 }
 
+function throwFault(fault: ErrorCode | undefined): void {
+  if (fault !== undefined) throw new RequestError(fault, MESSAGES[fault] ?? fault);
+}
+
 const MESSAGES: Partial<Record<ErrorCode, string>> = {
   GROUP_AUTHORIZATION_FAILED: 'the client may not change the offsets of this group; ask an administrator for an ACL',
+  GROUP_ID_NOT_FOUND: 'the group is not a share group; use another id',
   NON_EMPTY_GROUP: 'the group has members; stop them first',
   UNSUPPORTED_VERSION: 'share groups need level 6 of metadata.version',
 };

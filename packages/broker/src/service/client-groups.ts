@@ -138,6 +138,10 @@ export class ClientGroups {
     return found.error ?? (found.group.state === 'Empty' ? undefined : 'NON_EMPTY_GROUP');
   }
 
+  async createShareGroup(groupId: string): Promise<ErrorCode | undefined> {
+    return this.#denied('alterGroupOffsets', groupId) ?? (await this.#groups.createShareGroup(groupId));
+  }
+
   describe(groupId: string): Answer<'describe'> {
     const error = this.#denied('describeGroup', groupId);
     return error === undefined ? this.#groups.describe(groupId) : { error };

@@ -2,7 +2,7 @@ import { type ErrorCode, type Offset, RequestError } from '@moldau/base';
 import { isInternalTopic, listValue, topicConfigValue } from '@moldau/metadata';
 import type { DeleteRecordsItem } from '@moldau/proto';
 import { type Access, enforce } from '../authorization/access.ts';
-import { type LedPartition, ledPartition } from './leadership.ts';
+import { type LedPartition, ledPartition, replicationWaitMs } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
 
 /** Delete all records up to the high watermark. */
@@ -38,7 +38,7 @@ export async function deleteRecords(
       `${WAITS_MAX} deletions of this partition are waiting; try again later`,
     );
   const requiredOffset = offsetOf(item, partition);
-  const deadlineMs = context.clock.nowMs() + Math.min(Math.max(timeoutMs, 0), WAIT_MS_MAX);
+  const deadlineMs = context.clock.nowMs() + Math.min(replicationWaitMs(leader, timeoutMs), WAIT_MS_MAX);
   return await new Promise<Offset>((deleted, reject) => {
     const failed = (code: ErrorCode): void =>
       reject(new RequestError(code, refusals[code] ?? 'the deletion has begun'));

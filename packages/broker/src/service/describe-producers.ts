@@ -1,17 +1,22 @@
-import type { PartitionId, TopicId } from '@moldau/base';
+import { type PartitionId, RequestError, type TopicId } from '@moldau/base';
 import type { ProducerInfo } from '@moldau/proto';
 import { type Access, enforce } from '../authorization/access.ts';
-import { ledPartition } from './leadership.ts';
+import { notLedHere } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
 
-/** Returns the producers that the leader of a partition remembers. @throws RequestError */
+/** Returns the producers that this broker's replica remembers, also if it follows (KIP-664). @throws RequestError */
 export function describeProducers(
   context: RequestContext,
   access: Access,
   at: { readonly topicId: TopicId; readonly partition: PartitionId },
 ): ProducerInfo[] {
   enforce(access.topicIdRefusal('describeProducers', at.topicId));
-  return ledPartition(context, at).log.producers.map(({ lastAppendMs, transactionStart, ...producer }) => ({
+  const replica = context.partition(at.topicId, at.partition);
+  if (replica === undefined) {
+    const { code, message } = notLedHere(context, at);
+    throw new RequestError(code, message);
+  }
+  return replica.log.producers.map(({ lastAppendMs, transactionStart, ...producer }) => ({
     ...producer,
     lastTimestamp: lastAppendMs,
     transactionStartOffset: transactionStart,

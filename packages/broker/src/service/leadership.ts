@@ -21,6 +21,9 @@ interface PartitionAsk {
 /** A partition that this broker leads now. */
 export type LedPartition = Partition & { readonly leader: PartitionLeader };
 
+/** Far above a flush of a disk that works. */
+const OWN_DISK_WAIT_MS = 5000;
+
 const NOT_HEARD = 'this broker has not heard from the controllers since it started; try again, or use another broker';
 
 /** Checks the metadata before a list of all topics: clients regard a missing topic as deleted. @throws RequestError */
@@ -64,6 +67,14 @@ export function ledPartition(context: RequestContext, ask: PartitionAsk): LedPar
   if (isLedHere(partition)) return partition;
   const { code, message } = notLedHere(context, ask);
   throw new RequestError(code, message);
+}
+
+/**
+ * Returns how long a request with this timeout waits for the replicas. Kafka answers at once if there are no others, so
+ * clients send timeouts as low as 0. Here the answer still waits for the leader's disk.
+ */
+export function replicationWaitMs({ isr }: PartitionLeader, timeoutMs: number): number {
+  return Math.max(timeoutMs, isr.length === 1 ? OWN_DISK_WAIT_MS : 0);
 }
 
 /** Returns why this broker does not serve the partition. */

@@ -14,7 +14,7 @@ import type { Access } from '../authorization/access.ts';
 import { beginsUnjoined } from '../coordinator/transaction-partitions.ts';
 import type { Partition } from '../partition/partition.ts';
 import { isConverted, needsPreparation } from './batch-preparation.ts';
-import { epochFault, isLedHere, notLedHere } from './leadership.ts';
+import { epochFault, isLedHere, notLedHere, replicationWaitMs } from './leadership.ts';
 import { checkBatches, looksAtRecords, type ProduceRefusal, recordsRefusalAtOnce, refused } from './record-rules.ts';
 import type { RequestContext } from './request-context.ts';
 import { joinBatch, startKey, type TransactionAsk, tryAgain } from './transaction-starts.ts';
@@ -290,6 +290,6 @@ function append(
   if (acks === ACKS_LEADER || isKnown) {
     return { kind: 'done', partition, baseOffset, appendTimeMs, acknowledged: isKnown ? 'flushed' : 'appended' };
   }
-  const deadlineMs = context.clock.nowMs() + ask.timeoutMs;
+  const deadlineMs = context.clock.nowMs() + replicationWaitMs(leader, ask.timeoutMs);
   return { kind: 'waits', partition, baseOffset, appendTimeMs, requiredOffset, deadlineMs };
 }

@@ -12,16 +12,16 @@ import { readString, readUnsigned, string, unsigned } from '../coordinator/recor
 import type { StateBatch, StoredState } from './share-partition.ts';
 import type { ShareStateValue } from './share-state.ts';
 
-// The records of `__share_group_state` in Kafka's layout. Numbers are big-endian; an unsigned varint begins each list
-// and the tagged fields.
+// The records of `__share_group_state`. The layout is Moldau's own: Kafka's formatter for this topic cannot read it.
+// Numbers are big-endian; an unsigned varint begins each list and the tagged fields.
 //
 //   key       i16 0 (snapshot) or 1 (update), string group with i16 length, 16 bytes topic id, i32 partition
 //   snapshot  i16 0, u16 snapshot epoch, i32 state epoch, i32 leader epoch, i64 start offset, count + 1, batches, tags
 //   update    the same without the state epoch
 //   batch     i64 first offset, i64 last offset, i8 state, i16 delivery count, tags
 //
-// A record without a value is a deletion. Two facts that Kafka does not store are in tagged fields, which its tools skip:
-// tag 0 of the value is the i64 sequence of the write, tag 0 of a batch the i64 Unix time at which it is due.
+// A record without a value is a deletion. Tag 0 of the value is the i64 sequence of the write, and tag 0 of a batch the
+// i64 Unix time at which it is due.
 
 const KEYS = ['snapshot', 'update'] as const;
 const VALUE_VERSION = 0;

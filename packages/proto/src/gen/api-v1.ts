@@ -4799,7 +4799,7 @@ export const AbortTransactionResponse: MessageCodec<AbortTransactionResponse> = 
   },
 });
 
-/** Sent to the leader of the partition. */
+/** Sent to a replica of the partition. A follower may lag behind its leader. */
 export interface DescribeProducersRequest {
   readonly topicId: string;
   readonly partition: number;

@@ -78,6 +78,8 @@ export const EXAMPLE_CHECKSUMS: Readonly<Record<string, string>> = {
   'DescribeConfigs response': '1:4a0a509a 2:4a0a509a 3:e05c6777 4:f55a11a7',
   'AlterConfigs request': '0:d14b9a4e 1:ad78ce38 2:b9763a1a',
   'AlterConfigs response': '0:5ea5c87e 1:5ea5c87e 2:32655b97',
+  'AlterReplicaLogDirs request': '1:3484127e 2:4ceae900',
+  'AlterReplicaLogDirs response': '1:27ad602b 2:a51c910f',
   'DescribeLogDirs request': '1:4b85d202 2:f97a4dfa 3:e55350fe 4:b18c03e2 5:ada51ee6',
   'DescribeLogDirs response': '1:1fe648bc 2:a74ea338 3:260fe0e1 4:8385aff2 5:7ac716d5',
   'SaslAuthenticate request': '0:1dc80492 1:422cd8cd 2:1d5ba33f',

@@ -472,6 +472,14 @@ export const KAFKA_PROBES: readonly Probe[] = [
       }),
   ],
   ['DescribeLogDirs', ({ world }) => world.ask(kafka.describeLogDirs, 4, { topics: null })],
+  [
+    'AlterReplicaLogDirs',
+    ({ world, topic }) =>
+      world.ask(kafka.alterReplicaLogDirs, 2, {
+        dirs: [{ path: '/none', topics: [{ name: topic, partitions: [0] }] }],
+      }),
+    { gets: 'LOG_DIR_NOT_FOUND' },
+  ],
   ['ListPartitionReassignments', ({ world }) => world.ask(kafka.listPartitionReassignments, 0, {})],
   [
     'AlterPartitionReassignments',

@@ -1,4 +1,3 @@
-import { topicNameProblem } from '@moldau/metadata';
 import { assignmentSize } from './assignment.ts';
 import { CONSUMER_ASSIGNORS } from './group-draft.ts';
 import { LEAVING, LEAVING_FOR_A_WHILE, type ModernHeartbeat, type Refusal, refuse } from './modern-group.ts';
@@ -38,12 +37,13 @@ export function heartbeatFault(
   return subscriptionFault(request) ?? (epoch === 0 ? joinFault(type, request) : undefined);
 }
 
+/** A name that no topic can have is no fault, as in Kafka: after the error librdkafka would give up all its topics. */
 function subscriptionFault({ topics }: ModernHeartbeat): Refusal | undefined {
   if (topics === null) return undefined;
   let length = 0;
   for (const name of topics) {
-    const problem = topicNameProblem(name);
-    if (problem !== undefined) return refuse('INVALID_TOPIC_EXCEPTION', problem);
+    if (name.length > MEMBER_TEXT_LENGTH_MAX)
+      return invalid(`Names in a subscription may have at most ${MEMBER_TEXT_LENGTH_MAX} characters.`);
     length += name.length;
     if (length > SUBSCRIPTION_LENGTH_MAX) return invalid('The member names too many topics. Use a regular expression.');
   }

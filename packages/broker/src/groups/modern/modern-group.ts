@@ -176,6 +176,7 @@ export class ModernGroup {
       }
       this.#emptySinceMs = this.size === 0 ? now.ageMs : undefined;
     }
+    if (record.part === 'epoch' && this.size === 0) this.#emptySinceMs ??= now.ageMs;
     if (record.part !== 'current' || record.value === null) return;
     if (record.value.state === 'unrevoked') this.expect(record.member, now);
     else this.met(record.member);

@@ -98,6 +98,17 @@ export class ModernGroups {
     });
   }
 
+  /** Creates a share group without members, unless it exists. Resolves when it is replicated. */
+  createShareGroup(groupId: string): Promise<ErrorCode | undefined> {
+    const found = this.#groupFor('share', groupId, 0);
+    if ('error' in found) return Promise.resolve(found.error);
+    return new Promise((resolve) => {
+      if (this.groups.has(groupId)) this.#whenReplicated(groupId, resolve);
+      else
+        this.#write(groupId, [{ kind: 'modern', type: 'share', group: groupId, part: 'epoch', value: 0 }], resolve, '');
+    });
+  }
+
   /** Answers a consumer that joins with the classic protocol. */
   join(groupId: string, group: ModernGroup, join: Omit<JoinRequest, 'ticket'>): Promise<JoinAnswer> {
     if (group.type !== 'consumer') return Promise.resolve(refusedJoin('INCONSISTENT_GROUP_PROTOCOL', join.memberId));

@@ -1,4 +1,4 @@
-import { type ClusterImage, isInternalTopic, topicByName } from '@moldau/metadata';
+import { type ClusterImage, topicByName } from '@moldau/metadata';
 import { namePattern, PatternError } from '../../coordinator/name-pattern.ts';
 import type { ClusterTopics } from './group-draft.ts';
 
@@ -15,7 +15,7 @@ interface Matches {
 
 /**
  * The topics of the cluster, and the regular expressions that consumers subscribe with. Each topic is matched once with
- * each expression. Internal topics never match.
+ * each expression.
  */
 export class TopicPatterns implements ClusterTopics {
   readonly mayBeHidden: boolean;
@@ -60,7 +60,7 @@ export class TopicPatterns implements ClusterTopics {
       const isMatch = compile(pattern);
       // An earlier or later version accepted it. It matches nothing here.
       if (isMatch instanceof PatternError) return [];
-      for (const name of names) if (!isInternalTopic(name) && isMatch(name)) matches.topics.add(name);
+      for (const name of names) if (isMatch(name)) matches.topics.add(name);
     }
     return [...matches.topics].filter((name) => topicIds.has(name));
   }
