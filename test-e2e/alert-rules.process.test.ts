@@ -66,6 +66,11 @@ const CASES: Readonly<Record<string, Case>> = {
     ],
   },
   MoldauOfflinePartitions: ofActiveController('kafka_controller_kafkacontroller_offlinepartitionscount'),
+  MoldauCoordinatorOutOfService: threshold('moldau_broker_coordinators_out_of_service', {
+    good: 0,
+    bad: 1,
+    minutes: 1,
+  }),
   MoldauUnderMinIsrPartitions: threshold('kafka_server_replicamanager_underminisrpartitioncount', {
     good: 0,
     bad: 1,

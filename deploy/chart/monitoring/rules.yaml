@@ -39,6 +39,14 @@ groups:
         annotations:
           summary: "{{ $value }} partitions of {{ $labels.job }} have no leader."
           description: "They cannot be written or read. `moldau cluster health` names them."
+      - alert: MoldauCoordinatorOutOfService
+        expr: moldau_broker_coordinators_out_of_service > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} coordinators on {{ $labels.instance }} cannot apply their stored records."
+          description: "Their groups or transactions are not served. `moldau why` names the records and says what to do."
       - alert: MoldauUnderMinIsrPartitions
         expr: |-
           kafka_server_replicamanager_underminisrpartitioncount > 0

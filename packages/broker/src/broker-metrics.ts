@@ -26,6 +26,7 @@ export function* brokerSamples(of: {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly share: ShareGroups;
+  readonly outages: number;
   readonly validation: SchemaValidation;
   readonly audit: AuditLog;
   readonly logins: LoginGate;
@@ -112,6 +113,11 @@ export function* brokerSamples(of: {
   yield* counters.grpcProduceDurations.samples({ protocol: 'grpc', request: 'Produce' });
   yield* of.groups.samples();
   yield* of.transactions.samples();
+  yield gauge(
+    'moldau_broker_coordinators_out_of_service',
+    'Partitions whose coordinator cannot apply its stored records',
+    of.outages,
+  );
   yield* of.share.samples();
   yield* of.validation.samples();
   yield* of.audit.samples();

@@ -40,6 +40,7 @@ import { MetadataObserver } from './controller-link/metadata-observer.ts';
 import { Registration, type RegistrationFacts } from './controller-link/registration.ts';
 import { ReplicaReports } from './controller-link/replica-reports.ts';
 import { BrokerChannels, identifyHandler } from './coordinator/broker-channels.ts';
+import type { CoordinatorOutage } from './coordinator/coordinator-outage.ts';
 import { InternalTopic } from './coordinator/internal-topic.ts';
 import type { TransactionPartitions } from './coordinator/transaction-partitions.ts';
 import { BrokerCounters } from './counters.ts';
@@ -208,6 +209,7 @@ export class Broker {
       nodeId,
       link,
       image: () => this.#observer.image,
+      outages: () => this.#outages(),
       store: config.keepsTimeline === true ? opened.keyValues : undefined,
     });
     const { events } = this.#timeline;
@@ -424,6 +426,7 @@ export class Broker {
       fenced: this.#lease.fenced,
       leaseOver: this.#lease.over(this.#ports.clock.nowMs()),
       image: this.#observer.image,
+      outages: this.#outages(),
       partitions: [...this.#replicas.partitions()].map((partition) =>
         inspectPartition(partition, subscriptions.get(partition) ?? 0),
       ),
@@ -761,6 +764,10 @@ export class Broker {
     return broker && { epoch: broker.brokerEpoch, fenced: broker.fenced, shuttingDown: broker.shuttingDown };
   }
 
+  #outages(): readonly CoordinatorOutage[] {
+    return [...this.groups.outages(), ...this.transactions.outages(), ...this.shareStates.outages()];
+  }
+
   #sweep(stalledMs: number): void {
     const nowMs = this.#ports.clock.nowMs();
     for (const partition of this.#replicas.led()) partition.expireAcks(nowMs);
@@ -812,6 +819,7 @@ export class Broker {
       groups: this.groups,
       transactions: this.transactions,
       share: this.share,
+      outages: this.#outages().length,
       validation: this.#validation,
       audit: this.#audit,
       logins: this.#authentication.gate,

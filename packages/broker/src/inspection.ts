@@ -1,6 +1,7 @@
 import type { BrokerEpoch, LeaderEpoch, NodeId, Offset, PartitionEpoch, TopicId } from '@moldau/base';
 import type { EpochEntry, PartitionLog } from '@moldau/log';
 import type { ClusterImage } from '@moldau/metadata';
+import type { CoordinatorOutage } from './coordinator/coordinator-outage.ts';
 import type { Partition } from './partition/partition.ts';
 
 /** Read-only state of one replica for the checkers of the simulation. */
@@ -45,6 +46,7 @@ export interface BrokerInspection {
   readonly leaseOver: boolean;
   /** The metadata that this broker has applied. */
   readonly image: ClusterImage;
+  readonly outages: readonly CoordinatorOutage[];
   readonly partitions: readonly PartitionInspection[];
 }
 

@@ -9,7 +9,7 @@ export {
   CORDONED_LOG_DIRS,
   REASSIGNMENT_RATE,
 } from './configs/balance-configs.ts';
-export { BROKER_CONFIGS } from './configs/broker-configs.ts';
+export { BROKER_CONFIGS, SKIPPED_RECORDS } from './configs/broker-configs.ts';
 export type { ConfigDefinition, ConfigScope, ConfigType } from './configs/config-definition.ts';
 export { isSecret } from './configs/config-definition.ts';
 export {
@@ -25,6 +25,7 @@ export { MIRROR_CONFIGS, type MirrorState, mirrorConfigProblem, mirrorStateOf } 
 export { NODE_CONFIGS } from './configs/node-configs.ts';
 export * from './configs/resolve.ts';
 export * from './configs/share-group-config.ts';
+export * from './configs/skipped-records.ts';
 export { isThrottled, type ThrottledReplicas } from './configs/throttled-replicas.ts';
 export * from './configs/topic-config.ts';
 export { TOPIC_CONFIGS } from './configs/topic-configs.ts';

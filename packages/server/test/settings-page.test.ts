@@ -35,7 +35,8 @@ function values(type: ConfigType): string {
     case 'choice':
       return type.values.map((value) => value || 'empty').join(', ');
     case 'list':
-      if ('of' in type) return 'list of partition:broker, or *';
+      if ('of' in type)
+        return type.of === 'replicas' ? 'list of partition:broker, or *' : 'list of topic:partition:offset';
       return type.values === undefined ? 'list' : `list of ${type.values.join(', ')}`;
   }
 }

@@ -9,7 +9,7 @@ import type {
   PartitionId,
   TopicId,
 } from '@moldau/base';
-import type { CoordinatorInspection } from '@moldau/broker';
+import type { BrokerInspection, CoordinatorInspection } from '@moldau/broker';
 import type { ClusterImage } from '@moldau/metadata';
 import type { RoleName } from '@moldau/raft';
 import type { Ghost } from './ghost/ghost.ts';
@@ -72,6 +72,7 @@ export interface BrokerView {
   readonly leaseOver: boolean;
   readonly replicas: readonly ReplicaView[];
   readonly coordinators: readonly CoordinatorView[];
+  readonly outages: BrokerInspection['outages'];
 }
 
 /** The groups of one partition of the offsets topic on one running broker. */

@@ -19,12 +19,14 @@ import {
   decodeMarker,
   isControl,
   isTransactional,
+  type RecordBatches,
   readBatchRecords,
   recordBatches,
   splitBatches,
 } from '@moldau/records';
 import type { Partition, PartitionReader } from '../partition/partition.ts';
 import type { PartitionLeader } from '../partition/partition-leader.ts';
+import { type CoordinatorOutage, remedyOf } from './coordinator-outage.ts';
 import { beginsUnjoined } from './transaction-partitions.ts';
 
 /** An append is one batch, so it is written completely or not at all. A frame of the journal holds at most 32 MiB. */
@@ -40,6 +42,10 @@ const RELOAD_MS = 1000;
 const LOAD_BYTES = 1024 * 1024;
 /** Delay before a failed read of markers is repeated. The partition may have another leader by then. */
 const READ_AGAIN_MS = 1000;
+/** Maximum number of records that an outage names. Further ones show when these are skipped. */
+const NAMED_OFFSETS_MAX = 100;
+
+const SKIPPED = 'coordinator record is skipped, as the config says';
 
 /** Refusals that concern the producer of a transaction. Its client must not repeat the request. */
 const PRODUCER_FAULTS: readonly ErrorCode[] = ['INVALID_PRODUCER_EPOCH', 'INVALID_TXN_STATE', 'PRODUCER_FENCED'];
@@ -63,12 +69,23 @@ export interface RecordPlace {
   readonly producerId: ProducerId | undefined;
 }
 
-/** Why a coordinator cannot answer now. */
-export type CoordinatorFault = 'NOT_COORDINATOR' | 'COORDINATOR_LOAD_IN_PROGRESS';
+/** Why a coordinator cannot answer now. COORDINATOR_NOT_AVAILABLE: it is out of service. */
+export type CoordinatorFault = 'NOT_COORDINATOR' | 'COORDINATOR_LOAD_IN_PROGRESS' | 'COORDINATOR_NOT_AVAILABLE';
+
+/** A partition of a coordinator's topic that this broker leads. */
+export interface CoordinatedPartition {
+  readonly partition: Partition;
+  readonly leader: PartitionLeader;
+  /** Records that the operator has given up. Each counts as the deletion of its key. */
+  readonly skipped: ReadonlySet<Offset>;
+  /** Below level 10 an operator cannot name records, and older brokers leave out those that they cannot read. */
+  readonly skipsUnreadable: boolean;
+}
 
 export interface CoordinatorLogEvents<R> {
+  /** The leadership has ended, or the coordinator is out of service. The state may be inconsistent: drop it. */
   readonly ended: () => void;
-  /** Called for each record that was in the log when this epoch began, in order. */
+  /** Called for each record that was in the log when this coordinator began, in order. */
   readonly replayed: (record: R, place: RecordPlace) => void;
   /** All of them are replicated, so the loaded state is final. Called once. */
   readonly loaded: () => void;
@@ -97,6 +114,14 @@ interface WaitingWrite {
   readonly bytes: number;
   readonly write: CoordinatorWrite;
 }
+
+interface ReplayFailure {
+  readonly offset: Offset;
+  readonly error: unknown;
+}
+
+/** Applies the record or the batch at an offset, and handles its failure. */
+type Attempt = (offset: Offset, apply: () => void) => void;
 
 /** A key and a value as a log stores them. */
 export interface KeyAndValue {
@@ -129,12 +154,21 @@ export interface CoordinatorLogPorts extends Pick<Ports, 'clock' | 'checksum' | 
  *
  * The log also contains the markers that end transactions. The coordinator of the transactions has them appended, so
  * they are read back from the log, and later writes take effect after them.
+ *
+ * The next coordinator would load the same records and fail in the same way. So an error while records are applied, or in
+ * a later {@link step} on them, does not end the process: it takes this partition's coordinator out of service.
+ *
+ *   replaying ──> loaded ──> ended
+ *       └───────────┴──────> out of service
  */
 export class CoordinatorLog<R> implements PartitionReader {
   readonly #ports: CoordinatorLogPorts;
   readonly #format: RecordFormat<R>;
   readonly #partition: Partition;
   readonly #leader: PartitionLeader;
+  readonly #skipping: Pick<CoordinatedPartition, 'skipped' | 'skipsUnreadable'>;
+  /** The log end offset when this coordinator began. */
+  readonly #replayEnd: Offset;
   readonly #events: CoordinatorLogEvents<R>;
   readonly #ageClock: AgeClock;
   /** Age-clock time of the last write. */
@@ -152,18 +186,20 @@ export class CoordinatorLog<R> implements PartitionReader {
   #isLoaded = false;
   #reload: Timer | undefined;
   #hasEnded = false;
+  #outage: CoordinatorOutage | undefined;
 
   constructor(
     ports: CoordinatorLogPorts,
     format: RecordFormat<R>,
-    partition: Partition,
-    leader: PartitionLeader,
+    { partition, leader, ...skipping }: CoordinatedPartition,
     events: CoordinatorLogEvents<R>,
   ) {
     this.#ports = ports;
     this.#format = format;
     this.#partition = partition;
     this.#leader = leader;
+    this.#skipping = skipping;
+    this.#replayEnd = partition.log.endOffset;
     this.#events = events;
     this.#ageClock = new AgeClock(ports.clock, ports.bugs.has('offsets-expire-by-wall-clock'));
     partition.addConsumer(this);
@@ -189,8 +225,14 @@ export class CoordinatorLog<R> implements PartitionReader {
 
   /** Why requests cannot be answered now; undefined if they can. */
   get fault(): CoordinatorFault | undefined {
+    if (this.#outage !== undefined) return 'COORDINATOR_NOT_AVAILABLE';
     if (!this.serves) return 'NOT_COORDINATOR';
     return this.#isLoaded ? undefined : 'COORDINATOR_LOAD_IN_PROGRESS';
+  }
+
+  /** Undefined unless the coordinator is out of service. */
+  get outage(): CoordinatorOutage | undefined {
+    return this.#outage;
   }
 
   /** Bytes read and appended since the last trim, or since the start. */
@@ -248,7 +290,7 @@ export class CoordinatorLog<R> implements PartitionReader {
     // The transaction has ended since its coordinator was asked. The client repeats the request and gets the reason.
     if (producer && header && beginsUnjoined(this.#ports, this.#partition, header, producer.joinedAfter))
       return 'COORDINATOR_NOT_AVAILABLE';
-    const outcome = this.#partition.append(checked, this.#leader);
+    const outcome = this.#appendBatch(checked);
     if (outcome.kind === 'refused') {
       this.#ports.logger.warn('coordinator records could not be written', {
         topic: this.#partition.topic,
@@ -267,6 +309,32 @@ export class CoordinatorLog<R> implements PartitionReader {
     return undefined;
   }
 
+  /** An error of the partition is no fault of the stored records, so a {@link step} must not outlive it. */
+  #appendBatch(batch: RecordBatches): ReturnType<Partition['append']> {
+    try {
+      return this.#partition.append(batch, this.#leader);
+    } catch (error) {
+      this.#ports.stopProcess(error);
+      throw error;
+    }
+  }
+
+  /**
+   * Runs a step that stored state causes without a request, such as a timeout or an expiry. Returns undefined if the step
+   * fails, which takes the coordinator out of service, and after the end of the coordinator.
+   *
+   * @param concerns whether a record holds the state on which the step works
+   */
+  step<T>(concerns: (record: R) => boolean, run: () => T): T | undefined {
+    if (this.#hasEnded) return undefined;
+    try {
+      return run();
+    } catch (error) {
+      this.#fail(error, () => this.#offsetsOf(concerns));
+      return undefined;
+    }
+  }
+
   /**
    * Reports writes that have waited too long. All have the same timeout, so the oldest expire first. Also repeats a
    * failed read of markers.
@@ -280,7 +348,7 @@ export class CoordinatorLog<R> implements PartitionReader {
     for (; ; this.#late++) {
       const next = this.#waiting[this.#late];
       if (next === undefined || next.deadlineMs > nowMs) return;
-      next.write.timedOut();
+      this.#applying(next.baseOffset, () => next.write.timedOut());
     }
   }
 
@@ -304,38 +372,65 @@ export class CoordinatorLog<R> implements PartitionReader {
     );
   }
 
-  /** When the high watermark has reached the start of this epoch, what was replayed is final. */
+  /** When the high watermark has reached the end of the replay, what was replayed is final. */
   #reached(): void {
-    const { highWatermark, epochStart } = this.#leader;
-    if (this.#isLoaded || this.#hasEnded || !this.#isReplayed || highWatermark < epochStart) return;
+    if (this.#isLoaded || this.#hasEnded || !this.#isReplayed || this.highWatermark < this.#replayEnd) return;
     this.#isLoaded = true;
-    this.#events.loaded();
+    this.step(() => false, this.#events.loaded);
   }
 
   /**
-   * Reads all records that were in the log when this epoch began, in order. Stops when the leadership ends.
+   * Applies all records that were in the log when this coordinator began, in order.
    *
    * @throws RequestError or DiskError when the log cannot be read
    */
   async #replay(): Promise<void> {
-    const { log } = this.#partition;
     this.#bytes = 0;
     this.#effectiveEnd = undefined;
-    const end = this.#leader.epochStart;
+    const failures: ReplayFailure[] = [];
+    const attempt: Attempt = (offset, apply) => {
+      try {
+        apply();
+      } catch (error) {
+        if (this.#leavesOut(offset, error)) return;
+        if (failures.length < NAMED_OFFSETS_MAX) failures.push({ offset, error });
+      }
+    };
+    await this.#readLog(this.#replayEnd, {
+      goesOn: () => !this.#hasEnded,
+      read: (bytes, from) => {
+        this.#replayBatches(bytes, from, attempt);
+        this.#bytes += bytes.length;
+      },
+    });
+    if (this.#hasEnded) return;
+    if (failures[0] !== undefined) {
+      this.#fail(failures[0].error, () => Promise.resolve(failures.map(({ offset }) => offset)));
+      return;
+    }
+    if (this.#writtenMs >= 0) this.#ageClock.continueFrom(this.#writtenMs);
+    this.#effectiveEnd = this.#replayEnd;
+    this.#takeEffect();
+  }
+
+  /**
+   * Reads the log from its start. `read` gets whole batches, and must leave out their records below `from`.
+   *
+   * @throws RequestError or DiskError when the log cannot be read
+   */
+  async #readLog(
+    end: Offset,
+    { goesOn, read }: { readonly goesOn: () => boolean; readonly read: (bytes: Uint8Array, from: Offset) => void },
+  ): Promise<void> {
+    const { log } = this.#partition;
     let from = log.startOffset;
-    while (from < end && !this.#hasEnded) {
+    while (from < end && goesOn()) {
       const { parts, bytes, nextOffset } = await log.read(from, { maxBytes: LOAD_BYTES, end, minOneBatch: true });
-      if (this.#hasEnded) return;
-      // Compaction has removed the last records before the end.
-      if (bytes === 0) break;
-      for (const part of parts) this.#replayBatches(part, from);
-      this.#bytes += bytes;
+      // Without bytes, compaction has removed the last records before the end.
+      if (bytes === 0 || !goesOn()) return;
+      for (const part of parts) read(part, from);
       from = nextOffset;
     }
-    if (this.#hasEnded) return;
-    if (this.#writtenMs >= 0) this.#ageClock.continueFrom(this.#writtenMs);
-    this.#effectiveEnd = end;
-    this.#takeEffect();
   }
 
   /** Deletes the records below the offset. They and the records that replace them must be replicated. */
@@ -396,7 +491,7 @@ export class CoordinatorLog<R> implements PartitionReader {
     this.#effectiveEnd = end;
     const done = this.#waiting.splice(0, count);
     this.#late = Math.max(0, this.#late - count);
-    for (const { baseOffset, write } of done) write.committed(baseOffset);
+    for (const { baseOffset, write } of done) this.#applying(baseOffset, () => write.committed(baseOffset));
     return end;
   }
 
@@ -422,7 +517,7 @@ export class CoordinatorLog<R> implements PartitionReader {
   #applyMarkers({ parts, bytes, nextOffset, release }: ReadResult, end: Offset): void {
     for (const part of parts) {
       for (const { header, position } of splitBatches(part)) {
-        if (isControl(header)) this.#applyMarker(part, header, position);
+        if (isControl(header)) this.#applying(header.baseOffset, () => this.#applyMarker(part, header, position));
       }
     }
     release();
@@ -430,46 +525,120 @@ export class CoordinatorLog<R> implements PartitionReader {
   }
 
   #applyMarker(bytes: Uint8Array, header: BatchHeader, position: number): void {
-    const outcome = this.#orLeftOut(header.baseOffset, () => {
-      const [record] = readBatchRecords(bytes, header, position);
-      return record && decodeMarker(record).outcome;
-    });
-    if (outcome !== undefined) this.#events.transactionEnded?.(header.producerId, outcome);
+    if (this.#skipping.skipped.has(header.baseOffset)) {
+      this.#warn(SKIPPED, header.baseOffset);
+      return;
+    }
+    const [record] = readBatchRecords(bytes, header, position);
+    if (record !== undefined) this.#events.transactionEnded?.(header.producerId, decodeMarker(record).outcome);
   }
 
-  #replayBatches(bytes: Uint8Array, from: Offset): void {
+  #replayBatches(bytes: Uint8Array, from: Offset, attempt: Attempt): void {
     for (const { header, position } of splitBatches(bytes)) {
-      if (isControl(header)) {
-        this.#applyMarker(bytes, header, position);
-        continue;
-      }
-      // A marker has the time of another clock.
-      this.#writtenMs = header.maxTimestamp;
-      const producerId = isTransactional(header) ? header.producerId : undefined;
-      const records = this.#orLeftOut(header.baseOffset, () => readBatchRecords(bytes, header, position)) ?? [];
-      for (const { offset, key, value } of records) {
-        if (offset < from || key === null) continue;
-        const record = this.#orLeftOut(offset, () => this.#format.decode(key, value));
-        if (record !== undefined) this.#events.replayed(record, { offset, producerId });
-      }
+      attempt(header.baseOffset, () => {
+        if (isControl(header)) {
+          this.#applyMarker(bytes, header, position);
+          return;
+        }
+        // A marker has the time of another clock.
+        this.#writtenMs = header.maxTimestamp;
+        const producerId = isTransactional(header) ? header.producerId : undefined;
+        for (const { offset, key, value } of readBatchRecords(bytes, header, position)) {
+          if (offset < from || key === null) continue;
+          attempt(offset, () => this.#replayRecord({ key, value }, { offset, producerId }));
+        }
+      });
     }
   }
 
-  /**
-   * Skips records that cannot be read or are of an unknown kind: another program or a later version wrote them. One
-   * such record must not block the whole partition.
-   */
-  #orLeftOut<T>(offset: Offset, read: () => T | undefined): T | undefined {
-    const { logger } = this.#ports;
+  #replayRecord({ key, value }: KeyAndValue, place: RecordPlace): void {
+    const isSkipped = this.#skipping.skipped.has(place.offset);
+    // If it were only left out, an earlier record of its key would count until compaction removes that one.
+    const record = this.#format.decode(key, isSkipped ? null : value);
+    if (record !== undefined) this.#events.replayed(record, place);
+    if (isSkipped) this.#warn(SKIPPED, place.offset);
+    // Kafka or a later version wrote it, and nothing here depends on it.
+    else if (record === undefined) this.#warn('coordinator record is of an unknown kind', place.offset);
+  }
+
+  /** Returns whether the replay goes on without a record that it could not apply, and logs it if so. */
+  #leavesOut(offset: Offset, error: unknown): boolean {
+    const { skipped, skipsUnreadable } = this.#skipping;
+    if (!skipped.has(offset) && !(skipsUnreadable && error instanceof MalformedBytesError)) return false;
     const { topic, partition } = this.#partition;
+    const fields = { topic, partition, offset, err: error };
+    this.#ports.logger.error('coordinator record cannot be read and is skipped', fields);
+    return true;
+  }
+
+  #warn(event: string, offset: Offset): void {
+    const { topic, partition } = this.#partition;
+    this.#ports.logger.warn(event, { topic, partition, offset });
+  }
+
+  /** Like {@link step}, for the batch at an offset. */
+  #applying(offset: Offset, apply: () => void): void {
+    if (this.#hasEnded) return;
     try {
-      const found = read();
-      if (found === undefined) logger.warn('coordinator record is of an unknown kind', { topic, partition, offset });
-      return found;
+      apply();
     } catch (error) {
-      if (!(error instanceof MalformedBytesError)) throw error;
-      logger.error('coordinator record cannot be read and is skipped', { topic, partition, offset, err: error });
-      return undefined;
+      this.#fail(error, () => Promise.resolve([offset]));
     }
+  }
+
+  /** Takes the coordinator out of service. Later errors follow from the first one, since the state is dropped. */
+  #fail(err: unknown, findOffsets: () => Promise<readonly Offset[]>): void {
+    if (this.#outage !== undefined) return;
+    const { topic, partition } = this.#partition;
+    const sinceMs = Math.floor(this.#ports.clock.wallMs());
+    const outage = { topic, partition, sinceMs, reason: String(err), offsets: [] };
+    this.#outage = outage;
+    this.close();
+    this.#events.ended();
+    findOffsets()
+      .then((offsets) => {
+        this.#outage = { ...outage, offsets };
+        const fields = { topic, partition, offsets: offsets.join(), err, toDo: remedyOf(this.#outage) };
+        this.#ports.logger.error('a coordinator is out of service', fields);
+      })
+      .catch(this.#ports.stopProcess);
+  }
+
+  /** Finds the records that a step concerns, the newest first. The state in memory has no offsets, so the log is read. */
+  async #offsetsOf(concerns: (record: R) => boolean): Promise<readonly Offset[]> {
+    const latest = new Map<string, Offset>();
+    const note = ({ key, value }: KeyAndValue, offset: Offset): void => {
+      const record = this.#format.decode(key, value);
+      if (record === undefined || !concerns(record)) return;
+      if (value === null || this.#skipping.skipped.has(offset)) latest.delete(key.join());
+      else latest.set(key.join(), offset);
+    };
+    const read = (bytes: Uint8Array, from: Offset): void => {
+      for (const { header, position } of splitBatches(bytes)) {
+        if (isControl(header)) continue;
+        ifReadable(() => {
+          for (const { offset, key, value } of readBatchRecords(bytes, header, position))
+            if (offset >= from && key !== null) ifReadable(() => note({ key, value }, offset));
+        });
+      }
+    };
+    try {
+      await this.#readLog(this.endOffset, { goesOn: () => this.#partition.leader === this.#leader, read });
+    } catch (error) {
+      if (!(error instanceof RequestError || error instanceof DiskError)) throw error;
+      const { topic, partition } = this.#partition;
+      this.#ports.logger.error('the records of a failed coordinator cannot be read', { topic, partition, err: error });
+      return [];
+    }
+    return [...latest.values()].sort((left, right) => right - left).slice(0, NAMED_OFFSETS_MAX);
+  }
+}
+
+/** The replay has logged the records that cannot be read, and no state comes from them. */
+function ifReadable(read: () => void): void {
+  try {
+    read();
+  } catch (error) {
+    if (!(error instanceof MalformedBytesError)) throw error;
   }
 }

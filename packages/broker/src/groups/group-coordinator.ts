@@ -18,6 +18,7 @@ import {
   topicByName,
 } from '@moldau/metadata';
 import type { CoordinatorFault, TransactionProducer } from '../coordinator/coordinator-log.ts';
+import type { CoordinatorOutage } from '../coordinator/coordinator-outage.ts';
 import type { InternalTopic } from '../coordinator/internal-topic.ts';
 import { STRING_BYTES_MAX } from '../coordinator/record-fields.ts';
 import { Shards } from '../coordinator/shards.ts';
@@ -54,7 +55,7 @@ const GROUP_ID_LENGTH_MAX = 4096;
 const CLIENT_ID_LENGTH_MAX = 255;
 const INSTANCE_ID_LENGTH_MAX = 1024;
 
-type Fault = 'INVALID_GROUP_ID' | 'COORDINATOR_NOT_AVAILABLE' | CoordinatorFault;
+type Fault = 'INVALID_GROUP_ID' | CoordinatorFault;
 
 /** A topic in a request: by name, or by id if the name is empty. */
 export interface TopicReference {
@@ -180,7 +181,7 @@ export class GroupCoordinator {
       hasRoom: () => this.#groupCount() < settings.groupsMax,
       ended: (shard) => this.#shards.ended(shard),
     };
-    this.#shards = new Shards(this.#topic, (partition, leader) => new GroupShard(this.#context, partition, leader));
+    this.#shards = new Shards(this.#topic, (of) => new GroupShard(this.#context, of));
   }
 
   // Called by the broker.
@@ -208,9 +209,15 @@ export class GroupCoordinator {
     for (const shard of this.#shards) shard.topicsDeleted(gone);
   }
 
+  /** The partitions whose coordinator on this broker is out of service. */
+  outages(): readonly CoordinatorOutage[] {
+    return this.#shards.outages();
+  }
+
   /** Must be called about ten times a second. @param stalledMs how late this call is */
   sweep(stalledMs: number): void {
     const nowMs = this.#ports.clock.nowMs();
+    this.#shards.sweep();
     for (const shard of this.#shards) shard.sweep(nowMs, stalledMs);
     if (nowMs < this.#nextExpiryMs) return;
     this.#nextExpiryMs = nowMs + this.#settings.offsetsRetentionCheckMs;

@@ -72,7 +72,6 @@ export class GroupRoster {
   }
 
   add(memberId: string, join: JoinRequest): Member {
-    assert(!this.#members.has(memberId), 'a member is added once', { memberId });
     const { instanceId, clientId, clientHost, sessionTimeoutMs, rebalanceTimeoutMs, protocols } = join;
     const told = { memberId, instanceId, clientId, clientHost, sessionTimeoutMs, rebalanceTimeoutMs, protocols };
     const member: Member = {
@@ -182,6 +181,7 @@ export class GroupRoster {
   }
 
   #enter(member: Member): void {
+    assert(!this.#members.has(member.memberId), 'a member is added once', { memberId: member.memberId });
     this.#members.set(member.memberId, member);
     if (member.instanceId !== null) this.#static.set(member.instanceId, member.memberId);
     this.#count(member.protocols, 1);

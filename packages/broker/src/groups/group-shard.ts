@@ -1,13 +1,14 @@
 import { assert, type ErrorCode, type LeaderEpoch, type ProducerId } from '@moldau/base';
 import {
+  type CoordinatedPartition,
   type CoordinatorFault,
   CoordinatorLog,
   type CoordinatorWrite,
   type JoinedProducer,
   type RecordPlace,
 } from '../coordinator/coordinator-log.ts';
+import type { CoordinatorOutage } from '../coordinator/coordinator-outage.ts';
 import type { Partition } from '../partition/partition.ts';
-import type { PartitionLeader } from '../partition/partition-leader.ts';
 import { Group, type MemberInGeneration } from './group.ts';
 import type { GroupContext } from './group-context.ts';
 import { type ExpiryRule, GroupOffsets, type NamedPartition } from './group-offsets.ts';
@@ -26,7 +27,7 @@ import {
 } from './group-types.ts';
 import type { ModernGroup } from './modern/modern-group.ts';
 import { ModernGroups } from './modern/modern-groups.ts';
-import { GROUP_RECORDS, type GroupRecord, type OffsetEntry } from './records.ts';
+import { GROUP_RECORDS, type GroupRecord, isOfGroup, type OffsetEntry } from './records.ts';
 
 /** Maximum number of records in a batch of deletions. They are refused or lost together. */
 const DELETIONS_PER_BATCH = 1000;
@@ -77,11 +78,11 @@ export class GroupShard {
   #nextTicket = 0;
   #hasEnded = false;
 
-  constructor(context: GroupContext, partition: Partition, leader: PartitionLeader) {
+  constructor(context: GroupContext, of: CoordinatedPartition) {
     this.#context = context;
-    this.replica = partition;
+    this.replica = of.partition;
     this.#openedMs = context.clock.nowMs();
-    this.#log = new CoordinatorLog(context, GROUP_RECORDS, partition, leader, {
+    this.#log = new CoordinatorLog(context, GROUP_RECORDS, of, {
       ended: () => this.end(),
       replayed: (record, place) => this.#replayed(record, place),
       loaded: () => this.#loaded(),
@@ -89,7 +90,7 @@ export class GroupShard {
       transactionEnded: (producerId, outcome) => this.#transactionEnded(producerId, outcome),
     });
     this.#trim = new GroupTrim(this, this.#log, context.settings.trimBytesMin, () => {
-      return partition.log.config.compaction !== undefined;
+      return of.partition.log.config.compaction !== undefined;
     });
     this.modern = new ModernGroups(context, this, this.#log);
     this.#log.load();
@@ -111,6 +112,11 @@ export class GroupShard {
 
   get hasEnded(): boolean {
     return this.#hasEnded;
+  }
+
+  /** Undefined unless the shard is out of service. */
+  get outage(): CoordinatorOutage | undefined {
+    return this.#log.outage;
   }
 
   /** Why requests cannot be answered now; undefined if they can. */
@@ -257,15 +263,20 @@ export class GroupShard {
     this.#carryOut(groupId, next, next.rebalance(this.#now()));
   }
 
+  /** Runs a step on the members of a group, which leaves its offsets alone. See {@link CoordinatorLog.step}. */
+  step(groupId: string, run: () => void): void {
+    this.#log.step(({ kind, group }) => kind !== 'offset' && group === groupId, run);
+  }
+
   /** Called periodically. Handles deadlines and trims the log if it has grown. */
   sweep(nowMs: number, stalledMs: number): void {
     this.#log.expire(nowMs);
-    if (!this.#log.isLoaded) return;
+    if (!this.#log.isLoaded || this.#hasEnded) return;
     for (const groupId of this.#active) {
       const group = this.groups.get(groupId);
       if (group === undefined || group.dueMs === Number.POSITIVE_INFINITY) this.#active.delete(groupId);
       if (group === undefined || group.dueMs > nowMs) continue;
-      this.#carryOut(groupId, group, group.tick(this.#now(), stalledMs));
+      this.step(groupId, () => this.#carryOut(groupId, group, group.tick(this.#now(), stalledMs)));
     }
     this.modern.sweep(stalledMs);
     this.#trim.step();
@@ -276,20 +287,24 @@ export class GroupShard {
     if (this.fault !== undefined) return;
     const { offsetsRetentionMs: retentionMs } = this.#context.settings;
     const of = { nowMs: this.ageMs, retentionMs };
-    for (const [groupId, group] of this.groups) {
-      const offsets = this.offsets.get(groupId);
-      const expired = offsets?.expired(expiryRule(group), of) ?? [];
-      // A refused deletion is repeated at the next check.
-      const done: Outcome = (error) => {
-        if (error === undefined) this.#context.counters.expirations += expired.length;
-      };
-      const isOver =
-        offsets === undefined ? this.ageMs - group.stateSinceMs >= BLANK_MS_MAX : expired.length === offsets.size;
-      if (group.state === 'Empty' && isOver) this.delete(groupId, undefined, done);
-      else if (expired.length > 0) this.delete(groupId, expired, done);
-    }
-    for (const [groupId, group] of this.modern.groups) this.#expireModern(groupId, group, of);
+    for (const [groupId, group] of this.groups)
+      this.#log.step(isOfGroup(groupId), () => this.#expireClassic(groupId, group, of));
+    for (const [groupId, group] of this.modern.groups)
+      this.#log.step(isOfGroup(groupId), () => this.#expireModern(groupId, group, of));
     if (this.#log.unnotedMs >= retentionMs / TIME_NOTES_PER_RETENTION) this.#noteTime();
+  }
+
+  #expireClassic(groupId: string, group: Group, of: { readonly nowMs: number; readonly retentionMs: number }): void {
+    const offsets = this.offsets.get(groupId);
+    const expired = offsets?.expired(expiryRule(group), of) ?? [];
+    // A refused deletion is repeated at the next check.
+    const done: Outcome = (error) => {
+      if (error === undefined) this.#context.counters.expirations += expired.length;
+    };
+    const isOver =
+      offsets === undefined ? this.ageMs - group.stateSinceMs >= BLANK_MS_MAX : expired.length === offsets.size;
+    if (group.state === 'Empty' && isOver) this.delete(groupId, undefined, done);
+    else if (expired.length > 0) this.delete(groupId, expired, done);
   }
 
   #expireModern(
@@ -314,14 +329,21 @@ export class GroupShard {
     const [snapshot] = this.snapshots;
     if (snapshot !== undefined) {
       const [group, value] = snapshot;
-      this.write([{ kind: 'group', group, value }], ignored);
+      this.step(group, () => this.write([{ kind: 'group', group, value }], ignored));
       return;
     }
     for (const [group, offsets] of this.offsets) {
       for (const { topic, partition, entry } of offsets.latest()) {
         // The copy would replace the offset of an open transaction, which is before it in the log.
         if (offsets.isPending(topic, partition)) continue;
-        this.write([{ kind: 'offset', group, topic, partition, value: entry }], ignored);
+        const concerns = (record: GroupRecord): boolean =>
+          record.kind === 'offset' &&
+          record.group === group &&
+          record.topic === topic &&
+          record.partition === partition;
+        this.#log.step(concerns, () =>
+          this.write([{ kind: 'offset', group, topic, partition, value: entry }], ignored),
+        );
         return;
       }
     }
@@ -334,16 +356,19 @@ export class GroupShard {
       const gone = [...offsets.latest()].filter(
         ({ topic, partition }) => names.has(topic) && !offsets.isPending(topic, partition),
       );
-      if (gone.length > 0) this.delete(groupId, gone, ignored);
+      if (gone.length > 0) this.#log.step(isOfGroup(groupId), () => this.delete(groupId, gone, ignored));
     }
   }
 
-  /** Ends the shard because this broker no longer leads the partition. All waiting requests get NOT_COORDINATOR. */
+  /** Ends the shard and drops its state. All waiting requests get NOT_COORDINATOR. */
   end(): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
     this.#log.close();
-    for (const [groupId, group] of this.groups) this.#carryOut(groupId, group, group.end('NOT_COORDINATOR'));
+    // The effects are not used: after a failed step, a group may have lost a ticket, or may answer one twice.
+    for (const group of this.groups.values()) group.end('NOT_COORDINATOR');
+    for (const answer of this.#joins.values()) answer(refusedJoin('NOT_COORDINATOR', ''));
+    for (const answer of this.#syncs.values()) answer(refusedSync('NOT_COORDINATOR'));
     for (const answer of [...this.#unanswered]) answer('NOT_COORDINATOR');
     this.groups.clear();
     this.offsets.clear();
@@ -365,13 +390,16 @@ export class GroupShard {
   #loaded(): void {
     const now = this.#now();
     for (const [groupId, snapshot] of this.snapshots) {
-      this.groups.set(groupId, Group.restore(this.#context.settings, snapshot, now, this.#context.bugs));
+      this.step(groupId, () =>
+        this.groups.set(groupId, Group.restore(this.#context.settings, snapshot, now, this.#context.bugs)),
+      );
       this.#active.add(groupId);
     }
     this.modern.start();
     for (const groupId of this.offsets.keys()) {
       if (!this.#has(groupId)) this.groups.set(groupId, new Group(this.#context.settings, this.#context.bugs));
     }
+    if (this.#hasEnded) return;
     const { counters } = this.#context;
     counters.loads++;
     counters.loadMs += now.ms - this.#openedMs;

@@ -1,7 +1,7 @@
 import type { Offset } from '@moldau/base';
 import type { CoordinatorLog } from '../coordinator/coordinator-log.ts';
 import type { GroupShard } from './group-shard.ts';
-import type { GroupRecord } from './records.ts';
+import { type GroupRecord, isOfGroup } from './records.ts';
 
 /** Number of bytes that one step writes, which keeps turns short. */
 const SLICE_BYTES = 128 * 1024;
@@ -70,7 +70,7 @@ export class GroupTrim {
         rewrite.end = this.#log.endOffset;
         return;
       }
-      if (!this.#writeGroup(groupId)) {
+      if (this.#log.step(isOfGroup(groupId), () => this.#writeGroup(groupId)) !== true) {
         // The log refuses writes now. The group is written again later; the records that were already written do no
         // harm.
         rewrite.groups.push(groupId);

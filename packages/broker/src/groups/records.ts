@@ -55,6 +55,11 @@ export type GroupRecord =
     }
   | ModernRecord;
 
+/** Returns a test for the records of a group, including its offsets. */
+export function isOfGroup(groupId: string): (record: GroupRecord) => boolean {
+  return ({ group }) => group === groupId;
+}
+
 export function encodeGroupRecord(record: GroupRecord): KeyAndValue {
   if (record.kind === 'modern') return encodeModernRecord(record);
   const key = new ByteWriter(64);

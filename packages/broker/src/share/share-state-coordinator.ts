@@ -16,6 +16,7 @@ import {
   type ShareStateSummary,
 } from '@moldau/proto';
 import type { CoordinatorFault } from '../coordinator/coordinator-log.ts';
+import type { CoordinatorOutage } from '../coordinator/coordinator-outage.ts';
 import type { InternalTopic } from '../coordinator/internal-topic.ts';
 import { Shards } from '../coordinator/shards.ts';
 import type { Partition } from '../partition/partition.ts';
@@ -55,10 +56,7 @@ export class ShareStateCoordinator {
       hasRoom: () => this.stateCount < settings.statesMax,
       ended: (shard) => this.#shards.ended(shard),
     };
-    this.#shards = new Shards(
-      this.#topic,
-      (partition, leader) => new ShareStateShard(this.#context, partition, leader),
-    );
+    this.#shards = new Shards(this.#topic, (of) => new ShareStateShard(this.#context, of));
   }
 
   /** Number of states that this broker coordinates. */
@@ -71,9 +69,15 @@ export class ShareStateCoordinator {
     this.#shards.leads(partition);
   }
 
+  /** The partitions whose coordinator on this broker is out of service. */
+  outages(): readonly CoordinatorOutage[] {
+    return this.#shards.outages();
+  }
+
   /** Must be called about ten times a second. */
   sweep(): void {
     const nowMs = this.#context.clock.nowMs();
+    this.#shards.sweep();
     for (const shard of this.#shards) shard.sweep(nowMs);
     if (nowMs < this.#nextCheckMs) return;
     this.#nextCheckMs = nowMs + ORPHAN_CHECK_MS;

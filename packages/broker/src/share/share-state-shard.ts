@@ -1,7 +1,11 @@
 import type { ErrorCode, LeaderEpoch, Offset } from '@moldau/base';
-import { type CoordinatorFault, CoordinatorLog, type CoordinatorLogPorts } from '../coordinator/coordinator-log.ts';
-import type { Partition } from '../partition/partition.ts';
-import type { PartitionLeader } from '../partition/partition-leader.ts';
+import {
+  type CoordinatedPartition,
+  type CoordinatorFault,
+  CoordinatorLog,
+  type CoordinatorLogPorts,
+} from '../coordinator/coordinator-log.ts';
+import type { CoordinatorOutage } from '../coordinator/coordinator-outage.ts';
 import type { StateBatch } from './share-partition.ts';
 import { coordinatorKey, SHARE_RECORDS, type SharePartitionKey, type ShareRecord } from './share-records.ts';
 import type { ShareSettings } from './share-settings.ts';
@@ -38,10 +42,10 @@ export class ShareStateShard {
   readonly #unanswered = new Set<Outcome>();
   #hasEnded = false;
 
-  constructor(context: ShareStateContext, partition: Partition, leader: PartitionLeader) {
+  constructor(context: ShareStateContext, of: CoordinatedPartition) {
     this.#context = context;
-    this.partition = partition.partition;
-    this.#log = new CoordinatorLog(context, SHARE_RECORDS, partition, leader, {
+    this.partition = of.partition.partition;
+    this.#log = new CoordinatorLog(context, SHARE_RECORDS, of, {
       ended: () => this.end(),
       replayed: (record) => this.#apply(record),
       loaded: () => this.#loaded(),
@@ -62,6 +66,11 @@ export class ShareStateShard {
   /** Number of states. */
   get size(): number {
     return this.#states.size;
+  }
+
+  /** Undefined unless the shard is out of service. */
+  get outage(): CoordinatorOutage | undefined {
+    return this.#log.outage;
   }
 
   /** Why requests cannot be answered now; undefined if they can. */
@@ -121,12 +130,14 @@ export class ShareStateShard {
     if (this.fault !== undefined) return;
     for (const entry of this.#states.values()) {
       const isOrphan = !hasTopic(entry.key.topicId);
-      if (isOrphan && entry.isOrphan) this.#append(entry.key, 'deletion', () => undefined);
+      const concerns = ({ key }: ShareRecord): boolean => coordinatorKey(key) === coordinatorKey(entry.key);
+      if (isOrphan && entry.isOrphan)
+        this.#log.step(concerns, () => this.#append(entry.key, 'deletion', () => undefined));
       entry.isOrphan = isOrphan;
     }
   }
 
-  /** Ends the shard because this broker no longer leads the partition. All waiting requests get NOT_COORDINATOR. */
+  /** Ends the shard and drops its state. All waiting requests get NOT_COORDINATOR. */
   end(): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;

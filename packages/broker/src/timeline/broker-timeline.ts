@@ -3,6 +3,7 @@ import { type ClusterImage, Timeline } from '@moldau/metadata';
 import { ApiService, ClusterProblem, TimelineService } from '@moldau/proto';
 import type { Authorizer } from '../authorization/authorizer.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
+import { type CoordinatorOutage, outageProblem } from '../coordinator/coordinator-outage.ts';
 import { checkCurrent } from '../service/leadership.ts';
 import { BrokerEvents } from './broker-events.ts';
 import { findProblems } from './find-problems.ts';
@@ -16,6 +17,7 @@ interface TimelineParts {
   readonly nodeId: NodeId;
   readonly link: ControllerLink;
   readonly image: () => ClusterImage;
+  readonly outages: () => readonly CoordinatorOutage[];
   /** Undefined: the broker neither saves its copy nor exchanges events in the background. */
   readonly store: KeyValueStore | undefined;
 }
@@ -41,7 +43,8 @@ export class BrokerTimeline {
 
   /** @param isCurrent whether the broker has applied current metadata since it started */
   handlers(authorizer: Authorizer, isCurrent: () => boolean): RpcHandler[] {
-    const { image, nodeId } = this.#parts;
+    const { image, nodeId, outages } = this.#parts;
+    const ownProblems = (): ClusterProblem[] => outages().map((outage) => outageProblem(nodeId, outage));
     const timeline = this.#timeline;
     return [
       unaryHandler(ApiService.describeEvents, async (request, call) => {
@@ -54,8 +57,12 @@ export class BrokerTimeline {
       unaryHandler(ApiService.describeProblems, async (request, call) => {
         const subject = new Subject(image(), authorizer.admit(call), request.subject);
         checkCurrent(isCurrent);
-        const [{ starts, silence }] = await Promise.all([this.#survey.problemStarts(), this.#survey.fetchEvents()]);
-        const problems = findProblems({ image: image(), timeline, starts }, subject);
+        const [{ starts, silence }, ofOthers] = await Promise.all([
+          this.#survey.problemStarts(),
+          this.#survey.fetchEvents().then(() => this.#survey.problems),
+        ]);
+        const reported = [...ownProblems(), ...ofOthers];
+        const problems = findProblems({ image: image(), timeline, starts, reported }, subject);
         if (silence === undefined || silence.isOld) return { problems };
         // Every caller is told, because all other findings may be out of date.
         const summary = `broker ${nodeId} reaches no active controller, so its metadata may be old`;
@@ -64,7 +71,7 @@ export class BrokerTimeline {
       }),
       unaryHandler(TimelineService.readEvents, async ({ after, ownOnly }) => {
         this.events.flush();
-        return timeline.read(after, (source) => !ownOnly || source === timeline.run);
+        return { ...timeline.read(after, (source) => !ownOnly || source === timeline.run), problems: ownProblems() };
       }),
     ];
   }

@@ -22,12 +22,21 @@ import { firstPartitions, type Subject } from './subject.ts';
 
 /** An event that is this much older than a problem has not caused it, though the clocks of nodes differ. */
 const CAUSE_AGE_MS_MAX = 5_000;
-const SEVERITY: readonly string[] = ['offline', 'below-min-isr', 'broker-fenced', 'disk-offline', 'under-replicated'];
+const SEVERITY: readonly string[] = [
+  'offline',
+  'coordinator-out-of-service',
+  'below-min-isr',
+  'broker-fenced',
+  'disk-offline',
+  'under-replicated',
+];
 
 export interface ProblemSources {
   readonly image: ClusterImage;
   readonly timeline: Timeline;
   readonly starts: readonly ProblemStart[];
+  /** What brokers have reported about partitions that they lead, because the metadata does not show it. */
+  readonly reported: readonly ClusterProblem[];
 }
 
 interface Troubled {
@@ -45,7 +54,13 @@ type Since = Pick<ClusterProblem, 'sinceMs' | 'isSinceExact' | 'cause'>;
 /** Returns the problems that the client has asked for and may see, the most severe first. */
 export function findProblems(sources: ProblemSources, subject: Subject): ClusterProblem[] {
   const showsNodes = subject.includesNodes && subject.access.allows('describeCluster', CLUSTER_RESOURCE);
-  const all = [...ofPartitions(sources, subject), ...(showsNodes ? ofBrokers(sources) : [])];
+  const reported = sources.reported.filter(({ topics }) =>
+    topics.every(
+      ({ topic, partitions }) =>
+        subject.includesTopic(topic) && partitions.every((each) => subject.includesPartition(each)),
+    ),
+  );
+  const all = [...ofPartitions(sources, subject), ...reported, ...(showsNodes ? ofBrokers(sources) : [])];
   return all
     .filter(({ nodeIds }) => subject.includesNode(nodeIds))
     .sort(

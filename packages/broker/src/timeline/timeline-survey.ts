@@ -1,6 +1,12 @@
 import { type NodeId, type Ports, RequestError, type RpcChannel, RpcError } from '@moldau/base';
 import type { ClusterImage, Timeline } from '@moldau/metadata';
-import { type EventCursor, type ProblemStart, type SilentNode, TimelineService } from '@moldau/proto';
+import {
+  type ClusterProblem,
+  type EventCursor,
+  type ProblemStart,
+  type SilentNode,
+  TimelineService,
+} from '@moldau/proto';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 import { BrokerChannels } from '../coordinator/broker-channels.ts';
 
@@ -26,6 +32,8 @@ export class TimelineSurvey {
   readonly #channels: BrokerChannels;
   /** By broker; -1 for the active controller. */
   readonly #cursors = new Map<NodeId, EventCursor | undefined>();
+  /** By broker, from its answer in the latest survey. */
+  readonly #problems = new Map<NodeId, readonly ClusterProblem[]>();
   #running: Promise<readonly Silence[]> | undefined;
   #isClosed = false;
 
@@ -52,6 +60,11 @@ export class TimelineSurvey {
     return this.#running;
   }
 
+  /** What the other brokers have reported about themselves in the latest {@link fetchEvents}. */
+  get problems(): readonly ClusterProblem[] {
+    return [...this.#problems.values()].flat();
+  }
+
   /** Returns since when the problems exist, as far as the active controller knows. */
   async problemStarts(): Promise<{ readonly starts: readonly ProblemStart[]; readonly silence: Silence | undefined }> {
     let starts: readonly ProblemStart[] = [];
@@ -67,6 +80,7 @@ export class TimelineSurvey {
   }
 
   async #fetchEvents(): Promise<readonly Silence[]> {
+    this.#problems.clear();
     const others = [...this.#image().brokers.keys()].filter((id) => id !== this.#nodeId);
     const ofBrokers = others
       .sort((left, right) => left - right)
@@ -82,10 +96,11 @@ export class TimelineSurvey {
   async #read(channel: RpcChannel, key: NodeId): Promise<void> {
     for (let calls = 0; calls < CALLS_MAX; calls++) {
       const request = { after: this.#cursors.get(key), ownOnly: key >= 0, waitMs: 0 };
-      const { copies, next, hasMore } = await channel.call(TimelineService.readEvents, request, {
+      const { copies, next, hasMore, problems } = await channel.call(TimelineService.readEvents, request, {
         timeoutMs: CALL_TIMEOUT_MS,
       });
       this.#cursors.set(key, next);
+      this.#problems.set(key, problems);
       if (copies !== undefined) this.#timeline.merge(copies, next?.run ?? '');
       if (!hasMore) return;
     }

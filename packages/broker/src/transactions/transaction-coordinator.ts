@@ -13,6 +13,7 @@ import {
 } from '@moldau/base';
 import { allowsTransactions, type BrokerState, isLevelTooLow, topicById } from '@moldau/metadata';
 import type { BrokerChannels } from '../coordinator/broker-channels.ts';
+import type { CoordinatorOutage } from '../coordinator/coordinator-outage.ts';
 import { InternalTopic } from '../coordinator/internal-topic.ts';
 import { namePattern } from '../coordinator/name-pattern.ts';
 import { Shards } from '../coordinator/shards.ts';
@@ -137,10 +138,7 @@ export class TransactionCoordinator {
       hasRoom: () => this.#idCount() < settings.idsMax,
       ended: (shard) => this.#shards.ended(shard),
     };
-    this.#shards = new Shards(
-      this.#topic,
-      (partition, leader) => new TransactionShard(this.#context, partition, leader),
-    );
+    this.#shards = new Shards(this.#topic, (of) => new TransactionShard(this.#context, of));
   }
 
   // Called by the broker.
@@ -155,10 +153,16 @@ export class TransactionCoordinator {
     this.#markers.fenced(brokerId);
   }
 
+  /** The partitions whose coordinator on this broker is out of service. */
+  outages(): readonly CoordinatorOutage[] {
+    return this.#shards.outages();
+  }
+
   /** Must be called about ten times a second. */
   sweep(): void {
     const nowMs = this.#ports.clock.nowMs();
     this.#markers.sweep();
+    this.#shards.sweep();
     for (const shard of this.#shards) shard.sweep(nowMs);
     if (nowMs < this.#nextExpiryMs) return;
     this.#nextExpiryMs = nowMs + EXPIRY_CHECK_MS;

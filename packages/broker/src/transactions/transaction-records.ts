@@ -94,6 +94,9 @@ function decodeTransaction(bytes: Uint8Array): Transaction {
   const isFlexible = version === FLEXIBLE;
   const producerId = reader.int64();
   const producerEpoch = reader.int16();
+  // No partition would accept its markers.
+  if (producerId < 0 || producerEpoch < 0)
+    throw new MalformedBytesError(`a transaction record has producer ${producerId} with epoch ${producerEpoch}`);
   const timeoutMs = reader.int32();
   const number = reader.int8();
   const state = TRANSACTION_STATES[number];

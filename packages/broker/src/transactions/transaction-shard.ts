@@ -1,7 +1,6 @@
 import { assert, type ErrorCode, type LeaderEpoch, present } from '@moldau/base';
-import { type CoordinatorFault, CoordinatorLog } from '../coordinator/coordinator-log.ts';
-import type { Partition } from '../partition/partition.ts';
-import type { PartitionLeader } from '../partition/partition-leader.ts';
+import { type CoordinatedPartition, type CoordinatorFault, CoordinatorLog } from '../coordinator/coordinator-log.ts';
+import type { CoordinatorOutage } from '../coordinator/coordinator-outage.ts';
 import { complete, type Decision, type DecisionContext, fence, type Transaction } from './transaction.ts';
 import type { TransactionContext } from './transaction-context.ts';
 import { TRANSACTION_RECORDS, type TransactionRecord } from './transaction-records.ts';
@@ -46,10 +45,10 @@ export class TransactionShard {
   readonly #unanswered = new Set<(error: ErrorCode) => void>();
   #hasEnded = false;
 
-  constructor(context: TransactionContext, partition: Partition, leader: PartitionLeader) {
+  constructor(context: TransactionContext, of: CoordinatedPartition) {
     this.#context = context;
-    this.partition = partition.partition;
-    this.#log = new CoordinatorLog(context, TRANSACTION_RECORDS, partition, leader, {
+    this.partition = of.partition.partition;
+    this.#log = new CoordinatorLog(context, TRANSACTION_RECORDS, of, {
       ended: () => this.end(),
       replayed: (record) => this.#replayed(record),
       loaded: () => this.#loaded(),
@@ -80,6 +79,11 @@ export class TransactionShard {
   /** Number of open transactions. */
   get openCount(): number {
     return this.#timeouts.size;
+  }
+
+  /** Undefined unless the shard is out of service. */
+  get outage(): CoordinatorOutage | undefined {
+    return this.#log.outage;
   }
 
   /** Why requests cannot be answered now; undefined if they can. */
@@ -135,19 +139,22 @@ export class TransactionShard {
     for (const transactionalId of this.#incomplete) this.#complete(transactionalId);
     if (this.#context.bugs.has('expired-transaction-not-aborted')) return;
     for (const [transactionalId, dueMs] of this.#timeouts) {
-      if (dueMs > nowMs) continue;
-      const decision = this.#decide(transactionalId, (transaction, context) =>
-        fence(present(transaction, 'an open transaction'), context),
-      );
-      // Otherwise the producer has just ended it.
-      if (decision.kind !== 'changed') continue;
-      const isWritten = this.#write([{ transactionalId, value: decision.next }]) === undefined;
-      if (!isWritten) continue;
-      this.#context.counters.timeouts++;
-      const { producerId, producerEpoch, timeoutMs } = decision.next;
-      const fields = { transactionalId, producerId, producerEpoch, timeoutMs };
-      this.#context.logger.info('a transaction is aborted after its timeout', fields);
+      if (dueMs <= nowMs) this.#step(transactionalId, () => this.#timedOut(transactionalId));
     }
+  }
+
+  #timedOut(transactionalId: string): void {
+    const decision = this.#decide(transactionalId, (transaction, context) =>
+      fence(present(transaction, 'an open transaction'), context),
+    );
+    // Otherwise the producer has just ended it.
+    if (decision.kind !== 'changed') return;
+    const isWritten = this.#write([{ transactionalId, value: decision.next }]) === undefined;
+    if (!isWritten) return;
+    this.#context.counters.timeouts++;
+    const { producerId, producerEpoch, timeoutMs } = decision.next;
+    const fields = { transactionalId, producerId, producerEpoch, timeoutMs };
+    this.#context.logger.info('a transaction is aborted after its timeout', fields);
   }
 
   /** Deletes transactional ids that have not been used for `transactional.id.expiration.ms`. */
@@ -165,13 +172,15 @@ export class TransactionShard {
     for (let at = 0; at < expired.length; at += DELETIONS_PER_BATCH) {
       const records = expired.slice(at, at + DELETIONS_PER_BATCH);
       // A refused deletion is repeated at the next check.
-      if (this.#write(records) !== undefined) return;
+      const concerns = (record: TransactionRecord): boolean =>
+        records.some(({ transactionalId }) => transactionalId === record.transactionalId);
+      if (this.#log.step(concerns, () => this.#write(records) === undefined) !== true) return;
       this.#context.counters.expirations += records.length;
     }
     if (this.#log.unnotedMs >= idExpirationMs / TIME_NOTES_PER_EXPIRATION) this.#noteTime();
   }
 
-  /** Ends the shard because this broker no longer leads the partition. All waiting requests get NOT_COORDINATOR. */
+  /** Ends the shard and drops its state. All waiting requests get NOT_COORDINATOR. */
   end(): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
@@ -260,11 +269,17 @@ export class TransactionShard {
   }
 
   #complete(transactionalId: string): void {
-    const transaction = present(this.#entries.get(transactionalId)?.appended, 'a transaction with markers');
-    const value = complete(transaction, { ageMs: this.ageMs, bugs: this.#context.bugs });
-    const isWritten = this.#write([{ transactionalId, value }]) === undefined;
-    if (isWritten) this.#incomplete.delete(transactionalId);
-    else this.#incomplete.add(transactionalId);
+    this.#step(transactionalId, () => {
+      const transaction = present(this.#entries.get(transactionalId)?.appended, 'a transaction with markers');
+      const value = complete(transaction, { ageMs: this.ageMs, bugs: this.#context.bugs });
+      const isWritten = this.#write([{ transactionalId, value }]) === undefined;
+      if (isWritten) this.#incomplete.delete(transactionalId);
+      else this.#incomplete.add(transactionalId);
+    });
+  }
+
+  #step(transactionalId: string, run: () => void): void {
+    this.#log.step((record) => record.transactionalId === transactionalId, run);
   }
 
   #entryOf(transactionalId: string): Entry {
@@ -281,7 +296,7 @@ export class TransactionShard {
     for (const [transactionalId, { appended, pending }] of this.#entries) {
       if (appended === undefined || pending > 0) continue;
       if (appended.state === 'PrepareCommit' || appended.state === 'PrepareAbort') continue;
-      this.#write([{ transactionalId, value: appended }]);
+      this.#step(transactionalId, () => this.#write([{ transactionalId, value: appended }]));
       return;
     }
   }
@@ -301,7 +316,8 @@ export class TransactionShard {
     this.#context.logger.info('transactions are loaded', fields);
     const isForgetful = this.#context.bugs.has('two-outcomes-of-one-transaction');
     for (const [transactionalId, transaction] of [...this.all()]) {
-      this.#follow(transactionalId, transaction, transaction.state === 'PrepareCommit' && !isForgetful);
+      const committed = transaction.state === 'PrepareCommit' && !isForgetful;
+      this.#step(transactionalId, () => this.#follow(transactionalId, transaction, committed));
     }
   }
 }

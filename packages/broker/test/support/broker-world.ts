@@ -55,6 +55,8 @@ export class BrokerWorld {
   readonly failures: unknown[] = [];
   readonly controller: TinyController;
   readonly client: Ports;
+  /** Otherwise a coordinator that is out of service fails the test, as the end of a process does. */
+  expectsOutages = false;
   readonly #random: SimRandom;
   readonly #nodes = new Map<number, Node>();
   readonly #bugs: PlantedBugs;
@@ -224,6 +226,9 @@ export class BrokerWorld {
 
   #check(): void {
     if (this.failures.length > 0) throw this.failures[0];
+    if (this.expectsOutages) return;
+    const [outage] = [...this.#nodes.values()].flatMap(({ broker }) => broker?.inspect().outages ?? []);
+    if (outage !== undefined) throw new Error(`the coordinator of ${outage.topic} is out of service: ${outage.reason}`);
   }
 
   #node(id: number, host: string): Node {

@@ -61,7 +61,9 @@ export async function why(
 async function problemsOf(context: Context, admin: Admin, subject: SubjectFilter): Promise<readonly ClusterProblem[]> {
   const own = await admin.describeProblems(subject, context.call);
   // Without its coordinator a group cannot be described.
-  const isOutOfReach = own.some(({ kind }) => kind === 'offline' || kind === 'no-active-controller');
+  const isOutOfReach = own.some(({ kind }) =>
+    ['offline', 'no-active-controller', 'coordinator-out-of-service'].includes(kind),
+  );
   if (subject.groupId === undefined || isOutOfReach) return own;
   const [group] = (await admin.describeGroups([subject.groupId], context.call)).groups;
   const topics = [...new Set(group?.partitions.map(({ topic }) => topic))];

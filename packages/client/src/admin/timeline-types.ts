@@ -110,6 +110,7 @@ export type ClusterProblemKind =
   | 'no-active-controller'
   | 'broker-fenced'
   | 'disk-offline'
+  | 'coordinator-out-of-service'
   | 'offline'
   | 'below-min-isr'
   | 'under-replicated';
@@ -125,7 +126,7 @@ export interface ClusterProblem {
   readonly sinceMs: number | undefined;
   /** False if the problem may have begun before `sinceMs`. */
   readonly isSinceExact: boolean;
-  /** The brokers that are fenced, or whose replicas are missing. */
+  /** The brokers that are fenced, whose replicas are missing, or whose coordinator is out of service. */
   readonly nodeIds: readonly number[];
   /** As in {@link ClusterEvent}. */
   readonly topics: readonly AffectedTopic[];

@@ -15,6 +15,7 @@ import {
   METADATA_BATCH_VERSION,
   mirrorConfigProblem,
   partitionsAfterMinIsrChange,
+  skippedRecordsProblem,
   topicByName,
   topicDurability,
   topicMirrorState,
@@ -94,6 +95,7 @@ function plainChanges(image: ClusterImage, { resource, changes, replace }: Alter
     const problem =
       configProblem(resource.type, name, value) ??
       validationConfigProblem(image, { name, value }) ??
+      skippedRecordsProblem(image, { name, value }) ??
       mirrorConfigProblem(
         image,
         { name: resource.name, state: topicMirrorState(image, resource.name) },

@@ -4,6 +4,8 @@ import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition
 const MIB = 1024 * 1024;
 const LEADER_SELECTOR = 'org.apache.kafka.common.replica.LeaderSelector';
 export const RACK_AWARE_SELECTOR = 'org.apache.kafka.common.replica.RackAwareReplicaSelector';
+/** Name of the config with which an operator brings a failed coordinator back into service. */
+export const SKIPPED_RECORDS = 'coordinator.skipped.records';
 
 /** Configs of brokers and of the whole cluster that can be changed at run time. */
 export const BROKER_CONFIGS: readonly ConfigDefinition[] = [
@@ -96,6 +98,14 @@ export const BROKER_CONFIGS: readonly ConfigDefinition[] = [
     defaultValue: 'false',
     scopes: ['cluster'],
     doc: 'Whether a topic that a producer asks for and that does not exist is created, for clients that allow it.',
+  },
+  {
+    name: SKIPPED_RECORDS,
+    defaultName: SKIPPED_RECORDS,
+    type: { kind: 'list', of: 'records' },
+    defaultValue: '',
+    scopes: ['cluster'],
+    doc: 'Records that coordinators give up, each as topic:partition:offset. Such a record counts as the deletion of its key. Name only those that a coordinator which is out of service reports. Needs level 10 of metadata.version.',
   },
   {
     name: 'errors.deadletterqueue.topic.name.prefix',

@@ -22,7 +22,9 @@ export type ConfigType =
   /** Comma-separated items. With `values`, each item must be one of them. */
   | { readonly kind: 'list'; readonly values?: readonly string[] }
   /** Comma-separated `partition:broker` items; "*" for all; empty for none. */
-  | { readonly kind: 'list'; readonly values?: never; readonly of: 'replicas' };
+  | { readonly kind: 'list'; readonly values?: never; readonly of: 'replicas' }
+  /** Comma-separated `topic:partition:offset` items. */
+  | { readonly kind: 'list'; readonly values?: never; readonly of: 'records' };
 
 export interface ConfigDefinition {
   /**

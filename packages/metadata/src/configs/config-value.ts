@@ -7,8 +7,8 @@ import { TOPIC_CONFIGS } from './topic-configs.ts';
 
 /** Far above the length of any valid value. */
 const VALUE_LENGTH_MAX = 1024;
-/** Enough for 10,000 partitions with three replicas each. */
-const REPLICAS_LENGTH_MAX = 384 * 1024;
+/** Enough for 10,000 partitions with three replicas each, or 10,000 records. */
+const LONG_LIST_LENGTH_MAX = 384 * 1024;
 const INT64_MAX = 2n ** 63n - 1n;
 
 const TOPIC_BY_NAME = new Map(TOPIC_CONFIGS.map((definition) => [definition.name, definition]));
@@ -68,7 +68,7 @@ function knownNames(type: ConfigResourceType): string[] {
 }
 
 function valueProblem(definition: ConfigDefinition, name: string, value: string): string | undefined {
-  const lengthMax = isOfReplicas(definition.type) ? REPLICAS_LENGTH_MAX : VALUE_LENGTH_MAX;
+  const lengthMax = 'of' in definition.type ? LONG_LIST_LENGTH_MAX : VALUE_LENGTH_MAX;
   if (value.length > lengthMax)
     return `The value of ${name} has ${value.length} characters. Give at most ${lengthMax}.`;
   const shown = JSON.stringify(value.slice(0, VALUE_LENGTH_MAX));
@@ -117,7 +117,7 @@ function isReplicaList(value: string): boolean {
 }
 
 function isOfReplicas(type: ConfigType): boolean {
-  return type.kind === 'list' && 'of' in type;
+  return type.kind === 'list' && 'of' in type && type.of === 'replicas';
 }
 
 /** Returns the items of a list. */

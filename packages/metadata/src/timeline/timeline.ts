@@ -174,7 +174,8 @@ export class Timeline {
     const dropped = [...this.#shelves]
       .map(([kind, { droppedUntilMs }]) => ({ kind, untilMs: droppedUntilMs }))
       .filter(({ untilMs }) => untilMs > 0);
-    return { copies: { events, dropped }, next: { run: this.run, sequence }, hasMore: sequence < this.#sequence };
+    const next = { run: this.run, sequence };
+    return { copies: { events, dropped }, next, hasMore: sequence < this.#sequence, problems: [] };
   }
 
   has(id: string): boolean {

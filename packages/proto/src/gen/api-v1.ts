@@ -4029,7 +4029,10 @@ export const DescribeProblemsResponse: MessageCodec<DescribeProblemsResponse> = 
 });
 
 export interface ClusterProblem {
-  /** "no-active-controller", "broker-fenced", "disk-offline", "offline", "below-min-isr" or "under-replicated". */
+  /**
+   * "no-active-controller", "broker-fenced", "disk-offline", "coordinator-out-of-service", "offline", "below-min-isr"
+   * or "under-replicated".
+   */
   readonly kind: string;
   readonly summary: string;
   /** Empty if it is unknown. */

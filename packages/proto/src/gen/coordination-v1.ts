@@ -3,7 +3,7 @@ import type { UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { ClusterEvent } from './api-v1.ts';
+import { ClusterEvent, ClusterProblem } from './api-v1.ts';
 
 export type DeliveryState = 'unspecified' | 'available' | 'acknowledged' | 'archiving' | 'archived';
 export const deliveryStateCodec: EnumCodec<DeliveryState> = enumCodec([[0, 'unspecified'], [1, 'available'], [2, 'acknowledged'], [3, 'archiving'], [4, 'archived']]);
@@ -1105,18 +1105,22 @@ export interface ReadEventsResponse {
   readonly copies: EventCopies | undefined;
   readonly next: EventCursor | undefined;
   readonly hasMore: boolean;
+  /** What is wrong on this broker now and does not show in the metadata. */
+  readonly problems: readonly ClusterProblem[];
 }
 export const ReadEventsResponse: MessageCodec<ReadEventsResponse> = messageCodec<ReadEventsResponse>({
-  empty: () => ({ copies: undefined, next: undefined, hasMore: false }),
+  empty: () => ({ copies: undefined, next: undefined, hasMore: false, problems: [] }),
   write(w, m) {
     if (m.copies !== undefined) writeNested(w, 10, EventCopies, m.copies);
     if (m.next !== undefined) writeNested(w, 18, EventCursor, m.next);
     if (m.hasMore !== false) w.uint32(24).bool(m.hasMore);
+    for (const item of m.problems) writeNested(w, 34, ClusterProblem, item);
   },
   read(r, end) {
     let copies: EventCopies | undefined = undefined;
     let next: EventCursor | undefined = undefined;
     let hasMore: boolean = false;
+    const problems: ClusterProblem[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1129,11 +1133,14 @@ export const ReadEventsResponse: MessageCodec<ReadEventsResponse> = messageCodec
         case 24:
           hasMore = r.bool();
           break;
+        case 34:
+          problems.push(readNested(r, ClusterProblem));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { copies, next, hasMore };
+    return { copies, next, hasMore, problems };
   },
 });
 

@@ -1,6 +1,7 @@
 import type { Invariant } from './checker.ts';
 import { commitsAreFenced } from './groups/commits-are-fenced.ts';
 import { committedOffsetsLast } from './groups/committed-offsets-last.ts';
+import { coordinatorsInService } from './groups/coordinators-in-service.ts';
 import { generationsGrow } from './groups/generations-grow.ts';
 import { handedOver } from './groups/handed-over.ts';
 import { memberEpochsGrow } from './groups/member-epochs-grow.ts';
@@ -113,6 +114,7 @@ export const INVARIANTS: readonly Invariant[] = [
   sharedUntilAcknowledged,
   oneAssignment,
   oneCoordinator,
+  coordinatorsInService,
   legalSteps,
   knownToCoordinator,
   oneOutcome,

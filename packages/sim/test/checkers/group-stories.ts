@@ -81,6 +81,15 @@ export const GROUP_STORIES: Readonly<Record<string, readonly Story[]>> = {
       steps: () => [coordinating(1, {}), coordinating(2, {})],
     },
   ],
+  'groups/coordinators-in-service': [
+    {
+      complaint: /the coordinator of __transaction_state\/3 on broker 1 has failed: a bug/,
+      steps: () => {
+        const outage = { topic: '__transaction_state', partition: 3, sinceMs: 0, reason: 'a bug', offsets: [] };
+        return [[], [outage]].map((outages) => observation({ brokers: [broker(1, [], { outages })] }));
+      },
+    },
+  ],
   'groups/generations-grow': [
     {
       complaint: /g: a gets generation 1, but asked after 2 was known/,

@@ -138,7 +138,7 @@ export function broker(
 ): BrokerView {
   const coordinators: BrokerView['coordinators'] = [];
   const own = { brokerId, life: 1, brokerEpoch: brokerId, image: EMPTY_IMAGE, leaseOver: false };
-  return { ...own, replicas, coordinators, ...options };
+  return { ...own, replicas, coordinators, outages: [], ...options };
 }
 
 export function observation(options: Partial<Observation> = {}): Observation {

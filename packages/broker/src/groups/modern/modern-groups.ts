@@ -70,7 +70,7 @@ export class ModernGroups {
 
   /** Called when the log has been read. */
   start(): void {
-    for (const group of this.groups.values()) group.start(this.#now());
+    for (const [groupId, group] of this.groups) this.#shard.step(groupId, () => group.start(this.#now()));
   }
 
   clear(): void {
@@ -168,17 +168,21 @@ export class ModernGroups {
     const now = this.#now();
     let refreshes = 0;
     for (const [groupId, group] of this.groups) {
-      const overdue = group.overdue(now, stalledMs);
-      if (overdue.length > 0) {
-        const fields = { group: groupId, members: overdue.length, member: overdue[0] };
-        const others = overdue.length > 1 ? `; the time of ${overdue.length - 1} more was over too` : '';
-        const cause = `member ${overdue[0]} ${group.failureOf(overdue[0] ?? '')}${others}`;
-        if (this.#write(groupId, group.remove(overdue), ignored, cause)) {
-          this.#context.logger.info('members of a group sent no heartbeat or released no partitions in time', fields);
-        }
-      }
-      if (group.needsRefresh(now) && refreshes++ < REFRESHES_PER_SWEEP) this.#refresh(groupId, group);
-      if (group.size > 0 && group.stored.classicMembers === group.size) this.#downgrade(groupId, group);
+      this.#shard.step(groupId, () => {
+        this.#expel(groupId, group, group.overdue(now, stalledMs));
+        if (group.needsRefresh(now) && refreshes++ < REFRESHES_PER_SWEEP) this.#refresh(groupId, group);
+        if (group.size > 0 && group.stored.classicMembers === group.size) this.#downgrade(groupId, group);
+      });
+    }
+  }
+
+  #expel(groupId: string, group: ModernGroup, overdue: readonly string[]): void {
+    if (overdue.length === 0) return;
+    const fields = { group: groupId, members: overdue.length, member: overdue[0] };
+    const others = overdue.length > 1 ? `; the time of ${overdue.length - 1} more was over too` : '';
+    const cause = `member ${overdue[0]} ${group.failureOf(overdue[0] ?? '')}${others}`;
+    if (this.#write(groupId, group.remove(overdue), ignored, cause)) {
+      this.#context.logger.info('members of a group sent no heartbeat or released no partitions in time', fields);
     }
   }
 

@@ -22,7 +22,7 @@ export function brokerView(
   { ghost, nowMs }: { readonly ghost: Ghost; readonly nowMs: number },
   before: BrokerView | undefined,
 ): BrokerView {
-  const { brokerEpoch = UNREGISTERED, image, partitions } = broker.inspect();
+  const { brokerEpoch = UNREGISTERED, image, partitions, outages } = broker.inspect();
   const leaseOver = nowMs > ghost.leaseEndMs(brokerId, brokerEpoch) + ROUNDING_MS;
   const isSameMetadata = before?.life === life && before.brokerEpoch === brokerEpoch && before.image === image;
   const earlier = isSameMetadata ? before.replicas : [];
@@ -36,7 +36,7 @@ export function brokerView(
     isSameMetadata && sameCoordinators(before.coordinators, inspected)
       ? before.coordinators
       : coordinatorViews(image, inspected);
-  return { brokerId, life, brokerEpoch, image, leaseOver, replicas, coordinators };
+  return { brokerId, life, brokerEpoch, image, leaseOver, replicas, coordinators, outages };
 }
 
 function isNamedLeader(
@@ -115,7 +115,7 @@ export function changedKeys(before: BrokerView | undefined, after: BrokerView | 
   if (before === undefined || after === undefined) return undefined;
   if (before.life !== after.life || before.brokerEpoch !== after.brokerEpoch || before.image !== after.image)
     return undefined;
-  if (before.replicas.length !== after.replicas.length) return undefined;
+  if (before.replicas.length !== after.replicas.length || after.outages.length > 0) return undefined;
   if (!sameCoordinators(before.coordinators, after.coordinators)) return undefined;
   const changed: string[] = [];
   let index = 0;
