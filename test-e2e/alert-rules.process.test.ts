@@ -112,6 +112,7 @@ const CASES: Readonly<Record<string, Case>> = {
     silent: ['9000-100x45', always(9000), '0+10x45'].map((values) => one('kafka_consumergroup_lag_sum', values, GROUP)),
   },
   MoldauConsumerLagUnknown: threshold('moldau_consumergroup_lag_unknown_offsets', { good: 0, bad: 1, minutes: 15 }),
+  MoldauDeadLettersWaiting: threshold('moldau_broker_share_dead_letters_waiting', { good: 0, bad: 1, minutes: 5 }),
 };
 
 /** Gives a case its own job, so that one run of promtool can evaluate all of them. */

@@ -177,3 +177,11 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot find the lag of {{ $value }} committed offsets."
           description: "The alerts on lag miss them. Their leaders are down, slow, or of an older version."
+      - alert: MoldauDeadLettersWaiting
+        expr: moldau_broker_share_dead_letters_waiting > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} records of share groups wait for their dead letters on {{ $labels.instance }}."
+          description: "Their group stops when too many wait. The log of the broker says why its dead-letter topic takes none."

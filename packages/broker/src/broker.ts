@@ -40,7 +40,7 @@ import { MetadataObserver } from './controller-link/metadata-observer.ts';
 import { Registration, type RegistrationFacts } from './controller-link/registration.ts';
 import { ReplicaReports } from './controller-link/replica-reports.ts';
 import { BrokerChannels, identifyHandler } from './coordinator/broker-channels.ts';
-import type { CoordinatorOutage } from './coordinator/coordinator-outage.ts';
+import { type CoordinatorOutage, outageProblem } from './coordinator/coordinator-outage.ts';
 import { InternalTopic } from './coordinator/internal-topic.ts';
 import type { TransactionPartitions } from './coordinator/transaction-partitions.ts';
 import { BrokerCounters } from './counters.ts';
@@ -209,7 +209,7 @@ export class Broker {
       nodeId,
       link,
       image: () => this.#observer.image,
-      outages: () => this.#outages(),
+      ownProblems: () => [...this.#outages().map((outage) => outageProblem(nodeId, outage)), ...this.share.problems()],
       store: config.keepsTimeline === true ? opened.keyValues : undefined,
     });
     const { events } = this.#timeline;

@@ -1,6 +1,6 @@
 import { concatBytes, pureChecksum, utf8Decode, utf8Encode } from '@moldau/base';
 import { partitionOf } from '@moldau/metadata';
-import { ApiService } from '@moldau/proto';
+import { ApiService, type ClusterProblem, DescribeProblemsRequest } from '@moldau/proto';
 import {
   BATCH_HEADER_BYTES,
   BatchBuilder,
@@ -80,6 +80,13 @@ class LetterWorld extends ShareWorld {
     const request = { items: [{ topicId: this.topicId, partition: 0, beforeOffset }], timeoutMs: 5000 };
     const { results } = await this.settle(channel.call(ApiService.deleteRecords, request, { timeoutMs: 5000 }));
     expect(results).toMatchObject([{ errorCode: 0 }]);
+  }
+
+  /** Asks a broker that does not lead `jobs`. */
+  async problems(): Promise<readonly ClusterProblem[]> {
+    const channel = this.client.rpc.connect('broker-3:19100', { purpose: 'client', clientId: 'test' });
+    const asked = channel.call(ApiService.describeProblems, DescribeProblemsRequest.create({}), { timeoutMs: 20_000 });
+    return (await this.settle(asked)).problems;
   }
 
   get lettersAppended(): number {
@@ -189,6 +196,19 @@ describe('dead letters', () => {
     expect(world.ring.lines().join('\n')).toContain('dead letters lack their content');
   });
 
+  test('a compacted topic takes letters without a key, under keys of their own', async () => {
+    const world = await LetterWorld.open('letters without keys');
+    world.createDeadTopic({ 'cleanup.policy': 'compact', 'max.message.bytes': '2000' });
+    await world.send([{ ...job(0), key: null }, job(1, noise(1900)), job(2)]);
+    await world.finish(await world.acquireAll());
+    world.sent[0] = { ...job(0), key: utf8Encode('g/jobs/0/0') };
+    expect(await world.letters()).toEqual([
+      ...complete(0, 1),
+      [1, expect.stringContaining('bytes')],
+      ...complete(2, 3),
+    ]);
+  });
+
   test('they wait while the topic is missing, and the group goes on', async () => {
     const world = await LetterWorld.open('letters missing');
     await world.send(jobs(2));
@@ -201,9 +221,10 @@ describe('dead letters', () => {
     await member.leave();
     expect(world.metric('waiting')).toBe(2);
     expect(world.ring.lines().join('\n')).toMatch(/cannot be written now.*there is no topic dlq.jobs/);
+    expect(await world.problems()).toMatchObject([{ kind: 'dead-letters-waiting', topics: [{ topic: 'jobs' }] }]);
     world.createDeadTopic();
     expect(await world.letters()).toEqual(complete(0, 2));
-    expect(world.metric('waiting')).toBe(0);
+    expect([world.metric('waiting'), await world.problems()]).toEqual([0, []]);
     expect(await world.settle(world.broker(1).share.states.list('g'))).toMatchObject([{ startOffset: 3 }]);
   });
 

@@ -47,12 +47,20 @@ export interface LetterBatch {
 export async function letterBatch(
   ports: CompressionPorts & { readonly checksum: Checksum },
   letters: readonly DeadLetter[],
-  of: { readonly origin: Origin; readonly producer: BatchProducer; readonly wallMs: number; readonly bytesMax: number },
+  of: {
+    readonly origin: Origin;
+    readonly producer: BatchProducer;
+    readonly wallMs: number;
+    readonly bytesMax: number;
+    /** Whether the topic refuses a record without a key. */
+    readonly needsKeys: boolean;
+  },
 ): Promise<LetterBatch> {
-  const { origin, producer, wallMs, bytesMax } = of;
+  const { origin, producer, wallMs, bytesMax, needsKeys } = of;
   const builder = new BatchBuilder({ producer });
   for (const letter of letters) {
-    const record = recordOf(letter, origin);
+    const copy = recordOf(letter, origin);
+    const record = needsKeys && copy.key === null ? { ...copy, key: ownKey(letter, origin) } : copy;
     if (builder.recordCount > 0 && builder.sizeBytesWith(record, wallMs) > Math.min(bytesMax, BATCH_BYTES_MAX)) break;
     builder.append(record, wallMs);
   }
@@ -74,6 +82,11 @@ export function reduced(refused: readonly DeadLetter[], refusal: string): readon
   const letter = present(refused[0], 'a letter of a batch');
   if (typeof letter.content !== 'object') return undefined;
   return [{ ...letter, content: `the dead-letter topic refuses the record: ${refusal}` }];
+}
+
+/** Returns a key that no letter of another record has, so that compaction keeps this one. */
+function ownKey({ offset }: DeadLetter, { groupId, topic, partition }: Origin): Uint8Array {
+  return utf8Encode(`${groupId}/${topic}/${partition}/${offset}`);
 }
 
 function recordOf({ offset, deliveryCount, content }: DeadLetter, origin: Origin): RecordData {

@@ -55,12 +55,18 @@ export class DeadLetters {
   readonly #backoff: Backoff;
   #sender: Sender | undefined;
   #reportedMs = Number.NEGATIVE_INFINITY;
+  #failsSinceMs: number | undefined;
 
   constructor(context: ShareContext, groupId: string, source: Partition) {
     this.#context = context;
     this.#groupId = groupId;
     this.#source = source;
     this.#backoff = new Backoff(context.random, RETRY_MS);
+  }
+
+  /** Unix time since which every attempt has failed; undefined after a success. */
+  get failsSinceMs(): number | undefined {
+    return this.#failsSinceMs;
   }
 
   /**
@@ -73,16 +79,18 @@ export class DeadLetters {
     const { deadLetterTopic } = config;
     const fields = { groupId: this.#groupId, topic, partition, deadLetterTopic, offset: records[0]?.offset };
     if (deadLetterTopic === '') {
-      requests.logger.warn('records are given up without dead letters, because the group no longer names a topic', {
+      requests.logger.warn('records are given up without dead letters, because the group names no topic', {
         ...fields,
         records: records.length,
       });
+      this.#failsSinceMs = undefined;
       counters.deadLettersFailed += records.length;
       return records.map(({ offset }) => offset);
     }
     try {
       const letters = await this.#attempt(records, config);
       this.#backoff.reset();
+      this.#failsSinceMs = undefined;
       counters.deadLetters += letters.length;
       const bare = letters.filter(({ content }) => typeof content === 'string');
       counters.deadLettersWithoutContent += bare.length;
@@ -93,6 +101,7 @@ export class DeadLetters {
       return letters.map(({ offset }) => offset);
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
+      this.#failsSinceMs ??= requests.clock.wallMs();
       if (requests.clock.nowMs() - this.#reportedMs >= REPORT_EVERY_MS) {
         this.#reportedMs = requests.clock.nowMs();
         requests.logger.warn('dead letters cannot be written now, and wait', { ...fields, reason: error.message });
@@ -112,11 +121,13 @@ export class DeadLetters {
     if (config.copiesDeadLetters) letters = await withContent(this.#context, this.#source, letters);
     const { deliveriesMax } = config;
     const { topic: name, partition } = this.#source;
+    const { maxMessageBytes, isCompacted } = topicConfig(requests.image(), topic.name);
     const of = {
       origin: { groupId: this.#groupId, topic: name, partition, deliveriesMax },
       producer: sender.producer,
       wallMs: requests.clock.wallMs(),
-      bytesMax: topicConfig(requests.image(), topic.name).maxMessageBytes,
+      bytesMax: maxMessageBytes,
+      needsKeys: isCompacted,
     };
     for (;;) {
       const batch = await letterBatch({ ...this.#context, checksum: requests.checksum }, letters, of);

@@ -146,6 +146,11 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     return this.#state;
   }
 
+  /** Unix time since which no dead letter could be written; undefined when none waits for that reason. */
+  get deadLettersFailSinceMs(): number | undefined {
+    return this.#deadLetters?.failsSinceMs;
+  }
+
   /** Configs of the group. */
   get config(): ShareGroupConfig {
     const image = this.#context.requests.image();

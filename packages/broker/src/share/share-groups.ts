@@ -6,8 +6,10 @@ import {
   type ShareGroupConfig,
   shareGroupConfig,
 } from '@moldau/metadata';
+import type { ClusterProblem } from '@moldau/proto';
 import type { Access, Denial } from '../authorization/access.ts';
 import { notLedHere } from '../service/leadership.ts';
+import { deadLetterProblems } from './dead-letter-problems.ts';
 import { LedSharePartition } from './led-share-partition.ts';
 import type { ShareContext } from './share-context.ts';
 import { ShareCounters } from './share-counters.ts';
@@ -107,6 +109,12 @@ export class ShareGroups {
       // The next member opens the state again, because it may have been reset since.
       if (led.members.size === 0 && led.isIdle) led.end({ code: 'NOT_LEADER_OR_FOLLOWER', message: 'nobody reads' });
     }
+  }
+
+  /** What is wrong on this broker now, for `moldau why`. */
+  problems(): ClusterProblem[] {
+    const { nodeId, clock } = this.#context.requests;
+    return deadLetterProblems(this.#led.values(), { nodeId, wallMs: clock.wallMs() });
   }
 
   samples(): Iterable<MetricSample> {

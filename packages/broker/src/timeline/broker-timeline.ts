@@ -3,7 +3,6 @@ import { type ClusterImage, Timeline } from '@moldau/metadata';
 import { ApiService, ClusterProblem, TimelineService } from '@moldau/proto';
 import type { Authorizer } from '../authorization/authorizer.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
-import { type CoordinatorOutage, outageProblem } from '../coordinator/coordinator-outage.ts';
 import { checkCurrent } from '../service/leadership.ts';
 import { BrokerEvents } from './broker-events.ts';
 import { findProblems } from './find-problems.ts';
@@ -17,7 +16,8 @@ interface TimelineParts {
   readonly nodeId: NodeId;
   readonly link: ControllerLink;
   readonly image: () => ClusterImage;
-  readonly outages: () => readonly CoordinatorOutage[];
+  /** What is wrong on this broker and does not show in the metadata. */
+  readonly ownProblems: () => ClusterProblem[];
   /** Undefined: the broker neither saves its copy nor exchanges events in the background. */
   readonly store: KeyValueStore | undefined;
 }
@@ -43,8 +43,7 @@ export class BrokerTimeline {
 
   /** @param isCurrent whether the broker has applied current metadata since it started */
   handlers(authorizer: Authorizer, isCurrent: () => boolean): RpcHandler[] {
-    const { image, nodeId, outages } = this.#parts;
-    const ownProblems = (): ClusterProblem[] => outages().map((outage) => outageProblem(nodeId, outage));
+    const { image, nodeId, ownProblems } = this.#parts;
     const timeline = this.#timeline;
     return [
       unaryHandler(ApiService.describeEvents, async (request, call) => {

@@ -28,6 +28,7 @@ const SEVERITY: readonly string[] = [
   'below-min-isr',
   'broker-fenced',
   'disk-offline',
+  'dead-letters-waiting',
   'under-replicated',
 ];
 

@@ -111,6 +111,7 @@ export type ClusterProblemKind =
   | 'broker-fenced'
   | 'disk-offline'
   | 'coordinator-out-of-service'
+  | 'dead-letters-waiting'
   | 'offline'
   | 'below-min-isr'
   | 'under-replicated';
@@ -126,7 +127,7 @@ export interface ClusterProblem {
   readonly sinceMs: number | undefined;
   /** False if the problem may have begun before `sinceMs`. */
   readonly isSinceExact: boolean;
-  /** The brokers that are fenced, whose replicas are missing, or whose coordinator is out of service. */
+  /** The brokers that are fenced, whose replicas are missing, or that report the problem. */
   readonly nodeIds: readonly number[];
   /** As in {@link ClusterEvent}. */
   readonly topics: readonly AffectedTopic[];

@@ -4030,8 +4030,8 @@ export const DescribeProblemsResponse: MessageCodec<DescribeProblemsResponse> = 
 
 export interface ClusterProblem {
   /**
-   * "no-active-controller", "broker-fenced", "disk-offline", "coordinator-out-of-service", "offline", "below-min-isr"
-   * or "under-replicated".
+   * "no-active-controller", "broker-fenced", "disk-offline", "coordinator-out-of-service", "offline", "below-min-isr",
+   * "dead-letters-waiting" or "under-replicated".
    */
   readonly kind: string;
   readonly summary: string;
