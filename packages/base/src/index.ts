@@ -8,7 +8,7 @@ export { readUpTo } from './bytes/read-up-to.ts';
 export { ByteReader, MalformedBytesError } from './bytes/reader.ts';
 export { release } from './bytes/release.ts';
 export { BYTE_ORDER_MARKS, byteOrderMark, savedText } from './bytes/saved-text.ts';
-export { utf8Decode, utf8Encode } from './bytes/utf8.ts';
+export { utf8Decode, utf8DecodeLossy, utf8Encode } from './bytes/utf8.ts';
 export { ByteWriter, varlongSize } from './bytes/writer.ts';
 export { canonicalIp, peerHost } from './canonical-ip.ts';
 export { CONNECTION_LIMITS, ConnectionCount, type ConnectionLimits } from './connection-limit.ts';
@@ -31,7 +31,7 @@ export type {
 } from './ports/byte-streams.ts';
 export type { Checksum } from './ports/checksum.ts';
 export type { Clock } from './ports/clock.ts';
-export type { Compression, NativeCodec } from './ports/compression.ts';
+export { type Compression, ExpansionError, type NativeCodec } from './ports/compression.ts';
 export type { Crypto, HashName } from './ports/crypto.ts';
 export * from './ports/disk.ts';
 export type { KeyValueChange, KeyValueStore } from './ports/key-value-store.ts';

@@ -224,7 +224,7 @@ test.each<[string, number, ErrorCode, RequestInput<typeof produce>]>([
   ['an unknown partition', 9, 'UNKNOWN_TOPIC_OR_PARTITION', produceRequest(batchOf(['a']), { index: 3 })],
   ['an invalid value of acks', 9, 'INVALID_REQUIRED_ACKS', produceRequest(batchOf(['a']), { acks: 5 })],
   ['an old message format', 9, 'INVALID_RECORD', produceRequest(new Uint8Array(70))],
-  ['a truncated batch', 9, 'CORRUPT_MESSAGE', produceRequest(batchOf(['a']).subarray(0, 40))],
+  ['a truncated batch', 9, 'INVALID_RECORD', produceRequest(batchOf(['a']).subarray(0, 40))],
   ['zstd before version 7', 6, 'UNSUPPORTED_COMPRESSION_TYPE', produceRequest(zstdBatch())],
   ['an empty record set', 9, 'INVALID_RECORD', produceRequest(new Uint8Array(0))],
   ['more than one batch', 9, 'INVALID_RECORD', produceRequest(joined(batchOf(['a']), batchOf(['b'])))],

@@ -6,6 +6,7 @@ import { BrokerWorld } from './support/broker-world.ts';
 
 const MAX_TIMESTAMP = -3;
 const BASE_MS = 1_000_000;
+const UNVALIDATED = { 'batch.validation.enable': 'false' };
 
 async function worldOf(
   seed: string,
@@ -83,7 +84,7 @@ describe.each<Codec | undefined>([undefined, 'gzip', 'snappy', 'lz4', 'zstd'])(
 );
 
 test('search by timestamp: unreadable records are found by the timestamp of their batch', async () => {
-  const [world, topicId] = await worldOf('broken', undefined, [[1]]);
+  const [world, topicId] = await worldOf('broken', undefined, [[1]], UNVALIDATED);
   const batch = plainBatch([5, 6]);
   const broken = withRecords(batch, utf8Encode('no gzip'), 'gzip', pureChecksum);
   const producer = world.producer(1);
@@ -92,7 +93,7 @@ test('search by timestamp: unreadable records are found by the timestamp of thei
 });
 
 test('search by timestamp: a header with a too high timestamp does not make consumers skip the batch', async () => {
-  const [world, topicId] = await worldOf('lie', 'gzip', [[1]]);
+  const [world, topicId] = await worldOf('lie', 'gzip', [[1]], UNVALIDATED);
   const batch = await compressed(world, plainBatch([2, 3]), 'gzip');
   const view = new DataView(batch.buffer, batch.byteOffset);
   view.setBigInt64(35, BigInt(BASE_MS + 500));

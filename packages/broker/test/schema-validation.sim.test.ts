@@ -95,7 +95,7 @@ describe('schema validation', () => {
     assignProducer(batch, { producerId: -1, producerEpoch: -1, baseSequence: -1 }, pureChecksum);
     expect(await producer.answer(producer.send(topicId, batch))).toMatchObject({
       errorCode: errorNumber('INVALID_RECORD'),
-      message: expect.stringContaining('a value is longer than its record'),
+      message: expect.stringContaining('the records of a batch cannot be read'),
     });
   });
 

@@ -1,5 +1,12 @@
-import { pureChecksum, utf8Encode } from '@moldau/base';
-import { BATCH_HEADER_BYTES, BatchBuilder, type Codec, compress, withRecords } from '@moldau/records';
+import { ByteWriter, concatBytes, pureChecksum, utf8Encode } from '@moldau/base';
+import {
+  BATCH_HEADER_BYTES,
+  BatchBuilder,
+  type Codec,
+  compress,
+  DECOMPRESSED_BYTES_MAX,
+  withRecords,
+} from '@moldau/records';
 import { expect, test } from 'vitest';
 import { type Consumer, string } from '../src/index.ts';
 import { codeOf, describeBothWays, FakeCluster } from './fake-cluster.ts';
@@ -24,6 +31,20 @@ async function compressed(cluster: FakeCluster, codec: Codec, values: readonly s
   const { ports } = cluster.client();
   const records = await cluster.settle(compress(ports, codec, batch.subarray(BATCH_HEADER_BYTES), 9));
   return withRecords(batch, records, codec, pureChecksum);
+}
+
+/** Returns a batch of one valid record, whose value of zeros fills the limit. Each piece is compressed on its own. */
+async function bomb(cluster: FakeCluster, codec: Codec): Promise<Uint8Array> {
+  const { ports } = cluster.client();
+  const packed = (bytes: Uint8Array) => cluster.settle(compress(ports, codec, bytes, 1));
+  const fields = new ByteWriter(16).int8(0).varlong(0).varlong(0).varlong(-1).varlong(DECOMPRESSED_BYTES_MAX).finish();
+  const start = new ByteWriter(32)
+    .varlong(fields.length + DECOMPRESSED_BYTES_MAX + 1)
+    .bytes(fields)
+    .finish();
+  const zeros = Array<Uint8Array>(256).fill(await packed(new Uint8Array(DECOMPRESSED_BYTES_MAX / 256)));
+  const records = concatBytes([await packed(start), ...zeros, await packed(Uint8Array.of(0))]);
+  return withRecords(batchOf(['']), records, codec, pureChecksum);
 }
 
 function append(cluster: FakeCluster, batch: Uint8Array, partition = 0): void {
@@ -117,7 +138,7 @@ describeBothWays('compressed batches', () => {
     'a %s bomb is refused, or skipped if onBadRecord is set to skip',
     async (codec) => {
       const cluster = newCluster();
-      append(cluster, await compressed(cluster, codec, ['0'.repeat(8 * 1024 * 1024)]));
+      append(cluster, await bomb(cluster, codec));
       append(cluster, batchOf(['behind']));
       expect(await cluster.settle(codeOf(values(consumerOf(cluster), 1)))).toBe('CORRUPT_MESSAGE');
       expect(await cluster.settle(values(consumerOf(cluster, 'skip'), 1))).toEqual(['behind']);

@@ -45,3 +45,10 @@ test('validation configs: are described only where they are set', () => {
   );
   expect(described).toMatchObject([{ name: VALUES, value: 'false', isReadOnly: false }]);
 });
+
+test('validation configs: the validation of batches can be turned off from level 10 on', () => {
+  const off = { 'batch.validation.enable': 'false' };
+  expect(create(atLevel(9), off).respond(0).topics[0]?.outcome?.message).toContain('needs level 10');
+  expect(topicConfig(apply(atLevel(9), create(atLevel(9), {}).records), 't').validatesBatches).toBe(true);
+  expect(topicConfig(apply(atLevel(10), create(atLevel(10), off).records), 't').validatesBatches).toBe(false);
+});

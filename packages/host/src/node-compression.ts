@@ -1,5 +1,5 @@
 import zlib from 'node:zlib';
-import { type Compression, MalformedBytesError } from '@moldau/base';
+import { type Compression, ExpansionError, MalformedBytesError, type NativeCodec } from '@moldau/base';
 
 /** Returns a message if this Node lacks zstd, which was added in 22.15; undefined if it has zstd. */
 export function zstdMissing(): string | undefined {
@@ -7,20 +7,37 @@ export function zstdMissing(): string | undefined {
   return `zstd needs Node 22.15 or newer, and this is ${process.versions.node}`;
 }
 
-/** Codecs of Node's zlib, on the thread pool. */
+/**
+ * zlib fills one chunk at a time, each in a job of its own, and copies them into one if there are several. A chunk of
+ * this many times the compressed size holds most batches whole, which halves the processor time.
+ */
+const CHUNK_RATIO = 4;
+/** Smallest chunk for a job in a thread: Node's default. */
+const JOB_CHUNK_BYTES_MIN = 16 * 1024;
+/** Smallest chunk on the event loop. Node takes it from a pool. */
+const CHUNK_BYTES_MIN = 2 * 1024;
+
+/** Codecs of Node's zlib. */
 export const nodeCompression: Compression = {
   decompress(codec, bytes, bytesMax) {
-    const options = { maxOutputLength: Math.max(1, bytesMax) };
-    const missing = codec === 'zstd' ? zstdMissing() : undefined;
-    if (missing !== undefined) return Promise.reject(new MalformedBytesError(missing));
     return new Promise((resolve, reject) => {
+      const options = optionsFor(codec, bytes, { bytesMax, chunkBytesMin: JOB_CHUNK_BYTES_MIN });
       const done = (error: Error | null, result: Uint8Array): void => {
         if (error === null) resolve(result);
-        else reject(new MalformedBytesError(`${codec} cannot be decompressed: ${error.message}`, { cause: error }));
+        else reject(malformed(codec, error, bytesMax));
       };
       if (codec === 'gzip') zlib.gunzip(bytes, options, done);
       else zlib.zstdDecompress(bytes, options, done);
     });
+  },
+
+  decompressAtOnce(codec, bytes, bytesMax) {
+    const options = optionsFor(codec, bytes, { bytesMax, chunkBytesMin: CHUNK_BYTES_MIN });
+    try {
+      return codec === 'gzip' ? zlib.gunzipSync(bytes, options) : zlib.zstdDecompressSync(bytes, options);
+    } catch (error) {
+      throw error instanceof Error ? malformed(codec, error, bytesMax) : error;
+    }
   },
 
   compress(codec, bytes, level) {
@@ -39,3 +56,20 @@ export const nodeCompression: Compression = {
     });
   },
 };
+
+/** @throws MalformedBytesError if this Node lacks the codec */
+function optionsFor(
+  codec: NativeCodec,
+  bytes: Uint8Array,
+  { bytesMax, chunkBytesMin }: { readonly bytesMax: number; readonly chunkBytesMin: number },
+): { readonly maxOutputLength: number; readonly chunkSize: number } {
+  const missing = codec === 'zstd' ? zstdMissing() : undefined;
+  if (missing !== undefined) throw new MalformedBytesError(missing);
+  const chunkSize = Math.max(chunkBytesMin, Math.min(bytesMax, CHUNK_RATIO * bytes.length));
+  return { maxOutputLength: Math.max(1, bytesMax), chunkSize };
+}
+
+function malformed(codec: NativeCodec, error: NodeJS.ErrnoException, bytesMax: number): MalformedBytesError {
+  if (error.code === 'ERR_BUFFER_TOO_LARGE') return new ExpansionError(bytesMax);
+  return new MalformedBytesError(`${codec} cannot be decompressed: ${error.message}`, { cause: error });
+}

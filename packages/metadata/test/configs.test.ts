@@ -136,6 +136,7 @@ test("configs: a topic's value takes precedence over the cluster's, and that ove
     messageTimestampType: 'CreateTime',
     timestampBeforeMsMax: Number.MAX_SAFE_INTEGER,
     timestampAfterMsMax: 3_600_000,
+    validatesBatches: true,
     compressionType: 'producer',
     compressionLevel: 0,
     durability: 'flushed',

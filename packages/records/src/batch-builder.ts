@@ -1,5 +1,12 @@
 import { assert, ByteWriter, type Checksum, NO_LEADER_EPOCH, type Offset } from '@moldau/base';
-import { BATCH_HEADER_BYTES, BATCH_MAGIC, type BatchProducer, batchAttributes, finishBatch } from './batch-header.ts';
+import {
+  BATCH_HEADER_BYTES,
+  BATCH_MAGIC,
+  type BatchProducer,
+  batchAttributes,
+  finishBatch,
+  NO_PRODUCER,
+} from './batch-header.ts';
 import { type RecordData, recordBytes, writeRecord } from './record.ts';
 
 export interface BatchOptions {
@@ -11,8 +18,6 @@ export interface BatchOptions {
   /** Memory to build the batch in. A batch that outgrows it moves to new memory. */
   readonly buffer?: Uint8Array<ArrayBuffer> | undefined;
 }
-
-const NO_PRODUCER: BatchProducer = { producerId: -1, producerEpoch: -1, baseSequence: -1 };
 
 const CAPACITY_INITIAL = 1024;
 

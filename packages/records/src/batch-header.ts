@@ -77,7 +77,9 @@ export interface BatchProducer {
   readonly baseSequence: number;
 }
 
-/** All header fields of a batch. The broker does not read its records. */
+export const NO_PRODUCER: BatchProducer = { producerId: -1, producerEpoch: -1, baseSequence: -1 };
+
+/** All header fields of a batch. */
 export interface BatchHeader {
   readonly baseOffset: Offset;
   /** Size of the whole batch, prefix included. */
@@ -99,7 +101,7 @@ export function batchEndOffset(header: BatchHeader): Offset {
   return header.baseOffset + header.lastOffsetDelta + 1;
 }
 
-/** 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd. The broker passes all of them on unchanged. */
+/** 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd. */
 export function compressionCodec(header: BatchHeader): number {
   return header.attributes & CODEC_MASK;
 }
@@ -183,6 +185,14 @@ export function batchAttributes(flags: { readonly transactional: boolean; readon
  * @throws MalformedBytesError
  */
 export function parseBatchHeader(bytes: Uint8Array, position = 0): BatchHeader {
+  const header = readBatchHeader(bytes, position);
+  const fault = headerFault(header);
+  if (fault !== undefined) throw new MalformedBytesError(fault);
+  return header;
+}
+
+/** Like {@link parseBatchHeader}, but without the checks of {@link headerFault}. @throws MalformedBytesError */
+export function readBatchHeader(bytes: Uint8Array, position: number): BatchHeader {
   const left = bytes.length - position;
   if (position < 0 || left < BATCH_HEADER_BYTES)
     throw new MalformedBytesError(`a batch header has 61 bytes, ${left} are left`);
@@ -190,7 +200,7 @@ export function parseBatchHeader(bytes: Uint8Array, position = 0): BatchHeader {
   const magic = view.getInt8(MAGIC_AT);
   if (magic !== BATCH_MAGIC) throw new MalformedBytesError(`a batch has magic ${magic}; only version 2 is accepted`);
   const header: BatchHeader = {
-    baseOffset: int64(view, BASE_OFFSET_AT),
+    baseOffset: roundedInt64(view, BASE_OFFSET_AT),
     sizeBytes: view.getInt32(LENGTH_AT) + BATCH_PREFIX_BYTES,
     leaderEpoch: view.getInt32(LEADER_EPOCH_AT),
     crc: view.getUint32(CRC_AT),
@@ -198,26 +208,26 @@ export function parseBatchHeader(bytes: Uint8Array, position = 0): BatchHeader {
     lastOffsetDelta: view.getInt32(LAST_OFFSET_DELTA_AT),
     baseTimestamp: roundedInt64(view, BASE_TIMESTAMP_AT),
     maxTimestamp: roundedInt64(view, MAX_TIMESTAMP_AT),
-    producerId: int64(view, PRODUCER_ID_AT),
+    producerId: roundedInt64(view, PRODUCER_ID_AT),
     producerEpoch: view.getInt16(PRODUCER_EPOCH_AT),
     baseSequence: view.getInt32(BASE_SEQUENCE_AT),
     recordCount: view.getInt32(RECORD_COUNT_AT),
   };
-  const fault = headerFault(header, left);
-  if (fault !== undefined) throw new MalformedBytesError(fault);
+  if (header.sizeBytes < BATCH_HEADER_BYTES || header.sizeBytes > left)
+    throw new MalformedBytesError(`a batch of ${header.sizeBytes} bytes, ${left} are left`);
   return header;
 }
 
-function headerFault(header: BatchHeader, left: number): string | undefined {
-  const { baseOffset, sizeBytes, lastOffsetDelta, recordCount, producerId, producerEpoch, baseSequence } = header;
-  if (sizeBytes < BATCH_HEADER_BYTES || sizeBytes > left) return `a batch of ${sizeBytes} bytes, ${left} are left`;
+/** Returns the field that is out of range or contradicts another; undefined if there is none. */
+export function headerFault(header: BatchHeader): string | undefined {
+  const { baseOffset, lastOffsetDelta, recordCount, producerId, producerEpoch, baseSequence } = header;
   if (baseOffset < 0 || !Number.isSafeInteger(batchEndOffset(header))) return `a base offset of ${baseOffset}`;
   if (lastOffsetDelta < 0) return `a last offset delta of ${lastOffsetDelta}`;
   // A compacted batch keeps its last offset and can lose records, even all. More records than offsets are invalid.
   if (recordCount < 0 || recordCount > lastOffsetDelta + 1)
     return `${recordCount} records up to delta ${lastOffsetDelta}`;
   if (header.leaderEpoch < -1) return `a leader epoch of ${header.leaderEpoch}`;
-  if (producerId < -1) return `a producer id of ${producerId}`;
+  if (producerId < -1 || !Number.isSafeInteger(producerId)) return `a producer id of ${producerId}`;
   if (producerId === -1) return undefined;
   if (producerEpoch < 0) return `producer ${producerId} with epoch ${producerEpoch}`;
   // Control batches of a transaction, and those of coordinators, have a producer but no sequence.
@@ -285,11 +295,29 @@ export function assignAppendTime(
   appendTimeMs: number,
   checksum: Checksum,
 ): BatchHeader {
-  const view = headerView(batch);
   const attributes = header.attributes | APPEND_TIME_BIT;
-  view.setInt16(ATTRIBUTES_AT, attributes);
-  writeInt64(view, MAX_TIMESTAMP_AT, appendTimeMs);
-  return { ...header, attributes, maxTimestamp: appendTimeMs, crc: seal(batch, view, checksum) };
+  return assignTime(batch, { ...header, attributes, maxTimestamp: appendTimeMs }, checksum);
+}
+
+/**
+ * Makes the header agree with its records: their own timestamps count, and the highest is `maxTimestamp`. @returns the
+ * updated header
+ */
+export function assignCreateTime(
+  batch: Uint8Array,
+  header: BatchHeader,
+  maxTimestamp: number,
+  checksum: Checksum,
+): BatchHeader {
+  if (header.maxTimestamp === maxTimestamp && !isAppendTime(header)) return header;
+  return assignTime(batch, { ...header, attributes: header.attributes & ~APPEND_TIME_BIT, maxTimestamp }, checksum);
+}
+
+function assignTime(batch: Uint8Array, header: BatchHeader, checksum: Checksum): BatchHeader {
+  const view = headerView(batch);
+  view.setInt16(ATTRIBUTES_AT, header.attributes);
+  writeInt64(view, MAX_TIMESTAMP_AT, header.maxTimestamp);
+  return { ...header, crc: seal(batch, view, checksum) };
 }
 
 function headerView(batch: Uint8Array): DataView {
@@ -311,12 +339,6 @@ function writeInt64(view: DataView, at: number, value: number): void {
 /** Reads a number that may exceed 53 bits in a valid batch, for example a timestamp in nanoseconds by mistake. */
 function roundedInt64(view: DataView, at: number): number {
   return view.getInt32(at) * 2 ** 32 + view.getUint32(at + 4);
-}
-
-function int64(view: DataView, at: number): number {
-  const value = roundedInt64(view, at);
-  if (!Number.isSafeInteger(value)) throw new MalformedBytesError(`a number of a batch header does not fit 53 bits`);
-  return value;
 }
 
 /** The batch without its records: as compaction leaves it, so that its offsets stay taken. */

@@ -9,7 +9,7 @@ export interface BatchRecord extends RecordData {
 }
 
 /**
- * Returns the records of an uncompressed batch in order. For clients and tools: the broker does not read records.
+ * Returns the records of an uncompressed batch in order.
  *
  * @throws MalformedBytesError also when the batch is compressed: decompress its records first
  */

@@ -1,12 +1,17 @@
 import { type Checksum, joinCrc32c, MalformedBytesError, RequestError } from '@moldau/base';
 import {
   assignAppendTime,
+  assignBatch,
+  assignProducer,
   BATCH_PREFIX_BYTES,
   type BatchHeader,
   batchBytesAt,
   batchCrcAt,
+  headerFault,
   isChecksumRight,
+  NO_PRODUCER,
   parseBatchHeader,
+  readBatchHeader,
   UNCHECKED_BYTES,
 } from './batch-header.ts';
 
@@ -97,36 +102,65 @@ export function batchesCrc32c(bytes: Uint8Array, checksum: Checksum, previous = 
 }
 
 /**
- * Splits received bytes and verifies the checksum of each batch.
+ * Splits bytes that were received from another log, and verifies the checksum of each batch.
  *
- * @param limits `batchBytesMax`: the topic's `max.message.bytes`
- * @throws RequestError CORRUPT_MESSAGE, MESSAGE_TOO_LARGE, or INVALID_RECORD when there is no batch
+ * @throws RequestError CORRUPT_MESSAGE, or INVALID_RECORD when there is no batch
  */
-export function validateBatches(
-  bytes: Uint8Array,
-  checksum: Checksum,
-  limits: { readonly batchBytesMax: number },
-): BatchAt[] {
-  const batches = splitOrRefuse(bytes);
-  if (batches.length === 0) throw new RequestError('INVALID_RECORD', 'the request contains no record batch');
-  for (const { header, position } of batches) {
-    if (header.sizeBytes > limits.batchBytesMax) {
-      const sizes = `a batch has ${header.sizeBytes} bytes, the topic's max.message.bytes is ${limits.batchBytesMax}`;
+export function validateBatches(bytes: Uint8Array, checksum: Checksum): BatchAt[] {
+  const batches = orCorrupt(() => splitBatches(bytes));
+  if (batches.length === 0) throw noBatch();
+  for (const batch of batches) verifyChecksum(bytes, batch, checksum);
+  return batches;
+}
+
+/**
+ * Splits the bytes of a producer, and verifies each batch. Producers send a batch again after CORRUPT_MESSAGE, so only
+ * a fault that can arise in transit has this code.
+ *
+ * @param batchBytesMax the topic's `max.message.bytes`
+ * @throws RequestError CORRUPT_MESSAGE, MESSAGE_TOO_LARGE or INVALID_RECORD
+ */
+export function producedBatches(bytes: Uint8Array, checksum: Checksum, batchBytesMax: number): BatchAt[] {
+  if (bytes.length === 0) throw noBatch();
+  const batches: BatchAt[] = [];
+  for (let position = 0; position < bytes.length; ) {
+    const sent = orCorrupt(() => readBatchHeader(bytes, position));
+    if (sent.sizeBytes > batchBytesMax) {
+      const sizes = `a batch has ${sent.sizeBytes} bytes, the topic's max.message.bytes is ${batchBytesMax}`;
       throw new RequestError('MESSAGE_TOO_LARGE', `${sizes}: send smaller batches or raise it`);
     }
-    if (!isChecksumRight(bytes, header, checksum, position)) {
-      throw new RequestError(
-        'CORRUPT_MESSAGE',
-        'the checksum of a batch is wrong, so it was corrupted in transit: send it again',
-      );
-    }
+    verifyChecksum(bytes, { header: sent, position }, checksum);
+    const header = withoutStrayFields(bytes, { header: sent, position }, checksum);
+    const fault = headerFault(header);
+    if (fault !== undefined) throw new RequestError('INVALID_RECORD', `the header of a batch is invalid: ${fault}`);
+    batches.push({ header, position });
+    position += header.sizeBytes;
   }
   return batches;
 }
 
-function splitOrRefuse(bytes: Uint8Array): BatchAt[] {
+/** Kafka ignores the leader epoch that a producer sends, and takes every negative producer id for none. */
+function withoutStrayFields(bytes: Uint8Array, { header, position }: BatchAt, checksum: Checksum): BatchHeader {
+  if (header.leaderEpoch >= -1 && header.producerId >= -1) return header;
+  const batch = bytes.subarray(position, position + header.sizeBytes);
+  assignBatch(batch, 0, { baseOffset: header.baseOffset, leaderEpoch: -1 });
+  if (header.producerId < -1) assignProducer(batch, NO_PRODUCER, checksum);
+  return readBatchHeader(batch, 0);
+}
+
+function verifyChecksum(bytes: Uint8Array, { header, position }: BatchAt, checksum: Checksum): void {
+  if (isChecksumRight(bytes, header, checksum, position)) return;
+  const message = 'the checksum of a batch is wrong, so it was corrupted in transit: send it again';
+  throw new RequestError('CORRUPT_MESSAGE', message);
+}
+
+function noBatch(): RequestError {
+  return new RequestError('INVALID_RECORD', 'the request contains no record batch');
+}
+
+function orCorrupt<T>(read: () => T): T {
   try {
-    return splitBatches(bytes);
+    return read();
   } catch (error) {
     if (!(error instanceof MalformedBytesError)) throw error;
     throw new RequestError('CORRUPT_MESSAGE', `a record batch cannot be read: ${error.message}`, { cause: error });

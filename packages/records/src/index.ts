@@ -1,6 +1,7 @@
 export { BatchBuilder, type BatchOptions, TIMESTAMP_END_MS } from './batch-builder.ts';
 export {
   assignBatch,
+  assignCreateTime,
   assignProducer,
   BATCH_HEADER_BYTES,
   BATCH_MAGIC,
@@ -28,6 +29,7 @@ export { type BatchRecord, readBatchRecords, readRecords } from './batch-records
 export {
   type BatchAt,
   batchesCrc32c,
+  producedBatches,
   type RecordBatches,
   recordBatches,
   splitBatches,
@@ -36,13 +38,17 @@ export {
   withAppendTime,
 } from './batches.ts';
 export {
+  atOnce,
   type Codec,
   type CompressionPorts,
   codecOf,
   compress,
+  DECOMPRESSED_BYTES_MAX,
+  DEFAULT_LEVELS,
   decompress,
-  decompressedBytesMax,
+  decompressAtOnce,
   inSteps,
+  partForKafka,
 } from './compression/compression.ts';
 export { decompressedRecords } from './compression/decompressed-records.ts';
 export { withRecords } from './compression/recompressed-batch.ts';
@@ -56,5 +62,7 @@ export {
 } from './control-record.ts';
 export { isProducerReset, producerResetBatch, RESET_PRODUCER_ID } from './producer-reset.ts';
 export type { RecordData, RecordHeader } from './record.ts';
+export { RecordCursor } from './record-cursor.ts';
 export { type WalkedRecord, walkRecords } from './record-walk.ts';
+export { regularRecords } from './regular-records.ts';
 export { SEQUENCE_MODULUS, sequenceAfter } from './sequence.ts';

@@ -1,5 +1,6 @@
-import { ByteReader, MalformedBytesError } from '@moldau/base';
+import { MalformedBytesError } from '@moldau/base';
 import type { BatchHeader } from './batch-header.ts';
+import { RecordCursor } from './record-cursor.ts';
 
 /** One record within the decompressed records of a batch, without its value and headers. */
 export interface WalkedRecord {
@@ -14,7 +15,7 @@ export interface WalkedRecord {
   /** Range of the key; undefined for a record without a key. */
   readonly key: readonly [start: number, end: number] | undefined;
   readonly valueStart: number;
-  /** As the record states it; negative for a tombstone. */
+  /** -1 for a tombstone. */
   readonly valueBytes: number;
 }
 
@@ -33,25 +34,15 @@ export function* walkRecords(
   visit: (record: WalkedRecord) => boolean,
   recordsPerStep: number = RECORDS_PER_STEP,
 ): Generator<void, void> {
-  const reader = new ByteReader(records);
+  const cursor = new RecordCursor(records);
   for (let index = 0; index < header.recordCount; index++) {
-    const start = reader.position;
-    const sizeBytes = reader.varint();
-    const end = reader.position + sizeBytes;
-    if (sizeBytes < 0 || sizeBytes > reader.remaining) throw new MalformedBytesError('a record of a batch is cut');
-    reader.int8();
-    const timestampMs = header.baseTimestamp + reader.varlong();
-    const offsetDelta = reader.varint();
-    const keyBytes = reader.varint();
-    const keyStart = reader.position;
+    cursor.nextRecord();
+    const { start, end, timestampDelta, offsetDelta, keyStart, keyBytes, valueStart, valueBytes } = cursor;
+    if (!Number.isFinite(timestampDelta)) throw new MalformedBytesError('a timestamp does not fit 53 bits');
+    const timestampMs = header.baseTimestamp + timestampDelta;
     const key = keyBytes < 0 ? undefined : ([keyStart, keyStart + keyBytes] as const);
-    if (key !== undefined) reader.skip(keyBytes);
-    const valueBytes = reader.varint();
-    const valueStart = reader.position;
-    if (reader.position > end) throw new MalformedBytesError('a record of a batch is longer than it says');
-    reader.skip(end - reader.position);
     if (!visit({ index, start, end, offsetDelta, timestampMs, key, valueStart, valueBytes })) return;
     if (index % recordsPerStep === recordsPerStep - 1) yield;
   }
-  if (reader.remaining !== 0) throw new MalformedBytesError(`${reader.remaining} bytes follow the records of a batch`);
+  cursor.finish();
 }

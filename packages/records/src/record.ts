@@ -2,7 +2,7 @@ import {
   type ByteReader,
   type ByteWriter,
   MalformedBytesError,
-  utf8Decode,
+  utf8DecodeLossy,
   utf8Encode,
   varlongSize,
 } from '@moldau/base';
@@ -89,30 +89,24 @@ function readHeaders(reader: ByteReader, end: number): readonly RecordHeader[] {
   const headers: RecordHeader[] = [];
   for (let index = 0; index < count; index++) {
     const name = reader.bytes(reader.varint());
-    headers.push({ name: decodeName(name), value: readNullable(reader) });
+    // Kafka accepts any bytes as a name, so one that is not UTF-8 must not stop a consumer.
+    headers.push({ name: utf8DecodeLossy(name), value: readNullable(reader) });
   }
   return headers;
 }
 
-function decodeName(bytes: Uint8Array): string {
-  try {
-    return utf8Decode(bytes);
-  } catch (error) {
-    throw new MalformedBytesError('the name of a record header is not UTF-8', { cause: error });
-  }
-}
-
 function recordBodyBytes(record: DeltaRecord, names: readonly Uint8Array[]): number {
   let bytes = 1 + varlongSize(record.timestampDelta) + varlongSize(record.offsetDelta);
-  bytes += nullableBytes(record.key) + nullableBytes(record.value) + varlongSize(record.headers.length);
+  bytes += nullableBytes(record.key?.length) + nullableBytes(record.value?.length) + varlongSize(record.headers.length);
   for (const [index, header] of record.headers.entries()) {
-    bytes += nullableBytes(names[index] ?? null) + nullableBytes(header.value);
+    bytes += nullableBytes(names[index]?.length) + nullableBytes(header.value?.length);
   }
   return bytes;
 }
 
-function nullableBytes(value: Uint8Array | null): number {
-  return value === null ? 1 : varlongSize(value.length) + value.length;
+/** Size of a key or value with its length field. -1 is the length of null. */
+export function nullableBytes(length = -1): number {
+  return varlongSize(length) + Math.max(0, length);
 }
 
 function writeNullable(writer: ByteWriter, value: Uint8Array | null): void {

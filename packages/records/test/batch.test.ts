@@ -17,6 +17,7 @@ import {
   isControl,
   isTransactional,
   parseBatchHeader,
+  producedBatches,
   type RecordData,
   readBatchRecords,
   sequenceAfter,
@@ -174,7 +175,7 @@ describe('record batch validation', () => {
       const assignedByLeader = bit < 8 * 8 || (bit >= 12 * 8 && bit < 16 * 8);
       let refused = false;
       try {
-        validateBatches(bytes, pureChecksum, { batchBytesMax: 1000 });
+        validateBatches(bytes, pureChecksum);
       } catch (error) {
         expect(error).toBeInstanceOf(RequestError);
         refused = true;
@@ -186,7 +187,7 @@ describe('record batch validation', () => {
   test('random bytes are refused', () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 300 }), (bytes) => {
-        expect(() => validateBatches(bytes, pureChecksum, { batchBytesMax: 1000 })).toThrow(RequestError);
+        expect(() => validateBatches(bytes, pureChecksum)).toThrow(RequestError);
       }),
     );
   });
@@ -217,18 +218,17 @@ describe('record batch validation', () => {
   test.each(refusals)('%s is refused as %s', (_, code, damage) => {
     const bytes = batchOf(['one', 'two']);
     damage(bytes);
-    expect(() => validateBatches(bytes, pureChecksum, { batchBytesMax: 1000 })).toThrow(
-      expect.objectContaining({ code }),
-    );
+    expect(() => validateBatches(bytes, pureChecksum)).toThrow(expect.objectContaining({ code }));
   });
 
   test("a batch above the topic's limit is refused with both sizes", () => {
     const bytes = batchOf(['x'.repeat(100)]);
-    expect(() => validateBatches(bytes, pureChecksum, { batchBytesMax: 100 })).toThrow(/max.message.bytes is 100/);
+    expect(() => producedBatches(bytes, pureChecksum, 100)).toThrow(/max.message.bytes is 100/);
   });
 
   test('an empty request is refused', () => {
-    expect(() => validateBatches(new Uint8Array(0), pureChecksum, { batchBytesMax: 100 })).toThrow(RequestError);
+    expect(() => validateBatches(new Uint8Array(0), pureChecksum)).toThrow(RequestError);
+    expect(() => producedBatches(new Uint8Array(0), pureChecksum, 100)).toThrow(RequestError);
   });
 });
 

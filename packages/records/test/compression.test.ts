@@ -3,9 +3,9 @@ import { bytesEqual, concatBytes, MalformedBytesError, pureChecksum, utf8Decode,
 import { NodeTimers, nodeCompression, systemClock } from '@moldau/host';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { compress, decompress, decompressedBytesMax } from '../src/compression/compression.ts';
-import { compressLz4, decompressLz4 } from '../src/compression/lz4.ts';
-import { compressSnappy, decompressSnappy } from '../src/compression/snappy.ts';
+import { compress, decompress } from '../src/compression/compression.ts';
+import { compressLz4, decompressLz4 as lz4Steps } from '../src/compression/lz4.ts';
+import { compressSnappy, decompressSnappy as snappySteps } from '../src/compression/snappy.ts';
 import { BatchBuilder, codecOf, parseBatchHeader, walkRecords, withRecords } from '../src/index.ts';
 
 const TEXT = `${'The Vltava rises in two springs. '.repeat(12)}The end.`;
@@ -36,6 +36,9 @@ function run<T>(steps: Generator<void, T>): { readonly value: T; readonly steps:
   }
 }
 
+const decompressLz4 = (bytes: Uint8Array, bytesMax: number) => lz4Steps(bytes, { bytesMax });
+const decompressSnappy = (bytes: Uint8Array, bytesMax: number) => snappySteps(bytes, { bytesMax });
+
 function framed(...blocks: readonly Uint8Array[]): Uint8Array {
   const bytes = [...FRAME.subarray(0, 16)];
   for (const block of blocks) bytes.push(0, 0, block.length >>> 8, block.length & 0xff, ...block);
@@ -57,6 +60,17 @@ test.each([
 ] as const)('decompression: output of other libraries, %s', (_, bytes, decompress) => {
   expect(utf8Decode(run(decompress(bytes, TEXT.length)).value)).toBe(TEXT);
   expect(() => run(decompress(bytes, TEXT.length - 1))).toThrow(MalformedBytesError);
+});
+
+test('lz4: only a strict decoder refuses a block that ends with a match', () => {
+  const bytes = bytesOf('04224d18604082040000001361010000000000');
+  expect(utf8Decode(run(decompressLz4(bytes, 100)).value)).toBe('aaaaaaaa');
+  expect(() => run(lz4Steps(bytes, { bytesMax: 100, isStrict: true }))).toThrow('does not end with 5 literals');
+});
+
+test('snappy: empty blocks do not block the event loop', () => {
+  const blocks = new Uint8Array(MIB - 1).map((_, index) => Number(index % 5 === 3));
+  expect(run(decompressSnappy(concatBytes([framed(), blocks]), 10)).steps).toBeGreaterThan(3);
 });
 
 test('snappy: consecutive blocks are concatenated', () => {
@@ -88,9 +102,9 @@ describe('several frames', () => {
 
   test.each(['gzip', 'zstd'] as const)('%s: the size limit applies to all frames together', async (codec) => {
     const half = await compress(ports, codec, new Uint8Array(2 * MIB), 9);
-    expect((await decompress(ports, codec, concatBytes([half, half]))).length).toBe(4 * MIB);
+    expect((await decompress(ports, codec, concatBytes([half, half]), { bytesMax: 4 * MIB })).length).toBe(4 * MIB);
     const [one = half] = await frames(codec, ['1']);
-    const more = decompress(ports, codec, concatBytes([half, half, one]));
+    const more = decompress(ports, codec, concatBytes([half, half, one]), { bytesMax: 4 * MIB });
     await expect(more).rejects.toThrow(MalformedBytesError);
   });
 
@@ -195,9 +209,6 @@ describe.each(CODECS)('codec %s', (_, compress, decompress) => {
 test('decompression: a few bytes cannot claim a large buffer', () => {
   // It declares a decompressed size of 128 MiB.
   expect(() => run(decompressSnappy(bytesOf('808080400061'), 1024 * MIB))).toThrow(/cannot become/);
-  expect(decompressedBytesMax(10)).toBe(4 * MIB);
-  expect(decompressedBytesMax(MIB)).toBe(128 * MIB);
-  expect(decompressedBytesMax(100_000)).toBe(25_000_000);
 });
 
 test('codecs: numbers above 4 are refused', () => {

@@ -11,6 +11,7 @@ const ASCII_END = 128;
 
 const encoder = new TextEncoder();
 const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+const lossyDecoder = new TextDecoder('utf-8', { fatal: false, ignoreBOM: true });
 
 export function utf8Encode(text: string): Uint8Array<ArrayBuffer> {
   if (text.length > SHORT_LENGTH_MAX) return encoder.encode(text);
@@ -26,4 +27,9 @@ export function utf8Encode(text: string): Uint8Array<ArrayBuffer> {
 /** @throws TypeError when the bytes are not UTF-8 */
 export function utf8Decode(bytes: Uint8Array): string {
   return strictDecoder.decode(bytes);
+}
+
+/** Bytes that are not UTF-8 become U+FFFD. */
+export function utf8DecodeLossy(bytes: Uint8Array): string {
+  return lossyDecoder.decode(bytes);
 }

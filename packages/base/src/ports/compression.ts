@@ -1,15 +1,25 @@
+import { MalformedBytesError } from '../bytes/reader.ts';
+
 /** Codecs that the runtime provides. The others are in `packages/records/src/compression`. */
 export type NativeCodec = 'gzip' | 'zstd';
 
-/** Compresses and decompresses off the event loop. */
+/** Compressed bytes that expand to more than the caller allows. */
+export class ExpansionError extends MalformedBytesError {
+  constructor(bytesMax: number) {
+    super(`more than ${bytesMax} bytes when decompressed`);
+  }
+}
+
+/** Compresses and decompresses, off the event loop unless a method says otherwise. */
 export interface Compression {
   /**
    * Decompresses all members of a gzip stream, or one frame of zstd; bytes after that frame are ignored.
    *
-   * @throws MalformedBytesError when the bytes are not of the codec, are truncated, or would expand to more than
-   *   `bytesMax`
+   * @throws MalformedBytesError when the bytes are not of the codec or are truncated; ExpansionError above `bytesMax`
    */
   decompress(codec: NativeCodec, bytes: Uint8Array, bytesMax: number): Promise<Uint8Array>;
+  /** The same on the event loop, for bytes so few that a thread would cost more than it saves. */
+  decompressAtOnce(codec: NativeCodec, bytes: Uint8Array, bytesMax: number): Uint8Array;
   /** `level`: zlib's (-1 is its default, or 1 to 9) or zstd's (up to 22). */
   compress(codec: NativeCodec, bytes: Uint8Array, level: number): Promise<Uint8Array>;
 }

@@ -22,12 +22,14 @@ import {
   ACKS_NONE,
   afterAppend,
   BATCH_OVERHEAD_BYTES,
+  type ProduceAsk,
   type ProduceOutcome,
   produce,
 } from '../service/produce.ts';
 import type { ProduceRefusal } from '../service/record-rules.ts';
 import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../service/request-context.ts';
 import type { Services } from '../service/services.ts';
+import { WorkQueues } from '../service/work-queues.ts';
 import type { TurnTask } from '../turn.ts';
 
 /**
@@ -57,6 +59,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
   readonly #inFlight: ConnectionBytes;
   readonly #throttle: ClientThrottle;
   readonly #durations: Durations;
+  readonly #earlier = new WorkQueues<Partition>();
   /** Whether too many bytes are in flight. */
   #isHeld = false;
   #isPaused = false;
@@ -91,7 +94,8 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
     // message in memory. slice() is not enough: for a Buffer it returns a view, and the memory of the message is
     // released below.
     this.#throttle.timed(this.#client, () => {
-      for (const item of request.items) this.#produce({ ...item, records: new Uint8Array(item.records) }, startedMs);
+      for (const item of request.items)
+        this.#produce({ ...item, records: new Uint8Array(item.records), earlier: this.#earlier }, startedMs);
     });
     release(memory);
   }
@@ -150,7 +154,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
     else this.#stream.resume();
   }
 
-  #produce(item: ProduceItem, startedMs: number): void {
+  #produce(item: ProduceItem & ProduceAsk, startedMs: number): void {
     const outcome = produce(this.#context, this.#access, item);
     if (outcome instanceof Promise) this.#takeLater(item, outcome, startedMs).catch(this.#context.stopProcess);
     else this.#take(item, outcome, startedMs);

@@ -294,7 +294,7 @@ export class ReplicationClient {
 
   /** @throws RequestError when the leader cannot have written these batches */
   #validated(push: Push): RecordBatches {
-    const batches = validateBatches(push.records, this.#ports.checksum, { batchBytesMax: Number.POSITIVE_INFINITY });
+    const batches = validateBatches(push.records, this.#ports.checksum);
     // The checksum of a batch does not cover its epoch. An epoch above the leader's would make this log diverge from
     // every leader.
     const foreign = batches.find(({ header }) => header.leaderEpoch > push.leaderEpoch);

@@ -1,6 +1,8 @@
 import { concatBytes, type Ports } from '@moldau/base';
 import type { TopicConfig } from '@moldau/metadata';
 import {
+  assignCreateTime,
+  atOnce,
   BATCH_HEADER_BYTES,
   type BatchAt,
   type BatchHeader,
@@ -8,105 +10,161 @@ import {
   codecOf,
   compress,
   compressionCodec,
-  decompress,
+  DECOMPRESSED_BYTES_MAX,
+  DEFAULT_LEVELS,
+  decompressAtOnce,
   inSteps,
+  partForKafka,
   type RecordBatches,
-  splitBatches,
+  recordBatches,
+  regularRecords,
   type WalkedRecord,
   walkRecords,
   withRecords,
 } from '@moldau/records';
-import type { Partition } from '../partition/partition.ts';
-import { looksAtRecords, type ProduceRefusal, recordsRefusal, refused, unreadable } from './record-rules.ts';
-import { WorkQueues } from './work-queues.ts';
+import { DecompressionLanes } from './decompression-lanes.ts';
+import { checkRecords, looksAtRecords, type ProduceRefusal, refused, unreadable } from './record-rules.ts';
+
+/** Records up to this size, decompressed, are checked at once: at most a few milliseconds. */
+const AT_ONCE_BYTES_MAX = 1024 * 1024;
+/** After this time of checks in one turn, the other batches of the turn are checked later. */
+const TURN_MS_MAX = 10;
+
+type PreparationPorts = Pick<Ports, 'compression' | 'timers' | 'checksum' | 'clock'>;
+
+/** The batches as the topic stores them, or the reason why their records are refused. */
+type Prepared = RecordBatches | ProduceRefusal;
 
 /**
- * Maximum number of preparations at the same time. Each holds a batch and its decompressed records: at most 31 and 128
- * MiB. More would not be faster, since all share the same threads.
+ * Opens produced batches, checks their records, repairs them, and converts them to the codec of the topic. The usual
+ * batch is done at once, without a copy. One that is large, or must be written again, is done later, in steps.
  */
-const WORKING_MAX = 4;
-/** Uncompressed records up to this size are checked at once, which takes a few milliseconds. */
-const AT_ONCE_BYTES_MAX = 256 * 1024;
+export class BatchPreparation {
+  readonly #ports: PreparationPorts;
+  readonly #lanes: DecompressionLanes;
+  /** Memory for the records that are decompressed at once. */
+  #buffer: Uint8Array | undefined;
+  #turnMs = 0;
 
-/**
- * Prepares batches that cannot be appended in the turn in which they arrived: they must be decompressed for a check of
- * their records, or stored with another codec. The number of concurrent preparations is limited, and none blocks the
- * event loop.
- *
- * While a batch of a partition is prepared, all later batches of that partition wait, so that the order of the producer
- * is kept.
- */
-export class BatchPreparation extends WorkQueues<Partition> {
-  readonly #ports: Pick<Ports, 'compression' | 'timers' | 'checksum' | 'clock'>;
-  readonly #waiting: (() => void)[] = [];
-  #working = 0;
-
-  constructor(ports: Pick<Ports, 'compression' | 'timers' | 'checksum' | 'clock'>) {
-    super();
+  constructor(ports: PreparationPorts) {
     this.#ports = ports;
+    this.#lanes = new DecompressionLanes(ports);
   }
 
-  /** Returns the batches as the topic stores them, or the reason why their records are refused. */
-  async prepare(records: RecordBatches, config: TopicConfig): Promise<RecordBatches | ProduceRefusal> {
-    try {
-      return await this.#inRoom(async () => {
-        const parts: Uint8Array[] = [];
-        for (const { header, position } of records.batches) {
-          const batch = records.bytes.subarray(position, position + header.sizeBytes);
-          const part = await this.#prepareOne(batch, { header, config });
-          if (!(part instanceof Uint8Array)) return part;
-          parts.push(part);
-        }
-        const bytes = concatBytes(parts);
-        return { bytes, batches: splitBatches(bytes) };
-      });
-    } catch (error) {
-      return unreadable(error);
+  /** May change the headers within the bytes of `records`. */
+  prepare(records: RecordBatches, config: TopicConfig): Prepared | Promise<Prepared> {
+    if (records.batches.some(({ header }) => isConverted(header, config))) return this.#later(records, config);
+    if (!looksAtRecords(config)) return records;
+    const batches: BatchAt[] = [];
+    for (const { header, position } of records.batches) {
+      const batch = records.bytes.subarray(position, position + header.sizeBytes);
+      const checked = this.#withinTurn(batch, header, config);
+      if (checked === undefined) return this.#later(records, config);
+      if ('kind' in checked) return checked;
+      batches.push({ header: checked, position });
     }
+    return { bytes: records.bytes, batches };
   }
 
   /** Reads the records of a batch that may be compressed, until `visit` returns false. @throws MalformedBytesError */
   async walk(batch: Uint8Array, header: BatchHeader, visit: (record: WalkedRecord) => boolean): Promise<void> {
-    await this.#inRoom(async () => {
-      const codec = codecOf(compressionCodec(header));
-      const compressed = batch.subarray(BATCH_HEADER_BYTES, header.sizeBytes);
-      const plain = codec === undefined ? compressed : await decompress(this.#ports, codec, compressed);
-      await inSteps(walkRecords(plain, header, visit), this.#ports.timers);
-    });
-  }
-
-  async #prepareOne(
-    batch: Uint8Array,
-    { header, config }: { readonly header: BatchHeader; readonly config: TopicConfig },
-  ): Promise<Uint8Array | ProduceRefusal> {
-    const codec = codecOf(compressionCodec(header));
-    const target = targetCodec(codec, config);
-    if (codec === target && !looksAtRecords(config)) return batch;
-    const compressed = batch.subarray(BATCH_HEADER_BYTES);
-    const plain = codec === undefined ? compressed : await decompress(this.#ports, codec, compressed);
-    const nowWallMs = this.#ports.clock.wallMs();
-    const refusal = await inSteps(recordsRefusal(plain, header, config, nowWallMs), this.#ports.timers);
-    if (refusal !== undefined) return refusal;
-    if (codec === target) return batch;
-    const kept = target === undefined ? plain : await compress(this.#ports, target, plain, config.compressionLevel);
-    const converted = withRecords(batch, kept, target, this.#ports.checksum);
-    if (converted.length <= config.maxMessageBytes) return converted;
-    const sizes = `a batch has ${converted.length} bytes after recompression (compression.type)`;
-    return refused(
-      'MESSAGE_TOO_LARGE',
-      `${sizes}, but max.message.bytes is ${config.maxMessageBytes}: send smaller batches`,
+    const records = batch.subarray(BATCH_HEADER_BYTES, header.sizeBytes);
+    await this.#lanes.open({ codec: codecOf(compressionCodec(header)), records }, (plain) =>
+      inSteps(walkRecords(plain, header, visit), this.#ports.timers),
     );
   }
 
-  async #inRoom<T>(work: () => Promise<T>): Promise<T> {
-    while (this.#working >= WORKING_MAX) await new Promise<void>((resolve) => this.#waiting.push(resolve));
-    this.#working++;
+  /** Returns the header of the checked batch; undefined if the batch must be done later. */
+  #withinTurn(batch: Uint8Array, header: BatchHeader, config: TopicConfig): BatchHeader | ProduceRefusal | undefined {
+    if (this.#turnMs > TURN_MS_MAX) return undefined;
+    const { clock, checksum } = this.#ports;
+    const startedMs = clock.nowMs();
     try {
-      return await work();
+      const plain = this.#plainAtOnce(codecOf(compressionCodec(header)), batch.subarray(BATCH_HEADER_BYTES));
+      if (plain === undefined) return undefined;
+      const found = atOnce(checkRecords(plain, header, config, clock.wallMs()));
+      if (found.kind === 'refused') return found;
+      return found.isIrregular ? undefined : assignCreateTime(batch, header, found.maxTimestamp, checksum);
+    } catch (error) {
+      return unreadable(error);
     } finally {
-      this.#working--;
-      this.#waiting.shift()?.();
+      this.#spend(clock.nowMs() - startedMs);
     }
+  }
+
+  /** @throws MalformedBytesError */
+  #plainAtOnce(codec: Codec | undefined, records: Uint8Array): Uint8Array | undefined {
+    if (records.length > AT_ONCE_BYTES_MAX) return undefined;
+    if (codec === undefined) return records;
+    if (partForKafka(codec, records).length < records.length) return undefined;
+    this.#buffer ??= new Uint8Array(AT_ONCE_BYTES_MAX);
+    const decoding = { bytesMax: AT_ONCE_BYTES_MAX, buffer: this.#buffer, isStrict: true };
+    return decompressAtOnce(this.#ports.compression, codec, records, decoding);
+  }
+
+  #spend(ms: number): void {
+    if (this.#turnMs === 0 && ms > 0) {
+      this.#ports.timers.afterPoll(() => {
+        this.#turnMs = 0;
+      });
+    }
+    this.#turnMs += ms;
+  }
+
+  async #later({ bytes, batches }: RecordBatches, config: TopicConfig): Promise<Prepared> {
+    const parts: Uint8Array[] = [];
+    for (const { header, position } of batches) {
+      const batch = bytes.subarray(position, position + header.sizeBytes);
+      const part = await this.#inLane(batch, header, config).catch(unreadable);
+      if (!(part instanceof Uint8Array)) return part;
+      parts.push(part);
+    }
+    const [only] = parts;
+    return recordBatches(parts.length === 1 && only !== undefined ? only : concatBytes(parts));
+  }
+
+  /** @throws MalformedBytesError */
+  async #inLane(batch: Uint8Array, header: BatchHeader, config: TopicConfig): Promise<Uint8Array | ProduceRefusal> {
+    const { clock, timers, checksum } = this.#ports;
+    const codec = codecOf(compressionCodec(header));
+    const records = partForKafka(codec, batch.subarray(BATCH_HEADER_BYTES));
+    return this.#lanes.open({ codec, records, isStrict: true }, async (plain) => {
+      const found = await inSteps(checkRecords(plain, header, config, clock.wallMs()), timers);
+      if (found.kind === 'refused') return found;
+      assignCreateTime(batch, header, found.maxTimestamp, checksum);
+      if (found.isIrregular) {
+        const regular = await inSteps(regularRecords(plain, header.recordCount), timers);
+        return this.#rewritten(batch, regular, targetCodec(codec, config), config);
+      }
+      if (isConverted(header, config)) return this.#rewritten(batch, plain, targetCodec(codec, config), config);
+      const isWhole = BATCH_HEADER_BYTES + records.length === batch.length;
+      return isWhole ? batch : withRecords(batch, records, codec, checksum);
+    });
+  }
+
+  /** Returns the batch with these records instead of its own. */
+  async #rewritten(
+    batch: Uint8Array,
+    plain: Uint8Array,
+    codec: Codec | undefined,
+    config: TopicConfig,
+  ): Promise<Uint8Array | ProduceRefusal> {
+    const { compressionType, compressionLevel, maxMessageBytes } = config;
+    if (plain.length > DECOMPRESSED_BYTES_MAX)
+      return refused('MESSAGE_TOO_LARGE', `the repaired records have ${plain.length} bytes: send smaller batches`);
+    const records =
+      codec === undefined
+        ? plain
+        : await compress(
+            this.#ports,
+            codec,
+            plain,
+            codec === compressionType ? compressionLevel : DEFAULT_LEVELS[codec],
+          );
+    const sizeBytes = BATCH_HEADER_BYTES + records.length;
+    if (sizeBytes <= maxMessageBytes) return withRecords(batch, records, codec, this.#ports.checksum);
+    const sizes = `a batch has ${sizeBytes} bytes after recompression (compression.type) or repair`;
+    return refused('MESSAGE_TOO_LARGE', `${sizes}, but max.message.bytes is ${maxMessageBytes}: send smaller batches`);
   }
 }
 
@@ -120,14 +178,4 @@ function targetCodec(codec: Codec | undefined, { compressionType }: TopicConfig)
 export function isConverted(header: BatchHeader, config: TopicConfig): boolean {
   const codec = codecOf(compressionCodec(header));
   return codec !== targetCodec(codec, config);
-}
-
-/** Whether the batches need more work than a turn allows. For most topics this only checks the config. */
-export function needsPreparation(batches: readonly BatchAt[], config: TopicConfig): boolean {
-  const looks = looksAtRecords(config);
-  if (!looks && config.compressionType === 'producer') return false;
-  return batches.some(({ header }) => {
-    if (isConverted(header, config)) return true;
-    return looks && (compressionCodec(header) !== 0 || header.sizeBytes > AT_ONCE_BYTES_MAX);
-  });
 }

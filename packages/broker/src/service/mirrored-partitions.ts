@@ -58,8 +58,8 @@ export async function appendMirrored(
     const message = `the log ends at offset ${log.endOffset}, not ${expectedEnd}: another copier has written to it`;
     throw new RequestError('INVALID_RECORD_STATE', message);
   }
-  // The source has accepted the batches, perhaps under an earlier max.message.bytes.
-  const batches = bytes.length === 0 ? [] : validateBatches(bytes, context.checksum, { batchBytesMax: Infinity });
+  // The source has accepted the batches, perhaps under an earlier max.message.bytes. Their records are not opened.
+  const batches = bytes.length === 0 ? [] : validateBatches(bytes, context.checksum);
   if (batches.some(({ header }) => compressionCodec(header) > CODEC_MAX))
     throw new RequestError('UNSUPPORTED_COMPRESSION_TYPE', 'a batch has an unknown compression codec');
   const resumesAt = Math.min(logStartOffset, batches[0]?.header.baseOffset ?? logStartOffset);

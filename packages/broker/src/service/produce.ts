@@ -1,31 +1,24 @@
-import {
-  assert,
-  type ErrorCode,
-  type LeaderEpoch,
-  type Offset,
-  type PartitionId,
-  type SchemaRules,
-  type TopicId,
-} from '@moldau/base';
+import { assert, type ErrorCode, type LeaderEpoch, type Offset, type PartitionId, type TopicId } from '@moldau/base';
 import { allowsTransactions, isInternalTopic, type TopicConfig, zoneShortage } from '@moldau/metadata';
 import type { Acknowledged } from '@moldau/proto';
 import { type BatchHeader, isTransactional, type RecordBatches, withAppendTime } from '@moldau/records';
 import type { Access } from '../authorization/access.ts';
 import { beginsUnjoined } from '../coordinator/transaction-partitions.ts';
 import type { Partition } from '../partition/partition.ts';
-import { isConverted, needsPreparation } from './batch-preparation.ts';
+import { isConverted } from './batch-preparation.ts';
 import { epochFault, isLedHere, notLedHere, replicationWaitMs } from './leadership.ts';
-import { checkBatches, looksAtRecords, type ProduceRefusal, recordsRefusalAtOnce, refused } from './record-rules.ts';
+import { checkBatches, type ProduceRefusal, refused } from './record-rules.ts';
 import type { RequestContext } from './request-context.ts';
 import { joinBatch, startKey, type TransactionAsk, tryAgain } from './transaction-starts.ts';
+import type { WorkQueues } from './work-queues.ts';
 
 // Batches of a producer are checked and appended. With acks=all the request then waits for the replicas:
 //
 //   produce ──> does this broker lead? ──> are the batches valid? ──> append ──> done, or waits for the replicas
-//                                                   └──> prepared or validated ────┘
+//                                                   └──> checked later ────────────┘
 //
-// Batches are checked once, when they arrive. Those that must be decompressed or validated against schemas, and later
-// ones of the same partition, are appended later. Then only the leadership is checked again, since it may have changed.
+// Batches are checked once, when they arrive. If that takes longer than the turn, they are appended later, and so are the
+// next ones of their connection for the partition. Then the leadership and the transaction are checked again.
 // Before the first batch of a transaction, the coordinator is asked: see coordinator/transaction-partitions.ts.
 
 export const ACKS_NONE = 0;
@@ -49,6 +42,8 @@ export interface ProduceAsk extends TransactionAsk {
   readonly timeoutMs: number;
   /** The bytes belong to the log from now on if it accepts them. */
   readonly records: Uint8Array;
+  /** The batches of the connection that are not appended yet. Those of other connections do not wait for them. */
+  readonly earlier: WorkQueues<Partition>;
 }
 
 export type ProduceOutcome =
@@ -76,8 +71,8 @@ export type ProduceOutcome =
     };
 
 /**
- * Checks and appends the batches. Their order in the log is the order of the calls. Batches that need no preparation
- * are appended synchronously; otherwise the result is a promise.
+ * Checks and appends the batches. Their order in the log is the order of a connection's calls. Batches that can be
+ * checked at once are appended synchronously; otherwise the result is a promise.
  */
 export function produce(
   context: RequestContext,
@@ -137,23 +132,34 @@ function checkAndAppend(
   return take(context, ask, partition, records);
 }
 
-/** Appends checked batches, or prepares them first. */
+/** Checks the records of batches whose headers are valid, and appends them. */
 function take(
   context: RequestContext,
   ask: ProduceAsk,
   partition: Partition,
   records: RecordBatches,
 ): ProduceOutcome | Promise<ProduceOutcome> {
+  const { preparation } = context;
   const { config } = partition;
-  const { batches } = records;
-  if (config.schemaRules !== undefined) return validateAndAppend(context, ask, partition, records, config.schemaRules);
-  if (needsPreparation(batches, config)) return prepareAndAppend(context, ask, partition, records);
-  if (looksAtRecords(config)) {
-    const unwanted = recordsRefusalAtOnce(records, config, context.clock.wallMs());
-    if (unwanted !== undefined) return unwanted;
-  }
-  if (!context.preparation.isBusy(partition)) return append(context, ask, partition, records);
-  return context.preparation.run(partition, () => appendLater(context, ask, partition, records));
+  const mustWait = config.schemaRules !== undefined || ask.earlier.isBusy(partition);
+  const begun = mustWait ? undefined : preparation.prepare(records, config);
+  if (begun !== undefined && !(begun instanceof Promise))
+    return 'kind' in begun ? begun : append(context, ask, partition, begun);
+  return ask.earlier.run(partition, async () => {
+    const kept = await (begun ?? preparation.prepare(records, config));
+    if ('kind' in kept) return kept;
+    // The log answers other batches without an append. A duplicate must get its offset, whatever the registry says by now.
+    if (
+      config.schemaRules !== undefined &&
+      kept.batches.every(({ header }) => partition.log.isNextOfProducer(header))
+    ) {
+      const of = { topic: partition.topic, rules: config.schemaRules };
+      const refusal = leaderRefusal(context, ask, partition) ?? (await context.validation.refusal(kept, of));
+      if (refusal !== undefined) return refusal;
+    }
+    countConversions(partition, records, config);
+    return leaderRefusal(context, ask, partition) ?? append(context, ask, partition, kept);
+  });
 }
 
 function takeTransactional(
@@ -210,58 +216,10 @@ function readOnlyText({ topic, config }: Partition): string {
     : `topic ${topic} is read-only because of a failover of its mirror; produce to the cluster that takes over`;
 }
 
-function prepareAndAppend(
-  context: RequestContext,
-  ask: ProduceAsk,
-  partition: Partition,
-  records: RecordBatches,
-): Promise<ProduceOutcome> {
-  const { preparation } = context;
-  const { config } = partition;
-  return preparation.run(partition, async () => {
-    const kept = await preparation.prepare(records, config);
-    if ('kind' in kept) return kept;
-    countConversions(partition, records, config);
-    return appendLater(context, ask, partition, kept);
-  });
-}
-
-function validateAndAppend(
-  context: RequestContext,
-  ask: ProduceAsk,
-  partition: Partition,
-  records: RecordBatches,
-  rules: SchemaRules,
-): Promise<ProduceOutcome> {
-  const { preparation, validation } = context;
-  const { config, topic } = partition;
-  return preparation.run(partition, async () => {
-    // The log answers these without an append. A duplicate must get its offset, whatever the registry says by now.
-    if (!records.batches.every(({ header }) => partition.log.isNextOfProducer(header)))
-      return appendLater(context, ask, partition, records);
-    const refusal = leaderRefusal(context, ask, partition) ?? (await validation.refusal(records, { topic, rules }));
-    if (refusal !== undefined) return refusal;
-    const isPrepared = looksAtRecords(config) || needsPreparation(records.batches, config);
-    const kept = isPrepared ? await preparation.prepare(records, config) : records;
-    if ('kind' in kept) return kept;
-    countConversions(partition, records, config);
-    return appendLater(context, ask, partition, kept);
-  });
-}
-
 function countConversions({ counters }: Partition, { batches }: RecordBatches, config: TopicConfig): void {
   for (const { header } of batches) {
     if (isConverted(header, config)) counters.messageConversions += header.recordCount;
   }
-}
-
-function appendLater(
-  context: RequestContext,
-  ask: ProduceAsk,
-  partition: Partition,
-  records: RecordBatches,
-): ProduceOutcome {
-  return leaderRefusal(context, ask, partition) ?? append(context, ask, partition, records);
 }
 
 function append(

@@ -9,21 +9,19 @@ import {
 } from '@moldau/base';
 import type { TopicConfig } from '@moldau/metadata';
 import {
-  BATCH_HEADER_BYTES,
   type BatchAt,
   type BatchHeader,
   compressionCodec,
   isAppendTime,
   isControl,
   isTransactional,
-  type RecordBatches,
+  producedBatches,
+  RecordCursor,
   recordCountMax,
-  validateBatches,
-  walkRecords,
 } from '@moldau/records';
 
-// Checks of a topic for produced batches. Batch headers are always checked. Single records are checked only if a config
-// of the topic requires it.
+// Checks of a topic for produced batches: first of their headers, then of their records. docs/design/listener.md says
+// where they differ from Kafka's.
 
 /** The reason why batches are refused. */
 export interface ProduceRefusal {
@@ -34,6 +32,17 @@ export interface ProduceRefusal {
   readonly recordErrors?: readonly RecordError[];
 }
 
+/** What a check has learned of valid records. */
+interface ValidRecords {
+  readonly kind: 'valid';
+  /** -1 if no record has a timestamp. */
+  readonly maxTimestamp: number;
+  /** Whether the records must be written again before consumers get them: see regularRecords. */
+  readonly isIrregular: boolean;
+}
+
+/** Records and headers checked in one step: about 1 ms. */
+const FIELDS_PER_STEP = 50_000;
 const WITHOUT_END = Number.MAX_SAFE_INTEGER;
 /** Maximum number of reported records per batch. The producer sees the others after it has corrected these. */
 const ERRORS_MAX = 100;
@@ -52,7 +61,7 @@ export function checkBatches(
 ): BatchAt[] | ProduceRefusal {
   let batches: BatchAt[];
   try {
-    batches = validateBatches(records, ports.checksum, { batchBytesMax: config.maxMessageBytes });
+    batches = producedBatches(records, ports.checksum, config.maxMessageBytes);
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
     return refused(error.code, error.message);
@@ -68,17 +77,9 @@ export function checkBatches(
 function headerRefusal(header: BatchHeader, config: TopicConfig, nowWallMs: number): ProduceRefusal | undefined {
   const codec = compressionCodec(header);
   if (codec > CODEC_MAX) return refused('UNSUPPORTED_COMPRESSION_TYPE', `compression codec ${codec} is not supported`);
-  if (isAppendTime(header)) {
-    return refused('INVALID_TIMESTAMP', 'only the broker sets the append time: send batches with the create time');
-  }
-  const { baseTimestamp, maxTimestamp, recordCount, lastOffsetDelta, sizeBytes } = header;
-  if (!Number.isSafeInteger(baseTimestamp) || !Number.isSafeInteger(maxTimestamp)) {
-    return refused('INVALID_TIMESTAMP', `timestamp ${maxTimestamp} is out of range: send Unix milliseconds`);
-  }
-  if (config.messageTimestampType === 'CreateTime' && maxTimestamp - nowWallMs > config.timestampAfterMsMax) {
-    const message = `the highest timestamp ${maxTimestamp} is not ${bounds(config, nowWallMs)}`;
-    return refused('INVALID_TIMESTAMP', message);
-  }
+  const untimely = headerTimeFault(header, config, nowWallMs);
+  if (untimely !== undefined) return refused('INVALID_TIMESTAMP', untimely);
+  const { recordCount, lastOffsetDelta, sizeBytes } = header;
   if (isControl(header)) return refused('INVALID_RECORD', 'only brokers write control batches');
   if (isTransactional(header) && (header.producerId === NO_PRODUCER_ID || header.baseSequence < 0))
     return refused('INVALID_RECORD', 'a transactional batch needs a producer id and a sequence');
@@ -93,64 +94,68 @@ function headerRefusal(header: BatchHeader, config: TopicConfig, nowWallMs: numb
   return undefined;
 }
 
+function headerTimeFault(header: BatchHeader, config: TopicConfig, nowWallMs: number): string | undefined {
+  const { baseTimestamp, maxTimestamp } = header;
+  if (!Number.isSafeInteger(baseTimestamp)) return timeFault(baseTimestamp, config, nowWallMs);
+  const hasCreateTime = config.messageTimestampType === 'CreateTime';
+  // The check of the records replaces the other fields.
+  if (hasCreateTime && looksAtRecords(config)) return undefined;
+  if (isAppendTime(header)) return 'only the broker sets the append time: send batches with the create time';
+  return !hasCreateTime || isTimely(maxTimestamp, config, nowWallMs)
+    ? undefined
+    : timeFault(maxTimestamp, config, nowWallMs);
+}
+
 /** Whether a config of the topic requires a check of each record. */
 export function looksAtRecords(config: TopicConfig): boolean {
-  const { isCompacted, messageTimestampType, timestampBeforeMsMax } = config;
-  return isCompacted || (messageTimestampType === 'CreateTime' && timestampBeforeMsMax !== WITHOUT_END);
+  const { validatesBatches, isCompacted, schemaRules, messageTimestampType, timestampBeforeMsMax } = config;
+  if (validatesBatches || isCompacted || schemaRules !== undefined) return true;
+  return messageTimestampType === 'CreateTime' && timestampBeforeMsMax !== WITHOUT_END;
 }
 
 /**
- * Returns why the decompressed records of a batch are refused; undefined when all are valid. Runs in steps, see
- * walkRecords.
+ * Checks the decompressed records of a batch in one pass. Runs in steps, between which the event loop can do other work.
  *
  * @throws MalformedBytesError when the bytes do not contain the records that the header describes
  */
-export function* recordsRefusal(
+export function* checkRecords(
   records: Uint8Array,
-  header: BatchHeader,
+  { recordCount, baseTimestamp }: BatchHeader,
   config: TopicConfig,
   nowWallMs: number,
-): Generator<void, ProduceRefusal | undefined> {
+): Generator<void, ValidRecords | ProduceRefusal> {
+  const cursor = new RecordCursor(records);
   const recordErrors: RecordError[] = [];
-  let keyless = 0;
-  let untimely = 0;
-  yield* walkRecords(records, header, ({ index, key, timestampMs }) => {
-    const isKeyless = config.isCompacted && key === undefined;
-    if (!isKeyless && isTimely(timestampMs, config, nowWallMs)) return true;
-    if (isKeyless) keyless++;
-    else untimely++;
-    const message = isKeyless
-      ? 'a record of a compacted topic needs a key'
-      : `timestamp ${timestampMs} is not ${bounds(config, nowWallMs)}`;
-    if (recordErrors.length < ERRORS_MAX) recordErrors.push({ index, message });
-    return true;
-  });
-  const [first] = recordErrors;
-  if (first === undefined) return undefined;
-  const message = `${keyless + untimely} of ${header.recordCount} records are refused; record ${first.index}: ${first.message}`;
-  return { ...refused(keyless > 0 ? 'INVALID_RECORD' : 'INVALID_TIMESTAMP', message), recordErrors };
-}
-
-/** Checks uncompressed batches that are small enough for one turn. */
-export function recordsRefusalAtOnce(
-  { bytes, batches }: RecordBatches,
-  config: TopicConfig,
-  nowWallMs: number,
-): ProduceRefusal | undefined {
-  for (const { header, position } of batches) {
-    const records = bytes.subarray(position + BATCH_HEADER_BYTES, position + header.sizeBytes);
-    const steps = recordsRefusal(records, header, config, nowWallMs);
-    try {
-      for (let step = steps.next(); ; step = steps.next()) {
-        if (step.done !== true) continue;
-        if (step.value !== undefined) return step.value;
-        break;
+  let [keyless, untimely, fields] = [0, 0, 0];
+  let maxTimestamp = -1;
+  let isMisnumbered = false;
+  for (let index = 0; index < recordCount; index++) {
+    cursor.nextRecord();
+    const timestampMs = baseTimestamp + cursor.timestampDelta;
+    if (timestampMs > maxTimestamp) maxTimestamp = timestampMs;
+    if (cursor.offsetDelta !== index) isMisnumbered = true;
+    const isKeyless = config.isCompacted && cursor.keyBytes < 0;
+    if (isKeyless || !isTimely(timestampMs, config, nowWallMs)) {
+      if (isKeyless) keyless++;
+      else untimely++;
+      if (recordErrors.length < ERRORS_MAX) {
+        const message = isKeyless
+          ? 'a record of a compacted topic needs a key'
+          : timeFault(timestampMs, config, nowWallMs);
+        recordErrors.push({ index, message });
       }
-    } catch (error) {
-      return unreadable(error);
     }
+    while (cursor.headersLeft > 0) {
+      cursor.nextHeader();
+      if (++fields % FIELDS_PER_STEP === 0) yield;
+    }
+    if (++fields % FIELDS_PER_STEP === 0) yield;
   }
-  return undefined;
+  cursor.finish();
+  const [first] = recordErrors;
+  if (first === undefined) return { kind: 'valid', maxTimestamp, isIrregular: isMisnumbered || cursor.isIrregular };
+  const message = `${keyless + untimely} of ${recordCount} records are refused; record ${first.index}: ${first.message}`;
+  return { ...refused(untimely > 0 ? 'INVALID_TIMESTAMP' : 'INVALID_RECORD', message), recordErrors };
 }
 
 /** @throws the error itself, unless it is a MalformedBytesError */
@@ -161,15 +166,16 @@ export function unreadable(error: unknown): ProduceRefusal {
 
 /** Timestamp -1 means that the record has none, so it has no limits. */
 function isTimely(timestampMs: number, config: TopicConfig, nowWallMs: number): boolean {
+  if (!Number.isSafeInteger(timestampMs)) return false;
   if (config.messageTimestampType !== 'CreateTime' || timestampMs === -1) return true;
   return (
     nowWallMs - timestampMs <= config.timestampBeforeMsMax && timestampMs - nowWallMs <= config.timestampAfterMsMax
   );
 }
 
-/** Returns the permitted range as text. */
-function bounds(config: TopicConfig, nowWallMs: number): string {
-  const until = `at most ${config.timestampAfterMsMax} ms after the broker's time ${nowWallMs}`;
+function timeFault(timestampMs: number, config: TopicConfig, nowWallMs: number): string {
+  if (!Number.isSafeInteger(timestampMs)) return `timestamp ${timestampMs} is out of range: send Unix milliseconds`;
+  const until = `timestamp ${timestampMs} is not at most ${config.timestampAfterMsMax} ms after the broker's time ${nowWallMs}`;
   if (config.timestampBeforeMsMax === WITHOUT_END) return `${until} (message.timestamp.after.max.ms)`;
   return `${until}, and at most ${config.timestampBeforeMsMax} ms before it (message.timestamp.before.max.ms)`;
 }

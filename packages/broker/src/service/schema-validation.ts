@@ -1,8 +1,6 @@
 import {
   counter,
   gauge,
-  JobQueue,
-  MalformedBytesError,
   type MetricSample,
   type Ports,
   type RecordError,
@@ -15,15 +13,13 @@ import {
   type BatchHeader,
   codecOf,
   compressionCodec,
-  decompress,
   type RecordBatches,
   walkRecords,
 } from '@moldau/records';
+import { DecompressionLanes } from './decompression-lanes.ts';
 import { type ProduceRefusal, refused, unreadable } from './record-rules.ts';
 import { tryAgain } from './transaction-starts.ts';
 
-/** Compressed batches that are validated at the same time. Each holds its decompressed records: at most 128 MiB. */
-const DECOMPRESSED_MAX = 4;
 /** Records for one call of the validator. With more, the list of their fields could be larger than the batch. */
 const SLICE_RECORDS_MAX = 2000;
 /** Records of one batch that a refusal names. The producer learns of the others when it sends the rest again. */
@@ -46,7 +42,7 @@ interface ValidatingTopic {
 export class SchemaValidation {
   readonly #ports: ValidationPorts;
   readonly #validator: RecordValidator | undefined;
-  readonly #decompressed = new JobQueue(DECOMPRESSED_MAX);
+  readonly #lanes: DecompressionLanes;
   #validRecords = 0;
   #invalidRecords = 0;
   #undecidedBatches = 0;
@@ -54,6 +50,7 @@ export class SchemaValidation {
   constructor(ports: ValidationPorts, validator: RecordValidator | undefined) {
     this.#ports = ports;
     this.#validator = validator;
+    this.#lanes = new DecompressionLanes(ports);
   }
 
   /** Returns why the batches are refused; undefined if all their records are valid. */
@@ -72,9 +69,7 @@ export class SchemaValidation {
         const codec = codecOf(compressionCodec(header));
         const check = (plain: Uint8Array): Promise<ProduceRefusal | undefined> =>
           this.#batchRefusal(validator, plain, header, of);
-        const refusal = await (codec === undefined
-          ? check(records)
-          : this.#decompressed.run(async () => check(await decompress(this.#ports, codec, records))));
+        const refusal = await (codec === undefined ? check(records) : this.#lanes.open({ codec, records }, check));
         if (refusal !== undefined) return refusal;
       }
       return undefined;
@@ -147,8 +142,7 @@ function* slices(records: Uint8Array, header: BatchHeader, rules: SchemaRules): 
   const steps = walkRecords(
     records,
     header,
-    ({ index, end, key, valueStart, valueBytes }) => {
-      if (valueStart + valueBytes > end) throw new MalformedBytesError('a value is longer than its record');
+    ({ index, key, valueStart, valueBytes }) => {
       if (rules.key !== undefined && key !== undefined) fields.push(index, 1, key[0], key[1]);
       if (rules.value !== undefined && valueBytes >= 0) fields.push(index, 0, valueStart, valueStart + valueBytes);
       return true;

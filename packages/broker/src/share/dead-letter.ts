@@ -5,7 +5,7 @@ import {
   type BatchProducer,
   type CompressionPorts,
   compress,
-  decompressedBytesMax,
+  DECOMPRESSED_BYTES_MAX,
   type RecordData,
   withRecords,
 } from '@moldau/records';
@@ -69,7 +69,7 @@ export async function letterBatch(
   const plain = batch.records.subarray(BATCH_HEADER_BYTES);
   const packed = await compress(ports, 'gzip', plain, GZIP_LEVEL);
   // Readers would refuse to decompress it.
-  if (plain.length > decompressedBytesMax(packed.length)) return batch;
+  if (plain.length > DECOMPRESSED_BYTES_MAX) return batch;
   return { ...batch, records: withRecords(batch.records, packed, 'gzip', ports.checksum) };
 }
 

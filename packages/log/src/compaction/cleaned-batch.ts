@@ -12,11 +12,11 @@ import {
   BATCH_MAGIC,
   type BatchHeader,
   batchEndOffset,
-  type Codec,
   type CompressionPorts,
   codecOf,
   compress,
   compressionCodec,
+  DEFAULT_LEVELS,
   DELETE_HORIZON_BIT,
   decompressedRecords,
   emptiedBatch,
@@ -31,9 +31,6 @@ import { FRAME_PAYLOAD_BYTES_MAX } from '../journal/frame.ts';
 import { APPEND_PREFIX_BYTES } from '../journal/partition-frames.ts';
 import type { OffsetMap } from './offset-map.ts';
 import { RECORDS_PER_STEP, walkInOrder } from './record-walk.ts';
-
-/** Levels at which Kafka compresses by default. Snappy has none. */
-const LEVELS: Readonly<Record<Codec, number>> = { gzip: -1, snappy: 0, lz4: 9, zstd: 3 };
 
 /** A larger batch could not be sent to followers: their journals hold it as one frame. */
 const BATCH_BYTES_MAX = FRAME_PAYLOAD_BYTES_MAX - APPEND_PREFIX_BYTES;
@@ -194,7 +191,7 @@ async function rebuiltBatch(
   const baseTimestamp = horizonMs ?? header.baseTimestamp;
   const records = await inSteps(copiedRecords(kept, header.baseTimestamp - baseTimestamp), ports.timers);
   const codec = codecOf(compressionCodec(header));
-  const stored = codec === undefined ? records : await compress(ports, codec, records, LEVELS[codec]);
+  const stored = codec === undefined ? records : await compress(ports, codec, records, DEFAULT_LEVELS[codec]);
   const attributes = horizonMs === undefined ? header.attributes : header.attributes | DELETE_HORIZON_BIT;
   // `withRecords` sets the length, the codec and the checksum.
   const head = new ByteWriter(BATCH_HEADER_BYTES)

@@ -6,7 +6,7 @@ import { integerValue, listValue } from './config-value.ts';
 import { type MirrorState, mirrorStateOf } from './mirror-configs.ts';
 import { brokerConfigValue, clusterConfigValue, topicConfigValue } from './resolve.ts';
 import { type ThrottledReplicas, throttledReplicas } from './throttled-replicas.ts';
-import { schemaRulesOf } from './validation-configs.ts';
+import { BATCH_VALIDATION, schemaRulesOf } from './validation-configs.ts';
 
 /** See the config `durability`. */
 export type Durability = 'flushed' | 'replicated';
@@ -41,6 +41,8 @@ export interface TopicConfig {
   /** Limits of a record's timestamp before and after the broker's time. MAX_SAFE_INTEGER: unlimited. */
   readonly timestampBeforeMsMax: number;
   readonly timestampAfterMsMax: number;
+  /** Whether the leader checks the records of each batch, even if no other config requires it. */
+  readonly validatesBatches: boolean;
   readonly compressionType: CompressionType;
   /** Level of the codec in `compressionType`; 0 if it has no levels. */
   readonly compressionLevel: number;
@@ -78,6 +80,7 @@ export function topicConfig(image: ClusterImage, topic: string): TopicConfig {
       topicConfigValue(image, topic, 'message.timestamp.type') === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime',
     timestampBeforeMsMax: number('message.timestamp.before.max.ms'),
     timestampAfterMsMax: number('message.timestamp.after.max.ms'),
+    validatesBatches: topicConfigValue(image, topic, BATCH_VALIDATION) === 'true',
     compressionType,
     compressionLevel: hasLevels ? number(`compression.${compressionType}.level`) : 0,
     durability: topicDurability(image, topic),

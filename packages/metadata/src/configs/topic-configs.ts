@@ -170,7 +170,7 @@ const RECORDS: readonly ConfigDefinition[] = [
     type: long(0),
     defaultValue: INT64_MAX,
     scopes: TOPIC_AND_CLUSTER,
-    doc: "How many ms a record's time may lie before that of the broker. Only for CreateTime. With a limit, the broker reads every record.",
+    doc: "How many ms a record's time may lie before that of the broker. Only for CreateTime.",
   },
   {
     name: 'message.timestamp.after.max.ms',

@@ -1,5 +1,5 @@
 import type { SchemaRules, SubjectStrategy } from '@moldau/base';
-import { allowsSchemaValidation } from '../features.ts';
+import { allowsSchemaValidation, allowsTuningConfigs } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 import { type ConfigDefinition, int, ofNode } from './config-definition.ts';
 
@@ -37,10 +37,26 @@ function ofPart(part: keyof SchemaRules): ConfigDefinition[] {
 }
 
 /**
- * Validation of the records of a topic, under the names of Confluent Server. They have no default for the cluster,
- * which would also apply to the topic of the registry.
+ * Validation against schemas, under the names of Confluent Server. They have no default for the cluster, which would
+ * also apply to the topic of the registry.
  */
-export const VALIDATION_CONFIGS: readonly ConfigDefinition[] = [...ofPart('value'), ...ofPart('key')];
+const SCHEMA_CONFIGS: readonly ConfigDefinition[] = [...ofPart('value'), ...ofPart('key')];
+
+export const BATCH_VALIDATION = 'batch.validation.enable';
+
+/** Validation of the records of a topic. */
+export const VALIDATION_CONFIGS: readonly ConfigDefinition[] = [
+  {
+    name: BATCH_VALIDATION,
+    defaultName: BATCH_VALIDATION,
+    type: { kind: 'boolean' },
+    defaultValue: 'true',
+    scopes: ['topic'],
+    isListedOnlyIfSet: true,
+    doc: 'Whether the leader decompresses each produced batch and checks its records. false saves that time, but one faulty producer can then stop all consumers of a partition. The records are still checked if another config needs them: compaction, message.timestamp.before.max.ms, compression.type or a schema validation. Needs level 10 of metadata.version.',
+  },
+  ...SCHEMA_CONFIGS,
+];
 
 const TEXT = { kind: 'text' } as const;
 const SECRET = { kind: 'text', secret: true } as const;
@@ -86,12 +102,14 @@ export function schemaRulesOf(valueInForce: (name: string) => string): SchemaRul
   return rules.key === undefined && rules.value === undefined ? undefined : rules;
 }
 
-/** Returns why a topic cannot get this value: an older leader would accept every record. */
+/** Returns why a topic cannot get this value: an older leader would ignore it. */
 export function validationConfigProblem(
   { features }: ClusterImage,
   { name, value }: { readonly name: string; readonly value?: string | undefined },
 ): string | undefined {
-  if (value === undefined || allowsSchemaValidation(features)) return undefined;
-  if (!VALIDATION_CONFIGS.some((definition) => definition.name === name)) return undefined;
-  return `${name} needs level 9 of metadata.version. Raise it first.`;
+  if (value === undefined) return undefined;
+  const needs = (level: number): string => `${name} needs level ${level} of metadata.version. Raise it first.`;
+  if (name === BATCH_VALIDATION) return allowsTuningConfigs(features) ? undefined : needs(10);
+  const isOfSchemas = SCHEMA_CONFIGS.some((definition) => definition.name === name);
+  return isOfSchemas && !allowsSchemaValidation(features) ? needs(9) : undefined;
 }

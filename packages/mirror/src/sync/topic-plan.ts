@@ -18,7 +18,8 @@ const COPIED_DEFAULTS: ReadonlySet<string> = new Set([
 ]);
 
 /** They depend on the brokers of a cluster. */
-const OWN_CONFIGS = /^(min\.insync\..*|durability|confluent\.(key|value)\..*|.*\.throttled\.replicas)$/;
+const OWN_CONFIGS =
+  /^(min\.insync\..*|durability|batch\.validation\.enable|confluent\.(key|value)\..*|.*\.throttled\.replicas)$/;
 
 /** The changes that make the topics of the target follow those of the source. */
 export interface TopicPlan {

@@ -1,5 +1,13 @@
-import { type Compression, concatBytes, MalformedBytesError, type Timers, yieldToIo } from '@moldau/base';
-import { compressLz4, decompressLz4 } from './lz4.ts';
+import {
+  type Compression,
+  concatBytes,
+  ExpansionError,
+  MalformedBytesError,
+  type Timers,
+  yieldToIo,
+} from '@moldau/base';
+import type { Decoding } from './decoding.ts';
+import { compressLz4, decompressLz4, lz4FrameForKafka } from './lz4.ts';
 import { compressSnappy, decompressSnappy } from './snappy.ts';
 import { zstdFrames } from './zstd-frames.ts';
 
@@ -33,40 +41,65 @@ export interface CompressionPorts {
   readonly timers: Pick<Timers, 'afterPoll'>;
 }
 
-const MIB = 1024 * 1024;
-/** Maximum size of any decompressed batch. */
-const DECOMPRESSED_BYTES_MAX = 128 * MIB;
-/**
- * Up to this size any compression ratio is allowed, because a small batch may consist of zeros. A larger batch with a
- * higher ratio is an attack.
- */
-const ANY_RATIO_BYTES = 4 * MIB;
-const RATIO_MAX = 250;
+/** Levels at which Kafka compresses by default. Snappy has none. */
+export const DEFAULT_LEVELS: Readonly<Record<Codec, number>> = { gzip: -1, snappy: 0, lz4: 9, zstd: 3 };
 
 /**
- * Returns the maximum decompressed size for this compressed size. Kafka has no such limit, and one small batch could
- * use up all memory.
+ * Maximum size of any decompressed batch. Kafka has none, and one small batch could use up all memory. Leaders and
+ * consumers have the same limit, so that consumers can read what leaders accept.
  */
-export function decompressedBytesMax(compressedBytes: number): number {
-  return Math.min(DECOMPRESSED_BYTES_MAX, Math.max(ANY_RATIO_BYTES, RATIO_MAX * compressedBytes));
-}
+export const DECOMPRESSED_BYTES_MAX: number = 256 * 1024 * 1024;
 
-/**
- * Decompresses without blocking the event loop for more than a few ms. @throws MalformedBytesError, also above
- * {@link decompressedBytesMax}
- */
-export function decompress(ports: CompressionPorts, codec: Codec, bytes: Uint8Array): Promise<Uint8Array> {
-  const bytesMax = decompressedBytesMax(bytes.length);
+/** Up to this compressed size, gzip and zstd take less processor time on the event loop than in a thread. */
+const NATIVE_AT_ONCE_BYTES_MAX = 32 * 1024;
+
+/** Decompresses without blocking the event loop for more than a few ms. @throws MalformedBytesError, ExpansionError */
+export function decompress(
+  ports: CompressionPorts,
+  codec: Codec,
+  bytes: Uint8Array,
+  decoding: Decoding = { bytesMax: DECOMPRESSED_BYTES_MAX },
+): Promise<Uint8Array> {
+  const { bytesMax } = decoding;
   switch (codec) {
     case 'gzip':
       return ports.compression.decompress(codec, bytes, bytesMax);
     case 'zstd':
       return decompressZstd(ports.compression, bytes, bytesMax);
     case 'snappy':
-      return inSteps(decompressSnappy(bytes, bytesMax), ports.timers);
+      return inSteps(decompressSnappy(bytes, decoding), ports.timers);
     case 'lz4':
-      return inSteps(decompressLz4(bytes, bytesMax), ports.timers);
+      return inSteps(decompressLz4(bytes, decoding), ports.timers);
   }
+}
+
+/**
+ * Decompresses on the event loop. Returns undefined if the result is too large, or if a thread is faster.
+ *
+ * @throws MalformedBytesError
+ */
+export function decompressAtOnce(
+  compression: Compression,
+  codec: Codec,
+  bytes: Uint8Array,
+  decoding: Decoding,
+): Uint8Array | undefined {
+  try {
+    if (codec === 'snappy') return atOnce(decompressSnappy(bytes, decoding));
+    if (codec === 'lz4') return atOnce(decompressLz4(bytes, decoding));
+    if (bytes.length > NATIVE_AT_ONCE_BYTES_MAX) return undefined;
+    const [first, second] = codec === 'zstd' ? zstdFrames(bytes) : [bytes];
+    if (first === undefined || second !== undefined) return undefined;
+    return compression.decompressAtOnce(codec, first, decoding.bytesMax);
+  } catch (error) {
+    if (error instanceof ExpansionError) return undefined;
+    throw error;
+  }
+}
+
+/** Returns the part of compressed records that Kafka's consumers read. @throws MalformedBytesError if they cannot */
+export function partForKafka(codec: Codec | undefined, bytes: Uint8Array): Uint8Array {
+  return codec === 'lz4' ? lz4FrameForKafka(bytes) : bytes;
 }
 
 async function decompressZstd(compression: Compression, bytes: Uint8Array, bytesMax: number): Promise<Uint8Array> {
@@ -76,7 +109,7 @@ async function decompressZstd(compression: Compression, bytes: Uint8Array, bytes
     const part = await compression.decompress('zstd', frame, leftBytes);
     leftBytes -= part.length;
     // With no bytes left, the port still allows one.
-    if (leftBytes < 0) throw new MalformedBytesError(`more than ${bytesMax} bytes when decompressed`);
+    if (leftBytes < 0) throw new ExpansionError(bytesMax);
     parts.push(part);
   }
   const [only] = parts;
@@ -102,5 +135,13 @@ export async function inSteps<T>(steps: Generator<void, T>, timers: Pick<Timers,
     const step = steps.next();
     if (step.done === true) return step.value;
     await yieldToIo(timers);
+  }
+}
+
+/** Runs a generator to its end. */
+export function atOnce<T>(steps: Generator<void, T>): T {
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
   }
 }

@@ -7,13 +7,14 @@
  *     literals
  *     distance of the match in 2 bytes, little endian; absent after the last literals
  *
- * Checksums of blocks and content are not verified, because the checksum of the batch covers every byte.
+ * The decoder does not verify the checksums of blocks and content, because the checksum of the batch covers every byte.
  */
 import { MalformedBytesError } from '@moldau/base';
-import { GrowingBytes } from './growing-bytes.ts';
+import type { Decoding } from './decoding.ts';
+import { GrowingBytes, viewOf } from './growing-bytes.ts';
 import { hashOf, matchLength, newHashTable } from './matches.ts';
 import { skippableFrameEnd } from './skippable-frame.ts';
-import { xxhash32Short } from './xxhash32.ts';
+import { xxhash32 } from './xxhash32.ts';
 
 const MAGIC = 0x184d_2204;
 const VERSION = 0b01;
@@ -22,6 +23,8 @@ const CONTENT_SIZE = 1 << 3;
 const CONTENT_CHECKSUM = 1 << 2;
 const DICTIONARY = 1;
 const INDEPENDENT = 1 << 5;
+/** Bits that must be 0 in the two bytes after the magic, read as one number. */
+const RESERVED = 0x028f;
 const STORED = 0x8000_0000;
 
 /** Maximum block sizes, by the number in the frame's second byte. */
@@ -46,13 +49,16 @@ const LEVEL_MAX = 17;
 const STEP_BYTES = 256 * 1024;
 
 /** Decompresses in steps, between which the event loop can do other work. @throws MalformedBytesError */
-export function* decompressLz4(bytes: Uint8Array, bytesMax: number): Generator<void, Uint8Array> {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const out = new GrowingBytes(bytesMax, 2 * bytes.length);
+export function* decompressLz4(
+  bytes: Uint8Array,
+  { bytesMax, buffer, isStrict = false }: Decoding,
+): Generator<void, Uint8Array> {
+  const view = viewOf(bytes);
+  const out = new GrowingBytes(bytesMax, buffer ?? 2 * bytes.length);
   let nextStep = STEP_BYTES;
   let position = 0;
   do {
-    position = skippableFrameEnd(view, position) ?? (yield* decompressFrame(bytes, view, position, out));
+    position = skippableFrameEnd(view, position) ?? (yield* decompressFrame(bytes, view, position, out, isStrict));
     if (position > bytes.length) throw new MalformedBytesError('a frame of LZ4 is cut');
     // Frames may be empty, so yield by bytes read, not per frame.
     if (position < nextStep) continue;
@@ -68,23 +74,20 @@ function* decompressFrame(
   view: DataView,
   start: number,
   out: GrowingBytes,
+  isStrict: boolean,
 ): Generator<void, number> {
   const frame = readFrameHeader(bytes, view, start);
   const outStart = out.length;
   let nextStep = start + outStart + STEP_BYTES;
   for (let position = frame.blocksAt; ; ) {
-    if (position + 4 > bytes.length) throw new MalformedBytesError('a frame of LZ4 is cut');
-    const size = view.getUint32(position, true);
+    const size = blockSizeAt(view, position, frame);
     position += 4;
     if (size === 0) return position + (frame.hasContentChecksum ? 4 : 0);
     const length = size % STORED;
-    if (length > frame.blockBytes || position + length > bytes.length)
-      throw new MalformedBytesError(`a block of LZ4 has ${length} bytes`);
-    const block = bytes.subarray(position, position + length);
-    const end = out.length + frame.blockBytes;
-    if (size >= STORED) out.append(block);
-    else decompressBlock(block, out, frame.isIndependent ? out.length : outStart);
-    if (out.length > end) throw new MalformedBytesError('a block of LZ4 is larger than its frame says');
+    const room = { start: frame.isIndependent ? out.length : outStart, end: out.length + frame.blockBytes };
+    if (size >= STORED) out.append(bytes, position, position + length);
+    else if (!decompressBlock(bytes, view, { start: position, end: position + length }, out, room) && isStrict)
+      throw new MalformedBytesError(`a block of LZ4 does not end with ${MATCH_END_MARGIN} literals`);
     position += length + (frame.hasBlockChecksum ? 4 : 0);
     // Empty blocks also take time, so count the bytes read as well.
     const done = position + out.length;
@@ -92,6 +95,40 @@ function* decompressFrame(
     nextStep = done + STEP_BYTES;
     yield;
   }
+}
+
+/**
+ * Returns the first frame, since Kafka reads no other. Kafka's consumers also refuse some frames that the format allows.
+ *
+ * @throws MalformedBytesError for such a frame
+ */
+export function lz4FrameForKafka(bytes: Uint8Array): Uint8Array {
+  const view = viewOf(bytes);
+  const frame = readFrameHeader(bytes, view, 0);
+  if (!frame.isIndependent) throw new MalformedBytesError('the blocks of LZ4 are linked: compress them independently');
+  if ((view.getUint16(4) & RESERVED) !== 0) throw new MalformedBytesError('a frame of LZ4 has a reserved bit set');
+  for (let position = frame.blocksAt; ; ) {
+    const size = blockSizeAt(view, position, frame);
+    position += 4;
+    if (size === 0) return bytes.subarray(0, position + (frame.hasContentChecksum ? 4 : 0));
+    const end = position + (size % STORED);
+    // Kafka takes it for the end of the frame, and other clients do not.
+    if (end === position) throw new MalformedBytesError('a block of LZ4 is empty');
+    if (frame.hasBlockChecksum && xxhash32(bytes.subarray(position, end)) !== view.getUint32(end, true))
+      throw new MalformedBytesError('a block of LZ4 has a wrong checksum');
+    position = end + (frame.hasBlockChecksum ? 4 : 0);
+  }
+}
+
+/** Returns the size of a whole block with its bit STORED; 0 at the end of the frame. @throws MalformedBytesError */
+function blockSizeAt(view: DataView, position: number, frame: FrameHeader): number {
+  if (position + 4 > view.byteLength) throw new MalformedBytesError('a frame of LZ4 is cut');
+  const size = view.getUint32(position, true);
+  const length = size % STORED;
+  const end = position + 4 + length + (size !== 0 && frame.hasBlockChecksum ? 4 : 0);
+  if (length > frame.blockBytes || end > view.byteLength)
+    throw new MalformedBytesError(`a block of LZ4 has ${length} bytes`);
+  return size;
 }
 
 interface FrameHeader {
@@ -124,37 +161,47 @@ function readFrameHeader(bytes: Uint8Array, view: DataView, start: number): Fram
 }
 
 function checksumOf(descriptor: Uint8Array): number {
-  return (xxhash32Short(descriptor) >>> 8) & 0xff;
+  return (xxhash32(descriptor) >>> 8) & 0xff;
 }
 
-function decompressBlock(block: Uint8Array, out: GrowingBytes, start: number): void {
-  for (let position = 0; position < block.length; ) {
-    const token = block[position++] ?? 0;
+interface Range {
+  readonly start: number;
+  readonly end: number;
+}
+
+/**
+ * Returns whether the block ends with as many literals as the format demands, on which the reference decoder relies.
+ *
+ * @param room the range of `out` that matches may refer to, and that the block may fill
+ */
+function decompressBlock(bytes: Uint8Array, view: DataView, block: Range, out: GrowingBytes, room: Range): boolean {
+  const { end } = block;
+  const outStart = out.length;
+  for (let position = block.start; position < end; ) {
+    const token = bytes[position++] ?? 0;
     let literals = token >>> 4;
-    if (literals === 15) [literals, position] = longer(block, position, literals);
-    if (position + literals > block.length) throw new MalformedBytesError('literals of LZ4 are cut');
-    out.append(block, position, position + literals);
+    if (literals === 15) {
+      for (let more = 255; more === 255; literals += more) more = bytes[position++] ?? 0;
+    }
+    if (position + literals > end) throw new MalformedBytesError('literals of LZ4 are cut');
+    if (out.length + literals > room.end) throw new MalformedBytesError('a block of LZ4 is larger than its frame says');
+    out.literal(bytes, view, position, literals);
     position += literals;
     // No match follows the last literals.
-    if (position === block.length) return;
-    if (position + 2 > block.length) throw new MalformedBytesError('a match of LZ4 is cut');
-    const distance = (block[position] ?? 0) | ((block[position + 1] ?? 0) << 8);
+    if (position === end) return literals >= MATCH_END_MARGIN || literals === out.length - outStart;
+    if (position + 2 > end) throw new MalformedBytesError('a match of LZ4 is cut');
+    const distance = view.getUint16(position, true);
     position += 2;
     let length = (token & 15) + MATCH_BYTES_MIN;
-    if ((token & 15) === 15) [length, position] = longer(block, position, length);
-    if (distance > out.length - start) throw new MalformedBytesError('a match of LZ4 begins before its block');
+    if ((token & 15) === 15) {
+      for (let more = 255; more === 255; length += more) more = bytes[position++] ?? 0;
+    }
+    if (position > end) throw new MalformedBytesError('a match of LZ4 is cut');
+    if (distance > out.length - room.start) throw new MalformedBytesError('a match of LZ4 begins before its block');
+    if (out.length + length > room.end) throw new MalformedBytesError('a block of LZ4 is larger than its frame says');
     out.repeat(distance, length);
   }
-}
-
-function longer(block: Uint8Array, begin: number, length: number): [length: number, position: number] {
-  let sum = length;
-  for (let position = begin; position < block.length; position++) {
-    const byte = block[position] ?? 0;
-    sum += byte;
-    if (byte < 255) return [sum, position + 1];
-  }
-  throw new MalformedBytesError('a length of LZ4 is cut');
+  return false;
 }
 
 /**

@@ -10,8 +10,9 @@
  * block its length and its bytes. Other clients send one block. Both forms are read. The framed form is written,
  * because all clients read it.
  */
-import { MalformedBytesError } from '@moldau/base';
-import { GrowingBytes } from './growing-bytes.ts';
+import { ExpansionError, MalformedBytesError } from '@moldau/base';
+import type { Decoding } from './decoding.ts';
+import { GrowingBytes, viewOf } from './growing-bytes.ts';
 import { hashOf, matchLength, newHashTable } from './matches.ts';
 
 const MAGIC = Uint8Array.of(0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0);
@@ -28,97 +29,103 @@ const MATCH_BYTES_MIN = 4;
 const COPY_BYTES_MAX = 64;
 
 /** Decompresses in steps, between which the event loop can do other work. @throws MalformedBytesError */
-export function* decompressSnappy(bytes: Uint8Array, bytesMax: number): Generator<void, Uint8Array> {
-  const blocks = isFramed(bytes) ? framedBlocks(bytes) : [bytes];
-  const lengths = blocks.map((block) => lengthOf(block));
-  const total = lengths.reduce((sum, { value }) => sum + value, 0);
-  if (total > bytesMax)
-    throw new MalformedBytesError(`${total} bytes when decompressed, at most ${bytesMax} are allowed`);
-  const out = new GrowingBytes(total, total);
-  let end = 0;
+export function* decompressSnappy(bytes: Uint8Array, { bytesMax, buffer }: Decoding): Generator<void, Uint8Array> {
+  const view = viewOf(bytes);
+  const out = new GrowingBytes(bytesMax, buffer ?? 2 * bytes.length);
+  const isFramed = isFrameAt(bytes, 0);
   let nextStep = STEP_BYTES;
-  for (const [index, block] of blocks.entries()) {
-    const { value = 0, position = 0 } = lengths[index] ?? {};
-    end += value;
-    yield* decompressBlock(block, position, out);
-    if (out.length !== end) throw new MalformedBytesError(`a block of snappy gives ${out.length} bytes, not ${end}`);
-    if (out.length < nextStep) continue;
-    nextStep = out.length + STEP_BYTES;
-    yield;
-  }
+  let position = 0;
+  do {
+    const block = isFramed ? framedBlockAt(bytes, view, position) : blockOf(bytes, 0, bytes.length);
+    const outStart = out.length;
+    if (outStart + block.plainBytes > bytesMax) throw new ExpansionError(bytesMax);
+    out.reserve(block.plainBytes);
+    position = block.start;
+    do {
+      position = decompressPart(bytes, view, { ...block, start: position }, out, outStart);
+      // Empty blocks also take time, so count the bytes read as well.
+      if (position + out.length < nextStep) continue;
+      nextStep = position + out.length + STEP_BYTES;
+      yield;
+    } while (position < block.end);
+    if (out.length - outStart !== block.plainBytes)
+      throw new MalformedBytesError(`a block of snappy gives ${out.length - outStart} bytes, not ${block.plainBytes}`);
+  } while (position < bytes.length);
   return out.finish();
 }
 
-function isFramed(bytes: Uint8Array): boolean {
-  return bytes.length >= FRAME_HEADER_BYTES && MAGIC.every((byte, index) => bytes[index] === byte);
+/** The range of the literals and copies of a block, and the decompressed length that it declares. */
+interface Block {
+  readonly start: number;
+  readonly end: number;
+  readonly plainBytes: number;
 }
 
-function framedBlocks(bytes: Uint8Array): Uint8Array[] {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const blocks: Uint8Array[] = [];
-  for (let position = FRAME_HEADER_BYTES; position < bytes.length; ) {
-    // Another stream follows. Its magic would be a negative size, so it cannot be taken for a block.
-    if (isFramed(bytes.subarray(position))) {
-      position += FRAME_HEADER_BYTES;
-      continue;
-    }
-    const size = position + 4 <= bytes.length ? view.getInt32(position) : -1;
-    position += 4;
-    if (size < 0 || position + size > bytes.length) throw new MalformedBytesError('a block of snappy is cut');
-    blocks.push(bytes.subarray(position, position + size));
-    position += size;
+function isFrameAt(bytes: Uint8Array, position: number): boolean {
+  return (
+    position + FRAME_HEADER_BYTES <= bytes.length && MAGIC.every((byte, index) => bytes[position + index] === byte)
+  );
+}
+
+/** The header of a frame counts as an empty block. Its magic would be a negative size, so it is never taken for one. */
+function framedBlockAt(bytes: Uint8Array, view: DataView, position: number): Block {
+  if (isFrameAt(bytes, position)) {
+    const end = position + FRAME_HEADER_BYTES;
+    return { start: end, end, plainBytes: 0 };
   }
-  return blocks;
+  const start = position + 4;
+  const size = start <= bytes.length ? view.getInt32(position) : -1;
+  if (size < 0 || start + size > bytes.length) throw new MalformedBytesError('a block of snappy is cut');
+  return blockOf(bytes, start, start + size);
 }
 
-/** Returns the decompressed length that the block declares, and the position after it. */
-function lengthOf(block: Uint8Array): { readonly value: number; readonly position: number } {
-  let value = 0;
-  for (let position = 0; position < 5; position++) {
-    const byte = block[position];
-    if (byte === undefined) break;
-    value += (byte & 0x7f) * 2 ** (7 * position);
-    if (byte < 0x80) {
-      if (value > block.length * RATIO_MAX)
-        throw new MalformedBytesError(`${block.length} bytes of snappy cannot become ${value}`);
-      return { value, position: position + 1 };
-    }
+function blockOf(bytes: Uint8Array, start: number, end: number): Block {
+  let plainBytes = 0;
+  for (let position = start; position < Math.min(end, start + 5); position++) {
+    const byte = bytes[position] ?? 0;
+    plainBytes += (byte & 0x7f) * 2 ** (7 * (position - start));
+    if (byte >= 0x80) continue;
+    if (plainBytes > (end - start) * RATIO_MAX)
+      throw new MalformedBytesError(`${end - start} bytes of snappy cannot become ${plainBytes}`);
+    return { start: position + 1, end, plainBytes };
   }
   throw new MalformedBytesError('a block of snappy does not say how long it is');
 }
 
-function* decompressBlock(block: Uint8Array, begin: number, out: GrowingBytes): Generator<void, void> {
-  let nextStep = out.length + STEP_BYTES;
-  // A copy must not reach into the previous block.
-  const start = out.length;
-  for (let position = begin; position < block.length; ) {
-    const tag = block[position++] ?? 0;
+/** Decompresses the rest of a block, or one step of it. Returns the position after that. */
+function decompressPart(bytes: Uint8Array, view: DataView, rest: Block, out: GrowingBytes, outStart: number): number {
+  const { end } = rest;
+  const stepEnd = out.length + STEP_BYTES;
+  let position = rest.start;
+  while (position < end && out.length < stepEnd) {
+    const tag = bytes[position++] ?? 0;
     const kind = tag & 3;
     if (kind === 0) {
       const short = tag >>> 2;
       const extra = short < 60 ? 0 : short - 59;
-      const length = (extra === 0 ? short : littleEndian(block, position, extra)) + 1;
+      const length = (extra === 0 ? short : littleEndian(bytes, position, extra)) + 1;
       position += extra;
-      if (position + length > block.length) throw new MalformedBytesError('a literal of snappy is cut');
-      out.append(block, position, position + length);
+      if (position + length > end) throw new MalformedBytesError('a literal of snappy is cut');
+      out.literal(bytes, view, position, length);
       position += length;
     } else {
       const extra = kind === 3 ? 4 : kind;
-      const low = littleEndian(block, position, extra);
+      if (position + extra > end) throw new MalformedBytesError('a copy of snappy is cut');
+      let length = (tag >>> 2) + 1;
+      let distance: number;
+      if (kind === 1) {
+        length = ((tag >>> 2) & 7) + 4;
+        distance = ((tag >>> 5) << 8) | (bytes[position] ?? 0);
+      } else distance = kind === 2 ? view.getUint16(position, true) : view.getUint32(position, true);
       position += extra;
-      const length = kind === 1 ? ((tag >>> 2) & 7) + 4 : (tag >>> 2) + 1;
-      const distance = kind === 1 ? (tag >>> 5) * 256 + low : low;
-      if (distance > out.length - start) throw new MalformedBytesError('a copy of snappy begins before its block');
+      if (distance > out.length - outStart) throw new MalformedBytesError('a copy of snappy begins before its block');
       out.repeat(distance, length);
     }
-    if (out.length < nextStep) continue;
-    nextStep = out.length + STEP_BYTES;
-    yield;
   }
+  return position;
 }
 
 function littleEndian(bytes: Uint8Array, position: number, count: number): number {
-  if (position + count > bytes.length) throw new MalformedBytesError('a length of snappy is cut');
   let value = 0;
   for (let index = count - 1; index >= 0; index--) value = value * 256 + (bytes[position + index] ?? 0);
   return value;

@@ -2,6 +2,7 @@
 import { constants, gunzipSync, gzipSync, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import {
   type Compression,
+  ExpansionError,
   MalformedBytesError,
   type NativeCodec,
   type Random,
@@ -23,14 +24,17 @@ export class SimCompression implements Compression {
   }
 
   decompress(codec: NativeCodec, bytes: Uint8Array, bytesMax: number): Promise<Uint8Array> {
+    return this.#later(() => this.decompressAtOnce(codec, bytes, bytesMax));
+  }
+
+  decompressAtOnce(codec: NativeCodec, bytes: Uint8Array, bytesMax: number): Uint8Array {
     const options = { maxOutputLength: Math.max(1, bytesMax) };
-    return this.#later(() => {
-      try {
-        return codec === 'gzip' ? gunzipSync(bytes, options) : zstdDecompressSync(bytes, options);
-      } catch (error) {
-        throw new MalformedBytesError(`${codec} cannot be decompressed: ${String(error)}`, { cause: error });
-      }
-    });
+    try {
+      return codec === 'gzip' ? gunzipSync(bytes, options) : zstdDecompressSync(bytes, options);
+    } catch (error) {
+      if (error instanceof RangeError) throw new ExpansionError(bytesMax);
+      throw new MalformedBytesError(`${codec} cannot be decompressed: ${String(error)}`, { cause: error });
+    }
   }
 
   compress(codec: NativeCodec, bytes: Uint8Array, level: number): Promise<Uint8Array> {

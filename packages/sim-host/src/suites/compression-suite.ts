@@ -1,4 +1,11 @@
-import { bytesEqual, type Compression, MalformedBytesError, type NativeCodec, utf8Decode } from '@moldau/base';
+import {
+  bytesEqual,
+  type Compression,
+  ExpansionError,
+  MalformedBytesError,
+  type NativeCodec,
+  utf8Decode,
+} from '@moldau/base';
 import { describe, expect, test } from 'vitest';
 
 const TEXT = `${'The Vltava rises in two springs. '.repeat(12)}The end.`;
@@ -29,6 +36,7 @@ export function compressionSuite(name: string, open: () => CompressionWorld): vo
 
     test('data that another library compressed is decompressed', async () => {
       expect(utf8Decode(await run(compression.decompress(codec, compressed, TEXT.length)))).toBe(TEXT);
+      expect(utf8Decode(compression.decompressAtOnce(codec, compressed, TEXT.length))).toBe(TEXT);
     });
 
     test.each(LEVELS[codec])('a round trip returns the data, level %s', async (level) => {
@@ -44,12 +52,14 @@ export function compressionSuite(name: string, open: () => CompressionWorld): vo
       ['output above the limit', compressed, TEXT.length - 1],
     ])('%s is refused', async (_, bytes, bytesMax) => {
       await expect(run(compression.decompress(codec, bytes, bytesMax))).rejects.toThrow(MalformedBytesError);
+      expect(() => compression.decompressAtOnce(codec, bytes, bytesMax)).toThrow(MalformedBytesError);
     });
 
     test('a decompression bomb is refused', async () => {
       const bomb = await run(compression.compress(codec, new Uint8Array(50_000_000), 9));
       expect(bomb.length).toBeLessThan(100_000);
-      await expect(run(compression.decompress(codec, bomb, 1_000_000))).rejects.toThrow(MalformedBytesError);
+      await expect(run(compression.decompress(codec, bomb, 1_000_000))).rejects.toThrow(ExpansionError);
+      expect(() => compression.decompressAtOnce(codec, bomb, 1_000_000)).toThrow(ExpansionError);
     });
   });
 }

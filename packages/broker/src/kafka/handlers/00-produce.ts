@@ -1,8 +1,16 @@
 import { type ErrorCode, errorNumber, type Offset, type TopicId } from '@moldau/base';
 import { produce, type RequestOf, type ResponseInput } from '@moldau/protocol';
-import { BATCH_MAGIC, BATCH_PREFIX_BYTES, batchBytesAt, batchCodecAt, batchMagicAt } from '@moldau/records';
+import {
+  BATCH_HEADER_BYTES,
+  BATCH_MAGIC,
+  BATCH_PREFIX_BYTES,
+  batchBytesAt,
+  batchCodecAt,
+  batchMagicAt,
+} from '@moldau/records';
 import type { Access } from '../../authorization/access.ts';
 import type { Partition, ProduceWait } from '../../partition/partition.ts';
+import type { ClientThrottle } from '../../quotas/client-throttle.ts';
 import {
   ACKS_NONE,
   afterAppend,
@@ -11,6 +19,7 @@ import {
   produce as produceBatches,
 } from '../../service/produce.ts';
 import type { ProduceRefusal } from '../../service/record-rules.ts';
+import { WorkQueues } from '../../service/work-queues.ts';
 import { type KafkaContext, LeaderHints, topicFor } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -26,9 +35,13 @@ const TIMEOUT_MS_MAX = 10 * 60_000;
 const TOPIC_IDS_FROM_VERSION = 13;
 
 export function produceHandler(context: KafkaContext): KafkaHandler {
+  // Each connection has one throttle, so it stands for the connection.
+  const ofConnections = new WeakMap<ClientThrottle, WorkQueues<Partition>>();
   return kafkaHandler(produce, (request, call) => {
     call.throttle.charge('producer_byte_rate', call, call.requestBytes);
-    return new Producing(context, request, call).run();
+    const earlier = ofConnections.get(call.throttle) ?? new WorkQueues<Partition>();
+    ofConnections.set(call.throttle, earlier);
+    return new Producing(context, request, call, earlier).run();
   });
 }
 
@@ -49,6 +62,7 @@ class Producing {
   readonly #context: KafkaContext;
   readonly #request: ProduceRequest;
   readonly #call: KafkaCall;
+  readonly #earlier: WorkQueues<Partition>;
   readonly #access: Access;
   readonly #hints: LeaderHints;
   readonly #topics: { readonly topic: TopicData; readonly slots: Slot[] }[] = [];
@@ -56,10 +70,11 @@ class Producing {
   #refused: string | undefined;
   #done: ((response: ProduceResponse | undefined) => void) | undefined;
 
-  constructor(context: KafkaContext, request: ProduceRequest, call: KafkaCall) {
+  constructor(context: KafkaContext, request: ProduceRequest, call: KafkaCall, earlier: WorkQueues<Partition>) {
     this.#context = context;
     this.#request = request;
     this.#call = call;
+    this.#earlier = earlier;
     this.#access = context.authorizer.admit(call);
     this.#hints = new LeaderHints(context.requests, call.listener);
   }
@@ -78,7 +93,7 @@ class Producing {
         if ('code' in known) this.#refuse(slot, known);
         // Copy the batch: the log keeps it for a while. Without the copy, each batch would keep the whole request in
         // memory.
-        else this.#produce(slot, records?.slice() ?? NO_RECORDS);
+        else this.#produce(slot, withoutPadding(records ?? NO_RECORDS).slice());
         return slot;
       });
       this.#topics.push({ topic, slots });
@@ -120,6 +135,7 @@ class Producing {
       acks,
       timeoutMs: Math.max(0, Math.min(timeoutMs, TIMEOUT_MS_MAX)),
       records,
+      earlier: this.#earlier,
       transactionalId: this.#request.transactionalId ?? '',
       produceVersion: this.#call.apiVersion,
     };
@@ -148,12 +164,8 @@ class Producing {
       const message = `zstd requires Produce version ${ZSTD_FROM_VERSION} or higher`;
       return { code: 'UNSUPPORTED_COMPRESSION_TYPE', message };
     }
-    if (holdsSeveral(records)) {
-      return {
-        code: 'INVALID_RECORD',
-        message: 'a request may hold one record batch per partition; this one holds several',
-      };
-    }
+    if (!isOneBatch(records))
+      return { code: 'INVALID_RECORD', message: 'a request must hold exactly one whole record batch per partition' };
     return undefined;
   }
 
@@ -210,11 +222,18 @@ class Producing {
 }
 
 /**
- * Whether there are several batches, judged by the length in the first header. Kafka accepts only one from version 3
- * on, which keeps the definition of a duplicate simple.
+ * Judges by the length in the first header. Kafka accepts only one batch from version 3 on, which keeps the definition
+ * of a duplicate simple. A length that no batch can have is left to the check of the header.
  */
-function holdsSeveral(records: Uint8Array): boolean {
-  if (records.length <= BATCH_PREFIX_BYTES) return false;
+function isOneBatch(records: Uint8Array): boolean {
+  if (records.length < BATCH_PREFIX_BYTES) return false;
   const firstBytes = batchBytesAt(records);
-  return firstBytes > BATCH_PREFIX_BYTES && firstBytes < records.length;
+  return firstBytes < BATCH_HEADER_BYTES || firstBytes === records.length;
+}
+
+/** Kafka ignores bytes after the batch. Here they must be too few for another batch, which would be lost silently. */
+function withoutPadding(records: Uint8Array): Uint8Array {
+  const firstBytes = batchBytesAt(records);
+  const isPadded = firstBytes >= BATCH_HEADER_BYTES && records.length - firstBytes < BATCH_HEADER_BYTES;
+  return isPadded ? records.subarray(0, firstBytes) : records;
 }
