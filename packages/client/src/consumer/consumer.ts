@@ -173,14 +173,16 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     try {
       this.#isAsked = true;
       this.#readers.takeBack();
-      // Aborts the open transaction of an earlier process with the same id, which blocks the readers of its results. A
-      // group that still waits for that process admits no member before its session timeout.
-      if (isExactlyOnce(options)) await options.producer.transaction(() => undefined);
-      await this.start();
       this.#membership?.polled();
-      const recover = (): Promise<boolean> => this.#recover(settings.signal);
-      // What an earlier loop has got counts as processed, unless its transaction has failed.
-      if (await recover()) this.#readers.uncommitted.clear();
+      const isReady = await this.#untilAborted(settings.signal, async (signal) => {
+        // Aborts the open transaction of an earlier process with the same id, which blocks the readers of its results. A
+        // group that still waits for that process admits no member before its session timeout.
+        if (isExactlyOnce(options)) await options.producer.transaction(() => undefined, { signal });
+        await abortable(this.start(), signal);
+        await this.#recover(signal);
+        // What an earlier loop has got counts as processed, unless its transaction has failed.
+        this.#readers.uncommitted.clear();
+      });
       const parts = {
         ports: this.#source.ports,
         readers: this.#readers,
@@ -192,12 +194,12 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
           return this.#arrival.promise;
         },
         wake: () => this.#arrival.resolve(),
-        recover,
+        recover: () => this.#untilAborted(settings.signal, (signal) => this.#recover(signal)),
       };
       const traced = tracedHandler(this.#source.ports.tracing, this.#group, handler);
-      if (isExactlyOnce(options)) {
+      if (isReady && isExactlyOnce(options)) {
         await runInTransactions(parts, settings, { consumer: this, producer: options.producer, handler: traced });
-      } else {
+      } else if (isReady) {
         // Without exactly-once, the type of the handler has no second parameter.
         const handle = traced as (message: Message<K, V>) => unknown;
         await new RecordRun<K, V>(parts, settings, handle).run();
@@ -377,7 +379,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   #endReading(): void {
     this.#iterating = false;
     this.#isAsked = false;
-    this.#membership?.handedOut();
+    // A member that stalled before its first assignment would never finish its start.
+    if (this.#isStarted) this.#membership?.handedOut();
   }
 
   get #group(): string | undefined {
@@ -426,7 +429,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   async #nextLater<T>(take: () => T | undefined, mustRecover: boolean): Promise<IteratorResult<T>> {
     try {
       if (!this.#isStarted) await this.start();
-      if (mustRecover) await this.#recover(undefined);
+      if (mustRecover) await this.#recover(this.#ending);
       for (;;) {
         const isIdle = !this.#readers.turnToWaiting();
         if (isIdle) await this.#nextArrival();
@@ -459,13 +462,21 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     return value;
   }
 
-  /** Returns to the first record that a failed transaction has not committed. Returns false if the signal has aborted. */
-  async #recover(signal: AbortSignalLike | undefined): Promise<boolean> {
+  /** Returns to the first record that a failed transaction has not committed. @throws MoldauError */
+  async #recover(signal: AbortSignalLike): Promise<void> {
+    await this.#membership?.commits.recover(signal);
+  }
+
+  /** The signal of a run ends the work without an error. Returns false if it has aborted. */
+  async #untilAborted(
+    signal: AbortSignalLike | undefined,
+    work: (signal: AbortSignalLike) => Promise<void>,
+  ): Promise<boolean> {
     const ending = new Ending(this.#ending, signal);
     try {
-      await this.#membership?.commits.recover(ending);
+      await work(ending);
     } catch (error) {
-      if (signal?.aborted !== true) throw error;
+      if (!(signal?.aborted && error === ending.reason)) throw error;
     } finally {
       ending.unlink();
     }

@@ -119,10 +119,14 @@ export class GroupMembership {
   polled(busySinceMs: number = Infinity): void {
     this.#busySinceMs = busySinceMs;
     this.#partitions.handedBack();
-    const isOut = this.#member.state === 'out' && this.#protocol.hasJoined && !this.hasFailed;
+    this.#joinIfOut();
+  }
+
+  #joinIfOut(): void {
+    const isOut = this.#member.state === 'out' && this.#protocol.hasJoined && !this.hasFailed && !this.#isClosing;
     const nowMs = this.#nowMs();
     // With a handler that is still stuck, the member would have to leave again at once.
-    if (isOut && nowMs < busySinceMs + this.#settings.maxPollIntervalMs) this.#run(this.#member.start(nowMs));
+    if (isOut && nowMs < this.#busySinceMs + this.#settings.maxPollIntervalMs) this.#run(this.#member.start(nowMs));
   }
 
   /** @throws MoldauError INVALID_ARGUMENT */
@@ -266,6 +270,8 @@ export class GroupMembership {
     if (!(await this.#partitions.carryOut(change))) return;
     this.#hooks.changed();
     this.#run(this.#member.changed(this.#nowMs()));
+    // The application may have asked for records while `onLost` ran.
+    this.#joinIfOut();
   }
 
   #committingMember() {

@@ -185,6 +185,11 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#arriving += count;
     this.#update();
     sharedRecords(this.#source.ports, push)
+      .catch((error: unknown) => {
+        // The broker releases these records when the worker has closed.
+        this.#fail(asFailure(error));
+        return [];
+      })
       .then((records) => {
         this.#arriving -= count;
         for (const record of records) {

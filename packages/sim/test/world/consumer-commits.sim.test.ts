@@ -1,4 +1,4 @@
-import type { Ports } from '@moldau/base';
+import { deferred, type Ports } from '@moldau/base';
 import {
   Client,
   type Consumer,
@@ -259,6 +259,20 @@ describe('commits of a loop', () => {
       expect(await plain.committed()).toMatchObject([{ offset: 1n }]);
     }));
 
+  test('a slow member joins again if its loop goes on before `onLost` has ended', () =>
+    play(async (scene) => {
+      await scene.write(['a']);
+      const lost = deferred<void>();
+      const onLost = (): Promise<void> => {
+        lost.resolve();
+        return scene.sleep(1_000);
+      };
+      const consumer = scene.consumer({ maxPollIntervalMs: 5_000, listener: { onLost } });
+      await take(consumer);
+      await lost.promise;
+      expect(await take(consumer)).toMatchObject([{ value: 'a' }]);
+    }));
+
   test('a transaction fails if its consumer was closed', () =>
     play(async (scene) => {
       await scene.write(['a']);
@@ -410,6 +424,40 @@ describe('commits of a run', () => {
       await consumer.run(handler, { delivery, producer: which === 'the same' ? producer : scene.producer(), signal });
       expect(await scene.results()).toEqual(values.sort());
     }),
+  );
+
+  test('a run that failed before its start lets the next one join, however late that is', () =>
+    play(async (scene) => {
+      await scene.write(['a']);
+      const [consumer, producer] = [scene.consumer({ maxPollIntervalMs: 5_000 }), scene.producer()];
+      const { handler, signal } = copying(scene, 'a');
+      scene.cut();
+      await expect(consumer.run(handler, { delivery, producer })).rejects.toMatchObject({ retriable: true });
+      scene.heal();
+      await scene.sleep(6_000);
+      await consumer.run(handler, { delivery, producer, signal });
+      expect(await scene.results()).toEqual(['a']);
+    }));
+
+  test.each(['its producer', 'its group'])(
+    'the signal ends a run that waits for %s, and the next one goes on',
+    (what) =>
+      play(async (scene) => {
+        await scene.write(['a']);
+        const [consumer, producer] = [scene.consumer({ maxPollIntervalMs: 5_000 }), scene.producer()];
+        const { handler, signal } = copying(scene, 'a');
+        if (what === 'its group') await producer.transaction(() => undefined);
+        scene.cut();
+        const stop = new AbortController();
+        const waiting = codeOf(consumer.run(handler, { delivery, producer, signal: stop.signal }));
+        await scene.sleep(100);
+        stop.abort();
+        expect(await Promise.race([waiting, scene.sleep(100)])).toBe('done');
+        await scene.sleep(6_000);
+        scene.heal();
+        await consumer.run(handler, { delivery, producer, signal });
+        expect(await scene.results()).toEqual(['a']);
+      }),
   );
 
   test('a seek in a handler keeps the results of the records before it', () =>

@@ -1,5 +1,5 @@
 import type { Ports } from '@moldau/base';
-import { type Job, string, type Worker, type WorkerOptions } from '@moldau/client';
+import { Client, type Job, string, type Worker, type WorkerOptions } from '@moldau/client';
 import { beforeAll, expect, test } from 'vitest';
 import { clientMachine, sleep } from '../../src/workloads/client-machine.ts';
 import { bootstrapBrokers, bootstrapKafka } from '../../src/world/nodes.ts';
@@ -237,4 +237,18 @@ test('workers over Kafka: each reads the partitions that the coordinator assigns
   await world.until(() => valuesOf(hands).length === 60, 'all jobs');
   expect(hands.map((hand) => new Set(valuesOf([hand]).map((value) => value % PARTITIONS)).size)).toEqual([3, 3]);
   for (const hand of hands) hand.kill();
+});
+
+test('worker: a failure while records arrive rejects `closed`', async () => {
+  const topic = 'unchecked';
+  await newJobs(topic);
+  const outcome = await world.asAdmin(async (client, ports) => {
+    await client.producer({ value: string() }).send(topic, { value: 'job' });
+    const crc32c = (): never => {
+      throw new Error('out of memory');
+    };
+    const failing = new Client({ ...ports, checksum: { ...ports.checksum, crc32c } }, { bootstrap: BOOTSTRAPS.gRPC });
+    return await failing.worker(topic, { group: topic }, () => undefined).closed.catch((error: unknown) => error);
+  });
+  expect(outcome).toMatchObject({ message: expect.stringContaining('out of memory') });
 });
