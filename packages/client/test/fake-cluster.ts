@@ -194,6 +194,8 @@ export class FakeCluster {
   readonly #brokerCount: number;
   readonly #way: Way = wayOfTests;
   readonly #streams = new Set<ServerSide>();
+  /** Epoch that comes with a new producer id. */
+  producerEpoch = 0;
   #producerIdNext = 1000;
   #topicCount = 0;
 
@@ -330,7 +332,7 @@ export class FakeCluster {
       case ApiService.metadata.path:
         return this.#cutOff.get(address) ?? this.#metadata(request as MetadataRequest);
       case ApiService.initProducerId.path:
-        return InitProducerIdResponse.create({ producerId: this.#producerIdNext++ });
+        return InitProducerIdResponse.create({ producerId: this.#producerIdNext++, producerEpoch: this.producerEpoch });
       case ApiService.listOffsets.path:
         return this.#listOffsets(request as ListOffsetsRequest);
       default:

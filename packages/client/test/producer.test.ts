@@ -239,6 +239,33 @@ describeBothWays('producer', () => {
     expect(valuesOf(cluster, 't', 0)).toEqual(['a', 'b']);
   });
 
+  test('the producer gets a new id when it needs an epoch after 32767', async () => {
+    const cluster = new FakeCluster(13);
+    cluster.addTopic('t', 1);
+    cluster.producerEpoch = 32_766;
+    const producer = cluster.client().client.producer(TEXT);
+    const writers: string[] = [];
+    for (const value of ['a', 'b', 'c']) {
+      await cluster.settle(producer.send('t', { value }));
+      const { producerId, producerEpoch } = parseBatchHeader(cluster.requests.at(-1)?.records ?? new Uint8Array(0));
+      writers.push(`${producerId}:${producerEpoch}`);
+      cluster.partition('t', 0).producers.clear();
+      cluster.producerEpoch = 0;
+    }
+    expect(writers).toEqual(['1000:32766', '1000:32767', '1001:0']);
+    expect(valuesOf(cluster, 't', 0)).toEqual(['a', 'b', 'c']);
+  });
+
+  test.each([2 ** 32 + 1, Number.POSITIVE_INFINITY])('a request timeout of %d ms is sent as a long one', async (ms) => {
+    const cluster = new FakeCluster(13);
+    cluster.addTopic('t', 1);
+    const producer = cluster.client().client.producer({ ...TEXT, requestTimeoutMs: ms, deliveryTimeoutMs: ms });
+    await cluster.settle(producer.send('t', { value: 'a' }));
+    const timeoutMs = cluster.requests.at(-1)?.timeoutMs;
+    expect(timeoutMs).toBeGreaterThan(2 ** 30);
+    expect(timeoutMs).toBeLessThan(2 ** 31);
+  });
+
   test('a topic that was created again receives new records', async () => {
     const cluster = new FakeCluster(14);
     cluster.addTopic('t', 1);

@@ -1,14 +1,11 @@
-import { assert, type Clock, type Timer, type Timers } from '@moldau/base';
-
-/** Node silently turns a longer delay into 1 ms. */
-const DELAY_MS_MAX = 2 ** 31 - 1;
+import { assert, boundedDelayMs, type Clock, type Timer, type Timers } from '@moldau/base';
 
 /**
  * Timers on Node's event loop. Each pass of the loop runs timers, then sockets and files (poll), then immediates
  * (check).
  *
  * Node counts timers in whole milliseconds of a time cached at the start of the pass, so a timer may fire up to a
- * millisecond early. It is then set again.
+ * millisecond early. It is then set again, and so is a timer that is too long for Node.
  */
 export class NodeTimers implements Timers {
   readonly #clock: Clock;
@@ -19,14 +16,14 @@ export class NodeTimers implements Timers {
   }
 
   after(delayMs: number, run: () => void): Timer {
-    assert(delayMs >= 0 && delayMs <= DELAY_MS_MAX, 'a delay is within the range of a timer', { delayMs });
+    assert(delayMs >= 0, 'a delay must not be negative', { delayMs });
     const dueMs = this.#clock.nowMs() + delayMs;
     const fire = (): void => {
       const leftMs = dueMs - this.#clock.nowMs();
       if (leftMs <= 0) run();
-      else handle = setTimeout(fire, leftMs);
+      else handle = setTimeout(fire, boundedDelayMs(leftMs));
     };
-    let handle = setTimeout(fire, delayMs);
+    let handle = setTimeout(fire, boundedDelayMs(delayMs));
     return { cancel: () => clearTimeout(handle) };
   }
 

@@ -8,7 +8,7 @@ import {
   type TimersWorld,
   timersSuite,
 } from '@moldau/sim-host/suites';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import {
   NodeRandom,
   NodeTimers,
@@ -26,6 +26,18 @@ test('timers: a timer set late in a long turn does not fire early', async () => 
   const startMs = systemClock.nowMs();
   await new Promise<void>((resolve) => timers.after(12, resolve));
   expect(systemClock.nowMs() - startMs).toBeGreaterThanOrEqual(12);
+});
+
+test('timers: a timer of 100 days fires after 100 days', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const delayMs = 100 * 86_400_000;
+  const run = vi.fn();
+  new NodeTimers({ nowMs: () => Date.now(), wallMs: () => Date.now() }).after(delayMs, run);
+  vi.advanceTimersByTime(delayMs - 1);
+  expect(run).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(1);
+  expect(run).toHaveBeenCalledOnce();
 });
 
 checksumSuite('native checksum', nativeChecksum);

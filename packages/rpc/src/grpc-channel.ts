@@ -8,6 +8,7 @@ import {
 } from '@grpc/grpc-js';
 import {
   type AbortSignalLike,
+  boundedDelayMs,
   dialAddress,
   parseAddress,
   type RpcChannel,
@@ -82,7 +83,7 @@ export class GrpcChannel implements RpcChannel {
         else if (error !== null) reject(callError(error));
         else settleAnswer(method, answer, resolve, reject);
       };
-      const deadline = Date.now() + options.timeoutMs;
+      const deadline = Date.now() + boundedDelayMs(options.timeoutMs);
       const call = this.#client.makeUnaryRequest(
         method.path,
         same<Buffer>,

@@ -12,6 +12,7 @@ import {
 import {
   anonymousCaller,
   assert,
+  boundedDelayMs,
   type Caller,
   type Clock,
   ConnectionCount,
@@ -40,9 +41,6 @@ import { stopForBug } from './stop-for-bug.ts';
 
 /** Interval between log lines about refused connections, which come in large numbers. */
 const REFUSALS_TOLD_MS = 10_000;
-
-/** The longest delay of a timer. A login that lasts longer is checked again after it. */
-const TIMER_MS_MAX = 2 ** 31 - 1;
 
 type UnaryHandler = Extract<RpcHandler, { readonly handle: unknown }>;
 type StreamHandler = Extract<RpcHandler, { readonly open: unknown }>;
@@ -187,7 +185,8 @@ class Service {
     stream.start((side) => open(side, this.#context(call, gone.signal)));
     const { expiresAtMs } = this.#callerOf(call);
     if (expiresAtMs === undefined || gone.signal.aborted) return;
-    const leftMs = Math.min(Math.max(0, expiresAtMs - this.#clock.nowMs()), TIMER_MS_MAX);
+    // A login that lasts longer than a timer is checked again with the next stream.
+    const leftMs = boundedDelayMs(Math.max(0, expiresAtMs - this.#clock.nowMs()));
     const expiry = setTimeout(() => stream.close(LOGIN_EXPIRED), leftMs);
     gone.signal.addEventListener('abort', () => clearTimeout(expiry));
   }

@@ -15,6 +15,7 @@ import {
   randomUuid,
   type Timer,
   type Timers,
+  WrappingNumbers,
 } from '@moldau/base';
 import {
   ControllerService,
@@ -255,7 +256,7 @@ class HeartbeatSession {
   readonly #stream: RpcStream<HeartbeatRequest>;
   /** Send times of the heartbeats that are not answered yet. */
   readonly #sentMs = new Map<number, number>();
-  #sequence = 0;
+  readonly #sequences = new WrappingNumbers();
   #answeredMs: number;
   #sessionTimeoutMs: number | undefined;
   #timer: Timer | undefined;
@@ -274,7 +275,7 @@ class HeartbeatSession {
 
   beat(): void {
     if (this.#ended || !this.#stream.ready()) return;
-    const sequence = ++this.#sequence;
+    const sequence = this.#sequences.next(this.#sentMs);
     this.#sentMs.set(sequence, this.#context.clock.nowMs());
     this.#stream.send(this.#context.request(sequence));
   }
@@ -301,7 +302,8 @@ class HeartbeatSession {
     if (this.#ended) return;
     this.#answeredMs = this.#context.clock.nowMs();
     const sentMs = this.#sentMs.get(response.sequence);
-    for (const sequence of this.#sentMs.keys()) if (sequence <= response.sequence) this.#sentMs.delete(sequence);
+    // An answer also stands for the heartbeats before it. Their sequences may be higher, because sequences wrap.
+    for (const sequence of this.#sentMs.keys()) if (this.#sentMs.has(response.sequence)) this.#sentMs.delete(sequence);
     if (response.errorCode !== NO_ERROR) {
       const code = errorCodeFromNumber(response.errorCode);
       this.end(code === 'STALE_BROKER_EPOCH' || code === 'BROKER_ID_NOT_REGISTERED' ? 'void' : 'refused');

@@ -8,6 +8,7 @@ import {
   type RpcCloseReason,
   type RpcStream,
   release,
+  WrappingNumbers,
 } from '@moldau/base';
 import {
   type Accepted,
@@ -56,7 +57,7 @@ export class FollowerStream implements TurnTask {
   readonly #progressed = new Set<FollowerReplica>();
   #subscribe: Subscribe[] = [];
   #unsubscribe: number[] = [];
-  #lastNumber = 0;
+  readonly #numbers = new WrappingNumbers();
   #closed = false;
 
   constructor(
@@ -85,7 +86,7 @@ export class FollowerStream implements TurnTask {
 
   subscribe(replica: FollowerReplica): void {
     const isThrottled = this.#context.quotas.ofFollower(replica) !== undefined;
-    const request = replica.subscribe(++this.#lastNumber, isThrottled);
+    const request = replica.subscribe(this.#numbers.next(this.#replicas), isThrottled);
     this.#replicas.set(request.subscription, replica);
     this.#subscribe.push(request);
     this.#context.turn.send(this);

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import { connect, type Socket } from 'node:net';
+import { boundedDelayMs } from '@moldau/base';
 import { TlsDialer, tlsErrorText } from '@moldau/host';
 import { CliError, EXIT, usageError } from '../cli-error.ts';
 import type { Context } from '../context.ts';
@@ -50,7 +51,7 @@ async function readPage(context: Context, origin: URL, page: string): Promise<st
     const socket = connect({ host, port: portOf(origin) });
     return dialer?.secure(socket, host) ?? socket;
   };
-  const late = AbortSignal.timeout(Math.ceil(timeoutMs));
+  const late = AbortSignal.timeout(boundedDelayMs(timeoutMs));
   const failed = (why: string): CliError =>
     new CliError('FAILED', `${origin.origin} ${why}`, { exitCode: EXIT.someFailed });
   let answer: { readonly status: number | undefined; readonly text: string };

@@ -1,4 +1,11 @@
-import { assert, type RpcChannel, type RpcCloseReason, type RpcStream, type Timers } from '@moldau/base';
+import {
+  assert,
+  type RpcChannel,
+  type RpcCloseReason,
+  type RpcStream,
+  type Timers,
+  WrappingNumbers,
+} from '@moldau/base';
 import { ApiService, type FetchPush, type FetchRequest, type FetchSubscribe } from '@moldau/proto';
 
 /** Callbacks of one subscription. */
@@ -16,7 +23,7 @@ export class FetchStream {
   readonly #onClose: () => void;
   readonly #stream: RpcStream<FetchRequest>;
   readonly #subscriptions = new Map<number, FetchEvents>();
-  #subscriptionNext = 1;
+  readonly #numbers = new WrappingNumbers();
   #subscribe: FetchSubscribe[] = [];
   #unsubscribe: number[] = [];
   readonly #credit = new Map<number, number>();
@@ -38,7 +45,7 @@ export class FetchStream {
   /** Returns the number of the subscription on this stream. */
   subscribe(wanted: Omit<FetchSubscribe, 'subscription'>, events: FetchEvents): number {
     assert(!this.#closed, 'a subscription needs an open stream');
-    const subscription = this.#subscriptionNext++;
+    const subscription = this.#numbers.next(this.#subscriptions);
     this.#subscriptions.set(subscription, events);
     this.#subscribe.push({ ...wanted, subscription });
     this.#flushSoon();

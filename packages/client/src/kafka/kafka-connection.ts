@@ -10,6 +10,7 @@ import {
   RpcError,
   type Timer,
   type Timers,
+  WrappingNumbers,
 } from '@moldau/base';
 import {
   type Api,
@@ -89,7 +90,7 @@ export class KafkaConnection {
   /** Requests that wait until the connection is open. */
   #waiting: { readonly send: () => void; readonly fail: (error: unknown) => void }[] = [];
   #versions: ReadonlyMap<number, { readonly min: number; readonly max: number }> | undefined;
-  #correlationNext = 0;
+  readonly #correlations = new WrappingNumbers(2 ** 31);
   /** Whether the broker answered a request other than ApiVersions. */
   #isAnswered = false;
   #isEnding = false;
@@ -198,9 +199,8 @@ export class KafkaConnection {
   }
 
   #send<A extends Api>(api: A, apiVersion: number, request: RequestInput<A>, pending: Pending | undefined): void {
-    const correlationId = this.#correlationNext;
+    const correlationId = this.#correlations.next(this.#pending);
     const parts = encodeRequest(api, { apiVersion, correlationId, clientId: this.#clientId }, request);
-    this.#correlationNext = (correlationId + 1) & 0x7fff_ffff;
     if (pending !== undefined) this.#pending.set(correlationId, pending);
     this.#stream.write(parts);
   }

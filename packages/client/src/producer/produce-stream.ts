@@ -1,4 +1,4 @@
-import type { RpcChannel, RpcCloseReason, RpcStream, Timer } from '@moldau/base';
+import { type RpcChannel, type RpcCloseReason, type RpcStream, type Timer, WrappingNumbers } from '@moldau/base';
 import { ApiService, type ProduceItem, type ProduceRequest, type ProduceResult } from '@moldau/proto';
 import type { ClientPorts } from '../ports.ts';
 import type { ProducerBatch } from './producer-batch.ts';
@@ -36,7 +36,7 @@ export class ProduceStream {
   readonly #events: { readonly onReady: () => void; readonly onSlow: () => void; readonly onClose: () => void };
   readonly #stream: RpcStream<ProduceRequest>;
   readonly #pending = new Map<number, Pending>();
-  #correlationNext = 1;
+  readonly #correlations = new WrappingNumbers();
   #timer: Timer | undefined;
   #closed = false;
 
@@ -68,8 +68,7 @@ export class ProduceStream {
     let items: ProduceItem[] = [];
     let messageBytes = 0;
     for (const attempt of attempts) {
-      const correlation = this.#correlationNext;
-      this.#correlationNext = (this.#correlationNext + 1) >>> 0;
+      const correlation = this.#correlations.next(this.#pending);
       if (attempt.item.acks !== 0) this.#pending.set(correlation, { attempt, sentMs });
       if (items.length > 0 && messageBytes + attempt.item.records.length > MESSAGE_BYTES_MAX) {
         this.#stream.send({ items });

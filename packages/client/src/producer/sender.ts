@@ -1,4 +1,4 @@
-import { assert, present, type RpcCloseReason, type Timer } from '@moldau/base';
+import { assert, boundedDelayMs, present, type RpcCloseReason, type Timer } from '@moldau/base';
 import { ApiService, InitProducerIdRequest, type ProduceResult } from '@moldau/proto';
 import type { BrokerCalls } from '../cluster/broker-calls.ts';
 import type { ClusterMetadata, Leader } from '../cluster/cluster-metadata.ts';
@@ -292,7 +292,7 @@ export class Sender {
         partition: queue.partition,
         leaderEpoch: leader.leaderEpoch,
         acks: limits.acks === 'all' ? -1 : limits.acks,
-        timeoutMs: limits.requestTimeoutMs,
+        timeoutMs: boundedDelayMs(limits.requestTimeoutMs),
         records: batch.stamp(queue.identity, ports.checksum),
         transactionalId: this.#context.transactions?.transactionalId ?? '',
       },

@@ -7,6 +7,7 @@ import {
   type RpcCloseReason,
   type RpcStream,
   type Timers,
+  WrappingNumbers,
 } from '@moldau/base';
 import {
   type ShareAcknowledgement,
@@ -37,7 +38,8 @@ export class ShareStream {
   readonly #stream: RpcStream<ShareRequest>;
   readonly #subscriptions = new Map<number, ShareEvents>();
   readonly #unanswered = new Map<number, (error: ErrorCode | undefined) => void>();
-  #numberNext = 1;
+  readonly #subscriptionNumbers = new WrappingNumbers();
+  readonly #correlations = new WrappingNumbers();
   #subscribe: MemberSubscribe[] = [];
   #unsubscribe: number[] = [];
   #credit: ShareCredit[] = [];
@@ -71,7 +73,7 @@ export class ShareStream {
   /** Returns the number of the subscription on this stream. */
   subscribe(to: Pick<MemberSubscribe, 'groupId' | 'memberId' | 'topicId' | 'partition'>, events: ShareEvents): number {
     assert(!this.#isClosed, 'a subscription needs an open stream');
-    const subscription = this.#numberNext++;
+    const subscription = this.#subscriptionNumbers.next(this.#subscriptions);
     this.#subscriptions.set(subscription, events);
     this.#subscribe.push({ ...to, subscription, creditRecords: CREDIT_RECORDS });
     this.#flushSoon();
@@ -94,7 +96,7 @@ export class ShareStream {
   /** Resolves when the acknowledgement is stored, or with the error. */
   acknowledge(of: Omit<ShareAcknowledgement, 'correlation'>): Promise<ErrorCode | undefined> {
     if (this.#isClosed) return Promise.resolve('NETWORK_EXCEPTION');
-    const correlation = this.#numberNext++;
+    const correlation = this.#correlations.next(this.#unanswered);
     this.#acknowledgements.push({ ...of, correlation });
     this.#flushSoon();
     return new Promise((resolve) => this.#unanswered.set(correlation, resolve));

@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads';
-import { isLoopback, parseAddress } from '@moldau/base';
+import { boundedDelayMs, isLoopback, parseAddress } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { workerTopics } from '../storage/topics.ts';
 import { checkTopic } from './connector-settings.ts';
@@ -35,7 +35,7 @@ export function workerSettings(options: WorkerOptions): WorkerSettings {
     sessionTimeoutMs: atLeast('sessionTimeoutMs', options.sessionTimeoutMs ?? 10_000, 1_500),
     taskMemoryBytesMax: atLeast('taskMemoryBytesMax', options.taskMemoryBytesMax ?? 512 * MIB, TASK_MEMORY_BYTES_MIN),
     taskBlockMsMax: atLeast('taskBlockMsMax', options.taskBlockMsMax ?? 60_000, 1),
-    taskStopMsMax: atLeast('taskStopMsMax', options.taskStopMsMax ?? 10_000, 1),
+    taskStopMsMax: boundedDelayMs(atLeast('taskStopMsMax', options.taskStopMsMax ?? 10_000, 1)),
     logLevel: options.logLevel ?? 'info',
     version: options.version ?? 'unknown',
   };

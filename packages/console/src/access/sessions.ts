@@ -2,8 +2,10 @@
  * A session keeps the login of a viewer in this process, because the brokers check it again and again. The browser has
  * only a random id. A session ends at sign-out, after a time without requests, and at the latest after its lifetime.
  */
+
 import { createHash, randomBytes } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
+import { boundedDelayMs } from '@moldau/base';
 import type { Login } from '@moldau/http';
 
 export interface SessionLimits {
@@ -35,8 +37,8 @@ export class Session {
     this.user = user;
     this.login = login;
     setMaxListeners(0, this.ended);
-    this.#idle = setTimeout(() => this.#requests === 0 && this.end(), idleMsMax).unref();
-    this.#lifetime = setTimeout(() => this.end(), lifetimeMsMax).unref();
+    this.#idle = setTimeout(() => this.#requests === 0 && this.end(), boundedDelayMs(idleMsMax)).unref();
+    this.#lifetime = setTimeout(() => this.end(), boundedDelayMs(lifetimeMsMax)).unref();
   }
 
   /** The session is not idle until the signal aborts. */

@@ -6,7 +6,16 @@
  */
 import { createHmac, randomBytes } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
-import { ConnectionCount, counter, gauge, JobQueue, type Logger, type MetricSample, RecentlyUsed } from '@moldau/base';
+import {
+  boundedDelayMs,
+  ConnectionCount,
+  counter,
+  gauge,
+  JobQueue,
+  type Logger,
+  type MetricSample,
+  RecentlyUsed,
+} from '@moldau/base';
 import { MoldauError, type NodeClientOptions } from '@moldau/client';
 import type { HttpContext } from '../env.ts';
 import { HttpError } from '../http-error.ts';
@@ -67,7 +76,7 @@ export class Callers {
     // A Kafka listener with SASL closes the connection of a client without a login, and gives no reason. A gRPC listener
     // is always asked, because without SASL it would accept every password.
     this.#isLocked = isKafka(options.client) && (options.client.sasl ?? options.mechanism) !== undefined;
-    this.#sweeper = setInterval(() => this.#sweep(), this.#loginMsMax / 12).unref();
+    this.#sweeper = setInterval(() => this.#sweep(), boundedDelayMs(this.#loginMsMax / 12)).unref();
     setMaxListeners(0, this.#closing.signal);
   }
 

@@ -1,4 +1,12 @@
-import { type AbortSignalLike, concatBytes, NO_ERROR, type Offset, RpcError, type RpcStream } from '@moldau/base';
+import {
+  type AbortSignalLike,
+  concatBytes,
+  NO_ERROR,
+  type Offset,
+  RpcError,
+  type RpcStream,
+  WrappingNumbers,
+} from '@moldau/base';
 import { MoldauError, type PartitionName } from '@moldau/client';
 import {
   abortable,
@@ -36,7 +44,7 @@ export class BatchReader {
   readonly #parts: ClientParts;
   readonly #lines = new Map<string, Line>();
   readonly #unwatch: () => void;
-  #numberNext = 1;
+  readonly #numbers = new WrappingNumbers();
 
   constructor(parts: ClientParts) {
     this.#parts = parts;
@@ -51,7 +59,7 @@ export class BatchReader {
     if (leader === undefined) throw new MoldauError('LEADER_NOT_AVAILABLE', `${topic}/${partition} has no leader`);
     const { address, leaderEpoch } = leader;
     const line = this.#lines.get(address) ?? this.#open(address);
-    const number = this.#numberNext++;
+    const number = this.#numbers.next(line.subscriptions);
     const subscription = new Subscription(
       { topic, partition, leaderEpoch },
       {

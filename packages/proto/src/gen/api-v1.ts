@@ -324,7 +324,7 @@ export const FetchRequest: MessageCodec<FetchRequest> = messageCodec<FetchReques
 });
 
 export interface FetchSubscribe {
-  /** Chosen by the client and never reused within a stream. */
+  /** Chosen by the client. A number may be used again only when no push of its earlier subscription can still arrive. */
   readonly subscription: number;
   readonly topicId: string;
   readonly partition: number;
@@ -5229,7 +5229,7 @@ export const ShareLimit: MessageCodec<ShareLimit> = messageCodec<ShareLimit>({
 });
 
 export interface ShareSubscribe {
-  /** Chosen by the client, and used once per stream. */
+  /** Chosen by the client. A number may be used again only when no record of its earlier subscription is outstanding. */
   readonly subscription: number;
   readonly groupId: string;
   readonly topicId: string;

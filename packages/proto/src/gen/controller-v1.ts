@@ -118,7 +118,10 @@ export const RegisterBrokerResponse: MessageCodec<RegisterBrokerResponse> = mess
 export interface HeartbeatRequest {
   readonly brokerId: number;
   readonly brokerEpoch: number;
-  /** Increases within a stream. The response repeats it, so that the broker's lease starts when the heartbeat was sent. */
+  /**
+   * Counts up within a stream, and wraps. The response repeats it, so that the broker's lease starts when the heartbeat
+   * was sent.
+   */
   readonly sequence: number;
   /** Metadata offset that the broker has applied. */
   readonly appliedOffset: number;

@@ -111,7 +111,7 @@ export const Hello: MessageCodec<Hello> = messageCodec<Hello>({
  * after comparing the logs.
  */
 export interface Subscribe {
-  /** Chosen by the follower and never reused within a stream. Small numbers take fewer bytes. */
+  /** Chosen by the follower. It counts up, and goes on at 1 after 2^32 - 1. */
   readonly subscription: number;
   readonly topicId: string;
   readonly partition: number;

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import { counter, JobQueue, type MetricSample, present } from '@moldau/base';
+import { boundedDelayMs, counter, JobQueue, type MetricSample, present } from '@moldau/base';
 import type { SchemaSource } from '@moldau/schemas';
 import { CHECKER_ENTRY_FILE } from '../checker-entry-file.ts';
 import { Refusal } from '../core/refusal.ts';
@@ -81,7 +81,7 @@ export class Checker {
       this.#thread.on('error', () => undefined);
       await once(this.#thread, 'message', { signal });
     }
-    const late = AbortSignal.timeout(this.#checkMsMax);
+    const late = AbortSignal.timeout(boundedDelayMs(this.#checkMsMax));
     this.#thread.postMessage(job);
     try {
       return (await once(this.#thread, 'message', { signal: late }))[0];

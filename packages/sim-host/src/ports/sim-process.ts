@@ -137,7 +137,7 @@ export class Life {
 
   /** Schedules code inside the process. It does not run after the process's end or while it is paused. */
   after(delayMs: number, phase: Phase, run: () => void, options: { readonly ordered?: boolean } = {}): Timer {
-    let pending = this.#alive;
+    let pending = this.#alive && delayMs !== Number.POSITIVE_INFINITY;
     if (!pending) return { cancel: () => undefined };
     const fire = (): void => {
       if (!pending || !this.#alive) return;

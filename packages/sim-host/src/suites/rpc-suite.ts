@@ -115,6 +115,17 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
       await end(served);
     }));
 
+  test.each([2 ** 31 - 1, 2 ** 32 + 1, Number.POSITIVE_INFINITY])(
+    'a call with a timeout of %d ms is answered',
+    (timeoutMs) =>
+      within(make, async (world) => {
+        const handler = unaryHandler(ASK, (request) => later(world.timers, 20).then(() => request));
+        const served = await serve(world, [handler]);
+        expect(await served.channel.call(ASK, { text: 'late' }, { timeoutMs })).toEqual({ text: 'late' });
+        await end(served);
+      }),
+  );
+
   test('a call that the caller aborts is cancelled on both sides', () =>
     within(make, async (world) => {
       const controller = abortable();

@@ -39,6 +39,16 @@ export function timersSuite(name: string, make: () => Promise<TimersWorld>): voi
         expect(fired).toEqual(['early']);
       }));
 
+    test('a timer of 2^31 ms or more, or without an end, waits', () =>
+      within(make, async ({ timers }) => {
+        const fired: number[] = [];
+        const delaysMs = [2 ** 31, 2 ** 32 + 1, Number.MAX_SAFE_INTEGER, Number.POSITIVE_INFINITY];
+        const long = delaysMs.map((delayMs) => timers.after(delayMs, () => fired.push(delayMs)));
+        await after(timers, 20);
+        for (const timer of long) timer.cancel();
+        expect(fired).toEqual([]);
+      }));
+
     test('endOfTurn callbacks run in the order of the calls, after all microtasks of the turn', () =>
       within(make, async ({ timers }) => {
         const order: string[] = [];

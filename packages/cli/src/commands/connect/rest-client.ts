@@ -1,7 +1,7 @@
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import path from 'node:path';
-import { isLoopback, readUpTo } from '@moldau/base';
+import { boundedDelayMs, isLoopback, readUpTo } from '@moldau/base';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import { readSecret } from '../../connection/secret.ts';
 import type { Context } from '../../context.ts';
@@ -58,7 +58,7 @@ export async function restClient(context: Context, options: RestOptions): Promis
   };
   return async (method, parts, { query, body } = {}) => {
     const { timeoutMs, signal: interrupted } = context.call;
-    const signal = AbortSignal.any([interrupted, AbortSignal.timeout(timeoutMs)]);
+    const signal = AbortSignal.any([interrupted, AbortSignal.timeout(boundedDelayMs(timeoutMs))]);
     const target =
       [url.pathname.replace(/\/$/, ''), ...parts.map(segment)].join('/') + (query === undefined ? '' : `?${query}`);
     const answer = await new Promise<IncomingMessage>((resolve, reject) => {
