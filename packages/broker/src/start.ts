@@ -1,4 +1,4 @@
-import { assert, type Ports, RequestError } from '@moldau/base';
+import { assert, DiskError, type Ports, RequestError } from '@moldau/base';
 import { LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory } from '@moldau/log';
 import { MetadataStore } from '@moldau/metadata';
 import { Broker } from './broker.ts';
@@ -26,10 +26,10 @@ export async function start(ports: Ports, config: BrokerConfig): Promise<Broker>
   });
   let directories: DataDirectories | undefined;
   await ports.disk.makeDirectory(config.metadataDirectory);
-  const keyValues = await ports.openStore(config.metadataDirectory);
+  const keyValues = await withAdvice(ports.openStore(config.metadataDirectory));
   try {
     const store = new MetadataStore(keyValues);
-    const image = await store.load();
+    const image = await withAdvice(store.load());
     const clusterId = config.clusterId ?? (image.clusterId || (await link.find()).clusterId);
     if (image.clusterId !== '' && image.clusterId !== clusterId) {
       const found = `${config.metadataDirectory} holds metadata of cluster ${image.clusterId}`;
@@ -39,7 +39,7 @@ export async function start(ports: Ports, config: BrokerConfig): Promise<Broker>
       );
     }
     let broker: Broker | undefined;
-    const roster = await DirectoryRoster.open(keyValues);
+    const roster = await withAdvice(DirectoryRoster.open(keyValues));
     const open: OpenDirectory = (path, mustExist) =>
       openDirectory(ports, config, { path, clusterId, mustExist }, () => broker);
     directories = await DataDirectories.open(logger, roster, config, open);
@@ -51,6 +51,21 @@ export async function start(ports: Ports, config: BrokerConfig): Promise<Broker>
     await directories?.close({ clean: true });
     await keyValues.close();
     throw error;
+  }
+}
+
+/**
+ * Says what to do about a store that cannot be read. The broker does not empty it by itself: without the roster, it could
+ * take a data directory that is not mounted for a new one.
+ */
+async function withAdvice<T>(reading: Promise<T>): Promise<T> {
+  try {
+    return await reading;
+  } catch (cause) {
+    if (!(cause instanceof DiskError) || cause.code !== 'EIO') throw cause;
+    const advice = `If this persists, check that all of log.dirs are mounted, move ${cause.path} away, and start the broker`;
+    const message = `the broker cannot read its copy of the metadata: ${cause.message}. ${advice}`;
+    throw new DiskError('EIO', cause.path, message, { cause });
   }
 }
 

@@ -1,6 +1,11 @@
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { KeyValueChange, KeyValueStore } from '@moldau/base';
 import { Level } from 'level';
 import { diskError } from './disk-errors.ts';
+
+/** Exists only while a store is created, and may be incomplete after a crash. */
+const FIRST_MANIFEST = 'MANIFEST-000001';
 
 /**
  * Opens the LevelDB in this directory, or creates it.
@@ -8,13 +13,37 @@ import { diskError } from './disk-errors.ts';
  * @throws DiskError ELOCKED while it is open in this or another process
  */
 export async function openLevelStore(directory: string): Promise<KeyValueStore> {
-  const level = new Level<string, Uint8Array>(directory, { keyEncoding: 'utf8', valueEncoding: 'view' });
   try {
+    await restoreCurrent(directory);
+    const level = new Level<string, Uint8Array>(directory, { keyEncoding: 'utf8', valueEncoding: 'view' });
     await level.open();
+    return new LevelStore(directory, level);
   } catch (error) {
-    throw diskError(error, directory, 'open store');
+    // The error of `open` only says that it failed. The reason is its cause.
+    throw diskError(error instanceof Error ? (error.cause ?? error) : error, directory, 'open store');
   }
-  return new LevelStore(directory, level);
+}
+
+/**
+ * The file `CURRENT` holds only the name of the manifest. If it is damaged, LevelDB does not open. If it is missing,
+ * LevelDB starts anew and deletes its tables. A closed store has one manifest, so the file can be written again.
+ */
+async function restoreCurrent(directory: string): Promise<void> {
+  const path = join(directory, 'CURRENT');
+  const current = await unlessMissing(readFile(path, 'latin1'), '');
+  const manifests = (await unlessMissing(readdir(directory), [])).filter((name) => name.startsWith('MANIFEST-'));
+  const [manifest] = manifests;
+  if (manifests.length !== 1 || manifest === FIRST_MANIFEST || current === `${manifest}\n`) return;
+  await writeFile(path, `${manifest}\n`, { flush: true });
+}
+
+async function unlessMissing<T>(reading: Promise<T>, otherwise: T): Promise<T> {
+  try {
+    return await reading;
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return otherwise;
+    throw error;
+  }
 }
 
 class LevelStore implements KeyValueStore {

@@ -33,6 +33,50 @@ test('level store: a store cannot be opened twice at a time', async () => {
   await end();
 });
 
+/** Returns a closed store that has had two runs, with one key from each. */
+async function usedStore(): Promise<string> {
+  const { path, end } = await directory();
+  onTestFinished(end);
+  for (const key of ['first', 'second']) {
+    const store = await openLevelStore(path);
+    await store.write([{ key, value: Uint8Array.of(1) }], { sync: true });
+    await store.close();
+  }
+  return path;
+}
+
+test.each([
+  ['empty', (file: string) => writeFile(file, '')],
+  ['zeros', (file: string) => writeFile(file, new Uint8Array(16))],
+  ['the name of another file', (file: string) => writeFile(file, 'MANIFEST-000999\n')],
+  ['missing', (file: string) => rm(file)],
+])('level store: a store whose CURRENT is %s opens with all its keys', async (_, damage) => {
+  const path = await usedStore();
+  await damage(join(path, 'CURRENT'));
+  const store = await openLevelStore(path);
+  expect([await store.get('first'), await store.get('second')].map((value) => value?.[0])).toEqual([1, 1]);
+  await store.close();
+});
+
+test('level store: the error of a damaged manifest has the reason of LevelDB', async () => {
+  const path = await usedStore();
+  const [manifest = ''] = (await readdir(path)).filter((name) => name.startsWith('MANIFEST'));
+  await writeFile(join(path, manifest), '');
+  const message = expect.stringContaining('Corruption');
+  await expect(openLevelStore(path)).rejects.toMatchObject({ code: 'EIO', message });
+});
+
+test('disk lock: a lock with an empty CURRENT is recreated', async () => {
+  const { path, end } = await directory();
+  const disk = new NodeDisk();
+  await (await disk.lock(path)).release();
+  await writeFile(join(path, 'lock', 'CURRENT'), '');
+  const held = await disk.lock(path);
+  await expect(new NodeDisk().lock(path)).rejects.toMatchObject({ code: 'ELOCKED' });
+  await held.release();
+  await end();
+});
+
 test('disk lock: the lock of a killed process is free', async () => {
   const { path, end } = await directory();
   const holder = spawn(process.execPath, [new URL('./lock-holder.ts', import.meta.url).pathname, path], {
