@@ -38,6 +38,9 @@ import { Scrubber } from './scrubber.ts';
 import { Strays } from './strays.ts';
 import { type DirectoryVerdict, UnreportedVerdict, worseVerdict } from './verdict.ts';
 
+/** The checkpoint stores the next log number in 32 bits. */
+const LOG_NUMBER_END = 2 ** 32 - 1;
+
 /** Interval for the deletion of old strays, and maximum time between two checkpoints. */
 const HOUR_MS = 60 * 60 * 1000;
 
@@ -166,7 +169,7 @@ export class LogDirectory {
     await this.#core.orFail(this.#core.ports.disk.makeDirectory(directory));
     this.#checkOpen();
     assert(!this.#logs.has(key), 'a log is created once', { key });
-    const number = this.#nextLogNumber++;
+    const number = this.#takeLogNumber();
     const segments = new SegmentStore(this.#core.ports, this.#core.openSegments, directory, {
       facts: [],
       endOffset: 0,
@@ -179,6 +182,15 @@ export class LogDirectory {
     this.#core.journal(log, { kind: 'create', log: number, name });
     await this.#core.durable();
     return log;
+  }
+
+  /** A number that wrapped could be that of another log, and a recovery would mix their frames. @throws DiskError */
+  #takeLogNumber(): number {
+    if (this.#nextLogNumber < LOG_NUMBER_END) return this.#nextLogNumber++;
+    const message = `${LOG_NUMBER_END} replicas were created in this data directory, which is its limit: replace it`;
+    const error = new DiskError('EOTHER', this.path, message);
+    this.#core.fail(error);
+    throw error;
   }
 
   /** Deletes a log. Durable when resolved. Its files are removed soon afterwards. */
