@@ -5,7 +5,7 @@
  *     u32 checksum of all before it
  *
  * The numbers without a width are zigzag varints. A partition number is the difference to the one before, and a live scan
- * has the length -1.
+ * has the length -1. A start from 2^52 on does not fit a varint, and is written as the difference to 2^53, which is negative.
  */
 import { ByteReader, ByteWriter, crc32c, MalformedBytesError } from '@moldau/base';
 import { ORDERS, type ScanOrder } from './shapes.ts';
@@ -28,12 +28,13 @@ export interface Cursor {
 }
 
 const CHECKSUM_BYTES = 4;
+const OFFSET_END = 2 ** 53;
 
 export function cursorText({ order, topicChecksum, total, ranges }: Cursor): string {
   const writer = new ByteWriter().uint8(ORDERS.indexOf(order)).uint32(topicChecksum).varlong(total);
   let previous = -1;
   for (const { partition, start, end } of ranges) {
-    writer.varlong(partition - previous).varlong(start);
+    writer.varlong(partition - previous).varlong(start < OFFSET_END / 2 ? start : start - OFFSET_END);
     writer.varlong(order === 'live' ? -1 : end - start);
     previous = partition;
   }
@@ -60,8 +61,9 @@ function read(reader: ByteReader): Cursor | undefined {
   const total = reader.varlong();
   const ranges: Range[] = [];
   for (let partition = -1; reader.remaining > 0; ) {
-    const [step, start, length] = [reader.varlong(), reader.varlong(), reader.varlong()];
-    if (step < 1 || start < 0 || (order !== 'live' && length < 1)) return undefined;
+    const [step, written, length] = [reader.varlong(), reader.varlong(), reader.varlong()];
+    const start = written < 0 ? written + OFFSET_END : written;
+    if (step < 1 || (order !== 'live' && length < 1)) return undefined;
     partition += step;
     ranges.push({ partition, start, end: order === 'live' ? Infinity : start + length });
   }
