@@ -198,6 +198,15 @@ describe('registry', () => {
     await api.setMode('IMPORT', { subject: scope, force: true });
   });
 
+  test('after the highest id of a context, a new schema is refused', async () => {
+    const [scope, subject] = [':.last:', ':.last:s'];
+    await api.setMode('IMPORT', { subject: scope });
+    await api.register(subject, record('R'), { id: 2 ** 31 - 2, version: 1 });
+    await api.setMode('READWRITE', { subject: scope });
+    expect(await api.register(`${subject}2`, record('S'))).toBe(2 ** 31 - 1);
+    await expect(api.register(`${subject}3`, record('T'))).rejects.toMatchObject(refused(42205));
+  });
+
   test('a context has its own ids and references, by name or by path', async () => {
     const shop = new RegistryClient({ url: `${registry.url}/contexts/.shop` });
     expect(await shop.register('money', record('Money', 'cents'))).toBe(1);
