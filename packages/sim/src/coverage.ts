@@ -48,6 +48,24 @@ export interface Coverage {
   uncleanElections: number;
   /** Dials that had no answer until their channel gave them up. */
   hungDials: number;
+  /** Inputs whose results were judged, for each loop of `@moldau/client`. */
+  transactionLoopInputs: number;
+  exactlyOnceInputs: number;
+  atLeastOnceInputs: number;
+  atMostOnceInputs: number;
+  workerInputs: number;
+  /** Programs that ran such a loop, by their transport and by the protocol of their consumer group. */
+  grpcLoops: number;
+  kafkaLoops: number;
+  classicLoops: number;
+  consumerProtocolLoops: number;
+  /** Calls of `onLost` in these programs. */
+  loopLosses: number;
+  /** Their commits of transactions that ended with OUTCOME_UNKNOWN. */
+  loopUnknownOutcomes: number;
+  /** Runs on a consumer whose last run had failed. */
+  loopReruns: number;
+  deadLetters: number;
 }
 
 /** Below this, hardly any record met a fault. */
@@ -89,6 +107,19 @@ const SUMS_MIN: Readonly<Coverage> = {
   minIsrChanges: 10,
   uncleanElections: 1,
   hungDials: 1,
+  transactionLoopInputs: 40,
+  exactlyOnceInputs: 40,
+  atLeastOnceInputs: 40,
+  atMostOnceInputs: 40,
+  workerInputs: 40,
+  grpcLoops: 6,
+  kafkaLoops: 6,
+  classicLoops: 12,
+  consumerProtocolLoops: 12,
+  loopLosses: 8,
+  loopUnknownOutcomes: 2,
+  loopReruns: 6,
+  deadLetters: 40,
 };
 
 /** As many seeds as the fixed ones of CI: fewer may all be quiet by chance. */
@@ -121,6 +152,19 @@ export function emptyCoverage(): Coverage {
     minIsrChanges: 0,
     uncleanElections: 0,
     hungDials: 0,
+    transactionLoopInputs: 0,
+    exactlyOnceInputs: 0,
+    atLeastOnceInputs: 0,
+    atMostOnceInputs: 0,
+    workerInputs: 0,
+    grpcLoops: 0,
+    kafkaLoops: 0,
+    classicLoops: 0,
+    consumerProtocolLoops: 0,
+    loopLosses: 0,
+    loopUnknownOutcomes: 0,
+    loopReruns: 0,
+    deadLetters: 0,
   };
 }
 

@@ -2,6 +2,7 @@ import type { NodeId } from '@moldau/base';
 import { SimRandom } from '@moldau/sim-host';
 import { drawEnds, type End } from './ends.ts';
 import { drawJump } from './faults/clock-jump.ts';
+import { drawLoop, type LoopOptions } from './workloads/loops/loop-plan.ts';
 
 /**
  * Assignment protocol of a group: eager (`range`) reassigns all partitions, cooperative only those that move (KIP-429).
@@ -120,7 +121,7 @@ interface KafkaClientOptions {
  * Parameters of one seed, drawn from it first (swarm testing, Groce et al. 2012): a run with few kinds of faults goes
  * deeper into them than a run with all of them. A failure prints the options. Seed and commit are enough to replay it.
  */
-export interface SimOptions extends KafkaClientOptions {
+export interface SimOptions extends KafkaClientOptions, LoopOptions {
   readonly seed: number;
   /**
    * Virtual time with faults and load. Afterwards faults end, the cluster must recover, and everything is read back.
@@ -203,6 +204,7 @@ export function drawOptions(seed: number, only?: readonly FaultKind[]): SimOptio
     topicChangeEveryMs: drawTopicChanges(seed),
     uncleanEveryMs: drawUncleanElections(seed, faultEveryMs.has('crash-after-truncation')),
     ...drawTransactions(seed),
+    ...drawLoop(seed),
     tombstoneMs: drawCompaction(seed),
     ends: drawEnds(seed),
     logDirectories: 1 + Math.floor(new SimRandom(seed).fork('directories').between(0, LOG_DIRECTORIES_MAX)),

@@ -32,6 +32,8 @@ const TRAITS = {
   'cooperative groups': [({ groupProtocol }) => groupProtocol === 'cooperative-sticky', () => true],
   'server-side assignment': [({ assignedMembers }) => assignedMembers > 0, ({ memberEpochs }) => memberEpochs > 0],
   'a share group': [({ shareMembers }) => shareMembers > 0, ({ sharedRecords }) => sharedRecords > 0],
+  'a loop of the client': [({ loop }) => loop !== 'none', ({ grpcLoops, kafkaLoops }) => grpcLoops + kafkaLoops > 0],
+  'large jobs': [({ largeJobs }) => largeJobs, ({ deadLetters }) => deadLetters > 0],
   'Kafka producers': [({ kafkaProducers }) => kafkaProducers > 0, () => true],
   'a Kafka consumer': [({ kafkaConsumer }) => kafkaConsumer, () => true],
   'a Kafka reader at the end': [({ kafkaFinalReader }) => kafkaFinalReader, () => true],

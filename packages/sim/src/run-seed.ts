@@ -19,6 +19,7 @@ import type { WorkloadContext } from './workloads/context.ts';
 import { FinalReader } from './workloads/final-reader.ts';
 import { GroupWorkload } from './workloads/kafka/group-workload.ts';
 import { TransactionWorkload } from './workloads/kafka/transaction-workload.ts';
+import { LoopWorkload } from './workloads/loops/loop-workload.ts';
 import { operatorMachine } from './workloads/operator.ts';
 import { ProducerWorkload } from './workloads/producers.ts';
 import { ReassignerWorkload } from './workloads/reassigner.ts';
@@ -36,6 +37,8 @@ const BOOT_MS_MAX = 60_000;
 const GROUPS_MS_MAX = 60_000;
 /** Time for open transactions to expire: their longest timeout, and the delays of a coordinator that was just elected. */
 const TRANSACTIONS_MS_MAX = 40_000;
+/** Time for the loops of the client to finish: sessions and transactions of ended programs must expire first. */
+const LOOPS_MS_MAX = 60_000;
 const READ_MS_MAX = 60_000;
 const STOP_MS_MAX = 60_000;
 
@@ -135,11 +138,13 @@ async function runWorld(world: World): Promise<void> {
   const reassigner = new ReassignerWorkload(context);
   const groups = new GroupWorkload(context);
   const transactions = new TransactionWorkload(context);
+  const loops = new LoopWorkload(context);
   const clients = [
     consumer.machine,
     ...producers.map(({ machine }) => machine),
     ...groups.machines,
     ...transactions.machines,
+    ...loops.machines,
   ];
 
   const driver = new FaultDriver(world, clients);
@@ -148,9 +153,13 @@ async function runWorld(world: World): Promise<void> {
   operatorMachine(world).start();
   if (!(await world.runUntil(() => administrator.ready && complaints(world).length === 0, BOOT_MS_MAX)))
     throw new BrokenPromise('boot', complaints(world).join('; ') || 'the topics cannot be created');
+  loops.prepare();
+  if (!(await world.runUntil(() => loops.isReady && complaints(world).length === 0, BOOT_MS_MAX)))
+    throw new BrokenPromise('boot', complaints(world).join('; ') || 'the topics of the loop cannot be created');
 
   // Every new cluster elects leaders and fills its ISRs, so the boot does not count as coverage.
   Object.assign(world.coverage, emptyCoverage());
+  loops.start();
   for (const machine of clients) machine.start();
   if (options.reassignEveryMs > 0) reassigner.machine.start();
   if (options.uncleanEveryMs > 0) uncleanElectorMachine(context).start();
@@ -160,13 +169,14 @@ async function runWorld(world: World): Promise<void> {
   driver.end();
   if (world.clockStartMs > 0 && world.nowMs > ROUND_UPTIME_AFTER_MS) world.met.add('years of uptime');
   context.loading = false;
-  for (const machine of [...producers.map((each) => each.machine), ...groups.machines, ...transactions.machines]) {
-    if (!machine.running) machine.start();
-  }
+  for (const machine of clients) if (machine !== consumer.machine && !machine.running) machine.start();
   await runUntilContent(world, options.healMsMax, function* () {
     if (producers.some(({ isWriting }) => isWriting)) yield 'records are neither acknowledged nor refused';
     yield* complaints(world);
   });
+  if (!(await world.runUntil(() => loops.finish() === undefined, LOOPS_MS_MAX)))
+    world.ghost.loopSeen({ kind: 'standing', what: loops.finish() ?? '' });
+  world.check();
   if (!(await world.runUntil(() => openTransactions(world).length === 0, TRANSACTIONS_MS_MAX))) {
     world.ghost.transactionSeen({ kind: 'hanging', what: openTransactions(world).join('; ') });
     world.check();

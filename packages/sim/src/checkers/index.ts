@@ -11,6 +11,11 @@ import { oneCoordinator } from './groups/one-coordinator.ts';
 import { oneOwner } from './groups/one-owner.ts';
 import { sharedUntilAcknowledged } from './groups/shared-until-acknowledged.ts';
 import { staleEpochsAreRefused } from './groups/stale-epochs-are-refused.ts';
+import { atLeastOneResult } from './loops/at-least-one-result.ts';
+import { atMostOneResult } from './loops/at-most-one-result.ts';
+import { completeDeadLetters } from './loops/complete-dead-letters.ts';
+import { exactlyOneResult } from './loops/exactly-one-result.ts';
+import { neverSilent } from './loops/never-silent.ts';
 import { brokerEpochsAreUnique } from './metadata/broker-epochs-are-unique.ts';
 import { epochsGrow } from './metadata/epochs-grow.ts';
 import { internalTopicsAreReplicated } from './metadata/internal-topics-are-replicated.ts';
@@ -123,5 +128,10 @@ export const INVARIANTS: readonly Invariant[] = [
   isolation,
   copiedOnce,
   nothingHangs,
+  exactlyOneResult,
+  atLeastOneResult,
+  atMostOneResult,
+  completeDeadLetters,
+  neverSilent,
   deposedLeaderIsSilent,
 ];

@@ -9,6 +9,7 @@ import type {
   TopicId,
 } from '@moldau/base';
 import { type GroupEvent, GroupHistory } from './group-history.ts';
+import type { LoopEvent } from './loop-history.ts';
 import type { PartitionGhost, Witnessed, WitnessKind } from './partition-ghost.ts';
 import { partitionKey } from './partition-key.ts';
 import { ReplicaCopies } from './replica-copies.ts';
@@ -63,6 +64,7 @@ export class Ghost {
   /** What members of consumer groups did and saw. */
   readonly groups: GroupHistory = new GroupHistory();
   readonly transactions: TransactionHistory = new TransactionHistory();
+  readonly loops: LoopEvent[] = [];
   /** Maps broker and epoch of a registration to the latest possible end of its lease, in true time. */
   readonly #leaseEnds = new Map<NodeId, Map<BrokerEpoch, number>>();
 
@@ -184,6 +186,11 @@ export class Ghost {
 
   transactionSeen(event: TransactionEvent): void {
     this.transactions.events.push(event);
+    this.isAlarmed = true;
+  }
+
+  loopSeen(event: LoopEvent): void {
+    this.loops.push(event);
     this.isAlarmed = true;
   }
 

@@ -1,11 +1,17 @@
+// biome-ignore lint/style/noRestrictedImports: the ghost reads each batch within the event that appends it
+import { gunzipSync } from 'node:zlib';
 import { assert, type LeaderEpoch, type Offset, type ProducerId } from '@moldau/base';
 import {
+  BATCH_HEADER_BYTES,
   type BatchHeader,
+  type BatchRecord,
+  compressionCodec,
   decodeMarker,
   isControl,
   isTransactional,
   type RecordData,
   readBatchRecords,
+  readRecords,
   splitBatches,
 } from '@moldau/records';
 
@@ -26,6 +32,12 @@ const byteDecoder = new TextDecoder('latin1');
 
 export function keyText(key: Uint8Array): string {
   return byteDecoder.decode(key);
+}
+
+/** No workload compresses. A broker uses gzip for a dead letter that is too large otherwise. */
+function recordsOf(bytes: Uint8Array, header: BatchHeader, position: number): readonly BatchRecord[] {
+  if (compressionCodec(header) === 0) return readBatchRecords(bytes, header, position);
+  return readRecords(gunzipSync(bytes.subarray(position + BATCH_HEADER_BYTES, position + header.sizeBytes)), header);
 }
 
 function remembered(header: BatchHeader, record: RecordData): GhostRecord {
@@ -76,7 +88,7 @@ export class ReplicaLog {
       assert(header.baseOffset >= this.#endOffset, 'an appended batch must start at or after the log end offset', {
         baseOffset: header.baseOffset,
       });
-      for (const record of readBatchRecords(batches, header, position)) {
+      for (const record of recordsOf(batches, header, position)) {
         const known = remembered(header, record);
         this.#records.set(record.offset, known);
         added.push({ offset: record.offset, record: known });
@@ -109,7 +121,7 @@ export class ReplicaLog {
   /** Adds those records of whole batches that lie within the log and are still unknown. */
   complete(batches: Uint8Array): void {
     for (const { header, position } of splitBatches(batches)) {
-      for (const record of readBatchRecords(batches, header, position)) {
+      for (const record of recordsOf(batches, header, position)) {
         if (record.offset >= this.#endOffset || this.#records.has(record.offset)) continue;
         this.#records.set(record.offset, remembered(header, record));
       }
@@ -121,7 +133,7 @@ export class ReplicaLog {
     const kept = new Set<Offset>();
     for (const bytes of batches) {
       for (const { header, position } of splitBatches(bytes))
-        for (const { offset } of readBatchRecords(bytes, header, position)) kept.add(offset);
+        for (const { offset } of recordsOf(bytes, header, position)) kept.add(offset);
     }
     for (const offset of this.#records.keys())
       if (offset >= from && offset < to && !kept.has(offset)) this.#records.delete(offset);

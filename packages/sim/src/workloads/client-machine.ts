@@ -1,5 +1,5 @@
 import { InvariantError, type Ports } from '@moldau/base';
-import { Client, type ClientErrorCode, MoldauError } from '@moldau/client';
+import { Client, type ClientErrorCode, MoldauError, type Tracing } from '@moldau/client';
 import { SimDisk } from '@moldau/sim-host';
 import { Machine } from '../world/machine.ts';
 import { bootstrapBrokers } from '../world/nodes.ts';
@@ -17,17 +17,21 @@ export function clientMachine(
   host: string,
   run: (client: Client, ports: Ports, life: number) => void,
   bootstrap: readonly string[] = bootstrapBrokers(),
+  tracing?: Tracing,
 ): Machine<Client> {
   const machine: Machine<Client> = new Machine<Client>(world.parts, {
     host,
     clockRate: 1,
     disk: new SimDisk(world.random.fork(`disk ${host}`)),
     boot: async (ports) => {
-      const client = new Client(ports, {
-        bootstrap,
-        clientId: host,
-        attemptTimeoutMs: ATTEMPT_TIMEOUT_MS,
-      });
+      const client = new Client(
+        { ...ports, ...(tracing && { tracing }) },
+        {
+          bootstrap,
+          clientId: host,
+          attemptTimeoutMs: ATTEMPT_TIMEOUT_MS,
+        },
+      );
       run(client, ports, machine.lifeNumber);
       return client;
     },

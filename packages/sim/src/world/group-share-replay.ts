@@ -2,6 +2,7 @@ import { decodeShareRecord, ShareState } from '@moldau/broker';
 import { topicByName } from '@moldau/metadata';
 import { readBatchRecords } from '@moldau/records';
 import { newestImage } from '../checkers/partition-state.ts';
+import { LOOP_GROUP } from '../workloads/loops/loop-topics.ts';
 import { SHARE_GROUP } from '../workloads/topics.ts';
 import { storedBatches } from './byte-identity.ts';
 import type { World } from './world.ts';
@@ -13,17 +14,28 @@ export type SharesKnown = ReadonlyMap<number, readonly string[]>;
 
 /** Returns the states that the coordinators hold in memory. */
 export function sharesInMemory(world: World): SharesKnown {
-  const image = newestImage(world.watch.observation);
   const known = new Map<number, readonly string[]>();
+  for (const { partition, shard } of shardsOf(world)) {
+    const states = [SHARE_GROUP, LOOP_GROUP].flatMap((group) => [...shard.list(group)]);
+    known.set(partition, states.map(({ key, value }) => lineOf(nameOf(key), value)).sort());
+  }
+  return known;
+}
+
+/** Returns the start offset of a group in each partition of its only topic, as its coordinators know it. */
+export function shareStarts(world: World, group: string): ReadonlyMap<number, number> {
+  const states = [...shardsOf(world)].flatMap(({ shard }) => [...shard.list(group)]);
+  return new Map(states.map(({ key, value }) => [key.partition, value.startOffset]));
+}
+
+function* shardsOf(world: World) {
+  const image = newestImage(world.watch.observation);
   for (const { partition } of (image && topicByName(image, SHARE_STATE_TOPIC))?.partitions ?? []) {
     for (const { node } of world.brokers.values()) {
       const shard = node?.shareStates.inspect(partition);
-      if (shard === undefined || shard.fault !== undefined) continue;
-      const states = [...shard.list(SHARE_GROUP)].map(({ key, value }) => lineOf(nameOf(key), value));
-      known.set(partition, states.sort());
+      if (shard !== undefined && shard.fault === undefined) yield { partition, shard };
     }
   }
-  return known;
 }
 
 /** Returns the differences between what each coordinator knew before a clean stop and a replay of its log. */

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { InvariantViolation } from '../../src/checkers/checker.ts';
 import { INVARIANTS } from '../../src/checkers/index.ts';
 import { GROUP_STORIES } from './group-stories.ts';
+import { LOOP_STORIES } from './loop-stories.ts';
 import { METADATA_STORIES } from './metadata-stories.ts';
 import { MODERN_GROUP_STORIES } from './modern-group-stories.ts';
 import { PARTITION_STORIES } from './partition-stories.ts';
@@ -18,6 +19,7 @@ const STORIES: Readonly<Record<string, readonly Story[]>> = {
   ...PARTITION_STORIES,
   ...GROUP_STORIES,
   ...TRANSACTION_STORIES,
+  ...LOOP_STORIES,
 };
 
 const CHECKERS = path.join(import.meta.dirname, '../../src/checkers');

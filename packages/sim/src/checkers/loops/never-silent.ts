@@ -1,0 +1,18 @@
+import { loopEvents } from '../../ghost/loop-history.ts';
+import { complain, type Invariant } from '../checker.ts';
+
+export const neverSilent: Invariant = {
+  name: 'loops/never-silent',
+  sentence:
+    'A loop, run or worker ends without an error only when its program tells it to. On the healed cluster it finishes all inputs, and ends when it is told to.',
+  create() {
+    const check = complain(neverSilent.name);
+    const events = loopEvents();
+    return ({ ghost }) => {
+      for (const event of events(ghost.loops)) {
+        if (event.kind === 'returned') check(event.isAsked, () => `the loop of ${event.host} ends without an error`);
+        else if (event.kind === 'standing') check(false, () => `the loops stand still: ${event.what}`);
+      }
+    };
+  },
+};

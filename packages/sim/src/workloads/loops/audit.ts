@@ -1,0 +1,99 @@
+import { assert, utf8Decode } from '@moldau/base';
+import { type Client, type Message, string } from '@moldau/client';
+import { partitionsOfTopic } from '../../faults/process-faults.ts';
+import type { DeadLetter, GroupAudit, RecordContent, WorkerAudit } from '../../ghost/loop-history.ts';
+import { shareStarts } from '../../world/group-share-replay.ts';
+import type { World } from '../../world/world.ts';
+import { sleep } from '../client-machine.ts';
+import { isTransactional, type LoopKind } from './loop-plan.ts';
+import {
+  DEAD_LETTER_TOPIC,
+  deadLetterBytesMax,
+  INPUT_PARTITIONS,
+  INPUT_TOPIC,
+  inputName,
+  LOOP_GROUP,
+  RESULT_TOPIC,
+} from './loop-topics.ts';
+import type { LoopState } from './program.ts';
+
+const ORIGIN = '__dlq.errors.';
+const POLL_MS = 50;
+
+/** Returns the input partitions that the group has not finished. @throws MoldauError */
+export async function unfinished(world: World, client: Client): Promise<string[]> {
+  const reached = world.options.loop === 'worker' ? shareStarts(world, LOOP_GROUP) : await committedOffsets(client);
+  return Array.from({ length: INPUT_PARTITIONS }, (_, partition) => {
+    const end = world.ghost.end({ topic: INPUT_TOPIC, partition });
+    return reached.get(partition) === end ? [] : [`partition ${partition} is at ${reached.get(partition)} of ${end}`];
+  }).flat();
+}
+
+async function committedOffsets(client: Client): Promise<ReadonlyMap<number, number>> {
+  const { partitions } = await client.admin().describeGroup(LOOP_GROUP);
+  return new Map(partitions.map(({ partition, committedOffset }) => [partition, Number(committedOffset ?? 0)]));
+}
+
+/** Reads inputs, results and dead letters after all programs have ended. @throws MoldauError */
+export async function audit(
+  world: World,
+  client: Client,
+  loop: LoopKind,
+  state: LoopState,
+): Promise<GroupAudit | WorkerAudit> {
+  const { options } = world;
+  const inputs = (await readAll(world, client, INPUT_TOPIC)).map((message) => {
+    return { ...contentOf(message), name: inputName(message), leaderChanges: leaderChangesSince(world, message) };
+  });
+  const results = isTransactional(options)
+    ? (await readAll(world, client, RESULT_TOPIC)).map(({ value }) => value ?? '')
+    : state.results;
+  if (loop === 'worker') {
+    const deadLetters = (await readAll(world, client, DEAD_LETTER_TOPIC)).map(deadLetterOf);
+    return { kind: 'worker-audit', inputs, results, deadLetters, deadLetterBytesMax: deadLetterBytesMax(options) };
+  }
+  const delivery = loop === 'transaction' ? 'exactly-once' : loop;
+  return { kind: 'group-audit', delivery, inputs, results, interruptedMax: state.interruptedMax };
+}
+
+/** Reads a topic with `read-committed` up to its true end. An open transaction holds it up until its timeout. */
+async function readAll(world: World, client: Client, topic: string): Promise<readonly Message<string, string>[]> {
+  const consumer = client.consumer({ assignments: [{ topic, from: 'earliest' }], key: string(), value: string() });
+  const messages: Message<string, string>[] = [];
+  const isAtEnd = ({ partition }: { readonly partition: number }): boolean =>
+    Number(consumer.position(topic, partition) ?? 0) >= (world.ghost.end({ topic, partition }) ?? 0);
+  const read = async (): Promise<void> => {
+    for await (const message of consumer) messages.push(message);
+  };
+  // The last records may be markers, so the loop gets no message that shows the end.
+  const close = async (): Promise<void> => {
+    while (!consumer.assignments().every(isAtEnd)) await sleep(client.ports, POLL_MS);
+    await consumer.close();
+  };
+  try {
+    await consumer.start();
+    await Promise.all([read(), close()]);
+  } finally {
+    await consumer.close();
+  }
+  return messages;
+}
+
+function leaderChangesSince(world: World, { partition, offset }: Message<string, string>): number {
+  const found = partitionsOfTopic(world, INPUT_TOPIC).find(({ state }) => state.partition === partition);
+  assert(found !== undefined, 'a partition that was read must exist');
+  const epochs = world.ghost.logsOf(found.key).map(([, log]) => log.at(Number(offset))?.epoch ?? Infinity);
+  return found.state.leaderEpoch - Math.min(...epochs);
+}
+
+function contentOf({ key, value, headers }: Message<string, string>): RecordContent {
+  const own = headers.filter(({ name }) => !name.startsWith(ORIGIN));
+  return { key, value, headers: own.map((header) => `${header.name}=${header.value && utf8Decode(header.value)}`) };
+}
+
+function deadLetterOf(message: Message<string, string>): DeadLetter {
+  const origin = (part: string): string =>
+    utf8Decode(message.headers.find(({ name }) => name === `${ORIGIN}${part}`)?.value ?? new Uint8Array(0));
+  const input = inputName({ partition: origin('partition'), offset: origin('offset') });
+  return { ...contentOf(message), input, isMarked: origin('content.missing') !== '' };
+}

@@ -1,0 +1,42 @@
+import { type Codec, string } from '@moldau/client';
+import { sleep } from '../client-machine.ts';
+import { DOOMED, UNREADABLE } from './feeder.ts';
+import { INPUT_TOPIC, inputName, LOOP_GROUP } from './loop-topics.ts';
+import { codeOf, noteReturned, type Program, RETRY_MS } from './program.ts';
+
+/** With the most, the group's limit of deliveries gives a job up before the worker does. */
+const RETRIES_MAX = 4;
+/** Handlers of doomed jobs throw at multiples of this time, as if they all waited for one service. */
+const OUTAGE_MS = 50;
+
+const JOB: Codec<string> = {
+  encode: string().encode,
+  decode(bytes) {
+    const value = string().decode(bytes);
+    if (value.startsWith(UNREADABLE)) throw new Error('the job cannot be read');
+    return value;
+  },
+};
+
+/** Runs a worker, and another one if it fails. */
+export async function runWorker(program: Program): Promise<void> {
+  const { world, client, ports, random, mishaps, concurrency, signal, isKafka } = program;
+  for (;;) {
+    const retries = random.chance(0.5) ? 0 : Math.floor(random.between(1, RETRIES_MAX + 1));
+    const options = { group: LOOP_GROUP, concurrency, retries, value: JOB, signal };
+    const backoff = isKafka ? {} : { backoff: { firstMs: OUTAGE_MS } };
+    const worker = client.worker(INPUT_TOPIC, { ...options, ...backoff }, async (job) => {
+      await mishaps.inHandler();
+      if (!job.value?.startsWith(DOOMED)) return void program.state.results.push(inputName(job));
+      await sleep(ports, OUTAGE_MS - (world.nowMs % OUTAGE_MS));
+      throw new Error('the service is down');
+    });
+    try {
+      await worker.closed;
+      return noteReturned(program);
+    } catch (error) {
+      codeOf(program, error);
+    }
+    await sleep(ports, RETRY_MS);
+  }
+}
