@@ -165,7 +165,9 @@ test('DescribeConfigs: a group has the configs of share groups', async () => {
   world.controller.commit([{ record: { kind: 'config', value } }]);
   await world.run(500);
   const { configs } = await describe(world.kafka(1), GROUP, 'g');
-  expect(configs.map(({ name }) => name)).toEqual(GROUP_CONFIGS.map(({ name }) => name));
+  expect(configs.map(({ name }) => name)).toEqual(
+    GROUP_CONFIGS.filter((each) => !each.isListedOnlyIfSet).map(({ name }) => name),
+  );
   expect(configs.find(({ name }) => name === value.name)).toMatchObject({ value: '9', configSource: 8 });
 });
 

@@ -42,6 +42,7 @@ import {
   type SyncRequest,
 } from './group-types.ts';
 import { heartbeatFault } from './modern/heartbeat-checks.ts';
+import { memberTimes } from './modern/member-times.ts';
 import { describeModern, type ModernDescription } from './modern/modern-description.ts';
 import { type ModernGroupState, type ModernHeartbeat, type Refusal, refuse } from './modern/modern-group.ts';
 import type { ModernOutcome } from './modern/modern-groups.ts';
@@ -174,6 +175,7 @@ export class GroupCoordinator {
       stopProcess,
       logger,
       settings,
+      timesOf: (type, groupId) => memberTimes(topic.image, settings, { type, groupId }),
       counters: this.#counters,
       events: ports.events,
       patterns: this.#patterns,
@@ -307,7 +309,7 @@ export class GroupCoordinator {
     request: ModernHeartbeat,
     { needsMemberId }: { readonly needsMemberId: boolean },
   ): Promise<ModernHeartbeatOutcome> {
-    const heartbeatIntervalMs = this.#heartbeatIntervalMs(type);
+    const { heartbeatIntervalMs } = this.#context.timesOf(type, groupId);
     const fault = this.#modernFault(type) ?? heartbeatFault(type, request, { needsMemberId });
     if (fault !== undefined) return { ...fault, heartbeatIntervalMs };
     const shard = this.#shardOf(groupId);
@@ -541,14 +543,6 @@ export class GroupCoordinator {
     let count = 0;
     for (const { groups, modern } of this.#shards) count += groups.size + modern.groups.size;
     return count;
-  }
-
-  /** A member must be able to miss a heartbeat, whatever the settings are. */
-  #heartbeatIntervalMs(type: ModernGroupType): number {
-    const settings = this.#settings;
-    return type === 'share'
-      ? Math.min(settings.shareHeartbeatIntervalMs, Math.floor(settings.shareSessionTimeoutMs / 3))
-      : Math.min(settings.consumerHeartbeatIntervalMs, Math.floor(settings.consumerSessionTimeoutMs / 3));
   }
 
   /** Groups of a new kind are refused until all brokers can read their records. */

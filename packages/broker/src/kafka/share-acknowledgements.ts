@@ -38,8 +38,11 @@ export function acknowledgeAll(
       }
       const led = share.lead({ groupId, ...of }, memberId, access);
       if ('code' in led) refuse(of, led);
-      else
-        outcomes.push(led.acknowledge(memberId, acknowledgements).then((code) => ({ ...of, error: explained(code) })));
+      else {
+        const isRefusedRenewal = led.refusesRenewal(acknowledgements);
+        const applied = led.acknowledge(memberId, acknowledgements);
+        outcomes.push(applied.then((code) => ({ ...of, error: explained(code, isRefusedRenewal) })));
+      }
     }
   }
   return Promise.all(outcomes);
@@ -65,8 +68,9 @@ function decoded(batches: Batches, mayRenew: boolean): readonly Acknowledgement[
   return acknowledgements;
 }
 
-function explained(code: ErrorCode | undefined): AcknowledgeOutcome['error'] {
+function explained(code: ErrorCode | undefined, isRefusedRenewal: boolean): AcknowledgeOutcome['error'] {
   if (code === undefined) return undefined;
   if (code !== 'INVALID_RECORD_STATE') return { code, message: code };
+  if (isRefusedRenewal) return { code, message: 'the group renews no locks (share.renew.acknowledge.enable)' };
   return { code, message: 'the member no longer has all of these records; they are delivered again' };
 }

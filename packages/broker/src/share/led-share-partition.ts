@@ -6,6 +6,7 @@ import { Backoff, pause } from '../backoff.ts';
 import type { Partition, PartitionReader } from '../partition/partition.ts';
 import type { PartitionLeader } from '../partition/partition-leader.ts';
 import { readFault } from '../service/fetch.ts';
+import { recordByTime } from '../service/record-by-time.ts';
 import type { TurnTask } from '../turn.ts';
 import { DeadLetters } from './dead-letters.ts';
 import type { ShareContext } from './share-context.ts';
@@ -192,6 +193,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (this.#hasEnded) return Promise.resolve('NOT_LEADER_OR_FOLLOWER');
     // The locks of an earlier leader are not known here.
     if (this.#state === undefined) return Promise.resolve('INVALID_RECORD_STATE');
+    if (this.refusesRenewal(acknowledgements)) return Promise.resolve('INVALID_RECORD_STATE');
     const now = this.#now();
     const result = this.#state.acknowledge(memberId, acknowledgements, now);
     if (result.error !== undefined) return Promise.resolve(result.error);
@@ -200,6 +202,11 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     const count = acknowledgements.reduce((sum, { first, end }) => sum + end - first, 0);
     if (this.#context.requests.bugs.has('share-acknowledged-before-stored')) return Promise.resolve(undefined);
     return this.#confirmed(result.change, count);
+  }
+
+  /** Whether one of the acknowledgements is a renewal, and the group allows none. */
+  refusesRenewal(acknowledgements: readonly Acknowledgement[]): boolean {
+    return !this.config.allowsRenewals && acknowledgements.some(({ type }) => type === 'renew');
   }
 
   /** The member has left: its records are available for others. */
@@ -427,7 +434,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         if (startOffset < 0) {
           // The high watermark may be too low until it has reached the start of this epoch.
           if (!this.#leader.reachedEpochStart) throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'not settled');
-          startOffset = this.#firstOffset();
+          startOffset = await this.#firstOffset();
           await states.write(this.key, this.#nextWriter(), { startOffset, batches: [] });
         }
         if (this.#hasEnded) return;
@@ -442,8 +449,15 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     }
   }
 
-  #firstOffset(): Offset {
-    return this.config.offsetReset === 'earliest' ? this.partition.log.startOffset : this.partition.highWatermark;
+  /** @throws RequestError */
+  async #firstOffset(): Promise<Offset> {
+    const { offsetReset } = this.config;
+    const { log, highWatermark } = this.partition;
+    if (offsetReset === 'earliest') return log.startOffset;
+    if (offsetReset === 'latest') return highWatermark;
+    const sinceMs = Math.max(0, this.#now().wallMs - offsetReset.agoMs);
+    const found = await recordByTime(this.#context.requests, this.partition, sinceMs);
+    return Math.min(found?.offset ?? highWatermark, highWatermark);
   }
 
   async #write(): Promise<void> {

@@ -58,7 +58,11 @@ export class ModernDriver {
   ) {
     this.topics = new TestTopics(Object.entries(topics));
     this.#type = more.type ?? 'consumer';
-    this.#settings = { ...GROUP_SETTINGS_DEFAULT, ...more.settings };
+    this.#settings = {
+      ...GROUP_SETTINGS_DEFAULT,
+      sessionTimeoutMs: () => GROUP_SETTINGS_DEFAULT.consumerSessionTimeoutMs,
+      ...more.settings,
+    };
     this.#bugs = more.bugs ?? NO_BUGS;
     this.group = this.#newGroup();
   }

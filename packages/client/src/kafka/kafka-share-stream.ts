@@ -36,6 +36,7 @@ export interface MemberSubscribe extends ShareSubscribe {
   readonly memberId: string;
 }
 
+type Unsent = ShareAcknowledgement & { readonly of: MemberSubscribe };
 type Fetched = ResponseOf<typeof shareFetch>;
 
 /**
@@ -52,7 +53,7 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
   readonly #holders = new Map<number, { readonly of: MemberSubscribe; records: number }>();
   /** The partitions that the broker has in the session. */
   #session: ReadonlyMap<string, MemberSubscribe> = new Map();
-  readonly #acknowledgements: (ShareAcknowledgement & { readonly of: MemberSubscribe })[] = [];
+  readonly #acknowledgements: Unsent[] = [];
   #epoch = 0;
   /** Number of acquired records, and its limit. */
   #records = 0;
@@ -109,7 +110,12 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
   async #run(): Promise<void> {
     this.#isRunning = true;
     while (this.#acknowledgements.length > 0 || this.#wantsRecords) {
-      if (this.#acknowledgements.length > 0) await this.#acknowledge();
+      // Renewals go apart from outcomes: a broker that refuses one refuses all acknowledgements of its partition with it.
+      const all = this.#acknowledgements.splice(0);
+      for (const isRenewAck of [true, false]) {
+        const some = all.filter(({ outcome }) => (outcome === 'renew') === isRenewAck);
+        if (some.length > 0) await this.#acknowledge(some, isRenewAck);
+      }
       if (this.#wantsRecords) await this.#fetch();
     }
     this.#isRunning = false;
@@ -168,15 +174,14 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
     return SharePush.create({ subscription, records, acquired, lockMs });
   }
 
-  async #acknowledge(): Promise<void> {
-    const all = this.#acknowledgements.splice(0);
+  async #acknowledge(all: readonly Unsent[], isRenewAck: boolean): Promise<void> {
     const partitions = byTopicName(all, ({ of }) => keyOf(of)).map(({ items }) => ({
       ...present(items[0], 'an acknowledgement').of,
       items,
     }));
     const request = {
       ...this.#nextInSession(partitions[0]),
-      isRenewAck: all.some(({ outcome }) => outcome === 'renew'),
+      isRenewAck,
       topics: byTopicId(partitions, ({ partition, items }) => ({
         partitionIndex: partition,
         acknowledgementBatches: acknowledgementBatches(items),

@@ -11,7 +11,7 @@ export interface AcknowledgementBatch {
 
 /**
  * Returns the acknowledgements of one partition as Kafka needs them: by ascending offset, and each record once. The last
- * outcome of a record counts, because it may follow a renewal that is not sent yet.
+ * outcome of a record counts.
  */
 export function acknowledgementBatches(
   acknowledgements: readonly Pick<ShareAcknowledgement, 'firstOffset' | 'endOffset' | 'outcome'>[],

@@ -10,6 +10,7 @@ import {
   configProblem,
   configResourceKey,
   describeConfigs,
+  groupConfigProblem,
   keptValue,
   listValue,
   METADATA_BATCH_VERSION,
@@ -96,6 +97,7 @@ function plainChanges(image: ClusterImage, { resource, changes, replace }: Alter
       configProblem(resource.type, name, value) ??
       validationConfigProblem(image, { name, value }) ??
       skippedRecordsProblem(image, { name, value }) ??
+      groupConfigProblem(image, { name, value }) ??
       mirrorConfigProblem(
         image,
         { name: resource.name, state: topicMirrorState(image, resource.name) },

@@ -1,9 +1,52 @@
-import { type ConfigDefinition, int } from './config-definition.ts';
+import { type ConfigDefinition, type ConfigType, int } from './config-definition.ts';
 
 const GROUP_AND_CLUSTER = ['group', 'cluster'] as const;
 
-/** Configs of share groups. The names on the cluster are those of Kafka's brokers. */
+const NEEDS_LEVEL = 'Needs level 10 of metadata.version.';
+
+/** The bounds are the defaults of Kafka's brokers. Without a value, the setting of the coordinator's node applies. */
+function timesOf(type: 'consumer' | 'share', member: string): ConfigDefinition[] {
+  const time = (name: string, bounds: ConfigType, doc: string): ConfigDefinition => ({
+    name,
+    defaultName: name,
+    type: bounds,
+    defaultValue: undefined,
+    scopes: ['group'],
+    isListedOnlyIfSet: true,
+    doc: `${doc} Default: group.${name}. ${NEEDS_LEVEL}`,
+  });
+  return [
+    time(
+      `${type}.session.timeout.ms`,
+      int(45_000, 60_000),
+      `How many ms ${member} may be silent before it is removed.`,
+    ),
+    time(
+      `${type}.heartbeat.interval.ms`,
+      int(5000, 15_000),
+      `How often ${member} sends heartbeats, in ms; at least three times in a session.`,
+    ),
+  ];
+}
+
+/** Configs that brokers below level 10 of `metadata.version` would ignore. */
+export const GROUP_CONFIGS_OF_LEVEL_10: readonly ConfigDefinition[] = [
+  ...timesOf('consumer', 'a member with `group.protocol=consumer`'),
+  ...timesOf('share', 'a member of a share group'),
+  {
+    name: 'share.renew.acknowledge.enable',
+    defaultName: 'share.renew.acknowledge.enable',
+    type: { kind: 'boolean' },
+    defaultValue: 'true',
+    scopes: ['group'],
+    isListedOnlyIfSet: true,
+    doc: `Whether the members of a share group may renew the lock of a record. ${NEEDS_LEVEL}`,
+  },
+];
+
+/** Configs of groups. The names on the cluster are those of Kafka's brokers. */
 export const GROUP_CONFIGS: readonly ConfigDefinition[] = [
+  ...GROUP_CONFIGS_OF_LEVEL_10,
   {
     name: 'share.record.lock.duration.ms',
     defaultName: 'group.share.record.lock.duration.ms',
@@ -31,10 +74,10 @@ export const GROUP_CONFIGS: readonly ConfigDefinition[] = [
   {
     name: 'share.auto.offset.reset',
     defaultName: 'share.auto.offset.reset',
-    type: { kind: 'choice', values: ['latest', 'earliest'] },
+    type: { kind: 'text' },
     defaultValue: 'latest',
     scopes: ['group'],
-    doc: 'Where a share group starts in a partition that it has never read.',
+    doc: 'Where a share group starts in a partition that it has never read: latest, earliest, or at the records of a time ago, as in by_duration:PT1H (ISO 8601, from level 10 of metadata.version on).',
   },
   {
     name: 'share.isolation.level',

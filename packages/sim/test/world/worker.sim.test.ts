@@ -252,3 +252,14 @@ test('worker: a failure while records arrive rejects `closed`', async () => {
   });
   expect(outcome).toMatchObject({ message: expect.stringContaining('out of memory') });
 });
+
+test('workers over Kafka: a refused renewal does not take the outcomes of other jobs along', async () => {
+  await newJobs('unrenewed', { 'share.record.lock.duration.ms': '6000', 'share.renew.acknowledge.enable': 'false' });
+  await send('unrenewed', numbers(60));
+  const handle: Handler = ({ value }, ports) => sleep(ports, Number(value) * 60);
+  const hand = hire('unrenewed', 'a', handle, { protocol: 'Kafka', concurrency: 100 });
+  await world.until(() => hand.jobs.length >= 60, 'all jobs');
+  await world.run(12_000);
+  expect(valuesOf([hand])).toEqual(numbers(60).map(Number));
+  hand.kill();
+});

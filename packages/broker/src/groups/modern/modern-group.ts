@@ -39,10 +39,10 @@ const NEVER = Number.POSITIVE_INFINITY;
 
 export type ModernGroupState = 'Empty' | 'Reconciling' | 'Stable';
 
-export type ModernSettings = Pick<
-  GroupSettings,
-  'consumerSessionTimeoutMs' | 'consumerGroupSizeMax' | 'shareSessionTimeoutMs' | 'shareGroupSizeMax'
->;
+export interface ModernSettings extends Pick<GroupSettings, 'consumerGroupSizeMax' | 'shareGroupSizeMax'> {
+  /** Asked at each heartbeat, because the configs of the group may change. */
+  readonly sessionTimeoutMs: () => number;
+}
 
 /** A heartbeat. Null and -1 mean that a value has not changed since the last one. */
 export interface ModernHeartbeat {
@@ -336,9 +336,7 @@ export class ModernGroup {
   }
 
   #sessionMs(memberId: string): number {
-    if (this.type === 'share') return this.#settings.shareSessionTimeoutMs;
-    const classic = this.stored.members.get(memberId)?.classic;
-    return classic?.sessionTimeoutMs ?? this.#settings.consumerSessionTimeoutMs;
+    return this.stored.members.get(memberId)?.classic?.sessionTimeoutMs ?? this.#settings.sessionTimeoutMs();
   }
 
   /** Finds out who sends a heartbeat, and whether its epoch is the right one. */

@@ -203,8 +203,11 @@ export class ModernGroups {
   }
 
   #newGroup(type: ModernGroupType, groupId: string): ModernGroup {
-    const { settings, patterns, bugs } = this.#context;
-    return new ModernGroup(new ModernState(type, groupId), settings, patterns, bugs);
+    const { settings, timesOf, patterns, bugs } = this.#context;
+    const { consumerGroupSizeMax, shareGroupSizeMax } = settings;
+    const sessionTimeoutMs = (): number => timesOf(type, groupId).sessionTimeoutMs;
+    const own = { consumerGroupSizeMax, shareGroupSizeMax, sessionTimeoutMs };
+    return new ModernGroup(new ModernState(type, groupId), own, patterns, bugs);
   }
 
   #patternFault({ pattern }: ModernHeartbeat): Refusal | undefined {
