@@ -26,6 +26,11 @@ import {
 import type { ModernHeartbeat } from '../groups/modern/modern-group.ts';
 import type { ModernGroupType } from '../groups/modern/modern-records.ts';
 
+/** The records of a member hold its rebalance timeout in 32 bits with a sign. gRPC allows twice as much. */
+const REBALANCE_TIMEOUT_MS_MAX = 2 ** 31 - 1;
+/** Above the length of any id that a coordinator gives out. A consumer group stores the id with which a member joins. */
+const MEMBER_ID_LENGTH_MAX = 4096;
+
 type Outcomes = readonly (ErrorCode | undefined)[];
 type Answer<Method extends keyof GroupCoordinator> = ReturnType<GroupCoordinator[Method]>;
 
@@ -46,9 +51,10 @@ export class ClientGroups {
   }
 
   join(groupId: string, request: JoinGroup): Promise<JoinAnswer> {
-    const error = this.#denied('joinGroup', groupId);
+    const isForeign = request.memberId.length > MEMBER_ID_LENGTH_MAX;
+    const error = this.#denied('joinGroup', groupId) ?? (isForeign ? 'UNKNOWN_MEMBER_ID' : undefined);
     return error === undefined
-      ? this.#groups.join(groupId, request)
+      ? this.#groups.join(groupId, withStorableTimeout(request))
       : Promise.resolve(refusedJoin(error, request.memberId));
   }
 
@@ -80,7 +86,7 @@ export class ClientGroups {
     const view = access.hasAuthorizer
       ? { key: access.subject.key, sees: (topic: string) => access.allows('describeTopic', topic) }
       : undefined;
-    return this.#groups.modernHeartbeat(type, groupId, { ...request, view }, options);
+    return this.#groups.modernHeartbeat(type, groupId, { ...withStorableTimeout(request), view }, options);
   }
 
   commit(groupId: string, request: CommitRequest): Promise<Outcomes> {
@@ -189,6 +195,10 @@ export class ClientGroups {
     const hidden = topics.find((topic) => !this.access.allows('describeTopic', topic));
     return hidden === undefined ? undefined : this.access.refusal('describeTopic', hidden);
   }
+}
+
+function withStorableTimeout<Request extends { readonly rebalanceTimeoutMs: number }>(request: Request): Request {
+  return { ...request, rebalanceTimeoutMs: Math.min(request.rebalanceTimeoutMs, REBALANCE_TIMEOUT_MS_MAX) };
 }
 
 /** Returns the answer for a topic whose offsets are not fetched. */

@@ -18,9 +18,7 @@ import { coordinatorKey, type SharePartitionKey } from './share-records.ts';
 import { ShareSessions } from './share-sessions.ts';
 import type { ShareSettings } from './share-settings.ts';
 import type { ShareStateClient } from './share-state-client.ts';
-
-/** Longest group id, as for other groups. */
-const GROUP_ID_LENGTH_MAX = 4096;
+import { GROUP_ID_LENGTH_MAX } from './share-state-coordinator.ts';
 
 /** Why records of a partition cannot be delivered here. */
 export type ShareRefusal = Denial;

@@ -15,7 +15,6 @@ import {
   type ShareStateBatch,
   type ShareStateSummary,
 } from '@moldau/proto';
-import type { CoordinatorFault } from '../coordinator/coordinator-log.ts';
 import type { CoordinatorOutage } from '../coordinator/coordinator-outage.ts';
 import type { InternalTopic } from '../coordinator/internal-topic.ts';
 import { Shards } from '../coordinator/shards.ts';
@@ -28,6 +27,12 @@ import { type ShareStateContext, ShareStateShard } from './share-state-shard.ts'
 
 /** Interval between checks for states of deleted topics, in ms. */
 const ORPHAN_CHECK_MS = 10 * 60_000;
+/** No leader writes so often. Each opening of a state adds 1 to its sequence, which must stay a safe integer. */
+const SEQUENCE_END = 2 ** 52;
+/** 16 bytes in base64. The topic itself may be missing here, since its leader can have newer metadata. */
+const TOPIC_ID = /^[\w-]{21}[AQgw]$/;
+/** Longest group id, as for other groups. */
+export const GROUP_ID_LENGTH_MAX = 4096;
 
 /** Coordinates the share states whose partition of `__share_group_state` this broker leads. */
 export class ShareStateCoordinator {
@@ -104,7 +109,8 @@ export class ShareStateCoordinator {
         const shard = this.#shardOf(request);
         if (typeof shard === 'string') return { errorCode: errorNumber(shard) };
         const batches = decodedBatches(request.batches);
-        if (batches === undefined) return { errorCode: errorNumber('INVALID_REQUEST') };
+        if (batches === undefined || request.sequence >= SEQUENCE_END)
+          return { errorCode: errorNumber('INVALID_REQUEST') };
         const { groupId, topicId, partition, startOffset } = request;
         return {
           errorCode: outcome(await shard.write({ groupId, topicId, partition }, request, { startOffset, batches })),
@@ -139,9 +145,10 @@ export class ShareStateCoordinator {
     return { errorCode: NO_ERROR, states };
   }
 
-  #shardOf(key: SharePartitionKey): ShareStateShard | CoordinatorFault | 'UNSUPPORTED_VERSION' {
+  #shardOf(key: SharePartitionKey): ShareStateShard | ErrorCode {
     if (isLevelTooLow(this.#topic.image, allowsShareGroups)) return 'UNSUPPORTED_VERSION';
-    return this.#shards.of(coordinatorKey(key));
+    if (key.groupId.length > GROUP_ID_LENGTH_MAX) return 'INVALID_GROUP_ID';
+    return TOPIC_ID.test(key.topicId) ? this.#shards.of(coordinatorKey(key)) : 'UNKNOWN_TOPIC_ID';
   }
 }
 

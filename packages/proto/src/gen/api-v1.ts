@@ -2211,7 +2211,7 @@ export interface JoinGroupRequest {
   /** Permanent name of a static member (KIP-345); empty for other members. */
   readonly instanceId: string;
   readonly sessionTimeoutMs: number;
-  /** How long a rebalance waits for this member to join again. */
+  /** How long a rebalance waits for this member to join again. Larger values than 2^31-1 count as 2^31-1. */
   readonly rebalanceTimeoutMs: number;
   /** "consumer". */
   readonly protocolType: string;
@@ -3449,7 +3449,7 @@ export interface ConsumerGroupHeartbeatRequest {
   /** Permanent name of a static member; empty for other members. */
   readonly instanceId: string;
   readonly rackId: string;
-  /** How long the member may take to give up partitions. 0: unchanged. */
+  /** How long the member may take to give up partitions. 0: unchanged. Larger values than 2^31-1 count as 2^31-1. */
   readonly rebalanceTimeoutMs: number;
   /** Absent if it is unchanged. */
   readonly subscription: GroupSubscription | undefined;
