@@ -1,13 +1,15 @@
 // Writes packages/proto/src/gen from proto/: for each message an interface and its codec, based on protobufjs's wire
 // reader and writer, and for each service its methods. The result has plain interfaces, unions for oneofs and enums,
 // and checked 64-bit numbers, which protobufjs's own static code does not provide (docs/decisions).
+// Also writes the shape of each request, from which the simulator generates requests.
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import protobuf from 'protobufjs';
 
 const ROOT = join(import.meta.dirname, '..');
 const PROTO = join(ROOT, 'proto');
 const OUT = join(ROOT, 'packages/proto/src/gen');
+const SHAPES = join(ROOT, 'packages/sim/src/requests/gen/grpc-shapes.ts');
 
 type Scalar = {
   readonly type: string;
@@ -72,6 +74,8 @@ for (const namespace of leaves(root)) {
   modules.push(module);
   writeFileSync(join(OUT, `${module}.ts`), generate(namespace));
 }
+mkdirSync(dirname(SHAPES), { recursive: true });
+writeFileSync(SHAPES, shapesCode(leaves(root).flatMap(({ nestedArray }) => nestedArray)));
 
 function protoFiles(directory: string): string[] {
   return readdirSync(directory, { recursive: true, withFileTypes: true })
@@ -135,11 +139,16 @@ function generate(namespace: protobuf.NamespaceBase): string {
   return `${head.join('\n')}\n\n${code}`;
 }
 
-function enumCode(type: protobuf.Enum): string {
+function enumValues(type: protobuf.Enum): (readonly [name: string, id: number])[] {
   const prefix = `${type.name.replace(/([a-z])([A-Z])/g, '$1_$2').toUpperCase()}_`;
-  const values = Object.entries(type.values).map(
-    ([name, id]) => [name.replace(prefix, '').toLowerCase().replaceAll('_', '-'), id] as const,
-  );
+  return Object.entries(type.values).map(([name, id]) => [
+    name.replace(prefix, '').toLowerCase().replaceAll('_', '-'),
+    id,
+  ]);
+}
+
+function enumCode(type: protobuf.Enum): string {
+  const values = enumValues(type);
   const union = values.map(([name]) => `'${name}'`).join(' | ');
   const table = values.map(([name, id]) => `[${id}, '${name}']`).join(', ');
   return `${doc(type.comment)}export type ${type.name} = ${union};
@@ -328,6 +337,42 @@ function serviceCode(service: protobuf.Service, refer: (target: protobuf.Reflect
     '};',
     '',
   ].join('\n');
+}
+
+function shapesCode(declared: readonly protobuf.ReflectionObject[]): string {
+  const methods = declared.flatMap((each) => (each instanceof protobuf.Service ? each.methodsArray : []));
+  return [
+    '// Generated from proto/ by `npm run gen`. Not edited by hand.',
+    "import type { Shape } from '../shape.ts';",
+    '',
+    '/** The request of each gRPC method, by its path. A `oneof` is left out. */',
+    'export const GRPC_SHAPES: Readonly<Record<string, Shape>> = {',
+    ...methods.map(({ parent, name, resolvedRequestType }) => {
+      const shape = JSON.stringify(messageShape(resolvedRequestType as protobuf.Type));
+      return `  '/${parent?.fullName.slice(1)}/${name}': ${shape.replace(/"(\w+)":/g, '$1:')},`;
+    }),
+    '};',
+    '',
+  ].join('\n');
+}
+
+function messageShape(type: protobuf.Type): object {
+  const fields = type.fieldsArray.filter(({ partOf }) => !partOf || partOf.name.startsWith('_'));
+  return { kind: 'struct', fields: Object.fromEntries(fields.map((field) => [field.name, fieldShape(field)])) };
+}
+
+function fieldShape(field: protobuf.Field): object {
+  const { resolvedType: resolved, type } = field;
+  const { kind } = fieldModel(field, ({ name }) => name);
+  if (kind === 'map') return { kind };
+  const element =
+    resolved instanceof protobuf.Enum
+      ? { kind: 'choice', values: enumValues(resolved).map(([name]) => name) }
+      : resolved
+        ? messageShape(resolved)
+        : { kind: type };
+  if (kind === 'repeated') return { kind: 'list', of: element };
+  return kind === 'optional' ? { ...element, isOptional: true } : element;
 }
 
 function doc(comment: string | null, indent = ''): string {

@@ -11,6 +11,7 @@ import {
   describePartitions,
   describeResult,
 } from './command/report.ts';
+import { sendRequests } from './command/requests.ts';
 import { runJob } from './command/run-job.ts';
 import { serveJobs } from './command/worker.ts';
 import { addCoverage, type Coverage, emptyCoverage, SEEDS_JUDGED, shortfalls } from './coverage.ts';
@@ -27,6 +28,8 @@ const FRESH_SEED_END = 2 ** 31;
 const SEEDS_PER_POWER_LOSS_MAX = 10;
 /** A nightly run prints its progress after each such number of seeds, and details of failed seeds only. */
 const SEEDS_PER_REPORT = 100;
+/** Part of the time of a nightly run that generated requests may take. */
+const REQUESTS_SHARE = 0.2;
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -108,9 +111,18 @@ async function main(args: readonly string[]): Promise<boolean> {
       return planted !== undefined && (await catchPlanted(import.meta.filename, planted, command, say));
     case 'table':
       return writeTable(import.meta.filename, command, say);
+    case 'requests':
+      return sendRequests(import.meta.filename, command, say);
+    case 'nightly': {
+      const areServed = await sendRequests(
+        import.meta.filename,
+        { ...command, minutes: command.minutes * REQUESTS_SHARE },
+        say,
+      );
+      return (await runMany({ ...command, minutes: command.minutes * (1 - REQUESTS_SHARE) })) && areServed;
+    }
     case 'seeds':
     case 'minutes':
-    case 'nightly':
     case 'ci':
       return runMany(command);
   }

@@ -6,7 +6,7 @@ import { PLANTED_CASES } from '../planted/table.ts';
 
 /** A parsed `npm run sim` command line. */
 export interface Command {
-  readonly kind: 'seed' | 'seeds' | 'minutes' | 'nightly' | 'planted' | 'table' | 'ci';
+  readonly kind: 'seed' | 'seeds' | 'minutes' | 'nightly' | 'planted' | 'table' | 'ci' | 'requests';
   readonly seedStart: number;
   /** Exclusive. */
   readonly seedEnd: number;
@@ -14,6 +14,8 @@ export interface Command {
   readonly only: readonly FaultKind[] | undefined;
   readonly planted: PlantedBug | undefined;
   readonly trace: boolean;
+  /** Number of generated requests to send; 0 for none. */
+  readonly requests: number;
 }
 
 /** An invalid command line. */
@@ -29,6 +31,7 @@ const USAGE = `usage: npm run sim -- one of
   --planted BUG          run up to 1,000 seeds until one catches the planted bug
   --table [--seeds A..B] search these seeds for every planted bug; writes docs/design/simulation-table.md
   --ci                   run a fixed set of seeds, and new ones, in under a minute
+  --requests COUNT [--seed N] [--trace]  send generated requests with boundary values, in new seeds or from seed N on
 and  --only KIND[,KIND]  inject only these kinds of faults: ${FAULT_KINDS.join(', ')}
      --planted BUG       with --seed or --seeds: enable this bug`;
 
@@ -36,6 +39,8 @@ const SEEDS_MAX_PLANTED = 1_000;
 const MINUTES_DEFAULT = 1;
 const SEEDS_NIGHTLY = 10_000;
 const MINUTES_NIGHTLY = 600;
+/** A nightly run sends this many generated requests for each of its seeds, which adds a fifth to its time. */
+const REQUESTS_PER_NIGHTLY_SEED = 1_000;
 
 /**
  * @param freshSeed first seed to use when the command asks for new seeds
@@ -57,8 +62,16 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
     seedStart,
     seedEnd,
     minutes: minutesMax,
+    requests: kind === 'nightly' ? (seedEnd - seedStart) * REQUESTS_PER_NIGHTLY_SEED : 0,
     ...common,
   });
+  if (values.requests !== undefined) {
+    if ([seeds, minutes, planted, only, values.table, values.ci, values.nightly].some((each) => each !== undefined))
+      throw new UsageError('--requests goes only with --seed and --trace');
+    const start = seed === undefined ? freshSeed : wholeNumber('seed', seed);
+    const requests = positive('requests', String(wholeNumber('requests', values.requests)));
+    return { ...command('requests', start, Number.MAX_SAFE_INTEGER, Infinity), requests };
+  }
   if (seed !== undefined) return command('seed', wholeNumber('seed', seed), wholeNumber('seed', seed) + 1);
   if (table) return command('table', Number(range?.[1] ?? 1), Number(range?.[2] ?? SEEDS_MAX_PLANTED) + 1);
   if (nightly) {
@@ -76,7 +89,7 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
 
 type Values = Readonly<
   Partial<
-    Record<'seed' | 'seeds' | 'minutes' | 'planted' | 'only', string> &
+    Record<'seed' | 'seeds' | 'minutes' | 'planted' | 'only' | 'requests', string> &
       Record<'table' | 'ci' | 'trace' | 'nightly', boolean>
   >
 >;
@@ -90,6 +103,7 @@ function parse(args: readonly string[]): { readonly values: Values } {
     minutes: text,
     planted: text,
     only: text,
+    requests: text,
     table: flag,
     ci: flag,
     trace: flag,

@@ -9,8 +9,8 @@ import { brokenResult, type Job, type JobResult } from './job.ts';
 /** A seed takes seconds, or minutes on a very busy machine. After this time it is taken for an endless loop. */
 const JOB_MS_MAX = 600_000;
 
-export interface PoolOptions {
-  readonly onResult: (result: JobResult) => void;
+export interface PoolOptions<Result = JobResult> {
+  readonly onResult: (result: Result) => void;
   readonly isDone?: () => boolean;
   /** Number of processes. Default: one per core. */
   readonly workers?: number;
@@ -18,27 +18,45 @@ export interface PoolOptions {
   readonly jobMsMax?: number;
 }
 
+/** Returns the result of a job that has none of its own. */
+type Broken<Work, Result> = (job: Work, why: string) => Result;
+
+/** Runs seeds of the world; see {@link runPool}. */
+export function runJobs(entry: string, jobs: Iterator<Job>, options: PoolOptions): Promise<void> {
+  return runPool(entry, jobs, options, brokenResult);
+}
+
 /**
  * Runs jobs in parallel until there are none left or `isDone` returns true. A job fails if its process exits or exceeds
  * the time limit; the next job then gets a new process.
  */
-export function runJobs(entry: string, jobs: Iterator<Job>, options: PoolOptions): Promise<void> {
+export function runPool<Work extends object, Result>(
+  entry: string,
+  jobs: Iterator<Work>,
+  options: PoolOptions<Result>,
+  broken: Broken<Work, Result>,
+): Promise<void> {
   const count = options.workers ?? availableParallelism();
   const isDone = options.isDone ?? (() => false);
-  const take = (): Job | undefined => {
+  const take = (): Work | undefined => {
     const next = isDone() ? undefined : jobs.next();
     return next === undefined || next.done ? undefined : next.value;
   };
-  const lines = Array.from({ length: count }, () => runLine(entry, take, options));
+  const lines = Array.from({ length: count }, () => runLine(entry, take, options, broken));
   return Promise.all(lines).then(() => undefined);
 }
 
 /** Runs one job after another, in the same process as long as it lives. */
-async function runLine(entry: string, take: () => Job | undefined, options: PoolOptions): Promise<void> {
+async function runLine<Work extends object, Result>(
+  entry: string,
+  take: () => Work | undefined,
+  options: PoolOptions<Result>,
+  broken: Broken<Work, Result>,
+): Promise<void> {
   let worker: ChildProcess | undefined;
   for (let job = take(); job !== undefined; job = take()) {
     worker ??= fork(entry, ['--worker']);
-    const result = await runIn(worker, job, options.jobMsMax ?? JOB_MS_MAX);
+    const result = await runIn(worker, job, options.jobMsMax ?? JOB_MS_MAX, broken);
     if (!worker.connected) worker = undefined;
     options.onResult(result);
   }
@@ -46,7 +64,12 @@ async function runLine(entry: string, take: () => Job | undefined, options: Pool
 }
 
 /** Resolves with the job's result. If there is none, resolves with a failure that says why, and the worker is gone. */
-function runIn(worker: ChildProcess, job: Job, jobMsMax: number): Promise<JobResult> {
+function runIn<Work extends object, Result>(
+  worker: ChildProcess,
+  job: Work,
+  jobMsMax: number,
+  resultOf: Broken<Work, Result>,
+): Promise<Result> {
   return new Promise((resolve, reject) => {
     const settle = (act: () => void): void => {
       clearTimeout(timer);
@@ -57,10 +80,10 @@ function runIn(worker: ChildProcess, job: Job, jobMsMax: number): Promise<JobRes
       settle(() => {
         worker.kill('SIGKILL');
         if (worker.connected) worker.disconnect();
-        resolve(brokenResult(job, why));
+        resolve(resultOf(job, why));
       });
     const timer = setTimeout(() => broken(`it did not end within ${jobMsMax / 1000} s of real time`), jobMsMax);
-    worker.on('message', (result: JobResult) => settle(() => resolve(result)));
+    worker.on('message', (result: Result) => settle(() => resolve(result)));
     worker.on('error', (error) => settle(() => reject(error)));
     worker.on('exit', (code, signal) => broken(`its process ended with ${signal ?? `code ${code}`}`));
     worker.send(job);

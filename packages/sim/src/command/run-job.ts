@@ -5,9 +5,10 @@ import process from 'node:process';
 // biome-ignore lint/style/noRestrictedImports: the process reports them in a real pass of the event loop
 import { setImmediate } from 'node:timers/promises';
 import { drawOptions } from '../options.ts';
+import { runRequests } from '../requests/run-requests.ts';
 import { runSeed } from '../run-seed.ts';
-import type { World } from '../world/world.ts';
 import type { Job, JobResult } from './job.ts';
+import type { RequestsJob, RequestsJobResult } from './requests.ts';
 
 /** An unhandled promise rejection. In production it ends the process. */
 class UnhandledRejection extends Error {
@@ -16,22 +17,36 @@ class UnhandledRejection extends Error {
 
 export async function runJob(job: Job): Promise<JobResult> {
   const { seed, only, planted } = job;
+  const timed = await watched((onStart) =>
+    runSeed(drawOptions(seed, only), {
+      plantedBugs: new Set(planted === undefined ? [] : [planted]),
+      onWorld: (world) => onStart((error) => world.fail(error)),
+      beforeVerdict: () => setImmediate(),
+    }),
+  );
+  return { job, ...timed };
+}
+
+export async function runRequestsJob(job: RequestsJob): Promise<RequestsJobResult> {
+  return { job, ...(await watched((onStart) => runRequests({ ...job, onStart }))) };
+}
+
+/** Measures a run. An unhandled rejection goes to the function that the run has passed to `onStart`. */
+async function watched<Result>(
+  run: (onStart: (fail: (error: Error) => void) => void) => Promise<Result>,
+): Promise<{ readonly result: Result; readonly durationMs: number }> {
   const startedMs = performance.now();
-  let world: World | undefined;
+  let failRun: ((error: Error) => void) | undefined;
   const onRejection = (reason: unknown): void => {
     const text = reason instanceof Error ? reason.message : String(reason);
-    world?.fail(new UnhandledRejection(text, { cause: reason }));
+    failRun?.(new UnhandledRejection(text, { cause: reason }));
   };
   process.on('unhandledRejection', onRejection);
   try {
-    const result = await runSeed(drawOptions(seed, only), {
-      plantedBugs: new Set(planted === undefined ? [] : [planted]),
-      onWorld: (created) => {
-        world = created;
-      },
-      beforeVerdict: () => setImmediate(),
+    const result = await run((fail) => {
+      failRun = fail;
     });
-    return { job, result, durationMs: performance.now() - startedMs };
+    return { result, durationMs: performance.now() - startedMs };
   } finally {
     process.off('unhandledRejection', onRejection);
   }

@@ -2,11 +2,12 @@
 // biome-ignore lint/style/noRestrictedImports: the channel to the parent
 import process from 'node:process';
 import type { Job } from './job.ts';
-import { runJob } from './run-job.ts';
+import type { RequestsJob } from './requests.ts';
+import { runJob, runRequestsJob } from './run-job.ts';
 
 export function serveJobs(): void {
-  process.on('message', (job: Job) => {
-    runJob(job).then(
+  process.on('message', (job: Job | RequestsJob) => {
+    ('requests' in job ? runRequestsJob(job) : runJob(job)).then(
       (result) => process.send?.(result),
       (error: unknown) => {
         process.stderr.write(`seed ${job.seed}: ${error instanceof Error ? error.stack : String(error)}\n`);
