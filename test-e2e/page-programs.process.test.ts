@@ -71,6 +71,26 @@ test('client.md: the first program runs', async () => {
   );
 });
 
+test.each([
+  ['run', "delivery: 'exactly-once'"],
+  ['loop', 'commitOffsets'],
+])('client.md: the %s with transactions gives each order one invoice', async (name, text) => {
+  const page = block('docs/guide/client.md', 'ts', text).replaceAll(/'(billing|shop-orders|invoices)/g, `'${name}-$1`);
+  const program = `
+    import { createClient, json, MoldauError } from '@moldau/client';
+    await using client = createClient({ bootstrap: ['127.0.0.1:19100'] });
+    await client.admin().createTopics([{ name: '${name}-shop-orders' }, { name: '${name}-invoices' }]);
+    const orders = client.producer({ value: json() });
+    for (const value of [1, 2, 3]) await orders.send('${name}-shop-orders', { key: new Uint8Array(1), value });
+    const invoiceFor = (order) => order * 10;
+    const invoices = client.consumer({ assignments: [{ topic: '${name}-invoices', from: 'earliest' }], value: json() });
+    const seen = [];
+    void invoices.run(({ value }) => seen.push(value) === 3 && consumer.close());
+    ${page}
+    console.log(seen.sort());`;
+  expect(await run(program)).toBe('[ 10, 20, 30 ]\n');
+});
+
 test('write-a-connector.md: the plugins pass the test of the page', async () => {
   const page = 'docs/guide/write-a-connector.md';
   writeFileSync(path.join(folder, 'my-plugins.ts'), block(page, 'ts', 'defineSource'));

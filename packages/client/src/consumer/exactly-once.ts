@@ -39,7 +39,9 @@ export async function runInTransactions<K, V, ProducedK, ProducedV>(
     }
     const { error, isHandled } = failure;
     if (isHandled && error instanceof MoldauError && error.code === 'OUTCOME_UNKNOWN') {
-      // The next transaction begins only when the commit is carried out. It throws if there is still no answer.
+      ports.logger.warn('consumer.commit_unanswered', { err: error });
+      // Only the commit has this code: an unacknowledged record of a transaction has TIMED_OUT. The next transaction
+      // begins when the commit is carried out, and throws otherwise.
       await of.producer.transaction(() => undefined);
       continue;
     }

@@ -11,7 +11,10 @@ export type TransactionOutcome = 'committed' | 'aborted' | 'unknown';
 /** A transaction, as the consumer sees it whose offsets it contains. */
 export interface OffsetTransaction {
   readonly identity: TransactionalIdentity;
-  /** The listener is called before `producer.transaction(...)` returns or throws. */
+  /**
+   * The listener is called before `producer.transaction(...)` returns or throws. After a failure it is called again, with
+   * `aborted`, for each next transaction that cannot begin.
+   */
   readonly onEnded: (listener: (outcome: TransactionOutcome) => void) => void;
   /** Asks the coordinator again to end the transaction. Resolves also if that fails. @throws MoldauError of the signal */
   readonly settle: (signal: AbortSignalLike) => Promise<void>;

@@ -57,8 +57,8 @@ export class Transactions<K, V> {
   /** Partitions of the open transaction. Only with `addsPartitions`. */
   readonly #partitions = new Map<string, AddedPartition>();
   #isAdding = false;
-  /** Consumers that wait for the outcome of the open transaction. */
-  readonly #listeners: ((outcome: TransactionOutcome) => void)[] = [];
+  /** Consumers with offsets in the open transaction, or in the last one if that has failed. */
+  #listeners: ((outcome: TransactionOutcome) => void)[] = [];
   /** Set while the last transaction is ended for a consumer. It never rejects. */
   #settling: Promise<void> | undefined;
 
@@ -94,9 +94,7 @@ export class Transactions<K, V> {
     const open = new Ending(options.signal);
     this.#open = open;
     try {
-      throwIfAborted(open);
-      if (this.#settling !== undefined) await abortable(this.#settling, open);
-      await this.#id.prepare({ timeoutMs: this.#settings.timeoutMs, signal: open });
+      await this.#prepare(open);
       return await this.#complete(work, open);
     } finally {
       open.unlink();
@@ -128,6 +126,19 @@ export class Transactions<K, V> {
     await this.#abort();
   }
 
+  async #prepare(open: Ending): Promise<void> {
+    try {
+      throwIfAborted(open);
+      if (this.#settling !== undefined) await abortable(this.#settling, open);
+      await this.#id.prepare({ timeoutMs: this.#settings.timeoutMs, signal: open });
+    } catch (error) {
+      // The error may be the OUTCOME_UNKNOWN of the last commit. A loop goes on after that, and must not skip its record.
+      for (const listener of this.#listeners) listener('aborted');
+      throw error;
+    }
+    this.#listeners = [];
+  }
+
   async #complete<T>(work: (transaction: Transaction<K, V>) => T | Promise<T>, open: Ending): Promise<T> {
     const transaction = new Transaction<K, V>({
       send: (topic, record) => this.#send(topic, record, open),
@@ -153,7 +164,8 @@ export class Transactions<K, V> {
       await this.#abort();
       throw error;
     } finally {
-      for (const listener of this.#listeners.splice(0)) listener(outcome);
+      for (const listener of this.#listeners) listener(outcome);
+      if (outcome === 'committed') this.#listeners = [];
     }
   }
 

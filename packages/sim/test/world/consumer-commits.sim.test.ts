@@ -339,6 +339,24 @@ describe('commits of a loop', () => {
     }),
   );
 
+  test('the loop goes on after the OUTCOME_UNKNOWN of an earlier commit, and skips no record', () =>
+    play(async (scene) => {
+      await scene.write(['a', 'b']);
+      const host = `${scene.name}-producer`;
+      const booted = deferred<Ports>();
+      clientMachine(world.world, host, (_, ports) => booted.resolve(ports)).start();
+      const apart = new Scene(host, await booted.promise, 'grpc', 'classic');
+      const [consumer, producer] = [scene.consumer(), apart.producer()];
+      const cut = (): void => apart.cut('answers');
+      expect(await scene.copy(producer, consumer, await take(consumer), cut)).toBe('OUTCOME_UNKNOWN');
+      expect(await scene.copy(producer, consumer, await take(consumer))).toBe('OUTCOME_UNKNOWN');
+      scene.heal();
+      // The producer connects again.
+      await scene.sleep(5_000);
+      await scene.copyRest(producer, consumer);
+      expect(await scene.results()).toEqual(['a', 'b']);
+    }));
+
   test('a transaction is not repeated if it was committed after all', () =>
     play(async (scene) => {
       await scene.write(['a', 'b']);
@@ -425,6 +443,18 @@ describe('commits of a run', () => {
       expect(await scene.results()).toEqual(values.sort());
     }),
   );
+
+  test('a record without an acknowledgement counts as a failure, also if the handler does not await it', () =>
+    play(async (scene) => {
+      await scene.write(['a']);
+      const [consumer, producer] = [scene.consumer(), scene.producer()];
+      const handler = async ({ value }: Input, transaction: Open): Promise<void> => {
+        await transaction.send(scene.output, { value });
+        scene.cut('answers');
+        void transaction.send(scene.output, { value }).catch(() => scene.heal());
+      };
+      expect(await codeOf(consumer.run(handler, { delivery, producer }))).toBe('TIMED_OUT');
+    }));
 
   test('a run that failed before its start lets the next one join, however late that is', () =>
     play(async (scene) => {
