@@ -10,6 +10,8 @@ export interface AgainstOptions {
   readonly rivals: readonly Rival[];
   /** Whether Moldau takes part with TLS and with TLS + SCRAM, instead of its second durability. */
   readonly security: boolean;
+  /** Whether Moldau takes part without the validation of batches, instead of its second durability. */
+  readonly validation: boolean;
   readonly rows: readonly Row[];
   readonly rounds: number;
   readonly times: Times;
@@ -38,6 +40,7 @@ are measured with the same client, NATS with its own tool.
 
   --against LIST   kafka, nats or both; none measures only Moldau
   --security       measure Moldau (flushed) without TLS, with TLS also between its nodes, and with TLS + SCRAM; rivals have no TLS
+  --validation     measure Moldau (flushed) with and without the validation of batches
   --list           print only the names of the rows
   --rows NAME,...  rows to measure, default all
   --rounds N       measurements of each row, default ${ROUNDS}
@@ -57,6 +60,7 @@ export function againstOptions(argv: string[]): AgainstOptions {
       against: { type: 'string', default: '' },
       list: { type: 'boolean', default: false },
       security: { type: 'boolean', default: false },
+      validation: { type: 'boolean', default: false },
       rows: { type: 'string' },
       rounds: { type: 'string' },
       seconds: { type: 'string' },
@@ -72,6 +76,7 @@ export function againstOptions(argv: string[]): AgainstOptions {
   return {
     rivals: rivalsOf(values.against),
     security: values.security,
+    validation: values.validation,
     rows: rowsOf(values.rows),
     rounds: wholeNumber('--rounds', values.rounds ?? String(usual.rounds), 1),
     times: {

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { DevError, KAFKA_VERSION, runScript } from '@moldau/dev';
 import { AGAINST_USAGE, type AgainstOptions, againstOptions } from './against-options.ts';
 import { kafka } from './contestants/kafka.ts';
-import { moldau } from './contestants/moldau.ts';
+import { moldau, type Variant } from './contestants/moldau.ts';
 import { SECURITIES } from './contestants/moldau-security.ts';
 import { nats } from './contestants/nats.ts';
 import { htmlPage } from './report/html.ts';
@@ -47,10 +47,7 @@ async function resultsOf(options: AgainstOptions, data: string, signal: AbortSig
   const makers = { kafka, nats };
   const figures = await measureAll({
     contestants: [
-      moldau('flushed', rivals),
-      ...(options.security
-        ? SECURITIES.map((security) => moldau('flushed', rivals, security))
-        : [moldau('replicated', rivals)]),
+      ...variantsOf(options).map((variant) => moldau(variant, rivals)),
       ...options.rivals.map((name) => makers[name](rivals)),
     ],
     rows: options.rows,
@@ -74,4 +71,9 @@ async function resultsOf(options: AgainstOptions, data: string, signal: AbortSig
     warmUpSeconds: options.times.warmUpMs / 1000,
     figures,
   };
+}
+
+function variantsOf({ security, validation }: AgainstOptions): Variant[] {
+  const others: Variant[] = [...(security ? SECURITIES : []), ...(validation ? (['unvalidated'] as const) : [])];
+  return others.length === 0 ? ['flushed', 'replicated'] : ['flushed', ...others];
 }

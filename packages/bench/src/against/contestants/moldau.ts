@@ -3,14 +3,18 @@ import { KafkaAdmin } from '../clients/kafka-admin.ts';
 import { KafkaClient } from '../clients/kafka-client.ts';
 import type { Rivals } from '../rivals.ts';
 import { BROKERS, type Cluster, CONTROLLERS, type Contestant } from './contestant.ts';
-import { type Security, secured } from './moldau-security.ts';
+import { SECURITIES, type Security, secured } from './moldau-security.ts';
 
 const RESTARTED = 'broker-1';
 
+/** Each differs from `flushed`, which has the defaults, in one respect. */
+export type Variant = 'flushed' | 'replicated' | 'unvalidated' | Security;
+
 /** Three controllers and three brokers of this checkout, measured with Kafka's client. */
-export function moldau(durability: 'flushed' | 'replicated', rivals: Rivals, security?: Security): Contestant {
+export function moldau(variant: Variant, rivals: Rivals): Contestant {
+  const security = SECURITIES.find((each) => each === variant);
   return {
-    name: `Moldau, ${security ?? durability}`,
+    name: `Moldau, ${variant}`,
     system: 'moldau',
     start: async (directory, signal) => {
       const classPath = await rivals.kafkaClassPath();
@@ -23,7 +27,8 @@ export function moldau(durability: 'flushed' | 'replicated', rivals: Rivals, sec
         restart: false,
         ...locks?.cluster,
       });
-      const topicConfigs = new Map([['durability', durability]]);
+      const topicConfigs = new Map([['durability', variant === 'replicated' ? variant : 'flushed']]);
+      if (variant === 'unvalidated') topicConfigs.set('batch.validation.enable', 'false');
       const bootstrap = cluster.kafkaBootstrap;
       return new MoldauCluster(
         cluster,
