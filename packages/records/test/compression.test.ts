@@ -168,6 +168,20 @@ describe.each(CODECS)('codec %s', (_, compress, decompress) => {
     );
   });
 
+  test('short literals and matches at all distances survive', () => {
+    const piece = fc.tuple(fc.uint8Array({ maxLength: 70 }), fc.integer({ min: 1, max: 40 }), fc.nat(150));
+    const property = fc.property(fc.array(piece, { minLength: 5, maxLength: 40 }), (pieces) => {
+      const plain: number[] = [];
+      for (const [literals, distance, length] of pieces) {
+        plain.push(...literals);
+        for (let index = 0; index < length; index++) plain.push(plain.at(-distance) ?? 0);
+      }
+      const bytes = Uint8Array.from(plain);
+      expect(bytesEqual(run(decompress(compress(bytes), bytes.length)).value, bytes)).toBe(true);
+    });
+    fc.assert(property, { seed: 1, numRuns: 200 });
+  });
+
   test('many blocks survive compression and decompression, in steps', () => {
     const bytes = new Uint8Array(3 * MIB + 5).map((__, index) => (index % 1000 < 500 ? index : (index * index) >>> 7));
     const compressed = compress(bytes);
@@ -178,7 +192,7 @@ describe.each(CODECS)('codec %s', (_, compress, decompress) => {
   });
 
   test('corrupted bytes cause a MalformedBytesError or stay within the limit', () => {
-    const good = compress(utf8Encode(TEXT.repeat(20)));
+    const good = compress(utf8Encode(Array.from({ length: 200 }, (__, index) => `${index ** 2} springs`).join()));
     const spoilt = fc
       .array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { minLength: 1, maxLength: 4 })
       .map((changes) => {

@@ -14,6 +14,7 @@ import type { Decoding } from './decoding.ts';
 import { GrowingBytes, viewOf } from './growing-bytes.ts';
 import { hashOf, matchLength, newHashTable } from './matches.ts';
 import { skippableFrameEnd } from './skippable-frame.ts';
+import { lz4InStrides, type Range } from './strides.ts';
 import { xxhash32 } from './xxhash32.ts';
 
 const MAGIC = 0x184d_2204;
@@ -83,7 +84,7 @@ function* decompressFrame(
     const size = blockSizeAt(view, position, frame);
     position += 4;
     if (size === 0) return position + (frame.hasContentChecksum ? 4 : 0);
-    const length = size % STORED;
+    const length = size & ~STORED;
     const room = { start: frame.isIndependent ? out.length : outStart, end: out.length + frame.blockBytes };
     if (size >= STORED) out.append(bytes, position, position + length);
     else if (!decompressBlock(bytes, view, { start: position, end: position + length }, out, room) && isStrict)
@@ -111,7 +112,7 @@ export function lz4FrameForKafka(bytes: Uint8Array): Uint8Array {
     const size = blockSizeAt(view, position, frame);
     position += 4;
     if (size === 0) return bytes.subarray(0, position + (frame.hasContentChecksum ? 4 : 0));
-    const end = position + (size % STORED);
+    const end = position + (size & ~STORED);
     // Kafka takes it for the end of the frame, and other clients do not.
     if (end === position) throw new MalformedBytesError('a block of LZ4 is empty');
     if (frame.hasBlockChecksum && xxhash32(bytes.subarray(position, end)) !== view.getUint32(end, true))
@@ -124,7 +125,7 @@ export function lz4FrameForKafka(bytes: Uint8Array): Uint8Array {
 function blockSizeAt(view: DataView, position: number, frame: FrameHeader): number {
   if (position + 4 > view.byteLength) throw new MalformedBytesError('a frame of LZ4 is cut');
   const size = view.getUint32(position, true);
-  const length = size % STORED;
+  const length = size & ~STORED;
   const end = position + 4 + length + (size !== 0 && frame.hasBlockChecksum ? 4 : 0);
   if (length > frame.blockBytes || end > view.byteLength)
     throw new MalformedBytesError(`a block of LZ4 has ${length} bytes`);
@@ -164,11 +165,6 @@ function checksumOf(descriptor: Uint8Array): number {
   return (xxhash32(descriptor) >>> 8) & 0xff;
 }
 
-interface Range {
-  readonly start: number;
-  readonly end: number;
-}
-
 /**
  * Returns whether the block ends with as many literals as the format demands, on which the reference decoder relies.
  *
@@ -178,6 +174,7 @@ function decompressBlock(bytes: Uint8Array, view: DataView, block: Range, out: G
   const { end } = block;
   const outStart = out.length;
   for (let position = block.start; position < end; ) {
+    position = lz4InStrides(view, position, end, out, room);
     const token = bytes[position++] ?? 0;
     let literals = token >>> 4;
     if (literals === 15) {
@@ -185,7 +182,7 @@ function decompressBlock(bytes: Uint8Array, view: DataView, block: Range, out: G
     }
     if (position + literals > end) throw new MalformedBytesError('literals of LZ4 are cut');
     if (out.length + literals > room.end) throw new MalformedBytesError('a block of LZ4 is larger than its frame says');
-    out.literal(bytes, view, position, literals);
+    out.append(bytes, position, position + literals);
     position += literals;
     // No match follows the last literals.
     if (position === end) return literals >= MATCH_END_MARGIN || literals === out.length - outStart;

@@ -14,6 +14,7 @@ import { ExpansionError, MalformedBytesError } from '@moldau/base';
 import type { Decoding } from './decoding.ts';
 import { GrowingBytes, viewOf } from './growing-bytes.ts';
 import { hashOf, matchLength, newHashTable } from './matches.ts';
+import { snappyInStrides } from './strides.ts';
 
 const MAGIC = Uint8Array.of(0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0);
 const FRAME_HEADER_BYTES = 16;
@@ -98,6 +99,7 @@ function decompressPart(bytes: Uint8Array, view: DataView, rest: Block, out: Gro
   const stepEnd = out.length + STEP_BYTES;
   let position = rest.start;
   while (position < end && out.length < stepEnd) {
+    position = snappyInStrides(view, position, Math.min(end, rest.start + STEP_BYTES), out, outStart);
     const tag = bytes[position++] ?? 0;
     const kind = tag & 3;
     if (kind === 0) {
@@ -106,18 +108,15 @@ function decompressPart(bytes: Uint8Array, view: DataView, rest: Block, out: Gro
       const length = (extra === 0 ? short : littleEndian(bytes, position, extra)) + 1;
       position += extra;
       if (position + length > end) throw new MalformedBytesError('a literal of snappy is cut');
-      out.literal(bytes, view, position, length);
+      out.append(bytes, position, position + length);
       position += length;
     } else {
       const extra = kind === 3 ? 4 : kind;
       if (position + extra > end) throw new MalformedBytesError('a copy of snappy is cut');
-      let length = (tag >>> 2) + 1;
-      let distance: number;
-      if (kind === 1) {
-        length = ((tag >>> 2) & 7) + 4;
-        distance = ((tag >>> 5) << 8) | (bytes[position] ?? 0);
-      } else distance = kind === 2 ? view.getUint16(position, true) : view.getUint32(position, true);
+      const low = littleEndian(bytes, position, extra);
       position += extra;
+      const length = kind === 1 ? ((tag >>> 2) & 7) + 4 : (tag >>> 2) + 1;
+      const distance = kind === 1 ? (tag >>> 5) * 256 + low : low;
       if (distance > out.length - outStart) throw new MalformedBytesError('a copy of snappy begins before its block');
       out.repeat(distance, length);
     }
