@@ -5,9 +5,9 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { LocalCluster } from '@moldau/dev';
-import { nativeChecksum } from '@moldau/host';
+import { NodeTimers, nativeChecksum, nodeCompression, systemClock } from '@moldau/host';
 import { createTopics, decodeResponse, produce } from '@moldau/protocol';
-import { BatchBuilder } from '@moldau/records';
+import { BATCH_HEADER_BYTES, BatchBuilder, compress, withRecords } from '@moldau/records';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { KafkaPeer } from '../src/connections/kafka-peer.ts';
 import type { WorkCounts } from './work-counter.ts';
@@ -103,6 +103,24 @@ test('work of a batch: it is copied, written and sent no more often than necessa
   expect(tooMuch).toEqual([]);
 });
 
+test('work of a batch: the leader validates LZ4 without memory for its records', async () => {
+  const ports = { compression: nodeCompression, timers: new NodeTimers(systemClock) };
+  const plain = batchOf(512 * 1024);
+  const records = await compress(ports, 'lz4', plain.subarray(BATCH_HEADER_BYTES), 1);
+  const allocated = [(await workOf(BROKERS.leader)).allocatedBytes];
+  const acknowledged = async (): Promise<void> => {
+    allocated.push((await workOf(BROKERS.leader)).allocatedBytes);
+  };
+  await produceBatches(
+    BATCHES,
+    producers.slice(0, 1),
+    acknowledged,
+    withRecords(plain, records, 'lz4', nativeChecksum),
+  );
+  expect(medianRise(allocated)).toBeGreaterThan(0);
+  expect(medianRise(allocated)).toBeLessThan(plain.length / 10);
+});
+
 test('work of a batch: buffers cause few full garbage collections', async () => {
   await produceBatches(WARM_UP_BYTES / BATCH.length, producers);
   const before = await collectionsSoFar();
@@ -117,8 +135,9 @@ async function produceBatches(
   count: number,
   connections: readonly KafkaPeer[],
   acknowledged?: () => Promise<void>,
+  records: Uint8Array = BATCH,
 ): Promise<void> {
-  const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records: BATCH }] }];
+  const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records }] }];
   let left = count;
   await Promise.all(
     connections.map(async (connection) => {

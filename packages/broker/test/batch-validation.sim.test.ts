@@ -1,10 +1,13 @@
 import { gzipSync, zstdCompressSync } from 'node:zlib';
 import { errorCodeFromNumber, pureChecksum, utf8Decode } from '@moldau/base';
+import { MirrorApiService } from '@moldau/proto';
 import { fetch, produce, ZERO_UUID } from '@moldau/protocol';
 import {
+  assignBatch,
   BATCH_HEADER_BYTES,
   BatchBuilder,
   type BatchOptions,
+  batchEndOffset,
   compressionCodec,
   DECOMPRESSED_BYTES_MAX,
   decompressedRecords,
@@ -98,6 +101,23 @@ test.each([
   const [world] = await topicWith({ ...configs, 'batch.validation.enable': 'false' }, 'off');
   const batch = corpusCase('gzip: a count above the records').batch(1000);
   expect(answerOf(await world.kafka(1).ask(produce, 9, requestOf(batch)))).toBe(answer);
+});
+
+test('batch validation: the records of a mirror are stored and replicated unopened', async () => {
+  const world = new BrokerWorld('mirror', [], {}, {});
+  await world.open(2);
+  const topicId = world.controller.createTopic('t', [[1, 2]], { 'mirror.state': 'mirroring' });
+  await world.until(() => world.replica(1, topicId)?.serves === true);
+  const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
+  let expectedEnd = 0;
+  for (const name of ['none: a gap in the offsets', 'gzip: a stream that is cut', 'none: offset deltas from 1']) {
+    const records = corpusCase(name).batch(1000);
+    assignBatch(records, 0, { baseOffset: expectedEnd, leaderEpoch: 0 });
+    const request = { topicId, partition: 0, expectedEnd, records, logStartOffset: 0 };
+    await world.settle(channel.call(MirrorApiService.appendMirrored, request, { timeoutMs: 5000 }));
+    expectedEnd = batchEndOffset(parseBatchHeader(records));
+  }
+  expect(world.replica(2, topicId)?.endOffset).toBe(12);
 });
 
 test('batch validation: a batch that expands beyond the limit of consumers is refused', async () => {

@@ -1,8 +1,9 @@
-import { type ErrorCode, errorNumber, type PlantedBug, pureChecksum, utf8Encode } from '@moldau/base';
+import { zstdCompressSync } from 'node:zlib';
+import { concatBytes, type ErrorCode, errorNumber, type PlantedBug, pureChecksum, utf8Encode } from '@moldau/base';
 import { METADATA_VERSION } from '@moldau/metadata';
 import { ApiService, CoordinationService, type ProduceResult } from '@moldau/proto';
 import { describeProducers, fetch, listOffsets, produce, type ResponseOf, writeTxnMarkers } from '@moldau/protocol';
-import { BatchBuilder, RESET_PRODUCER_ID, splitBatches } from '@moldau/records';
+import { BATCH_HEADER_BYTES, BatchBuilder, RESET_PRODUCER_ID, splitBatches, withRecords } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { PartitionInTransaction } from '../src/coordinator/transaction-partitions.ts';
 import { BrokerWorld } from './support/broker-world.ts';
@@ -168,6 +169,24 @@ test('transactions: batches that need none are refused, and those of older level
   expect(await older.produce(batch(0))).toBe(errorNumber('INVALID_RECORD'));
   expect(await older.mark(1, true)).toBe(errorNumber('UNSUPPORTED_VERSION'));
   expect(older.coordinator.asked).toEqual([]);
+});
+
+test.each<[boolean, ErrorCode]>([
+  [false, 'INVALID_PRODUCER_EPOCH'],
+  [true, 'NOT_ENOUGH_REPLICAS'],
+])('transactions: a batch that is still opened at the marker is refused, keepsEpoch %s', async (keepsEpoch, code) => {
+  const world = new TransactionWorld('opened');
+  await world.start();
+  expect(await world.produce(batch(0))).toBe(0);
+  // Each frame is a job for a thread.
+  const contents = [...Array<Uint8Array>(200).fill(new Uint8Array(0)), batch(1).subarray(BATCH_HEADER_BYTES)];
+  const frames = concatBytes(contents.map((content) => zstdCompressSync(content)));
+  const slow = world.send(withRecords(batch(1), frames, 'zstd', pureChecksum));
+  await world.run(50);
+  expect(await world.mark(keepsEpoch ? 0 : 1, false, keepsEpoch)).toBe(0);
+  expect(await slow()).toBe(errorNumber(code));
+  expect(world.coordinator.asked).toHaveLength(1);
+  expect(world.replica(1, world.topicId)).toMatchObject({ endOffset: 2, log: { openTransactions: [] } });
 });
 
 test('transactions: later batches of the producer wait for the answer in order, others do not', async () => {
