@@ -20,6 +20,7 @@ import { usualRequest } from './usual-values.ts';
 
 const CLIENTS = 12;
 const SENT_KEPT = 400;
+const UNSENT_PER_STORY = 3;
 /** After this many refused steps in a row, a story has lost its state, and only undoes its settings. */
 const REFUSALS_MAX = 3;
 const RETRY_MS = 10;
@@ -59,6 +60,8 @@ export class RequestGenerator {
   readonly #options: GeneratorOptions;
   readonly #brokerIds: readonly number[];
   readonly #routes: Routes;
+  /** The first stories each begin with some of these, so that no version of an API depends on luck. */
+  readonly #unsent: Endpoint[];
   readonly #last: Sent[] = [];
   #sent = 0;
   #sentMax = 0;
@@ -69,6 +72,7 @@ export class RequestGenerator {
     this.#random = random;
     this.#options = options;
     this.#routes = new Routes(options.listeners);
+    this.#unsent = [...ENDPOINTS.values()].flat().filter((each) => !options.omits?.(each));
     this.#brokerIds = [...options.listeners.brokers.keys()];
   }
 
@@ -119,7 +123,10 @@ export class RequestGenerator {
         connections?.close();
         connections = this.#connect(facts.clientId);
       }
-      await this.#play({ random, facts, connections, oddness: oneOf(random, [0.15, 0.4, 0.8]) }, drawStory(random));
+      const player = { random, facts, connections, oddness: oneOf(random, [0.15, 0.4, 0.8]) };
+      for (const endpoint of this.#unsent.splice(0, UNSENT_PER_STORY))
+        await this.#attempt({ ...player, facts: { ...facts } }, endpoint);
+      await this.#play(player, drawStory(random));
       connections.closeStreams();
     }
     connections?.close();

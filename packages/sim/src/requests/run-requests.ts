@@ -5,7 +5,7 @@
  *
  * At no time may a node end, log an error, or keep itself busy.
  */
-import type { Ports } from '@moldau/base';
+import { type Ports, present } from '@moldau/base';
 import { Client } from '@moldau/client';
 import { SimRandom } from '@moldau/sim-host';
 import { BROKER_IDS } from '../world/names.ts';
@@ -120,6 +120,7 @@ class Run {
     if (random.chance(0.5)) cluster.skipDate(8 * DAY_MS);
     await cluster.run(LIMITS.rest);
     await this.#ready();
+    await this.finish('the reading of metrics', this.#readMetrics());
     // What a user with few rights has done stays.
     if (this.#rights !== 'few') await this.finish('the restoration', this.#operator.restore());
     await cluster.run({ ...LIMITS.rest, ms: 1_000 });
@@ -138,6 +139,15 @@ class Run {
       (cause: unknown) => this.#cluster.fail(new RequestsFailure(`${what} failed: ${cause}`, { cause })),
     );
     if (!(await this.#cluster.run(LIMITS[limit], () => isDone))) throw new RequestsFailure(`${what} did not end`);
+  }
+
+  /** Metrics are computed from what clients have stored, and only when they are read. */
+  async #readMetrics(): Promise<void> {
+    for (const { host, node } of this.#cluster.nodes) {
+      const { metrics } = present(node, `the node on ${host}`);
+      const samples = [...metrics.samples(), ...((await metrics.details?.()) ?? [])];
+      if (samples.length === 0) throw new RequestsFailure(`${host} has no metrics`);
+    }
   }
 
   async #restart(): Promise<void> {

@@ -1,0 +1,59 @@
+import { assert } from '@moldau/base';
+import { SimRandom } from '@moldau/sim-host';
+import { expect, test } from 'vitest';
+import { RequestCluster } from '../../src/requests/request-cluster.ts';
+import { runRequests } from '../../src/requests/run-requests.ts';
+import { addTally, byName, type Tally } from '../../src/requests/tally.ts';
+
+const REQUESTS = 4_000;
+/** Each is accepted only after a valid sequence of other requests. */
+const DEEP = [
+  'SyncGroup',
+  'Api/GroupHeartbeat',
+  'EndTxn',
+  'TxnOffsetCommit',
+  'ShareAcknowledge',
+  'MirrorApi/AppendMirrored',
+];
+
+test('generated requests: no node ends, whatever the rights, and the requests get deep', async () => {
+  const total: Tally = {};
+  const seen: string[] = [];
+  for (const seed of [1, 2, 3]) {
+    const { failure, tally, rights } = await runRequests({ seed, requests: REQUESTS });
+    expect(failure?.stack, `npm run sim -- --requests ${REQUESTS} --seed ${seed}`).toBeUndefined();
+    addTally(total, tally);
+    seen.push(rights);
+  }
+  expect(seen.sort()).toEqual(['all', 'few', 'open']);
+  const rows = byName(total);
+  expect(rows.flatMap(({ unsent }) => unsent)).toEqual([]);
+  const accepted = rows.filter((row) => row.accepted > 0).map(({ name }) => name);
+  expect(accepted).toEqual(expect.arrayContaining(DEEP));
+  expect(accepted.length).toBeGreaterThan(0.8 * rows.length);
+}, 300_000);
+
+test('generated requests: a seed gives the same run twice', async () => {
+  const options = { seed: 6, requests: 600 };
+  expect(await runRequests(options)).toEqual(await runRequests(options));
+});
+
+type Ports = Awaited<ReturnType<RequestCluster['client']>>;
+
+function spin(ports: Ports): void {
+  ports.timers.after(0, () => spin(ports));
+}
+
+test.for([
+  {
+    what: 'a failed assertion',
+    told: 'broken',
+    act: ({ timers }: Ports) => timers.after(1, () => assert(false, 'broken')),
+  },
+  { what: 'an error in a log', told: 'out of service', act: ({ logger }: Ports) => logger.error('out of service') },
+  { what: 'a busy loop', told: 'busy loop', act: spin },
+])('generated requests: $what fails the run', async ({ act, told }) => {
+  const cluster = new RequestCluster(new SimRandom(1), false);
+  act(await cluster.client('host'));
+  await expect(cluster.run({ ms: 1_000, events: 100 })).rejects.toThrow(told);
+});
