@@ -1,17 +1,18 @@
 import path from 'node:path';
-import { type Client, createClient } from '@moldau/client';
+import { setTimeout as delay } from 'node:timers/promises';
+import { createClient, string } from '@moldau/client';
 import { startRegistry } from '@moldau/registry';
 import { RegistryClient } from '@moldau/registry-client';
-import { afterAll, expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { openClient, whyMissing } from './interop/clients.ts';
 import { installClients } from './interop/install.ts';
 import { type CommandProcess, moldau } from './support/command.ts';
 import { freePort, LoneNodes } from './support/lone-nodes.ts';
-import { installOld, OLD_COMMIT, OLD_VERSION } from './support/old-version.ts';
+import { folderOf, installOld, OLD_COMMIT, OLD_VERSION } from './support/old-version.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 
 /*
- * Upgrades a cluster of commit 375fce7 node by node while a Kafka client produces and consumes. One node of each role goes
+ * Upgrades a cluster of each released commit node by node while a Kafka client produces and consumes. One node of each role goes
  * back to the old version and forward again. Then metadata.version is raised. As soon as the cluster can tell whether a
  * node may stop, only its answer holds up the next step.
  */
@@ -22,21 +23,13 @@ const TOPIC = 'kept';
 const GROUP = { group: 'readers', topic: TOPIC, sessionMs: 10_000, heartbeatMs: 1000 };
 const SEND_EVERY_MS = 20;
 const LEVEL = 10;
+const LEVEL_9_COMMIT = '5398f3a8';
 
 // Nodes of the old version take these variables of the command line for unknown settings.
 for (const name of ['MOLDAU_CONFIG_DIR', 'MOLDAU_PROFILE']) vi.stubEnv(name, undefined);
 
 const CONTROLLERS = [11, 12, 13];
 const BROKERS = [1, 2, 3];
-
-const nodes = new LoneNodes();
-const running = new Map<number, CommandProcess>();
-let client: Client | undefined;
-
-afterAll(async () => {
-  await client?.close({ drain: false });
-  await nodes.close();
-});
 
 class Ports {
   readonly #first: number;
@@ -50,7 +43,7 @@ class Ports {
   kafka = (id: number): number => this.#first + 6 + BROKERS.indexOf(id);
 }
 
-function propertiesOf(id: number, ports: Ports): Readonly<Record<string, string>> {
+function propertiesOf(id: number, ports: Ports, root: string): Readonly<Record<string, string>> {
   const isBroker = BROKERS.includes(id);
   return {
     'process.roles': isBroker ? 'broker' : 'controller',
@@ -59,21 +52,20 @@ function propertiesOf(id: number, ports: Ports): Readonly<Record<string, string>
     listeners: isBroker
       ? `GRPC://127.0.0.1:${ports.grpc(id)},KAFKA://127.0.0.1:${ports.kafka(id)}`
       : `CONTROLLER://127.0.0.1:${ports.controller(id)}`,
-    ...(isBroker && { 'log.dirs': path.join(nodes.root, String(id), 'log') }),
+    ...(isBroker && { 'log.dirs': path.join(root, String(id), 'log') }),
     'group.initial.rebalance.delay.ms': '0',
   };
 }
 
-test('upgrade: a cluster of the old version is upgraded node by node, and loses nothing', async (context) => {
-  const [old, installed] = await Promise.all([installOld(), installClients()]);
-  if (old.missing !== undefined) return context.skip(`commit ${OLD_COMMIT} cannot be installed: ${old.missing}`);
-  const missing = whyMissing(CLIENT, installed);
-  if (missing !== undefined) return context.skip(missing);
-
+/** Starts a cluster of an old version, with one topic. */
+async function startOld(oldVersion: string) {
+  const nodes = new LoneNodes();
+  onTestFinished(() => nodes.close());
+  const running = new Map<number, CommandProcess>();
   const ports = new Ports(await freePort(9));
   const grpc = BROKERS.map((id) => `127.0.0.1:${ports.grpc(id)}`);
   const start = (id: number, version: string): void => {
-    running.set(id, nodes.start(String(id), propertiesOf(id, ports), [], version));
+    running.set(id, nodes.start(String(id), propertiesOf(id, ports, nodes.root), [], version));
   };
   const untilHealthy = async (): Promise<void> => {
     for (const [id, command] of running) await nodes.untilReady(String(id), command);
@@ -100,15 +92,26 @@ test('upgrade: a cluster of the old version is upgraded node by node, and loses 
     return answer;
   };
 
-  for (const id of [...CONTROLLERS, ...BROKERS]) start(id, OLD_VERSION);
+  for (const id of [...CONTROLLERS, ...BROKERS]) start(id, oldVersion);
   await untilHealthy();
-  client = createClient({ bootstrap: grpc, clientId: 'upgrade' });
+  const client = createClient({ bootstrap: grpc, clientId: 'upgrade' });
+  onTestFinished(() => client.close({ drain: false }));
   const admin = client.admin();
   await admin.createTopics([{ name: TOPIC, partitions: 3, replicationFactor: 3 }]);
+  const kafkaAddresses = BROKERS.map((id) => `127.0.0.1:${ports.kafka(id)}`).join();
+  return { grpc, kafkaAddresses, client, admin, change, untilHealthy };
+}
 
+test('upgrade: a cluster of the old version is upgraded node by node, and loses nothing', async (context) => {
+  const [old, installed] = await Promise.all([installOld(), installClients()]);
+  if (old.missing !== undefined) return context.skip(`commit ${OLD_COMMIT} cannot be installed: ${old.missing}`);
+  const missing = whyMissing(CLIENT, installed);
+  if (missing !== undefined) return context.skip(missing);
+
+  const { grpc, kafkaAddresses, admin, change, untilHealthy } = await startOld(OLD_VERSION);
   await expect(admin.updateFeatures('metadata.version', LEVEL), 'the old version has only level 1').rejects.toThrow();
 
-  const kafka = await openClient(CLIENT, installed, BROKERS.map((id) => `127.0.0.1:${ports.kafka(id)}`).join());
+  const kafka = await openClient(CLIENT, installed, kafkaAddresses);
   const stream = kafka.stream(TOPIC, { idempotent: true });
   let sent = 0;
   const sending = setInterval(() => stream.send(`value-${sent++}`), SEND_EVERY_MS);
@@ -166,4 +169,42 @@ test('upgrade: a cluster of the old version is upgraded node by node, and loses 
   await until('the next member reads', () => next.values.includes('last'));
   expect(next.values).toEqual(['last']);
   await next.leave();
+});
+
+test('upgrade: a cluster of level 9 goes forward and back under transactions, and then gets the new configs', async (context) => {
+  const old = await installOld(LEVEL_9_COMMIT);
+  if (old.missing !== undefined) return context.skip(`commit ${LEVEL_9_COMMIT} cannot be installed: ${old.missing}`);
+  const { client, admin, change } = await startOld(folderOf(LEVEL_9_COMMIT));
+  const producer = client.producer({ value: string(), transactionalId: 'upgrade' });
+  const committed: string[] = [];
+  const stop = new AbortController();
+  const sending = (async () => {
+    while (!stop.signal.aborted) {
+      const values = [0, 1, 2].map((partition) => `${committed.length}-${partition}`);
+      await producer.transaction((transaction) =>
+        Promise.all(values.map((value, partition) => transaction.send(TOPIC, { partition, value }))),
+      );
+      committed.push(...values);
+      await delay(SEND_EVERY_MS);
+    }
+  })();
+  const newConfig = () =>
+    admin.alterConfigs([{ type: 'group', name: 'readers', setting: 'consumer.session.timeout.ms', value: '50000' }]);
+  const upgrading = (async () => {
+    for (const id of [...CONTROLLERS, ...BROKERS]) await change(id, THIS_VERSION);
+    await expect(newConfig()).rejects.toThrow('level 10');
+    for (const id of [11, 1]) await change(id, folderOf(LEVEL_9_COMMIT));
+    await expect(admin.updateFeatures('metadata.version', LEVEL), 'two nodes have only level 9').rejects.toThrow();
+    for (const id of [11, 1]) await change(id, THIS_VERSION);
+    await admin.updateFeatures('metadata.version', LEVEL);
+    await newConfig();
+  })();
+  await Promise.all([sending, upgrading.finally(() => stop.abort())]);
+
+  const assignments = [0, 1, 2].map((partition) => ({ topic: TOPIC, partition, from: 'earliest' as const }));
+  const stored: (string | null)[] = [];
+  for await (const { value } of client.consumer({ assignments, value: string() })) {
+    if (stored.push(value) === committed.length) break;
+  }
+  expect(stored.toSorted()).toEqual(committed.toSorted());
 });
