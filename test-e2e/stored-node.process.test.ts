@@ -54,3 +54,25 @@ test('stored node: a directory of level 9 opens with its validating topic and it
     expect.objectContaining({ id: 'c1-my4fffj2-000000001', cause: 'it has heard of no leader since it started' }),
   );
 });
+
+// The sample is such a directory after `topic create`, `produce`, and changes of these configs.
+test('stored node: a directory of level 10 opens with the configs of that level', async () => {
+  const directory = path.join(nodes.root, 'tuned');
+  cpSync(path.join(import.meta.dirname, 'samples/level-10'), directory, { recursive: true });
+  const { grpc } = await nodes.untilReady('tuned', nodes.start('tuned', combined(await freePort(), directory)));
+  await using client = createClient({ bootstrap: [grpc] });
+  const described = await client.admin().describeConfigs([
+    { type: 'topic', name: 'orders' },
+    { type: 'group', name: 'readers' },
+    { type: 'cluster', name: '' },
+  ]);
+  expect(described.flatMap(({ entries }) => entries.map(({ name, value }) => `${name}=${value}`))).toEqual(
+    expect.arrayContaining([
+      'batch.validation.enable=false',
+      'consumer.session.timeout.ms=50000',
+      'share.auto.offset.reset=by_duration:PT1H',
+      'coordinator.skipped.records=__transaction_state:3:1200',
+    ]),
+  );
+  expect(await client.producer().send('orders', { value: null })).toMatchObject({ offset: 1n });
+});
