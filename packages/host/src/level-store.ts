@@ -27,13 +27,14 @@ export async function openLevelStore(directory: string): Promise<KeyValueStore> 
 /**
  * The file `CURRENT` holds only the name of the manifest. If it is damaged, LevelDB does not open. If it is missing,
  * LevelDB starts anew and deletes its tables. A closed store has one manifest, so the file can be written again.
+ * A file that names a missing manifest stays: the one that is left may be older, and LevelDB would delete tables by it.
  */
 async function restoreCurrent(directory: string): Promise<void> {
   const path = join(directory, 'CURRENT');
-  const current = await unlessMissing(readFile(path, 'latin1'), '');
+  if (/^MANIFEST-\d+\n$/.test(await unlessMissing(readFile(path, 'latin1'), ''))) return;
   const manifests = (await unlessMissing(readdir(directory), [])).filter((name) => name.startsWith('MANIFEST-'));
   const [manifest] = manifests;
-  if (manifests.length !== 1 || manifest === FIRST_MANIFEST || current === `${manifest}\n`) return;
+  if (manifests.length !== 1 || manifest === FIRST_MANIFEST) return;
   await writeFile(path, `${manifest}\n`, { flush: true });
 }
 

@@ -48,7 +48,6 @@ async function usedStore(): Promise<string> {
 test.each([
   ['empty', (file: string) => writeFile(file, '')],
   ['zeros', (file: string) => writeFile(file, new Uint8Array(16))],
-  ['the name of another file', (file: string) => writeFile(file, 'MANIFEST-000999\n')],
   ['missing', (file: string) => rm(file)],
 ])('level store: a store whose CURRENT is %s opens with all its keys', async (_, damage) => {
   const path = await usedStore();
@@ -56,6 +55,13 @@ test.each([
   const store = await openLevelStore(path);
   expect([await store.get('first'), await store.get('second')].map((value) => value?.[0])).toEqual([1, 1]);
   await store.close();
+});
+
+test('level store: a CURRENT that names a missing manifest is refused, and not changed', async () => {
+  const path = await usedStore();
+  await writeFile(join(path, 'CURRENT'), 'MANIFEST-000999\n');
+  await expect(openLevelStore(path)).rejects.toMatchObject({ code: 'EIO' });
+  expect(await readFile(join(path, 'CURRENT'), 'utf8')).toBe('MANIFEST-000999\n');
 });
 
 test('level store: the error of a damaged manifest has the reason of LevelDB', async () => {
