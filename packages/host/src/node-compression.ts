@@ -17,18 +17,23 @@ const JOB_CHUNK_BYTES_MIN = 16 * 1024;
 /** Smallest chunk on the event loop. Node takes it from a pool. */
 const CHUNK_BYTES_MIN = 2 * 1024;
 
+/**
+ * To copy more chunks than this into one would block the event loop. Such bytes are decompressed again, into one chunk
+ * of the largest size allowed. The system provides only the memory that is written.
+ */
+const JOINED_BYTES_MAX = 16 * 1024 * 1024;
+
 /** Codecs of Node's zlib. */
 export const nodeCompression: Compression = {
-  decompress(codec, bytes, bytesMax) {
-    return new Promise((resolve, reject) => {
-      const options = optionsFor(codec, bytes, { bytesMax, chunkBytesMin: JOB_CHUNK_BYTES_MIN });
-      const done = (error: Error | null, result: Uint8Array): void => {
-        if (error === null) resolve(result);
-        else reject(malformed(codec, error, bytesMax));
-      };
-      if (codec === 'gzip') zlib.gunzip(bytes, options, done);
-      else zlib.zstdDecompress(bytes, options, done);
-    });
+  async decompress(codec, bytes, bytesMax) {
+    const limits = { bytesMax: Math.min(bytesMax, JOINED_BYTES_MAX), chunkBytesMin: JOB_CHUNK_BYTES_MIN };
+    try {
+      return await inThread(codec, bytes, limits);
+    } catch (error) {
+      if (!(error instanceof ExpansionError) || bytesMax === limits.bytesMax) throw error;
+      // zlib begins another chunk when one is exactly full.
+      return inThread(codec, bytes, { bytesMax, chunkBytesMin: bytesMax + 1 });
+    }
   },
 
   decompressAtOnce(codec, bytes, bytesMax) {
@@ -57,11 +62,28 @@ export const nodeCompression: Compression = {
   },
 };
 
+interface Limits {
+  readonly bytesMax: number;
+  readonly chunkBytesMin: number;
+}
+
+function inThread(codec: NativeCodec, bytes: Uint8Array, limits: Limits): Promise<Uint8Array> {
+  return new Promise((resolve, reject) => {
+    const options = optionsFor(codec, bytes, limits);
+    const done = (error: Error | null, result: Uint8Array): void => {
+      if (error === null) resolve(result);
+      else reject(malformed(codec, error, limits.bytesMax));
+    };
+    if (codec === 'gzip') zlib.gunzip(bytes, options, done);
+    else zlib.zstdDecompress(bytes, options, done);
+  });
+}
+
 /** @throws MalformedBytesError if this Node lacks the codec */
 function optionsFor(
   codec: NativeCodec,
   bytes: Uint8Array,
-  { bytesMax, chunkBytesMin }: { readonly bytesMax: number; readonly chunkBytesMin: number },
+  { bytesMax, chunkBytesMin }: Limits,
 ): { readonly maxOutputLength: number; readonly chunkSize: number } {
   const missing = codec === 'zstd' ? zstdMissing() : undefined;
   if (missing !== undefined) throw new MalformedBytesError(missing);

@@ -4,13 +4,15 @@ import { RecordCursor } from './record-cursor.ts';
 
 /** Records and headers written in one step: 1 to 2 ms. */
 const FIELDS_PER_STEP = 5_000;
+/** What a record can gain by a longer offset delta and a longer size. */
+const GROWTH_BYTES_MAX = 5;
 
 /**
  * Writes valid records again in the form that every client reads: their offset deltas count from 0, null has the length
  * -1, and no varint has more bits than its field. Runs in steps, between which the event loop can do other work.
  */
 export function* regularRecords(records: Uint8Array, count: number): Generator<void, Uint8Array> {
-  const writer = new ByteWriter(records.length);
+  const writer = new ByteWriter(records.length + count * GROWTH_BYTES_MAX);
   // The size of a record comes before its fields, so one cursor measures ahead of the one that copies.
   const [ahead, cursor] = [new RecordCursor(records), new RecordCursor(records)];
   const pairBytes = (): number => nullableBytes(ahead.keyBytes) + nullableBytes(ahead.valueBytes);

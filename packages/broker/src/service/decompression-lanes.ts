@@ -5,6 +5,8 @@ import { type Codec, type CompressionPorts, DECOMPRESSED_BYTES_MAX, decompress }
 const WORKING_MAX = 4;
 /** Decompressed size of a batch in the wide lane. Finding that one is larger takes about 20 ms. */
 const WIDE_LANE_BYTES_MAX = 16 * 1024 * 1024;
+/** Smaller results may lie in a pool of Node. A larger buffer holds nothing else, although it may be longer. */
+const OWN_MEMORY_BYTES_MIN = 128 * 1024;
 
 interface ClosedRecords {
   readonly codec: Codec | undefined;
@@ -39,7 +41,7 @@ export class DecompressionLanes {
       try {
         return await use(plain);
       } finally {
-        release(plain);
+        if (plain.buffer.byteLength >= OWN_MEMORY_BYTES_MIN) release(new Uint8Array(plain.buffer));
       }
     };
     try {

@@ -1,11 +1,4 @@
-import {
-  type Compression,
-  concatBytes,
-  ExpansionError,
-  MalformedBytesError,
-  type Timers,
-  yieldToIo,
-} from '@moldau/base';
+import { type Compression, ExpansionError, MalformedBytesError, type Timers, yieldToIo } from '@moldau/base';
 import type { Decoding } from './decoding.ts';
 import { compressLz4, decompressLz4, lz4FrameForKafka } from './lz4.ts';
 import { compressSnappy, decompressSnappy } from './snappy.ts';
@@ -52,6 +45,8 @@ export const DECOMPRESSED_BYTES_MAX: number = 256 * 1024 * 1024;
 
 /** Up to this compressed size, gzip and zstd take less processor time on the event loop than in a thread. */
 const NATIVE_AT_ONCE_BYTES_MAX = 32 * 1024;
+/** Bytes copied in one step: about 1 ms. */
+const JOIN_STEP_BYTES = 1024 * 1024;
 
 /** Decompresses without blocking the event loop for more than a few ms. @throws MalformedBytesError, ExpansionError */
 export function decompress(
@@ -65,7 +60,7 @@ export function decompress(
     case 'gzip':
       return ports.compression.decompress(codec, bytes, bytesMax);
     case 'zstd':
-      return decompressZstd(ports.compression, bytes, bytesMax);
+      return decompressZstd(ports, bytes, bytesMax);
     case 'snappy':
       return inSteps(decompressSnappy(bytes, decoding), ports.timers);
     case 'lz4':
@@ -102,7 +97,11 @@ export function partForKafka(codec: Codec | undefined, bytes: Uint8Array): Uint8
   return codec === 'lz4' ? lz4FrameForKafka(bytes) : bytes;
 }
 
-async function decompressZstd(compression: Compression, bytes: Uint8Array, bytesMax: number): Promise<Uint8Array> {
+async function decompressZstd(
+  { compression, timers }: CompressionPorts,
+  bytes: Uint8Array,
+  bytesMax: number,
+): Promise<Uint8Array> {
   const parts: Uint8Array[] = [];
   let leftBytes = bytesMax;
   for (const frame of zstdFrames(bytes)) {
@@ -113,7 +112,20 @@ async function decompressZstd(compression: Compression, bytes: Uint8Array, bytes
     parts.push(part);
   }
   const [only] = parts;
-  return parts.length === 1 && only !== undefined ? only : concatBytes(parts);
+  return parts.length === 1 && only !== undefined ? only : inSteps(joined(parts, bytesMax - leftBytes), timers);
+}
+
+function* joined(parts: readonly Uint8Array[], sizeBytes: number): Generator<void, Uint8Array> {
+  const bytes = new Uint8Array(sizeBytes);
+  let position = 0;
+  for (const part of parts) {
+    for (let start = 0; start < part.length; start += JOIN_STEP_BYTES) {
+      bytes.set(part.subarray(start, start + JOIN_STEP_BYTES), position + start);
+      yield;
+    }
+    position += part.length;
+  }
+  return bytes;
 }
 
 /** Compresses without blocking the event loop for long. Snappy ignores the level. */

@@ -1,6 +1,11 @@
 import { ExpansionError, MalformedBytesError } from '@moldau/base';
 
 const CAPACITY_MIN = 16 * 1024;
+/**
+ * A buffer within this factor of its limit grows to the limit at once, because later copies would block the event loop.
+ * The system provides only the memory that is written.
+ */
+const LAST_GROWTH_MAX = 16;
 /** Up to this length a loop copies faster than a call of `set` or `copyWithin`. */
 const SHORT_BYTES = 32;
 
@@ -24,7 +29,8 @@ export class GrowingBytes {
     const wanted = this.length + count;
     if (wanted <= this.#bytes.length) return;
     if (wanted > this.#bytesMax) throw new ExpansionError(this.#bytesMax);
-    const grown = new Uint8Array(Math.min(this.#bytesMax, Math.max(wanted, 2 * this.#bytes.length)));
+    const isNearLimit = wanted * LAST_GROWTH_MAX >= this.#bytesMax;
+    const grown = new Uint8Array(isNearLimit ? this.#bytesMax : Math.max(wanted, 2 * this.#bytes.length));
     grown.set(this.finish());
     this.#bytes = grown;
     this.view = viewOf(grown);

@@ -55,6 +55,13 @@ export function compressionSuite(name: string, open: () => CompressionWorld): vo
       expect(() => compression.decompressAtOnce(codec, bytes, bytesMax)).toThrow(MalformedBytesError);
     });
 
+    test('a large result is whole, also if it has exactly the size allowed', async () => {
+      const plain = new Uint8Array(17 * 1024 * 1024).fill(7, -100);
+      const small = await run(compression.compress(codec, plain, 1));
+      expect(bytesEqual(await run(compression.decompress(codec, small, plain.length)), plain)).toBe(true);
+      await expect(run(compression.decompress(codec, small, plain.length - 1))).rejects.toThrow(ExpansionError);
+    });
+
     test('a decompression bomb is refused', async () => {
       const bomb = await run(compression.compress(codec, new Uint8Array(50_000_000), 9));
       expect(bomb.length).toBeLessThan(100_000);
