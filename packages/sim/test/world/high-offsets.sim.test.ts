@@ -35,7 +35,7 @@ test.each(['gRPC', 'Kafka'] as const)(
 
       /** Returns the next record of the group, and commits it. */
       const readOne = async (): Promise<unknown> => {
-        const consumer = client.consumer({ group: 'g', topics: [AGED_TOPIC], from: 'earliest', value: string() });
+        const consumer = client.consumer({ group: 'g', topics: [AGED_TOPIC], value: string() });
         const { value: message } = await consumer[Symbol.asyncIterator]().next();
         await consumer.commit([{ topic: AGED_TOPIC, partition: 0, offset: message.offset + 1n }]);
         await consumer.close();
