@@ -7,9 +7,11 @@ import {
   type MetricsSource,
   NO_BUGS,
   type NodeId,
+  type PartitionId,
   type PlantedBugs,
   type Ports,
   type RpcListener,
+  type TopicId,
   topicPartitionKey,
 } from '@moldau/base';
 import type { CleanerLimits, LogDirectory, PartitionLog } from '@moldau/log';
@@ -62,6 +64,7 @@ import { GroupLag } from './lag/group-lag.ts';
 import { lagHandlers } from './lag/lag-requests.ts';
 import { DiskReads } from './partition/disk-reads.ts';
 import { Lease } from './partition/lease.ts';
+import type { Partition } from './partition/partition.ts';
 import type { PartitionContext } from './partition/partition-context.ts';
 import type { BrokerView } from './partition/partition-leader.ts';
 import { ReplicaManager } from './partition/replica-manager.ts';
@@ -433,6 +436,11 @@ export class Broker {
     };
   }
 
+  /** For the simulation and for tests: this broker's replica of a partition. */
+  replica(topicId: TopicId, partition: PartitionId): Partition | undefined {
+    return this.#replicas.get(topicId, partition);
+  }
+
   /**
    * Gives up an offline data directory, named by its path or id, because an operator knows that it will not come back.
    * Its replicas are then created again. Durable when resolved.
@@ -772,9 +780,11 @@ export class Broker {
     const nowMs = this.#ports.clock.nowMs();
     for (const partition of this.#replicas.led()) partition.expireAcks(nowMs);
     this.groups.sweep(stalledMs);
-    this.transactions.sweep();
+    // Deadlines that are moved by it must not drift with the usual delay of timers.
+    const lostMs = stalledMs >= ACK_SWEEP_MS ? stalledMs : 0;
+    this.transactions.sweep(lostMs);
     this.shareStates.sweep();
-    this.share.sweep();
+    this.share.sweep(lostMs);
     this.#audit.sweep();
   }
 

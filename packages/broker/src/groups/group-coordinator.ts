@@ -513,12 +513,14 @@ export class GroupCoordinator {
     const committedMs = shard.ageMs;
     const expiresMs =
       retentionMs === undefined ? undefined : Math.min(committedMs + retentionMs, Number.MAX_SAFE_INTEGER);
+    // OffsetFetch cannot return a longer string, and some versions of the record cannot hold it.
+    const metadataBytesMax = Math.min(this.#settings.offsetMetadataBytesMax, STRING_BYTES_MAX);
     const accepted: CommittedOffset[] = [];
     let room = this.#settings.offsetsPerGroupMax - (shard.offsets.get(groupId)?.size ?? 0);
     const outcomes = offsets.map((each): ErrorCode | undefined => {
       const topic = this.#topicOf(each);
       if (topic?.partitions[each.partition] === undefined) return unknownTopic(each, topic);
-      if (utf8LengthAtMost(each.metadata) > this.#settings.offsetMetadataBytesMax) return 'OFFSET_METADATA_TOO_LARGE';
+      if (utf8LengthAtMost(each.metadata) > metadataBytesMax) return 'OFFSET_METADATA_TOO_LARGE';
       const isNew = shard.offsets.get(groupId)?.has(topic.name, each.partition) !== true;
       if (isNew && --room < 0) return 'INVALID_COMMIT_OFFSET_SIZE';
       const { offset, leaderEpoch, metadata, partition } = each;

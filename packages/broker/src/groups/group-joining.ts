@@ -37,12 +37,10 @@ export class GroupJoining {
   #fault(join: JoinRequest): ErrorCode | undefined {
     const { state, roster, pending } = this.#body;
     if (state === 'Dead') return 'COORDINATOR_NOT_AVAILABLE';
-    if (join.protocols.length > PROTOCOLS_PER_MEMBER_MAX) return 'INCONSISTENT_GROUP_PROTOCOL';
     const before = roster.get(join.memberId);
-    const bytes = bytesOf(join.protocols);
-    const { memberMetadataBytesMax, groupMetadataBytesMax } = this.#limits;
-    const totalBytes = roster.metadataBytes - bytesOf(before?.protocols ?? []) + bytes;
-    if (bytes > memberMetadataBytesMax || totalBytes > groupMetadataBytesMax) return 'GROUP_MAX_SIZE_REACHED';
+    const othersBytes = roster.metadataBytes - bytesOf(before?.protocols ?? []);
+    const fault = protocolsFault(join.protocols, othersBytes, this.#limits);
+    if (fault !== undefined) return fault;
     if (!this.#hasRoomFor(join)) {
       // The group was larger when it was formed, so the last members to join again are removed.
       if (before !== undefined) this.#body.remove(before);
@@ -182,6 +180,18 @@ export class GroupJoining {
   }
 }
 
+/** Returns why a group cannot store the protocols of a member. @param othersBytes metadata of its other members */
+export function protocolsFault(
+  protocols: readonly GroupProtocol[],
+  othersBytes: number,
+  { memberMetadataBytesMax, groupMetadataBytesMax }: GroupLimits,
+): ErrorCode | undefined {
+  if (protocols.length > PROTOCOLS_PER_MEMBER_MAX) return 'INCONSISTENT_GROUP_PROTOCOL';
+  const bytes = bytesOf(protocols);
+  const fits = bytes <= memberMetadataBytesMax && othersBytes + bytes <= groupMetadataBytesMax;
+  return fits ? undefined : 'GROUP_MAX_SIZE_REACHED';
+}
+
 function sameProtocols(left: readonly GroupProtocol[], right: readonly GroupProtocol[]): boolean {
   if (left.length !== right.length) return false;
   return left.every(({ name, metadata }, index) => {
@@ -195,6 +205,7 @@ function withoutRepetition(protocols: readonly GroupProtocol[]): GroupProtocol[]
   return protocols.filter(({ name }) => !names.has(name) && names.add(name));
 }
 
-function bytesOf(protocols: readonly GroupProtocol[]): number {
+/** Returns the size of the metadata. */
+export function bytesOf(protocols: readonly GroupProtocol[]): number {
   return protocols.reduce((sum, { metadata }) => sum + metadata.length, 0);
 }

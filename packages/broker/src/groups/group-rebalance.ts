@@ -1,11 +1,11 @@
 import type { ErrorCode, PlantedBugs } from '@moldau/base';
 import { secondsText } from '@moldau/metadata';
+import { nextGeneration } from './generation.ts';
 import type { GroupBody, GroupLimits } from './group-body.ts';
 import type { Member } from './group-roster.ts';
 import { type GroupNow, membersText, NO_BYTES, refusedSync, type SyncAnswer, type SyncRequest } from './group-types.ts';
 import { emptyAssignment } from './member-bytes.ts';
 
-const GENERATION_MAX = 2 ** 31 - 1;
 const NEVER = Number.POSITIVE_INFINITY;
 
 /**
@@ -169,7 +169,7 @@ export class GroupRebalance {
       return;
     }
     body.joinDeadlineMs = NEVER;
-    body.generation = body.generation === GENERATION_MAX ? 1 : body.generation + 1;
+    body.generation = nextGeneration(body.generation);
     body.unsynced.clear();
     if (roster.size === 0) {
       body.protocol = null;

@@ -215,8 +215,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#context.requests.turn.send(this);
   }
 
-  /** Must be called about ten times a second. */
-  tick(): void {
+  /** Must be called about ten times a second. @param stalledMs time since the last call in which this broker served nobody */
+  tick(stalledMs: number): void {
     const now = this.#now();
     while (this.#answers[0] !== undefined && this.#answers[0].deadlineMs <= now.ms) {
       this.#answers.shift()?.done('REQUEST_TIMED_OUT');
@@ -228,6 +228,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       if (!this.#isPreparing) this.#queue.set(request, now.ms);
     }
     this.#state.rules = this.#rules;
+    if (stalledMs > 0 && this.#state.locks > 0) this.#state.prolong(stalledMs);
     if (this.#state.tick(now)) this.#context.requests.turn.send(this);
   }
 

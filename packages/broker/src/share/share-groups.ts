@@ -100,10 +100,10 @@ export class ShareGroups {
     }
   }
 
-  /** Must be called about ten times a second. */
-  sweep(): void {
+  /** Must be called about ten times a second. @param stalledMs see {@link LedSharePartition.tick} */
+  sweep(stalledMs: number): void {
     for (const led of [...this.#led.values()]) {
-      led.tick();
+      led.tick(stalledMs);
       // The next member opens the state again, because it may have been reset since.
       if (led.members.size === 0 && led.isIdle) led.end({ code: 'NOT_LEADER_OR_FOLLOWER', message: 'nobody reads' });
     }

@@ -19,6 +19,8 @@ import { RecordRuns, type Run } from './record-runs.ts';
  * time: each one with a time of its own is a run.
  */
 const RUNS_MAX = 20_000;
+/** The count has 16 bits in records and responses. It stays at this value, which is above every delivery limit. */
+export const DELIVERY_COUNT_MAX = 32_767;
 
 /** The outcome that a member reports for records. `gap`: they do not exist. */
 export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew';
@@ -209,7 +211,7 @@ export class SharePartition {
     for (const run of this.#runs.within(of.first, end)) {
       if (!isDue(run.state, now.wallMs)) continue;
       const [first, until] = [Math.max(run.first, of.first), Math.min(run.end, end)];
-      acquired.push({ first, end: until, deliveryCount: run.state.deliveryCount + 1 });
+      acquired.push({ first, end: until, deliveryCount: Math.min(run.state.deliveryCount + 1, DELIVERY_COUNT_MAX) });
     }
     const lockEndMs = now.ms + this.rules.lockMs;
     for (const { first, end: until, deliveryCount } of acquired) {
@@ -259,6 +261,13 @@ export class SharePartition {
   releaseAll(memberId: string): void {
     const acquired = [...this.#runs.atMost(unlockedMs, Number.MAX_VALUE)];
     this.#release(acquired.filter(({ state }) => state.memberId === memberId));
+  }
+
+  /** Prolongs all locks, because their members could not reach the leader for this time. */
+  prolong(ms: number): void {
+    this.#runs.update(this.startOffset, this.endOffset, (state) =>
+      state.kind === 'acquired' ? { ...state, lockEndMs: state.lockEndMs + ms } : state,
+    );
   }
 
   /** Must be called periodically. Ends locks that have timed out. Returns whether there is something to store or deliver. */

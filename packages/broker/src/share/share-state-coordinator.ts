@@ -19,7 +19,7 @@ import type { CoordinatorOutage } from '../coordinator/coordinator-outage.ts';
 import type { InternalTopic } from '../coordinator/internal-topic.ts';
 import { Shards } from '../coordinator/shards.ts';
 import type { Partition } from '../partition/partition.ts';
-import type { StateBatch } from './share-partition.ts';
+import { DELIVERY_COUNT_MAX, type StateBatch } from './share-partition.ts';
 import { coordinatorKey, type SharePartitionKey } from './share-records.ts';
 import type { ShareSettings } from './share-settings.ts';
 import { completedCount } from './share-state.ts';
@@ -156,12 +156,13 @@ export function encodedBatch({ first, end, ...rest }: StateBatch): ShareStateBat
   return { firstOffset: first, endOffset: end, ...rest };
 }
 
-/** Returns undefined when the batches are not in order, overlap, or have an unknown state. */
+/** Returns undefined when the batches are not in order, overlap, or have a state or a count that cannot be stored. */
 export function decodedBatches(batches: readonly ShareStateBatch[]): StateBatch[] | undefined {
   const decoded: StateBatch[] = [];
   let from = 0;
   for (const { firstOffset: first, endOffset: end, state, deliveryCount, dueMs } of batches) {
     if (state === 'unspecified' || first < from || end <= first) return undefined;
+    if (deliveryCount < 0 || deliveryCount > DELIVERY_COUNT_MAX) return undefined;
     decoded.push({ first, end, state, deliveryCount, dueMs });
     from = end;
   }

@@ -158,12 +158,12 @@ export class TransactionCoordinator {
     return this.#shards.outages();
   }
 
-  /** Must be called about ten times a second. */
-  sweep(): void {
+  /** Must be called about ten times a second. @param stalledMs see {@link TransactionShard.sweep} */
+  sweep(stalledMs: number): void {
     const nowMs = this.#ports.clock.nowMs();
     this.#markers.sweep();
     this.#shards.sweep();
-    for (const shard of this.#shards) shard.sweep(nowMs);
+    for (const shard of this.#shards) shard.sweep(nowMs, stalledMs);
     if (nowMs < this.#nextExpiryMs) return;
     this.#nextExpiryMs = nowMs + EXPIRY_CHECK_MS;
     for (const shard of this.#shards) shard.expireIds();

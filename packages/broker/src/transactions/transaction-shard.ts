@@ -132,8 +132,13 @@ export class TransactionShard {
     return { error };
   }
 
-  /** Called periodically. Aborts transactions that are open for too long. */
-  sweep(nowMs: number): void {
+  /**
+   * Called periodically. Aborts transactions that are open for too long.
+   *
+   * @param stalledMs time since the last call in which this broker served nobody; it does not count for the producers
+   */
+  sweep(nowMs: number, stalledMs: number): void {
+    if (stalledMs > 0) for (const [id, dueMs] of this.#timeouts) this.#timeouts.set(id, dueMs + stalledMs);
     this.#log.expire(nowMs);
     if (this.fault !== undefined) return;
     for (const transactionalId of this.#incomplete) this.#complete(transactionalId);

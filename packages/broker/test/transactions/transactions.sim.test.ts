@@ -47,6 +47,17 @@ test('transactions: a transaction is aborted after its timeout, also if the coor
   await expect(world.end('x', producer, true)).rejects.toThrow('PRODUCER_FENCED');
 });
 
+test('transactions: a stall of the coordinator does not count for the timeout', async () => {
+  const world = await open('stall');
+  const producer = await world.initialize('x', undefined, 2000);
+  await world.add('x', producer, 0);
+  world.node(await world.coordinatorId('x')).process.stall(2500);
+  await world.run(3500);
+  expect((await world.state('x'))?.state).toBe('Ongoing');
+  await world.run(1500);
+  expect((await world.state('x'))?.state).toBe('CompleteAbort');
+});
+
 test('transactions: with the planted bug an expired transaction stays open', async () => {
   const world = await open('expired', {}, ['expired-transaction-not-aborted']);
   const producer = await world.initialize('x', undefined, 5000);

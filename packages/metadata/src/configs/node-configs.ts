@@ -231,7 +231,7 @@ const GROUPS: readonly ConfigDefinition[] = [
     'offset.metadata.max.bytes',
     int(0, 1_048_576),
     '4096',
-    'Maximum size of the metadata of a committed offset, in bytes of UTF-8.',
+    'Maximum size of the metadata of a committed offset, in bytes of UTF-8. More than 32767 bytes are always refused, because the Kafka protocol cannot return them.',
   ),
   ofNode(
     'offsets.retention.minutes',

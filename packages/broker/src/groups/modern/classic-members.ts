@@ -109,7 +109,7 @@ export function syncClassic(
   const isSame = (sync.protocolType ?? CONSUMER) === CONSUMER && (sync.protocol ?? protocol) === protocol;
   if (!isSame) return refusedSync('INCONSISTENT_GROUP_PROTOCOL');
   const { epoch, state, assigned } = group.stored.current(memberId);
-  if (epoch < group.stored.epoch && state !== 'unrevoked') {
+  if (epoch !== group.stored.epoch && state !== 'unrevoked') {
     group.expect(memberId, now);
     return refusedSync('REBALANCE_IN_PROGRESS');
   }
@@ -124,7 +124,7 @@ export function heartbeatClassic(group: ModernGroup, from: MemberInGeneration, n
   const { memberId } = from;
   group.touch(memberId, now);
   const current = group.stored.current(memberId);
-  const isBehind = current.epoch < group.stored.epoch || current.state === 'unrevoked';
+  const isBehind = current.epoch !== group.stored.epoch || current.state === 'unrevoked';
   // Each join stops a consumer that revokes all its partitions first. So it waits until all of them are free.
   const isComplete =
     current.state === 'unreleased' && group.draft().reconcile(memberId, current, null).state === 'stable';

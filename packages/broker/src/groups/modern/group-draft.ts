@@ -1,4 +1,5 @@
 import type { PlantedBugs, TopicId } from '@moldau/base';
+import { nextGeneration } from '../generation.ts';
 import { type Assignment, NO_PARTITIONS, sameAssignment } from './assignment.ts';
 import { type Assignor, type MemberToAssign, rangeAssignor, simpleAssignor, uniformAssignor } from './assignors.ts';
 import type { MemberMetadata, ModernRecord } from './modern-records.ts';
@@ -137,7 +138,7 @@ export class GroupDraft {
   }
 
   #raiseEpoch(): void {
-    this.#epoch++;
+    this.#epoch = nextGeneration(this.#epoch);
     this.records.push(
       { ...this.#of, part: 'epoch', value: this.#epoch },
       { ...this.#of, part: 'assignment-epoch', value: this.#epoch },

@@ -2,6 +2,7 @@ import type { ErrorCode, Offset } from '@moldau/base';
 import type { CoordinatorLog } from '../../coordinator/coordinator-log.ts';
 import { Group, type MemberInGeneration } from '../group.ts';
 import type { GroupContext } from '../group-context.ts';
+import { bytesOf, protocolsFault } from '../group-joining.ts';
 import type { ExpiryRule } from '../group-offsets.ts';
 import type { GroupShard } from '../group-shard.ts';
 import {
@@ -113,6 +114,12 @@ export class ModernGroups {
   join(groupId: string, group: ModernGroup, join: Omit<JoinRequest, 'ticket'>): Promise<JoinAnswer> {
     if (group.type !== 'consumer') return Promise.resolve(refusedJoin('INCONSISTENT_GROUP_PROTOCOL', join.memberId));
     const { patterns, settings } = this.#context;
+    // The limits of a classic group, which this one may become again.
+    let othersBytes = 0;
+    for (const [memberId, { classic }] of group.stored.members)
+      if (memberId !== join.memberId) othersBytes += bytesOf(classic?.protocols ?? []);
+    const fault = protocolsFault(join.protocols, othersBytes, settings);
+    if (fault !== undefined) return Promise.resolve(refusedJoin(fault, join.memberId));
     const { records, answer } = joinClassic(group, patterns, join, settings.consumerGroupSizeMax);
     if (answer.error !== undefined) return Promise.resolve(answer);
     return new Promise((resolve) => {

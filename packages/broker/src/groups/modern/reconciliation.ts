@@ -1,4 +1,5 @@
 import type { PartitionId, TopicId } from '@moldau/base';
+import { nextGeneration } from '../generation.ts';
 import {
   type Assignment,
   filterAssignment,
@@ -56,7 +57,7 @@ export function reconcile(current: CurrentAssignment, to: Reconciliation): Curre
   if (current.state !== 'unrevoked') return next(current, current.epoch, to);
   if (to.owned === null || overlap(current.revoking, to.owned)) return current;
   // The epoch rises with each revocation, so that the member can no longer commit offsets of what it has given up.
-  return next(current, current.epoch + 1, to);
+  return next(current, nextGeneration(current.epoch), to);
 }
 
 function next(current: CurrentAssignment, epoch: number, to: Reconciliation): CurrentAssignment {
