@@ -14,6 +14,12 @@ const SHARES = {
   'end of correlation ids': 0.3,
   /** Monotonic clocks show more than eight years, and pass a multiple of 2^31 ms. */
   'years of uptime': 0.3,
+  /** Transactional ids have two epochs left. */
+  'end of producer epochs': 0.3,
+  /** Classic groups have one generation left. */
+  'end of generations': 0.2,
+  /** Groups with server-side assignment and share groups have one epoch left. */
+  'end of member epochs': 0.3,
 } as const;
 
 export type End = keyof typeof SHARES;

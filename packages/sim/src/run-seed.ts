@@ -14,6 +14,7 @@ import { FaultDriver } from './faults/driver.ts';
 import { History, readRecords } from './history/history.ts';
 import { type FaultKind, LONG_TOMBSTONES_MS, type SimOptions } from './options.ts';
 import { AdministratorWorkload } from './workloads/administrator.ts';
+import { ageCoordinators, noteCrossedEnds } from './workloads/aged-coordinators.ts';
 import { ConsumerWorkload } from './workloads/consumers.ts';
 import type { WorkloadContext } from './workloads/context.ts';
 import { FinalReader } from './workloads/final-reader.ts';
@@ -157,6 +158,8 @@ async function runWorld(world: World): Promise<void> {
   if (!(await world.runUntil(() => loops.isReady && complaints(world).length === 0, BOOT_MS_MAX)))
     throw new BrokenPromise('boot', complaints(world).join('; ') || 'the topics of the loop cannot be created');
 
+  await ageCoordinators(world);
+
   // Every new cluster elects leaders and fills its ISRs, so the boot does not count as coverage.
   Object.assign(world.coverage, emptyCoverage());
   loops.start();
@@ -189,6 +192,7 @@ async function runWorld(world: World): Promise<void> {
   if (forgotten.length > 0) throw new BrokenPromise('transactions-are-the-replay', forgotten.join('; '));
   await runUntilContent(world, GROUPS_MS_MAX, () => groups.complaints());
   groups.end();
+  noteCrossedEnds(world);
   await readBack(world, context);
   // A member that is still there would be expelled while the brokers stop, and only one broker would write that to its
   // log.

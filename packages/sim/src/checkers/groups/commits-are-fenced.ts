@@ -1,5 +1,6 @@
 import { type GroupEvent, groupEvents } from '../../ghost/group-history.ts';
 import { complain, type Invariant } from '../checker.ts';
+import { isOlder } from './generation-order.ts';
 import { ToldGenerations } from './told-generations.ts';
 
 type Commit = GroupEvent & { readonly kind: 'commit' };
@@ -33,7 +34,7 @@ export const commitsAreFenced: Invariant = {
           const { group, memberId, generation } = known.commit;
           const what = `${group}: a commit of ${memberId} in generation ${generation} is accepted`;
           // A consumer without a group commits without a generation, and no generation exists there.
-          const isNewest = known.generation === 0 || generation >= known.generation;
+          const isNewest = known.generation === 0 || !isOlder(generation, known.generation);
           check(isNewest, () => `${what}, ${known.generation} was known when it was sent`);
           check(known.run === undefined || known.run === memberId, () => `${what}, the newest run is ${known.run}`);
         }

@@ -1,5 +1,6 @@
 import { groupEvents } from '../../ghost/group-history.ts';
 import { complain, type Invariant } from '../checker.ts';
+import { isOlder } from './generation-order.ts';
 import { ToldGenerations } from './told-generations.ts';
 
 /** A generation that began but was never sent to a member may begin again after a failover: it was never replicated. */
@@ -17,7 +18,7 @@ export const generationsGrow: Invariant = {
           const { group, memberId, generation, asked } = event;
           const known = generations.before(group, asked);
           check(
-            generation >= known,
+            !isOlder(generation, known),
             () => `${group}: ${memberId} gets generation ${generation}, but asked after ${known} was known`,
           );
         }

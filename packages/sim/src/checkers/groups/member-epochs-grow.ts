@@ -1,5 +1,6 @@
 import { groupEvents } from '../../ghost/group-history.ts';
 import { complain, type Invariant } from '../checker.ts';
+import { isOlder } from './generation-order.ts';
 
 export const memberEpochsGrow: Invariant = {
   name: 'groups/member-epochs-grow',
@@ -15,7 +16,7 @@ export const memberEpochsGrow: Invariant = {
         const { group, memberId, epoch } = event;
         const name = `${group} ${memberId}`;
         const before = epochs.get(name) ?? 0;
-        check(epoch >= before, () => `${group}: ${memberId} goes from epoch ${before} to ${epoch}`);
+        check(!isOlder(epoch, before), () => `${group}: ${memberId} goes from epoch ${before} to ${epoch}`);
         epochs.set(name, epoch);
       }
     };

@@ -1,5 +1,6 @@
 import { groupEvents } from '../../ghost/group-history.ts';
 import { complain, type Invariant } from '../checker.ts';
+import { isOlder } from './generation-order.ts';
 
 export const staleEpochsAreRefused: Invariant = {
   name: 'groups/stale-epochs-are-refused',
@@ -17,7 +18,7 @@ export const staleEpochsAreRefused: Invariant = {
         else if (event.kind === 'commit') {
           const { group, memberId, generation, commitId } = event;
           const newest = epochs.get(`${group} ${memberId}`);
-          if (newest !== undefined && generation < newest)
+          if (newest !== undefined && isOlder(generation, newest))
             stale.set(commitId, `${group}: a commit of ${memberId} in epoch ${generation} is accepted, not ${newest}`);
         } else if (event.kind === 'committed') {
           const what = stale.get(event.commitId);

@@ -1,4 +1,5 @@
 import type { GroupEvent } from '../../ghost/group-history.ts';
+import { isOlder } from './generation-order.ts';
 
 interface Told {
   readonly index: number;
@@ -13,7 +14,7 @@ export class ToldGenerations {
     if (event.kind !== 'assigned') return;
     const told = this.#byGroup.get(event.group) ?? [];
     this.#byGroup.set(event.group, told);
-    if (event.generation > (told.at(-1)?.generation ?? 0)) told.push({ index, generation: event.generation });
+    if (isOlder(told.at(-1)?.generation ?? 0, event.generation)) told.push({ index, generation: event.generation });
   }
 
   /** Returns the newest generation known before event `index`; 0 if there is none. */

@@ -13,7 +13,13 @@ import { ShareProgress } from './share-progress.ts';
 
 const STATIC_SHARE = 0.4;
 
-const ASSIGNED_GROUP = 'assigned';
+/** The group with server-side assignment. */
+export const ASSIGNED_GROUP = 'assigned';
+
+/** Returns the name of a group with the classic protocol. */
+export function classicGroup(number: number): string {
+  return `group-${number}`;
+}
 
 /** One group member on a machine of its own. */
 interface Seat {
@@ -48,7 +54,7 @@ export class GroupWorkload {
     const { groupMembers, groups, assignedMembers, shareMembers } = world.options;
     this.#alone = loneConsumer(world, isOver);
     this.#seats = [
-      ...Array.from({ length: groupMembers }, (_, number) => this.#seat(`m${number}`, `group-${number % groups}`)),
+      ...Array.from({ length: groupMembers }, (_, number) => this.#seat(`m${number}`, classicGroup(number % groups))),
       ...Array.from({ length: assignedMembers }, (_, number) => this.#seat(`a${number}`, ASSIGNED_GROUP)),
       ...Array.from({ length: shareMembers }, (_, number) => this.#seat(`s${number}`, SHARE_GROUP)),
     ];

@@ -32,6 +32,14 @@ const READING_MS = 4_000;
 /** Pause between two polls, as in a program that processes its records. */
 const REST_MS = 200;
 
+/** The transactional id of the pipeline. */
+export const PIPELINE_ID = 'pipeline';
+
+/** Returns a transactional id of the producers. */
+export function transactionalIdOf(number: number): string {
+  return `id-${number}`;
+}
+
 /** Producers that write to several partitions in each transaction, and a reader that judges what becomes visible. */
 export class TransactionWorkload {
   readonly machines: readonly Machine<Client | undefined>[];
@@ -59,7 +67,7 @@ export class TransactionWorkload {
   #producer(number: number): Machine<Client | undefined> {
     const host = `t${number}`;
     const { transactionalIds, kafkaTransactions } = this.#world.options;
-    const transactionalId = `id-${number % transactionalIds}`;
+    const transactionalId = transactionalIdOf(number % transactionalIds);
     if (number >= kafkaTransactions) {
       return clientMachine(this.#world, host, (client, ports, life) => {
         const isOver = (): boolean => !this.#context.loading;
@@ -92,7 +100,7 @@ export class TransactionWorkload {
       const cluster = open();
       const isOver = (): boolean => !this.#context.loading;
       const isOld = this.#world.random.fork(`workload pipeline.${life}`).chance(OLD_SHARE);
-      const options = { transactionalId: 'pipeline', isOld, isOver };
+      const options = { transactionalId: PIPELINE_ID, isOld, isOver };
       const client = new TransactionalClient(this.#world, cluster, options);
       await this.#createLedger(cluster);
       await runPipeline(
