@@ -50,9 +50,9 @@ export function registryRoutes({ viewers, audit, registry, isMasking }: Parts): 
  */
 function checkKeepsNames(query: string, body: unknown): void {
   const isPermanent = new URLSearchParams(query).getAll('permanent').some((value) => value !== 'false');
-  const change = 'id' in Object(body) ? 'an import' : isPermanent ? 'a permanent delete' : undefined;
+  const change = 'id' in Object(body) ? 'importing' : isPermanent ? 'permanently deleting' : undefined;
   if (change === undefined) return;
-  const message = `${change} of a schema could rename masked fields, so this console refuses it: use the command line`;
+  const message = `${change} a schema could rename masked fields, so this console refuses it: use the command line`;
   throw new HttpError(403, 'MASKING', message);
 }
 
