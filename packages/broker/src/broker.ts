@@ -365,7 +365,7 @@ export class Broker {
         this.#audit.record({ ...caller, action: path, outcome: 'denied', reason: 'is not a node' }),
       handlers: [
         this.#server.handler(),
-        ...grpcHandlers(services),
+        ...grpcHandlers(services, this.#ports.timers),
         ...this.shareStates.handlers(),
         transactionJoinHandler(this.transactions),
         identifyHandler(this.#config.nodeId),

@@ -2,7 +2,9 @@ import { errorNumber, RequestError, type RpcHandler, unaryHandler } from '@molda
 import { type ConfigResource, isSecret, type ResolvedConfig } from '@moldau/metadata';
 import { ApiService, ConfigEntry, DescribedResource } from '@moldau/proto';
 import type { Access } from '../authorization/access.ts';
-import { describeResource } from '../service/describe-configs.ts';
+import { checkCount } from '../service/check-count.ts';
+import { describeResource, RESOURCES_MAX } from '../service/describe-configs.ts';
+import { Repeats } from '../service/repeats.ts';
 import type { RequestContext } from '../service/request-context.ts';
 import type { Services } from '../service/services.ts';
 
@@ -13,9 +15,11 @@ import type { Services } from '../service/services.ts';
 export function describeConfigsHandler({ requests, authorizer }: Services): RpcHandler {
   return unaryHandler(ApiService.describeConfigs, ({ resources }, call) => {
     const access = authorizer.admit(call);
+    checkCount(resources.length, RESOURCES_MAX, 'resources');
+    const repeats = new Repeats();
     return Promise.resolve({
       resources: resources.map(({ resourceType: type, resourceName: name }) =>
-        described(requests, access, { type, name }),
+        repeats.answer(`${type} ${name}`, described(requests, access, { type, name })),
       ),
     });
   });

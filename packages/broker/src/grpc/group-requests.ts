@@ -1,4 +1,4 @@
-import { type ErrorCode, errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
+import { type ErrorCode, errorNumber, NO_ERROR, type RpcHandler, unaryHandler } from '@moldau/base';
 import {
   ApiService,
   CommitOffsetsResponse,
@@ -17,6 +17,7 @@ import {
   SyncGroupResponse,
 } from '@moldau/proto';
 import { NO_BYTES } from '../groups/group-types.ts';
+import { checkCount } from '../service/check-count.ts';
 import type { ClientGroups } from '../service/client-groups.ts';
 import type { GroupsOf } from '../service/services.ts';
 import { consumerGroupHandlers, describeAsClassic } from './consumer-group-requests.ts';
@@ -219,10 +220,4 @@ function outcome(error: ErrorCode | undefined): number {
 
 function orNull(text: string): string | null {
   return text === '' ? null : text;
-}
-
-/** @throws RequestError INVALID_REQUEST */
-function checkCount(count: number, most: number, what: string): void {
-  if (count > most)
-    throw new RequestError('INVALID_REQUEST', `at most ${most} ${what} are allowed at once, not ${count}`);
 }

@@ -1,4 +1,4 @@
-import type { RpcHandler } from '@moldau/base';
+import type { RpcHandler, Timers } from '@moldau/base';
 import type { Services } from '../service/services.ts';
 import { describeConfigsHandler } from './config-requests.ts';
 import { fetchHandler } from './fetch-stream.ts';
@@ -13,12 +13,12 @@ import { produceHandler } from './produce-stream.ts';
 import { transactionHandlers } from './transaction-requests.ts';
 
 /** All handlers of the gRPC API. */
-export function grpcHandlers(services: Services): RpcHandler[] {
+export function grpcHandlers(services: Services, timers: Timers): RpcHandler[] {
   const { requests, groups } = services;
   return [
     produceHandler(services),
     fetchHandler(services),
-    ...offsetHandlers(services),
+    ...offsetHandlers(services, timers),
     markerHandler(requests),
     describeConfigsHandler(services),
     ...metadataHandlers(services),

@@ -10,14 +10,18 @@ import {
 import { ApiService, BrokerInfo, ControllerService, MetadataResponse, PartitionInfo, TopicInfo } from '@moldau/proto';
 import { type Access, enforce } from '../authorization/access.ts';
 import { checkAccess, listAcls } from '../service/acls.ts';
+import { checkCount } from '../service/check-count.ts';
 import { describeClientQuotas } from '../service/client-quotas.ts';
 import { checkCurrent } from '../service/leadership.ts';
+import { Repeats } from '../service/repeats.ts';
 import { describeScramCredentials } from '../service/scram-credentials.ts';
 import type { Services } from '../service/services.ts';
 
 /** Maximum wait for newer metadata. After this the client should use another broker. */
 const WAIT_MS_MAX = 1000;
 const FORWARD_TIMEOUT_MS = 2000;
+/** Maximum number of names in one request. A client that needs more asks for all topics. */
+const NAMES_MAX = 100_000;
 
 /** Handlers that answer from the applied metadata, which every broker has. */
 export function metadataHandlers(services: Services): RpcHandler[] {
@@ -76,12 +80,14 @@ function topicInfos(image: ClusterImage, access: Access, names: readonly string[
     return [...image.topics.values()]
       .filter(({ name }) => access.allows('describeTopic', name))
       .map((topic) => topicInfo(image, topic));
+  checkCount(names.length, NAMES_MAX, 'topics');
+  const repeats = new Repeats();
   return names.map((name) => {
     const denial = access.refusal('describeTopic', name);
     if (denial !== undefined)
       return TopicInfo.create({ errorCode: errorNumber(denial.code), message: denial.message, name });
     const topic = topicByName(image, name);
-    if (topic !== undefined) return topicInfo(image, topic);
+    if (topic !== undefined) return repeats.answer(name, topicInfo(image, topic));
     const errorCode = errorNumber('UNKNOWN_TOPIC_OR_PARTITION');
     return TopicInfo.create({ errorCode, message: `topic ${name} does not exist`, name });
   });

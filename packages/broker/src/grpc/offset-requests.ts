@@ -1,4 +1,4 @@
-import { errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
+import { errorNumber, NO_ERROR, RequestError, type RpcHandler, type Timers, unaryHandler } from '@moldau/base';
 import {
   ApiService,
   type DeleteRecordsItem,
@@ -7,8 +7,10 @@ import {
   ListOffsetsResult,
 } from '@moldau/proto';
 import type { Access } from '../authorization/access.ts';
+import { checkCount } from '../service/check-count.ts';
 import { deleteRecords } from '../service/delete-records.ts';
 import { describeProducers } from '../service/describe-producers.ts';
+import { inTurns } from '../service/in-turns.ts';
 import { leaderInstead } from '../service/leadership.ts';
 import { findOffset } from '../service/list-offsets.ts';
 import type { RequestContext } from '../service/request-context.ts';
@@ -20,18 +22,17 @@ import type { Services } from '../service/services.ts';
  */
 const ITEMS_MAX = 10_000;
 
-export function offsetHandlers({ requests: context, authorizer }: Services): RpcHandler[] {
+export function offsetHandlers({ requests: context, authorizer }: Services, timers: Timers): RpcHandler[] {
   return [
     unaryHandler(ApiService.listOffsets, async ({ items, readCommitted }, call) => {
       const access = authorizer.admit(call);
-      checkCount(items, 'offsets');
-      const results: ListOffsetsResult[] = [];
-      for (const item of items) results.push(await listOffset(context, access, item, readCommitted));
-      return { results };
+      checkCount(items.length, ITEMS_MAX, 'offsets');
+      const find = (item: ListOffsetsItem) => listOffset(context, access, item, readCommitted);
+      return { results: await inTurns({ clock: context.clock, timers }, items, find) };
     }),
     unaryHandler(ApiService.deleteRecords, async ({ items, timeoutMs }, call) => {
       const access = authorizer.admit(call);
-      checkCount(items, 'partitions');
+      checkCount(items.length, ITEMS_MAX, 'partitions');
       return { results: await Promise.all(items.map((item) => deleteBelow(context, access, item, timeoutMs))) };
     }),
     unaryHandler(ApiService.describeProducers, ({ topicId, partition }, call) => {
@@ -82,10 +83,4 @@ function refusal(
   if (!(error instanceof RequestError)) throw error;
   const { code, message } = error;
   return { errorCode: errorNumber(code), message, currentLeader: leaderInstead(context, code, item) };
-}
-
-/** @throws RequestError */
-function checkCount(items: readonly unknown[], what: string): void {
-  if (items.length > ITEMS_MAX)
-    throw new RequestError('INVALID_REQUEST', `at most ${ITEMS_MAX} ${what} are allowed at once, not ${items.length}`);
 }

@@ -80,11 +80,3 @@ export function outcomeAt(outcomes: readonly Outcome[], index: number): Outcome 
   const message = 'The controllers do not say whether this was done. Check the current state before you try again.';
   return outcomes[index] ?? { errorCode: errorNumber('UNKNOWN_SERVER_ERROR'), message };
 }
-
-/** Returns the items that a request names more than once. Like Kafka, the broker processes none of them. */
-export function repeated<T>(items: readonly T[]): Set<T> {
-  const once = new Set<T>();
-  const twice = new Set<T>();
-  for (const item of items) (once.has(item) ? twice : once).add(item);
-  return twice;
-}

@@ -170,8 +170,9 @@ export class FetchSessions {
   }
 }
 
+/** As in Kafka, a partition that is named several times is read once, with its last values. */
 function wantedOf({ topics }: FetchRequest): WantedPartition[] {
-  return topics.flatMap(({ topic: name, topicId, partitions }) =>
+  const named = topics.flatMap(({ topic: name, topicId, partitions }) =>
     partitions.map((each) => ({
       name,
       topicId,
@@ -182,4 +183,5 @@ function wantedOf({ topics }: FetchRequest): WantedPartition[] {
       bytesMax: Math.max(1, each.partitionMaxBytes),
     })),
   );
+  return [...new Map(named.map((each) => [partitionKey(each), each])).values()];
 }

@@ -11,6 +11,9 @@ import { configRefusal } from '../authorization/config-access.ts';
 import { unknownTopic } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
 
+/** Maximum number of resources in one request. A client with more sends several requests. */
+export const RESOURCES_MAX = 10_000;
+
 /** Returns all configs of a topic, a broker or the cluster. @throws RequestError */
 export function describeResource(context: RequestContext, access: Access, resource: ConfigResource): ResolvedConfig[] {
   enforce(configRefusal(access, 'describe', resource));

@@ -2,6 +2,11 @@ import { errorNumber, NO_ERROR } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
 import type { DescribedScramUser, ScramCredentialInfo } from '@moldau/proto';
 import { type Access, enforce } from '../authorization/access.ts';
+import { checkCount } from './check-count.ts';
+import { repeated } from './repeats.ts';
+
+/** Maximum number of names in one request. A client that needs more asks for all users. */
+const USERS_MAX = 100_000;
 
 /** Returns the mechanisms and iterations of these users, or of all users, but no secrets. @throws RequestError */
 export function describeScramCredentials(
@@ -10,18 +15,20 @@ export function describeScramCredentials(
   users: readonly string[],
 ): DescribedScramUser[] {
   enforce(access.clusterRefusal('describeUsers'));
+  checkCount(users.length, USERS_MAX, 'users');
   const found = new Map<string, ScramCredentialInfo[]>();
   for (const { user, mechanism, iterations } of image.credentials.values()) {
     const credentials = found.get(user) ?? [];
     credentials.push({ mechanism, iterations });
     found.set(user, credentials);
   }
+  const twice = repeated(users);
   const wanted = users.length === 0 ? [...found.keys()] : [...new Set(users)];
   return wanted.map((user) => {
     const refused = (code: 'DUPLICATE_RESOURCE' | 'RESOURCE_NOT_FOUND', message: string): DescribedScramUser => {
       return { user, outcome: { errorCode: errorNumber(code), message }, credentials: [] };
     };
-    if (users.indexOf(user) !== users.lastIndexOf(user))
+    if (twice.has(user))
       return refused('DUPLICATE_RESOURCE', 'The request contains this user twice. Name each user once.');
     const credentials = found.get(user);
     if (credentials === undefined) return refused('RESOURCE_NOT_FOUND', 'This user has no credentials.');

@@ -7,6 +7,9 @@ import { PRODUCER_EPOCH_MAX } from '../transactions/transaction.ts';
 import { ledPartition } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
 
+/** Maximum number of markers in one request: each one waits for its replication. */
+export const MARKERS_MAX = 10_000;
+
 /** Time limit for the replication of a marker. The coordinator then sends it again. */
 const WAIT_MS_MAX = 8_000;
 

@@ -1,7 +1,17 @@
 import { errorCodeFromNumber, NO_ERROR } from '@moldau/base';
-import { ApiService, ShareApiService, ShareCoordinationService } from '@moldau/proto';
-import { encodeConsumerSubscription } from '@moldau/protocol';
-import { beforeAll, expect, test } from 'vitest';
+import { ApiService, OffsetToCommit, ShareApiService, ShareCoordinationService } from '@moldau/proto';
+import {
+  consumerGroupDescribe,
+  describeConfigs,
+  describeGroups,
+  describeShareGroupOffsets,
+  describeTransactions,
+  encodeConsumerSubscription,
+  fetch,
+  offsetFetch,
+  writeTxnMarkers,
+} from '@moldau/protocol';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { AclWorld, EVERYTHING } from '../authorization/acl-world.ts';
 
 /* What generated requests have found. */
@@ -57,4 +67,74 @@ test('share states: a sequence that cannot grow is refused', async () => {
   const { errorCode } = await world.call(ShareCoordinationService.writeShareState, { ...key, stateEpoch, sequence });
   expect(errorCodeFromNumber(errorCode)).toBe('INVALID_REQUEST');
   expect((await world.call(ShareCoordinationService.openShareState, key)).errorCode).toBe(NO_ERROR);
+});
+
+describe('a request that names one thing very often', () => {
+  const often = <Item>(item: Item, count = 60_000): Item[] => Array.from({ length: count }, () => item);
+  const groupId = 'large';
+  const transactionalId = 't'.repeat(200);
+
+  beforeAll(async () => {
+    await joinConsumerGroup(groupId);
+    const protocols = [{ name: 'range', metadata: new Uint8Array(1_000) }];
+    const member = {
+      groupId: 'classic',
+      instanceId: 'i'.repeat(500),
+      sessionTimeoutMs: 60_000,
+      rebalanceTimeoutMs: 60_000,
+      protocolType: 'other',
+      protocols,
+    };
+    await world.call(ApiService.joinGroup, member);
+    const offsets = [OffsetToCommit.create({ topic: 'orders', metadata: 'm'.repeat(4_000) })];
+    await world.call(ApiService.commitOffsets, { groupId: 'offsets', generation: -1, offsets });
+    await world.call(ApiService.findCoordinator, { transactionalId });
+    await world.run(1_000);
+    await world.call(ApiService.initProducerId, { transactionalId, transactionTimeoutMs: 60_000 });
+  });
+
+  const offsetsOf = (topics: { name: string; partitionIndexes: number[] }[] | null) => ({ groupId: 'offsets', topics });
+  test.for(
+    Object.entries({
+      DescribeGroups: () => world.ask(describeGroups, 5, { groups: often('classic') }),
+      ConsumerGroupDescribe: () =>
+        world.ask(consumerGroupDescribe, 1, { groupIds: often(groupId), includeAuthorizedOperations: false }),
+      'OffsetFetch of a group': () => world.ask(offsetFetch, 8, { groups: often(offsetsOf(null), 5_000) }),
+      'OffsetFetch of a partition': () =>
+        world.ask(offsetFetch, 7, offsetsOf([{ name: 'orders', partitionIndexes: often(0, 5_000) }])),
+      DescribeTransactions: () => world.ask(describeTransactions, 0, { transactionalIds: often(transactionalId) }),
+      DescribeShareGroupOffsets: () =>
+        world.ask(describeShareGroupOffsets, 0, { groups: often({ groupId, topics: null }, 100) }),
+      DescribeConfigs: () =>
+        world.ask(describeConfigs, 4, {
+          resources: often({ resourceType: 2, resourceName: 'orders', configurationKeys: null }, 5_000),
+          includeDocumentation: true,
+        }),
+    }),
+  )('%s gets no answer that could fill the memory', async ([, ask]) => {
+    await expect(ask()).rejects.toThrow('the connection closed');
+    await world.run(1);
+  });
+
+  test('gRPC calls are refused, but a few repeats are answered', async () => {
+    const resource = { resourceType: 'topic', resourceName: 'orders' } as const;
+    const refusal = { code: 'INVALID_REQUEST' };
+    await expect(world.call(ApiService.metadata, { topics: often('orders') })).rejects.toMatchObject(refusal);
+    await expect(world.call(ApiService.describeConfigs, { resources: often(resource, 5_000) })).rejects.toMatchObject(
+      refusal,
+    );
+    expect((await world.call(ApiService.metadata, { topics: often('orders', 100) })).topics).toHaveLength(100);
+  });
+
+  test('Fetch reads a partition once', async () => {
+    const partitions = often({ partition: 0, fetchOffset: 0, partitionMaxBytes: 1 }, 3);
+    const request = { maxWaitMs: 0, minBytes: 0, isolationLevel: 0, topics: [{ topic: 'orders', partitions }] };
+    expect((await world.ask(fetch, 4, request)).responses[0]?.partitions).toHaveLength(1);
+  });
+
+  test('WriteTxnMarkers writes at most 10,000 markers', async () => {
+    const topics = [{ name: 'orders', partitionIndexes: often(0, 10_001) }];
+    const marker = { producerId: 5, producerEpoch: 0, transactionResult: false, coordinatorEpoch: 0, topics };
+    await expect(world.ask(writeTxnMarkers, 1, { markers: [marker] })).rejects.toThrow('the connection closed');
+  });
 });

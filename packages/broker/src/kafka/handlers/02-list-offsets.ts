@@ -1,6 +1,7 @@
 import { type ErrorCode, errorNumber, RequestError } from '@moldau/base';
 import { listOffsets, type RequestOf, type ResponseInput } from '@moldau/protocol';
 import type { Access } from '../../authorization/access.ts';
+import { inTurns } from '../../service/in-turns.ts';
 import { findOffset } from '../../service/list-offsets.ts';
 import { type KafkaContext, topicFor } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -14,14 +15,13 @@ const READ_COMMITTED = 1;
 export function listOffsetsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(listOffsets, async ({ topics, isolationLevel }, call) => {
     const access = context.authorizer.admit(call);
-    const answered: TopicResult[] = [];
+    const ports = { clock: context.requests.clock, timers: context.timers };
     // One after the other, since each may read from disk.
-    for (const { name, partitions } of topics) {
-      const results: PartitionResult[] = [];
-      for (const asked of partitions)
-        results.push(await listOffset(context, access, name, asked, isolationLevel === READ_COMMITTED));
-      answered.push({ name, partitions: results });
-    }
+    const answered = await inTurns(ports, topics, async ({ name, partitions }): Promise<TopicResult> => {
+      const find = (asked: Topic['partitions'][number]) =>
+        listOffset(context, access, name, asked, isolationLevel === READ_COMMITTED);
+      return { name, partitions: await inTurns(ports, partitions, find) };
+    });
     return { topics: answered };
   });
 }

@@ -2,6 +2,7 @@ import { NO_LEADER_EPOCH, type Offset } from '@moldau/base';
 import { offsetFetch } from '@moldau/protocol';
 import type { FetchedTopic, PartitionsWanted } from '../../groups/group-coordinator.ts';
 import { type ClientGroups, refusedTopic } from '../../service/client-groups.ts';
+import { Repeats } from '../../service/repeats.ts';
 import type { GroupsOf } from '../../service/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -18,8 +19,15 @@ export function offsetFetchHandler(groups: GroupsOf): KafkaHandler {
   return kafkaHandler(offsetFetch, (request, call) => {
     const { apiVersion } = call;
     const { requireStable } = request;
-    const fetch = (groupId: string, topics: readonly TopicAsked[] | null): ReturnType<typeof fetchGroup> =>
-      fetchGroup(groups(call), groupId, topics, { apiVersion, requireStable });
+    const repeats = new Repeats();
+    const fetch = (groupId: string, topics: readonly TopicAsked[] | null): ReturnType<typeof fetchGroup> => {
+      const answer = fetchGroup(groups(call), groupId, topics, { apiVersion, requireStable });
+      // Only metadata makes the answer for a named partition larger than its name.
+      for (const { topicId, partitions } of topics === null ? [] : answer.topics)
+        for (const { partitionIndex, metadata } of partitions)
+          if (metadata !== '') repeats.answer(`${topicId} ${partitionIndex} ${groupId}`, metadata);
+      return topics === null ? repeats.answer(groupId, answer) : answer;
+    };
     if (apiVersion >= GROUPS_FROM) {
       return {
         groups: request.groups.map(({ groupId, memberId, memberEpoch, topics }) => {

@@ -2,6 +2,7 @@ import { NO_ERROR } from '@moldau/base';
 import { describeGroups, type ResponseInput } from '@moldau/protocol';
 import { NO_BYTES } from '../../groups/group-types.ts';
 import type { ClientGroups } from '../../service/client-groups.ts';
+import { Repeats } from '../../service/repeats.ts';
 import type { GroupsOf } from '../../service/services.ts';
 import { groupOperations, OPERATIONS_UNTOLD } from '../authorized-operations.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
@@ -13,17 +14,19 @@ const NOT_FOUND_FROM = 6;
 type Described = ResponseInput<typeof describeGroups>['groups'][number];
 
 export function describeGroupsHandler(groups: GroupsOf): KafkaHandler {
-  return kafkaHandler(describeGroups, ({ groups: ids, includeAuthorizedOperations }, call) => ({
-    groups: ids.map((groupId) => {
+  return kafkaHandler(describeGroups, ({ groups: ids, includeAuthorizedOperations }, call) => {
+    const repeats = new Repeats();
+    const answers = ids.map((groupId) => {
       const own = groups(call);
       const described = describe(own, groupId, call.apiVersion);
       const areShown = includeAuthorizedOperations && described.errorCode === NO_ERROR;
-      return {
+      return repeats.answer(groupId, {
         ...described,
         authorizedOperations: areShown ? groupOperations(own.access, groupId) : OPERATIONS_UNTOLD,
-      };
-    }),
-  }));
+      });
+    });
+    return { groups: answers };
+  });
 }
 
 function describe(groups: ClientGroups, groupId: string, apiVersion: number): Described {

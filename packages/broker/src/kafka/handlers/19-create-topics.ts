@@ -4,7 +4,8 @@ import { type CreatedTopic, CreateTopicsRequest, NewTopic } from '@moldau/proto'
 import { createTopics, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/protocol';
 import { forwardCreateTopics } from '../../service/forwarding/topic-changes.ts';
 import { costOfCreation } from '../../service/mutation-costs.ts';
-import { changeCluster, mutationRefusal, repeated, told } from '../administration.ts';
+import { repeated } from '../../service/repeats.ts';
+import { changeCluster, mutationRefusal, told } from '../administration.ts';
 import { CONFIG_SOURCES } from '../config-resources.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -5,7 +5,8 @@ import type { Access } from '../../authorization/access.ts';
 import { topicDeletionRefusal } from '../../authorization/topic-deletion.ts';
 import { forwardDeleteTopics } from '../../service/forwarding/topic-changes.ts';
 import { costOfDeletion } from '../../service/mutation-costs.ts';
-import { changeCluster, mutationRefusal, outcomeAt, repeated, told } from '../administration.ts';
+import { repeated } from '../../service/repeats.ts';
+import { changeCluster, mutationRefusal, outcomeAt, told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

@@ -2,8 +2,9 @@ import { errorNumber, NO_ERROR } from '@moldau/base';
 import type { TransactionEnd } from '@moldau/log';
 import { topicByName } from '@moldau/metadata';
 import { type RequestOf, writeTxnMarkers } from '@moldau/protocol';
+import { checkCount } from '../../service/check-count.ts';
 import { unknownTopicHere } from '../../service/leadership.ts';
-import { writeMarker } from '../../service/transaction-markers.ts';
+import { MARKERS_MAX, writeMarker } from '../../service/transaction-markers.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -23,6 +24,8 @@ export function writeTxnMarkersHandler({ requests, authorizer }: KafkaContext): 
     return { partitionIndex, errorCode: code === undefined ? NO_ERROR : errorNumber(code) };
   };
   return kafkaHandler(writeTxnMarkers, async ({ markers }, call) => {
+    const named = markers.flatMap(({ topics }) => topics.flatMap(({ partitionIndexes }) => partitionIndexes));
+    checkCount(named.length, MARKERS_MAX, 'markers');
     const denial = authorizer.admit(call).clusterRefusal('writeMarkers');
     const written = markers.map(async (marker) => {
       const end = endOf(marker);

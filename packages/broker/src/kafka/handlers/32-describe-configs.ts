@@ -3,7 +3,8 @@ import type { ConfigType, ResolvedConfig } from '@moldau/metadata';
 import { isSecret } from '@moldau/metadata';
 import { describeConfigs, type RequestOf, type ResponseInput } from '@moldau/protocol';
 import { type Access, enforce } from '../../authorization/access.ts';
-import { describeResource } from '../../service/describe-configs.ts';
+import { describeResource, RESOURCES_MAX } from '../../service/describe-configs.ts';
+import { Repeats } from '../../service/repeats.ts';
 import { describeLoggers } from '../broker-loggers.ts';
 import { BROKER_LOGGER, CONFIG_SOURCES, configResourceOf, refused, succeeded } from '../config-resources.ts';
 import type { KafkaContext } from '../kafka-context.ts';
@@ -24,8 +25,6 @@ const PASSWORD = 9;
 /** Kafka's number for the source of a logger's level. */
 const OF_LOGGERS = 6;
 
-/** Maximum number of resources in one request. A client with more sends several requests. */
-const RESOURCES_MAX = 10_000;
 /** Maximum memory that one resource takes in the response, with synonyms and documentation. */
 const RESOURCE_BYTES = 16 * 1024;
 /** Number of resources described without a pause; takes a few ms. */
@@ -37,9 +36,11 @@ export function describeConfigsHandler(context: KafkaContext): KafkaHandler {
     const { resources } = request;
     call.hold(Math.min(resources.length, RESOURCES_MAX) * RESOURCE_BYTES);
     const results: Result[] = [];
+    const repeats = new Repeats();
     for (const [index, resource] of resources.entries()) {
+      const key = `${resource.resourceType} ${resource.resourceName}`;
       if (index >= RESOURCES_MAX) results.push({ ...refused(resource, TOO_MANY), configs: [] });
-      else results.push(describe(context, access, request, resource));
+      else results.push(repeats.answer(key, describe(context, access, request, resource)));
       if (index % RESOURCES_PER_TURN === RESOURCES_PER_TURN - 1) {
         await yieldToIo(context.timers);
       }

@@ -1,3 +1,4 @@
+import { getOrCreate } from '@moldau/base';
 import { isReassigning, type PartitionState, type TopicImage, topicByName } from '@moldau/metadata';
 import { listPartitionReassignments, type ResponseInput } from '@moldau/protocol';
 import { told } from '../administration.ts';
@@ -19,7 +20,8 @@ export function listPartitionReassignmentsHandler(context: KafkaContext): KafkaH
     // Like Kafka, leave out unknown topics and partitions.
     const asked = new Map<string, Set<number>>();
     for (const { name, partitionIndexes } of topics) {
-      asked.set(name, new Set([...(asked.get(name) ?? []), ...partitionIndexes]));
+      const numbers = getOrCreate(asked, name, () => new Set());
+      for (const partition of partitionIndexes) numbers.add(partition);
     }
     const found = [...asked].flatMap(([name, numbers]) => {
       const topic = topicByName(image, name);

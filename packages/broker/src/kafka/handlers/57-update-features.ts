@@ -1,7 +1,8 @@
 import { RequestError } from '@moldau/base';
 import { type RequestOf, updateFeatures } from '@moldau/protocol';
 import { forwardUpdateFeatures } from '../../service/forwarding/cluster-changes.ts';
-import { changeCluster, repeated, told } from '../administration.ts';
+import { repeated } from '../../service/repeats.ts';
+import { changeCluster, told } from '../administration.ts';
 import { builtInLevel, KAFKA_FEATURES } from '../features.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -2,6 +2,7 @@ import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
 import { describeProducers } from '@moldau/protocol';
 import type { Access } from '../../authorization/access.ts';
 import { describeProducers as describe } from '../../service/describe-producers.ts';
+import { Repeats } from '../../service/repeats.ts';
 import { type KafkaContext, topicFor } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -24,9 +25,11 @@ export function describeProducersHandler({ requests, authorizer }: KafkaContext)
   };
   return kafkaHandler(describeProducers, ({ topics }, call) => {
     const access = authorizer.admit(call);
+    const repeats = new Repeats();
     return {
       topics: topics.map(({ name, partitionIndexes }) => {
-        return { name, partitions: partitionIndexes.map((index) => describeOne(access, name, index)) };
+        const answer = (index: number) => repeats.answer(`${index} ${name}`, describeOne(access, name, index));
+        return { name, partitions: partitionIndexes.map(answer) };
       }),
     };
   });

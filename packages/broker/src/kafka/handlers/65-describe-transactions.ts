@@ -1,5 +1,6 @@
 import { NO_ERROR } from '@moldau/base';
 import { describeTransactions, type ResponseInput } from '@moldau/protocol';
+import { Repeats } from '../../service/repeats.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -7,8 +8,8 @@ import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 type Described = ResponseInput<typeof describeTransactions>['transactionStates'][number];
 
 export function describeTransactionsHandler({ transactions }: KafkaContext): KafkaHandler {
-  return kafkaHandler(describeTransactions, ({ transactionalIds }, call) => ({
-    transactionStates: transactionalIds.map((transactionalId): Described => {
+  return kafkaHandler(describeTransactions, ({ transactionalIds }, call) => {
+    const describe = (transactionalId: string): Described => {
       const found = transactions(call).describe(transactionalId);
       if (found.error !== undefined) return { ...UNKNOWN, transactionalId, errorCode: outcomeNumber(found.error) };
       const { state, timeoutMs, startedMs, producerId, producerEpoch, partitions } = found.transaction;
@@ -22,8 +23,10 @@ export function describeTransactionsHandler({ transactions }: KafkaContext): Kaf
         producerEpoch,
         topics: Array.from(partitions, ([topic, numbers]) => ({ topic, partitions: [...numbers] })),
       };
-    }),
-  }));
+    };
+    const repeats = new Repeats();
+    return { transactionStates: transactionalIds.map((id) => repeats.answer(id, describe(id))) };
+  });
 }
 
 const UNKNOWN = {

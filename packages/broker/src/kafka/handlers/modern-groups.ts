@@ -3,6 +3,7 @@ import type { ModernHeartbeatOutcome } from '../../groups/group-coordinator.ts';
 import type { DescribedMember } from '../../groups/modern/modern-description.ts';
 import { fromAssignment, type ModernGroupType } from '../../groups/modern/modern-records.ts';
 import type { ClientGroups } from '../../service/client-groups.ts';
+import { Repeats } from '../../service/repeats.ts';
 import { groupOperations, OPERATIONS_UNTOLD } from '../authorized-operations.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 
@@ -60,7 +61,7 @@ export function describedGroups<M>(
   request: { readonly groupIds: readonly string[]; readonly includeAuthorizedOperations: boolean },
   describe: (member: DescribedMember) => M,
 ): { readonly groups: DescribedGroup<M>[] } {
-  const described = request.groupIds.map((groupId): DescribedGroup<M> => {
+  const describeGroup = (groupId: string): DescribedGroup<M> => {
     const found = groups.describeModern(type, groupId);
     if (found.error !== undefined) {
       const errorMessage =
@@ -81,6 +82,7 @@ export function describedGroups<M>(
         ? groupOperations(groups.access, groupId)
         : OPERATIONS_UNTOLD,
     };
-  });
-  return { groups: described };
+  };
+  const repeats = new Repeats();
+  return { groups: request.groupIds.map((groupId) => repeats.answer(groupId, describeGroup(groupId))) };
 }

@@ -8,11 +8,18 @@ import {
   ZERO_UUID,
 } from '@moldau/protocol';
 import type { Access } from '../../authorization/access.ts';
+import { checkCount } from '../../service/check-count.ts';
+import { Repeats } from '../../service/repeats.ts';
 import { told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { resetShareOffsets, shareOffsets } from '../share-offsets.ts';
+
+/** Maximum number of groups in one request: as many as a broker coordinates by default. Each is a call to every broker. */
+const GROUPS_MAX = 20_000;
+/** Memory that the states of a large group take while they are collected. */
+const GROUP_BYTES = 256 * 1024;
 
 const UNKNOWN_TOPIC = {
   errorCode: outcomeNumber('UNKNOWN_TOPIC_OR_PARTITION'),
@@ -24,11 +31,15 @@ type DescribedGroup = ResponseInput<typeof describeShareGroupOffsets>['groups'][
 /** Handlers for tools that inspect and change the positions of share groups. */
 export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
   return [
-    kafkaHandler(describeShareGroupOffsets, async ({ groups }, call) => ({
-      groups: await Promise.all(
-        groups.map(({ groupId, topics }) => describe(context, context.authorizer.admit(call), groupId, topics)),
-      ),
-    })),
+    kafkaHandler(describeShareGroupOffsets, async ({ groups }, call) => {
+      checkCount(groups.length, GROUPS_MAX, 'groups');
+      const repeats = new Repeats();
+      for (const { groupId } of groups) repeats.count(groupId, () => GROUP_BYTES);
+      const access = context.authorizer.admit(call);
+      return {
+        groups: await Promise.all(groups.map(({ groupId, topics }) => describe(context, access, groupId, topics))),
+      };
+    }),
     kafkaHandler(alterShareGroupOffsets, async ({ groupId, topics }, call) => {
       const { found, refusalAt } = topicsToChange(context, call, topics);
       const states = topics.flatMap(({ partitions }, index) => {
@@ -55,18 +66,20 @@ export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
     }),
     kafkaHandler(deleteShareGroupOffsets, async ({ groupId, topics }, call) => {
       const { found, refusalAt } = topicsToChange(context, call, topics);
-      const states = found.flatMap((topic) => {
+      const states = [...new Set(found)].flatMap((topic) => {
         return (topic?.partitions ?? []).map(({ topicId, partition }) => ({ topicId, partition, startOffset: -1 }));
       });
       return await orRefused(async () => {
         const errors = await resetShareOffsets(context, call, { groupId, action: 'deleteGroupOffsets' }, states);
+        const failed = new Map(
+          errors.flatMap((error, at) => (error === undefined ? [] : [[states[at]?.topicId, error]])),
+        );
         const responses = topics.map(({ topicName }, index) => {
           const topicId = found[index]?.topicId;
-          const error = errors.find((each, at) => each !== undefined && states[at]?.topicId === topicId);
           return {
             topicName,
             topicId: topicId ?? ZERO_UUID,
-            ...(topicId === undefined ? refusalAt(index) : outcome(error)),
+            ...(topicId === undefined ? refusalAt(index) : outcome(failed.get(topicId))),
           };
         });
         return { errorCode: NO_ERROR, responses };
