@@ -2,7 +2,7 @@
  * The cluster that gets the generated requests: three controllers and three brokers without faults. It has no ghost
  * and no checkers, because a client may rightly delete or rewrite what it owns.
  */
-import { deferred, type LogFields, type LogLevel, type Ports } from '@moldau/base';
+import { deferred, type LogFields, type LogLevel, MalformedBytesError, type Ports } from '@moldau/base';
 import { type Broker, start as startBroker } from '@moldau/broker';
 import { type Controller, start as startController } from '@moldau/controller';
 import { SASL_MECHANISMS } from '@moldau/protocol';
@@ -34,6 +34,11 @@ const CLIENT_ERRORS: readonly string[] = [
   'the partition has a newer epoch of the producer than the marker',
 ];
 
+/** A gRPC message with more nested messages than the codec allows is refused, and logged as a failed handler. */
+function isTooLarge(error: unknown): boolean {
+  return error instanceof MalformedBytesError && error.message.endsWith('nested messages');
+}
+
 /** A promise of the cluster is broken. */
 export class RequestsFailure extends Error {
   override readonly name = 'RequestsFailure';
@@ -44,7 +49,8 @@ class WatchedRing extends LogRing {
 
   override add(node: string, level: LogLevel, event: string, fields: LogFields): void {
     super.add(node, level, event, fields);
-    if (level === 'error' && !CLIENT_ERRORS.includes(event)) this.onError(node, event, fields);
+    if (level === 'error' && !CLIENT_ERRORS.includes(event) && !isTooLarge(fields['err']))
+      this.onError(node, event, fields);
   }
 }
 
@@ -63,7 +69,9 @@ export class RequestCluster {
     this.#random = random;
     this.scheduler = new Scheduler(random.fork('scheduler'));
     this.#network = new SimNetwork(this.scheduler, random.fork('network'));
-    this.#network.onHandlerError = ({ process }, error) => this.fail(new NodeFailure(process.name, error));
+    this.#network.onHandlerError = ({ process }, error) => {
+      if (!isTooLarge(error)) this.fail(new NodeFailure(process.name, error));
+    };
     const ring = new WatchedRing(this.scheduler);
     ring.onError = (node, event, { err }) =>
       this.fail(new RequestsFailure(`${node}: ${event}: ${err}`, { cause: err }));
