@@ -44,7 +44,9 @@ test('batch preparation: the batches of a turn are checked later once the checks
   for (let turns = 0; turns < 2; turns++) {
     const results = turn();
     expect(results.map((result) => result instanceof Promise)).toEqual([false, false, false, true, true]);
-    expect(await scheduler.settle(Promise.all(results))).toEqual(Array(5).fill(recordBatches(usualBatch())));
+    expect(await scheduler.settle(Promise.all(results.map((result) => Promise.resolve(result))))).toEqual(
+      Array(5).fill(recordBatches(usualBatch())),
+    );
   }
 });
 

@@ -51,7 +51,10 @@ export {
   partForKafka,
 } from './compression/compression.ts';
 export { decompressedRecords } from './compression/decompressed-records.ts';
+export { compressLz4 } from './compression/lz4.ts';
 export { withRecords } from './compression/recompressed-batch.ts';
+export { compressSnappy } from './compression/snappy.ts';
+export { xxhash32 } from './compression/xxhash32.ts';
 export {
   decodeMarker,
   type EndTransactionMarker,

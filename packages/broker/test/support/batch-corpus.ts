@@ -1,10 +1,7 @@
 import { constants, gzipSync, zstdCompressSync } from 'node:zlib';
 import { concatBytes, type ErrorCode, errorCodeFromNumber, pureChecksum, utf8Encode } from '@moldau/base';
 import type { produce, ResponseOf } from '@moldau/protocol';
-import { atOnce, type Codec } from '@moldau/records';
-import { compressLz4 } from '../../../records/src/compression/lz4.ts';
-import { compressSnappy } from '../../../records/src/compression/snappy.ts';
-import { xxhash32 } from '../../../records/src/compression/xxhash32.ts';
+import { atOnce, type Codec, compressLz4, compressSnappy, xxhash32 } from '@moldau/records';
 
 // Broken and odd batches, with the answers of Apache Kafka 4.4. test-e2e/interop/batches.process.test.ts asks Kafka
 // again. Unless a case says otherwise, a batch has three records with the values v0, v1 and v2.

@@ -35,8 +35,7 @@ export interface ReadOptions<K = Uint8Array, V = Uint8Array> {
    * Maximum size of the records that were fetched and not delivered, for all partitions together; default 16,777,216
    * (16 MiB). Each partition gets an equal share of at least 65,536 bytes. The last batch of a share may exceed it.
    * Compressed batches count with their compressed size. In addition, two batches of each partition are kept
-   * decompressed. Each may be 250 times as large as its compressed size (but always 4 MiB) and at most 128 MiB; larger
-   * ones fail with CORRUPT_MESSAGE.
+   * decompressed. Each may grow to 256 MiB; larger ones fail with CORRUPT_MESSAGE.
    */
   readonly prefetchBytes?: number;
   /**
