@@ -1,7 +1,7 @@
 export type { Phase, RunEnd, RunOptions, ScheduleOptions } from './ports/scheduler.ts';
 export { Scheduler } from './ports/scheduler.ts';
 export { SimClock } from './ports/sim-clock.ts';
-export { SimCompression } from './ports/sim-compression.ts';
+export { gunzipAtOnce, SimCompression } from './ports/sim-compression.ts';
 export { simCrypto } from './ports/sim-crypto.ts';
 export { type DiskFault, type DiskLatency, type DiskOperation, SimDisk } from './ports/sim-disk.ts';
 export { type LogEvent, LogRing, SimLogger } from './ports/sim-logger.ts';

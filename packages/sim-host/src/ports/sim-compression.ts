@@ -13,6 +13,11 @@ import {
 /** Longest time that a job takes in Node's thread pool. A later job may finish first. */
 const WORK_MS_MAX = 3;
 
+/** Decompresses gzip outside of virtual time, for observers of a world. */
+export function gunzipAtOnce(bytes: Uint8Array): Uint8Array {
+  return gunzipSync(bytes);
+}
+
 /** The real codecs. A job completes after a time that depends on the seed. */
 export class SimCompression implements Compression {
   readonly #timers: Timers;

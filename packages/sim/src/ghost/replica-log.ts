@@ -1,5 +1,3 @@
-// biome-ignore lint/style/noRestrictedImports: the ghost reads each batch within the event that appends it
-import { gunzipSync } from 'node:zlib';
 import { assert, type LeaderEpoch, type Offset, type ProducerId } from '@moldau/base';
 import {
   BATCH_HEADER_BYTES,
@@ -14,6 +12,7 @@ import {
   readRecords,
   splitBatches,
 } from '@moldau/records';
+import { gunzipAtOnce } from '@moldau/sim-host';
 
 /** One record as the ghost remembers it. Values are unique within a run, so equal values mean the same record. */
 export interface GhostRecord {
@@ -37,7 +36,7 @@ export function keyText(key: Uint8Array): string {
 /** No workload compresses. A broker uses gzip for a dead letter that is too large otherwise. */
 function recordsOf(bytes: Uint8Array, header: BatchHeader, position: number): readonly BatchRecord[] {
   if (compressionCodec(header) === 0) return readBatchRecords(bytes, header, position);
-  return readRecords(gunzipSync(bytes.subarray(position + BATCH_HEADER_BYTES, position + header.sizeBytes)), header);
+  return readRecords(gunzipAtOnce(bytes.subarray(position + BATCH_HEADER_BYTES, position + header.sizeBytes)), header);
 }
 
 function remembered(header: BatchHeader, record: RecordData): GhostRecord {

@@ -4,7 +4,7 @@ import { complain, type Invariant } from '../checker.ts';
 export const neverSilent: Invariant = {
   name: 'loops/never-silent',
   sentence:
-    'A loop, run or worker ends without an error only when its program tells it to. On the healed cluster it finishes all inputs, and ends when it is told to.',
+    'A loop, run or worker ends without an error only when its program tells it to. On the healed cluster each consumer is a member of its group, the group finishes all inputs, and each loop ends when it is told to.',
   create() {
     const check = complain(neverSilent.name);
     const events = loopEvents();

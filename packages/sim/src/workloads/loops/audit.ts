@@ -20,18 +20,26 @@ import type { LoopState } from './program.ts';
 const ORIGIN = '__dlq.errors.';
 const POLL_MS = 50;
 
-/** Returns the input partitions that the group has not finished. @throws MoldauError */
-export async function unfinished(world: World, client: Client): Promise<string[]> {
-  const reached = world.options.loop === 'worker' ? shareStarts(world, LOOP_GROUP) : await committedOffsets(client);
+/**
+ * Returns the input partitions that the group has not finished, and the programs that a consumer group lacks.
+ *
+ * @throws MoldauError
+ */
+export async function unfinished(world: World, client: Client, hosts: readonly string[]): Promise<string[]> {
+  if (world.options.loop === 'worker') return unfinishedPartitions(world, shareStarts(world, LOOP_GROUP));
+  const { partitions, members } = await client.admin().describeGroup(LOOP_GROUP);
+  const committed = new Map(
+    partitions.map(({ partition, committedOffset }) => [partition, Number(committedOffset ?? 0)]),
+  );
+  const absent = hosts.filter((host) => !members.some(({ clientId }) => clientId === host));
+  return [...unfinishedPartitions(world, committed), ...absent.map((host) => `${host} is not a member`)];
+}
+
+function unfinishedPartitions(world: World, reached: ReadonlyMap<number, number>): string[] {
   return Array.from({ length: INPUT_PARTITIONS }, (_, partition) => {
     const end = world.ghost.end({ topic: INPUT_TOPIC, partition });
     return reached.get(partition) === end ? [] : [`partition ${partition} is at ${reached.get(partition)} of ${end}`];
   }).flat();
-}
-
-async function committedOffsets(client: Client): Promise<ReadonlyMap<number, number>> {
-  const { partitions } = await client.admin().describeGroup(LOOP_GROUP);
-  return new Map(partitions.map(({ partition, committedOffset }) => [partition, Number(committedOffset ?? 0)]));
 }
 
 /** Reads inputs, results and dead letters after all programs have ended. @throws MoldauError */

@@ -6,6 +6,7 @@
 import type { Ports } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import type { Coverage } from '../../coverage.ts';
+import { pick } from '../../faults/fault.ts';
 import type { Machine } from '../../world/machine.ts';
 import type { World } from '../../world/world.ts';
 import { clientMachine, expectMoldauError, sleep } from '../client-machine.ts';
@@ -34,7 +35,13 @@ export class LoopWorkload {
   readonly machines: readonly Machine<Client>[];
   readonly #context: WorkloadContext;
   readonly #world: World;
-  readonly #state: LoopState = { results: [], interruptedMax: 0, faultsEndMs: 0, isOver: false, ended: new Set() };
+  readonly #state: LoopState = {
+    results: [],
+    interruptedMax: 0,
+    faultsEndMs: 0,
+    dismissed: new Set(),
+    ended: new Set(),
+  };
   #isReady: boolean;
   #isHealed = false;
   #complaint: string | undefined;
@@ -87,17 +94,24 @@ export class LoopWorkload {
     const feeder = new Feeder(world, client, ports);
     await feeder.feedWhile(() => this.#context.loading);
     await until(() => this.#isHealed);
+    const hosts = this.machines.map(({ host }) => host);
+    const dismiss = async (some: readonly string[]): Promise<void> => {
+      for (const host of some) this.#state.dismissed.add(host);
+      this.#complaint = 'a program does not end';
+      await until(() => some.every((host) => this.#state.ended.has(host)));
+    };
+    // Any worker can take any job, so one that stands still shows only when it is alone.
+    const last = pick(world.random.fork('workload last worker'), hosts);
+    if (loop === 'worker') await dismiss(hosts.filter((host) => host !== last));
     await feeder.feedLast();
     await until(async () => {
-      this.#complaint = await unfinished(world, client).then(
-        (partitions) => partitions.join('; '),
+      this.#complaint = await unfinished(world, client, hosts).then(
+        (missing) => missing.join('; '),
         (error: unknown) => expectMoldauError(world, error, ['GROUP_ID_NOT_FOUND']).message,
       );
       return this.#complaint === '';
     });
-    this.#state.isOver = true;
-    this.#complaint = 'a program does not end';
-    await until(() => this.#state.ended.size === this.machines.length);
+    await dismiss(hosts);
     this.#complaint = 'the results cannot be read';
     const found = await audit(world, client, loop, this.#state);
     world.ghost.loopSeen(found);

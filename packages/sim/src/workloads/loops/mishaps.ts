@@ -14,7 +14,7 @@ import { isTransactional } from './loop-plan.ts';
 
 /** Mean time between two mishaps of a program. */
 const EVERY_MS = 1_200;
-/** Hangs, stalls and cuts last up to this time, which exceeds sessions, poll intervals and locks. */
+/** Hangs, stalls and cuts last up to this time, which exceeds poll intervals, locks and most sessions. */
 const DURATION_MS_MAX = ASSIGNED_SESSION_MS + 1_500;
 /** A crash, stall or cut begins within this number of network delays, so it hits each step after the handler. */
 const DELAYS_MAX = 8;
@@ -94,7 +94,7 @@ export class Mishaps {
         machine.kill();
         world.startLater(machine, random.between(0, DOWN_MS_MAX));
       });
-    const mishap = pick(random, [fail, fail, cut, cut, hang, hang, stall, crash, stop]);
+    const mishap = pick<() => void | Promise<void>>(random, [fail, fail, cut, cut, hang, hang, stall, crash, stop]);
     world.ring.add(machine.host, 'info', `mishap ${mishap?.name}`, {});
     await mishap?.();
   }

@@ -20,7 +20,7 @@ const WORKER_CONCURRENCY_MAX = 16;
 /** Interval at which a program looks whether it must end. */
 const LOOK_MS = 150;
 
-/** Creates a host whose program runs the loop, and starts it again after each stop until the seed is over. */
+/** Creates a host whose program runs the loop, and starts it again after each stop until it is dismissed. */
 export function programMachine(world: World, loop: LoopKind, number: number, state: LoopState): Machine<Client> {
   const host = `l${number}`;
   const random = world.random.fork(`workload ${host}`);
@@ -33,11 +33,11 @@ export function programMachine(world: World, loop: LoopKind, number: number, sta
     if (life > 1) state.interruptedMax += concurrency;
     let signal = new Ending();
     const stop = (): void => signal.end(new MoldauError('ABORTED', 'the program is told to end'));
-    const look = (): void => void (state.isOver ? stop() : ports.timers.after(LOOK_MS, look));
+    const look = (): void => void (state.dismissed.has(host) ? stop() : ports.timers.after(LOOK_MS, look));
     look();
     mishaps = new Mishaps({ world, machine, ports, random, stop, untilMs: state.faultsEndMs });
     const program = { world, host, client, ports, random, mishaps, state, isKafka, isStatic, concurrency };
-    for (; !state.isOver; signal = new Ending()) await runProgram(loop, { ...program, signal });
+    for (; !state.dismissed.has(host); signal = new Ending()) await runProgram(loop, { ...program, signal });
     await client.close();
     state.ended.add(host);
   };

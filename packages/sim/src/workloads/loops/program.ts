@@ -15,8 +15,8 @@ export interface LoopState {
   interruptedMax: number;
   /** Time at which the faults end; 0 until they begin. */
   faultsEndMs: number;
-  /** Whether the programs must end for good, and the hosts of those that have. */
-  isOver: boolean;
+  /** Hosts whose program must end for good, and those whose program has. */
+  readonly dismissed: Set<string>;
   readonly ended: Set<string>;
 }
 

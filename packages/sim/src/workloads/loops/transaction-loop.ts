@@ -1,4 +1,4 @@
-import type { ClientErrorCode, Consumer, Message, Producer } from '@moldau/client';
+import { type ClientErrorCode, type Consumer, type Message, MoldauError, type Producer } from '@moldau/client';
 import { sleep } from '../client-machine.ts';
 import { inputName, RESULT_TOPIC } from './loop-topics.ts';
 import { codeOf, noteReturned, openConsumer, openProducer, type Program, RETRY_MS } from './program.ts';
@@ -50,18 +50,19 @@ export class TransactionLoop {
     while (!signal.aborted) {
       let hasOffsets = false;
       try {
+        const isAsInGuide = random.chance(0.5);
+        if (isAsInGuide) await mishaps.inHandler();
         await this.#producer.transaction(async (transaction) => {
-          const isEarly = random.chance(0.5);
-          if (isEarly) await mishaps.inHandler();
-          await transaction.send(RESULT_TOPIC, { value: inputName(message) });
-          if (!isEarly) await mishaps.inHandler();
+          const sent = transaction.send(RESULT_TOPIC, { value: inputName(message) });
+          // The other form works within the transaction, after its first record is in the log.
+          if (!isAsInGuide) await sent.then(() => mishaps.inHandler());
           hasOffsets = true;
-          await transaction.commitOffsets(consumer);
+          await Promise.all([sent, transaction.commitOffsets(consumer)]);
         });
         return 'done';
       } catch (error) {
         // The signal has closed the consumer.
-        if (signal.aborted) break;
+        if (signal.aborted && error instanceof MoldauError && error.code === 'CLOSED') break;
         const code = await this.#recover(error);
         if (code === 'ILLEGAL_GENERATION' || code === 'UNKNOWN_MEMBER_ID') return 'done';
         if (code === 'FENCED_INSTANCE_ID') break;
