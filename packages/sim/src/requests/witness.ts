@@ -35,7 +35,9 @@ export async function serveWitness(client: Client, name: string, brokers: number
 
   const group = `${topic}-queue`;
   await admin.alterConfigs([{ type: 'group', name: group, setting: 'share.auto.offset.reset', value: 'earliest' }]);
-  await new Promise((resolve, reject) => client.worker(topic, { group }, resolve).closed.catch(reject));
+  await new Promise((resolve, reject) => {
+    client.worker(topic, { group }, resolve).closed.catch(reject);
+  });
 
   const groups = await admin.listGroups();
   if (!groups.some(({ groupId }) => groupId === topic)) throw new Error('the group is not listed');
