@@ -289,6 +289,10 @@ const strictDecoder = new TextDecoder("utf-8", {
 	fatal: true,
 	ignoreBOM: true
 });
+const lossyDecoder = new TextDecoder("utf-8", {
+	fatal: false,
+	ignoreBOM: true
+});
 function utf8Encode(text) {
 	if (text.length > SHORT_LENGTH_MAX) return encoder.encode(text);
 	const bytes = new Uint8Array(text.length);
@@ -301,6 +305,9 @@ function utf8Encode(text) {
 }
 function utf8Decode(bytes) {
 	return strictDecoder.decode(bytes);
+}
+function utf8DecodeLossy(bytes) {
+	return lossyDecoder.decode(bytes);
 }
 // packages/base/src/bytes/writer.ts
 const CAPACITY_INITIAL = 256;
@@ -1117,6 +1124,12 @@ function counter(name, help, value, labels = {}) {
 }
 // packages/base/src/planted-bugs.ts
 const NO_BUGS = /* @__PURE__ */ new Set();
+// packages/base/src/ports/compression.ts
+var ExpansionError = class extends MalformedBytesError {
+	constructor(bytesMax) {
+		super(`more than ${bytesMax} bytes when decompressed`);
+	}
+};
 // packages/base/src/ports/disk.ts
 var DiskError = class extends Error {
 	name = "DiskError";
@@ -1244,6 +1257,10 @@ function admitCall({ path, peer, authorization, tls }, { authenticate, onDenied 
 	}));
 }
 // packages/base/src/ports/timers.ts
+const DELAY_MS_MAX = 20736e5;
+function boundedDelayMs(delayMs) {
+	return Math.min(Math.ceil(delayMs), DELAY_MS_MAX);
+}
 function yieldToIo(timers) {
 	return new Promise((resolve) => timers.afterPoll(resolve));
 }
@@ -1401,4 +1418,20 @@ function uuidToBytes(text) {
 	}
 	return bytes;
 }
-export { ANONYMOUS_PRINCIPAL, BYTE_ORDER_MARKS, ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DECIMAL, DiskError, ERROR_CODES, InvariantError, JobQueue, LOGIN_EXPIRED, ListenError, MalformedBytesError, NO_BUGS, NUMBER_LENGTH_MAX, RecentlyUsed, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, byteLength, byteOrderMark, bytesEqual, canonicalIp, concatBytes, counter, crc32c, deferred, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, formatDecimal, gauge, getOrCreate, isIpAddress, isLoopback, isMissing, isRetriable, joinCrc32c, parseAddress, parseDecimal, parseDurationMs, parseIsoTime, peerHost, present, printable, printableLines, pureChecksum, randomFraction, randomInteger, randomUuid, readProperties, readUpTo, release, savedText, scramKeys, streamHandler, topicPartitionKey, unaryHandler, unreachable, unscaledAt, unscaledFromBytes, unscaledToBytes, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo };
+// packages/base/src/wrapping-numbers.ts
+const BEFORE_WRAP = 3;
+var WrappingNumbers = class {
+	#end;
+	#last;
+	constructor(end = 2 ** 32) {
+		this.#end = end;
+		this.#last = end - 1 - BEFORE_WRAP;
+	}
+	next(inUse) {
+		do
+			this.#last = this.#last + 1 < this.#end ? this.#last + 1 : 1;
+		while (inUse.has(this.#last));
+		return this.#last;
+	}
+};
+export { ANONYMOUS_PRINCIPAL, BYTE_ORDER_MARKS, ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DECIMAL, DiskError, ERROR_CODES, ExpansionError, InvariantError, JobQueue, LOGIN_EXPIRED, ListenError, MalformedBytesError, NO_BUGS, NUMBER_LENGTH_MAX, RecentlyUsed, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, WrappingNumbers, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, boundedDelayMs, byteLength, byteOrderMark, bytesEqual, canonicalIp, concatBytes, counter, crc32c, deferred, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, formatDecimal, gauge, getOrCreate, isIpAddress, isLoopback, isMissing, isRetriable, joinCrc32c, parseAddress, parseDecimal, parseDurationMs, parseIsoTime, peerHost, present, printable, printableLines, pureChecksum, randomFraction, randomInteger, randomUuid, readProperties, readUpTo, release, savedText, scramKeys, streamHandler, topicPartitionKey, unaryHandler, unreachable, unscaledAt, unscaledFromBytes, unscaledToBytes, userPrincipal, utf8Decode, utf8DecodeLossy, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo };

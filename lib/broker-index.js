@@ -1,1 +1,1 @@
-export { Broker, SHARE_SETTINGS_DEFAULT, ShareState, decodeGroupRecord, decodeShareRecord, decodeTransactionRecord, replaceWhileStopped, start } from "./broker.js";
+export { Broker, SHARE_SETTINGS_DEFAULT, ShareState, decodeGroupRecord, decodeShareRecord, decodeTransactionRecord, encodeGroupRecord, encodeTransactionRecord, partitionForKey, replaceWhileStopped, start } from "./broker.js";

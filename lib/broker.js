@@ -1,6 +1,6 @@
-import { ANONYMOUS_PRINCIPAL, ByteReader, ByteWriter, ConnectionCount, DiskError, JobQueue, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MIN, assert, base64Encode, byteLength, bytesEqual, canonicalIp, concatBytes, counter, errorCodeFromNumber, errorNumber, formatAddress, gauge, getOrCreate, isIpAddress, isRetriable, parseAddress, parseIsoTime, peerHost, present, randomFraction, randomInteger, randomUuid, release, scramKeys, streamHandler, topicPartitionKey, unaryHandler, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, yieldToIo } from "./base.js";
-import { AffectedTopics, AgeClock, CLUSTER_RESOURCE, DirectoryRefusedError, LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory, MetadataStore, REASSIGNMENT_RATE, SUPPORTED_FEATURES, SnapshotLoader, Timeline, aclText, advanceImage, allowsCompaction, allowsDirectWrites, allowsServerAssignment, allowsShareGroups, allowsTransactions, applyBatch, brokerDynamicConfig, brokersText, checkSetUp, clusterConfig, configProblem, configResourceKey, createsDeadLetterTopics, deadLetterTopicProblem, decidingAcl, decodeBatch, describeConfigs, describeNodeConfigs, diffImages, firstOf as firstOf$1, hasReplica, hasWriteAcl, inSyncMinimum, isActive, isCordoned, isInternalTopic, isLevelTooLow, isPrincipal, isReassigning, isReplicaOffline, isSecret, isSoleCopy, isThrottled, keptValue, listValue, mayRenewToken, meetsMinimum, partitionOf as partitionOf$2, partitionProblems, quotaEntityKey, replicationFactor, scramKey, secondsText, selectAcls, shareGroupConfig, topicById, topicByName, topicConfig, topicConfigValue, topicMinInsyncZones, topicNameProblem, zoneShortage, zonesIn } from "./replicas.js";
-import { Accepted, AddPartitionsToTransactionResponse, AllocateProducerIdsRequest, AlterClientQuotasRequest, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionRequest, ApiService, ApiTable, BatchBuilder, BrokerInfo, ClusterProblem, CommitOffsetsResponse, CommitTransactionOffsetsResponse, CommittedOffset, ConfigChange, ConfigEntry, ConsumerGroupHeartbeatResponse, ControllerService, CoordinationService, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, CurrentLeader, DelegationTokenRecord, DeleteOffsetsResponse, DeleteRecordsResult, DeleteTopicsResponse, DescribeGroupResponse, DescribeTransactionResponse, DescribedResource, Diverging, EndTransactionResponse, EventCopies, FetchOffsetsResponse, FetchPush, FollowMetadataRequest, FollowerMessage, FrameSplitter, GroupMember, GrowTopic, HeartbeatRequest, Hello, InitProducerIdResponse, JoinGroupResponse, LagService, LeaveGroupResponse, ListGroupsResponse, ListOffsetsResult, ListShareStatesResponse, ListTransactionsResponse, LogDirInfo, MetadataResponse, MirrorApiService, MirroredResult, NewTopic, OpenShareStateResponse, PartitionInfo, ProduceItem, ProduceResult, Push, RegisterBrokerRecord, RegisterBrokerRequest, Rejected, ReplicaReport, ReplicationService, ReportReplicasRequest, SCRAM_HASHES, ShareApiService, ShareCoordinationService, SharePush, StartAt, Subscribe, SyncGroupResponse, TimelineService, TopicInfo, ZERO_UUID, aclFilterFromKafka, aclFromKafka, aclOperationCodec, aclToKafka, addOffsetsToTxn, addPartitionsToTxn, addRaftVoter, alterClientQuotas, alterConfigs as alterConfigs$1, alterPartitionReassignments, alterShareGroupOffsets, alterUserScramCredentials, apiVersions, batchBytesAt, batchCodecAt, batchEndOffset, batchMagicAt, codecOf, compress, compressionCodec, consumerGroupDescribe, consumerGroupHeartbeat, createAcls, createDelegationToken, createPartitions, createTopics, decodeAuthorization, decodeConsumerAssignment, decodeConsumerSubscription, decodeMarker, decodeOAuthBearer, decodePlain, decodeRequest, decodeScramClientFirst, decompress, decompressedRecords, deleteAcls, deleteGroups, deleteRecords as deleteRecords$1, deleteShareGroupOffsets, deleteTopics, describeAcls, describeClientQuotas as describeClientQuotas$1, describeCluster, describeConfigs as describeConfigs$1, describeDelegationToken, describeGroups, describeLogDirs, describeProducers as describeProducers$1, describeQuorum, describeShareGroupOffsets, describeTopicPartitions, describeTransactions, describeUserScramCredentials, electLeaders, encodeApiVersionsFallback, encodeBareFrame, encodeConsumerAssignment, encodeConsumerSubscription, encodeResponse, encodeScramServerFirst, endTxn, expireDelegationToken, fetch, findCoordinator, heartbeat, inSteps, incrementalAlterConfigs, initProducerId, isAppendTime, isControl, isTransactional, joinGroup, leaveGroup, listConfigResources, listGroups, listOffsets, listPartitionReassignments, listTransactions, metadata, offsetCommit, offsetDelete, offsetFetch, offsetForLeaderEpoch, openRequest, parseBatchHeader, produce as produce$1, producerResetBatch, readBatchRecords, readRecords, recordBatches, recordCountMax, removeRaftVoter, renewDelegationToken, saslAuthenticate, saslHandshake, shareAcknowledge, shareFetch, shareGroupDescribe, shareGroupHeartbeat, splitBatches, storedValue, syncGroup, txnOffsetCommit, unregisterBroker, updateFeatures, validateBatches, verifyScram, walkRecords, withAppendTime, withRecords, writeTxnMarkers } from "./core.js";
+import { ANONYMOUS_PRINCIPAL, ByteReader, ByteWriter, ConnectionCount, DiskError, ExpansionError, JobQueue, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MIN, WrappingNumbers, assert, base64Encode, byteLength, bytesEqual, canonicalIp, concatBytes, counter, errorCodeFromNumber, errorNumber, formatAddress, gauge, getOrCreate, isIpAddress, isRetriable, parseAddress, parseIsoTime, peerHost, present, randomFraction, randomInteger, randomUuid, release, scramKeys, streamHandler, topicPartitionKey, unaryHandler, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, yieldToIo } from "./base.js";
+import { AffectedTopics, AgeClock, CLUSTER_RESOURCE, DirectoryRefusedError, LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory, MetadataStore, REASSIGNMENT_RATE, SKIPPED_RECORDS, SUPPORTED_FEATURES, SnapshotLoader, Timeline, aclText, advanceImage, allowsCompaction, allowsDirectWrites, allowsServerAssignment, allowsShareGroups, allowsTransactions, allowsTuningConfigs, applyBatch, brokerDynamicConfig, brokersText, checkSetUp, clusterConfig, configProblem, configResourceKey, createsDeadLetterTopics, deadLetterTopicProblem, decidingAcl, decodeBatch, describeConfigs, describeNodeConfigs, diffImages, firstOf as firstOf$1, hasReplica, hasWriteAcl, inSyncMinimum, isActive, isCordoned, isInternalTopic, isLevelTooLow, isPrincipal, isReassigning, isReplicaOffline, isSecret, isSoleCopy, isThrottled, keptValue, listValue, mayRenewToken, meetsMinimum, ownGroupTimes, partitionOf as partitionOf$2, partitionProblems, quotaEntityKey, replicationFactor, scramKey, secondsText, selectAcls, shareGroupConfig, skippedOffsets, skippedRecordsValue, topicById, topicByName, topicConfig, topicConfigValue, topicMinInsyncZones, topicNameProblem, zoneShortage, zonesIn } from "./replicas.js";
+import { Accepted, AddPartitionsToTransactionResponse, AllocateProducerIdsRequest, AlterClientQuotasRequest, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionRequest, ApiService, ApiTable, BatchBuilder, BrokerInfo, ClusterProblem, CommitOffsetsResponse, CommitTransactionOffsetsResponse, CommittedOffset, ConfigChange, ConfigEntry, ConsumerGroupHeartbeatResponse, ControllerService, CoordinationService, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, CurrentLeader, DECOMPRESSED_BYTES_MAX, DEFAULT_LEVELS, DelegationTokenRecord, DeleteOffsetsResponse, DeleteRecordsResult, DeleteTopicsResponse, DescribeGroupResponse, DescribeTransactionResponse, DescribedResource, Diverging, EndTransactionResponse, EventCopies, FetchOffsetsResponse, FetchPush, FollowMetadataRequest, FollowerMessage, FrameSplitter, GroupMember, GrowTopic, HeartbeatRequest, Hello, InitProducerIdResponse, JoinGroupResponse, LagService, LeaveGroupResponse, ListGroupsResponse, ListOffsetsResult, ListShareStatesResponse, ListTransactionsResponse, LogDirInfo, MetadataResponse, MirrorApiService, MirroredResult, NewTopic, OpenShareStateResponse, PartitionInfo, ProduceItem, ProduceResult, Push, RESET_PRODUCER_ID, RecordCursor, RegisterBrokerRecord, RegisterBrokerRequest, Rejected, ReplicaReport, ReplicationService, ReportReplicasRequest, SCRAM_HASHES, ShareApiService, ShareCoordinationService, SharePush, StartAt, Subscribe, SyncGroupResponse, TimelineService, TopicInfo, ZERO_UUID, aclFilterFromKafka, aclFromKafka, aclOperationCodec, aclToKafka, addOffsetsToTxn, addPartitionsToTxn, addRaftVoter, alterClientQuotas, alterConfigs as alterConfigs$1, alterPartitionReassignments, alterReplicaLogDirs, alterShareGroupOffsets, alterUserScramCredentials, apiVersions, assignCreateTime, atOnce, batchBytesAt, batchCodecAt, batchEndOffset, batchMagicAt, codecOf, compress, compressionCodec, consumerGroupDescribe, consumerGroupHeartbeat, createAcls, createDelegationToken, createPartitions, createTopics, decodeAuthorization, decodeConsumerAssignment, decodeConsumerSubscription, decodeMarker, decodeOAuthBearer, decodePlain, decodeRequest, decodeScramClientFirst, decompress, decompressAtOnce, decompressedRecords, deleteAcls, deleteGroups, deleteRecords as deleteRecords$1, deleteShareGroupOffsets, deleteTopics, describeAcls, describeClientQuotas as describeClientQuotas$1, describeCluster, describeConfigs as describeConfigs$1, describeDelegationToken, describeGroups, describeLogDirs, describeProducers as describeProducers$1, describeQuorum, describeShareGroupOffsets, describeTopicPartitions, describeTransactions, describeUserScramCredentials, electLeaders, encodeApiVersionsFallback, encodeBareFrame, encodeConsumerAssignment, encodeConsumerSubscription, encodeResponse, encodeScramServerFirst, endTxn, expireDelegationToken, fetch, findCoordinator, heartbeat, inSteps, incrementalAlterConfigs, initProducerId, isAppendTime, isControl, isTransactional, joinGroup, leaveGroup, listConfigResources, listGroups, listOffsets, listPartitionReassignments, listTransactions, metadata, offsetCommit, offsetDelete, offsetFetch, offsetForLeaderEpoch, openRequest, parseBatchHeader, partForKafka, produce as produce$1, producedBatches, producerResetBatch, readBatchRecords, readRecords, recordBatches, recordCountMax, regularRecords, removeRaftVoter, renewDelegationToken, saslAuthenticate, saslHandshake, sequenceAfter, shareAcknowledge, shareFetch, shareGroupDescribe, shareGroupHeartbeat, splitBatches, storedValue, syncGroup, txnOffsetCommit, unregisterBroker, updateFeatures, validateBatches, verifyScram, walkRecords, withAppendTime, withRecords, writeTxnMarkers } from "./core.js";
 import { RE2JS, RE2JSException } from "re2js";
 // packages/broker/src/audit/audit-log.ts
 const DENIED_PER_SECOND_MAX = 100;
@@ -647,6 +647,10 @@ const PERMISSIONS = {
 		operation: "describe",
 		on: "cluster"
 	},
+	alterReplicaLogDirs: {
+		operation: "alter",
+		on: "cluster"
+	},
 	replaceLogDir: {
 		operation: "alter",
 		on: "cluster"
@@ -960,6 +964,7 @@ function brokerHealth(of) {
 	];
 }
 // packages/broker/src/service/leadership.ts
+const OWN_DISK_WAIT_MS = 5e3;
 const NOT_HEARD = "this broker has not heard from the controllers since it started; try again, or use another broker";
 function checkCurrent(isCurrent) {
 	if (!isCurrent()) throw new RequestError("REQUEST_TIMED_OUT", NOT_HEARD);
@@ -989,6 +994,9 @@ function ledPartition(context, ask) {
 	if (isLedHere(partition)) return partition;
 	const { code, message } = notLedHere(context, ask);
 	throw new RequestError(code, message);
+}
+function replicationWaitMs({ isr }, timeoutMs) {
+	return Math.max(timeoutMs, isr.length === 1 ? OWN_DISK_WAIT_MS : 0);
 }
 function notLedHere(context, { topicId, partition }) {
 	const topic = topicById(context.image(), topicId);
@@ -1188,6 +1196,7 @@ function* brokerSamples(of) {
 	});
 	yield* of.groups.samples();
 	yield* of.transactions.samples();
+	yield gauge("moldau_broker_coordinators_out_of_service", "Partitions whose coordinator cannot apply its stored records", of.outages);
 	yield* of.share.samples();
 	yield* of.validation.samples();
 	yield* of.audit.samples();
@@ -1760,7 +1769,7 @@ var HeartbeatSession = class {
 	#context;
 	#stream;
 	#sentMs = /* @__PURE__ */ new Map();
-	#sequence = 0;
+	#sequences = new WrappingNumbers();
 	#answeredMs;
 	#sessionTimeoutMs;
 	#timer;
@@ -1777,7 +1786,7 @@ var HeartbeatSession = class {
 	}
 	beat() {
 		if (this.#ended || !this.#stream.ready()) return;
-		const sequence = ++this.#sequence;
+		const sequence = this.#sequences.next(this.#sentMs);
 		this.#sentMs.set(sequence, this.#context.clock.nowMs());
 		this.#stream.send(this.#context.request(sequence));
 	}
@@ -1798,7 +1807,7 @@ var HeartbeatSession = class {
 		if (this.#ended) return;
 		this.#answeredMs = this.#context.clock.nowMs();
 		const sentMs = this.#sentMs.get(response.sequence);
-		for (const sequence of this.#sentMs.keys()) if (sequence <= response.sequence) this.#sentMs.delete(sequence);
+		for (const sequence of this.#sentMs.keys()) if (this.#sentMs.has(response.sequence)) this.#sentMs.delete(sequence);
 		if (response.errorCode !== 0) {
 			const code = errorCodeFromNumber(response.errorCode);
 			this.end(code === "STALE_BROKER_EPOCH" || code === "BROKER_ID_NOT_REGISTERED" ? "void" : "refused");
@@ -1950,6 +1959,30 @@ var BrokerChannels = class {
 		}
 	}
 };
+// packages/broker/src/coordinator/coordinator-outage.ts
+function remedyOf({ topic, partition, offsets }) {
+	if (offsets.length === 0) return "restart the broker, so that the partition is loaded again";
+	return `to go on without this state, add ${skippedRecordsValue({
+		topic,
+		partition
+	}, offsets)} to the cluster config ${SKIPPED_RECORDS}`;
+}
+function outageProblem(nodeId, outage) {
+	const { topic, partition, sinceMs, offsets } = outage;
+	const failure = offsets.length === 0 ? "a step of the coordinator has failed" : `the state at ${offsets.length === 1 ? "offset" : "offsets"} ${offsets.join(", ")} cannot be applied`;
+	return ClusterProblem.create({
+		kind: "coordinator-out-of-service",
+		summary: `the coordinator on broker ${nodeId} is out of service`,
+		cause: `${failure}, and the log of broker ${nodeId} says why; ${remedyOf(outage)}`,
+		sinceMs,
+		nodeIds: [nodeId],
+		topics: [{
+			topic,
+			partitions: [partition]
+		}],
+		partitionCount: 1
+	});
+}
 // packages/broker/src/coordinator/internal-topic.ts
 const CREATE_TIMEOUT_MS = 5e3;
 function partitionForKey(key, partitions) {
@@ -2369,6 +2402,8 @@ function reasonOf(error) {
 	if (isFull(error)) return "its disk is full";
 	return error instanceof Error ? error.message : String(error);
 }
+// packages/broker/src/coordinator/record-fields.ts
+const STRING_BYTES_MAX = 32767;
 function string(writer, text) {
 	if (text === null) return writer.int16(-1);
 	const bytes = utf8Encode(text);
@@ -2408,6 +2443,7 @@ var Shards = class {
 	#topic;
 	#open;
 	#byPartition = /* @__PURE__ */ new Map();
+	#configs;
 	constructor(topic, open) {
 		this.#topic = topic;
 		this.#open = open;
@@ -2415,26 +2451,55 @@ var Shards = class {
 	leads(partition) {
 		const { leader } = partition;
 		if (partition.topic !== this.#topic.name || leader === void 0) return;
-		const shard = this.#byPartition.get(partition.partition);
-		if (shard !== void 0 && !shard.hasEnded) return;
-		this.#byPartition.set(partition.partition, this.#open(partition, leader));
+		const held = this.#byPartition.get(partition.partition);
+		if (held !== void 0 && (!held.shard.hasEnded || held.of.leader === leader)) return;
+		const { image } = this.#topic;
+		const of = {
+			partition,
+			leader,
+			skipped: skippedOffsets(image, partition),
+			skipsUnreadable: !allowsTuningConfigs(image.features)
+		};
+		this.#byPartition.set(partition.partition, {
+			shard: this.#open(of),
+			of
+		});
 	}
 	ended(shard) {
-		if (this.#byPartition.get(shard.partition) === shard) this.#byPartition.delete(shard.partition);
+		if (this.get(shard.partition) === shard && shard.outage === void 0) this.#byPartition.delete(shard.partition);
+	}
+	sweep() {
+		const { image } = this.#topic;
+		const hasNewConfigs = image.configs !== this.#configs;
+		this.#configs = image.configs;
+		for (const { shard, of } of [...this.#byPartition.values()]) {
+			if (!(shard.hasEnded && of.partition.leader !== of.leader) && (!hasNewConfigs || isSameSet(of.skipped, skippedOffsets(image, of.partition)))) continue;
+			this.#byPartition.delete(shard.partition);
+			shard.end();
+			this.leads(of.partition);
+		}
 	}
 	get(partition) {
-		return this.#byPartition.get(partition);
+		return this.#byPartition.get(partition)?.shard;
 	}
 	of(key) {
 		const { topic } = this.#topic;
 		if (topic === void 0) return "NOT_COORDINATOR";
-		const shard = this.#byPartition.get(partitionForKey(key, topic.partitions.length));
+		const shard = this.get(partitionForKey(key, topic.partitions.length));
 		return shard === void 0 ? "NOT_COORDINATOR" : shard.fault ?? shard;
 	}
-	[Symbol.iterator]() {
-		return this.#byPartition.values();
+	outages() {
+		const outages = [];
+		for (const { shard } of this.#byPartition.values()) if (shard.outage !== void 0) outages.push(shard.outage);
+		return outages;
+	}
+	*[Symbol.iterator]() {
+		for (const { shard } of this.#byPartition.values()) yield shard;
 	}
 };
+function isSameSet(one, other) {
+	return one.size === other.size && [...one].every((offset) => other.has(offset));
+}
 // packages/broker/src/coordinator/transaction-partitions.ts
 async function joinTransaction(coordinators, { topicId, partition, log }, transaction) {
 	const joinedAfter = log.lastMarkerEnd(transaction.producerId);
@@ -2582,6 +2647,8 @@ const WAITING_BYTES_MAX = 33554432;
 const RELOAD_MS = 1e3;
 const LOAD_BYTES = 1048576;
 const READ_AGAIN_MS = 1e3;
+const NAMED_OFFSETS_MAX = 100;
+const SKIPPED = "coordinator record is skipped, as the config says";
 const PRODUCER_FAULTS = [
 	"INVALID_PRODUCER_EPOCH",
 	"INVALID_TXN_STATE",
@@ -2592,6 +2659,8 @@ var CoordinatorLog = class {
 	#format;
 	#partition;
 	#leader;
+	#skipping;
+	#replayEnd;
 	#events;
 	#ageClock;
 	#writtenMs = Number.NEGATIVE_INFINITY;
@@ -2606,11 +2675,14 @@ var CoordinatorLog = class {
 	#isLoaded = false;
 	#reload;
 	#hasEnded = false;
-	constructor(ports, format, partition, leader, events) {
+	#outage;
+	constructor(ports, format, { partition, leader, ...skipping }, events) {
 		this.#ports = ports;
 		this.#format = format;
 		this.#partition = partition;
 		this.#leader = leader;
+		this.#skipping = skipping;
+		this.#replayEnd = partition.log.endOffset;
 		this.#events = events;
 		this.#ageClock = new AgeClock(ports.clock, ports.bugs.has("offsets-expire-by-wall-clock"));
 		partition.addConsumer(this);
@@ -2628,8 +2700,12 @@ var CoordinatorLog = class {
 		return this.#isLoaded;
 	}
 	get fault() {
+		if (this.#outage !== void 0) return "COORDINATOR_NOT_AVAILABLE";
 		if (!this.serves) return "NOT_COORDINATOR";
 		return this.#isLoaded ? void 0 : "COORDINATOR_LOAD_IN_PROGRESS";
+	}
+	get outage() {
+		return this.#outage;
 	}
 	get bytes() {
 		return this.#bytes;
@@ -2670,7 +2746,7 @@ var CoordinatorLog = class {
 		const checked = recordBatches(batch);
 		const header = checked.batches[0]?.header;
 		if (producer && header && beginsUnjoined(this.#ports, this.#partition, header, producer.joinedAfter)) return "COORDINATOR_NOT_AVAILABLE";
-		const outcome = this.#partition.append(checked, this.#leader);
+		const outcome = this.#appendBatch(checked);
 		if (outcome.kind === "refused") {
 			this.#ports.logger.warn("coordinator records could not be written", {
 				topic: this.#partition.topic,
@@ -2693,6 +2769,23 @@ var CoordinatorLog = class {
 		this.#waitingBytes += batch.length;
 		this.#bytes += batch.length;
 	}
+	#appendBatch(batch) {
+		try {
+			return this.#partition.append(batch, this.#leader);
+		} catch (error) {
+			this.#ports.stopProcess(error);
+			throw error;
+		}
+	}
+	step(concerns, run) {
+		if (this.#hasEnded) return void 0;
+		try {
+			return run();
+		} catch (error) {
+			this.#fail(error, () => this.#offsetsOf(concerns));
+			return;
+		}
+	}
 	expire(nowMs) {
 		if (nowMs >= this.#readAgainMs) {
 			this.#readAgainMs = Number.POSITIVE_INFINITY;
@@ -2702,7 +2795,7 @@ var CoordinatorLog = class {
 		for (;; this.#late++) {
 			const next = this.#waiting[this.#late];
 			if (next === void 0 || next.deadlineMs > nowMs) return;
-			next.write.timedOut();
+			this.#applying(next.baseOffset, () => next.write.timedOut());
 		}
 	}
 	load() {
@@ -2721,33 +2814,54 @@ var CoordinatorLog = class {
 		});
 	}
 	#reached() {
-		const { highWatermark, epochStart } = this.#leader;
-		if (this.#isLoaded || this.#hasEnded || !this.#isReplayed || highWatermark < epochStart) return;
+		if (this.#isLoaded || this.#hasEnded || !this.#isReplayed || this.highWatermark < this.#replayEnd) return;
 		this.#isLoaded = true;
-		this.#events.loaded();
+		this.step(() => false, this.#events.loaded);
 	}
 	async #replay() {
-		const { log } = this.#partition;
 		this.#bytes = 0;
 		this.#effectiveEnd = void 0;
-		const end = this.#leader.epochStart;
+		const failures = [];
+		const attempt = (offset, apply) => {
+			try {
+				apply();
+			} catch (error) {
+				if (this.#leavesOut(offset, error)) return;
+				if (failures.length < NAMED_OFFSETS_MAX) failures.push({
+					offset,
+					error
+				});
+			}
+		};
+		await this.#readLog(this.#replayEnd, {
+			goesOn: () => !this.#hasEnded,
+			read: (bytes, from) => {
+				this.#replayBatches(bytes, from, attempt);
+				this.#bytes += bytes.length;
+			}
+		});
+		if (this.#hasEnded) return;
+		if (failures[0] !== void 0) {
+			this.#fail(failures[0].error, () => Promise.resolve(failures.map(({ offset }) => offset)));
+			return;
+		}
+		if (this.#writtenMs >= 0) this.#ageClock.continueFrom(this.#writtenMs);
+		this.#effectiveEnd = this.#replayEnd;
+		this.#takeEffect();
+	}
+	async #readLog(end, { goesOn, read }) {
+		const { log } = this.#partition;
 		let from = log.startOffset;
-		while (from < end && !this.#hasEnded) {
+		while (from < end && goesOn()) {
 			const { parts, bytes, nextOffset } = await log.read(from, {
 				maxBytes: LOAD_BYTES,
 				end,
 				minOneBatch: true
 			});
-			if (this.#hasEnded) return;
-			if (bytes === 0) break;
-			for (const part of parts) this.#replayBatches(part, from);
-			this.#bytes += bytes;
+			if (bytes === 0 || !goesOn()) return;
+			for (const part of parts) read(part, from);
 			from = nextOffset;
 		}
-		if (this.#hasEnded) return;
-		if (this.#writtenMs >= 0) this.#ageClock.continueFrom(this.#writtenMs);
-		this.#effectiveEnd = end;
-		this.#takeEffect();
 	}
 	trimTo(offset) {
 		if (!this.#hasEnded) this.#partition.log.advanceStartOffset(offset);
@@ -2800,7 +2914,7 @@ var CoordinatorLog = class {
 		this.#effectiveEnd = end;
 		const done = this.#waiting.splice(0, count);
 		this.#late = Math.max(0, this.#late - count);
-		for (const { baseOffset, write } of done) write.committed(baseOffset);
+		for (const { baseOffset, write } of done) this.#applying(baseOffset, () => write.committed(baseOffset));
 		return end;
 	}
 	#awaitRead(read, end) {
@@ -2822,59 +2936,146 @@ var CoordinatorLog = class {
 		});
 	}
 	#applyMarkers({ parts, bytes, nextOffset, release }, end) {
-		for (const part of parts) for (const { header, position } of splitBatches(part)) if (isControl(header)) this.#applyMarker(part, header, position);
+		for (const part of parts) for (const { header, position } of splitBatches(part)) if (isControl(header)) this.#applying(header.baseOffset, () => this.#applyMarker(part, header, position));
 		release();
 		this.#effectiveEnd = bytes === 0 ? end : nextOffset;
 	}
 	#applyMarker(bytes, header, position) {
-		const outcome = this.#orLeftOut(header.baseOffset, () => {
-			const [record] = readBatchRecords(bytes, header, position);
-			return record && decodeMarker(record).outcome;
-		});
-		if (outcome !== void 0) this.#events.transactionEnded?.(header.producerId, outcome);
+		if (this.#skipping.skipped.has(header.baseOffset)) {
+			this.#warn(SKIPPED, header.baseOffset);
+			return;
+		}
+		const [record] = readBatchRecords(bytes, header, position);
+		if (record !== void 0) this.#events.transactionEnded?.(header.producerId, decodeMarker(record).outcome);
 	}
-	#replayBatches(bytes, from) {
-		for (const { header, position } of splitBatches(bytes)) {
+	#replayBatches(bytes, from, attempt) {
+		for (const { header, position } of splitBatches(bytes)) attempt(header.baseOffset, () => {
 			if (isControl(header)) {
 				this.#applyMarker(bytes, header, position);
-				continue;
+				return;
 			}
 			this.#writtenMs = header.maxTimestamp;
 			const producerId = isTransactional(header) ? header.producerId : void 0;
-			const records = this.#orLeftOut(header.baseOffset, () => readBatchRecords(bytes, header, position)) ?? [];
-			for (const { offset, key, value } of records) {
+			for (const { offset, key, value } of readBatchRecords(bytes, header, position)) {
 				if (offset < from || key === null) continue;
-				const record = this.#orLeftOut(offset, () => this.#format.decode(key, value));
-				if (record !== void 0) this.#events.replayed(record, {
+				attempt(offset, () => this.#replayRecord({
+					key,
+					value
+				}, {
 					offset,
 					producerId
+				}));
+			}
+		});
+	}
+	#replayRecord({ key, value }, place) {
+		const isSkipped = this.#skipping.skipped.has(place.offset);
+		const record = this.#format.decode(key, isSkipped ? null : value);
+		if (record !== void 0) this.#events.replayed(record, place);
+		if (isSkipped) this.#warn(SKIPPED, place.offset);
+		else if (record === void 0) this.#warn("coordinator record is of an unknown kind", place.offset);
+	}
+	#leavesOut(offset, error) {
+		const { skipped, skipsUnreadable } = this.#skipping;
+		if (!skipped.has(offset) && !(skipsUnreadable && error instanceof MalformedBytesError)) return false;
+		const { topic, partition } = this.#partition;
+		const fields = {
+			topic,
+			partition,
+			offset,
+			err: error
+		};
+		this.#ports.logger.error("coordinator record cannot be read and is skipped", fields);
+		return true;
+	}
+	#warn(event, offset) {
+		const { topic, partition } = this.#partition;
+		this.#ports.logger.warn(event, {
+			topic,
+			partition,
+			offset
+		});
+	}
+	#applying(offset, apply) {
+		if (this.#hasEnded) return;
+		try {
+			apply();
+		} catch (error) {
+			this.#fail(error, () => Promise.resolve([offset]));
+		}
+	}
+	#fail(err, findOffsets) {
+		if (this.#outage !== void 0) return;
+		const { topic, partition } = this.#partition;
+		const outage = {
+			topic,
+			partition,
+			sinceMs: Math.floor(this.#ports.clock.wallMs()),
+			reason: String(err),
+			offsets: []
+		};
+		this.#outage = outage;
+		this.close();
+		this.#events.ended();
+		findOffsets().then((offsets) => {
+			this.#outage = {
+				...outage,
+				offsets
+			};
+			const fields = {
+				topic,
+				partition,
+				offsets: offsets.join(),
+				err,
+				toDo: remedyOf(this.#outage)
+			};
+			this.#ports.logger.error("a coordinator is out of service", fields);
+		}).catch(this.#ports.stopProcess);
+	}
+	async #offsetsOf(concerns) {
+		const latest = /* @__PURE__ */ new Map();
+		const note = ({ key, value }, offset) => {
+			const record = this.#format.decode(key, value);
+			if (record === void 0 || !concerns(record)) return;
+			if (value === null || this.#skipping.skipped.has(offset)) latest.delete(key.join());
+			else latest.set(key.join(), offset);
+		};
+		const read = (bytes, from) => {
+			for (const { header, position } of splitBatches(bytes)) {
+				if (isControl(header)) continue;
+				ifReadable(() => {
+					for (const { offset, key, value } of readBatchRecords(bytes, header, position)) if (offset >= from && key !== null) ifReadable(() => note({
+						key,
+						value
+					}, offset));
 				});
 			}
-		}
-	}
-	#orLeftOut(offset, read) {
-		const { logger } = this.#ports;
-		const { topic, partition } = this.#partition;
+		};
 		try {
-			const found = read();
-			if (found === void 0) logger.warn("coordinator record is of an unknown kind", {
-				topic,
-				partition,
-				offset
+			await this.#readLog(this.endOffset, {
+				goesOn: () => this.#partition.leader === this.#leader,
+				read
 			});
-			return found;
 		} catch (error) {
-			if (!(error instanceof MalformedBytesError)) throw error;
-			logger.error("coordinator record cannot be read and is skipped", {
+			if (!(error instanceof RequestError || error instanceof DiskError)) throw error;
+			const { topic, partition } = this.#partition;
+			this.#ports.logger.error("the records of a failed coordinator cannot be read", {
 				topic,
 				partition,
-				offset,
 				err: error
 			});
-			return;
+			return [];
 		}
+		return [...latest.values()].sort((left, right) => right - left).slice(0, NAMED_OFFSETS_MAX);
 	}
 };
+function ifReadable(read) {
+	try {
+		read();
+	} catch (error) {
+		if (!(error instanceof MalformedBytesError)) throw error;
+	}
+}
 // packages/broker/src/groups/group-types.ts
 function membersText([first, ...others]) {
 	return others.length === 0 ? `member ${first}` : `member ${first} and ${others.length} more`;
@@ -2934,7 +3135,6 @@ var GroupRoster = class {
 		return memberId === void 0 ? void 0 : this.#members.get(memberId);
 	}
 	add(memberId, join) {
-		assert(!this.#members.has(memberId), "a member is added once", { memberId });
 		const { instanceId, clientId, clientHost, sessionTimeoutMs, rebalanceTimeoutMs, protocols } = join;
 		const member = {
 			memberId,
@@ -3029,6 +3229,7 @@ var GroupRoster = class {
 		}));
 	}
 	#enter(member) {
+		assert(!this.#members.has(member.memberId), "a member is added once", { memberId: member.memberId });
 		this.#members.set(member.memberId, member);
 		if (member.instanceId !== null) this.#static.set(member.instanceId, member.memberId);
 		this.#count(member.protocols, 1);
@@ -3242,12 +3443,10 @@ var GroupJoining = class {
 	#fault(join) {
 		const { state, roster, pending } = this.#body;
 		if (state === "Dead") return "COORDINATOR_NOT_AVAILABLE";
-		if (join.protocols.length > PROTOCOLS_PER_MEMBER_MAX) return "INCONSISTENT_GROUP_PROTOCOL";
 		const before = roster.get(join.memberId);
-		const bytes = bytesOf(join.protocols);
-		const { memberMetadataBytesMax, groupMetadataBytesMax } = this.#limits;
-		const totalBytes = roster.metadataBytes - bytesOf(before?.protocols ?? []) + bytes;
-		if (bytes > memberMetadataBytesMax || totalBytes > groupMetadataBytesMax) return "GROUP_MAX_SIZE_REACHED";
+		const othersBytes = roster.metadataBytes - bytesOf$1(before?.protocols ?? []);
+		const fault = protocolsFault(join.protocols, othersBytes, this.#limits);
+		if (fault !== void 0) return fault;
 		if (!this.#hasRoomFor(join)) {
 			if (before !== void 0) this.#body.remove(before);
 			return "GROUP_MAX_SIZE_REACHED";
@@ -3370,6 +3569,11 @@ var GroupJoining = class {
 		this.#body.joined(ticket, refusedJoin(error, memberId));
 	}
 };
+function protocolsFault(protocols, othersBytes, { memberMetadataBytesMax, groupMetadataBytesMax }) {
+	if (protocols.length > PROTOCOLS_PER_MEMBER_MAX) return "INCONSISTENT_GROUP_PROTOCOL";
+	const bytes = bytesOf$1(protocols);
+	return bytes <= memberMetadataBytesMax && othersBytes + bytes <= groupMetadataBytesMax ? void 0 : "GROUP_MAX_SIZE_REACHED";
+}
 function sameProtocols(left, right) {
 	if (left.length !== right.length) return false;
 	return left.every(({ name, metadata }, index) => {
@@ -3381,11 +3585,15 @@ function withoutRepetition(protocols) {
 	const names = /* @__PURE__ */ new Set();
 	return protocols.filter(({ name }) => !names.has(name) && names.add(name));
 }
-function bytesOf(protocols) {
+function bytesOf$1(protocols) {
 	return protocols.reduce((sum, { metadata }) => sum + metadata.length, 0);
 }
-// packages/broker/src/groups/group-rebalance.ts
+// packages/broker/src/groups/generation.ts
 const GENERATION_MAX = 2 ** 31 - 1;
+function nextGeneration(generation) {
+	return generation === GENERATION_MAX ? 1 : generation + 1;
+}
+// packages/broker/src/groups/group-rebalance.ts
 const NEVER$1 = Number.POSITIVE_INFINITY;
 var GroupRebalance = class {
 	#body;
@@ -3524,7 +3732,7 @@ var GroupRebalance = class {
 			return;
 		}
 		body.joinDeadlineMs = NEVER$1;
-		body.generation = body.generation === GENERATION_MAX ? 1 : body.generation + 1;
+		body.generation = nextGeneration(body.generation);
 		body.unsynced.clear();
 		if (roster.size === 0) {
 			body.protocol = null;
@@ -3866,93 +4074,6 @@ var GroupOffsets = class {
 		if (partitions?.size === 0) this.#topics.delete(topic);
 	}
 };
-// packages/broker/src/groups/group-trim.ts
-const SLICE_BYTES = 131072;
-const RECORDS_PER_BATCH = 1e3;
-const GROWTH = 3;
-var GroupTrim = class {
-	#shard;
-	#log;
-	#bytesMin;
-	#isCompacted;
-	#rewrite;
-	#bytesAfter = 0;
-	constructor(shard, log, bytesMin, isCompacted) {
-		this.#shard = shard;
-		this.#log = log;
-		this.#bytesMin = bytesMin;
-		this.#isCompacted = isCompacted;
-	}
-	step() {
-		if (this.#isCompacted()) {
-			this.#rewrite = void 0;
-			return;
-		}
-		if (this.#rewrite === void 0) {
-			if (this.#log.bytes < Math.max(this.#bytesMin, GROWTH * this.#bytesAfter)) return;
-			const { snapshots, offsets, modern } = this.#shard;
-			const groups = [.../* @__PURE__ */ new Set([
-				...snapshots.keys(),
-				...offsets.keys(),
-				...modern.groups.keys()
-			])];
-			this.#rewrite = {
-				from: this.#log.endOffset,
-				groups,
-				end: void 0,
-				startedBytes: this.#log.bytes
-			};
-		}
-		const rewrite = this.#rewrite;
-		if (rewrite.end === void 0) this.#write(rewrite);
-		if (rewrite.end === void 0 || this.#log.highWatermark < rewrite.end) return;
-		this.#rewrite = void 0;
-		this.#bytesAfter = this.#log.bytes - rewrite.startedBytes;
-		this.#log.restartBytes(this.#bytesAfter);
-		this.#log.trimTo(rewrite.from);
-	}
-	#write(rewrite) {
-		const endBytes = this.#log.bytes + SLICE_BYTES;
-		while (this.#log.bytes < endBytes) {
-			const groupId = rewrite.groups.pop();
-			if (groupId === void 0) {
-				rewrite.end = this.#log.endOffset;
-				return;
-			}
-			if (!this.#writeGroup(groupId)) {
-				rewrite.groups.push(groupId);
-				return;
-			}
-		}
-	}
-	#writeGroup(groupId) {
-		const value = this.#shard.snapshots.get(groupId);
-		if (value !== void 0 && !this.#append([{
-			kind: "group",
-			group: groupId,
-			value
-		}])) return false;
-		const parts = [...this.#shard.modern.groups.get(groupId)?.stored.records() ?? []];
-		if (parts.length > 0 && !this.#append(parts)) return false;
-		let records = [];
-		for (const { topic, partition, entry } of [...this.#shard.offsets.get(groupId)?.latest() ?? []]) {
-			records.push({
-				kind: "offset",
-				group: groupId,
-				topic,
-				partition,
-				value: entry
-			});
-			if (records.length < RECORDS_PER_BATCH) continue;
-			if (!this.#append(records)) return false;
-			records = [];
-		}
-		return records.length === 0 || this.#append(records);
-	}
-	#append(records) {
-		return this.#shard.write(records, () => void 0);
-	}
-};
 // packages/broker/src/groups/modern/modern-records.ts
 const KEYS$2 = {
 	consumer: {
@@ -4194,6 +4315,248 @@ function toAssignment(topics) {
 	}
 	return assignment;
 }
+// packages/broker/src/groups/records.ts
+const KEY_OFFSET = 1;
+const KEY_GROUP = 2;
+const OFFSET_EXPIRING = 1;
+const OFFSET_PLAIN = 3;
+const OFFSET_TAGGED = 4;
+const TAG_TOPIC_ID = 0;
+const UUID_BYTES$1 = 16;
+const GROUP_VERSION = 3;
+function isOfGroup(groupId) {
+	return ({ group }) => group === groupId;
+}
+function encodeGroupRecord(record) {
+	if (record.kind === "modern") return encodeModernRecord(record);
+	const key = new ByteWriter(64);
+	if (record.kind === "group") {
+		string(key.int16(KEY_GROUP), record.group);
+		return {
+			key: key.finish(),
+			value: record.value && encodeSnapshot(record.value)
+		};
+	}
+	string(string(key.int16(KEY_OFFSET), record.group), record.topic).int32(record.partition);
+	return {
+		key: key.finish(),
+		value: record.value && encodeOffset(record.value)
+	};
+}
+function decodeGroupRecord(keyBytes, valueBytes) {
+	const key = new ByteReader(keyBytes);
+	const version = key.int16();
+	if (version === KEY_GROUP) return {
+		kind: "group",
+		group: readString(key),
+		value: valueBytes && decodeSnapshot(valueBytes)
+	};
+	if (version !== KEY_OFFSET && version !== 0) return decodeModernRecord(version, key, valueBytes);
+	return {
+		kind: "offset",
+		group: readString(key),
+		topic: readString(key),
+		partition: key.int32(),
+		value: valueBytes && decodeOffset(valueBytes)
+	};
+}
+const GROUP_RECORDS = {
+	encode: encodeGroupRecord,
+	decode: decodeGroupRecord,
+	tooLarge: "INVALID_COMMIT_OFFSET_SIZE"
+};
+function encodeOffset(entry) {
+	const { offset, leaderEpoch, metadata, committedMs, expiresMs, topicId } = entry;
+	const writer = new ByteWriter(64);
+	if (expiresMs !== void 0) return string(writer.int16(OFFSET_EXPIRING).int64(offset), metadata).int64(committedMs).int64(expiresMs).finish();
+	if (topicId === "") {
+		writer.int16(OFFSET_PLAIN).int64(offset).int32(leaderEpoch);
+		return string(writer, metadata).int64(committedMs).finish();
+	}
+	writer.int16(OFFSET_TAGGED).int64(offset).int32(leaderEpoch);
+	const text = utf8Encode(metadata);
+	unsigned(writer, text.length + 1).bytes(text).int64(committedMs);
+	return writer.uint8(1).uint8(TAG_TOPIC_ID).uint8(UUID_BYTES$1).bytes(uuidToBytes(topicId)).finish();
+}
+function decodeOffset(bytes) {
+	const reader = new ByteReader(bytes);
+	const version = reader.int16();
+	if (version < 0 || version > OFFSET_TAGGED) throw new MalformedBytesError(`unknown version ${version} of an offset record`);
+	const offset = reader.int64();
+	const leaderEpoch = version >= OFFSET_PLAIN ? reader.int32() : -1;
+	if (version === OFFSET_TAGGED) return {
+		offset,
+		leaderEpoch,
+		metadata: decodeText(reader.bytes(readUnsigned(reader) - 1)),
+		committedMs: reader.int64(),
+		expiresMs: void 0,
+		topicId: readTopicId(reader)
+	};
+	const metadata = readString(reader);
+	const committedMs = reader.int64();
+	const expires = version === OFFSET_EXPIRING ? reader.int64() : -1;
+	return {
+		offset,
+		leaderEpoch,
+		metadata,
+		committedMs,
+		expiresMs: expires < 0 ? void 0 : expires,
+		topicId: ""
+	};
+}
+function readTopicId(reader) {
+	let topicId = "";
+	for (let count = readUnsigned(reader); count > 0; count--) {
+		const tag = readUnsigned(reader);
+		const value = reader.bytes(readUnsigned(reader));
+		if (tag === TAG_TOPIC_ID && value.length === UUID_BYTES$1) topicId = uuidFromBytes(value);
+	}
+	return topicId;
+}
+function encodeSnapshot(snapshot) {
+	const writer = new ByteWriter(512);
+	string(writer.int16(GROUP_VERSION), snapshot.protocolType).int32(snapshot.generation);
+	string(string(writer, snapshot.protocol), snapshot.leader).int64(snapshot.stateSinceMs).int32(snapshot.members.length);
+	for (const member of snapshot.members) {
+		for (const text of [
+			member.memberId,
+			member.instanceId,
+			member.clientId,
+			member.clientHost
+		]) string(writer, text);
+		writer.int32(member.rebalanceTimeoutMs).int32(member.sessionTimeoutMs);
+		for (const part of [member.subscription, member.assignment]) writer.int32(part.length).bytes(part);
+	}
+	return writer.finish();
+}
+function decodeSnapshot(bytes) {
+	const reader = new ByteReader(bytes);
+	const version = reader.int16();
+	if (version < 0 || version > GROUP_VERSION) throw new MalformedBytesError(`unknown version ${version} of a group record`);
+	const protocolType = readString(reader);
+	const generation = reader.int32();
+	const protocol = readNullable(reader);
+	const leader = readNullable(reader);
+	const stateSinceMs = version >= 2 ? reader.int64() : -1;
+	const members = [];
+	for (let count = reader.int32(); count > 0; count--) members.push(decodeMember(reader, version));
+	return {
+		protocolType,
+		generation,
+		protocol,
+		leader,
+		stateSinceMs,
+		members
+	};
+}
+function decodeMember(reader, version) {
+	const memberId = readString(reader);
+	const instanceId = version >= 3 ? readNullable(reader) : null;
+	const clientId = readString(reader);
+	const clientHost = readString(reader);
+	const first = reader.int32();
+	const told = {
+		memberId,
+		instanceId,
+		clientId,
+		clientHost,
+		rebalanceTimeoutMs: first,
+		sessionTimeoutMs: version >= 1 ? reader.int32() : first
+	};
+	const subscription = new Uint8Array(reader.bytes(reader.int32()));
+	return {
+		...told,
+		subscription,
+		assignment: new Uint8Array(reader.bytes(reader.int32()))
+	};
+}
+// packages/broker/src/groups/group-trim.ts
+const SLICE_BYTES = 131072;
+const RECORDS_PER_BATCH = 1e3;
+const GROWTH = 3;
+var GroupTrim = class {
+	#shard;
+	#log;
+	#bytesMin;
+	#isCompacted;
+	#rewrite;
+	#bytesAfter = 0;
+	constructor(shard, log, bytesMin, isCompacted) {
+		this.#shard = shard;
+		this.#log = log;
+		this.#bytesMin = bytesMin;
+		this.#isCompacted = isCompacted;
+	}
+	step() {
+		if (this.#isCompacted()) {
+			this.#rewrite = void 0;
+			return;
+		}
+		if (this.#rewrite === void 0) {
+			if (this.#log.bytes < Math.max(this.#bytesMin, GROWTH * this.#bytesAfter)) return;
+			const { snapshots, offsets, modern } = this.#shard;
+			const groups = [.../* @__PURE__ */ new Set([
+				...snapshots.keys(),
+				...offsets.keys(),
+				...modern.groups.keys()
+			])];
+			this.#rewrite = {
+				from: this.#log.endOffset,
+				groups,
+				end: void 0,
+				startedBytes: this.#log.bytes
+			};
+		}
+		const rewrite = this.#rewrite;
+		if (rewrite.end === void 0) this.#write(rewrite);
+		if (rewrite.end === void 0 || this.#log.highWatermark < rewrite.end) return;
+		this.#rewrite = void 0;
+		this.#bytesAfter = this.#log.bytes - rewrite.startedBytes;
+		this.#log.restartBytes(this.#bytesAfter);
+		this.#log.trimTo(rewrite.from);
+	}
+	#write(rewrite) {
+		const endBytes = this.#log.bytes + SLICE_BYTES;
+		while (this.#log.bytes < endBytes) {
+			const groupId = rewrite.groups.pop();
+			if (groupId === void 0) {
+				rewrite.end = this.#log.endOffset;
+				return;
+			}
+			if (this.#log.step(isOfGroup(groupId), () => this.#writeGroup(groupId)) !== true) {
+				rewrite.groups.push(groupId);
+				return;
+			}
+		}
+	}
+	#writeGroup(groupId) {
+		const value = this.#shard.snapshots.get(groupId);
+		if (value !== void 0 && !this.#append([{
+			kind: "group",
+			group: groupId,
+			value
+		}])) return false;
+		const parts = [...this.#shard.modern.groups.get(groupId)?.stored.records() ?? []];
+		if (parts.length > 0 && !this.#append(parts)) return false;
+		let records = [];
+		for (const { topic, partition, entry } of [...this.#shard.offsets.get(groupId)?.latest() ?? []]) {
+			records.push({
+				kind: "offset",
+				group: groupId,
+				topic,
+				partition,
+				value: entry
+			});
+			if (records.length < RECORDS_PER_BATCH) continue;
+			if (!this.#append(records)) return false;
+			records = [];
+		}
+		return records.length === 0 || this.#append(records);
+	}
+	#append(records) {
+		return this.#shard.write(records, () => void 0);
+	}
+};
 // packages/broker/src/groups/modern/assignment.ts
 const NO_PARTITIONS$1 = /* @__PURE__ */ new Map();
 function filterAssignment(assignment, keeps) {
@@ -4251,7 +4614,7 @@ function reconcile(current, to) {
 	if (current.state === "stable" && current.epoch === to.targetEpoch) return current;
 	if (current.state !== "unrevoked") return next(current, current.epoch, to);
 	if (to.owned === null || overlap(current.revoking, to.owned)) return current;
-	return next(current, current.epoch + 1, to);
+	return next(current, nextGeneration(current.epoch), to);
 }
 function next(current, epoch, to) {
 	const { target, targetEpoch, owned, isFree } = to;
@@ -4346,7 +4709,7 @@ function syncClassic(group, topics, sync, now) {
 	const protocol = group.stored.members.get(memberId)?.classic?.protocols[0]?.name ?? null;
 	if (!((sync.protocolType ?? CONSUMER$1) === CONSUMER$1 && (sync.protocol ?? protocol) === protocol)) return refusedSync("INCONSISTENT_GROUP_PROTOCOL");
 	const { epoch, state, assigned } = group.stored.current(memberId);
-	if (epoch < group.stored.epoch && state !== "unrevoked") {
+	if (epoch !== group.stored.epoch && state !== "unrevoked") {
 		group.expect(memberId, now);
 		return refusedSync("REBALANCE_IN_PROGRESS");
 	}
@@ -4365,7 +4728,7 @@ function heartbeatClassic(group, from, now) {
 	const { memberId } = from;
 	group.touch(memberId, now);
 	const current = group.stored.current(memberId);
-	const isBehind = current.epoch < group.stored.epoch || current.state === "unrevoked";
+	const isBehind = current.epoch !== group.stored.epoch || current.state === "unrevoked";
 	const isComplete = current.state === "unreleased" && group.draft().reconcile(memberId, current, null).state === "stable";
 	if (!isBehind && !isComplete) return void 0;
 	group.expect(memberId, now);
@@ -4852,7 +5215,7 @@ var GroupDraft = class {
 		return this.#targets.get(memberId) ?? this.#state.target(memberId);
 	}
 	#raiseEpoch() {
-		this.#epoch++;
+		this.#epoch = nextGeneration(this.#epoch);
 		this.records.push({
 			...this.#of,
 			part: "epoch",
@@ -5017,6 +5380,7 @@ var ModernGroup = class {
 			} else if (!this.#sessions.has(record.member)) this.touch(record.member, now);
 			this.#emptySinceMs = this.size === 0 ? now.ageMs : void 0;
 		}
+		if (record.part === "epoch" && this.size === 0) this.#emptySinceMs ??= now.ageMs;
 		if (record.part !== "current" || record.value === null) return;
 		if (record.value.state === "unrevoked") this.expect(record.member, now);
 		else this.met(record.member);
@@ -5142,8 +5506,7 @@ var ModernGroup = class {
 		return this.type === "share" ? this.#settings.shareGroupSizeMax : this.#settings.consumerGroupSizeMax;
 	}
 	#sessionMs(memberId) {
-		if (this.type === "share") return this.#settings.shareSessionTimeoutMs;
-		return (this.stored.members.get(memberId)?.classic)?.sessionTimeoutMs ?? this.#settings.consumerSessionTimeoutMs;
+		return this.stored.members.get(memberId)?.classic?.sessionTimeoutMs ?? this.#settings.sessionTimeoutMs();
 	}
 	#sender(request) {
 		const { stored } = this;
@@ -5396,7 +5759,7 @@ var ModernGroups = class {
 		this.#writes.delete(record.group);
 	}
 	start() {
-		for (const group of this.groups.values()) group.start(this.#now());
+		for (const [groupId, group] of this.groups) this.#shard.step(groupId, () => group.start(this.#now()));
 	}
 	clear() {
 		this.groups.clear();
@@ -5423,9 +5786,27 @@ var ModernGroups = class {
 			else if (this.#write(groupId, records, done, causeOf(found.group, request))) this.#shard.replaceGroup(groupId, void 0);
 		});
 	}
+	createShareGroup(groupId) {
+		const found = this.#groupFor("share", groupId, 0);
+		if ("error" in found) return Promise.resolve(found.error);
+		return new Promise((resolve) => {
+			if (this.groups.has(groupId)) this.#whenReplicated(groupId, resolve);
+			else this.#write(groupId, [{
+				kind: "modern",
+				type: "share",
+				group: groupId,
+				part: "epoch",
+				value: 0
+			}], resolve, "");
+		});
+	}
 	join(groupId, group, join) {
 		if (group.type !== "consumer") return Promise.resolve(refusedJoin("INCONSISTENT_GROUP_PROTOCOL", join.memberId));
 		const { patterns, settings } = this.#context;
+		let othersBytes = 0;
+		for (const [memberId, { classic }] of group.stored.members) if (memberId !== join.memberId) othersBytes += bytesOf$1(classic?.protocols ?? []);
+		const fault = protocolsFault(join.protocols, othersBytes, settings);
+		if (fault !== void 0) return Promise.resolve(refusedJoin(fault, join.memberId));
 		const { records, answer } = joinClassic(group, patterns, join, settings.consumerGroupSizeMax);
 		if (answer.error !== void 0) return Promise.resolve(answer);
 		return new Promise((resolve) => {
@@ -5473,21 +5854,22 @@ var ModernGroups = class {
 	sweep(stalledMs) {
 		const now = this.#now();
 		let refreshes = 0;
-		for (const [groupId, group] of this.groups) {
-			const overdue = group.overdue(now, stalledMs);
-			if (overdue.length > 0) {
-				const fields = {
-					group: groupId,
-					members: overdue.length,
-					member: overdue[0]
-				};
-				const others = overdue.length > 1 ? `; the time of ${overdue.length - 1} more was over too` : "";
-				const cause = `member ${overdue[0]} ${group.failureOf(overdue[0] ?? "")}${others}`;
-				if (this.#write(groupId, group.remove(overdue), ignored$1, cause)) this.#context.logger.info("members of a group sent no heartbeat or released no partitions in time", fields);
-			}
+		for (const [groupId, group] of this.groups) this.#shard.step(groupId, () => {
+			this.#expel(groupId, group, group.overdue(now, stalledMs));
 			if (group.needsRefresh(now) && refreshes++ < REFRESHES_PER_SWEEP) this.#refresh(groupId, group);
 			if (group.size > 0 && group.stored.classicMembers === group.size) this.#downgrade(groupId, group);
-		}
+		});
+	}
+	#expel(groupId, group, overdue) {
+		if (overdue.length === 0) return;
+		const fields = {
+			group: groupId,
+			members: overdue.length,
+			member: overdue[0]
+		};
+		const others = overdue.length > 1 ? `; the time of ${overdue.length - 1} more was over too` : "";
+		const cause = `member ${overdue[0]} ${group.failureOf(overdue[0] ?? "")}${others}`;
+		if (this.#write(groupId, group.remove(overdue), ignored$1, cause)) this.#context.logger.info("members of a group sent no heartbeat or released no partitions in time", fields);
 	}
 	expiryOf(group) {
 		if (group.emptySinceMs !== void 0) return {
@@ -5512,8 +5894,15 @@ var ModernGroups = class {
 		};
 	}
 	#newGroup(type, groupId) {
-		const { settings, patterns, bugs } = this.#context;
-		return new ModernGroup(new ModernState(type, groupId), settings, patterns, bugs);
+		const { settings, timesOf, patterns, bugs } = this.#context;
+		const { consumerGroupSizeMax, shareGroupSizeMax } = settings;
+		const sessionTimeoutMs = () => timesOf(type, groupId).sessionTimeoutMs;
+		const own = {
+			consumerGroupSizeMax,
+			shareGroupSizeMax,
+			sessionTimeoutMs
+		};
+		return new ModernGroup(new ModernState(type, groupId), own, patterns, bugs);
 	}
 	#patternFault({ pattern }) {
 		const message = pattern === null || pattern === "" ? void 0 : this.#context.patterns.fault(pattern);
@@ -5612,158 +6001,6 @@ function causeOf({ stored }, { memberId, instanceId, epoch }) {
 	return `member ${memberId} ${stored.members.has(memberId) || instanceId !== null && stored.staticMember(instanceId) !== void 0 ? "changed its subscription or its assignor" : "joined"}`;
 }
 function ignored$1() {}
-// packages/broker/src/groups/records.ts
-const KEY_OFFSET = 1;
-const KEY_GROUP = 2;
-const OFFSET_EXPIRING = 1;
-const OFFSET_PLAIN = 3;
-const OFFSET_TAGGED = 4;
-const TAG_TOPIC_ID = 0;
-const UUID_BYTES$1 = 16;
-const GROUP_VERSION = 3;
-function encodeGroupRecord(record) {
-	if (record.kind === "modern") return encodeModernRecord(record);
-	const key = new ByteWriter(64);
-	if (record.kind === "group") {
-		string(key.int16(KEY_GROUP), record.group);
-		return {
-			key: key.finish(),
-			value: record.value && encodeSnapshot(record.value)
-		};
-	}
-	string(string(key.int16(KEY_OFFSET), record.group), record.topic).int32(record.partition);
-	return {
-		key: key.finish(),
-		value: record.value && encodeOffset(record.value)
-	};
-}
-function decodeGroupRecord(keyBytes, valueBytes) {
-	const key = new ByteReader(keyBytes);
-	const version = key.int16();
-	if (version === KEY_GROUP) return {
-		kind: "group",
-		group: readString(key),
-		value: valueBytes && decodeSnapshot(valueBytes)
-	};
-	if (version !== KEY_OFFSET && version !== 0) return decodeModernRecord(version, key, valueBytes);
-	return {
-		kind: "offset",
-		group: readString(key),
-		topic: readString(key),
-		partition: key.int32(),
-		value: valueBytes && decodeOffset(valueBytes)
-	};
-}
-const GROUP_RECORDS = {
-	encode: encodeGroupRecord,
-	decode: decodeGroupRecord,
-	tooLarge: "INVALID_COMMIT_OFFSET_SIZE"
-};
-function encodeOffset(entry) {
-	const { offset, leaderEpoch, metadata, committedMs, expiresMs, topicId } = entry;
-	const writer = new ByteWriter(64);
-	if (expiresMs !== void 0) return string(writer.int16(OFFSET_EXPIRING).int64(offset), metadata).int64(committedMs).int64(expiresMs).finish();
-	if (topicId === "") {
-		writer.int16(OFFSET_PLAIN).int64(offset).int32(leaderEpoch);
-		return string(writer, metadata).int64(committedMs).finish();
-	}
-	writer.int16(OFFSET_TAGGED).int64(offset).int32(leaderEpoch);
-	const text = utf8Encode(metadata);
-	unsigned(writer, text.length + 1).bytes(text).int64(committedMs);
-	return writer.uint8(1).uint8(TAG_TOPIC_ID).uint8(UUID_BYTES$1).bytes(uuidToBytes(topicId)).finish();
-}
-function decodeOffset(bytes) {
-	const reader = new ByteReader(bytes);
-	const version = reader.int16();
-	if (version < 0 || version > OFFSET_TAGGED) throw new MalformedBytesError(`unknown version ${version} of an offset record`);
-	const offset = reader.int64();
-	const leaderEpoch = version >= OFFSET_PLAIN ? reader.int32() : -1;
-	if (version === OFFSET_TAGGED) return {
-		offset,
-		leaderEpoch,
-		metadata: decodeText(reader.bytes(readUnsigned(reader) - 1)),
-		committedMs: reader.int64(),
-		expiresMs: void 0,
-		topicId: readTopicId(reader)
-	};
-	const metadata = readString(reader);
-	const committedMs = reader.int64();
-	const expires = version === OFFSET_EXPIRING ? reader.int64() : -1;
-	return {
-		offset,
-		leaderEpoch,
-		metadata,
-		committedMs,
-		expiresMs: expires < 0 ? void 0 : expires,
-		topicId: ""
-	};
-}
-function readTopicId(reader) {
-	let topicId = "";
-	for (let count = readUnsigned(reader); count > 0; count--) {
-		const tag = readUnsigned(reader);
-		const value = reader.bytes(readUnsigned(reader));
-		if (tag === TAG_TOPIC_ID && value.length === UUID_BYTES$1) topicId = uuidFromBytes(value);
-	}
-	return topicId;
-}
-function encodeSnapshot(snapshot) {
-	const writer = new ByteWriter(512);
-	string(writer.int16(GROUP_VERSION), snapshot.protocolType).int32(snapshot.generation);
-	string(string(writer, snapshot.protocol), snapshot.leader).int64(snapshot.stateSinceMs).int32(snapshot.members.length);
-	for (const member of snapshot.members) {
-		for (const text of [
-			member.memberId,
-			member.instanceId,
-			member.clientId,
-			member.clientHost
-		]) string(writer, text);
-		writer.int32(member.rebalanceTimeoutMs).int32(member.sessionTimeoutMs);
-		for (const part of [member.subscription, member.assignment]) writer.int32(part.length).bytes(part);
-	}
-	return writer.finish();
-}
-function decodeSnapshot(bytes) {
-	const reader = new ByteReader(bytes);
-	const version = reader.int16();
-	if (version < 0 || version > GROUP_VERSION) throw new MalformedBytesError(`unknown version ${version} of a group record`);
-	const protocolType = readString(reader);
-	const generation = reader.int32();
-	const protocol = readNullable(reader);
-	const leader = readNullable(reader);
-	const stateSinceMs = version >= 2 ? reader.int64() : -1;
-	const members = [];
-	for (let count = reader.int32(); count > 0; count--) members.push(decodeMember(reader, version));
-	return {
-		protocolType,
-		generation,
-		protocol,
-		leader,
-		stateSinceMs,
-		members
-	};
-}
-function decodeMember(reader, version) {
-	const memberId = readString(reader);
-	const instanceId = version >= 3 ? readNullable(reader) : null;
-	const clientId = readString(reader);
-	const clientHost = readString(reader);
-	const first = reader.int32();
-	const told = {
-		memberId,
-		instanceId,
-		clientId,
-		clientHost,
-		rebalanceTimeoutMs: first,
-		sessionTimeoutMs: version >= 1 ? reader.int32() : first
-	};
-	const subscription = new Uint8Array(reader.bytes(reader.int32()));
-	return {
-		...told,
-		subscription,
-		assignment: new Uint8Array(reader.bytes(reader.int32()))
-	};
-}
 // packages/broker/src/groups/group-shard.ts
 const DELETIONS_PER_BATCH$1 = 1e3;
 const TIME_NOTES_PER_RETENTION = 100;
@@ -5785,11 +6022,11 @@ var GroupShard = class {
 	#openedMs;
 	#nextTicket = 0;
 	#hasEnded = false;
-	constructor(context, partition, leader) {
+	constructor(context, of) {
 		this.#context = context;
-		this.replica = partition;
+		this.replica = of.partition;
 		this.#openedMs = context.clock.nowMs();
-		this.#log = new CoordinatorLog(context, GROUP_RECORDS, partition, leader, {
+		this.#log = new CoordinatorLog(context, GROUP_RECORDS, of, {
 			ended: () => this.end(),
 			replayed: (record, place) => this.#replayed(record, place),
 			loaded: () => this.#loaded(),
@@ -5797,7 +6034,7 @@ var GroupShard = class {
 			transactionEnded: (producerId, outcome) => this.#transactionEnded(producerId, outcome)
 		});
 		this.#trim = new GroupTrim(this, this.#log, context.settings.trimBytesMin, () => {
-			return partition.log.config.compaction !== void 0;
+			return of.partition.log.config.compaction !== void 0;
 		});
 		this.modern = new ModernGroups(context, this, this.#log);
 		this.#log.load();
@@ -5813,6 +6050,9 @@ var GroupShard = class {
 	}
 	get hasEnded() {
 		return this.#hasEnded;
+	}
+	get outage() {
+		return this.#log.outage;
 	}
 	get fault() {
 		return this.#log.fault;
@@ -5948,14 +6188,17 @@ var GroupShard = class {
 		this.groups.set(groupId, next);
 		this.#carryOut(groupId, next, next.rebalance(this.#now()));
 	}
+	step(groupId, run) {
+		this.#log.step(({ kind, group }) => kind !== "offset" && group === groupId, run);
+	}
 	sweep(nowMs, stalledMs) {
 		this.#log.expire(nowMs);
-		if (!this.#log.isLoaded) return;
+		if (!this.#log.isLoaded || this.#hasEnded) return;
 		for (const groupId of this.#active) {
 			const group = this.groups.get(groupId);
 			if (group === void 0 || group.dueMs === Number.POSITIVE_INFINITY) this.#active.delete(groupId);
 			if (group === void 0 || group.dueMs > nowMs) continue;
-			this.#carryOut(groupId, group, group.tick(this.#now(), stalledMs));
+			this.step(groupId, () => this.#carryOut(groupId, group, group.tick(this.#now(), stalledMs)));
 		}
 		this.modern.sweep(stalledMs);
 		this.#trim.step();
@@ -5967,18 +6210,19 @@ var GroupShard = class {
 			nowMs: this.ageMs,
 			retentionMs
 		};
-		for (const [groupId, group] of this.groups) {
-			const offsets = this.offsets.get(groupId);
-			const expired = offsets?.expired(expiryRule(group), of) ?? [];
-			const done = (error) => {
-				if (error === void 0) this.#context.counters.expirations += expired.length;
-			};
-			const isOver = offsets === void 0 ? this.ageMs - group.stateSinceMs >= BLANK_MS_MAX : expired.length === offsets.size;
-			if (group.state === "Empty" && isOver) this.delete(groupId, void 0, done);
-			else if (expired.length > 0) this.delete(groupId, expired, done);
-		}
-		for (const [groupId, group] of this.modern.groups) this.#expireModern(groupId, group, of);
+		for (const [groupId, group] of this.groups) this.#log.step(isOfGroup(groupId), () => this.#expireClassic(groupId, group, of));
+		for (const [groupId, group] of this.modern.groups) this.#log.step(isOfGroup(groupId), () => this.#expireModern(groupId, group, of));
 		if (this.#log.unnotedMs >= retentionMs / TIME_NOTES_PER_RETENTION) this.#noteTime();
+	}
+	#expireClassic(groupId, group, of) {
+		const offsets = this.offsets.get(groupId);
+		const expired = offsets?.expired(expiryRule(group), of) ?? [];
+		const done = (error) => {
+			if (error === void 0) this.#context.counters.expirations += expired.length;
+		};
+		const isOver = offsets === void 0 ? this.ageMs - group.stateSinceMs >= BLANK_MS_MAX : expired.length === offsets.size;
+		if (group.state === "Empty" && isOver) this.delete(groupId, void 0, done);
+		else if (expired.length > 0) this.delete(groupId, expired, done);
 	}
 	#expireModern(groupId, group, of) {
 		const offsets = this.offsets.get(groupId);
@@ -5995,22 +6239,23 @@ var GroupShard = class {
 		const [snapshot] = this.snapshots;
 		if (snapshot !== void 0) {
 			const [group, value] = snapshot;
-			this.write([{
+			this.step(group, () => this.write([{
 				kind: "group",
 				group,
 				value
-			}], ignored);
+			}], ignored));
 			return;
 		}
 		for (const [group, offsets] of this.offsets) for (const { topic, partition, entry } of offsets.latest()) {
 			if (offsets.isPending(topic, partition)) continue;
-			this.write([{
+			const concerns = (record) => record.kind === "offset" && record.group === group && record.topic === topic && record.partition === partition;
+			this.#log.step(concerns, () => this.write([{
 				kind: "offset",
 				group,
 				topic,
 				partition,
 				value: entry
-			}], ignored);
+			}], ignored));
 			return;
 		}
 	}
@@ -6018,14 +6263,16 @@ var GroupShard = class {
 		if (this.fault !== void 0) return;
 		for (const [groupId, offsets] of this.offsets) {
 			const gone = [...offsets.latest()].filter(({ topic, partition }) => names.has(topic) && !offsets.isPending(topic, partition));
-			if (gone.length > 0) this.delete(groupId, gone, ignored);
+			if (gone.length > 0) this.#log.step(isOfGroup(groupId), () => this.delete(groupId, gone, ignored));
 		}
 	}
 	end() {
 		if (this.#hasEnded) return;
 		this.#hasEnded = true;
 		this.#log.close();
-		for (const [groupId, group] of this.groups) this.#carryOut(groupId, group, group.end("NOT_COORDINATOR"));
+		for (const group of this.groups.values()) group.end("NOT_COORDINATOR");
+		for (const answer of this.#joins.values()) answer(refusedJoin("NOT_COORDINATOR", ""));
+		for (const answer of this.#syncs.values()) answer(refusedSync("NOT_COORDINATOR"));
 		for (const answer of [...this.#unanswered]) answer("NOT_COORDINATOR");
 		this.groups.clear();
 		this.offsets.clear();
@@ -6048,11 +6295,12 @@ var GroupShard = class {
 	#loaded() {
 		const now = this.#now();
 		for (const [groupId, snapshot] of this.snapshots) {
-			this.groups.set(groupId, Group.restore(this.#context.settings, snapshot, now, this.#context.bugs));
+			this.step(groupId, () => this.groups.set(groupId, Group.restore(this.#context.settings, snapshot, now, this.#context.bugs)));
 			this.#active.add(groupId);
 		}
 		this.modern.start();
 		for (const groupId of this.offsets.keys()) if (!this.#has(groupId)) this.groups.set(groupId, new Group(this.#context.settings, this.#context.bugs));
+		if (this.#hasEnded) return;
 		const { counters } = this.#context;
 		counters.loads++;
 		counters.loadMs += now.ms - this.#openedMs;
@@ -6238,8 +6486,7 @@ function subscriptionFault({ topics }) {
 	if (topics === null) return void 0;
 	let length = 0;
 	for (const name of topics) {
-		const problem = topicNameProblem(name);
-		if (problem !== void 0) return refuse("INVALID_TOPIC_EXCEPTION", problem);
+		if (name.length > MEMBER_TEXT_LENGTH_MAX) return invalid(`Names in a subscription may have at most ${MEMBER_TEXT_LENGTH_MAX} characters.`);
 		length += name.length;
 		if (length > SUBSCRIPTION_LENGTH_MAX) return invalid("The member names too many topics. Use a regular expression.");
 	}
@@ -6253,6 +6500,16 @@ function joinFault(type, request) {
 }
 function invalid(message) {
 	return refuse("INVALID_REQUEST", message);
+}
+// packages/broker/src/groups/modern/member-times.ts
+function memberTimes(image, settings, { type, groupId }) {
+	const own = ownGroupTimes(image, groupId, type);
+	const sessionTimeoutMs = own.sessionTimeoutMs ?? settings[`${type}SessionTimeoutMs`];
+	const heartbeatIntervalMs = own.heartbeatIntervalMs ?? settings[`${type}HeartbeatIntervalMs`];
+	return {
+		sessionTimeoutMs,
+		heartbeatIntervalMs: Math.min(heartbeatIntervalMs, Math.floor(sessionTimeoutMs / 3))
+	};
 }
 // packages/broker/src/groups/modern/modern-description.ts
 function describeModern({ type, state, stored }, topics) {
@@ -6344,7 +6601,7 @@ var TopicPatterns = class {
 		if (names.length > 0) {
 			const isMatch = compile(pattern);
 			if (isMatch instanceof PatternError) return [];
-			for (const name of names) if (!isInternalTopic(name) && isMatch(name)) matches.topics.add(name);
+			for (const name of names) if (isMatch(name)) matches.topics.add(name);
 		}
 		return [...matches.topics].filter((name) => topicIds.has(name));
 	}
@@ -6390,6 +6647,10 @@ var GroupCoordinator = class {
 			stopProcess,
 			logger,
 			settings,
+			timesOf: (type, groupId) => memberTimes(topic.image, settings, {
+				type,
+				groupId
+			}),
 			counters: this.#counters,
 			events: ports.events,
 			patterns: this.#patterns,
@@ -6397,7 +6658,7 @@ var GroupCoordinator = class {
 			hasRoom: () => this.#groupCount() < settings.groupsMax,
 			ended: (shard) => this.#shards.ended(shard)
 		};
-		this.#shards = new Shards(this.#topic, (partition, leader) => new GroupShard(this.#context, partition, leader));
+		this.#shards = new Shards(this.#topic, (of) => new GroupShard(this.#context, of));
 	}
 	leads(partition) {
 		this.#shards.leads(partition);
@@ -6417,8 +6678,12 @@ var GroupCoordinator = class {
 		const gone = new Set(names);
 		for (const shard of this.#shards) shard.topicsDeleted(gone);
 	}
+	outages() {
+		return this.#shards.outages();
+	}
 	sweep(stalledMs) {
 		const nowMs = this.#ports.clock.nowMs();
+		this.#shards.sweep();
 		for (const shard of this.#shards) shard.sweep(nowMs, stalledMs);
 		if (nowMs < this.#nextExpiryMs) return;
 		this.#nextExpiryMs = nowMs + this.#settings.offsetsRetentionCheckMs;
@@ -6480,7 +6745,7 @@ var GroupCoordinator = class {
 		};
 	}
 	async modernHeartbeat(type, groupId, request, { needsMemberId }) {
-		const heartbeatIntervalMs = this.#heartbeatIntervalMs(type);
+		const { heartbeatIntervalMs } = this.#context.timesOf(type, groupId);
 		const fault = this.#modernFault(type) ?? heartbeatFault(type, request, { needsMemberId });
 		if (fault !== void 0) return {
 			...fault,
@@ -6505,6 +6770,11 @@ var GroupCoordinator = class {
 			}),
 			heartbeatIntervalMs
 		};
+	}
+	async createShareGroup(groupId) {
+		const shard = this.#shardOf(groupId);
+		if (typeof shard === "string") return shard;
+		return this.#modernFault("share")?.error ?? await shard.modern.createShareGroup(groupId);
 	}
 	offsetFetchFault(groupId, memberId, epoch) {
 		const shard = this.#shardOf(groupId, { mayBeEmpty: true });
@@ -6694,6 +6964,7 @@ var GroupCoordinator = class {
 	#check(groupId, shard, { offsets, retentionMs }) {
 		const committedMs = shard.ageMs;
 		const expiresMs = retentionMs === void 0 ? void 0 : Math.min(committedMs + retentionMs, Number.MAX_SAFE_INTEGER);
+		const metadataBytesMax = Math.min(this.#settings.offsetMetadataBytesMax, STRING_BYTES_MAX);
 		const accepted = [];
 		let room = this.#settings.offsetsPerGroupMax - (shard.offsets.get(groupId)?.size ?? 0);
 		return {
@@ -6701,7 +6972,7 @@ var GroupCoordinator = class {
 			outcomes: offsets.map((each) => {
 				const topic = this.#topicOf(each);
 				if (topic?.partitions[each.partition] === void 0) return unknownTopic(each, topic);
-				if (utf8LengthAtMost(each.metadata) > this.#settings.offsetMetadataBytesMax) return "OFFSET_METADATA_TOO_LARGE";
+				if (utf8LengthAtMost(each.metadata) > metadataBytesMax) return "OFFSET_METADATA_TOO_LARGE";
 				if (shard.offsets.get(groupId)?.has(topic.name, each.partition) !== true && --room < 0) return "INVALID_COMMIT_OFFSET_SIZE";
 				const { offset, leaderEpoch, metadata, partition } = each;
 				const entry = {
@@ -6732,10 +7003,6 @@ var GroupCoordinator = class {
 		let count = 0;
 		for (const { groups, modern } of this.#shards) count += groups.size + modern.groups.size;
 		return count;
-	}
-	#heartbeatIntervalMs(type) {
-		const settings = this.#settings;
-		return type === "share" ? Math.min(settings.shareHeartbeatIntervalMs, Math.floor(settings.shareSessionTimeoutMs / 3)) : Math.min(settings.consumerHeartbeatIntervalMs, Math.floor(settings.consumerSessionTimeoutMs / 3));
 	}
 	#modernFault(type) {
 		if (!isLevelTooLow(this.#topic.image, type === "share" ? allowsShareGroups : allowsServerAssignment)) return void 0;
@@ -6908,6 +7175,10 @@ var CallLogins = class {
 		return gate.refuse(peer, `the listener accepts only ${mechanisms.join(", ")}`);
 	}
 };
+// packages/broker/src/service/check-count.ts
+function checkCount$1(count, most, what) {
+	if (count > most) throw new RequestError("INVALID_REQUEST", `at most ${most} ${what} are allowed at once, not ${count}`);
+}
 // packages/broker/src/authorization/config-access.ts
 const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 function configRefusal(access, verb, { type, name }) {
@@ -6923,6 +7194,7 @@ function deadLetterRefusal(access, image, { resourceType, name, value }) {
 	return access.refusal("produce", topic) ?? (isCreated ? access.refusal("createTopic", topic) : void 0);
 }
 // packages/broker/src/service/describe-configs.ts
+const RESOURCES_MAX = 1e4;
 function describeResource(context, access, resource) {
 	enforce(configRefusal(access, "describe", resource));
 	const { image, nodeId, givenConfigs } = context;
@@ -6936,14 +7208,43 @@ function describeResource(context, access, resource) {
 	if (type !== "broker" || name !== String(nodeId)) return dynamic;
 	return [...dynamic, ...describeNodeConfigs(givenConfigs)];
 }
+// packages/broker/src/service/repeats.ts
+const REPEATED_BYTES_MAX = 16777216;
+const VALUE_BYTES = 16;
+var Repeats = class {
+	#seen = /* @__PURE__ */ new Set();
+	#bytes = 0;
+	answer(key, answer) {
+		this.count(key, () => bytesOf(answer));
+		return answer;
+	}
+	count(key, bytes) {
+		if (this.#seen.has(key)) this.#bytes += bytes();
+		else this.#seen.add(key);
+		if (this.#bytes > REPEATED_BYTES_MAX) throw new RequestError("INVALID_REQUEST", "the request names the same things too often; name each one once");
+	}
+};
+function repeated(items) {
+	const once = /* @__PURE__ */ new Set();
+	const twice = /* @__PURE__ */ new Set();
+	for (const item of items) (once.has(item) ? twice : once).add(item);
+	return twice;
+}
+function bytesOf(value) {
+	if (typeof value === "string" || value instanceof Uint8Array) return VALUE_BYTES + value.length;
+	if (typeof value !== "object" || value === null) return VALUE_BYTES;
+	return Object.values(value).reduce((sum, each) => sum + bytesOf(each), VALUE_BYTES);
+}
 // packages/broker/src/grpc/config-requests.ts
 function describeConfigsHandler$1({ requests, authorizer }) {
 	return unaryHandler(ApiService.describeConfigs, ({ resources }, call) => {
 		const access = authorizer.admit(call);
-		return Promise.resolve({ resources: resources.map(({ resourceType: type, resourceName: name }) => described$1(requests, access, {
+		checkCount$1(resources.length, RESOURCES_MAX, "resources");
+		const repeats = new Repeats();
+		return Promise.resolve({ resources: resources.map(({ resourceType: type, resourceName: name }) => repeats.answer(`${type} ${name}`, described$1(requests, access, {
 			type,
 			name
-		})) });
+		}))) });
 	});
 }
 function described$1(context, access, resource) {
@@ -7337,7 +7638,7 @@ const RACK_LENGTH_MAX = 255;
 function fetchHandler$1(services) {
 	return streamHandler(ApiService.fetch, (stream, call) => new FetchStream(services, stream, call));
 }
-function readFrom({ rack }) {
+function readFrom$1({ rack }) {
 	return rack === "" ? "leader" : "any replica";
 }
 var FetchSubscription = class {
@@ -7484,7 +7785,7 @@ var FetchStream = class {
 		};
 		const start = startFetch(this.#context, this.#access, {
 			...request,
-			from: readFrom(request)
+			from: readFrom$1(request)
 		});
 		if (start.kind === "refused") return start;
 		if (this.#subscriptions.has(number) || this.#subscriptions.size >= SUBSCRIPTIONS_MAX$2) {
@@ -7501,7 +7802,7 @@ var FetchStream = class {
 	}
 	#take(subscription, bytesMax, pushes) {
 		const { cursor, partition, isCommittedOnly } = subscription;
-		if (!partition.servesReads(readFrom(subscription))) {
+		if (!partition.servesReads(readFrom$1(subscription))) {
 			if (partition.leader === void 0) {
 				this.#endWith(subscription, {
 					code: "NOT_LEADER_OR_FOLLOWER",
@@ -8085,7 +8386,7 @@ function memberHandlers(groups) {
 			return Promise.resolve({ errorCode: outcome$3(error) });
 		}),
 		unaryHandler(ApiService.leaveGroup, ({ groupId, members }, call) => {
-			checkCount$2(members.length, LEAVING_MAX, "members");
+			checkCount$1(members.length, LEAVING_MAX, "members");
 			const leaving = members.map((each) => ({
 				memberId: each.memberId,
 				instanceId: orNull(each.instanceId)
@@ -8102,7 +8403,7 @@ function memberHandlers(groups) {
 function offsetHandlers$1(groups) {
 	return [
 		unaryHandler(ApiService.commitOffsets, async ({ groupId, memberId, instanceId, generation, offsets }, call) => {
-			checkCount$2(offsets.length, OFFSETS_MAX$1, "offsets");
+			checkCount$1(offsets.length, OFFSETS_MAX$1, "offsets");
 			const from = {
 				memberId,
 				instanceId: orNull(instanceId),
@@ -8116,7 +8417,7 @@ function offsetHandlers$1(groups) {
 		}),
 		unaryHandler(ApiService.commitTransactionOffsets, async (request, call) => {
 			const { groupId, transactionalId, producerId, producerEpoch, memberId, instanceId, generation, offsets } = request;
-			checkCount$2(offsets.length, OFFSETS_MAX$1, "offsets");
+			checkCount$1(offsets.length, OFFSETS_MAX$1, "offsets");
 			const outcomes = await groups(call).commitInTransaction(groupId, {
 				transactionalId,
 				producerId,
@@ -8131,7 +8432,7 @@ function offsetHandlers$1(groups) {
 		}),
 		unaryHandler(ApiService.fetchOffsets, (request, call) => Promise.resolve(fetchOffsets(groups(call), request))),
 		unaryHandler(ApiService.deleteOffsets, async ({ groupId, offsets }, call) => {
-			checkCount$2(offsets.length, OFFSETS_MAX$1, "offsets");
+			checkCount$1(offsets.length, OFFSETS_MAX$1, "offsets");
 			const deleted = await groups(call).deleteOffsets(groupId, offsets);
 			const errorCodes = deleted.error === void 0 ? deleted.outcomes.map(outcome$3) : [];
 			return DeleteOffsetsResponse.create({
@@ -8157,7 +8458,7 @@ function overviewHandlers(groups) {
 	];
 }
 function fetchOffsets(groups, { groupId, all, topics }) {
-	checkCount$2(topics.reduce((sum, each) => sum + each.partitions.length, 0), OFFSETS_MAX$1, "offsets");
+	checkCount$1(topics.reduce((sum, each) => sum + each.partitions.length, 0), OFFSETS_MAX$1, "offsets");
 	const wanted = all ? null : topics.map((each) => ({
 		...each,
 		topicId: ""
@@ -8200,7 +8501,7 @@ function describe$6(groups, groupId) {
 	});
 }
 function describeMany(groups, groupIds) {
-	checkCount$2(groupIds.length, DESCRIBED_GROUPS_MAX, "groups");
+	checkCount$1(groupIds.length, DESCRIBED_GROUPS_MAX, "groups");
 	const described = [];
 	let bytes = 0;
 	for (const groupId of groupIds) {
@@ -8226,13 +8527,254 @@ function outcome$3(error) {
 function orNull(text) {
 	return text === "" ? null : text;
 }
-function checkCount$2(count, most, what) {
-	if (count > most) throw new RequestError("INVALID_REQUEST", `at most ${most} ${what} are allowed at once, not ${count}`);
+// packages/broker/src/transactions/transaction.ts
+const TRANSACTION_STATES = [
+	"Empty",
+	"Ongoing",
+	"PrepareCommit",
+	"PrepareAbort",
+	"CompleteCommit",
+	"CompleteAbort"
+];
+const SUCCESSORS = {
+	Empty: [
+		"Empty",
+		"Ongoing",
+		"PrepareAbort"
+	],
+	Ongoing: [
+		"Ongoing",
+		"PrepareCommit",
+		"PrepareAbort"
+	],
+	PrepareCommit: ["CompleteCommit"],
+	PrepareAbort: ["CompleteAbort"],
+	CompleteCommit: [
+		"Empty",
+		"Ongoing",
+		"PrepareAbort"
+	],
+	CompleteAbort: [
+		"Empty",
+		"Ongoing",
+		"PrepareAbort"
+	]
+};
+const PRODUCER_EPOCH_MAX = 32767;
+const CLIENT_EPOCH_MAX = 32766;
+const UNCHANGED = { kind: "unchanged" };
+const NEEDS_ID = { kind: "needs-producer-id" };
+const NO_PARTITIONS = /* @__PURE__ */ new Map();
+function producerOf({ producerId, producerEpoch, nextProducerId }) {
+	return nextProducerId === void 0 ? {
+		producerId,
+		producerEpoch
+	} : {
+		producerId: nextProducerId,
+		producerEpoch: 0
+	};
+}
+function initialize(transaction, { timeoutMs, current }, context) {
+	const { newProducerId } = context;
+	if (transaction === void 0) {
+		if (newProducerId === void 0) return NEEDS_ID;
+		return {
+			kind: "changed",
+			next: created(newProducerId, timeoutMs, context)
+		};
+	}
+	const isCurrent = current !== void 0 && checkProducer(transaction, current) === void 0;
+	const isRepeated = current !== void 0 && !isCurrent && isSame(current, transaction.previous);
+	if (current !== void 0 && !isCurrent && !isRepeated) return refused$5("PRODUCER_FENCED");
+	const { state } = transaction;
+	if (state === "PrepareCommit" || state === "PrepareAbort") return refused$5("CONCURRENT_TRANSACTIONS");
+	if (state === "Ongoing") {
+		if (isRepeated) return refused$5("PRODUCER_FENCED");
+		const decision = isCurrent ? prepare(transaction, {
+			committed: false,
+			raises: true
+		}, context) : fence(transaction, context);
+		return decision.kind === "changed" ? {
+			...decision,
+			error: "CONCURRENT_TRANSACTIONS"
+		} : decision;
+	}
+	const to = {
+		state: "Empty",
+		timeoutMs,
+		partitions: NO_PARTITIONS,
+		startedMs: -1
+	};
+	if (isRepeated) return change(transaction, to, context);
+	const { producerId, producerEpoch } = transaction;
+	const previous = isCurrent ? {
+		producerId,
+		producerEpoch
+	} : void 0;
+	if (producerEpoch < CLIENT_EPOCH_MAX) return change(transaction, {
+		...to,
+		producerEpoch: producerEpoch + 1,
+		previous
+	}, context);
+	if (newProducerId === void 0) return NEEDS_ID;
+	return change(transaction, {
+		...to,
+		producerId: newProducerId,
+		producerEpoch: 0,
+		previous
+	}, context);
+}
+function addPartitions(transaction, from, added, context) {
+	const error = checkProducer(transaction, from);
+	if (error !== void 0 || transaction === void 0) return refused$5(error ?? "INVALID_PRODUCER_ID_MAPPING");
+	const { state } = transaction;
+	if (state === "PrepareCommit" || state === "PrepareAbort") return refused$5("CONCURRENT_TRANSACTIONS");
+	const isOpen = state === "Ongoing";
+	const before = isOpen ? transaction.partitions : NO_PARTITIONS;
+	const partitions = union(before, added);
+	if (partitionCount(partitions) === partitionCount(before)) return UNCHANGED;
+	if (partitionCount(partitions) > context.partitionsMax) return refused$5("TRANSACTION_ABORTABLE");
+	return change(transaction, {
+		state: "Ongoing",
+		partitions,
+		startedMs: isOpen ? transaction.startedMs : context.ageMs
+	}, context);
+}
+function verifyPartition(transaction, from, { topic, partition }) {
+	const error = checkProducer(transaction, from);
+	if (error !== void 0 || transaction === void 0) return error ?? "INVALID_PRODUCER_ID_MAPPING";
+	const { state } = transaction;
+	if (state === "PrepareCommit" || state === "PrepareAbort") return "CONCURRENT_TRANSACTIONS";
+	return state === "Ongoing" && transaction.partitions.get(topic)?.has(partition) === true ? void 0 : "TRANSACTION_ABORTABLE";
+}
+function end(transaction, request, context) {
+	if (transaction === void 0) return refused$5("INVALID_PRODUCER_ID_MAPPING");
+	const { committed, canRaiseEpoch } = request;
+	const { state } = transaction;
+	if (state !== "Empty" && state !== "Ongoing" && canRaiseEpoch && isSame(request, transaction.previous)) return repeatedEnd(state, committed);
+	const error = checkProducer(transaction, request);
+	if (error !== void 0) return refused$5(error);
+	if (!canRaiseEpoch && state !== "Ongoing") return state === "Empty" ? refused$5("INVALID_TXN_STATE") : repeatedEnd(state, committed);
+	if (state === "PrepareCommit" || state === "PrepareAbort") return refused$5("CONCURRENT_TRANSACTIONS");
+	if (state !== "Ongoing" && committed) return refused$5("INVALID_TXN_STATE");
+	return prepare(transaction, {
+		committed,
+		raises: canRaiseEpoch && !context.bugs.has("producer-epoch-not-raised-per-transaction")
+	}, context);
+}
+function fence(transaction, context) {
+	if (transaction.state !== "Ongoing") return refused$5("INVALID_TXN_STATE");
+	const isEpochRaised = transaction.producerEpoch < PRODUCER_EPOCH_MAX;
+	return change(transaction, {
+		state: "PrepareAbort",
+		producerEpoch: transaction.producerEpoch + (isEpochRaised ? 1 : 0),
+		previous: void 0,
+		isEpochRaised
+	}, context);
+}
+function complete(transaction, context) {
+	const { state } = transaction;
+	assert(state === "PrepareCommit" || state === "PrepareAbort", "only a decided transaction is completed", { state });
+	return changed(transaction, {
+		state: state === "PrepareCommit" ? "CompleteCommit" : "CompleteAbort",
+		partitions: NO_PARTITIONS,
+		nextProducerId: void 0,
+		...producerOf(transaction)
+	}, context);
+}
+function partitionCount(partitions) {
+	let count = 0;
+	for (const numbers of partitions.values()) count += numbers.size;
+	return count;
+}
+function created(producerId, timeoutMs, { ageMs }) {
+	return {
+		state: "Empty",
+		producerId,
+		producerEpoch: 0,
+		previous: void 0,
+		nextProducerId: void 0,
+		isEpochRaised: false,
+		timeoutMs,
+		partitions: NO_PARTITIONS,
+		startedMs: -1,
+		updatedMs: ageMs
+	};
+}
+function prepare(transaction, { committed, raises }, context) {
+	const { producerId, producerEpoch } = transaction;
+	const state = committed ? "PrepareCommit" : "PrepareAbort";
+	const startedMs = transaction.state === "Ongoing" ? transaction.startedMs : context.ageMs;
+	if (!raises) return change(transaction, {
+		state,
+		startedMs,
+		previous: void 0,
+		isEpochRaised: false
+	}, context);
+	const isUsedUp = producerEpoch >= CLIENT_EPOCH_MAX;
+	if (isUsedUp && context.newProducerId === void 0) return NEEDS_ID;
+	return change(transaction, {
+		state,
+		startedMs,
+		producerEpoch: producerEpoch + 1,
+		previous: {
+			producerId,
+			producerEpoch
+		},
+		nextProducerId: isUsedUp ? context.newProducerId : void 0,
+		isEpochRaised: true
+	}, context);
+}
+function repeatedEnd(state, committed) {
+	if ((state === "PrepareCommit" || state === "CompleteCommit") !== committed) return refused$5("INVALID_TXN_STATE");
+	return state === "CompleteCommit" || state === "CompleteAbort" ? UNCHANGED : refused$5("CONCURRENT_TRANSACTIONS");
+}
+function checkProducer(transaction, from) {
+	const newest = transaction && producerOf(transaction);
+	if (newest?.producerId !== from.producerId) return "INVALID_PRODUCER_ID_MAPPING";
+	return newest.producerEpoch === from.producerEpoch && from.producerEpoch <= CLIENT_EPOCH_MAX ? void 0 : "PRODUCER_FENCED";
+}
+function isSame(one, other) {
+	return one.producerId === other?.producerId && one.producerEpoch === other.producerEpoch;
+}
+function change(transaction, to, context) {
+	return {
+		kind: "changed",
+		next: changed(transaction, to, context)
+	};
+}
+function changed(transaction, to, { ageMs }) {
+	const next = {
+		...transaction,
+		...to,
+		updatedMs: ageMs
+	};
+	const { state, producerEpoch } = next;
+	assert(SUCCESSORS[transaction.state].includes(state), "a transaction takes only legal steps", {
+		from: transaction.state,
+		to: state
+	});
+	assert(producerEpoch <= PRODUCER_EPOCH_MAX, "a producer epoch has 16 bits", { producerEpoch });
+	return next;
+}
+function union(partitions, added) {
+	const all = new Map(partitions);
+	for (const [topic, numbers] of added) all.set(topic, /* @__PURE__ */ new Set([...all.get(topic) ?? [], ...numbers]));
+	return all;
+}
+function refused$5(error) {
+	return {
+		kind: "refused",
+		error
+	};
 }
 // packages/broker/src/service/transaction-markers.ts
+const MARKERS_MAX = 1e4;
 const WAIT_MS_MAX$6 = 8e3;
 async function writeMarker(context, at, end) {
 	if (isLevelTooLow(context.image(), allowsTransactions)) return "UNSUPPORTED_VERSION";
+	const fault = markerFault(end);
+	if (fault !== void 0) return fault;
 	try {
 		const partition = ledPartition(context, at);
 		if (partition.config.mirrorState === "mirroring") return void 0;
@@ -8267,12 +8809,16 @@ async function writeMarker(context, at, end) {
 		throw error;
 	}
 }
+function markerFault({ producer, coordinatorEpoch }) {
+	const { producerId, producerEpoch } = producer;
+	if (producerId < 0 || producerId >= RESET_PRODUCER_ID) return "INVALID_REQUEST";
+	if (producerEpoch < 0 || producerEpoch > 32767) return "INVALID_PRODUCER_EPOCH";
+	return coordinatorEpoch < -1 ? "TRANSACTION_COORDINATOR_FENCED" : void 0;
+}
 // packages/broker/src/grpc/marker-requests.ts
-const MARKERS_MAX = 1e4;
 function markerHandler(context) {
 	return unaryHandler(CoordinationService.writeTransactionMarkers, async ({ markers }) => {
-		const count = markers.reduce((sum, { partitions }) => sum + partitions.length, 0);
-		if (count > MARKERS_MAX) throw new RequestError("INVALID_REQUEST", `at most ${MARKERS_MAX} markers are allowed at once, not ${count}`);
+		checkCount$1(markers.reduce((sum, { partitions }) => sum + partitions.length, 0), MARKERS_MAX, "markers");
 		const results = markers.map(async (each) => {
 			return { errorCodes: (await Promise.all(each.partitions.map((at) => writeMarker(context, at, endOf$1(each))))).map((code) => code === void 0 ? 0 : errorNumber(code)) };
 		});
@@ -8330,8 +8876,10 @@ function checkFilters(filters) {
 	if (types.has("ip") && types.size > 1) throw new RequestError("INVALID_REQUEST", "An ip cannot be combined with a user or a client-id.");
 }
 // packages/broker/src/service/scram-credentials.ts
+const USERS_MAX = 1e5;
 function describeScramCredentials(image, access, users) {
 	enforce(access.clusterRefusal("describeUsers"));
+	checkCount$1(users.length, USERS_MAX, "users");
 	const found = /* @__PURE__ */ new Map();
 	for (const { user, mechanism, iterations } of image.credentials.values()) {
 		const credentials = found.get(user) ?? [];
@@ -8341,6 +8889,7 @@ function describeScramCredentials(image, access, users) {
 		});
 		found.set(user, credentials);
 	}
+	const twice = repeated(users);
 	return (users.length === 0 ? [...found.keys()] : [...new Set(users)]).map((user) => {
 		const refused = (code, message) => {
 			return {
@@ -8352,7 +8901,7 @@ function describeScramCredentials(image, access, users) {
 				credentials: []
 			};
 		};
-		if (users.indexOf(user) !== users.lastIndexOf(user)) return refused("DUPLICATE_RESOURCE", "The request contains this user twice. Name each user once.");
+		if (twice.has(user)) return refused("DUPLICATE_RESOURCE", "The request contains this user twice. Name each user once.");
 		const credentials = found.get(user);
 		if (credentials === void 0) return refused("RESOURCE_NOT_FOUND", "This user has no credentials.");
 		return {
@@ -8368,6 +8917,7 @@ function describeScramCredentials(image, access, users) {
 // packages/broker/src/grpc/metadata-requests.ts
 const WAIT_MS_MAX$5 = 1e3;
 const FORWARD_TIMEOUT_MS = 2e3;
+const NAMES_MAX = 1e5;
 function metadataHandlers(services) {
 	const { observer, link, authorizer, requests } = services;
 	return [
@@ -8411,6 +8961,8 @@ function brokerInfos(image) {
 }
 function topicInfos(image, access, names) {
 	if (names.length === 0) return [...image.topics.values()].filter(({ name }) => access.allows("describeTopic", name)).map((topic) => topicInfo(image, topic));
+	checkCount$1(names.length, NAMES_MAX, "topics");
+	const repeats = new Repeats();
 	return names.map((name) => {
 		const denial = access.refusal("describeTopic", name);
 		if (denial !== void 0) return TopicInfo.create({
@@ -8419,7 +8971,7 @@ function topicInfos(image, access, names) {
 			name
 		});
 		const topic = topicByName(image, name);
-		if (topic !== void 0) return topicInfo(image, topic);
+		if (topic !== void 0) return repeats.answer(name, topicInfo(image, topic));
 		const errorCode = errorNumber("UNKNOWN_TOPIC_OR_PARTITION");
 		return TopicInfo.create({
 			errorCode,
@@ -8449,9 +9001,10 @@ function topicInfo(image, topic) {
 	});
 }
 // packages/broker/src/service/record-rules.ts
+const FIELDS_PER_STEP = 5e4;
 const WITHOUT_END = Number.MAX_SAFE_INTEGER;
 const ERRORS_MAX$1 = 100;
-function refused$5(code, message) {
+function refused$4(code, message) {
 	return {
 		kind: "refused",
 		code,
@@ -8461,10 +9014,10 @@ function refused$5(code, message) {
 function checkBatches(records, config, ports) {
 	let batches;
 	try {
-		batches = validateBatches(records, ports.checksum, { batchBytesMax: config.maxMessageBytes });
+		batches = producedBatches(records, ports.checksum, config.maxMessageBytes);
 	} catch (error) {
 		if (!(error instanceof RequestError)) throw error;
-		return refused$5(error.code, error.message);
+		return refused$4(error.code, error.message);
 	}
 	const nowWallMs = ports.clock.wallMs();
 	for (const { header } of batches) {
@@ -8475,68 +9028,86 @@ function checkBatches(records, config, ports) {
 }
 function headerRefusal(header, config, nowWallMs) {
 	const codec = compressionCodec(header);
-	if (codec > 4) return refused$5("UNSUPPORTED_COMPRESSION_TYPE", `compression codec ${codec} is not supported`);
-	if (isAppendTime(header)) return refused$5("INVALID_TIMESTAMP", "only the broker sets the append time: send batches with the create time");
-	const { baseTimestamp, maxTimestamp, recordCount, lastOffsetDelta, sizeBytes } = header;
-	if (!Number.isSafeInteger(baseTimestamp) || !Number.isSafeInteger(maxTimestamp)) return refused$5("INVALID_TIMESTAMP", `timestamp ${maxTimestamp} is out of range: send Unix milliseconds`);
-	if (config.messageTimestampType === "CreateTime" && maxTimestamp - nowWallMs > config.timestampAfterMsMax) return refused$5("INVALID_TIMESTAMP", `the highest timestamp ${maxTimestamp} is not ${bounds(config, nowWallMs)}`);
-	if (isControl(header)) return refused$5("INVALID_RECORD", "only brokers write control batches");
-	if (isTransactional(header) && (header.producerId === -1 || header.baseSequence < 0)) return refused$5("INVALID_RECORD", "a transactional batch needs a producer id and a sequence");
-	if (recordCount !== lastOffsetDelta + 1) return refused$5("INVALID_RECORD", `a produced batch must not have offset gaps, but this one has ${`${recordCount} records with a last offset delta of ${lastOffsetDelta}`}`);
-	if (recordCount > recordCountMax(header)) return refused$5("INVALID_RECORD", `the record count does not fit the size of the batch: ${`${recordCount} records in ${sizeBytes} bytes`}`);
+	if (codec > 4) return refused$4("UNSUPPORTED_COMPRESSION_TYPE", `compression codec ${codec} is not supported`);
+	const untimely = headerTimeFault(header, config, nowWallMs);
+	if (untimely !== void 0) return refused$4("INVALID_TIMESTAMP", untimely);
+	const { recordCount, lastOffsetDelta, sizeBytes } = header;
+	if (isControl(header)) return refused$4("INVALID_RECORD", "only brokers write control batches");
+	if (isTransactional(header) && (header.producerId === -1 || header.baseSequence < 0)) return refused$4("INVALID_RECORD", "a transactional batch needs a producer id and a sequence");
+	if (recordCount !== lastOffsetDelta + 1) return refused$4("INVALID_RECORD", `a produced batch must not have offset gaps, but this one has ${`${recordCount} records with a last offset delta of ${lastOffsetDelta}`}`);
+	if (recordCount > recordCountMax(header)) return refused$4("INVALID_RECORD", `the record count does not fit the size of the batch: ${`${recordCount} records in ${sizeBytes} bytes`}`);
+}
+function headerTimeFault(header, config, nowWallMs) {
+	const { baseTimestamp, maxTimestamp } = header;
+	if (!Number.isSafeInteger(baseTimestamp)) return timeFault(baseTimestamp, config, nowWallMs);
+	const hasCreateTime = config.messageTimestampType === "CreateTime";
+	if (hasCreateTime && looksAtRecords(config)) return void 0;
+	if (isAppendTime(header)) return "only the broker sets the append time: send batches with the create time";
+	return !hasCreateTime || isTimely(maxTimestamp, config, nowWallMs) ? void 0 : timeFault(maxTimestamp, config, nowWallMs);
 }
 function looksAtRecords(config) {
-	const { isCompacted, messageTimestampType, timestampBeforeMsMax } = config;
-	return isCompacted || messageTimestampType === "CreateTime" && timestampBeforeMsMax !== WITHOUT_END;
+	const { validatesBatches, isCompacted, schemaRules, messageTimestampType, timestampBeforeMsMax } = config;
+	if (validatesBatches || isCompacted || schemaRules !== void 0) return true;
+	return messageTimestampType === "CreateTime" && timestampBeforeMsMax !== WITHOUT_END;
 }
-function* recordsRefusal(records, header, config, nowWallMs) {
+function* checkRecords(records, { recordCount, baseTimestamp }, config, nowWallMs) {
+	const cursor = new RecordCursor(records);
 	const recordErrors = [];
-	let keyless = 0;
-	let untimely = 0;
-	yield* walkRecords(records, header, ({ index, key, timestampMs }) => {
-		const isKeyless = config.isCompacted && key === void 0;
-		if (!isKeyless && isTimely(timestampMs, config, nowWallMs)) return true;
-		if (isKeyless) keyless++;
-		else untimely++;
-		const message = isKeyless ? "a record of a compacted topic needs a key" : `timestamp ${timestampMs} is not ${bounds(config, nowWallMs)}`;
-		if (recordErrors.length < ERRORS_MAX$1) recordErrors.push({
-			index,
-			message
-		});
-		return true;
-	});
+	let [keyless, untimely, fields] = [
+		0,
+		0,
+		0
+	];
+	let maxTimestamp = -1;
+	let isMisnumbered = false;
+	for (let index = 0; index < recordCount; index++) {
+		cursor.nextRecord();
+		const timestampMs = baseTimestamp + cursor.timestampDelta;
+		if (timestampMs > maxTimestamp) maxTimestamp = timestampMs;
+		if (cursor.offsetDelta !== index) isMisnumbered = true;
+		const isKeyless = config.isCompacted && cursor.keyBytes < 0;
+		if (isKeyless || !isTimely(timestampMs, config, nowWallMs)) {
+			if (isKeyless) keyless++;
+			else untimely++;
+			if (recordErrors.length < ERRORS_MAX$1) {
+				const message = isKeyless ? "a record of a compacted topic needs a key" : timeFault(timestampMs, config, nowWallMs);
+				recordErrors.push({
+					index,
+					message
+				});
+			}
+		}
+		while (cursor.headersLeft > 0) {
+			cursor.nextHeader();
+			if (++fields % FIELDS_PER_STEP === 0) yield;
+		}
+		if (++fields % FIELDS_PER_STEP === 0) yield;
+	}
+	cursor.finish();
 	const [first] = recordErrors;
-	if (first === void 0) return void 0;
-	const message = `${keyless + untimely} of ${header.recordCount} records are refused; record ${first.index}: ${first.message}`;
+	if (first === void 0) return {
+		kind: "valid",
+		maxTimestamp,
+		isIrregular: isMisnumbered || cursor.isIrregular
+	};
+	const message = `${keyless + untimely} of ${recordCount} records are refused; record ${first.index}: ${first.message}`;
 	return {
-		...refused$5(keyless > 0 ? "INVALID_RECORD" : "INVALID_TIMESTAMP", message),
+		...refused$4(untimely > 0 ? "INVALID_TIMESTAMP" : "INVALID_RECORD", message),
 		recordErrors
 	};
 }
-function recordsRefusalAtOnce({ bytes, batches }, config, nowWallMs) {
-	for (const { header, position } of batches) {
-		const steps = recordsRefusal(bytes.subarray(position + 61, position + header.sizeBytes), header, config, nowWallMs);
-		try {
-			for (let step = steps.next();; step = steps.next()) {
-				if (step.done !== true) continue;
-				if (step.value !== void 0) return step.value;
-				break;
-			}
-		} catch (error) {
-			return unreadable$1(error);
-		}
-	}
-}
 function unreadable$1(error) {
 	if (!(error instanceof MalformedBytesError)) throw error;
-	return refused$5("INVALID_RECORD", `the records of a batch cannot be read: ${error.message}`);
+	return refused$4("INVALID_RECORD", `the records of a batch cannot be read: ${error.message}`);
 }
 function isTimely(timestampMs, config, nowWallMs) {
+	if (!Number.isSafeInteger(timestampMs)) return false;
 	if (config.messageTimestampType !== "CreateTime" || timestampMs === -1) return true;
 	return nowWallMs - timestampMs <= config.timestampBeforeMsMax && timestampMs - nowWallMs <= config.timestampAfterMsMax;
 }
-function bounds(config, nowWallMs) {
-	const until = `at most ${config.timestampAfterMsMax} ms after the broker's time ${nowWallMs}`;
+function timeFault(timestampMs, config, nowWallMs) {
+	if (!Number.isSafeInteger(timestampMs)) return `timestamp ${timestampMs} is out of range: send Unix milliseconds`;
+	const until = `timestamp ${timestampMs} is not at most ${config.timestampAfterMsMax} ms after the broker's time ${nowWallMs}`;
 	if (config.timestampBeforeMsMax === WITHOUT_END) return `${until} (message.timestamp.after.max.ms)`;
 	return `${until}, and at most ${config.timestampBeforeMsMax} ms before it (message.timestamp.before.max.ms)`;
 }
@@ -8566,7 +9137,7 @@ async function appendMirrored(context, access, request) {
 		const message = `the log ends at offset ${log.endOffset}, not ${expectedEnd}: another copier has written to it`;
 		throw new RequestError("INVALID_RECORD_STATE", message);
 	}
-	const batches = bytes.length === 0 ? [] : validateBatches(bytes, context.checksum, { batchBytesMax: Infinity });
+	const batches = bytes.length === 0 ? [] : validateBatches(bytes, context.checksum);
 	if (batches.some(({ header }) => compressionCodec(header) > 4)) throw new RequestError("UNSUPPORTED_COMPRESSION_TYPE", "a batch has an unknown compression codec");
 	const resumesAt = Math.min(logStartOffset, batches[0]?.header.baseOffset ?? logStartOffset);
 	if (resumesAt > expectedEnd) skipTo(context, partition, resumesAt);
@@ -8700,7 +9271,7 @@ async function deleteRecords(context, access, item, timeoutMs) {
 	checkPolicy(context, partition.topic);
 	if (partition.deletions.size >= WAITS_MAX) throw new RequestError("REQUEST_TIMED_OUT", `${WAITS_MAX} deletions of this partition are waiting; try again later`);
 	const requiredOffset = offsetOf$1(item, partition);
-	const deadlineMs = context.clock.nowMs() + Math.min(Math.max(timeoutMs, 0), WAIT_MS_MAX$3);
+	const deadlineMs = context.clock.nowMs() + Math.min(replicationWaitMs(leader, timeoutMs), WAIT_MS_MAX$3);
 	return await new Promise((deleted, reject) => {
 		const failed = (code) => reject(new RequestError(code, refusals[code] ?? "the deletion has begun"));
 		partition.deleteRecords(leader, {
@@ -8732,11 +9303,29 @@ function offsetOf$1({ beforeOffset }, { log, leader }) {
 // packages/broker/src/service/describe-producers.ts
 function describeProducers(context, access, at) {
 	enforce(access.topicIdRefusal("describeProducers", at.topicId));
-	return ledPartition(context, at).log.producers.map(({ lastAppendMs, transactionStart, ...producer }) => ({
+	const replica = context.partition(at.topicId, at.partition);
+	if (replica === void 0) {
+		const { code, message } = notLedHere(context, at);
+		throw new RequestError(code, message);
+	}
+	return replica.log.producers.map(({ lastAppendMs, transactionStart, ...producer }) => ({
 		...producer,
 		lastTimestamp: lastAppendMs,
 		transactionStartOffset: transactionStart
 	}));
+}
+// packages/broker/src/service/in-turns.ts
+const TURN_MS$1 = 2;
+async function inTurns({ clock, timers }, items, work) {
+	const results = [];
+	let turnMs = clock.nowMs();
+	for (const item of items) {
+		results.push(await work(item));
+		if (clock.nowMs() - turnMs < TURN_MS$1) continue;
+		await yieldToIo(timers);
+		turnMs = clock.nowMs();
+	}
+	return results;
 }
 // packages/broker/src/service/record-by-time.ts
 async function recordByTime(context, partition, timestampMs) {
@@ -8823,18 +9412,20 @@ async function offsetOf(context, item, partition, isCommittedOnly) {
 }
 // packages/broker/src/grpc/offset-requests.ts
 const ITEMS_MAX = 1e4;
-function offsetHandlers({ requests: context, authorizer }) {
+function offsetHandlers({ requests: context, authorizer }, timers) {
 	return [
 		unaryHandler(ApiService.listOffsets, async ({ items, readCommitted }, call) => {
 			const access = authorizer.admit(call);
-			checkCount$1(items, "offsets");
-			const results = [];
-			for (const item of items) results.push(await listOffset$1(context, access, item, readCommitted));
-			return { results };
+			checkCount$1(items.length, ITEMS_MAX, "offsets");
+			const find = (item) => listOffset$1(context, access, item, readCommitted);
+			return { results: await inTurns({
+				clock: context.clock,
+				timers
+			}, items, find) };
 		}),
 		unaryHandler(ApiService.deleteRecords, async ({ items, timeoutMs }, call) => {
 			const access = authorizer.admit(call);
-			checkCount$1(items, "partitions");
+			checkCount$1(items.length, ITEMS_MAX, "partitions");
 			return { results: await Promise.all(items.map((item) => deleteBelow(context, access, item, timeoutMs))) };
 		}),
 		unaryHandler(ApiService.describeProducers, ({ topicId, partition }, call) => {
@@ -8889,8 +9480,158 @@ function refusal$1(context, item, error) {
 		currentLeader: leaderInstead(context, code, item)
 	};
 }
-function checkCount$1(items, what) {
-	if (items.length > ITEMS_MAX) throw new RequestError("INVALID_REQUEST", `at most ${ITEMS_MAX} ${what} are allowed at once, not ${items.length}`);
+// packages/broker/src/service/decompression-lanes.ts
+const WORKING_MAX = 4;
+const WIDE_LANE_BYTES_MAX = 16777216;
+const OWN_MEMORY_BYTES_MIN = 131072;
+var DecompressionLanes = class {
+	#ports;
+	#wide = new JobQueue(WORKING_MAX);
+	#narrow = new JobQueue(1);
+	constructor(ports) {
+		this.#ports = ports;
+	}
+	async open({ codec, records, isStrict = false }, use) {
+		const inLane = async (bytesMax) => {
+			if (codec !== "gzip" && codec !== "zstd") await yieldToIo(this.#ports.timers);
+			if (codec === void 0) return use(records);
+			const plain = await decompress(this.#ports, codec, records, {
+				bytesMax,
+				isStrict
+			});
+			try {
+				return await use(plain);
+			} finally {
+				if (plain.buffer.byteLength >= OWN_MEMORY_BYTES_MIN) release(new Uint8Array(plain.buffer));
+			}
+		};
+		try {
+			return await this.#wide.run(() => inLane(WIDE_LANE_BYTES_MAX));
+		} catch (error) {
+			if (!(error instanceof ExpansionError)) throw error;
+			return this.#narrow.run(() => inLane(DECOMPRESSED_BYTES_MAX));
+		}
+	}
+};
+// packages/broker/src/service/batch-preparation.ts
+const AT_ONCE_BYTES_MAX$1 = 1048576;
+const TURN_MS_MAX = 10;
+var BatchPreparation = class {
+	#ports;
+	#lanes;
+	#buffer;
+	#turnMs = 0;
+	constructor(ports) {
+		this.#ports = ports;
+		this.#lanes = new DecompressionLanes(ports);
+	}
+	prepare(records, config) {
+		if (records.batches.some(({ header }) => isConverted(header, config))) return this.#later(records, config);
+		if (!looksAtRecords(config)) return records;
+		const batches = [];
+		for (const { header, position } of records.batches) {
+			const batch = records.bytes.subarray(position, position + header.sizeBytes);
+			const checked = this.#withinTurn(batch, header, config);
+			if (checked === void 0) return this.#later(records, config);
+			if ("kind" in checked) return checked;
+			batches.push({
+				header: checked,
+				position
+			});
+		}
+		return {
+			bytes: records.bytes,
+			batches
+		};
+	}
+	async walk(batch, header, visit) {
+		const records = batch.subarray(61, header.sizeBytes);
+		await this.#lanes.open({
+			codec: codecOf(compressionCodec(header)),
+			records
+		}, (plain) => inSteps(walkRecords(plain, header, visit), this.#ports.timers));
+	}
+	#withinTurn(batch, header, config) {
+		if (this.#turnMs > TURN_MS_MAX) return void 0;
+		const { clock, checksum } = this.#ports;
+		const startedMs = clock.nowMs();
+		try {
+			const plain = this.#plainAtOnce(codecOf(compressionCodec(header)), batch.subarray(61));
+			if (plain === void 0) return void 0;
+			const found = atOnce(checkRecords(plain, header, config, clock.wallMs()));
+			if (found.kind === "refused") return found;
+			return found.isIrregular ? void 0 : assignCreateTime(batch, header, found.maxTimestamp, checksum);
+		} catch (error) {
+			return unreadable$1(error);
+		} finally {
+			this.#spend(clock.nowMs() - startedMs);
+		}
+	}
+	#plainAtOnce(codec, records) {
+		if (records.length > AT_ONCE_BYTES_MAX$1) return void 0;
+		if (codec === void 0) return records;
+		if (partForKafka(codec, records).length < records.length) return void 0;
+		this.#buffer ??= new Uint8Array(AT_ONCE_BYTES_MAX$1);
+		const decoding = {
+			bytesMax: AT_ONCE_BYTES_MAX$1,
+			buffer: this.#buffer,
+			isStrict: true
+		};
+		return decompressAtOnce(this.#ports.compression, codec, records, decoding);
+	}
+	#spend(ms) {
+		if (this.#turnMs === 0 && ms > 0) this.#ports.timers.afterPoll(() => {
+			this.#turnMs = 0;
+		});
+		this.#turnMs += ms;
+	}
+	async #later({ bytes, batches }, config) {
+		const parts = [];
+		for (const { header, position } of batches) {
+			const batch = bytes.subarray(position, position + header.sizeBytes);
+			const part = await this.#inLane(batch, header, config).catch(unreadable$1);
+			if (!(part instanceof Uint8Array)) return part;
+			parts.push(part);
+		}
+		const [only] = parts;
+		return recordBatches(parts.length === 1 && only !== void 0 ? only : concatBytes(parts));
+	}
+	async #inLane(batch, header, config) {
+		const { clock, timers, checksum } = this.#ports;
+		const codec = codecOf(compressionCodec(header));
+		const records = partForKafka(codec, batch.subarray(61));
+		return this.#lanes.open({
+			codec,
+			records,
+			isStrict: true
+		}, async (plain) => {
+			const found = await inSteps(checkRecords(plain, header, config, clock.wallMs()), timers);
+			if (found.kind === "refused") return found;
+			assignCreateTime(batch, header, found.maxTimestamp, checksum);
+			if (found.isIrregular) {
+				const regular = await inSteps(regularRecords(plain, header.recordCount), timers);
+				return this.#rewritten(batch, regular, targetCodec(codec, config), config);
+			}
+			if (isConverted(header, config)) return this.#rewritten(batch, plain, targetCodec(codec, config), config);
+			return 61 + records.length === batch.length ? batch : withRecords(batch, records, codec, checksum);
+		});
+	}
+	async #rewritten(batch, plain, codec, config) {
+		const { compressionType, compressionLevel, maxMessageBytes } = config;
+		if (plain.length > 268435456) return refused$4("MESSAGE_TOO_LARGE", `the repaired records have ${plain.length} bytes: send smaller batches`);
+		const records = codec === void 0 ? plain : await compress(this.#ports, codec, plain, codec === compressionType ? compressionLevel : DEFAULT_LEVELS[codec]);
+		const sizeBytes = 61 + records.length;
+		if (sizeBytes <= maxMessageBytes) return withRecords(batch, records, codec, this.#ports.checksum);
+		return refused$4("MESSAGE_TOO_LARGE", `${`a batch has ${sizeBytes} bytes after recompression (compression.type) or repair`}, but max.message.bytes is ${maxMessageBytes}: send smaller batches`);
+	}
+};
+function targetCodec(codec, { compressionType }) {
+	if (compressionType === "producer") return codec;
+	return compressionType === "uncompressed" ? void 0 : compressionType;
+}
+function isConverted(header, config) {
+	const codec = codecOf(compressionCodec(header));
+	return codec !== targetCodec(codec, config);
 }
 // packages/broker/src/service/work-queues.ts
 var WorkQueues = class {
@@ -8908,90 +9649,6 @@ var WorkQueues = class {
 		return result;
 	}
 };
-// packages/broker/src/service/batch-preparation.ts
-const WORKING_MAX = 4;
-const AT_ONCE_BYTES_MAX$1 = 262144;
-var BatchPreparation = class extends WorkQueues {
-	#ports;
-	#waiting = [];
-	#working = 0;
-	constructor(ports) {
-		super();
-		this.#ports = ports;
-	}
-	async prepare(records, config) {
-		try {
-			return await this.#inRoom(async () => {
-				const parts = [];
-				for (const { header, position } of records.batches) {
-					const batch = records.bytes.subarray(position, position + header.sizeBytes);
-					const part = await this.#prepareOne(batch, {
-						header,
-						config
-					});
-					if (!(part instanceof Uint8Array)) return part;
-					parts.push(part);
-				}
-				const bytes = concatBytes(parts);
-				return {
-					bytes,
-					batches: splitBatches(bytes)
-				};
-			});
-		} catch (error) {
-			return unreadable$1(error);
-		}
-	}
-	async walk(batch, header, visit) {
-		await this.#inRoom(async () => {
-			const codec = codecOf(compressionCodec(header));
-			const compressed = batch.subarray(61, header.sizeBytes);
-			const plain = codec === void 0 ? compressed : await decompress(this.#ports, codec, compressed);
-			await inSteps(walkRecords(plain, header, visit), this.#ports.timers);
-		});
-	}
-	async #prepareOne(batch, { header, config }) {
-		const codec = codecOf(compressionCodec(header));
-		const target = targetCodec(codec, config);
-		if (codec === target && !looksAtRecords(config)) return batch;
-		const compressed = batch.subarray(61);
-		const plain = codec === void 0 ? compressed : await decompress(this.#ports, codec, compressed);
-		const nowWallMs = this.#ports.clock.wallMs();
-		const refusal = await inSteps(recordsRefusal(plain, header, config, nowWallMs), this.#ports.timers);
-		if (refusal !== void 0) return refusal;
-		if (codec === target) return batch;
-		const kept = target === void 0 ? plain : await compress(this.#ports, target, plain, config.compressionLevel);
-		const converted = withRecords(batch, kept, target, this.#ports.checksum);
-		if (converted.length <= config.maxMessageBytes) return converted;
-		return refused$5("MESSAGE_TOO_LARGE", `${`a batch has ${converted.length} bytes after recompression (compression.type)`}, but max.message.bytes is ${config.maxMessageBytes}: send smaller batches`);
-	}
-	async #inRoom(work) {
-		while (this.#working >= WORKING_MAX) await new Promise((resolve) => this.#waiting.push(resolve));
-		this.#working++;
-		try {
-			return await work();
-		} finally {
-			this.#working--;
-			this.#waiting.shift()?.();
-		}
-	}
-};
-function targetCodec(codec, { compressionType }) {
-	if (compressionType === "producer") return codec;
-	return compressionType === "uncompressed" ? void 0 : compressionType;
-}
-function isConverted(header, config) {
-	const codec = codecOf(compressionCodec(header));
-	return codec !== targetCodec(codec, config);
-}
-function needsPreparation(batches, config) {
-	const looks = looksAtRecords(config);
-	if (!looks && config.compressionType === "producer") return false;
-	return batches.some(({ header }) => {
-		if (isConverted(header, config)) return true;
-		return looks && (compressionCodec(header) !== 0 || header.sizeBytes > AT_ONCE_BYTES_MAX$1);
-	});
-}
 // packages/broker/src/service/transaction-starts.ts
 const ADDING_VERSION = 12;
 const ABORTABLE_VERSION = 11;
@@ -9009,23 +9666,23 @@ async function joinBatch({ transactionPartitions }, partition, { producerId, pro
 	return joined.error === void 0 ? joined.joinedAfter : joinRefusal(joined.error, produceVersion);
 }
 function tryAgain(reason) {
-	return refused$5("NOT_ENOUGH_REPLICAS", `${reason}; nothing was appended, send the batch again`);
+	return refused$4("NOT_ENOUGH_REPLICAS", `${reason}; nothing was appended, send the batch again`);
 }
 function joinRefusal(error, produceVersion) {
 	switch (error) {
 		case "PRODUCER_FENCED":
-		case "INVALID_PRODUCER_EPOCH": return refused$5("INVALID_PRODUCER_EPOCH", "a newer producer has the transactional id, or the transaction has ended");
+		case "INVALID_PRODUCER_EPOCH": return refused$4("INVALID_PRODUCER_EPOCH", "a newer producer has the transactional id, or the transaction has ended");
 		case "CONCURRENT_TRANSACTIONS":
 			if (produceVersion < ADDING_VERSION) return tryAgain("the previous transaction is still ending");
-			return refused$5(error, "the previous transaction is still ending; send the batch again");
+			return refused$4(error, "the previous transaction is still ending; send the batch again");
 		case "NETWORK_EXCEPTION":
 		case "COORDINATOR_LOAD_IN_PROGRESS":
 		case "COORDINATOR_NOT_AVAILABLE":
 		case "NOT_COORDINATOR":
 		case "REQUEST_TIMED_OUT": return tryAgain(`the coordinator of the transaction did not answer (${error})`);
 		case "INVALID_TXN_STATE":
-		case "TRANSACTION_ABORTABLE": return refused$5(produceVersion < ABORTABLE_VERSION ? "INVALID_TXN_STATE" : error, "the partition does not belong to an open transaction of this producer; abort it");
-		default: return refused$5(error, `the coordinator refused to add the partition to the transaction (${error})`);
+		case "TRANSACTION_ABORTABLE": return refused$4(produceVersion < ABORTABLE_VERSION ? "INVALID_TXN_STATE" : error, "the partition does not belong to an open transaction of this producer; abort it");
+		default: return refused$4(error, `the coordinator refused to add the partition to the transaction (${error})`);
 	}
 }
 const ACKS_LEADER = 1;
@@ -9045,7 +9702,7 @@ function produce(context, access, ask) {
 	return counted(partition, outcome);
 }
 function afterAppend(code) {
-	return refused$5(code, OUTCOMES[code] ?? code);
+	return refused$4(code, OUTCOMES[code] ?? code);
 }
 const OUTCOMES = {
 	NOT_LEADER_OR_FOLLOWER: "the leader changed before the batch was replicated; send it again to the new leader",
@@ -9080,20 +9737,28 @@ function checkAndAppend(context, access, ask, partition) {
 	return take(context, ask, partition, records);
 }
 function take(context, ask, partition, records) {
+	const { preparation } = context;
 	const { config } = partition;
-	const { batches } = records;
-	if (config.schemaRules !== void 0) return validateAndAppend(context, ask, partition, records, config.schemaRules);
-	if (needsPreparation(batches, config)) return prepareAndAppend(context, ask, partition, records);
-	if (looksAtRecords(config)) {
-		const unwanted = recordsRefusalAtOnce(records, config, context.clock.wallMs());
-		if (unwanted !== void 0) return unwanted;
-	}
-	if (!context.preparation.isBusy(partition)) return append(context, ask, partition, records);
-	return context.preparation.run(partition, () => appendLater(context, ask, partition, records));
+	const begun = config.schemaRules !== void 0 || ask.earlier.isBusy(partition) ? void 0 : preparation.prepare(records, config);
+	if (begun !== void 0 && !(begun instanceof Promise)) return "kind" in begun ? begun : append(context, ask, partition, begun);
+	return ask.earlier.run(partition, async () => {
+		const kept = await (begun ?? preparation.prepare(records, config));
+		if ("kind" in kept) return kept;
+		if (config.schemaRules !== void 0 && kept.batches.every(({ header }) => partition.log.isNextOfProducer(header))) {
+			const of = {
+				topic: partition.topic,
+				rules: config.schemaRules
+			};
+			const refusal = leaderRefusal(context, ask, partition) ?? await context.validation.refusal(kept, of);
+			if (refusal !== void 0) return refusal;
+		}
+		countConversions(partition, records, config);
+		return leaderRefusal(context, ask, partition) ?? append(context, ask, partition, kept);
+	});
 }
 function takeTransactional(context, ask, partition, records, header) {
-	if (!allowsTransactions(context.image().features)) return refused$5("INVALID_RECORD", "transactional batches need level 6 of metadata.version: raise it first");
-	if (ask.transactionalId === "") return refused$5("TRANSACTIONAL_ID_AUTHORIZATION_FAILED", "a transactional batch needs a transactional id");
+	if (!allowsTransactions(context.image().features)) return refused$4("INVALID_RECORD", "transactional batches need level 6 of metadata.version: raise it first");
+	if (ask.transactionalId === "") return refused$4("TRANSACTIONAL_ID_AUTHORIZATION_FAILED", "a transactional batch needs a transactional id");
 	const { starts } = context;
 	const key = startKey(partition, header);
 	if (!starts.isBusy(key) && !beginsUnjoined(context, partition, header, ask.joinedAfter)) return take(context, ask, partition, records);
@@ -9111,54 +9776,25 @@ function takeTransactional(context, ask, partition, records, header) {
 }
 function leaderRefusal(context, ask, partition) {
 	const { acks } = ask;
-	if (acks !== 0 && acks !== ACKS_LEADER && acks !== -1) return refused$5("INVALID_REQUIRED_ACKS", `acks must be -1, 0 or 1, not ${acks}`);
+	if (acks !== 0 && acks !== ACKS_LEADER && acks !== -1) return refused$4("INVALID_REQUIRED_ACKS", `acks must be -1, 0 or 1, not ${acks}`);
 	if (!isLedHere(partition)) return {
 		kind: "refused",
 		...notLedHere(context, ask)
 	};
-	if (isInternalTopic(partition.topic)) return refused$5("INVALID_TOPIC_EXCEPTION", `only brokers write to ${partition.topic}; produce to another topic`);
-	if (partition.config.mirrorState !== "none") return refused$5("POLICY_VIOLATION", readOnlyText(partition));
+	if (isInternalTopic(partition.topic)) return refused$4("INVALID_TOPIC_EXCEPTION", `only brokers write to ${partition.topic}; produce to another topic`);
+	if (partition.config.mirrorState !== "none") return refused$4("POLICY_VIOLATION", readOnlyText(partition));
 	const { leader } = partition;
 	const fault = epochFault(ask.leaderEpoch, leader.leaderEpoch);
-	if (fault !== void 0) return refused$5(fault.code, fault.message);
+	if (fault !== void 0) return refused$4(fault.code, fault.message);
 	if (acks !== -1 || leader.hasMinIsr) return void 0;
 	const shortage = zoneShortage(leader.isr, partition.minimum);
-	return refused$5("NOT_ENOUGH_REPLICAS", `${shortage === void 0 ? `only ${leader.isr.length} replicas are in sync, fewer than min.insync.replicas` : `the in-sync replicas are in ${shortage}`}; nothing was appended`);
+	return refused$4("NOT_ENOUGH_REPLICAS", `${shortage === void 0 ? `only ${leader.isr.length} replicas are in sync, fewer than min.insync.replicas` : `the in-sync replicas are in ${shortage}`}; nothing was appended`);
 }
 function readOnlyText({ topic, config }) {
 	return config.mirrorState === "mirroring" ? `topic ${topic} is a read-only mirror; produce to its source, or run moldau mirror failover` : `topic ${topic} is read-only because of a failover of its mirror; produce to the cluster that takes over`;
 }
-function prepareAndAppend(context, ask, partition, records) {
-	const { preparation } = context;
-	const { config } = partition;
-	return preparation.run(partition, async () => {
-		const kept = await preparation.prepare(records, config);
-		if ("kind" in kept) return kept;
-		countConversions(partition, records, config);
-		return appendLater(context, ask, partition, kept);
-	});
-}
-function validateAndAppend(context, ask, partition, records, rules) {
-	const { preparation, validation } = context;
-	const { config, topic } = partition;
-	return preparation.run(partition, async () => {
-		if (!records.batches.every(({ header }) => partition.log.isNextOfProducer(header))) return appendLater(context, ask, partition, records);
-		const refusal = leaderRefusal(context, ask, partition) ?? await validation.refusal(records, {
-			topic,
-			rules
-		});
-		if (refusal !== void 0) return refusal;
-		const kept = looksAtRecords(config) || needsPreparation(records.batches, config) ? await preparation.prepare(records, config) : records;
-		if ("kind" in kept) return kept;
-		countConversions(partition, records, config);
-		return appendLater(context, ask, partition, kept);
-	});
-}
 function countConversions({ counters }, { batches }, config) {
 	for (const { header } of batches) if (isConverted(header, config)) counters.messageConversions += header.recordCount;
-}
-function appendLater(context, ask, partition, records) {
-	return leaderRefusal(context, ask, partition) ?? append(context, ask, partition, records);
 }
 function append(context, ask, partition, checked) {
 	const { acks } = ask;
@@ -9194,7 +9830,7 @@ function append(context, ask, partition, checked) {
 		baseOffset,
 		appendTimeMs,
 		requiredOffset,
-		deadlineMs: context.clock.nowMs() + ask.timeoutMs
+		deadlineMs: context.clock.nowMs() + replicationWaitMs(leader, ask.timeoutMs)
 	};
 }
 // packages/broker/src/grpc/produce-stream.ts
@@ -9211,6 +9847,7 @@ var ProduceStream = class {
 	#inFlight;
 	#throttle;
 	#durations;
+	#earlier = new WorkQueues();
 	#isHeld = false;
 	#isPaused = false;
 	#results = [];
@@ -9242,7 +9879,8 @@ var ProduceStream = class {
 		this.#throttle.timed(this.#client, () => {
 			for (const item of request.items) this.#produce({
 				...item,
-				records: new Uint8Array(item.records)
+				records: new Uint8Array(item.records),
+				earlier: this.#earlier
 			}, startedMs);
 		});
 		release(memory);
@@ -9474,12 +10112,12 @@ const REASONS = {
 	INVALID_REQUEST: "the transactional id is empty or too long"
 };
 // packages/broker/src/grpc/handlers.ts
-function grpcHandlers(services) {
+function grpcHandlers(services, timers) {
 	const { requests, groups } = services;
 	return [
 		produceHandler$1(services),
 		fetchHandler$1(services),
-		...offsetHandlers(services),
+		...offsetHandlers(services, timers),
 		markerHandler(requests),
 		describeConfigsHandler$1(services),
 		...metadataHandlers(services),
@@ -9547,82 +10185,292 @@ function sizesOf(image, { online }, topics) {
 		}];
 	}));
 }
+// packages/broker/src/share/dead-letter-problems.ts
+const WAIT_MS_MIN = 1e4;
+const PROBLEMS_MAX = 100;
+function deadLetterProblems(led, { nodeId, wallMs }) {
+	const problems = /* @__PURE__ */ new Map();
+	for (const { partition: replica, deadLettersFailSinceMs: sinceMs } of led) {
+		if (problems.size === PROBLEMS_MAX) break;
+		if (sinceMs === void 0 || wallMs - sinceMs < WAIT_MS_MIN) continue;
+		const problem = ClusterProblem.create({
+			kind: "dead-letters-waiting",
+			summary: "the dead letters of a share group cannot be written; the group stops when too many wait",
+			cause: `the log of broker ${nodeId} names the group and the reason; mend its dead-letter topic, or remove errors.deadletterqueue.topic.name from the group`,
+			sinceMs,
+			nodeIds: [nodeId],
+			topics: [{
+				topic: replica.topic,
+				partitions: [replica.partition]
+			}],
+			partitionCount: 1
+		});
+		problems.set(replica, problem);
+	}
+	return [...problems.values()];
+}
+// packages/broker/src/share/dead-letter.ts
+const PREFIX = "__dlq.errors.";
+const CONTENT_MISSING = `${PREFIX}content.missing`;
+const BATCH_BYTES_MAX = 1048576;
+const GZIP_LEVEL = 6;
+const REASON_LENGTH_MAX = 300;
+async function letterBatch(ports, letters, of) {
+	const { origin, producer, wallMs, bytesMax, needsKeys } = of;
+	const builder = new BatchBuilder({ producer });
+	for (const letter of letters) {
+		const copy = recordOf(letter, origin);
+		const record = needsKeys && copy.key === null ? {
+			...copy,
+			key: ownKey(letter, origin)
+		} : copy;
+		if (builder.recordCount > 0 && builder.sizeBytesWith(record, wallMs) > Math.min(bytesMax, 1048576)) break;
+		builder.append(record, wallMs);
+	}
+	const batch = {
+		letters: letters.slice(0, builder.recordCount),
+		records: builder.finish(ports.checksum)
+	};
+	if (batch.records.length <= bytesMax) return batch;
+	const plain = batch.records.subarray(61);
+	const packed = await compress(ports, "gzip", plain, GZIP_LEVEL);
+	if (plain.length > 268435456) return batch;
+	return {
+		...batch,
+		records: withRecords(batch.records, packed, "gzip", ports.checksum)
+	};
+}
+function reduced(refused, refusal) {
+	if (refused.length > 1) return refused.slice(0, Math.ceil(refused.length / 2));
+	const letter = present(refused[0], "a letter of a batch");
+	if (typeof letter.content !== "object") return void 0;
+	return [{
+		...letter,
+		content: `the dead-letter topic refuses the record: ${refusal}`
+	}];
+}
+function ownKey({ offset }, { groupId, topic, partition }) {
+	return utf8Encode(`${groupId}/${topic}/${partition}/${offset}`);
+}
+function recordOf({ offset, deliveryCount, content }, origin) {
+	const texts = /* @__PURE__ */ new Map([
+		[`${PREFIX}topic`, origin.topic],
+		[`${PREFIX}partition`, `${origin.partition}`],
+		[`${PREFIX}offset`, `${offset}`],
+		[`${PREFIX}group`, origin.groupId],
+		[`${PREFIX}delivery.count`, `${deliveryCount}`],
+		[`${PREFIX}message`, deliveryCount >= origin.deliveriesMax ? "delivery count limit reached" : "rejected by a consumer"]
+	]);
+	if (typeof content === "string") texts.set(CONTENT_MISSING, content.slice(0, REASON_LENGTH_MAX));
+	const added = Array.from(texts, ([name, text]) => ({
+		name,
+		value: utf8Encode(text)
+	}));
+	if (typeof content !== "object") return {
+		key: null,
+		value: null,
+		headers: added
+	};
+	const { key, value, headers } = content;
+	return {
+		key,
+		value,
+		headers: [...headers.filter(({ name }) => !texts.has(name)), ...added]
+	};
+}
+// packages/broker/src/share/dead-letter-content.ts
+const DELETED = "the record was deleted or compacted before it was copied";
+async function withContent(context, partition, letters) {
+	const first = present(letters[0], "a letter");
+	const missing = (end) => letters.filter(({ offset }) => offset < end).map((letter) => ({
+		...letter,
+		content: DELETED
+	}));
+	if (first.offset < partition.log.startOffset) return missing(partition.log.startOffset);
+	const { highWatermark } = partition;
+	if (first.offset >= highWatermark) {
+		if (partition.leader?.reachedEpochStart === true) return missing(Number.POSITIVE_INFINITY);
+		throw new RequestError("OFFSET_NOT_AVAILABLE", "the new leader does not know the high watermark yet");
+	}
+	const read = await readFrom(context.requests, partition, {
+		first: first.offset,
+		end: highWatermark
+	});
+	if (typeof read === "string") return [{
+		...first,
+		content: read
+	}];
+	if (read.bytes === 0) return missing(highWatermark);
+	const filled = [];
+	let plainBytes = 0;
+	for (const part of read.parts) for (const { header, position } of splitBatches(part)) {
+		if (plainBytes >= 1048576) return filled;
+		const end = batchEndOffset(header);
+		if ((letters[filled.length]?.offset ?? end) >= end) continue;
+		const { bytes, contentAt } = await contentOf(context, part.subarray(position), header);
+		plainBytes += bytes;
+		for (const letter of letters.slice(filled.length).filter(({ offset }) => offset < end)) filled.push({
+			...letter,
+			content: letter.offset < header.baseOffset ? DELETED : contentAt(letter.offset)
+		});
+	}
+	return filled;
+}
+async function readFrom(requests, partition, { first, end }) {
+	try {
+		const limits = {
+			maxBytes: BATCH_BYTES_MAX,
+			end,
+			minOneBatch: true
+		};
+		return await requests.diskReads.run(async () => partition.log.read(first, limits));
+	} catch (error) {
+		const { code, message } = readFault(requests, partition, error);
+		if (code === "CORRUPT_MESSAGE") return "the only copy of the record is damaged";
+		throw new RequestError(code, message);
+	}
+}
+async function contentOf(ports, batch, header) {
+	try {
+		const plain = await decompressedRecords(ports, batch, header);
+		const records = new Map(readRecords(plain, header).map((record) => [record.offset, record]));
+		return {
+			bytes: plain.length,
+			contentAt: (offset) => records.get(offset) ?? DELETED
+		};
+	} catch (error) {
+		if (!(error instanceof MalformedBytesError)) throw error;
+		return {
+			bytes: 0,
+			contentAt: () => `the batch of the record cannot be read: ${error.message}`
+		};
+	}
+}
 // packages/broker/src/share/dead-letters.ts
-const RECORDS_MAX = 500;
-const READ_BYTES = 1048576;
 const WRITE_TIMEOUT_MS$2 = 1e4;
-const ATTEMPTS_MAX = 10;
+const ANSWER_MS_MAX$1 = 15e3;
 const RETRY_MS$2 = {
 	msMin: 100,
 	msMax: 5e3
 };
-const PREFIX = "__dlq.errors.";
+const REPORT_EVERY_MS = 6e4;
+const ABOUT_CONTENT = /* @__PURE__ */ new Set(["MESSAGE_TOO_LARGE", "INVALID_RECORD"]);
 var DeadLetters = class {
-	#ports;
-	#requests;
-	#controllers;
-	#channels;
-	#counters;
-	constructor(ports, requests, controllers, channels, counters) {
-		this.#ports = ports;
-		this.#requests = requests;
-		this.#controllers = controllers;
-		this.#channels = channels;
-		this.#counters = counters;
+	#context;
+	#groupId;
+	#source;
+	#backoff;
+	#sender;
+	#reportedMs = Number.NEGATIVE_INFINITY;
+	#failsSinceMs;
+	constructor(context, groupId, source) {
+		this.#context = context;
+		this.#groupId = groupId;
+		this.#source = source;
+		this.#backoff = new Backoff(context.random, RETRY_MS$2);
 	}
-	async copy(records, isOver) {
-		const backoff = new Backoff(this.#ports.random, RETRY_MS$2);
-		const { groupId, partition, config, first } = records;
-		const end = Math.min(records.end, first + RECORDS_MAX);
-		for (let attempt = 1;; attempt++) {
-			try {
-				const copied = await this.#attempt({
-					...records,
-					end
+	get failsSinceMs() {
+		return this.#failsSinceMs;
+	}
+	async copy(records, config) {
+		const { requests, counters, timers } = this.#context;
+		const { topic, partition } = this.#source;
+		const { deadLetterTopic } = config;
+		const fields = {
+			groupId: this.#groupId,
+			topic,
+			partition,
+			deadLetterTopic,
+			offset: records[0]?.offset
+		};
+		if (deadLetterTopic === "") {
+			requests.logger.warn("records are given up without dead letters, because the group names no topic", {
+				...fields,
+				records: records.length
+			});
+			this.#failsSinceMs = void 0;
+			counters.deadLettersFailed += records.length;
+			return records.map(({ offset }) => offset);
+		}
+		try {
+			const letters = await this.#attempt(records, config);
+			this.#backoff.reset();
+			this.#failsSinceMs = void 0;
+			counters.deadLetters += letters.length;
+			const bare = letters.filter(({ content }) => typeof content === "string");
+			counters.deadLettersWithoutContent += bare.length;
+			if (bare[0] !== void 0) {
+				const first = {
+					offset: bare[0].offset,
+					reason: String(bare[0].content)
+				};
+				requests.logger.warn("dead letters lack their content", {
+					...fields,
+					...first,
+					records: bare.length
 				});
-				this.#counters.deadLetters += copied - first;
-				return copied;
-			} catch (error) {
-				if (!(error instanceof RequestError)) throw error;
-				if (isOver()) return first;
-				if (!error.retriable || attempt === ATTEMPTS_MAX) {
-					const { topic, partition: number } = partition;
-					const fields = {
-						groupId,
-						topic,
-						partition: number,
-						first,
-						end,
-						deadLetterTopic: config.deadLetterTopic
-					};
-					this.#requests.logger.error("records of a share group are given up without a dead letter", {
-						...fields,
-						err: error
-					});
-					this.#counters.deadLettersFailed += end - first;
-					return end;
-				}
 			}
-			await pause(this.#ports.timers, backoff.next());
+			return letters.map(({ offset }) => offset);
+		} catch (error) {
+			if (!(error instanceof RequestError)) throw error;
+			this.#failsSinceMs ??= requests.clock.wallMs();
+			if (requests.clock.nowMs() - this.#reportedMs >= REPORT_EVERY_MS) {
+				this.#reportedMs = requests.clock.nowMs();
+				requests.logger.warn("dead letters cannot be written now, and wait", {
+					...fields,
+					reason: error.message
+				});
+			}
+			await pause(timers, this.#backoff.next());
+			return [];
 		}
 	}
-	async #attempt(records) {
-		const { config, partition: source, first } = records;
+	async #attempt(records, config) {
+		const { requests } = this.#context;
 		const topic = await this.#topic(config.deadLetterTopic);
-		const found = config.copiesDeadLetters ? await this.#read(records) : /* @__PURE__ */ new Map();
-		const { batch, end } = this.#batch(records, found, topicConfig(this.#requests.image(), topic.name).maxMessageBytes);
-		const partition = source.partition % topic.partitions.length;
-		const leader = this.#channels.to(topic.partitions[partition]?.leader ?? -1);
-		if (leader === void 0) throw new RequestError("LEADER_NOT_AVAILABLE", "the dead-letter topic has no leader now");
-		await this.#write(leader, {
-			topicId: topic.topicId,
-			partition,
-			records: batch
-		});
-		return Math.max(end, first + 1);
+		const sender = await this.#senderFor(topic);
+		if (sender.unconfirmed !== void 0) return await this.#send(sender, sender.unconfirmed);
+		let letters = records.map((record) => ({
+			...record,
+			content: void 0
+		}));
+		if (config.copiesDeadLetters) letters = await withContent(this.#context, this.#source, letters);
+		const { deliveriesMax } = config;
+		const { topic: name, partition } = this.#source;
+		const { maxMessageBytes, isCompacted } = topicConfig(requests.image(), topic.name);
+		const of = {
+			origin: {
+				groupId: this.#groupId,
+				topic: name,
+				partition,
+				deliveriesMax
+			},
+			producer: sender.producer,
+			wallMs: requests.clock.wallMs(),
+			bytesMax: maxMessageBytes,
+			needsKeys: isCompacted
+		};
+		for (;;) {
+			const batch = await letterBatch({
+				...this.#context,
+				checksum: requests.checksum
+			}, letters, of);
+			try {
+				if (batch.records.length > of.bytesMax) {
+					const sizes = `${batch.records.length} bytes, but max.message.bytes is ${of.bytesMax}`;
+					throw new RequestError("MESSAGE_TOO_LARGE", `the letter has ${sizes}`);
+				}
+				return await this.#send(sender, batch);
+			} catch (error) {
+				const fewer = error instanceof RequestError && ABOUT_CONTENT.has(error.code) ? reduced(batch.letters, error.message) : void 0;
+				if (fewer === void 0) throw error;
+				letters = fewer;
+			}
+		}
 	}
 	async #topic(name) {
-		const image = this.#requests.image();
+		const { requests, controllers } = this.#context;
+		const image = requests.image();
 		const topic = topicByName(image, name);
 		const problem = deadLetterTopicProblem(image, name, topic !== void 0);
 		if (problem !== void 0) throw new RequestError("INVALID_TOPIC_EXCEPTION", `topic ${name} cannot take dead letters: ${problem}`);
@@ -9635,87 +10483,84 @@ var DeadLetters = class {
 			replicationFactor: -1,
 			configs
 		})];
-		await changeMetadata(this.#controllers, ControllerService.createTopics, CreateTopicsRequest.create({ topics }));
-		const created = topicByName(this.#requests.image(), name);
-		if (created === void 0) throw new RequestError("LEADER_NOT_AVAILABLE", `topic ${name} is being created`);
-		return created;
+		const request = CreateTopicsRequest.create({ topics });
+		const answer = await changeMetadata(controllers, ControllerService.createTopics, request);
+		const created = topicByName(requests.image(), name);
+		if (created !== void 0) return created;
+		const why = answer.topics[0]?.outcome?.message ?? "";
+		throw new RequestError("LEADER_NOT_AVAILABLE", `topic ${name} is not created yet. ${why}`);
 	}
-	async #read({ partition, first, end }) {
-		const found = /* @__PURE__ */ new Map();
-		const from = Math.max(first, partition.log.startOffset);
-		if (from >= end) return found;
-		const limits = {
-			maxBytes: READ_BYTES,
-			end: partition.highWatermark,
-			minOneBatch: true
+	async #senderFor({ topicId, partitions }) {
+		const partition = this.#source.partition % partitions.length;
+		const sender = this.#sender;
+		if (sender?.topicId === topicId && (sender.partition === partition || sender.unconfirmed !== void 0)) return sender;
+		const producer = {
+			producerId: await this.#context.newProducerId(),
+			producerEpoch: 0,
+			baseSequence: 0
 		};
-		const read = await this.#requests.diskReads.run(async () => partition.log.read(from, limits));
-		for (const part of read.parts) for (const { header, position } of splitBatches(part)) try {
-			const plain = await decompressedRecords(this.#ports, part.subarray(position), header);
-			for (const record of readRecords(plain, header)) if (record.offset >= first && record.offset < end) found.set(record.offset, record);
+		this.#sender = {
+			topicId,
+			partition,
+			producer,
+			unconfirmed: void 0
+		};
+		return this.#sender;
+	}
+	async #send(sender, batch) {
+		try {
+			await this.#write(sender, batch.records);
 		} catch (error) {
-			if (!(error instanceof MalformedBytesError)) throw error;
+			if (!(error instanceof RequestError)) throw error;
+			if (error.retriable) sender.unconfirmed = batch;
+			else if (sender.unconfirmed !== void 0 || !ABOUT_CONTENT.has(error.code)) this.#sender = void 0;
+			throw error;
 		}
-		return found;
-	}
-	#batch(records, found, bytesMax) {
-		const builder = new BatchBuilder();
-		const timestampMs = this.#requests.clock.wallMs();
-		let { first: offset } = records;
-		for (; offset < records.end; offset++) {
-			const source = found.get(offset);
-			const origin = originOf(records, offset);
-			const names = new Set(origin.map(({ name }) => name));
-			const headers = [...(source?.headers ?? []).filter(({ name }) => !names.has(name)), ...origin];
-			const copy = {
-				key: source?.key ?? null,
-				value: source?.value ?? null,
-				headers
-			};
-			if (builder.recordCount > 0 && builder.sizeBytesWith(copy, timestampMs) > bytesMax) break;
-			builder.append(copy, timestampMs);
-		}
-		return {
-			batch: builder.finish(this.#requests.checksum),
-			end: offset
+		const baseSequence = sequenceAfter(sender.producer.baseSequence, batch.letters.length);
+		sender.producer = {
+			...sender.producer,
+			baseSequence
 		};
+		sender.unconfirmed = void 0;
+		return batch.letters;
 	}
-	#write(leader, of) {
+	#write({ topicId, partition }, records) {
+		const { requests, channels, timers } = this.#context;
+		const leader = channels.to(requests.image().topics.get(topicId)?.partitions[partition]?.leader ?? -1);
+		if (leader === void 0) throw new RequestError("LEADER_NOT_AVAILABLE", "the dead-letter topic has no leader now");
 		return new Promise((resolve, reject) => {
+			const end = (error) => {
+				timer.cancel();
+				if (error === void 0) resolve();
+				else reject(error);
+				stream.close();
+			};
+			const timer = timers.after(ANSWER_MS_MAX$1, () => {
+				end(new RequestError("REQUEST_TIMED_OUT", "the leader of the dead-letter topic does not answer"));
+			});
 			const stream = leader.open(ApiService.produce, {
 				onMessage: ({ results: [result] }) => {
-					if (result?.errorCode === 0) resolve();
-					else reject(new RequestError(errorCodeFromNumber(result?.errorCode ?? -1), result?.message ?? ""));
-					stream.close();
+					if (result?.errorCode === 0) end();
+					else end(new RequestError(errorCodeFromNumber(result?.errorCode ?? -1), result?.message ?? ""));
 				},
 				onReady: () => void 0,
-				onClose: ({ message }) => reject(new RequestError("NETWORK_EXCEPTION", message))
+				onClose: ({ message }) => end(new RequestError("NETWORK_EXCEPTION", message))
 			});
-			const item = ProduceItem.create({
-				...of,
+			const item = {
+				topicId,
+				partition,
+				records,
 				correlation: 1,
 				leaderEpoch: -1,
-				acks: -1,
+				acks: -1
+			};
+			stream.send({ items: [ProduceItem.create({
+				...item,
 				timeoutMs: WRITE_TIMEOUT_MS$2
-			});
-			stream.send({ items: [item] });
+			})] });
 		});
 	}
 };
-function originOf({ groupId, partition, deliveryCount, config }, offset) {
-	const reason = deliveryCount >= config.deliveriesMax ? "delivery count limit reached" : "rejected by a consumer";
-	return [
-		["topic", partition.topic],
-		["partition", `${partition.partition}`],
-		["offset", `${offset}`],
-		["group", groupId],
-		["delivery.count", `${deliveryCount}`],
-		["message", reason]
-	].map(([name, text]) => ({
-		name: `${PREFIX}${name}`,
-		value: utf8Encode(text)
-	}));
-}
 // packages/broker/src/share/record-runs.ts
 const BLOCK_RUNS_MAX = 128;
 var RecordRuns = class {
@@ -9854,6 +10699,7 @@ function leastOf({ runs, least }, measure) {
 }
 // packages/broker/src/share/share-partition.ts
 const RUNS_MAX = 2e4;
+const DELIVERY_COUNT_MAX = 32767;
 const UNREAD = {
 	kind: "unread",
 	deliveryCount: 0,
@@ -9898,6 +10744,11 @@ var SharePartition = class {
 	get runs() {
 		return this.#runs.count;
 	}
+	get deadCount() {
+		let count = 0;
+		for (const { first, end } of this.#runs.atMost(zeroIfArchiving, 0)) count += end - first;
+		return count;
+	}
 	next({ wallMs }) {
 		if (this.#locks >= this.rules.locksMax) return void 0;
 		const [ready] = this.#runs.atMost(readyMs, wallMs);
@@ -9938,7 +10789,7 @@ var SharePartition = class {
 			acquired.push({
 				first,
 				end: until,
-				deliveryCount: run.state.deliveryCount + 1
+				deliveryCount: Math.min(run.state.deliveryCount + 1, DELIVERY_COUNT_MAX)
 			});
 		}
 		const lockEndMs = now.ms + this.rules.lockMs;
@@ -9966,20 +10817,24 @@ var SharePartition = class {
 		}
 		const change = acknowledgements.some(({ type }) => type !== "renew") ? ++this.#change : 0;
 		for (const { first, end, type, dueMs = 0 } of acknowledgements) {
-			const [begin, until] = [Math.max(first, this.startOffset), Math.max(end, this.startOffset)];
-			if (type === "renew") {
-				const lockEndMs = now.ms + this.rules.lockMs;
-				this.#runs.update(begin, until, (state) => ({
-					...state,
-					lockEndMs
+			const owned = [...this.#runs.within(first, end)].filter(({ state }) => state.memberId === memberId && state.kind === "acquired");
+			for (const run of owned) {
+				const [begin, until] = [Math.max(first, run.first), Math.min(end, run.end)];
+				if (type === "renew") {
+					const lockEndMs = now.ms + this.rules.lockMs;
+					this.#runs.update(begin, until, (state) => ({
+						...state,
+						lockEndMs
+					}));
+					continue;
+				}
+				this.#locks -= until - begin;
+				this.#runs.update(begin, until, (state) => this.#after(state, type, {
+					dueMs,
+					change
 				}));
-				continue;
+				this.#archiveDeleted(begin, until);
 			}
-			this.#locks -= until - begin;
-			this.#runs.update(begin, until, (state) => this.#after(state, type, {
-				dueMs,
-				change
-			}));
 		}
 		this.#advance();
 		return {
@@ -9991,6 +10846,12 @@ var SharePartition = class {
 		const acquired = [...this.#runs.atMost(unlockedMs, Number.MAX_VALUE)];
 		this.#release(acquired.filter(({ state }) => state.memberId === memberId));
 	}
+	prolong(ms) {
+		this.#runs.update(this.startOffset, this.endOffset, (state) => state.kind === "acquired" ? {
+			...state,
+			lockEndMs: state.lockEndMs + ms
+		} : state);
+	}
 	tick(now) {
 		const expired = [...this.#runs.atMost(unlockedMs, now.ms)];
 		this.#release(expired);
@@ -9999,35 +10860,35 @@ var SharePartition = class {
 	}
 	logStartsAt(offset) {
 		if (offset <= this.#logStart) return;
+		const first = Math.max(this.#logStart, this.startOffset);
 		this.#logStart = offset;
-		if (offset <= this.startOffset) return;
-		for (const { first, end, state } of this.#runs.within(this.startOffset, offset)) if (state.kind === "acquired") this.#locks -= Math.min(end, offset) - first;
-		this.#runs.startAt(offset);
+		this.#runs.append(offset, UNREAD);
+		this.#archiveDeleted(first, offset);
 		this.#advance();
 	}
-	deadLetters() {
-		const [dead] = this.#runs.atMost(zeroIfArchiving, 0);
-		return dead && {
-			first: dead.first,
-			end: dead.end,
-			deliveryCount: dead.state.deliveryCount
-		};
+	deadLetters(recordsMax) {
+		const dead = [];
+		for (const { first, end, state } of this.#runs.atMost(zeroIfArchiving, 0)) for (let offset = first; offset < end; offset++) if (dead.push({
+			offset,
+			deliveryCount: state.deliveryCount
+		}) === recordsMax) return dead;
+		return dead;
 	}
-	archived(first, end) {
-		const from = Math.max(first, this.startOffset);
-		if (from >= end) return;
+	archived(offsets) {
+		if (offsets.length === 0) return;
 		const change = ++this.#change;
-		this.#runs.update(from, end, (state) => {
-			return state.kind === "archiving" ? {
+		for (const offset of offsets) this.#runs.update(offset, offset + 1, (state) => {
+			assert(state.kind === "archiving", "a record waits until its dead letter is written", { offset });
+			return {
 				...state,
 				kind: "archived",
 				change
-			} : state;
+			};
 		});
 		this.#advance();
 	}
 	touch() {
-		this.#change++;
+		return ++this.#change;
 	}
 	isStored(change) {
 		return change <= this.#storedChange;
@@ -10103,8 +10964,18 @@ var SharePartition = class {
 				dueMs: 0,
 				change
 			}));
+			this.#archiveDeleted(first, end);
 		}
 		this.#advance();
+	}
+	#archiveDeleted(first, end) {
+		this.#runs.update(first, Math.min(end, this.#logStart), (state) => {
+			return state.kind === "available" || state.kind === "unread" ? {
+				...state,
+				kind: "archived",
+				dueMs: 0
+			} : state;
+		});
 	}
 	#advance() {
 		for (let { head } = this.#runs; head !== void 0 && isDone(head.state); head = this.#runs.head) this.#runs.startAt(head.end);
@@ -10271,6 +11142,7 @@ const ANSWER_MS_MAX = 15e3;
 const LEASE_MS = 250;
 const PREDECESSOR_LEASE_MS = LEASE_MS * 1.1;
 const HEAD_START_MS_MAX = 500;
+const DEAD_LETTERS_MAX = 500;
 const RETRY_MS$1 = {
 	msMin: 50,
 	msMax: 2e3
@@ -10295,6 +11167,7 @@ var LedSharePartition = class {
 	#isReading = false;
 	#isWriting = false;
 	#isBurying = false;
+	#deadLetters;
 	#config;
 	#hasEnded = false;
 	constructor(context, key, partition, leader, ended) {
@@ -10314,6 +11187,9 @@ var LedSharePartition = class {
 	}
 	get state() {
 		return this.#state;
+	}
+	get deadLettersFailSinceMs() {
+		return this.#deadLetters?.failsSinceMs;
 	}
 	get config() {
 		const image = this.#context.requests.image();
@@ -10347,6 +11223,7 @@ var LedSharePartition = class {
 	acknowledge(memberId, acknowledgements) {
 		if (this.#hasEnded) return Promise.resolve("NOT_LEADER_OR_FOLLOWER");
 		if (this.#state === void 0) return Promise.resolve("INVALID_RECORD_STATE");
+		if (this.refusesRenewal(acknowledgements)) return Promise.resolve("INVALID_RECORD_STATE");
 		const now = this.#now();
 		const result = this.#state.acknowledge(memberId, acknowledgements, now);
 		if (result.error !== void 0) return Promise.resolve(result.error);
@@ -10354,20 +11231,16 @@ var LedSharePartition = class {
 		if (result.change === 0) return Promise.resolve(void 0);
 		const count = acknowledgements.reduce((sum, { first, end }) => sum + end - first, 0);
 		if (this.#context.requests.bugs.has("share-acknowledged-before-stored")) return Promise.resolve(void 0);
-		return new Promise((done) => {
-			this.#answers.push({
-				change: result.change,
-				count,
-				deadlineMs: now.ms + ANSWER_MS_MAX,
-				done
-			});
-		});
+		return this.#confirmed(result.change, count);
+	}
+	refusesRenewal(acknowledgements) {
+		return !this.config.allowsRenewals && acknowledgements.some(({ type }) => type === "renew");
 	}
 	releaseAll(memberId) {
 		this.#state?.releaseAll(memberId);
 		this.#context.requests.turn.send(this);
 	}
-	tick() {
+	tick(stalledMs) {
 		const now = this.#now();
 		while (this.#answers[0] !== void 0 && this.#answers[0].deadlineMs <= now.ms) this.#answers.shift()?.done("REQUEST_TIMED_OUT");
 		if (this.#state === void 0) return;
@@ -10377,6 +11250,7 @@ var LedSharePartition = class {
 			if (!this.#isPreparing) this.#queue.set(request, now.ms);
 		}
 		this.#state.rules = this.#rules;
+		if (stalledMs > 0 && this.#state.locks > 0) this.#state.prolong(stalledMs);
 		if (this.#state.tick(now)) this.#context.requests.turn.send(this);
 	}
 	moved() {
@@ -10585,7 +11459,7 @@ var LedSharePartition = class {
 				if (leaderEpoch > 0 && startOffset >= 0) this.#predecessorEndMs = this.#now().ms + PREDECESSOR_LEASE_MS;
 				if (startOffset < 0) {
 					if (!this.#leader.reachedEpochStart) throw new RequestError("COORDINATOR_NOT_AVAILABLE", "not settled");
-					startOffset = this.#firstOffset();
+					startOffset = await this.#firstOffset();
 					await states.write(this.key, this.#nextWriter(), {
 						startOffset,
 						batches: []
@@ -10605,8 +11479,14 @@ var LedSharePartition = class {
 			await pause(this.#context.timers, backoff.next());
 		}
 	}
-	#firstOffset() {
-		return this.config.offsetReset === "earliest" ? this.partition.log.startOffset : this.partition.highWatermark;
+	async #firstOffset() {
+		const { offsetReset } = this.config;
+		const { log, highWatermark } = this.partition;
+		if (offsetReset === "earliest") return log.startOffset;
+		if (offsetReset === "latest") return highWatermark;
+		const sinceMs = Math.max(0, this.#now().wallMs - offsetReset.agoMs);
+		const found = await recordByTime(this.#context.requests, this.partition, sinceMs);
+		return Math.min(found?.offset ?? highWatermark, highWatermark);
 	}
 	async #write() {
 		const backoff = new Backoff(this.#context.random, RETRY_MS$1);
@@ -10628,19 +11508,20 @@ var LedSharePartition = class {
 		this.#isWriting = false;
 	}
 	async #bury() {
+		const state = this.#state;
+		if (state === void 0) return;
 		this.#isBurying = true;
-		for (let dead = this.#state?.deadLetters(); dead !== void 0; dead = this.#state?.deadLetters()) {
-			const { config, partition } = this;
-			const isWanted = config.deadLetterTopic !== "";
-			const of = {
-				...dead,
-				groupId: this.key.groupId,
-				partition,
-				config
-			};
-			const end = isWanted ? await this.#context.deadLetters.copy(of, () => this.#hasEnded) : dead.end;
-			if (this.#hasEnded) break;
-			this.#state?.archived(dead.first, end);
+		while (!this.#hasEnded) {
+			const dead = state.deadLetters(DEAD_LETTERS_MAX);
+			if (dead.length === 0) break;
+			const confirmed = this.#confirmed(state.touch(), 0);
+			this.#context.requests.turn.send(this);
+			if (await confirmed !== void 0 || this.#hasEnded) {
+				await pause(this.#context.timers, RETRY_MS$1.msMax);
+				continue;
+			}
+			this.#deadLetters ??= new DeadLetters(this.#context, this.key.groupId, this.partition);
+			state.archived(await this.#deadLetters.copy(dead, this.config));
 			this.#context.requests.turn.send(this);
 		}
 		this.#isBurying = false;
@@ -10651,6 +11532,16 @@ var LedSharePartition = class {
 			leaderEpoch: this.#leader.leaderEpoch,
 			sequence: ++this.#sequence
 		};
+	}
+	#confirmed(change, count) {
+		return new Promise((done) => {
+			this.#answers.push({
+				change,
+				count,
+				deadlineMs: this.#now().ms + ANSWER_MS_MAX,
+				done
+			});
+		});
 	}
 	#answer() {
 		if (this.#now().ms < this.#predecessorEndMs) return;
@@ -10682,11 +11573,13 @@ var ShareCounters = class {
 	deliveries = 0;
 	acknowledgements = 0;
 	deadLetters = 0;
+	deadLettersWithoutContent = 0;
 	deadLettersFailed = 0;
 };
 // packages/broker/src/share/share-metrics.ts
 function* shareSamples(led, sessions, counters) {
-	let [partitions, locks, runs] = [
+	let [partitions, locks, runs, waiting] = [
+		0,
 		0,
 		0,
 		0
@@ -10695,6 +11588,7 @@ function* shareSamples(led, sessions, counters) {
 		partitions++;
 		locks += state?.locks ?? 0;
 		runs += state?.runs ?? 0;
+		waiting += state?.deadCount ?? 0;
 	}
 	const metrics = "moldau_broker_share";
 	yield gauge(`${metrics}_partitions`, "Partitions that share groups read at this broker, once for each group", partitions);
@@ -10704,7 +11598,9 @@ function* shareSamples(led, sessions, counters) {
 	yield counter(`${metrics}_deliveries_total`, "Records delivered to members of share groups", counters.deliveries);
 	yield counter(`${metrics}_acknowledgements_total`, "Records whose acknowledgement was stored, of any type", counters.acknowledgements);
 	yield counter(`${metrics}_dead_letters_total`, "Records copied to dead-letter topics", counters.deadLetters);
-	yield counter(`${metrics}_dead_letters_failed_total`, "Records given up without the dead letter that the group wants", counters.deadLettersFailed);
+	yield gauge(`${metrics}_dead_letters_waiting`, "Records that are given up and wait for their dead letter", waiting);
+	yield counter(`${metrics}_dead_letters_without_content_total`, "Dead letters that lack the key, value and headers that the group wants", counters.deadLettersWithoutContent);
+	yield counter(`${metrics}_dead_letters_failed_total`, "Records that waited for their dead letter when the group stopped naming a topic", counters.deadLettersFailed);
 }
 // packages/broker/src/share/share-records.ts
 const KEYS$1 = ["snapshot", "update"];
@@ -10900,8 +11796,439 @@ function keyOf$1(groupId, memberId) {
 function nameOf$1({ topicId, partition }) {
 	return `${topicId} ${partition}`;
 }
-// packages/broker/src/share/share-groups.ts
+// packages/broker/src/share/share-state.ts
+const UPDATE_BATCHES_MIN = 16;
+const SNAPSHOT_EPOCH_END = 2 ** 16;
+var ShareState = class {
+	#snapshot;
+	#update;
+	constructor(snapshot) {
+		this.#snapshot = snapshot;
+		this.#update = {
+			...snapshot,
+			batches: []
+		};
+	}
+	get value() {
+		return {
+			...this.#update,
+			batches: this.#overSnapshot(this.#update.batches, this.#update.startOffset)
+		};
+	}
+	fault({ stateEpoch, leaderEpoch, sequence }) {
+		const last = this.#update;
+		if (stateEpoch !== last.stateEpoch) return "FENCED_STATE_EPOCH";
+		if (leaderEpoch < last.leaderEpoch) return "FENCED_LEADER_EPOCH";
+		return leaderEpoch === last.leaderEpoch && sequence <= last.sequence ? "FENCED_LEADER_EPOCH" : void 0;
+	}
+	change(writer, startOffset, batches) {
+		const { snapshotEpoch } = this.#snapshot;
+		const { stateEpoch, leaderEpoch, sequence } = writer;
+		const value = {
+			stateEpoch,
+			leaderEpoch,
+			sequence,
+			startOffset
+		};
+		const update = mergedBatches(this.#update.batches, batches, startOffset);
+		const updateBatchesMax = Math.max(UPDATE_BATCHES_MIN, Math.sqrt(this.#snapshot.batches.length));
+		if (stateEpoch === this.#snapshot.stateEpoch && update.length <= updateBatchesMax) return {
+			kind: "update",
+			value: {
+				...value,
+				snapshotEpoch,
+				batches: update
+			}
+		};
+		const all = this.#overSnapshot(update, startOffset);
+		return {
+			kind: "snapshot",
+			value: {
+				...value,
+				snapshotEpoch: (snapshotEpoch + 1) % SNAPSHOT_EPOCH_END,
+				batches: all
+			}
+		};
+	}
+	apply({ kind, value }) {
+		if (kind === "snapshot") {
+			this.#snapshot = value;
+			this.#update = {
+				...value,
+				batches: []
+			};
+		} else if (value.snapshotEpoch === this.#snapshot.snapshotEpoch) this.#update = {
+			...value,
+			stateEpoch: this.#snapshot.stateEpoch
+		};
+	}
+	#overSnapshot(update, startOffset) {
+		return mergedBatches(this.#snapshot.batches, update, startOffset).filter((batch) => !isUntouched(batch));
+	}
+};
+function completedCount({ batches }) {
+	return batches.reduce((sum, { first, end, state }) => {
+		return state === "acknowledged" || state === "archived" ? sum + end - first : sum;
+	}, 0);
+}
+function mergedBatches(before, later, startOffset) {
+	const merged = [];
+	const add = (batch, first, end) => {
+		const from = Math.max(first, startOffset);
+		if (from >= end) return;
+		const last = merged.at(-1);
+		if (last !== void 0 && last.end === from && isSameState(last, batch)) merged[merged.length - 1] = {
+			...last,
+			end
+		};
+		else merged.push(from === batch.first && end === batch.end ? batch : {
+			...batch,
+			first: from,
+			end
+		});
+	};
+	let at = 0;
+	let done = 0;
+	const addBefore = (until) => {
+		for (let batch = before[at]; batch !== void 0 && batch.first < until; batch = before[at]) {
+			add(batch, Math.max(batch.first, done), Math.min(batch.end, until));
+			if (batch.end > until) break;
+			at++;
+		}
+		done = Math.max(done, until);
+	};
+	for (const batch of later) {
+		addBefore(batch.first);
+		add(batch, batch.first, batch.end);
+		done = Math.max(done, batch.end);
+	}
+	addBefore(Number.MAX_SAFE_INTEGER);
+	return merged;
+}
+function isSameState(left, right) {
+	return left.state === right.state && left.deliveryCount === right.deliveryCount && left.dueMs === right.dueMs;
+}
+function isUntouched({ state, deliveryCount, dueMs }) {
+	return state === "available" && deliveryCount === 0 && dueMs === 0;
+}
+// packages/broker/src/share/share-state-shard.ts
+const EPOCH_END = 2 ** 31;
+var ShareStateShard = class {
+	partition;
+	#context;
+	#log;
+	#states = /* @__PURE__ */ new Map();
+	#unanswered = /* @__PURE__ */ new Set();
+	#hasEnded = false;
+	constructor(context, of) {
+		this.#context = context;
+		this.partition = of.partition.partition;
+		this.#log = new CoordinatorLog(context, SHARE_RECORDS, of, {
+			ended: () => this.end(),
+			replayed: (record) => this.#apply(record),
+			loaded: () => this.#loaded(),
+			loadFailed: (error) => this.#loadFailed(error)
+		});
+		this.#log.load();
+	}
+	get hasEnded() {
+		return this.#hasEnded;
+	}
+	get leaderEpoch() {
+		return this.#log.leaderEpoch;
+	}
+	get size() {
+		return this.#states.size;
+	}
+	get outage() {
+		return this.#log.outage;
+	}
+	get fault() {
+		return this.#log.fault;
+	}
+	async open(key, leaderEpoch) {
+		const state = this.#states.get(coordinatorKey(key))?.state;
+		if (state === void 0) {
+			if (!this.#context.hasRoom()) return "COORDINATOR_NOT_AVAILABLE";
+			const created = this.#created(-1, leaderEpoch);
+			return await this.#write(key, {
+				kind: "snapshot",
+				value: created
+			}) ?? created;
+		}
+		const { value } = state;
+		if (leaderEpoch < value.leaderEpoch) return "FENCED_LEADER_EPOCH";
+		const sequence = leaderEpoch === value.leaderEpoch ? value.sequence + 1 : 1;
+		const change = state.change({
+			stateEpoch: value.stateEpoch,
+			leaderEpoch,
+			sequence
+		}, value.startOffset, []);
+		return await this.#write(key, change) ?? {
+			...value,
+			leaderEpoch,
+			sequence
+		};
+	}
+	async write(key, writer, of) {
+		const state = this.#states.get(coordinatorKey(key))?.state;
+		if (state === void 0) return "FENCED_STATE_EPOCH";
+		return state.fault(writer) ?? await this.#write(key, state.change(writer, of.startOffset, of.batches));
+	}
+	async reset(key, startOffset) {
+		const before = this.#states.get(coordinatorKey(key))?.state.value;
+		if (startOffset === "deleted") return before === void 0 ? void 0 : await this.#write(key, "deletion");
+		if (before === void 0 && !this.#context.hasRoom()) return "COORDINATOR_NOT_AVAILABLE";
+		return await this.#write(key, {
+			kind: "snapshot",
+			value: this.#created(startOffset, before?.leaderEpoch ?? -1)
+		});
+	}
+	*list(groupId) {
+		for (const { key, state } of this.#states.values()) if (key.groupId === groupId) yield {
+			key,
+			value: state.value
+		};
+	}
+	sweep(nowMs) {
+		this.#log.expire(nowMs);
+	}
+	deleteOrphans(hasTopic) {
+		if (this.fault !== void 0) return;
+		for (const entry of this.#states.values()) {
+			const isOrphan = !hasTopic(entry.key.topicId);
+			const concerns = ({ key }) => coordinatorKey(key) === coordinatorKey(entry.key);
+			if (isOrphan && entry.isOrphan) this.#log.step(concerns, () => this.#append(entry.key, "deletion", () => void 0));
+			entry.isOrphan = isOrphan;
+		}
+	}
+	end() {
+		if (this.#hasEnded) return;
+		this.#hasEnded = true;
+		this.#log.close();
+		for (const answer of [...this.#unanswered]) answer("NOT_COORDINATOR");
+		this.#states.clear();
+		this.#context.ended(this);
+	}
+	#created(startOffset, leaderEpoch) {
+		return {
+			snapshotEpoch: 0,
+			stateEpoch: this.#log.endOffset % EPOCH_END,
+			leaderEpoch,
+			sequence: 1,
+			startOffset,
+			batches: []
+		};
+	}
+	#write(key, change) {
+		return new Promise((resolve) => this.#append(key, change, resolve));
+	}
+	#append(key, change, done) {
+		const records = change === "deletion" ? [{
+			kind: "snapshot",
+			key,
+			value: null
+		}, {
+			kind: "update",
+			key,
+			value: null
+		}] : [{
+			...change,
+			key
+		}];
+		const answer = (error) => {
+			if (!this.#unanswered.delete(answer)) return;
+			done(error === void 0 && !this.#log.serves ? "NOT_COORDINATOR" : error);
+		};
+		const refused = this.#log.append(records, {
+			committed: () => answer(void 0),
+			timedOut: () => answer("COORDINATOR_NOT_AVAILABLE")
+		}, this.#context.settings.writeTimeoutMs);
+		if (refused !== void 0) {
+			done(refused);
+			return;
+		}
+		this.#unanswered.add(answer);
+		for (const record of records) this.#apply(record);
+	}
+	#apply({ kind, key, value }) {
+		const name = coordinatorKey(key);
+		const entry = this.#states.get(name);
+		if (value === null) this.#states.delete(name);
+		else if (entry !== void 0) entry.state.apply({
+			kind,
+			value
+		});
+		else if (kind === "snapshot") this.#states.set(name, {
+			key,
+			state: new ShareState(value),
+			isOrphan: false
+		});
+	}
+	#loadFailed(err) {
+		const fields = {
+			partition: this.partition,
+			err
+		};
+		this.#context.logger.error("states of share groups could not be loaded; retrying", fields);
+		this.#states.clear();
+	}
+	#loaded() {
+		const fields = {
+			partition: this.partition,
+			states: this.#states.size,
+			bytes: this.#log.bytes
+		};
+		this.#context.logger.info("states of share groups are loaded", fields);
+	}
+};
+// packages/broker/src/share/share-state-coordinator.ts
+const ORPHAN_CHECK_MS = 6e5;
+const SEQUENCE_END = 2 ** 52;
+const TOPIC_ID = /^[\w-]{21}[AQgw]$/;
 const GROUP_ID_LENGTH_MAX = 4096;
+var ShareStateCoordinator = class {
+	#context;
+	#topic;
+	#shards;
+	#nextCheckMs;
+	constructor(ports, topic, settings, bugs) {
+		const { clock, timers, checksum, stopProcess, logger } = ports;
+		this.#topic = topic;
+		this.#nextCheckMs = clock.nowMs() + ORPHAN_CHECK_MS;
+		this.#context = {
+			clock,
+			timers,
+			checksum,
+			stopProcess,
+			logger,
+			settings,
+			bugs,
+			hasRoom: () => this.stateCount < settings.statesMax,
+			ended: (shard) => this.#shards.ended(shard)
+		};
+		this.#shards = new Shards(this.#topic, (of) => new ShareStateShard(this.#context, of));
+	}
+	get stateCount() {
+		return [...this.#shards].reduce((sum, { size }) => sum + size, 0);
+	}
+	leads(partition) {
+		this.#shards.leads(partition);
+	}
+	outages() {
+		return this.#shards.outages();
+	}
+	sweep() {
+		const nowMs = this.#context.clock.nowMs();
+		this.#shards.sweep();
+		for (const shard of this.#shards) shard.sweep(nowMs);
+		if (nowMs < this.#nextCheckMs) return;
+		this.#nextCheckMs = nowMs + ORPHAN_CHECK_MS;
+		const { image } = this.#topic;
+		for (const shard of this.#shards) shard.deleteOrphans((id) => topicById(image, id) !== void 0);
+	}
+	inspect(partition) {
+		return this.#shards.get(partition);
+	}
+	handlers() {
+		return [
+			unaryHandler(ShareCoordinationService.openShareState, async ({ leaderEpoch, ...key }) => {
+				const shard = this.#shardOf(key);
+				const value = typeof shard === "string" ? shard : await shard.open(key, leaderEpoch);
+				if (typeof value === "string") return OpenShareStateResponse.create({ errorCode: errorNumber(value) });
+				const { stateEpoch, sequence, startOffset } = value;
+				return {
+					errorCode: 0,
+					stateEpoch,
+					sequence,
+					startOffset,
+					batches: value.batches.map(encodedBatch)
+				};
+			}),
+			unaryHandler(ShareCoordinationService.writeShareState, async (request) => {
+				const shard = this.#shardOf(request);
+				if (typeof shard === "string") return { errorCode: errorNumber(shard) };
+				const batches = decodedBatches(request.batches);
+				if (batches === void 0 || request.sequence >= SEQUENCE_END) return { errorCode: errorNumber("INVALID_REQUEST") };
+				const { groupId, topicId, partition, startOffset } = request;
+				return { errorCode: outcome$1(await shard.write({
+					groupId,
+					topicId,
+					partition
+				}, request, {
+					startOffset,
+					batches
+				})) };
+			}),
+			unaryHandler(ShareCoordinationService.resetShareStates, async ({ groupId, states }) => {
+				return { errorCodes: (await Promise.all(states.map(async ({ topicId, partition, startOffset }) => {
+					const key = {
+						groupId,
+						topicId,
+						partition
+					};
+					const shard = this.#shardOf(key);
+					return typeof shard === "string" ? shard : await shard.reset(key, startOffset < 0 ? "deleted" : startOffset);
+				}))).map(outcome$1) };
+			}),
+			unaryHandler(ShareCoordinationService.listShareStates, ({ groupId }) => Promise.resolve(this.#list(groupId)))
+		];
+	}
+	#list(groupId) {
+		const states = [];
+		for (const shard of this.#shards) {
+			if (shard.fault !== void 0) return ListShareStatesResponse.create({ errorCode: errorNumber(shard.fault) });
+			for (const { key, value } of shard.list(groupId)) {
+				const { topicId, partition } = key;
+				const { leaderEpoch, startOffset } = value;
+				states.push({
+					topicId,
+					partition,
+					leaderEpoch,
+					startOffset,
+					completedCount: completedCount(value)
+				});
+			}
+		}
+		return {
+			errorCode: 0,
+			states
+		};
+	}
+	#shardOf(key) {
+		if (isLevelTooLow(this.#topic.image, allowsShareGroups)) return "UNSUPPORTED_VERSION";
+		if (key.groupId.length > 4096) return "INVALID_GROUP_ID";
+		return TOPIC_ID.test(key.topicId) ? this.#shards.of(coordinatorKey(key)) : "UNKNOWN_TOPIC_ID";
+	}
+};
+function encodedBatch({ first, end, ...rest }) {
+	return {
+		firstOffset: first,
+		endOffset: end,
+		...rest
+	};
+}
+function decodedBatches(batches) {
+	const decoded = [];
+	let from = 0;
+	for (const { firstOffset: first, endOffset: end, state, deliveryCount, dueMs } of batches) {
+		if (state === "unspecified" || first < from || end <= first) return void 0;
+		if (deliveryCount < 0 || deliveryCount > 32767) return void 0;
+		decoded.push({
+			first,
+			end,
+			state,
+			deliveryCount,
+			dueMs
+		});
+		from = end;
+	}
+	return decoded;
+}
+function outcome$1(error) {
+	return error === void 0 ? 0 : errorNumber(error);
+}
+// packages/broker/src/share/share-groups.ts
 function shareDenial(access, { groupId, topicId }) {
 	return access.refusal("joinGroup", groupId) ?? access.topicIdRefusal("consume", topicId);
 }
@@ -10914,16 +12241,14 @@ var ShareGroups = class {
 	#led = /* @__PURE__ */ new Map();
 	constructor(ports, of) {
 		const { compression, timers, random } = ports;
-		const { requests, channels, controllers, states, settings } = of;
-		this.states = states;
+		const { settings, ...parts } = of;
+		this.states = parts.states;
 		this.#settings = settings;
 		this.#context = {
 			compression,
 			timers,
 			random,
-			requests,
-			states,
-			deadLetters: new DeadLetters(ports, requests, controllers, channels, this.#counters),
+			...parts,
 			counters: this.#counters
 		};
 		this.sessions = new ShareSessions(settings.sessionsMax, (groupId, memberId) => this.leave(groupId, memberId));
@@ -10941,7 +12266,7 @@ var ShareGroups = class {
 			code: "UNSUPPORTED_VERSION",
 			message: "share groups need level 6 of metadata.version; upgrade the cluster"
 		};
-		if (key.groupId === "" || key.groupId.length > GROUP_ID_LENGTH_MAX) return {
+		if (key.groupId === "" || key.groupId.length > 4096) return {
 			code: "INVALID_GROUP_ID",
 			message: `a group id has 1 to ${GROUP_ID_LENGTH_MAX} characters`
 		};
@@ -10970,14 +12295,21 @@ var ShareGroups = class {
 	leave(groupId, memberId) {
 		for (const led of this.#led.values()) if (led.key.groupId === groupId && led.members.delete(memberId)) led.releaseAll(memberId);
 	}
-	sweep() {
+	sweep(stalledMs) {
 		for (const led of [...this.#led.values()]) {
-			led.tick();
+			led.tick(stalledMs);
 			if (led.members.size === 0 && led.isIdle) led.end({
 				code: "NOT_LEADER_OR_FOLLOWER",
 				message: "nobody reads"
 			});
 		}
+	}
+	problems() {
+		const { nodeId, clock } = this.#context.requests;
+		return deadLetterProblems(this.#led.values(), {
+			nodeId,
+			wallMs: clock.wallMs()
+		});
 	}
 	samples() {
 		return shareSamples(this.#led.values(), this.sessions.count, this.#counters);
@@ -11469,25 +12801,30 @@ const ZSTD_FROM_VERSION = 7;
 const TIMEOUT_MS_MAX = 6e5;
 const TOPIC_IDS_FROM_VERSION$2 = 13;
 function produceHandler(context) {
+	const ofConnections = /* @__PURE__ */ new WeakMap();
 	return kafkaHandler(produce$1, (request, call) => {
 		call.throttle.charge("producer_byte_rate", call, call.requestBytes);
-		return new Producing(context, request, call).run();
+		const earlier = ofConnections.get(call.throttle) ?? new WorkQueues();
+		ofConnections.set(call.throttle, earlier);
+		return new Producing(context, request, call, earlier).run();
 	});
 }
 var Producing = class {
 	#context;
 	#request;
 	#call;
+	#earlier;
 	#access;
 	#hints;
 	#topics = [];
 	#waiting = 0;
 	#refused;
 	#done;
-	constructor(context, request, call) {
+	constructor(context, request, call, earlier) {
 		this.#context = context;
 		this.#request = request;
 		this.#call = call;
+		this.#earlier = earlier;
 		this.#access = context.authorizer.admit(call);
 		this.#hints = new LeaderHints(context.requests, call.listener);
 	}
@@ -11502,7 +12839,7 @@ var Producing = class {
 					result: void 0
 				};
 				if ("code" in known) this.#refuse(slot, known);
-				else this.#produce(slot, records?.slice() ?? NO_RECORDS$2);
+				else this.#produce(slot, withoutPadding(records ?? NO_RECORDS$2).slice());
 				return slot;
 			});
 			this.#topics.push({
@@ -11543,6 +12880,7 @@ var Producing = class {
 			acks,
 			timeoutMs: Math.max(0, Math.min(timeoutMs, TIMEOUT_MS_MAX)),
 			records,
+			earlier: this.#earlier,
 			transactionalId: this.#request.transactionalId ?? "",
 			produceVersion: this.#call.apiVersion
 		};
@@ -11567,9 +12905,9 @@ var Producing = class {
 			code: "UNSUPPORTED_COMPRESSION_TYPE",
 			message: `zstd requires Produce version ${ZSTD_FROM_VERSION} or higher`
 		};
-		if (holdsSeveral(records)) return {
+		if (!isOneBatch(records)) return {
 			code: "INVALID_RECORD",
-			message: "a request may hold one record batch per partition; this one holds several"
+			message: "a request must hold exactly one whole record batch per partition"
 		};
 	}
 	#take(slot, outcome) {
@@ -11638,10 +12976,14 @@ var Producing = class {
 		};
 	}
 };
-function holdsSeveral(records) {
-	if (records.length <= 12) return false;
+function isOneBatch(records) {
+	if (records.length < 12) return false;
 	const firstBytes = batchBytesAt(records);
-	return firstBytes > 12 && firstBytes < records.length;
+	return firstBytes < 61 || firstBytes === records.length;
+}
+function withoutPadding(records) {
+	const firstBytes = batchBytesAt(records);
+	return firstBytes >= 61 && records.length - firstBytes < 61 ? records.subarray(0, firstBytes) : records;
 }
 // packages/broker/src/kafka/fetch-sessions.ts
 const SESSIONS_MAX = 1e3;
@@ -11783,7 +13125,7 @@ var FetchSessions = class {
 	}
 };
 function wantedOf({ topics }) {
-	return topics.flatMap(({ topic: name, topicId, partitions }) => partitions.map((each) => ({
+	const named = topics.flatMap(({ topic: name, topicId, partitions }) => partitions.map((each) => ({
 		name,
 		topicId,
 		partition: each.partition,
@@ -11792,6 +13134,7 @@ function wantedOf({ topics }) {
 		lastFetchedEpoch: each.lastFetchedEpoch,
 		bytesMax: Math.max(1, each.partitionMaxBytes)
 	})));
+	return [...new Map(named.map((each) => [partitionKey(each), each])).values()];
 }
 // packages/broker/src/kafka/fetching.ts
 const ANSWER_BYTES_MAX = 16777216;
@@ -12193,16 +13536,17 @@ const READ_COMMITTED = 1;
 function listOffsetsHandler(context) {
 	return kafkaHandler(listOffsets, async ({ topics, isolationLevel }, call) => {
 		const access = context.authorizer.admit(call);
-		const answered = [];
-		for (const { name, partitions } of topics) {
-			const results = [];
-			for (const asked of partitions) results.push(await listOffset(context, access, name, asked, isolationLevel === READ_COMMITTED));
-			answered.push({
+		const ports = {
+			clock: context.requests.clock,
+			timers: context.timers
+		};
+		return { topics: await inTurns(ports, topics, async ({ name, partitions }) => {
+			const find = (asked) => listOffset(context, access, name, asked, isolationLevel === READ_COMMITTED);
+			return {
 				name,
-				partitions: results
-			});
-		}
-		return { topics: answered };
+				partitions: await inTurns(ports, partitions, find)
+			};
+		}) };
 	});
 }
 async function listOffset({ requests }, access, name, { partitionIndex, currentLeaderEpoch, timestamp }, isCommittedOnly) {
@@ -12449,12 +13793,12 @@ function findCoordinatorHandler(context) {
 	});
 }
 async function coordinatorOf({ groups, transactions }, key, { keyType, call }) {
-	if (keyType !== GROUP$1 && keyType !== TRANSACTION) return refused$4(key, "INVALID_REQUEST", `there is no coordinator of type ${keyType}`);
+	if (keyType !== GROUP$1 && keyType !== TRANSACTION) return refused$3(key, "INVALID_REQUEST", `there is no coordinator of type ${keyType}`);
 	const coordinator = keyType === TRANSACTION ? transactions(call) : groups(call);
 	try {
 		const broker = await coordinator.find(key);
 		const node = kafkaNode(broker, call.listener);
-		if (node === void 0) return refused$4(key, "COORDINATOR_NOT_AVAILABLE", `broker ${broker.brokerId} has no listener for Kafka clients`);
+		if (node === void 0) return refused$3(key, "COORDINATOR_NOT_AVAILABLE", `broker ${broker.brokerId} has no listener for Kafka clients`);
 		const { nodeId, host, port } = node;
 		return {
 			key,
@@ -12466,10 +13810,10 @@ async function coordinatorOf({ groups, transactions }, key, { keyType, call }) {
 		};
 	} catch (error) {
 		if (!(error instanceof RequestError)) throw error;
-		return refused$4(key, error.code, error.message);
+		return refused$3(key, error.code, error.message);
 	}
 }
-function refused$4(key, error, errorMessage) {
+function refused$3(key, error, errorMessage) {
 	return {
 		key,
 		nodeId: -1,
@@ -12623,12 +13967,6 @@ function outcomeAt(outcomes, index) {
 		message: "The controllers do not say whether this was done. Check the current state before you try again."
 	};
 }
-function repeated(items) {
-	const once = /* @__PURE__ */ new Set();
-	const twice = /* @__PURE__ */ new Set();
-	for (const item of items) (once.has(item) ? twice : once).add(item);
-	return twice;
-}
 const CONFIG_SOURCES = {
 	topic: 1,
 	group: 8,
@@ -12652,7 +13990,7 @@ function succeeded({ resourceType, resourceName }) {
 		errorMessage: null
 	};
 }
-function refused$3({ resourceType, resourceName }, error) {
+function refused$2({ resourceType, resourceName }, error) {
 	return {
 		resourceType,
 		resourceName,
@@ -12717,7 +14055,7 @@ function createTopicsHandler(context) {
 	return kafkaHandler(createTopics, async ({ topics, timeoutMs, validateOnly }, call) => {
 		const access = context.authorizer.admit(call);
 		const twice = repeated(topics.map(({ name }) => name));
-		const results = [...twice].map((name) => refused$2(name, new RequestError("INVALID_REQUEST", "The request names this topic twice.")));
+		const results = [...twice].map((name) => refused$1(name, new RequestError("INVALID_REQUEST", "The request names this topic twice.")));
 		const asked = [];
 		const refusalByQuota = (topic) => {
 			return mutationRefusal(call, costOfCreation(context.requests.image(), {
@@ -12733,7 +14071,7 @@ function createTopicsHandler(context) {
 				topic,
 				request
 			});
-			else results.push(refused$2(topic.name, refusal));
+			else results.push(refused$1(topic.name, refusal));
 		}
 		if (asked.length === 0) return { topics: results };
 		const answer = await changeCluster(context, call, forwardCreateTopics, CreateTopicsRequest.create({
@@ -12754,9 +14092,9 @@ function createTopicsHandler(context) {
 }
 function resultOf$1(topic, created, configsOf) {
 	const { name } = topic;
-	if (created instanceof RequestError) return refused$2(name, created);
+	if (created instanceof RequestError) return refused$1(name, created);
 	const { outcome, topicId, partitions: numPartitions, replicationFactor } = created;
-	if (outcome !== void 0 && outcome.errorCode !== 0) return refused$2(name, outcome);
+	if (outcome !== void 0 && outcome.errorCode !== 0) return refused$1(name, outcome);
 	return {
 		...told(outcome),
 		name,
@@ -12766,7 +14104,7 @@ function resultOf$1(topic, created, configsOf) {
 		configs: configsOf(topic)
 	};
 }
-function refused$2(name, outcome) {
+function refused$1(name, outcome) {
 	return {
 		...told(outcome),
 		name,
@@ -13039,6 +14377,7 @@ function writeTxnMarkersHandler({ requests, authorizer }) {
 		};
 	};
 	return kafkaHandler(writeTxnMarkers, async ({ markers }, call) => {
+		checkCount$1(markers.flatMap(({ topics }) => topics.flatMap(({ partitionIndexes }) => partitionIndexes)).length, MARKERS_MAX, "markers");
 		const denial = authorizer.admit(call).clusterRefusal("writeMarkers");
 		const written = markers.map(async (marker) => {
 			const end = endOf(marker);
@@ -13175,7 +14514,6 @@ const DOUBLE = 6;
 const LIST = 7;
 const PASSWORD = 9;
 const OF_LOGGERS = 6;
-const RESOURCES_MAX = 1e4;
 const RESOURCE_BYTES = 16384;
 const RESOURCES_PER_TURN = 100;
 function describeConfigsHandler(context) {
@@ -13184,12 +14522,14 @@ function describeConfigsHandler(context) {
 		const { resources } = request;
 		call.hold(Math.min(resources.length, RESOURCES_MAX) * RESOURCE_BYTES);
 		const results = [];
+		const repeats = new Repeats();
 		for (const [index, resource] of resources.entries()) {
-			if (index >= RESOURCES_MAX) results.push({
-				...refused$3(resource, TOO_MANY),
+			const key = `${resource.resourceType} ${resource.resourceName}`;
+			if (index >= 1e4) results.push({
+				...refused$2(resource, TOO_MANY),
 				configs: []
 			});
-			else results.push(describe$4(context, access, request, resource));
+			else results.push(repeats.answer(key, describe$4(context, access, request, resource)));
 			if (index % RESOURCES_PER_TURN === 99) await yieldToIo(context.timers);
 		}
 		return { results };
@@ -13218,7 +14558,7 @@ function describe$4({ requests, logThreshold }, access, request, resource) {
 	} catch (error) {
 		if (!(error instanceof RequestError)) throw error;
 		return {
-			...refused$3(resource, error),
+			...refused$2(resource, error),
 			configs: []
 		};
 	}
@@ -13284,7 +14624,7 @@ async function alterConfigs(context, access, asked, options) {
 	return asked.map(({ resource }, index) => {
 		const alteration = understood[index];
 		const error = alteration === void 0 || alteration instanceof RequestError ? alteration : answers[outcomes.get(alteration) ?? -1];
-		return error === void 0 ? succeeded(resource) : refused$3(resource, error);
+		return error === void 0 ? succeeded(resource) : refused$2(resource, error);
 	});
 }
 function understand({ requests, logThreshold }, access, { resource, changes }, validateOnly) {
@@ -13373,6 +14713,45 @@ function changeOf$1({ name, value }) {
 		value,
 		listChange: "unspecified"
 	};
+}
+// packages/broker/src/kafka/handlers/34-alter-replica-log-dirs.ts
+const NOT_MOVED = "POLICY_VIOLATION";
+function alterReplicaLogDirsHandler(context) {
+	return kafkaHandler(alterReplicaLogDirs, ({ dirs }, call) => {
+		const denial = context.authorizer.admit(call).clusterRefusal("alterReplicaLogDirs");
+		const moves = [];
+		const results = dirs.flatMap(({ path, topics }) => topics.map(({ name: topic, partitions }) => ({
+			topicName: topic,
+			partitions: partitions.map((partition) => {
+				const replica = {
+					topic,
+					partition,
+					path
+				};
+				const error = denial?.code ?? placeFault(context, replica);
+				if (error === NOT_MOVED) moves.push(replica);
+				return {
+					partitionIndex: partition,
+					errorCode: outcomeNumber(error)
+				};
+			})
+		})));
+		if (moves.length > 0) {
+			const fields = {
+				...moves[0],
+				replicas: moves.length
+			};
+			context.requests.logger.warn("replicas cannot move between directories; write \"any\" in log_dirs", fields);
+		}
+		return { results };
+	});
+}
+function placeFault({ requests, directories }, { topic, partition, path }) {
+	const directory = directories.online.find((each) => each.path === path);
+	if (directory === void 0) return directories.offline.some((each) => each.path === path) ? "KAFKA_STORAGE_ERROR" : "LOG_DIR_NOT_FOUND";
+	const topicId = topicByName(requests.image(), topic)?.topicId;
+	if (topicId === void 0 || requests.partition(topicId, partition) === void 0) return "REPLICA_NOT_AVAILABLE";
+	return directory.get(topicId, partition) === void 0 ? NOT_MOVED : void 0;
 }
 // packages/broker/src/kafka/handlers/35-describe-log-dirs.ts
 function describeLogDirsHandler(context) {
@@ -13681,7 +15060,10 @@ function listPartitionReassignmentsHandler(context) {
 			topics: [...image.topics.values()].flatMap((each) => moving(each))
 		};
 		const asked = /* @__PURE__ */ new Map();
-		for (const { name, partitionIndexes } of topics) asked.set(name, /* @__PURE__ */ new Set([...asked.get(name) ?? [], ...partitionIndexes]));
+		for (const { name, partitionIndexes } of topics) {
+			const numbers = getOrCreate(asked, name, () => /* @__PURE__ */ new Set());
+			for (const partition of partitionIndexes) numbers.add(partition);
+		}
 		return {
 			errorCode: 0,
 			topics: [...asked].flatMap(([name, numbers]) => {
@@ -14091,10 +15473,12 @@ function describeProducersHandler({ requests, authorizer }) {
 	};
 	return kafkaHandler(describeProducers$1, ({ topics }, call) => {
 		const access = authorizer.admit(call);
+		const repeats = new Repeats();
 		return { topics: topics.map(({ name, partitionIndexes }) => {
+			const answer = (index) => repeats.answer(`${index} ${name}`, describeOne(access, name, index));
 			return {
 				name,
-				partitions: partitionIndexes.map((index) => describeOne(access, name, index))
+				partitions: partitionIndexes.map(answer)
 			};
 		}) };
 	});
@@ -14367,10 +15751,14 @@ function acknowledgeAll(share, from, topics) {
 			...of
 		}, memberId, access);
 		if ("code" in led) refuse(of, led);
-		else outcomes.push(led.acknowledge(memberId, acknowledgements).then((code) => ({
-			...of,
-			error: explained(code)
-		})));
+		else {
+			const isRefusedRenewal = led.refusesRenewal(acknowledgements);
+			const applied = led.acknowledge(memberId, acknowledgements);
+			outcomes.push(applied.then((code) => ({
+				...of,
+				error: explained(code, isRefusedRenewal)
+			})));
+		}
 	}
 	return Promise.all(outcomes);
 }
@@ -14398,11 +15786,15 @@ function decoded(batches, mayRenew) {
 	}
 	return acknowledgements;
 }
-function explained(code) {
+function explained(code, isRefusedRenewal) {
 	if (code === void 0) return void 0;
 	if (code !== "INVALID_RECORD_STATE") return {
 		code,
 		message: code
+	};
+	if (isRefusedRenewal) return {
+		code,
+		message: "the group renews no locks (share.renew.acknowledge.enable)"
 	};
 	return {
 		code,
@@ -14697,6 +16089,8 @@ function offsetCommitHandler(groups) {
 	});
 }
 // packages/broker/src/service/client-groups.ts
+const REBALANCE_TIMEOUT_MS_MAX = 2 ** 31 - 1;
+const MEMBER_ID_LENGTH_MAX = 4096;
 var ClientGroups = class {
 	access;
 	#groups;
@@ -14709,8 +16103,9 @@ var ClientGroups = class {
 		return await this.#groups.find(groupId);
 	}
 	join(groupId, request) {
-		const error = this.#denied("joinGroup", groupId);
-		return error === void 0 ? this.#groups.join(groupId, request) : Promise.resolve(refusedJoin(error, request.memberId));
+		const isForeign = request.memberId.length > MEMBER_ID_LENGTH_MAX;
+		const error = this.#denied("joinGroup", groupId) ?? (isForeign ? "UNKNOWN_MEMBER_ID" : void 0);
+		return error === void 0 ? this.#groups.join(groupId, withStorableTimeout(request)) : Promise.resolve(refusedJoin(error, request.memberId));
 	}
 	sync(groupId, request) {
 		const error = this.#denied("joinGroup", groupId);
@@ -14736,7 +16131,7 @@ var ClientGroups = class {
 			sees: (topic) => access.allows("describeTopic", topic)
 		} : void 0;
 		return this.#groups.modernHeartbeat(type, groupId, {
-			...request,
+			...withStorableTimeout(request),
 			view
 		}, options);
 	}
@@ -14786,6 +16181,9 @@ var ClientGroups = class {
 		if (found.error === "GROUP_ID_NOT_FOUND") return void 0;
 		return found.error ?? (found.group.state === "Empty" ? void 0 : "NON_EMPTY_GROUP");
 	}
+	async createShareGroup(groupId) {
+		return this.#denied("alterGroupOffsets", groupId) ?? await this.#groups.createShareGroup(groupId);
+	}
 	describe(groupId) {
 		const error = this.#denied("describeGroup", groupId);
 		return error === void 0 ? this.#groups.describe(groupId) : { error };
@@ -14825,6 +16223,12 @@ var ClientGroups = class {
 		return hidden === void 0 ? void 0 : this.access.refusal("describeTopic", hidden);
 	}
 };
+function withStorableTimeout(request) {
+	return {
+		...request,
+		rebalanceTimeoutMs: Math.min(request.rebalanceTimeoutMs, REBALANCE_TIMEOUT_MS_MAX)
+	};
+}
 function refusedTopic({ topic, topicId, partitions }, error) {
 	return {
 		topic,
@@ -14845,10 +16249,15 @@ function offsetFetchHandler(groups) {
 	return kafkaHandler(offsetFetch, (request, call) => {
 		const { apiVersion } = call;
 		const { requireStable } = request;
-		const fetch = (groupId, topics) => fetchGroup(groups(call), groupId, topics, {
-			apiVersion,
-			requireStable
-		});
+		const repeats = new Repeats();
+		const fetch = (groupId, topics) => {
+			const answer = fetchGroup(groups(call), groupId, topics, {
+				apiVersion,
+				requireStable
+			});
+			for (const { topicId, partitions } of topics === null ? [] : answer.topics) for (const { partitionIndex, metadata } of partitions) if (metadata !== "") repeats.answer(`${topicId} ${partitionIndex} ${groupId}`, metadata);
+			return topics === null ? repeats.answer(groupId, answer) : answer;
+		};
 		if (apiVersion >= GROUPS_FROM) return { groups: request.groups.map(({ groupId, memberId, memberEpoch, topics }) => {
 			const error = memberId !== null && memberEpoch >= 0 ? groups(call).offsetFetchFault(groupId, memberId, memberEpoch) : void 0;
 			if (error !== void 0) return {
@@ -15003,15 +16412,18 @@ function syncGroupHandler(groups) {
 // packages/broker/src/kafka/handlers/15-describe-groups.ts
 const NOT_FOUND_FROM = 6;
 function describeGroupsHandler(groups) {
-	return kafkaHandler(describeGroups, ({ groups: ids, includeAuthorizedOperations }, call) => ({ groups: ids.map((groupId) => {
-		const own = groups(call);
-		const described = describe$1(own, groupId, call.apiVersion);
-		const areShown = includeAuthorizedOperations && described.errorCode === 0;
-		return {
-			...described,
-			authorizedOperations: areShown ? groupOperations(own.access, groupId) : OPERATIONS_UNTOLD
-		};
-	}) }));
+	return kafkaHandler(describeGroups, ({ groups: ids, includeAuthorizedOperations }, call) => {
+		const repeats = new Repeats();
+		return { groups: ids.map((groupId) => {
+			const own = groups(call);
+			const described = describe$1(own, groupId, call.apiVersion);
+			const areShown = includeAuthorizedOperations && described.errorCode === 0;
+			return repeats.answer(groupId, {
+				...described,
+				authorizedOperations: areShown ? groupOperations(own.access, groupId) : OPERATIONS_UNTOLD
+			});
+		}) };
+	});
 }
 function describe$1(groups, groupId, apiVersion) {
 	const found = groups.describe(groupId);
@@ -15147,7 +16559,7 @@ const DENIALS = {
 	TOPIC_AUTHORIZATION_FAILED: "The group reads topics that the client may not describe."
 };
 function describedGroups(groups, type, request, describe) {
-	return { groups: request.groupIds.map((groupId) => {
+	const describeGroup = (groupId) => {
 		const found = groups.describeModern(type, groupId);
 		if (found.error !== void 0) {
 			const errorMessage = DENIALS[found.error] ?? `Group ${groupId} is not a ${type} group that this broker coordinates.`;
@@ -15173,7 +16585,9 @@ function describedGroups(groups, type, request, describe) {
 			members: members.map(describe),
 			authorizedOperations: request.includeAuthorizedOperations ? groupOperations(groups.access, groupId) : OPERATIONS_UNTOLD
 		};
-	}) };
+	};
+	const repeats = new Repeats();
+	return { groups: request.groupIds.map((groupId) => repeats.answer(groupId, describeGroup(groupId))) };
 }
 // packages/broker/src/kafka/handlers/68-consumer-group-heartbeat.ts
 const OWN_MEMBER_ID_FROM = 1;
@@ -15314,13 +16728,17 @@ async function shareOffsets({ share, requests }, access, groupId, wanted) {
 	});
 }
 async function resetShareOffsets({ share, groups }, call, { groupId, action }, states) {
-	const fault = share.isEnabled ? groups(call).shareOffsetsFault(groupId, action) : "UNSUPPORTED_VERSION";
-	if (fault !== void 0) throw new RequestError(fault, MESSAGES[fault] ?? fault);
+	throwFault(share.isEnabled ? groups(call).shareOffsetsFault(groupId, action) : "UNSUPPORTED_VERSION");
 	if (states.length > PARTITIONS_MAX) throw new RequestError("INVALID_REQUEST", `change the offsets of at most ${PARTITIONS_MAX} partitions at once`);
+	if (action === "alterGroupOffsets" && states.length > 0) throwFault(await groups(call).createShareGroup(groupId));
 	return (await share.states.reset(groupId, states)).map((code) => code === 0 ? void 0 : errorCodeFromNumber(code));
+}
+function throwFault(fault) {
+	if (fault !== void 0) throw new RequestError(fault, MESSAGES[fault] ?? fault);
 }
 const MESSAGES = {
 	GROUP_AUTHORIZATION_FAILED: "the client may not change the offsets of this group; ask an administrator for an ACL",
+	GROUP_ID_NOT_FOUND: "the group is not a share group; use another id",
 	NON_EMPTY_GROUP: "the group has members; stop them first",
 	UNSUPPORTED_VERSION: "share groups need level 6 of metadata.version"
 };
@@ -15343,13 +16761,21 @@ function nameOf({ topicId, partition }) {
 	return `${topicId} ${partition}`;
 }
 // packages/broker/src/kafka/handlers/share-offset-handlers.ts
+const GROUPS_MAX = 2e4;
+const GROUP_BYTES = 262144;
 const UNKNOWN_TOPIC = {
 	errorCode: outcomeNumber("UNKNOWN_TOPIC_OR_PARTITION"),
 	errorMessage: "there is no such partition"
 };
 function shareOffsetHandlers(context) {
 	return [
-		kafkaHandler(describeShareGroupOffsets, async ({ groups }, call) => ({ groups: await Promise.all(groups.map(({ groupId, topics }) => describe(context, context.authorizer.admit(call), groupId, topics))) })),
+		kafkaHandler(describeShareGroupOffsets, async ({ groups }, call) => {
+			checkCount$1(groups.length, GROUPS_MAX, "groups");
+			const repeats = new Repeats();
+			for (const { groupId } of groups) repeats.count(groupId, () => GROUP_BYTES);
+			const access = context.authorizer.admit(call);
+			return { groups: await Promise.all(groups.map(({ groupId, topics }) => describe(context, access, groupId, topics))) };
+		}),
 		kafkaHandler(alterShareGroupOffsets, async ({ groupId, topics }, call) => {
 			const { found, refusalAt } = topicsToChange(context, call, topics);
 			const states = topics.flatMap(({ partitions }, index) => {
@@ -15376,7 +16802,7 @@ function shareOffsetHandlers(context) {
 						partitions: partitions.map(({ partitionIndex }) => {
 							return {
 								partitionIndex,
-								...found[index]?.partitions[partitionIndex] !== void 0 ? outcome$1(errors.next().value) : refusalAt(index)
+								...found[index]?.partitions[partitionIndex] !== void 0 ? outcome(errors.next().value) : refusalAt(index)
 							};
 						})
 					}))
@@ -15385,7 +16811,7 @@ function shareOffsetHandlers(context) {
 		}),
 		kafkaHandler(deleteShareGroupOffsets, async ({ groupId, topics }, call) => {
 			const { found, refusalAt } = topicsToChange(context, call, topics);
-			const states = found.flatMap((topic) => {
+			const states = [...new Set(found)].flatMap((topic) => {
 				return (topic?.partitions ?? []).map(({ topicId, partition }) => ({
 					topicId,
 					partition,
@@ -15397,15 +16823,15 @@ function shareOffsetHandlers(context) {
 					groupId,
 					action: "deleteGroupOffsets"
 				}, states);
+				const failed = new Map(errors.flatMap((error, at) => error === void 0 ? [] : [[states[at]?.topicId, error]]));
 				return {
 					errorCode: 0,
 					responses: topics.map(({ topicName }, index) => {
 						const topicId = found[index]?.topicId;
-						const error = errors.find((each, at) => each !== void 0 && states[at]?.topicId === topicId);
 						return {
 							topicName,
 							topicId: topicId ?? "AAAAAAAAAAAAAAAAAAAAAA",
-							...topicId === void 0 ? refusalAt(index) : outcome$1(error)
+							...topicId === void 0 ? refusalAt(index) : outcome(failed.get(topicId))
 						};
 					})
 				};
@@ -15462,7 +16888,7 @@ async function orRefused(work) {
 		};
 	}
 }
-function outcome$1(error) {
+function outcome(error) {
 	return {
 		errorCode: outcomeNumber(error),
 		errorMessage: error ?? null
@@ -15658,8 +17084,8 @@ function initProducerIdHandler(context) {
 		const { apiVersion } = call;
 		const { transactionalId, transactionTimeoutMs: timeoutMs, producerId, producerEpoch } = request;
 		if (transactionalId === null) return await withoutTransactions(context, context.authorizer.admit(call));
-		if (!context.transactions(call).isAllowed) return refused$1("TRANSACTIONAL_ID_AUTHORIZATION_FAILED", apiVersion);
-		if (producerId === NONE !== (producerEpoch === NONE)) return refused$1("INVALID_REQUEST", apiVersion);
+		if (!context.transactions(call).isAllowed) return refused("TRANSACTIONAL_ID_AUTHORIZATION_FAILED", apiVersion);
+		if (producerId === NONE !== (producerEpoch === NONE)) return refused("INVALID_REQUEST", apiVersion);
 		const current = producerId === NONE ? void 0 : {
 			producerId,
 			producerEpoch
@@ -15668,7 +17094,7 @@ function initProducerIdHandler(context) {
 			timeoutMs,
 			current
 		});
-		return answer.error === void 0 ? accepted(answer) : refused$1(answer.error, apiVersion);
+		return answer.error === void 0 ? accepted(answer) : refused(answer.error, apiVersion);
 	});
 }
 async function withoutTransactions({ producerIds }, access) {
@@ -15679,7 +17105,7 @@ async function withoutTransactions({ producerIds }, access) {
 		});
 	} catch (error) {
 		if (!(error instanceof RequestError)) throw error;
-		return refused$1(error.code === "REQUEST_TIMED_OUT" ? "COORDINATOR_LOAD_IN_PROGRESS" : error.code, 0);
+		return refused(error.code === "REQUEST_TIMED_OUT" ? "COORDINATOR_LOAD_IN_PROGRESS" : error.code, 0);
 	}
 }
 function accepted({ producerId, producerEpoch }) {
@@ -15689,7 +17115,7 @@ function accepted({ producerId, producerEpoch }) {
 		producerEpoch
 	};
 }
-function refused$1(code, apiVersion) {
+function refused(code, apiVersion) {
 	return {
 		errorCode: transactionError(code, apiVersion, KNOWN_ERRORS$3),
 		producerId: NONE,
@@ -15793,28 +17219,32 @@ function endTxnHandler({ transactions }) {
 }
 // packages/broker/src/kafka/handlers/65-describe-transactions.ts
 function describeTransactionsHandler({ transactions }) {
-	return kafkaHandler(describeTransactions, ({ transactionalIds }, call) => ({ transactionStates: transactionalIds.map((transactionalId) => {
-		const found = transactions(call).describe(transactionalId);
-		if (found.error !== void 0) return {
-			...UNKNOWN,
-			transactionalId,
-			errorCode: outcomeNumber(found.error)
+	return kafkaHandler(describeTransactions, ({ transactionalIds }, call) => {
+		const describe = (transactionalId) => {
+			const found = transactions(call).describe(transactionalId);
+			if (found.error !== void 0) return {
+				...UNKNOWN,
+				transactionalId,
+				errorCode: outcomeNumber(found.error)
+			};
+			const { state, timeoutMs, startedMs, producerId, producerEpoch, partitions } = found.transaction;
+			return {
+				errorCode: 0,
+				transactionalId,
+				transactionState: state,
+				transactionTimeoutMs: timeoutMs,
+				transactionStartTimeMs: startedMs,
+				producerId,
+				producerEpoch,
+				topics: Array.from(partitions, ([topic, numbers]) => ({
+					topic,
+					partitions: [...numbers]
+				}))
+			};
 		};
-		const { state, timeoutMs, startedMs, producerId, producerEpoch, partitions } = found.transaction;
-		return {
-			errorCode: 0,
-			transactionalId,
-			transactionState: state,
-			transactionTimeoutMs: timeoutMs,
-			transactionStartTimeMs: startedMs,
-			producerId,
-			producerEpoch,
-			topics: Array.from(partitions, ([topic, numbers]) => ({
-				topic,
-				partitions: [...numbers]
-			}))
-		};
-	}) }));
+		const repeats = new Repeats();
+		return { transactionStates: transactionalIds.map((id) => repeats.answer(id, describe(id))) };
+	});
 }
 const UNKNOWN = {
 	transactionState: "",
@@ -15824,246 +17254,6 @@ const UNKNOWN = {
 	producerEpoch: -1,
 	topics: []
 };
-// packages/broker/src/transactions/transaction.ts
-const TRANSACTION_STATES = [
-	"Empty",
-	"Ongoing",
-	"PrepareCommit",
-	"PrepareAbort",
-	"CompleteCommit",
-	"CompleteAbort"
-];
-const SUCCESSORS = {
-	Empty: [
-		"Empty",
-		"Ongoing",
-		"PrepareAbort"
-	],
-	Ongoing: [
-		"Ongoing",
-		"PrepareCommit",
-		"PrepareAbort"
-	],
-	PrepareCommit: ["CompleteCommit"],
-	PrepareAbort: ["CompleteAbort"],
-	CompleteCommit: [
-		"Empty",
-		"Ongoing",
-		"PrepareAbort"
-	],
-	CompleteAbort: [
-		"Empty",
-		"Ongoing",
-		"PrepareAbort"
-	]
-};
-const PRODUCER_EPOCH_MAX = 32767;
-const CLIENT_EPOCH_MAX = 32766;
-const UNCHANGED = { kind: "unchanged" };
-const NEEDS_ID = { kind: "needs-producer-id" };
-const NO_PARTITIONS = /* @__PURE__ */ new Map();
-function producerOf({ producerId, producerEpoch, nextProducerId }) {
-	return nextProducerId === void 0 ? {
-		producerId,
-		producerEpoch
-	} : {
-		producerId: nextProducerId,
-		producerEpoch: 0
-	};
-}
-function initialize(transaction, { timeoutMs, current }, context) {
-	const { newProducerId } = context;
-	if (transaction === void 0) {
-		if (newProducerId === void 0) return NEEDS_ID;
-		return {
-			kind: "changed",
-			next: created(newProducerId, timeoutMs, context)
-		};
-	}
-	const isCurrent = current !== void 0 && isSame(current, producerOf(transaction));
-	const isRepeated = current !== void 0 && !isCurrent && isSame(current, transaction.previous);
-	if (current !== void 0 && !isCurrent && !isRepeated) return refused("PRODUCER_FENCED");
-	const { state } = transaction;
-	if (state === "PrepareCommit" || state === "PrepareAbort") return refused("CONCURRENT_TRANSACTIONS");
-	if (state === "Ongoing") {
-		if (isRepeated) return refused("PRODUCER_FENCED");
-		const decision = isCurrent ? prepare(transaction, {
-			committed: false,
-			raises: true
-		}, context) : fence(transaction, context);
-		return decision.kind === "changed" ? {
-			...decision,
-			error: "CONCURRENT_TRANSACTIONS"
-		} : decision;
-	}
-	const to = {
-		state: "Empty",
-		timeoutMs,
-		partitions: NO_PARTITIONS,
-		startedMs: -1
-	};
-	if (isRepeated) return change(transaction, to, context);
-	const { producerId, producerEpoch } = transaction;
-	const previous = isCurrent ? {
-		producerId,
-		producerEpoch
-	} : void 0;
-	if (producerEpoch < CLIENT_EPOCH_MAX) return change(transaction, {
-		...to,
-		producerEpoch: producerEpoch + 1,
-		previous
-	}, context);
-	if (newProducerId === void 0) return NEEDS_ID;
-	return change(transaction, {
-		...to,
-		producerId: newProducerId,
-		producerEpoch: 0,
-		previous
-	}, context);
-}
-function addPartitions(transaction, from, added, context) {
-	const error = checkProducer(transaction, from);
-	if (error !== void 0 || transaction === void 0) return refused(error ?? "INVALID_PRODUCER_ID_MAPPING");
-	const { state } = transaction;
-	if (state === "PrepareCommit" || state === "PrepareAbort") return refused("CONCURRENT_TRANSACTIONS");
-	const isOpen = state === "Ongoing";
-	const before = isOpen ? transaction.partitions : NO_PARTITIONS;
-	const partitions = union(before, added);
-	if (partitionCount(partitions) === partitionCount(before)) return UNCHANGED;
-	if (partitionCount(partitions) > context.partitionsMax) return refused("TRANSACTION_ABORTABLE");
-	return change(transaction, {
-		state: "Ongoing",
-		partitions,
-		startedMs: isOpen ? transaction.startedMs : context.ageMs
-	}, context);
-}
-function verifyPartition(transaction, from, { topic, partition }) {
-	const error = checkProducer(transaction, from);
-	if (error !== void 0 || transaction === void 0) return error ?? "INVALID_PRODUCER_ID_MAPPING";
-	const { state } = transaction;
-	if (state === "PrepareCommit" || state === "PrepareAbort") return "CONCURRENT_TRANSACTIONS";
-	return state === "Ongoing" && transaction.partitions.get(topic)?.has(partition) === true ? void 0 : "TRANSACTION_ABORTABLE";
-}
-function end(transaction, request, context) {
-	if (transaction === void 0) return refused("INVALID_PRODUCER_ID_MAPPING");
-	const { committed, canRaiseEpoch } = request;
-	const { state } = transaction;
-	if (state !== "Empty" && state !== "Ongoing" && canRaiseEpoch && isSame(request, transaction.previous)) return repeatedEnd(state, committed);
-	const error = checkProducer(transaction, request);
-	if (error !== void 0) return refused(error);
-	if (!canRaiseEpoch && state !== "Ongoing") return state === "Empty" ? refused("INVALID_TXN_STATE") : repeatedEnd(state, committed);
-	if (state === "PrepareCommit" || state === "PrepareAbort") return refused("CONCURRENT_TRANSACTIONS");
-	if (state !== "Ongoing" && committed) return refused("INVALID_TXN_STATE");
-	return prepare(transaction, {
-		committed,
-		raises: canRaiseEpoch && !context.bugs.has("producer-epoch-not-raised-per-transaction")
-	}, context);
-}
-function fence(transaction, context) {
-	if (transaction.state !== "Ongoing") return refused("INVALID_TXN_STATE");
-	return change(transaction, {
-		state: "PrepareAbort",
-		producerEpoch: transaction.producerEpoch + 1,
-		previous: void 0,
-		isEpochRaised: true
-	}, context);
-}
-function complete(transaction, context) {
-	const { state } = transaction;
-	assert(state === "PrepareCommit" || state === "PrepareAbort", "only a decided transaction is completed", { state });
-	return changed(transaction, {
-		state: state === "PrepareCommit" ? "CompleteCommit" : "CompleteAbort",
-		partitions: NO_PARTITIONS,
-		nextProducerId: void 0,
-		...producerOf(transaction)
-	}, context);
-}
-function partitionCount(partitions) {
-	let count = 0;
-	for (const numbers of partitions.values()) count += numbers.size;
-	return count;
-}
-function created(producerId, timeoutMs, { ageMs }) {
-	return {
-		state: "Empty",
-		producerId,
-		producerEpoch: 0,
-		previous: void 0,
-		nextProducerId: void 0,
-		isEpochRaised: false,
-		timeoutMs,
-		partitions: NO_PARTITIONS,
-		startedMs: -1,
-		updatedMs: ageMs
-	};
-}
-function prepare(transaction, { committed, raises }, context) {
-	const { producerId, producerEpoch } = transaction;
-	const state = committed ? "PrepareCommit" : "PrepareAbort";
-	const startedMs = transaction.state === "Ongoing" ? transaction.startedMs : context.ageMs;
-	if (!raises) return change(transaction, {
-		state,
-		startedMs,
-		previous: void 0,
-		isEpochRaised: false
-	}, context);
-	const isUsedUp = producerEpoch >= CLIENT_EPOCH_MAX;
-	if (isUsedUp && context.newProducerId === void 0) return NEEDS_ID;
-	return change(transaction, {
-		state,
-		startedMs,
-		producerEpoch: producerEpoch + 1,
-		previous: {
-			producerId,
-			producerEpoch
-		},
-		nextProducerId: isUsedUp ? context.newProducerId : void 0,
-		isEpochRaised: true
-	}, context);
-}
-function repeatedEnd(state, committed) {
-	if ((state === "PrepareCommit" || state === "CompleteCommit") !== committed) return refused("INVALID_TXN_STATE");
-	return state === "CompleteCommit" || state === "CompleteAbort" ? UNCHANGED : refused("CONCURRENT_TRANSACTIONS");
-}
-function checkProducer(transaction, from) {
-	const newest = transaction && producerOf(transaction);
-	if (newest?.producerId !== from.producerId) return "INVALID_PRODUCER_ID_MAPPING";
-	return newest.producerEpoch === from.producerEpoch ? void 0 : "PRODUCER_FENCED";
-}
-function isSame(one, other) {
-	return one.producerId === other?.producerId && one.producerEpoch === other.producerEpoch;
-}
-function change(transaction, to, context) {
-	return {
-		kind: "changed",
-		next: changed(transaction, to, context)
-	};
-}
-function changed(transaction, to, { ageMs }) {
-	const next = {
-		...transaction,
-		...to,
-		updatedMs: ageMs
-	};
-	const { state, producerEpoch } = next;
-	assert(SUCCESSORS[transaction.state].includes(state), "a transaction takes only legal steps", {
-		from: transaction.state,
-		to: state
-	});
-	assert(producerEpoch <= PRODUCER_EPOCH_MAX, "a producer epoch has 16 bits", { producerEpoch });
-	return next;
-}
-function union(partitions, added) {
-	const all = new Map(partitions);
-	for (const [topic, numbers] of added) all.set(topic, /* @__PURE__ */ new Set([...all.get(topic) ?? [], ...numbers]));
-	return all;
-}
-function refused(error) {
-	return {
-		kind: "refused",
-		error
-	};
-}
 // packages/broker/src/kafka/handlers/66-list-transactions.ts
 const KNOWN_STATES = /* @__PURE__ */ new Set([
 	...TRANSACTION_STATES,
@@ -16132,6 +17322,7 @@ function handlersOf(context) {
 		deleteAclsHandler(context),
 		describeConfigsHandler(context),
 		alterConfigsHandler(context),
+		alterReplicaLogDirsHandler(context),
 		describeLogDirsHandler(context),
 		createPartitionsHandler(context),
 		electLeadersHandler(context),
@@ -18939,7 +20130,7 @@ var FollowerStream = class {
 	#progressed = /* @__PURE__ */ new Set();
 	#subscribe = [];
 	#unsubscribe = [];
-	#lastNumber = 0;
+	#numbers = new WrappingNumbers();
 	#closed = false;
 	constructor(context, to) {
 		this.#context = context;
@@ -18964,7 +20155,7 @@ var FollowerStream = class {
 	}
 	subscribe(replica) {
 		const isThrottled = this.#context.quotas.ofFollower(replica) !== void 0;
-		const request = replica.subscribe(++this.#lastNumber, isThrottled);
+		const request = replica.subscribe(this.#numbers.next(this.#replicas), isThrottled);
 		this.#replicas.set(request.subscription, replica);
 		this.#subscribe.push(request);
 		this.#context.turn.send(this);
@@ -19282,7 +20473,7 @@ var ReplicationClient = class {
 		if (push.handOver) this.#move(replica, "live");
 	}
 	#validated(push) {
-		const batches = validateBatches(push.records, this.#ports.checksum, { batchBytesMax: Number.POSITIVE_INFINITY });
+		const batches = validateBatches(push.records, this.#ports.checksum);
 		const foreign = batches.find(({ header }) => header.leaderEpoch > push.leaderEpoch);
 		if (foreign === void 0) return {
 			bytes: push.records,
@@ -20240,30 +21431,33 @@ var ProducerIds = class {
 	}
 };
 // packages/broker/src/service/schema-validation.ts
-const DECOMPRESSED_MAX = 4;
 const SLICE_RECORDS_MAX = 2e3;
 const ERRORS_MAX = 1e3;
 const BATCH_MS_MAX = 3e4;
 var SchemaValidation = class {
 	#ports;
 	#validator;
-	#decompressed = new JobQueue(DECOMPRESSED_MAX);
+	#lanes;
 	#validRecords = 0;
 	#invalidRecords = 0;
 	#undecidedBatches = 0;
 	constructor(ports, validator) {
 		this.#ports = ports;
 		this.#validator = validator;
+		this.#lanes = new DecompressionLanes(ports);
 	}
 	async refusal({ bytes, batches }, of) {
 		const validator = this.#validator;
-		if (validator === void 0) return refused$5("POLICY_VIOLATION", `topic ${of.topic} validates records, but its leader has no registry: set confluent.schema.registry.url on all brokers, or turn the validation off`);
+		if (validator === void 0) return refused$4("POLICY_VIOLATION", `topic ${of.topic} validates records, but its leader has no registry: set confluent.schema.registry.url on all brokers, or turn the validation off`);
 		try {
 			for (const { header, position } of batches) {
 				const records = bytes.subarray(position + 61, position + header.sizeBytes);
 				const codec = codecOf(compressionCodec(header));
 				const check = (plain) => this.#batchRefusal(validator, plain, header, of);
-				const refusal = await (codec === void 0 ? check(records) : this.#decompressed.run(async () => check(await decompress(this.#ports, codec, records))));
+				const refusal = await (codec === void 0 ? check(records) : this.#lanes.open({
+					codec,
+					records
+				}, check));
 				if (refusal !== void 0) return refusal;
 			}
 			return;
@@ -20306,7 +21500,7 @@ var SchemaValidation = class {
 		if (first !== void 0) {
 			this.#invalidRecords += errors.length;
 			return {
-				...refused$5("INVALID_RECORD", `${`${undecided !== void 0 || errors.length >= ERRORS_MAX ? "at least " : ""}${errors.length}`} of ${header.recordCount} records are refused; record ${first.index}: ${first.message}`),
+				...refused$4("INVALID_RECORD", `${`${undecided !== void 0 || errors.length >= ERRORS_MAX ? "at least " : ""}${errors.length}`} of ${header.recordCount} records are refused; record ${first.index}: ${first.message}`),
 				recordErrors: errors
 			};
 		}
@@ -20320,8 +21514,7 @@ var SchemaValidation = class {
 };
 function* slices(records, header, rules) {
 	const fields = [];
-	const steps = walkRecords(records, header, ({ index, end, key, valueStart, valueBytes }) => {
-		if (valueStart + valueBytes > end) throw new MalformedBytesError("a value is longer than its record");
+	const steps = walkRecords(records, header, ({ index, key, valueStart, valueBytes }) => {
 		if (rules.key !== void 0 && key !== void 0) fields.push(index, 1, key[0], key[1]);
 		if (rules.value !== void 0 && valueBytes >= 0) fields.push(index, 0, valueStart, valueStart + valueBytes);
 		return true;
@@ -20350,425 +21543,6 @@ function shareStateTopic(settings) {
 			["segment.bytes", String(settings.topicSegmentBytes)]
 		])
 	};
-}
-// packages/broker/src/share/share-state.ts
-const UPDATE_BATCHES_MIN = 16;
-const SNAPSHOT_EPOCH_END = 2 ** 16;
-var ShareState = class {
-	#snapshot;
-	#update;
-	constructor(snapshot) {
-		this.#snapshot = snapshot;
-		this.#update = {
-			...snapshot,
-			batches: []
-		};
-	}
-	get value() {
-		return {
-			...this.#update,
-			batches: this.#overSnapshot(this.#update.batches, this.#update.startOffset)
-		};
-	}
-	fault({ stateEpoch, leaderEpoch, sequence }) {
-		const last = this.#update;
-		if (stateEpoch !== last.stateEpoch) return "FENCED_STATE_EPOCH";
-		if (leaderEpoch < last.leaderEpoch) return "FENCED_LEADER_EPOCH";
-		return leaderEpoch === last.leaderEpoch && sequence <= last.sequence ? "FENCED_LEADER_EPOCH" : void 0;
-	}
-	change(writer, startOffset, batches) {
-		const { snapshotEpoch } = this.#snapshot;
-		const { stateEpoch, leaderEpoch, sequence } = writer;
-		const value = {
-			stateEpoch,
-			leaderEpoch,
-			sequence,
-			startOffset
-		};
-		const update = mergedBatches(this.#update.batches, batches, startOffset);
-		const updateBatchesMax = Math.max(UPDATE_BATCHES_MIN, Math.sqrt(this.#snapshot.batches.length));
-		if (stateEpoch === this.#snapshot.stateEpoch && update.length <= updateBatchesMax) return {
-			kind: "update",
-			value: {
-				...value,
-				snapshotEpoch,
-				batches: update
-			}
-		};
-		const all = this.#overSnapshot(update, startOffset);
-		return {
-			kind: "snapshot",
-			value: {
-				...value,
-				snapshotEpoch: (snapshotEpoch + 1) % SNAPSHOT_EPOCH_END,
-				batches: all
-			}
-		};
-	}
-	apply({ kind, value }) {
-		if (kind === "snapshot") {
-			this.#snapshot = value;
-			this.#update = {
-				...value,
-				batches: []
-			};
-		} else if (value.snapshotEpoch === this.#snapshot.snapshotEpoch) this.#update = {
-			...value,
-			stateEpoch: this.#snapshot.stateEpoch
-		};
-	}
-	#overSnapshot(update, startOffset) {
-		return mergedBatches(this.#snapshot.batches, update, startOffset).filter((batch) => !isUntouched(batch));
-	}
-};
-function completedCount({ batches }) {
-	return batches.reduce((sum, { first, end, state }) => {
-		return state === "acknowledged" || state === "archived" ? sum + end - first : sum;
-	}, 0);
-}
-function mergedBatches(before, later, startOffset) {
-	const merged = [];
-	const add = (batch, first, end) => {
-		const from = Math.max(first, startOffset);
-		if (from >= end) return;
-		const last = merged.at(-1);
-		if (last !== void 0 && last.end === from && isSameState(last, batch)) merged[merged.length - 1] = {
-			...last,
-			end
-		};
-		else merged.push(from === batch.first && end === batch.end ? batch : {
-			...batch,
-			first: from,
-			end
-		});
-	};
-	let at = 0;
-	let done = 0;
-	const addBefore = (until) => {
-		for (let batch = before[at]; batch !== void 0 && batch.first < until; batch = before[at]) {
-			add(batch, Math.max(batch.first, done), Math.min(batch.end, until));
-			if (batch.end > until) break;
-			at++;
-		}
-		done = Math.max(done, until);
-	};
-	for (const batch of later) {
-		addBefore(batch.first);
-		add(batch, batch.first, batch.end);
-		done = Math.max(done, batch.end);
-	}
-	addBefore(Number.MAX_SAFE_INTEGER);
-	return merged;
-}
-function isSameState(left, right) {
-	return left.state === right.state && left.deliveryCount === right.deliveryCount && left.dueMs === right.dueMs;
-}
-function isUntouched({ state, deliveryCount, dueMs }) {
-	return state === "available" && deliveryCount === 0 && dueMs === 0;
-}
-// packages/broker/src/share/share-state-shard.ts
-const EPOCH_END = 2 ** 31;
-var ShareStateShard = class {
-	partition;
-	#context;
-	#log;
-	#states = /* @__PURE__ */ new Map();
-	#unanswered = /* @__PURE__ */ new Set();
-	#hasEnded = false;
-	constructor(context, partition, leader) {
-		this.#context = context;
-		this.partition = partition.partition;
-		this.#log = new CoordinatorLog(context, SHARE_RECORDS, partition, leader, {
-			ended: () => this.end(),
-			replayed: (record) => this.#apply(record),
-			loaded: () => this.#loaded(),
-			loadFailed: (error) => this.#loadFailed(error)
-		});
-		this.#log.load();
-	}
-	get hasEnded() {
-		return this.#hasEnded;
-	}
-	get leaderEpoch() {
-		return this.#log.leaderEpoch;
-	}
-	get size() {
-		return this.#states.size;
-	}
-	get fault() {
-		return this.#log.fault;
-	}
-	async open(key, leaderEpoch) {
-		const state = this.#states.get(coordinatorKey(key))?.state;
-		if (state === void 0) {
-			if (!this.#context.hasRoom()) return "COORDINATOR_NOT_AVAILABLE";
-			const created = this.#created(-1, leaderEpoch);
-			return await this.#write(key, {
-				kind: "snapshot",
-				value: created
-			}) ?? created;
-		}
-		const { value } = state;
-		if (leaderEpoch < value.leaderEpoch) return "FENCED_LEADER_EPOCH";
-		const sequence = leaderEpoch === value.leaderEpoch ? value.sequence + 1 : 1;
-		const change = state.change({
-			stateEpoch: value.stateEpoch,
-			leaderEpoch,
-			sequence
-		}, value.startOffset, []);
-		return await this.#write(key, change) ?? {
-			...value,
-			leaderEpoch,
-			sequence
-		};
-	}
-	async write(key, writer, of) {
-		const state = this.#states.get(coordinatorKey(key))?.state;
-		if (state === void 0) return "FENCED_STATE_EPOCH";
-		return state.fault(writer) ?? await this.#write(key, state.change(writer, of.startOffset, of.batches));
-	}
-	async reset(key, startOffset) {
-		const before = this.#states.get(coordinatorKey(key))?.state.value;
-		if (startOffset === "deleted") return before === void 0 ? void 0 : await this.#write(key, "deletion");
-		if (before === void 0 && !this.#context.hasRoom()) return "COORDINATOR_NOT_AVAILABLE";
-		return await this.#write(key, {
-			kind: "snapshot",
-			value: this.#created(startOffset, before?.leaderEpoch ?? -1)
-		});
-	}
-	*list(groupId) {
-		for (const { key, state } of this.#states.values()) if (key.groupId === groupId) yield {
-			key,
-			value: state.value
-		};
-	}
-	sweep(nowMs) {
-		this.#log.expire(nowMs);
-	}
-	deleteOrphans(hasTopic) {
-		if (this.fault !== void 0) return;
-		for (const entry of this.#states.values()) {
-			const isOrphan = !hasTopic(entry.key.topicId);
-			if (isOrphan && entry.isOrphan) this.#append(entry.key, "deletion", () => void 0);
-			entry.isOrphan = isOrphan;
-		}
-	}
-	end() {
-		if (this.#hasEnded) return;
-		this.#hasEnded = true;
-		this.#log.close();
-		for (const answer of [...this.#unanswered]) answer("NOT_COORDINATOR");
-		this.#states.clear();
-		this.#context.ended(this);
-	}
-	#created(startOffset, leaderEpoch) {
-		return {
-			snapshotEpoch: 0,
-			stateEpoch: this.#log.endOffset % EPOCH_END,
-			leaderEpoch,
-			sequence: 1,
-			startOffset,
-			batches: []
-		};
-	}
-	#write(key, change) {
-		return new Promise((resolve) => this.#append(key, change, resolve));
-	}
-	#append(key, change, done) {
-		const records = change === "deletion" ? [{
-			kind: "snapshot",
-			key,
-			value: null
-		}, {
-			kind: "update",
-			key,
-			value: null
-		}] : [{
-			...change,
-			key
-		}];
-		const answer = (error) => {
-			if (!this.#unanswered.delete(answer)) return;
-			done(error === void 0 && !this.#log.serves ? "NOT_COORDINATOR" : error);
-		};
-		const refused = this.#log.append(records, {
-			committed: () => answer(void 0),
-			timedOut: () => answer("COORDINATOR_NOT_AVAILABLE")
-		}, this.#context.settings.writeTimeoutMs);
-		if (refused !== void 0) {
-			done(refused);
-			return;
-		}
-		this.#unanswered.add(answer);
-		for (const record of records) this.#apply(record);
-	}
-	#apply({ kind, key, value }) {
-		const name = coordinatorKey(key);
-		const entry = this.#states.get(name);
-		if (value === null) this.#states.delete(name);
-		else if (entry !== void 0) entry.state.apply({
-			kind,
-			value
-		});
-		else if (kind === "snapshot") this.#states.set(name, {
-			key,
-			state: new ShareState(value),
-			isOrphan: false
-		});
-	}
-	#loadFailed(err) {
-		const fields = {
-			partition: this.partition,
-			err
-		};
-		this.#context.logger.error("states of share groups could not be loaded; retrying", fields);
-		this.#states.clear();
-	}
-	#loaded() {
-		const fields = {
-			partition: this.partition,
-			states: this.#states.size,
-			bytes: this.#log.bytes
-		};
-		this.#context.logger.info("states of share groups are loaded", fields);
-	}
-};
-// packages/broker/src/share/share-state-coordinator.ts
-const ORPHAN_CHECK_MS = 6e5;
-var ShareStateCoordinator = class {
-	#context;
-	#topic;
-	#shards;
-	#nextCheckMs;
-	constructor(ports, topic, settings, bugs) {
-		const { clock, timers, checksum, stopProcess, logger } = ports;
-		this.#topic = topic;
-		this.#nextCheckMs = clock.nowMs() + ORPHAN_CHECK_MS;
-		this.#context = {
-			clock,
-			timers,
-			checksum,
-			stopProcess,
-			logger,
-			settings,
-			bugs,
-			hasRoom: () => this.stateCount < settings.statesMax,
-			ended: (shard) => this.#shards.ended(shard)
-		};
-		this.#shards = new Shards(this.#topic, (partition, leader) => new ShareStateShard(this.#context, partition, leader));
-	}
-	get stateCount() {
-		return [...this.#shards].reduce((sum, { size }) => sum + size, 0);
-	}
-	leads(partition) {
-		this.#shards.leads(partition);
-	}
-	sweep() {
-		const nowMs = this.#context.clock.nowMs();
-		for (const shard of this.#shards) shard.sweep(nowMs);
-		if (nowMs < this.#nextCheckMs) return;
-		this.#nextCheckMs = nowMs + ORPHAN_CHECK_MS;
-		const { image } = this.#topic;
-		for (const shard of this.#shards) shard.deleteOrphans((id) => topicById(image, id) !== void 0);
-	}
-	inspect(partition) {
-		return this.#shards.get(partition);
-	}
-	handlers() {
-		return [
-			unaryHandler(ShareCoordinationService.openShareState, async ({ leaderEpoch, ...key }) => {
-				const shard = this.#shardOf(key);
-				const value = typeof shard === "string" ? shard : await shard.open(key, leaderEpoch);
-				if (typeof value === "string") return OpenShareStateResponse.create({ errorCode: errorNumber(value) });
-				const { stateEpoch, sequence, startOffset } = value;
-				return {
-					errorCode: 0,
-					stateEpoch,
-					sequence,
-					startOffset,
-					batches: value.batches.map(encodedBatch)
-				};
-			}),
-			unaryHandler(ShareCoordinationService.writeShareState, async (request) => {
-				const shard = this.#shardOf(request);
-				if (typeof shard === "string") return { errorCode: errorNumber(shard) };
-				const batches = decodedBatches(request.batches);
-				if (batches === void 0) return { errorCode: errorNumber("INVALID_REQUEST") };
-				const { groupId, topicId, partition, startOffset } = request;
-				return { errorCode: outcome(await shard.write({
-					groupId,
-					topicId,
-					partition
-				}, request, {
-					startOffset,
-					batches
-				})) };
-			}),
-			unaryHandler(ShareCoordinationService.resetShareStates, async ({ groupId, states }) => {
-				return { errorCodes: (await Promise.all(states.map(async ({ topicId, partition, startOffset }) => {
-					const key = {
-						groupId,
-						topicId,
-						partition
-					};
-					const shard = this.#shardOf(key);
-					return typeof shard === "string" ? shard : await shard.reset(key, startOffset < 0 ? "deleted" : startOffset);
-				}))).map(outcome) };
-			}),
-			unaryHandler(ShareCoordinationService.listShareStates, ({ groupId }) => Promise.resolve(this.#list(groupId)))
-		];
-	}
-	#list(groupId) {
-		const states = [];
-		for (const shard of this.#shards) {
-			if (shard.fault !== void 0) return ListShareStatesResponse.create({ errorCode: errorNumber(shard.fault) });
-			for (const { key, value } of shard.list(groupId)) {
-				const { topicId, partition } = key;
-				const { leaderEpoch, startOffset } = value;
-				states.push({
-					topicId,
-					partition,
-					leaderEpoch,
-					startOffset,
-					completedCount: completedCount(value)
-				});
-			}
-		}
-		return {
-			errorCode: 0,
-			states
-		};
-	}
-	#shardOf(key) {
-		if (isLevelTooLow(this.#topic.image, allowsShareGroups)) return "UNSUPPORTED_VERSION";
-		return this.#shards.of(coordinatorKey(key));
-	}
-};
-function encodedBatch({ first, end, ...rest }) {
-	return {
-		firstOffset: first,
-		endOffset: end,
-		...rest
-	};
-}
-function decodedBatches(batches) {
-	const decoded = [];
-	let from = 0;
-	for (const { firstOffset: first, endOffset: end, state, deliveryCount, dueMs } of batches) {
-		if (state === "unspecified" || first < from || end <= first) return void 0;
-		decoded.push({
-			first,
-			end,
-			state,
-			deliveryCount,
-			dueMs
-		});
-		from = end;
-	}
-	return decoded;
-}
-function outcome(error) {
-	return error === void 0 ? 0 : errorNumber(error);
 }
 // packages/broker/src/share/share-state-client.ts
 const LATEST = -1;
@@ -21098,14 +21872,21 @@ function firstPartitions(all) {
 const CAUSE_AGE_MS_MAX = 5e3;
 const SEVERITY = [
 	"offline",
+	"coordinator-out-of-service",
 	"below-min-isr",
 	"broker-fenced",
 	"disk-offline",
+	"dead-letters-waiting",
 	"under-replicated"
 ];
 function findProblems(sources, subject) {
 	const showsNodes = subject.includesNodes && subject.access.allows("describeCluster", "kafka-cluster");
-	return [...ofPartitions(sources, subject), ...showsNodes ? ofBrokers(sources) : []].filter(({ nodeIds }) => subject.includesNode(nodeIds)).sort((left, right) => SEVERITY.indexOf(left.kind) - SEVERITY.indexOf(right.kind) || (left.sinceMs ?? 0) - (right.sinceMs ?? 0));
+	const reported = sources.reported.filter(({ topics }) => topics.every(({ topic, partitions }) => subject.includesTopic(topic) && partitions.every((each) => subject.includesPartition(each))));
+	return [
+		...ofPartitions(sources, subject),
+		...reported,
+		...showsNodes ? ofBrokers(sources) : []
+	].filter(({ nodeIds }) => subject.includesNode(nodeIds)).sort((left, right) => SEVERITY.indexOf(left.kind) - SEVERITY.indexOf(right.kind) || (left.sinceMs ?? 0) - (right.sinceMs ?? 0));
 }
 function ofBrokers({ image, timeline, starts }) {
 	const withOffline = brokersWithOfflineReplicas(image);
@@ -21523,6 +22304,7 @@ var TimelineSurvey = class {
 	#image;
 	#channels;
 	#cursors = /* @__PURE__ */ new Map();
+	#problems = /* @__PURE__ */ new Map();
 	#running;
 	#isClosed = false;
 	constructor(ports, nodeId, parts) {
@@ -21544,6 +22326,9 @@ var TimelineSurvey = class {
 		});
 		return this.#running;
 	}
+	get problems() {
+		return [...this.#problems.values()].flat();
+	}
 	async problemStarts() {
 		let starts = [];
 		const silence = await this.#askController(async (channel) => {
@@ -21559,6 +22344,7 @@ var TimelineSurvey = class {
 		this.#channels.close();
 	}
 	async #fetchEvents() {
+		this.#problems.clear();
 		const ofBrokers = [...this.#image().brokers.keys()].filter((id) => id !== this.#nodeId).sort((left, right) => left - right).map(async (nodeId) => {
 			const channel = this.#channels.to(nodeId);
 			if (channel === void 0) return {
@@ -21581,8 +22367,9 @@ var TimelineSurvey = class {
 				ownOnly: key >= 0,
 				waitMs: 0
 			};
-			const { copies, next, hasMore } = await channel.call(TimelineService.readEvents, request, { timeoutMs: CALL_TIMEOUT_MS });
+			const { copies, next, hasMore, problems } = await channel.call(TimelineService.readEvents, request, { timeoutMs: CALL_TIMEOUT_MS });
 			this.#cursors.set(key, next);
+			this.#problems.set(key, problems);
 			if (copies !== void 0) this.#timeline.merge(copies, next?.run ?? "");
 			if (!hasMore) return;
 		}
@@ -21640,7 +22427,7 @@ var BrokerTimeline = class {
 		});
 	}
 	handlers(authorizer, isCurrent) {
-		const { image, nodeId } = this.#parts;
+		const { image, nodeId, ownProblems } = this.#parts;
 		const timeline = this.#timeline;
 		return [
 			unaryHandler(ApiService.describeEvents, async (request, call) => {
@@ -21656,11 +22443,13 @@ var BrokerTimeline = class {
 			unaryHandler(ApiService.describeProblems, async (request, call) => {
 				const subject = new Subject(image(), authorizer.admit(call), request.subject);
 				checkCurrent(isCurrent);
-				const [{ starts, silence }] = await Promise.all([this.#survey.problemStarts(), this.#survey.fetchEvents()]);
+				const [{ starts, silence }, ofOthers] = await Promise.all([this.#survey.problemStarts(), this.#survey.fetchEvents().then(() => this.#survey.problems)]);
+				const reported = [...ownProblems(), ...ofOthers];
 				const problems = findProblems({
 					image: image(),
 					timeline,
-					starts
+					starts,
+					reported
 				}, subject);
 				if (silence === void 0 || silence.isOld) return { problems };
 				const summary = `broker ${nodeId} reaches no active controller, so its metadata may be old`;
@@ -21673,7 +22462,10 @@ var BrokerTimeline = class {
 			}),
 			unaryHandler(TimelineService.readEvents, async ({ after, ownOnly }) => {
 				this.events.flush();
-				return timeline.read(after, (source) => !ownOnly || source === timeline.run);
+				return {
+					...timeline.read(after, (source) => !ownOnly || source === timeline.run),
+					problems: ownProblems()
+				};
 			})
 		];
 	}
@@ -22030,6 +22822,7 @@ function decodeTransaction(bytes) {
 	const isFlexible = version === FLEXIBLE;
 	const producerId = reader.int64();
 	const producerEpoch = reader.int16();
+	if (producerId < 0 || producerEpoch < 0) throw new MalformedBytesError(`a transaction record has producer ${producerId} with epoch ${producerEpoch}`);
 	const timeoutMs = reader.int32();
 	const number = reader.int8();
 	const state = TRANSACTION_STATES[number];
@@ -22093,10 +22886,10 @@ var TransactionShard = class {
 	#incomplete = /* @__PURE__ */ new Set();
 	#unanswered = /* @__PURE__ */ new Set();
 	#hasEnded = false;
-	constructor(context, partition, leader) {
+	constructor(context, of) {
 		this.#context = context;
-		this.partition = partition.partition;
-		this.#log = new CoordinatorLog(context, TRANSACTION_RECORDS, partition, leader, {
+		this.partition = of.partition.partition;
+		this.#log = new CoordinatorLog(context, TRANSACTION_RECORDS, of, {
 			ended: () => this.end(),
 			replayed: (record) => this.#replayed(record),
 			loaded: () => this.#loaded(),
@@ -22118,6 +22911,9 @@ var TransactionShard = class {
 	}
 	get openCount() {
 		return this.#timeouts.size;
+	}
+	get outage() {
+		return this.#log.outage;
 	}
 	get fault() {
 		return this.#log.fault;
@@ -22154,29 +22950,30 @@ var TransactionShard = class {
 		}
 		return { error };
 	}
-	sweep(nowMs) {
+	sweep(nowMs, stalledMs) {
+		if (stalledMs > 0) for (const [id, dueMs] of this.#timeouts) this.#timeouts.set(id, dueMs + stalledMs);
 		this.#log.expire(nowMs);
 		if (this.fault !== void 0) return;
 		for (const transactionalId of this.#incomplete) this.#complete(transactionalId);
 		if (this.#context.bugs.has("expired-transaction-not-aborted")) return;
-		for (const [transactionalId, dueMs] of this.#timeouts) {
-			if (dueMs > nowMs) continue;
-			const decision = this.#decide(transactionalId, (transaction, context) => fence(present(transaction, "an open transaction"), context));
-			if (decision.kind !== "changed") continue;
-			if (!(this.#write([{
-				transactionalId,
-				value: decision.next
-			}]) === void 0)) continue;
-			this.#context.counters.timeouts++;
-			const { producerId, producerEpoch, timeoutMs } = decision.next;
-			const fields = {
-				transactionalId,
-				producerId,
-				producerEpoch,
-				timeoutMs
-			};
-			this.#context.logger.info("a transaction is aborted after its timeout", fields);
-		}
+		for (const [transactionalId, dueMs] of this.#timeouts) if (dueMs <= nowMs) this.#step(transactionalId, () => this.#timedOut(transactionalId));
+	}
+	#timedOut(transactionalId) {
+		const decision = this.#decide(transactionalId, (transaction, context) => fence(present(transaction, "an open transaction"), context));
+		if (decision.kind !== "changed") return;
+		if (!(this.#write([{
+			transactionalId,
+			value: decision.next
+		}]) === void 0)) return;
+		this.#context.counters.timeouts++;
+		const { producerId, producerEpoch, timeoutMs } = decision.next;
+		const fields = {
+			transactionalId,
+			producerId,
+			producerEpoch,
+			timeoutMs
+		};
+		this.#context.logger.info("a transaction is aborted after its timeout", fields);
 	}
 	expireIds() {
 		if (this.fault !== void 0) return;
@@ -22193,7 +22990,8 @@ var TransactionShard = class {
 		}
 		for (let at = 0; at < expired.length; at += DELETIONS_PER_BATCH) {
 			const records = expired.slice(at, at + DELETIONS_PER_BATCH);
-			if (this.#write(records) !== void 0) return;
+			const concerns = (record) => records.some(({ transactionalId }) => transactionalId === record.transactionalId);
+			if (this.#log.step(concerns, () => this.#write(records) === void 0) !== true) return;
 			this.#context.counters.expirations += records.length;
 		}
 		if (this.#log.unnotedMs >= idExpirationMs / TIME_NOTES_PER_EXPIRATION) this.#noteTime();
@@ -22288,15 +23086,20 @@ var TransactionShard = class {
 		this.#context.markers.send(end, this, () => this.#complete(transactionalId));
 	}
 	#complete(transactionalId) {
-		const value = complete(present(this.#entries.get(transactionalId)?.appended, "a transaction with markers"), {
-			ageMs: this.ageMs,
-			bugs: this.#context.bugs
+		this.#step(transactionalId, () => {
+			const value = complete(present(this.#entries.get(transactionalId)?.appended, "a transaction with markers"), {
+				ageMs: this.ageMs,
+				bugs: this.#context.bugs
+			});
+			if (this.#write([{
+				transactionalId,
+				value
+			}]) === void 0) this.#incomplete.delete(transactionalId);
+			else this.#incomplete.add(transactionalId);
 		});
-		if (this.#write([{
-			transactionalId,
-			value
-		}]) === void 0) this.#incomplete.delete(transactionalId);
-		else this.#incomplete.add(transactionalId);
+	}
+	#step(transactionalId, run) {
+		this.#log.step((record) => record.transactionalId === transactionalId, run);
 	}
 	#entryOf(transactionalId) {
 		let entry = this.#entries.get(transactionalId);
@@ -22314,10 +23117,10 @@ var TransactionShard = class {
 		for (const [transactionalId, { appended, pending }] of this.#entries) {
 			if (appended === void 0 || pending > 0) continue;
 			if (appended.state === "PrepareCommit" || appended.state === "PrepareAbort") continue;
-			this.#write([{
+			this.#step(transactionalId, () => this.#write([{
 				transactionalId,
 				value: appended
-			}]);
+			}]));
 			return;
 		}
 	}
@@ -22344,7 +23147,10 @@ var TransactionShard = class {
 		};
 		this.#context.logger.info("transactions are loaded", fields);
 		const isForgetful = this.#context.bugs.has("two-outcomes-of-one-transaction");
-		for (const [transactionalId, transaction] of [...this.all()]) this.#follow(transactionalId, transaction, transaction.state === "PrepareCommit" && !isForgetful);
+		for (const [transactionalId, transaction] of [...this.all()]) {
+			const committed = transaction.state === "PrepareCommit" && !isForgetful;
+			this.#step(transactionalId, () => this.#follow(transactionalId, transaction, committed));
+		}
 	}
 };
 // packages/broker/src/transactions/transactions-topic.ts
@@ -22405,7 +23211,7 @@ var TransactionCoordinator = class {
 			hasRoom: () => this.#idCount() < settings.idsMax,
 			ended: (shard) => this.#shards.ended(shard)
 		};
-		this.#shards = new Shards(this.#topic, (partition, leader) => new TransactionShard(this.#context, partition, leader));
+		this.#shards = new Shards(this.#topic, (of) => new TransactionShard(this.#context, of));
 	}
 	leads(partition) {
 		this.#shards.leads(partition);
@@ -22413,10 +23219,14 @@ var TransactionCoordinator = class {
 	fenced(brokerId) {
 		this.#markers.fenced(brokerId);
 	}
-	sweep() {
+	outages() {
+		return this.#shards.outages();
+	}
+	sweep(stalledMs) {
 		const nowMs = this.#ports.clock.nowMs();
 		this.#markers.sweep();
-		for (const shard of this.#shards) shard.sweep(nowMs);
+		this.#shards.sweep();
+		for (const shard of this.#shards) shard.sweep(nowMs, stalledMs);
 		if (nowMs < this.#nextExpiryMs) return;
 		this.#nextExpiryMs = nowMs + EXPIRY_CHECK_MS;
 		for (const shard of this.#shards) shard.expireIds();
@@ -22705,6 +23515,7 @@ var Broker = class {
 			nodeId,
 			link,
 			image: () => this.#observer.image,
+			ownProblems: () => [...this.#outages().map((outage) => outageProblem(nodeId, outage)), ...this.share.problems()],
 			store: config.keepsTimeline === true ? opened.keyValues : void 0
 		});
 		const { events } = this.#timeline;
@@ -22774,6 +23585,7 @@ var Broker = class {
 			channels,
 			controllers,
 			states,
+			newProducerId: () => this.#producerIds.take(),
 			settings: shareSettings
 		});
 		this.#quotas = new ReplicationQuotas(ports, () => brokerDynamicConfig(this.#observer.image, nodeId));
@@ -22864,7 +23676,7 @@ var Broker = class {
 			}),
 			handlers: [
 				this.#server.handler(),
-				...grpcHandlers(services),
+				...grpcHandlers(services, this.#ports.timers),
 				...this.shareStates.handlers(),
 				transactionJoinHandler(this.transactions),
 				identifyHandler(this.#config.nodeId),
@@ -22919,8 +23731,12 @@ var Broker = class {
 			fenced: this.#lease.fenced,
 			leaseOver: this.#lease.over(this.#ports.clock.nowMs()),
 			image: this.#observer.image,
+			outages: this.#outages(),
 			partitions: [...this.#replicas.partitions()].map((partition) => inspectPartition(partition, subscriptions.get(partition) ?? 0))
 		};
+	}
+	replica(topicId, partition) {
+		return this.#replicas.get(topicId, partition);
 	}
 	async replaceDirectory(name) {
 		await this.#reopening;
@@ -23205,13 +24021,21 @@ var Broker = class {
 			shuttingDown: broker.shuttingDown
 		};
 	}
+	#outages() {
+		return [
+			...this.groups.outages(),
+			...this.transactions.outages(),
+			...this.shareStates.outages()
+		];
+	}
 	#sweep(stalledMs) {
 		const nowMs = this.#ports.clock.nowMs();
 		for (const partition of this.#replicas.led()) partition.expireAcks(nowMs);
 		this.groups.sweep(stalledMs);
-		this.transactions.sweep();
+		const lostMs = stalledMs >= ACK_SWEEP_MS ? stalledMs : 0;
+		this.transactions.sweep(lostMs);
 		this.shareStates.sweep();
-		this.share.sweep();
+		this.share.sweep(lostMs);
 		this.#audit.sweep();
 	}
 	#checkLag(stalledMs) {
@@ -23244,6 +24068,7 @@ var Broker = class {
 			groups: this.groups,
 			transactions: this.transactions,
 			share: this.share,
+			outages: this.#outages().length,
 			validation: this.#validation,
 			audit: this.#audit,
 			logins: this.#authentication.gate,
@@ -23534,17 +24359,17 @@ async function start(ports, config) {
 	});
 	let directories;
 	await ports.disk.makeDirectory(config.metadataDirectory);
-	const keyValues = await ports.openStore(config.metadataDirectory);
+	const keyValues = await withAdvice(ports.openStore(config.metadataDirectory));
 	try {
 		const store = new MetadataStore(keyValues);
-		const image = await store.load();
+		const image = await withAdvice(store.load());
 		const clusterId = config.clusterId ?? (image.clusterId || (await link.find()).clusterId);
 		if (image.clusterId !== "" && image.clusterId !== clusterId) {
 			const found = `${config.metadataDirectory} holds metadata of cluster ${image.clusterId}`;
 			throw new RequestError("INCONSISTENT_CLUSTER_ID", `${found}, but this broker belongs to cluster ${clusterId}: use another directory`);
 		}
 		let broker;
-		const roster = await DirectoryRoster.open(keyValues);
+		const roster = await withAdvice(DirectoryRoster.open(keyValues));
 		const open = (path, mustExist) => openDirectory(ports, config, {
 			path,
 			clusterId,
@@ -23568,6 +24393,16 @@ async function start(ports, config) {
 		throw error;
 	}
 }
+async function withAdvice(reading) {
+	try {
+		return await reading;
+	} catch (cause) {
+		if (!(cause instanceof DiskError) || cause.code !== "EIO") throw cause;
+		const advice = `If this persists, check that all of log.dirs are mounted, move ${cause.path} away, and start the broker`;
+		const message = `the broker cannot read its copy of the metadata: ${cause.message}. ${advice}`;
+		throw new DiskError("EIO", cause.path, message, { cause });
+	}
+}
 async function openDirectory(ports, config, of, broker) {
 	const { nodeId, plantedBugs, logObserver } = config;
 	const directory = await LogDirectory.open(ports, {
@@ -23586,4 +24421,4 @@ async function openDirectory(ports, config, of, broker) {
 	});
 	return directory;
 }
-export { Broker, SHARE_SETTINGS_DEFAULT, ShareState, decodeGroupRecord, decodeShareRecord, decodeTransactionRecord, replaceWhileStopped, start };
+export { Broker, SHARE_SETTINGS_DEFAULT, ShareState, decodeGroupRecord, decodeShareRecord, decodeTransactionRecord, encodeGroupRecord, encodeTransactionRecord, partitionForKey, replaceWhileStopped, start };

@@ -1,3 +1,4 @@
+import { boundedDelayMs } from "./base.js";
 import { TlsDialer, tlsErrorText } from "./core.js";
 import { CliError, EXIT, explain, packageVersion, toJson, usageError } from "./cli.js";
 import { healthChecks, readSmallText } from "./cli-commands.js";
@@ -92,7 +93,7 @@ async function readPage(context, origin, page) {
 		});
 		return dialer?.secure(socket, host) ?? socket;
 	};
-	const late = AbortSignal.timeout(Math.ceil(timeoutMs));
+	const late = AbortSignal.timeout(boundedDelayMs(timeoutMs));
 	const failed = (why) => new CliError("FAILED", `${origin.origin} ${why}`, { exitCode: EXIT.someFailed });
 	let answer;
 	try {

@@ -1,5 +1,5 @@
 import { CliError, EXIT, counted } from "./cli.js";
-import { readSchemaFile, seenFrom, unlessMissing, versionOf, withRegistry } from "./cli-commands.js";
+import { readSchemaFile, unlessMissing, versionOf, withRegistry } from "./cli-commands.js";
 // packages/cli/src/commands/schema/change.ts
 function register(context, subject, flags) {
 	return withRegistry(context, flags, async (registry) => context.show({
@@ -79,7 +79,10 @@ function remove(context, { subject, version }, flags) {
 	});
 }
 async function registration(context, registry, subject, flags) {
-	const schema = await readSchemaFile(context, seenFrom(registry, subject), flags);
+	const schema = await readSchemaFile(context, {
+		registry,
+		subject
+	}, flags);
 	const call = () => ({
 		...context.call,
 		normalize: flags.normalize

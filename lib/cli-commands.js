@@ -1,9 +1,9 @@
 import { CliError, CopyProgress, EXIT, bytesText, counted, durationMs, explain, inUtf8, indentedJson, prompt, usageError, write } from "./cli.js";
-import { MalformedBytesError, isLoopback, present, printableLines, readUpTo, savedText } from "./base.js";
+import { MalformedBytesError, boundedDelayMs, isLoopback, present, printableLines, readUpTo, savedText } from "./base.js";
 import { KeyStoreError, readKeyStore, readTrustStore } from "./core.js";
 import { ConfigError, parseProperties, propertiesText } from "./node.js";
 import { readNodeInfo } from "./supervisor.js";
-import { ERROR_CODES, RegistryClient, RegistryError, SCHEMA_TYPES } from "./registry-client.js";
+import { ERROR_CODES, RegistryClient, RegistryError, SCHEMA_TYPES, contextOf, qualified } from "./registry-client.js";
 import { alterMoves, copyOf, isMoving, partitionFindings, partitionsByKey, setMoveRate, silentVoters, sumOf, targetOf, withSizes, zoneFindings } from "./operations.js";
 import { createReadStream, existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -706,7 +706,7 @@ async function restClient(context, options) {
 	};
 	return async (method, parts, { query, body } = {}) => {
 		const { timeoutMs, signal: interrupted } = context.call;
-		const signal = AbortSignal.any([interrupted, AbortSignal.timeout(timeoutMs)]);
+		const signal = AbortSignal.any([interrupted, AbortSignal.timeout(boundedDelayMs(timeoutMs))]);
 		const target = [url.pathname.replace(/\/$/, ""), ...parts.map(segment)].join("/") + (query === void 0 ? "" : `?${query}`);
 		const answer = await new Promise((resolve, reject) => {
 			(url.protocol === "https:" ? request$1 : request)(url, {
@@ -1648,10 +1648,6 @@ async function unlessMissing(call) {
 		throw error;
 	}
 }
-function seenFrom(registry, subject) {
-	const [prefix = ""] = /^:\.[^:]*:/.exec(subject) ?? [];
-	return { version: (name, ...others) => registry.version(name.startsWith(":.") ? name : prefix + name, ...others) };
-}
 function versionOf(text = "latest") {
 	if (text === "latest") return text;
 	if (/^[1-9]\d{0,9}$/.test(text)) return Number(text);
@@ -1710,7 +1706,7 @@ const AVRO_TYPES = [
 	"double"
 ];
 const SCHEMA_KEYWORD = /^(\$.+|type|properties|items|required|enum|const|not|if|(all|any|one)Of|definitions)$/;
-async function readSchemaFile(context, registry, { file, type, reference = [] }) {
+async function readSchemaFile(context, target, { file, type, reference = [] }) {
 	const given = SCHEMA_TYPES.find((each) => each === type?.toUpperCase());
 	if (given === void 0 && type !== void 0) throw usageError("--type must be avro, json or protobuf");
 	const text = await readText(context, file);
@@ -1720,7 +1716,7 @@ async function readSchemaFile(context, registry, { file, type, reference = [] })
 		schema: text,
 		schemaType: given ?? BY_EXTENSION.get(path.extname(file).toLowerCase()) ?? typeOf(text, json)
 	};
-	const references = await Promise.all(reference.map((each) => referenceOf(context, registry, each)));
+	const references = await Promise.all(reference.map((each) => referenceOf(context, target, each)));
 	return {
 		...definition,
 		...given && { schemaType: given },
@@ -1759,14 +1755,19 @@ function typeOf(text, json) {
 function isAvroItem(items) {
 	return typeof items === "string" || isObject(items) && AVRO_TYPES.includes(items["type"]);
 }
-async function referenceOf(context, registry, text) {
+async function referenceOf(context, target, text) {
 	const [, name, subject, version] = /^([^=]+)=(.+?)(?:@(\d+|latest))?$/s.exec(text) ?? [];
 	if (name === void 0 || subject === void 0) throw usageError(`${JSON.stringify(text)} is not a reference`, "write --reference NAME=SUBJECT or NAME=SUBJECT@VERSION");
 	const wanted = versionOf(version);
+	if (wanted !== "latest") return {
+		name,
+		subject,
+		version: wanted
+	};
 	return {
 		name,
 		subject,
-		version: wanted === "latest" ? (await registry.version(subject, wanted, context.call)).version : wanted
+		version: (await target.registry.version(qualified(subject, contextOf(target.subject)), wanted, context.call)).version
 	};
 }
 // packages/cli/src/commands/schema/show.ts
@@ -1842,7 +1843,10 @@ function get$2(context, { subject, version }, flags) {
 }
 function check(context, { subject, version }, flags) {
 	return withRegistry(context, flags, async (registry) => {
-		const schema = await readSchemaFile(context, seenFrom(registry, subject), flags);
+		const schema = await readSchemaFile(context, {
+			registry,
+			subject
+		}, flags);
 		const options = {
 			normalize: flags.normalize,
 			version: version === void 0 ? void 0 : versionOf(version)
@@ -1886,4 +1890,4 @@ async function print(context, schema) {
 	await write(stdout, `${stdout.isTTY === true ? printableLines(readable(schema)) : readable(schema)}\n`);
 	return EXIT.done;
 }
-export { LOOK_INTERVAL_MS, MOVE_COLUMNS, ProfileStore, SECRET_BYTES_MAX, activeError, addVoter, addressList, alterAll, awaitMoves, check, checkPartitions, checkProfile, clusterHealth, clusterInfo, commandConfigFiles, deleteGroups, describeAll, describeGroups, describeQuorum, entriesIn, filesOf, findTarget, findTopic, forEachName, get$2 as get, hasTls, healthChecks, inputUpTo, isObject, isWholeTopic, jsonOf, keyOf, list, listBrokers, listGroups, listIn, listed, mechanismOf, nameOf, partitionOffsets, partitionsOf$1 as partitionsOf, placesOf, propertiesOf, readCommandConfig, readDefinitions, readSchemaFile, readSecret, readSmallFile, readSmallText, readable, removeVoter, replaceDirectory, restClient, runMoves, seenFrom, showPlan, textIn, topicOf, unlessMissing, valueIn, versionOf, withRegistry };
+export { LOOK_INTERVAL_MS, MOVE_COLUMNS, ProfileStore, SECRET_BYTES_MAX, activeError, addVoter, addressList, alterAll, awaitMoves, check, checkPartitions, checkProfile, clusterHealth, clusterInfo, commandConfigFiles, deleteGroups, describeAll, describeGroups, describeQuorum, entriesIn, filesOf, findTarget, findTopic, forEachName, get$2 as get, hasTls, healthChecks, inputUpTo, isObject, isWholeTopic, jsonOf, keyOf, list, listBrokers, listGroups, listIn, listed, mechanismOf, nameOf, partitionOffsets, partitionsOf$1 as partitionsOf, placesOf, propertiesOf, readCommandConfig, readDefinitions, readSchemaFile, readSecret, readSmallFile, readSmallText, readable, removeVoter, replaceDirectory, restClient, runMoves, showPlan, textIn, topicOf, unlessMissing, valueIn, versionOf, withRegistry };

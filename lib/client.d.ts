@@ -770,15 +770,16 @@ interface Clock {
 }
 /** Codecs that the runtime provides. The others are in `packages/records/src/compression`. */
 type NativeCodec = "gzip" | "zstd";
-/** Compresses and decompresses off the event loop. */
+/** Compresses and decompresses, off the event loop unless a method says otherwise. */
 interface Compression {
   /**
    * Decompresses all members of a gzip stream, or one frame of zstd; bytes after that frame are ignored.
    *
-   * @throws MalformedBytesError when the bytes are not of the codec, are truncated, or would expand to more than
-   *   `bytesMax`
+   * @throws MalformedBytesError when the bytes are not of the codec or are truncated; ExpansionError above `bytesMax`
    */
   decompress(codec: NativeCodec, bytes: Uint8Array, bytesMax: number): Promise<Uint8Array>;
+  /** The same on the event loop, for bytes so few that a thread would cost more than it saves. */
+  decompressAtOnce(codec: NativeCodec, bytes: Uint8Array, bytesMax: number): Uint8Array;
   /** `level`: zlib's (-1 is its default, or 1 to 9) or zstd's (up to 22). */
   compress(codec: NativeCodec, bytes: Uint8Array, level: number): Promise<Uint8Array>;
 }
@@ -918,7 +919,7 @@ interface Timer {
 }
 /** Schedules callbacks on the event loop. */
 interface Timers {
-  /** Runs the callback once, `delayMs` (>= 0) or more from now, never within this call. */
+  /** Runs the callback once, `delayMs` (>= 0) or more from now, never within this call. Any delay is allowed, also Infinity. */
   after(delayMs: number, run: () => void): Timer;
   /**
    * Runs the callback at the end of the turn, after every callback of this pass over the sockets. Several callbacks run
@@ -1133,8 +1134,7 @@ interface ReadOptions<K = Uint8Array, V = Uint8Array> {
    * Maximum size of the records that were fetched and not delivered, for all partitions together; default 16,777,216
    * (16 MiB). Each partition gets an equal share of at least 65,536 bytes. The last batch of a share may exceed it.
    * Compressed batches count with their compressed size. In addition, two batches of each partition are kept
-   * decompressed. Each may be 250 times as large as its compressed size (but always 4 MiB) and at most 128 MiB; larger
-   * ones fail with CORRUPT_MESSAGE.
+   * decompressed. Each may grow to 256 MiB; larger ones fail with CORRUPT_MESSAGE.
    */
   readonly prefetchBytes?: number;
   /**
@@ -1971,7 +1971,7 @@ export interface EventPage {
   readonly unanswered: readonly SilentNode[];
 }
 /** What can be wrong. A partition is listed under the first of the last three kinds that applies. */
-export type ClusterProblemKind = "no-active-controller" | "broker-fenced" | "disk-offline" | "offline" | "below-min-isr" | "under-replicated";
+export type ClusterProblemKind = "no-active-controller" | "broker-fenced" | "disk-offline" | "coordinator-out-of-service" | "dead-letters-waiting" | "offline" | "below-min-isr" | "under-replicated";
 /** Something that is wrong now. One problem stands for all partitions with the same state, start and cause. */
 export interface ClusterProblem {
   readonly kind: ClusterProblemKind;
@@ -1983,7 +1983,7 @@ export interface ClusterProblem {
   readonly sinceMs: number | undefined;
   /** False if the problem may have begun before `sinceMs`. */
   readonly isSinceExact: boolean;
-  /** The brokers that are fenced, or whose replicas are missing. */
+  /** The brokers that are fenced, whose replicas are missing, or that report the problem. */
   readonly nodeIds: readonly number[];
   /** As in {@link ClusterEvent}. */
   readonly topics: readonly AffectedTopic[];
@@ -2423,10 +2423,23 @@ interface TransactionalIdentity {
   readonly producerId: number;
   readonly producerEpoch: number;
 }
+/** `unknown`: the commit was requested and not confirmed. */
+type TransactionOutcome = "committed" | "aborted" | "unknown";
+/** A transaction, as the consumer sees it whose offsets it contains. */
+interface OffsetTransaction {
+  readonly identity: TransactionalIdentity;
+  /**
+   * The listener is called before `producer.transaction(...)` returns or throws. After a failure it is called again, with
+   * `aborted`, for each next transaction that cannot begin.
+   */
+  readonly onEnded: (listener: (outcome: TransactionOutcome) => void) => void;
+  /** Asks the coordinator again to end the transaction. Resolves also if that fails. @throws MoldauError of the signal */
+  readonly settle: (signal: AbortSignalLike) => Promise<void>;
+}
 /** A consumer whose group can commit offsets in a transaction. */
 interface OffsetCommitter {
   /** Called by {@link Transaction.commitOffsets}. */
-  commitInTransaction(identity: TransactionalIdentity, offsets: readonly OffsetAndMetadata[] | undefined, options: {
+  commitInTransaction(transaction: OffsetTransaction, offsets: readonly OffsetAndMetadata[] | undefined, options: {
     readonly signal: AbortSignalLike;
   }): Promise<void>;
 }
@@ -2466,10 +2479,11 @@ export declare class Transaction<K = Uint8Array, V = Uint8Array> {
   ready(): Promise<void>;
   /**
    * Commits offsets of the consumer's group in the transaction: without `offsets`, those after all delivered records.
-   * The consumer needs `autoCommit: false`.
+   * If the transaction then fails and is not repeated, the loop gets these records again. With `offsets` the consumer
+   * keeps its position. The consumer needs `autoCommit: false`.
    *
-   * @throws MoldauError by rejection: UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION: another member has the partition now;
-   * INVALID_ARGUMENT. The transaction can then only be aborted
+   * @throws MoldauError by rejection: UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION: the member has lost or given up a partition
+   * of these records, so go on with the next record; INVALID_ARGUMENT. The transaction can then only be aborted
    */
   commitOffsets(consumer: OffsetCommitter, offsets?: readonly OffsetAndMetadata[]): Promise<void>;
   /** Accepts no more calls. Resolves when the offsets are stored. @throws MoldauError the first failed commit */
@@ -2764,8 +2778,8 @@ export declare class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetC
    * for partitions of this member. While the group rebalances or its coordinator changes, it tries again until
    * `timeoutMs` (default 30,000).
    *
-   * @throws MoldauError UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION: another member has the partition now and reads
-   * uncommitted records again; FENCED_INSTANCE_ID, OFFSET_METADATA_TOO_LARGE, INVALID_ARGUMENT, TIMED_OUT, UNREACHABLE
+   * @throws MoldauError UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION: the member has lost the partition of the current
+   * records, so they are read again; FENCED_INSTANCE_ID, OFFSET_METADATA_TOO_LARGE, INVALID_ARGUMENT, TIMED_OUT, UNREACHABLE
    */
   commit(offsets?: readonly OffsetAndMetadata[], options?: {
     readonly signal?: AbortSignalLike;
@@ -2779,7 +2793,7 @@ export declare class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetC
    */
   rejoin(): void;
   /** Called by `Transaction.commitOffsets`. */
-  commitInTransaction(transaction: TransactionalIdentity, offsets: readonly OffsetAndMetadata[] | undefined, { signal }: {
+  commitInTransaction(transaction: OffsetTransaction, offsets: readonly OffsetAndMetadata[] | undefined, { signal }: {
     readonly signal: AbortSignalLike;
   }): Promise<void>;
   /** Returns the group's committed offsets for these partitions (default: the assigned ones). @throws MoldauError */

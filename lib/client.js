@@ -180,6 +180,10 @@ const strictDecoder = new TextDecoder("utf-8", {
 	fatal: true,
 	ignoreBOM: true
 });
+const lossyDecoder = new TextDecoder("utf-8", {
+	fatal: false,
+	ignoreBOM: true
+});
 function utf8Encode(text) {
 	if (text.length > SHORT_LENGTH_MAX) return encoder.encode(text);
 	const bytes = new Uint8Array(text.length);
@@ -192,6 +196,9 @@ function utf8Encode(text) {
 }
 function utf8Decode(bytes) {
 	return strictDecoder.decode(bytes);
+}
+function utf8DecodeLossy(bytes) {
+	return lossyDecoder.decode(bytes);
 }
 // packages/base/src/bytes/writer.ts
 const CAPACITY_INITIAL$1 = 256;
@@ -859,6 +866,12 @@ function getOrCreate(map, key, create) {
 	}
 	return value;
 }
+// packages/base/src/ports/compression.ts
+var ExpansionError = class extends MalformedBytesError {
+	constructor(bytesMax) {
+		super(`more than ${bytesMax} bytes when decompressed`);
+	}
+};
 // packages/base/src/ports/listen-error.ts
 const ADVICE$1 = {
 	EADDRINUSE: "another process listens there: stop it, or choose another port",
@@ -960,6 +973,10 @@ function admitCall({ path, peer, authorization, tls }, { authenticate, onDenied 
 	}));
 }
 // packages/base/src/ports/timers.ts
+const DELAY_MS_MAX = 20736e5;
+function boundedDelayMs(delayMs) {
+	return Math.min(Math.ceil(delayMs), DELAY_MS_MAX);
+}
 function yieldToIo(timers) {
 	return new Promise((resolve) => timers.afterPoll(resolve));
 }
@@ -1075,6 +1092,22 @@ function uuidToBytes(text) {
 	}
 	return bytes;
 }
+// packages/base/src/wrapping-numbers.ts
+const BEFORE_WRAP = 3;
+var WrappingNumbers = class {
+	#end;
+	#last;
+	constructor(end = 2 ** 32) {
+		this.#end = end;
+		this.#last = end - 1 - BEFORE_WRAP;
+	}
+	next(inUse) {
+		do
+			this.#last = this.#last + 1 < this.#end ? this.#last + 1 : 1;
+		while (inUse.has(this.#last));
+		return this.#last;
+	}
+};
 // packages/proto/src/message-writer.ts
 const SPLICE_BYTES_MIN = 4096;
 var MessageWriter = class extends protobuf.BufferWriter {
@@ -12614,17 +12647,20 @@ messageCodec({
 	empty: () => ({
 		copies: void 0,
 		next: void 0,
-		hasMore: false
+		hasMore: false,
+		problems: []
 	}),
 	write(w, m) {
 		if (m.copies !== void 0) writeNested(w, 10, EventCopies, m.copies);
 		if (m.next !== void 0) writeNested(w, 18, EventCursor, m.next);
 		if (m.hasMore !== false) w.uint32(24).bool(m.hasMore);
+		for (const item of m.problems) writeNested(w, 34, ClusterProblem, item);
 	},
 	read(r, end) {
 		let copies = void 0;
 		let next = void 0;
 		let hasMore = false;
+		const problems = [];
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -12637,13 +12673,17 @@ messageCodec({
 				case 24:
 					hasMore = r.bool();
 					break;
+				case 34:
+					problems.push(readNested(r, ClusterProblem));
+					break;
 				default: r.skipType(tag & 7);
 			}
 		}
 		return {
 			copies,
 			next,
-			hasMore
+			hasMore,
+			problems
 		};
 	}
 });
@@ -20763,6 +20803,188 @@ function fixed(sizeBytes, parts) {
 		}
 	};
 }
+// packages/client/src/group/application-commits.ts
+const DECIDE_ATTEMPT_MS = 1e4;
+var ApplicationCommits = class {
+	#source;
+	#coordinator;
+	#committer;
+	#readers;
+	#doubt;
+	#hasFailed = false;
+	#committedAfterAll;
+	#isRefused = false;
+	constructor(source, of) {
+		this.#source = source;
+		this.#coordinator = of.coordinator;
+		this.#committer = of.committer;
+		this.#readers = of.readers;
+	}
+	async commit(offsets, limits) {
+		if (offsets !== void 0) checkPartitions("offsets", offsets);
+		if (this.#doubt !== void 0) await this.#decide(limits);
+		const readers = this.#readers;
+		const commits = offsets?.map((each) => this.#asked(each)) ?? this.#delivered();
+		const lost = readers.lostInHand.filter((each) => offsets === void 0 || !each.isResumed);
+		this.#refuse(lost, offsets, limits.signal);
+		if (offsets === void 0) this.#logOrphans();
+		for (const { reader, place } of commits) readers.processedUpTo(reader, place);
+		await this.#committer.commit(commits, limits);
+	}
+	async commitIn(transaction, offsets, limits) {
+		const readers = this.#readers;
+		let commits = [];
+		if (offsets === void 0) this.#hasFailed = false;
+		else checkPartitions("offsets", offsets);
+		transaction.onEnded((outcome) => {
+			this.#ended(commits, outcome);
+			if (offsets !== void 0 || outcome === "committed") return;
+			this.#hasFailed = true;
+			if (outcome === "unknown") this.#doubt = {
+				transaction,
+				commits: [...this.#doubt?.commits ?? [], ...commits]
+			};
+		});
+		if (this.#doubt !== void 0) await this.#decide(limits);
+		throwIfAborted(limits.signal);
+		if (offsets === void 0 && this.#committedAfterAll !== void 0) throw this.#refusal(this.#committedAfterAll, "the last transaction with its records was committed after all");
+		const orphans = readers.uncommitted.orphans.filter((each) => offsets === void 0 || !each.isResumed);
+		this.#refuse([...readers.lostInHand, ...orphans], offsets, limits.signal);
+		commits = offsets?.map((each) => this.#asked(each)) ?? [...this.#delivered(), ...this.#beforeSeeks()];
+		for (const { reader, place } of commits) readers.uncommitted.staged(reader, place);
+		await this.#committer.commit(commits, {
+			...limits,
+			transaction: transaction.identity
+		});
+	}
+	askedForMore() {
+		if (this.#isRefused) this.#readers.uncommitted.forgetOrphans();
+		this.#isRefused = false;
+		return this.#hasFailed || this.#doubt !== void 0 || this.#readers.hasTaken;
+	}
+	get isInDoubt() {
+		return this.#doubt !== void 0;
+	}
+	async recover(signal) {
+		const { logger, timers, random } = this.#source.ports;
+		for (let attempts = 1; this.#doubt !== void 0; attempts++) try {
+			await this.#decide({
+				timeoutMs: DECIDE_ATTEMPT_MS,
+				signal
+			});
+		} catch (error) {
+			if (!(error instanceof MoldauError && error.retriable)) throw error;
+			const { code, message: reason } = error;
+			logger.warn("consumer.outcome_awaited", {
+				group: this.#coordinator.groupId,
+				code,
+				reason
+			});
+			await delay(timers, backoffMs(random, attempts), signal);
+		}
+		if (this.#hasFailed) this.#readers.rewindUncommitted();
+		this.#readers.rewindTaken();
+		this.#hasFailed = false;
+		this.#committedAfterAll = void 0;
+	}
+	#ended(commits, outcome) {
+		this.#readers.uncommitted.transactionEnded(outcome === "committed");
+		if (outcome === "committed") for (const commit of commits) this.#committed(commit);
+	}
+	#committed({ reader, place }) {
+		this.#readers.processedUpTo(reader, place);
+		this.#committer.isCommitted(reader, place);
+	}
+	async #decide(limits) {
+		const doubt = this.#doubt;
+		if (doubt === void 0) return;
+		await doubt.transaction.settle(limits.signal);
+		const commits = doubt.commits.filter(({ reader }) => this.#readers.has(reader));
+		const partitions = new Set(commits.map(({ reader }) => reader));
+		const found = await fetchCommitted(this.#coordinator, [...partitions], limits);
+		if (this.#doubt !== doubt) return;
+		this.#doubt = void 0;
+		const offsets = new Map(found.map((each) => [partitionKey(each), each.offset]));
+		for (const commit of commits) {
+			const { reader, place } = commit;
+			if (offsets.get(partitionKey(reader)) !== BigInt(place.offset)) continue;
+			const wasUncommitted = this.#readers.uncommitted.has(reader);
+			this.#committed(commit);
+			if (wasUncommitted) this.#committedAfterAll = reader;
+		}
+	}
+	#refuse(gone, offsets, signal) {
+		if (gone.length === 0) return;
+		const asked = offsets && new Set(offsets.map(partitionKey));
+		const found = gone.find((each) => asked?.has(partitionKey(each)) ?? true);
+		if (found === void 0) return;
+		throwIfAborted(signal);
+		this.#isRefused = true;
+		throw this.#refusal(found, "this consumer has lost or given it up since it got its records, so they are read again");
+	}
+	#refusal({ topic, partition }, reason) {
+		return new MoldauError("ILLEGAL_GENERATION", `group ${this.#coordinator.groupId}: the offset of ${topic}/${partition} cannot be committed, because ${reason}: go on with the next record`, {
+			topic,
+			partition
+		});
+	}
+	#logOrphans() {
+		const { uncommitted } = this.#readers;
+		const partitions = uncommitted.orphans.map(({ topic, partition }) => ({
+			topic,
+			partition
+		}));
+		if (partitions.length === 0) return;
+		this.#source.ports.logger.warn("consumer.commit_incomplete", {
+			group: this.#coordinator.groupId,
+			partitions
+		});
+		uncommitted.forgetOrphans();
+	}
+	#delivered() {
+		return this.#readers.all.flatMap((reader) => {
+			const place = this.#readers.delivered(reader);
+			return place === void 0 ? [] : [{
+				reader,
+				place,
+				metadata: ""
+			}];
+		});
+	}
+	#beforeSeeks() {
+		const readers = this.#readers;
+		return readers.all.filter((each) => readers.delivered(each) === void 0).filter((each) => readers.uncommitted.has(each) || readers.isInHand(each)).map((reader) => ({
+			reader,
+			place: {
+				offset: reader.position,
+				leaderEpoch: -1
+			},
+			metadata: ""
+		}));
+	}
+	#asked({ topic, partition, offset, metadata = "" }) {
+		const reader = this.#readers.find({
+			topic,
+			partition
+		});
+		const details = {
+			topic,
+			partition
+		};
+		if (reader === void 0) throw new MoldauError("INVALID_ARGUMENT", `${topic}/${partition} is not assigned to this member`, details);
+		if (offset < 0n || offset > BigInt(Number.MAX_SAFE_INTEGER)) throw new MoldauError("INVALID_ARGUMENT", `${offset} is not a valid offset`, details);
+		const { place } = reader;
+		const leaderEpoch = place?.offset === Number(offset) ? place.leaderEpoch : -1;
+		return {
+			reader,
+			place: {
+				offset: Number(offset),
+				leaderEpoch
+			},
+			metadata
+		};
+	}
+};
 // packages/client/src/group/member-protocol.ts
 const LEAVE_TIMEOUT_MS$1 = 2e3;
 function codeOf$1({ errorCode }) {
@@ -20981,8 +21203,9 @@ var Committer = class {
 		this.#member = of.member;
 		this.#refused = of.refused;
 	}
-	isCommitted(reader, offset) {
-		this.#committed.set(reader, offset);
+	isCommitted(reader, place) {
+		this.#committed.set(reader, place.offset);
+		this.#readers.uncommitted.committed(reader, place);
 	}
 	processed(readers) {
 		return readers.flatMap((reader) => {
@@ -21037,7 +21260,8 @@ var Committer = class {
 		}
 	}
 	#checkOwned(commits) {
-		const lost = commits.find(({ reader }) => !this.#readers.has(reader))?.reader;
+		const isMember = this.#member().generation >= 0;
+		const lost = commits.find(({ reader }) => !(isMember && this.#readers.has(reader)))?.reader;
 		if (lost === void 0) return;
 		const { topic, partition } = lost;
 		throw groupError("ILLEGAL_GENERATION", this.#coordinator.groupId, {
@@ -21049,11 +21273,6 @@ var Committer = class {
 		const { groupId } = this.#coordinator;
 		const { isSettled: wasSettled, ...member } = this.#member();
 		const now = commits.slice(0, OFFSETS_PER_REQUEST);
-		const wait = groupError("REBALANCE_IN_PROGRESS", groupId, { retriable: true });
-		if (member.generation < 0) return {
-			left: commits,
-			failure: wait
-		};
 		let codes;
 		try {
 			codes = await this.#send({
@@ -21073,7 +21292,7 @@ var Committer = class {
 		for (const [index, each] of now.entries()) {
 			const number = codes[index] ?? 0;
 			if (number === 0) {
-				if (limits.transaction === void 0) this.#committed.set(each.reader, each.place.offset);
+				if (limits.transaction === void 0) this.isCommitted(each.reader, each.place);
 				continue;
 			}
 			failed.push(each);
@@ -21493,6 +21712,11 @@ const CODEC_MASK = 7;
 const APPEND_TIME_BIT = 8;
 const TRANSACTIONAL_BIT = 16;
 const CONTROL_BIT = 32;
+const NO_PRODUCER = {
+	producerId: -1,
+	producerEpoch: -1,
+	baseSequence: -1
+};
 function batchEndOffset(header) {
 	return header.baseOffset + header.lastOffsetDelta + 1;
 }
@@ -21516,13 +21740,19 @@ function batchAttributes(flags) {
 	return (flags.transactional ? TRANSACTIONAL_BIT : 0) | (flags.control ? CONTROL_BIT : 0);
 }
 function parseBatchHeader(bytes, position = 0) {
+	const header = readBatchHeader(bytes, position);
+	const fault = headerFault(header);
+	if (fault !== void 0) throw new MalformedBytesError(fault);
+	return header;
+}
+function readBatchHeader(bytes, position) {
 	const left = bytes.length - position;
 	if (position < 0 || left < 61) throw new MalformedBytesError(`a batch header has 61 bytes, ${left} are left`);
 	const view = new DataView(bytes.buffer, bytes.byteOffset + position, left);
 	const magic = view.getInt8(MAGIC_AT);
 	if (magic !== 2) throw new MalformedBytesError(`a batch has magic ${magic}; only version 2 is accepted`);
 	const header = {
-		baseOffset: int64$1(view, BASE_OFFSET_AT),
+		baseOffset: roundedInt64(view, BASE_OFFSET_AT),
 		sizeBytes: view.getInt32(LENGTH_AT) + 12,
 		leaderEpoch: view.getInt32(LEADER_EPOCH_AT),
 		crc: view.getUint32(CRC_AT),
@@ -21530,23 +21760,21 @@ function parseBatchHeader(bytes, position = 0) {
 		lastOffsetDelta: view.getInt32(LAST_OFFSET_DELTA_AT),
 		baseTimestamp: roundedInt64(view, BASE_TIMESTAMP_AT),
 		maxTimestamp: roundedInt64(view, MAX_TIMESTAMP_AT),
-		producerId: int64$1(view, PRODUCER_ID_AT),
+		producerId: roundedInt64(view, PRODUCER_ID_AT),
 		producerEpoch: view.getInt16(PRODUCER_EPOCH_AT),
 		baseSequence: view.getInt32(BASE_SEQUENCE_AT),
 		recordCount: view.getInt32(RECORD_COUNT_AT)
 	};
-	const fault = headerFault(header, left);
-	if (fault !== void 0) throw new MalformedBytesError(fault);
+	if (header.sizeBytes < 61 || header.sizeBytes > left) throw new MalformedBytesError(`a batch of ${header.sizeBytes} bytes, ${left} are left`);
 	return header;
 }
-function headerFault(header, left) {
-	const { baseOffset, sizeBytes, lastOffsetDelta, recordCount, producerId, producerEpoch, baseSequence } = header;
-	if (sizeBytes < 61 || sizeBytes > left) return `a batch of ${sizeBytes} bytes, ${left} are left`;
+function headerFault(header) {
+	const { baseOffset, lastOffsetDelta, recordCount, producerId, producerEpoch, baseSequence } = header;
 	if (baseOffset < 0 || !Number.isSafeInteger(batchEndOffset(header))) return `a base offset of ${baseOffset}`;
 	if (lastOffsetDelta < 0) return `a last offset delta of ${lastOffsetDelta}`;
 	if (recordCount < 0 || recordCount > lastOffsetDelta + 1) return `${recordCount} records up to delta ${lastOffsetDelta}`;
 	if (header.leaderEpoch < -1) return `a leader epoch of ${header.leaderEpoch}`;
-	if (producerId < -1) return `a producer id of ${producerId}`;
+	if (producerId < -1 || !Number.isSafeInteger(producerId)) return `a producer id of ${producerId}`;
 	if (producerId === -1) return void 0;
 	if (producerEpoch < 0) return `producer ${producerId} with epoch ${producerEpoch}`;
 	const needsSequence = !isControl(header) && !isTransactional(header);
@@ -21590,11 +21818,6 @@ function writeInt64(view, at, value) {
 }
 function roundedInt64(view, at) {
 	return view.getInt32(at) * 2 ** 32 + view.getUint32(at + 4);
-}
-function int64$1(view, at) {
-	const value = roundedInt64(view, at);
-	if (!Number.isSafeInteger(value)) throw new MalformedBytesError(`a number of a batch header does not fit 53 bits`);
-	return value;
 }
 // packages/records/src/record.ts
 const HEADER_BYTES_MIN = 2;
@@ -21643,27 +21866,20 @@ function readHeaders(reader, end) {
 	for (let index = 0; index < count; index++) {
 		const name = reader.bytes(reader.varint());
 		headers.push({
-			name: decodeName(name),
+			name: utf8DecodeLossy(name),
 			value: readNullable(reader)
 		});
 	}
 	return headers;
 }
-function decodeName(bytes) {
-	try {
-		return utf8Decode(bytes);
-	} catch (error) {
-		throw new MalformedBytesError("the name of a record header is not UTF-8", { cause: error });
-	}
-}
 function recordBodyBytes(record, names) {
 	let bytes = 1 + varlongSize(record.timestampDelta) + varlongSize(record.offsetDelta);
-	bytes += nullableBytes(record.key) + nullableBytes(record.value) + varlongSize(record.headers.length);
-	for (const [index, header] of record.headers.entries()) bytes += nullableBytes(names[index] ?? null) + nullableBytes(header.value);
+	bytes += nullableBytes(record.key?.length) + nullableBytes(record.value?.length) + varlongSize(record.headers.length);
+	for (const [index, header] of record.headers.entries()) bytes += nullableBytes(names[index]?.length) + nullableBytes(header.value?.length);
 	return bytes;
 }
-function nullableBytes(value) {
-	return value === null ? 1 : varlongSize(value.length) + value.length;
+function nullableBytes(length = -1) {
+	return varlongSize(length) + Math.max(0, length);
 }
 function writeNullable(writer, value) {
 	if (value === null) writer.varlong(-1);
@@ -21675,11 +21891,6 @@ function readNullable(reader) {
 	return length === -1 ? null : reader.bytes(length);
 }
 // packages/records/src/batch-builder.ts
-const NO_PRODUCER = {
-	producerId: -1,
-	producerEpoch: -1,
-	baseSequence: -1
-};
 const CAPACITY_INITIAL = 1024;
 const TIMESTAMP_END_MS = 2 ** 52 - 1;
 var BatchBuilder = class {
@@ -21801,31 +22012,36 @@ function wholeBatchesBytes(bytes) {
 }
 // packages/records/src/compression/growing-bytes.ts
 const CAPACITY_MIN = 16384;
+const LAST_GROWTH_MAX = 16;
 const SHORT_BYTES = 32;
 var GrowingBytes = class {
 	#bytesMax;
-	bytes;
+	#bytes;
+	view;
 	length = 0;
-	constructor(bytesMax, expected) {
+	constructor(bytesMax, first) {
 		this.#bytesMax = bytesMax;
-		this.bytes = new Uint8Array(Math.min(bytesMax, Math.max(CAPACITY_MIN, expected)));
+		this.#bytes = typeof first === "number" ? new Uint8Array(Math.min(bytesMax, Math.max(CAPACITY_MIN, first))) : first;
+		this.view = viewOf(this.#bytes);
 	}
 	reserve(count) {
 		const wanted = this.length + count;
-		if (wanted > this.#bytesMax) throw new MalformedBytesError(`more than ${this.#bytesMax} bytes when decompressed`);
-		if (wanted <= this.bytes.length) return;
-		const grown = new Uint8Array(Math.min(this.#bytesMax, Math.max(wanted, 2 * this.bytes.length)));
-		grown.set(this.bytes.subarray(0, this.length));
-		this.bytes = grown;
+		if (wanted <= this.#bytes.length) return;
+		if (wanted > this.#bytesMax) throw new ExpansionError(this.#bytesMax);
+		const isNearLimit = wanted * LAST_GROWTH_MAX >= this.#bytesMax;
+		const grown = new Uint8Array(isNearLimit ? this.#bytesMax : Math.max(wanted, 2 * this.#bytes.length));
+		grown.set(this.finish());
+		this.#bytes = grown;
+		this.view = viewOf(grown);
 	}
 	byte(value) {
-		if (this.length === this.bytes.length) this.reserve(1);
-		this.bytes[this.length++] = value;
+		this.reserve(1);
+		this.#bytes[this.length++] = value;
 	}
 	append(source, start = 0, end = source.length) {
 		const count = end - start;
 		this.reserve(count);
-		const { bytes, length } = this;
+		const [bytes, length] = [this.#bytes, this.length];
 		if (count > SHORT_BYTES) bytes.set(source.subarray(start, end), length);
 		else for (let index = 0; index < count; index++) bytes[length + index] = source[start + index] ?? 0;
 		this.length += count;
@@ -21834,15 +22050,18 @@ var GrowingBytes = class {
 		const from = this.length - distance;
 		if (distance <= 0 || from < 0) throw new MalformedBytesError(`a repetition from ${distance} bytes ago`);
 		this.reserve(count);
-		const { bytes, length } = this;
-		if (distance >= count && count > SHORT_BYTES) bytes.copyWithin(length, from, from + count);
-		else for (let index = 0; index < count; index++) bytes[length + index] = bytes[from + index] ?? 0;
+		const [bytes, length] = [this.#bytes, this.length];
+		if (count <= SHORT_BYTES) for (let index = 0; index < count; index++) bytes[length + index] = bytes[from + index] ?? 0;
+		else for (let done = 0; done < count; done += distance + done) bytes.copyWithin(length + done, from, from + Math.min(distance + done, count - done));
 		this.length += count;
 	}
 	finish() {
-		return this.bytes.subarray(0, this.length);
+		return this.#bytes.subarray(0, this.length);
 	}
 };
+function viewOf(bytes) {
+	return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+}
 // packages/records/src/compression/matches.ts
 function newHashTable() {
 	return /* @__PURE__ */ new Int32Array(16384);
@@ -21862,23 +22081,96 @@ function skippableFrameEnd(view, start) {
 	if (start + 8 > view.byteLength || view.getUint32(start, true) >>> 4 !== MAGIC$3) return void 0;
 	return start + 8 + view.getUint32(start + 4, true);
 }
+// packages/records/src/compression/strides.ts
+const STRIDE_BYTES = 16;
+const DISTANCE_MIN = 4;
+const MATCH_BYTES_MAX = 128;
+const SNAPPY_LITERAL_BYTES_MAX = 60;
+function lz4InStrides(view, start, end, out, room) {
+	const target = out.view;
+	const lastPosition = end - 32;
+	const lastLength = Math.min(target.byteLength, room.end) - STRIDE_BYTES - MATCH_BYTES_MAX;
+	const floor = room.start;
+	let { length } = out;
+	let position = start;
+	while (position < lastPosition && length < lastLength) {
+		const token = view.getUint8(position);
+		const literals = token >>> 4;
+		if (literals === 15) break;
+		let next = position + 3 + literals;
+		const distance = view.getUint16(next - 2, true);
+		const to = length + literals;
+		let matchBytes = (token & 15) + 4;
+		if ((token & 15) === 15) matchBytes += view.getUint8(next++);
+		if (matchBytes > MATCH_BYTES_MAX || distance < DISTANCE_MIN || to - distance < floor) break;
+		copyStride(view, position + 1, target, length);
+		length = to + matchBytes;
+		copyStride(target, to - distance, target, to);
+		for (let at = to + STRIDE_BYTES; at < length; at += STRIDE_BYTES) copyStride(target, at - distance, target, at);
+		position = next;
+	}
+	out.length = length;
+	return position;
+}
+function snappyInStrides(view, start, end, out, outStart) {
+	const target = out.view;
+	const lastPosition = end - SNAPPY_LITERAL_BYTES_MAX - STRIDE_BYTES;
+	const lastLength = target.byteLength - MATCH_BYTES_MAX;
+	let { length } = out;
+	let position = start;
+	while (position < lastPosition && length < lastLength) {
+		const tag = view.getUint8(position);
+		const kind = tag & 3;
+		let count = (tag >>> 2) + 1;
+		if (kind === 0) {
+			if (count > SNAPPY_LITERAL_BYTES_MAX) break;
+			for (let at = 0; at < count; at += STRIDE_BYTES) copyStride(view, position + 1 + at, target, length + at);
+			position += 1 + count;
+		} else {
+			let distance = view.getUint16(position + 1, true);
+			if (kind === 1) {
+				count = (tag >>> 2 & 7) + 4;
+				distance = tag >>> 5 << 8 | distance & 255;
+			}
+			if (kind === 3 || distance < DISTANCE_MIN || length - distance < outStart) break;
+			for (let at = length; at < length + count; at += STRIDE_BYTES) copyStride(target, at - distance, target, at);
+			position += 1 + kind;
+		}
+		length += count;
+	}
+	out.length = length;
+	return position;
+}
+function copyStride(source, from, target, to) {
+	target.setInt32(to, source.getInt32(from, true), true);
+	target.setInt32(to + 4, source.getInt32(from + 4, true), true);
+	target.setInt32(to + 8, source.getInt32(from + 8, true), true);
+	target.setInt32(to + 12, source.getInt32(from + 12, true), true);
+}
 // packages/records/src/compression/xxhash32.ts
 const PRIME_1 = 2654435761;
 const PRIME_2 = 2246822519;
 const PRIME_3 = 3266489917;
 const PRIME_4 = 668265263;
 const PRIME_5 = 374761393;
-function xxhash32Short(bytes) {
-	let hash = PRIME_5 + bytes.length | 0;
-	let at = 0;
-	for (; at + 4 <= bytes.length; at += 4) {
-		const four = (bytes[at] ?? 0) | (bytes[at + 1] ?? 0) << 8 | (bytes[at + 2] ?? 0) << 16 | (bytes[at + 3] ?? 0) << 24;
-		hash = Math.imul(rotated(hash + Math.imul(four, PRIME_3) | 0, 17), PRIME_4);
-	}
+const STRIPE_BYTES = 16;
+function xxhash32(bytes) {
+	const view = viewOf(bytes);
+	let at = bytes.length - bytes.length % STRIPE_BYTES;
+	let hash = (at === 0 ? PRIME_5 : stripesHash(view, at)) + bytes.length | 0;
+	for (; at + 4 <= bytes.length; at += 4) hash = Math.imul(rotated(hash + Math.imul(view.getInt32(at, true), PRIME_3) | 0, 17), PRIME_4);
 	for (; at < bytes.length; at++) hash = Math.imul(rotated(hash + Math.imul(bytes[at] ?? 0, PRIME_5) | 0, 11), PRIME_1);
 	hash = Math.imul(hash ^ hash >>> 15, PRIME_2);
 	hash = Math.imul(hash ^ hash >>> 13, PRIME_3);
 	return (hash ^ hash >>> 16) >>> 0;
+}
+function stripesHash(view, end) {
+	const lane = (seed, start) => {
+		let sum = seed | 0;
+		for (let at = start; at < end; at += STRIPE_BYTES) sum = Math.imul(rotated(sum + Math.imul(view.getInt32(at, true), PRIME_2) | 0, 13), PRIME_1);
+		return sum;
+	};
+	return rotated(lane(4901258280, 0), 1) + rotated(lane(PRIME_2, 4), 7) + rotated(lane(0, 8), 12) + rotated(lane(-2654435761, 12), 18);
 }
 function rotated(value, bits) {
 	return value << bits | value >>> 32 - bits;
@@ -21906,13 +22198,13 @@ const MATCH_END_MARGIN = 5;
 const TRIES_MAX = 256;
 const LEVEL_MAX = 17;
 const STEP_BYTES$1 = 262144;
-function* decompressLz4(bytes, bytesMax) {
-	const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-	const out = new GrowingBytes(bytesMax, 2 * bytes.length);
+function* decompressLz4(bytes, { bytesMax, buffer, isStrict = false }) {
+	const view = viewOf(bytes);
+	const out = new GrowingBytes(bytesMax, buffer ?? 2 * bytes.length);
 	let nextStep = STEP_BYTES$1;
 	let position = 0;
 	do {
-		position = skippableFrameEnd(view, position) ?? (yield* decompressFrame(bytes, view, position, out));
+		position = skippableFrameEnd(view, position) ?? (yield* decompressFrame(bytes, view, position, out, isStrict));
 		if (position > bytes.length) throw new MalformedBytesError("a frame of LZ4 is cut");
 		if (position < nextStep) continue;
 		nextStep = position + STEP_BYTES$1;
@@ -21920,28 +22212,38 @@ function* decompressLz4(bytes, bytesMax) {
 	} while (position < bytes.length);
 	return out.finish();
 }
-function* decompressFrame(bytes, view, start, out) {
+function* decompressFrame(bytes, view, start, out, isStrict) {
 	const frame = readFrameHeader(bytes, view, start);
 	const outStart = out.length;
 	let nextStep = start + outStart + STEP_BYTES$1;
 	for (let position = frame.blocksAt;;) {
-		if (position + 4 > bytes.length) throw new MalformedBytesError("a frame of LZ4 is cut");
-		const size = view.getUint32(position, true);
+		const size = blockSizeAt(view, position, frame);
 		position += 4;
 		if (size === 0) return position + (frame.hasContentChecksum ? 4 : 0);
-		const length = size % STORED;
-		if (length > frame.blockBytes || position + length > bytes.length) throw new MalformedBytesError(`a block of LZ4 has ${length} bytes`);
-		const block = bytes.subarray(position, position + length);
-		const end = out.length + frame.blockBytes;
-		if (size >= STORED) out.append(block);
-		else decompressBlock$1(block, out, frame.isIndependent ? out.length : outStart);
-		if (out.length > end) throw new MalformedBytesError("a block of LZ4 is larger than its frame says");
+		const length = size & 2147483647;
+		const room = {
+			start: frame.isIndependent ? out.length : outStart,
+			end: out.length + frame.blockBytes
+		};
+		if (size >= STORED) out.append(bytes, position, position + length);
+		else if (!decompressBlock(bytes, view, {
+			start: position,
+			end: position + length
+		}, out, room) && isStrict) throw new MalformedBytesError(`a block of LZ4 does not end with ${MATCH_END_MARGIN} literals`);
 		position += length + (frame.hasBlockChecksum ? 4 : 0);
 		const done = position + out.length;
 		if (done < nextStep) continue;
 		nextStep = done + STEP_BYTES$1;
 		yield;
 	}
+}
+function blockSizeAt(view, position, frame) {
+	if (position + 4 > view.byteLength) throw new MalformedBytesError("a frame of LZ4 is cut");
+	const size = view.getUint32(position, true);
+	const length = size & 2147483647;
+	const end = position + 4 + length + (size !== 0 && frame.hasBlockChecksum ? 4 : 0);
+	if (length > frame.blockBytes || end > view.byteLength) throw new MalformedBytesError(`a block of LZ4 has ${length} bytes`);
+	return size;
 }
 function readFrameHeader(bytes, view, start) {
 	if (bytes.length < start + 7 || view.getUint32(start, true) !== MAGIC$2) throw new MalformedBytesError("no frame of LZ4");
@@ -21961,34 +22263,32 @@ function readFrameHeader(bytes, view, start) {
 	};
 }
 function checksumOf(descriptor) {
-	return xxhash32Short(descriptor) >>> 8 & 255;
+	return xxhash32(descriptor) >>> 8 & 255;
 }
-function decompressBlock$1(block, out, start) {
-	for (let position = 0; position < block.length;) {
-		const token = block[position++] ?? 0;
+function decompressBlock(bytes, view, block, out, room) {
+	const { end } = block;
+	const outStart = out.length;
+	for (let position = block.start; position < end;) {
+		position = lz4InStrides(view, position, end, out, room);
+		const token = bytes[position++] ?? 0;
 		let literals = token >>> 4;
-		if (literals === 15) [literals, position] = longer(block, position, literals);
-		if (position + literals > block.length) throw new MalformedBytesError("literals of LZ4 are cut");
-		out.append(block, position, position + literals);
+		if (literals === 15) for (let more = 255; more === 255; literals += more) more = bytes[position++] ?? 0;
+		if (position + literals > end) throw new MalformedBytesError("literals of LZ4 are cut");
+		if (out.length + literals > room.end) throw new MalformedBytesError("a block of LZ4 is larger than its frame says");
+		out.append(bytes, position, position + literals);
 		position += literals;
-		if (position === block.length) return;
-		if (position + 2 > block.length) throw new MalformedBytesError("a match of LZ4 is cut");
-		const distance = (block[position] ?? 0) | (block[position + 1] ?? 0) << 8;
+		if (position === end) return literals >= MATCH_END_MARGIN || literals === out.length - outStart;
+		if (position + 2 > end) throw new MalformedBytesError("a match of LZ4 is cut");
+		const distance = view.getUint16(position, true);
 		position += 2;
 		let length = (token & 15) + MATCH_BYTES_MIN$1;
-		if ((token & 15) === 15) [length, position] = longer(block, position, length);
-		if (distance > out.length - start) throw new MalformedBytesError("a match of LZ4 begins before its block");
+		if ((token & 15) === 15) for (let more = 255; more === 255; length += more) more = bytes[position++] ?? 0;
+		if (position > end) throw new MalformedBytesError("a match of LZ4 is cut");
+		if (distance > out.length - room.start) throw new MalformedBytesError("a match of LZ4 begins before its block");
+		if (out.length + length > room.end) throw new MalformedBytesError("a block of LZ4 is larger than its frame says");
 		out.repeat(distance, length);
 	}
-}
-function longer(block, begin, length) {
-	let sum = length;
-	for (let position = begin; position < block.length; position++) {
-		const byte = block[position] ?? 0;
-		sum += byte;
-		if (byte < 255) return [sum, position + 1];
-	}
-	throw new MalformedBytesError("a length of LZ4 is cut");
+	return false;
 }
 function* compressLz4(bytes, level) {
 	const out = new GrowingBytes(Number.MAX_SAFE_INTEGER, bytes.length);
@@ -22087,94 +22387,97 @@ const MAGIC$1 = Uint8Array.of(130, 83, 78, 65, 80, 80, 89, 0);
 const FRAME_HEADER_BYTES = 16;
 const VERSION = 1;
 const BLOCK_BYTES = 32768;
-const RATIO_MAX$1 = 22;
+const RATIO_MAX = 22;
 const STEP_BYTES = 262144;
 const MATCH_BYTES_MIN = 4;
 const COPY_BYTES_MAX = 64;
-function* decompressSnappy(bytes, bytesMax) {
-	const blocks = isFramed(bytes) ? framedBlocks(bytes) : [bytes];
-	const lengths = blocks.map((block) => lengthOf(block));
-	const total = lengths.reduce((sum, { value }) => sum + value, 0);
-	if (total > bytesMax) throw new MalformedBytesError(`${total} bytes when decompressed, at most ${bytesMax} are allowed`);
-	const out = new GrowingBytes(total, total);
-	let end = 0;
+function* decompressSnappy(bytes, { bytesMax, buffer }) {
+	const view = viewOf(bytes);
+	const out = new GrowingBytes(bytesMax, buffer ?? 2 * bytes.length);
+	const isFramed = isFrameAt(bytes, 0);
 	let nextStep = STEP_BYTES;
-	for (const [index, block] of blocks.entries()) {
-		const { value = 0, position = 0 } = lengths[index] ?? {};
-		end += value;
-		yield* decompressBlock(block, position, out);
-		if (out.length !== end) throw new MalformedBytesError(`a block of snappy gives ${out.length} bytes, not ${end}`);
-		if (out.length < nextStep) continue;
-		nextStep = out.length + STEP_BYTES;
-		yield;
-	}
+	let position = 0;
+	do {
+		const block = isFramed ? framedBlockAt(bytes, view, position) : blockOf(bytes, 0, bytes.length);
+		const outStart = out.length;
+		if (outStart + block.plainBytes > bytesMax) throw new ExpansionError(bytesMax);
+		out.reserve(block.plainBytes);
+		position = block.start;
+		do {
+			position = decompressPart(bytes, view, {
+				...block,
+				start: position
+			}, out, outStart);
+			if (position + out.length < nextStep) continue;
+			nextStep = position + out.length + STEP_BYTES;
+			yield;
+		} while (position < block.end);
+		if (out.length - outStart !== block.plainBytes) throw new MalformedBytesError(`a block of snappy gives ${out.length - outStart} bytes, not ${block.plainBytes}`);
+	} while (position < bytes.length);
 	return out.finish();
 }
-function isFramed(bytes) {
-	return bytes.length >= FRAME_HEADER_BYTES && MAGIC$1.every((byte, index) => bytes[index] === byte);
+function isFrameAt(bytes, position) {
+	return position + FRAME_HEADER_BYTES <= bytes.length && MAGIC$1.every((byte, index) => bytes[position + index] === byte);
 }
-function framedBlocks(bytes) {
-	const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-	const blocks = [];
-	for (let position = FRAME_HEADER_BYTES; position < bytes.length;) {
-		if (isFramed(bytes.subarray(position))) {
-			position += FRAME_HEADER_BYTES;
-			continue;
-		}
-		const size = position + 4 <= bytes.length ? view.getInt32(position) : -1;
-		position += 4;
-		if (size < 0 || position + size > bytes.length) throw new MalformedBytesError("a block of snappy is cut");
-		blocks.push(bytes.subarray(position, position + size));
-		position += size;
+function framedBlockAt(bytes, view, position) {
+	if (isFrameAt(bytes, position)) {
+		const end = position + FRAME_HEADER_BYTES;
+		return {
+			start: end,
+			end,
+			plainBytes: 0
+		};
 	}
-	return blocks;
+	const start = position + 4;
+	const size = start <= bytes.length ? view.getInt32(position) : -1;
+	if (size < 0 || start + size > bytes.length) throw new MalformedBytesError("a block of snappy is cut");
+	return blockOf(bytes, start, start + size);
 }
-function lengthOf(block) {
-	let value = 0;
-	for (let position = 0; position < 5; position++) {
-		const byte = block[position];
-		if (byte === void 0) break;
-		value += (byte & 127) * 2 ** (7 * position);
-		if (byte < 128) {
-			if (value > block.length * RATIO_MAX$1) throw new MalformedBytesError(`${block.length} bytes of snappy cannot become ${value}`);
-			return {
-				value,
-				position: position + 1
-			};
-		}
+function blockOf(bytes, start, end) {
+	let plainBytes = 0;
+	for (let position = start; position < Math.min(end, start + 5); position++) {
+		const byte = bytes[position] ?? 0;
+		plainBytes += (byte & 127) * 2 ** (7 * (position - start));
+		if (byte >= 128) continue;
+		if (plainBytes > (end - start) * RATIO_MAX) throw new MalformedBytesError(`${end - start} bytes of snappy cannot become ${plainBytes}`);
+		return {
+			start: position + 1,
+			end,
+			plainBytes
+		};
 	}
 	throw new MalformedBytesError("a block of snappy does not say how long it is");
 }
-function* decompressBlock(block, begin, out) {
-	let nextStep = out.length + STEP_BYTES;
-	const start = out.length;
-	for (let position = begin; position < block.length;) {
-		const tag = block[position++] ?? 0;
+function decompressPart(bytes, view, rest, out, outStart) {
+	const { end } = rest;
+	const stepEnd = out.length + STEP_BYTES;
+	let position = rest.start;
+	while (position < end && out.length < stepEnd) {
+		position = snappyInStrides(view, position, Math.min(end, rest.start + STEP_BYTES), out, outStart);
+		const tag = bytes[position++] ?? 0;
 		const kind = tag & 3;
 		if (kind === 0) {
 			const short = tag >>> 2;
 			const extra = short < 60 ? 0 : short - 59;
-			const length = (extra === 0 ? short : littleEndian(block, position, extra)) + 1;
+			const length = (extra === 0 ? short : littleEndian(bytes, position, extra)) + 1;
 			position += extra;
-			if (position + length > block.length) throw new MalformedBytesError("a literal of snappy is cut");
-			out.append(block, position, position + length);
+			if (position + length > end) throw new MalformedBytesError("a literal of snappy is cut");
+			out.append(bytes, position, position + length);
 			position += length;
 		} else {
 			const extra = kind === 3 ? 4 : kind;
-			const low = littleEndian(block, position, extra);
+			if (position + extra > end) throw new MalformedBytesError("a copy of snappy is cut");
+			const low = littleEndian(bytes, position, extra);
 			position += extra;
 			const length = kind === 1 ? (tag >>> 2 & 7) + 4 : (tag >>> 2) + 1;
 			const distance = kind === 1 ? (tag >>> 5) * 256 + low : low;
-			if (distance > out.length - start) throw new MalformedBytesError("a copy of snappy begins before its block");
+			if (distance > out.length - outStart) throw new MalformedBytesError("a copy of snappy begins before its block");
 			out.repeat(distance, length);
 		}
-		if (out.length < nextStep) continue;
-		nextStep = out.length + STEP_BYTES;
-		yield;
 	}
+	return position;
 }
 function littleEndian(bytes, position, count) {
-	if (position + count > bytes.length) throw new MalformedBytesError("a length of snappy is cut");
 	let value = 0;
 	for (let index = count - 1; index >= 0; index--) value = value * 256 + (bytes[position + index] ?? 0);
 	return value;
@@ -22310,33 +22613,40 @@ function codecNumber(codec) {
 	for (const [number, each] of CODECS) if (each === codec) return number;
 	return 0;
 }
-const MIB = 1048576;
-const DECOMPRESSED_BYTES_MAX = 128 * MIB;
-const ANY_RATIO_BYTES = 4 * MIB;
-const RATIO_MAX = 250;
-function decompressedBytesMax(compressedBytes) {
-	return Math.min(DECOMPRESSED_BYTES_MAX, Math.max(ANY_RATIO_BYTES, RATIO_MAX * compressedBytes));
-}
-function decompress(ports, codec, bytes) {
-	const bytesMax = decompressedBytesMax(bytes.length);
+const DECOMPRESSED_BYTES_MAX = 268435456;
+const JOIN_STEP_BYTES = 1048576;
+function decompress(ports, codec, bytes, decoding = { bytesMax: DECOMPRESSED_BYTES_MAX }) {
+	const { bytesMax } = decoding;
 	switch (codec) {
 		case "gzip": return ports.compression.decompress(codec, bytes, bytesMax);
-		case "zstd": return decompressZstd(ports.compression, bytes, bytesMax);
-		case "snappy": return inSteps(decompressSnappy(bytes, bytesMax), ports.timers);
-		case "lz4": return inSteps(decompressLz4(bytes, bytesMax), ports.timers);
+		case "zstd": return decompressZstd(ports, bytes, bytesMax);
+		case "snappy": return inSteps(decompressSnappy(bytes, decoding), ports.timers);
+		case "lz4": return inSteps(decompressLz4(bytes, decoding), ports.timers);
 	}
 }
-async function decompressZstd(compression, bytes, bytesMax) {
+async function decompressZstd({ compression, timers }, bytes, bytesMax) {
 	const parts = [];
 	let leftBytes = bytesMax;
 	for (const frame of zstdFrames(bytes)) {
 		const part = await compression.decompress("zstd", frame, leftBytes);
 		leftBytes -= part.length;
-		if (leftBytes < 0) throw new MalformedBytesError(`more than ${bytesMax} bytes when decompressed`);
+		if (leftBytes < 0) throw new ExpansionError(bytesMax);
 		parts.push(part);
 	}
 	const [only] = parts;
-	return parts.length === 1 && only !== void 0 ? only : concatBytes(parts);
+	return parts.length === 1 && only !== void 0 ? only : inSteps(joined$1(parts, bytesMax - leftBytes), timers);
+}
+function* joined$1(parts, sizeBytes) {
+	const bytes = new Uint8Array(sizeBytes);
+	let position = 0;
+	for (const part of parts) {
+		for (let start = 0; start < part.length; start += JOIN_STEP_BYTES) {
+			bytes.set(part.subarray(start, start + JOIN_STEP_BYTES), position + start);
+			yield;
+		}
+		position += part.length;
+	}
+	return bytes;
 }
 function compress(ports, codec, bytes, level) {
 	switch (codec) {
@@ -22699,7 +23009,10 @@ var PartitionChanges = class {
 		const assigned = assign.length === 0 ? [] : await this.#readersOf(assign, isOver);
 		if (isOver()) return false;
 		for (const { reader, committed } of assigned) {
-			if (committed !== void 0) this.#of.committer.isCommitted(reader, committed);
+			if (committed !== void 0) this.#of.committer.isCommitted(reader, {
+				offset: committed,
+				leaderEpoch: -1
+			});
 			reader.withheld = true;
 		}
 		const readers = assigned.map(({ reader }) => reader);
@@ -22857,6 +23170,7 @@ var SubscribedTopics = class {
 const COMMIT_TIMEOUT_MS = 3e4;
 const CLOSE_TIMEOUT_MS$1 = 5e3;
 var GroupMembership = class {
+	commits;
 	#source;
 	#settings;
 	#hooks;
@@ -22895,6 +23209,11 @@ var GroupMembership = class {
 			member: () => this.#committingMember(),
 			refused: (code, generation) => this.#run(this.#member.heard(code, generation, this.#nowMs()))
 		});
+		this.commits = new ApplicationCommits(source, {
+			coordinator: this.#coordinator,
+			committer: this.#committer,
+			readers: hooks.readers
+		});
 		this.#partitions = new PartitionChanges(source, settings, {
 			coordinator: this.#coordinator,
 			committer: this.#committer,
@@ -22924,9 +23243,12 @@ var GroupMembership = class {
 	polled(busySinceMs = Infinity) {
 		this.#busySinceMs = busySinceMs;
 		this.#partitions.handedBack();
-		const isOut = this.#member.state === "out" && this.#protocol.hasJoined && !this.hasFailed;
+		this.#joinIfOut();
+	}
+	#joinIfOut() {
+		const isOut = this.#member.state === "out" && this.#protocol.hasJoined && !this.hasFailed && !this.#isClosing;
 		const nowMs = this.#nowMs();
-		if (isOut && nowMs < busySinceMs + this.#settings.maxPollIntervalMs) this.#run(this.#member.start(nowMs));
+		if (isOut && nowMs < this.#busySinceMs + this.#settings.maxPollIntervalMs) this.#run(this.#member.start(nowMs));
 	}
 	rejoin() {
 		if (!(this.#protocol instanceof ClassicProtocol)) throw new MoldauError("INVALID_ARGUMENT", "with groupProtocol 'consumer' only the coordinator starts rebalances");
@@ -22938,18 +23260,17 @@ var GroupMembership = class {
 	}
 	async commit(offsets, options) {
 		this.throwFailure();
-		const { transaction } = options;
+		const { transaction, timeoutMs = COMMIT_TIMEOUT_MS } = options;
 		if (transaction !== void 0 && this.#settings.autoCommit) throw new MoldauError("INVALID_ARGUMENT", "offsets are committed in transactions only by consumers with autoCommit: false");
 		const signal = new Ending(this.#ending, options.signal);
 		try {
-			if (offsets !== void 0) checkPartitions("offsets", offsets);
-			const commits = offsets === void 0 ? this.#delivered() : offsets.map((each) => this.#asked(each));
-			for (const { reader, place } of commits) this.#hooks.readers.processedUpTo(reader, place);
-			const timeoutMs = options.timeoutMs ?? COMMIT_TIMEOUT_MS;
-			await this.#committer.commit(commits, {
+			if (transaction === void 0) await this.commits.commit(offsets, {
 				timeoutMs,
-				signal,
-				transaction
+				signal
+			});
+			else await this.commits.commitIn(transaction, offsets, {
+				timeoutMs,
+				signal
 			});
 		} finally {
 			signal.unlink();
@@ -23051,38 +23372,7 @@ var GroupMembership = class {
 		if (!await this.#partitions.carryOut(change)) return;
 		this.#hooks.changed();
 		this.#run(this.#member.changed(this.#nowMs()));
-	}
-	#delivered() {
-		return this.#hooks.readers.all.flatMap((reader) => {
-			const place = this.#hooks.readers.delivered(reader);
-			return place === void 0 ? [] : [{
-				reader,
-				place,
-				metadata: ""
-			}];
-		});
-	}
-	#asked({ topic, partition, offset, metadata = "" }) {
-		const reader = this.#hooks.readers.find({
-			topic,
-			partition
-		});
-		const details = {
-			topic,
-			partition
-		};
-		if (reader === void 0) throw new MoldauError("INVALID_ARGUMENT", `${topic}/${partition} is not assigned to this member`, details);
-		if (offset < 0n || offset > BigInt(Number.MAX_SAFE_INTEGER)) throw new MoldauError("INVALID_ARGUMENT", `${offset} is not a valid offset`, details);
-		const { place } = reader;
-		const leaderEpoch = place?.offset === Number(offset) ? place.leaderEpoch : -1;
-		return {
-			reader,
-			place: {
-				offset: Number(offset),
-				leaderEpoch
-			},
-			metadata
-		};
+		this.#joinIfOut();
 	}
 	#committingMember() {
 		const { memberId, generation, isSettled } = this.#member;
@@ -23108,6 +23398,7 @@ var GroupMembership = class {
 			reader.topicId = topicId;
 			if (!isAnother) continue;
 			reader.seek("earliest");
+			reader.position = 0;
 			readers.restart(reader);
 		}
 	}
@@ -23469,7 +23760,7 @@ var RecordRun = class {
 		for (this.#start(); this.#lanes.runningCount > 0; this.#start()) await this.#parts.nextEvent();
 		this.#ending.unlink();
 		const { readers, membership } = this.#parts;
-		for (const reader of readers.all) if (readers.takenCount(reader) > 0) readers.rewind(reader);
+		readers.rewindTaken();
 		await membership?.autoCommit();
 		if (this.#failure !== void 0) throw this.#failure.error;
 	}
@@ -23487,18 +23778,16 @@ var RecordRun = class {
 		this.#ending.unlink();
 		if (this.#failure !== void 0) throw this.#failure.error;
 		throwIfAborted(this.#parts.ending);
-		const held = this.#held ?? [];
-		if (held.every(({ isDropped }) => !isDropped)) return held.length;
-		throw new MoldauError("ILLEGAL_GENERATION", "a partition was lost or has another position, so its records must be handled again", { retriable: true });
+		return this.#held?.length ?? 0;
 	}
-	release(committed) {
+	release(isCommitted) {
 		const { readers, membership } = this.#parts;
 		for (const record of this.#held ?? []) {
-			record.isProcessed = committed;
+			record.isProcessed = isCommitted;
 			record.isBusy = false;
 		}
-		for (const reader of new Set(this.#held?.map((record) => record.reader))) if (committed) readers.settled(reader);
-		else readers.rewind(reader);
+		if (isCommitted) for (const reader of new Set(this.#held?.map((record) => record.reader))) readers.settled(reader);
+		else if (membership?.commits.isInDoubt !== true) readers.rewindTaken();
 		membership?.polled();
 	}
 	#isFull(nowMs) {
@@ -23585,11 +23874,20 @@ var RecordRun = class {
 				record.isProcessed = true;
 				break;
 			}
+			const { topic, partition, offset } = message;
+			if (this.#held === void 0 && isLoss(failure.error) && !readers.has(record.reader)) {
+				ports.logger.warn("consumer.handler_failed", {
+					topic,
+					partition,
+					offset: Number(offset),
+					err: failure.error
+				});
+				break;
+			}
 			if (attempts > retries) {
 				this.#fail(failure.error);
 				break;
 			}
-			const { topic, partition, offset } = message;
 			const waitMs = retryWaitMs(this.#settings, attempts);
 			const fields = {
 				topic,
@@ -23635,40 +23933,52 @@ function isLoss(error) {
 }
 // packages/client/src/consumer/exactly-once.ts
 async function runInTransactions(parts, settings, of) {
-	const { signal } = settings;
+	const { ports } = parts;
 	let failures = 0;
-	while (signal?.aborted !== true) {
-		const runs = [];
-		try {
-			await of.producer.transaction(async (transaction) => {
-				const run = new RecordRun(parts, settings, (message) => of.handler(message, transaction));
-				runs.push(run);
-				if (await run.runTransaction() > 0) await transaction.commitOffsets(of.consumer);
-			});
-			for (const run of runs) run.release(true);
+	while (await parts.recover()) {
+		const failure = await runTransaction(parts, settings, of);
+		if (failure === void 0) {
 			failures = 0;
-		} catch (error) {
-			const isCommitted = await isCommittedAfterAll(error, of.producer);
-			for (const run of runs) run.release(isCommitted);
-			if (isCommitted || isLoss(error)) continue;
-			if (parts.ending.aborted || ++failures > settings.retries) throw error;
-			const { ports } = parts;
-			const waitMs = retryWaitMs(settings, failures);
-			ports.logger.warn("consumer.transaction_failed", {
-				attempts: failures,
-				waitMs,
-				err: error
-			});
-			const ending = new Ending(signal, parts.ending);
-			await delay(ports.timers, waitMs, ending).catch(() => void 0);
-			ending.unlink();
+			continue;
 		}
+		const { error, isHandled } = failure;
+		if (isHandled && error instanceof MoldauError && error.code === "OUTCOME_UNKNOWN") {
+			ports.logger.warn("consumer.commit_unanswered", { err: error });
+			await of.producer.transaction(() => void 0);
+			continue;
+		}
+		if (!(isHandled && isLoss(error))) failures++;
+		if (parts.ending.aborted || failures > settings.retries) throw error;
+		const waitMs = retryWaitMs(settings, Math.max(failures, 1));
+		ports.logger.warn("consumer.transaction_failed", {
+			attempts: failures,
+			waitMs,
+			err: error
+		});
+		const ending = new Ending(settings.signal, parts.ending);
+		await delay(ports.timers, waitMs, ending).catch(() => void 0);
+		ending.unlink();
 	}
 }
-async function isCommittedAfterAll(error, producer) {
-	if (!(error instanceof MoldauError && error.code === "OUTCOME_UNKNOWN")) return false;
-	await producer.transaction(() => void 0);
-	return true;
+async function runTransaction(parts, settings, of) {
+	let run;
+	let isHandled = false;
+	try {
+		await of.producer.transaction(async (transaction) => {
+			run = new RecordRun(parts, settings, (message) => of.handler(message, transaction));
+			const count = await run.runTransaction();
+			isHandled = true;
+			if (count > 0) await transaction.commitOffsets(of.consumer);
+		});
+		run?.release(true);
+		return;
+	} catch (error) {
+		run?.release(false);
+		return {
+			error,
+			isHandled
+		};
+	}
 }
 // packages/client/src/consumer/fetch-stream.ts
 var FetchStream = class {
@@ -23676,7 +23986,7 @@ var FetchStream = class {
 	#onClose;
 	#stream;
 	#subscriptions = /* @__PURE__ */ new Map();
-	#subscriptionNext = 1;
+	#numbers = new WrappingNumbers();
 	#subscribe = [];
 	#unsubscribe = [];
 	#credit = /* @__PURE__ */ new Map();
@@ -23695,7 +24005,7 @@ var FetchStream = class {
 	}
 	subscribe(wanted, events) {
 		assert(!this.#closed, "a subscription needs an open stream");
-		const subscription = this.#subscriptionNext++;
+		const subscription = this.#numbers.next(this.#subscriptions);
 		this.#subscriptions.set(subscription, events);
 		this.#subscribe.push({
 			...wanted,
@@ -24263,8 +24573,90 @@ var TakenRecords = class {
 		this.trim();
 	}
 };
+// packages/client/src/consumer/uncommitted-records.ts
+var UncommittedRecords = class {
+	#spans = /* @__PURE__ */ new Map();
+	#orphans = /* @__PURE__ */ new Map();
+	get orphans() {
+		return [...this.#orphans.values()].filter(({ isStaged }) => !isStaged);
+	}
+	has(reader) {
+		return this.#spans.has(reader);
+	}
+	handedOut(reader, offset, leaderEpoch) {
+		const span = this.#spans.get(reader);
+		if (span?.start === void 0) {
+			this.#spans.set(reader, {
+				start: {
+					offset,
+					leaderEpoch
+				},
+				end: reader.position,
+				isStaged: false
+			});
+			this.#resumed(reader);
+		} else {
+			span.end = reader.position;
+			span.isStaged = false;
+		}
+	}
+	sought(reader) {
+		const span = this.#spans.get(reader);
+		if (span !== void 0) span.start = void 0;
+		this.#resumed(reader);
+	}
+	removed(reader) {
+		const span = this.#spans.get(reader);
+		if (span === void 0) return;
+		this.#spans.delete(reader);
+		const { topic, partition } = reader;
+		const key = partitionKey(reader);
+		const isStaged = span.isStaged && this.#orphans.get(key)?.isStaged !== false;
+		this.#orphans.set(key, {
+			topic,
+			partition,
+			isResumed: false,
+			isStaged
+		});
+	}
+	staged(reader, place) {
+		const span = this.#spans.get(reader);
+		if (span !== void 0) span.isStaged = isCovered(span, place);
+	}
+	transactionEnded(isCommitted) {
+		for (const span of this.#spans.values()) span.isStaged = false;
+		for (const [key, orphans] of this.#orphans) {
+			if (isCommitted && orphans.isStaged) this.#orphans.delete(key);
+			orphans.isStaged = false;
+		}
+	}
+	committed(reader, place) {
+		const span = this.#spans.get(reader);
+		if (span === void 0) return;
+		if (isCovered(span, place)) this.#spans.delete(reader);
+		else if (place.offset > (span.start?.offset ?? Infinity)) span.start = place;
+	}
+	forgetOrphans() {
+		this.#orphans.clear();
+	}
+	clear() {
+		const starts = /* @__PURE__ */ new Map();
+		for (const [reader, { start }] of this.#spans) if (start !== void 0) starts.set(reader, start);
+		this.#spans.clear();
+		this.#orphans.clear();
+		return starts;
+	}
+	#resumed(reader) {
+		const orphans = this.#orphans.size > 0 ? this.#orphans.get(partitionKey(reader)) : void 0;
+		if (orphans !== void 0) orphans.isResumed = true;
+	}
+};
+function isCovered({ start, end }, { offset }) {
+	return start === void 0 || offset >= end;
+}
 // packages/client/src/consumer/reader-set.ts
 var ReaderSet = class {
+	uncommitted = new UncommittedRecords();
 	#fetcher;
 	#prepare;
 	#readers = [];
@@ -24273,6 +24665,8 @@ var ReaderSet = class {
 	#handOffset = 0;
 	#handEpoch = -1;
 	#taken = /* @__PURE__ */ new Map();
+	#dropped = [];
+	#isHandLost = false;
 	constructor(fetcher, prepare) {
 		this.#fetcher = fetcher;
 		this.#prepare = prepare;
@@ -24284,7 +24678,22 @@ var ReaderSet = class {
 		return this.#readers[this.#turn];
 	}
 	isInHand(reader) {
-		return this.#hand === reader || this.#taken.get(reader)?.isBusy === true;
+		if (this.#hand === reader || this.#taken.get(reader)?.isBusy === true) return true;
+		return this.#dropped.some((each) => each.reader === reader && each.taken.isBusy);
+	}
+	get lostInHand() {
+		const ofRun = this.#dropped.filter(({ reader, taken }) => taken.isBusy && !this.has(reader)).map(({ reader }) => {
+			const isResumed = [...this.#taken.keys()].some((each) => partitionKey(each) === partitionKey(reader));
+			return {
+				topic: reader.topic,
+				partition: reader.partition,
+				isResumed
+			};
+		});
+		return this.#isHandLost ? [...ofRun, ...this.uncommitted.orphans] : ofRun;
+	}
+	get hasTaken() {
+		return this.#taken.size > 0;
 	}
 	find({ topic, partition }) {
 		return this.#readers.find((each) => each.topic === topic && each.partition === partition);
@@ -24301,20 +24710,32 @@ var ReaderSet = class {
 		this.#readers = this.#readers.filter((each) => !gone.has(each));
 		this.#fetcher.remove(readers);
 		this.#turn = 0;
-		if (this.#hand !== void 0 && gone.has(this.#hand)) this.#hand = void 0;
-		for (const reader of readers) this.#drop(reader);
+		if (this.#hand !== void 0 && gone.has(this.#hand)) {
+			this.#hand = void 0;
+			this.#isHandLost = true;
+		}
+		for (const reader of readers) {
+			this.#drop(reader);
+			this.uncommitted.removed(reader);
+		}
 	}
 	restart(reader) {
 		if (this.#hand === reader) this.#hand = void 0;
 		this.#drop(reader);
+		this.uncommitted.sought(reader);
 		this.#fetcher.restart(reader);
 	}
 	rewind(reader) {
 		const place = this.#taken.get(reader)?.place;
-		if (place === void 0 || !this.has(reader)) return;
-		reader.seek(BigInt(place.offset));
-		reader.startAt(place.offset, place.leaderEpoch);
-		this.restart(reader);
+		if (place !== void 0) this.#moveTo(reader, place);
+	}
+	rewindTaken() {
+		for (const reader of [...this.#taken.keys()]) this.rewind(reader);
+		this.#taken.clear();
+		this.#dropped = [];
+	}
+	rewindUncommitted() {
+		for (const [reader, place] of this.uncommitted.clear()) this.#moveTo(reader, place);
 	}
 	grant(reader, bytes) {
 		this.#fetcher.grant(reader, bytes);
@@ -24335,13 +24756,18 @@ var ReaderSet = class {
 		this.#hand = reader;
 		this.#handOffset = offset;
 		this.#handEpoch = leaderEpoch;
+		this.uncommitted.handedOut(reader, offset, leaderEpoch);
 	}
 	processedUpTo(reader, place) {
-		if (this.#hand === reader) this.handOut(reader, place.offset, place.leaderEpoch);
+		if (this.#hand === reader) {
+			this.#handOffset = place.offset;
+			this.#handEpoch = place.leaderEpoch;
+		}
 		this.#taken.get(reader)?.processedUpTo(place);
 	}
 	takeBack() {
 		this.#hand = void 0;
+		this.#isHandLost = false;
 	}
 	processed(reader) {
 		return this.#hand === reader ? {
@@ -24374,9 +24800,20 @@ var ReaderSet = class {
 	end() {
 		this.#fetcher.end();
 	}
+	#moveTo(reader, { offset, leaderEpoch }) {
+		reader.seek(BigInt(offset));
+		reader.startAt(offset, leaderEpoch);
+		this.restart(reader);
+	}
 	#drop(reader) {
-		this.#taken.get(reader)?.drop();
+		const taken = this.#taken.get(reader);
+		if (taken === void 0) return;
+		taken.drop();
 		this.#taken.delete(reader);
+		this.#dropped = [...this.#dropped, {
+			reader,
+			taken
+		}].filter((each) => each.taken.isBusy);
 	}
 };
 // packages/client/src/consumer/consumer.ts
@@ -24465,9 +24902,13 @@ var Consumer = class {
 		try {
 			this.#isAsked = true;
 			this.#readers.takeBack();
-			if (isExactlyOnce(options)) await options.producer.transaction(() => void 0);
-			await this.start();
 			this.#membership?.polled();
+			const isReady = await this.#untilAborted(settings.signal, async (signal) => {
+				if (isExactlyOnce(options)) await options.producer.transaction(() => void 0, { signal });
+				await abortable(this.start(), signal);
+				await this.#recover(signal);
+				this.#readers.uncommitted.clear();
+			});
 			const parts = {
 				ports: this.#source.ports,
 				readers: this.#readers,
@@ -24478,15 +24919,16 @@ var Consumer = class {
 					this.#arrival = deferred();
 					return this.#arrival.promise;
 				},
-				wake: () => this.#arrival.resolve()
+				wake: () => this.#arrival.resolve(),
+				recover: () => this.#untilAborted(settings.signal, (signal) => this.#recover(signal))
 			};
 			const traced = tracedHandler(this.#source.ports.tracing, this.#group, handler);
-			if (isExactlyOnce(options)) await runInTransactions(parts, settings, {
+			if (isReady && isExactlyOnce(options)) await runInTransactions(parts, settings, {
 				consumer: this,
 				producer: options.producer,
 				handler: traced
 			});
-			else await new RecordRun(parts, settings, traced).run();
+			else if (isReady) await new RecordRun(parts, settings, traced).run();
 			throwIfAborted(this.#ending);
 			this.#endReading();
 		} catch (error) {
@@ -24620,7 +25062,7 @@ var Consumer = class {
 	#endReading() {
 		this.#iterating = false;
 		this.#isAsked = false;
-		this.#membership?.handedOut();
+		if (this.#isStarted) this.#membership?.handedOut();
 	}
 	get #group() {
 		return isOfGroup(this.#options) ? this.#options.group : void 0;
@@ -24657,8 +25099,9 @@ var Consumer = class {
 			this.#isAsked = true;
 			this.#readers.takeBack();
 			this.#membership?.polled();
-			const value = this.#isStarted ? this.#deliver(take) : void 0;
-			return value === void 0 ? this.#nextLater(take) : Promise.resolve({
+			const mustRecover = this.#membership?.commits.askedForMore() === true;
+			const value = this.#isStarted && !mustRecover ? this.#deliver(take) : void 0;
+			return value === void 0 ? this.#nextLater(take, mustRecover) : Promise.resolve({
 				done: false,
 				value
 			});
@@ -24666,9 +25109,10 @@ var Consumer = class {
 			return this.#endOfLoop(error);
 		}
 	}
-	async #nextLater(take) {
+	async #nextLater(take, mustRecover) {
 		try {
 			if (!this.#isStarted) await this.start();
+			if (mustRecover) await this.#recover(this.#ending);
 			for (;;) {
 				const isIdle = !this.#readers.turnToWaiting();
 				if (isIdle) await this.#nextArrival();
@@ -24698,19 +25142,33 @@ var Consumer = class {
 		}
 		return value;
 	}
+	async #recover(signal) {
+		await this.#membership?.commits.recover(signal);
+	}
+	async #untilAborted(signal, work) {
+		const ending = new Ending(this.#ending, signal);
+		try {
+			await work(ending);
+		} catch (error) {
+			if (!(signal?.aborted && error === ending.reason)) throw error;
+		} finally {
+			ending.unlink();
+		}
+		return signal?.aborted !== true;
+	}
 	#endOfLoop(error) {
 		this.#endReading();
-		const reason = this.#ending.reason ?? error;
-		if (reason instanceof MoldauError && reason.code === "CLOSED") return Promise.resolve({
+		const { reason } = this.#ending;
+		if (reason?.code === "CLOSED") return Promise.resolve({
 			done: true,
 			value: void 0
 		});
-		return Promise.reject(reason);
+		return Promise.reject(reason ?? error);
 	}
 	async #nextArrival() {
 		this.#arrival = deferred();
 		const hasFailed = this.#membership?.hasFailed || this.#readers.all.some((reader) => reader.failure !== void 0);
-		if (this.#readers.turnToWaiting() || hasFailed) return;
+		if (this.#readers.turnToWaiting() || hasFailed || this.#ending.aborted) return;
 		await this.#arrival.promise;
 	}
 	#endOfTurn() {
@@ -25945,7 +26403,7 @@ const OFFSET_CALLS = [kafkaCall(ApiService.listOffsets, async ({ items, readComm
 		items: request,
 		readCommitted
 	}, results, context)));
-	return { results: items.map((item) => results.get(item) ?? NOT_FOUND) };
+	return { results: items.map((item) => results.get(item) ?? NOT_FOUND$1) };
 }), kafkaCall(ApiService.deleteRecords, async ({ items }, context) => {
 	const { topics } = await context.ask(deleteRecords, () => ({
 		topics: named(items, context.facts).map(({ name, items: wanted }) => ({
@@ -25976,7 +26434,7 @@ const OFFSET_CALLS = [kafkaCall(ApiService.listOffsets, async ({ items, readComm
 		};
 	}) };
 })];
-const NOT_FOUND = {
+const NOT_FOUND$1 = {
 	errorCode: UNKNOWN_TOPIC_ID,
 	message: "",
 	offset: -1,
@@ -26001,7 +26459,7 @@ async function find({ items, readCommitted }, results, context) {
 	for (const topic of wanted) for (const item of topic.items) {
 		const result = found.get(topic.name)?.get(item.partition);
 		if (result !== void 0) results.set(item, {
-			...NOT_FOUND,
+			...NOT_FOUND$1,
 			...result
 		});
 	}
@@ -26172,7 +26630,7 @@ var KafkaConnection = class {
 	#loginTimer;
 	#waiting = [];
 	#versions;
-	#correlationNext = 0;
+	#correlations = new WrappingNumbers(2 ** 31);
 	#isAnswered = false;
 	#isEnding = false;
 	#closed;
@@ -26266,13 +26724,12 @@ var KafkaConnection = class {
 		}
 	}
 	#send(api, apiVersion, request, pending) {
-		const correlationId = this.#correlationNext;
+		const correlationId = this.#correlations.next(this.#pending);
 		const parts = encodeRequest(api, {
 			apiVersion,
 			correlationId,
 			clientId: this.#clientId
 		}, request);
-		this.#correlationNext = correlationId + 1 & 2147483647;
 		if (pending !== void 0) this.#pending.set(correlationId, pending);
 		this.#stream.write(parts);
 	}
@@ -26894,7 +27351,11 @@ var KafkaShareStream = class {
 	async #run() {
 		this.#isRunning = true;
 		while (this.#acknowledgements.length > 0 || this.#wantsRecords) {
-			if (this.#acknowledgements.length > 0) await this.#acknowledge();
+			const all = this.#acknowledgements.splice(0);
+			for (const isRenewAck of [true, false]) {
+				const some = all.filter(({ outcome }) => outcome === "renew" === isRenewAck);
+				if (some.length > 0) await this.#acknowledge(some, isRenewAck);
+			}
 			if (this.#wantsRecords) await this.#fetch();
 		}
 		this.#isRunning = false;
@@ -26968,15 +27429,14 @@ var KafkaShareStream = class {
 			lockMs
 		});
 	}
-	async #acknowledge() {
-		const all = this.#acknowledgements.splice(0);
+	async #acknowledge(all, isRenewAck) {
 		const partitions = byTopicName(all, ({ of }) => keyOf(of)).map(({ items }) => ({
 			...present(items[0], "an acknowledgement").of,
 			items
 		}));
 		const request = {
 			...this.#nextInSession(partitions[0]),
-			isRenewAck: all.some(({ outcome }) => outcome === "renew"),
+			isRenewAck,
 			topics: byTopicId(partitions, ({ partition, items }) => ({
 				partitionIndex: partition,
 				acknowledgementBatches: acknowledgementBatches(items)
@@ -27333,10 +27793,13 @@ var TransactionalId = class {
 		return this.#identity;
 	}
 	async prepare(limits) {
+		await this.settle(limits);
+		if (this.#identity === void 0 || this.#mustRaiseEpoch) await this.#initialize(limits);
+	}
+	async settle(limits) {
 		if (this.#fenced !== void 0) throw this.#fenced;
 		if (this.#state === "ending") await this.end(this.#committed, limits);
 		if (this.#state === "begun") await this.end(false, limits);
-		if (this.#identity === void 0 || this.#mustRaiseEpoch) await this.#initialize(limits);
 	}
 	begin() {
 		if (this.#state === "idle") this.#state = "begun";
@@ -27432,6 +27895,7 @@ function codeOfAll(answer) {
 // packages/client/src/transactions/transactions.ts
 const FLUSH_MS_MAX = 5e3;
 const ABORT_MS_MAX = 5e3;
+const SETTLE_MS_MAX = 5e3;
 var Transactions = class {
 	#source;
 	#settings;
@@ -27440,6 +27904,8 @@ var Transactions = class {
 	#open;
 	#partitions = /* @__PURE__ */ new Map();
 	#isAdding = false;
+	#listeners = [];
+	#settling;
 	constructor(source, settings, hooks) {
 		this.#source = source;
 		this.#settings = settings;
@@ -27457,11 +27923,7 @@ var Transactions = class {
 		const open = new Ending(options.signal);
 		this.#open = open;
 		try {
-			throwIfAborted(open);
-			await this.#id.prepare({
-				timeoutMs: this.#settings.timeoutMs,
-				signal: open
-			});
+			await this.#prepare(open);
 			return await this.#complete(work, open);
 		} finally {
 			open.unlink();
@@ -27490,6 +27952,20 @@ var Transactions = class {
 		this.#open?.end(error);
 		await this.#abort();
 	}
+	async #prepare(open) {
+		try {
+			throwIfAborted(open);
+			if (this.#settling !== void 0) await abortable(this.#settling, open);
+			await this.#id.prepare({
+				timeoutMs: this.#settings.timeoutMs,
+				signal: open
+			});
+		} catch (error) {
+			for (const listener of this.#listeners) listener("aborted");
+			throw error;
+		}
+		this.#listeners = [];
+	}
 	async #complete(work, open) {
 		const transaction = new Transaction({
 			send: (topic, record) => this.#send(topic, record, open),
@@ -27497,15 +27973,18 @@ var Transactions = class {
 			ready: () => this.#hooks.ready(open),
 			commitOffsets: (consumer, offsets) => this.#commitOffsets(consumer, offsets, open)
 		});
+		let outcome = "aborted";
 		try {
 			const result = await work(transaction);
 			await transaction.end();
 			await this.#hooks.flush();
 			throwIfAborted(open);
+			outcome = "unknown";
 			await this.#id.end(true, {
 				timeoutMs: this.#settings.timeoutMs,
 				signal: open
 			});
+			outcome = "committed";
 			return result;
 		} catch (error) {
 			open.end(new MoldauError("CLOSED", "the transaction has failed"));
@@ -27513,7 +27992,25 @@ var Transactions = class {
 			await this.#flushBriefly();
 			await this.#abort();
 			throw error;
+		} finally {
+			for (const listener of this.#listeners) listener(outcome);
+			if (outcome === "committed") this.#listeners = [];
 		}
+	}
+	async #settle(signal) {
+		if (this.#open !== void 0) return;
+		this.#settling ??= this.#id.settle({
+			timeoutMs: SETTLE_MS_MAX,
+			signal
+		}).catch((err) => {
+			this.#source.ports.logger.warn("producer.end_failed", {
+				transactionalId: this.transactionalId,
+				err
+			});
+		}).then(() => {
+			this.#settling = void 0;
+		});
+		await abortable(this.#settling, signal);
 	}
 	async #send(topic, record, open) {
 		throwIfAborted(open);
@@ -27532,12 +28029,16 @@ var Transactions = class {
 		}
 	}
 	async #commitOffsets(consumer, offsets, open) {
-		throwIfAborted(open);
-		this.#id.begin();
+		if (!open.aborted) this.#id.begin();
 		const { identity } = this.#id;
 		assert(identity !== void 0, "an open transaction has an identity");
 		try {
-			await consumer.commitInTransaction(identity, offsets, { signal: open });
+			const transaction = {
+				identity,
+				onEnded: (listener) => this.#listeners.push(listener),
+				settle: (signal) => this.#settle(signal)
+			};
+			await consumer.commitInTransaction(transaction, offsets, { signal: open });
 		} catch (error) {
 			throw this.#failed(error, open);
 		}
@@ -28598,7 +29099,7 @@ var ProduceStream = class {
 	#events;
 	#stream;
 	#pending = /* @__PURE__ */ new Map();
-	#correlationNext = 1;
+	#correlations = new WrappingNumbers();
 	#timer;
 	#closed = false;
 	constructor(ports, channel, requestTimeoutMs, events) {
@@ -28621,8 +29122,7 @@ var ProduceStream = class {
 		let items = [];
 		let messageBytes = 0;
 		for (const attempt of attempts) {
-			const correlation = this.#correlationNext;
-			this.#correlationNext = this.#correlationNext + 1 >>> 0;
+			const correlation = this.#correlations.next(this.#pending);
 			if (attempt.item.acks !== 0) this.#pending.set(correlation, {
 				attempt,
 				sentMs
@@ -28899,7 +29399,7 @@ var Sender = class {
 				partition: queue.partition,
 				leaderEpoch: leader.leaderEpoch,
 				acks: limits.acks === "all" ? -1 : limits.acks,
-				timeoutMs: limits.requestTimeoutMs,
+				timeoutMs: boundedDelayMs(limits.requestTimeoutMs),
 				records: batch.stamp(queue.identity, ports.checksum),
 				transactionalId: this.#context.transactions?.transactionalId ?? ""
 			},
@@ -29869,7 +30369,8 @@ var ShareStream = class {
 	#stream;
 	#subscriptions = /* @__PURE__ */ new Map();
 	#unanswered = /* @__PURE__ */ new Map();
-	#numberNext = 1;
+	#subscriptionNumbers = new WrappingNumbers();
+	#correlations = new WrappingNumbers();
 	#subscribe = [];
 	#unsubscribe = [];
 	#credit = [];
@@ -29896,7 +30397,7 @@ var ShareStream = class {
 	}
 	subscribe(to, events) {
 		assert(!this.#isClosed, "a subscription needs an open stream");
-		const subscription = this.#numberNext++;
+		const subscription = this.#subscriptionNumbers.next(this.#subscriptions);
 		this.#subscriptions.set(subscription, events);
 		this.#subscribe.push({
 			...to,
@@ -29917,7 +30418,7 @@ var ShareStream = class {
 	}
 	acknowledge(of) {
 		if (this.#isClosed) return Promise.resolve("NETWORK_EXCEPTION");
-		const correlation = this.#numberNext++;
+		const correlation = this.#correlations.next(this.#unanswered);
 		this.#acknowledgements.push({
 			...of,
 			correlation
@@ -30482,7 +30983,10 @@ var Worker = class {
 		const lockedMs = this.#source.ports.clock.nowMs();
 		this.#arriving += count;
 		this.#update();
-		sharedRecords(this.#source.ports, push).then((records) => {
+		sharedRecords(this.#source.ports, push).catch((error) => {
+			this.#fail(asFailure(error));
+			return [];
+		}).then((records) => {
 			this.#arriving -= count;
 			for (const record of records) {
 				const held = {
@@ -31316,19 +31820,36 @@ function zstdMissing() {
 	if (typeof zlib.zstdCompress === "function") return void 0;
 	return `zstd needs Node 22.15 or newer, and this is ${process.versions.node}`;
 }
+const CHUNK_RATIO = 4;
+const JOB_CHUNK_BYTES_MIN = 16384;
+const CHUNK_BYTES_MIN = 2048;
+const JOINED_BYTES_MAX = 16777216;
 const nodeCompression = {
-	decompress(codec, bytes, bytesMax) {
-		const options = { maxOutputLength: Math.max(1, bytesMax) };
-		const missing = codec === "zstd" ? zstdMissing() : void 0;
-		if (missing !== void 0) return Promise.reject(new MalformedBytesError(missing));
-		return new Promise((resolve, reject) => {
-			const done = (error, result) => {
-				if (error === null) resolve(result);
-				else reject(new MalformedBytesError(`${codec} cannot be decompressed: ${error.message}`, { cause: error }));
-			};
-			if (codec === "gzip") zlib.gunzip(bytes, options, done);
-			else zlib.zstdDecompress(bytes, options, done);
+	async decompress(codec, bytes, bytesMax) {
+		const limits = {
+			bytesMax: Math.min(bytesMax, JOINED_BYTES_MAX),
+			chunkBytesMin: JOB_CHUNK_BYTES_MIN
+		};
+		try {
+			return await inThread(codec, bytes, limits);
+		} catch (error) {
+			if (!(error instanceof ExpansionError) || bytesMax === limits.bytesMax) throw error;
+			return inThread(codec, bytes, {
+				bytesMax,
+				chunkBytesMin: bytesMax + 1
+			});
+		}
+	},
+	decompressAtOnce(codec, bytes, bytesMax) {
+		const options = optionsFor(codec, bytes, {
+			bytesMax,
+			chunkBytesMin: CHUNK_BYTES_MIN
 		});
+		try {
+			return codec === "gzip" ? zlib.gunzipSync(bytes, options) : zlib.zstdDecompressSync(bytes, options);
+		} catch (error) {
+			throw error instanceof Error ? malformed(codec, error, bytesMax) : error;
+		}
 	},
 	compress(codec, bytes, level) {
 		const missing = codec === "zstd" ? zstdMissing() : void 0;
@@ -31349,6 +31870,30 @@ const nodeCompression = {
 		});
 	}
 };
+function inThread(codec, bytes, limits) {
+	return new Promise((resolve, reject) => {
+		const options = optionsFor(codec, bytes, limits);
+		const done = (error, result) => {
+			if (error === null) resolve(result);
+			else reject(malformed(codec, error, limits.bytesMax));
+		};
+		if (codec === "gzip") zlib.gunzip(bytes, options, done);
+		else zlib.zstdDecompress(bytes, options, done);
+	});
+}
+function optionsFor(codec, bytes, { bytesMax, chunkBytesMin }) {
+	const missing = codec === "zstd" ? zstdMissing() : void 0;
+	if (missing !== void 0) throw new MalformedBytesError(missing);
+	const chunkSize = Math.max(chunkBytesMin, Math.min(bytesMax, CHUNK_RATIO * bytes.length));
+	return {
+		maxOutputLength: Math.max(1, bytesMax),
+		chunkSize
+	};
+}
+function malformed(codec, error, bytesMax) {
+	if (error.code === "ERR_BUFFER_TOO_LARGE") return new ExpansionError(bytesMax);
+	return new MalformedBytesError(`${codec} cannot be decompressed: ${error.message}`, { cause: error });
+}
 // packages/host/src/node-crypto.ts
 const HASH_BYTES = {
 	"sha-256": 32,
@@ -31380,7 +31925,6 @@ var NodeRandom = class {
 	}
 };
 // packages/host/src/node-timers.ts
-const DELAY_MS_MAX = 2 ** 31 - 1;
 var NodeTimers = class {
 	#clock;
 	#turn = [];
@@ -31388,14 +31932,14 @@ var NodeTimers = class {
 		this.#clock = clock;
 	}
 	after(delayMs, run) {
-		assert(delayMs >= 0 && delayMs <= DELAY_MS_MAX, "a delay is within the range of a timer", { delayMs });
+		assert(delayMs >= 0, "a delay must not be negative", { delayMs });
 		const dueMs = this.#clock.nowMs() + delayMs;
 		const fire = () => {
 			const leftMs = dueMs - this.#clock.nowMs();
 			if (leftMs <= 0) run();
-			else handle = setTimeout(fire, leftMs);
+			else handle = setTimeout(fire, boundedDelayMs(leftMs));
 		};
-		let handle = setTimeout(fire, delayMs);
+		let handle = setTimeout(fire, boundedDelayMs(delayMs));
 		return { cancel: () => clearTimeout(handle) };
 	}
 	endOfTurn(run) {
@@ -31539,6 +32083,28 @@ const ERROR_CODES = {
 	storeFailed: 50001,
 	timedOut: 50002
 };
+function split(subject) {
+	if (!subject.startsWith(":.")) return {
+		context: ".",
+		name: subject
+	};
+	const end = subject.indexOf(":", 1);
+	if (end < 0) return {
+		context: subject.slice(1),
+		name: ""
+	};
+	return {
+		context: subject.slice(1, end),
+		name: subject.slice(end + 1)
+	};
+}
+function qualified(subject, context = ".") {
+	const parts = subject.startsWith(":.") ? split(subject) : {
+		context,
+		name: subject
+	};
+	return parts.context === "." && !parts.name.startsWith(":.") ? parts.name : `:${parts.context}:${parts.name}`;
+}
 // packages/registry-client/src/answer-cache.ts
 const ENTRIES_MAX = 1e4;
 const CHARACTERS_MAX = 33554432;
@@ -31784,6 +32350,7 @@ function aborted(signal) {
 	return new RegistryError("aborted", "the request to the schema registry was aborted", { cause: signal.reason });
 }
 // packages/registry-client/src/registry-client.ts
+const NOT_FOUND = [ERROR_CODES.subjectNotFound, ERROR_CODES.versionNotFound];
 var RegistryClient = class {
 	#transport;
 	#schemas = new AnswerCache(({ schema }) => schema.length);
@@ -31800,8 +32367,8 @@ var RegistryClient = class {
 		return unlessAborted(this.#schemas.get(`${id} ${subject ?? ""}`, ask), signal);
 	}
 	async schemaByGuid(guid, { timeoutMs, signal } = {}) {
-		if (!/^[0-9a-f-]{36}$/i.test(guid)) throw invalid(`${JSON.stringify(guid)} is not a guid`);
-		const ask = async () => schemaOf(await this.#get(`/schemas/guids/${guid}`, { timeoutMs }));
+		const path = guidPath(guid);
+		const ask = async () => schemaOf(await this.#get(path, { timeoutMs }));
 		return unlessAborted(this.#schemas.get(guid, ask), signal);
 	}
 	async schemaId(subject, schema, options = {}) {
@@ -31884,6 +32451,27 @@ var RegistryClient = class {
 			query
 		}));
 	}
+	async storedVersion(subject, version, options = {}) {
+		const call = {
+			...options,
+			deleted: true
+		};
+		try {
+			const found = await this.version(subject, version, call);
+			if (qualified(found.subject) === qualified(subject)) return found;
+		} catch (error) {
+			if (!(error instanceof RegistryError && NOT_FOUND.includes(error.errorCode))) throw error;
+		}
+		const stored = (await this.schemas({
+			...call,
+			subjectPrefix: subject
+		})).findLast((each) => split(each.subject).name === split(subject).name && (version === "latest" || each.version === version));
+		if (stored !== void 0) return stored;
+		throw new RegistryError("refused", `version ${version} of the subject ${JSON.stringify(subject)} is not registered`, {
+			status: 404,
+			errorCode: ERROR_CODES.versionNotFound
+		});
+	}
 	async latestWithMetadata(subject, properties, options = {}) {
 		const query = new URLSearchParams({ deleted: String(options.deleted ?? false) });
 		for (const [key, value] of Object.entries(properties)) {
@@ -31901,6 +32489,9 @@ var RegistryClient = class {
 			...options,
 			query
 		}), subjectVersionOf);
+	}
+	async contextsOfGuid(guid, options = {}) {
+		return listOf(await this.#get(`${guidPath(guid)}/ids`, options), (each) => textOf(objectOf(each)["context"]));
 	}
 	async deleteSubject(subject, options = {}) {
 		return listOf(await this.#delete(`/subjects/${name(subject)}`, options), integerOf);
@@ -31981,6 +32572,10 @@ function name(subject) {
 function whole(number) {
 	if (!Number.isSafeInteger(number)) throw invalid(`an id or a version is a whole number, not ${String(number)}`);
 	return number;
+}
+function guidPath(guid) {
+	if (!/^[0-9a-f-]{36}$/i.test(guid)) throw invalid(`${JSON.stringify(guid)} is not a guid`);
+	return `/schemas/guids/${guid}`;
 }
 function versionPath(subject, version) {
 	return `/subjects/${name(subject)}/versions/${version === "latest" ? version : whole(version)}`;
@@ -32412,7 +33007,7 @@ var GrpcChannel = class {
 				else if (error !== null) reject(callError(error));
 				else settleAnswer(method, answer, resolve, reject);
 			};
-			const deadline = Date.now() + options.timeoutMs;
+			const deadline = Date.now() + boundedDelayMs(options.timeoutMs);
 			const call = this.#client.makeUnaryRequest(method.path, same, same, bytes, this.#metadata(), {
 				...this.#callOptions,
 				deadline
@@ -32696,7 +33291,6 @@ var ServerStream = class {
 };
 // packages/rpc/src/grpc-listener.ts
 const REFUSALS_TOLD_MS = 1e4;
-const TIMER_MS_MAX = 2 ** 31 - 1;
 setLogVerbosity(logVerbosity.NONE);
 var GrpcListener = class GrpcListener {
 	address;
@@ -32819,7 +33413,7 @@ var Service = class {
 		stream.start((side) => open(side, this.#context(call, gone.signal)));
 		const { expiresAtMs } = this.#callerOf(call);
 		if (expiresAtMs === void 0 || gone.signal.aborted) return;
-		const leftMs = Math.min(Math.max(0, expiresAtMs - this.#clock.nowMs()), TIMER_MS_MAX);
+		const leftMs = boundedDelayMs(Math.max(0, expiresAtMs - this.#clock.nowMs()));
 		const expiry = setTimeout(() => stream.close(LOGIN_EXPIRED), leftMs);
 		gone.signal.addEventListener("abort", () => clearTimeout(expiry));
 	}

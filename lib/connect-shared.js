@@ -1,4 +1,4 @@
-import { DECIMAL, JobQueue, NUMBER_LENGTH_MAX, counter, deferred, formatDecimal, gauge, getOrCreate, isLoopback, parseAddress, parseDecimal, present, readProperties, unreachable, unscaledAt, unscaledFromBytes, unscaledToBytes, utf8Decode, utf8Encode } from "./base.js";
+import { DECIMAL, JobQueue, NUMBER_LENGTH_MAX, boundedDelayMs, counter, deferred, formatDecimal, gauge, getOrCreate, isLoopback, parseAddress, parseDecimal, present, readProperties, unreachable, unscaledAt, unscaledFromBytes, unscaledToBytes, utf8Decode, utf8Encode } from "./base.js";
 import { MoldauError, createClient, json, pinoLogger, sharedExposition } from "./core.js";
 import { RegistryClient, RegistryError } from "./registry-client.js";
 import { HttpError, jsonResponse, mediaType, readBytes as readBytes$1, serveHttp } from "./http.js";
@@ -4468,7 +4468,7 @@ function workerSettings(options) {
 		sessionTimeoutMs: atLeast("sessionTimeoutMs", options.sessionTimeoutMs ?? 1e4, 1500),
 		taskMemoryBytesMax: atLeast("taskMemoryBytesMax", options.taskMemoryBytesMax ?? 512 * MIB, TASK_MEMORY_BYTES_MIN),
 		taskBlockMsMax: atLeast("taskBlockMsMax", options.taskBlockMsMax ?? 6e4, 1),
-		taskStopMsMax: atLeast("taskStopMsMax", options.taskStopMsMax ?? 1e4, 1),
+		taskStopMsMax: boundedDelayMs(atLeast("taskStopMsMax", options.taskStopMsMax ?? 1e4, 1)),
 		logLevel: options.logLevel ?? "info",
 		version: options.version ?? "unknown"
 	};

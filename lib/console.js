@@ -1,4 +1,4 @@
-import { JobQueue, counter, gauge, readUpTo } from "./base.js";
+import { JobQueue, boundedDelayMs, counter, gauge, readUpTo } from "./base.js";
 import { Gaps, gatewayApp } from "./gateway-app.js";
 import { MoldauError, pinoLogger, sharedExposition } from "./core.js";
 import { Callers, HttpError, acceptsGzip, authorizationOf, httpErrorOf, jsonResponse, parseJson, readJson, serveHttp, stringifyJson } from "./http.js";
@@ -159,8 +159,8 @@ var Session = class {
 		this.user = user;
 		this.login = login;
 		setMaxListeners(0, this.ended);
-		this.#idle = setTimeout(() => this.#requests === 0 && this.end(), idleMsMax).unref();
-		this.#lifetime = setTimeout(() => this.end(), lifetimeMsMax).unref();
+		this.#idle = setTimeout(() => this.#requests === 0 && this.end(), boundedDelayMs(idleMsMax)).unref();
+		this.#lifetime = setTimeout(() => this.end(), boundedDelayMs(lifetimeMsMax)).unref();
 	}
 	hold(until) {
 		if (until.aborted) return;
@@ -418,6 +418,8 @@ const REFERENCE = /^\$\{[^{}]*\}$/;
 const PASSWORD_IN_URL = /(:\/\/[^:/@]*:)([^/]+)(?=@)/g;
 const PASSWORD_AS_PARAMETER = /((?:password|pwd|secret|token|key|sig)=)([^&;]+)/gi;
 const SEARCHED_LENGTH_MAX = 4096;
+const DESTINATION_NAME = /host|port|url|uri|endpoint|server|address|prox|broker|region|bucket|ssl|tls|protocol|mechanism|auth|driver|connector\.class|^(database|connection)\./i;
+const DESTINATION_VALUE = /:\/\/|:\d+$/;
 function withoutSecrets(config, declared) {
 	return Object.fromEntries(Object.entries(config).map(([name, value]) => [name, shown(name, value, declared)]));
 }
@@ -435,6 +437,19 @@ function withSecrets(given, current, declared) {
 		config: Object.fromEntries(entries),
 		secrets: secrets.sort((left, right) => right.length - left.length)
 	};
+}
+function checkDestination(next, current, declared) {
+	const kept = Object.keys(next).filter((name) => isHidden(next[name]));
+	if (kept.length === 0) return;
+	const before = new Map(Object.entries(withoutSecrets(current, declared)));
+	const after = new Map(Object.entries(next));
+	const changed = [...after.keys(), ...before.keys()].find((name) => {
+		const [old, given] = [before, after].map((config) => String(config.get(name) ?? ""));
+		return old !== given && (DESTINATION_NAME.test(name) || DESTINATION_VALUE.test(given ?? ""));
+	});
+	if (changed === void 0) return;
+	const message = `${changed} is changed, and decides where secrets go: write ${kept.join(", ")} again`;
+	throw new HttpError(400, "INVALID_ARGUMENT", message);
 }
 function isHidden(value) {
 	return typeof value === "string" && value.includes("[hidden]");
@@ -668,7 +683,7 @@ var Exchange = class {
 		const isConfig = request.path[0] === "connectors" && request.path[2] === "config";
 		const isCreation = request.path.length === 1 && request.method === "POST";
 		const given = fieldsOf(isCreation ? fieldsOf(body)["config"] : body);
-		const restored = (isConfig || isCreation) && await this.#restored(request.path[1], given);
+		const restored = (isConfig || isCreation) && await this.#restored(request, given);
 		const answer = await this.#ask(request, restored ? restored.config : body);
 		const secrets = restored ? restored.secrets : [];
 		throwRefusal(this.#name, answer, (text) => secrets.reduce((rest, secret) => rest.replaceAll(secret, HIDDEN), text));
@@ -676,8 +691,11 @@ var Exchange = class {
 		if (request.path[0] !== "connectors") return jsonResponse(answer.json, answer.status);
 		return jsonResponse(await this.#shown(answer.json, isConfig), answer.status);
 	}
-	async #restored(connector, given) {
-		if (!Object.values(given).some(isHidden)) return void 0;
+	async #restored({ method, path }, given) {
+		const isPatch = method === "PATCH";
+		const hasHidden = Object.values(given).some(isHidden);
+		if (!isPatch && !hasHidden) return void 0;
+		const connector = path[1];
 		const answer = connector === void 0 ? void 0 : await this.#ask({
 			method: "GET",
 			path: [
@@ -688,7 +706,13 @@ var Exchange = class {
 		});
 		if (answer !== void 0 && answer.status !== 404) throwRefusal(this.#name, answer);
 		const current = fieldsOf(answer?.status === 200 ? answer.json : void 0);
-		return withSecrets(given, current, await this.#passwordsOf(current));
+		const declared = await this.#passwordsOf(current);
+		const restored = hasHidden ? withSecrets(given, current, declared) : void 0;
+		checkDestination(isPatch ? {
+			...withoutSecrets(current, declared),
+			...given
+		} : given, current, declared);
+		return restored;
 	}
 	async #shown(json, isConfig) {
 		if (Array.isArray(json)) return await Promise.all(json.map((each) => this.#shown(each, false)));
@@ -826,7 +850,7 @@ function registryRoutes({ viewers, audit, registry, isMasking }) {
 		const changes = method !== "GET" && !isQuestion;
 		const run = async () => {
 			await checkRights(registry, caller, changes);
-			if (isMasking && changes && "id" in Object(body)) throw new HttpError(403, "MASKING", "an imported schema could rename masked fields, so this console imports none: use the command line");
+			if (isMasking && changes) checkKeepsNames(query, body);
 			const login = registry.login ?? caller.login;
 			const request = {
 				method,
@@ -847,6 +871,13 @@ function registryRoutes({ viewers, audit, registry, isMasking }) {
 			resource: `${path.join("/")}${query}`
 		}, run);
 	});
+}
+function checkKeepsNames(query, body) {
+	const isPermanent = new URLSearchParams(query).getAll("permanent").some((value) => value !== "false");
+	const change = "id" in Object(body) ? "importing" : isPermanent ? "permanently deleting" : void 0;
+	if (change === void 0) return;
+	const message = `${change} a schema could rename masked fields, so this console refuses it: use the command line`;
+	throw new HttpError(403, "MASKING", message);
 }
 async function checkRights(registry, caller, changes) {
 	if (caller.login === void 0) return;

@@ -1,4 +1,4 @@
-import { AUTO_REPLICA_REBALANCE, AffectedTopics, BALANCE_CONFIGS_OF_LEVEL_8, CORDONED_LOG_DIRS, EMPTY_IMAGE, FrameLog, HARD_STATE_INITIAL, METADATA_VERSION, RAFT_LIMITS, REASSIGNMENT_RATE, Raft, SUPPORTED_FEATURES, Timeline, aclKey, aclProblem, advanceImage, allPartitions, allowsDeploymentFeatures, allowsSecurityRecords, allowsShareGroups, allowsTransactions, applyBatch, assignmentProblem, balanceConfig, balanceReplicas, brokersText, cancelReassignment, changePartition, clusterConfig, configDefinition, configProblem, configResourceKey, confirmsLeadership, decodeBatch, decodeSnapshot as decodeSnapshot$1, decodeVoters, describeConfigs, directoryForReplica, effectiveMinIsr, encodeBatch, encodeSnapshot as encodeSnapshot$1, encodeVoters, foundingEntry, hasReplica, imageToBatches, inSyncMinimum, integerValue, isActive, isCordoned, isEligibleMember, isInternalTopic, isReassigning, judgeAlterPartition, keptValue, listValue, mayRenewToken, meetsMinimum, mirrorConfigProblem, namesListeners, originReplicas, partitionContext, partitionProblems, partitionsAfterMinIsrChange, partitionsAfterRemoval, partitionsAtRegistration, partitionsToPreferredLeaders, partitionsWithBroker, partitionsWithoutBroker, partitionsWithoutReplicas, placeReplicas, quotaEntityKey, quotaEntityOf, reassign, replicaName, replicationFactor, sameSnapshot, scramKey, secondsText, selectAcls, supportsFeature, targetReplicas, tokenRecord, topicById, topicByName, topicCollisionKey, topicDurability, topicMinInsyncZones, topicMirrorState, topicNameProblem, validationConfigProblem, zoneShortage, zonesIn } from "./replicas.js";
+import { AUTO_REPLICA_REBALANCE, AffectedTopics, BALANCE_CONFIGS_OF_LEVEL_8, CORDONED_LOG_DIRS, EMPTY_IMAGE, FrameLog, HARD_STATE_INITIAL, METADATA_VERSION, RAFT_LIMITS, REASSIGNMENT_RATE, Raft, SUPPORTED_FEATURES, Timeline, aclKey, aclProblem, advanceImage, allPartitions, allowsDeploymentFeatures, allowsSecurityRecords, allowsShareGroups, allowsTransactions, applyBatch, assignmentProblem, balanceConfig, balanceReplicas, brokersText, cancelReassignment, changePartition, clusterConfig, configDefinition, configProblem, configResourceKey, confirmsLeadership, decodeBatch, decodeSnapshot as decodeSnapshot$1, decodeVoters, describeConfigs, directoryForReplica, effectiveMinIsr, encodeBatch, encodeSnapshot as encodeSnapshot$1, encodeVoters, foundingEntry, groupConfigProblem, hasReplica, imageToBatches, inSyncMinimum, integerValue, isActive, isCordoned, isEligibleMember, isInternalTopic, isReassigning, judgeAlterPartition, keptValue, listValue, mayRenewToken, meetsMinimum, mirrorConfigProblem, namesListeners, originReplicas, partitionContext, partitionProblems, partitionsAfterMinIsrChange, partitionsAfterRemoval, partitionsAtRegistration, partitionsToPreferredLeaders, partitionsWithBroker, partitionsWithoutBroker, partitionsWithoutReplicas, placeReplicas, quotaEntityKey, quotaEntityOf, reassign, replicaName, replicationFactor, sameSnapshot, scramKey, secondsText, selectAcls, skippedRecordsProblem, supportsFeature, targetReplicas, tokenRecord, topicById, topicByName, topicCollisionKey, topicDurability, topicMinInsyncZones, topicMirrorState, topicNameProblem, validationConfigProblem, zoneShortage, zonesIn } from "./replicas.js";
 import { ByteReader, ByteWriter, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, assert, counter, crc32c, errorNumber, gauge, getOrCreate, isIpAddress, isMissing, present, randomInteger, randomUuid, scramKeys, streamHandler, topicPartitionKey, unaryHandler, utf8Decode, utf8Encode } from "./base.js";
 import { ConfigChange, ControllerService, ProblemStart, QuorumService, TimelineService } from "./core.js";
 // packages/controller/src/config.ts
@@ -38,7 +38,7 @@ function foundCluster(clusterId, initialConfigs) {
 			kind: "featureLevel",
 			value: {
 				name: METADATA_VERSION,
-				level: 9
+				level: 10
 			}
 		} },
 		...configs
@@ -4493,6 +4493,12 @@ function plainChanges(image, { resource, changes, replace }) {
 	const plain = changes.map((change) => plainChange(image, resource, change));
 	for (const { name, value } of plain) {
 		const problem = configProblem(resource.type, name, value) ?? validationConfigProblem(image, {
+			name,
+			value
+		}) ?? skippedRecordsProblem(image, {
+			name,
+			value
+		}) ?? groupConfigProblem(image, {
 			name,
 			value
 		}) ?? mirrorConfigProblem(image, {

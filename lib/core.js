@@ -1,4 +1,4 @@
-import { ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DiskError, ERROR_CODES, InvariantError, LOGIN_EXPIRED, ListenError, MalformedBytesError, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, byteLength, concatBytes, deferred, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, gauge, getOrCreate, isRetriable, joinCrc32c, parseAddress, present, printable, printableLines, randomFraction, randomInteger, randomUuid, release, scramKeys, unreachable, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo } from "./base.js";
+import { ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DiskError, ERROR_CODES, ExpansionError, InvariantError, LOGIN_EXPIRED, ListenError, MalformedBytesError, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, WrappingNumbers, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, boundedDelayMs, byteLength, deferred, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, gauge, getOrCreate, isRetriable, joinCrc32c, parseAddress, present, printable, printableLines, randomFraction, randomInteger, randomUuid, release, scramKeys, unreachable, userPrincipal, utf8Decode, utf8DecodeLossy, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo } from "./base.js";
 import { ERROR_CODES as ERROR_CODES$1, RegistryClient, RegistryError, frame, unframe } from "./registry-client.js";
 import { writeSync } from "node:fs";
 import { promisify } from "node:util";
@@ -640,19 +640,36 @@ function zstdMissing() {
 	if (typeof zlib.zstdCompress === "function") return void 0;
 	return `zstd needs Node 22.15 or newer, and this is ${process.versions.node}`;
 }
+const CHUNK_RATIO = 4;
+const JOB_CHUNK_BYTES_MIN = 16384;
+const CHUNK_BYTES_MIN = 2048;
+const JOINED_BYTES_MAX = 16777216;
 const nodeCompression = {
-	decompress(codec, bytes, bytesMax) {
-		const options = { maxOutputLength: Math.max(1, bytesMax) };
-		const missing = codec === "zstd" ? zstdMissing() : void 0;
-		if (missing !== void 0) return Promise.reject(new MalformedBytesError(missing));
-		return new Promise((resolve, reject) => {
-			const done = (error, result) => {
-				if (error === null) resolve(result);
-				else reject(new MalformedBytesError(`${codec} cannot be decompressed: ${error.message}`, { cause: error }));
-			};
-			if (codec === "gzip") zlib.gunzip(bytes, options, done);
-			else zlib.zstdDecompress(bytes, options, done);
+	async decompress(codec, bytes, bytesMax) {
+		const limits = {
+			bytesMax: Math.min(bytesMax, JOINED_BYTES_MAX),
+			chunkBytesMin: JOB_CHUNK_BYTES_MIN
+		};
+		try {
+			return await inThread(codec, bytes, limits);
+		} catch (error) {
+			if (!(error instanceof ExpansionError) || bytesMax === limits.bytesMax) throw error;
+			return inThread(codec, bytes, {
+				bytesMax,
+				chunkBytesMin: bytesMax + 1
+			});
+		}
+	},
+	decompressAtOnce(codec, bytes, bytesMax) {
+		const options = optionsFor(codec, bytes, {
+			bytesMax,
+			chunkBytesMin: CHUNK_BYTES_MIN
 		});
+		try {
+			return codec === "gzip" ? zlib.gunzipSync(bytes, options) : zlib.zstdDecompressSync(bytes, options);
+		} catch (error) {
+			throw error instanceof Error ? malformed(codec, error, bytesMax) : error;
+		}
 	},
 	compress(codec, bytes, level) {
 		const missing = codec === "zstd" ? zstdMissing() : void 0;
@@ -673,6 +690,30 @@ const nodeCompression = {
 		});
 	}
 };
+function inThread(codec, bytes, limits) {
+	return new Promise((resolve, reject) => {
+		const options = optionsFor(codec, bytes, limits);
+		const done = (error, result) => {
+			if (error === null) resolve(result);
+			else reject(malformed(codec, error, limits.bytesMax));
+		};
+		if (codec === "gzip") zlib.gunzip(bytes, options, done);
+		else zlib.zstdDecompress(bytes, options, done);
+	});
+}
+function optionsFor(codec, bytes, { bytesMax, chunkBytesMin }) {
+	const missing = codec === "zstd" ? zstdMissing() : void 0;
+	if (missing !== void 0) throw new MalformedBytesError(missing);
+	const chunkSize = Math.max(chunkBytesMin, Math.min(bytesMax, CHUNK_RATIO * bytes.length));
+	return {
+		maxOutputLength: Math.max(1, bytesMax),
+		chunkSize
+	};
+}
+function malformed(codec, error, bytesMax) {
+	if (error.code === "ERR_BUFFER_TOO_LARGE") return new ExpansionError(bytesMax);
+	return new MalformedBytesError(`${codec} cannot be decompressed: ${error.message}`, { cause: error });
+}
 // packages/host/src/node-crypto.ts
 const HASH_BYTES = {
 	"sha-256": 32,
@@ -711,7 +752,6 @@ var NodeRandom = class {
 	}
 };
 // packages/host/src/node-timers.ts
-const DELAY_MS_MAX = 2 ** 31 - 1;
 var NodeTimers = class {
 	#clock;
 	#turn = [];
@@ -719,14 +759,14 @@ var NodeTimers = class {
 		this.#clock = clock;
 	}
 	after(delayMs, run) {
-		assert(delayMs >= 0 && delayMs <= DELAY_MS_MAX, "a delay is within the range of a timer", { delayMs });
+		assert(delayMs >= 0, "a delay must not be negative", { delayMs });
 		const dueMs = this.#clock.nowMs() + delayMs;
 		const fire = () => {
 			const leftMs = dueMs - this.#clock.nowMs();
 			if (leftMs <= 0) run();
-			else handle = setTimeout(fire, leftMs);
+			else handle = setTimeout(fire, boundedDelayMs(leftMs));
 		};
-		let handle = setTimeout(fire, delayMs);
+		let handle = setTimeout(fire, boundedDelayMs(delayMs));
 		return { cancel: () => clearTimeout(handle) };
 	}
 	endOfTurn(run) {
@@ -1335,7 +1375,7 @@ var GrpcChannel = class {
 				else if (error !== null) reject(callError(error));
 				else settleAnswer(method, answer, resolve, reject);
 			};
-			const deadline = Date.now() + options.timeoutMs;
+			const deadline = Date.now() + boundedDelayMs(options.timeoutMs);
 			const call = this.#client.makeUnaryRequest(method.path, same, same, bytes, this.#metadata(), {
 				...this.#callOptions,
 				deadline
@@ -1620,7 +1660,6 @@ var ServerStream = class {
 };
 // packages/rpc/src/grpc-listener.ts
 const REFUSALS_TOLD_MS = 1e4;
-const TIMER_MS_MAX = 2 ** 31 - 1;
 setLogVerbosity(logVerbosity.NONE);
 var GrpcListener = class GrpcListener {
 	address;
@@ -1743,7 +1782,7 @@ var Service = class {
 		stream.start((side) => open(side, this.#context(call, gone.signal)));
 		const { expiresAtMs } = this.#callerOf(call);
 		if (expiresAtMs === void 0 || gone.signal.aborted) return;
-		const leftMs = Math.min(Math.max(0, expiresAtMs - this.#clock.nowMs()), TIMER_MS_MAX);
+		const leftMs = boundedDelayMs(Math.max(0, expiresAtMs - this.#clock.nowMs()));
 		const expiry = setTimeout(() => stream.close(LOGIN_EXPIRED), leftMs);
 		gone.signal.addEventListener("abort", () => clearTimeout(expiry));
 	}
@@ -13557,17 +13596,20 @@ const ReadEventsResponse = messageCodec({
 	empty: () => ({
 		copies: void 0,
 		next: void 0,
-		hasMore: false
+		hasMore: false,
+		problems: []
 	}),
 	write(w, m) {
 		if (m.copies !== void 0) writeNested(w, 10, EventCopies, m.copies);
 		if (m.next !== void 0) writeNested(w, 18, EventCursor, m.next);
 		if (m.hasMore !== false) w.uint32(24).bool(m.hasMore);
+		for (const item of m.problems) writeNested(w, 34, ClusterProblem, item);
 	},
 	read(r, end) {
 		let copies = void 0;
 		let next = void 0;
 		let hasMore = false;
+		const problems = [];
 		while (r.pos < end) {
 			const tag = r.uint32();
 			switch (tag) {
@@ -13580,13 +13622,17 @@ const ReadEventsResponse = messageCodec({
 				case 24:
 					hasMore = r.bool();
 					break;
+				case 34:
+					problems.push(readNested(r, ClusterProblem));
+					break;
 				default: r.skipType(tag & 7);
 			}
 		}
 		return {
 			copies,
 			next,
-			hasMore
+			hasMore,
+			problems
 		};
 	}
 });
@@ -17967,6 +18013,48 @@ const alterConfigs$1 = defineApi({
 				},
 				resourceType: { type: "int8" },
 				resourceName: { type: "string" }
+			}
+		}
+	}
+});
+// packages/protocol/src/definitions/34-alter-replica-log-dirs.ts
+const alterReplicaLogDirs = defineApi({
+	key: 34,
+	name: "AlterReplicaLogDirs",
+	versions: "1-2",
+	flexibleFrom: 2,
+	request: { dirs: {
+		type: "array",
+		of: {
+			path: { type: "string" },
+			topics: {
+				type: "array",
+				of: {
+					name: { type: "string" },
+					partitions: {
+						type: "array",
+						of: "int32"
+					}
+				}
+			}
+		}
+	} },
+	response: {
+		throttleTimeMs: {
+			type: "int32",
+			default: 0
+		},
+		results: {
+			type: "array",
+			of: {
+				topicName: { type: "string" },
+				partitions: {
+					type: "array",
+					of: {
+						partitionIndex: { type: "int32" },
+						errorCode: { type: "int16" }
+					}
+				}
 			}
 		}
 	}
@@ -23584,7 +23672,7 @@ function jsonText(value) {
 	if (text === void 0) throw new TypeError("JSON cannot represent this value; to delete a key, send null");
 	return text;
 }
-function int64$1() {
+function int64() {
 	return fixed(8, {
 		write(view, value) {
 			if (BigInt.asIntN(64, value) !== value) throw new RangeError(`${value} is no int64`);
@@ -23608,6 +23696,188 @@ function fixed(sizeBytes, parts) {
 		}
 	};
 }
+// packages/client/src/group/application-commits.ts
+const DECIDE_ATTEMPT_MS = 1e4;
+var ApplicationCommits = class {
+	#source;
+	#coordinator;
+	#committer;
+	#readers;
+	#doubt;
+	#hasFailed = false;
+	#committedAfterAll;
+	#isRefused = false;
+	constructor(source, of) {
+		this.#source = source;
+		this.#coordinator = of.coordinator;
+		this.#committer = of.committer;
+		this.#readers = of.readers;
+	}
+	async commit(offsets, limits) {
+		if (offsets !== void 0) checkPartitions("offsets", offsets);
+		if (this.#doubt !== void 0) await this.#decide(limits);
+		const readers = this.#readers;
+		const commits = offsets?.map((each) => this.#asked(each)) ?? this.#delivered();
+		const lost = readers.lostInHand.filter((each) => offsets === void 0 || !each.isResumed);
+		this.#refuse(lost, offsets, limits.signal);
+		if (offsets === void 0) this.#logOrphans();
+		for (const { reader, place } of commits) readers.processedUpTo(reader, place);
+		await this.#committer.commit(commits, limits);
+	}
+	async commitIn(transaction, offsets, limits) {
+		const readers = this.#readers;
+		let commits = [];
+		if (offsets === void 0) this.#hasFailed = false;
+		else checkPartitions("offsets", offsets);
+		transaction.onEnded((outcome) => {
+			this.#ended(commits, outcome);
+			if (offsets !== void 0 || outcome === "committed") return;
+			this.#hasFailed = true;
+			if (outcome === "unknown") this.#doubt = {
+				transaction,
+				commits: [...this.#doubt?.commits ?? [], ...commits]
+			};
+		});
+		if (this.#doubt !== void 0) await this.#decide(limits);
+		throwIfAborted(limits.signal);
+		if (offsets === void 0 && this.#committedAfterAll !== void 0) throw this.#refusal(this.#committedAfterAll, "the last transaction with its records was committed after all");
+		const orphans = readers.uncommitted.orphans.filter((each) => offsets === void 0 || !each.isResumed);
+		this.#refuse([...readers.lostInHand, ...orphans], offsets, limits.signal);
+		commits = offsets?.map((each) => this.#asked(each)) ?? [...this.#delivered(), ...this.#beforeSeeks()];
+		for (const { reader, place } of commits) readers.uncommitted.staged(reader, place);
+		await this.#committer.commit(commits, {
+			...limits,
+			transaction: transaction.identity
+		});
+	}
+	askedForMore() {
+		if (this.#isRefused) this.#readers.uncommitted.forgetOrphans();
+		this.#isRefused = false;
+		return this.#hasFailed || this.#doubt !== void 0 || this.#readers.hasTaken;
+	}
+	get isInDoubt() {
+		return this.#doubt !== void 0;
+	}
+	async recover(signal) {
+		const { logger, timers, random } = this.#source.ports;
+		for (let attempts = 1; this.#doubt !== void 0; attempts++) try {
+			await this.#decide({
+				timeoutMs: DECIDE_ATTEMPT_MS,
+				signal
+			});
+		} catch (error) {
+			if (!(error instanceof MoldauError && error.retriable)) throw error;
+			const { code, message: reason } = error;
+			logger.warn("consumer.outcome_awaited", {
+				group: this.#coordinator.groupId,
+				code,
+				reason
+			});
+			await delay(timers, backoffMs(random, attempts), signal);
+		}
+		if (this.#hasFailed) this.#readers.rewindUncommitted();
+		this.#readers.rewindTaken();
+		this.#hasFailed = false;
+		this.#committedAfterAll = void 0;
+	}
+	#ended(commits, outcome) {
+		this.#readers.uncommitted.transactionEnded(outcome === "committed");
+		if (outcome === "committed") for (const commit of commits) this.#committed(commit);
+	}
+	#committed({ reader, place }) {
+		this.#readers.processedUpTo(reader, place);
+		this.#committer.isCommitted(reader, place);
+	}
+	async #decide(limits) {
+		const doubt = this.#doubt;
+		if (doubt === void 0) return;
+		await doubt.transaction.settle(limits.signal);
+		const commits = doubt.commits.filter(({ reader }) => this.#readers.has(reader));
+		const partitions = new Set(commits.map(({ reader }) => reader));
+		const found = await fetchCommitted(this.#coordinator, [...partitions], limits);
+		if (this.#doubt !== doubt) return;
+		this.#doubt = void 0;
+		const offsets = new Map(found.map((each) => [partitionKey(each), each.offset]));
+		for (const commit of commits) {
+			const { reader, place } = commit;
+			if (offsets.get(partitionKey(reader)) !== BigInt(place.offset)) continue;
+			const wasUncommitted = this.#readers.uncommitted.has(reader);
+			this.#committed(commit);
+			if (wasUncommitted) this.#committedAfterAll = reader;
+		}
+	}
+	#refuse(gone, offsets, signal) {
+		if (gone.length === 0) return;
+		const asked = offsets && new Set(offsets.map(partitionKey));
+		const found = gone.find((each) => asked?.has(partitionKey(each)) ?? true);
+		if (found === void 0) return;
+		throwIfAborted(signal);
+		this.#isRefused = true;
+		throw this.#refusal(found, "this consumer has lost or given it up since it got its records, so they are read again");
+	}
+	#refusal({ topic, partition }, reason) {
+		return new MoldauError("ILLEGAL_GENERATION", `group ${this.#coordinator.groupId}: the offset of ${topic}/${partition} cannot be committed, because ${reason}: go on with the next record`, {
+			topic,
+			partition
+		});
+	}
+	#logOrphans() {
+		const { uncommitted } = this.#readers;
+		const partitions = uncommitted.orphans.map(({ topic, partition }) => ({
+			topic,
+			partition
+		}));
+		if (partitions.length === 0) return;
+		this.#source.ports.logger.warn("consumer.commit_incomplete", {
+			group: this.#coordinator.groupId,
+			partitions
+		});
+		uncommitted.forgetOrphans();
+	}
+	#delivered() {
+		return this.#readers.all.flatMap((reader) => {
+			const place = this.#readers.delivered(reader);
+			return place === void 0 ? [] : [{
+				reader,
+				place,
+				metadata: ""
+			}];
+		});
+	}
+	#beforeSeeks() {
+		const readers = this.#readers;
+		return readers.all.filter((each) => readers.delivered(each) === void 0).filter((each) => readers.uncommitted.has(each) || readers.isInHand(each)).map((reader) => ({
+			reader,
+			place: {
+				offset: reader.position,
+				leaderEpoch: -1
+			},
+			metadata: ""
+		}));
+	}
+	#asked({ topic, partition, offset, metadata = "" }) {
+		const reader = this.#readers.find({
+			topic,
+			partition
+		});
+		const details = {
+			topic,
+			partition
+		};
+		if (reader === void 0) throw new MoldauError("INVALID_ARGUMENT", `${topic}/${partition} is not assigned to this member`, details);
+		if (offset < 0n || offset > BigInt(Number.MAX_SAFE_INTEGER)) throw new MoldauError("INVALID_ARGUMENT", `${offset} is not a valid offset`, details);
+		const { place } = reader;
+		const leaderEpoch = place?.offset === Number(offset) ? place.leaderEpoch : -1;
+		return {
+			reader,
+			place: {
+				offset: Number(offset),
+				leaderEpoch
+			},
+			metadata
+		};
+	}
+};
 // packages/client/src/group/member-protocol.ts
 const LEAVE_TIMEOUT_MS$1 = 2e3;
 function codeOf$1({ errorCode }) {
@@ -23826,8 +24096,9 @@ var Committer = class {
 		this.#member = of.member;
 		this.#refused = of.refused;
 	}
-	isCommitted(reader, offset) {
-		this.#committed.set(reader, offset);
+	isCommitted(reader, place) {
+		this.#committed.set(reader, place.offset);
+		this.#readers.uncommitted.committed(reader, place);
 	}
 	processed(readers) {
 		return readers.flatMap((reader) => {
@@ -23882,7 +24153,8 @@ var Committer = class {
 		}
 	}
 	#checkOwned(commits) {
-		const lost = commits.find(({ reader }) => !this.#readers.has(reader))?.reader;
+		const isMember = this.#member().generation >= 0;
+		const lost = commits.find(({ reader }) => !(isMember && this.#readers.has(reader)))?.reader;
 		if (lost === void 0) return;
 		const { topic, partition } = lost;
 		throw groupError("ILLEGAL_GENERATION", this.#coordinator.groupId, {
@@ -23894,11 +24166,6 @@ var Committer = class {
 		const { groupId } = this.#coordinator;
 		const { isSettled: wasSettled, ...member } = this.#member();
 		const now = commits.slice(0, OFFSETS_PER_REQUEST);
-		const wait = groupError("REBALANCE_IN_PROGRESS", groupId, { retriable: true });
-		if (member.generation < 0) return {
-			left: commits,
-			failure: wait
-		};
 		let codes;
 		try {
 			codes = await this.#send({
@@ -23918,7 +24185,7 @@ var Committer = class {
 		for (const [index, each] of now.entries()) {
 			const number = codes[index] ?? 0;
 			if (number === 0) {
-				if (limits.transaction === void 0) this.#committed.set(each.reader, each.place.offset);
+				if (limits.transaction === void 0) this.isCommitted(each.reader, each.place);
 				continue;
 			}
 			failed.push(each);
@@ -24338,6 +24605,11 @@ const CODEC_MASK = 7;
 const APPEND_TIME_BIT = 8;
 const TRANSACTIONAL_BIT = 16;
 const CONTROL_BIT = 32;
+const NO_PRODUCER = {
+	producerId: -1,
+	producerEpoch: -1,
+	baseSequence: -1
+};
 function batchEndOffset(header) {
 	return header.baseOffset + header.lastOffsetDelta + 1;
 }
@@ -24384,13 +24656,19 @@ function batchAttributes(flags) {
 	return (flags.transactional ? TRANSACTIONAL_BIT : 0) | (flags.control ? CONTROL_BIT : 0);
 }
 function parseBatchHeader(bytes, position = 0) {
+	const header = readBatchHeader(bytes, position);
+	const fault = headerFault(header);
+	if (fault !== void 0) throw new MalformedBytesError(fault);
+	return header;
+}
+function readBatchHeader(bytes, position) {
 	const left = bytes.length - position;
 	if (position < 0 || left < 61) throw new MalformedBytesError(`a batch header has 61 bytes, ${left} are left`);
 	const view = new DataView(bytes.buffer, bytes.byteOffset + position, left);
 	const magic = view.getInt8(MAGIC_AT);
 	if (magic !== 2) throw new MalformedBytesError(`a batch has magic ${magic}; only version 2 is accepted`);
 	const header = {
-		baseOffset: int64(view, BASE_OFFSET_AT),
+		baseOffset: roundedInt64(view, BASE_OFFSET_AT),
 		sizeBytes: view.getInt32(LENGTH_AT) + 12,
 		leaderEpoch: view.getInt32(LEADER_EPOCH_AT),
 		crc: view.getUint32(CRC_AT),
@@ -24398,23 +24676,21 @@ function parseBatchHeader(bytes, position = 0) {
 		lastOffsetDelta: view.getInt32(LAST_OFFSET_DELTA_AT),
 		baseTimestamp: roundedInt64(view, BASE_TIMESTAMP_AT),
 		maxTimestamp: roundedInt64(view, MAX_TIMESTAMP_AT),
-		producerId: int64(view, PRODUCER_ID_AT),
+		producerId: roundedInt64(view, PRODUCER_ID_AT),
 		producerEpoch: view.getInt16(PRODUCER_EPOCH_AT),
 		baseSequence: view.getInt32(BASE_SEQUENCE_AT),
 		recordCount: view.getInt32(RECORD_COUNT_AT)
 	};
-	const fault = headerFault(header, left);
-	if (fault !== void 0) throw new MalformedBytesError(fault);
+	if (header.sizeBytes < 61 || header.sizeBytes > left) throw new MalformedBytesError(`a batch of ${header.sizeBytes} bytes, ${left} are left`);
 	return header;
 }
-function headerFault(header, left) {
-	const { baseOffset, sizeBytes, lastOffsetDelta, recordCount, producerId, producerEpoch, baseSequence } = header;
-	if (sizeBytes < 61 || sizeBytes > left) return `a batch of ${sizeBytes} bytes, ${left} are left`;
+function headerFault(header) {
+	const { baseOffset, lastOffsetDelta, recordCount, producerId, producerEpoch, baseSequence } = header;
 	if (baseOffset < 0 || !Number.isSafeInteger(batchEndOffset(header))) return `a base offset of ${baseOffset}`;
 	if (lastOffsetDelta < 0) return `a last offset delta of ${lastOffsetDelta}`;
 	if (recordCount < 0 || recordCount > lastOffsetDelta + 1) return `${recordCount} records up to delta ${lastOffsetDelta}`;
 	if (header.leaderEpoch < -1) return `a leader epoch of ${header.leaderEpoch}`;
-	if (producerId < -1) return `a producer id of ${producerId}`;
+	if (producerId < -1 || !Number.isSafeInteger(producerId)) return `a producer id of ${producerId}`;
 	if (producerId === -1) return void 0;
 	if (producerEpoch < 0) return `producer ${producerId} with epoch ${producerEpoch}`;
 	const needsSequence = !isControl(header) && !isTransactional(header);
@@ -24450,14 +24726,27 @@ function assignCodec(batch, codec, checksum) {
 	seal(batch, view, checksum);
 }
 function assignAppendTime(batch, header, appendTimeMs, checksum) {
-	const view = headerView(batch);
 	const attributes = header.attributes | APPEND_TIME_BIT;
-	view.setInt16(ATTRIBUTES_AT, attributes);
-	writeInt64(view, MAX_TIMESTAMP_AT, appendTimeMs);
-	return {
+	return assignTime(batch, {
 		...header,
 		attributes,
-		maxTimestamp: appendTimeMs,
+		maxTimestamp: appendTimeMs
+	}, checksum);
+}
+function assignCreateTime(batch, header, maxTimestamp, checksum) {
+	if (header.maxTimestamp === maxTimestamp && !isAppendTime(header)) return header;
+	return assignTime(batch, {
+		...header,
+		attributes: header.attributes & -9,
+		maxTimestamp
+	}, checksum);
+}
+function assignTime(batch, header, checksum) {
+	const view = headerView(batch);
+	view.setInt16(ATTRIBUTES_AT, header.attributes);
+	writeInt64(view, MAX_TIMESTAMP_AT, header.maxTimestamp);
+	return {
+		...header,
 		crc: seal(batch, view, checksum)
 	};
 }
@@ -24475,11 +24764,6 @@ function writeInt64(view, at, value) {
 }
 function roundedInt64(view, at) {
 	return view.getInt32(at) * 2 ** 32 + view.getUint32(at + 4);
-}
-function int64(view, at) {
-	const value = roundedInt64(view, at);
-	if (!Number.isSafeInteger(value)) throw new MalformedBytesError(`a number of a batch header does not fit 53 bits`);
-	return value;
 }
 function emptiedBatch(batch, checksum) {
 	const empty = batch.slice(0, 61);
@@ -24537,27 +24821,20 @@ function readHeaders(reader, end) {
 	for (let index = 0; index < count; index++) {
 		const name = reader.bytes(reader.varint());
 		headers.push({
-			name: decodeName(name),
+			name: utf8DecodeLossy(name),
 			value: readNullable(reader)
 		});
 	}
 	return headers;
 }
-function decodeName(bytes) {
-	try {
-		return utf8Decode(bytes);
-	} catch (error) {
-		throw new MalformedBytesError("the name of a record header is not UTF-8", { cause: error });
-	}
-}
 function recordBodyBytes(record, names) {
 	let bytes = 1 + varlongSize(record.timestampDelta) + varlongSize(record.offsetDelta);
-	bytes += nullableBytes(record.key) + nullableBytes(record.value) + varlongSize(record.headers.length);
-	for (const [index, header] of record.headers.entries()) bytes += nullableBytes(names[index] ?? null) + nullableBytes(header.value);
+	bytes += nullableBytes(record.key?.length) + nullableBytes(record.value?.length) + varlongSize(record.headers.length);
+	for (const [index, header] of record.headers.entries()) bytes += nullableBytes(names[index]?.length) + nullableBytes(header.value?.length);
 	return bytes;
 }
-function nullableBytes(value) {
-	return value === null ? 1 : varlongSize(value.length) + value.length;
+function nullableBytes(length = -1) {
+	return varlongSize(length) + Math.max(0, length);
 }
 function writeNullable(writer, value) {
 	if (value === null) writer.varlong(-1);
@@ -24569,11 +24846,6 @@ function readNullable(reader) {
 	return length === -1 ? null : reader.bytes(length);
 }
 // packages/records/src/batch-builder.ts
-const NO_PRODUCER = {
-	producerId: -1,
-	producerEpoch: -1,
-	baseSequence: -1
-};
 const CAPACITY_INITIAL = 1024;
 const TIMESTAMP_END_MS = 2 ** 52 - 1;
 var BatchBuilder = class {
@@ -24722,21 +24994,59 @@ function batchesCrc32c(bytes, checksum, previous = 0) {
 	}
 	return crc;
 }
-function validateBatches(bytes, checksum, limits) {
-	const batches = splitOrRefuse(bytes);
-	if (batches.length === 0) throw new RequestError("INVALID_RECORD", "the request contains no record batch");
-	for (const { header, position } of batches) {
-		if (header.sizeBytes > limits.batchBytesMax) {
-			const sizes = `a batch has ${header.sizeBytes} bytes, the topic's max.message.bytes is ${limits.batchBytesMax}`;
+function validateBatches(bytes, checksum) {
+	const batches = orCorrupt(() => splitBatches(bytes));
+	if (batches.length === 0) throw noBatch();
+	for (const batch of batches) verifyChecksum(bytes, batch, checksum);
+	return batches;
+}
+function producedBatches(bytes, checksum, batchBytesMax) {
+	if (bytes.length === 0) throw noBatch();
+	const batches = [];
+	for (let position = 0; position < bytes.length;) {
+		const sent = orCorrupt(() => readBatchHeader(bytes, position));
+		if (sent.sizeBytes > batchBytesMax) {
+			const sizes = `a batch has ${sent.sizeBytes} bytes, the topic's max.message.bytes is ${batchBytesMax}`;
 			throw new RequestError("MESSAGE_TOO_LARGE", `${sizes}: send smaller batches or raise it`);
 		}
-		if (!isChecksumRight(bytes, header, checksum, position)) throw new RequestError("CORRUPT_MESSAGE", "the checksum of a batch is wrong, so it was corrupted in transit: send it again");
+		verifyChecksum(bytes, {
+			header: sent,
+			position
+		}, checksum);
+		const header = withoutStrayFields(bytes, {
+			header: sent,
+			position
+		}, checksum);
+		const fault = headerFault(header);
+		if (fault !== void 0) throw new RequestError("INVALID_RECORD", `the header of a batch is invalid: ${fault}`);
+		batches.push({
+			header,
+			position
+		});
+		position += header.sizeBytes;
 	}
 	return batches;
 }
-function splitOrRefuse(bytes) {
+function withoutStrayFields(bytes, { header, position }, checksum) {
+	if (header.leaderEpoch >= -1 && header.producerId >= -1) return header;
+	const batch = bytes.subarray(position, position + header.sizeBytes);
+	assignBatch(batch, 0, {
+		baseOffset: header.baseOffset,
+		leaderEpoch: -1
+	});
+	if (header.producerId < -1) assignProducer(batch, NO_PRODUCER, checksum);
+	return readBatchHeader(batch, 0);
+}
+function verifyChecksum(bytes, { header, position }, checksum) {
+	if (isChecksumRight(bytes, header, checksum, position)) return;
+	throw new RequestError("CORRUPT_MESSAGE", "the checksum of a batch is wrong, so it was corrupted in transit: send it again");
+}
+function noBatch() {
+	return new RequestError("INVALID_RECORD", "the request contains no record batch");
+}
+function orCorrupt(read) {
 	try {
-		return splitBatches(bytes);
+		return read();
 	} catch (error) {
 		if (!(error instanceof MalformedBytesError)) throw error;
 		throw new RequestError("CORRUPT_MESSAGE", `a record batch cannot be read: ${error.message}`, { cause: error });
@@ -24744,31 +25054,36 @@ function splitOrRefuse(bytes) {
 }
 // packages/records/src/compression/growing-bytes.ts
 const CAPACITY_MIN = 16384;
+const LAST_GROWTH_MAX = 16;
 const SHORT_BYTES = 32;
 var GrowingBytes = class {
 	#bytesMax;
-	bytes;
+	#bytes;
+	view;
 	length = 0;
-	constructor(bytesMax, expected) {
+	constructor(bytesMax, first) {
 		this.#bytesMax = bytesMax;
-		this.bytes = new Uint8Array(Math.min(bytesMax, Math.max(CAPACITY_MIN, expected)));
+		this.#bytes = typeof first === "number" ? new Uint8Array(Math.min(bytesMax, Math.max(CAPACITY_MIN, first))) : first;
+		this.view = viewOf(this.#bytes);
 	}
 	reserve(count) {
 		const wanted = this.length + count;
-		if (wanted > this.#bytesMax) throw new MalformedBytesError(`more than ${this.#bytesMax} bytes when decompressed`);
-		if (wanted <= this.bytes.length) return;
-		const grown = new Uint8Array(Math.min(this.#bytesMax, Math.max(wanted, 2 * this.bytes.length)));
-		grown.set(this.bytes.subarray(0, this.length));
-		this.bytes = grown;
+		if (wanted <= this.#bytes.length) return;
+		if (wanted > this.#bytesMax) throw new ExpansionError(this.#bytesMax);
+		const isNearLimit = wanted * LAST_GROWTH_MAX >= this.#bytesMax;
+		const grown = new Uint8Array(isNearLimit ? this.#bytesMax : Math.max(wanted, 2 * this.#bytes.length));
+		grown.set(this.finish());
+		this.#bytes = grown;
+		this.view = viewOf(grown);
 	}
 	byte(value) {
-		if (this.length === this.bytes.length) this.reserve(1);
-		this.bytes[this.length++] = value;
+		this.reserve(1);
+		this.#bytes[this.length++] = value;
 	}
 	append(source, start = 0, end = source.length) {
 		const count = end - start;
 		this.reserve(count);
-		const { bytes, length } = this;
+		const [bytes, length] = [this.#bytes, this.length];
 		if (count > SHORT_BYTES) bytes.set(source.subarray(start, end), length);
 		else for (let index = 0; index < count; index++) bytes[length + index] = source[start + index] ?? 0;
 		this.length += count;
@@ -24777,15 +25092,18 @@ var GrowingBytes = class {
 		const from = this.length - distance;
 		if (distance <= 0 || from < 0) throw new MalformedBytesError(`a repetition from ${distance} bytes ago`);
 		this.reserve(count);
-		const { bytes, length } = this;
-		if (distance >= count && count > SHORT_BYTES) bytes.copyWithin(length, from, from + count);
-		else for (let index = 0; index < count; index++) bytes[length + index] = bytes[from + index] ?? 0;
+		const [bytes, length] = [this.#bytes, this.length];
+		if (count <= SHORT_BYTES) for (let index = 0; index < count; index++) bytes[length + index] = bytes[from + index] ?? 0;
+		else for (let done = 0; done < count; done += distance + done) bytes.copyWithin(length + done, from, from + Math.min(distance + done, count - done));
 		this.length += count;
 	}
 	finish() {
-		return this.bytes.subarray(0, this.length);
+		return this.#bytes.subarray(0, this.length);
 	}
 };
+function viewOf(bytes) {
+	return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+}
 // packages/records/src/compression/matches.ts
 function newHashTable() {
 	return /* @__PURE__ */ new Int32Array(16384);
@@ -24805,23 +25123,96 @@ function skippableFrameEnd(view, start) {
 	if (start + 8 > view.byteLength || view.getUint32(start, true) >>> 4 !== MAGIC$3) return void 0;
 	return start + 8 + view.getUint32(start + 4, true);
 }
+// packages/records/src/compression/strides.ts
+const STRIDE_BYTES = 16;
+const DISTANCE_MIN = 4;
+const MATCH_BYTES_MAX = 128;
+const SNAPPY_LITERAL_BYTES_MAX = 60;
+function lz4InStrides(view, start, end, out, room) {
+	const target = out.view;
+	const lastPosition = end - 32;
+	const lastLength = Math.min(target.byteLength, room.end) - STRIDE_BYTES - MATCH_BYTES_MAX;
+	const floor = room.start;
+	let { length } = out;
+	let position = start;
+	while (position < lastPosition && length < lastLength) {
+		const token = view.getUint8(position);
+		const literals = token >>> 4;
+		if (literals === 15) break;
+		let next = position + 3 + literals;
+		const distance = view.getUint16(next - 2, true);
+		const to = length + literals;
+		let matchBytes = (token & 15) + 4;
+		if ((token & 15) === 15) matchBytes += view.getUint8(next++);
+		if (matchBytes > MATCH_BYTES_MAX || distance < DISTANCE_MIN || to - distance < floor) break;
+		copyStride(view, position + 1, target, length);
+		length = to + matchBytes;
+		copyStride(target, to - distance, target, to);
+		for (let at = to + STRIDE_BYTES; at < length; at += STRIDE_BYTES) copyStride(target, at - distance, target, at);
+		position = next;
+	}
+	out.length = length;
+	return position;
+}
+function snappyInStrides(view, start, end, out, outStart) {
+	const target = out.view;
+	const lastPosition = end - SNAPPY_LITERAL_BYTES_MAX - STRIDE_BYTES;
+	const lastLength = target.byteLength - MATCH_BYTES_MAX;
+	let { length } = out;
+	let position = start;
+	while (position < lastPosition && length < lastLength) {
+		const tag = view.getUint8(position);
+		const kind = tag & 3;
+		let count = (tag >>> 2) + 1;
+		if (kind === 0) {
+			if (count > SNAPPY_LITERAL_BYTES_MAX) break;
+			for (let at = 0; at < count; at += STRIDE_BYTES) copyStride(view, position + 1 + at, target, length + at);
+			position += 1 + count;
+		} else {
+			let distance = view.getUint16(position + 1, true);
+			if (kind === 1) {
+				count = (tag >>> 2 & 7) + 4;
+				distance = tag >>> 5 << 8 | distance & 255;
+			}
+			if (kind === 3 || distance < DISTANCE_MIN || length - distance < outStart) break;
+			for (let at = length; at < length + count; at += STRIDE_BYTES) copyStride(target, at - distance, target, at);
+			position += 1 + kind;
+		}
+		length += count;
+	}
+	out.length = length;
+	return position;
+}
+function copyStride(source, from, target, to) {
+	target.setInt32(to, source.getInt32(from, true), true);
+	target.setInt32(to + 4, source.getInt32(from + 4, true), true);
+	target.setInt32(to + 8, source.getInt32(from + 8, true), true);
+	target.setInt32(to + 12, source.getInt32(from + 12, true), true);
+}
 // packages/records/src/compression/xxhash32.ts
 const PRIME_1 = 2654435761;
 const PRIME_2 = 2246822519;
 const PRIME_3 = 3266489917;
 const PRIME_4 = 668265263;
 const PRIME_5 = 374761393;
-function xxhash32Short(bytes) {
-	let hash = PRIME_5 + bytes.length | 0;
-	let at = 0;
-	for (; at + 4 <= bytes.length; at += 4) {
-		const four = (bytes[at] ?? 0) | (bytes[at + 1] ?? 0) << 8 | (bytes[at + 2] ?? 0) << 16 | (bytes[at + 3] ?? 0) << 24;
-		hash = Math.imul(rotated(hash + Math.imul(four, PRIME_3) | 0, 17), PRIME_4);
-	}
+const STRIPE_BYTES = 16;
+function xxhash32(bytes) {
+	const view = viewOf(bytes);
+	let at = bytes.length - bytes.length % STRIPE_BYTES;
+	let hash = (at === 0 ? PRIME_5 : stripesHash(view, at)) + bytes.length | 0;
+	for (; at + 4 <= bytes.length; at += 4) hash = Math.imul(rotated(hash + Math.imul(view.getInt32(at, true), PRIME_3) | 0, 17), PRIME_4);
 	for (; at < bytes.length; at++) hash = Math.imul(rotated(hash + Math.imul(bytes[at] ?? 0, PRIME_5) | 0, 11), PRIME_1);
 	hash = Math.imul(hash ^ hash >>> 15, PRIME_2);
 	hash = Math.imul(hash ^ hash >>> 13, PRIME_3);
 	return (hash ^ hash >>> 16) >>> 0;
+}
+function stripesHash(view, end) {
+	const lane = (seed, start) => {
+		let sum = seed | 0;
+		for (let at = start; at < end; at += STRIPE_BYTES) sum = Math.imul(rotated(sum + Math.imul(view.getInt32(at, true), PRIME_2) | 0, 13), PRIME_1);
+		return sum;
+	};
+	return rotated(lane(4901258280, 0), 1) + rotated(lane(PRIME_2, 4), 7) + rotated(lane(0, 8), 12) + rotated(lane(-2654435761, 12), 18);
 }
 function rotated(value, bits) {
 	return value << bits | value >>> 32 - bits;
@@ -24834,6 +25225,7 @@ const CONTENT_SIZE = 8;
 const CONTENT_CHECKSUM = 4;
 const DICTIONARY = 1;
 const INDEPENDENT = 32;
+const RESERVED = 655;
 const STORED = 2147483648;
 const BLOCK_BYTES$1 = /* @__PURE__ */ new Map([
 	[4, 65536],
@@ -24849,13 +25241,13 @@ const MATCH_END_MARGIN = 5;
 const TRIES_MAX = 256;
 const LEVEL_MAX = 17;
 const STEP_BYTES$1 = 262144;
-function* decompressLz4(bytes, bytesMax) {
-	const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-	const out = new GrowingBytes(bytesMax, 2 * bytes.length);
+function* decompressLz4(bytes, { bytesMax, buffer, isStrict = false }) {
+	const view = viewOf(bytes);
+	const out = new GrowingBytes(bytesMax, buffer ?? 2 * bytes.length);
 	let nextStep = STEP_BYTES$1;
 	let position = 0;
 	do {
-		position = skippableFrameEnd(view, position) ?? (yield* decompressFrame(bytes, view, position, out));
+		position = skippableFrameEnd(view, position) ?? (yield* decompressFrame(bytes, view, position, out, isStrict));
 		if (position > bytes.length) throw new MalformedBytesError("a frame of LZ4 is cut");
 		if (position < nextStep) continue;
 		nextStep = position + STEP_BYTES$1;
@@ -24863,28 +25255,53 @@ function* decompressLz4(bytes, bytesMax) {
 	} while (position < bytes.length);
 	return out.finish();
 }
-function* decompressFrame(bytes, view, start, out) {
+function* decompressFrame(bytes, view, start, out, isStrict) {
 	const frame = readFrameHeader(bytes, view, start);
 	const outStart = out.length;
 	let nextStep = start + outStart + STEP_BYTES$1;
 	for (let position = frame.blocksAt;;) {
-		if (position + 4 > bytes.length) throw new MalformedBytesError("a frame of LZ4 is cut");
-		const size = view.getUint32(position, true);
+		const size = blockSizeAt(view, position, frame);
 		position += 4;
 		if (size === 0) return position + (frame.hasContentChecksum ? 4 : 0);
-		const length = size % STORED;
-		if (length > frame.blockBytes || position + length > bytes.length) throw new MalformedBytesError(`a block of LZ4 has ${length} bytes`);
-		const block = bytes.subarray(position, position + length);
-		const end = out.length + frame.blockBytes;
-		if (size >= STORED) out.append(block);
-		else decompressBlock$1(block, out, frame.isIndependent ? out.length : outStart);
-		if (out.length > end) throw new MalformedBytesError("a block of LZ4 is larger than its frame says");
+		const length = size & 2147483647;
+		const room = {
+			start: frame.isIndependent ? out.length : outStart,
+			end: out.length + frame.blockBytes
+		};
+		if (size >= STORED) out.append(bytes, position, position + length);
+		else if (!decompressBlock(bytes, view, {
+			start: position,
+			end: position + length
+		}, out, room) && isStrict) throw new MalformedBytesError(`a block of LZ4 does not end with ${MATCH_END_MARGIN} literals`);
 		position += length + (frame.hasBlockChecksum ? 4 : 0);
 		const done = position + out.length;
 		if (done < nextStep) continue;
 		nextStep = done + STEP_BYTES$1;
 		yield;
 	}
+}
+function lz4FrameForKafka(bytes) {
+	const view = viewOf(bytes);
+	const frame = readFrameHeader(bytes, view, 0);
+	if (!frame.isIndependent) throw new MalformedBytesError("the blocks of LZ4 are linked: compress them independently");
+	if ((view.getUint16(4) & RESERVED) !== 0) throw new MalformedBytesError("a frame of LZ4 has a reserved bit set");
+	for (let position = frame.blocksAt;;) {
+		const size = blockSizeAt(view, position, frame);
+		position += 4;
+		if (size === 0) return bytes.subarray(0, position + (frame.hasContentChecksum ? 4 : 0));
+		const end = position + (size & 2147483647);
+		if (end === position) throw new MalformedBytesError("a block of LZ4 is empty");
+		if (frame.hasBlockChecksum && xxhash32(bytes.subarray(position, end)) !== view.getUint32(end, true)) throw new MalformedBytesError("a block of LZ4 has a wrong checksum");
+		position = end + (frame.hasBlockChecksum ? 4 : 0);
+	}
+}
+function blockSizeAt(view, position, frame) {
+	if (position + 4 > view.byteLength) throw new MalformedBytesError("a frame of LZ4 is cut");
+	const size = view.getUint32(position, true);
+	const length = size & 2147483647;
+	const end = position + 4 + length + (size !== 0 && frame.hasBlockChecksum ? 4 : 0);
+	if (length > frame.blockBytes || end > view.byteLength) throw new MalformedBytesError(`a block of LZ4 has ${length} bytes`);
+	return size;
 }
 function readFrameHeader(bytes, view, start) {
 	if (bytes.length < start + 7 || view.getUint32(start, true) !== MAGIC$2) throw new MalformedBytesError("no frame of LZ4");
@@ -24904,34 +25321,32 @@ function readFrameHeader(bytes, view, start) {
 	};
 }
 function checksumOf(descriptor) {
-	return xxhash32Short(descriptor) >>> 8 & 255;
+	return xxhash32(descriptor) >>> 8 & 255;
 }
-function decompressBlock$1(block, out, start) {
-	for (let position = 0; position < block.length;) {
-		const token = block[position++] ?? 0;
+function decompressBlock(bytes, view, block, out, room) {
+	const { end } = block;
+	const outStart = out.length;
+	for (let position = block.start; position < end;) {
+		position = lz4InStrides(view, position, end, out, room);
+		const token = bytes[position++] ?? 0;
 		let literals = token >>> 4;
-		if (literals === 15) [literals, position] = longer(block, position, literals);
-		if (position + literals > block.length) throw new MalformedBytesError("literals of LZ4 are cut");
-		out.append(block, position, position + literals);
+		if (literals === 15) for (let more = 255; more === 255; literals += more) more = bytes[position++] ?? 0;
+		if (position + literals > end) throw new MalformedBytesError("literals of LZ4 are cut");
+		if (out.length + literals > room.end) throw new MalformedBytesError("a block of LZ4 is larger than its frame says");
+		out.append(bytes, position, position + literals);
 		position += literals;
-		if (position === block.length) return;
-		if (position + 2 > block.length) throw new MalformedBytesError("a match of LZ4 is cut");
-		const distance = (block[position] ?? 0) | (block[position + 1] ?? 0) << 8;
+		if (position === end) return literals >= MATCH_END_MARGIN || literals === out.length - outStart;
+		if (position + 2 > end) throw new MalformedBytesError("a match of LZ4 is cut");
+		const distance = view.getUint16(position, true);
 		position += 2;
 		let length = (token & 15) + MATCH_BYTES_MIN$1;
-		if ((token & 15) === 15) [length, position] = longer(block, position, length);
-		if (distance > out.length - start) throw new MalformedBytesError("a match of LZ4 begins before its block");
+		if ((token & 15) === 15) for (let more = 255; more === 255; length += more) more = bytes[position++] ?? 0;
+		if (position > end) throw new MalformedBytesError("a match of LZ4 is cut");
+		if (distance > out.length - room.start) throw new MalformedBytesError("a match of LZ4 begins before its block");
+		if (out.length + length > room.end) throw new MalformedBytesError("a block of LZ4 is larger than its frame says");
 		out.repeat(distance, length);
 	}
-}
-function longer(block, begin, length) {
-	let sum = length;
-	for (let position = begin; position < block.length; position++) {
-		const byte = block[position] ?? 0;
-		sum += byte;
-		if (byte < 255) return [sum, position + 1];
-	}
-	throw new MalformedBytesError("a length of LZ4 is cut");
+	return false;
 }
 function* compressLz4(bytes, level) {
 	const out = new GrowingBytes(Number.MAX_SAFE_INTEGER, bytes.length);
@@ -25030,94 +25445,97 @@ const MAGIC$1 = Uint8Array.of(130, 83, 78, 65, 80, 80, 89, 0);
 const FRAME_HEADER_BYTES = 16;
 const VERSION$1 = 1;
 const BLOCK_BYTES = 32768;
-const RATIO_MAX$1 = 22;
+const RATIO_MAX = 22;
 const STEP_BYTES = 262144;
 const MATCH_BYTES_MIN = 4;
 const COPY_BYTES_MAX = 64;
-function* decompressSnappy(bytes, bytesMax) {
-	const blocks = isFramed(bytes) ? framedBlocks(bytes) : [bytes];
-	const lengths = blocks.map((block) => lengthOf(block));
-	const total = lengths.reduce((sum, { value }) => sum + value, 0);
-	if (total > bytesMax) throw new MalformedBytesError(`${total} bytes when decompressed, at most ${bytesMax} are allowed`);
-	const out = new GrowingBytes(total, total);
-	let end = 0;
+function* decompressSnappy(bytes, { bytesMax, buffer }) {
+	const view = viewOf(bytes);
+	const out = new GrowingBytes(bytesMax, buffer ?? 2 * bytes.length);
+	const isFramed = isFrameAt(bytes, 0);
 	let nextStep = STEP_BYTES;
-	for (const [index, block] of blocks.entries()) {
-		const { value = 0, position = 0 } = lengths[index] ?? {};
-		end += value;
-		yield* decompressBlock(block, position, out);
-		if (out.length !== end) throw new MalformedBytesError(`a block of snappy gives ${out.length} bytes, not ${end}`);
-		if (out.length < nextStep) continue;
-		nextStep = out.length + STEP_BYTES;
-		yield;
-	}
+	let position = 0;
+	do {
+		const block = isFramed ? framedBlockAt(bytes, view, position) : blockOf(bytes, 0, bytes.length);
+		const outStart = out.length;
+		if (outStart + block.plainBytes > bytesMax) throw new ExpansionError(bytesMax);
+		out.reserve(block.plainBytes);
+		position = block.start;
+		do {
+			position = decompressPart(bytes, view, {
+				...block,
+				start: position
+			}, out, outStart);
+			if (position + out.length < nextStep) continue;
+			nextStep = position + out.length + STEP_BYTES;
+			yield;
+		} while (position < block.end);
+		if (out.length - outStart !== block.plainBytes) throw new MalformedBytesError(`a block of snappy gives ${out.length - outStart} bytes, not ${block.plainBytes}`);
+	} while (position < bytes.length);
 	return out.finish();
 }
-function isFramed(bytes) {
-	return bytes.length >= FRAME_HEADER_BYTES && MAGIC$1.every((byte, index) => bytes[index] === byte);
+function isFrameAt(bytes, position) {
+	return position + FRAME_HEADER_BYTES <= bytes.length && MAGIC$1.every((byte, index) => bytes[position + index] === byte);
 }
-function framedBlocks(bytes) {
-	const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-	const blocks = [];
-	for (let position = FRAME_HEADER_BYTES; position < bytes.length;) {
-		if (isFramed(bytes.subarray(position))) {
-			position += FRAME_HEADER_BYTES;
-			continue;
-		}
-		const size = position + 4 <= bytes.length ? view.getInt32(position) : -1;
-		position += 4;
-		if (size < 0 || position + size > bytes.length) throw new MalformedBytesError("a block of snappy is cut");
-		blocks.push(bytes.subarray(position, position + size));
-		position += size;
+function framedBlockAt(bytes, view, position) {
+	if (isFrameAt(bytes, position)) {
+		const end = position + FRAME_HEADER_BYTES;
+		return {
+			start: end,
+			end,
+			plainBytes: 0
+		};
 	}
-	return blocks;
+	const start = position + 4;
+	const size = start <= bytes.length ? view.getInt32(position) : -1;
+	if (size < 0 || start + size > bytes.length) throw new MalformedBytesError("a block of snappy is cut");
+	return blockOf(bytes, start, start + size);
 }
-function lengthOf(block) {
-	let value = 0;
-	for (let position = 0; position < 5; position++) {
-		const byte = block[position];
-		if (byte === void 0) break;
-		value += (byte & 127) * 2 ** (7 * position);
-		if (byte < 128) {
-			if (value > block.length * RATIO_MAX$1) throw new MalformedBytesError(`${block.length} bytes of snappy cannot become ${value}`);
-			return {
-				value,
-				position: position + 1
-			};
-		}
+function blockOf(bytes, start, end) {
+	let plainBytes = 0;
+	for (let position = start; position < Math.min(end, start + 5); position++) {
+		const byte = bytes[position] ?? 0;
+		plainBytes += (byte & 127) * 2 ** (7 * (position - start));
+		if (byte >= 128) continue;
+		if (plainBytes > (end - start) * RATIO_MAX) throw new MalformedBytesError(`${end - start} bytes of snappy cannot become ${plainBytes}`);
+		return {
+			start: position + 1,
+			end,
+			plainBytes
+		};
 	}
 	throw new MalformedBytesError("a block of snappy does not say how long it is");
 }
-function* decompressBlock(block, begin, out) {
-	let nextStep = out.length + STEP_BYTES;
-	const start = out.length;
-	for (let position = begin; position < block.length;) {
-		const tag = block[position++] ?? 0;
+function decompressPart(bytes, view, rest, out, outStart) {
+	const { end } = rest;
+	const stepEnd = out.length + STEP_BYTES;
+	let position = rest.start;
+	while (position < end && out.length < stepEnd) {
+		position = snappyInStrides(view, position, Math.min(end, rest.start + STEP_BYTES), out, outStart);
+		const tag = bytes[position++] ?? 0;
 		const kind = tag & 3;
 		if (kind === 0) {
 			const short = tag >>> 2;
 			const extra = short < 60 ? 0 : short - 59;
-			const length = (extra === 0 ? short : littleEndian(block, position, extra)) + 1;
+			const length = (extra === 0 ? short : littleEndian(bytes, position, extra)) + 1;
 			position += extra;
-			if (position + length > block.length) throw new MalformedBytesError("a literal of snappy is cut");
-			out.append(block, position, position + length);
+			if (position + length > end) throw new MalformedBytesError("a literal of snappy is cut");
+			out.append(bytes, position, position + length);
 			position += length;
 		} else {
 			const extra = kind === 3 ? 4 : kind;
-			const low = littleEndian(block, position, extra);
+			if (position + extra > end) throw new MalformedBytesError("a copy of snappy is cut");
+			const low = littleEndian(bytes, position, extra);
 			position += extra;
 			const length = kind === 1 ? (tag >>> 2 & 7) + 4 : (tag >>> 2) + 1;
 			const distance = kind === 1 ? (tag >>> 5) * 256 + low : low;
-			if (distance > out.length - start) throw new MalformedBytesError("a copy of snappy begins before its block");
+			if (distance > out.length - outStart) throw new MalformedBytesError("a copy of snappy begins before its block");
 			out.repeat(distance, length);
 		}
-		if (out.length < nextStep) continue;
-		nextStep = out.length + STEP_BYTES;
-		yield;
 	}
+	return position;
 }
 function littleEndian(bytes, position, count) {
-	if (position + count > bytes.length) throw new MalformedBytesError("a length of snappy is cut");
 	let value = 0;
 	for (let index = count - 1; index >= 0; index--) value = value * 256 + (bytes[position + index] ?? 0);
 	return value;
@@ -25253,33 +25671,63 @@ function codecNumber(codec) {
 	for (const [number, each] of CODECS) if (each === codec) return number;
 	return 0;
 }
-const MIB = 1048576;
-const DECOMPRESSED_BYTES_MAX = 128 * MIB;
-const ANY_RATIO_BYTES = 4 * MIB;
-const RATIO_MAX = 250;
-function decompressedBytesMax(compressedBytes) {
-	return Math.min(DECOMPRESSED_BYTES_MAX, Math.max(ANY_RATIO_BYTES, RATIO_MAX * compressedBytes));
-}
-function decompress(ports, codec, bytes) {
-	const bytesMax = decompressedBytesMax(bytes.length);
+const DEFAULT_LEVELS = {
+	gzip: -1,
+	snappy: 0,
+	lz4: 9,
+	zstd: 3
+};
+const DECOMPRESSED_BYTES_MAX = 268435456;
+const NATIVE_AT_ONCE_BYTES_MAX = 32768;
+const JOIN_STEP_BYTES = 1048576;
+function decompress(ports, codec, bytes, decoding = { bytesMax: DECOMPRESSED_BYTES_MAX }) {
+	const { bytesMax } = decoding;
 	switch (codec) {
 		case "gzip": return ports.compression.decompress(codec, bytes, bytesMax);
-		case "zstd": return decompressZstd(ports.compression, bytes, bytesMax);
-		case "snappy": return inSteps(decompressSnappy(bytes, bytesMax), ports.timers);
-		case "lz4": return inSteps(decompressLz4(bytes, bytesMax), ports.timers);
+		case "zstd": return decompressZstd(ports, bytes, bytesMax);
+		case "snappy": return inSteps(decompressSnappy(bytes, decoding), ports.timers);
+		case "lz4": return inSteps(decompressLz4(bytes, decoding), ports.timers);
 	}
 }
-async function decompressZstd(compression, bytes, bytesMax) {
+function decompressAtOnce(compression, codec, bytes, decoding) {
+	try {
+		if (codec === "snappy") return atOnce(decompressSnappy(bytes, decoding));
+		if (codec === "lz4") return atOnce(decompressLz4(bytes, decoding));
+		if (bytes.length > NATIVE_AT_ONCE_BYTES_MAX) return void 0;
+		const [first, second] = codec === "zstd" ? zstdFrames(bytes) : [bytes];
+		if (first === void 0 || second !== void 0) return void 0;
+		return compression.decompressAtOnce(codec, first, decoding.bytesMax);
+	} catch (error) {
+		if (error instanceof ExpansionError) return void 0;
+		throw error;
+	}
+}
+function partForKafka(codec, bytes) {
+	return codec === "lz4" ? lz4FrameForKafka(bytes) : bytes;
+}
+async function decompressZstd({ compression, timers }, bytes, bytesMax) {
 	const parts = [];
 	let leftBytes = bytesMax;
 	for (const frame of zstdFrames(bytes)) {
 		const part = await compression.decompress("zstd", frame, leftBytes);
 		leftBytes -= part.length;
-		if (leftBytes < 0) throw new MalformedBytesError(`more than ${bytesMax} bytes when decompressed`);
+		if (leftBytes < 0) throw new ExpansionError(bytesMax);
 		parts.push(part);
 	}
 	const [only] = parts;
-	return parts.length === 1 && only !== void 0 ? only : concatBytes(parts);
+	return parts.length === 1 && only !== void 0 ? only : inSteps(joined$1(parts, bytesMax - leftBytes), timers);
+}
+function* joined$1(parts, sizeBytes) {
+	const bytes = new Uint8Array(sizeBytes);
+	let position = 0;
+	for (const part of parts) {
+		for (let start = 0; start < part.length; start += JOIN_STEP_BYTES) {
+			bytes.set(part.subarray(start, start + JOIN_STEP_BYTES), position + start);
+			yield;
+		}
+		position += part.length;
+	}
+	return bytes;
 }
 function compress(ports, codec, bytes, level) {
 	switch (codec) {
@@ -25294,6 +25742,12 @@ async function inSteps(steps, timers) {
 		const step = steps.next();
 		if (step.done === true) return step.value;
 		await yieldToIo(timers);
+	}
+}
+function atOnce(steps) {
+	for (;;) {
+		const step = steps.next();
+		if (step.done === true) return step.value;
 	}
 }
 // packages/records/src/compression/decompressed-records.ts
@@ -25387,26 +25841,107 @@ function producerResetBatch(baseOffset, timestampMs, checksum) {
 function isProducerReset(header) {
 	return header.producerId === RESET_PRODUCER_ID && isControl(header);
 }
+// packages/records/src/record-cursor.ts
+const VARINT_BYTES_MAX = 5;
+const VARLONG_BYTES_MAX = 10;
+var RecordCursor = class {
+	start = 0;
+	end = 0;
+	timestampDelta = 0;
+	offsetDelta = 0;
+	keyStart = 0;
+	keyBytes = 0;
+	valueStart = 0;
+	valueBytes = 0;
+	headersLeft = 0;
+	isIrregular = false;
+	#bytes;
+	#position = 0;
+	constructor(records) {
+		this.#bytes = records;
+	}
+	nextRecord() {
+		this.start = this.end;
+		this.#position = this.start;
+		if (this.start === this.#bytes.length) throw new MalformedBytesError("there are fewer records than the batch says");
+		const sizeBytes = this.#varint();
+		this.end = this.#position + sizeBytes;
+		if (sizeBytes < 0 || this.end > this.#bytes.length) throw new MalformedBytesError("a record of a batch is cut");
+		this.#position++;
+		this.timestampDelta = this.#varlong();
+		this.offsetDelta = this.#varint();
+		this.#keyAndValue();
+		this.headersLeft = this.#varint();
+		if (this.headersLeft < 0) throw new MalformedBytesError(`a record has ${this.headersLeft} headers`);
+		this.#checkEnd();
+	}
+	nextHeader() {
+		this.#keyAndValue();
+		if (this.keyBytes < 0) throw new MalformedBytesError("a header of a record has no name");
+		this.headersLeft--;
+		this.#checkEnd();
+	}
+	finish() {
+		const leftBytes = this.#bytes.length - this.end;
+		if (leftBytes !== 0) throw new MalformedBytesError(`${leftBytes} bytes follow the records of a batch`);
+	}
+	#keyAndValue() {
+		this.keyBytes = this.#nullableLength();
+		this.keyStart = this.#position;
+		if (this.keyBytes > 0) this.#position += this.keyBytes;
+		this.valueBytes = this.#nullableLength();
+		this.valueStart = this.#position;
+		if (this.valueBytes > 0) this.#position += this.valueBytes;
+	}
+	#checkEnd() {
+		if (this.#position > this.end) throw new MalformedBytesError("a record of a batch is longer than it says");
+		if (this.headersLeft === 0 && this.#position < this.end) throw new MalformedBytesError("a record of a batch is shorter than it says");
+	}
+	#nullableLength() {
+		const length = this.#varint();
+		if (length >= -1) return length;
+		this.isIrregular = true;
+		return -1;
+	}
+	#varint() {
+		const first = this.#bytes[this.#position++] ?? 0;
+		const zigzag = first < 128 ? first : this.#longVarint(first);
+		return zigzag >>> 1 ^ -(zigzag & 1);
+	}
+	#longVarint(first) {
+		let zigzag = first & 127;
+		for (let count = 1; count < VARINT_BYTES_MAX; count++) {
+			const byte = this.#bytes[this.#position++] ?? 0;
+			zigzag |= (byte & 127) << 7 * count;
+			if (byte >= 128) continue;
+			if (count === 4 && byte > 15) this.isIrregular = true;
+			return zigzag;
+		}
+		throw new MalformedBytesError(`a varint is longer than ${VARINT_BYTES_MAX} bytes`);
+	}
+	#varlong() {
+		let byte = this.#bytes[this.#position++] ?? 0;
+		const isNegative = (byte & 1) === 1;
+		let half = (byte & 127) >>> 1;
+		for (let count = 1, scale = 64; byte >= 128; count++, scale *= 128) {
+			if (count === VARLONG_BYTES_MAX) throw new MalformedBytesError(`a varint is longer than ${count} bytes`);
+			byte = this.#bytes[this.#position++] ?? 0;
+			half += (byte & 127) * scale;
+		}
+		if (half >= 2 ** 52) half = Number.POSITIVE_INFINITY;
+		return isNegative ? -half - 1 : half;
+	}
+};
 // packages/records/src/record-walk.ts
 const RECORDS_PER_STEP = 1e4;
 function* walkRecords(records, header, visit, recordsPerStep = RECORDS_PER_STEP) {
-	const reader = new ByteReader(records);
+	const cursor = new RecordCursor(records);
 	for (let index = 0; index < header.recordCount; index++) {
-		const start = reader.position;
-		const sizeBytes = reader.varint();
-		const end = reader.position + sizeBytes;
-		if (sizeBytes < 0 || sizeBytes > reader.remaining) throw new MalformedBytesError("a record of a batch is cut");
-		reader.int8();
-		const timestampMs = header.baseTimestamp + reader.varlong();
-		const offsetDelta = reader.varint();
-		const keyBytes = reader.varint();
-		const keyStart = reader.position;
+		cursor.nextRecord();
+		const { start, end, timestampDelta, offsetDelta, keyStart, keyBytes, valueStart, valueBytes } = cursor;
+		if (!Number.isFinite(timestampDelta)) throw new MalformedBytesError("a timestamp does not fit 53 bits");
+		const timestampMs = header.baseTimestamp + timestampDelta;
 		const key = keyBytes < 0 ? void 0 : [keyStart, keyStart + keyBytes];
-		if (key !== void 0) reader.skip(keyBytes);
-		const valueBytes = reader.varint();
-		const valueStart = reader.position;
-		if (reader.position > end) throw new MalformedBytesError("a record of a batch is longer than it says");
-		reader.skip(end - reader.position);
 		if (!visit({
 			index,
 			start,
@@ -25419,7 +25954,45 @@ function* walkRecords(records, header, visit, recordsPerStep = RECORDS_PER_STEP)
 		})) return;
 		if (index % recordsPerStep === recordsPerStep - 1) yield;
 	}
-	if (reader.remaining !== 0) throw new MalformedBytesError(`${reader.remaining} bytes follow the records of a batch`);
+	cursor.finish();
+}
+// packages/records/src/regular-records.ts
+const FIELDS_PER_STEP = 5e3;
+const GROWTH_BYTES_MAX = 5;
+function* regularRecords(records, count) {
+	const writer = new ByteWriter(records.length + count * GROWTH_BYTES_MAX);
+	const [ahead, cursor] = [new RecordCursor(records), new RecordCursor(records)];
+	const pairBytes = () => nullableBytes(ahead.keyBytes) + nullableBytes(ahead.valueBytes);
+	const copy = (start, length) => {
+		writer.varlong(length);
+		if (length > 0) writer.bytes(records.subarray(start, start + length));
+	};
+	const copyPair = () => {
+		copy(cursor.keyStart, cursor.keyBytes);
+		copy(cursor.valueStart, cursor.valueBytes);
+	};
+	let fields = 0;
+	for (let index = 0; index < count; index++) {
+		ahead.nextRecord();
+		const { timestampDelta, headersLeft } = ahead;
+		let sizeBytes = 1 + varlongSize(timestampDelta) + varlongSize(index) + pairBytes() + varlongSize(headersLeft);
+		while (ahead.headersLeft > 0) {
+			ahead.nextHeader();
+			sizeBytes += pairBytes();
+			if (++fields % FIELDS_PER_STEP === 0) yield;
+		}
+		cursor.nextRecord();
+		writer.varlong(sizeBytes).int8(0).varlong(timestampDelta).varlong(index);
+		copyPair();
+		writer.varlong(headersLeft);
+		while (cursor.headersLeft > 0) {
+			cursor.nextHeader();
+			copyPair();
+			if (++fields % FIELDS_PER_STEP === 0) yield;
+		}
+		if (++fields % FIELDS_PER_STEP === 0) yield;
+	}
+	return writer.finish();
 }
 // packages/records/src/sequence.ts
 const SEQUENCE_MODULUS = 2 ** 31;
@@ -25729,7 +26302,10 @@ var PartitionChanges = class {
 		const assigned = assign.length === 0 ? [] : await this.#readersOf(assign, isOver);
 		if (isOver()) return false;
 		for (const { reader, committed } of assigned) {
-			if (committed !== void 0) this.#of.committer.isCommitted(reader, committed);
+			if (committed !== void 0) this.#of.committer.isCommitted(reader, {
+				offset: committed,
+				leaderEpoch: -1
+			});
 			reader.withheld = true;
 		}
 		const readers = assigned.map(({ reader }) => reader);
@@ -25887,6 +26463,7 @@ var SubscribedTopics = class {
 const COMMIT_TIMEOUT_MS = 3e4;
 const CLOSE_TIMEOUT_MS$1 = 5e3;
 var GroupMembership = class {
+	commits;
 	#source;
 	#settings;
 	#hooks;
@@ -25925,6 +26502,11 @@ var GroupMembership = class {
 			member: () => this.#committingMember(),
 			refused: (code, generation) => this.#run(this.#member.heard(code, generation, this.#nowMs()))
 		});
+		this.commits = new ApplicationCommits(source, {
+			coordinator: this.#coordinator,
+			committer: this.#committer,
+			readers: hooks.readers
+		});
 		this.#partitions = new PartitionChanges(source, settings, {
 			coordinator: this.#coordinator,
 			committer: this.#committer,
@@ -25954,9 +26536,12 @@ var GroupMembership = class {
 	polled(busySinceMs = Infinity) {
 		this.#busySinceMs = busySinceMs;
 		this.#partitions.handedBack();
-		const isOut = this.#member.state === "out" && this.#protocol.hasJoined && !this.hasFailed;
+		this.#joinIfOut();
+	}
+	#joinIfOut() {
+		const isOut = this.#member.state === "out" && this.#protocol.hasJoined && !this.hasFailed && !this.#isClosing;
 		const nowMs = this.#nowMs();
-		if (isOut && nowMs < busySinceMs + this.#settings.maxPollIntervalMs) this.#run(this.#member.start(nowMs));
+		if (isOut && nowMs < this.#busySinceMs + this.#settings.maxPollIntervalMs) this.#run(this.#member.start(nowMs));
 	}
 	rejoin() {
 		if (!(this.#protocol instanceof ClassicProtocol)) throw new MoldauError("INVALID_ARGUMENT", "with groupProtocol 'consumer' only the coordinator starts rebalances");
@@ -25968,18 +26553,17 @@ var GroupMembership = class {
 	}
 	async commit(offsets, options) {
 		this.throwFailure();
-		const { transaction } = options;
+		const { transaction, timeoutMs = COMMIT_TIMEOUT_MS } = options;
 		if (transaction !== void 0 && this.#settings.autoCommit) throw new MoldauError("INVALID_ARGUMENT", "offsets are committed in transactions only by consumers with autoCommit: false");
 		const signal = new Ending(this.#ending, options.signal);
 		try {
-			if (offsets !== void 0) checkPartitions("offsets", offsets);
-			const commits = offsets === void 0 ? this.#delivered() : offsets.map((each) => this.#asked(each));
-			for (const { reader, place } of commits) this.#hooks.readers.processedUpTo(reader, place);
-			const timeoutMs = options.timeoutMs ?? COMMIT_TIMEOUT_MS;
-			await this.#committer.commit(commits, {
+			if (transaction === void 0) await this.commits.commit(offsets, {
 				timeoutMs,
-				signal,
-				transaction
+				signal
+			});
+			else await this.commits.commitIn(transaction, offsets, {
+				timeoutMs,
+				signal
 			});
 		} finally {
 			signal.unlink();
@@ -26081,38 +26665,7 @@ var GroupMembership = class {
 		if (!await this.#partitions.carryOut(change)) return;
 		this.#hooks.changed();
 		this.#run(this.#member.changed(this.#nowMs()));
-	}
-	#delivered() {
-		return this.#hooks.readers.all.flatMap((reader) => {
-			const place = this.#hooks.readers.delivered(reader);
-			return place === void 0 ? [] : [{
-				reader,
-				place,
-				metadata: ""
-			}];
-		});
-	}
-	#asked({ topic, partition, offset, metadata = "" }) {
-		const reader = this.#hooks.readers.find({
-			topic,
-			partition
-		});
-		const details = {
-			topic,
-			partition
-		};
-		if (reader === void 0) throw new MoldauError("INVALID_ARGUMENT", `${topic}/${partition} is not assigned to this member`, details);
-		if (offset < 0n || offset > BigInt(Number.MAX_SAFE_INTEGER)) throw new MoldauError("INVALID_ARGUMENT", `${offset} is not a valid offset`, details);
-		const { place } = reader;
-		const leaderEpoch = place?.offset === Number(offset) ? place.leaderEpoch : -1;
-		return {
-			reader,
-			place: {
-				offset: Number(offset),
-				leaderEpoch
-			},
-			metadata
-		};
+		this.#joinIfOut();
 	}
 	#committingMember() {
 		const { memberId, generation, isSettled } = this.#member;
@@ -26138,6 +26691,7 @@ var GroupMembership = class {
 			reader.topicId = topicId;
 			if (!isAnother) continue;
 			reader.seek("earliest");
+			reader.position = 0;
 			readers.restart(reader);
 		}
 	}
@@ -26499,7 +27053,7 @@ var RecordRun = class {
 		for (this.#start(); this.#lanes.runningCount > 0; this.#start()) await this.#parts.nextEvent();
 		this.#ending.unlink();
 		const { readers, membership } = this.#parts;
-		for (const reader of readers.all) if (readers.takenCount(reader) > 0) readers.rewind(reader);
+		readers.rewindTaken();
 		await membership?.autoCommit();
 		if (this.#failure !== void 0) throw this.#failure.error;
 	}
@@ -26517,18 +27071,16 @@ var RecordRun = class {
 		this.#ending.unlink();
 		if (this.#failure !== void 0) throw this.#failure.error;
 		throwIfAborted(this.#parts.ending);
-		const held = this.#held ?? [];
-		if (held.every(({ isDropped }) => !isDropped)) return held.length;
-		throw new MoldauError("ILLEGAL_GENERATION", "a partition was lost or has another position, so its records must be handled again", { retriable: true });
+		return this.#held?.length ?? 0;
 	}
-	release(committed) {
+	release(isCommitted) {
 		const { readers, membership } = this.#parts;
 		for (const record of this.#held ?? []) {
-			record.isProcessed = committed;
+			record.isProcessed = isCommitted;
 			record.isBusy = false;
 		}
-		for (const reader of new Set(this.#held?.map((record) => record.reader))) if (committed) readers.settled(reader);
-		else readers.rewind(reader);
+		if (isCommitted) for (const reader of new Set(this.#held?.map((record) => record.reader))) readers.settled(reader);
+		else if (membership?.commits.isInDoubt !== true) readers.rewindTaken();
 		membership?.polled();
 	}
 	#isFull(nowMs) {
@@ -26615,11 +27167,20 @@ var RecordRun = class {
 				record.isProcessed = true;
 				break;
 			}
+			const { topic, partition, offset } = message;
+			if (this.#held === void 0 && isLoss(failure.error) && !readers.has(record.reader)) {
+				ports.logger.warn("consumer.handler_failed", {
+					topic,
+					partition,
+					offset: Number(offset),
+					err: failure.error
+				});
+				break;
+			}
 			if (attempts > retries) {
 				this.#fail(failure.error);
 				break;
 			}
-			const { topic, partition, offset } = message;
 			const waitMs = retryWaitMs(this.#settings, attempts);
 			const fields = {
 				topic,
@@ -26665,40 +27226,52 @@ function isLoss(error) {
 }
 // packages/client/src/consumer/exactly-once.ts
 async function runInTransactions(parts, settings, of) {
-	const { signal } = settings;
+	const { ports } = parts;
 	let failures = 0;
-	while (signal?.aborted !== true) {
-		const runs = [];
-		try {
-			await of.producer.transaction(async (transaction) => {
-				const run = new RecordRun(parts, settings, (message) => of.handler(message, transaction));
-				runs.push(run);
-				if (await run.runTransaction() > 0) await transaction.commitOffsets(of.consumer);
-			});
-			for (const run of runs) run.release(true);
+	while (await parts.recover()) {
+		const failure = await runTransaction(parts, settings, of);
+		if (failure === void 0) {
 			failures = 0;
-		} catch (error) {
-			const isCommitted = await isCommittedAfterAll(error, of.producer);
-			for (const run of runs) run.release(isCommitted);
-			if (isCommitted || isLoss(error)) continue;
-			if (parts.ending.aborted || ++failures > settings.retries) throw error;
-			const { ports } = parts;
-			const waitMs = retryWaitMs(settings, failures);
-			ports.logger.warn("consumer.transaction_failed", {
-				attempts: failures,
-				waitMs,
-				err: error
-			});
-			const ending = new Ending(signal, parts.ending);
-			await delay(ports.timers, waitMs, ending).catch(() => void 0);
-			ending.unlink();
+			continue;
 		}
+		const { error, isHandled } = failure;
+		if (isHandled && error instanceof MoldauError && error.code === "OUTCOME_UNKNOWN") {
+			ports.logger.warn("consumer.commit_unanswered", { err: error });
+			await of.producer.transaction(() => void 0);
+			continue;
+		}
+		if (!(isHandled && isLoss(error))) failures++;
+		if (parts.ending.aborted || failures > settings.retries) throw error;
+		const waitMs = retryWaitMs(settings, Math.max(failures, 1));
+		ports.logger.warn("consumer.transaction_failed", {
+			attempts: failures,
+			waitMs,
+			err: error
+		});
+		const ending = new Ending(settings.signal, parts.ending);
+		await delay(ports.timers, waitMs, ending).catch(() => void 0);
+		ending.unlink();
 	}
 }
-async function isCommittedAfterAll(error, producer) {
-	if (!(error instanceof MoldauError && error.code === "OUTCOME_UNKNOWN")) return false;
-	await producer.transaction(() => void 0);
-	return true;
+async function runTransaction(parts, settings, of) {
+	let run;
+	let isHandled = false;
+	try {
+		await of.producer.transaction(async (transaction) => {
+			run = new RecordRun(parts, settings, (message) => of.handler(message, transaction));
+			const count = await run.runTransaction();
+			isHandled = true;
+			if (count > 0) await transaction.commitOffsets(of.consumer);
+		});
+		run?.release(true);
+		return;
+	} catch (error) {
+		run?.release(false);
+		return {
+			error,
+			isHandled
+		};
+	}
 }
 // packages/client/src/consumer/fetch-stream.ts
 var FetchStream = class {
@@ -26706,7 +27279,7 @@ var FetchStream = class {
 	#onClose;
 	#stream;
 	#subscriptions = /* @__PURE__ */ new Map();
-	#subscriptionNext = 1;
+	#numbers = new WrappingNumbers();
 	#subscribe = [];
 	#unsubscribe = [];
 	#credit = /* @__PURE__ */ new Map();
@@ -26725,7 +27298,7 @@ var FetchStream = class {
 	}
 	subscribe(wanted, events) {
 		assert(!this.#closed, "a subscription needs an open stream");
-		const subscription = this.#subscriptionNext++;
+		const subscription = this.#numbers.next(this.#subscriptions);
 		this.#subscriptions.set(subscription, events);
 		this.#subscribe.push({
 			...wanted,
@@ -27293,8 +27866,90 @@ var TakenRecords = class {
 		this.trim();
 	}
 };
+// packages/client/src/consumer/uncommitted-records.ts
+var UncommittedRecords = class {
+	#spans = /* @__PURE__ */ new Map();
+	#orphans = /* @__PURE__ */ new Map();
+	get orphans() {
+		return [...this.#orphans.values()].filter(({ isStaged }) => !isStaged);
+	}
+	has(reader) {
+		return this.#spans.has(reader);
+	}
+	handedOut(reader, offset, leaderEpoch) {
+		const span = this.#spans.get(reader);
+		if (span?.start === void 0) {
+			this.#spans.set(reader, {
+				start: {
+					offset,
+					leaderEpoch
+				},
+				end: reader.position,
+				isStaged: false
+			});
+			this.#resumed(reader);
+		} else {
+			span.end = reader.position;
+			span.isStaged = false;
+		}
+	}
+	sought(reader) {
+		const span = this.#spans.get(reader);
+		if (span !== void 0) span.start = void 0;
+		this.#resumed(reader);
+	}
+	removed(reader) {
+		const span = this.#spans.get(reader);
+		if (span === void 0) return;
+		this.#spans.delete(reader);
+		const { topic, partition } = reader;
+		const key = partitionKey(reader);
+		const isStaged = span.isStaged && this.#orphans.get(key)?.isStaged !== false;
+		this.#orphans.set(key, {
+			topic,
+			partition,
+			isResumed: false,
+			isStaged
+		});
+	}
+	staged(reader, place) {
+		const span = this.#spans.get(reader);
+		if (span !== void 0) span.isStaged = isCovered(span, place);
+	}
+	transactionEnded(isCommitted) {
+		for (const span of this.#spans.values()) span.isStaged = false;
+		for (const [key, orphans] of this.#orphans) {
+			if (isCommitted && orphans.isStaged) this.#orphans.delete(key);
+			orphans.isStaged = false;
+		}
+	}
+	committed(reader, place) {
+		const span = this.#spans.get(reader);
+		if (span === void 0) return;
+		if (isCovered(span, place)) this.#spans.delete(reader);
+		else if (place.offset > (span.start?.offset ?? Infinity)) span.start = place;
+	}
+	forgetOrphans() {
+		this.#orphans.clear();
+	}
+	clear() {
+		const starts = /* @__PURE__ */ new Map();
+		for (const [reader, { start }] of this.#spans) if (start !== void 0) starts.set(reader, start);
+		this.#spans.clear();
+		this.#orphans.clear();
+		return starts;
+	}
+	#resumed(reader) {
+		const orphans = this.#orphans.size > 0 ? this.#orphans.get(partitionKey(reader)) : void 0;
+		if (orphans !== void 0) orphans.isResumed = true;
+	}
+};
+function isCovered({ start, end }, { offset }) {
+	return start === void 0 || offset >= end;
+}
 // packages/client/src/consumer/reader-set.ts
 var ReaderSet = class {
+	uncommitted = new UncommittedRecords();
 	#fetcher;
 	#prepare;
 	#readers = [];
@@ -27303,6 +27958,8 @@ var ReaderSet = class {
 	#handOffset = 0;
 	#handEpoch = -1;
 	#taken = /* @__PURE__ */ new Map();
+	#dropped = [];
+	#isHandLost = false;
 	constructor(fetcher, prepare) {
 		this.#fetcher = fetcher;
 		this.#prepare = prepare;
@@ -27314,7 +27971,22 @@ var ReaderSet = class {
 		return this.#readers[this.#turn];
 	}
 	isInHand(reader) {
-		return this.#hand === reader || this.#taken.get(reader)?.isBusy === true;
+		if (this.#hand === reader || this.#taken.get(reader)?.isBusy === true) return true;
+		return this.#dropped.some((each) => each.reader === reader && each.taken.isBusy);
+	}
+	get lostInHand() {
+		const ofRun = this.#dropped.filter(({ reader, taken }) => taken.isBusy && !this.has(reader)).map(({ reader }) => {
+			const isResumed = [...this.#taken.keys()].some((each) => partitionKey(each) === partitionKey(reader));
+			return {
+				topic: reader.topic,
+				partition: reader.partition,
+				isResumed
+			};
+		});
+		return this.#isHandLost ? [...ofRun, ...this.uncommitted.orphans] : ofRun;
+	}
+	get hasTaken() {
+		return this.#taken.size > 0;
 	}
 	find({ topic, partition }) {
 		return this.#readers.find((each) => each.topic === topic && each.partition === partition);
@@ -27331,20 +28003,32 @@ var ReaderSet = class {
 		this.#readers = this.#readers.filter((each) => !gone.has(each));
 		this.#fetcher.remove(readers);
 		this.#turn = 0;
-		if (this.#hand !== void 0 && gone.has(this.#hand)) this.#hand = void 0;
-		for (const reader of readers) this.#drop(reader);
+		if (this.#hand !== void 0 && gone.has(this.#hand)) {
+			this.#hand = void 0;
+			this.#isHandLost = true;
+		}
+		for (const reader of readers) {
+			this.#drop(reader);
+			this.uncommitted.removed(reader);
+		}
 	}
 	restart(reader) {
 		if (this.#hand === reader) this.#hand = void 0;
 		this.#drop(reader);
+		this.uncommitted.sought(reader);
 		this.#fetcher.restart(reader);
 	}
 	rewind(reader) {
 		const place = this.#taken.get(reader)?.place;
-		if (place === void 0 || !this.has(reader)) return;
-		reader.seek(BigInt(place.offset));
-		reader.startAt(place.offset, place.leaderEpoch);
-		this.restart(reader);
+		if (place !== void 0) this.#moveTo(reader, place);
+	}
+	rewindTaken() {
+		for (const reader of [...this.#taken.keys()]) this.rewind(reader);
+		this.#taken.clear();
+		this.#dropped = [];
+	}
+	rewindUncommitted() {
+		for (const [reader, place] of this.uncommitted.clear()) this.#moveTo(reader, place);
 	}
 	grant(reader, bytes) {
 		this.#fetcher.grant(reader, bytes);
@@ -27365,13 +28049,18 @@ var ReaderSet = class {
 		this.#hand = reader;
 		this.#handOffset = offset;
 		this.#handEpoch = leaderEpoch;
+		this.uncommitted.handedOut(reader, offset, leaderEpoch);
 	}
 	processedUpTo(reader, place) {
-		if (this.#hand === reader) this.handOut(reader, place.offset, place.leaderEpoch);
+		if (this.#hand === reader) {
+			this.#handOffset = place.offset;
+			this.#handEpoch = place.leaderEpoch;
+		}
 		this.#taken.get(reader)?.processedUpTo(place);
 	}
 	takeBack() {
 		this.#hand = void 0;
+		this.#isHandLost = false;
 	}
 	processed(reader) {
 		return this.#hand === reader ? {
@@ -27404,9 +28093,20 @@ var ReaderSet = class {
 	end() {
 		this.#fetcher.end();
 	}
+	#moveTo(reader, { offset, leaderEpoch }) {
+		reader.seek(BigInt(offset));
+		reader.startAt(offset, leaderEpoch);
+		this.restart(reader);
+	}
 	#drop(reader) {
-		this.#taken.get(reader)?.drop();
+		const taken = this.#taken.get(reader);
+		if (taken === void 0) return;
+		taken.drop();
 		this.#taken.delete(reader);
+		this.#dropped = [...this.#dropped, {
+			reader,
+			taken
+		}].filter((each) => each.taken.isBusy);
 	}
 };
 // packages/client/src/consumer/consumer.ts
@@ -27495,9 +28195,13 @@ var Consumer = class {
 		try {
 			this.#isAsked = true;
 			this.#readers.takeBack();
-			if (isExactlyOnce(options)) await options.producer.transaction(() => void 0);
-			await this.start();
 			this.#membership?.polled();
+			const isReady = await this.#untilAborted(settings.signal, async (signal) => {
+				if (isExactlyOnce(options)) await options.producer.transaction(() => void 0, { signal });
+				await abortable(this.start(), signal);
+				await this.#recover(signal);
+				this.#readers.uncommitted.clear();
+			});
 			const parts = {
 				ports: this.#source.ports,
 				readers: this.#readers,
@@ -27508,15 +28212,16 @@ var Consumer = class {
 					this.#arrival = deferred();
 					return this.#arrival.promise;
 				},
-				wake: () => this.#arrival.resolve()
+				wake: () => this.#arrival.resolve(),
+				recover: () => this.#untilAborted(settings.signal, (signal) => this.#recover(signal))
 			};
 			const traced = tracedHandler(this.#source.ports.tracing, this.#group, handler);
-			if (isExactlyOnce(options)) await runInTransactions(parts, settings, {
+			if (isReady && isExactlyOnce(options)) await runInTransactions(parts, settings, {
 				consumer: this,
 				producer: options.producer,
 				handler: traced
 			});
-			else await new RecordRun(parts, settings, traced).run();
+			else if (isReady) await new RecordRun(parts, settings, traced).run();
 			throwIfAborted(this.#ending);
 			this.#endReading();
 		} catch (error) {
@@ -27650,7 +28355,7 @@ var Consumer = class {
 	#endReading() {
 		this.#iterating = false;
 		this.#isAsked = false;
-		this.#membership?.handedOut();
+		if (this.#isStarted) this.#membership?.handedOut();
 	}
 	get #group() {
 		return isOfGroup(this.#options) ? this.#options.group : void 0;
@@ -27687,8 +28392,9 @@ var Consumer = class {
 			this.#isAsked = true;
 			this.#readers.takeBack();
 			this.#membership?.polled();
-			const value = this.#isStarted ? this.#deliver(take) : void 0;
-			return value === void 0 ? this.#nextLater(take) : Promise.resolve({
+			const mustRecover = this.#membership?.commits.askedForMore() === true;
+			const value = this.#isStarted && !mustRecover ? this.#deliver(take) : void 0;
+			return value === void 0 ? this.#nextLater(take, mustRecover) : Promise.resolve({
 				done: false,
 				value
 			});
@@ -27696,9 +28402,10 @@ var Consumer = class {
 			return this.#endOfLoop(error);
 		}
 	}
-	async #nextLater(take) {
+	async #nextLater(take, mustRecover) {
 		try {
 			if (!this.#isStarted) await this.start();
+			if (mustRecover) await this.#recover(this.#ending);
 			for (;;) {
 				const isIdle = !this.#readers.turnToWaiting();
 				if (isIdle) await this.#nextArrival();
@@ -27728,19 +28435,33 @@ var Consumer = class {
 		}
 		return value;
 	}
+	async #recover(signal) {
+		await this.#membership?.commits.recover(signal);
+	}
+	async #untilAborted(signal, work) {
+		const ending = new Ending(this.#ending, signal);
+		try {
+			await work(ending);
+		} catch (error) {
+			if (!(signal?.aborted && error === ending.reason)) throw error;
+		} finally {
+			ending.unlink();
+		}
+		return signal?.aborted !== true;
+	}
 	#endOfLoop(error) {
 		this.#endReading();
-		const reason = this.#ending.reason ?? error;
-		if (reason instanceof MoldauError && reason.code === "CLOSED") return Promise.resolve({
+		const { reason } = this.#ending;
+		if (reason?.code === "CLOSED") return Promise.resolve({
 			done: true,
 			value: void 0
 		});
-		return Promise.reject(reason);
+		return Promise.reject(reason ?? error);
 	}
 	async #nextArrival() {
 		this.#arrival = deferred();
 		const hasFailed = this.#membership?.hasFailed || this.#readers.all.some((reader) => reader.failure !== void 0);
-		if (this.#readers.turnToWaiting() || hasFailed) return;
+		if (this.#readers.turnToWaiting() || hasFailed || this.#ending.aborted) return;
 		await this.#arrival.promise;
 	}
 	#endOfTurn() {
@@ -29202,7 +29923,7 @@ var KafkaConnection = class {
 	#loginTimer;
 	#waiting = [];
 	#versions;
-	#correlationNext = 0;
+	#correlations = new WrappingNumbers(2 ** 31);
 	#isAnswered = false;
 	#isEnding = false;
 	#closed;
@@ -29297,13 +30018,12 @@ var KafkaConnection = class {
 		}
 	}
 	#send(api, apiVersion, request, pending) {
-		const correlationId = this.#correlationNext;
+		const correlationId = this.#correlations.next(this.#pending);
 		const parts = encodeRequest(api, {
 			apiVersion,
 			correlationId,
 			clientId: this.#clientId
 		}, request);
-		this.#correlationNext = correlationId + 1 & 2147483647;
 		if (pending !== void 0) this.#pending.set(correlationId, pending);
 		this.#stream.write(parts);
 	}
@@ -29925,7 +30645,11 @@ var KafkaShareStream = class {
 	async #run() {
 		this.#isRunning = true;
 		while (this.#acknowledgements.length > 0 || this.#wantsRecords) {
-			if (this.#acknowledgements.length > 0) await this.#acknowledge();
+			const all = this.#acknowledgements.splice(0);
+			for (const isRenewAck of [true, false]) {
+				const some = all.filter(({ outcome }) => outcome === "renew" === isRenewAck);
+				if (some.length > 0) await this.#acknowledge(some, isRenewAck);
+			}
 			if (this.#wantsRecords) await this.#fetch();
 		}
 		this.#isRunning = false;
@@ -30000,15 +30724,14 @@ var KafkaShareStream = class {
 			lockMs
 		});
 	}
-	async #acknowledge() {
-		const all = this.#acknowledgements.splice(0);
+	async #acknowledge(all, isRenewAck) {
 		const partitions = byTopicName(all, ({ of }) => keyOf(of)).map(({ items }) => ({
 			...present(items[0], "an acknowledgement").of,
 			items
 		}));
 		const request = {
 			...this.#nextInSession(partitions[0]),
-			isRenewAck: all.some(({ outcome }) => outcome === "renew"),
+			isRenewAck,
 			topics: byTopicId(partitions, ({ partition, items }) => ({
 				partitionIndex: partition,
 				acknowledgementBatches: acknowledgementBatches(items)
@@ -30365,10 +31088,13 @@ var TransactionalId = class {
 		return this.#identity;
 	}
 	async prepare(limits) {
+		await this.settle(limits);
+		if (this.#identity === void 0 || this.#mustRaiseEpoch) await this.#initialize(limits);
+	}
+	async settle(limits) {
 		if (this.#fenced !== void 0) throw this.#fenced;
 		if (this.#state === "ending") await this.end(this.#committed, limits);
 		if (this.#state === "begun") await this.end(false, limits);
-		if (this.#identity === void 0 || this.#mustRaiseEpoch) await this.#initialize(limits);
 	}
 	begin() {
 		if (this.#state === "idle") this.#state = "begun";
@@ -30464,6 +31190,7 @@ function codeOfAll(answer) {
 // packages/client/src/transactions/transactions.ts
 const FLUSH_MS_MAX = 5e3;
 const ABORT_MS_MAX = 5e3;
+const SETTLE_MS_MAX = 5e3;
 var Transactions = class {
 	#source;
 	#settings;
@@ -30472,6 +31199,8 @@ var Transactions = class {
 	#open;
 	#partitions = /* @__PURE__ */ new Map();
 	#isAdding = false;
+	#listeners = [];
+	#settling;
 	constructor(source, settings, hooks) {
 		this.#source = source;
 		this.#settings = settings;
@@ -30489,11 +31218,7 @@ var Transactions = class {
 		const open = new Ending(options.signal);
 		this.#open = open;
 		try {
-			throwIfAborted(open);
-			await this.#id.prepare({
-				timeoutMs: this.#settings.timeoutMs,
-				signal: open
-			});
+			await this.#prepare(open);
 			return await this.#complete(work, open);
 		} finally {
 			open.unlink();
@@ -30522,6 +31247,20 @@ var Transactions = class {
 		this.#open?.end(error);
 		await this.#abort();
 	}
+	async #prepare(open) {
+		try {
+			throwIfAborted(open);
+			if (this.#settling !== void 0) await abortable(this.#settling, open);
+			await this.#id.prepare({
+				timeoutMs: this.#settings.timeoutMs,
+				signal: open
+			});
+		} catch (error) {
+			for (const listener of this.#listeners) listener("aborted");
+			throw error;
+		}
+		this.#listeners = [];
+	}
 	async #complete(work, open) {
 		const transaction = new Transaction({
 			send: (topic, record) => this.#send(topic, record, open),
@@ -30529,15 +31268,18 @@ var Transactions = class {
 			ready: () => this.#hooks.ready(open),
 			commitOffsets: (consumer, offsets) => this.#commitOffsets(consumer, offsets, open)
 		});
+		let outcome = "aborted";
 		try {
 			const result = await work(transaction);
 			await transaction.end();
 			await this.#hooks.flush();
 			throwIfAborted(open);
+			outcome = "unknown";
 			await this.#id.end(true, {
 				timeoutMs: this.#settings.timeoutMs,
 				signal: open
 			});
+			outcome = "committed";
 			return result;
 		} catch (error) {
 			open.end(new MoldauError("CLOSED", "the transaction has failed"));
@@ -30545,7 +31287,25 @@ var Transactions = class {
 			await this.#flushBriefly();
 			await this.#abort();
 			throw error;
+		} finally {
+			for (const listener of this.#listeners) listener(outcome);
+			if (outcome === "committed") this.#listeners = [];
 		}
+	}
+	async #settle(signal) {
+		if (this.#open !== void 0) return;
+		this.#settling ??= this.#id.settle({
+			timeoutMs: SETTLE_MS_MAX,
+			signal
+		}).catch((err) => {
+			this.#source.ports.logger.warn("producer.end_failed", {
+				transactionalId: this.transactionalId,
+				err
+			});
+		}).then(() => {
+			this.#settling = void 0;
+		});
+		await abortable(this.#settling, signal);
 	}
 	async #send(topic, record, open) {
 		throwIfAborted(open);
@@ -30564,12 +31324,16 @@ var Transactions = class {
 		}
 	}
 	async #commitOffsets(consumer, offsets, open) {
-		throwIfAborted(open);
-		this.#id.begin();
+		if (!open.aborted) this.#id.begin();
 		const { identity } = this.#id;
 		assert(identity !== void 0, "an open transaction has an identity");
 		try {
-			await consumer.commitInTransaction(identity, offsets, { signal: open });
+			const transaction = {
+				identity,
+				onEnded: (listener) => this.#listeners.push(listener),
+				settle: (signal) => this.#settle(signal)
+			};
+			await consumer.commitInTransaction(transaction, offsets, { signal: open });
 		} catch (error) {
 			throw this.#failed(error, open);
 		}
@@ -31567,7 +32331,7 @@ var ProduceStream = class {
 	#events;
 	#stream;
 	#pending = /* @__PURE__ */ new Map();
-	#correlationNext = 1;
+	#correlations = new WrappingNumbers();
 	#timer;
 	#closed = false;
 	constructor(ports, channel, requestTimeoutMs, events) {
@@ -31590,8 +32354,7 @@ var ProduceStream = class {
 		let items = [];
 		let messageBytes = 0;
 		for (const attempt of attempts) {
-			const correlation = this.#correlationNext;
-			this.#correlationNext = this.#correlationNext + 1 >>> 0;
+			const correlation = this.#correlations.next(this.#pending);
 			if (attempt.item.acks !== 0) this.#pending.set(correlation, {
 				attempt,
 				sentMs
@@ -31868,7 +32631,7 @@ var Sender = class {
 				partition: queue.partition,
 				leaderEpoch: leader.leaderEpoch,
 				acks: limits.acks === "all" ? -1 : limits.acks,
-				timeoutMs: limits.requestTimeoutMs,
+				timeoutMs: boundedDelayMs(limits.requestTimeoutMs),
 				records: batch.stamp(queue.identity, ports.checksum),
 				transactionalId: this.#context.transactions?.transactionalId ?? ""
 			},
@@ -32841,7 +33604,8 @@ var ShareStream = class {
 	#stream;
 	#subscriptions = /* @__PURE__ */ new Map();
 	#unanswered = /* @__PURE__ */ new Map();
-	#numberNext = 1;
+	#subscriptionNumbers = new WrappingNumbers();
+	#correlations = new WrappingNumbers();
 	#subscribe = [];
 	#unsubscribe = [];
 	#credit = [];
@@ -32868,7 +33632,7 @@ var ShareStream = class {
 	}
 	subscribe(to, events) {
 		assert(!this.#isClosed, "a subscription needs an open stream");
-		const subscription = this.#numberNext++;
+		const subscription = this.#subscriptionNumbers.next(this.#subscriptions);
 		this.#subscriptions.set(subscription, events);
 		this.#subscribe.push({
 			...to,
@@ -32889,7 +33653,7 @@ var ShareStream = class {
 	}
 	acknowledge(of) {
 		if (this.#isClosed) return Promise.resolve("NETWORK_EXCEPTION");
-		const correlation = this.#numberNext++;
+		const correlation = this.#correlations.next(this.#unanswered);
 		this.#acknowledgements.push({
 			...of,
 			correlation
@@ -33454,7 +34218,10 @@ var Worker = class {
 		const lockedMs = this.#source.ports.clock.nowMs();
 		this.#arriving += count;
 		this.#update();
-		sharedRecords(this.#source.ports, push).then((records) => {
+		sharedRecords(this.#source.ports, push).catch((error) => {
+			this.#fail(asFailure(error));
+			return [];
+		}).then((records) => {
 			this.#arriving -= count;
 			for (const record of records) {
 				const held = {
@@ -33985,4 +34752,4 @@ function registryCode({ failure, status, retriable }) {
 	if (status === 409) return "INCOMPATIBLE_SCHEMA";
 	return status === 401 || status === 403 ? "AUTHENTICATION_FAILED" : "INVALID_ARGUMENT";
 }
-export { Accepted, AddPartitionsToTransactionResponse, Admin, AllocateProducerIdsRequest, AlterClientQuotasRequest, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionRequest, ApiService, ApiTable, BatchBuilder, BrokerInfo, CLUSTER_EVENT_KINDS, Client$1 as Client, ClusterProblem, CommitOffsetsResponse, CommitTransactionOffsetsResponse, CommittedOffset, ConfigChange, ConfigEntry, Consumer, ConsumerGroupHeartbeatResponse, ControllerService, CoordinationService, Coordinator, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, CurrentLeader, DelegationTokenRecord, DeleteOffsetsResponse, DeleteRecordsResult, DeleteTopicsResponse, DescribeGroupResponse, DescribeTransactionResponse, DescribedResource, Diverging, EndTransactionResponse, Ending, EventCopies, FetchOffsetsResponse, FetchPush, FollowMetadataRequest, FollowerMessage, FrameSplitter, GroupMember$1 as GroupMember, GrowTopic, GrpcRpc, HeartbeatRequest, Hello, InitProducerIdResponse, JoinGroupResponse, KeyStoreError, LagService, LeaveGroupResponse, ListGroupsResponse, ListOffsetsResult, ListShareStatesResponse, ListTransactionsResponse, LogDirInfo, LogOutput, MetadataBatch, MetadataRecord, MetadataResponse, MirrorApiService, MirrorLink, MirrorProgress, MirroredAcls, MirroredResult, MoldauError, NewTopic, NodeByteStreams, NodeRandom, NodeTimers, OpenShareStateResponse, PartialFailureError, PartitionInfo, ProblemStart, ProduceItem, ProduceResult, Producer, Push, QuorumService, RESET_PRODUCER_ID, RegisterBrokerRecord, RegisterBrokerRequest, Rejected, ReplicaReport, ReplicationService, ReportReplicasRequest, SCRAM_HASHES, SEQUENCE_MODULUS, STORE_BYTES_MAX, ShareApiService, ShareCoordinationService, SharePush, StartAt, Subscribe, SyncGroupResponse, TIMESTAMP_END_MS, TimelineService, TlsAcceptor, TlsDialer, TopicInfo, Transaction, ValidationError, Worker, ZERO_UUID, abortable, aclFilterFromKafka, aclFromKafka, aclOperationCodec, aclToKafka, addOffsetsToTxn, addPartitionsToTxn, addRaftVoter, alterClientQuotas, alterConfigs$1 as alterConfigs, alterPartitionReassignments, alterShareGroupOffsets, alterUserScramCredentials, apiVersions, askLeaders, assignBatch, batchBytesAt, batchCodecAt, batchEndOffset, batchMagicAt, batchPlaceAt, batchesCrc32c, bytes, codecOf, compress, compressionCodec, connectionKey, consumerGroupDescribe, consumerGroupHeartbeat, createAcls, createClient, createDelegationToken, createPartitions, createTopics, decodeAuthorization, decodeConsumerAssignment, decodeConsumerSubscription, decodeMarker, decodeOAuthBearer, decodePlain, decodeRequest, decodeScramClientFirst, decompress, decompressedRecords, delay, deleteAcls, deleteGroups, deleteRecords, deleteShareGroupOffsets, deleteTopics, describeAcls, describeClientQuotas, describeCluster, describeConfigs, describeDelegationToken, describeGroups$1 as describeGroups, describeLogDirs, describeProducers, describeQuorum, describeShareGroupOffsets, describeTopicPartitions, describeTransactions, describeUserScramCredentials, diskError, diskSpace, electLeaders, emptiedBatch, encodeApiVersionsFallback, encodeBareFrame, encodeConsumerAssignment, encodeConsumerSubscription, encodeResponse, encodeScramServerFirst, endTxn, errorFromCall, errorFromWire, expireDelegationToken, expose, fetch, fetchCommitted, findCoordinator, heartbeat, inSteps, incrementalAlterConfigs, initProducerId, int64$1 as int64, isAppendTime, isChecksumRight, isControl, isProducerReset, isTransactional, joinGroup, json, leaveGroup, listConfigResources, listGroups$1 as listGroups, listOffsets, listOffsets$1, listPartitionReassignments, listTransactions$1 as listTransactions, markerBatch, markerIn, metadata, nativeChecksum, nodeCompression, nodeCrypto, offsetCommit, offsetDelete, offsetFetch, offsetForLeaderEpoch, openRequest, parseBatchHeader, partitionKey, partitionOfKey, partsOf$1 as partsOf, pinoLogger, produce, producerResetBatch, readBatchRecords, readKeyStore, readRecords, readTrustStore, recordBatches, recordCountMax, removeRaftVoter, renewDelegationToken, saslAuthenticate, saslHandshake, sequenceAfter, shareAcknowledge, shareFetch, shareGroupDescribe, shareGroupHeartbeat, sharedExposition, splitBatches, storedValue, string, subjectName, syncGroup, systemClock, tlsErrorText, tlsRefusal, txnOffsetCommit, unregisterBroker, updateFeatures, validateBatches, verifyScram, walkRecords, withAppendTime, withRecords, writeTxnMarkers, zstdMissing };
+export { Accepted, AddPartitionsToTransactionResponse, Admin, AllocateProducerIdsRequest, AlterClientQuotasRequest, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionRequest, ApiService, ApiTable, BatchBuilder, BrokerInfo, CLUSTER_EVENT_KINDS, Client$1 as Client, ClusterProblem, CommitOffsetsResponse, CommitTransactionOffsetsResponse, CommittedOffset, ConfigChange, ConfigEntry, Consumer, ConsumerGroupHeartbeatResponse, ControllerService, CoordinationService, Coordinator, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, CurrentLeader, DECOMPRESSED_BYTES_MAX, DEFAULT_LEVELS, DelegationTokenRecord, DeleteOffsetsResponse, DeleteRecordsResult, DeleteTopicsResponse, DescribeGroupResponse, DescribeTransactionResponse, DescribedResource, Diverging, EndTransactionResponse, Ending, EventCopies, FetchOffsetsResponse, FetchPush, FollowMetadataRequest, FollowerMessage, FrameSplitter, GroupMember$1 as GroupMember, GrowTopic, GrpcRpc, HeartbeatRequest, Hello, InitProducerIdResponse, JoinGroupResponse, KeyStoreError, LagService, LeaveGroupResponse, ListGroupsResponse, ListOffsetsResult, ListShareStatesResponse, ListTransactionsResponse, LogDirInfo, LogOutput, MetadataBatch, MetadataRecord, MetadataResponse, MirrorApiService, MirrorLink, MirrorProgress, MirroredAcls, MirroredResult, MoldauError, NewTopic, NodeByteStreams, NodeRandom, NodeTimers, OpenShareStateResponse, PartialFailureError, PartitionInfo, ProblemStart, ProduceItem, ProduceResult, Producer, Push, QuorumService, RESET_PRODUCER_ID, RecordCursor, RegisterBrokerRecord, RegisterBrokerRequest, Rejected, ReplicaReport, ReplicationService, ReportReplicasRequest, SCRAM_HASHES, STORE_BYTES_MAX, ShareApiService, ShareCoordinationService, SharePush, StartAt, Subscribe, SyncGroupResponse, TIMESTAMP_END_MS, TimelineService, TlsAcceptor, TlsDialer, TopicInfo, Transaction, ValidationError, Worker, ZERO_UUID, abortable, aclFilterFromKafka, aclFromKafka, aclOperationCodec, aclToKafka, addOffsetsToTxn, addPartitionsToTxn, addRaftVoter, alterClientQuotas, alterConfigs$1 as alterConfigs, alterPartitionReassignments, alterReplicaLogDirs, alterShareGroupOffsets, alterUserScramCredentials, apiVersions, askLeaders, assignBatch, assignCreateTime, atOnce, batchBytesAt, batchCodecAt, batchEndOffset, batchMagicAt, batchPlaceAt, batchesCrc32c, bytes, codecOf, compress, compressionCodec, connectionKey, consumerGroupDescribe, consumerGroupHeartbeat, createAcls, createClient, createDelegationToken, createPartitions, createTopics, decodeAuthorization, decodeConsumerAssignment, decodeConsumerSubscription, decodeMarker, decodeOAuthBearer, decodePlain, decodeRequest, decodeScramClientFirst, decompress, decompressAtOnce, decompressedRecords, delay, deleteAcls, deleteGroups, deleteRecords, deleteShareGroupOffsets, deleteTopics, describeAcls, describeClientQuotas, describeCluster, describeConfigs, describeDelegationToken, describeGroups$1 as describeGroups, describeLogDirs, describeProducers, describeQuorum, describeShareGroupOffsets, describeTopicPartitions, describeTransactions, describeUserScramCredentials, diskError, diskSpace, electLeaders, emptiedBatch, encodeApiVersionsFallback, encodeBareFrame, encodeConsumerAssignment, encodeConsumerSubscription, encodeResponse, encodeScramServerFirst, endTxn, errorFromCall, errorFromWire, expireDelegationToken, expose, fetch, fetchCommitted, findCoordinator, heartbeat, inSteps, incrementalAlterConfigs, initProducerId, int64, isAppendTime, isChecksumRight, isControl, isProducerReset, isTransactional, joinGroup, json, leaveGroup, listConfigResources, listGroups$1 as listGroups, listOffsets, listOffsets$1, listPartitionReassignments, listTransactions$1 as listTransactions, markerBatch, markerIn, metadata, nativeChecksum, nodeCompression, nodeCrypto, offsetCommit, offsetDelete, offsetFetch, offsetForLeaderEpoch, openRequest, parseBatchHeader, partForKafka, partitionKey, partitionOfKey, partsOf$1 as partsOf, pinoLogger, produce, producedBatches, producerResetBatch, readBatchRecords, readKeyStore, readRecords, readTrustStore, recordBatches, recordCountMax, regularRecords, removeRaftVoter, renewDelegationToken, saslAuthenticate, saslHandshake, sequenceAfter, shareAcknowledge, shareFetch, shareGroupDescribe, shareGroupHeartbeat, sharedExposition, splitBatches, storedValue, string, subjectName, syncGroup, systemClock, tlsErrorText, tlsRefusal, txnOffsetCommit, unregisterBroker, updateFeatures, validateBatches, verifyScram, walkRecords, withAppendTime, withRecords, writeTxnMarkers, zstdMissing };

@@ -1,7 +1,7 @@
 import { printable } from "./base.js";
 import { SchemaError, parseSchema, resolveSource } from "./schemas.js";
 import { CliError, EXIT, usageError, write } from "./cli.js";
-import { readSchemaFile, readable, seenFrom, versionOf, withRegistry } from "./cli-commands.js";
+import { readSchemaFile, readable, versionOf, withRegistry } from "./cli-commands.js";
 // packages/cli/src/output/line-diff.ts
 const CHANGES_MAX = 2e3;
 const CONTEXT_LINES = 3;
@@ -111,11 +111,13 @@ async function versionSides(context, registry, names) {
 	return [await sideOf(context, registry, subject, from), await sideOf(context, registry, subject, names.to)];
 }
 async function fileSides(context, registry, { subject, from }, flags) {
-	const inContext = seenFrom(registry, subject);
 	const printed = async ({ name, schema }) => {
 		try {
 			const { text } = parseSchema({
-				...await resolveSource(inContext, schema, context.call),
+				...await resolveSource(registry, {
+					...schema,
+					subject
+				}, context.call),
 				isRegistered: true
 			});
 			return {
@@ -132,7 +134,10 @@ async function fileSides(context, registry, { subject, from }, flags) {
 	};
 	const local = {
 		name: flags.file,
-		schema: await readSchemaFile(context, inContext, flags)
+		schema: await readSchemaFile(context, {
+			registry,
+			subject
+		}, flags)
 	};
 	return [await printed(await sideOf(context, registry, subject, from)), await printed(local)];
 }

@@ -5097,11 +5097,12 @@ var FilterThreads = class {
 	}
 };
 // packages/gateway/src/scan/cursor.ts
+const OFFSET_END = 2 ** 53;
 function cursorText({ order, topicChecksum, total, ranges }) {
 	const writer = new ByteWriter().uint8(ORDERS.indexOf(order)).uint32(topicChecksum).varlong(total);
 	let previous = -1;
 	for (const { partition, start, end } of ranges) {
-		writer.varlong(partition - previous).varlong(start);
+		writer.varlong(partition - previous).varlong(start < OFFSET_END / 2 ? start : start - OFFSET_END);
 		writer.varlong(order === "live" ? -1 : end - start);
 		previous = partition;
 	}
@@ -5125,12 +5126,13 @@ function read(reader) {
 	const total = reader.varlong();
 	const ranges = [];
 	for (let partition = -1; reader.remaining > 0;) {
-		const [step, start, length] = [
+		const [step, written, length] = [
 			reader.varlong(),
 			reader.varlong(),
 			reader.varlong()
 		];
-		if (step < 1 || start < 0 || order !== "live" && length < 1) return void 0;
+		const start = written < 0 ? written + OFFSET_END : written;
+		if (step < 1 || order !== "live" && length < 1) return void 0;
 		partition += step;
 		ranges.push({
 			partition,

@@ -1,4 +1,4 @@
-import { CONNECTION_LIMITS, ConnectionCount, JobQueue, ListenError, RecentlyUsed, assert, byteOrderMark, counter, formatAddress, gauge, isLoopback, parseAddress, peerHost } from "./base.js";
+import { CONNECTION_LIMITS, ConnectionCount, JobQueue, ListenError, RecentlyUsed, assert, boundedDelayMs, byteOrderMark, counter, formatAddress, gauge, isLoopback, parseAddress, peerHost } from "./base.js";
 import { MoldauError, createClient, tlsErrorText } from "./core.js";
 import { promisify } from "node:util";
 import { createHash, createHmac, randomBytes } from "node:crypto";
@@ -447,7 +447,7 @@ var Callers = class {
 		this.#options = options;
 		this.#loginMsMax = options.loginMsMax ?? LOGIN_MS_MAX;
 		this.#isLocked = isKafka(options.client) && (options.client.sasl ?? options.mechanism) !== void 0;
-		this.#sweeper = setInterval(() => this.#sweep(), this.#loginMsMax / 12).unref();
+		this.#sweeper = setInterval(() => this.#sweep(), boundedDelayMs(this.#loginMsMax / 12)).unref();
 		setMaxListeners(0, this.#closing.signal);
 	}
 	async needsLogin() {

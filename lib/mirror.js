@@ -1,5 +1,5 @@
 import { EXIT, usageError } from "./cli.js";
-import { MalformedBytesError, RpcError, concatBytes, deferred, getOrCreate, present, utf8Decode } from "./base.js";
+import { MalformedBytesError, RpcError, WrappingNumbers, concatBytes, deferred, getOrCreate, present, utf8Decode } from "./base.js";
 import { ApiService, Coordinator, Ending, MirrorApiService, MirrorLink, MirrorProgress, MirroredAcls, MoldauError, abortable, askLeaders, batchEndOffset, bytes, delay, errorFromCall, errorFromWire, fetchCommitted, listOffsets$1 as listOffsets, partitionKey, partsOf, readBatchRecords, splitBatches, string } from "./core.js";
 import { aclKey, configDefinition, configProblem, keptValue, topicNameProblem } from "./replicas.js";
 import { _usingCtx } from "./usingCtx.js";
@@ -50,7 +50,7 @@ var BatchReader = class {
 	#parts;
 	#lines = /* @__PURE__ */ new Map();
 	#unwatch;
-	#numberNext = 1;
+	#numbers = new WrappingNumbers();
 	constructor(parts) {
 		this.#parts = parts;
 		this.#unwatch = parts.metadata.onChange(() => this.#endOutdated());
@@ -61,7 +61,7 @@ var BatchReader = class {
 		if (leader === void 0) throw new MoldauError("LEADER_NOT_AVAILABLE", `${topic}/${partition} has no leader`);
 		const { address, leaderEpoch } = leader;
 		const line = this.#lines.get(address) ?? this.#open(address);
-		const number = this.#numberNext++;
+		const number = this.#numbers.next(line.subscriptions);
 		const subscription = new Subscription({
 			topic,
 			partition,
@@ -629,7 +629,7 @@ const COPIED_DEFAULTS = /* @__PURE__ */ new Set([
 	"max.message.bytes",
 	"message.timestamp.type"
 ]);
-const OWN_CONFIGS = /^(min\.insync\..*|durability|confluent\.(key|value)\..*|.*\.throttled\.replicas)$/;
+const OWN_CONFIGS = /^(min\.insync\..*|durability|batch\.validation\.enable|confluent\.(key|value)\..*|.*\.throttled\.replicas)$/;
 function planTopics(link, topics) {
 	const created = [];
 	const grown = [];

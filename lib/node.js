@@ -4,8 +4,8 @@ import { BROKER_CONFIGS, GROUP_CONFIGS, NODE_CONFIGS, SUPPORTED_FEATURES, TOPIC_
 import { SERVER_ENTRY_FILE, removeNodeInfo, writeNodeInfo } from "./supervisor.js";
 import { flushCompileCache } from "node:module";
 import { accessSync, constants, createReadStream, readFileSync, readdirSync } from "node:fs";
-import path, { dirname, relative, resolve, sep } from "node:path";
-import { mkdir, open, readFile, readdir, rename, rm, stat, statfs, unlink } from "node:fs/promises";
+import path, { dirname, join, relative, resolve, sep } from "node:path";
+import { mkdir, open, readFile, readdir, rename, rm, stat, statfs, unlink, writeFile } from "node:fs/promises";
 import { setTimeout } from "node:timers/promises";
 import { Level } from "level";
 import { isIP, isIPv6 } from "node:net";
@@ -137,17 +137,35 @@ function wrongClaim(claim) {
 	return invalid(`its claim "${claim}" is missing or not accepted`);
 }
 // packages/host/src/level-store.ts
+const FIRST_MANIFEST = "MANIFEST-000001";
 async function openLevelStore(directory) {
-	const level = new Level(directory, {
-		keyEncoding: "utf8",
-		valueEncoding: "view"
-	});
 	try {
+		await restoreCurrent(directory);
+		const level = new Level(directory, {
+			keyEncoding: "utf8",
+			valueEncoding: "view"
+		});
 		await level.open();
+		return new LevelStore(directory, level);
 	} catch (error) {
-		throw diskError(error, directory, "open store");
+		throw diskError(error instanceof Error ? error.cause ?? error : error, directory, "open store");
 	}
-	return new LevelStore(directory, level);
+}
+async function restoreCurrent(directory) {
+	const path = join(directory, "CURRENT");
+	if (/^MANIFEST-\d+\n$/.test(await unlessMissing(readFile(path, "latin1"), ""))) return;
+	const manifests = (await unlessMissing(readdir(directory), [])).filter((name) => name.startsWith("MANIFEST-"));
+	const [manifest] = manifests;
+	if (manifests.length !== 1 || manifest === FIRST_MANIFEST) return;
+	await writeFile(path, `${manifest}\n`, { flush: true });
+}
+async function unlessMissing(reading, otherwise) {
+	try {
+		return await reading;
+	} catch (error) {
+		if (error instanceof Error && "code" in error && error.code === "ENOENT") return otherwise;
+		throw error;
+	}
 }
 var LevelStore = class {
 	#directory;

@@ -48,6 +48,31 @@ const ERROR_CODES = {
 	storeFailed: 50001,
 	timedOut: 50002
 };
+function split(subject) {
+	if (!subject.startsWith(":.")) return {
+		context: ".",
+		name: subject
+	};
+	const end = subject.indexOf(":", 1);
+	if (end < 0) return {
+		context: subject.slice(1),
+		name: ""
+	};
+	return {
+		context: subject.slice(1, end),
+		name: subject.slice(end + 1)
+	};
+}
+function contextOf(subject) {
+	return split(subject).context;
+}
+function qualified(subject, context = ".") {
+	const parts = subject.startsWith(":.") ? split(subject) : {
+		context,
+		name: subject
+	};
+	return parts.context === "." && !parts.name.startsWith(":.") ? parts.name : `:${parts.context}:${parts.name}`;
+}
 // packages/registry-client/src/framing.ts
 const MAGIC_ID = 0;
 const MAGIC_GUID = 1;
@@ -337,6 +362,7 @@ function aborted(signal) {
 	return new RegistryError("aborted", "the request to the schema registry was aborted", { cause: signal.reason });
 }
 // packages/registry-client/src/registry-client.ts
+const NOT_FOUND = [ERROR_CODES.subjectNotFound, ERROR_CODES.versionNotFound];
 var RegistryClient = class {
 	#transport;
 	#schemas = new AnswerCache(({ schema }) => schema.length);
@@ -353,8 +379,8 @@ var RegistryClient = class {
 		return unlessAborted(this.#schemas.get(`${id} ${subject ?? ""}`, ask), signal);
 	}
 	async schemaByGuid(guid, { timeoutMs, signal } = {}) {
-		if (!/^[0-9a-f-]{36}$/i.test(guid)) throw invalid(`${JSON.stringify(guid)} is not a guid`);
-		const ask = async () => schemaOf(await this.#get(`/schemas/guids/${guid}`, { timeoutMs }));
+		const path = guidPath(guid);
+		const ask = async () => schemaOf(await this.#get(path, { timeoutMs }));
 		return unlessAborted(this.#schemas.get(guid, ask), signal);
 	}
 	async schemaId(subject, schema, options = {}) {
@@ -437,6 +463,27 @@ var RegistryClient = class {
 			query
 		}));
 	}
+	async storedVersion(subject, version, options = {}) {
+		const call = {
+			...options,
+			deleted: true
+		};
+		try {
+			const found = await this.version(subject, version, call);
+			if (qualified(found.subject) === qualified(subject)) return found;
+		} catch (error) {
+			if (!(error instanceof RegistryError && NOT_FOUND.includes(error.errorCode))) throw error;
+		}
+		const stored = (await this.schemas({
+			...call,
+			subjectPrefix: subject
+		})).findLast((each) => split(each.subject).name === split(subject).name && (version === "latest" || each.version === version));
+		if (stored !== void 0) return stored;
+		throw new RegistryError("refused", `version ${version} of the subject ${JSON.stringify(subject)} is not registered`, {
+			status: 404,
+			errorCode: ERROR_CODES.versionNotFound
+		});
+	}
 	async latestWithMetadata(subject, properties, options = {}) {
 		const query = new URLSearchParams({ deleted: String(options.deleted ?? false) });
 		for (const [key, value] of Object.entries(properties)) {
@@ -454,6 +501,9 @@ var RegistryClient = class {
 			...options,
 			query
 		}), subjectVersionOf);
+	}
+	async contextsOfGuid(guid, options = {}) {
+		return listOf(await this.#get(`${guidPath(guid)}/ids`, options), (each) => textOf(objectOf(each)["context"]));
 	}
 	async deleteSubject(subject, options = {}) {
 		return listOf(await this.#delete(`/subjects/${name(subject)}`, options), integerOf);
@@ -535,6 +585,10 @@ function whole(number) {
 	if (!Number.isSafeInteger(number)) throw invalid(`an id or a version is a whole number, not ${String(number)}`);
 	return number;
 }
+function guidPath(guid) {
+	if (!/^[0-9a-f-]{36}$/i.test(guid)) throw invalid(`${JSON.stringify(guid)} is not a guid`);
+	return `/schemas/guids/${guid}`;
+}
 function versionPath(subject, version) {
 	return `/subjects/${name(subject)}/versions/${version === "latest" ? version : whole(version)}`;
 }
@@ -547,4 +601,4 @@ function inherited(options) {
 function pick(options, ...names) {
 	return Object.fromEntries(names.map((option) => [option, options[option]]));
 }
-export { COMPATIBILITY_LEVELS, CONTENT_TYPE, ERROR_CODES, MODES, RegistryClient, RegistryError, SCHEMA_ID_HEADERS, SCHEMA_TYPES, frame, guidText, readMessageIndexes, unframe, unframeGuid };
+export { COMPATIBILITY_LEVELS, CONTENT_TYPE, ERROR_CODES, MODES, RegistryClient, RegistryError, SCHEMA_ID_HEADERS, SCHEMA_TYPES, contextOf, frame, guidText, qualified, readMessageIndexes, split, unframe, unframeGuid };

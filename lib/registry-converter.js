@@ -22,15 +22,7 @@ var RegistryConverter = class {
 		this.#part = context?.part ?? "value";
 		this.#signal = context?.signal;
 		this.#registry = new RegistryClient(clientOptions(settings));
-		const call = { signal: this.#signal };
-		this.#schemas = new SchemaCache({
-			schemaById: (id) => this.#registry.schemaById(id, call),
-			schemaByGuid: (guid) => this.#registry.schemaByGuid(guid, call),
-			version: (subject, version, options) => this.#registry.version(subject, version, {
-				...options,
-				...call
-			})
-		});
+		this.#schemas = new SchemaCache(this.#registry, { signal: this.#signal });
 	}
 	encode({ value, schema = schemaOfPrimitive(value) }, topic) {
 		if (value === null) return null;

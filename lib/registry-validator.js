@@ -125,7 +125,7 @@ var SchemaCatalog = class {
 			const registry = await this.#registry();
 			const call = { signal: AbortSignal.any([this.#closing.signal, AbortSignal.timeout(LOOKUP_MS_MAX)]) };
 			const versions = await registry.versionsOfId(id, call).catch(noneIfNotFound);
-			const version = versions[0] && await registry.version(versions[0].subject, versions[0].version, call);
+			const version = versions[0] && await registry.storedVersion(versions[0].subject, versions[0].version, call);
 			const source = version && await resolveSource(registry, version, call);
 			this.#outage = void 0;
 			if (source !== void 0) return this.#keep(id, source, new Set(versions.map(({ subject }) => subject)));

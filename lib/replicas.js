@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter, DiskError, MalformedBytesError, NO_BUGS, RequestError, assert, byteLength, bytesEqual, canonicalIp, crc32c, getOrCreate, isIpAddress, isMissing, joinCrc32c, present, pureChecksum, randomFraction, randomInteger, randomUuid, release, topicPartitionKey, unreachable, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo } from "./base.js";
-import { MetadataBatch, MetadataRecord, RESET_PRODUCER_ID, SEQUENCE_MODULUS, TIMESTAMP_END_MS, assignBatch, batchBytesAt, batchEndOffset, batchMagicAt, batchPlaceAt, batchesCrc32c, codecOf, compress, compressionCodec, decompressedRecords, emptiedBatch, inSteps, isAppendTime, isChecksumRight, isControl, isProducerReset, isTransactional, markerBatch, markerIn, parseBatchHeader, readBatchRecords, recordBatches, sequenceAfter, splitBatches, walkRecords, withRecords } from "./core.js";
+import { DEFAULT_LEVELS, MetadataBatch, MetadataRecord, RESET_PRODUCER_ID, TIMESTAMP_END_MS, assignBatch, batchBytesAt, batchEndOffset, batchMagicAt, batchPlaceAt, batchesCrc32c, codecOf, compress, compressionCodec, decompressedRecords, emptiedBatch, inSteps, isAppendTime, isChecksumRight, isControl, isProducerReset, isTransactional, markerBatch, markerIn, parseBatchHeader, readBatchRecords, recordBatches, sequenceAfter, splitBatches, walkRecords, withRecords } from "./core.js";
 const ALL_USERS = "User:*";
 const CLUSTER_RESOURCE = "kafka-cluster";
 function aclKey({ resourceType, patternType, resourceName, principal, host, operation, permission }) {
@@ -411,6 +411,7 @@ const BALANCE_CONFIGS = [
 const MIB$3 = 1048576;
 const LEADER_SELECTOR = "org.apache.kafka.common.replica.LeaderSelector";
 const RACK_AWARE_SELECTOR = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
+const SKIPPED_RECORDS = "coordinator.skipped.records";
 const BROKER_CONFIGS = [
 	{
 		name: "replica.lag.time.max.ms",
@@ -505,6 +506,17 @@ const BROKER_CONFIGS = [
 		doc: "Whether a topic that a producer asks for and that does not exist is created, for clients that allow it."
 	},
 	{
+		name: SKIPPED_RECORDS,
+		defaultName: SKIPPED_RECORDS,
+		type: {
+			kind: "list",
+			of: "records"
+		},
+		defaultValue: "",
+		scopes: ["cluster"],
+		doc: "Records that coordinators give up, each as topic:partition:offset. Such a record counts as the deletion of its key. Name only those that a coordinator which is out of service reports. Needs level 10 of metadata.version."
+	},
+	{
 		name: "errors.deadletterqueue.topic.name.prefix",
 		defaultName: "errors.deadletterqueue.topic.name.prefix",
 		type: { kind: "text" },
@@ -523,7 +535,34 @@ const BROKER_CONFIGS = [
 ];
 // packages/metadata/src/configs/group-configs.ts
 const GROUP_AND_CLUSTER = ["group", "cluster"];
+const NEEDS_LEVEL = "Needs level 10 of metadata.version.";
+function timesOf(type, member) {
+	const time = (name, bounds, doc) => ({
+		name,
+		defaultName: name,
+		type: bounds,
+		defaultValue: void 0,
+		scopes: ["group"],
+		isListedOnlyIfSet: true,
+		doc: `${doc} Default: group.${name}. ${NEEDS_LEVEL}`
+	});
+	return [time(`${type}.session.timeout.ms`, int(45e3, 6e4), `How many ms ${member} may be silent before it is removed.`), time(`${type}.heartbeat.interval.ms`, int(5e3, 15e3), `How often ${member} sends heartbeats, in ms; at least three times in a session.`)];
+}
+const GROUP_CONFIGS_OF_LEVEL_10 = [
+	...timesOf("consumer", "a member with `group.protocol=consumer`"),
+	...timesOf("share", "a member of a share group"),
+	{
+		name: "share.renew.acknowledge.enable",
+		defaultName: "share.renew.acknowledge.enable",
+		type: { kind: "boolean" },
+		defaultValue: "true",
+		scopes: ["group"],
+		isListedOnlyIfSet: true,
+		doc: `Whether the members of a share group may renew the lock of a record. ${NEEDS_LEVEL}`
+	}
+];
 const GROUP_CONFIGS = [
+	...GROUP_CONFIGS_OF_LEVEL_10,
 	{
 		name: "share.record.lock.duration.ms",
 		defaultName: "group.share.record.lock.duration.ms",
@@ -551,13 +590,10 @@ const GROUP_CONFIGS = [
 	{
 		name: "share.auto.offset.reset",
 		defaultName: "share.auto.offset.reset",
-		type: {
-			kind: "choice",
-			values: ["latest", "earliest"]
-		},
+		type: { kind: "text" },
 		defaultValue: "latest",
 		scopes: ["group"],
-		doc: "Where a share group starts in a partition that it has never read."
+		doc: "Where a share group starts in a partition that it has never read: latest, earliest, or at the records of a time ago, as in by_duration:PT1H (ISO 8601, from level 10 of metadata.version on)."
 	},
 	{
 		name: "share.isolation.level",
@@ -688,10 +724,11 @@ const COORDINATORS_LEVEL = 6;
 const SECURITY_LEVEL = 7;
 const DEPLOYMENT_LEVEL = 8;
 const VALIDATION_LEVEL = 9;
+const TUNING_LEVEL = 10;
 const SUPPORTED_FEATURES = [{
 	name: METADATA_VERSION,
 	minLevel: 1,
-	maxLevel: VALIDATION_LEVEL
+	maxLevel: TUNING_LEVEL
 }];
 function allowsDirectWrites(features) {
 	return (features.get("metadata.version") ?? 0) >= DIRECT_WRITES_LEVEL;
@@ -722,6 +759,9 @@ function allowsDeploymentFeatures(features) {
 }
 function allowsSchemaValidation(features) {
 	return (features.get("metadata.version") ?? 0) >= VALIDATION_LEVEL;
+}
+function allowsTuningConfigs(features) {
+	return (features.get("metadata.version") ?? 0) >= TUNING_LEVEL;
 }
 function supportsFeature(ranges, name, level) {
 	return ranges.some((range) => range.name === name && range.minLevel <= level && level <= range.maxLevel);
@@ -758,7 +798,17 @@ function ofPart(part) {
 		doc: `The subject for ${validation}: TOPIC-${part}, the full name of the record type, or TOPIC- and that name.`
 	}];
 }
-const VALIDATION_CONFIGS = [...ofPart("value"), ...ofPart("key")];
+const SCHEMA_CONFIGS = [...ofPart("value"), ...ofPart("key")];
+const BATCH_VALIDATION = "batch.validation.enable";
+const VALIDATION_CONFIGS = [{
+	name: BATCH_VALIDATION,
+	defaultName: BATCH_VALIDATION,
+	type: { kind: "boolean" },
+	defaultValue: "true",
+	scopes: ["topic"],
+	isListedOnlyIfSet: true,
+	doc: "Whether the leader decompresses each produced batch and checks its records. false saves that time, but one faulty producer can then stop all consumers of a partition. The records are still checked if another config needs them: compaction, message.timestamp.before.max.ms, compression.type or a schema validation. Needs level 10 of metadata.version."
+}, ...SCHEMA_CONFIGS];
 const TEXT$2 = { kind: "text" };
 const SECRET = {
 	kind: "text",
@@ -785,9 +835,10 @@ function schemaRulesOf(valueInForce) {
 	return rules.key === void 0 && rules.value === void 0 ? void 0 : rules;
 }
 function validationConfigProblem({ features }, { name, value }) {
-	if (value === void 0 || allowsSchemaValidation(features)) return void 0;
-	if (!VALIDATION_CONFIGS.some((definition) => definition.name === name)) return void 0;
-	return `${name} needs level 9 of metadata.version. Raise it first.`;
+	if (value === void 0) return void 0;
+	const needs = (level) => `${name} needs level ${level} of metadata.version. Raise it first.`;
+	if (name === "batch.validation.enable") return allowsTuningConfigs(features) ? void 0 : needs(10);
+	return SCHEMA_CONFIGS.some((definition) => definition.name === name) && !allowsSchemaValidation(features) ? needs(9) : void 0;
 }
 // packages/metadata/src/configs/node-configs.ts
 const TEXT$1 = { kind: "text" };
@@ -843,7 +894,7 @@ const GROUPS = [
 	ofNode("group.share.session.timeout.ms", int(1e3, 864e5), "45000", "How many ms a member of a share group may be silent before it is removed."),
 	ofNode("group.share.heartbeat.interval.ms", int(100, 864e5), "5000", "How often members of share groups send heartbeats, in ms; at least three times in a session."),
 	ofNode("group.share.max.size", int(1, 1e5), "200", "Members of one share group; more are refused."),
-	ofNode("offset.metadata.max.bytes", int(0, 1048576), "4096", "Maximum size of the metadata of a committed offset, in bytes of UTF-8."),
+	ofNode("offset.metadata.max.bytes", int(0, 1048576), "4096", "Maximum size of the metadata of a committed offset, in bytes of UTF-8. More than 32767 bytes are always refused, because the Kafka protocol cannot return them."),
 	ofNode("offsets.retention.minutes", int(1), "10080", "How many minutes offsets stay once their group is empty, or its members no longer read the topic."),
 	ofNode("offsets.retention.check.interval.ms", long(1e3, 2 ** 31 - 1), "600000", "How often a broker looks for offsets that have expired, in ms."),
 	ofNode("offsets.commit.timeout.ms", int(100, 6e5), "5000", "How many ms a commit may take to be replicated before it is answered with an error."),
@@ -1115,7 +1166,7 @@ const RECORDS = [
 		type: long(0),
 		defaultValue: INT64_MAX$1,
 		scopes: TOPIC_AND_CLUSTER,
-		doc: "How many ms a record's time may lie before that of the broker. Only for CreateTime. With a limit, the broker reads every record."
+		doc: "How many ms a record's time may lie before that of the broker. Only for CreateTime."
 	},
 	{
 		name: "message.timestamp.after.max.ms",
@@ -1315,7 +1366,7 @@ const TOPIC_CONFIGS = [
 ];
 // packages/metadata/src/configs/config-value.ts
 const VALUE_LENGTH_MAX = 1024;
-const REPLICAS_LENGTH_MAX = 393216;
+const LONG_LIST_LENGTH_MAX = 393216;
 const INT64_MAX = 2n ** 63n - 1n;
 const TOPIC_BY_NAME = new Map(TOPIC_CONFIGS.map((definition) => [definition.name, definition]));
 const GROUP_BY_NAME = new Map(GROUP_CONFIGS.map((definition) => [definition.name, definition]));
@@ -1356,7 +1407,7 @@ function knownNames(type) {
 	return [...byName(scope)].filter(([, { scopes }]) => scope !== void 0 && scopes.includes(scope)).map(([name]) => name);
 }
 function valueProblem(definition, name, value) {
-	const lengthMax = isOfReplicas(definition.type) ? REPLICAS_LENGTH_MAX : VALUE_LENGTH_MAX;
+	const lengthMax = "of" in definition.type ? LONG_LIST_LENGTH_MAX : VALUE_LENGTH_MAX;
 	if (value.length > lengthMax) return `The value of ${name} has ${value.length} characters. Give at most ${lengthMax}.`;
 	const shown = JSON.stringify(value.slice(0, VALUE_LENGTH_MAX));
 	const expected = unlikeType(definition.type, value);
@@ -1388,7 +1439,7 @@ function isReplicaList(value) {
 	return value.trim() === "*" || listValue(value).every((item) => /^\d{1,10}:\d{1,10}$/.test(item));
 }
 function isOfReplicas(type) {
-	return type.kind === "list" && "of" in type;
+	return type.kind === "list" && "of" in type && type.of === "replicas";
 }
 function listValue(value) {
 	return value.split(",").map((item) => item.trim()).filter((item) => item !== "");
@@ -1569,19 +1620,54 @@ function isCordoned(image, brokerId) {
 	return listValue(brokerConfigValue(image, brokerId, CORDONED_LOG_DIRS)).length > 0;
 }
 // packages/metadata/src/configs/share-group-config.ts
+const OFFSET_RESET = "share.auto.offset.reset";
+const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+const BY_DURATION = /^by_duration:P(?=.)(?:(\d{1,9})D)?(?:T(?=.)(?:(\d{1,9})H)?(?:(\d{1,9})M)?(?:(\d{1,12}(?:[.,]\d{0,9})?)S)?)?$/i;
 function shareGroupConfig(image, groupId) {
 	const value = (name) => groupConfigValue(image, groupId, name);
-	const offsetReset = value("share.auto.offset.reset");
-	assert(offsetReset === "latest" || offsetReset === "earliest", "a group has a valid share.auto.offset.reset");
 	return {
 		lockMs: integerValue(value("share.record.lock.duration.ms")),
 		deliveriesMax: integerValue(value("share.delivery.count.limit")),
 		locksMax: integerValue(value("share.partition.max.record.locks")),
-		offsetReset,
+		offsetReset: present(offsetResetOf(value(OFFSET_RESET)), `a valid ${OFFSET_RESET}`),
+		allowsRenewals: value("share.renew.acknowledge.enable") === "true",
 		isCommittedOnly: value("share.isolation.level") === "read_committed",
-		deadLetterTopic: value("errors.deadletterqueue.topic.name"),
+		deadLetterTopic: value(DEAD_LETTER_TOPIC),
 		copiesDeadLetters: value("errors.deadletterqueue.copy.record.enable") === "true"
 	};
+}
+function ownGroupTimes(image, groupId, type) {
+	const own = image.configs.get(configResourceKey({
+		type: "group",
+		name: groupId
+	}))?.values;
+	const time = (name) => {
+		const value = own?.get(`${type}.${name}`);
+		return value === void 0 ? void 0 : integerValue(value);
+	};
+	return {
+		sessionTimeoutMs: time("session.timeout.ms"),
+		heartbeatIntervalMs: time("heartbeat.interval.ms")
+	};
+}
+function groupConfigProblem({ features }, { name, value }) {
+	if (value === void 0) return void 0;
+	const invalid = `${name}=${JSON.stringify(value)} is not valid.`;
+	if (name === DEAD_LETTER_TOPIC && value !== "") {
+		const problem = value.startsWith("__") ? "It begins with \"__\". Choose another topic." : topicNameProblem(value);
+		return problem && `${invalid} ${problem}`;
+	}
+	const reset = name === OFFSET_RESET ? offsetResetOf(value) : "latest";
+	if (reset === void 0) return `${invalid} Give latest, earliest, or a duration as in by_duration:P1DT12H.`;
+	if (!(typeof reset === "object" || GROUP_CONFIGS_OF_LEVEL_10.some((each) => each.name === name)) || allowsTuningConfigs(features)) return void 0;
+	return `${name}=${value} needs level 10 of metadata.version. Raise it first.`;
+}
+function offsetResetOf(value) {
+	if (value === "latest" || value === "earliest") return value;
+	const parts = BY_DURATION.exec(value);
+	if (parts === null) return void 0;
+	const [, days = "0", hours = "0", minutes = "0", seconds = "0"] = parts;
+	return { agoMs: ((Number(days) * 24 + Number(hours)) * 60 + Number(minutes)) * 6e4 + Math.floor(Number(seconds.replace(",", ".")) * 1e3) };
 }
 function deadLetterTopicProblem(image, topic, exists) {
 	const prefix = clusterConfigValue(image, "errors.deadletterqueue.topic.name.prefix");
@@ -1592,6 +1678,23 @@ function deadLetterTopicProblem(image, topic, exists) {
 }
 function createsDeadLetterTopics(image) {
 	return clusterConfigValue(image, "errors.deadletterqueue.auto.create.topics.enable") === "true";
+}
+// packages/metadata/src/configs/skipped-records.ts
+const ITEM = /^([^:]+):(0|[1-9]\d{0,9}):(0|[1-9]\d{0,15})$/;
+function skippedOffsets(image, { topic, partition }) {
+	const prefix = `${topic}:${partition}:`;
+	const items = listValue(clusterConfigValue(image, SKIPPED_RECORDS)).filter((item) => item.startsWith(prefix));
+	return new Set(items.map((item) => Number(item.slice(prefix.length))));
+}
+function skippedRecordsValue({ topic, partition }, offsets) {
+	return offsets.map((offset) => `${topic}:${partition}:${offset}`).join();
+}
+function skippedRecordsProblem({ features }, { name, value }) {
+	if (name !== "coordinator.skipped.records" || value === void 0) return void 0;
+	const items = listValue(value);
+	if (items.length > 0 && !allowsTuningConfigs(features)) return `${name} needs level 10 of metadata.version. Raise it first.`;
+	if (items.every((item) => isInternalTopic(ITEM.exec(item)?.[1] ?? ""))) return void 0;
+	return `The value of ${name} is not valid. Give a list of topic:partition:offset, such as __consumer_offsets:3:1200. Only the topics of coordinators can be named.`;
 }
 // packages/metadata/src/configs/throttled-replicas.ts
 const NONE = /* @__PURE__ */ new Set();
@@ -1646,6 +1749,7 @@ function topicConfig(image, topic) {
 		messageTimestampType: topicConfigValue(image, topic, "message.timestamp.type") === "LogAppendTime" ? "LogAppendTime" : "CreateTime",
 		timestampBeforeMsMax: number("message.timestamp.before.max.ms"),
 		timestampAfterMsMax: number("message.timestamp.after.max.ms"),
+		validatesBatches: topicConfigValue(image, topic, BATCH_VALIDATION) === "true",
 		compressionType,
 		compressionLevel: hasLevels ? number(`compression.${compressionType}.level`) : 0,
 		durability: topicDurability(image, topic),
@@ -3501,19 +3605,22 @@ var Timeline = class {
 			sequence = entry.sequence;
 			break;
 		}
+		const dropped = [...this.#shelves].map(([kind, { droppedUntilMs }]) => ({
+			kind,
+			untilMs: droppedUntilMs
+		})).filter(({ untilMs }) => untilMs > 0);
+		const next = {
+			run: this.run,
+			sequence
+		};
 		return {
 			copies: {
 				events,
-				dropped: [...this.#shelves].map(([kind, { droppedUntilMs }]) => ({
-					kind,
-					untilMs: droppedUntilMs
-				})).filter(({ untilMs }) => untilMs > 0)
+				dropped
 			},
-			next: {
-				run: this.run,
-				sequence
-			},
-			hasMore: sequence < this.#sequence
+			next,
+			hasMore: sequence < this.#sequence,
+			problems: []
 		};
 	}
 	has(id) {
@@ -4860,6 +4967,7 @@ var OpenTransactions = class {
 };
 // packages/log/src/partition/producer-state.ts
 const BATCHES_REMEMBERED = 5;
+const EARLIER_BATCHES_MAX = 100;
 const PRODUCERS_MAX = 2e4;
 const TRANSACTIONS_MAX = 1e4;
 const SEQUENCE_UNKNOWN = -1;
@@ -4962,14 +5070,15 @@ var ProducerState = class {
 			baseOffset: header.baseOffset,
 			endOffset: batchEndOffset(header)
 		});
-		let earlierCount = continues ? known.earlierCount : 0;
+		const earlier = continues ? known.earlier : [];
 		const forgotten = batches.length > BATCHES_REMEMBERED ? batches.shift() : void 0;
-		if (forgotten !== void 0) earlierCount += distance(forgotten.baseSequence, forgotten.lastSequence) + 1;
+		if (forgotten !== void 0) earlier.push(forgotten.baseSequence);
+		if (earlier.length > EARLIER_BATCHES_MAX) earlier.shift();
 		if (isTransactional(header)) this.#transactions.note(header.producerId, header.baseOffset);
 		this.#put(header, {
 			lastAppendMs: nowMs,
 			batches,
-			earlierCount,
+			earlier,
 			marker: known?.marker
 		});
 	}
@@ -4993,11 +5102,11 @@ var ProducerState = class {
 			coordinatorEpoch,
 			endOffset
 		};
-		const earlierCount = known?.epoch === producerEpoch ? known.earlierCount : 0;
+		const earlier = known?.epoch === producerEpoch ? known.earlier : [];
 		this.#put(header, {
 			lastAppendMs: nowMs,
 			batches,
-			earlierCount,
+			earlier,
 			marker
 		});
 	}
@@ -5092,7 +5201,7 @@ var ProducerState = class {
 				epoch: reader.int16(),
 				lastAppendMs: reader.int64(),
 				batches: [],
-				earlierCount: 0,
+				earlier: [],
 				marker: void 0
 			};
 			const batchCount = reader.int8();
@@ -5125,8 +5234,10 @@ var ProducerState = class {
 };
 const NO_PRODUCERS = new ProducerState().encode();
 function checkSequence(entry, header) {
+	const expected = nextSequence(entry);
+	if (header.baseSequence === expected) return ACCEPTED;
 	const lastSequence = sequenceAfter(header.baseSequence, header.lastOffsetDelta);
-	const same = entry.batches.find((batch) => batch.baseSequence === header.baseSequence && batch.lastSequence === lastSequence);
+	const same = entry.batches.findLast((batch) => batch.baseSequence === header.baseSequence && batch.lastSequence === lastSequence);
 	if (same !== void 0) return {
 		kind: "duplicate",
 		baseOffset: same.baseOffset,
@@ -5134,17 +5245,14 @@ function checkSequence(entry, header) {
 	};
 	if (entry.batches.at(-1)?.baseSequence === SEQUENCE_UNKNOWN) return ACCEPTED;
 	const [oldest] = entry.batches;
-	if (oldest !== void 0 && distance(header.baseSequence, oldest.baseSequence) <= entry.earlierCount) return {
+	const index = entry.earlier.lastIndexOf(header.baseSequence);
+	const following = entry.earlier[index + 1] ?? oldest?.baseSequence;
+	if (oldest !== void 0 && index >= 0 && following === sequenceAfter(lastSequence, 1)) return {
 		kind: "duplicate",
 		baseOffset: OFFSET_FORGOTTEN,
 		endOffset: oldest.baseOffset
 	};
-	const expected = nextSequence(entry);
-	if (header.baseSequence === expected) return ACCEPTED;
 	return refuse$1("OUT_OF_ORDER_SEQUENCE_NUMBER", header, `is out of order; ${expected} is next`);
-}
-function distance(from, to) {
-	return (to - from + SEQUENCE_MODULUS) % SEQUENCE_MODULUS;
 }
 function nextSequence({ batches }) {
 	const newest = batches.at(-1);
@@ -7374,12 +7482,6 @@ function walkInOrder(records, header, visit) {
 	return walkRecords(records, header, checked, RECORDS_PER_STEP);
 }
 // packages/log/src/compaction/cleaned-batch.ts
-const LEVELS = {
-	gzip: -1,
-	snappy: 0,
-	lz4: 9,
-	zstd: 3
-};
 const BATCH_BYTES_MAX = 33554404;
 function deleteHorizonMs({ attributes, baseTimestamp }) {
 	return (attributes & 64) === 0 ? void 0 : baseTimestamp;
@@ -7466,7 +7568,7 @@ async function rebuiltBatch(ports, header, kept, horizonMs) {
 	const baseTimestamp = horizonMs ?? header.baseTimestamp;
 	const records = await inSteps(copiedRecords(kept, header.baseTimestamp - baseTimestamp), ports.timers);
 	const codec = codecOf(compressionCodec(header));
-	const stored = codec === void 0 ? records : await compress(ports, codec, records, LEVELS[codec]);
+	const stored = codec === void 0 ? records : await compress(ports, codec, records, DEFAULT_LEVELS[codec]);
 	const attributes = horizonMs === void 0 ? header.attributes : header.attributes | 64;
 	const head = new ByteWriter(61).int64(header.baseOffset).int32(0).int32(header.leaderEpoch).int8(2).uint32(0).int16(attributes).int32(header.lastOffsetDelta).int64(baseTimestamp).int64(kept.maxTimestamp).int64(header.producerId).int16(header.producerEpoch).int32(header.baseSequence).int32(kept.count).finish();
 	return withRecords(head, stored, codec, ports.checksum);
@@ -9701,6 +9803,7 @@ function decode(payload) {
 	return verdict;
 }
 // packages/log/src/directory/log-directory.ts
+const LOG_NUMBER_END = 2 ** 32 - 1;
 const HOUR_MS = 36e5;
 var LogDirectory = class LogDirectory {
 	path;
@@ -9784,7 +9887,7 @@ var LogDirectory = class LogDirectory {
 		await this.#core.orFail(this.#core.ports.disk.makeDirectory(directory));
 		this.#checkOpen();
 		assert(!this.#logs.has(key), "a log is created once", { key });
-		const number = this.#nextLogNumber++;
+		const number = this.#takeLogNumber();
 		const parts = {
 			number,
 			name,
@@ -9804,6 +9907,13 @@ var LogDirectory = class LogDirectory {
 		});
 		await this.#core.durable();
 		return log;
+	}
+	#takeLogNumber() {
+		if (this.#nextLogNumber < LOG_NUMBER_END) return this.#nextLogNumber++;
+		const message = `${LOG_NUMBER_END} replicas were created in this data directory, which is its limit: replace it`;
+		const error = new DiskError("EOTHER", this.path, message);
+		this.#core.fail(error);
+		throw error;
 	}
 	async delete(topicId, partition) {
 		const log = this.#drop(topicId, partition, "delete");
@@ -11755,4 +11865,4 @@ var Raft = class {
 		});
 	}
 };
-export { AUTO_REPLICA_REBALANCE, AffectedTopics, AgeClock, BALANCE_CONFIGS_OF_LEVEL_8, BROKER_CONFIGS, CLUSTER_RESOURCE, CORDONED_LOG_DIRS, DirectoryRefusedError, EMPTY_IMAGE, FRAME_PAYLOAD_BYTES_MAX, FrameLog, GROUP_CONFIGS, HARD_STATE_INITIAL, LOG_CONFIG_DEFAULT, LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory, METADATA_VERSION, MIRROR_CONFIGS, MetadataStore, NODE_CONFIGS, NO_PRODUCERS, PartitionLog, RAFT_LIMITS, REASSIGNMENT_RATE, Raft, SUPPORTED_FEATURES, SnapshotLoader, TOPIC_CONFIGS, Timeline, aclKey, aclProblem, aclText, advanceImage, allPartitions, allowsCompaction, allowsDeploymentFeatures, allowsDirectWrites, allowsSecurityRecords, allowsServerAssignment, allowsShareGroups, allowsTransactions, applyBatch, assignmentProblem, balanceConfig, balanceReplicas, brokerDynamicConfig, brokersText, cancelReassignment, canonicalValue, changePartition, checkSetUp, clusterConfig, clusterConfigValue, configDefinition, configProblem, configResourceKey, confirmsLeadership, createsDeadLetterTopics, deadLetterTopicProblem, decidingAcl, decodeBatch, decodeSnapshot, decodeVoters, describeConfigs, describeNodeConfigs, diffImages, directoryForReplica, dumpSegment, effectiveMinIsr, encodeBatch, encodeSnapshot, encodeVoters, firstOf, foundingEntry, hasReplica, hasWriteAcl, imageToBatches, inSyncMinimum, integerValue, isActive, isCordoned, isEligibleMember, isInternalTopic, isLevelTooLow, isPrincipal, isReassigning, isReplicaOffline, isSecret, isSoleCopy, isThrottled, judgeAlterPartition, keptValue, listValue, mayRenewToken, meetsMinimum, mirrorConfigProblem, moveReplicas, namesListeners, originReplicas, partitionContext, partitionOf, partitionProblems, partitionsAfterMinIsrChange, partitionsAfterRemoval, partitionsAtRegistration, partitionsToPreferredLeaders, partitionsWithBroker, partitionsWithoutBroker, partitionsWithoutReplicas, placeReplicas, quotaEntityKey, quotaEntityOf, reassign, replicaName, replicationFactor, sameSnapshot, scramKey, secondsText, segmentName, selectAcls, shareGroupConfig, spansZones, supportsFeature, targetReplicas, tokenRecord, topicById, topicByName, topicCollisionKey, topicConfig, topicConfigValue, topicDurability, topicMinInsyncZones, topicMirrorState, topicNameProblem, validationConfigProblem, zoneShortage, zonesIn, zonesOf };
+export { AUTO_REPLICA_REBALANCE, AffectedTopics, AgeClock, BALANCE_CONFIGS_OF_LEVEL_8, BROKER_CONFIGS, CLUSTER_RESOURCE, CORDONED_LOG_DIRS, DirectoryRefusedError, EMPTY_IMAGE, FRAME_PAYLOAD_BYTES_MAX, FrameLog, GROUP_CONFIGS, HARD_STATE_INITIAL, LOG_CONFIG_DEFAULT, LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory, METADATA_VERSION, MIRROR_CONFIGS, MetadataStore, NODE_CONFIGS, NO_PRODUCERS, PartitionLog, RAFT_LIMITS, REASSIGNMENT_RATE, Raft, SKIPPED_RECORDS, SUPPORTED_FEATURES, SnapshotLoader, TOPIC_CONFIGS, Timeline, aclKey, aclProblem, aclText, advanceImage, allPartitions, allowsCompaction, allowsDeploymentFeatures, allowsDirectWrites, allowsSecurityRecords, allowsServerAssignment, allowsShareGroups, allowsTransactions, allowsTuningConfigs, applyBatch, assignmentProblem, balanceConfig, balanceReplicas, brokerDynamicConfig, brokersText, cancelReassignment, canonicalValue, changePartition, checkSetUp, clusterConfig, clusterConfigValue, configDefinition, configProblem, configResourceKey, confirmsLeadership, createsDeadLetterTopics, deadLetterTopicProblem, decidingAcl, decodeBatch, decodeSnapshot, decodeVoters, describeConfigs, describeNodeConfigs, diffImages, directoryForReplica, dumpSegment, effectiveMinIsr, encodeBatch, encodeSnapshot, encodeVoters, firstOf, foundingEntry, groupConfigProblem, hasReplica, hasWriteAcl, imageToBatches, inSyncMinimum, integerValue, isActive, isCordoned, isEligibleMember, isInternalTopic, isLevelTooLow, isPrincipal, isReassigning, isReplicaOffline, isSecret, isSoleCopy, isThrottled, judgeAlterPartition, keptValue, listValue, mayRenewToken, meetsMinimum, mirrorConfigProblem, moveReplicas, namesListeners, originReplicas, ownGroupTimes, partitionContext, partitionOf, partitionProblems, partitionsAfterMinIsrChange, partitionsAfterRemoval, partitionsAtRegistration, partitionsToPreferredLeaders, partitionsWithBroker, partitionsWithoutBroker, partitionsWithoutReplicas, placeReplicas, quotaEntityKey, quotaEntityOf, reassign, replicaName, replicationFactor, sameSnapshot, scramKey, secondsText, segmentName, selectAcls, shareGroupConfig, skippedOffsets, skippedRecordsProblem, skippedRecordsValue, spansZones, supportsFeature, targetReplicas, tokenRecord, topicById, topicByName, topicCollisionKey, topicConfig, topicConfigValue, topicDurability, topicMinInsyncZones, topicMirrorState, topicNameProblem, validationConfigProblem, zoneShortage, zonesIn, zonesOf };

@@ -1,5 +1,5 @@
 import { DECIMAL as DECIMAL$1, MalformedBytesError, NUMBER_LENGTH_MAX, RecentlyUsed, assert, base64Decode, base64Encode, concatBytes, formatDecimal, getOrCreate, parseDecimal, parseIsoTime, printable, unreachable, unscaledAt, unscaledFromBytes, unscaledToBytes, utf8Decode, utf8Encode } from "./base.js";
-import { guidText } from "./registry-client.js";
+import { contextOf, guidText, qualified } from "./registry-client.js";
 import { RE2JS, RE2JSException } from "re2js";
 // packages/schemas/src/errors.ts
 var SchemaError = class extends Error {
@@ -4890,27 +4890,43 @@ function namesOf(messages, around) {
 	});
 }
 // packages/schemas/src/resolve-source.ts
-async function resolveSource(registry, { schema: text, schemaType: type = "AVRO", references: direct = [] }, options = {}) {
+async function fetchSource(registry, key, options = {}) {
+	if (typeof key === "number") return await resolveSource(registry, await registry.schemaById(key, options), options);
+	const schema = await registry.schemaByGuid(key, options);
+	const [first, ...others] = schema.references.length === 0 ? [] : await registry.contextsOfGuid(key, options);
+	const inContext = (context) => resolveSource(registry, {
+		...schema,
+		subject: qualified("", context)
+	}, options);
+	const source = await inContext(first);
+	for (const other of others) {
+		if (JSON.stringify(await inContext(other)) === JSON.stringify(source)) continue;
+		throw new SchemaError(`the contexts ${first} and ${other} both have the schema ${key}, with different references`);
+	}
+	return source;
+}
+async function resolveSource(registry, schema, options = {}) {
+	const { schema: text, schemaType: type = "AVRO" } = schema;
 	const references = [];
 	const wanted = /* @__PURE__ */ new Map();
-	const want = (list) => {
-		for (const reference of list) if (!wanted.has(reference.name)) wanted.set(reference.name, reference);
+	const want = ({ subject: referrer = "", references: list = [] }) => {
+		for (const each of list) if (!wanted.has(each.name)) wanted.set(each.name, {
+			...each,
+			subject: qualified(each.subject, contextOf(referrer))
+		});
 	};
-	want(direct);
+	want(schema);
 	for (const { name, subject, version } of wanted.values()) {
 		if (references.length > 1e3 || sourceCharacters({
 			text,
 			references
 		}) > 4194304) break;
-		const found = await registry.version(subject, version === -1 ? "latest" : version, {
-			...options,
-			deleted: true
-		});
+		const found = await registry.storedVersion(subject, version === -1 ? "latest" : version, options);
 		references.push({
 			name,
 			text: found.schema
 		});
-		want(found.references);
+		want(found);
 	}
 	return {
 		type,
@@ -4967,13 +4983,15 @@ const SCHEMAS_KEPT_MAX = 1e3;
 const CHARACTERS_KEPT_MAX = 8388608;
 var SchemaCache = class {
 	#registry;
+	#call;
 	#entries = new RecentlyUsed({
 		entriesMax: SCHEMAS_KEPT_MAX,
 		sizeMax: CHARACTERS_KEPT_MAX
 	});
 	#loading = /* @__PURE__ */ new Map();
-	constructor(registry) {
+	constructor(registry, call = {}) {
 		this.#registry = registry;
+		this.#call = call;
 	}
 	peek(key) {
 		const entry = this.#entries.get(key);
@@ -4990,8 +5008,7 @@ var SchemaCache = class {
 		return loading;
 	}
 	async #load(key) {
-		const registry = this.#registry;
-		const source = await resolveSource(registry, await (typeof key === "number" ? registry.schemaById(key) : registry.schemaByGuid(key)));
+		const source = await fetchSource(this.#registry, key, this.#call);
 		try {
 			const schema = parseSchema({
 				...source,
@@ -5006,4 +5023,4 @@ var SchemaCache = class {
 		}
 	}
 };
-export { AvroSchema, JsonSchema, KINDS, MisfitError, ProtobufSchema, SchemaCache, SchemaError, incompatibilities, parseSchema, resolveSource, sourceCharacters };
+export { AvroSchema, JsonSchema, KINDS, MisfitError, ProtobufSchema, SchemaCache, SchemaError, fetchSource, incompatibilities, parseSchema, resolveSource, sourceCharacters };

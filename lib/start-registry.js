@@ -1,7 +1,7 @@
-import { JobQueue, counter, deferred, gauge, getOrCreate, present, unreachable, utf8Decode } from "./base.js";
+import { JobQueue, boundedDelayMs, counter, deferred, gauge, getOrCreate, present, unreachable, utf8Decode } from "./base.js";
 import { MoldauError, createClient, pinoLogger, sharedExposition, string } from "./core.js";
 import { Callers, HttpError, checkListen, mediaType, readText, serveHttp } from "./http.js";
-import { COMPATIBILITY_LEVELS, CONTENT_TYPE, ERROR_CODES, MODES, SCHEMA_TYPES, guidText } from "./registry-client.js";
+import { COMPATIBILITY_LEVELS, CONTENT_TYPE, ERROR_CODES, MODES, SCHEMA_TYPES, contextOf, guidText, qualified, split } from "./registry-client.js";
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { setImmediate, setTimeout as setTimeout$1 } from "node:timers/promises";
@@ -100,7 +100,7 @@ var Checker = class {
 			this.#thread.on("error", () => void 0);
 			await once(this.#thread, "message", { signal });
 		}
-		const late = AbortSignal.timeout(this.#checkMsMax);
+		const late = AbortSignal.timeout(boundedDelayMs(this.#checkMsMax));
 		this.#thread.postMessage(job);
 		try {
 			return (await once(this.#thread, "message", { signal: late }))[0];
@@ -243,52 +243,6 @@ function defined(entries) {
 function wrongType(name, expected) {
 	return new Refusal("badRequest", `The request is not valid: ${name} must be ${expected}.`);
 }
-const GLOBAL_SCOPE = ":.__GLOBAL:";
-const SUBJECT_LENGTH_MAX = 1024;
-function split(subject) {
-	if (!subject.startsWith(":.")) return {
-		context: ".",
-		name: subject
-	};
-	const end = subject.indexOf(":", 1);
-	if (end < 0) return {
-		context: subject.slice(1),
-		name: ""
-	};
-	return {
-		context: subject.slice(1, end),
-		name: subject.slice(end + 1)
-	};
-}
-function contextOf(subject) {
-	return split(subject).context;
-}
-function qualified(subject, context = ".") {
-	const parts = subject.startsWith(":.") ? split(subject) : {
-		context,
-		name: subject
-	};
-	return parts.context === "." && !parts.name.startsWith(":.") ? parts.name : `:${parts.context}:${parts.name}`;
-}
-function isInScope(subject, scope) {
-	const { context, name } = split(scope);
-	return scope === ":.__GLOBAL:" || (name === "" ? contextOf(subject) === context : subject === scope);
-}
-function hasPrefix(subject, prefix) {
-	const { context, name } = split(subject);
-	if (prefix.startsWith(":*:")) return name.startsWith(prefix.slice(3));
-	const wanted = split(prefix);
-	return context === wanted.context && name.startsWith(wanted.name);
-}
-function checkScope(scope) {
-	if (scope.length <= SUBJECT_LENGTH_MAX && !/[\p{Cc}\p{Cs}]/u.test(scope) && !scope.startsWith(":*:")) return;
-	throw new Refusal("invalidSubject", `The subject ${quoted(scope)} is not valid. Use at most ${SUBJECT_LENGTH_MAX} characters, no control characters, and no :*: at the start.`);
-}
-function checkSubject(subject) {
-	checkScope(subject);
-	if (split(subject).name !== "" && !subject.startsWith(":.__GLOBAL:")) return;
-	throw new Refusal("invalidSubject", `${quoted(subject)} can have only settings. Name a subject: :.CONTEXT:SUBJECT.`);
-}
 // packages/registry/src/core/queries.ts
 function isVisible({ deleted }, visibility) {
 	return visibility === "all" || deleted === (visibility === "deleted");
@@ -332,7 +286,29 @@ function versionsWithGuid(state, guid) {
 }
 function withoutAlias(state, subject) {
 	const alias = state.configs.get(subject)?.alias;
-	return alias ? qualified(alias, contextOf(subject)) : subject;
+	return alias && split(subject).name !== "" ? qualified(alias, contextOf(subject)) : subject;
+}
+// packages/registry/src/core/subject-name.ts
+const GLOBAL_SCOPE = ":.__GLOBAL:";
+const SUBJECT_LENGTH_MAX = 1024;
+function isInScope(subject, scope) {
+	const { context, name } = split(scope);
+	return scope === ":.__GLOBAL:" || (name === "" ? contextOf(subject) === context : subject === scope);
+}
+function hasPrefix(subject, prefix) {
+	const { context, name } = split(subject);
+	if (prefix.startsWith(":*:")) return name.startsWith(prefix.slice(3));
+	const wanted = split(prefix);
+	return context === wanted.context && name.startsWith(wanted.name);
+}
+function checkScope(scope) {
+	if (scope.length <= SUBJECT_LENGTH_MAX && !/[\p{Cc}\p{Cs}]/u.test(scope) && !scope.startsWith(":*:")) return;
+	throw new Refusal("invalidSubject", `The subject ${quoted(scope)} is not valid. Use at most ${SUBJECT_LENGTH_MAX} characters, no control characters, and no :*: at the start.`);
+}
+function checkSubject(subject) {
+	checkScope(subject);
+	if (split(subject).name !== "" && !subject.startsWith(":.__GLOBAL:")) return;
+	throw new Refusal("invalidSubject", `${quoted(subject)} can have only settings. Name a subject: :.CONTEXT:SUBJECT.`);
 }
 // packages/registry/src/rest/api-request.ts
 const MEDIA_TYPES = [
@@ -475,6 +451,7 @@ function checkWritable(state, scope) {
 function planConfig(state, scope, { given, removed }) {
 	checkScope(scope);
 	checkWritable(state, scope);
+	if (given.alias && split(scope).name === "") throw new Refusal("invalidSubject", "Only a subject can be an alias. Send the setting to /config/SUBJECT.");
 	const old = state.configs.get(scope) ?? {};
 	const kept = Object.entries(old).filter(([name]) => !removed.includes(name));
 	const config = {

@@ -1,9 +1,9 @@
 import { JobQueue, LocalStateDirectory, StateCorruptError, assert, byteLength, randomUuid, utf8Encode } from "./streams.js";
 import { constants } from "node:fs";
-import { Level } from "level";
-import { crc32c } from "@node-rs/crc32";
 import { mkdir, open, readFile, readdir, rename, rm, stat, statfs, unlink, writeFile } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep } from "node:path";
+import { Level } from "level";
+import { crc32c } from "@node-rs/crc32";
 // packages/base/src/ports/disk.ts
 var DiskError = class extends Error {
 	name = "DiskError";

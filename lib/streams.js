@@ -208,6 +208,10 @@ const strictDecoder = new TextDecoder("utf-8", {
 	fatal: true,
 	ignoreBOM: true
 });
+new TextDecoder("utf-8", {
+	fatal: false,
+	ignoreBOM: true
+});
 function utf8Encode(text) {
 	if (text.length > SHORT_LENGTH_MAX) return encoder.encode(text);
 	const bytes = new Uint8Array(text.length);

@@ -1,6 +1,6 @@
 import { MalformedBytesError, release } from "./base.js";
 import { RegistryError, SCHEMA_ID_HEADERS, readMessageIndexes, unframe, unframeGuid } from "./registry-client.js";
-import { MisfitError, SchemaError, parseSchema, resolveSource } from "./schemas.js";
+import { MisfitError, SchemaError, fetchSource, parseSchema } from "./schemas.js";
 import { HttpError, parseJson, stringEnd, stringifyJson, tokenAt, valueEnd } from "./http.js";
 import { RE2JS, RE2JSException } from "re2js";
 import { Environment, EvaluationError, ParseError } from "@marcbachmann/cel-js";
@@ -144,7 +144,10 @@ var SchemaFinder = class {
 		if (known !== void 0) return known;
 		if (this.#misses.size >= MISSES_MAX) return { missing: `the registry does not know ${MISSES_MAX} other schemas either` };
 		try {
-			const source = await fetched(this.#registry, name);
+			const source = {
+				...await fetchSource(this.#registry, name, { timeoutMs: LOOKUP_MS_MAX }),
+				isRegistered: true
+			};
 			if (this.#sources.size >= 200) this.#sources.clear();
 			this.#sources.set(name, source);
 			return source;
@@ -170,14 +173,6 @@ function parsed$1(name, source) {
 		if (!(error instanceof SchemaError)) throw error;
 		return { missing: `schema ${name} cannot be read: ${error.message}` };
 	}
-}
-async function fetched(registry, name) {
-	const options = { timeoutMs: LOOKUP_MS_MAX };
-	const found = await (typeof name === "number" ? registry.schemaById(name, options) : registry.schemaByGuid(name, options));
-	return {
-		...await resolveSource(registry, found, options),
-		isRegistered: true
-	};
 }
 // packages/gateway/src/scan/limits.ts
 const SCAN_PARTITIONS_MAX = 1e3;

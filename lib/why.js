@@ -74,7 +74,11 @@ async function why(context, words, options) {
 }
 async function problemsOf(context, admin, subject) {
 	const own = await admin.describeProblems(subject, context.call);
-	const isOutOfReach = own.some(({ kind }) => kind === "offline" || kind === "no-active-controller");
+	const isOutOfReach = own.some(({ kind }) => [
+		"offline",
+		"no-active-controller",
+		"coordinator-out-of-service"
+	].includes(kind));
 	if (subject.groupId === void 0 || isOutOfReach) return own;
 	const [group] = (await admin.describeGroups([subject.groupId], context.call)).groups;
 	const topics = [...new Set(group?.partitions.map(({ topic }) => topic))];
