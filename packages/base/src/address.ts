@@ -1,5 +1,7 @@
 import { assert } from './assert.ts';
 
+const PORT_MAX = 65_535;
+
 export interface HostAndPort {
   readonly host: string;
   readonly port: number;
@@ -11,6 +13,12 @@ export function parseAddress(address: string): HostAndPort {
   const host = match?.[1] ?? match?.[2];
   assert(match !== null && host !== undefined, 'an address is host:port', { address });
   return { host, port: Number(match[3]) };
+}
+
+/** Whether an address that a peer has sent can be parsed and dialled. */
+export function isDialable(address: string): boolean {
+  const port = /^(?:\[[\w:.%-]{1,255}\]|[^\s\p{C}:/?#@[\]]{1,255}):(\d{1,5})$/u.exec(address)?.[1];
+  return port !== undefined && Number(port) <= PORT_MAX;
 }
 
 /** Formats `host:port`, with brackets around an IPv6 address. */

@@ -1,5 +1,5 @@
 export type { AbortSignalLike } from './abort.ts';
-export { dialAddress, formatAddress, isIpAddress, isLoopback, parseAddress } from './address.ts';
+export { dialAddress, formatAddress, isDialable, isIpAddress, isLoopback, parseAddress } from './address.ts';
 export { assert, InvariantError, present, unreachable } from './assert.ts';
 export { base64Decode, base64Encode } from './bytes/base64.ts';
 export { byteLength, bytesEqual, concatBytes } from './bytes/concat.ts';
@@ -50,5 +50,5 @@ export { printable, printableLines } from './printable.ts';
 export { type Property, readProperties } from './properties.ts';
 export { RecentlyUsed } from './recently-used.ts';
 export { SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, type ScramKeys, scramKeys } from './scram-keys.ts';
-export { randomUuid, uuidFromBytes, uuidToBytes } from './uuid.ts';
+export { isUuid, randomUuid, uuidFromBytes, uuidToBytes } from './uuid.ts';
 export { WrappingNumbers } from './wrapping-numbers.ts';

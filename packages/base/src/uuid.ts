@@ -51,3 +51,8 @@ export function uuidToBytes(text: string): Uint8Array {
   }
   return bytes;
 }
+
+/** Whether the text is 16 bytes in the form of {@link uuidFromBytes}. */
+export function isUuid(text: string): boolean {
+  return /^[\w-]{21}[AQgw]$/.test(text);
+}

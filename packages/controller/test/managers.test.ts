@@ -220,6 +220,8 @@ describe('broker registration', () => {
     ['another cluster', request({}, 'other'), 'INCONSISTENT_CLUSTER_ID', /Point it at its own controllers/],
     ['no registration', { clusterId: '', registration: undefined, damaged: [] }, 'INVALID_REQUEST', /missing/],
     ['a negative id', request({ brokerId: -1 }), 'INVALID_REQUEST', /negative/],
+    ['an address without a port', request({ grpcAddress: 'host' }), 'INVALID_REQUEST', /host:port/],
+    ['a Kafka address beyond the last port', request({ kafkaAddress: 'host:65536' }), 'INVALID_REQUEST', /host:port/],
     ['no address', request({ grpcAddress: '' }), 'INVALID_REQUEST', /address/],
     ['no directory', request({ directories: [] }), 'INVALID_REQUEST', /data directories/],
     [

@@ -1,6 +1,7 @@
 import {
   type ErrorCode,
   errorNumber,
+  isUuid,
   NO_ERROR,
   type PlantedBugs,
   type Ports,
@@ -29,8 +30,6 @@ import { type ShareStateContext, ShareStateShard } from './share-state-shard.ts'
 const ORPHAN_CHECK_MS = 10 * 60_000;
 /** No leader writes so often. Each opening of a state adds 1 to its sequence, which must stay a safe integer. */
 const SEQUENCE_END = 2 ** 52;
-/** 16 bytes in base64. The topic itself may be missing here, since its leader can have newer metadata. */
-const TOPIC_ID = /^[\w-]{21}[AQgw]$/;
 /** Longest group id, as for other groups. */
 export const GROUP_ID_LENGTH_MAX = 4096;
 
@@ -148,7 +147,8 @@ export class ShareStateCoordinator {
   #shardOf(key: SharePartitionKey): ShareStateShard | ErrorCode {
     if (isLevelTooLow(this.#topic.image, allowsShareGroups)) return 'UNSUPPORTED_VERSION';
     if (key.groupId.length > GROUP_ID_LENGTH_MAX) return 'INVALID_GROUP_ID';
-    return TOPIC_ID.test(key.topicId) ? this.#shards.of(coordinatorKey(key)) : 'UNKNOWN_TOPIC_ID';
+    // The topic itself may be missing here, since its leader can have newer metadata.
+    return isUuid(key.topicId) ? this.#shards.of(coordinatorKey(key)) : 'UNKNOWN_TOPIC_ID';
   }
 }
 

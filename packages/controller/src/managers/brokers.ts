@@ -3,7 +3,7 @@
  * -> fenced; fenced -> unregistered. One batch fences the old run of a broker, removes its leadership everywhere and
  * registers the new run, so that no reader sees an intermediate state.
  */
-import { assert, type NodeId, present, RequestError, topicPartitionKey } from '@moldau/base';
+import { assert, isDialable, type NodeId, present, RequestError, topicPartitionKey } from '@moldau/base';
 import {
   allPartitions,
   type BrokerState,
@@ -89,6 +89,9 @@ function validRegistration(
   if (brokerId < 0) throw invalid(`The broker id ${brokerId} is negative. Give node.id a number from 0.`);
   if (incarnationId === '' || grpcAddress === '')
     throw invalid('The registration lacks an incarnation id or a gRPC address.');
+  const { kafkaAddress, kafkaListeners } = registration;
+  const addresses = [grpcAddress, kafkaAddress || grpcAddress, ...kafkaListeners.map(({ address }) => address)];
+  if (!addresses.every(isDialable)) throw invalid('An address of the registration is not host:port.');
   if (rack.length > LABEL_LENGTH_MAX || host.length > LABEL_LENGTH_MAX) {
     throw invalid(`A rack or host label is longer than ${LABEL_LENGTH_MAX} characters. Shorten it.`);
   }

@@ -1,4 +1,4 @@
-import { MalformedBytesError } from '@moldau/base';
+import { isDialable, isUuid, MalformedBytesError } from '@moldau/base';
 import type { QuorumEntryKind, QuorumMessage, QuorumPeer, QuorumSnapshot } from '@moldau/proto';
 import {
   decodeVoters,
@@ -172,6 +172,8 @@ function entryKind(kind: QuorumEntryKind): Entry['kind'] {
 
 function replica(peer: QuorumPeer | undefined): Replica {
   const { nodeId, directoryId, address } = needed(peer);
+  if (!isDialable(address)) throw new MalformedBytesError(`the address of node ${nodeId} is not host:port`);
+  if (!isUuid(directoryId)) throw new MalformedBytesError(`the directory id of node ${nodeId} is not a UUID`);
   return { nodeId, directoryId, address };
 }
 

@@ -4,7 +4,7 @@ import { encodeVoters, type Message, type MessageBody, RAFT_PROTOCOL_VERSIONS, t
 import { expect, test } from 'vitest';
 import { fromWire, toWire } from '../../src/quorum/message-codec.ts';
 
-const FROM = { nodeId: 1, directoryId: 'd1', address: 'host1:19090' };
+const FROM = { nodeId: 1, directoryId: 'Kphhvd_hZhlz6bxL0UGUBw', address: 'host1:19090' };
 const SNAPSHOT: SnapshotMeta = { index: 9, term: 2, voters: [FROM], sizeBytes: 100, checksum: 4_000_000_000 };
 
 const BODIES: readonly MessageBody[] = [
@@ -78,6 +78,9 @@ test('quorum message codec: missing fields and values out of range are refused',
     fromWire({ ...good, body: { kind: 'appendAccepted', value: { matchIndex: -1, confirmRound: 0 } } }),
   ).toThrow(MalformedBytesError);
   expect(() => fromWire({ ...good, term: Number.MAX_SAFE_INTEGER })).toThrow(MalformedBytesError);
+  for (const address of ['', 'host', 'host:65536', 'host:1x', `${'a'.repeat(256)}:1`])
+    expect(() => fromWire({ ...good, from: { ...FROM, address } }), address).toThrow(MalformedBytesError);
+  expect(() => fromWire({ ...good, from: { ...FROM, directoryId: 'd1' } })).toThrow(MalformedBytesError);
   const badText = encodeVoters([FROM]);
   badText.fill(255, badText.length - 4);
   for (const entry of [

@@ -15,6 +15,8 @@ type ReplicaState = Partition['currentVoters'][number];
 /** Kafka's name for the log of the controllers, a topic with one partition. */
 const TOPIC = '__cluster_metadata';
 const UNKNOWN = -1;
+/** A Raft term can be higher than Kafka's field allows. */
+const EPOCH_END = 2 ** 31;
 
 export function describeQuorumHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(describeQuorum, async ({ topics }, call) => {
@@ -73,7 +75,7 @@ function partitionOf(
     partitionIndex: 0,
     errorCode: NO_ERROR,
     leaderId,
-    leaderEpoch: epoch,
+    leaderEpoch: epoch < EPOCH_END ? epoch : UNKNOWN,
     highWatermark: commitOffset + 1,
     currentVoters: voters.map(stateOf),
     observers: observers.map(stateOf),
