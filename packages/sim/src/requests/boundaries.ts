@@ -146,7 +146,7 @@ function copyOf(value: unknown): unknown {
 }
 
 /** Returns the request as its codec takes it: Kafka's strings are cut to their limit, and gRPC has no null. */
-export function sendable(request: Message, protocol: 'kafka' | 'grpc'): unknown {
+export function sendable(request: unknown, protocol: 'kafka' | 'grpc'): unknown {
   if (protocol === 'grpc') return mapped(request, (leaf) => leaf ?? undefined);
   return mapped(request, (leaf) => (typeof leaf === 'string' ? cut(leaf, 32_767) : leaf));
 }

@@ -23,14 +23,21 @@ export type Endpoint = {
  * Methods by which a node takes part in replication or in the quorum. They believe what the caller says about itself:
  * a false claim does rightly what a failed node does. With TLS, only nodes can call them.
  */
-export const TRUSTING_METHODS: readonly string[] = [
+const TRUSTING_METHODS = [
   'Controller/RegisterBroker',
   'Controller/Heartbeat',
   'Controller/AlterPartition',
   'Controller/ReportReplicas',
   'Quorum/Deliver',
   'Replication/Replicate',
-];
+] as const;
+
+export type TrustingMethod = (typeof TRUSTING_METHODS)[number];
+
+/** Whether the endpoint gets claims (`claims.ts`), and has no place in stories. */
+export function isTrusting({ name }: Endpoint): boolean {
+  return TRUSTING_METHODS.some((each) => each === name);
+}
 
 /** The endpoints by name, a Kafka API with its versions in ascending order. */
 export const ENDPOINTS: ReadonlyMap<string, readonly Endpoint[]> = new Map<string, readonly Endpoint[]>([
@@ -60,12 +67,10 @@ function kafkaEndpoints(defined: Api): Endpoint[] {
 function grpcEndpoints(): Endpoint[] {
   const services = Object.entries(proto).filter(([name]) => name.endsWith('Service'));
   const methods = services.flatMap(([, service]): GrpcMethod[] => Object.values(service));
-  return methods
-    .map((method): Endpoint => {
-      const { path } = method;
-      const shape = present(GRPC_SHAPES[path], `the shape of ${path}; run npm run gen`);
-      const [name, verb] = [path.slice(path.lastIndexOf('.') + 1), path.slice(path.lastIndexOf('/') + 1)];
-      return { protocol: 'grpc', name, verb, method, shape };
-    })
-    .filter(({ name }) => !TRUSTING_METHODS.includes(name));
+  return methods.map((method): Endpoint => {
+    const { path } = method;
+    const shape = present(GRPC_SHAPES[path], `the shape of ${path}; run npm run gen`);
+    const [name, verb] = [path.slice(path.lastIndexOf('.') + 1), path.slice(path.lastIndexOf('/') + 1)];
+    return { protocol: 'grpc', name, verb, method, shape };
+  });
 }

@@ -10,10 +10,12 @@ import type { SimRandom } from '@moldau/sim-host';
 import { sleep } from '../workloads/client-machine.ts';
 import { RECORDS_PER_BATCH } from './batches.ts';
 import { cut, NAME_PREFIX, oneOf, pushToBoundary, sendable } from './boundaries.ts';
+import type { Claim } from './claims.ts';
 import { type ConnectionPorts, Connections, type Login } from './connections.ts';
-import { ENDPOINTS, type Endpoint, labelOf } from './endpoints.ts';
+import { ENDPOINTS, type Endpoint, isTrusting, labelOf } from './endpoints.ts';
 import { distort, drawFacts, errorsIn, type Facts, learn } from './facts.ts';
 import { type Asker, type Listeners, Routes } from './routes.ts';
+import { isMessage } from './shape.ts';
 import { drawStory, LAST_EPOCHS, type Step } from './stories.ts';
 import { describeSent, type Sent, type Tally } from './tally.ts';
 import { usualRequest } from './usual-values.ts';
@@ -72,7 +74,7 @@ export class RequestGenerator {
     this.#random = random;
     this.#options = options;
     this.#routes = new Routes(options.listeners);
-    this.#unsent = [...ENDPOINTS.values()].flat().filter((each) => !options.omits?.(each));
+    this.#unsent = [...ENDPOINTS.values()].flat().filter((each) => !isTrusting(each) && !options.omits?.(each));
     this.#brokerIds = [...options.listeners.brokers.keys()];
   }
 
@@ -103,6 +105,26 @@ export class RequestGenerator {
     this.#sentMax = Infinity;
     await this.#play(player, LAST_EPOCHS);
     player.connections.close();
+  }
+
+  /** Sends this many claims. `draw` returns those of one call or stream, or none if no controller is active. */
+  async sendClaims(count: number, draw: (random: SimRandom) => readonly Claim[]): Promise<void> {
+    const random = this.#random.fork('claims');
+    const connections = this.#connect(`${NAME_PREFIX}node`);
+    for (let left = count; left > 0; ) {
+      const claims = draw(random);
+      for (const { method, address, request } of claims.slice(0, left)) {
+        const endpoint = present(ENDPOINTS.get(method)?.[0], `the endpoint ${method}`);
+        // A copy, because a claim shares its values with the metadata of a controller.
+        const own = sendable(request, 'grpc');
+        if (isMessage(own) && random.chance(0.6)) pushToBoundary(random, endpoint.shape, own);
+        await this.#exchange(connections, { address, endpoint }, own);
+      }
+      left -= Math.max(claims.length, 1);
+      connections.closeStreams();
+      await sleep(this.#ports, RETRY_MS);
+    }
+    connections.close();
   }
 
   /** Returns the last requests, oldest first. */
@@ -180,9 +202,23 @@ export class RequestGenerator {
     const usual = usualRequest(facts, { endpoint, random, login, wallMs: clock.wallMs(), brokerIds: this.#brokerIds });
     for (let left = isOdd ? oneOf(random, [1, 1, 2]) : 0; left > 0; left--)
       pushToBoundary(random, endpoint.shape, usual);
-    const request = sendable(usual, endpoint.protocol);
+    const answer = await this.#exchange(connections, { address, endpoint }, usual);
+    if (answer === undefined) return undefined;
+    this.#routes.answered(player, answer.errors);
+    advance(facts, endpoint, answer.errors.length === 0);
+    learn(facts, answer.response);
+    return answer.errors;
+  }
+
+  /** Sends a request, and counts it. Returns undefined without a response. */
+  async #exchange(
+    connections: Connections,
+    { address, endpoint }: { readonly address: string; readonly endpoint: Endpoint },
+    message: unknown,
+  ): Promise<{ readonly response: unknown; readonly errors: readonly number[] } | undefined> {
+    const request = sendable(message, endpoint.protocol);
     const label = labelOf(endpoint);
-    const sent: Sent = { timeMs: clock.nowMs(), label, address, request, outcome: undefined };
+    const sent: Sent = { timeMs: this.#ports.clock.nowMs(), label, address, request, outcome: undefined };
     if (this.#last.push(sent) > SENT_KEPT) this.#last.shift();
     const counts = this.tally[label] ?? { sent: 0, accepted: 0 };
     this.tally[label] = counts;
@@ -195,13 +231,13 @@ export class RequestGenerator {
       sent.outcome = reply.lost;
       return undefined;
     }
-    const errors = errorsIn(reply.response);
+    const { response } = reply;
+    const errors = errorsIn(response);
     sent.outcome = errors;
-    this.#routes.answered(player, errors);
-    if (errors.length === 0) counts.accepted++;
-    advance(facts, endpoint, errors.length === 0);
-    learn(facts, reply.response);
-    return errors;
+    // The refusal of a silent stream may still be on its way.
+    const isSilent = Array.isArray(response) && response.length === 0;
+    if (errors.length === 0 && !isSilent) counts.accepted++;
+    return { response, errors };
   }
 }
 

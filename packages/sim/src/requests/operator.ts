@@ -4,6 +4,7 @@ import { type ClusterImage, isInternalTopic } from '@moldau/metadata';
 import { type Acl, AclFilter, ConfigChange, ControllerService, type MessageCodec } from '@moldau/proto';
 import { BROKER_IDS, CONTROLLER_IDS, controllerAddress } from '../world/names.ts';
 import { NAME_PREFIX } from './boundaries.ts';
+import type { Active } from './claims.ts';
 import type { Login } from './connections.ts';
 import { type RequestCluster, SUPER_USER } from './request-cluster.ts';
 import { WITNESS_PREFIX } from './witness.ts';
@@ -37,11 +38,11 @@ export class Operator {
   }
 
   /** Undefined while no controller is active. */
-  get active(): { readonly nodeId: number; readonly image: ClusterImage } | undefined {
+  get active(): Active | undefined {
     const views = this.#cluster.controllers.map(({ node }) => node?.inspect());
     const index = views.findIndex((view) => view?.active);
     const [nodeId, view] = [CONTROLLER_IDS[index], views[index]];
-    return nodeId === undefined || view === undefined ? undefined : { nodeId, image: view.image };
+    return nodeId === undefined || view === undefined ? undefined : { ...view, nodeId };
   }
 
   async createUsers(): Promise<void> {

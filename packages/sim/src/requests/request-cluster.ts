@@ -29,10 +29,7 @@ export const LISTENERS: Listeners = {
 };
 
 /** Errors in the log that a client can rightly cause for its own records. Any other one fails the run. */
-const CLIENT_ERRORS: readonly string[] = [
-  'records of a share group are given up without a dead letter',
-  'the partition has a newer epoch of the producer than the marker',
-];
+const CLIENT_ERRORS: readonly string[] = ['the partition has a newer epoch of the producer than the marker'];
 
 /** A gRPC message with more nested messages than the codec allows is refused, and logged as a failed handler. */
 function isTooLarge(error: unknown): boolean {
@@ -59,6 +56,8 @@ export class RequestCluster {
   readonly ring: LogRing;
   readonly controllers: readonly Machine<Controller>[];
   readonly brokers: readonly Machine<Broker>[];
+  /** False once a client has spoken in the name of nodes, which rightly complain then. */
+  failsOnLoggedErrors = true;
   readonly #random: SimRandom;
   readonly #network: SimNetwork;
   readonly #clients: Machine<Ports>[] = [];
@@ -73,8 +72,9 @@ export class RequestCluster {
       if (!isTooLarge(error)) this.fail(new NodeFailure(process.name, error));
     };
     const ring = new WatchedRing(this.scheduler);
-    ring.onError = (node, event, { err }) =>
-      this.fail(new RequestsFailure(`${node}: ${event}: ${err}`, { cause: err }));
+    ring.onError = (node, event, { err }) => {
+      if (this.failsOnLoggedErrors) this.fail(new RequestsFailure(`${node}: ${event}: ${err}`, { cause: err }));
+    };
     this.ring = ring;
     this.controllers = CONTROLLER_IDS.map((nodeId) =>
       this.#machine<Controller>(controllerHost(nodeId), {

@@ -3,7 +3,8 @@
  *
  *   requests -> time passes -> the witness is served -> nodes restart -> the witness is served
  *
- * At no time may a node end, log an error, or keep itself busy.
+ * At no time may a node end, log an error, or keep itself busy. An open cluster then gets claims in the name of its nodes, which
+ * must end none of them.
  */
 import { type Ports, present } from '@moldau/base';
 import { Client } from '@moldau/client';
@@ -11,6 +12,7 @@ import { SimRandom } from '@moldau/sim-host';
 import { BROKER_IDS } from '../world/names.ts';
 import { bootstrapBrokers, bootstrapKafka } from '../world/nodes.ts';
 import { oneOf } from './boundaries.ts';
+import { drawClaims } from './claims.ts';
 import { isForNodes } from './endpoints.ts';
 import { RequestGenerator } from './generator.ts';
 import { LOGINS, Operator } from './operator.ts';
@@ -20,6 +22,8 @@ import { serveWitness } from './witness.ts';
 
 export const REQUESTS_PER_SEED = 10_000;
 const ROUNDS = 2;
+/** Claims for each request. They are not counted among the requests. */
+const CLAIMS_SHARE = 0.05;
 /** One seed in this many also uses up the epochs of a transactional id, which takes longer than the rest of the seed. */
 const SEEDS_PER_LAST_EPOCHS = 50;
 
@@ -74,6 +78,7 @@ export async function runRequests({ seed, requests, onStart }: RequestsOptions):
       await run.finish('the requests', generator.send(Math.ceil(requests / ROUNDS)), 'requests');
       await run.aftermath();
     }
+    if (rights === 'open') await run.claims(generator, Math.ceil(requests * CLAIMS_SHARE));
   } catch (error) {
     const { message, stack = '', cause } = error instanceof Error ? error : new Error(String(error));
     const whole = cause instanceof Error ? `${stack}\n  caused by ${cause.stack}` : stack;
@@ -127,6 +132,26 @@ class Run {
     await this.#serveWitness();
     await this.#restart();
     await this.#serveWitness();
+  }
+
+  /** The cluster may rightly have lost partitions afterwards, so no witness follows. */
+  async claims(generator: RequestGenerator, count: number): Promise<void> {
+    const cluster = this.#cluster;
+    cluster.failsOnLoggedErrors = false;
+    const sending = generator.sendClaims(count, (random) => {
+      const { active } = this.#operator;
+      return active === undefined ? [] : drawClaims(random, active);
+    });
+    await this.finish('the claims', sending, 'requests');
+    // Brokers now answer from what the claims have stored.
+    await this.finish('the requests after the claims', generator.send(count), 'requests');
+    await cluster.run(LIMITS.rest);
+    for (const machine of cluster.nodes) machine.kill();
+    for (const machine of cluster.nodes) machine.start();
+    const hasStarted = (): boolean => cluster.nodes.every(({ node }) => node !== undefined);
+    if (!(await cluster.run(LIMITS.step, () => hasStarted() && this.#operator.active !== undefined)))
+      throw new RequestsFailure('the nodes do not start after the claims');
+    await cluster.run(LIMITS.rest);
   }
 
   /** Runs the cluster until the work is done. @throws RequestsFailure if it fails, or does not end */

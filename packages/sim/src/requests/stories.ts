@@ -2,7 +2,7 @@
 import { randomInteger } from '@moldau/base';
 import type { SimRandom } from '@moldau/sim-host';
 import { NAME_PREFIX, oneOf } from './boundaries.ts';
-import { ENDPOINTS } from './endpoints.ts';
+import { ENDPOINTS, isTrusting } from './endpoints.ts';
 import type { Facts } from './facts.ts';
 import { drawConfig } from './settings.ts';
 
@@ -110,7 +110,7 @@ const VOTER_CHANGE: readonly Step[] = [
   'AddRaftVoter|Api/AddVoter|Controller/AddVoter',
 ];
 
-const NAMES: readonly string[] = [...ENDPOINTS.keys()];
+const NAMES: readonly string[] = [...ENDPOINTS].flatMap(([name, versions]) => (versions.some(isTrusting) ? [] : name));
 
 /** Draws a story, and changes it a little: any endpoint may come in between, and steps may be missing or repeated. */
 export function drawStory(random: SimRandom): Step[] {

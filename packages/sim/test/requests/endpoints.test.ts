@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { MessageCodec } from '@moldau/proto';
 import { APIS, parseVersions } from '@moldau/protocol';
 import { expect, test } from 'vitest';
-import { ENDPOINTS, labelOf, TRUSTING_METHODS } from '../../src/requests/endpoints.ts';
+import { ENDPOINTS, labelOf } from '../../src/requests/endpoints.ts';
 
 const PROTO = path.join(import.meta.dirname, '../../../../proto');
 const endpoints = [...ENDPOINTS.values()].flat();
@@ -16,7 +16,7 @@ test('generated requests: every version of every Kafka API is an endpoint', () =
   expect(endpoints.filter(({ protocol }) => protocol === 'kafka').map(labelOf)).toEqual(expected);
 });
 
-test('generated requests: every gRPC method is an endpoint, or trusts its peer', () => {
+test('generated requests: every gRPC method is an endpoint', () => {
   const files = readdirSync(PROTO, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.proto'));
   const declared = files.flatMap((file) =>
     [...readFileSync(path.join(PROTO, file), 'utf8').matchAll(/^service (\w+) \{(.*?)^\}/gms)].flatMap(
@@ -24,13 +24,15 @@ test('generated requests: every gRPC method is an endpoint, or trusts its peer',
     ),
   );
   const generated = endpoints.filter(({ protocol }) => protocol === 'grpc').map(labelOf);
-  expect([...generated, ...TRUSTING_METHODS].sort()).toEqual(declared.sort());
+  expect(generated.sort()).toEqual(declared.sort());
 });
 
 test('generated requests: the shape of each gRPC request has the fields of its codec', () => {
   for (const endpoint of endpoints) {
     if (endpoint.protocol !== 'grpc' || endpoint.shape.kind !== 'struct') continue;
     const empty = (endpoint.method.request as MessageCodec<object>).create({});
-    expect(Object.keys(endpoint.shape.fields), endpoint.name).toEqual(Object.keys(empty));
+    // The shape leaves out the `oneof` of a Raft message.
+    const names = Object.keys(empty).filter((name) => `${endpoint.name} ${name}` !== 'Quorum/Deliver body');
+    expect(Object.keys(endpoint.shape.fields), endpoint.name).toEqual(names);
   }
 });

@@ -14,6 +14,8 @@ const DEEP = [
   'TxnOffsetCommit',
   'ShareAcknowledge',
   'MirrorApi/AppendMirrored',
+  'Controller/AlterPartition',
+  'Replication/Replicate',
 ];
 
 test('generated requests: no node ends, whatever the rights, and the requests get deep', async () => {
