@@ -16,6 +16,7 @@ function describe(state) {
 	return Object.entries(state).map(([name, value]) => `${name}=${typeof value === "object" ? JSON.stringify(value) : String(value)}`).join(" ");
 }
 // packages/base/src/address.ts
+const PORT_MAX = 65535;
 function parseAddress(address) {
 	const match = /^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$/.exec(address);
 	const host = match?.[1] ?? match?.[2];
@@ -24,6 +25,10 @@ function parseAddress(address) {
 		host,
 		port: Number(match[3])
 	};
+}
+function isDialable(address) {
+	const port = /^(?:\[[\w:.%-]{1,255}\]|[^\s\p{C}:/?#@[\]]{1,255}):(\d{1,5})$/u.exec(address)?.[1];
+	return port !== void 0 && Number(port) <= PORT_MAX;
 }
 function formatAddress({ host, port }) {
 	return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
@@ -1418,6 +1423,9 @@ function uuidToBytes(text) {
 	}
 	return bytes;
 }
+function isUuid(text) {
+	return /^[\w-]{21}[AQgw]$/.test(text);
+}
 // packages/base/src/wrapping-numbers.ts
 const BEFORE_WRAP = 3;
 var WrappingNumbers = class {
@@ -1434,4 +1442,4 @@ var WrappingNumbers = class {
 		return this.#last;
 	}
 };
-export { ANONYMOUS_PRINCIPAL, BYTE_ORDER_MARKS, ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DECIMAL, DiskError, ERROR_CODES, ExpansionError, InvariantError, JobQueue, LOGIN_EXPIRED, ListenError, MalformedBytesError, NO_BUGS, NUMBER_LENGTH_MAX, RecentlyUsed, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, WrappingNumbers, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, boundedDelayMs, byteLength, byteOrderMark, bytesEqual, canonicalIp, concatBytes, counter, crc32c, deferred, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, formatDecimal, gauge, getOrCreate, isIpAddress, isLoopback, isMissing, isRetriable, joinCrc32c, parseAddress, parseDecimal, parseDurationMs, parseIsoTime, peerHost, present, printable, printableLines, pureChecksum, randomFraction, randomInteger, randomUuid, readProperties, readUpTo, release, savedText, scramKeys, streamHandler, topicPartitionKey, unaryHandler, unreachable, unscaledAt, unscaledFromBytes, unscaledToBytes, userPrincipal, utf8Decode, utf8DecodeLossy, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo };
+export { ANONYMOUS_PRINCIPAL, BYTE_ORDER_MARKS, ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DECIMAL, DiskError, ERROR_CODES, ExpansionError, InvariantError, JobQueue, LOGIN_EXPIRED, ListenError, MalformedBytesError, NO_BUGS, NUMBER_LENGTH_MAX, RecentlyUsed, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, WrappingNumbers, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, boundedDelayMs, byteLength, byteOrderMark, bytesEqual, canonicalIp, concatBytes, counter, crc32c, deferred, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, formatDecimal, gauge, getOrCreate, isDialable, isIpAddress, isLoopback, isMissing, isRetriable, isUuid, joinCrc32c, parseAddress, parseDecimal, parseDurationMs, parseIsoTime, peerHost, present, printable, printableLines, pureChecksum, randomFraction, randomInteger, randomUuid, readProperties, readUpTo, release, savedText, scramKeys, streamHandler, topicPartitionKey, unaryHandler, unreachable, unscaledAt, unscaledFromBytes, unscaledToBytes, userPrincipal, utf8Decode, utf8DecodeLossy, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo };

@@ -1,4 +1,4 @@
-import { ANONYMOUS_PRINCIPAL, ByteReader, ByteWriter, ConnectionCount, DiskError, ExpansionError, JobQueue, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MIN, WrappingNumbers, assert, base64Encode, byteLength, bytesEqual, canonicalIp, concatBytes, counter, errorCodeFromNumber, errorNumber, formatAddress, gauge, getOrCreate, isIpAddress, isRetriable, parseAddress, parseIsoTime, peerHost, present, randomFraction, randomInteger, randomUuid, release, scramKeys, streamHandler, topicPartitionKey, unaryHandler, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, yieldToIo } from "./base.js";
+import { ANONYMOUS_PRINCIPAL, ByteReader, ByteWriter, ConnectionCount, DiskError, ExpansionError, JobQueue, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MIN, WrappingNumbers, assert, base64Encode, byteLength, bytesEqual, canonicalIp, concatBytes, counter, errorCodeFromNumber, errorNumber, formatAddress, gauge, getOrCreate, isIpAddress, isRetriable, isUuid, parseAddress, parseIsoTime, peerHost, present, randomFraction, randomInteger, randomUuid, release, scramKeys, streamHandler, topicPartitionKey, unaryHandler, userPrincipal, utf8Decode, utf8Encode, uuidFromBytes, uuidToBytes, yieldToIo } from "./base.js";
 import { AffectedTopics, AgeClock, CLUSTER_RESOURCE, DirectoryRefusedError, LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory, MetadataStore, REASSIGNMENT_RATE, SKIPPED_RECORDS, SUPPORTED_FEATURES, SnapshotLoader, Timeline, aclText, advanceImage, allowsCompaction, allowsDirectWrites, allowsServerAssignment, allowsShareGroups, allowsTransactions, allowsTuningConfigs, applyBatch, brokerDynamicConfig, brokersText, checkSetUp, clusterConfig, configProblem, configResourceKey, createsDeadLetterTopics, deadLetterTopicProblem, decidingAcl, decodeBatch, describeConfigs, describeNodeConfigs, diffImages, firstOf as firstOf$1, hasReplica, hasWriteAcl, inSyncMinimum, isActive, isCordoned, isInternalTopic, isLevelTooLow, isPrincipal, isReassigning, isReplicaOffline, isSecret, isSoleCopy, isThrottled, keptValue, listValue, mayRenewToken, meetsMinimum, ownGroupTimes, partitionOf as partitionOf$2, partitionProblems, quotaEntityKey, replicationFactor, scramKey, secondsText, selectAcls, shareGroupConfig, skippedOffsets, skippedRecordsValue, topicById, topicByName, topicConfig, topicConfigValue, topicMinInsyncZones, topicNameProblem, zoneShortage, zonesIn } from "./replicas.js";
 import { Accepted, AddPartitionsToTransactionResponse, AllocateProducerIdsRequest, AlterClientQuotasRequest, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionRequest, ApiService, ApiTable, BatchBuilder, BrokerInfo, ClusterProblem, CommitOffsetsResponse, CommitTransactionOffsetsResponse, CommittedOffset, ConfigChange, ConfigEntry, ConsumerGroupHeartbeatResponse, ControllerService, CoordinationService, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, CurrentLeader, DECOMPRESSED_BYTES_MAX, DEFAULT_LEVELS, DelegationTokenRecord, DeleteOffsetsResponse, DeleteRecordsResult, DeleteTopicsResponse, DescribeGroupResponse, DescribeTransactionResponse, DescribedResource, Diverging, EndTransactionResponse, EventCopies, FetchOffsetsResponse, FetchPush, FollowMetadataRequest, FollowerMessage, FrameSplitter, GroupMember, GrowTopic, HeartbeatRequest, Hello, InitProducerIdResponse, JoinGroupResponse, LagService, LeaveGroupResponse, ListGroupsResponse, ListOffsetsResult, ListShareStatesResponse, ListTransactionsResponse, LogDirInfo, MetadataResponse, MirrorApiService, MirroredResult, NewTopic, OpenShareStateResponse, PartitionInfo, ProduceItem, ProduceResult, Push, RESET_PRODUCER_ID, RecordCursor, RegisterBrokerRecord, RegisterBrokerRequest, Rejected, ReplicaReport, ReplicationService, ReportReplicasRequest, SCRAM_HASHES, ShareApiService, ShareCoordinationService, SharePush, StartAt, Subscribe, SyncGroupResponse, TimelineService, TopicInfo, ZERO_UUID, aclFilterFromKafka, aclFromKafka, aclOperationCodec, aclToKafka, addOffsetsToTxn, addPartitionsToTxn, addRaftVoter, alterClientQuotas, alterConfigs as alterConfigs$1, alterPartitionReassignments, alterReplicaLogDirs, alterShareGroupOffsets, alterUserScramCredentials, apiVersions, assignCreateTime, atOnce, batchBytesAt, batchCodecAt, batchEndOffset, batchMagicAt, codecOf, compress, compressionCodec, consumerGroupDescribe, consumerGroupHeartbeat, createAcls, createDelegationToken, createPartitions, createTopics, decodeAuthorization, decodeConsumerAssignment, decodeConsumerSubscription, decodeMarker, decodeOAuthBearer, decodePlain, decodeRequest, decodeScramClientFirst, decompress, decompressAtOnce, decompressedRecords, deleteAcls, deleteGroups, deleteRecords as deleteRecords$1, deleteShareGroupOffsets, deleteTopics, describeAcls, describeClientQuotas as describeClientQuotas$1, describeCluster, describeConfigs as describeConfigs$1, describeDelegationToken, describeGroups, describeLogDirs, describeProducers as describeProducers$1, describeQuorum, describeShareGroupOffsets, describeTopicPartitions, describeTransactions, describeUserScramCredentials, electLeaders, encodeApiVersionsFallback, encodeBareFrame, encodeConsumerAssignment, encodeConsumerSubscription, encodeResponse, encodeScramServerFirst, endTxn, expireDelegationToken, fetch, findCoordinator, heartbeat, inSteps, incrementalAlterConfigs, initProducerId, isAppendTime, isControl, isTransactional, joinGroup, leaveGroup, listConfigResources, listGroups, listOffsets, listPartitionReassignments, listTransactions, metadata, offsetCommit, offsetDelete, offsetFetch, offsetForLeaderEpoch, openRequest, parseBatchHeader, partForKafka, produce as produce$1, producedBatches, producerResetBatch, readBatchRecords, readRecords, recordBatches, recordCountMax, regularRecords, removeRaftVoter, renewDelegationToken, saslAuthenticate, saslHandshake, sequenceAfter, shareAcknowledge, shareFetch, shareGroupDescribe, shareGroupHeartbeat, splitBatches, storedValue, syncGroup, txnOffsetCommit, unregisterBroker, updateFeatures, validateBatches, verifyScram, walkRecords, withAppendTime, withRecords, writeTxnMarkers } from "./core.js";
 import { RE2JS, RE2JSException } from "re2js";
@@ -11912,7 +11912,7 @@ function isUntouched({ state, deliveryCount, dueMs }) {
 	return state === "available" && deliveryCount === 0 && dueMs === 0;
 }
 // packages/broker/src/share/share-state-shard.ts
-const EPOCH_END = 2 ** 31;
+const EPOCH_END$1 = 2 ** 31;
 var ShareStateShard = class {
 	partition;
 	#context;
@@ -12013,7 +12013,7 @@ var ShareStateShard = class {
 	#created(startOffset, leaderEpoch) {
 		return {
 			snapshotEpoch: 0,
-			stateEpoch: this.#log.endOffset % EPOCH_END,
+			stateEpoch: this.#log.endOffset % EPOCH_END$1,
 			leaderEpoch,
 			sequence: 1,
 			startOffset,
@@ -12085,7 +12085,6 @@ var ShareStateShard = class {
 // packages/broker/src/share/share-state-coordinator.ts
 const ORPHAN_CHECK_MS = 6e5;
 const SEQUENCE_END = 2 ** 52;
-const TOPIC_ID = /^[\w-]{21}[AQgw]$/;
 const GROUP_ID_LENGTH_MAX = 4096;
 var ShareStateCoordinator = class {
 	#context;
@@ -12198,7 +12197,7 @@ var ShareStateCoordinator = class {
 	#shardOf(key) {
 		if (isLevelTooLow(this.#topic.image, allowsShareGroups)) return "UNSUPPORTED_VERSION";
 		if (key.groupId.length > 4096) return "INVALID_GROUP_ID";
-		return TOPIC_ID.test(key.topicId) ? this.#shards.of(coordinatorKey(key)) : "UNKNOWN_TOPIC_ID";
+		return isUuid(key.topicId) ? this.#shards.of(coordinatorKey(key)) : "UNKNOWN_TOPIC_ID";
 	}
 };
 function encodedBatch({ first, end, ...rest }) {
@@ -15272,6 +15271,7 @@ function voterProblem({ requests }, voter) {
 // packages/broker/src/kafka/handlers/55-describe-quorum.ts
 const TOPIC = "__cluster_metadata";
 const UNKNOWN$1 = -1;
+const EPOCH_END = 2 ** 31;
 function describeQuorumHandler(context) {
 	return kafkaHandler(describeQuorum, async ({ topics }, call) => {
 		const denial = context.authorizer.admit(call).clusterRefusal("describeQuorum");
@@ -15344,7 +15344,7 @@ function partitionOf({ leaderId, epoch, commitOffset, voters, observers }, wallM
 		partitionIndex: 0,
 		errorCode: 0,
 		leaderId,
-		leaderEpoch: epoch,
+		leaderEpoch: epoch < EPOCH_END ? epoch : UNKNOWN$1,
 		highWatermark: commitOffset + 1,
 		currentVoters: voters.map(stateOf),
 		observers: observers.map(stateOf)

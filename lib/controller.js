@@ -1,5 +1,5 @@
 import { AUTO_REPLICA_REBALANCE, AffectedTopics, BALANCE_CONFIGS_OF_LEVEL_8, CORDONED_LOG_DIRS, EMPTY_IMAGE, FrameLog, HARD_STATE_INITIAL, METADATA_VERSION, RAFT_LIMITS, REASSIGNMENT_RATE, Raft, SUPPORTED_FEATURES, Timeline, aclKey, aclProblem, advanceImage, allPartitions, allowsDeploymentFeatures, allowsSecurityRecords, allowsShareGroups, allowsTransactions, applyBatch, assignmentProblem, balanceConfig, balanceReplicas, brokersText, cancelReassignment, changePartition, clusterConfig, configDefinition, configProblem, configResourceKey, confirmsLeadership, decodeBatch, decodeSnapshot as decodeSnapshot$1, decodeVoters, describeConfigs, directoryForReplica, effectiveMinIsr, encodeBatch, encodeSnapshot as encodeSnapshot$1, encodeVoters, foundingEntry, groupConfigProblem, hasReplica, imageToBatches, inSyncMinimum, integerValue, isActive, isCordoned, isEligibleMember, isInternalTopic, isReassigning, judgeAlterPartition, keptValue, listValue, mayRenewToken, meetsMinimum, mirrorConfigProblem, namesListeners, originReplicas, partitionContext, partitionProblems, partitionsAfterMinIsrChange, partitionsAfterRemoval, partitionsAtRegistration, partitionsToPreferredLeaders, partitionsWithBroker, partitionsWithoutBroker, partitionsWithoutReplicas, placeReplicas, quotaEntityKey, quotaEntityOf, reassign, replicaName, replicationFactor, sameSnapshot, scramKey, secondsText, selectAcls, skippedRecordsProblem, supportsFeature, targetReplicas, tokenRecord, topicById, topicByName, topicCollisionKey, topicDurability, topicMinInsyncZones, topicMirrorState, topicNameProblem, validationConfigProblem, zoneShortage, zonesIn } from "./replicas.js";
-import { ByteReader, ByteWriter, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, assert, counter, crc32c, errorNumber, gauge, getOrCreate, isIpAddress, isMissing, present, randomInteger, randomUuid, scramKeys, streamHandler, topicPartitionKey, unaryHandler, utf8Decode, utf8Encode } from "./base.js";
+import { ByteReader, ByteWriter, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, assert, counter, crc32c, errorNumber, gauge, getOrCreate, isDialable, isIpAddress, isMissing, isUuid, present, randomInteger, randomUuid, scramKeys, streamHandler, topicPartitionKey, unaryHandler, utf8Decode, utf8Encode } from "./base.js";
 import { ConfigChange, ControllerService, ProblemStart, QuorumService, TimelineService } from "./core.js";
 // packages/controller/src/config.ts
 const CONTROLLER_TIMES = {
@@ -163,6 +163,12 @@ function validRegistration(image, { clusterId, registration }) {
 	const invalid = (message) => new RequestError("INVALID_REQUEST", message);
 	if (brokerId < 0) throw invalid(`The broker id ${brokerId} is negative. Give node.id a number from 0.`);
 	if (incarnationId === "" || grpcAddress === "") throw invalid("The registration lacks an incarnation id or a gRPC address.");
+	const { kafkaAddress, kafkaListeners } = registration;
+	if (![
+		grpcAddress,
+		kafkaAddress || grpcAddress,
+		...kafkaListeners.map(({ address }) => address)
+	].every(isDialable)) throw invalid("An address of the registration is not host:port.");
 	if (rack.length > LABEL_LENGTH_MAX || host.length > LABEL_LENGTH_MAX) throw invalid(`A rack or host label is longer than ${LABEL_LENGTH_MAX} characters. Shorten it.`);
 	if (registration.kafkaListeners.length > KAFKA_LISTENERS_MAX) throw invalid(`A broker has at most ${KAFKA_LISTENERS_MAX} listeners for Kafka clients.`);
 	const ids = new Set(directories.map(({ directoryId }) => directoryId));
@@ -906,6 +912,8 @@ function entryKind(kind) {
 }
 function replica(peer) {
 	const { nodeId, directoryId, address } = needed(peer);
+	if (!isDialable(address)) throw new MalformedBytesError(`the address of node ${nodeId} is not host:port`);
+	if (!isUuid(directoryId)) throw new MalformedBytesError(`the directory id of node ${nodeId} is not a UUID`);
 	return {
 		nodeId,
 		directoryId,
