@@ -40,3 +40,21 @@ test('last offsets: a partition is written up to 2^53 - 1, refuses more, and sta
     END_MAX - 1,
   ]);
 });
+
+test('last offsets: a copy without an offset left for its producer reset is not promoted', async () => {
+  const world = new BrokerWorld('last offsets', [], {}, {});
+  await world.open(3);
+  const topicId = world.controller.createTopic('t', [[1, 2, 3]], { 'mirror.state': 'mirroring' });
+  await world.until(() => world.replica(1, topicId)?.serves === true);
+  const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
+  const skip = { topicId, partition: 0, expectedEnd: 0, records: new Uint8Array(0), logStartOffset: END_MAX };
+  await world.settle(channel.call(MirrorApiService.appendMirrored, skip, { timeoutMs: 5000 }));
+  world.controller.setConfig('t', 'mirror.state', 'stopped');
+  await world.run(100);
+
+  const promotion = channel.call(MirrorApiService.promoteMirrored, { topicId, partition: 0 }, { timeoutMs: 5000 });
+  expect(await world.settle(promotion)).toMatchObject({
+    errorCode: errorNumber('INVALID_RECORD'),
+    message: expect.stringContaining('no offsets left'),
+  });
+});

@@ -128,6 +128,8 @@ function moveStart(partition: LedPartition, offset: Offset): void {
 
 /** @throws RequestError */
 function resetProducers({ clock, checksum }: RequestContext, partition: LedPartition, offset: Offset): void {
+  if (!Number.isSafeInteger(offset + 1))
+    throw new RequestError('INVALID_RECORD', `the partition has no offsets left after ${offset}`);
   const batch = producerResetBatch(offset, clock.wallMs(), checksum);
   enforceAppended(partition.appendMirrored(recordBatches(batch), partition.leader));
 }
