@@ -9200,6 +9200,7 @@ function moveStart(partition, offset) {
 	partition.progressed();
 }
 function resetProducers({ clock, checksum }, partition, offset) {
+	if (!Number.isSafeInteger(offset + 1)) throw new RequestError("INVALID_RECORD", `the partition has no offsets left after ${offset}`);
 	const batch = producerResetBatch(offset, clock.wallMs(), checksum);
 	enforceAppended(partition.appendMirrored(recordBatches(batch), partition.leader));
 }
