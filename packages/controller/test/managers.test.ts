@@ -638,6 +638,12 @@ describe('configs', () => {
     );
   });
 
+  test('of 200,000 changes of one config, the last one is stored', () => {
+    const changes = Array.from({ length: 200_000 }, (_, at) => change('topic', 'prices', 'retention.ms', `${at}`));
+    const { records } = alterConfigs(image, { changes, resources: [], validateOnly: false }, context());
+    expect(records).toMatchObject([{ record: { value: { name: 'retention.ms', value: '199999' } } }]);
+  });
+
   test('append to a config that is not a list is refused', () => {
     const changes = [change('topic', 'prices', 'retention.ms', '1', 'append')];
     const { respond } = alterConfigs(image, { changes, resources: [], validateOnly: false }, context());

@@ -36,6 +36,15 @@ describe('client quotas', () => {
     changes: Object.entries(changes).map(([key, value]) => ({ key, value })),
   });
 
+  test('of several changes of one quota, the last one counts, also if it restores the old value', () => {
+    const before = alter(cluster(), [alteration({ user: 'a' }, { producer_byte_rate: 1 })]).image;
+    const changes = [2, 1].map((value) => ({ key: 'producer_byte_rate', value }));
+    expect(alter(before, [{ ...alteration({ user: 'a' }, {}), changes }])).toMatchObject({
+      codes: ['ok'],
+      records: [],
+    });
+  });
+
   test.each<[Readonly<Record<string, string | null>>, Readonly<Record<string, number | undefined>>, RegExp | 'ok']>([
     [{ user: 'a' }, { producer_byte_rate: 1024 }, 'ok'],
     [{ user: null }, { consumer_byte_rate: 1 }, 'ok'],

@@ -70,10 +70,14 @@ function quotaRecords(image: ClusterImage, { entity: parts, changes }: QuotaAlte
   const keys = keysFor(parts);
   const entity = quotaEntityOf(parts);
   const now = image.quotas.get(quotaEntityKey(entity))?.values;
-  return changes.flatMap((change): MetadataRecord[] => {
+  // Of several changes of one quota, the last one counts.
+  const values = new Map<string, number | undefined>();
+  for (const change of changes) {
     const problem = changeProblem(keys, change);
     if (problem !== undefined) throw new RequestError('INVALID_REQUEST', problem);
-    const { key, value } = change;
+    values.set(change.key, change.value);
+  }
+  return [...values].flatMap(([key, value]): MetadataRecord[] => {
     // A value that does not change needs no record.
     return now?.get(key) === value ? [] : [{ record: { kind: 'clientQuota', value: { entity, key, value } } }];
   });

@@ -108,14 +108,15 @@ function plainChanges(image: ClusterImage, { resource, changes, replace }: Alter
     if (value !== undefined && BALANCE_CONFIGS_OF_LEVEL_8.has(name) && !allowsDeploymentFeatures(image.features))
       throw new RequestError('INVALID_CONFIG', `${name} needs level 8 of metadata.version. Raise it first.`);
   }
-  if (!replace) return plain;
-  const named = new Set(plain.map(({ name }) => name));
+  // Of several changes of one config, the last one counts.
+  const named = new Map(plain.map((change) => [change.name, change]));
+  if (!replace) return [...named.values()];
   const own = image.configs.get(configResourceKey(resource))?.values.keys() ?? [];
   const others = [...own].filter(
     (name) => !named.has(name) && configDefinition(resource.type, name)?.isManaged !== true,
   );
   const of = { resourceType: resource.type, resourceName: resource.name };
-  return [...plain, ...others.map((name) => ConfigChange.create({ ...of, name }))];
+  return [...named.values(), ...others.map((name) => ConfigChange.create({ ...of, name }))];
 }
 
 /** Resolves appends and subtractions against the value in force. @throws RequestError */
