@@ -63,6 +63,12 @@ test('time line: a flood of one kind drops only the oldest of that kind, and eve
   }
 });
 
+test('time line: the time from which it is complete is a safe integer, whatever a peer has dropped', () => {
+  const { timeline } = new Node('b1');
+  timeline.merge({ events: [], dropped: [{ kind: 'broker-fenced', untilMs: Number.MAX_SAFE_INTEGER }] }, 'b2');
+  expect(timeline.completeSinceMs([], undefined)).toBe(Number.MAX_SAFE_INTEGER);
+});
+
 test('time line: a group that rebalances all the time does not push out another', () => {
   const node = new Node('b1');
   node.timeline.record(rebalanced('calm'));

@@ -18,6 +18,7 @@ import {
   ConnectionCount,
   type ConnectionLimits,
   dialAddress,
+  encodeAnswer,
   formatAddress,
   InvariantError,
   ListenError,
@@ -167,7 +168,7 @@ class Service {
       return;
     }
     try {
-      answer(null, asBuffer(method.response.encode(await handle(request, this.#context(call, gone.signal)))));
+      answer(null, asBuffer(encodeAnswer(method, await handle(request, this.#context(call, gone.signal)))));
     } catch (error) {
       if (error instanceof RequestError) {
         answer(requestErrorStatus(error));

@@ -135,6 +135,20 @@ export function unaryHandler<Request, Response>(
   return { method, handle } as unknown as RpcHandler;
 }
 
+/**
+ * A response may repeat values of clients and peers, and encoding changes no state. So an assertion of the codec fails
+ * only the call.
+ *
+ * @throws Error, never an InvariantError
+ */
+export function encodeAnswer<Response>(method: UnaryMethod<unknown, Response>, answer: Response): Uint8Array {
+  try {
+    return method.response.encode(answer);
+  } catch (error) {
+    throw new Error(`the response of ${method.path} cannot be encoded`, { cause: error });
+  }
+}
+
 export function streamHandler<Request, Response>(
   method: StreamMethod<Request, Response>,
   open: (stream: RpcStream<Response>, context: RpcContext) => RpcStreamEvents<Request>,

@@ -195,6 +195,8 @@ export class Timeline {
     for (const { event, recorded } of this.#entries.values())
       if (recorded.revision > 0) sinceMs = Math.min(sinceMs, event.timeMs);
     for (const { droppedUntilMs } of this.#shelvesOf(kinds)) sinceMs = Math.max(sinceMs, droppedUntilMs + 1);
+    // Other nodes have sent some of these times.
+    sinceMs = Math.min(sinceMs, Number.MAX_SAFE_INTEGER);
     if (kinds.length > 0 && !kinds.includes('group-rebalanced')) return sinceMs;
     for (const [id, entries] of this.#groups) {
       if (entries.size >= EVENTS_PER_GROUP_MAX && (groupId ?? id) === id)

@@ -2,6 +2,7 @@ import {
   type AbortSignalLike,
   admitCall,
   type Caller,
+  encodeAnswer,
   InvariantError,
   LOGIN_EXPIRED,
   type Logger,
@@ -159,7 +160,7 @@ async function answerOf(
 ): Promise<Frame> {
   try {
     const answer = await handle(method.request.decode(bytes), context);
-    return { kind: 'message', bytes: method.response.encode(answer).slice() };
+    return { kind: 'message', bytes: encodeAnswer(method, answer).slice() };
   } catch (error) {
     if (error instanceof InvariantError) throw error;
     if (error instanceof RequestError) return { kind: 'error', code: error.code, message: error.message };

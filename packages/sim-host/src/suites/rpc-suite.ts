@@ -1,4 +1,5 @@
 import {
+  assert,
   type ErrorCode,
   type ListenError,
   RequestError,
@@ -92,6 +93,20 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
       const error = await failure(served.channel.call(ASK, { text: '' }, PATIENCE));
       expect(error.code).toBe('failed');
       expect(error.message).not.toContain('hunter2');
+      await end(served);
+    }));
+
+  test('a response that cannot be encoded fails only its call', () =>
+    within(make, async (world) => {
+      const encode = (toy: Toy): Uint8Array => {
+        assert(toy.text !== 'unfit', 'the text fits its field');
+        return toyCodec.encode(toy);
+      };
+      const served = await serve(world, [
+        unaryHandler({ ...ASK, response: { ...toyCodec, encode } }, async (toy) => toy),
+      ]);
+      expect((await failure(served.channel.call(ASK, { text: 'unfit' }, PATIENCE))).code).toBe('failed');
+      expect(await served.channel.call(ASK, { text: 'fit' }, PATIENCE)).toEqual({ text: 'fit' });
       await end(served);
     }));
 
