@@ -1,6 +1,6 @@
 import { type ErrorCode, errorNumber, NO_ERROR, RequestError } from '@moldau/base';
 import { METADATA_VERSION } from '@moldau/metadata';
-import { ControllerService, type ElectLeadersRequest, type UpdateFeaturesRequest } from '@moldau/proto';
+import { ApiService, ControllerService, type ElectLeadersRequest, type UpdateFeaturesRequest } from '@moldau/proto';
 import {
   addRaftVoter,
   apiVersions,
@@ -163,6 +163,14 @@ describe('DescribeQuorum', () => {
     ]);
     const listeners = [{ name: 'CONTROLLER', host: '::1', port: 19_090 }];
     expect(nodes).toEqual(version < 2 ? [] : [{ nodeId: 12, listeners }]);
+  });
+
+  test('over gRPC, a controller that does not answer gives REQUEST_TIMED_OUT', async () => {
+    const { world } = await brokers('silent quorum');
+    world.controller.answer(ControllerService.describeQuorum, () => new Promise(() => undefined));
+    const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
+    const refusal = channel.call(ApiService.describeQuorum, {}, { timeoutMs: 5000 }).catch((error) => error);
+    expect(await world.settle(refusal)).toMatchObject({ code: 'REQUEST_TIMED_OUT' });
   });
 
   test.each([

@@ -9,6 +9,7 @@ import {
 } from '@moldau/metadata';
 import { ApiService, BrokerInfo, ControllerService, MetadataResponse, PartitionInfo, TopicInfo } from '@moldau/proto';
 import { type Access, enforce } from '../authorization/access.ts';
+import { askController } from '../controller-link/controller-requests.ts';
 import { checkAccess, listAcls } from '../service/acls.ts';
 import { checkCount } from '../service/check-count.ts';
 import { describeClientQuotas } from '../service/client-quotas.ts';
@@ -50,7 +51,7 @@ export function metadataHandlers(services: Services): RpcHandler[] {
     ),
     unaryHandler(ApiService.describeQuorum, (request, call) => {
       enforce(authorizer.admit(call).clusterRefusal('describeQuorum'));
-      return link.call(ControllerService.describeQuorum, request, FORWARD_TIMEOUT_MS);
+      return askController(services, ControllerService.describeQuorum, request, FORWARD_TIMEOUT_MS);
     }),
     unaryHandler(ApiService.describeAcls, (filter, call) =>
       Promise.resolve({ acls: listAcls(services, call, filter) }),
