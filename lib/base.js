@@ -1196,6 +1196,13 @@ function unaryHandler(method, handle) {
 		handle
 	};
 }
+function encodeAnswer(method, answer) {
+	try {
+		return method.response.encode(answer);
+	} catch (error) {
+		throw new Error(`the response of ${method.path} cannot be encoded`, { cause: error });
+	}
+}
 function streamHandler(method, open) {
 	return {
 		method,
@@ -1442,4 +1449,4 @@ var WrappingNumbers = class {
 		return this.#last;
 	}
 };
-export { ANONYMOUS_PRINCIPAL, BYTE_ORDER_MARKS, ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DECIMAL, DiskError, ERROR_CODES, ExpansionError, InvariantError, JobQueue, LOGIN_EXPIRED, ListenError, MalformedBytesError, NO_BUGS, NUMBER_LENGTH_MAX, RecentlyUsed, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, WrappingNumbers, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, boundedDelayMs, byteLength, byteOrderMark, bytesEqual, canonicalIp, concatBytes, counter, crc32c, deferred, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, formatDecimal, gauge, getOrCreate, isDialable, isIpAddress, isLoopback, isMissing, isRetriable, isUuid, joinCrc32c, parseAddress, parseDecimal, parseDurationMs, parseIsoTime, peerHost, present, printable, printableLines, pureChecksum, randomFraction, randomInteger, randomUuid, readProperties, readUpTo, release, savedText, scramKeys, streamHandler, topicPartitionKey, unaryHandler, unreachable, unscaledAt, unscaledFromBytes, unscaledToBytes, userPrincipal, utf8Decode, utf8DecodeLossy, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo };
+export { ANONYMOUS_PRINCIPAL, BYTE_ORDER_MARKS, ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DECIMAL, DiskError, ERROR_CODES, ExpansionError, InvariantError, JobQueue, LOGIN_EXPIRED, ListenError, MalformedBytesError, NO_BUGS, NUMBER_LENGTH_MAX, RecentlyUsed, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, WrappingNumbers, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, boundedDelayMs, byteLength, byteOrderMark, bytesEqual, canonicalIp, concatBytes, counter, crc32c, deferred, dialAddress, encodeAnswer, errorCodeFromNumber, errorNumber, formatAddress, formatDecimal, gauge, getOrCreate, isDialable, isIpAddress, isLoopback, isMissing, isRetriable, isUuid, joinCrc32c, parseAddress, parseDecimal, parseDurationMs, parseIsoTime, peerHost, present, printable, printableLines, pureChecksum, randomFraction, randomInteger, randomUuid, readProperties, readUpTo, release, savedText, scramKeys, streamHandler, topicPartitionKey, unaryHandler, unreachable, unscaledAt, unscaledFromBytes, unscaledToBytes, userPrincipal, utf8Decode, utf8DecodeLossy, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo };

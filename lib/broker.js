@@ -8940,7 +8940,7 @@ function metadataHandlers(services) {
 		unaryHandler(ApiService.describeScramCredentials, ({ users }, call) => Promise.resolve({ users: describeScramCredentials(observer.image, authorizer.admit(call), users) })),
 		unaryHandler(ApiService.describeQuorum, (request, call) => {
 			enforce(authorizer.admit(call).clusterRefusal("describeQuorum"));
-			return link.call(ControllerService.describeQuorum, request, FORWARD_TIMEOUT_MS);
+			return askController(services, ControllerService.describeQuorum, request, FORWARD_TIMEOUT_MS);
 		}),
 		unaryHandler(ApiService.describeAcls, (filter, call) => Promise.resolve({ acls: listAcls(services, call, filter) })),
 		unaryHandler(ApiService.checkAccess, (request, call) => Promise.resolve(checkAccess(services, call, request)))

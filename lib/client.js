@@ -913,6 +913,13 @@ var RpcError = class extends Error {
 		this.code = reason.code;
 	}
 };
+function encodeAnswer(method, answer) {
+	try {
+		return method.response.encode(answer);
+	} catch (error) {
+		throw new Error(`the response of ${method.path} cannot be encoded`, { cause: error });
+	}
+}
 function authorizationFailure(error) {
 	if (error instanceof RpcError) return {
 		code: error.code,
@@ -33392,7 +33399,7 @@ var Service = class {
 			return;
 		}
 		try {
-			answer(null, asBuffer(method.response.encode(await handle(request, this.#context(call, gone.signal)))));
+			answer(null, asBuffer(encodeAnswer(method, await handle(request, this.#context(call, gone.signal)))));
 		} catch (error) {
 			if (error instanceof RequestError) {
 				answer(requestErrorStatus(error));

@@ -4414,10 +4414,13 @@ function quotaRecords(image, { entity: parts, changes }) {
 	const keys = keysFor(parts);
 	const entity = quotaEntityOf(parts);
 	const now = image.quotas.get(quotaEntityKey(entity))?.values;
-	return changes.flatMap((change) => {
+	const values = /* @__PURE__ */ new Map();
+	for (const change of changes) {
 		const problem = changeProblem(keys, change);
 		if (problem !== void 0) throw new RequestError("INVALID_REQUEST", problem);
-		const { key, value } = change;
+		values.set(change.key, change.value);
+	}
+	return [...values].flatMap(([key, value]) => {
 		return now?.get(key) === value ? [] : [{ record: {
 			kind: "clientQuota",
 			value: {
@@ -4520,14 +4523,14 @@ function plainChanges(image, { resource, changes, replace }) {
 		checkZonesAllowed(image, name, value);
 		if (value !== void 0 && BALANCE_CONFIGS_OF_LEVEL_8.has(name) && !allowsDeploymentFeatures(image.features)) throw new RequestError("INVALID_CONFIG", `${name} needs level 8 of metadata.version. Raise it first.`);
 	}
-	if (!replace) return plain;
-	const named = new Set(plain.map(({ name }) => name));
+	const named = new Map(plain.map((change) => [change.name, change]));
+	if (!replace) return [...named.values()];
 	const others = [...image.configs.get(configResourceKey(resource))?.values.keys() ?? []].filter((name) => !named.has(name) && configDefinition(resource.type, name)?.isManaged !== true);
 	const of = {
 		resourceType: resource.type,
 		resourceName: resource.name
 	};
-	return [...plain, ...others.map((name) => ConfigChange.create({
+	return [...named.values(), ...others.map((name) => ConfigChange.create({
 		...of,
 		name
 	}))];

@@ -1,4 +1,4 @@
-import { ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DiskError, ERROR_CODES, ExpansionError, InvariantError, LOGIN_EXPIRED, ListenError, MalformedBytesError, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, WrappingNumbers, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, boundedDelayMs, byteLength, deferred, dialAddress, errorCodeFromNumber, errorNumber, formatAddress, gauge, getOrCreate, isRetriable, joinCrc32c, parseAddress, present, printable, printableLines, randomFraction, randomInteger, randomUuid, release, scramKeys, unreachable, userPrincipal, utf8Decode, utf8DecodeLossy, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo } from "./base.js";
+import { ByteReader, ByteWriter, CONNECTION_LIMITS, ConnectionCount, DiskError, ERROR_CODES, ExpansionError, InvariantError, LOGIN_EXPIRED, ListenError, MalformedBytesError, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, WrappingNumbers, admitCall, anonymousCaller, assert, authorizationFailure, base64Decode, base64Encode, boundedDelayMs, byteLength, deferred, dialAddress, encodeAnswer, errorCodeFromNumber, errorNumber, formatAddress, gauge, getOrCreate, isRetriable, joinCrc32c, parseAddress, present, printable, printableLines, randomFraction, randomInteger, randomUuid, release, scramKeys, unreachable, userPrincipal, utf8Decode, utf8DecodeLossy, utf8Encode, uuidFromBytes, uuidToBytes, varlongSize, yieldToIo } from "./base.js";
 import { ERROR_CODES as ERROR_CODES$1, RegistryClient, RegistryError, frame, unframe } from "./registry-client.js";
 import { writeSync } from "node:fs";
 import { promisify } from "node:util";
@@ -1761,7 +1761,7 @@ var Service = class {
 			return;
 		}
 		try {
-			answer(null, asBuffer(method.response.encode(await handle(request, this.#context(call, gone.signal)))));
+			answer(null, asBuffer(encodeAnswer(method, await handle(request, this.#context(call, gone.signal)))));
 		} catch (error) {
 			if (error instanceof RequestError) {
 				answer(requestErrorStatus(error));

@@ -3636,6 +3636,7 @@ var Timeline = class {
 		let sinceMs = this.#startedMs;
 		for (const { event, recorded } of this.#entries.values()) if (recorded.revision > 0) sinceMs = Math.min(sinceMs, event.timeMs);
 		for (const { droppedUntilMs } of this.#shelvesOf(kinds)) sinceMs = Math.max(sinceMs, droppedUntilMs + 1);
+		sinceMs = Math.min(sinceMs, Number.MAX_SAFE_INTEGER);
 		if (kinds.length > 0 && !kinds.includes("group-rebalanced")) return sinceMs;
 		for (const [id, entries] of this.#groups) if (entries.size >= EVENTS_PER_GROUP_MAX && (groupId ?? id) === id) sinceMs = Math.max(sinceMs, oldestOf(entries)?.event.timeMs ?? 0);
 		return sinceMs;
