@@ -1,5 +1,6 @@
 import { ApiService, type JoinGroupResponse, type MemberAssignment } from '@moldau/proto';
 import { MoldauError } from '../errors.ts';
+import { Ending, throwIfAborted } from '../waiting.ts';
 import type { CustomAssignor } from './custom-assignor.ts';
 import { groupError } from './group-errors.ts';
 import { GroupMember, type MemberEffect } from './group-member.ts';
@@ -23,6 +24,11 @@ export class ClassicProtocol implements MemberProtocol {
   #assignors: readonly CustomAssignor[];
   #joined: JoinGroupResponse | undefined;
   #joinedTopics = '';
+  /**
+   * Ends the last sync at the next join. A new coordinator may use the same generation for other members, and would take
+   * a late assignment as theirs.
+   */
+  #syncing: Ending | undefined;
   /** Whether the application has asked for a rebalance since the last join was sent. */
   #isRejoinWanted = false;
   /** Basis of the last assignment that this member made as leader. */
@@ -89,6 +95,7 @@ export class ClassicProtocol implements MemberProtocol {
 
   async #join(attempt: number): Promise<readonly MemberEffect[]> {
     const { settings, topics, coordinator, signal } = this.#parts;
+    this.#syncing?.end(groupError('REBALANCE_IN_PROGRESS', settings.groupId, { retriable: true }));
     const { names } = topics;
     this.#joinedTopics = names.join('\n');
     this.#isRejoinWanted = false;
@@ -119,10 +126,13 @@ export class ClassicProtocol implements MemberProtocol {
   }
 
   async #sync(attempt: number): Promise<readonly MemberEffect[]> {
-    const { settings, coordinator, source, signal } = this.#parts;
+    const { settings, coordinator, source } = this.#parts;
+    const signal = new Ending(this.#parts.signal);
+    this.#syncing = signal;
     const { memberId, generation, protocol = '' } = this.member;
     const { groupId, instanceId, maxPollIntervalMs } = settings;
-    const assignments = this.member.isLeader ? await this.#share() : [];
+    const assignments = this.member.isLeader ? await this.#share(signal) : [];
+    throwIfAborted(signal);
     const request = { groupId, memberId, instanceId, generation, protocolType: 'consumer', protocol, assignments };
     const timeoutMs = maxPollIntervalMs + JOIN_SLACK_MS;
     const answer = await coordinator.ask(ApiService.syncGroup, request, codeOf, { timeoutMs, signal });
@@ -141,12 +151,13 @@ export class ClassicProtocol implements MemberProtocol {
   }
 
   /** Assigns partitions to the members of this generation. */
-  async #share(): Promise<readonly MemberAssignment[]> {
+  async #share(signal: Ending): Promise<readonly MemberAssignment[]> {
     const { settings, topics, source } = this.#parts;
     const { members = [], skipAssignment = false } = this.#joined ?? {};
     const views = viewsOf(members, source.ports.logger);
     const names = [...new Set(views.flatMap((each) => each.topics))];
     const counts = await topics.counts(names);
+    throwIfAborted(signal);
     this.#shared = { topics: names, fingerprint: topics.fingerprint(names) };
     const assignor = this.#assignor;
     if (assignor === undefined) throw groupError('INCONSISTENT_GROUP_PROTOCOL', settings.groupId);
