@@ -25,6 +25,11 @@ export function addVoter(core: RaftCore, voter: Replica): void {
       refuse(core, 'not-caught-up', `node ${voter.nodeId} is ${behind} entries behind: try again later`);
       return;
     }
+    // A short log is no proof that the leader reaches the node.
+    if (progress.match === 0) {
+      refuse(core, 'not-caught-up', `node ${voter.nodeId} has not received the log yet: check its advertised address`);
+      return;
+    }
     if (current.length >= VOTERS_MAX) {
       refuse(core, 'too-many-voters', `the quorum already has ${VOTERS_MAX} voters, the maximum`);
       return;
