@@ -23894,6 +23894,7 @@ var ClassicProtocol = class {
 	#assignors;
 	#joined;
 	#joinedTopics = "";
+	#syncing;
 	#isRejoinWanted = false;
 	#shared;
 	constructor(parts) {
@@ -23944,6 +23945,7 @@ var ClassicProtocol = class {
 	}
 	async #join(attempt) {
 		const { settings, topics, coordinator, signal } = this.#parts;
+		this.#syncing?.end(groupError("REBALANCE_IN_PROGRESS", settings.groupId, { retriable: true }));
 		const { names } = topics;
 		this.#joinedTopics = names.join("\n");
 		this.#isRejoinWanted = false;
@@ -23978,9 +23980,13 @@ var ClassicProtocol = class {
 		return true;
 	}
 	async #sync(attempt) {
-		const { settings, coordinator, source, signal } = this.#parts;
+		const { settings, coordinator, source } = this.#parts;
+		const signal = new Ending(this.#parts.signal);
+		this.#syncing = signal;
 		const { memberId, generation, protocol = "" } = this.member;
 		const { groupId, instanceId, maxPollIntervalMs } = settings;
+		const assignments = this.member.isLeader ? await this.#share(signal) : [];
+		throwIfAborted(signal);
 		const request = {
 			groupId,
 			memberId,
@@ -23988,7 +23994,7 @@ var ClassicProtocol = class {
 			generation,
 			protocolType: "consumer",
 			protocol,
-			assignments: this.member.isLeader ? await this.#share() : []
+			assignments
 		};
 		const timeoutMs = maxPollIntervalMs + JOIN_SLACK_MS;
 		const answer = await coordinator.ask(ApiService.syncGroup, request, codeOf$1, {
@@ -24016,12 +24022,13 @@ var ClassicProtocol = class {
 	get #assignor() {
 		return this.#assignors.find(({ name }) => name === this.member.protocol);
 	}
-	async #share() {
+	async #share(signal) {
 		const { settings, topics, source } = this.#parts;
 		const { members = [], skipAssignment = false } = this.#joined ?? {};
 		const views = viewsOf(members, source.ports.logger);
 		const names = [...new Set(views.flatMap((each) => each.topics))];
 		const counts = await topics.counts(names);
+		throwIfAborted(signal);
 		this.#shared = {
 			topics: names,
 			fingerprint: topics.fingerprint(names)

@@ -11112,6 +11112,10 @@ function addVoter(core, voter) {
 			refuse(core, "not-caught-up", `node ${voter.nodeId} is ${behind} entries behind: try again later`);
 			return;
 		}
+		if (progress.match === 0) {
+			refuse(core, "not-caught-up", `node ${voter.nodeId} has not received the log yet: check its advertised address`);
+			return;
+		}
 		if (current.length >= 31) {
 			refuse(core, "too-many-voters", `the quorum already has 31 voters, the maximum`);
 			return;
