@@ -1,6 +1,6 @@
 import { deferred, errorNumber } from '@moldau/base';
 import { ApiService, JoinGroupResponse, SyncGroupResponse } from '@moldau/proto';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { ClassicProtocol } from '../../src/group/classic-protocol.ts';
 import { groupSettings } from '../../src/group/group-settings.ts';
 import { Ending, throwIfAborted } from '../../src/waiting.ts';
@@ -8,7 +8,7 @@ import { Ending, throwIfAborted } from '../../src/waiting.ts';
 // A coordinator stores a generation only with its assignment, so its successor may use the same number for other members.
 test('classic protocol: a leader that has joined again does not send the assignment of its earlier join', async () => {
   const counts = deferred();
-  const synced = [];
+  const synced: string[][] = [];
   let other = 'gone';
   const coordinator = {
     async ask(method, request, _codeOf, { signal }) {
@@ -24,7 +24,7 @@ test('classic protocol: a leader that has joined again does not send the assignm
     },
   };
   const protocol = new ClassicProtocol({
-    source: { ports: { clock: { nowMs: () => 0 }, logger: { debug() {}, info() {} } } },
+    source: { ports: { clock: { nowMs: () => 0 }, logger: { debug: vi.fn(), info: vi.fn() } } },
     settings: groupSettings({ group: 'g', topics: ['t'] }),
     coordinator,
     topics: { names: ['t'], counts: () => counts.promise, fingerprint: () => '' },
