@@ -167,7 +167,7 @@ describe('DescribeQuorum', () => {
 
   test('over gRPC, a controller that does not answer gives REQUEST_TIMED_OUT', async () => {
     const { world } = await brokers('silent quorum');
-    world.controller.answer(ControllerService.describeQuorum, () => new Promise(() => undefined));
+    world.controller.answer(ControllerService.describeQuorum, () => new Promise(() => undefined) as never);
     const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
     const refusal = channel.call(ApiService.describeQuorum, {}, { timeoutMs: 5000 }).catch((error) => error);
     expect(await world.settle(refusal)).toMatchObject({ code: 'REQUEST_TIMED_OUT' });

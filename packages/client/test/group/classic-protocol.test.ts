@@ -1,24 +1,38 @@
-import { deferred, errorNumber } from '@moldau/base';
-import { ApiService, JoinGroupResponse, SyncGroupResponse } from '@moldau/proto';
+import { deferred, errorNumber, present } from '@moldau/base';
+import {
+  ApiService,
+  type JoinGroupRequest,
+  JoinGroupResponse,
+  type SyncGroupRequest,
+  SyncGroupResponse,
+} from '@moldau/proto';
 import { expect, test, vi } from 'vitest';
 import { ClassicProtocol } from '../../src/group/classic-protocol.ts';
+import type { CoordinatorOptions } from '../../src/group/coordinator.ts';
+import type { MemberEffect } from '../../src/group/group-member.ts';
 import { groupSettings } from '../../src/group/group-settings.ts';
+import type { MemberRequest, ProtocolParts } from '../../src/group/member-protocol.ts';
 import { Ending, throwIfAborted } from '../../src/waiting.ts';
 
 // A coordinator stores a generation only with its assignment, so its successor may use the same number for other members.
 test('classic protocol: a leader that has joined again does not send the assignment of its earlier join', async () => {
-  const counts = deferred();
+  const counts = deferred<ReadonlyMap<string, number>>();
   const synced: string[][] = [];
   let other = 'gone';
   const coordinator = {
-    async ask(method, request, _codeOf, { signal }) {
+    async ask(
+      method: unknown,
+      request: JoinGroupRequest & SyncGroupRequest,
+      _: unknown,
+      { signal }: CoordinatorOptions,
+    ) {
       throwIfAborted(signal);
       if (method === ApiService.syncGroup) {
         synced.push(request.assignments.map(({ memberId }) => memberId).sort());
         return SyncGroupResponse.create({});
       }
       if (method === ApiService.groupHeartbeat) return { errorCode: errorNumber('ILLEGAL_GENERATION') };
-      const [{ name, metadata }] = request.protocols;
+      const { name, metadata } = present(request.protocols[0], 'a protocol');
       const members = ['me', other].map((memberId) => ({ memberId, instanceId: '', metadata }));
       return JoinGroupResponse.create({ memberId: 'me', leader: 'me', generation: 4, protocol: name, members });
     },
@@ -29,14 +43,13 @@ test('classic protocol: a leader that has joined again does not send the assignm
     coordinator,
     topics: { names: ['t'], counts: () => counts.promise, fingerprint: () => '' },
     signal: new Ending(),
-  });
+  } as unknown as ProtocolParts);
+  const send = ([request]: readonly MemberEffect[]) => protocol.send(request as MemberRequest);
 
-  const [firstSync] = await protocol.send(protocol.member.start(0)[0]);
-  const late = protocol.send(firstSync);
-  await protocol.send({ kind: 'heartbeat' });
+  const late = send(await send(protocol.member.start(0)));
+  await send([{ kind: 'heartbeat' }]);
   other = 'new';
-  const [secondSync] = await protocol.send(protocol.member.tick(1_000)[0]);
-  const current = protocol.send(secondSync);
+  const current = send(await send(protocol.member.tick(1_000)));
   counts.resolve(new Map([['t', 2]]));
 
   expect(await late).toEqual([]);
