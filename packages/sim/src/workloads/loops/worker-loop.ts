@@ -21,10 +21,12 @@ const JOB: Codec<string> = {
 /** Runs a worker, and another one if it fails. */
 export async function runWorker(program: Program): Promise<void> {
   const { world, client, ports, random, mishaps, concurrency, signal, isKafka } = program;
+  // A delay ends at a time of the leader's wall clock. A successor whose clock is hours behind would wait for hours.
+  const areClocksRight = world.options.wrongClockMs === 0 && !world.options.faultEveryMs.has('clock-jump');
   for (;;) {
     const retries = random.chance(0.5) ? 0 : Math.floor(random.between(1, RETRIES_MAX + 1));
     const options = { group: LOOP_GROUP, concurrency, retries, value: JOB, signal };
-    const backoff = isKafka ? {} : { backoff: { firstMs: OUTAGE_MS } };
+    const backoff = isKafka ? {} : { backoff: { firstMs: areClocksRight ? OUTAGE_MS : 0 } };
     const worker = client.worker(INPUT_TOPIC, { ...options, ...backoff }, async (job) => {
       await mishaps.inHandler();
       if (!job.value?.startsWith(DOOMED)) return void program.state.results.push(inputName(job));
