@@ -395,7 +395,7 @@ describe('voters', () => {
       world.kill(moved);
       world.at(moved).disk.wipe();
       await world.start(moved, { host: 'elsewhere' });
-      await world.until(() => world.at(moved).node?.state.leaderId !== -1, 'the observer to find the leader');
+      await world.until(() => world.at(moved).node?.isCaughtUp === true, 'the observer to have the log');
       await leader.node?.removeVoter(old);
       const voter = { nodeId: moved, directoryId: world.directoryId(moved) };
       const wrong = leader.node?.addVoter({ ...voter, address: address(moved) });
