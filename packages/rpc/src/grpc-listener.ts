@@ -168,7 +168,8 @@ class Service {
       return;
     }
     try {
-      answer(null, asBuffer(encodeAnswer(method, await handle(request, this.#context(call, gone.signal)))));
+      const response = await handle(request, this.#context(call, gone.signal));
+      answer(null, asBuffer(encodeAnswer(method.path, method.response, response)));
     } catch (error) {
       if (error instanceof RequestError) {
         answer(requestErrorStatus(error));

@@ -10,6 +10,7 @@
  */
 import type { ServerDuplexStream } from '@grpc/grpc-js';
 import {
+  encodeAnswer,
   InvariantError,
   type Logger,
   type RpcCloseReason,
@@ -66,7 +67,14 @@ export class ServerStream implements RpcStream<unknown> {
 
   send(message: unknown): boolean {
     if (this.#closed) return false;
-    this.#buffer.send(this.#method.response.encode(message));
+    let bytes: Uint8Array;
+    try {
+      bytes = encodeAnswer(this.#method.path, this.#method.response, message);
+    } catch (error) {
+      this.#fail(error);
+      return false;
+    }
+    this.#buffer.send(bytes);
     return this.#buffer.ready;
   }
 

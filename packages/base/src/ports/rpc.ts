@@ -137,15 +137,15 @@ export function unaryHandler<Request, Response>(
 
 /**
  * A response may repeat values of clients and peers, and encoding changes no state. So an assertion of the codec fails
- * only the call.
+ * only the call or stream.
  *
  * @throws Error, never an InvariantError
  */
-export function encodeAnswer<Response>(method: UnaryMethod<unknown, Response>, answer: Response): Uint8Array {
+export function encodeAnswer<Response>(path: string, codec: Codec<Response>, answer: Response): Uint8Array {
   try {
-    return method.response.encode(answer);
+    return codec.encode(answer);
   } catch (error) {
-    throw new Error(`the response of ${method.path} cannot be encoded`, { cause: error });
+    throw new Error(`the response of ${path} cannot be encoded`, { cause: error });
   }
 }
 

@@ -160,7 +160,7 @@ async function answerOf(
 ): Promise<Frame> {
   try {
     const answer = await handle(method.request.decode(bytes), context);
-    return { kind: 'message', bytes: encodeAnswer(method, answer).slice() };
+    return { kind: 'message', bytes: encodeAnswer(method.path, method.response, answer).slice() };
   } catch (error) {
     if (error instanceof InvariantError) throw error;
     if (error instanceof RequestError) return { kind: 'error', code: error.code, message: error.message };

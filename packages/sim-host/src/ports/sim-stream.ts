@@ -1,5 +1,6 @@
 import {
   type Codec,
+  encodeAnswer,
   InvariantError,
   type Logger,
   type RpcCloseReason,
@@ -64,7 +65,14 @@ export class StreamEnd<Outgoing, Incoming> implements RpcStream<Outgoing> {
 
   send(message: Outgoing): boolean {
     if (!this.#open) return false;
-    const bytes = pooledCopy([this.#options.outgoing.encode(message)]);
+    const { role, path, outgoing } = this.#options;
+    let bytes: Uint8Array;
+    try {
+      bytes = pooledCopy([role === 'server' ? encodeAnswer(path, outgoing, message) : outgoing.encode(message)]);
+    } catch (error) {
+      this.#fail(error);
+      return false;
+    }
     this.#outstandingBytes += bytes.length;
     this.#full ||= !this.ready();
     this.#options.wire.send({ kind: 'message', bytes });
