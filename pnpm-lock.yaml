@@ -176,58 +176,58 @@ importers:
         version: 2.6.7
       '@moldau/chaos':
         specifier: workspace:*
-        version: link:packages/chaos
+        version: link:packages/verification/chaos
       '@moldau/cli':
         specifier: workspace:*
-        version: link:packages/cli
+        version: link:packages/tools/cli
       '@moldau/client':
         specifier: workspace:*
-        version: link:packages/client
+        version: link:packages/libraries/client
       '@moldau/connect':
         specifier: workspace:*
-        version: link:packages/connect
+        version: link:packages/services/connect
       '@moldau/connectors':
         specifier: workspace:*
-        version: link:packages/connectors
+        version: link:packages/services/connectors
       '@moldau/console':
         specifier: workspace:*
-        version: link:packages/console
-      '@moldau/dev':
-        specifier: workspace:*
-        version: link:packages/dev
+        version: link:packages/services/console
       '@moldau/gateway':
         specifier: workspace:*
-        version: link:packages/gateway
+        version: link:packages/services/gateway
       '@moldau/history':
         specifier: workspace:*
-        version: link:packages/history
+        version: link:packages/verification/history
       '@moldau/host':
         specifier: workspace:*
-        version: link:packages/host
-      '@moldau/protocol':
+        version: link:packages/foundation/host
+      '@moldau/kafka-protocol':
         specifier: workspace:*
-        version: link:packages/protocol
+        version: link:packages/foundation/kafka-protocol
+      '@moldau/local-cluster':
+        specifier: workspace:*
+        version: link:packages/tools/local-cluster
       '@moldau/records':
         specifier: workspace:*
-        version: link:packages/records
+        version: link:packages/foundation/records
       '@moldau/registry':
         specifier: workspace:*
-        version: link:packages/registry
+        version: link:packages/services/registry
       '@moldau/registry-client':
         specifier: workspace:*
-        version: link:packages/registry-client
+        version: link:packages/libraries/registry-client
       '@moldau/schemas':
         specifier: workspace:*
-        version: link:packages/schemas
+        version: link:packages/libraries/schemas
       '@moldau/server':
         specifier: workspace:*
-        version: link:packages/server
+        version: link:packages/cluster/server
       '@moldau/streams':
         specifier: workspace:*
-        version: link:packages/streams
+        version: link:packages/libraries/streams
       '@moldau/testing':
         specifier: workspace:*
-        version: link:packages/testing
+        version: link:packages/libraries/testing
       '@opentelemetry/api':
         specifier: ^1.9.1
         version: 1.9.1
@@ -301,46 +301,14 @@ importers:
         specifier: 24.21.0
         version: 24.21.0
 
-  packages/base: {}
-
-  packages/bench:
+  packages/cluster/broker:
     dependencies:
       '@moldau/base':
         specifier: workspace:*
-        version: link:../base
-      '@moldau/client':
+        version: link:../../foundation/base
+      '@moldau/kafka-protocol':
         specifier: workspace:*
-        version: link:../client
-      '@moldau/dev':
-        specifier: workspace:*
-        version: link:../dev
-      '@moldau/host':
-        specifier: workspace:*
-        version: link:../host
-      '@moldau/protocol':
-        specifier: workspace:*
-        version: link:../protocol
-      '@moldau/records':
-        specifier: workspace:*
-        version: link:../records
-      '@moldau/rpc':
-        specifier: workspace:*
-        version: link:../rpc
-      '@moldau/streams':
-        specifier: workspace:*
-        version: link:../streams
-      '@moldau/testing':
-        specifier: workspace:*
-        version: link:../testing
-      playwright-core:
-        specifier: 'catalog:'
-        version: 1.66.1
-
-  packages/broker:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
+        version: link:../../foundation/kafka-protocol
       '@moldau/log':
         specifier: workspace:*
         version: link:../log
@@ -349,263 +317,23 @@ importers:
         version: link:../metadata
       '@moldau/proto':
         specifier: workspace:*
-        version: link:../proto
-      '@moldau/protocol':
-        specifier: workspace:*
-        version: link:../protocol
+        version: link:../../foundation/proto
       '@moldau/records':
         specifier: workspace:*
-        version: link:../records
+        version: link:../../foundation/records
       re2js:
         specifier: 'catalog:'
         version: 2.10.0
     devDependencies:
       '@moldau/sim-host':
         specifier: workspace:*
-        version: link:../sim-host
+        version: link:../../verification/sim-host
 
-  packages/chaos:
+  packages/cluster/controller:
     dependencies:
       '@moldau/base':
         specifier: workspace:*
-        version: link:../base
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:../client
-      '@moldau/dev':
-        specifier: workspace:*
-        version: link:../dev
-      '@moldau/history':
-        specifier: workspace:*
-        version: link:../history
-      '@moldau/host':
-        specifier: workspace:*
-        version: link:../host
-
-  packages/cli:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/chaos':
-        specifier: workspace:*
-        version: link:../chaos
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:../client
-      '@moldau/connect':
-        specifier: workspace:*
-        version: link:../connect
-      '@moldau/connectors':
-        specifier: workspace:*
-        version: link:../connectors
-      '@moldau/console':
-        specifier: workspace:*
-        version: link:../console
-      '@moldau/dev':
-        specifier: workspace:*
-        version: link:../dev
-      '@moldau/example':
-        specifier: workspace:*
-        version: link:../example
-      '@moldau/gateway':
-        specifier: workspace:*
-        version: link:../gateway
-      '@moldau/host':
-        specifier: workspace:*
-        version: link:../host
-      '@moldau/http':
-        specifier: workspace:*
-        version: link:../http
-      '@moldau/log':
-        specifier: workspace:*
-        version: link:../log
-      '@moldau/metadata':
-        specifier: workspace:*
-        version: link:../metadata
-      '@moldau/mirror':
-        specifier: workspace:*
-        version: link:../mirror
-      '@moldau/operations':
-        specifier: workspace:*
-        version: link:../operations
-      '@moldau/proto':
-        specifier: workspace:*
-        version: link:../proto
-      '@moldau/records':
-        specifier: workspace:*
-        version: link:../records
-      '@moldau/registry':
-        specifier: workspace:*
-        version: link:../registry
-      '@moldau/registry-client':
-        specifier: workspace:*
-        version: link:../registry-client
-      '@moldau/schemas':
-        specifier: workspace:*
-        version: link:../schemas
-      '@moldau/server':
-        specifier: workspace:*
-        version: link:../server
-      '@moldau/streams':
-        specifier: workspace:*
-        version: link:../streams
-      commander:
-        specifier: 'catalog:'
-        version: 14.0.3
-      nanotar:
-        specifier: 'catalog:'
-        version: 0.3.0
-      picocolors:
-        specifier: 'catalog:'
-        version: 1.1.1
-
-  packages/client:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/host':
-        specifier: workspace:*
-        version: link:../host
-      '@moldau/proto':
-        specifier: workspace:*
-        version: link:../proto
-      '@moldau/protocol':
-        specifier: workspace:*
-        version: link:../protocol
-      '@moldau/records':
-        specifier: workspace:*
-        version: link:../records
-      '@moldau/registry-client':
-        specifier: workspace:*
-        version: link:../registry-client
-      '@moldau/rpc':
-        specifier: workspace:*
-        version: link:../rpc
-    devDependencies:
-      '@moldau/sim-host':
-        specifier: workspace:*
-        version: link:../sim-host
-
-  packages/connect:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:../client
-      '@moldau/host':
-        specifier: workspace:*
-        version: link:../host
-      '@moldau/http':
-        specifier: workspace:*
-        version: link:../http
-      '@moldau/registry-client':
-        specifier: workspace:*
-        version: link:../registry-client
-      '@moldau/schemas':
-        specifier: workspace:*
-        version: link:../schemas
-      hono:
-        specifier: 'catalog:'
-        version: 4.13.27
-      re2js:
-        specifier: 'catalog:'
-        version: 2.10.0
-    devDependencies:
-      '@moldau/registry':
-        specifier: workspace:*
-        version: link:../registry
-      '@moldau/testing':
-        specifier: workspace:*
-        version: link:../testing
-
-  packages/connectors:
-    dependencies:
-      '@bradenmacdonald/s3-lite-client':
-        specifier: 'catalog:'
-        version: 1.0.0
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:../client
-      '@moldau/connect':
-        specifier: workspace:*
-        version: link:../connect
-      '@redis/client':
-        specifier: 'catalog:'
-        version: 6.4.0(@opentelemetry/api@1.10.0)
-      hyparquet-writer:
-        specifier: 'catalog:'
-        version: 0.17.0
-      mqtt:
-        specifier: 'catalog:'
-        version: 5.17.0
-      mysql2:
-        specifier: 'catalog:'
-        version: 3.27.0(@types/node@26.6.6)
-      pg:
-        specifier: 'catalog:'
-        version: 8.23.1
-
-  packages/console:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:../client
-      '@moldau/gateway':
-        specifier: workspace:*
-        version: link:../gateway
-      '@moldau/host':
-        specifier: workspace:*
-        version: link:../host
-      '@moldau/http':
-        specifier: workspace:*
-        version: link:../http
-      '@moldau/mirror':
-        specifier: workspace:*
-        version: link:../mirror
-      '@moldau/registry-client':
-        specifier: workspace:*
-        version: link:../registry-client
-      '@moldau/streams':
-        specifier: workspace:*
-        version: link:../streams
-      hono:
-        specifier: 'catalog:'
-        version: 4.13.27
-    devDependencies:
-      '@moldau/registry':
-        specifier: workspace:*
-        version: link:../registry
-      '@moldau/testing':
-        specifier: workspace:*
-        version: link:../testing
-
-  packages/console-ui:
-    dependencies:
-      '@moldau/console':
-        specifier: workspace:*
-        version: link:../console
-      '@moldau/gateway':
-        specifier: workspace:*
-        version: link:../gateway
-      preact:
-        specifier: 'catalog:'
-        version: 10.29.8
-
-  packages/controller:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
+        version: link:../../foundation/base
       '@moldau/log':
         specifier: workspace:*
         version: link:../log
@@ -614,107 +342,81 @@ importers:
         version: link:../metadata
       '@moldau/proto':
         specifier: workspace:*
-        version: link:../proto
+        version: link:../../foundation/proto
       '@moldau/raft':
         specifier: workspace:*
         version: link:../raft
     devDependencies:
       '@moldau/sim-host':
         specifier: workspace:*
-        version: link:../sim-host
+        version: link:../../verification/sim-host
 
-  packages/dev:
+  packages/cluster/log:
     dependencies:
       '@moldau/base':
         specifier: workspace:*
-        version: link:../base
-      '@moldau/client':
+        version: link:../../foundation/base
+      '@moldau/records':
         specifier: workspace:*
-        version: link:../client
+        version: link:../../foundation/records
+    devDependencies:
+      '@moldau/sim-host':
+        specifier: workspace:*
+        version: link:../../verification/sim-host
+
+  packages/cluster/metadata:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/proto':
+        specifier: workspace:*
+        version: link:../../foundation/proto
+
+  packages/cluster/raft:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+
+  packages/cluster/server:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/broker':
+        specifier: workspace:*
+        version: link:../broker
+      '@moldau/controller':
+        specifier: workspace:*
+        version: link:../controller
       '@moldau/host':
         specifier: workspace:*
-        version: link:../host
-      '@moldau/server':
+        version: link:../../foundation/host
+      '@moldau/log':
         specifier: workspace:*
-        version: link:../server
-      '@peculiar/x509':
-        specifier: 'catalog:'
-        version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
-      reflect-metadata:
-        specifier: 'catalog:'
-        version: 0.2.2
-
-  packages/example:
-    dependencies:
-      '@moldau/base':
+        version: link:../log
+      '@moldau/metadata':
         specifier: workspace:*
-        version: link:../base
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:../client
-      '@moldau/connect':
-        specifier: workspace:*
-        version: link:../connect
-      '@moldau/connectors':
-        specifier: workspace:*
-        version: link:../connectors
-      '@moldau/dev':
-        specifier: workspace:*
-        version: link:../dev
-      '@moldau/streams':
-        specifier: workspace:*
-        version: link:../streams
-      picocolors:
-        specifier: 'catalog:'
-        version: 1.1.1
-
-  packages/gateway:
-    dependencies:
-      '@hono/zod-openapi':
-        specifier: 'catalog:'
-        version: 1.6.3(hono@4.13.27)(zod@4.6.7)
-      '@marcbachmann/cel-js':
-        specifier: 'catalog:'
-        version: 8.0.0
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:../client
-      '@moldau/host':
-        specifier: workspace:*
-        version: link:../host
-      '@moldau/http':
-        specifier: workspace:*
-        version: link:../http
-      '@moldau/operations':
-        specifier: workspace:*
-        version: link:../operations
+        version: link:../metadata
       '@moldau/registry-client':
         specifier: workspace:*
-        version: link:../registry-client
+        version: link:../../libraries/registry-client
       '@moldau/schemas':
         specifier: workspace:*
-        version: link:../schemas
-      hono:
-        specifier: 'catalog:'
-        version: 4.13.27
-      re2js:
-        specifier: 'catalog:'
-        version: 2.10.0
-      zod:
-        specifier: 'catalog:'
-        version: 4.6.7
+        version: link:../../libraries/schemas
     devDependencies:
-      '@moldau/testing':
+      '@moldau/sim-host':
         specifier: workspace:*
-        version: link:../testing
+        version: link:../../verification/sim-host
 
-  packages/history: {}
+  packages/foundation/base: {}
 
-  packages/host:
+  packages/foundation/host:
     dependencies:
+      '@grpc/grpc-js':
+        specifier: 'catalog:'
+        version: 1.14.7
       '@moldau/base':
         specifier: workspace:*
         version: link:../base
@@ -736,76 +438,15 @@ importers:
     devDependencies:
       '@moldau/sim-host':
         specifier: workspace:*
-        version: link:../sim-host
+        version: link:../../verification/sim-host
 
-  packages/http:
+  packages/foundation/kafka-protocol:
     dependencies:
       '@moldau/base':
         specifier: workspace:*
         version: link:../base
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:../client
-      '@moldau/host':
-        specifier: workspace:*
-        version: link:../host
-      hono:
-        specifier: 'catalog:'
-        version: 4.13.27
 
-  packages/log:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/records':
-        specifier: workspace:*
-        version: link:../records
-    devDependencies:
-      '@moldau/sim-host':
-        specifier: workspace:*
-        version: link:../sim-host
-
-  packages/metadata:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/proto':
-        specifier: workspace:*
-        version: link:../proto
-
-  packages/mirror:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:../client
-      '@moldau/metadata':
-        specifier: workspace:*
-        version: link:../metadata
-      '@moldau/proto':
-        specifier: workspace:*
-        version: link:../proto
-      '@moldau/records':
-        specifier: workspace:*
-        version: link:../records
-
-  packages/operations:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:../client
-      '@moldau/metadata':
-        specifier: workspace:*
-        version: link:../metadata
-
-  packages/proto:
+  packages/foundation/proto:
     dependencies:
       '@moldau/base':
         specifier: workspace:*
@@ -814,79 +455,48 @@ importers:
         specifier: 'catalog:'
         version: 8.8.1
 
-  packages/protocol:
+  packages/foundation/records:
     dependencies:
       '@moldau/base':
         specifier: workspace:*
         version: link:../base
 
-  packages/raft:
+  packages/libraries/client:
     dependencies:
       '@moldau/base':
         specifier: workspace:*
-        version: link:../base
-
-  packages/records:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-
-  packages/registry:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:../client
+        version: link:../../foundation/base
       '@moldau/host':
         specifier: workspace:*
-        version: link:../host
-      '@moldau/http':
+        version: link:../../foundation/host
+      '@moldau/kafka-protocol':
         specifier: workspace:*
-        version: link:../http
+        version: link:../../foundation/kafka-protocol
+      '@moldau/proto':
+        specifier: workspace:*
+        version: link:../../foundation/proto
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../../foundation/records
       '@moldau/registry-client':
         specifier: workspace:*
         version: link:../registry-client
-      '@moldau/schemas':
-        specifier: workspace:*
-        version: link:../schemas
-      hono:
-        specifier: 'catalog:'
-        version: 4.13.27
-    devDependencies:
-      '@moldau/testing':
-        specifier: workspace:*
-        version: link:../testing
-
-  packages/registry-client:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-
-  packages/rpc:
-    dependencies:
-      '@grpc/grpc-js':
-        specifier: 'catalog:'
-        version: 1.14.7
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/host':
-        specifier: workspace:*
-        version: link:../host
     devDependencies:
       '@moldau/sim-host':
         specifier: workspace:*
-        version: link:../sim-host
+        version: link:../../verification/sim-host
 
-  packages/schemas:
+  packages/libraries/registry-client:
     dependencies:
       '@moldau/base':
         specifier: workspace:*
-        version: link:../base
+        version: link:../../foundation/base
+
+  packages/libraries/schemas:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
       '@moldau/registry-client':
         specifier: workspace:*
         version: link:../registry-client
@@ -904,103 +514,17 @@ importers:
         specifier: 'catalog:'
         version: 8.8.1
 
-  packages/server:
+  packages/libraries/streams:
     dependencies:
       '@moldau/base':
         specifier: workspace:*
-        version: link:../base
-      '@moldau/broker':
-        specifier: workspace:*
-        version: link:../broker
-      '@moldau/controller':
-        specifier: workspace:*
-        version: link:../controller
-      '@moldau/host':
-        specifier: workspace:*
-        version: link:../host
-      '@moldau/log':
-        specifier: workspace:*
-        version: link:../log
-      '@moldau/metadata':
-        specifier: workspace:*
-        version: link:../metadata
-      '@moldau/registry-client':
-        specifier: workspace:*
-        version: link:../registry-client
-      '@moldau/rpc':
-        specifier: workspace:*
-        version: link:../rpc
-      '@moldau/schemas':
-        specifier: workspace:*
-        version: link:../schemas
-    devDependencies:
-      '@moldau/sim-host':
-        specifier: workspace:*
-        version: link:../sim-host
-
-  packages/sim:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/broker':
-        specifier: workspace:*
-        version: link:../broker
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:../client
-      '@moldau/controller':
-        specifier: workspace:*
-        version: link:../controller
-      '@moldau/history':
-        specifier: workspace:*
-        version: link:../history
-      '@moldau/log':
-        specifier: workspace:*
-        version: link:../log
-      '@moldau/metadata':
-        specifier: workspace:*
-        version: link:../metadata
-      '@moldau/proto':
-        specifier: workspace:*
-        version: link:../proto
-      '@moldau/protocol':
-        specifier: workspace:*
-        version: link:../protocol
-      '@moldau/raft':
-        specifier: workspace:*
-        version: link:../raft
-      '@moldau/records':
-        specifier: workspace:*
-        version: link:../records
-      '@moldau/sim-host':
-        specifier: workspace:*
-        version: link:../sim-host
-    devDependencies:
-      '@moldau/mirror':
-        specifier: workspace:*
-        version: link:../mirror
-
-  packages/sim-host:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.0(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(vite@8.3.8(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
-
-  packages/streams:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
+        version: link:../../foundation/base
       '@moldau/client':
         specifier: workspace:*
         version: link:../client
       '@moldau/host':
         specifier: workspace:*
-        version: link:../host
+        version: link:../../foundation/host
       level:
         specifier: 'catalog:'
         version: 10.0.0
@@ -1009,38 +533,489 @@ importers:
         specifier: workspace:*
         version: link:../testing
 
-  packages/testing:
+  packages/libraries/testing:
     dependencies:
       '@moldau/base':
         specifier: workspace:*
-        version: link:../base
+        version: link:../../foundation/base
       '@moldau/broker':
         specifier: workspace:*
-        version: link:../broker
+        version: link:../../cluster/broker
       '@moldau/client':
         specifier: workspace:*
         version: link:../client
       '@moldau/controller':
         specifier: workspace:*
-        version: link:../controller
-      '@moldau/dev':
-        specifier: workspace:*
-        version: link:../dev
+        version: link:../../cluster/controller
       '@moldau/host':
         specifier: workspace:*
-        version: link:../host
-      '@moldau/protocol':
+        version: link:../../foundation/host
+      '@moldau/kafka-protocol':
         specifier: workspace:*
-        version: link:../protocol
-      '@moldau/rpc':
+        version: link:../../foundation/kafka-protocol
+      '@moldau/local-cluster':
         specifier: workspace:*
-        version: link:../rpc
+        version: link:../../tools/local-cluster
       '@moldau/server':
         specifier: workspace:*
-        version: link:../server
+        version: link:../../cluster/server
+      '@moldau/sim-host':
+        specifier: workspace:*
+        version: link:../../verification/sim-host
+
+  packages/services/connect:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/host':
+        specifier: workspace:*
+        version: link:../../foundation/host
+      '@moldau/http':
+        specifier: workspace:*
+        version: link:../http
+      '@moldau/registry-client':
+        specifier: workspace:*
+        version: link:../../libraries/registry-client
+      '@moldau/schemas':
+        specifier: workspace:*
+        version: link:../../libraries/schemas
+      hono:
+        specifier: 'catalog:'
+        version: 4.13.27
+      re2js:
+        specifier: 'catalog:'
+        version: 2.10.0
+    devDependencies:
+      '@moldau/registry':
+        specifier: workspace:*
+        version: link:../registry
+      '@moldau/testing':
+        specifier: workspace:*
+        version: link:../../libraries/testing
+
+  packages/services/connectors:
+    dependencies:
+      '@bradenmacdonald/s3-lite-client':
+        specifier: 'catalog:'
+        version: 1.0.0
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/connect':
+        specifier: workspace:*
+        version: link:../connect
+      '@redis/client':
+        specifier: 'catalog:'
+        version: 6.4.0(@opentelemetry/api@1.10.0)
+      hyparquet-writer:
+        specifier: 'catalog:'
+        version: 0.17.0
+      mqtt:
+        specifier: 'catalog:'
+        version: 5.17.0
+      mysql2:
+        specifier: 'catalog:'
+        version: 3.27.0(@types/node@26.6.6)
+      pg:
+        specifier: 'catalog:'
+        version: 8.23.1
+
+  packages/services/console:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/gateway':
+        specifier: workspace:*
+        version: link:../gateway
+      '@moldau/host':
+        specifier: workspace:*
+        version: link:../../foundation/host
+      '@moldau/http':
+        specifier: workspace:*
+        version: link:../http
+      '@moldau/mirror':
+        specifier: workspace:*
+        version: link:../mirror
+      '@moldau/registry-client':
+        specifier: workspace:*
+        version: link:../../libraries/registry-client
+      '@moldau/streams':
+        specifier: workspace:*
+        version: link:../../libraries/streams
+      hono:
+        specifier: 'catalog:'
+        version: 4.13.27
+    devDependencies:
+      '@moldau/registry':
+        specifier: workspace:*
+        version: link:../registry
+      '@moldau/testing':
+        specifier: workspace:*
+        version: link:../../libraries/testing
+
+  packages/services/console-ui:
+    dependencies:
+      '@moldau/console':
+        specifier: workspace:*
+        version: link:../console
+      '@moldau/gateway':
+        specifier: workspace:*
+        version: link:../gateway
+      preact:
+        specifier: 'catalog:'
+        version: 10.29.8
+
+  packages/services/gateway:
+    dependencies:
+      '@hono/zod-openapi':
+        specifier: 'catalog:'
+        version: 1.6.3(hono@4.13.27)(zod@4.6.7)
+      '@marcbachmann/cel-js':
+        specifier: 'catalog:'
+        version: 8.0.0
+      '@moldau/admin-plans':
+        specifier: workspace:*
+        version: link:../../tools/admin-plans
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/host':
+        specifier: workspace:*
+        version: link:../../foundation/host
+      '@moldau/http':
+        specifier: workspace:*
+        version: link:../http
+      '@moldau/registry-client':
+        specifier: workspace:*
+        version: link:../../libraries/registry-client
+      '@moldau/schemas':
+        specifier: workspace:*
+        version: link:../../libraries/schemas
+      hono:
+        specifier: 'catalog:'
+        version: 4.13.27
+      re2js:
+        specifier: 'catalog:'
+        version: 2.10.0
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
+    devDependencies:
+      '@moldau/testing':
+        specifier: workspace:*
+        version: link:../../libraries/testing
+
+  packages/services/http:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/host':
+        specifier: workspace:*
+        version: link:../../foundation/host
+      hono:
+        specifier: 'catalog:'
+        version: 4.13.27
+
+  packages/services/mirror:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../../cluster/metadata
+      '@moldau/proto':
+        specifier: workspace:*
+        version: link:../../foundation/proto
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../../foundation/records
+
+  packages/services/registry:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/host':
+        specifier: workspace:*
+        version: link:../../foundation/host
+      '@moldau/http':
+        specifier: workspace:*
+        version: link:../http
+      '@moldau/registry-client':
+        specifier: workspace:*
+        version: link:../../libraries/registry-client
+      '@moldau/schemas':
+        specifier: workspace:*
+        version: link:../../libraries/schemas
+      hono:
+        specifier: 'catalog:'
+        version: 4.13.27
+    devDependencies:
+      '@moldau/testing':
+        specifier: workspace:*
+        version: link:../../libraries/testing
+
+  packages/tools/admin-plans:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../../cluster/metadata
+
+  packages/tools/cli:
+    dependencies:
+      '@moldau/admin-plans':
+        specifier: workspace:*
+        version: link:../admin-plans
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/chaos':
+        specifier: workspace:*
+        version: link:../../verification/chaos
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/connect':
+        specifier: workspace:*
+        version: link:../../services/connect
+      '@moldau/connectors':
+        specifier: workspace:*
+        version: link:../../services/connectors
+      '@moldau/console':
+        specifier: workspace:*
+        version: link:../../services/console
+      '@moldau/example':
+        specifier: workspace:*
+        version: link:../example
+      '@moldau/gateway':
+        specifier: workspace:*
+        version: link:../../services/gateway
+      '@moldau/host':
+        specifier: workspace:*
+        version: link:../../foundation/host
+      '@moldau/http':
+        specifier: workspace:*
+        version: link:../../services/http
+      '@moldau/local-cluster':
+        specifier: workspace:*
+        version: link:../local-cluster
+      '@moldau/log':
+        specifier: workspace:*
+        version: link:../../cluster/log
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../../cluster/metadata
+      '@moldau/mirror':
+        specifier: workspace:*
+        version: link:../../services/mirror
+      '@moldau/proto':
+        specifier: workspace:*
+        version: link:../../foundation/proto
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../../foundation/records
+      '@moldau/registry':
+        specifier: workspace:*
+        version: link:../../services/registry
+      '@moldau/registry-client':
+        specifier: workspace:*
+        version: link:../../libraries/registry-client
+      '@moldau/schemas':
+        specifier: workspace:*
+        version: link:../../libraries/schemas
+      '@moldau/server':
+        specifier: workspace:*
+        version: link:../../cluster/server
+      '@moldau/streams':
+        specifier: workspace:*
+        version: link:../../libraries/streams
+      commander:
+        specifier: 'catalog:'
+        version: 14.0.3
+      nanotar:
+        specifier: 'catalog:'
+        version: 0.3.0
+      picocolors:
+        specifier: 'catalog:'
+        version: 1.1.1
+
+  packages/tools/example:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/connect':
+        specifier: workspace:*
+        version: link:../../services/connect
+      '@moldau/connectors':
+        specifier: workspace:*
+        version: link:../../services/connectors
+      '@moldau/local-cluster':
+        specifier: workspace:*
+        version: link:../local-cluster
+      '@moldau/streams':
+        specifier: workspace:*
+        version: link:../../libraries/streams
+      picocolors:
+        specifier: 'catalog:'
+        version: 1.1.1
+
+  packages/tools/local-cluster:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/host':
+        specifier: workspace:*
+        version: link:../../foundation/host
+      '@moldau/server':
+        specifier: workspace:*
+        version: link:../../cluster/server
+      '@peculiar/x509':
+        specifier: 'catalog:'
+        version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
+      reflect-metadata:
+        specifier: 'catalog:'
+        version: 0.2.2
+
+  packages/verification/bench:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/host':
+        specifier: workspace:*
+        version: link:../../foundation/host
+      '@moldau/kafka-protocol':
+        specifier: workspace:*
+        version: link:../../foundation/kafka-protocol
+      '@moldau/local-cluster':
+        specifier: workspace:*
+        version: link:../../tools/local-cluster
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../../foundation/records
+      '@moldau/streams':
+        specifier: workspace:*
+        version: link:../../libraries/streams
+      '@moldau/testing':
+        specifier: workspace:*
+        version: link:../../libraries/testing
+      playwright-core:
+        specifier: 'catalog:'
+        version: 1.66.1
+
+  packages/verification/chaos:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/history':
+        specifier: workspace:*
+        version: link:../history
+      '@moldau/host':
+        specifier: workspace:*
+        version: link:../../foundation/host
+      '@moldau/local-cluster':
+        specifier: workspace:*
+        version: link:../../tools/local-cluster
+
+  packages/verification/history: {}
+
+  packages/verification/sim:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/broker':
+        specifier: workspace:*
+        version: link:../../cluster/broker
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/controller':
+        specifier: workspace:*
+        version: link:../../cluster/controller
+      '@moldau/history':
+        specifier: workspace:*
+        version: link:../history
+      '@moldau/kafka-protocol':
+        specifier: workspace:*
+        version: link:../../foundation/kafka-protocol
+      '@moldau/log':
+        specifier: workspace:*
+        version: link:../../cluster/log
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../../cluster/metadata
+      '@moldau/proto':
+        specifier: workspace:*
+        version: link:../../foundation/proto
+      '@moldau/raft':
+        specifier: workspace:*
+        version: link:../../cluster/raft
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../../foundation/records
       '@moldau/sim-host':
         specifier: workspace:*
         version: link:../sim-host
+    devDependencies:
+      '@moldau/mirror':
+        specifier: workspace:*
+        version: link:../../services/mirror
+
+  packages/verification/sim-host:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.0(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(vite@8.3.8(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
 
 packages:
 

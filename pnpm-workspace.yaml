@@ -1,6 +1,6 @@
 packages:
   - node
-  - packages/*
+  - packages/*/*
 
 # Every version stands once, here. A package of the workspace says "catalog:".
 catalog:

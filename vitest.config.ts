@@ -17,18 +17,18 @@ export default defineConfig({
       {
         test: {
           name: 'unit',
-          include: ['packages/*/test/**/*.test.ts', 'scripts/test/**/*.test.ts'],
+          include: ['packages/*/*/test/**/*.test.ts', 'scripts/test/**/*.test.ts'],
           exclude: ['**/*.sim.test.ts', '**/*.process.test.ts'],
           // None is about real time: this is for machines that do other things as well.
           testTimeout: 60_000,
           hookTimeout: 60_000,
         },
       },
-      { test: { name: 'sim', include: ['packages/*/test/**/*.sim.test.ts'], testTimeout: 300_000 } },
+      { test: { name: 'sim', include: ['packages/*/*/test/**/*.sim.test.ts'], testTimeout: 300_000 } },
       {
         test: {
           name: 'process',
-          include: ['{packages/*/test,scripts/test,test-e2e}/**/*.process.test.ts'],
+          include: ['{packages/*/*/test,scripts/test,test-e2e}/**/*.process.test.ts'],
           fileParallelism: false,
           env: NO_PROFILES,
           // After all others: a loaded machine would make their deadlines meaningless.

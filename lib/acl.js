@@ -1,7 +1,7 @@
 import { unreachable } from "./base.js";
 import { aclProblem, aclText } from "./replicas.js";
 import { EXIT, counted, itemErrors, parsePrincipal, parseResource, usageError } from "./cli.js";
-// packages/cli/src/commands/acl.ts
+// packages/tools/cli/src/commands/acl.ts
 const COLUMNS = [
 	{
 		header: "PRINCIPAL",

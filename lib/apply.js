@@ -3,10 +3,10 @@ import { aclProblem, aclText } from "./replicas.js";
 import { CliError, EXIT, OPERATION_FLAGS, counted, parsePrincipal, parseResource, usageError } from "./cli.js";
 import { readSecret, readSmallText } from "./cli-commands.js";
 import { Fields, parseJson } from "./fields.js";
-import { targetOf } from "./operations.js";
+import { targetOf } from "./admin-plans.js";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
-// packages/cli/src/input/declaration.ts
+// packages/tools/cli/src/input/declaration.ts
 const ITEMS_MAX = 1e3;
 const COUNT = {
 	min: 1,
@@ -63,7 +63,7 @@ function aclOf(fields, principal) {
 	if (problem !== void 0) throw usageError(`${principal}: ${problem}`);
 	return acl;
 }
-// packages/cli/src/commands/apply-plan.ts
+// packages/tools/cli/src/commands/apply-plan.ts
 const CLUSTER = {
 	type: "cluster",
 	name: ""
@@ -124,7 +124,7 @@ function without(acls, others) {
 	const excluded = new Set(others.map(aclText));
 	return acls.filter((acl) => !excluded.has(aclText(acl)));
 }
-// packages/cli/src/commands/apply.ts
+// packages/tools/cli/src/commands/apply.ts
 const CHANGES = {
 	kind: "ChangeList",
 	columns: [{

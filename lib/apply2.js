@@ -1,6 +1,6 @@
 import { present } from "./base.js";
 import { entriesIn, forEachName, listIn, readDefinitions, restClient, textIn } from "./cli-commands.js";
-// packages/cli/src/commands/connect/apply.ts
+// packages/tools/cli/src/commands/connect/apply.ts
 const HIDDEN = "[hidden]";
 const DIFFERENCES = {
 	kind: "ConnectorChangeList",

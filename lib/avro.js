@@ -1,7 +1,7 @@
 import { assert, unreachable, unscaledFromBytes, unscaledToBytes } from "./base.js";
 import { AvroSchema } from "./schemas.js";
 import { AVRO_LOGICAL, DataError, Extent, LOGICAL, arrayMapping, attributesOf, checkDepth, checkUnits, conformed, decimalBytes, decimalFromBytes, decimalSchema, defined, entriesMapping, entriesOf, factsOf, floatOf, ifMappable, inField, isList, isLogicalName, isMap, isStruct, mismatch, primitiveMapping, problemOf, read, schemaKey, stringifyJson, structMapping, textAttribute, timeKindOf, timeSchema, validName, withFacts, write } from "./connect-shared.js";
-// packages/connect/src/converters/registry/avro-mapping.ts
+// packages/services/connect/src/converters/registry/avro-mapping.ts
 const UNION = "io.confluent.connect.avro.Union";
 const UNNAMED = /^io\.confluent\.connect\.avro\.ConnectDefault\d*$/;
 const MAP_ENTRY = /^io\.confluent\.connect\.avro\.MapEntry\d*$/;
@@ -157,7 +157,7 @@ function unionMapping(union, extent) {
 		}
 	};
 }
-// packages/connect/src/converters/registry/avro-text.ts
+// packages/services/connect/src/converters/registry/avro-text.ts
 const NAMESPACE = "io.confluent.connect.avro";
 const PRECISION = 64;
 const TYPES = {
@@ -314,7 +314,7 @@ function logicalType(schema) {
 	const kind = timeKindOf(schema);
 	return kind === void 0 ? schema.parameters?.[AVRO_LOGICAL] : TIMES[kind];
 }
-// packages/connect/src/converters/registry/avro.ts
+// packages/services/connect/src/converters/registry/avro.ts
 function avroFormat(config) {
 	const style = {
 		scrubs: config["scrub.invalid.names"],

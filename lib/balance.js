@@ -1,7 +1,7 @@
-import { isMoving, partitionsByKey, planBalance, targetOf } from "./operations.js";
+import { isMoving, partitionsByKey, planBalance, targetOf } from "./admin-plans.js";
 import { EXIT, counted } from "./cli.js";
 import { describeAll, keyOf, runMoves, showPlan } from "./cli-commands.js";
-// packages/cli/src/commands/balance.ts
+// packages/tools/cli/src/commands/balance.ts
 async function balanceCluster(context, { rate }) {
 	const admin = await context.admin();
 	const cluster = await describeAll(context, admin);

@@ -1,4 +1,4 @@
-// packages/base/src/assert.ts
+// packages/foundation/base/src/assert.ts
 var InvariantError = class extends Error {
 	name = "InvariantError";
 };
@@ -15,7 +15,7 @@ function unreachable(value) {
 function describe(state) {
 	return Object.entries(state).map(([name, value]) => `${name}=${typeof value === "object" ? JSON.stringify(value) : String(value)}`).join(" ");
 }
-// packages/base/src/address.ts
+// packages/foundation/base/src/address.ts
 const PORT_MAX = 65535;
 function parseAddress(address) {
 	const match = /^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$/.exec(address);
@@ -61,7 +61,7 @@ function isIpv6(text) {
 	const count = hex.length + (isMixed ? 2 : 0);
 	return halves.length === 2 ? count < 8 : count === 8;
 }
-// packages/base/src/bytes/reader.ts
+// packages/foundation/base/src/bytes/reader.ts
 var MalformedBytesError = class extends Error {
 	name = "MalformedBytesError";
 };
@@ -138,7 +138,7 @@ function safe(value) {
 function zigzagDecode(value) {
 	return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
 }
-// packages/base/src/bytes/base64.ts
+// packages/foundation/base/src/bytes/base64.ts
 const CHUNK_BYTES = 4096;
 function base64Encode(bytes) {
 	let binary = "";
@@ -152,7 +152,7 @@ function base64Decode(text) {
 	for (let index = 0; index < binary.length; index++) bytes[index] = binary.charCodeAt(index);
 	return bytes;
 }
-// packages/base/src/bytes/concat.ts
+// packages/foundation/base/src/bytes/concat.ts
 function concatBytes(parts) {
 	const whole = new Uint8Array(byteLength(parts));
 	let at = 0;
@@ -170,7 +170,7 @@ function bytesEqual(left, right) {
 	for (let index = 0; index < left.length; index++) if (left[index] !== right[index]) return false;
 	return true;
 }
-// packages/base/src/bytes/crc32c.ts
+// packages/foundation/base/src/bytes/crc32c.ts
 const POLYNOMIAL = 2197175160;
 const SLICES = 8;
 const TABLES = buildTables();
@@ -229,7 +229,7 @@ function entry(tables, slice, byte) {
 	return tables[slice * 256 + byte];
 }
 const pureChecksum = { crc32c };
-// packages/base/src/bytes/read-up-to.ts
+// packages/foundation/base/src/bytes/read-up-to.ts
 async function readUpTo(input, bytesMax) {
 	const chunks = [];
 	let bytes = 0;
@@ -240,14 +240,14 @@ async function readUpTo(input, bytesMax) {
 	}
 	return concatBytes(chunks);
 }
-// packages/base/src/bytes/release.ts
+// packages/foundation/base/src/bytes/release.ts
 const RELEASE_BYTES_MIN = 16384;
 function release(bytes) {
 	const { buffer } = bytes;
 	if (bytes.length !== buffer.byteLength || buffer.byteLength < RELEASE_BYTES_MIN) return;
 	if (buffer instanceof ArrayBuffer) buffer.transfer(0);
 }
-// packages/base/src/bytes/saved-text.ts
+// packages/foundation/base/src/bytes/saved-text.ts
 const BYTE_ORDER_MARKS = [
 	{
 		encoding: "utf-8",
@@ -286,7 +286,7 @@ function savedText(bytes) {
 function isLineEnd(byte) {
 	return byte === 10 || byte === 13;
 }
-// packages/base/src/bytes/utf8.ts
+// packages/foundation/base/src/bytes/utf8.ts
 const SHORT_LENGTH_MAX = 64;
 const ASCII_END = 128;
 const encoder = new TextEncoder();
@@ -314,7 +314,7 @@ function utf8Decode(bytes) {
 function utf8DecodeLossy(bytes) {
 	return lossyDecoder.decode(bytes);
 }
-// packages/base/src/bytes/writer.ts
+// packages/foundation/base/src/bytes/writer.ts
 const CAPACITY_INITIAL = 256;
 var ByteWriter = class {
 	#bytes;
@@ -405,7 +405,7 @@ function zigzagEncode(value) {
 	assert(Number.isSafeInteger(encoded), "a varint fits 53 bits", { value });
 	return encoded;
 }
-// packages/base/src/canonical-ip.ts
+// packages/foundation/base/src/canonical-ip.ts
 const MAPPED = "0:0:0:0:0:ffff:";
 function canonicalIp(address) {
 	if (!address.includes(":")) return address;
@@ -433,7 +433,7 @@ function groupsOf(text) {
 function peerHost(peer) {
 	return canonicalIp(peer.slice(0, peer.lastIndexOf(":")).replace(/^\[|%.*$|\]$/g, ""));
 }
-// packages/base/src/connection-limit.ts
+// packages/foundation/base/src/connection-limit.ts
 const CONNECTION_LIMITS = {
 	connectionsMax: 1e4,
 	connectionsPerAddressMax: 1e3
@@ -462,7 +462,7 @@ var ConnectionCount = class {
 		else this.#byAddress.delete(address);
 	}
 };
-// packages/base/src/decimal.ts
+// packages/foundation/base/src/decimal.ts
 const NUMBER_LENGTH_MAX = 1e3;
 const DECIMAL = /^([+-]?)(?=\.?\d)(\d*)(?:\.(\d*))?(?:[eE]([+-]?\d+))?$/;
 function parseDecimal(text) {
@@ -495,7 +495,7 @@ function unscaledFromBytes(bytes) {
 	for (const byte of bytes) hex += byte.toString(16).padStart(2, "0");
 	return BigInt.asIntN(bytes.length * 8, BigInt(hex));
 }
-// packages/base/src/deferred.ts
+// packages/foundation/base/src/deferred.ts
 function deferred() {
 	let resolve = () => void 0;
 	let reject = () => void 0;
@@ -508,7 +508,7 @@ function deferred() {
 		reject
 	};
 }
-// packages/base/src/duration.ts
+// packages/foundation/base/src/duration.ts
 const UNITS_MS = {
 	ms: 1,
 	s: 1e3,
@@ -521,7 +521,7 @@ function parseDurationMs(text) {
 	const unitMs = UNITS_MS[unit];
 	return unitMs === void 0 ? void 0 : Number(amount) * unitMs;
 }
-// packages/base/src/errors.ts
+// packages/foundation/base/src/errors.ts
 const ERROR_CODES = {
 	UNKNOWN_SERVER_ERROR: {
 		code: -1,
@@ -1045,7 +1045,7 @@ var RequestError = class extends Error {
 		return isRetriable(this.code);
 	}
 };
-// packages/base/src/get-or-create.ts
+// packages/foundation/base/src/get-or-create.ts
 function getOrCreate(map, key, create) {
 	let value = map.get(key);
 	if (value === void 0) {
@@ -1054,11 +1054,11 @@ function getOrCreate(map, key, create) {
 	}
 	return value;
 }
-// packages/base/src/ids.ts
+// packages/foundation/base/src/ids.ts
 function topicPartitionKey(topicId, partition) {
 	return `${topicId}:${partition}`;
 }
-// packages/base/src/iso-time.ts
+// packages/foundation/base/src/iso-time.ts
 const ISO_8601 = /^(\d{4})-(0[1-9]|1[0-2])(?:-(\d\d)(?:T([01]\d|2[0-3]):([0-5]\d)(?::([0-5]\d)(?:[.,](\d+))?)?(Z|[+-]\d\d(?::?\d\d)?)?)?)?$/;
 function parseIsoTime(text) {
 	const parts = ISO_8601.exec(text);
@@ -1087,7 +1087,7 @@ function zoneMinutes(zone) {
 	const minutes = Number(digits.slice(0, 2)) * 60 + Number(digits.slice(2));
 	return zone.startsWith("-") ? -minutes : minutes;
 }
-// packages/base/src/job-queue.ts
+// packages/foundation/base/src/job-queue.ts
 var JobQueue = class {
 	#runningMax;
 	#waiting = [];
@@ -1108,7 +1108,7 @@ var JobQueue = class {
 		}
 	}
 };
-// packages/base/src/metrics.ts
+// packages/foundation/base/src/metrics.ts
 function gauge(name, help, value, labels = {}) {
 	return {
 		name,
@@ -1127,15 +1127,15 @@ function counter(name, help, value, labels = {}) {
 		value
 	};
 }
-// packages/base/src/planted-bugs.ts
+// packages/foundation/base/src/planted-bugs.ts
 const NO_BUGS = /* @__PURE__ */ new Set();
-// packages/base/src/ports/compression.ts
+// packages/foundation/base/src/ports/compression.ts
 var ExpansionError = class extends MalformedBytesError {
 	constructor(bytesMax) {
 		super(`more than ${bytesMax} bytes when decompressed`);
 	}
 };
-// packages/base/src/ports/disk.ts
+// packages/foundation/base/src/ports/disk.ts
 var DiskError = class extends Error {
 	name = "DiskError";
 	code;
@@ -1149,7 +1149,7 @@ var DiskError = class extends Error {
 function isMissing(error) {
 	return error instanceof DiskError && error.code === "ENOENT";
 }
-// packages/base/src/ports/listen-error.ts
+// packages/foundation/base/src/ports/listen-error.ts
 const ADVICE = {
 	EADDRINUSE: "another process listens there: stop it, or choose another port",
 	EACCES: "this user may not listen there: choose a port from 1024 up",
@@ -1170,7 +1170,7 @@ var ListenError = class ListenError extends Error {
 		return new ListenError(address, KNOWN.find((code) => cause.message.includes(code)) ?? "EOTHER", { cause });
 	}
 };
-// packages/base/src/ports/random.ts
+// packages/foundation/base/src/ports/random.ts
 function randomInteger(random, start, end) {
 	assert(Number.isSafeInteger(start) && Number.isSafeInteger(end) && start < end, "a range is not empty", {
 		start,
@@ -1181,7 +1181,7 @@ function randomInteger(random, start, end) {
 function randomFraction(random) {
 	return random.uint32() / 2 ** 32;
 }
-// packages/base/src/ports/rpc.ts
+// packages/foundation/base/src/ports/rpc.ts
 var RpcError = class extends Error {
 	name = "RpcError";
 	code;
@@ -1196,11 +1196,11 @@ function unaryHandler(method, handle) {
 		handle
 	};
 }
-function encodeAnswer(method, answer) {
+function encodeAnswer(path, codec, answer) {
 	try {
-		return method.response.encode(answer);
+		return codec.encode(answer);
 	} catch (error) {
-		throw new Error(`the response of ${method.path} cannot be encoded`, { cause: error });
+		throw new Error(`the response of ${path} cannot be encoded`, { cause: error });
 	}
 }
 function streamHandler(method, open) {
@@ -1219,12 +1219,12 @@ function authorizationFailure(error) {
 		message: `the credentials are not available: ${error instanceof Error ? error.message : String(error)}`
 	};
 }
-// packages/base/src/principal.ts
+// packages/foundation/base/src/principal.ts
 const ANONYMOUS_PRINCIPAL = "User:ANONYMOUS";
 function userPrincipal(name) {
 	return `User:${name}`;
 }
-// packages/base/src/ports/rpc-admission.ts
+// packages/foundation/base/src/ports/rpc-admission.ts
 const CLIENT_SERVICES = "/moldau.api.";
 const LOGIN_EXPIRED = {
 	code: "broken",
@@ -1268,7 +1268,7 @@ function admitCall({ path, peer, authorization, tls }, { authenticate, onDenied 
 		message
 	}));
 }
-// packages/base/src/ports/timers.ts
+// packages/foundation/base/src/ports/timers.ts
 const DELAY_MS_MAX = 20736e5;
 function boundedDelayMs(delayMs) {
 	return Math.min(Math.ceil(delayMs), DELAY_MS_MAX);
@@ -1276,7 +1276,7 @@ function boundedDelayMs(delayMs) {
 function yieldToIo(timers) {
 	return new Promise((resolve) => timers.afterPoll(resolve));
 }
-// packages/base/src/printable.ts
+// packages/foundation/base/src/printable.ts
 const UNPRINTABLE = /[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
 function printable(text) {
 	return text.replace(UNPRINTABLE, escaped);
@@ -1287,7 +1287,7 @@ function printableLines(text) {
 function escaped(character) {
 	return character === "\n" ? "\\n" : `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
 }
-// packages/base/src/properties.ts
+// packages/foundation/base/src/properties.ts
 const CONTINUED = /(?<!\\)(?:\\\\)*\\$/;
 const NAME_AND_VALUE = /^((?:\\.|[^\\=: \t\f])*)[ \t\f]*[=:]?[ \t\f]*(.*)$/s;
 const ESCAPES = {
@@ -1329,7 +1329,7 @@ function unescaped(text, where) {
 		return letter === void 0 ? "" : ESCAPES[letter] ?? letter;
 	});
 }
-// packages/base/src/recently-used.ts
+// packages/foundation/base/src/recently-used.ts
 var RecentlyUsed = class {
 	#limits;
 	#entries = /* @__PURE__ */ new Map();
@@ -1372,7 +1372,7 @@ var RecentlyUsed = class {
 		this.#size = 0;
 	}
 };
-// packages/base/src/scram-keys.ts
+// packages/foundation/base/src/scram-keys.ts
 const CLIENT_KEY = utf8Encode("Client Key");
 const SERVER_KEY = utf8Encode("Server Key");
 const SCRAM_ITERATIONS_MIN = 4096;
@@ -1386,7 +1386,7 @@ function scramKeys(crypto, hash, saltedPassword) {
 		serverKey
 	};
 }
-// packages/base/src/uuid.ts
+// packages/foundation/base/src/uuid.ts
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const VALUES = Int8Array.from({ length: 128 }, (_, code) => ALPHABET.indexOf(String.fromCharCode(code)));
 const UUID_BYTES = 16;
@@ -1433,7 +1433,7 @@ function uuidToBytes(text) {
 function isUuid(text) {
 	return /^[\w-]{21}[AQgw]$/.test(text);
 }
-// packages/base/src/wrapping-numbers.ts
+// packages/foundation/base/src/wrapping-numbers.ts
 const BEFORE_WRAP = 3;
 var WrappingNumbers = class {
 	#end;

@@ -2,7 +2,7 @@ import { ANONYMOUS_PRINCIPAL, ByteReader, ByteWriter, ConnectionCount, DiskError
 import { AffectedTopics, AgeClock, CLUSTER_RESOURCE, DirectoryRefusedError, LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory, MetadataStore, REASSIGNMENT_RATE, SKIPPED_RECORDS, SUPPORTED_FEATURES, SnapshotLoader, Timeline, aclText, advanceImage, allowsCompaction, allowsDirectWrites, allowsServerAssignment, allowsShareGroups, allowsTransactions, allowsTuningConfigs, applyBatch, brokerDynamicConfig, brokersText, checkSetUp, clusterConfig, configProblem, configResourceKey, createsDeadLetterTopics, deadLetterTopicProblem, decidingAcl, decodeBatch, describeConfigs, describeNodeConfigs, diffImages, firstOf as firstOf$1, hasReplica, hasWriteAcl, inSyncMinimum, isActive, isCordoned, isInternalTopic, isLevelTooLow, isPrincipal, isReassigning, isReplicaOffline, isSecret, isSoleCopy, isThrottled, keptValue, listValue, mayRenewToken, meetsMinimum, ownGroupTimes, partitionOf as partitionOf$2, partitionProblems, quotaEntityKey, replicationFactor, scramKey, secondsText, selectAcls, shareGroupConfig, skippedOffsets, skippedRecordsValue, topicById, topicByName, topicConfig, topicConfigValue, topicMinInsyncZones, topicNameProblem, zoneShortage, zonesIn } from "./replicas.js";
 import { Accepted, AddPartitionsToTransactionResponse, AllocateProducerIdsRequest, AlterClientQuotasRequest, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionRequest, ApiService, ApiTable, BatchBuilder, BrokerInfo, ClusterProblem, CommitOffsetsResponse, CommitTransactionOffsetsResponse, CommittedOffset, ConfigChange, ConfigEntry, ConsumerGroupHeartbeatResponse, ControllerService, CoordinationService, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, CurrentLeader, DECOMPRESSED_BYTES_MAX, DEFAULT_LEVELS, DelegationTokenRecord, DeleteOffsetsResponse, DeleteRecordsResult, DeleteTopicsResponse, DescribeGroupResponse, DescribeTransactionResponse, DescribedResource, Diverging, EndTransactionResponse, EventCopies, FetchOffsetsResponse, FetchPush, FollowMetadataRequest, FollowerMessage, FrameSplitter, GroupMember, GrowTopic, HeartbeatRequest, Hello, InitProducerIdResponse, JoinGroupResponse, LagService, LeaveGroupResponse, ListGroupsResponse, ListOffsetsResult, ListShareStatesResponse, ListTransactionsResponse, LogDirInfo, MetadataResponse, MirrorApiService, MirroredResult, NewTopic, OpenShareStateResponse, PartitionInfo, ProduceItem, ProduceResult, Push, RESET_PRODUCER_ID, RecordCursor, RegisterBrokerRecord, RegisterBrokerRequest, Rejected, ReplicaReport, ReplicationService, ReportReplicasRequest, SCRAM_HASHES, ShareApiService, ShareCoordinationService, SharePush, StartAt, Subscribe, SyncGroupResponse, TimelineService, TopicInfo, ZERO_UUID, aclFilterFromKafka, aclFromKafka, aclOperationCodec, aclToKafka, addOffsetsToTxn, addPartitionsToTxn, addRaftVoter, alterClientQuotas, alterConfigs as alterConfigs$1, alterPartitionReassignments, alterReplicaLogDirs, alterShareGroupOffsets, alterUserScramCredentials, apiVersions, assignCreateTime, atOnce, batchBytesAt, batchCodecAt, batchEndOffset, batchMagicAt, codecOf, compress, compressionCodec, consumerGroupDescribe, consumerGroupHeartbeat, createAcls, createDelegationToken, createPartitions, createTopics, decodeAuthorization, decodeConsumerAssignment, decodeConsumerSubscription, decodeMarker, decodeOAuthBearer, decodePlain, decodeRequest, decodeScramClientFirst, decompress, decompressAtOnce, decompressedRecords, deleteAcls, deleteGroups, deleteRecords as deleteRecords$1, deleteShareGroupOffsets, deleteTopics, describeAcls, describeClientQuotas as describeClientQuotas$1, describeCluster, describeConfigs as describeConfigs$1, describeDelegationToken, describeGroups, describeLogDirs, describeProducers as describeProducers$1, describeQuorum, describeShareGroupOffsets, describeTopicPartitions, describeTransactions, describeUserScramCredentials, electLeaders, encodeApiVersionsFallback, encodeBareFrame, encodeConsumerAssignment, encodeConsumerSubscription, encodeResponse, encodeScramServerFirst, endTxn, expireDelegationToken, fetch, findCoordinator, heartbeat, inSteps, incrementalAlterConfigs, initProducerId, isAppendTime, isControl, isTransactional, joinGroup, leaveGroup, listConfigResources, listGroups, listOffsets, listPartitionReassignments, listTransactions, metadata, offsetCommit, offsetDelete, offsetFetch, offsetForLeaderEpoch, openRequest, parseBatchHeader, partForKafka, produce as produce$1, producedBatches, producerResetBatch, readBatchRecords, readRecords, recordBatches, recordCountMax, regularRecords, removeRaftVoter, renewDelegationToken, saslAuthenticate, saslHandshake, sequenceAfter, shareAcknowledge, shareFetch, shareGroupDescribe, shareGroupHeartbeat, splitBatches, storedValue, syncGroup, txnOffsetCommit, unregisterBroker, updateFeatures, validateBatches, verifyScram, walkRecords, withAppendTime, withRecords, writeTxnMarkers } from "./core.js";
 import { RE2JS, RE2JSException } from "re2js";
-// packages/broker/src/audit/audit-log.ts
+// packages/cluster/broker/src/audit/audit-log.ts
 const DENIED_PER_SECOND_MAX = 100;
 const DENIED_PER_PRINCIPAL_MAX = 20;
 const TEXT_LENGTH_MAX = 1200;
@@ -68,7 +68,7 @@ function newSecond(startMs) {
 function cut(text) {
 	return text.length <= TEXT_LENGTH_MAX ? text : `${text.slice(0, TEXT_LENGTH_MAX)}…`;
 }
-// packages/broker/src/authentication/authentication-settings.ts
+// packages/cluster/broker/src/authentication/authentication-settings.ts
 const AUTHENTICATION_SETTINGS_DEFAULT = {
 	messageBytesMax: 65536,
 	timeoutMs: 1e4,
@@ -81,7 +81,7 @@ const AUTHENTICATION_SETTINGS_DEFAULT = {
 	tokenPeriodMs: 864e5,
 	tokenLifetimeMsMax: 6048e5
 };
-// packages/broker/src/authentication/decoy-credentials.ts
+// packages/cluster/broker/src/authentication/decoy-credentials.ts
 const BASE_36 = utf8Encode("0123456789abcdefghijklmnopqrstuvwxyz");
 const BLOCK_BYTES = 64;
 const SHAPE_DEFAULT = {
@@ -129,7 +129,7 @@ function shapesOf(credentials, of) {
 	}
 	return [...shapes].sort(([left], [right]) => left < right ? -1 : 1).map(([, shape]) => shape);
 }
-// packages/broker/src/authentication/credentials.ts
+// packages/cluster/broker/src/authentication/credentials.ts
 const WRONG = {
 	kind: "refused",
 	reason: "the user name or the password is wrong"
@@ -240,7 +240,7 @@ var Credentials = class {
 		};
 	}
 };
-// packages/broker/src/backoff.ts
+// packages/cluster/broker/src/backoff.ts
 var Backoff = class {
 	#random;
 	#msMin;
@@ -264,7 +264,7 @@ var Backoff = class {
 function pause(timers, ms) {
 	return new Promise((resolve) => timers.after(ms, resolve));
 }
-// packages/broker/src/quotas/idle-table.ts
+// packages/cluster/broker/src/quotas/idle-table.ts
 var IdleTable = class {
 	#bounds;
 	#entries = /* @__PURE__ */ new Map();
@@ -301,7 +301,7 @@ var IdleTable = class {
 		}
 	}
 };
-// packages/broker/src/authentication/lockout.ts
+// packages/cluster/broker/src/authentication/lockout.ts
 const LOCKOUT_WAIT_MS_MAX = 5e3;
 const FAILURES_FREE = 5;
 const ADDRESS_SHARE = .1;
@@ -338,7 +338,7 @@ function accounts({ host, name }) {
 		share: 1
 	}];
 }
-// packages/broker/src/authentication/login-gate.ts
+// packages/cluster/broker/src/authentication/login-gate.ts
 const NAME_LENGTH_MAX$1 = 255;
 const LOCKED = {
 	kind: "postponed",
@@ -442,7 +442,7 @@ function malformed(error) {
 		reason: error.message
 	};
 }
-// packages/broker/src/authentication/token-secret.ts
+// packages/cluster/broker/src/authentication/token-secret.ts
 var TokenSecret = class {
 	#crypto;
 	#key;
@@ -462,7 +462,7 @@ var TokenSecret = class {
 		}
 	}
 };
-// packages/broker/src/authentication/authentication.ts
+// packages/cluster/broker/src/authentication/authentication.ts
 function createAuthentication(ports, given, broker) {
 	const settings = {
 		...AUTHENTICATION_SETTINGS_DEFAULT,
@@ -480,7 +480,7 @@ function createAuthentication(ports, given, broker) {
 		tokenSecret
 	};
 }
-// packages/broker/src/authorization/permissions.ts
+// packages/cluster/broker/src/authorization/permissions.ts
 const PERMISSIONS = {
 	produce: {
 		operation: "write",
@@ -712,7 +712,7 @@ const DENIAL_CODES = {
 	"delegation-token": "DELEGATION_TOKEN_AUTHORIZATION_FAILED",
 	user: "DELEGATION_TOKEN_AUTHORIZATION_FAILED"
 };
-// packages/broker/src/authorization/access.ts
+// packages/cluster/broker/src/authorization/access.ts
 const NOT_CURRENT = {
 	code: "NOT_LEADER_OR_FOLLOWER",
 	message: "this broker does not have the current ACLs yet; try again, or use another broker"
@@ -822,7 +822,7 @@ function subjectOf({ principal, peer }) {
 		key: `${host} ${principal}`
 	};
 }
-// packages/broker/src/authorization/policy.ts
+// packages/cluster/broker/src/authorization/policy.ts
 const DECISIONS_MAX = 5e4;
 const NAME_LENGTH_MAX = 255;
 var Policy = class {
@@ -903,7 +903,7 @@ var Policy = class {
 		return names;
 	}
 };
-// packages/broker/src/authorization/authorizer.ts
+// packages/cluster/broker/src/authorization/authorizer.ts
 var Authorizer = class {
 	audit;
 	image;
@@ -935,7 +935,7 @@ var Authorizer = class {
 		return new Access(this, caller, isRestricted);
 	}
 };
-// packages/broker/src/broker-health.ts
+// packages/cluster/broker/src/broker-health.ts
 function brokerHealth(of) {
 	const { brokerEpoch, fenced, isActive, offlineDirectories } = of;
 	const { image, lag, refusal } = of.observer;
@@ -963,7 +963,7 @@ function brokerHealth(of) {
 		}
 	];
 }
-// packages/broker/src/service/leadership.ts
+// packages/cluster/broker/src/service/leadership.ts
 const OWN_DISK_WAIT_MS = 5e3;
 const NOT_HEARD = "this broker has not heard from the controllers since it started; try again, or use another broker";
 function checkCurrent(isCurrent) {
@@ -1081,7 +1081,7 @@ async function firstTime({ preparation }, batch, header, from) {
 	});
 	return found;
 }
-// packages/broker/src/lag/lag-metrics.ts
+// packages/cluster/broker/src/lag/lag-metrics.ts
 function* lagSamples(groups, { unknown, wallMs }) {
 	yield gauge("moldau_consumergroup_lag_unknown_offsets", "Committed offsets whose lag in records or seconds was not found", unknown);
 	for (const { groupId: consumergroup, members, topics } of groups) {
@@ -1125,7 +1125,7 @@ function ageSeconds({ timestampMs }, wallMs) {
 	if (timestampMs === -1) return void 0;
 	return timestampMs === -2 ? 0 : Math.max(0, Math.round(wallMs - timestampMs)) / 1e3;
 }
-// packages/broker/src/partition-metrics.ts
+// packages/cluster/broker/src/partition-metrics.ts
 function* partitionSamples(partitions) {
 	for (const partition of partitions) {
 		if (!isLedHere(partition)) continue;
@@ -1151,7 +1151,7 @@ function isAtMinimum({ isr, state, minimum }) {
 	const without = (lost) => isr.filter((id) => id !== lost);
 	return meetsMinimum(isr, state, minimum) && isr.some((id) => !meetsMinimum(without(id), state, minimum));
 }
-// packages/broker/src/broker-metrics.ts
+// packages/cluster/broker/src/broker-metrics.ts
 function* brokerSamples(of) {
 	const { replicas, counters } = of;
 	const led = [...replicas.led()];
@@ -1223,7 +1223,7 @@ function isrSize(partition) {
 function count(partitions, is) {
 	return partitions.reduce((sum, partition) => sum + (is(partition) ? 1 : 0), 0);
 }
-// packages/broker/src/controller-link/controller-requests.ts
+// packages/cluster/broker/src/controller-link/controller-requests.ts
 const ANSWER_TIMEOUT_MS = 1e4;
 const APPLY_WAIT_MS = 1e3;
 async function askController({ link }, method, request, timeoutMs = ANSWER_TIMEOUT_MS) {
@@ -1242,7 +1242,7 @@ async function changeMetadata(access, method, request, timeoutMs) {
 	await access.observer.awaitOffset(response.metadataOffset, APPLY_WAIT_MS);
 	return response;
 }
-// packages/broker/src/controller-link/isr-proposer.ts
+// packages/cluster/broker/src/controller-link/isr-proposer.ts
 const REQUEST_TIMEOUT_MS$1 = 1500;
 const RETRY_MS_MIN$6 = 20;
 const RETRY_MS_MAX$6 = 500;
@@ -1353,7 +1353,7 @@ function toItem({ partition, proposal }) {
 		}))
 	};
 }
-// packages/broker/src/controller-link/metadata-observer.ts
+// packages/cluster/broker/src/controller-link/metadata-observer.ts
 const WINDOW_BYTES = 8388608;
 const ENTRY_BYTES = 64;
 const SILENCE_MS_MAX = 3e3;
@@ -1613,7 +1613,7 @@ var MetadataObserver = class {
 		wait.done(reached);
 	}
 };
-// packages/broker/src/controller-link/registration.ts
+// packages/cluster/broker/src/controller-link/registration.ts
 const HEARTBEAT_MS_MAX = 500;
 const HEARTBEAT_MS_MIN = 50;
 const HEARTBEAT_MS_FIRST = 100;
@@ -1824,7 +1824,7 @@ var HeartbeatSession = class {
 		this.#context.ended(end);
 	}
 };
-// packages/broker/src/controller-link/replica-reports.ts
+// packages/cluster/broker/src/controller-link/replica-reports.ts
 const REPORT_TIMEOUT_MS = 5e3;
 const RETRY_MS_MIN$3 = 50;
 const RETRY_MS_MAX$3 = 2e3;
@@ -1898,7 +1898,7 @@ var ReplicaReports = class {
 		}
 	}
 };
-// packages/broker/src/coordinator/broker-channels.ts
+// packages/cluster/broker/src/coordinator/broker-channels.ts
 const IDENTIFY_EVERY_MS = 5e3;
 function identifyHandler(brokerId) {
 	return unaryHandler(CoordinationService.identify, async () => ({ brokerId }));
@@ -1959,7 +1959,7 @@ var BrokerChannels = class {
 		}
 	}
 };
-// packages/broker/src/coordinator/coordinator-outage.ts
+// packages/cluster/broker/src/coordinator/coordinator-outage.ts
 function remedyOf({ topic, partition, offsets }) {
 	if (offsets.length === 0) return "restart the broker, so that the partition is loaded again";
 	return `to go on without this state, add ${skippedRecordsValue({
@@ -1983,7 +1983,7 @@ function outageProblem(nodeId, outage) {
 		partitionCount: 1
 	});
 }
-// packages/broker/src/coordinator/internal-topic.ts
+// packages/cluster/broker/src/coordinator/internal-topic.ts
 const CREATE_TIMEOUT_MS = 5e3;
 function partitionForKey(key, partitions) {
 	let hash = 0;
@@ -2067,7 +2067,7 @@ var InternalTopic = class {
 		};
 	}
 };
-// packages/broker/src/durations.ts
+// packages/cluster/broker/src/durations.ts
 const FIRST_MS = .125;
 const BUCKETS_PER_DOUBLING = 8;
 const BOUNDED_BUCKETS = 177;
@@ -2147,7 +2147,7 @@ var Durations = class {
 function boundMs(bucket) {
 	return FIRST_MS * 2 ** (bucket / BUCKETS_PER_DOUBLING);
 }
-// packages/broker/src/counters.ts
+// packages/cluster/broker/src/counters.ts
 var BrokerCounters = class {
 	isrShrinks = 0;
 	isrExpands = 0;
@@ -2169,7 +2169,7 @@ var TopicCounters = class {
 	failedProduceRequests = 0;
 	failedFetchRequests = 0;
 };
-// packages/broker/src/directories/data-directories.ts
+// packages/cluster/broker/src/directories/data-directories.ts
 var DataDirectories = class DataDirectories {
 	#logger;
 	#roster;
@@ -2402,7 +2402,7 @@ function reasonOf(error) {
 	if (isFull(error)) return "its disk is full";
 	return error instanceof Error ? error.message : String(error);
 }
-// packages/broker/src/coordinator/record-fields.ts
+// packages/cluster/broker/src/coordinator/record-fields.ts
 const STRING_BYTES_MAX = 32767;
 function string(writer, text) {
 	if (text === null) return writer.int16(-1);
@@ -2438,7 +2438,7 @@ function readUnsigned(reader) {
 	}
 	throw new MalformedBytesError("a length has more than 28 bits");
 }
-// packages/broker/src/coordinator/shards.ts
+// packages/cluster/broker/src/coordinator/shards.ts
 var Shards = class {
 	#topic;
 	#open;
@@ -2500,7 +2500,7 @@ var Shards = class {
 function isSameSet(one, other) {
 	return one.size === other.size && [...one].every((offset) => other.has(offset));
 }
-// packages/broker/src/coordinator/transaction-partitions.ts
+// packages/cluster/broker/src/coordinator/transaction-partitions.ts
 async function joinTransaction(coordinators, { topicId, partition, log }, transaction) {
 	const joinedAfter = log.lastMarkerEnd(transaction.producerId);
 	const error = await coordinators.add({
@@ -2517,7 +2517,7 @@ function beginsUnjoined({ bugs }, { log }, header, joinedAfter) {
 	if (!log.beginsTransaction(header) || joinedAfter === log.lastMarkerEnd(header.producerId)) return false;
 	return !bugs.has("transaction-without-verification");
 }
-// packages/broker/src/groups/group-counters.ts
+// packages/cluster/broker/src/groups/group-counters.ts
 var GroupCounters = class {
 	rebalances = 0;
 	targetAssignments = 0;
@@ -2527,7 +2527,7 @@ var GroupCounters = class {
 	loads = 0;
 	loadMs = 0;
 };
-// packages/broker/src/groups/group-metrics.ts
+// packages/cluster/broker/src/groups/group-metrics.ts
 const STATES$2 = /* @__PURE__ */ new Map([
 	["Empty", "empty"],
 	["PreparingRebalance", "preparingrebalance"],
@@ -2583,7 +2583,7 @@ function* groupSamples(shards, counters) {
 	yield counter(`${metrics}_partition_load_total`, "Loads of partitions of the offsets topic", counters.loads);
 	yield counter(`${metrics}_partition_load_seconds_total`, "Total time of these loads", counters.loadMs / 1e3);
 }
-// packages/broker/src/groups/group-progress.ts
+// packages/cluster/broker/src/groups/group-progress.ts
 function* groupProgress(shards) {
 	for (const shard of shards) {
 		const modern = [...shard.modern.groups].flatMap(([groupId, { type }]) => type === "consumer" ? [groupId] : []);
@@ -2615,7 +2615,7 @@ function committed(offsets) {
 	}
 	return found;
 }
-// packages/broker/src/groups/group-settings.ts
+// packages/cluster/broker/src/groups/group-settings.ts
 const GROUP_SETTINGS_DEFAULT = {
 	sessionTimeoutMsMin: 6e3,
 	sessionTimeoutMsMax: 18e5,
@@ -2641,7 +2641,7 @@ const GROUP_SETTINGS_DEFAULT = {
 	topicSegmentBytes: 16777216,
 	trimBytesMin: 4194304
 };
-// packages/broker/src/coordinator/coordinator-log.ts
+// packages/cluster/broker/src/coordinator/coordinator-log.ts
 const APPEND_BYTES_MAX = 12582912;
 const WAITING_BYTES_MAX = 33554432;
 const RELOAD_MS = 1e3;
@@ -3076,7 +3076,7 @@ function ifReadable(read) {
 		if (!(error instanceof MalformedBytesError)) throw error;
 	}
 }
-// packages/broker/src/groups/group-types.ts
+// packages/cluster/broker/src/groups/group-types.ts
 function membersText([first, ...others]) {
 	return others.length === 0 ? `member ${first}` : `member ${first} and ${others.length} more`;
 }
@@ -3101,7 +3101,7 @@ function refusedSync(error) {
 		assignment: NO_BYTES
 	};
 }
-// packages/broker/src/groups/group-roster.ts
+// packages/cluster/broker/src/groups/group-roster.ts
 var GroupRoster = class {
 	#members = /* @__PURE__ */ new Map();
 	#static = /* @__PURE__ */ new Map();
@@ -3247,7 +3247,7 @@ var GroupRoster = class {
 function metadataIn(member, protocol) {
 	return member.protocols.find(({ name }) => name === protocol)?.metadata ?? NO_BYTES;
 }
-// packages/broker/src/groups/group-body.ts
+// packages/cluster/broker/src/groups/group-body.ts
 const NEVER$2 = Number.POSITIVE_INFINITY;
 var GroupBody = class {
 	roster = new GroupRoster();
@@ -3384,7 +3384,7 @@ var GroupBody = class {
 function isJudged(member) {
 	return member.isNew || member.joinTicket === void 0 && member.syncTicket === void 0;
 }
-// packages/broker/src/groups/member-bytes.ts
+// packages/cluster/broker/src/groups/member-bytes.ts
 const CONSUMER$2 = "consumer";
 const EMPTY_CONSUMER_ASSIGNMENT = encodeConsumerAssignment(0, {
 	assignedPartitions: [],
@@ -3417,7 +3417,7 @@ function subscriptionChange(protocolType, metadata) {
 		return;
 	}
 }
-// packages/broker/src/groups/group-joining.ts
+// packages/cluster/broker/src/groups/group-joining.ts
 const NEW_MEMBER_JOIN_MS = 3e5;
 const PROTOCOLS_PER_MEMBER_MAX = 64;
 var GroupJoining = class {
@@ -3588,12 +3588,12 @@ function withoutRepetition(protocols) {
 function bytesOf$1(protocols) {
 	return protocols.reduce((sum, { metadata }) => sum + metadata.length, 0);
 }
-// packages/broker/src/groups/generation.ts
+// packages/cluster/broker/src/groups/generation.ts
 const GENERATION_MAX = 2 ** 31 - 1;
 function nextGeneration(generation) {
 	return generation === GENERATION_MAX ? 1 : generation + 1;
 }
-// packages/broker/src/groups/group-rebalance.ts
+// packages/cluster/broker/src/groups/group-rebalance.ts
 const NEVER$1 = Number.POSITIVE_INFINITY;
 var GroupRebalance = class {
 	#body;
@@ -3773,7 +3773,7 @@ var GroupRebalance = class {
 		return longestMs;
 	}
 };
-// packages/broker/src/groups/group.ts
+// packages/cluster/broker/src/groups/group.ts
 var Group = class Group {
 	#body = new GroupBody();
 	#rebalance;
@@ -3933,7 +3933,7 @@ var Group = class Group {
 		this.#rebalance.prepare(now, `member ${member.memberId} ${memberId === "" ? "was removed by its instance id" : "left"}`);
 	}
 };
-// packages/broker/src/groups/group-offsets.ts
+// packages/cluster/broker/src/groups/group-offsets.ts
 var GroupOffsets = class {
 	#topics = /* @__PURE__ */ new Map();
 	#transactions = /* @__PURE__ */ new Map();
@@ -4074,7 +4074,7 @@ var GroupOffsets = class {
 		if (partitions?.size === 0) this.#topics.delete(topic);
 	}
 };
-// packages/broker/src/groups/modern/modern-records.ts
+// packages/cluster/broker/src/groups/modern/modern-records.ts
 const KEYS$2 = {
 	consumer: {
 		epoch: 3,
@@ -4315,7 +4315,7 @@ function toAssignment(topics) {
 	}
 	return assignment;
 }
-// packages/broker/src/groups/records.ts
+// packages/cluster/broker/src/groups/records.ts
 const KEY_OFFSET = 1;
 const KEY_GROUP = 2;
 const OFFSET_EXPIRING = 1;
@@ -4470,7 +4470,7 @@ function decodeMember(reader, version) {
 		assignment: new Uint8Array(reader.bytes(reader.int32()))
 	};
 }
-// packages/broker/src/groups/group-trim.ts
+// packages/cluster/broker/src/groups/group-trim.ts
 const SLICE_BYTES = 131072;
 const RECORDS_PER_BATCH = 1e3;
 const GROWTH = 3;
@@ -4557,7 +4557,7 @@ var GroupTrim = class {
 		return this.#shard.write(records, () => void 0);
 	}
 };
-// packages/broker/src/groups/modern/assignment.ts
+// packages/cluster/broker/src/groups/modern/assignment.ts
 const NO_PARTITIONS$1 = /* @__PURE__ */ new Map();
 function filterAssignment(assignment, keeps) {
 	const kept = /* @__PURE__ */ new Map();
@@ -4602,7 +4602,7 @@ function assignmentSize(assignment) {
 	for (const partitions of assignment.values()) size += partitions.length;
 	return size;
 }
-// packages/broker/src/groups/modern/reconciliation.ts
+// packages/cluster/broker/src/groups/modern/reconciliation.ts
 const NOTHING_ASSIGNED = {
 	epoch: 0,
 	previousEpoch: 0,
@@ -4643,7 +4643,7 @@ function changed$1(current, next) {
 		previousEpoch: next.epoch === current.epoch ? current.previousEpoch : current.epoch
 	};
 }
-// packages/broker/src/groups/modern/classic-members.ts
+// packages/cluster/broker/src/groups/modern/classic-members.ts
 const CONSUMER$1 = "consumer";
 function joinClassic(group, topics, join, sizeMax) {
 	const { stored } = group;
@@ -4794,7 +4794,7 @@ function memberFault({ stored }, from) {
 	if (named !== memberId) return "FENCED_INSTANCE_ID";
 	return generation === stored.current(memberId).epoch ? void 0 : "ILLEGAL_GENERATION";
 }
-// packages/broker/src/groups/modern/migration.ts
+// packages/cluster/broker/src/groups/modern/migration.ts
 function upgradeRecords(groupId, group, topics) {
 	const of = {
 		kind: "modern",
@@ -4904,7 +4904,7 @@ function assignmentOf(bytes, topics) {
 		return;
 	}
 }
-// packages/broker/src/groups/modern/spread.ts
+// packages/cluster/broker/src/groups/modern/spread.ts
 function spread({ owners, subscribers, loads }) {
 	const owned = new Int32Array(loads.length);
 	for (const owner of owners) if (owner >= 0) owned[owner] = at(owned, owner) + 1;
@@ -4960,7 +4960,7 @@ function handOut(owners, subscribers, room) {
 function at(array, index) {
 	return array[index] ?? 0;
 }
-// packages/broker/src/groups/modern/assignors.ts
+// packages/cluster/broker/src/groups/modern/assignors.ts
 const ROUNDS_MAX = 8;
 const uniformAssignor = (members, partitions) => {
 	const topics = topicsOf(members, partitions);
@@ -5100,7 +5100,7 @@ function give(assignment, topicId, partition) {
 	if (others === void 0) assignment.set(topicId, [partition]);
 	else others.push(partition);
 }
-// packages/broker/src/groups/modern/group-draft.ts
+// packages/cluster/broker/src/groups/modern/group-draft.ts
 const CONSUMER_ASSIGNORS = /* @__PURE__ */ new Map([["uniform", uniformAssignor], ["range", rangeAssignor]]);
 var GroupDraft = class {
 	records = [];
@@ -5605,7 +5605,7 @@ const MEMBER_FIELDS = [
 	"rebalanceTimeoutMs",
 	"assignor"
 ];
-// packages/broker/src/groups/modern/modern-state.ts
+// packages/cluster/broker/src/groups/modern/modern-state.ts
 var ModernState = class {
 	type;
 	groupId;
@@ -5733,7 +5733,7 @@ var ModernState = class {
 		}
 	}
 };
-// packages/broker/src/groups/modern/modern-groups.ts
+// packages/cluster/broker/src/groups/modern/modern-groups.ts
 const REFRESHES_PER_SWEEP = 100;
 var ModernGroups = class {
 	groups = /* @__PURE__ */ new Map();
@@ -6001,7 +6001,7 @@ function causeOf({ stored }, { memberId, instanceId, epoch }) {
 	return `member ${memberId} ${stored.members.has(memberId) || instanceId !== null && stored.staticMember(instanceId) !== void 0 ? "changed its subscription or its assignor" : "joined"}`;
 }
 function ignored$1() {}
-// packages/broker/src/groups/group-shard.ts
+// packages/cluster/broker/src/groups/group-shard.ts
 const DELETIONS_PER_BATCH$1 = 1e3;
 const TIME_NOTES_PER_RETENTION = 100;
 const BLANK_MS_MAX = 36e5;
@@ -6464,7 +6464,7 @@ function expiryRule(group) {
 	};
 }
 function ignored() {}
-// packages/broker/src/groups/modern/heartbeat-checks.ts
+// packages/cluster/broker/src/groups/modern/heartbeat-checks.ts
 const MEMBER_TEXT_LENGTH_MAX = 1024;
 const SUBSCRIPTION_LENGTH_MAX = 262144;
 function heartbeatFault(type, request, { needsMemberId }) {
@@ -6501,7 +6501,7 @@ function joinFault(type, request) {
 function invalid(message) {
 	return refuse("INVALID_REQUEST", message);
 }
-// packages/broker/src/groups/modern/member-times.ts
+// packages/cluster/broker/src/groups/modern/member-times.ts
 function memberTimes(image, settings, { type, groupId }) {
 	const own = ownGroupTimes(image, groupId, type);
 	const sessionTimeoutMs = own.sessionTimeoutMs ?? settings[`${type}SessionTimeoutMs`];
@@ -6511,7 +6511,7 @@ function memberTimes(image, settings, { type, groupId }) {
 		heartbeatIntervalMs: Math.min(heartbeatIntervalMs, Math.floor(sessionTimeoutMs / 3))
 	};
 }
-// packages/broker/src/groups/modern/modern-description.ts
+// packages/cluster/broker/src/groups/modern/modern-description.ts
 function describeModern({ type, state, stored }, topics) {
 	const named = (assignment) => {
 		return [...assignment].flatMap(([topicId, partitions]) => {
@@ -6539,7 +6539,7 @@ function describeModern({ type, state, stored }, topics) {
 		})
 	};
 }
-// packages/broker/src/coordinator/name-pattern.ts
+// packages/cluster/broker/src/coordinator/name-pattern.ts
 const PATTERN_LENGTH_MAX = 1024;
 const PATTERN_INSTRUCTIONS_MAX = 2e3;
 var PatternError = class extends Error {
@@ -6559,7 +6559,7 @@ function compile$1(pattern) {
 		throw new PatternError(`The regular expression is not valid: ${error.message}`, { cause: error });
 	}
 }
-// packages/broker/src/groups/modern/topic-patterns.ts
+// packages/cluster/broker/src/groups/modern/topic-patterns.ts
 const PATTERNS_KEPT_MAX = 1e3;
 const CREATED_MAX = 1e4;
 var TopicPatterns = class {
@@ -6620,7 +6620,7 @@ function compile(pattern) {
 		throw error;
 	}
 }
-// packages/broker/src/groups/group-coordinator.ts
+// packages/cluster/broker/src/groups/group-coordinator.ts
 const GROUP_ID_LENGTH_MAX$1 = 4096;
 const CLIENT_ID_LENGTH_MAX = 255;
 const INSTANCE_ID_LENGTH_MAX = 1024;
@@ -7033,7 +7033,7 @@ function memberUuid(bytes) {
 		hex.slice(20)
 	].join("-");
 }
-// packages/broker/src/groups/offsets-topic.ts
+// packages/cluster/broker/src/groups/offsets-topic.ts
 const OFFSETS_TOPIC = "__consumer_offsets";
 function offsetsTopic(settings, features) {
 	return {
@@ -7052,7 +7052,7 @@ function offsetsTopic(settings, features) {
 		}
 	};
 }
-// packages/broker/src/authentication/bearer-token.ts
+// packages/cluster/broker/src/authentication/bearer-token.ts
 async function checkBearerToken({ tokenVerifier }, { token, authorizationId = "" }) {
 	assert(tokenVerifier !== void 0, "a listener with OAUTHBEARER has a token verifier");
 	const verdict = await tokenVerifier.verify(token);
@@ -7079,7 +7079,7 @@ async function checkBearerToken({ tokenVerifier }, { token, authorizationId = ""
 		}
 	};
 }
-// packages/broker/src/authentication/identity.ts
+// packages/cluster/broker/src/authentication/identity.ts
 function sessionMs({ expiryTimestampMs }, { sessionMsMax }, wallMs) {
 	const leftMs = Math.max(1, Math.floor(expiryTimestampMs - wallMs));
 	return sessionMsMax === 0 ? leftMs : Math.min(leftMs, sessionMsMax);
@@ -7087,7 +7087,7 @@ function sessionMs({ expiryTimestampMs }, { sessionMsMax }, wallMs) {
 function failureText({ kind, reason }) {
 	return kind === "refused" ? `Authentication failed: ${reason}` : `The login must be tried again later: ${reason}`;
 }
-// packages/broker/src/grpc/call-logins.ts
+// packages/cluster/broker/src/grpc/call-logins.ts
 const CONNECTIONS_MAX = 1e4;
 const KEPT_MS = 3e5;
 const DIGEST_KEY_BYTES = 32;
@@ -7175,11 +7175,11 @@ var CallLogins = class {
 		return gate.refuse(peer, `the listener accepts only ${mechanisms.join(", ")}`);
 	}
 };
-// packages/broker/src/service/check-count.ts
+// packages/cluster/broker/src/service/check-count.ts
 function checkCount$1(count, most, what) {
 	if (count > most) throw new RequestError("INVALID_REQUEST", `at most ${most} ${what} are allowed at once, not ${count}`);
 }
-// packages/broker/src/authorization/config-access.ts
+// packages/cluster/broker/src/authorization/config-access.ts
 const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 function configRefusal(access, verb, { type, name }) {
 	if (type === "topic") return access.refusal(`${verb}TopicConfigs`, name);
@@ -7193,7 +7193,7 @@ function deadLetterRefusal(access, image, { resourceType, name, value }) {
 	const isCreated = createsDeadLetterTopics(image) && topicByName(image, topic) === void 0;
 	return access.refusal("produce", topic) ?? (isCreated ? access.refusal("createTopic", topic) : void 0);
 }
-// packages/broker/src/service/describe-configs.ts
+// packages/cluster/broker/src/service/describe-configs.ts
 const RESOURCES_MAX = 1e4;
 function describeResource(context, access, resource) {
 	enforce(configRefusal(access, "describe", resource));
@@ -7208,7 +7208,7 @@ function describeResource(context, access, resource) {
 	if (type !== "broker" || name !== String(nodeId)) return dynamic;
 	return [...dynamic, ...describeNodeConfigs(givenConfigs)];
 }
-// packages/broker/src/service/repeats.ts
+// packages/cluster/broker/src/service/repeats.ts
 const REPEATED_BYTES_MAX = 16777216;
 const VALUE_BYTES = 16;
 var Repeats = class {
@@ -7235,7 +7235,7 @@ function bytesOf(value) {
 	if (typeof value !== "object" || value === null) return VALUE_BYTES;
 	return Object.values(value).reduce((sum, each) => sum + bytesOf(each), VALUE_BYTES);
 }
-// packages/broker/src/grpc/config-requests.ts
+// packages/cluster/broker/src/grpc/config-requests.ts
 function describeConfigsHandler$1({ requests, authorizer }) {
 	return unaryHandler(ApiService.describeConfigs, ({ resources }, call) => {
 		const access = authorizer.admit(call);
@@ -7277,7 +7277,7 @@ function entryOf$2({ definition, name, value = "", source, isReadOnly }) {
 		readOnly: isReadOnly
 	});
 }
-// packages/broker/src/partition/disk-reads.ts
+// packages/cluster/broker/src/partition/disk-reads.ts
 const BROKER_READS_MAX = 32;
 const STREAM_READS_MAX = 4;
 var DiskReads = class {
@@ -7419,7 +7419,7 @@ var StreamReads = class {
 		if (this.#waiting.size > 0 && this.#reading.size < STREAM_READS_MAX) this.#budget.queue(this);
 	}
 };
-// packages/broker/src/partition/log-cursor.ts
+// packages/cluster/broker/src/partition/log-cursor.ts
 var LogCursor = class {
 	#log;
 	#onRead;
@@ -7498,7 +7498,7 @@ var LogCursor = class {
 		return read;
 	}
 };
-// packages/broker/src/service/fetch.ts
+// packages/cluster/broker/src/service/fetch.ts
 function startFetch(context, access, ask) {
 	const denial = access.topicIdRefusal("consume", ask.topicId);
 	if (denial !== void 0) return {
@@ -7602,7 +7602,7 @@ function outOfRange({ offset }, { log }) {
 		message: `offset ${offset} is outside [${startOffset}, ${endOffset}]; reset the position`
 	};
 }
-// packages/broker/src/service/read-replicas.ts
+// packages/cluster/broker/src/service/read-replicas.ts
 var ReadReplicas = class {
 	#context;
 	#rackId;
@@ -7626,9 +7626,9 @@ var ReadReplicas = class {
 		return broker !== void 0 && this.#isReachable(broker) && !broker.fenced && broker.rack === this.#rackId;
 	}
 };
-// packages/broker/src/service/request-context.ts
+// packages/cluster/broker/src/service/request-context.ts
 const ITEMS_PER_MESSAGE_MAX = 1e5;
-// packages/broker/src/grpc/fetch-stream.ts
+// packages/cluster/broker/src/grpc/fetch-stream.ts
 const PUSH_BYTES_MAX$2 = 1048576;
 const SUBSCRIPTIONS_MAX$2 = 1e4;
 const ENDS_WAITING_MAX = 1e3;
@@ -7886,7 +7886,7 @@ var FetchStream = class {
 		return true;
 	}
 };
-// packages/broker/src/grpc/find-coordinator.ts
+// packages/cluster/broker/src/grpc/find-coordinator.ts
 function findCoordinatorHandler$1({ groups, transactions }) {
 	return unaryHandler(ApiService.findCoordinator, async ({ groupId, transactionalId }, call) => {
 		const { brokerId, grpcAddress } = await (transactionalId === "" ? groups(call).find(groupId) : transactions(call).find(transactionalId));
@@ -7896,7 +7896,7 @@ function findCoordinatorHandler$1({ groups, transactions }) {
 		};
 	});
 }
-// packages/broker/src/service/acls.ts
+// packages/cluster/broker/src/service/acls.ts
 function listAcls({ authorizer, requests }, caller, filter) {
 	const access = authorizer.admit(caller);
 	enforce(access.clusterRefusal("describeAcls"));
@@ -7932,7 +7932,7 @@ function questionProblem({ principal, host, operation, resourceType }) {
 		"all"
 	].includes(each)) ? "The operation or the resource type is not valid. Name one of each." : void 0;
 }
-// packages/broker/src/service/forwarding/forward.ts
+// packages/cluster/broker/src/service/forwarding/forward.ts
 const FAILURES_MAX = 100;
 async function audited$1(access, send, changesOf) {
 	enforce(access.unconfirmedRefusal());
@@ -7966,7 +7966,7 @@ function deniedOutcome({ code, message }) {
 		message
 	};
 }
-// packages/broker/src/service/forwarding/cluster-changes.ts
+// packages/cluster/broker/src/service/forwarding/cluster-changes.ts
 const forwardCreateAcls = withAuthorizer(onCluster("createAcls", ControllerService.createAcls, changeMetadata, ({ acls }, answer) => acls.map((acl, index) => ({
 	resource: aclText(acl),
 	outcome: answer?.outcomes[index]
@@ -8024,7 +8024,7 @@ function withAuthorizer(forward) {
 		return await forward(by, request);
 	};
 }
-// packages/broker/src/authorization/screening.ts
+// packages/cluster/broker/src/authorization/screening.ts
 var Screening = class {
 	allowed;
 	#items;
@@ -8049,7 +8049,7 @@ var Screening = class {
 		return merged;
 	}
 };
-// packages/broker/src/service/forwarding/config-changes.ts
+// packages/cluster/broker/src/service/forwarding/config-changes.ts
 async function forwardAlterConfigs(by, request) {
 	const denials = denialsOf(by, request);
 	const changes = new Screening(request.changes, (each) => denials.get(keyOf$2(each)));
@@ -8101,7 +8101,7 @@ function keyOf$2({ resourceType: type, resourceName: name }) {
 		name
 	});
 }
-// packages/broker/src/authorization/topic-deletion.ts
+// packages/cluster/broker/src/authorization/topic-deletion.ts
 function topicDeletionRefusal(access, image, name) {
 	if (access.allows("deleteTopic", name)) return void 0;
 	if (access.allows("describeTopic", name) && topicByName(image, name) === void 0) return {
@@ -8110,7 +8110,7 @@ function topicDeletionRefusal(access, image, name) {
 	};
 	return access.refusal("deleteTopic", name);
 }
-// packages/broker/src/service/mutation-costs.ts
+// packages/cluster/broker/src/service/mutation-costs.ts
 function costOfCreation(image, { topics, validateOnly }) {
 	if (validateOnly) return 0;
 	return total(topics, ({ name, partitions, assignments }) => {
@@ -8133,7 +8133,7 @@ function costOfGrowth(image, { topics, validateOnly }) {
 function total(items, costOf) {
 	return items.reduce((sum, item) => sum + costOf(item), 0);
 }
-// packages/broker/src/service/forwarding/topic-changes.ts
+// packages/cluster/broker/src/service/forwarding/topic-changes.ts
 async function forwardCreateTopics({ services, access, timeoutMs, charge }, { topics, validateOnly }) {
 	const screening = new Screening(topics, ({ name }) => access.refusal("createTopic", name));
 	const allowed = {
@@ -8213,7 +8213,7 @@ async function forwardCreatePartitions({ services, access, timeoutMs, charge }, 
 		outcomes: screening.merge(response.outcomes, deniedOutcome)
 	};
 }
-// packages/broker/src/grpc/forwarded-requests.ts
+// packages/cluster/broker/src/grpc/forwarded-requests.ts
 function forwardedHandlers(services) {
 	const handler = (method, forward) => unaryHandler(method, async (request, call) => {
 		const charge = (cost) => chargeMutations(services, call, cost);
@@ -8252,7 +8252,7 @@ function chargeMutations({ quotas }, client, cost) {
 	}
 	quotas.charge(key, client, cost);
 }
-// packages/broker/src/grpc/consumer-group-requests.ts
+// packages/cluster/broker/src/grpc/consumer-group-requests.ts
 function consumerGroupHandlers(groups) {
 	return [unaryHandler(ApiService.consumerGroupHeartbeat, async (request, call) => {
 		const { clientId, peer } = call;
@@ -8313,7 +8313,7 @@ function describeAsClassic({ state, epoch, assignor, members }) {
 function orNull$1(text) {
 	return text === "" ? null : text;
 }
-// packages/broker/src/grpc/group-requests.ts
+// packages/cluster/broker/src/grpc/group-requests.ts
 const OFFSETS_MAX$1 = 1e4;
 const LEAVING_MAX = 1e3;
 const DESCRIBED_GROUPS_MAX = 500;
@@ -8527,7 +8527,7 @@ function outcome$3(error) {
 function orNull(text) {
 	return text === "" ? null : text;
 }
-// packages/broker/src/transactions/transaction.ts
+// packages/cluster/broker/src/transactions/transaction.ts
 const TRANSACTION_STATES = [
 	"Empty",
 	"Ongoing",
@@ -8768,7 +8768,7 @@ function refused$5(error) {
 		error
 	};
 }
-// packages/broker/src/service/transaction-markers.ts
+// packages/cluster/broker/src/service/transaction-markers.ts
 const MARKERS_MAX = 1e4;
 const WAIT_MS_MAX$6 = 8e3;
 async function writeMarker(context, at, end) {
@@ -8815,7 +8815,7 @@ function markerFault({ producer, coordinatorEpoch }) {
 	if (producerEpoch < 0 || producerEpoch > 32767) return "INVALID_PRODUCER_EPOCH";
 	return coordinatorEpoch < -1 ? "TRANSACTION_COORDINATOR_FENCED" : void 0;
 }
-// packages/broker/src/grpc/marker-requests.ts
+// packages/cluster/broker/src/grpc/marker-requests.ts
 function markerHandler(context) {
 	return unaryHandler(CoordinationService.writeTransactionMarkers, async ({ markers }) => {
 		checkCount$1(markers.reduce((sum, { partitions }) => sum + partitions.length, 0), MARKERS_MAX, "markers");
@@ -8836,7 +8836,7 @@ function endOf$1({ producerId, producerEpoch, coordinatorEpoch, committed, keeps
 		raisesEpoch: !keepsEpoch
 	};
 }
-// packages/broker/src/service/client-quotas.ts
+// packages/cluster/broker/src/service/client-quotas.ts
 const TYPES$1 = [
 	"user",
 	"client-id",
@@ -8875,7 +8875,7 @@ function checkFilters(filters) {
 	}
 	if (types.has("ip") && types.size > 1) throw new RequestError("INVALID_REQUEST", "An ip cannot be combined with a user or a client-id.");
 }
-// packages/broker/src/service/scram-credentials.ts
+// packages/cluster/broker/src/service/scram-credentials.ts
 const USERS_MAX = 1e5;
 function describeScramCredentials(image, access, users) {
 	enforce(access.clusterRefusal("describeUsers"));
@@ -8914,7 +8914,7 @@ function describeScramCredentials(image, access, users) {
 		};
 	});
 }
-// packages/broker/src/grpc/metadata-requests.ts
+// packages/cluster/broker/src/grpc/metadata-requests.ts
 const WAIT_MS_MAX$5 = 1e3;
 const FORWARD_TIMEOUT_MS = 2e3;
 const NAMES_MAX = 1e5;
@@ -9000,7 +9000,7 @@ function topicInfo(image, topic) {
 		}))
 	});
 }
-// packages/broker/src/service/record-rules.ts
+// packages/cluster/broker/src/service/record-rules.ts
 const FIELDS_PER_STEP = 5e4;
 const WITHOUT_END = Number.MAX_SAFE_INTEGER;
 const ERRORS_MAX$1 = 100;
@@ -9111,7 +9111,7 @@ function timeFault(timestampMs, config, nowWallMs) {
 	if (config.timestampBeforeMsMax === WITHOUT_END) return `${until} (message.timestamp.after.max.ms)`;
 	return `${until}, and at most ${config.timestampBeforeMsMax} ms before it (message.timestamp.before.max.ms)`;
 }
-// packages/broker/src/service/mirrored-partitions.ts
+// packages/cluster/broker/src/service/mirrored-partitions.ts
 const WAIT_MS_MAX$4 = 8e3;
 const WAITS_MAX$1 = 1e3;
 async function describeMirrored(context, access, at) {
@@ -9238,7 +9238,7 @@ async function headerBefore({ log }, end) {
 	read.release();
 	return header;
 }
-// packages/broker/src/grpc/mirror-requests.ts
+// packages/cluster/broker/src/grpc/mirror-requests.ts
 function mirrorHandlers({ requests: context, authorizer }) {
 	const handler = (method, serve) => unaryHandler(method, async (request, call) => {
 		const access = authorizer.admit(call);
@@ -9261,7 +9261,7 @@ function mirrorHandlers({ requests: context, authorizer }) {
 		handler(MirrorApiService.promoteMirrored, promoteMirrored)
 	];
 }
-// packages/broker/src/service/delete-records.ts
+// packages/cluster/broker/src/service/delete-records.ts
 const ALL = -1;
 const WAITS_MAX = 1e3;
 const WAIT_MS_MAX$3 = 3e5;
@@ -9301,7 +9301,7 @@ function offsetOf$1({ beforeOffset }, { log, leader }) {
 	const message = `records can be deleted up to offset ${highWatermark}, not ${beforeOffset}; the log starts at ${log.startOffset}`;
 	throw new RequestError("OFFSET_OUT_OF_RANGE", message);
 }
-// packages/broker/src/service/describe-producers.ts
+// packages/cluster/broker/src/service/describe-producers.ts
 function describeProducers(context, access, at) {
 	enforce(access.topicIdRefusal("describeProducers", at.topicId));
 	const replica = context.partition(at.topicId, at.partition);
@@ -9315,7 +9315,7 @@ function describeProducers(context, access, at) {
 		transactionStartOffset: transactionStart
 	}));
 }
-// packages/broker/src/service/in-turns.ts
+// packages/cluster/broker/src/service/in-turns.ts
 const TURN_MS$1 = 2;
 async function inTurns({ clock, timers }, items, work) {
 	const results = [];
@@ -9328,7 +9328,7 @@ async function inTurns({ clock, timers }, items, work) {
 	}
 	return results;
 }
-// packages/broker/src/service/record-by-time.ts
+// packages/cluster/broker/src/service/record-by-time.ts
 async function recordByTime(context, partition, timestampMs) {
 	for (let fromOffset = partition.log.startOffset;;) {
 		const found = await lookUp(context, partition, timestampMs, fromOffset);
@@ -9368,7 +9368,7 @@ async function lookUp(context, partition, timestampMs, fromOffset) {
 		throw new RequestError(code, message, { cause: error });
 	}
 }
-// packages/broker/src/service/list-offsets.ts
+// packages/cluster/broker/src/service/list-offsets.ts
 const LATEST$2 = -1;
 const EARLIEST = -2;
 const MAX_TIMESTAMP = -3;
@@ -9411,7 +9411,7 @@ async function offsetOf(context, item, partition, isCommittedOnly) {
 		leaderEpoch: found.leaderEpoch
 	};
 }
-// packages/broker/src/grpc/offset-requests.ts
+// packages/cluster/broker/src/grpc/offset-requests.ts
 const ITEMS_MAX = 1e4;
 function offsetHandlers({ requests: context, authorizer }, timers) {
 	return [
@@ -9481,7 +9481,7 @@ function refusal$1(context, item, error) {
 		currentLeader: leaderInstead(context, code, item)
 	};
 }
-// packages/broker/src/service/decompression-lanes.ts
+// packages/cluster/broker/src/service/decompression-lanes.ts
 const WORKING_MAX = 4;
 const WIDE_LANE_BYTES_MAX = 16777216;
 const OWN_MEMORY_BYTES_MIN = 131072;
@@ -9514,7 +9514,7 @@ var DecompressionLanes = class {
 		}
 	}
 };
-// packages/broker/src/service/batch-preparation.ts
+// packages/cluster/broker/src/service/batch-preparation.ts
 const AT_ONCE_BYTES_MAX$1 = 1048576;
 const TURN_MS_MAX = 10;
 var BatchPreparation = class {
@@ -9634,7 +9634,7 @@ function isConverted(header, config) {
 	const codec = codecOf(compressionCodec(header));
 	return codec !== targetCodec(codec, config);
 }
-// packages/broker/src/service/work-queues.ts
+// packages/cluster/broker/src/service/work-queues.ts
 var WorkQueues = class {
 	#last = /* @__PURE__ */ new Map();
 	isBusy(key) {
@@ -9650,7 +9650,7 @@ var WorkQueues = class {
 		return result;
 	}
 };
-// packages/broker/src/service/transaction-starts.ts
+// packages/cluster/broker/src/service/transaction-starts.ts
 const ADDING_VERSION = 12;
 const ABORTABLE_VERSION = 11;
 var TransactionStarts = class extends WorkQueues {};
@@ -9834,7 +9834,7 @@ function append(context, ask, partition, checked) {
 		deadlineMs: context.clock.nowMs() + replicationWaitMs(leader, ask.timeoutMs)
 	};
 }
-// packages/broker/src/grpc/produce-stream.ts
+// packages/cluster/broker/src/grpc/produce-stream.ts
 const RESULT_BYTES = 128;
 function produceHandler$1(services) {
 	return streamHandler(ApiService.produce, (stream, call) => new ProduceStream(services, stream, call));
@@ -10009,7 +10009,7 @@ var ProduceStream = class {
 		this.#context.turn.send(this);
 	}
 };
-// packages/broker/src/grpc/transaction-requests.ts
+// packages/cluster/broker/src/grpc/transaction-requests.ts
 function transactionHandlers$1({ transactions, producerIds, authorizer }) {
 	return [
 		unaryHandler(ApiService.initProducerId, async ({ transactionalId, transactionTimeoutMs: timeoutMs, current }, call) => {
@@ -10112,7 +10112,7 @@ const REASONS = {
 	TRANSACTIONAL_ID_NOT_FOUND: "there is no such transactional id",
 	INVALID_REQUEST: "the transactional id is empty or too long"
 };
-// packages/broker/src/grpc/handlers.ts
+// packages/cluster/broker/src/grpc/handlers.ts
 function grpcHandlers(services, timers) {
 	const { requests, groups } = services;
 	return [
@@ -10129,7 +10129,7 @@ function grpcHandlers(services, timers) {
 		...mirrorHandlers(services)
 	];
 }
-// packages/broker/src/grpc/log-dir-requests.ts
+// packages/cluster/broker/src/grpc/log-dir-requests.ts
 function logDirHandlers(disk, authorizer, directories, image, replace) {
 	return [unaryHandler(ApiService.describeLogDirs, async ({ topics, withSpace }, call) => {
 		enforce(authorizer.admit(call).clusterRefusal("describeLogDirs"));
@@ -10186,7 +10186,7 @@ function sizesOf(image, { online }, topics) {
 		}];
 	}));
 }
-// packages/broker/src/share/dead-letter-problems.ts
+// packages/cluster/broker/src/share/dead-letter-problems.ts
 const WAIT_MS_MIN = 1e4;
 const PROBLEMS_MAX = 100;
 function deadLetterProblems(led, { nodeId, wallMs }) {
@@ -10210,7 +10210,7 @@ function deadLetterProblems(led, { nodeId, wallMs }) {
 	}
 	return [...problems.values()];
 }
-// packages/broker/src/share/dead-letter.ts
+// packages/cluster/broker/src/share/dead-letter.ts
 const PREFIX = "__dlq.errors.";
 const CONTENT_MISSING = `${PREFIX}content.missing`;
 const BATCH_BYTES_MAX = 1048576;
@@ -10279,7 +10279,7 @@ function recordOf({ offset, deliveryCount, content }, origin) {
 		headers: [...headers.filter(({ name }) => !texts.has(name)), ...added]
 	};
 }
-// packages/broker/src/share/dead-letter-content.ts
+// packages/cluster/broker/src/share/dead-letter-content.ts
 const DELETED = "the record was deleted or compacted before it was copied";
 async function withContent(context, partition, letters) {
 	const first = present(letters[0], "a letter");
@@ -10347,7 +10347,7 @@ async function contentOf(ports, batch, header) {
 		};
 	}
 }
-// packages/broker/src/share/dead-letters.ts
+// packages/cluster/broker/src/share/dead-letters.ts
 const WRITE_TIMEOUT_MS$2 = 1e4;
 const ANSWER_MS_MAX$1 = 15e3;
 const RETRY_MS$2 = {
@@ -10562,7 +10562,7 @@ var DeadLetters = class {
 		});
 	}
 };
-// packages/broker/src/share/record-runs.ts
+// packages/cluster/broker/src/share/record-runs.ts
 const BLOCK_RUNS_MAX = 128;
 var RecordRuns = class {
 	#join;
@@ -10698,7 +10698,7 @@ function leastOf({ runs, least }, measure) {
 	least.set(measure, value);
 	return value;
 }
-// packages/broker/src/share/share-partition.ts
+// packages/cluster/broker/src/share/share-partition.ts
 const RUNS_MAX = 2e4;
 const DELIVERY_COUNT_MAX = 32767;
 const UNREAD = {
@@ -11017,7 +11017,7 @@ function storedState({ kind, deliveryCount, dueMs }) {
 		dueMs
 	};
 }
-// packages/broker/src/share/delivery-times.ts
+// packages/cluster/broker/src/share/delivery-times.ts
 const DELIVER_AT = "deliver-at";
 const DELIVER_AFTER = "deliver-after";
 const UNIT_MS = {
@@ -11105,7 +11105,7 @@ function textOf(bytes) {
 		return "";
 	}
 }
-// packages/broker/src/share/share-readings.ts
+// packages/cluster/broker/src/share/share-readings.ts
 const AT_ONCE_BYTES_MAX = 262144;
 function readBatch(ports, bytes, { header, position }) {
 	const end = batchEndOffset(header);
@@ -11136,7 +11136,7 @@ function unreadable(error, end) {
 		due: 0
 	}];
 }
-// packages/broker/src/share/led-share-partition.ts
+// packages/cluster/broker/src/share/led-share-partition.ts
 const READ_BYTES_MAX = 1048576;
 const READ_AHEAD = 2;
 const ANSWER_MS_MAX = 15e3;
@@ -11569,7 +11569,7 @@ var LedSharePartition = class {
 		});
 	}
 };
-// packages/broker/src/share/share-counters.ts
+// packages/cluster/broker/src/share/share-counters.ts
 var ShareCounters = class {
 	deliveries = 0;
 	acknowledgements = 0;
@@ -11577,7 +11577,7 @@ var ShareCounters = class {
 	deadLettersWithoutContent = 0;
 	deadLettersFailed = 0;
 };
-// packages/broker/src/share/share-metrics.ts
+// packages/cluster/broker/src/share/share-metrics.ts
 function* shareSamples(led, sessions, counters) {
 	let [partitions, locks, runs, waiting] = [
 		0,
@@ -11603,7 +11603,7 @@ function* shareSamples(led, sessions, counters) {
 	yield counter(`${metrics}_dead_letters_without_content_total`, "Dead letters that lack the key, value and headers that the group wants", counters.deadLettersWithoutContent);
 	yield counter(`${metrics}_dead_letters_failed_total`, "Records that waited for their dead letter when the group stopped naming a topic", counters.deadLettersFailed);
 }
-// packages/broker/src/share/share-records.ts
+// packages/cluster/broker/src/share/share-records.ts
 const KEYS$1 = ["snapshot", "update"];
 const VALUE_VERSION = 0;
 const TAG = 0;
@@ -11705,7 +11705,7 @@ function readTagged(reader) {
 	}
 	return value;
 }
-// packages/broker/src/share/share-sessions.ts
+// packages/cluster/broker/src/share/share-sessions.ts
 const FIRST_EPOCH$1 = 0;
 const LAST_EPOCH$1 = -1;
 const EPOCH_MAX$1 = 2 ** 31 - 1;
@@ -11797,7 +11797,7 @@ function keyOf$1(groupId, memberId) {
 function nameOf$1({ topicId, partition }) {
 	return `${topicId} ${partition}`;
 }
-// packages/broker/src/share/share-state.ts
+// packages/cluster/broker/src/share/share-state.ts
 const UPDATE_BATCHES_MIN = 16;
 const SNAPSHOT_EPOCH_END = 2 ** 16;
 var ShareState = class {
@@ -11912,7 +11912,7 @@ function isSameState(left, right) {
 function isUntouched({ state, deliveryCount, dueMs }) {
 	return state === "available" && deliveryCount === 0 && dueMs === 0;
 }
-// packages/broker/src/share/share-state-shard.ts
+// packages/cluster/broker/src/share/share-state-shard.ts
 const EPOCH_END$1 = 2 ** 31;
 var ShareStateShard = class {
 	partition;
@@ -12083,7 +12083,7 @@ var ShareStateShard = class {
 		this.#context.logger.info("states of share groups are loaded", fields);
 	}
 };
-// packages/broker/src/share/share-state-coordinator.ts
+// packages/cluster/broker/src/share/share-state-coordinator.ts
 const ORPHAN_CHECK_MS = 6e5;
 const SEQUENCE_END = 2 ** 52;
 const GROUP_ID_LENGTH_MAX = 4096;
@@ -12228,7 +12228,7 @@ function decodedBatches(batches) {
 function outcome$1(error) {
 	return error === void 0 ? 0 : errorNumber(error);
 }
-// packages/broker/src/share/share-groups.ts
+// packages/cluster/broker/src/share/share-groups.ts
 function shareDenial(access, { groupId, topicId }) {
 	return access.refusal("joinGroup", groupId) ?? access.topicIdRefusal("consume", topicId);
 }
@@ -12318,7 +12318,7 @@ var ShareGroups = class {
 		for (const led of [...this.#led.values()]) led.leadershipEnded();
 	}
 };
-// packages/broker/src/grpc/share-stream.ts
+// packages/cluster/broker/src/grpc/share-stream.ts
 const SUBSCRIPTIONS_MAX$1 = 1e4;
 const CREDIT_RECORDS_MAX = 1e5;
 const PUSH_BYTES_MAX$1 = 1048576;
@@ -12572,7 +12572,7 @@ var ShareStream = class {
 		});
 	}
 };
-// packages/broker/src/grpc/traffic-requests.ts
+// packages/cluster/broker/src/grpc/traffic-requests.ts
 function trafficHandler({ authorizer, requests: { clock } }, counters, topicCounters) {
 	const startedMs = Math.floor(clock.wallMs());
 	return unaryHandler(ApiService.describeTraffic, async (_, call) => {
@@ -12596,7 +12596,7 @@ function trafficHandler({ authorizer, requests: { clock } }, counters, topicCoun
 		};
 	});
 }
-// packages/broker/src/inspection.ts
+// packages/cluster/broker/src/inspection.ts
 function inspectPartition(partition, subscriptionCount) {
 	const { log, role, leader, state } = partition;
 	return {
@@ -12624,7 +12624,7 @@ function inspectPartition(partition, subscriptionCount) {
 		subscriptionCount
 	};
 }
-// packages/broker/src/kafka/kafka-counters.ts
+// packages/cluster/broker/src/kafka/kafka-counters.ts
 const QUANTILES = [
 	"0.50",
 	"0.75",
@@ -12715,7 +12715,7 @@ function* requestSamples(request, of, nowMs) {
 		});
 	}
 }
-// packages/broker/src/kafka/kafka-context.ts
+// packages/cluster/broker/src/kafka/kafka-context.ts
 function hasKafkaListener(broker) {
 	return broker !== void 0 && broker.kafkaAddress !== "";
 }
@@ -12761,7 +12761,7 @@ var LeaderHints = class {
 		};
 	}
 };
-// packages/broker/src/kafka/response-errors.ts
+// packages/cluster/broker/src/kafka/response-errors.ts
 const NAME = "errorCode";
 function errorsIn({ response }) {
 	return visitOf(response) ?? (() => void 0);
@@ -12786,7 +12786,7 @@ function visitOf(fields) {
 		for (const visit of visits) visit(of, found);
 	};
 }
-// packages/broker/src/kafka/kafka-handler.ts
+// packages/cluster/broker/src/kafka/kafka-handler.ts
 function kafkaHandler(api, serve) {
 	return {
 		api,
@@ -12794,7 +12794,7 @@ function kafkaHandler(api, serve) {
 		errors: errorsIn(api)
 	};
 }
-// packages/broker/src/kafka/handlers/00-produce.ts
+// packages/cluster/broker/src/kafka/handlers/00-produce.ts
 const NO_RECORDS$2 = /* @__PURE__ */ new Uint8Array(0);
 const ZSTD = 4;
 const ZSTD_FROM_VERSION = 7;
@@ -12985,7 +12985,7 @@ function withoutPadding(records) {
 	const firstBytes = batchBytesAt(records);
 	return firstBytes >= 61 && records.length - firstBytes < 61 ? records.subarray(0, firstBytes) : records;
 }
-// packages/broker/src/kafka/fetch-sessions.ts
+// packages/cluster/broker/src/kafka/fetch-sessions.ts
 const SESSIONS_MAX = 1e3;
 const PARTITIONS_MAX$2 = 25e4;
 const EVICT_AFTER_MS = 12e4;
@@ -13136,7 +13136,7 @@ function wantedOf({ topics }) {
 	})));
 	return [...new Map(named.map((each) => [partitionKey(each), each])).values()];
 }
-// packages/broker/src/kafka/fetching.ts
+// packages/cluster/broker/src/kafka/fetching.ts
 const ANSWER_BYTES_MAX = 16777216;
 const ANSWER_BYTES_MIN = 1048576;
 const ROOM_SHARE = 1 / 16;
@@ -13417,7 +13417,7 @@ var Fetching = class {
 };
 const TOPIC_IDS_FROM_VERSION = 13;
 const ANY_REPLICA_FROM_VERSION = 11;
-// packages/broker/src/kafka/handlers/01-fetch.ts
+// packages/cluster/broker/src/kafka/handlers/01-fetch.ts
 const NO_RECORDS$1 = /* @__PURE__ */ new Uint8Array(0);
 const READ_COMMITTED$1 = 1;
 function fetchHandler(context) {
@@ -13531,7 +13531,7 @@ function partitionData(of, hints, isCommittedOnly) {
 		records: of.parts
 	};
 }
-// packages/broker/src/kafka/handlers/02-list-offsets.ts
+// packages/cluster/broker/src/kafka/handlers/02-list-offsets.ts
 const READ_COMMITTED = 1;
 function listOffsetsHandler(context) {
 	return kafkaHandler(listOffsets, async ({ topics, isolationLevel }, call) => {
@@ -13573,7 +13573,7 @@ async function listOffset({ requests }, access, name, { partitionIndex, currentL
 		return refused(error.code);
 	}
 }
-// packages/broker/src/kafka/authorized-operations.ts
+// packages/cluster/broker/src/kafka/authorized-operations.ts
 const OPERATIONS_UNTOLD = -2147483648;
 const CONFIGS = ["describe-configs", "alter-configs"];
 const OF_TOPIC = permissions("topic", [
@@ -13617,7 +13617,7 @@ function permissions(on, operations) {
 function bits(access, all, name) {
 	return all.reduce((sum, each) => access.has(each, name) ? sum + 2 ** aclOperationCodec.number(each.operation) : sum, 0);
 }
-// packages/broker/src/kafka/served-topics.ts
+// packages/cluster/broker/src/kafka/served-topics.ts
 const LOOK_EVERY_MS = 5;
 const SERVED_WAIT_MS_MAX = 1e3;
 async function awaitServed(context, topics) {
@@ -13644,7 +13644,7 @@ function isServed({ requests }, replica) {
 	if (replica === void 0) return true;
 	return requests.partition(replica.topicId, replica.partition)?.servesReads("any replica") ?? false;
 }
-// packages/broker/src/kafka/auto-creation.ts
+// packages/cluster/broker/src/kafka/auto-creation.ts
 const TOPICS_MAX = 100;
 const TOPIC_ALREADY_EXISTS = errorNumber("TOPIC_ALREADY_EXISTS");
 async function createMissing(context, call, access, names) {
@@ -13685,7 +13685,7 @@ async function create(context, call, access, wanted) {
 		});
 	}
 }
-// packages/broker/src/kafka/partition-facts.ts
+// packages/cluster/broker/src/kafka/partition-facts.ts
 function partitionFacts(image, state) {
 	const replicaNodes = state.replicas.map(({ brokerId }) => brokerId);
 	const hasLeader = state.leader !== -1 && hasKafkaListener(image.brokers.get(state.leader));
@@ -13699,7 +13699,7 @@ function partitionFacts(image, state) {
 		offlineReplicas: replicaNodes.filter((id) => image.brokers.get(id)?.fenced !== false || isReplicaOffline(state, id))
 	};
 }
-// packages/broker/src/kafka/handlers/03-metadata.ts
+// packages/cluster/broker/src/kafka/handlers/03-metadata.ts
 function metadataHandler(context) {
 	return kafkaHandler(metadata, (request, call) => {
 		const access = context.authorizer.admit(call);
@@ -13774,11 +13774,11 @@ function describeTopics(requests, { wanted, access, denied }, withOperations) {
 	});
 	return [...byName, ...byId];
 }
-// packages/broker/src/kafka/kafka-errors.ts
+// packages/cluster/broker/src/kafka/kafka-errors.ts
 function outcomeNumber(error) {
 	return error === void 0 ? 0 : errorNumber(error);
 }
-// packages/broker/src/kafka/handlers/10-find-coordinator.ts
+// packages/cluster/broker/src/kafka/handlers/10-find-coordinator.ts
 const GROUP$1 = 0;
 const TRANSACTION = 1;
 const BATCHED_FROM$2 = 4;
@@ -13823,7 +13823,7 @@ function refused$3(key, error, errorMessage) {
 		errorMessage
 	};
 }
-// packages/broker/src/kafka/handlers/17-sasl-handshake.ts
+// packages/cluster/broker/src/kafka/handlers/17-sasl-handshake.ts
 function saslHandshakeHandler() {
 	return kafkaHandler(saslHandshake, ({ mechanism }, { sasl, apiVersion }) => {
 		return {
@@ -13832,7 +13832,7 @@ function saslHandshakeHandler() {
 		};
 	});
 }
-// packages/broker/src/kafka/features.ts
+// packages/cluster/broker/src/kafka/features.ts
 const BUILT_IN = [
 	{
 		name: "kraft.version",
@@ -13878,7 +13878,7 @@ function finalizedLevels(features) {
 function levelOf({ maxLevel, isOn }, features) {
 	return isOn(features) ? maxLevel : 0;
 }
-// packages/broker/src/kafka/handlers/18-api-versions.ts
+// packages/cluster/broker/src/kafka/handlers/18-api-versions.ts
 const SOFTWARE_NAME = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 const SOFTWARE_FROM_VERSION = 3;
 const LEVEL_ZERO_FROM_VERSION = 4;
@@ -13920,7 +13920,7 @@ function apiVersionsHandler(context, advertised) {
 		};
 	});
 }
-// packages/broker/src/kafka/administration.ts
+// packages/cluster/broker/src/kafka/administration.ts
 const DECISION_WAIT_MS_MIN = 1e3;
 const DECISION_WAIT_MS_MAX = 3e4;
 const DECISION_WAIT_MS = 1e4;
@@ -14041,7 +14041,7 @@ function checkBroker(name, nodeId) {
 	if (!/^\d{1,10}$/.test(name)) throw new RequestError("INVALID_REQUEST", `"${name}" is not a broker id.`);
 	throw new RequestError("INVALID_REQUEST", `This is broker ${nodeId}. Send the request to broker ${name}.`);
 }
-// packages/broker/src/kafka/handlers/19-create-topics.ts
+// packages/cluster/broker/src/kafka/handlers/19-create-topics.ts
 const UNSPECIFIED = -1;
 const METADATA_TOPIC = "__cluster_metadata";
 const CONFIGS_FROM_VERSION = 5;
@@ -14178,7 +14178,7 @@ function entryOf$1({ name, value, source, isReadOnly }) {
 		isSensitive: false
 	};
 }
-// packages/broker/src/kafka/handlers/20-delete-topics.ts
+// packages/cluster/broker/src/kafka/handlers/20-delete-topics.ts
 const QUOTA_ERROR_FROM_VERSION$1 = 5;
 function deleteTopicsHandler(context) {
 	return kafkaHandler(deleteTopics, async (request, call) => {
@@ -14296,7 +14296,7 @@ function sorted({ requests }, access, { topics, topicNames }) {
 		topicIds: topicIds.filter((topicId) => !stays.has(topicId))
 	};
 }
-// packages/broker/src/kafka/handlers/21-delete-records.ts
+// packages/cluster/broker/src/kafka/handlers/21-delete-records.ts
 function deleteRecordsHandler(context) {
 	return kafkaHandler(deleteRecords$1, async ({ topics, timeoutMs }, call) => {
 		const access = context.authorizer.admit(call);
@@ -14329,7 +14329,7 @@ async function resultOf({ requests }, access, name, { partitionIndex, offset: be
 		};
 	}
 }
-// packages/broker/src/kafka/handlers/23-offset-for-leader-epoch.ts
+// packages/cluster/broker/src/kafka/handlers/23-offset-for-leader-epoch.ts
 function offsetForLeaderEpochHandler(context) {
 	return kafkaHandler(offsetForLeaderEpoch, ({ topics }, call) => {
 		const access = context.authorizer.admit(call);
@@ -14362,7 +14362,7 @@ function epochEnd({ requests }, access, name, { partition: number, currentLeader
 		endOffset: end?.endOffset ?? -1
 	};
 }
-// packages/broker/src/kafka/handlers/27-write-txn-markers.ts
+// packages/cluster/broker/src/kafka/handlers/27-write-txn-markers.ts
 const EPOCH_RAISING_VERSION = 2;
 function writeTxnMarkersHandler({ requests, authorizer }) {
 	const write = async (name, partitionIndex, end) => {
@@ -14413,7 +14413,7 @@ function endOf({ producerId, producerEpoch, transactionResult, coordinatorEpoch,
 		raisesEpoch: transactionVersion >= EPOCH_RAISING_VERSION
 	};
 }
-// packages/broker/src/kafka/handlers/29-describe-acls.ts
+// packages/cluster/broker/src/kafka/handlers/29-describe-acls.ts
 function describeAclsHandler(context) {
 	return kafkaHandler(describeAcls, (filter, call) => {
 		try {
@@ -14444,7 +14444,7 @@ function byPattern(acls) {
 	}
 	return [...resources.values()];
 }
-// packages/broker/src/kafka/handlers/30-create-acls.ts
+// packages/cluster/broker/src/kafka/handlers/30-create-acls.ts
 function createAclsHandler(context) {
 	return kafkaHandler(createAcls, async ({ creations }, call) => {
 		const acls = creations.map((each) => aclFromKafka({
@@ -14455,7 +14455,7 @@ function createAclsHandler(context) {
 		return { results: acls.map((_, index) => told(answer instanceof RequestError ? answer : outcomeAt(answer.outcomes, index))) };
 	});
 }
-// packages/broker/src/kafka/handlers/31-delete-acls.ts
+// packages/cluster/broker/src/kafka/handlers/31-delete-acls.ts
 function deleteAclsHandler(context) {
 	return kafkaHandler(deleteAcls, async ({ filters }, call) => {
 		const answer = await changeCluster(context, call, forwardDeleteAcls, { filters: filters.map(aclFilterFromKafka) });
@@ -14472,7 +14472,7 @@ function deleteAclsHandler(context) {
 		})) };
 	});
 }
-// packages/broker/src/kafka/broker-loggers.ts
+// packages/cluster/broker/src/kafka/broker-loggers.ts
 const ROOT = "root";
 const LEVELS$1 = /* @__PURE__ */ new Map([
 	["TRACE", "debug"],
@@ -14502,7 +14502,7 @@ function askedLevel(changes) {
 	}
 	return asked;
 }
-// packages/broker/src/kafka/handlers/32-describe-configs.ts
+// packages/cluster/broker/src/kafka/handlers/32-describe-configs.ts
 const BOOLEAN = 1;
 const STRING = 2;
 const INTEGERS = {
@@ -14605,7 +14605,7 @@ function typeNumber(type) {
 		case "text": return isSecret(type) ? PASSWORD : STRING;
 	}
 }
-// packages/broker/src/kafka/altering-configs.ts
+// packages/cluster/broker/src/kafka/altering-configs.ts
 async function alterConfigs(context, access, asked, options) {
 	const counts = /* @__PURE__ */ new Map();
 	for (const { resource } of asked) counts.set(keyOf(resource), (counts.get(keyOf(resource)) ?? 0) + 1);
@@ -14690,7 +14690,7 @@ function errorOf(outcome, { type }) {
 function keyOf({ resourceType, resourceName }) {
 	return `${resourceType} ${resourceName}`;
 }
-// packages/broker/src/kafka/handlers/33-alter-configs.ts
+// packages/cluster/broker/src/kafka/handlers/33-alter-configs.ts
 function alterConfigsHandler(context) {
 	return kafkaHandler(alterConfigs$1, async ({ resources, validateOnly }, call) => {
 		const asked = resources.map((resource) => ({
@@ -14714,7 +14714,7 @@ function changeOf$1({ name, value }) {
 		listChange: "unspecified"
 	};
 }
-// packages/broker/src/kafka/handlers/34-alter-replica-log-dirs.ts
+// packages/cluster/broker/src/kafka/handlers/34-alter-replica-log-dirs.ts
 const NOT_MOVED = "POLICY_VIOLATION";
 function alterReplicaLogDirsHandler(context) {
 	return kafkaHandler(alterReplicaLogDirs, ({ dirs }, call) => {
@@ -14753,7 +14753,7 @@ function placeFault({ requests, directories }, { topic, partition, path }) {
 	if (topicId === void 0 || requests.partition(topicId, partition) === void 0) return "REPLICA_NOT_AVAILABLE";
 	return directory.get(topicId, partition) === void 0 ? NOT_MOVED : void 0;
 }
-// packages/broker/src/kafka/handlers/35-describe-log-dirs.ts
+// packages/cluster/broker/src/kafka/handlers/35-describe-log-dirs.ts
 function describeLogDirsHandler(context) {
 	return kafkaHandler(describeLogDirs, async ({ topics }, call) => {
 		const denial = context.authorizer.admit(call).clusterRefusal("describeLogDirs");
@@ -14832,7 +14832,7 @@ function partitionOf$1({ name, sizeBytes }) {
 		isFutureKey: false
 	};
 }
-// packages/broker/src/kafka/handlers/36-sasl-authenticate.ts
+// packages/cluster/broker/src/kafka/handlers/36-sasl-authenticate.ts
 function saslAuthenticateHandler() {
 	return kafkaHandler(saslAuthenticate, async (request, { sasl }) => {
 		if (sasl === void 0) return refusal("ILLEGAL_SASL_STATE", "This listener has no SASL. Connect without a login.");
@@ -14851,7 +14851,7 @@ function refusal(code, errorMessage) {
 		authBytes: /* @__PURE__ */ new Uint8Array(0)
 	};
 }
-// packages/broker/src/kafka/handlers/37-create-partitions.ts
+// packages/cluster/broker/src/kafka/handlers/37-create-partitions.ts
 const QUOTA_ERROR_FROM_VERSION = 3;
 function createPartitionsHandler(context) {
 	return kafkaHandler(createPartitions, async ({ topics, timeoutMs, validateOnly }, call) => {
@@ -14900,7 +14900,7 @@ function growTopic({ name, count, assignments }) {
 		}))
 	});
 }
-// packages/broker/src/kafka/handlers/43-elect-leaders.ts
+// packages/cluster/broker/src/kafka/handlers/43-elect-leaders.ts
 const PREFERRED = 0;
 const UNCLEAN = 1;
 const ERROR_FROM_VERSION = 1;
@@ -14968,7 +14968,7 @@ function partitionsWhere(image, holds) {
 		partition
 	})));
 }
-// packages/broker/src/kafka/handlers/44-incremental-alter-configs.ts
+// packages/cluster/broker/src/kafka/handlers/44-incremental-alter-configs.ts
 const SET = 0;
 const DELETE = 1;
 const APPEND = 2;
@@ -15011,7 +15011,7 @@ function changeOf({ name, configOperation, value }) {
 		default: throw new RequestError("INVALID_REQUEST", `${configOperation} is not a valid config operation.`);
 	}
 }
-// packages/broker/src/kafka/handlers/45-alter-partition-reassignments.ts
+// packages/cluster/broker/src/kafka/handlers/45-alter-partition-reassignments.ts
 function alterPartitionReassignmentsHandler(context) {
 	return kafkaHandler(alterPartitionReassignments, async (request, call) => {
 		const { allowReplicationFactorChange, timeoutMs } = request;
@@ -15046,7 +15046,7 @@ function reassignmentsOf({ topics }) {
 		replicas: replicas === null ? void 0 : { brokerIds: replicas }
 	})));
 }
-// packages/broker/src/kafka/handlers/46-list-partition-reassignments.ts
+// packages/cluster/broker/src/kafka/handlers/46-list-partition-reassignments.ts
 function listPartitionReassignmentsHandler(context) {
 	return kafkaHandler(listPartitionReassignments, ({ topics }, call) => {
 		const denial = context.authorizer.admit(call).clusterRefusal("listReassignments");
@@ -15088,7 +15088,7 @@ function described({ partition, replicas, addingReplicas, removingReplicas }) {
 		removingReplicas
 	};
 }
-// packages/broker/src/kafka/handlers/48-describe-client-quotas.ts
+// packages/cluster/broker/src/kafka/handlers/48-describe-client-quotas.ts
 const MATCHES = [
 	"name",
 	"default",
@@ -15130,7 +15130,7 @@ function filterOf({ entityType: type, matchType, match: name }) {
 		name: name ?? ""
 	};
 }
-// packages/broker/src/kafka/handlers/49-alter-client-quotas.ts
+// packages/cluster/broker/src/kafka/handlers/49-alter-client-quotas.ts
 function alterClientQuotasHandler(context) {
 	return kafkaHandler(alterClientQuotas, async (request, call) => {
 		try {
@@ -15173,7 +15173,7 @@ function respond$1({ entries }, outcomeOf) {
 		};
 	}) };
 }
-// packages/broker/src/kafka/scram-mechanisms.ts
+// packages/cluster/broker/src/kafka/scram-mechanisms.ts
 const MECHANISMS = [
 	"unspecified",
 	"sha-256",
@@ -15185,7 +15185,7 @@ function scramMechanism(number) {
 function scramMechanismNumber(mechanism) {
 	return MECHANISMS.indexOf(mechanism);
 }
-// packages/broker/src/kafka/handlers/50-describe-user-scram-credentials.ts
+// packages/cluster/broker/src/kafka/handlers/50-describe-user-scram-credentials.ts
 function describeUserScramCredentialsHandler({ requests, authorizer }) {
 	return kafkaHandler(describeUserScramCredentials, ({ users }, call) => {
 		try {
@@ -15210,7 +15210,7 @@ function describeUserScramCredentialsHandler({ requests, authorizer }) {
 		}
 	});
 }
-// packages/broker/src/kafka/handlers/51-alter-user-scram-credentials.ts
+// packages/cluster/broker/src/kafka/handlers/51-alter-user-scram-credentials.ts
 function alterUserScramCredentialsHandler(context) {
 	return kafkaHandler(alterUserScramCredentials, async (request, call) => {
 		try {
@@ -15257,7 +15257,7 @@ function toController({ deletions, upsertions }) {
 		})
 	};
 }
-// packages/broker/src/kafka/raft-voters.ts
+// packages/cluster/broker/src/kafka/raft-voters.ts
 const CONTROLLER_LISTENER = "CONTROLLER";
 function voterProblem({ requests }, voter) {
 	const { clusterId } = requests.image();
@@ -15269,7 +15269,7 @@ function voterProblem({ requests }, voter) {
 	if (voter.voterDirectoryId !== "AAAAAAAAAAAAAAAAAAAAAA") return void 0;
 	return new RequestError("INVALID_REQUEST", "The directory id is missing. It is required: a controller with a new disk is a different voter.");
 }
-// packages/broker/src/kafka/handlers/55-describe-quorum.ts
+// packages/cluster/broker/src/kafka/handlers/55-describe-quorum.ts
 const TOPIC = "__cluster_metadata";
 const UNKNOWN$1 = -1;
 const EPOCH_END = 2 ** 31;
@@ -15354,7 +15354,7 @@ function partitionOf({ leaderId, epoch, commitOffset, voters, observers }, wallM
 function timeOf(ageMs, wallMs) {
 	return ageMs < 0 ? UNKNOWN$1 : wallMs - ageMs;
 }
-// packages/broker/src/kafka/handlers/57-update-features.ts
+// packages/cluster/broker/src/kafka/handlers/57-update-features.ts
 const UPGRADE_TYPES = [
 	1,
 	2,
@@ -15406,7 +15406,7 @@ async function update(context, call, updates, { timeoutMs, validateOnly }) {
 		if (answer instanceof RequestError) return answer;
 	}
 }
-// packages/broker/src/kafka/handlers/60-describe-cluster.ts
+// packages/cluster/broker/src/kafka/handlers/60-describe-cluster.ts
 const BROKERS = 1;
 const CONTROLLERS = 2;
 function describeClusterHandler(context) {
@@ -15441,7 +15441,7 @@ function describeClusterHandler(context) {
 		};
 	});
 }
-// packages/broker/src/kafka/handlers/61-describe-producers.ts
+// packages/cluster/broker/src/kafka/handlers/61-describe-producers.ts
 function describeProducersHandler({ requests, authorizer }) {
 	const describeOne = (access, name, partitionIndex) => {
 		try {
@@ -15484,7 +15484,7 @@ function describeProducersHandler({ requests, authorizer }) {
 		}) };
 	});
 }
-// packages/broker/src/kafka/handlers/64-unregister-broker.ts
+// packages/cluster/broker/src/kafka/handlers/64-unregister-broker.ts
 function unregisterBrokerHandler(context) {
 	return kafkaHandler(unregisterBroker, async ({ brokerId }, call) => {
 		const answer = await changeCluster(context, call, forwardUnregisterBroker, {
@@ -15494,7 +15494,7 @@ function unregisterBrokerHandler(context) {
 		return told(answer instanceof RequestError ? answer : void 0);
 	});
 }
-// packages/broker/src/kafka/handlers/74-list-config-resources.ts
+// packages/cluster/broker/src/kafka/handlers/74-list-config-resources.ts
 const ALL_KINDS_FROM_VERSION = 1;
 function listConfigResourcesHandler(context) {
 	return kafkaHandler(listConfigResources, ({ resourceTypes }, call) => {
@@ -15530,7 +15530,7 @@ function namesOf(image, resourceType) {
 	if (resourceType === 32) return [...image.configs.values()].flatMap(({ type, name }) => type === "group" ? [name] : []);
 	return [];
 }
-// packages/broker/src/kafka/handlers/75-describe-topic-partitions.ts
+// packages/cluster/broker/src/kafka/handlers/75-describe-topic-partitions.ts
 const PARTITIONS_MAX$1 = 2e3;
 function describeTopicPartitionsHandler(context) {
 	return kafkaHandler(describeTopicPartitions, (request, call) => page(context.requests, context.authorizer.admit(call), request));
@@ -15601,7 +15601,7 @@ function unknown(requests, access, name) {
 function byBytes(left, right) {
 	return left < right ? -1 : left > right ? 1 : 0;
 }
-// packages/broker/src/share/share-fetching.ts
+// packages/cluster/broker/src/share/share-fetching.ts
 const WAIT_MS_MAX$1 = 6e4;
 var SharedFetch = class {
 	memberId;
@@ -15716,7 +15716,7 @@ var ShareFetching = class {
 		this.#done?.();
 	}
 };
-// packages/broker/src/kafka/share-acknowledgements.ts
+// packages/cluster/broker/src/kafka/share-acknowledgements.ts
 const TYPES = [
 	"gap",
 	"accept",
@@ -15802,7 +15802,7 @@ function explained(code, isRefusedRenewal) {
 		message: "the member no longer has all of these records; they are delivered again"
 	};
 }
-// packages/broker/src/kafka/handlers/78-share-fetch.ts
+// packages/cluster/broker/src/kafka/handlers/78-share-fetch.ts
 const NO_RECORDS = /* @__PURE__ */ new Uint8Array(0);
 const NO_LEADER$1 = {
 	leaderId: -1,
@@ -15955,7 +15955,7 @@ function respond({ requests, share }, call, groupId, fetched, acknowledged) {
 		nodeEndpoints: hints.nodeEndpoints
 	};
 }
-// packages/broker/src/kafka/handlers/79-share-acknowledge.ts
+// packages/cluster/broker/src/kafka/handlers/79-share-acknowledge.ts
 const NO_LEADER = {
 	leaderId: -1,
 	leaderEpoch: -1
@@ -16016,7 +16016,7 @@ function shareAcknowledgeHandler(context) {
 		};
 	});
 }
-// packages/broker/src/kafka/handlers/80-add-raft-voter.ts
+// packages/cluster/broker/src/kafka/handlers/80-add-raft-voter.ts
 function addRaftVoterHandler(context) {
 	return kafkaHandler(addRaftVoter, async (request, call) => {
 		const address = addressOf(request);
@@ -16039,7 +16039,7 @@ function addressOf({ listeners }) {
 	const message = `The listener ${CONTROLLER_LISTENER} of the controller is missing; the request has ${names || "none"}.`;
 	return new RequestError("INVALID_REQUEST", message);
 }
-// packages/broker/src/kafka/handlers/81-remove-raft-voter.ts
+// packages/cluster/broker/src/kafka/handlers/81-remove-raft-voter.ts
 function removeRaftVoterHandler(context) {
 	return kafkaHandler(removeRaftVoter, async (request, call) => {
 		const problem = voterProblem(context, request);
@@ -16052,7 +16052,7 @@ function removeRaftVoterHandler(context) {
 		return told(answer instanceof RequestError ? answer : void 0);
 	});
 }
-// packages/broker/src/kafka/committed-topics.ts
+// packages/cluster/broker/src/kafka/committed-topics.ts
 function offsetsToCommit(topics, byId) {
 	return topics.flatMap(({ name, topicId, partitions }) => partitions.map((each) => ({
 		topic: byId ? "" : name,
@@ -16074,7 +16074,7 @@ function answeredTopics(topics, outcomes) {
 		}))
 	}));
 }
-// packages/broker/src/kafka/handlers/08-offset-commit.ts
+// packages/cluster/broker/src/kafka/handlers/08-offset-commit.ts
 const BY_ID_FROM$2 = 10;
 function offsetCommitHandler(groups) {
 	return kafkaHandler(offsetCommit, async (request, call) => {
@@ -16089,7 +16089,7 @@ function offsetCommitHandler(groups) {
 		})) };
 	});
 }
-// packages/broker/src/service/client-groups.ts
+// packages/cluster/broker/src/service/client-groups.ts
 const REBALANCE_TIMEOUT_MS_MAX = 2 ** 31 - 1;
 const MEMBER_ID_LENGTH_MAX = 4096;
 var ClientGroups = class {
@@ -16241,7 +16241,7 @@ function refusedTopic({ topic, topicId, partitions }, error) {
 		}))
 	};
 }
-// packages/broker/src/kafka/handlers/09-offset-fetch.ts
+// packages/cluster/broker/src/kafka/handlers/09-offset-fetch.ts
 const NO_OFFSET = -1;
 const GROUPS_FROM = 8;
 const BY_ID_FROM$1 = 10;
@@ -16308,11 +16308,11 @@ function answerTopic({ topic, topicId, partitions }) {
 		}))
 	};
 }
-// packages/broker/src/kafka/handlers/client-host.ts
+// packages/cluster/broker/src/kafka/handlers/client-host.ts
 function clientHost({ peer }) {
 	return `/${peer.slice(0, peer.lastIndexOf(":"))}`;
 }
-// packages/broker/src/kafka/handlers/11-join-group.ts
+// packages/cluster/broker/src/kafka/handlers/11-join-group.ts
 const RETRIES_WITH_ID_FROM = 4;
 const NULLABLE_FROM = 7;
 const SKIPS_FROM = 9;
@@ -16350,7 +16350,7 @@ function joinGroupHandler(groups) {
 		};
 	});
 }
-// packages/broker/src/kafka/handlers/12-heartbeat.ts
+// packages/cluster/broker/src/kafka/handlers/12-heartbeat.ts
 function heartbeatHandler(groups) {
 	return kafkaHandler(heartbeat, ({ groupId, generationId, memberId, groupInstanceId }, call) => ({ errorCode: outcomeNumber(groups(call).heartbeat(groupId, {
 		memberId,
@@ -16358,7 +16358,7 @@ function heartbeatHandler(groups) {
 		generation: generationId
 	})) }));
 }
-// packages/broker/src/kafka/handlers/13-leave-group.ts
+// packages/cluster/broker/src/kafka/handlers/13-leave-group.ts
 const BATCHED_FROM$1 = 3;
 function leaveGroupHandler(groups) {
 	return kafkaHandler(leaveGroup, ({ groupId, memberId, members }, call) => {
@@ -16390,7 +16390,7 @@ function leaveGroupHandler(groups) {
 		};
 	});
 }
-// packages/broker/src/kafka/handlers/14-sync-group.ts
+// packages/cluster/broker/src/kafka/handlers/14-sync-group.ts
 function syncGroupHandler(groups) {
 	return kafkaHandler(syncGroup, async (request, call) => {
 		const { groupId, memberId, groupInstanceId, generationId, protocolType, protocolName } = request;
@@ -16410,7 +16410,7 @@ function syncGroupHandler(groups) {
 		};
 	});
 }
-// packages/broker/src/kafka/handlers/15-describe-groups.ts
+// packages/cluster/broker/src/kafka/handlers/15-describe-groups.ts
 const NOT_FOUND_FROM = 6;
 function describeGroupsHandler(groups) {
 	return kafkaHandler(describeGroups, ({ groups: ids, includeAuthorizedOperations }, call) => {
@@ -16467,7 +16467,7 @@ function describe$1(groups, groupId, apiVersion) {
 		}))
 	};
 }
-// packages/broker/src/kafka/handlers/16-list-groups.ts
+// packages/cluster/broker/src/kafka/handlers/16-list-groups.ts
 function listGroupsHandler(groups) {
 	return kafkaHandler(listGroups, ({ statesFilter, typesFilter }, call) => {
 		const { groups: all, isLoading } = groups(call).list();
@@ -16487,7 +16487,7 @@ function listGroupsHandler(groups) {
 		};
 	});
 }
-// packages/broker/src/kafka/handlers/28-txn-offset-commit.ts
+// packages/cluster/broker/src/kafka/handlers/28-txn-offset-commit.ts
 const ADDED_FROM = 5;
 const BY_ID_FROM = 6;
 function txnOffsetCommitHandler(groups) {
@@ -16506,14 +16506,14 @@ function txnOffsetCommitHandler(groups) {
 		})) };
 	});
 }
-// packages/broker/src/kafka/handlers/42-delete-groups.ts
+// packages/cluster/broker/src/kafka/handlers/42-delete-groups.ts
 function deleteGroupsHandler(groups) {
 	return kafkaHandler(deleteGroups, async ({ groupsNames }, call) => ({ results: await Promise.all(groupsNames.map(async (groupId) => ({
 		groupId,
 		errorCode: outcomeNumber(await groups(call).deleteGroup(groupId))
 	}))) }));
 }
-// packages/broker/src/kafka/handlers/47-offset-delete.ts
+// packages/cluster/broker/src/kafka/handlers/47-offset-delete.ts
 function offsetDeleteHandler(groups) {
 	return kafkaHandler(offsetDelete, async ({ groupId, topics }, call) => {
 		const wanted = topics.flatMap(({ name, partitions }) => partitions.map(({ partitionIndex }) => ({
@@ -16538,7 +16538,7 @@ function offsetDeleteHandler(groups) {
 		};
 	});
 }
-// packages/broker/src/kafka/handlers/modern-groups.ts
+// packages/cluster/broker/src/kafka/handlers/modern-groups.ts
 function heartbeatResponse(answer) {
 	const { heartbeatIntervalMs } = answer;
 	if (answer.error !== void 0) return {
@@ -16590,7 +16590,7 @@ function describedGroups(groups, type, request, describe) {
 	const repeats = new Repeats();
 	return { groups: request.groupIds.map((groupId) => repeats.answer(groupId, describeGroup(groupId))) };
 }
-// packages/broker/src/kafka/handlers/68-consumer-group-heartbeat.ts
+// packages/cluster/broker/src/kafka/handlers/68-consumer-group-heartbeat.ts
 const OWN_MEMBER_ID_FROM = 1;
 function consumerGroupHeartbeatHandler(groups) {
 	return kafkaHandler(consumerGroupHeartbeat, async (request, call) => {
@@ -16612,7 +16612,7 @@ function consumerGroupHeartbeatHandler(groups) {
 		return heartbeatResponse(await groups(call).modernHeartbeat("consumer", groupId, heartbeat, { needsMemberId }));
 	});
 }
-// packages/broker/src/kafka/handlers/69-consumer-group-describe.ts
+// packages/cluster/broker/src/kafka/handlers/69-consumer-group-describe.ts
 const CLASSIC = 0;
 const CONSUMER = 1;
 function consumerGroupDescribeHandler(groups) {
@@ -16630,7 +16630,7 @@ function consumerGroupDescribeHandler(groups) {
 		memberType: member.classic === null ? CONSUMER : CLASSIC
 	})));
 }
-// packages/broker/src/kafka/handlers/76-share-group-heartbeat.ts
+// packages/cluster/broker/src/kafka/handlers/76-share-group-heartbeat.ts
 function shareGroupHeartbeatHandler(groups) {
 	return kafkaHandler(shareGroupHeartbeat, async (request, call) => {
 		const { groupId, memberId, memberEpoch, rackId, subscribedTopicNames } = request;
@@ -16650,7 +16650,7 @@ function shareGroupHeartbeatHandler(groups) {
 		return heartbeatResponse(await groups(call).modernHeartbeat("share", groupId, heartbeat, { needsMemberId: true }));
 	});
 }
-// packages/broker/src/kafka/handlers/77-share-group-describe.ts
+// packages/cluster/broker/src/kafka/handlers/77-share-group-describe.ts
 function shareGroupDescribeHandler(groups) {
 	return kafkaHandler(shareGroupDescribe, (request, call) => describedGroups(groups(call), "share", request, (member) => ({
 		memberId: member.memberId,
@@ -16662,7 +16662,7 @@ function shareGroupDescribeHandler(groups) {
 		assignment: { topicPartitions: member.assigned }
 	})));
 }
-// packages/broker/src/kafka/handlers/group-handlers.ts
+// packages/cluster/broker/src/kafka/handlers/group-handlers.ts
 function groupHandlers(groups) {
 	return [
 		offsetCommitHandler(groups),
@@ -16682,7 +16682,7 @@ function groupHandlers(groups) {
 		shareGroupDescribeHandler(groups)
 	];
 }
-// packages/broker/src/kafka/share-offsets.ts
+// packages/cluster/broker/src/kafka/share-offsets.ts
 const PARTITIONS_MAX = 1e4;
 async function shareOffsets({ share, requests }, access, groupId, wanted) {
 	enforce(access.refusal("describeGroupOffsets", groupId));
@@ -16761,7 +16761,7 @@ function lagOf({ startOffset, completedCount }, highWatermark) {
 function nameOf({ topicId, partition }) {
 	return `${topicId} ${partition}`;
 }
-// packages/broker/src/kafka/handlers/share-offset-handlers.ts
+// packages/cluster/broker/src/kafka/handlers/share-offset-handlers.ts
 const GROUPS_MAX = 2e4;
 const GROUP_BYTES = 262144;
 const UNKNOWN_TOPIC = {
@@ -16895,7 +16895,7 @@ function outcome(error) {
 		errorMessage: error ?? null
 	};
 }
-// packages/broker/src/service/delegation-tokens.ts
+// packages/cluster/broker/src/service/delegation-tokens.ts
 async function createToken(services, caller, { owner, renewers, maxLifetimeMs }) {
 	const action = "createToken";
 	const secret = secretFor(services, caller, action);
@@ -17006,7 +17006,7 @@ async function audited({ audit }, { principal, peer }, action, change) {
 function atMost(wantedMs, msMax) {
 	return wantedMs > 0 ? Math.min(wantedMs, msMax) : msMax;
 }
-// packages/broker/src/kafka/handlers/token-handlers.ts
+// packages/cluster/broker/src/kafka/handlers/token-handlers.ts
 const NO_EXPIRY = { expiryTimestampMs: -1 };
 function tokenHandlers(context) {
 	return [
@@ -17067,14 +17067,14 @@ function toKafka(principal) {
 function fromKafka({ principalType, principalName }) {
 	return `${principalType}:${principalName}`;
 }
-// packages/broker/src/kafka/transaction-errors.ts
+// packages/cluster/broker/src/kafka/transaction-errors.ts
 function transactionError(error, apiVersion, since) {
 	if (error === void 0) return 0;
 	if (error === "PRODUCER_FENCED" && apiVersion < since.producerFenced) return errorNumber("INVALID_PRODUCER_EPOCH");
 	if (error === "TRANSACTION_ABORTABLE" && apiVersion < since.transactionAbortable) return errorNumber("INVALID_TXN_STATE");
 	return errorNumber(error);
 }
-// packages/broker/src/kafka/handlers/22-init-producer-id.ts
+// packages/cluster/broker/src/kafka/handlers/22-init-producer-id.ts
 const KNOWN_ERRORS$3 = {
 	producerFenced: 4,
 	transactionAbortable: 5
@@ -17123,7 +17123,7 @@ function refused(code, apiVersion) {
 		producerEpoch: NONE
 	};
 }
-// packages/broker/src/kafka/handlers/24-add-partitions-to-txn.ts
+// packages/cluster/broker/src/kafka/handlers/24-add-partitions-to-txn.ts
 const KNOWN_ERRORS$2 = {
 	producerFenced: 2,
 	transactionAbortable: 5
@@ -17168,7 +17168,7 @@ async function add$1(transactions, transaction, apiVersion) {
 		}))
 	};
 }
-// packages/broker/src/kafka/handlers/25-add-offsets-to-txn.ts
+// packages/cluster/broker/src/kafka/handlers/25-add-offsets-to-txn.ts
 const KNOWN_ERRORS$1 = {
 	producerFenced: 2,
 	transactionAbortable: 4
@@ -17197,7 +17197,7 @@ async function add({ groups, transactions, requests }, call, { transactionalId, 
 		partition: partitionForKey(groupId, count)
 	});
 }
-// packages/broker/src/kafka/handlers/26-end-txn.ts
+// packages/cluster/broker/src/kafka/handlers/26-end-txn.ts
 const KNOWN_ERRORS = {
 	producerFenced: 2,
 	transactionAbortable: 4
@@ -17218,7 +17218,7 @@ function endTxnHandler({ transactions }) {
 		};
 	});
 }
-// packages/broker/src/kafka/handlers/65-describe-transactions.ts
+// packages/cluster/broker/src/kafka/handlers/65-describe-transactions.ts
 function describeTransactionsHandler({ transactions }) {
 	return kafkaHandler(describeTransactions, ({ transactionalIds }, call) => {
 		const describe = (transactionalId) => {
@@ -17255,7 +17255,7 @@ const UNKNOWN = {
 	producerEpoch: -1,
 	topics: []
 };
-// packages/broker/src/kafka/handlers/66-list-transactions.ts
+// packages/cluster/broker/src/kafka/handlers/66-list-transactions.ts
 const KNOWN_STATES = /* @__PURE__ */ new Set([
 	...TRANSACTION_STATES,
 	"Dead",
@@ -17292,7 +17292,7 @@ function listTransactionsHandler({ transactions }) {
 		}
 	});
 }
-// packages/broker/src/kafka/handlers/transaction-handlers.ts
+// packages/cluster/broker/src/kafka/handlers/transaction-handlers.ts
 function transactionHandlers(context) {
 	return [
 		initProducerIdHandler(context),
@@ -17303,7 +17303,7 @@ function transactionHandlers(context) {
 		listTransactionsHandler(context)
 	];
 }
-// packages/broker/src/kafka/handlers.ts
+// packages/cluster/broker/src/kafka/handlers.ts
 function handlersOf(context) {
 	return [
 		produceHandler(context),
@@ -17365,7 +17365,7 @@ function kafkaApis(context, intercept = (handler) => handler) {
 		handler
 	};
 }
-// packages/broker/src/kafka/kafka-limits.ts
+// packages/cluster/broker/src/kafka/kafka-limits.ts
 const MIB = 1048576;
 const KAFKA_LIMITS = {
 	frameBytesMax: 100 * MIB,
@@ -17379,7 +17379,7 @@ const KAFKA_LIMITS = {
 	writeStallMs: 6e4,
 	endingMs: 5e3
 };
-// packages/broker/src/kafka/connection-rate.ts
+// packages/cluster/broker/src/kafka/connection-rate.ts
 const BURST_MS$1 = 1e3;
 var ConnectionRate = class {
 	#dueMs = Number.NEGATIVE_INFINITY;
@@ -17392,7 +17392,7 @@ var ConnectionRate = class {
 		this.#dueMs -= 1e3 / perSecond;
 	}
 };
-// packages/broker/src/kafka/host-rates.ts
+// packages/cluster/broker/src/kafka/host-rates.ts
 const HOSTS_MAX = 1e4;
 const IDLE_MS = 11e3;
 var HostRates = class {
@@ -17404,7 +17404,7 @@ var HostRates = class {
 		return this.#rates.use(host, nowMs, () => new ConnectionRate());
 	}
 };
-// packages/broker/src/kafka/exchange.ts
+// packages/cluster/broker/src/kafka/exchange.ts
 var Exchange = class {
 	apiVersion;
 	correlationId;
@@ -17501,7 +17501,7 @@ var Exchange = class {
 		onClose?.();
 	}
 };
-// packages/broker/src/kafka/outgoing-bytes.ts
+// packages/cluster/broker/src/kafka/outgoing-bytes.ts
 var OutgoingBytes = class {
 	#queue = [];
 	#part = 0;
@@ -17552,7 +17552,7 @@ var OutgoingBytes = class {
 		this.#bytes = 0;
 	}
 };
-// packages/broker/src/authentication/sasl-server.ts
+// packages/cluster/broker/src/authentication/sasl-server.ts
 function saslServer(authentication, config, mechanism, peer) {
 	if (mechanism === "PLAIN") return plain(authentication, peer);
 	if (mechanism === "OAUTHBEARER") return oauthBearer(authentication, config, peer);
@@ -17610,7 +17610,7 @@ function asItself(given) {
 	if (given.authorizationId === "" || given.authorizationId === given.user) return given;
 	throw new MalformedBytesError("the authorization id differs from the user name");
 }
-// packages/broker/src/kafka/sasl-session.ts
+// packages/cluster/broker/src/kafka/sasl-session.ts
 const LOGIN_APIS = /* @__PURE__ */ new Set([
 	apiVersions,
 	saslHandshake,
@@ -17712,7 +17712,7 @@ var SaslSession = class {
 		};
 	}
 };
-// packages/broker/src/kafka/kafka-connection.ts
+// packages/cluster/broker/src/kafka/kafka-connection.ts
 const EXCHANGES_MAX = 256;
 const UNSENT_BYTES_MAX = 1048576;
 const WRITE_BYTES = 1048576;
@@ -18051,7 +18051,7 @@ var KafkaConnection = class {
 		this.#outgoing.clear();
 	}
 };
-// packages/broker/src/kafka/kafka-listeners.ts
+// packages/cluster/broker/src/kafka/kafka-listeners.ts
 const CHECK_MS = 2e3;
 const REFUSALS_TOLD_MS = 1e4;
 const THROTTLE_MS_MAX = 1e4;
@@ -18218,7 +18218,7 @@ const NOBODY = {
 function hostOf(peer) {
 	return parseAddress(peer).host;
 }
-// packages/broker/src/kafka/open-kafka-listeners.ts
+// packages/cluster/broker/src/kafka/open-kafka-listeners.ts
 async function openKafkaListeners(ports, logger, config, counters, behind) {
 	const { requests } = behind;
 	const { timers, random, disk, logThreshold } = ports;
@@ -18257,7 +18257,7 @@ async function openKafkaListeners(ports, logger, config, counters, behind) {
 	});
 	return opened;
 }
-// packages/broker/src/lag/lag-requests.ts
+// packages/cluster/broker/src/lag/lag-requests.ts
 const LAG_ITEMS_MAX = 1e3;
 const SEARCH_MS_MAX$1 = 250;
 const TURN_MS = 2;
@@ -18296,7 +18296,7 @@ async function recordTimes(context, timers, positions, isAllowed) {
 function checkCount({ length }) {
 	if (length > 1e3) throw new RequestError("INVALID_REQUEST", `at most ${LAG_ITEMS_MAX} items are allowed at once, not ${length}`);
 }
-// packages/broker/src/lag/leader-survey.ts
+// packages/cluster/broker/src/lag/leader-survey.ts
 const CALL_TIMEOUT_MS$1 = 1e3;
 const LATEST$1 = -1;
 var LeaderSurvey = class {
@@ -18346,7 +18346,7 @@ var LeaderSurvey = class {
 		return results;
 	}
 };
-// packages/broker/src/lag/group-lag.ts
+// packages/cluster/broker/src/lag/group-lag.ts
 const OFFSETS_MAX = 2e5;
 const OFFSETS_PER_TURN = 5e3;
 const SURVEY_MS_MAX = 2e3;
@@ -18483,7 +18483,7 @@ function unknownCount(partitions) {
 	for (const { byOffset } of partitions) for (const { timestampMs, groupCount } of byOffset.values()) if (timestampMs === -1) count += groupCount;
 	return count;
 }
-// packages/broker/src/partition/lease.ts
+// packages/cluster/broker/src/partition/lease.ts
 var Lease = class {
 	#endMs = Number.NEGATIVE_INFINITY;
 	#fenced = true;
@@ -18508,7 +18508,7 @@ var Lease = class {
 		return nowMs >= this.#endMs;
 	}
 };
-// packages/broker/src/partition/ack-queue.ts
+// packages/cluster/broker/src/partition/ack-queue.ts
 const COMPACT_AT = 1024;
 var AckQueue = class {
 	#items = [];
@@ -18563,7 +18563,7 @@ var AckQueue = class {
 		this.#first = 0;
 	}
 };
-// packages/broker/src/partition/first-batch.ts
+// packages/cluster/broker/src/partition/first-batch.ts
 var FirstBatch = class {
 	#log;
 	#start = -1;
@@ -18591,7 +18591,7 @@ var FirstBatch = class {
 		this.#start = startOffset;
 	}
 };
-// packages/broker/src/partition/partition-leader.ts
+// packages/cluster/broker/src/partition/partition-leader.ts
 const GONE_CAUSES = {
 	dead: "its replication stream broke, and its address refuses connections",
 	unsubscribed: "it stopped following: its disk is full or has failed, it shuts down, or it knows a newer leader"
@@ -18858,7 +18858,7 @@ var PartitionLeader = class {
 		return follower.countedEnd >= this.epochStart && this.#keepsUp(follower, nowMs, lagMsMax);
 	}
 };
-// packages/broker/src/partition/partition.ts
+// packages/cluster/broker/src/partition/partition.ts
 const IDLE = { kind: "idle" };
 var Partition = class {
 	queued = false;
@@ -19190,7 +19190,7 @@ function replacedReplicas(before, after) {
 	const incarnations = new Map(before.replicas.map(({ brokerId, incarnationId }) => [brokerId, incarnationId]));
 	return after.replicas.filter(({ brokerId, incarnationId }) => (incarnations.get(brokerId) ?? incarnationId) !== incarnationId).map(({ brokerId }) => brokerId);
 }
-// packages/broker/src/partition/replica-manager.ts
+// packages/cluster/broker/src/partition/replica-manager.ts
 var ReplicaManager = class {
 	#ports;
 	#logger;
@@ -19527,7 +19527,7 @@ function incarnationNumber(incarnationId) {
 	if (incarnationId === "") return 0;
 	return uuidToBytes(incarnationId).subarray(0, 6).reduce((sum, byte) => sum * 256 + byte, 0);
 }
-// packages/broker/src/quotas/client-throttle.ts
+// packages/cluster/broker/src/quotas/client-throttle.ts
 const TIMER_MS_MAX = 36e5;
 const INT_MAX = 2 ** 31 - 1;
 var ClientThrottle = class {
@@ -19644,7 +19644,7 @@ var ClientThrottle = class {
 		this.#paused.delete(this);
 	}
 };
-// packages/broker/src/quotas/client-limit.ts
+// packages/cluster/broker/src/quotas/client-limit.ts
 const LEVELS = [
 	{
 		user: "name",
@@ -19699,7 +19699,7 @@ function partOf(type, part, name) {
 		name: part === "name" ? name : void 0
 	}];
 }
-// packages/broker/src/quotas/limit-table.ts
+// packages/cluster/broker/src/quotas/limit-table.ts
 const CACHED_MAX = 1e4;
 const CONNECTIONS = "connection_creation_rate";
 const DEFAULT_IP = quotaEntityKey([{
@@ -19754,7 +19754,7 @@ var LimitTable = class {
 		return quotas;
 	}
 };
-// packages/broker/src/quotas/sampled-rate.ts
+// packages/cluster/broker/src/quotas/sampled-rate.ts
 const SAMPLE_MS = 1e3;
 const WINDOW_MS = 11 * SAMPLE_MS;
 var SampledRate = class {
@@ -19803,7 +19803,7 @@ var SampledRate = class {
 		this.#samples = this.#samples.filter(({ lastMs }) => nowMs - lastMs < WINDOW_MS);
 	}
 };
-// packages/broker/src/quotas/token-bucket.ts
+// packages/cluster/broker/src/quotas/token-bucket.ts
 const BURST_S = 11;
 var TokenBucket = class {
 	#tokens = Number.POSITIVE_INFINITY;
@@ -19821,7 +19821,7 @@ var TokenBucket = class {
 		return Math.max(0, Math.ceil(-this.tokens(perSecond, nowMs) * 1e3 / perSecond));
 	}
 };
-// packages/broker/src/quotas/client-quota-manager.ts
+// packages/cluster/broker/src/quotas/client-quota-manager.ts
 const RATES_MAX = 1e4;
 const RATE_IDLE_MS = 36e5;
 const TIME_DELAY_MS_MAX = SAMPLE_MS;
@@ -19964,7 +19964,7 @@ const METRICS = {
 		help: "Partitions per second that clients with a quota create and delete"
 	}
 };
-// packages/broker/src/recurring.ts
+// packages/cluster/broker/src/recurring.ts
 var Recurring = class {
 	#clock;
 	#timers;
@@ -19991,7 +19991,7 @@ var Recurring = class {
 		for (const timer of this.#open) timer.cancel();
 	}
 };
-// packages/broker/src/replicas-in-sync.ts
+// packages/cluster/broker/src/replicas-in-sync.ts
 const NAMED_MAX = 5;
 function replicasInSync(image, brokerId) {
 	const behind = [];
@@ -20008,7 +20008,7 @@ function replicasInSync(image, brokerId) {
 		detail: `not in the ISR of ${behind.slice(0, NAMED_MAX).join(", ")}${more}`
 	};
 }
-// packages/broker/src/partition/divergence.ts
+// packages/cluster/broker/src/partition/divergence.ts
 function compareLogs(leader, follower) {
 	if (follower.endOffset < leader.firstBatch || follower.startOffset > leader.endOffset) return { kind: "startOver" };
 	if (follower.startOffset === follower.endOffset && follower.endOffset > leader.firstBatch && follower.endOffset <= leader.startOffset) return { kind: "startOver" };
@@ -20051,7 +20051,7 @@ function checkStartOver(at, leaderEpoch) {
 	if (last.epoch <= leaderEpoch && last.startOffset <= at.offset) return;
 	throw new MalformedBytesError(`epoch ${last.epoch} from ${last.startOffset} is ahead of the log`);
 }
-// packages/broker/src/replication/follower-replica.ts
+// packages/cluster/broker/src/replication/follower-replica.ts
 const SUBSCRIPTION_CREDIT_BYTES = 4194304;
 var FollowerReplica = class {
 	partition;
@@ -20118,7 +20118,7 @@ var FollowerReplica = class {
 		return this.#returnedBytes > 0;
 	}
 };
-// packages/broker/src/replication/follower-stream.ts
+// packages/cluster/broker/src/replication/follower-stream.ts
 var FollowerStream = class {
 	queued = false;
 	leader;
@@ -20270,7 +20270,7 @@ var FollowerStream = class {
 		this.#context.closed(this, reason, replicas);
 	}
 };
-// packages/broker/src/replication/replication-client.ts
+// packages/cluster/broker/src/replication/replication-client.ts
 const RETRY_MS_MIN$2 = 10;
 const RETRY_MS_MAX$2 = 500;
 var ReplicationClient = class {
@@ -20530,7 +20530,7 @@ var ReplicationClient = class {
 function streamKey(leader, kind) {
 	return `${leader} ${kind}`;
 }
-// packages/broker/src/replication/replication-quotas.ts
+// packages/cluster/broker/src/replication/replication-quotas.ts
 const TICK_MS = 100;
 const BURST_MS = 1e3;
 var ReplicationQuota = class {
@@ -20661,7 +20661,7 @@ var ReplicationQuotas = class {
 		yield gauge("moldau_broker_throttled_replicas", "Replicas that wait for a throttled rate, as leaders and as followers", leader.waitingCount + follower.waitingCount + this.#toAdded.waitingCount + this.#asAdded.waitingCount);
 	}
 };
-// packages/broker/src/replication/follower-probe.ts
+// packages/cluster/broker/src/replication/follower-probe.ts
 const REFUSALS = 2;
 const PROBES_MAX = 16;
 const PROBE_TIMEOUT_MS = 200;
@@ -20680,7 +20680,7 @@ async function isProvedGone(ports, address, isBack) {
 	}
 	return false;
 }
-// packages/broker/src/replication/leader-subscription.ts
+// packages/cluster/broker/src/replication/leader-subscription.ts
 var LeaderSubscription = class {
 	number;
 	partition;
@@ -20724,7 +20724,7 @@ var LeaderSubscription = class {
 		this.partition.removeFollower(this);
 	}
 };
-// packages/broker/src/replication/pending-answers.ts
+// packages/cluster/broker/src/replication/pending-answers.ts
 const WAITING_MAX = 1e3;
 const ANSWERS_PER_MESSAGE_MAX = 1e4;
 const START_OVER_BYTES_MAX = 1048576;
@@ -20819,7 +20819,7 @@ var PendingAnswers = class {
 		return taken;
 	}
 };
-// packages/broker/src/replication/leader-stream.ts
+// packages/cluster/broker/src/replication/leader-stream.ts
 const PUSH_BYTES_MAX = 1048576;
 const HIGH_WATERMARK_WAIT_MS = 5;
 const SUBSCRIPTIONS_MAX = 1e5;
@@ -21159,7 +21159,7 @@ var LeaderStream = class {
 		this.#context.turn.send(this);
 	}
 };
-// packages/broker/src/replication/replication-server.ts
+// packages/cluster/broker/src/replication/replication-server.ts
 var ReplicationServer = class {
 	#context;
 	#streams = /* @__PURE__ */ new Set();
@@ -21225,7 +21225,7 @@ var ReplicationServer = class {
 		}
 	}
 };
-// packages/broker/src/service/client-transactions.ts
+// packages/cluster/broker/src/service/client-transactions.ts
 var ClientTransactions = class {
 	#transactions;
 	#access;
@@ -21302,7 +21302,7 @@ var ClientTransactions = class {
 		return partitions.map(() => error);
 	}
 };
-// packages/broker/src/service/in-flight-bytes.ts
+// packages/cluster/broker/src/service/in-flight-bytes.ts
 const CONNECTION_BYTES_MAX = 33554432;
 const BROKER_BYTES_MAX = 268435456;
 var InFlightBytes = class {
@@ -21387,7 +21387,7 @@ var ConnectionBytes = class {
 		this.#closed = true;
 	}
 };
-// packages/broker/src/service/producer-ids.ts
+// packages/cluster/broker/src/service/producer-ids.ts
 const ALLOCATE_TIMEOUT_MS = 5e3;
 var ProducerIds = class {
 	#link;
@@ -21431,7 +21431,7 @@ var ProducerIds = class {
 		}
 	}
 };
-// packages/broker/src/service/schema-validation.ts
+// packages/cluster/broker/src/service/schema-validation.ts
 const SLICE_RECORDS_MAX = 2e3;
 const ERRORS_MAX = 1e3;
 const BATCH_MS_MAX = 3e4;
@@ -21523,7 +21523,7 @@ function* slices(records, header, rules) {
 	while (steps.next().done !== true) yield Int32Array.from(fields.splice(0));
 	if (fields.length > 0) yield Int32Array.from(fields);
 }
-// packages/broker/src/share/share-settings.ts
+// packages/cluster/broker/src/share/share-settings.ts
 const SHARE_STATE_TOPIC = "__share_group_state";
 const SHARE_SETTINGS_DEFAULT = {
 	sessionsMax: 2e3,
@@ -21545,7 +21545,7 @@ function shareStateTopic(settings) {
 		])
 	};
 }
-// packages/broker/src/share/share-state-client.ts
+// packages/cluster/broker/src/share/share-state-client.ts
 const LATEST = -1;
 var ShareStateClient = class {
 	#channels;
@@ -21683,7 +21683,7 @@ function check(errorCode) {
 function unavailable(message, cause) {
 	return new RequestError("COORDINATOR_NOT_AVAILABLE", message, { cause });
 }
-// packages/broker/src/timeline/broker-events.ts
+// packages/cluster/broker/src/timeline/broker-events.ts
 const THROTTLES_COLLECTED_MS = 5e3;
 const THROTTLES_MAX = 100;
 var BrokerEvents = class {
@@ -21816,7 +21816,7 @@ var BrokerEvents = class {
 		return throttle;
 	}
 };
-// packages/broker/src/timeline/subject.ts
+// packages/cluster/broker/src/timeline/subject.ts
 const NAMED_PARTITIONS_MAX = 100;
 var Subject = class {
 	filter;
@@ -21869,7 +21869,7 @@ function firstPartitions(all) {
 		partitionCount
 	};
 }
-// packages/broker/src/timeline/find-problems.ts
+// packages/cluster/broker/src/timeline/find-problems.ts
 const CAUSE_AGE_MS_MAX = 5e3;
 const SEVERITY = [
 	"offline",
@@ -22023,7 +22023,7 @@ function earlier(one, other) {
 function oldestFirst(timeline, kinds) {
 	return [...timeline.events(kinds)].sort((left, right) => left.event.lastTimeMs - right.event.lastTimeMs || left.metadataOffset - right.metadataOffset || (left.event.id < right.event.id ? -1 : 1)).map(({ event }) => event);
 }
-// packages/broker/src/timeline/select-events.ts
+// packages/cluster/broker/src/timeline/select-events.ts
 const EVENTS_DEFAULT = 200;
 const EVENTS_PER_PAGE_MAX = 1e3;
 const KINDS_MAX = 100;
@@ -22077,7 +22077,7 @@ function visiblePart(event, subject) {
 function padded(number) {
 	return String(Math.max(0, number)).padStart(16, "0");
 }
-// packages/broker/src/timeline/timeline-keeper.ts
+// packages/cluster/broker/src/timeline/timeline-keeper.ts
 const READ_WAIT_MS = 2e3;
 const WRITE_TIMEOUT_MS$1 = 2e3;
 const GATHER_MS = 50;
@@ -22208,7 +22208,7 @@ var TimelineKeeper = class {
 		});
 	}
 };
-// packages/broker/src/timeline/timeline-store.ts
+// packages/cluster/broker/src/timeline/timeline-store.ts
 const KEYS = {
 	from: "~timeline/",
 	to: "~timeline0"
@@ -22295,7 +22295,7 @@ var TimelineStore = class {
 		return !this.#hasFailed;
 	}
 };
-// packages/broker/src/timeline/timeline-survey.ts
+// packages/cluster/broker/src/timeline/timeline-survey.ts
 const CALL_TIMEOUT_MS = 1e3;
 const CALLS_MAX = 100;
 var TimelineSurvey = class {
@@ -22403,7 +22403,7 @@ async function silenceOf(node, asking) {
 		};
 	}
 }
-// packages/broker/src/timeline/broker-timeline.ts
+// packages/cluster/broker/src/timeline/broker-timeline.ts
 var BrokerTimeline = class {
 	events;
 	keeper;
@@ -22475,7 +22475,7 @@ var BrokerTimeline = class {
 		this.#survey.close();
 	}
 };
-// packages/broker/src/transactions/partition-joiner.ts
+// packages/cluster/broker/src/transactions/partition-joiner.ts
 const WAIT_MS_MAX = 5e3;
 const PARTITIONS_PER_REQUEST_MAX$1 = 1e3;
 const RETRY_MS_MIN$1 = 2;
@@ -22562,7 +22562,7 @@ var PartitionJoiner = class {
 		}
 	}
 };
-// packages/broker/src/transactions/marker-sender.ts
+// packages/cluster/broker/src/transactions/marker-sender.ts
 const PARTITIONS_PER_REQUEST_MAX = 5e3;
 const REQUESTS_PER_BROKER_MAX = 4;
 const REQUEST_TIMEOUT_MS = 1e4;
@@ -22723,14 +22723,14 @@ var MarkerSender = class {
 		}
 	}
 };
-// packages/broker/src/transactions/transaction-counters.ts
+// packages/cluster/broker/src/transactions/transaction-counters.ts
 var TransactionCounters = class {
 	commits = 0;
 	aborts = 0;
 	timeouts = 0;
 	expirations = 0;
 };
-// packages/broker/src/transactions/transaction-metrics.ts
+// packages/cluster/broker/src/transactions/transaction-metrics.ts
 function* transactionSamples(shards, { commits, aborts, timeouts, expirations }, markers) {
 	let [ids, open, loading] = [
 		0,
@@ -22752,7 +22752,7 @@ function* transactionSamples(shards, { commits, aborts, timeouts, expirations },
 	yield counter(`${prefix}_timeouts_total`, "Transactions that were aborted after their timeout", timeouts);
 	yield counter(`${prefix}al_id_expirations_total`, "Transactional ids that were deleted unused", expirations);
 }
-// packages/broker/src/transactions/transaction-settings.ts
+// packages/cluster/broker/src/transactions/transaction-settings.ts
 const TRANSACTION_SETTINGS_DEFAULT = {
 	timeoutMsMax: 9e5,
 	idExpirationMs: 6048e5,
@@ -22763,7 +22763,7 @@ const TRANSACTION_SETTINGS_DEFAULT = {
 	idsMax: 1e5,
 	partitionsMax: 1e4
 };
-// packages/broker/src/transactions/transaction-records.ts
+// packages/cluster/broker/src/transactions/transaction-records.ts
 const KEY_VERSION = 0;
 const PLAIN = 0;
 const FLEXIBLE = 1;
@@ -22874,7 +22874,7 @@ function decodeTags(reader) {
 	}
 	return tags;
 }
-// packages/broker/src/transactions/transaction-shard.ts
+// packages/cluster/broker/src/transactions/transaction-shard.ts
 const WRITE_TIMEOUT_MS = 5e3;
 const DELETIONS_PER_BATCH = 1e3;
 const TIME_NOTES_PER_EXPIRATION = 100;
@@ -23154,7 +23154,7 @@ var TransactionShard = class {
 		}
 	}
 };
-// packages/broker/src/transactions/transactions-topic.ts
+// packages/cluster/broker/src/transactions/transactions-topic.ts
 const TRANSACTIONS_TOPIC = "__transaction_state";
 function transactionsTopic(settings) {
 	return {
@@ -23169,7 +23169,7 @@ function transactionsTopic(settings) {
 		])
 	};
 }
-// packages/broker/src/transactions/transaction-coordinator.ts
+// packages/cluster/broker/src/transactions/transaction-coordinator.ts
 const TRANSACTIONAL_ID_LENGTH_MAX = 4096;
 const EXPIRY_CHECK_MS = 6e5;
 var TransactionCoordinator = class {
@@ -23378,7 +23378,7 @@ function byTopic(partitions) {
 	}
 	return topics;
 }
-// packages/broker/src/turn.ts
+// packages/cluster/broker/src/turn.ts
 var Turn = class {
 	#timers;
 	#fail;
@@ -23426,7 +23426,7 @@ var Turn = class {
 		}
 	}
 };
-// packages/broker/src/broker.ts
+// packages/cluster/broker/src/broker.ts
 const ACK_SWEEP_MS = 100;
 const LAG_CHECK_MS = 1e3;
 const RETENTION_CHECK_MS = 3e4;
@@ -24099,7 +24099,7 @@ function damagedReplicas(directories) {
 	}
 	return damaged;
 }
-// packages/broker/src/directories/directory-roster.ts
+// packages/cluster/broker/src/directories/directory-roster.ts
 const IDS_KEY = "~directories";
 const FACTS_KEY = "~directories/facts";
 const SEPARATOR = "\0";
@@ -24156,7 +24156,7 @@ function decodeFacts(text) {
 	}
 	return facts;
 }
-// packages/broker/src/directories/replace-while-stopped.ts
+// packages/cluster/broker/src/directories/replace-while-stopped.ts
 async function replaceWhileStopped(ports, { nodeId, metadataDirectory }, { name, approve }) {
 	await ports.disk.list(metadataDirectory);
 	const store = await ports.openStore(metadataDirectory);
@@ -24194,7 +24194,7 @@ function replicasOf(image, brokerId) {
 		isSoleCopy: isSoleCopy(each, brokerId)
 	})));
 }
-// packages/broker/src/controller-link/controller-link.ts
+// packages/cluster/broker/src/controller-link/controller-link.ts
 const DESCRIBE_TIMEOUT_MS = 1e3;
 const ASK_AGAIN_MS = 250;
 const SEARCH_MS_MIN = 20;
@@ -24347,7 +24347,7 @@ function firstOf(answers) {
 		}, reject);
 	});
 }
-// packages/broker/src/start.ts
+// packages/cluster/broker/src/start.ts
 async function start(ports, config) {
 	assert(config.logDirectories.length > 0 && config.controllers.length > 0, "a broker has a data directory and a controller");
 	const logger = ports.logger.child({

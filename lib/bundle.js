@@ -11,7 +11,7 @@ import { get } from "node:http";
 import process from "node:process";
 import { once } from "node:events";
 import { createTar } from "nanotar";
-// packages/cli/src/bundle/part.ts
+// packages/tools/cli/src/bundle/part.ts
 const PART_BYTES_MAX = 8388608;
 async function collect({ name, read }) {
 	const problems = [];
@@ -54,7 +54,7 @@ function jsonLines(items) {
 function withoutLogins(text) {
 	return text.replace(/(https?:\/\/)[^\s"/]{1,4096}@/gi, "$1(hidden)@").replace(/(https?:\/\/[^\s"?]{1,4096})\?[^\s"\\]+/gi, "$1?(hidden)");
 }
-// packages/cli/src/bundle/admin-parts.ts
+// packages/tools/cli/src/bundle/admin-parts.ts
 const ADDRESSES_MAX = 32;
 const HOST_CHARS_MAX = 48;
 const PAGES = [
@@ -133,7 +133,7 @@ async function startOf(body) {
 	}
 	return Buffer.concat(chunks).toString();
 }
-// packages/cli/src/bundle/cluster-parts.ts
+// packages/tools/cli/src/bundle/cluster-parts.ts
 const GROUPS_MAX = 200;
 const TARGETS_PER_CALL = 100;
 const CONFIG_CALLS_MAX = 100;
@@ -220,7 +220,7 @@ async function inTurn(items, limits, ask) {
 	}
 	return results;
 }
-// packages/cli/src/bundle/node-parts.ts
+// packages/tools/cli/src/bundle/node-parts.ts
 const FILES_MAX = 4e4;
 const LOG_TAIL_BYTES = 2097152;
 const EVENT = /^\{"level":"\w+","time":".*\}\r?$/;
@@ -324,7 +324,7 @@ async function lastLines(file) {
 		await handle.close();
 	}
 }
-// packages/cli/src/commands/bundle.ts
+// packages/tools/cli/src/commands/bundle.ts
 const FOLDER = "moldau-bundle";
 const END_OF_ARCHIVE = /* @__PURE__ */ new Uint8Array(1024);
 async function writeBundle(context, options) {

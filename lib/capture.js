@@ -4,7 +4,7 @@ import { assert, present, unreachable } from "./base.js";
 import { formatLsn, offsetOf, parseLsn, progressOf, quoteTable, schemaOfColumn, topicName, valueIn, withParameters } from "./connectors-shared.js";
 import { setTimeout } from "node:timers/promises";
 import { randomUUID } from "node:crypto";
-// packages/connectors/src/postgres-cdc/table.ts
+// packages/services/connectors/src/postgres-cdc/table.ts
 const DOMAIN_OID_MIN = 1e4;
 async function tableOf(database, relation) {
 	const columns = [];
@@ -50,7 +50,7 @@ async function baseType(database, column) {
 		dataTypeModifier: Number(rows[0][1])
 	});
 }
-// packages/connectors/src/postgres-cdc/change-reader.ts
+// packages/services/connectors/src/postgres-cdc/change-reader.ts
 var ChangeReader = class {
 	#stream;
 	#catalog;
@@ -163,7 +163,7 @@ function rowChanges(facts, message) {
 		counterpart: before
 	}];
 }
-// packages/connectors/src/postgres-cdc/envelope.ts
+// packages/services/connectors/src/postgres-cdc/envelope.ts
 const TEXT = { type: "string" };
 const SOURCE = {
 	type: "struct",
@@ -327,7 +327,7 @@ var Envelopes = class {
 		throw new DataError(`PostgreSQL did not send the unchanged column ${column.name}. Set REPLICA IDENTITY FULL.`);
 	}
 };
-// packages/connectors/src/postgres-cdc/publication.ts
+// packages/services/connectors/src/postgres-cdc/publication.ts
 const UNPUBLISHED = `
   SELECT nspname, relname, relreplident = 'f' OR EXISTS (
     SELECT FROM pg_index WHERE indrelid = c.oid AND indimmediate
@@ -371,7 +371,7 @@ async function ensurePublication(database, rules, logger) {
 		if (!isFirstStart) logger.warn("tables are captured from now on, without their present rows", { tables });
 	}
 }
-// packages/connectors/src/postgres-cdc/pgoutput.ts
+// packages/services/connectors/src/postgres-cdc/pgoutput.ts
 const POSTGRES_EPOCH_MS = 9466848e5;
 function decodeMessage(bytes) {
 	const reader = new Reader(bytes);
@@ -479,7 +479,7 @@ var Reader = class {
 		return name;
 	}
 };
-// packages/connectors/src/postgres-cdc/replication-stream.ts
+// packages/services/connectors/src/postgres-cdc/replication-stream.ts
 const STATUS_INTERVAL_MS = 1e3;
 var ReplicationStream = class {
 	#database;
@@ -579,7 +579,7 @@ var ReplicationStream = class {
 		this.#wake?.();
 	}
 };
-// packages/connectors/src/postgres-cdc/slot.ts
+// packages/services/connectors/src/postgres-cdc/slot.ts
 const START_AGAIN = "To start again with a snapshot, stop the connector, delete its offsets, and drop the slot if it exists.";
 async function ensureSlot(database, slot) {
 	const lsn = await confirmedLsn(database, slot);
@@ -615,7 +615,7 @@ async function confirmedLsn(database, slot) {
 	if (lsn === null) throw new RetriableError(`Another connection is still creating the slot ${slot}.`);
 	return parseLsn(String(lsn));
 }
-// packages/connectors/src/postgres-cdc/snapshot.ts
+// packages/services/connectors/src/postgres-cdc/snapshot.ts
 const PUBLISHED = `
   SELECT c.oid, nspname, relname, relkind, coalesce(to_jsonb(p) ->> 'rowfilter', 'true'), (
     SELECT coalesce(json_agg(json_build_array(attname, atttypid::int8, atttypmod) ORDER BY attnum), '[]') FROM pg_attribute
@@ -761,7 +761,7 @@ function keyText(order, values) {
 function boundKey(order, values, bind) {
 	return `(${order.map(({ cast }, at) => `${bind(values[at] ?? "")}::text${cast}`).join(", ")})`;
 }
-// packages/connectors/src/postgres-cdc/capture.ts
+// packages/services/connectors/src/postgres-cdc/capture.ts
 const LINGER_MS = 10;
 async function* capture(context, rules, own) {
 	const { server, slot, isCaptured, batchChangesMax } = rules;

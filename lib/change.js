@@ -1,6 +1,6 @@
 import { CliError, EXIT, counted } from "./cli.js";
 import { readSchemaFile, unlessMissing, versionOf, withRegistry } from "./cli-commands.js";
-// packages/cli/src/commands/schema/change.ts
+// packages/tools/cli/src/commands/schema/change.ts
 function register(context, subject, flags) {
 	return withRegistry(context, flags, async (registry) => context.show({
 		kind: "SchemaRegistration",

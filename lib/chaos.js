@@ -19,7 +19,7 @@ import { tmpdir } from "node:os";
 import { once } from "node:events";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { execFile, spawn } from "node:child_process";
-// packages/dev/src/markup.ts
+// packages/tools/local-cluster/src/markup.ts
 var Markup = class {
 	text;
 	constructor(text) {
@@ -41,7 +41,7 @@ function textOf(value) {
 	if (typeof value === "string" || typeof value === "number") return String(value).replaceAll(/[&<>"']/g, (character) => ESCAPES[character] ?? "");
 	return value.map(({ text }) => text).join("");
 }
-// packages/dev/src/programs/ends-with-us.ts
+// packages/tools/local-cluster/src/programs/ends-with-us.ts
 function endsWithUs(child) {
 	const kill = () => {
 		child.kill("SIGKILL");
@@ -49,7 +49,7 @@ function endsWithUs(child) {
 	process.once("exit", kill);
 	child.once("exit", () => process.off("exit", kill));
 }
-// packages/dev/src/programs/tool.ts
+// packages/tools/local-cluster/src/programs/tool.ts
 const REASON_CHARS_MAX = 300;
 async function runTool(tool) {
 	const name = path.basename(tool.program);
@@ -107,7 +107,7 @@ function reasonIn(text) {
 	const lines = text.split("\n").filter((line) => line.trim() !== "");
 	return (lines.find((line) => /error|exception/i.test(line)) ?? lines.at(-1))?.trim().slice(0, REASON_CHARS_MAX);
 }
-// packages/dev/src/programs/installed.ts
+// packages/tools/local-cluster/src/programs/installed.ts
 const CACHE = path.resolve("node_modules/.cache/programs");
 const KAFKA_VERSION = "4.4.0";
 const INSTALL_DEADLINE_MS = 6e5;
@@ -168,7 +168,7 @@ function projectOf(coordinates) {
 </project>
 `;
 }
-// packages/chaos/src/faults/small-disk.ts
+// packages/verification/chaos/src/faults/small-disk.ts
 const run = promisify(execFile);
 const DISK_MIB = 768;
 async function mountSmallDisk(directory) {
@@ -192,7 +192,7 @@ async function mountSmallDisk(directory) {
 		await run("umount", [directory]);
 	} };
 }
-// packages/chaos/src/links/connection-owner.ts
+// packages/verification/chaos/src/links/connection-owner.ts
 const TABLE = "/proc/self/net/tcp";
 const [LOCAL, REMOTE, INODE] = [
 	1,
@@ -216,7 +216,7 @@ async function hasOpen(pid, name) {
 		throw error;
 	}
 }
-// packages/chaos/src/links/link.ts
+// packages/verification/chaos/src/links/link.ts
 const FREE = {
 	isCut: false,
 	delayMs: 0
@@ -236,7 +236,7 @@ var Link = class {
 		return () => this.#watchers.delete(watcher);
 	}
 };
-// packages/chaos/src/links/lane.ts
+// packages/verification/chaos/src/links/lane.ts
 const BYTES_MAX = 4194304;
 var Lane = class {
 	#source;
@@ -286,7 +286,7 @@ var Lane = class {
 		else this.#source.resume();
 	}
 };
-// packages/chaos/src/links/node-proxy.ts
+// packages/verification/chaos/src/links/node-proxy.ts
 const HOST = "127.0.0.1";
 const POLL_MS$2 = 10;
 var NodeProxy = class {
@@ -362,7 +362,7 @@ var NodeProxy = class {
 		if (socket.destroyed) end();
 	}
 };
-// packages/chaos/src/links/links.ts
+// packages/verification/chaos/src/links/links.ts
 const CLIENTS = "clients";
 var Links = class Links {
 	#ports;
@@ -417,14 +417,14 @@ var Links = class Links {
 		return link;
 	}
 };
-// packages/chaos/src/nodes/log-directories.ts
+// packages/verification/chaos/src/nodes/log-directories.ts
 function logDirectory({ directory }) {
 	return path.join(directory, "log");
 }
 function secondLogDirectory({ directory }) {
 	return path.join(directory, "log-2");
 }
-// packages/chaos/src/nodes/local-nodes.ts
+// packages/verification/chaos/src/nodes/local-nodes.ts
 const ZONES = [
 	"a",
 	"b",
@@ -458,7 +458,7 @@ function localNodes(cluster) {
 function zoneOf({ id }) {
 	return ZONES[(id - 1) % 10 % ZONES.length] ?? "";
 }
-// packages/chaos/src/scenarios/scenario.ts
+// packages/verification/chaos/src/scenarios/scenario.ts
 const OPENING_BALANCE = 1e3;
 function sumOfAccounts({ tellers, accounts }) {
 	return tellers * accounts * OPENING_BALANCE;
@@ -469,7 +469,7 @@ function faultName(fault) {
 function losesZone(fault) {
 	return "node" in fault && fault.node === "zone";
 }
-// packages/chaos/src/ground.ts
+// packages/verification/chaos/src/ground.ts
 const CLOCK_OFFSET = pathToFileURL(path.join(import.meta.dirname, "clock-offset", `main${path.extname(import.meta.filename)}`)).href;
 const SCRUB_OFTEN = ["log.scrub.interval.ms", "5000"];
 async function onOwnCluster(scenario, { data, note }, work) {
@@ -519,7 +519,7 @@ function twoDirectories(node) {
 function nodesToFill(faults) {
 	return new Set(faults.flatMap((fault) => fault.kind === "disk-full" ? [fault.node] : []));
 }
-// packages/chaos/src/scenarios/read-scenario.ts
+// packages/verification/chaos/src/scenarios/read-scenario.ts
 const WORKLOADS_MAX = 10;
 const FAULTS_MAX = 100;
 const CYCLES = {
@@ -1021,7 +1021,7 @@ function readFormat(fields, where) {
 	if (format === 1) return format;
 	throw new DevUsageError(`${where} has format ${format}, but this version reads format 1`);
 }
-// packages/chaos/src/history-file/history-reader.ts
+// packages/verification/chaos/src/history-file/history-reader.ts
 const CHUNK_BYTES = 1048576;
 const LINE_BYTES_MAX = 1048576;
 const LINE_END = 10;
@@ -1056,7 +1056,7 @@ function* lines(descriptor, file) {
 		if (rest.length > LINE_BYTES_MAX) throw new DevUsageError(`${file} is not the history of a run: a line is too long`);
 	}
 }
-// packages/chaos/src/history-file/history-writer.ts
+// packages/verification/chaos/src/history-file/history-writer.ts
 const BUFFER_CHARS = 65536;
 var HistoryWriter = class {
 	#descriptor;
@@ -1089,7 +1089,7 @@ var HistoryWriter = class {
 function tenths(ms) {
 	return Math.round(ms * 10) / 10;
 }
-// packages/chaos/src/named-cluster.ts
+// packages/verification/chaos/src/named-cluster.ts
 const WAIT_MS = 1e4;
 function fromOutside(scenario, nodes) {
 	const left = /* @__PURE__ */ new Set();
@@ -1177,7 +1177,7 @@ async function removeTraces({ bootstrap, security }, prefix, note) {
 		await _usingCtx3.d();
 	}
 }
-// packages/chaos/src/report/ack-gaps.ts
+// packages/verification/chaos/src/report/ack-gaps.ts
 var AckGaps = class {
 	#lastMs;
 	#longestMs;
@@ -1202,7 +1202,7 @@ var AckGaps = class {
 		return Math.max(this.#longestMs[partition] ?? 0, nowMs - (this.#lastMs[partition] ?? nowMs));
 	}
 };
-// packages/chaos/src/report/latency-histogram.ts
+// packages/verification/chaos/src/report/latency-histogram.ts
 const GROWTH = 1.05;
 const MS_MIN = .1;
 const MS_MAX = 6e5;
@@ -1234,7 +1234,7 @@ var LatencyHistogram = class {
 		return MS_MIN * GROWTH ** bucket;
 	}
 };
-// packages/chaos/src/report/figures.ts
+// packages/verification/chaos/src/report/figures.ts
 const SLOT_MS = 200;
 const SLOTS_MAX = 600;
 const LEADER_CHANGES_MAX = 1e4;
@@ -1353,7 +1353,7 @@ function emptySlot() {
 		latency: new LatencyHistogram()
 	};
 }
-// packages/chaos/src/report/charts.ts
+// packages/verification/chaos/src/report/charts.ts
 const WIDTH = 960;
 const LEFT = 64;
 const PLOT_HEIGHT = 130;
@@ -1527,7 +1527,7 @@ function seconds(ms) {
 function one(value) {
 	return value.toFixed(1);
 }
-// packages/chaos/src/report/page.ts
+// packages/verification/chaos/src/report/page.ts
 const FAULTS_SHOWN_MAX = 500;
 const STYLE = new Markup(`
 :root { color-scheme: light dark; --text: #1c2026; --soft: #5b6470; --ground: #fff; --line: #d9dde3; --first: #0b62c4;
@@ -1591,7 +1591,7 @@ function faultRow({ detail, beginsMs, repairsMs, gapMs, repairGapMs }, index) {
 <td class="number">${gapMs.toFixed(0)} ms</td><td class="number">${afterwards}</td></tr>
 `;
 }
-// packages/history/src/findings.ts
+// packages/verification/history/src/findings.ts
 const TOLD_MAX$1 = 20;
 var Findings = class {
 	violations = [];
@@ -1607,7 +1607,7 @@ var Findings = class {
 		});
 	}
 };
-// packages/history/src/record-table.ts
+// packages/verification/history/src/record-table.ts
 const RUN_LENGTH = 64;
 var RecordTable = class {
 	#ofKey = /* @__PURE__ */ new Map();
@@ -1636,7 +1636,7 @@ var RecordTable = class {
 		});
 	}
 };
-// packages/history/src/log-index.ts
+// packages/verification/history/src/log-index.ts
 var LogIndex = class {
 	#partitions = new RecordTable();
 	#offsets = new RecordTable();
@@ -1683,7 +1683,7 @@ var LogIndex = class {
 		});
 	}
 };
-// packages/history/src/check-history.ts
+// packages/verification/history/src/check-history.ts
 function checkHistory(sent, read) {
 	const findings = new Findings({
 		lost: 0,
@@ -1727,7 +1727,7 @@ function checkHistory(sent, read) {
 		violations
 	};
 }
-// packages/history/src/check-compaction.ts
+// packages/verification/history/src/check-compaction.ts
 function checkCompaction(sent, read) {
 	const latest = latestOfKeys(sent, read);
 	const { counts, violations, read: readCount } = checkHistory(required(sent, latest), read);
@@ -1782,7 +1782,7 @@ function* required(sent, latest) {
 		} : record;
 	}
 }
-// packages/history/src/check-group.ts
+// packages/verification/history/src/check-group.ts
 function checkGroup(events, read) {
 	const log = new LogIndex(read, () => void 0);
 	const findings = new Findings({
@@ -1857,7 +1857,7 @@ var Positions = class {
 		if (offset > (this.#committed.get(partition) ?? -1n)) this.#committed.set(partition, offset);
 	}
 };
-// packages/history/src/check-topics.ts
+// packages/verification/history/src/check-topics.ts
 function checkTopics(changes, found) {
 	const findings = new Findings({
 		lost: 0,
@@ -1881,7 +1881,7 @@ function checkTopics(changes, found) {
 		violations
 	};
 }
-// packages/chaos/src/report/check-sums.ts
+// packages/verification/chaos/src/report/check-sums.ts
 const TOLD_MAX = 20;
 function checkSums(sums, wanted) {
 	const last = /* @__PURE__ */ new Map();
@@ -1915,7 +1915,7 @@ function checkSums(sums, wanted) {
 		violations
 	};
 }
-// packages/chaos/src/report/verdict.ts
+// packages/verification/chaos/src/report/verdict.ts
 function judge(history) {
 	const counter = new FigureCounter();
 	let run;
@@ -2121,7 +2121,7 @@ function map(entries, pick) {
 		}
 	} };
 }
-// packages/chaos/src/faults/clock-jump.ts
+// packages/verification/chaos/src/faults/clock-jump.ts
 async function jumpClock({ node, byMs, forMs }, context) {
 	const { cluster } = context;
 	const names = await context.victims(node);
@@ -2135,7 +2135,7 @@ async function jumpClock({ node, byMs, forMs }, context) {
 		for (const name of names) cluster.node(name).tell({ wallClockOffsetMs: 0 });
 	}
 }
-// packages/chaos/src/faults/fill-disk.ts
+// packages/verification/chaos/src/faults/fill-disk.ts
 const MIB = 1048576;
 const CHUNK = Buffer.alloc(MIB);
 async function fillDisk({ node, freeMiB, forMs }, context) {
@@ -2172,7 +2172,7 @@ function bytesFree(file) {
 	const { bavail, bsize } = statfsSync(file);
 	return bavail * bsize;
 }
-// packages/chaos/src/faults/flip-bits.ts
+// packages/verification/chaos/src/faults/flip-bits.ts
 const SEGMENT = /^\d{20}\.log$/;
 const SURROUNDINGS_BYTES = 64;
 async function flipBits({ node, files }, context) {
@@ -2226,7 +2226,7 @@ function read(file, startBytes) {
 		closeSync(descriptor);
 	}
 }
-// packages/chaos/src/faults/while-each.ts
+// packages/verification/chaos/src/faults/while-each.ts
 async function whileEach(names, { cause, revert }, work) {
 	const outcomes = await Promise.allSettled(names.map(cause));
 	try {
@@ -2236,7 +2236,7 @@ async function whileEach(names, { cause, revert }, work) {
 		await Promise.all(names.filter((_, index) => outcomes[index]?.status === "fulfilled").map(revert));
 	}
 }
-// packages/chaos/src/faults/freeze.ts
+// packages/verification/chaos/src/faults/freeze.ts
 async function freeze({ node, forMs }, context) {
 	const { nodes } = context;
 	const names = await context.victims(node);
@@ -2249,7 +2249,7 @@ async function freeze({ node, forMs }, context) {
 		context.repairs(`${names.join(", ")} running again`);
 	});
 }
-// packages/chaos/src/faults/kill.ts
+// packages/verification/chaos/src/faults/kill.ts
 async function kill({ node, downMs }, context) {
 	const { nodes } = context;
 	const names = await context.victims(node);
@@ -2264,7 +2264,7 @@ async function kill({ node, downMs }, context) {
 	});
 	await Promise.all(names.map(nodes.untilReady));
 }
-// packages/chaos/src/faults/links.ts
+// packages/verification/chaos/src/faults/links.ts
 async function disturbLinks(fault, context) {
 	const { node, peers, forMs } = fault;
 	const names = await context.victims(node);
@@ -2315,7 +2315,7 @@ function namesOf(peers, nodes) {
 		default: return unreachable(peers);
 	}
 }
-// packages/chaos/src/faults/lost-disks.ts
+// packages/verification/chaos/src/faults/lost-disks.ts
 async function wipeDisk({ node }, context) {
 	const { kill, wipe, start, untilReady } = context.nodes;
 	assert(wipe !== void 0, "a disk is wiped only where that can be done");
@@ -2349,7 +2349,7 @@ async function missingDirectory({ node, forMs }, context) {
 	});
 	renameSync(away, directory);
 }
-// packages/chaos/src/faults/reassign.ts
+// packages/verification/chaos/src/faults/reassign.ts
 async function reassign(context) {
 	const { client, topics } = context;
 	const admin = client.admin();
@@ -2369,7 +2369,7 @@ async function reassign(context) {
 function next(brokers, id) {
 	return brokers[(brokers.indexOf(id) + 1) % brokers.length] ?? id;
 }
-// packages/chaos/src/faults/restart.ts
+// packages/verification/chaos/src/faults/restart.ts
 async function restart({ node }, context) {
 	const names = await context.victims(node);
 	context.begins(`clean restart of ${names.join(", ")}`);
@@ -2404,7 +2404,7 @@ async function restartNode(name, { nodes }) {
 	await nodes.start(name);
 	await nodes.untilReady(name);
 }
-// packages/chaos/src/faults/inject.ts
+// packages/verification/chaos/src/faults/inject.ts
 async function inject(fault, context) {
 	switch (fault.kind) {
 		case "wait":
@@ -2424,7 +2424,7 @@ async function inject(fault, context) {
 		case "disk-full": return await fillDisk(fault, context);
 	}
 }
-// packages/chaos/src/faults/victims.ts
+// packages/verification/chaos/src/faults/victims.ts
 async function victimsOf({ nodes: { all }, client }, victim, partitions) {
 	const brokers = all.filter(({ role }) => role === "broker");
 	const ledBy = ({ id }) => partitions.filter(({ leader }) => leader === id).length;
@@ -2455,7 +2455,7 @@ function only(node) {
 function inSync({ isr, replicas }) {
 	return isr.length === replicas.length;
 }
-// packages/chaos/src/leader-watch.ts
+// packages/verification/chaos/src/leader-watch.ts
 const POLL_MS$1 = 100;
 const TIMEOUT_MS = 2e3;
 async function watchLeaders(client, topics, history) {
@@ -2490,7 +2490,7 @@ async function watchLeaders(client, topics, history) {
 		await watching;
 	} };
 }
-// packages/chaos/src/waiting.ts
+// packages/verification/chaos/src/waiting.ts
 var StuckError = class extends Error {
 	name = "StuckError";
 };
@@ -2511,7 +2511,7 @@ async function pause(ms, signal) {
 		throw new MoldauError("ABORTED", "the run was interrupted");
 	}
 }
-// packages/chaos/src/workloads/administer.ts
+// packages/verification/chaos/src/workloads/administer.ts
 const KEPT_EVERY = 2;
 const UNKNOWN_OUTCOME = /* @__PURE__ */ new Set([
 	"TIMED_OUT",
@@ -2578,7 +2578,7 @@ function administer({ intervalMs }, context) {
 		}
 	};
 }
-// packages/chaos/src/workloads/steady-load.ts
+// packages/verification/chaos/src/workloads/steady-load.ts
 const TICK_MS = 2;
 const CATCH_UP_TICKS_MAX = 50;
 const WAITING_S_MAX = 20;
@@ -2653,7 +2653,7 @@ function sequenceOf({ headers }) {
 	const value = headers.find(({ name }) => name === "sequence")?.value;
 	return value ? Number.parseInt(new TextDecoder().decode(value), 10) : NaN;
 }
-// packages/chaos/src/workloads/read-back.ts
+// packages/verification/chaos/src/workloads/read-back.ts
 const CHECK_MS$1 = 20;
 async function readBack(client, topic, onRecord, { signal, isolation } = {}) {
 	try {
@@ -2694,7 +2694,7 @@ async function readBack(client, topic, onRecord, { signal, isolation } = {}) {
 		await _usingCtx$2.d();
 	}
 }
-// packages/chaos/src/workloads/bank/ledger.ts
+// packages/verification/chaos/src/workloads/bank/ledger.ts
 var Ledger = class {
 	#half = /* @__PURE__ */ new Map();
 	#sum;
@@ -2720,7 +2720,7 @@ var Ledger = class {
 		};
 	}
 };
-// packages/chaos/src/workloads/bank/sum-reader.ts
+// packages/verification/chaos/src/workloads/bank/sum-reader.ts
 const SUM_MS = 500;
 var SumReader = class {
 	#consumer;
@@ -2772,7 +2772,7 @@ function postingOf({ value, headers }) {
 		amount: Number(value)
 	};
 }
-// packages/chaos/src/workloads/bank/teller.ts
+// packages/verification/chaos/src/workloads/bank/teller.ts
 const MISTAKE_EVERY = 5;
 const AMOUNT_MAX = 100;
 var Mistake = class extends Error {
@@ -2863,7 +2863,7 @@ var Teller = class {
 		this.#producer = this.#open();
 	}
 };
-// packages/chaos/src/workloads/bank/bank.ts
+// packages/verification/chaos/src/workloads/bank/bank.ts
 const RECORDS = 2;
 function bank(spec, context) {
 	const { client, history, load, topic, signal } = context;
@@ -2968,7 +2968,7 @@ function bank(spec, context) {
 		}
 	};
 }
-// packages/chaos/src/workloads/group-member.ts
+// packages/verification/chaos/src/workloads/group-member.ts
 const COMMIT_INTERVAL_MS = 250;
 const SESSION_MS = 6e3;
 const HEARTBEAT_MS = 1e3;
@@ -3100,7 +3100,7 @@ var GroupMember = class {
 		});
 	}
 };
-// packages/chaos/src/workloads/kafka/java-command.ts
+// packages/verification/chaos/src/workloads/kafka/java-command.ts
 const KAFKA_SENDER = new URL("KafkaSender.java", import.meta.url);
 const KAFKA_PROCESSOR = new URL("KafkaProcessor.java", import.meta.url);
 const JARS = [`org.apache.kafka:kafka-clients:${KAFKA_VERSION}`, "org.slf4j:slf4j-simple:1.7.36"];
@@ -3127,7 +3127,7 @@ async function javaArguments(program, argv, { client, signal }) {
 		...argv
 	];
 }
-// packages/chaos/src/workloads/kafka/kafka-producer.ts
+// packages/verification/chaos/src/workloads/kafka/kafka-producer.ts
 const ACKNOWLEDGED = /^(\d+) (\d+) (-?\d+)$/;
 const PROCESS_ENDED = "the process of Kafka’s producer has ended";
 var KafkaProducer = class KafkaProducer {
@@ -3201,7 +3201,7 @@ var KafkaProducer = class KafkaProducer {
 		if (this.#waiting.size === 0) this.#flushed?.();
 	}
 };
-// packages/chaos/src/workloads/produce.ts
+// packages/verification/chaos/src/workloads/produce.ts
 async function produce({ partitions, recordsPerSecond, keys, client: kind }, { client, history, load, topic, signal }, options = {}) {
 	const producer = await openProducer(kind, {
 		client,
@@ -3264,7 +3264,7 @@ async function openProducer(kind, { client, topic, signal }) {
 		value: string()
 	});
 }
-// packages/chaos/src/workloads/group.ts
+// packages/verification/chaos/src/workloads/group.ts
 async function group(spec, context) {
 	const { client, topic, signal } = context;
 	const produced = await produce(spec, context);
@@ -3293,7 +3293,7 @@ async function group(spec, context) {
 		readBack: () => produced.readBack()
 	};
 }
-// packages/chaos/src/processor-command.ts
+// packages/verification/chaos/src/processor-command.ts
 const PROCESSOR = path.join(import.meta.dirname, "processor", `main${path.extname(import.meta.filename)}`);
 async function processorCommand(kind, { input, output }, context) {
 	if (kind === "kafka") return {
@@ -3312,7 +3312,7 @@ async function processorCommand(kind, { input, output }, context) {
 		security
 	};
 }
-// packages/chaos/src/workloads/pipeline/output-watch.ts
+// packages/verification/chaos/src/workloads/pipeline/output-watch.ts
 const REPORT_MS = 200;
 var OutputWatch = class {
 	gaps;
@@ -3367,7 +3367,7 @@ var OutputWatch = class {
 		clearInterval(this.#timer);
 	}
 };
-// packages/chaos/src/workloads/pipeline/processor-process.ts
+// packages/verification/chaos/src/workloads/pipeline/processor-process.ts
 const STOP_MS = 2e4;
 var ProcessorProcess = class {
 	name;
@@ -3423,7 +3423,7 @@ var ProcessorProcess = class {
 		await this.#exited;
 	}
 };
-// packages/chaos/src/workloads/pipeline/random-kills.ts
+// packages/verification/chaos/src/workloads/pipeline/random-kills.ts
 const DOWN_MS = 500;
 var RandomKills = class {
 	#ending = new AbortController();
@@ -3448,7 +3448,7 @@ var RandomKills = class {
 		}
 	}
 };
-// packages/chaos/src/workloads/pipeline/transaction-counter.ts
+// packages/verification/chaos/src/workloads/pipeline/transaction-counter.ts
 var TransactionCounter = class {
 	#committed = /* @__PURE__ */ new Set();
 	#aborted = /* @__PURE__ */ new Set();
@@ -3469,7 +3469,7 @@ var TransactionCounter = class {
 function nameOf({ headers }) {
 	return new TextDecoder().decode(headers.find(({ name }) => name === "transaction")?.value ?? void 0);
 }
-// packages/chaos/src/workloads/pipeline/pipeline.ts
+// packages/verification/chaos/src/workloads/pipeline/pipeline.ts
 function outputTopic(topic) {
 	return `${topic}-output`;
 }
@@ -3574,7 +3574,7 @@ async function countRecords({ partitions }, { client, topic }) {
 		at: "latest"
 	})))).reduce((sum, { offset }) => sum + Number(offset), 0);
 }
-// packages/chaos/src/workloads/start-workload.ts
+// packages/verification/chaos/src/workloads/start-workload.ts
 const TOMBSTONE_EVERY = 5;
 async function startWorkload(spec, context) {
 	switch (spec.kind) {
@@ -3600,7 +3600,7 @@ function topicConfigs(spec) {
 		}
 	};
 }
-// packages/chaos/src/run-scenario.ts
+// packages/verification/chaos/src/run-scenario.ts
 async function runScenario$1(scenario, context) {
 	try {
 		var _usingCtx$1 = _usingCtx();
@@ -3735,7 +3735,7 @@ async function untilHeard({ workloads, signal }, event) {
 	const silent = () => workloads.flatMap(({ gaps }, load) => (gaps?.silentSince(sinceMs) ?? []).map((partition) => `${partition} of workload ${load + 1}`));
 	await until(() => silent().length === 0, () => `records on partitions ${silent().join(", ")} after ${event}`, signal);
 }
-// packages/chaos/src/chaos.ts
+// packages/verification/chaos/src/chaos.ts
 const HISTORY_FILE = "history.jsonl";
 async function runChaos(options) {
 	const { scenario, bootstrap, security = {}, nodes, directory, signal, note } = options;
@@ -3805,7 +3805,7 @@ var Progress = class {
 		this.#note(`${faults.length}${this.#ofTotal}  ${last.detail}: longest gap ${last.gapMs.toFixed(0)} ms${afterwards}`);
 	}
 };
-// packages/chaos/src/nodes/command.ts
+// packages/verification/chaos/src/nodes/command.ts
 const COMMAND_MS_MAX = 6e5;
 const CHECK_MS = 500;
 function runCommand(program, argv) {
@@ -3830,12 +3830,12 @@ async function untilPasses(what, check, signal) {
 	};
 	await until(passes, () => `${what}: ${reason}`, signal, CHECK_MS);
 }
-// packages/chaos/src/nodes/nodes.ts
+// packages/verification/chaos/src/nodes/nodes.ts
 function controllersFirst(nodes) {
 	const rank = ({ role }) => role === "controller" ? 0 : 1;
 	return nodes.toSorted((one, other) => rank(one) - rank(other) || one.id - other.id);
 }
-// packages/chaos/src/nodes/compose-nodes.ts
+// packages/verification/chaos/src/nodes/compose-nodes.ts
 const ZONE_LABEL$1 = "moldau.zone";
 const docker = (...argv) => runCommand("docker", argv);
 async function composeNodes(project, signal) {
@@ -3937,7 +3937,7 @@ function endpointOptions({ Aliases, IPAMConfig }) {
 		...IPAMConfig?.IPv6Address ? [`--ip6=${IPAMConfig.IPv6Address}`] : []
 	];
 }
-// packages/chaos/src/nodes/kubernetes-nodes.ts
+// packages/verification/chaos/src/nodes/kubernetes-nodes.ts
 const ZONE_LABEL = "topology.kubernetes.io/zone";
 const READ_NODE_FILE = "cat \"${MOLDAU_METADATA_LOG_DIR:-/var/lib/moldau}/node.json\"";
 const KILL_SOON = "(sleep 1; kill -KILL \"$0\") >/dev/null 2>&1 &";
@@ -4013,7 +4013,7 @@ function statusOf({ spec, status }) {
 function requireReady(name, status) {
 	if (!(status?.ready && status.state.running)) throw new DevError(`${name} is not ready`);
 }
-// packages/chaos/src/scenarios/find-scenario.ts
+// packages/verification/chaos/src/scenarios/find-scenario.ts
 const BUILT_IN = path.join(import.meta.dirname, "built-in");
 const EXTENSION = ".json";
 const FILE_BYTES_MAX = 1048576;
@@ -4035,7 +4035,7 @@ function builtInNames() {
 function readBuiltIn(name) {
 	return readScenario(readFileSync(path.join(BUILT_IN, name + EXTENSION), "utf8"), name);
 }
-// packages/cli/src/commands/chaos-target.ts
+// packages/tools/cli/src/commands/chaos-target.ts
 const PROJECT = /^[a-z\d][a-z\d_-]*$/;
 const RELEASE = /^([a-z\d][a-z\d-]*)\/([a-z\d][a-z\d.-]*)$/;
 async function findChaosTarget({ compose, kubernetes, kubeContext }, { faults }, signal) {
@@ -4067,7 +4067,7 @@ async function findChaosTarget({ compose, kubernetes, kubeContext }, { faults },
 		nodes
 	};
 }
-// packages/cli/src/commands/chaos.ts
+// packages/tools/cli/src/commands/chaos.ts
 const CHECKS = {
 	kind: "ChaosCheckList",
 	columns: [

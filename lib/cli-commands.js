@@ -4,7 +4,7 @@ import { KeyStoreError, readKeyStore, readTrustStore } from "./core.js";
 import { ConfigError, parseProperties, propertiesText } from "./node.js";
 import { readNodeInfo } from "./supervisor.js";
 import { ERROR_CODES, RegistryClient, RegistryError, SCHEMA_TYPES, contextOf, qualified } from "./registry-client.js";
-import { alterMoves, copyOf, isMoving, partitionFindings, partitionsByKey, setMoveRate, silentVoters, sumOf, targetOf, withSizes, zoneFindings } from "./operations.js";
+import { alterMoves, copyOf, isMoving, partitionFindings, partitionsByKey, setMoveRate, silentVoters, sumOf, targetOf, withSizes, zoneFindings } from "./admin-plans.js";
 import { createReadStream, existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { readdir } from "node:fs/promises";
@@ -14,7 +14,7 @@ import { request } from "node:http";
 import { request as request$1 } from "node:https";
 import { fileURLToPath } from "node:url";
 import { exec } from "node:child_process";
-// packages/cli/src/connection/secret.ts
+// packages/tools/cli/src/connection/secret.ts
 const SECRET_BYTES_MAX = 65536;
 const COMMAND_MS_MAX = 12e4;
 async function readSecret(what, { env, command }, io) {
@@ -47,7 +47,7 @@ function firstLineOf(command, what, io) {
 		child.stderr?.pipe(io.stderr, { end: false });
 	});
 }
-// packages/cli/src/input/small-file.ts
+// packages/tools/cli/src/input/small-file.ts
 const FILE_BYTES_MAX$1 = 1048576;
 async function readSmallFile(file, bytesMax = FILE_BYTES_MAX$1) {
 	try {
@@ -72,7 +72,7 @@ async function inputUpTo(input, bytesMax, what) {
 	if (bytes === void 0) throw usageError(`${what} has more than ${bytesMax} bytes`);
 	return bytes;
 }
-// packages/cli/src/commands/await-moves.ts
+// packages/tools/cli/src/commands/await-moves.ts
 const LOOK_INTERVAL_MS = 1e3;
 async function awaitMoves(context, admin, isAwaited) {
 	const { signal } = context.call;
@@ -98,7 +98,7 @@ async function awaitMoves(context, admin, isAwaited) {
 		throw error;
 	}
 }
-// packages/cli/src/commands/partition-arguments.ts
+// packages/tools/cli/src/commands/partition-arguments.ts
 function partitionsOf$1(name, topics) {
 	const [, number] = splitName(name);
 	const all = (topics.find((topic) => topic.name === topicOf(name))?.partitions ?? []).map(({ partition }) => ({
@@ -123,7 +123,7 @@ function splitName(name) {
 function keyOf({ topic, partition }) {
 	return `${topic}/${partition}`;
 }
-// packages/cli/src/commands/partition-offsets.ts
+// packages/tools/cli/src/commands/partition-offsets.ts
 const OFFSETS_TIMEOUT_MS_MAX = 5e3;
 async function partitionOffsets(context, admin, topics) {
 	const specs = topics.flatMap(({ name, partitions }) => partitions.filter(({ leaderId }) => leaderId >= 0).flatMap(({ partition }) => [{
@@ -149,7 +149,7 @@ async function partitionOffsets(context, admin, topics) {
 		return /* @__PURE__ */ new Map();
 	}
 }
-// packages/cli/src/commands/move-run.ts
+// packages/tools/cli/src/commands/move-run.ts
 const MOVE_COLUMNS = [
 	{
 		header: "TOPIC",
@@ -303,7 +303,7 @@ function tellChanged(context, moves, topics) {
 function listed(ids) {
 	return ids.length === 0 ? "-" : ids.join(",");
 }
-// packages/cli/src/commands/replace-directory.ts
+// packages/tools/cli/src/commands/replace-directory.ts
 async function replaceDirectory(context, brokerId, directory) {
 	const admin = await context.admin();
 	const offline = (await admin.describeLogDirs(brokerId, context.call)).filter(({ problem }) => problem !== "");
@@ -358,7 +358,7 @@ function otherCopies({ leaderId, elr, offlineReplicas }) {
 function nameOf({ path, directoryId }) {
 	return path === "" ? directoryId : path;
 }
-// packages/cli/src/commands/cluster.ts
+// packages/tools/cli/src/commands/cluster.ts
 async function clusterInfo(context) {
 	const admin = await context.admin();
 	const cluster = await admin.describeCluster(context.call);
@@ -678,7 +678,7 @@ async function removeVoter(context, options) {
 	context.note(`controller ${id} is no longer a voter`);
 	return await describeQuorum(context);
 }
-// packages/cli/src/commands/connect/rest-client.ts
+// packages/tools/cli/src/commands/connect/rest-client.ts
 const RESPONSE_BYTES_MAX = 67108864;
 const PASSWORD_VARIABLE$1 = "MOLDAU_CONNECT_PASSWORD";
 const REFUSALS = {
@@ -798,7 +798,7 @@ async function forEachName(names, work) {
 		errors
 	};
 }
-// packages/cli/src/commands/connect/definitions.ts
+// packages/tools/cli/src/commands/connect/definitions.ts
 const JSON_START = /^\s*[[{]/;
 async function readDefinitions(directory, files) {
 	const definitions = [];
@@ -856,7 +856,7 @@ function settingOf(value, where) {
 	if (typeof value === "number" && Math.abs(value) <= Number.MAX_SAFE_INTEGER) return String(value);
 	throw usageError(`${where} must be a string`, "write a list as \"a,b\", and a long number in quotes");
 }
-// packages/cli/src/commands/topic-lookup.ts
+// packages/tools/cli/src/commands/topic-lookup.ts
 const TOPIC_NEWS_MS = 2e3;
 const RETRY_MS = 100;
 async function findTopic(context, name) {
@@ -878,7 +878,7 @@ function checkPartitions({ name, partitions }, wanted) {
 	if (missing === void 0) return;
 	throw usageError(`topic ${name} has partitions 0 to ${partitions.length - 1}, not ${missing}`);
 }
-// packages/cli/src/commands/record-places.ts
+// packages/tools/cli/src/commands/record-places.ts
 async function placesOf(context, topics, wanted, start) {
 	const admin = await context.admin();
 	const partitions = (await admin.describeTopics(topics, context.call)).flatMap((topic) => partitionsOf(topic, wanted));
@@ -931,7 +931,7 @@ function notThere({ topic, partition, first, end }, wanted) {
 		hint: "start at start or end, or choose partitions with -p; npx moldau topic describe NAME shows the offsets"
 	});
 }
-// packages/cli/src/commands/group.ts
+// packages/tools/cli/src/commands/group.ts
 async function listGroups(context) {
 	const items = await (await context.admin()).listGroups(context.call);
 	return await context.show({
@@ -1140,7 +1140,7 @@ const OF_GROUP = /* @__PURE__ */ new Set([
 	"NON_EMPTY_GROUP",
 	"INVALID_GROUP_ID"
 ]);
-// packages/cli/src/connection/bootstrap.ts
+// packages/tools/cli/src/connection/bootstrap.ts
 const DATA_DIRECTORY = ".moldau";
 const DEFAULT_ADDRESSES = [
 	"127.0.0.1:19100",
@@ -1179,7 +1179,7 @@ async function namesIn(directory) {
 		throw error;
 	}
 }
-// packages/cli/src/connection/client-credentials.ts
+// packages/tools/cli/src/connection/client-credentials.ts
 const REQUEST_MS_MAX = 1e4;
 async function requestToken(credentials) {
 	const { endpoint, clientId, clientSecret, scope, isEncoded } = credentials;
@@ -1213,7 +1213,7 @@ function fieldsOf(text) {
 		throw error;
 	}
 }
-// packages/cli/src/connection/jaas.ts
+// packages/tools/cli/src/connection/jaas.ts
 const TOKEN = /\/\*[\s\S]*?(?:\*\/|$)|\/.*|(["'])((?:\\.|(?!\1)[^\\\n])*)\1?|([^\s"'/=;]+)|([=;])/g;
 const ESCAPES = {
 	a: "\x07",
@@ -1240,7 +1240,7 @@ function jaasOptions(text) {
 function unescaped(text) {
 	return text.replace(/\\(?:([0-3]?[0-7]{1,2})|(.))/g, (_, octal, letter) => octal === void 0 ? ESCAPES[letter] ?? letter : String.fromCharCode(Number.parseInt(octal, 8)));
 }
-// packages/cli/src/connection/tls-files.ts
+// packages/tools/cli/src/connection/tls-files.ts
 async function readTls(files) {
 	const { trustStore, trustStorePassword, keyStore, key, keyPassword, keyStorePassword: storePassword } = files;
 	if (key !== void 0 && keyStore === void 0) throw usageError("there is a key, but no certificate");
@@ -1266,7 +1266,7 @@ async function opened(source, opening) {
 		throw usageError(`${typeof source === "string" ? source : "a value in PEM"}: ${error.message}`);
 	}
 }
-// packages/cli/src/connection/command-config.ts
+// packages/tools/cli/src/connection/command-config.ts
 const PROTOCOLS = [
 	"plaintext",
 	"ssl",
@@ -1391,7 +1391,7 @@ function choice(settings, name, choices) {
 	if (found === void 0) throw usageError(`${name} must be one of ${choices.join(", ").toUpperCase()}`);
 	return found;
 }
-// packages/cli/src/connection/profile.ts
+// packages/tools/cli/src/connection/profile.ts
 const FILES = [
 	"commandConfig",
 	"ca",
@@ -1513,7 +1513,7 @@ async function saslOf(profile, io) {
 		tokenAuth
 	};
 }
-// packages/cli/src/connection/profile-store.ts
+// packages/tools/cli/src/connection/profile-store.ts
 const NAME = /^\w[\w.-]{0,63}$/;
 const EXTENSION = ".json";
 const CURRENT = "current";
@@ -1584,7 +1584,7 @@ function replaceFile(file, text) {
 	});
 	renameSync(draft, file);
 }
-// packages/cli/src/connection/target.ts
+// packages/tools/cli/src/connection/target.ts
 async function findTarget(options, io, note) {
 	if (options.commandConfig !== void 0) return await configuredTarget(options.commandConfig, options, io);
 	const { MOLDAU_BOOTSTRAP_SERVER, MOLDAU_PROFILE } = io.env;
@@ -1626,7 +1626,7 @@ function withSchemes(list) {
 	const [scheme = ""] = /^.*:\/\//.exec(addresses[0] ?? "") ?? [];
 	return addresses.map((address) => address.includes("://") ? address : scheme + address);
 }
-// packages/cli/src/commands/schema/connection.ts
+// packages/tools/cli/src/commands/schema/connection.ts
 const PASSWORD_VARIABLE = "MOLDAU_REGISTRY_PASSWORD";
 const HINTS = {
 	401: `give --user and the password in ${PASSWORD_VARIABLE}, or a token in MOLDAU_REGISTRY_TOKEN`,
@@ -1690,7 +1690,7 @@ function explained({ failure, message, status, errorCode }) {
 		hint: HINTS[status] ?? ""
 	});
 }
-// packages/cli/src/commands/schema/schema-file.ts
+// packages/tools/cli/src/commands/schema/schema-file.ts
 const FILE_BYTES_MAX = 8388608;
 const BY_EXTENSION = /* @__PURE__ */ new Map([[".avsc", "AVRO"], [".proto", "PROTOBUF"]]);
 const AVRO_TYPES = [
@@ -1770,7 +1770,7 @@ async function referenceOf(context, target, text) {
 		version: (await target.registry.version(qualified(subject, contextOf(target.subject)), wanted, context.call)).version
 	};
 }
-// packages/cli/src/commands/schema/show.ts
+// packages/tools/cli/src/commands/schema/show.ts
 const COLUMNS = [
 	{
 		header: "SUBJECT",

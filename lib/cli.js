@@ -4,7 +4,7 @@ import { InvalidArgumentError } from "commander";
 import { createColors } from "picocolors";
 import { createInterface } from "node:readline";
 import path from "node:path";
-// packages/cli/src/cli-error.ts
+// packages/tools/cli/src/cli-error.ts
 const EXIT = {
 	done: 0,
 	someFailed: 1,
@@ -101,13 +101,13 @@ function exitCodeOf(code) {
 	if (code === "ABORTED") return EXIT.interrupted;
 	return UNREACHABLE.has(code) ? EXIT.unreachable : EXIT.someFailed;
 }
-// packages/cli/src/input/duration.ts
+// packages/tools/cli/src/input/duration.ts
 function durationMs(text) {
 	const ms = parseDurationMs(text);
 	if (ms === void 0) throw usageError(`${JSON.stringify(text)} is not a duration`, "write 500ms, 30s, 15m, 2h or 7d");
 	return ms;
 }
-// packages/cli/src/input/prompt.ts
+// packages/tools/cli/src/input/prompt.ts
 async function prompt(io, question, { isHidden = false } = {}) {
 	const { stdin: input, stderr } = io;
 	const lines = createInterface(isHidden ? {
@@ -127,7 +127,7 @@ async function prompt(io, question, { isHidden = false } = {}) {
 	if (isHidden) stderr.write("\n");
 	return answer;
 }
-// packages/cli/src/io.ts
+// packages/tools/cli/src/io.ts
 function write(stream, chunk) {
 	if (stream.write(chunk) || stream.destroyed) return Promise.resolve();
 	return new Promise((resolve) => {
@@ -140,7 +140,7 @@ function write(stream, chunk) {
 		stream.on("close", done);
 	});
 }
-// packages/cli/src/output/json.ts
+// packages/tools/cli/src/output/json.ts
 function toJson(value, indent) {
 	const json = JSON.stringify(value, (_, each) => typeof each === "bigint" ? bigintJson(each) : each, indent);
 	return printableLines(json);
@@ -176,7 +176,7 @@ function bigintJson(value) {
 	const number = Number(value);
 	return Number.isSafeInteger(number) ? number : String(value);
 }
-// packages/cli/src/output/table.ts
+// packages/tools/cli/src/output/table.ts
 const GAP = "  ";
 var Table = class {
 	#columns;
@@ -207,7 +207,7 @@ function cell({ value, paint }, item) {
 	const text = printable(String(value(item))) || "-";
 	return paint?.(text, item) ?? text;
 }
-// packages/cli/src/output/listing.ts
+// packages/tools/cli/src/output/listing.ts
 const ALIGNED_ROWS = 500;
 var Listing = class {
 	#stdout;
@@ -239,12 +239,12 @@ var Listing = class {
 		await write(this.#stdout, text);
 	}
 };
-// packages/cli/src/output/counted.ts
+// packages/tools/cli/src/output/counted.ts
 function counted(count, noun) {
 	const plural = noun.endsWith("ch") ? `${noun}es` : `${noun}s`;
 	return `${count.toLocaleString("en")} ${Number(count) === 1 ? noun : plural}`;
 }
-// packages/cli/src/output/progress.ts
+// packages/tools/cli/src/output/progress.ts
 const BAR_DELAY_MS = 500;
 const BAR_INTERVAL_MS = 100;
 const LINE_INTERVAL_MS = 1e4;
@@ -303,7 +303,7 @@ function bar(share) {
 	const full = Math.floor(Math.min(Math.max(share, 0), 1) * BAR_CELLS);
 	return `[${"#".repeat(full)}${"-".repeat(BAR_CELLS - full)}]`;
 }
-// packages/cli/src/context.ts
+// packages/tools/cli/src/context.ts
 const SILENCE_MS_MAX = 1e3;
 var Context = class {
 	io;
@@ -488,7 +488,7 @@ function itemErrors(error) {
 		errors
 	};
 }
-// packages/cli/src/commands/version.ts
+// packages/tools/cli/src/commands/version.ts
 function packageVersion() {
 	let folder = import.meta.dirname;
 	for (;;) {
@@ -522,7 +522,7 @@ async function version(context) {
 		}]
 	});
 }
-// packages/cli/src/input/mask-rule.ts
+// packages/tools/cli/src/input/mask-rule.ts
 const MASK_HELP = "TOPICS:key, TOPICS:value, TOPICS:headers or TOPICS:headers=NAMES, each also with :$.JSON.PATH";
 function parseMaskRule(text) {
 	const [, topic, part, header, path] = /^(.+?):(?:(key|value)|headers(?:=(.+?))?)(?::(\$.*))?$/s.exec(text) ?? [];
@@ -534,7 +534,7 @@ function parseMaskRule(text) {
 		path
 	};
 }
-// packages/cli/src/input/acl-rights.ts
+// packages/tools/cli/src/input/acl-rights.ts
 const OPERATION_FLAGS = /* @__PURE__ */ new Map([
 	["read", "consume a topic; be a member of a group"],
 	["write", "produce to a topic; use a transactional id"],
@@ -588,7 +588,7 @@ function parseResource(text) {
 function parsePrincipal(user) {
 	return user.startsWith("User:") ? user : `User:${user}`;
 }
-// packages/cli/src/input/byte-rate.ts
+// packages/tools/cli/src/input/byte-rate.ts
 const UNITS_BYTES = /* @__PURE__ */ new Map([
 	["", 1],
 	["B", 1],
@@ -606,7 +606,7 @@ function bytesPerSecond(text) {
 	if (Number.isSafeInteger(bytes) && bytes >= 1) return bytes;
 	throw new InvalidArgumentError("It must be bytes per second, such as 50MiB, 1GB or 800000.");
 }
-// packages/cli/src/input/encoding.ts
+// packages/tools/cli/src/input/encoding.ts
 const ENCODINGS = [
 	"utf-8",
 	"utf-16le",
@@ -663,7 +663,7 @@ function converterFrom(encoding) {
 		}
 	}
 }
-// packages/cli/src/input/time.ts
+// packages/tools/cli/src/input/time.ts
 const TIME_HELP = "ISO 8601 such as 2026-05-12 or 2026-05-12T14:30+02:00, UTC if it has no zone; or Unix ms";
 function parseTime(text, nowMs) {
 	if (text.startsWith("-")) return Math.max(Math.floor(nowMs - durationMs(text.slice(1))), 0);
@@ -671,7 +671,7 @@ function parseTime(text, nowMs) {
 	if (timestamp !== void 0 && Number.isSafeInteger(timestamp) && timestamp >= 0) return timestamp;
 	throw usageError(`${JSON.stringify(text)} is not a time`, `write ${TIME_HELP}`);
 }
-// packages/cli/src/input/start-offset.ts
+// packages/tools/cli/src/input/start-offset.ts
 const OFFSET_HELP = `start, end, an offset, +N (N after the start), -N (the last N), @-15m (15 minutes ago), or @TIME (${TIME_HELP})`;
 function parseStartOffset(text, nowMs) {
 	if (text === "start" || text === "earliest") return {
@@ -700,7 +700,7 @@ function parseStartOffset(text, nowMs) {
 	};
 	throw usageError(`${JSON.stringify(text)} is not a position`, OFFSET_HELP);
 }
-// packages/cli/src/input/escapes.ts
+// packages/tools/cli/src/input/escapes.ts
 const ESCAPES = {
 	n: "\n",
 	t: "	",
@@ -711,7 +711,7 @@ const ESCAPES = {
 function unescaped(text) {
 	return text.replace(/\\(.)/gsu, (token, letter) => ESCAPES[letter] ?? token);
 }
-// packages/cli/src/output/record-json.ts
+// packages/tools/cli/src/output/record-json.ts
 function jsonRecord(message) {
 	const { topic, partition, offset, timestamp, key, value, headers } = message;
 	return {
@@ -781,12 +781,12 @@ function bytesOfBase64(text, what) {
 	if (bytes.toString("base64url") !== plain) throw usageError(`"${what}" is not base64`);
 	return new Uint8Array(bytes);
 }
-// packages/cli/src/output/time-text.ts
+// packages/tools/cli/src/output/time-text.ts
 function timeText(timestampMs) {
 	const time = new Date(timestampMs);
 	return Number.isNaN(time.getTime()) ? String(timestampMs) : time.toISOString();
 }
-// packages/cli/src/output/record-format.ts
+// packages/tools/cli/src/output/record-format.ts
 const VERBS = {
 	t: ({ topic }) => topic,
 	p: ({ partition }) => String(partition),
@@ -812,7 +812,7 @@ function recordFormat(format, { isTerminal = false } = {}) {
 function bytesOf(part) {
 	return typeof part === "string" ? Buffer.from(part) : part;
 }
-// packages/cli/src/output/amounts.ts
+// packages/tools/cli/src/output/amounts.ts
 const BYTE_UNITS = [
 	"B",
 	"KiB",
@@ -832,7 +832,7 @@ function durationText(ms) {
 	const minutes = Math.ceil(seconds / 60);
 	return minutes < 120 ? `${minutes} min` : `${Math.floor(minutes / 60).toLocaleString("en")} h ${minutes % 60} min`;
 }
-// packages/cli/src/output/copy-progress.ts
+// packages/tools/cli/src/output/copy-progress.ts
 const WINDOW_MS = 3e4;
 var CopyProgress = class {
 	#samples = [];
@@ -860,7 +860,7 @@ var CopyProgress = class {
 		};
 	}
 };
-// packages/cli/src/input/settings.ts
+// packages/tools/cli/src/input/settings.ts
 function settings(texts) {
 	return texts.map((text) => {
 		const at = text.indexOf("=");
@@ -868,7 +868,7 @@ function settings(texts) {
 		return [text.slice(0, at), text.slice(at + 1)];
 	});
 }
-// packages/cli/src/input/lines.ts
+// packages/tools/cli/src/input/lines.ts
 const NEWLINE = 10;
 const CARRIAGE_RETURN = 13;
 const LINE_BYTES_MAX = 33554432;
@@ -897,7 +897,7 @@ async function* lines(input, lineBytesMax = LINE_BYTES_MAX) {
 function withoutReturn(line) {
 	return line.at(-1) === CARRIAGE_RETURN ? line.subarray(0, -1) : line;
 }
-// packages/cli/src/output/indented-json.ts
+// packages/tools/cli/src/output/indented-json.ts
 const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s"{}[\],:]+/gs;
 const LEVELS_MAX = 40;
 function indentedJson(text) {

@@ -768,7 +768,7 @@ interface Clock {
   /** Unix time in whole milliseconds. It may jump: use it only for record timestamps and for display. */
   wallMs(): number;
 }
-/** Codecs that the runtime provides. The others are in `packages/records/src/compression`. */
+/** Codecs that the runtime provides. The others are in `packages/foundation/records/src/compression`. */
 type NativeCodec = "gzip" | "zstd";
 /** Compresses and decompresses, off the event loop unless a method says otherwise. */
 interface Compression {

@@ -10,10 +10,10 @@ import zlib from "node:zlib";
 import { promisify } from "node:util";
 import { isatty } from "node:tty";
 import { pino, stdTimeFunctions } from "pino";
+import { CallCredentials, ChannelCredentials, Client as Client$1, Metadata, Server, ServerCredentials, ServerInterceptingCall, connectivityState, credentials, logVerbosity, setLogVerbosity, status } from "@grpc/grpc-js";
 import { request } from "node:http";
 import { request as request$1 } from "node:https";
-import { CallCredentials, ChannelCredentials, Client as Client$1, Metadata, Server, ServerCredentials, ServerInterceptingCall, connectivityState, credentials, logVerbosity, setLogVerbosity, status } from "@grpc/grpc-js";
-// packages/base/src/assert.ts
+// packages/foundation/base/src/assert.ts
 var InvariantError = class extends Error {
 	name = "InvariantError";
 };
@@ -30,7 +30,7 @@ function unreachable(value) {
 function describe(state) {
 	return Object.entries(state).map(([name, value]) => `${name}=${typeof value === "object" ? JSON.stringify(value) : String(value)}`).join(" ");
 }
-// packages/base/src/address.ts
+// packages/foundation/base/src/address.ts
 function parseAddress(address) {
 	const match = /^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$/.exec(address);
 	const host = match?.[1] ?? match?.[2];
@@ -50,7 +50,7 @@ function dialAddress(address) {
 		port
 	});
 }
-// packages/base/src/bytes/reader.ts
+// packages/foundation/base/src/bytes/reader.ts
 var MalformedBytesError = class extends Error {
 	name = "MalformedBytesError";
 };
@@ -127,7 +127,7 @@ function safe(value) {
 function zigzagDecode(value) {
 	return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
 }
-// packages/base/src/bytes/base64.ts
+// packages/foundation/base/src/bytes/base64.ts
 const CHUNK_BYTES = 4096;
 function base64Encode(bytes) {
 	let binary = "";
@@ -141,7 +141,7 @@ function base64Decode(text) {
 	for (let index = 0; index < binary.length; index++) bytes[index] = binary.charCodeAt(index);
 	return bytes;
 }
-// packages/base/src/bytes/concat.ts
+// packages/foundation/base/src/bytes/concat.ts
 function concatBytes(parts) {
 	const whole = new Uint8Array(byteLength(parts));
 	let at = 0;
@@ -154,7 +154,7 @@ function concatBytes(parts) {
 function byteLength(parts) {
 	return parts.reduce((sum, part) => sum + part.length, 0);
 }
-// packages/base/src/bytes/read-up-to.ts
+// packages/foundation/base/src/bytes/read-up-to.ts
 async function readUpTo(input, bytesMax) {
 	const chunks = [];
 	let bytes = 0;
@@ -165,14 +165,14 @@ async function readUpTo(input, bytesMax) {
 	}
 	return concatBytes(chunks);
 }
-// packages/base/src/bytes/release.ts
+// packages/foundation/base/src/bytes/release.ts
 const RELEASE_BYTES_MIN = 16384;
 function release(bytes) {
 	const { buffer } = bytes;
 	if (bytes.length !== buffer.byteLength || buffer.byteLength < RELEASE_BYTES_MIN) return;
 	if (buffer instanceof ArrayBuffer) buffer.transfer(0);
 }
-// packages/base/src/bytes/utf8.ts
+// packages/foundation/base/src/bytes/utf8.ts
 const SHORT_LENGTH_MAX = 64;
 const ASCII_END = 128;
 const encoder = new TextEncoder();
@@ -200,7 +200,7 @@ function utf8Decode(bytes) {
 function utf8DecodeLossy(bytes) {
 	return lossyDecoder.decode(bytes);
 }
-// packages/base/src/bytes/writer.ts
+// packages/foundation/base/src/bytes/writer.ts
 const CAPACITY_INITIAL$1 = 256;
 var ByteWriter = class {
 	#bytes;
@@ -291,7 +291,7 @@ function zigzagEncode(value) {
 	assert(Number.isSafeInteger(encoded), "a varint fits 53 bits", { value });
 	return encoded;
 }
-// packages/base/src/connection-limit.ts
+// packages/foundation/base/src/connection-limit.ts
 const CONNECTION_LIMITS = {
 	connectionsMax: 1e4,
 	connectionsPerAddressMax: 1e3
@@ -320,7 +320,7 @@ var ConnectionCount = class {
 		else this.#byAddress.delete(address);
 	}
 };
-// packages/base/src/deferred.ts
+// packages/foundation/base/src/deferred.ts
 function deferred() {
 	let resolve = () => void 0;
 	let reject = () => void 0;
@@ -333,7 +333,7 @@ function deferred() {
 		reject
 	};
 }
-// packages/base/src/errors.ts
+// packages/foundation/base/src/errors.ts
 const ERROR_CODES$1 = {
 	UNKNOWN_SERVER_ERROR: {
 		code: -1,
@@ -857,7 +857,7 @@ var RequestError = class extends Error {
 		return isRetriable(this.code);
 	}
 };
-// packages/base/src/get-or-create.ts
+// packages/foundation/base/src/get-or-create.ts
 function getOrCreate(map, key, create) {
 	let value = map.get(key);
 	if (value === void 0) {
@@ -866,13 +866,13 @@ function getOrCreate(map, key, create) {
 	}
 	return value;
 }
-// packages/base/src/ports/compression.ts
+// packages/foundation/base/src/ports/compression.ts
 var ExpansionError = class extends MalformedBytesError {
 	constructor(bytesMax) {
 		super(`more than ${bytesMax} bytes when decompressed`);
 	}
 };
-// packages/base/src/ports/listen-error.ts
+// packages/foundation/base/src/ports/listen-error.ts
 const ADVICE$1 = {
 	EADDRINUSE: "another process listens there: stop it, or choose another port",
 	EACCES: "this user may not listen there: choose a port from 1024 up",
@@ -893,7 +893,7 @@ var ListenError = class ListenError extends Error {
 		return new ListenError(address, KNOWN.find((code) => cause.message.includes(code)) ?? "EOTHER", { cause });
 	}
 };
-// packages/base/src/ports/random.ts
+// packages/foundation/base/src/ports/random.ts
 function randomInteger(random, start, end) {
 	assert(Number.isSafeInteger(start) && Number.isSafeInteger(end) && start < end, "a range is not empty", {
 		start,
@@ -904,7 +904,7 @@ function randomInteger(random, start, end) {
 function randomFraction(random) {
 	return random.uint32() / 2 ** 32;
 }
-// packages/base/src/ports/rpc.ts
+// packages/foundation/base/src/ports/rpc.ts
 var RpcError = class extends Error {
 	name = "RpcError";
 	code;
@@ -913,11 +913,11 @@ var RpcError = class extends Error {
 		this.code = reason.code;
 	}
 };
-function encodeAnswer(method, answer) {
+function encodeAnswer(path, codec, answer) {
 	try {
-		return method.response.encode(answer);
+		return codec.encode(answer);
 	} catch (error) {
-		throw new Error(`the response of ${method.path} cannot be encoded`, { cause: error });
+		throw new Error(`the response of ${path} cannot be encoded`, { cause: error });
 	}
 }
 function authorizationFailure(error) {
@@ -930,12 +930,12 @@ function authorizationFailure(error) {
 		message: `the credentials are not available: ${error instanceof Error ? error.message : String(error)}`
 	};
 }
-// packages/base/src/principal.ts
+// packages/foundation/base/src/principal.ts
 const ANONYMOUS_PRINCIPAL = "User:ANONYMOUS";
 function userPrincipal(name) {
 	return `User:${name}`;
 }
-// packages/base/src/ports/rpc-admission.ts
+// packages/foundation/base/src/ports/rpc-admission.ts
 const CLIENT_SERVICES = "/moldau.api.";
 const LOGIN_EXPIRED = {
 	code: "broken",
@@ -979,7 +979,7 @@ function admitCall({ path, peer, authorization, tls }, { authenticate, onDenied 
 		message
 	}));
 }
-// packages/base/src/ports/timers.ts
+// packages/foundation/base/src/ports/timers.ts
 const DELAY_MS_MAX = 20736e5;
 function boundedDelayMs(delayMs) {
 	return Math.min(Math.ceil(delayMs), DELAY_MS_MAX);
@@ -987,7 +987,7 @@ function boundedDelayMs(delayMs) {
 function yieldToIo(timers) {
 	return new Promise((resolve) => timers.afterPoll(resolve));
 }
-// packages/base/src/printable.ts
+// packages/foundation/base/src/printable.ts
 const UNPRINTABLE = /[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
 function printable(text) {
 	return text.replace(UNPRINTABLE, escaped$1);
@@ -998,7 +998,7 @@ function printableLines(text) {
 function escaped$1(character) {
 	return character === "\n" ? "\\n" : `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
 }
-// packages/base/src/recently-used.ts
+// packages/foundation/base/src/recently-used.ts
 var RecentlyUsed = class {
 	#limits;
 	#entries = /* @__PURE__ */ new Map();
@@ -1041,7 +1041,7 @@ var RecentlyUsed = class {
 		this.#size = 0;
 	}
 };
-// packages/base/src/scram-keys.ts
+// packages/foundation/base/src/scram-keys.ts
 const CLIENT_KEY = utf8Encode("Client Key");
 const SERVER_KEY = utf8Encode("Server Key");
 const SCRAM_ITERATIONS_MIN = 4096;
@@ -1055,7 +1055,7 @@ function scramKeys(crypto, hash, saltedPassword) {
 		serverKey
 	};
 }
-// packages/base/src/uuid.ts
+// packages/foundation/base/src/uuid.ts
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const VALUES = Int8Array.from({ length: 128 }, (_, code) => ALPHABET.indexOf(String.fromCharCode(code)));
 const UUID_BYTES = 16;
@@ -1099,7 +1099,7 @@ function uuidToBytes(text) {
 	}
 	return bytes;
 }
-// packages/base/src/wrapping-numbers.ts
+// packages/foundation/base/src/wrapping-numbers.ts
 const BEFORE_WRAP = 3;
 var WrappingNumbers = class {
 	#end;
@@ -1115,7 +1115,7 @@ var WrappingNumbers = class {
 		return this.#last;
 	}
 };
-// packages/proto/src/message-writer.ts
+// packages/foundation/proto/src/message-writer.ts
 const SPLICE_BYTES_MIN = 4096;
 var MessageWriter = class extends protobuf.BufferWriter {
 	#splices = [];
@@ -1172,7 +1172,7 @@ var MessageWriter = class extends protobuf.BufferWriter {
 function varintBytes(value) {
 	return Math.ceil((32 - Math.clz32(value)) / 7);
 }
-// packages/proto/src/codec.ts
+// packages/foundation/proto/src/codec.ts
 const NESTED_MAX = 1e5;
 const BYTES_PER_NESTED = 16;
 var WireReader$1 = class extends protobuf.Reader {
@@ -1239,7 +1239,7 @@ function readMapEntry(reader, into) {
 	}
 	into.set(key, value);
 }
-// packages/proto/src/int64.ts
+// packages/foundation/proto/src/int64.ts
 protobuf.util.Long = void 0;
 protobuf.configure();
 function int64Read(reader) {
@@ -1251,7 +1251,7 @@ function int64Write(writer, value) {
 	assert(Number.isSafeInteger(value), "the value of a 64-bit field must be a safe integer", { value });
 	writer.int64(value);
 }
-// packages/proto/src/enum-codec.ts
+// packages/foundation/proto/src/enum-codec.ts
 function enumCodec(values) {
 	const names = new Map(values);
 	const numbers = new Map(values.map(([number, name]) => [name, number]));
@@ -1262,7 +1262,7 @@ function enumCodec(values) {
 		name: (number) => names.get(number) ?? empty
 	};
 }
-// packages/proto/src/gen/metadata-v1.ts
+// packages/foundation/proto/src/gen/metadata-v1.ts
 const NO_BYTES$6 = /* @__PURE__ */ new Uint8Array(0);
 const directoryVerdictCodec = enumCodec([
 	[0, "unspecified"],
@@ -2702,7 +2702,7 @@ const RemoveScramCredentialRecord = messageCodec({
 		};
 	}
 });
-// packages/proto/src/gen/controller-v1.ts
+// packages/foundation/proto/src/gen/controller-v1.ts
 const NO_BYTES$5 = /* @__PURE__ */ new Uint8Array(0);
 const replicaFaultCodec = enumCodec([
 	[0, "unspecified"],
@@ -5893,7 +5893,7 @@ const QuorumLeaderHint = messageCodec({
 		return { leader };
 	}
 });
-// packages/proto/src/gen/api-v1.ts
+// packages/foundation/proto/src/gen/api-v1.ts
 const NO_BYTES$4 = /* @__PURE__ */ new Uint8Array(0);
 const acknowledgedCodec = enumCodec([
 	[0, "unspecified"],
@@ -11612,7 +11612,7 @@ const ShareApiService = { share: {
 	request: ShareRequest,
 	response: ShareResponse
 } };
-// packages/proto/src/gen/coordination-v1.ts
+// packages/foundation/proto/src/gen/coordination-v1.ts
 const deliveryStateCodec = enumCodec([
 	[0, "unspecified"],
 	[1, "available"],
@@ -12842,7 +12842,7 @@ const CoordinationService = {
 		response: IdentifyResponse
 	}
 };
-// packages/proto/src/kafka-acls.ts
+// packages/foundation/proto/src/kafka-acls.ts
 function aclFromKafka(acl) {
 	return {
 		resourceType: aclResourceTypeCodec.name(acl.resourceType),
@@ -12876,7 +12876,7 @@ function aclFilterToKafka(filter) {
 		permissionType: aclPermissionCodec.number(filter.permission)
 	};
 }
-// packages/client/src/errors.ts
+// packages/libraries/client/src/errors.ts
 var MoldauError = class extends Error {
 	name = "MoldauError";
 	code;
@@ -12958,7 +12958,7 @@ function errorFromCall(error, details = {}) {
 		});
 	}
 }
-// packages/client/src/partition-name.ts
+// packages/libraries/client/src/partition-name.ts
 function byTopic(partitions) {
 	const topics = /* @__PURE__ */ new Map();
 	for (const { topic, partition } of partitions) {
@@ -12974,7 +12974,7 @@ function byTopic(partitions) {
 function partitionKey({ topic, partition }) {
 	return `${topic}/${partition}`;
 }
-// packages/client/src/checks.ts
+// packages/libraries/client/src/checks.ts
 function checkObject(name, given) {
 	if (typeof given === "object" && given !== null && !Array.isArray(given)) return;
 	throw invalid$9(`${name} must be an object, not ${kindOf(given)}`);
@@ -13019,7 +13019,7 @@ function kindOf(value) {
 function invalid$9(message, details = {}) {
 	return new MoldauError("INVALID_ARGUMENT", message, details);
 }
-// packages/client/src/waiting.ts
+// packages/libraries/client/src/waiting.ts
 function aborted$1(signal) {
 	if (signal instanceof Ending && signal.reason !== void 0) return signal.reason;
 	return new MoldauError("ABORTED", "the signal of the caller aborted", { cause: signal.reason });
@@ -13107,7 +13107,7 @@ function backoffMs(random, failedAttempts) {
 	const doubled = BACKOFF_MS_FIRST * 2 ** Math.min(failedAttempts - 1, 16);
 	return Math.min(doubled, BACKOFF_MS_MAX$1) * (.75 + 2 * BACKOFF_JITTER * randomFraction(random));
 }
-// packages/client/src/cluster/leader-calls.ts
+// packages/libraries/client/src/cluster/leader-calls.ts
 const CALL_TIMEOUT_MS$1 = 3e3;
 async function askLeaders(source, queries, how) {
 	const { clock, timers, random } = source.ports;
@@ -13183,7 +13183,7 @@ function noLeader(metadata, { topic, partition }) {
 		partition
 	});
 }
-// packages/client/src/cluster/delete-records.ts
+// packages/libraries/client/src/cluster/delete-records.ts
 const WAIT_SHARE$1 = .8;
 async function deleteRecords$1(source, queries, options) {
 	const { metadata } = source;
@@ -13204,10 +13204,10 @@ async function deleteRecords$1(source, queries, options) {
 	});
 	return queries.map((query) => found.get(query)?.logStartOffset ?? -1);
 }
-// packages/client/src/cluster/described-metadata.ts
+// packages/libraries/client/src/cluster/described-metadata.ts
 const describedMetadata = { ...ApiService.metadata };
 const movingMetadata = { ...ApiService.metadata };
-// packages/client/src/cluster/list-offsets.ts
+// packages/libraries/client/src/cluster/list-offsets.ts
 async function listOffsets$1(source, queries, options) {
 	const { metadata } = source;
 	const readCommitted = options.isolation !== "read-uncommitted";
@@ -13233,12 +13233,12 @@ async function listOffsets$1(source, queries, options) {
 		leaderEpoch: -1
 	});
 }
-// packages/client/src/cluster/topic-name.ts
+// packages/libraries/client/src/cluster/topic-name.ts
 function checkTopicName(name) {
 	if (typeof name === "string" && name !== "") return;
 	throw new MoldauError("INVALID_ARGUMENT", `the name of a topic must be text that is not empty, not ${name === "" ? "empty" : String(name)}`);
 }
-// packages/client/src/consumer/consumer-options.ts
+// packages/libraries/client/src/consumer/consumer-options.ts
 function isOfGroup(options) {
 	return "group" in options;
 }
@@ -13262,7 +13262,7 @@ function checkRack(rack) {
 function checkStart(from) {
 	if (!(from === "earliest" || from === "latest" || typeof from === "bigint" && from >= 0n && from <= BigInt(Number.MAX_SAFE_INTEGER) || typeof from === "object" && Number.isSafeInteger(from.timestamp) && from.timestamp >= 0)) throw new MoldauError("INVALID_ARGUMENT", `a start position must be 'earliest', 'latest', an offset as bigint or {timestamp} in ms, not ${String(from)}`);
 }
-// packages/client/src/admin/acl-admin.ts
+// packages/libraries/client/src/admin/acl-admin.ts
 const FIELDS = /* @__PURE__ */ new Map([
 	["principal", void 0],
 	["operation", [
@@ -13368,7 +13368,7 @@ function checkFields(name, given) {
 		if (values?.includes(String(value)) === false) throw new MoldauError("INVALID_ARGUMENT", `${name}.${field} must be one of ${values.join(", ")}`);
 	}
 }
-// packages/client/src/transactions/transaction-errors.ts
+// packages/libraries/client/src/transactions/transaction-errors.ts
 const FENCED = "another producer with this id was started, or the transaction was open for longer than transactionTimeoutMs and was aborted: give each producer its own id, and create a new producer to continue";
 const MEANINGS$1 = {
 	PRODUCER_FENCED: FENCED,
@@ -13394,7 +13394,7 @@ function transactionError(code, transactionalId, details = {}) {
 function isFatal({ code }) {
 	return isFencing(code) || code === "TRANSACTIONAL_ID_AUTHORIZATION_FAILED";
 }
-// packages/client/src/group/group-errors.ts
+// packages/libraries/client/src/group/group-errors.ts
 const MEANINGS = {
 	FENCED_INSTANCE_ID: "another consumer with the same instanceId was started: give each consumer a different one",
 	UNKNOWN_MEMBER_ID: "this consumer is no longer a member, because it sent no heartbeat for too long: another member may read its partitions from the last commit on",
@@ -13419,7 +13419,7 @@ const MEANINGS = {
 function groupError(code, groupId, details = {}) {
 	return new MoldauError(code, `group ${groupId}: ${MEANINGS[code] ?? `the coordinator answered ${code}`}`, details);
 }
-// packages/client/src/group/group-member.ts
+// packages/libraries/client/src/group/group-member.ts
 const RETRY_MS_FIRST$1 = 50;
 const RETRY_MS_MAX$1 = 1e3;
 const NOTHING$5 = [];
@@ -13691,7 +13691,7 @@ function without$1(partitions, others) {
 	const keys = new Set(others.map(partitionKey));
 	return partitions.filter((each) => !keys.has(partitionKey(each)));
 }
-// packages/client/src/group/coordinator.ts
+// packages/libraries/client/src/group/coordinator.ts
 const ATTEMPT_TIMEOUT_MS$2 = 1e4;
 var Coordinator = class {
 	groupId;
@@ -13777,7 +13777,7 @@ var Coordinator = class {
 		if (this.#found?.grpcAddress === address) this.#found = void 0;
 	}
 };
-// packages/client/src/group/group-offsets.ts
+// packages/libraries/client/src/group/group-offsets.ts
 const OFFSETS_PER_REQUEST = 1e4;
 async function fetchCommitted(coordinator, wanted, options) {
 	if (wanted === void 0) return await fetchOnce(coordinator, void 0, options);
@@ -13805,16 +13805,16 @@ function committedOf({ topic, partition, offset, leaderEpoch, metadata }) {
 		metadata
 	};
 }
-// packages/protocol/src/definition/api.ts
+// packages/foundation/kafka-protocol/src/definition/api.ts
 function defineApi(api) {
 	return api;
 }
 function defineStruct(fields) {
 	return fields;
 }
-// packages/protocol/src/definition/field.ts
+// packages/foundation/kafka-protocol/src/definition/field.ts
 const ZERO_UUID = "AAAAAAAAAAAAAAAAAAAAAA";
-// packages/protocol/src/definitions/00-produce.ts
+// packages/foundation/kafka-protocol/src/definitions/00-produce.ts
 const produce = defineApi({
 	key: 0,
 	name: "Produce",
@@ -13950,7 +13950,7 @@ const produce = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/01-fetch.ts
+// packages/foundation/kafka-protocol/src/definitions/01-fetch.ts
 const fetch = defineApi({
 	key: 1,
 	name: "Fetch",
@@ -14224,7 +14224,7 @@ const fetch = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/02-list-offsets.ts
+// packages/foundation/kafka-protocol/src/definitions/02-list-offsets.ts
 const listOffsets = defineApi({
 	key: 2,
 	name: "ListOffsets",
@@ -14302,7 +14302,7 @@ const listOffsets = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/03-metadata.ts
+// packages/foundation/kafka-protocol/src/definitions/03-metadata.ts
 const metadata = defineApi({
 	key: 3,
 	name: "Metadata",
@@ -14444,7 +14444,7 @@ const metadata = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/08-offset-commit.ts
+// packages/foundation/kafka-protocol/src/definitions/08-offset-commit.ts
 const offsetCommit = defineApi({
 	key: 8,
 	name: "OffsetCommit",
@@ -14538,7 +14538,7 @@ const offsetCommit = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/09-offset-fetch.ts
+// packages/foundation/kafka-protocol/src/definitions/09-offset-fetch.ts
 const offsetFetch = defineApi({
 	key: 9,
 	name: "OffsetFetch",
@@ -14696,7 +14696,7 @@ const offsetFetch = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/10-find-coordinator.ts
+// packages/foundation/kafka-protocol/src/definitions/10-find-coordinator.ts
 const findCoordinator = defineApi({
 	key: 10,
 	name: "FindCoordinator",
@@ -14773,7 +14773,7 @@ const findCoordinator = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/11-join-group.ts
+// packages/foundation/kafka-protocol/src/definitions/11-join-group.ts
 const joinGroup = defineApi({
 	key: 11,
 	name: "JoinGroup",
@@ -14857,7 +14857,7 @@ const joinGroup = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/12-heartbeat.ts
+// packages/foundation/kafka-protocol/src/definitions/12-heartbeat.ts
 const heartbeat = defineApi({
 	key: 12,
 	name: "Heartbeat",
@@ -14884,7 +14884,7 @@ const heartbeat = defineApi({
 		errorCode: { type: "int16" }
 	}
 });
-// packages/protocol/src/definitions/13-leave-group.ts
+// packages/foundation/kafka-protocol/src/definitions/13-leave-group.ts
 const leaveGroup = defineApi({
 	key: 13,
 	name: "LeaveGroup",
@@ -14941,7 +14941,7 @@ const leaveGroup = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/14-sync-group.ts
+// packages/foundation/kafka-protocol/src/definitions/14-sync-group.ts
 const syncGroup = defineApi({
 	key: 14,
 	name: "SyncGroup",
@@ -15004,7 +15004,7 @@ const syncGroup = defineApi({
 		assignment: { type: "bytes" }
 	}
 });
-// packages/protocol/src/definitions/15-describe-groups.ts
+// packages/foundation/kafka-protocol/src/definitions/15-describe-groups.ts
 const describeGroups$1 = defineApi({
 	key: 15,
 	name: "DescribeGroups",
@@ -15069,7 +15069,7 @@ const describeGroups$1 = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/16-list-groups.ts
+// packages/foundation/kafka-protocol/src/definitions/16-list-groups.ts
 const listGroups$1 = defineApi({
 	key: 16,
 	name: "ListGroups",
@@ -15116,7 +15116,7 @@ const listGroups$1 = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/17-sasl-handshake.ts
+// packages/foundation/kafka-protocol/src/definitions/17-sasl-handshake.ts
 const saslHandshake = defineApi({
 	key: 17,
 	name: "SaslHandshake",
@@ -15131,7 +15131,7 @@ const saslHandshake = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/18-api-versions.ts
+// packages/foundation/kafka-protocol/src/definitions/18-api-versions.ts
 const apiVersions = defineApi({
 	key: 18,
 	name: "ApiVersions",
@@ -15217,7 +15217,7 @@ const apiVersions = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/19-create-topics.ts
+// packages/foundation/kafka-protocol/src/definitions/19-create-topics.ts
 const createTopics = defineApi({
 	key: 19,
 	name: "CreateTopics",
@@ -15324,7 +15324,7 @@ const createTopics = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/20-delete-topics.ts
+// packages/foundation/kafka-protocol/src/definitions/20-delete-topics.ts
 const deleteTopics = defineApi({
 	key: 20,
 	name: "DeleteTopics",
@@ -15385,7 +15385,7 @@ const deleteTopics = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/21-delete-records.ts
+// packages/foundation/kafka-protocol/src/definitions/21-delete-records.ts
 const deleteRecords = defineApi({
 	key: 21,
 	name: "DeleteRecords",
@@ -15428,7 +15428,7 @@ const deleteRecords = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/22-init-producer-id.ts
+// packages/foundation/kafka-protocol/src/definitions/22-init-producer-id.ts
 const initProducerId = defineApi({
 	key: 22,
 	name: "InitProducerId",
@@ -15461,7 +15461,7 @@ const initProducerId = defineApi({
 		producerEpoch: { type: "int16" }
 	}
 });
-// packages/protocol/src/definitions/24-add-partitions-to-txn.ts
+// packages/foundation/kafka-protocol/src/definitions/24-add-partitions-to-txn.ts
 const TOPIC = defineStruct({
 	name: { type: "string" },
 	partitions: {
@@ -15556,7 +15556,7 @@ const addPartitionsToTxn = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/25-add-offsets-to-txn.ts
+// packages/foundation/kafka-protocol/src/definitions/25-add-offsets-to-txn.ts
 const addOffsetsToTxn = defineApi({
 	key: 25,
 	name: "AddOffsetsToTxn",
@@ -15576,7 +15576,7 @@ const addOffsetsToTxn = defineApi({
 		errorCode: { type: "int16" }
 	}
 });
-// packages/protocol/src/definitions/26-end-txn.ts
+// packages/foundation/kafka-protocol/src/definitions/26-end-txn.ts
 const endTxn = defineApi({
 	key: 26,
 	name: "EndTxn",
@@ -15608,7 +15608,7 @@ const endTxn = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/28-txn-offset-commit.ts
+// packages/foundation/kafka-protocol/src/definitions/28-txn-offset-commit.ts
 const txnOffsetCommit = defineApi({
 	key: 28,
 	name: "TxnOffsetCommit",
@@ -15699,7 +15699,7 @@ const txnOffsetCommit = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/29-describe-acls.ts
+// packages/foundation/kafka-protocol/src/definitions/29-describe-acls.ts
 const describeAcls = defineApi({
 	key: 29,
 	name: "DescribeAcls",
@@ -15759,7 +15759,7 @@ const describeAcls = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/30-create-acls.ts
+// packages/foundation/kafka-protocol/src/definitions/30-create-acls.ts
 const createAcls = defineApi({
 	key: 30,
 	name: "CreateAcls",
@@ -15798,7 +15798,7 @@ const createAcls = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/31-delete-acls.ts
+// packages/foundation/kafka-protocol/src/definitions/31-delete-acls.ts
 const deleteAcls = defineApi({
 	key: 31,
 	name: "DeleteAcls",
@@ -15867,7 +15867,7 @@ const deleteAcls = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/32-describe-configs.ts
+// packages/foundation/kafka-protocol/src/definitions/32-describe-configs.ts
 const describeConfigs = defineApi({
 	key: 32,
 	name: "DescribeConfigs",
@@ -15957,7 +15957,7 @@ const describeConfigs = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/35-describe-log-dirs.ts
+// packages/foundation/kafka-protocol/src/definitions/35-describe-log-dirs.ts
 const describeLogDirs = defineApi({
 	key: 35,
 	name: "DescribeLogDirs",
@@ -16026,7 +16026,7 @@ const describeLogDirs = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/36-sasl-authenticate.ts
+// packages/foundation/kafka-protocol/src/definitions/36-sasl-authenticate.ts
 const saslAuthenticate = defineApi({
 	key: 36,
 	name: "SaslAuthenticate",
@@ -16049,7 +16049,7 @@ const saslAuthenticate = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/37-create-partitions.ts
+// packages/foundation/kafka-protocol/src/definitions/37-create-partitions.ts
 const createPartitions = defineApi({
 	key: 37,
 	name: "CreatePartitions",
@@ -16093,7 +16093,7 @@ const createPartitions = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/42-delete-groups.ts
+// packages/foundation/kafka-protocol/src/definitions/42-delete-groups.ts
 const deleteGroups = defineApi({
 	key: 42,
 	name: "DeleteGroups",
@@ -16124,7 +16124,7 @@ const deleteGroups = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/43-elect-leaders.ts
+// packages/foundation/kafka-protocol/src/definitions/43-elect-leaders.ts
 const electLeaders = defineApi({
 	key: 43,
 	name: "ElectLeaders",
@@ -16182,7 +16182,7 @@ const electLeaders = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/44-incremental-alter-configs.ts
+// packages/foundation/kafka-protocol/src/definitions/44-incremental-alter-configs.ts
 const incrementalAlterConfigs = defineApi({
 	key: 44,
 	name: "IncrementalAlterConfigs",
@@ -16229,7 +16229,7 @@ const incrementalAlterConfigs = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/45-alter-partition-reassignments.ts
+// packages/foundation/kafka-protocol/src/definitions/45-alter-partition-reassignments.ts
 const alterPartitionReassignments = defineApi({
 	key: 45,
 	name: "AlterPartitionReassignments",
@@ -16301,7 +16301,7 @@ const alterPartitionReassignments = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/46-list-partition-reassignments.ts
+// packages/foundation/kafka-protocol/src/definitions/46-list-partition-reassignments.ts
 const listPartitionReassignments = defineApi({
 	key: 46,
 	name: "ListPartitionReassignments",
@@ -16362,7 +16362,7 @@ const listPartitionReassignments = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/47-offset-delete.ts
+// packages/foundation/kafka-protocol/src/definitions/47-offset-delete.ts
 const offsetDelete = defineApi({
 	key: 47,
 	name: "OffsetDelete",
@@ -16402,7 +16402,7 @@ const offsetDelete = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/48-describe-client-quotas.ts
+// packages/foundation/kafka-protocol/src/definitions/48-describe-client-quotas.ts
 const describeClientQuotas = defineApi({
 	key: 48,
 	name: "DescribeClientQuotas",
@@ -16458,7 +16458,7 @@ const describeClientQuotas = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/49-alter-client-quotas.ts
+// packages/foundation/kafka-protocol/src/definitions/49-alter-client-quotas.ts
 const alterClientQuotas = defineApi({
 	key: 49,
 	name: "AlterClientQuotas",
@@ -16518,7 +16518,7 @@ const alterClientQuotas = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/50-describe-user-scram-credentials.ts
+// packages/foundation/kafka-protocol/src/definitions/50-describe-user-scram-credentials.ts
 const describeUserScramCredentials = defineApi({
 	key: 50,
 	name: "DescribeUserScramCredentials",
@@ -16561,7 +16561,7 @@ const describeUserScramCredentials = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/51-alter-user-scram-credentials.ts
+// packages/foundation/kafka-protocol/src/definitions/51-alter-user-scram-credentials.ts
 const alterUserScramCredentials = defineApi({
 	key: 51,
 	name: "AlterUserScramCredentials",
@@ -16605,7 +16605,7 @@ const alterUserScramCredentials = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/55-describe-quorum.ts
+// packages/foundation/kafka-protocol/src/definitions/55-describe-quorum.ts
 const REPLICA_STATE = defineStruct({
 	replicaId: { type: "int32" },
 	replicaDirectoryId: {
@@ -16702,7 +16702,7 @@ const describeQuorum = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/57-update-features.ts
+// packages/foundation/kafka-protocol/src/definitions/57-update-features.ts
 const updateFeatures = defineApi({
 	key: 57,
 	name: "UpdateFeatures",
@@ -16764,7 +16764,7 @@ const updateFeatures = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/65-describe-transactions.ts
+// packages/foundation/kafka-protocol/src/definitions/65-describe-transactions.ts
 const describeTransactions = defineApi({
 	key: 65,
 	name: "DescribeTransactions",
@@ -16803,7 +16803,7 @@ const describeTransactions = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/66-list-transactions.ts
+// packages/foundation/kafka-protocol/src/definitions/66-list-transactions.ts
 const listTransactions$1 = defineApi({
 	key: 66,
 	name: "ListTransactions",
@@ -16850,7 +16850,7 @@ const listTransactions$1 = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/68-consumer-group-heartbeat.ts
+// packages/foundation/kafka-protocol/src/definitions/68-consumer-group-heartbeat.ts
 const TOPIC_PARTITIONS = defineStruct({
 	topicId: { type: "uuid" },
 	partitions: {
@@ -16934,7 +16934,7 @@ const consumerGroupHeartbeat = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/69-consumer-group-describe.ts
+// packages/foundation/kafka-protocol/src/definitions/69-consumer-group-describe.ts
 const ASSIGNMENT$1 = defineStruct({ topicPartitions: {
 	type: "array",
 	of: {
@@ -17027,7 +17027,7 @@ const consumerGroupDescribe = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/76-share-group-heartbeat.ts
+// packages/foundation/kafka-protocol/src/definitions/76-share-group-heartbeat.ts
 const shareGroupHeartbeat = defineApi({
 	key: 76,
 	name: "ShareGroupHeartbeat",
@@ -17084,7 +17084,7 @@ const shareGroupHeartbeat = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/78-share-fetch.ts
+// packages/foundation/kafka-protocol/src/definitions/78-share-fetch.ts
 const shareFetch = defineApi({
 	key: 78,
 	name: "ShareFetch",
@@ -17221,7 +17221,7 @@ const shareFetch = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/79-share-acknowledge.ts
+// packages/foundation/kafka-protocol/src/definitions/79-share-acknowledge.ts
 const shareAcknowledge = defineApi({
 	key: 79,
 	name: "ShareAcknowledge",
@@ -17324,7 +17324,7 @@ const shareAcknowledge = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/80-add-raft-voter.ts
+// packages/foundation/kafka-protocol/src/definitions/80-add-raft-voter.ts
 const addRaftVoter = defineApi({
 	key: 80,
 	name: "AddRaftVoter",
@@ -17365,7 +17365,7 @@ const addRaftVoter = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/81-remove-raft-voter.ts
+// packages/foundation/kafka-protocol/src/definitions/81-remove-raft-voter.ts
 const removeRaftVoter = defineApi({
 	key: 81,
 	name: "RemoveRaftVoter",
@@ -17392,7 +17392,7 @@ const removeRaftVoter = defineApi({
 		}
 	}
 });
-// packages/protocol/src/codec/limits.ts
+// packages/foundation/kafka-protocol/src/codec/limits.ts
 const REQUEST_LIMITS = { objectsMax: 25e4 };
 const RESPONSE_LIMITS = { objectsMax: 4e6 };
 const STRING_BYTES_MAX = 32767;
@@ -17403,7 +17403,7 @@ function cutText(text, bytesMax = STRING_BYTES_MAX) {
 	while (end > 0 && ((text[end] ?? 0) & 192) === 128) end -= 1;
 	return text.subarray(0, end);
 }
-// packages/protocol/src/definition/versions.ts
+// packages/foundation/kafka-protocol/src/definition/versions.ts
 const VERSION_MAX = 32767;
 const parsed = /* @__PURE__ */ new Map();
 function parseVersions(range) {
@@ -17435,7 +17435,7 @@ function inVersions(range, version) {
 function isFlexible(api, version) {
 	return api.flexibleFrom !== "never" && version >= api.flexibleFrom;
 }
-// packages/protocol/src/framing/foreign-opening.ts
+// packages/foundation/kafka-protocol/src/framing/foreign-opening.ts
 const OPENINGS = [
 	{
 		bytes: [22, 3],
@@ -17477,7 +17477,7 @@ const OPENINGS = [
 function foreignOpening(bytes) {
 	return OPENINGS.find((opening) => opening.bytes.every((byte, index) => bytes[index] === byte))?.name;
 }
-// packages/protocol/src/framing/frame-splitter.ts
+// packages/foundation/kafka-protocol/src/framing/frame-splitter.ts
 const SIZE_BYTES$1 = 4;
 const NO_BYTES$3 = /* @__PURE__ */ new Uint8Array(0);
 const BUFFER_GROWTH = 8;
@@ -17568,7 +17568,7 @@ var FrameSplitter = class {
 		return frame;
 	}
 };
-// packages/protocol/src/codec/plan.ts
+// packages/foundation/kafka-protocol/src/codec/plan.ts
 const NOTHING$4 = Object.freeze([]);
 const NO_BYTES$2 = /* @__PURE__ */ new Uint8Array(0);
 function planFields(fields, wire, path) {
@@ -17616,7 +17616,7 @@ const DEFAULTS = {
 	bytes: NO_BYTES$2,
 	records: null
 };
-// packages/protocol/src/codec/decoder.ts
+// packages/foundation/kafka-protocol/src/codec/decoder.ts
 function compileDecoder(fields, wire, path) {
 	const { decode, objects } = structDecoder(fields, wire, path);
 	return (reader) => {
@@ -17807,7 +17807,7 @@ function lengthDecoder(form, { nullable, path }) {
 		return length;
 	};
 }
-// packages/protocol/src/codec/default-test.ts
+// packages/foundation/kafka-protocol/src/codec/default-test.ts
 function defaultTest(field, missing) {
 	if (field.type === "array" && missing !== null) return (value) => Array.isArray(value) && value.length === 0;
 	if (field.type === "struct" && missing !== null) {
@@ -17823,12 +17823,12 @@ function defaultTest(field, missing) {
 	if (field.type === "bytes" && missing !== null) return (value) => value instanceof Uint8Array && value.length === 0;
 	return (value) => value === missing;
 }
-// packages/protocol/src/codec/encoding.ts
+// packages/foundation/kafka-protocol/src/codec/encoding.ts
 function writeCount(writer, { flexible }, count) {
 	if (flexible) writer.unsignedVarint(count + 1);
 	else writer.int32(count);
 }
-// packages/protocol/src/codec/scalar-encoder.ts
+// packages/foundation/kafka-protocol/src/codec/scalar-encoder.ts
 function scalarEncoder(type, place) {
 	switch (type) {
 		case "bool": {
@@ -17901,7 +17901,7 @@ function bytesEncoder({ wire, nullable, path }) {
 		writer.bytes(value);
 	};
 }
-// packages/protocol/src/codec/wire-writer.ts
+// packages/foundation/kafka-protocol/src/codec/wire-writer.ts
 const PART_BYTES_MIN = 4096;
 const ZERO_UUID_BYTES = /* @__PURE__ */ new Uint8Array(16);
 var WireWriter = class extends ByteWriter {
@@ -17962,7 +17962,7 @@ var WireWriter = class extends ByteWriter {
 		return this.finish();
 	}
 };
-// packages/protocol/src/codec/encoder.ts
+// packages/foundation/kafka-protocol/src/codec/encoder.ts
 function compileEncoder(fields, wire, path) {
 	const planned = planFields(fields, wire, path);
 	const steps = planned.flatMap((field) => stepOf(field, wire) ?? []);
@@ -18078,7 +18078,7 @@ function recordsEncoder({ wire, nullable, path }) {
 function isParts(value) {
 	return Array.isArray(value) && value.every((part) => part instanceof Uint8Array);
 }
-// packages/protocol/src/codec/wire-reader.ts
+// packages/foundation/kafka-protocol/src/codec/wire-reader.ts
 const UNSIGNED_VARINT_BYTES_MAX = 5;
 var WireReader = class extends ByteReader {
 	#objectsLeft;
@@ -18148,7 +18148,7 @@ var WireReader = class extends ByteReader {
 		}
 	}
 };
-// packages/protocol/src/definitions/consumer-protocol.ts
+// packages/foundation/kafka-protocol/src/definitions/consumer-protocol.ts
 const consumerSubscription = defineStruct({
 	topics: {
 		type: "array",
@@ -18203,7 +18203,7 @@ const consumerAssignment = defineStruct({
 		default: null
 	}
 });
-// packages/protocol/src/message/compiled.ts
+// packages/foundation/kafka-protocol/src/message/compiled.ts
 const COMPILED = /* @__PURE__ */ new WeakMap();
 function compiled(api, direction, version) {
 	let kept = COMPILED.get(api);
@@ -18294,7 +18294,7 @@ function codecAt(codecs, version) {
 	assert(codec !== void 0, "the version must be one that the consumer protocol has", { version });
 	return codec;
 }
-// packages/protocol/src/message/framed.ts
+// packages/foundation/kafka-protocol/src/message/framed.ts
 const SIZE_BYTES = 4;
 function framed(write) {
 	const writer = new WireWriter();
@@ -18305,7 +18305,7 @@ function framed(write) {
 	writer.patchUint32(0, size);
 	return writer.parts();
 }
-// packages/protocol/src/message/request.ts
+// packages/foundation/kafka-protocol/src/message/request.ts
 function encodeRequest(api, header, request) {
 	const { apiVersion, correlationId, clientId } = header;
 	const { encode } = compiled(api, "request", apiVersion);
@@ -18325,7 +18325,7 @@ function writeClientId(writer, clientId) {
 	assert(bytes.length <= CLIENT_ID_BYTES_MAX$1, "a client id must not exceed the limit", { bytes: bytes.length });
 	writer.int16(bytes.length).bytes(bytes);
 }
-// packages/protocol/src/message/response.ts
+// packages/foundation/kafka-protocol/src/message/response.ts
 const UNSUPPORTED_VERSION$1 = errorNumber("UNSUPPORTED_VERSION");
 function responseCorrelationId(frame) {
 	const reader = new WireReader(frame, RESPONSE_LIMITS);
@@ -18353,7 +18353,7 @@ function hasHeaderTags(api, version) {
 function isFallback(api, body) {
 	return api.key === apiVersions.key && body[0] === 0 && body[1] === UNSUPPORTED_VERSION$1;
 }
-// packages/protocol/src/sasl/sasl-text.ts
+// packages/foundation/kafka-protocol/src/sasl/sasl-text.ts
 function matchMessage(bytes, pattern, what) {
 	let text;
 	try {
@@ -18372,17 +18372,17 @@ function unescapeName(text) {
 	if (/=(?!2C|3D)/.test(text)) throw new MalformedBytesError("a name contains \"=\", which must be written as \"=3D\"");
 	return text.replaceAll("=2C", ",").replaceAll("=3D", "=");
 }
-// packages/protocol/src/sasl/authorization.ts
+// packages/foundation/kafka-protocol/src/sasl/authorization.ts
 function encodeAuthorization(authorization) {
 	if (authorization.scheme === "bearer") return `Bearer ${authorization.token}`;
 	return `Basic ${base64Encode(utf8Encode(`${authorization.user.replaceAll("%", "%25").replaceAll(":", "%3A")}:${authorization.password}`))}`;
 }
-// packages/protocol/src/sasl/mechanisms.ts
+// packages/foundation/kafka-protocol/src/sasl/mechanisms.ts
 const SCRAM_HASHES = {
 	"SCRAM-SHA-256": "sha-256",
 	"SCRAM-SHA-512": "sha-512"
 };
-// packages/protocol/src/sasl/oauth-bearer.ts
+// packages/foundation/kafka-protocol/src/sasl/oauth-bearer.ts
 const SEPARATOR = "";
 new RegExp(`^[ny],(?:"?a=([^,]*))?,${SEPARATOR}(.*)${SEPARATOR}${SEPARATOR}$`, "s");
 function encodeOAuthBearer(token, extensions = {}) {
@@ -18395,11 +18395,11 @@ function encodeOAuthBearer(token, extensions = {}) {
 		""
 	].join(SEPARATOR));
 }
-// packages/protocol/src/sasl/plain.ts
+// packages/foundation/kafka-protocol/src/sasl/plain.ts
 function encodePlain({ user, password }) {
 	return utf8Encode(`\0${user}\0${password}`);
 }
-// packages/protocol/src/sasl/scram.ts
+// packages/foundation/kafka-protocol/src/sasl/scram.ts
 const NO_BINDING = "biws";
 const TOKEN_EXTENSION = "tokenauth=true";
 const CLIENT_FIRST = /^([ny],(?:a=([^,]*))?,)(n=([^,\0]+),r=([!-+\--~]+)(,.*)?)$/s;
@@ -18447,7 +18447,7 @@ function sign(crypto, { hash, clientFirst, serverFirst }, { storedKey, serverKey
 function xor(left, right) {
 	return left.map((byte, index) => byte ^ (right[index] ?? 0));
 }
-// packages/client/src/group/assignor.ts
+// packages/libraries/client/src/group/assignor.ts
 function inOrder$1(members) {
 	return [...members].sort((left, right) => {
 		if (left.instanceId === "" !== (right.instanceId === "")) return left.instanceId === "" ? 1 : -1;
@@ -18460,7 +18460,7 @@ function wantedTopics(members, counts) {
 function compare(left, right) {
 	return left < right ? -1 : left > right ? 1 : 0;
 }
-// packages/client/src/group/sticky-assignment.ts
+// packages/libraries/client/src/group/sticky-assignment.ts
 function stickyAssignment(members, counts) {
 	const shares = inOrder$1(members).map(({ memberId, topics }) => ({
 		memberId,
@@ -18552,7 +18552,7 @@ function partitionsOf({ given }) {
 		partition
 	})));
 }
-// packages/client/src/group/cooperative-sticky-assignor.ts
+// packages/libraries/client/src/group/cooperative-sticky-assignor.ts
 const cooperativeStickyAssignor = {
 	name: "cooperative-sticky",
 	isCooperative: true,
@@ -18580,7 +18580,7 @@ function withoutWhatIsHeld(members, target) {
 		return held === void 0 || [...held].every((holder) => holder === memberId);
 	})]));
 }
-// packages/client/src/group/member-messages.ts
+// packages/libraries/client/src/group/member-messages.ts
 const PROTOCOL_TYPE = "consumer";
 const SUBSCRIPTION_VERSION = 3;
 const ASSIGNMENT_VERSION = 0;
@@ -18664,7 +18664,7 @@ function named$1(topics) {
 		partition
 	})));
 }
-// packages/client/src/admin/group-admin.ts
+// packages/libraries/client/src/admin/group-admin.ts
 const STATES$1 = /* @__PURE__ */ new Set([
 	"Empty",
 	"PreparingRebalance",
@@ -18834,7 +18834,7 @@ function stateOf$1(state) {
 function codeOf$3({ errorCode }) {
 	return errorCode;
 }
-// packages/client/src/admin/leader-survey.ts
+// packages/libraries/client/src/admin/leader-survey.ts
 const SURVEY_MS_MAX = 5e3;
 const CALL_TIMEOUT_MS = 3e3;
 const OFFSETS_PER_CALL = 1e4;
@@ -18960,7 +18960,7 @@ function byLeader({ brokers, topics }, questions) {
 	}
 	return leaders;
 }
-// packages/client/src/admin/group-lags.ts
+// packages/libraries/client/src/admin/group-lags.ts
 const NO_RECORD = -2;
 async function withLags(source, found, options) {
 	const groups = found.map((group) => ({
@@ -19061,7 +19061,7 @@ async function withSeconds({ ports: { clock } }, groups, survey) {
 		partitions: group.partitions.map(timed)
 	}));
 }
-// packages/client/src/admin/many-groups.ts
+// packages/libraries/client/src/admin/many-groups.ts
 const GROUPS_PER_CALL = 500;
 const SINGLE_CALLS_MAX = 16;
 async function describeGroups(source, brokers, groupIds, options) {
@@ -19151,7 +19151,7 @@ async function describeAt(source, { brokerId, grpcAddress: address }, ids, { tim
 function byGroupId(left, right) {
 	return left.groupId < right.groupId ? -1 : 1;
 }
-// packages/client/src/admin/may-stop.ts
+// packages/libraries/client/src/admin/may-stop.ts
 const ASK_AGAIN_MS = 500;
 async function waitUntilMayStop(source, request, { timeoutMs, signal }) {
 	const { clock, timers } = source.ports;
@@ -19194,7 +19194,7 @@ async function askMayStop(source, request, options) {
 function isUnknownCall(error) {
 	return error instanceof MoldauError && error.cause instanceof RpcError && error.cause.code === "unimplemented";
 }
-// packages/client/src/admin/quota-admin.ts
+// packages/libraries/client/src/admin/quota-admin.ts
 const PARTS$1 = [
 	["user", "user"],
 	["clientId", "client-id"],
@@ -19257,7 +19257,7 @@ function partsOf$1(name, entity) {
 		}];
 	});
 }
-// packages/client/src/admin/timeline-types.ts
+// packages/libraries/client/src/admin/timeline-types.ts
 const CLUSTER_EVENT_KINDS = [
 	"leader-elected",
 	"leader-lost",
@@ -19278,7 +19278,7 @@ const CLUSTER_EVENT_KINDS = [
 	"client-throttled",
 	"replication-throttled"
 ];
-// packages/client/src/admin/timeline-admin.ts
+// packages/libraries/client/src/admin/timeline-admin.ts
 function wireSubject(filter) {
 	checkObject("filter", filter);
 	const { topic, partition, groupId, nodeId } = filter;
@@ -19342,7 +19342,7 @@ function problemsOf({ problems }) {
 function invalid$8(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/client/src/admin/transaction-admin.ts
+// packages/libraries/client/src/admin/transaction-admin.ts
 const STATES = /* @__PURE__ */ new Set([
 	"Empty",
 	"Ongoing",
@@ -19405,7 +19405,7 @@ function throwRefused$1(errorCode, transactionalId) {
 function codeOf$2({ errorCode }) {
 	return errorCode;
 }
-// packages/client/src/admin/usage-admin.ts
+// packages/libraries/client/src/admin/usage-admin.ts
 const BROKER_TIMEOUT_MS = 3e3;
 async function describeUsage(source, survey, options) {
 	const { brokers, topics: all } = await survey.metadata();
@@ -19517,12 +19517,12 @@ async function askBrokers({ connections }, brokers, method, request, { timeoutMs
 function bigintOf(offset) {
 	return offset === void 0 ? void 0 : BigInt(offset);
 }
-// packages/client/src/ports.ts
+// packages/libraries/client/src/ports.ts
 function cryptoOf({ crypto }) {
 	if (crypto !== void 0) return crypto;
 	throw new MoldauError("INVALID_ARGUMENT", "passwords need the port crypto: pass it to the client");
 }
-// packages/client/src/security/security-options.ts
+// packages/libraries/client/src/security/security-options.ts
 const MECHANISMS$1 = {
 	plain: "PLAIN",
 	"scram-sha-256": "SCRAM-SHA-256",
@@ -19617,7 +19617,7 @@ function checkType(name, given, type) {
 function invalid$7(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/client/src/admin/user-admin.ts
+// packages/libraries/client/src/admin/user-admin.ts
 const HASHES = ["sha-256", "sha-512"];
 const SALT_BYTES = 24;
 function userOf(name, found) {
@@ -19668,7 +19668,7 @@ async function passwordChange(ports, { name: user, password, mechanisms, iterati
 		}))
 	};
 }
-// packages/client/src/admin/admin.ts
+// packages/libraries/client/src/admin/admin.ts
 const TIMEOUT_MS = 3e4;
 const MADE_ONCE = new Set([
 	ApiService.createTopics,
@@ -20217,7 +20217,7 @@ function memberOf({ nodeId, directoryId, address, logEndOffset, lastContactMs })
 		lastContactMs
 	};
 }
-// packages/client/src/admin/quota-types.ts
+// packages/libraries/client/src/admin/quota-types.ts
 const QUOTA_NAMES = [
 	"producer_byte_rate",
 	"consumer_byte_rate",
@@ -20225,12 +20225,12 @@ const QUOTA_NAMES = [
 	"controller_mutation_rate",
 	"connection_creation_rate"
 ];
-// packages/client/src/client-parts.ts
+// packages/libraries/client/src/client-parts.ts
 const PARTS = /* @__PURE__ */ new WeakMap();
 function registerParts(client, parts) {
 	PARTS.set(client, parts);
 }
-// packages/client/src/cluster/bootstrap.ts
+// packages/libraries/client/src/cluster/bootstrap.ts
 const ADDRESS$1 = /^(?:([a-z][a-z0-9+.-]*):\/\/)?((?:\[[^\]\s/]+\]|[^:\s/]+):(\d{1,5}))\/?$/i;
 const PORT_MAX = 65535;
 const EXAMPLE = "use the address of a broker, such as '127.0.0.1:19100' or 'kafka://127.0.0.1:9092'";
@@ -20265,7 +20265,7 @@ function protocolOf(scheme) {
 function invalid$6(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/client/src/cluster/broker-calls.ts
+// packages/libraries/client/src/cluster/broker-calls.ts
 const AVOIDED_MS = 1e4;
 const TELLING_ATTEMPT_MS_MIN = 100;
 const HINTS = {
@@ -20412,7 +20412,7 @@ function isUnimplemented(error) {
 function notABroker(address, attempts) {
 	return new MoldauError("INVALID_ARGUMENT", `${address} is not a broker, though something answers there; if it is a controller: clients talk to brokers, name one of them`, { attempts });
 }
-// packages/client/src/cluster/cluster-metadata.ts
+// packages/libraries/client/src/cluster/cluster-metadata.ts
 const REFRESH_TIMEOUT_MS = 5e3;
 const FIRST_ATTEMPT_MS = 1e3;
 const MISSING_MAX = 1e3;
@@ -20636,7 +20636,7 @@ function errorOfTopic(topic) {
 	});
 	return errorFromWire(topic.errorCode, topic.message, { topic: name });
 }
-// packages/client/src/cluster/connection-log.ts
+// packages/libraries/client/src/cluster/connection-log.ts
 const LOSSES = /* @__PURE__ */ new Set([
 	"refused",
 	"broken",
@@ -20710,7 +20710,7 @@ var ConnectionLog = class {
 		});
 	}
 };
-// packages/client/src/cluster/connections.ts
+// packages/libraries/client/src/cluster/connections.ts
 var Connections = class {
 	#rpc;
 	#clientId;
@@ -20744,7 +20744,7 @@ var Connections = class {
 		this.#credentials?.close();
 	}
 };
-// packages/client/src/codec.ts
+// packages/libraries/client/src/codec.ts
 function bytes() {
 	return {
 		encode: (value) => value,
@@ -20810,7 +20810,7 @@ function fixed(sizeBytes, parts) {
 		}
 	};
 }
-// packages/client/src/group/application-commits.ts
+// packages/libraries/client/src/group/application-commits.ts
 const DECIDE_ATTEMPT_MS = 1e4;
 var ApplicationCommits = class {
 	#source;
@@ -20992,7 +20992,7 @@ var ApplicationCommits = class {
 		};
 	}
 };
-// packages/client/src/group/member-protocol.ts
+// packages/libraries/client/src/group/member-protocol.ts
 const LEAVE_TIMEOUT_MS$1 = 2e3;
 function codeOf$1({ errorCode }) {
 	return errorCode;
@@ -21000,7 +21000,7 @@ function codeOf$1({ errorCode }) {
 function errorOf(code) {
 	return code === 0 ? void 0 : errorCodeFromNumber(code);
 }
-// packages/client/src/group/classic-protocol.ts
+// packages/libraries/client/src/group/classic-protocol.ts
 const JOIN_SLACK_MS = 5e3;
 var ClassicProtocol = class {
 	member;
@@ -21200,7 +21200,7 @@ var ClassicProtocol = class {
 		}
 	}
 };
-// packages/client/src/group/committer.ts
+// packages/libraries/client/src/group/committer.ts
 const ATTEMPT_TIMEOUT_MS$1 = 1e4;
 var Committer = class {
 	#source;
@@ -21366,7 +21366,7 @@ function toWire({ reader, place, metadata }) {
 		metadata
 	};
 }
-// packages/client/src/group/consumer-member.ts
+// packages/libraries/client/src/group/consumer-member.ts
 const RETRY_MS_FIRST = 50;
 const RETRY_MS_MAX = 1e3;
 const NOTHING$3 = [];
@@ -21575,7 +21575,7 @@ function without(partitions, others) {
 	const keys = new Set(others.map(partitionKey));
 	return partitions.filter((each) => !keys.has(partitionKey(each)));
 }
-// packages/client/src/group/consumer-protocol.ts
+// packages/libraries/client/src/group/consumer-protocol.ts
 const LEAVING = -1;
 const LEAVING_FOR_A_WHILE = -2;
 const HEARTBEAT_TIMEOUT_MS$1 = 1e4;
@@ -21833,7 +21833,7 @@ function writeInt64(view, at, value) {
 function roundedInt64(view, at) {
 	return view.getInt32(at) * 2 ** 32 + view.getUint32(at + 4);
 }
-// packages/records/src/record.ts
+// packages/foundation/records/src/record.ts
 const HEADER_BYTES_MIN = 2;
 const NO_HEADERS$1 = [];
 function writeRecord(writer, record) {
@@ -21904,7 +21904,7 @@ function readNullable(reader) {
 	if (length < -1) throw new MalformedBytesError(`a length is ${length}`);
 	return length === -1 ? null : reader.bytes(length);
 }
-// packages/records/src/batch-builder.ts
+// packages/foundation/records/src/batch-builder.ts
 const CAPACITY_INITIAL = 1024;
 const TIMESTAMP_END_MS = 2 ** 52 - 1;
 var BatchBuilder = class {
@@ -21977,7 +21977,7 @@ function assertWritable({ key, value, headers }) {
 function isBytesOrNull(value) {
 	return value === null || value instanceof Uint8Array;
 }
-// packages/records/src/batch-records.ts
+// packages/foundation/records/src/batch-records.ts
 function readBatchRecords(bytes, header, position = 0) {
 	if (compressionCodec(header) !== 0) throw new MalformedBytesError(`a batch is compressed with codec ${compressionCodec(header)}`);
 	return readRecords(bytes.subarray(position + 61, position + header.sizeBytes), header);
@@ -22002,7 +22002,7 @@ function readRecords(bytes, header) {
 	if (reader.remaining !== 0) throw new MalformedBytesError(`${reader.remaining} bytes follow the records of a batch`);
 	return records;
 }
-// packages/records/src/batches.ts
+// packages/foundation/records/src/batches.ts
 function splitBatches(bytes) {
 	const batches = [];
 	for (let position = 0; position < bytes.length;) {
@@ -22024,7 +22024,7 @@ function wholeBatchesBytes(bytes) {
 	}
 	return position;
 }
-// packages/records/src/compression/growing-bytes.ts
+// packages/foundation/records/src/compression/growing-bytes.ts
 const CAPACITY_MIN = 16384;
 const LAST_GROWTH_MAX = 16;
 const SHORT_BYTES = 32;
@@ -22076,7 +22076,7 @@ var GrowingBytes = class {
 function viewOf(bytes) {
 	return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
-// packages/records/src/compression/matches.ts
+// packages/foundation/records/src/compression/matches.ts
 function newHashTable() {
 	return /* @__PURE__ */ new Int32Array(16384);
 }
@@ -22089,13 +22089,13 @@ function matchLength(bytes, earlier, later, end) {
 	while (later + length < end && bytes[earlier + length] === bytes[later + length]) length++;
 	return length;
 }
-// packages/records/src/compression/skippable-frame.ts
+// packages/foundation/records/src/compression/skippable-frame.ts
 const MAGIC$3 = 25481893;
 function skippableFrameEnd(view, start) {
 	if (start + 8 > view.byteLength || view.getUint32(start, true) >>> 4 !== MAGIC$3) return void 0;
 	return start + 8 + view.getUint32(start + 4, true);
 }
-// packages/records/src/compression/strides.ts
+// packages/foundation/records/src/compression/strides.ts
 const STRIDE_BYTES = 16;
 const DISTANCE_MIN = 4;
 const MATCH_BYTES_MAX = 128;
@@ -22161,7 +22161,7 @@ function copyStride(source, from, target, to) {
 	target.setInt32(to + 8, source.getInt32(from + 8, true), true);
 	target.setInt32(to + 12, source.getInt32(from + 12, true), true);
 }
-// packages/records/src/compression/xxhash32.ts
+// packages/foundation/records/src/compression/xxhash32.ts
 const PRIME_1 = 2654435761;
 const PRIME_2 = 2246822519;
 const PRIME_3 = 3266489917;
@@ -22189,7 +22189,7 @@ function stripesHash(view, end) {
 function rotated(value, bits) {
 	return value << bits | value >>> 32 - bits;
 }
-// packages/records/src/compression/lz4.ts
+// packages/foundation/records/src/compression/lz4.ts
 const MAGIC$2 = 407708164;
 const VERSION$1 = 1;
 const BLOCK_CHECKSUM = 16;
@@ -22396,7 +22396,7 @@ function appendUint32(out, value) {
 		24
 	]) out.byte(value >>> shift & 255);
 }
-// packages/records/src/compression/snappy.ts
+// packages/foundation/records/src/compression/snappy.ts
 const MAGIC$1 = Uint8Array.of(130, 83, 78, 65, 80, 80, 89, 0);
 const FRAME_HEADER_BYTES = 16;
 const VERSION = 1;
@@ -22563,7 +22563,7 @@ function appendCopies(out, distance, length) {
 		out.byte(distance >>> 8);
 	}
 }
-// packages/records/src/compression/zstd-frames.ts
+// packages/foundation/records/src/compression/zstd-frames.ts
 const MAGIC = 4247762216;
 const ONE_SEGMENT = 32;
 const CHECKSUM = 4;
@@ -22611,7 +22611,7 @@ function frameEnd(view, start) {
 	}
 	return position + ((flags & CHECKSUM) === 0 ? 0 : 4);
 }
-// packages/records/src/compression/compression.ts
+// packages/foundation/records/src/compression/compression.ts
 const CODECS = /* @__PURE__ */ new Map([
 	[1, "gzip"],
 	[2, "snappy"],
@@ -22677,13 +22677,13 @@ async function inSteps(steps, timers) {
 		await yieldToIo(timers);
 	}
 }
-// packages/records/src/compression/decompressed-records.ts
+// packages/foundation/records/src/compression/decompressed-records.ts
 async function decompressedRecords(ports, batch, header) {
 	const records = batch.subarray(61, header.sizeBytes);
 	const codec = codecOf(compressionCodec(header));
 	return codec === void 0 ? records : await decompress(ports, codec, records);
 }
-// packages/records/src/compression/recompressed-batch.ts
+// packages/foundation/records/src/compression/recompressed-batch.ts
 function withRecords(batch, records, codec, checksum) {
 	const bytes = new Uint8Array(61 + records.length);
 	bytes.set(batch.subarray(0, 61));
@@ -22691,7 +22691,7 @@ function withRecords(batch, records, codec, checksum) {
 	assignCodec(bytes, codecNumber(codec), checksum);
 	return bytes;
 }
-// packages/records/src/control-record.ts
+// packages/foundation/records/src/control-record.ts
 const ABORT = 0;
 const COMMIT = 1;
 function decodeMarker(record) {
@@ -22715,12 +22715,12 @@ function decodeMarker(record) {
 		}
 	};
 }
-// packages/records/src/sequence.ts
+// packages/foundation/records/src/sequence.ts
 const SEQUENCE_MODULUS = 2 ** 31;
 function sequenceAfter(sequence, count) {
 	return (sequence + count) % SEQUENCE_MODULUS;
 }
-// packages/client/src/consumer/aborted-records.ts
+// packages/libraries/client/src/consumer/aborted-records.ts
 var AbortedRecords = class {
 	#begins;
 	#open = /* @__PURE__ */ new Set();
@@ -22743,7 +22743,7 @@ function isAbort(batch, header) {
 	const [marker] = readBatchRecords(batch, header);
 	return marker !== void 0 && decodeMarker(marker).outcome === "abort";
 }
-// packages/client/src/consumer/partition-reader.ts
+// packages/libraries/client/src/consumer/partition-reader.ts
 const DECOMPRESSED_AHEAD = 2;
 var PartitionReader = class {
 	topic;
@@ -22968,7 +22968,7 @@ function contentOf({ topic, partition }, { header, content }) {
 		});
 	}
 }
-// packages/client/src/group/assigned-readers.ts
+// packages/libraries/client/src/group/assigned-readers.ts
 async function assignedReaders(source, coordinator, partitions, options) {
 	const { metadata, ports } = source;
 	await metadata.ask([...new Set(partitions.map(({ topic }) => topic))]);
@@ -22997,7 +22997,7 @@ function nothingCommitted(groupId, { topic, partition }) {
 		partition
 	});
 }
-// packages/client/src/group/partition-changes.ts
+// packages/libraries/client/src/group/partition-changes.ts
 const LAST_COMMIT_TIMEOUT_MS = 3e3;
 const ASSIGN_ATTEMPT_TIMEOUT_MS = 1e4;
 const ASSIGN_RETRY_MS = 200;
@@ -23124,7 +23124,7 @@ var PartitionChanges = class {
 		}
 	}
 };
-// packages/client/src/group/subscribed-topics.ts
+// packages/libraries/client/src/group/subscribed-topics.ts
 const INTERNAL = /^__/;
 const LOOK_TIMEOUT_MS = 1e4;
 var SubscribedTopics = class {
@@ -23180,7 +23180,7 @@ var SubscribedTopics = class {
 		}).join("\n");
 	}
 };
-// packages/client/src/group/group-membership.ts
+// packages/libraries/client/src/group/group-membership.ts
 const COMMIT_TIMEOUT_MS = 3e4;
 const CLOSE_TIMEOUT_MS$1 = 5e3;
 var GroupMembership = class {
@@ -23459,7 +23459,7 @@ var GroupMembership = class {
 		this.#run(this.#member.tick(nowMs));
 	}
 };
-// packages/client/src/group/custom-assignor.ts
+// packages/libraries/client/src/group/custom-assignor.ts
 function asCustom(assignor) {
 	return {
 		...assignor,
@@ -23469,7 +23469,7 @@ function asCustom(assignor) {
 		}]))
 	};
 }
-// packages/client/src/group/range-assignor.ts
+// packages/libraries/client/src/group/range-assignor.ts
 const rangeAssignor = {
 	name: "range",
 	isCooperative: false,
@@ -23493,7 +23493,7 @@ function assign(members, counts) {
 	}
 	return assigned;
 }
-// packages/client/src/group/group-settings.ts
+// packages/libraries/client/src/group/group-settings.ts
 const ASSIGNORS = {
 	range: asCustom(rangeAssignor),
 	"cooperative-sticky": asCustom(cooperativeStickyAssignor)
@@ -23563,7 +23563,7 @@ function checkTime(name, timeMs, most) {
 function invalid$5(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/client/src/tracing/tracing.ts
+// packages/libraries/client/src/tracing/tracing.ts
 function tracedHandler(tracing, group, handler) {
 	if (tracing === void 0) return handler;
 	const { process } = tracing;
@@ -23572,7 +23572,7 @@ function tracedHandler(tracing, group, handler) {
 		message
 	}) : handler(message, ...more);
 }
-// packages/client/src/consumer/assign-by-hand.ts
+// packages/libraries/client/src/consumer/assign-by-hand.ts
 function checkAssignments(assignments) {
 	checkList("assignments", assignments);
 	if (assignments.length === 0) throw new MoldauError("INVALID_ARGUMENT", "assignments must not be empty");
@@ -23615,7 +23615,7 @@ async function assignByHand(metadata, assignments, options) {
 	}
 	return [...readers.values()];
 }
-// packages/client/src/consumer/awaited-fields.ts
+// packages/libraries/client/src/consumer/awaited-fields.ts
 var AwaitedFields = class {
 	#read;
 	#onReady;
@@ -23641,7 +23641,7 @@ var AwaitedFields = class {
 		this.#results.set(record, await fields);
 	}
 };
-// packages/client/src/producer/murmur2.ts
+// packages/libraries/client/src/producer/murmur2.ts
 const SEED = 2538058380;
 const MULTIPLIER = 1540483477;
 const SHIFT = 24;
@@ -23662,7 +23662,7 @@ function murmur2(bytes) {
 	hash = Math.imul(hash ^ hash >>> 13, MULTIPLIER);
 	return (hash ^ hash >>> 15) >>> 0;
 }
-// packages/client/src/consumer/record-lanes.ts
+// packages/libraries/client/src/consumer/record-lanes.ts
 var RecordLanes = class {
 	#concurrency;
 	#lanes = /* @__PURE__ */ new Map();
@@ -23703,7 +23703,7 @@ var RecordLanes = class {
 		else this.#ready.push(next);
 	}
 };
-// packages/client/src/consumer/run-options.ts
+// packages/libraries/client/src/consumer/run-options.ts
 function isExactlyOnce(options) {
 	return options.delivery === "exactly-once";
 }
@@ -23741,7 +23741,7 @@ function runSettings(handler, options) {
 function invalid$4(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/client/src/consumer/record-run.ts
+// packages/libraries/client/src/consumer/record-run.ts
 const TAKEN_MAX = 1e3;
 const TRANSACTION_MS = 100;
 const RECORDS_PER_TURN = 200;
@@ -23945,7 +23945,7 @@ var RecordRun = class {
 function isLoss(error) {
 	return error instanceof MoldauError && (error.code === "ILLEGAL_GENERATION" || error.code === "UNKNOWN_MEMBER_ID");
 }
-// packages/client/src/consumer/exactly-once.ts
+// packages/libraries/client/src/consumer/exactly-once.ts
 async function runInTransactions(parts, settings, of) {
 	const { ports } = parts;
 	let failures = 0;
@@ -23994,7 +23994,7 @@ async function runTransaction(parts, settings, of) {
 		};
 	}
 }
-// packages/client/src/consumer/fetch-stream.ts
+// packages/libraries/client/src/consumer/fetch-stream.ts
 var FetchStream = class {
 	#timers;
 	#onClose;
@@ -24075,7 +24075,7 @@ var FetchStream = class {
 		for (const events of orphans) events.onClose(reason);
 	}
 };
-// packages/client/src/consumer/fetcher.ts
+// packages/libraries/client/src/consumer/fetcher.ts
 const CORRUPT_ATTEMPTS_MAX = 3;
 const SILENCE_MS = 5e3;
 const LOOKUP_TIMEOUT_MS = 1e4;
@@ -24504,7 +24504,7 @@ function timestampOf(start) {
 	if (start === "earliest") return -2;
 	return typeof start === "object" ? start.timestamp : -1;
 }
-// packages/client/src/consumer/message-decoder.ts
+// packages/libraries/client/src/consumer/message-decoder.ts
 function decodeMessage({ key: keys, value: values, onBadRecord }, from, record, fields) {
 	if (fields instanceof MoldauError) return badMessage(onBadRecord, from, record, fields);
 	const { topic, partition } = from;
@@ -24561,7 +24561,7 @@ function badMessage(onBadRecord, { topic, partition }, { key, value, headers, of
 		}
 	}
 }
-// packages/client/src/consumer/taken-records.ts
+// packages/libraries/client/src/consumer/taken-records.ts
 var TakenRecords = class {
 	#records = [];
 	get count() {
@@ -24587,7 +24587,7 @@ var TakenRecords = class {
 		this.trim();
 	}
 };
-// packages/client/src/consumer/uncommitted-records.ts
+// packages/libraries/client/src/consumer/uncommitted-records.ts
 var UncommittedRecords = class {
 	#spans = /* @__PURE__ */ new Map();
 	#orphans = /* @__PURE__ */ new Map();
@@ -24668,7 +24668,7 @@ var UncommittedRecords = class {
 function isCovered({ start, end }, { offset }) {
 	return start === void 0 || offset >= end;
 }
-// packages/client/src/consumer/reader-set.ts
+// packages/libraries/client/src/consumer/reader-set.ts
 var ReaderSet = class {
 	uncommitted = new UncommittedRecords();
 	#fetcher;
@@ -24830,7 +24830,7 @@ var ReaderSet = class {
 		}].filter((each) => each.taken.isBusy);
 	}
 };
-// packages/client/src/consumer/consumer.ts
+// packages/libraries/client/src/consumer/consumer.ts
 const OFFSETS_TIMEOUT_MS = 3e4;
 const TOPIC_TIMEOUT_MS = 5e3;
 var Consumer = class {
@@ -25267,7 +25267,7 @@ var Consumer = class {
 		for (const reader of this.#readers.all) if (reader.failure !== void 0 && !reader.hasWaiting && !reader.isHeld) throw reader.failure;
 	}
 };
-// packages/client/src/kafka/cluster-facts.ts
+// packages/libraries/client/src/kafka/cluster-facts.ts
 const TOPICS_MAX = 2e5;
 const EXPECTED_MS = 5e3;
 const UNKNOWN_TOPIC = errorNumber("UNKNOWN_TOPIC_OR_PARTITION");
@@ -25334,7 +25334,7 @@ function idOf(name, topicId) {
 function isThere(topic) {
 	return topic !== void 0 && topic.errorCode !== UNKNOWN_TOPIC;
 }
-// packages/client/src/kafka/kafka-call.ts
+// packages/libraries/client/src/kafka/kafka-call.ts
 function kafkaCall(method, run, { waits = false } = {}) {
 	return {
 		method,
@@ -25378,7 +25378,7 @@ function byTopicName(items, nameOf) {
 		items: found
 	}));
 }
-// packages/client/src/kafka/calls/topic-calls.ts
+// packages/libraries/client/src/kafka/calls/topic-calls.ts
 const NOT_CONTROLLER = errorNumber("NOT_CONTROLLER");
 const DELETE_BY_NAME_VERSION_MAX = 5;
 const UNANSWERED = {
@@ -25528,7 +25528,7 @@ function throwNotController(outcomes) {
 function inOrder(assignments) {
 	return [...assignments].sort((left, right) => left.partition - right.partition).map(({ brokerIds }) => ({ brokerIds }));
 }
-// packages/client/src/kafka/calls/acl-calls.ts
+// packages/libraries/client/src/kafka/calls/acl-calls.ts
 const ACL_CALLS = [
 	kafkaCall(ApiService.describeAcls, async (filter, context) => {
 		const { errorCode, errorMessage, resources } = await context.ask(describeAcls, () => aclFilterToKafka(filter));
@@ -25566,7 +25566,7 @@ const ACL_CALLS = [
 		};
 	})
 ];
-// packages/client/src/kafka/calls/cluster-calls.ts
+// packages/libraries/client/src/kafka/calls/cluster-calls.ts
 const RESOURCE_TYPES = {
 	unspecified: 0,
 	topic: 2,
@@ -25776,7 +25776,7 @@ function quorumReplica(replica, addresses, wallMs) {
 		behindMs: ageOf(lastCaughtUpTimestamp)
 	};
 }
-// packages/client/src/kafka/asked-topics.ts
+// packages/libraries/client/src/kafka/asked-topics.ts
 var AskedTopics = class {
 	topics;
 	#items = /* @__PURE__ */ new Map();
@@ -25806,7 +25806,7 @@ var AskedTopics = class {
 function keyOf$2(topicId, partition) {
 	return `${topicId} ${partition}`;
 }
-// packages/client/src/kafka/calls/group-descriptions.ts
+// packages/libraries/client/src/kafka/calls/group-descriptions.ts
 const GROUP_ID_NOT_FOUND = errorNumber("GROUP_ID_NOT_FOUND");
 async function groupDescriptions(groupIds, context) {
 	const { groups } = await context.ask(describeGroups$1, () => ({ groups: groupIds }));
@@ -25875,7 +25875,7 @@ function refused(errorCode) {
 		generation: -1
 	});
 }
-// packages/client/src/kafka/calls/transaction-calls.ts
+// packages/libraries/client/src/kafka/calls/transaction-calls.ts
 const IMPLICIT_LEVEL = 2;
 const EXPLICIT_END_VERSION_MAX = 4;
 const EXPLICIT_OFFSETS_VERSION_MAX = 4;
@@ -26070,7 +26070,7 @@ async function commitOffsets({ offsets, memberId, instanceId, generation, ...req
 	});
 	return offsets.map((each) => codes.get(keyOf(each)) ?? UNKNOWN_SERVER_ERROR$1);
 }
-// packages/client/src/kafka/calls/group-calls.ts
+// packages/libraries/client/src/kafka/calls/group-calls.ts
 const ONE_COORDINATOR_VERSION_MAX = 3;
 const ONE_GROUP_OFFSETS_VERSION_MAX = 7;
 const ONE_LEAVING_VERSION_MAX = 2;
@@ -26312,7 +26312,7 @@ function offsetsOf(found) {
 function orNull(text) {
 	return text === "" ? null : text;
 }
-// packages/client/src/kafka/calls/metadata-calls.ts
+// packages/libraries/client/src/kafka/calls/metadata-calls.ts
 const LOOK_AGAIN_MS$1 = 20;
 const METADATA_CALLS = [
 	kafkaCall(ApiService.metadata, async (request, context) => infoOf(await ask(request, context))),
@@ -26484,7 +26484,7 @@ function byNumber(partitions) {
 function named(items, facts) {
 	return byTopicName(items.filter(({ topicId }) => facts.nameOf(topicId) !== void 0), ({ topicId }) => facts.nameOf(topicId) ?? "");
 }
-// packages/client/src/kafka/calls/quota-calls.ts
+// packages/libraries/client/src/kafka/calls/quota-calls.ts
 const MATCHES = [
 	"name",
 	"default",
@@ -26543,7 +26543,7 @@ function fromKafka({ entityType, entityName }) {
 function keyOf$1(entity) {
 	return entity.map(({ entityType, entityName }) => JSON.stringify([entityType, entityName])).sort().join();
 }
-// packages/client/src/kafka/calls/share-calls.ts
+// packages/libraries/client/src/kafka/calls/share-calls.ts
 const SHARE_HEARTBEAT = {
 	kind: "unary",
 	path: shareGroupHeartbeat.name,
@@ -26551,7 +26551,7 @@ const SHARE_HEARTBEAT = {
 	response: json()
 };
 const SHARE_CALLS = [kafkaCall(SHARE_HEARTBEAT, (request, context) => context.ask(shareGroupHeartbeat, () => request))];
-// packages/client/src/kafka/calls/user-calls.ts
+// packages/libraries/client/src/kafka/calls/user-calls.ts
 const MECHANISMS = [
 	"unspecified",
 	"sha-256",
@@ -26601,7 +26601,7 @@ async function alter(changes, { ask }) {
 		outcome: outcomeOf$1(result)
 	}));
 }
-// packages/client/src/kafka/kafka-login.ts
+// packages/libraries/client/src/kafka/kafka-login.ts
 const SESSION_SHARE = .8;
 const SESSION_MS_MIN = 1e3;
 const SESSION_MS_MAX = 864e5;
@@ -26621,7 +26621,7 @@ async function logIn(credentials, ask) {
 	});
 	return sessionMs > 0 ? Math.min(Math.max(sessionMs * SESSION_SHARE, SESSION_MS_MIN), SESSION_MS_MAX) : void 0;
 }
-// packages/client/src/kafka/kafka-connection.ts
+// packages/libraries/client/src/kafka/kafka-connection.ts
 const RESPONSE_BYTES_MAX$1 = 268435456;
 const OPEN_MS_MAX = 1e4;
 const LOGIN_MS_MAX = 4e4;
@@ -26885,7 +26885,7 @@ function attempt(send, fail) {
 		fail(error);
 	}
 }
-// packages/client/src/kafka/kafka-fetch-stream.ts
+// packages/libraries/client/src/kafka/kafka-fetch-stream.ts
 const WAIT_MS$1 = 500;
 const WAIT_MS_WHEN_FULL = 50;
 const ANSWER_BYTES_MAX$1 = 16777216;
@@ -27138,7 +27138,7 @@ function lastBatch(records) {
 	for (let next = 0; next < records.length; next += batchBytesAt(records, next)) position = next;
 	return parseBatchHeader(records, position);
 }
-// packages/client/src/kafka/kafka-produce-stream.ts
+// packages/libraries/client/src/kafka/kafka-produce-stream.ts
 const REQUESTS_IN_FLIGHT_MAX = 5;
 const DIVIDED_BYTES_MIN = 131072;
 const NAMED_VERSION_MAX = 12;
@@ -27277,7 +27277,7 @@ function bySize(items, bytesMax) {
 	return groups;
 }
 const NO_MEMORY = /* @__PURE__ */ new Uint8Array(0);
-// packages/client/src/kafka/share-acknowledgements.ts
+// packages/libraries/client/src/kafka/share-acknowledgements.ts
 const TYPES = {
 	unspecified: 0,
 	accept: 1,
@@ -27300,7 +27300,7 @@ function acknowledgementBatches(acknowledgements) {
 	}
 	return batches;
 }
-// packages/client/src/kafka/kafka-share-stream.ts
+// packages/libraries/client/src/kafka/kafka-share-stream.ts
 const WAIT_MS = 200;
 const ANSWER_TIMEOUT_MS = 3e4;
 const ANSWER_BYTES_MAX = 1048576;
@@ -27525,7 +27525,7 @@ function byTopicId(items, partitionOf) {
 		partitions: topic.items.map(partitionOf)
 	}));
 }
-// packages/client/src/kafka/kafka-channel.ts
+// packages/libraries/client/src/kafka/kafka-channel.ts
 const CALLS = new Map([
 	...METADATA_CALLS,
 	...TOPIC_CALLS,
@@ -27666,7 +27666,7 @@ var KafkaChannel = class {
 function cannot(path) {
 	return `the Kafka protocol has no ${path.slice(path.lastIndexOf("/") + 1)}: use the gRPC address of a Moldau cluster, without kafka://`;
 }
-// packages/client/src/kafka/kafka-rpc.ts
+// packages/libraries/client/src/kafka/kafka-rpc.ts
 var KafkaRpc = class {
 	#ports;
 	#facts = new ClusterFacts();
@@ -27681,7 +27681,7 @@ var KafkaRpc = class {
 		});
 	}
 };
-// packages/client/src/record.ts
+// packages/libraries/client/src/record.ts
 const NO_HEADERS = [];
 const RECORD_OVERHEAD_BYTES_MAX = 48;
 const HEADER_OVERHEAD_BYTES_MAX = 10;
@@ -27752,7 +27752,7 @@ function headersOf(topic, init) {
 function isList(init) {
 	return Array.isArray(init);
 }
-// packages/client/src/transactions/transaction.ts
+// packages/libraries/client/src/transactions/transaction.ts
 var Transaction = class {
 	#parts;
 	#commits = [];
@@ -27788,7 +27788,7 @@ var Transaction = class {
 function over() {
 	return new MoldauError("INVALID_ARGUMENT", "the transaction has ended: await all its calls within the function of transaction()");
 }
-// packages/client/src/transactions/transactional-id.ts
+// packages/libraries/client/src/transactions/transactional-id.ts
 var TransactionalId = class {
 	name;
 	#timeoutMs;
@@ -27906,7 +27906,7 @@ function codeOfAll(answer) {
 	const { errorCode, partitionErrorCodes } = answer;
 	return partitionErrorCodes.find((code) => code !== 0 && code !== OPERATION_NOT_ATTEMPTED) ?? errorCode;
 }
-// packages/client/src/transactions/transactions.ts
+// packages/libraries/client/src/transactions/transactions.ts
 const FLUSH_MS_MAX = 5e3;
 const ABORT_MS_MAX = 5e3;
 const SETTLE_MS_MAX = 5e3;
@@ -28124,7 +28124,7 @@ var Transactions = class {
 		});
 	}
 };
-// packages/registry-client/src/framing.ts
+// packages/libraries/registry-client/src/framing.ts
 const MAGIC_ID = 0;
 const FRAME_BYTES = 5;
 function frame(id, payload, messageIndexes) {
@@ -28141,7 +28141,7 @@ function unframe(bytes) {
 		payload: bytes.subarray(FRAME_BYTES)
 	};
 }
-// packages/client/src/typed/closed-objects.ts
+// packages/libraries/client/src/typed/closed-objects.ts
 const ALTERNATIVES = [
 	"anyOf",
 	"oneOf",
@@ -28253,7 +28253,7 @@ function isNode(given) {
 function mapValues(nodes, change) {
 	return Object.fromEntries(Object.entries(nodes).map(([name, node]) => [name, change(node)]));
 }
-// packages/client/src/typed/validation.ts
+// packages/libraries/client/src/typed/validation.ts
 const ISSUES_TOLD_MAX = 5;
 var ValidationError = class extends MoldauError {
 	name = "ValidationError";
@@ -28301,7 +28301,7 @@ function issueOf({ message, path = [] }) {
 function pathText(path) {
 	return `$${path.map((key) => typeof key === "string" && /^[A-Za-z_$][\w$]*$/.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`).join("")}`;
 }
-// packages/client/src/typed/typed-record.ts
+// packages/libraries/client/src/typed/typed-record.ts
 const NOTHING$1 = { bytes: null };
 const BYTES = bytes();
 function encodeTypedRecord(topic, record, of) {
@@ -28374,7 +28374,7 @@ function writeJson(input, { schema }, field, register) {
 	if (written instanceof MoldauError) throw written;
 	return { bytes: written };
 }
-// packages/client/src/typed/typed-topic.ts
+// packages/libraries/client/src/typed/typed-topic.ts
 function defineTopic(name, definition) {
 	checkTopicName(name);
 	checkObject("the definition of a topic", definition);
@@ -28424,7 +28424,7 @@ function checkJsonSchemas(given) {
 function invalid$3(topic, problem) {
 	return new MoldauError("INVALID_ARGUMENT", `topic ${topic}: ${problem}`, { topic });
 }
-// packages/client/src/producer/buffer-pool.ts
+// packages/libraries/client/src/producer/buffer-pool.ts
 const POOL_BYTES_MAX = 4194304;
 var BufferPool = class {
 	#bufferBytes;
@@ -28446,7 +28446,7 @@ var BufferPool = class {
 		this.#unallocated++;
 	}
 };
-// packages/client/src/producer/failure-log.ts
+// packages/libraries/client/src/producer/failure-log.ts
 const INTERVAL_MS = 1e4;
 var FailureLog = class {
 	#clock;
@@ -28479,7 +28479,7 @@ var FailureLog = class {
 		this.#latest = void 0;
 	}
 };
-// packages/client/src/producer/delivery-line.ts
+// packages/libraries/client/src/producer/delivery-line.ts
 var DeliveryLine = class {
 	#inFlightMax;
 	#sequenced;
@@ -28604,7 +28604,7 @@ var DeliveryLine = class {
 		}));
 	}
 };
-// packages/client/src/producer/partition-queue.ts
+// packages/libraries/client/src/producer/partition-queue.ts
 const IN_FLIGHT_MAX = 5;
 var PartitionQueue = class {
 	topic;
@@ -28666,7 +28666,7 @@ var PartitionQueue = class {
 		return this.gathering.urgent ? this.gathering.createdMs : this.gathering.createdMs + lingerMs;
 	}
 };
-// packages/client/src/producer/partitioner.ts
+// packages/libraries/client/src/producer/partitioner.ts
 function partitionOfKey(key, partitionCount) {
 	assert(partitionCount > 0, "a topic has partitions");
 	return (murmur2(key) & 2147483647) % partitionCount;
@@ -28688,7 +28688,7 @@ var StickyPartition = class {
 		if (this.#current === partition) this.#current = void 0;
 	}
 };
-// packages/client/src/producer/pending-records.ts
+// packages/libraries/client/src/producer/pending-records.ts
 var PendingRecords = class {
 	#ports;
 	#timeoutMs;
@@ -28787,7 +28787,7 @@ var PendingRecords = class {
 		});
 	}
 };
-// packages/client/src/producer/producer-batch.ts
+// packages/libraries/client/src/producer/producer-batch.ts
 function isUnawaited(settlement) {
 	return settlement === void 0 || settlement.isEnqueued === true;
 }
@@ -28988,7 +28988,7 @@ var ProducerBatch = class ProducerBatch {
 		this.#onSettled(this, -1n, error);
 	}
 };
-// packages/client/src/producer/producer-options.ts
+// packages/libraries/client/src/producer/producer-options.ts
 const COMPRESSION_TYPES = [
 	"none",
 	"gzip",
@@ -29035,7 +29035,7 @@ function producerLimits(options) {
 function invalid$2(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/client/src/producer/attempt-outcome.ts
+// packages/libraries/client/src/producer/attempt-outcome.ts
 function attemptEnd(end, batch) {
 	const { recordCount, ...where } = batch;
 	if (!("correlation" in end)) {
@@ -29103,7 +29103,7 @@ function refusedRecords(end, { recordCount, ...where }) {
 	const named = end.recordErrors.filter(({ index }) => index >= 0 && index < recordCount);
 	return new Map(named.map(({ index, message }) => [index, errorFromWire(end.errorCode, message || end.message, where)]));
 }
-// packages/client/src/producer/produce-stream.ts
+// packages/libraries/client/src/producer/produce-stream.ts
 const MESSAGE_BYTES_MAX$1 = 1048576;
 const SLOW_ANSWER_MS = 1e3;
 const LOOK_AGAIN_MS = 500;
@@ -29198,7 +29198,7 @@ var ProduceStream = class {
 		this.#watch(isSlow ? LOOK_AGAIN_MS : SLOW_ANSWER_MS);
 	}
 };
-// packages/client/src/producer/sender.ts
+// packages/libraries/client/src/producer/sender.ts
 const PRODUCER_EPOCH_MAX = 2 ** 15 - 1;
 var Sender = class {
 	#context;
@@ -29600,7 +29600,7 @@ function outcomeUnknown(queue, batch, why) {
 function lastWords(batch) {
 	return batch.lastError === void 0 ? "" : `; last attempt: ${batch.lastError.message}`;
 }
-// packages/client/src/producer/traced-record.ts
+// packages/libraries/client/src/producer/traced-record.ts
 function acceptTraced(channel, { topic, record, settlement }, accept) {
 	const trace = deferred();
 	const context = {
@@ -29626,7 +29626,7 @@ function acceptTraced(channel, { topic, record, settlement }, accept) {
 		throw error;
 	}
 }
-// packages/client/src/producer/producer.ts
+// packages/libraries/client/src/producer/producer.ts
 const CLOSE_TIMEOUT_MS = 3e4;
 var Producer = class {
 	#context;
@@ -30019,7 +30019,7 @@ function failureOf(error, topic) {
 		cause: error
 	});
 }
-// packages/client/src/security/bearer-tokens.ts
+// packages/libraries/client/src/security/bearer-tokens.ts
 const ASSUMED_LIFETIME_MS = 12e4;
 const INTERVAL_MS_MIN = 500;
 const MARGIN_MS = 1e4;
@@ -30092,7 +30092,7 @@ function expiryMs(token) {
 		return;
 	}
 }
-// packages/client/src/security/scram-login.ts
+// packages/libraries/client/src/security/scram-login.ts
 const NONCE_BYTES = 24;
 var ScramLogin = class {
 	#crypto;
@@ -30139,7 +30139,7 @@ var ScramLogin = class {
 		return this.#derived.keys;
 	}
 };
-// packages/client/src/security/credentials.ts
+// packages/libraries/client/src/security/credentials.ts
 const PAUSE_MS = 500;
 const REFUSAL_BYTES_MAX = 500;
 var Credentials = class {
@@ -30207,7 +30207,7 @@ function withToken(ports, { token, extensions }, closed) {
 		onRefused: () => tokens.discard()
 	};
 }
-// packages/client/src/typed/ensure-topic.ts
+// packages/libraries/client/src/typed/ensure-topic.ts
 async function ensureTopic({ admin, registrations }, topic, options) {
 	if (!isTypedTopic(topic)) throw new MoldauError("INVALID_ARGUMENT", "ensureTopic takes the result of defineTopic");
 	checkObject("options", options);
@@ -30246,7 +30246,7 @@ async function ensureTopic({ admin, registrations }, topic, options) {
 	if (changes.length > 0) await admin.alterConfigs(changes, call);
 	return { created: false };
 }
-// packages/client/src/typed/registrations.ts
+// packages/libraries/client/src/typed/registrations.ts
 var Registrations = class {
 	#registry;
 	#known = /* @__PURE__ */ new WeakMap();
@@ -30297,7 +30297,7 @@ function derived(name, { schema }) {
 		throw new MoldauError("INVALID_ARGUMENT", `${vendor} cannot write it as JSON Schema (${String(cause)}); use types that JSON has, or ${advice}`, { cause });
 	}
 }
-// packages/client/src/typed/typed-fields.ts
+// packages/libraries/client/src/typed/typed-fields.ts
 const NOTHING = { output: null };
 function typedFields(topics) {
 	const byName = /* @__PURE__ */ new Map();
@@ -30340,7 +30340,7 @@ function read(part, bytes, field) {
 		return badField(field, "schema" in part ? "is not JSON" : "is rejected by its codec", cause);
 	}
 }
-// packages/client/src/typed/typed-options.ts
+// packages/libraries/client/src/typed/typed-options.ts
 function hasTypedTopics(options) {
 	const given = "group" in options ? options.topics : options.assignments;
 	if (!Array.isArray(given)) return false;
@@ -30375,7 +30375,7 @@ function checkNoCodecs(options) {
 	if (key === void 0 && value === void 0) return;
 	throw new MoldauError("INVALID_ARGUMENT", "a typed topic decodes its records itself: leave out key and value");
 }
-// packages/client/src/worker/share-stream.ts
+// packages/libraries/client/src/worker/share-stream.ts
 const CREDIT_RECORDS = 1e5;
 var ShareStream = class {
 	#timers;
@@ -30492,7 +30492,7 @@ var ShareStream = class {
 function withoutShareGroups(reason) {
 	return new MoldauError("UNSUPPORTED_VERSION", `the cluster cannot serve workers (${reason}): upgrade it to Kafka 4.2, or Moldau to level 6 of metadata.version`);
 }
-// packages/client/src/worker/share-membership.ts
+// packages/libraries/client/src/worker/share-membership.ts
 const JOIN_EPOCH = 0;
 const LEAVE_EPOCH = -1;
 const HEARTBEAT_TIMEOUT_MS = 1e4;
@@ -30574,14 +30574,14 @@ var ShareMembership = class {
 		throw errorMessage ? new MoldauError(code, `group ${groupId}: ${errorMessage}`) : groupError(code, groupId);
 	}
 };
-// packages/client/src/worker/idle-shares.ts
+// packages/libraries/client/src/worker/idle-shares.ts
 function idleShares(idle, brokers, isQuiet) {
 	return Array.from({ length: brokers }, (_, index) => {
 		const share = Math.floor(idle / brokers) + (index < idle % brokers ? 1 : 0);
 		return isQuiet && idle > 0 ? Math.max(share, 1) : share;
 	});
 }
-// packages/client/src/worker/shared-partitions.ts
+// packages/libraries/client/src/worker/shared-partitions.ts
 const REFRESH_MS = 5e3;
 const QUIET_MS = 10;
 const TURN_MS = 1e3;
@@ -30794,7 +30794,7 @@ var SharedPartitions = class {
 		});
 	}
 };
-// packages/client/src/worker/shared-records.ts
+// packages/libraries/client/src/worker/shared-records.ts
 async function sharedRecords(ports, { records, acquired }) {
 	const readable = /* @__PURE__ */ new Map();
 	const batches = splitOrNothing(records);
@@ -30835,7 +30835,7 @@ function splitOrNothing(records) {
 		throw error;
 	}
 }
-// packages/client/src/worker/worker-options.ts
+// packages/libraries/client/src/worker/worker-options.ts
 const CONCURRENCY_MAX = 1e4;
 const BACKOFF_MS_MAX = 2592e6;
 function workerSettings(topic, options, handler, isKafka) {
@@ -30870,7 +30870,7 @@ function workerBackoffMs({ firstMs, maxMs }, attempts) {
 function invalid$1(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/client/src/worker/worker.ts
+// packages/libraries/client/src/worker/worker.ts
 const UNCONFIRMED_MAX = 1e4;
 const CONFIRM_MS_MAX = 5e3;
 var Worker = class {
@@ -31146,7 +31146,7 @@ function asFailure(error) {
 	if (error instanceof MoldauError) return error;
 	return new MoldauError("UNKNOWN_SERVER_ERROR", `the worker failed: ${String(error)}`, { cause: error });
 }
-// packages/client/src/client.ts
+// packages/libraries/client/src/client.ts
 const CLIENT_ID_DEFAULT = "moldau";
 const ATTEMPT_TIMEOUT_MS = 1e4;
 var Client = class {
@@ -31287,7 +31287,7 @@ function kafkaRpc({ byteStreams, ...ports }, clientId, credentials) {
 	});
 	throw new MoldauError("INVALID_ARGUMENT", "kafka:// addresses need the port byteStreams: pass it to the client");
 }
-// packages/host/src/log-output.ts
+// packages/foundation/host/src/log-output.ts
 const NEWLINE = 10;
 const BUSY_MS_MAX = 100;
 const BUSY_STEP_MS = 5;
@@ -31342,11 +31342,11 @@ var LogOutput = class {
 function isSystemError(error) {
 	return error instanceof Error && "syscall" in error;
 }
-// packages/host/src/native-checksum.ts
+// packages/foundation/host/src/native-checksum.ts
 const nativeChecksum = { crc32c: (bytes, previous) => crc32c(bytes, previous) };
 const CHECK = nativeChecksum.crc32c(utf8Encode("123456789"));
 assert(CHECK === 3808858755, "the native checksum is CRC-32C", { found: CHECK });
-// packages/host/src/tls/subject-name.ts
+// packages/foundation/host/src/tls/subject-name.ts
 const KEYWORDS = /* @__PURE__ */ new Map([
 	["2.5.4.3", "CN"],
 	["2.5.4.6", "C"],
@@ -31431,7 +31431,7 @@ function escaped(text) {
 	const inner = text.replace(/[,=+<>#;"\\]/g, "\\$&").replaceAll("\0", "\\00");
 	return inner.replace(/[ \r]+/g, (blanks, at) => at === 0 || at + blanks.length === inner.length ? blanks.replace(/./gs, "\\$&") : blanks);
 }
-// packages/host/src/tls/tls-dialer.ts
+// packages/foundation/host/src/tls/tls-dialer.ts
 const ADVICE = [
 	[/ALTNAME/, "connect by a name that the certificate has, or issue it for this one"],
 	[/SELF_SIGNED|UNABLE_TO_(GET|VERIFY)|SIGNATURE_FAILURE/, "add the server's authority to the trusted certificates"],
@@ -31495,7 +31495,7 @@ function tlsRefusal(socket, error) {
 function tlsErrorText({ message }) {
 	return /:error:[\dA-F]+:[^:]*:[^:]*:([^:]+)/.exec(message)?.[1] ?? message.replace(/; if the root CA.*/s, "");
 }
-// packages/host/src/tls/tls-acceptor.ts
+// packages/foundation/host/src/tls/tls-acceptor.ts
 const HANDSHAKE_RECORD = 22;
 const SECURE_OPTIONS = constants.SSL_OP_NO_TICKET | constants.SSL_OP_NO_RENEGOTIATION;
 var TlsAcceptor = class {
@@ -31662,7 +31662,7 @@ function peerOf(socket) {
 	const raw = Reflect.get(socket, "_parent");
 	return (raw instanceof Socket ? raw : socket).remoteAddress ?? "unknown";
 }
-// packages/host/src/node-byte-streams.ts
+// packages/foundation/host/src/node-byte-streams.ts
 const HIGH_WATER_BYTES = 1048576;
 const SOCKET_OPTIONS = {
 	noDelay: true,
@@ -31829,7 +31829,7 @@ function bind$1(server, address, to) {
 		});
 	});
 }
-// packages/host/src/node-compression.ts
+// packages/foundation/host/src/node-compression.ts
 function zstdMissing() {
 	if (typeof zlib.zstdCompress === "function") return void 0;
 	return `zstd needs Node 22.15 or newer, and this is ${process.versions.node}`;
@@ -31908,7 +31908,7 @@ function malformed(codec, error, bytesMax) {
 	if (error.code === "ERR_BUFFER_TOO_LARGE") return new ExpansionError(bytesMax);
 	return new MalformedBytesError(`${codec} cannot be decompressed: ${error.message}`, { cause: error });
 }
-// packages/host/src/node-crypto.ts
+// packages/foundation/host/src/node-crypto.ts
 const HASH_BYTES = {
 	"sha-256": 32,
 	"sha-512": 64
@@ -31920,7 +31920,7 @@ const nodeCrypto = {
 	pbkdf2: async (hash, { password, salt, iterations }) => new Uint8Array(await derive(password, salt, iterations, HASH_BYTES[hash], hash)),
 	equal: (left, right) => left.length === right.length && timingSafeEqual(left, right)
 };
-// packages/host/src/node-random.ts
+// packages/foundation/host/src/node-random.ts
 const POOL_BYTES = 4096;
 var NodeRandom = class {
 	#pool = /* @__PURE__ */ new DataView(/* @__PURE__ */ new ArrayBuffer(POOL_BYTES));
@@ -31938,7 +31938,7 @@ var NodeRandom = class {
 		return randomFillSync(new Uint8Array(count));
 	}
 };
-// packages/host/src/node-timers.ts
+// packages/foundation/host/src/node-timers.ts
 var NodeTimers = class {
 	#clock;
 	#turn = [];
@@ -31969,7 +31969,7 @@ var NodeTimers = class {
 		setImmediate(() => setImmediate(run));
 	}
 };
-// packages/host/src/human-line.ts
+// packages/foundation/host/src/human-line.ts
 const LEVEL_WIDTH = 5;
 const ONE_WORD = /^[^\s"]+$/;
 function humanLine(json) {
@@ -31986,7 +31986,7 @@ function stackOf(err) {
 	if (typeof err !== "object" || err === null || !("stack" in err)) return "";
 	return `${printableLines(String(err.stack)).replace(/^/gm, "  ")}\n`;
 }
-// packages/host/src/pino-logger.ts
+// packages/foundation/host/src/pino-logger.ts
 function pinoLogger(options = {}) {
 	const fileDescriptor = options.fileDescriptor ?? 2;
 	const { level = "info" } = options;
@@ -32046,12 +32046,939 @@ var PinoLogger = class PinoLogger {
 		this.#pino[level](fields, event);
 	}
 };
-// packages/host/src/system-clock.ts
+// packages/foundation/host/src/system-clock.ts
 const systemClock = {
 	nowMs: () => performance.now(),
 	wallMs: () => Date.now()
 };
-// packages/registry-client/src/api-types.ts
+// packages/foundation/host/src/grpc/close-reason.ts
+const CLOSE_CODE = "moldau-close";
+const CLOSE_MESSAGE = "moldau-close-message";
+const ERROR_CODE = "moldau-error";
+const CARRIED = new RegExp(`<${CLOSE_CODE} (\\w+) ([^ >]*)>`);
+const MESSAGE_LENGTH_MAX = 1e3;
+const ENDED = {
+	code: "ended",
+	message: "closed"
+};
+const STATUS_OF_CLOSE = {
+	ended: status.OK,
+	refused: status.UNAVAILABLE,
+	broken: status.UNAVAILABLE,
+	deadline: status.DEADLINE_EXCEEDED,
+	cancelled: status.CANCELLED,
+	overloaded: status.RESOURCE_EXHAUSTED,
+	unimplemented: status.UNIMPLEMENTED,
+	unauthenticated: status.UNAUTHENTICATED,
+	failed: status.INTERNAL
+};
+function wireText(message) {
+	return Buffer.from(message.slice(0, MESSAGE_LENGTH_MAX), "utf8").toString("utf8");
+}
+function closeReason(code, message) {
+	return {
+		code: typeof code === "string" && Object.hasOwn(STATUS_OF_CLOSE, code) ? code : "failed",
+		message: typeof message === "string" ? message : ""
+	};
+}
+function closeTrailers(reason) {
+	const metadata = new Metadata();
+	metadata.set(CLOSE_CODE, reason.code);
+	metadata.set(CLOSE_MESSAGE, encodeURIComponent(wireText(reason.message)));
+	return metadata;
+}
+function requestErrorStatus(error) {
+	const metadata = new Metadata();
+	metadata.set(ERROR_CODE, error.code);
+	return {
+		code: status.FAILED_PRECONDITION,
+		details: wireText(error.message),
+		metadata
+	};
+}
+function failedStatus(message) {
+	return {
+		code: STATUS_OF_CLOSE.failed,
+		details: wireText(message)
+	};
+}
+function refusalStatus(reason) {
+	return {
+		code: STATUS_OF_CLOSE[reason.code],
+		details: wireText(reason.message),
+		metadata: closeTrailers(reason)
+	};
+}
+function carried({ code, message }) {
+	return /* @__PURE__ */ new Error(`<${CLOSE_CODE} ${code} ${encodeURIComponent(wireText(message))}>`);
+}
+function requestErrorOf({ details, metadata }) {
+	const code = metadata.get(ERROR_CODE)[0];
+	if (typeof code !== "string") return void 0;
+	return new RequestError(Object.hasOwn(ERROR_CODES$1, code) ? code : "UNKNOWN_SERVER_ERROR", details);
+}
+function reasonOf({ code, details, metadata }) {
+	const given = metadata.get(CLOSE_CODE)[0];
+	if (given !== void 0) return closeReason(given, decodeText(String(metadata.get(CLOSE_MESSAGE)[0] ?? "")));
+	const [, ownCode, ownMessage] = CARRIED.exec(details) ?? [];
+	if (ownMessage !== void 0) return closeReason(ownCode, decodeText(ownMessage));
+	const message = inPlainWords(details);
+	switch (code) {
+		case status.OK: return ENDED;
+		case status.UNAVAILABLE: return {
+			code: details.includes("ECONNREFUSED") ? "refused" : "broken",
+			message
+		};
+		case status.DEADLINE_EXCEEDED: return {
+			code: "deadline",
+			message
+		};
+		case status.RESOURCE_EXHAUSTED: return {
+			code: "overloaded",
+			message
+		};
+		case status.UNIMPLEMENTED: return {
+			code: "unimplemented",
+			message
+		};
+		case status.UNAUTHENTICATED: return {
+			code: "unauthenticated",
+			message
+		};
+		case status.CANCELLED: return {
+			code: "broken",
+			message
+		};
+		default: return {
+			code: details.startsWith("Received RST_STREAM") ? "broken" : "failed",
+			message
+		};
+	}
+}
+function inPlainWords(details) {
+	const failedConnect = /\bconnect (E[A-Z]+)/.exec(details)?.[1];
+	if (failedConnect === "ECONNREFUSED") return "nobody listens there (ECONNREFUSED)";
+	if (failedConnect !== void 0) return `the connection failed (${failedConnect})`;
+	if (details === "Channel closed before call started") return "it does not answer";
+	if (details.startsWith("Name resolution failed")) return "its host name cannot be resolved";
+	if (/Last error: Protocol error|^Received HTTP status code/.test(details)) return "the process that listens there is not a Moldau node";
+	if (details.includes("Last error: Failed to connect")) return "it closed the connection during the handshake";
+	return details.replace(/^(Deadline exceeded after [\d.]+s),.*$/s, "$1").replace(/^No connection established\. /, "");
+}
+function decodeText(text) {
+	try {
+		return decodeURIComponent(text);
+	} catch {
+		return text;
+	}
+}
+// packages/foundation/host/src/grpc/call-credentials.ts
+const AUTHORIZATION_HEADER = "authorization";
+function callCredentials(authorization) {
+	return CallCredentials.createFromMetadataGenerator((_, done) => {
+		metadataOf(authorization).then((metadata) => done(null, metadata), (error) => done(carried(authorizationFailure(error))));
+	});
+}
+async function metadataOf(authorization) {
+	const value = await authorization();
+	if (/[^ -~]/.test(value)) throw new Error("they contain a character that is not printable ASCII");
+	const metadata = new Metadata();
+	metadata.set(AUTHORIZATION_HEADER, value);
+	return metadata;
+}
+// packages/foundation/host/src/grpc/message-bytes.ts
+const CLOSE_MARK = 0;
+const FRAME_PREFIX_BYTES = 5;
+function asBuffer(bytes) {
+	return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+}
+function asBytes(buffer) {
+	return new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.byteLength);
+}
+function memoryOf(message) {
+	return message.byteOffset <= FRAME_PREFIX_BYTES && message.byteOffset + message.length === message.buffer.byteLength ? new Uint8Array(message.buffer) : message;
+}
+function same(value) {
+	return value;
+}
+function assertIsMessage(bytes) {
+	assert(bytes[0] !== CLOSE_MARK, "a message does not begin with a zero byte", { length: bytes.length });
+}
+function encodeClose(reason) {
+	const text = utf8Encode(JSON.stringify({
+		code: reason.code,
+		message: reason.message
+	}));
+	const buffer = Buffer.alloc(1 + text.length, CLOSE_MARK);
+	buffer.set(text, 1);
+	return buffer;
+}
+function decodeClose(bytes) {
+	if (bytes.length === 0 || bytes[0] !== CLOSE_MARK) return void 0;
+	try {
+		const { code, message } = JSON.parse(utf8Decode(bytes.subarray(1)));
+		return closeReason(code, message);
+	} catch {
+		return {
+			code: "failed",
+			message: "the peer closed with a reason that cannot be read"
+		};
+	}
+}
+// packages/foundation/host/src/grpc/send-buffer.ts
+const SEND_MARK_BYTES = 2097152;
+var SendBuffer = class {
+	#writer;
+	#onReady;
+	#bytes = 0;
+	#full = false;
+	constructor(writer, onReady) {
+		this.#writer = writer;
+		this.#onReady = onReady;
+	}
+	get ready() {
+		return this.#bytes < SEND_MARK_BYTES;
+	}
+	send(bytes) {
+		assertIsMessage(bytes);
+		this.#bytes += bytes.length;
+		this.#full ||= !this.ready;
+		const { length } = bytes;
+		this.#writer.write(asBuffer(bytes), () => {
+			release(bytes);
+			this.#sent(length);
+		});
+	}
+	#sent(count) {
+		this.#bytes -= count;
+		if (!this.#full || !this.ready) return;
+		this.#full = false;
+		this.#onReady();
+	}
+};
+// packages/foundation/host/src/grpc/client-stream.ts
+const CLOSE_MS_MAX = 2e3;
+var ClientStream = class {
+	#call;
+	#method;
+	#events;
+	#buffer;
+	#onClosed;
+	#closing;
+	#closed = false;
+	#closeTimer;
+	constructor(call, method, events, onClosed) {
+		this.#call = call;
+		this.#method = method;
+		this.#events = events;
+		this.#onClosed = onClosed;
+		this.#buffer = new SendBuffer(call, () => {
+			if (this.#live) events.onReady();
+		});
+		call.on("data", (buffer) => this.#receive(buffer));
+		call.on("status", (status) => this.#end(status));
+		call.on("error", () => void 0);
+	}
+	get #live() {
+		return !this.#closed && this.#closing === void 0;
+	}
+	send(message) {
+		if (!this.#live) return false;
+		this.#buffer.send(this.#method.request.encode(message));
+		return this.#buffer.ready;
+	}
+	ready() {
+		return this.#live && this.#buffer.ready;
+	}
+	pause() {
+		if (this.#live) this.#call.pause();
+	}
+	resume() {
+		this.#call.resume();
+	}
+	close(reason) {
+		if (!this.#live) return;
+		this.#closing = reason ?? ENDED;
+		this.#call.write(encodeClose(this.#closing));
+		this.#call.end();
+		this.#call.resume();
+		this.#closeTimer = setTimeout(() => this.#call.cancel(), CLOSE_MS_MAX);
+	}
+	cancel() {
+		if (this.#closed) return;
+		this.#closing ??= {
+			code: "cancelled",
+			message: "the channel was closed"
+		};
+		this.#call.cancel();
+	}
+	#receive(buffer) {
+		if (!this.#live) return;
+		let message;
+		try {
+			message = this.#method.response.decode(asBytes(buffer));
+		} catch (error) {
+			this.close({
+				code: "failed",
+				message: `a message of ${this.#method.path} cannot be read: ${String(error)}`
+			});
+			return;
+		}
+		this.#events.onMessage(message, memoryOf(buffer));
+	}
+	#end(status) {
+		const reason = reasonOf(status);
+		if (status.code === 0 && !this.#call.readableEnded && this.#closing === void 0) this.#call.once("end", () => this.#finish(reason));
+		else this.#finish(reason);
+	}
+	#finish(reason) {
+		if (this.#closed) return;
+		this.#closed = true;
+		clearTimeout(this.#closeTimer);
+		this.#onClosed();
+		this.#events.onClose(this.#closing ?? reason);
+	}
+};
+// packages/foundation/host/src/grpc/dial-credentials.ts
+const PLAIN = credentials.createInsecure();
+var DialCredentials = class extends ChannelCredentials {
+	#host;
+	#dialer;
+	constructor(host, dialer) {
+		super();
+		this.#host = host;
+		this.#dialer = dialer;
+	}
+	_isSecure() {
+		return this.#dialer !== void 0;
+	}
+	_equals(other) {
+		return other === this;
+	}
+	_createSecureConnector(...args) {
+		const plain = PLAIN._createSecureConnector(...args);
+		let dialled;
+		let isOver = false;
+		return {
+			waitForReady: () => plain.waitForReady(),
+			getCallCredentials: () => plain.getCallCredentials(),
+			connect: (socket) => {
+				if (isOver) return Promise.reject(/* @__PURE__ */ new Error("the channel was closed"));
+				const secured = this.#dialer?.secure(socket, this.#host, ["h2"]);
+				dialled = secured ?? socket;
+				return secured === void 0 ? plain.connect(socket) : handshake(secured);
+			},
+			destroy() {
+				isOver = true;
+				if (dialled?.bytesRead === 0) dialled.destroy();
+				plain.destroy();
+			}
+		};
+	}
+};
+function handshake(socket) {
+	return new Promise((resolve, reject) => {
+		socket.once("secureConnect", () => resolve({
+			socket,
+			secure: true
+		}));
+		const lost = {
+			code: "broken",
+			message: "it closed the connection during the TLS handshake"
+		};
+		socket.on("error", (error) => reject(carried(tlsRefusal(socket, error) ?? lost)));
+		socket.once("close", () => reject(carried(lost)));
+	});
+}
+// packages/foundation/host/src/grpc/grpc-options.ts
+const MESSAGE_BYTES_MAX = 41943040;
+const FLOW_CONTROL_WINDOW_BYTES = 8388608;
+const STREAMS_PER_CONNECTION_MAX = 256;
+const KEEPALIVE_INTERVAL_MS = 1e4;
+const KEEPALIVE_TIMEOUT_MS = 2e4;
+const RECONNECT_PAUSE_MS_MIN = 20;
+const RECONNECT_PAUSE_MS_MAX = 200;
+const RESOLUTION_INTERVAL_MS = 1e3;
+const COMMON_OPTIONS = {
+	"grpc.max_receive_message_length": MESSAGE_BYTES_MAX,
+	"grpc.max_send_message_length": MESSAGE_BYTES_MAX,
+	"grpc.keepalive_time_ms": KEEPALIVE_INTERVAL_MS,
+	"grpc.keepalive_timeout_ms": KEEPALIVE_TIMEOUT_MS
+};
+const SERVER_OPTIONS = {
+	...COMMON_OPTIONS,
+	"grpc.max_concurrent_streams": STREAMS_PER_CONNECTION_MAX
+};
+const CLIENT_OPTIONS = {
+	...COMMON_OPTIONS,
+	"grpc.enable_channelz": 0,
+	"grpc.use_local_subchannel_pool": 1,
+	"grpc-node.flow_control_window": FLOW_CONTROL_WINDOW_BYTES,
+	"grpc.initial_reconnect_backoff_ms": RECONNECT_PAUSE_MS_MIN,
+	"grpc.max_reconnect_backoff_ms": RECONNECT_PAUSE_MS_MAX,
+	"grpc.dns_min_time_between_resolutions_ms": RESOLUTION_INTERVAL_MS,
+	"grpc.enable_retries": 0,
+	"grpc.service_config_disable_resolution": 1,
+	"grpc.enable_http_proxy": 0
+};
+function widen(session) {
+	session.settings({
+		initialWindowSize: FLOW_CONTROL_WINDOW_BYTES,
+		maxConcurrentStreams: STREAMS_PER_CONNECTION_MAX
+	});
+	session.setLocalWindowSize(FLOW_CONTROL_WINDOW_BYTES);
+}
+// packages/foundation/host/src/grpc/grpc-channel.ts
+const CLIENT_ID_HEADER = "moldau-client-id";
+const DIAL_MS_MAX = 5e3;
+const CANCELLED = {
+	code: "cancelled",
+	message: "the channel was closed"
+};
+var GrpcChannel = class {
+	address;
+	#clientId;
+	#dialer;
+	#callOptions;
+	#dialMsMax;
+	#open = /* @__PURE__ */ new Set();
+	#client;
+	#dialTimer;
+	#closed = false;
+	constructor(address, options) {
+		this.address = address;
+		this.#clientId = encodeURIComponent(options.clientId);
+		this.#dialer = options.dialer;
+		this.#callOptions = options.authorization ? { credentials: callCredentials(options.authorization) } : {};
+		this.#dialMsMax = options.dialMsMax ?? DIAL_MS_MAX;
+		this.#client = this.#newClient();
+	}
+	call(method, request, options) {
+		if (this.#closed || options.signal?.aborted) return Promise.reject(new RpcError(CANCELLED));
+		const bytes = asBuffer(method.request.encode(request));
+		this.#watchDial();
+		return new Promise((resolve, reject) => {
+			let cancelled = false;
+			const settle = (error, answer) => {
+				this.#open.delete(cancel);
+				options.signal?.removeEventListener("abort", cancel);
+				if (cancelled) reject(new RpcError({
+					code: "cancelled",
+					message: `${method.path} was cancelled`
+				}));
+				else if (error !== null) reject(callError(error));
+				else settleAnswer(method, answer, resolve, reject);
+			};
+			const deadline = Date.now() + boundedDelayMs(options.timeoutMs);
+			const call = this.#client.makeUnaryRequest(method.path, same, same, bytes, this.#metadata(), {
+				...this.#callOptions,
+				deadline
+			}, settle);
+			const cancel = () => {
+				cancelled = true;
+				call.cancel();
+			};
+			this.#open.add(cancel);
+			options.signal?.addEventListener("abort", cancel, { once: true });
+		});
+	}
+	open(method, events) {
+		if (this.#closed) {
+			queueMicrotask(() => events.onClose(CANCELLED));
+			return CLOSED_STREAM;
+		}
+		this.#watchDial();
+		const stream = new ClientStream(this.#client.makeBidiStreamRequest(method.path, same, same, this.#metadata(), this.#callOptions), method, events, () => this.#open.delete(cancel));
+		const cancel = () => stream.cancel();
+		this.#open.add(cancel);
+		return stream;
+	}
+	close() {
+		if (this.#closed) return;
+		this.#closed = true;
+		clearTimeout(this.#dialTimer);
+		for (const cancel of [...this.#open]) cancel();
+		this.#client.close();
+	}
+	#newClient() {
+		const credentials = new DialCredentials(parseAddress(this.address).host, this.#dialer);
+		return new Client$1(dialAddress(this.address), credentials, CLIENT_OPTIONS);
+	}
+	#isConnected() {
+		return this.#client.getChannel().getConnectivityState(false) === connectivityState.READY;
+	}
+	#watchDial() {
+		if (this.#dialTimer !== void 0 || this.#isConnected()) return;
+		const client = this.#client;
+		client.waitForReady(Number.POSITIVE_INFINITY, () => {
+			if (client !== this.#client) return;
+			clearTimeout(this.#dialTimer);
+			this.#dialTimer = void 0;
+		});
+		this.#dialTimer = setTimeout(() => setImmediate(() => this.#dialAnew(client)), this.#dialMsMax);
+	}
+	#dialAnew(client) {
+		if (this.#closed || client !== this.#client || this.#dialTimer === void 0) return;
+		this.#dialTimer = void 0;
+		this.#client = this.#newClient();
+		client.close();
+	}
+	#metadata() {
+		const metadata = new Metadata();
+		metadata.set(CLIENT_ID_HEADER, this.#clientId);
+		return metadata;
+	}
+};
+const CLOSED_STREAM = {
+	send: () => false,
+	ready: () => false,
+	pause: () => void 0,
+	resume: () => void 0,
+	close: () => void 0
+};
+function callError(error) {
+	return requestErrorOf(error) ?? new RpcError(reasonOf(error));
+}
+function settleAnswer(method, answer, resolve, reject) {
+	try {
+		resolve(method.response.decode(asBytes(answer ?? Buffer.alloc(0))));
+	} catch (error) {
+		reject(new RpcError({
+			code: "failed",
+			message: `the answer of ${method.path} cannot be read: ${String(error)}`
+		}));
+	}
+}
+// packages/foundation/host/src/grpc/stop-for-bug.ts
+function stopForBug(bug) {
+	setImmediate(() => {
+		throw bug;
+	});
+}
+// packages/foundation/host/src/grpc/admission.ts
+var Admission = class {
+	#options;
+	#logger;
+	#hasTls;
+	#connections = /* @__PURE__ */ new Map();
+	#callers = /* @__PURE__ */ new WeakMap();
+	constructor(options, logger, tls) {
+		this.#options = {
+			...options,
+			onDenied: (call) => {
+				tls?.onRefused({
+					peer: call.peer,
+					reason: `${call.principal} is not in node.principals and called ${call.path}`
+				});
+				options.onDenied?.(call);
+			}
+		};
+		this.#logger = logger;
+		this.#hasTls = tls !== void 0;
+	}
+	onArrival(arrival) {
+		const key = connectionKey(arrival.socket);
+		this.#connections.set(key, { arrival });
+		arrival.socket.once("close", () => {
+			if (this.#connections.get(key)?.arrival === arrival) this.#connections.delete(key);
+		});
+		arrival.handOver();
+	}
+	onSession(session) {
+		const connection = this.#connections.get(connectionKey(session.socket));
+		if (connection !== void 0) connection.narrowSession = session;
+		else if (!this.#hasTls) widen(session);
+	}
+	callerOf(metadata) {
+		return present(this.#callers.get(metadata), "a served call was admitted");
+	}
+	interceptor = ({ path }, call) => {
+		let isCancelled = false;
+		const onReceiveMetadata = (metadata, serve) => {
+			const connection = this.#connections.get(connectionKey(call.getConnectionInfo()));
+			const authorization = metadata.get(AUTHORIZATION_HEADER)[0]?.toString();
+			this.#admit({
+				path,
+				peer: call.getPeer(),
+				authorization,
+				tls: connection?.arrival.tls
+			}, connection).then((caller) => {
+				if (isCancelled) return;
+				this.#callers.set(metadata, caller);
+				serve(metadata);
+			}, (error) => call.sendStatus(refusalStatus(this.#reasonOf(error)))).catch(stopForBug);
+		};
+		const onCancel = () => {
+			isCancelled = true;
+		};
+		return new ServerInterceptingCall(call, { start: (next) => next({
+			onReceiveMetadata,
+			onCancel
+		}) });
+	};
+	async #admit(call, connection) {
+		if (!this.#hasTls) return await admitCall(call, this.#options);
+		if (connection === void 0) throw new RpcError({
+			code: "broken",
+			message: "the connection is closed"
+		});
+		const { arrival } = connection;
+		if (arrival.refusal !== void 0) throw new RpcError({
+			code: "unauthenticated",
+			message: arrival.refusal
+		});
+		const caller = await admitCall(call, call.tls !== void 0 || call.authorization !== void 0 ? this.#options : {});
+		arrival.authenticated();
+		if (connection.narrowSession?.destroyed === false) widen(connection.narrowSession);
+		connection.narrowSession = void 0;
+		return caller;
+	}
+	#reasonOf(error) {
+		if (error instanceof RpcError) return error;
+		if (error instanceof InvariantError) throw error;
+		this.#logger.error("login check failed", { err: error });
+		return {
+			code: "failed",
+			message: "the login could not be checked: see the log of that node"
+		};
+	}
+};
+// packages/foundation/host/src/grpc/server-stream.ts
+const CALLER_GONE = {
+	code: "broken",
+	message: "the caller is gone"
+};
+var ServerStream = class {
+	#call;
+	#method;
+	#logger;
+	#buffer;
+	#onClosed;
+	#events;
+	#closed = false;
+	#peerReason;
+	constructor(call, method, logger, onClosed) {
+		this.#call = call;
+		this.#method = method;
+		this.#logger = logger;
+		this.#onClosed = onClosed;
+		this.#buffer = new SendBuffer(call, () => {
+			if (!this.#closed) this.#guarded((events) => events.onReady());
+		});
+	}
+	start(open) {
+		try {
+			this.#events = open(this);
+		} catch (error) {
+			this.#fail(error);
+			return;
+		}
+		this.#call.on("data", (buffer) => this.#receive(asBytes(buffer)));
+		this.#call.on("end", () => this.#peerEnded());
+		this.#call.on("cancelled", () => this.#finish(this.#peerReason ?? CALLER_GONE));
+		if (this.#call.cancelled) this.#finish(CALLER_GONE);
+	}
+	send(message) {
+		if (this.#closed) return false;
+		let bytes;
+		try {
+			bytes = encodeAnswer(this.#method.path, this.#method.response, message);
+		} catch (error) {
+			this.#fail(error);
+			return false;
+		}
+		this.#buffer.send(bytes);
+		return this.#buffer.ready;
+	}
+	ready() {
+		return !this.#closed && this.#buffer.ready;
+	}
+	pause() {
+		if (!this.#closed) this.#call.pause();
+	}
+	resume() {
+		this.#call.resume();
+	}
+	close(reason) {
+		if (this.#closed) return;
+		this.#call.end(reason === void 0 ? void 0 : closeTrailers(reason));
+		this.#finish(reason ?? ENDED);
+	}
+	#receive(bytes) {
+		if (this.#closed || this.#peerReason !== void 0) return;
+		this.#peerReason = decodeClose(bytes);
+		if (this.#peerReason !== void 0) return;
+		let message;
+		try {
+			message = this.#method.request.decode(bytes);
+		} catch (error) {
+			this.#logger.warn("message cannot be read", {
+				path: this.#method.path,
+				peer: this.#call.getPeer(),
+				err: error
+			});
+			this.close({
+				code: "failed",
+				message: `a message of ${this.#method.path} cannot be read`
+			});
+			return;
+		}
+		this.#guarded((events) => events.onMessage(message, memoryOf(bytes)));
+	}
+	#peerEnded() {
+		if (this.#closed) return;
+		this.#call.end();
+		this.#finish(this.#peerReason ?? CALLER_GONE);
+	}
+	#finish(reason) {
+		if (this.#closed) return;
+		this.#closed = true;
+		this.#call.resume();
+		this.#onClosed();
+		queueMicrotask(() => this.#guarded((events) => events.onClose(reason)));
+	}
+	#guarded(tell) {
+		if (this.#events === void 0) return;
+		try {
+			tell(this.#events);
+		} catch (error) {
+			this.#fail(error);
+		}
+	}
+	#fail(error) {
+		if (error instanceof InvariantError) throw error;
+		this.#logger.error("stream handler failed", {
+			path: this.#method.path,
+			peer: this.#call.getPeer(),
+			err: error
+		});
+		this.close({
+			code: "failed",
+			message: `the handler of ${this.#method.path} failed`
+		});
+	}
+};
+// packages/foundation/host/src/grpc/grpc-listener.ts
+const REFUSALS_TOLD_MS = 1e4;
+setLogVerbosity(logVerbosity.NONE);
+var GrpcListener = class GrpcListener {
+	address;
+	#server;
+	#acceptor;
+	constructor(server, address, acceptor) {
+		this.#acceptor = acceptor;
+		this.#server = server;
+		this.address = address;
+	}
+	static async listen(clock, logger, options) {
+		const { tls, authenticate } = options;
+		const admission = (tls ?? authenticate) && new Admission(options, logger, tls);
+		const server = new Server({
+			...SERVER_OPTIONS,
+			...admission && { interceptors: [admission.interceptor] },
+			...tls && { "grpc.max_concurrent_streams": tls.limits.callsMax }
+		});
+		const service = new Service(clock, logger, options.listener, admission);
+		for (const handler of options.handlers) service.register(server, handler);
+		const port = await bind(server, options.address);
+		const connections = new ConnectionCount(options.connectionLimits);
+		let toldMs = Number.NEGATIVE_INFINITY;
+		const onSession = (session) => {
+			const peer = session.socket.remoteAddress ?? "";
+			if (connections.enter(peer)) {
+				session.once("close", () => connections.leave(peer));
+				if (admission === void 0) widen(session);
+				else admission.onSession(session);
+				return;
+			}
+			process.nextTick(() => session.destroy());
+			if (clock.nowMs() - toldMs < REFUSALS_TOLD_MS) return;
+			toldMs = clock.nowMs();
+			logger.warn("connection refused: max.connections or max.connections.per.ip is reached", { peer });
+		};
+		const acceptor = tls && new TlsAcceptor(tls, "h2");
+		const http2Servers = http2ServersOf(server, logger);
+		assert(tls === void 0 || http2Servers.length > 0, "grpc-js shows the servers that TLS is added to");
+		for (const http2Server of http2Servers) {
+			http2Server.on("session", onSession);
+			acceptor?.guard(http2Server, (arrival) => admission?.onArrival(arrival));
+		}
+		return new GrpcListener(server, formatAddress({
+			host: parseAddress(options.address).host,
+			port
+		}), acceptor);
+	}
+	close(options) {
+		this.#acceptor?.close();
+		return new Promise((resolve) => {
+			const timer = setTimeout(() => {
+				this.#server.forceShutdown();
+				resolve();
+			}, options.graceMs);
+			this.#server.tryShutdown(() => {
+				clearTimeout(timer);
+				resolve();
+			});
+		});
+	}
+};
+var Service = class {
+	#clock;
+	#logger;
+	#listener;
+	#admission;
+	constructor(clock, logger, listener, admission) {
+		this.#admission = admission;
+		this.#clock = clock;
+		this.#logger = logger;
+		this.#listener = listener;
+	}
+	register(server, handler) {
+		const { path } = handler.method;
+		if ("handle" in handler) {
+			const serve = (call, answer) => {
+				this.#serveUnary(handler, call, answer).catch(stopForBug);
+			};
+			server.register(path, serve, same, same, "unary");
+		} else {
+			const serve = (call) => this.#serveStream(handler, call);
+			server.register(path, serve, same, same, "bidi");
+		}
+	}
+	async #serveUnary({ method, handle }, call, answer) {
+		const gone = new AbortController();
+		call.on("cancelled", () => gone.abort());
+		let request;
+		try {
+			request = method.request.decode(asBytes(call.request));
+		} catch (error) {
+			this.#logger.warn("request cannot be read", {
+				path: method.path,
+				peer: call.getPeer(),
+				err: error
+			});
+			answer(failedStatus(`a request of ${method.path} cannot be read`));
+			return;
+		}
+		try {
+			const response = await handle(request, this.#context(call, gone.signal));
+			answer(null, asBuffer(encodeAnswer(method.path, method.response, response)));
+		} catch (error) {
+			if (error instanceof RequestError) {
+				answer(requestErrorStatus(error));
+				return;
+			}
+			if (error instanceof InvariantError) throw error;
+			this.#logger.error("request handler failed", {
+				path: method.path,
+				peer: call.getPeer(),
+				err: error
+			});
+			answer(failedStatus(`the handler of ${method.path} failed: see the log of that node`));
+		}
+	}
+	#serveStream({ method, open }, call) {
+		const gone = new AbortController();
+		const stream = new ServerStream(call, method, this.#logger, () => gone.abort());
+		stream.start((side) => open(side, this.#context(call, gone.signal)));
+		const { expiresAtMs } = this.#callerOf(call);
+		if (expiresAtMs === void 0 || gone.signal.aborted) return;
+		const leftMs = boundedDelayMs(Math.max(0, expiresAtMs - this.#clock.nowMs()));
+		const expiry = setTimeout(() => stream.close(LOGIN_EXPIRED), leftMs);
+		gone.signal.addEventListener("abort", () => clearTimeout(expiry));
+	}
+	#callerOf(call) {
+		return this.#admission === void 0 ? anonymousCaller(call.getPath()) : this.#admission.callerOf(call.metadata);
+	}
+	#context(call, signal) {
+		const leftMs = Number(call.getDeadline()) - Date.now();
+		const { principal, isNode, isToken = false } = this.#callerOf(call);
+		return {
+			peer: call.getPeer(),
+			principal,
+			isNode,
+			isToken,
+			clientId: clientIdOf(call.metadata),
+			listener: this.#listener,
+			deadlineMs: this.#clock.nowMs() + leftMs,
+			signal
+		};
+	}
+};
+function clientIdOf(metadata) {
+	const header = String(metadata.get("moldau-client-id")[0] ?? "");
+	try {
+		return decodeURIComponent(header);
+	} catch {
+		return header;
+	}
+}
+function bind(server, address) {
+	return new Promise((resolve, reject) => {
+		server.bindAsync(dialAddress(address), ServerCredentials.createInsecure(), (error, port) => {
+			if (error === null) resolve(port);
+			else reject(ListenError.of(address, error));
+		});
+	});
+}
+function http2ServersOf(server, logger) {
+	const servers = Reflect.get(server, "http2Servers");
+	if (servers instanceof Map && servers.size > 0) return [...servers.keys()];
+	logger.warn("flow-control windows stay at 64 KiB and connections are unlimited: this version of grpc-js hides its servers");
+	return [];
+}
+// packages/foundation/host/src/grpc/probe.ts
+function probeAddress(address, timeoutMs) {
+	return new Promise((resolve) => {
+		const socket = connect(parseAddress(dialAddress(address)));
+		const settle = (result) => {
+			clearTimeout(timer);
+			socket.destroy();
+			resolve(result);
+		};
+		const timer = setTimeout(() => settle("silent"), timeoutMs);
+		socket.once("connect", () => settle("accepted"));
+		socket.once("error", (error) => settle(error.code === "ECONNREFUSED" ? "refused" : "silent"));
+	});
+}
+// packages/foundation/host/src/grpc/grpc-rpc.ts
+var GrpcRpc = class {
+	#clock;
+	#logger;
+	#connectionLimits;
+	#dialer;
+	#listeners;
+	constructor(clock, logger, { tls, listeners, ...limits } = {}) {
+		this.#clock = clock;
+		this.#logger = logger;
+		this.#connectionLimits = {
+			...CONNECTION_LIMITS,
+			...limits
+		};
+		this.#dialer = tls instanceof TlsDialer ? tls : tls && TlsDialer.of(tls);
+		this.#listeners = listeners;
+	}
+	listen(options) {
+		const connectionLimits = this.#connectionLimits;
+		const tls = this.#listeners?.get(options.listener.toUpperCase());
+		return GrpcListener.listen(this.#clock, this.#logger, {
+			...options,
+			connectionLimits,
+			tls
+		});
+	}
+	connect(address, { clientId, authorization }) {
+		return new GrpcChannel(address, {
+			clientId,
+			authorization,
+			dialer: this.#dialer
+		});
+	}
+	probe(address, options) {
+		return probeAddress(address, options.timeoutMs);
+	}
+};
+// packages/libraries/registry-client/src/api-types.ts
 const SCHEMA_TYPES = [
 	"AVRO",
 	"JSON",
@@ -32119,7 +33046,7 @@ function qualified(subject, context = ".") {
 	};
 	return parts.context === "." && !parts.name.startsWith(":.") ? parts.name : `:${parts.context}:${parts.name}`;
 }
-// packages/registry-client/src/answer-cache.ts
+// packages/libraries/registry-client/src/answer-cache.ts
 const ENTRIES_MAX = 1e4;
 const CHARACTERS_MAX = 33554432;
 var AnswerCache = class {
@@ -32144,7 +33071,7 @@ var AnswerCache = class {
 		this.#answers.clear();
 	}
 };
-// packages/registry-client/src/registry-error.ts
+// packages/libraries/registry-client/src/registry-error.ts
 var RegistryError = class extends Error {
 	name = "RegistryError";
 	failure;
@@ -32161,7 +33088,7 @@ var RegistryError = class extends Error {
 		return this.failure === "unreachable" || this.failure === "timed-out";
 	}
 };
-// packages/registry-client/src/answers.ts
+// packages/libraries/registry-client/src/answers.ts
 function objectOf(json) {
 	if (typeof json !== "object" || json === null || Array.isArray(json)) throw badAnswer("lacks an object");
 	return json;
@@ -32225,7 +33152,7 @@ function oneOf(known, json) {
 	if (found === void 0) throw badAnswer(`lacks one of ${known.join(", ")}`);
 	return found;
 }
-// packages/registry-client/src/transport.ts
+// packages/libraries/registry-client/src/transport.ts
 const CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
 const TIMEOUT_MS_DEFAULT = 3e4;
 const TIMEOUT_MS_MAX = 2 ** 31 - 1;
@@ -32363,7 +33290,7 @@ function checkTimeout(timeoutMs) {
 function aborted(signal) {
 	return new RegistryError("aborted", "the request to the schema registry was aborted", { cause: signal.reason });
 }
-// packages/registry-client/src/registry-client.ts
+// packages/libraries/registry-client/src/registry-client.ts
 const NOT_FOUND = [ERROR_CODES.subjectNotFound, ERROR_CODES.versionNotFound];
 var RegistryClient = class {
 	#transport;
@@ -32603,926 +33530,7 @@ function inherited(options) {
 function pick(options, ...names) {
 	return Object.fromEntries(names.map((option) => [option, options[option]]));
 }
-// packages/rpc/src/close-reason.ts
-const CLOSE_CODE = "moldau-close";
-const CLOSE_MESSAGE = "moldau-close-message";
-const ERROR_CODE = "moldau-error";
-const CARRIED = new RegExp(`<${CLOSE_CODE} (\\w+) ([^ >]*)>`);
-const MESSAGE_LENGTH_MAX = 1e3;
-const ENDED = {
-	code: "ended",
-	message: "closed"
-};
-const STATUS_OF_CLOSE = {
-	ended: status.OK,
-	refused: status.UNAVAILABLE,
-	broken: status.UNAVAILABLE,
-	deadline: status.DEADLINE_EXCEEDED,
-	cancelled: status.CANCELLED,
-	overloaded: status.RESOURCE_EXHAUSTED,
-	unimplemented: status.UNIMPLEMENTED,
-	unauthenticated: status.UNAUTHENTICATED,
-	failed: status.INTERNAL
-};
-function wireText(message) {
-	return Buffer.from(message.slice(0, MESSAGE_LENGTH_MAX), "utf8").toString("utf8");
-}
-function closeReason(code, message) {
-	return {
-		code: typeof code === "string" && Object.hasOwn(STATUS_OF_CLOSE, code) ? code : "failed",
-		message: typeof message === "string" ? message : ""
-	};
-}
-function closeTrailers(reason) {
-	const metadata = new Metadata();
-	metadata.set(CLOSE_CODE, reason.code);
-	metadata.set(CLOSE_MESSAGE, encodeURIComponent(wireText(reason.message)));
-	return metadata;
-}
-function requestErrorStatus(error) {
-	const metadata = new Metadata();
-	metadata.set(ERROR_CODE, error.code);
-	return {
-		code: status.FAILED_PRECONDITION,
-		details: wireText(error.message),
-		metadata
-	};
-}
-function failedStatus(message) {
-	return {
-		code: STATUS_OF_CLOSE.failed,
-		details: wireText(message)
-	};
-}
-function refusalStatus(reason) {
-	return {
-		code: STATUS_OF_CLOSE[reason.code],
-		details: wireText(reason.message),
-		metadata: closeTrailers(reason)
-	};
-}
-function carried({ code, message }) {
-	return /* @__PURE__ */ new Error(`<${CLOSE_CODE} ${code} ${encodeURIComponent(wireText(message))}>`);
-}
-function requestErrorOf({ details, metadata }) {
-	const code = metadata.get(ERROR_CODE)[0];
-	if (typeof code !== "string") return void 0;
-	return new RequestError(Object.hasOwn(ERROR_CODES$1, code) ? code : "UNKNOWN_SERVER_ERROR", details);
-}
-function reasonOf({ code, details, metadata }) {
-	const given = metadata.get(CLOSE_CODE)[0];
-	if (given !== void 0) return closeReason(given, decodeText(String(metadata.get(CLOSE_MESSAGE)[0] ?? "")));
-	const [, ownCode, ownMessage] = CARRIED.exec(details) ?? [];
-	if (ownMessage !== void 0) return closeReason(ownCode, decodeText(ownMessage));
-	const message = inPlainWords(details);
-	switch (code) {
-		case status.OK: return ENDED;
-		case status.UNAVAILABLE: return {
-			code: details.includes("ECONNREFUSED") ? "refused" : "broken",
-			message
-		};
-		case status.DEADLINE_EXCEEDED: return {
-			code: "deadline",
-			message
-		};
-		case status.RESOURCE_EXHAUSTED: return {
-			code: "overloaded",
-			message
-		};
-		case status.UNIMPLEMENTED: return {
-			code: "unimplemented",
-			message
-		};
-		case status.UNAUTHENTICATED: return {
-			code: "unauthenticated",
-			message
-		};
-		case status.CANCELLED: return {
-			code: "broken",
-			message
-		};
-		default: return {
-			code: details.startsWith("Received RST_STREAM") ? "broken" : "failed",
-			message
-		};
-	}
-}
-function inPlainWords(details) {
-	const failedConnect = /\bconnect (E[A-Z]+)/.exec(details)?.[1];
-	if (failedConnect === "ECONNREFUSED") return "nobody listens there (ECONNREFUSED)";
-	if (failedConnect !== void 0) return `the connection failed (${failedConnect})`;
-	if (details === "Channel closed before call started") return "it does not answer";
-	if (details.startsWith("Name resolution failed")) return "its host name cannot be resolved";
-	if (/Last error: Protocol error|^Received HTTP status code/.test(details)) return "the process that listens there is not a Moldau node";
-	if (details.includes("Last error: Failed to connect")) return "it closed the connection during the handshake";
-	return details.replace(/^(Deadline exceeded after [\d.]+s),.*$/s, "$1").replace(/^No connection established\. /, "");
-}
-function decodeText(text) {
-	try {
-		return decodeURIComponent(text);
-	} catch {
-		return text;
-	}
-}
-// packages/rpc/src/call-credentials.ts
-const AUTHORIZATION_HEADER = "authorization";
-function callCredentials(authorization) {
-	return CallCredentials.createFromMetadataGenerator((_, done) => {
-		metadataOf(authorization).then((metadata) => done(null, metadata), (error) => done(carried(authorizationFailure(error))));
-	});
-}
-async function metadataOf(authorization) {
-	const value = await authorization();
-	if (/[^ -~]/.test(value)) throw new Error("they contain a character that is not printable ASCII");
-	const metadata = new Metadata();
-	metadata.set(AUTHORIZATION_HEADER, value);
-	return metadata;
-}
-// packages/rpc/src/message-bytes.ts
-const CLOSE_MARK = 0;
-const FRAME_PREFIX_BYTES = 5;
-function asBuffer(bytes) {
-	return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-}
-function asBytes(buffer) {
-	return new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.byteLength);
-}
-function memoryOf(message) {
-	return message.byteOffset <= FRAME_PREFIX_BYTES && message.byteOffset + message.length === message.buffer.byteLength ? new Uint8Array(message.buffer) : message;
-}
-function same(value) {
-	return value;
-}
-function assertIsMessage(bytes) {
-	assert(bytes[0] !== CLOSE_MARK, "a message does not begin with a zero byte", { length: bytes.length });
-}
-function encodeClose(reason) {
-	const text = utf8Encode(JSON.stringify({
-		code: reason.code,
-		message: reason.message
-	}));
-	const buffer = Buffer.alloc(1 + text.length, CLOSE_MARK);
-	buffer.set(text, 1);
-	return buffer;
-}
-function decodeClose(bytes) {
-	if (bytes.length === 0 || bytes[0] !== CLOSE_MARK) return void 0;
-	try {
-		const { code, message } = JSON.parse(utf8Decode(bytes.subarray(1)));
-		return closeReason(code, message);
-	} catch {
-		return {
-			code: "failed",
-			message: "the peer closed with a reason that cannot be read"
-		};
-	}
-}
-// packages/rpc/src/send-buffer.ts
-const SEND_MARK_BYTES = 2097152;
-var SendBuffer = class {
-	#writer;
-	#onReady;
-	#bytes = 0;
-	#full = false;
-	constructor(writer, onReady) {
-		this.#writer = writer;
-		this.#onReady = onReady;
-	}
-	get ready() {
-		return this.#bytes < SEND_MARK_BYTES;
-	}
-	send(bytes) {
-		assertIsMessage(bytes);
-		this.#bytes += bytes.length;
-		this.#full ||= !this.ready;
-		const { length } = bytes;
-		this.#writer.write(asBuffer(bytes), () => {
-			release(bytes);
-			this.#sent(length);
-		});
-	}
-	#sent(count) {
-		this.#bytes -= count;
-		if (!this.#full || !this.ready) return;
-		this.#full = false;
-		this.#onReady();
-	}
-};
-// packages/rpc/src/client-stream.ts
-const CLOSE_MS_MAX = 2e3;
-var ClientStream = class {
-	#call;
-	#method;
-	#events;
-	#buffer;
-	#onClosed;
-	#closing;
-	#closed = false;
-	#closeTimer;
-	constructor(call, method, events, onClosed) {
-		this.#call = call;
-		this.#method = method;
-		this.#events = events;
-		this.#onClosed = onClosed;
-		this.#buffer = new SendBuffer(call, () => {
-			if (this.#live) events.onReady();
-		});
-		call.on("data", (buffer) => this.#receive(buffer));
-		call.on("status", (status) => this.#end(status));
-		call.on("error", () => void 0);
-	}
-	get #live() {
-		return !this.#closed && this.#closing === void 0;
-	}
-	send(message) {
-		if (!this.#live) return false;
-		this.#buffer.send(this.#method.request.encode(message));
-		return this.#buffer.ready;
-	}
-	ready() {
-		return this.#live && this.#buffer.ready;
-	}
-	pause() {
-		if (this.#live) this.#call.pause();
-	}
-	resume() {
-		this.#call.resume();
-	}
-	close(reason) {
-		if (!this.#live) return;
-		this.#closing = reason ?? ENDED;
-		this.#call.write(encodeClose(this.#closing));
-		this.#call.end();
-		this.#call.resume();
-		this.#closeTimer = setTimeout(() => this.#call.cancel(), CLOSE_MS_MAX);
-	}
-	cancel() {
-		if (this.#closed) return;
-		this.#closing ??= {
-			code: "cancelled",
-			message: "the channel was closed"
-		};
-		this.#call.cancel();
-	}
-	#receive(buffer) {
-		if (!this.#live) return;
-		let message;
-		try {
-			message = this.#method.response.decode(asBytes(buffer));
-		} catch (error) {
-			this.close({
-				code: "failed",
-				message: `a message of ${this.#method.path} cannot be read: ${String(error)}`
-			});
-			return;
-		}
-		this.#events.onMessage(message, memoryOf(buffer));
-	}
-	#end(status) {
-		const reason = reasonOf(status);
-		if (status.code === 0 && !this.#call.readableEnded && this.#closing === void 0) this.#call.once("end", () => this.#finish(reason));
-		else this.#finish(reason);
-	}
-	#finish(reason) {
-		if (this.#closed) return;
-		this.#closed = true;
-		clearTimeout(this.#closeTimer);
-		this.#onClosed();
-		this.#events.onClose(this.#closing ?? reason);
-	}
-};
-// packages/rpc/src/dial-credentials.ts
-const PLAIN = credentials.createInsecure();
-var DialCredentials = class extends ChannelCredentials {
-	#host;
-	#dialer;
-	constructor(host, dialer) {
-		super();
-		this.#host = host;
-		this.#dialer = dialer;
-	}
-	_isSecure() {
-		return this.#dialer !== void 0;
-	}
-	_equals(other) {
-		return other === this;
-	}
-	_createSecureConnector(...args) {
-		const plain = PLAIN._createSecureConnector(...args);
-		let dialled;
-		let isOver = false;
-		return {
-			waitForReady: () => plain.waitForReady(),
-			getCallCredentials: () => plain.getCallCredentials(),
-			connect: (socket) => {
-				if (isOver) return Promise.reject(/* @__PURE__ */ new Error("the channel was closed"));
-				const secured = this.#dialer?.secure(socket, this.#host, ["h2"]);
-				dialled = secured ?? socket;
-				return secured === void 0 ? plain.connect(socket) : handshake(secured);
-			},
-			destroy() {
-				isOver = true;
-				if (dialled?.bytesRead === 0) dialled.destroy();
-				plain.destroy();
-			}
-		};
-	}
-};
-function handshake(socket) {
-	return new Promise((resolve, reject) => {
-		socket.once("secureConnect", () => resolve({
-			socket,
-			secure: true
-		}));
-		const lost = {
-			code: "broken",
-			message: "it closed the connection during the TLS handshake"
-		};
-		socket.on("error", (error) => reject(carried(tlsRefusal(socket, error) ?? lost)));
-		socket.once("close", () => reject(carried(lost)));
-	});
-}
-// packages/rpc/src/grpc-options.ts
-const MESSAGE_BYTES_MAX = 41943040;
-const FLOW_CONTROL_WINDOW_BYTES = 8388608;
-const STREAMS_PER_CONNECTION_MAX = 256;
-const KEEPALIVE_INTERVAL_MS = 1e4;
-const KEEPALIVE_TIMEOUT_MS = 2e4;
-const RECONNECT_PAUSE_MS_MIN = 20;
-const RECONNECT_PAUSE_MS_MAX = 200;
-const RESOLUTION_INTERVAL_MS = 1e3;
-const COMMON_OPTIONS = {
-	"grpc.max_receive_message_length": MESSAGE_BYTES_MAX,
-	"grpc.max_send_message_length": MESSAGE_BYTES_MAX,
-	"grpc.keepalive_time_ms": KEEPALIVE_INTERVAL_MS,
-	"grpc.keepalive_timeout_ms": KEEPALIVE_TIMEOUT_MS
-};
-const SERVER_OPTIONS = {
-	...COMMON_OPTIONS,
-	"grpc.max_concurrent_streams": STREAMS_PER_CONNECTION_MAX
-};
-const CLIENT_OPTIONS = {
-	...COMMON_OPTIONS,
-	"grpc.enable_channelz": 0,
-	"grpc.use_local_subchannel_pool": 1,
-	"grpc-node.flow_control_window": FLOW_CONTROL_WINDOW_BYTES,
-	"grpc.initial_reconnect_backoff_ms": RECONNECT_PAUSE_MS_MIN,
-	"grpc.max_reconnect_backoff_ms": RECONNECT_PAUSE_MS_MAX,
-	"grpc.dns_min_time_between_resolutions_ms": RESOLUTION_INTERVAL_MS,
-	"grpc.enable_retries": 0,
-	"grpc.service_config_disable_resolution": 1,
-	"grpc.enable_http_proxy": 0
-};
-function widen(session) {
-	session.settings({
-		initialWindowSize: FLOW_CONTROL_WINDOW_BYTES,
-		maxConcurrentStreams: STREAMS_PER_CONNECTION_MAX
-	});
-	session.setLocalWindowSize(FLOW_CONTROL_WINDOW_BYTES);
-}
-// packages/rpc/src/grpc-channel.ts
-const CLIENT_ID_HEADER = "moldau-client-id";
-const DIAL_MS_MAX = 5e3;
-const CANCELLED = {
-	code: "cancelled",
-	message: "the channel was closed"
-};
-var GrpcChannel = class {
-	address;
-	#clientId;
-	#dialer;
-	#callOptions;
-	#dialMsMax;
-	#open = /* @__PURE__ */ new Set();
-	#client;
-	#dialTimer;
-	#closed = false;
-	constructor(address, options) {
-		this.address = address;
-		this.#clientId = encodeURIComponent(options.clientId);
-		this.#dialer = options.dialer;
-		this.#callOptions = options.authorization ? { credentials: callCredentials(options.authorization) } : {};
-		this.#dialMsMax = options.dialMsMax ?? DIAL_MS_MAX;
-		this.#client = this.#newClient();
-	}
-	call(method, request, options) {
-		if (this.#closed || options.signal?.aborted) return Promise.reject(new RpcError(CANCELLED));
-		const bytes = asBuffer(method.request.encode(request));
-		this.#watchDial();
-		return new Promise((resolve, reject) => {
-			let cancelled = false;
-			const settle = (error, answer) => {
-				this.#open.delete(cancel);
-				options.signal?.removeEventListener("abort", cancel);
-				if (cancelled) reject(new RpcError({
-					code: "cancelled",
-					message: `${method.path} was cancelled`
-				}));
-				else if (error !== null) reject(callError(error));
-				else settleAnswer(method, answer, resolve, reject);
-			};
-			const deadline = Date.now() + boundedDelayMs(options.timeoutMs);
-			const call = this.#client.makeUnaryRequest(method.path, same, same, bytes, this.#metadata(), {
-				...this.#callOptions,
-				deadline
-			}, settle);
-			const cancel = () => {
-				cancelled = true;
-				call.cancel();
-			};
-			this.#open.add(cancel);
-			options.signal?.addEventListener("abort", cancel, { once: true });
-		});
-	}
-	open(method, events) {
-		if (this.#closed) {
-			queueMicrotask(() => events.onClose(CANCELLED));
-			return CLOSED_STREAM;
-		}
-		this.#watchDial();
-		const stream = new ClientStream(this.#client.makeBidiStreamRequest(method.path, same, same, this.#metadata(), this.#callOptions), method, events, () => this.#open.delete(cancel));
-		const cancel = () => stream.cancel();
-		this.#open.add(cancel);
-		return stream;
-	}
-	close() {
-		if (this.#closed) return;
-		this.#closed = true;
-		clearTimeout(this.#dialTimer);
-		for (const cancel of [...this.#open]) cancel();
-		this.#client.close();
-	}
-	#newClient() {
-		const credentials = new DialCredentials(parseAddress(this.address).host, this.#dialer);
-		return new Client$1(dialAddress(this.address), credentials, CLIENT_OPTIONS);
-	}
-	#isConnected() {
-		return this.#client.getChannel().getConnectivityState(false) === connectivityState.READY;
-	}
-	#watchDial() {
-		if (this.#dialTimer !== void 0 || this.#isConnected()) return;
-		const client = this.#client;
-		client.waitForReady(Number.POSITIVE_INFINITY, () => {
-			if (client !== this.#client) return;
-			clearTimeout(this.#dialTimer);
-			this.#dialTimer = void 0;
-		});
-		this.#dialTimer = setTimeout(() => setImmediate(() => this.#dialAnew(client)), this.#dialMsMax);
-	}
-	#dialAnew(client) {
-		if (this.#closed || client !== this.#client || this.#dialTimer === void 0) return;
-		this.#dialTimer = void 0;
-		this.#client = this.#newClient();
-		client.close();
-	}
-	#metadata() {
-		const metadata = new Metadata();
-		metadata.set(CLIENT_ID_HEADER, this.#clientId);
-		return metadata;
-	}
-};
-const CLOSED_STREAM = {
-	send: () => false,
-	ready: () => false,
-	pause: () => void 0,
-	resume: () => void 0,
-	close: () => void 0
-};
-function callError(error) {
-	return requestErrorOf(error) ?? new RpcError(reasonOf(error));
-}
-function settleAnswer(method, answer, resolve, reject) {
-	try {
-		resolve(method.response.decode(asBytes(answer ?? Buffer.alloc(0))));
-	} catch (error) {
-		reject(new RpcError({
-			code: "failed",
-			message: `the answer of ${method.path} cannot be read: ${String(error)}`
-		}));
-	}
-}
-// packages/rpc/src/stop-for-bug.ts
-function stopForBug(bug) {
-	setImmediate(() => {
-		throw bug;
-	});
-}
-// packages/rpc/src/admission.ts
-var Admission = class {
-	#options;
-	#logger;
-	#hasTls;
-	#connections = /* @__PURE__ */ new Map();
-	#callers = /* @__PURE__ */ new WeakMap();
-	constructor(options, logger, tls) {
-		this.#options = {
-			...options,
-			onDenied: (call) => {
-				tls?.onRefused({
-					peer: call.peer,
-					reason: `${call.principal} is not in node.principals and called ${call.path}`
-				});
-				options.onDenied?.(call);
-			}
-		};
-		this.#logger = logger;
-		this.#hasTls = tls !== void 0;
-	}
-	onArrival(arrival) {
-		const key = connectionKey(arrival.socket);
-		this.#connections.set(key, { arrival });
-		arrival.socket.once("close", () => {
-			if (this.#connections.get(key)?.arrival === arrival) this.#connections.delete(key);
-		});
-		arrival.handOver();
-	}
-	onSession(session) {
-		const connection = this.#connections.get(connectionKey(session.socket));
-		if (connection !== void 0) connection.narrowSession = session;
-		else if (!this.#hasTls) widen(session);
-	}
-	callerOf(metadata) {
-		return present(this.#callers.get(metadata), "a served call was admitted");
-	}
-	interceptor = ({ path }, call) => {
-		let isCancelled = false;
-		const onReceiveMetadata = (metadata, serve) => {
-			const connection = this.#connections.get(connectionKey(call.getConnectionInfo()));
-			const authorization = metadata.get(AUTHORIZATION_HEADER)[0]?.toString();
-			this.#admit({
-				path,
-				peer: call.getPeer(),
-				authorization,
-				tls: connection?.arrival.tls
-			}, connection).then((caller) => {
-				if (isCancelled) return;
-				this.#callers.set(metadata, caller);
-				serve(metadata);
-			}, (error) => call.sendStatus(refusalStatus(this.#reasonOf(error)))).catch(stopForBug);
-		};
-		const onCancel = () => {
-			isCancelled = true;
-		};
-		return new ServerInterceptingCall(call, { start: (next) => next({
-			onReceiveMetadata,
-			onCancel
-		}) });
-	};
-	async #admit(call, connection) {
-		if (!this.#hasTls) return await admitCall(call, this.#options);
-		if (connection === void 0) throw new RpcError({
-			code: "broken",
-			message: "the connection is closed"
-		});
-		const { arrival } = connection;
-		if (arrival.refusal !== void 0) throw new RpcError({
-			code: "unauthenticated",
-			message: arrival.refusal
-		});
-		const caller = await admitCall(call, call.tls !== void 0 || call.authorization !== void 0 ? this.#options : {});
-		arrival.authenticated();
-		if (connection.narrowSession?.destroyed === false) widen(connection.narrowSession);
-		connection.narrowSession = void 0;
-		return caller;
-	}
-	#reasonOf(error) {
-		if (error instanceof RpcError) return error;
-		if (error instanceof InvariantError) throw error;
-		this.#logger.error("login check failed", { err: error });
-		return {
-			code: "failed",
-			message: "the login could not be checked: see the log of that node"
-		};
-	}
-};
-// packages/rpc/src/server-stream.ts
-const CALLER_GONE = {
-	code: "broken",
-	message: "the caller is gone"
-};
-var ServerStream = class {
-	#call;
-	#method;
-	#logger;
-	#buffer;
-	#onClosed;
-	#events;
-	#closed = false;
-	#peerReason;
-	constructor(call, method, logger, onClosed) {
-		this.#call = call;
-		this.#method = method;
-		this.#logger = logger;
-		this.#onClosed = onClosed;
-		this.#buffer = new SendBuffer(call, () => {
-			if (!this.#closed) this.#guarded((events) => events.onReady());
-		});
-	}
-	start(open) {
-		try {
-			this.#events = open(this);
-		} catch (error) {
-			this.#fail(error);
-			return;
-		}
-		this.#call.on("data", (buffer) => this.#receive(asBytes(buffer)));
-		this.#call.on("end", () => this.#peerEnded());
-		this.#call.on("cancelled", () => this.#finish(this.#peerReason ?? CALLER_GONE));
-		if (this.#call.cancelled) this.#finish(CALLER_GONE);
-	}
-	send(message) {
-		if (this.#closed) return false;
-		this.#buffer.send(this.#method.response.encode(message));
-		return this.#buffer.ready;
-	}
-	ready() {
-		return !this.#closed && this.#buffer.ready;
-	}
-	pause() {
-		if (!this.#closed) this.#call.pause();
-	}
-	resume() {
-		this.#call.resume();
-	}
-	close(reason) {
-		if (this.#closed) return;
-		this.#call.end(reason === void 0 ? void 0 : closeTrailers(reason));
-		this.#finish(reason ?? ENDED);
-	}
-	#receive(bytes) {
-		if (this.#closed || this.#peerReason !== void 0) return;
-		this.#peerReason = decodeClose(bytes);
-		if (this.#peerReason !== void 0) return;
-		let message;
-		try {
-			message = this.#method.request.decode(bytes);
-		} catch (error) {
-			this.#logger.warn("message cannot be read", {
-				path: this.#method.path,
-				peer: this.#call.getPeer(),
-				err: error
-			});
-			this.close({
-				code: "failed",
-				message: `a message of ${this.#method.path} cannot be read`
-			});
-			return;
-		}
-		this.#guarded((events) => events.onMessage(message, memoryOf(bytes)));
-	}
-	#peerEnded() {
-		if (this.#closed) return;
-		this.#call.end();
-		this.#finish(this.#peerReason ?? CALLER_GONE);
-	}
-	#finish(reason) {
-		if (this.#closed) return;
-		this.#closed = true;
-		this.#call.resume();
-		this.#onClosed();
-		queueMicrotask(() => this.#guarded((events) => events.onClose(reason)));
-	}
-	#guarded(tell) {
-		if (this.#events === void 0) return;
-		try {
-			tell(this.#events);
-		} catch (error) {
-			this.#fail(error);
-		}
-	}
-	#fail(error) {
-		if (error instanceof InvariantError) throw error;
-		this.#logger.error("stream handler failed", {
-			path: this.#method.path,
-			peer: this.#call.getPeer(),
-			err: error
-		});
-		this.close({
-			code: "failed",
-			message: `the handler of ${this.#method.path} failed`
-		});
-	}
-};
-// packages/rpc/src/grpc-listener.ts
-const REFUSALS_TOLD_MS = 1e4;
-setLogVerbosity(logVerbosity.NONE);
-var GrpcListener = class GrpcListener {
-	address;
-	#server;
-	#acceptor;
-	constructor(server, address, acceptor) {
-		this.#acceptor = acceptor;
-		this.#server = server;
-		this.address = address;
-	}
-	static async listen(clock, logger, options) {
-		const { tls, authenticate } = options;
-		const admission = (tls ?? authenticate) && new Admission(options, logger, tls);
-		const server = new Server({
-			...SERVER_OPTIONS,
-			...admission && { interceptors: [admission.interceptor] },
-			...tls && { "grpc.max_concurrent_streams": tls.limits.callsMax }
-		});
-		const service = new Service(clock, logger, options.listener, admission);
-		for (const handler of options.handlers) service.register(server, handler);
-		const port = await bind(server, options.address);
-		const connections = new ConnectionCount(options.connectionLimits);
-		let toldMs = Number.NEGATIVE_INFINITY;
-		const onSession = (session) => {
-			const peer = session.socket.remoteAddress ?? "";
-			if (connections.enter(peer)) {
-				session.once("close", () => connections.leave(peer));
-				if (admission === void 0) widen(session);
-				else admission.onSession(session);
-				return;
-			}
-			process.nextTick(() => session.destroy());
-			if (clock.nowMs() - toldMs < REFUSALS_TOLD_MS) return;
-			toldMs = clock.nowMs();
-			logger.warn("connection refused: max.connections or max.connections.per.ip is reached", { peer });
-		};
-		const acceptor = tls && new TlsAcceptor(tls, "h2");
-		const http2Servers = http2ServersOf(server, logger);
-		assert(tls === void 0 || http2Servers.length > 0, "grpc-js shows the servers that TLS is added to");
-		for (const http2Server of http2Servers) {
-			http2Server.on("session", onSession);
-			acceptor?.guard(http2Server, (arrival) => admission?.onArrival(arrival));
-		}
-		return new GrpcListener(server, formatAddress({
-			host: parseAddress(options.address).host,
-			port
-		}), acceptor);
-	}
-	close(options) {
-		this.#acceptor?.close();
-		return new Promise((resolve) => {
-			const timer = setTimeout(() => {
-				this.#server.forceShutdown();
-				resolve();
-			}, options.graceMs);
-			this.#server.tryShutdown(() => {
-				clearTimeout(timer);
-				resolve();
-			});
-		});
-	}
-};
-var Service = class {
-	#clock;
-	#logger;
-	#listener;
-	#admission;
-	constructor(clock, logger, listener, admission) {
-		this.#admission = admission;
-		this.#clock = clock;
-		this.#logger = logger;
-		this.#listener = listener;
-	}
-	register(server, handler) {
-		const { path } = handler.method;
-		if ("handle" in handler) {
-			const serve = (call, answer) => {
-				this.#serveUnary(handler, call, answer).catch(stopForBug);
-			};
-			server.register(path, serve, same, same, "unary");
-		} else {
-			const serve = (call) => this.#serveStream(handler, call);
-			server.register(path, serve, same, same, "bidi");
-		}
-	}
-	async #serveUnary({ method, handle }, call, answer) {
-		const gone = new AbortController();
-		call.on("cancelled", () => gone.abort());
-		let request;
-		try {
-			request = method.request.decode(asBytes(call.request));
-		} catch (error) {
-			this.#logger.warn("request cannot be read", {
-				path: method.path,
-				peer: call.getPeer(),
-				err: error
-			});
-			answer(failedStatus(`a request of ${method.path} cannot be read`));
-			return;
-		}
-		try {
-			answer(null, asBuffer(encodeAnswer(method, await handle(request, this.#context(call, gone.signal)))));
-		} catch (error) {
-			if (error instanceof RequestError) {
-				answer(requestErrorStatus(error));
-				return;
-			}
-			if (error instanceof InvariantError) throw error;
-			this.#logger.error("request handler failed", {
-				path: method.path,
-				peer: call.getPeer(),
-				err: error
-			});
-			answer(failedStatus(`the handler of ${method.path} failed: see the log of that node`));
-		}
-	}
-	#serveStream({ method, open }, call) {
-		const gone = new AbortController();
-		const stream = new ServerStream(call, method, this.#logger, () => gone.abort());
-		stream.start((side) => open(side, this.#context(call, gone.signal)));
-		const { expiresAtMs } = this.#callerOf(call);
-		if (expiresAtMs === void 0 || gone.signal.aborted) return;
-		const leftMs = boundedDelayMs(Math.max(0, expiresAtMs - this.#clock.nowMs()));
-		const expiry = setTimeout(() => stream.close(LOGIN_EXPIRED), leftMs);
-		gone.signal.addEventListener("abort", () => clearTimeout(expiry));
-	}
-	#callerOf(call) {
-		return this.#admission === void 0 ? anonymousCaller(call.getPath()) : this.#admission.callerOf(call.metadata);
-	}
-	#context(call, signal) {
-		const leftMs = Number(call.getDeadline()) - Date.now();
-		const { principal, isNode, isToken = false } = this.#callerOf(call);
-		return {
-			peer: call.getPeer(),
-			principal,
-			isNode,
-			isToken,
-			clientId: clientIdOf(call.metadata),
-			listener: this.#listener,
-			deadlineMs: this.#clock.nowMs() + leftMs,
-			signal
-		};
-	}
-};
-function clientIdOf(metadata) {
-	const header = String(metadata.get("moldau-client-id")[0] ?? "");
-	try {
-		return decodeURIComponent(header);
-	} catch {
-		return header;
-	}
-}
-function bind(server, address) {
-	return new Promise((resolve, reject) => {
-		server.bindAsync(dialAddress(address), ServerCredentials.createInsecure(), (error, port) => {
-			if (error === null) resolve(port);
-			else reject(ListenError.of(address, error));
-		});
-	});
-}
-function http2ServersOf(server, logger) {
-	const servers = Reflect.get(server, "http2Servers");
-	if (servers instanceof Map && servers.size > 0) return [...servers.keys()];
-	logger.warn("flow-control windows stay at 64 KiB and connections are unlimited: this version of grpc-js hides its servers");
-	return [];
-}
-// packages/rpc/src/probe.ts
-function probeAddress(address, timeoutMs) {
-	return new Promise((resolve) => {
-		const socket = connect(parseAddress(dialAddress(address)));
-		const settle = (result) => {
-			clearTimeout(timer);
-			socket.destroy();
-			resolve(result);
-		};
-		const timer = setTimeout(() => settle("silent"), timeoutMs);
-		socket.once("connect", () => settle("accepted"));
-		socket.once("error", (error) => settle(error.code === "ECONNREFUSED" ? "refused" : "silent"));
-	});
-}
-// packages/rpc/src/grpc-rpc.ts
-var GrpcRpc = class {
-	#clock;
-	#logger;
-	#connectionLimits;
-	#dialer;
-	#listeners;
-	constructor(clock, logger, { tls, listeners, ...limits } = {}) {
-		this.#clock = clock;
-		this.#logger = logger;
-		this.#connectionLimits = {
-			...CONNECTION_LIMITS,
-			...limits
-		};
-		this.#dialer = tls instanceof TlsDialer ? tls : tls && TlsDialer.of(tls);
-		this.#listeners = listeners;
-	}
-	listen(options) {
-		const connectionLimits = this.#connectionLimits;
-		const tls = this.#listeners?.get(options.listener.toUpperCase());
-		return GrpcListener.listen(this.#clock, this.#logger, {
-			...options,
-			connectionLimits,
-			tls
-		});
-	}
-	connect(address, { clientId, authorization }) {
-		return new GrpcChannel(address, {
-			clientId,
-			authorization,
-			dialer: this.#dialer
-		});
-	}
-	probe(address, options) {
-		return probeAddress(address, options.timeoutMs);
-	}
-};
-// packages/client/src/tracing/open-telemetry.ts
+// packages/libraries/client/src/tracing/open-telemetry.ts
 const LINKS_MAX = 128;
 const HEADER_BYTES_MAX = 8192;
 const OPERATION_TYPES = {
@@ -33684,7 +33692,7 @@ function errorType(error) {
 	if (error instanceof MoldauError) return error.code;
 	return error instanceof Error ? error.name : "_OTHER";
 }
-// packages/client/src/node.ts
+// packages/libraries/client/src/node.ts
 function createClient(options) {
 	checkObject("options", options);
 	checkSecurity(options);

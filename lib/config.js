@@ -1,5 +1,5 @@
 import { usageError } from "./cli.js";
-// packages/cli/src/commands/config.ts
+// packages/tools/cli/src/commands/config.ts
 function wordsOf({ type, name }) {
 	return type === "cluster" ? {
 		subject: "the cluster",

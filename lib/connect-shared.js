@@ -15,7 +15,7 @@ import { Hono } from "hono";
 import { isUtf8 } from "node:buffer";
 import { unescape } from "node:querystring";
 import { pathToFileURL } from "node:url";
-// packages/connect/src/sdk/errors.ts
+// packages/services/connect/src/sdk/errors.ts
 var RetriableError = class extends Error {
 	name = "RetriableError";
 };
@@ -38,7 +38,7 @@ var ConfigError = class extends Error {
 		this.problems = problems;
 	}
 };
-// packages/connect/src/data/value.ts
+// packages/services/connect/src/data/value.ts
 const DEPTH_MAX = 200;
 const NAME_SHOWN_MAX$1 = 100;
 function isList(value) {
@@ -83,7 +83,7 @@ function inField(name, work) {
 		throw error instanceof DataError ? new DataError(`Field ${JSON.stringify(name.slice(0, NAME_SHOWN_MAX$1))}: ${error.message}`) : error;
 	}
 }
-// packages/connect/src/data/json.ts
+// packages/services/connect/src/data/json.ts
 const NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?$/;
 const SUSPECT_NUMBER = /^.{16}|[eE]/;
 function parseJson(text) {
@@ -146,7 +146,7 @@ function parse(text, reviver) {
 function notJson() {
 	return new DataError("The text is not valid JSON.");
 }
-// packages/connect/src/data/numbers.ts
+// packages/services/connect/src/data/numbers.ts
 const BOUNDS = {
 	int8: 128,
 	int16: 2 ** 15,
@@ -215,14 +215,14 @@ function rescale(decimal, scale) {
 		scale
 	};
 }
-// packages/connect/src/data/schema.ts
+// packages/services/connect/src/data/schema.ts
 const LOGICAL = {
 	decimal: "org.apache.kafka.connect.data.Decimal",
 	date: "org.apache.kafka.connect.data.Date",
 	time: "org.apache.kafka.connect.data.Time",
 	timestamp: "org.apache.kafka.connect.data.Timestamp"
 };
-// packages/connect/src/data/json-writer.ts
+// packages/services/connect/src/data/json-writer.ts
 const TEXT_LENGTH_MAX = 67108864;
 function stringifyJson(value) {
 	return writeJson({ value }, {
@@ -328,7 +328,7 @@ function primitiveJson(value, type) {
 		default: return unreachable(type);
 	}
 }
-// packages/connect/src/data/time.ts
+// packages/services/connect/src/data/time.ts
 const DAY_MS = 864e5;
 const TIME_KINDS = [
 	"date",
@@ -361,7 +361,7 @@ function dateOf(ms) {
 	if (Number.isNaN(date.getTime())) throw new DataError("The time is more than 100 million days from 1970. Check its unit.");
 	return date;
 }
-// packages/connect/src/data/text.ts
+// packages/services/connect/src/data/text.ts
 function textOf({ value, schema }) {
 	if (value === null || typeof value === "string") return String(value);
 	if (value instanceof Uint8Array) return base64Of(value);
@@ -389,7 +389,7 @@ function utf8Text(bytes) {
 		throw error instanceof TypeError ? new DataError("The bytes are not UTF-8. ByteArrayConverter passes on any bytes.") : error;
 	}
 }
-// packages/connect/src/sdk/config.ts
+// packages/services/connect/src/sdk/config.ts
 const field = {
 	string: (options) => ({
 		...options,
@@ -425,7 +425,7 @@ const field = {
 		choices
 	})
 };
-// packages/connect/src/sdk/built-in.ts
+// packages/services/connect/src/sdk/built-in.ts
 function builtIn(path, description) {
 	const short = path.slice(path.lastIndexOf(".") + 1);
 	const aliases = /* @__PURE__ */ new Set([short, path.startsWith("transforms.") ? short : short.replace(/(Header)?Converter$/, "")]);
@@ -449,7 +449,7 @@ function problemOf(read) {
 		throw error;
 	}
 }
-// packages/connect/src/sdk/plugin.ts
+// packages/services/connect/src/sdk/plugin.ts
 function defineConverter(plugin) {
 	return {
 		...plugin,
@@ -477,7 +477,7 @@ function definePredicate(plugin) {
 function findPlugin(plugins, types, name) {
 	return plugins.find((plugin) => types.some((type) => type === plugin.type) && (plugin.name === name || plugin.aliases?.includes(name) === true));
 }
-// packages/connect/src/converters/json-reader.ts
+// packages/services/connect/src/converters/json-reader.ts
 var Literal = class {
 	text;
 	constructor(text) {
@@ -606,7 +606,7 @@ function readBytes(value) {
 	if (typeof value !== "string" || value.length % 4 !== 0 || !/^[A-Za-z0-9+/]*={0,2}$/.test(value)) throw mismatch("base64", value);
 	return new Uint8Array(Buffer.from(value, "base64"));
 }
-// packages/connect/src/converters/json.ts
+// packages/services/connect/src/converters/json.ts
 const REMEMBERED_LENGTH_MAX = 1048576;
 const jsonConverter = defineConverter({
 	...builtIn("json.JsonConverter", "JSON, with or without its schema in each record."),
@@ -714,7 +714,7 @@ function schemaReader(content, { usesDefaults }) {
 		return read(envelope["payload"], getOrCreate(schemas, key, () => readSchema(envelope["schema"])));
 	};
 }
-// packages/connect/src/converters/plain.ts
+// packages/services/connect/src/converters/plain.ts
 const PLAIN_CONVERTERS = [
 	defineConverter({
 		...builtIn("storage.StringConverter", "Text. It writes bytes as base64, times in ISO 8601, and structs as JSON."),
@@ -786,7 +786,7 @@ function booleanOf([byte]) {
 	if (byte !== 0 && byte !== 1) throw new DataError("The byte of a boolean must be 0 or 1.");
 	return byte === 1;
 }
-// packages/connect/src/converters/registry/settings.ts
+// packages/services/connect/src/converters/registry/settings.ts
 const STRATEGY = /^(?:io\.confluent\.kafka\.serializers\.subject\.)?(Topic|Record|TopicRecord)NameStrategy$/;
 const low = { importance: "low" };
 const REGISTRY_FIELDS = {
@@ -933,7 +933,7 @@ function clientOptions(settings) {
 		}
 	};
 }
-// packages/connect/src/converters/registry/plugins.ts
+// packages/services/connect/src/converters/registry/plugins.ts
 const REGISTRY_CONVERTERS = [
 	defineConverter({
 		...named$1("avro", "Avro", "Avro with its schema in a registry."),
@@ -991,7 +991,7 @@ function lazy(settings, context, format) {
 		decode: (bytes, topic) => loaded ? loaded.decode(bytes, topic) : load().then((converter) => converter.decode(bytes, topic))
 	};
 }
-// packages/connect/src/converters/simple-header.ts
+// packages/services/connect/src/converters/simple-header.ts
 const simpleHeaderConverter = defineHeaderConverter({
 	...builtIn("storage.SimpleHeaderConverter", "Headers as text. It recognises booleans, numbers, times in ISO 8601 and JSON, and keeps other bytes."),
 	config: {},
@@ -1064,7 +1064,7 @@ const TIMES = [
 		""
 	]
 ];
-// packages/connect/src/transforms/members.ts
+// packages/services/connect/src/transforms/members.ts
 const KEY = {
 	get: ({ key = null, keySchema }) => ({
 		value: key,
@@ -1178,7 +1178,7 @@ function structMaker(inherit = () => ({})) {
 		};
 	};
 }
-// packages/connect/src/transforms/field-path.ts
+// packages/services/connect/src/transforms/field-path.ts
 const PATH_SYNTAX = { "field.syntax.version": field.choice(["V1", "V2"], {
 	doc: "With `V2`, dots lead into nested structs, and backticks enclose a name that has dots.",
 	default: "V1"
@@ -1205,7 +1205,7 @@ function stepsOf(path, syntax) {
 	if (steps.map(([step]) => step).join("") !== dotted) throw new DataError("A backtick in the path is not closed.");
 	return steps.map(([, quoted, plain = ""]) => quoted?.replaceAll("\\`.", "`.") ?? plain);
 }
-// packages/connect/src/transforms/fields.ts
+// packages/services/connect/src/transforms/fields.ts
 const FLAT_NAME_LENGTH_MAX = 1024;
 const insertion = (what) => field.string({
 	doc: `Field for ${what}. With \`!\` at its end, its schema is required.`,
@@ -1435,7 +1435,7 @@ const FIELD_TRANSFORMS = [
 	valueToKey,
 	...setSchemaMetadata
 ];
-// packages/connect/src/transforms/headers.ts
+// packages/services/connect/src/transforms/headers.ts
 const HEADER_TRANSFORMS = [
 	defineTransform({
 		...builtIn("transforms.InsertHeader", "Adds a header with a constant value."),
@@ -1488,7 +1488,7 @@ const HEADER_TRANSFORMS = [
 		}
 	})
 ];
-// packages/connect/src/sdk/pattern.ts
+// packages/services/connect/src/sdk/pattern.ts
 const PATTERN_LENGTH_MAX$1 = 1024;
 const PATTERN_INSTRUCTIONS_MAX = 2e3;
 function compilePattern(pattern) {
@@ -1501,7 +1501,7 @@ function compilePattern(pattern) {
 	}
 	throw new DataError("The regular expression is too complex. Use fewer or smaller repetitions.");
 }
-// packages/connect/src/transforms/date-pattern.ts
+// packages/services/connect/src/transforms/date-pattern.ts
 const PATTERN_LENGTH_MAX = 200;
 const MONTHS = "January February March April May June July August September October November December".split(" ");
 const DAYS = "Sunday Monday Tuesday Wednesday Thursday Friday Saturday".split(" ");
@@ -1611,7 +1611,7 @@ function zoneMinutes(part) {
 	if (Number(hours) > 23 || Number(minutes) > 59) throw new DataError("The offset of the time zone is out of range.");
 	return (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes));
 }
-// packages/connect/src/transforms/routing.ts
+// packages/services/connect/src/transforms/routing.ts
 const TOPIC_PATTERN = field.string({
 	doc: "A regular expression in the syntax of RE2, for the whole name of the topic.",
 	check: (text) => problemOf(() => compilePattern(text))
@@ -1709,7 +1709,7 @@ const PREDICATES = [
 		create: () => ({ value }) => value === null
 	})
 ];
-// packages/connect/src/transforms/timestamp-converter.ts
+// packages/services/connect/src/transforms/timestamp-converter.ts
 const UNIT_NS = {
 	seconds: 1000000000n,
 	milliseconds: 1000000n,
@@ -1792,7 +1792,7 @@ const timestampConverter = forBothSides("TimestampConverter", "Converts a time b
 		};
 	}
 });
-// packages/connect/src/transforms/values.ts
+// packages/services/connect/src/transforms/values.ts
 const TARGETS = [
 	"int8",
 	"int16",
@@ -1931,7 +1931,7 @@ function replaced$1({ value, schema }, replacement) {
 	return castValue({ value: replacement }, type);
 }
 const VALUE_TRANSFORMS = [...cast, ...maskField];
-// packages/connect/src/built-in-plugins.ts
+// packages/services/connect/src/built-in-plugins.ts
 const BUILT_IN_PLUGINS = [
 	jsonConverter,
 	...PLAIN_CONVERTERS,
@@ -1944,7 +1944,7 @@ const BUILT_IN_PLUGINS = [
 	...ROUTING_TRANSFORMS,
 	...PREDICATES
 ];
-// packages/connect/src/sdk/allowed-path.ts
+// packages/services/connect/src/sdk/allowed-path.ts
 function allowedPath(directories, path) {
 	const real = realPath(resolve(directories[0] ?? "", path));
 	const roots = directories.map((directory) => realPath(resolve(directory)));
@@ -1965,7 +1965,7 @@ function isLink(path) {
 		return true;
 	}
 }
-// packages/connect/src/sdk/connector.ts
+// packages/services/connect/src/sdk/connector.ts
 function defineSource(source) {
 	return {
 		...source,
@@ -1978,7 +1978,7 @@ function defineSink(sink) {
 		type: "sink"
 	};
 }
-// packages/connect/src/sdk/parse-config.ts
+// packages/services/connect/src/sdk/parse-config.ts
 function parseConfig(schema, raw) {
 	const valid = [];
 	const invalid = [];
@@ -2049,7 +2049,7 @@ function within(value, { min, max }) {
 	if (value < min) return { problem: `The value must be at least ${min}.` };
 	return value > max ? { problem: `The value must be at most ${max}.` } : { value };
 }
-// packages/connect/src/testing/driver-context.ts
+// packages/services/connect/src/testing/driver-context.ts
 function driverContext(connector, raw, options) {
 	return {
 		connector: raw["name"] ?? "test",
@@ -2060,7 +2060,7 @@ function driverContext(connector, raw, options) {
 		logger: options.logger ?? pinoLogger({ level: "silent" })
 	};
 }
-// packages/connect/src/testing/sink-driver.ts
+// packages/services/connect/src/testing/sink-driver.ts
 var SinkDriver = class {
 	rejected = [];
 	#connector;
@@ -2175,7 +2175,7 @@ function nameOf({ topic, partition }) {
 		partition
 	};
 }
-// packages/connect/src/testing/source-driver.ts
+// packages/services/connect/src/testing/source-driver.ts
 const BATCHES_AHEAD_MAX = 16;
 const WAIT_STEP_MS = 2;
 const READ_MS_DEFAULT = 4e3;
@@ -2281,7 +2281,7 @@ var SourceDriver = class {
 function keyOf(partition) {
 	return JSON.stringify(partition, Object.keys(partition).sort());
 }
-// packages/connect/src/worker/connector-settings.ts
+// packages/services/connect/src/worker/connector-settings.ts
 const NAME_LENGTH_MAX = 200;
 const TASKS_MAX = 128;
 const JSON_CONVERTER = "org.apache.kafka.connect.json.JsonConverter";
@@ -2436,7 +2436,7 @@ function checkName(name) {
 	if (name.length > NAME_LENGTH_MAX) return `The name may have at most ${NAME_LENGTH_MAX} characters.`;
 	return /[\p{Cc}\p{Cs}]|^\.\.?$/u.test(name) ? "The name must not be . or .. or have control characters." : void 0;
 }
-// packages/connect/src/cluster/task-assignment.ts
+// packages/services/connect/src/cluster/task-assignment.ts
 function assignTasks(tasks, claims) {
 	const free = new Set(tasks);
 	const shares = claims.toSorted((left, right) => right.generation - left.generation || (left.worker < right.worker ? -1 : 1)).map(({ worker, owned }) => ({
@@ -2468,7 +2468,7 @@ function shed(owned, quota) {
 	for (const [index, task] of owned.toSorted().entries()) (kept(index + 1) > kept(index) ? share.tasks : share.moving).push(task);
 	return share;
 }
-// packages/connect/src/cluster/membership.ts
+// packages/services/connect/src/cluster/membership.ts
 const HEARTBEAT_MS = 500;
 const REBALANCE_MS_MAX = 6e4;
 const CHECKS_PER_SESSION = 5;
@@ -2601,7 +2601,7 @@ var Membership = class {
 		};
 	}
 };
-// packages/connect/src/storage/connector-record.ts
+// packages/services/connect/src/storage/connector-record.ts
 const NO_CONNECTOR = {
 	revision: 0,
 	state: "DELETED",
@@ -2670,7 +2670,7 @@ function taskKey({ connector, task }) {
 function transactionalId(groupId, id, epoch) {
 	return `${groupId}/${taskKey(id)}/${epoch}`;
 }
-// packages/connect/src/cluster/fencing.ts
+// packages/services/connect/src/cluster/fencing.ts
 const FENCE_MS_MAX = 1e4;
 async function fenceZombies({ client, configs, groupId }, connector) {
 	const { zombies } = configs.get(connector);
@@ -2695,7 +2695,7 @@ async function fence(client, id) {
 		await producer.close();
 	}
 }
-// packages/connect/src/worker/loggers.ts
+// packages/services/connect/src/worker/loggers.ts
 const ROOT_LOGGER = "root";
 const RANKS = {
 	debug: 0,
@@ -2745,7 +2745,7 @@ function levelLogger(threshold, write, bound = {}) {
 		})
 	};
 }
-// packages/connect/src/worker/secrets.ts
+// packages/services/connect/src/worker/secrets.ts
 const HIDDEN = "[hidden]";
 const TRACE_LENGTH_MAX = 8e3;
 const CAUSES_MAX = 8;
@@ -2777,7 +2777,7 @@ function traceOf(error, hide) {
 function escapeForUrl(text) {
 	return encodeURIComponent(Buffer.from(text).toString());
 }
-// packages/connect/src/tasks/topic-creation.ts
+// packages/services/connect/src/tasks/topic-creation.ts
 function ruleFields(name) {
 	const group = `Topic Creation: ${name}`;
 	const check = (patterns) => patterns.map(checkPattern).find(Boolean);
@@ -2813,7 +2813,7 @@ function topicSpec(config, groups, name) {
 		configs: Object.fromEntries(configs)
 	};
 }
-// packages/connect/src/transforms/chain.ts
+// packages/services/connect/src/transforms/chain.ts
 const ALIASES_MAX = 100;
 function checkChain(raw, plugins) {
 	const { transforms = [], predicates = [] } = parseConfig(LISTS, raw).values;
@@ -2914,7 +2914,7 @@ function conditionFields(predicates) {
 		})
 	};
 }
-// packages/connect/src/worker/config-providers.ts
+// packages/services/connect/src/worker/config-providers.ts
 const REFERENCE = /\$\{(env|file):([^${}]*)\}/g;
 const FILE_BYTES_MAX = 65536;
 const REFERENCES_MAX = 100;
@@ -2971,7 +2971,7 @@ async function fromFile(what, allowed = []) {
 	if (text === void 0) throw new Unresolved(problem);
 	return text.trim();
 }
-// packages/connect/src/worker/validation.ts
+// packages/services/connect/src/worker/validation.ts
 const CONFIG_BYTES_MAX = 262144;
 const RULES_MAX = 100;
 const UNKNOWN_PLUGIN = "This worker has no such plugin. `moldau connect plugins` lists them.";
@@ -3078,9 +3078,9 @@ function planOf(connector, config) {
 function sinkGroup(connector) {
 	return `connect-${connector}`;
 }
-// packages/connect/src/task-entry-file.ts
+// packages/services/connect/src/task-entry-file.ts
 const TASK_ENTRY_FILE = path.join(import.meta.dirname, "task-thread", `main${path.extname(import.meta.filename)}`);
-// packages/connect/src/tasks/retries.ts
+// packages/services/connect/src/tasks/retries.ts
 const FIRST_WAIT_MS = 300;
 const ENDS_A_RUN = /* @__PURE__ */ new Set([
 	"OUTCOME_UNKNOWN",
@@ -3103,7 +3103,7 @@ function isDependencyError(error) {
 function waitMs(failures, waitMsMax) {
 	return Math.min(FIRST_WAIT_MS * 2 ** failures, waitMsMax);
 }
-// packages/connect/src/tasks/task-thread.ts
+// packages/services/connect/src/tasks/task-thread.ts
 const WATCH_MS = 50;
 const BEAT_MS = 250;
 const START_MS_MAX = 12e4;
@@ -3223,7 +3223,7 @@ function runInThread(spec, host) {
 		});
 	});
 }
-// packages/connect/src/tasks/local-tasks.ts
+// packages/services/connect/src/tasks/local-tasks.ts
 const THREADS_MAX = 200;
 function startingState(record, task) {
 	return task in record.restarts ? "RESTARTING" : "UNASSIGNED";
@@ -3365,7 +3365,7 @@ function clientData(options) {
 		} : sasl
 	};
 }
-// packages/connect/src/rest/route.ts
+// packages/services/connect/src/rest/route.ts
 var RestError = class extends HttpError {
 	name = "RestError";
 	constructor(status, message) {
@@ -3390,7 +3390,7 @@ function configIn(value) {
 function isTrue(query, name, otherwise = false) {
 	return (query.get(name)?.toLowerCase() ?? String(otherwise)) === "true";
 }
-// packages/connect/src/rest/connector-routes.ts
+// packages/services/connect/src/rest/connector-routes.ts
 const GROUP_TASKS_MAX = 2e3;
 const STATES = [
 	"RUNNING",
@@ -3641,7 +3641,7 @@ function statusOf({ statuses, membership, plugins }, name, record) {
 		type: record.type
 	};
 }
-// packages/connect/src/storage/topics.ts
+// packages/services/connect/src/storage/topics.ts
 const CONFIGS = {
 	"cleanup.policy": "compact",
 	"segment.bytes": String(16777216),
@@ -3688,7 +3688,7 @@ async function unless(code, call) {
 		throw error;
 	}
 }
-// packages/connect/src/rest/offset-routes.ts
+// packages/services/connect/src/rest/offset-routes.ts
 const POLL_MS = 50;
 function offsetRoutes(parts) {
 	return [
@@ -3813,7 +3813,7 @@ function sinkOffset({ partition, offset }) {
 		offset: offset === null ? void 0 : BigInt(whole(offset, "kafka_offset"))
 	};
 }
-// packages/connect/src/worker/plugins.ts
+// packages/services/connect/src/worker/plugins.ts
 const PLUGIN_TYPES = [
 	"source",
 	"sink",
@@ -3841,7 +3841,7 @@ function isPlugin(value) {
 	if (typeof value !== "object" || value === null || !("type" in value && "name" in value && "config" in value)) return false;
 	return PLUGIN_TYPES.some((type) => type === value.type);
 }
-// packages/connect/src/rest/plugin-routes.ts
+// packages/services/connect/src/rest/plugin-routes.ts
 const UNDEFINED_FIELD = field.string({
 	doc: "",
 	default: "",
@@ -3940,7 +3940,7 @@ function definitions(schema) {
 function defaultText({ default: value }) {
 	return value === void 0 ? null : String(value);
 }
-// packages/connect/src/rest/rest-login.ts
+// packages/services/connect/src/rest/rest-login.ts
 function checkLogin(authorization, users) {
 	const given = digest(Buffer.from(/^Basic +(\S+)$/i.exec(authorization ?? "")?.[1] ?? "", "base64"));
 	if (Object.entries(users).filter(([user, password]) => timingSafeEqual(given, digest(`${user}:${password}`))).length === 0) throw new RestError(401, "The request needs a user and a password, with Basic authentication");
@@ -3948,7 +3948,7 @@ function checkLogin(authorization, users) {
 function digest(login) {
 	return createHash("sha256").update(login).digest();
 }
-// packages/connect/src/rest/rest-server.ts
+// packages/services/connect/src/rest/rest-server.ts
 const BODY_BYTES_MAX = 1048576;
 const CONNECTIONS_MAX = 256;
 const REQUEST_MS_MAX = 1e4;
@@ -4066,7 +4066,7 @@ function responseOf({ status = 200, body, location }) {
 		headers: { "content-type": "text/plain; version=0.0.4; charset=utf-8" }
 	});
 }
-// packages/connect/src/storage/topic-log.ts
+// packages/services/connect/src/storage/topic-log.ts
 const FORMAT_HEADER = "moldau.connect.format";
 const FORMAT = "1";
 const CALL_MS_MAX = 15e3;
@@ -4140,7 +4140,7 @@ var TopicLog = class {
 		else throw new Error(`the record at offset ${offset} of ${topic} has a format after ${FORMAT}: upgrade this worker`);
 	}
 };
-// packages/connect/src/storage/status-store.ts
+// packages/services/connect/src/storage/status-store.ts
 const TASK_STATES = [
 	"UNASSIGNED",
 	"RUNNING",
@@ -4244,7 +4244,7 @@ var StatusStore = class {
 		if (worker === this.#hooks.worker) this.changed();
 	}
 };
-// packages/connect/src/tasks/messages.ts
+// packages/services/connect/src/tasks/messages.ts
 const COUNTERS = {
 	records_read: "Records that a task has got from its source or its topics.",
 	records_written: "Records that a source task has committed, or that a sink has taken.",
@@ -4254,7 +4254,7 @@ const COUNTERS = {
 	dead_letters: "Dead letters that were acknowledged.",
 	restarts: "Restarts of a task after a failure that may pass."
 };
-// packages/connect/src/rest/worker-routes.ts
+// packages/services/connect/src/rest/worker-routes.ts
 const LEVELS = /* @__PURE__ */ new Map([
 	["TRACE", "debug"],
 	["DEBUG", "debug"],
@@ -4356,7 +4356,7 @@ function* samples({ membership, configs }, tasks) {
 		for (const [name, help] of Object.entries(COUNTERS)) yield counter(`moldau_connect_task_${name}_total`, help, counts.get(name) ?? 0, labels);
 	}
 }
-// packages/connect/src/storage/config-store.ts
+// packages/services/connect/src/storage/config-store.ts
 const ATTEMPTS_MAX = 32;
 var ConfigStore = class {
 	log;
@@ -4424,7 +4424,7 @@ var ConfigStore = class {
 		}
 	}
 };
-// packages/connect/src/storage/offset-store.ts
+// packages/services/connect/src/storage/offset-store.ts
 function offsetKey(connector, partition) {
 	return JSON.stringify([connector, partition], Object.keys(partition).sort());
 }
@@ -4450,7 +4450,7 @@ var OffsetStore = class {
 		return this.log.write(offsets.map(({ partition, offset }) => [offsetKey(connector, partition), offset]));
 	}
 };
-// packages/connect/src/worker/worker-settings.ts
+// packages/services/connect/src/worker/worker-settings.ts
 const MIB = 1048576;
 const TASK_MEMORY_BYTES_MIN = 128 * MIB;
 function workerSettings(options) {
@@ -4489,7 +4489,7 @@ function atLeast(name, value, min) {
 function refuse(message) {
 	throw new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/connect/src/worker/start-worker.ts
+// packages/services/connect/src/worker/start-worker.ts
 const LAST_SYNC_MS_MAX = 1e3;
 async function startWorker(options) {
 	const settings = workerSettings(options);
@@ -4657,7 +4657,7 @@ var Worker$1 = class {
 		loop.then(() => stop(/* @__PURE__ */ new Error("the client of the worker was closed")), stop).catch((error) => this.#parts.logger.error("connect.close_failed", { err: error }));
 	}
 };
-// packages/connect/src/converters/registry/attributes.ts
+// packages/services/connect/src/converters/registry/attributes.ts
 function attributesOf({ version, parameters = {} }) {
 	return defined({
 		"connect.version": version,
@@ -4682,7 +4682,7 @@ function textAttribute(attributes, name) {
 function defined(object) {
 	return Object.fromEntries(Object.entries(object).filter((entry) => entry[1] !== void 0));
 }
-// packages/connect/src/converters/registry/mapping.ts
+// packages/services/connect/src/converters/registry/mapping.ts
 const TYPES_MAX = 2e4;
 const LEVELS_MAX = 60;
 const AVRO_LOGICAL = "avro.logical.type";
@@ -4823,7 +4823,7 @@ function decimalSchema(scale) {
 function isLogicalName(name) {
 	return Object.values(LOGICAL).includes(name);
 }
-// packages/connect/src/converters/registry/conform.ts
+// packages/services/connect/src/converters/registry/conform.ts
 const NAME_SHOWN_MAX = 100;
 const PRIMITIVES = {
 	string: { type: "string" },

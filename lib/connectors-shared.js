@@ -15,9 +15,9 @@ import http from "node:http";
 import { once } from "node:events";
 import https from "node:https";
 import { isAscii, isUtf8 } from "node:buffer";
-// packages/connectors/src/entry-file.ts
+// packages/services/connectors/src/entry-file.ts
 const CONNECTORS_ENTRY_FILE = path.join(import.meta.dirname, "shipped", `main${path.extname(import.meta.filename)}`);
-// packages/connectors/src/files/open-file.ts
+// packages/services/connectors/src/files/open-file.ts
 async function openRegular(path, flags) {
 	const handle = await open(path, flags | constants.O_NOFOLLOW | constants.O_NONBLOCK);
 	if ((await handle.stat()).isFile()) return handle;
@@ -37,7 +37,7 @@ async function successorOf(handle, path) {
 async function readAt(handle, position, buffer) {
 	return buffer.subarray(0, (await handle.read(buffer, 0, buffer.length, position)).bytesRead);
 }
-// packages/connectors/src/files/file-sink.ts
+// packages/services/connectors/src/files/file-sink.ts
 const CONFIG$10 = {
 	file: field.string({ doc: "The file, in a directory that the worker allows. Its folder must exist." }),
 	format: field.choice(["lines", "json"], {
@@ -133,7 +133,7 @@ async function retriableIfFull(write) {
 		throw error.code === "ENOSPC" || error.code === "EDQUOT" ? new RetriableError("The disk of the file is full.", { cause: error }) : error;
 	});
 }
-// packages/connectors/src/files/file-offset.ts
+// packages/services/connectors/src/files/file-offset.ts
 const HASHED_BYTES = 1024;
 function hashBefore(bytes, end) {
 	return createHash("sha256").update(bytes.subarray(Math.max(0, end - HASHED_BYTES), end)).digest("hex").slice(0, 16);
@@ -177,7 +177,7 @@ async function* candidates(path, { inode, modified = Number.POSITIVE_INFINITY })
 	if (!isUsual) yield path;
 	yield* copies;
 }
-// packages/connectors/src/files/lines.ts
+// packages/services/connectors/src/files/lines.ts
 const ENCODINGS = [
 	"utf-8",
 	"utf-16le",
@@ -234,7 +234,7 @@ function decodeUnicode(bytes, encoding) {
 		throw error instanceof TypeError ? new DataError(`It is not ${encoding}. Set \`encoding\`, for example to latin1.`) : error;
 	}
 }
-// packages/connectors/src/files/file-source.ts
+// packages/services/connectors/src/files/file-source.ts
 const LINE_BYTES_MAX = 1048576;
 const READ_BYTES = 1049604;
 const REJECTED_BYTES_MAX = 1024;
@@ -432,7 +432,7 @@ async function pause({ config, signal }) {
 		if (!signal.aborted) throw error;
 	});
 }
-// packages/connectors/src/services/connection.ts
+// packages/services/connectors/src/services/connection.ts
 const CERTIFICATE_CODE = /CERT|UNABLE_TO_VERIFY|UNKNOWN_CA|^ERR_OSSL/;
 function checkUrl(...schemes) {
 	return (text) => {
@@ -465,7 +465,7 @@ function within(work, timeoutMs, signal) {
 		else signal?.addEventListener("abort", stop);
 	});
 }
-// packages/connectors/src/services/payload.ts
+// packages/services/connectors/src/services/payload.ts
 const RECORD_FORM = field.choice(["value", "envelope"], {
 	default: "value",
 	doc: "An envelope has topic, partition, offset, timestamp, key, value and headers. Only envelopes show tombstones."
@@ -505,7 +505,7 @@ function orRejected(context, record, make) {
 		return;
 	}
 }
-// packages/connectors/src/services/tls.ts
+// packages/services/connectors/src/services/tls.ts
 const PEM = {
 	default: "",
 	group: "TLS",
@@ -544,7 +544,7 @@ function checkTls(config, hasTls) {
 		return { "ssl.keystore.key": "The key is damaged, has a passphrase, or belongs to another certificate." };
 	}
 }
-// packages/connectors/src/http/endpoint.ts
+// packages/services/connectors/src/http/endpoint.ts
 const RESPONSE_BYTES_MAX = 65536;
 const QUOTE_LENGTH_MAX = 200;
 const BACKOFF_MS_FIRST = 100;
@@ -646,7 +646,7 @@ function beginningOf(response) {
 function retryAfterMs(header = "") {
 	return (/^\d+$/.test(header) ? Number(header) * 1e3 : Date.parse(header) - Date.now()) || 0;
 }
-// packages/connectors/src/http/http-sink.ts
+// packages/services/connectors/src/http/http-sink.ts
 const HEADER_LINE = /^([\w!#$%&'*+.^`|~-]+):([ -~]*)$/;
 const OWN_HEADERS = [
 	"connection",
@@ -861,7 +861,7 @@ function headersAndSecrets(config) {
 		].filter((secret) => secret !== "")
 	};
 }
-// packages/connectors/src/services/inbox.ts
+// packages/services/connectors/src/services/inbox.ts
 var Inbox = class {
 	#signal;
 	#items = [];
@@ -895,7 +895,7 @@ var Inbox = class {
 		}
 	}
 };
-// packages/connectors/src/http/webhook-server.ts
+// packages/services/connectors/src/http/webhook-server.ts
 const SPARE_CONNECTIONS = 1e3;
 const RECEIVE_MS_MAX = 3e4;
 const CLOSE_MS_MAX = 1e3;
@@ -1009,7 +1009,7 @@ function isSame(one, other) {
 	const digest = (text) => createHash("sha256").update(text).digest();
 	return timingSafeEqual(digest(one), digest(other));
 }
-// packages/connectors/src/http/webhook-source.ts
+// packages/services/connectors/src/http/webhook-source.ts
 const LINES_MAX = 1e4;
 const CONFIG$7 = {
 	topic: field.string({
@@ -1145,7 +1145,7 @@ function valuesOf(body, format) {
 	if (lines.length > LINES_MAX) throw new DataError(`The body has more than ${LINES_MAX} lines.`);
 	return lines.map(parseJson);
 }
-// packages/connectors/src/services/gap.ts
+// packages/services/connectors/src/services/gap.ts
 const ON_GAP = field.choice(["warn", "fail"], {
 	default: "warn",
 	doc: "What the task does when the other system has deleted data before it was read."
@@ -1154,7 +1154,7 @@ function reportGap({ config, logger }, what) {
 	if (config["on.gap"] === "fail") throw new Error(`${what} To continue with what is left, set on.gap=warn.`);
 	logger.warn("source.gap", { reason: what });
 }
-// packages/connectors/src/kafka/source-cluster.ts
+// packages/services/connectors/src/kafka/source-cluster.ts
 const MECHANISMS = {
 	PLAIN: "plain",
 	"SCRAM-SHA-256": "scram-sha-256",
@@ -1215,7 +1215,7 @@ function clusterError(error) {
 	const message = `Reading the source cluster failed (${error.code}): ${error.message}`;
 	return error.retriable || error.code === "UNKNOWN_TOPIC_OR_PARTITION" || error.code === "UNKNOWN_TOPIC_ID" ? new RetriableError(message) : new Error(message);
 }
-// packages/connectors/src/kafka/kafka-source.ts
+// packages/services/connectors/src/kafka/kafka-source.ts
 const NO_TOPIC_ID = /^[A0-]*$/;
 const CONFIG$6 = {
 	"source.topics": field.list({
@@ -1392,7 +1392,7 @@ function recordsOf$2({ config }, batch) {
 		headers
 	}));
 }
-// packages/connectors/src/services/names.ts
+// packages/services/connectors/src/services/names.ts
 const PLACEHOLDER$1 = /\$\{(topic|partition|key)\}/g;
 function checkTemplate(template) {
 	if (template === "") return "A value is required.";
@@ -1408,7 +1408,7 @@ function keyText({ key = null }) {
 	if (key === null) throw new DataError("The record has no key, and the name of its destination needs one.");
 	return textOf(bytesOf$1(key));
 }
-// packages/connectors/src/mqtt/mqtt-connection.ts
+// packages/services/connectors/src/mqtt/mqtt-connection.ts
 const KEEPALIVE_S = 30;
 const LOGIN = "Check mqtt.username, mqtt.password and the permissions of that user.";
 const ADVICE$1 = {
@@ -1480,7 +1480,7 @@ function mqttError(host, error) {
 	if (advice === void 0) return connectionError(host, error);
 	return /* @__PURE__ */ new Error(`The MQTT broker ${host} refused (${error.message}). ${advice}`);
 }
-// packages/connectors/src/mqtt/mqtt-topics.ts
+// packages/services/connectors/src/mqtt/mqtt-topics.ts
 const FORBIDDEN = /[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}]/u;
 const BYTES_MAX$1 = 65535;
 function isTopicName(name) {
@@ -1503,7 +1503,7 @@ function matches$1({ filter, topic }) {
 function isText(text) {
 	return text !== "" && !FORBIDDEN.test(text) && Buffer.byteLength(text) <= BYTES_MAX$1;
 }
-// packages/connectors/src/mqtt/mqtt-sink.ts
+// packages/services/connectors/src/mqtt/mqtt-sink.ts
 const IN_FLIGHT_DEFAULT = 20;
 const IN_FLIGHT_MAX = 1e3;
 const ANSWER_MS_MAX$1 = 3e4;
@@ -1603,7 +1603,7 @@ function refusalOf(host, error) {
 	if (!error.message.startsWith("Publish refused")) return mqttError(host, error);
 	return /* @__PURE__ */ new Error(`${error.message}. Change mqtt.qos or mqtt.retain.`);
 }
-// packages/connectors/src/mqtt/mqtt-source.ts
+// packages/services/connectors/src/mqtt/mqtt-source.ts
 const MESSAGES_MAX = 1e3;
 const BYTES_MAX = 8388608;
 const ACKNOWLEDGED_LATER = /* @__PURE__ */ new Error("the message is acknowledged after its commit");
@@ -1755,7 +1755,7 @@ function routeOf(entry) {
 		topic: entry.slice(at + 1).trim()
 	};
 }
-// packages/connectors/src/sql/times.ts
+// packages/services/connectors/src/sql/times.ts
 const MICROS_PER_DAY = 86400000000n;
 const TIMESTAMP = /^(\d{4,6})-(\d\d)-(\d\d)(?:[ T](\d\d:\d\d:[\d.]+))?(?:Z|([+-]\d\d)(?::(\d\d))?)?( BC)?$/;
 const TIME = /^(-?)(\d{2,3}):(\d\d):(\d\d)(?:\.(\d{1,9}))?$/;
@@ -1788,7 +1788,7 @@ function formatTime(micros) {
 function pad(value, digits) {
 	return String(value).padStart(digits, "0");
 }
-// packages/connectors/src/sql/column-type.ts
+// packages/services/connectors/src/sql/column-type.ts
 const DECIMAL_MODE = field.choice(["precise", "string"], {
 	doc: "`precise` gives a decimal column with a fixed scale the schema Decimal. `string` makes it text. Both are exact.",
 	default: "precise"
@@ -1936,7 +1936,7 @@ function cellOfData({ value, schema }) {
 	if (count === infinity || count === -infinity) return count > 0n ? "infinity" : "-infinity";
 	return formatTimestamp(count * unit, { hasTime: kind === "timestamp" });
 }
-// packages/connectors/src/sql/server.ts
+// packages/services/connectors/src/sql/server.ts
 const CONNECT_TIMEOUT_MS = 1e4;
 const group$1 = "Connection";
 const SERVER_FIELDS = {
@@ -1978,7 +1978,7 @@ function tlsOf(config, sslMode) {
 function isNetworkError(error) {
 	return "code" in error && /^E(?!RR?_)[A-Z_]+$/.test(String(error.code));
 }
-// packages/connectors/src/sql/until-stopped.ts
+// packages/services/connectors/src/sql/until-stopped.ts
 async function* untilStopped(signal, loop) {
 	const connections = [];
 	const closeAll = () => {
@@ -1998,7 +1998,7 @@ async function* untilStopped(signal, loop) {
 		closeAll();
 	}
 }
-// packages/connectors/src/postgres-cdc/position.ts
+// packages/services/connectors/src/postgres-cdc/position.ts
 const LSN = /^([\dA-F]{1,8})\/([\dA-F]{1,8})$/i;
 function offsetOf({ system, position, cursor }) {
 	return {
@@ -2038,7 +2038,7 @@ function parseLsn(text) {
 function formatLsn(lsn) {
 	return `${(lsn >> 32n).toString(16)}/${BigInt.asUintN(32, lsn).toString(16)}`.toUpperCase();
 }
-// packages/connectors/src/postgres-cdc/unwrap.ts
+// packages/services/connectors/src/postgres-cdc/unwrap.ts
 const PLACEHOLDER = field.string({
 	doc: "Text that stands for a large value that an update did not change, and that PostgreSQL did not send.",
 	default: "__debezium_unavailable_value",
@@ -2136,7 +2136,7 @@ function matcherOf$1(placeholder) {
 	const base64 = bytes.toString("base64");
 	return (value) => value === placeholder || value === base64 || value instanceof Uint8Array && bytes.equals(value);
 }
-// packages/connectors/src/postgres-cdc/source.ts
+// packages/services/connectors/src/postgres-cdc/source.ts
 const VERSION = "1";
 const group = "Connection";
 const CONFIG$4 = {
@@ -2300,7 +2300,7 @@ function patterns(doc) {
 function matches(pattern, what) {
 	return (text) => pattern.test(text) ? void 0 : `Write ${what}.`;
 }
-// packages/connectors/src/redis/redis-connection.ts
+// packages/services/connectors/src/redis/redis-connection.ts
 const ANSWER_MS_MAX = 3e4;
 const PASSING = /^(LOADING|BUSY|TRYAGAIN|MASTERDOWN|READONLY|NOREPLICAS|OOM|MISCONF|UNBLOCKED|ERR max number)/;
 const ADVICE = [
@@ -2377,7 +2377,7 @@ async function connectRedis(config, signal) {
 		close
 	};
 }
-// packages/connectors/src/redis/redis-sink.ts
+// packages/services/connectors/src/redis/redis-sink.ts
 const PIPELINE_MAX = 1e3;
 const CONFIG$3 = {
 	"redis.stream": field.string({
@@ -2447,7 +2447,7 @@ function fieldsOf$1(value, valueField) {
 	if (isStruct(value)) return Object.entries(value);
 	throw new DataError("The value is no object with fields. Set value.field to write it into one field.");
 }
-// packages/connectors/src/redis/stream-position.ts
+// packages/services/connectors/src/redis/stream-position.ts
 const ID = /^\d{1,20}-\d{1,20}$/;
 const START = {
 	id: "0-0",
@@ -2476,7 +2476,7 @@ function advance(from, { ids, isAll }, { length, firstId, addedCount }) {
 		missingCount: before === null || from.count === null ? 0 : Math.max(before - from.count, 0)
 	};
 }
-// packages/connectors/src/redis/redis-source.ts
+// packages/services/connectors/src/redis/redis-source.ts
 const BLOCK_MS = 5e3;
 const CONFIG$2 = {
 	"redis.streams": field.list({
@@ -2649,7 +2649,7 @@ function pairsOf(flat) {
 		return index % 2 === 0 && value !== void 0 ? [[name, value]] : [];
 	});
 }
-// packages/connectors/src/s3/bucket.ts
+// packages/services/connectors/src/s3/bucket.ts
 var Bucket = class Bucket {
 	#library;
 	#client;
@@ -2711,7 +2711,7 @@ function adviceFor(status) {
 	if (status === 501) return "The store must accept uploads with If-None-Match.";
 	return status === 401 || status === 403 ? "Check the credentials, and that they allow s3:PutObject, s3:GetObject and s3:ListBucket." : "Check s3.region, store.url and the credentials.";
 }
-// packages/connectors/src/s3/object-format.ts
+// packages/services/connectors/src/s3/object-format.ts
 function jsonLines(form, isCompressed) {
 	return {
 		row(record) {
@@ -2736,7 +2736,7 @@ function jsonLines(form, isCompressed) {
 		}
 	};
 }
-// packages/connectors/src/s3/parquet-columns.ts
+// packages/services/connectors/src/s3/parquet-columns.ts
 const DECIMAL_DIGITS_MAX = 38;
 const VALUE_BYTES = 8;
 function columnOf(name, schema) {
@@ -2892,7 +2892,7 @@ function counted(value, size) {
 	size.bytes += Buffer.byteLength(value);
 	return value;
 }
-// packages/connectors/src/s3/parquet.ts
+// packages/services/connectors/src/s3/parquet.ts
 const JSON_TEXT = { type: "string" };
 const GROUP_ROWS_MAX = 2e4;
 async function parquet(compression) {
@@ -2964,7 +2964,7 @@ function tableOf(schema) {
 		layout: createHash("sha256").update(text).digest("base64")
 	};
 }
-// packages/connectors/src/s3/partition-objects.ts
+// packages/services/connectors/src/s3/partition-objects.ts
 const OFFSET_DIGITS = 10;
 const END_OFFSET = "x-amz-meta-end-offset";
 const LAST_TIMESTAMP = "x-amz-meta-last-timestamp";
@@ -3051,7 +3051,7 @@ var PartitionObjects = class {
 function digitsOf(offset) {
 	return String(offset).padStart(OFFSET_DIGITS, "0");
 }
-// packages/connectors/src/s3/s3-task.ts
+// packages/services/connectors/src/s3/s3-task.ts
 const ROW_OVERHEAD_BYTES = 64;
 var S3Task = class {
 	#context;
@@ -3133,7 +3133,7 @@ var S3Task = class {
 function heldBytes({ bytes, rows }) {
 	return bytes + rows.length * ROW_OVERHEAD_BYTES;
 }
-// packages/connectors/src/s3/s3-sink.ts
+// packages/services/connectors/src/s3/s3-sink.ts
 const MIB = 1048576;
 function matching(pattern, problem) {
 	return (text) => pattern.test(text) ? void 0 : problem;
@@ -3234,7 +3234,7 @@ const s3Sink = defineSink({
 		return config.format === "json" ? new S3Task(context, bucket, jsonLines(config["record.form"], config.compression === "gzip")) : new S3Task(context, bucket, await parquet(config.compression));
 	}
 });
-// packages/connectors/src/sql/connection.ts
+// packages/services/connectors/src/sql/connection.ts
 const CONNECTION_FIELDS = {
 	"connection.url": field.string({
 		doc: "`jdbc:postgresql://HOST:PORT/DATABASE`, `jdbc:mariadb://HOST:PORT/DATABASE` or `jdbc:sqlite:FILE`. The port and `jdbc:` are optional.",
@@ -3298,7 +3298,7 @@ function parseUrl(url) {
 		database
 	};
 }
-// packages/connectors/src/sql/database.ts
+// packages/services/connectors/src/sql/database.ts
 const PAGE_BYTES_MAX = 4194304;
 function bytesOf(row) {
 	let bytes = 0;
@@ -3337,7 +3337,7 @@ function withParameters(dialect, write) {
 	};
 }
 const onConflictUpdate = ({ keys, updated }) => `ON CONFLICT (${keys.join(", ")}) DO UPDATE SET ${updated.map((name) => `${name} = excluded.${name}`).join(", ")}`;
-// packages/connectors/src/sql/sink-statements.ts
+// packages/services/connectors/src/sql/sink-statements.ts
 const PARAMETERS_MAX = 32766;
 const DELETES_MAX = 200;
 function statementsOf(dialect, rows, mode) {
@@ -3387,7 +3387,7 @@ function lastOfEachKey(run) {
 	}
 	return [...last.values()];
 }
-// packages/connectors/src/sql/sink-tables.ts
+// packages/services/connectors/src/sql/sink-tables.ts
 var SinkTables = class {
 	#database;
 	#known = /* @__PURE__ */ new Map();
@@ -3453,7 +3453,7 @@ var SinkTables = class {
 		return kind === void 0 ? [] : [`${quote(name)} ${typeName(kind, isKey)}${isKey ? " NOT NULL" : ""}`];
 	}
 };
-// packages/connectors/src/sql/sink-offsets.ts
+// packages/services/connectors/src/sql/sink-offsets.ts
 const KEY_COUNT = 3;
 var SinkOffsets = class {
 	#database;
@@ -3537,7 +3537,7 @@ var SinkOffsets = class {
 		];
 	}
 };
-// packages/connectors/src/sql/sink-row.ts
+// packages/services/connectors/src/sql/sink-row.ts
 const COLUMNS_MAX = 1e3;
 const POSITION_COLUMNS = [
 	"__connect_topic",
@@ -3638,7 +3638,7 @@ function fieldsOf({ value, schema }) {
 		};
 	});
 }
-// packages/connectors/src/sql/sink.ts
+// packages/services/connectors/src/sql/sink.ts
 const TOPIC = "${topic}";
 const CONFIG$1 = {
 	...CONNECTION_FIELDS,
@@ -3797,7 +3797,7 @@ var SqlSinkTask = class {
 		return refusal;
 	}
 };
-// packages/connectors/src/sql/source-reader.ts
+// packages/services/connectors/src/sql/source-reader.ts
 async function* readRound(database, rules, offset) {
 	const statement = selectOf(database, rules, offset);
 	const { incrementing, timestamp, rowsMax } = rules;
@@ -3865,7 +3865,7 @@ function storable(time) {
 	const value = typeof time === "bigint" ? wholeNumber(time) : time;
 	return typeof value === "number" ? value : String(value);
 }
-// packages/connectors/src/sql/source-record.ts
+// packages/services/connectors/src/sql/source-record.ts
 function recordMaker(topic, columns, decimals) {
 	const schemaOf = (typed) => ({
 		type: "struct",
@@ -3908,11 +3908,11 @@ const KINDS = {
 	number: "float64",
 	string: "string"
 };
-// packages/connectors/src/sql/topic-name.ts
+// packages/services/connectors/src/sql/topic-name.ts
 function topicName(name) {
 	return name.replace(/[^\w.-]/gu, "_");
 }
-// packages/connectors/src/sql/source.ts
+// packages/services/connectors/src/sql/source.ts
 const CONFIG = {
 	...CONNECTION_FIELDS,
 	"table.whitelist": field.list({

@@ -15,7 +15,7 @@ import { setMaxListeners } from "node:events";
 import { request as request$1 } from "node:https";
 import { Hono } from "hono";
 import { getCookie } from "hono/cookie";
-// packages/console/src/access/audit.ts
+// packages/services/console/src/access/audit.ts
 const AUDIT_ENTRIES_MAX = 1e3;
 const TEXT_LENGTH_MAX = 2e3;
 var Audit = class {
@@ -81,7 +81,7 @@ function outcomeOf(status) {
 function cut(text) {
 	return text.length <= TEXT_LENGTH_MAX ? text : `${Buffer.from(text.slice(0, TEXT_LENGTH_MAX)).toString()}...`;
 }
-// packages/console/src/access/cluster-rights.ts
+// packages/services/console/src/access/cluster-rights.ts
 const CHECK_MS_MAX = 1e4;
 async function hasClusterRight({ client, login }, right) {
 	if (login === void 0) return true;
@@ -104,7 +104,7 @@ async function requireClusterRight(caller, right, purpose) {
 	const message = `to ${purpose}, ${caller.name} needs the right ${right} on the cluster: ask an administrator for this ACL`;
 	throw new HttpError(403, "CLUSTER_AUTHORIZATION_FAILED", message);
 }
-// packages/console/src/access/audit-routes.ts
+// packages/services/console/src/access/audit-routes.ts
 function auditedCall(audit, call, run) {
 	const { c, caller, route, params = {} } = call;
 	const intent = route.intent?.(call);
@@ -140,7 +140,7 @@ function auditRoutes(viewers, audit) {
 		});
 	});
 }
-// packages/console/src/access/sessions.ts
+// packages/services/console/src/access/sessions.ts
 const SESSION_IDLE_MS_MAX = 36e5;
 const SESSION_LIFETIME_MS_MAX = 432e5;
 const SESSIONS_MAX = 1e4;
@@ -213,7 +213,7 @@ function hashOf(secret) {
 function randomToken() {
 	return randomBytes(32).toString("base64url");
 }
-// packages/console/src/access/viewers.ts
+// packages/services/console/src/access/viewers.ts
 const CSRF_TOKEN_WITHOUT_SESSION = "none";
 var Viewers = class {
 	#callers;
@@ -270,7 +270,7 @@ function cookieOf(c, id) {
 	const isSecure = [c.req.url, c.req.header("origin")].some((url) => url?.startsWith("https:"));
 	return `${cookieName(c)}=${id}; HttpOnly; SameSite=Strict${isSecure ? "; Secure" : ""}`;
 }
-// packages/console/src/access/session-routes.ts
+// packages/services/console/src/access/session-routes.ts
 const LOGIN_LENGTH_MAX = 16384;
 function sessionRoutes({ callers, viewers, audit, facts }) {
 	const answer = async (session, cookie) => {
@@ -334,7 +334,7 @@ function loginIn(body) {
 	};
 	throw new HttpError(400, "INVALID_ARGUMENT", `give a user and a password, or a token; each has at most ${LOGIN_LENGTH_MAX} characters`);
 }
-// packages/console/src/pages.ts
+// packages/services/console/src/pages.ts
 const TYPES = {
 	".html": "text/html; charset=utf-8",
 	".js": "text/javascript; charset=utf-8",
@@ -358,7 +358,7 @@ const BROWSER_HEADERS = {
 	"referrer-policy": "same-origin"
 };
 function builtPages() {
-	return path.join(import.meta.dirname, import.meta.filename.endsWith(".ts") ? "../../../lib/console" : "console");
+	return path.join(import.meta.dirname, import.meta.filename.endsWith(".ts") ? "../../../../lib/console" : "console");
 }
 function pageRoutes(directory) {
 	let loading;
@@ -411,7 +411,7 @@ async function load(directory) {
 	}
 	return files;
 }
-// packages/console/src/services/connect-secrets.ts
+// packages/services/console/src/services/connect-secrets.ts
 const HIDDEN = "[hidden]";
 const SECRET_NAME = /passw|passphrase|secret|token|credential|jaas|authorization|user\.info|headers$|(api|access|private|account|keystore|sas)[._-]?key|keyfile/i;
 const REFERENCE = /^\$\{[^{}]*\}$/;
@@ -461,7 +461,7 @@ function shown(name, value, declared) {
 	const hide = (all, before, secret) => REFERENCE.test(secret) ? all : before + HIDDEN;
 	return /:\/\/|^jdbc:/.test(value) || /url|uri|connection/i.test(name) ? value.replace(PASSWORD_IN_URL, hide).replace(PASSWORD_AS_PARAMETER, hide) : value;
 }
-// packages/console/src/services/service.ts
+// packages/services/console/src/services/service.ts
 const SERVICE_ANSWER_BYTES_MAX = 67108864;
 const SERVICE_MS_MAX = 3e4;
 function urlsOf(name, { url }) {
@@ -550,7 +550,7 @@ function answerOf(name, status, bytes) {
 function codeOf(error) {
 	return error instanceof Error && "code" in error ? String(error.code) : "no answer";
 }
-// packages/console/src/services/connect-routes.ts
+// packages/services/console/src/services/connect-routes.ts
 const REQUESTS = [
 	["GET ", "reads"],
 	["GET connectors", "reads"],
@@ -762,7 +762,7 @@ var Exchange = class {
 function fieldsOf(json) {
 	return typeof json === "object" && json !== null ? Object.fromEntries(Object.entries(json)) : {};
 }
-// packages/console/src/services/mirror-routes.ts
+// packages/services/console/src/services/mirror-routes.ts
 const CALL_TIMEOUT_MS$1 = 15e3;
 function mirrorRoutes({ viewers, audit, protocol }) {
 	const checkProtocol = () => {
@@ -823,7 +823,7 @@ function lagOf({ lagRecords, lagSeconds, skippedRecords }) {
 		skipped_records: skippedRecords
 	};
 }
-// packages/console/src/services/registry-routes.ts
+// packages/services/console/src/services/registry-routes.ts
 const NAME = "the schema registry";
 const RESOURCES = [
 	"subjects",
@@ -892,7 +892,7 @@ async function checkRights(registry, caller, changes) {
 	}
 	await requireClusterRight(caller, changes ? "Alter" : "DescribeConfigs", changes ? "change schemas" : "see schemas");
 }
-// packages/console/src/services/streams-routes.ts
+// packages/services/console/src/services/streams-routes.ts
 const CALL_TIMEOUT_MS = 15e3;
 const DESCRIPTIONS_AT_ONCE = 4;
 function streamsRoutes(viewers) {
@@ -935,7 +935,7 @@ function applicationOf(application) {
 		}))
 	};
 }
-// packages/console/src/console.ts
+// packages/services/console/src/console.ts
 const LISTEN_DEFAULT = "127.0.0.1:8080";
 async function startConsole(options) {
 	const { listen = LISTEN_DEFAULT, logger = pinoLogger({ level: "warn" }), registry, connect = /* @__PURE__ */ new Map() } = options;

@@ -5,7 +5,7 @@ import { packageVersion, parseMaskRule, usageError } from "./cli.js";
 import { readSecret, readSmallFile } from "./cli-commands.js";
 import { runHttpServer } from "./http-server.js";
 import path from "node:path";
-// packages/cli/src/commands/console.ts
+// packages/tools/cli/src/commands/console.ts
 async function runConsole(context, flags) {
 	const masks = flags.mask?.map(parseMaskRule);
 	const registry = await registryOf(context, flags);

@@ -1,7 +1,7 @@
 import { EXIT, jsonRecord, parseStartOffset, recordFormat, usageError, write } from "./cli.js";
 import { _usingCtx } from "./usingCtx.js";
 import { placesOf } from "./cli-commands.js";
-// packages/cli/src/commands/record-printer.ts
+// packages/tools/cli/src/commands/record-printer.ts
 function recordPrinter(context, format) {
 	const render = recordFormat(format ?? "%v\n", { isTerminal: context.io.stdout.isTTY });
 	if (context.options.output === "table") return {
@@ -18,7 +18,7 @@ function recordPrinter(context, format) {
 		end: () => begun().end()
 	};
 }
-// packages/cli/src/commands/consume-group.ts
+// packages/tools/cli/src/commands/consume-group.ts
 async function consumeAsMember(context, topics, options) {
 	const { group, count = Infinity, partitions, untilEnd = false, format, isolation, rack } = options;
 	if (partitions !== void 0) throw usageError("-p and -g cannot be used together", "the group assigns the partitions");
@@ -73,7 +73,7 @@ function resetAt(text) {
 	if (place.kind === "time") return { durationMs: Math.max(Date.now() - place.timestamp, 1) };
 	throw usageError(`with -g, -O is the start of partitions without a committed offset: ${JSON.stringify(text)} is not allowed there`, "write start, end or @TIME; npx moldau group seek moves a group to other offsets");
 }
-// packages/cli/src/commands/consume.ts
+// packages/tools/cli/src/commands/consume.ts
 const END_CHECK_MS = 100;
 async function consume(context, topics, options) {
 	const { count, untilEnd = false, format, group, isolation, rack } = options;

@@ -1,6 +1,6 @@
 import { counted } from "./cli.js";
 import { forEachName, restClient } from "./cli-commands.js";
-// packages/cli/src/commands/connect/control.ts
+// packages/tools/cli/src/commands/connect/control.ts
 async function control(context, verb, names, options) {
 	const rest = await restClient(context, options);
 	const found = await forEachName(names, (name) => rest("GET", [

@@ -1,7 +1,7 @@
 import { AUTO_REPLICA_REBALANCE, AffectedTopics, BALANCE_CONFIGS_OF_LEVEL_8, CORDONED_LOG_DIRS, EMPTY_IMAGE, FrameLog, HARD_STATE_INITIAL, METADATA_VERSION, RAFT_LIMITS, REASSIGNMENT_RATE, Raft, SUPPORTED_FEATURES, Timeline, aclKey, aclProblem, advanceImage, allPartitions, allowsDeploymentFeatures, allowsSecurityRecords, allowsShareGroups, allowsTransactions, applyBatch, assignmentProblem, balanceConfig, balanceReplicas, brokersText, cancelReassignment, changePartition, clusterConfig, configDefinition, configProblem, configResourceKey, confirmsLeadership, decodeBatch, decodeSnapshot as decodeSnapshot$1, decodeVoters, describeConfigs, directoryForReplica, effectiveMinIsr, encodeBatch, encodeSnapshot as encodeSnapshot$1, encodeVoters, foundingEntry, groupConfigProblem, hasReplica, imageToBatches, inSyncMinimum, integerValue, isActive, isCordoned, isEligibleMember, isInternalTopic, isReassigning, judgeAlterPartition, keptValue, listValue, mayRenewToken, meetsMinimum, mirrorConfigProblem, namesListeners, originReplicas, partitionContext, partitionProblems, partitionsAfterMinIsrChange, partitionsAfterRemoval, partitionsAtRegistration, partitionsToPreferredLeaders, partitionsWithBroker, partitionsWithoutBroker, partitionsWithoutReplicas, placeReplicas, quotaEntityKey, quotaEntityOf, reassign, replicaName, replicationFactor, sameSnapshot, scramKey, secondsText, selectAcls, skippedRecordsProblem, supportsFeature, targetReplicas, tokenRecord, topicById, topicByName, topicCollisionKey, topicDurability, topicMinInsyncZones, topicMirrorState, topicNameProblem, validationConfigProblem, zoneShortage, zonesIn } from "./replicas.js";
 import { ByteReader, ByteWriter, MalformedBytesError, NO_BUGS, RequestError, RpcError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, assert, counter, crc32c, errorNumber, gauge, getOrCreate, isDialable, isIpAddress, isMissing, isUuid, present, randomInteger, randomUuid, scramKeys, streamHandler, topicPartitionKey, unaryHandler, utf8Decode, utf8Encode } from "./base.js";
 import { ConfigChange, ControllerService, ProblemStart, QuorumService, TimelineService } from "./core.js";
-// packages/controller/src/config.ts
+// packages/cluster/controller/src/config.ts
 const CONTROLLER_TIMES = {
 	sessionTimeoutMs: 4e3,
 	connectGraceMs: 300,
@@ -18,7 +18,7 @@ function controllerTimes(config) {
 	assert(times.leaderBalanceIntervalMs !== 0, "leaders are checked at intervals");
 	return times;
 }
-// packages/controller/src/managers/features.ts
+// packages/cluster/controller/src/managers/features.ts
 function foundCluster(clusterId, initialConfigs) {
 	const configs = [...initialConfigs].map(([name, value]) => ({ record: {
 		kind: "config",
@@ -90,7 +90,7 @@ function compactedInternalTopics(image) {
 		} };
 	});
 }
-// packages/controller/src/managers/decision.ts
+// packages/cluster/controller/src/managers/decision.ts
 const OK = {
 	errorCode: 0,
 	message: ""
@@ -119,7 +119,7 @@ function electable(image, { plantedBugs }) {
 	if (plantedBugs.has("fenced-broker-elected")) return (brokerId) => image.brokers.has(brokerId);
 	return (brokerId) => isActive(image.brokers.get(brokerId));
 }
-// packages/controller/src/managers/brokers.ts
+// packages/cluster/controller/src/managers/brokers.ts
 const DIRECTORIES_MAX = 64;
 const KAFKA_LISTENERS_MAX = 64;
 const LABEL_LENGTH_MAX = 255;
@@ -261,7 +261,7 @@ function stateRecord({ brokerId, brokerEpoch }, state) {
 		}
 	} };
 }
-// packages/controller/src/managers/replication.ts
+// packages/cluster/controller/src/managers/replication.ts
 const BALANCED_PER_BATCH_MAX = 1e3;
 function alterPartition(image, request, context) {
 	brokerInEpoch(image, request.brokerId, request.brokerEpoch);
@@ -394,7 +394,7 @@ function countPartitions(image) {
 		reassigning
 	};
 }
-// packages/controller/src/metrics.ts
+// packages/cluster/controller/src/metrics.ts
 function* controllerMetrics(controller, quorum) {
 	const { committed, writer, counts } = controller;
 	const brokers = [...committed.brokers.values()];
@@ -422,7 +422,7 @@ function* controllerMetrics(controller, quorum) {
 	yield counter("moldau_controller_image_copies_total", "Copies of the metadata image made while applying batches.", counts.imageCopies);
 	yield* quorum.metrics.samples();
 }
-// packages/controller/src/quorum/introduce.ts
+// packages/cluster/controller/src/quorum/introduce.ts
 const ASK_TIMEOUT_MS = 1e3;
 async function askWhoItIs(ports, self, { nodeId, address }) {
 	const channel = ports.rpc.connect(address, {
@@ -444,7 +444,7 @@ async function askWhoItIs(ports, self, { nodeId, address }) {
 		channel.close();
 	}
 }
-// packages/controller/src/quorum/cluster-check.ts
+// packages/cluster/controller/src/quorum/cluster-check.ts
 function judgeCluster(ownClusterId, voters, answers) {
 	const strangers = answers.filter(({ clusterId }) => clusterId !== void 0 && clusterId !== ownClusterId);
 	if (strangers.length === 0) return { kind: "same" };
@@ -547,7 +547,7 @@ var ClusterCheck = class {
 		});
 	}
 };
-// packages/controller/src/quorum/confirmations.ts
+// packages/cluster/controller/src/quorum/confirmations.ts
 const WAITING_MAX = 1e3;
 var Confirmations = class {
 	#waiting = [];
@@ -582,7 +582,7 @@ var Confirmations = class {
 		for (const { reject } of waiters) reject(new RequestError("NOT_CONTROLLER", "This node is no longer the active controller. Ask the new one."));
 	}
 };
-// packages/controller/src/quorum/election-timer.ts
+// packages/cluster/controller/src/quorum/election-timer.ts
 const LAG_MS_TOLERATED = 50;
 var ElectionTimer = class {
 	#clock;
@@ -614,7 +614,7 @@ var ElectionTimer = class {
 		});
 	}
 };
-// packages/controller/src/quorum/formation.ts
+// packages/cluster/controller/src/quorum/formation.ts
 function describeVoters(voters) {
 	return [...voters].sort((left, right) => left.nodeId - right.nodeId).map(({ nodeId, address }) => `${nodeId}@${address}`).join(",");
 }
@@ -660,7 +660,7 @@ function nextFormationStep(self, voters, answers) {
 		voters: replicas
 	};
 }
-// packages/controller/src/quorum/formation-runner.ts
+// packages/cluster/controller/src/quorum/formation-runner.ts
 const ASK_EVERY_MS = 100;
 const ROUNDS_PER_WARNING = 100;
 var FormationRunner = class {
@@ -718,7 +718,7 @@ var FormationRunner = class {
 		});
 	}
 };
-// packages/controller/src/quorum/message-codec.ts
+// packages/cluster/controller/src/quorum/message-codec.ts
 const COUNT_MAX = Number.MAX_SAFE_INTEGER - 2 ** 32;
 function toWire({ protocolVersion, clusterId, from, to, term, body }) {
 	return {
@@ -929,7 +929,7 @@ function needed(value) {
 	if (value === void 0) throw new MalformedBytesError("a quorum message lacks a field");
 	return value;
 }
-// packages/controller/src/quorum/peer-link.ts
+// packages/cluster/controller/src/quorum/peer-link.ts
 const WAITING_MESSAGES_MAX = 256;
 const REDIAL_MS = 50;
 const UNCONFIRMED_MS_MAX = 2e3;
@@ -1023,7 +1023,7 @@ var PeerLink = class {
 		this.#isConfirmed = false;
 	}
 };
-// packages/controller/src/quorum/peer-links.ts
+// packages/cluster/controller/src/quorum/peer-links.ts
 const LINKS_MAX = 128;
 const ANNOUNCED_MAX = 128;
 const PROBE_TIMEOUT_MS = 200;
@@ -1120,7 +1120,7 @@ var PeerLinks = class {
 		if (refusals === REFUSALS_NEEDED && !this.#closed) this.#onGone(address);
 	}
 };
-// packages/controller/src/quorum/predecessor.ts
+// packages/cluster/controller/src/quorum/predecessor.ts
 var Predecessor = class {
 	#nodeId;
 	#last;
@@ -1161,7 +1161,7 @@ var Predecessor = class {
 		};
 	}
 };
-// packages/controller/src/quorum/proposals.ts
+// packages/cluster/controller/src/quorum/proposals.ts
 var Proposals = class {
 	#open = [];
 	add(index, term) {
@@ -1196,7 +1196,7 @@ var Proposals = class {
 function leadershipLost() {
 	return new RequestError("REQUEST_TIMED_OUT", "this node lost leadership of the quorum, so it is unknown whether the change was made");
 }
-// packages/controller/src/quorum/quorum-handlers.ts
+// packages/cluster/controller/src/quorum/quorum-handlers.ts
 function quorumHandlers(timers, node) {
 	return [unaryHandler(QuorumService.introduce, async () => {
 		const introduction = node.introduce();
@@ -1222,7 +1222,7 @@ function quorumHandlers(timers, node) {
 		};
 	})];
 }
-// packages/controller/src/quorum/quorum-metrics.ts
+// packages/cluster/controller/src/quorum/quorum-metrics.ts
 function* quorumMetrics({ term, commitIndex, logEnd, role, leaderId }, figures) {
 	const raft = "kafka_server_raftmetrics";
 	yield gauge(`${raft}_current_state`, "Always 1; the label is the role in the quorum", 1, { current_state: role });
@@ -1242,11 +1242,11 @@ function* quorumMetrics({ term, commitIndex, logEnd, role, leaderId }, figures) 
 	yield counter("moldau_quorum_messages_dropped_total", "Messages to other nodes that were dropped", figures.droppedCount);
 	yield counter("moldau_quorum_messages_rejected_total", "Messages from other nodes that were dropped for their cluster or version", figures.rejectedCount);
 }
-// packages/controller/src/quorum/quorum-directory-error.ts
+// packages/cluster/controller/src/quorum/quorum-directory-error.ts
 var QuorumDirectoryError = class extends Error {
 	name = "QuorumDirectoryError";
 };
-// packages/controller/src/quorum/directory-meta.ts
+// packages/cluster/controller/src/quorum/directory-meta.ts
 const VERSION$1 = 2;
 const FILE_NAME = "meta.json";
 const BYTES_MAX$1 = 4096;
@@ -1323,7 +1323,7 @@ function parseObject(path, bytes) {
 function damaged(path, cause) {
 	return new QuorumDirectoryError(`${path} is damaged. Remove the node's quorum directory, so that it joins as a new replica, then replace its voter.`, { cause });
 }
-// packages/controller/src/quorum/log-frames.ts
+// packages/cluster/controller/src/quorum/log-frames.ts
 const FRAME_TYPES = {
 	hardState: 1,
 	entries: 2,
@@ -1425,7 +1425,7 @@ function decodeEntries(reader) {
 	}
 	return entries;
 }
-// packages/controller/src/quorum/snapshot-file.ts
+// packages/cluster/controller/src/quorum/snapshot-file.ts
 const MAGIC = 1297175374;
 const VERSION = 1;
 const HEADER_BYTES = 32;
@@ -1486,7 +1486,7 @@ function decodeSnapshot(bytes, checksum) {
 		state
 	};
 }
-// packages/controller/src/quorum/snapshot-store.ts
+// packages/cluster/controller/src/quorum/snapshot-store.ts
 const KEPT_COUNT = 2;
 const INCOMING_NAME = "incoming.tmp";
 const TAKEN_NAME = "taken.tmp";
@@ -1613,7 +1613,7 @@ var SnapshotStore = class {
 		return `${this.#directory}/${name}`;
 	}
 };
-// packages/controller/src/quorum/quorum-storage.ts
+// packages/cluster/controller/src/quorum/quorum-storage.ts
 const ENTRIES_FRAME_BYTES = 4194304;
 var QuorumStorage = class QuorumStorage {
 	snapshots;
@@ -1844,7 +1844,7 @@ function checkOwner(meta, options) {
 function lost(directory, what) {
 	return new QuorumDirectoryError(`${directory} has lost durable data: ${what}. Remove the directory, so that the node joins as a new replica, then replace its voter.`);
 }
-// packages/controller/src/quorum/refusals.ts
+// packages/cluster/controller/src/quorum/refusals.ts
 const CODES = {
 	"not-leader": "NOT_CONTROLLER",
 	transferring: "NOT_CONTROLLER",
@@ -1866,7 +1866,7 @@ function proposedOrThrow(outputs) {
 	}
 	throw new RequestError("UNKNOWN_SERVER_ERROR", "the quorum did not answer a proposal");
 }
-// packages/controller/src/quorum/snapshot-pacer.ts
+// packages/cluster/controller/src/quorum/snapshot-pacer.ts
 const ENTRIES_DEFAULT = 2e4;
 const BYTES_DEFAULT = 67108864;
 const EARLIEST_PERCENT = 75;
@@ -1897,7 +1897,7 @@ var SnapshotPacer = class {
 		this.#percent = randomInteger(this.#random, EARLIEST_PERCENT, 101);
 	}
 };
-// packages/controller/src/quorum/storage-queue.ts
+// packages/cluster/controller/src/quorum/storage-queue.ts
 var StorageQueue = class {
 	#storage;
 	#ports;
@@ -2001,7 +2001,7 @@ var StorageQueue = class {
 		if (!this.#closed) this.#answer(input);
 	}
 };
-// packages/controller/src/quorum/raft-quorum-node.ts
+// packages/cluster/controller/src/quorum/raft-quorum-node.ts
 var RaftQuorumNode = class RaftQuorumNode {
 	handlers;
 	metrics = { samples: () => quorumMetrics(this.state, {
@@ -2484,7 +2484,7 @@ var RaftQuorumNode = class RaftQuorumNode {
 		}, (error) => this.#ports.stopProcess(error));
 	}
 };
-// packages/controller/src/managers/zones.ts
+// packages/cluster/controller/src/managers/zones.ts
 function checkZonesAllowed(image, name, value) {
 	if (name !== "min.insync.zones" || value === void 0 || allowsDeploymentFeatures(image.features)) return;
 	throw new RequestError("INVALID_CONFIG", "min.insync.zones needs level 8 of metadata.version. Raise it first.");
@@ -2513,7 +2513,7 @@ function raisedZonesProblem(before, after) {
 		}
 	}
 }
-// packages/controller/src/managers/topics.ts
+// packages/cluster/controller/src/managers/topics.ts
 const PARTITIONS_PER_REQUEST_MAX = 5e3;
 const PARTITIONS_MAX = 5e4;
 function createTopics(image, request, context) {
@@ -2802,7 +2802,7 @@ var PartitionBudget = class {
 		this.#inCluster += count;
 	}
 };
-// packages/controller/src/managers/reassignments.ts
+// packages/cluster/controller/src/managers/reassignments.ts
 const REPLICAS_PER_REQUEST_MAX = 1e5;
 function alterPartitionReassignments(image, request, context) {
 	const changes = /* @__PURE__ */ new Map();
@@ -2871,7 +2871,7 @@ function requestFor(partition, assignment, { plantedBugs }) {
 		isr: [.../* @__PURE__ */ new Set([...partition.isr, ...joining])]
 	};
 }
-// packages/controller/src/balance/balance-step.ts
+// packages/cluster/controller/src/balance/balance-step.ts
 function balanceStep(image, context) {
 	const { balancesReplicas, replicaBytesPerSecond, movingPartitionsMax } = balanceConfig(image);
 	if (!balancesReplicas) return { state: "off" };
@@ -2937,7 +2937,7 @@ function throttleRecord(value) {
 		}
 	} };
 }
-// packages/controller/src/balance/balancer.ts
+// packages/cluster/controller/src/balance/balancer.ts
 const CHECK_INTERVAL_MS = 5e3;
 const THROTTLE_IDLE_MS_MAX = 1e4;
 var Balancer = class {
@@ -3018,7 +3018,7 @@ var Balancer = class {
 		this.#cluster.write([throttleRecord(void 0)]);
 	}
 };
-// packages/controller/src/brokers/broker-liveness.ts
+// packages/cluster/controller/src/brokers/broker-liveness.ts
 var BrokerLiveness = class {
 	#sessionTimeoutMs;
 	#sessions = /* @__PURE__ */ new Map();
@@ -3050,7 +3050,7 @@ var BrokerLiveness = class {
 		return this.#sessions.get(brokerId)?.brokerEpoch === brokerEpoch;
 	}
 };
-// packages/controller/src/brokers/broker-watch.ts
+// packages/cluster/controller/src/brokers/broker-watch.ts
 const TICK_MS = 100;
 const TICK_LATE_MS_MAX = 25;
 const PROBES_REFUSED = 2;
@@ -3216,7 +3216,7 @@ function refusal(code, sequence, cluster) {
 		committedOffset: cluster.committed.offset
 	};
 }
-// packages/controller/src/metadata-feed/committed-log.ts
+// packages/cluster/controller/src/metadata-feed/committed-log.ts
 const ENTRIES_MAX$1 = 1e4;
 const BYTES_MAX = 16777216;
 var CommittedLog = class {
@@ -3260,7 +3260,7 @@ var CommittedLog = class {
 		this.#before = present(dropped.at(-1), "a trimmed entry");
 	}
 };
-// packages/controller/src/metadata-feed/metadata-feed.ts
+// packages/cluster/controller/src/metadata-feed/metadata-feed.ts
 const MESSAGE_BYTES_MAX = 262144;
 const ENTRY_BYTES = 64;
 var MetadataFeed = class {
@@ -3402,7 +3402,7 @@ var MetadataFeed = class {
 		});
 	}
 };
-// packages/controller/src/metadata-writer.ts
+// packages/cluster/controller/src/metadata-writer.ts
 const IN_FLIGHT_MAX = 1e3;
 var MetadataWriter = class {
 	#ports;
@@ -3612,7 +3612,7 @@ function deferred() {
 		reject
 	};
 }
-// packages/controller/src/stops/judge-stop.ts
+// packages/cluster/controller/src/stops/judge-stop.ts
 const LINES_MAX = 20;
 function judgeStop(question) {
 	const { nodeId, reserved } = question;
@@ -3690,7 +3690,7 @@ function bounded(lines) {
 	if (lines.length <= LINES_MAX) return lines;
 	return [...lines.slice(0, LINES_MAX), `and ${lines.length - LINES_MAX} more partitions`];
 }
-// packages/controller/src/stops/stop-reservations.ts
+// packages/cluster/controller/src/stops/stop-reservations.ts
 const NO_RUN = -1;
 const NOT_STORED = "below level 8 of metadata.version the reservation is lost when the active controller changes: stop one node at a time";
 var StopReservations = class {
@@ -3788,7 +3788,7 @@ function hasRestarted({ nodeId, brokerEpoch, controllerStartedMs }, image, voter
 	const isRolledBack = voter.startedMs === 0 && controllerStartedMs > 0;
 	return isBrokerBack && (isRolledBack || (voter.startedMs ?? NO_RUN) > controllerStartedMs);
 }
-// packages/controller/src/timeline/batch-events.ts
+// packages/cluster/controller/src/timeline/batch-events.ts
 const VERDICTS = {
 	unspecified: "in an unknown state",
 	clean: "in order",
@@ -3945,7 +3945,7 @@ function idsOf({ replicas }) {
 function sameIds(left, right) {
 	return left.length === right.length && left.every((id, index) => id === right[index]);
 }
-// packages/controller/src/timeline/problem-starts.ts
+// packages/cluster/controller/src/timeline/problem-starts.ts
 var ProblemStarts = class {
 	#fenced = /* @__PURE__ */ new Map();
 	#topics = /* @__PURE__ */ new Map();
@@ -4012,7 +4012,7 @@ function problemsIn(image, topicId) {
 		return state === void 0 ? [] : partitionProblems(state, minimum);
 	};
 }
-// packages/controller/src/timeline/controller-timeline.ts
+// packages/cluster/controller/src/timeline/controller-timeline.ts
 const WAIT_MS_MAX = 1e4;
 var ControllerTimeline = class {
 	#timers;
@@ -4083,7 +4083,7 @@ var ControllerTimeline = class {
 		});
 	}
 };
-// packages/controller/src/quorum-controller.ts
+// packages/cluster/controller/src/quorum-controller.ts
 const FEEDS_MAX = 1e3;
 const FEED_IDLE_MS = 500;
 var QuorumController = class {
@@ -4277,7 +4277,7 @@ var QuorumController = class {
 		});
 	}
 };
-// packages/controller/src/managers/acls.ts
+// packages/cluster/controller/src/managers/acls.ts
 const ACLS_MAX = 1e5;
 const ENTRIES_MAX = 1e3;
 const ITEMS_MAX$1 = 1e4;
@@ -4363,7 +4363,7 @@ function checkSize({ count, characters }) {
 function charactersOf(acls) {
 	return acls.reduce((sum, { resourceName, principal }) => sum + resourceName.length + principal.length, 0);
 }
-// packages/controller/src/managers/client-quotas.ts
+// packages/cluster/controller/src/managers/client-quotas.ts
 const CHANGES_MAX = 1e3;
 const ENTITIES_MAX = 1e4;
 const NAME_LENGTH_MAX = 255;
@@ -4457,7 +4457,7 @@ function changeProblem(keys, { key, value }) {
 	if (!Number.isSafeInteger(value)) return `The quota ${key} must be a whole number.`;
 	return key === "connection_creation_rate" && value > INT_MAX ? `The quota ${key} is at most ${INT_MAX}.` : void 0;
 }
-// packages/controller/src/managers/configs.ts
+// packages/cluster/controller/src/managers/configs.ts
 const GROUP_ID_LENGTH_MAX = 4096;
 function alterConfigs(image, request, context) {
 	const refusals = /* @__PURE__ */ new Map();
@@ -4614,7 +4614,7 @@ function resourceOf({ resourceType, resourceName }) {
 function keyOf(named) {
 	return configResourceKey(resourceOf(named));
 }
-// packages/controller/src/managers/delegation-tokens.ts
+// packages/cluster/controller/src/managers/delegation-tokens.ts
 const TOKENS_MAX = 1e4;
 const TOKENS_PER_REQUESTER_MAX = 1e3;
 const PRINCIPALS_LENGTH_MAX = 4096;
@@ -4670,7 +4670,7 @@ function removal({ tokenId }) {
 		value: { tokenId }
 	} };
 }
-// packages/controller/src/managers/producer-ids.ts
+// packages/cluster/controller/src/managers/producer-ids.ts
 const BLOCK_SIZE = 1e3;
 function allocateProducerIds(image, { brokerId, brokerEpoch }) {
 	brokerInEpoch(image, brokerId, brokerEpoch);
@@ -4690,7 +4690,7 @@ function allocateProducerIds(image, { brokerId, brokerEpoch }) {
 		})
 	};
 }
-// packages/controller/src/managers/scram-credentials.ts
+// packages/cluster/controller/src/managers/scram-credentials.ts
 const SECRET_BYTES_MAX = 1024;
 const USER_LENGTH_MAX = 255;
 const ITEMS_MAX = 100;
@@ -4767,7 +4767,7 @@ function checkUpsertion({ iterations, salt, saltedPassword }) {
 	if (iterations > 16384) throw new RequestError("UNACCEPTABLE_CREDENTIAL", `Too many iterations: give at most ${SCRAM_ITERATIONS_MAX}.`);
 	for (const [name, { length }] of [["salt", salt], ["salted password", saltedPassword]]) if (length === 0 || length > SECRET_BYTES_MAX) throw new RequestError("UNACCEPTABLE_CREDENTIAL", `The ${name} has ${length} bytes: give 1 to ${SECRET_BYTES_MAX}.`);
 }
-// packages/controller/src/stops/may-stop.ts
+// packages/cluster/controller/src/stops/may-stop.ts
 const ANSWER_TIMEOUT_MS = 5e3;
 async function answerMayStop(controller, quorum, request) {
 	if (!controller.writer.leading) throw controller.writer.notController();
@@ -4799,7 +4799,7 @@ function unanswered(leaderId, cause) {
 	const message = `The active controller ${leaderId} runs an older version, which does not know this request. Upgrade all controllers first.`;
 	return new RequestError("UNSUPPORTED_VERSION", message, { cause });
 }
-// packages/controller/src/services.ts
+// packages/cluster/controller/src/services.ts
 function controllerHandlers(ports, controller, quorum) {
 	const decided = (method, decide, causeOf) => unaryHandler(method, (request) => controller.submit((image, context) => decide(image, request, context), causeOf?.(request)));
 	const requested = (what) => ({ text: `a client requested ${what}` });
@@ -4884,7 +4884,7 @@ function describeQuorum(controller, quorum) {
 		nodeId: controller.controllerId
 	};
 }
-// packages/controller/src/topic-metrics.ts
+// packages/cluster/controller/src/topic-metrics.ts
 function* topicSamples(image) {
 	const unfenced = [...image.brokers.values()].filter(({ fenced }) => !fenced);
 	yield gauge("kafka_brokers", "Brokers that clients can use", unfenced.length);
@@ -4905,7 +4905,7 @@ function* topicSamples(image) {
 		yield gauge(`${prefix}_under_replicated_partition`, "1 if the ISR lacks a replica", isUnder, labels);
 	}
 }
-// packages/controller/src/controller.ts
+// packages/cluster/controller/src/controller.ts
 const CLOSE_GRACE_MS = 500;
 async function start(ports, config) {
 	const times = controllerTimes(config);

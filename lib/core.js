@@ -13,7 +13,7 @@ import { pino, stdTimeFunctions } from "pino";
 import { CallCredentials, ChannelCredentials, Client, Metadata, Server, ServerCredentials, ServerInterceptingCall, connectivityState, credentials, logVerbosity, setLogVerbosity, status } from "@grpc/grpc-js";
 import protobuf from "protobufjs/minimal.js";
 import { tracingChannel } from "node:diagnostics_channel";
-// packages/host/src/exposition.ts
+// packages/foundation/host/src/exposition.ts
 const SERIES_MAX = 2e5;
 const SERIES_PER_TURN = 2e3;
 async function expose(sources) {
@@ -69,7 +69,7 @@ function sharedExposition(sources) {
 		return running;
 	};
 }
-// packages/host/src/disk-errors.ts
+// packages/foundation/host/src/disk-errors.ts
 const CODES = {
 	ENOENT: "ENOENT",
 	EEXIST: "EEXIST",
@@ -93,7 +93,7 @@ function codeOf$4(error) {
 	if (!(error instanceof Error)) return "EOTHER";
 	return ("code" in error && typeof error.code === "string" ? CODES[error.code] : void 0) ?? (error.cause === void 0 ? "EOTHER" : codeOf$4(error.cause));
 }
-// packages/host/src/log-output.ts
+// packages/foundation/host/src/log-output.ts
 const NEWLINE = 10;
 const BUSY_MS_MAX = 100;
 const BUSY_STEP_MS = 5;
@@ -148,11 +148,11 @@ var LogOutput = class {
 function isSystemError(error) {
 	return error instanceof Error && "syscall" in error;
 }
-// packages/host/src/native-checksum.ts
+// packages/foundation/host/src/native-checksum.ts
 const nativeChecksum = { crc32c: (bytes, previous) => crc32c(bytes, previous) };
 const CHECK = nativeChecksum.crc32c(utf8Encode("123456789"));
 assert(CHECK === 3808858755, "the native checksum is CRC-32C", { found: CHECK });
-// packages/host/src/tls/subject-name.ts
+// packages/foundation/host/src/tls/subject-name.ts
 const KEYWORDS = /* @__PURE__ */ new Map([
 	["2.5.4.3", "CN"],
 	["2.5.4.6", "C"],
@@ -237,7 +237,7 @@ function escaped(text) {
 	const inner = text.replace(/[,=+<>#;"\\]/g, "\\$&").replaceAll("\0", "\\00");
 	return inner.replace(/[ \r]+/g, (blanks, at) => at === 0 || at + blanks.length === inner.length ? blanks.replace(/./gs, "\\$&") : blanks);
 }
-// packages/host/src/tls/tls-dialer.ts
+// packages/foundation/host/src/tls/tls-dialer.ts
 const ADVICE = [
 	[/ALTNAME/, "connect by a name that the certificate has, or issue it for this one"],
 	[/SELF_SIGNED|UNABLE_TO_(GET|VERIFY)|SIGNATURE_FAILURE/, "add the server's authority to the trusted certificates"],
@@ -301,7 +301,7 @@ function tlsRefusal(socket, error) {
 function tlsErrorText({ message }) {
 	return /:error:[\dA-F]+:[^:]*:[^:]*:([^:]+)/.exec(message)?.[1] ?? message.replace(/; if the root CA.*/s, "");
 }
-// packages/host/src/tls/tls-acceptor.ts
+// packages/foundation/host/src/tls/tls-acceptor.ts
 const HANDSHAKE_RECORD = 22;
 const SECURE_OPTIONS = constants$1.SSL_OP_NO_TICKET | constants$1.SSL_OP_NO_RENEGOTIATION;
 var TlsAcceptor = class {
@@ -468,7 +468,7 @@ function peerOf(socket) {
 	const raw = Reflect.get(socket, "_parent");
 	return (raw instanceof Socket ? raw : socket).remoteAddress ?? "unknown";
 }
-// packages/host/src/node-byte-streams.ts
+// packages/foundation/host/src/node-byte-streams.ts
 const HIGH_WATER_BYTES = 1048576;
 const SOCKET_OPTIONS = {
 	noDelay: true,
@@ -635,7 +635,7 @@ function bind$1(server, address, to) {
 		});
 	});
 }
-// packages/host/src/node-compression.ts
+// packages/foundation/host/src/node-compression.ts
 function zstdMissing() {
 	if (typeof zlib.zstdCompress === "function") return void 0;
 	return `zstd needs Node 22.15 or newer, and this is ${process.versions.node}`;
@@ -714,7 +714,7 @@ function malformed(codec, error, bytesMax) {
 	if (error.code === "ERR_BUFFER_TOO_LARGE") return new ExpansionError(bytesMax);
 	return new MalformedBytesError(`${codec} cannot be decompressed: ${error.message}`, { cause: error });
 }
-// packages/host/src/node-crypto.ts
+// packages/foundation/host/src/node-crypto.ts
 const HASH_BYTES = {
 	"sha-256": 32,
 	"sha-512": 64
@@ -726,14 +726,14 @@ const nodeCrypto = {
 	pbkdf2: async (hash, { password, salt, iterations }) => new Uint8Array(await derive(password, salt, iterations, HASH_BYTES[hash], hash)),
 	equal: (left, right) => left.length === right.length && timingSafeEqual(left, right)
 };
-// packages/host/src/disk-space.ts
+// packages/foundation/host/src/disk-space.ts
 function diskSpace({ bavail, blocks, bsize, frsize = bsize }) {
 	return {
 		freeBytes: bavail * frsize,
 		totalBytes: blocks * frsize
 	};
 }
-// packages/host/src/node-random.ts
+// packages/foundation/host/src/node-random.ts
 const POOL_BYTES = 4096;
 var NodeRandom = class {
 	#pool = /* @__PURE__ */ new DataView(/* @__PURE__ */ new ArrayBuffer(POOL_BYTES));
@@ -751,7 +751,7 @@ var NodeRandom = class {
 		return randomFillSync(new Uint8Array(count));
 	}
 };
-// packages/host/src/node-timers.ts
+// packages/foundation/host/src/node-timers.ts
 var NodeTimers = class {
 	#clock;
 	#turn = [];
@@ -782,7 +782,7 @@ var NodeTimers = class {
 		setImmediate(() => setImmediate(run));
 	}
 };
-// packages/host/src/human-line.ts
+// packages/foundation/host/src/human-line.ts
 const LEVEL_WIDTH = 5;
 const ONE_WORD = /^[^\s"]+$/;
 function humanLine(json) {
@@ -800,7 +800,7 @@ function stackOf(err) {
 	if (typeof err !== "object" || err === null || !("stack" in err)) return "";
 	return `${printableLines(String(err.stack)).replace(/^/gm, "  ")}\n`;
 }
-// packages/host/src/pino-logger.ts
+// packages/foundation/host/src/pino-logger.ts
 function pinoLogger(options = {}) {
 	const fileDescriptor = options.fileDescriptor ?? 2;
 	const { level = "info" } = options;
@@ -860,16 +860,16 @@ var PinoLogger = class PinoLogger {
 		this.#pino[level](fields, event);
 	}
 };
-// packages/host/src/system-clock.ts
+// packages/foundation/host/src/system-clock.ts
 const systemClock = {
 	nowMs: () => performance.now(),
 	wallMs: () => Date.now()
 };
-// packages/host/src/tls/key-store-error.ts
+// packages/foundation/host/src/tls/key-store-error.ts
 var KeyStoreError = class extends Error {
 	name = "KeyStoreError";
 };
-// packages/host/src/tls/pkcs12.ts
+// packages/foundation/host/src/tls/pkcs12.ts
 async function readPkcs12(bytes, password) {
 	const { asn1, pkcs12, pki } = (await import("node-forge")).default;
 	const { certBag, keyBag, pkcs8ShroudedKeyBag } = pki.oids;
@@ -892,7 +892,7 @@ function problemOf(failure, password) {
 	if (/[^ -~]/.test(password)) return "the password of a PKCS12 store must be ASCII, as in Java";
 	return /password/i.test(failure) ? "its password is missing or wrong" : `it is not a whole PKCS12 store (${failure})`;
 }
-// packages/host/src/tls/key-store.ts
+// packages/foundation/host/src/tls/key-store.ts
 const STORE_BYTES_MAX = 1048576;
 const JAVA_MAGICS = ["feedfeed", "cececece"];
 const DER_SEQUENCE = 48;
@@ -957,7 +957,7 @@ function readPem(text, passphrase) {
 		certificates
 	};
 }
-// packages/rpc/src/close-reason.ts
+// packages/foundation/host/src/grpc/close-reason.ts
 const CLOSE_CODE = "moldau-close";
 const CLOSE_MESSAGE = "moldau-close-message";
 const ERROR_CODE = "moldau-error";
@@ -1078,7 +1078,7 @@ function decodeText(text) {
 		return text;
 	}
 }
-// packages/rpc/src/call-credentials.ts
+// packages/foundation/host/src/grpc/call-credentials.ts
 const AUTHORIZATION_HEADER = "authorization";
 function callCredentials(authorization) {
 	return CallCredentials.createFromMetadataGenerator((_, done) => {
@@ -1092,7 +1092,7 @@ async function metadataOf(authorization) {
 	metadata.set(AUTHORIZATION_HEADER, value);
 	return metadata;
 }
-// packages/rpc/src/message-bytes.ts
+// packages/foundation/host/src/grpc/message-bytes.ts
 const CLOSE_MARK = 0;
 const FRAME_PREFIX_BYTES = 5;
 function asBuffer(bytes) {
@@ -1131,7 +1131,7 @@ function decodeClose(bytes) {
 		};
 	}
 }
-// packages/rpc/src/send-buffer.ts
+// packages/foundation/host/src/grpc/send-buffer.ts
 const SEND_MARK_BYTES = 2097152;
 var SendBuffer = class {
 	#writer;
@@ -1162,7 +1162,7 @@ var SendBuffer = class {
 		this.#onReady();
 	}
 };
-// packages/rpc/src/client-stream.ts
+// packages/foundation/host/src/grpc/client-stream.ts
 const CLOSE_MS_MAX = 2e3;
 var ClientStream = class {
 	#call;
@@ -1245,7 +1245,7 @@ var ClientStream = class {
 		this.#events.onClose(this.#closing ?? reason);
 	}
 };
-// packages/rpc/src/dial-credentials.ts
+// packages/foundation/host/src/grpc/dial-credentials.ts
 const PLAIN = credentials.createInsecure();
 var DialCredentials = class extends ChannelCredentials {
 	#host;
@@ -1296,7 +1296,7 @@ function handshake(socket) {
 		socket.once("close", () => reject(carried(lost)));
 	});
 }
-// packages/rpc/src/grpc-options.ts
+// packages/foundation/host/src/grpc/grpc-options.ts
 const MESSAGE_BYTES_MAX$1 = 41943040;
 const FLOW_CONTROL_WINDOW_BYTES = 8388608;
 const STREAMS_PER_CONNECTION_MAX = 256;
@@ -1334,7 +1334,7 @@ function widen(session) {
 	});
 	session.setLocalWindowSize(FLOW_CONTROL_WINDOW_BYTES);
 }
-// packages/rpc/src/grpc-channel.ts
+// packages/foundation/host/src/grpc/grpc-channel.ts
 const CLIENT_ID_HEADER = "moldau-client-id";
 const DIAL_MS_MAX = 5e3;
 const CANCELLED$1 = {
@@ -1455,13 +1455,13 @@ function settleAnswer(method, answer, resolve, reject) {
 		}));
 	}
 }
-// packages/rpc/src/stop-for-bug.ts
+// packages/foundation/host/src/grpc/stop-for-bug.ts
 function stopForBug(bug) {
 	setImmediate(() => {
 		throw bug;
 	});
 }
-// packages/rpc/src/admission.ts
+// packages/foundation/host/src/grpc/admission.ts
 var Admission = class {
 	#options;
 	#logger;
@@ -1550,7 +1550,7 @@ var Admission = class {
 		};
 	}
 };
-// packages/rpc/src/server-stream.ts
+// packages/foundation/host/src/grpc/server-stream.ts
 const CALLER_GONE = {
 	code: "broken",
 	message: "the caller is gone"
@@ -1587,7 +1587,14 @@ var ServerStream = class {
 	}
 	send(message) {
 		if (this.#closed) return false;
-		this.#buffer.send(this.#method.response.encode(message));
+		let bytes;
+		try {
+			bytes = encodeAnswer(this.#method.path, this.#method.response, message);
+		} catch (error) {
+			this.#fail(error);
+			return false;
+		}
+		this.#buffer.send(bytes);
 		return this.#buffer.ready;
 	}
 	ready() {
@@ -1658,7 +1665,7 @@ var ServerStream = class {
 		});
 	}
 };
-// packages/rpc/src/grpc-listener.ts
+// packages/foundation/host/src/grpc/grpc-listener.ts
 const REFUSALS_TOLD_MS = 1e4;
 setLogVerbosity(logVerbosity.NONE);
 var GrpcListener = class GrpcListener {
@@ -1761,7 +1768,8 @@ var Service = class {
 			return;
 		}
 		try {
-			answer(null, asBuffer(encodeAnswer(method, await handle(request, this.#context(call, gone.signal)))));
+			const response = await handle(request, this.#context(call, gone.signal));
+			answer(null, asBuffer(encodeAnswer(method.path, method.response, response)));
 		} catch (error) {
 			if (error instanceof RequestError) {
 				answer(requestErrorStatus(error));
@@ -1826,7 +1834,7 @@ function http2ServersOf(server, logger) {
 	logger.warn("flow-control windows stay at 64 KiB and connections are unlimited: this version of grpc-js hides its servers");
 	return [];
 }
-// packages/rpc/src/probe.ts
+// packages/foundation/host/src/grpc/probe.ts
 function probeAddress(address, timeoutMs) {
 	return new Promise((resolve) => {
 		const socket = connect(parseAddress(dialAddress(address)));
@@ -1840,7 +1848,7 @@ function probeAddress(address, timeoutMs) {
 		socket.once("error", (error) => settle(error.code === "ECONNREFUSED" ? "refused" : "silent"));
 	});
 }
-// packages/rpc/src/grpc-rpc.ts
+// packages/foundation/host/src/grpc/grpc-rpc.ts
 var GrpcRpc = class {
 	#clock;
 	#logger;
@@ -1877,7 +1885,7 @@ var GrpcRpc = class {
 		return probeAddress(address, options.timeoutMs);
 	}
 };
-// packages/proto/src/message-writer.ts
+// packages/foundation/proto/src/message-writer.ts
 const SPLICE_BYTES_MIN = 4096;
 var MessageWriter = class extends protobuf.BufferWriter {
 	#splices = [];
@@ -1934,7 +1942,7 @@ var MessageWriter = class extends protobuf.BufferWriter {
 function varintBytes(value) {
 	return Math.ceil((32 - Math.clz32(value)) / 7);
 }
-// packages/proto/src/codec.ts
+// packages/foundation/proto/src/codec.ts
 const NESTED_MAX = 1e5;
 const BYTES_PER_NESTED = 16;
 var WireReader$1 = class extends protobuf.Reader {
@@ -2001,7 +2009,7 @@ function readMapEntry(reader, into) {
 	}
 	into.set(key, value);
 }
-// packages/proto/src/int64.ts
+// packages/foundation/proto/src/int64.ts
 protobuf.util.Long = void 0;
 protobuf.configure();
 function int64Read(reader) {
@@ -2013,7 +2021,7 @@ function int64Write(writer, value) {
 	assert(Number.isSafeInteger(value), "the value of a 64-bit field must be a safe integer", { value });
 	writer.int64(value);
 }
-// packages/proto/src/enum-codec.ts
+// packages/foundation/proto/src/enum-codec.ts
 function enumCodec(values) {
 	const names = new Map(values);
 	const numbers = new Map(values.map(([number, name]) => [name, number]));
@@ -2024,7 +2032,7 @@ function enumCodec(values) {
 		name: (number) => names.get(number) ?? empty
 	};
 }
-// packages/proto/src/gen/metadata-v1.ts
+// packages/foundation/proto/src/gen/metadata-v1.ts
 const NO_BYTES$7 = /* @__PURE__ */ new Uint8Array(0);
 const directoryVerdictCodec = enumCodec([
 	[0, "unspecified"],
@@ -3464,7 +3472,7 @@ const RemoveScramCredentialRecord = messageCodec({
 		};
 	}
 });
-// packages/proto/src/gen/controller-v1.ts
+// packages/foundation/proto/src/gen/controller-v1.ts
 const NO_BYTES$6 = /* @__PURE__ */ new Uint8Array(0);
 const replicaFaultCodec = enumCodec([
 	[0, "unspecified"],
@@ -6815,7 +6823,7 @@ const QuorumService = {
 		response: QuorumIntroduceResponse
 	}
 };
-// packages/proto/src/gen/api-v1.ts
+// packages/foundation/proto/src/gen/api-v1.ts
 const NO_BYTES$5 = /* @__PURE__ */ new Uint8Array(0);
 const acknowledgedCodec = enumCodec([
 	[0, "unspecified"],
@@ -12554,7 +12562,7 @@ const ShareApiService = { share: {
 	request: ShareRequest,
 	response: ShareResponse
 } };
-// packages/proto/src/gen/coordination-v1.ts
+// packages/foundation/proto/src/gen/coordination-v1.ts
 const deliveryStateCodec = enumCodec([
 	[0, "unspecified"],
 	[1, "available"],
@@ -13844,7 +13852,7 @@ const TimelineService = {
 		response: ListProblemStartsResponse
 	}
 };
-// packages/proto/src/gen/mirror-v1.ts
+// packages/foundation/proto/src/gen/mirror-v1.ts
 const mirrorLinkStateCodec = enumCodec([
 	[0, "unspecified"],
 	[1, "active"],
@@ -14156,7 +14164,7 @@ const MirroredAcls = messageCodec({
 		return { acls };
 	}
 });
-// packages/proto/src/gen/replication-v1.ts
+// packages/foundation/proto/src/gen/replication-v1.ts
 const NO_BYTES$4 = /* @__PURE__ */ new Uint8Array(0);
 const streamKindCodec = enumCodec([
 	[0, "unspecified"],
@@ -14735,7 +14743,7 @@ const ReplicationService = { replicate: {
 	request: FollowerMessage,
 	response: LeaderMessage
 } };
-// packages/proto/src/kafka-acls.ts
+// packages/foundation/proto/src/kafka-acls.ts
 function aclFromKafka(acl) {
 	return {
 		resourceType: aclResourceTypeCodec.name(acl.resourceType),
@@ -14780,7 +14788,7 @@ function aclFilterToKafka(filter) {
 		permissionType: aclPermissionCodec.number(filter.permission)
 	};
 }
-// packages/client/src/errors.ts
+// packages/libraries/client/src/errors.ts
 var MoldauError = class extends Error {
 	name = "MoldauError";
 	code;
@@ -14862,7 +14870,7 @@ function errorFromCall(error, details = {}) {
 		});
 	}
 }
-// packages/client/src/partition-name.ts
+// packages/libraries/client/src/partition-name.ts
 function byTopic(partitions) {
 	const topics = /* @__PURE__ */ new Map();
 	for (const { topic, partition } of partitions) {
@@ -14878,7 +14886,7 @@ function byTopic(partitions) {
 function partitionKey({ topic, partition }) {
 	return `${topic}/${partition}`;
 }
-// packages/client/src/checks.ts
+// packages/libraries/client/src/checks.ts
 function checkObject(name, given) {
 	if (typeof given === "object" && given !== null && !Array.isArray(given)) return;
 	throw invalid$7(`${name} must be an object, not ${kindOf(given)}`);
@@ -14923,7 +14931,7 @@ function kindOf(value) {
 function invalid$7(message, details = {}) {
 	return new MoldauError("INVALID_ARGUMENT", message, details);
 }
-// packages/client/src/waiting.ts
+// packages/libraries/client/src/waiting.ts
 function aborted(signal) {
 	if (signal instanceof Ending && signal.reason !== void 0) return signal.reason;
 	return new MoldauError("ABORTED", "the signal of the caller aborted", { cause: signal.reason });
@@ -15011,7 +15019,7 @@ function backoffMs(random, failedAttempts) {
 	const doubled = BACKOFF_MS_FIRST * 2 ** Math.min(failedAttempts - 1, 16);
 	return Math.min(doubled, BACKOFF_MS_MAX$1) * (.75 + 2 * BACKOFF_JITTER * randomFraction(random));
 }
-// packages/client/src/cluster/leader-calls.ts
+// packages/libraries/client/src/cluster/leader-calls.ts
 const CALL_TIMEOUT_MS$1 = 3e3;
 async function askLeaders(source, queries, how) {
 	const { clock, timers, random } = source.ports;
@@ -15087,7 +15095,7 @@ function noLeader(metadata, { topic, partition }) {
 		partition
 	});
 }
-// packages/client/src/cluster/delete-records.ts
+// packages/libraries/client/src/cluster/delete-records.ts
 const WAIT_SHARE$1 = .8;
 async function deleteRecords$1(source, queries, options) {
 	const { metadata } = source;
@@ -15108,10 +15116,10 @@ async function deleteRecords$1(source, queries, options) {
 	});
 	return queries.map((query) => found.get(query)?.logStartOffset ?? -1);
 }
-// packages/client/src/cluster/described-metadata.ts
+// packages/libraries/client/src/cluster/described-metadata.ts
 const describedMetadata = { ...ApiService.metadata };
 const movingMetadata = { ...ApiService.metadata };
-// packages/client/src/cluster/list-offsets.ts
+// packages/libraries/client/src/cluster/list-offsets.ts
 async function listOffsets$1(source, queries, options) {
 	const { metadata } = source;
 	const readCommitted = options.isolation !== "read-uncommitted";
@@ -15137,12 +15145,12 @@ async function listOffsets$1(source, queries, options) {
 		leaderEpoch: -1
 	});
 }
-// packages/client/src/cluster/topic-name.ts
+// packages/libraries/client/src/cluster/topic-name.ts
 function checkTopicName(name) {
 	if (typeof name === "string" && name !== "") return;
 	throw new MoldauError("INVALID_ARGUMENT", `the name of a topic must be text that is not empty, not ${name === "" ? "empty" : String(name)}`);
 }
-// packages/client/src/consumer/consumer-options.ts
+// packages/libraries/client/src/consumer/consumer-options.ts
 function isOfGroup(options) {
 	return "group" in options;
 }
@@ -15166,7 +15174,7 @@ function checkRack(rack) {
 function checkStart(from) {
 	if (!(from === "earliest" || from === "latest" || typeof from === "bigint" && from >= 0n && from <= BigInt(Number.MAX_SAFE_INTEGER) || typeof from === "object" && Number.isSafeInteger(from.timestamp) && from.timestamp >= 0)) throw new MoldauError("INVALID_ARGUMENT", `a start position must be 'earliest', 'latest', an offset as bigint or {timestamp} in ms, not ${String(from)}`);
 }
-// packages/client/src/admin/acl-admin.ts
+// packages/libraries/client/src/admin/acl-admin.ts
 const FIELDS = /* @__PURE__ */ new Map([
 	["principal", void 0],
 	["operation", [
@@ -15272,7 +15280,7 @@ function checkFields(name, given) {
 		if (values?.includes(String(value)) === false) throw new MoldauError("INVALID_ARGUMENT", `${name}.${field} must be one of ${values.join(", ")}`);
 	}
 }
-// packages/client/src/transactions/transaction-errors.ts
+// packages/libraries/client/src/transactions/transaction-errors.ts
 const FENCED = "another producer with this id was started, or the transaction was open for longer than transactionTimeoutMs and was aborted: give each producer its own id, and create a new producer to continue";
 const MEANINGS$1 = {
 	PRODUCER_FENCED: FENCED,
@@ -15298,7 +15306,7 @@ function transactionError(code, transactionalId, details = {}) {
 function isFatal({ code }) {
 	return isFencing(code) || code === "TRANSACTIONAL_ID_AUTHORIZATION_FAILED";
 }
-// packages/client/src/group/group-errors.ts
+// packages/libraries/client/src/group/group-errors.ts
 const MEANINGS = {
 	FENCED_INSTANCE_ID: "another consumer with the same instanceId was started: give each consumer a different one",
 	UNKNOWN_MEMBER_ID: "this consumer is no longer a member, because it sent no heartbeat for too long: another member may read its partitions from the last commit on",
@@ -15323,7 +15331,7 @@ const MEANINGS = {
 function groupError(code, groupId, details = {}) {
 	return new MoldauError(code, `group ${groupId}: ${MEANINGS[code] ?? `the coordinator answered ${code}`}`, details);
 }
-// packages/client/src/group/group-member.ts
+// packages/libraries/client/src/group/group-member.ts
 const RETRY_MS_FIRST$1 = 50;
 const RETRY_MS_MAX$1 = 1e3;
 const NOTHING$5 = [];
@@ -15595,7 +15603,7 @@ function without$1(partitions, others) {
 	const keys = new Set(others.map(partitionKey));
 	return partitions.filter((each) => !keys.has(partitionKey(each)));
 }
-// packages/client/src/group/coordinator.ts
+// packages/libraries/client/src/group/coordinator.ts
 const ATTEMPT_TIMEOUT_MS$2 = 1e4;
 var Coordinator = class {
 	groupId;
@@ -15681,7 +15689,7 @@ var Coordinator = class {
 		if (this.#found?.grpcAddress === address) this.#found = void 0;
 	}
 };
-// packages/client/src/group/group-offsets.ts
+// packages/libraries/client/src/group/group-offsets.ts
 const OFFSETS_PER_REQUEST = 1e4;
 async function fetchCommitted(coordinator, wanted, options) {
 	if (wanted === void 0) return await fetchOnce(coordinator, void 0, options);
@@ -15709,16 +15717,16 @@ function committedOf({ topic, partition, offset, leaderEpoch, metadata }) {
 		metadata
 	};
 }
-// packages/protocol/src/definition/api.ts
+// packages/foundation/kafka-protocol/src/definition/api.ts
 function defineApi(api) {
 	return api;
 }
 function defineStruct(fields) {
 	return fields;
 }
-// packages/protocol/src/definition/field.ts
+// packages/foundation/kafka-protocol/src/definition/field.ts
 const ZERO_UUID = "AAAAAAAAAAAAAAAAAAAAAA";
-// packages/protocol/src/definitions/00-produce.ts
+// packages/foundation/kafka-protocol/src/definitions/00-produce.ts
 const produce = defineApi({
 	key: 0,
 	name: "Produce",
@@ -15854,7 +15862,7 @@ const produce = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/01-fetch.ts
+// packages/foundation/kafka-protocol/src/definitions/01-fetch.ts
 const fetch = defineApi({
 	key: 1,
 	name: "Fetch",
@@ -16128,7 +16136,7 @@ const fetch = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/02-list-offsets.ts
+// packages/foundation/kafka-protocol/src/definitions/02-list-offsets.ts
 const listOffsets = defineApi({
 	key: 2,
 	name: "ListOffsets",
@@ -16206,7 +16214,7 @@ const listOffsets = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/03-metadata.ts
+// packages/foundation/kafka-protocol/src/definitions/03-metadata.ts
 const metadata = defineApi({
 	key: 3,
 	name: "Metadata",
@@ -16348,7 +16356,7 @@ const metadata = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/08-offset-commit.ts
+// packages/foundation/kafka-protocol/src/definitions/08-offset-commit.ts
 const offsetCommit = defineApi({
 	key: 8,
 	name: "OffsetCommit",
@@ -16442,7 +16450,7 @@ const offsetCommit = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/09-offset-fetch.ts
+// packages/foundation/kafka-protocol/src/definitions/09-offset-fetch.ts
 const offsetFetch = defineApi({
 	key: 9,
 	name: "OffsetFetch",
@@ -16600,7 +16608,7 @@ const offsetFetch = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/10-find-coordinator.ts
+// packages/foundation/kafka-protocol/src/definitions/10-find-coordinator.ts
 const findCoordinator = defineApi({
 	key: 10,
 	name: "FindCoordinator",
@@ -16677,7 +16685,7 @@ const findCoordinator = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/11-join-group.ts
+// packages/foundation/kafka-protocol/src/definitions/11-join-group.ts
 const joinGroup = defineApi({
 	key: 11,
 	name: "JoinGroup",
@@ -16761,7 +16769,7 @@ const joinGroup = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/12-heartbeat.ts
+// packages/foundation/kafka-protocol/src/definitions/12-heartbeat.ts
 const heartbeat = defineApi({
 	key: 12,
 	name: "Heartbeat",
@@ -16788,7 +16796,7 @@ const heartbeat = defineApi({
 		errorCode: { type: "int16" }
 	}
 });
-// packages/protocol/src/definitions/13-leave-group.ts
+// packages/foundation/kafka-protocol/src/definitions/13-leave-group.ts
 const leaveGroup = defineApi({
 	key: 13,
 	name: "LeaveGroup",
@@ -16845,7 +16853,7 @@ const leaveGroup = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/14-sync-group.ts
+// packages/foundation/kafka-protocol/src/definitions/14-sync-group.ts
 const syncGroup = defineApi({
 	key: 14,
 	name: "SyncGroup",
@@ -16908,7 +16916,7 @@ const syncGroup = defineApi({
 		assignment: { type: "bytes" }
 	}
 });
-// packages/protocol/src/definitions/15-describe-groups.ts
+// packages/foundation/kafka-protocol/src/definitions/15-describe-groups.ts
 const describeGroups$1 = defineApi({
 	key: 15,
 	name: "DescribeGroups",
@@ -16973,7 +16981,7 @@ const describeGroups$1 = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/16-list-groups.ts
+// packages/foundation/kafka-protocol/src/definitions/16-list-groups.ts
 const listGroups$1 = defineApi({
 	key: 16,
 	name: "ListGroups",
@@ -17020,7 +17028,7 @@ const listGroups$1 = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/17-sasl-handshake.ts
+// packages/foundation/kafka-protocol/src/definitions/17-sasl-handshake.ts
 const saslHandshake = defineApi({
 	key: 17,
 	name: "SaslHandshake",
@@ -17035,7 +17043,7 @@ const saslHandshake = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/18-api-versions.ts
+// packages/foundation/kafka-protocol/src/definitions/18-api-versions.ts
 const apiVersions = defineApi({
 	key: 18,
 	name: "ApiVersions",
@@ -17121,7 +17129,7 @@ const apiVersions = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/19-create-topics.ts
+// packages/foundation/kafka-protocol/src/definitions/19-create-topics.ts
 const createTopics = defineApi({
 	key: 19,
 	name: "CreateTopics",
@@ -17228,7 +17236,7 @@ const createTopics = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/20-delete-topics.ts
+// packages/foundation/kafka-protocol/src/definitions/20-delete-topics.ts
 const deleteTopics = defineApi({
 	key: 20,
 	name: "DeleteTopics",
@@ -17289,7 +17297,7 @@ const deleteTopics = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/21-delete-records.ts
+// packages/foundation/kafka-protocol/src/definitions/21-delete-records.ts
 const deleteRecords = defineApi({
 	key: 21,
 	name: "DeleteRecords",
@@ -17332,7 +17340,7 @@ const deleteRecords = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/22-init-producer-id.ts
+// packages/foundation/kafka-protocol/src/definitions/22-init-producer-id.ts
 const initProducerId = defineApi({
 	key: 22,
 	name: "InitProducerId",
@@ -17365,7 +17373,7 @@ const initProducerId = defineApi({
 		producerEpoch: { type: "int16" }
 	}
 });
-// packages/protocol/src/definitions/23-offset-for-leader-epoch.ts
+// packages/foundation/kafka-protocol/src/definitions/23-offset-for-leader-epoch.ts
 const offsetForLeaderEpoch = defineApi({
 	key: 23,
 	name: "OffsetForLeaderEpoch",
@@ -17424,7 +17432,7 @@ const offsetForLeaderEpoch = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/24-add-partitions-to-txn.ts
+// packages/foundation/kafka-protocol/src/definitions/24-add-partitions-to-txn.ts
 const TOPIC = defineStruct({
 	name: { type: "string" },
 	partitions: {
@@ -17519,7 +17527,7 @@ const addPartitionsToTxn = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/25-add-offsets-to-txn.ts
+// packages/foundation/kafka-protocol/src/definitions/25-add-offsets-to-txn.ts
 const addOffsetsToTxn = defineApi({
 	key: 25,
 	name: "AddOffsetsToTxn",
@@ -17539,7 +17547,7 @@ const addOffsetsToTxn = defineApi({
 		errorCode: { type: "int16" }
 	}
 });
-// packages/protocol/src/definitions/26-end-txn.ts
+// packages/foundation/kafka-protocol/src/definitions/26-end-txn.ts
 const endTxn = defineApi({
 	key: 26,
 	name: "EndTxn",
@@ -17571,7 +17579,7 @@ const endTxn = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/27-write-txn-markers.ts
+// packages/foundation/kafka-protocol/src/definitions/27-write-txn-markers.ts
 const writeTxnMarkers = defineApi({
 	key: 27,
 	name: "WriteTxnMarkers",
@@ -17622,7 +17630,7 @@ const writeTxnMarkers = defineApi({
 		}
 	} }
 });
-// packages/protocol/src/definitions/28-txn-offset-commit.ts
+// packages/foundation/kafka-protocol/src/definitions/28-txn-offset-commit.ts
 const txnOffsetCommit = defineApi({
 	key: 28,
 	name: "TxnOffsetCommit",
@@ -17713,7 +17721,7 @@ const txnOffsetCommit = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/29-describe-acls.ts
+// packages/foundation/kafka-protocol/src/definitions/29-describe-acls.ts
 const describeAcls = defineApi({
 	key: 29,
 	name: "DescribeAcls",
@@ -17773,7 +17781,7 @@ const describeAcls = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/30-create-acls.ts
+// packages/foundation/kafka-protocol/src/definitions/30-create-acls.ts
 const createAcls = defineApi({
 	key: 30,
 	name: "CreateAcls",
@@ -17812,7 +17820,7 @@ const createAcls = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/31-delete-acls.ts
+// packages/foundation/kafka-protocol/src/definitions/31-delete-acls.ts
 const deleteAcls = defineApi({
 	key: 31,
 	name: "DeleteAcls",
@@ -17881,7 +17889,7 @@ const deleteAcls = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/32-describe-configs.ts
+// packages/foundation/kafka-protocol/src/definitions/32-describe-configs.ts
 const describeConfigs = defineApi({
 	key: 32,
 	name: "DescribeConfigs",
@@ -17971,7 +17979,7 @@ const describeConfigs = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/33-alter-configs.ts
+// packages/foundation/kafka-protocol/src/definitions/33-alter-configs.ts
 const alterConfigs$1 = defineApi({
 	key: 33,
 	name: "AlterConfigs",
@@ -18017,7 +18025,7 @@ const alterConfigs$1 = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/34-alter-replica-log-dirs.ts
+// packages/foundation/kafka-protocol/src/definitions/34-alter-replica-log-dirs.ts
 const alterReplicaLogDirs = defineApi({
 	key: 34,
 	name: "AlterReplicaLogDirs",
@@ -18059,7 +18067,7 @@ const alterReplicaLogDirs = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/35-describe-log-dirs.ts
+// packages/foundation/kafka-protocol/src/definitions/35-describe-log-dirs.ts
 const describeLogDirs = defineApi({
 	key: 35,
 	name: "DescribeLogDirs",
@@ -18128,7 +18136,7 @@ const describeLogDirs = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/36-sasl-authenticate.ts
+// packages/foundation/kafka-protocol/src/definitions/36-sasl-authenticate.ts
 const saslAuthenticate = defineApi({
 	key: 36,
 	name: "SaslAuthenticate",
@@ -18151,7 +18159,7 @@ const saslAuthenticate = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/37-create-partitions.ts
+// packages/foundation/kafka-protocol/src/definitions/37-create-partitions.ts
 const createPartitions = defineApi({
 	key: 37,
 	name: "CreatePartitions",
@@ -18195,7 +18203,7 @@ const createPartitions = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/38-create-delegation-token.ts
+// packages/foundation/kafka-protocol/src/definitions/38-create-delegation-token.ts
 const createDelegationToken = defineApi({
 	key: 38,
 	name: "CreateDelegationToken",
@@ -18248,7 +18256,7 @@ const createDelegationToken = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/39-renew-delegation-token.ts
+// packages/foundation/kafka-protocol/src/definitions/39-renew-delegation-token.ts
 const renewDelegationToken = defineApi({
 	key: 39,
 	name: "RenewDelegationToken",
@@ -18267,7 +18275,7 @@ const renewDelegationToken = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/40-expire-delegation-token.ts
+// packages/foundation/kafka-protocol/src/definitions/40-expire-delegation-token.ts
 const expireDelegationToken = defineApi({
 	key: 40,
 	name: "ExpireDelegationToken",
@@ -18286,7 +18294,7 @@ const expireDelegationToken = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/41-describe-delegation-token.ts
+// packages/foundation/kafka-protocol/src/definitions/41-describe-delegation-token.ts
 const describeDelegationToken = defineApi({
 	key: 41,
 	name: "DescribeDelegationToken",
@@ -18337,7 +18345,7 @@ const describeDelegationToken = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/42-delete-groups.ts
+// packages/foundation/kafka-protocol/src/definitions/42-delete-groups.ts
 const deleteGroups = defineApi({
 	key: 42,
 	name: "DeleteGroups",
@@ -18368,7 +18376,7 @@ const deleteGroups = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/43-elect-leaders.ts
+// packages/foundation/kafka-protocol/src/definitions/43-elect-leaders.ts
 const electLeaders = defineApi({
 	key: 43,
 	name: "ElectLeaders",
@@ -18426,7 +18434,7 @@ const electLeaders = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/44-incremental-alter-configs.ts
+// packages/foundation/kafka-protocol/src/definitions/44-incremental-alter-configs.ts
 const incrementalAlterConfigs = defineApi({
 	key: 44,
 	name: "IncrementalAlterConfigs",
@@ -18473,7 +18481,7 @@ const incrementalAlterConfigs = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/45-alter-partition-reassignments.ts
+// packages/foundation/kafka-protocol/src/definitions/45-alter-partition-reassignments.ts
 const alterPartitionReassignments = defineApi({
 	key: 45,
 	name: "AlterPartitionReassignments",
@@ -18545,7 +18553,7 @@ const alterPartitionReassignments = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/46-list-partition-reassignments.ts
+// packages/foundation/kafka-protocol/src/definitions/46-list-partition-reassignments.ts
 const listPartitionReassignments = defineApi({
 	key: 46,
 	name: "ListPartitionReassignments",
@@ -18606,7 +18614,7 @@ const listPartitionReassignments = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/47-offset-delete.ts
+// packages/foundation/kafka-protocol/src/definitions/47-offset-delete.ts
 const offsetDelete = defineApi({
 	key: 47,
 	name: "OffsetDelete",
@@ -18646,7 +18654,7 @@ const offsetDelete = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/48-describe-client-quotas.ts
+// packages/foundation/kafka-protocol/src/definitions/48-describe-client-quotas.ts
 const describeClientQuotas = defineApi({
 	key: 48,
 	name: "DescribeClientQuotas",
@@ -18702,7 +18710,7 @@ const describeClientQuotas = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/49-alter-client-quotas.ts
+// packages/foundation/kafka-protocol/src/definitions/49-alter-client-quotas.ts
 const alterClientQuotas = defineApi({
 	key: 49,
 	name: "AlterClientQuotas",
@@ -18762,7 +18770,7 @@ const alterClientQuotas = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/50-describe-user-scram-credentials.ts
+// packages/foundation/kafka-protocol/src/definitions/50-describe-user-scram-credentials.ts
 const describeUserScramCredentials = defineApi({
 	key: 50,
 	name: "DescribeUserScramCredentials",
@@ -18805,7 +18813,7 @@ const describeUserScramCredentials = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/51-alter-user-scram-credentials.ts
+// packages/foundation/kafka-protocol/src/definitions/51-alter-user-scram-credentials.ts
 const alterUserScramCredentials = defineApi({
 	key: 51,
 	name: "AlterUserScramCredentials",
@@ -18849,7 +18857,7 @@ const alterUserScramCredentials = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/55-describe-quorum.ts
+// packages/foundation/kafka-protocol/src/definitions/55-describe-quorum.ts
 const REPLICA_STATE = defineStruct({
 	replicaId: { type: "int32" },
 	replicaDirectoryId: {
@@ -18946,7 +18954,7 @@ const describeQuorum = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/57-update-features.ts
+// packages/foundation/kafka-protocol/src/definitions/57-update-features.ts
 const updateFeatures = defineApi({
 	key: 57,
 	name: "UpdateFeatures",
@@ -19008,7 +19016,7 @@ const updateFeatures = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/60-describe-cluster.ts
+// packages/foundation/kafka-protocol/src/definitions/60-describe-cluster.ts
 const describeCluster = defineApi({
 	key: 60,
 	name: "DescribeCluster",
@@ -19072,7 +19080,7 @@ const describeCluster = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/61-describe-producers.ts
+// packages/foundation/kafka-protocol/src/definitions/61-describe-producers.ts
 const describeProducers = defineApi({
 	key: 61,
 	name: "DescribeProducers",
@@ -19133,7 +19141,7 @@ const describeProducers = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/64-unregister-broker.ts
+// packages/foundation/kafka-protocol/src/definitions/64-unregister-broker.ts
 const unregisterBroker = defineApi({
 	key: 64,
 	name: "UnregisterBroker",
@@ -19153,7 +19161,7 @@ const unregisterBroker = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/65-describe-transactions.ts
+// packages/foundation/kafka-protocol/src/definitions/65-describe-transactions.ts
 const describeTransactions = defineApi({
 	key: 65,
 	name: "DescribeTransactions",
@@ -19192,7 +19200,7 @@ const describeTransactions = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/66-list-transactions.ts
+// packages/foundation/kafka-protocol/src/definitions/66-list-transactions.ts
 const listTransactions$1 = defineApi({
 	key: 66,
 	name: "ListTransactions",
@@ -19239,7 +19247,7 @@ const listTransactions$1 = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/68-consumer-group-heartbeat.ts
+// packages/foundation/kafka-protocol/src/definitions/68-consumer-group-heartbeat.ts
 const TOPIC_PARTITIONS = defineStruct({
 	topicId: { type: "uuid" },
 	partitions: {
@@ -19323,7 +19331,7 @@ const consumerGroupHeartbeat = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/69-consumer-group-describe.ts
+// packages/foundation/kafka-protocol/src/definitions/69-consumer-group-describe.ts
 const ASSIGNMENT$1 = defineStruct({ topicPartitions: {
 	type: "array",
 	of: {
@@ -19416,7 +19424,7 @@ const consumerGroupDescribe = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/74-list-config-resources.ts
+// packages/foundation/kafka-protocol/src/definitions/74-list-config-resources.ts
 const listConfigResources = defineApi({
 	key: 74,
 	name: "ListConfigResources",
@@ -19448,7 +19456,7 @@ const listConfigResources = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/75-describe-topic-partitions.ts
+// packages/foundation/kafka-protocol/src/definitions/75-describe-topic-partitions.ts
 const CURSOR = defineStruct({
 	topicName: { type: "string" },
 	partitionIndex: { type: "int32" }
@@ -19542,7 +19550,7 @@ const describeTopicPartitions = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/76-share-group-heartbeat.ts
+// packages/foundation/kafka-protocol/src/definitions/76-share-group-heartbeat.ts
 const shareGroupHeartbeat = defineApi({
 	key: 76,
 	name: "ShareGroupHeartbeat",
@@ -19599,7 +19607,7 @@ const shareGroupHeartbeat = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/77-share-group-describe.ts
+// packages/foundation/kafka-protocol/src/definitions/77-share-group-describe.ts
 const shareGroupDescribe = defineApi({
 	key: 77,
 	name: "ShareGroupDescribe",
@@ -19671,7 +19679,7 @@ const shareGroupDescribe = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/78-share-fetch.ts
+// packages/foundation/kafka-protocol/src/definitions/78-share-fetch.ts
 const shareFetch = defineApi({
 	key: 78,
 	name: "ShareFetch",
@@ -19808,7 +19816,7 @@ const shareFetch = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/79-share-acknowledge.ts
+// packages/foundation/kafka-protocol/src/definitions/79-share-acknowledge.ts
 const shareAcknowledge = defineApi({
 	key: 79,
 	name: "ShareAcknowledge",
@@ -19911,7 +19919,7 @@ const shareAcknowledge = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/80-add-raft-voter.ts
+// packages/foundation/kafka-protocol/src/definitions/80-add-raft-voter.ts
 const addRaftVoter = defineApi({
 	key: 80,
 	name: "AddRaftVoter",
@@ -19952,7 +19960,7 @@ const addRaftVoter = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/81-remove-raft-voter.ts
+// packages/foundation/kafka-protocol/src/definitions/81-remove-raft-voter.ts
 const removeRaftVoter = defineApi({
 	key: 81,
 	name: "RemoveRaftVoter",
@@ -19979,7 +19987,7 @@ const removeRaftVoter = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/90-describe-share-group-offsets.ts
+// packages/foundation/kafka-protocol/src/definitions/90-describe-share-group-offsets.ts
 const describeShareGroupOffsets = defineApi({
 	key: 90,
 	name: "DescribeShareGroupOffsets",
@@ -20048,7 +20056,7 @@ const describeShareGroupOffsets = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/91-alter-share-group-offsets.ts
+// packages/foundation/kafka-protocol/src/definitions/91-alter-share-group-offsets.ts
 const alterShareGroupOffsets = defineApi({
 	key: 91,
 	name: "AlterShareGroupOffsets",
@@ -20102,7 +20110,7 @@ const alterShareGroupOffsets = defineApi({
 		}
 	}
 });
-// packages/protocol/src/definitions/92-delete-share-group-offsets.ts
+// packages/foundation/kafka-protocol/src/definitions/92-delete-share-group-offsets.ts
 const deleteShareGroupOffsets = defineApi({
 	key: 92,
 	name: "DeleteShareGroupOffsets",
@@ -20141,7 +20149,7 @@ const deleteShareGroupOffsets = defineApi({
 		}
 	}
 });
-// packages/protocol/src/codec/limits.ts
+// packages/foundation/kafka-protocol/src/codec/limits.ts
 const REQUEST_LIMITS = { objectsMax: 25e4 };
 const RESPONSE_LIMITS = { objectsMax: 4e6 };
 const STRING_BYTES_MAX = 32767;
@@ -20152,7 +20160,7 @@ function cutText(text, bytesMax = STRING_BYTES_MAX) {
 	while (end > 0 && ((text[end] ?? 0) & 192) === 128) end -= 1;
 	return text.subarray(0, end);
 }
-// packages/protocol/src/definition/versions.ts
+// packages/foundation/kafka-protocol/src/definition/versions.ts
 const VERSION_MAX = 32767;
 const parsed = /* @__PURE__ */ new Map();
 function parseVersions(range) {
@@ -20184,7 +20192,7 @@ function inVersions(range, version) {
 function isFlexible(api, version) {
 	return api.flexibleFrom !== "never" && version >= api.flexibleFrom;
 }
-// packages/protocol/src/framing/foreign-opening.ts
+// packages/foundation/kafka-protocol/src/framing/foreign-opening.ts
 const OPENINGS = [
 	{
 		bytes: [22, 3],
@@ -20226,7 +20234,7 @@ const OPENINGS = [
 function foreignOpening(bytes) {
 	return OPENINGS.find((opening) => opening.bytes.every((byte, index) => bytes[index] === byte))?.name;
 }
-// packages/protocol/src/framing/frame-splitter.ts
+// packages/foundation/kafka-protocol/src/framing/frame-splitter.ts
 const SIZE_BYTES$1 = 4;
 const NO_BYTES$3 = /* @__PURE__ */ new Uint8Array(0);
 const BUFFER_GROWTH = 8;
@@ -20317,7 +20325,7 @@ var FrameSplitter = class {
 		return frame;
 	}
 };
-// packages/protocol/src/message/api-table.ts
+// packages/foundation/kafka-protocol/src/message/api-table.ts
 var ApiTable = class {
 	#apis = /* @__PURE__ */ new Map();
 	advertised;
@@ -20340,7 +20348,7 @@ function advertisedVersions({ key, versions, advertisedFrom }) {
 		maxVersion: max
 	};
 }
-// packages/protocol/src/codec/plan.ts
+// packages/foundation/kafka-protocol/src/codec/plan.ts
 const NOTHING$4 = Object.freeze([]);
 const NO_BYTES$2 = /* @__PURE__ */ new Uint8Array(0);
 function planFields(fields, wire, path) {
@@ -20388,7 +20396,7 @@ const DEFAULTS = {
 	bytes: NO_BYTES$2,
 	records: null
 };
-// packages/protocol/src/codec/decoder.ts
+// packages/foundation/kafka-protocol/src/codec/decoder.ts
 function compileDecoder(fields, wire, path) {
 	const { decode, objects } = structDecoder(fields, wire, path);
 	return (reader) => {
@@ -20579,7 +20587,7 @@ function lengthDecoder(form, { nullable, path }) {
 		return length;
 	};
 }
-// packages/protocol/src/codec/default-test.ts
+// packages/foundation/kafka-protocol/src/codec/default-test.ts
 function defaultTest(field, missing) {
 	if (field.type === "array" && missing !== null) return (value) => Array.isArray(value) && value.length === 0;
 	if (field.type === "struct" && missing !== null) {
@@ -20595,12 +20603,12 @@ function defaultTest(field, missing) {
 	if (field.type === "bytes" && missing !== null) return (value) => value instanceof Uint8Array && value.length === 0;
 	return (value) => value === missing;
 }
-// packages/protocol/src/codec/encoding.ts
+// packages/foundation/kafka-protocol/src/codec/encoding.ts
 function writeCount(writer, { flexible }, count) {
 	if (flexible) writer.unsignedVarint(count + 1);
 	else writer.int32(count);
 }
-// packages/protocol/src/codec/scalar-encoder.ts
+// packages/foundation/kafka-protocol/src/codec/scalar-encoder.ts
 function scalarEncoder(type, place) {
 	switch (type) {
 		case "bool": {
@@ -20673,7 +20681,7 @@ function bytesEncoder({ wire, nullable, path }) {
 		writer.bytes(value);
 	};
 }
-// packages/protocol/src/codec/wire-writer.ts
+// packages/foundation/kafka-protocol/src/codec/wire-writer.ts
 const PART_BYTES_MIN = 4096;
 const ZERO_UUID_BYTES = /* @__PURE__ */ new Uint8Array(16);
 var WireWriter = class extends ByteWriter {
@@ -20734,7 +20742,7 @@ var WireWriter = class extends ByteWriter {
 		return this.finish();
 	}
 };
-// packages/protocol/src/codec/encoder.ts
+// packages/foundation/kafka-protocol/src/codec/encoder.ts
 function compileEncoder(fields, wire, path) {
 	const planned = planFields(fields, wire, path);
 	const steps = planned.flatMap((field) => stepOf(field, wire) ?? []);
@@ -20850,7 +20858,7 @@ function recordsEncoder({ wire, nullable, path }) {
 function isParts(value) {
 	return Array.isArray(value) && value.every((part) => part instanceof Uint8Array);
 }
-// packages/protocol/src/codec/wire-reader.ts
+// packages/foundation/kafka-protocol/src/codec/wire-reader.ts
 const UNSIGNED_VARINT_BYTES_MAX = 5;
 var WireReader = class extends ByteReader {
 	#objectsLeft;
@@ -20920,7 +20928,7 @@ var WireReader = class extends ByteReader {
 		}
 	}
 };
-// packages/protocol/src/definitions/consumer-protocol.ts
+// packages/foundation/kafka-protocol/src/definitions/consumer-protocol.ts
 const consumerSubscription = defineStruct({
 	topics: {
 		type: "array",
@@ -20975,7 +20983,7 @@ const consumerAssignment = defineStruct({
 		default: null
 	}
 });
-// packages/protocol/src/message/compiled.ts
+// packages/foundation/kafka-protocol/src/message/compiled.ts
 const COMPILED = /* @__PURE__ */ new WeakMap();
 function compiled(api, direction, version) {
 	let kept = COMPILED.get(api);
@@ -21066,7 +21074,7 @@ function codecAt(codecs, version) {
 	assert(codec !== void 0, "the version must be one that the consumer protocol has", { version });
 	return codec;
 }
-// packages/protocol/src/message/framed.ts
+// packages/foundation/kafka-protocol/src/message/framed.ts
 const SIZE_BYTES = 4;
 function framed(write) {
 	const writer = new WireWriter();
@@ -21077,7 +21085,7 @@ function framed(write) {
 	writer.patchUint32(0, size);
 	return writer.parts();
 }
-// packages/protocol/src/message/request.ts
+// packages/foundation/kafka-protocol/src/message/request.ts
 function openRequest(frame, apis) {
 	const reader = new WireReader(frame, REQUEST_LIMITS);
 	const header = explained(reader, "request header", () => readHeader(reader));
@@ -21131,7 +21139,7 @@ function writeClientId(writer, clientId) {
 	assert(bytes.length <= CLIENT_ID_BYTES_MAX$1, "a client id must not exceed the limit", { bytes: bytes.length });
 	writer.int16(bytes.length).bytes(bytes);
 }
-// packages/protocol/src/message/response.ts
+// packages/foundation/kafka-protocol/src/message/response.ts
 const UNSUPPORTED_VERSION$1 = errorNumber("UNSUPPORTED_VERSION");
 function encodeResponse(api, header, response) {
 	const { apiVersion, correlationId } = header;
@@ -21182,7 +21190,7 @@ function hasHeaderTags(api, version) {
 function isFallback(api, body) {
 	return api.key === apiVersions.key && body[0] === 0 && body[1] === UNSUPPORTED_VERSION$1;
 }
-// packages/protocol/src/message/stored-value.ts
+// packages/foundation/kafka-protocol/src/message/stored-value.ts
 function storedValue(name, fields) {
 	const wire = {
 		version: 0,
@@ -21207,7 +21215,7 @@ function storedValue(name, fields) {
 		}
 	};
 }
-// packages/protocol/src/sasl/sasl-text.ts
+// packages/foundation/kafka-protocol/src/sasl/sasl-text.ts
 function matchMessage(bytes, pattern, what) {
 	let text;
 	try {
@@ -21226,7 +21234,7 @@ function unescapeName(text) {
 	if (/=(?!2C|3D)/.test(text)) throw new MalformedBytesError("a name contains \"=\", which must be written as \"=3D\"");
 	return text.replaceAll("=2C", ",").replaceAll("=3D", "=");
 }
-// packages/protocol/src/sasl/authorization.ts
+// packages/foundation/kafka-protocol/src/sasl/authorization.ts
 function encodeAuthorization(authorization) {
 	if (authorization.scheme === "bearer") return `Bearer ${authorization.token}`;
 	const user = authorization.user.replaceAll("%", "%25").replaceAll(":", "%3A");
@@ -21246,16 +21254,16 @@ function decodeAuthorization(text) {
 		password
 	};
 }
-// packages/protocol/src/sasl/bare-frame.ts
+// packages/foundation/kafka-protocol/src/sasl/bare-frame.ts
 function encodeBareFrame(message) {
 	return framed((writer) => writer.bytes(message));
 }
-// packages/protocol/src/sasl/mechanisms.ts
+// packages/foundation/kafka-protocol/src/sasl/mechanisms.ts
 const SCRAM_HASHES = {
 	"SCRAM-SHA-256": "sha-256",
 	"SCRAM-SHA-512": "sha-512"
 };
-// packages/protocol/src/sasl/oauth-bearer.ts
+// packages/foundation/kafka-protocol/src/sasl/oauth-bearer.ts
 const SEPARATOR = "";
 const MESSAGE = new RegExp(`^[ny],(?:"?a=([^,]*))?,${SEPARATOR}(.*)${SEPARATOR}${SEPARATOR}$`, "s");
 function encodeOAuthBearer(token, extensions = {}) {
@@ -21278,7 +21286,7 @@ function decodeOAuthBearer(bytes) {
 		token
 	};
 }
-// packages/protocol/src/sasl/plain.ts
+// packages/foundation/kafka-protocol/src/sasl/plain.ts
 function encodePlain({ user, password }) {
 	return utf8Encode(`\0${user}\0${password}`);
 }
@@ -21290,7 +21298,7 @@ function decodePlain(bytes) {
 		password
 	};
 }
-// packages/protocol/src/sasl/scram.ts
+// packages/foundation/kafka-protocol/src/sasl/scram.ts
 const NO_BINDING = "biws";
 const TOKEN_EXTENSION = "tokenauth=true";
 const CLIENT_FIRST = /^([ny],(?:a=([^,]*))?,)(n=([^,\0]+),r=([!-+\--~]+)(,.*)?)$/s;
@@ -21353,7 +21361,7 @@ function sign(crypto, { hash, clientFirst, serverFirst }, { storedKey, serverKey
 function xor(left, right) {
 	return left.map((byte, index) => byte ^ (right[index] ?? 0));
 }
-// packages/client/src/group/assignor.ts
+// packages/libraries/client/src/group/assignor.ts
 function inOrder$1(members) {
 	return [...members].sort((left, right) => {
 		if (left.instanceId === "" !== (right.instanceId === "")) return left.instanceId === "" ? 1 : -1;
@@ -21366,7 +21374,7 @@ function wantedTopics(members, counts) {
 function compare(left, right) {
 	return left < right ? -1 : left > right ? 1 : 0;
 }
-// packages/client/src/group/sticky-assignment.ts
+// packages/libraries/client/src/group/sticky-assignment.ts
 function stickyAssignment(members, counts) {
 	const shares = inOrder$1(members).map(({ memberId, topics }) => ({
 		memberId,
@@ -21458,7 +21466,7 @@ function partitionsOf({ given }) {
 		partition
 	})));
 }
-// packages/client/src/group/cooperative-sticky-assignor.ts
+// packages/libraries/client/src/group/cooperative-sticky-assignor.ts
 const cooperativeStickyAssignor = {
 	name: "cooperative-sticky",
 	isCooperative: true,
@@ -21486,7 +21494,7 @@ function withoutWhatIsHeld(members, target) {
 		return held === void 0 || [...held].every((holder) => holder === memberId);
 	})]));
 }
-// packages/client/src/group/member-messages.ts
+// packages/libraries/client/src/group/member-messages.ts
 const PROTOCOL_TYPE = "consumer";
 const SUBSCRIPTION_VERSION = 3;
 const ASSIGNMENT_VERSION = 0;
@@ -21570,7 +21578,7 @@ function named$1(topics) {
 		partition
 	})));
 }
-// packages/client/src/admin/group-admin.ts
+// packages/libraries/client/src/admin/group-admin.ts
 const STATES$1 = /* @__PURE__ */ new Set([
 	"Empty",
 	"PreparingRebalance",
@@ -21740,7 +21748,7 @@ function stateOf$1(state) {
 function codeOf$3({ errorCode }) {
 	return errorCode;
 }
-// packages/client/src/admin/leader-survey.ts
+// packages/libraries/client/src/admin/leader-survey.ts
 const SURVEY_MS_MAX = 5e3;
 const CALL_TIMEOUT_MS = 3e3;
 const OFFSETS_PER_CALL = 1e4;
@@ -21866,7 +21874,7 @@ function byLeader({ brokers, topics }, questions) {
 	}
 	return leaders;
 }
-// packages/client/src/admin/group-lags.ts
+// packages/libraries/client/src/admin/group-lags.ts
 const NO_RECORD = -2;
 async function withLags(source, found, options) {
 	const groups = found.map((group) => ({
@@ -21967,7 +21975,7 @@ async function withSeconds({ ports: { clock } }, groups, survey) {
 		partitions: group.partitions.map(timed)
 	}));
 }
-// packages/client/src/admin/many-groups.ts
+// packages/libraries/client/src/admin/many-groups.ts
 const GROUPS_PER_CALL = 500;
 const SINGLE_CALLS_MAX = 16;
 async function describeGroups(source, brokers, groupIds, options) {
@@ -22057,7 +22065,7 @@ async function describeAt(source, { brokerId, grpcAddress: address }, ids, { tim
 function byGroupId(left, right) {
 	return left.groupId < right.groupId ? -1 : 1;
 }
-// packages/client/src/admin/may-stop.ts
+// packages/libraries/client/src/admin/may-stop.ts
 const ASK_AGAIN_MS = 500;
 async function waitUntilMayStop(source, request, { timeoutMs, signal }) {
 	const { clock, timers } = source.ports;
@@ -22100,7 +22108,7 @@ async function askMayStop(source, request, options) {
 function isUnknownCall(error) {
 	return error instanceof MoldauError && error.cause instanceof RpcError && error.cause.code === "unimplemented";
 }
-// packages/client/src/admin/quota-admin.ts
+// packages/libraries/client/src/admin/quota-admin.ts
 const PARTS$1 = [
 	["user", "user"],
 	["clientId", "client-id"],
@@ -22163,7 +22171,7 @@ function partsOf$2(name, entity) {
 		}];
 	});
 }
-// packages/client/src/admin/timeline-types.ts
+// packages/libraries/client/src/admin/timeline-types.ts
 const CLUSTER_EVENT_KINDS = [
 	"leader-elected",
 	"leader-lost",
@@ -22184,7 +22192,7 @@ const CLUSTER_EVENT_KINDS = [
 	"client-throttled",
 	"replication-throttled"
 ];
-// packages/client/src/admin/timeline-admin.ts
+// packages/libraries/client/src/admin/timeline-admin.ts
 function wireSubject(filter) {
 	checkObject("filter", filter);
 	const { topic, partition, groupId, nodeId } = filter;
@@ -22248,7 +22256,7 @@ function problemsOf({ problems }) {
 function invalid$6(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/client/src/admin/transaction-admin.ts
+// packages/libraries/client/src/admin/transaction-admin.ts
 const STATES = /* @__PURE__ */ new Set([
 	"Empty",
 	"Ongoing",
@@ -22311,7 +22319,7 @@ function throwRefused$1(errorCode, transactionalId) {
 function codeOf$2({ errorCode }) {
 	return errorCode;
 }
-// packages/client/src/admin/usage-admin.ts
+// packages/libraries/client/src/admin/usage-admin.ts
 const BROKER_TIMEOUT_MS = 3e3;
 async function describeUsage(source, survey, options) {
 	const { brokers, topics: all } = await survey.metadata();
@@ -22423,12 +22431,12 @@ async function askBrokers({ connections }, brokers, method, request, { timeoutMs
 function bigintOf(offset) {
 	return offset === void 0 ? void 0 : BigInt(offset);
 }
-// packages/client/src/ports.ts
+// packages/libraries/client/src/ports.ts
 function cryptoOf({ crypto }) {
 	if (crypto !== void 0) return crypto;
 	throw new MoldauError("INVALID_ARGUMENT", "passwords need the port crypto: pass it to the client");
 }
-// packages/client/src/security/security-options.ts
+// packages/libraries/client/src/security/security-options.ts
 const MECHANISMS$1 = {
 	plain: "PLAIN",
 	"scram-sha-256": "SCRAM-SHA-256",
@@ -22523,7 +22531,7 @@ function checkType(name, given, type) {
 function invalid$5(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/client/src/admin/user-admin.ts
+// packages/libraries/client/src/admin/user-admin.ts
 const HASHES = ["sha-256", "sha-512"];
 const SALT_BYTES = 24;
 function userOf(name, found) {
@@ -22574,7 +22582,7 @@ async function passwordChange(ports, { name: user, password, mechanisms, iterati
 		}))
 	};
 }
-// packages/client/src/admin/admin.ts
+// packages/libraries/client/src/admin/admin.ts
 const TIMEOUT_MS = 3e4;
 const MADE_ONCE = new Set([
 	ApiService.createTopics,
@@ -23123,7 +23131,7 @@ function memberOf({ nodeId, directoryId, address, logEndOffset, lastContactMs })
 		lastContactMs
 	};
 }
-// packages/client/src/client-parts.ts
+// packages/libraries/client/src/client-parts.ts
 const PARTS = /* @__PURE__ */ new WeakMap();
 function registerParts(client, parts) {
 	PARTS.set(client, parts);
@@ -23131,7 +23139,7 @@ function registerParts(client, parts) {
 function partsOf$1(client) {
 	return present(PARTS.get(client), "the parts of a client");
 }
-// packages/client/src/cluster/bootstrap.ts
+// packages/libraries/client/src/cluster/bootstrap.ts
 const ADDRESS$1 = /^(?:([a-z][a-z0-9+.-]*):\/\/)?((?:\[[^\]\s/]+\]|[^:\s/]+):(\d{1,5}))\/?$/i;
 const PORT_MAX = 65535;
 const EXAMPLE = "use the address of a broker, such as '127.0.0.1:19100' or 'kafka://127.0.0.1:9092'";
@@ -23166,7 +23174,7 @@ function protocolOf(scheme) {
 function invalid$4(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/client/src/cluster/broker-calls.ts
+// packages/libraries/client/src/cluster/broker-calls.ts
 const AVOIDED_MS = 1e4;
 const TELLING_ATTEMPT_MS_MIN = 100;
 const HINTS = {
@@ -23313,7 +23321,7 @@ function isUnimplemented(error) {
 function notABroker(address, attempts) {
 	return new MoldauError("INVALID_ARGUMENT", `${address} is not a broker, though something answers there; if it is a controller: clients talk to brokers, name one of them`, { attempts });
 }
-// packages/client/src/cluster/cluster-metadata.ts
+// packages/libraries/client/src/cluster/cluster-metadata.ts
 const REFRESH_TIMEOUT_MS = 5e3;
 const FIRST_ATTEMPT_MS = 1e3;
 const MISSING_MAX = 1e3;
@@ -23537,7 +23545,7 @@ function errorOfTopic(topic) {
 	});
 	return errorFromWire(topic.errorCode, topic.message, { topic: name });
 }
-// packages/client/src/cluster/connection-log.ts
+// packages/libraries/client/src/cluster/connection-log.ts
 const LOSSES = /* @__PURE__ */ new Set([
 	"refused",
 	"broken",
@@ -23611,7 +23619,7 @@ var ConnectionLog = class {
 		});
 	}
 };
-// packages/client/src/cluster/connections.ts
+// packages/libraries/client/src/cluster/connections.ts
 var Connections = class {
 	#rpc;
 	#clientId;
@@ -23645,7 +23653,7 @@ var Connections = class {
 		this.#credentials?.close();
 	}
 };
-// packages/client/src/codec.ts
+// packages/libraries/client/src/codec.ts
 function bytes() {
 	return {
 		encode: (value) => value,
@@ -23696,7 +23704,7 @@ function fixed(sizeBytes, parts) {
 		}
 	};
 }
-// packages/client/src/group/application-commits.ts
+// packages/libraries/client/src/group/application-commits.ts
 const DECIDE_ATTEMPT_MS = 1e4;
 var ApplicationCommits = class {
 	#source;
@@ -23878,7 +23886,7 @@ var ApplicationCommits = class {
 		};
 	}
 };
-// packages/client/src/group/member-protocol.ts
+// packages/libraries/client/src/group/member-protocol.ts
 const LEAVE_TIMEOUT_MS$1 = 2e3;
 function codeOf$1({ errorCode }) {
 	return errorCode;
@@ -23886,7 +23894,7 @@ function codeOf$1({ errorCode }) {
 function errorOf(code) {
 	return code === 0 ? void 0 : errorCodeFromNumber(code);
 }
-// packages/client/src/group/classic-protocol.ts
+// packages/libraries/client/src/group/classic-protocol.ts
 const JOIN_SLACK_MS = 5e3;
 var ClassicProtocol = class {
 	member;
@@ -24086,7 +24094,7 @@ var ClassicProtocol = class {
 		}
 	}
 };
-// packages/client/src/group/committer.ts
+// packages/libraries/client/src/group/committer.ts
 const ATTEMPT_TIMEOUT_MS$1 = 1e4;
 var Committer = class {
 	#source;
@@ -24252,7 +24260,7 @@ function toWire({ reader, place, metadata }) {
 		metadata
 	};
 }
-// packages/client/src/group/consumer-member.ts
+// packages/libraries/client/src/group/consumer-member.ts
 const RETRY_MS_FIRST = 50;
 const RETRY_MS_MAX = 1e3;
 const NOTHING$3 = [];
@@ -24461,7 +24469,7 @@ function without(partitions, others) {
 	const keys = new Set(others.map(partitionKey));
 	return partitions.filter((each) => !keys.has(partitionKey(each)));
 }
-// packages/client/src/group/consumer-protocol.ts
+// packages/libraries/client/src/group/consumer-protocol.ts
 const LEAVING = -1;
 const LEAVING_FOR_A_WHILE = -2;
 const HEARTBEAT_TIMEOUT_MS$1 = 1e4;
@@ -24781,7 +24789,7 @@ function emptiedBatch(batch, checksum) {
 	seal(empty, view, checksum);
 	return empty;
 }
-// packages/records/src/record.ts
+// packages/foundation/records/src/record.ts
 const HEADER_BYTES_MIN = 2;
 const NO_HEADERS$1 = [];
 function writeRecord(writer, record) {
@@ -24852,7 +24860,7 @@ function readNullable(reader) {
 	if (length < -1) throw new MalformedBytesError(`a length is ${length}`);
 	return length === -1 ? null : reader.bytes(length);
 }
-// packages/records/src/batch-builder.ts
+// packages/foundation/records/src/batch-builder.ts
 const CAPACITY_INITIAL = 1024;
 const TIMESTAMP_END_MS = 2 ** 52 - 1;
 var BatchBuilder = class {
@@ -24925,7 +24933,7 @@ function assertWritable({ key, value, headers }) {
 function isBytesOrNull(value) {
 	return value === null || value instanceof Uint8Array;
 }
-// packages/records/src/batch-records.ts
+// packages/foundation/records/src/batch-records.ts
 function readBatchRecords(bytes, header, position = 0) {
 	if (compressionCodec(header) !== 0) throw new MalformedBytesError(`a batch is compressed with codec ${compressionCodec(header)}`);
 	return readRecords(bytes.subarray(position + 61, position + header.sizeBytes), header);
@@ -24950,7 +24958,7 @@ function readRecords(bytes, header) {
 	if (reader.remaining !== 0) throw new MalformedBytesError(`${reader.remaining} bytes follow the records of a batch`);
 	return records;
 }
-// packages/records/src/batches.ts
+// packages/foundation/records/src/batches.ts
 function splitBatches(bytes) {
 	const batches = [];
 	for (let position = 0; position < bytes.length;) {
@@ -25059,7 +25067,7 @@ function orCorrupt(read) {
 		throw new RequestError("CORRUPT_MESSAGE", `a record batch cannot be read: ${error.message}`, { cause: error });
 	}
 }
-// packages/records/src/compression/growing-bytes.ts
+// packages/foundation/records/src/compression/growing-bytes.ts
 const CAPACITY_MIN = 16384;
 const LAST_GROWTH_MAX = 16;
 const SHORT_BYTES = 32;
@@ -25111,7 +25119,7 @@ var GrowingBytes = class {
 function viewOf(bytes) {
 	return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
-// packages/records/src/compression/matches.ts
+// packages/foundation/records/src/compression/matches.ts
 function newHashTable() {
 	return /* @__PURE__ */ new Int32Array(16384);
 }
@@ -25124,13 +25132,13 @@ function matchLength(bytes, earlier, later, end) {
 	while (later + length < end && bytes[earlier + length] === bytes[later + length]) length++;
 	return length;
 }
-// packages/records/src/compression/skippable-frame.ts
+// packages/foundation/records/src/compression/skippable-frame.ts
 const MAGIC$3 = 25481893;
 function skippableFrameEnd(view, start) {
 	if (start + 8 > view.byteLength || view.getUint32(start, true) >>> 4 !== MAGIC$3) return void 0;
 	return start + 8 + view.getUint32(start + 4, true);
 }
-// packages/records/src/compression/strides.ts
+// packages/foundation/records/src/compression/strides.ts
 const STRIDE_BYTES = 16;
 const DISTANCE_MIN = 4;
 const MATCH_BYTES_MAX = 128;
@@ -25196,7 +25204,7 @@ function copyStride(source, from, target, to) {
 	target.setInt32(to + 8, source.getInt32(from + 8, true), true);
 	target.setInt32(to + 12, source.getInt32(from + 12, true), true);
 }
-// packages/records/src/compression/xxhash32.ts
+// packages/foundation/records/src/compression/xxhash32.ts
 const PRIME_1 = 2654435761;
 const PRIME_2 = 2246822519;
 const PRIME_3 = 3266489917;
@@ -25224,7 +25232,7 @@ function stripesHash(view, end) {
 function rotated(value, bits) {
 	return value << bits | value >>> 32 - bits;
 }
-// packages/records/src/compression/lz4.ts
+// packages/foundation/records/src/compression/lz4.ts
 const MAGIC$2 = 407708164;
 const VERSION$2 = 1;
 const BLOCK_CHECKSUM = 16;
@@ -25447,7 +25455,7 @@ function appendUint32(out, value) {
 		24
 	]) out.byte(value >>> shift & 255);
 }
-// packages/records/src/compression/snappy.ts
+// packages/foundation/records/src/compression/snappy.ts
 const MAGIC$1 = Uint8Array.of(130, 83, 78, 65, 80, 80, 89, 0);
 const FRAME_HEADER_BYTES = 16;
 const VERSION$1 = 1;
@@ -25614,7 +25622,7 @@ function appendCopies(out, distance, length) {
 		out.byte(distance >>> 8);
 	}
 }
-// packages/records/src/compression/zstd-frames.ts
+// packages/foundation/records/src/compression/zstd-frames.ts
 const MAGIC = 4247762216;
 const ONE_SEGMENT = 32;
 const CHECKSUM = 4;
@@ -25662,7 +25670,7 @@ function frameEnd(view, start) {
 	}
 	return position + ((flags & CHECKSUM) === 0 ? 0 : 4);
 }
-// packages/records/src/compression/compression.ts
+// packages/foundation/records/src/compression/compression.ts
 const CODECS = /* @__PURE__ */ new Map([
 	[1, "gzip"],
 	[2, "snappy"],
@@ -25757,13 +25765,13 @@ function atOnce(steps) {
 		if (step.done === true) return step.value;
 	}
 }
-// packages/records/src/compression/decompressed-records.ts
+// packages/foundation/records/src/compression/decompressed-records.ts
 async function decompressedRecords(ports, batch, header) {
 	const records = batch.subarray(61, header.sizeBytes);
 	const codec = codecOf(compressionCodec(header));
 	return codec === void 0 ? records : await decompress(ports, codec, records);
 }
-// packages/records/src/compression/recompressed-batch.ts
+// packages/foundation/records/src/compression/recompressed-batch.ts
 function withRecords(batch, records, codec, checksum) {
 	const bytes = new Uint8Array(61 + records.length);
 	bytes.set(batch.subarray(0, 61));
@@ -25771,7 +25779,7 @@ function withRecords(batch, records, codec, checksum) {
 	assignCodec(bytes, codecNumber(codec), checksum);
 	return bytes;
 }
-// packages/records/src/control-record.ts
+// packages/foundation/records/src/control-record.ts
 const VERSION = 0;
 const ABORT = 0;
 const COMMIT = 1;
@@ -25829,7 +25837,7 @@ function markerIn(bytes, header, position = 0) {
 		throw error;
 	}
 }
-// packages/records/src/producer-reset.ts
+// packages/foundation/records/src/producer-reset.ts
 const RESET_PRODUCER_ID = Number.MAX_SAFE_INTEGER;
 function producerResetBatch(baseOffset, timestampMs, checksum) {
 	const batch = markerBatch({
@@ -25848,7 +25856,7 @@ function producerResetBatch(baseOffset, timestampMs, checksum) {
 function isProducerReset(header) {
 	return header.producerId === RESET_PRODUCER_ID && isControl(header);
 }
-// packages/records/src/record-cursor.ts
+// packages/foundation/records/src/record-cursor.ts
 const VARINT_BYTES_MAX = 5;
 const VARLONG_BYTES_MAX = 10;
 var RecordCursor = class {
@@ -25939,7 +25947,7 @@ var RecordCursor = class {
 		return isNegative ? -half - 1 : half;
 	}
 };
-// packages/records/src/record-walk.ts
+// packages/foundation/records/src/record-walk.ts
 const RECORDS_PER_STEP = 1e4;
 function* walkRecords(records, header, visit, recordsPerStep = RECORDS_PER_STEP) {
 	const cursor = new RecordCursor(records);
@@ -25963,7 +25971,7 @@ function* walkRecords(records, header, visit, recordsPerStep = RECORDS_PER_STEP)
 	}
 	cursor.finish();
 }
-// packages/records/src/regular-records.ts
+// packages/foundation/records/src/regular-records.ts
 const FIELDS_PER_STEP = 5e3;
 const GROWTH_BYTES_MAX = 5;
 function* regularRecords(records, count) {
@@ -26001,12 +26009,12 @@ function* regularRecords(records, count) {
 	}
 	return writer.finish();
 }
-// packages/records/src/sequence.ts
+// packages/foundation/records/src/sequence.ts
 const SEQUENCE_MODULUS = 2 ** 31;
 function sequenceAfter(sequence, count) {
 	return (sequence + count) % SEQUENCE_MODULUS;
 }
-// packages/client/src/consumer/aborted-records.ts
+// packages/libraries/client/src/consumer/aborted-records.ts
 var AbortedRecords = class {
 	#begins;
 	#open = /* @__PURE__ */ new Set();
@@ -26029,7 +26037,7 @@ function isAbort(batch, header) {
 	const [marker] = readBatchRecords(batch, header);
 	return marker !== void 0 && decodeMarker(marker).outcome === "abort";
 }
-// packages/client/src/consumer/partition-reader.ts
+// packages/libraries/client/src/consumer/partition-reader.ts
 const DECOMPRESSED_AHEAD = 2;
 var PartitionReader = class {
 	topic;
@@ -26254,7 +26262,7 @@ function contentOf({ topic, partition }, { header, content }) {
 		});
 	}
 }
-// packages/client/src/group/assigned-readers.ts
+// packages/libraries/client/src/group/assigned-readers.ts
 async function assignedReaders(source, coordinator, partitions, options) {
 	const { metadata, ports } = source;
 	await metadata.ask([...new Set(partitions.map(({ topic }) => topic))]);
@@ -26283,7 +26291,7 @@ function nothingCommitted(groupId, { topic, partition }) {
 		partition
 	});
 }
-// packages/client/src/group/partition-changes.ts
+// packages/libraries/client/src/group/partition-changes.ts
 const LAST_COMMIT_TIMEOUT_MS = 3e3;
 const ASSIGN_ATTEMPT_TIMEOUT_MS = 1e4;
 const ASSIGN_RETRY_MS = 200;
@@ -26410,7 +26418,7 @@ var PartitionChanges = class {
 		}
 	}
 };
-// packages/client/src/group/subscribed-topics.ts
+// packages/libraries/client/src/group/subscribed-topics.ts
 const INTERNAL = /^__/;
 const LOOK_TIMEOUT_MS = 1e4;
 var SubscribedTopics = class {
@@ -26466,7 +26474,7 @@ var SubscribedTopics = class {
 		}).join("\n");
 	}
 };
-// packages/client/src/group/group-membership.ts
+// packages/libraries/client/src/group/group-membership.ts
 const COMMIT_TIMEOUT_MS = 3e4;
 const CLOSE_TIMEOUT_MS$1 = 5e3;
 var GroupMembership = class {
@@ -26745,7 +26753,7 @@ var GroupMembership = class {
 		this.#run(this.#member.tick(nowMs));
 	}
 };
-// packages/client/src/group/custom-assignor.ts
+// packages/libraries/client/src/group/custom-assignor.ts
 function asCustom(assignor) {
 	return {
 		...assignor,
@@ -26755,7 +26763,7 @@ function asCustom(assignor) {
 		}]))
 	};
 }
-// packages/client/src/group/range-assignor.ts
+// packages/libraries/client/src/group/range-assignor.ts
 const rangeAssignor = {
 	name: "range",
 	isCooperative: false,
@@ -26779,7 +26787,7 @@ function assign(members, counts) {
 	}
 	return assigned;
 }
-// packages/client/src/group/group-settings.ts
+// packages/libraries/client/src/group/group-settings.ts
 const ASSIGNORS = {
 	range: asCustom(rangeAssignor),
 	"cooperative-sticky": asCustom(cooperativeStickyAssignor)
@@ -26849,7 +26857,7 @@ function checkTime(name, timeMs, most) {
 function invalid$3(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/client/src/tracing/tracing.ts
+// packages/libraries/client/src/tracing/tracing.ts
 function tracedHandler(tracing, group, handler) {
 	if (tracing === void 0) return handler;
 	const { process } = tracing;
@@ -26858,7 +26866,7 @@ function tracedHandler(tracing, group, handler) {
 		message
 	}) : handler(message, ...more);
 }
-// packages/client/src/consumer/assign-by-hand.ts
+// packages/libraries/client/src/consumer/assign-by-hand.ts
 function checkAssignments(assignments) {
 	checkList("assignments", assignments);
 	if (assignments.length === 0) throw new MoldauError("INVALID_ARGUMENT", "assignments must not be empty");
@@ -26901,7 +26909,7 @@ async function assignByHand(metadata, assignments, options) {
 	}
 	return [...readers.values()];
 }
-// packages/client/src/consumer/awaited-fields.ts
+// packages/libraries/client/src/consumer/awaited-fields.ts
 var AwaitedFields = class {
 	#read;
 	#onReady;
@@ -26927,7 +26935,7 @@ var AwaitedFields = class {
 		this.#results.set(record, await fields);
 	}
 };
-// packages/client/src/producer/murmur2.ts
+// packages/libraries/client/src/producer/murmur2.ts
 const SEED = 2538058380;
 const MULTIPLIER = 1540483477;
 const SHIFT = 24;
@@ -26948,7 +26956,7 @@ function murmur2(bytes) {
 	hash = Math.imul(hash ^ hash >>> 13, MULTIPLIER);
 	return (hash ^ hash >>> 15) >>> 0;
 }
-// packages/client/src/consumer/record-lanes.ts
+// packages/libraries/client/src/consumer/record-lanes.ts
 var RecordLanes = class {
 	#concurrency;
 	#lanes = /* @__PURE__ */ new Map();
@@ -26989,7 +26997,7 @@ var RecordLanes = class {
 		else this.#ready.push(next);
 	}
 };
-// packages/client/src/consumer/run-options.ts
+// packages/libraries/client/src/consumer/run-options.ts
 function isExactlyOnce(options) {
 	return options.delivery === "exactly-once";
 }
@@ -27027,7 +27035,7 @@ function runSettings(handler, options) {
 function invalid$2(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/client/src/consumer/record-run.ts
+// packages/libraries/client/src/consumer/record-run.ts
 const TAKEN_MAX = 1e3;
 const TRANSACTION_MS = 100;
 const RECORDS_PER_TURN = 200;
@@ -27231,7 +27239,7 @@ var RecordRun = class {
 function isLoss(error) {
 	return error instanceof MoldauError && (error.code === "ILLEGAL_GENERATION" || error.code === "UNKNOWN_MEMBER_ID");
 }
-// packages/client/src/consumer/exactly-once.ts
+// packages/libraries/client/src/consumer/exactly-once.ts
 async function runInTransactions(parts, settings, of) {
 	const { ports } = parts;
 	let failures = 0;
@@ -27280,7 +27288,7 @@ async function runTransaction(parts, settings, of) {
 		};
 	}
 }
-// packages/client/src/consumer/fetch-stream.ts
+// packages/libraries/client/src/consumer/fetch-stream.ts
 var FetchStream = class {
 	#timers;
 	#onClose;
@@ -27361,7 +27369,7 @@ var FetchStream = class {
 		for (const events of orphans) events.onClose(reason);
 	}
 };
-// packages/client/src/consumer/fetcher.ts
+// packages/libraries/client/src/consumer/fetcher.ts
 const CORRUPT_ATTEMPTS_MAX = 3;
 const SILENCE_MS = 5e3;
 const LOOKUP_TIMEOUT_MS = 1e4;
@@ -27790,7 +27798,7 @@ function timestampOf(start) {
 	if (start === "earliest") return -2;
 	return typeof start === "object" ? start.timestamp : -1;
 }
-// packages/client/src/consumer/message-decoder.ts
+// packages/libraries/client/src/consumer/message-decoder.ts
 function decodeMessage({ key: keys, value: values, onBadRecord }, from, record, fields) {
 	if (fields instanceof MoldauError) return badMessage(onBadRecord, from, record, fields);
 	const { topic, partition } = from;
@@ -27847,7 +27855,7 @@ function badMessage(onBadRecord, { topic, partition }, { key, value, headers, of
 		}
 	}
 }
-// packages/client/src/consumer/taken-records.ts
+// packages/libraries/client/src/consumer/taken-records.ts
 var TakenRecords = class {
 	#records = [];
 	get count() {
@@ -27873,7 +27881,7 @@ var TakenRecords = class {
 		this.trim();
 	}
 };
-// packages/client/src/consumer/uncommitted-records.ts
+// packages/libraries/client/src/consumer/uncommitted-records.ts
 var UncommittedRecords = class {
 	#spans = /* @__PURE__ */ new Map();
 	#orphans = /* @__PURE__ */ new Map();
@@ -27954,7 +27962,7 @@ var UncommittedRecords = class {
 function isCovered({ start, end }, { offset }) {
 	return start === void 0 || offset >= end;
 }
-// packages/client/src/consumer/reader-set.ts
+// packages/libraries/client/src/consumer/reader-set.ts
 var ReaderSet = class {
 	uncommitted = new UncommittedRecords();
 	#fetcher;
@@ -28116,7 +28124,7 @@ var ReaderSet = class {
 		}].filter((each) => each.taken.isBusy);
 	}
 };
-// packages/client/src/consumer/consumer.ts
+// packages/libraries/client/src/consumer/consumer.ts
 const OFFSETS_TIMEOUT_MS = 3e4;
 const TOPIC_TIMEOUT_MS = 5e3;
 var Consumer = class {
@@ -28553,7 +28561,7 @@ var Consumer = class {
 		for (const reader of this.#readers.all) if (reader.failure !== void 0 && !reader.hasWaiting && !reader.isHeld) throw reader.failure;
 	}
 };
-// packages/client/src/kafka/cluster-facts.ts
+// packages/libraries/client/src/kafka/cluster-facts.ts
 const TOPICS_MAX = 2e5;
 const EXPECTED_MS = 5e3;
 const UNKNOWN_TOPIC = errorNumber("UNKNOWN_TOPIC_OR_PARTITION");
@@ -28620,7 +28628,7 @@ function idOf(name, topicId) {
 function isThere(topic) {
 	return topic !== void 0 && topic.errorCode !== UNKNOWN_TOPIC;
 }
-// packages/client/src/kafka/kafka-call.ts
+// packages/libraries/client/src/kafka/kafka-call.ts
 function kafkaCall(method, run, { waits = false } = {}) {
 	return {
 		method,
@@ -28664,7 +28672,7 @@ function byTopicName(items, nameOf) {
 		items: found
 	}));
 }
-// packages/client/src/kafka/calls/topic-calls.ts
+// packages/libraries/client/src/kafka/calls/topic-calls.ts
 const NOT_CONTROLLER = errorNumber("NOT_CONTROLLER");
 const DELETE_BY_NAME_VERSION_MAX = 5;
 const UNANSWERED = {
@@ -28814,7 +28822,7 @@ function throwNotController(outcomes) {
 function inOrder(assignments) {
 	return [...assignments].sort((left, right) => left.partition - right.partition).map(({ brokerIds }) => ({ brokerIds }));
 }
-// packages/client/src/kafka/calls/acl-calls.ts
+// packages/libraries/client/src/kafka/calls/acl-calls.ts
 const ACL_CALLS = [
 	kafkaCall(ApiService.describeAcls, async (filter, context) => {
 		const { errorCode, errorMessage, resources } = await context.ask(describeAcls, () => aclFilterToKafka(filter));
@@ -28852,7 +28860,7 @@ const ACL_CALLS = [
 		};
 	})
 ];
-// packages/client/src/kafka/calls/cluster-calls.ts
+// packages/libraries/client/src/kafka/calls/cluster-calls.ts
 const RESOURCE_TYPES = {
 	unspecified: 0,
 	topic: 2,
@@ -29062,7 +29070,7 @@ function quorumReplica(replica, addresses, wallMs) {
 		behindMs: ageOf(lastCaughtUpTimestamp)
 	};
 }
-// packages/client/src/kafka/asked-topics.ts
+// packages/libraries/client/src/kafka/asked-topics.ts
 var AskedTopics = class {
 	topics;
 	#items = /* @__PURE__ */ new Map();
@@ -29092,7 +29100,7 @@ var AskedTopics = class {
 function keyOf$2(topicId, partition) {
 	return `${topicId} ${partition}`;
 }
-// packages/client/src/kafka/calls/group-descriptions.ts
+// packages/libraries/client/src/kafka/calls/group-descriptions.ts
 const GROUP_ID_NOT_FOUND = errorNumber("GROUP_ID_NOT_FOUND");
 async function groupDescriptions(groupIds, context) {
 	const { groups } = await context.ask(describeGroups$1, () => ({ groups: groupIds }));
@@ -29161,7 +29169,7 @@ function refused(errorCode) {
 		generation: -1
 	});
 }
-// packages/client/src/kafka/calls/transaction-calls.ts
+// packages/libraries/client/src/kafka/calls/transaction-calls.ts
 const IMPLICIT_LEVEL = 2;
 const EXPLICIT_END_VERSION_MAX = 4;
 const EXPLICIT_OFFSETS_VERSION_MAX = 4;
@@ -29356,7 +29364,7 @@ async function commitOffsets({ offsets, memberId, instanceId, generation, ...req
 	});
 	return offsets.map((each) => codes.get(keyOf(each)) ?? UNKNOWN_SERVER_ERROR$1);
 }
-// packages/client/src/kafka/calls/group-calls.ts
+// packages/libraries/client/src/kafka/calls/group-calls.ts
 const ONE_COORDINATOR_VERSION_MAX = 3;
 const ONE_GROUP_OFFSETS_VERSION_MAX = 7;
 const ONE_LEAVING_VERSION_MAX = 2;
@@ -29598,7 +29606,7 @@ function offsetsOf(found) {
 function orNull(text) {
 	return text === "" ? null : text;
 }
-// packages/client/src/kafka/calls/metadata-calls.ts
+// packages/libraries/client/src/kafka/calls/metadata-calls.ts
 const LOOK_AGAIN_MS$1 = 20;
 const METADATA_CALLS = [
 	kafkaCall(ApiService.metadata, async (request, context) => infoOf(await ask(request, context))),
@@ -29770,7 +29778,7 @@ function byNumber(partitions) {
 function named(items, facts) {
 	return byTopicName(items.filter(({ topicId }) => facts.nameOf(topicId) !== void 0), ({ topicId }) => facts.nameOf(topicId) ?? "");
 }
-// packages/client/src/kafka/calls/quota-calls.ts
+// packages/libraries/client/src/kafka/calls/quota-calls.ts
 const MATCHES = [
 	"name",
 	"default",
@@ -29829,7 +29837,7 @@ function fromKafka({ entityType, entityName }) {
 function keyOf$1(entity) {
 	return entity.map(({ entityType, entityName }) => JSON.stringify([entityType, entityName])).sort().join();
 }
-// packages/client/src/kafka/calls/share-calls.ts
+// packages/libraries/client/src/kafka/calls/share-calls.ts
 const SHARE_HEARTBEAT = {
 	kind: "unary",
 	path: shareGroupHeartbeat.name,
@@ -29837,7 +29845,7 @@ const SHARE_HEARTBEAT = {
 	response: json()
 };
 const SHARE_CALLS = [kafkaCall(SHARE_HEARTBEAT, (request, context) => context.ask(shareGroupHeartbeat, () => request))];
-// packages/client/src/kafka/calls/user-calls.ts
+// packages/libraries/client/src/kafka/calls/user-calls.ts
 const MECHANISMS = [
 	"unspecified",
 	"sha-256",
@@ -29887,7 +29895,7 @@ async function alter(changes, { ask }) {
 		outcome: outcomeOf$1(result)
 	}));
 }
-// packages/client/src/kafka/kafka-login.ts
+// packages/libraries/client/src/kafka/kafka-login.ts
 const SESSION_SHARE = .8;
 const SESSION_MS_MIN = 1e3;
 const SESSION_MS_MAX = 864e5;
@@ -29907,7 +29915,7 @@ async function logIn(credentials, ask) {
 	});
 	return sessionMs > 0 ? Math.min(Math.max(sessionMs * SESSION_SHARE, SESSION_MS_MIN), SESSION_MS_MAX) : void 0;
 }
-// packages/client/src/kafka/kafka-connection.ts
+// packages/libraries/client/src/kafka/kafka-connection.ts
 const RESPONSE_BYTES_MAX = 268435456;
 const OPEN_MS_MAX = 1e4;
 const LOGIN_MS_MAX = 4e4;
@@ -30172,7 +30180,7 @@ function attempt(send, fail) {
 		fail(error);
 	}
 }
-// packages/client/src/kafka/kafka-fetch-stream.ts
+// packages/libraries/client/src/kafka/kafka-fetch-stream.ts
 const WAIT_MS$1 = 500;
 const WAIT_MS_WHEN_FULL = 50;
 const ANSWER_BYTES_MAX$1 = 16777216;
@@ -30425,7 +30433,7 @@ function lastBatch(records) {
 	for (let next = 0; next < records.length; next += batchBytesAt(records, next)) position = next;
 	return parseBatchHeader(records, position);
 }
-// packages/client/src/kafka/kafka-produce-stream.ts
+// packages/libraries/client/src/kafka/kafka-produce-stream.ts
 const REQUESTS_IN_FLIGHT_MAX = 5;
 const DIVIDED_BYTES_MIN = 131072;
 const NAMED_VERSION_MAX = 12;
@@ -30564,7 +30572,7 @@ function bySize(items, bytesMax) {
 	return groups;
 }
 const NO_MEMORY = /* @__PURE__ */ new Uint8Array(0);
-// packages/client/src/kafka/share-acknowledgements.ts
+// packages/libraries/client/src/kafka/share-acknowledgements.ts
 const TYPES = {
 	unspecified: 0,
 	accept: 1,
@@ -30587,7 +30595,7 @@ function acknowledgementBatches(acknowledgements) {
 	}
 	return batches;
 }
-// packages/client/src/kafka/kafka-share-stream.ts
+// packages/libraries/client/src/kafka/kafka-share-stream.ts
 const WAIT_MS = 200;
 const ANSWER_TIMEOUT_MS = 3e4;
 const ANSWER_BYTES_MAX = 1048576;
@@ -30813,7 +30821,7 @@ function byTopicId(items, partitionOf) {
 		partitions: topic.items.map(partitionOf)
 	}));
 }
-// packages/client/src/kafka/kafka-channel.ts
+// packages/libraries/client/src/kafka/kafka-channel.ts
 const CALLS = new Map([
 	...METADATA_CALLS,
 	...TOPIC_CALLS,
@@ -30954,7 +30962,7 @@ var KafkaChannel = class {
 function cannot(path) {
 	return `the Kafka protocol has no ${path.slice(path.lastIndexOf("/") + 1)}: use the gRPC address of a Moldau cluster, without kafka://`;
 }
-// packages/client/src/kafka/kafka-rpc.ts
+// packages/libraries/client/src/kafka/kafka-rpc.ts
 var KafkaRpc = class {
 	#ports;
 	#facts = new ClusterFacts();
@@ -30969,7 +30977,7 @@ var KafkaRpc = class {
 		});
 	}
 };
-// packages/client/src/record.ts
+// packages/libraries/client/src/record.ts
 const NO_HEADERS = [];
 const RECORD_OVERHEAD_BYTES_MAX = 48;
 const HEADER_OVERHEAD_BYTES_MAX = 10;
@@ -31040,7 +31048,7 @@ function headersOf(topic, init) {
 function isList(init) {
 	return Array.isArray(init);
 }
-// packages/client/src/transactions/transaction.ts
+// packages/libraries/client/src/transactions/transaction.ts
 var Transaction = class {
 	#parts;
 	#commits = [];
@@ -31076,7 +31084,7 @@ var Transaction = class {
 function over() {
 	return new MoldauError("INVALID_ARGUMENT", "the transaction has ended: await all its calls within the function of transaction()");
 }
-// packages/client/src/transactions/transactional-id.ts
+// packages/libraries/client/src/transactions/transactional-id.ts
 var TransactionalId = class {
 	name;
 	#timeoutMs;
@@ -31194,7 +31202,7 @@ function codeOfAll(answer) {
 	const { errorCode, partitionErrorCodes } = answer;
 	return partitionErrorCodes.find((code) => code !== 0 && code !== OPERATION_NOT_ATTEMPTED) ?? errorCode;
 }
-// packages/client/src/transactions/transactions.ts
+// packages/libraries/client/src/transactions/transactions.ts
 const FLUSH_MS_MAX = 5e3;
 const ABORT_MS_MAX = 5e3;
 const SETTLE_MS_MAX = 5e3;
@@ -31412,7 +31420,7 @@ var Transactions = class {
 		});
 	}
 };
-// packages/client/src/typed/closed-objects.ts
+// packages/libraries/client/src/typed/closed-objects.ts
 const ALTERNATIVES = [
 	"anyOf",
 	"oneOf",
@@ -31524,7 +31532,7 @@ function isNode(given) {
 function mapValues(nodes, change) {
 	return Object.fromEntries(Object.entries(nodes).map(([name, node]) => [name, change(node)]));
 }
-// packages/client/src/typed/validation.ts
+// packages/libraries/client/src/typed/validation.ts
 const ISSUES_TOLD_MAX = 5;
 var ValidationError = class extends MoldauError {
 	name = "ValidationError";
@@ -31572,7 +31580,7 @@ function issueOf({ message, path = [] }) {
 function pathText(path) {
 	return `$${path.map((key) => typeof key === "string" && /^[A-Za-z_$][\w$]*$/.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`).join("")}`;
 }
-// packages/client/src/typed/typed-record.ts
+// packages/libraries/client/src/typed/typed-record.ts
 const NOTHING$1 = { bytes: null };
 const BYTES = bytes();
 function encodeTypedRecord(topic, record, of) {
@@ -31645,11 +31653,11 @@ function writeJson(input, { schema }, field, register) {
 	if (written instanceof MoldauError) throw written;
 	return { bytes: written };
 }
-// packages/client/src/typed/typed-topic.ts
+// packages/libraries/client/src/typed/typed-topic.ts
 function isTypedTopic(given) {
 	return typeof given === "object" && given !== null && "has" in given && "value" in given && "name" in given;
 }
-// packages/client/src/producer/buffer-pool.ts
+// packages/libraries/client/src/producer/buffer-pool.ts
 const POOL_BYTES_MAX = 4194304;
 var BufferPool = class {
 	#bufferBytes;
@@ -31671,7 +31679,7 @@ var BufferPool = class {
 		this.#unallocated++;
 	}
 };
-// packages/client/src/producer/failure-log.ts
+// packages/libraries/client/src/producer/failure-log.ts
 const INTERVAL_MS = 1e4;
 var FailureLog = class {
 	#clock;
@@ -31704,7 +31712,7 @@ var FailureLog = class {
 		this.#latest = void 0;
 	}
 };
-// packages/client/src/producer/delivery-line.ts
+// packages/libraries/client/src/producer/delivery-line.ts
 var DeliveryLine = class {
 	#inFlightMax;
 	#sequenced;
@@ -31829,7 +31837,7 @@ var DeliveryLine = class {
 		}));
 	}
 };
-// packages/client/src/producer/partition-queue.ts
+// packages/libraries/client/src/producer/partition-queue.ts
 const IN_FLIGHT_MAX = 5;
 var PartitionQueue = class {
 	topic;
@@ -31891,7 +31899,7 @@ var PartitionQueue = class {
 		return this.gathering.urgent ? this.gathering.createdMs : this.gathering.createdMs + lingerMs;
 	}
 };
-// packages/client/src/producer/partitioner.ts
+// packages/libraries/client/src/producer/partitioner.ts
 function partitionOfKey(key, partitionCount) {
 	assert(partitionCount > 0, "a topic has partitions");
 	return (murmur2(key) & 2147483647) % partitionCount;
@@ -31913,7 +31921,7 @@ var StickyPartition = class {
 		if (this.#current === partition) this.#current = void 0;
 	}
 };
-// packages/client/src/producer/pending-records.ts
+// packages/libraries/client/src/producer/pending-records.ts
 var PendingRecords = class {
 	#ports;
 	#timeoutMs;
@@ -32012,7 +32020,7 @@ var PendingRecords = class {
 		});
 	}
 };
-// packages/client/src/producer/producer-batch.ts
+// packages/libraries/client/src/producer/producer-batch.ts
 function isUnawaited(settlement) {
 	return settlement === void 0 || settlement.isEnqueued === true;
 }
@@ -32213,7 +32221,7 @@ var ProducerBatch = class ProducerBatch {
 		this.#onSettled(this, -1n, error);
 	}
 };
-// packages/client/src/producer/producer-options.ts
+// packages/libraries/client/src/producer/producer-options.ts
 const COMPRESSION_TYPES = [
 	"none",
 	"gzip",
@@ -32260,7 +32268,7 @@ function producerLimits(options) {
 function invalid$1(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/client/src/producer/attempt-outcome.ts
+// packages/libraries/client/src/producer/attempt-outcome.ts
 function attemptEnd(end, batch) {
 	const { recordCount, ...where } = batch;
 	if (!("correlation" in end)) {
@@ -32328,7 +32336,7 @@ function refusedRecords(end, { recordCount, ...where }) {
 	const named = end.recordErrors.filter(({ index }) => index >= 0 && index < recordCount);
 	return new Map(named.map(({ index, message }) => [index, errorFromWire(end.errorCode, message || end.message, where)]));
 }
-// packages/client/src/producer/produce-stream.ts
+// packages/libraries/client/src/producer/produce-stream.ts
 const MESSAGE_BYTES_MAX = 1048576;
 const SLOW_ANSWER_MS = 1e3;
 const LOOK_AGAIN_MS = 500;
@@ -32423,7 +32431,7 @@ var ProduceStream = class {
 		this.#watch(isSlow ? LOOK_AGAIN_MS : SLOW_ANSWER_MS);
 	}
 };
-// packages/client/src/producer/sender.ts
+// packages/libraries/client/src/producer/sender.ts
 const PRODUCER_EPOCH_MAX = 2 ** 15 - 1;
 var Sender = class {
 	#context;
@@ -32825,7 +32833,7 @@ function outcomeUnknown(queue, batch, why) {
 function lastWords(batch) {
 	return batch.lastError === void 0 ? "" : `; last attempt: ${batch.lastError.message}`;
 }
-// packages/client/src/producer/traced-record.ts
+// packages/libraries/client/src/producer/traced-record.ts
 function acceptTraced(channel, { topic, record, settlement }, accept) {
 	const trace = deferred();
 	const context = {
@@ -32851,7 +32859,7 @@ function acceptTraced(channel, { topic, record, settlement }, accept) {
 		throw error;
 	}
 }
-// packages/client/src/producer/producer.ts
+// packages/libraries/client/src/producer/producer.ts
 const CLOSE_TIMEOUT_MS = 3e4;
 var Producer = class {
 	#context;
@@ -33244,7 +33252,7 @@ function failureOf(error, topic) {
 		cause: error
 	});
 }
-// packages/client/src/security/bearer-tokens.ts
+// packages/libraries/client/src/security/bearer-tokens.ts
 const ASSUMED_LIFETIME_MS = 12e4;
 const INTERVAL_MS_MIN = 500;
 const MARGIN_MS = 1e4;
@@ -33317,7 +33325,7 @@ function expiryMs(token) {
 		return;
 	}
 }
-// packages/client/src/security/scram-login.ts
+// packages/libraries/client/src/security/scram-login.ts
 const NONCE_BYTES = 24;
 var ScramLogin = class {
 	#crypto;
@@ -33367,7 +33375,7 @@ var ScramLogin = class {
 		return this.#derived.keys;
 	}
 };
-// packages/client/src/security/credentials.ts
+// packages/libraries/client/src/security/credentials.ts
 const PAUSE_MS = 500;
 const REFUSAL_BYTES_MAX = 500;
 var Credentials = class {
@@ -33435,7 +33443,7 @@ function withToken(ports, { token, extensions }, closed) {
 		onRefused: () => tokens.discard()
 	};
 }
-// packages/client/src/typed/ensure-topic.ts
+// packages/libraries/client/src/typed/ensure-topic.ts
 async function ensureTopic({ admin, registrations }, topic, options) {
 	if (!isTypedTopic(topic)) throw new MoldauError("INVALID_ARGUMENT", "ensureTopic takes the result of defineTopic");
 	checkObject("options", options);
@@ -33474,7 +33482,7 @@ async function ensureTopic({ admin, registrations }, topic, options) {
 	if (changes.length > 0) await admin.alterConfigs(changes, call);
 	return { created: false };
 }
-// packages/client/src/typed/registrations.ts
+// packages/libraries/client/src/typed/registrations.ts
 var Registrations = class {
 	#registry;
 	#known = /* @__PURE__ */ new WeakMap();
@@ -33525,7 +33533,7 @@ function derived(name, { schema }) {
 		throw new MoldauError("INVALID_ARGUMENT", `${vendor} cannot write it as JSON Schema (${String(cause)}); use types that JSON has, or ${advice}`, { cause });
 	}
 }
-// packages/client/src/typed/typed-fields.ts
+// packages/libraries/client/src/typed/typed-fields.ts
 const NOTHING = { output: null };
 function typedFields(topics) {
 	const byName = /* @__PURE__ */ new Map();
@@ -33568,7 +33576,7 @@ function read(part, bytes, field) {
 		return badField(field, "schema" in part ? "is not JSON" : "is rejected by its codec", cause);
 	}
 }
-// packages/client/src/typed/typed-options.ts
+// packages/libraries/client/src/typed/typed-options.ts
 function hasTypedTopics(options) {
 	const given = "group" in options ? options.topics : options.assignments;
 	if (!Array.isArray(given)) return false;
@@ -33603,7 +33611,7 @@ function checkNoCodecs(options) {
 	if (key === void 0 && value === void 0) return;
 	throw new MoldauError("INVALID_ARGUMENT", "a typed topic decodes its records itself: leave out key and value");
 }
-// packages/client/src/worker/share-stream.ts
+// packages/libraries/client/src/worker/share-stream.ts
 const CREDIT_RECORDS = 1e5;
 var ShareStream = class {
 	#timers;
@@ -33720,7 +33728,7 @@ var ShareStream = class {
 function withoutShareGroups(reason) {
 	return new MoldauError("UNSUPPORTED_VERSION", `the cluster cannot serve workers (${reason}): upgrade it to Kafka 4.2, or Moldau to level 6 of metadata.version`);
 }
-// packages/client/src/worker/share-membership.ts
+// packages/libraries/client/src/worker/share-membership.ts
 const JOIN_EPOCH = 0;
 const LEAVE_EPOCH = -1;
 const HEARTBEAT_TIMEOUT_MS = 1e4;
@@ -33802,14 +33810,14 @@ var ShareMembership = class {
 		throw errorMessage ? new MoldauError(code, `group ${groupId}: ${errorMessage}`) : groupError(code, groupId);
 	}
 };
-// packages/client/src/worker/idle-shares.ts
+// packages/libraries/client/src/worker/idle-shares.ts
 function idleShares(idle, brokers, isQuiet) {
 	return Array.from({ length: brokers }, (_, index) => {
 		const share = Math.floor(idle / brokers) + (index < idle % brokers ? 1 : 0);
 		return isQuiet && idle > 0 ? Math.max(share, 1) : share;
 	});
 }
-// packages/client/src/worker/shared-partitions.ts
+// packages/libraries/client/src/worker/shared-partitions.ts
 const REFRESH_MS = 5e3;
 const QUIET_MS = 10;
 const TURN_MS = 1e3;
@@ -34022,7 +34030,7 @@ var SharedPartitions = class {
 		});
 	}
 };
-// packages/client/src/worker/shared-records.ts
+// packages/libraries/client/src/worker/shared-records.ts
 async function sharedRecords(ports, { records, acquired }) {
 	const readable = /* @__PURE__ */ new Map();
 	const batches = splitOrNothing(records);
@@ -34063,7 +34071,7 @@ function splitOrNothing(records) {
 		throw error;
 	}
 }
-// packages/client/src/worker/worker-options.ts
+// packages/libraries/client/src/worker/worker-options.ts
 const CONCURRENCY_MAX = 1e4;
 const BACKOFF_MS_MAX = 2592e6;
 function workerSettings(topic, options, handler, isKafka) {
@@ -34098,7 +34106,7 @@ function workerBackoffMs({ firstMs, maxMs }, attempts) {
 function invalid(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/client/src/worker/worker.ts
+// packages/libraries/client/src/worker/worker.ts
 const UNCONFIRMED_MAX = 1e4;
 const CONFIRM_MS_MAX = 5e3;
 var Worker = class {
@@ -34374,7 +34382,7 @@ function asFailure(error) {
 	if (error instanceof MoldauError) return error;
 	return new MoldauError("UNKNOWN_SERVER_ERROR", `the worker failed: ${String(error)}`, { cause: error });
 }
-// packages/client/src/client.ts
+// packages/libraries/client/src/client.ts
 const CLIENT_ID_DEFAULT = "moldau";
 const ATTEMPT_TIMEOUT_MS = 1e4;
 var Client$1 = class {
@@ -34515,7 +34523,7 @@ function kafkaRpc({ byteStreams, ...ports }, clientId, credentials) {
 	});
 	throw new MoldauError("INVALID_ARGUMENT", "kafka:// addresses need the port byteStreams: pass it to the client");
 }
-// packages/client/src/tracing/open-telemetry.ts
+// packages/libraries/client/src/tracing/open-telemetry.ts
 const LINKS_MAX = 128;
 const HEADER_BYTES_MAX = 8192;
 const OPERATION_TYPES = {
@@ -34677,7 +34685,7 @@ function errorType(error) {
 	if (error instanceof MoldauError) return error.code;
 	return error instanceof Error ? error.name : "_OTHER";
 }
-// packages/client/src/node.ts
+// packages/libraries/client/src/node.ts
 function createClient(options) {
 	checkObject("options", options);
 	checkSecurity(options);

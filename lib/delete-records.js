@@ -1,7 +1,7 @@
-import { firstRecords } from "./operations.js";
+import { firstRecords } from "./admin-plans.js";
 import { counted, parseStartOffset, timeText } from "./cli.js";
 import { placesOf } from "./cli-commands.js";
-// packages/cli/src/commands/delete-records.ts
+// packages/tools/cli/src/commands/delete-records.ts
 const DELETION = [
 	{
 		header: "TOPIC",

@@ -1,7 +1,7 @@
 import { startWorker } from "./connect-shared.js";
 import { CONNECTORS_ENTRY_FILE } from "./connectors-shared.js";
-import { DevError, ensureTopic, partitionsOf } from "./supervisor.js";
 import { MoldauError, bytes, createClient, expose, int64, json as json$1, partitionKey, partitionOfKey, string } from "./core.js";
+import { DevError, ensureTopic, partitionsOf } from "./supervisor.js";
 import { Bell, LocalStateDirectory, Stop, TopologyError, bytesOf as bytesOf$1, checkDeclaredPartitions, fromBinary, isCorruption, isPassing, lagOf, prepareTopics, readLogs, retryMs, toBinary } from "./streams-shared.js";
 import { loadMarketData } from "./market-data.js";
 import { MalformedBytesError, bytesEqual, counter, deferred, formatAddress, gauge, getOrCreate, isLoopback, parseAddress, parseDurationMs, parseIsoTime, present, printable, randomUuid, readUpTo, unreachable, utf8Decode, utf8Encode } from "./base.js";
@@ -17,7 +17,7 @@ import { createServer, get } from "node:http";
 import { once } from "node:events";
 import { createServer as createServer$1, get as get$1 } from "node:https";
 import { DatabaseSync } from "node:sqlite";
-// packages/streams/src/assignment/user-data.ts
+// packages/libraries/streams/src/assignment/user-data.ts
 const VERSION = 1;
 function taskId(subtopology, partition) {
 	return `${subtopology}-${partition}`;
@@ -51,7 +51,7 @@ function decode(bytes, lists) {
 		throw error;
 	}
 }
-// packages/streams/src/testing/memory-store.ts
+// packages/libraries/streams/src/testing/memory-store.ts
 const CHUNK_COUNT_MAX = 512;
 var MemoryStore = class {
 	#entries = /* @__PURE__ */ new Map();
@@ -111,7 +111,7 @@ function firstWhere(end, holds) {
 	}
 	return low;
 }
-// packages/streams/src/queries/query-error.ts
+// packages/libraries/streams/src/queries/query-error.ts
 var QueryError = class extends Error {
 	name = "QueryError";
 	code;
@@ -120,7 +120,7 @@ var QueryError = class extends Error {
 		this.code = code;
 	}
 };
-// packages/streams/src/queries/excerpt.ts
+// packages/libraries/streams/src/queries/excerpt.ts
 const EXCERPT_BYTES_MAX = 16777216;
 const TOUCHED_COUNT_MAX = 1e4;
 function entriesOfKey(store, reader, query, countMax) {
@@ -196,7 +196,7 @@ function toText(bytes) {
 function fromText(text) {
 	return fromBinary(atob(text.replaceAll("-", "+").replaceAll("_", "/")));
 }
-// packages/streams/src/queries/query.ts
+// packages/libraries/streams/src/queries/query.ts
 const LIMIT_DEFAULT = 100;
 const LIMIT_MAX = 1e3;
 function checkedLimit({ key, fromMs, toMs, cursor, limit = LIMIT_DEFAULT }) {
@@ -241,7 +241,7 @@ function timeOf(text) {
 function invalid$2(message) {
 	return new QueryError("INVALID_QUERY", message);
 }
-// packages/streams/src/queries/store-queries.ts
+// packages/libraries/streams/src/queries/store-queries.ts
 const NO_KEY = /* @__PURE__ */ new Uint8Array();
 var StoreQueries = class {
 	#hosted;
@@ -381,7 +381,7 @@ function partitionKeyOf(reader, key) {
 function unavailable({ store, partition }, why, options) {
 	return new QueryError("UNAVAILABLE", `partition ${partition} of ${store} is not available: ${why}`, options);
 }
-// packages/streams/src/runtime/metrics.ts
+// packages/libraries/streams/src/runtime/metrics.ts
 var Counters = class {
 	processed = 0;
 	sent = 0;
@@ -427,7 +427,7 @@ function* samplesOf(application, { counters, state, tasks }) {
 		state: taskState
 	});
 }
-// packages/streams/src/runtime/options.ts
+// packages/libraries/streams/src/runtime/options.ts
 function settingsOf(options) {
 	const { applicationId, client, deadLetterTopic } = options;
 	if (typeof applicationId !== "string" || !/^[\w.-]{1,100}$/.test(applicationId) || /^\.+$/.test(applicationId)) throw invalid$1("applicationId must have 1 to 100 letters, digits, \".\", \"_\" and \"-\"");
@@ -479,7 +479,7 @@ function checkRange(name, value, [least, most]) {
 function invalid$1(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/streams/src/runtime/bad-records.ts
+// packages/libraries/streams/src/runtime/bad-records.ts
 const LOG_INTERVAL_MS = 1e4;
 const HEADER_LENGTH_MAX = 4096;
 var BadRecordError = class extends Error {
@@ -545,7 +545,7 @@ function deadLetterOf({ error, input, step }) {
 function messageOf(error) {
 	return error instanceof Error ? error.message : String(error);
 }
-// packages/streams/src/runtime/state-copy.ts
+// packages/libraries/streams/src/runtime/state-copy.ts
 const PROGRESS_INTERVAL_MS = 1e3;
 var StateCopy = class {
 	restoredCount = 0;
@@ -650,7 +650,7 @@ var StateCopy = class {
 		return clock.wallMs() - state.savedAtMs > (plan.topic(topic).tombstoneMs ?? 0) && checkpoint + markerCount < end ? `it is older than the tombstones of ${topic}` : void 0;
 	}
 };
-// packages/streams/src/runtime/global-table.ts
+// packages/libraries/streams/src/runtime/global-table.ts
 var GlobalTable = class GlobalTable {
 	subtopology;
 	state;
@@ -736,7 +736,7 @@ var GlobalTable = class GlobalTable {
 function idOf({ name }) {
 	return `${name}-global`;
 }
-// packages/streams/src/runtime/housekeeping.ts
+// packages/libraries/streams/src/runtime/housekeeping.ts
 const INTERVAL_MS = 3e4;
 const PURGE_TIMEOUT_MS = 5e3;
 const STATE_IDLE_MS = 6e5;
@@ -779,14 +779,14 @@ var Housekeeping = class {
 		}
 	}
 };
-// packages/streams/src/runtime/offset-metadata.ts
+// packages/libraries/streams/src/runtime/offset-metadata.ts
 function encodeStreamTime(streamTimeMs) {
 	return `streamTimeMs=${streamTimeMs}`;
 }
 function decodeStreamTime(metadata) {
 	return Number(/^streamTimeMs=(\d{1,16})\b/.exec(metadata)?.[1] ?? -1);
 }
-// packages/streams/src/runtime/source-queue.ts
+// packages/libraries/streams/src/runtime/source-queue.ts
 const FETCH_WAIT_MS_MAX = 3e4;
 var SourceQueue = class {
 	source;
@@ -850,7 +850,7 @@ var SourceQueue = class {
 		return this.#behindSinceMs !== void 0 && nowMs - this.#behindSinceMs < FETCH_WAIT_MS_MAX || nowMs - this.#idleSinceMs < idleWaitMs;
 	}
 };
-// packages/streams/src/runtime/running-task.ts
+// packages/libraries/streams/src/runtime/running-task.ts
 const QUEUE_BYTES_MAX = 262144;
 var RunningTask = class {
 	#context;
@@ -1001,7 +1001,7 @@ var RunningTask = class {
 		this.#parts.writer.add(topic, record);
 	}
 };
-// packages/streams/src/runtime/local-task.ts
+// packages/libraries/streams/src/runtime/local-task.ts
 const CAUGHT_UP_LAG_MAX = 1e4;
 var LocalTask = class {
 	id;
@@ -1151,7 +1151,7 @@ async function startOf({ settings, plan }, consumer, role, signal) {
 		streamTimeMs: Math.max(-1, ...committed.map(({ metadata }) => decodeStreamTime(metadata)))
 	};
 }
-// packages/streams/src/assignment/place-tasks.ts
+// packages/libraries/streams/src/assignment/place-tasks.ts
 function placeTasks(groups, candidates, standbyCount) {
 	const sorted = candidates.toSorted((left, right) => left.id < right.id ? -1 : 1);
 	const placed = new Map(sorted.map((each) => [each, {
@@ -1236,7 +1236,7 @@ function rankOf(task, { owned, caughtUp, offsets }) {
 function countIn(set, tasks) {
 	return tasks.filter((task) => set.has(task)).length;
 }
-// packages/streams/src/assignment/assign-group.ts
+// packages/libraries/streams/src/assignment/assign-group.ts
 const IDLE = {
 	standbys: [],
 	warmUps: [],
@@ -1338,7 +1338,7 @@ function candidateOf({ memberId }, report, owned) {
 		offsets: new Map(offsets)
 	};
 }
-// packages/streams/src/runtime/membership.ts
+// packages/libraries/streams/src/runtime/membership.ts
 const ASSIGNOR_NAME = "moldau-streams";
 const HEARTBEATS_PER_SESSION = 10;
 var Membership = class {
@@ -1498,7 +1498,7 @@ var Membership = class {
 function without(partitions, others) {
 	return partitions.filter(({ topic, partition }) => !others.some((each) => each.topic === topic && each.partition === partition));
 }
-// packages/streams/src/runtime/writer.ts
+// packages/libraries/streams/src/runtime/writer.ts
 const RECORD_OVERHEAD_BYTES = 200;
 const LINGER_MS = {
 	"exactly-once": 100,
@@ -1612,7 +1612,7 @@ function enqueueFrom(first, sink, topics, records) {
 	while (index < records.length && sink.enqueue(present(topics[index], "a topic"), present(records[index], "a record"))) index++;
 	return index;
 }
-// packages/streams/src/runtime/task-loop.ts
+// packages/libraries/streams/src/runtime/task-loop.ts
 const SLICE_MS = 10;
 const TICK_MS = 50;
 const MERGE_TICK_MS = 2;
@@ -1846,7 +1846,7 @@ var TaskLoop = class {
 		}
 	}
 };
-// packages/streams/src/runtime/application.ts
+// packages/libraries/streams/src/runtime/application.ts
 async function startApplication(topology, settings, ports) {
 	try {
 		return new Application(settings, await prepareTopics(topology, settings), ports);
@@ -1994,7 +1994,7 @@ var Application = class {
 		this.#stop.abort();
 	}
 };
-// packages/streams/src/state/memory-databases.ts
+// packages/libraries/streams/src/state/memory-databases.ts
 const BATCH_COUNT = 1024;
 function memoryStateDirectory(ports) {
 	return new LocalStateDirectory(memoryDatabases(randomUuid(ports.random)), ports);
@@ -2041,7 +2041,7 @@ function firstOf(content, { start, end }) {
 	trim();
 	return found;
 }
-// packages/streams/src/node/ask-instance.ts
+// packages/libraries/streams/src/node/ask-instance.ts
 const ASK_TIMEOUT_MS = 5e3;
 const ANSWER_BYTES_MAX = 2 * EXCERPT_BYTES_MAX;
 function instanceAsker({ token, tls }) {
@@ -2070,7 +2070,7 @@ function instanceAsker({ token, tls }) {
 		}
 	};
 }
-// packages/streams/src/node/query-options.ts
+// packages/libraries/streams/src/node/query-options.ts
 const PORT_MAX = 65535;
 const TOKEN_LENGTH_MIN = 16;
 function checkedListener(options) {
@@ -2087,7 +2087,7 @@ function checkedListener(options) {
 function invalid(message) {
 	return new MoldauError("INVALID_ARGUMENT", `queries.${message}`);
 }
-// packages/streams/src/node/query-server.ts
+// packages/libraries/streams/src/node/query-server.ts
 const CONNECTIONS_MAX = 256;
 const REQUESTS_MAX = 64;
 const SILENCE_MS_MAX = 1e4;
@@ -2238,7 +2238,7 @@ function json(document) {
 		})
 	};
 }
-// packages/streams/src/node/run.ts
+// packages/libraries/streams/src/node/run.ts
 async function runTopology(topology, options) {
 	const settings = settingsOf(options);
 	const server = options.queries && await startQueryServer(options.queries, options.client.ports.logger);
@@ -2305,7 +2305,7 @@ function identityOf(key, encode) {
 function narrowed(codec) {
 	return codec;
 }
-// packages/streams/src/task/failure.ts
+// packages/libraries/streams/src/task/failure.ts
 var Failure = class extends Error {
 	stage;
 	step;
@@ -2348,7 +2348,7 @@ function decoderOf(step, codec, stage) {
 		}
 	};
 }
-// packages/streams/src/stores/object-cache.ts
+// packages/libraries/streams/src/stores/object-cache.ts
 const ENTRY_BYTES = 200;
 const COUNT_CODEC = int64();
 var ObjectCache = class {
@@ -2429,7 +2429,7 @@ var ObjectCache = class {
 function owned(value, encoded) {
 	return value === encoded ? copyOf(encoded) : encoded;
 }
-// packages/streams/src/stores/key-samples.ts
+// packages/libraries/streams/src/stores/key-samples.ts
 function encodeDifferently(left, right) {
 	if (left === void 0 || right === void 0 || left === right) return false;
 	return [
@@ -2469,7 +2469,7 @@ function roundTrip(codec, sample) {
 		return;
 	}
 }
-// packages/streams/src/stores/readers.ts
+// packages/libraries/streams/src/stores/readers.ts
 function keyValueSpec(name, codecs, { layout = "key-value", isOrdered = false } = {}) {
 	const decode = (key, value) => ({
 		key: codecs.key.decode(key),
@@ -2493,7 +2493,7 @@ function keyValueSpec(name, codecs, { layout = "key-value", isOrdered = false } 
 		}
 	};
 }
-// packages/streams/src/stores/store-access.ts
+// packages/libraries/streams/src/stores/store-access.ts
 const PAGE_COUNT_MIN = 8;
 const PAGE_COUNT_MAX = 1024;
 const ZERO = Uint8Array.of(0);
@@ -2553,7 +2553,7 @@ function* scan(store, range) {
 		};
 	}
 }
-// packages/streams/src/task/schedules.ts
+// packages/libraries/streams/src/task/schedules.ts
 var Schedules = class {
 	#schedules = /* @__PURE__ */ new Set();
 	#dueMsMin = Number.POSITIVE_INFINITY;
@@ -2573,7 +2573,7 @@ var Schedules = class {
 		for (const { dueMs } of this.#schedules) this.#dueMsMin = Math.min(this.#dueMsMin, dueMs);
 	}
 };
-// packages/streams/src/task/task-context.ts
+// packages/libraries/streams/src/task/task-context.ts
 const NO_HEADERS = [];
 var TaskContext = class {
 	host;
@@ -2658,7 +2658,7 @@ function perTask(create) {
 		return value;
 	};
 }
-// packages/streams/src/steps/flow.ts
+// packages/libraries/streams/src/steps/flow.ts
 const ABSENT = {
 	value: null,
 	timestamp: -1
@@ -2710,7 +2710,7 @@ function checkSameBuilder(left, right) {
 function isPresent(value) {
 	return value !== null && value !== void 0;
 }
-// packages/streams/src/topology/topic.ts
+// packages/libraries/streams/src/topology/topic.ts
 const NAME_LENGTH_MAX = 249;
 function topic(name, key, value, { partitions } = {}) {
 	checkName(name);
@@ -2728,7 +2728,7 @@ function checkName(name) {
 	if (typeof name === "string" && /^(?!\.\.?$)[\w.-]+$/.test(name) && name.length <= NAME_LENGTH_MAX) return;
 	throw new TopologyError(`${JSON.stringify(name)} is not a valid name: use 1 to ${NAME_LENGTH_MAX} letters, digits, '.', '_' and '-'`);
 }
-// packages/streams/src/steps/topics.ts
+// packages/libraries/streams/src/steps/topics.ts
 const TIMESTAMP_END_MS = 2 ** 52 - 1;
 function readTopic(graph, from, options) {
 	const advice = from.isInternal ? "give one of them a 'name'" : "read it once, and use that stream or table twice";
@@ -2857,7 +2857,7 @@ function byKey(flow, name) {
 	flow.graph.copartition(flow.origins);
 	return keyed;
 }
-// packages/streams/src/steps/tables.ts
+// packages/libraries/streams/src/steps/tables.ts
 const HELD_BYTES = 200;
 const NAME_THE_STORE = "give one of them a 'store'";
 function storedTable(flow, { kind, store, value, layout }, update) {
@@ -2993,7 +2993,7 @@ function globalTable(graph, from, store) {
 		}
 	};
 }
-// packages/streams/src/task/step-task.ts
+// packages/libraries/streams/src/task/step-task.ts
 function createTask(steps, host, cacheBytesMax) {
 	const task = new TaskContext(host);
 	const readers = new Map(steps.flatMap(({ source }) => source ? [[source.topic.name, source.open(task)]] : []));
@@ -3030,7 +3030,7 @@ function createTask(steps, host, cacheBytesMax) {
 		}
 	};
 }
-// packages/streams/src/topology/describe.ts
+// packages/libraries/streams/src/topology/describe.ts
 function describeSteps(steps) {
 	const lines = ["flowchart TD"];
 	const ids = /* @__PURE__ */ new Map();
@@ -3053,7 +3053,7 @@ function describeSteps(steps) {
 	}
 	return `${lines.join("\n")}\n`;
 }
-// packages/streams/src/topology/build.ts
+// packages/libraries/streams/src/topology/build.ts
 function buildTopology(graph, cacheBytesMax) {
 	const subtopologies = [];
 	const globals = [];
@@ -3101,7 +3101,7 @@ function writersFirst(subtopologies) {
 function byName(left, right) {
 	return left.name < right.name ? -1 : 1;
 }
-// packages/streams/src/topology/graph.ts
+// packages/libraries/streams/src/topology/graph.ts
 var Graph = class {
 	steps = [];
 	copartitioned = [];
@@ -3141,7 +3141,7 @@ function toAll(receivers) {
 		for (const receive of receivers) receive(key, value, timestamp, old);
 	};
 }
-// packages/streams/src/stores/stored-number.ts
+// packages/libraries/streams/src/stores/stored-number.ts
 const IDS = {
 	"stream-time": 0,
 	newest: 1,
@@ -3171,7 +3171,7 @@ var StoredNumber = class {
 		return to;
 	}
 };
-// packages/streams/src/stores/time-queue.ts
+// packages/libraries/streams/src/stores/time-queue.ts
 const QUEUE_END = Uint8Array.of(255);
 var TimeQueue = class {
 	#store;
@@ -3209,7 +3209,7 @@ var TimeQueue = class {
 		} : void 0;
 	}
 };
-// packages/streams/src/stores/time-store.ts
+// packages/libraries/streams/src/stores/time-store.ts
 const EXPIRY_COUNT_EXTRA = 1e3;
 const KEY_AT = 17;
 var TimeStore = class {
@@ -3307,14 +3307,14 @@ function parseTimeKey(storeKey) {
 		detail: numberAt(storeKey, at + 8)
 	};
 }
-// packages/streams/src/topology/duration.ts
+// packages/libraries/streams/src/topology/duration.ts
 const DURATION_MS_MAX = 2 ** 48;
 function durationMs(what, duration, msMin = 0) {
 	const ms = typeof duration === "number" ? duration : Math.round(parseDurationMs(String(duration)) ?? NaN);
 	if (Number.isInteger(ms) && ms >= msMin && ms <= DURATION_MS_MAX) return ms;
 	throw new TopologyError(`${what} must be ${msMin} to 2^48 whole ms, or text such as '30s' or '5m', not ${JSON.stringify(duration)}`);
 }
-// packages/streams/src/joins/joiners.ts
+// packages/libraries/streams/src/joins/joiners.ts
 function kindOf({ left, right }) {
 	return right ? "outerJoin" : left ? "leftJoin" : "join";
 }
@@ -3334,7 +3334,7 @@ function commonKey(name, left, right) {
 	if (!left.isRekeyed && !right.isRekeyed && encodeDifferently(left.key, right.key)) throw new TopologyError(`${name} joins ${left.anchor} and ${right.anchor}, whose keys have different codecs: call withCodecs({ key: ... }) on one of the streams with the codec of the other side`);
 	return left.isRekeyed ? right.key ?? left.key : left.key ?? right.key;
 }
-// packages/streams/src/joins/stream-stream.ts
+// packages/libraries/streams/src/joins/stream-stream.ts
 function joinStreams(leftFlow, rightFlow, unguarded, { within, grace = 0, name = `${leftFlow.anchor}-${rightFlow.anchor}-join` }) {
 	const { graph } = leftFlow;
 	const { before, after } = typeof within === "object" ? within : {
@@ -3462,7 +3462,7 @@ function joinStreams(leftFlow, rightFlow, unguarded, { within, grace = 0, name =
 		anchor: name
 	};
 }
-// packages/streams/src/joins/stream-table.ts
+// packages/libraries/streams/src/joins/stream-table.ts
 function joinStreamTable(stream, table, joiners, name = `${stream.anchor}-${table.anchor}-join`) {
 	const key = commonKey(name, stream, table);
 	const valued = keepValued({
@@ -3517,7 +3517,7 @@ function lookUpAndJoin(step, select, read) {
 		else if (!isPresent(rowKey)) task.host.onDropped(name, "no-key");
 	};
 }
-// packages/streams/src/steps/processor.ts
+// packages/libraries/streams/src/steps/processor.ts
 function processWith(flow, processor, { stores = [], keepsKeys = false }) {
 	const { graph } = flow;
 	const specs = stores.map(({ spec }) => spec);
@@ -3630,7 +3630,7 @@ function openStore(task, definition, nowMs) {
 function checkTurn(task, action) {
 	if (!task.isAttempting) throw new TopologyError(`a processor can ${action} only for a record or in a punctuation`);
 }
-// packages/streams/src/steps/aggregates.ts
+// packages/libraries/streams/src/steps/aggregates.ts
 const PRESENCE = {
 	encode: () => NO_BYTES,
 	decode: () => true
@@ -3700,7 +3700,7 @@ function changeCodec(codec) {
 		}
 	};
 }
-// packages/streams/src/windows/windowed.ts
+// packages/libraries/streams/src/windows/windowed.ts
 function windowed(codec, size) {
 	const sizeMs = size === void 0 ? Number.POSITIVE_INFINITY : durationMs("the size of a window", size, 1);
 	const partitionKey = keyBefore(8);
@@ -3736,7 +3736,7 @@ function keyBefore(timeBytes) {
 		throw new MalformedBytesError(`a windowed key has at least ${timeBytes} bytes, not ${bytes.length}`);
 	};
 }
-// packages/streams/src/windows/windowed-table.ts
+// packages/libraries/streams/src/windows/windowed-table.ts
 function windowedTable(flow, aggregation, shape, open) {
 	const { kind, store: name, value } = aggregation;
 	flow.graph.claim("store", name, NAME_THE_STORE);
@@ -3822,7 +3822,7 @@ function readerOf(shape, codecs) {
 		}
 	};
 }
-// packages/streams/src/windows/hopping.ts
+// packages/libraries/streams/src/windows/hopping.ts
 function aggregateHopping(flow, { sizeMs, advanceMs, graceMs, keepMs }, aggregation) {
 	const shape = {
 		layout: sizeMs === advanceMs ? `window:tumbling:${sizeMs}` : `window:hopping:${sizeMs}:${advanceMs}`,
@@ -3873,7 +3873,7 @@ function aggregateHopping(flow, { sizeMs, advanceMs, graceMs, keepMs }, aggregat
 		};
 	});
 }
-// packages/streams/src/windows/sessions.ts
+// packages/libraries/streams/src/windows/sessions.ts
 const SEGMENT_MS_MIN = 6e4;
 function aggregateSessions(flow, { gapMs, graceMs, keepMs }, aggregation) {
 	const { merge, store: name } = aggregation;
@@ -3950,7 +3950,7 @@ function aggregateSessions(flow, { gapMs, graceMs, keepMs }, aggregation) {
 		}, result, endMs, old);
 	} }));
 }
-// packages/streams/src/windows/sliding.ts
+// packages/libraries/streams/src/windows/sliding.ts
 function aggregateSliding(flow, windows, aggregation) {
 	const { sizeMs, graceMs, keepMs } = windows;
 	const shape = {
@@ -4051,7 +4051,7 @@ function slide(state, record, { sizeMs, openFromMs }) {
 function latestOf(window) {
 	return numberAt(window.value, 0);
 }
-// packages/streams/src/dsl/aggregations.ts
+// packages/libraries/streams/src/dsl/aggregations.ts
 function counting(input, options) {
 	const { store = `${input.anchor}-count` } = options;
 	return {
@@ -4091,7 +4091,7 @@ function aggregating(input, options) {
 		merge: merge && ((aggregate, other, key) => merge(aggregate ?? initial(), other, key) ?? null)
 	};
 }
-// packages/streams/src/joins/foreign-key.ts
+// packages/libraries/streams/src/joins/foreign-key.ts
 const REQUEST = {
 	subscribe: 0,
 	subscribeQuietly: 1,
@@ -4250,7 +4250,7 @@ function answerCodec(rows) {
 		}
 	};
 }
-// packages/streams/src/joins/table-table.ts
+// packages/libraries/streams/src/joins/table-table.ts
 function joinTables(left, right, unguarded) {
 	const { graph } = left;
 	const kind = kindOf(unguarded);
@@ -4304,7 +4304,7 @@ function joinTables(left, right, unguarded) {
 		}
 	};
 }
-// packages/streams/src/windows/suppress.ts
+// packages/libraries/streams/src/windows/suppress.ts
 function suppress(table, name) {
 	const { closeDelayMs } = table;
 	if (closeDelayMs === void 0) throw new TopologyError(`${name} needs a table that windowedBy() has produced`);
@@ -4344,7 +4344,7 @@ function suppress(table, name) {
 		}
 	};
 }
-// packages/streams/src/dsl/table.ts
+// packages/libraries/streams/src/dsl/table.ts
 var Table = class Table {
 	flow;
 	#streamOf;
@@ -4458,7 +4458,7 @@ var Table = class Table {
 		return new Table(flow, this.#streamOf);
 	}
 };
-// packages/streams/src/dsl/grouped.ts
+// packages/libraries/streams/src/dsl/grouped.ts
 function groupedStream(flow, streamOf) {
 	const aggregations = (aggregate) => ({
 		count: (options = {}) => new Table(aggregate({
@@ -4481,7 +4481,7 @@ function inWindows(windows) {
 		default: return unreachable(windows);
 	}
 }
-// packages/streams/src/dsl/stream.ts
+// packages/libraries/streams/src/dsl/stream.ts
 var Stream = class Stream {
 	flow;
 	constructor(flow) {
@@ -4682,7 +4682,7 @@ function checkedPair(pair) {
 	if (Array.isArray(pair) && pair.length === 2) return pair;
 	throw new TypeError("the function must return [key, value]");
 }
-// packages/streams/src/dsl/builder.ts
+// packages/libraries/streams/src/dsl/builder.ts
 var Builder = class {
 	#graph = new Graph();
 	#cacheBytesMax;
@@ -4720,7 +4720,7 @@ var Builder = class {
 function streams(options) {
 	return new Builder(options);
 }
-// packages/streams/src/windows/windows.ts
+// packages/libraries/streams/src/windows/windows.ts
 const OVERLAP_MAX = 1e4;
 function tumbling(size, options = {}) {
 	return hopping(size, {
@@ -4776,7 +4776,7 @@ function priced(hasRest = () => true) {
 		}
 	};
 }
-// packages/example/src/connectors.ts
+// packages/tools/example/src/connectors.ts
 const PLUGIN = path.join(import.meta.dirname, `example-plugin${path.extname(import.meta.filename)}`);
 const DATABASE = "orders.db";
 async function startConnectors({ client, directory, skip, guarantee, isOpen, login: { user, password } }) {
@@ -4829,7 +4829,7 @@ async function startConnectors({ client, directory, skip, guarantee, isOpen, log
 		throw error;
 	}
 }
-// packages/example/src/signals.ts
+// packages/tools/example/src/signals.ts
 const SIGNALS_ID = "trading-signals";
 function signalsTopology() {
 	const builder = streams();
@@ -4873,7 +4873,7 @@ function signalsTopology() {
 	})).to(SIGNALS);
 	return builder;
 }
-// packages/example/src/earlier-data.ts
+// packages/tools/example/src/earlier-data.ts
 async function guaranteeOf(client) {
 	try {
 		var _usingCtx$5 = _usingCtx();
@@ -4954,7 +4954,7 @@ async function lastPrices(client) {
 		await _usingCtx3.d();
 	}
 }
-// packages/example/src/live-view.ts
+// packages/tools/example/src/live-view.ts
 function renderView(view, colors) {
 	return [
 		colors.bold("Moldau") + colors.dim(`   Ctrl-C stops it; in another shell: npx moldau dev kill|start 1${view.dataOption}`),
@@ -4998,7 +4998,7 @@ function orderLine({ strategy = "", symbol, date, side, quantity, price }, color
 	const sided = side === "buy" ? colors.green("buy ") : colors.red("sell");
 	return `${printable(String(date))}  ${sided} ${String(quantity).padStart(4)} ${printable(symbol).padEnd(6)} at ${price.toFixed(2).padStart(9)}  ${printable(String(strategy))}`;
 }
-// packages/example/src/screen.ts
+// packages/tools/example/src/screen.ts
 const ESCAPE = "\x1B[";
 const ROWS_DEFAULT = 24;
 var Screen = class {
@@ -5022,7 +5022,7 @@ var Screen = class {
 		this.#showCursor();
 	}
 };
-// packages/example/src/run-view.ts
+// packages/tools/example/src/run-view.ts
 const REDRAW_MS = 500;
 const PLAIN_LINE_MS = 5e3;
 const NOTICES_SHOWN = 6;
@@ -5111,7 +5111,7 @@ function rowsIn(file) {
 		database?.close();
 	}
 }
-// packages/example/src/seen.ts
+// packages/tools/example/src/seen.ts
 const ORDERS_KEPT = 5;
 const SYMBOLS_MAX = 16;
 var Seen = class {
@@ -5161,7 +5161,7 @@ var Seen = class {
 		this.orders.splice(ORDERS_KEPT);
 	}
 };
-// packages/example/src/strategies.ts
+// packages/tools/example/src/strategies.ts
 const STRATEGIES = ["trend", "reversion"];
 const QUANTITY = 100;
 const POSITION_MAX = 500;
@@ -5221,7 +5221,7 @@ async function runStrategy(client, strategy, { guarantee, signal }) {
 		await _usingCtx$3.d();
 	}
 }
-// packages/example/src/run-example.ts
+// packages/tools/example/src/run-example.ts
 const RESTART_MS = 2e3;
 async function runExample(context, { isOpen, onWorker }) {
 	try {
@@ -5317,7 +5317,7 @@ async function keepRunning({ notices, signal }, name, run) {
 		await setTimeout(RESTART_MS, void 0, { signal }).catch(() => void 0);
 	}
 }
-// packages/cli/src/commands/dev-programs.ts
+// packages/tools/cli/src/commands/dev-programs.ts
 async function runPrograms(dev, { example, connectPort, workers }) {
 	try {
 		var _usingCtx$1 = _usingCtx();

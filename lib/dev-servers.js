@@ -5,7 +5,7 @@ import { startRegistry } from "./start-registry.js";
 import { packageVersion } from "./cli.js";
 import { appendFileSync } from "node:fs";
 import path from "node:path";
-// packages/cli/src/commands/dev-servers.ts
+// packages/tools/cli/src/commands/dev-servers.ts
 async function startServers(dev, ports, connect) {
 	const { bootstrap, logger, notices, services } = dev;
 	const registry = { url: `http://${ports.registry.address}` };

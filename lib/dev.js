@@ -11,7 +11,7 @@ import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import { createServer as createServer$1 } from "node:http";
 import { constants as constants$2 } from "node:os";
 import { once } from "node:events";
-// packages/dev/src/supervisor/control.ts
+// packages/tools/local-cluster/src/supervisor/control.ts
 const SUPERVISOR_FILE = "supervisor.json";
 const REQUEST_TIMEOUT_MS = 6e4;
 const PING_TIMEOUT_MS = 2e3;
@@ -125,7 +125,7 @@ function readSupervisorFile(data) {
 		throw error;
 	}
 }
-// packages/dev/src/supervisor/notices.ts
+// packages/tools/local-cluster/src/supervisor/notices.ts
 var Notices = class {
 	#stderr;
 	#view;
@@ -145,7 +145,7 @@ function endedText({ plan, died, exit, startCommand }) {
 	const where = died && exit.signal === null ? `; see ${plan.directory}/node.log` : "";
 	return `${plan.name}: ${how}${where}${startCommand === void 0 ? "" : `. Start it again with ${startCommand}`}`;
 }
-// packages/dev/src/supervisor/dev-up.ts
+// packages/tools/local-cluster/src/supervisor/dev-up.ts
 const PROGRAMS_STOP_MS = 5e3;
 async function devUp(options) {
 	const startedAtMs = performance.now();
@@ -266,7 +266,7 @@ function stopSignal(now) {
 		}
 	};
 }
-// packages/cli/src/commands/dev-ports.ts
+// packages/tools/cli/src/commands/dev-ports.ts
 const USUAL_PORTS = {
 	console: 8080,
 	registry: 8081,
@@ -309,7 +309,7 @@ function listen(port) {
 		});
 	});
 }
-// packages/cli/src/commands/dev.ts
+// packages/tools/cli/src/commands/dev.ts
 const CONNECT_PORT = 8083;
 const NODES = {
 	kind: "DevNodeList",

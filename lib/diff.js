@@ -2,7 +2,7 @@ import { printable } from "./base.js";
 import { SchemaError, parseSchema, resolveSource } from "./schemas.js";
 import { CliError, EXIT, usageError, write } from "./cli.js";
 import { readSchemaFile, readable, versionOf, withRegistry } from "./cli-commands.js";
-// packages/cli/src/output/line-diff.ts
+// packages/tools/cli/src/output/line-diff.ts
 const CHANGES_MAX = 2e3;
 const CONTEXT_LINES = 3;
 function lineDiff({ from, to }) {
@@ -66,7 +66,7 @@ function marked(change, lines) {
 		text
 	}));
 }
-// packages/cli/src/commands/schema/diff.ts
+// packages/tools/cli/src/commands/schema/diff.ts
 function diff(context, names, flags) {
 	const { file } = flags;
 	if (file !== void 0 && names.to !== void 0) throw usageError("give a second version or --file, not both");

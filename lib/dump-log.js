@@ -4,7 +4,7 @@ import { NodeTimers, decompressedRecords, isControl, isTransactional, nativeChec
 import { dumpSegment } from "./replicas.js";
 import { CliError, EXIT, jsonBytes, jsonHeaders, timeText } from "./cli.js";
 import { stat } from "node:fs/promises";
-// packages/cli/src/commands/dump-log.ts
+// packages/tools/cli/src/commands/dump-log.ts
 const ERRORS_MAX = 100;
 const SEGMENT_HINT = "a segment is log/<topic id>-<partition>-<incarnation>/<offset>.log in the data directory of a broker";
 const TORN_HINT = "the last bytes of a segment in use may be incomplete; a broker truncates or refetches them when it starts";

@@ -1,9 +1,9 @@
+import { partitionsByKey, planDrain, serving, targetOf } from "./admin-plans.js";
 import { AUTO_REPLICA_REBALANCE, CORDONED_LOG_DIRS } from "./replicas.js";
-import { partitionsByKey, planDrain, serving, targetOf } from "./operations.js";
 import { CliError, EXIT, counted, explain } from "./cli.js";
 import { LOOK_INTERVAL_MS, describeAll, keyOf, runMoves, showPlan } from "./cli-commands.js";
 import { setTimeout } from "node:timers/promises";
-// packages/cli/src/commands/empty-broker.ts
+// packages/tools/cli/src/commands/empty-broker.ts
 async function drainBroker(context, brokerId, options) {
 	const admin = await context.admin();
 	const cluster = await describeAll(context, admin);

@@ -3,7 +3,7 @@ import { present } from "./base.js";
 import { defineSource, field } from "./connect-shared.js";
 import { loadMarketData } from "./market-data.js";
 import { setTimeout } from "node:timers/promises";
-// packages/example/src/price-source.ts
+// packages/tools/example/src/price-source.ts
 const TICK_MS = 100;
 const PRICES_PER_TICK = 50;
 const PARTITION = { file: "prices.csv" };

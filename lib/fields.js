@@ -1,5 +1,5 @@
 import { DevUsageError } from "./supervisor.js";
-// packages/chaos/src/fields.ts
+// packages/verification/chaos/src/fields.ts
 function parseJson(text, where) {
 	try {
 		return JSON.parse(text);

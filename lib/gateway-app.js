@@ -1,7 +1,7 @@
 import { ByteReader, ByteWriter, JobQueue, MalformedBytesError, assert, byteOrderMark, counter, crc32c, deferred, gauge, getOrCreate, parseAddress, parseIsoTime, present, unreachable, utf8Encode } from "./base.js";
 import { HttpError, JsonText, errorBody, eventStream, httpErrorOf, jsonResponse, mediaType, parseJson, readBytes, readJson, reported, stringifyJson, textStream, tokenAt, valueEnd } from "./http.js";
 import { CLUSTER_EVENT_KINDS, MoldauError, PartialFailureError, partitionKey } from "./core.js";
-import { PlanError, alterMoves, copyOf, firstRecords, isMoving, offsetRanges, partitionFindings, partitionsByKey, planBalance, planDrain, planMoves, planSeek, setMoveRate, silentVoters, sumOf, targetOf as targetOf$2, unlessRefused, withSizes, zoneFindings } from "./operations.js";
+import { PlanError, alterMoves, copyOf, firstRecords, isMoving, offsetRanges, partitionFindings, partitionsByKey, planBalance, planDrain, planMoves, planSeek, setMoveRate, silentVoters, sumOf, targetOf as targetOf$2, unlessRefused, withSizes, zoneFindings } from "./admin-plans.js";
 import { RegistryClient, RegistryError, frame } from "./registry-client.js";
 import { MisfitError, SchemaCache, SchemaError, parseSchema } from "./schemas.js";
 import { FILTER_LENGTH_MAX, FilterFailure, Masking, PATTERN_LENGTH_MAX, PackBuilder, SCAN_PARTITIONS_MAX, SCAN_RECORDS_MAX, SCAN_SECONDS_MAX, SCAN_SILENCE_MS_MAX, SchemaFinder, VERDICT, bufferOf, buffersOf, bytesStartAt, compileFilters, frameOf, headerContent, isDocument, jsonTextOf, offsetAt, partContent, partsAt, plainTextOf, releasePack, textOf, timestampAt } from "./thread-messages.js";
@@ -15,7 +15,7 @@ import { Worker } from "node:worker_threads";
 import { Hono } from "hono";
 import { isUtf8 } from "node:buffer";
 import { OpenAPIHono, z } from "@hono/zod-openapi";
-// packages/gateway/src/admin/views/gaps.ts
+// packages/services/gateway/src/admin/views/gaps.ts
 const PART_TIMEOUT_MS = 3e3;
 var Gaps = class {
 	call;
@@ -42,7 +42,7 @@ var Gaps = class {
 		});
 	}
 };
-// packages/gateway/src/decode/format-part.ts
+// packages/services/gateway/src/decode/format-part.ts
 const SCHEMA_TYPES$1 = {
 	AVRO: "AVRO",
 	PROTOBUF: "PROTOBUF",
@@ -141,7 +141,7 @@ function base64(bytes) {
 		text: bufferOf(bytes).toString("base64")
 	};
 }
-// packages/gateway/src/decode/record-decoder.ts
+// packages/services/gateway/src/decode/record-decoder.ts
 const TURN_MS = 10;
 const HEADER_LENGTH = 16;
 var RecordDecoder = class {
@@ -198,7 +198,7 @@ function decodedHeaders({ headers }, query, reading) {
 	}
 	return shown;
 }
-// packages/gateway/src/app/service-definitions.ts
+// packages/services/gateway/src/app/service-definitions.ts
 const service = {
 	method: "get",
 	tag: "Server",
@@ -228,7 +228,7 @@ const METRICS = {
 		content: { "text/plain": { schema: { type: "string" } } }
 	} }
 };
-// packages/gateway/src/app/cluster-id.ts
+// packages/services/gateway/src/app/cluster-id.ts
 const clusterIds = /* @__PURE__ */ new WeakMap();
 async function clusterIdOf(client, named, signal) {
 	const clusterId = clusterIds.get(client) ?? (await client.admin().describeCluster({ signal })).clusterId;
@@ -236,7 +236,7 @@ async function clusterIdOf(client, named, signal) {
 	if (named === void 0 || named === "-" || named === clusterId) return clusterId;
 	throw new MoldauError("RESOURCE_NOT_FOUND", `this is cluster ${clusterId}: write that id in the path, or -`);
 }
-// packages/gateway/src/app/parameters.ts
+// packages/services/gateway/src/app/parameters.ts
 function wholeNumber(min = 0, max = Number.MAX_SAFE_INTEGER) {
 	const message = `must be a whole number from ${min} to ${max}`;
 	const number = z.number(message).min(min, message).max(max, message);
@@ -253,7 +253,7 @@ function flag() {
 	}).openapi({ type: "boolean" });
 }
 const partitionParameter = wholeNumber(0, 2 ** 31 - 1);
-// packages/gateway/src/app/route.ts
+// packages/services/gateway/src/app/route.ts
 function route(definition, handle) {
 	return {
 		definition,
@@ -304,7 +304,7 @@ function queryOf(c, shape) {
 function isList({ def }) {
 	return def.type === "array" || "innerType" in def && isList(def.innerType);
 }
-// packages/gateway/src/admin/links.ts
+// packages/services/gateway/src/admin/links.ts
 const IN_RESOURCE_NAME = /* @__PURE__ */ new Map([
 	["brokers", "broker"],
 	["broker-configs", "broker-config"],
@@ -358,7 +358,7 @@ var Links = class {
 		};
 	}
 };
-// packages/gateway/src/admin/admin-route.ts
+// packages/services/gateway/src/admin/admin-route.ts
 const CALL_TIMEOUT_MS = 15e3;
 const PATH_VALUES = {
 	topic_name: z.string(),
@@ -446,14 +446,14 @@ function found(item, message) {
 function isPreview(body) {
 	return typeof body === "object" && body !== null && "validate_only" in body && body.validate_only === true;
 }
-// packages/gateway/src/admin/constant-case.ts
+// packages/services/gateway/src/admin/constant-case.ts
 function toConstant(set, name) {
 	return set.parse(name.replace(/(?<=[a-z])(?=[A-Z])|-/g, "_").toUpperCase());
 }
 function fromConstant(name) {
 	return name.toLowerCase().replaceAll("_", "-");
 }
-// packages/gateway/src/admin/shapes/resource.ts
+// packages/services/gateway/src/admin/shapes/resource.ts
 const Long = z.int().openapi({ format: "int64" });
 const Link = z.object({ related: z.string() }).openapi("Relationship");
 const resource = {
@@ -492,7 +492,7 @@ const outcome = { error: z.object({
 }).nullable() };
 const PartitionOutcomes = z.object({ data: z.array(PartitionRef.extend(outcome)) }).openapi("PartitionOutcomes");
 const validateOnly = { validate_only: z.boolean().optional().openapi({ description: "Changes nothing, and answers as if it had." }) };
-// packages/gateway/src/admin/shapes/access.ts
+// packages/services/gateway/src/admin/shapes/access.ts
 const ResourceType = z.enum([
 	"TOPIC",
 	"GROUP",
@@ -589,7 +589,7 @@ const AlterQuotasRequest = z.strictObject({
 	values: z.record(z.string(), z.number().nullable()),
 	...validateOnly
 }).openapi("AlterQuotasRequest");
-// packages/gateway/src/admin/routes/acl-routes.ts
+// packages/services/gateway/src/admin/routes/acl-routes.ts
 function aclRoutes() {
 	return [
 		adminRoute({
@@ -699,7 +699,7 @@ function aclData(links, acl) {
 		...fields
 	};
 }
-// packages/gateway/src/admin/lookups.ts
+// packages/services/gateway/src/admin/lookups.ts
 async function findTopic({ admin, call }, name) {
 	return present((await admin.describeTopics([name], call))[0], "the described topic");
 }
@@ -739,7 +739,7 @@ function wantedPartition(name) {
 		partition_ids: [name.partition_id]
 	};
 }
-// packages/gateway/src/admin/shapes/cluster.ts
+// packages/services/gateway/src/admin/shapes/cluster.ts
 const ClusterData = z.object({
 	...resource,
 	controller: Link.optional(),
@@ -854,7 +854,7 @@ const EventList = z.object({
 	complete_since_ms: Long.openapi({ description: "Earlier events were dropped or never recorded." }),
 	...gaps
 }).openapi("EventList");
-// packages/gateway/src/admin/views/topic-configs.ts
+// packages/services/gateway/src/admin/views/topic-configs.ts
 const TOPICS_PER_CALL = 100;
 const POLICY_AGE_MS_MAX = 3e4;
 const policies = /* @__PURE__ */ new WeakMap();
@@ -901,7 +901,7 @@ async function cleanupPolicies(client, names, { gaps, isAll }) {
 function forgetPolicies(client) {
 	policies.delete(client);
 }
-// packages/gateway/src/admin/views/traffic-rates.ts
+// packages/services/gateway/src/admin/views/traffic-rates.ts
 const SAMPLE_AGE_MS_MAX = 6e4;
 const SAMPLE_DISTANCE_MS = 2e3;
 const FIRST_WINDOW_MS = 200;
@@ -967,7 +967,7 @@ function add(left, right) {
 		records_in_per_second: left.records_in_per_second + right.records_in_per_second
 	};
 }
-// packages/gateway/src/admin/views/topic-summaries.ts
+// packages/services/gateway/src/admin/views/topic-summaries.ts
 function isInternal(topic) {
 	return topic.startsWith("__");
 }
@@ -1034,7 +1034,7 @@ function partitionSummary(each, usage) {
 		size_bytes: usage?.sizeBytes ?? null
 	};
 }
-// packages/gateway/src/admin/views/problems.ts
+// packages/services/gateway/src/admin/views/problems.ts
 const PARTITIONS_NAMED_MAX = 100;
 const WARNINGS = /* @__PURE__ */ new Set([
 	"under-replicated",
@@ -1118,7 +1118,7 @@ function problem(kind, message) {
 		partitions_count: 0
 	};
 }
-// packages/gateway/src/admin/views/overview.ts
+// packages/services/gateway/src/admin/views/overview.ts
 async function overviewOf({ client, admin, call, links }) {
 	const gaps = new Gaps(call);
 	const { brokers, controllerId } = await admin.describeCluster(call);
@@ -1215,7 +1215,7 @@ function quorumOf({ leaderId, epoch, commitOffset, voters, observers }) {
 		members: [...voters.map((each) => member(each, "VOTER")), ...observers.map((each) => member(each, "OBSERVER"))]
 	};
 }
-// packages/gateway/src/admin/routes/cluster-routes.ts
+// packages/services/gateway/src/admin/routes/cluster-routes.ts
 const EventQuery = z.strictObject({
 	kind: z.string().transform((list) => list.split(",")).pipe(z.array(z.enum(CLUSTER_EVENT_KINDS))).optional().openapi({ description: `Some of these, with commas: ${CLUSTER_EVENT_KINDS.join(", ")}` }),
 	topic_name: z.string().optional(),
@@ -1342,7 +1342,7 @@ function brokerData(links, { brokerId, kafkaAddress, rack }) {
 		partition_replicas: links.to("brokers", brokerId, "partition-replicas")
 	};
 }
-// packages/gateway/src/admin/shapes/config.ts
+// packages/services/gateway/src/admin/shapes/config.ts
 const ConfigSource = z.enum([
 	"DYNAMIC_TOPIC_CONFIG",
 	"DYNAMIC_BROKER_CONFIG",
@@ -1379,7 +1379,7 @@ const AlterConfigsRequest = z.strictObject({
 	...validateOnly
 }).openapi("AlterConfigsRequest");
 const UpdateConfigRequest = z.strictObject({ value: z.string().nullish() }).openapi("UpdateConfigRequest");
-// packages/gateway/src/admin/routes/config-routes.ts
+// packages/services/gateway/src/admin/routes/config-routes.ts
 const SOURCES = {
 	topic: "DYNAMIC_TOPIC_CONFIG",
 	broker: "DYNAMIC_BROKER_CONFIG",
@@ -1552,7 +1552,7 @@ function configData(links, { type, name: owner, entries }) {
 		};
 	});
 }
-// packages/gateway/src/admin/outcomes.ts
+// packages/services/gateway/src/admin/outcomes.ts
 async function refusalsOf(change) {
 	try {
 		await change;
@@ -1588,7 +1588,7 @@ function partitionName({ topic_name, partition_id }) {
 		partition: partition_id
 	};
 }
-// packages/gateway/src/admin/shapes/group.ts
+// packages/services/gateway/src/admin/shapes/group.ts
 const GroupState = z.enum([
 	"UNKNOWN",
 	"PREPARING_REBALANCE",
@@ -1722,7 +1722,7 @@ const ResetOffsetsResult = z.object({
 	}))
 }).openapi("ResetOffsetsResult");
 const DeleteOffsetsRequest = z.strictObject({ partitions: z.array(PartitionRef).min(1) }).openapi("DeleteOffsetsRequest");
-// packages/gateway/src/admin/views/group-summaries.ts
+// packages/services/gateway/src/admin/views/group-summaries.ts
 const RECORD_TIMES_MS_MAX = 2e3;
 const RECORD_TIME_AGE_MS_MAX = 6e5;
 const recordTimes = /* @__PURE__ */ new WeakMap();
@@ -1789,7 +1789,7 @@ function largestOf(amounts) {
 function numberOf(amount) {
 	return amount === void 0 ? null : Number(amount);
 }
-// packages/gateway/src/admin/routes/group-routes.ts
+// packages/services/gateway/src/admin/routes/group-routes.ts
 const GROUP = "/consumer-groups/{consumer_group_id}";
 const CONSUMER = `${GROUP}/consumers/{consumer_id}`;
 const GROUP_GAPS_MAX = 20;
@@ -2031,7 +2031,7 @@ function lagSummary(links, group) {
 		max_lag_partition: links.to("topics", most.topic_name, "partitions", most.partition_id)
 	};
 }
-// packages/gateway/src/admin/routes/offset-routes.ts
+// packages/services/gateway/src/admin/routes/offset-routes.ts
 function offsetRoutes() {
 	return [adminRoute({
 		method: "post",
@@ -2147,7 +2147,7 @@ function targetOf(to) {
 		default: return unreachable(to);
 	}
 }
-// packages/gateway/src/admin/shapes/topic.ts
+// packages/services/gateway/src/admin/shapes/topic.ts
 const TopicData = z.object({
 	...resource,
 	topic_name: z.string(),
@@ -2244,7 +2244,7 @@ const DeletedRecords = z.object({ data: z.array(z.object({
 	earliest_offset: Long,
 	records_count: Long
 })) }).openapi("DeletedRecords");
-// packages/gateway/src/admin/routes/partition-routes.ts
+// packages/services/gateway/src/admin/routes/partition-routes.ts
 const PARTITIONS = "/topics/{topic_name}/partitions";
 const PARTITION = `${PARTITIONS}/{partition_id}`;
 function partitionRoutes() {
@@ -2392,7 +2392,7 @@ async function reassignments({ admin, call, links }, topics) {
 		replicas: links.to(...pathOf(each), "replicas")
 	}));
 }
-// packages/gateway/src/admin/shapes/placement.ts
+// packages/services/gateway/src/admin/shapes/placement.ts
 const Partitions = z.union([z.literal("all"), z.array(PartitionRef).min(1)]);
 const ElectionRequest = z.strictObject({
 	type: z.enum(["PREFERRED", "UNCLEAN"]).openapi({ description: "UNCLEAN can lose records." }),
@@ -2440,7 +2440,7 @@ const ReassignResult = z.object({ data: z.array(PartitionRef.extend({
 	...outcome
 })) }).openapi("ReassignResult");
 const CancelRequest = z.strictObject({ partitions: Partitions }).openapi("CancelReassignmentsRequest");
-// packages/gateway/src/admin/routes/placement-routes.ts
+// packages/services/gateway/src/admin/routes/placement-routes.ts
 function placementRoutes() {
 	return [
 		adminRoute({
@@ -2634,7 +2634,7 @@ async function move({ admin, call }, moves) {
 	throwIfAllRefused(refusals, moves.length);
 	return refusals;
 }
-// packages/gateway/src/admin/routes/topic-routes.ts
+// packages/services/gateway/src/admin/routes/topic-routes.ts
 const TOPIC = "/topics/{topic_name}";
 function topicRoutes() {
 	return [
@@ -2802,7 +2802,7 @@ async function deleteRecords(scope, name, body) {
 		records_count: Number(before - earliest)
 	})) };
 }
-// packages/gateway/src/admin/shapes/transaction.ts
+// packages/services/gateway/src/admin/shapes/transaction.ts
 const TransactionData = z.object({
 	...resource,
 	transactional_id: z.string(),
@@ -2824,7 +2824,7 @@ const TransactionDetail = TransactionData.extend({
 	started_ms: Long.nullable(),
 	partitions: z.array(PartitionRef)
 }).openapi("TransactionDetail");
-// packages/gateway/src/admin/routes/transaction-routes.ts
+// packages/services/gateway/src/admin/routes/transaction-routes.ts
 const TRANSACTION = "/transactions/{transactional_id}";
 function transactionRoutes() {
 	return [
@@ -2868,7 +2868,7 @@ function transactionData(links, { transactionalId, state, producerId }) {
 		producer_id: producerId
 	};
 }
-// packages/gateway/src/admin/routes/user-routes.ts
+// packages/services/gateway/src/admin/routes/user-routes.ts
 const USER = "/users/{user_name}";
 const ENTITY_FIELDS = [
 	["user", "user"],
@@ -2965,7 +2965,7 @@ function entityOf(parts) {
 	if (names.size < parts.length) throw new MoldauError("INVALID_ARGUMENT", "the entity has a type twice: give each once");
 	return Object.fromEntries(ENTITY_FIELDS.map(([type, field]) => [field, names.get(type)]));
 }
-// packages/gateway/src/admin/admin-routes.ts
+// packages/services/gateway/src/admin/admin-routes.ts
 function adminRoutes() {
 	return [
 		clusterRoutes,
@@ -2980,7 +2980,7 @@ function adminRoutes() {
 		transactionRoutes
 	].flatMap((routes) => routes());
 }
-// packages/gateway/src/app/openapi.ts
+// packages/services/gateway/src/app/openapi.ts
 const ErrorShape = z.object({
 	error_code: z.int().openapi({ description: "The HTTP status." }),
 	code: z.string().openapi({ example: "UNKNOWN_TOPIC_OR_PARTITION" }),
@@ -3051,7 +3051,7 @@ function operationOf(definition) {
 		}
 	};
 }
-// packages/gateway/src/app/refusal.ts
+// packages/services/gateway/src/app/refusal.ts
 function refusalOf(error) {
 	if (!(error instanceof RegistryError)) return httpErrorOf(error);
 	const { failure, status, message } = error;
@@ -3060,7 +3060,7 @@ function refusalOf(error) {
 	if (failure === "invalid-argument" || status === 409 || status === 422) return new HttpError(422, "SCHEMA_REFUSED", message, { cause: error });
 	return new HttpError(502, "REGISTRY_FAILED", message, { cause: error });
 }
-// packages/gateway/src/app/registries.ts
+// packages/services/gateway/src/app/registries.ts
 var Registries = class {
 	#options;
 	#masking;
@@ -3103,7 +3103,7 @@ var Registries = class {
 		};
 	}
 };
-// packages/gateway/src/app/slots.ts
+// packages/services/gateway/src/app/slots.ts
 var Slots = class {
 	used = 0;
 	#max;
@@ -3122,7 +3122,7 @@ var Slots = class {
 		until.addEventListener("abort", () => this.used--, { once: true });
 	}
 };
-// packages/gateway/src/decode/shapes.ts
+// packages/services/gateway/src/decode/shapes.ts
 const Format = z.enum([
 	"auto",
 	"json",
@@ -3179,7 +3179,7 @@ const DecodedRecord = z.object({
 	})),
 	headers_omitted: z.int().optional().openapi({ description: "The number of headers beyond `max_length`." })
 }).openapi("Record");
-// packages/gateway/src/consume/page.ts
+// packages/services/gateway/src/consume/page.ts
 const PAGE_RECORDS_MAX = 1e4;
 const PAGE_BYTES_MAX = 8388608;
 const WAIT_MS_MAX = 6e4;
@@ -3218,7 +3218,7 @@ function bytesOf({ key, value, headers }) {
 	const ofHeaders = headers.reduce((sum, header) => sum + 16 + header.name.length + (header.value?.length ?? 0), 0);
 	return (key?.length ?? 0) + (value?.length ?? 0) + ofHeaders;
 }
-// packages/gateway/src/consume/read-partition.ts
+// packages/services/gateway/src/consume/read-partition.ts
 const PREFETCH_BYTES$1 = 262144;
 const LOOK_MS = 20;
 const READ_MS_MAX = 2e4;
@@ -3302,7 +3302,7 @@ function consumerAt({ client, topic, partition, isolation, signal }, offset) {
 		prefetchBytes: PREFETCH_BYTES$1
 	});
 }
-// packages/gateway/src/consume/consume-routes.ts
+// packages/services/gateway/src/consume/consume-routes.ts
 const ReadQuery = FormatQuery.extend({
 	offset: z.union([z.enum(["earliest", "latest"]), wholeNumber()], "must be earliest, latest or a whole number from 0").optional().openapi({ description: "Of the first record. Default earliest." }),
 	timestamp: wholeNumber().optional().openapi({ description: "Begins at this Unix time in ms instead." }),
@@ -3396,7 +3396,7 @@ function startOf({ offset, timestamp }, lastEventId) {
 	if (/^(-1|\d+)$/.test(lastEventId) && Number.isSafeInteger(Number(lastEventId) + 1)) return Number(lastEventId) + 1;
 	throw new HttpError(400, "INVALID_ARGUMENT", "Last-Event-ID must be the id of an event of this stream: an offset");
 }
-// packages/gateway/src/groups/group-routes.ts
+// packages/services/gateway/src/groups/group-routes.ts
 const PATH = "/groups/{group}/consumers/{consumer}";
 const TOPICS_MAX = 100;
 const Names = z.object({
@@ -3504,7 +3504,7 @@ function subscriptionOf(names, { topics, from, isolation }) {
 		isolation: isolationOf(isolation)
 	};
 }
-// packages/gateway/src/groups/unacknowledged.ts
+// packages/services/gateway/src/groups/unacknowledged.ts
 const HELD_BYTES_MAX = 4194304;
 const RECORD_OVERHEAD_BYTES = 200;
 var Unacknowledged = class {
@@ -3561,7 +3561,7 @@ var Unacknowledged = class {
 function costOf(message) {
 	return RECORD_OVERHEAD_BYTES + bytesOf(message);
 }
-// packages/gateway/src/groups/member.ts
+// packages/services/gateway/src/groups/member.ts
 const SESSION_MS = 1e4;
 const HEARTBEAT_MS = 1e3;
 const PREFETCH_BYTES = 1048576;
@@ -3716,7 +3716,7 @@ var Member = class {
 		if (this.#end !== void 0) throw this.#end.error;
 	}
 };
-// packages/gateway/src/groups/members.ts
+// packages/services/gateway/src/groups/members.ts
 const MEMBERS_MAX = 256;
 const IDLE_MS_MAX$1 = 6e4;
 var Members = class {
@@ -3835,7 +3835,7 @@ var KeyTable = class {
 		this.#states.delete(this.#order.next().value?.[0] ?? key);
 	}
 };
-// packages/gateway/src/idempotency/key-log.ts
+// packages/services/gateway/src/idempotency/key-log.ts
 const KEY_TOPIC = "_moldau-idempotency";
 const CALL_MS_MAX = 2e4;
 const SKEW_MS_MAX = 36e5;
@@ -3964,7 +3964,7 @@ function eventOf(message) {
 		digest
 	} : void 0;
 }
-// packages/gateway/src/idempotency/idempotency.ts
+// packages/services/gateway/src/idempotency/idempotency.ts
 const KEY_LENGTH_MAX = 255;
 const OWNER_WAIT_MS = 1e4;
 const CLAIM_MS_MAX = 3e5;
@@ -4079,7 +4079,7 @@ function hashOf(...parts) {
 	for (const part of parts) hash.update(part);
 	return hash.digest().subarray(0, 16).toString("base64url");
 }
-// packages/gateway/src/produce/outcome-line.ts
+// packages/services/gateway/src/produce/outcome-line.ts
 const FLIGHT_BYTES_MAX = 2097152;
 const UNREAD_MAX = 1e5;
 var OutcomeLine = class {
@@ -4123,7 +4123,7 @@ var OutcomeLine = class {
 		this.#change = deferred();
 	}
 };
-// packages/gateway/src/produce/deliveries.ts
+// packages/services/gateway/src/produce/deliveries.ts
 const DELIVERY_MS_MAX = 25e3;
 const RECORD_BYTES_MIN = 512;
 const MESSAGE_LENGTH_MAX = 500;
@@ -4178,7 +4178,7 @@ function sizeOf({ key, value, headers }) {
 	const headerBytes = Array.isArray(headers) ? headers.reduce((sum, header) => sum + header.name.length + (header.value?.length ?? 0), 0) : 0;
 	return RECORD_BYTES_MIN + (key?.length ?? 0) + (value?.length ?? 0) + headerBytes;
 }
-// packages/gateway/src/produce/json-texts.ts
+// packages/services/gateway/src/produce/json-texts.ts
 const RECORD_LENGTH_MAX = 8388608;
 function* childTexts(text) {
 	for (let at = tokenAt(text, tokenAt(text, 0) + 1); !"]}".includes(text.charAt(at));) {
@@ -4248,7 +4248,7 @@ function bounded(text) {
 	if (text.length <= RECORD_LENGTH_MAX) return text;
 	throw new HttpError(413, "BODY_TOO_LARGE", `a record has more than ${RECORD_LENGTH_MAX} characters: send smaller records`);
 }
-// packages/gateway/src/produce/part-bytes.ts
+// packages/services/gateway/src/produce/part-bytes.ts
 function bytesOfString(given, format, what) {
 	if (typeof given !== "string") throw badRecord(`${what} must be a string, because its format is ${format}`);
 	if (format === "text") {
@@ -4264,7 +4264,7 @@ function bytesOfString(given, format, what) {
 function badRecord(message, cause) {
 	return new HttpError(422, "BAD_RECORD", message, { cause });
 }
-// packages/gateway/src/produce/schema-encoder.ts
+// packages/services/gateway/src/produce/schema-encoder.ts
 const CHOICE_KEPT_MS = 1e4;
 const CHOICES_MAX = 16;
 var SchemaEncoder = class {
@@ -4363,7 +4363,7 @@ function indexesOf({ type, messages }, wanted) {
 	const names = messages.slice(0, 10).map(({ name }) => name);
 	throw badRecord(`the schema has no message ${JSON.stringify(wanted)}: it has ${names.join(", ") || "none"}`);
 }
-// packages/gateway/src/produce/shapes.ts
+// packages/services/gateway/src/produce/shapes.ts
 const INT32_MAX = 2 ** 31 - 1;
 const PartFormat = z.enum([
 	"auto",
@@ -4462,7 +4462,7 @@ const DeliveryReport = z.object({
 	key: TypedSize.optional(),
 	value: TypedSize.optional()
 }).openapi("ProduceResponse");
-// packages/gateway/src/produce/plain-records.ts
+// packages/services/gateway/src/produce/plain-records.ts
 var PlainRecords = class {
 	#query;
 	#encoder;
@@ -4540,7 +4540,7 @@ var PlainRecords = class {
 		};
 	}
 };
-// packages/gateway/src/produce/typed-records.ts
+// packages/services/gateway/src/produce/typed-records.ts
 const STRING_FORMATS = {
 	STRING: "text",
 	HEX: "hex",
@@ -4626,7 +4626,7 @@ function timeOf(text) {
 	if (unixMs < 0) throw badRecord("the timestamp must be a time since 1970, such as 2026-05-12T14:30:00Z");
 	return unixMs;
 }
-// packages/gateway/src/produce/produce-routes.ts
+// packages/services/gateway/src/produce/produce-routes.ts
 const RECORDS_MAX = 1e4;
 const STREAM_BYTES_MAX = 2 ** 40;
 const LINES = "application/x-ndjson";
@@ -4809,7 +4809,7 @@ function linesOf(outcomes) {
 async function* mapped(items, map) {
 	for await (const item of items) yield map(item);
 }
-// packages/gateway/src/produce/sample-route.ts
+// packages/services/gateway/src/produce/sample-route.ts
 const SchemaSample = z.object({
 	schema_id: z.int(),
 	messages: z.array(z.string()).openapi({ description: "Those of a Protobuf schema." }),
@@ -4840,7 +4840,7 @@ function sampleRoute() {
 		};
 	});
 }
-// packages/gateway/src/scan/shapes.ts
+// packages/services/gateway/src/scan/shapes.ts
 const ORDERS = [
 	"oldest",
 	"newest",
@@ -4930,7 +4930,7 @@ const ScanEnd = ScanProgress.extend({
 	]).openapi({ description: "All was read; a limit was reached; the server stops; or a failure. Only `done` leaves nothing." }),
 	message: z.string()
 }).openapi("ScanEnd", { description: "The event `end`, which is the last." });
-// packages/gateway/src/scan/scan-route.ts
+// packages/services/gateway/src/scan/scan-route.ts
 function scanRoute(scans) {
 	return route({
 		id: "scanTopic",
@@ -4973,9 +4973,9 @@ function scanRoute(scans) {
 		});
 	});
 }
-// packages/gateway/src/filter-entry-file.ts
+// packages/services/gateway/src/filter-entry-file.ts
 const FILTER_ENTRY_FILE = path.join(import.meta.dirname, "filter-thread", `main${path.extname(import.meta.filename)}`);
-// packages/gateway/src/scan/filter-thread.ts
+// packages/services/gateway/src/scan/filter-thread.ts
 const CHECK_MS = 250;
 const YOUNG_HEAP_MB_MAX = 16;
 var FilterThread = class {
@@ -5096,7 +5096,7 @@ var FilterThreads = class {
 		return idle?.thread;
 	}
 };
-// packages/gateway/src/scan/cursor.ts
+// packages/services/gateway/src/scan/cursor.ts
 const OFFSET_END = 2 ** 53;
 function cursorText({ order, topicChecksum, total, ranges }) {
 	const writer = new ByteWriter().uint8(ORDERS.indexOf(order)).uint32(topicChecksum).varlong(total);
@@ -5150,7 +5150,7 @@ function read(reader) {
 function offsetCount(ranges) {
 	return ranges.reduce((sum, { start, end }) => end === Infinity ? sum : sum + end - start, 0);
 }
-// packages/gateway/src/scan/plan.ts
+// packages/services/gateway/src/scan/plan.ts
 async function planScan(admin, topic, query, signal) {
 	const [described] = await admin.describeTopics([topic], { signal });
 	const { topicId, partitions: all } = present(described, "the description of a topic");
@@ -5260,7 +5260,7 @@ function chosen(given, count) {
 function invalid(message) {
 	return new HttpError(400, "INVALID_ARGUMENT", message);
 }
-// packages/gateway/src/scan/merge.ts
+// packages/services/gateway/src/scan/merge.ts
 var Merge = class {
 	counts = {
 		records: 0,
@@ -5375,7 +5375,7 @@ var Merge = class {
 		});
 	}
 };
-// packages/gateway/src/scan/range-reader.ts
+// packages/services/gateway/src/scan/range-reader.ts
 const WINDOW_OFFSETS_FIRST = 256;
 const WINDOW_GROWTH_MAX = 8;
 const WINDOW_EXCESS_MAX = 4;
@@ -5451,7 +5451,7 @@ var RangeReader = class {
 		this.#seek = this.#start < end ? this.#start : void 0;
 	}
 };
-// packages/gateway/src/scan/topic-reader.ts
+// packages/services/gateway/src/scan/topic-reader.ts
 const KIB = 1024;
 const CHUNKS_BYTES = 16 * KIB * KIB;
 const CHUNK_BYTES_MIN = 64 * KIB;
@@ -5569,7 +5569,7 @@ var TopicReader = class {
 		return present(this.#readers.get(partition), "the reader of a partition");
 	}
 };
-// packages/gateway/src/scan/scan.ts
+// packages/services/gateway/src/scan/scan.ts
 const EVENT_MS = {
 	records: 50,
 	progress: 200,
@@ -5799,7 +5799,7 @@ var Scan = class {
 		};
 	}
 };
-// packages/gateway/src/scan/scans.ts
+// packages/services/gateway/src/scan/scans.ts
 var Scans = class {
 	#threads = new FilterThreads();
 	#running = /* @__PURE__ */ new Set();
@@ -5859,7 +5859,7 @@ function checkFilters(query) {
 		throw error instanceof FilterFailure ? new HttpError(400, "INVALID_FILTER", error.message) : error;
 	}
 }
-// packages/gateway/src/gateway-app.ts
+// packages/services/gateway/src/gateway-app.ts
 const READERS_MAX = 2e3;
 const UPLOADS_MAX = 256;
 function gatewayApp(options) {

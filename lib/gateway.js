@@ -2,7 +2,7 @@ import { createClient, pinoLogger, sharedExposition } from "./core.js";
 import { Callers, jsonResponse, serveHttp } from "./http.js";
 import { HEALTH, METRICS, gatewayApp } from "./gateway-app.js";
 import { Hono } from "hono";
-// packages/gateway/src/gateway.ts
+// packages/services/gateway/src/gateway.ts
 const LISTEN_DEFAULT = "127.0.0.1:8082";
 async function startGateway(options) {
 	const { listen = LISTEN_DEFAULT, logger = pinoLogger({ level: "warn" }) } = options;

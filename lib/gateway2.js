@@ -4,7 +4,7 @@ import { durationMs, packageVersion, usageError } from "./cli.js";
 import { readSmallFile } from "./cli-commands.js";
 import { runHttpServer } from "./http-server.js";
 import path from "node:path";
-// packages/cli/src/commands/gateway.ts
+// packages/tools/cli/src/commands/gateway.ts
 const IDLE_MS_MIN = 1e3;
 const IDLE_MS_MAX = 864e5;
 async function runGateway(context, flags) {

@@ -1,8 +1,8 @@
-import { planSeek } from "./operations.js";
+import { planSeek } from "./admin-plans.js";
 import { CliError, EXIT, counted, inUtf8, itemErrors, lines, parseStartOffset, textOf, usageError } from "./cli.js";
 import { activeError, checkPartitions, keyOf } from "./cli-commands.js";
 import { readFile } from "node:fs/promises";
-// packages/cli/src/input/rows.ts
+// packages/tools/cli/src/input/rows.ts
 const QUOTED = /"((?:[^"]|"")*)"/g;
 const SEPARATORS = [
 	/;/,
@@ -30,7 +30,7 @@ function cellsOf(text) {
 	const cells = bare.split(separator).map((cell) => cell.trim().replace(/\0(\d+)\0/g, (_, index) => quoted[Number(index)] ?? ""));
 	return cells.slice(0, cells.findLastIndex((cell) => cell !== "") + 1);
 }
-// packages/cli/src/commands/group-seek.ts
+// packages/tools/cli/src/commands/group-seek.ts
 const MOVE = [
 	{
 		header: "TOPIC",

@@ -3,7 +3,7 @@ import { EXIT, usageError } from "./cli.js";
 import { readSmallFile } from "./cli-commands.js";
 import path from "node:path";
 import { once } from "node:events";
-// packages/cli/src/commands/http-server.ts
+// packages/tools/cli/src/commands/http-server.ts
 const MECHANISMS = [
 	"scram-sha-256",
 	"scram-sha-512",

@@ -9,7 +9,7 @@ import { once, setMaxListeners } from "node:events";
 import { createServer as createServer$1 } from "node:https";
 import { HTTPException } from "hono/http-exception";
 import { Hono } from "hono";
-// packages/http/src/http-error.ts
+// packages/services/http/src/http-error.ts
 var HttpError = class extends Error {
 	name = "HttpError";
 	status;
@@ -99,7 +99,7 @@ const STATUSES = [
 function statusOf({ code, retriable }) {
 	return STATUSES.find(([, codes]) => codes.includes(code))?.[0] ?? (retriable ? 503 : 400);
 }
-// packages/http/src/json/json-tokens.ts
+// packages/services/http/src/json/json-tokens.ts
 const SCALAR = /[^\s,\]}]*/y;
 function tokenAt(text, from) {
 	let at = from;
@@ -130,7 +130,7 @@ function stringEnd(text, start) {
 	}
 	return text.length;
 }
-// packages/http/src/json/parse-json.ts
+// packages/services/http/src/json/parse-json.ts
 const JSON_DEPTH_MAX = 200;
 const LONG_INTEGER = /^-?\d{16,20}$/;
 function parseJson(text) {
@@ -176,7 +176,7 @@ function merged(value, quoted) {
 	if (Array.isArray(value)) return value.map((each, index) => merged(each, Reflect.get(quoted, index)));
 	return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, merged(each, Reflect.get(quoted, name))]));
 }
-// packages/http/src/body.ts
+// packages/services/http/src/body.ts
 function mediaType(c) {
 	return (c.req.header("content-type") ?? "").replace(/;.*/s, "").trim().toLowerCase();
 }
@@ -197,7 +197,7 @@ async function readJson(c) {
 	if (!/^application\/(.+\+)?json$/.test(mediaType(c))) throw new HttpError(415, "UNSUPPORTED_MEDIA_TYPE", "the body must be JSON: send Content-Type: application/json");
 	return parseJson(text);
 }
-// packages/http/src/json/stringify-json.ts
+// packages/services/http/src/json/stringify-json.ts
 var JsonText = class {
 	text;
 	constructor(text) {
@@ -220,7 +220,7 @@ function written(value) {
 	}
 	return `{${members}}`;
 }
-// packages/http/src/json/json-response.ts
+// packages/services/http/src/json/json-response.ts
 function jsonResponse(value, status = 200, headers = {}) {
 	return new Response(stringifyJson(value), {
 		status,
@@ -230,7 +230,7 @@ function jsonResponse(value, status = 200, headers = {}) {
 		}
 	});
 }
-// packages/http/src/logins/login.ts
+// packages/services/http/src/logins/login.ts
 function loginOf(authorization) {
 	if (authorization === void 0) return void 0;
 	const [, scheme = "", value = ""] = /^(\w+) +([!-~]+)$/.exec(authorization) ?? [];
@@ -260,7 +260,7 @@ function nameOf$1(login) {
 function unauthorized(message) {
 	return new HttpError(401, "AUTHENTICATION_FAILED", message);
 }
-// packages/http/src/logins/caller.ts
+// packages/services/http/src/logins/caller.ts
 const CONSUMERS_PER_CLIENT = 64;
 var KeptCaller = class {
 	name;
@@ -318,7 +318,7 @@ var KeptCaller = class {
 		await Promise.all([...this.#consumers.keys()].map((client) => client.close({ drain: false })));
 	}
 };
-// packages/http/src/logins/guess-limit.ts
+// packages/services/http/src/logins/guess-limit.ts
 const ACCOUNTS_MAX = 2e4;
 const NAME_LENGTH_MAX = 255;
 var GuessLimit = class {
@@ -363,7 +363,7 @@ function accountsOf({ address, name: given }) {
 		}]
 	};
 }
-// packages/http/src/logins/login-clients.ts
+// packages/services/http/src/logins/login-clients.ts
 const CHECK_MS_MAX = 1e4;
 function optionsFor({ sasl: own, tls, ...options }, login, mechanism) {
 	const keepsCertificate = login !== void 0 && isKafka(options);
@@ -410,7 +410,7 @@ function withoutCertificate(tls) {
 	const { cert: _cert, key: _key, pfx: _pfx, passphrase: _passphrase, ...trust } = tls;
 	return trust;
 }
-// packages/http/src/logins/callers.ts
+// packages/services/http/src/logins/callers.ts
 const LOGIN_MS_MAX = 6e4;
 const CLIENTS_MAX = 500;
 const IDLE_MS_MAX = 3e5;
@@ -610,7 +610,7 @@ function required(login) {
 	if (!("token" in login ? /^[!-~]+$/.test(login.token) : [login.user, login.password].every((each) => /^[^\0]+$/.test(each)))) throw unauthorized("a user, a password or a token is empty, or has a character that is not allowed");
 	return login;
 }
-// packages/http/src/server/listen-options.ts
+// packages/services/http/src/server/listen-options.ts
 function checkListen(options) {
 	const { listen, tls, insecure, hasLogins, corsOrigins = [], allowedHosts = [] } = options;
 	if (!/^(\[[^\]]+\]|[^:]+):\d{1,5}$/.test(listen) || parseAddress(listen).port > 65535) refuse(`the address to listen on must be HOST:PORT, not ${JSON.stringify(listen)}`);
@@ -622,13 +622,13 @@ function checkListen(options) {
 function refuse(message) {
 	throw new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/http/src/server/reported.ts
+// packages/services/http/src/server/reported.ts
 function reported(error, logger) {
 	const refusal = httpErrorOf(error);
 	if (refusal.code === "INTERNAL_ERROR") logger.error("http.request_failed", { err: refusal.cause });
 	return refusal;
 }
-// packages/http/src/server/origin-guard.ts
+// packages/services/http/src/server/origin-guard.ts
 const EXPOSED_HEADERS = "location, retry-after, idempotent-replayed";
 function originGuard(options) {
 	const { corsOrigins = [] } = options;
@@ -657,7 +657,7 @@ function originGuard(options) {
 function nameOf(host) {
 	return host.toLowerCase().replace(/:\d*$/, "").replace(/^\[(.*)\]$/, "$1");
 }
-// packages/http/src/server/guarded-app.ts
+// packages/services/http/src/server/guarded-app.ts
 const METHODS = [
 	"GET",
 	"POST",
@@ -691,7 +691,7 @@ function guardedApp(options) {
 function pathOf(target) {
 	return target.replace(/\?.*/s, "").replace(/(?<=.)\/$/, "");
 }
-// packages/http/src/server/request-body.ts
+// packages/services/http/src/server/request-body.ts
 async function* bodyChunks(incoming, limits) {
 	const { bytesMax, waitMsMax, isWaitForAll } = limits;
 	if (Number(incoming.headers["content-length"]) > bytesMax) throw tooLarge(bytesMax);
@@ -742,7 +742,7 @@ function broken(cause) {
 function tooLarge(bytesMax) {
 	return new HttpError(413, "BODY_TOO_LARGE", `the body has more than ${bytesMax} bytes: send less in one request`);
 }
-// packages/http/src/streams.ts
+// packages/services/http/src/streams.ts
 const HEARTBEAT_MS = 15e3;
 const UNBUFFERED = "x-accel-buffering";
 function eventStream(c, source) {
@@ -793,7 +793,7 @@ function eventText({ event, id, data }) {
 	const line = (name, value) => value === void 0 ? "" : `${name}: ${value}\n`;
 	return `${line("event", event)}${line("id", id)}${line("data", data === void 0 ? void 0 : stringifyJson(data))}\n`;
 }
-// packages/http/src/server/write-response.ts
+// packages/services/http/src/server/write-response.ts
 const COMPRESSED_BYTES_MIN = 1024;
 const COMPRESSIBLE = /^(text\/|image\/svg|application\/([^;]*json|javascript))/;
 async function writeResponse(outgoing, response, over) {
@@ -832,7 +832,7 @@ async function encoded(outgoing, body) {
 function acceptsGzip(header = "") {
 	return /(^|,)\s*gzip\s*(,|$|;\s*q=(?!0(\.0*)?\s*(,|$)))/i.test(header);
 }
-// packages/http/src/server/serve-http.ts
+// packages/services/http/src/server/serve-http.ts
 const BODY_BYTES_MAX = 8388608;
 const BODIES_BYTES_MAX = 268435456;
 const STALL_MS_MAX = 6e4;

@@ -1,7 +1,7 @@
 import { assert, utf8Encode } from "./base.js";
 import { JsonSchema, KINDS, MisfitError } from "./schemas.js";
 import { Extent, LOGICAL, UnmappableError, attributesOf, checkDepth, defined, factsOf, ifMappable, isLogicalName, parseJson, parseNode, problemOf, readValue, stringifyJson, textAttribute, timeKindOf, timeSchema, utf8Text, writeJson } from "./connect-shared.js";
-// packages/connect/src/converters/registry/json-schema-mapping.ts
+// packages/services/connect/src/converters/registry/json-schema-mapping.ts
 const INTEGERS = [
 	"int8",
 	"int16",
@@ -117,7 +117,7 @@ function fieldsOf(node, extent) {
 function unmappable() {
 	return new UnmappableError("The schema allows several types for one value.");
 }
-// packages/connect/src/converters/registry/json-schema-text.ts
+// packages/services/connect/src/converters/registry/json-schema-text.ts
 function jsonSchemaText(schema, style) {
 	return stringifyJson(described(schema, style, 0));
 }
@@ -178,7 +178,7 @@ function shapeOf(schema, style, depth) {
 		...marked
 	};
 }
-// packages/connect/src/converters/registry/json-schema.ts
+// packages/services/connect/src/converters/registry/json-schema.ts
 function jsonFormat(config) {
 	const usesDefaults = !config["ignore.default.for.nullables"];
 	const style = {

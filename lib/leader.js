@@ -1,6 +1,6 @@
 import { counted, itemErrors, usageError } from "./cli.js";
 import { isWholeTopic, keyOf, partitionsOf, topicOf } from "./cli-commands.js";
-// packages/cli/src/commands/leader.ts
+// packages/tools/cli/src/commands/leader.ts
 async function electLeaders(context, names, options) {
 	const { all = false, unclean = false } = options;
 	if (all === names.length > 0) throw usageError("give partitions as TOPIC/PARTITION, or use --all");

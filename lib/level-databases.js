@@ -5,7 +5,7 @@ import { LocalStateDirectory, StateCorruptError } from "./streams-shared.js";
 import { join } from "node:path";
 import { mkdir, readFile, readdir, rm, writeFile } from "node:fs/promises";
 import { Level } from "level";
-// packages/streams/src/node/level-databases.ts
+// packages/libraries/streams/src/node/level-databases.ts
 const CHECKSUM_BYTES = 4;
 const LEVEL_SIZES = {
 	writeBufferSize: 16777216,

@@ -1,6 +1,6 @@
 import { changeLink, createLink, deleteLink, listMirrors, openSource, openTarget, readLink } from "./mirror.js";
 import { _usingCtx } from "./usingCtx.js";
-// packages/cli/src/commands/mirror/links.ts
+// packages/tools/cli/src/commands/mirror/links.ts
 const COPIES = [{
 	header: "TOPIC",
 	value: (each) => each.topic

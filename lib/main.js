@@ -1,6 +1,6 @@
 import { runServer } from "./node.js";
 import { parseArgs } from "node:util";
-// packages/server/src/main.ts
+// packages/cluster/server/src/main.ts
 const { values } = parseArgs({ options: {
 	config: { type: "string" },
 	set: {

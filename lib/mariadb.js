@@ -2,7 +2,7 @@ import { DataError, RetriableError } from "./connect-shared.js";
 import { CONNECT_TIMEOUT_MS, isNetworkError, quoteName, takePage } from "./connectors-shared.js";
 import { connect } from "node:net";
 import mysql from "mysql2";
-// packages/connectors/src/sql/drivers/mariadb.ts
+// packages/services/connectors/src/sql/drivers/mariadb.ts
 const NAME_LENGTH_MAX = 64;
 const PREPARED_STATEMENTS_MAX = 32;
 const PARAMETER_BYTES = 32;

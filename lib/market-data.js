@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-// packages/example/src/market-data.ts
+// packages/tools/example/src/market-data.ts
 async function loadMarketData() {
 	return parsePrices(await readFile(new URL("prices.csv", import.meta.url), "utf8"));
 }

@@ -1,5 +1,5 @@
 import { EXIT } from "./cli.js";
-// packages/cli/src/commands/may-stop.ts
+// packages/tools/cli/src/commands/may-stop.ts
 async function mayStop(context, nodeId, { wait }) {
 	const admin = await context.admin();
 	const options = {

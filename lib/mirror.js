@@ -4,7 +4,7 @@ import { ApiService, Coordinator, Ending, MirrorApiService, MirrorLink, MirrorPr
 import { aclKey, configDefinition, configProblem, keptValue, topicNameProblem } from "./replicas.js";
 import { _usingCtx } from "./usingCtx.js";
 import { addressList, findTarget } from "./cli-commands.js";
-// packages/mirror/src/cluster/call.ts
+// packages/services/mirror/src/cluster/call.ts
 function hasCode(error, code) {
 	return error instanceof MoldauError && error.code === code;
 }
@@ -39,7 +39,7 @@ async function mapConcurrently(items, work) {
 	if (failures.length > 0) throw failures[0];
 	return results;
 }
-// packages/mirror/src/cluster/batch-reader.ts
+// packages/services/mirror/src/cluster/batch-reader.ts
 const TAKE_BYTES_MAX = 4194304;
 const NOTHING = {
 	subscribe: [],
@@ -197,7 +197,7 @@ var Subscription = class {
 		this.#arrival?.resolve();
 	}
 };
-// packages/mirror/src/link/link-store.ts
+// packages/services/mirror/src/link/link-store.ts
 const TOPIC = "__mirrors";
 const AT = {
 	topic: TOPIC,
@@ -370,7 +370,7 @@ function unreadable(what, error) {
 	if (!(error instanceof MalformedBytesError)) return error;
 	return new MoldauError("INVALID_RECORD", `${what} cannot be read (${error.message}): only moldau mirror may write to it`);
 }
-// packages/mirror/src/link/name-patterns.ts
+// packages/services/mirror/src/link/name-patterns.ts
 function matches(patterns, name) {
 	return patterns.some((pattern) => pattern.endsWith("*") ? name.startsWith(pattern.slice(0, -1)) : name === pattern);
 }
@@ -393,7 +393,7 @@ function commonNames(left, right) {
 function includes(wide, narrow) {
 	return wide.isPrefix ? narrow.name.startsWith(wide.name) : !narrow.isPrefix && narrow.name === wide.name;
 }
-// packages/mirror/src/cluster/topics.ts
+// packages/services/mirror/src/cluster/topics.ts
 const TOPICS_PER_CALL = 100;
 async function listTopics(client, call) {
 	const { calls, metadata } = partsOf(client);
@@ -474,7 +474,7 @@ async function setConfigs(client, topics, valuesOf, call) {
 		if (changes.length > 0) await client.admin().alterConfigs(changes, call);
 	}
 }
-// packages/mirror/src/cluster/end-offsets.ts
+// packages/services/mirror/src/cluster/end-offsets.ts
 async function endOffsets(client, topics, call, end = "replicated") {
 	const { metadata, connections } = partsOf(client);
 	const ends = /* @__PURE__ */ new Map();
@@ -515,7 +515,7 @@ async function endOffsets(client, topics, call, end = "replicated") {
 		failure
 	};
 }
-// packages/mirror/src/sync/acl-sync.ts
+// packages/services/mirror/src/sync/acl-sync.ts
 const ACLS_PER_CALL = 500;
 async function syncAcls({ source, target }, { link, store, mayChange }, call) {
 	if (!link.copiesAcls) return;
@@ -569,7 +569,7 @@ function* inParts(entries, first) {
 	acls.sort((left, right) => Number(right.permission === first) - Number(left.permission === first));
 	for (let at = 0; at < acls.length; at += ACLS_PER_CALL) yield acls.slice(at, at + ACLS_PER_CALL);
 }
-// packages/mirror/src/sync/group-sync.ts
+// packages/services/mirror/src/sync/group-sync.ts
 async function syncGroups({ source, target }, { link, copies, mayChange }, call) {
 	if (link.groups.length === 0 || copies.length === 0) return [];
 	const ids = new Set((await sourceTopics(source, link, call)).map(({ topicId }) => topicId));
@@ -618,7 +618,7 @@ function differing(wanted, existing) {
 		return found?.offset !== each.offset || found.metadata !== each.metadata;
 	});
 }
-// packages/mirror/src/sync/topic-plan.ts
+// packages/services/mirror/src/sync/topic-plan.ts
 const PARTITIONS_MAX = 1e4;
 const COPIED_DEFAULTS = /* @__PURE__ */ new Set([
 	"cleanup.policy",
@@ -736,7 +736,7 @@ function configChanges(copy, values) {
 	for (const [name, value] of Object.entries(values)) if (configOf(copy, name) !== value) changes[name] = value;
 	return changes;
 }
-// packages/mirror/src/sync/topic-sync.ts
+// packages/services/mirror/src/sync/topic-sync.ts
 async function compareTopics({ source }, link, target, call) {
 	return planTopics(link, {
 		source: await withConfigs(source, await sourceTopics(source, link, call), call),
@@ -765,7 +765,7 @@ async function applyTopicPlan(target, plan, call) {
 		}
 	})).flat();
 }
-// packages/mirror/src/cluster/mirror-calls.ts
+// packages/services/mirror/src/cluster/mirror-calls.ts
 const ATTEMPT_MS = 5e3;
 const LOOK_AGAIN_MS = 20;
 function describeMirrored(target, at, call) {
@@ -800,7 +800,7 @@ async function askLeader(target, method, request, call) {
 	});
 	return present(results.get(request), "the result");
 }
-// packages/mirror/src/copy/partition-lag.ts
+// packages/services/mirror/src/copy/partition-lag.ts
 const MARKS_MAX = 64;
 var PartitionLag = class {
 	#progress;
@@ -850,7 +850,7 @@ function lagRecords({ sourceEnd, copyEnd }) {
 function lagSeconds({ completeMs }, nowMs) {
 	return Math.max(Math.round(nowMs - completeMs), 0) / 1e3;
 }
-// packages/mirror/src/operations/status.ts
+// packages/services/mirror/src/operations/status.ts
 const REPORT_AGE_MS_MAX = 15e3;
 async function describeLinks(target, name, call) {
 	const store = await LinkStore.open(target, call);
@@ -902,7 +902,7 @@ function idleProblems({ name, state }) {
 		message: state === "failing-over" ? `the failover has not ended: if it was interrupted, run moldau mirror failover ${name} again` : `no copier is running: start moldau mirror run ${name}`
 	}];
 }
-// packages/mirror/src/operations/links.ts
+// packages/services/mirror/src/operations/links.ts
 const NAME = /^[a-zA-Z0-9][a-zA-Z0-9-]{0,62}$/;
 const PATTERNS_MAX = 1e3;
 async function createLink(clusters, wanted, call) {
@@ -994,7 +994,7 @@ function checkLink({ name, topics, groups }) {
 	}
 	if (groups.includes("")) throw invalid("a group name is empty");
 }
-// packages/cli/src/commands/mirror/source.ts
+// packages/tools/cli/src/commands/mirror/source.ts
 const SCHEME = "kafka://";
 async function openSource(context, options, link) {
 	const { bootstrap, security, profile = "" } = await findSource(context, options, link);
@@ -1048,7 +1048,7 @@ async function findSource(context, options, link) {
 	};
 	return await findTarget(wanted, io, (text) => context.note(text));
 }
-// packages/cli/src/commands/mirror/status.ts
+// packages/tools/cli/src/commands/mirror/status.ts
 const LAG = [
 	{
 		header: "LAG",

@@ -2,7 +2,7 @@
 import { CliError, Context, ENCODINGS, EXIT, FORMAT_HELP, MASK_HELP, OFFSET_HELP, OPERATION_FLAGS, RESOURCE_HELP, bytesPerSecond, envelope, explain, packageVersion, usageError, write } from "./cli.js";
 import { fstatSync } from "node:fs";
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
-// packages/cli/src/input/kafka-words.ts
+// packages/tools/cli/src/input/kafka-words.ts
 const RENAMED = /* @__PURE__ */ new Map([
 	["--topic", ""],
 	["--max-messages", "-n"],
@@ -60,7 +60,7 @@ const KAFKA_TOOLS = /* @__PURE__ */ new Map([
 	["kafka-leader-election", "leader elect --all"],
 	["kafka-server-start", "server --config FILE; a local cluster: dev up"]
 ]);
-// packages/cli/src/input/option-values.ts
+// packages/tools/cli/src/input/option-values.ts
 function integer(least) {
 	return (text) => {
 		const value = Number(text);
@@ -71,7 +71,7 @@ function integer(least) {
 function collect(text, before = []) {
 	return [...before, text];
 }
-// packages/cli/src/connect-program.ts
+// packages/tools/cli/src/connect-program.ts
 function addConnect(program, act) {
 	const apply = () => import("./apply2.js");
 	const show = () => import("./show.js");
@@ -102,20 +102,20 @@ function addConnect(program, act) {
 	}, options)));
 	remote("reset <name>", "delete all offsets of a stopped connector, so that it starts from the beginning", group).action((name, options, command) => act(command, async (context) => (await offsets()).resetOffsets(context, name, options)));
 }
-// packages/cli/src/http-flags.ts
+// packages/tools/cli/src/http-flags.ts
 function addHttpFlags(command, portDefault, { hasCors = true } = {}) {
 	if (hasCors) command.option("--cors-origin <origin>", "let the pages of this origin call the server; * for all; repeatable", collect);
 	return command.option("--listen <address>", `HOST:PORT; default 127.0.0.1:${portDefault}`).option("--cert <file>", "certificate of this server with its chain, as PEM").option("--key <file>", "key of that certificate, unless it is in the same file").option("--insecure", "listen on any address without --cert, or for a cluster without logins").option("--allow-host <name>", "accept only this Host, as from a proxy, and localhost; repeatable", collect).option("--login-mechanism <name>", "of the callers' passwords at a kafka:// listener: scram-sha-256, scram-sha-512 or plain");
 }
-// packages/cli/src/console-program.ts
+// packages/tools/cli/src/console-program.ts
 function addConsole(program, act) {
 	addHttpFlags(program.command("console").description("serve the web console of the cluster until Ctrl-C"), 8080, { hasCors: false }).option("--title <name>", "name of the cluster on each page; default: the profile").option("--read-only", "refuse all changes").option("--mask <rule>", `hide data of records: ${MASK_HELP}; repeatable`, collect).option("--registry <url>", "schema registry (env MOLDAU_REGISTRY_URL)").option("--registry-user <name>", "login there instead of the viewer's; password in env MOLDAU_REGISTRY_PASSWORD").option("--registry-ca <file>", "authority of the registry's certificate").option("--connect <[name=]url>", "a group of Connect workers (env MOLDAU_CONNECT_URL); repeatable", collect).option("--connect-user <name>", "login at the workers; password in env MOLDAU_CONNECT_PASSWORD").option("--connect-ca <file>", "authority of the workers' certificates").action((flags, own) => act(own, async (context) => (await import("./console2.js")).runConsole(context, flags)));
 }
-// packages/cli/src/gateway-program.ts
+// packages/tools/cli/src/gateway-program.ts
 function addGateway(program, act) {
 	addHttpFlags(program.command("gateway"), 8082).description("serve records, groups and administration over HTTP until this process is stopped").option("--registry <url>", "schema registry, for records with a schema; it gets the login of each caller").option("--registry-ca <file>", "authorities of its certificate; default: the public ones").option("--consumer-idle <duration>", "time without a request after which a consumer leaves its group; default 60s").action((options, command) => act(command, async (context) => (await import("./gateway2.js")).runGateway(context, options)));
 }
-// packages/cli/src/mirror-program.ts
+// packages/tools/cli/src/mirror-program.ts
 const RATE_HELP = "bytes per second, such as 500kB or 20MiB; 0 for no limit";
 function addMirror(program, act) {
 	const links = () => import("./links.js");
@@ -148,7 +148,7 @@ function list(text) {
 function rate(text) {
 	return text === "0" ? 0 : bytesPerSecond(text);
 }
-// packages/cli/src/quota-program.ts
+// packages/tools/cli/src/quota-program.ts
 function addQuota(program, act) {
 	const load = () => import("./quota.js");
 	const quota = program.command("quota").alias("quotas").description("quotas of users, client ids and IP addresses");
@@ -179,7 +179,7 @@ function withEntity(command) {
 	}
 	return command;
 }
-// packages/cli/src/schema-program.ts
+// packages/tools/cli/src/schema-program.ts
 const FILE_HELP = "Avro, JSON Schema or Protobuf; - for standard input";
 function addSchemas(program, act) {
 	const show = () => import("./show2.js");
@@ -212,7 +212,7 @@ function addSchemas(program, act) {
 	remote("compatibility [subject]", "show or change the compatibility level of a subject, or of the registry").option("--set <level>", "backward, forward or full, each also with _transitive; or none").option("--reset", "remove the config, so that the default applies").action((subject, options, command) => act(command, async (context) => (await settings()).compatibility(context, subject, options)));
 	remote("mode [subject]", "show or change the mode of a subject, or of the registry").option("--set <mode>", "import, readwrite, readonly or readonly_override").option("--force", "allow import where schemas exist").option("--reset", "remove the mode, so that the default applies").action((subject, options, command) => act(command, async (context) => (await settings()).mode(context, subject, options)));
 }
-// packages/cli/src/streams-program.ts
+// packages/tools/cli/src/streams-program.ts
 function addStreams(program, act) {
 	const load = () => import("./streams-applications.js");
 	const streams = program.command("streams").description("applications of @moldau/streams");
@@ -220,14 +220,14 @@ function addStreams(program, act) {
 	streams.command("describe <application>").description("show the sources, internal topics, stores and lag of an application").action((id, _, command) => act(command, async (context) => (await load()).describeStreams(context, id)));
 	streams.command("reset <application>").description("delete the state and the offsets of a stopped application; shows what it will delete, then asks").action((id, _, command) => act(command, async (context) => (await load()).resetStreams(context, id)));
 }
-// packages/cli/src/why-program.ts
+// packages/tools/cli/src/why-program.ts
 function addWhy(program, act) {
 	program.command("why [subject] [name]").usage("[options] [topic TOPIC[:PARTITION] | group GROUP | broker ID | controller ID]").description("show what is wrong and since when, then elections, ISR changes, rebalances and throttles with their causes").option("--since <time>", "show events of this last duration, or from this time on", "1h").option("--kind <kind>", "only events of this kind, such as leader-elected; repeatable", collect).option("--limit <count>", "show at most this many events, the latest", integer(1), 100).action((subject, name, options, command) => act(command, async (context) => (await import("./why.js")).why(context, {
 		subject,
 		name
 	}, options)));
 }
-// packages/cli/src/program.ts
+// packages/tools/cli/src/program.ts
 function buildProgram(io, act) {
 	const program = new Command("moldau").description("Moldau: an event-streaming platform").option("-b, --bootstrap-server <addresses>", "brokers to connect to first, HOST:PORT,... or kafka://HOST:PORT,... (env MOLDAU_BOOTSTRAP_SERVER; default: the current profile, else the local cluster)").option("--profile <name>", "addresses, TLS and login from this profile (env MOLDAU_PROFILE)").option("--command-config <file>", "TLS and login from a properties file of Kafka's clients").addOption(new Option("-o, --output <format>", "output format").choices([
 		"table",
@@ -459,7 +459,7 @@ function signedInteger(text) {
 function integers(text) {
 	return text.split(",").map((each) => integer(0)(each.trim()));
 }
-// packages/cli/src/run.ts
+// packages/tools/cli/src/run.ts
 async function run(argv, io) {
 	let code = EXIT.done;
 	const program = buildProgram(io, async (command, work) => {
@@ -510,7 +510,7 @@ async function tell(context, error) {
 	await context.fail(explained);
 	return explained.exitCode;
 }
-// packages/cli/src/main.ts
+// packages/tools/cli/src/main.ts
 const interrupt = new AbortController();
 let interruptedCode = EXIT.interrupted;
 function onInterrupt(signal) {

@@ -19,7 +19,7 @@ import { constants as constants$2 } from "node:os";
 import { duplexPair } from "node:stream";
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
-// packages/host/src/jwks-token-verifier.ts
+// packages/foundation/host/src/jwks-token-verifier.ts
 const ALGORITHMS = [
 	"RS256",
 	"RS384",
@@ -136,7 +136,7 @@ function invalid(reason) {
 function wrongClaim(claim) {
 	return invalid(`its claim "${claim}" is missing or not accepted`);
 }
-// packages/host/src/level-store.ts
+// packages/foundation/host/src/level-store.ts
 const FIRST_MANIFEST = "MANIFEST-000001";
 async function openLevelStore(directory) {
 	try {
@@ -213,7 +213,7 @@ var LevelStore = class {
 		}
 	}
 };
-// packages/host/src/node-disk.ts
+// packages/foundation/host/src/node-disk.ts
 const JOURNAL_JOBS_MAX = 8;
 const CHECKPOINT_JOBS_MAX = 8;
 const BACKGROUND_JOBS_MAX = 2;
@@ -419,7 +419,7 @@ function realPorts(options) {
 		}
 	};
 }
-// packages/server/src/settings/setting.ts
+// packages/cluster/server/src/settings/setting.ts
 const LISTENER_PREFIX = "listener.name.";
 function listenerPrefix(listener) {
 	return `${LISTENER_PREFIX}${listener.toLowerCase().replace(/[.-]/g, "_")}.`;
@@ -508,7 +508,7 @@ var Settings = class Settings {
 		return this.isPrefixed(name) ? this.#prefix + name : name;
 	}
 };
-// packages/server/src/settings/address.ts
+// packages/cluster/server/src/settings/address.ts
 const PORT_MAX = 65535;
 const WILDCARDS = /* @__PURE__ */ new Set(["0.0.0.0", "::"]);
 function parseAddress(text, where) {
@@ -526,7 +526,7 @@ function formatAddress({ host, port }) {
 function isWildcard(host) {
 	return WILDCARDS.has(host);
 }
-// packages/server/src/admin/health.ts
+// packages/cluster/server/src/admin/health.ts
 function readiness(facts, verbose) {
 	const missing = facts.filter(({ ok }) => !ok);
 	const lines = (verbose ? facts : missing).map(({ name, ok, detail }) => `[${ok ? "+" : "-"}] ${name}: ${detail}`);
@@ -536,7 +536,7 @@ function readiness(facts, verbose) {
 		body: `${[...lines, verdict].join("\n")}\n`
 	};
 }
-// packages/server/src/admin/may-stop.ts
+// packages/cluster/server/src/admin/may-stop.ts
 const ASK_AGAIN_MS = 500;
 const WAIT_SECONDS_MAX = 3600;
 const REQUESTS_MAX = 8;
@@ -605,7 +605,7 @@ function responseOf({ allowed, reasons, warnings, reservedMs }) {
 		body: `${[...lines, allowed ? yes : "must not stop"].join("\n")}\n`
 	};
 }
-// packages/server/src/admin/admin-server.ts
+// packages/cluster/server/src/admin/admin-server.ts
 const CONNECTIONS_MAX = 64;
 const REQUEST_TIMEOUT_MS = 5e3;
 const HEADER_BYTES_MAX = 8192;
@@ -742,7 +742,7 @@ function route(request, subject) {
 		};
 	}
 }
-// packages/server/src/admin/in-sync-latch.ts
+// packages/cluster/server/src/admin/in-sync-latch.ts
 var InSyncLatch = class {
 	#ports;
 	#node;
@@ -784,7 +784,7 @@ var InSyncLatch = class {
 		return this.#opened;
 	}
 };
-// packages/server/src/admin/lost-lines.ts
+// packages/cluster/server/src/admin/lost-lines.ts
 var LostLines = class {
 	#lines = 0;
 	add(lines) {
@@ -794,7 +794,7 @@ var LostLines = class {
 		yield counter("moldau_log_lost_lines_total", "Log lines of this node that could not be written.", this.#lines);
 	}
 };
-// packages/server/src/admin/node-info.ts
+// packages/cluster/server/src/admin/node-info.ts
 function nodeInfo({ nodeId, roles }) {
 	const labels = {
 		node_id: String(nodeId),
@@ -802,7 +802,7 @@ function nodeInfo({ nodeId, roles }) {
 	};
 	return { samples: () => [gauge("moldau_node_info", "Always 1; the labels describe the node", 1, labels)] };
 }
-// packages/server/src/admin/versions.ts
+// packages/cluster/server/src/admin/versions.ts
 function versionsText(release, image) {
 	return `${[
 		...release === void 0 ? [] : [`moldau ${release}`],
@@ -810,7 +810,7 @@ function versionsText(release, image) {
 		...SUPPORTED_FEATURES.map(({ name, minLevel, maxLevel }) => `${name} ${image?.features.get(name) ?? "unknown"}, supported ${minLevel} to ${maxLevel}`)
 	].join("\n")}\n`;
 }
-// packages/server/src/cluster-defaults.ts
+// packages/cluster/server/src/cluster-defaults.ts
 function overruledDefaults(given, image) {
 	return [...given].map(([name, value]) => ({
 		name,
@@ -818,12 +818,12 @@ function overruledDefaults(given, image) {
 		inForce: clusterConfigValue(image, name)
 	})).filter((each) => each.given !== each.inForce);
 }
-// packages/server/src/garbage-collection.ts
+// packages/cluster/server/src/garbage-collection.ts
 const V8_MAJOR_MIN = 13;
 function collectByAllMemory() {
 	if (Number.parseInt(process.versions.v8, 10) >= V8_MAJOR_MIN) setFlagsFromString("--external-memory-accounted-in-global-limit");
 }
-// packages/server/src/admin/process-metrics.ts
+// packages/cluster/server/src/admin/process-metrics.ts
 const RESOLUTION_MS = 20;
 const WINDOW_MS = 5e3;
 var LoopLag = class {
@@ -894,7 +894,7 @@ function openFiles() {
 		return NaN;
 	}
 }
-// packages/server/src/open-node.ts
+// packages/cluster/server/src/open-node.ts
 var OpenNode = class {
 	startedAtMs = Date.now();
 	roles = [];
@@ -934,7 +934,7 @@ var OpenNode = class {
 		this.lag.close();
 	}
 };
-// packages/server/src/listeners.ts
+// packages/cluster/server/src/listeners.ts
 const PROTOCOLS = [
 	"PLAINTEXT",
 	"SSL",
@@ -1032,7 +1032,7 @@ function checkPrefixes(settings, listeners) {
 		if (!prefixes.includes(listenerPrefix(name)) && !isOfOtherRole(name, listeners)) throw new ConfigError(`${setting} is for the listener ${name}, but listeners has none of that name`);
 	}
 }
-// packages/server/src/exposure.ts
+// packages/cluster/server/src/exposure.ts
 function refuseExposure(listeners, config) {
 	for (const listener of allListeners(listeners)) {
 		if (isLoopback(listener.listen.host)) continue;
@@ -1046,7 +1046,7 @@ function dangerOf(tls, isClosed) {
 	if (tls.isOptional) return "is in ssl.optional.listeners";
 	return isClosed || tls.listener.protocol === "SASL_SSL" || tls.clientAuth === "required" ? void 0 : "has neither SASL nor ssl.client.auth=required";
 }
-// packages/server/src/settings/definitions.ts
+// packages/cluster/server/src/settings/definitions.ts
 const INT_MAX = 2147483647;
 const OF_NODE = NODE_CONFIGS.map(({ name, type, defaultValue, doc, perListener }) => ({
 	name,
@@ -1086,11 +1086,11 @@ const SETTING_DEFINITIONS = [
 	...CLUSTER_DEFAULTS,
 	...UNITS
 ];
-// packages/server/src/settings/principal-list.ts
+// packages/cluster/server/src/settings/principal-list.ts
 function splitPrincipals(text) {
 	return (text?.match(/(?:\\.|[^;])+/g) ?? []).map((each) => each.trim());
 }
-// packages/server/src/tls/mapping-rules.ts
+// packages/cluster/server/src/tls/mapping-rules.ts
 const RULE = /^(?:DEFAULT|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\s*(?:,\s*|$)/;
 const JAVA_ESCAPES = /^\\[AEGHPQRVXZaehpz]/;
 function parseMappingRules(text) {
@@ -1140,7 +1140,7 @@ function compile(pattern) {
 function wrong(text, why) {
 	return new ConfigError(`ssl.principal.mapping.rules has ${JSON.stringify(text)}: ${why}`);
 }
-// packages/server/src/tls/tls-config.ts
+// packages/cluster/server/src/tls/tls-config.ts
 function readTls(settings, all) {
 	const optional = settings.list("ssl.optional.listeners").map((name) => name.toUpperCase());
 	const nodes = principalsOf(settings, "node.principals");
@@ -1253,7 +1253,7 @@ function principalsOf(settings, name) {
 	if (wrong === void 0) return new Set(principals);
 	throw new ConfigError(`${name} must be a list like User:a;User:b, but it has ${JSON.stringify(wrong)}`);
 }
-// packages/server/src/node-config.ts
+// packages/cluster/server/src/node-config.ts
 function nodeConfig(settings) {
 	for (const name of [
 		"process.roles",
@@ -1364,7 +1364,7 @@ function checkRoles(settings, { roles, nodeId, voters }) {
 	}
 	if (!roles.has("controller") && voters.some((voter) => voter.nodeId === nodeId)) throw new ConfigError(`node.id ${nodeId} is a controller in controller.quorum.voters, but process.roles has no controller: give the broker another id`);
 }
-// packages/server/src/settings/properties.ts
+// packages/cluster/server/src/settings/properties.ts
 function propertiesText(bytes) {
 	try {
 		return savedText(bytes);
@@ -1380,7 +1380,7 @@ function parseProperties(text, file) {
 		throw error instanceof SyntaxError ? new ConfigError(error.message, { cause: error }) : error;
 	}
 }
-// packages/server/src/settings/listener-prefix.ts
+// packages/cluster/server/src/settings/listener-prefix.ts
 const PER_LISTENER = SETTING_DEFINITIONS.filter(({ perListener }) => perListener);
 function prefixedDefinition(name) {
 	if (!name.startsWith("listener.name.")) return void 0;
@@ -1393,7 +1393,7 @@ function prefixedDefinition(name) {
 		name: listenerPrefix(listener) + definition.name
 	};
 }
-// packages/server/src/settings/nearest-name.ts
+// packages/cluster/server/src/settings/nearest-name.ts
 function nearestName(name, known) {
 	let best;
 	let bestDistance = Math.floor(name.length / 3) + 1;
@@ -1415,7 +1415,7 @@ function editDistance(source, target) {
 	}
 	return row[target.length] ?? 0;
 }
-// packages/server/src/settings/read-settings.ts
+// packages/cluster/server/src/settings/read-settings.ts
 const ENV_PREFIX = "MOLDAU_";
 const ENV_OF_OTHERS = /* @__PURE__ */ new Set([
 	"MOLDAU_BOOTSTRAP_SERVER",
@@ -1539,7 +1539,7 @@ function unknownSetting(name, where) {
 	const near = nearestName(name, BY_NAME.keys());
 	return `${name} (${where}) is not a setting of Moldau. ${near ? `Did you mean ${near}?` : "See docs/reference/settings.md"}`;
 }
-// packages/server/src/read-config.ts
+// packages/cluster/server/src/read-config.ts
 async function readConfig({ configFile, env, sets }) {
 	let file;
 	if (configFile !== void 0) try {
@@ -1560,7 +1560,7 @@ async function readConfig({ configFile, env, sets }) {
 		warnings
 	};
 }
-// packages/server/src/authorizer-settings.ts
+// packages/cluster/server/src/authorizer-settings.ts
 const STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 const NAMES = [
 	STANDARD,
@@ -1583,7 +1583,7 @@ function idleAuthorizerSettings(settings) {
 	if (settings.text("authorizer.class.name") !== void 0) return [];
 	return ["super.users", "allow.everyone.if.no.acl.found"].filter((name) => settings.given(name) !== void 0);
 }
-// packages/server/src/broker-settings.ts
+// packages/cluster/server/src/broker-settings.ts
 function groupSettings(settings) {
 	return {
 		initialRebalanceDelayMs: settings.integer("group.initial.rebalance.delay.ms"),
@@ -1633,7 +1633,7 @@ function givenNodeConfigs(settings) {
 	}
 	return given;
 }
-// packages/server/src/sasl-settings.ts
+// packages/cluster/server/src/sasl-settings.ts
 const JWKS_URL = "sasl.oauthbearer.jwks.endpoint.url";
 const TOKEN_SECRET = "delegation.token.secret.key";
 const TOKEN_SECRET_LENGTH_MIN = 16;
@@ -1690,7 +1690,7 @@ function jwksUrl(settings, listener) {
 	if (url.protocol === "http:" && !isLocal && !settings.flag("insecure.listeners")) throw new ConfigError(`${JWKS_URL} uses http:, so anybody on the way could replace the keys: use https:, or set insecure.listeners=true`);
 	return url;
 }
-// packages/server/src/validation-settings.ts
+// packages/cluster/server/src/validation-settings.ts
 const REGISTRY_URL = "confluent.schema.registry.url";
 const USER_INFO = "confluent.basic.auth.user.info";
 const TOKEN = "confluent.bearer.auth.token";
@@ -1769,7 +1769,7 @@ function trustOf(settings) {
 		keyPassword: void 0
 	};
 }
-// packages/server/src/roles.ts
+// packages/cluster/server/src/roles.ts
 const HANDOVER_SHARE = .6;
 async function startRoles(config, ports, running) {
 	if (config.roles.has("controller")) {
@@ -1872,7 +1872,7 @@ function listenerOf(config, role) {
 	if (listener) return listener;
 	throw new ConfigError(`listeners has no listener for the ${role}`);
 }
-// packages/server/src/stop-request.ts
+// packages/cluster/server/src/stop-request.ts
 const SAME_SIGNAL_MS = 500;
 var StopRequest = class {
 	requested;
@@ -1906,7 +1906,7 @@ var StopRequest = class {
 		else if (this.#nowMs() - this.#askedAtMs >= SAME_SIGNAL_MS) this.#process.exit(128 + constants$2.signals[signal]);
 	}
 };
-// packages/server/src/tls/credentials.ts
+// packages/cluster/server/src/tls/credentials.ts
 async function checkedCredentials(tls, stores, wallMs) {
 	const refused = (why) => new ConfigError(`${tls.keyStore.label} cannot be used for ${tls.listener.name}: ${why}`);
 	const certificate = new X509Certificate(stores.cert);
@@ -1971,7 +1971,7 @@ async function problemBetweenNodes(options) {
 	far.destroy();
 	return problem;
 }
-// packages/server/src/tls/secured-listener.ts
+// packages/cluster/server/src/tls/secured-listener.ts
 const REFUSALS_TOLD_MS = 1e4;
 var SecuredListener = class {
 	tls;
@@ -2050,7 +2050,7 @@ var SecuredListener = class {
 		});
 	}
 };
-// packages/server/src/tls/store-reader.ts
+// packages/cluster/server/src/tls/store-reader.ts
 function readKeys(bytes, source) {
 	return source.storePassword ?? source.keyPassword ? inThread({
 		kind: "keys",
@@ -2074,7 +2074,7 @@ async function inThread(workerData) {
 	if ("problem" in answer) throw new KeyStoreError(answer.problem);
 	return answer.content;
 }
-// packages/server/src/tls/watched-store.ts
+// packages/cluster/server/src/tls/watched-store.ts
 var WatchedStore = class {
 	#source;
 	#parse;
@@ -2118,7 +2118,7 @@ var WatchedStore = class {
 		return Buffer.concat(parts);
 	}
 };
-// packages/server/src/tls/node-tls.ts
+// packages/cluster/server/src/tls/node-tls.ts
 var NodeTls = class NodeTls {
 	listeners = /* @__PURE__ */ new Map();
 	admin;
@@ -2184,7 +2184,7 @@ function shared(stores, source, parse) {
 	stores.set(key, store);
 	return store;
 }
-// packages/server/src/run-server.ts
+// packages/cluster/server/src/run-server.ts
 const EXIT_CODE_CANNOT_START = 1;
 const EXIT_CODE_STOP_TOO_SLOW = 1;
 const READY_POLL_MS = 500;

@@ -1,7 +1,7 @@
 import { CliError, EXIT, counted, usageError } from "./cli.js";
 import { isObject, jsonOf, listIn, restClient, textIn, valueIn } from "./cli-commands.js";
 import { isDeepStrictEqual } from "node:util";
-// packages/cli/src/commands/connect/offsets.ts
+// packages/tools/cli/src/commands/connect/offsets.ts
 async function getOffsets(context, name, options) {
 	return await show(context, await read(await restClient(context, options), name));
 }

@@ -1,7 +1,7 @@
 import { DataError, RetriableError } from "./connect-shared.js";
 import { CONNECT_TIMEOUT_MS, PAGE_BYTES_MAX, bytesOf, isNetworkError, onConflictUpdate, quoteName, quoteTable } from "./connectors-shared.js";
 import pg from "pg";
-// packages/connectors/src/sql/drivers/postgres.ts
+// packages/services/connectors/src/sql/drivers/postgres.ts
 const NAME_BYTES_MAX = 63;
 const FIRST_PAGE_ROWS = 16;
 const SESSION = "SET DateStyle = ISO; SET TimeZone = 'UTC'; SET IntervalStyle = iso_8601; SET bytea_output = hex; SET extra_float_digits = 3";

@@ -1,6 +1,6 @@
 import { CliError, EXIT, LINE_BYTES_MAX, counted, explain, inUtf8, lines, recordOfJson, settings, textOf, unescaped, usageError } from "./cli.js";
 import { checkPartitions, findTopic } from "./cli-commands.js";
-// packages/cli/src/input/record-maker.ts
+// packages/tools/cli/src/input/record-maker.ts
 function recordMaker(options) {
 	const { input, key, header = [], partition } = options;
 	const keySeparator = options.keySeparator === void 0 ? void 0 : unescaped(options.keySeparator);
@@ -40,7 +40,7 @@ function recordMaker(options) {
 		};
 	};
 }
-// packages/cli/src/output/deliveries.ts
+// packages/tools/cli/src/output/deliveries.ts
 var Deliveries = class {
 	#sums = /* @__PURE__ */ new Map();
 	#failures = /* @__PURE__ */ new Map();
@@ -90,7 +90,7 @@ var Deliveries = class {
 		else known.count += recordCount;
 	}
 };
-// packages/cli/src/commands/produce.ts
+// packages/tools/cli/src/commands/produce.ts
 const JSON_LINE_BYTES_MAX = 6 * LINE_BYTES_MAX;
 const DELIVERY_TIMEOUT_MS_MIN = 1e3;
 async function produce(context, topic, options) {

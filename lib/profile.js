@@ -1,6 +1,6 @@
 import { CliError, usageError } from "./cli.js";
 import { ProfileStore, addressList, checkProfile, filesOf, hasTls, mechanismOf, readCommandConfig, readSmallFile } from "./cli-commands.js";
-// packages/cli/src/commands/profile.ts
+// packages/tools/cli/src/commands/profile.ts
 const PROFILES = {
 	kind: "ProfileList",
 	columns: [

@@ -1,7 +1,7 @@
 import { NUMBER_LENGTH_MAX, assert, formatDecimal, unscaledFromBytes, unscaledToBytes } from "./base.js";
 import { ProtobufSchema } from "./schemas.js";
 import { DAY_MS, DataError, Extent, LOGICAL, arrayMapping, checkDepth, checkUnits, dateOf, decimalBytes, decimalSchema, decimalText, entriesMapping, floatOf, ifMappable, inField, isLogicalName, parseNode, primitiveMapping, read, readValue, schemaKey, structMapping, timeSchema, timeToMs, validName, withFacts, write, writeJson } from "./connect-shared.js";
-// packages/connect/src/converters/registry/protobuf-mapping.ts
+// packages/services/connect/src/converters/registry/protobuf-mapping.ts
 const WRAPPER = /^google\.protobuf\.(Double|Float|U?Int(32|64)|Bool|String|Bytes)Value$/;
 const UNNAMED = /(^|\.)ConnectDefault\d+$/;
 const ZEROS = {
@@ -151,7 +151,7 @@ function decimalMapping(meta) {
 function part(message, name) {
 	return Number(message[name]);
 }
-// packages/connect/src/converters/registry/protobuf-text.ts
+// packages/services/connect/src/converters/registry/protobuf-text.ts
 const SCALARS = {
 	int8: ["int32", "Int32"],
 	int16: ["int32", "Int32"],
@@ -301,7 +301,7 @@ function factsOf({ type, name, version, parameters = {} }) {
 		"connect.version": isLogical ? void 0 : version?.toString()
 	};
 }
-// packages/connect/src/converters/registry/protobuf.ts
+// packages/services/connect/src/converters/registry/protobuf.ts
 function protobufFormat(config) {
 	const scrubs = config["scrub.invalid.names"];
 	const nulls = config["wrapper.for.nullables"] ? "wrapper" : config["optional.for.nullables"] ? "optional" : "zero";

@@ -1,6 +1,6 @@
 import { bytesPerSecond, settings, usageError } from "./cli.js";
 import { InvalidArgumentError } from "commander";
-// packages/client/src/admin/quota-types.ts
+// packages/libraries/client/src/admin/quota-types.ts
 const QUOTA_NAMES = [
 	"producer_byte_rate",
 	"consumer_byte_rate",
@@ -8,7 +8,7 @@ const QUOTA_NAMES = [
 	"controller_mutation_rate",
 	"connection_creation_rate"
 ];
-// packages/cli/src/commands/quota.ts
+// packages/tools/cli/src/commands/quota.ts
 const QUOTAS = {
 	kind: "QuotaList",
 	columns: [

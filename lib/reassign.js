@@ -1,8 +1,8 @@
-import { copyOf, isMoving, planCancel, planMoves, sumOf, targetOf, withSizes } from "./operations.js";
+import { copyOf, isMoving, planCancel, planMoves, sumOf, targetOf, withSizes } from "./admin-plans.js";
 import { CopyProgress, EXIT, bytesText, counted, usageError } from "./cli.js";
 import { LOOK_INTERVAL_MS, MOVE_COLUMNS, alterAll, awaitMoves, listed, partitionsOf, runMoves, showPlan, topicOf } from "./cli-commands.js";
 import { setTimeout } from "node:timers/promises";
-// packages/cli/src/commands/reassign.ts
+// packages/tools/cli/src/commands/reassign.ts
 async function reassign(context, names, { wait = false, rate, ...wish }) {
 	if (wish.replicas !== void 0 && (wish.brokers ?? wish.replicationFactor) !== void 0) throw usageError("--replicas cannot be used together with --brokers or --replication-factor");
 	const admin = await context.admin();

@@ -4,7 +4,7 @@ import { BatchReader, LinkStore, appendMirrored, applyTopicPlan, checkClusters, 
 import { MIRROR_CONFIGS } from "./replicas.js";
 import { _usingCtx } from "./usingCtx.js";
 import { CliError, Table, counted, timeText, usageError } from "./cli.js";
-// packages/mirror/src/operations/handover.ts
+// packages/services/mirror/src/operations/handover.ts
 const SETTLE_MS = 500;
 const LOOK_AGAIN_MS = 100;
 const ENDS_MS_MAX = 3e3;
@@ -113,7 +113,7 @@ function throwFirst([problem]) {
 function unplanned(why) {
 	return new MoldauError("POLICY_VIOLATION", `nothing was failed over; ${why}; or use --force`);
 }
-// packages/mirror/src/operations/promotion.ts
+// packages/services/mirror/src/operations/promotion.ts
 function stopTopics(target, topics, call) {
 	return setConfigs(target, topics, () => ({ "mirror.state": "stopped" }), call);
 }
@@ -126,7 +126,7 @@ async function promoteTopic(target, topic, call) {
 	await setConfigs(target, [topic], () => Object.fromEntries(MIRROR_CONFIGS.map(({ name }) => [name, void 0])), call);
 	await mapConcurrently(partitions, (at) => describeInState(target, at, "none", call));
 }
-// packages/mirror/src/operations/failover.ts
+// packages/services/mirror/src/operations/failover.ts
 const SOURCE_MS = 2e3;
 async function failOver(options, call) {
 	try {
@@ -243,7 +243,7 @@ function unfinished({ name }, failures) {
 	const message = `the failover of ${name} has not ended for ${failures.length} of its topics (${failures[0]}); the others are writable. Run it again`;
 	return new MoldauError("REQUEST_TIMED_OUT", message);
 }
-// packages/mirror/src/operations/drill.ts
+// packages/services/mirror/src/operations/drill.ts
 const TAIL_OFFSETS = 100;
 const TAIL_BYTES = 262144;
 async function drill(clusters, name, call) {
@@ -351,7 +351,7 @@ async function deleteStandIns(target, prefix, call) {
 	const names = (await listTopics(target, call)).topics.map(({ name }) => name).filter((name) => name.startsWith(prefix));
 	if (names.length > 0) await target.admin().deleteTopics(names, call);
 }
-// packages/mirror/src/operations/failback.ts
+// packages/services/mirror/src/operations/failback.ts
 async function planFailback(clusters, wanted, call) {
 	const { source, target } = clusters;
 	const { name } = wanted;
@@ -425,7 +425,7 @@ function surplusOf({ topic, endOffsets }, ends) {
 		endOffset
 	})).filter(({ startOffset, endOffset }) => endOffset > startOffset);
 }
-// packages/cli/src/commands/mirror/recovery.ts
+// packages/tools/cli/src/commands/mirror/recovery.ts
 const POINTS = [
 	{
 		header: "TOPIC",

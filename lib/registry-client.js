@@ -2,7 +2,7 @@ import { ByteReader, ByteWriter, MalformedBytesError, RecentlyUsed, readUpTo } f
 import { setTimeout } from "node:timers/promises";
 import { request } from "node:http";
 import { request as request$1 } from "node:https";
-// packages/registry-client/src/api-types.ts
+// packages/libraries/registry-client/src/api-types.ts
 const SCHEMA_TYPES = [
 	"AVRO",
 	"JSON",
@@ -73,7 +73,7 @@ function qualified(subject, context = ".") {
 	};
 	return parts.context === "." && !parts.name.startsWith(":.") ? parts.name : `:${parts.context}:${parts.name}`;
 }
-// packages/registry-client/src/framing.ts
+// packages/libraries/registry-client/src/framing.ts
 const MAGIC_ID = 0;
 const MAGIC_GUID = 1;
 const FRAME_BYTES = 5;
@@ -117,7 +117,7 @@ function readMessageIndexes(payload) {
 		payload: payload.subarray(reader.position)
 	};
 }
-// packages/registry-client/src/answer-cache.ts
+// packages/libraries/registry-client/src/answer-cache.ts
 const ENTRIES_MAX = 1e4;
 const CHARACTERS_MAX = 33554432;
 var AnswerCache = class {
@@ -142,7 +142,7 @@ var AnswerCache = class {
 		this.#answers.clear();
 	}
 };
-// packages/registry-client/src/registry-error.ts
+// packages/libraries/registry-client/src/registry-error.ts
 var RegistryError = class extends Error {
 	name = "RegistryError";
 	failure;
@@ -159,7 +159,7 @@ var RegistryError = class extends Error {
 		return this.failure === "unreachable" || this.failure === "timed-out";
 	}
 };
-// packages/registry-client/src/answers.ts
+// packages/libraries/registry-client/src/answers.ts
 function objectOf(json) {
 	if (typeof json !== "object" || json === null || Array.isArray(json)) throw badAnswer("lacks an object");
 	return json;
@@ -223,7 +223,7 @@ function oneOf(known, json) {
 	if (found === void 0) throw badAnswer(`lacks one of ${known.join(", ")}`);
 	return found;
 }
-// packages/registry-client/src/transport.ts
+// packages/libraries/registry-client/src/transport.ts
 const CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
 const TIMEOUT_MS_DEFAULT = 3e4;
 const TIMEOUT_MS_MAX = 2 ** 31 - 1;
@@ -361,7 +361,7 @@ function checkTimeout(timeoutMs) {
 function aborted(signal) {
 	return new RegistryError("aborted", "the request to the schema registry was aborted", { cause: signal.reason });
 }
-// packages/registry-client/src/registry-client.ts
+// packages/libraries/registry-client/src/registry-client.ts
 const NOT_FOUND = [ERROR_CODES.subjectNotFound, ERROR_CODES.versionNotFound];
 var RegistryClient = class {
 	#transport;

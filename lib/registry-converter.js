@@ -2,7 +2,7 @@ import { MalformedBytesError, getOrCreate } from "./base.js";
 import { ERROR_CODES, RegistryClient, RegistryError, frame, readMessageIndexes, unframe } from "./registry-client.js";
 import { AvroSchema, MisfitError, SchemaCache, SchemaError, parseSchema } from "./schemas.js";
 import { DataError, DependencyError, STRATEGY, clientOptions, conformed, schemaKey, schemaOfPrimitive } from "./connect-shared.js";
-// packages/connect/src/converters/registry/registry-converter.ts
+// packages/services/connect/src/converters/registry/registry-converter.ts
 const WRITERS_KEPT_MAX = 1e3;
 var RegistryConverter = class {
 	#format;

@@ -7,7 +7,7 @@ import { SERVER_ENTRY_FILE } from "./supervisor.js";
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { Worker } from "node:worker_threads";
-// packages/server/src/validation/allowance.ts
+// packages/cluster/server/src/validation/allowance.ts
 var Allowance = class {
 	#perSecond;
 	#left;
@@ -28,7 +28,7 @@ var Allowance = class {
 		this.#left++;
 	}
 };
-// packages/server/src/validation/schema-catalog.ts
+// packages/cluster/server/src/validation/schema-catalog.ts
 const SCHEMAS_MAX = 1e4;
 const SCHEMA_CHARACTERS_MAX = 33554432;
 const REFRESH_MS = 6e4;
@@ -181,7 +181,7 @@ function noneIfNotFound(error) {
 	if (error instanceof RegistryError && error.status === 404 && error.errorCode !== 404) return [];
 	throw error;
 }
-// packages/server/src/validation/validation-thread.ts
+// packages/cluster/server/src/validation/validation-thread.ts
 const TICK_MS = 50;
 const HEAP_MIB_MAX = 1024;
 var ValidationThread = class {
@@ -267,7 +267,7 @@ function stopping() {
 		error: /* @__PURE__ */ new Error("the broker is stopping")
 	};
 }
-// packages/server/src/validation/registry-validator.ts
+// packages/cluster/server/src/validation/registry-validator.ts
 const TURN_BYTES = 262144;
 var RegistryValidator = class {
 	#ports;

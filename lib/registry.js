@@ -1,7 +1,7 @@
 import { startRegistry } from "./start-registry.js";
 import { runHttpServer } from "./http-server.js";
 import { packageVersion } from "./cli.js";
-// packages/cli/src/commands/registry.ts
+// packages/tools/cli/src/commands/registry.ts
 function runRegistry(context, flags) {
 	const { schemasTopic: topic, replicationFactor } = flags;
 	return runHttpServer(context, {

@@ -1,7 +1,7 @@
-import { VOTER_SILENT_MS } from "./operations.js";
+import { VOTER_SILENT_MS } from "./admin-plans.js";
 import { CliError, EXIT } from "./cli.js";
 import { describeQuorum } from "./cli-commands.js";
-// packages/cli/src/commands/replace-voter.ts
+// packages/tools/cli/src/commands/replace-voter.ts
 async function replaceVoter(context, { id }) {
 	const admin = await context.admin();
 	const quorum = await admin.describeQuorum(context.call);

@@ -2,7 +2,7 @@ import { replaceDirectoryWhileStopped } from "./supervisor.js";
 import { ConfigError } from "./node.js";
 import { CliError, EXIT } from "./cli.js";
 import { keyOf } from "./cli-commands.js";
-// packages/cli/src/commands/replace-while-stopped.ts
+// packages/tools/cli/src/commands/replace-while-stopped.ts
 async function replaceWhileStopped(context, brokerId, directory, { config, set = [] }) {
 	try {
 		await replaceDirectoryWhileStopped({

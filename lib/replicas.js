@@ -40,7 +40,7 @@ function aclProblem(acl) {
 	if (!isPrincipal(principal)) return `${JSON.stringify(principal)} is not a principal. Write it as User:name.`;
 	if (host !== "*" && !isIpAddress(host)) return `The host ${JSON.stringify(host)} would match no client. Give an IP address, or * for all.`;
 }
-// packages/metadata/src/acls/acl-filter.ts
+// packages/cluster/metadata/src/acls/acl-filter.ts
 function selectAcls(acls, filter) {
 	const { resourceType, resourceName, patternType, principal, operation, permission } = filter;
 	if ([
@@ -64,7 +64,7 @@ function selectsPattern({ patternType, resourceName: name }, acl) {
 	if (patternType !== "match") return false;
 	return acl.patternType === "prefixed" ? name.startsWith(acl.resourceName) : acl.resourceName === "*";
 }
-// packages/metadata/src/image/sharded-map.ts
+// packages/cluster/metadata/src/image/sharded-map.ts
 const SHARD_COUNT = 256;
 var ShardedMap = class ShardedMap {
 	size;
@@ -142,7 +142,7 @@ function shardOf(key) {
 	for (let index = 0; index < key.length; index++) hash = Math.imul(hash ^ key.charCodeAt(index), 16777619);
 	return (hash >>> 16 ^ hash) & 255;
 }
-// packages/metadata/src/acls/acl-set.ts
+// packages/cluster/metadata/src/acls/acl-set.ts
 var AclSet = class AclSet {
 	static EMPTY = new AclSet({
 		size: 0,
@@ -261,7 +261,7 @@ function entriesKey(pattern, principal) {
 function writerKey({ principal, host }) {
 	return `${canonicalIp(host)} ${principal}`;
 }
-// packages/metadata/src/acls/deciding-acl.ts
+// packages/cluster/metadata/src/acls/deciding-acl.ts
 const IMPLIED = {
 	read: "describe",
 	write: "describe",
@@ -291,7 +291,7 @@ function applies({ host, operation, permission }, question) {
 	if (operation === "all" || operation === question.operation) return true;
 	return permission === "allow" && IMPLIED[operation] === question.operation;
 }
-// packages/metadata/src/configs/config-definition.ts
+// packages/cluster/metadata/src/configs/config-definition.ts
 const INT32_MAX = 2 ** 31 - 1;
 const INT64_MAX$1 = "9223372036854775807";
 function short(min, max) {
@@ -337,7 +337,7 @@ function ofListener(...definition) {
 function isSecret(type) {
 	return type.kind === "text" && type.secret === true;
 }
-// packages/metadata/src/configs/balance-configs.ts
+// packages/cluster/metadata/src/configs/balance-configs.ts
 const CORDONED_LOG_DIRS = "cordoned.log.dirs";
 const REASSIGNMENT_RATE = "reassignment.throttled.rate";
 const AUTO_REPLICA_REBALANCE = "auto.replica.rebalance.enable";
@@ -407,7 +407,7 @@ const BALANCE_CONFIGS = [
 		doc: "\"*\": the broker gets no new replicas. Those that it has stay. Single directories cannot be cordoned."
 	}
 ];
-// packages/metadata/src/configs/broker-configs.ts
+// packages/cluster/metadata/src/configs/broker-configs.ts
 const MIB$3 = 1048576;
 const LEADER_SELECTOR = "org.apache.kafka.common.replica.LeaderSelector";
 const RACK_AWARE_SELECTOR = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
@@ -533,7 +533,7 @@ const BROKER_CONFIGS = [
 		doc: "Whether the dead-letter topic of a share group is created if it does not exist."
 	}
 ];
-// packages/metadata/src/configs/group-configs.ts
+// packages/cluster/metadata/src/configs/group-configs.ts
 const GROUP_AND_CLUSTER = ["group", "cluster"];
 const NEEDS_LEVEL = "Needs level 10 of metadata.version.";
 function timesOf(type, member) {
@@ -623,7 +623,7 @@ const GROUP_CONFIGS = [
 		doc: "Whether the copies in the dead-letter topic have the key, value and headers of the record. Otherwise they only say which record it was."
 	}
 ];
-// packages/metadata/src/configs/sasl-configs.ts
+// packages/cluster/metadata/src/configs/sasl-configs.ts
 const SASL_CONFIGS = [
 	ofListener("sasl.enabled.mechanisms", {
 		kind: "list",
@@ -652,7 +652,7 @@ const SASL_CONFIGS = [
 	ofNode("delegation.token.expiry.time.ms", long(1), "86400000", "A delegation token expires after this time unless it is renewed."),
 	ofNode("delegation.token.max.lifetime.ms", long(1), "604800000", "A delegation token cannot be renewed beyond this age.")
 ];
-// packages/metadata/src/configs/tls-configs.ts
+// packages/cluster/metadata/src/configs/tls-configs.ts
 const TEXT$3 = { kind: "text" };
 const SECRET$1 = {
 	kind: "text",
@@ -714,7 +714,7 @@ const TLS_CONFIGS = [
 	ofNode("max.unauthenticated.connections.per.ip", int(1), "128", "Of these, from one address."),
 	ofNode("max.unauthenticated.calls", int(1, 256), "4", "Concurrent calls of a gRPC connection until one of them is authenticated; more wait in the client. Each holds at most 128 KiB of unread messages.")
 ];
-// packages/metadata/src/features.ts
+// packages/cluster/metadata/src/features.ts
 const METADATA_VERSION = "metadata.version";
 const DIRECT_WRITES_LEVEL = 2;
 const CONFIRMED_LEADERSHIP_LEVEL = 3;
@@ -766,7 +766,7 @@ function allowsTuningConfigs(features) {
 function supportsFeature(ranges, name, level) {
 	return ranges.some((range) => range.name === name && range.minLevel <= level && level <= range.maxLevel);
 }
-// packages/metadata/src/configs/validation-configs.ts
+// packages/cluster/metadata/src/configs/validation-configs.ts
 const CLASSES = "io.confluent.kafka.serializers.subject";
 const STRATEGY_DEFAULT = `${CLASSES}.TopicNameStrategy`;
 const STRATEGIES = /* @__PURE__ */ new Map([
@@ -840,7 +840,7 @@ function validationConfigProblem({ features }, { name, value }) {
 	if (name === "batch.validation.enable") return allowsTuningConfigs(features) ? void 0 : needs(10);
 	return SCHEMA_CONFIGS.some((definition) => definition.name === name) && !allowsSchemaValidation(features) ? needs(9) : void 0;
 }
-// packages/metadata/src/configs/node-configs.ts
+// packages/cluster/metadata/src/configs/node-configs.ts
 const TEXT$1 = { kind: "text" };
 const LIST = { kind: "list" };
 const BOOLEAN = { kind: "boolean" };
@@ -946,7 +946,7 @@ const NODE_CONFIGS = [
 	...REGISTRY_CONFIGS,
 	...LOGGING
 ];
-// packages/metadata/src/topic-name.ts
+// packages/cluster/metadata/src/topic-name.ts
 const NAME_LENGTH_MAX = 249;
 const NAME_PATTERN$3 = /^[a-zA-Z0-9._-]+$/;
 function topicNameProblem(name) {
@@ -966,7 +966,7 @@ const INTERNAL_TOPICS = /* @__PURE__ */ new Set([
 function isInternalTopic(name) {
 	return INTERNAL_TOPICS.has(name);
 }
-// packages/metadata/src/configs/mirror-configs.ts
+// packages/cluster/metadata/src/configs/mirror-configs.ts
 const STATES = [
 	"none",
 	"mirroring",
@@ -1003,7 +1003,7 @@ function mirrorConfigProblem({ features }, topic, { name, value }) {
 	if (name !== "mirror.state" || topic.state !== "mirroring" || mirrorStateOf(value) !== "none") return void 0;
 	return `Topic ${topic.name} still has the producers and transactions of its source. Use moldau mirror failover to make it writable.`;
 }
-// packages/metadata/src/configs/topic-configs.ts
+// packages/cluster/metadata/src/configs/topic-configs.ts
 const MIB$2 = 1048576;
 const HOUR_MS$1 = 36e5;
 const WEEK_MS = 168 * HOUR_MS$1;
@@ -1364,7 +1364,7 @@ const TOPIC_CONFIGS = [
 	...WITHOUT_EFFECT,
 	...FIXED
 ];
-// packages/metadata/src/configs/config-value.ts
+// packages/cluster/metadata/src/configs/config-value.ts
 const VALUE_LENGTH_MAX = 1024;
 const LONG_LIST_LENGTH_MAX = 393216;
 const INT64_MAX = 2n ** 63n - 1n;
@@ -1455,7 +1455,7 @@ function byName(scope) {
 function scopeOf(type) {
 	return type === "unspecified" || type === "founding" ? void 0 : type;
 }
-// packages/metadata/src/image/cluster-image.ts
+// packages/cluster/metadata/src/image/cluster-image.ts
 const EMPTY_IMAGE = {
 	offset: 0,
 	epoch: 0,
@@ -1491,7 +1491,7 @@ function* allPartitions(image) {
 function isActive(broker) {
 	return broker !== void 0 && !broker.fenced && !broker.shuttingDown;
 }
-// packages/metadata/src/configs/resolve.ts
+// packages/cluster/metadata/src/configs/resolve.ts
 const CLUSTER = {
 	type: "cluster",
 	name: ""
@@ -1605,7 +1605,7 @@ function brokerConfigValue(image, brokerId, name) {
 		name: String(brokerId)
 	}, present(configDefinition("broker", name), name));
 }
-// packages/metadata/src/configs/balance-config.ts
+// packages/cluster/metadata/src/configs/balance-config.ts
 function balanceConfig(image) {
 	const number = (name) => integerValue(clusterConfigValue(image, name));
 	return {
@@ -1619,7 +1619,7 @@ function balanceConfig(image) {
 function isCordoned(image, brokerId) {
 	return listValue(brokerConfigValue(image, brokerId, CORDONED_LOG_DIRS)).length > 0;
 }
-// packages/metadata/src/configs/share-group-config.ts
+// packages/cluster/metadata/src/configs/share-group-config.ts
 const OFFSET_RESET = "share.auto.offset.reset";
 const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 const BY_DURATION = /^by_duration:P(?=.)(?:(\d{1,9})D)?(?:T(?=.)(?:(\d{1,9})H)?(?:(\d{1,9})M)?(?:(\d{1,12}(?:[.,]\d{0,9})?)S)?)?$/i;
@@ -1679,7 +1679,7 @@ function deadLetterTopicProblem(image, topic, exists) {
 function createsDeadLetterTopics(image) {
 	return clusterConfigValue(image, "errors.deadletterqueue.auto.create.topics.enable") === "true";
 }
-// packages/metadata/src/configs/skipped-records.ts
+// packages/cluster/metadata/src/configs/skipped-records.ts
 const ITEM = /^([^:]+):(0|[1-9]\d{0,9}):(0|[1-9]\d{0,15})$/;
 function skippedOffsets(image, { topic, partition }) {
 	const prefix = `${topic}:${partition}:`;
@@ -1696,7 +1696,7 @@ function skippedRecordsProblem({ features }, { name, value }) {
 	if (items.every((item) => isInternalTopic(ITEM.exec(item)?.[1] ?? ""))) return void 0;
 	return `The value of ${name} is not valid. Give a list of topic:partition:offset, such as __consumer_offsets:3:1200. Only the topics of coordinators can be named.`;
 }
-// packages/metadata/src/configs/throttled-replicas.ts
+// packages/cluster/metadata/src/configs/throttled-replicas.ts
 const NONE = /* @__PURE__ */ new Set();
 const KNOWN_MAX = 16;
 const known = /* @__PURE__ */ new Map();
@@ -1717,7 +1717,7 @@ function parse(value) {
 function isThrottled(replicas, partition, brokerId) {
 	return replicas === "*" || replicas.size > 0 && replicas.has(`${partition}:${brokerId}`);
 }
-// packages/metadata/src/configs/topic-config.ts
+// packages/cluster/metadata/src/configs/topic-config.ts
 const COMPRESSION_TYPES = [
 	"producer",
 	"uncompressed",
@@ -1804,26 +1804,26 @@ function clusterConfig(image) {
 		autoCreateTopics: clusterConfigValue(image, "auto.create.topics.enable") === "true"
 	};
 }
-// packages/metadata/src/feature-level.ts
+// packages/cluster/metadata/src/feature-level.ts
 function isLevelTooLow(image, allows) {
 	return image.offset > 0 && !allows(image.features);
 }
-// packages/metadata/src/image/client-quotas.ts
+// packages/cluster/metadata/src/image/client-quotas.ts
 function quotaEntityOf(parts) {
 	return [...parts].sort((left, right) => left.type < right.type ? -1 : left.type > right.type ? 1 : 0);
 }
 function quotaEntityKey(entity) {
 	return JSON.stringify(quotaEntityOf(entity).map(({ type, name }) => [type, name ?? null]));
 }
-// packages/metadata/src/image/metadata-error.ts
+// packages/cluster/metadata/src/image/metadata-error.ts
 var MetadataError = class extends Error {
 	name = "MetadataError";
 };
-// packages/metadata/src/image/scram-credentials.ts
+// packages/cluster/metadata/src/image/scram-credentials.ts
 function scramKey({ user, mechanism }) {
 	return `${mechanism}/${user}`;
 }
-// packages/metadata/src/image/image-builder.ts
+// packages/cluster/metadata/src/image/image-builder.ts
 var ImageBuilder = class {
 	#base;
 	#at;
@@ -2234,7 +2234,7 @@ function checkVersion(batch) {
 	if (batch.version === 1) return;
 	throw new MetadataError(`A metadata batch has format ${batch.version}; this version of Moldau reads format 1. Upgrade this node.`);
 }
-// packages/metadata/src/image/delegation-tokens.ts
+// packages/cluster/metadata/src/image/delegation-tokens.ts
 function mayRenewToken({ owner, requester, renewers }, principal) {
 	return principal === owner || principal === requester || renewers.includes(principal);
 }
@@ -2244,7 +2244,7 @@ function tokenRecord(token) {
 		value: token
 	} };
 }
-// packages/metadata/src/image/diff-images.ts
+// packages/cluster/metadata/src/image/diff-images.ts
 function diffImages(before, after) {
 	const topicsCreated = [];
 	const topicsDeleted = [];
@@ -2337,7 +2337,7 @@ function diffCredentials({ credentials: before }, { credentials: after }) {
 function changedKeys(before, after) {
 	return [.../* @__PURE__ */ new Set([...before.keys(), ...after.keys()])].filter((name) => before.get(name) !== after.get(name));
 }
-// packages/metadata/src/image/snapshot.ts
+// packages/cluster/metadata/src/image/snapshot.ts
 const SNAPSHOT_BATCH_BYTES_MAX = 262144;
 const SNAPSHOT_VERSION = 1;
 function* imageToBatches(image, bytesMax = SNAPSHOT_BATCH_BYTES_MAX) {
@@ -2499,7 +2499,7 @@ function producerIdsRecord(nextProducerId) {
 		}
 	} };
 }
-// packages/metadata/src/image/metadata-store.ts
+// packages/cluster/metadata/src/image/metadata-store.ts
 const STORE_VERSION = 1;
 const APPLIED = "applied";
 const APPLIED_BYTES = 28;
@@ -2696,7 +2696,7 @@ function decodeApplied(bytes) {
 		sum: reader.uint32()
 	};
 }
-// packages/metadata/src/partition/partition-state.ts
+// packages/cluster/metadata/src/partition/partition-state.ts
 const OFFLINE_DIRECTORY = "AAAAAAAAAAAAAAAAAAAAAQ";
 function hasReplica(partition, brokerId) {
 	return partition.replicas.some((replica) => replica.brokerId === brokerId);
@@ -2713,7 +2713,7 @@ function replicationFactor({ replicas, addingReplicas }) {
 function isSoleCopy({ replicas, addingReplicas, isr, elr }, brokerId) {
 	return replicas.every((replica) => replica.brokerId === brokerId || addingReplicas.includes(replica.brokerId) && !isr.includes(replica.brokerId) && !elr.includes(replica.brokerId));
 }
-// packages/metadata/src/partition/alter-partition.ts
+// packages/cluster/metadata/src/partition/alter-partition.ts
 function judgeAlterPartition(image, sender, item, memberCheck = isEligibleMember) {
 	if (topicById(image, item.topicId) === void 0) return refused("UNKNOWN_TOPIC_ID");
 	const partition = partitionOf(image, item.topicId, item.partition);
@@ -2744,7 +2744,7 @@ function refused(error) {
 		error
 	};
 }
-// packages/metadata/src/partition/in-sync-minimum.ts
+// packages/cluster/metadata/src/partition/in-sync-minimum.ts
 function inSyncMinimum(image, topic) {
 	return {
 		minInsyncReplicas: topicMinInsyncReplicas(image, topic),
@@ -2771,7 +2771,7 @@ function zoneShortage(brokerIds, minimum) {
 	const brokers = brokerIds.map((id) => `broker ${id} ${zoneOf(id) === "" ? "without a rack" : `in ${zoneOf(id)}`}`);
 	return `${count} ${count === 1 ? "zone" : "zones"} (${brokers.join(", ")}), fewer than min.insync.zones=${minInsyncZones}`;
 }
-// packages/metadata/src/partition/reassignment.ts
+// packages/cluster/metadata/src/partition/reassignment.ts
 function isReassigning({ addingReplicas, removingReplicas }) {
 	return addingReplicas.length > 0 || removingReplicas.length > 0;
 }
@@ -2833,7 +2833,7 @@ function settledWith(assignment, isr, minimum) {
 		removingReplicas: []
 	};
 }
-// packages/metadata/src/partition/partition-invariants.ts
+// packages/cluster/metadata/src/partition/partition-invariants.ts
 function partitionViolation(partition, minimum) {
 	const { replicas, isr, elr, leader } = partition;
 	if (new Set(replicas.map(({ brokerId }) => brokerId)).size !== replicas.length) return "a broker has one replica of a partition";
@@ -2854,7 +2854,7 @@ function reassignmentViolation(partition, minimum) {
 	if (targetReplicas(partition).length === 0) return "the target of a reassignment has replicas";
 	if (settledWith(partition, partition.isr, minimum) !== partition) return "a reassignment ends as soon as its target is in sync";
 }
-// packages/metadata/src/partition/change-partition.ts
+// packages/cluster/metadata/src/partition/change-partition.ts
 function changePartition(partition, request, context) {
 	const assignment = request.assignment ?? partition;
 	const wanted = request.isr ?? partition.isr;
@@ -2966,7 +2966,7 @@ function sameReplicas({ replicas: left }, { replicas: right }) {
 function sameIds(left, right) {
 	return left.length === right.length && left.every((id, index) => id === right[index]);
 }
-// packages/metadata/src/partition/directory-verdict.ts
+// packages/cluster/metadata/src/partition/directory-verdict.ts
 const WORSE$1 = [
 	"clean",
 	"crashed-intact",
@@ -3007,7 +3007,7 @@ function directoryForReplica(directories) {
 	const only = directories[0];
 	return only !== void 0 && directories.length === 1 ? only.directoryId : "";
 }
-// packages/metadata/src/partition/broker-events.ts
+// packages/cluster/metadata/src/partition/broker-events.ts
 function partitionsWithoutBroker(image, brokerId, isActive) {
 	return changePartitions(image, excluding(isActive, brokerId), (partition) => partition.isr.includes(brokerId) ? {
 		election: "when-needed",
@@ -3105,7 +3105,7 @@ function excluding(isActive, brokerId) {
 function without(ids, brokerId) {
 	return ids.filter((id) => id !== brokerId);
 }
-// packages/metadata/src/partition/partition-problems.ts
+// packages/cluster/metadata/src/partition/partition-problems.ts
 function partitionProblems(partition, minimum) {
 	const problems = [];
 	if (partition.leader === -1) problems.push("offline");
@@ -3113,7 +3113,7 @@ function partitionProblems(partition, minimum) {
 	if (partition.isr.length < replicationFactor(partition)) problems.push("under-replicated");
 	return problems;
 }
-// packages/metadata/src/placement/shares.ts
+// packages/cluster/metadata/src/placement/shares.ts
 const NO_SHARE = {
 	replicas: 0,
 	leaders: 0
@@ -3159,7 +3159,7 @@ var Shares = class {
 		if (index === 0) share.leaders += by;
 	}
 };
-// packages/metadata/src/placement/even-leaders.ts
+// packages/cluster/metadata/src/placement/even-leaders.ts
 function evenLeaders(partitions, open, shares) {
 	const counts = open.map(({ leaders }) => leaders);
 	if (shares.isFull || Math.max(...counts) - Math.min(...counts) <= 1) return;
@@ -3212,7 +3212,7 @@ function offersOf(offers, { seats }) {
 	const ofLeader = getOrCreate(offers, present(seats[0], "a preferred leader"), () => /* @__PURE__ */ new Map());
 	return seats.slice(1).map((seat) => getOrCreate(ofLeader, seat, () => /* @__PURE__ */ new Set()));
 }
-// packages/metadata/src/placement/even-replicas.ts
+// packages/cluster/metadata/src/placement/even-replicas.ts
 const RACK_WEIGHT = 2 ** 15;
 function evenReplicas(partitions, seating, shares) {
 	do
@@ -3303,7 +3303,7 @@ function meritOf({ topic, seats }, donor, taker, shares) {
 	const lacksLeaders = given.leaders > taken.leaders && donor.leaders > taker.leaders + 1;
 	return 2 * (given.replicas - taken.replicas) + (lacksLeaders === (seats[0] === donor) ? 1 : 0);
 }
-// packages/metadata/src/placement/place-replicas.ts
+// packages/cluster/metadata/src/placement/place-replicas.ts
 function placeReplicas(request, random) {
 	const { brokers, replicationFactor } = request;
 	assert(replicationFactor >= 1 && replicationFactor <= brokers.length, "each replica has its own broker", {
@@ -3400,7 +3400,7 @@ function alternateRacks(brokers) {
 	}
 	return ring;
 }
-// packages/metadata/src/placement/move-replicas.ts
+// packages/cluster/metadata/src/placement/move-replicas.ts
 function moveReplicas(request) {
 	const seats = takeSeats(request.brokers);
 	const byId = new Map(seats.map((seat) => [seat.brokerId, seat]));
@@ -3461,7 +3461,7 @@ const STRIDE = 15485863;
 function scattered(partitions, start) {
 	return partitions.map((_, index) => present(partitions[(start + index * STRIDE) % partitions.length], "a partition"));
 }
-// packages/metadata/src/placement/balance-replicas.ts
+// packages/cluster/metadata/src/placement/balance-replicas.ts
 function balanceReplicas({ topics, ...request }) {
 	const placed = moveReplicas({
 		...request,
@@ -3474,7 +3474,7 @@ function balanceReplicas({ topics, ...request }) {
 	let at = 0;
 	return topics.map((partitions) => partitions.map(() => placed[at++]));
 }
-// packages/metadata/src/placement/validate-assignment.ts
+// packages/cluster/metadata/src/placement/validate-assignment.ts
 function assignmentProblem(assignments, options) {
 	const numbers = assignments.map(({ partition }) => partition).sort((left, right) => left - right);
 	const { firstPartition } = options;
@@ -3491,7 +3491,7 @@ function assignmentProblem(assignments, options) {
 		if (!brokerIds.some(options.isActive)) return `Partition ${partition} is assigned to brokers that are all fenced or shutting down. Start one of them first, or name others.`;
 	}
 }
-// packages/metadata/src/timeline/affected-topics.ts
+// packages/cluster/metadata/src/timeline/affected-topics.ts
 var AffectedTopics = class {
 	#topics = /* @__PURE__ */ new Map();
 	add(topic, partition) {
@@ -3515,7 +3515,7 @@ function countPartitions(topics) {
 function brokersText(brokerIds) {
 	return `${brokerIds.length === 1 ? "broker" : "brokers"} ${brokerIds.join(", ")}`;
 }
-// packages/metadata/src/timeline/timeline.ts
+// packages/cluster/metadata/src/timeline/timeline.ts
 const EVENTS_PER_KIND_MAX = 2e3;
 const BYTES_PER_KIND_MAX = 4194304;
 const EVENTS_PER_GROUP_MAX = 200;
@@ -3776,7 +3776,7 @@ function oldestOf(entries) {
 	}
 	return oldest;
 }
-// packages/log/src/age-clock.ts
+// packages/cluster/log/src/age-clock.ts
 var AgeClock = class {
 	#clock;
 	#isCredulous;
@@ -3799,7 +3799,7 @@ var AgeClock = class {
 		this.#ageMs = Math.min(this.nowMs(), lastKnownMs);
 	}
 };
-// packages/log/src/checked-file.ts
+// packages/cluster/log/src/checked-file.ts
 const MAGIC = 1297042500;
 const HEADER_BYTES = 16;
 const CRC_AT$1 = 12;
@@ -3990,7 +3990,7 @@ function setInt64$1(view, at, value) {
 function getInt64$1(view, at) {
 	return view.getInt32(at) * 2 ** 32 + view.getUint32(at + 4);
 }
-// packages/log/src/journal/range-checksums.ts
+// packages/cluster/log/src/journal/range-checksums.ts
 const STEP_BYTES = 64;
 var RangeChecksums = class {
 	#bytes;
@@ -4019,7 +4019,7 @@ var RangeChecksums = class {
 		return this.#checksum.crc32c(this.#bytes.subarray(step * STEP_BYTES, end), this.#steps[step]);
 	}
 };
-// packages/log/src/journal/frame-scan.ts
+// packages/cluster/log/src/journal/frame-scan.ts
 function scanFile(bytes, expected, checksum) {
 	const header = decodeFileHeader(bytes.subarray(0, 32), checksum);
 	if (header === void 0 || header.firstSequence !== expected.firstSequence) return void 0;
@@ -4065,7 +4065,7 @@ function durableEndBehind(bytes, position, salt) {
 	}
 	return durableEnd;
 }
-// packages/log/src/journal/frame-recovery.ts
+// packages/cluster/log/src/journal/frame-recovery.ts
 const NAME_DIGITS$2 = 20;
 const NAME_PATTERN$2 = /^(\d{20})\.frames$/;
 function fileName(firstSequence) {
@@ -4240,7 +4240,7 @@ async function readWhole(file) {
 	const count = await file.read(0, bytes);
 	return bytes.subarray(0, count);
 }
-// packages/log/src/journal/frame-log.ts
+// packages/cluster/log/src/journal/frame-log.ts
 const FILE_BYTES_MAX_DEFAULT = 16777216;
 const WRITE_PARTS_MAX$1 = 1024;
 var FrameLog = class FrameLog {
@@ -4485,7 +4485,7 @@ function flushGroup() {
 		reject
 	};
 }
-// packages/log/src/compaction/plan.ts
+// packages/cluster/log/src/compaction/plan.ts
 function compactionPlan(log, config, nowMs) {
 	const dirtyStart = Math.max(log.startOffset, log.compactedEnd);
 	let end = dirtyStart;
@@ -4587,7 +4587,7 @@ function addTouching(transactions, { from, to }, found) {
 	}
 	return true;
 }
-// packages/log/src/journal/partition-frames.ts
+// packages/cluster/log/src/journal/partition-frames.ts
 const TYPES = {
 	append: 1,
 	truncate: 2,
@@ -4732,7 +4732,7 @@ function readEpochs(reader) {
 	}
 	return epochs;
 }
-// packages/log/src/partition/append-checks.ts
+// packages/cluster/log/src/partition/append-checks.ts
 function leaderRefusal(bytes, batches, log) {
 	const refuse = (code, message) => ({
 		kind: "refused",
@@ -4781,7 +4781,7 @@ function endOf(batches, from) {
 	const last = batches.at(-1);
 	return last === void 0 ? from : batchEndOffset(last.header);
 }
-// packages/log/src/partition/epoch-history.ts
+// packages/cluster/log/src/partition/epoch-history.ts
 var EpochHistory = class {
 	#entries = [];
 	get entries() {
@@ -4842,7 +4842,7 @@ var EpochHistory = class {
 		this.#entries = [...entries];
 	}
 };
-// packages/log/src/partition/log-offsets.ts
+// packages/cluster/log/src/partition/log-offsets.ts
 var LogOffsets = class {
 	start;
 	end;
@@ -4911,7 +4911,7 @@ var LogOffsets = class {
 		return isNews;
 	}
 };
-// packages/log/src/partition/open-transactions.ts
+// packages/cluster/log/src/partition/open-transactions.ts
 var OpenTransactions = class {
 	#open = /* @__PURE__ */ new Map();
 	#ended = [];
@@ -4966,7 +4966,7 @@ var OpenTransactions = class {
 		this.#endedFrom = ended.reduce((min, { firstOffset }) => Math.min(min, firstOffset), Number.POSITIVE_INFINITY);
 	}
 };
-// packages/log/src/partition/producer-state.ts
+// packages/cluster/log/src/partition/producer-state.ts
 const BATCHES_REMEMBERED = 5;
 const EARLIER_BATCHES_MAX = 100;
 const PRODUCERS_MAX = 2e4;
@@ -5303,7 +5303,7 @@ function readBatch(reader) {
 		endOffset: reader.int64()
 	};
 }
-// packages/log/src/partition/mirrored-batches.ts
+// packages/cluster/log/src/partition/mirrored-batches.ts
 function mirroredRefusal(batches, log) {
 	const refuse = (message) => ({
 		kind: "refused",
@@ -5353,7 +5353,7 @@ function* mirroredRuns({ bytes, batches }, log) {
 	}
 	if (start < bytes.length) yield recordBatches(bytes.subarray(start));
 }
-// packages/log/src/partition/recent-aborts.ts
+// packages/cluster/log/src/partition/recent-aborts.ts
 var RecentAborts = class {
 	#transactions;
 	#startOffset;
@@ -5388,7 +5388,7 @@ var RecentAborts = class {
 		this.#savedEnd = Math.min(this.#savedEnd, endOffset);
 	}
 };
-// packages/log/src/partition/relearn-producers.ts
+// packages/cluster/log/src/partition/relearn-producers.ts
 const READ_BYTES = 1048576;
 function recallProducers(producers, state, readableFrom) {
 	producers.clear();
@@ -5413,7 +5413,7 @@ async function relearnProducers(producers, state, log) {
 		from = nextOffset;
 	}
 }
-// packages/log/src/partition/retention.ts
+// packages/cluster/log/src/partition/retention.ts
 function expiredBelow(segments, config, limits) {
 	let leftBytes = limits.unwrittenBytes + segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
 	let start;
@@ -5428,7 +5428,7 @@ function expiredBelow(segments, config, limits) {
 	}
 	return start;
 }
-// packages/log/src/segment/segment-scan.ts
+// packages/cluster/log/src/segment/segment-scan.ts
 const WINDOW_BYTES = 1048576;
 async function scanSegment(file, range, checksum, visit) {
 	const { windowBytes = WINDOW_BYTES, memory = newMemory } = range;
@@ -5514,7 +5514,7 @@ function validHeader(bytes, at, checksum) {
 		throw error;
 	}
 }
-// packages/log/src/partition/timestamps.ts
+// packages/cluster/log/src/partition/timestamps.ts
 function foundInBatch(batch, header, { timestampMs, fromOffset }) {
 	if (header.maxTimestamp < timestampMs || header.recordCount === 0) return void 0;
 	if (compressionCodec(header) !== 0 && !isAppendTime(header)) return {
@@ -5554,7 +5554,7 @@ function recordsOf(batch, header) {
 		throw error;
 	}
 }
-// packages/log/src/partition/segment-reads.ts
+// packages/cluster/log/src/partition/segment-reads.ts
 const INDEX_SLACK_BYTES = 65536;
 const READ_BYTES_MAX = 1048576;
 const EPOCH_FAULT = "the epoch of a batch is wrong";
@@ -5878,7 +5878,7 @@ function batchAtOrAfter(chunk, offset) {
 		position += header.sizeBytes;
 	}
 }
-// packages/log/src/partition/partition-log.ts
+// packages/cluster/log/src/partition/partition-log.ts
 const VERIFY_BYTES = 1048576;
 const STATE_INTERVAL_BYTES = 4194304;
 var PartitionLog = class {
@@ -6683,7 +6683,7 @@ function summaryOf(chunks, checksum) {
 		maxTimestamp
 	};
 }
-// packages/log/src/partition/state-files.ts
+// packages/cluster/log/src/partition/state-files.ts
 const NAME_DIGITS$1 = 20;
 const NAME_PATTERN$1 = /^(\d{20})\.state$/;
 const FILES_KEPT = 2;
@@ -6744,7 +6744,7 @@ var StateFiles = class {
 		return `${this.#directory}/${String(offset).padStart(NAME_DIGITS$1, "0")}.state`;
 	}
 };
-// packages/log/src/segment/segment.ts
+// packages/cluster/log/src/segment/segment.ts
 const NAME_DIGITS = 20;
 const NAME_PATTERN = /^(\d{20})(?:\.(\d{1,15}))?\.(?:log|index|aborted)$/;
 function segmentName({ baseOffset, generation }) {
@@ -6770,7 +6770,7 @@ function segmentAt(directory, facts) {
 function newestMsOf(maxTimestamp, nowMs) {
 	return maxTimestamp < 0 ? nowMs : Math.min(maxTimestamp, nowMs);
 }
-// packages/log/src/segment/segment-store.ts
+// packages/cluster/log/src/segment/segment-store.ts
 const WRITE_BYTES_MAX = 4194304;
 const WRITE_PARTS_MAX = 1024;
 var SegmentStore = class {
@@ -7190,7 +7190,7 @@ async function renameIfThere(disk, source, target) {
 		if (!isMissing(error)) throw error;
 	}
 }
-// packages/log/src/twofold-file.ts
+// packages/cluster/log/src/twofold-file.ts
 async function readTwofoldFile(ports, { directory, name }, kind) {
 	const file = await readCheckedFile(ports, `${directory}/${name}`, kind);
 	const copy = await readCheckedFile(ports, `${directory}/${copyOf(name)}`, kind);
@@ -7219,7 +7219,7 @@ function copyOf(name) {
 function isEqual(left, right) {
 	return left.length === right.length && left.every((byte, index) => byte === right[index]);
 }
-// packages/log/src/directory/checkpoint-file.ts
+// packages/cluster/log/src/directory/checkpoint-file.ts
 const CHECKPOINT_FILE_NAME = "checkpoint";
 function encodeCheckpoint(checkpoint, wallMs) {
 	const lagMs = wallMs - checkpoint.writtenMs;
@@ -7377,7 +7377,7 @@ function readLog(reader) {
 		hasTransactions: false
 	};
 }
-// packages/log/src/directory/checkpointer.ts
+// packages/cluster/log/src/directory/checkpointer.ts
 const CONCURRENCY$1 = 8;
 var Checkpointer = class {
 	#core;
@@ -7470,7 +7470,7 @@ var Checkpointer = class {
 		this.#core.checkpointEnds();
 	}
 };
-// packages/log/src/compaction/record-walk.ts
+// packages/cluster/log/src/compaction/record-walk.ts
 const RECORDS_PER_STEP = 1e3;
 function walkInOrder(records, header, visit) {
 	let previousDelta = -1;
@@ -7482,7 +7482,7 @@ function walkInOrder(records, header, visit) {
 	};
 	return walkRecords(records, header, checked, RECORDS_PER_STEP);
 }
-// packages/log/src/compaction/cleaned-batch.ts
+// packages/cluster/log/src/compaction/cleaned-batch.ts
 const BATCH_BYTES_MAX = 33554404;
 function deleteHorizonMs({ attributes, baseTimestamp }) {
 	return (attributes & 64) === 0 ? void 0 : baseTimestamp;
@@ -7595,7 +7595,7 @@ function* copiedRecords({ plain, ranges }, shiftMs) {
 	}
 	return writer.finish();
 }
-// packages/log/src/segment/segment-index.ts
+// packages/cluster/log/src/segment/segment-index.ts
 const INDEX_ENTRY_BYTES = 24;
 const INDEX_INTERVAL_BYTES = 65536;
 var SegmentIndex = class {
@@ -7702,7 +7702,7 @@ function setInt64(view, at, value) {
 function getInt64(view, at) {
 	return view.getInt32(at) * 2 ** 32 + view.getUint32(at + 4);
 }
-// packages/log/src/compaction/compacted-segment.ts
+// packages/cluster/log/src/compaction/compacted-segment.ts
 const MIB$1 = 1048576;
 const WRITE_BYTES = MIB$1;
 const SYNC_BYTES = 16 * MIB$1;
@@ -7822,7 +7822,7 @@ var CompactedSegment = class {
 		await file?.close();
 	}
 };
-// packages/log/src/compaction/key-digest.ts
+// packages/cluster/log/src/compaction/key-digest.ts
 const SECRET_BYTES = 16;
 const COMPRESSION_ROUNDS = 2;
 const FINAL_ROUNDS = 4;
@@ -7947,7 +7947,7 @@ var KeyDigest = class KeyDigest {
 function wordAt(bytes, at) {
 	return (bytes[at] ?? 0) | (bytes[at + 1] ?? 0) << 8 | (bytes[at + 2] ?? 0) << 16 | (bytes[at + 3] ?? 0) << 24;
 }
-// packages/log/src/compaction/offset-map.ts
+// packages/cluster/log/src/compaction/offset-map.ts
 const SLOT_BYTES = 24;
 const LOAD_MAX = .75;
 var OffsetMap = class {
@@ -7995,7 +7995,7 @@ var OffsetMap = class {
 		return slot;
 	}
 };
-// packages/log/src/compaction/swept-transactions.ts
+// packages/cluster/log/src/compaction/swept-transactions.ts
 var AbortedBatches = class {
 	#transactions = /* @__PURE__ */ new Map();
 	constructor(transactions) {
@@ -8022,7 +8022,7 @@ var SweptTransactions = class {
 		return !this.#remaining.delete(producerId);
 	}
 };
-// packages/log/src/compaction/compaction.ts
+// packages/cluster/log/src/compaction/compaction.ts
 const SWAP_BYTES = 67108864;
 var Compaction = class {
 	#ports;
@@ -8197,7 +8197,7 @@ var Compaction = class {
 		}
 	}
 };
-// packages/log/src/directory/work-rate.ts
+// packages/cluster/log/src/directory/work-rate.ts
 const SLICE_BYTES = 65536;
 const PAUSE_MS_MIN = 10;
 const PAUSE_MS_MAX = 1e3;
@@ -8246,7 +8246,7 @@ var WorkRate = class {
 		});
 	}
 };
-// packages/log/src/directory/cleaner.ts
+// packages/cluster/log/src/directory/cleaner.ts
 const COPY_FACTOR = 1.1;
 var Cleaner = class {
 	#core;
@@ -8418,7 +8418,7 @@ var Cleaner = class {
 		});
 	}
 };
-// packages/log/src/segment/read-buffers.ts
+// packages/cluster/log/src/segment/read-buffers.ts
 const KEPT_BYTES_MAX = 17825792;
 const SIZE_STEP_BYTES = 65536;
 const USED_SHARE_MIN = 1 / 2;
@@ -8443,7 +8443,7 @@ var ReadBuffers = class {
 		}
 	}
 };
-// packages/log/src/segment/open-segments.ts
+// packages/cluster/log/src/segment/open-segments.ts
 var OpenSegments = class {
 	#disk;
 	#checksum;
@@ -8570,7 +8570,7 @@ function newSlot() {
 		isLeaving: false
 	};
 }
-// packages/log/src/directory/replica-directory.ts
+// packages/cluster/log/src/directory/replica-directory.ts
 const PATTERN$1 = /^([A-Za-z0-9_-]{22})-(\d{1,10})-(\d{1,16})$/;
 function replicaDirectoryName(name) {
 	return `${name.topicId}-${name.partition}-${name.incarnation}`;
@@ -8584,7 +8584,7 @@ function parseReplicaDirectoryName(directoryName) {
 		incarnation: Number(incarnation)
 	};
 }
-// packages/log/src/directory/confirm-written.ts
+// packages/cluster/log/src/directory/confirm-written.ts
 async function confirmWritten(ports, redo, frame) {
 	const log = redo.logs.get(frame.log);
 	assert(log !== void 0, "a written frame names an existing log", { log: frame.log });
@@ -8614,7 +8614,7 @@ async function confirmWritten(ports, redo, frame) {
 		throw error;
 	}
 }
-// packages/log/src/log-config.ts
+// packages/cluster/log/src/log-config.ts
 const DAY_MS = 864e5;
 const MIB = 1048576;
 const LOG_CONFIG_DEFAULT = {
@@ -8638,7 +8638,7 @@ const LOG_DIRECTORY_CONFIG_DEFAULT = {
 	strayMs: 7 * DAY_MS,
 	scrubMs: DAY_MS
 };
-// packages/log/src/directory/log-recovery.ts
+// packages/cluster/log/src/directory/log-recovery.ts
 const UNTIL_CONFIGURED = {
 	...LOG_CONFIG_DEFAULT,
 	retentionMs: -1,
@@ -8849,7 +8849,7 @@ async function fileNames(disk, directory) {
 		return [];
 	}
 }
-// packages/log/src/directory/meta.ts
+// packages/cluster/log/src/directory/meta.ts
 const META_FILE_NAME = "meta";
 var DirectoryRefusedError = class extends Error {
 	name = "DirectoryRefusedError";
@@ -8919,7 +8919,7 @@ function decodeMeta(payload) {
 		directoryId: uuidFromBytes(reader.bytes(16))
 	};
 }
-// packages/log/src/directory/redo.ts
+// packages/cluster/log/src/directory/redo.ts
 var Redo = class {
 	logs = /* @__PURE__ */ new Map();
 	deleted = [];
@@ -9072,7 +9072,7 @@ function truncate(log, endOffset, bugs) {
 		}];
 	});
 }
-// packages/log/src/directory/strays.ts
+// packages/cluster/log/src/directory/strays.ts
 const STRAY_NAME = "stray";
 const PATTERN = /^(.+)\.(\d{1,16})$/;
 var Strays = class {
@@ -9117,7 +9117,7 @@ var Strays = class {
 		}
 	}
 };
-// packages/log/src/directory/directory-recovery.ts
+// packages/cluster/log/src/directory/directory-recovery.ts
 const JOURNAL_NAME = "journal";
 const CLEAN_FILE_NAME = "clean";
 const DAMAGED_FILE_NAME = "damaged";
@@ -9216,7 +9216,7 @@ async function settleDirectories(ports, redo) {
 	}
 	await ports.disk.syncDirectory(ports.directory);
 }
-// packages/log/src/directory/free-space.ts
+// packages/cluster/log/src/directory/free-space.ts
 const ASK_INTERVAL_MS = 100;
 const STALE_MS = 1e3;
 const WRITES_PER_BYTE = 2;
@@ -9273,7 +9273,7 @@ var FreeSpace = class {
 		this.measure().catch(this.#onError);
 	}
 };
-// packages/log/src/directory/tail-cache.ts
+// packages/cluster/log/src/directory/tail-cache.ts
 const COMPACT_MIN = 4096;
 const PASSED_MAX = 16;
 var TailCache = class {
@@ -9322,7 +9322,7 @@ var TailCache = class {
 		this.#compactAt = Math.max(COMPACT_MIN, this.#queue.length * 2);
 	}
 };
-// packages/log/src/directory/directory-core.ts
+// packages/cluster/log/src/directory/directory-core.ts
 const LAZY_FLUSH_BYTES = 1048576;
 const LAZY_FLUSH_MS = 100;
 const SEGMENTS_PER_FLUSH_MAX = 4;
@@ -9622,7 +9622,7 @@ function refusal(message) {
 		message
 	};
 }
-// packages/log/src/directory/directory-samples.ts
+// packages/cluster/log/src/directory/directory-samples.ts
 function directorySamples(core, checkpoints, scrubber, cleaner, logs) {
 	const labels = { directory: core.path };
 	const gauge = (name, help, value) => {
@@ -9682,7 +9682,7 @@ function directorySamples(core, checkpoints, scrubber, cleaner, logs) {
 		kafka("logcleaner_max_buffer_utilization_percent", "Share of its memory for keys that the last compaction used", mapUtilization * 100)
 	];
 }
-// packages/log/src/directory/scrubber.ts
+// packages/cluster/log/src/directory/scrubber.ts
 const BYTES_PER_SECOND = 8388608;
 const START_MS = 6e4;
 var Scrubber = class {
@@ -9758,7 +9758,7 @@ var Scrubber = class {
 		});
 	}
 };
-// packages/log/src/directory/verdict.ts
+// packages/cluster/log/src/directory/verdict.ts
 const WORSE = [
 	"clean",
 	"crashed-intact",
@@ -9803,7 +9803,7 @@ function decode(payload) {
 	if (verdict === void 0) throw new MalformedBytesError("unknown verdict in the unreported file; a newer version wrote it");
 	return verdict;
 }
-// packages/log/src/directory/log-directory.ts
+// packages/cluster/log/src/directory/log-directory.ts
 const LOG_NUMBER_END = 2 ** 32 - 1;
 const HOUR_MS = 36e5;
 var LogDirectory = class LogDirectory {
@@ -10130,7 +10130,7 @@ async function removeNote(core) {
 	await disk.removeFile(`${core.path}/${DAMAGED_FILE_NAME}`);
 	await disk.syncDirectory(core.path);
 }
-// packages/log/src/segment/dump-segment.ts
+// packages/cluster/log/src/segment/dump-segment.ts
 const FAULTS_MAX = 100;
 const SEARCH_WINDOW_BYTES = 1048576;
 async function dumpSegment(ports, path, visit) {
@@ -10201,7 +10201,7 @@ async function isBatch(file, range, checksum) {
 	}, checksum, () => true);
 	return fault === void 0;
 }
-// packages/raft/src/config.ts
+// packages/cluster/raft/src/config.ts
 const RAFT_LIMITS = {
 	heartbeatMs: 150,
 	electionTimeoutMsMin: 1e3,
@@ -10235,16 +10235,16 @@ function validateLimits(limits) {
 		electionTimeoutMsMin
 	});
 }
-// packages/raft/src/input.ts
+// packages/cluster/raft/src/input.ts
 const HARD_STATE_INITIAL = {
 	term: 0,
 	votedFor: void 0
 };
-// packages/raft/src/membership/replica.ts
+// packages/cluster/raft/src/membership/replica.ts
 function replicaName(replica) {
 	return `${replica.nodeId}/${replica.directoryId}`;
 }
-// packages/raft/src/membership/voter-set-codec.ts
+// packages/cluster/raft/src/membership/voter-set-codec.ts
 const VERSION = 1;
 const TEXT_BYTES_MAX = 1024;
 function encodeVoters(voters) {
@@ -10280,7 +10280,7 @@ function readText(reader) {
 	if (length > TEXT_BYTES_MAX) throw new MalformedBytesError(`a text in a voter set has ${length} bytes`);
 	return utf8Decode(reader.bytes(length));
 }
-// packages/raft/src/membership/voter-history.ts
+// packages/cluster/raft/src/membership/voter-history.ts
 var VoterHistory = class {
 	#sets;
 	constructor(snapshot) {
@@ -10341,12 +10341,12 @@ function foundingEntry(voters) {
 		payload: encodeVoters(voters)
 	};
 }
-// packages/raft/src/messages.ts
+// packages/cluster/raft/src/messages.ts
 const RAFT_PROTOCOL_VERSIONS = {
 	min: 1,
 	max: 1
 };
-// packages/raft/src/durability.ts
+// packages/cluster/raft/src/durability.ts
 const WITHHELD_MAX = 1024;
 var Durability = class {
 	#persistedIndex;
@@ -10402,12 +10402,12 @@ var Durability = class {
 		return [];
 	}
 };
-// packages/raft/src/entry.ts
+// packages/cluster/raft/src/entry.ts
 const ENTRY_OVERHEAD_BYTES = 32;
 function entryBytes(entry) {
 	return entry.payload.length + ENTRY_OVERHEAD_BYTES;
 }
-// packages/raft/src/log.ts
+// packages/cluster/raft/src/log.ts
 var RaftLog = class {
 	#base;
 	#entries = [];
@@ -10520,7 +10520,7 @@ var RaftLog = class {
 		return this.#base;
 	}
 };
-// packages/raft/src/core.ts
+// packages/cluster/raft/src/core.ts
 var RaftCore = class {
 	config;
 	random;
@@ -10767,7 +10767,7 @@ function recoveredLog({ snapshot, entries }, limits) {
 	if (baseIndex > log.base.index) log.compactTo(baseIndex);
 	return log;
 }
-// packages/raft/src/progress/progress.ts
+// packages/cluster/raft/src/progress/progress.ts
 var Progress = class {
 	replica;
 	mode = "probe";
@@ -10850,7 +10850,7 @@ var Progress = class {
 		this.#inflights.splice(0, count);
 	}
 };
-// packages/raft/src/quorum/majority.ts
+// packages/cluster/raft/src/quorum/majority.ts
 function majorityOf(count) {
 	return Math.floor(count / 2) + 1;
 }
@@ -10860,11 +10860,11 @@ function reachedByMajority(values, lowest) {
 function majorityIndex(matchIndexes) {
 	return reachedByMajority(matchIndexes, 0);
 }
-// packages/raft/src/snapshot/snapshot-meta.ts
+// packages/cluster/raft/src/snapshot/snapshot-meta.ts
 function sameSnapshot(left, right) {
 	return left.index === right.index && left.term === right.term && left.sizeBytes === right.sizeBytes && left.checksum === right.checksum;
 }
-// packages/raft/src/snapshot/outgoing.ts
+// packages/cluster/raft/src/snapshot/outgoing.ts
 const NO_BYTES$1 = /* @__PURE__ */ new Uint8Array(0);
 function beginTransfer(core, progress) {
 	assert(core.snapshot !== void 0, "a compacted log has a snapshot", { base: core.log.base.index });
@@ -10923,7 +10923,7 @@ function onSnapshotRead(core, role, read) {
 	}
 	if (core.snapshot !== void 0 && !sameSnapshot(core.snapshot, snapshot)) beginTransfer(core, progress);
 }
-// packages/raft/src/roles/leader.ts
+// packages/cluster/raft/src/roles/leader.ts
 const NO_BYTES = /* @__PURE__ */ new Uint8Array(0);
 function becomeLeader(core) {
 	const termStartIndex = core.log.lastIndex + 1;
@@ -11093,7 +11093,7 @@ function onObserve(core, observer) {
 	if (role.progress.size >= voters + core.config.limits.observersMax) return;
 	role.progress.set(key, new Progress(observer, core.log.lastIndex + 1, core.nowMs));
 }
-// packages/raft/src/membership/voter-change.ts
+// packages/cluster/raft/src/membership/voter-change.ts
 function addVoter(core, voter) {
 	const role = leaderReadyForChange(core);
 	if (role === void 0) return;
@@ -11172,7 +11172,7 @@ function changeTo(core, role, voters) {
 		term
 	});
 }
-// packages/raft/src/plausibility.ts
+// packages/cluster/raft/src/plausibility.ts
 function isPlausible(core, { from, term, body }) {
 	if (core.isSelf(from)) return false;
 	switch (body.kind) {
@@ -11197,7 +11197,7 @@ function isPieceOfLog({ prevIndex, prevTerm, entries }, term) {
 	}
 	return before.term <= term;
 }
-// packages/raft/src/roles/confirmation.ts
+// packages/cluster/raft/src/roles/confirmation.ts
 function confirmLeadership(core) {
 	const { role } = core;
 	if (role.kind !== "leader") {
@@ -11225,7 +11225,7 @@ function countConfirmations(core, role) {
 		round
 	});
 }
-// packages/raft/src/quorum/votes.ts
+// packages/cluster/raft/src/quorum/votes.ts
 var Votes = class {
 	#answers = /* @__PURE__ */ new Map();
 	record(replica, granted) {
@@ -11239,7 +11239,7 @@ var Votes = class {
 		return voters.length - denied < needed ? "lost" : "open";
 	}
 };
-// packages/raft/src/roles/election.ts
+// packages/cluster/raft/src/roles/election.ts
 const RIVAL_HEARTBEATS = 2;
 function onElectionTimeout(core) {
 	assert(core.role.kind !== "leader", "a leader has no election timeout");
@@ -11369,7 +11369,7 @@ function decide(core) {
 	if (core.role.kind === "prospective") becomeCandidate(core, { transfer: false });
 	else becomeLeader(core);
 }
-// packages/raft/src/roles/follower.ts
+// packages/cluster/raft/src/roles/follower.ts
 function follow(core, leader) {
 	assert(core.role.kind !== "leader", "a term has one leader", {
 		term: core.term,
@@ -11450,7 +11450,7 @@ function onLeaderGone(core, role) {
 	const soonMs = core.nowMs + randomInteger(core.random, 1, core.config.limits.heartbeatMs);
 	role.electionDeadlineMs = Math.min(role.electionDeadlineMs, soonMs);
 }
-// packages/raft/src/roles/handover.ts
+// packages/cluster/raft/src/roles/handover.ts
 function beginHandover(core, to) {
 	const { role } = core;
 	if (role.kind !== "leader") {
@@ -11491,7 +11491,7 @@ function successors(core, role) {
 	const aliveMs = core.nowMs - core.config.limits.checkQuorumMs;
 	return [...role.progress].filter(([key, { contactMs }]) => voters.includes(key) && contactMs > aliveMs).sort(([, left], [, right]) => right.match - left.match || right.contactMs - left.contactMs);
 }
-// packages/raft/src/snapshot/incoming.ts
+// packages/cluster/raft/src/snapshot/incoming.ts
 function onSnapshotChunk(core, { from }, chunk) {
 	const role = follow(core, from);
 	const { snapshot } = chunk;
@@ -11569,7 +11569,7 @@ function reportProgress(core) {
 		busy: state !== "idle"
 	});
 }
-// packages/raft/src/raft.ts
+// packages/cluster/raft/src/raft.ts
 var Raft = class {
 	#core;
 	#announced;

@@ -8,7 +8,7 @@ import { _usingCtx } from "./usingCtx.js";
 import { createHash } from "node:crypto";
 import { createServer } from "node:http";
 import { once } from "node:events";
-// packages/mirror/src/copy/same-batch.ts
+// packages/services/mirror/src/copy/same-batch.ts
 function continuesCopy(last, found, isCompacted) {
 	if (found.baseOffset > last.baseOffset + last.lastOffsetDelta) return isCompacted;
 	if ([
@@ -23,7 +23,7 @@ function continuesCopy(last, found, isCompacted) {
 	const hasHorizon = ((found.attributes | last.attributes) & 64) !== 0;
 	return isCompacted && (hasHorizon || found.recordCount !== last.recordCount);
 }
-// packages/mirror/src/copy/partition-copier.ts
+// packages/services/mirror/src/copy/partition-copier.ts
 const CALL_MS$2 = 1e4;
 const BACKOFF_MS_FIRST = 50;
 const BACKOFF_MS_MAX = 2e3;
@@ -196,7 +196,7 @@ function readable(records, offset) {
 		throw new Divergence(`the batches of the source near offset ${offset} cannot be read: ${error.message}`);
 	}
 }
-// packages/mirror/src/copy/throttle.ts
+// packages/services/mirror/src/copy/throttle.ts
 var Throttle = class {
 	#bytesPerSecondMax;
 	#freeMs = -Infinity;
@@ -210,7 +210,7 @@ var Throttle = class {
 		return startMs - nowMs;
 	}
 };
-// packages/mirror/src/copy/link-run.ts
+// packages/services/mirror/src/copy/link-run.ts
 const TOPICS_EVERY_MS = 5e3;
 const GROUPS_EVERY_MS = 2e3;
 const REPORT_EVERY_MS = 1e3;
@@ -495,7 +495,7 @@ function problemsOf(copy) {
 		message
 	}];
 }
-// packages/mirror/src/copy/copier.ts
+// packages/services/mirror/src/copy/copier.ts
 const WATCH_EVERY_MS = 500;
 const CALL_MS = 1e4;
 const STATES = [
@@ -593,7 +593,7 @@ var Copier = class {
 function isSame(link, other) {
 	return other !== void 0 && bytesEqual(MirrorLink.encode(link), MirrorLink.encode(other));
 }
-// packages/cli/src/commands/mirror/renewal.ts
+// packages/tools/cli/src/commands/mirror/renewal.ts
 const READ_EVERY_MS = 2e3;
 async function certificateFiles(logins, { env, directory }) {
 	const files = [];
@@ -636,7 +636,7 @@ async function digestOf(file) {
 		throw error;
 	}
 }
-// packages/cli/src/commands/mirror/run.ts
+// packages/tools/cli/src/commands/mirror/run.ts
 const CONNECTIONS_MAX = 64;
 const REQUEST_TIMEOUT_MS = 5e3;
 const PORT_MAX = 65535;

@@ -1,7 +1,7 @@
 import { DECIMAL as DECIMAL$1, MalformedBytesError, NUMBER_LENGTH_MAX, RecentlyUsed, assert, base64Decode, base64Encode, concatBytes, formatDecimal, getOrCreate, parseDecimal, parseIsoTime, printable, unreachable, unscaledAt, unscaledFromBytes, unscaledToBytes, utf8Decode, utf8Encode } from "./base.js";
 import { contextOf, guidText, qualified } from "./registry-client.js";
 import { RE2JS, RE2JSException } from "re2js";
-// packages/schemas/src/errors.ts
+// packages/libraries/schemas/src/errors.ts
 var SchemaError = class extends Error {
 	name = "SchemaError";
 };
@@ -15,7 +15,7 @@ var MisfitError = class extends Error {
 		this.reason = reason;
 	}
 };
-// packages/schemas/src/limits.ts
+// packages/libraries/schemas/src/limits.ts
 const SCHEMA_LENGTH_MAX = 4194304;
 const REFERENCES_MAX = 1e3;
 const NAME_LENGTH_MAX = 1024;
@@ -25,7 +25,7 @@ const CODING_STEPS_MIN = 262144;
 const DECODING_STEPS_MAX = 16777216;
 const COMPARISON_STEPS_MAX = 4e6;
 const SAMPLE_VALUES_MAX = 2e3;
-// packages/schemas/src/data/json-value.ts
+// packages/libraries/schemas/src/data/json-value.ts
 function isObject(value) {
 	if (typeof value !== "object" || value === null) return false;
 	return Object.getPrototypeOf(value) === Object.prototype || !Array.isArray(value) && classOf(value) === "Object";
@@ -62,7 +62,7 @@ function kindOf(value) {
 	if (typeof value === "object") return classOf(value) === "Object" ? "an object" : `a ${classOf(value)}`;
 	return typeof value === "bigint" ? "a number" : `a ${typeof value}`;
 }
-// packages/schemas/src/data/walk.ts
+// packages/libraries/schemas/src/data/walk.ts
 const NAME_SHOWN_MAX = 100;
 const PATH_SHOWN_MAX = 300;
 var Walk = class {
@@ -132,7 +132,7 @@ function pathToAll(path) {
 function shortened(path) {
 	return path.length > PATH_SHOWN_MAX ? `${path.slice(0, PATH_SHOWN_MAX / 3)}…${path.slice(-150)}` : path;
 }
-// packages/schemas/src/data/scalars.ts
+// packages/libraries/schemas/src/data/scalars.ts
 const INT32 = {
 	name: "an integer of 32 bits",
 	start: -(2 ** 31),
@@ -198,7 +198,7 @@ function decimalOf(value, walk) {
 	if (decimal === void 0 || Math.abs(decimal.scale) > 1e3) throw walk.misfit(`Expected a decimal such as "12.50", with at most ${NUMBER_LENGTH_MAX} digits.`);
 	return decimal;
 }
-// packages/schemas/src/data/source.ts
+// packages/libraries/schemas/src/data/source.ts
 const SHORT_BYTES_MAX = 12;
 const FLOAT_BYTES = /* @__PURE__ */ new Uint8Array(8);
 const FLOAT_VIEW = new DataView(FLOAT_BYTES.buffer);
@@ -290,7 +290,7 @@ function joined(low, high) {
 	if (Math.abs(high) < 2 ** 20) return high * 2 ** 32 + low;
 	return narrowed((BigInt(high) << 32n) + BigInt(low));
 }
-// packages/schemas/src/data/time-text.ts
+// packages/libraries/schemas/src/data/time-text.ts
 const DAY_SECONDS = 86400;
 const DAYS_START = -719528;
 const DAYS_END = 2932897;
@@ -333,7 +333,7 @@ function parseTimestamp(text) {
 function two(value) {
 	return value < 10 ? `0${value}` : `${value}`;
 }
-// packages/schemas/src/avro/logical.ts
+// packages/libraries/schemas/src/avro/logical.ts
 const DURATION_PARTS = [
 	"months",
 	"days",
@@ -449,7 +449,7 @@ function logicalSample({ kind }) {
 		milliseconds: 0
 	} : TIME_EXAMPLES[kind];
 }
-// packages/schemas/src/avro/types.ts
+// packages/libraries/schemas/src/avro/types.ts
 function typeName(type) {
 	return "name" in type ? type.name : type.kind;
 }
@@ -465,7 +465,7 @@ function jsonKind({ kind, logical }) {
 	if (kind === "int" || kind === "long" || kind === "float" || kind === "double") return "number";
 	return kind === "record" || kind === "map" ? "object" : "string";
 }
-// packages/schemas/src/avro/decode.ts
+// packages/libraries/schemas/src/avro/decode.ts
 function decodeAvro(type, payload, result) {
 	const source = new Source(payload, result === "none" ? validationSteps(payload) : decodingSteps(payload));
 	const value = type.kind === "bytes" ? readBytes(type, payload.length, source, result) : read(type, source, result);
@@ -573,7 +573,7 @@ function readLength$1(source) {
 	if (length < 0) throw source.misfit("A length is negative.");
 	return Number(length);
 }
-// packages/schemas/src/data/sink.ts
+// packages/libraries/schemas/src/data/sink.ts
 const SCRATCH = /* @__PURE__ */ new Uint8Array(8);
 const SCRATCH_VIEW = new DataView(SCRATCH.buffer);
 var Sink = class extends Walk {
@@ -658,7 +658,7 @@ var Sink = class extends Walk {
 		return start;
 	}
 };
-// packages/schemas/src/avro/encode.ts
+// packages/libraries/schemas/src/avro/encode.ts
 const STEPS_PER_VALUE = 256;
 function encodeAvro(type, value, form) {
 	const sink = new Sink();
@@ -804,7 +804,7 @@ function hasKind(type, value) {
 function listed(names) {
 	return names.slice(0, 10).map(quoted).join(", ") + (names.length > 10 ? " and more" : "");
 }
-// packages/schemas/src/data/json-text.ts
+// packages/libraries/schemas/src/data/json-text.ts
 var JsonTextError = class extends Error {
 	name = "JsonTextError";
 };
@@ -919,7 +919,7 @@ var Parser$3 = class {
 		return new JsonTextError(`not valid JSON at ${placeIn(this.#text, this.#at)}: ${problem}`);
 	}
 };
-// packages/schemas/src/schema-text.ts
+// packages/libraries/schemas/src/schema-text.ts
 function schemaJson(text) {
 	try {
 		return parseJson(text);
@@ -934,7 +934,7 @@ function inReference(name, work) {
 		throw error instanceof SchemaError ? new SchemaError(`Reference ${quoted(name)}: ${error.message}`) : error;
 	}
 }
-// packages/schemas/src/avro/defaults.ts
+// packages/libraries/schemas/src/avro/defaults.ts
 function defaultValue(type, json, walk) {
 	const value = fitting(type, json, walk);
 	if (value !== void 0) return value;
@@ -983,7 +983,7 @@ function fitting(type, json, walk) {
 function objectOf(entries) {
 	return entries.every((entry) => entry[1] !== void 0) ? Object.fromEntries(entries) : void 0;
 }
-// packages/schemas/src/avro/parse.ts
+// packages/libraries/schemas/src/avro/parse.ts
 const PRIMITIVES = [
 	"null",
 	"boolean",
@@ -1246,7 +1246,7 @@ function without(json, attributes) {
 function invalid$1({ path }, problem) {
 	return new SchemaError(`${path}: ${problem}`);
 }
-// packages/schemas/src/avro/print.ts
+// packages/libraries/schemas/src/avro/print.ts
 function printAvro({ root, defined }, order) {
 	const unprinted = new Set(defined);
 	const names = new Set(Array.from(defined, ({ name }) => name));
@@ -1308,7 +1308,7 @@ function arranged(names, order) {
 function object(attributes) {
 	return `{${attributes.flatMap(([name, text]) => text === void 0 ? [] : `${JSON.stringify(name)}:${text}`).join(",")}}`;
 }
-// packages/schemas/src/avro/sample.ts
+// packages/libraries/schemas/src/avro/sample.ts
 const FIXED_BYTES_MAX = 1024;
 function avroSample(root) {
 	const open = /* @__PURE__ */ new Set();
@@ -1347,7 +1347,7 @@ function avroSample(root) {
 	}
 	return sample(root, 0);
 }
-// packages/schemas/src/avro/avro-schema.ts
+// packages/libraries/schemas/src/avro/avro-schema.ts
 var AvroSchema = class {
 	type = "AVRO";
 	text;
@@ -1385,7 +1385,7 @@ var AvroSchema = class {
 		return this.text;
 	}
 };
-// packages/schemas/src/json/node.ts
+// packages/libraries/schemas/src/json/node.ts
 const KINDS = {
 	null: 1,
 	boolean: 2,
@@ -1465,7 +1465,7 @@ function kindsText(kinds) {
 		kinds & KINDS.null && "null"
 	].filter(Boolean).join(" or ");
 }
-// packages/schemas/src/json/pattern.ts
+// packages/libraries/schemas/src/json/pattern.ts
 const PATTERN_INSTRUCTIONS_MAX = 2e4;
 const SCHEMA_INSTRUCTIONS_MAX = 2e5;
 const MATCH_WORK_MAX = 67108864;
@@ -1586,7 +1586,7 @@ function sourceOf(tokens) {
 		return token.startsWith("[") ? token.replace(/\\./gs, (found) => found === "\\s" ? SPACES : found) : token;
 	}).join("").replace(/\\([pP])\{(?:(?:Script|sc|General_Category|gc)=)?(\w+)\}/g, (_found, letter, name) => `\\${letter}{${CATEGORIES.get(name) ?? name}}`);
 }
-// packages/schemas/src/json/keywords.ts
+// packages/libraries/schemas/src/json/keywords.ts
 const TYPES = /* @__PURE__ */ new Map([
 	["null", KINDS.null],
 	["boolean", KINDS.boolean],
@@ -1757,7 +1757,7 @@ var Keywords = class {
 		return new SchemaError(`${this.#path}: The keyword "${keyword}" must be ${expected}.`);
 	}
 };
-// packages/schemas/src/json/parse.ts
+// packages/libraries/schemas/src/json/parse.ts
 const DEFAULT_ADDRESS = "schema://registry/";
 const DRAFTS = [
 	[/draft-04/, 4],
@@ -1913,7 +1913,7 @@ function fragmentOf(address) {
 		throw error;
 	}
 }
-// packages/schemas/src/json/sample.ts
+// packages/libraries/schemas/src/json/sample.ts
 const FILL_MAX = 100;
 const COMBINED_MAX = 50;
 const FORMATS = /* @__PURE__ */ new Map([
@@ -2017,7 +2017,7 @@ function number(nodes) {
 		(low + high) / 2
 	].find(fits) ?? 0;
 }
-// packages/schemas/src/json/validate.ts
+// packages/libraries/schemas/src/json/validate.ts
 const NESTING_MAX = 800;
 function validateJson(node, value, walk) {
 	const failure = new Validator(walk).check(node, value, void 0);
@@ -2221,7 +2221,7 @@ function isMultiple(value, of) {
 	const scale = Math.max(dividend.scale, divisor.scale);
 	return (unscaledAt(dividend, scale) ?? 0n) % (unscaledAt(divisor, scale) ?? 1n) === 0n;
 }
-// packages/schemas/src/json/json-schema.ts
+// packages/libraries/schemas/src/json/json-schema.ts
 var JsonSchema = class {
 	type = "JSON";
 	text;
@@ -2290,7 +2290,7 @@ function jsonOf(value, walk) {
 	for (const [name, item] of Object.entries(value)) if (item !== void 0) put(object, name, part(item, name));
 	return object;
 }
-// packages/schemas/src/avro/compatibility.ts
+// packages/libraries/schemas/src/avro/compatibility.ts
 const PROMOTIONS = {
 	int: [
 		"long",
@@ -2392,7 +2392,7 @@ function hasName(reader, { name }) {
 function described(type) {
 	return "name" in type ? `the ${type.kind} ${quoted(type.name)}` : type.kind;
 }
-// packages/schemas/src/comparison.ts
+// packages/libraries/schemas/src/comparison.ts
 const PROBLEMS_MAX$1 = 100;
 var TooComplexError = class extends Error {
 	name = "TooComplexError";
@@ -2418,7 +2418,7 @@ var Comparison = class Comparison {
 		if (this.#steps < 0) throw new TooComplexError("a comparison takes too many steps");
 	}
 };
-// packages/schemas/src/json/limit-problems.ts
+// packages/libraries/schemas/src/json/limit-problems.ts
 const COUNTS = [
 	[
 		KINDS.string,
@@ -2466,7 +2466,7 @@ function keeps(written, read, side, isWhole) {
 	if (limit > read.limit || limit < read.limit) return limit > read.limit === (side === "minimum");
 	return isExclusive || !read.isExclusive;
 }
-// packages/schemas/src/json/sameness.ts
+// packages/libraries/schemas/src/json/sameness.ts
 var Sameness = class {
 	#comparison;
 	#shapes = /* @__PURE__ */ new Map();
@@ -2561,7 +2561,7 @@ function shapeOf(node) {
 		]
 	};
 }
-// packages/schemas/src/json/compatibility.ts
+// packages/libraries/schemas/src/json/compatibility.ts
 const PROBLEMS_MAX = 100;
 function compareJson(roots, comparison) {
 	for (const { path, text } of new Comparer(comparison).compare([roots.writer], roots.reader, "$")) comparison.report(path, text);
@@ -2877,7 +2877,7 @@ function isCovered(kinds, values) {
 function kindProblem(written, read) {
 	return `The writer allows ${written === 127 ? "any value" : kindsText(written)}, but the reader ${read === 0 ? "allows no value" : `only ${kindsText(read)}`}.`;
 }
-// packages/schemas/src/protobuf/declarations.ts
+// packages/libraries/schemas/src/protobuf/declarations.ts
 const FIELD_NUMBER_MAX = 2 ** 29 - 1;
 function emptyMessage(name) {
 	return {
@@ -2900,7 +2900,7 @@ function optionWord({ options }, name) {
 function camelName(name) {
 	return name.replace(/_+(.?)/g, (_found, next) => next.toUpperCase());
 }
-// packages/schemas/src/protobuf/types.ts
+// packages/libraries/schemas/src/protobuf/types.ts
 const SCALARS = {
 	double: {
 		wire: 1,
@@ -2981,7 +2981,7 @@ function addField(message, given, jsonName) {
 	if (field.label === "required") message.required.push(field);
 	return field;
 }
-// packages/schemas/src/protobuf/compatibility.ts
+// packages/libraries/schemas/src/protobuf/compatibility.ts
 function compareProtobuf({ reader, writer }, comparison) {
 	const [ours, theirs] = [reader.declaration.name, writer.declaration.name];
 	if (ours !== theirs) {
@@ -3049,7 +3049,7 @@ function typeText({ label, type }) {
 	if (label !== "map" || type.kind !== "message") return nameOf(type);
 	return `map<${type.fields.map((field) => nameOf(field.type)).join(", ")}>`;
 }
-// packages/schemas/src/protobuf/well-known.ts
+// packages/libraries/schemas/src/protobuf/well-known.ts
 const VALUE = "google.protobuf.Value";
 const TIMESTAMP = {
 	sample: "2026-01-31T14:30:00Z",
@@ -3162,7 +3162,7 @@ function placesOf(nanos) {
 		6
 	].find((places) => nanos % 10 ** (9 - places) === 0) ?? 9;
 }
-// packages/schemas/src/protobuf/decode.ts
+// packages/libraries/schemas/src/protobuf/decode.ts
 const GROUP_START = 3;
 const GROUP_END = 4;
 function decodeProtobuf(message, payload, result) {
@@ -3316,7 +3316,7 @@ function readTag(source) {
 function readLength(source) {
 	return source.varint() + source.high * 2 ** 32;
 }
-// packages/schemas/src/protobuf/built-in-files.ts
+// packages/libraries/schemas/src/protobuf/built-in-files.ts
 function message(name, fields, more = "") {
 	return `message ${name} { ${(fields === "" ? [] : fields.split(/,(?![^<]*>)/)).map((line, index) => `${line}${line.includes("=") ? "" : ` = ${index + 1}`};`).join(" ")} ${more} }`;
 }
@@ -3389,7 +3389,7 @@ const BUILT_IN_FILES = new Map([
 	file("confluent/type/variant", [], message("Variant", "bytes metadata, bytes value")),
 	["confluent/types/decimal.proto", "syntax = \"proto3\"; import public \"confluent/type/decimal.proto\";"]
 ]);
-// packages/schemas/src/protobuf/map-entries.ts
+// packages/libraries/schemas/src/protobuf/map-entries.ts
 function entryName(field) {
 	return `${camelName(`_${field}`)}Entry`;
 }
@@ -3455,7 +3455,7 @@ function collapsed(message, which) {
 		messages: kept.reverse()
 	};
 }
-// packages/schemas/src/protobuf/tokens.ts
+// packages/libraries/schemas/src/protobuf/tokens.ts
 const SPACE = /[\s\ufeff]+|\/\/[^\r\n]*/y;
 const TOKEN = /[A-Za-z_]\w*|0[xX][\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?f?|./suy;
 const ESCAPE = /\\(?:([0-7]{1,3})|[xX]([\da-fA-F]{1,2})|u([\da-fA-F]{4})|U(000[\da-fA-F]{5}|0010[\da-fA-F]{4})|(.))/gs;
@@ -3572,7 +3572,7 @@ function escaped(bytes, keepsUtf8) {
 function textOf(bytes) {
 	return new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes);
 }
-// packages/schemas/src/protobuf/parse-text.ts
+// packages/libraries/schemas/src/protobuf/parse-text.ts
 const LABELS = [
 	"optional",
 	"required",
@@ -3864,7 +3864,7 @@ var Parser = class {
 		};
 	}
 };
-// packages/schemas/src/protobuf/scope.ts
+// packages/libraries/schemas/src/protobuf/scope.ts
 var Scope = class Scope {
 	name;
 	parent;
@@ -3911,7 +3911,7 @@ var Scope = class Scope {
 	}
 };
 const KEYWORD = /^(double|float|bool|string|bytes|([us]?int|s?fixed)(32|64)|group|stream|message|enum|extend|extensions|reserved|oneof|option|optional|required|repeated)(\.|$)/;
-// packages/schemas/src/protobuf/link.ts
+// packages/libraries/schemas/src/protobuf/link.ts
 function link(file, load) {
 	const files = loadAll(file, load);
 	const root = new Scope();
@@ -4132,7 +4132,7 @@ function reservations(ranges, names) {
 function invalid(place, problem) {
 	return new SchemaError(`${place}: ${problem}`);
 }
-// packages/schemas/src/protobuf/descriptor-options.ts
+// packages/libraries/schemas/src/protobuf/descriptor-options.ts
 function descriptorTypes(extensions) {
 	const { scope } = link(parseText(BUILT_IN_FILES.get("google/protobuf/descriptor.proto") ?? ""), () => void 0);
 	for (const { extendee, field } of extensions) {
@@ -4234,7 +4234,7 @@ function wordValue(text, { kind }) {
 	if (kind !== "float" && kind !== "double") return text;
 	return text.replace(/^(-?)inf(inity)?$/i, "$1Infinity").replace(/^-?nan$/i, "NaN").replace(/f$/, "");
 }
-// packages/schemas/src/protobuf/encode.ts
+// packages/libraries/schemas/src/protobuf/encode.ts
 function encodeProtobuf(message, value, form) {
 	const sink = new Sink();
 	writeMessage(message, value, sink, form);
@@ -4364,7 +4364,7 @@ function enumNumber({ name, numbers }, value, sink) {
 	if (number === void 0) throw sink.misfit(`The string is not a value of the enum ${quoted(name)}.`);
 	return number;
 }
-// packages/schemas/src/protobuf/meta.ts
+// packages/libraries/schemas/src/protobuf/meta.ts
 function metaParameters({ options }) {
 	const entries = options.flatMap(({ name, value }) => {
 		if (/^\(\.?confluent\.\w+_meta\)\.params$/.test(name)) return itemsOf(value);
@@ -4382,7 +4382,7 @@ function partsOf(value, name) {
 function itemsOf(value) {
 	return value.kind === "list" ? value.items : [value];
 }
-// packages/schemas/src/protobuf/print.ts
+// packages/libraries/schemas/src/protobuf/print.ts
 function printFile(file, scope, order) {
 	return new Printer(file, order === "sorted").file(scope ?? new Scope());
 }
@@ -4508,7 +4508,7 @@ function valueText(value) {
 function stringText(text) {
 	return `"${escaped(utf8Encode(text), true)}"`;
 }
-// packages/schemas/src/protobuf/read-descriptor.ts
+// packages/libraries/schemas/src/protobuf/read-descriptor.ts
 function isDescriptor(text) {
 	return /^[A-Za-z0-9+/]+={0,2}$/.test(text.trim());
 }
@@ -4651,7 +4651,7 @@ function checked(word, pattern) {
 	if (pattern.test(word)) return word;
 	throw new SchemaError(`The descriptor has ${quoted(word)}, which is not a valid name or number.`);
 }
-// packages/schemas/src/protobuf/sample.ts
+// packages/libraries/schemas/src/protobuf/sample.ts
 function protobufSample(root) {
 	const open = /* @__PURE__ */ new Set();
 	let count = 0;
@@ -4680,7 +4680,7 @@ function protobufSample(root) {
 	}
 	return sample(root);
 }
-// packages/schemas/src/protobuf/write-descriptor.ts
+// packages/libraries/schemas/src/protobuf/write-descriptor.ts
 function writeDescriptor(file) {
 	const types = descriptorTypes(file.extensions);
 	try {
@@ -4806,7 +4806,7 @@ function defaultText({ options, type }) {
 	const integer = wordValue(value.text, { kind: "int64" });
 	return typeof integer === "bigint" ? String(integer) : value.text;
 }
-// packages/schemas/src/protobuf/protobuf-schema.ts
+// packages/libraries/schemas/src/protobuf/protobuf-schema.ts
 const FIRST_MESSAGE = [0];
 var ProtobufSchema = class {
 	type = "PROTOBUF";
@@ -4889,7 +4889,7 @@ function namesOf(messages, around) {
 		}, ...namesOf(nested, indexes)];
 	});
 }
-// packages/schemas/src/resolve-source.ts
+// packages/libraries/schemas/src/resolve-source.ts
 async function fetchSource(registry, key, options = {}) {
 	if (typeof key === "number") return await resolveSource(registry, await registry.schemaById(key, options), options);
 	const schema = await registry.schemaByGuid(key, options);
@@ -4937,7 +4937,7 @@ async function resolveSource(registry, schema, options = {}) {
 function sourceCharacters({ text, references = [] }) {
 	return references.reduce((sum, reference) => sum + reference.text.length, text.length);
 }
-// packages/schemas/src/parse-schema.ts
+// packages/libraries/schemas/src/parse-schema.ts
 function parseSchema(given) {
 	const references = /* @__PURE__ */ new Map();
 	for (const reference of given.references ?? []) if (!references.has(reference.name)) references.set(reference.name, reference);
@@ -4978,7 +4978,7 @@ function incompatibilities({ reader, writer }) {
 		else comparison.report("$", `The writer has the schema type ${writer.type}, but the reader ${reader.type}.`);
 	});
 }
-// packages/schemas/src/schema-cache.ts
+// packages/libraries/schemas/src/schema-cache.ts
 const SCHEMAS_KEPT_MAX = 1e3;
 const CHARACTERS_KEPT_MAX = 8388608;
 var SchemaCache = class {

@@ -6,7 +6,7 @@ import path from "node:path";
 import { mkdir, readFile, readdir, rename, writeFile } from "node:fs/promises";
 import { isIP } from "node:net";
 import { KeyObject, X509Certificate, createPrivateKey, randomBytes, webcrypto } from "node:crypto";
-// packages/dev/src/authority/certificates.ts
+// packages/tools/local-cluster/src/authority/certificates.ts
 const NODE_UNIT = "moldau-nodes";
 const ALGORITHM = {
 	name: "ECDSA",
@@ -71,7 +71,7 @@ async function library() {
 	await import("reflect-metadata");
 	return await import("@peculiar/x509");
 }
-// packages/dev/src/authority/holder.ts
+// packages/tools/local-cluster/src/authority/holder.ts
 const NODE_COMMON_NAME = "node";
 const ADMINISTRATOR = "admin";
 const KEY_STORE = "keystore.pem";
@@ -127,7 +127,7 @@ function propertiesText(comment, settings) {
 	const escaped = (value) => value.replaceAll("\\", "\\\\").replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 	return `\n# ${comment}\n${[...settings].map(([name, value]) => `${name}=${escaped(value)}\n`).join("")}`;
 }
-// packages/dev/src/authority/authority.ts
+// packages/tools/local-cluster/src/authority/authority.ts
 const AUTHORITY_FILE = "authority.pem";
 const AUTHORITY_DAYS = 3650;
 const DAYS_DEFAULT = 365;
@@ -282,7 +282,7 @@ async function explained(work) {
 		});
 	}
 }
-// packages/cli/src/commands/security.ts
+// packages/tools/cli/src/commands/security.ts
 const COPY = "copy each folder to the same path on its machine, and append a node's security.properties to its settings";
 const ACTIONS = {
 	init: {

@@ -1,6 +1,6 @@
 import { runServer } from "./supervisor.js";
 import { CliError, EXIT, packageVersion } from "./cli.js";
-// packages/cli/src/commands/server.ts
+// packages/tools/cli/src/commands/server.ts
 async function serve(context, { config, set = [] }) {
 	let refusal;
 	const code = await runServer({

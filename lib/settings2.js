@@ -1,7 +1,7 @@
 import { COMPATIBILITY_LEVELS, MODES } from "./registry-client.js";
 import { usageError } from "./cli.js";
 import { unlessMissing, withRegistry } from "./cli-commands.js";
-// packages/cli/src/commands/schema/settings.ts
+// packages/tools/cli/src/commands/schema/settings.ts
 function compatibility(context, subject, flags) {
 	const call = () => ({
 		...context.call,

@@ -1,6 +1,6 @@
 import process from "node:process";
 import { once } from "node:events";
-// packages/chaos/src/shared-security.ts
+// packages/verification/chaos/src/shared-security.ts
 function shareSecurity(child, { tls, sasl }) {
 	const answer = (message) => void child.send(message, () => void 0);
 	child.on("message", (question) => {

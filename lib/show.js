@@ -1,6 +1,6 @@
 import { EXIT } from "./cli.js";
 import { entriesIn, forEachName, listIn, restClient, textIn, valueIn } from "./cli-commands.js";
-// packages/cli/src/commands/connect/show.ts
+// packages/tools/cli/src/commands/connect/show.ts
 async function listConnectors(context, options) {
 	const rest = await restClient(context, options);
 	const items = entriesIn(await rest("GET", ["connectors"], { query: "expand=status&expand=info" })).map(([, each]) => {

@@ -1,7 +1,7 @@
 import { DataError, RetriableError } from "./connect-shared.js";
 import { onConflictUpdate, quoteName, takePage } from "./connectors-shared.js";
 import { DatabaseSync } from "node:sqlite";
-// packages/connectors/src/sql/drivers/sqlite.ts
+// packages/services/connectors/src/sql/drivers/sqlite.ts
 const BUSY_TIMEOUT_MS = 1e3;
 const PASSING = /* @__PURE__ */ new Set([
 	5,

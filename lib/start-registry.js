@@ -9,9 +9,9 @@ import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { Hono } from "hono";
-// packages/registry/src/checker-entry-file.ts
+// packages/services/registry/src/checker-entry-file.ts
 const CHECKER_ENTRY_FILE = path.join(import.meta.dirname, "checker-thread", `main${path.extname(import.meta.filename)}`);
-// packages/registry/src/core/refusal.ts
+// packages/services/registry/src/core/refusal.ts
 const CODES = {
 	...ERROR_CODES,
 	badRequest: 400,
@@ -37,7 +37,7 @@ var Refusal = class extends Error {
 function quoted(text) {
 	return `'${text.length > QUOTED_CHARACTERS_MAX ? `${text.slice(0, QUOTED_CHARACTERS_MAX)}...` : text}'`;
 }
-// packages/registry/src/checker/checker.ts
+// packages/services/registry/src/checker/checker.ts
 const CHECK_MS_MAX = 1e4;
 const CHECK_MEMORY_MIB_MAX = 1024;
 var Checker = class {
@@ -117,7 +117,7 @@ var Checker = class {
 		await thread?.terminate();
 	}
 };
-// packages/registry/src/core/fields.ts
+// packages/services/registry/src/core/fields.ts
 const NUMBER_MAX = 2 ** 31 - 1;
 const RULE_LISTS = [
 	"migrationRules",
@@ -243,7 +243,7 @@ function defined(entries) {
 function wrongType(name, expected) {
 	return new Refusal("badRequest", `The request is not valid: ${name} must be ${expected}.`);
 }
-// packages/registry/src/core/queries.ts
+// packages/services/registry/src/core/queries.ts
 function isVisible({ deleted }, visibility) {
 	return visibility === "all" || deleted === (visibility === "deleted");
 }
@@ -288,7 +288,7 @@ function withoutAlias(state, subject) {
 	const alias = state.configs.get(subject)?.alias;
 	return alias && split(subject).name !== "" ? qualified(alias, contextOf(subject)) : subject;
 }
-// packages/registry/src/core/subject-name.ts
+// packages/services/registry/src/core/subject-name.ts
 const GLOBAL_SCOPE = ":.__GLOBAL:";
 const SUBJECT_LENGTH_MAX = 1024;
 function isInScope(subject, scope) {
@@ -310,7 +310,7 @@ function checkSubject(subject) {
 	if (split(subject).name !== "" && !subject.startsWith(":.__GLOBAL:")) return;
 	throw new Refusal("invalidSubject", `${quoted(subject)} can have only settings. Name a subject: :.CONTEXT:SUBJECT.`);
 }
-// packages/registry/src/rest/api-request.ts
+// packages/services/registry/src/rest/api-request.ts
 const MEDIA_TYPES = [
 	CONTENT_TYPE,
 	"application/vnd.schemaregistry+json",
@@ -410,14 +410,14 @@ function responseType(accept) {
 	}
 	throw new Refusal("notAcceptable", `The registry answers only in JSON. Send the header Accept: ${CONTENT_TYPE}.`);
 }
-// packages/registry/src/rest/route.ts
+// packages/services/registry/src/rest/route.ts
 var Verbatim = class {
 	text;
 	constructor(text) {
 		this.text = text;
 	}
 };
-// packages/registry/src/core/settings.ts
+// packages/services/registry/src/core/settings.ts
 function effectiveConfig(state, scope) {
 	const configs = scopesOf(scope).map((each) => state.configs.get(each));
 	const merged = Object.assign({}, ...configs.toReversed());
@@ -520,7 +520,7 @@ function nameOf$1(scope) {
 function nothingToRemove(scope, what) {
 	return new Refusal("subjectNotFound", `Subject ${quoted(scope)} has no ${what} of its own. Check its name.`);
 }
-// packages/registry/src/core/deletion.ts
+// packages/services/registry/src/core/deletion.ts
 function planSubjectDeletion(state, subject, permanent) {
 	const all = versionsOf(state, subject, "all");
 	const live = all.filter(({ deleted }) => !deleted);
@@ -612,7 +612,7 @@ function checkUnreferenced(state, versions, permanent) {
 function nameOf({ subject, version }) {
 	return `Version ${version} of ${quoted(subject)}`;
 }
-// packages/registry/src/rest/subject-routes.ts
+// packages/services/registry/src/rest/subject-routes.ts
 const SUBJECT = "/subjects/:subject";
 const VERSION = `${SUBJECT}/versions/:version`;
 const SUBJECT_ROUTES = [
@@ -726,7 +726,7 @@ async function compatibility({ request, submissions, signal }, name) {
 		...request.flag("verbose") && { messages }
 	};
 }
-// packages/registry/src/rest/schema-routes.ts
+// packages/services/registry/src/rest/schema-routes.ts
 const SCHEMA_ROUTES = [
 	{
 		method: "GET",
@@ -821,7 +821,7 @@ function contentOf({ guid, schemaType, schema, references, metadata, ruleSet }) 
 		ruleSet
 	};
 }
-// packages/registry/src/rest/setting-routes.ts
+// packages/services/registry/src/rest/setting-routes.ts
 const SETTING_ROUTES = [...["/config", "/config/:subject"].flatMap((path) => [
 	{
 		method: "GET",
@@ -910,7 +910,7 @@ function removeMode({ request, state }) {
 		result: { mode }
 	};
 }
-// packages/registry/src/rest/registry-app.ts
+// packages/services/registry/src/rest/registry-app.ts
 const REQUEST_MS_MAX = 6e4;
 const REQUESTS_OPEN_MAX = 2e3;
 const CHARACTERS_OPEN_MAX = 134217728;
@@ -1080,7 +1080,7 @@ function refusalOf(error, signal) {
 	const message = `The cluster has failed: ${reason}. A change may have been made. Check the cluster, and try again.`;
 	return new Refusal(isLate ? "timedOut" : "storeFailed", message);
 }
-// packages/registry/src/store/schemas-topic.ts
+// packages/services/registry/src/store/schemas-topic.ts
 const RECORD_BYTES_MAX = 16777216;
 function topicSpec(name, replicationFactor) {
 	return {
@@ -1115,7 +1115,7 @@ async function unless(code, call) {
 		throw error;
 	}
 }
-// packages/registry/src/rest/rights.ts
+// packages/services/registry/src/rest/rights.ts
 const CALL = { timeoutMs: 15e3 };
 const TRIAL = {
 	...CALL,
@@ -1170,7 +1170,7 @@ var Rights = class {
 		}], TRIAL));
 	}
 };
-// packages/registry/src/core/registry-state.ts
+// packages/services/registry/src/core/registry-state.ts
 var Index = class {
 	#sets = /* @__PURE__ */ new Map();
 	get(key) {
@@ -1297,7 +1297,7 @@ function setOrDelete(map, key, value) {
 	if (value === void 0) map.delete(key);
 	else map.set(key, value);
 }
-// packages/registry/src/core/guid.ts
+// packages/services/registry/src/core/guid.ts
 const PRESENT = Uint8Array.of(1);
 function guidOf({ schema, references, metadata, ruleSet }) {
 	const hash = createHash("md5").update(schema);
@@ -1325,7 +1325,7 @@ function add(hash, part) {
 	else if (Array.isArray(part)) for (const each of part) add(hash, each);
 	else if (typeof part === "object" && part !== null) add(hash, Object.entries(part).sort(([left], [right]) => left < right ? -1 : 1));
 }
-// packages/registry/src/store/record-format.ts
+// packages/services/registry/src/store/record-format.ts
 const HIGHEST_ID = "__highest_id";
 const TENANT = "default";
 function encodeChange(change) {
@@ -1466,7 +1466,7 @@ function storedVersion({ subject, version, id, guid, schemaType, references, ...
 		...others
 	};
 }
-// packages/registry/src/store/topic-reader.ts
+// packages/services/registry/src/store/topic-reader.ts
 const CALL_MS_MAX$1 = 15e3;
 const POLL_MS_MAX = 20;
 var TopicReader = class {
@@ -1596,7 +1596,7 @@ var TopicReader = class {
 		else getOrCreate(this.#otherKeys, ownKey, () => /* @__PURE__ */ new Set()).add(record.key);
 	}
 };
-// packages/registry/src/store/topic-writer.ts
+// packages/services/registry/src/store/topic-writer.ts
 const CALL_MS_MAX = 15e3;
 const ATTEMPT_MS_MIN = 25;
 const PAUSE_MS_MAX = 2e3;
@@ -1718,7 +1718,7 @@ var TopicWriter = class {
 		});
 	}
 };
-// packages/registry/src/core/references.ts
+// packages/services/registry/src/core/references.ts
 const REFERENCES_MAX = 1e3;
 function pinned(state, subject, references) {
 	if (references.length > REFERENCES_MAX) throw tooMany();
@@ -1778,7 +1778,7 @@ function missing({ name, subject, version }) {
 function tooMany() {
 	return new Refusal("invalidSchema", `The schema has more than ${REFERENCES_MAX} references. Join some of them.`);
 }
-// packages/registry/src/core/data-contract.ts
+// packages/services/registry/src/core/data-contract.ts
 function contractOf(given, previous, config) {
 	const metadata = [
 		config.defaultMetadata,
@@ -1823,7 +1823,7 @@ function mergeRuleSets(below, above) {
 		...Object.fromEntries(lists.filter(([, rules]) => rules.length > 0))
 	};
 }
-// packages/registry/src/core/registration.ts
+// packages/services/registry/src/core/registration.ts
 function proposalOf(state, submission) {
 	const { subject, content: given } = submission;
 	const config = effectiveConfig(state, subject);
@@ -1950,7 +1950,7 @@ function sortedReferences({ references }) {
 function notPermitted(message) {
 	return new Refusal("operationNotPermitted", message);
 }
-// packages/registry/src/submissions.ts
+// packages/services/registry/src/submissions.ts
 const MESSAGES_MAX = 100;
 var Submissions = class {
 	#state;
@@ -2063,7 +2063,7 @@ async function unlessInvalid(work) {
 function digest(text) {
 	return createHash("sha256").update(text).digest("base64");
 }
-// packages/registry/src/start-registry.ts
+// packages/services/registry/src/start-registry.ts
 const LISTEN = "127.0.0.1:8081";
 async function startRegistry(options) {
 	const { topic = "_schemas", listen = LISTEN, mechanism, version = "" } = options;

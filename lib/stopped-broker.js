@@ -1,7 +1,7 @@
 import { DiskError, RequestError, isMissing } from "./base.js";
 import { replaceWhileStopped } from "./broker.js";
 import { ConfigError, NodeDisk, brokerMetadataDirectory, openLevelStore, readConfig } from "./node.js";
-// packages/server/src/stopped-broker.ts
+// packages/cluster/server/src/stopped-broker.ts
 async function replaceDirectory(options) {
 	const { brokerId } = options;
 	const { config } = await readConfig(options);

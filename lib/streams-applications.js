@@ -1,6 +1,6 @@
 import { applicationLag, describeApplication, listApplicationIds, planReset, resetApplication } from "./streams-shared.js";
 import { CliError, EXIT, counted, explain } from "./cli.js";
-// packages/cli/src/commands/streams-applications.ts
+// packages/tools/cli/src/commands/streams-applications.ts
 const SUMMARY = [
 	{
 		header: "APPLICATION",

@@ -4,7 +4,7 @@ import { mkdir, open, readFile, readdir, rename, rm, stat, statfs, unlink, write
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { Level } from "level";
 import { crc32c } from "@node-rs/crc32";
-// packages/base/src/ports/disk.ts
+// packages/foundation/base/src/ports/disk.ts
 var DiskError = class extends Error {
 	name = "DiskError";
 	code;
@@ -15,7 +15,7 @@ var DiskError = class extends Error {
 		this.path = path;
 	}
 };
-// packages/host/src/disk-errors.ts
+// packages/foundation/host/src/disk-errors.ts
 const CODES = {
 	ENOENT: "ENOENT",
 	EEXIST: "EEXIST",
@@ -39,18 +39,18 @@ function codeOf(error) {
 	if (!(error instanceof Error)) return "EOTHER";
 	return ("code" in error && typeof error.code === "string" ? CODES[error.code] : void 0) ?? (error.cause === void 0 ? "EOTHER" : codeOf(error.cause));
 }
-// packages/host/src/native-checksum.ts
+// packages/foundation/host/src/native-checksum.ts
 const nativeChecksum = { crc32c: (bytes, previous) => crc32c(bytes, previous) };
 const CHECK = nativeChecksum.crc32c(utf8Encode("123456789"));
 assert(CHECK === 3808858755, "the native checksum is CRC-32C", { found: CHECK });
-// packages/host/src/disk-space.ts
+// packages/foundation/host/src/disk-space.ts
 function diskSpace({ bavail, blocks, bsize, frsize = bsize }) {
 	return {
 		freeBytes: bavail * frsize,
 		totalBytes: blocks * frsize
 	};
 }
-// packages/host/src/node-disk.ts
+// packages/foundation/host/src/node-disk.ts
 const JOURNAL_JOBS_MAX = 8;
 const CHECKPOINT_JOBS_MAX = 8;
 const BACKGROUND_JOBS_MAX = 2;
@@ -236,7 +236,7 @@ async function run(queue, path, what, job) {
 		throw diskError(error, path, what);
 	}
 }
-// packages/streams/src/node/level-databases.ts
+// packages/libraries/streams/src/node/level-databases.ts
 const CHECKSUM_BYTES = 4;
 const LEVEL_SIZES = {
 	writeBufferSize: 16777216,

@@ -1,11 +1,675 @@
 import { ByteReader, ByteWriter, JobQueue, assert, crc32c, deferred, getOrCreate, present, utf8Decode, utf8Encode } from "./base.js";
 import { MoldauError, PartialFailureError } from "./core.js";
 import { _usingCtx } from "./usingCtx.js";
-// packages/streams/src/topology/topology-error.ts
+// packages/libraries/streams/src/state/binary.ts
+const CHUNK_BYTES$1 = 8192;
+function toBinary(bytes) {
+	if (bytes.length <= CHUNK_BYTES$1) return Reflect.apply(String.fromCharCode, void 0, bytes);
+	let binary = "";
+	for (let at = 0; at < bytes.length; at += CHUNK_BYTES$1) binary += toBinary(bytes.subarray(at, at + CHUNK_BYTES$1));
+	return binary;
+}
+function fromBinary(binary) {
+	const bytes = new Uint8Array(binary.length);
+	for (let index = 0; index < binary.length; index++) bytes[index] = binary.charCodeAt(index);
+	return bytes;
+}
+// packages/libraries/streams/src/state/databases.ts
+function keysOf(space) {
+	return {
+		start: `${space}/`,
+		end: `${space}0`
+	};
+}
+// packages/libraries/streams/src/state/task-state.ts
+var StateCorruptError = class extends Error {
+	name = "StateCorruptError";
+};
+var StateLayoutError = class extends Error {
+	name = "StateLayoutError";
+};
+// packages/libraries/streams/src/state/key-tree.ts
+const PAGE_KEYS_MAX = 32;
+const PAGE_BYTES_MAX = 4096;
+const SPLIT_KEYS_MIN = 4;
+const CACHE_BYTES_MAX = 8388608;
+const KEY_OVERHEAD_BYTES = 32;
+const ROOT = 0;
+const LAST_ID = "last";
+var KeyTree = class {
+	#read;
+	#cache = /* @__PURE__ */ new Map();
+	#changed = /* @__PURE__ */ new Map();
+	#cacheBytes = 0;
+	#changedBytes = 0;
+	#lastId;
+	constructor(read) {
+		this.#read = read;
+	}
+	get changedBytes() {
+		return this.#changedBytes;
+	}
+	add(key) {
+		const split = this.#add(ROOT, key);
+		if (split === void 0) return;
+		const left = this.#allocate(this.#page(ROOT));
+		this.#change(ROOT, {
+			keys: [split.key],
+			children: [left, split.right]
+		});
+	}
+	delete(key) {
+		this.#delete(ROOT, key);
+	}
+	range(bounds) {
+		const found = [];
+		this.#collect(ROOT, bounds, found);
+		return found;
+	}
+	drain() {
+		const writes = [];
+		for (const [id, page] of this.#changed) {
+			writes.push([`${id}`, page && encodePage(page)]);
+			if (page !== null) this.#remember(id, page);
+		}
+		if (this.#lastId !== void 0) writes.push([LAST_ID, new ByteWriter(8).int64(this.#lastId).finish()]);
+		this.#lastId = void 0;
+		this.#changed.clear();
+		this.#changedBytes = 0;
+		return writes;
+	}
+	#add(id, key) {
+		const page = this.#page(id);
+		const { keys, children } = page;
+		const at = countUpTo(keys, key);
+		const child = children[at];
+		if (child === void 0) {
+			if (keys[at - 1] === key) return void 0;
+			keys.splice(at, 0, key);
+		} else {
+			const split = this.#add(child, key);
+			if (split === void 0) return void 0;
+			keys.splice(at, 0, split.key);
+			children.splice(at + 1, 0, split.right);
+		}
+		this.#change(id, page);
+		if (!isOverfull(page)) return void 0;
+		const middle = keys.length >> 1;
+		const right = {
+			keys: keys.splice(middle),
+			children: children.splice(middle + 1)
+		};
+		const [first = key] = child === void 0 ? right.keys : right.keys.splice(0, 1);
+		return {
+			key: first,
+			right: this.#allocate(right)
+		};
+	}
+	#delete(id, key) {
+		const page = this.#page(id);
+		const { keys, children } = page;
+		const at = countUpTo(keys, key);
+		const child = children[at];
+		if (child === void 0 ? keys[at - 1] !== key : !this.#delete(child, key)) return false;
+		keys.splice(Math.max(at - 1, 0), 1);
+		children.splice(at, 1);
+		const isEmpty = keys.length === 0 && children.length === 0;
+		this.#change(id, isEmpty ? null : page);
+		return isEmpty;
+	}
+	#collect(id, bounds, found) {
+		const { keys, children } = this.#page(id);
+		const { start, end, isReversed, countMax } = bounds;
+		const isLeaf = children.length === 0;
+		const from = start === void 0 ? 0 : (isLeaf ? countBelow : countUpTo)(keys, start);
+		const to = (end === void 0 ? keys.length : countBelow(keys, end)) + (isLeaf ? 0 : 1);
+		for (let step = 0; step < to - from && found.length < countMax; step++) {
+			const at = isReversed ? to - 1 - step : from + step;
+			const child = children[at];
+			if (child === void 0) found.push(keys[at] ?? "");
+			else this.#collect(child, bounds, found);
+		}
+	}
+	#page(id) {
+		const known = this.#changed.has(id) ? this.#changed.get(id) : this.#cache.get(id);
+		if (known) return known;
+		const bytes = known === null ? void 0 : this.#read(`${id}`);
+		if (bytes === void 0 && id !== ROOT) throw new StateCorruptError(`page ${id} of the keys of a store is missing`);
+		const page = bytes === void 0 ? {
+			keys: [],
+			children: []
+		} : decodePage(bytes);
+		this.#remember(id, page);
+		return page;
+	}
+	#remember(id, page) {
+		if (this.#cacheBytes > CACHE_BYTES_MAX) {
+			this.#cache.clear();
+			this.#cacheBytes = 0;
+		}
+		this.#cache.set(id, page);
+		this.#cacheBytes += memoryOf$1(page);
+	}
+	#change(id, page) {
+		if (page !== null && !this.#changed.has(id)) this.#changedBytes += memoryOf$1(page);
+		this.#cache.delete(id);
+		this.#changed.set(id, page);
+	}
+	#allocate(page) {
+		const stored = this.#lastId === void 0 ? this.#read(LAST_ID) : void 0;
+		this.#lastId = (stored === void 0 ? this.#lastId ?? ROOT : new ByteReader(stored).int64()) + 1;
+		this.#change(this.#lastId, page);
+		return this.#lastId;
+	}
+};
+function countBelow(keys, key) {
+	const count = countUpTo(keys, key);
+	return keys[count - 1] === key ? count - 1 : count;
+}
+function countUpTo(keys, key) {
+	let low = 0;
+	let high = keys.length;
+	while (low < high) {
+		const middle = low + high >> 1;
+		if ((keys[middle] ?? "") <= key) low = middle + 1;
+		else high = middle;
+	}
+	return low;
+}
+function keyBytesOf(page) {
+	return page.keys.reduce((sum, key) => sum + key.length, 0);
+}
+function memoryOf$1(page) {
+	return keyBytesOf(page) + (page.keys.length + 1) * KEY_OVERHEAD_BYTES;
+}
+function isOverfull(page) {
+	const count = page.keys.length;
+	return count > PAGE_KEYS_MAX || count >= SPLIT_KEYS_MIN && keyBytesOf(page) > PAGE_BYTES_MAX;
+}
+function encodePage({ keys, children }) {
+	const text = keys.join("");
+	const writer = new ByteWriter(text.length + 4 * (keys.length + children.length + 1));
+	writer.varlong(keys.length).varlong(children.length);
+	for (const key of keys) writer.varlong(key.length);
+	for (const child of children) writer.varlong(child);
+	return writer.bytes(fromBinary(text)).finish();
+}
+function decodePage(bytes) {
+	const reader = new ByteReader(bytes);
+	const keyCount = reader.varlong();
+	const childCount = reader.varlong();
+	const lengths = [];
+	const children = [];
+	while (lengths.length < keyCount) lengths.push(reader.varlong());
+	while (children.length < childCount) children.push(reader.varlong());
+	const text = toBinary(reader.bytes(reader.remaining));
+	let end = 0;
+	return {
+		keys: lengths.map((length) => {
+			end += length;
+			return text.slice(end - length, end);
+		}),
+		children
+	};
+}
+// packages/libraries/streams/src/state/buffered-store.ts
+const WRITE_OVERHEAD_BYTES = 256;
+var Space = class {
+	#database;
+	#prefix;
+	drained = /* @__PURE__ */ new Map();
+	sealed = /* @__PURE__ */ new Map();
+	constructor(database, name) {
+		this.#database = database;
+		this.#prefix = keysOf(name).start;
+	}
+	get = (key) => {
+		const value = this.drained.get(key);
+		return value === void 0 ? this.getCommitted(key) : value ?? void 0;
+	};
+	getCommitted = (key) => {
+		const value = this.sealed.get(key);
+		return value === void 0 ? this.#database.get(this.#prefix + key) : value ?? void 0;
+	};
+	seal(writes) {
+		this.sealed = this.drained;
+		this.drained = /* @__PURE__ */ new Map();
+		for (const [key, value] of this.sealed) writes.push([this.#prefix + key, value]);
+	}
+};
+var BufferedStore = class {
+	#database;
+	#dataName;
+	#data;
+	#pages;
+	#open = /* @__PURE__ */ new Map();
+	#tree;
+	#openBytes = 0;
+	#drainedBytes = 0;
+	constructor(database, spec) {
+		const name = encodeURIComponent(spec.name);
+		this.#database = database;
+		this.#dataName = `d/${name}`;
+		this.#data = new Space(database, this.#dataName);
+		this.#pages = new Space(database, `p/${name}`);
+		this.#tree = spec.isOrdered ? new KeyTree(this.#pages.get) : void 0;
+	}
+	get bufferedBytes() {
+		return this.#openBytes + this.#drainedBytes + (this.#tree?.changedBytes ?? 0);
+	}
+	get(key) {
+		return this.#get(toBinary(key));
+	}
+	put(key, value) {
+		this.apply({
+			key,
+			value
+		});
+	}
+	delete(key) {
+		this.apply({
+			key,
+			value: null
+		});
+	}
+	range(range, countMax) {
+		return this.#range(this.#tree, this.#get, range, countMax);
+	}
+	apply(change) {
+		const key = toBinary(change.key);
+		const before = this.#open.get(key);
+		try {
+			if (change.value === null) this.#tree?.delete(key);
+			else if (!before?.value) this.#tree?.add(key);
+		} catch (error) {
+			throw this.#database.fail(error);
+		}
+		this.#open.set(key, change);
+		this.#openBytes += memoryOf(change) - (before === void 0 ? 0 : memoryOf(before));
+	}
+	committed() {
+		return {
+			get: (key) => this.#data.getCommitted(toBinary(key)),
+			range: (range, countMax) => this.#range(this.#tree && new KeyTree(this.#pages.getCommitted), this.#data.getCommitted, range, countMax),
+			scan: (start) => this.#scan(start)
+		};
+	}
+	drain() {
+		const changes = [...this.#open.values()];
+		for (const [key, { value }] of this.#open) this.#data.drained.set(key, value);
+		for (const [key, page] of this.#tree?.drain() ?? []) {
+			this.#pages.drained.set(key, page);
+			this.#drainedBytes += page?.length ?? 0;
+		}
+		this.#open.clear();
+		this.#drainedBytes += this.#openBytes;
+		this.#openBytes = 0;
+		return changes;
+	}
+	seal(writes) {
+		this.#data.seal(writes);
+		this.#pages.seal(writes);
+		this.#drainedBytes = 0;
+	}
+	release() {
+		this.#data.sealed.clear();
+		this.#pages.sealed.clear();
+	}
+	rollback() {
+		this.#open.clear();
+		this.#data.drained.clear();
+		this.#pages.drained.clear();
+		this.#tree &&= new KeyTree(this.#pages.get);
+		this.#openBytes = 0;
+		this.#drainedBytes = 0;
+	}
+	#get = (key) => {
+		const change = this.#open.get(key);
+		return change === void 0 ? this.#data.get(key) : change.value ?? void 0;
+	};
+	#range(tree, read, range, countMax) {
+		assert(tree !== void 0, "a store that is read by range is ordered", { store: this.#dataName });
+		const { start, end, isReversed = false } = range;
+		try {
+			return tree.range({
+				start: start && toBinary(start),
+				end: end && toBinary(end),
+				isReversed,
+				countMax
+			}).map((key) => {
+				const value = read(key);
+				if (value === void 0) throw new StateCorruptError("the value of a key in a store is missing");
+				return [fromBinary(key), value];
+			});
+		} catch (error) {
+			throw this.#database.fail(error);
+		}
+	}
+	async *#scan(from) {
+		const { start, end } = keysOf(this.#dataName);
+		for await (const [key, value] of this.#database.entries({
+			start: start + toBinary(from),
+			end
+		})) yield [fromBinary(key.slice(start.length)), value];
+	}
+};
+function memoryOf({ key, value }) {
+	return 2 * key.length + (value?.length ?? 0) + WRITE_OVERHEAD_BYTES;
+}
+// packages/libraries/streams/src/state/local-task-state.ts
+var LocalTaskState = class {
+	#database;
+	#clock;
+	#onClosed;
+	#stores;
+	#head;
+	constructor(database, head, clock, onClosed) {
+		this.#database = database;
+		this.#head = head;
+		this.#clock = clock;
+		this.#onClosed = onClosed;
+		this.#stores = new Map(head.stores.map((spec) => [spec.name, new BufferedStore(database, spec)]));
+	}
+	get checkpoint() {
+		return this.#head.checkpoint;
+	}
+	get savedAtMs() {
+		return this.#head.savedAtMs;
+	}
+	get bufferedBytes() {
+		let bytes = 0;
+		for (const store of this.#stores.values()) bytes += store.bufferedBytes;
+		return bytes;
+	}
+	store(name) {
+		return this.#store(name);
+	}
+	committed(name) {
+		return this.#store(name).committed();
+	}
+	drain() {
+		this.#database.usable();
+		const drained = /* @__PURE__ */ new Map();
+		for (const [name, store] of this.#stores) {
+			const changes = store.drain();
+			if (changes.length > 0) drained.set(name, changes);
+		}
+		return drained;
+	}
+	async commit(offsets) {
+		this.#database.usable();
+		const writes = [];
+		for (const store of this.#stores.values()) store.seal(writes);
+		const { checkpoint } = this.#head;
+		if (writes.length === 0 && [...offsets].every(([name, offset]) => checkpoint.get(name) === offset)) return;
+		this.#head = {
+			...this.#head,
+			checkpoint: new Map([...checkpoint, ...offsets]),
+			savedAtMs: this.#clock.wallMs()
+		};
+		await this.#database.write(writes, this.#head);
+		for (const store of this.#stores.values()) store.release();
+	}
+	rollback() {
+		for (const store of this.#stores.values()) store.rollback();
+	}
+	async restore(name, records, offset) {
+		assert(this.bufferedBytes === 0, "a task that restores has no writes of its own", { task: this.#head.task });
+		const store = this.#store(name);
+		for (const record of records) store.apply(record);
+		store.drain();
+		await this.commit(/* @__PURE__ */ new Map([[name, offset]]));
+	}
+	async wipe() {
+		this.#head = {
+			...this.#head,
+			checkpoint: /* @__PURE__ */ new Map(),
+			savedAtMs: this.#clock.wallMs()
+		};
+		await this.#database.wipe();
+		this.rollback();
+		for (const store of this.#stores.values()) store.release();
+	}
+	async close() {
+		this.rollback();
+		try {
+			await this.#database.close();
+		} finally {
+			this.#onClosed();
+		}
+	}
+	#store(name) {
+		return present(this.#stores.get(name), `the store ${name}`);
+	}
+};
+// packages/libraries/streams/src/state/task-database.ts
+const FORMAT = "1";
+const FORMAT_KEY = "format";
+const HEADS = keysOf("h");
+var TaskDatabase = class {
+	#databases;
+	#name;
+	#database;
+	#writeCount = 0;
+	#writing;
+	#failure;
+	constructor(databases, name) {
+		this.#databases = databases;
+		this.#name = name;
+	}
+	async open() {
+		const database = await this.#databases.open(this.#name);
+		this.#database = database;
+		this.#writeCount = 0;
+		const format = database.get(FORMAT_KEY);
+		if (format === void 0) {
+			for await (const _ of database.entries({
+				start: "",
+				end: "ÿ"
+			})) throw new StateCorruptError("the first write to the state is lost");
+			return;
+		}
+		if (utf8Decode(format) !== FORMAT) throw new StateCorruptError(`the state has format ${utf8Decode(format)}, and this version reads ${FORMAT}`);
+		const heads = [];
+		for await (const entry of database.entries(HEADS)) heads.push(entry);
+		const [only] = heads;
+		if (only === void 0 || heads.length > 1) throw new StateCorruptError("a write to the state is lost");
+		this.#writeCount = Number(only[0].slice(HEADS.start.length));
+		const head = JSON.parse(utf8Decode(only[1]));
+		return {
+			...head,
+			checkpoint: new Map(head.checkpoint.map(([name, offset]) => [name, BigInt(offset)]))
+		};
+	}
+	get(key) {
+		const database = this.usable();
+		try {
+			return database.get(key);
+		} catch (error) {
+			throw this.fail(error);
+		}
+	}
+	async *entries(range) {
+		await this.#writing;
+		try {
+			yield* this.usable().entries(range);
+		} catch (error) {
+			throw error instanceof StateCorruptError ? this.fail(error) : error;
+		}
+	}
+	async write(writes, head) {
+		const database = this.usable();
+		const stored = {
+			...head,
+			checkpoint: [...head.checkpoint].map(([name, at]) => [name, `${at}`])
+		};
+		writes.push(this.#writeCount === 0 ? [FORMAT_KEY, utf8Encode(FORMAT)] : [HEADS.start + this.#writeCount, null]);
+		this.#writeCount++;
+		writes.push([HEADS.start + this.#writeCount, utf8Encode(JSON.stringify(stored))]);
+		assert(this.#writing === void 0, "the previous write to the state has ended");
+		this.#writing = database.write(writes).catch((error) => void this.fail(error));
+		await this.#writing;
+		this.#writing = void 0;
+		if (this.#failure !== void 0) throw this.#failure.error;
+	}
+	fail(error) {
+		this.#failure ??= { error };
+		return error;
+	}
+	usable() {
+		if (this.#failure !== void 0) throw this.#failure.error;
+		if (this.#database === void 0) throw new Error(`the state ${this.#name} is closed`);
+		return this.#database;
+	}
+	async wipe() {
+		await this.close();
+		await this.#databases.remove(this.#name);
+		await this.open();
+		this.#failure = void 0;
+	}
+	async close() {
+		const database = this.#database;
+		this.#database = void 0;
+		await this.#writing;
+		await database?.close();
+	}
+};
+// packages/libraries/streams/src/state/local-state-directory.ts
+const NAME_LENGTH_MAX = 100;
+var LocalStateDirectory = class {
+	#databases;
+	#ports;
+	#open = /* @__PURE__ */ new Map();
+	#idle = /* @__PURE__ */ new Map();
+	#queue = new JobQueue(1);
+	constructor(databases, ports) {
+		this.#databases = databases;
+		this.#ports = ports;
+	}
+	get instanceId() {
+		return this.#databases.instanceId;
+	}
+	async load() {
+		for (const name of await this.#databases.list()) {
+			const database = new TaskDatabase(this.#databases, name);
+			let head;
+			try {
+				head = await this.#headOf(database, name);
+			} finally {
+				await database.close();
+			}
+			if (head === void 0 || nameOf(head.task) !== name) await this.#databases.remove(name);
+			else this.#setIdle(head.task, head.checkpoint);
+		}
+	}
+	open(task, stores) {
+		return this.#queue.run(async () => {
+			assert(!this.#open.has(task), "the state of a task is opened once", { task });
+			const database = new TaskDatabase(this.#databases, nameOf(task));
+			try {
+				const state = new LocalTaskState(database, await this.#adopt(database, task, stores), this.#ports.clock, () => {
+					if (this.#open.get(task) !== state) return;
+					this.#open.delete(task);
+					this.#setIdle(task, state.checkpoint);
+				});
+				this.#idle.delete(task);
+				this.#open.set(task, state);
+				return state;
+			} catch (error) {
+				await database.close();
+				throw error;
+			}
+		});
+	}
+	checkpoints() {
+		return new Map([...this.#idle, ...this.#open].map(([task, { checkpoint }]) => [task, checkpoint]));
+	}
+	clean(idleMs) {
+		return this.#queue.run(async () => {
+			for (const [task, { sinceMs }] of this.#idle) {
+				if (this.#ports.clock.nowMs() - sinceMs < idleMs) continue;
+				this.#idle.delete(task);
+				await this.#databases.remove(nameOf(task));
+				this.#ports.logger.info("streams.idle_state_deleted", { task });
+			}
+		});
+	}
+	close() {
+		return this.#queue.run(async () => {
+			try {
+				await Promise.all([...this.#open.values()].map((state) => state.close()));
+			} finally {
+				await this.#databases.close();
+			}
+		});
+	}
+	async #adopt(database, task, specs) {
+		const stores = specs.map(({ name, layout, isOrdered, changelogId }) => ({
+			name,
+			layout,
+			isOrdered,
+			changelogId
+		}));
+		const head = await this.#headOf(database, task);
+		if (head !== void 0) {
+			const reason = head.task === task ? mismatchOf(head, stores) : `it belongs to the task ${head.task}`;
+			if (reason === void 0) return {
+				...head,
+				stores
+			};
+			this.#ports.logger.info("streams.state_discarded", {
+				task,
+				reason
+			});
+			await database.wipe();
+		}
+		return {
+			task,
+			stores,
+			checkpoint: /* @__PURE__ */ new Map(),
+			savedAtMs: this.#ports.clock.wallMs()
+		};
+	}
+	async #headOf(database, task) {
+		try {
+			return await database.open();
+		} catch (error) {
+			if (!(error instanceof StateCorruptError)) throw error;
+			this.#ports.logger.warn("streams.state_unreadable", {
+				task,
+				err: error
+			});
+			await database.wipe();
+			return;
+		}
+	}
+	#setIdle(task, checkpoint) {
+		this.#idle.set(task, {
+			checkpoint,
+			sinceMs: this.#ports.clock.nowMs()
+		});
+	}
+};
+function mismatchOf(head, stores) {
+	let reason;
+	for (const old of head.stores) {
+		const store = stores.find(({ name }) => name === old.name);
+		if (store === void 0) reason = `the topology no longer has the store ${old.name}`;
+		else if (store.changelogId !== old.changelogId) reason = `the topic of the store ${old.name} was created again`;
+		else if (store.layout !== old.layout && head.checkpoint.has(old.name)) throw new StateLayoutError(`the store ${old.name} was written as ${old.layout}, and the topology now uses it as ${store.layout}: give the store a new name, or run "moldau streams reset"`);
+		else if (store.layout !== old.layout || store.isOrdered !== old.isOrdered) reason = `the store ${old.name} has changed`;
+	}
+	return reason;
+}
+function nameOf(task) {
+	const checksum = crc32c(utf8Encode(task)).toString(16).padStart(8, "0");
+	return `${task.replace(/[^\w.-]/g, "_").slice(0, NAME_LENGTH_MAX)}.${checksum}`;
+}
+// packages/libraries/streams/src/topology/topology-error.ts
 var TopologyError = class extends Error {
 	name = "TopologyError";
 };
-// packages/streams/src/topology/partition-counts.ts
+// packages/libraries/streams/src/topology/partition-counts.ts
 function partitionCounts(topology, countOf) {
 	const counts = /* @__PURE__ */ new Map();
 	const groups = joinedSources(topology);
@@ -48,7 +712,7 @@ function commonCount(group, countOf) {
 	if (known.every(({ count }) => count === known[0]?.count)) return known[0]?.count;
 	throw new TopologyError(`topics that are joined or aggregated together need the same number of partitions, but ${known.map(({ topic, count }) => `${topic.name} has ${count}`).join(", ")}: call repartition() on one of the streams before that step`);
 }
-// packages/streams/src/runtime/plan.ts
+// packages/libraries/streams/src/runtime/plan.ts
 var TopicNames = class {
 	#applicationId;
 	constructor(applicationId) {
@@ -112,14 +776,7 @@ function layoutOf(subtopology, { names, topic }) {
 		mayGrow
 	};
 }
-// packages/streams/src/state/task-state.ts
-var StateCorruptError = class extends Error {
-	name = "StateCorruptError";
-};
-var StateLayoutError = class extends Error {
-	name = "StateLayoutError";
-};
-// packages/streams/src/runtime/failures.ts
+// packages/libraries/streams/src/runtime/failures.ts
 const PASSING = /* @__PURE__ */ new Set([
 	"PRODUCER_FENCED",
 	"OUTCOME_UNKNOWN",
@@ -165,7 +822,7 @@ function conflictsOf(kept, stores, retired) {
 		return `store ${name} was computed from ${sources.join(", ")}, and now from ${next.sources.join(", ")}: ${advice}`;
 	});
 }
-// packages/streams/src/runtime/waiting.ts
+// packages/libraries/streams/src/runtime/waiting.ts
 var Stop = class {
 	aborted = false;
 	reason = void 0;
@@ -223,9 +880,9 @@ var Bell = class {
 		return promise;
 	}
 };
-// packages/streams/src/runtime/read-logs.ts
+// packages/libraries/streams/src/runtime/read-logs.ts
 const PREFETCH_BYTES = 4194304;
-const CHUNK_BYTES$1 = 1048576;
+const CHUNK_BYTES = 1048576;
 const MESSAGE_OVERHEAD_BYTES = 300;
 const COLLECT_MS = {
 	end: 10,
@@ -270,7 +927,7 @@ async function* readLogs(client, cursors, { until, signal }) {
 			for (const message of messages) lane.messages.push(message);
 			if (until === "stop" && highWatermark > lane.cursor.end) lane.cursor.end = highWatermark;
 			bytes += bytesOf(messages);
-			if (bytes < CHUNK_BYTES$1) continue;
+			if (bytes < CHUNK_BYTES) continue;
 			bell.ring();
 			await room.promise;
 		}
@@ -305,7 +962,7 @@ async function* readLogs(client, cursors, { until, signal }) {
 		await consumer.close();
 	}
 }
-// packages/streams/src/runtime/prepare-topics.ts
+// packages/libraries/streams/src/runtime/prepare-topics.ts
 const SHARED_CONFIGS = {
 	"message.timestamp.type": "CreateTime",
 	"segment.bytes": String(67108864)
@@ -518,7 +1175,7 @@ async function unprocessed({ client, applicationId }, topics) {
 	}
 	return [];
 }
-// packages/streams/src/admin/applications.ts
+// packages/libraries/streams/src/admin/applications.ts
 const MANIFEST_SUFFIX = new TopicNames("").manifest;
 async function listApplicationIds(client, options = {}) {
 	return (await client.admin().listTopics(options)).flatMap((name) => name.endsWith(MANIFEST_SUFFIX) ? name.slice(0, -MANIFEST_SUFFIX.length) : []).sort();
@@ -596,662 +1253,5 @@ async function manifestIn(client, topic, options) {
 function unlessNoGroup(error) {
 	if (error instanceof MoldauError && error.code === "GROUP_ID_NOT_FOUND") return void 0;
 	throw error;
-}
-// packages/streams/src/state/binary.ts
-const CHUNK_BYTES = 8192;
-function toBinary(bytes) {
-	if (bytes.length <= CHUNK_BYTES) return Reflect.apply(String.fromCharCode, void 0, bytes);
-	let binary = "";
-	for (let at = 0; at < bytes.length; at += CHUNK_BYTES) binary += toBinary(bytes.subarray(at, at + CHUNK_BYTES));
-	return binary;
-}
-function fromBinary(binary) {
-	const bytes = new Uint8Array(binary.length);
-	for (let index = 0; index < binary.length; index++) bytes[index] = binary.charCodeAt(index);
-	return bytes;
-}
-// packages/streams/src/state/databases.ts
-function keysOf(space) {
-	return {
-		start: `${space}/`,
-		end: `${space}0`
-	};
-}
-// packages/streams/src/state/key-tree.ts
-const PAGE_KEYS_MAX = 32;
-const PAGE_BYTES_MAX = 4096;
-const SPLIT_KEYS_MIN = 4;
-const CACHE_BYTES_MAX = 8388608;
-const KEY_OVERHEAD_BYTES = 32;
-const ROOT = 0;
-const LAST_ID = "last";
-var KeyTree = class {
-	#read;
-	#cache = /* @__PURE__ */ new Map();
-	#changed = /* @__PURE__ */ new Map();
-	#cacheBytes = 0;
-	#changedBytes = 0;
-	#lastId;
-	constructor(read) {
-		this.#read = read;
-	}
-	get changedBytes() {
-		return this.#changedBytes;
-	}
-	add(key) {
-		const split = this.#add(ROOT, key);
-		if (split === void 0) return;
-		const left = this.#allocate(this.#page(ROOT));
-		this.#change(ROOT, {
-			keys: [split.key],
-			children: [left, split.right]
-		});
-	}
-	delete(key) {
-		this.#delete(ROOT, key);
-	}
-	range(bounds) {
-		const found = [];
-		this.#collect(ROOT, bounds, found);
-		return found;
-	}
-	drain() {
-		const writes = [];
-		for (const [id, page] of this.#changed) {
-			writes.push([`${id}`, page && encodePage(page)]);
-			if (page !== null) this.#remember(id, page);
-		}
-		if (this.#lastId !== void 0) writes.push([LAST_ID, new ByteWriter(8).int64(this.#lastId).finish()]);
-		this.#lastId = void 0;
-		this.#changed.clear();
-		this.#changedBytes = 0;
-		return writes;
-	}
-	#add(id, key) {
-		const page = this.#page(id);
-		const { keys, children } = page;
-		const at = countUpTo(keys, key);
-		const child = children[at];
-		if (child === void 0) {
-			if (keys[at - 1] === key) return void 0;
-			keys.splice(at, 0, key);
-		} else {
-			const split = this.#add(child, key);
-			if (split === void 0) return void 0;
-			keys.splice(at, 0, split.key);
-			children.splice(at + 1, 0, split.right);
-		}
-		this.#change(id, page);
-		if (!isOverfull(page)) return void 0;
-		const middle = keys.length >> 1;
-		const right = {
-			keys: keys.splice(middle),
-			children: children.splice(middle + 1)
-		};
-		const [first = key] = child === void 0 ? right.keys : right.keys.splice(0, 1);
-		return {
-			key: first,
-			right: this.#allocate(right)
-		};
-	}
-	#delete(id, key) {
-		const page = this.#page(id);
-		const { keys, children } = page;
-		const at = countUpTo(keys, key);
-		const child = children[at];
-		if (child === void 0 ? keys[at - 1] !== key : !this.#delete(child, key)) return false;
-		keys.splice(Math.max(at - 1, 0), 1);
-		children.splice(at, 1);
-		const isEmpty = keys.length === 0 && children.length === 0;
-		this.#change(id, isEmpty ? null : page);
-		return isEmpty;
-	}
-	#collect(id, bounds, found) {
-		const { keys, children } = this.#page(id);
-		const { start, end, isReversed, countMax } = bounds;
-		const isLeaf = children.length === 0;
-		const from = start === void 0 ? 0 : (isLeaf ? countBelow : countUpTo)(keys, start);
-		const to = (end === void 0 ? keys.length : countBelow(keys, end)) + (isLeaf ? 0 : 1);
-		for (let step = 0; step < to - from && found.length < countMax; step++) {
-			const at = isReversed ? to - 1 - step : from + step;
-			const child = children[at];
-			if (child === void 0) found.push(keys[at] ?? "");
-			else this.#collect(child, bounds, found);
-		}
-	}
-	#page(id) {
-		const known = this.#changed.has(id) ? this.#changed.get(id) : this.#cache.get(id);
-		if (known) return known;
-		const bytes = known === null ? void 0 : this.#read(`${id}`);
-		if (bytes === void 0 && id !== ROOT) throw new StateCorruptError(`page ${id} of the keys of a store is missing`);
-		const page = bytes === void 0 ? {
-			keys: [],
-			children: []
-		} : decodePage(bytes);
-		this.#remember(id, page);
-		return page;
-	}
-	#remember(id, page) {
-		if (this.#cacheBytes > CACHE_BYTES_MAX) {
-			this.#cache.clear();
-			this.#cacheBytes = 0;
-		}
-		this.#cache.set(id, page);
-		this.#cacheBytes += memoryOf$1(page);
-	}
-	#change(id, page) {
-		if (page !== null && !this.#changed.has(id)) this.#changedBytes += memoryOf$1(page);
-		this.#cache.delete(id);
-		this.#changed.set(id, page);
-	}
-	#allocate(page) {
-		const stored = this.#lastId === void 0 ? this.#read(LAST_ID) : void 0;
-		this.#lastId = (stored === void 0 ? this.#lastId ?? ROOT : new ByteReader(stored).int64()) + 1;
-		this.#change(this.#lastId, page);
-		return this.#lastId;
-	}
-};
-function countBelow(keys, key) {
-	const count = countUpTo(keys, key);
-	return keys[count - 1] === key ? count - 1 : count;
-}
-function countUpTo(keys, key) {
-	let low = 0;
-	let high = keys.length;
-	while (low < high) {
-		const middle = low + high >> 1;
-		if ((keys[middle] ?? "") <= key) low = middle + 1;
-		else high = middle;
-	}
-	return low;
-}
-function keyBytesOf(page) {
-	return page.keys.reduce((sum, key) => sum + key.length, 0);
-}
-function memoryOf$1(page) {
-	return keyBytesOf(page) + (page.keys.length + 1) * KEY_OVERHEAD_BYTES;
-}
-function isOverfull(page) {
-	const count = page.keys.length;
-	return count > PAGE_KEYS_MAX || count >= SPLIT_KEYS_MIN && keyBytesOf(page) > PAGE_BYTES_MAX;
-}
-function encodePage({ keys, children }) {
-	const text = keys.join("");
-	const writer = new ByteWriter(text.length + 4 * (keys.length + children.length + 1));
-	writer.varlong(keys.length).varlong(children.length);
-	for (const key of keys) writer.varlong(key.length);
-	for (const child of children) writer.varlong(child);
-	return writer.bytes(fromBinary(text)).finish();
-}
-function decodePage(bytes) {
-	const reader = new ByteReader(bytes);
-	const keyCount = reader.varlong();
-	const childCount = reader.varlong();
-	const lengths = [];
-	const children = [];
-	while (lengths.length < keyCount) lengths.push(reader.varlong());
-	while (children.length < childCount) children.push(reader.varlong());
-	const text = toBinary(reader.bytes(reader.remaining));
-	let end = 0;
-	return {
-		keys: lengths.map((length) => {
-			end += length;
-			return text.slice(end - length, end);
-		}),
-		children
-	};
-}
-// packages/streams/src/state/buffered-store.ts
-const WRITE_OVERHEAD_BYTES = 256;
-var Space = class {
-	#database;
-	#prefix;
-	drained = /* @__PURE__ */ new Map();
-	sealed = /* @__PURE__ */ new Map();
-	constructor(database, name) {
-		this.#database = database;
-		this.#prefix = keysOf(name).start;
-	}
-	get = (key) => {
-		const value = this.drained.get(key);
-		return value === void 0 ? this.getCommitted(key) : value ?? void 0;
-	};
-	getCommitted = (key) => {
-		const value = this.sealed.get(key);
-		return value === void 0 ? this.#database.get(this.#prefix + key) : value ?? void 0;
-	};
-	seal(writes) {
-		this.sealed = this.drained;
-		this.drained = /* @__PURE__ */ new Map();
-		for (const [key, value] of this.sealed) writes.push([this.#prefix + key, value]);
-	}
-};
-var BufferedStore = class {
-	#database;
-	#dataName;
-	#data;
-	#pages;
-	#open = /* @__PURE__ */ new Map();
-	#tree;
-	#openBytes = 0;
-	#drainedBytes = 0;
-	constructor(database, spec) {
-		const name = encodeURIComponent(spec.name);
-		this.#database = database;
-		this.#dataName = `d/${name}`;
-		this.#data = new Space(database, this.#dataName);
-		this.#pages = new Space(database, `p/${name}`);
-		this.#tree = spec.isOrdered ? new KeyTree(this.#pages.get) : void 0;
-	}
-	get bufferedBytes() {
-		return this.#openBytes + this.#drainedBytes + (this.#tree?.changedBytes ?? 0);
-	}
-	get(key) {
-		return this.#get(toBinary(key));
-	}
-	put(key, value) {
-		this.apply({
-			key,
-			value
-		});
-	}
-	delete(key) {
-		this.apply({
-			key,
-			value: null
-		});
-	}
-	range(range, countMax) {
-		return this.#range(this.#tree, this.#get, range, countMax);
-	}
-	apply(change) {
-		const key = toBinary(change.key);
-		const before = this.#open.get(key);
-		try {
-			if (change.value === null) this.#tree?.delete(key);
-			else if (!before?.value) this.#tree?.add(key);
-		} catch (error) {
-			throw this.#database.fail(error);
-		}
-		this.#open.set(key, change);
-		this.#openBytes += memoryOf(change) - (before === void 0 ? 0 : memoryOf(before));
-	}
-	committed() {
-		return {
-			get: (key) => this.#data.getCommitted(toBinary(key)),
-			range: (range, countMax) => this.#range(this.#tree && new KeyTree(this.#pages.getCommitted), this.#data.getCommitted, range, countMax),
-			scan: (start) => this.#scan(start)
-		};
-	}
-	drain() {
-		const changes = [...this.#open.values()];
-		for (const [key, { value }] of this.#open) this.#data.drained.set(key, value);
-		for (const [key, page] of this.#tree?.drain() ?? []) {
-			this.#pages.drained.set(key, page);
-			this.#drainedBytes += page?.length ?? 0;
-		}
-		this.#open.clear();
-		this.#drainedBytes += this.#openBytes;
-		this.#openBytes = 0;
-		return changes;
-	}
-	seal(writes) {
-		this.#data.seal(writes);
-		this.#pages.seal(writes);
-		this.#drainedBytes = 0;
-	}
-	release() {
-		this.#data.sealed.clear();
-		this.#pages.sealed.clear();
-	}
-	rollback() {
-		this.#open.clear();
-		this.#data.drained.clear();
-		this.#pages.drained.clear();
-		this.#tree &&= new KeyTree(this.#pages.get);
-		this.#openBytes = 0;
-		this.#drainedBytes = 0;
-	}
-	#get = (key) => {
-		const change = this.#open.get(key);
-		return change === void 0 ? this.#data.get(key) : change.value ?? void 0;
-	};
-	#range(tree, read, range, countMax) {
-		assert(tree !== void 0, "a store that is read by range is ordered", { store: this.#dataName });
-		const { start, end, isReversed = false } = range;
-		try {
-			return tree.range({
-				start: start && toBinary(start),
-				end: end && toBinary(end),
-				isReversed,
-				countMax
-			}).map((key) => {
-				const value = read(key);
-				if (value === void 0) throw new StateCorruptError("the value of a key in a store is missing");
-				return [fromBinary(key), value];
-			});
-		} catch (error) {
-			throw this.#database.fail(error);
-		}
-	}
-	async *#scan(from) {
-		const { start, end } = keysOf(this.#dataName);
-		for await (const [key, value] of this.#database.entries({
-			start: start + toBinary(from),
-			end
-		})) yield [fromBinary(key.slice(start.length)), value];
-	}
-};
-function memoryOf({ key, value }) {
-	return 2 * key.length + (value?.length ?? 0) + WRITE_OVERHEAD_BYTES;
-}
-// packages/streams/src/state/local-task-state.ts
-var LocalTaskState = class {
-	#database;
-	#clock;
-	#onClosed;
-	#stores;
-	#head;
-	constructor(database, head, clock, onClosed) {
-		this.#database = database;
-		this.#head = head;
-		this.#clock = clock;
-		this.#onClosed = onClosed;
-		this.#stores = new Map(head.stores.map((spec) => [spec.name, new BufferedStore(database, spec)]));
-	}
-	get checkpoint() {
-		return this.#head.checkpoint;
-	}
-	get savedAtMs() {
-		return this.#head.savedAtMs;
-	}
-	get bufferedBytes() {
-		let bytes = 0;
-		for (const store of this.#stores.values()) bytes += store.bufferedBytes;
-		return bytes;
-	}
-	store(name) {
-		return this.#store(name);
-	}
-	committed(name) {
-		return this.#store(name).committed();
-	}
-	drain() {
-		this.#database.usable();
-		const drained = /* @__PURE__ */ new Map();
-		for (const [name, store] of this.#stores) {
-			const changes = store.drain();
-			if (changes.length > 0) drained.set(name, changes);
-		}
-		return drained;
-	}
-	async commit(offsets) {
-		this.#database.usable();
-		const writes = [];
-		for (const store of this.#stores.values()) store.seal(writes);
-		const { checkpoint } = this.#head;
-		if (writes.length === 0 && [...offsets].every(([name, offset]) => checkpoint.get(name) === offset)) return;
-		this.#head = {
-			...this.#head,
-			checkpoint: new Map([...checkpoint, ...offsets]),
-			savedAtMs: this.#clock.wallMs()
-		};
-		await this.#database.write(writes, this.#head);
-		for (const store of this.#stores.values()) store.release();
-	}
-	rollback() {
-		for (const store of this.#stores.values()) store.rollback();
-	}
-	async restore(name, records, offset) {
-		assert(this.bufferedBytes === 0, "a task that restores has no writes of its own", { task: this.#head.task });
-		const store = this.#store(name);
-		for (const record of records) store.apply(record);
-		store.drain();
-		await this.commit(/* @__PURE__ */ new Map([[name, offset]]));
-	}
-	async wipe() {
-		this.#head = {
-			...this.#head,
-			checkpoint: /* @__PURE__ */ new Map(),
-			savedAtMs: this.#clock.wallMs()
-		};
-		await this.#database.wipe();
-		this.rollback();
-		for (const store of this.#stores.values()) store.release();
-	}
-	async close() {
-		this.rollback();
-		try {
-			await this.#database.close();
-		} finally {
-			this.#onClosed();
-		}
-	}
-	#store(name) {
-		return present(this.#stores.get(name), `the store ${name}`);
-	}
-};
-// packages/streams/src/state/task-database.ts
-const FORMAT = "1";
-const FORMAT_KEY = "format";
-const HEADS = keysOf("h");
-var TaskDatabase = class {
-	#databases;
-	#name;
-	#database;
-	#writeCount = 0;
-	#writing;
-	#failure;
-	constructor(databases, name) {
-		this.#databases = databases;
-		this.#name = name;
-	}
-	async open() {
-		const database = await this.#databases.open(this.#name);
-		this.#database = database;
-		this.#writeCount = 0;
-		const format = database.get(FORMAT_KEY);
-		if (format === void 0) {
-			for await (const _ of database.entries({
-				start: "",
-				end: "ÿ"
-			})) throw new StateCorruptError("the first write to the state is lost");
-			return;
-		}
-		if (utf8Decode(format) !== FORMAT) throw new StateCorruptError(`the state has format ${utf8Decode(format)}, and this version reads ${FORMAT}`);
-		const heads = [];
-		for await (const entry of database.entries(HEADS)) heads.push(entry);
-		const [only] = heads;
-		if (only === void 0 || heads.length > 1) throw new StateCorruptError("a write to the state is lost");
-		this.#writeCount = Number(only[0].slice(HEADS.start.length));
-		const head = JSON.parse(utf8Decode(only[1]));
-		return {
-			...head,
-			checkpoint: new Map(head.checkpoint.map(([name, offset]) => [name, BigInt(offset)]))
-		};
-	}
-	get(key) {
-		const database = this.usable();
-		try {
-			return database.get(key);
-		} catch (error) {
-			throw this.fail(error);
-		}
-	}
-	async *entries(range) {
-		await this.#writing;
-		try {
-			yield* this.usable().entries(range);
-		} catch (error) {
-			throw error instanceof StateCorruptError ? this.fail(error) : error;
-		}
-	}
-	async write(writes, head) {
-		const database = this.usable();
-		const stored = {
-			...head,
-			checkpoint: [...head.checkpoint].map(([name, at]) => [name, `${at}`])
-		};
-		writes.push(this.#writeCount === 0 ? [FORMAT_KEY, utf8Encode(FORMAT)] : [HEADS.start + this.#writeCount, null]);
-		this.#writeCount++;
-		writes.push([HEADS.start + this.#writeCount, utf8Encode(JSON.stringify(stored))]);
-		assert(this.#writing === void 0, "the previous write to the state has ended");
-		this.#writing = database.write(writes).catch((error) => void this.fail(error));
-		await this.#writing;
-		this.#writing = void 0;
-		if (this.#failure !== void 0) throw this.#failure.error;
-	}
-	fail(error) {
-		this.#failure ??= { error };
-		return error;
-	}
-	usable() {
-		if (this.#failure !== void 0) throw this.#failure.error;
-		if (this.#database === void 0) throw new Error(`the state ${this.#name} is closed`);
-		return this.#database;
-	}
-	async wipe() {
-		await this.close();
-		await this.#databases.remove(this.#name);
-		await this.open();
-		this.#failure = void 0;
-	}
-	async close() {
-		const database = this.#database;
-		this.#database = void 0;
-		await this.#writing;
-		await database?.close();
-	}
-};
-// packages/streams/src/state/local-state-directory.ts
-const NAME_LENGTH_MAX = 100;
-var LocalStateDirectory = class {
-	#databases;
-	#ports;
-	#open = /* @__PURE__ */ new Map();
-	#idle = /* @__PURE__ */ new Map();
-	#queue = new JobQueue(1);
-	constructor(databases, ports) {
-		this.#databases = databases;
-		this.#ports = ports;
-	}
-	get instanceId() {
-		return this.#databases.instanceId;
-	}
-	async load() {
-		for (const name of await this.#databases.list()) {
-			const database = new TaskDatabase(this.#databases, name);
-			let head;
-			try {
-				head = await this.#headOf(database, name);
-			} finally {
-				await database.close();
-			}
-			if (head === void 0 || nameOf(head.task) !== name) await this.#databases.remove(name);
-			else this.#setIdle(head.task, head.checkpoint);
-		}
-	}
-	open(task, stores) {
-		return this.#queue.run(async () => {
-			assert(!this.#open.has(task), "the state of a task is opened once", { task });
-			const database = new TaskDatabase(this.#databases, nameOf(task));
-			try {
-				const state = new LocalTaskState(database, await this.#adopt(database, task, stores), this.#ports.clock, () => {
-					if (this.#open.get(task) !== state) return;
-					this.#open.delete(task);
-					this.#setIdle(task, state.checkpoint);
-				});
-				this.#idle.delete(task);
-				this.#open.set(task, state);
-				return state;
-			} catch (error) {
-				await database.close();
-				throw error;
-			}
-		});
-	}
-	checkpoints() {
-		return new Map([...this.#idle, ...this.#open].map(([task, { checkpoint }]) => [task, checkpoint]));
-	}
-	clean(idleMs) {
-		return this.#queue.run(async () => {
-			for (const [task, { sinceMs }] of this.#idle) {
-				if (this.#ports.clock.nowMs() - sinceMs < idleMs) continue;
-				this.#idle.delete(task);
-				await this.#databases.remove(nameOf(task));
-				this.#ports.logger.info("streams.idle_state_deleted", { task });
-			}
-		});
-	}
-	close() {
-		return this.#queue.run(async () => {
-			try {
-				await Promise.all([...this.#open.values()].map((state) => state.close()));
-			} finally {
-				await this.#databases.close();
-			}
-		});
-	}
-	async #adopt(database, task, specs) {
-		const stores = specs.map(({ name, layout, isOrdered, changelogId }) => ({
-			name,
-			layout,
-			isOrdered,
-			changelogId
-		}));
-		const head = await this.#headOf(database, task);
-		if (head !== void 0) {
-			const reason = head.task === task ? mismatchOf(head, stores) : `it belongs to the task ${head.task}`;
-			if (reason === void 0) return {
-				...head,
-				stores
-			};
-			this.#ports.logger.info("streams.state_discarded", {
-				task,
-				reason
-			});
-			await database.wipe();
-		}
-		return {
-			task,
-			stores,
-			checkpoint: /* @__PURE__ */ new Map(),
-			savedAtMs: this.#ports.clock.wallMs()
-		};
-	}
-	async #headOf(database, task) {
-		try {
-			return await database.open();
-		} catch (error) {
-			if (!(error instanceof StateCorruptError)) throw error;
-			this.#ports.logger.warn("streams.state_unreadable", {
-				task,
-				err: error
-			});
-			await database.wipe();
-			return;
-		}
-	}
-	#setIdle(task, checkpoint) {
-		this.#idle.set(task, {
-			checkpoint,
-			sinceMs: this.#ports.clock.nowMs()
-		});
-	}
-};
-function mismatchOf(head, stores) {
-	let reason;
-	for (const old of head.stores) {
-		const store = stores.find(({ name }) => name === old.name);
-		if (store === void 0) reason = `the topology no longer has the store ${old.name}`;
-		else if (store.changelogId !== old.changelogId) reason = `the topic of the store ${old.name} was created again`;
-		else if (store.layout !== old.layout && head.checkpoint.has(old.name)) throw new StateLayoutError(`the store ${old.name} was written as ${old.layout}, and the topology now uses it as ${store.layout}: give the store a new name, or run "moldau streams reset"`);
-		else if (store.layout !== old.layout || store.isOrdered !== old.isOrdered) reason = `the store ${old.name} has changed`;
-	}
-	return reason;
-}
-function nameOf(task) {
-	const checksum = crc32c(utf8Encode(task)).toString(16).padStart(8, "0");
-	return `${task.replace(/[^\w.-]/g, "_").slice(0, NAME_LENGTH_MAX)}.${checksum}`;
 }
 export { Bell, LocalStateDirectory, StateCorruptError, Stop, TopologyError, applicationLag, bytesOf, checkDeclaredPartitions, describeApplication, fromBinary, isCorruption, isPassing, lagOf, listApplicationIds, planReset, prepareTopics, readLogs, resetApplication, retryMs, toBinary };

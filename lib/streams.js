@@ -4,7 +4,7 @@ import { createHash, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
 import { createServer, get } from "node:http";
 import { createServer as createServer$1, get as get$1 } from "node:https";
-// packages/base/src/assert.ts
+// packages/foundation/base/src/assert.ts
 var InvariantError = class extends Error {
 	name = "InvariantError";
 };
@@ -21,7 +21,7 @@ function unreachable(value) {
 function describe$1(state) {
 	return Object.entries(state).map(([name, value]) => `${name}=${typeof value === "object" ? JSON.stringify(value) : String(value)}`).join(" ");
 }
-// packages/base/src/address.ts
+// packages/foundation/base/src/address.ts
 function parseAddress(address) {
 	const match = /^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$/.exec(address);
 	const host = match?.[1] ?? match?.[2];
@@ -41,7 +41,7 @@ function isIpv4(text) {
 	const parts = text.split(".");
 	return parts.length === 4 && parts.every((part) => /^(?:0|[1-9]\d{0,2})$/.test(part) && Number(part) <= 255);
 }
-// packages/base/src/bytes/reader.ts
+// packages/foundation/base/src/bytes/reader.ts
 var MalformedBytesError = class extends Error {
 	name = "MalformedBytesError";
 };
@@ -118,7 +118,7 @@ function safe(value) {
 function zigzagDecode(value) {
 	return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
 }
-// packages/base/src/bytes/concat.ts
+// packages/foundation/base/src/bytes/concat.ts
 function concatBytes(parts) {
 	const whole = new Uint8Array(byteLength(parts));
 	let at = 0;
@@ -136,7 +136,7 @@ function bytesEqual(left, right) {
 	for (let index = 0; index < left.length; index++) if (left[index] !== right[index]) return false;
 	return true;
 }
-// packages/base/src/bytes/crc32c.ts
+// packages/foundation/base/src/bytes/crc32c.ts
 const POLYNOMIAL = 2197175160;
 const SLICES = 8;
 const TABLES = buildTables();
@@ -189,7 +189,7 @@ function byteAt(bytes, index) {
 function entry(tables, slice, byte) {
 	return tables[slice * 256 + byte];
 }
-// packages/base/src/bytes/read-up-to.ts
+// packages/foundation/base/src/bytes/read-up-to.ts
 async function readUpTo(input, bytesMax) {
 	const chunks = [];
 	let bytes = 0;
@@ -200,7 +200,7 @@ async function readUpTo(input, bytesMax) {
 	}
 	return concatBytes(chunks);
 }
-// packages/base/src/bytes/utf8.ts
+// packages/foundation/base/src/bytes/utf8.ts
 const SHORT_LENGTH_MAX = 64;
 const ASCII_END = 128;
 const encoder = new TextEncoder();
@@ -225,7 +225,7 @@ function utf8Encode(text) {
 function utf8Decode(bytes) {
 	return strictDecoder.decode(bytes);
 }
-// packages/base/src/bytes/writer.ts
+// packages/foundation/base/src/bytes/writer.ts
 const CAPACITY_INITIAL = 256;
 var ByteWriter = class {
 	#bytes;
@@ -310,7 +310,7 @@ function zigzagEncode(value) {
 	assert(Number.isSafeInteger(encoded), "a varint fits 53 bits", { value });
 	return encoded;
 }
-// packages/base/src/deferred.ts
+// packages/foundation/base/src/deferred.ts
 function deferred() {
 	let resolve = () => void 0;
 	let reject = () => void 0;
@@ -323,7 +323,7 @@ function deferred() {
 		reject
 	};
 }
-// packages/base/src/duration.ts
+// packages/foundation/base/src/duration.ts
 const UNITS_MS = {
 	ms: 1,
 	s: 1e3,
@@ -336,7 +336,7 @@ function parseDurationMs(text) {
 	const unitMs = UNITS_MS[unit];
 	return unitMs === void 0 ? void 0 : Number(amount) * unitMs;
 }
-// packages/base/src/get-or-create.ts
+// packages/foundation/base/src/get-or-create.ts
 function getOrCreate(map, key, create) {
 	let value = map.get(key);
 	if (value === void 0) {
@@ -345,7 +345,7 @@ function getOrCreate(map, key, create) {
 	}
 	return value;
 }
-// packages/base/src/iso-time.ts
+// packages/foundation/base/src/iso-time.ts
 const ISO_8601 = /^(\d{4})-(0[1-9]|1[0-2])(?:-(\d\d)(?:T([01]\d|2[0-3]):([0-5]\d)(?::([0-5]\d)(?:[.,](\d+))?)?(Z|[+-]\d\d(?::?\d\d)?)?)?)?$/;
 function parseIsoTime(text) {
 	const parts = ISO_8601.exec(text);
@@ -374,7 +374,7 @@ function zoneMinutes(zone) {
 	const minutes = Number(digits.slice(0, 2)) * 60 + Number(digits.slice(2));
 	return zone.startsWith("-") ? -minutes : minutes;
 }
-// packages/base/src/job-queue.ts
+// packages/foundation/base/src/job-queue.ts
 var JobQueue = class {
 	#runningMax;
 	#waiting = [];
@@ -395,7 +395,7 @@ var JobQueue = class {
 		}
 	}
 };
-// packages/base/src/metrics.ts
+// packages/foundation/base/src/metrics.ts
 function gauge(name, help, value, labels = {}) {
 	return {
 		name,
@@ -414,7 +414,7 @@ function counter(name, help, value, labels = {}) {
 		value
 	};
 }
-// packages/base/src/uuid.ts
+// packages/foundation/base/src/uuid.ts
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 Int8Array.from({ length: 128 }, (_, code) => ALPHABET.indexOf(String.fromCharCode(code)));
 const UUID_BYTES = 16;
@@ -438,11 +438,11 @@ function uuidFromBytes(bytes) {
 	codes.push(ALPHABET.charCodeAt(pending << 6 - pendingBits & 63));
 	return String.fromCharCode(...codes);
 }
-// packages/streams/src/topology/topology-error.ts
+// packages/libraries/streams/src/topology/topology-error.ts
 var TopologyError = class extends Error {
 	name = "TopologyError";
 };
-// packages/streams/src/topology/partition-counts.ts
+// packages/libraries/streams/src/topology/partition-counts.ts
 function partitionCounts(topology, countOf) {
 	const counts = /* @__PURE__ */ new Map();
 	const groups = joinedSources(topology);
@@ -485,7 +485,7 @@ function commonCount(group, countOf) {
 	if (known.every(({ count }) => count === known[0]?.count)) return known[0]?.count;
 	throw new TopologyError(`topics that are joined or aggregated together need the same number of partitions, but ${known.map(({ topic, count }) => `${topic.name} has ${count}`).join(", ")}: call repartition() on one of the streams before that step`);
 }
-// packages/streams/src/runtime/plan.ts
+// packages/libraries/streams/src/runtime/plan.ts
 var TopicNames = class {
 	#applicationId;
 	constructor(applicationId) {
@@ -549,14 +549,14 @@ function layoutOf$1(subtopology, { names, topic }) {
 		mayGrow
 	};
 }
-// packages/streams/src/state/task-state.ts
+// packages/libraries/streams/src/state/task-state.ts
 var StateCorruptError = class extends Error {
 	name = "StateCorruptError";
 };
 var StateLayoutError = class extends Error {
 	name = "StateLayoutError";
 };
-// packages/streams/src/runtime/failures.ts
+// packages/libraries/streams/src/runtime/failures.ts
 const PASSING = /* @__PURE__ */ new Set([
 	"PRODUCER_FENCED",
 	"OUTCOME_UNKNOWN",
@@ -602,7 +602,7 @@ function conflictsOf(kept, stores, retired) {
 		return `store ${name} was computed from ${sources.join(", ")}, and now from ${next.sources.join(", ")}: ${advice}`;
 	});
 }
-// packages/streams/src/runtime/waiting.ts
+// packages/libraries/streams/src/runtime/waiting.ts
 var Stop = class {
 	aborted = false;
 	reason = void 0;
@@ -660,7 +660,7 @@ var Bell = class {
 		return promise;
 	}
 };
-// packages/streams/src/runtime/read-logs.ts
+// packages/libraries/streams/src/runtime/read-logs.ts
 const PREFETCH_BYTES = 4194304;
 const CHUNK_BYTES$1 = 1048576;
 const MESSAGE_OVERHEAD_BYTES = 300;
@@ -796,7 +796,7 @@ function _usingCtx() {
 		}
 	};
 }
-// packages/streams/src/runtime/prepare-topics.ts
+// packages/libraries/streams/src/runtime/prepare-topics.ts
 const SHARED_CONFIGS = {
 	"message.timestamp.type": "CreateTime",
 	"segment.bytes": String(67108864)
@@ -1009,7 +1009,7 @@ async function unprocessed({ client, applicationId }, topics) {
 	}
 	return [];
 }
-// packages/streams/src/admin/applications.ts
+// packages/libraries/streams/src/admin/applications.ts
 const MANIFEST_SUFFIX = new TopicNames("").manifest;
 async function listApplicationIds(client, options = {}) {
 	return (await client.admin().listTopics(options)).flatMap((name) => name.endsWith(MANIFEST_SUFFIX) ? name.slice(0, -MANIFEST_SUFFIX.length) : []).sort();
@@ -1088,7 +1088,7 @@ function unlessNoGroup(error) {
 	if (error instanceof MoldauError && error.code === "GROUP_ID_NOT_FOUND") return void 0;
 	throw error;
 }
-// packages/host/src/exposition.ts
+// packages/foundation/host/src/exposition.ts
 const SERIES_MAX = 2e5;
 const SERIES_PER_TURN = 2e3;
 async function expose(sources) {
@@ -1135,7 +1135,7 @@ function number(value) {
 	if (value === Number.POSITIVE_INFINITY) return "+Inf";
 	return value === Number.NEGATIVE_INFINITY ? "-Inf" : String(value);
 }
-// packages/streams/src/assignment/user-data.ts
+// packages/libraries/streams/src/assignment/user-data.ts
 const VERSION = 1;
 function taskId(subtopology, partition) {
 	return `${subtopology}-${partition}`;
@@ -1169,7 +1169,7 @@ function decode(bytes, lists) {
 		throw error;
 	}
 }
-// packages/streams/src/state/binary.ts
+// packages/libraries/streams/src/state/binary.ts
 const CHUNK_BYTES = 8192;
 function toBinary(bytes) {
 	if (bytes.length <= CHUNK_BYTES) return Reflect.apply(String.fromCharCode, void 0, bytes);
@@ -1182,7 +1182,7 @@ function fromBinary(binary) {
 	for (let index = 0; index < binary.length; index++) bytes[index] = binary.charCodeAt(index);
 	return bytes;
 }
-// packages/streams/src/testing/memory-store.ts
+// packages/libraries/streams/src/testing/memory-store.ts
 const CHUNK_COUNT_MAX = 512;
 var MemoryStore = class {
 	#entries = /* @__PURE__ */ new Map();
@@ -1242,7 +1242,7 @@ function firstWhere(end, holds) {
 	}
 	return low;
 }
-// packages/streams/src/queries/query-error.ts
+// packages/libraries/streams/src/queries/query-error.ts
 var QueryError = class extends Error {
 	name = "QueryError";
 	code;
@@ -1251,7 +1251,7 @@ var QueryError = class extends Error {
 		this.code = code;
 	}
 };
-// packages/streams/src/queries/excerpt.ts
+// packages/libraries/streams/src/queries/excerpt.ts
 const EXCERPT_BYTES_MAX = 16777216;
 const TOUCHED_COUNT_MAX = 1e4;
 function entriesOfKey(store, reader, query, countMax) {
@@ -1327,7 +1327,7 @@ function toText(bytes) {
 function fromText(text) {
 	return fromBinary(atob(text.replaceAll("-", "+").replaceAll("_", "/")));
 }
-// packages/streams/src/queries/query.ts
+// packages/libraries/streams/src/queries/query.ts
 const LIMIT_DEFAULT = 100;
 const LIMIT_MAX = 1e3;
 function checkedLimit({ key, fromMs, toMs, cursor, limit = LIMIT_DEFAULT }) {
@@ -1372,7 +1372,7 @@ function timeOf(text) {
 function invalid$2(message) {
 	return new QueryError("INVALID_QUERY", message);
 }
-// packages/streams/src/queries/store-queries.ts
+// packages/libraries/streams/src/queries/store-queries.ts
 const NO_KEY = /* @__PURE__ */ new Uint8Array();
 var StoreQueries = class {
 	#hosted;
@@ -1512,7 +1512,7 @@ function partitionKeyOf(reader, key) {
 function unavailable({ store, partition }, why, options) {
 	return new QueryError("UNAVAILABLE", `partition ${partition} of ${store} is not available: ${why}`, options);
 }
-// packages/streams/src/runtime/metrics.ts
+// packages/libraries/streams/src/runtime/metrics.ts
 var Counters = class {
 	processed = 0;
 	sent = 0;
@@ -1558,7 +1558,7 @@ function* samplesOf(application, { counters, state, tasks }) {
 		state: taskState
 	});
 }
-// packages/streams/src/runtime/options.ts
+// packages/libraries/streams/src/runtime/options.ts
 function settingsOf(options) {
 	const { applicationId, client, deadLetterTopic } = options;
 	if (typeof applicationId !== "string" || !/^[\w.-]{1,100}$/.test(applicationId) || /^\.+$/.test(applicationId)) throw invalid$1("applicationId must have 1 to 100 letters, digits, \".\", \"_\" and \"-\"");
@@ -1610,7 +1610,7 @@ function checkRange(name, value, [least, most]) {
 function invalid$1(message) {
 	return new MoldauError("INVALID_ARGUMENT", message);
 }
-// packages/streams/src/runtime/bad-records.ts
+// packages/libraries/streams/src/runtime/bad-records.ts
 const LOG_INTERVAL_MS = 1e4;
 const HEADER_LENGTH_MAX = 4096;
 var BadRecordError = class extends Error {
@@ -1676,7 +1676,7 @@ function deadLetterOf({ error, input, step }) {
 function messageOf(error) {
 	return error instanceof Error ? error.message : String(error);
 }
-// packages/streams/src/runtime/state-copy.ts
+// packages/libraries/streams/src/runtime/state-copy.ts
 const PROGRESS_INTERVAL_MS = 1e3;
 var StateCopy = class {
 	restoredCount = 0;
@@ -1781,7 +1781,7 @@ var StateCopy = class {
 		return clock.wallMs() - state.savedAtMs > (plan.topic(topic).tombstoneMs ?? 0) && checkpoint + markerCount < end ? `it is older than the tombstones of ${topic}` : void 0;
 	}
 };
-// packages/streams/src/runtime/global-table.ts
+// packages/libraries/streams/src/runtime/global-table.ts
 var GlobalTable = class GlobalTable {
 	subtopology;
 	state;
@@ -1867,7 +1867,7 @@ var GlobalTable = class GlobalTable {
 function idOf({ name }) {
 	return `${name}-global`;
 }
-// packages/streams/src/runtime/housekeeping.ts
+// packages/libraries/streams/src/runtime/housekeeping.ts
 const INTERVAL_MS = 3e4;
 const PURGE_TIMEOUT_MS = 5e3;
 const STATE_IDLE_MS = 6e5;
@@ -1910,14 +1910,14 @@ var Housekeeping = class {
 		}
 	}
 };
-// packages/streams/src/runtime/offset-metadata.ts
+// packages/libraries/streams/src/runtime/offset-metadata.ts
 function encodeStreamTime(streamTimeMs) {
 	return `streamTimeMs=${streamTimeMs}`;
 }
 function decodeStreamTime(metadata) {
 	return Number(/^streamTimeMs=(\d{1,16})\b/.exec(metadata)?.[1] ?? -1);
 }
-// packages/streams/src/runtime/source-queue.ts
+// packages/libraries/streams/src/runtime/source-queue.ts
 const FETCH_WAIT_MS_MAX = 3e4;
 var SourceQueue = class {
 	source;
@@ -1981,7 +1981,7 @@ var SourceQueue = class {
 		return this.#behindSinceMs !== void 0 && nowMs - this.#behindSinceMs < FETCH_WAIT_MS_MAX || nowMs - this.#idleSinceMs < idleWaitMs;
 	}
 };
-// packages/streams/src/runtime/running-task.ts
+// packages/libraries/streams/src/runtime/running-task.ts
 const QUEUE_BYTES_MAX = 262144;
 var RunningTask = class {
 	#context;
@@ -2132,7 +2132,7 @@ var RunningTask = class {
 		this.#parts.writer.add(topic, record);
 	}
 };
-// packages/streams/src/runtime/local-task.ts
+// packages/libraries/streams/src/runtime/local-task.ts
 const CAUGHT_UP_LAG_MAX = 1e4;
 var LocalTask = class {
 	id;
@@ -2282,7 +2282,7 @@ async function startOf({ settings, plan }, consumer, role, signal) {
 		streamTimeMs: Math.max(-1, ...committed.map(({ metadata }) => decodeStreamTime(metadata)))
 	};
 }
-// packages/streams/src/assignment/place-tasks.ts
+// packages/libraries/streams/src/assignment/place-tasks.ts
 function placeTasks(groups, candidates, standbyCount) {
 	const sorted = candidates.toSorted((left, right) => left.id < right.id ? -1 : 1);
 	const placed = new Map(sorted.map((each) => [each, {
@@ -2367,7 +2367,7 @@ function rankOf(task, { owned, caughtUp, offsets }) {
 function countIn(set, tasks) {
 	return tasks.filter((task) => set.has(task)).length;
 }
-// packages/streams/src/assignment/assign-group.ts
+// packages/libraries/streams/src/assignment/assign-group.ts
 const IDLE = {
 	standbys: [],
 	warmUps: [],
@@ -2469,7 +2469,7 @@ function candidateOf({ memberId }, report, owned) {
 		offsets: new Map(offsets)
 	};
 }
-// packages/streams/src/runtime/membership.ts
+// packages/libraries/streams/src/runtime/membership.ts
 const ASSIGNOR_NAME = "moldau-streams";
 const HEARTBEATS_PER_SESSION = 10;
 var Membership = class {
@@ -2629,7 +2629,7 @@ var Membership = class {
 function without(partitions, others) {
 	return partitions.filter(({ topic, partition }) => !others.some((each) => each.topic === topic && each.partition === partition));
 }
-// packages/streams/src/runtime/writer.ts
+// packages/libraries/streams/src/runtime/writer.ts
 const RECORD_OVERHEAD_BYTES = 200;
 const LINGER_MS = {
 	"exactly-once": 100,
@@ -2743,7 +2743,7 @@ function enqueueFrom(first, sink, topics, records) {
 	while (index < records.length && sink.enqueue(present(topics[index], "a topic"), present(records[index], "a record"))) index++;
 	return index;
 }
-// packages/streams/src/runtime/task-loop.ts
+// packages/libraries/streams/src/runtime/task-loop.ts
 const SLICE_MS = 10;
 const TICK_MS = 50;
 const MERGE_TICK_MS = 2;
@@ -2977,7 +2977,7 @@ var TaskLoop = class {
 		}
 	}
 };
-// packages/streams/src/runtime/application.ts
+// packages/libraries/streams/src/runtime/application.ts
 async function startApplication(topology, settings, ports) {
 	try {
 		return new Application(settings, await prepareTopics(topology, settings), ports);
@@ -3124,14 +3124,14 @@ var Application = class {
 		this.#stop.abort();
 	}
 };
-// packages/streams/src/state/databases.ts
+// packages/libraries/streams/src/state/databases.ts
 function keysOf(space) {
 	return {
 		start: `${space}/`,
 		end: `${space}0`
 	};
 }
-// packages/streams/src/state/key-tree.ts
+// packages/libraries/streams/src/state/key-tree.ts
 const PAGE_KEYS_MAX = 32;
 const PAGE_BYTES_MAX = 4096;
 const SPLIT_KEYS_MIN = 4;
@@ -3315,7 +3315,7 @@ function decodePage(bytes) {
 		children
 	};
 }
-// packages/streams/src/state/buffered-store.ts
+// packages/libraries/streams/src/state/buffered-store.ts
 const WRITE_OVERHEAD_BYTES = 256;
 var Space = class {
 	#database;
@@ -3459,7 +3459,7 @@ var BufferedStore = class {
 function memoryOf({ key, value }) {
 	return 2 * key.length + (value?.length ?? 0) + WRITE_OVERHEAD_BYTES;
 }
-// packages/streams/src/state/local-task-state.ts
+// packages/libraries/streams/src/state/local-task-state.ts
 var LocalTaskState = class {
 	#database;
 	#clock;
@@ -3545,7 +3545,7 @@ var LocalTaskState = class {
 		return present(this.#stores.get(name), `the store ${name}`);
 	}
 };
-// packages/streams/src/state/task-database.ts
+// packages/libraries/streams/src/state/task-database.ts
 const FORMAT = "1";
 const FORMAT_KEY = "format";
 const HEADS = keysOf("h");
@@ -3637,7 +3637,7 @@ var TaskDatabase = class {
 		await database?.close();
 	}
 };
-// packages/streams/src/state/local-state-directory.ts
+// packages/libraries/streams/src/state/local-state-directory.ts
 const NAME_LENGTH_MAX$1 = 100;
 var LocalStateDirectory = class {
 	#databases;
@@ -3768,7 +3768,7 @@ function nameOf(task) {
 	const checksum = crc32c(utf8Encode(task)).toString(16).padStart(8, "0");
 	return `${task.replace(/[^\w.-]/g, "_").slice(0, NAME_LENGTH_MAX$1)}.${checksum}`;
 }
-// packages/streams/src/state/memory-databases.ts
+// packages/libraries/streams/src/state/memory-databases.ts
 const BATCH_COUNT = 1024;
 function memoryStateDirectory(ports) {
 	return new LocalStateDirectory(memoryDatabases(randomUuid(ports.random)), ports);
@@ -3815,7 +3815,7 @@ function firstOf(content, { start, end }) {
 	trim();
 	return found;
 }
-// packages/streams/src/node/ask-instance.ts
+// packages/libraries/streams/src/node/ask-instance.ts
 const ASK_TIMEOUT_MS = 5e3;
 const ANSWER_BYTES_MAX = 2 * EXCERPT_BYTES_MAX;
 function instanceAsker({ token, tls }) {
@@ -3844,7 +3844,7 @@ function instanceAsker({ token, tls }) {
 		}
 	};
 }
-// packages/streams/src/node/query-options.ts
+// packages/libraries/streams/src/node/query-options.ts
 const PORT_MAX = 65535;
 const TOKEN_LENGTH_MIN = 16;
 function checkedListener(options) {
@@ -3861,7 +3861,7 @@ function checkedListener(options) {
 function invalid(message) {
 	return new MoldauError("INVALID_ARGUMENT", `queries.${message}`);
 }
-// packages/streams/src/node/query-server.ts
+// packages/libraries/streams/src/node/query-server.ts
 const CONNECTIONS_MAX = 256;
 const REQUESTS_MAX = 64;
 const SILENCE_MS_MAX = 1e4;
@@ -4012,7 +4012,7 @@ function json$1(document) {
 		})
 	};
 }
-// packages/streams/src/node/run.ts
+// packages/libraries/streams/src/node/run.ts
 async function runTopology(topology, options) {
 	const settings = settingsOf(options);
 	const server = options.queries && await startQueryServer(options.queries, options.client.ports.logger);
@@ -4079,7 +4079,7 @@ function identityOf(key, encode) {
 function narrowed(codec) {
 	return codec;
 }
-// packages/streams/src/task/failure.ts
+// packages/libraries/streams/src/task/failure.ts
 var Failure = class extends Error {
 	stage;
 	step;
@@ -4122,7 +4122,7 @@ function decoderOf(step, codec, stage) {
 		}
 	};
 }
-// packages/streams/src/stores/object-cache.ts
+// packages/libraries/streams/src/stores/object-cache.ts
 const ENTRY_BYTES = 200;
 const COUNT_CODEC = int64$1();
 var ObjectCache = class {
@@ -4203,7 +4203,7 @@ var ObjectCache = class {
 function owned(value, encoded) {
 	return value === encoded ? copyOf(encoded) : encoded;
 }
-// packages/streams/src/stores/key-samples.ts
+// packages/libraries/streams/src/stores/key-samples.ts
 function encodeDifferently(left, right) {
 	if (left === void 0 || right === void 0 || left === right) return false;
 	return [
@@ -4243,7 +4243,7 @@ function roundTrip(codec, sample) {
 		return;
 	}
 }
-// packages/streams/src/stores/readers.ts
+// packages/libraries/streams/src/stores/readers.ts
 function keyValueSpec(name, codecs, { layout = "key-value", isOrdered = false } = {}) {
 	const decode = (key, value) => ({
 		key: codecs.key.decode(key),
@@ -4267,7 +4267,7 @@ function keyValueSpec(name, codecs, { layout = "key-value", isOrdered = false } 
 		}
 	};
 }
-// packages/streams/src/stores/store-access.ts
+// packages/libraries/streams/src/stores/store-access.ts
 const PAGE_COUNT_MIN = 8;
 const PAGE_COUNT_MAX = 1024;
 const ZERO = Uint8Array.of(0);
@@ -4327,7 +4327,7 @@ function* scan(store, range) {
 		};
 	}
 }
-// packages/streams/src/task/schedules.ts
+// packages/libraries/streams/src/task/schedules.ts
 var Schedules = class {
 	#schedules = /* @__PURE__ */ new Set();
 	#dueMsMin = Number.POSITIVE_INFINITY;
@@ -4347,7 +4347,7 @@ var Schedules = class {
 		for (const { dueMs } of this.#schedules) this.#dueMsMin = Math.min(this.#dueMsMin, dueMs);
 	}
 };
-// packages/streams/src/task/task-context.ts
+// packages/libraries/streams/src/task/task-context.ts
 const NO_HEADERS = [];
 var TaskContext = class {
 	host;
@@ -4432,7 +4432,7 @@ function perTask(create) {
 		return value;
 	};
 }
-// packages/streams/src/steps/flow.ts
+// packages/libraries/streams/src/steps/flow.ts
 const ABSENT = {
 	value: null,
 	timestamp: -1
@@ -4484,7 +4484,7 @@ function checkSameBuilder(left, right) {
 function isPresent(value) {
 	return value !== null && value !== void 0;
 }
-// packages/streams/src/topology/topic.ts
+// packages/libraries/streams/src/topology/topic.ts
 const NAME_LENGTH_MAX = 249;
 function topic(name, key, value, { partitions } = {}) {
 	checkName(name);
@@ -4502,7 +4502,7 @@ function checkName(name) {
 	if (typeof name === "string" && /^(?!\.\.?$)[\w.-]+$/.test(name) && name.length <= NAME_LENGTH_MAX) return;
 	throw new TopologyError(`${JSON.stringify(name)} is not a valid name: use 1 to ${NAME_LENGTH_MAX} letters, digits, '.', '_' and '-'`);
 }
-// packages/streams/src/steps/topics.ts
+// packages/libraries/streams/src/steps/topics.ts
 const TIMESTAMP_END_MS = 2 ** 52 - 1;
 function readTopic(graph, from, options) {
 	const advice = from.isInternal ? "give one of them a 'name'" : "read it once, and use that stream or table twice";
@@ -4631,7 +4631,7 @@ function byKey(flow, name) {
 	flow.graph.copartition(flow.origins);
 	return keyed;
 }
-// packages/streams/src/steps/tables.ts
+// packages/libraries/streams/src/steps/tables.ts
 const HELD_BYTES = 200;
 const NAME_THE_STORE = "give one of them a 'store'";
 function storedTable(flow, { kind, store, value, layout }, update) {
@@ -4767,7 +4767,7 @@ function globalTable(graph, from, store) {
 		}
 	};
 }
-// packages/streams/src/task/step-task.ts
+// packages/libraries/streams/src/task/step-task.ts
 function createTask(steps, host, cacheBytesMax) {
 	const task = new TaskContext(host);
 	const readers = new Map(steps.flatMap(({ source }) => source ? [[source.topic.name, source.open(task)]] : []));
@@ -4804,7 +4804,7 @@ function createTask(steps, host, cacheBytesMax) {
 		}
 	};
 }
-// packages/streams/src/topology/describe.ts
+// packages/libraries/streams/src/topology/describe.ts
 function describeSteps(steps) {
 	const lines = ["flowchart TD"];
 	const ids = /* @__PURE__ */ new Map();
@@ -4827,7 +4827,7 @@ function describeSteps(steps) {
 	}
 	return `${lines.join("\n")}\n`;
 }
-// packages/streams/src/topology/build.ts
+// packages/libraries/streams/src/topology/build.ts
 function buildTopology(graph, cacheBytesMax) {
 	const subtopologies = [];
 	const globals = [];
@@ -4875,7 +4875,7 @@ function writersFirst(subtopologies) {
 function byName(left, right) {
 	return left.name < right.name ? -1 : 1;
 }
-// packages/streams/src/topology/graph.ts
+// packages/libraries/streams/src/topology/graph.ts
 var Graph = class {
 	steps = [];
 	copartitioned = [];
@@ -4915,7 +4915,7 @@ function toAll(receivers) {
 		for (const receive of receivers) receive(key, value, timestamp, old);
 	};
 }
-// packages/streams/src/stores/stored-number.ts
+// packages/libraries/streams/src/stores/stored-number.ts
 const IDS = {
 	"stream-time": 0,
 	newest: 1,
@@ -4945,7 +4945,7 @@ var StoredNumber = class {
 		return to;
 	}
 };
-// packages/streams/src/stores/time-queue.ts
+// packages/libraries/streams/src/stores/time-queue.ts
 const QUEUE_END = Uint8Array.of(255);
 var TimeQueue = class {
 	#store;
@@ -4983,7 +4983,7 @@ var TimeQueue = class {
 		} : void 0;
 	}
 };
-// packages/streams/src/stores/time-store.ts
+// packages/libraries/streams/src/stores/time-store.ts
 const EXPIRY_COUNT_EXTRA = 1e3;
 const KEY_AT = 17;
 var TimeStore = class {
@@ -5081,14 +5081,14 @@ function parseTimeKey(storeKey) {
 		detail: numberAt(storeKey, at + 8)
 	};
 }
-// packages/streams/src/topology/duration.ts
+// packages/libraries/streams/src/topology/duration.ts
 const DURATION_MS_MAX = 2 ** 48;
 function durationMs(what, duration, msMin = 0) {
 	const ms = typeof duration === "number" ? duration : Math.round(parseDurationMs(String(duration)) ?? NaN);
 	if (Number.isInteger(ms) && ms >= msMin && ms <= DURATION_MS_MAX) return ms;
 	throw new TopologyError(`${what} must be ${msMin} to 2^48 whole ms, or text such as '30s' or '5m', not ${JSON.stringify(duration)}`);
 }
-// packages/streams/src/joins/joiners.ts
+// packages/libraries/streams/src/joins/joiners.ts
 function kindOf({ left, right }) {
 	return right ? "outerJoin" : left ? "leftJoin" : "join";
 }
@@ -5108,7 +5108,7 @@ function commonKey(name, left, right) {
 	if (!left.isRekeyed && !right.isRekeyed && encodeDifferently(left.key, right.key)) throw new TopologyError(`${name} joins ${left.anchor} and ${right.anchor}, whose keys have different codecs: call withCodecs({ key: ... }) on one of the streams with the codec of the other side`);
 	return left.isRekeyed ? right.key ?? left.key : left.key ?? right.key;
 }
-// packages/streams/src/joins/stream-stream.ts
+// packages/libraries/streams/src/joins/stream-stream.ts
 function joinStreams(leftFlow, rightFlow, unguarded, { within, grace = 0, name = `${leftFlow.anchor}-${rightFlow.anchor}-join` }) {
 	const { graph } = leftFlow;
 	const { before, after } = typeof within === "object" ? within : {
@@ -5236,7 +5236,7 @@ function joinStreams(leftFlow, rightFlow, unguarded, { within, grace = 0, name =
 		anchor: name
 	};
 }
-// packages/streams/src/joins/stream-table.ts
+// packages/libraries/streams/src/joins/stream-table.ts
 function joinStreamTable(stream, table, joiners, name = `${stream.anchor}-${table.anchor}-join`) {
 	const key = commonKey(name, stream, table);
 	const valued = keepValued({
@@ -5291,7 +5291,7 @@ function lookUpAndJoin(step, select, read) {
 		else if (!isPresent(rowKey)) task.host.onDropped(name, "no-key");
 	};
 }
-// packages/streams/src/steps/processor.ts
+// packages/libraries/streams/src/steps/processor.ts
 function keyValueStore(name, key, value, { isOrdered = false } = {}) {
 	checkName(name);
 	return {
@@ -5418,7 +5418,7 @@ function openStore(task, definition, nowMs) {
 function checkTurn(task, action) {
 	if (!task.isAttempting) throw new TopologyError(`a processor can ${action} only for a record or in a punctuation`);
 }
-// packages/streams/src/steps/aggregates.ts
+// packages/libraries/streams/src/steps/aggregates.ts
 const PRESENCE = {
 	encode: () => NO_BYTES,
 	decode: () => true
@@ -5488,7 +5488,7 @@ function changeCodec(codec) {
 		}
 	};
 }
-// packages/streams/src/windows/windowed.ts
+// packages/libraries/streams/src/windows/windowed.ts
 function windowed(codec, size) {
 	const sizeMs = size === void 0 ? Number.POSITIVE_INFINITY : durationMs("the size of a window", size, 1);
 	const partitionKey = keyBefore(8);
@@ -5524,7 +5524,7 @@ function keyBefore(timeBytes) {
 		throw new MalformedBytesError(`a windowed key has at least ${timeBytes} bytes, not ${bytes.length}`);
 	};
 }
-// packages/streams/src/windows/windowed-table.ts
+// packages/libraries/streams/src/windows/windowed-table.ts
 function windowedTable(flow, aggregation, shape, open) {
 	const { kind, store: name, value } = aggregation;
 	flow.graph.claim("store", name, NAME_THE_STORE);
@@ -5610,7 +5610,7 @@ function readerOf(shape, codecs) {
 		}
 	};
 }
-// packages/streams/src/windows/hopping.ts
+// packages/libraries/streams/src/windows/hopping.ts
 function aggregateHopping(flow, { sizeMs, advanceMs, graceMs, keepMs }, aggregation) {
 	const shape = {
 		layout: sizeMs === advanceMs ? `window:tumbling:${sizeMs}` : `window:hopping:${sizeMs}:${advanceMs}`,
@@ -5661,7 +5661,7 @@ function aggregateHopping(flow, { sizeMs, advanceMs, graceMs, keepMs }, aggregat
 		};
 	});
 }
-// packages/streams/src/windows/sessions.ts
+// packages/libraries/streams/src/windows/sessions.ts
 const SEGMENT_MS_MIN = 6e4;
 function aggregateSessions(flow, { gapMs, graceMs, keepMs }, aggregation) {
 	const { merge, store: name } = aggregation;
@@ -5738,7 +5738,7 @@ function aggregateSessions(flow, { gapMs, graceMs, keepMs }, aggregation) {
 		}, result, endMs, old);
 	} }));
 }
-// packages/streams/src/windows/sliding.ts
+// packages/libraries/streams/src/windows/sliding.ts
 function aggregateSliding(flow, windows, aggregation) {
 	const { sizeMs, graceMs, keepMs } = windows;
 	const shape = {
@@ -5839,7 +5839,7 @@ function slide(state, record, { sizeMs, openFromMs }) {
 function latestOf(window) {
 	return numberAt(window.value, 0);
 }
-// packages/streams/src/dsl/aggregations.ts
+// packages/libraries/streams/src/dsl/aggregations.ts
 function counting(input, options) {
 	const { store = `${input.anchor}-count` } = options;
 	return {
@@ -5879,7 +5879,7 @@ function aggregating(input, options) {
 		merge: merge && ((aggregate, other, key) => merge(aggregate ?? initial(), other, key) ?? null)
 	};
 }
-// packages/streams/src/joins/foreign-key.ts
+// packages/libraries/streams/src/joins/foreign-key.ts
 const REQUEST = {
 	subscribe: 0,
 	subscribeQuietly: 1,
@@ -6038,7 +6038,7 @@ function answerCodec(rows) {
 		}
 	};
 }
-// packages/streams/src/joins/table-table.ts
+// packages/libraries/streams/src/joins/table-table.ts
 function joinTables(left, right, unguarded) {
 	const { graph } = left;
 	const kind = kindOf(unguarded);
@@ -6092,7 +6092,7 @@ function joinTables(left, right, unguarded) {
 		}
 	};
 }
-// packages/streams/src/windows/suppress.ts
+// packages/libraries/streams/src/windows/suppress.ts
 function suppress(table, name) {
 	const { closeDelayMs } = table;
 	if (closeDelayMs === void 0) throw new TopologyError(`${name} needs a table that windowedBy() has produced`);
@@ -6132,7 +6132,7 @@ function suppress(table, name) {
 		}
 	};
 }
-// packages/streams/src/dsl/table.ts
+// packages/libraries/streams/src/dsl/table.ts
 var Table = class Table {
 	flow;
 	#streamOf;
@@ -6246,7 +6246,7 @@ var Table = class Table {
 		return new Table(flow, this.#streamOf);
 	}
 };
-// packages/streams/src/dsl/grouped.ts
+// packages/libraries/streams/src/dsl/grouped.ts
 function groupedStream(flow, streamOf) {
 	const aggregations = (aggregate) => ({
 		count: (options = {}) => new Table(aggregate({
@@ -6269,7 +6269,7 @@ function inWindows(windows) {
 		default: return unreachable(windows);
 	}
 }
-// packages/streams/src/dsl/stream.ts
+// packages/libraries/streams/src/dsl/stream.ts
 var Stream = class Stream {
 	flow;
 	constructor(flow) {
@@ -6470,7 +6470,7 @@ function checkedPair(pair) {
 	if (Array.isArray(pair) && pair.length === 2) return pair;
 	throw new TypeError("the function must return [key, value]");
 }
-// packages/streams/src/dsl/builder.ts
+// packages/libraries/streams/src/dsl/builder.ts
 var Builder = class {
 	#graph = new Graph();
 	#cacheBytesMax;
@@ -6508,7 +6508,7 @@ var Builder = class {
 function streams(options) {
 	return new Builder(options);
 }
-// packages/streams/src/testing/test-driver.ts
+// packages/libraries/streams/src/testing/test-driver.ts
 const ROUNDS_MAX = 1e4;
 var TestDriver = class {
 	dropped = {
@@ -6658,7 +6658,7 @@ function sourceOf({ sources }, topic) {
 function isSame(left, right) {
 	return left.name === right.name && left.isInternal === right.isInternal;
 }
-// packages/streams/src/windows/windows.ts
+// packages/libraries/streams/src/windows/windows.ts
 const OVERLAP_MAX = 1e4;
 function tumbling(size, options = {}) {
 	return hopping(size, {

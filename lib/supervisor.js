@@ -8,7 +8,7 @@ import { createServer } from "node:net";
 import { randomBytes, randomInt } from "node:crypto";
 import { tmpdir } from "node:os";
 import { spawn } from "node:child_process";
-// packages/server/src/node-file.ts
+// packages/cluster/server/src/node-file.ts
 const NODE_FILE = "node.json";
 async function writeNodeInfo(directory, info) {
 	const file = path.join(directory, NODE_FILE);
@@ -27,9 +27,9 @@ async function readNodeInfo(directory) {
 		throw error;
 	}
 }
-// packages/server/src/entry-file.ts
+// packages/cluster/server/src/entry-file.ts
 const SERVER_ENTRY_FILE = path.join(import.meta.dirname, `main${path.extname(import.meta.filename)}`);
-// packages/dev/src/supervisor/cluster-plan.ts
+// packages/tools/local-cluster/src/supervisor/cluster-plan.ts
 const HOST = "127.0.0.1";
 const BROKERS_MAX = 9;
 const NODES_DEFAULT = 3;
@@ -157,7 +157,7 @@ function listenersOf({ role, grpcPort, kafkaPort }) {
 	if (role === "controller") return `CONTROLLER://${HOST}:${grpcPort}`;
 	return `GRPC://${HOST}:${grpcPort}${kafkaPort === void 0 ? "" : `,KAFKA://${HOST}:${kafkaPort}`}`;
 }
-// packages/dev/src/cluster-facts.ts
+// packages/tools/local-cluster/src/cluster-facts.ts
 async function ensureTopic(client, topic) {
 	try {
 		await client.admin().createTopics([topic]);
@@ -178,7 +178,7 @@ async function activeController(client) {
 	const { leaderId } = await client.admin().describeQuorum();
 	return leaderId;
 }
-// packages/dev/src/supervisor/data-directory.ts
+// packages/tools/local-cluster/src/supervisor/data-directory.ts
 const DATA_DEFAULT = ".moldau";
 function checkDataDirectory(data) {
 	const hint = "name a directory with --data DIR, or leave the option out";
@@ -189,14 +189,14 @@ function dataOption(data) {
 	if (data === ".moldau") return "";
 	return ` --data ${/^[\w@%+=:,./-]+$/.test(data) ? data : `'${data.replaceAll("'", `'\\''`)}'`}`;
 }
-// packages/server/src/index.ts
+// packages/cluster/server/src/index.ts
 async function runServer(options) {
 	return await (await import("./run-server.js")).runServer(options);
 }
 async function replaceDirectoryWhileStopped(options) {
 	await (await import("./stopped-broker.js")).replaceDirectory(options);
 }
-// packages/dev/src/supervisor/free-ports.ts
+// packages/tools/local-cluster/src/supervisor/free-ports.ts
 const PORT_FIRST = 15e3;
 const PORT_END = 32e3;
 const ATTEMPTS_MAX = 1e3;
@@ -249,7 +249,7 @@ function close(server) {
 		server.close(() => resolve());
 	});
 }
-// packages/dev/src/supervisor/identity-file.ts
+// packages/tools/local-cluster/src/supervisor/identity-file.ts
 const IDENTITY_FILE = "cluster.json";
 async function openIdentity(options, check = () => Promise.resolve()) {
 	const file = path.join(options.data, IDENTITY_FILE);
@@ -297,7 +297,7 @@ function isPorts(value) {
 function isCount(value) {
 	return Number.isSafeInteger(value) && Number(value) > 0;
 }
-// packages/dev/src/supervisor/node-log.ts
+// packages/tools/local-cluster/src/supervisor/node-log.ts
 const FILE_BYTES_MAX = 8388608;
 var NodeLog = class {
 	#file;
@@ -364,7 +364,7 @@ function errorMessage(line) {
 	const { event: what, err } = event;
 	return [what, err?.message].filter((part) => part !== void 0).join(": ");
 }
-// packages/dev/src/supervisor/node-process.ts
+// packages/tools/local-cluster/src/supervisor/node-process.ts
 const THREAD_POOL_SIZE = "24";
 const YOUNG_GENERATION = "--max-semi-space-size=4";
 const COMPILE_CACHE = path.join(tmpdir(), "node-compile-cache");
@@ -466,7 +466,7 @@ function nodeEnvironment() {
 		NODE_OPTIONS: [YOUNG_GENERATION, process.env["NODE_OPTIONS"]].filter(Boolean).join(" ")
 	};
 }
-// packages/dev/src/supervisor/pid.ts
+// packages/tools/local-cluster/src/supervisor/pid.ts
 function isAlive(pid) {
 	try {
 		process.kill(pid, 0);
@@ -475,7 +475,7 @@ function isAlive(pid) {
 		return error instanceof Error && "code" in error && error.code === "EPERM";
 	}
 }
-// packages/dev/src/supervisor/readiness.ts
+// packages/tools/local-cluster/src/supervisor/readiness.ts
 const POLL_MS = 50;
 const REQUEST_TIMEOUT_MS = 2e3;
 async function missingOf(adminPort) {
@@ -494,7 +494,7 @@ async function untilReady(adminPort, signal) {
 		await setTimeout$1(POLL_MS);
 	}
 }
-// packages/dev/src/supervisor/local-cluster.ts
+// packages/tools/local-cluster/src/supervisor/local-cluster.ts
 const RESTART_MS = 300;
 const RESTART_MS_MAX = 1e4;
 const SHORT_LIFE_MS = 5e3;

@@ -5,7 +5,7 @@ import { start } from "./broker.js";
 import { start as start$1 } from "./controller.js";
 import { ConfigError, NodeDisk, brokerConfig, controllerConfig, nodeConfig, openLevelStore, readSettings } from "./node.js";
 import { MoldauError, createClient } from "./client.js";
-// packages/testing/src/clock/turnable-clock.ts
+// packages/libraries/testing/src/clock/turnable-clock.ts
 var TurnableClock = class {
 	#onTurned = /* @__PURE__ */ new Set();
 	#turnedMs = 0;
@@ -29,7 +29,7 @@ var TurnableClock = class {
 		return () => this.#onTurned.delete(turned);
 	}
 };
-// packages/testing/src/options.ts
+// packages/libraries/testing/src/options.ts
 const BROKERS_MAX = 9;
 const CONTROLLERS = [
 	1,
@@ -75,7 +75,7 @@ function checkOptions(options) {
 function invalid(message, cause) {
 	return new MoldauError("INVALID_ARGUMENT", message, { cause });
 }
-// packages/testing/src/pause.ts
+// packages/libraries/testing/src/pause.ts
 const timers = new NodeTimers(systemClock);
 const PAUSE_MS = 1;
 function pause() {
@@ -83,7 +83,7 @@ function pause() {
 		timers.after(PAUSE_MS, () => timers.afterPoll(resolve));
 	});
 }
-// packages/testing/src/clock/test-clock.ts
+// packages/libraries/testing/src/clock/test-clock.ts
 const LOOK_MS = 50;
 const LOOKS = 6;
 const ADVANCE_MS_MAX = 31536e8;
@@ -107,7 +107,7 @@ var TestClock = class {
 		await this.#settled();
 	}
 };
-// packages/testing/src/topic-spec.ts
+// packages/libraries/testing/src/topic-spec.ts
 const NAMES$1 = /* @__PURE__ */ new Set([
 	"name",
 	"partitions",
@@ -125,7 +125,7 @@ function topicSpec(topic) {
 		configs: Object.fromEntries(configs)
 	};
 }
-// packages/testing/src/embedded-cluster.ts
+// packages/libraries/testing/src/embedded-cluster.ts
 const READY_MS_MAX = 6e4;
 const HASTE_MS = 10;
 var EmbeddedCluster = class {
@@ -244,7 +244,7 @@ var EmbeddedCluster = class {
 		if (this.#closing !== void 0) throw new MoldauError("CLOSED", "the cluster is closed");
 	}
 };
-// packages/testing/src/faults/refusals.ts
+// packages/libraries/testing/src/faults/refusals.ts
 function refusal(_api, answer, askAgain) {
 	return {
 		answer: (of) => answer({
@@ -398,7 +398,7 @@ const REFUSALS = {
 		}))
 	})) }))
 };
-// packages/testing/src/faults/faults.ts
+// packages/libraries/testing/src/faults/faults.ts
 const NAMES = /* @__PURE__ */ new Set([
 	"api",
 	"error",
@@ -469,7 +469,7 @@ function checkFault(fault) {
 	if (!Object.hasOwn(ERROR_CODES, error)) throw invalid(`error must be the name of an error of Kafka's protocol, such as NOT_ENOUGH_REPLICAS, not ${String(error)}`);
 	if (!(times === Number.POSITIVE_INFINITY || Number.isSafeInteger(times) && times > 0)) throw invalid(`times must be a whole number of at least 1, or Infinity, not ${String(times)}`);
 }
-// packages/testing/src/clock/turnable-timers.ts
+// packages/libraries/testing/src/clock/turnable-timers.ts
 var TurnableTimers = class {
 	#clock;
 	#life;
@@ -520,7 +520,7 @@ var TurnableTimers = class {
 		}
 	}
 };
-// packages/testing/src/node/life.ts
+// packages/libraries/testing/src/node/life.ts
 var Life = class {
 	#closers = /* @__PURE__ */ new Set();
 	#underWay = /* @__PURE__ */ new Set();
@@ -568,7 +568,7 @@ var Life = class {
 		this.#underWay.add(followed);
 	}
 };
-// packages/testing/src/node/mortal-disk.ts
+// packages/libraries/testing/src/node/mortal-disk.ts
 var MortalDisk = class {
 	#life;
 	#disk;
@@ -668,7 +668,7 @@ var MortalStore = class {
 		return this.#life.does(() => this.#store.close());
 	}
 };
-// packages/testing/src/node/mortal-network.ts
+// packages/libraries/testing/src/node/mortal-network.ts
 var MortalRpc = class {
 	#life;
 	#rpc;
@@ -744,7 +744,7 @@ function mortalListener(life, listen) {
 		};
 	});
 }
-// packages/testing/src/node/cluster-node.ts
+// packages/libraries/testing/src/node/cluster-node.ts
 var ClusterNode = class {
 	plan;
 	#config;
@@ -838,7 +838,7 @@ var ClusterNode = class {
 		};
 	}
 };
-// packages/sim-host/src/ports/pooled-copy.ts
+// packages/verification/sim-host/src/ports/pooled-copy.ts
 const SLAB_BYTES = 16384;
 const POOLED_BYTES_MAX = 2048;
 let slab = /* @__PURE__ */ new ArrayBuffer(SLAB_BYTES);
@@ -859,7 +859,7 @@ function pooledCopy(parts) {
 	}
 	return copy;
 }
-// packages/sim-host/src/ports/sim-file-image.ts
+// packages/verification/sim-host/src/ports/sim-file-image.ts
 var FileImage = class {
 	#seen = new GrowingBytes();
 	#durable = new GrowingBytes();
@@ -1007,7 +1007,7 @@ var GrowingBytes = class {
 		this.#bytes[position] = (this.#bytes[position] ?? 0) ^ 1 << bit;
 	}
 };
-// packages/sim-host/src/ports/sim-tree.ts
+// packages/verification/sim-host/src/ports/sim-tree.ts
 var Tree = class {
 	#root = emptyDirectory();
 	#pending = [];
@@ -1190,7 +1190,7 @@ function* walk(directory, path, entriesOf) {
 function treeError(code, path, message) {
 	return new DiskError(code, path, message);
 }
-// packages/sim-host/src/ports/sim-store.ts
+// packages/verification/sim-host/src/ports/sim-store.ts
 function entriesBetween(entries, from, to) {
 	const [first, end] = [utf8Encode(from), utf8Encode(to)];
 	return [...entries].map(([key, value]) => ({
@@ -1207,7 +1207,7 @@ function compareBytes(left, right) {
 	}
 	return left.length - right.length;
 }
-// packages/testing/src/memory/file-bytes.ts
+// packages/libraries/testing/src/memory/file-bytes.ts
 const BLOCK_BYTES = 32768;
 var FileBytes = class {
 	#blocks = [];
@@ -1250,7 +1250,7 @@ function placeOf(position) {
 		from: position % BLOCK_BYTES
 	};
 }
-// packages/testing/src/memory/memory-disk.ts
+// packages/libraries/testing/src/memory/memory-disk.ts
 const SPACE = {
 	freeBytes: Number.MAX_SAFE_INTEGER,
 	totalBytes: Number.MAX_SAFE_INTEGER
@@ -1336,7 +1336,7 @@ var MemoryFile = class {
 	}
 	async close() {}
 };
-// packages/testing/src/memory/memory-stores.ts
+// packages/libraries/testing/src/memory/memory-stores.ts
 var MemoryStores = class {
 	#contents = /* @__PURE__ */ new Map();
 	#open = /* @__PURE__ */ new Set();
@@ -1369,7 +1369,7 @@ var MemoryStore = class {
 		this.#closed();
 	}
 };
-// packages/testing/src/node/machine.ts
+// packages/libraries/testing/src/node/machine.ts
 function memoryMachine() {
 	const disk = new MemoryDisk();
 	const stores = new MemoryStores();
@@ -1382,7 +1382,7 @@ const REAL_MACHINE = {
 	openDisk: () => new NodeDisk(),
 	openStore: openLevelStore
 };
-// packages/testing/src/plan.ts
+// packages/libraries/testing/src/plan.ts
 const MEMORY = "/";
 const WHERE = "settings";
 const SETTINGS = [["offsets.topic.num.partitions", "1"]];
@@ -1430,7 +1430,7 @@ function configOf(node, of) {
 		throw invalid(error.message.replaceAll(new RegExp(`${WHERE}:\\d+`, "g"), WHERE), error);
 	}
 }
-// packages/testing/src/start-cluster.ts
+// packages/libraries/testing/src/start-cluster.ts
 const ATTEMPTS_MAX = 10;
 async function startCluster(options = {}) {
 	checkOptions(options);

@@ -5,7 +5,7 @@ import { HttpError, parseJson, stringEnd, stringifyJson, tokenAt, valueEnd } fro
 import { RE2JS, RE2JSException } from "re2js";
 import { Environment, EvaluationError, ParseError } from "@marcbachmann/cel-js";
 import { isUtf8 } from "node:buffer";
-// packages/gateway/src/decode/frame.ts
+// packages/services/gateway/src/decode/frame.ts
 function frameOf(record, part) {
 	const bytes = record[part];
 	if (bytes === null || bytes[0] !== 0 && record.headers.length === 0) return void 0;
@@ -22,7 +22,7 @@ function frameOf(record, part) {
 		payload: framed.payload
 	};
 }
-// packages/gateway/src/decode/json-path.ts
+// packages/services/gateway/src/decode/json-path.ts
 const STEP = /(?:(\.\.?)([^.[\]\s'"]+)|(\.\.)?\[(?:(\*|\d{1,9})|'([^']*)'|"([^"]*)")\])/y;
 function parseJsonPath(path) {
 	if (!path.startsWith("$")) return void 0;
@@ -42,7 +42,7 @@ function parseJsonPath(path) {
 		next
 	}), void 0);
 }
-// packages/gateway/src/decode/pattern.ts
+// packages/services/gateway/src/decode/pattern.ts
 const PATTERN_LENGTH_MAX = 1024;
 const PATTERN_INSTRUCTIONS_MAX = 2e3;
 var PatternError = class extends Error {
@@ -59,7 +59,7 @@ function compilePattern(pattern, { ignoresCase = false } = {}) {
 	}
 	throw new PatternError("the regular expression is too complex: use fewer or smaller repetitions");
 }
-// packages/gateway/src/decode/masking.ts
+// packages/services/gateway/src/decode/masking.ts
 var MaskRuleError = class extends Error {
 	name = "MaskRuleError";
 };
@@ -174,14 +174,14 @@ function parsed$1(name, source) {
 		return { missing: `schema ${name} cannot be read: ${error.message}` };
 	}
 }
-// packages/gateway/src/scan/limits.ts
+// packages/services/gateway/src/scan/limits.ts
 const SCAN_PARTITIONS_MAX = 1e3;
 const SCAN_RECORDS_MAX = 1e4;
 const SCAN_SECONDS_MAX = 3600;
 const FILTER_LENGTH_MAX = 2e3;
 const FILTER_RECORD_MS_MAX = 5e3;
 const SCAN_SILENCE_MS_MAX = 3e4;
-// packages/gateway/src/scan/record-pack.ts
+// packages/services/gateway/src/scan/record-pack.ts
 const PLACE = {
 	offset: 0,
 	timestamp: 1,
@@ -306,7 +306,7 @@ function grown(old, larger) {
 	release(new Uint8Array(old.buffer));
 	return larger;
 }
-// packages/gateway/src/decode/mask-json.ts
+// packages/services/gateway/src/decode/mask-json.ts
 const HIDDEN_TEXT = "[hidden]";
 const NESTED_JSON = /"(?:\s|\\[nrt]|\[)*\{/y;
 function maskJson(text, paths, { hasUnions = false } = {}) {
@@ -357,7 +357,7 @@ function stepsOfChild(steps, child) {
 	}
 	return [...inner];
 }
-// packages/gateway/src/decode/content.ts
+// packages/services/gateway/src/decode/content.ts
 function contentOf(bytes, mask, framing) {
 	if (mask === "whole") return { kind: "hidden" };
 	const content = framing === void 0 ? {
@@ -447,7 +447,7 @@ function plainTextOf(bytes) {
 	const text = textOf(bytes);
 	return BINARY.test(text) || text.includes("�") && !isUtf8(bytes) ? void 0 : text;
 }
-// packages/gateway/src/decode/record-content.ts
+// packages/services/gateway/src/decode/record-content.ts
 function partContent(record, part, { masks, schemas }) {
 	const bytes = record[part];
 	if (bytes === null) return null;
@@ -461,7 +461,7 @@ function partContent(record, part, { masks, schemas }) {
 function headerContent({ name, value }, { masks }) {
 	return value === null ? null : contentOf(value, masks.header(name));
 }
-// packages/gateway/src/scan/filter/seen-record.ts
+// packages/services/gateway/src/scan/filter/seen-record.ts
 var SeenRecord = class {
 	partition;
 	offset;
@@ -499,7 +499,7 @@ function searchedText(content) {
 var FilterFailure = class extends Error {
 	name = "FilterFailure";
 };
-// packages/gateway/src/scan/filter/cel-values.ts
+// packages/services/gateway/src/scan/filter/cel-values.ts
 function celValue(content) {
 	if (content?.kind === "schema") return parsed(content.json);
 	if (content?.kind === "bytes" && content.error !== void 0) return new Uint8Array(content.bytes);
@@ -543,7 +543,7 @@ function converted(value, state, depth) {
 	}
 	return Object.hasOwn(members, "constructor") ? new Map(Object.entries(members)) : members;
 }
-// packages/gateway/src/scan/filter/cel-filter.ts
+// packages/services/gateway/src/scan/filter/cel-filter.ts
 const MADE_LENGTH_MAX = 16e6;
 const PATTERNS_MAX = 16;
 const OWN_METHODS = /* @__PURE__ */ new Map([["matches", "matchesInRe2"], ["join", "joinWithinLimit"]]);
@@ -673,7 +673,7 @@ var Limits = class {
 		throw new FilterFailure(`the expression makes more than ${MADE_LENGTH_MAX} characters and elements for one record`);
 	}
 };
-// packages/gateway/src/scan/filter/text-filter.ts
+// packages/services/gateway/src/scan/filter/text-filter.ts
 function textFilter(text, where) {
 	const literal = literalOf(text, where);
 	return searching((searched) => literal.test(searched), where);
@@ -731,7 +731,7 @@ function mark(marks, pack, bytes, wanted) {
 		wanted.lastIndex = bytesStartAt(pack, index + 1);
 	}
 }
-// packages/gateway/src/scan/filter/filters.ts
+// packages/services/gateway/src/scan/filter/filters.ts
 function compileFilters(filters) {
 	const { text, pattern, cel } = filters;
 	try {
@@ -744,7 +744,7 @@ function compileFilters(filters) {
 		throw error instanceof PatternError ? new FilterFailure(error.message) : error;
 	}
 }
-// packages/gateway/src/scan/filter/thread-messages.ts
+// packages/services/gateway/src/scan/filter/thread-messages.ts
 const VERDICT = {
 	other: 0,
 	match: 1,

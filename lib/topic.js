@@ -1,6 +1,6 @@
 import { counted, itemErrors, settings } from "./cli.js";
 import { partitionOffsets } from "./cli-commands.js";
-// packages/cli/src/commands/topic.ts
+// packages/tools/cli/src/commands/topic.ts
 const NAME = {
 	header: "NAME",
 	value: (topic) => topic.name

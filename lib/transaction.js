@@ -1,5 +1,5 @@
 import { counted, timeText } from "./cli.js";
-// packages/cli/src/commands/transaction.ts
+// packages/tools/cli/src/commands/transaction.ts
 async function listTransactions(context) {
 	const items = await (await context.admin()).listTransactions(context.call);
 	return await context.show({

@@ -1,6 +1,6 @@
 import { CliError, EXIT, inUtf8, textOf, usageError } from "./cli.js";
 import { SECRET_BYTES_MAX, inputUpTo, readSecret } from "./cli-commands.js";
-// packages/cli/src/commands/user.ts
+// packages/tools/cli/src/commands/user.ts
 const USERS = {
 	kind: "UserList",
 	columns: [

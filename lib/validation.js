@@ -13,7 +13,7 @@ function copyOfFields({ bytes, fields }, { start, end }) {
 		fields: fields.slice(start, end).map((number, at) => at % 4 >= 2 ? number - first : number)
 	};
 }
-// packages/server/src/validation/turn.ts
+// packages/cluster/server/src/validation/turn.ts
 const PROGRESS = {
 	field: 0,
 	isCompiling: 1

@@ -1,7 +1,7 @@
 import { parseDurationMs, printable } from "./base.js";
 import { CLUSTER_EVENT_KINDS, MoldauError } from "./core.js";
 import { CliError, EXIT, counted, durationText, parseTime, timeText, usageError, write } from "./cli.js";
-// packages/cli/src/output/explanation.ts
+// packages/tools/cli/src/output/explanation.ts
 const TOPICS_SHOWN_MAX = 3;
 const PARTITIONS_SHOWN_MAX = 8;
 function explanationText(answer, nowMs) {
@@ -41,7 +41,7 @@ function partitionsText({ topics, partitionCount }) {
 	const names = shown.map(({ topic, partitions }) => `${topic}/${partitions.join(",")}`).join(" ");
 	return names === "" ? "" : `${names}${others > 0 ? ` and ${counted(others, "other partition")}` : ""}: `;
 }
-// packages/cli/src/commands/why.ts
+// packages/tools/cli/src/commands/why.ts
 const EVENTS_PER_PAGE_MAX = 1e3;
 const GROUP_TOPICS_MAX = 20;
 const SUBJECTS_HINT = "write topic NAME, topic NAME:PARTITION, group NAME, broker ID or controller ID";

@@ -8,7 +8,7 @@ import { _usingCtx } from "./usingCtx.js";
 import { existsSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { once } from "node:events";
-// packages/cli/src/commands/connect/worker.ts
+// packages/tools/cli/src/commands/connect/worker.ts
 async function runWorker(context, flags) {
 	try {
 		var _usingCtx$1 = _usingCtx();

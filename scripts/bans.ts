@@ -26,7 +26,7 @@ export const BANS: readonly Ban[] = [
     pattern: /biome-ignor[e] lint\/style\/noRestricted/,
     message: 'this rule has no exceptions: use a port',
     files:
-      /^packages\/(?!sim\/src\/command\/|sim-host\/src\/ports\/(scheduler|sim-compression|sim-crypto)\.ts$)[^/]+\/src\//,
+      /^packages\/[^/]+\/(?!sim\/src\/command\/|sim-host\/src\/ports\/(scheduler|sim-compression|sim-crypto)\.ts$)[^/]+\/src\//,
   },
   { pattern: /oxlint-disabl[e]|eslint-disabl[e]/, message: 'await the promise, or add a handler', files: CODE },
   {
@@ -47,12 +47,12 @@ export const BANS: readonly Ban[] = [
   {
     pattern: /^\s*(export )?declar[e] /,
     message: 'declares a global of the platform: use a port, and the web types of base',
-    files: /^packages\/(?!base\/src\/bytes\/(base64|saved-text|utf8)\.ts$)[^/]+\/src\/(?!gen\/).*\.ts$/,
+    files: /^packages\/[^/]+\/(?!base\/src\/bytes\/(base64|saved-text|utf8)\.ts$)[^/]+\/src\/(?!gen\/).*\.ts$/,
   },
   {
     pattern: /\.(localeCompar[e]|toLocal[e]\w*)\b/,
     message: 'depends on the locale of the machine: compare with < and >, and format without a locale',
-    files: /^packages\/(?!(host|rpc|server|dev|chaos|cli|bench)\/)[^/]+\/src\//,
+    files: /^packages\/[^/]+\/(?!(host|server|local-cluster|chaos|cli|bench)\/)[^/]+\/src\//,
   },
   {
     pattern: /(?<![\w.])\/tm[p]\//,
@@ -64,7 +64,7 @@ export const BANS: readonly Ban[] = [
 /** Limits on the number of lines, which the linter cannot check. */
 export const LINES_MAX: readonly { readonly files: RegExp; readonly max: number; readonly why: string }[] = [
   {
-    files: /^packages\/[^/]+\/README\.md$/,
+    files: /^packages\/[^/]+\/[^/]+\/README\.md$/,
     max: 40,
     why: 'write purpose, invariants and entry file; the rest belongs in docs/',
   },

@@ -42,11 +42,11 @@ const windows = process.platform === 'win32';
 
 /** File and first arguments that each command starts. `program` starts a file of the user. */
 const COMMANDS = {
-  moldau: ['packages/cli/src/main.ts'],
-  sim: ['packages/sim/src/main.ts'],
-  failover: ['packages/chaos/src/failover/main.ts'],
+  moldau: ['packages/tools/cli/src/main.ts'],
+  sim: ['packages/verification/sim/src/main.ts'],
+  failover: ['packages/verification/chaos/src/failover/main.ts'],
   interop: ['scripts/interop.ts'],
-  bench: ['packages/bench/src/main.ts'],
+  bench: ['packages/verification/bench/src/main.ts'],
   test: ['scripts/test.ts'],
   check: ['scripts/check.ts'],
   tidy: ['scripts/tidy.ts'],
@@ -287,11 +287,14 @@ function whyInstallFailed(error, code, signal, tail) {
 }
 
 function removeModules() {
-  const packages = path.join(root, 'packages');
-  const folders = fs.existsSync(packages) ? fs.readdirSync(packages).map((name) => path.join(packages, name)) : [];
-  for (const folder of [root, ...folders]) {
+  for (const folder of [root, ...subfolders(path.join(root, 'packages')).flatMap(subfolders)]) {
     fs.rmSync(path.join(folder, 'node_modules'), { recursive: true, force: true, maxRetries: 3 });
   }
+}
+
+function subfolders(folder) {
+  const entries = fs.existsSync(folder) ? fs.readdirSync(folder, { withFileTypes: true }) : [];
+  return entries.filter((entry) => entry.isDirectory()).map((entry) => path.join(folder, entry.name));
 }
 
 /** Runs the command in this terminal. Resolves with its exit code. */

@@ -7,7 +7,7 @@ import path from 'node:path';
 import { rolldown } from 'rolldown';
 import { root } from './check.ts';
 
-const PACKAGE = path.join(root, 'packages/console-ui');
+const PACKAGE = path.join(root, 'packages/services/console-ui');
 
 /** Returns the scripts, and the files of `public/`, by their paths in `lib/`. */
 export async function buildConsole(): Promise<ReadonlyMap<string, string | Uint8Array>> {

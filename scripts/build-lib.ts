@@ -28,10 +28,10 @@ const MANIFEST: string = path.join(root, 'package.json');
 
 /** Data files that the code reads at run time: path in the sources, path in `lib/`. */
 const DATA: Readonly<Record<string, string>> = {
-  'packages/chaos/src/scenarios/built-in': 'built-in',
-  'packages/chaos/src/workloads/kafka/KafkaProcessor.java': 'KafkaProcessor.java',
-  'packages/chaos/src/workloads/kafka/KafkaSender.java': 'KafkaSender.java',
-  'packages/example/src/prices.csv': 'prices.csv',
+  'packages/verification/chaos/src/scenarios/built-in': 'built-in',
+  'packages/verification/chaos/src/workloads/kafka/KafkaProcessor.java': 'KafkaProcessor.java',
+  'packages/verification/chaos/src/workloads/kafka/KafkaSender.java': 'KafkaSender.java',
+  'packages/tools/example/src/prices.csv': 'prices.csv',
 };
 
 /**
@@ -47,14 +47,17 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   // Without code that only a node uses: LevelDB would load with every command.
   {
     name: 'core',
-    modules: /^(client|proto|protocol|records|rpc|host\/src\/(?!jwks-|level-store|node-disk|real-ports))/,
+    modules: /^(client|proto|kafka-protocol|records|host\/src\/(?!jwks-|level-store|node-disk|real-ports))/,
   },
   { name: 'replicas', modules: /^(log|metadata|raft)\// },
   { name: 'controller', modules: /^controller\// },
   { name: 'broker', modules: /^broker\// },
-  { name: 'supervisor', modules: /^(dev\/src\/(supervisor|cluster-facts)|server\/src\/(index|entry-file|node-file))/ },
+  {
+    name: 'supervisor',
+    modules: /^(local-cluster\/src\/(supervisor|cluster-facts)|server\/src\/(index|entry-file|node-file))/,
+  },
   { name: 'node', modules: /^(host|server)\// },
-  { name: 'operations', modules: /^operations\// },
+  { name: 'admin-plans', modules: /^admin-plans\// },
   { name: 'http', modules: /^http\// },
   // Every command loads this file, even `--help`. Subcommands and profiles need the code of the files above.
   { name: 'cli', modules: /^cli\/(?!src\/(connection\/|input\/small-file|commands\/(?!version)))/ },
@@ -81,24 +84,24 @@ interface Maps {
   readonly withMaps: boolean;
 }
 
-const CLIENT = { client: 'packages/client/src/index.ts' };
-const TESTING = { testing: 'packages/testing/src/index.ts' };
-const STREAMS = { streams: 'packages/streams/src/index.ts' };
-const CONNECT = { connect: 'packages/connect/src/index.ts' };
-const CONNECTORS = { connectors: 'packages/connectors/src/index.ts' };
-const TASK_THREAD = { 'task-thread/main': 'packages/connect/src/task-thread/main.ts' };
-const VALIDATION_THREAD = { 'validation-thread/main': 'packages/server/src/validation-thread/main.ts' };
+const CLIENT = { client: 'packages/libraries/client/src/index.ts' };
+const TESTING = { testing: 'packages/libraries/testing/src/index.ts' };
+const STREAMS = { streams: 'packages/libraries/streams/src/index.ts' };
+const CONNECT = { connect: 'packages/services/connect/src/index.ts' };
+const CONNECTORS = { connectors: 'packages/services/connectors/src/index.ts' };
+const TASK_THREAD = { 'task-thread/main': 'packages/services/connect/src/task-thread/main.ts' };
+const VALIDATION_THREAD = { 'validation-thread/main': 'packages/cluster/server/src/validation-thread/main.ts' };
 const COMMAND = {
-  moldau: 'packages/cli/src/main.ts',
-  main: 'packages/server/src/main.ts',
-  'store-thread/main': 'packages/server/src/store-thread/main.ts',
+  moldau: 'packages/tools/cli/src/main.ts',
+  main: 'packages/cluster/server/src/main.ts',
+  'store-thread/main': 'packages/cluster/server/src/store-thread/main.ts',
   ...VALIDATION_THREAD,
-  'checker-thread/main': 'packages/registry/src/checker-thread/main.ts',
-  'filter-thread/main': 'packages/gateway/src/filter-thread/main.ts',
-  'clock-offset/main': 'packages/chaos/src/clock-offset/main.ts',
-  'processor/main': 'packages/chaos/src/processor/main.ts',
-  'shipped/main': 'packages/connectors/src/shipped/main.ts',
-  'example-plugin': 'packages/example/src/example-plugin.ts',
+  'checker-thread/main': 'packages/services/registry/src/checker-thread/main.ts',
+  'filter-thread/main': 'packages/services/gateway/src/filter-thread/main.ts',
+  'clock-offset/main': 'packages/verification/chaos/src/clock-offset/main.ts',
+  'processor/main': 'packages/verification/chaos/src/processor/main.ts',
+  'shipped/main': 'packages/services/connectors/src/shipped/main.ts',
+  'example-plugin': 'packages/tools/example/src/example-plugin.ts',
 };
 
 const CLIENT_FILE = './client.js';
@@ -161,7 +164,7 @@ async function buildPrograms(input: Readonly<Record<string, string>>, { withMaps
 
 /** Returns a path such as `broker/src/index.ts`; empty if the module is not a source of a package. */
 function moduleOf(id: string): string {
-  return /[\\/]packages[\\/](.+)$/.exec(id)?.[1]?.replaceAll('\\', '/') ?? '';
+  return /[\\/]packages[\\/][^\\/]+[\\/](.+)$/.exec(id)?.[1]?.replaceAll('\\', '/') ?? '';
 }
 
 export async function buildLib(maps: Maps): Promise<Built> {

@@ -1,4 +1,4 @@
-// Writes packages/proto/src/gen from proto/: for each message an interface and its codec, based on protobufjs's wire
+// Writes packages/foundation/proto/src/gen from proto/: for each message an interface and its codec, based on protobufjs's wire
 // reader and writer, and for each service its methods. The result has plain interfaces, unions for oneofs and enums,
 // and checked 64-bit numbers, which protobufjs's own static code does not provide (docs/decisions).
 // Also writes the shape of each request, from which the simulator generates requests.
@@ -8,8 +8,8 @@ import protobuf from 'protobufjs';
 
 const ROOT = join(import.meta.dirname, '..');
 const PROTO = join(ROOT, 'proto');
-const OUT = join(ROOT, 'packages/proto/src/gen');
-const SHAPES = join(ROOT, 'packages/sim/src/requests/gen/grpc-shapes.ts');
+const OUT = join(ROOT, 'packages/foundation/proto/src/gen');
+const SHAPES = join(ROOT, 'packages/verification/sim/src/requests/gen/grpc-shapes.ts');
 
 type Scalar = {
   readonly type: string;

@@ -22,15 +22,15 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   history: { workspace: [], npm: [], pure: true },
   proto: { workspace: ['base'], npm: ['protobufjs'] },
   records: { workspace: ['base'], npm: [], pure: true },
-  protocol: { workspace: ['base'], npm: [], pure: true, inferred: true },
+  'kafka-protocol': { workspace: ['base'], npm: [], pure: true, inferred: true },
   raft: { workspace: ['base'], npm: [], pure: true },
   metadata: { workspace: ['base', 'proto'], npm: [], pure: true },
   log: { workspace: ['base', 'records'], npm: [], pure: true },
   controller: { workspace: ['base', 'log', 'metadata', 'proto', 'raft'], npm: [] },
-  broker: { workspace: ['base', 'log', 'metadata', 'proto', 'protocol', 'records'], npm: ['re2js'] },
-  client: { workspace: ['base', 'host', 'proto', 'protocol', 'records', 'registry-client', 'rpc'], npm: [] },
+  broker: { workspace: ['base', 'log', 'metadata', 'proto', 'kafka-protocol', 'records'], npm: ['re2js'] },
+  client: { workspace: ['base', 'host', 'proto', 'kafka-protocol', 'records', 'registry-client'], npm: [] },
   mirror: { workspace: ['base', 'client', 'metadata', 'proto', 'records'], npm: [] },
-  operations: { workspace: ['base', 'client', 'metadata'], npm: [] },
+  'admin-plans': { workspace: ['base', 'client', 'metadata'], npm: [] },
   streams: { workspace: ['base', 'client', 'host'], npm: ['level'] },
   connect: { workspace: ['base', 'client', 'host', 'http', 'registry-client', 'schemas'], npm: ['hono', 're2js'] },
   connectors: {
@@ -42,7 +42,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   schemas: { workspace: ['base', 'registry-client'], npm: ['re2js'] },
   registry: { workspace: ['base', 'client', 'host', 'http', 'registry-client', 'schemas'], npm: ['hono'] },
   gateway: {
-    workspace: ['base', 'client', 'host', 'http', 'operations', 'registry-client', 'schemas'],
+    workspace: ['base', 'client', 'host', 'http', 'admin-plans', 'registry-client', 'schemas'],
     npm: ['@hono/zod-openapi', '@marcbachmann/cel-js', 'hono', 're2js', 'zod'],
     inferred: true,
   },
@@ -51,31 +51,19 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     npm: ['hono'],
   },
   'console-ui': { workspace: ['console', 'gateway'], npm: ['preact'], inferred: true, browser: true },
-  host: { workspace: ['base'], npm: ['@node-rs/crc32', 'jose', 'level', 'node-forge', 'pino'] },
-  rpc: { workspace: ['base', 'host'], npm: ['@grpc/grpc-js'] },
+  host: { workspace: ['base'], npm: ['@grpc/grpc-js', '@node-rs/crc32', 'jose', 'level', 'node-forge', 'pino'] },
   server: {
-    workspace: [
-      'base',
-      'broker',
-      'controller',
-      'host',
-      'log',
-      'metadata',
-      'proto',
-      'registry-client',
-      'rpc',
-      'schemas',
-    ],
+    workspace: ['base', 'broker', 'controller', 'host', 'log', 'metadata', 'proto', 'registry-client', 'schemas'],
     npm: [],
   },
-  dev: {
-    workspace: ['base', 'client', 'host', 'proto', 'rpc', 'server'],
+  'local-cluster': {
+    workspace: ['base', 'client', 'host', 'proto', 'server'],
     npm: ['@peculiar/x509', 'reflect-metadata'],
   },
-  example: { workspace: ['base', 'client', 'connect', 'connectors', 'dev', 'streams'], npm: ['picocolors'] },
-  chaos: { workspace: ['base', 'client', 'dev', 'history', 'host'], npm: [] },
+  example: { workspace: ['base', 'client', 'connect', 'connectors', 'local-cluster', 'streams'], npm: ['picocolors'] },
+  chaos: { workspace: ['base', 'client', 'local-cluster', 'history', 'host'], npm: [] },
   bench: {
-    workspace: ['base', 'client', 'dev', 'host', 'proto', 'protocol', 'records', 'rpc', 'streams', 'testing'],
+    workspace: ['base', 'client', 'local-cluster', 'host', 'proto', 'kafka-protocol', 'records', 'streams', 'testing'],
     npm: ['playwright-core'],
   },
   cli: {
@@ -86,7 +74,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'connect',
       'connectors',
       'console',
-      'dev',
+      'local-cluster',
       'example',
       'gateway',
       'host',
@@ -94,12 +82,11 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'log',
       'metadata',
       'mirror',
-      'operations',
+      'admin-plans',
       'proto',
       'records',
       'registry',
       'registry-client',
-      'rpc',
       'schemas',
       'server',
       'streams',
@@ -107,7 +94,17 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     npm: ['commander', 'nanotar', 'picocolors'],
   },
   testing: {
-    workspace: ['base', 'broker', 'client', 'controller', 'dev', 'host', 'protocol', 'rpc', 'server', 'sim-host'],
+    workspace: [
+      'base',
+      'broker',
+      'client',
+      'controller',
+      'local-cluster',
+      'host',
+      'kafka-protocol',
+      'server',
+      'sim-host',
+    ],
     npm: [],
   },
   sim: {
@@ -121,14 +118,14 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'metadata',
       'mirror',
       'proto',
-      'protocol',
+      'kafka-protocol',
       'raft',
       'records',
       'sim-host',
     ],
     npm: [],
   },
-  // The conformance suites of the ports are tests that host and rpc run too.
+  // The conformance suites of the ports are tests that host runs too.
   'sim-host': { workspace: ['base'], npm: ['vitest'] },
 };
 
@@ -140,7 +137,7 @@ export const TEST_LAYER: Layer = {
 
 /** Imports that are allowed in only one file of a package: the rest of the client does not depend on Node. */
 export const ONLY_IN: Readonly<Record<string, { readonly imports: readonly string[]; readonly file: string }>> = {
-  client: { imports: ['@moldau/host', '@moldau/registry-client', '@moldau/rpc'], file: 'src/node.ts' },
+  client: { imports: ['@moldau/host', '@moldau/registry-client', '@moldau/host/grpc'], file: 'src/node.ts' },
 };
 
 /** Folders of the broker that both of its APIs use. */
@@ -219,6 +216,8 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
 export const EXPORTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   // The second one is for the mirror, which reads and writes whole batches. It is not published.
   client: { '.': './src/index.ts', './parts': './src/parts.ts' },
+  // The second one loads gRPC.
+  host: { '.': './src/index.ts', './grpc': './src/grpc/index.ts' },
   // The second one does not need Node, for the client.
   'registry-client': { '.': './src/index.ts', './framing': './src/framing.ts' },
   schemas: { '.': './src/index.ts', './resolve-source': './src/resolve-source.ts' },

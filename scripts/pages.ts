@@ -49,7 +49,7 @@ function checkLinks(file: string, prose: string, checkout: Checkout): string[] {
  * the package.
  */
 function checkPaths(file: string, prose: string, checkout: Checkout): string[] {
-  const [own = ''] = /^packages\/[^/]+\//.exec(file) ?? [];
+  const [own = ''] = /^packages\/[^/]+\/[^/]+\//.exec(file) ?? [];
   return (
     [...prose.matchAll(/`((?:[\w.*-]+\/)+(?:[\w.*-]+\.(?:ts|mjs|md|proto|txt))?)`/g)]
       .map(([, named = '']) => named)

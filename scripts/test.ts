@@ -1,6 +1,6 @@
 /**
  * `npm test` runs the checks, then the tests, and on a build machine (CI=true) seeds of the simulation, of which some
- * are fixed and some are new. Arguments go to Vitest (`npm test -- --project unit packages/raft`). The last line is `N
+ * are fixed and some are new. Arguments go to Vitest (`npm test -- --project unit packages/cluster/raft`). The last line is `N
  * passed, N failed`: the tests by Vitest's results, plus one for each check and each seed. The lines before it
  * repeat the failures.
  */
@@ -45,7 +45,7 @@ function countChecks(results: readonly CheckResult[]): Tally {
 
 function runSeeds(): Promise<Tally> {
   return new Promise((resolve, reject) => {
-    const sim = path.join(root, 'packages/sim/src/main.ts');
+    const sim = path.join(root, 'packages/verification/sim/src/main.ts');
     const child = spawn(process.execPath, [sim, '--ci'], { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] });
     running = child;
     let output = '';

@@ -7,6 +7,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { BANS, LINES_MAX } from './bans.ts';
 import { EXPORTS, FOLDERS, LAYERS, ONLY_IN, TEST_LAYER } from './layers.ts';
+import { packageFolders } from './packages.ts';
 import { Checkout, checkPage } from './pages.ts';
 
 export interface Finding {
@@ -35,13 +36,14 @@ const COMPILER_OPTIONS = { rootDir: 'src', outDir: 'dist', tsBuildInfoFile: 'dis
 export function tidy(root: string): Finding[] {
   const all = listFiles(root, '');
   const files = all.filter((file) => !GENERATED.test(file) && !PICTURE.test(file));
-  const packages = files.flatMap((file) => /^packages\/([^/]+)\/package\.json$/.exec(file)?.[1] ?? []);
+  const packages = packageFolders(root);
+  const folders = [...packages.values()];
   const checkout = new Checkout(all);
   return [
     ...files.flatMap((file) => checkText(file, readFileSync(path.join(root, file), 'utf8'), checkout)),
-    ...packages.flatMap((name) => checkPackage(root, name, files)),
-    ...checkRootReferences(root, packages),
-    ...checkDecisions(root, packages, files),
+    ...folders.flatMap((folder) => checkPackage(root, folder, packages, files)),
+    ...checkRootReferences(root, folders),
+    ...checkDecisions(root, folders, files),
   ];
 }
 
@@ -70,7 +72,7 @@ function checkText(file: string, text: string, checkout: Checkout): Finding[] {
 }
 
 function checkImports(file: string, text: string): Finding[] {
-  const [, name, inside] = /^packages\/([^/]+)\/(.+\.tsx?)$/.exec(file) ?? [];
+  const [, name, inside] = /^packages\/[^/]+\/([^/]+)\/(.+\.tsx?)$/.exec(file) ?? [];
   if (name === undefined || inside === undefined) return [];
   const findings: Finding[] = [];
   const only = ONLY_IN[name];
@@ -111,8 +113,13 @@ function checkSourceImports(root: string, file: string, dependencies: readonly s
     .map((name) => ({ file, message: `imports ${name}, which is not among the dependencies of its package` }));
 }
 
-function checkPackage(root: string, name: string, files: readonly string[]): Finding[] {
-  const folder = `packages/${name}`;
+function checkPackage(
+  root: string,
+  folder: string,
+  packages: ReadonlyMap<string, string>,
+  files: readonly string[],
+): Finding[] {
+  const name = path.posix.basename(folder);
   const file = `${folder}/package.json`;
   const manifest = readJson<PackageJson>(root, file);
   const dependencies = Object.entries(manifest.dependencies ?? {});
@@ -129,9 +136,11 @@ function checkPackage(root: string, name: string, files: readonly string[]): Fin
     });
   }
   const workspace = dependencies.flatMap(([dependency]) => (dependency.startsWith(SCOPE) ? [dependency] : []));
-  const wanted = workspace.map((dependency) => `../${dependency.slice(SCOPE.length)}`);
+  const wanted = workspace.map((dependency) =>
+    path.posix.relative(folder, packages.get(dependency.slice(SCOPE.length)) ?? dependency),
+  );
   findings.push(...checkReferences(root, `${folder}/tsconfig.json`, wanted, 'the dependencies in package.json'));
-  findings.push(...checkCompiler(root, name));
+  findings.push(...checkCompiler(root, folder));
   const names = dependencies.map(([dependency]) => dependency);
   const sources = files.filter((other) => other.startsWith(`${folder}/src/`) && /\.tsx?$/.test(other));
   findings.push(...sources.flatMap((source) => checkSourceImports(root, source, names)));
@@ -158,12 +167,12 @@ function checkLayer(file: string, name: string, manifest: PackageJson): Finding[
 }
 
 /** A package is pure by its compiler options, which come from the file that its tsconfig.json extends. */
-function checkCompiler(root: string, name: string): Finding[] {
-  const file = `packages/${name}/tsconfig.json`;
+function checkCompiler(root: string, folder: string): Finding[] {
+  const file = `${folder}/tsconfig.json`;
   const { references: _, ...given } = readJson<{ references?: unknown }>(root, file);
-  const layer = LAYERS[name];
+  const layer = LAYERS[path.posix.basename(folder)];
   const wanted = {
-    extends: `../../tsconfig.${layer?.pure ? 'pure' : layer?.browser ? 'browser' : 'node'}.json`,
+    extends: `../../../tsconfig.${layer?.pure ? 'pure' : layer?.browser ? 'browser' : 'node'}.json`,
     compilerOptions: { ...COMPILER_OPTIONS, ...(layer?.inferred && { isolatedDeclarations: false }) },
     include: ['src'],
   };
@@ -171,19 +180,19 @@ function checkCompiler(root: string, name: string): Finding[] {
   return [{ file, message: `without references it must be ${JSON.stringify(wanted)} (scripts/layers.ts)` }];
 }
 
-function checkRootReferences(root: string, packages: readonly string[]): Finding[] {
-  const wanted = [...packages.map((name) => `packages/${name}`), './tsconfig.tests.json'];
+function checkRootReferences(root: string, folders: readonly string[]): Finding[] {
+  const wanted = [...folders, './tsconfig.tests.json'];
   return checkReferences(root, 'tsconfig.json', wanted, 'the packages and the tests');
 }
 
 /** Checks that docs/decisions has the reason for each package from npm. */
-function checkDecisions(root: string, packages: readonly string[], files: readonly string[]): Finding[] {
+function checkDecisions(root: string, folders: readonly string[], files: readonly string[]): Finding[] {
   const decisions = files
     .filter((file) => file.startsWith('docs/decisions/'))
     .map((file) => readFileSync(path.join(root, file), 'utf8'))
     .join();
-  return packages.flatMap((name) => {
-    const file = `packages/${name}/package.json`;
+  return folders.flatMap((folder) => {
+    const file = `${folder}/package.json`;
     const { dependencies = {}, devDependencies = {} } = readJson<PackageJson>(root, file);
     return Object.keys({ ...dependencies, ...devDependencies })
       .filter((dependency) => !dependency.startsWith(SCOPE) && !decisions.toLowerCase().includes(dependency))

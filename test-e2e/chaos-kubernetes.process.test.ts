@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { checkChaos, kubernetesNodes } from '@moldau/chaos';
-import type { NodeProcess } from '@moldau/dev';
+import type { NodeProcess } from '@moldau/local-cluster';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Said } from './support/command.ts';
 import { TestCluster } from './support/test-cluster.ts';

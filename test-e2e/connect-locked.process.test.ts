@@ -1,6 +1,6 @@
 import { type AclOperation, type AclResourceType, createClient } from '@moldau/client';
 import { expect, onTestFinished, test } from 'vitest';
-import { TestWorker } from '../packages/connect/test/worker/rig.ts';
+import { TestWorker } from '../packages/services/connect/test/worker/rig.ts';
 import { startIdentityProvider } from './support/identity-provider.ts';
 import { startLockedCluster } from './support/locked-cluster.ts';
 

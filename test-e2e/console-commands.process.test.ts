@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { CLUSTER, PATIENT, Viewer } from '../packages/console/test/viewer.ts';
+import { CLUSTER, PATIENT, Viewer } from '../packages/services/console/test/viewer.ts';
 import { CommandProcess, moldau } from './support/command.ts';
 
 const SERVERS = /^console (\S+) registry (\S+) gateway (\S+)\n/m;

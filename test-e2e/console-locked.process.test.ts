@@ -4,7 +4,7 @@ import { type ConsoleOptions, startConsole } from '@moldau/console';
 import { pinoLogger } from '@moldau/host';
 import { type Registry, startRegistry } from '@moldau/registry';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { CLUSTER, PATIENT, Viewer } from '../packages/console/test/viewer.ts';
+import { CLUSTER, PATIENT, Viewer } from '../packages/services/console/test/viewer.ts';
 import { type IdentityProvider, startIdentityProvider } from './support/identity-provider.ts';
 import { type LockedCluster, startLockedCluster } from './support/locked-cluster.ts';
 

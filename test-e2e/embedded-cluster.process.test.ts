@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { describeGroups, findCoordinator, joinGroup } from '@moldau/protocol';
+import { describeGroups, findCoordinator, joinGroup } from '@moldau/kafka-protocol';
 import { startCluster } from '@moldau/testing';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { installClients } from './interop/install.ts';

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
 import { nativeChecksum } from '@moldau/host';
-import { apiVersions, fetch as fetchRecords, metadata, produce } from '@moldau/protocol';
+import { apiVersions, fetch as fetchRecords, metadata, produce } from '@moldau/kafka-protocol';
 import { BatchBuilder } from '@moldau/records';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { CommandProcess } from './support/command.ts';

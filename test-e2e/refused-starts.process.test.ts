@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import path from 'node:path';
-import { findFreePorts } from '@moldau/dev';
+import { findFreePorts } from '@moldau/local-cluster';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { CommandProcess } from './support/command.ts';
 import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
-import { findFreePorts, HOST, initAuthority } from '@moldau/dev';
+import { findFreePorts, HOST, initAuthority } from '@moldau/local-cluster';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { onPath } from './chart/tools.ts';
 import { CommandProcess } from './support/command.ts';

@@ -95,7 +95,7 @@ describe('with -o json', () => {
   );
 });
 
-test.each(['packages/chaos/src/failover/main.ts', 'packages/bench/src/main.ts'])(
+test.each(['packages/verification/chaos/src/failover/main.ts', 'packages/verification/bench/src/main.ts'])(
   'wrong usage: %s --bogus prints the usage without a stack',
   async (file) => {
     const command = new CommandProcess(['--bogus'], { file });

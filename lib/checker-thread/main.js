@@ -2,7 +2,7 @@ import { present, unreachable } from "../base.js";
 import { SchemaError, incompatibilities, parseSchema } from "../schemas.js";
 import { isDeepStrictEqual } from "node:util";
 import { parentPort } from "node:worker_threads";
-// packages/registry/src/checker-thread/main.ts
+// packages/services/registry/src/checker-thread/main.ts
 const KEPT_MAX = 3;
 const port = present(parentPort, "the port of the thread");
 let kept = [];

@@ -1,4 +1,4 @@
-// packages/chaos/src/clock-offset/main.ts
+// packages/verification/chaos/src/clock-offset/main.ts
 const real = Date.now;
 let offsetMs = 0;
 Date.now = () => real() + offsetMs;

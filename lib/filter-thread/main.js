@@ -1,7 +1,7 @@
 import { deferred, present, unreachable } from "../base.js";
 import { FilterFailure, MISS_KEPT_MS, Masking, SeenRecord, VERDICT, buffersOf, candidatesOf, compileFilters, frameOf, offsetAt, parsed, partsAt, timestampAt } from "../thread-messages.js";
 import { parentPort, workerData } from "node:worker_threads";
-// packages/gateway/src/scan/filter/pack-filter.ts
+// packages/services/gateway/src/scan/filter/pack-filter.ts
 const MESSAGE_LENGTH_MAX = 300;
 var PackFilter = class {
 	#filters;
@@ -75,7 +75,7 @@ var PackFilter = class {
 		for (const [name, schema] of this.#schemas) if ("missing" in schema) this.#schemas.delete(name);
 	}
 };
-// packages/gateway/src/filter-thread/main.ts
+// packages/services/gateway/src/filter-thread/main.ts
 const port = present(parentPort, "the port of a thread");
 const place = workerData;
 let filter;

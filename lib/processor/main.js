@@ -3,7 +3,7 @@ import { securityOfParent } from "../shared-security.js";
 import { _usingCtx } from "../usingCtx.js";
 import { setTimeout } from "node:timers/promises";
 import process from "node:process";
-// packages/chaos/src/processor/main.ts
+// packages/verification/chaos/src/processor/main.ts
 async function work(client) {
 	try {
 		var _usingCtx$1 = _usingCtx();

@@ -1,6 +1,6 @@
 import { KeyStoreError, readKeyStore, readTrustStore } from "../core.js";
 import { parentPort, workerData } from "node:worker_threads";
-// packages/server/src/store-thread/main.ts
+// packages/cluster/server/src/store-thread/main.ts
 const { kind, bytes, source } = workerData;
 try {
 	const content = await (kind === "keys" ? readKeyStore(bytes, source) : readTrustStore(bytes, source.storePassword));

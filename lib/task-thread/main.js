@@ -4,7 +4,7 @@ import { COMMON_FIELDS, CONVERTER_TYPES, RetriableError, SINK_FIELDS, SOURCE_FIE
 import { inspect } from "node:util";
 import { setImmediate, setTimeout as setTimeout$1 } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
-// packages/connect/src/tasks/attempt.ts
+// packages/services/connect/src/tasks/attempt.ts
 function aborted(signal) {
 	return new Promise((resolve) => {
 		if (signal.aborted) resolve();
@@ -14,7 +14,7 @@ function aborted(signal) {
 async function awaitEnd({ spec }, ending, cause) {
 	if (await Promise.race([ending, setTimeout$1(spec.stopMsMax, "late")]) === "late") throw new Error(`the connector did not end within ${spec.stopMsMax} ms after its signal aborted`, { cause });
 }
-// packages/connect/src/tasks/error-policy.ts
+// packages/services/connect/src/tasks/error-policy.ts
 const MESSAGE_LENGTH_MAX = 2e3;
 var ErrorPolicy = class {
 	deadLetterTopic;
@@ -117,7 +117,7 @@ var ErrorPolicy = class {
 function readable(content) {
 	return content instanceof Uint8Array ? Buffer.from(content).toString() : content;
 }
-// packages/connect/src/tasks/pipeline.ts
+// packages/services/connect/src/tasks/pipeline.ts
 var Pipeline = class {
 	step;
 	#key;
@@ -227,7 +227,7 @@ var Pipeline = class {
 		return finish(done);
 	}
 };
-// packages/connect/src/tasks/batch-queue.ts
+// packages/services/connect/src/tasks/batch-queue.ts
 var BatchQueue = class {
 	#bytesMax;
 	#items = [];
@@ -278,7 +278,7 @@ var BatchQueue = class {
 		this.#wakeWriter();
 	}
 };
-// packages/connect/src/tasks/sink-run.ts
+// packages/services/connect/src/tasks/sink-run.ts
 const QUEUE_BYTES_MAX$1 = 2097152;
 const OVERHEAD_BYTES$1 = 1e3;
 const HEARTBEAT_MS = 500;
@@ -521,7 +521,7 @@ var SinkRun = class {
 		while (this.#deadLetters.length > 0) await Promise.all(this.#deadLetters.splice(0));
 	}
 };
-// packages/connect/src/tasks/source-run.ts
+// packages/services/connect/src/tasks/source-run.ts
 const QUEUE_BYTES_MAX = 4194304;
 const OVERHEAD_BYTES = 400;
 const COMMIT_GAP_MS = 20;
@@ -706,7 +706,7 @@ var SourceRun = class {
 		this.#knownTopics.set(topic, partitionCount);
 	}
 };
-// packages/connect/src/tasks/run-task.ts
+// packages/services/connect/src/tasks/run-task.ts
 const RECOVERY_MS = 5e3;
 async function runTask(spec, link) {
 	const plugins = await loadPlugins(spec.modules);
@@ -779,7 +779,7 @@ function clientOf({ client, sasl }, link) {
 		logger: link.logger
 	});
 }
-// packages/connect/src/tasks/worker-link.ts
+// packages/services/connect/src/tasks/worker-link.ts
 const LOG_LINES_PER_BEAT_MAX = 500;
 const LOG_TEXT_LENGTH_MAX = 8e3;
 var WorkerLink = class {
@@ -892,7 +892,7 @@ var WorkerLink = class {
 		this.#port.postMessage(message);
 	}
 };
-// packages/connect/src/task-thread/main.ts
+// packages/services/connect/src/task-thread/main.ts
 const data = workerData;
 const link = new WorkerLink(present(parentPort, "the port to the worker"), data);
 await runTask(data.spec, link).then(() => link.end(void 0), (error) => link.end(link.traceOf(error)));

@@ -3,7 +3,7 @@ import { readMessageIndexes, unframe } from "../registry-client.js";
 import { SchemaError, parseSchema, sourceCharacters } from "../schemas.js";
 import { PROGRESS, fieldAt } from "../validation.js";
 import { parentPort, workerData } from "node:worker_threads";
-// packages/server/src/validation-thread/turn-runner.ts
+// packages/cluster/server/src/validation-thread/turn-runner.ts
 const TURN_MS = 50;
 const SLOW_MS = 500;
 const COMPILED = {
@@ -106,7 +106,7 @@ function contentOf({ type }, payload) {
 		throw error;
 	}
 }
-// packages/server/src/validation-thread/main.ts
+// packages/cluster/server/src/validation-thread/main.ts
 const runner = new TurnRunner(workerData);
 parentPort?.on("message", (turn) => parentPort?.postMessage(runner.run(turn)));
 export {};

@@ -64,7 +64,7 @@ function checkout(...installers: readonly Installer[]): MadeUpTree {
     'scripts/bootstrap.mjs': scripts('bootstrap.mjs'),
     'scripts/moldau.mjs': scripts('moldau.mjs'),
     'scripts/start.mjs': scripts('start.mjs'),
-    'packages/cli/src/main.ts': MAIN,
+    'packages/tools/cli/src/main.ts': MAIN,
   });
   for (const installer of installers) {
     tree.write(`bin/${installer}`, PACKAGE_MANAGER);

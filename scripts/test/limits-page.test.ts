@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { packageFolder } from '../packages.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 const UNITS: Readonly<Record<string, number>> = { KiB: 1024, MiB: 1024 ** 2, GiB: 1024 ** 3, s: 1000, min: 60_000 };
@@ -13,7 +14,8 @@ function stated(cell: string): number {
 
 /** Returns the value of a constant or a default: a number, or a product of numbers and units such as MIB. */
 function defined(file: string, name: string): number {
-  const source = readFileSync(path.join(ROOT, 'packages', file), 'utf8');
+  const [owner = '', ...inside] = file.split('/');
+  const source = readFileSync(path.join(ROOT, packageFolder(owner), ...inside), 'utf8');
   const [, value = ''] = new RegExp(`\\b${name}(?:: number)?(?: =|:) ([\\dM][\\w *]*)`).exec(source) ?? [];
   return value.split('*').reduce((product, factor) => {
     const text = factor.trim().replaceAll('_', '');

@@ -5,6 +5,7 @@ import process from 'node:process';
 import { expect, test } from 'vitest';
 import { root } from '../check.ts';
 import { LAYERS } from '../layers.ts';
+import { packageFolder } from '../packages.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
 /** Creates a tree with the lint rules of this checkout and other sources. */
@@ -89,9 +90,8 @@ const IMPURE: readonly [string, string, string][] = [
 
 const IMPURE_BY_TRADE = [
   'host',
-  'rpc',
   'server',
-  'dev',
+  'local-cluster',
   'chaos',
   'cli',
   'bench',
@@ -107,7 +107,7 @@ const IMPURE_BY_TRADE = [
 ];
 const CLEAN = Object.keys(LAYERS).filter((name) => !IMPURE_BY_TRADE.includes(name));
 const inEach = <T>(names: readonly string[], file: string, value: T): Record<string, T> =>
-  Object.fromEntries(names.map((name) => [`packages/${name}/src/${file}.ts`, value]));
+  Object.fromEntries(names.map((name) => [`${packageFolder(name)}/src/${file}.ts`, value]));
 
 test('lint: non-deterministic APIs are refused, except in packages that implement ports', () => {
   const sources = IMPURE.map(([, source], index) => inEach(Object.keys(LAYERS), `impure-${index}`, source));
@@ -117,11 +117,11 @@ test('lint: non-deterministic APIs are refused, except in packages that implemen
 
 test('lint: other functions of Math and WeakMap are allowed', () => {
   const source = 'export const x: number = Math.max(Math.floor(Math.PI), new WeakMap().has({}) ? 1 : 2);\n';
-  expect(broken('packages/broker/src/x.ts', source)).toEqual([]);
+  expect(broken('packages/cluster/broker/src/x.ts', source)).toEqual([]);
 });
 
 test('lint: the message says which port to use', () => {
-  using tree = treeWith({ 'packages/raft/src/x.ts': 'setTimeout(() => Date.now(), Math.random());\n' });
+  using tree = treeWith({ 'packages/cluster/raft/src/x.ts': 'setTimeout(() => Date.now(), Math.random());\n' });
   const text = output(tree, '@biomejs/biome/bin/biome', 'lint', '.');
   expect(text).toContain('timers.after(delayMs, run)');
   expect(text).toContain('Clock port');
@@ -130,22 +130,22 @@ test('lint: the message says which port to use', () => {
 
 test('lint: tests of a deterministic package may neither sleep nor read the real clock', () => {
   const sleeps = "import { setTimeout } from 'node:timers/promises';\nawait setTimeout(1);\n";
-  expect(broken('packages/raft/test/x.test.ts', sleeps)).toContain('noRestrictedImports');
-  expect(broken('packages/raft/test/x.test.ts', 'export const x: number = Date.now();\n')).toContain(
+  expect(broken('packages/cluster/raft/test/x.test.ts', sleeps)).toContain('noRestrictedImports');
+  expect(broken('packages/cluster/raft/test/x.test.ts', 'export const x: number = Date.now();\n')).toContain(
     'noRestrictedGlobals',
   );
-  expect(broken('packages/raft/test/x.test.ts', 'export const x: unknown = AbortSignal.timeout(1);\n')).toContain(
-    'noRestrictedGlobals',
-  );
-  expect(broken('packages/host/test/x.test.ts', sleeps)).toEqual([]);
+  expect(
+    broken('packages/cluster/raft/test/x.test.ts', 'export const x: unknown = AbortSignal.timeout(1);\n'),
+  ).toContain('noRestrictedGlobals');
+  expect(broken('packages/foundation/host/test/x.test.ts', sleeps)).toEqual([]);
 });
 
 test('lint: file names, import cycles, types and exports are checked', () => {
-  const place = 'packages/host/src/x.ts';
-  expect(broken('packages/host/src/someName.ts', 'export {};\n')).toEqual(['useFilenamingConvention']);
+  const place = 'packages/foundation/host/src/x.ts';
+  expect(broken('packages/foundation/host/src/someName.ts', 'export {};\n')).toEqual(['useFilenamingConvention']);
   expect(
     broken(place, "import { y } from './y.ts';\nexport const x: number = y;\n", {
-      'packages/host/src/y.ts': "import { x } from './x.ts';\nexport const y: number = x;\n",
+      'packages/foundation/host/src/y.ts': "import { x } from './x.ts';\nexport const y: number = x;\n",
     }),
   ).toEqual(['noImportCycles']);
   expect(broken(place, 'export const x: any = 1;\n')).toEqual(['noExplicitAny']);
@@ -157,7 +157,7 @@ test('lint: file names, import cycles, types and exports are checked', () => {
 
 test('lint: a promise must be awaited or have a handler', () => {
   using tree = treeWith({
-    'packages/broker/src/x.ts': `
+    'packages/cluster/broker/src/x.ts': `
 export async function work(): Promise<void> {}
 export function floats(): void {
   work();
@@ -179,7 +179,7 @@ export function handles(report: (error: unknown) => void): void {
 
 test('lint: a test may leave a promise floating with void', () => {
   const source = 'async function work(): Promise<void> {}\nvoid work();\nwork();\n';
-  using tree = treeWith({ 'packages/raft/test/x.test.ts': source });
+  using tree = treeWith({ 'packages/cluster/raft/test/x.test.ts': source });
   const text = output(tree, 'oxlint/bin/oxlint', '--type-aware', '--format=unix');
   expect([...text.matchAll(/x\.test\.ts:(\d+):/g)].map(([, line]) => line)).toEqual(['3']);
 });
@@ -193,6 +193,6 @@ test('lint: a switch over a union must cover every member', () => {
   return '';
 }
 `;
-  using tree = treeWith({ 'packages/raft/src/x.ts': source });
+  using tree = treeWith({ 'packages/cluster/raft/src/x.ts': source });
   expect(output(tree, 'oxlint/bin/oxlint', '--type-aware', '--format=unix')).toContain('x.ts:2:');
 });

@@ -5,6 +5,7 @@ import process from 'node:process';
 import { expect, test } from 'vitest';
 import { root } from '../check.ts';
 import { LAYERS } from '../layers.ts';
+import { packageFolder } from '../packages.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
 /** One line for each API of the machine that a pure package must not be able to use. */
@@ -20,7 +21,7 @@ export const h: unknown = import('node:fs');
 
 /** Returns the lines of the probe that the compiler refuses among the sources of a package. */
 function refused(name: string): number[] {
-  const folder = path.join(root, 'packages', name);
+  const folder = path.join(root, packageFolder(name));
   using tree = new MadeUpTree({
     'probe.mts': PROBE,
     'tsconfig.json': JSON.stringify({

@@ -14,7 +14,7 @@ const references = (...paths: string[]): string =>
   JSON.stringify({ references: paths.map((reference) => ({ path: reference })) });
 const tsconfig = (fence: 'pure' | 'node', ...paths: string[]): string =>
   JSON.stringify({
-    extends: `../../tsconfig.${fence}.json`,
+    extends: `../../../tsconfig.${fence}.json`,
     compilerOptions: { rootDir: 'src', outDir: 'dist', tsBuildInfoFile: 'dist/.tsbuildinfo' },
     include: ['src'],
     ...JSON.parse(references(...paths)),
@@ -24,15 +24,15 @@ const tsconfig = (fence: 'pure' | 'node', ...paths: string[]): string =>
 const TIDY: Readonly<Record<string, string>> = {
   'README.md': '# Title\n\n```sh\n# no title\n```\n',
   'docs/decisions/0001-tools.md': '# 1. Tools\n\nVitest, and lodash.\n',
-  'tsconfig.json': references('packages/base', 'packages/raft', './tsconfig.tests.json'),
-  'packages/base/package.json': manifest(),
-  'packages/base/tsconfig.json': tsconfig('pure'),
-  'packages/base/src/index.ts': 'export {};\n',
-  'packages/raft/package.json': manifest({ dependencies: { '@moldau/base': 'workspace:*' } }),
-  'packages/raft/tsconfig.json': tsconfig('pure', '../base'),
-  'packages/raft/README.md': '# Raft\n',
-  'packages/raft/src/index.ts': "export { x } from './x.ts';\n",
-  'packages/raft/src/x.ts': "import { y } from '@moldau/base';\nexport const x: number = y;\n",
+  'tsconfig.json': references('packages/foundation/base', 'packages/cluster/raft', './tsconfig.tests.json'),
+  'packages/foundation/base/package.json': manifest(),
+  'packages/foundation/base/tsconfig.json': tsconfig('pure'),
+  'packages/foundation/base/src/index.ts': 'export {};\n',
+  'packages/cluster/raft/package.json': manifest({ dependencies: { '@moldau/base': 'workspace:*' } }),
+  'packages/cluster/raft/tsconfig.json': tsconfig('pure', '../../foundation/base'),
+  'packages/cluster/raft/README.md': '# Raft\n',
+  'packages/cluster/raft/src/index.ts': "export { x } from './x.ts';\n",
+  'packages/cluster/raft/src/x.ts': "import { y } from '@moldau/base';\nexport const x: number = y;\n",
 };
 
 function findings(changes: Readonly<Record<string, string>>): string[] {
@@ -48,103 +48,119 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
   [
     'a package that imports one of a higher layer',
     {
-      'packages/base/package.json': manifest({ dependencies: { '@moldau/raft': 'workspace:*' } }),
-      'packages/base/tsconfig.json': tsconfig('pure', '../raft'),
+      'packages/foundation/base/package.json': manifest({ dependencies: { '@moldau/raft': 'workspace:*' } }),
+      'packages/foundation/base/tsconfig.json': tsconfig('pure', '../../cluster/raft'),
     },
     /base may not import @moldau\/raft/,
   ],
   [
     'an npm package that is not allowed',
-    { 'packages/base/package.json': manifest({ dependencies: { lodash: 'catalog:' } }) },
+    { 'packages/foundation/base/package.json': manifest({ dependencies: { lodash: 'catalog:' } }) },
     /base may not import lodash/,
   ],
   [
     'a test that imports a package that is not allowed',
-    { 'packages/base/package.json': manifest({ devDependencies: { '@moldau/server': 'workspace:*' } }) },
+    { 'packages/foundation/base/package.json': manifest({ devDependencies: { '@moldau/server': 'workspace:*' } }) },
     /base may not import in its tests @moldau\/server/,
   ],
   [
     'a source that imports a package for tests',
     {
-      'packages/base/package.json': manifest({ devDependencies: { '@moldau/sim-host': 'workspace:*' } }),
-      'packages/base/src/index.ts': "export { x } from '@moldau/sim-host/suites';\n",
+      'packages/foundation/base/package.json': manifest({ devDependencies: { '@moldau/sim-host': 'workspace:*' } }),
+      'packages/foundation/base/src/index.ts': "export { x } from '@moldau/sim-host/suites';\n",
     },
     /index\.ts: imports @moldau\/sim-host, which is not among/,
   ],
   [
     'a package without a layer',
     {
-      'packages/attic/package.json': manifest(),
-      'packages/attic/tsconfig.json': tsconfig('node'),
-      'tsconfig.json': references('packages/base', 'packages/raft', 'packages/attic', './tsconfig.tests.json'),
+      'packages/tools/attic/package.json': manifest(),
+      'packages/tools/attic/tsconfig.json': tsconfig('node'),
+      'tsconfig.json': references(
+        'packages/foundation/base',
+        'packages/cluster/raft',
+        'packages/tools/attic',
+        './tsconfig.tests.json',
+      ),
     },
     /has no layer/,
   ],
-  ['a missing project reference', { 'packages/raft/tsconfig.json': tsconfig('pure') }, /missing \[\.\.\/base\]/],
+  [
+    'a missing project reference',
+    { 'packages/cluster/raft/tsconfig.json': tsconfig('pure') },
+    /missing \[\.\.\/\.\.\/foundation\/base\]/,
+  ],
   [
     'a needless project reference',
-    { 'packages/base/tsconfig.json': tsconfig('pure', '../raft') },
-    /too many \[\.\.\/raft\]/,
+    { 'packages/foundation/base/tsconfig.json': tsconfig('pure', '../../cluster/raft') },
+    /too many \[\.\.\/\.\.\/cluster\/raft\]/,
   ],
   [
     'a pure package with the types of Node',
-    { 'packages/raft/tsconfig.json': tsconfig('node', '../base') },
+    { 'packages/cluster/raft/tsconfig.json': tsconfig('node', '../../foundation/base') },
     /raft\/tsconfig\.json: .*tsconfig\.pure\.json/,
   ],
   [
     'a pure package that adds the types of Node itself',
     {
-      'packages/raft/tsconfig.json': tsconfig('pure', '../base').replace('"rootDir"', '"types":["node"],"rootDir"'),
+      'packages/cluster/raft/tsconfig.json': tsconfig('pure', '../../foundation/base').replace(
+        '"rootDir"',
+        '"types":["node"],"rootDir"',
+      ),
     },
     /raft\/tsconfig\.json: without references it must be/,
   ],
   [
     'types imported by a comment',
-    { 'packages/raft/src/x.ts': `/// <${'reference'} types="node" />\n` },
+    { 'packages/cluster/raft/src/x.ts': `/// <${'reference'} types="node" />\n` },
     /bypasses the types/,
   ],
   [
     'a declared global of the platform',
-    { 'packages/raft/src/x.ts': `${'declare'} const Buffer: object;\n` },
+    { 'packages/cluster/raft/src/x.ts': `${'declare'} const Buffer: object;\n` },
     /use a port/,
   ],
   [
     'a package that the root does not build',
-    { 'tsconfig.json': references('packages/base', './tsconfig.tests.json') },
-    /missing \[packages\/raft\]/,
+    { 'tsconfig.json': references('packages/foundation/base', './tsconfig.tests.json') },
+    /missing \[packages\/cluster\/raft\]/,
   ],
   [
     'a second entry point',
-    { 'packages/base/package.json': manifest({ exports: { '.': './src/index.ts', './x': './src/x.ts' } }) },
+    { 'packages/foundation/base/package.json': manifest({ exports: { '.': './src/index.ts', './x': './src/x.ts' } }) },
     /exports must be/,
   ],
   [
     'a version outside the catalog',
     {
-      'packages/raft/package.json': manifest({
+      'packages/cluster/raft/package.json': manifest({
         dependencies: { '@moldau/base': 'workspace:*' },
         devDependencies: { vitest: '^5' },
       }),
     },
     /vitest: versions belong in/,
   ],
-  ['a package without a README', { 'packages/base/src/y.ts': 'export {};\n' }, /packages\/base: has no README/],
-  ['a long package README', { 'packages/raft/README.md': `# Raft\n${'x\n'.repeat(40)}` }, /41 lines/],
+  [
+    'a package without a README',
+    { 'packages/foundation/base/src/y.ts': 'export {};\n' },
+    /packages\/foundation\/base: has no README/,
+  ],
+  ['a long package README', { 'packages/cluster/raft/README.md': `# Raft\n${'x\n'.repeat(40)}` }, /41 lines/],
   ['a long decision', { 'docs/decisions/0002-x.md': `# 2. X\n${'x\n'.repeat(30)}` }, /31 lines/],
   [
     'an import that leaves its package',
-    { 'packages/raft/src/x.ts': "import '../../base/src/index.ts';\n" },
+    { 'packages/cluster/raft/src/x.ts': "import '../../base/src/index.ts';\n" },
     /leaves the package/,
   ],
   [
     'a service that imports an API folder',
-    { 'packages/broker/src/service/x.ts': "import '../kafka/y.ts';\n" },
+    { 'packages/cluster/broker/src/service/x.ts': "import '../kafka/y.ts';\n" },
     /service\/ may not import kafka\//,
   ],
   [
     'a package from npm without a decision',
     {
-      'packages/raft/package.json': manifest({
+      'packages/cluster/raft/package.json': manifest({
         dependencies: { '@moldau/base': 'workspace:*' },
         devDependencies: { 'fast-check': 'catalog:' },
       }),
@@ -154,34 +170,34 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
   ['a decision with a malformed title', { 'docs/decisions/0012-x.md': '# 0012: X\n' }, /begin with "# 12\. "/],
   [
     'an exception from a strict rule',
-    { 'packages/broker/src/x.ts': `// biome-${'ignore'} lint/style/noRestrictedImports: just this once\n` },
+    { 'packages/cluster/broker/src/x.ts': `// biome-${'ignore'} lint/style/noRestrictedImports: just this once\n` },
     /has no exceptions/,
   ],
   ['two titles', { 'README.md': '# One\n\n# Two\n' }, /has 2 lines "# Title"/],
   ['no title', { 'README.md': 'text\n' }, /has 0 lines "# Title"/],
   ['a broken link', { 'README.md': '# Title\n\n[more](docs/more.md#x)\n' }, /links to docs\/more\.md/],
   ['a missing source', { 'README.md': '# Title\n\nSee `raft/src/y.ts`.\n' }, /names raft\/src\/y\.ts/],
-  ['a missing folder', { 'packages/raft/README.md': '# Raft\n\n`src/roles/`\n' }, /names src\/roles\//],
+  ['a missing folder', { 'packages/cluster/raft/README.md': '# Raft\n\n`src/roles/`\n' }, /names src\/roles\//],
   [
     'a README that names a source of another package',
     {
-      'packages/raft/README.md': '# Raft\n\n`src/z.ts`\n',
-      'packages/base/README.md': '# Base\n',
-      'packages/base/src/z.ts': '',
+      'packages/cluster/raft/README.md': '# Raft\n\n`src/z.ts`\n',
+      'packages/foundation/base/README.md': '# Base\n',
+      'packages/foundation/base/src/z.ts': '',
     },
     /names src\/z\.ts/,
   ],
   ['a title after the first line', { 'README.md': 'text\n\n# Title\n' }, /first line/],
-  ['a leftover note', { 'packages/raft/src/x.ts': `// ${'TO'}DO later\n` }, /line 1: a leftover/],
-  ['a suppressed compiler error', { 'packages/raft/src/x.ts': `// @ts-${'ignore'}\n` }, /fix the type/],
+  ['a leftover note', { 'packages/cluster/raft/src/x.ts': `// ${'TO'}DO later\n` }, /line 1: a leftover/],
+  ['a suppressed compiler error', { 'packages/cluster/raft/src/x.ts': `// @ts-${'ignore'}\n` }, /fix the type/],
   [
     'an exception for a whole file',
-    { 'packages/raft/src/x.ts': `// biome-${'ignore'}-all lint/style/noNonNullAssertion: all of it\n` },
+    { 'packages/cluster/raft/src/x.ts': `// biome-${'ignore'}-all lint/style/noNonNullAssertion: all of it\n` },
     /the line that needs it/,
   ],
   [
     'a suppressed promise rule',
-    { 'packages/raft/src/x.ts': `// oxlint-${'disable'}-next-line\n` },
+    { 'packages/cluster/raft/src/x.ts': `// oxlint-${'disable'}-next-line\n` },
     /await the promise/,
   ],
   [
@@ -194,15 +210,19 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
     { 'pnpm-lock.yaml': `    resolution: {integrity: x, ${'tarball'}: https://example.org/x.tgz}\n` },
     /tarball addresses/,
   ],
-  ['a comparison by locale', { 'packages/raft/src/x.ts': `'a'.${'localeCompare'}('b');\n` }, /depends on the locale/],
+  [
+    'a comparison by locale',
+    { 'packages/cluster/raft/src/x.ts': `'a'.${'localeCompare'}('b');\n` },
+    /depends on the locale/,
+  ],
   [
     'a number formatted by locale',
-    { 'packages/raft/src/x.ts': `x?.${'toLocaleString'}();\n` },
+    { 'packages/cluster/raft/src/x.ts': `x?.${'toLocaleString'}();\n` },
     /depends on the locale/,
   ],
   [
     'a path that only some machines have',
-    { 'packages/raft/src/x.ts': `const x = '/${'tmp'}/x';\n` },
+    { 'packages/cluster/raft/src/x.ts': `const x = '/${'tmp'}/x';\n` },
     /a path that only some machines have/,
   ],
 ];
@@ -213,22 +233,27 @@ test.each(UNTIDY)('tidy: finds %s', (_what, changes, message) => {
 
 test('tidy: a page may name a folder, the end of a path, or several files', () => {
   const page =
-    '# Title\n\n[raft](packages/raft) [x](packages/raft/src/x.ts#L1) `raft/src/` `src/x.ts` `raft/*/x.ts` `lock/` `a/b`\n';
+    '# Title\n\n[raft](packages/cluster/raft) [x](packages/cluster/raft/src/x.ts#L1) `raft/src/` `src/x.ts` `raft/*/x.ts` `lock/` `a/b`\n';
   expect(findings({ 'README.md': page })).toEqual([]);
 });
 
 test('tidy: only one file of the client may import Node', () => {
   const client = {
-    'tsconfig.json': references('packages/base', 'packages/raft', 'packages/client', './tsconfig.tests.json'),
-    'packages/client/package.json': manifest({
+    'tsconfig.json': references(
+      'packages/foundation/base',
+      'packages/cluster/raft',
+      'packages/libraries/client',
+      './tsconfig.tests.json',
+    ),
+    'packages/libraries/client/package.json': manifest({
       exports: { '.': './src/index.ts', './parts': './src/parts.ts' },
       dependencies: { '@moldau/host': 'workspace:*' },
     }),
-    'packages/client/tsconfig.json': tsconfig('node', '../host'),
-    'packages/client/README.md': '# Client\n',
-    'packages/client/src/node.ts': "import { ports } from '@moldau/host';\nimport 'node:fs';\n",
+    'packages/libraries/client/tsconfig.json': tsconfig('node', '../../foundation/host'),
+    'packages/libraries/client/README.md': '# Client\n',
+    'packages/libraries/client/src/node.ts': "import { ports } from '@moldau/host';\nimport 'node:fs';\n",
   };
   expect(findings(client)).toEqual([]);
-  const elsewhere = { 'packages/client/src/producer.ts': "import { ports } from '@moldau/host';\n" };
+  const elsewhere = { 'packages/libraries/client/src/producer.ts': "import { ports } from '@moldau/host';\n" };
   expect(findings({ ...client, ...elsewhere })).toEqual([expect.stringMatching(/producer\.ts: .*only src\/node\.ts/)]);
 });

@@ -45,7 +45,7 @@ export class LocalPods {
   constructor(resources: Resources, surroundings: Surroundings = {}) {
     this.resources = resources;
     this.surroundings = surroundings;
-    const command = `exec node --import '${CHECKOUT}test-e2e/chart/resolver.ts' '${CHECKOUT}packages/cli/src/main.ts' "$@"`;
+    const command = `exec node --import '${CHECKOUT}test-e2e/chart/resolver.ts' '${CHECKOUT}packages/tools/cli/src/main.ts' "$@"`;
     writeFileSync(path.join(this.folder, 'moldau'), `#!/bin/sh\n${command}\n`, { mode: 0o755 });
   }
 

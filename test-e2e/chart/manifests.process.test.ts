@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { OPERATION_FLAGS } from '../../packages/cli/src/input/acl-rights.ts';
+import { OPERATION_FLAGS } from '../../packages/tools/cli/src/input/acl-rights.ts';
 import { CHART, EXAMPLES, HELM, type Release, render } from './render.ts';
 import type { Resources } from './resources.ts';
 import { findKubernetesValidate } from './tools.ts';

@@ -6,7 +6,7 @@ import { get } from 'node:https';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { connect } from 'node:tls';
-import { findFreePorts, initAuthority, renewCertificates } from '@moldau/dev';
+import { findFreePorts, initAuthority, renewCertificates } from '@moldau/local-cluster';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { until } from '../support/until.ts';
 import { type LocalPod, LocalPods, type Surroundings } from './local-pods.ts';

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { DevError, installed } from '@moldau/dev';
+import { DevError, installed } from '@moldau/local-cluster';
 import { cached, step } from '../support/installed.ts';
 
 const CACHE = fileURLToPath(new URL('../../node_modules/.cache/chart', import.meta.url));

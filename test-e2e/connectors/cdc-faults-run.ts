@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { DevError, runScript, wholeNumber } from '@moldau/dev';
+import { DevError, runScript, wholeNumber } from '@moldau/local-cluster';
 import { DatabaseServer, installPostgres } from '../support/databases.ts';
 import { runFaults } from './cdc-faults.ts';
 

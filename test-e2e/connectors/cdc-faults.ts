@@ -3,8 +3,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, json } from '@moldau/client';
 import { RetriableError } from '@moldau/connect';
-import { findFreePorts } from '@moldau/dev';
-import type { Database } from '../../packages/connectors/src/sql/database.ts';
+import { findFreePorts } from '@moldau/local-cluster';
+import type { Database } from '../../packages/services/connectors/src/sql/database.ts';
 import { CommandProcess } from '../support/command.ts';
 import { connectTo, type DatabaseServer, PASSWORD, USER } from '../support/databases.ts';
 import { TestCluster } from '../support/test-cluster.ts';

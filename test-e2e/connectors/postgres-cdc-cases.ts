@@ -11,9 +11,9 @@ import {
 import { extractNewRecordState, postgresCdcSource, sqlSink } from '@moldau/connectors';
 import { pinoLogger } from '@moldau/host';
 import { afterEach, describe, expect, test } from 'vitest';
-import { Snapshot } from '../../packages/connectors/src/postgres-cdc/snapshot.ts';
-import type { Database } from '../../packages/connectors/src/sql/database.ts';
-import { PostgresDatabase } from '../../packages/connectors/src/sql/drivers/postgres.ts';
+import { Snapshot } from '../../packages/services/connectors/src/postgres-cdc/snapshot.ts';
+import type { Database } from '../../packages/services/connectors/src/sql/database.ts';
+import { PostgresDatabase } from '../../packages/services/connectors/src/sql/drivers/postgres.ts';
 import { connectTo, type DatabaseServer, PASSWORD, USER } from '../support/databases.ts';
 import { until } from '../support/until.ts';
 import { firstRecords, runInWorker } from './shared-worker.ts';

@@ -10,7 +10,7 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import type { DriverOptions } from '@moldau/connect';
-import { endsWithUs, findFreePorts, initAuthority } from '@moldau/dev';
+import { endsWithUs, findFreePorts, initAuthority } from '@moldau/local-cluster';
 import { afterAll } from 'vitest';
 import { unpackDebian } from '../support/debian.ts';
 import { cached, type Installed, step } from '../support/installed.ts';

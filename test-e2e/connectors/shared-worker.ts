@@ -14,7 +14,7 @@ const cluster = await startCluster();
 const logger = recordingLogger();
 const worker = await startWorker({
   client: { bootstrap: cluster.bootstrap, logger },
-  plugins: [new URL('../../packages/connectors/src/index.ts', import.meta.url)],
+  plugins: [new URL('../../packages/services/connectors/src/index.ts', import.meta.url)],
   listen: '127.0.0.1:0',
   connectorDefaults: { 'value.converter': 'JsonConverter', 'value.converter.schemas.enable': 'false' },
 });

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { createClient } from '@moldau/client';
-import { alterClientQuotas } from '@moldau/protocol';
+import { alterClientQuotas } from '@moldau/kafka-protocol';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { KafkaWire } from '../support/kafka-wire.ts';
 import { START_TIMEOUT_MS, until } from '../support/until.ts';

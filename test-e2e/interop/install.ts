@@ -3,7 +3,7 @@ import { copyFileSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { DevError, installedJars, KAFKA_VERSION } from '@moldau/dev';
+import { DevError, installedJars, KAFKA_VERSION } from '@moldau/local-cluster';
 import { unpackDebian } from '../support/debian.ts';
 import { cached, type Installed, STEP_TIMEOUT_MS, StepError, step } from '../support/installed.ts';
 import type { Command } from './client-process.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { type Client, createClient } from '@moldau/client';
-import { fetch, metadata } from '@moldau/protocol';
+import { fetch, metadata } from '@moldau/kafka-protocol';
 import { type BatchHeader, splitBatches } from '@moldau/records';
 import { CommandProcess, moldau } from '../support/command.ts';
 import { KafkaWire } from '../support/kafka-wire.ts';

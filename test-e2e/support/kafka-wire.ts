@@ -9,7 +9,7 @@ import {
   type RequestInput,
   type ResponseOf,
   responseCorrelationId,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
 import { until } from './until.ts';
 
 const FRAME_BYTES_MAX = 200 * 1024 * 1024;

@@ -8,7 +8,7 @@ import {
   LocalCluster,
   type LocalClusterOptions,
   lockedNodeSettings,
-} from '@moldau/dev';
+} from '@moldau/local-cluster';
 
 /** Real processes with the settings of `moldau security init`. The super user is the certificate of `admin`. */
 export interface LockedCluster {

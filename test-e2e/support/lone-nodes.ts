@@ -1,9 +1,10 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { findFreePorts } from '@moldau/dev';
+import { findFreePorts } from '@moldau/local-cluster';
 import { type NodeInfo, readNodeInfo } from '@moldau/server';
 import { CommandProcess } from './command.ts';
+import { OLD_COMMAND } from './old-version.ts';
 import { until } from './until.ts';
 
 /** Runs single nodes in one temporary directory. `close` ends all processes and deletes the directory. */
@@ -32,7 +33,7 @@ export class LoneNodes {
 
   /** Runs any command in its own process, which `close` ends. */
   run(argv: readonly string[], checkout = ''): CommandProcess {
-    const command = new CommandProcess(argv, { file: path.join(checkout, 'packages/cli/src/main.ts') });
+    const command = new CommandProcess(argv, checkout === '' ? {} : { file: path.join(checkout, OLD_COMMAND) });
     this.#commands.push(command);
     return command;
   }

@@ -10,6 +10,9 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 export const OLD_COMMIT = '375fce7';
 export const OLD_VERSION: string = folderOf(OLD_COMMIT);
 
+/** The entry file of the command within an old version. */
+export const OLD_COMMAND = 'packages/cli/src/main.ts';
+
 /** Relative to the checkout. Not in node_modules, where Node runs no TypeScript. */
 export function folderOf(commit: string): string {
   return path.join('dist/versions', commit);

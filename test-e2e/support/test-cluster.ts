@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { type Client, createClient, type PartitionDescription, string } from '@moldau/client';
-import { HOST, LocalCluster, type LocalClusterOptions } from '@moldau/dev';
+import { HOST, LocalCluster, type LocalClusterOptions } from '@moldau/local-cluster';
 import { type Envelope, envelopeOf, moldau, type Said } from './command.ts';
 import { until } from './until.ts';
 

@@ -1,5 +1,5 @@
 import { errorNumber } from '@moldau/base';
-import { createAcls, deleteAcls, describeAcls } from '@moldau/protocol';
+import { createAcls, deleteAcls, describeAcls } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';
 

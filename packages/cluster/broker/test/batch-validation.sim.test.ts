@@ -1,7 +1,7 @@
 import { gzipSync, zstdCompressSync } from 'node:zlib';
 import { errorCodeFromNumber, pureChecksum, utf8Decode } from '@moldau/base';
+import { fetch, produce, ZERO_UUID } from '@moldau/kafka-protocol';
 import { MirrorApiService } from '@moldau/proto';
-import { fetch, produce, ZERO_UUID } from '@moldau/protocol';
 import {
   assignBatch,
   BATCH_HEADER_BYTES,

@@ -1,5 +1,4 @@
 import { errorNumber } from '@moldau/base';
-import { ApiService, CreateTopicsRequest, type MetadataRecord, NewTopic } from '@moldau/proto';
 import {
   alterClientQuotas,
   createPartitions,
@@ -8,7 +7,8 @@ import {
   fetch,
   metadata,
   produce,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { ApiService, CreateTopicsRequest, type MetadataRecord, NewTopic } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 import type { KafkaTestClient } from './support/kafka-test-client.ts';

@@ -1,7 +1,7 @@
 import { type ErrorCode, errorNumber, present, type TopicPartition } from '@moldau/base';
+import { encodeConsumerSubscription } from '@moldau/kafka-protocol';
 import { METADATA_VERSION } from '@moldau/metadata';
 import { ShareCoordinationService, type ShareStateBatch, WriteShareStateRequest } from '@moldau/proto';
-import { encodeConsumerSubscription } from '@moldau/protocol';
 import { describe, expect, test } from 'vitest';
 import type { JoinGroup } from '../src/groups/group-coordinator.ts';
 import type { ModernHeartbeat } from '../src/groups/modern/modern-group.ts';

@@ -1,14 +1,14 @@
 import { createHmac } from 'node:crypto';
 import { base64Encode } from '@moldau/base';
-import { tokenRecord } from '@moldau/metadata';
-import { type Acl, ControllerService, DelegationTokenRecord } from '@moldau/proto';
 import {
   createDelegationToken,
   describeDelegationToken,
   expireDelegationToken,
   type RequestInput,
   renewDelegationToken,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { tokenRecord } from '@moldau/metadata';
+import { type Acl, ControllerService, DelegationTokenRecord } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { KafkaTestClient } from './support/kafka-test-client.ts';
 import { basic, LoginWorld, outcomeOf } from './support/login-world.ts';

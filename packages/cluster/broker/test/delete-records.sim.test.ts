@@ -1,6 +1,6 @@
 import { errorNumber, NO_ERROR } from '@moldau/base';
+import { deleteRecords } from '@moldau/kafka-protocol';
 import { ApiService, type DeleteRecordsResult } from '@moldau/proto';
-import { deleteRecords } from '@moldau/protocol';
 import { describe, expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';
 

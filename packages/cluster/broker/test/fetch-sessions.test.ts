@@ -1,5 +1,5 @@
 import { present } from '@moldau/base';
-import type { fetch, RequestOf } from '@moldau/protocol';
+import type { fetch, RequestOf } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import { FetchSessions } from '../src/kafka/fetch-sessions.ts';
 import { BrokerWorld } from './support/broker-world.ts';

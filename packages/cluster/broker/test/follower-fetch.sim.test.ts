@@ -1,5 +1,5 @@
 import { type ErrorCode, errorNumber, utf8Decode } from '@moldau/base';
-import { fetch, produce, type RequestInput, type ResponseOf } from '@moldau/protocol';
+import { fetch, produce, type RequestInput, type ResponseOf } from '@moldau/kafka-protocol';
 import { readBatchRecords, splitBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';

@@ -1,5 +1,5 @@
 import { pureChecksum } from '@moldau/base';
-import { consumerGroupHeartbeat, shareGroupHeartbeat } from '@moldau/protocol';
+import { consumerGroupHeartbeat, shareGroupHeartbeat } from '@moldau/kafka-protocol';
 import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { RENEW, ShareMember, ShareWorld } from './support/share-world.ts';

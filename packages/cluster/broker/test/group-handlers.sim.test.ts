@@ -1,5 +1,4 @@
 import { concatBytes, errorCodeFromNumber, errorNumber, present, utf8Decode, utf8Encode } from '@moldau/base';
-import { EMPTY_IMAGE } from '@moldau/metadata';
 import {
   type Api,
   ApiTable,
@@ -23,7 +22,8 @@ import {
   syncGroup,
   txnOffsetCommit,
   ZERO_UUID,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { EMPTY_IMAGE } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { AuditLog } from '../src/audit/audit-log.ts';
 import { Authorizer } from '../src/authorization/authorizer.ts';

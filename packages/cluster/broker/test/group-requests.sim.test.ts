@@ -1,4 +1,5 @@
 import { errorNumber, RequestError, type RpcChannel } from '@moldau/base';
+import { decodeConsumerAssignment } from '@moldau/kafka-protocol';
 import { METADATA_VERSION } from '@moldau/metadata';
 import {
   ApiService,
@@ -6,7 +7,6 @@ import {
   type ConsumerGroupHeartbeatResponse,
   JoinGroupRequest,
 } from '@moldau/proto';
-import { decodeConsumerAssignment } from '@moldau/protocol';
 import { expect, test } from 'vitest';
 import { GroupWorld } from './support/group-world.ts';
 

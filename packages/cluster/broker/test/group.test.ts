@@ -1,5 +1,5 @@
 import { utf8Decode } from '@moldau/base';
-import { decodeConsumerAssignment } from '@moldau/protocol';
+import { decodeConsumerAssignment } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import { GroupDriver } from './support/group-driver.ts';
 

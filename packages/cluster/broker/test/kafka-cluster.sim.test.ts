@@ -1,6 +1,4 @@
 import { type ErrorCode, errorNumber, NO_ERROR, RequestError } from '@moldau/base';
-import { METADATA_VERSION } from '@moldau/metadata';
-import { ApiService, ControllerService, type ElectLeadersRequest, type UpdateFeaturesRequest } from '@moldau/proto';
 import {
   addRaftVoter,
   apiVersions,
@@ -11,7 +9,9 @@ import {
   unregisterBroker,
   updateFeatures,
   ZERO_UUID,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { METADATA_VERSION } from '@moldau/metadata';
+import { ApiService, ControllerService, type ElectLeadersRequest, type UpdateFeaturesRequest } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 import type { KafkaTestClient } from './support/kafka-test-client.ts';

@@ -1,12 +1,12 @@
 import { type ErrorCode, errorNumber } from '@moldau/base';
-import { BROKER_CONFIGS, GROUP_CONFIGS, NODE_CONFIGS, TOPIC_CONFIGS } from '@moldau/metadata';
 import {
   alterConfigs,
   describeConfigs,
   incrementalAlterConfigs,
   listConfigResources,
   type ResponseOf,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { BROKER_CONFIGS, GROUP_CONFIGS, NODE_CONFIGS, TOPIC_CONFIGS } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';
 import type { KafkaTestClient } from './support/kafka-test-client.ts';

@@ -1,5 +1,5 @@
 import { utf8Encode } from '@moldau/base';
-import { fetch, metadata, produce } from '@moldau/protocol';
+import { fetch, metadata, produce } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import type { KafkaLimits } from '../src/kafka/kafka-limits.ts';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';

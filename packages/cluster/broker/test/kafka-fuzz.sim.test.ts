@@ -1,5 +1,5 @@
 import { type Random, randomInteger } from '@moldau/base';
-import { APIS, type Api, encodeRequest, metadata, type RequestInput, ZERO_UUID } from '@moldau/protocol';
+import { APIS, type Api, encodeRequest, metadata, type RequestInput, ZERO_UUID } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 

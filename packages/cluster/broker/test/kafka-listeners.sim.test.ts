@@ -1,4 +1,4 @@
-import { describeCluster, findCoordinator, metadata } from '@moldau/protocol';
+import { describeCluster, findCoordinator, metadata } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import type { KafkaListenerConfig } from '../src/config.ts';
 import { BrokerWorld } from './support/broker-world.ts';

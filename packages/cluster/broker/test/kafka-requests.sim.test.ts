@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { type ErrorCode, errorNumber, utf8Decode } from '@moldau/base';
-import { METADATA_VERSION } from '@moldau/metadata';
 import {
   APIS,
   alterPartitionReassignments,
@@ -17,7 +16,8 @@ import {
   type RequestInput,
   type ResponseOf,
   ZERO_UUID,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { METADATA_VERSION } from '@moldau/metadata';
 import { parseBatchHeader, readBatchRecords, splitBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
@@ -146,7 +146,7 @@ test('ApiVersions: every advertised version is answered, and no other API is adv
   await world.run(500);
   const client = world.kafka(1);
   const { apiKeys } = await client.ask(apiVersions, 0, {});
-  const page = readFileSync(new URL('../../../docs/reference/kafka-apis.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../../docs/reference/kafka-apis.md', import.meta.url), 'utf8');
   const documented = [...page.matchAll(/^\| (\d+) \|/gm)].map(([, key]) => Number(key));
   expect(apiKeys.map(({ apiKey }) => apiKey)).toEqual(documented);
   expect(apiKeys.map(({ apiKey }) => apiKey)).toEqual(

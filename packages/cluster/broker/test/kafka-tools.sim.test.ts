@@ -1,5 +1,4 @@
 import { errorCodeFromNumber } from '@moldau/base';
-import { METADATA_VERSION } from '@moldau/metadata';
 import {
   alterReplicaLogDirs,
   alterShareGroupOffsets,
@@ -12,7 +11,8 @@ import {
   type RequestInput,
   type ResponseOf,
   shareGroupHeartbeat,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { METADATA_VERSION } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { OFFSETS_TOPIC } from '../src/groups/offsets-topic.ts';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';

@@ -1,6 +1,4 @@
 import { errorNumber, NO_ERROR, present, RequestError } from '@moldau/base';
-import { TOPIC_CONFIGS } from '@moldau/metadata';
-import { ControllerService, type CreatePartitionsRequest, type CreateTopicsRequest } from '@moldau/proto';
 import {
   createPartitions,
   createTopics,
@@ -9,7 +7,9 @@ import {
   produce,
   type RequestInput,
   ZERO_UUID,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { TOPIC_CONFIGS } from '@moldau/metadata';
+import { ControllerService, type CreatePartitionsRequest, type CreateTopicsRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 import type { KafkaTestClient } from './support/kafka-test-client.ts';

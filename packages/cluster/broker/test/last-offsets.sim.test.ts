@@ -1,6 +1,6 @@
 import { errorNumber } from '@moldau/base';
+import { fetch } from '@moldau/kafka-protocol';
 import { MirrorApiService } from '@moldau/proto';
-import { fetch } from '@moldau/protocol';
 import { splitBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';

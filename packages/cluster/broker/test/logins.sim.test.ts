@@ -1,5 +1,4 @@
 import { concatBytes, utf8Decode, utf8Encode } from '@moldau/base';
-import { ApiService, ProduceItem } from '@moldau/proto';
 import {
   apiVersions,
   decodeScramServerFirst,
@@ -12,7 +11,8 @@ import {
   produce,
   saslAuthenticate,
   saslHandshake,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { ApiService, ProduceItem } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { batchOf } from './support/broker-world.ts';
 import { KafkaTestClient } from './support/kafka-test-client.ts';

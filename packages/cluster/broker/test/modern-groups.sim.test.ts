@@ -1,5 +1,4 @@
 import { errorCodeFromNumber } from '@moldau/base';
-import { METADATA_VERSION } from '@moldau/metadata';
 import {
   consumerGroupDescribe,
   consumerGroupHeartbeat,
@@ -14,7 +13,8 @@ import {
   type ResponseOf,
   shareGroupDescribe,
   shareGroupHeartbeat,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { METADATA_VERSION } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import type { GroupCoordinator, JoinGroup } from '../src/groups/group-coordinator.ts';
 import type { GroupSettings } from '../src/groups/group-settings.ts';

@@ -1,7 +1,7 @@
 import { type DiskErrorCode, errorNumber, parseAddress, type UnaryMethod } from '@moldau/base';
+import { describeLogDirs, metadata } from '@moldau/kafka-protocol';
 import { partitionOf } from '@moldau/metadata';
 import { ApiService } from '@moldau/proto';
-import { describeLogDirs, metadata } from '@moldau/protocol';
 import { describe, expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 

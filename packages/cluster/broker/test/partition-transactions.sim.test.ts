@@ -1,8 +1,15 @@
 import { zstdCompressSync } from 'node:zlib';
 import { concatBytes, type ErrorCode, errorNumber, type PlantedBug, pureChecksum, utf8Encode } from '@moldau/base';
+import {
+  describeProducers,
+  fetch,
+  listOffsets,
+  produce,
+  type ResponseOf,
+  writeTxnMarkers,
+} from '@moldau/kafka-protocol';
 import { METADATA_VERSION } from '@moldau/metadata';
 import { ApiService, CoordinationService, type ProduceResult } from '@moldau/proto';
-import { describeProducers, fetch, listOffsets, produce, type ResponseOf, writeTxnMarkers } from '@moldau/protocol';
 import { BATCH_HEADER_BYTES, BatchBuilder, RESET_PRODUCER_ID, splitBatches, withRecords } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { PartitionInTransaction } from '../src/coordinator/transaction-partitions.ts';

@@ -1,8 +1,8 @@
 import { dirname } from 'node:path';
 import { errorCodeFromNumber, errorNumber } from '@moldau/base';
+import { alterPartitionReassignments, listPartitionReassignments, metadata } from '@moldau/kafka-protocol';
 import { isReassigning, type PartitionState, partitionOf } from '@moldau/metadata';
 import { PartitionChangeRecord } from '@moldau/proto';
-import { alterPartitionReassignments, listPartitionReassignments, metadata } from '@moldau/protocol';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 

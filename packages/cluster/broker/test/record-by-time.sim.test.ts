@@ -1,5 +1,5 @@
 import { pureChecksum, utf8Encode } from '@moldau/base';
-import { listOffsets, produce, ZERO_UUID } from '@moldau/protocol';
+import { listOffsets, produce, ZERO_UUID } from '@moldau/kafka-protocol';
 import { BATCH_HEADER_BYTES, BatchBuilder, type Codec, compress, withRecords } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';

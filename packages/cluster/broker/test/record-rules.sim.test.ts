@@ -8,7 +8,7 @@ import {
   utf8Decode,
   utf8Encode,
 } from '@moldau/base';
-import { fetch, produce, type ResponseOf, ZERO_UUID } from '@moldau/protocol';
+import { fetch, produce, type ResponseOf, ZERO_UUID } from '@moldau/kafka-protocol';
 import {
   BATCH_HEADER_BYTES,
   BatchBuilder,

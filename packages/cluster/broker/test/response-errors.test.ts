@@ -1,4 +1,4 @@
-import { APIS, type Api, fetch, metadata, produce } from '@moldau/protocol';
+import { APIS, type Api, fetch, metadata, produce } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import { errorsIn } from '../src/kafka/response-errors.ts';
 

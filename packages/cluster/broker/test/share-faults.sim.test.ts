@@ -1,5 +1,5 @@
 import type { PlantedBug } from '@moldau/base';
-import { shareAcknowledge, shareFetch } from '@moldau/protocol';
+import { shareAcknowledge, shareFetch } from '@moldau/kafka-protocol';
 import { SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
 import { SHARE_STATE_TOPIC } from '../src/share/share-settings.ts';

@@ -1,14 +1,4 @@
 import { errorCodeFromNumber, errorNumber, pureChecksum, utf8Decode, utf8Encode } from '@moldau/base';
-import { METADATA_VERSION } from '@moldau/metadata';
-import {
-  ShareAcknowledgement,
-  ShareApiService,
-  ShareCoordinationService,
-  type ShareOutcome,
-  type SharePush,
-  ShareRequest,
-  type ShareResult,
-} from '@moldau/proto';
 import {
   alterShareGroupOffsets,
   apiVersions,
@@ -20,7 +10,17 @@ import {
   shareAcknowledge,
   shareFetch,
   shareGroupHeartbeat,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { METADATA_VERSION } from '@moldau/metadata';
+import {
+  ShareAcknowledgement,
+  ShareApiService,
+  ShareCoordinationService,
+  type ShareOutcome,
+  type SharePush,
+  ShareRequest,
+  type ShareResult,
+} from '@moldau/proto';
 import { BatchBuilder, readBatchRecords, splitBatches } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { SHARE_STATE_TOPIC } from '../src/share/share-settings.ts';

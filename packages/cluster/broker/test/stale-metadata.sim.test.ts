@@ -1,5 +1,4 @@
 import { type ErrorCode, errorNumber } from '@moldau/base';
-import { ApiService, MetadataRequest } from '@moldau/proto';
 import {
   describeTopicPartitions,
   fetch,
@@ -8,7 +7,8 @@ import {
   offsetForLeaderEpoch,
   produce,
   ZERO_UUID,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { ApiService, MetadataRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 

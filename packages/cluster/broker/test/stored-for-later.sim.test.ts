@@ -1,12 +1,12 @@
 import { errorNumber, utf8Encode } from '@moldau/base';
-import { ApiService, DescribeScramCredentialsRequest } from '@moldau/proto';
 import {
   alterClientQuotas,
   alterUserScramCredentials,
   describeClientQuotas,
   describeUserScramCredentials,
   type RequestInput,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { ApiService, DescribeScramCredentialsRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';
 import type { KafkaTestClient } from './support/kafka-test-client.ts';

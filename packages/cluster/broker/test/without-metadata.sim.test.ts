@@ -1,5 +1,5 @@
 import { errorNumber, parseAddress } from '@moldau/base';
-import { apiVersions, consumerGroupHeartbeat, shareFetch } from '@moldau/protocol';
+import { apiVersions, consumerGroupHeartbeat, shareFetch } from '@moldau/kafka-protocol';
 import { describe, expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';
 

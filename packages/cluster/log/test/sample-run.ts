@@ -8,7 +8,7 @@ import { endTransaction, send } from './transactions/transaction-world.ts';
  * Writes a data directory as a killed process leaves it to the given folder, for `samples/`. It has records in a
  * segment, later records in the journal (or, with a version that supports direct writes, in the segment), and a
  * truncation. Partition 1 is compacted, and partition 2 has transactions. Up to the line that creates partition 1, the program runs
- * with any version: `npm run program -- packages/log/test/sample-run.ts FOLDER`.
+ * with any version: `npm run program -- packages/cluster/log/test/sample-run.ts FOLDER`.
  */
 const [, , folder = 'sample'] = process.argv;
 const world = new LogWorld('sample');

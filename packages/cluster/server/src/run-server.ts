@@ -12,7 +12,7 @@ import {
   RequestError,
 } from '@moldau/base';
 import { EXIT_CODE_STOPPED, NodeByteStreams, pinoLogger, realPorts, zstdMissing } from '@moldau/host';
-import { GrpcRpc } from '@moldau/rpc';
+import { GrpcRpc } from '@moldau/host/grpc';
 import { startAdminServer } from './admin/admin-server.ts';
 import { InSyncLatch } from './admin/in-sync-latch.ts';
 import { LostLines } from './admin/lost-lines.ts';

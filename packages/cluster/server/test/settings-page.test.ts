@@ -11,7 +11,7 @@ import {
 import { expect, test } from 'vitest';
 import { GREATER_UNITS, SETTING_DEFINITIONS } from '../src/settings/definitions.ts';
 
-const PAGE = fileURLToPath(new URL('../../../docs/reference/settings.md', import.meta.url));
+const PAGE = fileURLToPath(new URL('../../../../docs/reference/settings.md', import.meta.url));
 const TABLE = /^\| setting \|.*\n(?:\|.*\n)+/m;
 const HEAD =
   '| setting | set on | name on a topic or group | values | default | meaning |\n|---|---|---|---|---|---|\n';

@@ -4,7 +4,7 @@ import type { FuzzKind } from './support/fuzz.ts';
 import { brokenLimits, type FuzzSample, watchedFuzz } from './support/watched-fuzz.ts';
 
 /**
- * Long fuzz run: `npm run program -- packages/protocol/test/fuzz-run.ts [frames of each kind] [seed]`. Decodes ten
+ * Long fuzz run: `npm run program -- packages/foundation/kafka-protocol/test/fuzz-run.ts [frames of each kind] [seed]`. Decodes ten
  * million random frames, then ten million mutated ones, each kind in its own process, and prints memory and processor
  * time after every million. The exit code is 1 when a limit is exceeded.
  *

@@ -11,8 +11,8 @@ import {
   systemClock,
   tlsErrorText,
 } from '@moldau/host';
+import { GrpcRpc } from '@moldau/host/grpc';
 import { ERROR_CODES, RegistryClient, type RegistryClientOptions, RegistryError } from '@moldau/registry-client';
-import { GrpcRpc } from '@moldau/rpc';
 import { checkObject } from './checks.ts';
 import { CLIENT_ID_DEFAULT, Client, type ClientOptions } from './client.ts';
 import { parseBootstrap } from './cluster/bootstrap.ts';

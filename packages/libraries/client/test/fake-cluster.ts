@@ -86,7 +86,7 @@ export class FakePartition {
     return this.batches.flatMap(({ bytes }) => readBatchRecords(bytes, parseBatchHeader(bytes)));
   }
 
-  /** Appends a batch by the rules of KIP-98, like packages/log. */
+  /** Appends a batch by the rules of KIP-98, like packages/cluster/log. */
   append(records: Uint8Array): { readonly code: ErrorCode | undefined; readonly baseOffset: number } {
     const bytes = records.slice();
     const header = parseBatchHeader(bytes);

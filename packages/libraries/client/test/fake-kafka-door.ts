@@ -14,14 +14,6 @@ import {
   type RpcStream,
 } from '@moldau/base';
 import {
-  ApiService,
-  type FetchPush,
-  type FetchRequest,
-  InitProducerIdRequest,
-  type ProduceRequest,
-  type ProduceResult,
-} from '@moldau/proto';
-import {
   type Api,
   ApiTable,
   apiVersions,
@@ -37,7 +29,15 @@ import {
   type RequestOf,
   type ResponseInput,
   ZERO_UUID,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import {
+  ApiService,
+  type FetchPush,
+  type FetchRequest,
+  InitProducerIdRequest,
+  type ProduceRequest,
+  type ProduceResult,
+} from '@moldau/proto';
 import type { FakeCluster } from './fake-cluster.ts';
 
 const TABLE = new ApiTable([produce, fetch, listOffsets, metadata, initProducerId, apiVersions]);

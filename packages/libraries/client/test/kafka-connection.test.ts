@@ -1,5 +1,5 @@
 import { type ByteStreamEvents, type ByteStreams, concatBytes, pureChecksum } from '@moldau/base';
-import { ApiTable, apiVersions, encodeResponse, findCoordinator, metadata, openRequest } from '@moldau/protocol';
+import { ApiTable, apiVersions, encodeResponse, findCoordinator, metadata, openRequest } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import { Client, type ClientPorts } from '../src/index.ts';
 import { codeOf, FakeCluster } from './fake-cluster.ts';

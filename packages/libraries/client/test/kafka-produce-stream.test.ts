@@ -1,6 +1,6 @@
 import { type ByteStreams, concatBytes, NO_ERROR } from '@moldau/base';
+import { ApiTable, apiVersions, decodeRequest, encodeResponse, openRequest, produce } from '@moldau/kafka-protocol';
 import type { ProduceItem } from '@moldau/proto';
-import { ApiTable, apiVersions, decodeRequest, encodeResponse, openRequest, produce } from '@moldau/protocol';
 import { expect, test } from 'vitest';
 import { ClusterFacts } from '../src/kafka/cluster-facts.ts';
 import { KafkaProduceStream } from '../src/kafka/kafka-produce-stream.ts';

@@ -18,7 +18,7 @@ import {
   saslAuthenticate,
   saslHandshake,
   verifyScram,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
 import { simCrypto } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
 import {

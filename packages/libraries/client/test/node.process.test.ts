@@ -1,7 +1,7 @@
 import { type RpcHandler, type RpcListener, type RpcStream, streamHandler, unaryHandler } from '@moldau/base';
 import { pinoLogger, systemClock } from '@moldau/host';
+import { GrpcRpc } from '@moldau/host/grpc';
 import { ApiService, ControllerService, FetchPush, type FetchResponse, InitProducerIdResponse } from '@moldau/proto';
-import { GrpcRpc } from '@moldau/rpc';
 import { afterEach, describe, expect, test } from 'vitest';
 import { createClient, json, string } from '../src/index.ts';
 import { FakePartition } from './fake-cluster.ts';

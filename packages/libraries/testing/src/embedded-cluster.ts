@@ -1,6 +1,6 @@
 import { type Client, type ClientOptions, createClient, MoldauError, type NewTopicSpec } from '@moldau/client';
-import { HOST } from '@moldau/dev';
 import { pinoLogger, systemClock } from '@moldau/host';
+import { HOST } from '@moldau/local-cluster';
 import { TestClock } from './clock/test-clock.ts';
 import type { TurnableClock } from './clock/turnable-clock.ts';
 import type { Faults } from './faults/faults.ts';

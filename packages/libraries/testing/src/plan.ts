@@ -1,4 +1,5 @@
 import { randomUuid } from '@moldau/base';
+import { NodeRandom } from '@moldau/host';
 import {
   type ClusterIdentity,
   findFreePorts,
@@ -7,8 +8,7 @@ import {
   nodeProperties,
   openIdentity,
   planNodes,
-} from '@moldau/dev';
-import { NodeRandom } from '@moldau/host';
+} from '@moldau/local-cluster';
 import { ConfigError, type NodeConfig, nodeConfig, readSettings } from '@moldau/server/composition';
 import { type ClusterOptions, invalid } from './options.ts';
 

@@ -1,5 +1,5 @@
 import { NodeByteStreams, NodeTimers, pinoLogger, systemClock } from '@moldau/host';
-import { GrpcRpc } from '@moldau/rpc';
+import { GrpcRpc } from '@moldau/host/grpc';
 import { byteStreamsSuite, rpcSuite } from '@moldau/sim-host/suites';
 import { Life } from '../src/node/life.ts';
 import { MortalByteStreams, MortalRpc } from '../src/node/mortal-network.ts';

@@ -1,5 +1,5 @@
 import { errorNumber } from '@moldau/base';
-import { APIS, type Api, decodeResponse, encodeResponse, parseVersions } from '@moldau/protocol';
+import { APIS, type Api, decodeResponse, encodeResponse, parseVersions } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import { REFUSALS } from '../src/faults/refusals.ts';
 

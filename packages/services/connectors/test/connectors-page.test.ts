@@ -13,7 +13,7 @@ import {
 import { expect, test } from 'vitest';
 import * as shipped from '../src/index.ts';
 
-const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
+const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
 const PAGE = join(ROOT, 'docs/reference/connectors.md');
 /** The page is generated from here on. */
 const FIRST_HEADING = '## Tested features\n';
@@ -39,7 +39,7 @@ const connectors = plugins.filter(({ type }) => type === 'source' || type === 's
 
 /** The starts of the names of all tests, such as `FileSink: bad input`. */
 const tested = new Set(
-  ['packages/connectors/test', 'test-e2e/connectors']
+  ['packages/services/connectors/test', 'test-e2e/connectors']
     .flatMap((folder) =>
       readdirSync(join(ROOT, folder))
         .filter((name) => name.endsWith('.ts'))

@@ -46,7 +46,7 @@ interface PageFile {
 
 /** Returns the folder of the pages: beside the code in a built package, and in `lib/` of a checkout. */
 export function builtPages(): string {
-  return path.join(import.meta.dirname, import.meta.filename.endsWith('.ts') ? '../../../lib/console' : 'console');
+  return path.join(import.meta.dirname, import.meta.filename.endsWith('.ts') ? '../../../../lib/console' : 'console');
 }
 
 /** Returns the routes for all paths outside `/api`. The files are read at the first request. */

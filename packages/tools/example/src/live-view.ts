@@ -1,5 +1,5 @@
 import { printable } from '@moldau/base';
-import type { NodeStatus } from '@moldau/dev';
+import type { NodeStatus } from '@moldau/local-cluster';
 import type pc from 'picocolors';
 import type { Order } from './topics.ts';
 

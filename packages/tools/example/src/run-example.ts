@@ -4,7 +4,7 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { createClient } from '@moldau/client';
-import type { DevContext } from '@moldau/dev';
+import type { DevContext } from '@moldau/local-cluster';
 import { DATABASE, startConnectors, type WorkerLogin } from './connectors.ts';
 import { guaranteeOf, takeOverEarlierData } from './earlier-data.ts';
 import { runView } from './run-view.ts';

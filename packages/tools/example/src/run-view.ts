@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Client, MoldauError } from '@moldau/client';
-import { type DevContext, partitionsOf } from '@moldau/dev';
+import { type DevContext, partitionsOf } from '@moldau/local-cluster';
 import pc from 'picocolors';
 import { type PartitionView, renderPlain, renderView, type ViewState } from './live-view.ts';
 import { Screen } from './screen.ts';

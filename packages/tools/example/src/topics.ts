@@ -1,5 +1,5 @@
 import type { Client, Codec } from '@moldau/client';
-import { ensureTopic } from '@moldau/dev';
+import { ensureTopic } from '@moldau/local-cluster';
 import { json, string, type Topic, topic } from '@moldau/streams';
 import type { Price } from './market-data.ts';
 

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { DevUsageError } from '@moldau/dev';
+import { DevUsageError } from '@moldau/local-cluster';
 
 /** Options of `npm run bench`. */
 export interface BenchOptions {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { ClientSecurity } from '@moldau/client';
-import { DevUsageError } from '@moldau/dev';
+import { DevUsageError } from '@moldau/local-cluster';
 import { type Ground, onOwnCluster } from './ground.ts';
 import type { Entry } from './history-file/entry.ts';
 import { HistoryReader } from './history-file/history-reader.ts';

@@ -1,4 +1,4 @@
-import { DevUsageError } from '@moldau/dev';
+import { DevUsageError } from '@moldau/local-cluster';
 
 /** @throws DevUsageError */
 export function parseJson(text: string, where: string): unknown {

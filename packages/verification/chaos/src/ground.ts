@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { ClientSecurity } from '@moldau/client';
-import { LocalCluster, type NodePlan } from '@moldau/dev';
+import { LocalCluster, type NodePlan } from '@moldau/local-cluster';
 import { mountSmallDisk, type SmallDisk } from './faults/small-disk.ts';
 import { Links } from './links/links.ts';
 import { localNodes, zoneOf } from './nodes/local-nodes.ts';

@@ -1,7 +1,7 @@
 /** An existing cluster. The run deletes everything that it created there. */
 import { randomBytes } from 'node:crypto';
 import { createClient, MoldauError } from '@moldau/client';
-import { DevError } from '@moldau/dev';
+import { DevError } from '@moldau/local-cluster';
 import type { Ground } from './ground.ts';
 import type { Nodes } from './nodes/nodes.ts';
 import { type FaultSpec, faultName, losesZone, type Scenario } from './scenarios/scenario.ts';

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { LocalCluster } from '@moldau/dev';
+import { LocalCluster } from '@moldau/local-cluster';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { checkChaos, runChaos } from '../src/chaos.ts';
 import { fromOutside } from '../src/named-cluster.ts';

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createConnection, createServer, type Server, type Socket } from 'node:net';
-import { findFreePorts } from '@moldau/dev';
+import { findFreePorts } from '@moldau/local-cluster';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { ownerOf } from '../src/links/connection-owner.ts';
 import { FREE, Link } from '../src/links/link.ts';

@@ -1,5 +1,5 @@
 import type { TokenVerifier } from '@moldau/base';
-import type { SaslMechanism } from '@moldau/protocol';
+import type { SaslMechanism } from '@moldau/kafka-protocol';
 
 /** How the clients of one listener log in. */
 export interface SaslConfig {

@@ -7,8 +7,8 @@ import {
   userPrincipal,
   utf8Encode,
 } from '@moldau/base';
+import { type ScramOpening, type UserPassword, verifyScram } from '@moldau/kafka-protocol';
 import { type ClusterImage, type ScramCredential, scramKey } from '@moldau/metadata';
-import { type ScramOpening, type UserPassword, verifyScram } from '@moldau/protocol';
 import { DecoyCredentials } from './decoy-credentials.ts';
 import type { Identity, LoginOutcome } from './identity.ts';
 import type { TokenSecret } from './token-secret.ts';

@@ -6,7 +6,7 @@ import {
   encodeScramServerFirst,
   type SaslMechanism,
   SCRAM_HASHES,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
 import type { Authentication } from './authentication.ts';
 import type { SaslConfig } from './authentication-settings.ts';
 import { checkBearerToken } from './bearer-token.ts';

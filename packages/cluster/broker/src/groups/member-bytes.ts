@@ -1,5 +1,5 @@
 import { MalformedBytesError } from '@moldau/base';
-import { decodeConsumerSubscription, encodeConsumerAssignment } from '@moldau/protocol';
+import { decodeConsumerSubscription, encodeConsumerAssignment } from '@moldau/kafka-protocol';
 import type { GroupBody } from './group-body.ts';
 import { metadataIn } from './group-roster.ts';
 import { NO_BYTES } from './group-types.ts';

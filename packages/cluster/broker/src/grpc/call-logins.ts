@@ -1,7 +1,7 @@
 // Every gRPC call carries its credential. Hashing a password for each would be too slow, so the last login of each
 // connection is kept. A cache for all connections would answer a right guess while the lockout holds back wrong ones.
 import { type Authenticate, type Login, RpcError, utf8Encode } from '@moldau/base';
-import { type Authorization, decodeAuthorization } from '@moldau/protocol';
+import { type Authorization, decodeAuthorization } from '@moldau/kafka-protocol';
 import type { Authentication } from '../authentication/authentication.ts';
 import type { SaslConfig } from '../authentication/authentication-settings.ts';
 import { checkBearerToken } from '../authentication/bearer-token.ts';

@@ -1,6 +1,6 @@
 import { errorNumber, type RpcHandler, unaryHandler } from '@moldau/base';
+import { encodeConsumerAssignment, encodeConsumerSubscription } from '@moldau/kafka-protocol';
 import { ApiService, ConsumerGroupHeartbeatResponse, DescribeGroupResponse, GroupMember } from '@moldau/proto';
-import { encodeConsumerAssignment, encodeConsumerSubscription } from '@moldau/protocol';
 import type { ModernDescription } from '../groups/modern/modern-description.ts';
 import { fromAssignment, toAssignment } from '../groups/modern/modern-records.ts';
 import type { GroupsOf } from '../service/services.ts';

@@ -1,5 +1,5 @@
 import { type Clock, type ErrorCode, type Offset, type Random, randomInteger, type TopicId } from '@moldau/base';
-import type { fetch, RequestOf } from '@moldau/protocol';
+import type { fetch, RequestOf } from '@moldau/kafka-protocol';
 
 // Fetch sessions (KIP-227): a consumer of many partitions sends only what changes, and the response contains only what
 // is new. If the broker has dropped a session, the consumer sends one full request; nothing else is lost.

@@ -1,5 +1,5 @@
 import { assert } from '@moldau/base';
-import { ApiTable } from '@moldau/protocol';
+import { ApiTable } from '@moldau/kafka-protocol';
 import { produceHandler } from './handlers/00-produce.ts';
 import { fetchHandler } from './handlers/01-fetch.ts';
 import { listOffsetsHandler } from './handlers/02-list-offsets.ts';

@@ -17,7 +17,7 @@ import {
   openRequest,
   type RequestHeader,
   type ResponseInput,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
 import type { Authentication } from '../authentication/authentication.ts';
 import type { SaslConfig } from '../authentication/authentication-settings.ts';
 import type { ClientQuotaManager } from '../quotas/client-quota-manager.ts';

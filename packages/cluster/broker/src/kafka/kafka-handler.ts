@@ -1,4 +1,4 @@
-import type { Api, RequestOf, ResponseInput } from '@moldau/protocol';
+import type { Api, RequestOf, ResponseInput } from '@moldau/kafka-protocol';
 import type { ClientThrottle } from '../quotas/client-throttle.ts';
 import { errorsIn } from './response-errors.ts';
 import type { SaslSession } from './sasl-session.ts';

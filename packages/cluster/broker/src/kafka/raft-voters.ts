@@ -1,5 +1,5 @@
 import { RequestError } from '@moldau/base';
-import { ZERO_UUID } from '@moldau/protocol';
+import { ZERO_UUID } from '@moldau/kafka-protocol';
 import type { KafkaContext } from './kafka-context.ts';
 
 /** Name of the listener that controllers use for each other and for brokers. */

@@ -1,4 +1,4 @@
-import type { Api } from '@moldau/protocol';
+import type { Api } from '@moldau/kafka-protocol';
 
 // Each response has its error codes in different fields. The counting functions are derived from the API definitions.
 

@@ -7,7 +7,7 @@
 // Nothing is read while a message is checked. A failed connection closes when its responses are sent. Other requests
 // are served while there is an identity that has not expired, also during a renewal.
 import type { ErrorCode } from '@moldau/base';
-import { type Api, apiVersions, type SaslMechanism, saslAuthenticate, saslHandshake } from '@moldau/protocol';
+import { type Api, apiVersions, type SaslMechanism, saslAuthenticate, saslHandshake } from '@moldau/kafka-protocol';
 import type { Authentication } from '../authentication/authentication.ts';
 import type { SaslConfig } from '../authentication/authentication-settings.ts';
 import { failureText, type Identity, type LoginFailure, sessionMs } from '../authentication/identity.ts';

@@ -1,5 +1,5 @@
 import type { ErrorCode } from '@moldau/base';
-import type { RequestOf, shareAcknowledge, shareFetch } from '@moldau/protocol';
+import type { RequestOf, shareAcknowledge, shareFetch } from '@moldau/kafka-protocol';
 import type { Access } from '../authorization/access.ts';
 import type { ShareGroups } from '../share/share-groups.ts';
 import type { Acknowledgement, AcknowledgeType } from '../share/share-partition.ts';

@@ -1,6 +1,6 @@
 import { constants, gzipSync, zstdCompressSync } from 'node:zlib';
 import { concatBytes, type ErrorCode, errorCodeFromNumber, pureChecksum, utf8Encode } from '@moldau/base';
-import type { produce, ResponseOf } from '@moldau/protocol';
+import type { produce, ResponseOf } from '@moldau/kafka-protocol';
 import { atOnce, type Codec, compressLz4, compressSnappy, xxhash32 } from '@moldau/records';
 
 // Broken and odd batches, with the answers of Apache Kafka 4.4. test-e2e/interop/batches.process.test.ts asks Kafka

@@ -1,5 +1,5 @@
 import { utf8Decode } from '@moldau/base';
-import { fetch } from '@moldau/protocol';
+import { fetch } from '@moldau/kafka-protocol';
 import { readBatchRecords, splitBatches } from '@moldau/records';
 import type { SimRandom } from '@moldau/sim-host';
 import type { BrokerWorld } from './broker-world.ts';

@@ -7,7 +7,7 @@ import {
   type RequestInput,
   type ResponseOf,
   responseCorrelationId,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
 import type { BrokerWorld } from './broker-world.ts';
 
 const FRAME_BYTES_MAX = 200 * 1024 * 1024;

@@ -1,5 +1,4 @@
 import { errorCodeFromNumber, type HashName, RpcError, scramKeys, utf8Encode } from '@moldau/base';
-import { ApiService, type MetadataRecord, MetadataRequest } from '@moldau/proto';
 import {
   type Authorization,
   decodeScramServerFirst,
@@ -14,7 +13,8 @@ import {
   SCRAM_HASHES,
   saslAuthenticate,
   saslHandshake,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { ApiService, type MetadataRecord, MetadataRequest } from '@moldau/proto';
 import { SimTokenVerifier } from '@moldau/sim-host';
 import { expect } from 'vitest';
 import type { AuthenticationSettings, BrokerConfig, SaslConfig } from '../../src/index.ts';

@@ -1,6 +1,6 @@
 import { errorCodeFromNumber, NO_ERROR, type PlantedBug } from '@moldau/base';
+import { type RequestInput, type ResponseOf, shareAcknowledge, shareFetch } from '@moldau/kafka-protocol';
 import { METADATA_VERSION } from '@moldau/metadata';
-import { type RequestInput, type ResponseOf, shareAcknowledge, shareFetch } from '@moldau/protocol';
 import { readBatchRecords, splitBatches } from '@moldau/records';
 import type { BrokerConfig } from '../../src/config.ts';
 import { BrokerWorld } from './broker-world.ts';

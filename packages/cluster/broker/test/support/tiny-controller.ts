@@ -55,7 +55,7 @@ import { isProvedGone } from '../../src/replication/follower-probe.ts';
 export const CLUSTER_ID = 'CCCCCCCCCCCCCCCCCCCCCA';
 
 /**
- * A controller quorum of one node that commits at once. It uses the decisions of packages/metadata, so brokers see the
+ * A controller quorum of one node that commits at once. It uses the decisions of packages/cluster/metadata, so brokers see the
  * same behaviour as in a real cluster.
  */
 export class TinyController {

@@ -1,5 +1,5 @@
 import { errorNumber, present, pureChecksum, utf8Encode } from '@moldau/base';
-import { addPartitionsToTxn, endTxn, initProducerId, produce } from '@moldau/protocol';
+import { addPartitionsToTxn, endTxn, initProducerId, produce } from '@moldau/kafka-protocol';
 import { BatchBuilder } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import type { ProducerIdentity, Transaction } from '../../src/transactions/transaction.ts';

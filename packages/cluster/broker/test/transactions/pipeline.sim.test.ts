@@ -14,7 +14,7 @@ import {
   type ResponseOf,
   syncGroup,
   txnOffsetCommit,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
 import { BatchBuilder, readBatchRecords, splitBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { BROKERS, TIMEOUT_MS, TransactionWorld } from './transaction-world.ts';

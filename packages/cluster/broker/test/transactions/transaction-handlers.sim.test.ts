@@ -1,5 +1,4 @@
 import { type ErrorCode, errorNumber, type RpcChannel } from '@moldau/base';
-import { ApiService, EndTransactionRequest, InitProducerIdRequest, ListTransactionsRequest } from '@moldau/proto';
 import {
   addOffsetsToTxn,
   addPartitionsToTxn,
@@ -9,7 +8,8 @@ import {
   findCoordinator,
   initProducerId,
   listTransactions,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { ApiService, EndTransactionRequest, InitProducerIdRequest, ListTransactionsRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { OFFSETS_TOPIC } from '../../src/groups/offsets-topic.ts';
 import { BrokerWorld } from '../support/broker-world.ts';

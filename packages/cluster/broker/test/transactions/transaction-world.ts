@@ -1,6 +1,6 @@
 import { present, type TopicPartition, utf8Decode } from '@moldau/base';
+import { fetch } from '@moldau/kafka-protocol';
 import { METADATA_VERSION } from '@moldau/metadata';
-import { fetch } from '@moldau/protocol';
 import { batchEndOffset, markerIn, readBatchRecords, splitBatches } from '@moldau/records';
 import { partitionForKey } from '../../src/coordinator/internal-topic.ts';
 import type { ProducerIdentity, Transaction } from '../../src/transactions/transaction.ts';

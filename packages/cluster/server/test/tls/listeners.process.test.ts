@@ -18,7 +18,7 @@ import {
   utf8Encode,
 } from '@moldau/base';
 import { NodeByteStreams, NodeTimers, systemClock, type TlsDialer } from '@moldau/host';
-import { GrpcRpc } from '@moldau/rpc';
+import { GrpcRpc } from '@moldau/host/grpc';
 import { byteStreamsSuite, rpcSuite } from '@moldau/sim-host/suites';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { startAdminServer } from '../../src/admin/admin-server.ts';

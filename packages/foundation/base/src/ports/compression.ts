@@ -1,6 +1,6 @@
 import { MalformedBytesError } from '../bytes/reader.ts';
 
-/** Codecs that the runtime provides. The others are in `packages/records/src/compression`. */
+/** Codecs that the runtime provides. The others are in `packages/foundation/records/src/compression`. */
 export type NativeCodec = 'gzip' | 'zstd';
 
 /** Compressed bytes that expand to more than the caller allows. */

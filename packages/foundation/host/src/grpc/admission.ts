@@ -15,7 +15,7 @@ import {
   RpcError,
   type RpcListenOptions,
 } from '@moldau/base';
-import { type Arrival, connectionKey, type TlsListenerOptions } from '@moldau/host';
+import { type Arrival, connectionKey, type TlsListenerOptions } from '../tls/tls-acceptor.ts';
 import { AUTHORIZATION_HEADER } from './call-credentials.ts';
 import { refusalStatus } from './close-reason.ts';
 import { widen } from './grpc-options.ts';

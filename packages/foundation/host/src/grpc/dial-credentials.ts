@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { ChannelCredentials, credentials, type experimental } from '@grpc/grpc-js';
-import { type TlsDialer, tlsRefusal } from '@moldau/host';
+import { type TlsDialer, tlsRefusal } from '../tls/tls-dialer.ts';
 import { carried } from './close-reason.ts';
 
 type Connector = experimental.SecureConnector;

@@ -19,7 +19,7 @@ import {
   type StreamMethod,
   type UnaryMethod,
 } from '@moldau/base';
-import type { TlsDialer } from '@moldau/host';
+import type { TlsDialer } from '../tls/tls-dialer.ts';
 import { callCredentials } from './call-credentials.ts';
 import { ClientStream } from './client-stream.ts';
 import { reasonOf, requestErrorOf } from './close-reason.ts';

@@ -31,7 +31,7 @@ import {
   type RpcListener,
   type RpcListenOptions,
 } from '@moldau/base';
-import { TlsAcceptor, type TlsListenerOptions } from '@moldau/host';
+import { TlsAcceptor, type TlsListenerOptions } from '../tls/tls-acceptor.ts';
 import { Admission } from './admission.ts';
 import { failedStatus, requestErrorStatus } from './close-reason.ts';
 import { CLIENT_ID_HEADER } from './grpc-channel.ts';

@@ -10,7 +10,8 @@ import type {
   TlsClientOptions,
 } from '@moldau/base';
 import { CONNECTION_LIMITS, type ConnectionLimits } from '@moldau/base';
-import { TlsDialer, type TlsListenerOptions } from '@moldau/host';
+import type { TlsListenerOptions } from '../tls/tls-acceptor.ts';
+import { TlsDialer } from '../tls/tls-dialer.ts';
 import { GrpcChannel } from './grpc-channel.ts';
 import { GrpcListener } from './grpc-listener.ts';
 import { probeAddress } from './probe.ts';

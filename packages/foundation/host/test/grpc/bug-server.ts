@@ -9,7 +9,7 @@ import {
   utf8Decode,
   utf8Encode,
 } from '@moldau/base';
-import { GrpcRpc } from '../src/index.ts';
+import { GrpcRpc } from '../../src/grpc/index.ts';
 
 const logger: Logger = {
   debug: () => undefined,

@@ -18,8 +18,8 @@ import {
 } from '@moldau/base';
 import { type RpcWorld, rpcSuite } from '@moldau/sim-host/suites';
 import { expect, test } from 'vitest';
-import { GrpcChannel } from '../src/grpc-channel.ts';
-import { GrpcRpc } from '../src/index.ts';
+import { GrpcChannel } from '../../src/grpc/grpc-channel.ts';
+import { GrpcRpc } from '../../src/grpc/index.ts';
 
 const silent: Logger = {
   debug: () => undefined,

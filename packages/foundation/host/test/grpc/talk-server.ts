@@ -1,6 +1,6 @@
 /** Echoes messages until it is killed. Prints its address, whose port the system chooses. */
 import { type Logger, type RpcStream, type StreamMethod, streamHandler, utf8Decode, utf8Encode } from '@moldau/base';
-import { GrpcRpc } from '../src/index.ts';
+import { GrpcRpc } from '../../src/grpc/index.ts';
 
 const logger: Logger = {
   debug: () => undefined,

@@ -1,11 +1,11 @@
 import { type Logger, MalformedBytesError } from '@moldau/base';
-import type { JoinedMember, JoinGroupRequest, MemberAssignment } from '@moldau/proto';
 import {
   decodeConsumerAssignment,
   decodeConsumerSubscription,
   encodeConsumerAssignment,
   encodeConsumerSubscription,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import type { JoinedMember, JoinGroupRequest, MemberAssignment } from '@moldau/proto';
 import { byTopic, type PartitionName } from '../partition-name.ts';
 import { generationOfUserData } from './cooperative-sticky-assignor.ts';
 import type { MemberShare, Subscriber } from './custom-assignor.ts';

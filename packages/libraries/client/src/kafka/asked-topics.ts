@@ -1,4 +1,4 @@
-import { ZERO_UUID } from '@moldau/protocol';
+import { ZERO_UUID } from '@moldau/kafka-protocol';
 import { byTopicName } from './kafka-call.ts';
 
 /** A partition of a request. Each occurs once in a request. */

@@ -1,6 +1,6 @@
 import { errorNumber, formatAddress, NO_ERROR } from '@moldau/base';
+import { type metadata, type ResponseOf, ZERO_UUID } from '@moldau/kafka-protocol';
 import type { CurrentLeader } from '@moldau/proto';
-import { type metadata, type ResponseOf, ZERO_UUID } from '@moldau/protocol';
 
 export type KafkaMetadata = ResponseOf<typeof metadata>;
 export type KafkaTopic = KafkaMetadata['topics'][number];

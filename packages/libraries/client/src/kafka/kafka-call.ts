@@ -1,5 +1,5 @@
 import { type Clock, errorCodeFromNumber, NO_ERROR, RequestError, type UnaryMethod } from '@moldau/base';
-import type { Api, ResponseOf } from '@moldau/protocol';
+import type { Api, ResponseOf } from '@moldau/kafka-protocol';
 import type { ClientPorts } from '../ports.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import type { RequestFor } from './kafka-connection.ts';

@@ -11,8 +11,8 @@ import {
   type StreamMethod,
   type UnaryMethod,
 } from '@moldau/base';
+import { type Api, metadata, type ResponseOf } from '@moldau/kafka-protocol';
 import { ApiService, ShareApiService } from '@moldau/proto';
-import { type Api, metadata, type ResponseOf } from '@moldau/protocol';
 import { abortable } from '../waiting.ts';
 import { ACL_CALLS } from './calls/acl-calls.ts';
 import { CLUSTER_CALLS } from './calls/cluster-calls.ts';

@@ -22,7 +22,7 @@ import {
   type RequestInput,
   type ResponseOf,
   responseCorrelationId,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
 import type { Credentials } from '../security/credentials.ts';
 import { logIn } from './kafka-login.ts';
 

@@ -10,8 +10,8 @@ import {
   type RpcStreamEvents,
   type Timer,
 } from '@moldau/base';
+import { fetch, type ResponseOf } from '@moldau/kafka-protocol';
 import type { FetchPush, FetchRequest, FetchResponse, FetchSubscribe } from '@moldau/proto';
-import { fetch, type ResponseOf } from '@moldau/protocol';
 import { batchBytesAt, batchEndOffset, parseBatchHeader, wholeBatchesBytes } from '@moldau/records';
 import { AskedTopics } from './asked-topics.ts';
 import { READ_COMMITTED } from './calls/offset-calls.ts';

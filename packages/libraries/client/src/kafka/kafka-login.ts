@@ -1,5 +1,5 @@
 import { errorCodeFromNumber, NO_ERROR, RequestError } from '@moldau/base';
-import { type Api, type RequestInput, type ResponseOf, saslAuthenticate, saslHandshake } from '@moldau/protocol';
+import { type Api, type RequestInput, type ResponseOf, saslAuthenticate, saslHandshake } from '@moldau/kafka-protocol';
 import type { Credentials } from '../security/credentials.ts';
 
 /** Sends a request ahead of those that wait for the login. */

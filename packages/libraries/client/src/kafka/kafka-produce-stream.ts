@@ -6,8 +6,8 @@ import {
   type RpcStream,
   type RpcStreamEvents,
 } from '@moldau/base';
+import { produce, type ResponseOf } from '@moldau/kafka-protocol';
 import type { ProduceItem, ProduceRequest, ProduceResponse, ProduceResult } from '@moldau/proto';
-import { produce, type ResponseOf } from '@moldau/protocol';
 import { AskedTopics } from './asked-topics.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import { inRequests, WAIT_SHARE } from './kafka-call.ts';

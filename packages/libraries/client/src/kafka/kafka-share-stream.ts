@@ -8,6 +8,7 @@ import {
   type RpcStream,
   type RpcStreamEvents,
 } from '@moldau/base';
+import { type ResponseOf, shareAcknowledge, shareFetch } from '@moldau/kafka-protocol';
 import {
   type ShareAcknowledgement,
   SharePush,
@@ -15,7 +16,6 @@ import {
   type ShareResponse,
   type ShareSubscribe,
 } from '@moldau/proto';
-import { type ResponseOf, shareAcknowledge, shareFetch } from '@moldau/protocol';
 import type { ClusterFacts } from './cluster-facts.ts';
 import { byTopicName, throwRefusal } from './kafka-call.ts';
 import { KafkaConnection, type KafkaPorts } from './kafka-connection.ts';

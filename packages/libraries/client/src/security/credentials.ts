@@ -1,5 +1,5 @@
 import { MalformedBytesError } from '@moldau/base';
-import { encodeAuthorization, encodeOAuthBearer, encodePlain, SCRAM_HASHES } from '@moldau/protocol';
+import { encodeAuthorization, encodeOAuthBearer, encodePlain, SCRAM_HASHES } from '@moldau/kafka-protocol';
 import { MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
 import { delay, Ending } from '../waiting.ts';

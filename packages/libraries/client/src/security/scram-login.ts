@@ -10,7 +10,12 @@ import {
   scramKeys,
   utf8Encode,
 } from '@moldau/base';
-import { decodeScramServerFirst, encodeScramClientFirst, proveScram, type ScramServerFirst } from '@moldau/protocol';
+import {
+  decodeScramServerFirst,
+  encodeScramClientFirst,
+  proveScram,
+  type ScramServerFirst,
+} from '@moldau/kafka-protocol';
 import { type ClientPorts, cryptoOf } from '../ports.ts';
 import type { PasswordLogin } from './security-options.ts';
 

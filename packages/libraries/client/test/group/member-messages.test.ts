@@ -1,4 +1,4 @@
-import { decodeConsumerSubscription, encodeConsumerSubscription } from '@moldau/protocol';
+import { decodeConsumerSubscription, encodeConsumerSubscription } from '@moldau/kafka-protocol';
 import { LogRing, Scheduler, SimLogger, SimRandom } from '@moldau/sim-host';
 import { describe, expect, test } from 'vitest';
 import { groupSettings } from '../../src/group/group-settings.ts';

@@ -24,7 +24,7 @@ import {
   type ResponseInput,
   syncGroup,
   ZERO_UUID,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
 import type { ApiName } from '../types.ts';
 
 interface Refused<A extends Api> {

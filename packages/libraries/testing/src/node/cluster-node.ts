@@ -1,9 +1,9 @@
 import type { Logger, LogThreshold, MetadataOffset, Ports } from '@moldau/base';
 import { start as startBroker } from '@moldau/broker';
 import { start as startController } from '@moldau/controller';
-import type { NodePlan } from '@moldau/dev';
 import { NodeByteStreams, NodeRandom, nativeChecksum, nodeCompression, nodeCrypto } from '@moldau/host';
-import { GrpcRpc } from '@moldau/rpc';
+import { GrpcRpc } from '@moldau/host/grpc';
+import type { NodePlan } from '@moldau/local-cluster';
 import { brokerConfig, controllerConfig, type NodeConfig, type RunningRole } from '@moldau/server/composition';
 import type { TurnableClock } from '../clock/turnable-clock.ts';
 import { TurnableTimers } from '../clock/turnable-timers.ts';

@@ -6,7 +6,7 @@ import { expect, vi } from 'vitest';
 import { type ConnectWorker, startWorker, type WorkerOptions } from '../../src/index.ts';
 
 // As under the command line. Each thread would otherwise strip the types of all sources again.
-process.env['NODE_COMPILE_CACHE'] ??= path.join(import.meta.dirname, '../../../../node_modules/.cache/node-compile');
+process.env['NODE_COMPILE_CACHE'] ??= path.join(import.meta.dirname, '../../../../../node_modules/.cache/node-compile');
 
 /** Threads start slowly on a busy machine. */
 const WAIT = { timeout: 50_000, interval: 50 };

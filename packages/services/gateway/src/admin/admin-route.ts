@@ -1,8 +1,8 @@
 /** What the admin routes share: their place below a cluster, the parameters of their paths, and their deadline. */
 import { z } from '@hono/zod-openapi';
+import type { Call } from '@moldau/admin-plans';
 import { type Admin, type Client, MoldauError } from '@moldau/client';
 import { jsonResponse } from '@moldau/http';
-import type { Call } from '@moldau/operations';
 import { clusterIdOf } from '../app/cluster-id.ts';
 import { partitionParameter } from '../app/parameters.ts';
 import { type Route, type RouteDefinition, route, type Scope } from '../app/route.ts';

@@ -1,6 +1,6 @@
+import { targetOf } from '@moldau/admin-plans';
 import type { Acl, ConfigDescription, ConfigTarget, TopicDescription } from '@moldau/client';
 import { aclText } from '@moldau/metadata';
-import { targetOf } from '@moldau/operations';
 import { usageError } from '../cli-error.ts';
 import { parsePrincipal } from '../input/acl-rights.ts';
 import type { Config, Declaration, DeclaredTopic } from '../input/declaration.ts';

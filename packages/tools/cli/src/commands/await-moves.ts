@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { copyOf, isMoving, sumOf, withSizes } from '@moldau/admin-plans';
 import type { Admin, PartitionDescription, TopicDescription } from '@moldau/client';
-import { copyOf, isMoving, sumOf, withSizes } from '@moldau/operations';
 import { CliError, EXIT } from '../cli-error.ts';
 import type { Context } from '../context.ts';
 import { CopyProgress } from '../output/copy-progress.ts';

@@ -1,4 +1,4 @@
-import { type Cluster, isMoving, type PlannedMove, partitionsByKey, planBalance, targetOf } from '@moldau/operations';
+import { type Cluster, isMoving, type PlannedMove, partitionsByKey, planBalance, targetOf } from '@moldau/admin-plans';
 import { EXIT } from '../cli-error.ts';
 import type { Context } from '../context.ts';
 import { counted } from '../output/counted.ts';

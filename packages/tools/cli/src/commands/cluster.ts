@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { partitionFindings, silentVoters, type ZoneFindings, zoneFindings } from '@moldau/admin-plans';
 import type {
   BrokerDescription,
   LogDirDescription,
@@ -6,7 +7,6 @@ import type {
   QuorumMember,
   TopicDescription,
 } from '@moldau/client';
-import { partitionFindings, silentVoters, type ZoneFindings, zoneFindings } from '@moldau/operations';
 import { EXIT, explain, usageError } from '../cli-error.ts';
 import type { Context } from '../context.ts';
 import { write } from '../io.ts';

@@ -1,4 +1,4 @@
-import { firstRecords, type RecordPlace } from '@moldau/operations';
+import { firstRecords, type RecordPlace } from '@moldau/admin-plans';
 import type { Context } from '../context.ts';
 import { parseStartOffset } from '../input/start-offset.ts';
 import { counted } from '../output/counted.ts';

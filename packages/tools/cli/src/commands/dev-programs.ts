@@ -4,8 +4,8 @@ import path from 'node:path';
 import { type ConnectWorker, startWorker } from '@moldau/connect';
 import { CONNECTORS_ENTRY_FILE } from '@moldau/connectors';
 import type { ServiceOptions } from '@moldau/console';
-import { type DevContext, DevError } from '@moldau/dev';
 import { runExample } from '@moldau/example';
+import { type DevContext, DevError } from '@moldau/local-cluster';
 import { packageVersion } from './version.ts';
 
 interface Programs {

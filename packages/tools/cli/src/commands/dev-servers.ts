@@ -1,9 +1,9 @@
 import { appendFileSync } from 'node:fs';
 import path from 'node:path';
 import { type ServiceOptions, startConsole } from '@moldau/console';
-import type { DevContext } from '@moldau/dev';
 import { startGateway } from '@moldau/gateway';
 import { pinoLogger } from '@moldau/host';
+import type { DevContext } from '@moldau/local-cluster';
 import { startRegistry } from '@moldau/registry';
 import type { HeldPorts } from './dev-ports.ts';
 import { packageVersion } from './version.ts';

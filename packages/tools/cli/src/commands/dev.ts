@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import type { ServiceOptions } from '@moldau/console';
-import { askSupervisor, type ControlAction, DATA_DEFAULT, devUp, type NodeStatus } from '@moldau/dev';
+import { askSupervisor, type ControlAction, DATA_DEFAULT, devUp, type NodeStatus } from '@moldau/local-cluster';
 import { EXIT, usageError } from '../cli-error.ts';
 import type { Context } from '../context.ts';
 import type { Listed } from '../output/listing.ts';

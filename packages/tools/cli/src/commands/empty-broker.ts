@@ -1,8 +1,8 @@
 /** `broker drain` and `broker remove`. Both can be repeated after an interruption, and continue where they ended. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { type Cluster, type PlannedMove, partitionsByKey, planDrain, serving, targetOf } from '@moldau/admin-plans';
 import type { Admin } from '@moldau/client';
 import { AUTO_REPLICA_REBALANCE, CORDONED_LOG_DIRS } from '@moldau/metadata';
-import { type Cluster, type PlannedMove, partitionsByKey, planDrain, serving, targetOf } from '@moldau/operations';
 import { CliError, EXIT, explain } from '../cli-error.ts';
 import type { Context } from '../context.ts';
 import { counted } from '../output/counted.ts';

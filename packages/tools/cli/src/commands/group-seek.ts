@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
+import { planSeek, type SeekTarget, type WantedSeek } from '@moldau/admin-plans';
 import type { Admin, GroupDescription, PartitionName, TopicDescription } from '@moldau/client';
-import { planSeek, type SeekTarget, type WantedSeek } from '@moldau/operations';
 import { CliError, EXIT, usageError } from '../cli-error.ts';
 import { type Context, itemErrors } from '../context.ts';
 import { inUtf8 } from '../input/encoding.ts';

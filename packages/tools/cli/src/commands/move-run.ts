@@ -1,7 +1,5 @@
 /** The steps that all commands which move replicas share: show the plan and ask, start the moves, wait for them. */
 
-import { present } from '@moldau/base';
-import type { Admin, PartitionMove, TopicDescription } from '@moldau/client';
 import {
   alterMoves,
   type Cluster,
@@ -12,7 +10,9 @@ import {
   sumOf,
   targetOf,
   withSizes,
-} from '@moldau/operations';
+} from '@moldau/admin-plans';
+import { present } from '@moldau/base';
+import type { Admin, PartitionMove, TopicDescription } from '@moldau/client';
 import { EXIT, explain } from '../cli-error.ts';
 import type { Context } from '../context.ts';
 import { bytesText } from '../output/amounts.ts';

@@ -1,5 +1,4 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Admin, PartitionDescription, TopicDescription } from '@moldau/client';
 import {
   type Copy,
   type CopySize,
@@ -11,7 +10,8 @@ import {
   sumOf,
   targetOf,
   withSizes,
-} from '@moldau/operations';
+} from '@moldau/admin-plans';
+import type { Admin, PartitionDescription, TopicDescription } from '@moldau/client';
 import { EXIT, usageError } from '../cli-error.ts';
 import type { Context } from '../context.ts';
 import { bytesText } from '../output/amounts.ts';

@@ -1,4 +1,4 @@
-import { type IssuedCertificate, initAuthority, issueCertificates, renewCertificates } from '@moldau/dev';
+import { type IssuedCertificate, initAuthority, issueCertificates, renewCertificates } from '@moldau/local-cluster';
 import type { Context } from '../context.ts';
 import { timeText } from '../output/time-text.ts';
 

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { DevUsageError, wholeNumber } from '@moldau/dev';
+import { DevUsageError, wholeNumber } from '@moldau/local-cluster';
 import { ROWS, type Row, type Times } from './rows.ts';
 
 const RIVALS = ['kafka', 'nats'] as const;

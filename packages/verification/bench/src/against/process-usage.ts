@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { DevError } from '@moldau/dev';
+import { DevError } from '@moldau/local-cluster';
 
 /** Memory and processor time of processes, as the kernel reports them. */
 export interface Usage {

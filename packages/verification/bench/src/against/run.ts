@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync, statfsSync } from 'node:fs';
 import path from 'node:path';
-import { DevError } from '@moldau/dev';
+import { DevError } from '@moldau/local-cluster';
 import { BROKERS, type Cluster, type Contestant } from './contestants/contestant.ts';
 import type { Entry, FigureResult } from './results.ts';
 import type { Row, Times } from './rows.ts';

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { DevUsageError, wholeNumber } from '@moldau/dev';
+import { DevUsageError, wholeNumber } from '@moldau/local-cluster';
 
 const BROKERS = ['kafka', 'moldau'] as const;
 

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createClient } from '@moldau/client';
-import { DevError, installed, LocalCluster, runScript, runTool } from '@moldau/dev';
+import { DevError, installed, LocalCluster, runScript, runTool } from '@moldau/local-cluster';
 import { LoneKafka } from '../against/contestants/lone-kafka.ts';
 import { summarize } from '../against/statistics.ts';
 import { MEASURES, type Measure } from '../client-run/measures.ts';

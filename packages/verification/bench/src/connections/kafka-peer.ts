@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net';
-import { DevError } from '@moldau/dev';
-import { type Api, encodeRequest, FrameSplitter, type RequestInput } from '@moldau/protocol';
+import { type Api, encodeRequest, FrameSplitter, type RequestInput } from '@moldau/kafka-protocol';
+import { DevError } from '@moldau/local-cluster';
 
 const FRAME_BYTES_MAX = 1024 * 1024;
 

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';
-import { DevError } from '@moldau/dev';
 import { nativeChecksum } from '@moldau/host';
-import { apiVersions, decodeResponse, fetch as fetchRecords, metadata, produce } from '@moldau/protocol';
+import { apiVersions, decodeResponse, fetch as fetchRecords, metadata, produce } from '@moldau/kafka-protocol';
+import { DevError } from '@moldau/local-cluster';
 import { BatchBuilder } from '@moldau/records';
 import { percentile } from '../raw/figures.ts';
 import type { ConnectionsOptions } from './connections-options.ts';

@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, type Job, string, type Worker } from '@moldau/client';
-import { DevError } from '@moldau/dev';
+import { DevError } from '@moldau/local-cluster';
 import type { Cluster } from '@moldau/testing';
 
 interface Run {

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { pinoLogger, systemClock } from '@moldau/host';
-import { GrpcRpc } from '@moldau/rpc';
+import { GrpcRpc } from '@moldau/host/grpc';
 import { type Figure, KIB, megabytesPerSecond } from './figures.ts';
 import { SINK_METHOD } from './sink-method.ts';
 

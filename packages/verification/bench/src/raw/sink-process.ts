@@ -2,7 +2,7 @@
 import { createServer } from 'node:net';
 import { type RpcStream, type RpcStreamEvents, streamHandler } from '@moldau/base';
 import { pinoLogger, systemClock } from '@moldau/host';
-import { GrpcRpc } from '@moldau/rpc';
+import { GrpcRpc } from '@moldau/host/grpc';
 import { SINK_METHOD } from './sink-method.ts';
 
 const TAKEN = new Uint8Array([1]);

@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { present } from '@moldau/base';
-import { DevError, endsWithUs } from '@moldau/dev';
+import { DevError, endsWithUs } from '@moldau/local-cluster';
 
-const COMMAND = fileURLToPath(new URL('../../../cli/src/main.ts', import.meta.url));
+const COMMAND = fileURLToPath(new URL('../../../../tools/cli/src/main.ts', import.meta.url));
 
 /** `moldau console` in a process of its own, so that its memory can be measured. */
 export interface ConsoleProcess extends AsyncDisposable {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { DevError } from '@moldau/dev';
+import { DevError } from '@moldau/local-cluster';
 import type { Browser } from 'playwright-core';
 import { percentile } from '../raw/figures.ts';
 import type { ConsoleProcess } from './console-process.ts';

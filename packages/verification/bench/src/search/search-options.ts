@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { DevUsageError, wholeNumber } from '@moldau/dev';
+import { DevUsageError, wholeNumber } from '@moldau/local-cluster';
 
 /** Options of `npm run bench -- search`. */
 export interface SearchOptions {

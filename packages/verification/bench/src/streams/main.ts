@@ -4,7 +4,7 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { type Admin, type Client, createClient, string } from '@moldau/client';
-import { DevError, installedJars, KAFKA_VERSION, LocalCluster, runScript } from '@moldau/dev';
+import { DevError, installedJars, KAFKA_VERSION, LocalCluster, runScript } from '@moldau/local-cluster';
 import { numberText } from '../against/report/numbers.ts';
 import { summarize } from '../against/statistics.ts';
 import { ApplicationProcess } from './application-process.ts';

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { DevUsageError, wholeNumber } from '@moldau/dev';
+import { DevUsageError, wholeNumber } from '@moldau/local-cluster';
 
 const LOADS = ['map', 'count', 'join'] as const;
 export type Load = (typeof LOADS)[number];

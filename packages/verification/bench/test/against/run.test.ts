@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { DevError } from '@moldau/dev';
+import { DevError } from '@moldau/local-cluster';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { NatsClient } from '../../src/against/clients/nats-client.ts';
 import type { Contestant } from '../../src/against/contestants/contestant.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { assert } from '@moldau/base';
 import type { Client } from '@moldau/client';
-import { isAlive, type LocalCluster, partitionsOf } from '@moldau/dev';
+import { isAlive, type LocalCluster, partitionsOf } from '@moldau/local-cluster';
 import { inSync, victimsOf } from '../faults/victims.ts';
 import { localNodes } from '../nodes/local-nodes.ts';
 import type { AckGaps } from '../report/ack-gaps.ts';

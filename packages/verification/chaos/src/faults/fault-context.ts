@@ -1,5 +1,5 @@
 import type { Client } from '@moldau/client';
-import type { LocalCluster } from '@moldau/dev';
+import type { LocalCluster } from '@moldau/local-cluster';
 import type { Links } from '../links/links.ts';
 import type { Nodes } from '../nodes/nodes.ts';
 import type { Victim } from '../scenarios/scenario.ts';

@@ -1,5 +1,5 @@
 import type { PartitionMove } from '@moldau/client';
-import { DevError } from '@moldau/dev';
+import { DevError } from '@moldau/local-cluster';
 import type { FaultContext } from './fault-context.ts';
 
 /** Moves each partition of all workloads by one broker. Over time, every broker has held every replica. */

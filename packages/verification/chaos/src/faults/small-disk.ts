@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { promisify } from 'node:util';
-import { DevError } from '@moldau/dev';
+import { DevError } from '@moldau/local-cluster';
 
 const run = promisify(execFile);
 

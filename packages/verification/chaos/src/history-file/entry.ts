@@ -19,8 +19,8 @@
  *   end      last line: without it the run was interrupted, and cannot be judged
  */
 import { unreachable } from '@moldau/base';
-import { DevUsageError } from '@moldau/dev';
 import type { TopicChange } from '@moldau/history';
+import { DevUsageError } from '@moldau/local-cluster';
 import { Fields, parseJson } from '../fields.ts';
 import { scenarioOf } from '../scenarios/read-scenario.ts';
 import type { Scenario } from '../scenarios/scenario.ts';

@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import { DevUsageError } from '@moldau/dev';
+import { DevUsageError } from '@moldau/local-cluster';
 import { type Entry, parseEntry } from './entry.ts';
 
 const CHUNK_BYTES = 1024 * 1024;

@@ -4,7 +4,7 @@
  * cut and another not.
  */
 import { existsSync } from 'node:fs';
-import { DevError, findFreePorts, HOST, type NodePlan, type NodeProcess } from '@moldau/dev';
+import { DevError, findFreePorts, HOST, type NodePlan, type NodeProcess } from '@moldau/local-cluster';
 import { ownerOf } from './connection-owner.ts';
 import { Link, type LinkState } from './link.ts';
 import { NodeProxy } from './node-proxy.ts';

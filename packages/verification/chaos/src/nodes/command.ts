@@ -1,4 +1,4 @@
-import { DevError, runTool } from '@moldau/dev';
+import { DevError, runTool } from '@moldau/local-cluster';
 import { until } from '../waiting.ts';
 
 /** A pod may wait for its turn before it stops. */

@@ -4,7 +4,7 @@
  */
 import path from 'node:path';
 import { assert } from '@moldau/base';
-import { DevError } from '@moldau/dev';
+import { DevError } from '@moldau/local-cluster';
 import { runCommand, untilPasses } from './command.ts';
 import { type ClusterNode, controllersFirst, type Nodes } from './nodes.ts';
 

@@ -3,7 +3,7 @@
  * down only as long as that takes. Networks and volumes belong to plugins, and are left alone.
  */
 import { assert } from '@moldau/base';
-import { DevError } from '@moldau/dev';
+import { DevError } from '@moldau/local-cluster';
 import { runCommand, untilPasses } from './command.ts';
 import { type ClusterNode, controllersFirst, type Nodes } from './nodes.ts';
 

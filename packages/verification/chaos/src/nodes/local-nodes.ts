@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import path from 'node:path';
-import type { LocalCluster, NodePlan } from '@moldau/dev';
+import type { LocalCluster, NodePlan } from '@moldau/local-cluster';
 import { logDirectory } from './log-directories.ts';
 import type { Nodes } from './nodes.ts';
 

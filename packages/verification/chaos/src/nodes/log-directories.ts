@@ -1,5 +1,5 @@
 import path from 'node:path';
-import type { NodePlan } from '@moldau/dev';
+import type { NodePlan } from '@moldau/local-cluster';
 
 /** Returns the data directory that the supervisor gives to a broker. */
 export function logDirectory({ directory }: Pick<NodePlan, 'directory'>): string {

@@ -1,5 +1,4 @@
 import { unreachable } from '@moldau/base';
-import { DevUsageError } from '@moldau/dev';
 import {
   type CompactionVerdict,
   checkCompaction,
@@ -14,6 +13,7 @@ import {
   type SendOutcome,
   type SentValue,
 } from '@moldau/history';
+import { DevUsageError } from '@moldau/local-cluster';
 import type {
   Entry,
   FoundEntry,

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { DevUsageError } from '@moldau/dev';
+import { DevUsageError } from '@moldau/local-cluster';
 import { readScenario } from './read-scenario.ts';
 import type { Scenario } from './scenario.ts';
 

@@ -1,5 +1,5 @@
 import { unreachable } from '@moldau/base';
-import { DevUsageError } from '@moldau/dev';
+import { DevUsageError } from '@moldau/local-cluster';
 import { Fields, parseJson } from '../fields.ts';
 import type {
   BankSpec,

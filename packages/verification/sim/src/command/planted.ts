@@ -10,7 +10,7 @@ import { runJobs } from './pool.ts';
 import { commitHash, describeFailure } from './report.ts';
 import { runJob } from './run-job.ts';
 
-const TABLE_PATH = path.join(import.meta.dirname, '../../../../docs/design/simulation-table.md');
+const TABLE_PATH = path.join(import.meta.dirname, '../../../../../docs/design/simulation-table.md');
 
 type Range = Pick<Command, 'seedStart' | 'seedEnd' | 'only'>;
 

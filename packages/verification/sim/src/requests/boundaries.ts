@@ -1,6 +1,6 @@
 /** The values at the edges of each type, and how they get into a valid request. */
 import { present, randomInteger, randomUuid, unreachable, utf8Encode } from '@moldau/base';
-import { ZERO_UUID } from '@moldau/protocol';
+import { ZERO_UUID } from '@moldau/kafka-protocol';
 import type { SimRandom } from '@moldau/sim-host';
 import { INTEGER_RANGES, type IntegerKind, isMessage, type Message, type Shape } from './shape.ts';
 

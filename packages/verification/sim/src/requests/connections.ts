@@ -15,7 +15,7 @@ import {
   type ResponseOf,
   saslAuthenticate,
   saslHandshake,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
 import { KafkaLink, LinkLost } from '../workloads/kafka/kafka-link.ts';
 import type { GrpcMethod } from './endpoints.ts';
 

@@ -1,7 +1,7 @@
 /** Everything that a client can ask, from the definitions of the Kafka protocol and from proto/. */
 import { anonymousCaller, present, type StreamMethod, type UnaryMethod } from '@moldau/base';
+import { APIS, type Api, parseVersions } from '@moldau/kafka-protocol';
 import * as proto from '@moldau/proto';
-import { APIS, type Api, parseVersions } from '@moldau/protocol';
 import { GRPC_SHAPES } from './gen/grpc-shapes.ts';
 import { kafkaShape, type Shape, withWideIntegers } from './shape.ts';
 

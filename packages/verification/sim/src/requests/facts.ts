@@ -1,6 +1,6 @@
 /** What one generated client believes during a story. Requests are filled from it, and responses change it. */
 import { randomInteger, randomUuid } from '@moldau/base';
-import { ZERO_UUID } from '@moldau/protocol';
+import { ZERO_UUID } from '@moldau/kafka-protocol';
 import type { SimRandom } from '@moldau/sim-host';
 import { boundaryInteger, boundaryText, INTERNAL_TOPICS, NAME_PREFIX, oneOf } from './boundaries.ts';
 import { type ConfigChoice, drawConfig, drawQuota, type QuotaChoice } from './settings.ts';

@@ -5,7 +5,7 @@
  * It needs only ports, so it runs in the simulator and against real nodes.
  */
 import { errorNumber, present, utf8Decode, utf8Encode } from '@moldau/base';
-import { type Api, initProducerId, type RequestInput } from '@moldau/protocol';
+import { type Api, initProducerId, type RequestInput } from '@moldau/kafka-protocol';
 import type { SimRandom } from '@moldau/sim-host';
 import { sleep } from '../workloads/client-machine.ts';
 import { RECORDS_PER_BATCH } from './batches.ts';

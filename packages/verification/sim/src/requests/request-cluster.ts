@@ -5,7 +5,7 @@
 import { deferred, type LogFields, type LogLevel, MalformedBytesError, type Ports } from '@moldau/base';
 import { type Broker, start as startBroker } from '@moldau/broker';
 import { type Controller, start as startController } from '@moldau/controller';
-import { SASL_MECHANISMS } from '@moldau/protocol';
+import { SASL_MECHANISMS } from '@moldau/kafka-protocol';
 import { LogRing, Scheduler, SimDisk, SimNetwork, type SimRandom } from '@moldau/sim-host';
 import { Machine, type MachineOptions } from '../world/machine.ts';
 import {

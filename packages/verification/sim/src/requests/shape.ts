@@ -1,4 +1,4 @@
-import { type Api, parseVersions } from '@moldau/protocol';
+import { type Api, parseVersions } from '@moldau/kafka-protocol';
 
 /** The integer types of both protocols, each with the lowest and the highest value that the codecs write. */
 export const INTEGER_RANGES = {

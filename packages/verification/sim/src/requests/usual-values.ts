@@ -3,14 +3,14 @@
  * the usual names is valid by itself. A key may begin with the verb of the endpoint, or with the enclosing field.
  */
 import { unreachable } from '@moldau/base';
-import { METADATA_VERSION, METADATA_VERSION_DEFAULT } from '@moldau/metadata';
 import {
   encodeConsumerAssignment,
   encodeConsumerSubscription,
   encodePlain,
   encodeScramClientFirst,
   ZERO_UUID,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { METADATA_VERSION, METADATA_VERSION_DEFAULT } from '@moldau/metadata';
 import type { SimRandom } from '@moldau/sim-host';
 import { drawBatch, drawMirroredBatch } from './batches.ts';
 import { clamp, cut, oneOf } from './boundaries.ts';

@@ -12,8 +12,6 @@ import {
 import { type AuthorizerSettings, type Broker, start as startBroker } from '@moldau/broker';
 import { Client } from '@moldau/client';
 import { start as startController } from '@moldau/controller';
-import { aclKey } from '@moldau/metadata';
-import { type Acl, AclFilter, ControllerService, type MessageCodec, NewTopic } from '@moldau/proto';
 import {
   type Api,
   decodeResponse,
@@ -21,7 +19,9 @@ import {
   FrameSplitter,
   type RequestInput,
   type ResponseOf,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { aclKey } from '@moldau/metadata';
+import { type Acl, AclFilter, ControllerService, type MessageCodec, NewTopic } from '@moldau/proto';
 import {
   LogRing,
   openSimStore,

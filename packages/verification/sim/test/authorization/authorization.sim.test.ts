@@ -1,7 +1,7 @@
 import { ANONYMOUS_PRINCIPAL, errorNumber } from '@moldau/base';
 import { type Client, string } from '@moldau/client';
+import * as kafka from '@moldau/kafka-protocol';
 import { ApiService, ConfigChange } from '@moldau/proto';
-import * as kafka from '@moldau/protocol';
 import { describe, expect, test } from 'vitest';
 import { AclWorld, allow, EVERYTHING } from './acl-world.ts';
 import { produce } from './probe.ts';

@@ -1,5 +1,5 @@
+import * as kafka from '@moldau/kafka-protocol';
 import { aclFilterToKafka, aclToKafka } from '@moldau/proto';
-import * as kafka from '@moldau/protocol';
 import { ANY_ACL, allow } from './acl-world.ts';
 import {
   batch,

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { errorCodeFromNumber, errorNumber, present, RequestError } from '@moldau/base';
+import * as kafka from '@moldau/kafka-protocol';
 import * as proto from '@moldau/proto';
-import * as kafka from '@moldau/protocol';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { AclWorld, allow, EVERYTHING } from './acl-world.ts';
 import { GRPC_PROBES } from './grpc-probes.ts';
 import { KAFKA_PROBES } from './kafka-probes.ts';
 import type { Probe, Scene } from './probe.ts';
 
-const PAGE = readFileSync(new URL('../../../../docs/reference/permissions.md', import.meta.url), 'utf8');
+const PAGE = readFileSync(new URL('../../../../../docs/reference/permissions.md', import.meta.url), 'utf8');
 const ROWS = [...PAGE.matchAll(/^\| (?!Kafka API)(.*) \|$/gm)].map(([, cells = '']) => cells.split(' | '));
 
 type Right = Pick<proto.Acl, 'operation' | 'resourceType'>;

@@ -1,5 +1,5 @@
 import { type ErrorCode, pureChecksum } from '@moldau/base';
-import * as kafka from '@moldau/protocol';
+import * as kafka from '@moldau/kafka-protocol';
 import { BatchBuilder } from '@moldau/records';
 import type { AclWorld } from './acl-world.ts';
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { INVARIANTS } from '../../src/checkers/index.ts';
 import { PLANTED_CASES } from '../../src/planted/table.ts';
 
-const PAGE = path.join(import.meta.dirname, '../../../../docs/design/simulation.md');
+const PAGE = path.join(import.meta.dirname, '../../../../../docs/design/simulation.md');
 
 test('simulation.md: the table lists exactly the invariants, with their sentences', () => {
   const rows = [...readFileSync(PAGE, 'utf8').matchAll(/^\| `(\w+\/.+)\.ts` \| (.+?) \|/gm)];

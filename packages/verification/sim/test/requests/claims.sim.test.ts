@@ -1,6 +1,6 @@
 import { present, randomUuid } from '@moldau/base';
+import { describeQuorum } from '@moldau/kafka-protocol';
 import { QuorumService } from '@moldau/proto';
-import { describeQuorum } from '@moldau/protocol';
 import { SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
 import { Connections, type Reply } from '../../src/requests/connections.ts';

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { APIS, parseVersions } from '@moldau/kafka-protocol';
 import type { MessageCodec } from '@moldau/proto';
-import { APIS, parseVersions } from '@moldau/protocol';
 import { expect, test } from 'vitest';
 import { ENDPOINTS, labelOf } from '../../src/requests/endpoints.ts';
 
-const PROTO = path.join(import.meta.dirname, '../../../../proto');
+const PROTO = path.join(import.meta.dirname, '../../../../../proto');
 const endpoints = [...ENDPOINTS.values()].flat();
 
 test('generated requests: every version of every Kafka API is an endpoint', () => {

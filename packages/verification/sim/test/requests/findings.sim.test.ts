@@ -1,5 +1,4 @@
 import { errorCodeFromNumber, NO_ERROR } from '@moldau/base';
-import { ApiService, OffsetToCommit, ShareApiService, ShareCoordinationService } from '@moldau/proto';
 import {
   consumerGroupDescribe,
   describeConfigs,
@@ -10,7 +9,8 @@ import {
   fetch,
   offsetFetch,
   writeTxnMarkers,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { ApiService, OffsetToCommit, ShareApiService, ShareCoordinationService } from '@moldau/proto';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { AclWorld, EVERYTHING } from '../authorization/acl-world.ts';
 

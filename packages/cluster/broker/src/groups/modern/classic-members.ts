@@ -1,5 +1,9 @@
 import { type ErrorCode, MalformedBytesError, type TopicId } from '@moldau/base';
-import { type ConsumerSubscription, decodeConsumerSubscription, encodeConsumerAssignment } from '@moldau/protocol';
+import {
+  type ConsumerSubscription,
+  decodeConsumerSubscription,
+  encodeConsumerAssignment,
+} from '@moldau/kafka-protocol';
 import type { MemberInGeneration } from '../group.ts';
 import {
   type GroupNow,

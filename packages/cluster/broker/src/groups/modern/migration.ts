@@ -1,5 +1,5 @@
 import { MalformedBytesError } from '@moldau/base';
-import { decodeConsumerAssignment } from '@moldau/protocol';
+import { decodeConsumerAssignment } from '@moldau/kafka-protocol';
 import type { Group } from '../group.ts';
 import type { GroupSnapshot } from '../group-types.ts';
 import { type Assignment, NO_PARTITIONS } from './assignment.ts';

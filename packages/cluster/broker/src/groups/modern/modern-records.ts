@@ -1,5 +1,5 @@
 import { type ByteReader, ByteWriter, type PartitionId, type TopicId } from '@moldau/base';
-import { storedValue } from '@moldau/protocol';
+import { storedValue } from '@moldau/kafka-protocol';
 import type { KeyAndValue } from '../../coordinator/coordinator-log.ts';
 import { readString, string } from '../../coordinator/record-fields.ts';
 import type { Assignment } from './assignment.ts';

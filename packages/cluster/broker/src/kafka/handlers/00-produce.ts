@@ -1,5 +1,5 @@
 import { type ErrorCode, errorNumber, type Offset, type TopicId } from '@moldau/base';
-import { produce, type RequestOf, type ResponseInput } from '@moldau/protocol';
+import { produce, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import {
   BATCH_HEADER_BYTES,
   BATCH_MAGIC,

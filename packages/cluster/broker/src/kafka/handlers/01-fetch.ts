@@ -1,5 +1,5 @@
 import { errorNumber, NO_ERROR, type TopicId } from '@moldau/base';
-import { fetch, type ResponseInput } from '@moldau/protocol';
+import { fetch, type ResponseInput } from '@moldau/kafka-protocol';
 import { type FetchSession, FetchSessions, type OpenedFetch, partitionKey } from '../fetch-sessions.ts';
 import { Fetching, type PartitionFetch } from '../fetching.ts';
 import { type KafkaContext, LeaderHints } from '../kafka-context.ts';

@@ -1,5 +1,5 @@
 import { type ErrorCode, errorNumber, RequestError } from '@moldau/base';
-import { listOffsets, type RequestOf, type ResponseInput } from '@moldau/protocol';
+import { listOffsets, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import type { Access } from '../../authorization/access.ts';
 import { inTurns } from '../../service/in-turns.ts';
 import { findOffset } from '../../service/list-offsets.ts';

@@ -1,5 +1,5 @@
 import { NO_LEADER_EPOCH, type Offset } from '@moldau/base';
-import { offsetFetch } from '@moldau/protocol';
+import { offsetFetch } from '@moldau/kafka-protocol';
 import type { FetchedTopic, PartitionsWanted } from '../../groups/group-coordinator.ts';
 import { type ClientGroups, refusedTopic } from '../../service/client-groups.ts';
 import { Repeats } from '../../service/repeats.ts';

@@ -1,4 +1,4 @@
-import { joinGroup } from '@moldau/protocol';
+import { joinGroup } from '@moldau/kafka-protocol';
 import type { GroupsOf } from '../../service/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

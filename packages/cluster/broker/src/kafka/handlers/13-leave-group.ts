@@ -1,4 +1,4 @@
-import { leaveGroup } from '@moldau/protocol';
+import { leaveGroup } from '@moldau/kafka-protocol';
 import type { GroupsOf } from '../../service/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

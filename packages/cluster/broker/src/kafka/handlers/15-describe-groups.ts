@@ -1,5 +1,5 @@
 import { NO_ERROR } from '@moldau/base';
-import { describeGroups, type ResponseInput } from '@moldau/protocol';
+import { describeGroups, type ResponseInput } from '@moldau/kafka-protocol';
 import { NO_BYTES } from '../../groups/group-types.ts';
 import type { ClientGroups } from '../../service/client-groups.ts';
 import { Repeats } from '../../service/repeats.ts';

@@ -1,4 +1,4 @@
-import { saslHandshake } from '@moldau/protocol';
+import { saslHandshake } from '@moldau/kafka-protocol';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

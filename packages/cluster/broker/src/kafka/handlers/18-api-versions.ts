@@ -1,6 +1,6 @@
 import { errorNumber } from '@moldau/base';
+import { type ApiVersionRange, apiVersions } from '@moldau/kafka-protocol';
 import { allowsShareGroups, isLevelTooLow } from '@moldau/metadata';
-import { type ApiVersionRange, apiVersions } from '@moldau/protocol';
 import { finalizedLevels, KAFKA_FEATURES } from '../features.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

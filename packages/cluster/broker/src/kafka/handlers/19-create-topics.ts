@@ -1,7 +1,7 @@
 import { errorNumber, NO_ERROR, present, RequestError } from '@moldau/base';
+import { createTopics, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/kafka-protocol';
 import { describeConfigs, type ResolvedConfig } from '@moldau/metadata';
 import { type CreatedTopic, CreateTopicsRequest, NewTopic } from '@moldau/proto';
-import { createTopics, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/protocol';
 import { forwardCreateTopics } from '../../service/forwarding/topic-changes.ts';
 import { costOfCreation } from '../../service/mutation-costs.ts';
 import { repeated } from '../../service/repeats.ts';

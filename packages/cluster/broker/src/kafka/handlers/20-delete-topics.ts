@@ -1,6 +1,6 @@
 import { RequestError } from '@moldau/base';
+import { deleteTopics, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/kafka-protocol';
 import { topicByName } from '@moldau/metadata';
-import { deleteTopics, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/protocol';
 import type { Access } from '../../authorization/access.ts';
 import { topicDeletionRefusal } from '../../authorization/topic-deletion.ts';
 import { forwardDeleteTopics } from '../../service/forwarding/topic-changes.ts';

@@ -1,5 +1,5 @@
 import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
-import { deleteRecords, type RequestOf, type ResponseInput } from '@moldau/protocol';
+import { deleteRecords, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import type { Access } from '../../authorization/access.ts';
 import { deleteRecords as deleteBelow } from '../../service/delete-records.ts';
 import { type KafkaContext, topicFor } from '../kafka-context.ts';

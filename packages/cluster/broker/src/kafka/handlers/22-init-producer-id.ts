@@ -1,5 +1,5 @@
 import { type ErrorCode, RequestError } from '@moldau/base';
-import { initProducerId, type ResponseInput } from '@moldau/protocol';
+import { initProducerId, type ResponseInput } from '@moldau/kafka-protocol';
 import type { Access } from '../../authorization/access.ts';
 import type { ProducerIdentity } from '../../transactions/transaction.ts';
 import type { KafkaContext } from '../kafka-context.ts';

@@ -1,5 +1,5 @@
 import { type ErrorCode, errorNumber } from '@moldau/base';
-import { offsetForLeaderEpoch, type RequestOf, type ResponseInput } from '@moldau/protocol';
+import { offsetForLeaderEpoch, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import type { Access } from '../../authorization/access.ts';
 import { epochFault, isLedHere, notLedHere } from '../../service/leadership.ts';
 import { type KafkaContext, topicFor } from '../kafka-context.ts';

@@ -1,4 +1,4 @@
-import { addPartitionsToTxn, type RequestOf, type ResponseInput } from '@moldau/protocol';
+import { addPartitionsToTxn, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import type { ClientTransactions } from '../../service/client-transactions.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

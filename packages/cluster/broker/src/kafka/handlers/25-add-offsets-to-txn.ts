@@ -1,6 +1,6 @@
 import { type ErrorCode, RequestError } from '@moldau/base';
+import { addOffsetsToTxn, type RequestOf } from '@moldau/kafka-protocol';
 import { topicByName } from '@moldau/metadata';
-import { addOffsetsToTxn, type RequestOf } from '@moldau/protocol';
 import { partitionForKey } from '../../coordinator/internal-topic.ts';
 import { OFFSETS_TOPIC } from '../../groups/offsets-topic.ts';
 import type { KafkaContext } from '../kafka-context.ts';

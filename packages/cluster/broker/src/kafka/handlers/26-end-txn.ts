@@ -1,5 +1,5 @@
 import { NO_ERROR } from '@moldau/base';
-import { endTxn } from '@moldau/protocol';
+import { endTxn } from '@moldau/kafka-protocol';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { transactionError } from '../transaction-errors.ts';

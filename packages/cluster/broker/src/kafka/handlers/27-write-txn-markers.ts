@@ -1,7 +1,7 @@
 import { errorNumber, NO_ERROR } from '@moldau/base';
+import { type RequestOf, writeTxnMarkers } from '@moldau/kafka-protocol';
 import type { TransactionEnd } from '@moldau/log';
 import { topicByName } from '@moldau/metadata';
-import { type RequestOf, writeTxnMarkers } from '@moldau/protocol';
 import { checkCount } from '../../service/check-count.ts';
 import { unknownTopicHere } from '../../service/leadership.ts';
 import { MARKERS_MAX, writeMarker } from '../../service/transaction-markers.ts';

@@ -1,4 +1,4 @@
-import { txnOffsetCommit } from '@moldau/protocol';
+import { txnOffsetCommit } from '@moldau/kafka-protocol';
 import type { GroupsOf } from '../../service/services.ts';
 import { answeredTopics, offsetsToCommit } from '../committed-topics.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -1,6 +1,6 @@
 import { RequestError } from '@moldau/base';
+import { describeAcls, type ResponseInput } from '@moldau/kafka-protocol';
 import { aclFilterFromKafka, aclToKafka, type KafkaAcl } from '@moldau/proto';
-import { describeAcls, type ResponseInput } from '@moldau/protocol';
 import { listAcls } from '../../service/acls.ts';
 import { told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';

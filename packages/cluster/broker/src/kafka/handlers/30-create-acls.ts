@@ -1,6 +1,6 @@
 import { RequestError } from '@moldau/base';
+import { createAcls } from '@moldau/kafka-protocol';
 import { aclFromKafka } from '@moldau/proto';
-import { createAcls } from '@moldau/protocol';
 import { forwardCreateAcls } from '../../service/forwarding/cluster-changes.ts';
 import { changeCluster, outcomeAt, told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';

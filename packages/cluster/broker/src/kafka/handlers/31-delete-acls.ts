@@ -1,6 +1,6 @@
 import { RequestError } from '@moldau/base';
+import { deleteAcls } from '@moldau/kafka-protocol';
 import { aclFilterFromKafka, aclToKafka } from '@moldau/proto';
-import { deleteAcls } from '@moldau/protocol';
 import { forwardDeleteAcls } from '../../service/forwarding/cluster-changes.ts';
 import { changeCluster, told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';

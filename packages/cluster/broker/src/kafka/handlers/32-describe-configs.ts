@@ -1,7 +1,7 @@
 import { RequestError, yieldToIo } from '@moldau/base';
+import { describeConfigs, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import type { ConfigType, ResolvedConfig } from '@moldau/metadata';
 import { isSecret } from '@moldau/metadata';
-import { describeConfigs, type RequestOf, type ResponseInput } from '@moldau/protocol';
 import { type Access, enforce } from '../../authorization/access.ts';
 import { describeResource, RESOURCES_MAX } from '../../service/describe-configs.ts';
 import { Repeats } from '../../service/repeats.ts';

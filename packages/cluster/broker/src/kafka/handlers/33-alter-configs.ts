@@ -1,5 +1,5 @@
 import { RequestError } from '@moldau/base';
-import { alterConfigs } from '@moldau/protocol';
+import { alterConfigs } from '@moldau/kafka-protocol';
 import { type AskedChange, alterConfigs as alter } from '../altering-configs.ts';
 import { BROKER_LOGGER } from '../config-resources.ts';
 import type { KafkaContext } from '../kafka-context.ts';

@@ -1,6 +1,6 @@
 import type { ErrorCode } from '@moldau/base';
+import { alterReplicaLogDirs } from '@moldau/kafka-protocol';
 import { topicByName } from '@moldau/metadata';
-import { alterReplicaLogDirs } from '@moldau/protocol';
 import type { KafkaContext } from '../kafka-context.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -1,7 +1,7 @@
 import { DiskError, errorNumber, NO_ERROR } from '@moldau/base';
+import { describeLogDirs, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import type { LogDirectory, PartitionLog } from '@moldau/log';
 import { type ClusterImage, isCordoned, topicById } from '@moldau/metadata';
-import { describeLogDirs, type RequestOf, type ResponseInput } from '@moldau/protocol';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

@@ -1,5 +1,5 @@
 import { type ErrorCode, errorNumber, NO_ERROR } from '@moldau/base';
-import { type ResponseInput, saslAuthenticate } from '@moldau/protocol';
+import { type ResponseInput, saslAuthenticate } from '@moldau/kafka-protocol';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 export function saslAuthenticateHandler(): KafkaHandler {

@@ -1,6 +1,6 @@
 import { RequestError } from '@moldau/base';
+import { createPartitions, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import { GrowTopic } from '@moldau/proto';
-import { createPartitions, type RequestOf, type ResponseInput } from '@moldau/protocol';
 import { forwardCreatePartitions } from '../../service/forwarding/topic-changes.ts';
 import { costOfGrowth } from '../../service/mutation-costs.ts';
 import { repeated } from '../../service/repeats.ts';

@@ -1,4 +1,4 @@
-import { deleteGroups } from '@moldau/protocol';
+import { deleteGroups } from '@moldau/kafka-protocol';
 import type { GroupsOf } from '../../service/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -1,7 +1,7 @@
 import { errorNumber, NO_ERROR, NO_LEADER, RequestError } from '@moldau/base';
+import { electLeaders, type ResponseInput } from '@moldau/kafka-protocol';
 import type { ClusterImage, PartitionState } from '@moldau/metadata';
 import type { PartitionName } from '@moldau/proto';
-import { electLeaders, type ResponseInput } from '@moldau/protocol';
 import { enforce } from '../../authorization/access.ts';
 import { forwardElectLeaders } from '../../service/forwarding/cluster-changes.ts';
 import { checkCurrent } from '../../service/leadership.ts';

@@ -1,5 +1,5 @@
 import { RequestError } from '@moldau/base';
-import { incrementalAlterConfigs, type RequestOf } from '@moldau/protocol';
+import { incrementalAlterConfigs, type RequestOf } from '@moldau/kafka-protocol';
 import { type AskedChange, alterConfigs } from '../altering-configs.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

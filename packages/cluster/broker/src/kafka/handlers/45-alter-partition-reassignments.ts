@@ -1,6 +1,6 @@
 import { RequestError } from '@moldau/base';
+import { alterPartitionReassignments, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import type { PartitionReassignment } from '@moldau/proto';
-import { alterPartitionReassignments, type RequestOf, type ResponseInput } from '@moldau/protocol';
 import { forwardReassignments } from '../../service/forwarding/cluster-changes.ts';
 import { changeCluster, outcomeAt, told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';

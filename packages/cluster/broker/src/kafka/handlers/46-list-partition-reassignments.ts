@@ -1,6 +1,6 @@
 import { getOrCreate } from '@moldau/base';
+import { listPartitionReassignments, type ResponseInput } from '@moldau/kafka-protocol';
 import { isReassigning, type PartitionState, type TopicImage, topicByName } from '@moldau/metadata';
-import { listPartitionReassignments, type ResponseInput } from '@moldau/protocol';
 import { told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

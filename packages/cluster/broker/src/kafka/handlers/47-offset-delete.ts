@@ -1,4 +1,4 @@
-import { offsetDelete } from '@moldau/protocol';
+import { offsetDelete } from '@moldau/kafka-protocol';
 import type { GroupsOf } from '../../service/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

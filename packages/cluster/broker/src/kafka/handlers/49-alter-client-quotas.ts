@@ -1,6 +1,6 @@
 import { errorNumber, RequestError } from '@moldau/base';
+import { alterClientQuotas, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import { AlterClientQuotasRequest } from '@moldau/proto';
-import { alterClientQuotas, type RequestOf, type ResponseInput } from '@moldau/protocol';
 import { forwardAlterClientQuotas } from '../../service/forwarding/cluster-changes.ts';
 import { outcomeAt } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';

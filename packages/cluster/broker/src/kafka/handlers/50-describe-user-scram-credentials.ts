@@ -1,5 +1,5 @@
 import { NO_ERROR, RequestError } from '@moldau/base';
-import { describeUserScramCredentials } from '@moldau/protocol';
+import { describeUserScramCredentials } from '@moldau/kafka-protocol';
 import { describeScramCredentials } from '../../service/scram-credentials.ts';
 import { told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';

@@ -1,6 +1,6 @@
 import { errorNumber, RequestError } from '@moldau/base';
+import { alterUserScramCredentials, type RequestOf } from '@moldau/kafka-protocol';
 import type { AlterScramCredentialsRequest } from '@moldau/proto';
-import { alterUserScramCredentials, type RequestOf } from '@moldau/protocol';
 import { forwardAlterScramCredentials } from '../../service/forwarding/cluster-changes.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -1,6 +1,6 @@
 import { errorNumber, NO_ERROR, parseAddress, RequestError } from '@moldau/base';
+import { describeQuorum, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/kafka-protocol';
 import { ControllerService, type DescribeQuorumResponse, type QuorumReplica } from '@moldau/proto';
-import { describeQuorum, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/protocol';
 import { askController } from '../../controller-link/controller-requests.ts';
 import { orRefusal, told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';

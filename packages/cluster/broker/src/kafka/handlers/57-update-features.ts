@@ -1,5 +1,5 @@
 import { RequestError } from '@moldau/base';
-import { type RequestOf, updateFeatures } from '@moldau/protocol';
+import { type RequestOf, updateFeatures } from '@moldau/kafka-protocol';
 import { forwardUpdateFeatures } from '../../service/forwarding/cluster-changes.ts';
 import { repeated } from '../../service/repeats.ts';
 import { changeCluster, told } from '../administration.ts';

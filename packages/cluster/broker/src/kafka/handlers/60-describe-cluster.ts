@@ -1,5 +1,5 @@
 import { errorNumber } from '@moldau/base';
-import { describeCluster } from '@moldau/protocol';
+import { describeCluster } from '@moldau/kafka-protocol';
 import { clusterOperations, OPERATIONS_UNTOLD } from '../authorized-operations.ts';
 import { type KafkaContext, kafkaNode } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

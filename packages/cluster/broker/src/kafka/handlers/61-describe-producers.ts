@@ -1,5 +1,5 @@
 import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
-import { describeProducers } from '@moldau/protocol';
+import { describeProducers } from '@moldau/kafka-protocol';
 import type { Access } from '../../authorization/access.ts';
 import { describeProducers as describe } from '../../service/describe-producers.ts';
 import { Repeats } from '../../service/repeats.ts';

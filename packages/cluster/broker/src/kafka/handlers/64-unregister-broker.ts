@@ -1,5 +1,5 @@
 import { RequestError } from '@moldau/base';
-import { unregisterBroker } from '@moldau/protocol';
+import { unregisterBroker } from '@moldau/kafka-protocol';
 import { forwardUnregisterBroker } from '../../service/forwarding/cluster-changes.ts';
 import { changeCluster, told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';

@@ -1,5 +1,5 @@
 import { NO_ERROR } from '@moldau/base';
-import { describeTransactions, type ResponseInput } from '@moldau/protocol';
+import { describeTransactions, type ResponseInput } from '@moldau/kafka-protocol';
 import { Repeats } from '../../service/repeats.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { outcomeNumber } from '../kafka-errors.ts';

@@ -1,4 +1,4 @@
-import { listTransactions } from '@moldau/protocol';
+import { listTransactions } from '@moldau/kafka-protocol';
 import { PatternError } from '../../coordinator/name-pattern.ts';
 import { TRANSACTION_STATES } from '../../transactions/transaction.ts';
 import type { KafkaContext } from '../kafka-context.ts';

@@ -1,4 +1,4 @@
-import { consumerGroupHeartbeat } from '@moldau/protocol';
+import { consumerGroupHeartbeat } from '@moldau/kafka-protocol';
 import { toAssignment } from '../../groups/modern/modern-records.ts';
 import type { GroupsOf } from '../../service/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -1,4 +1,4 @@
-import { consumerGroupDescribe } from '@moldau/protocol';
+import { consumerGroupDescribe } from '@moldau/kafka-protocol';
 import type { GroupsOf } from '../../service/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { describedGroups } from './modern-groups.ts';

@@ -1,6 +1,6 @@
 import { errorNumber, NO_ERROR } from '@moldau/base';
+import { listConfigResources } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
-import { listConfigResources } from '@moldau/protocol';
 import {
   BROKER,
   BROKER_LOGGER,

@@ -1,4 +1,4 @@
-import { shareGroupHeartbeat } from '@moldau/protocol';
+import { shareGroupHeartbeat } from '@moldau/kafka-protocol';
 import type { GroupsOf } from '../../service/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { clientHost } from './client-host.ts';

@@ -1,4 +1,4 @@
-import { shareGroupDescribe } from '@moldau/protocol';
+import { shareGroupDescribe } from '@moldau/kafka-protocol';
 import type { GroupsOf } from '../../service/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { describedGroups } from './modern-groups.ts';

@@ -1,5 +1,5 @@
 import { errorNumber, NO_ERROR, type TopicId } from '@moldau/base';
-import { type RequestOf, type ResponseInput, shareFetch } from '@moldau/protocol';
+import { type RequestOf, type ResponseInput, shareFetch } from '@moldau/kafka-protocol';
 import { type SharedFetch, ShareFetching } from '../../share/share-fetching.ts';
 import type { SharedPartition } from '../../share/share-sessions.ts';
 import { type KafkaContext, LeaderHints } from '../kafka-context.ts';

@@ -1,5 +1,5 @@
 import { errorNumber, NO_ERROR, type TopicId } from '@moldau/base';
-import { type ResponseInput, shareAcknowledge } from '@moldau/protocol';
+import { type ResponseInput, shareAcknowledge } from '@moldau/kafka-protocol';
 import { type KafkaContext, LeaderHints } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { acknowledgeAll } from '../share-acknowledgements.ts';

@@ -1,5 +1,5 @@
 import { formatAddress, RequestError } from '@moldau/base';
-import { addRaftVoter, type RequestOf } from '@moldau/protocol';
+import { addRaftVoter, type RequestOf } from '@moldau/kafka-protocol';
 import { forwardAddVoter } from '../../service/forwarding/cluster-changes.ts';
 import { changeCluster, told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';

@@ -1,5 +1,5 @@
 import { RequestError } from '@moldau/base';
-import { removeRaftVoter } from '@moldau/protocol';
+import { removeRaftVoter } from '@moldau/kafka-protocol';
 import { forwardRemoveVoter } from '../../service/forwarding/cluster-changes.ts';
 import { changeCluster, told } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';

@@ -1,12 +1,12 @@
 import { type ErrorCode, NO_ERROR, RequestError } from '@moldau/base';
-import { topicByName } from '@moldau/metadata';
 import {
   alterShareGroupOffsets,
   deleteShareGroupOffsets,
   describeShareGroupOffsets,
   type ResponseInput,
   ZERO_UUID,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { topicByName } from '@moldau/metadata';
 import type { Access } from '../../authorization/access.ts';
 import { checkCount } from '../../service/check-count.ts';
 import { Repeats } from '../../service/repeats.ts';

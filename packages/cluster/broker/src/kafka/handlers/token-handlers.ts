@@ -1,12 +1,12 @@
 import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
-import { DelegationTokenRecord } from '@moldau/proto';
 import {
   createDelegationToken,
   describeDelegationToken,
   expireDelegationToken,
   type ResponseOf,
   renewDelegationToken,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { DelegationTokenRecord } from '@moldau/proto';
 import {
   createToken,
   describeTokens,

@@ -1,6 +1,6 @@
 import { NO_ERROR } from '@moldau/base';
+import { createAcls, deleteAcls, describeAcls } from '@moldau/kafka-protocol';
 import { ApiService, aclFilterToKafka, aclFromKafka, aclToKafka } from '@moldau/proto';
-import { createAcls, deleteAcls, describeAcls } from '@moldau/protocol';
 import { type KafkaCall, kafkaCall, throwRefusal } from '../kafka-call.ts';
 import { outcomeOf, throwNotController } from './topic-calls.ts';
 

@@ -1,5 +1,16 @@
 import { errorCodeFromNumber, formatAddress, NO_ERROR, parseAddress, RequestError } from '@moldau/base';
 import {
+  addRaftVoter,
+  describeConfigs,
+  describeLogDirs,
+  describeQuorum,
+  incrementalAlterConfigs,
+  type ResponseOf,
+  removeRaftVoter,
+  updateFeatures,
+  ZERO_UUID,
+} from '@moldau/kafka-protocol';
+import {
   ApiService,
   type ConfigChange,
   type ConfigEntry,
@@ -10,17 +21,6 @@ import {
   type Outcome,
   type QuorumReplica,
 } from '@moldau/proto';
-import {
-  addRaftVoter,
-  describeConfigs,
-  describeLogDirs,
-  describeQuorum,
-  incrementalAlterConfigs,
-  type ResponseOf,
-  removeRaftVoter,
-  updateFeatures,
-  ZERO_UUID,
-} from '@moldau/protocol';
 import { brokerWaitMs, type KafkaCall, type KafkaCallContext, kafkaCall, throwRefusal } from '../kafka-call.ts';
 import { outcomeOf } from './topic-calls.ts';
 

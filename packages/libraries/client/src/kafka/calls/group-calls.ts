@@ -1,5 +1,4 @@
 import { errorNumber, formatAddress, NO_ERROR, present } from '@moldau/base';
-import { ApiService, type CommittedOffset, type FetchOffsetsRequest, type FetchOffsetsResponse } from '@moldau/proto';
 import {
   consumerGroupHeartbeat,
   deleteGroups,
@@ -13,7 +12,8 @@ import {
   offsetFetch,
   type ResponseOf,
   syncGroup,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { ApiService, type CommittedOffset, type FetchOffsetsRequest, type FetchOffsetsResponse } from '@moldau/proto';
 import { byTopic, partitionKey } from '../../partition-name.ts';
 import { AskedTopics } from '../asked-topics.ts';
 import { type KafkaCall, type KafkaCallContext, kafkaCall, throwRefusal } from '../kafka-call.ts';

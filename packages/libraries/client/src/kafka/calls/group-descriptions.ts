@@ -1,12 +1,12 @@
 import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
-import { DescribeGroupResponse } from '@moldau/proto';
 import {
   consumerGroupDescribe,
   describeGroups,
   encodeConsumerAssignment,
   encodeConsumerSubscription,
   type ResponseOf,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { DescribeGroupResponse } from '@moldau/proto';
 import type { KafkaCallContext } from '../kafka-call.ts';
 
 type ClassicGroup = ResponseOf<typeof describeGroups>['groups'][number];

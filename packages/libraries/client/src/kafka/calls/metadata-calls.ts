@@ -1,4 +1,5 @@
 import { errorNumber, formatAddress, NO_ERROR, RequestError } from '@moldau/base';
+import { listPartitionReassignments, metadata, type ResponseOf } from '@moldau/kafka-protocol';
 import {
   ApiService,
   type MetadataRequest,
@@ -6,7 +7,6 @@ import {
   type PartitionInfo,
   type TopicInfo,
 } from '@moldau/proto';
-import { listPartitionReassignments, metadata, type ResponseOf } from '@moldau/protocol';
 import { describedMetadata, movingMetadata } from '../../cluster/described-metadata.ts';
 import { partitionKey } from '../../partition-name.ts';
 import { delay } from '../../waiting.ts';

@@ -1,6 +1,6 @@
 import { errorNumber, NO_ERROR } from '@moldau/base';
+import { deleteRecords, listOffsets } from '@moldau/kafka-protocol';
 import { ApiService, type ListOffsetsItem, type ListOffsetsRequest, type ListOffsetsResult } from '@moldau/proto';
-import { deleteRecords, listOffsets } from '@moldau/protocol';
 import { partitionKey } from '../../partition-name.ts';
 import type { ClusterFacts } from '../cluster-facts.ts';
 import {

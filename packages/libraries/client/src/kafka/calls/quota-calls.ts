@@ -1,5 +1,5 @@
+import { alterClientQuotas, describeClientQuotas } from '@moldau/kafka-protocol';
 import { ApiService, type QuotaEntityPart, type QuotaMatch } from '@moldau/proto';
-import { alterClientQuotas, describeClientQuotas } from '@moldau/protocol';
 import { type KafkaCall, kafkaCall, throwRefusal } from '../kafka-call.ts';
 import { outcomeOf, throwNotController } from './topic-calls.ts';
 

@@ -1,5 +1,5 @@
 import type { UnaryMethod } from '@moldau/base';
-import { type RequestInput, type ResponseOf, shareGroupHeartbeat } from '@moldau/protocol';
+import { type RequestInput, type ResponseOf, shareGroupHeartbeat } from '@moldau/kafka-protocol';
 import { json } from '../../codec.ts';
 import { type KafkaCall, kafkaCall } from '../kafka-call.ts';
 

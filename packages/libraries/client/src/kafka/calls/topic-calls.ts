@@ -1,5 +1,4 @@
 import { errorNumber, NO_ERROR } from '@moldau/base';
-import { ApiService, type CreatedTopic, type Outcome, type ReplicaAssignment } from '@moldau/proto';
 import {
   alterPartitionReassignments,
   createPartitions,
@@ -7,7 +6,8 @@ import {
   deleteTopics,
   electLeaders,
   ZERO_UUID,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import { ApiService, type CreatedTopic, type Outcome, type ReplicaAssignment } from '@moldau/proto';
 import { partitionKey } from '../../partition-name.ts';
 import { isThere } from '../cluster-facts.ts';
 import { brokerWaitMs, byTopicName, type KafkaCall, kafkaCall, throwRefusal } from '../kafka-call.ts';

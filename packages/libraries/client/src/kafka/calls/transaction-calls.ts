@@ -1,14 +1,5 @@
 import { errorNumber, NO_ERROR } from '@moldau/base';
 import {
-  ApiService,
-  type CommitTransactionOffsetsRequest,
-  CoordinationService,
-  DescribeTransactionResponse,
-  EndTransactionResponse,
-  type InitProducerIdRequest,
-  InitProducerIdResponse,
-} from '@moldau/proto';
-import {
   addOffsetsToTxn,
   addPartitionsToTxn,
   apiVersions,
@@ -18,7 +9,16 @@ import {
   initProducerId,
   listTransactions,
   txnOffsetCommit,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
+import {
+  ApiService,
+  type CommitTransactionOffsetsRequest,
+  CoordinationService,
+  DescribeTransactionResponse,
+  EndTransactionResponse,
+  type InitProducerIdRequest,
+  InitProducerIdResponse,
+} from '@moldau/proto';
 import { partitionKey } from '../../partition-name.ts';
 import { byTopicName, type KafkaCall, type KafkaCallContext, kafkaCall, throwRefusal } from '../kafka-call.ts';
 

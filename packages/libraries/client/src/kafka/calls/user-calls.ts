@@ -1,4 +1,5 @@
 import { errorNumber, NO_ERROR } from '@moldau/base';
+import { alterUserScramCredentials, describeUserScramCredentials } from '@moldau/kafka-protocol';
 import {
   ApiService,
   type RemoveScramCredentialRecord,
@@ -6,7 +7,6 @@ import {
   type ScramOutcome,
   type ScramUpsertion,
 } from '@moldau/proto';
-import { alterUserScramCredentials, describeUserScramCredentials } from '@moldau/protocol';
 import { inRequests, type KafkaCall, type KafkaCallContext, kafkaCall, throwRefusal } from '../kafka-call.ts';
 import { outcomeOf } from './topic-calls.ts';
 

@@ -1,7 +1,8 @@
 /** Changes the committed offsets of groups. */
+
+import { planSeek, type SeekTarget, type WantedSeek } from '@moldau/admin-plans';
 import { unreachable } from '@moldau/base';
 import { type GroupDescription, MoldauError, partitionKey } from '@moldau/client';
-import { planSeek, type SeekTarget, type WantedSeek } from '@moldau/operations';
 import type { Route } from '../../app/route.ts';
 import { type AdminScope, adminRoute } from '../admin-route.ts';
 import { findPartitions, wantedPartition } from '../lookups.ts';

@@ -1,7 +1,8 @@
 /** Partitions, their replicas and their reassignments, as Confluent's API shows them. */
+
+import { offsetRanges } from '@moldau/admin-plans';
 import { present } from '@moldau/base';
 import type { OngoingReassignment, PartitionDescription } from '@moldau/client';
-import { offsetRanges } from '@moldau/operations';
 import type { Route } from '../../app/route.ts';
 import { type AdminScope, adminRoute, found } from '../admin-route.ts';
 import type { Links } from '../links.ts';

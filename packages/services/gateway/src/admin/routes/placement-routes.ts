@@ -1,6 +1,5 @@
 /** Elects leaders, and moves replicas. */
-import { unreachable } from '@moldau/base';
-import { MoldauError, type PartitionMove, type PartitionName, partitionKey } from '@moldau/client';
+
 import {
   alterMoves,
   type Cluster,
@@ -14,7 +13,9 @@ import {
   planMoves,
   setMoveRate,
   withSizes,
-} from '@moldau/operations';
+} from '@moldau/admin-plans';
+import { unreachable } from '@moldau/base';
+import { MoldauError, type PartitionMove, type PartitionName, partitionKey } from '@moldau/client';
 import type { Route } from '../../app/route.ts';
 import { type AdminScope, adminRoute } from '../admin-route.ts';
 import { findPartitions, wantedPartition } from '../lookups.ts';

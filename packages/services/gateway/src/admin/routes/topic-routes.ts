@@ -1,6 +1,6 @@
+import { offsetRanges } from '@moldau/admin-plans';
 import { present } from '@moldau/base';
 import { MoldauError, type NewTopicSpec } from '@moldau/client';
-import { offsetRanges } from '@moldau/operations';
 import type { Route } from '../../app/route.ts';
 import { type AdminScope, adminRoute } from '../admin-route.ts';
 import type { Links } from '../links.ts';

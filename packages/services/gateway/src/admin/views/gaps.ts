@@ -1,5 +1,5 @@
+import { type Call, unlessRefused } from '@moldau/admin-plans';
 import { MoldauError } from '@moldau/client';
-import { type Call, unlessRefused } from '@moldau/operations';
 import type { Gap } from '../shapes/resource.ts';
 
 /** A live node answers at once, and a page should not wait long for a dead one. */

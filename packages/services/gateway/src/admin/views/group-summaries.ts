@@ -1,5 +1,5 @@
+import { firstRecords, type RecordPlace, sumOf } from '@moldau/admin-plans';
 import { type Client, type GroupDescription, type GroupLag, partitionKey } from '@moldau/client';
-import { firstRecords, type RecordPlace, sumOf } from '@moldau/operations';
 import { toConstant } from '../constant-case.ts';
 import { partitionRef } from '../outcomes.ts';
 import { GroupState, type GroupSummary } from '../shapes/group.ts';

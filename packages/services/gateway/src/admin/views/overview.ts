@@ -1,5 +1,5 @@
+import { sumOf } from '@moldau/admin-plans';
 import type { BrokerDescription, LogDirDescription, QuorumDescription, QuorumMember } from '@moldau/client';
-import { sumOf } from '@moldau/operations';
 import type { AdminScope } from '../admin-route.ts';
 import type { BrokerSummary, Overview, Quorum } from '../shapes/cluster.ts';
 import { Gaps } from './gaps.ts';

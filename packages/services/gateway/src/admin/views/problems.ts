@@ -1,6 +1,6 @@
+import { type Cluster, partitionFindings, silentVoters, zoneFindings } from '@moldau/admin-plans';
 import { getOrCreate } from '@moldau/base';
 import type { ClusterEvent, ClusterProblem, PartitionName, QuorumDescription } from '@moldau/client';
-import { type Cluster, partitionFindings, silentVoters, zoneFindings } from '@moldau/operations';
 import type { Problem } from '../shapes/cluster.ts';
 import { laggingReplicas } from './topic-summaries.ts';
 

@@ -1,5 +1,5 @@
+import type { Call } from '@moldau/admin-plans';
 import { type Admin, type Client, type ConfigDescription, PartialFailureError } from '@moldau/client';
-import type { Call } from '@moldau/operations';
 import type { Gaps } from './gaps.ts';
 
 /** Each topic has some kB of configs with their documentation. */

@@ -1,5 +1,5 @@
+import { isMoving, sumOf, targetOf } from '@moldau/admin-plans';
 import type { PartitionDescription, PartitionUsage, TopicDescription } from '@moldau/client';
-import { isMoving, sumOf, targetOf } from '@moldau/operations';
 import type { AdminScope } from '../admin-route.ts';
 import { findTopic } from '../lookups.ts';
 import type { PartitionSummary, TopicSummary } from '../shapes/topic.ts';

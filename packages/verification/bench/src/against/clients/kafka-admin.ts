@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { DevError } from '@moldau/dev';
-import { createTopics, decodeResponse, metadata } from '@moldau/protocol';
+import { createTopics, decodeResponse, metadata } from '@moldau/kafka-protocol';
+import { DevError } from '@moldau/local-cluster';
 import { KafkaPeer } from '../../connections/kafka-peer.ts';
 import { BROKERS, READY_DEADLINE_MS, READY_POLL_MS } from '../contestants/contestant.ts';
 

@@ -1,4 +1,4 @@
-import { DevError } from '@moldau/dev';
+import { DevError } from '@moldau/local-cluster';
 import type { Latencies, Percentiles, Rate } from './load-client.ts';
 
 /**

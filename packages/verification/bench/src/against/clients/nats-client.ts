@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { DevError, runTool } from '@moldau/dev';
+import { DevError, runTool } from '@moldau/local-cluster';
 import { BROKERS } from '../contestants/contestant.ts';
 import {
   BATCH_BYTES,

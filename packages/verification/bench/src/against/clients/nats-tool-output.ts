@@ -1,4 +1,4 @@
-import { DevError } from '@moldau/dev';
+import { DevError } from '@moldau/local-cluster';
 import type { Percentiles } from './load-client.ts';
 
 /** Returns the messages per second of all clients together, from the last lines of `nats bench`. */

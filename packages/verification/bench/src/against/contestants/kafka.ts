@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { uuidFromBytes } from '@moldau/base';
-import { findFreePorts, runTool } from '@moldau/dev';
+import { findFreePorts, runTool } from '@moldau/local-cluster';
 import { KafkaAdmin } from '../clients/kafka-admin.ts';
 import { KafkaClient } from '../clients/kafka-client.ts';
 import type { Rivals } from '../rivals.ts';

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { uuidFromBytes } from '@moldau/base';
-import { findFreePorts } from '@moldau/dev';
+import { findFreePorts } from '@moldau/local-cluster';
 import { Rivals } from '../rivals.ts';
 import { format, JAVA_OPTIONS } from './kafka.ts';
 import { NodeProcess } from './node-process.ts';

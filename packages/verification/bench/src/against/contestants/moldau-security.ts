@@ -2,7 +2,13 @@ import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { createClient } from '@moldau/client';
-import { findFreePorts, HOST, initAuthority, type LocalClusterOptions, lockedNodeSettings } from '@moldau/dev';
+import {
+  findFreePorts,
+  HOST,
+  initAuthority,
+  type LocalClusterOptions,
+  lockedNodeSettings,
+} from '@moldau/local-cluster';
 import type { KafkaClientOptions } from '../clients/kafka-client.ts';
 import { BROKERS, CONTROLLERS } from './contestant.ts';
 

@@ -1,4 +1,4 @@
-import { DevError, LocalCluster } from '@moldau/dev';
+import { DevError, LocalCluster } from '@moldau/local-cluster';
 import { KafkaAdmin } from '../clients/kafka-admin.ts';
 import { KafkaClient } from '../clients/kafka-client.ts';
 import type { Rivals } from '../rivals.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { DevError, findFreePorts } from '@moldau/dev';
+import { DevError, findFreePorts } from '@moldau/local-cluster';
 import { NatsClient } from '../clients/nats-client.ts';
 import type { Rivals } from '../rivals.ts';
 import { BROKERS, type Cluster, type Contestant, READY_DEADLINE_MS, READY_POLL_MS } from './contestant.ts';

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, readFileSync } from 'node:fs';
-import { DevError, endsWithUs } from '@moldau/dev';
+import { DevError, endsWithUs } from '@moldau/local-cluster';
 
 export interface NodeCommand {
   readonly name: string;

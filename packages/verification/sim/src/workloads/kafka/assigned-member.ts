@@ -1,5 +1,5 @@
 import { type ErrorCode, errorCodeFromNumber, NO_ERROR } from '@moldau/base';
-import { consumerGroupHeartbeat } from '@moldau/protocol';
+import { consumerGroupHeartbeat } from '@moldau/kafka-protocol';
 import { hasDeposedCoordinator } from '../../checkers/partition-state.ts';
 import { LASTING_TOPICS } from '../topics.ts';
 import { partitionsIn, toTopicPartitions } from './assigned-partitions.ts';

@@ -1,4 +1,4 @@
-import { metadata, parseVersions, ZERO_UUID } from '@moldau/protocol';
+import { metadata, parseVersions, ZERO_UUID } from '@moldau/kafka-protocol';
 import { LASTING_TOPICS } from '../topics.ts';
 import type { KafkaCluster, TopicPartition } from './kafka-cluster.ts';
 

@@ -12,7 +12,7 @@ import {
   syncGroup,
   txnOffsetCommit,
   ZERO_UUID,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
 import type { ProducerName } from '../../ghost/transaction-history.ts';
 import { sleep } from '../client-machine.ts';
 import { nameOf } from './group-assignors.ts';

@@ -1,5 +1,5 @@
 import { type ErrorCode, errorCodeFromNumber, NO_ERROR } from '@moldau/base';
-import { fetch, type RequestInput, type ResponseOf, ZERO_UUID } from '@moldau/protocol';
+import { fetch, type RequestInput, type ResponseOf, ZERO_UUID } from '@moldau/kafka-protocol';
 import type { KafkaLink } from './kafka-link.ts';
 
 const BYTES_MAX = 1_000_000;

@@ -6,7 +6,7 @@ import {
   encodeConsumerSubscription,
   type joinGroup,
   type ResponseOf,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
 import type { SimRandom } from '@moldau/sim-host';
 import type { World } from '../../world/world.ts';
 import { sleep } from '../client-machine.ts';

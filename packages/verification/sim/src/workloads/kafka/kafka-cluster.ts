@@ -7,7 +7,7 @@ import {
   randomFraction,
   randomInteger,
 } from '@moldau/base';
-import { listOffsets, metadata, type ResponseOf, ZERO_UUID } from '@moldau/protocol';
+import { listOffsets, metadata, type ResponseOf, ZERO_UUID } from '@moldau/kafka-protocol';
 import { type KafkaClientPorts, type KafkaClientSide, KafkaLink, LinkLost, type SpokenVersions } from './kafka-link.ts';
 
 const TIMEOUT_MS = 2_000;

@@ -7,7 +7,7 @@ import {
   topicPartitionKey,
   utf8Decode,
 } from '@moldau/base';
-import { fetch, offsetForLeaderEpoch, type ResponseOf } from '@moldau/protocol';
+import { fetch, offsetForLeaderEpoch, type ResponseOf } from '@moldau/kafka-protocol';
 import { batchEndOffset, isChecksumRight, readBatchRecords, splitBatches, wholeBatchesBytes } from '@moldau/records';
 import { InvariantViolation } from '../../checkers/checker.ts';
 import { consistentRead } from '../../checkers/replication/consistent-read.ts';

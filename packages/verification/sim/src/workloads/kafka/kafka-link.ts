@@ -18,7 +18,7 @@ import {
   type RequestInput,
   type ResponseOf,
   responseCorrelationId,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
 
 /** Larger than any response of a simulated broker. */
 const FRAME_BYTES_MAX = 32 * 1024 * 1024;

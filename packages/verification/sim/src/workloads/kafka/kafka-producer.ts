@@ -8,7 +8,7 @@ import {
   utf8Encode,
 } from '@moldau/base';
 import type { MoldauError } from '@moldau/client';
-import { initProducerId, produce, type ResponseOf, ZERO_UUID } from '@moldau/protocol';
+import { initProducerId, produce, type ResponseOf, ZERO_UUID } from '@moldau/kafka-protocol';
 import { BatchBuilder, type BatchProducer } from '@moldau/records';
 import { sleep } from '../client-machine.ts';
 import type { RecordSender } from '../record-sender.ts';

@@ -1,5 +1,5 @@
 import { type ErrorCode, errorCodeFromNumber, isRetriable, NO_ERROR } from '@moldau/base';
-import { shareGroupHeartbeat } from '@moldau/protocol';
+import { shareGroupHeartbeat } from '@moldau/kafka-protocol';
 import { LASTING_TOPICS } from '../topics.ts';
 import { partitionsIn } from './assigned-partitions.ts';
 import { nameOf } from './group-assignors.ts';

@@ -1,5 +1,5 @@
 import { type ErrorCode, errorCodeFromNumber, NO_ERROR } from '@moldau/base';
-import { type RequestInput, type ResponseOf, shareAcknowledge, shareFetch } from '@moldau/protocol';
+import { type RequestInput, type ResponseOf, shareAcknowledge, shareFetch } from '@moldau/kafka-protocol';
 import type { SharedRecord } from '../../ghost/modern-events.ts';
 import type { KafkaLink } from './kafka-link.ts';
 

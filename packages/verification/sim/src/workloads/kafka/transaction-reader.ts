@@ -1,5 +1,5 @@
 import { NO_ERROR, type ProducerId, topicPartitionKey, utf8Decode } from '@moldau/base';
-import { fetch, type ResponseOf, ZERO_UUID } from '@moldau/protocol';
+import { fetch, type ResponseOf, ZERO_UUID } from '@moldau/kafka-protocol';
 import {
   batchEndOffset,
   isTransactional,

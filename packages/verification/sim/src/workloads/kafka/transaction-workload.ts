@@ -1,6 +1,6 @@
 import { errorCodeFromNumber, isRetriable, NO_ERROR, type Ports, topicPartitionKey } from '@moldau/base';
 import type { Client } from '@moldau/client';
-import { createTopics } from '@moldau/protocol';
+import { createTopics } from '@moldau/kafka-protocol';
 import type { Machine } from '../../world/machine.ts';
 import { LEDGER_TOPIC } from '../../world/observe/transaction-ghosts.ts';
 import { areTransactionsPromised } from '../../world/transaction-state.ts';

@@ -7,7 +7,7 @@ import {
   initProducerId,
   produce,
   ZERO_UUID,
-} from '@moldau/protocol';
+} from '@moldau/kafka-protocol';
 import { BatchBuilder } from '@moldau/records';
 import type { ProducerName } from '../../ghost/transaction-history.ts';
 import type { World } from '../../world/world.ts';

@@ -2,7 +2,7 @@ import { present, unreachable } from "./base.js";
 import { Ending, MoldauError, PartialFailureError, partitionKey } from "./core.js";
 import { REASSIGNMENT_RATE, balanceReplicas, moveReplicas, spansZones, zonesOf } from "./replicas.js";
 import { _usingCtx } from "./usingCtx.js";
-// packages/operations/src/call.ts
+// packages/tools/admin-plans/src/call.ts
 async function unlessRefused({ signal }, work) {
 	try {
 		return await work;
@@ -11,7 +11,7 @@ async function unlessRefused({ signal }, work) {
 		throw error;
 	}
 }
-// packages/operations/src/move-plans.ts
+// packages/tools/admin-plans/src/move-plans.ts
 var PlanError = class extends Error {
 	name = "PlanError";
 	code;
@@ -154,7 +154,7 @@ function checkBrokers(brokers, ids) {
 	const twice = ids.find((id, index) => ids.indexOf(id) !== index);
 	if (twice !== void 0) throw new PlanError("USAGE", `broker ${twice} is given twice`);
 }
-// packages/operations/src/findings.ts
+// packages/tools/admin-plans/src/findings.ts
 const VOTER_SILENT_MS = 5e3;
 function silentVoters({ leaderId, voters }) {
 	return voters.filter(({ nodeId, lastContactMs }) => nodeId !== leaderId && lastContactMs > 5e3);
@@ -199,7 +199,7 @@ function zoneFindings(brokers, topics) {
 		})
 	};
 }
-// packages/operations/src/first-records.ts
+// packages/tools/admin-plans/src/first-records.ts
 const PARTITIONS_AT_ONCE = 100;
 const LAG_CHECK_MS = 20;
 async function firstRecords(client, places, call, onMissing) {
@@ -287,7 +287,7 @@ function orNothingSoon({ ports }, work) {
 		work.finally(() => timer.cancel()).then(resolve, reject);
 	});
 }
-// packages/operations/src/moves.ts
+// packages/tools/admin-plans/src/moves.ts
 const MOVES_PER_REQUEST_MAX = 1e3;
 async function alterMoves(admin, moves, call, onRefused) {
 	for (let at = 0; at < moves.length; at += MOVES_PER_REQUEST_MAX) try {
@@ -306,7 +306,7 @@ function setMoveRate(admin, bytesPerSecond, call) {
 		value
 	}], call);
 }
-// packages/operations/src/offset-ranges.ts
+// packages/tools/admin-plans/src/offset-ranges.ts
 async function offsetRanges(admin, names, call) {
 	const at = (end) => admin.listOffsets(names.map(({ topic, partition }) => ({
 		topic,
@@ -319,7 +319,7 @@ async function offsetRanges(admin, names, call) {
 		latest: present(ends[index], "end").offset
 	}));
 }
-// packages/operations/src/replica-sizes.ts
+// packages/tools/admin-plans/src/replica-sizes.ts
 const SIZES_TIMEOUT_MS = 3e3;
 async function withSizes(admin, copies, call) {
 	const topics = [...new Set(copies.map(({ topic }) => topic))];
@@ -358,7 +358,7 @@ function copyOf(topic, { partition, leaderId, addingReplicas, isr }) {
 function sumOf(amounts) {
 	return amounts.reduce((sum, each) => sum === null || each === null ? null : sum + each, 0);
 }
-// packages/operations/src/seek-plan.ts
+// packages/tools/admin-plans/src/seek-plan.ts
 async function planSeek(admin, group, wanted, call) {
 	const committed = new Map((group?.partitions ?? []).map((each) => [partitionKey(each), each.committedOffset]));
 	const timed = wanted.flatMap(({ topic, partition, to }) => to.kind === "time" ? [{
