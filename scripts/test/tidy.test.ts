@@ -239,7 +239,12 @@ test('tidy: a page may name a folder, the end of a path, or several files', () =
 
 test('tidy: only one file of the client may import Node', () => {
   const client = {
+    'packages/foundation/host/package.json': manifest({
+      exports: { '.': './src/index.ts', './grpc': './src/grpc/index.ts' },
+    }),
+    'packages/foundation/host/tsconfig.json': tsconfig('node'),
     'tsconfig.json': references(
+      'packages/foundation/host',
       'packages/foundation/base',
       'packages/cluster/raft',
       'packages/libraries/client',
