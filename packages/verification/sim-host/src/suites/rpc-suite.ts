@@ -83,6 +83,15 @@ function answerSuite(make: () => Promise<RpcWorld>): void {
     }));
 }
 
+/** A codec with an assertion, which fails for the text "unfit". */
+const strictCodec = {
+  ...toyCodec,
+  encode(toy: Toy): Uint8Array {
+    assert(toy.text !== 'unfit', 'the text fits its field');
+    return toyCodec.encode(toy);
+  },
+};
+
 function failedCallSuite(make: () => Promise<RpcWorld>): void {
   test('any other handler error becomes "failed", without its text', () =>
     within(make, async (world) => {
@@ -98,13 +107,7 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
 
   test('a response that cannot be encoded fails only its call', () =>
     within(make, async (world) => {
-      const encode = (toy: Toy): Uint8Array => {
-        assert(toy.text !== 'unfit', 'the text fits its field');
-        return toyCodec.encode(toy);
-      };
-      const served = await serve(world, [
-        unaryHandler({ ...ASK, response: { ...toyCodec, encode } }, async (toy) => toy),
-      ]);
+      const served = await serve(world, [unaryHandler({ ...ASK, response: strictCodec }, async (toy) => toy)]);
       expect((await failure(served.channel.call(ASK, { text: 'unfit' }, PATIENCE))).code).toBe('failed');
       expect(await served.channel.call(ASK, { text: 'fit' }, PATIENCE)).toEqual({ text: 'fit' });
       await end(served);
@@ -214,6 +217,19 @@ function streamSuite(make: () => Promise<RpcWorld>): void {
         expect(reason.code).toBe('failed');
         expect(reason.message).not.toContain('hunter2');
       }
+      await end(served);
+    }));
+
+  test('a message of a server that cannot be encoded ends only its stream', () =>
+    within(make, async (world) => {
+      const echo = streamHandler({ ...TALK, response: strictCodec }, (stream) => new Ear((toy) => stream.send(toy)));
+      const served = await serve(world, [echo]);
+      const [failing, working] = [new Ear(), new Ear()];
+      served.channel.open(TALK, failing).send({ text: 'unfit' });
+      expect((await failing.closed()).code).toBe('failed');
+      served.channel.open(TALK, working).send({ text: 'fit' });
+      await working.until(() => working.heard.length === 1);
+      expect(working.heard).toEqual(['fit']);
       await end(served);
     }));
 }
