@@ -1,37 +1,48 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { packageFolder } from '../packages.ts';
+import { findLimits, PAGE, productLimits, renderPage } from '../limits-page.ts';
 
-const ROOT = path.join(import.meta.dirname, '../..');
-const UNITS: Readonly<Record<string, number>> = { KiB: 1024, MiB: 1024 ** 2, GiB: 1024 ** 3, s: 1000, min: 60_000 };
+const limits = productLimits();
 
-/** Returns the first number of a cell such as "32 MiB and one batch", in bytes, ms or pieces. */
-function stated(cell: string): number {
-  const [, digits = '', unit = ''] = /([\d,]+)(?: ([A-Za-z]+))?/.exec(cell) ?? [];
-  return Number(digits.replaceAll(',', '')) * (UNITS[unit] ?? 1);
-}
+test('internal limits: the page is current; `npm run program -- scripts/limits-page.ts` writes it', () => {
+  expect(readFileSync(PAGE, 'utf8')).toBe(renderPage(limits));
+});
 
-/** Returns the value of a constant or a default: a number, or a product of numbers and units such as MIB. */
-function defined(file: string, name: string): number {
-  const [owner = '', ...inside] = file.split('/');
-  const source = readFileSync(path.join(ROOT, packageFolder(owner), ...inside), 'utf8');
-  const [, value = ''] = new RegExp(`\\b${name}(?:: number)?(?: =|:) ([\\dM][\\w *]*)`).exec(source) ?? [];
-  return value.split('*').reduce((product, factor) => {
-    const text = factor.trim().replaceAll('_', '');
-    return product * (text === 'MIB' ? 1024 ** 2 : Number(text));
-  }, 1);
-}
-
-test('limits page: each limit has the value of the constant that its row names', () => {
-  const page = readFileSync(path.join(ROOT, 'docs/reference/limits.md'), 'utf8');
-  const rows = [...page.matchAll(/^\| (.+?) \| (.+?) \|.* `([\w/-]+\.tsx?)` `(\w+)` \|$/gm)];
-  expect(rows.length).toBeGreaterThan(50);
-  const found = rows.map(([, what, limit = '', file = '', name = '']) => [
-    what,
-    name,
-    defined(file, name),
-    stated(limit),
+test('internal limits: constants and fields of constant objects count, if their values are plain numbers', () => {
+  const source = [
+    'export const BODY_BYTES_MAX: number = 8 * MIB;',
+    'const ID_MAX = 2 ** 31 - 1;',
+    'const DERIVED_MAX = 2 * ID_MAX;',
+    'const PAUSE_MS = 500;',
+    'const DEFAULTS: Settings = {',
+    '  groupsMax: 20_000,',
+    '};',
+    'call({',
+    '  triesMax: 3,',
+    '});',
+  ].join('\n');
+  expect(findLimits('a.ts', source).map(({ name, value }) => `${name} ${value}`)).toEqual([
+    'BODY_BYTES_MAX 8388608',
+    'ID_MAX 2147483647',
+    'groupsMax 20000',
   ]);
-  expect(found.filter(([, , value, text]) => value !== text)).toEqual([]);
+});
+
+test.each([
+  ['brokers', 'controller', 'brokers.ts', 'BROKERS_MAX'],
+  ['partitions of a cluster', 'controller', 'topics.ts', 'PARTITIONS_MAX'],
+  ['partitions that one request creates', 'controller', 'topics.ts', 'PARTITIONS_PER_REQUEST_MAX'],
+  ['replicas of a partition', 'controller', 'topics.ts', 'REPLICATION_FACTOR_MAX'],
+  ['idempotent producers of a partition', 'log', 'producer-state.ts', 'PRODUCERS_MAX'],
+  ['ACLs', 'controller', 'acls.ts', 'ACLS_MAX'],
+  ['SCRAM credentials', 'controller', 'scram-credentials.ts', 'CREDENTIALS_MAX'],
+  ['partitions of a mirror', 'mirror', 'topic-plan.ts', 'PARTITIONS_MAX'],
+  ['tasks of a connector', 'connect', 'connector-settings.ts', 'TASKS_MAX'],
+  ['brokers of a local cluster', 'local-cluster', 'cluster-plan.ts', 'BROKERS_MAX'],
+])('limits page: the row "%s" has the value of its constant', (row, owner, file, name) => {
+  const page = readFileSync(path.join(PAGE, '../limits.md'), 'utf8');
+  const [, stated = ''] = new RegExp(`^\\| ${row} \\| ([\\d,]+) `, 'm').exec(page) ?? [];
+  const limit = limits.get(owner)?.find((one) => path.basename(one.file) === file && one.name === name);
+  expect(Number(stated.replaceAll(',', ''))).toBe(limit?.value);
 });
