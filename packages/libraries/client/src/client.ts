@@ -1,24 +1,25 @@
 import { type AbortSignalLike, utf8Encode } from '@moldau/base';
 import { Admin } from './admin/admin.ts';
+import { type EnsureTopicOptions, ensureTopic } from './admin/ensure-topic.ts';
 import { checkObject, checkText } from './checks.ts';
-import { registerParts } from './client-parts.ts';
 import { parseBootstrap } from './cluster/bootstrap.ts';
 import { BrokerCalls } from './cluster/broker-calls.ts';
+import type { ClientParts } from './cluster/client-parts.ts';
 import { ClusterMetadata } from './cluster/cluster-metadata.ts';
 import { Connections } from './cluster/connections.ts';
 import { Consumer } from './consumer/consumer.ts';
 import type { ConsumerOptions } from './consumer/consumer-options.ts';
+import { typedFields } from './consumer/typed-fields.ts';
 import { MoldauError } from './errors.ts';
-import type { GroupSource } from './group/group-source.ts';
 import { KafkaRpc } from './kafka/kafka-rpc.ts';
+import { registerParts } from './parts-of.ts';
 import type { ClientPorts, LibraryPorts } from './ports.ts';
 import { Producer } from './producer/producer.ts';
 import type { ProducerOptions } from './producer/producer-options.ts';
 import { Credentials } from './security/credentials.ts';
 import { type ClientSecurity, checkSecurity } from './security/security-options.ts';
-import { type EnsureTopicOptions, ensureTopic } from './typed/ensure-topic.ts';
 import { Registrations } from './typed/registrations.ts';
-import { typedFields } from './typed/typed-fields.ts';
+import { isTypedTopic, type KeyOf, type TypedTopic, type ValueOf } from './typed/typed-topic.ts';
 import {
   checkNoCodecs,
   hasTypedTopics,
@@ -27,8 +28,7 @@ import {
   type TypedGroupOptions,
   type TypedWorkerOptions,
   withNames,
-} from './typed/typed-options.ts';
-import { isTypedTopic, type KeyOf, type TypedTopic, type ValueOf } from './typed/typed-topic.ts';
+} from './typed-options.ts';
 import { throwIfAborted } from './waiting.ts';
 import { Worker } from './worker/worker.ts';
 import type { Job, WorkerOptions } from './worker/worker-options.ts';
@@ -62,7 +62,7 @@ export class Client {
   readonly #connections: Connections;
   readonly #calls: BrokerCalls;
   readonly #metadata: ClusterMetadata;
-  readonly #source: GroupSource;
+  readonly #source: ClientParts;
   readonly #open = new Set<{ close(options?: { readonly drain?: boolean }): Promise<void> }>();
   readonly #admin: Admin;
   readonly #registrations: Registrations | undefined;

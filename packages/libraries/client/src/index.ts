@@ -3,6 +3,7 @@ export type { RecordHeader } from '@moldau/records';
 export type * from './admin/acl-types.ts';
 export { Admin, type AdminOptions, type ChangeOptions, type GroupDescriptionOptions } from './admin/admin.ts';
 export type * from './admin/admin-types.ts';
+export type { EnsureTopicOptions } from './admin/ensure-topic.ts';
 export type * from './admin/group-types.ts';
 export * from './admin/quota-types.ts';
 export * from './admin/timeline-types.ts';
@@ -10,6 +11,7 @@ export type * from './admin/transaction-types.ts';
 export type * from './admin/usage-types.ts';
 export type { NewPassword, UserDescription } from './admin/user-admin.ts';
 export { Client, type ClientOptions } from './client.ts';
+export type { Isolation } from './cluster/isolation.ts';
 export { bytes, float64, int32, int64, json, string } from './codec.ts';
 export { Consumer, type MessageBatch } from './consumer/consumer.ts';
 export type {
@@ -17,19 +19,15 @@ export type {
   AssignmentOptions,
   ConsumerOptions,
   GroupOptions,
-  GroupProtocolName,
-  Isolation,
-  MembershipOptions,
-  OffsetReset,
   ReadOptions,
-  RebalanceListener,
-  StartFrom,
 } from './consumer/consumer-options.ts';
 export type { Delivery, ExactlyOnceOptions, RunOptions } from './consumer/run-options.ts';
+export type { CommittedOffset, OffsetAndMetadata } from './coordinator/committed-offset.ts';
 export { type ClientErrorCode, type ItemOutcome, MoldauError, PartialFailureError } from './errors.ts';
+export type { OffsetReset, StartFrom } from './fetch/start-position.ts';
 export type { AssignorName, PartitionCounts } from './group/assignor.ts';
-export type { CommittedOffset, OffsetAndMetadata } from './group/committed-offset.ts';
 export type { CustomAssignor, MemberShare, ReceivedShare, Subscriber } from './group/custom-assignor.ts';
+export type { GroupProtocolName, MembershipOptions, RebalanceListener } from './group/membership-options.ts';
 export { createClient, type NodeClientOptions, type RegistryOptions } from './node.ts';
 export { type PartitionName, partitionKey } from './partition-name.ts';
 export type { ClientPorts, LibraryPorts, SchemaRegistry } from './ports.ts';
@@ -54,15 +52,14 @@ export type {
   Tracing,
 } from './tracing/tracing.ts';
 export { type OffsetCommitter, Transaction } from './transactions/transaction.ts';
-export type { EnsureTopicOptions } from './typed/ensure-topic.ts';
 export type { JsonSchema, StandardSchema } from './typed/standard-schema.ts';
+export { defineTopic, type KeyOf, type TopicDefinition, type TypedTopic, type ValueOf } from './typed/typed-topic.ts';
+export { ValidationError, type ValidationIssue } from './typed/validation.ts';
 export type {
   TypedAssignment,
   TypedAssignmentOptions,
   TypedGroupOptions,
   TypedWorkerOptions,
-} from './typed/typed-options.ts';
-export { defineTopic, type KeyOf, type TopicDefinition, type TypedTopic, type ValueOf } from './typed/typed-topic.ts';
-export { ValidationError, type ValidationIssue } from './typed/validation.ts';
+} from './typed-options.ts';
 export { Worker } from './worker/worker.ts';
 export type { Job, WorkerBackoff, WorkerOptions } from './worker/worker-options.ts';

@@ -1,14 +1,14 @@
 import { present } from '@moldau/base';
-import type { GroupSource } from './group/group-source.ts';
+import type { ClientParts } from './cluster/client-parts.ts';
 
 /** Kept outside of the class, so that the published type of a client does not have them. */
-const PARTS = new WeakMap<object, GroupSource>();
+const PARTS = new WeakMap<object, ClientParts>();
 
-export function registerParts(client: object, parts: GroupSource): void {
+export function registerParts(client: object, parts: ClientParts): void {
   PARTS.set(client, parts);
 }
 
 /** Returns the ports, connections and metadata of a client. */
-export function partsOf(client: object): GroupSource {
+export function partsOf(client: object): ClientParts {
   return present(PARTS.get(client), 'the parts of a client');
 }

@@ -1,10 +1,11 @@
 /** The inside of a client, for packages of this workspace that make calls of their own. It is not published. */
-export { partsOf } from './client-parts.ts';
+
+export type { ClientParts } from './cluster/client-parts.ts';
 export { askLeaders } from './cluster/leader-calls.ts';
 export { EARLIEST, LATEST, listOffsets } from './cluster/list-offsets.ts';
+export { Coordinator } from './coordinator/coordinator.ts';
+export { fetchCommitted } from './coordinator/group-offsets.ts';
 export { errorFromCall, errorFromWire } from './errors.ts';
-export { Coordinator } from './group/coordinator.ts';
-export { fetchCommitted } from './group/group-offsets.ts';
-export type { GroupSource as ClientParts } from './group/group-source.ts';
 export { partitionKey } from './partition-name.ts';
+export { partsOf } from './parts-of.ts';
 export { abortable, type Deferred, deferred, delay, Ending } from './waiting.ts';

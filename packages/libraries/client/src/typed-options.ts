@@ -1,7 +1,7 @@
-import type { Assignment, AssignmentOptions, ConsumerOptions, GroupOptions } from '../consumer/consumer-options.ts';
-import { MoldauError } from '../errors.ts';
-import type { WorkerOptions } from '../worker/worker-options.ts';
-import { isTypedTopic, type TypedTopic } from './typed-topic.ts';
+import type { Assignment, AssignmentOptions, ConsumerOptions, GroupOptions } from './consumer/consumer-options.ts';
+import { MoldauError } from './errors.ts';
+import { isTypedTopic, type TypedTopic } from './typed/typed-topic.ts';
+import type { WorkerOptions } from './worker/worker-options.ts';
 
 /** Options of a group member that reads typed topics. */
 export interface TypedGroupOptions<T extends TypedTopic = TypedTopic>

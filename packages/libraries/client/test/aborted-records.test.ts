@@ -1,7 +1,7 @@
 import { concatBytes, pureChecksum, utf8Decode, utf8Encode } from '@moldau/base';
 import { assignBatch, BatchBuilder, encodeMarker } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { PartitionReader } from '../src/consumer/partition-reader.ts';
+import { PartitionReader } from '../src/fetch/partition-reader.ts';
 
 let end = 0;
 

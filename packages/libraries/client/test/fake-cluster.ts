@@ -42,7 +42,7 @@ import {
 } from '@moldau/sim-host';
 import { afterEach, beforeEach, describe } from 'vitest';
 import { Client, type ClientOptions, type ClientPorts, MoldauError } from '../src/index.ts';
-import { kafkaListeners } from './fake-kafka-door.ts';
+import { kafkaListeners } from './fake-kafka-listener.ts';
 
 /** Reaction of the leader to a batch. */
 export type Fate =

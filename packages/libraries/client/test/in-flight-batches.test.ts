@@ -1,9 +1,9 @@
 import { sequenceAfter } from '@moldau/records';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type AttemptOutcome, DeliveryLine, type LineBatch } from '../src/producer/delivery-line.ts';
+import { type AttemptOutcome, type InFlightBatch, InFlightBatches } from '../src/producer/in-flight-batches.ts';
 
-interface ModelBatch extends LineBatch {
+interface ModelBatch extends InFlightBatch {
   readonly name: number;
   /** Range of names for this batch and its parts: from `name` to less than `name + span`. */
   readonly span: number;
@@ -25,16 +25,16 @@ class ModelLog {
   #next = 0;
   #window: { readonly sequence: number; readonly name: number }[] = [];
 
-  offer(batch: ModelBatch, epoch: number): 'appended' | 'duplicate' | 'outOfPlace' {
-    if (epoch < this.#epoch) return 'outOfPlace';
+  offer(batch: ModelBatch, epoch: number): 'appended' | 'duplicate' | 'outOfSequence' {
+    if (epoch < this.#epoch) return 'outOfSequence';
     if (epoch > this.#epoch) {
-      if (batch.sequence !== 0) return 'outOfPlace';
+      if (batch.sequence !== 0) return 'outOfSequence';
       this.#epoch = epoch;
       this.#window = [];
       this.#next = 0;
     }
     if (this.#window.some((each) => each.sequence === batch.sequence && each.name === batch.name)) return 'duplicate';
-    if (batch.sequence !== this.#next) return 'outOfPlace';
+    if (batch.sequence !== this.#next) return 'outOfSequence';
     this.names.push(batch.name);
     this.#next = sequenceAfter(batch.sequence, batch.recordCount);
     this.#window = [...this.#window.slice(-4), { sequence: batch.sequence, name: batch.name }];
@@ -73,7 +73,7 @@ const steps: fc.Arbitrary<Step[]> = fc.array(
  * Model of a sender that uses the line, and of a network that delivers requests in order and responses in any order.
  */
 class Model {
-  readonly line = new DeliveryLine<ModelBatch>({ inFlightMax: 5, sequenced: true });
+  readonly line = new InFlightBatches<ModelBatch>({ inFlightMax: 5, sequenced: true });
   readonly log = new ModelLog();
   readonly batches: ModelBatch[] = [];
   /** Requests on their way to the broker, in order. Each has the sequence number of its own attempt. */
@@ -155,7 +155,7 @@ class Model {
     else if (fault === 'refuse' && !batch.maybeAppended) answer('refused');
     else {
       const verdict = this.log.offer({ ...batch, sequence: attempt.sequence }, attempt.epoch);
-      answer(verdict === 'outOfPlace' ? 'outOfPlace' : 'delivered');
+      answer(verdict === 'outOfSequence' ? 'outOfSequence' : 'delivered');
     }
   }
 
@@ -195,40 +195,40 @@ describe('delivery line', () => {
   });
 
   test('sequence numbers are contiguous, and start again at 0 in the next epoch', () => {
-    const line = new DeliveryLine<ModelBatch>({ inFlightMax: 5, sequenced: true });
+    const line = new InFlightBatches<ModelBatch>({ inFlightMax: 5, sequenced: true });
     const [first, second, third] = [newBatch(0, 2), newBatch(1, 3), newBatch(2, 1)];
     for (const batch of [first, second, third]) line.admit(batch);
     expect([first.sequence, second.sequence, third.sequence]).toEqual([0, 2, 5]);
     line.answered(first, 'refused');
     expect(line.mayAdmit).toBe(false);
-    line.answered(second, 'outOfPlace');
-    line.answered(third, 'outOfPlace');
+    line.answered(second, 'outOfSequence');
+    line.answered(third, 'outOfSequence');
     expect(line.mustRenew).toBe(true);
     expect(line.renew(whole)).toEqual([]);
     expect(line.takeResends().map(({ sequence }) => sequence)).toEqual([0, 3]);
   });
 
   test('no batch is sent again while another is in flight', () => {
-    const line = new DeliveryLine<ModelBatch>({ inFlightMax: 5, sequenced: true });
+    const line = new InFlightBatches<ModelBatch>({ inFlightMax: 5, sequenced: true });
     const [first, second] = [newBatch(0, 1), newBatch(1, 1)];
     line.admit(first);
     line.admit(second);
     line.answered(first, 'notAppended');
     expect(line.takeResends()).toEqual([]);
     expect(line.mayAdmit).toBe(false);
-    line.answered(second, 'outOfPlace');
+    line.answered(second, 'outOfSequence');
     expect(line.takeResends()).toEqual([first, second]);
   });
 
   test.each([true, false])(
     'a batch that is too large is sent in parts, before later batches (with sequence numbers: %s)',
     (sequenced) => {
-      const line = new DeliveryLine<ModelBatch>({ inFlightMax: sequenced ? 2 : 1, sequenced });
+      const line = new InFlightBatches<ModelBatch>({ inFlightMax: sequenced ? 2 : 1, sequenced });
       const [large, next, last] = [newBatch(0, 6), newBatch(1, 1), newBatch(2, 1)];
       line.admit(large);
       if (sequenced) line.admit(next);
       line.answered(large, 'tooLarge');
-      if (sequenced) line.answered(next, 'outOfPlace');
+      if (sequenced) line.answered(next, 'outOfSequence');
       expect([line.mustRenew, line.mayAdmit]).toEqual([true, false]);
       const parts = [newBatch(0, 3), newBatch(0.5, 3)];
       expect(line.renew((batch) => (batch === large ? parts : [batch]))).toEqual([]);
@@ -248,7 +248,7 @@ describe('delivery line', () => {
   );
 
   test('no batch is sent that would push an unanswered one out of the window of the broker', () => {
-    const line = new DeliveryLine<ModelBatch>({ inFlightMax: 5, sequenced: true });
+    const line = new InFlightBatches<ModelBatch>({ inFlightMax: 5, sequenced: true });
     const log = new ModelLog();
     const oldest = newBatch(0, 1);
     line.admit(oldest);
@@ -267,7 +267,7 @@ describe('delivery line', () => {
   });
 
   test('the parts of a split batch also keep within the window', () => {
-    const line = new DeliveryLine<ModelBatch>({ inFlightMax: 2, sequenced: true });
+    const line = new InFlightBatches<ModelBatch>({ inFlightMax: 2, sequenced: true });
     const large = newBatch(0, 3);
     const parts = [newBatch(0, 1), newBatch(0.3, 1), newBatch(0.6, 1)] as const;
     line.admit(large);
@@ -282,19 +282,19 @@ describe('delivery line', () => {
   });
 
   test('a batch that may have been appended is never renumbered', () => {
-    const line = new DeliveryLine<ModelBatch>({ inFlightMax: 5, sequenced: true });
+    const line = new InFlightBatches<ModelBatch>({ inFlightMax: 5, sequenced: true });
     const batch = newBatch(0, 1);
     line.admit(batch);
     line.answered(batch, 'unknown');
     expect(line.takeResends()).toEqual([batch]);
-    line.answered(batch, 'outOfPlace');
+    line.answered(batch, 'outOfSequence');
     expect(line.renew(whole)).toEqual([batch]);
     expect(line.batches).toEqual([]);
   });
 });
 
 test('delivery line: sequence numbers wrap to 0 after 2^31 - 1, and a retry keeps its number', () => {
-  const line = new DeliveryLine<ModelBatch>({ inFlightMax: 5, sequenced: true });
+  const line = new InFlightBatches<ModelBatch>({ inFlightMax: 5, sequenced: true });
   const batches = [2 ** 31 - 3, 2, 3, 1].map((recordCount, name) => newBatch(name, recordCount));
   for (const batch of batches) line.admit(batch);
   for (const batch of batches) line.answered(batch, 'unknown');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { PartitionReader } from '../src/consumer/partition-reader.ts';
+import { PartitionReader } from '../src/fetch/partition-reader.ts';
 
 // KIP-320: a committed offset is stored with the leader epoch of the record before it.
 

@@ -1,8 +1,8 @@
 import { type Client, type ClientOptions, createClient, MoldauError, type NewTopicSpec } from '@moldau/client';
 import { pinoLogger, systemClock } from '@moldau/host';
 import { HOST } from '@moldau/local-cluster';
+import type { AdjustableClock } from './clock/adjustable-clock.ts';
 import { TestClock } from './clock/test-clock.ts';
-import type { TurnableClock } from './clock/turnable-clock.ts';
 import type { Faults } from './faults/faults.ts';
 import type { ClusterNode } from './node/cluster-node.ts';
 import { invalid } from './options.ts';
@@ -24,7 +24,7 @@ export class EmbeddedCluster implements Cluster {
   readonly bootstrap: readonly string[];
   readonly clock: ClusterClock;
   #nodes: readonly ClusterNode[];
-  readonly #clock: TurnableClock;
+  readonly #clock: AdjustableClock;
   readonly #faults: Faults;
   readonly #isKept: boolean;
   readonly #clients = new Set<Client>();
@@ -33,7 +33,7 @@ export class EmbeddedCluster implements Cluster {
   /** @param of.isKept whether the files are kept after the close, so that the nodes must stop cleanly */
   constructor(
     nodes: readonly ClusterNode[],
-    of: { readonly clock: TurnableClock; readonly faults: Faults; readonly isKept: boolean },
+    of: { readonly clock: AdjustableClock; readonly faults: Faults; readonly isKept: boolean },
   ) {
     this.#nodes = nodes;
     this.#clock = of.clock;

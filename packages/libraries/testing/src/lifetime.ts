@@ -3,7 +3,7 @@
  * never return to the node, its sockets are closed, its files and locks are released, and its written data remains. So
  * every operation of a node on the machine goes through its life.
  */
-export class Life {
+export class Lifetime {
   readonly #closers = new Set<() => Promise<void>>();
   readonly #underWay = new Set<Promise<void>>();
   /** Resolves when this life ends, so that others do not wait for its results forever. */

@@ -1,6 +1,6 @@
 import { ListenError } from '@moldau/base';
 import { pinoLogger, zstdMissing } from '@moldau/host';
-import { TurnableClock } from './clock/turnable-clock.ts';
+import { AdjustableClock } from './clock/adjustable-clock.ts';
 import { EmbeddedCluster } from './embedded-cluster.ts';
 import { Faults } from './faults/faults.ts';
 import { ClusterNode, type Surroundings } from './node/cluster-node.ts';
@@ -56,7 +56,7 @@ async function openCluster(options: ClusterOptions): Promise<EmbeddedCluster> {
 
 async function planned(options: ClusterOptions): Promise<EmbeddedCluster> {
   const { logLevel = 'silent' } = options;
-  const clock = new TurnableClock();
+  const clock = new AdjustableClock();
   const faults = new Faults();
   const surroundings: Surroundings = {
     clock,

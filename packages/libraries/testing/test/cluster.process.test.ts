@@ -5,7 +5,7 @@ import { DiskError, type KeyValueStore } from '@moldau/base';
 import { type Client, createClient, int32, string } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
 import { describe, expect, test } from 'vitest';
-import { TurnableClock } from '../src/clock/turnable-clock.ts';
+import { AdjustableClock } from '../src/clock/adjustable-clock.ts';
 import { EmbeddedCluster } from '../src/embedded-cluster.ts';
 import { Faults } from '../src/faults/faults.ts';
 import { type ClusterOptions, type Fault, startCluster } from '../src/index.ts';
@@ -73,7 +73,7 @@ describe('startCluster', () => {
   });
 
   test('close throws the reason if a node ended by itself', async () => {
-    const clock = new TurnableClock();
+    const clock = new AdjustableClock();
     const faults = new Faults();
     const logger = pinoLogger({ level: 'silent' });
     let isBroken = false;

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { TurnableClock } from '../src/clock/turnable-clock.ts';
-import { TurnableTimers } from '../src/clock/turnable-timers.ts';
+import { AdjustableClock } from '../src/clock/adjustable-clock.ts';
+import { AdjustableTimers } from '../src/clock/adjustable-timers.ts';
+import { Lifetime } from '../src/lifetime.ts';
 import { MemoryDisk } from '../src/memory/memory-disk.ts';
-import { Life } from '../src/node/life.ts';
-import { MortalDisk } from '../src/node/mortal-disk.ts';
+import { KillableDisk } from '../src/node/killable-disk.ts';
 import { pause } from '../src/pause.ts';
 
 test('life: after a kill no promise settles, and its end waits for running work', async () => {
-  const life = new Life();
+  const life = new Lifetime();
   const heard: string[] = [];
   let finish: () => void = () => undefined;
   const work = new Promise<void>((resolve) => {
@@ -26,8 +26,8 @@ test('life: after a kill no promise settles, and its end waits for running work'
 
 test('life: after a kill the written data remains and locks are released', async () => {
   const memory = new MemoryDisk();
-  const life = new Life();
-  const disk = new MortalDisk(life, memory);
+  const life = new Lifetime();
+  const disk = new KillableDisk(life, memory);
   await disk.makeDirectory('/data');
   await disk.lock('/data');
   const file = await disk.open('/data/f', { lane: 'bulk', mode: 'create' });
@@ -39,15 +39,15 @@ test('life: after a kill the written data remains and locks are released', async
 });
 
 test('turnable timers: advancing the clock fires timers in order, and none of a killed node', async () => {
-  const clock = new TurnableClock();
-  const [life, killed] = [new Life(), new Life()];
+  const clock = new AdjustableClock();
+  const [life, killed] = [new Lifetime(), new Lifetime()];
   const fired: string[] = [];
-  const timers = new TurnableTimers(clock, life);
+  const timers = new AdjustableTimers(clock, life);
   timers.after(7_200_000, () => fired.push('second'));
   timers.after(3_600_000, () => fired.push('first'));
   timers.after(86_400_000, () => fired.push('tomorrow'));
   timers.after(3_600_000, () => fired.push('cancelled')).cancel();
-  new TurnableTimers(clock, killed).after(3_600_000, () => fired.push('killed'));
+  new AdjustableTimers(clock, killed).after(3_600_000, () => fired.push('killed'));
   await killed.end();
   const wallMs = clock.wallMs();
   clock.turn(10_000_000);

@@ -1,13 +1,14 @@
 import { NodeByteStreams, NodeTimers, pinoLogger, systemClock } from '@moldau/host';
 import { GrpcRpc } from '@moldau/host/grpc';
 import { byteStreamsSuite, rpcSuite } from '@moldau/sim-host/suites';
-import { Life } from '../src/node/life.ts';
-import { MortalByteStreams, MortalRpc } from '../src/node/mortal-network.ts';
+import { Lifetime } from '../src/lifetime.ts';
+import { KillableByteStreams, KillableRpc } from '../src/node/killable-network.ts';
 
 const timers = new NodeTimers(systemClock);
 
 rpcSuite('gRPC of a mortal node', async () => {
-  const rpc = (): MortalRpc => new MortalRpc(new Life(), new GrpcRpc(systemClock, pinoLogger({ level: 'silent' })));
+  const rpc = (): KillableRpc =>
+    new KillableRpc(new Lifetime(), new GrpcRpc(systemClock, pinoLogger({ level: 'silent' })));
   return {
     server: rpc(),
     client: rpc(),
@@ -19,8 +20,8 @@ rpcSuite('gRPC of a mortal node', async () => {
 });
 
 byteStreamsSuite('TCP of a mortal node', async () => ({
-  server: new MortalByteStreams(new Life(), new NodeByteStreams()),
-  client: new MortalByteStreams(new Life(), new NodeByteStreams()),
+  server: new KillableByteStreams(new Lifetime(), new NodeByteStreams()),
+  client: new KillableByteStreams(new Lifetime(), new NodeByteStreams()),
   address: '127.0.0.1:0',
   timers,
   run: (body) => body(),

@@ -15,13 +15,13 @@ import {
   type ScramOutcome,
 } from '@moldau/proto';
 import { checkList, checkNumber, checkObject, checkPartition, checkPartitions, checkText } from '../checks.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
 import { deleteRecords } from '../cluster/delete-records.ts';
 import { describedMetadata, movingMetadata } from '../cluster/described-metadata.ts';
+import { checkIsolation, ISOLATION, type Isolation } from '../cluster/isolation.ts';
 import { EARLIEST, LATEST, listOffsets } from '../cluster/list-offsets.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
-import { checkIsolation, ISOLATION, type Isolation } from '../consumer/consumer-options.ts';
 import { errorFromCall, errorFromWire, type ItemOutcome, MoldauError, PartialFailureError } from '../errors.ts';
-import type { GroupSource } from '../group/group-source.ts';
 import type { PartitionName } from '../partition-name.ts';
 import { abortable } from '../waiting.ts';
 import { decisionOf, sortedAcls, wireAcl, wireFilter } from './acl-admin.ts';
@@ -107,9 +107,9 @@ const MADE_ONCE: ReadonlySet<string> = new Set(
  * response was lost, the client repeats it, so then it may be refused.
  */
 export class Admin {
-  readonly #source: GroupSource;
+  readonly #source: ClientParts;
 
-  constructor(source: GroupSource) {
+  constructor(source: ClientParts) {
     this.#source = source;
   }
 

@@ -1,9 +1,9 @@
-import type { Admin, AdminOptions } from '../admin/admin.ts';
 import { checkObject } from '../checks.ts';
 import { MoldauError } from '../errors.ts';
+import type { Registrations } from '../typed/registrations.ts';
+import { isTypedTopic, type TypedTopic } from '../typed/typed-topic.ts';
 import { abortable, throwIfAborted } from '../waiting.ts';
-import type { Registrations } from './registrations.ts';
-import { isTypedTopic, type TypedTopic } from './typed-topic.ts';
+import type { Admin, AdminOptions } from './admin.ts';
 
 /** Options of `client.ensureTopic`. */
 export interface EnsureTopicOptions extends AdminOptions {

@@ -1,11 +1,11 @@
 import { errorCodeFromNumber, MalformedBytesError, NO_ERROR } from '@moldau/base';
 import { ApiService, type DescribeGroupResponse, type GroupMember } from '@moldau/proto';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import type { CommittedOffset } from '../coordinator/committed-offset.ts';
+import { Coordinator, type CoordinatorOptions } from '../coordinator/coordinator.ts';
+import { groupError } from '../coordinator/group-errors.ts';
+import { fetchCommitted, OFFSETS_PER_REQUEST } from '../coordinator/group-offsets.ts';
 import { errorFromCall, type ItemOutcome, MoldauError, PartialFailureError } from '../errors.ts';
-import type { CommittedOffset } from '../group/committed-offset.ts';
-import { Coordinator, type CoordinatorOptions } from '../group/coordinator.ts';
-import { groupError } from '../group/group-errors.ts';
-import { fetchCommitted, OFFSETS_PER_REQUEST } from '../group/group-offsets.ts';
-import type { GroupSource } from '../group/group-source.ts';
 import { shareIn, viewsOf } from '../group/member-messages.ts';
 import { type PartitionName, partitionKey } from '../partition-name.ts';
 import { backoffMs, delay } from '../waiting.ts';
@@ -27,7 +27,7 @@ export const LIST_ATTEMPT_TIMEOUT_MS = 5_000;
  * answer
  */
 export async function listGroups(
-  source: GroupSource,
+  source: ClientParts,
   addresses: () => Promise<readonly string[]>,
   options: CoordinatorOptions,
 ): Promise<readonly GroupListing[]> {
@@ -37,7 +37,7 @@ export async function listGroups(
 
 /** Returns the items of all brokers. If one does not answer, it asks all again. @throws MoldauError */
 export async function listEverywhere<Broker, Item>(
-  source: GroupSource,
+  source: ClientParts,
   brokers: () => Promise<readonly Broker[]>,
   itemsAt: (broker: Broker) => Promise<readonly Item[]>,
   options: CoordinatorOptions,
@@ -59,7 +59,7 @@ export async function listEverywhere<Broker, Item>(
 
 /** Returns the groups that one broker coordinates. @throws MoldauError, RpcError */
 export async function groupsAt(
-  { connections }: GroupSource,
+  { connections }: ClientParts,
   address: string,
   { signal, timeoutMs }: CoordinatorOptions,
 ): Promise<readonly GroupListing[]> {
@@ -74,7 +74,7 @@ export async function groupsAt(
 
 /** Asks the coordinator for one group. @throws MoldauError GROUP_ID_NOT_FOUND */
 export async function findGroup(
-  source: GroupSource,
+  source: ClientParts,
   groupId: string,
   options: CoordinatorOptions,
 ): Promise<FoundGroup> {
@@ -86,7 +86,7 @@ export async function findGroup(
 }
 
 export function foundGroupOf(
-  source: GroupSource,
+  source: ClientParts,
   { groupId, coordinatorId }: Pick<FoundGroup, 'groupId' | 'coordinatorId'>,
   found: DescribeGroupResponse,
   committed: readonly CommittedOffset[],
@@ -109,7 +109,7 @@ export function foundGroupOf(
  * Describes a member. A subscription or assignment that cannot be decoded is left out, and the rest is still returned.
  */
 function describeMember(
-  { ports: { logger } }: GroupSource,
+  { ports: { logger } }: ClientParts,
   member: GroupMember,
   { protocolType }: DescribeGroupResponse,
 ): GroupMemberDescription {
@@ -136,7 +136,7 @@ function assignedOrNothing(bytes: Uint8Array): readonly PartitionName[] {
 }
 
 /** @throws MoldauError GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP */
-export async function deleteGroup(source: GroupSource, groupId: string, options: CoordinatorOptions): Promise<void> {
+export async function deleteGroup(source: ClientParts, groupId: string, options: CoordinatorOptions): Promise<void> {
   const coordinator = new Coordinator(source, groupId);
   const { errorCode } = await coordinator.askUntil(ApiService.deleteGroup, { groupId }, codeOf, options);
   throwRefused(errorCode, groupId);
@@ -144,7 +144,7 @@ export async function deleteGroup(source: GroupSource, groupId: string, options:
 
 /** @throws PartialFailureError NON_EMPTY_GROUP, UNKNOWN_TOPIC_OR_PARTITION */
 export async function alterGroupOffsets(
-  source: GroupSource,
+  source: ClientParts,
   groupId: string,
   offsets: readonly GroupOffset[],
   options: CoordinatorOptions,
@@ -181,7 +181,7 @@ export async function alterGroupOffsets(
 
 /** @throws MoldauError GROUP_ID_NOT_FOUND; PartialFailureError GROUP_SUBSCRIBED_TO_TOPIC, UNKNOWN_TOPIC_OR_PARTITION */
 export async function deleteGroupOffsets(
-  source: GroupSource,
+  source: ClientParts,
   groupId: string,
   partitions: readonly PartitionName[],
   options: CoordinatorOptions,

@@ -1,9 +1,9 @@
 import { getOrCreate } from '@moldau/base';
 import type { MetadataResponse } from '@moldau/proto';
+import type { ClientParts } from '../cluster/client-parts.ts';
 import { LATEST } from '../cluster/list-offsets.ts';
-import type { CommittedOffset } from '../group/committed-offset.ts';
-import type { CoordinatorOptions } from '../group/coordinator.ts';
-import type { GroupSource } from '../group/group-source.ts';
+import type { CommittedOffset } from '../coordinator/committed-offset.ts';
+import type { CoordinatorOptions } from '../coordinator/coordinator.ts';
 import { type PartitionName, partitionKey } from '../partition-name.ts';
 import type { GroupDescription, GroupLag } from './group-types.ts';
 import { LeaderSurvey } from './leader-survey.ts';
@@ -23,7 +23,7 @@ const NO_RECORD = -2;
 
 /** Adds the end offsets and the lag. Each partition is looked up once, however many groups read it. */
 export async function withLags(
-  source: GroupSource,
+  source: ClientParts,
   found: readonly FoundGroup[],
   options: LagOptions,
 ): Promise<readonly GroupDescription[]> {
@@ -67,7 +67,7 @@ function withEnd(row: GroupLag, endOffset: bigint | undefined): GroupLag {
 
 /** Asks for the largest lags first, because the time may not be enough for all. */
 async function withSeconds(
-  { ports: { clock } }: GroupSource,
+  { ports: { clock } }: ClientParts,
   groups: readonly GroupDescription[],
   survey: LeaderSurvey,
 ): Promise<readonly GroupDescription[]> {

@@ -1,8 +1,8 @@
 import { errorCodeFromNumber, getOrCreate, isRetriable, NO_ERROR, type RpcChannel } from '@moldau/base';
 import { ApiService, type MetadataResponse, type PartitionInfo } from '@moldau/proto';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import type { CoordinatorOptions } from '../coordinator/coordinator.ts';
 import { errorFromCall, MoldauError } from '../errors.ts';
-import type { CoordinatorOptions } from '../group/coordinator.ts';
-import type { GroupSource } from '../group/group-source.ts';
 import type { PartitionName } from '../partition-name.ts';
 import { backoffMs, delay, throwIfAborted } from '../waiting.ts';
 
@@ -36,12 +36,12 @@ type Ask<Question> = (
  * cache of metadata, which would request them with every refresh from then on.
  */
 export class LeaderSurvey {
-  readonly #source: GroupSource;
+  readonly #source: ClientParts;
   readonly #options: CoordinatorOptions;
   readonly #fetchMetadata: () => Promise<MetadataResponse>;
   #metadata: Promise<MetadataResponse> | undefined;
 
-  constructor(source: GroupSource, fetchMetadata: () => Promise<MetadataResponse>, options: CoordinatorOptions) {
+  constructor(source: ClientParts, fetchMetadata: () => Promise<MetadataResponse>, options: CoordinatorOptions) {
     this.#source = source;
     this.#fetchMetadata = fetchMetadata;
     this.#options = options;

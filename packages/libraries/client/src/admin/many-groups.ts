@@ -4,9 +4,9 @@
  */
 import { NO_ERROR } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import { committedOf } from '../coordinator/group-offsets.ts';
 import { errorFromCall, MoldauError } from '../errors.ts';
-import { committedOf } from '../group/group-offsets.ts';
-import type { GroupSource } from '../group/group-source.ts';
 import { throwIfAborted } from '../waiting.ts';
 import type { BrokerDescription } from './admin-types.ts';
 import { findGroup, foundGroupOf, groupsAt, LIST_ATTEMPT_TIMEOUT_MS, listEverywhere } from './group-admin.ts';
@@ -20,7 +20,7 @@ const SINGLE_CALLS_MAX = 16;
 
 /** @param groupIds undefined for all groups @throws MoldauError when a broker does not list its groups */
 export async function describeGroups(
-  source: GroupSource,
+  source: ClientParts,
   brokers: () => Promise<readonly BrokerDescription[]>,
   groupIds: readonly string[] | undefined,
   options: LagOptions,
@@ -66,7 +66,7 @@ export async function describeGroups(
 
 /** Returns the groups that the broker has described without an error. */
 async function describeAt(
-  source: GroupSource,
+  source: ClientParts,
   { brokerId, grpcAddress: address }: BrokerDescription,
   ids: readonly string[],
   { timeoutMs, signal }: LagOptions,

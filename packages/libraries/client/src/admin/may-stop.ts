@@ -1,8 +1,8 @@
 import { RpcError } from '@moldau/base';
 import { ApiService, type MayStopRequest } from '@moldau/proto';
 import type { CallOptions } from '../cluster/broker-calls.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
 import { MoldauError } from '../errors.ts';
-import type { GroupSource } from '../group/group-source.ts';
 import { delay } from '../waiting.ts';
 import type { StopAnswer } from './admin-types.ts';
 
@@ -11,7 +11,7 @@ const ASK_AGAIN_MS = 500;
 
 /** Asks until the answer is yes or the time is over, and returns the last answer. */
 export async function waitUntilMayStop(
-  source: GroupSource,
+  source: ClientParts,
   request: MayStopRequest,
   { timeoutMs, signal }: CallOptions,
 ): Promise<StopAnswer> {
@@ -33,7 +33,7 @@ export async function waitUntilMayStop(
 
 /** Asks once. During an upgrade only some brokers know the question, so it goes to one after the other. */
 export async function askMayStop(
-  source: GroupSource,
+  source: ClientParts,
   request: MayStopRequest,
   options: CallOptions,
 ): Promise<StopAnswer> {

@@ -1,9 +1,9 @@
 import { errorCodeFromNumber, NO_ERROR } from '@moldau/base';
 import { ApiService, ListTransactionsRequest } from '@moldau/proto';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import { Coordinator, type CoordinatorOptions } from '../coordinator/coordinator.ts';
+import { transactionError } from '../coordinator/transaction-errors.ts';
 import { MoldauError } from '../errors.ts';
-import { Coordinator, type CoordinatorOptions } from '../group/coordinator.ts';
-import type { GroupSource } from '../group/group-source.ts';
-import { transactionError } from '../transactions/transaction-errors.ts';
 import { LIST_ATTEMPT_TIMEOUT_MS, listEverywhere } from './group-admin.ts';
 import type { TransactionDescription, TransactionListing, TransactionState } from './transaction-types.ts';
 
@@ -18,7 +18,7 @@ const STATES: ReadonlySet<string> = new Set([
 
 /** Returns all transactional ids, sorted. Each broker returns those that it coordinates. @throws MoldauError */
 export async function listTransactions(
-  source: GroupSource,
+  source: ClientParts,
   addresses: () => Promise<readonly string[]>,
   options: CoordinatorOptions,
 ): Promise<readonly TransactionListing[]> {
@@ -27,7 +27,7 @@ export async function listTransactions(
 }
 
 async function transactionsAt(
-  { connections }: GroupSource,
+  { connections }: ClientParts,
   address: string,
   { signal, timeoutMs }: CoordinatorOptions,
 ): Promise<readonly TransactionListing[]> {
@@ -45,7 +45,7 @@ async function transactionsAt(
 
 /** @throws MoldauError TRANSACTIONAL_ID_NOT_FOUND */
 export async function describeTransaction(
-  source: GroupSource,
+  source: ClientParts,
   transactionalId: string,
   options: CoordinatorOptions,
 ): Promise<TransactionDescription> {
@@ -68,7 +68,7 @@ export async function describeTransaction(
 
 /** @throws MoldauError TRANSACTIONAL_ID_NOT_FOUND, INVALID_TXN_STATE */
 export async function abortTransaction(
-  source: GroupSource,
+  source: ClientParts,
   transactionalId: string,
   options: CoordinatorOptions,
 ): Promise<void> {

@@ -1,9 +1,9 @@
 import { getOrCreate, NO_ERROR, type UnaryMethod } from '@moldau/base';
 import { ApiService, type BrokerInfo, type LogDirInfo } from '@moldau/proto';
+import type { ClientParts } from '../cluster/client-parts.ts';
 import { EARLIEST, LATEST } from '../cluster/list-offsets.ts';
+import type { CoordinatorOptions } from '../coordinator/coordinator.ts';
 import { errorFromCall, MoldauError } from '../errors.ts';
-import type { CoordinatorOptions } from '../group/coordinator.ts';
-import type { GroupSource } from '../group/group-source.ts';
 import { partitionKey } from '../partition-name.ts';
 import { throwIfAborted } from '../waiting.ts';
 import type { LogDirDescription } from './admin-types.ts';
@@ -15,7 +15,7 @@ const BROKER_TIMEOUT_MS = 3_000;
 
 /** Topics that do not exist or that the caller may not describe are left out. @throws MoldauError without metadata */
 export async function describeUsage(
-  source: GroupSource,
+  source: ClientParts,
   survey: LeaderSurvey,
   options: CoordinatorOptions,
 ): Promise<readonly TopicUsage[]> {
@@ -62,7 +62,7 @@ export async function describeUsage(
 
 /** @throws MoldauError when no broker answers, as with the Kafka protocol */
 export async function describeTraffic(
-  source: GroupSource,
+  source: ClientParts,
   brokers: readonly BrokerInfo[],
   options: CoordinatorOptions,
 ): Promise<ClusterTraffic> {
@@ -93,7 +93,7 @@ export function logDirOf({ sizeBytes, totalBytes, usableBytes, ...directory }: L
 
 /** Asks each unfenced broker once. The results are sorted by broker. */
 async function askBrokers<Request, Response>(
-  { connections }: GroupSource,
+  { connections }: ClientParts,
   brokers: readonly BrokerInfo[],
   method: UnaryMethod<Request, Response>,
   request: Request,

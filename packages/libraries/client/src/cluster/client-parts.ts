@@ -1,7 +1,7 @@
-import type { BrokerCalls } from '../cluster/broker-calls.ts';
-import type { LeaderSource } from '../cluster/leader-calls.ts';
+import type { BrokerCalls } from './broker-calls.ts';
+import type { LeaderSource } from './leader-calls.ts';
 
-/** Objects that calls to group coordinators use. */
-export interface GroupSource extends LeaderSource {
+/** The ports, connections and metadata of a client, which its producers, consumers and admin share. */
+export interface ClientParts extends LeaderSource {
   readonly calls: BrokerCalls;
 }

@@ -1,6 +1,6 @@
 import type { AbortSignalLike, Offset } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
-import type { Isolation } from '../consumer/consumer-options.ts';
+import type { Isolation } from './isolation.ts';
 import { askLeaders, type LeaderSource } from './leader-calls.ts';
 
 /** Kafka's special timestamps. */

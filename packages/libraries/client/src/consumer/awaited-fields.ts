@@ -1,6 +1,6 @@
 import type { BatchRecord } from '@moldau/records';
+import type { PartitionReader } from '../fetch/partition-reader.ts';
 import type { DecodedFields, FieldsReader } from './message-decoder.ts';
-import type { PartitionReader } from './partition-reader.ts';
 
 /** Records of a batch that are validated at the same time, once one of them is asynchronous. */
 const AHEAD_MAX = 100;

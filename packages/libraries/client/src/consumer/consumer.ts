@@ -1,35 +1,28 @@
 import { type AbortSignalLike, assert } from '@moldau/base';
 import type { BatchRecord } from '@moldau/records';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import { checkIsolation, ISOLATION } from '../cluster/isolation.ts';
 import { LATEST, listOffsets } from '../cluster/list-offsets.ts';
 import { codecOrBytes } from '../codec.ts';
+import type { CommittedOffset, OffsetAndMetadata } from '../coordinator/committed-offset.ts';
 import { MoldauError } from '../errors.ts';
-import type { CommittedOffset, OffsetAndMetadata } from '../group/committed-offset.ts';
+import { Fetcher } from '../fetch/fetcher.ts';
+import type { OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
+import { ReaderSet } from '../fetch/reader-set.ts';
+import { checkStart, type StartFrom } from '../fetch/start-position.ts';
 import { GroupMembership } from '../group/group-membership.ts';
 import { groupSettings } from '../group/group-settings.ts';
-import type { GroupSource } from '../group/group-source.ts';
+import { AUTO_OFFSET_RESET } from '../group/membership-options.ts';
 import type { PartitionName } from '../partition-name.ts';
 import type { Message } from '../record.ts';
 import { tracedHandler } from '../tracing/tracing.ts';
 import type { OffsetCommitter, OffsetTransaction, Transaction } from '../transactions/transaction.ts';
 import { abortable, type Deferred, deferred, Ending, throwIfAborted } from '../waiting.ts';
-import { assignByHand, checkAssignments } from './assign-by-hand.ts';
 import { AwaitedFields } from './awaited-fields.ts';
-import {
-  AUTO_OFFSET_RESET,
-  type ConsumerOptions,
-  checkIsolation,
-  checkRack,
-  checkStart,
-  ISOLATION,
-  isOfGroup,
-  PREFETCH_BYTES,
-  type StartFrom,
-} from './consumer-options.ts';
+import { type ConsumerOptions, checkRack, isOfGroup, PREFETCH_BYTES } from './consumer-options.ts';
 import { runInTransactions } from './exactly-once.ts';
-import { Fetcher } from './fetcher.ts';
+import { checkAssignments, readersForAssignments } from './manual-assignment.ts';
 import { decodeMessage, type FieldsReader, type MessageDecoder } from './message-decoder.ts';
-import type { OnUnreadable, PartitionReader } from './partition-reader.ts';
-import { ReaderSet } from './reader-set.ts';
 import { type KeyedMessage, RecordRun } from './record-run.ts';
 import { type ExactlyOnceOptions, isExactlyOnce, type RunOptions, runSettings } from './run-options.ts';
 
@@ -49,7 +42,7 @@ const TOPIC_TIMEOUT_MS = 5_000;
  * Only one loop at a time can read.
  */
 export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter {
-  readonly #source: GroupSource;
+  readonly #source: ClientParts;
   readonly #options: ConsumerOptions<K, V>;
   readonly #decoder: MessageDecoder<K, V>;
   /** Only for typed topics. */
@@ -71,7 +64,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
 
   /** @throws MoldauError INVALID_ARGUMENT */
   constructor(
-    source: GroupSource,
+    source: ClientParts,
     options: ConsumerOptions<K, V>,
     onClosed: () => void,
     readFields?: FieldsReader<K, V>,
@@ -341,7 +334,10 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       const { assignments, topicTimeoutMs: timeoutMs = TOPIC_TIMEOUT_MS } = this.#options;
       const { metadata } = this.#source;
       const limits = { timeoutMs, missingMs: this.#options.topicTimeoutMs, signal: this.#ending };
-      const readers = await assignByHand(metadata, assignments, { ...limits, onUnreadable: this.#onUnreadable });
+      const readers = await readersForAssignments(metadata, assignments, {
+        ...limits,
+        onUnreadable: this.#onUnreadable,
+      });
       throwIfAborted(this.#ending);
       this.#readers.add(readers);
     }

@@ -3,9 +3,10 @@ import { checkList, checkPartition } from '../checks.ts';
 import type { ClusterMetadata } from '../cluster/cluster-metadata.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
 import { MoldauError } from '../errors.ts';
+import { type OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
+import { checkStart } from '../fetch/start-position.ts';
 import { partitionKey } from '../partition-name.ts';
-import { type Assignment, checkStart } from './consumer-options.ts';
-import { type OnUnreadable, PartitionReader } from './partition-reader.ts';
+import type { Assignment } from './consumer-options.ts';
 
 /** @throws MoldauError INVALID_ARGUMENT */
 export function checkAssignments(assignments: readonly Assignment[]): void {
@@ -23,7 +24,7 @@ export function checkAssignments(assignments: readonly Assignment[]): void {
  *
  * @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, INVALID_ARGUMENT, UNREACHABLE, CLOSED
  */
-export async function assignByHand(
+export async function readersForAssignments(
   metadata: ClusterMetadata,
   assignments: readonly Assignment[],
   options: {

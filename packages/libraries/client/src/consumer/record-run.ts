@@ -1,16 +1,16 @@
 import type { AbortSignalLike } from '@moldau/base';
 import { MoldauError } from '../errors.ts';
+import type { PartitionReader } from '../fetch/partition-reader.ts';
+import type { ReaderSet } from '../fetch/reader-set.ts';
+import type { TakenRecord } from '../fetch/taken-records.ts';
 import type { GroupMembership } from '../group/group-membership.ts';
 import { partitionKey } from '../partition-name.ts';
 import type { ClientPorts } from '../ports.ts';
 import { murmur2 } from '../producer/murmur2.ts';
 import type { Message } from '../record.ts';
 import { deferred, delay, Ending, throwIfAborted } from '../waiting.ts';
-import type { PartitionReader } from './partition-reader.ts';
-import type { ReaderSet } from './reader-set.ts';
 import { RecordLanes } from './record-lanes.ts';
 import { type RunSettings, retryWaitMs } from './run-options.ts';
-import type { TakenRecord } from './taken-records.ts';
 
 /** A message with its key in bytes. */
 export interface KeyedMessage<K, V> {

@@ -1,10 +1,10 @@
 import { present, utf8Decode } from '@moldau/base';
 import type { BatchRecord } from '@moldau/records';
 import { unframe } from '@moldau/registry-client/framing';
-import type { DecodedFields, FieldsReader } from '../consumer/message-decoder.ts';
 import { MoldauError } from '../errors.ts';
-import type { TypedTopic } from './typed-topic.ts';
-import { badField, type FieldPlace, type Validated, validate } from './validation.ts';
+import type { TypedTopic } from '../typed/typed-topic.ts';
+import { badField, type FieldPlace, type Validated, validate } from '../typed/validation.ts';
+import type { DecodedFields, FieldsReader } from './message-decoder.ts';
 
 const NOTHING = { output: null };
 

@@ -7,12 +7,11 @@ import {
   type UnaryMethod,
 } from '@moldau/base';
 import { ApiService, type FindCoordinatorResponse } from '@moldau/proto';
+import type { ClientParts } from '../cluster/client-parts.ts';
 import { errorFromCall, MoldauError } from '../errors.ts';
-import { transactionError } from '../transactions/transaction-errors.ts';
 import { abortable, backoffMs, delay, throwIfAborted } from '../waiting.ts';
-import { groupError } from './group-errors.ts';
-import { isElsewhere } from './group-member.ts';
-import type { GroupSource } from './group-source.ts';
+import { groupError, isCoordinatorUnavailable } from './group-errors.ts';
+import { transactionError } from './transaction-errors.ts';
 
 /** Time limit of a call in ms, and the signal that ends it. */
 export interface CoordinatorOptions {
@@ -30,10 +29,10 @@ const ATTEMPT_TIMEOUT_MS = 10_000;
 export class Coordinator {
   readonly groupId: string;
   readonly #transactionalId: string;
-  readonly #source: GroupSource;
+  readonly #source: ClientParts;
   #found: FindCoordinatorResponse | undefined;
 
-  constructor(source: GroupSource, groupId: string, transactionalId = '') {
+  constructor(source: ClientParts, groupId: string, transactionalId = '') {
     this.#source = source;
     this.groupId = groupId;
     this.#transactionalId = transactionalId;
@@ -63,7 +62,7 @@ export class Coordinator {
       throwIfAborted(signal);
       throw errorFromCall(error);
     }
-    if (isElsewhere(errorCodeFromNumber(codeOf(response) ?? NO_ERROR))) this.#forget(address);
+    if (isCoordinatorUnavailable(errorCodeFromNumber(codeOf(response) ?? NO_ERROR))) this.#forget(address);
     return response;
   }
 

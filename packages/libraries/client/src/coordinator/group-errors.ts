@@ -32,3 +32,10 @@ const MEANINGS: Partial<Record<ErrorCode, string>> = {
 export function groupError(code: ErrorCode, groupId: string, details: MoldauErrorDetails = {}): MoldauError {
   return new MoldauError(code, `group ${groupId}: ${MEANINGS[code] ?? `the coordinator answered ${code}`}`, details);
 }
+
+/** Returns whether another broker is the coordinator, or this broker cannot coordinate the group yet. */
+export function isCoordinatorUnavailable(error: ErrorCode): boolean {
+  return (
+    error === 'NOT_COORDINATOR' || error === 'COORDINATOR_NOT_AVAILABLE' || error === 'COORDINATOR_LOAD_IN_PROGRESS'
+  );
+}

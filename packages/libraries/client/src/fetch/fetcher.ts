@@ -1,19 +1,14 @@
 import { errorCodeFromNumber, NO_ERROR, type RpcCloseReason, RpcError, type Timer } from '@moldau/base';
 import type { DivergingEpoch, FetchPush, ReadReplica } from '@moldau/proto';
 import type { Leader } from '../cluster/cluster-metadata.ts';
+import type { Isolation } from '../cluster/isolation.ts';
 import type { LeaderSource } from '../cluster/leader-calls.ts';
 import { EARLIEST, LATEST, listOffsets } from '../cluster/list-offsets.ts';
 import { errorFromCall, errorFromWire, MoldauError } from '../errors.ts';
 import { backoffMs } from '../waiting.ts';
-import {
-  type Isolation,
-  type OffsetReset,
-  PARTITION_CREDIT_BYTES_MIN,
-  type StartFrom,
-  startAfterReset,
-} from './consumer-options.ts';
 import { FetchStream } from './fetch-stream.ts';
 import type { PartitionReader } from './partition-reader.ts';
+import { type OffsetReset, type StartFrom, startAfterReset } from './start-position.ts';
 
 /** Options of the consumer that the fetcher needs. */
 export interface FetcherOptions {
@@ -51,6 +46,8 @@ interface Lane {
   missedMs: number | undefined;
 }
 
+/** With a smaller share, each batch would need a fetch of its own. */
+const PARTITION_CREDIT_BYTES_MIN = 64 * 1024;
 /** After so many reads with a wrong checksum the log is corrupt, not the transfer. */
 const CORRUPT_ATTEMPTS_MAX = 3;
 /**

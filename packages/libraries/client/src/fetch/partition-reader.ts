@@ -15,7 +15,7 @@ import {
 } from '@moldau/records';
 import { MoldauError } from '../errors.ts';
 import { AbortedRecords } from './aborted-records.ts';
-import type { StartFrom } from './consumer-options.ts';
+import type { StartFrom } from './start-position.ts';
 
 type Content =
   | { readonly kind: 'compressed' | 'decompressing' }

@@ -6,16 +6,16 @@
 //    If the outcome is unknown, the offsets of the group decide it.
 import type { AbortSignalLike } from '@moldau/base';
 import { checkPartitions } from '../checks.ts';
-import type { ReaderSet } from '../consumer/reader-set.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import type { OffsetAndMetadata } from '../coordinator/committed-offset.ts';
+import type { Coordinator } from '../coordinator/coordinator.ts';
+import { fetchCommitted } from '../coordinator/group-offsets.ts';
 import { MoldauError } from '../errors.ts';
+import type { ReaderSet } from '../fetch/reader-set.ts';
 import { type PartitionName, partitionKey } from '../partition-name.ts';
 import type { OffsetTransaction, TransactionOutcome } from '../transactions/transaction.ts';
 import { backoffMs, delay, throwIfAborted } from '../waiting.ts';
-import type { OffsetAndMetadata } from './committed-offset.ts';
 import type { Commit, Committer } from './committer.ts';
-import type { Coordinator } from './coordinator.ts';
-import { fetchCommitted } from './group-offsets.ts';
-import type { GroupSource } from './group-source.ts';
 
 interface Limits {
   readonly timeoutMs: number;
@@ -26,7 +26,7 @@ interface Limits {
 const DECIDE_ATTEMPT_MS = 10_000;
 
 export class ApplicationCommits {
-  readonly #source: GroupSource;
+  readonly #source: ClientParts;
   readonly #coordinator: Coordinator;
   readonly #committer: Committer;
   readonly #readers: ReaderSet;
@@ -40,7 +40,7 @@ export class ApplicationCommits {
   #isRefused = false;
 
   constructor(
-    source: GroupSource,
+    source: ClientParts,
     of: { readonly coordinator: Coordinator; readonly committer: Committer; readonly readers: ReaderSet },
   ) {
     this.#source = source;

@@ -1,10 +1,10 @@
-import { type OffsetReset, startAfterReset } from '../consumer/consumer-options.ts';
-import { type OnUnreadable, PartitionReader } from '../consumer/partition-reader.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import type { Coordinator, CoordinatorOptions } from '../coordinator/coordinator.ts';
+import { fetchCommitted } from '../coordinator/group-offsets.ts';
 import { MoldauError } from '../errors.ts';
+import { type OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
+import { type OffsetReset, startAfterReset } from '../fetch/start-position.ts';
 import { type PartitionName, partitionKey } from '../partition-name.ts';
-import type { Coordinator, CoordinatorOptions } from './coordinator.ts';
-import { fetchCommitted } from './group-offsets.ts';
-import type { GroupSource } from './group-source.ts';
 
 /** Reader of an assigned partition, and the group's committed offset. */
 export interface AssignedReader {
@@ -14,7 +14,7 @@ export interface AssignedReader {
 
 /** Creates readers for assigned partitions. Each starts at the group's committed offset. @throws MoldauError */
 export async function assignedReaders(
-  source: GroupSource,
+  source: ClientParts,
   coordinator: Coordinator,
   partitions: readonly PartitionName[],
   options: CoordinatorOptions & {

@@ -1,8 +1,8 @@
 import { ApiService, type JoinGroupResponse, type MemberAssignment } from '@moldau/proto';
+import { groupError } from '../coordinator/group-errors.ts';
 import { MoldauError } from '../errors.ts';
 import { Ending, throwIfAborted } from '../waiting.ts';
 import type { CustomAssignor } from './custom-assignor.ts';
-import { groupError } from './group-errors.ts';
 import { GroupMember, type MemberEffect } from './group-member.ts';
 import { assignmentsOf, joinRequest, shareIn, viewsOf } from './member-messages.ts';
 import {

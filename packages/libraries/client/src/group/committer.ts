@@ -12,15 +12,15 @@ import {
   type CommitOffsetsResponse,
   type CommitTransactionOffsetsResponse,
 } from '@moldau/proto';
-import type { PartitionReader, Place } from '../consumer/partition-reader.ts';
-import type { ReaderSet } from '../consumer/reader-set.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import type { Coordinator } from '../coordinator/coordinator.ts';
+import { groupError } from '../coordinator/group-errors.ts';
+import { OFFSETS_PER_REQUEST } from '../coordinator/group-offsets.ts';
 import { MoldauError } from '../errors.ts';
+import type { PartitionReader, Place } from '../fetch/partition-reader.ts';
+import type { ReaderSet } from '../fetch/reader-set.ts';
 import type { TransactionalIdentity } from '../transactions/transactional-id.ts';
 import { backoffMs, delay, throwIfAborted } from '../waiting.ts';
-import type { Coordinator } from './coordinator.ts';
-import { groupError } from './group-errors.ts';
-import { OFFSETS_PER_REQUEST } from './group-offsets.ts';
-import type { GroupSource } from './group-source.ts';
 
 /** Offset to commit for one partition. */
 export interface Commit {
@@ -54,7 +54,7 @@ const ATTEMPT_TIMEOUT_MS = 10_000;
  * since the call. For one that was given up and came back, another member may have committed a higher offset.
  */
 export class Committer {
-  readonly #source: GroupSource;
+  readonly #source: ClientParts;
   readonly #coordinator: Coordinator;
   readonly #readers: ReaderSet;
   readonly #member: () => CommittingMember;
@@ -63,7 +63,7 @@ export class Committer {
   #last: Promise<void> = Promise.resolve();
 
   constructor(
-    source: GroupSource,
+    source: ClientParts,
     coordinator: Coordinator,
     of: {
       readonly readers: ReaderSet;

@@ -1,6 +1,7 @@
 import type { ErrorCode } from '@moldau/base';
+import { isCoordinatorUnavailable } from '../coordinator/group-errors.ts';
 import { type PartitionName, partitionKey } from '../partition-name.ts';
-import { isElsewhere, type MemberChange, type MemberEffect, type MemberState } from './group-member.ts';
+import type { MemberChange, MemberEffect, MemberState } from './group-member.ts';
 import type { Member } from './member-protocol.ts';
 
 // State machine of a member whose coordinator assigns the partitions (KIP-848). Pure: responses and times go in, effects
@@ -88,7 +89,7 @@ export class ConsumerMember implements Member {
     if (attempt !== this.#attempt) return [];
     const { error, epoch, intervalMs, assigned, isPartial } = answer;
     // The name of a static member is free when the session of its earlier life has ended.
-    if (error !== undefined && (isElsewhere(error) || error === 'UNRELEASED_INSTANCE_ID'))
+    if (error !== undefined && (isCoordinatorUnavailable(error) || error === 'UNRELEASED_INSTANCE_ID'))
       return this.unanswered(attempt, nowMs);
     this.#isBeating = false;
     if (error !== undefined) return this.heard(error, this.#epoch, nowMs);

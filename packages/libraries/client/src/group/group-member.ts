@@ -1,4 +1,5 @@
 import { assert, type ErrorCode } from '@moldau/base';
+import { isCoordinatorUnavailable } from '../coordinator/group-errors.ts';
 import { type PartitionName, partitionKey } from '../partition-name.ts';
 import type { Member } from './member-protocol.ts';
 
@@ -220,7 +221,7 @@ export class GroupMember implements Member {
 
   /** @param generation generation in which the heartbeat was sent. Errors of an earlier generation are ignored. */
   heartbeaten(error: ErrorCode | undefined, generation: number, nowMs: number): readonly MemberEffect[] {
-    if (error !== undefined && isElsewhere(error)) {
+    if (error !== undefined && isCoordinatorUnavailable(error)) {
       this.heartbeatLost(nowMs);
       return [];
     }
@@ -314,7 +315,9 @@ export class GroupMember implements Member {
   /** Handles an error response to a join or sync. */
   #refused(error: ErrorCode, nowMs: number): readonly MemberEffect[] {
     if (error === 'UNKNOWN_MEMBER_ID' || error === 'ILLEGAL_GENERATION') return this.#lose(error, nowMs);
-    return error === 'REBALANCE_IN_PROGRESS' || isElsewhere(error) ? this.#retry(nowMs) : this.#fail(error);
+    return error === 'REBALANCE_IN_PROGRESS' || isCoordinatorUnavailable(error)
+      ? this.#retry(nowMs)
+      : this.#fail(error);
   }
 
   #retry(nowMs: number): readonly MemberEffect[] {
@@ -381,13 +384,6 @@ export class GroupMember implements Member {
     this.#generation = -1;
     return [{ kind: 'fail', code }];
   }
-}
-
-/** Returns whether another broker is the coordinator, or this broker cannot coordinate the group yet. */
-export function isElsewhere(error: ErrorCode): boolean {
-  return (
-    error === 'NOT_COORDINATOR' || error === 'COORDINATOR_NOT_AVAILABLE' || error === 'COORDINATOR_LOAD_IN_PROGRESS'
-  );
 }
 
 function without(partitions: readonly PartitionName[], others: readonly PartitionName[]): readonly PartitionName[] {

@@ -1,21 +1,21 @@
 import type { AbortSignalLike, Timer } from '@moldau/base';
-import type { OnUnreadable } from '../consumer/partition-reader.ts';
-import type { ReaderSet } from '../consumer/reader-set.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import type { CommittedOffset, OffsetAndMetadata } from '../coordinator/committed-offset.ts';
+import { Coordinator } from '../coordinator/coordinator.ts';
+import { groupError } from '../coordinator/group-errors.ts';
+import { fetchCommitted } from '../coordinator/group-offsets.ts';
 import { MoldauError } from '../errors.ts';
+import type { OnUnreadable } from '../fetch/partition-reader.ts';
+import type { ReaderSet } from '../fetch/reader-set.ts';
 import type { PartitionName } from '../partition-name.ts';
 import type { OffsetTransaction } from '../transactions/transaction.ts';
 import { abortable, deferred, Ending, within } from '../waiting.ts';
 import { ApplicationCommits } from './application-commits.ts';
 import { ClassicProtocol } from './classic-protocol.ts';
-import type { CommittedOffset, OffsetAndMetadata } from './committed-offset.ts';
 import { Committer } from './committer.ts';
 import { ConsumerProtocol } from './consumer-protocol.ts';
-import { Coordinator } from './coordinator.ts';
-import { groupError } from './group-errors.ts';
 import type { MemberChange, MemberEffect } from './group-member.ts';
-import { fetchCommitted } from './group-offsets.ts';
 import type { ClientGroupSettings } from './group-settings.ts';
-import type { GroupSource } from './group-source.ts';
 import type { Member, MemberProtocol, MemberRequest } from './member-protocol.ts';
 import { PartitionChanges } from './partition-changes.ts';
 import { SubscribedTopics } from './subscribed-topics.ts';
@@ -37,7 +37,7 @@ const CLOSE_TIMEOUT_MS = 5_000;
  */
 export class GroupMembership {
   readonly commits: ApplicationCommits;
-  readonly #source: GroupSource;
+  readonly #source: ClientParts;
   readonly #settings: ClientGroupSettings;
   readonly #hooks: MembershipHooks;
   readonly #protocol: MemberProtocol;
@@ -59,7 +59,7 @@ export class GroupMembership {
   #lookAtMs: number;
   #timer: Timer | undefined;
 
-  constructor(source: GroupSource, settings: ClientGroupSettings, hooks: MembershipHooks) {
+  constructor(source: ClientParts, settings: ClientGroupSettings, hooks: MembershipHooks) {
     this.#source = source;
     this.#settings = settings;
     this.#hooks = hooks;

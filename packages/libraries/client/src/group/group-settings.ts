@@ -1,16 +1,16 @@
 import { checkList } from '../checks.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
+import { MoldauError } from '../errors.ts';
+import type { OffsetReset } from '../fetch/start-position.ts';
+import type { AssignorName } from './assignor.ts';
+import { cooperativeStickyAssignor } from './cooperative-sticky-assignor.ts';
+import { asCustom, type CustomAssignor } from './custom-assignor.ts';
 import {
   AUTO_OFFSET_RESET,
   type GroupProtocolName,
   type MembershipOptions,
-  type OffsetReset,
   type RebalanceListener,
-} from '../consumer/consumer-options.ts';
-import { MoldauError } from '../errors.ts';
-import type { AssignorName } from './assignor.ts';
-import { cooperativeStickyAssignor } from './cooperative-sticky-assignor.ts';
-import { asCustom, type CustomAssignor } from './custom-assignor.ts';
+} from './membership-options.ts';
 import { rangeAssignor } from './range-assignor.ts';
 
 const ASSIGNORS: Readonly<Record<AssignorName, CustomAssignor>> = {

@@ -1,9 +1,9 @@
 import { type AbortSignalLike, type ErrorCode, errorCodeFromNumber, NO_ERROR } from '@moldau/base';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import type { Coordinator } from '../coordinator/coordinator.ts';
 import type { PartitionName } from '../partition-name.ts';
-import type { Coordinator } from './coordinator.ts';
 import type { MemberEffect, MemberState } from './group-member.ts';
 import type { ClientGroupSettings } from './group-settings.ts';
-import type { GroupSource } from './group-source.ts';
 import type { SubscribedTopics } from './subscribed-topics.ts';
 
 /** State machine of a group member. */
@@ -45,7 +45,7 @@ export interface MemberProtocol {
 
 /** Objects that protocols need. */
 export interface ProtocolParts {
-  readonly source: GroupSource;
+  readonly source: ClientParts;
   readonly settings: ClientGroupSettings;
   readonly coordinator: Coordinator;
   readonly topics: SubscribedTopics;

@@ -1,15 +1,15 @@
-import type { RebalanceListener } from '../consumer/consumer-options.ts';
-import type { OnUnreadable, PartitionReader } from '../consumer/partition-reader.ts';
-import type { ReaderSet } from '../consumer/reader-set.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import type { Coordinator } from '../coordinator/coordinator.ts';
 import { MoldauError } from '../errors.ts';
+import type { OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
+import type { ReaderSet } from '../fetch/reader-set.ts';
 import { type PartitionName, partitionKey } from '../partition-name.ts';
 import { type Deferred, deferred, delay, type Ending } from '../waiting.ts';
 import { type AssignedReader, assignedReaders } from './assigned-readers.ts';
 import type { Committer } from './committer.ts';
-import type { Coordinator } from './coordinator.ts';
 import type { MemberChange } from './group-member.ts';
 import type { ClientGroupSettings } from './group-settings.ts';
-import type { GroupSource } from './group-source.ts';
+import type { RebalanceListener } from './membership-options.ts';
 
 /** Objects that changes need. */
 export interface ChangeParts {
@@ -33,7 +33,7 @@ const ASSIGN_RETRY_MS = 200;
  * processed its current records, or until the partition is lost.
  */
 export class PartitionChanges {
-  readonly #source: GroupSource;
+  readonly #source: ClientParts;
   readonly #settings: ClientGroupSettings;
   readonly #of: ChangeParts;
   /** Number of the latest change. Earlier ones are obsolete. */
@@ -42,7 +42,7 @@ export class PartitionChanges {
   #returned: Deferred<void> | undefined;
   #waits = true;
 
-  constructor(source: GroupSource, settings: ClientGroupSettings, of: ChangeParts) {
+  constructor(source: ClientParts, settings: ClientGroupSettings, of: ChangeParts) {
     this.#source = source;
     this.#settings = settings;
     this.#of = of;

@@ -1,8 +1,8 @@
 import type { AbortSignalLike } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
-import type { MembershipOptions } from '../consumer/consumer-options.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
 import type { PartitionCounts } from './assignor.ts';
-import type { GroupSource } from './group-source.ts';
+import type { MembershipOptions } from './membership-options.ts';
 
 /** Internal topics. Patterns do not match them, as in Kafka. */
 const INTERNAL = /^__/;
@@ -10,13 +10,13 @@ const LOOK_TIMEOUT_MS = 10_000;
 
 /** Topics to which a member subscribes, by name or by pattern. */
 export class SubscribedTopics {
-  readonly #source: GroupSource;
+  readonly #source: ClientParts;
   /** undefined if the topics have fixed names. */
   readonly #matches: ((topic: string) => boolean) | undefined;
   #names: readonly string[];
   readonly #told = new Set<string>();
 
-  constructor(source: GroupSource, wanted: MembershipOptions['topics']) {
+  constructor(source: ClientParts, wanted: MembershipOptions['topics']) {
     this.#source = source;
     // `test` would continue after the last match if the pattern has the g flag.
     const chosen = wanted instanceof RegExp ? (topic: string) => topic.search(wanted) >= 0 : wanted;

@@ -1,9 +1,9 @@
 import { NO_ERROR, type RpcCloseReason, RpcError } from '@moldau/base';
 import type { ProduceResult } from '@moldau/proto';
 import { errorFromCall, errorFromWire, MoldauError } from '../errors.ts';
-import type { AttemptOutcome } from './delivery-line.ts';
+import type { AttemptOutcome } from './in-flight-batches.ts';
 
-/** Result of an attempt, as the {@link DeliveryLine} needs it. */
+/** Result of an attempt, as the {@link InFlightBatches} needs it. */
 export interface AttemptEnd {
   readonly outcome: AttemptOutcome;
   /** -1 if unknown. */
@@ -61,7 +61,7 @@ function outcomeOf(
     case 'OUT_OF_ORDER_SEQUENCE_NUMBER':
     case 'UNKNOWN_PRODUCER_ID':
     case 'INVALID_PRODUCER_EPOCH':
-      return 'outOfPlace';
+      return 'outOfSequence';
     case 'NOT_ENOUGH_REPLICAS':
     case 'LEADER_NOT_AVAILABLE':
     case 'FENCED_LEADER_EPOCH':

@@ -4,7 +4,7 @@ import { sequenceAfter } from '@moldau/records';
 /**
  * A sent batch of one partition that is not settled yet.
  *
- * The {@link DeliveryLine} holds these batches in the order of their sequence numbers. It decides when each may be
+ * The {@link InFlightBatches} holds these batches in the order of their sequence numbers. It decides when each may be
  * sent, so that the records of a partition reach its log once and in order, whatever fails.
  *
  * States of a batch: admitted -> in flight -> (waiting -> in flight)* -> removed (delivered, refused, overtaken,
@@ -21,7 +21,7 @@ import { sequenceAfter } from '@moldau/records';
  * - A batch that is too large for its topic, or has some records that the topic refuses, also breaks the line, with or
  *   without sequence numbers. At the renewal its parts take its place.
  */
-export interface LineBatch {
+export interface InFlightBatch {
   readonly recordCount: number;
   /** Sequence number of the first record. */
   sequence: number;
@@ -37,7 +37,7 @@ export interface LineBatch {
  *
  * - `notAppended`: certainly not appended. The batch may be sent again.
  * - `unknown`: possibly appended. The batch may be sent again under the same sequence number.
- * - `outOfPlace`: certainly not appended, because the broker expects another sequence number.
+ * - `outOfSequence`: certainly not appended, because the broker expects another sequence number.
  * - `tooLarge`, `partlyRefused`: certainly not appended, and never will be. Its parts may be.
  * - `refused`: certainly not appended, and never will be.
  */
@@ -45,18 +45,18 @@ export type AttemptOutcome =
   | 'delivered'
   | 'notAppended'
   | 'unknown'
-  | 'outOfPlace'
+  | 'outOfSequence'
   | 'tooLarge'
   | 'partlyRefused'
   | 'refused';
 
 /** Action that the owner must take for a batch after a response. */
-export interface LineVerdict<B> {
+export interface BatchVerdict<B> {
   readonly batch: B;
   readonly kind: 'delivered' | 'retry' | 'refused' | 'overtaken';
 }
 
-export class DeliveryLine<B extends LineBatch> {
+export class InFlightBatches<B extends InFlightBatch> {
   readonly #inFlightMax: number;
   readonly #sequenced: boolean;
   #batches: B[] = [];
@@ -114,7 +114,7 @@ export class DeliveryLine<B extends LineBatch> {
   }
 
   /** Processes the end of an attempt. The verdicts list the batches to settle or to send again. */
-  answered(batch: B, outcome: AttemptOutcome): readonly LineVerdict<B>[] {
+  answered(batch: B, outcome: AttemptOutcome): readonly BatchVerdict<B>[] {
     assert(batch.inFlight && this.#batches.includes(batch), 'only a batch in flight can be answered');
     batch.inFlight = false;
     this.#inFlightCount--;
@@ -137,7 +137,7 @@ export class DeliveryLine<B extends LineBatch> {
       case 'partlyRefused':
         this.#broken = true;
         break;
-      case 'outOfPlace':
+      case 'outOfSequence':
         // Behind a batch that must be sent again, this error only follows from that one. At the head, the line itself
         // is invalid.
         if (this.#batches[0] === batch) this.#break();
@@ -200,7 +200,7 @@ export class DeliveryLine<B extends LineBatch> {
    * cannot cause this. If it happened, sending the earlier batch again would put the log out of order, so the
    * application must decide.
    */
-  #takeOvertaken(): LineVerdict<B>[] {
+  #takeOvertaken(): BatchVerdict<B>[] {
     if (!this.#sequenced) return [];
     const overtaken = this.#batches.filter(
       (batch) => !batch.inFlight && !batch.maybeAppended && batch.ordinal < this.#ordinalDelivered,

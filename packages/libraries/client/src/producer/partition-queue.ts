@@ -1,4 +1,4 @@
-import { DeliveryLine } from './delivery-line.ts';
+import { InFlightBatches } from './in-flight-batches.ts';
 import type { ProducerBatch, ProducerIdentity } from './producer-batch.ts';
 import type { ProducerLimits } from './producer-options.ts';
 
@@ -12,7 +12,7 @@ const IN_FLIGHT_MAX = 5;
 export class PartitionQueue {
   readonly topic: string;
   readonly partition: number;
-  readonly line: DeliveryLine<ProducerBatch>;
+  readonly line: InFlightBatches<ProducerBatch>;
   /** Id of the topic that the sequence numbers belong to. */
   topicId = '';
   identity: ProducerIdentity | undefined;
@@ -36,7 +36,7 @@ export class PartitionQueue {
     this.batchBytesMax = limits.batchBytesMax;
     // Without sequence numbers the order is lost when one of several batches in flight fails.
     const inFlightMax = limits.idempotent ? IN_FLIGHT_MAX : 1;
-    this.line = new DeliveryLine({ inFlightMax, sequenced: limits.idempotent });
+    this.line = new InFlightBatches({ inFlightMax, sequenced: limits.idempotent });
   }
 
   get isEmpty(): boolean {

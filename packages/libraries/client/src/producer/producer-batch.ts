@@ -14,7 +14,7 @@ import type { ClientPorts } from '../ports.ts';
 import { type EncodedRecord, type RecordMetadata, recordBytesMax } from '../record.ts';
 import type { Deferred } from '../waiting.ts';
 import type { BufferPool } from './buffer-pool.ts';
-import type { LineBatch } from './delivery-line.ts';
+import type { InFlightBatch } from './in-flight-batches.ts';
 
 /** Settles the promise of one record. Undefined for a record from `enqueue`, unless it is traced. */
 export type RecordSettlement =
@@ -46,7 +46,7 @@ const NO_IDENTITY: ProducerIdentity = { producerId: -1, producerEpoch: -1 };
  * Batch of records for one partition. It gathers records, is closed, and is settled once. A batch that was split is
  * settled through its parts.
  */
-export class ProducerBatch implements LineBatch {
+export class ProducerBatch implements InFlightBatch {
   readonly partition: number;
   readonly createdMs: number;
   readonly deadlineMs: number;

@@ -7,7 +7,7 @@ import { MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
 import { backoffMs } from '../waiting.ts';
 import { attemptEnd, refusedRecords } from './attempt-outcome.ts';
-import type { AttemptOutcome, LineVerdict } from './delivery-line.ts';
+import type { AttemptOutcome, BatchVerdict } from './in-flight-batches.ts';
 import type { PartitionQueue } from './partition-queue.ts';
 import { type ProduceAttempt, ProduceStream } from './produce-stream.ts';
 import type { ProducerBatch, ProducerIdentity } from './producer-batch.ts';
@@ -358,7 +358,7 @@ export class Sender {
   #settle(
     queue: PartitionQueue,
     batch: ProducerBatch,
-    kind: LineVerdict<ProducerBatch>['kind'],
+    kind: BatchVerdict<ProducerBatch>['kind'],
     baseOffset: number,
   ): void {
     const cause = batch.lastError;

@@ -1,6 +1,6 @@
 import type { AbortSignalLike } from '@moldau/base';
+import type { OffsetAndMetadata } from '../coordinator/committed-offset.ts';
 import { MoldauError } from '../errors.ts';
-import type { OffsetAndMetadata } from '../group/committed-offset.ts';
 import type { ProducerRecord, RecordMetadata } from '../record.ts';
 import type { TypedTopic } from '../typed/typed-topic.ts';
 import type { TransactionalIdentity } from './transactional-id.ts';

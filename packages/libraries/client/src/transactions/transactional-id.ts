@@ -1,9 +1,9 @@
 import { errorCodeFromNumber, errorNumber, NO_ERROR } from '@moldau/base';
 import { type AddPartitionsToTransactionResponse, ApiService, CoordinationService } from '@moldau/proto';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import { Coordinator, type CoordinatorOptions } from '../coordinator/coordinator.ts';
+import { isFatal, transactionError } from '../coordinator/transaction-errors.ts';
 import { MoldauError } from '../errors.ts';
-import { Coordinator, type CoordinatorOptions } from '../group/coordinator.ts';
-import type { GroupSource } from '../group/group-source.ts';
-import { isFatal, transactionError } from './transaction-errors.ts';
 
 /** Producer id and epoch under which a producer writes. */
 export interface TransactionalIdentity {
@@ -38,7 +38,7 @@ export class TransactionalId {
   #mustRaiseEpoch = false;
   #fenced: MoldauError | undefined;
 
-  constructor(source: GroupSource, name: string, timeoutMs: number) {
+  constructor(source: ClientParts, name: string, timeoutMs: number) {
     this.name = name;
     this.#timeoutMs = timeoutMs;
     this.#coordinator = new Coordinator(source, '', name);

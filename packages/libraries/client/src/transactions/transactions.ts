@@ -1,12 +1,12 @@
 import { type AbortSignalLike, assert } from '@moldau/base';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import type { OffsetAndMetadata } from '../coordinator/committed-offset.ts';
+import { isFencing, transactionError } from '../coordinator/transaction-errors.ts';
 import { errorFromCall, MoldauError } from '../errors.ts';
-import type { OffsetAndMetadata } from '../group/committed-offset.ts';
-import type { GroupSource } from '../group/group-source.ts';
 import type { ProducerRecord, RecordMetadata } from '../record.ts';
 import type { TypedTopic } from '../typed/typed-topic.ts';
 import { abortable, Ending, throwIfAborted, within } from '../waiting.ts';
 import { type OffsetCommitter, type OffsetTransaction, Transaction, type TransactionOutcome } from './transaction.ts';
-import { isFencing, transactionError } from './transaction-errors.ts';
 import { type PartitionById, TransactionalId, type TransactionalIdentity } from './transactional-id.ts';
 
 /** Options of a producer with transactions. */
@@ -48,7 +48,7 @@ interface AddedPartition extends PartitionById {
  * whole, because a part of it would be missing.
  */
 export class Transactions<K, V> {
-  readonly #source: GroupSource;
+  readonly #source: ClientParts;
   readonly #settings: TransactionSettings;
   readonly #hooks: TransactionHooks<K, V>;
   readonly #id: TransactionalId;
@@ -62,7 +62,7 @@ export class Transactions<K, V> {
   /** Set while the last transaction is ended for a consumer. It never rejects. */
   #settling: Promise<void> | undefined;
 
-  constructor(source: GroupSource, settings: TransactionSettings, hooks: TransactionHooks<K, V>) {
+  constructor(source: ClientParts, settings: TransactionSettings, hooks: TransactionHooks<K, V>) {
     this.#source = source;
     this.#settings = settings;
     this.#hooks = hooks;

@@ -1,8 +1,8 @@
 import { errorCodeFromNumber, NO_ERROR, randomUuid } from '@moldau/base';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import { Coordinator, type CoordinatorOptions } from '../coordinator/coordinator.ts';
+import { groupError } from '../coordinator/group-errors.ts';
 import { MoldauError } from '../errors.ts';
-import { Coordinator, type CoordinatorOptions } from '../group/coordinator.ts';
-import { groupError } from '../group/group-errors.ts';
-import type { GroupSource } from '../group/group-source.ts';
 import { SHARE_HEARTBEAT, type ShareHeartbeatResponse } from '../kafka/calls/share-calls.ts';
 import { backoffMs, delay, Ending } from '../waiting.ts';
 import { withoutShareGroups } from './share-stream.ts';
@@ -21,7 +21,7 @@ const UNASSIGNED_INTERVAL_MS = 500;
  */
 export class ShareMembership {
   readonly memberId: string;
-  readonly #source: GroupSource;
+  readonly #source: ClientParts;
   readonly #topic: string;
   readonly #coordinator: Coordinator;
   readonly #ending = new Ending();
@@ -29,7 +29,7 @@ export class ShareMembership {
   /** Partitions by topic id. */
   #assigned: ReadonlyMap<string, ReadonlySet<number>> = new Map();
 
-  constructor(source: GroupSource, { group, topic }: { readonly group: string; readonly topic: string }) {
+  constructor(source: ClientParts, { group, topic }: { readonly group: string; readonly topic: string }) {
     this.memberId = randomUuid(source.ports.random);
     this.#source = source;
     this.#topic = topic;

@@ -1,5 +1,6 @@
 import type { ErrorCode, Timer } from '@moldau/base';
 import type { ShareOutcome, SharePush } from '@moldau/proto';
+import type { ClientParts } from '../cluster/client-parts.ts';
 import { codecOrBytes } from '../codec.ts';
 import {
   type DecodedFields,
@@ -8,7 +9,6 @@ import {
   type MessageDecoder,
 } from '../consumer/message-decoder.ts';
 import { MoldauError } from '../errors.ts';
-import type { GroupSource } from '../group/group-source.ts';
 import type { Message } from '../record.ts';
 import { tracedHandler } from '../tracing/tracing.ts';
 import { type Deferred, deferred, within } from '../waiting.ts';
@@ -47,7 +47,7 @@ const CONFIRM_MS_MAX = 5_000;
 export class Worker<K = Uint8Array, V = Uint8Array> {
   /** Resolves when the worker is closed. Rejects with the error if the group or the topic cannot be read. */
   readonly closed: Promise<void>;
-  readonly #source: GroupSource;
+  readonly #source: ClientParts;
   readonly #of: { readonly group: string; readonly topic: string };
   readonly #settings: WorkerSettings;
   readonly #decoder: MessageDecoder<K, V>;
@@ -75,7 +75,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
 
   /** @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION */
   constructor(
-    source: GroupSource,
+    source: ClientParts,
     topic: string,
     options: WorkerOptions<K, V>,
     {

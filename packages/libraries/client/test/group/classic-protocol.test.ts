@@ -7,8 +7,8 @@ import {
   SyncGroupResponse,
 } from '@moldau/proto';
 import { expect, test, vi } from 'vitest';
+import type { CoordinatorOptions } from '../../src/coordinator/coordinator.ts';
 import { ClassicProtocol } from '../../src/group/classic-protocol.ts';
-import type { CoordinatorOptions } from '../../src/group/coordinator.ts';
 import type { MemberEffect } from '../../src/group/group-member.ts';
 import { groupSettings } from '../../src/group/group-settings.ts';
 import type { MemberRequest, ProtocolParts } from '../../src/group/member-protocol.ts';

@@ -2,7 +2,7 @@ import type { Clock } from '@moldau/base';
 import { systemClock } from '@moldau/host';
 
 /** The clock of all nodes of a cluster. It runs like the machine's clock, and tests can advance it. */
-export class TurnableClock implements Clock {
+export class AdjustableClock implements Clock {
   readonly #onTurned = new Set<() => void>();
   #turnedMs = 0;
   #hastenedMs = 0;

@@ -1,7 +1,7 @@
 import type { Timer, Timers } from '@moldau/base';
 import { NodeTimers } from '@moldau/host';
-import type { Life } from '../node/life.ts';
-import type { TurnableClock } from './turnable-clock.ts';
+import type { Lifetime } from '../lifetime.ts';
+import type { AdjustableClock } from './adjustable-clock.ts';
 
 interface Pending {
   readonly dueMs: number;
@@ -10,13 +10,13 @@ interface Pending {
 }
 
 /** The timers of one life of a node. When the clock advances, the timers that it passes fire in order. */
-export class TurnableTimers implements Timers {
-  readonly #clock: TurnableClock;
-  readonly #life: Life;
+export class AdjustableTimers implements Timers {
+  readonly #clock: AdjustableClock;
+  readonly #life: Lifetime;
   readonly #timers: NodeTimers;
   readonly #pending = new Set<Pending>();
 
-  constructor(clock: TurnableClock, life: Life) {
+  constructor(clock: AdjustableClock, life: Lifetime) {
     this.#clock = clock;
     this.#life = life;
     this.#timers = new NodeTimers(clock);

@@ -1,7 +1,7 @@
 import { invalid } from '../options.ts';
 import { pause } from '../pause.ts';
 import type { ClusterClock } from '../types.ts';
-import type { TurnableClock } from './turnable-clock.ts';
+import type { AdjustableClock } from './adjustable-clock.ts';
 
 /** Brokers check deadlines every 100 ms, and after a long silence no deadline expires at the first check. */
 const LOOK_MS = 50;
@@ -11,11 +11,11 @@ const ADVANCE_MS_MAX = 100 * 365 * 86_400_000;
 
 /** Advances the clock, and waits until the nodes have noticed. */
 export class TestClock implements ClusterClock {
-  readonly #clock: TurnableClock;
+  readonly #clock: AdjustableClock;
   readonly #settled: () => Promise<void>;
 
   /** @param settled resolves when the nodes have contact with each other again */
-  constructor(clock: TurnableClock, settled: () => Promise<void>) {
+  constructor(clock: AdjustableClock, settled: () => Promise<void>) {
     this.#clock = clock;
     this.#settled = settled;
   }

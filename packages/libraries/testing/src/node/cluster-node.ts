@@ -5,17 +5,17 @@ import { NodeByteStreams, NodeRandom, nativeChecksum, nodeCompression, nodeCrypt
 import { GrpcRpc } from '@moldau/host/grpc';
 import type { NodePlan } from '@moldau/local-cluster';
 import { brokerConfig, controllerConfig, type NodeConfig, type RunningRole } from '@moldau/server/composition';
-import type { TurnableClock } from '../clock/turnable-clock.ts';
-import { TurnableTimers } from '../clock/turnable-timers.ts';
+import type { AdjustableClock } from '../clock/adjustable-clock.ts';
+import { AdjustableTimers } from '../clock/adjustable-timers.ts';
 import type { Faults } from '../faults/faults.ts';
-import { Life } from './life.ts';
+import { Lifetime } from '../lifetime.ts';
+import { KillableDisk, KillableStore } from './killable-disk.ts';
+import { KillableByteStreams, KillableRpc } from './killable-network.ts';
 import type { Machine } from './machine.ts';
-import { MortalDisk, MortalStore } from './mortal-disk.ts';
-import { MortalByteStreams, MortalRpc } from './mortal-network.ts';
 
 /** Resources that the nodes of a cluster share. */
 export interface Surroundings {
-  readonly clock: TurnableClock;
+  readonly clock: AdjustableClock;
   readonly faults: Faults;
   readonly logger: Logger;
   readonly logThreshold: LogThreshold;
@@ -27,7 +27,7 @@ export class ClusterNode {
   readonly #config: NodeConfig;
   readonly #machine: Machine;
   readonly #surroundings: Surroundings;
-  #life: Life | undefined;
+  #life: Lifetime | undefined;
   #role: RunningRole | undefined;
   #failure: Error | undefined;
 
@@ -62,7 +62,7 @@ export class ClusterNode {
   /** Resolves when the node listens. @throws the error that prevents that */
   async start(): Promise<void> {
     await this.kill();
-    const life = new Life();
+    const life = new Lifetime();
     this.#life = life;
     this.#role = undefined;
     this.#failure = undefined;
@@ -92,7 +92,7 @@ export class ClusterNode {
     await this.#life?.end();
   }
 
-  #open(life: Life, ports: Ports): Promise<RunningRole> {
+  #open(life: Lifetime, ports: Ports): Promise<RunningRole> {
     if (this.plan.role === 'controller') return startController(ports, controllerConfig(this.#config));
     const config = brokerConfig(this.#config, ports);
     const { recordValidator } = config;
@@ -101,7 +101,7 @@ export class ClusterNode {
     return startBroker(ports, { ...config, ...(config.kafka && { kafka: { ...config.kafka, interceptor } }) });
   }
 
-  #ports(life: Life, stopProcess: (reason: unknown) => void): Ports {
+  #ports(life: Lifetime, stopProcess: (reason: unknown) => void): Ports {
     const { clock, logThreshold } = this.#surroundings;
     const logger = this.#surroundings.logger.child({ node: this.plan.id });
     const { settings } = this.#config;
@@ -111,17 +111,18 @@ export class ClusterNode {
     };
     return {
       clock,
-      timers: new TurnableTimers(clock, life),
+      timers: new AdjustableTimers(clock, life),
       random: new NodeRandom(),
-      disk: new MortalDisk(life, this.#machine.openDisk()),
-      rpc: new MortalRpc(life, new GrpcRpc(clock, logger, connectionLimits)),
-      byteStreams: new MortalByteStreams(life, new NodeByteStreams()),
+      disk: new KillableDisk(life, this.#machine.openDisk()),
+      rpc: new KillableRpc(life, new GrpcRpc(clock, logger, connectionLimits)),
+      byteStreams: new KillableByteStreams(life, new NodeByteStreams()),
       checksum: nativeChecksum,
       compression: nodeCompression,
       crypto: nodeCrypto,
       logger,
       logThreshold,
-      openStore: (directory) => life.does(async () => new MortalStore(life, await this.#machine.openStore(directory))),
+      openStore: (directory) =>
+        life.does(async () => new KillableStore(life, await this.#machine.openStore(directory))),
       stopProcess,
     };
   }

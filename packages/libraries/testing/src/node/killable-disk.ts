@@ -9,20 +9,20 @@ import type {
   KeyValueChange,
   KeyValueStore,
 } from '@moldau/base';
-import type { Life } from './life.ts';
+import type { Lifetime } from '../lifetime.ts';
 
 /** Disk of one life of a node. */
-export class MortalDisk implements Disk {
-  readonly #life: Life;
+export class KillableDisk implements Disk {
+  readonly #life: Lifetime;
   readonly #disk: Disk;
 
-  constructor(life: Life, disk: Disk) {
+  constructor(life: Lifetime, disk: Disk) {
     this.#life = life;
     this.#disk = disk;
   }
 
   open(path: string, options: { readonly lane: DiskLane; readonly mode: DiskOpenMode }): Promise<DiskFile> {
-    return this.#life.does(async () => new MortalFile(this.#life, await this.#disk.open(path, options)));
+    return this.#life.does(async () => new KillableFile(this.#life, await this.#disk.open(path, options)));
   }
 
   makeDirectory(path: string): Promise<void> {
@@ -67,13 +67,13 @@ export class MortalDisk implements Disk {
   }
 }
 
-class MortalFile implements DiskFile {
+class KillableFile implements DiskFile {
   readonly path: string;
-  readonly #life: Life;
+  readonly #life: Lifetime;
   readonly #file: DiskFile;
   readonly #closed: () => void;
 
-  constructor(life: Life, file: DiskFile) {
+  constructor(life: Lifetime, file: DiskFile) {
     this.path = file.path;
     this.#life = life;
     this.#file = file;
@@ -111,12 +111,12 @@ class MortalFile implements DiskFile {
 }
 
 /** Key-value store of one life of a node. */
-export class MortalStore implements KeyValueStore {
-  readonly #life: Life;
+export class KillableStore implements KeyValueStore {
+  readonly #life: Lifetime;
   readonly #store: KeyValueStore;
   readonly #closed: () => void;
 
-  constructor(life: Life, store: KeyValueStore) {
+  constructor(life: Lifetime, store: KeyValueStore) {
     this.#life = life;
     this.#store = store;
     this.#closed = life.atEnd(() => store.close());

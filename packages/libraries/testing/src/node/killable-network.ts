@@ -16,24 +16,24 @@ import type {
   StreamMethod,
   UnaryMethod,
 } from '@moldau/base';
-import type { Life } from './life.ts';
+import type { Lifetime } from '../lifetime.ts';
 
 /** gRPC of one life of a node. */
-export class MortalRpc implements Rpc {
-  readonly #life: Life;
+export class KillableRpc implements Rpc {
+  readonly #life: Lifetime;
   readonly #rpc: Rpc;
 
-  constructor(life: Life, rpc: Rpc) {
+  constructor(life: Lifetime, rpc: Rpc) {
     this.#life = life;
     this.#rpc = rpc;
   }
 
   listen(options: RpcListenOptions): Promise<RpcListener> {
-    return mortalListener(this.#life, () => this.#rpc.listen(options));
+    return killableListener(this.#life, () => this.#rpc.listen(options));
   }
 
   connect(address: string, options: RpcConnectOptions): RpcChannel {
-    return new MortalChannel(this.#life, this.#rpc.connect(address, options));
+    return new KillableChannel(this.#life, this.#rpc.connect(address, options));
   }
 
   probe(address: string, options: { readonly timeoutMs: number }): Promise<ProbeResult> {
@@ -41,13 +41,13 @@ export class MortalRpc implements Rpc {
   }
 }
 
-class MortalChannel implements RpcChannel {
+class KillableChannel implements RpcChannel {
   readonly address: string;
-  readonly #life: Life;
+  readonly #life: Lifetime;
   readonly #channel: RpcChannel;
   readonly #closed: () => void;
 
-  constructor(life: Life, channel: RpcChannel) {
+  constructor(life: Lifetime, channel: RpcChannel) {
     this.address = channel.address;
     this.#life = life;
     this.#channel = channel;
@@ -76,17 +76,17 @@ class MortalChannel implements RpcChannel {
 }
 
 /** TCP of one life of a node. */
-export class MortalByteStreams implements ByteStreams {
-  readonly #life: Life;
+export class KillableByteStreams implements ByteStreams {
+  readonly #life: Lifetime;
   readonly #streams: ByteStreams;
 
-  constructor(life: Life, streams: ByteStreams) {
+  constructor(life: Lifetime, streams: ByteStreams) {
     this.#life = life;
     this.#streams = streams;
   }
 
   listen(options: ByteListenOptions): Promise<ByteListener> {
-    return mortalListener(this.#life, () => this.#streams.listen(options));
+    return killableListener(this.#life, () => this.#streams.listen(options));
   }
 
   connect(address: string, events: ByteStreamEvents): ByteStream {
@@ -104,8 +104,8 @@ export class MortalByteStreams implements ByteStreams {
 }
 
 /** Listener of either kind. A close by its node has a grace period; the end of the life has none. */
-function mortalListener(
-  life: Life,
+function killableListener(
+  life: Lifetime,
   listen: () => Promise<RpcListener | ByteListener>,
 ): Promise<RpcListener & ByteListener> {
   return life.does(async () => {

@@ -2,9 +2,9 @@ import { NO_ERROR } from '@moldau/base';
 import { type Client, type ConfigAlteration, type ConfigValue, MoldauError } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import { ApiService, type MirrorLink } from '@moldau/proto';
-import { selectsTopic } from '../link/name-patterns.ts';
 import type { Call } from './call.ts';
 import type { CopyPartition } from './mirror-calls.ts';
+import { selectsTopic } from './name-patterns.ts';
 
 /** The description of a topic's configs has about 10 KB. */
 const TOPICS_PER_CALL = 100;

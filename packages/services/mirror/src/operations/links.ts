@@ -2,9 +2,9 @@ import { type Client, MoldauError } from '@moldau/client';
 import { topicNameProblem } from '@moldau/metadata';
 import { MirrorLink } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
+import { namesOf } from '../cluster/name-patterns.ts';
 import { configOf, listCopies, setConfigs, targetTopics } from '../cluster/topics.ts';
 import { LinkStore } from '../link/link-store.ts';
-import { namesOf } from '../link/name-patterns.ts';
 import { applyTopicPlan, compareTopics } from '../sync/topic-sync.ts';
 
 const NAME = /^[a-zA-Z0-9][a-zA-Z0-9-]{0,62}$/;

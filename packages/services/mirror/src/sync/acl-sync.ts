@@ -2,8 +2,8 @@ import type { Acl, Client } from '@moldau/client';
 import { aclKey } from '@moldau/metadata';
 import type { MirrorLink } from '@moldau/proto';
 import { type Call, type Clusters, hasCode } from '../cluster/call.ts';
+import { commonNames, type Names, namesOf } from '../cluster/name-patterns.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import { commonNames, type Names, namesOf } from '../link/name-patterns.ts';
 
 /** Far below what a controller accepts in one request. */
 const ACLS_PER_CALL = 500;

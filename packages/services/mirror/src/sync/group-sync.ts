@@ -4,8 +4,8 @@ import { Coordinator, fetchCommitted, partitionKey, partsOf } from '@moldau/clie
 import type { MirrorLink, MirrorProblem } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
+import { matches } from '../cluster/name-patterns.ts';
 import { type ConfiguredTopic, configOf, inSource, sourceTopics } from '../cluster/topics.ts';
-import { matches } from '../link/name-patterns.ts';
 
 /**
  * Commits the offsets that the groups have in the source. A group with members in the target is left alone: its

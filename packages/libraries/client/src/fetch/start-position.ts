@@ -1,0 +1,35 @@
+import { MoldauError } from '../errors.ts';
+
+/**
+ * Position at which reading starts: the start or the end of the log, an offset, or the first record with this Unix time
+ * in ms or a later one. If there is no such record, the end.
+ */
+export type StartFrom = 'earliest' | 'latest' | bigint | { readonly timestamp: number };
+
+/** Start position of partitions without a committed offset, and of offsets that the log no longer contains. */
+export type OffsetReset =
+  | 'earliest'
+  | 'latest'
+  /** Fail with NO_COMMITTED_OFFSET or OFFSET_OUT_OF_RANGE, until a `seek`. */
+  | 'none'
+  /** The first record that is at most this old (KIP-1106). */
+  | { readonly durationMs: number };
+
+export function startAfterReset(reset: Exclude<OffsetReset, 'none'>, nowWallMs: number): StartFrom {
+  return typeof reset === 'object' ? { timestamp: Math.max(Math.floor(nowWallMs - reset.durationMs), 0) } : reset;
+}
+
+/** @throws MoldauError INVALID_ARGUMENT */
+export function checkStart(from: StartFrom): void {
+  const ok =
+    from === 'earliest' ||
+    from === 'latest' ||
+    (typeof from === 'bigint' && from >= 0n && from <= BigInt(Number.MAX_SAFE_INTEGER)) ||
+    (typeof from === 'object' && Number.isSafeInteger(from.timestamp) && from.timestamp >= 0);
+  if (!ok) {
+    throw new MoldauError(
+      'INVALID_ARGUMENT',
+      `a start position must be 'earliest', 'latest', an offset as bigint or {timestamp} in ms, not ${String(from)}`,
+    );
+  }
+}
