@@ -1,0 +1,32 @@
+import { globSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+
+const ROOT = path.join(import.meta.dirname, '../..');
+
+function readProse(page: string): string {
+  return readFileSync(path.join(ROOT, page), 'utf8').replaceAll(/^```[\s\S]*?^```/gm, '');
+}
+
+/** Returns the anchors that GitHub gives the headings of a page. */
+function anchorsOf(page: string): string[] {
+  return [...readProse(page).matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\w -]/g, '')
+      .replaceAll(' ', '-'),
+  );
+}
+
+test('pages: each link to a section names a heading that exists', () => {
+  const pages = globSync(['*.md', 'docs/**/*.md', 'packages/*/*/README.md'], { cwd: ROOT });
+  const links = pages.flatMap((page) =>
+    [...readProse(page).matchAll(/\]\(([^)#:]+\.md)?#([^)]+)\)/g)].map(([, file, anchor = '']) => ({
+      page,
+      target: file === undefined ? page : path.join(page, '..', file),
+      anchor,
+    })),
+  );
+  expect(links.length).toBeGreaterThan(100);
+  expect(links.filter(({ target, anchor }) => !anchorsOf(target).includes(anchor))).toEqual([]);
+});

@@ -1,0 +1,93 @@
+import { spawnSync } from 'node:child_process';
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import process from 'node:process';
+import { expect, onTestFinished, test } from 'vitest';
+import { packageFolder } from '../packages.ts';
+
+const ROOT = path.join(import.meta.dirname, '../..');
+const IMPORT = /^import .*\n/gm;
+const CLIENT = `
+  import { type Client, createClient, json, MoldauError, string } from '@moldau/client';
+  declare const client: Client;`;
+const STREAMS = `
+  import { float64, int64, keyValueStore, streams, topic, windowed } from '@moldau/streams';
+  const builder = streams();`;
+
+/** What the fragments of a page take for granted. A first snippet with imports is a whole program, and gets none of it. */
+const CONTEXTS: Readonly<Record<string, string>> = {
+  client: `${CLIENT}
+    interface Order { item: string; count: number }
+    interface Invoice { total: number }
+    interface Mail { to: string }
+    declare const order: Order;
+    declare const reminder: Mail;
+    declare function bill(order: Order): Promise<void>;
+    declare function invoiceFor(order: Order): Promise<Invoice>;
+    declare function sendMail(mail: Mail, attempt: number): Promise<void>;
+    const producer = client.producer({ value: json<Mail>() });
+    const consumer = client.consumer({ group: 'billing', topics: ['shop-orders'], value: json<Order>() });`,
+  security: `${CLIENT}
+    import { readFileSync } from 'node:fs';`,
+  streams: `${CLIENT} ${STREAMS}
+    const orders = topic('orders', string(), json<{ user: string; total: number }>());
+    const perUser = topic('orders-per-user', windowed(string(), '5m'), int64());
+    const events = topic('events', string(), json<{ id: string }>());
+    const payments = topic('payments', string(), float64());
+    const accounts = builder.table(topic('accounts', string(), json<{ user: string }>()));
+    const users = builder.table(topic('users', string(), json<{ name: string }>()));`,
+  'streams-operate': `${CLIENT} ${STREAMS}`,
+  'streams-queries': `${CLIENT} ${STREAMS}
+    declare const cert: string, key: string, ca: string;
+    declare function isCustomer(cookie: string | undefined): boolean;`,
+  testing: `
+    import { expect } from 'vitest';
+    declare const cluster: import('@moldau/testing').Cluster;`,
+  'typed-topics': `${CLIENT}
+    declare const bootstrap: string[];`,
+};
+
+/** Returns the TypeScript snippets of a page as modules. A first line `// NAME.ts` names one, so that others can import it. */
+function modulesOf(page: string): [file: string, source: string][] {
+  const text = readFileSync(path.join(ROOT, page), 'utf8');
+  const name = path.basename(page, '.md');
+  return [...text.matchAll(/^```ts\n(.*?)^```$/gms)].map(({ 1: code = '', index }, position) => {
+    const file = /^\/\/ ([\w-]+\.ts)\b/.exec(code)?.[1] ?? `line-${text.slice(0, index).split('\n').length}.ts`;
+    const imports = code.match(IMPORT) ?? [];
+    const context = position === 0 && imports.length > 0 ? undefined : CONTEXTS[name];
+    // In its own block, a fragment may declare the names of its context again.
+    const source = context === undefined ? code : `${imports.join('')}${context}\n{\n${code.replace(IMPORT, '')}}\n`;
+    return [path.join(name, file), source];
+  });
+}
+
+test('pages: each TypeScript snippet of the README and the guides compiles under strict', () => {
+  // Within the checkout, the snippets find the packages.
+  mkdirSync(path.join(ROOT, '.moldau'), { recursive: true });
+  const folder = mkdtempSync(path.join(ROOT, '.moldau', 'snippets-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const modules = globSync(['README.md', 'docs/guide/*.md'], { cwd: ROOT }).flatMap(modulesOf);
+  expect(modules.length).toBeGreaterThan(20);
+  const control: [string, string] = ['control.ts', 'export const text: string = null;'];
+  for (const [file, source] of [...modules, control]) {
+    mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
+    writeFileSync(path.join(folder, file), source);
+  }
+  const compilerOptions = {
+    strict: true,
+    target: 'ESNext',
+    module: 'NodeNext',
+    types: ['node'],
+    noEmit: true,
+    allowImportingTsExtensions: true,
+    skipLibCheck: true,
+  };
+  // With references, tsc reads the declarations that `npm run check` has built, and does not check the packages again.
+  const references = ['client', 'connect', 'streams', 'testing'].map((name) => ({
+    path: path.join(ROOT, packageFolder(name)),
+  }));
+  writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, references }));
+  const tsc = path.join(ROOT, 'node_modules/typescript/bin/tsc');
+  const { stdout } = spawnSync(process.execPath, [tsc, '-b', '--pretty', 'false'], { cwd: folder, encoding: 'utf8' });
+  expect(stdout).toBe("control.ts(1,14): error TS2322: Type 'null' is not assignable to type 'string'.\n");
+});
