@@ -1,14 +1,35 @@
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 
-/** The commands that tests start must not find the profiles or the cluster of the person who runs the tests. */
-const NO_PROFILES = {
-  MOLDAU_CONFIG_DIR: path.join(import.meta.dirname, 'node_modules/.cache/no-profiles'),
-  MOLDAU_PROFILE: '',
-  MOLDAU_BOOTSTRAP_SERVER: '',
+/** Returns the patterns of the test files with this suffix. With braces, Vitest would search all of node_modules. */
+const testFiles = (suffix: string): string[] =>
+  ['packages/*/*/test', 'scripts/test', 'test-e2e'].map((folder) => `${folder}/**/*${suffix}.test.ts`);
+
+const setupFiles = ['scripts/fixed-seed.ts'];
+
+/** Tests of real processes that cover the README, and install nothing. */
+const SMOKE = ['command-line', 'killed-cluster', 'page-programs'].map((name) => `test-e2e/${name}.process.test.ts`);
+
+const REAL_PROCESSES = {
+  setupFiles,
+  fileParallelism: false,
+  // The commands that tests start must not find the profiles or the cluster of the person who runs the tests.
+  env: {
+    MOLDAU_CONFIG_DIR: path.join(import.meta.dirname, 'node_modules/.cache/no-profiles'),
+    MOLDAU_PROFILE: '',
+    MOLDAU_BOOTSTRAP_SERVER: '',
+  },
+  // After all others: a loaded machine would make their deadlines meaningless.
+  sequence: { groupOrder: 1 },
+  // Above the sum of the waits within a test, so that a wait reports what did not come.
+  testTimeout: 180_000,
+  hookTimeout: 180_000,
 };
 
-/** unit: pure parts; sim: simulated clusters; process: real processes and sockets on loopback, one file at a time. */
+/** Loading the sources anew for each file would take a third of the time. No test here depends on real time. */
+const IN_PROCESS = { setupFiles, isolate: false, testTimeout: 300_000, hookTimeout: 300_000 };
+
+/** scripts/tiers.ts says which command runs which projects. */
 export default defineConfig({
   test: {
     // By default Vitest leaves one core idle, which is half of a small build machine.
@@ -16,26 +37,23 @@ export default defineConfig({
     projects: [
       {
         test: {
+          ...IN_PROCESS,
           name: 'unit',
-          include: ['packages/*/*/test/**/*.test.ts', 'scripts/test/**/*.test.ts'],
-          exclude: ['**/*.sim.test.ts', '**/*.process.test.ts'],
-          // None is about real time: this is for machines that do other things as well.
+          include: testFiles(''),
+          exclude: ['**/*.{sim,slow,process}.test.ts'],
           testTimeout: 60_000,
           hookTimeout: 60_000,
         },
       },
-      { test: { name: 'sim', include: ['packages/*/*/test/**/*.sim.test.ts'], testTimeout: 300_000 } },
+      { test: { ...IN_PROCESS, name: 'sim', include: testFiles('.sim') } },
+      { test: { ...IN_PROCESS, name: 'slow', include: testFiles('.slow') } },
+      { test: { ...REAL_PROCESSES, name: 'smoke', include: SMOKE } },
       {
         test: {
+          ...REAL_PROCESSES,
           name: 'process',
-          include: ['{packages/*/*/test,scripts/test,test-e2e}/**/*.process.test.ts'],
-          fileParallelism: false,
-          env: NO_PROFILES,
-          // After all others: a loaded machine would make their deadlines meaningless.
-          sequence: { groupOrder: 1 },
-          // Above the sum of the waits within, so that it is them who say what did not come.
-          testTimeout: 180_000,
-          hookTimeout: 180_000,
+          include: testFiles('.process'),
+          exclude: SMOKE,
         },
       },
     ],

@@ -1,5 +1,5 @@
 /**
- * `npm run interop` runs only the suite with third-party Kafka clients. With `--table` it writes the results to the
+ * `npm run interop` runs the whole suite with third-party Kafka clients. With `--table` it writes the results to the
  * guide. Other arguments go to Vitest (`npm run interop -- -t kcat`).
  */
 import { spawnSync } from 'node:child_process';
@@ -13,6 +13,10 @@ const wantsTable = args.length < process.argv.length - 2;
 const { status } = spawnSync(
   process.execPath,
   [path.join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--project', 'process', 'test-e2e/interop', ...args],
-  { cwd: root, stdio: 'inherit', env: { ...process.env, ...(wantsTable && { MOLDAU_INTEROP_TABLE: PAGE }) } },
+  {
+    cwd: root,
+    stdio: 'inherit',
+    env: { ...process.env, TEST_TIER: 'nightly', ...(wantsTable && { MOLDAU_INTEROP_TABLE: PAGE }) },
+  },
 );
 process.exitCode = status ?? 1;

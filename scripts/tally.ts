@@ -1,13 +1,23 @@
+import type { AllowedSkip } from './allowed-skips.ts';
+
 /** Result of one part of the run. */
 export interface Tally {
   readonly passed: number;
   readonly failed: number;
   /** Failed tests with their reasons, for the end of the output. Of a long run often only that is kept. */
   readonly failures: readonly string[];
+  readonly skips?: readonly Skip[];
+}
+
+interface Skip {
+  readonly file: string;
+  readonly test: string;
+  /** The reason that the test gave; empty if it gave none. */
+  readonly note: string;
 }
 
 /** Number of lines of a failure's message that are reported. */
-const LINES_TOLD = 12;
+const FAILURE_LINES_MAX = 12;
 
 /** Runs one part. An error that it throws counts as one failure, so that the other parts still run and count. */
 export async function countPart(what: string, run: () => Promise<Tally>): Promise<Tally> {
@@ -35,6 +45,7 @@ export interface FileResult {
 interface TestResult {
   readonly status: string;
   readonly fullName: string;
+  readonly note?: string | undefined;
   readonly failureMessages?: readonly string[];
 }
 
@@ -53,7 +64,38 @@ export function countTests(report: unknown, exitCode: number): Tally {
   if (!isReport(report)) failures.push('the test run wrote no report');
   else if (passed + failures.length === 0) failures.push('no test was executed');
   if (exitCode !== 0 && failures.length === 0) failures.push(`the test run ended with code ${exitCode}`);
-  return { passed, failed: failures.length, failures };
+  const skips = files.flatMap(({ name, assertionResults }) =>
+    assertionResults
+      .filter(({ status }) => status === 'skipped')
+      .map(({ fullName, note = '' }) => ({ file: name, test: fullName, note })),
+  );
+  return { passed, failed: failures.length, failures, skips };
+}
+
+/**
+ * Returns the last lines of a run: skips, failures and counts.
+ *
+ * @param allowed if given, every other skip counts as a failure
+ */
+export function verdict(
+  parts: readonly Tally[],
+  allowed?: readonly AllowedSkip[],
+): { readonly lines: string[]; readonly hasPassed: boolean } {
+  const isAllowed = ({ file, note }: Skip): boolean =>
+    allowed?.some((each) => file.endsWith(each.file) && each.note.test(note)) ?? true;
+  const describe = ({ file, test, note }: Skip): string => `${file}: ${test}${note && ` (${note})`}`;
+  const skips = parts.flatMap((part) => part.skips ?? []);
+  const skipped = skips.filter(isAllowed);
+  const forbidden = skips.filter((skip) => !isAllowed(skip));
+  const passed = parts.reduce((sum, part) => sum + part.passed, 0);
+  const failed = parts.reduce((sum, part) => sum + part.failed, forbidden.length);
+  const lines = [
+    ...skipped.map((skip) => `SKIPPED ${describe(skip)}`),
+    ...forbidden.map((skip) => `FAILED ${describe(skip)}: skipped without a reason in scripts/allowed-skips.ts`),
+    ...parts.flatMap((part) => part.failures).map((failure) => `FAILED ${failure}`),
+    `${passed} passed, ${failed} failed, ${skipped.length} skipped`,
+  ];
+  return { lines, hasPassed: failed === 0 };
 }
 
 /** Returns the failed tests of a file, or the file itself if it failed outside its tests. */
@@ -67,7 +109,7 @@ function failuresOf(file: FileResult): string[] {
 }
 
 function firstLines(text: string): string {
-  return text.split('\n').slice(0, LINES_TOLD).join('\n');
+  return text.split('\n').slice(0, FAILURE_LINES_MAX).join('\n');
 }
 
 function isReport(value: unknown): value is Report {
@@ -84,7 +126,7 @@ export function countClosingLine(output: string, exitCode: number, what: string)
   if (passed === undefined || failed === undefined) {
     return { passed: 0, failed: 1, failures: [`${what} ended with code ${exitCode} and without a result line`] };
   }
-  const told = lines.flatMap((line) => /^FAILED (.*)$/.exec(line)?.[1] ?? []);
-  if (exitCode === 0 || Number(failed) > 0) return { passed: Number(passed), failed: Number(failed), failures: told };
+  const failures = lines.flatMap((line) => /^FAILED (.*)$/.exec(line)?.[1] ?? []);
+  if (exitCode === 0 || Number(failed) > 0) return { passed: Number(passed), failed: Number(failed), failures };
   return { passed: Number(passed), failed: 1, failures: [`${what} ended with code ${exitCode}`] };
 }

@@ -28,8 +28,9 @@ function resultOf(module: TestModule): FileResult {
     status: module.state(),
     message: errors.map(textOf).join('\n'),
     assertionResults: [...module.children.allTests()].map((test) => {
-      const { state, errors: failures = [] } = test.result();
-      return { status: state, fullName: test.fullName, failureMessages: failures.map(textOf) };
+      const result = test.result();
+      const note = result.state === 'skipped' ? result.note : undefined;
+      return { status: result.state, fullName: test.fullName, note, failureMessages: result.errors?.map(textOf) ?? [] };
     }),
   };
 }

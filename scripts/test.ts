@@ -1,16 +1,17 @@
 /**
- * `npm test` runs the checks, then the tests, and on a build machine (CI=true) seeds of the simulation, of which some
- * are fixed and some are new. Arguments go to Vitest (`npm test -- --project unit packages/cluster/raft`). The last line is `N
- * passed, N failed`: the tests by Vitest's results, plus one for each check and each seed. The lines before it
- * repeat the failures.
+ * Runs one tier of tests: `node scripts/test.ts TIER [ARGUMENTS]`. Arguments go to Vitest and select among the tests of
+ * all tiers (`npm test -- --project unit packages/cluster/raft`). The last line is `N passed, N failed, N skipped`: the
+ * tests by Vitest's results, plus one for each check and each seed. The lines before it list the skips and failures.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
+import { ALLOWED_SKIPS } from './allowed-skips.ts';
 import { type CheckResult, root, runChecks } from './check.ts';
-import { countClosingLine, countPart, countTests, type Tally } from './tally.ts';
+import { countClosingLine, countPart, countTests, type Tally, verdict } from './tally.ts';
+import { installNotice, SYSTEM_PACKAGES_FLAG, TIERS } from './tiers.ts';
 
 /** After a stop signal the running part is stopped and no other one starts. The result line is still printed. */
 let stopped = false;
@@ -22,17 +23,26 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   });
 }
 
-const parts: Tally[] = [await countPart('the checks', async () => countChecks(await runChecks()))];
-if (!stopped) parts.push(await countPart('the tests', () => runTests(process.argv.slice(2))));
-const { CI } = process.env;
-const wantsSeeds = CI === 'true' && process.argv.length === 2;
-if (!stopped && wantsSeeds) parts.push(await countPart('the simulation', runSeeds));
+const [name = '', ...given] = process.argv.slice(2);
+const tier = TIERS[name];
+if (tier === undefined) throw new Error(`the first argument must be one of ${Object.keys(TIERS).join(', ')}`);
+const selection = given.filter((argument) => argument !== SYSTEM_PACKAGES_FLAG);
+const isWhole = selection.length === 0;
+const isCi = process.env['CI'] === 'true';
+const mayInstall = isCi || given.includes(SYSTEM_PACKAGES_FLAG);
+Object.assign(process.env, { TEST_TIER: name, TEST_SYSTEM_PACKAGES: String(mayInstall) });
+if (tier.projects.includes('process')) process.stdout.write(installNotice(mayInstall));
+
+const { hasChecks, projects, simulation } = tier;
+const vitestArguments = isWhole ? projects.map((project) => `--project=${project}`) : selection;
+const parts: Tally[] = [];
+if (hasChecks) parts.push(await countPart('the checks', async () => countChecks(await runChecks())));
+if (!stopped) parts.push(await countPart('the tests', () => runTests(vitestArguments)));
+if (!stopped && isWhole && simulation) parts.push(await countPart('the simulation', () => runSeeds(simulation)));
 if (stopped) parts.push({ passed: 0, failed: 1, failures: ['the run was stopped'] });
-const passed = parts.reduce((sum, part) => sum + part.passed, 0);
-const failed = parts.reduce((sum, part) => sum + part.failed, 0);
-for (const failure of parts.flatMap((part) => part.failures)) process.stdout.write(`FAILED ${failure}\n`);
-process.stdout.write(`${passed} passed, ${failed} failed\n`);
-process.exitCode = failed === 0 ? 0 : 1;
+const { lines, hasPassed } = verdict(parts, isCi && isWhole ? ALLOWED_SKIPS : undefined);
+process.stdout.write(`${lines.join('\n')}\n`);
+process.exitCode = hasPassed ? 0 : 1;
 
 function countChecks(results: readonly CheckResult[]): Tally {
   const bad = results.filter((check) => !check.passed);
@@ -43,10 +53,10 @@ function countChecks(results: readonly CheckResult[]): Tally {
   };
 }
 
-function runSeeds(): Promise<Tally> {
+function runSeeds(args: readonly string[]): Promise<Tally> {
   return new Promise((resolve, reject) => {
     const sim = path.join(root, 'packages/verification/sim/src/main.ts');
-    const child = spawn(process.execPath, [sim, '--ci'], { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn(process.execPath, [sim, ...args], { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] });
     running = child;
     let output = '';
     child.stdout.on('data', (chunk: Buffer) => {

@@ -7,13 +7,13 @@ import { expect, test } from 'vitest';
 import { root } from '../check.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
-const FAILURE = '0 passed, 1 failed';
+const FAILURE = '0 passed, 1 failed, 0 skipped';
 
-/** A checkout whose `npm test` is this shell script. */
+/** A checkout whose two test commands are this shell script. */
 function checkout(npm: string, others: Readonly<Record<string, string>> = {}): MadeUpTree {
   const tree = new MadeUpTree({
     '.ci/run': readFileSync(path.join(root, '.ci/run'), 'utf8'),
-    'bin/npm': `#!/bin/sh\n[ "$1" = test ] && [ "$CI" = true ] || exit 9\n${npm}\n`,
+    'bin/npm': `#!/bin/sh\n[ "$CI" = true ] || exit 9\n${npm}\n`,
     ...others,
   });
   for (const file of ['.ci/run', 'bin/npm']) chmodSync(path.join(tree.root, file), 0o755);
@@ -44,20 +44,27 @@ async function ciRun(tree: MadeUpTree, stop?: NodeJS.Signals): Promise<Outcome> 
   return { code, lines: output.trimEnd().split('\n') };
 }
 
-test('ci run: the result line of the tests stays the last line', async () => {
-  using good = checkout('echo one; echo "3 passed, 0 failed"');
-  expect(await ciRun(good)).toEqual({ code: 0, lines: ['one', '3 passed, 0 failed'] });
-  using bad = checkout('echo "3 passed, 2 failed"; exit 4');
-  expect(await ciRun(bad)).toEqual({ code: 4, lines: ['3 passed, 2 failed'] });
+test('ci run: both tiers run, and the last line adds their counts', async () => {
+  const counts = '3 passed, 0 failed, 1 skipped';
+  using good = checkout(`echo "$*"; echo "${counts}"`);
+  const lines = ['test', counts, 'run test:e2e', counts, '6 passed, 0 failed, 2 skipped'];
+  expect(await ciRun(good)).toEqual({ code: 0, lines });
+});
+
+test.each(['test', 'run'])('ci run: failures of one tier fail the run: npm %s', async (first) => {
+  const failing = `[ "$1" = ${first} ] && echo "3 passed, 10 failed, 0 skipped" && exit 4`;
+  using tree = checkout(`${failing}\necho "1 passed, 0 failed, 0 skipped"`);
+  const { code, lines } = await ciRun(tree);
+  expect({ code, last: lines.at(-1) }).toEqual({ code: 1, last: '4 passed, 10 failed, 0 skipped' });
 });
 
 test.each([
   ['throws before its result line', 'echo "Error: why"; exit 1'],
   ['prints nothing', 'exit 1'],
   ['succeeds without a result line', 'echo "all is well"'],
-  ['prints more after its result line', 'echo "3 passed, 0 failed"; echo then'],
-  ['fails after a result line without failures', 'echo "3 passed, 0 failed"; exit 1'],
-  ['succeeds after a result line with a failure', 'echo "3 passed, 1 failed"'],
+  ['prints more after its result line', 'echo "3 passed, 0 failed, 0 skipped"; echo then'],
+  ['fails after a result line without failures', 'echo "3 passed, 0 failed, 0 skipped"; exit 1'],
+  ['succeeds after a result line with a failure', 'echo "3 passed, 1 failed, 0 skipped"'],
   ['is killed', 'kill -KILL $$'],
 ])('ci run: a run that %s is one failure', async (_what, npm) => {
   using tree = checkout(npm);

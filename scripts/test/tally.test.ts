@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { countClosingLine, countPart, countTests } from '../tally.ts';
+import { countClosingLine, countPart, countTests, verdict } from '../tally.ts';
 
 const file = (status: string, ...statuses: string[]): object => ({
   name: 'a.test.ts',
@@ -15,7 +15,7 @@ const file = (status: string, ...statuses: string[]): object => ({
 test('tally: counts tests by their status, and lists failures with their messages', () => {
   const report = { testResults: [file('failed', 'passed', 'failed'), file('passed', 'passed')] };
   const failures = ['a.test.ts: it failed\nexpected 1 to be 2\n    at a.test.ts:3'];
-  expect(countTests(report, 1)).toEqual({ passed: 2, failed: 1, failures });
+  expect(countTests(report, 1)).toEqual({ passed: 2, failed: 1, failures, skips: [] });
 });
 
 test('tally: a file that fails before its first test is a failure', () => {
@@ -63,4 +63,24 @@ test('tally: a part that throws is one failure with its reason', async () => {
   });
   const tally = { passed: 5, failed: 0, failures: [] };
   expect(await countPart('the checks', () => Promise.resolve(tally))).toBe(tally);
+});
+
+test('tally: the last line counts skips, and with a list every skip that it lacks is a failure', () => {
+  const skips = [
+    { file: '/a.test.ts', test: 'one', note: 'no engine' },
+    { file: '/a.test.ts', test: 'two', note: 'the download failed' },
+    { file: '/b.test.ts', test: 'three', note: 'no engine' },
+  ];
+  const parts = [{ passed: 2, failed: 0, failures: [], skips }];
+  expect(verdict(parts).lines.at(-1)).toBe('2 passed, 0 failed, 3 skipped');
+  expect(verdict(parts).hasPassed).toBe(true);
+  expect(verdict(parts, [{ file: 'a.test.ts', note: /^no engine/, reason: 'forbidden' }])).toEqual({
+    hasPassed: false,
+    lines: [
+      'SKIPPED /a.test.ts: one (no engine)',
+      expect.stringContaining('FAILED /a.test.ts: two (the download failed)'),
+      expect.stringContaining('FAILED /b.test.ts: three'),
+      '2 passed, 2 failed, 1 skipped',
+    ],
+  });
 });

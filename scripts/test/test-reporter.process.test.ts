@@ -9,7 +9,8 @@ import { MadeUpTree } from './made-up-tree.ts';
 
 test('test reporter: each failure has its reason', () => {
   using tree = new MadeUpTree({
-    'a.test.js': "test('good', () => {}); test.skip('left', () => {}); test('bad', () => { throw Error('in test'); });",
+    'a.test.js':
+      "test('good', () => {}); test('left', (t) => t.skip('why')); test('bad', () => { throw Error('in test'); });",
     'b.test.js': "describe('some', () => { beforeAll(() => { throw Error('in hook'); }); test('never', () => {}); });",
     'c.test.js': "throw Error('in file');",
     'd.test.js': "test('late', () => { Promise.reject(Error('in promise')); return new Promise(setImmediate); });",
@@ -18,8 +19,9 @@ test('test reporter: each failure has its reason', () => {
   const options = ['--globals', `--reporter=${path.join(root, 'scripts/test-reporter.ts')}`, `--outputFile=${report}`];
   const vitest = path.join(root, 'node_modules/vitest/vitest.mjs');
   const { status } = spawnSync(process.execPath, [vitest, 'run', ...options], { cwd: tree.root });
-  const { passed, failures } = countTests(JSON.parse(readFileSync(report, 'utf8')), status ?? 1);
+  const { passed, failures, skips } = countTests(JSON.parse(readFileSync(report, 'utf8')), status ?? 1);
   expect(passed).toBe(2);
+  expect(skips).toContainEqual(expect.objectContaining({ test: 'left', note: 'why' }));
   expect(failures.map((failure) => /Error: in (\w+)/.exec(failure)?.[1]).sort()).toEqual([
     'file',
     'hook',

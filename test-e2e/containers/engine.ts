@@ -29,16 +29,17 @@ export async function removeOwnContainers(): Promise<void> {
 }
 
 /**
- * Installs what is missing of Docker and `ip`, where that is allowed. Returns why it has not, if so. Under systemd the
- * package also starts an engine that changes the machine's firewall, which only a build machine has to put up with.
+ * Installs what is missing of Docker and `ip`, where that is allowed. Returns the reason if something is still missing.
+ * Under systemd the package also starts an engine that changes the machine's firewall.
  */
 export async function installDebianPackages(): Promise<string | undefined> {
   const missing = Object.entries(DEBIAN)
     .filter(([program]) => !PLACES.some((place) => existsSync(path.join(place, program))))
     .map(([, name]) => name);
   if (missing.length === 0) return undefined;
-  const isAllowed = process.getuid?.() === 0 && (process.env['CI'] === 'true' || !existsSync('/run/systemd/system'));
-  if (!isAllowed) return `the packages ${missing.join(', ')} are not installed`;
+  const isAllowed = process.getuid?.() === 0 && process.env['TEST_SYSTEM_PACKAGES'] === 'true';
+  if (!isAllowed)
+    return `the packages ${missing.join(', ')} are not installed: run as root with --install-system-packages`;
   try {
     const env = { DEBIAN_FRONTEND: 'noninteractive' };
     await step('apt-get', ['-q', 'update'], env);

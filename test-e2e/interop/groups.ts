@@ -214,11 +214,15 @@ function allShare(): void {
     }
   }, 2 * GROUP_TIMEOUT_MS);
 
-  feature('group: members of all clients share the partitions, without gap or double', async (_, name) => {
-    const values = expected.get(name) ?? [];
-    expect(values.length).toBeGreaterThan(0);
-    for (const value of values) expect([value, readers.get(value)]).toEqual([value, [name]]);
-  });
+  feature(
+    'group: members of all clients share the partitions, without gap or double',
+    async (_, name) => {
+      const values = expected.get(name) ?? [];
+      expect(values.length).toBeGreaterThan(0);
+      for (const value of values) expect([value, readers.get(value)]).toEqual([value, [name]]);
+    },
+    { isWhole: true },
+  );
 }
 
 /** Sends the same number of records to each partition. */

@@ -11,6 +11,8 @@ import { Table } from './table.ts';
 
 /** Page to write the table to. */
 const { MOLDAU_INTEROP_TABLE } = env;
+/** Each feature is tested with this many clients, which take turns. At night it is tested with all. */
+const CLIENTS_PER_FEATURE = env['TEST_TIER'] === 'nightly' ? CLIENTS.length : 2;
 export const MINUTE_MS = 60_000;
 /**
  * Timeouts of group members. The session is short, because tests wait for it after a kill, but long enough for a busy
@@ -24,6 +26,8 @@ export const present: readonly ClientName[] = CLIENTS.filter((name) => whyMissin
 const clients = new Map<ClientName, InteropClient>();
 const table = new Table(CLIENTS, '## Tested clients');
 let running: InteropCluster | undefined;
+/** The clients, beginning with those that have waited longest for a feature. */
+let queue: readonly ClientName[] = CLIENTS;
 
 /** Returns the cluster of this run, which the first hook starts. */
 export function cluster(): InteropCluster {
@@ -65,24 +69,30 @@ export interface FeatureOptions {
   /** Clients whose program in `clients/` does not use this feature. */
   readonly untested?: readonly ClientName[];
   readonly concurrent?: boolean;
+  /** Tests all clients in every tier, because a test costs nothing. */
+  readonly isWhole?: boolean;
   readonly timeoutMs?: number;
 }
 
 /**
- * Defines a row of the table, with one test for each client. The test is skipped if the client could not be installed.
+ * Defines a row of the table, with one test for each client of the sample. The test is skipped if the client could not
+ * be installed.
  */
 export function feature(
   name: string,
   run: (client: InteropClient, name: ClientName) => Promise<void>,
-  { lacks = [], untested = [], concurrent = false, timeoutMs = 3 * MINUTE_MS }: FeatureOptions = {},
+  { lacks = [], untested = [], concurrent = false, isWhole = false, timeoutMs = 3 * MINUTE_MS }: FeatureOptions = {},
 ): void {
   table.row(name);
+  const sample = queue.filter((each) => ![...lacks, ...untested].includes(each)).slice(0, CLIENTS_PER_FEATURE);
+  queue = [...queue.filter((each) => !sample.includes(each)), ...sample];
   describe(name, () => {
     for (const each of CLIENTS) {
       if (lacks.includes(each) || untested.includes(each)) {
         table.note(name, each, lacks.includes(each) ? 'lacks' : 'untested');
         continue;
       }
+      if (!isWhole && !sample.includes(each)) continue;
       test(each, { concurrent, timeout: timeoutMs }, async (context) => {
         const missing = whyMissing(each, installed);
         if (missing !== undefined) context.skip(`${each} could not be installed: ${missing}`);

@@ -4,7 +4,7 @@ import path from 'node:path';
 import process from 'node:process';
 
 /** Timeout of one step of one tool. All installs run at the same time, so this also limits the total wait. */
-export const STEP_TIMEOUT_MS = 90_000;
+export const STEP_TIMEOUT_MS = 150_000;
 const WORDS_KEPT = 300;
 
 /** A folder with the installed packages, or the reason why there is none. */

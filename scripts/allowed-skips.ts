@@ -1,0 +1,27 @@
+/** A skip that does not fail a run in CI. */
+export interface AllowedSkip {
+  /** End of the test file's path. */
+  readonly file: string;
+  /** Matches the note that the test gives for its skip. */
+  readonly note: RegExp;
+  readonly reason: string;
+}
+
+/** Only limits of the machine belong here. A download that failed is no reason: it would hide whole suites. */
+export const ALLOWED_SKIPS: readonly AllowedSkip[] = [
+  {
+    file: 'containers.process.test.ts',
+    note: /^there is no Docker engine: (?!apt-get|docker compose is not installed)/,
+    reason: 'a build machine may forbid containers; the faults then run in network namespaces',
+  },
+  {
+    file: 'containers.process.test.ts',
+    note: /^there are no network namespaces/,
+    reason: 'a build machine may forbid namespaces',
+  },
+  {
+    file: 'systemd.process.test.ts',
+    note: /^the machine has no systemd-analyze/,
+    reason: 'a build machine may run without systemd, and the tests do not install an init system',
+  },
+];

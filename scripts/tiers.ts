@@ -1,0 +1,36 @@
+/** The tiers of tests. vitest.config.ts defines the projects. */
+export interface Tier {
+  readonly hasChecks: boolean;
+  readonly projects: readonly string[];
+  /** Arguments of the simulator, if the tier runs it after the tests. */
+  readonly simulation?: readonly string[];
+}
+
+const QUICK = ['unit', 'sim', 'smoke'];
+const E2E = ['slow', 'process'];
+
+export const TIERS: Readonly<Record<string, Tier>> = {
+  quick: { hasChecks: true, projects: QUICK },
+  e2e: { hasChecks: false, projects: E2E, simulation: ['--ci'] },
+  nightly: { hasChecks: true, projects: [...QUICK, ...E2E], simulation: ['--nightly'] },
+};
+
+/** Flag that allows `apt-get install`. CI=true allows it too. */
+export const SYSTEM_PACKAGES_FLAG = '--install-system-packages';
+
+/** Returns the text that tells the user what the project `process` installs. */
+export function installNotice(mayInstallSystemPackages: boolean): string {
+  const system = 'docker.io and iproute2 of Debian, if they are missing and this is root';
+  return `The tests download what they need into node_modules/.cache and dist/versions, once:
+  npm          Kafka clients, package managers, versions of Node, the dependencies of two old versions of Moldau
+  PyPI         Kafka clients, moto, kubernetes-validate
+  Maven        Apache Kafka
+  conda-forge  Helm, Docker Compose
+  Debian       kcat, PostgreSQL, MariaDB, Redis, Mosquitto, Chromium, Prometheus; unpacked, not installed
+${
+  mayInstallSystemPackages
+    ? `They install on this machine: ${system}.`
+    : `They install nothing on this machine. With ${SYSTEM_PACKAGES_FLAG} they install ${system}.`
+}
+`;
+}
