@@ -27,9 +27,6 @@ catalogs:
     '@redis/client':
       specifier: ^6.3.0
       version: 6.4.0
-    '@types/node':
-      specifier: ^24.0.0
-      version: 24.19.2
     ajv:
       specifier: ^8.20.0
       version: 8.20.0
@@ -96,6 +93,10 @@ catalogs:
     zod:
       specifier: ^4.3.0
       version: 4.6.7
+
+overrides:
+  '@opentelemetry/api': 1.9.1
+  '@types/node': ^24.0.0
 
 importers:
 
@@ -170,124 +171,6 @@ importers:
       zod:
         specifier: ^4.3.0
         version: 4.6.7
-    devDependencies:
-      '@biomejs/biome':
-        specifier: ^2.6.0
-        version: 2.6.7
-      '@moldau/chaos':
-        specifier: workspace:*
-        version: link:packages/verification/chaos
-      '@moldau/cli':
-        specifier: workspace:*
-        version: link:packages/tools/cli
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:packages/libraries/client
-      '@moldau/connect':
-        specifier: workspace:*
-        version: link:packages/services/connect
-      '@moldau/connectors':
-        specifier: workspace:*
-        version: link:packages/services/connectors
-      '@moldau/console':
-        specifier: workspace:*
-        version: link:packages/services/console
-      '@moldau/gateway':
-        specifier: workspace:*
-        version: link:packages/services/gateway
-      '@moldau/history':
-        specifier: workspace:*
-        version: link:packages/verification/history
-      '@moldau/host':
-        specifier: workspace:*
-        version: link:packages/foundation/host
-      '@moldau/kafka-protocol':
-        specifier: workspace:*
-        version: link:packages/foundation/kafka-protocol
-      '@moldau/local-cluster':
-        specifier: workspace:*
-        version: link:packages/tools/local-cluster
-      '@moldau/records':
-        specifier: workspace:*
-        version: link:packages/foundation/records
-      '@moldau/registry':
-        specifier: workspace:*
-        version: link:packages/services/registry
-      '@moldau/registry-client':
-        specifier: workspace:*
-        version: link:packages/libraries/registry-client
-      '@moldau/schemas':
-        specifier: workspace:*
-        version: link:packages/libraries/schemas
-      '@moldau/server':
-        specifier: workspace:*
-        version: link:packages/cluster/server
-      '@moldau/streams':
-        specifier: workspace:*
-        version: link:packages/libraries/streams
-      '@moldau/testing':
-        specifier: workspace:*
-        version: link:packages/libraries/testing
-      '@opentelemetry/api':
-        specifier: ^1.9.1
-        version: 1.9.1
-      '@opentelemetry/sdk-trace-node':
-        specifier: ^2.12.2
-        version: 2.12.2(@opentelemetry/api@1.9.1)
-      '@seriousme/openapi-schema-validator':
-        specifier: ^2.11.0
-        version: 2.11.0
-      '@types/node':
-        specifier: 'catalog:'
-        version: 24.19.2
-      '@types/node-forge':
-        specifier: ^1.3.14
-        version: 1.3.14
-      '@types/pg':
-        specifier: ^8.23.0
-        version: 8.23.1
-      ajv:
-        specifier: 'catalog:'
-        version: 8.20.0
-      axe-core:
-        specifier: ^4.13.0
-        version: 4.14.1
-      fast-check:
-        specifier: 'catalog:'
-        version: 4.10.2
-      knip:
-        specifier: ^6.40.0
-        version: 6.44.2
-      oxlint:
-        specifier: ^1.90.0
-        version: 1.93.0(oxlint-tsgolint@7.0.2007)
-      oxlint-tsgolint:
-        specifier: ^7.0.2000
-        version: 7.0.2007
-      playwright-core:
-        specifier: 'catalog:'
-        version: 1.66.1
-      rolldown:
-        specifier: ^1.2.19
-        version: 1.2.19
-      rolldown-plugin-dts:
-        specifier: ^0.30.0
-        version: 0.30.5(oxc-resolver@11.24.2)(rolldown@1.2.19)(typescript@7.0.2)
-      testcontainers:
-        specifier: ^12.0.1
-        version: 12.2.2(bare-buffer@3.7.4)
-      typescript:
-        specifier: ^7.0.0
-        version: 7.0.2
-      valibot:
-        specifier: ^1.5.0
-        version: 1.6.0(typescript@7.0.2)
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.0(@opentelemetry/api@1.9.1)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
 
   node:
     optionalDependencies:
@@ -613,7 +496,7 @@ importers:
         version: link:../connect
       '@redis/client':
         specifier: 'catalog:'
-        version: 6.4.0(@opentelemetry/api@1.10.0)
+        version: 6.4.0(@opentelemetry/api@1.9.1)
       hyparquet-writer:
         specifier: 'catalog:'
         version: 0.17.0
@@ -622,7 +505,7 @@ importers:
         version: 5.17.0
       mysql2:
         specifier: 'catalog:'
-        version: 3.27.0(@types/node@26.6.6)
+        version: 3.27.0(@types/node@24.19.2)
       pg:
         specifier: 'catalog:'
         version: 8.23.1
@@ -1015,7 +898,143 @@ importers:
         version: link:../../foundation/base
       vitest:
         specifier: 'catalog:'
-        version: 5.1.0(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(vite@8.3.8(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
+        version: 5.1.0(@opentelemetry/api@1.9.1)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
+  scripts:
+    dependencies:
+      rolldown:
+        specifier: ^1.2.19
+        version: 1.2.19
+      rolldown-plugin-dts:
+        specifier: ^0.30.0
+        version: 0.30.5(oxc-resolver@11.24.2)(rolldown@1.2.19)(typescript@7.0.2)
+    devDependencies:
+      '@biomejs/biome':
+        specifier: ^2.6.0
+        version: 2.6.7
+      '@types/node':
+        specifier: ^24.0.0
+        version: 24.19.2
+      knip:
+        specifier: ^6.40.0
+        version: 6.44.2
+      oxlint:
+        specifier: ^1.90.0
+        version: 1.93.0(oxlint-tsgolint@7.0.2007)
+      oxlint-tsgolint:
+        specifier: ^7.0.2000
+        version: 7.0.2007
+      protobufjs:
+        specifier: 'catalog:'
+        version: 8.8.1
+      typescript:
+        specifier: ^7.0.0
+        version: 7.0.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.0(@opentelemetry/api@1.9.1)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
+  test-e2e:
+    devDependencies:
+      '@moldau/chaos':
+        specifier: workspace:*
+        version: link:../packages/verification/chaos
+      '@moldau/cli':
+        specifier: workspace:*
+        version: link:../packages/tools/cli
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../packages/libraries/client
+      '@moldau/connect':
+        specifier: workspace:*
+        version: link:../packages/services/connect
+      '@moldau/connectors':
+        specifier: workspace:*
+        version: link:../packages/services/connectors
+      '@moldau/console':
+        specifier: workspace:*
+        version: link:../packages/services/console
+      '@moldau/gateway':
+        specifier: workspace:*
+        version: link:../packages/services/gateway
+      '@moldau/history':
+        specifier: workspace:*
+        version: link:../packages/verification/history
+      '@moldau/host':
+        specifier: workspace:*
+        version: link:../packages/foundation/host
+      '@moldau/kafka-protocol':
+        specifier: workspace:*
+        version: link:../packages/foundation/kafka-protocol
+      '@moldau/local-cluster':
+        specifier: workspace:*
+        version: link:../packages/tools/local-cluster
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../packages/foundation/records
+      '@moldau/registry':
+        specifier: workspace:*
+        version: link:../packages/services/registry
+      '@moldau/registry-client':
+        specifier: workspace:*
+        version: link:../packages/libraries/registry-client
+      '@moldau/schemas':
+        specifier: workspace:*
+        version: link:../packages/libraries/schemas
+      '@moldau/server':
+        specifier: workspace:*
+        version: link:../packages/cluster/server
+      '@moldau/streams':
+        specifier: workspace:*
+        version: link:../packages/libraries/streams
+      '@moldau/testing':
+        specifier: workspace:*
+        version: link:../packages/libraries/testing
+      '@opentelemetry/api':
+        specifier: 1.9.1
+        version: 1.9.1
+      '@opentelemetry/sdk-trace-node':
+        specifier: ^2.12.2
+        version: 2.12.2(@opentelemetry/api@1.9.1)
+      '@seriousme/openapi-schema-validator':
+        specifier: ^2.11.0
+        version: 2.11.0
+      '@types/node':
+        specifier: ^24.0.0
+        version: 24.19.2
+      '@types/node-forge':
+        specifier: ^1.3.14
+        version: 1.3.14
+      '@types/pg':
+        specifier: ^8.23.0
+        version: 8.23.1
+      ajv:
+        specifier: 'catalog:'
+        version: 8.20.0
+      axe-core:
+        specifier: ^4.13.0
+        version: 4.14.1
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      playwright-core:
+        specifier: 'catalog:'
+        version: 1.66.1
+      testcontainers:
+        specifier: ^12.0.1
+        version: 12.2.2(bare-buffer@3.7.4)
+      valibot:
+        specifier: ^1.5.0
+        version: 1.6.0(typescript@7.0.2)
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.0(@opentelemetry/api@1.9.1)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
 
 packages:
 
@@ -1273,10 +1292,6 @@ packages:
     resolution: {integrity: sha512-gOYKFwkojSdWrSmreCcGocRcAXSpRkNZYxv6nscmtddSWBKVGypdMbfLxu5qgmymdaCNApajuwZblYEfs7HswA==}
     engines: {node: '>= 10'}
 
-  '@opentelemetry/api@1.10.0':
-    resolution: {integrity: sha512-lMkyes8iHrG+mk6WH7X70MdCLI2RS0FwNBY1PyQ8UemaijE2m5mv5A0Niy3HtbYTFrgkUEQjFMXmSAk2hQDuPQ==}
-    engines: {node: '>=8.0.0'}
-
   '@opentelemetry/api@1.9.1':
     resolution: {integrity: sha512-gLyJlPHPZYdAk1JENA9LeHejZe1Ti77/pTeFm/nMXmQH/HFZlcS/O2XJB+L8fkbrNSqhdtlvjBVjxwUYanNH5Q==}
     engines: {node: '>=8.0.0'}
@@ -1285,37 +1300,37 @@ packages:
     resolution: {integrity: sha512-s0EC7I033EQTJVA3j0ZWZ7vTBMSsW0DR6XTjqg8+n85nKJ2FaIfQ8kJfL/D15NiHmJrc4EXck32mb/XW75SpXw==}
     engines: {node: ^18.19.0 || >=20.6.0}
     peerDependencies:
-      '@opentelemetry/api': '>=1.0.0 <1.10.0'
+      '@opentelemetry/api': 1.9.1
 
   '@opentelemetry/core@2.12.2':
     resolution: {integrity: sha512-4co/p65IsiwdAQznSrZ/V3/ABPp7ymix48IHhTX4ay9fPfb6wXjf5kITJ8yWYGEfclTbEkNIrS1RKR3Bk6CxQg==}
     engines: {node: ^18.19.0 || >=20.6.0}
     peerDependencies:
-      '@opentelemetry/api': '>=1.0.0 <1.10.0'
+      '@opentelemetry/api': 1.9.1
 
   '@opentelemetry/resources@2.12.2':
     resolution: {integrity: sha512-O9KHazb57JbkBl/Nj3KHxEo2yOe6FcUW/P4s8TR3GKVA4H021IeBW8OGqFlUJk8+x1+x72cJG9+R/aRh1WzAuA==}
     engines: {node: ^18.19.0 || >=20.6.0}
     peerDependencies:
-      '@opentelemetry/api': '>=1.3.0 <1.10.0'
+      '@opentelemetry/api': 1.9.1
 
   '@opentelemetry/sdk-trace-base@2.12.2':
     resolution: {integrity: sha512-C51e2dioNJ2+7moAjMNcRZRhHfZbjKS7e4tlSI0t5XLrO9jtm3vRKCD7U+qANA5bnbBdphN4Y3O7FEuDE7/U6g==}
     engines: {node: ^18.19.0 || >=20.6.0}
     peerDependencies:
-      '@opentelemetry/api': '>=1.3.0 <1.10.0'
+      '@opentelemetry/api': 1.9.1
 
   '@opentelemetry/sdk-trace-node@2.12.2':
     resolution: {integrity: sha512-onzM9qYpR1VcDTpDLZGNFoWL4P8P5/G12jNMkwh0oc5pQ5PB1/TwYTFtp1byDIwz9DNOdsQaFiRSfjZAlWYnUw==}
     engines: {node: ^18.19.0 || >=20.6.0}
     peerDependencies:
-      '@opentelemetry/api': '>=1.0.0 <1.10.0'
+      '@opentelemetry/api': 1.9.1
 
   '@opentelemetry/sdk-trace@2.12.2':
     resolution: {integrity: sha512-ed/nVbQUNWvrcH9SqlZq+KXI/T2K9R8X12oU6KlDfTZNA5JfmnrOjOO4Ak+Ls3KR/hNYrq0IG5sG0TcUgYKZ7A==}
     engines: {node: ^18.19.0 || >=20.6.0}
     peerDependencies:
-      '@opentelemetry/api': '>=1.3.0 <1.10.0'
+      '@opentelemetry/api': 1.9.1
 
   '@opentelemetry/semantic-conventions@1.45.0':
     resolution: {integrity: sha512-aOP45mbcOKbQVvFWfQmgoOPT8R2iwbbbgl83k4CujGV9BrJhFr3qG55MFpwFs4YLabpuW3HhzUY9eQxPlDqaZw==}
@@ -1823,7 +1838,7 @@ packages:
     engines: {node: '>= 20.0.0'}
     peerDependencies:
       '@node-rs/xxhash': ^1.1.0
-      '@opentelemetry/api': '>=1 <2'
+      '@opentelemetry/api': 1.9.1
     peerDependenciesMeta:
       '@node-rs/xxhash':
         optional: true
@@ -1959,14 +1974,8 @@ packages:
   '@types/node-forge@1.3.14':
     resolution: {integrity: sha512-mhVF2BnD4BO+jtOp7z1CdzaK4mbuK0LLQYAvdOLqHTavxFNq4zA1EmYkpnFjP8HOUzedfQkRnp0E2ulSAYSzAw==}
 
-  '@types/node@18.19.130':
-    resolution: {integrity: sha512-GRaXQx6jGfL8sKfaIDD6OupbIHBr9jv7Jnaml9tB7l4v068PAOXqfcujMMo5PhbIs6ggR1XODELqahT2R8v0fg==}
-
   '@types/node@24.19.2':
     resolution: {integrity: sha512-93d49wCWJkCyN87MxLpNN6KXPCwFw7bVUg79mGUV1OS40JGWwVCr8n61DXCSqz7CV6/VfPkb7xec7uP2M+QHWQ==}
-
-  '@types/node@26.6.6':
-    resolution: {integrity: sha512-MzQj+8Kx3XI40OmUAE6Qoh58ZMNstNNMwn2nfd3qWsfe7nDNSqJNzes4njhz6AHwrSHOffSLwXU6yb474Q4aog==}
 
   '@types/pg@8.23.1':
     resolution: {integrity: sha512-fKVHpikPdg4GKks3JuLEhvwSyvwzF23hnabPy6DD8ljVbC7+6J5dQzdv4arV6jqq57djnMgs1HKBxX4P8aBI3A==}
@@ -2742,7 +2751,7 @@ packages:
     resolution: {integrity: sha512-KpQtTHxL5zxnAgkxeTGxqD7IJozLIXleWLXw814ic07jY/+1N6r2CFjdvzdwGmN8hmKRbkFzWSPigEhpubliLw==}
     engines: {node: '>= 8.0'}
     peerDependencies:
-      '@types/node': '>= 8'
+      '@types/node': ^24.0.0
 
   nan@2.30.0:
     resolution: {integrity: sha512-P5mokDkSvCGBz6mZDD/2l+w9QoICRXdCyZ9ONGmTePr40oihJg3Kpn0YU3twKd6PJnwSlLBWNQeOT6yWEV2c4A==}
@@ -3189,14 +3198,8 @@ packages:
     resolution: {integrity: sha512-t3OptUArewg9OpYGDskTSlxhyLDahfmZ4d36hE44Efb1y3HRLLpzsVqwH+AwBVymP4t7pP71xN+nnduudn2awA==}
     engines: {node: '>=14'}
 
-  undici-types@5.26.5:
-    resolution: {integrity: sha512-JlCMO+ehdEIKqlFxk6IfVoAUVmgz7cU7zD/h9XZ0qzeosSHmUJVOzSQvvYSYWXkFXC+IfLKSIffhv0sVZup6pA==}
-
   undici-types@7.24.6:
     resolution: {integrity: sha512-WRNW+sJgj5OBN4/0JpHFqtqzhpbnV0GuB+OozA9gCL7a993SmU+1JBZCzLNxYsbMfIeDL+lTsphD5jN5N+n0zg==}
-
-  undici-types@8.9.0:
-    resolution: {integrity: sha512-KTDyRTYX8sWmKXAikPHHSyc63CRPETMctyjKFupcC6OBLXT3xsN0e9aF7m+mIXutFWpUXuedtowG7iLOzp0kQg==}
 
   undici@8.14.1:
     resolution: {integrity: sha512-mZ8eZekRw1Cv94xAigmXNwZJqvLz8VSt4w61TYkf61twqjTMog818vNzOIbnnuUeyWE5VrKQHG3607WVwRHEGQ==}
@@ -3218,7 +3221,7 @@ packages:
     engines: {node: ^20.19.0 || >=22.12.0}
     hasBin: true
     peerDependencies:
-      '@types/node': ^20.19.0 || >=22.12.0
+      '@types/node': ^24.0.0
       '@vitejs/devtools': ^0.7.1 || ^0.8.0
       esbuild: ^0.27.0 || ^0.28.0
       jiti: '>=1.21.0'
@@ -3262,8 +3265,8 @@ packages:
     hasBin: true
     peerDependencies:
       '@edge-runtime/vm': '*'
-      '@opentelemetry/api': ^1.9.0
-      '@types/node': ^22.0.0 || >=24.0.0
+      '@opentelemetry/api': 1.9.1
+      '@types/node': ^24.0.0
       '@vitest/browser-playwright': 5.1.0
       '@vitest/browser-preview': 5.1.0
       '@vitest/browser-webdriverio': ^5.0.0-beta.5 || >=5.0.0
@@ -3599,9 +3602,6 @@ snapshots:
       '@node-rs/crc32-win32-arm64-msvc': 1.10.8
       '@node-rs/crc32-win32-ia32-msvc': 1.10.8
       '@node-rs/crc32-win32-x64-msvc': 1.10.8
-
-  '@opentelemetry/api@1.10.0':
-    optional: true
 
   '@opentelemetry/api@1.9.1': {}
 
@@ -3971,10 +3971,6 @@ snapshots:
 
   '@protobufjs/utf8@1.1.2': {}
 
-  '@redis/client@6.4.0(@opentelemetry/api@1.10.0)':
-    optionalDependencies:
-      '@opentelemetry/api': 1.10.0
-
   '@redis/client@6.4.0(@opentelemetry/api@1.9.1)':
     optionalDependencies:
       '@opentelemetry/api': 1.9.1
@@ -4054,50 +4050,42 @@ snapshots:
 
   '@types/docker-modem@3.0.6':
     dependencies:
-      '@types/node': 26.6.6
+      '@types/node': 24.19.2
       '@types/ssh2': 1.15.6
 
   '@types/dockerode@4.0.2':
     dependencies:
       '@types/docker-modem': 3.0.6
-      '@types/node': 26.6.6
+      '@types/node': 24.19.2
       '@types/ssh2': 1.15.6
 
   '@types/estree@1.0.10': {}
 
   '@types/node-forge@1.3.14':
     dependencies:
-      '@types/node': 26.6.6
-
-  '@types/node@18.19.130':
-    dependencies:
-      undici-types: 5.26.5
+      '@types/node': 24.19.2
 
   '@types/node@24.19.2':
     dependencies:
       undici-types: 7.24.6
 
-  '@types/node@26.6.6':
-    dependencies:
-      undici-types: 8.9.0
-
   '@types/pg@8.23.1':
     dependencies:
-      '@types/node': 26.6.6
+      '@types/node': 24.19.2
       pg-protocol: 1.16.1
       pg-types: 2.2.0
 
   '@types/readable-stream@4.0.25':
     dependencies:
-      '@types/node': 26.6.6
+      '@types/node': 24.19.2
 
   '@types/ssh2@1.15.6':
     dependencies:
-      '@types/node': 18.19.130
+      '@types/node': 24.19.2
 
   '@types/ws@8.18.2':
     dependencies:
-      '@types/node': 26.6.6
+      '@types/node': 24.19.2
 
   '@typescript/typescript-aix-ppc64@7.0.2':
     optional: true
@@ -4167,15 +4155,6 @@ snapshots:
       magic-string: 1.4.5
     optionalDependencies:
       vite: 8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1)
-
-  '@vitest/mocker@5.1.0(vite@8.3.8(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))':
-    dependencies:
-      '@jridgewell/trace-mapping': 0.3.31
-      '@vitest/spy': 5.1.0
-      estree-walker: 3.0.3
-      magic-string: 1.4.5
-    optionalDependencies:
-      vite: 8.3.8(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1)
 
   '@vitest/spy@5.1.0': {}
 
@@ -4765,16 +4744,6 @@ snapshots:
       lru.min: 1.1.5
       sql-escaper: 1.10.5
 
-  mysql2@3.27.0(@types/node@26.6.6):
-    dependencies:
-      '@types/node': 26.6.6
-      aws-ssl-profiles: 1.1.2
-      generate-function: 2.3.1
-      iconv-lite: 0.7.3
-      long: 5.3.2
-      lru.min: 1.1.5
-      sql-escaper: 1.10.5
-
   nan@2.30.0:
     optional: true
 
@@ -5009,7 +4978,7 @@ snapshots:
       '@protobufjs/path': 1.1.2
       '@protobufjs/pool': 1.1.0
       '@protobufjs/utf8': 1.1.2
-      '@types/node': 26.6.6
+      '@types/node': 24.19.2
       long: 5.3.2
 
   protobufjs@8.8.1:
@@ -5318,11 +5287,7 @@ snapshots:
 
   unbash@6.0.4: {}
 
-  undici-types@5.26.5: {}
-
   undici-types@7.24.6: {}
-
-  undici-types@8.9.0: {}
 
   undici@8.14.1: {}
 
@@ -5344,41 +5309,6 @@ snapshots:
       fsevents: 2.3.3
       jiti: 2.7.0
       yaml: 2.9.1
-
-  vite@8.3.8(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1):
-    dependencies:
-      lightningcss: 1.33.0
-      picomatch: 4.0.7
-      postcss: 8.5.33
-      rolldown: 1.2.19
-      tinyglobby: 0.2.17
-    optionalDependencies:
-      '@types/node': 26.6.6
-      fsevents: 2.3.3
-      jiti: 2.7.0
-      yaml: 2.9.1
-
-  vitest@5.1.0(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(vite@8.3.8(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1)):
-    dependencies:
-      '@types/chai': 5.2.3
-      '@vitest/mocker': 5.1.0(vite@8.3.8(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
-      chai: 6.3.0
-      es-module-lexer: 2.3.2
-      expect-type: 1.4.0
-      magic-string: 1.4.5
-      obug: 3.0.0
-      picomatch: 4.0.7
-      std-env: 4.3.0
-      tinybench: 6.2.3
-      tinyexec: 1.3.1
-      tinyglobby: 0.2.17
-      vite: 8.3.8(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1)
-      why-is-node-running: 3.2.1
-    optionalDependencies:
-      '@opentelemetry/api': 1.10.0
-      '@types/node': 26.6.6
-    transitivePeerDependencies:
-      - msw
 
   vitest@5.1.0(@opentelemetry/api@1.9.1)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1)):
     dependencies:

@@ -1,6 +1,8 @@
 packages:
   - node
   - packages/*/*
+  - scripts
+  - test-e2e
 
 # Every version stands once, here. A package of the workspace says "catalog:".
 catalog:
@@ -35,6 +37,11 @@ catalog:
   vitest: ^5.1.0
   zod: ^4.3.0
 
+# One version of these in the whole workspace. They are peers of Vitest, and pnpm installs it once for each set of peers.
+overrides:
+  "@opentelemetry/api": 1.9.1
+  "@types/node": "catalog:"
+
 # A package version must be a week old before it is taken: most malicious releases are gone by then.
 minimumReleaseAge: 10080
 
@@ -43,7 +50,18 @@ ignoreScripts: true
 # Links in node_modules/.bin, not shells: npm puts that folder first on PATH, and a shell between npm and Node swallows
 # signals.
 preferSymlinkedExecutables: true
-# The pinned Node (node/package.json), where everybody looks for it.
+# pnpm leaves out native packages whose `engines` exclude this version. They run on the pinned Node, not on the host's.
+nodeVersion: 24.21.0
+# The root's package.json lists only what an installed Moldau needs, because npm reads it in an install from git. So
+# these are linked into the root's node_modules: the pinned Node, the tools, and the packages for programs of users.
 publicHoistPattern:
   - node-linux-*
   - node-win-*
+  - "@biomejs/biome"
+  - "@moldau/*"
+  - "@types/node"
+  - knip
+  - oxlint
+  - oxlint-tsgolint
+  - typescript
+  - vitest
