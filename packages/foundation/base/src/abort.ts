@@ -5,3 +5,36 @@ export interface AbortSignalLike {
   addEventListener(type: 'abort', listener: () => void, options?: { once?: boolean }): void;
   removeEventListener(type: 'abort', listener: () => void): void;
 }
+
+/** An abort controller for packages that cannot use the web's. It is its own signal, and calls each listener once. */
+export class PureAbortController<Reason = void> implements AbortSignalLike {
+  readonly #listeners = new Set<() => void>();
+  #aborted = false;
+  #reason: Reason | undefined;
+
+  get aborted(): boolean {
+    return this.#aborted;
+  }
+
+  get reason(): Reason | undefined {
+    return this.#reason;
+  }
+
+  /** Aborts the signal. Later calls have no effect. */
+  abort(reason: Reason): void {
+    if (this.#aborted) return;
+    this.#aborted = true;
+    this.#reason = reason;
+    const listeners = [...this.#listeners];
+    this.#listeners.clear();
+    for (const listener of listeners) listener();
+  }
+
+  addEventListener(_type: 'abort', listener: () => void): void {
+    this.#listeners.add(listener);
+  }
+
+  removeEventListener(_type: 'abort', listener: () => void): void {
+    this.#listeners.delete(listener);
+  }
+}

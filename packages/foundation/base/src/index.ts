@@ -1,9 +1,10 @@
-export type { AbortSignalLike } from './abort.ts';
+export { type AbortSignalLike, PureAbortController } from './abort.ts';
 export { dialAddress, formatAddress, isDialable, isIpAddress, isLoopback, parseAddress } from './address.ts';
 export { assert, InvariantError, present, unreachable } from './assert.ts';
+export { Backoff, type BackoffBounds, exponentialBackoffMs, withJitter } from './backoff.ts';
 export { base64Decode, base64Encode } from './bytes/base64.ts';
 export { byteLength, bytesEqual, concatBytes } from './bytes/concat.ts';
-export { crc32c, joinCrc32c, pureChecksum } from './bytes/crc32c.ts';
+export { crc32c, joinCrc32c } from './bytes/crc32c.ts';
 export { readUpTo } from './bytes/read-up-to.ts';
 export { ByteReader, MalformedBytesError } from './bytes/reader.ts';
 export { release } from './bytes/release.ts';
@@ -18,8 +19,12 @@ export { parseDurationMs } from './duration.ts';
 export * from './errors.ts';
 export { getOrCreate } from './get-or-create.ts';
 export * from './ids.ts';
+export { INT32_MAX } from './int32.ts';
 export { parseIsoTime } from './iso-time.ts';
 export { JobQueue } from './job-queue.ts';
+export { indentJson } from './json/indent-json.ts';
+export { setOwnProperty } from './json/own-property.ts';
+export { JSON_DEPTH_MAX, type Json, JsonError, type JsonNumbers, lineAndColumn, parseJson } from './json/parse-json.ts';
 export { counter, gauge, type MetricSample, type MetricsSource } from './metrics.ts';
 export { NO_BUGS, type PlantedBug, type PlantedBugs } from './planted-bugs.ts';
 export type {
@@ -29,7 +34,7 @@ export type {
   ByteStreamEvents,
   ByteStreams,
 } from './ports/byte-streams.ts';
-export type { Checksum } from './ports/checksum.ts';
+export { type Checksum, pureChecksum } from './ports/checksum.ts';
 export type { Clock } from './ports/clock.ts';
 export { type Compression, ExpansionError, type NativeCodec } from './ports/compression.ts';
 export type { Crypto, HashName } from './ports/crypto.ts';
@@ -50,5 +55,7 @@ export { printable, printableLines } from './printable.ts';
 export { type Property, readProperties } from './properties.ts';
 export { RecentlyUsed } from './recently-used.ts';
 export { SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, type ScramKeys, scramKeys } from './scram-keys.ts';
+export { topicNameProblem } from './topic-name.ts';
 export { isUuid, randomUuid, uuidFromBytes, uuidToBytes } from './uuid.ts';
+export { abortable, sleep, withTimeout } from './waiting.ts';
 export { WrappingNumbers } from './wrapping-numbers.ts';

@@ -1,5 +1,3 @@
-import type { Checksum } from '../ports/checksum.ts';
-
 /** The Castagnoli polynomial, reflected. */
 const POLYNOMIAL = 0x82f63b78;
 const SLICES = 8;
@@ -93,5 +91,3 @@ function byteAt(bytes: Uint8Array, index: number): number {
 function entry(tables: Uint32Array, slice: number, byte: number): number {
   return tables[slice * 256 + byte] as number;
 }
-
-export const pureChecksum: Checksum = { crc32c };

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { Backoff, exponentialBackoffMs, type Random } from '../src/index.ts';
+
+test('back-off: the delay doubles up to the maximum, after any number of failures', () => {
+  const delaysMs = [1, 2, 3, 4, 5000].map((failures) => exponentialBackoffMs({ msMin: 20, msMax: 100 }, failures));
+  expect(delaysMs).toEqual([20, 40, 80, 100, 100]);
+  expect(exponentialBackoffMs({ msMin: 0, msMax: 100 }, 5000)).toBe(0);
+});
+
+test('back-off: jitter shortens the delays, and a reset starts them again', () => {
+  const middle: Random = { uint32: () => 2 ** 31, bytes: (count) => new Uint8Array(count) };
+  const backoff = new Backoff(middle, { msMin: 20, msMax: 100 });
+  expect([backoff.next(), backoff.next()]).toEqual([15, 30]);
+  backoff.reset();
+  expect(backoff.next()).toBe(15);
+});
