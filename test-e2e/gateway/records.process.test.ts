@@ -125,7 +125,7 @@ describe('gateway produce', () => {
         "404 topic missing does not exist: create it, or check its name",
         "404 topic missing does not exist: create it, or check its name",
         "404 topic a/b does not exist: create it, or check its name",
-        "400 the text is not valid JSON: check its quotes and brackets",
+        "400 the text is not valid JSON at character 10: check its quotes and brackets",
         "400 the record has no "value": to delete a key, write null",
         "415 the Content-Type must be one of application/json, application/x-ndjson, application/jsonl, application/octet-stream, text/plain",
         "422 the value is not base64: check it, or choose another format",

@@ -1,4 +1,5 @@
-import { JsonTextError, parseJson } from './data/json-text.ts';
+import { JsonError } from '@moldau/base';
+import { parseJsonValue } from './data/json-text.ts';
 import type { JsonValue } from './data/json-value.ts';
 import { quoted } from './data/walk.ts';
 import { SchemaError } from './errors.ts';
@@ -6,9 +7,9 @@ import { SchemaError } from './errors.ts';
 /** Parses the text of an Avro schema or a JSON Schema. @throws SchemaError */
 export function schemaJson(text: string): JsonValue {
   try {
-    return parseJson(text);
+    return parseJsonValue(text);
   } catch (error) {
-    throw error instanceof JsonTextError ? new SchemaError(`The schema is ${error.message}.`) : error;
+    throw error instanceof JsonError ? new SchemaError(`The schema is ${error.message}.`) : error;
   }
 }
 

@@ -6,8 +6,7 @@
  * If the whole schema is `bytes`, Confluent's serializers write no length.
  */
 
-import { base64Encode, unreachable } from '@moldau/base';
-import { put } from '../data/json-value.ts';
+import { base64Encode, setOwnProperty, unreachable } from '@moldau/base';
 import { type Form, floatJson, type RawValue } from '../data/scalars.ts';
 import { Source } from '../data/source.ts';
 import { decodingSteps, nameSteps, OBJECT_STEPS, validationSteps } from '../data/walk.ts';
@@ -81,7 +80,7 @@ function readRecord({ fields }: AvroRecord, source: Source, result: Result): Raw
     source.enter(name);
     source.spend(nameSteps(name));
     const value = read(type, source, result);
-    if (record !== null) put(record, name, value);
+    if (record !== null) setOwnProperty(record, name, value);
     source.leave();
   }
   return record;
@@ -119,7 +118,7 @@ function readCollection({ kind, items }: AvroCollection, source: Source, result:
       const value = read(items, source, result);
       source.leave();
       if (result === 'none') continue;
-      if (typeof key === 'string') put(map, key, value);
+      if (typeof key === 'string') setOwnProperty(map, key, value);
       else list.push(value);
     }
   }

@@ -36,12 +36,6 @@ export function own<T>(object: Readonly<Record<string, T>>, name: string): T | u
   return Object.hasOwn(object, name) ? object[name] : undefined;
 }
 
-/** Sets a property. An assignment to `__proto__` would replace the prototype. */
-export function put<T>(object: Record<string, T>, name: string, value: T): void {
-  if (name !== '__proto__') object[name] = value;
-  else Object.defineProperty(object, name, { value, enumerable: true, writable: true, configurable: true });
-}
-
 /** Returns a whole number as a `number` if it is a safe integer. */
 export function narrowed(value: bigint): number | bigint {
   return value >= Number.MIN_SAFE_INTEGER && value <= Number.MAX_SAFE_INTEGER ? Number(value) : value;

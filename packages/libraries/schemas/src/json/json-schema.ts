@@ -1,6 +1,6 @@
-import { utf8Decode, utf8Encode } from '@moldau/base';
-import { JsonTextError, jsonText, parseJson } from '../data/json-text.ts';
-import { isList, isObject, type JsonValue, put } from '../data/json-value.ts';
+import { JsonError, setOwnProperty, utf8Decode, utf8Encode } from '@moldau/base';
+import { jsonText, parseJsonValue } from '../data/json-text.ts';
+import { isList, isObject, type JsonValue } from '../data/json-value.ts';
 import { misfitOf, validationSteps, Walk } from '../data/walk.ts';
 import { MisfitError } from '../errors.ts';
 import type { MessageName, Misfit, Schema, SchemaSource } from '../schema.ts';
@@ -33,9 +33,9 @@ export class JsonSchema implements Schema {
 
   decode(payload: Uint8Array): JsonValue {
     try {
-      return parseJson(utf8Decode(payload));
+      return parseJsonValue(utf8Decode(payload));
     } catch (error) {
-      if (error instanceof JsonTextError) throw new MisfitError({ path: '$', reason: `The data is ${error.message}.` });
+      if (error instanceof JsonError) throw new MisfitError({ path: '$', reason: `The data is ${error.message}.` });
       throw error instanceof TypeError ? new MisfitError({ path: '$', reason: 'The data is not UTF-8.' }) : error;
     }
   }
@@ -81,6 +81,7 @@ function jsonOf(value: unknown, walk: Walk): JsonValue {
   if (isList(value)) return Array.from(value, part);
   if (!isObject(value)) throw walk.expected('a value of JSON', value);
   const object: Record<string, JsonValue> = {};
-  for (const [name, item] of Object.entries(value)) if (item !== undefined) put(object, name, part(item, name));
+  for (const [name, item] of Object.entries(value))
+    if (item !== undefined) setOwnProperty(object, name, part(item, name));
   return object;
 }

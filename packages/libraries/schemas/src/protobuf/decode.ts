@@ -4,8 +4,7 @@
  * messages are merged. So a nested message is read last, from all the ranges that it has.
  */
 
-import { base64Encode, unreachable } from '@moldau/base';
-import { put } from '../data/json-value.ts';
+import { base64Encode, setOwnProperty, unreachable } from '@moldau/base';
 import { type Form, floatJson, type RawObject, type RawValue } from '../data/scalars.ts';
 import { joined, Source } from '../data/source.ts';
 import { decodingSteps, nameSteps, OBJECT_STEPS, validationSteps } from '../data/walk.ts';
@@ -64,7 +63,7 @@ function readMessage(message: ProtoMessage, ranges: Ranges, source: Source, resu
     const value = finished(field, slots[field.index], source, result);
     if (object === null || value === undefined) continue;
     source.spend(nameSteps(field.name));
-    put(object, field.name, value);
+    setOwnProperty(object, field.name, value);
   }
   source.position = position;
   source.end = end;
@@ -126,7 +125,7 @@ function mapOf({ type }: ProtoField, entries: readonly RawObject[], source: Sour
         : null;
   const map: Record<string, RawValue> = {};
   for (const { key, value } of entries)
-    put(map, String(key ?? zero(keyField)), value === undefined ? zero(valueField) : value);
+    setOwnProperty(map, String(key ?? zero(keyField)), value === undefined ? zero(valueField) : value);
   return map;
 }
 

@@ -1,7 +1,7 @@
 /** Options between their text and the messages of a descriptor, such as `FieldOptions` with its extensions. */
 
-import { assert, utf8Encode } from '@moldau/base';
-import { isList, isObject, own, put } from '../data/json-value.ts';
+import { assert, setOwnProperty, utf8Encode } from '@moldau/base';
+import { isList, isObject, own } from '../data/json-value.ts';
 import type { RawObject, RawValue } from '../data/scalars.ts';
 import { BUILT_IN_FILES } from './built-in-files.ts';
 import type { Option, OptionValue } from './declarations.ts';
@@ -80,11 +80,12 @@ function assign(fields: Record<string, RawValue>, message: ProtoMessage, { name,
   const field = message.byName.get(name);
   if (field === undefined) return;
   const earlier = own(fields, field.name);
-  if (field.label !== 'repeated' && field.label !== 'map') put(fields, field.name, rawOf(field.type, value, earlier));
+  if (field.label !== 'repeated' && field.label !== 'map')
+    setOwnProperty(fields, field.name, rawOf(field.type, value, earlier));
   else {
     const list: RawValue[] = Array.isArray(earlier) ? earlier : [];
     for (const item of value.kind === 'list' ? value.items : [value]) list.push(rawOf(field.type, item, undefined));
-    put(fields, field.name, list);
+    setOwnProperty(fields, field.name, list);
   }
 }
 

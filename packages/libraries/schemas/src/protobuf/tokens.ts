@@ -1,5 +1,4 @@
-import { concatBytes, utf8Encode } from '@moldau/base';
-import { placeIn } from '../data/json-text.ts';
+import { concatBytes, lineAndColumn, utf8Encode } from '@moldau/base';
 import { quoted } from '../data/walk.ts';
 import { SchemaError } from '../errors.ts';
 import { NAME_LENGTH_MAX } from '../limits.ts';
@@ -87,7 +86,7 @@ export class Tokens {
   }
 
   error(problem: string): SchemaError {
-    return new SchemaError(`At ${placeIn(this.#text, this.#start)}: ${problem}`);
+    return new SchemaError(`At ${lineAndColumn(this.#text, this.#start)}: ${problem}`);
   }
 
   #skipSpace(): void {

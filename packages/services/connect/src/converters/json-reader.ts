@@ -1,7 +1,7 @@
 /** Reads the schemas and payloads that Kafka's JsonConverter writes. */
 
-import { unreachable } from '@moldau/base';
-import { type Json, numberOf, parseJsonWith } from '../data/json.ts';
+import { type Json, unreachable } from '@moldau/base';
+import { numberOf, parseJsonWith } from '../data/json.ts';
 import { decimalFromBytes, decimalText, floatOf, integerOf } from '../data/numbers.ts';
 import { type Field, LOGICAL, type PrimitiveType, type Schema, type Value } from '../data/schema.ts';
 import { inField, insteadOfNull, mismatch } from '../data/value.ts';
