@@ -59,4 +59,4 @@ export { type PlacementBroker, type PlacementRequest, placeReplicas } from './pl
 export { assignmentProblem } from './placement/validate-assignment.ts';
 export { AffectedTopics, brokersText } from './timeline/affected-topics.ts';
 export * from './timeline/timeline.ts';
-export { isInternalTopic, topicCollisionKey, topicNameProblem } from './topic-name.ts';
+export { isInternalTopic, topicCollisionKey } from './topic-name.ts';

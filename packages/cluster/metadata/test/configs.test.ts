@@ -1,3 +1,4 @@
+import { topicNameProblem } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
 import {
   BROKER_CONFIGS,
@@ -14,7 +15,6 @@ import {
   TOPIC_CONFIGS,
   topicCollisionKey,
   topicConfig,
-  topicNameProblem,
 } from '../src/index.ts';
 import { apply, record } from './fixtures.ts';
 

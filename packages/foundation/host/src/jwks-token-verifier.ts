@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import { type Ports, readUpTo, type TokenVerdict, type TokenVerifier } from '@moldau/base';
+import { type Ports, readUpTo, sleep, type TokenVerdict, type TokenVerifier } from '@moldau/base';
 import type { JWTPayload, JWTVerifyGetKey } from 'jose';
 
 /** Only signatures with a private key: with HMAC, whoever can read the key set could make tokens. */
@@ -108,7 +108,7 @@ export class JwksTokenVerifier implements TokenVerifier {
     const { url, refreshMs, decodeText } = this.#options;
     const { createLocalJWKSet } = await import('jose');
     const pauseMs = this.#readMs + READ_PAUSE_MS - clock.nowMs();
-    if (pauseMs > 0) await new Promise<void>((resolve) => timers.after(pauseMs, resolve));
+    if (pauseMs > 0) await sleep(timers, pauseMs);
     this.#readMs = clock.nowMs();
     const abort = new AbortController();
     const timer = timers.after(READ_TIMEOUT_MS, () => abort.abort(new Error(`no answer in ${READ_TIMEOUT_MS} ms`)));

@@ -100,10 +100,10 @@ function schemaRegistry(options: RegistryOptions): SchemaRegistry {
     throw registryFailure(error);
   }
   return {
-    async schemaId({ subject, jsonSchema }, ending) {
+    async schemaId({ subject, jsonSchema }, signal) {
       const controller = new AbortController();
       const abort = (): void => controller.abort();
-      ending.addEventListener('abort', abort, { once: true });
+      signal.addEventListener('abort', abort, { once: true });
       const schema = { schemaType: 'JSON', schema: jsonSchema } as const;
       const call = { signal: controller.signal };
       try {
@@ -113,7 +113,7 @@ function schemaRegistry(options: RegistryOptions): SchemaRegistry {
       } catch (error) {
         throw registryFailure(error);
       } finally {
-        ending.removeEventListener('abort', abort);
+        signal.removeEventListener('abort', abort);
       }
     },
   };

@@ -1,5 +1,5 @@
 import { type Client, type Consumer, MoldauError, type PartitionName, partitionKey } from '@moldau/client';
-import { Ending } from '@moldau/client/parts';
+import { LinkedAbortController } from '@moldau/client/parts';
 import { type Call, unlessRefused } from './call.ts';
 
 /** Each partition may return a batch of 1 MB or more at the same time. */
@@ -25,8 +25,8 @@ export async function firstRecords(
   onMissing?: (error: MoldauError) => void,
 ): Promise<readonly (FirstRecord | undefined)[]> {
   const found = new Map<RecordPlace, FirstRecord>();
-  const signal = new Ending(call.signal);
-  const late = (): void => signal.end(new MoldauError('TIMED_OUT', `not all records came in ${call.timeoutMs} ms`));
+  const signal = new LinkedAbortController(call.signal);
+  const late = (): void => signal.abort(new MoldauError('TIMED_OUT', `not all records came in ${call.timeoutMs} ms`));
   const timer = client.ports.timers.after(call.timeoutMs, late);
   try {
     for (const round of roundsOf(places)) {
@@ -61,7 +61,7 @@ function roundsOf(places: readonly RecordPlace[]): Round[] {
 async function readRound(
   client: Client,
   round: Round,
-  { signal, found }: { readonly signal: Ending; readonly found: Map<RecordPlace, FirstRecord> },
+  { signal, found }: { readonly signal: LinkedAbortController; readonly found: Map<RecordPlace, FirstRecord> },
 ): Promise<undefined> {
   const open = new Map(round);
   const assignments = [...round.values()].map(({ topic, partition, offset }) => ({ topic, partition, from: offset }));

@@ -1,5 +1,5 @@
-import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
-import { clusterConfig, topicNameProblem } from '@moldau/metadata';
+import { errorNumber, NO_ERROR, RequestError, topicNameProblem } from '@moldau/base';
+import { clusterConfig } from '@moldau/metadata';
 import { CreateTopicsRequest, NewTopic } from '@moldau/proto';
 import type { Access } from '../authorization/access.ts';
 import { forwardCreateTopics } from '../service/forwarding/topic-changes.ts';

@@ -1,5 +1,5 @@
-import { errorNumber, NO_ERROR, type NodeId, RequestError } from '@moldau/base';
-import { type ConfigResource, type ConfigSource, topicNameProblem } from '@moldau/metadata';
+import { errorNumber, NO_ERROR, type NodeId, RequestError, topicNameProblem } from '@moldau/base';
+import type { ConfigResource, ConfigSource } from '@moldau/metadata';
 
 /** Kafka's numbers for the types of config resources. */
 export const TOPIC = 2;

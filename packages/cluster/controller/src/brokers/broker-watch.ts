@@ -12,11 +12,13 @@ import {
   type ControllerEpoch,
   type ErrorCode,
   errorNumber,
+  exponentialBackoffMs,
   NO_ERROR,
   type NodeId,
   type Ports,
   RequestError,
   type RpcStream,
+  sleep,
   type Timer,
 } from '@moldau/base';
 import { type ClusterDelta, type ClusterImage, secondsText } from '@moldau/metadata';
@@ -212,15 +214,16 @@ export class BrokerWatch {
 
   async #probeUntilKnown(brokerId: NodeId, brokerEpoch: BrokerEpoch): Promise<void> {
     let refused = 0;
-    let gapMs = PROBE_GAP_MS;
+    let inconclusive = 0;
     for (;;) {
       const broker = this.#absentBroker(brokerId, brokerEpoch);
       if (broker === undefined) return;
       const result = await this.#ports.rpc.probe(broker.grpcAddress, { timeoutMs: this.#times.probeTimeoutMs });
       refused = result === 'refused' ? refused + 1 : 0;
       if (refused >= PROBES_REFUSED) break;
-      if (result !== 'refused') gapMs = Math.min(gapMs * 2, PROBE_GAP_MS_MAX);
-      await new Promise<void>((resolve) => this.#ports.timers.after(gapMs, resolve));
+      if (result !== 'refused') inconclusive++;
+      const gapMs = exponentialBackoffMs({ msMin: PROBE_GAP_MS, msMax: PROBE_GAP_MS_MAX }, inconclusive + 1);
+      await sleep(this.#ports.timers, gapMs);
     }
     if (this.#absentBroker(brokerId, brokerEpoch) === undefined) return;
     this.#fence(brokerId, { reason: 'address refuses connections', cause: 'its address refuses connections' });

@@ -1,5 +1,5 @@
 /** Creates, deletes and grows topics. The number of partitions never decreases, because keys would move. */
-import { NO_LEADER, type NodeId, type Random, RequestError, randomUuid } from '@moldau/base';
+import { NO_LEADER, type NodeId, type Random, RequestError, randomUuid, topicNameProblem } from '@moldau/base';
 import {
   assignmentProblem,
   type BrokerState,
@@ -20,7 +20,6 @@ import {
   topicByName,
   topicCollisionKey,
   topicMinInsyncZones,
-  topicNameProblem,
   validationConfigProblem,
 } from '@moldau/metadata';
 import type {

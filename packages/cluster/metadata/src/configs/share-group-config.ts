@@ -1,7 +1,6 @@
-import { present } from '@moldau/base';
+import { present, topicNameProblem } from '@moldau/base';
 import { allowsTuningConfigs } from '../features.ts';
 import { type ClusterImage, configResourceKey } from '../image/cluster-image.ts';
-import { topicNameProblem } from '../topic-name.ts';
 import { integerValue } from './config-value.ts';
 import { GROUP_CONFIGS_OF_LEVEL_10 } from './group-configs.ts';
 import { clusterConfigValue, groupConfigValue, topicConfigValue } from './resolve.ts';

@@ -2,7 +2,7 @@ import { type AbortSignalLike, type RpcChannel, RpcError, randomInteger } from '
 import { ApiService, type BrokerInfo } from '@moldau/proto';
 import { errorFromCall, MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
-import { abortable, backoffMs, delay, Ending, throwIfAborted } from '../waiting.ts';
+import { abortable, backoffMs, delay, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import type { Bootstrap } from './bootstrap.ts';
 import type { Connections } from './connections.ts';
 
@@ -52,7 +52,7 @@ export class BrokerCalls {
   #brokers: readonly string[] = [];
   /** Racks by address, of the brokers that have one. */
   #racks: ReadonlyMap<string, string> = new Map();
-  readonly #ending = new Ending();
+  readonly #aborter = new LinkedAbortController();
   #turn: number;
   /** Broker that last left a call unanswered. */
   #silent: { readonly address: string; readonly untilMs: number } | undefined;
@@ -88,7 +88,7 @@ export class BrokerCalls {
 
   /** Fails all pending calls with CLOSED. */
   close(): void {
-    this.#ending.end(new MoldauError('CLOSED', 'the client is closed'));
+    this.#aborter.abort(new MoldauError('CLOSED', 'the client is closed'));
   }
 
   /** @throws MoldauError the error of the last attempt, ABORTED or CLOSED */
@@ -96,11 +96,11 @@ export class BrokerCalls {
     attempt: (channel: RpcChannel, options: { timeoutMs: number; signal: AbortSignalLike }) => Promise<T>,
     options: CallOptions,
   ): Promise<T> {
-    const ending = new Ending(this.#ending, options.signal);
+    const aborter = new LinkedAbortController(this.#aborter, options.signal);
     try {
-      return await this.#any(attempt, options, ending);
+      return await this.#any(attempt, options, aborter);
     } finally {
-      ending.unlink();
+      aborter.unlink();
     }
   }
 

@@ -17,7 +17,7 @@ import type { PartitionName } from '../partition-name.ts';
 import type { Message } from '../record.ts';
 import { tracedHandler } from '../tracing/tracing.ts';
 import type { OffsetCommitter, OffsetTransaction, Transaction } from '../transactions/transaction.ts';
-import { abortable, type Deferred, deferred, Ending, throwIfAborted } from '../waiting.ts';
+import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import { AwaitedFields } from './awaited-fields.ts';
 import { type ConsumerOptions, checkRack, isOfGroup, PREFETCH_BYTES } from './consumer-options.ts';
 import { runInTransactions } from './exactly-once.ts';
@@ -49,7 +49,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   readonly #fields: AwaitedFields<K, V> | undefined;
   readonly #onClosed: () => void;
   /** Ends all waiting operations when the caller's signal aborts or the consumer is closed. */
-  readonly #ending: Ending;
+  readonly #aborter: LinkedAbortController;
   readonly #readers: ReaderSet;
   readonly #membership: GroupMembership | undefined;
   #starting: Promise<void> | undefined;
@@ -85,8 +85,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     this.#decoder = { key: codecOrBytes(key), value: codecOrBytes(value), onBadRecord };
     this.#fields = readFields && new AwaitedFields(readFields, arrived);
     this.#onClosed = onClosed;
-    this.#ending = new Ending(options.signal);
-    this.#ending.addEventListener('abort', arrived);
+    this.#aborter = new LinkedAbortController(options.signal);
+    this.#aborter.addEventListener('abort', arrived);
     this.#readers = new ReaderSet(
       new Fetcher(
         source,
@@ -180,7 +180,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
         ports: this.#source.ports,
         readers: this.#readers,
         membership: this.#membership,
-        ending: this.#ending,
+        aborter: this.#aborter,
         take: (isWanted: (reader: PartitionReader) => boolean) => this.#takeWanted(isWanted),
         nextEvent: () => {
           this.#arrival = deferred();
@@ -197,7 +197,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
         const handle = traced as (message: Message<K, V>) => unknown;
         await new RecordRun<K, V>(parts, settings, handle).run();
       }
-      throwIfAborted(this.#ending);
+      throwIfAborted(this.#aborter);
       this.#endReading();
     } catch (error) {
       await this.#endOfLoop(error);
@@ -283,7 +283,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   async endOffsets(
     options: { readonly signal?: AbortSignalLike } = {},
   ): Promise<readonly (PartitionName & { readonly offset: bigint })[]> {
-    const signal = new Ending(this.#ending, options.signal);
+    const signal = new LinkedAbortController(this.#aborter, options.signal);
     try {
       await abortable(this.start(), signal);
       const partitions = this.assignments();
@@ -319,7 +319,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   }
 
   async #close(drain: boolean): Promise<void> {
-    this.#ending.end(new MoldauError('CLOSED', 'the consumer is closed'));
+    this.#aborter.abort(new MoldauError('CLOSED', 'the consumer is closed'));
     await this.#membership?.close({ drain });
     this.#readers.end();
     this.#onClosed();
@@ -327,18 +327,18 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
 
   async #start(): Promise<void> {
     if (isOfGroup(this.#options)) {
-      await abortable(this.#member().start(), this.#ending);
+      await abortable(this.#member().start(), this.#aborter);
       // A call outside of a loop starts the time within which the application must request records.
       if (!this.#isAsked) this.#membership?.handedOut();
     } else {
       const { assignments, topicTimeoutMs: timeoutMs = TOPIC_TIMEOUT_MS } = this.#options;
       const { metadata } = this.#source;
-      const limits = { timeoutMs, missingMs: this.#options.topicTimeoutMs, signal: this.#ending };
+      const limits = { timeoutMs, missingMs: this.#options.topicTimeoutMs, signal: this.#aborter };
       const readers = await readersForAssignments(metadata, assignments, {
         ...limits,
         onUnreadable: this.#onUnreadable,
       });
-      throwIfAborted(this.#ending);
+      throwIfAborted(this.#aborter);
       this.#readers.add(readers);
     }
     this.#isStarted = true;
@@ -425,7 +425,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   async #nextLater<T>(take: () => T | undefined, mustRecover: boolean): Promise<IteratorResult<T>> {
     try {
       if (!this.#isStarted) await this.start();
-      if (mustRecover) await this.#recover(this.#ending);
+      if (mustRecover) await this.#recover(this.#aborter);
       for (;;) {
         const isIdle = !this.#readers.turnToWaiting();
         if (isIdle) await this.#nextArrival();
@@ -442,7 +442,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
 
   /** Takes the next item, if there is one, and remembers that the application processes it. @throws MoldauError */
   #deliver<T>(take: () => T | undefined): T | undefined {
-    throwIfAborted(this.#ending);
+    throwIfAborted(this.#aborter);
     this.#membership?.throwFailure();
     const { current } = this.#readers;
     if (current === undefined) return undefined;
@@ -468,13 +468,13 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     signal: AbortSignalLike | undefined,
     work: (signal: AbortSignalLike) => Promise<void>,
   ): Promise<boolean> {
-    const ending = new Ending(this.#ending, signal);
+    const aborter = new LinkedAbortController(this.#aborter, signal);
     try {
-      await work(ending);
+      await work(aborter);
     } catch (error) {
-      if (!(signal?.aborted && error === ending.reason)) throw error;
+      if (!(signal?.aborted && error === aborter.reason)) throw error;
     } finally {
-      ending.unlink();
+      aborter.unlink();
     }
     return signal?.aborted !== true;
   }
@@ -482,7 +482,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   /** A loop ends without an error if this consumer was closed. Any other CLOSED is that of a handler or a producer. */
   #endOfLoop(error: unknown): Promise<IteratorResult<never>> {
     this.#endReading();
-    const { reason } = this.#ending;
+    const { reason } = this.#aborter;
     if (reason?.code === 'CLOSED') return Promise.resolve({ done: true, value: undefined });
     return Promise.reject(reason ?? error);
   }
@@ -491,7 +491,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     this.#arrival = deferred();
     // Records may have arrived since the last check.
     const hasFailed = this.#membership?.hasFailed || this.#readers.all.some((reader) => reader.failure !== undefined);
-    if (this.#readers.turnToWaiting() || hasFailed || this.#ending.aborted) return;
+    if (this.#readers.turnToWaiting() || hasFailed || this.#aborter.aborted) return;
     await this.#arrival.promise;
   }
 
@@ -503,7 +503,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
 
   /** Takes the next message for a run, from a wanted partition. @throws MoldauError */
   #takeWanted(isWanted: (reader: PartitionReader) => boolean): KeyedMessage<K, V> | undefined {
-    throwIfAborted(this.#ending);
+    throwIfAborted(this.#aborter);
     this.#membership?.throwFailure();
     do {
       const { current } = this.#readers;

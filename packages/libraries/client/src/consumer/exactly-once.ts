@@ -2,7 +2,7 @@ import { MoldauError } from '../errors.ts';
 import type { Producer } from '../producer/producer.ts';
 import type { Message } from '../record.ts';
 import type { OffsetCommitter, Transaction } from '../transactions/transaction.ts';
-import { delay, Ending } from '../waiting.ts';
+import { delay, LinkedAbortController } from '../waiting.ts';
 import { isLoss, RecordRun, type RunParts } from './record-run.ts';
 import { type RunSettings, retryWaitMs } from './run-options.ts';
 
@@ -47,12 +47,12 @@ export async function runInTransactions<K, V, ProducedK, ProducedV>(
     }
     // A rebalance is no failure: the records of a partition that moved are handled by its new member.
     if (!(isHandled && isLoss(error))) failures++;
-    if (parts.ending.aborted || failures > settings.retries) throw error;
+    if (parts.aborter.aborted || failures > settings.retries) throw error;
     const waitMs = retryWaitMs(settings, Math.max(failures, 1));
     ports.logger.warn('consumer.transaction_failed', { attempts: failures, waitMs, err: error });
-    const ending = new Ending(settings.signal, parts.ending);
-    await delay(ports.timers, waitMs, ending).catch(() => undefined);
-    ending.unlink();
+    const aborter = new LinkedAbortController(settings.signal, parts.aborter);
+    await delay(ports.timers, waitMs, aborter).catch(() => undefined);
+    aborter.unlink();
   }
 }
 

@@ -8,7 +8,7 @@ import { partitionKey } from '../partition-name.ts';
 import type { ClientPorts } from '../ports.ts';
 import { murmur2 } from '../producer/murmur2.ts';
 import type { Message } from '../record.ts';
-import { deferred, delay, Ending, throwIfAborted } from '../waiting.ts';
+import { deferred, delay, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import { RecordLanes } from './record-lanes.ts';
 import { type RunSettings, retryWaitMs } from './run-options.ts';
 
@@ -25,7 +25,7 @@ export interface RunParts<K, V> {
   readonly readers: ReaderSet;
   readonly membership: GroupMembership | undefined;
   /** Aborts when the consumer ends. */
-  readonly ending: AbortSignalLike;
+  readonly aborter: AbortSignalLike;
   /** Takes the next record of a wanted partition; undefined if none has arrived. @throws MoldauError */
   readonly take: (isWanted: (reader: PartitionReader) => boolean) => KeyedMessage<K, V> | undefined;
   /** Resolves when records arrive, or at the next {@link wake}. */
@@ -59,7 +59,7 @@ export class RecordRun<K, V> {
   readonly #settings: RunSettings;
   readonly #handler: (message: Message<K, V>) => unknown;
   readonly #lanes: RecordLanes<Job<K, V>>;
-  readonly #ending: Ending;
+  readonly #aborter: LinkedAbortController;
   /** All records of a transaction. Their partitions are kept until it ends. Undefined without a transaction. */
   readonly #held: TakenRecord[] | undefined;
   /** Time at which the first of them was taken. */
@@ -76,8 +76,8 @@ export class RecordRun<K, V> {
     const isTransaction = settings.delivery === 'exactly-once';
     this.#held = isTransaction ? [] : undefined;
     // A transaction contains all records that were taken, or none.
-    this.#ending = new Ending(isTransaction ? undefined : settings.signal, parts.ending);
-    this.#ending.addEventListener('abort', parts.wake);
+    this.#aborter = new LinkedAbortController(isTransaction ? undefined : settings.signal, parts.aborter);
+    this.#aborter.addEventListener('abort', parts.wake);
   }
 
   /** Resolves when the signal has aborted and all handlers have finished. @throws the error of a handler; MoldauError */
@@ -88,7 +88,7 @@ export class RecordRun<K, V> {
       this.#fail(error);
     }
     for (this.#start(); this.#lanes.runningCount > 0; this.#start()) await this.#parts.nextEvent();
-    this.#ending.unlink();
+    this.#aborter.unlink();
     const { readers, membership } = this.#parts;
     readers.rewindTaken();
     await membership?.autoCommit();
@@ -112,9 +112,9 @@ export class RecordRun<K, V> {
     }
     for (this.#start(); this.#lanes.runningCount > 0; this.#start()) await nextEvent();
     signal?.removeEventListener('abort', wake);
-    this.#ending.unlink();
+    this.#aborter.unlink();
     if (this.#failure !== undefined) throw this.#failure.error;
-    throwIfAborted(this.#parts.ending);
+    throwIfAborted(this.#parts.aborter);
     return this.#held?.length ?? 0;
   }
 
@@ -139,7 +139,7 @@ export class RecordRun<K, V> {
   async #takeAll(): Promise<void> {
     const { clock } = this.#parts.ports;
     let count = 0;
-    while (!this.#ending.aborted && !this.#isFull(clock.nowMs())) {
+    while (!this.#aborter.aborted && !this.#isFull(clock.nowMs())) {
       // Created before the checks, so that it includes all later events.
       const event = this.#parts.nextEvent();
       const taken = this.#takeSome();
@@ -189,7 +189,7 @@ export class RecordRun<K, V> {
       record.isBusy = true;
     }
     try {
-      await membership?.commitProcessed(this.#parts.ending);
+      await membership?.commitProcessed(this.#parts.aborter);
     } catch (error) {
       for (const record of records) {
         record.isProcessed = false;
@@ -214,7 +214,7 @@ export class RecordRun<K, V> {
   #mayHandle({ isProcessed, isDropped, reader }: TakenRecord): boolean {
     if (isProcessed) return true;
     // The member keeps the partitions of a transaction until it has ended.
-    return !(this.#ending.aborted || isDropped || (reader.withheld && this.#held === undefined));
+    return !(this.#aborter.aborted || isDropped || (reader.withheld && this.#held === undefined));
   }
 
   async #handle({ message, record, lane }: Job<K, V>): Promise<void> {
@@ -246,7 +246,7 @@ export class RecordRun<K, V> {
       ports.logger.warn('consumer.handler_failed', fields);
       // The member may give the partition up meanwhile. Another one then handles the record.
       membership?.polled(this.#busySinceMs);
-      await delay(ports.timers, waitMs, this.#ending).catch(() => undefined);
+      await delay(ports.timers, waitMs, this.#aborter).catch(() => undefined);
     }
     readers.settled(record.reader);
     this.#lanes.ended(lane);
@@ -272,7 +272,7 @@ export class RecordRun<K, V> {
   /** Ends the run with this error. Only the first one counts. */
   #fail(error: unknown): void {
     this.#failure ??= { error };
-    this.#ending.end(new MoldauError('CLOSED', 'the run has failed'));
+    this.#aborter.abort(new MoldauError('CLOSED', 'the run has failed'));
   }
 
   #endOfTurn(): Promise<void> {

@@ -1,4 +1,4 @@
-import type { AbortSignalLike } from '@moldau/base';
+import { type AbortSignalLike, exponentialBackoffMs } from '@moldau/base';
 import { checkObject, kindOf } from '../checks.ts';
 import { MoldauError } from '../errors.ts';
 import type { Producer } from '../producer/producer.ts';
@@ -65,7 +65,7 @@ const RETRY_BACKOFF_MS_MAX = 30_000;
 
 /** Returns the time before the next attempt, in ms, after this number of failed ones (from 1). */
 export function retryWaitMs({ retryBackoffMs }: RunSettings, failedAttempts: number): number {
-  return Math.min(retryBackoffMs * 2 ** Math.min(failedAttempts - 1, 30), RETRY_BACKOFF_MS_MAX);
+  return exponentialBackoffMs({ msMin: retryBackoffMs, msMax: RETRY_BACKOFF_MS_MAX }, failedAttempts);
 }
 
 /** @throws MoldauError INVALID_ARGUMENT */

@@ -1,7 +1,7 @@
 import { ApiService, type JoinGroupResponse, type MemberAssignment } from '@moldau/proto';
 import { groupError } from '../coordinator/group-errors.ts';
 import { MoldauError } from '../errors.ts';
-import { Ending, throwIfAborted } from '../waiting.ts';
+import { LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import type { CustomAssignor } from './custom-assignor.ts';
 import { GroupMember, type MemberEffect } from './group-member.ts';
 import { assignmentsOf, joinRequest, shareIn, viewsOf } from './member-messages.ts';
@@ -28,7 +28,7 @@ export class ClassicProtocol implements MemberProtocol {
    * Ends the last sync at the next join. A new coordinator may use the same generation for other members, and would take
    * a late assignment as theirs.
    */
-  #syncing: Ending | undefined;
+  #syncing: LinkedAbortController | undefined;
   /** Whether the application has asked for a rebalance since the last join was sent. */
   #isRejoinWanted = false;
   /** Basis of the last assignment that this member made as leader. */
@@ -95,7 +95,7 @@ export class ClassicProtocol implements MemberProtocol {
 
   async #join(attempt: number): Promise<readonly MemberEffect[]> {
     const { settings, topics, coordinator, signal } = this.#parts;
-    this.#syncing?.end(groupError('REBALANCE_IN_PROGRESS', settings.groupId, { retriable: true }));
+    this.#syncing?.abort(groupError('REBALANCE_IN_PROGRESS', settings.groupId, { retriable: true }));
     const { names } = topics;
     this.#joinedTopics = names.join('\n');
     this.#isRejoinWanted = false;
@@ -127,7 +127,7 @@ export class ClassicProtocol implements MemberProtocol {
 
   async #sync(attempt: number): Promise<readonly MemberEffect[]> {
     const { settings, coordinator, source } = this.#parts;
-    const signal = new Ending(this.#parts.signal);
+    const signal = new LinkedAbortController(this.#parts.signal);
     this.#syncing = signal;
     const { memberId, generation, protocol = '' } = this.member;
     const { groupId, instanceId, maxPollIntervalMs } = settings;
@@ -151,7 +151,7 @@ export class ClassicProtocol implements MemberProtocol {
   }
 
   /** Assigns partitions to the members of this generation. */
-  async #share(signal: Ending): Promise<readonly MemberAssignment[]> {
+  async #share(signal: LinkedAbortController): Promise<readonly MemberAssignment[]> {
     const { settings, topics, source } = this.#parts;
     const { members = [], skipAssignment = false } = this.#joined ?? {};
     const views = viewsOf(members, source.ports.logger);

@@ -1,4 +1,4 @@
-import type { ErrorCode } from '@moldau/base';
+import { type ErrorCode, exponentialBackoffMs } from '@moldau/base';
 import { isCoordinatorUnavailable } from '../coordinator/group-errors.ts';
 import { type PartitionName, partitionKey } from '../partition-name.ts';
 import type { MemberChange, MemberEffect, MemberState } from './group-member.ts';
@@ -30,7 +30,7 @@ export interface HeartbeatAnswer {
 type After = 'stable' | 'join' | 'out' | 'left';
 
 /** Time between failed heartbeats. It doubles each time, up to the maximum. */
-const RETRY_MS_FIRST = 50;
+const RETRY_MS_MIN = 50;
 const RETRY_MS_MAX = 1_000;
 const NOTHING: readonly PartitionName[] = [];
 
@@ -108,7 +108,7 @@ export class ConsumerMember implements Member {
     if (attempt !== this.#attempt) return [];
     this.#isBeating = false;
     this.#mustReport = true;
-    this.#beatAtMs = nowMs + Math.min(RETRY_MS_FIRST * 2 ** Math.min(this.#failures++, 16), RETRY_MS_MAX);
+    this.#beatAtMs = nowMs + exponentialBackoffMs({ msMin: RETRY_MS_MIN, msMax: RETRY_MS_MAX }, ++this.#failures);
     return [];
   }
 

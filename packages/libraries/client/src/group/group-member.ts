@@ -1,4 +1,4 @@
-import { assert, type ErrorCode } from '@moldau/base';
+import { assert, type ErrorCode, exponentialBackoffMs } from '@moldau/base';
 import { isCoordinatorUnavailable } from '../coordinator/group-errors.ts';
 import { type PartitionName, partitionKey } from '../partition-name.ts';
 import type { Member } from './member-protocol.ts';
@@ -73,7 +73,7 @@ export interface Joined {
 type After = 'join' | 'stable' | 'out' | 'left';
 
 /** Time between failed attempts. It doubles each time, up to the maximum. */
-const RETRY_MS_FIRST = 50;
+const RETRY_MS_MIN = 50;
 const RETRY_MS_MAX = 1_000;
 const NOTHING: readonly PartitionName[] = [];
 
@@ -322,7 +322,7 @@ export class GroupMember implements Member {
 
   #retry(nowMs: number): readonly MemberEffect[] {
     this.#state = 'waiting';
-    this.#retryAtMs = nowMs + Math.min(RETRY_MS_FIRST * 2 ** Math.min(this.#failures++, 16), RETRY_MS_MAX);
+    this.#retryAtMs = nowMs + exponentialBackoffMs({ msMin: RETRY_MS_MIN, msMax: RETRY_MS_MAX }, ++this.#failures);
     return [];
   }
 

@@ -9,7 +9,7 @@ import type { OnUnreadable } from '../fetch/partition-reader.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
 import type { PartitionName } from '../partition-name.ts';
 import type { OffsetTransaction } from '../transactions/transaction.ts';
-import { abortable, deferred, Ending, within } from '../waiting.ts';
+import { abortable, deferred, LinkedAbortController, within } from '../waiting.ts';
 import { ApplicationCommits } from './application-commits.ts';
 import { ClassicProtocol } from './classic-protocol.ts';
 import { Committer } from './committer.ts';
@@ -45,7 +45,7 @@ export class GroupMembership {
   readonly #committer: Committer;
   readonly #partitions: PartitionChanges;
   readonly #topics: SubscribedTopics;
-  readonly #ending = new Ending();
+  readonly #aborter = new LinkedAbortController();
   readonly #unsubscribe: () => void;
   readonly #started = deferred<void>();
   readonly #left = deferred<void>();
@@ -65,7 +65,7 @@ export class GroupMembership {
     this.#hooks = hooks;
     this.#coordinator = new Coordinator(source, settings.groupId);
     this.#topics = new SubscribedTopics(source, settings.topics);
-    const parts = { source, settings, coordinator: this.#coordinator, topics: this.#topics, signal: this.#ending };
+    const parts = { source, settings, coordinator: this.#coordinator, topics: this.#topics, signal: this.#aborter };
     this.#protocol = settings.groupProtocol === 'consumer' ? new ConsumerProtocol(parts) : new ClassicProtocol(parts);
     this.#committer = new Committer(source, this.#coordinator, {
       readers: hooks.readers,
@@ -84,7 +84,7 @@ export class GroupMembership {
       onUnreadable: hooks.onUnreadable,
       listener: settings.listener,
       isMember: () => this.#member.generation >= 0,
-      ending: this.#ending,
+      aborter: this.#aborter,
     });
     const nowMs = this.#nowMs();
     this.#commitAtMs = settings.autoCommit ? nowMs + settings.autoCommitIntervalMs : Infinity;
@@ -98,9 +98,9 @@ export class GroupMembership {
    * @throws what {@link throwFailure} throws, and MoldauError
    */
   async start(): Promise<void> {
-    await this.#topics.look(this.#ending);
+    await this.#topics.look(this.#aborter);
     this.#run(this.#member.start(this.#nowMs()));
-    await abortable(this.#started.promise, this.#ending);
+    await abortable(this.#started.promise, this.#aborter);
     this.throwFailure();
   }
 
@@ -157,7 +157,7 @@ export class GroupMembership {
       const message = 'offsets are committed in transactions only by consumers with autoCommit: false';
       throw new MoldauError('INVALID_ARGUMENT', message);
     }
-    const signal = new Ending(this.#ending, options.signal);
+    const signal = new LinkedAbortController(this.#aborter, options.signal);
     try {
       if (transaction === undefined) await this.commits.commit(offsets, { timeoutMs, signal });
       else await this.commits.commitIn(transaction, offsets, { timeoutMs, signal });
@@ -183,7 +183,7 @@ export class GroupMembership {
     partitions: readonly PartitionName[],
     options: { readonly signal?: AbortSignalLike; readonly timeoutMs?: number },
   ): Promise<readonly CommittedOffset[]> {
-    const signal = new Ending(this.#ending, options.signal);
+    const signal = new LinkedAbortController(this.#aborter, options.signal);
     try {
       const limits = { timeoutMs: options.timeoutMs ?? COMMIT_TIMEOUT_MS, signal };
       return await fetchCommitted(this.#coordinator, partitions, limits);
@@ -206,7 +206,7 @@ export class GroupMembership {
     // A member that failed or stalled may still be sending its leave request. Without it, the group would wait for the
     // end of the session.
     if (drain) await Promise.allSettled([this.#leaving]);
-    this.#ending.end(new MoldauError('CLOSED', 'the consumer is closed'));
+    this.#aborter.abort(new MoldauError('CLOSED', 'the consumer is closed'));
     this.#unsubscribe();
     this.#timer?.cancel();
   }
@@ -247,7 +247,7 @@ export class GroupMembership {
   /** Runs work whose errors end the membership, unless that has ended already. */
   #background(work: Promise<void>): void {
     work.catch((error: unknown) => {
-      if (!this.#ending.aborted) this.#fail(error);
+      if (!this.#aborter.aborted) this.#fail(error);
     });
   }
 
@@ -307,7 +307,7 @@ export class GroupMembership {
 
   async #look(): Promise<void> {
     try {
-      await this.#topics.look(this.#ending);
+      await this.#topics.look(this.#aborter);
     } catch (error) {
       if (!(error instanceof MoldauError && error.retriable)) throw error;
       this.#source.ports.logger.debug('consumer.topics_unanswered', { code: error.code, message: error.message });
@@ -317,7 +317,7 @@ export class GroupMembership {
 
   #arm(): void {
     this.#timer?.cancel();
-    if (this.#ending.aborted || this.hasFailed) return;
+    if (this.#aborter.aborted || this.hasFailed) return;
     const dueMs = Math.min(this.#member.dueMs, this.#stallsAtMs, this.#commitAtMs, this.#lookAtMs);
     this.#timer = this.#source.ports.timers.after(Math.max(dueMs - this.#nowMs(), 0), () => this.#tick());
   }

@@ -4,7 +4,7 @@ import { MoldauError } from '../errors.ts';
 import type { OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
 import { type PartitionName, partitionKey } from '../partition-name.ts';
-import { type Deferred, deferred, delay, type Ending } from '../waiting.ts';
+import { type Deferred, deferred, delay, type LinkedAbortController } from '../waiting.ts';
 import { type AssignedReader, assignedReaders } from './assigned-readers.ts';
 import type { Committer } from './committer.ts';
 import type { MemberChange } from './group-member.ts';
@@ -20,7 +20,7 @@ export interface ChangeParts {
   readonly listener: RebalanceListener;
   /** Whether the member belongs to a generation, so that its partitions are its own. */
   readonly isMember: () => boolean;
-  readonly ending: Ending;
+  readonly aborter: LinkedAbortController;
 }
 
 /** Timeout of the commit before partitions are given up. Other members wait for it. */
@@ -51,7 +51,7 @@ export class PartitionChanges {
   /** Returns false if a later change replaced this one, or if the consumer was closed. */
   async carryOut({ losesAll, revoke, assign }: MemberChange): Promise<boolean> {
     const number = ++this.#number;
-    const isOver = (): boolean => this.#number !== number || this.#of.ending.aborted;
+    const isOver = (): boolean => this.#number !== number || this.#of.aborter.aborted;
     // An earlier change may still wait for the application. It is obsolete and must end.
     this.handedBack();
     if (losesAll) await this.#lose();
@@ -115,10 +115,10 @@ export class PartitionChanges {
 
   async #readersOf(partitions: readonly PartitionName[], isOver: () => boolean): Promise<readonly AssignedReader[]> {
     const { autoOffsetReset } = this.#settings;
-    const { onUnreadable, coordinator, ending } = this.#of;
+    const { onUnreadable, coordinator, aborter } = this.#of;
     for (;;) {
       try {
-        const limits = { timeoutMs: ASSIGN_ATTEMPT_TIMEOUT_MS, signal: ending };
+        const limits = { timeoutMs: ASSIGN_ATTEMPT_TIMEOUT_MS, signal: aborter };
         return await assignedReaders(this.#source, coordinator, partitions, {
           ...limits,
           autoOffsetReset,
@@ -128,7 +128,7 @@ export class PartitionChanges {
         if (isOver()) return [];
         if (!(error instanceof MoldauError && error.retriable)) throw error;
         this.#source.ports.logger.debug('consumer.offsets_unanswered', { code: error.code, message: error.message });
-        await delay(this.#source.ports.timers, ASSIGN_RETRY_MS, ending);
+        await delay(this.#source.ports.timers, ASSIGN_RETRY_MS, aborter);
       }
     }
   }
@@ -148,7 +148,7 @@ export class PartitionChanges {
     const commits = this.#of.committer.processed(readers);
     if (commits.length === 0) return;
     try {
-      await this.#of.committer.commit(commits, { timeoutMs, signal: this.#of.ending });
+      await this.#of.committer.commit(commits, { timeoutMs, signal: this.#of.aborter });
     } catch (error) {
       if (!(error instanceof MoldauError)) throw error;
       const { code, message: reason } = error;

@@ -12,7 +12,7 @@ import { Transactions } from '../transactions/transactions.ts';
 import type { Registrations } from '../typed/registrations.ts';
 import { encodeTypedRecord } from '../typed/typed-record.ts';
 import { isTypedTopic, type TypedTopic } from '../typed/typed-topic.ts';
-import { abortable, type Deferred, deferred, Ending, throwIfAborted } from '../waiting.ts';
+import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import { BufferPool } from './buffer-pool.ts';
 import { FailureLog } from './failure-log.ts';
 import { PartitionQueue } from './partition-queue.ts';
@@ -81,7 +81,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   readonly #settledListeners = new Set<() => void>();
   readonly #failureLog: FailureLog;
   /** Ends all waiting operations. */
-  readonly #ending = new Ending();
+  readonly #aborter = new LinkedAbortController();
   #waitTimer: Timer | undefined;
   #bufferedBytes = 0;
   #refusedBytes = 0;
@@ -292,7 +292,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const error = new MoldauError('CLOSED', 'the producer is closed');
     if (timeoutMs > 0) await this.#transactions?.close(error);
     this.#dropUnbatched(error);
-    this.#ending.end(error);
+    this.#aborter.abort(error);
     this.#sender.end();
     this.#failureLog.tell();
     this.#context.onClosed();
@@ -417,7 +417,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const asked = this.#context.metadata.awaitTopic(topic, {
       timeoutMs: this.#limits.topicTimeoutMs,
       missingMs: this.#missingMs,
-      signal: this.#ending,
+      signal: this.#aborter,
       partitionsMin: (first.record.partition ?? 0) + 1,
     });
     const placed = asked.then(

@@ -1,7 +1,7 @@
 import { base64Decode, RpcError, utf8Decode } from '@moldau/base';
 import { MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
-import { type Ending, within } from '../waiting.ts';
+import { type LinkedAbortController, within } from '../waiting.ts';
 import type { OAuthLogin } from './security-options.ts';
 
 /** A token without a readable expiry is renewed after half of this. */
@@ -21,12 +21,12 @@ const PROVIDER_MS_MAX = 30_000;
 export class BearerTokens {
   readonly #ports: ClientPorts;
   readonly #provider: OAuthLogin['token'];
-  readonly #closed: Ending;
+  readonly #closed: LinkedAbortController;
   #last: { readonly token: string; readonly expiresAtMs: number } | undefined;
   #renewal: Promise<string> | undefined;
   #renewAtMs = 0;
 
-  constructor(ports: ClientPorts, provider: OAuthLogin['token'], closed: Ending) {
+  constructor(ports: ClientPorts, provider: OAuthLogin['token'], closed: LinkedAbortController) {
     this.#ports = ports;
     this.#provider = provider;
     this.#closed = closed;

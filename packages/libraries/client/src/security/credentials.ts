@@ -2,7 +2,7 @@ import { MalformedBytesError } from '@moldau/base';
 import { encodeAuthorization, encodeOAuthBearer, encodePlain, SCRAM_HASHES } from '@moldau/kafka-protocol';
 import { MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
-import { delay, Ending } from '../waiting.ts';
+import { delay, LinkedAbortController } from '../waiting.ts';
 import { BearerTokens } from './bearer-tokens.ts';
 import { type SaslStep, ScramLogin } from './scram-login.ts';
 import { MECHANISMS, type OAuthLogin, type PasswordLogin, type SaslOptions } from './security-options.ts';
@@ -25,7 +25,7 @@ export class Credentials {
   readonly mechanism: string;
   readonly #ports: ClientPorts;
   readonly #login: Mechanism;
-  readonly #closed = new Ending();
+  readonly #closed = new LinkedAbortController();
   #pausedUntilMs = -Infinity;
 
   /** @throws MoldauError INVALID_ARGUMENT */
@@ -53,7 +53,7 @@ export class Credentials {
   }
 
   close(): void {
-    this.#closed.end(new MoldauError('CLOSED', 'the client is closed'));
+    this.#closed.abort(new MoldauError('CLOSED', 'the client is closed'));
   }
 
   async #pause(): Promise<void> {
@@ -72,7 +72,7 @@ function withPassword(ports: ClientPorts, sasl: PasswordLogin): Mechanism {
   return { authorization, exchange: (step) => scram.exchange(step) };
 }
 
-function withToken(ports: ClientPorts, { token, extensions }: OAuthLogin, closed: Ending): Mechanism {
+function withToken(ports: ClientPorts, { token, extensions }: OAuthLogin, closed: LinkedAbortController): Mechanism {
   const tokens = new BearerTokens(ports, token, closed);
   return {
     authorization: async () => encodeAuthorization({ scheme: 'bearer', token: await tokens.current() }),

@@ -5,7 +5,7 @@ import { isFencing, transactionError } from '../coordinator/transaction-errors.t
 import { errorFromCall, MoldauError } from '../errors.ts';
 import type { ProducerRecord, RecordMetadata } from '../record.ts';
 import type { TypedTopic } from '../typed/typed-topic.ts';
-import { abortable, Ending, throwIfAborted, within } from '../waiting.ts';
+import { abortable, LinkedAbortController, throwIfAborted, within } from '../waiting.ts';
 import { type OffsetCommitter, type OffsetTransaction, Transaction, type TransactionOutcome } from './transaction.ts';
 import { type PartitionById, TransactionalId, type TransactionalIdentity } from './transactional-id.ts';
 
@@ -53,7 +53,7 @@ export class Transactions<K, V> {
   readonly #hooks: TransactionHooks<K, V>;
   readonly #id: TransactionalId;
   /** Ends with the first failure of the open transaction; undefined without one. */
-  #open: Ending | undefined;
+  #open: LinkedAbortController | undefined;
   /** Partitions of the open transaction. Only with `addsPartitions`. */
   readonly #partitions = new Map<string, AddedPartition>();
   #isAdding = false;
@@ -91,7 +91,7 @@ export class Transactions<K, V> {
       const message = `${this.#name} is still open: await it first, or create a producer with another id`;
       throw new MoldauError('INVALID_ARGUMENT', message);
     }
-    const open = new Ending(options.signal);
+    const open = new LinkedAbortController(options.signal);
     this.#open = open;
     try {
       await this.#prepare(open);
@@ -122,11 +122,11 @@ export class Transactions<K, V> {
 
   /** Aborts the open transaction, so that consumers need not wait for its timeout. */
   async close(error: MoldauError): Promise<void> {
-    this.#open?.end(error);
+    this.#open?.abort(error);
     await this.#abort();
   }
 
-  async #prepare(open: Ending): Promise<void> {
+  async #prepare(open: LinkedAbortController): Promise<void> {
     try {
       throwIfAborted(open);
       if (this.#settling !== undefined) await abortable(this.#settling, open);
@@ -139,7 +139,10 @@ export class Transactions<K, V> {
     this.#listeners = [];
   }
 
-  async #complete<T>(work: (transaction: Transaction<K, V>) => T | Promise<T>, open: Ending): Promise<T> {
+  async #complete<T>(
+    work: (transaction: Transaction<K, V>) => T | Promise<T>,
+    open: LinkedAbortController,
+  ): Promise<T> {
     const transaction = new Transaction<K, V>({
       send: (topic, record) => this.#send(topic, record, open),
       enqueue: (topic, record) => this.#enqueue(topic, record, open),
@@ -158,7 +161,7 @@ export class Transactions<K, V> {
       outcome = 'committed';
       return result;
     } catch (error) {
-      open.end(new MoldauError('CLOSED', 'the transaction has failed'));
+      open.abort(new MoldauError('CLOSED', 'the transaction has failed'));
       await Promise.allSettled([transaction.end()]);
       await this.#flushBriefly();
       await this.#abort();
@@ -183,7 +186,11 @@ export class Transactions<K, V> {
     await abortable(this.#settling, signal);
   }
 
-  async #send(topic: string | TypedTopic, record: ProducerRecord<K, V>, open: Ending): Promise<RecordMetadata> {
+  async #send(
+    topic: string | TypedTopic,
+    record: ProducerRecord<K, V>,
+    open: LinkedAbortController,
+  ): Promise<RecordMetadata> {
     throwIfAborted(open);
     try {
       return await this.#hooks.send(topic, record);
@@ -192,7 +199,7 @@ export class Transactions<K, V> {
     }
   }
 
-  #enqueue(topic: string | TypedTopic, record: ProducerRecord<K, V>, open: Ending): boolean {
+  #enqueue(topic: string | TypedTopic, record: ProducerRecord<K, V>, open: LinkedAbortController): boolean {
     throwIfAborted(open);
     try {
       return this.#hooks.enqueue(topic, record);
@@ -204,7 +211,7 @@ export class Transactions<K, V> {
   async #commitOffsets(
     consumer: OffsetCommitter,
     offsets: readonly OffsetAndMetadata[] | undefined,
-    open: Ending,
+    open: LinkedAbortController,
   ): Promise<void> {
     // The consumer also hears of a transaction that has failed already, because it must read the records again.
     if (!open.aborted) this.#id.begin();
@@ -223,11 +230,11 @@ export class Transactions<K, V> {
   }
 
   /** A part of the transaction has failed, so it cannot be committed. Returns the error to throw. */
-  #failed(error: unknown, open: Ending): unknown {
+  #failed(error: unknown, open: LinkedAbortController): unknown {
     const failure = errorFromCall(error);
     if (!(failure instanceof MoldauError)) return failure;
     const told = this.#id.failed(this.#explained(failure));
-    open.end(told);
+    open.abort(told);
     return told;
   }
 

@@ -1,6 +1,6 @@
 import { MoldauError } from '../errors.ts';
 import type { SchemaRegistry } from '../ports.ts';
-import { Ending } from '../waiting.ts';
+import { LinkedAbortController } from '../waiting.ts';
 import { withClosedObjects } from './closed-objects.ts';
 import type { SchemaPart, TypedTopic } from './typed-topic.ts';
 
@@ -16,7 +16,7 @@ type Outcome = Registered | MoldauError;
 export class Registrations {
   readonly #registry: SchemaRegistry;
   readonly #known = new WeakMap<SchemaPart, Registered | Promise<Outcome>>();
-  readonly #ending = new Ending();
+  readonly #aborter = new LinkedAbortController();
 
   constructor(registry: SchemaRegistry) {
     this.#registry = registry;
@@ -44,13 +44,13 @@ export class Registrations {
   }
 
   close(): void {
-    this.#ending.end(new MoldauError('CLOSED', 'the client is closed'));
+    this.#aborter.abort(new MoldauError('CLOSED', 'the client is closed'));
   }
 
   async #register(topic: string, name: 'key' | 'value', part: SchemaPart): Promise<Registered> {
     const jsonSchema = part.jsonSchema ?? derived(name, part);
     const asked = { subject: `${topic}-${name}`, jsonSchema: JSON.stringify(jsonSchema) };
-    return { id: await this.#registry.schemaId(asked, this.#ending), jsonSchema };
+    return { id: await this.#registry.schemaId(asked, this.#aborter), jsonSchema };
   }
 }
 

@@ -4,7 +4,7 @@ import { Coordinator, type CoordinatorOptions } from '../coordinator/coordinator
 import { groupError } from '../coordinator/group-errors.ts';
 import { MoldauError } from '../errors.ts';
 import { SHARE_HEARTBEAT, type ShareHeartbeatResponse } from '../kafka/calls/share-calls.ts';
-import { backoffMs, delay, Ending } from '../waiting.ts';
+import { backoffMs, delay, LinkedAbortController } from '../waiting.ts';
 import { withoutShareGroups } from './share-stream.ts';
 
 const JOIN_EPOCH = 0;
@@ -24,7 +24,7 @@ export class ShareMembership {
   readonly #source: ClientParts;
   readonly #topic: string;
   readonly #coordinator: Coordinator;
-  readonly #ending = new Ending();
+  readonly #aborter = new LinkedAbortController();
   #epoch = JOIN_EPOCH;
   /** Partitions by topic id. */
   #assigned: ReadonlyMap<string, ReadonlySet<number>> = new Map();
@@ -46,12 +46,12 @@ export class ShareMembership {
     let failedAttempts = 0;
     for (let waitMs = 0; ; ) {
       try {
-        await delay(timers, waitMs, this.#ending);
+        await delay(timers, waitMs, this.#aborter);
         waitMs = await this.#heartbeat(onAssigned);
         failedAttempts = 0;
       } catch (err) {
         if (!(err instanceof MoldauError)) throw err;
-        if (this.#ending.aborted) return;
+        if (this.#aborter.aborted) return;
         if (err.code === 'UNKNOWN_MEMBER_ID' || err.code === 'FENCED_MEMBER_EPOCH') this.#epoch = JOIN_EPOCH;
         else if (!err.retriable) throw err.code === 'UNSUPPORTED_VERSION' ? withoutShareGroups(err.message) : err;
         logger.debug('worker.heartbeat_failed', { group: this.#coordinator.groupId, err });
@@ -62,7 +62,7 @@ export class ShareMembership {
 
   /** Gives the partitions to the other members. Acquired records can still be acknowledged. */
   async leave(): Promise<void> {
-    this.#ending.end(new MoldauError('CLOSED', 'the worker is closed'));
+    this.#aborter.abort(new MoldauError('CLOSED', 'the worker is closed'));
     try {
       await this.#ask(LEAVE_EPOCH, { timeoutMs: LEAVE_TIMEOUT_MS });
     } catch (err) {
@@ -73,7 +73,7 @@ export class ShareMembership {
 
   /** Returns the time until the next heartbeat, in ms. */
   async #heartbeat(onAssigned: () => void): Promise<number> {
-    const options = { timeoutMs: HEARTBEAT_TIMEOUT_MS, signal: this.#ending };
+    const options = { timeoutMs: HEARTBEAT_TIMEOUT_MS, signal: this.#aborter };
     const { memberEpoch, assignment, heartbeatIntervalMs } = await this.#ask(this.#epoch, options);
     this.#epoch = memberEpoch;
     if (assignment !== null) {

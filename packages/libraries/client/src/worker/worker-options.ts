@@ -1,4 +1,4 @@
-import type { AbortSignalLike, Codec } from '@moldau/base';
+import { type AbortSignalLike, type Codec, exponentialBackoffMs } from '@moldau/base';
 import { checkObject, checkText, kindOf } from '../checks.ts';
 import { MoldauError } from '../errors.ts';
 import type { Message } from '../record.ts';
@@ -85,7 +85,7 @@ export function workerSettings<K, V>(
 
 /** Returns the time until the next attempt, in ms, after this number of attempts (from 1). */
 export function workerBackoffMs({ firstMs, maxMs }: Required<WorkerBackoff>, attempts: number): number {
-  return Math.round(Math.min(firstMs * 2 ** Math.min(attempts - 1, 40), maxMs));
+  return Math.round(exponentialBackoffMs({ msMin: firstMs, msMax: maxMs }, attempts));
 }
 
 function invalid(message: string): MoldauError {

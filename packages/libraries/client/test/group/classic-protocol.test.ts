@@ -12,7 +12,7 @@ import { ClassicProtocol } from '../../src/group/classic-protocol.ts';
 import type { MemberEffect } from '../../src/group/group-member.ts';
 import { groupSettings } from '../../src/group/group-settings.ts';
 import type { MemberRequest, ProtocolParts } from '../../src/group/member-protocol.ts';
-import { Ending, throwIfAborted } from '../../src/waiting.ts';
+import { LinkedAbortController, throwIfAborted } from '../../src/waiting.ts';
 
 // A coordinator stores a generation only with its assignment, so its successor may use the same number for other members.
 test('classic protocol: a leader that has joined again does not send the assignment of its earlier join', async () => {
@@ -42,7 +42,7 @@ test('classic protocol: a leader that has joined again does not send the assignm
     settings: groupSettings({ group: 'g', topics: ['t'] }),
     coordinator,
     topics: { names: ['t'], counts: () => counts.promise, fingerprint: () => '' },
-    signal: new Ending(),
+    signal: new LinkedAbortController(),
   } as unknown as ProtocolParts);
   const send = ([request]: readonly MemberEffect[]) => protocol.send(request as MemberRequest);
 

@@ -1,4 +1,4 @@
-import { type MetricSample, type MetricsSource, present } from '@moldau/base';
+import { type MetricSample, type MetricsSource, PureAbortController, present } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { taskId } from '../assignment/user-data.ts';
 import type { Query, QueryResult } from '../queries/query.ts';
@@ -14,7 +14,6 @@ import type { Plan } from './plan.ts';
 import { prepareTopics } from './prepare-topics.ts';
 import type { ApplicationState, TaskStatus } from './status.ts';
 import { TaskLoop } from './task-loop.ts';
-import { Stop } from './waiting.ts';
 
 /** What an instance needs besides its client. */
 export interface ApplicationPorts {
@@ -54,7 +53,7 @@ export class Application implements HostedStores, MetricsSource {
   readonly #queryServer: ApplicationPorts['queryServer'];
   readonly #context: Context;
   readonly #expose: ApplicationPorts['expose'];
-  readonly #stop = new Stop();
+  readonly #stop = new PureAbortController();
   readonly #globals: GlobalTable[] = [];
   #loop: TaskLoop | undefined;
   #isLoaded = false;

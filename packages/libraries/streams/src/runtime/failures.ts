@@ -1,3 +1,4 @@
+import { exponentialBackoffMs } from '@moldau/base';
 import { type ClientErrorCode, MoldauError } from '@moldau/client';
 import { StateCorruptError } from '../state/task-state.ts';
 
@@ -14,7 +15,7 @@ const PASSING: ReadonlySet<ClientErrorCode> = new Set<ClientErrorCode>([
   'REBALANCE_IN_PROGRESS',
 ]);
 
-const RETRY_MS_FIRST = 50;
+const RETRY_MS_MIN = 50;
 const RETRY_MS_MAX = 5_000;
 
 /** Whether the instance can go on after this error. */
@@ -29,5 +30,5 @@ export function isCorruption(error: unknown): boolean {
 
 /** Returns the wait before the next attempt, after this number of failures in a row (from 1). */
 export function retryMs(failureCount: number): number {
-  return Math.min(RETRY_MS_FIRST * 2 ** (failureCount - 1), RETRY_MS_MAX);
+  return exponentialBackoffMs({ msMin: RETRY_MS_MIN, msMax: RETRY_MS_MAX }, failureCount);
 }

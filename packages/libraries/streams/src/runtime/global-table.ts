@@ -1,4 +1,4 @@
-import { present } from '@moldau/base';
+import { type AbortSignalLike, present } from '@moldau/base';
 import type { TaskState } from '../state/task-state.ts';
 import type { Task } from '../task/task.ts';
 import type { Subtopology } from '../topology/topology.ts';
@@ -8,7 +8,6 @@ import { isCorruption } from './failures.ts';
 import { countIn } from './metrics.ts';
 import { StateCopy } from './state-copy.ts';
 import type { TaskStatus } from './status.ts';
-import type { Stop } from './waiting.ts';
 
 /** This instance's copy of all partitions of a topic. */
 export class GlobalTable {
@@ -56,7 +55,7 @@ export class GlobalTable {
   }
 
   /** Reads the topic up to its current end. */
-  async load(stop: Stop): Promise<void> {
+  async load(stop: AbortSignalLike): Promise<void> {
     const { clock, counters } = this.#context;
     await this.#copy.locate(stop);
     this.#task = this.subtopology.createTask({
@@ -76,7 +75,7 @@ export class GlobalTable {
   }
 
   /** Reads on, until the signal aborts. */
-  follow(stop: Stop): Promise<void> {
+  follow(stop: AbortSignalLike): Promise<void> {
     return this.#copy.follow(stop);
   }
 

@@ -1,6 +1,6 @@
+import { type AbortSignalLike, sleep } from '@moldau/base';
 import { MoldauError, type OffsetAndMetadata, type RecordDeletion } from '@moldau/client';
 import type { Context } from './context.ts';
-import type { Stop } from './waiting.ts';
 
 const INTERVAL_MS = 30_000;
 /** Also bounds the purge in `close`. */
@@ -27,9 +27,9 @@ export class Housekeeping {
         this.#due.set(`${topic}/${partition}`, { topic, partition, before: offset });
   }
 
-  async run(stop: Stop): Promise<void> {
+  async run(stop: AbortSignalLike): Promise<void> {
     const { timers, directory } = this.#context;
-    for (await stop.sleep(timers, INTERVAL_MS); !stop.aborted; await stop.sleep(timers, INTERVAL_MS)) {
+    for (await sleep(timers, INTERVAL_MS, stop); !stop.aborted; await sleep(timers, INTERVAL_MS, stop)) {
       await this.purge();
       await directory.clean(STATE_IDLE_MS);
     }

@@ -1,3 +1,4 @@
+import { type AbortSignalLike, PureAbortController, sleep } from '@moldau/base';
 import { type Consumer, MoldauError, type PartitionName } from '@moldau/client';
 import { taskId } from '../assignment/user-data.ts';
 import type { TaskState } from '../state/task-state.ts';
@@ -7,7 +8,6 @@ import { isCorruption, isPassing, retryMs } from './failures.ts';
 import { decodeStreamTime } from './offset-metadata.ts';
 import { RunningTask, type Start, type TaskParts } from './running-task.ts';
 import { StateCopy } from './state-copy.ts';
-import { Stop } from './waiting.ts';
 
 /** A copy that lacks at most so many offsets restores them in a moment, so its task may move to it. */
 const CAUGHT_UP_LAG_MAX = 10_000;
@@ -36,7 +36,7 @@ export class LocalTask {
   #stored: { readonly state: TaskState; readonly copy: StateCopy } | undefined;
   #start: Start | undefined;
   #running: RunningTask | undefined;
-  #stop: Stop | undefined;
+  #stop: PureAbortController | undefined;
   /** Never rejects. */
   #work: Promise<void> = Promise.resolve();
 
@@ -79,7 +79,7 @@ export class LocalTask {
   /** Starts again in a role, from what is committed. */
   begin(role: Role): void {
     this.suspend();
-    const stop = new Stop();
+    const stop = new PureAbortController();
     this.#role = role;
     this.#stop = stop;
     this.#work = this.#work.then(() => this.#persist(role, stop)).catch((error: unknown) => this.#context.fail(error));
@@ -112,7 +112,7 @@ export class LocalTask {
     }
   }
 
-  async #persist(role: Role, stop: Stop): Promise<void> {
+  async #persist(role: Role, stop: AbortSignalLike): Promise<void> {
     const { logger, timers } = this.#context;
     for (let failures = 1; !stop.aborted; failures++) {
       try {
@@ -125,12 +125,12 @@ export class LocalTask {
         if (!isUseless && !isPassing(error)) throw error;
         logger.warn(isUseless ? 'streams.state_discarded' : 'streams.restore_failed', { task: this.id, err: error });
         if (isUseless) await this.#stored?.state.wipe();
-        await stop.sleep(timers, retryMs(failures));
+        await sleep(timers, retryMs(failures), stop);
       }
     }
   }
 
-  async #prepare(role: Role, stop: Stop): Promise<void> {
+  async #prepare(role: Role, stop: AbortSignalLike): Promise<void> {
     if (role.subtopology.stores.length > 0) this.#stored ??= await this.#open(role);
     const { state, copy } = this.#stored ?? {};
     state?.rollback();
@@ -170,7 +170,12 @@ function hasKey<T extends { readonly key: Uint8Array | null }>(
   return message.key !== null;
 }
 
-async function startOf({ settings, plan }: Context, consumer: Consumer, role: Role, signal: Stop): Promise<Start> {
+async function startOf(
+  { settings, plan }: Context,
+  consumer: Consumer,
+  role: Role,
+  signal: AbortSignalLike,
+): Promise<Start> {
   const admin = settings.client.admin();
   const committed = await consumer.committed(role.sources, { signal });
   const [starts, ends] = await Promise.all([

@@ -1,4 +1,4 @@
-import { present, utf8Encode } from '@moldau/base';
+import { present, sleep, utf8Encode } from '@moldau/base';
 import { type AdminOptions, type Client, type Message, MoldauError, PartialFailureError } from '@moldau/client';
 import type { Topology } from '../topology/topology.ts';
 import { TopologyError } from '../topology/topology-error.ts';
@@ -7,7 +7,6 @@ import { conflictsOf, decodeManifest, MANIFEST_VERSION, type Manifest } from './
 import type { Settings } from './options.ts';
 import { type InternalTopic, internalTopics, type KnownTopic, layoutOf, type Plan, TopicNames } from './plan.ts';
 import { readLogs } from './read-logs.ts';
-import { Stop } from './waiting.ts';
 
 /** Timestamps are event time, and must not be replaced. Small segments free the disk soon. */
 const SHARED_CONFIGS = { 'message.timestamp.type': 'CreateTime', 'segment.bytes': String(64 * 1024 * 1024) };
@@ -173,7 +172,7 @@ async function whenKnown<T>(client: Client, lookUp: () => Promise<T>): Promise<T
     } catch (error) {
       const isUnknown = error instanceof MoldauError && error.code === 'UNKNOWN_TOPIC_OR_PARTITION';
       if (!isUnknown || attempts === LOOKUP_ATTEMPTS_MAX) throw error;
-      await new Stop().sleep(client.ports.timers, retryMs(attempts));
+      await sleep(client.ports.timers, retryMs(attempts));
     }
   }
 }

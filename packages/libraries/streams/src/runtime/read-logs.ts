@@ -1,6 +1,6 @@
 import { type AbortSignalLike, deferred, present } from '@moldau/base';
 import { type Client, type Message, MoldauError, type PartitionName } from '@moldau/client';
-import { Bell } from './waiting.ts';
+import { Notifier } from './notifier.ts';
 
 /** Position of a reader in a partition. `readLogs` advances it. */
 export interface Cursor extends PartitionName {
@@ -53,7 +53,7 @@ export async function* readLogs<C extends Cursor>(
   if (isDone()) return;
   const assignments = cursors.map(({ topic, partition, offset }) => ({ topic, partition, from: offset }));
   const consumer = client.consumer({ assignments, prefetchBytes: PREFETCH_BYTES, ...(signal && { signal }) });
-  const bell = new Bell(client.ports.timers);
+  const notifier = new Notifier(client.ports.timers);
   const lanes = cursors.map((cursor): { cursor: C; messages: Message[] } => ({ cursor, messages: [] }));
   let bytes = 0;
   let room = deferred<void>();
@@ -66,7 +66,7 @@ export async function* readLogs<C extends Cursor>(
       if (until === 'stop' && highWatermark > lane.cursor.end) lane.cursor.end = highWatermark;
       bytes += bytesOf(messages);
       if (bytes < CHUNK_BYTES) continue;
-      bell.ring();
+      notifier.notify();
       await room.promise;
     }
     throw new MoldauError('CLOSED', 'the client is closed');
@@ -85,10 +85,10 @@ export async function* readLogs<C extends Cursor>(
     await consumer.start();
     collect().catch((error: unknown) => {
       failure = { error };
-      bell.ring();
+      notifier.notify();
     });
     while (!isDone()) {
-      for (const chunk of await bell.wait(COLLECT_MS[until], take)) {
+      for (const chunk of await notifier.wait(COLLECT_MS[until], take)) {
         yield chunk;
         chunk.cursor.offset = chunk.offset;
       }

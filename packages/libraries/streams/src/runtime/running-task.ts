@@ -124,7 +124,7 @@ export class RunningTask {
     for (const queue of this.#queues) queue.setBehind(queue.unread(lagOf(queue)) > 0, nowMs);
   }
 
-  /** Moves past markers and aborted records, so that the lag of the group reaches 0. Only within `Bell.wait`. */
+  /** Moves past markers and aborted records, so that the lag of the group reaches 0. Only within `Notifier.wait`. */
   notePositions(): void {
     for (const queue of this.#queues) {
       const position =

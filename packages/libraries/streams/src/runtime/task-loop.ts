@@ -1,10 +1,11 @@
 /**
  * The loop of an instance. It alone runs, commits, starts and stops tasks, one step after the other. Fetches, restores,
- * the group and the commit under way only leave their results, and ring the bell.
+ * the group and the commit under way only leave their results, and wake the loop.
  *
  * There is one answer to every failure of a commit: all active tasks start again from what the cluster has committed.
  * That is also right when the outcome is unknown, because offsets and changelogs are committed together.
  */
+import { type AbortSignalLike, sleep } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import type { Context } from './context.ts';
 import { isCorruption, isPassing, retryMs } from './failures.ts';
@@ -12,6 +13,7 @@ import type { GlobalTable } from './global-table.ts';
 import { Housekeeping } from './housekeeping.ts';
 import { LocalTask, type Role } from './local-task.ts';
 import { Membership } from './membership.ts';
+import { Notifier } from './notifier.ts';
 import {
   BACKLOG_BYTES_MAX,
   type LagOf,
@@ -20,14 +22,13 @@ import {
   type TaskParts,
 } from './running-task.ts';
 import type { TaskStatus } from './status.ts';
-import { Bell, type Stop } from './waiting.ts';
 import { Writer } from './writer.ts';
 
 /** Time for which tasks run before sockets and timers get their turn. */
 const SLICE_MS = 10;
 /** Longest sleep, and so the precision of punctuations by the wall clock. */
 const TICK_MS = 50;
-/** Sleep while a task waits for a source. A marker of a transaction may end the wait, and rings no bell. */
+/** Sleep while a task waits for a source. A marker of a transaction may end the wait, and sends no notification. */
 const MERGE_TICK_MS = 2;
 /** Uncommitted state at which the loop commits early. */
 const BUFFERED_BYTES_MAX = 32 * 1024 * 1024;
@@ -38,8 +39,8 @@ export class TaskLoop {
   readonly tasks: Map<string, LocalTask> = new Map();
   readonly #context: Context;
   readonly #globals: readonly GlobalTable[];
-  readonly #stop: Stop;
-  readonly #bell: Bell;
+  readonly #stop: AbortSignalLike;
+  readonly #notifier: Notifier;
   readonly #writer: Writer;
   readonly #housekeeping: Housekeeping;
   readonly #parts: TaskParts & { readonly onRestored: () => void };
@@ -52,24 +53,24 @@ export class TaskLoop {
   #turn = 0;
   #failureCount = 0;
 
-  constructor(context: Context, globals: readonly GlobalTable[], stop: Stop) {
+  constructor(context: Context, globals: readonly GlobalTable[], stop: AbortSignalLike) {
     this.#context = context;
     this.#globals = globals;
     this.#stop = stop;
-    this.#bell = new Bell(context.timers);
+    this.#notifier = new Notifier(context.timers);
     this.#writer = new Writer(context);
     this.#housekeeping = new Housekeeping(context);
-    const ring = (): void => this.#bell.ring();
+    const notify = (): void => this.#notifier.notify();
     const caughtUp = (): string[] =>
       [...this.tasks.values()].flatMap((task) => (task.stored && task.isCaughtUp ? task.id : []));
-    this.membership = new Membership(context, { caughtUp, onChange: ring });
+    this.membership = new Membership(context, { caughtUp, onChange: notify });
     const globalStore = (name: string) => {
       const table = globals.find(({ subtopology }) => subtopology.stores.some((store) => store.name === name));
       if (table === undefined) throw new Error(`the topology has no store ${name} for this task`);
       return table.state.store(name);
     };
-    this.#parts = { consumer: this.membership.consumer, writer: this.#writer, globalStore, onRestored: ring };
-    stop.addEventListener('abort', ring);
+    this.#parts = { consumer: this.membership.consumer, writer: this.#writer, globalStore, onRestored: notify };
+    stop.addEventListener('abort', notify);
   }
 
   statuses(): readonly TaskStatus[] {
@@ -107,14 +108,14 @@ export class TaskLoop {
     for await (const batch of membership.consumer.batches()) {
       // A task seeks when it begins to run, so a batch that arrives before can be dropped.
       if (!membership.isLost) this.tasks.get(membership.taskOf(batch))?.running?.push(batch);
-      this.#bell.ring();
+      this.#notifier.notify();
     }
     if (!this.#stop.aborted) throw new MoldauError('CLOSED', 'the client was closed before the application');
   }
 
   async #step(): Promise<void> {
     const { membership } = this;
-    await this.#bell.wait(this.#sleepMs, () => this.#observe());
+    await this.#notifier.wait(this.#sleepMs, () => this.#observe());
     this.#sleepMs = 0;
     this.#throwIfFailed();
     if (membership.hasChanged) return await membership.follow((roles) => this.#takeRoles(roles));
@@ -191,7 +192,7 @@ export class TaskLoop {
       })
       .then(() => {
         this.#committing = undefined;
-        this.#bell.ring();
+        this.#notifier.notify();
       });
   }
 
@@ -264,7 +265,7 @@ export class TaskLoop {
     this.#commitFailure = undefined;
     for (const task of this.tasks.values()) if (task.phase !== 'standby') task.suspend();
     await this.#writer.close();
-    await this.#stop.sleep(timers, retryMs(++this.#failureCount));
+    await sleep(timers, retryMs(++this.#failureCount), this.#stop);
     await this.#resetWriter();
     this.membership.isLost = false;
     if (!this.#stop.aborted) await this.membership.follow((roles) => this.#takeRoles(roles));
@@ -279,7 +280,7 @@ export class TaskLoop {
         if (this.#stop.aborted && error instanceof MoldauError) return;
         if (!isPassing(error)) throw error;
         logger.warn('streams.producer_failed', { err: error });
-        await this.#stop.sleep(timers, retryMs(failures));
+        await sleep(timers, retryMs(failures), this.#stop);
       }
     }
   }

@@ -1,9 +1,7 @@
+import { topicNameProblem } from '@moldau/base';
 import type { Codec } from '@moldau/client';
 import type { TopicRef } from './topology.ts';
 import { TopologyError } from './topology-error.ts';
-
-/** The longest name that Kafka accepts for a topic. */
-const NAME_LENGTH_MAX = 249;
 
 /** A topic with the codecs of its keys and values. */
 export interface Topic<K, V> extends TopicRef {
@@ -49,8 +47,8 @@ export function topic<K, V>(
 
 /** Checks a name that becomes part of the names of topics and directories. @throws TopologyError */
 export function checkName(name: string): void {
-  if (typeof name === 'string' && /^(?!\.\.?$)[\w.-]+$/.test(name) && name.length <= NAME_LENGTH_MAX) return;
+  if (typeof name === 'string' && topicNameProblem(name) === undefined) return;
   throw new TopologyError(
-    `${JSON.stringify(name)} is not a valid name: use 1 to ${NAME_LENGTH_MAX} letters, digits, '.', '_' and '-'`,
+    `${JSON.stringify(name)} is not a valid name: use 1 to 249 letters, digits, '.', '_' and '-'`,
   );
 }

@@ -1,3 +1,4 @@
+import { exponentialBackoffMs } from '@moldau/base';
 import { type ClientErrorCode, MoldauError } from '@moldau/client';
 import { type DependencyError, RetriableError } from '../sdk/errors.ts';
 
@@ -28,5 +29,5 @@ export function isDependencyError(error: unknown): error is DependencyError {
 
 /** Returns the wait after some failures in a row, from 0. */
 export function waitMs(failures: number, waitMsMax: number): number {
-  return Math.min(FIRST_WAIT_MS * 2 ** failures, waitMsMax);
+  return exponentialBackoffMs({ msMin: FIRST_WAIT_MS, msMax: waitMsMax }, failures + 1);
 }

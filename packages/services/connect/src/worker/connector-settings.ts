@@ -1,4 +1,5 @@
 /** The settings that the worker reads from the configuration of a connector. They have Kafka's names. */
+import { topicNameProblem } from '@moldau/base';
 import { problemOf } from '../sdk/built-in.ts';
 import { type ConfigField, type ConfigOf, field } from '../sdk/config.ts';
 import { compilePattern } from '../sdk/pattern.ts';
@@ -141,7 +142,7 @@ export function checkPattern(pattern: string): string | undefined {
 }
 
 export function checkTopic(name: string): string | undefined {
-  return /^(?!\.\.?$)[\w.-]{1,249}$/.test(name) ? undefined : 'The name of a topic has 1 to 249 of: a-z A-Z 0-9 . _ -';
+  return topicNameProblem(name) === undefined ? undefined : 'The name of a topic has 1 to 249 of: a-z A-Z 0-9 . _ -';
 }
 
 function checkName(name: string): string | undefined {

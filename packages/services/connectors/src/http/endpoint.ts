@@ -1,7 +1,7 @@
 import http, { type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Logger, printable } from '@moldau/base';
+import { exponentialBackoffMs, type Logger, printable } from '@moldau/base';
 import { DataError, RetriableError } from '@moldau/connect';
 import { connectionError } from '../services/connection.ts';
 import type { TlsOptions } from '../services/tls.ts';
@@ -10,7 +10,7 @@ import type { TlsOptions } from '../services/tls.ts';
 const RESPONSE_BYTES_MAX = 64 * 1024;
 /** Characters of a response that the reason of a rejected record quotes. */
 const QUOTE_LENGTH_MAX = 200;
-const BACKOFF_MS_FIRST = 100;
+const BACKOFF_MS_MIN = 100;
 const BACKOFF_MS_MAX = 10_000;
 /** Statuses below 500 that may pass. */
 const PASSING = [408, 425, 429];
@@ -59,11 +59,12 @@ export class Endpoint {
   async send(body: Buffer, idempotencyKey: string): Promise<DataError | undefined> {
     const { url, retryTimeoutMs, signal, logger } = this.#options;
     const endMs = performance.now() + retryTimeoutMs;
-    for (let backoffMs = BACKOFF_MS_FIRST; ; backoffMs = Math.min(2 * backoffMs, BACKOFF_MS_MAX)) {
+    for (let failures = 1; ; failures++) {
       const answer = await this.#request(body, idempotencyKey).catch((error) => connectionError(url.host, error));
       const failure = answer instanceof Error ? answer : this.#failureOf(answer);
       if (failure === undefined || failure instanceof DataError) return failure;
       if (!(failure instanceof RetriableError) || signal.aborted) throw failure;
+      const backoffMs = exponentialBackoffMs({ msMin: BACKOFF_MS_MIN, msMax: BACKOFF_MS_MAX }, failures);
       const waitMs = Math.max(backoffMs, answer instanceof Error ? 0 : retryAfterMs(answer.retryAfter));
       const leftMs = Math.max(endMs - performance.now(), 0);
       logger.warn('http_sink.request_failed', { reason: failure.message, waitMs });

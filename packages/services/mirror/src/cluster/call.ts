@@ -1,6 +1,6 @@
 import type { AbortSignalLike } from '@moldau/base';
 import { type Client, type ClientErrorCode, MoldauError } from '@moldau/client';
-import { abortable, Ending, partsOf } from '@moldau/client/parts';
+import { abortable, LinkedAbortController, partsOf } from '@moldau/client/parts';
 
 /** Time limit of each call to a cluster, and the signal that ends it. */
 export interface Call {
@@ -32,15 +32,15 @@ export async function withDeadline<T>(
   { timeoutMs, signal }: Call,
   work: (signal: AbortSignalLike) => Promise<T>,
 ): Promise<T> {
-  const ending = new Ending(signal);
+  const aborter = new LinkedAbortController(signal);
   const late = (): void =>
-    ending.end(new MoldauError('TIMED_OUT', `the cluster did not answer within ${timeoutMs} ms`));
+    aborter.abort(new MoldauError('TIMED_OUT', `the cluster did not answer within ${timeoutMs} ms`));
   const timer = partsOf(client).ports.timers.after(timeoutMs, late);
   try {
-    return await abortable(work(ending), ending);
+    return await abortable(work(aborter), aborter);
   } finally {
     timer.cancel();
-    ending.unlink();
+    aborter.unlink();
   }
 }
 

@@ -1,6 +1,6 @@
 import type { AbortSignalLike } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
-import { delay, Ending, partitionKey, partsOf } from '@moldau/client/parts';
+import { delay, LinkedAbortController, partitionKey, partsOf } from '@moldau/client/parts';
 import { listValue } from '@moldau/metadata';
 import type { MirrorLink, MirrorProblem, MirrorProgress } from '@moldau/proto';
 import { BatchReader } from '../cluster/batch-reader.ts';
@@ -49,7 +49,7 @@ export interface CopierState {
 interface Copy {
   topic: ConfiguredTopic;
   readonly lags: PartitionLag[];
-  copying: { readonly ending: Ending; readonly copiers: PartitionCopier[] } | undefined;
+  copying: { readonly aborter: LinkedAbortController; readonly copiers: PartitionCopier[] } | undefined;
   /** Why a copier has stopped, until the topic has it as `mirror.error`. */
   unnoted: string | undefined;
 }
@@ -59,7 +59,7 @@ export class LinkRun {
   readonly #clusters: Clusters;
   readonly #link: MirrorLink;
   readonly #state: CopierState;
-  readonly #ending: Ending;
+  readonly #aborter: LinkedAbortController;
   readonly #call: Call;
   readonly #context: CopyContext;
   readonly #copies = new Map<string, Copy>();
@@ -75,8 +75,8 @@ export class LinkRun {
     this.#clusters = clusters;
     this.#link = link;
     this.#state = state;
-    this.#ending = new Ending(signal);
-    this.#call = { timeoutMs: CALL_MS, signal: this.#ending };
+    this.#aborter = new LinkedAbortController(signal);
+    this.#call = { timeoutMs: CALL_MS, signal: this.#aborter };
     this.#context = {
       ...clusters,
       reader: new BatchReader(partsOf(clusters.source)),
@@ -103,7 +103,7 @@ export class LinkRun {
   }
 
   async close(): Promise<void> {
-    this.#ending.end(new MoldauError('CLOSED', 'the mirror has changed'));
+    this.#aborter.abort(new MoldauError('CLOSED', 'the mirror has changed'));
     while (this.#tasks.size > 0) await Promise.all(this.#tasks);
     this.#context.reader.close();
     this.throwIfBroken();
@@ -125,10 +125,10 @@ export class LinkRun {
   /** Repeats a task. Its problems stand until its next round. */
   #every(task: string, intervalMs: number, work: () => Promise<readonly MirrorProblem[]>): void {
     const { timers } = this.#ports;
-    this.#spawn(this.#ending, async () => {
+    this.#spawn(this.#aborter, async () => {
       for (;;) {
         this.#found(task, await this.#attempt(task, work));
-        await delay(timers, intervalMs, this.#ending);
+        await delay(timers, intervalMs, this.#aborter);
       }
     });
   }
@@ -137,7 +137,7 @@ export class LinkRun {
     try {
       return await work();
     } catch (error) {
-      return [{ topic: '', message: `${task}: ${failureOf(error, this.#ending).message}` }];
+      return [{ topic: '', message: `${task}: ${failureOf(error, this.#aborter).message}` }];
     }
   }
 
@@ -217,9 +217,9 @@ export class LinkRun {
         this.#stop(copy);
         continue;
       }
-      copy.copying ??= { ending: new Ending(this.#ending), copiers: [] };
-      const { ending, copiers } = copy.copying;
-      for (const at of partitionsOf(copy.topic).slice(copiers.length)) copiers.push(this.#start(copy, at, ending));
+      copy.copying ??= { aborter: new LinkedAbortController(this.#aborter), copiers: [] };
+      const { aborter, copiers } = copy.copying;
+      for (const at of partitionsOf(copy.topic).slice(copiers.length)) copiers.push(this.#start(copy, at, aborter));
     }
   }
 
@@ -227,9 +227,9 @@ export class LinkRun {
     return errorOf(copy) !== '' || this.#blocked.has(copy.topic.name);
   }
 
-  #start(copy: Copy, at: CopyPartition, ending: Ending): PartitionCopier {
-    const copier = new PartitionCopier(this.#context, at, inSource(copy.topic).topicId, ending);
-    this.#spawn(ending, async () => {
+  #start(copy: Copy, at: CopyPartition, aborter: LinkedAbortController): PartitionCopier {
+    const copier = new PartitionCopier(this.#context, at, inSource(copy.topic).topicId, aborter);
+    this.#spawn(aborter, async () => {
       const reason = await copier.run();
       this.#ports.logger.error('a topic is no longer copied', { topic: at.topic, reason });
       copy.unnoted = reason.slice(0, MESSAGE_LENGTH_MAX);
@@ -239,7 +239,7 @@ export class LinkRun {
   }
 
   #stop(copy: Copy): void {
-    copy.copying?.ending.end(new MoldauError('CLOSED', 'the topic is no longer copied'));
+    copy.copying?.aborter.abort(new MoldauError('CLOSED', 'the topic is no longer copied'));
     copy.copying = undefined;
   }
 

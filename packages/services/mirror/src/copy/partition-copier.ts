@@ -1,4 +1,4 @@
-import { type AbortSignalLike, MalformedBytesError, type Offset, randomFraction } from '@moldau/base';
+import { type AbortSignalLike, exponentialBackoffMs, MalformedBytesError, type Offset, withJitter } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { delay, EARLIEST, LATEST, listOffsets, partsOf } from '@moldau/client/parts';
 import type { BatchIdentity } from '@moldau/proto';
@@ -10,7 +10,7 @@ import { continuesCopy } from './same-batch.ts';
 import type { Throttle } from './throttle.ts';
 
 const CALL_MS = 10_000;
-const BACKOFF_MS_FIRST = 50;
+const BACKOFF_MS_MIN = 50;
 const BACKOFF_MS_MAX = 2_000;
 /** Failures for less than this are a change of leaders, not a problem. */
 const PROBLEM_AFTER_MS = 5_000;
@@ -79,8 +79,9 @@ export class PartitionCopier {
         const isOutrun = code === 'INVALID_RECORD_STATE';
         const failing = this.#failing ?? { sinceMs: clock.nowMs(), count: 0, message };
         this.#failing = isOutrun ? undefined : { ...failing, count: failing.count + 1, message };
-        const waitMs = isOutrun ? BACKOFF_MS_MAX : Math.min(BACKOFF_MS_FIRST * 2 ** failing.count, BACKOFF_MS_MAX);
-        await delay(timers, waitMs * (0.5 + randomFraction(random) / 2), signal);
+        const bounds = { msMin: BACKOFF_MS_MIN, msMax: BACKOFF_MS_MAX };
+        const waitMs = isOutrun ? BACKOFF_MS_MAX : exponentialBackoffMs(bounds, failing.count + 1);
+        await delay(timers, withJitter(random, waitMs, { from: 0.5, to: 1 }), signal);
       }
     }
   }

@@ -1,5 +1,5 @@
+import { topicNameProblem } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
-import { topicNameProblem } from '@moldau/metadata';
 import { MirrorLink } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { namesOf } from '../cluster/name-patterns.ts';

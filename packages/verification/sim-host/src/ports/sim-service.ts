@@ -1,11 +1,11 @@
 import {
-  type AbortSignalLike,
   admitCall,
   type Caller,
   encodeAnswer,
   InvariantError,
   LOGIN_EXPIRED,
   type Logger,
+  PureAbortController,
   RequestError,
   type RpcCloseReason,
   type RpcContext,
@@ -36,7 +36,7 @@ export function acceptExchange(life: Life, peer: string, service: ServiceOptions
     if (frame.kind !== 'open') return done();
     const { path, authorization } = frame;
     const handler = service.handlers.find(({ method }) => method.path === path);
-    const gone = new SimAbort();
+    const gone = new PureAbortController();
     const finish = (): void => {
       gone.abort();
       done();
@@ -91,7 +91,7 @@ function contextOf(
   peer: string,
   service: ServiceOptions,
   open: OpenFrame,
-  signal: SimAbort,
+  signal: PureAbortController,
 ): Omit<RpcContext, keyof Caller> {
   return {
     peer,
@@ -167,26 +167,5 @@ async function answerOf(
     logger.error('request handler failed', { path: method.path, node: life.process.name, err: error });
     onHandlerError(error);
     return { kind: 'close', reason: { code: 'failed', message: `the handler of ${method.path} failed` } };
-  }
-}
-
-class SimAbort implements AbortSignalLike {
-  aborted = false;
-  readonly reason: unknown = undefined;
-  readonly #listeners = new Set<() => void>();
-
-  abort(): void {
-    if (this.aborted) return;
-    this.aborted = true;
-    for (const listener of [...this.#listeners]) listener();
-    this.#listeners.clear();
-  }
-
-  addEventListener(_type: 'abort', listener: () => void): void {
-    this.#listeners.add(listener);
-  }
-
-  removeEventListener(_type: 'abort', listener: () => void): void {
-    this.#listeners.delete(listener);
   }
 }

@@ -5,6 +5,7 @@ import {
   type ByteStreams,
   concatBytes,
   type RpcCloseReason,
+  sleep,
   type Timers,
 } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
@@ -203,7 +204,7 @@ function flowSuite(make: () => Promise<ByteStreamsWorld>): void {
       while (client.write([new Uint8Array(BLOCK_BYTES)])) {
         written += BLOCK_BYTES;
         expect(written).toBeLessThan(FLOOD_BYTES);
-        await new Promise<void>((resolve) => world.timers.after(1, resolve));
+        await sleep(world.timers, 1);
       }
       written += BLOCK_BYTES;
       expect(client.ready()).toBe(false);

@@ -1,3 +1,4 @@
+import { sleep } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
 import { within } from './suite-world.ts';
 import type { TimersWorld } from './timers-suite.ts';
@@ -26,7 +27,7 @@ export function clockSuite(name: string, make: () => Promise<TimersWorld>): void
       within(make, async ({ clock, timers }) => {
         const looks: number[] = [];
         for (let turn = 0; turn < 10; turn++) {
-          await new Promise<void>((resolve) => timers.after(0.37, resolve));
+          await sleep(timers, 0.37);
           looks.push(clock.nowMs());
         }
         expect(looks.filter((nowMs) => Number.isInteger(nowMs)).length).toBeLessThan(looks.length);
@@ -51,7 +52,7 @@ export function clockSuite(name: string, make: () => Promise<TimersWorld>): void
           return { fromMs, wallMs, toMs: clock.nowMs() };
         };
         const start = look();
-        await new Promise<void>((resolve) => timers.after(20, resolve));
+        await sleep(timers, 20);
         const end = look();
         const wallPassedMs = end.wallMs - start.wallMs;
         expect(end.fromMs - start.toMs).toBeGreaterThanOrEqual(20);

@@ -1,6 +1,6 @@
-import { type Authenticate, RpcError, streamHandler, unaryHandler } from '@moldau/base';
+import { type Authenticate, RpcError, sleep, streamHandler, unaryHandler } from '@moldau/base';
 import { expect, test } from 'vitest';
-import { ASK, Ear, end, failure, later, PATIENCE, type RpcWorld, type Served, TALK } from './rpc-toys.ts';
+import { ASK, Ear, end, failure, PATIENCE, type RpcWorld, type Served, TALK } from './rpc-toys.ts';
 import { within } from './suite-world.ts';
 
 const LOGIN_MS = 20;
@@ -13,7 +13,7 @@ async function serveLogins(
 ): Promise<Served & { readonly handled: string[] }> {
   const handled: string[] = [];
   const authenticate: Authenticate = async (call) => {
-    await later(world.timers, LOGIN_MS);
+    await sleep(world.timers, LOGIN_MS);
     if (call.authorization === 'ann') return { principal: 'User:ann', isToken: true };
     if (call.authorization === 'expired') return { principal: 'User:old', expiresAtMs: 0 };
     throw new RpcError(REFUSAL);
@@ -36,7 +36,7 @@ async function serveLogins(
 export function loginSuite(make: () => Promise<RpcWorld>): void {
   test('handlers get the login, and the messages that were sent before it', () =>
     within(make, async (world) => {
-      const served = await serveLogins(world, () => later(world.timers, LOGIN_MS).then(() => 'ann'));
+      const served = await serveLogins(world, () => sleep(world.timers, LOGIN_MS).then(() => 'ann'));
       const ear = new Ear();
       const stream = served.channel.open(TALK, ear);
       for (const text of ['a', 'b', 'c']) stream.send({ text });

@@ -2,9 +2,11 @@ import {
   assert,
   type ErrorCode,
   type ListenError,
+  PureAbortController,
   RequestError,
   type RpcContext,
   type StreamMethod,
+  sleep,
   streamHandler,
   unaryHandler,
   utf8Encode,
@@ -13,14 +15,12 @@ import { describe, expect, test } from 'vitest';
 import { loginSuite } from './rpc-login-suite.ts';
 import {
   ASK,
-  abortable,
   BLOCK,
   BLOCKS_UNDER_WAY_MAX,
   Ear,
   end,
   failure,
   fill,
-  later,
   PATIENCE,
   type RpcWorld,
   serve,
@@ -137,7 +137,7 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
     'a call with a timeout of %d ms is answered',
     (timeoutMs) =>
       within(make, async (world) => {
-        const handler = unaryHandler(ASK, (request) => later(world.timers, 20).then(() => request));
+        const handler = unaryHandler(ASK, (request) => sleep(world.timers, 20).then(() => request));
         const served = await serve(world, [handler]);
         expect(await served.channel.call(ASK, { text: 'late' }, { timeoutMs })).toEqual({ text: 'late' });
         await end(served);
@@ -146,7 +146,7 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
 
   test('a call that the caller aborts is cancelled on both sides', () =>
     within(make, async (world) => {
-      const controller = abortable();
+      const controller = new PureAbortController();
       let aborted: Promise<void> = Promise.resolve();
       const handler = unaryHandler(ASK, (_, context) => {
         aborted = new Promise((resolve) => context.signal.addEventListener('abort', resolve));
@@ -282,7 +282,7 @@ function closeSuite(make: () => Promise<RpcWorld>): void {
         const texts = Array.from({ length: count }, (_, index) => `${index}`);
         for (const text of texts) stream.send({ text });
         stream.close();
-        await later(world.timers, 50);
+        await sleep(world.timers, 50);
         expect([clientEar.heard, clientEar.closes]).toEqual([[], []]);
         caller.resume();
         expect((await clientEar.closed()).code).toBe('ended');
@@ -394,7 +394,7 @@ function connectionSuite(make: () => Promise<RpcWorld>): void {
       });
       const slow = unaryHandler(ASK, (request) => {
         arrive();
-        return later(world.timers, 30).then(() => request);
+        return sleep(world.timers, 30).then(() => request);
       });
       const talk = streamHandler(TALK, () => new Ear());
       const served = await serve(world, [slow, talk]);
@@ -419,11 +419,11 @@ function connectionSuite(make: () => Promise<RpcWorld>): void {
       const down = async (): Promise<string> =>
         (await failure(served.channel.call(ASK, { text: 'down' }, PATIENCE))).code;
       expect(['broken', 'refused']).toContain(await down());
-      await later(world.timers, 10);
+      await sleep(world.timers, 10);
       expect(await down()).toBe('refused');
       const again = await world.server.listen({ address: served.listener.address, listener: 'toys', handlers: [echo] });
       const ask = (): Promise<Toy> =>
-        served.channel.call(ASK, { text: 'after' }, PATIENCE).catch(() => later(world.timers, 10).then(ask));
+        served.channel.call(ASK, { text: 'after' }, PATIENCE).catch(() => sleep(world.timers, 10).then(ask));
       expect(await ask()).toEqual({ text: 'after' });
       await end({ listener: again, channel: served.channel });
     }));

@@ -9,6 +9,7 @@ import {
   type RpcStream,
   type RpcStreamEvents,
   type StreamMethod,
+  sleep,
   streamHandler,
   type Timers,
   type UnaryMethod,
@@ -148,38 +149,7 @@ export async function fill(world: RpcWorld, stream: RpcStream<Toy>, ear: Ear): P
       if (++sent > BLOCKS_UNDER_WAY_MAX) return sent;
     }
     const readyBefore = ear.readyCount;
-    await later(world.timers, 100);
+    await sleep(world.timers, 100);
     if (ear.readyCount === readyBefore) return sent;
   }
-}
-
-export function later(timers: Timers, delayMs: number): Promise<void> {
-  return new Promise((resolve) => {
-    timers.after(delayMs, resolve);
-  });
-}
-
-export interface Abortable {
-  readonly aborted: boolean;
-  readonly reason: unknown;
-  abort(): void;
-  addEventListener(type: 'abort', listener: () => void): void;
-  removeEventListener(type: 'abort', listener: () => void): void;
-}
-
-export function abortable(): Abortable {
-  const listeners = new Set<() => void>();
-  let aborted = false;
-  return {
-    get aborted() {
-      return aborted;
-    },
-    reason: undefined,
-    abort: () => {
-      aborted = true;
-      for (const listener of [...listeners]) listener();
-    },
-    addEventListener: (_, listener) => listeners.add(listener),
-    removeEventListener: (_, listener) => listeners.delete(listener),
-  };
 }

@@ -1,7 +1,7 @@
 import { type Ports, present, type RpcChannel } from '@moldau/base';
 import { type Broker, start as startBroker } from '@moldau/broker';
 import { Client, type ProducerOptions, string } from '@moldau/client';
-import { Ending, listOffsets, partsOf } from '@moldau/client/parts';
+import { LinkedAbortController, listOffsets, partsOf } from '@moldau/client/parts';
 import { start as startController } from '@moldau/controller';
 import { Copier, createLink, describeLinks, failOver, type LinkStatus, type NewLink } from '@moldau/mirror';
 import { ApiService, FetchSubscribe } from '@moldau/proto';
@@ -222,7 +222,7 @@ export class MirrorWorld {
     return this.machine(host, (ports) => {
       const [source, target] = [from.kafka, to.grpc].map((bootstrap) => new Client(ports, { bootstrap }));
       const copier = new Copier({ source: present(source, 'source'), target: present(target, 'target') }, LINK);
-      copier.run(new Ending()).catch(ports.stopProcess);
+      copier.run(new LinkedAbortController()).catch(ports.stopProcess);
       return Promise.resolve(copier);
     });
   }

@@ -1,6 +1,6 @@
-import { type ErrorCode, errorNumber, type TopicId } from '@moldau/base';
+import { type ErrorCode, errorNumber, type TopicId, topicNameProblem } from '@moldau/base';
 import { metadata, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/kafka-protocol';
-import { isInternalTopic, type TopicImage, topicById, topicByName, topicNameProblem } from '@moldau/metadata';
+import { isInternalTopic, type TopicImage, topicById, topicByName } from '@moldau/metadata';
 import type { Access } from '../../authorization/access.ts';
 import { checkCurrent, unknownTopic } from '../../service/leadership.ts';
 import type { RequestContext } from '../../service/request-context.ts';

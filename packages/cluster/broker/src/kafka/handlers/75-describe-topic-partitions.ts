@@ -1,6 +1,6 @@
-import { errorNumber } from '@moldau/base';
+import { errorNumber, topicNameProblem } from '@moldau/base';
 import { describeTopicPartitions, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/kafka-protocol';
-import { type ClusterImage, isInternalTopic, type TopicImage, topicByName, topicNameProblem } from '@moldau/metadata';
+import { type ClusterImage, isInternalTopic, type TopicImage, topicByName } from '@moldau/metadata';
 import type { Access } from '../../authorization/access.ts';
 import { checkCurrent, unknownTopic } from '../../service/leadership.ts';
 import type { RequestContext } from '../../service/request-context.ts';

@@ -1,6 +1,6 @@
 import { type Ports, unreachable } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
-import { Ending } from '@moldau/client/parts';
+import { LinkedAbortController } from '@moldau/client/parts';
 import type { Machine } from '../../world/machine.ts';
 import { bootstrapBrokers, bootstrapKafka } from '../../world/nodes.ts';
 import type { World } from '../../world/world.ts';
@@ -31,13 +31,14 @@ export function programMachine(world: World, loop: LoopKind, number: number, sta
 
   const live = async (client: Client, ports: Ports, life: number): Promise<void> => {
     if (life > 1) state.interruptedMax += concurrency;
-    let signal = new Ending();
-    const stop = (): void => signal.end(new MoldauError('ABORTED', 'the program is told to end'));
+    let signal = new LinkedAbortController();
+    const stop = (): void => signal.abort(new MoldauError('ABORTED', 'the program is told to end'));
     const look = (): void => void (state.dismissed.has(host) ? stop() : ports.timers.after(LOOK_MS, look));
     look();
     mishaps = new Mishaps({ world, machine, ports, random, stop, untilMs: state.faultsEndMs });
     const program = { world, host, client, ports, random, mishaps, state, isKafka, isStatic, concurrency };
-    for (; !state.dismissed.has(host); signal = new Ending()) await runProgram(loop, { ...program, signal });
+    for (; !state.dismissed.has(host); signal = new LinkedAbortController())
+      await runProgram(loop, { ...program, signal });
     await client.close();
     state.ended.add(host);
   };
