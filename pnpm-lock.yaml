@@ -204,6 +204,9 @@ importers:
       '@moldau/records':
         specifier: workspace:*
         version: link:../../foundation/records
+      '@moldau/settings':
+        specifier: workspace:*
+        version: link:../../foundation/settings
       re2js:
         specifier: 'catalog:'
         version: 2.10.0
@@ -229,6 +232,9 @@ importers:
       '@moldau/raft':
         specifier: workspace:*
         version: link:../raft
+      '@moldau/settings':
+        specifier: workspace:*
+        version: link:../../foundation/settings
     devDependencies:
       '@moldau/sim-host':
         specifier: workspace:*
@@ -255,6 +261,9 @@ importers:
       '@moldau/proto':
         specifier: workspace:*
         version: link:../../foundation/proto
+      '@moldau/settings':
+        specifier: workspace:*
+        version: link:../../foundation/settings
 
   packages/cluster/raft:
     dependencies:
@@ -288,6 +297,9 @@ importers:
       '@moldau/schemas':
         specifier: workspace:*
         version: link:../../libraries/schemas
+      '@moldau/settings':
+        specifier: workspace:*
+        version: link:../../foundation/settings
     devDependencies:
       '@moldau/sim-host':
         specifier: workspace:*
@@ -343,6 +355,15 @@ importers:
       '@moldau/base':
         specifier: workspace:*
         version: link:../base
+
+  packages/foundation/settings:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../base
+      '@moldau/proto':
+        specifier: workspace:*
+        version: link:../proto
 
   packages/libraries/client:
     dependencies:
@@ -442,6 +463,9 @@ importers:
       '@moldau/server':
         specifier: workspace:*
         version: link:../../cluster/server
+      '@moldau/settings':
+        specifier: workspace:*
+        version: link:../../foundation/settings
       '@moldau/sim-host':
         specifier: workspace:*
         version: link:../../verification/sim-host
@@ -634,6 +658,9 @@ importers:
       '@moldau/records':
         specifier: workspace:*
         version: link:../../foundation/records
+      '@moldau/settings':
+        specifier: workspace:*
+        version: link:../../foundation/settings
 
   packages/services/registry:
     dependencies:
@@ -674,6 +701,9 @@ importers:
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../../cluster/metadata
+      '@moldau/settings':
+        specifier: workspace:*
+        version: link:../../foundation/settings
 
   packages/tools/cli:
     dependencies:
@@ -740,9 +770,15 @@ importers:
       '@moldau/server':
         specifier: workspace:*
         version: link:../../cluster/server
+      '@moldau/settings':
+        specifier: workspace:*
+        version: link:../../foundation/settings
       '@moldau/streams':
         specifier: workspace:*
         version: link:../../libraries/streams
+      '@peculiar/x509':
+        specifier: 'catalog:'
+        version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
       commander:
         specifier: 'catalog:'
         version: 14.0.3
@@ -752,6 +788,9 @@ importers:
       picocolors:
         specifier: 'catalog:'
         version: 1.1.1
+      reflect-metadata:
+        specifier: 'catalog:'
+        version: 0.2.2
 
   packages/tools/example:
     dependencies:
@@ -782,30 +821,27 @@ importers:
       '@moldau/base':
         specifier: workspace:*
         version: link:../../foundation/base
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:../../libraries/client
       '@moldau/host':
         specifier: workspace:*
         version: link:../../foundation/host
       '@moldau/server':
         specifier: workspace:*
         version: link:../../cluster/server
-      '@peculiar/x509':
-        specifier: 'catalog:'
-        version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
-      reflect-metadata:
-        specifier: 'catalog:'
-        version: 0.2.2
 
   packages/verification/bench:
     dependencies:
       '@moldau/base':
         specifier: workspace:*
         version: link:../../foundation/base
+      '@moldau/cli':
+        specifier: workspace:*
+        version: link:../../tools/cli
       '@moldau/client':
         specifier: workspace:*
         version: link:../../libraries/client
+      '@moldau/harness':
+        specifier: workspace:*
+        version: link:../harness
       '@moldau/host':
         specifier: workspace:*
         version: link:../../foundation/host
@@ -836,12 +872,24 @@ importers:
       '@moldau/client':
         specifier: workspace:*
         version: link:../../libraries/client
+      '@moldau/harness':
+        specifier: workspace:*
+        version: link:../harness
       '@moldau/history':
         specifier: workspace:*
         version: link:../history
       '@moldau/host':
         specifier: workspace:*
         version: link:../../foundation/host
+      '@moldau/local-cluster':
+        specifier: workspace:*
+        version: link:../../tools/local-cluster
+
+  packages/verification/harness:
+    dependencies:
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
       '@moldau/local-cluster':
         specifier: workspace:*
         version: link:../../tools/local-cluster
@@ -883,6 +931,9 @@ importers:
       '@moldau/records':
         specifier: workspace:*
         version: link:../../foundation/records
+      '@moldau/settings':
+        specifier: workspace:*
+        version: link:../../foundation/settings
       '@moldau/sim-host':
         specifier: workspace:*
         version: link:../sim-host
@@ -957,6 +1008,9 @@ importers:
       '@moldau/gateway':
         specifier: workspace:*
         version: link:../packages/services/gateway
+      '@moldau/harness':
+        specifier: workspace:*
+        version: link:../packages/verification/harness
       '@moldau/history':
         specifier: workspace:*
         version: link:../packages/verification/history
@@ -984,6 +1038,9 @@ importers:
       '@moldau/server':
         specifier: workspace:*
         version: link:../packages/cluster/server
+      '@moldau/settings':
+        specifier: workspace:*
+        version: link:../packages/foundation/settings
       '@moldau/streams':
         specifier: workspace:*
         version: link:../packages/libraries/streams

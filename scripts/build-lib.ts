@@ -40,6 +40,7 @@ const DATA: Readonly<Record<string, string>> = {
  */
 const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   { name: 'base', modules: /^base\// },
+  { name: 'settings', modules: /^settings\// },
   // The threads that check schemas and filter records need neither a client nor a node.
   { name: 'registry-client', modules: /^registry-client\// },
   { name: 'schemas', modules: /^schemas\// },
@@ -54,14 +55,17 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   { name: 'broker', modules: /^broker\// },
   {
     name: 'supervisor',
-    modules: /^(local-cluster\/src\/(supervisor|cluster-facts)|server\/src\/(index|entry-file|node-file))/,
+    modules: /^(local-cluster\/|server\/src\/(index|entry-file|node-file))/,
   },
   { name: 'node', modules: /^(host|server)\// },
   { name: 'admin-plans', modules: /^admin-plans\// },
   { name: 'http', modules: /^http\// },
   // Every command loads this file, even `--help`. Subcommands and profiles need the code of the files above.
-  { name: 'cli', modules: /^cli\/(?!src\/(connection\/|input\/small-file|commands\/(?!version)))/ },
-  { name: 'cli-commands', modules: /^cli\/(?!src\/commands\/(mirror\/|http-server))/ },
+  {
+    name: 'cli',
+    modules: /^cli\/(?!src\/(connection\/|input\/small-file|commands\/|moves\/|partitions\/|http\/http-server))/,
+  },
+  { name: 'cli-commands', modules: /^cli\/(?!src\/(commands\/mirror\/|http\/http-server))/ },
   { name: 'mirror', modules: /^(mirror\/|cli\/src\/commands\/mirror\/)/ },
   { name: 'streams-shared', modules: /^streams\// },
   { name: 'connect-shared', modules: /^connect\// },

@@ -23,14 +23,15 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   proto: { workspace: ['base'], npm: ['protobufjs'] },
   records: { workspace: ['base'], npm: [], pure: true },
   'kafka-protocol': { workspace: ['base'], npm: [], pure: true, inferred: true },
+  settings: { workspace: ['base', 'proto'], npm: [], pure: true },
   raft: { workspace: ['base'], npm: [], pure: true },
-  metadata: { workspace: ['base', 'proto'], npm: [], pure: true },
+  metadata: { workspace: ['base', 'proto', 'settings'], npm: [], pure: true },
   log: { workspace: ['base', 'records'], npm: [], pure: true },
-  controller: { workspace: ['base', 'log', 'metadata', 'proto', 'raft'], npm: [] },
-  broker: { workspace: ['base', 'log', 'metadata', 'proto', 'kafka-protocol', 'records'], npm: ['re2js'] },
+  controller: { workspace: ['base', 'log', 'metadata', 'proto', 'raft', 'settings'], npm: [] },
+  broker: { workspace: ['base', 'log', 'metadata', 'proto', 'kafka-protocol', 'records', 'settings'], npm: ['re2js'] },
   client: { workspace: ['base', 'host', 'proto', 'kafka-protocol', 'records', 'registry-client'], npm: [] },
-  mirror: { workspace: ['base', 'client', 'metadata', 'proto', 'records'], npm: [] },
-  'admin-plans': { workspace: ['base', 'client', 'metadata'], npm: [] },
+  mirror: { workspace: ['base', 'client', 'metadata', 'proto', 'records', 'settings'], npm: [] },
+  'admin-plans': { workspace: ['base', 'client', 'metadata', 'settings'], npm: [] },
   streams: { workspace: ['base', 'client', 'host'], npm: ['level'] },
   connect: { workspace: ['base', 'client', 'host', 'http', 'registry-client', 'schemas'], npm: ['hono', 're2js'] },
   connectors: {
@@ -53,17 +54,44 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   'console-ui': { workspace: ['console', 'gateway'], npm: ['preact'], inferred: true, browser: true },
   host: { workspace: ['base'], npm: ['@grpc/grpc-js', '@node-rs/crc32', 'jose', 'level', 'node-forge', 'pino'] },
   server: {
-    workspace: ['base', 'broker', 'controller', 'host', 'log', 'metadata', 'proto', 'registry-client', 'schemas'],
+    workspace: [
+      'base',
+      'broker',
+      'controller',
+      'host',
+      'log',
+      'metadata',
+      'proto',
+      'registry-client',
+      'schemas',
+      'settings',
+    ],
     npm: [],
   },
   'local-cluster': {
-    workspace: ['base', 'client', 'host', 'proto', 'server'],
-    npm: ['@peculiar/x509', 'reflect-metadata'],
+    workspace: ['base', 'host', 'proto', 'server'],
+    npm: [],
   },
-  example: { workspace: ['base', 'client', 'connect', 'connectors', 'local-cluster', 'streams'], npm: ['picocolors'] },
-  chaos: { workspace: ['base', 'client', 'local-cluster', 'history', 'host'], npm: [] },
+  example: {
+    workspace: ['base', 'client', 'connect', 'connectors', 'local-cluster', 'streams'],
+    npm: ['picocolors'],
+  },
+  harness: { workspace: ['client', 'local-cluster'], npm: [] },
+  chaos: { workspace: ['base', 'client', 'local-cluster', 'history', 'host', 'harness'], npm: [] },
   bench: {
-    workspace: ['base', 'client', 'local-cluster', 'host', 'proto', 'kafka-protocol', 'records', 'streams', 'testing'],
+    workspace: [
+      'base',
+      'client',
+      'local-cluster',
+      'host',
+      'proto',
+      'kafka-protocol',
+      'records',
+      'streams',
+      'testing',
+      'cli',
+      'harness',
+    ],
     npm: ['playwright-core'],
   },
   cli: {
@@ -90,8 +118,9 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'schemas',
       'server',
       'streams',
+      'settings',
     ],
-    npm: ['commander', 'nanotar', 'picocolors'],
+    npm: ['commander', 'nanotar', 'picocolors', '@peculiar/x509', 'reflect-metadata'],
   },
   testing: {
     workspace: [
@@ -104,6 +133,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'kafka-protocol',
       'server',
       'sim-host',
+      'settings',
     ],
     npm: [],
   },
@@ -122,6 +152,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'raft',
       'records',
       'sim-host',
+      'settings',
     ],
     npm: [],
   },
@@ -216,6 +247,8 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
 export const EXPORTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   // The second one is for the mirror, which reads and writes whole batches. It is not published.
   client: { '.': './src/index.ts', './parts': './src/parts.ts' },
+  // The second one is the certificate authority, for benchmarks and tests.
+  cli: { '.': './src/index.ts', './authority': './src/authority/index.ts' },
   // The second one loads gRPC.
   host: { '.': './src/index.ts', './grpc': './src/grpc/index.ts' },
   // The second one does not need Node, for the client.

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { initAuthority } from '@moldau/cli/authority';
 import { createClient } from '@moldau/client';
-import { initAuthority } from '@moldau/local-cluster';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { moldau } from './support/command.ts';
 import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';

@@ -93,6 +93,7 @@ const IMPURE_BY_TRADE = [
   'server',
   'local-cluster',
   'chaos',
+  'harness',
   'cli',
   'bench',
   'connect',

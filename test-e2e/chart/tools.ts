@@ -3,7 +3,8 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { DevError, installed } from '@moldau/local-cluster';
+import { installed } from '@moldau/harness';
+import { DevError } from '@moldau/local-cluster';
 import { cached, step } from '../support/installed.ts';
 
 const CACHE = fileURLToPath(new URL('../../node_modules/.cache/chart', import.meta.url));

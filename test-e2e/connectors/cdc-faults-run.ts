@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util';
-import { DevError, runScript, wholeNumber } from '@moldau/local-cluster';
+import { runScript, wholeNumber } from '@moldau/harness';
+import { DevError } from '@moldau/local-cluster';
 import { DatabaseServer, installPostgres } from '../support/databases.ts';
 import { runFaults } from './cdc-faults.ts';
 

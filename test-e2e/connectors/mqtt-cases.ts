@@ -5,7 +5,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ConnectRecord, checkConfig, type RawConfig, SinkDriver, SourceDriver } from '@moldau/connect';
 import { mqttSink, mqttSource } from '@moldau/connectors';
-import { endsWithUs } from '@moldau/local-cluster';
+import { endsWithUs } from '@moldau/harness';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { until } from '../support/until.ts';
 import {

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { closeSync, openSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { endsWithUs } from '@moldau/local-cluster';
+import { endsWithUs } from '@moldau/harness';
 
 /** An instance in a process of its own, with its state directory and its log. */
 export class InstanceProcess {

@@ -1,14 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import {
-  findFreePorts,
-  HOST,
-  initAuthority,
-  LocalCluster,
-  type LocalClusterOptions,
-  lockedNodeSettings,
-} from '@moldau/local-cluster';
+import { initAuthority, lockedNodeSettings } from '@moldau/cli/authority';
+import { findFreePorts, HOST, LocalCluster, type LocalClusterOptions } from '@moldau/local-cluster';
 
 /** Real processes with the settings of `moldau security init`. The super user is the certificate of `admin`. */
 export interface LockedCluster {

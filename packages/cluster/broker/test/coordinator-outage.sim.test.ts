@@ -1,6 +1,7 @@
 import { ByteWriter, present, type TopicPartition } from '@moldau/base';
-import { METADATA_VERSION, SKIPPED_RECORDS } from '@moldau/metadata';
+import { METADATA_VERSION } from '@moldau/metadata';
 import { ApiService, type ClusterProblem, ShareCoordinationService, SubjectFilter } from '@moldau/proto';
+import { SKIPPED_RECORDS } from '@moldau/settings';
 import { describe, expect, test } from 'vitest';
 import type { KeyAndValue } from '../src/coordinator/coordinator-log.ts';
 import { partitionForKey } from '../src/coordinator/internal-topic.ts';

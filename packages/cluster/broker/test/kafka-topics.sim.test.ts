@@ -8,8 +8,8 @@ import {
   type RequestInput,
   ZERO_UUID,
 } from '@moldau/kafka-protocol';
-import { TOPIC_CONFIGS } from '@moldau/metadata';
 import { ControllerService, type CreatePartitionsRequest, type CreateTopicsRequest } from '@moldau/proto';
+import { TOPIC_CONFIGS } from '@moldau/settings';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 import type { KafkaTestClient } from './support/kafka-test-client.ts';

@@ -1,8 +1,8 @@
 import { type ErrorCode, errorNumber, pureChecksum, utf8Encode } from '@moldau/base';
 import { FRAME_PAYLOAD_BYTES_MAX } from '@moldau/log';
-import { configProblem } from '@moldau/metadata';
 import { ApiService, InitProducerIdRequest, type ProduceItem } from '@moldau/proto';
 import { BatchBuilder, parseBatchHeader, splitBatches } from '@moldau/records';
+import { configProblem } from '@moldau/settings';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 

@@ -1,5 +1,6 @@
-import { METADATA_VERSION, SKIPPED_RECORDS, skippedOffsets } from '@moldau/metadata';
+import { METADATA_VERSION, skippedOffsets } from '@moldau/metadata';
 import { AlterConfigsRequest, AlteredResource, ConfigChange } from '@moldau/proto';
+import { SKIPPED_RECORDS } from '@moldau/settings';
 import { expect, test } from 'vitest';
 import { alterConfigs } from '../src/managers/configs.ts';
 import { apply, cluster, context } from './images.ts';

@@ -1,18 +1,20 @@
 import { topicNameProblem } from '@moldau/base';
-import { describe, expect, test } from 'vitest';
 import {
   BROKER_CONFIGS,
-  brokerDynamicConfig,
-  type ClusterImage,
-  clusterConfig,
   configProblem,
-  describeConfigs,
-  describeNodeConfigs,
-  EMPTY_IMAGE,
   integerValue,
   isThrottled,
   NODE_CONFIGS,
   TOPIC_CONFIGS,
+} from '@moldau/settings';
+import { describe, expect, test } from 'vitest';
+import {
+  brokerDynamicConfig,
+  type ClusterImage,
+  clusterConfig,
+  describeConfigs,
+  describeNodeConfigs,
+  EMPTY_IMAGE,
   topicCollisionKey,
   topicConfig,
 } from '../src/index.ts';

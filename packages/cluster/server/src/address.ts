@@ -1,5 +1,5 @@
 import { isIPv6 } from 'node:net';
-import { ConfigError } from './setting.ts';
+import { ConfigError } from '@moldau/settings';
 
 /** Host and port. An IPv6 host has no brackets here. */
 export interface Address {

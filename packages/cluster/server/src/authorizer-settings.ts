@@ -1,7 +1,6 @@
 import type { AuthorizerSettings } from '@moldau/broker';
 import { isPrincipal } from '@moldau/metadata';
-import { splitPrincipals } from './settings/principal-list.ts';
-import { ConfigError, type Settings } from './settings/setting.ts';
+import { ConfigError, type Settings, splitPrincipals } from '@moldau/settings';
 
 const STANDARD = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 /** The last one is Kafka's authorizer for ZooKeeper, which has the same rules. */

@@ -1,6 +1,6 @@
 import type { GroupSettings, ShareSettings, TransactionSettings } from '@moldau/broker';
-import { isSecret, NODE_CONFIGS } from '@moldau/metadata';
-import type { Settings } from './settings/setting.ts';
+import type { Settings } from '@moldau/settings';
+import { isSecret, NODE_CONFIGS } from '@moldau/settings';
 
 /** Returns the settings of the group coordinator. */
 export function groupSettings(settings: Settings): Partial<GroupSettings> {

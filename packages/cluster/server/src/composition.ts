@@ -4,5 +4,3 @@
 export { type NodeConfig, nodeConfig } from './node-config.ts';
 export { brokerConfig, controllerConfig } from './roles.ts';
 export type { RunningRole } from './running-role.ts';
-export { publicSettings, readSettings } from './settings/read-settings.ts';
-export { ConfigError } from './settings/setting.ts';

@@ -1,7 +1,7 @@
 import { isLoopback } from '@moldau/base';
+import { ConfigError } from '@moldau/settings';
+import { formatAddress } from './address.ts';
 import { allListeners, type Listeners } from './listeners.ts';
-import { formatAddress } from './settings/address.ts';
-import { ConfigError } from './settings/setting.ts';
 import type { ListenerTls, TlsConfig } from './tls/tls-config.ts';
 
 /** @throws ConfigError if other machines can use a listener without TLS or without authentication */

@@ -4,8 +4,6 @@ import type { StoppedReplacement } from './stopped-broker.ts';
 export { SERVER_ENTRY_FILE } from './entry-file.ts';
 export { type NodeInfo, readNodeInfo } from './node-file.ts';
 export type { ServerOptions } from './run-server.ts';
-export { parseProperties, propertiesText } from './settings/properties.ts';
-export { ConfigError } from './settings/setting.ts';
 
 /**
  * Runs one node until it must stop: at SIGTERM or SIGINT, or when its supervisor is gone. Resolves with the exit code,

@@ -1,5 +1,5 @@
-import { type Address, formatAddress, isWildcard, parseAddress } from './settings/address.ts';
-import { ConfigError, LISTENER_PREFIX, listenerPrefix, type Settings } from './settings/setting.ts';
+import { ConfigError, LISTENER_PREFIX, listenerPrefix, type Settings } from '@moldau/settings';
+import { type Address, formatAddress, isWildcard, parseAddress } from './address.ts';
 
 /** Roles of a node. Each has one gRPC listener, for the other processes of Moldau. */
 export type Role = 'broker' | 'controller';

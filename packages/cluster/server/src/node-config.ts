@@ -1,11 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import path from 'node:path';
 import { type NodeId, uuidFromBytes, uuidToBytes } from '@moldau/base';
+import { CLUSTER_DEFAULT_NAMES, ConfigError, GREATER_UNITS, type Settings } from '@moldau/settings';
+import { type Address, formatAddress, parseAddress } from './address.ts';
 import { refuseExposure } from './exposure.ts';
 import { allListeners, type ListenerConfig, type Listeners, type Role, readListeners } from './listeners.ts';
-import { type Address, formatAddress, parseAddress } from './settings/address.ts';
-import { CLUSTER_DEFAULT_NAMES, GREATER_UNITS } from './settings/definitions.ts';
-import { ConfigError, type Settings } from './settings/setting.ts';
 import { readTls, type TlsConfig } from './tls/tls-config.ts';
 
 /** One controller of `controller.quorum.voters`. */

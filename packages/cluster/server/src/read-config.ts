@@ -1,8 +1,6 @@
 import { readFile } from 'node:fs/promises';
+import { ConfigError, propertiesText, readSettings } from '@moldau/settings';
 import { type NodeConfig, nodeConfig } from './node-config.ts';
-import { propertiesText } from './settings/properties.ts';
-import { readSettings } from './settings/read-settings.ts';
-import { ConfigError } from './settings/setting.ts';
 
 /** Where the settings of a node come from. */
 export interface ConfigSources {

@@ -2,14 +2,14 @@ import path from 'node:path';
 import type { Ports } from '@moldau/base';
 import type { BrokerConfig, KafkaListenersConfig } from '@moldau/broker';
 import type { ControllerConfig } from '@moldau/controller';
+import { ConfigError } from '@moldau/settings';
+import { formatAddress } from './address.ts';
 import { authorizerSettings, idleAuthorizerSettings } from './authorizer-settings.ts';
 import { givenNodeConfigs, groupSettings, shareSettings, transactionSettings } from './broker-settings.ts';
 import type { ListenerConfig, Role } from './listeners.ts';
 import type { NodeConfig } from './node-config.ts';
 import type { RunningRole } from './running-role.ts';
 import { authenticationSettings, type SaslPorts, saslConfig } from './sasl-settings.ts';
-import { formatAddress } from './settings/address.ts';
-import { ConfigError } from './settings/setting.ts';
 import { recordValidator } from './validation-settings.ts';
 
 /**

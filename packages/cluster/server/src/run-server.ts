@@ -13,6 +13,7 @@ import {
 } from '@moldau/base';
 import { EXIT_CODE_STOPPED, NodeByteStreams, pinoLogger, realPorts, zstdMissing } from '@moldau/host';
 import { GrpcRpc } from '@moldau/host/grpc';
+import { ConfigError } from '@moldau/settings';
 import { startAdminServer } from './admin/admin-server.ts';
 import { InSyncLatch } from './admin/in-sync-latch.ts';
 import { LostLines } from './admin/lost-lines.ts';
@@ -25,7 +26,6 @@ import { removeNodeInfo, writeNodeInfo } from './node-file.ts';
 import { OpenNode } from './open-node.ts';
 import { type ConfigSources, readConfig } from './read-config.ts';
 import { startRoles } from './roles.ts';
-import { ConfigError } from './settings/setting.ts';
 import { type StopReason, StopRequest } from './stop-request.ts';
 import { NodeTls } from './tls/node-tls.ts';
 

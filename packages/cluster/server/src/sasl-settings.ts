@@ -1,9 +1,8 @@
 import { isLoopback, type Ports } from '@moldau/base';
 import type { AuthenticationSettings, SaslConfig } from '@moldau/broker';
 import { JwksTokenVerifier } from '@moldau/host';
+import { ConfigError, propertiesText, type Settings } from '@moldau/settings';
 import type { ListenerConfig } from './listeners.ts';
-import { propertiesText } from './settings/properties.ts';
-import { ConfigError, type Settings } from './settings/setting.ts';
 
 const JWKS_URL = 'sasl.oauthbearer.jwks.endpoint.url';
 const TOKEN_SECRET = 'delegation.token.secret.key';

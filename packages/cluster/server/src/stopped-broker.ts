@@ -1,9 +1,9 @@
 import { DiskError, isMissing, RequestError } from '@moldau/base';
 import { type Replacement, replaceWhileStopped } from '@moldau/broker';
 import { NodeDisk, openLevelStore } from '@moldau/host';
+import { ConfigError } from '@moldau/settings';
 import { type ConfigSources, readConfig } from './read-config.ts';
 import { brokerMetadataDirectory } from './roles.ts';
-import { ConfigError } from './settings/setting.ts';
 
 /** Arguments of `moldau broker replace-directory --stopped`. */
 export interface StoppedReplacement extends ConfigSources, Replacement {

@@ -1,7 +1,7 @@
 import { accessSync, constants } from 'node:fs';
 import { isLoopback, type RecordValidator } from '@moldau/base';
 import type { RegistryLogin } from '@moldau/registry-client';
-import { ConfigError, type Settings } from './settings/setting.ts';
+import { ConfigError, type Settings } from '@moldau/settings';
 import type { StoreSource } from './tls/tls-config.ts';
 import type { ValidatorPorts, ValidatorSettings } from './validation/registry-validator.ts';
 

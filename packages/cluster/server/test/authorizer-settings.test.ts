@@ -1,6 +1,6 @@
+import { readSettings } from '@moldau/settings';
 import { expect, test } from 'vitest';
 import { authorizerSettings, idleAuthorizerSettings } from '../src/authorizer-settings.ts';
-import { readSettings } from '../src/settings/read-settings.ts';
 
 const ON = 'authorizer.class.name=StandardAuthorizer';
 const read = (...sets: string[]) => authorizerSettings(readSettings({ env: {}, sets }).settings);

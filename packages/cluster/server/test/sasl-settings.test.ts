@@ -1,8 +1,8 @@
 import { pinoLogger, realPorts } from '@moldau/host';
+import { readSettings } from '@moldau/settings';
 import { describe, expect, test } from 'vitest';
 import { nodeConfig } from '../src/node-config.ts';
 import { brokerConfig } from '../src/roles.ts';
-import { readSettings } from '../src/settings/read-settings.ts';
 
 const BROKER = [
   'process.roles=broker',

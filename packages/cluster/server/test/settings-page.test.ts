@@ -4,12 +4,13 @@ import {
   BROKER_CONFIGS,
   type ConfigDefinition,
   type ConfigType,
+  GREATER_UNITS,
   GROUP_CONFIGS,
   NODE_CONFIGS,
+  SETTING_DEFINITIONS,
   TOPIC_CONFIGS,
-} from '@moldau/metadata';
+} from '@moldau/settings';
 import { expect, test } from 'vitest';
-import { GREATER_UNITS, SETTING_DEFINITIONS } from '../src/settings/definitions.ts';
 
 const PAGE = fileURLToPath(new URL('../../../../docs/reference/settings.md', import.meta.url));
 const TABLE = /^\| setting \|.*\n(?:\|.*\n)+/m;

@@ -1,12 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { SHARE_SETTINGS_DEFAULT } from '@moldau/broker';
+import {
+  parseProperties,
+  parseSetting,
+  propertiesText,
+  readSettings,
+  SETTING_DEFINITIONS,
+  type SettingSources,
+} from '@moldau/settings';
 import { describe, expect, test } from 'vitest';
 import { givenNodeConfigs, groupSettings, shareSettings, transactionSettings } from '../src/broker-settings.ts';
 import { initialClusterConfigs, nodeConfig } from '../src/node-config.ts';
-import { SETTING_DEFINITIONS } from '../src/settings/definitions.ts';
-import { parseProperties, propertiesText } from '../src/settings/properties.ts';
-import { readSettings, type SettingSources } from '../src/settings/read-settings.ts';
-import { parseSetting } from '../src/settings/setting.ts';
 
 const BROKER = `
 process.roles=broker

@@ -11,8 +11,8 @@ import {
 } from '@moldau/base';
 import { pinoLogger, systemClock } from '@moldau/host';
 import { frame, type SchemaDefinition } from '@moldau/registry-client';
+import { readSettings } from '@moldau/settings';
 import { afterAll, describe, expect, test } from 'vitest';
-import { readSettings } from '../src/settings/read-settings.ts';
 import { recordValidator } from '../src/validation-settings.ts';
 import { AUTHORITY, LOOPBACK, OpenSsl } from './tls/openssl.ts';
 

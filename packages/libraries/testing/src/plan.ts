@@ -9,7 +9,8 @@ import {
   openIdentity,
   planNodes,
 } from '@moldau/local-cluster';
-import { ConfigError, type NodeConfig, nodeConfig, readSettings } from '@moldau/server/composition';
+import { type NodeConfig, nodeConfig } from '@moldau/server/composition';
+import { ConfigError, readSettings } from '@moldau/settings';
 import { type ClusterOptions, invalid } from './options.ts';
 
 /** One node of the cluster with its configuration. */

@@ -1,5 +1,5 @@
 import { type Admin, type MoldauError, PartialFailureError, type PartitionMove } from '@moldau/client';
-import { REASSIGNMENT_RATE } from '@moldau/metadata';
+import { REASSIGNMENT_RATE } from '@moldau/settings';
 import type { Call } from './call.ts';
 
 /** Keeps a request well below the limit of the controller (100,000 replicas). */

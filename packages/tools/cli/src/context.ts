@@ -1,5 +1,6 @@
 import { type Logger, printable, printableLines } from '@moldau/base';
 import type { Admin, Client } from '@moldau/client';
+import type { Command } from 'commander';
 import { createColors } from 'picocolors';
 import { EXIT, type Explanation, explain, usageError } from './cli-error.ts';
 import type { Target, TargetOptions } from './connection/target.ts';
@@ -21,6 +22,9 @@ export interface GlobalOptions extends TargetOptions {
   readonly verbose: number;
   readonly color: boolean;
 }
+
+/** Runs the code of a command in a new context, and stores its exit code. */
+export type Act = (command: Command, work: (context: Context) => Promise<number>) => Promise<void>;
 
 /** Result of a command. */
 export interface Shown<T> extends Listed<T> {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { aclText } from '@moldau/metadata';
 import { ApiService, ConfigEntry } from '@moldau/proto';
 import { afterAll, expect, test } from 'vitest';
-import { CLUSTER, type Present, planChanges } from '../src/commands/apply-plan.ts';
+import { CLUSTER, type Present, planChanges } from '../src/commands/cluster/apply-plan.ts';
 import { readDeclaration } from '../src/input/declaration.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 

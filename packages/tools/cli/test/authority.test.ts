@@ -2,9 +2,9 @@ import { X509Certificate } from 'node:crypto';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { readSettings } from '@moldau/server/composition';
+import { readSettings } from '@moldau/settings';
 import { beforeEach, expect, test } from 'vitest';
-import { initAuthority, issueCertificates, renewCertificates } from '../src/index.ts';
+import { initAuthority, issueCertificates, renewCertificates } from '../src/authority/authority.ts';
 
 let directory = '';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { holdPorts } from '../src/commands/dev-ports.ts';
+import { holdPorts } from '../src/commands/dev/dev-ports.ts';
 import { parseMaskRule } from '../src/input/mask-rule.ts';
 
 test.each([

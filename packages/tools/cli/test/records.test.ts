@@ -4,7 +4,7 @@ import { ApiService } from '@moldau/proto';
 import { codecOf, compressionCodec, parseBatchHeader } from '@moldau/records';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { recordMaker } from '../src/input/record-maker.ts';
+import { recordMaker } from '../src/commands/produce/record-maker.ts';
 import { toJson } from '../src/output/json.ts';
 import { jsonRecord } from '../src/output/record-json.ts';
 import { Collector, ScriptedCluster } from './scripted-cluster.ts';

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Client, MoldauError } from '@moldau/client';
-import { type DevContext, partitionsOf } from '@moldau/local-cluster';
+import type { DevContext } from '@moldau/local-cluster';
 import pc from 'picocolors';
 import { type PartitionView, renderPlain, renderView, type ViewState } from './live-view.ts';
 import { Screen } from './screen.ts';
@@ -72,7 +72,13 @@ async function describe(client: Client, before: PartitionView[]): Promise<Partit
   let shown = before;
   try {
     const known = new Map(before.map(({ partition, highWatermark }) => [partition, highWatermark]));
-    const facts = await partitionsOf(client, PRICES.name, DESCRIBE_TIMEOUT_MS);
+    const [topic] = await client.admin().describeTopics([PRICES.name], { timeoutMs: DESCRIBE_TIMEOUT_MS });
+    const facts = (topic?.partitions ?? []).map(({ partition, leaderId, replicas, isr }) => ({
+      partition,
+      leader: leaderId,
+      replicas,
+      isr,
+    }));
     shown = facts.map((one) => ({ ...one, highWatermark: known.get(one.partition) }));
     const specs = facts.map(({ partition }) => ({ topic: PRICES.name, partition, at: 'latest' as const }));
     const ends = await client.admin().listOffsets(specs, { timeoutMs: DESCRIBE_TIMEOUT_MS });

@@ -1,5 +1,5 @@
 import type { Client, Codec } from '@moldau/client';
-import { ensureTopic } from '@moldau/local-cluster';
+import { MoldauError } from '@moldau/client';
 import { json, string, type Topic, topic } from '@moldau/streams';
 import type { Price } from './market-data.ts';
 
@@ -56,7 +56,11 @@ const BOUNDED: Readonly<Record<string, string>> = {
 /** Creates the topics if they do not exist. */
 export async function ensureExampleTopics(client: Client, replicationFactor: number): Promise<void> {
   for (const { name, partitions = 1 } of [PRICES, SIGNALS, ORDERS]) {
-    await ensureTopic(client, { name, partitions, replicationFactor, configs: BOUNDED });
+    try {
+      await client.admin().createTopics([{ name, partitions, replicationFactor, configs: BOUNDED }]);
+    } catch (error) {
+      if (!(error instanceof MoldauError) || error.code !== 'TOPIC_ALREADY_EXISTS') throw error;
+    }
   }
 }
 

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { DevError, DevUsageError } from './dev-error.ts';
 
 /** Options of `dev up`. All have defaults. */
 export interface ClusterOptions {
@@ -55,25 +56,6 @@ const ADMIN_PORT = 19_644;
 const KAFKA_PORT = 9092;
 const PORT_MAX = 65_535;
 const OTHER_CLUSTER_HINT = 'leave the option out, or start another cluster with --data DIR';
-
-/** An invalid choice, or an obstacle that the user can remove. */
-export class DevError extends Error {
-  override readonly name = 'DevError';
-  /** The remedy. Empty if the message says it. */
-  readonly hint: string;
-  /** Whether the command line is wrong, whatever the state of the cluster. */
-  readonly isUsage: boolean = false;
-
-  constructor(message: string, options: { readonly hint?: string; readonly cause?: unknown } = {}) {
-    super(message, { cause: options.cause });
-    this.hint = options.hint ?? '';
-  }
-}
-
-/** A choice that is invalid for every cluster. */
-export class DevUsageError extends DevError {
-  override readonly isUsage = true;
-}
 
 /** @throws DevUsageError for an option out of bounds */
 export function checkOptions(options: ClusterOptions): void {

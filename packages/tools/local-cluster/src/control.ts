@@ -3,8 +3,9 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage } from 'node:http';
 import path from 'node:path';
 import { uuidFromBytes } from '@moldau/base';
-import { DevError, HOST } from './cluster-plan.ts';
+import { HOST } from './cluster-plan.ts';
 import { checkDataDirectory, dataOption } from './data-directory.ts';
+import { DevError } from './dev-error.ts';
 import type { LocalCluster } from './local-cluster.ts';
 import type { NodeState } from './node-process.ts';
 

@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import { DevError, DevUsageError } from './cluster-plan.ts';
+import { DevError, DevUsageError } from './dev-error.ts';
 
 /** Default directory of a local cluster. */
 export const DATA_DEFAULT = '.moldau';

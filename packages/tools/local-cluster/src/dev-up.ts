@@ -2,9 +2,10 @@ import { constants } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Logger } from '@moldau/base';
 import { pinoLogger } from '@moldau/host';
-import { DevError, HOST } from './cluster-plan.ts';
+import { HOST } from './cluster-plan.ts';
 import { type NodeStatus, runningSupervisor, serveControl, statusOf } from './control.ts';
 import { checkDataDirectory, DATA_DEFAULT, dataOption } from './data-directory.ts';
+import { DevError } from './dev-error.ts';
 import { LocalCluster } from './local-cluster.ts';
 import { endedText, Notices } from './notices.ts';
 

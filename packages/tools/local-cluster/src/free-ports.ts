@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { createServer, type Server } from 'node:net';
-import { DevError, HOST, type NodePlan } from './cluster-plan.ts';
+import { HOST, type NodePlan } from './cluster-plan.ts';
+import { DevError } from './dev-error.ts';
 
 /**
  * Range to search. It lies below the ports that systems use for outgoing connections (Linux: 32768 and up). Such a port

@@ -2,7 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { uuidFromBytes } from '@moldau/base';
-import { type ClusterIdentity, type ClusterOptions, DevError, newIdentity } from './cluster-plan.ts';
+import { type ClusterIdentity, type ClusterOptions, newIdentity } from './cluster-plan.ts';
+import { DevError } from './dev-error.ts';
 import { findFreePorts } from './free-ports.ts';
 
 const IDENTITY_FILE = 'cluster.json';

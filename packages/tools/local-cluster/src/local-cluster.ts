@@ -4,13 +4,13 @@ import {
   type ClusterIdentity,
   type ClusterOptions,
   checkOptions,
-  DevError,
   HOST,
   type NodePlan,
   nodeProperties,
   planNodes,
 } from './cluster-plan.ts';
 import { dataOption } from './data-directory.ts';
+import { DevError } from './dev-error.ts';
 import { takenPorts } from './free-ports.ts';
 import { openIdentity } from './identity-file.ts';
 import { type NodeExit, NodeProcess } from './node-process.ts';

@@ -1,11 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import {
-  type ClusterOptions,
-  checkOptions,
-  newIdentity,
-  nodeProperties,
-  planNodes,
-} from '../src/supervisor/cluster-plan.ts';
+import { type ClusterOptions, checkOptions, newIdentity, nodeProperties, planNodes } from '../src/cluster-plan.ts';
 
 const OPTIONS: ClusterOptions = { data: '/d', brokers: 3, controllers: 3, port: undefined };
 const free = async (count: number): Promise<number[]> => Array.from({ length: count }, (_, i) => 50_000 + i);

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { askSupervisor } from '../src/supervisor/control.ts';
-import { checkDataDirectory, dataOption } from '../src/supervisor/data-directory.ts';
-import { openIdentity } from '../src/supervisor/identity-file.ts';
+import { askSupervisor } from '../src/control.ts';
+import { checkDataDirectory, dataOption } from '../src/data-directory.ts';
+import { openIdentity } from '../src/identity-file.ts';
 
 let directory = '';
 beforeEach(() => {

@@ -1,6 +1,6 @@
 /** Runs `devUp` in its own process, for tests that send it signals. Arguments: data directory, then options as JSON. */
-import { DevError } from '../src/supervisor/cluster-plan.ts';
-import { devUp } from '../src/supervisor/dev-up.ts';
+import { DevError } from '../src/dev-error.ts';
+import { devUp } from '../src/dev-up.ts';
 
 const [data = '', options = '{}'] = process.argv.slice(2);
 const given: unknown = JSON.parse(options);

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmdirSync, rmSync, st
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { NodeLog } from '../src/supervisor/node-log.ts';
+import { NodeLog } from '../src/node-log.ts';
 
 let directory = '';
 beforeEach(() => {

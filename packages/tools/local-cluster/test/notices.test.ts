@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { endedText } from '../src/supervisor/notices.ts';
+import { endedText } from '../src/notices.ts';
 
 const plan = { name: 'broker-1', directory: '/d/broker-1' };
 

@@ -6,7 +6,8 @@ import { mkdirSync, mkdtempSync, rmSync, statfsSync, writeFileSync } from 'node:
 import { arch, availableParallelism, cpus } from 'node:os';
 import path from 'node:path';
 import { createClient } from '@moldau/client';
-import { LocalCluster, runScript } from '@moldau/local-cluster';
+import { runScript } from '@moldau/harness';
+import { LocalCluster } from '@moldau/local-cluster';
 import { BENCH_USAGE, type BenchOptions, benchOptions } from './bench-options.ts';
 import { measureLatency, measureThroughput } from './cluster-bench.ts';
 import type { Figure } from './raw/figures.ts';

@@ -1,5 +1,5 @@
 import { type Client, MoldauError } from '@moldau/client';
-import { partitionsOf } from '@moldau/local-cluster';
+import { partitionsOf } from '@moldau/harness';
 import type { HistoryWriter } from './history-file/history-writer.ts';
 
 /** Interval between two checks. Changes within it are recorded as one. */

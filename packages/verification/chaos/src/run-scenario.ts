@@ -1,7 +1,8 @@
 import { assert } from '@moldau/base';
 import { type Client, createClient, MoldauError } from '@moldau/client';
+import { ensureTopic, partitionsOf } from '@moldau/harness';
 import { pinoLogger } from '@moldau/host';
-import { DevError, ensureTopic, partitionsOf } from '@moldau/local-cluster';
+import { DevError } from '@moldau/local-cluster';
 import type { FaultContext } from './faults/fault-context.ts';
 import { inject } from './faults/inject.ts';
 import { inSync, victimsOf } from './faults/victims.ts';

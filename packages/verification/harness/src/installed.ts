@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { DevError } from '../supervisor/cluster-plan.ts';
+import { DevError } from '@moldau/local-cluster';
 import { runTool } from './tool.ts';
 
 /*

@@ -2,7 +2,7 @@
  * Frame of the programs behind `npm run failover` and `npm run bench`: parses the options and returns an exit code.
  * Wrong usage prints the usage text, an expected failure prints its message, and only a bug prints a stack.
  */
-import { DevError, DevUsageError } from './supervisor/cluster-plan.ts';
+import { DevError, DevUsageError } from '@moldau/local-cluster';
 
 export interface Script<T> {
   /** Text for --help. */

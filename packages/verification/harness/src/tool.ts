@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
-import { DevError } from '../supervisor/cluster-plan.ts';
+import { DevError } from '@moldau/local-cluster';
 import { endsWithUs } from './ends-with-us.ts';
 
 /** A program that ends by itself, such as a client under load or an installer. */

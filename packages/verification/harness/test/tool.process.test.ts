@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runTool, type Tool } from '../src/programs/tool.ts';
+import { runTool, type Tool } from '../src/tool.ts';
 
 function script(source: string, more: Partial<Tool> = {}): Promise<string> {
   const signal = new AbortController().signal;

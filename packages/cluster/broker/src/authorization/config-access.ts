@@ -1,11 +1,6 @@
-import {
-  type ClusterImage,
-  type ConfigResource,
-  createsDeadLetterTopics,
-  keptValue,
-  topicByName,
-} from '@moldau/metadata';
+import { type ClusterImage, type ConfigResource, createsDeadLetterTopics, topicByName } from '@moldau/metadata';
 import type { ConfigChange } from '@moldau/proto';
+import { keptValue } from '@moldau/settings';
 import type { Access, Denial } from './access.ts';
 
 const DEAD_LETTER_TOPIC = 'errors.deadletterqueue.topic.name';

@@ -1,6 +1,7 @@
 import type { NodeId, Offset, PartitionId } from '@moldau/base';
-import { SKIPPED_RECORDS, skippedRecordsValue } from '@moldau/metadata';
+import { skippedRecordsValue } from '@moldau/metadata';
 import { ClusterProblem } from '@moldau/proto';
+import { SKIPPED_RECORDS } from '@moldau/settings';
 
 /** A partition whose coordinator is out of service, because it cannot apply what the partition stores. */
 export interface CoordinatorOutage {

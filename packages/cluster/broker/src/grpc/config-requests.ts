@@ -1,6 +1,7 @@
 import { errorNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
-import { type ConfigResource, isSecret, type ResolvedConfig } from '@moldau/metadata';
+import type { ConfigResource, ResolvedConfig } from '@moldau/metadata';
 import { ApiService, ConfigEntry, DescribedResource } from '@moldau/proto';
+import { isSecret } from '@moldau/settings';
 import type { Access } from '../authorization/access.ts';
 import { checkCount } from '../service/check-count.ts';
 import { describeResource, RESOURCES_MAX } from '../service/describe-configs.ts';

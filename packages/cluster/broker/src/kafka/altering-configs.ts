@@ -1,6 +1,7 @@
 import { errorCodeFromNumber, NO_ERROR, RequestError } from '@moldau/base';
-import { type ConfigResource, configProblem } from '@moldau/metadata';
+import type { ConfigResource } from '@moldau/metadata';
 import { AlterConfigsRequest, ConfigChange, type ListChange, type Outcome } from '@moldau/proto';
+import { configProblem } from '@moldau/settings';
 import { type Access, enforce } from '../authorization/access.ts';
 import { forwardAlterConfigs } from '../service/forwarding/config-changes.ts';
 import { askedLevel } from './broker-loggers.ts';

@@ -1,5 +1,6 @@
 import { type Clock, counter, gauge, type MetricSample, type NodeId, type Timer, type Timers } from '@moldau/base';
-import { type BrokerDynamicConfig, isThrottled, REASSIGNMENT_RATE } from '@moldau/metadata';
+import type { BrokerDynamicConfig } from '@moldau/metadata';
+import { isThrottled, REASSIGNMENT_RATE } from '@moldau/settings';
 import type { Partition } from '../partition/partition.ts';
 import type { FollowerReplica } from './follower-replica.ts';
 

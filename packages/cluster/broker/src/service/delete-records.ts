@@ -1,6 +1,7 @@
 import { type ErrorCode, type Offset, RequestError } from '@moldau/base';
-import { isInternalTopic, listValue, topicConfigValue } from '@moldau/metadata';
+import { isInternalTopic, topicConfigValue } from '@moldau/metadata';
 import type { DeleteRecordsItem } from '@moldau/proto';
+import { listValue } from '@moldau/settings';
 import { type Access, enforce } from '../authorization/access.ts';
 import { type LedPartition, ledPartition, replicationWaitMs } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';

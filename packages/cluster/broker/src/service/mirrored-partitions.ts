@@ -1,6 +1,5 @@
 import { type ErrorCode, type Offset, RequestError } from '@moldau/base';
 import type { AppendResult } from '@moldau/log';
-import type { MirrorState } from '@moldau/metadata';
 import type { AppendMirroredRequest, MirroredPartition, MirroredResult } from '@moldau/proto';
 import {
   type BatchHeader,
@@ -10,6 +9,7 @@ import {
   recordBatches,
   validateBatches,
 } from '@moldau/records';
+import type { MirrorState } from '@moldau/settings';
 import { type Access, enforce } from '../authorization/access.ts';
 import { type LedPartition, ledPartition } from './leadership.ts';
 import { CODEC_MAX } from './record-rules.ts';

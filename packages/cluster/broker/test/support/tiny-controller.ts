@@ -16,7 +16,6 @@ import {
   type ClusterImage,
   cancelReassignment,
   changePartition,
-  configProblem,
   decodeBatch,
   EMPTY_IMAGE,
   encodeBatch,
@@ -49,6 +48,7 @@ import {
   type PartitionChangeRecord,
   type PartitionReassignment,
 } from '@moldau/proto';
+import { configProblem } from '@moldau/settings';
 
 import { isProvedGone } from '../../src/replication/follower-probe.ts';
 

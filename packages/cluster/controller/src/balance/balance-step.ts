@@ -11,9 +11,9 @@ import {
   configResourceKey,
   isActive,
   isCordoned,
-  REASSIGNMENT_RATE,
 } from '@moldau/metadata';
 import type { MetadataRecord, PartitionReassignment } from '@moldau/proto';
+import { REASSIGNMENT_RATE } from '@moldau/settings';
 import type { DecisionContext } from '../managers/decision.ts';
 import { alterPartitionReassignments } from '../managers/reassignments.ts';
 import { countPartitions } from '../managers/replication.ts';

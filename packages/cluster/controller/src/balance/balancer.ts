@@ -1,6 +1,7 @@
 import type { Ports, Timer } from '@moldau/base';
-import { AUTO_REPLICA_REBALANCE, balanceConfig, type ClusterImage, type ConfigsImage } from '@moldau/metadata';
+import { balanceConfig, type ClusterImage, type ConfigsImage } from '@moldau/metadata';
 import type { MetadataRecord } from '@moldau/proto';
+import { AUTO_REPLICA_REBALANCE } from '@moldau/settings';
 import type { ControllerTimes } from '../config.ts';
 import { type DecisionContext, partitionChanges } from '../managers/decision.ts';
 import { balanceLeaders, countPartitions } from '../managers/replication.ts';

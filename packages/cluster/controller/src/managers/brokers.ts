@@ -8,7 +8,6 @@ import {
   allPartitions,
   type BrokerState,
   type ClusterImage,
-  CORDONED_LOG_DIRS,
   hasReplica,
   isCordoned,
   namesListeners,
@@ -26,6 +25,7 @@ import type {
   UnregisterBrokerRequest,
   UnregisterBrokerResponse,
 } from '@moldau/proto';
+import { CORDONED_LOG_DIRS } from '@moldau/settings';
 import { type Decision, type DecisionContext, electable, partitionChanges } from './decision.ts';
 
 /** More data directories than any host has. */

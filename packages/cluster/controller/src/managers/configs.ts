@@ -3,16 +3,11 @@ import {
   allowsDeploymentFeatures,
   allowsShareGroups,
   applyBatch,
-  BALANCE_CONFIGS_OF_LEVEL_8,
   type ClusterImage,
   type ConfigResource,
-  configDefinition,
-  configProblem,
   configResourceKey,
   describeConfigs,
   groupConfigProblem,
-  keptValue,
-  listValue,
   METADATA_BATCH_VERSION,
   mirrorConfigProblem,
   partitionsAfterMinIsrChange,
@@ -29,6 +24,7 @@ import {
   type MetadataRecord,
   type Outcome,
 } from '@moldau/proto';
+import { BALANCE_CONFIGS_OF_LEVEL_8, configDefinition, configProblem, keptValue, listValue } from '@moldau/settings';
 import { attempt, type Decision, type DecisionContext, electable, OK, partitionChanges, refusal } from './decision.ts';
 import { checkZonesAllowed, raisedZonesProblem } from './zones.ts';
 

@@ -2,13 +2,13 @@ import { type ClusterId, RequestError } from '@moldau/base';
 import {
   allowsTransactions,
   type ClusterImage,
-  configProblem,
   isInternalTopic,
   METADATA_VERSION,
   METADATA_VERSION_DEFAULT,
   supportsFeature,
 } from '@moldau/metadata';
 import type { MetadataRecord, UpdateFeaturesRequest, UpdateFeaturesResponse } from '@moldau/proto';
+import { configProblem } from '@moldau/settings';
 import type { VoterFeatures } from '../quorum-node.ts';
 import type { Decision } from './decision.ts';
 

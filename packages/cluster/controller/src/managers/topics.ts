@@ -5,13 +5,10 @@ import {
   type BrokerState,
   type ClusterImage,
   clusterConfig,
-  configProblem,
   directoryForReplica,
-  integerValue,
   isActive,
   isCordoned,
   isInternalTopic,
-  keptValue,
   mirrorConfigProblem,
   placeReplicas,
   type TopicImage,
@@ -37,6 +34,7 @@ import type {
   Outcome,
   ReplicaAssignment,
 } from '@moldau/proto';
+import { configProblem, integerValue, keptValue } from '@moldau/settings';
 import { attempt, type Decision, type DecisionContext, OK, refusal } from './decision.ts';
 import { checkPlacementZones, checkZonesAllowed } from './zones.ts';
 

@@ -4,7 +4,7 @@
  */
 import { assert, canonicalIp } from '@moldau/base';
 import type { Acl, AclResourceType } from '@moldau/proto';
-import { ShardedMap, type ShardedMapEdit } from '../image/sharded-map.ts';
+import { ShardedMap, type ShardedMapEdit } from '../sharded-map.ts';
 import { ACL_TEXT_LENGTH_MAX, ACL_WILDCARD } from './acl.ts';
 
 /** The resources that an ACL applies to. */

@@ -1,7 +1,6 @@
 import type { NodeId } from '@moldau/base';
+import { AUTO_REPLICA_REBALANCE, CORDONED_LOG_DIRS, integerValue, listValue } from '@moldau/settings';
 import type { ClusterImage } from '../image/cluster-image.ts';
-import { AUTO_REPLICA_REBALANCE, CORDONED_LOG_DIRS } from './balance-configs.ts';
-import { integerValue, listValue } from './config-value.ts';
 import { brokerConfigValue, clusterConfigValue } from './resolve.ts';
 
 /** Configs in force for what the controller evens out by itself, typed. */

@@ -1,11 +1,7 @@
 import { assert, type NodeId, present } from '@moldau/base';
+import type { ConfigDefinition } from '@moldau/settings';
+import { BROKER_CONFIGS, configDefinition, GROUP_CONFIGS, NODE_CONFIGS, TOPIC_CONFIGS } from '@moldau/settings';
 import { type ClusterImage, type ConfigResource, configResourceKey } from '../image/cluster-image.ts';
-import { BROKER_CONFIGS } from './broker-configs.ts';
-import type { ConfigDefinition } from './config-definition.ts';
-import { configDefinition } from './config-value.ts';
-import { GROUP_CONFIGS } from './group-configs.ts';
-import { NODE_CONFIGS } from './node-configs.ts';
-import { TOPIC_CONFIGS } from './topic-configs.ts';
 
 /**
  * Source of a value. `static` means a node's configuration: that of the node itself or, for configs on which all nodes

@@ -1,8 +1,7 @@
 import { present, topicNameProblem } from '@moldau/base';
+import { GROUP_CONFIGS_OF_LEVEL_10, integerValue } from '@moldau/settings';
 import { allowsTuningConfigs } from '../features.ts';
 import { type ClusterImage, configResourceKey } from '../image/cluster-image.ts';
-import { integerValue } from './config-value.ts';
-import { GROUP_CONFIGS_OF_LEVEL_10 } from './group-configs.ts';
 import { clusterConfigValue, groupConfigValue, topicConfigValue } from './resolve.ts';
 
 const OFFSET_RESET = 'share.auto.offset.reset';

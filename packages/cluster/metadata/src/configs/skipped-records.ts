@@ -1,9 +1,8 @@
 import type { Offset, PartitionId } from '@moldau/base';
+import { listValue, SKIPPED_RECORDS } from '@moldau/settings';
 import { allowsTuningConfigs } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 import { isInternalTopic } from '../topic-name.ts';
-import { SKIPPED_RECORDS } from './broker-configs.ts';
-import { listValue } from './config-value.ts';
 import { clusterConfigValue } from './resolve.ts';
 
 const ITEM = /^([^:]+):(0|[1-9]\d{0,9}):(0|[1-9]\d{0,15})$/;

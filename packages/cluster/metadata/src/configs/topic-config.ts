@@ -1,12 +1,18 @@
 import { assert, type NodeId, type SchemaRules } from '@moldau/base';
+import {
+  BATCH_VALIDATION,
+  integerValue,
+  listValue,
+  type MirrorState,
+  mirrorStateOf,
+  RACK_AWARE_SELECTOR,
+  REASSIGNMENT_RATE,
+  schemaRulesOf,
+  type ThrottledReplicas,
+  throttledReplicas,
+} from '@moldau/settings';
 import type { ClusterImage } from '../image/cluster-image.ts';
-import { REASSIGNMENT_RATE } from './balance-configs.ts';
-import { RACK_AWARE_SELECTOR } from './broker-configs.ts';
-import { integerValue, listValue } from './config-value.ts';
-import { type MirrorState, mirrorStateOf } from './mirror-configs.ts';
 import { brokerConfigValue, clusterConfigValue, topicConfigValue } from './resolve.ts';
-import { type ThrottledReplicas, throttledReplicas } from './throttled-replicas.ts';
-import { BATCH_VALIDATION, schemaRulesOf } from './validation-configs.ts';
 
 /** See the config `durability`. */
 export type Durability = 'flushed' | 'replicated';

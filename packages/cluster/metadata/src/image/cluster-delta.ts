@@ -1,7 +1,7 @@
 import type { NodeId } from '@moldau/base';
 import type { Acl } from '@moldau/proto';
-import type { PartitionState } from '../partition/partition-state.ts';
 import type { BrokerState, ConfigResource, TopicImage } from './cluster-image.ts';
+import type { PartitionState } from './partition-state.ts';
 
 /** `before` is undefined for a new broker, `after` for an unregistered one. */
 export interface BrokerDelta {

@@ -10,11 +10,11 @@ import type {
 } from '@moldau/base';
 import type { ConfigResourceType, RegisterBrokerRecord, StopReservationRecord } from '@moldau/proto';
 import { AclSet } from '../acls/acl-set.ts';
-import type { PartitionState } from '../partition/partition-state.ts';
+import { ShardedMap } from '../sharded-map.ts';
 import type { ClientQuotas } from './client-quotas.ts';
 import type { DelegationToken } from './delegation-tokens.ts';
+import type { PartitionState } from './partition-state.ts';
 import type { ScramCredential } from './scram-credentials.ts';
-import { ShardedMap } from './sharded-map.ts';
 
 /**
  * A broker in its last registration. It is fenced from its registration until it is ready and has caught up with the

@@ -23,7 +23,6 @@ import type {
 } from '@moldau/proto';
 import type { AclSetEdit } from '../acls/acl-set.ts';
 import { SUPPORTED_FEATURES, supportsFeature } from '../features.ts';
-import type { PartitionState, ReplicaState } from '../partition/partition-state.ts';
 import { type ClientQuotas, quotaEntityKey, quotaEntityOf } from './client-quotas.ts';
 import type { BrokerDelta, ClusterDelta, PartitionDelta } from './cluster-delta.ts';
 import {
@@ -36,6 +35,7 @@ import {
 } from './cluster-image.ts';
 import type { DelegationToken } from './delegation-tokens.ts';
 import { MetadataError } from './metadata-error.ts';
+import type { PartitionState, ReplicaState } from './partition-state.ts';
 import { type ScramCredential, scramKey } from './scram-credentials.ts';
 
 /** A topic that the batch touches: a copy of its partitions, and the numbers of the changed ones. */

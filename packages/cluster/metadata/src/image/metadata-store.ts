@@ -21,12 +21,12 @@
 import { ByteReader, ByteWriter, crc32c, type KeyValueChange, type KeyValueStore, utf8Encode } from '@moldau/base';
 import type { Acl, MetadataRecord } from '@moldau/proto';
 import { aclKey } from '../acls/acl.ts';
-import type { PartitionState } from '../partition/partition-state.ts';
 import { decodeBatch, encodeBatch } from './apply-batch.ts';
 import type { ClusterDelta } from './cluster-delta.ts';
 import { type ClusterImage, configResourceKey, EMPTY_IMAGE, type TopicImage } from './cluster-image.ts';
 import { tokenRecord } from './delegation-tokens.ts';
 import { type BatchPosition, ImageBuilder } from './image-builder.ts';
+import type { PartitionState } from './partition-state.ts';
 import {
   brokerRecords,
   configRecords,

@@ -1,7 +1,7 @@
 import type { BrokerEpoch, ErrorCode, NodeId } from '@moldau/base';
 import type { AlterPartitionItem } from '@moldau/proto';
 import { type ClusterImage, isActive, partitionOf, topicById } from '../image/cluster-image.ts';
-import { hasReplica, isReplicaOffline, type PartitionState } from './partition-state.ts';
+import { hasReplica, isReplicaOffline, type PartitionState } from '../image/partition-state.ts';
 
 /**
  * Verdict on a leader's ISR proposal: accepted, or refused with the error code that makes the leader react correctly.

@@ -7,6 +7,13 @@ import { type NodeId, topicPartitionKey } from '@moldau/base';
 import type { PartitionChangeRecord, ReplicaFault } from '@moldau/proto';
 import { topicDurability } from '../configs/topic-config.ts';
 import type { ClusterImage, TopicImage } from '../image/cluster-image.ts';
+import {
+  hasReplica,
+  isReplicaOffline,
+  isSoleCopy,
+  OFFLINE_DIRECTORY,
+  type PartitionState,
+} from '../image/partition-state.ts';
 import { changePartition, type PartitionChangeRequest, type PartitionContext } from './change-partition.ts';
 import {
   type DirectoryClaims,
@@ -17,7 +24,6 @@ import {
   withoutReturned,
 } from './directory-verdict.ts';
 import { inSyncMinimum } from './in-sync-minimum.ts';
-import { hasReplica, isReplicaOffline, isSoleCopy, OFFLINE_DIRECTORY, type PartitionState } from './partition-state.ts';
 import { isReassigning } from './reassignment.ts';
 
 export type IsActive = (brokerId: NodeId) => boolean;

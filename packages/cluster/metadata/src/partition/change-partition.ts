@@ -15,9 +15,9 @@
  */
 import { assert, NO_LEADER, type NodeId } from '@moldau/base';
 import type { PartitionChangeRecord, ReplicaDirectory } from '@moldau/proto';
+import { isReplicaOffline, OFFLINE_DIRECTORY, type PartitionState } from '../image/partition-state.ts';
 import { type InSyncMinimum, meetsMinimum } from './in-sync-minimum.ts';
 import { partitionViolation } from './partition-invariants.ts';
-import { isReplicaOffline, OFFLINE_DIRECTORY, type PartitionState } from './partition-state.ts';
 import { type ReplicaAssignmentState, settledWith } from './reassignment.ts';
 
 /** State of the cluster that the rules need. */

@@ -1,7 +1,7 @@
 import { present } from '@moldau/base';
 import type { DirectoryVerdict, LogDirectory, RegisterBrokerRecord } from '@moldau/proto';
 import type { Durability } from '../configs/topic-config.ts';
-import { OFFLINE_DIRECTORY, type ReplicaState } from './partition-state.ts';
+import { OFFLINE_DIRECTORY, type ReplicaState } from '../image/partition-state.ts';
 
 /** From the verdict that keeps all records to the one that keeps none. */
 const WORSE: readonly DirectoryVerdict[] = ['clean', 'crashed-intact', 'damaged', 'new', 'unspecified'];

@@ -10,7 +10,7 @@
 import type { NodeId } from '@moldau/base';
 import { topicMinInsyncReplicas, topicMinInsyncZones } from '../configs/topic-config.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
-import { effectiveMinIsr, type PartitionState } from './partition-state.ts';
+import { effectiveMinIsr, type PartitionState } from '../image/partition-state.ts';
 
 /** Returns the `broker.rack` of a broker; empty if it has none or is not registered. */
 export type ZoneOf = (brokerId: NodeId) => string;

@@ -1,6 +1,6 @@
 import { NO_LEADER, type NodeId } from '@moldau/base';
+import { hasReplica, type PartitionState, type ReplicaState } from '../image/partition-state.ts';
 import { type InSyncMinimum, meetsMinimum } from './in-sync-minimum.ts';
-import { hasReplica, type PartitionState, type ReplicaState } from './partition-state.ts';
 import { isReassigning, originReplicas, settledWith, targetReplicas } from './reassignment.ts';
 
 /** Returns the invariant that this state of a partition violates, or undefined. */

@@ -1,6 +1,6 @@
 import { NO_LEADER } from '@moldau/base';
+import { type PartitionState, replicationFactor } from '../image/partition-state.ts';
 import { type InSyncMinimum, meetsMinimum } from './in-sync-minimum.ts';
-import { type PartitionState, replicationFactor } from './partition-state.ts';
 
 export type PartitionProblem = 'offline' | 'below-min-isr' | 'under-replicated';
 

@@ -10,8 +10,8 @@
  * into the ISR, so it needs no state of its own and survives a change of controller.
  */
 import type { ErrorCode, NodeId } from '@moldau/base';
+import type { PartitionState, ReplicaState } from '../image/partition-state.ts';
 import { type InSyncMinimum, meetsMinimum, spansZones, zoneShortage } from './in-sync-minimum.ts';
-import type { PartitionState, ReplicaState } from './partition-state.ts';
 
 /** Replicas of a partition, including those that a reassignment adds and removes. */
 export type ReplicaAssignmentState = Pick<PartitionState, 'replicas' | 'addingReplicas' | 'removingReplicas'>;

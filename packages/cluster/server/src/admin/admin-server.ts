@@ -2,8 +2,8 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse, S
 import type { AddressInfo, Socket } from 'node:net';
 import { ANONYMOUS_PRINCIPAL, type MetricsSource } from '@moldau/base';
 import { sharedExposition, TlsAcceptor, type TlsListenerOptions } from '@moldau/host';
-import { type Address, formatAddress } from '../settings/address.ts';
-import { ConfigError } from '../settings/setting.ts';
+import { ConfigError } from '@moldau/settings';
+import { type Address, formatAddress } from '../address.ts';
 import { type HealthFact, readiness } from './health.ts';
 import { type AskMayStop, MayStopRoute } from './may-stop.ts';
 import type { LoopLag } from './process-metrics.ts';

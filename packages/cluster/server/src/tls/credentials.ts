@@ -5,7 +5,7 @@ import { duplexPair } from 'node:stream';
 import { connect, createSecureContext, createServer, type SecureContext, type SecureContextOptions } from 'node:tls';
 import { parseAddress } from '@moldau/base';
 import { type KeyPair, subjectName, tlsErrorText } from '@moldau/host';
-import { ConfigError } from '../settings/setting.ts';
+import { ConfigError } from '@moldau/settings';
 import type { ListenerTls } from './tls-config.ts';
 
 export interface Stores extends KeyPair {

@@ -1,6 +1,6 @@
 /** `ssl.principal.mapping.rules`, with the syntax and the results of Kafka (KIP-371). */
 import { userPrincipal } from '@moldau/base';
-import { ConfigError } from '../settings/setting.ts';
+import { ConfigError } from '@moldau/settings';
 
 /** Returns undefined if the subject does not match. */
 type Rule = (subject: string) => string | undefined;

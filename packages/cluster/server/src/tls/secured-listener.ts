@@ -1,8 +1,8 @@
 import type { SecureContext } from 'node:tls';
 import { counter, gauge, type Logger, type MetricSample, type Ports, present } from '@moldau/base';
 import type { TlsListenerOptions } from '@moldau/host';
-import { isWildcard } from '../settings/address.ts';
-import { ConfigError } from '../settings/setting.ts';
+import { ConfigError } from '@moldau/settings';
+import { isWildcard } from '../address.ts';
 import { advertisedHost, type Credentials, checkedCredentials, type Stores } from './credentials.ts';
 import type { ListenerTls } from './tls-config.ts';
 

@@ -2,9 +2,8 @@
 import { getCiphers, type SecureContextOptions } from 'node:tls';
 import { userPrincipal } from '@moldau/base';
 import type { TlsListenerOptions } from '@moldau/host';
+import { ConfigError, listenerPrefix, type Settings, splitPrincipals } from '@moldau/settings';
 import { allListeners, hasTls, isOfOtherRole, type ListenerConfig, type Listeners } from '../listeners.ts';
-import { splitPrincipals } from '../settings/principal-list.ts';
-import { ConfigError, listenerPrefix, type Settings } from '../settings/setting.ts';
 import { parseMappingRules } from './mapping-rules.ts';
 
 /** Where a key store or a trust store is: in files, or in the settings themselves. */

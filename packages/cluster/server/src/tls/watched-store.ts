@@ -4,7 +4,7 @@
  */
 import { readFile, stat } from 'node:fs/promises';
 import { KeyStoreError, STORE_BYTES_MAX } from '@moldau/host';
-import { ConfigError } from '../settings/setting.ts';
+import { ConfigError } from '@moldau/settings';
 import type { StoreSource } from './tls-config.ts';
 
 export class WatchedStore<Content> {

@@ -12,7 +12,7 @@ import { type Ports, RecentlyUsed } from '@moldau/base';
 import { type RegistryClient, RegistryError } from '@moldau/registry-client';
 import type { SchemaSource } from '@moldau/schemas';
 import { resolveSource, sourceCharacters } from '@moldau/schemas/resolve-source';
-import { ConfigError } from '../settings/setting.ts';
+import { ConfigError } from '@moldau/settings';
 import { Allowance } from './allowance.ts';
 
 const SCHEMAS_MAX = 10_000;

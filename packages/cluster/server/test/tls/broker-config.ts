@@ -1,5 +1,5 @@
+import { readSettings } from '@moldau/settings';
 import { type NodeConfig, nodeConfig } from '../../src/node-config.ts';
-import { readSettings } from '../../src/settings/read-settings.ts';
 
 export type Given = Readonly<Record<string, string | undefined>>;
 

@@ -1,6 +1,6 @@
+import { readSettings } from '@moldau/settings';
 import { describe, expect, test } from 'vitest';
 import { givenNodeConfigs } from '../../src/broker-settings.ts';
-import { readSettings } from '../../src/settings/read-settings.ts';
 import { parseMappingRules } from '../../src/tls/mapping-rules.ts';
 import { brokerWithTls, type Given } from './broker-config.ts';
 

@@ -1,6 +1,3 @@
-import { allowsDeploymentFeatures } from '../features.ts';
-import type { ClusterImage } from '../image/cluster-image.ts';
-import { isInternalTopic } from '../topic-name.ts';
 import type { ConfigDefinition, ConfigType } from './config-definition.ts';
 
 const STATES = ['none', 'mirroring', 'stopped'] as const;
@@ -29,21 +26,4 @@ export const MIRROR_CONFIGS: readonly ConfigDefinition[] = [
 
 export function mirrorStateOf(value: string | undefined): MirrorState {
   return STATES.find((state) => state === value) ?? 'none';
-}
-
-/**
- * Returns why the topic cannot get this value; undefined when it can, and for other configs.
- *
- * @param state that of the topic before the change
- */
-export function mirrorConfigProblem(
-  { features }: ClusterImage,
-  topic: { readonly name: string; readonly state: MirrorState },
-  { name, value }: { readonly name: string; readonly value?: string | undefined },
-): string | undefined {
-  if (!MIRROR_CONFIGS.some((definition) => definition.name === name)) return undefined;
-  if (!allowsDeploymentFeatures(features)) return 'Mirrors need level 8 of metadata.version. Raise it first.';
-  if (isInternalTopic(topic.name)) return `${topic.name} holds internal state of the brokers. Mirror another topic.`;
-  if (name !== 'mirror.state' || topic.state !== 'mirroring' || mirrorStateOf(value) !== 'none') return undefined;
-  return `Topic ${topic.name} still has the producers and transactions of its source. Use moldau mirror failover to make it writable.`;
 }

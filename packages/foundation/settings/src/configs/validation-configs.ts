@@ -1,6 +1,4 @@
 import type { SchemaRules, SubjectStrategy } from '@moldau/base';
-import { allowsSchemaValidation, allowsTuningConfigs } from '../features.ts';
-import type { ClusterImage } from '../image/cluster-image.ts';
 import { type ConfigDefinition, int, ofNode } from './config-definition.ts';
 
 const CLASSES = 'io.confluent.kafka.serializers.subject';
@@ -40,7 +38,7 @@ function ofPart(part: keyof SchemaRules): ConfigDefinition[] {
  * Validation against schemas, under the names of Confluent Server. They have no default for the cluster, which would
  * also apply to the topic of the registry.
  */
-const SCHEMA_CONFIGS: readonly ConfigDefinition[] = [...ofPart('value'), ...ofPart('key')];
+export const SCHEMA_CONFIGS: readonly ConfigDefinition[] = [...ofPart('value'), ...ofPart('key')];
 
 export const BATCH_VALIDATION = 'batch.validation.enable';
 
@@ -100,16 +98,4 @@ export function schemaRulesOf(valueInForce: (name: string) => string): SchemaRul
       : undefined;
   const rules = { key: strategyOf('key'), value: strategyOf('value') };
   return rules.key === undefined && rules.value === undefined ? undefined : rules;
-}
-
-/** Returns why a topic cannot get this value: an older leader would ignore it. */
-export function validationConfigProblem(
-  { features }: ClusterImage,
-  { name, value }: { readonly name: string; readonly value?: string | undefined },
-): string | undefined {
-  if (value === undefined) return undefined;
-  const needs = (level: number): string => `${name} needs level ${level} of metadata.version. Raise it first.`;
-  if (name === BATCH_VALIDATION) return allowsTuningConfigs(features) ? undefined : needs(10);
-  const isOfSchemas = SCHEMA_CONFIGS.some((definition) => definition.name === name);
-  return isOfSchemas && !allowsSchemaValidation(features) ? needs(9) : undefined;
 }

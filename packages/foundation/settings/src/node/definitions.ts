@@ -1,4 +1,8 @@
-import { BROKER_CONFIGS, type ConfigDefinition, GROUP_CONFIGS, NODE_CONFIGS, TOPIC_CONFIGS } from '@moldau/metadata';
+import { BROKER_CONFIGS } from '../configs/broker-configs.ts';
+import type { ConfigDefinition } from '../configs/config-definition.ts';
+import { GROUP_CONFIGS } from '../configs/group-configs.ts';
+import { NODE_CONFIGS } from '../configs/node-configs.ts';
+import { TOPIC_CONFIGS } from '../configs/topic-configs.ts';
 import type { SettingDefinition } from './setting.ts';
 
 const INT_MAX = 2_147_483_647;

@@ -12,7 +12,7 @@ export function propertiesText(bytes: Uint8Array): string {
     return savedText(bytes);
   } catch (error) {
     if (!(error instanceof MalformedBytesError) || byteOrderMark(bytes)?.encoding.startsWith('utf-16')) throw error;
-    return Buffer.from(bytes).toString('latin1');
+    return Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
   }
 }
 

@@ -1,4 +1,5 @@
-import { canonicalValue, isSecret } from '@moldau/metadata';
+import { isSecret } from '../configs/config-definition.ts';
+import { canonicalValue } from '../configs/config-value.ts';
 import { SETTING_DEFINITIONS } from './definitions.ts';
 import { prefixedDefinition } from './listener-prefix.ts';
 import { nearestName } from './nearest-name.ts';

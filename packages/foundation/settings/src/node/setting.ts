@@ -1,5 +1,6 @@
 import { assert } from '@moldau/base';
-import { type ConfigType, integerValue } from '@moldau/metadata';
+import type { ConfigType } from '../configs/config-definition.ts';
+import { integerValue } from '../configs/config-value.ts';
 
 /** Definition of one setting. */
 export interface SettingDefinition {

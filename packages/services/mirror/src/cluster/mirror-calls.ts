@@ -1,8 +1,8 @@
 import { type Offset, present, type UnaryMethod } from '@moldau/base';
 import type { Client, PartitionName } from '@moldau/client';
 import { askLeaders, delay, partsOf } from '@moldau/client/parts';
-import type { MirrorState } from '@moldau/metadata';
 import { MirrorApiService, type MirroredPartition, type MirroredResult } from '@moldau/proto';
+import type { MirrorState } from '@moldau/settings';
 import { type Call, withDeadline } from './call.ts';
 
 /** A partition of the target. */

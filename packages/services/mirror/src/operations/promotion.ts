@@ -1,6 +1,6 @@
 import type { Client } from '@moldau/client';
-import { MIRROR_CONFIGS } from '@moldau/metadata';
 import type { MirroredResult } from '@moldau/proto';
+import { MIRROR_CONFIGS } from '@moldau/settings';
 import { type Call, mapConcurrently } from '../cluster/call.ts';
 import { describeInState, promoteMirrored } from '../cluster/mirror-calls.ts';
 import { partitionsOf, setConfigs, type Topic } from '../cluster/topics.ts';

@@ -1,6 +1,6 @@
 import type { NewTopicSpec, PartitionGrowth } from '@moldau/client';
-import { configDefinition, configProblem, keptValue } from '@moldau/metadata';
 import type { MirrorLink, MirrorProblem } from '@moldau/proto';
+import { configDefinition, configProblem, keptValue } from '@moldau/settings';
 import { type ConfiguredTopic, configOf, inSource, isCopy, type Topic } from '../cluster/topics.ts';
 
 /** A report of the progress has all partitions, and one request asks a broker for their ends. */

@@ -13,7 +13,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type KeyPair, KeyStoreError, readKeyStore } from '@moldau/host';
-import { DevError, DevUsageError } from '../supervisor/cluster-plan.ts';
+import { CliError, EXIT, usageError } from '../cli-error.ts';
 import { canIssue, hostsOf, makeCertificate } from './certificates.ts';
 import {
   ADMINISTRATOR,
@@ -48,7 +48,7 @@ const DAYS_DEFAULT = 365;
 const DAY_MS = 86_400_000;
 const THIS_MACHINE = 'localhost,127.0.0.1,::1';
 
-/** Makes an authority, and certificates for the nodes (default: this machine) and an administrator. @throws DevError */
+/** Makes an authority, and certificates for the nodes (default: this machine) and an administrator. @throws CliError */
 export function initAuthority(options: AuthorityOptions): Promise<IssuedCertificate[]> {
   const { directory, nodes = [], users = [] } = options;
   return explained(async () => {
@@ -57,9 +57,10 @@ export function initAuthority(options: AuthorityOptions): Promise<IssuedCertific
       users: [...new Set([ADMINISTRATOR, ...users])],
     });
     if ((await namesIn(directory)).length > 0) {
-      throw new DevError(`${directory} is not empty, and nothing is overwritten`, {
-        hint: 'add certificates with moldau security issue, or choose another --dir',
-      });
+      throw failure(
+        `${directory} is not empty, and nothing is overwritten`,
+        'add certificates with moldau security issue, or choose another --dir',
+      );
     }
     // The name is unique, so that a trust store can have an old and a new authority.
     const commonName = `Moldau authority ${randomBytes(4).toString('hex')}`;
@@ -78,19 +79,19 @@ export function initAuthority(options: AuthorityOptions): Promise<IssuedCertific
   });
 }
 
-/** Makes certificates for further nodes and users. @throws DevError */
+/** Makes certificates for further nodes and users. @throws CliError */
 export function issueCertificates(options: AuthorityOptions): Promise<IssuedCertificate[]> {
   return explained(async () => {
     const holders = holdersOf(options);
-    if (holders.length === 0) throw new DevUsageError('name at least one --node or --user');
+    if (holders.length === 0) throw usageError('name at least one --node or --user');
     const authority = await readAuthority(options.directory);
     const taken = holders.map((holder) => folderOf(options, holder)).find((folder) => existsSync(folder));
     if (taken === undefined) return await sign(options, authority, holders, createFolder);
-    throw new DevError(`${taken} exists, and nothing is overwritten`, { hint: 'use moldau security renew' });
+    throw failure(`${taken} exists, and nothing is overwritten`, 'use moldau security renew');
   });
 }
 
-/** Replaces the key stores of these holders (default: all). A node keeps its hosts and gains the given ones. @throws DevError */
+/** Replaces the key stores of these holders (default: all). A node keeps its hosts and gains the given ones. @throws CliError */
 export function renewCertificates(options: AuthorityOptions): Promise<IssuedCertificate[]> {
   return explained(async () => {
     const named = holdersOf(options);
@@ -149,7 +150,7 @@ function holdersOf({ nodes = [], users = [] }: Pick<AuthorityOptions, 'nodes' | 
   const holders = [...nodes.map(nodeHolder), ...users.map(userHolder)];
   const seen = new Set<string>();
   for (const option of holders.map(({ kind, name }) => `--${kind} ${name}`)) {
-    if (seen.has(option)) throw new DevUsageError(`${option} is given twice`);
+    if (seen.has(option)) throw usageError(`${option} is given twice`);
     seen.add(option);
   }
   return holders;
@@ -179,17 +180,17 @@ async function readAuthority(directory: string): Promise<KeyPair> {
   const hint = 'make an authority with moldau security init, or name its --dir';
   const authority = await readStore(file, hint);
   const { ca, validToDate } = new X509Certificate(authority.cert);
-  if (!ca || !canIssue(authority)) throw new DevError(`${file} is not an authority with a P-256 key`, { hint });
-  if (validToDate.getTime() < Date.now()) throw new DevError(`${file} has expired`, { hint });
+  if (!ca || !canIssue(authority)) throw failure(`${file} is not an authority with a P-256 key`, hint);
+  if (validToDate.getTime() < Date.now()) throw failure(`${file} has expired`, hint);
   return authority;
 }
 
 async function readStore(file: string, hint: string): Promise<KeyPair> {
-  if (!existsSync(file)) throw new DevError(`${file} does not exist`, { hint });
+  if (!existsSync(file)) throw failure(`${file} does not exist`, hint);
   try {
     return await readKeyStore(await readFile(file));
   } catch (cause) {
-    throw cause instanceof KeyStoreError ? new DevError(`${file} cannot be used: ${cause.message}`, { cause }) : cause;
+    throw cause instanceof KeyStoreError ? failure(`${file} cannot be used: ${cause.message}`) : cause;
   }
 }
 
@@ -199,6 +200,10 @@ async function explained<T>(work: () => Promise<T>): Promise<T> {
     return await work();
   } catch (cause) {
     if (!(cause instanceof Error && 'syscall' in cause)) throw cause;
-    throw new DevError(cause.message, { cause, hint: '--dir must be a directory that you may read and write' });
+    throw failure(cause.message, '--dir must be a directory that you may read and write');
   }
+}
+
+function failure(message: string, hint = ''): CliError {
+  return new CliError('FAILED', message, { exitCode: EXIT.someFailed, hint });
 }

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import path from 'node:path';
-import { DevUsageError } from '../supervisor/cluster-plan.ts';
+import { usageError } from '../cli-error.ts';
 import { NODE_UNIT } from './certificates.ts';
 
 /** The machine or the user that a certificate is for. */
@@ -23,25 +23,27 @@ const HOST = /^(\*\.)?\w[\w-]{0,62}(\.\w[\w-]{0,62})*$/;
 /** X.509 allows 64 characters. These need no escape in a subject, a path or a list of principals. */
 const USER = /^\w[\w.@-]{0,63}$/;
 
-/** @param text the names of one machine, separated by commas @throws DevUsageError */
+/** @param text the names of one machine, separated by commas @throws CliError */
 export function nodeHolder(text: string): Holder {
   const hosts = [...new Set(text.split(',').map((host) => host.trim().toLowerCase()))];
   for (const host of hosts) {
     // An IPv6 address with a zone or with an IPv4 part is not what a certificate stores.
     if ((isIP(host) === 6 && !/[%.]/.test(host)) || (host.length <= HOST_LENGTH_MAX && HOST.test(host))) continue;
-    throw new DevUsageError(`${JSON.stringify(host)} is not a host name or an IP address`, {
-      hint: 'give the names of a machine without ports, such as b1.example.com,10.0.0.1',
-    });
+    throw usageError(
+      `${JSON.stringify(host)} is not a host name or an IP address`,
+      'give the names of a machine without ports, such as b1.example.com,10.0.0.1',
+    );
   }
   return { kind: 'node', name: (hosts[0] ?? '').replace(/[*:]/g, '_'), hosts };
 }
 
-/** @throws DevUsageError */
+/** @throws CliError */
 export function userHolder(name: string): Holder {
   if (USER.test(name) && name !== 'ANONYMOUS') return { kind: 'user', name, hosts: [] };
-  throw new DevUsageError(`${JSON.stringify(name)} cannot be the user of a certificate`, {
-    hint: 'use up to 64 letters, digits and . _ @ -, and not ANONYMOUS',
-  });
+  throw usageError(
+    `${JSON.stringify(name)} cannot be the user of a certificate`,
+    'use up to 64 letters, digits and . _ @ -, and not ANONYMOUS',
+  );
 }
 
 /** Returns the settings that lock a node whose stores are in this folder. */

@@ -5,7 +5,7 @@
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { ClientSecurity, OAuthLogin, SaslOptions, TlsClientOptions } from '@moldau/client';
-import { ConfigError, parseProperties } from '@moldau/server';
+import { ConfigError, parseProperties } from '@moldau/settings';
 import { CliError, usageError } from '../cli-error.ts';
 import { readSmallText } from '../input/small-file.ts';
 import type { CliIo } from '../io.ts';

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { collect } from './input/option-values.ts';
+import { collect } from '../input/option-values.ts';
 
 /** The options of every HTTP server. `commands/http-server.ts` reads them. */
 export interface HttpFlags {

@@ -6,8 +6,8 @@ import { pinoLogger } from '@moldau/host';
 import type { ListenOptions, PasswordMechanism } from '@moldau/http';
 import { EXIT, usageError } from '../cli-error.ts';
 import type { Context } from '../context.ts';
-import type { HttpFlags } from '../http-flags.ts';
 import { readSmallFile } from '../input/small-file.ts';
+import type { HttpFlags } from './http-flags.ts';
 
 /** What the flags of an HTTP server and the global options say. */
 export interface HttpServerOptions extends ListenOptions {

@@ -13,3 +13,14 @@ export function integer(least: number): (text: string) => number {
 export function collect(text: string, before: readonly string[] = []): readonly string[] {
   return [...before, text];
 }
+
+/** Parses a whole number that may have a sign. */
+export function signedInteger(text: string): bigint {
+  if (/^[+-]?\d+$/.test(text)) return BigInt(text);
+  throw new InvalidArgumentError('It must be a whole number.');
+}
+
+/** Parses a list such as `0,2`. */
+export function integers(text: string): readonly number[] {
+  return text.split(',').map((each) => integer(0)(each.trim()));
+}

@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { MalformedBytesError, readUpTo } from '@moldau/base';
-import { propertiesText } from '@moldau/server';
+import { propertiesText } from '@moldau/settings';
 import { usageError } from '../cli-error.ts';
 
 /** Several times the size of a bundle of all public authorities. */

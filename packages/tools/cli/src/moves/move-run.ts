@@ -18,9 +18,9 @@ import type { Context } from '../context.ts';
 import { bytesText } from '../output/amounts.ts';
 import { counted } from '../output/counted.ts';
 import type { Column } from '../output/table.ts';
+import { keyOf } from '../partitions/partition-arguments.ts';
+import { partitionOffsets } from '../partitions/partition-offsets.ts';
 import { awaitMoves } from './await-moves.ts';
-import { keyOf } from './partition-arguments.ts';
-import { partitionOffsets } from './partition-offsets.ts';
 
 interface MoveRow extends PlannedMove {
   /** Records and bytes that each added replica copies; null: the leader did not answer. */

@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util';
-import { DevUsageError, wholeNumber } from '@moldau/local-cluster';
+import { wholeNumber } from '@moldau/harness';
+import { DevUsageError } from '@moldau/local-cluster';
 import { ROWS, type Row, type Times } from './rows.ts';
 
 const RIVALS = ['kafka', 'nats'] as const;

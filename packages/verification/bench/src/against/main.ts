@@ -2,7 +2,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, totalmem } from 'node:os';
 import path from 'node:path';
-import { DevError, KAFKA_VERSION, runScript } from '@moldau/local-cluster';
+import { KAFKA_VERSION, runScript } from '@moldau/harness';
+import { DevError } from '@moldau/local-cluster';
 import { AGAINST_USAGE, type AgainstOptions, againstOptions } from './against-options.ts';
 import { kafka } from './contestants/kafka.ts';
 import { moldau, type Variant } from './contestants/moldau.ts';

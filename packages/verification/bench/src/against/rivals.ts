@@ -1,4 +1,4 @@
-import { installed, installedJars, KAFKA_VERSION } from '@moldau/local-cluster';
+import { installed, installedJars, KAFKA_VERSION } from '@moldau/harness';
 
 export const NATS_VERSION = '2.15.3';
 const NATS_TOOL_VERSION = '0.5.0';

@@ -2,7 +2,8 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { createClient } from '@moldau/client';
-import { LocalCluster, runScript } from '@moldau/local-cluster';
+import { runScript } from '@moldau/harness';
+import { LocalCluster } from '@moldau/local-cluster';
 import { COMPACTION_USAGE, type CompactionOptions, compactionOptions } from './compaction-options.ts';
 import { checkLastValues, load, sizeWhenClean } from './measure-compaction.ts';
 

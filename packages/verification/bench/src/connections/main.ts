@@ -1,7 +1,8 @@
 /** npm run bench -- connections: measures the cost of thousands of Kafka connections for one broker. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { LocalCluster, runScript } from '@moldau/local-cluster';
+import { runScript } from '@moldau/harness';
+import { LocalCluster } from '@moldau/local-cluster';
 import { CONNECTIONS_USAGE, type ConnectionsOptions, connectionsOptions } from './connections-options.ts';
 import { checkOpenFiles, measureConnections } from './measure-connections.ts';
 

@@ -3,8 +3,9 @@ import { parseArgs } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { createClient } from '@moldau/client';
+import { runScript } from '@moldau/harness';
 import { pinoLogger } from '@moldau/host';
-import { DevUsageError, runScript } from '@moldau/local-cluster';
+import { DevUsageError } from '@moldau/local-cluster';
 import { startCluster } from '@moldau/testing';
 import { LOADS, type Load } from './loads.ts';
 

@@ -6,7 +6,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { bytesEqual } from '@moldau/base';
 import { type Client, createClient } from '@moldau/client';
-import { ensureTopic, LocalCluster, runScript, wholeNumber } from '@moldau/local-cluster';
+import { ensureTopic, runScript, wholeNumber } from '@moldau/harness';
+import { LocalCluster } from '@moldau/local-cluster';
 import { type Application, bytes, streams, string, topic, tumbling } from '@moldau/streams';
 
 const USAGE = `Usage: npm run bench -- restore [options]

@@ -2,7 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { present } from '@moldau/base';
-import { DevError, endsWithUs } from '@moldau/local-cluster';
+import { endsWithUs } from '@moldau/harness';
+import { DevError } from '@moldau/local-cluster';
 
 const COMMAND = fileURLToPath(new URL('../../../../tools/cli/src/main.ts', import.meta.url));
 

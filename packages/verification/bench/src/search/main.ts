@@ -2,7 +2,8 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { createClient } from '@moldau/client';
-import { LocalCluster, runScript } from '@moldau/local-cluster';
+import { runScript } from '@moldau/harness';
+import { LocalCluster } from '@moldau/local-cluster';
 import { chromium } from 'playwright-core';
 import { startConsoleProcess } from './console-process.ts';
 import { type Measured, measureSearch } from './measure-search.ts';

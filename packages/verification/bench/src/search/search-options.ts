@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { DevUsageError, wholeNumber } from '@moldau/local-cluster';
+import { wholeNumber } from '@moldau/harness';
+import { DevUsageError } from '@moldau/local-cluster';
 
 /** Options of `npm run bench -- search`. */
 export interface SearchOptions {

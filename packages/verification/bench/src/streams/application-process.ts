@@ -1,7 +1,8 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
-import { DevError, endsWithUs } from '@moldau/local-cluster';
+import { endsWithUs } from '@moldau/harness';
+import { DevError } from '@moldau/local-cluster';
 import { type Usage, usageOf } from '../against/process-usage.ts';
 
 /** A process that runs one application after the other, with the lines that `streams-run/main.ts` describes. */

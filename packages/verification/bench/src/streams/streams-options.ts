@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util';
-import { DevUsageError, wholeNumber } from '@moldau/local-cluster';
+import { wholeNumber } from '@moldau/harness';
+import { DevUsageError } from '@moldau/local-cluster';
 
 const LOADS = ['map', 'count', 'join'] as const;
 export type Load = (typeof LOADS)[number];

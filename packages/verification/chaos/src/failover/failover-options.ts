@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { wholeNumber } from '@moldau/local-cluster';
+import { wholeNumber } from '@moldau/harness';
 
 /** Options of `npm run failover`. */
 export interface FailoverOptions {

@@ -1,7 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { assert } from '@moldau/base';
 import type { Client } from '@moldau/client';
-import { isAlive, type LocalCluster, partitionsOf } from '@moldau/local-cluster';
+import { partitionsOf } from '@moldau/harness';
+import { isAlive, type LocalCluster } from '@moldau/local-cluster';
 import { inSync, victimsOf } from '../faults/victims.ts';
 import { localNodes } from '../nodes/local-nodes.ts';
 import type { AckGaps } from '../report/ack-gaps.ts';

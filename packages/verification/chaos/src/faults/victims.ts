@@ -1,6 +1,7 @@
 import { assert } from '@moldau/base';
 import type { Client } from '@moldau/client';
-import { activeController, DevError, type PartitionFacts } from '@moldau/local-cluster';
+import { activeController, type PartitionFacts } from '@moldau/harness';
+import { DevError } from '@moldau/local-cluster';
 import type { ClusterNode, Nodes } from '../nodes/nodes.ts';
 import type { Victim } from '../scenarios/scenario.ts';
 

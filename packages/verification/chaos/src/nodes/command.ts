@@ -1,4 +1,5 @@
-import { DevError, runTool } from '@moldau/local-cluster';
+import { runTool } from '@moldau/harness';
+import { DevError } from '@moldau/local-cluster';
 import { until } from '../waiting.ts';
 
 /** A pod may wait for its turn before it stops. */

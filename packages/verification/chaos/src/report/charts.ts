@@ -1,5 +1,5 @@
 /** Timelines of a run as SVG charts, which share one time axis. */
-import { html, type Markup } from '@moldau/local-cluster';
+import { html, type Markup } from '@moldau/harness';
 import type { FaultFigures, Figures, LeaderChange } from './figures.ts';
 
 const WIDTH = 960;

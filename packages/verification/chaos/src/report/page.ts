@@ -1,5 +1,5 @@
 /** The report of a run: a single page without external resources. */
-import { html, Markup } from '@moldau/local-cluster';
+import { html, Markup } from '@moldau/harness';
 import { latencyChart, leadersChart, throughputChart } from './charts.ts';
 import type { FaultFigures } from './figures.ts';
 import type { Check, Verdict } from './verdict.ts';

@@ -1,6 +1,6 @@
 /** Configs and quotas at the ends of what their definitions allow, and just beyond. */
 import { unreachable } from '@moldau/base';
-import { BROKER_CONFIGS, type ConfigScope, type ConfigType, GROUP_CONFIGS, TOPIC_CONFIGS } from '@moldau/metadata';
+import { BROKER_CONFIGS, type ConfigScope, type ConfigType, GROUP_CONFIGS, TOPIC_CONFIGS } from '@moldau/settings';
 import type { SimRandom } from '@moldau/sim-host';
 import { boundaryInteger, boundaryText, oneOf } from './boundaries.ts';
 

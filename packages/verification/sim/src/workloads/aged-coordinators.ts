@@ -10,8 +10,9 @@ import {
   type GroupRecord,
   partitionForKey,
 } from '@moldau/broker';
-import { SKIPPED_RECORDS, skippedRecordsValue, topicByName } from '@moldau/metadata';
+import { skippedRecordsValue, topicByName } from '@moldau/metadata';
 import { BatchBuilder, recordBatches } from '@moldau/records';
+import { SKIPPED_RECORDS } from '@moldau/settings';
 import { isBeforeEnd } from '../checkers/groups/generation-order.ts';
 import { complaints } from '../world/liveness.ts';
 import { OFFSETS_TOPIC } from '../world/observe/topic-ghosts.ts';

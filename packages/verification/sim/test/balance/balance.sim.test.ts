@@ -1,5 +1,6 @@
 import { string } from '@moldau/client';
-import { clusterConfigValue, isActive, isReassigning, REASSIGNMENT_RATE } from '@moldau/metadata';
+import { clusterConfigValue, isActive, isReassigning } from '@moldau/metadata';
+import { REASSIGNMENT_RATE } from '@moldau/settings';
 import { expect, test } from 'vitest';
 import { GrowingCluster } from './growing-cluster.ts';
 

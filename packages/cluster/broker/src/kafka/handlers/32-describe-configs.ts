@@ -1,7 +1,8 @@
 import { RequestError, yieldToIo } from '@moldau/base';
 import { describeConfigs, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
-import type { ConfigType, ResolvedConfig } from '@moldau/metadata';
-import { isSecret } from '@moldau/metadata';
+import type { ResolvedConfig } from '@moldau/metadata';
+import type { ConfigType } from '@moldau/settings';
+import { isSecret } from '@moldau/settings';
 import { type Access, enforce } from '../../authorization/access.ts';
 import { describeResource, RESOURCES_MAX } from '../../service/describe-configs.ts';
 import { Repeats } from '../../service/repeats.ts';

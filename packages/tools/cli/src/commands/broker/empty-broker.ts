@@ -2,13 +2,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Cluster, type PlannedMove, partitionsByKey, planDrain, serving, targetOf } from '@moldau/admin-plans';
 import type { Admin } from '@moldau/client';
-import { AUTO_REPLICA_REBALANCE, CORDONED_LOG_DIRS } from '@moldau/metadata';
-import { CliError, EXIT, explain } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import { counted } from '../output/counted.ts';
-import { LOOK_INTERVAL_MS } from './await-moves.ts';
-import { describeAll, type MoveOptions, runMoves, showPlan } from './move-run.ts';
-import { keyOf } from './partition-arguments.ts';
+import { AUTO_REPLICA_REBALANCE, CORDONED_LOG_DIRS } from '@moldau/settings';
+import { CliError, EXIT, explain } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { LOOK_INTERVAL_MS } from '../../moves/await-moves.ts';
+import { describeAll, type MoveOptions, runMoves, showPlan } from '../../moves/move-run.ts';
+import { counted } from '../../output/counted.ts';
+import { keyOf } from '../../partitions/partition-arguments.ts';
 
 /** Moves all replicas off a broker. If the controller would move others onto it, the broker is cordoned first. */
 export async function drainBroker(context: Context, brokerId: number, options: MoveOptions): Promise<number> {

@@ -1,6 +1,6 @@
 import type { StopAnswer } from '@moldau/client';
-import { EXIT } from '../cli-error.ts';
-import type { Context } from '../context.ts';
+import { EXIT } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
 
 /** One line of the answer. */
 interface Finding {

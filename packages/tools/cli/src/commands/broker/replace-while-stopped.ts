@@ -1,8 +1,9 @@
-import { ConfigError, replaceDirectoryWhileStopped } from '@moldau/server';
-import { CliError, EXIT } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import { keyOf } from './partition-arguments.ts';
-import type { ServerCommandOptions } from './server.ts';
+import { replaceDirectoryWhileStopped } from '@moldau/server';
+import { ConfigError } from '@moldau/settings';
+import { CliError, EXIT } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { keyOf } from '../../partitions/partition-arguments.ts';
+import type { ServerCommandOptions } from '../server/server.ts';
 
 /** Gives up a data directory of a broker on this machine that cannot start without it. It asks no cluster. */
 export async function replaceWhileStopped(

@@ -1,5 +1,5 @@
 import { composeNodes, kubernetesNodes, losesZone, type Nodes, type Scenario } from '@moldau/chaos';
-import { usageError } from '../cli-error.ts';
+import { usageError } from '../../cli-error.ts';
 
 export interface ChaosTargetOptions {
   readonly compose?: string;

@@ -10,10 +10,10 @@ import {
   runChaos,
   type Scenario,
 } from '@moldau/chaos';
-import { EXIT, usageError } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import { readSmallText } from '../input/small-file.ts';
-import type { Listed } from '../output/listing.ts';
+import { EXIT, usageError } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { readSmallText } from '../../input/small-file.ts';
+import type { Listed } from '../../output/listing.ts';
 import { type ChaosTarget, type ChaosTargetOptions, findChaosTarget } from './chaos-target.ts';
 
 export interface ChaosRunOptions extends ChaosTargetOptions {

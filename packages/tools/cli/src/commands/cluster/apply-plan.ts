@@ -1,9 +1,9 @@
 import { targetOf } from '@moldau/admin-plans';
 import type { Acl, ConfigDescription, ConfigTarget, TopicDescription } from '@moldau/client';
 import { aclText } from '@moldau/metadata';
-import { usageError } from '../cli-error.ts';
-import { parsePrincipal } from '../input/acl-rights.ts';
-import type { Config, Declaration, DeclaredTopic } from '../input/declaration.ts';
+import { usageError } from '../../cli-error.ts';
+import { parsePrincipal } from '../../input/acl-rights.ts';
+import type { Config, Declaration, DeclaredTopic } from '../../input/declaration.ts';
 
 /** The part of a cluster that a declaration speaks of. */
 export interface Present {

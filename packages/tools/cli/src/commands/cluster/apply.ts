@@ -3,13 +3,13 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { savedText, unreachable } from '@moldau/base';
 import type { Admin, ConfigTarget } from '@moldau/client';
 import { aclText } from '@moldau/metadata';
-import { CliError, EXIT } from '../cli-error.ts';
-import { readSecret } from '../connection/secret.ts';
-import type { Context } from '../context.ts';
-import { type Declaration, readDeclaration } from '../input/declaration.ts';
-import { readSmallText } from '../input/small-file.ts';
-import { counted } from '../output/counted.ts';
-import type { Listed } from '../output/listing.ts';
+import { CliError, EXIT } from '../../cli-error.ts';
+import { readSecret } from '../../connection/secret.ts';
+import type { Context } from '../../context.ts';
+import { type Declaration, readDeclaration } from '../../input/declaration.ts';
+import { readSmallText } from '../../input/small-file.ts';
+import { counted } from '../../output/counted.ts';
+import type { Listed } from '../../output/listing.ts';
 import { type Change, CLUSTER, type Present, planChanges } from './apply-plan.ts';
 
 export interface ApplyOptions {

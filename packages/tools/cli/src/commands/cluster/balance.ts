@@ -1,9 +1,9 @@
 import { type Cluster, isMoving, type PlannedMove, partitionsByKey, planBalance, targetOf } from '@moldau/admin-plans';
-import { EXIT } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import { counted } from '../output/counted.ts';
-import { describeAll, type MoveOptions, runMoves, showPlan } from './move-run.ts';
-import { keyOf } from './partition-arguments.ts';
+import { EXIT } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { describeAll, type MoveOptions, runMoves, showPlan } from '../../moves/move-run.ts';
+import { counted } from '../../output/counted.ts';
+import { keyOf } from '../../partitions/partition-arguments.ts';
 
 /**
  * Evens out the replicas and preferred leaders of the cluster, waits, and elects the preferred leaders. Reassignments

@@ -7,11 +7,10 @@ import type {
   QuorumMember,
   TopicDescription,
 } from '@moldau/client';
-import { EXIT, explain, usageError } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import { write } from '../io.ts';
-import type { Column } from '../output/table.ts';
-import { nameOf } from './replace-directory.ts';
+import { EXIT, explain, usageError } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { write } from '../../io.ts';
+import { nameOf } from '../broker/replace-directory.ts';
 
 export async function clusterInfo(context: Context): Promise<number> {
   const admin = await context.admin();
@@ -35,26 +34,6 @@ export async function clusterInfo(context: Context): Promise<number> {
       { header: 'PARTITIONS', value: (each) => each.partitions, right: true },
     ],
   });
-}
-
-export async function listBrokers(context: Context): Promise<number> {
-  const { brokers } = await (await context.admin()).describeCluster(context.call);
-  const columns: readonly Column<BrokerDescription>[] = [
-    { header: 'ID', value: (broker) => broker.brokerId, right: true },
-    { header: 'STATE', value: stateOf },
-    { header: 'GRPC', value: (broker) => broker.grpcAddress },
-    { header: 'KAFKA', value: (broker) => broker.kafkaAddress },
-    { header: 'HOST', value: (broker) => broker.host },
-    { header: 'RACK', value: (broker) => broker.rack },
-    { header: 'EPOCH', value: (broker) => broker.brokerEpoch, right: true },
-  ];
-  return await context.show({ kind: 'BrokerList', items: brokers, columns });
-}
-
-function stateOf(broker: BrokerDescription): string {
-  if (broker.fenced) return 'fenced';
-  if (broker.shuttingDown) return 'stopping';
-  return broker.cordoned ? 'cordoned' : 'active';
 }
 
 /** One condition of a healthy cluster. */

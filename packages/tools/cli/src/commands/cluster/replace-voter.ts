@@ -1,7 +1,7 @@
 import { VOTER_SILENT_MS } from '@moldau/admin-plans';
 import type { QuorumDescription, QuorumMember } from '@moldau/client';
-import { CliError, EXIT } from '../cli-error.ts';
-import type { Context } from '../context.ts';
+import { CliError, EXIT } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
 import { describeQuorum } from './cluster.ts';
 
 /**

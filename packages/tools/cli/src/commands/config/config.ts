@@ -1,6 +1,6 @@
 import type { ConfigTarget } from '@moldau/client';
-import { usageError } from '../cli-error.ts';
-import type { Context } from '../context.ts';
+import { usageError } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
 
 /** Name of a target in messages, and its `config get` command. */
 function wordsOf({ type, name }: ConfigTarget): { readonly subject: string; readonly command: string } {

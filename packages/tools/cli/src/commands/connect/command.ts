@@ -1,15 +1,13 @@
 import type { Command } from 'commander';
-import type { Context } from './context.ts';
-import { collect, integer } from './input/option-values.ts';
-
-type Act = (command: Command, work: (context: Context) => Promise<number>) => Promise<void>;
+import type { Act } from '../../context.ts';
+import { collect, integer } from '../../input/option-values.ts';
 
 /** Adds `moldau connect`. `worker` connects to the cluster, and the other commands to the REST API of a worker. */
 export function addConnect(program: Command, act: Act): void {
-  const apply = () => import('./commands/connect/apply.ts');
-  const show = () => import('./commands/connect/show.ts');
-  const control = () => import('./commands/connect/control.ts');
-  const offsets = () => import('./commands/connect/offsets.ts');
+  const apply = () => import('./apply.ts');
+  const show = () => import('./show.ts');
+  const control = () => import('./control.ts');
+  const offsets = () => import('./offsets.ts');
   const connect = program
     .command('connect')
     .description('connectors, which move data between topics and other systems');
@@ -31,7 +29,7 @@ export function addConnect(program: Command, act: Act): void {
     .option('--task-memory <MiB>', 'limit of each task; default 512', integer(128))
     .option('--session-timeout <duration>', 'silence after which other workers take over; default 10s')
     .action((options, command: Command) =>
-      act(command, async (context) => (await import('./commands/connect/worker.ts')).runWorker(context, options)),
+      act(command, async (context) => (await import('./worker.ts')).runWorker(context, options)),
     );
   const remote = (usage: string, description: string, parent = connect): Command =>
     parent

@@ -2,7 +2,7 @@
 
 import path from 'node:path';
 import { savedText } from '@moldau/base';
-import { ConfigError, parseProperties, propertiesText } from '@moldau/server';
+import { ConfigError, parseProperties, propertiesText } from '@moldau/settings';
 import { usageError } from '../../cli-error.ts';
 import { readSmallText } from '../../input/small-file.ts';
 import { isObject, valueIn } from './rest-client.ts';

@@ -6,11 +6,11 @@ import { CONNECTORS_ENTRY_FILE } from '@moldau/connectors';
 import { pinoLogger } from '@moldau/host';
 import { CliError, EXIT, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import { serverTls } from '../../http/http-server.ts';
 import { durationMs } from '../../input/duration.ts';
 import { settings } from '../../input/settings.ts';
 import { readSmallText } from '../../input/small-file.ts';
-import { serverTls } from '../http-server.ts';
-import { packageVersion } from '../version.ts';
+import { packageVersion } from '../../package-version.ts';
 import { propertiesOf } from './definitions.ts';
 
 interface Flags {

@@ -1,10 +1,8 @@
 import type { Command } from 'commander';
-import type { Context } from './context.ts';
-import { addHttpFlags } from './http-flags.ts';
-import { MASK_HELP } from './input/mask-rule.ts';
-import { collect } from './input/option-values.ts';
-
-type Act = (command: Command, work: (context: Context) => Promise<number>) => Promise<void>;
+import type { Act } from '../../context.ts';
+import { addHttpFlags } from '../../http/http-flags.ts';
+import { MASK_HELP } from '../../input/mask-rule.ts';
+import { collect } from '../../input/option-values.ts';
 
 /** Adds `moldau console`. */
 export function addConsole(program: Command, act: Act): void {
@@ -20,6 +18,6 @@ export function addConsole(program: Command, act: Act): void {
     .option('--connect-user <name>', 'login at the workers; password in env MOLDAU_CONNECT_PASSWORD')
     .option('--connect-ca <file>', "authority of the workers' certificates")
     .action((flags, own: Command) =>
-      act(own, async (context) => (await import('./commands/console.ts')).runConsole(context, flags)),
+      act(own, async (context) => (await import('./console.ts')).runConsole(context, flags)),
     );
 }

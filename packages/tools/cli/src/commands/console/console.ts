@@ -2,14 +2,14 @@ import path from 'node:path';
 import { isLoopback } from '@moldau/base';
 import { type ServiceOptions, startConsole } from '@moldau/console';
 import { MaskRuleError } from '@moldau/gateway';
-import { usageError } from '../cli-error.ts';
-import { readSecret } from '../connection/secret.ts';
-import type { Context } from '../context.ts';
-import type { HttpFlags } from '../http-flags.ts';
-import { parseMaskRule } from '../input/mask-rule.ts';
-import { readSmallFile } from '../input/small-file.ts';
-import { runHttpServer } from './http-server.ts';
-import { packageVersion } from './version.ts';
+import { usageError } from '../../cli-error.ts';
+import { readSecret } from '../../connection/secret.ts';
+import type { Context } from '../../context.ts';
+import type { HttpFlags } from '../../http/http-flags.ts';
+import { runHttpServer } from '../../http/http-server.ts';
+import { parseMaskRule } from '../../input/mask-rule.ts';
+import { readSmallFile } from '../../input/small-file.ts';
+import { packageVersion } from '../../package-version.ts';
 
 interface Flags extends HttpFlags {
   readonly title?: string;

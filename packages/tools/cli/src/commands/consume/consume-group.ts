@@ -1,7 +1,7 @@
 import type { OffsetReset } from '@moldau/client';
-import { EXIT, usageError } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import { parseStartOffset } from '../input/start-offset.ts';
+import { EXIT, usageError } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { parseStartOffset } from '../../input/start-offset.ts';
 import type { ConsumeOptions } from './consume.ts';
 import { recordPrinter } from './record-printer.ts';
 

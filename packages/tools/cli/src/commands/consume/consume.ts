@@ -1,9 +1,9 @@
 import type { Assignment, Consumer, Isolation, Message, PartitionName } from '@moldau/client';
-import { EXIT, usageError } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import { parseStartOffset } from '../input/start-offset.ts';
+import { EXIT, usageError } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { parseStartOffset } from '../../input/start-offset.ts';
+import { type Place, placesOf } from '../../partitions/record-places.ts';
 import { consumeAsMember } from './consume-group.ts';
-import { type Place, placesOf } from './record-places.ts';
 import { recordPrinter } from './record-printer.ts';
 
 export interface ConsumeOptions {

@@ -1,9 +1,9 @@
 import type { Message } from '@moldau/client';
-import { EXIT } from '../cli-error.ts';
-import type { Context, OpenListing } from '../context.ts';
-import { write } from '../io.ts';
-import { recordFormat } from '../output/record-format.ts';
-import { type JsonRecord, jsonRecord } from '../output/record-json.ts';
+import { EXIT } from '../../cli-error.ts';
+import type { Context, OpenListing } from '../../context.ts';
+import { write } from '../../io.ts';
+import { recordFormat } from '../../output/record-format.ts';
+import { type JsonRecord, jsonRecord } from '../../output/record-json.ts';
 
 /** Prints records as they arrive. */
 export interface RecordPrinter {

@@ -3,12 +3,12 @@ import path from 'node:path';
 import process from 'node:process';
 import { gzipSync } from 'node:zlib';
 import { createTar } from 'nanotar';
-import { adminParts } from '../bundle/admin-parts.ts';
-import { clusterParts } from '../bundle/cluster-parts.ts';
-import { logPart, nodeParts } from '../bundle/node-parts.ts';
-import { type Collected, collect, jsonLines, type Part } from '../bundle/part.ts';
-import type { Context } from '../context.ts';
-import { packageVersion } from './version.ts';
+import type { Context } from '../../context.ts';
+import { packageVersion } from '../../package-version.ts';
+import { adminParts } from './bundle/admin-parts.ts';
+import { clusterParts } from './bundle/cluster-parts.ts';
+import { logPart, nodeParts } from './bundle/node-parts.ts';
+import { type Collected, collect, jsonLines, type Part } from './bundle/part.ts';
 
 export interface BundleOptions {
   readonly file?: string;

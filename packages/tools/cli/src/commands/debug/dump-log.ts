@@ -3,12 +3,12 @@ import { MalformedBytesError } from '@moldau/base';
 import { NodeDisk, NodeTimers, nativeChecksum, nodeCompression, systemClock } from '@moldau/host';
 import { dumpSegment, type SegmentFault } from '@moldau/log';
 import { type BatchHeader, decompressedRecords, isControl, isTransactional, readRecords } from '@moldau/records';
-import { CliError, EXIT } from '../cli-error.ts';
-import type { Context, OpenListing } from '../context.ts';
-import type { JsonError } from '../output/json.ts';
-import type { Listed } from '../output/listing.ts';
-import { type JsonBytes, type JsonHeader, jsonBytes, jsonHeaders } from '../output/record-json.ts';
-import { timeText } from '../output/time-text.ts';
+import { CliError, EXIT } from '../../cli-error.ts';
+import type { Context, OpenListing } from '../../context.ts';
+import type { JsonError } from '../../output/json.ts';
+import type { Listed } from '../../output/listing.ts';
+import { type JsonBytes, type JsonHeader, jsonBytes, jsonHeaders } from '../../output/record-json.ts';
+import { timeText } from '../../output/time-text.ts';
 
 interface BatchRow {
   readonly position: number;

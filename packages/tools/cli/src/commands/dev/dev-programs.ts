@@ -6,7 +6,7 @@ import { CONNECTORS_ENTRY_FILE } from '@moldau/connectors';
 import type { ServiceOptions } from '@moldau/console';
 import { runExample } from '@moldau/example';
 import { type DevContext, DevError } from '@moldau/local-cluster';
-import { packageVersion } from './version.ts';
+import { packageVersion } from '../../package-version.ts';
 
 interface Programs {
   readonly example: boolean;

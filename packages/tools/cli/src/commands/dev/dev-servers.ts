@@ -5,8 +5,8 @@ import { startGateway } from '@moldau/gateway';
 import { pinoLogger } from '@moldau/host';
 import type { DevContext } from '@moldau/local-cluster';
 import { startRegistry } from '@moldau/registry';
+import { packageVersion } from '../../package-version.ts';
 import type { HeldPorts } from './dev-ports.ts';
-import { packageVersion } from './version.ts';
 
 interface Server {
   readonly url: string;

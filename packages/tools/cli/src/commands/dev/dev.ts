@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import type { ServiceOptions } from '@moldau/console';
 import { askSupervisor, type ControlAction, DATA_DEFAULT, devUp, type NodeStatus } from '@moldau/local-cluster';
-import { EXIT, usageError } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import type { Listed } from '../output/listing.ts';
+import { EXIT, usageError } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import type { Listed } from '../../output/listing.ts';
 import { FREE_PORTS, holdPorts, USUAL_PORTS } from './dev-ports.ts';
 
 export interface DevUpCommandOptions {

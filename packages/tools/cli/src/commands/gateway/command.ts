@@ -1,8 +1,6 @@
 import type { Command } from 'commander';
-import type { Context } from './context.ts';
-import { addHttpFlags } from './http-flags.ts';
-
-type Act = (command: Command, work: (context: Context) => Promise<number>) => Promise<void>;
+import type { Act } from '../../context.ts';
+import { addHttpFlags } from '../../http/http-flags.ts';
 
 /** Adds `moldau gateway`. */
 export function addGateway(program: Command, act: Act): void {
@@ -12,6 +10,6 @@ export function addGateway(program: Command, act: Act): void {
     .option('--registry-ca <file>', 'authorities of its certificate; default: the public ones')
     .option('--consumer-idle <duration>', 'time without a request after which a consumer leaves its group; default 60s')
     .action((options, command: Command) =>
-      act(command, async (context) => (await import('./commands/gateway.ts')).runGateway(context, options)),
+      act(command, async (context) => (await import('./gateway.ts')).runGateway(context, options)),
     );
 }

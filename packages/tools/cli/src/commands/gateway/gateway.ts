@@ -1,13 +1,13 @@
 import path from 'node:path';
 import { startGateway } from '@moldau/gateway';
 import { RegistryError } from '@moldau/registry-client';
-import { usageError } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import type { HttpFlags } from '../http-flags.ts';
-import { durationMs } from '../input/duration.ts';
-import { readSmallFile } from '../input/small-file.ts';
-import { runHttpServer } from './http-server.ts';
-import { packageVersion } from './version.ts';
+import { usageError } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import type { HttpFlags } from '../../http/http-flags.ts';
+import { runHttpServer } from '../../http/http-server.ts';
+import { durationMs } from '../../input/duration.ts';
+import { readSmallFile } from '../../input/small-file.ts';
+import { packageVersion } from '../../package-version.ts';
 
 interface Flags extends HttpFlags {
   readonly registry?: string;

@@ -1,16 +1,16 @@
 import { readFile } from 'node:fs/promises';
 import { planSeek, type SeekTarget, type WantedSeek } from '@moldau/admin-plans';
 import type { Admin, GroupDescription, PartitionName, TopicDescription } from '@moldau/client';
-import { CliError, EXIT, usageError } from '../cli-error.ts';
-import { type Context, itemErrors } from '../context.ts';
-import { inUtf8 } from '../input/encoding.ts';
-import { rows } from '../input/rows.ts';
-import { parseStartOffset } from '../input/start-offset.ts';
-import { counted } from '../output/counted.ts';
-import type { Column } from '../output/table.ts';
+import { CliError, EXIT, usageError } from '../../cli-error.ts';
+import { type Context, itemErrors } from '../../context.ts';
+import { inUtf8 } from '../../input/encoding.ts';
+import { rows } from '../../input/rows.ts';
+import { parseStartOffset } from '../../input/start-offset.ts';
+import { counted } from '../../output/counted.ts';
+import type { Column } from '../../output/table.ts';
+import { keyOf } from '../../partitions/partition-arguments.ts';
+import { checkPartitions } from '../../partitions/topic-lookup.ts';
 import { activeError } from './group.ts';
-import { keyOf } from './partition-arguments.ts';
-import { checkPartitions } from './topic-lookup.ts';
 
 export interface SeekOptions {
   readonly to?: string;

@@ -1,9 +1,9 @@
 import type { Admin, GroupDescription, GroupListing } from '@moldau/client';
-import { explain } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import { counted } from '../output/counted.ts';
-import type { JsonError } from '../output/json.ts';
-import type { Column } from '../output/table.ts';
+import { explain } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { counted } from '../../output/counted.ts';
+import type { JsonError } from '../../output/json.ts';
+import type { Column } from '../../output/table.ts';
 
 export async function listGroups(context: Context): Promise<number> {
   const items = await (await context.admin()).listGroups(context.call);

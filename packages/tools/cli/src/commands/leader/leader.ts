@@ -1,9 +1,9 @@
 import type { Admin, PartitionName, TopicDescription } from '@moldau/client';
-import { usageError } from '../cli-error.ts';
-import { type Context, itemErrors } from '../context.ts';
-import { counted } from '../output/counted.ts';
-import type { JsonError } from '../output/json.ts';
-import { isWholeTopic, keyOf, partitionsOf, topicOf } from './partition-arguments.ts';
+import { usageError } from '../../cli-error.ts';
+import { type Context, itemErrors } from '../../context.ts';
+import { counted } from '../../output/counted.ts';
+import type { JsonError } from '../../output/json.ts';
+import { isWholeTopic, keyOf, partitionsOf, topicOf } from '../../partitions/partition-arguments.ts';
 
 export interface ElectOptions {
   readonly all?: boolean;

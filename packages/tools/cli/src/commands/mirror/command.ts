@@ -1,16 +1,14 @@
 import type { Command } from 'commander';
-import type { Context } from './context.ts';
-import { bytesPerSecond } from './input/byte-rate.ts';
-
-type Act = (command: Command, work: (context: Context) => Promise<number>) => Promise<void>;
+import type { Act } from '../../context.ts';
+import { bytesPerSecond } from '../../input/byte-rate.ts';
 
 const RATE_HELP = 'bytes per second, such as 500kB or 20MiB; 0 for no limit';
 
 /** Adds `moldau mirror`. Each of its commands connects to the cluster that has the copies. */
 export function addMirror(program: Command, act: Act): void {
-  const links = () => import('./commands/mirror/links.ts');
-  const status = () => import('./commands/mirror/status.ts');
-  const recovery = () => import('./commands/mirror/recovery.ts');
+  const links = () => import('./links.ts');
+  const status = () => import('./status.ts');
+  const recovery = () => import('./recovery.ts');
   const mirror = program
     .command('mirror')
     .alias('mirrors')
@@ -34,7 +32,7 @@ export function addMirror(program: Command, act: Act): void {
     .option('--admin-listener <address>', 'serve /livez, /readyz and /metrics on HOST:PORT')
     .option('--exit-on-renewal', 'end when a certificate file changes, for a supervisor that starts the copier again')
     .action((name: string, options, command: Command) =>
-      act(command, async (context) => (await import('./commands/mirror/run.ts')).runMirror(context, name, options)),
+      act(command, async (context) => (await import('./run.ts')).runMirror(context, name, options)),
     );
   mirror
     .command('list')

@@ -1,13 +1,13 @@
 import type { Acks, CompressionType, Producer } from '@moldau/client';
-import { CliError, EXIT, type Explanation, explain, usageError } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import { type Encoding, inUtf8 } from '../input/encoding.ts';
-import { LINE_BYTES_MAX, lines } from '../input/lines.ts';
-import { type RecordOptions, recordMaker } from '../input/record-maker.ts';
-import { counted } from '../output/counted.ts';
-import { Deliveries } from '../output/deliveries.ts';
-import type { JsonError } from '../output/json.ts';
-import { checkPartitions, findTopic } from './topic-lookup.ts';
+import { CliError, EXIT, type Explanation, explain, usageError } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { type Encoding, inUtf8 } from '../../input/encoding.ts';
+import { LINE_BYTES_MAX, lines } from '../../input/lines.ts';
+import { counted } from '../../output/counted.ts';
+import { Deliveries } from '../../output/deliveries.ts';
+import type { JsonError } from '../../output/json.ts';
+import { checkPartitions, findTopic } from '../../partitions/topic-lookup.ts';
+import { type RecordOptions, recordMaker } from './record-maker.ts';
 
 export interface ProduceOptions extends RecordOptions {
   readonly acks: string;

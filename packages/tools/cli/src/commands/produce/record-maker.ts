@@ -1,9 +1,9 @@
 import type { ProducerRecord } from '@moldau/client';
-import { usageError } from '../cli-error.ts';
-import { recordOfJson } from '../output/record-json.ts';
-import { textOf } from './encoding.ts';
-import { unescaped } from './escapes.ts';
-import { settings } from './settings.ts';
+import { usageError } from '../../cli-error.ts';
+import { textOf } from '../../input/encoding.ts';
+import { unescaped } from '../../input/escapes.ts';
+import { settings } from '../../input/settings.ts';
+import { recordOfJson } from '../../output/record-json.ts';
 
 /** Options of `produce` that say how a line becomes a record. */
 export interface RecordOptions {

@@ -1,12 +1,12 @@
-import { CliError, usageError } from '../cli-error.ts';
-import { addressList } from '../connection/bootstrap.ts';
-import { readCommandConfig } from '../connection/command-config.ts';
-import { checkProfile, filesOf, hasTls, mechanismOf, type Profile } from '../connection/profile.ts';
-import { ProfileStore } from '../connection/profile-store.ts';
-import type { Context } from '../context.ts';
-import { readSmallFile } from '../input/small-file.ts';
-import type { JsonError } from '../output/json.ts';
-import type { Listed } from '../output/listing.ts';
+import { CliError, usageError } from '../../cli-error.ts';
+import { addressList } from '../../connection/bootstrap.ts';
+import { readCommandConfig } from '../../connection/command-config.ts';
+import { checkProfile, filesOf, hasTls, mechanismOf, type Profile } from '../../connection/profile.ts';
+import { ProfileStore } from '../../connection/profile-store.ts';
+import type { Context } from '../../context.ts';
+import { readSmallFile } from '../../input/small-file.ts';
+import type { JsonError } from '../../output/json.ts';
+import type { Listed } from '../../output/listing.ts';
 
 /** A profile without its commands, because they may contain secrets. */
 interface ProfileRow {

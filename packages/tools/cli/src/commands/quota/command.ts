@@ -1,11 +1,9 @@
 import { type Command, Option } from 'commander';
-import type { Context } from './context.ts';
-
-type Act = (command: Command, work: (context: Context) => Promise<number>) => Promise<void>;
+import type { Act } from '../../context.ts';
 
 /** Adds `moldau quota`. */
 export function addQuota(program: Command, act: Act): void {
-  const load = () => import('./commands/quota.ts');
+  const load = () => import('./quota.ts');
   const quota = program.command('quota').alias('quotas').description('quotas of users, client ids and IP addresses');
   withEntity(quota.command('list'))
     .description('list all quotas, or those whose entity has the given parts')

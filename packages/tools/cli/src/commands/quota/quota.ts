@@ -1,10 +1,10 @@
 import { QUOTA_NAMES, type QuotaAlteration, type QuotaEntity, type QuotaName } from '@moldau/client';
 import { InvalidArgumentError } from 'commander';
-import { usageError } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import { bytesPerSecond } from '../input/byte-rate.ts';
-import { settings } from '../input/settings.ts';
-import type { Listed } from '../output/listing.ts';
+import { usageError } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { bytesPerSecond } from '../../input/byte-rate.ts';
+import { settings } from '../../input/settings.ts';
+import type { Listed } from '../../output/listing.ts';
 
 export interface EntityOptions {
   readonly user?: string;

@@ -12,14 +12,14 @@ import {
   withSizes,
 } from '@moldau/admin-plans';
 import type { Admin, PartitionDescription, TopicDescription } from '@moldau/client';
-import { EXIT, usageError } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import { bytesText } from '../output/amounts.ts';
-import { type Backlog, CopyProgress } from '../output/copy-progress.ts';
-import { counted } from '../output/counted.ts';
-import { awaitMoves, LOOK_INTERVAL_MS } from './await-moves.ts';
-import { alterAll, listed, MOVE_COLUMNS, type MoveOptions, runMoves, showPlan } from './move-run.ts';
-import { partitionsOf, topicOf } from './partition-arguments.ts';
+import { EXIT, usageError } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { awaitMoves, LOOK_INTERVAL_MS } from '../../moves/await-moves.ts';
+import { alterAll, listed, MOVE_COLUMNS, type MoveOptions, runMoves, showPlan } from '../../moves/move-run.ts';
+import { bytesText } from '../../output/amounts.ts';
+import { type Backlog, CopyProgress } from '../../output/copy-progress.ts';
+import { counted } from '../../output/counted.ts';
+import { partitionsOf, topicOf } from '../../partitions/partition-arguments.ts';
 
 /** Moves partitions to the requested brokers, or spreads the replicas of their topics evenly over the running ones. */
 export async function reassign(

@@ -1,8 +1,8 @@
 import { startRegistry } from '@moldau/registry';
-import type { Context } from '../context.ts';
-import type { HttpFlags } from '../http-flags.ts';
-import { runHttpServer } from './http-server.ts';
-import { packageVersion } from './version.ts';
+import type { Context } from '../../context.ts';
+import type { HttpFlags } from '../../http/http-flags.ts';
+import { runHttpServer } from '../../http/http-server.ts';
+import { packageVersion } from '../../package-version.ts';
 
 interface Flags extends HttpFlags {
   readonly schemasTopic?: string;

@@ -1,24 +1,16 @@
 import type { Command } from 'commander';
-import type { Context } from './context.ts';
-import { addHttpFlags } from './http-flags.ts';
-import { collect, integer } from './input/option-values.ts';
+import type { Act } from '../../context.ts';
+import { collect, integer } from '../../input/option-values.ts';
 
-type Act = (command: Command, work: (context: Context) => Promise<number>) => Promise<void>;
 type Optional = string | undefined;
 
 const FILE_HELP = 'Avro, JSON Schema or Protobuf; - for standard input';
 
-/** Adds `moldau registry`, which connects to the cluster, and `moldau schema`, which connects to a registry. */
-export function addSchemas(program: Command, act: Act): void {
-  const show = () => import('./commands/schema/show.ts');
-  const change = () => import('./commands/schema/change.ts');
-  const settings = () => import('./commands/schema/settings.ts');
-  addHttpFlags(program.command('registry').description("serve a schema registry with Confluent's REST API"), 8081)
-    .option('--schemas-topic <name>', 'where the schemas are stored; default _schemas')
-    .option('-r, --replication-factor <count>', 'of that topic; default: that of the cluster', integer(1))
-    .action((options, command: Command) =>
-      act(command, async (context) => (await import('./commands/registry.ts')).runRegistry(context, options)),
-    );
+/** Adds `moldau schema`, which connects to a registry. */
+export function addSchema(program: Command, act: Act): void {
+  const show = () => import('./show.ts');
+  const change = () => import('./change.ts');
+  const settings = () => import('./settings.ts');
   const schema = program.command('schema').description('the schemas in a registry');
   const remote = (usage: string, description: string): Command =>
     schema
@@ -65,9 +57,7 @@ export function addSchemas(program: Command, act: Act): void {
   withFile(remote('diff <subject> [from] [to]', 'show the changed lines; by default those of the latest version'))
     .option('-f, --file <file>', `compare a version with this file: ${FILE_HELP}`)
     .action((subject: string, from: Optional, to: Optional, options, command: Command) =>
-      act(command, async (context) =>
-        (await import('./commands/schema/diff.ts')).diff(context, { subject, from, to }, options),
-      ),
+      act(command, async (context) => (await import('./diff.ts')).diff(context, { subject, from, to }, options)),
     );
   remote('delete <subject> [version]', 'soft-delete a subject or one version; the ids still resolve')
     .option('--permanent', 'remove the schemas; records that carry their ids may become unreadable')

@@ -1,6 +1,11 @@
-import { type IssuedCertificate, initAuthority, issueCertificates, renewCertificates } from '@moldau/local-cluster';
-import type { Context } from '../context.ts';
-import { timeText } from '../output/time-text.ts';
+import {
+  type IssuedCertificate,
+  initAuthority,
+  issueCertificates,
+  renewCertificates,
+} from '../../authority/authority.ts';
+import type { Context } from '../../context.ts';
+import { timeText } from '../../output/time-text.ts';
 
 export interface SecurityOptions {
   readonly dir: string;

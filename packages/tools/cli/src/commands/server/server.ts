@@ -1,7 +1,7 @@
 import { runServer } from '@moldau/server';
-import { CliError, EXIT } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import { packageVersion } from './version.ts';
+import { CliError, EXIT } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { packageVersion } from '../../package-version.ts';
 
 export interface ServerCommandOptions {
   readonly config?: string;

@@ -1,11 +1,9 @@
 import type { Command } from 'commander';
-import type { Context } from './context.ts';
-
-type Act = (command: Command, work: (context: Context) => Promise<number>) => Promise<void>;
+import type { Act } from '../../context.ts';
 
 /** Adds `moldau streams`. */
 export function addStreams(program: Command, act: Act): void {
-  const load = () => import('./commands/streams-applications.ts');
+  const load = () => import('./streams-applications.ts');
   const streams = program.command('streams').description('applications of @moldau/streams');
   streams
     .command('list')

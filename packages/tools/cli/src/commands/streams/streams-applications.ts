@@ -7,11 +7,11 @@ import {
   planReset,
   resetApplication,
 } from '@moldau/streams';
-import { CliError, EXIT, explain } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import { counted } from '../output/counted.ts';
-import type { JsonError } from '../output/json.ts';
-import type { Column } from '../output/table.ts';
+import { CliError, EXIT, explain } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { counted } from '../../output/counted.ts';
+import type { JsonError } from '../../output/json.ts';
+import type { Column } from '../../output/table.ts';
 
 type Summary = ReturnType<typeof summaryOf>;
 

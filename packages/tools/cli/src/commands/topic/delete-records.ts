@@ -1,10 +1,10 @@
 import { firstRecords, type RecordPlace } from '@moldau/admin-plans';
-import type { Context } from '../context.ts';
-import { parseStartOffset } from '../input/start-offset.ts';
-import { counted } from '../output/counted.ts';
-import type { Column } from '../output/table.ts';
-import { timeText } from '../output/time-text.ts';
-import { type Place, placesOf } from './record-places.ts';
+import type { Context } from '../../context.ts';
+import { parseStartOffset } from '../../input/start-offset.ts';
+import { counted } from '../../output/counted.ts';
+import type { Column } from '../../output/table.ts';
+import { timeText } from '../../output/time-text.ts';
+import { type Place, placesOf } from '../../partitions/record-places.ts';
 
 export interface DeleteRecordsOptions {
   /** First record to keep, in the syntax of `-O`. */

@@ -1,10 +1,10 @@
 import type { Admin, TopicDescription } from '@moldau/client';
-import { type Context, itemErrors, type PartialOutcome } from '../context.ts';
-import { settings } from '../input/settings.ts';
-import { counted } from '../output/counted.ts';
-import type { JsonError } from '../output/json.ts';
-import type { Column } from '../output/table.ts';
-import { partitionOffsets } from './partition-offsets.ts';
+import { type Context, itemErrors, type PartialOutcome } from '../../context.ts';
+import { settings } from '../../input/settings.ts';
+import { counted } from '../../output/counted.ts';
+import type { JsonError } from '../../output/json.ts';
+import type { Column } from '../../output/table.ts';
+import { partitionOffsets } from '../../partitions/partition-offsets.ts';
 
 export interface CreateOptions {
   readonly partitions?: number;

@@ -1,8 +1,8 @@
 import type { TransactionDescription, TransactionListing } from '@moldau/client';
-import type { Context } from '../context.ts';
-import { counted } from '../output/counted.ts';
-import type { Column } from '../output/table.ts';
-import { timeText } from '../output/time-text.ts';
+import type { Context } from '../../context.ts';
+import { counted } from '../../output/counted.ts';
+import type { Column } from '../../output/table.ts';
+import { timeText } from '../../output/time-text.ts';
 
 export async function listTransactions(context: Context): Promise<number> {
   const items = await (await context.admin()).listTransactions(context.call);

@@ -1,10 +1,10 @@
 import type { ScramMechanismName, UserDescription } from '@moldau/client';
-import { CliError, EXIT, usageError } from '../cli-error.ts';
-import { readSecret, SECRET_BYTES_MAX } from '../connection/secret.ts';
-import type { Context } from '../context.ts';
-import { inUtf8, textOf } from '../input/encoding.ts';
-import { inputUpTo } from '../input/small-file.ts';
-import type { Listed } from '../output/listing.ts';
+import { CliError, EXIT, usageError } from '../../cli-error.ts';
+import { readSecret, SECRET_BYTES_MAX } from '../../connection/secret.ts';
+import type { Context } from '../../context.ts';
+import { inUtf8, textOf } from '../../input/encoding.ts';
+import { inputUpTo } from '../../input/small-file.ts';
+import type { Listed } from '../../output/listing.ts';
 
 export interface PasswordOptions {
   readonly mechanism?: ScramMechanismName;

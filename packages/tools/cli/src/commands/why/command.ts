@@ -1,8 +1,6 @@
 import type { Command } from 'commander';
-import type { Context } from './context.ts';
-import { collect, integer } from './input/option-values.ts';
-
-type Act = (command: Command, work: (context: Context) => Promise<number>) => Promise<void>;
+import type { Act } from '../../context.ts';
+import { collect, integer } from '../../input/option-values.ts';
 
 /** Adds `moldau why`. */
 export function addWhy(program: Command, act: Act): void {
@@ -16,6 +14,6 @@ export function addWhy(program: Command, act: Act): void {
     .option('--kind <kind>', 'only events of this kind, such as leader-elected; repeatable', collect)
     .option('--limit <count>', 'show at most this many events, the latest', integer(1), 100)
     .action((subject: string | undefined, name: string | undefined, options, command: Command) =>
-      act(command, async (context) => (await import('./commands/why.ts')).why(context, { subject, name }, options)),
+      act(command, async (context) => (await import('./why.ts')).why(context, { subject, name }, options)),
     );
 }

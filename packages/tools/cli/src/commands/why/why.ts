@@ -10,11 +10,11 @@ import {
   MoldauError,
   type SubjectFilter,
 } from '@moldau/client';
-import { CliError, EXIT, usageError } from '../cli-error.ts';
-import type { Context } from '../context.ts';
-import { parseTime } from '../input/time.ts';
-import { write } from '../io.ts';
-import { explanationText } from '../output/explanation.ts';
+import { CliError, EXIT, usageError } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { parseTime } from '../../input/time.ts';
+import { write } from '../../io.ts';
+import { explanationText } from '../../output/explanation.ts';
 
 export interface WhyOptions {
   readonly since: string;

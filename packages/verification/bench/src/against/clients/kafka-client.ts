@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runTool } from '@moldau/local-cluster';
+import { runTool } from '@moldau/harness';
 import { KafkaAdmin } from './kafka-admin.ts';
 import { latencies, ProducerWindow, readersRate } from './kafka-tools-output.ts';
 import {

@@ -1,5 +1,6 @@
 import path from 'node:path';
-import { DevError, runTool } from '@moldau/local-cluster';
+import { runTool } from '@moldau/harness';
+import { DevError } from '@moldau/local-cluster';
 import { BROKERS } from '../contestants/contestant.ts';
 import {
   BATCH_BYTES,

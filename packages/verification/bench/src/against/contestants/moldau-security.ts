@@ -1,14 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { initAuthority, lockedNodeSettings } from '@moldau/cli/authority';
 import { createClient } from '@moldau/client';
-import {
-  findFreePorts,
-  HOST,
-  initAuthority,
-  type LocalClusterOptions,
-  lockedNodeSettings,
-} from '@moldau/local-cluster';
+import { findFreePorts, HOST, type LocalClusterOptions } from '@moldau/local-cluster';
 import type { KafkaClientOptions } from '../clients/kafka-client.ts';
 import { BROKERS, CONTROLLERS } from './contestant.ts';
 

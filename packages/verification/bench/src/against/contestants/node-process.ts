@@ -1,7 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, readFileSync } from 'node:fs';
-import { DevError, endsWithUs } from '@moldau/local-cluster';
+import { endsWithUs } from '@moldau/harness';
+import { DevError } from '@moldau/local-cluster';
 
 export interface NodeCommand {
   readonly name: string;

@@ -1,4 +1,4 @@
-import { html, Markup } from '@moldau/local-cluster';
+import { html, Markup } from '@moldau/harness';
 import { baselineOf, type Comparison, compare, type FigureResult, type Results } from '../results.ts';
 import { numberText } from './numbers.ts';
 

@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Client } from '@moldau/client';
-import { DevError, installedJars, KAFKA_VERSION } from '@moldau/local-cluster';
+import { installedJars, KAFKA_VERSION } from '@moldau/harness';
+import { DevError } from '@moldau/local-cluster';
 
 export const KAFKA_SENDER: URL = new URL('KafkaSender.java', import.meta.url);
 export const KAFKA_PROCESSOR: URL = new URL('KafkaProcessor.java', import.meta.url);

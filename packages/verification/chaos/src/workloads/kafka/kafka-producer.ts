@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { type Client, MoldauError, type RecordMetadata } from '@moldau/client';
-import { endsWithUs } from '@moldau/local-cluster';
+import { endsWithUs } from '@moldau/harness';
 import type { LoadProducer, LoadRecord } from '../load-producer.ts';
 import { javaArguments, KAFKA_SENDER } from './java-command.ts';
 

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { present } from '@moldau/base';
 import type { ClientSecurity } from '@moldau/client';
-import { endsWithUs } from '@moldau/local-cluster';
+import { endsWithUs } from '@moldau/harness';
 import { shareSecurity } from '../../shared-security.ts';
 
 /** A processor that does not end by itself within this time is killed. */

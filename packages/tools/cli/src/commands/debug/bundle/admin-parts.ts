@@ -3,8 +3,8 @@ import { get, type IncomingMessage } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import { boundedDelayMs } from '@moldau/base';
 import { TlsDialer, tlsErrorText } from '@moldau/host';
-import { CliError, EXIT, usageError } from '../cli-error.ts';
-import type { Context } from '../context.ts';
+import { CliError, EXIT, usageError } from '../../../cli-error.ts';
+import type { Context } from '../../../context.ts';
 import { PART_BYTES_MAX, type Part } from './part.ts';
 
 /** Together with the limit of a part this bounds the memory. */

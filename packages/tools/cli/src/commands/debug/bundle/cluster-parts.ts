@@ -1,6 +1,6 @@
 import type { Admin, ConfigTarget } from '@moldau/client';
-import { healthChecks } from '../commands/cluster.ts';
-import type { Context } from '../context.ts';
+import type { Context } from '../../../context.ts';
+import { healthChecks } from '../../cluster/cluster.ts';
 import { jsonLines, type Part, problemOf } from './part.ts';
 
 /** Each group costs requests to its coordinator and to the leaders of its partitions. */

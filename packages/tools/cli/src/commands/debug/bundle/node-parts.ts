@@ -1,9 +1,9 @@
 import { lstat, open, opendir, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { ConfigError, publicSettings } from '@moldau/server/composition';
-import { usageError } from '../cli-error.ts';
-import { readSmallText } from '../input/small-file.ts';
-import type { CliIo } from '../io.ts';
+import { ConfigError, publicSettings } from '@moldau/settings';
+import { usageError } from '../../../cli-error.ts';
+import { readSmallText } from '../../../input/small-file.ts';
+import type { CliIo } from '../../../io.ts';
 import { jsonLines, type Part, problemOf } from './part.ts';
 
 /** Their lines fit into a part. */

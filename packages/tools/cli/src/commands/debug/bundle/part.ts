@@ -1,5 +1,5 @@
-import { EXIT, explain } from '../cli-error.ts';
-import { type JsonError, toJson } from '../output/json.ts';
+import { EXIT, explain } from '../../../cli-error.ts';
+import { type JsonError, toJson } from '../../../output/json.ts';
 
 /** The archive is built in memory. This is enough for the description of 40,000 partitions. */
 export const PART_BYTES_MAX: number = 8 * 1024 * 1024;

@@ -1,0 +1,34 @@
+/** Checks of topic configs that depend on the state of the cluster. `settings` checks the values themselves. */
+import { BATCH_VALIDATION, MIRROR_CONFIGS, type MirrorState, mirrorStateOf, SCHEMA_CONFIGS } from '@moldau/settings';
+import { allowsDeploymentFeatures, allowsSchemaValidation, allowsTuningConfigs } from '../features.ts';
+import type { ClusterImage } from '../image/cluster-image.ts';
+import { isInternalTopic } from '../topic-name.ts';
+
+/**
+ * Returns why the topic cannot get this value; undefined when it can, and for other configs.
+ *
+ * @param state that of the topic before the change
+ */
+export function mirrorConfigProblem(
+  { features }: ClusterImage,
+  topic: { readonly name: string; readonly state: MirrorState },
+  { name, value }: { readonly name: string; readonly value?: string | undefined },
+): string | undefined {
+  if (!MIRROR_CONFIGS.some((definition) => definition.name === name)) return undefined;
+  if (!allowsDeploymentFeatures(features)) return 'Mirrors need level 8 of metadata.version. Raise it first.';
+  if (isInternalTopic(topic.name)) return `${topic.name} holds internal state of the brokers. Mirror another topic.`;
+  if (name !== 'mirror.state' || topic.state !== 'mirroring' || mirrorStateOf(value) !== 'none') return undefined;
+  return `Topic ${topic.name} still has the producers and transactions of its source. Use moldau mirror failover to make it writable.`;
+}
+
+/** Returns why a topic cannot get this value: an older leader would ignore it. */
+export function validationConfigProblem(
+  { features }: ClusterImage,
+  { name, value }: { readonly name: string; readonly value?: string | undefined },
+): string | undefined {
+  if (value === undefined) return undefined;
+  const needs = (level: number): string => `${name} needs level ${level} of metadata.version. Raise it first.`;
+  if (name === BATCH_VALIDATION) return allowsTuningConfigs(features) ? undefined : needs(10);
+  const isOfSchemas = SCHEMA_CONFIGS.some((definition) => definition.name === name);
+  return isOfSchemas && !allowsSchemaValidation(features) ? needs(9) : undefined;
+}

@@ -1,0 +1,20 @@
+export {
+  AUTO_REPLICA_REBALANCE,
+  BALANCE_CONFIGS_OF_LEVEL_8,
+  CORDONED_LOG_DIRS,
+  REASSIGNMENT_RATE,
+} from './configs/balance-configs.ts';
+export { BROKER_CONFIGS, RACK_AWARE_SELECTOR, SKIPPED_RECORDS } from './configs/broker-configs.ts';
+export { type ConfigDefinition, type ConfigScope, type ConfigType, isSecret } from './configs/config-definition.ts';
+export { configDefinition, configProblem, integerValue, keptValue, listValue } from './configs/config-value.ts';
+export { GROUP_CONFIGS, GROUP_CONFIGS_OF_LEVEL_10 } from './configs/group-configs.ts';
+export { MIRROR_CONFIGS, type MirrorState, mirrorStateOf } from './configs/mirror-configs.ts';
+export { NODE_CONFIGS } from './configs/node-configs.ts';
+export { isThrottled, type ThrottledReplicas, throttledReplicas } from './configs/throttled-replicas.ts';
+export { TOPIC_CONFIGS } from './configs/topic-configs.ts';
+export { BATCH_VALIDATION, SCHEMA_CONFIGS, schemaRulesOf } from './configs/validation-configs.ts';
+export { CLUSTER_DEFAULT_NAMES, GREATER_UNITS, SETTING_DEFINITIONS } from './node/definitions.ts';
+export { splitPrincipals } from './node/principal-list.ts';
+export { parseProperties, propertiesText } from './node/properties.ts';
+export { publicSettings, readSettings, type SettingSources } from './node/read-settings.ts';
+export { ConfigError, LISTENER_PREFIX, listenerPrefix, parseSetting, Settings } from './node/setting.ts';

@@ -1,0 +1,43 @@
+import type { Command } from 'commander';
+import type { Act } from '../../context.ts';
+import type { Right } from '../../input/acl-rights.ts';
+import { OPERATION_FLAGS, RESOURCE_HELP } from '../../input/acl-rights.ts';
+import { collect } from '../../input/option-values.ts';
+
+/** Adds `moldau acl`. */
+export function addAcl(program: Command, act: Act): void {
+  const load = () => import('./acl.ts');
+  const acl = program.command('acl').alias('acls').description('who may do what');
+  const withRights = (verb: 'create' | 'delete' | 'check', description: string, hostDefault: string): Command => {
+    const rights: Right[] = [];
+    const command = acl
+      .command(verb)
+      .description(description)
+      .requiredOption('--user <name>', "whose right it is; '*' is every user; repeatable", collect)
+      .option('--host <ip>', `address of the client; repeatable; default: ${hostDefault}`, collect)
+      .addHelpText('after', `\n${RESOURCE_HELP}`)
+      .action((options) =>
+        act(command, async (context) => (await load())[`${verb}Acls`](context, { ...options, rights })),
+      );
+    for (const [operation, help] of OPERATION_FLAGS)
+      command.option(`--${operation} <resource>`, help, (resource) => rights.push({ operation, resource }));
+    return command;
+  };
+  withRights('create', 'allow operations: --user ann --read orders --read group:billing', 'any').option(
+    '--deny',
+    'deny them instead; a denial outweighs all other ACLs',
+  );
+  acl
+    .command('list [resource]')
+    .description('list all ACLs, or those that apply to a resource')
+    .option('--user <name>', 'only ACLs that name this user')
+    .addHelpText('after', `\n${RESOURCE_HELP}`)
+    .action((resource: string | undefined, options: { user?: string }, command: Command) =>
+      act(command, async (context) => (await load()).listAcls(context, resource, options.user)),
+    );
+  withRights('delete', 'delete ACLs, named as for create; without an operation, all of the user', 'all').option(
+    '--deny',
+    'delete ACLs that deny',
+  );
+  withRights('check', 'show the rule that decides: --user ann --write orders; exit code 3 if denied', 'your own');
+}

@@ -1,0 +1,66 @@
+import type { Command } from 'commander';
+import { Option } from 'commander';
+import type { Act } from '../../context.ts';
+import { rateOption, WAIT_HELP } from '../../input/move-options.ts';
+import { collect, integer } from '../../input/option-values.ts';
+import { addConfig } from '../config/command.ts';
+
+/** Adds `moldau broker`. */
+export function addBroker(program: Command, act: Act): void {
+  const broker = program.command('broker').alias('brokers').description('brokers');
+  broker
+    .command('list')
+    .description('list all brokers')
+    .action((_, command: Command) =>
+      act(command, async (context) => (await import('./list-brokers.ts')).listBrokers(context)),
+    );
+  broker
+    .command('may-stop')
+    .argument('<id>', 'node id of a broker or a controller', integer(0))
+    .description('ask the controllers whether a node may stop now; a yes reserves the stop; exit code 3: no')
+    .option('--wait', 'ask until the answer is yes, for as long as --timeout says')
+    .action((id: number, options: { wait?: boolean }, command: Command) =>
+      act(command, async (context) => (await import('./may-stop.ts')).mayStop(context, id, options)),
+    );
+  broker
+    .command('drain')
+    .argument('<id>', 'broker id', integer(0))
+    .description(
+      'move all replicas off a broker: shows the plan, then asks; new topics may still be placed on it unless it is cordoned',
+    )
+    .option('--wait', WAIT_HELP)
+    .addOption(rateOption())
+    .action((id: number, options, command: Command) =>
+      act(command, async (context) => (await import('./empty-broker.ts')).drainBroker(context, id, options)),
+    );
+  broker
+    .command('remove')
+    .argument('<id>', 'broker id', integer(0))
+    .description('cordon and empty a broker, and unregister it once it is stopped; exit code 3 if it still runs')
+    .addOption(rateOption())
+    .action((id: number, options, command: Command) =>
+      act(command, async (context) => (await import('./empty-broker.ts')).removeBroker(context, id, options)),
+    );
+  broker
+    .command('replace-directory')
+    .argument('<id>', 'broker id', integer(0))
+    .argument('<directory>', 'path or directory id, as shown by cluster health')
+    .description(
+      'give up an offline data directory for good and recreate its replicas; shows which records are lost, then asks',
+    )
+    .option('--stopped', 'for a broker that cannot start: run on its machine, as its user, with its settings')
+    .addOption(new Option('--config <file>', 'properties file of the stopped broker').implies({ stopped: true }))
+    .addOption(
+      new Option('--set <name=value>', 'setting of the stopped broker; repeatable')
+        .argParser(collect)
+        .implies({ stopped: true }),
+    )
+    .action((id: number, directory: string, options, command: Command) =>
+      act(command, async (context) =>
+        options.stopped === true
+          ? (await import('./replace-while-stopped.ts')).replaceWhileStopped(context, id, directory, options)
+          : (await import('./replace-directory.ts')).replaceDirectory(context, id, directory),
+      ),
+    );
+  addConfig(broker, act, 'broker');
+}

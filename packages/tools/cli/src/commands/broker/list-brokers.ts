@@ -1,0 +1,23 @@
+import type { BrokerDescription } from '@moldau/client';
+import type { Context } from '../../context.ts';
+import type { Column } from '../../output/table.ts';
+
+export async function listBrokers(context: Context): Promise<number> {
+  const { brokers } = await (await context.admin()).describeCluster(context.call);
+  const columns: readonly Column<BrokerDescription>[] = [
+    { header: 'ID', value: (broker) => broker.brokerId, right: true },
+    { header: 'STATE', value: stateOf },
+    { header: 'GRPC', value: (broker) => broker.grpcAddress },
+    { header: 'KAFKA', value: (broker) => broker.kafkaAddress },
+    { header: 'HOST', value: (broker) => broker.host },
+    { header: 'RACK', value: (broker) => broker.rack },
+    { header: 'EPOCH', value: (broker) => broker.brokerEpoch, right: true },
+  ];
+  return await context.show({ kind: 'BrokerList', items: brokers, columns });
+}
+
+function stateOf(broker: BrokerDescription): string {
+  if (broker.fenced) return 'fenced';
+  if (broker.shuttingDown) return 'stopping';
+  return broker.cordoned ? 'cordoned' : 'active';
+}

@@ -1,0 +1,34 @@
+import type { Command } from 'commander';
+import type { Act } from '../../context.ts';
+import { integer } from '../../input/option-values.ts';
+
+/** Adds `moldau chaos`. */
+export function addChaos(program: Command, act: Act): void {
+  const load = () => import('./chaos.ts');
+  const chaos = program
+    .command('chaos')
+    .description('inject faults into real processes under load, and check the results');
+  chaos
+    .command('list')
+    .description('list the built-in scenarios')
+    .action((_, command: Command) => act(command, async (context) => (await load()).listScenarios(context)));
+  chaos
+    .command('run <scenario>')
+    .description(
+      'run a scenario from the list or a file on a new cluster (with -b or --profile on that one), then check the history; exit code 1: a guarantee was broken',
+    )
+    .option('--cycles <count>', 'number of times the faults are repeated', integer(1))
+    .option('--out <directory>', 'directory for the history and the report; default: a new one in .moldau/chaos')
+    .option('--compose <project>', 'with -b or --profile: cause the faults in the containers of this Compose project')
+    .option('--kubernetes <namespace/release>', 'with -b or --profile: cause the faults in the pods of this release')
+    .option('--kube-context <name>', 'context of kubectl for --kubernetes')
+    .action((name: string, options, command: Command) =>
+      act(command, async (context) => (await load()).runScenario(context, name, options)),
+    );
+  chaos
+    .command('check <file>')
+    .description('check the history of an earlier run again')
+    .action((file: string, _, command: Command) =>
+      act(command, async (context) => (await load()).checkRun(context, file)),
+    );
+}

@@ -1,0 +1,63 @@
+import type { Command } from 'commander';
+import type { Act } from '../../context.ts';
+import { rateOption } from '../../input/move-options.ts';
+import { integer } from '../../input/option-values.ts';
+import { addConfig } from '../config/command.ts';
+
+/** Adds `moldau cluster`. */
+export function addCluster(program: Command, act: Act): void {
+  const load = () => import('./cluster.ts');
+  const cluster = program.command('cluster').description('the cluster: state, controllers, default settings');
+  cluster
+    .command('info')
+    .description('show the cluster id, brokers and topics')
+    .action((_, command: Command) => act(command, async (context) => (await load()).clusterInfo(context)));
+  cluster
+    .command('health')
+    .description('check the cluster; exit code 3 if a check fails')
+    .option('--watch', 'keep running, and print the checks after each change')
+    .action((options: { watch?: boolean }, command: Command) =>
+      act(command, async (context) => (await load()).clusterHealth(context, options)),
+    );
+  cluster
+    .command('apply <file>')
+    .description('create and change the settings, topics, users and ACLs that a JSON file declares; can be repeated')
+    .option('--brokers <count>', 'wait for this number of brokers before creating partitions', integer(1))
+    .action((file: string, options, command: Command) =>
+      act(command, async (context) => (await import('./apply.ts')).applyFile(context, file, options)),
+    );
+  const quorum = cluster
+    .command('quorum')
+    .description('show the controllers and which of them are voters')
+    .action((_, command: Command) => act(command, async (context) => (await load()).describeQuorum(context)));
+  quorum
+    .command('add')
+    .description('make a running controller a voter')
+    .requiredOption('--id <id>', 'node id', integer(0))
+    .requiredOption('--directory <id>', 'id of its metadata directory; after a disk is wiped, the id is new')
+    .requiredOption('--address <host:port>', 'address at which other controllers reach it')
+    .action((options, command: Command) => act(command, async (context) => (await load()).addVoter(context, options)));
+  quorum
+    .command('remove')
+    .description('remove a controller from the voters')
+    .requiredOption('--id <id>', 'node id', integer(0))
+    .requiredOption('--directory <id>', 'id of its metadata directory')
+    .action((options, command: Command) =>
+      act(command, async (context) => (await load()).removeVoter(context, options)),
+    );
+  quorum
+    .command('replace')
+    .description('make a controller that lost its disk a voter again; start it with an empty directory first')
+    .requiredOption('--id <id>', 'node id', integer(0))
+    .action((options: { id: number }, command: Command) =>
+      act(command, async (context) => (await import('./replace-voter.ts')).replaceVoter(context, options)),
+    );
+  cluster
+    .command('balance')
+    .description('even out replicas and leaders over all brokers with few moves: shows the plan, asks, and waits')
+    .addOption(rateOption())
+    .action((options: { rate?: number }, command: Command) =>
+      act(command, async (context) => (await import('./balance.ts')).balanceCluster(context, options)),
+    );
+  addConfig(cluster, act, 'cluster');
+}

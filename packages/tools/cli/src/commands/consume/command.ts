@@ -1,0 +1,28 @@
+import type { Command } from 'commander';
+import { Option } from 'commander';
+import type { Act } from '../../context.ts';
+import { integer, integers } from '../../input/option-values.ts';
+import { OFFSET_HELP } from '../../input/start-offset.ts';
+import { FORMAT_HELP } from '../../output/record-format.ts';
+
+/** Adds `moldau consume`. */
+export function addConsume(program: Command, act: Act): void {
+  program
+    .command('consume <topics...>')
+    .description('print records as they arrive; produce --input jsonl reads the output of -o jsonl')
+    .option('-O, --offset <place>', OFFSET_HELP, 'start')
+    .option('-n, --count <count>', 'stop after this number of records', integer(0))
+    .option('-p, --partitions <numbers>', 'such as 0,2; default: all', integers)
+    .option('--until-end', 'read up to the current end, then stop')
+    .option('-f, --format <format>', FORMAT_HELP)
+    .option('-g, --group <group>', 'join this group: start at its committed offsets, commit printed records')
+    .option('--rack <zone>', 'read from an in-sync replica in this zone, if the cluster allows it')
+    .addOption(
+      new Option('--isolation <level>', 'read-committed: skip records of open and aborted transactions')
+        .choices(['read-committed', 'read-uncommitted'])
+        .default('read-committed'),
+    )
+    .action((topics: string[], options, command: Command) =>
+      act(command, async (context) => (await import('./consume.ts')).consume(context, topics, options)),
+    );
+}

@@ -1,0 +1,50 @@
+import type { Command } from 'commander';
+import { Option } from 'commander';
+import type { Act } from '../../context.ts';
+import { collect, integer } from '../../input/option-values.ts';
+
+/** Adds `moldau dev`. */
+export function addDev(program: Command, act: Act): void {
+  const load = () => import('./dev.ts');
+  const data = (): Option => new Option('--data <directory>', 'data directory of the cluster; default .moldau');
+  const dev = program.command('dev').description('a local cluster for development');
+  dev
+    .command('up')
+    .description('start the cluster and run it until Ctrl-C')
+    .addOption(data())
+    .option('--brokers <count>', 'default 3', integer(1))
+    .option('--controllers <count>', 'default 3', integer(1))
+    .option('--port <port>', 'first port of the range; 0: any free ports', integer(0))
+    .option('--kafka-ports <ports>', 'ports for Kafka clients, one for each broker; default 9092,9093,9094')
+    .option('--set <name=value>', 'setting of every node; repeatable', collect, [])
+    .option('--restart', 'restart killed nodes')
+    .option('--connect', 'add a Connect worker; its REST API is on port 8083, or with --port on a free one')
+    .option('--no-console', 'do not serve the console, the schema registry and the HTTP gateway (ports 8080 to 8082)')
+    .option('--no-example', 'do not create the trading example')
+    .action((options, command: Command) => act(command, async (context) => (await load()).up(context, options)));
+  for (const [action, description] of [
+    ['down', 'stop the cluster from another shell'],
+    ['status', 'show the nodes'],
+  ] as const) {
+    dev
+      .command(action)
+      .description(description)
+      .addOption(data())
+      .action((options: { data?: string }, command: Command) =>
+        act(command, async (context) => (await load()).control(context, action, options)),
+      );
+  }
+  for (const [action, description] of [
+    ['kill', 'kill a node with SIGKILL'],
+    ['stop', 'stop a node cleanly'],
+    ['start', 'start a node that was killed or stopped'],
+  ] as const) {
+    dev
+      .command(`${action} <node>`)
+      .description(description)
+      .addOption(data())
+      .action((node: string, options: { data?: string }, command: Command) =>
+        act(command, async (context) => (await load()).control(context, action, { ...options, node })),
+      );
+  }
+}

@@ -1,0 +1,44 @@
+import type { Command } from 'commander';
+import type { Act } from '../../context.ts';
+import { collect, signedInteger } from '../../input/option-values.ts';
+import { OFFSET_HELP } from '../../input/start-offset.ts';
+import { addConfig } from '../config/command.ts';
+
+/** Adds `moldau group`. */
+export function addGroup(program: Command, act: Act): void {
+  const load = () => import('./group.ts');
+  const group = program.command('group').alias('groups').description('consumer groups and their offsets');
+  group
+    .command('list')
+    .description('list all groups')
+    .action((_, command: Command) => act(command, async (context) => (await load()).listGroups(context)));
+  group
+    .command('describe <groups...>')
+    .description('show committed offsets, lag and assigned members')
+    .option('--members', 'show the members instead')
+    .action((groups: string[], options: { members?: boolean }, command: Command) =>
+      act(command, async (context) => (await load()).describeGroups(context, groups, options)),
+    );
+  group
+    .command('seek <group>')
+    .description('change the committed offsets of an empty group; shows the old and new offsets, then asks')
+    .option('--to <place>', OFFSET_HELP)
+    .option('--shift-by <count>', 'move by this number of records; a negative number moves back', signedInteger)
+    .option('--to-group <group>', 'copy the committed offsets of that group')
+    .option('--to-file <file>', 'read offsets from lines of TOPIC PARTITION OFFSET, or from CSV')
+    .option(
+      '--topics <topic[:partitions]>',
+      'such as a or a:0,1; repeatable; default: partitions with committed offsets',
+      collect,
+    )
+    .action((name: string, options, command: Command) =>
+      act(command, async (context) => (await import('./group-seek.ts')).seekGroup(context, name, options)),
+    );
+  group
+    .command('delete <groups...>')
+    .description('delete empty groups and their committed offsets')
+    .action((groups: string[], _, command: Command) =>
+      act(command, async (context) => (await load()).deleteGroups(context, groups)),
+    );
+  addConfig(group, act, 'group');
+}

@@ -1,0 +1,37 @@
+import type { Command } from 'commander';
+import type { Act } from '../../context.ts';
+import { rateOption, WAIT_HELP } from '../../input/move-options.ts';
+import { integer, integers } from '../../input/option-values.ts';
+
+/** Adds `moldau reassign`. */
+export function addReassign(program: Command, act: Act): void {
+  const load = () => import('./reassign.ts');
+  const noun = program.command('reassign').description('move replicas to other brokers');
+  noun
+    .command('apply <partitions...>')
+    .description(
+      'move the replicas of TOPIC or TOPIC/PARTITION, by default evenly over all brokers; shows the plan, then asks',
+    )
+    .option('--brokers <ids>', 'allowed brokers, such as 1,2,4; default: all that are running', integers)
+    .option('-r, --replication-factor <count>', 'default: unchanged', integer(1))
+    .option('--replicas <ids>', 'replicas of each partition, the preferred leader first', integers)
+    .option('--wait', WAIT_HELP)
+    .addOption(rateOption())
+    .action((names: string[], options, command: Command) =>
+      act(command, async (context) => (await load()).reassign(context, names, options)),
+    );
+  noun
+    .command('status [topics...]')
+    .description('show reassignments in progress, of these topics or of all, with the bytes and the time left')
+    .option('--wait', WAIT_HELP)
+    .action((names: string[], options: { wait?: boolean }, command: Command) =>
+      act(command, async (context) => (await load()).reassignStatus(context, names, options)),
+    );
+  noun
+    .command('cancel [partitions...]')
+    .description('cancel reassignments of TOPIC or TOPIC/PARTITION; the original replicas stay')
+    .option('--all', 'cancel all reassignments in progress')
+    .action((names: string[], options: { all?: boolean }, command: Command) =>
+      act(command, async (context) => (await load()).cancelReassignments(context, names, options)),
+    );
+}

@@ -1,0 +1,24 @@
+import type { Command } from 'commander';
+import type { Act } from '../../context.ts';
+import { collect, integer } from '../../input/option-values.ts';
+
+/** Adds `moldau security`. */
+export function addSecurity(program: Command, act: Act): void {
+  const security = program.command('security').description('a small authority for the certificates of a cluster');
+  for (const [action, description] of [
+    ['init', 'make an authority, and certificates for nodes (default: this machine) and the user admin'],
+    ['issue', 'make certificates for further nodes and users'],
+    ['renew', 'replace the keys and certificates of nodes and users; default: all'],
+  ] as const) {
+    security
+      .command(action)
+      .description(description)
+      .option('--dir <directory>', 'directory of the authority', 'moldau-security')
+      .option('--node <hosts>', 'names and addresses of one machine, HOST,...; repeatable', collect)
+      .option('--user <name>', 'user of a client certificate; repeatable', collect)
+      .option('--days <count>', 'how long the certificates are valid; default 365', integer(1))
+      .action((options, command: Command) =>
+        act(command, async (context) => (await import('./security.ts')).certify(context, action, options)),
+      );
+  }
+}

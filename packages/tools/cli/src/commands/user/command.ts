@@ -1,0 +1,39 @@
+import type { Command } from 'commander';
+import { Option } from 'commander';
+import type { Act } from '../../context.ts';
+import { integer } from '../../input/option-values.ts';
+
+/** Adds `moldau user`. */
+export function addUser(program: Command, act: Act): void {
+  const load = () => import('./user.ts');
+  const user = program.command('user').alias('users').description('users and their passwords');
+  for (const [verb, work, description, usual] of [
+    ['create', 'createUser', 'create a user', ['both', '4096']],
+    ['passwd', 'changePassword', 'change the password of a user', ['unchanged', 'unchanged']],
+  ] as const) {
+    user
+      .command(`${verb} <name>`)
+      .description(`${description}; asks for the password, or reads it from standard input`)
+      .option('--password-env <variable>', 'read the password from this variable')
+      .addOption(
+        new Option('--mechanism <name>', `only this one; default: ${usual[0]}`).choices([
+          'scram-sha-256',
+          'scram-sha-512',
+        ]),
+      )
+      .option('--iterations <count>', `rounds of the hash, 4096 to 16384; default: ${usual[1]}`, integer(1))
+      .action((name: string, options, command: Command) =>
+        act(command, async (context) => (await load())[work](context, name, options)),
+      );
+  }
+  user
+    .command('list')
+    .description('list all users that have a password')
+    .action((_, command: Command) => act(command, async (context) => (await load()).listUsers(context)));
+  user
+    .command('delete <names...>')
+    .description('delete the passwords of users')
+    .action((names: string[], _, command: Command) =>
+      act(command, async (context) => (await load()).deleteUsers(context, names)),
+    );
+}
