@@ -69,7 +69,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     npm: [],
   },
   'local-cluster': {
-    workspace: ['base', 'host', 'proto', 'server'],
+    workspace: ['base', 'host', 'server'],
     npm: [],
   },
   example: {
