@@ -5,10 +5,8 @@ import {
   type KeyValueStore,
   type Logger,
   type MetricsSource,
-  NO_BUGS,
   type NodeId,
   type PartitionId,
-  type PlantedBugs,
   type Ports,
   type RpcListener,
   type TopicId,
@@ -137,7 +135,6 @@ export class Broker {
   readonly #logger: Logger;
   readonly #config: BrokerConfig;
   readonly #opened: OpenedBroker;
-  readonly #bugs: PlantedBugs;
   readonly #transactionPartitions: TransactionPartitions;
   readonly #channels: BrokerChannels;
   readonly #lease = new Lease();
@@ -185,7 +182,6 @@ export class Broker {
     this.#logger = logger;
     this.#config = config;
     this.#opened = opened;
-    this.#bugs = config.plantedBugs ?? NO_BUGS;
     this.#turn = new Turn(ports.timers, ports.stopProcess);
     this.#recurring = new Recurring(ports);
     this.#audit = new AuditLog(ports.clock, ports.auditLogger ?? logger);
@@ -241,7 +237,6 @@ export class Broker {
     this.transactions = new TransactionCoordinator({ ...ports, logger, channels }, controllers, {
       newProducerId: () => this.#producerIds.take(),
       settings: { ...TRANSACTION_SETTINGS_DEFAULT, ...config.transactions },
-      bugs: this.#bugs,
     });
     this.#transactionPartitions =
       config.transactionPartitions ?? new PartitionJoiner({ ...ports, channels }, nodeId, this.transactions);
@@ -263,9 +258,8 @@ export class Broker {
         offsetsTopic(settings, () => this.#observer.image.features),
       ),
       settings,
-      this.#bugs,
     );
-    this.shareStates = new ShareStateCoordinator({ ...ports, logger }, shareTopic, shareSettings, this.#bugs);
+    this.shareStates = new ShareStateCoordinator({ ...ports, logger }, shareTopic, shareSettings);
     this.share = new ShareGroups(ports, {
       requests: this.#requestContext(),
       channels,
@@ -298,14 +292,12 @@ export class Broker {
     const { clock, timers, rpc } = ports;
     const counters = this.#counters;
     const turn = this.#turn;
-    const bugs = this.#bugs;
-    this.#proposer = new IsrProposer({ nodeId, clock, timers, logger, link, turn, brokerEpoch, counters, bugs });
+    this.#proposer = new IsrProposer({ nodeId, clock, timers, logger, link, turn, brokerEpoch, counters });
     const brokerAddress = (id: NodeId): string | undefined => this.#observer.image.brokers.get(id)?.grpcAddress;
     this.#client = new ReplicationClient(ports, logger, {
       clusterId,
       nodeId,
       turn,
-      bugs: this.#bugs,
       quotas: this.#quotas,
       brokerEpoch,
       brokerAddress,
@@ -704,7 +696,6 @@ export class Broker {
       clock: this.#ports.clock,
       turn: this.#turn,
       lease: this.#lease,
-      bugs: this.#bugs,
       counters: this.#counters,
       events: this.#timeline.events,
       broker: (id) => this.#brokerView(id),
@@ -743,7 +734,6 @@ export class Broker {
       checksum,
       logger: this.#logger,
       turn: this.#turn,
-      bugs: this.#bugs,
       diskReads: this.#diskReads,
       preparation: this.#preparation,
       validation: this.#validation,
@@ -815,7 +805,7 @@ export class Broker {
     const { brokerEpoch } = this.#registration;
     const unixMs = brokerEpoch === undefined ? undefined : this.#observer.unixMsSince(brokerEpoch);
     if (unixMs === undefined) return false;
-    if (!this.#bugs.has('new-directory-believes-its-clock')) directory.continueFrom(unixMs);
+    directory.continueFrom(unixMs);
     this.#dated.add(directory);
     return true;
   }

@@ -1,4 +1,4 @@
-import type { ClusterId, NodeId, PlantedBugs, RecordValidator } from '@moldau/base';
+import type { ClusterId, NodeId, RecordValidator } from '@moldau/base';
 import type { LogDirectoryConfig, LogObserver } from '@moldau/log';
 import type { AuthenticationSettings, SaslConfig } from './authentication/authentication-settings.ts';
 import type { AuthorizerSettings } from './authorization/policy.ts';
@@ -87,6 +87,4 @@ export interface BrokerConfig {
   readonly controlledShutdownMs?: number;
   /** Simulation only. */
   readonly logObserver?: LogObserver;
-  /** Simulation only. See `PlantedBug`. */
-  readonly plantedBugs?: PlantedBugs;
 }

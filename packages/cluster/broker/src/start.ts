@@ -79,14 +79,13 @@ async function openDirectory(
   of: { readonly path: string; readonly clusterId: string; readonly mustExist: boolean },
   broker: () => Broker | undefined,
 ): Promise<LogDirectory> {
-  const { nodeId, plantedBugs, logObserver } = config;
+  const { nodeId, logObserver } = config;
   const directory = await LogDirectory.open(
     ports,
     {
       ...of,
       nodeId,
       config: { ...LOG_DIRECTORY_CONFIG_DEFAULT, ...config.log },
-      ...(plantedBugs && { plantedBugs }),
       ...(logObserver && { observer: logObserver }),
     },
     {

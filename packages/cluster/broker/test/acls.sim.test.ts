@@ -15,7 +15,7 @@ const ALL = {
 };
 
 test.each([1, 2, 3])('ACLs: all requests are refused because there is no authorizer, version %i', async (version) => {
-  const world = new BrokerWorld('acls', [], {}, {});
+  const world = new BrokerWorld('acls', {}, {});
   await world.open(1);
   const client = world.kafka(1);
   const refused = { errorCode: errorNumber('SECURITY_DISABLED'), errorMessage: expect.stringContaining('authorizer') };

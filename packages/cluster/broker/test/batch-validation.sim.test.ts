@@ -25,7 +25,7 @@ import type { KafkaTestClient } from './support/kafka-test-client.ts';
 const MIB = 1024 * 1024;
 
 async function topicWith(configs: Readonly<Record<string, string>>, seed: string): Promise<[BrokerWorld, string]> {
-  const world = new BrokerWorld(seed, [], {}, {});
+  const world = new BrokerWorld(seed, {}, {});
   await world.open(1);
   const topicId = world.controller.createTopic('t', [[1]], configs);
   await world.until(() => world.replica(1, topicId)?.serves === true);
@@ -104,7 +104,7 @@ test.each([
 });
 
 test('batch validation: the records of a mirror are stored and replicated unopened', async () => {
-  const world = new BrokerWorld('mirror', [], {}, {});
+  const world = new BrokerWorld('mirror', {}, {});
   await world.open(2);
   const topicId = world.controller.createTopic('t', [[1, 2]], { 'mirror.state': 'mirroring' });
   await world.until(() => world.replica(1, topicId)?.serves === true);

@@ -22,7 +22,7 @@ const BATCHES = 1500;
 const MINUTE_MS = 60_000;
 
 async function oneBroker(seed: string): Promise<{ readonly world: BrokerWorld; readonly topicId: string }> {
-  const world = new BrokerWorld(`quotas ${seed}`, [], {}, {});
+  const world = new BrokerWorld(`quotas ${seed}`, {}, {});
   await world.open(1);
   const topicId = world.controller.createTopic('t', [[1]], { 'retention.ms': '-1' });
   await world.until(() => world.replica(1, topicId)?.serves === true);

@@ -55,7 +55,7 @@ class Groups extends GroupWorld {
 /** Three brokers with the share group `g`, whose states are in one partition. */
 class Shares extends ShareWorld {
   static async open(seed: string): Promise<Shares> {
-    const world = new Shares(seed, [], { topicPartitions: 1 });
+    const world = new Shares(seed, { topicPartitions: 1 });
     await world.openWith(3, { 'share.auto.offset.reset': 'earliest' });
     // The deletion of a missing state only creates the topic.
     await world.settle(world.broker(1).share.states.reset('g', [{ ...world.key, startOffset: -1 }]));

@@ -26,7 +26,7 @@ class OutageWorld extends BrokerWorld {
   static async open(seed: string, level = 10): Promise<OutageWorld> {
     const two = { topicPartitions: 2 };
     const groups = { ...two, offsetsRetentionCheckMs: 5000, offsetsRetentionMs: 200_000 };
-    const world = new OutageWorld(seed, [], { groups, transactions: two, share: two });
+    const world = new OutageWorld(seed, { groups, transactions: two, share: two });
     await world.open(3);
     world.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level } } }]);
     world.topicId = world.controller.createTopic('t', [BROKERS, BROKERS]);

@@ -5,7 +5,7 @@ import { BrokerWorld, batchOf } from './support/broker-world.ts';
 const LOG = { tailBytesMax: 1000, checkpointBytes: 2000, checkpointMs: 50 };
 
 async function filled(seed: string, replicas = [[1, 2, 3]], log = {}): Promise<[BrokerWorld, string]> {
-  const world = new BrokerWorld(seed, [], { log: { ...LOG, ...log } });
+  const world = new BrokerWorld(seed, { log: { ...LOG, ...log } });
   await world.open(3);
   const topicId = world.controller.createTopic('t', replicas, { 'retention.ms': '-1' });
   await world.until(() => world.replica(1, topicId)?.serves === true);
@@ -187,7 +187,7 @@ test('disk failure: the next start knows of it, although the process ended at on
 });
 
 test('replaced directory: a disk that comes back and fails again stays offline, and comes back later', async () => {
-  const world = new BrokerWorld('fails again', [], { logDirectories: ['/data/a', '/data/b'] });
+  const world = new BrokerWorld('fails again', { logDirectories: ['/data/a', '/data/b'] });
   await world.open(2);
   const topics = ['t', 'u'].map((name) => world.controller.createTopic(name, [[1, 2]], { 'min.insync.replicas': '1' }));
   await world.until(() => topics.every((topicId) => world.replica(1, topicId)?.serves === true));
@@ -225,7 +225,7 @@ test('replaced directory: a disk that comes back and fails again stays offline, 
 });
 
 test('disk failure: with two disks, the other one continues to serve', async () => {
-  const world = new BrokerWorld('two disks', [], { logDirectories: ['/data/a', '/data/b'] });
+  const world = new BrokerWorld('two disks', { logDirectories: ['/data/a', '/data/b'] });
   await world.open(2);
   const topics = ['t', 'u'].map((name) => world.controller.createTopic(name, [[1, 2]], { 'min.insync.replicas': '1' }));
   await world.until(() => topics.every((topicId) => world.replica(1, topicId)?.serves === true));
@@ -249,7 +249,7 @@ test('disk failure: with two disks, the other one continues to serve', async () 
 
 test('replaced directory: a disk that comes back does not restore outdated replicas', async () => {
   const both = { logDirectories: ['/data/a', '/data/b'] };
-  const world = new BrokerWorld('comes back', [], both);
+  const world = new BrokerWorld('comes back', both);
   await world.open(2);
   const topics = ['t', 'u', 'v', 'w'].map((name) =>
     world.controller.createTopic(name, [[1, 2]], { 'min.insync.replicas': '2' }),

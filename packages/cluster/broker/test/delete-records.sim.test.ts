@@ -10,7 +10,7 @@ const TEXTS = ['a', 'b', 'c', 'd', 'e'];
 
 /** Starts three brokers and produces five records, one batch each, that are on all replicas. */
 async function cluster(seed: string, configs: Readonly<Record<string, string>> = {}): Promise<[BrokerWorld, string]> {
-  const world = new BrokerWorld(seed, [], {}, {});
+  const world = new BrokerWorld(seed, {}, {});
   await world.open(3);
   const topicId = world.controller.createTopic('t', [[1, 2, 3]], configs);
   await world.until(() => world.replica(1, topicId)?.serves === true);
@@ -103,7 +103,7 @@ test('DeleteRecords: waits for a live replica without a subscription, but not fo
 test.each(['memory', 'disk'])(
   'DeleteRecords: a new replica gets the whole batch when the log starts within it, read from %s',
   async (where) => {
-    const world = new BrokerWorld(`within ${where}`, [], {}, {});
+    const world = new BrokerWorld(`within ${where}`, {}, {});
     await world.open(3);
     const topicId = world.controller.createTopic('t', [[1, 2, 3]]);
     await world.until(() => world.replica(1, topicId)?.serves === true);

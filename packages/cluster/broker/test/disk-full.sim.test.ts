@@ -10,7 +10,7 @@ const VALUE = 'x'.repeat(500);
 const STORAGE_ERROR = errorNumber('KAFKA_STORAGE_ERROR');
 
 async function open(seed: string): Promise<[BrokerWorld, string]> {
-  const world = new BrokerWorld(seed, [], { log: LOG });
+  const world = new BrokerWorld(seed, { log: LOG });
   await world.open(3);
   const topicId = world.controller.createTopic('t', [[1, 2, 3]], { 'retention.ms': '-1' });
   await world.until(() => world.replica(1, topicId)?.serves === true);

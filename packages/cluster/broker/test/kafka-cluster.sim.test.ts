@@ -27,7 +27,7 @@ function refused(code: ErrorCode) {
 }
 
 async function brokers(seed: string, count = 1): Promise<{ world: BrokerWorld; client: KafkaTestClient }> {
-  const world = new BrokerWorld(seed, [], {}, {});
+  const world = new BrokerWorld(seed, {}, {});
   await world.open(count);
   return { world, client: world.kafka(1) };
 }
@@ -327,7 +327,7 @@ describe('quorum voters', () => {
 
 describe('DescribeLogDirs', () => {
   async function twoDirectories(seed: string): Promise<{ world: BrokerWorld; client: KafkaTestClient }> {
-    const world = new BrokerWorld(seed, [], { logDirectories: ['/data/a', '/data/b'] }, {});
+    const world = new BrokerWorld(seed, { logDirectories: ['/data/a', '/data/b'] }, {});
     await world.open(1);
     world.node(1).disk.capacityBytes = 500_000_000;
     const topicId = world.controller.createTopic('t', [[1], [1]]);

@@ -29,7 +29,7 @@ async function brokers(count: number, seed: string): Promise<BrokerWorld> {
     ['node.id', '1'],
     ['group.max.size', '7'],
   ]);
-  const world = new BrokerWorld(seed, [], { givenConfigs }, {});
+  const world = new BrokerWorld(seed, { givenConfigs }, {});
   await world.open(count);
   const topicId = world.controller.createTopic('t', [[1]], { 'retention.ms': '7' });
   await world.until(() => world.replica(1, topicId)?.serves === true);

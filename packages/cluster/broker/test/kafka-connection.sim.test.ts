@@ -6,7 +6,7 @@ import { BrokerWorld, batchOf } from './support/broker-world.ts';
 import type { KafkaTestClient } from './support/kafka-test-client.ts';
 
 async function oneBroker(seed: string, limits: Partial<KafkaLimits> = {}): Promise<BrokerWorld> {
-  const world = new BrokerWorld(seed, [], {}, limits);
+  const world = new BrokerWorld(seed, {}, limits);
   await world.open(1);
   const topicId = world.controller.createTopic('t', [[1]], { 'retention.ms': '-1' });
   await world.until(() => world.replica(1, topicId)?.serves === true);

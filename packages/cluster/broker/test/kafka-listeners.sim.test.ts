@@ -5,7 +5,7 @@ import { BrokerWorld } from './support/broker-world.ts';
 import { KafkaTestClient } from './support/kafka-test-client.ts';
 
 test('clients are told the addresses of the listener that they came by', async () => {
-  const world = new BrokerWorld(1, [], {}, {});
+  const world = new BrokerWorld(1, {}, {});
   await world.settle(world.controller.open('controller:19090'));
   const listenersOf = (id: number): readonly KafkaListenerConfig[] => [
     { name: 'INTERNAL', listenAddress: `broker-${id}:9092` },

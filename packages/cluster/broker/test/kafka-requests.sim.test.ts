@@ -28,9 +28,9 @@ type Fetched = ResponseOf<typeof fetch>['responses'][number]['partitions'][numbe
 async function brokers(
   count: number,
   seed: string,
-  config: ConstructorParameters<typeof BrokerWorld>[2] = {},
+  config: ConstructorParameters<typeof BrokerWorld>[1] = {},
 ): Promise<[BrokerWorld, string]> {
-  const world = new BrokerWorld(seed, [], config, {});
+  const world = new BrokerWorld(seed, config, {});
   await world.open(count);
   const ids = Array.from({ length: count }, (_, index) => index + 1);
   const topicId = world.controller.createTopic('t', [ids], { 'retention.ms': '-1' });

@@ -41,7 +41,7 @@ function joinConsumers(
 }
 
 test('DescribeProducers: every replica answers, and no other broker', async () => {
-  const world = new BrokerWorld('producers of followers', [], {}, {});
+  const world = new BrokerWorld('producers of followers', {}, {});
   await world.open(3);
   const topicId = world.controller.createTopic('t', [[1, 2]]);
   await world.run(500);
@@ -63,7 +63,7 @@ test('DescribeProducers: every replica answers, and no other broker', async () =
 test.each([1, 2])(
   'AlterReplicaLogDirs v%i: a replica is confirmed where it lies, and does not move',
   async (version) => {
-    const world = new BrokerWorld('directories of a plan', [], { logDirectories: ['/data/a', '/data/b'] }, {});
+    const world = new BrokerWorld('directories of a plan', { logDirectories: ['/data/a', '/data/b'] }, {});
     await world.open(2);
     world.controller.createTopic('t', [[1], [2]]);
     await world.run(500);
@@ -85,7 +85,7 @@ test.each([1, 2])(
 );
 
 test('timeout 0: a partition with one replica takes and deletes records, also on a slow disk', async () => {
-  const world = new BrokerWorld('timeout 0', [], {}, {});
+  const world = new BrokerWorld('timeout 0', {}, {});
   await world.open(1);
   const topicId = world.controller.createTopic('t', [[1]]);
   await world.run(500);

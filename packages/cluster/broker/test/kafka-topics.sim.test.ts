@@ -19,7 +19,7 @@ type NewTopic = RequestInput<typeof createTopics>['topics'][number];
 const UNKNOWN_ID = 'UUUUUUUUUUUUUUUUUUUUUA';
 
 async function brokers(seed: string): Promise<{ world: BrokerWorld; client: KafkaTestClient }> {
-  const world = new BrokerWorld(seed, [], {}, {});
+  const world = new BrokerWorld(seed, {}, {});
   await world.open(1);
   return { world, client: world.kafka(1) };
 }
@@ -259,7 +259,7 @@ test.each([0, 1, 2, 3])('CreatePartitions v%i: returns the outcome of each topic
 });
 
 test('new topics and partitions: clients can write to them as soon as the request is answered', async () => {
-  const world = new BrokerWorld('served at once', [], {}, {});
+  const world = new BrokerWorld('served at once', {}, {});
   await world.open(3);
   world.controller.setClusterConfig('auto.create.topics.enable', 'true');
   await world.run(100);

@@ -8,7 +8,7 @@ import { BrokerWorld } from './support/broker-world.ts';
 const END_MAX = Number.MAX_SAFE_INTEGER;
 
 test('last offsets: a partition is written up to 2^53 - 1, refuses more, and stays readable', async () => {
-  const world = new BrokerWorld('last offsets', [], {}, {});
+  const world = new BrokerWorld('last offsets', {}, {});
   await world.open(3);
   const topicId = world.controller.createTopic('t', [[1, 2, 3]], { 'mirror.state': 'mirroring' });
   await world.until(() => world.replica(1, topicId)?.serves === true);
@@ -42,7 +42,7 @@ test('last offsets: a partition is written up to 2^53 - 1, refuses more, and sta
 });
 
 test('last offsets: a copy without an offset left for its producer reset is not promoted', async () => {
-  const world = new BrokerWorld('last offsets', [], {}, {});
+  const world = new BrokerWorld('last offsets', {}, {});
   await world.open(3);
   const topicId = world.controller.createTopic('t', [[1, 2, 3]], { 'mirror.state': 'mirroring' });
   await world.until(() => world.replica(1, topicId)?.serves === true);

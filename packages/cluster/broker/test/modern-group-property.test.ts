@@ -1,4 +1,4 @@
-import { type PlantedBug, type PlantedBugs, present } from '@moldau/base';
+import { present } from '@moldau/base';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Assignment, NO_PARTITIONS } from '../src/groups/modern/assignment.ts';
@@ -72,8 +72,8 @@ class Model {
   }));
   #epoch = 0;
 
-  constructor(bugs?: PlantedBugs) {
-    this.driver = new ModernDriver({ t: 5 }, bugs && { bugs });
+  constructor() {
+    this.driver = new ModernDriver({ t: 5 });
   }
 
   take(each: Step): void {
@@ -201,8 +201,8 @@ class Model {
   }
 }
 
-function run(steps: readonly Step[], bugs?: PlantedBugs): void {
-  const model = new Model(bugs);
+function run(steps: readonly Step[]): void {
+  const model = new Model();
   for (const each of steps) model.take(each);
   model.settle();
 }
@@ -215,14 +215,3 @@ test('group property: a partition has at most one owner, epochs never go back, a
     { numRuns: 1000 },
   );
 });
-
-test.each<PlantedBug>(['partition-assigned-before-release', 'stale-member-epoch-accepted'])(
-  'group property: finds the planted bug %s',
-  (bug) => {
-    const { failed } = fc.check(
-      fc.property(steps, (each) => run(each, new Set([bug]))),
-      { numRuns: 200 },
-    );
-    expect(failed).toBe(true);
-  },
-);

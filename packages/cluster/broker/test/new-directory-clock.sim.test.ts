@@ -14,7 +14,7 @@ const CASES = [
 test.each(CASES)(
   'retention: a new data directory whose wall clock is weeks ahead keeps records %s',
   async (_, restarts) => {
-    const world = new BrokerWorld('new directory', [], { retentionCheckMs: 500 });
+    const world = new BrokerWorld('new directory', { retentionCheckMs: 500 });
     await world.open(3);
     const topicId = world.controller.createTopic('t', [[1, 2, 3]], RETENTION);
     await world.until(() => world.replica(1, topicId)?.serves === true);
@@ -23,10 +23,12 @@ test.each(CASES)(
     disk.wipe();
     process.wallOffsetMs = 30 * DAY_MS;
     if (restarts) {
-      // Leaves the directory as a run does that ends between its registration and its first metadata.
-      await world.startBroker(3, { plantedBugs: new Set(['new-directory-believes-its-clock']) });
+      // This run ends between its registration and its first metadata.
+      world.controller.feedRefusal = 'no metadata yet';
+      await world.startBroker(3);
       await world.run(1000);
       world.kill(3);
+      world.controller.feedRefusal = undefined;
     }
     await world.startBroker(3);
     const producer = world.producer(1);

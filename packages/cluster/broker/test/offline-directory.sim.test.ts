@@ -23,7 +23,7 @@ async function filled(
   config: Record<string, string> = {},
   hasKafka = false,
 ): Promise<Cluster> {
-  const world = new BrokerWorld(seed, [], { logDirectories: [A, B] }, hasKafka ? {} : undefined);
+  const world = new BrokerWorld(seed, { logDirectories: [A, B] }, hasKafka ? {} : undefined);
   await world.open(brokers.length);
   const topics = NAMES.map((name) => world.controller.createTopic(name, [brokers], config));
   await world.until(() => topics.every((id) => world.replica(1, id)?.serves === true));

@@ -1,4 +1,3 @@
-import { NO_BUGS, type PlantedBug } from '@moldau/base';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type BrokerView, type LeaderStart, PartitionLeader } from '../src/partition/partition-leader.ts';
@@ -12,23 +11,20 @@ const BROKERS = new Map<number, BrokerView>([
 ]);
 const registered = (id: number): BrokerView | undefined => BROKERS.get(id);
 
-function leaderOf(start: Partial<LeaderStart> = {}, bugs: readonly PlantedBug[] = []): PartitionLeader {
-  return new PartitionLeader(
-    {
-      nodeId: 1,
-      leaderEpoch: 5,
-      partitionEpoch: 7,
-      isr: [1, 2, 3],
-      replicas: [1, 2, 3],
-      epochStart: 100,
-      highWatermark: 90,
-      countedEnd: 100,
-      isEnough: (isr) => isr.length >= 2,
-      nowMs: 0,
-      ...start,
-    },
-    bugs.length === 0 ? NO_BUGS : new Set(bugs),
-  );
+function leaderOf(start: Partial<LeaderStart> = {}): PartitionLeader {
+  return new PartitionLeader({
+    nodeId: 1,
+    leaderEpoch: 5,
+    partitionEpoch: 7,
+    isr: [1, 2, 3],
+    replicas: [1, 2, 3],
+    epochStart: 100,
+    highWatermark: 90,
+    countedEnd: 100,
+    isEnough: (isr) => isr.length >= 2,
+    nowMs: 0,
+    ...start,
+  });
 }
 
 function report(leader: PartitionLeader, brokerId: number, countedEnd: number, nowMs = 0, source = {}): object {
@@ -170,13 +166,9 @@ test('partition leader: a follower below the high watermark does not join the IS
 });
 
 test('partition leader: a follower below the epoch start does not join, even above the known high watermark', () => {
-  const proposed = (bugs: readonly PlantedBug[]) => {
-    const leader = leaderOf({ isr: [1, 2] }, bugs);
-    report(leader, 3, 95);
-    return leader.decide(registered, 0, LAG_MS)?.isr.map((member) => member.brokerId);
-  };
-  expect(proposed([])).toBeUndefined();
-  expect(proposed(['expand-without-epoch-start-check'])).toEqual([1, 2, 3]);
+  const leader = leaderOf({ isr: [1, 2] });
+  report(leader, 3, 95);
+  expect(leader.decide(registered, 0, LAG_MS)?.isr.map((member) => member.brokerId)).toBeUndefined();
 });
 
 test('partition leader: reports of earlier subscriptions do not count', () => {
@@ -308,8 +300,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
 );
 
-function violates(steps: readonly Step[], bugs: readonly PlantedBug[]): string | undefined {
-  const leader = leaderOf({ epochStart: 10, highWatermark: 5, countedEnd: 10 }, bugs);
+function violates(steps: readonly Step[]): string | undefined {
+  const leader = leaderOf({ epochStart: 10, highWatermark: 5, countedEnd: 10 });
   const durable = new Map<number, number>([
     [2, 6],
     [3, 6],
@@ -372,22 +364,11 @@ function violates(steps: readonly Step[], bugs: readonly PlantedBug[]): string |
 test('partition leader property: every possible ISR holds everything below the high watermark', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
-      expect(violates(steps, [])).toBeUndefined();
+      expect(violates(steps)).toBeUndefined();
     }),
     { numRuns: 2000 },
   );
 });
-
-test.each<PlantedBug>(['hw-from-committed-isr', 'shrink-before-commit', 'progress-credited-to-reused-subscription'])(
-  'partition leader property: the planted bug %s is found',
-  (bug) => {
-    const found = fc.check(
-      fc.property(fc.array(step, { minLength: 10, maxLength: 80 }), (steps) => violates(steps, [bug]) === undefined),
-      { numRuns: 20_000 },
-    );
-    expect(found.failed).toBe(true);
-  },
-);
 
 test('partition leader: consumers may read from members of the committed ISR that have the offset', () => {
   const leader = leaderOf({ isr: [1, 2, 3], replicas: [1, 2, 3, 4] });

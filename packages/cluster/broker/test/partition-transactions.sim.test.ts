@@ -1,5 +1,5 @@
 import { zstdCompressSync } from 'node:zlib';
-import { concatBytes, type ErrorCode, errorNumber, type PlantedBug, pureChecksum, utf8Encode } from '@moldau/base';
+import { concatBytes, type ErrorCode, errorNumber, pureChecksum, utf8Encode } from '@moldau/base';
 import {
   describeProducers,
   fetch,
@@ -33,9 +33,9 @@ class TransactionWorld extends BrokerWorld {
   readonly coordinator: Coordinator;
   topicId = '';
 
-  constructor(seed: string, bugs: readonly PlantedBug[] = []) {
+  constructor(seed: string) {
     const coordinator = new Coordinator();
-    super(seed, bugs, { transactionPartitions: coordinator }, {});
+    super(seed, { transactionPartitions: coordinator }, {});
     this.coordinator = coordinator;
   }
 
@@ -238,13 +238,14 @@ test('transactions: a marker that arrives before the answer wins over the batch'
   });
 });
 
-test('planted bug: without verification, a late batch blocks consumers for good', async () => {
-  const world = new TransactionWorld('no guard', ['transaction-without-verification']);
+test('transactions: a late batch does not block consumers', async () => {
+  const world = new TransactionWorld('no guard');
   await world.start();
   await world.produce(batch(0), 9);
   await world.mark(0, false, true);
+  world.coordinator.answer = () => Promise.resolve('INVALID_TXN_STATE');
   await world.produce(batch(1), 9);
-  expect(world.replica(1, world.topicId)).toMatchObject({ lastStableOffset: 2, highWatermark: 3 });
+  expect(world.replica(1, world.topicId)).toMatchObject({ lastStableOffset: 2, highWatermark: 2 });
 });
 
 test('WriteTxnMarkers and DescribeProducers: every version is answered', async () => {

@@ -14,7 +14,7 @@ async function worldOf(
   batches: readonly (readonly number[])[],
   configs: Readonly<Record<string, string>> = {},
 ): Promise<[BrokerWorld, string]> {
-  const world = new BrokerWorld(seed, [], {}, {});
+  const world = new BrokerWorld(seed, {}, {});
   await world.open(1);
   const topicId = world.controller.createTopic('t', [[1]], { 'retention.ms': '-1', ...configs });
   await world.until(() => world.replica(1, topicId)?.serves === true);

@@ -35,7 +35,7 @@ const CODECS: readonly (Codec | undefined)[] = [undefined, 'gzip', 'snappy', 'lz
 const HOUR_MS = 3_600_000;
 
 async function topicWith(configs: Readonly<Record<string, string>>, seed: string): Promise<[BrokerWorld, string]> {
-  const world = new BrokerWorld(seed, [], {}, {});
+  const world = new BrokerWorld(seed, {}, {});
   await world.open(1);
   const topicId = world.controller.createTopic('t', [[1]], { 'retention.ms': '-1', ...configs });
   await world.until(() => world.replica(1, topicId)?.serves === true);
@@ -316,7 +316,7 @@ test('acks=0: a refused batch closes the connection, and earlier batches are app
 });
 
 test('batch preparation: when the leadership ends, batches that are not appended yet are refused', async () => {
-  const world = new BrokerWorld('moved', [], {}, {});
+  const world = new BrokerWorld('moved', {}, {});
   await world.open(2);
   const topicId = world.controller.createTopic('t', [[1, 2]], { 'compression.type': 'gzip' });
   await world.until(() => world.replica(1, topicId)?.serves === true);

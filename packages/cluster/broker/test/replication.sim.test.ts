@@ -1,4 +1,4 @@
-import { errorNumber, type PlantedBug } from '@moldau/base';
+import { errorNumber } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 
@@ -185,7 +185,7 @@ test('lease: a leader cut off from only the controller continues', async () => {
 });
 
 test('catch-up: a broker with a wiped disk fetches everything again', async () => {
-  const world = new BrokerWorld('wiped', [], { log: { tailBytesMax: 10_000, checkpointBytes: 20_000 } });
+  const world = new BrokerWorld('wiped', { log: { tailBytesMax: 10_000, checkpointBytes: 20_000 } });
   await world.open(3);
   const topicId = world.controller.createTopic('t', [[1, 2, 3]]);
   await world.until(() => world.replica(1, topicId)?.serves === true);
@@ -205,7 +205,7 @@ test('catch-up: a broker with a wiped disk fetches everything again', async () =
 test.each(['a', 'b'])(
   'catch-up: a follower that is killed while it catches up leaves the ISR at once, seed %s',
   async (seed) => {
-    const world = new BrokerWorld(`catch-up ${seed}`, [], { log: { tailBytesMax: 10_000, checkpointBytes: 20_000 } });
+    const world = new BrokerWorld(`catch-up ${seed}`, { log: { tailBytesMax: 10_000, checkpointBytes: 20_000 } });
     await world.open(3);
     const [large, small] = ['large', 'small'].map((name) => world.controller.createTopic(name, [[1, 2, 3]]));
     if (large === undefined || small === undefined) throw new Error('two topics');
@@ -231,7 +231,7 @@ test.each(['a', 'b'])(
 );
 
 test('catch-up: a follower below the leader’s log start offset starts over there', async () => {
-  const world = new BrokerWorld('log start', [], {
+  const world = new BrokerWorld('log start', {
     log: { tailBytesMax: 1000, checkpointBytes: 2000, checkpointMs: 100 },
     retentionCheckMs: 200,
   });
@@ -347,7 +347,7 @@ test('registration: a void registration is renewed with a new broker epoch', asy
 
 test('topic config: a change during the opening of the logs is applied', async () => {
   const log = { tailBytesMax: 1000, checkpointBytes: 2000, checkpointMs: 50 };
-  const world = new BrokerWorld('setting', [], { retentionCheckMs: 100, log });
+  const world = new BrokerWorld('setting', { retentionCheckMs: 100, log });
   await world.open(2);
   const topicId = world.controller.createTopic('t', [[1, 2]], { 'retention.ms': '1' });
   world.controller.setConfig('t', 'retention.ms', '-1');
@@ -375,11 +375,8 @@ test('ISR: a lagging follower leaves and joins only once, although it is at the 
   expect((world.replica(1, topicId)?.partitionEpoch ?? 0) - before).toBe(2);
 });
 
-test.each<[string, readonly PlantedBug[], boolean]>([
-  ['does not join its ISR', [], false],
-  ['joins its ISR, with the planted bug', ['expand-without-epoch-start-check'], true],
-])('ISR: a follower that lacks acknowledged records of a restarted leader %s', async (_, bugs, joins) => {
-  const world = new BrokerWorld('lacks', bugs);
+test('ISR: a follower that lacks acknowledged records of a restarted leader does not join its ISR', async () => {
+  const world = new BrokerWorld('lacks');
   await world.open(3);
   world.controller.setClusterConfig('replica.lag.time.max.ms', '500');
   const topicId = world.controller.createTopic('t', [[1, 2, 3]]);
@@ -400,7 +397,7 @@ test.each<[string, readonly PlantedBug[], boolean]>([
     () => true,
     () => false,
   );
-  expect(await joined).toBe(joins);
+  expect(await joined).toBe(false);
   expect(world.replica(1, topicId)).toMatchObject({ role: 'leader', endOffset: 11 });
   expect(world.replica(3, topicId)).toMatchObject({ role: 'follower', flushedEnd: 1 });
 });

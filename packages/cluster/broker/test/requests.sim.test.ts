@@ -9,9 +9,9 @@ import { BrokerWorld, batchOf } from './support/broker-world.ts';
 async function oneBroker(
   seed: string,
   configs: Readonly<Record<string, string>> = {},
-  config: ConstructorParameters<typeof BrokerWorld>[2] = {},
+  config: ConstructorParameters<typeof BrokerWorld>[1] = {},
 ): Promise<[BrokerWorld, string]> {
-  const world = new BrokerWorld(seed, [], config);
+  const world = new BrokerWorld(seed, config);
   await world.open(1);
   const topicId = world.controller.createTopic('t', [[1]], { 'retention.ms': '-1', ...configs });
   await world.until(() => world.replica(1, topicId)?.serves === true);
@@ -164,7 +164,7 @@ test('fetch: consumers read older records from the disk, within their credit', a
 });
 
 test('fetch: many consumers of old records take turns on the disk, and all reach the end', async () => {
-  const world = new BrokerWorld('disk budget', [], {
+  const world = new BrokerWorld('disk budget', {
     log: { tailBytesMax: 2000, checkpointBytes: 4000, checkpointMs: 50 },
   });
   await world.open(1);

@@ -37,7 +37,7 @@ class SimValidator implements RecordValidator {
 
 async function setUp(seed: string, { hasValidator } = { hasValidator: true }) {
   const validator = new SimValidator();
-  const world = new BrokerWorld(seed, [], hasValidator ? { recordValidator: validator } : {});
+  const world = new BrokerWorld(seed, hasValidator ? { recordValidator: validator } : {});
   validator.after = (delayMs) => new Promise((resolve) => world.scheduler.after(delayMs, resolve));
   await world.open(1);
   const topicId = world.controller.createTopic('t', [[1]], VALIDATING);

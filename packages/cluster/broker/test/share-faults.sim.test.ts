@@ -1,4 +1,3 @@
-import type { PlantedBug } from '@moldau/base';
 import { shareAcknowledge, shareFetch } from '@moldau/kafka-protocol';
 import { SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
@@ -91,9 +90,9 @@ class Worker {
  * Members share the records of a partition while brokers are killed or cut off, and the leaders of the partition and of
  * the share state change. No confirmed record may be delivered again, and each record must have been accepted in the end.
  */
-async function run(seed: string, bugs: readonly PlantedBug[] = []): Promise<void> {
+async function run(seed: string): Promise<void> {
   const random = new SimRandom(`share faults ${seed}`);
-  const world = new ShareWorld(seed, bugs, {
+  const world = new ShareWorld(seed, {
     topicPartitions: 1,
     writeTimeoutMs: 1000,
   });
@@ -154,12 +153,3 @@ test.each(SEEDS)(
     await run(seed);
   },
 );
-
-test('share groups: the check finds a leader that confirms what is not stored', async () => {
-  // About one seed in forty finds it, so the search begins near one that does.
-  for (let seed = 40; seed < 240; seed++) {
-    const outcome = await run(`${seed}`, ['share-acknowledged-before-stored']).catch(String);
-    if (outcome?.includes('delivered again')) return;
-  }
-  expect.fail('no seed finds it');
-});

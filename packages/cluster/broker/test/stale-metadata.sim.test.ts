@@ -16,7 +16,7 @@ const NAME = 'made';
 
 /** Restarts broker 2 without metadata updates, after a topic was created that it does not know. */
 async function unheard(): Promise<[BrokerWorld, string]> {
-  const world = new BrokerWorld('stale metadata', [], {}, {});
+  const world = new BrokerWorld('stale metadata', {}, {});
   await world.open(2);
   world.kill(2);
   await world.run(100);

@@ -14,7 +14,7 @@ import type { KafkaTestClient } from './support/kafka-test-client.ts';
 const [NAME, DEFAULT, ANY] = [0, 1, 2];
 
 async function broker(): Promise<[BrokerWorld, KafkaTestClient]> {
-  const world = new BrokerWorld('stored for later', [], {}, {});
+  const world = new BrokerWorld('stored for later', {}, {});
   await world.open(1);
   return [world, world.kafka(1)];
 }

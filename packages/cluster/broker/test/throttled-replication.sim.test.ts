@@ -13,7 +13,7 @@ const BURST = RATE + BATCH_BYTES;
 
 /** Creates two topics with records on brokers 1 and 2. Broker 3 has none. */
 async function cluster(seed: string): Promise<{ world: BrokerWorld; throttled: string; free: string }> {
-  const world = new BrokerWorld(seed, [], {}, {});
+  const world = new BrokerWorld(seed, {}, {});
   await world.open(3);
   const create = (name: string): string => world.controller.createTopic(name, [[1, 2]], CONFIGS);
   const [throttled, free] = [create('throttled'), create('free')];

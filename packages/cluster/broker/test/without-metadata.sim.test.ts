@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';
 
 async function clientOfBrokerWithoutMetadata() {
-  const world = new BrokerWorld('no metadata', [], {}, {});
+  const world = new BrokerWorld('no metadata', {}, {});
   await world.open(1);
   world.network.partition('broker-2', parseAddress(world.controller.address).host);
   await world.startBroker(2);

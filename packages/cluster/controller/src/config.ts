@@ -1,4 +1,4 @@
-import { assert, type ClusterId, type NodeId, type PlantedBugs } from '@moldau/base';
+import { assert, type ClusterId, type NodeId } from '@moldau/base';
 import type { RaftLimits } from '@moldau/raft';
 
 /** One voter of a new quorum, from the configuration. */
@@ -32,7 +32,6 @@ export interface ControllerConfig {
   /** Size at which a new file of the metadata log begins. Default: that of the frame log. */
   readonly logFileBytes?: number;
   /** For tests only. */
-  readonly plantedBugs?: PlantedBugs;
 }
 
 /** Times in ms on the monotonic clock. */

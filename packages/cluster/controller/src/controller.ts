@@ -114,7 +114,6 @@ function quorumConfig({
   raftLimits,
   snapshotEntries,
   logFileBytes,
-  plantedBugs,
 }: ControllerConfig): RaftQuorumConfig {
   return {
     nodeId,
@@ -124,7 +123,6 @@ function quorumConfig({
     ...(raftLimits === undefined ? {} : { limits: raftLimits }),
     ...(snapshotEntries === undefined ? {} : { snapshotEntries }),
     ...(logFileBytes === undefined ? {} : { logFileBytes }),
-    ...(plantedBugs === undefined ? {} : { plantedBugs }),
   };
 }
 

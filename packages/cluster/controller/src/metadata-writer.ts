@@ -14,7 +14,6 @@ import {
   type MetadataOffset,
   NO_LEADER,
   type NodeId,
-  type PlantedBugs,
   type Ports,
   RequestError,
 } from '@moldau/base';
@@ -70,18 +69,16 @@ export class MetadataWriter implements QuorumListener {
   readonly #ports: Ports;
   readonly #log: CommittedLog;
   readonly #reactions: MetadataReactions;
-  readonly #plantedBugs: PlantedBugs;
   #quorum: QuorumNode | undefined;
   #committed: ClusterImage = EMPTY_IMAGE;
   #leading: Leading | undefined;
   #batchesWritten = 0;
   #recordsWritten = 0;
 
-  constructor(ports: Ports, log: CommittedLog, reactions: MetadataReactions, plantedBugs: PlantedBugs) {
+  constructor(ports: Ports, log: CommittedLog, reactions: MetadataReactions) {
     this.#ports = ports;
     this.#log = log;
     this.#reactions = reactions;
-    this.#plantedBugs = plantedBugs;
   }
 
   /**
@@ -177,8 +174,7 @@ export class MetadataWriter implements QuorumListener {
    */
   confirmLeadership(): Promise<void> {
     assert(this.#quorum !== undefined, 'a leader has a quorum');
-    const isAsked =
-      confirmsLeadership(this.#committed.features) && !this.#plantedBugs.has('deposed-controller-answers');
+    const isAsked = confirmsLeadership(this.#committed.features);
     return isAsked ? this.#quorum.confirmLeadership() : Promise.resolve();
   }
 

@@ -6,7 +6,6 @@ import {
   assert,
   type ClusterId,
   type ControllerEpoch,
-  NO_BUGS,
   NO_LEADER,
   type NodeId,
   type Ports,
@@ -79,8 +78,8 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#config = config;
     this.#times = times;
     this.controllerId = config.nodeId;
-    this.context = { random: ports.random, plantedBugs: config.plantedBugs ?? NO_BUGS };
-    this.writer = new MetadataWriter(ports, this.log, this, this.context.plantedBugs);
+    this.context = { random: ports.random };
+    this.writer = new MetadataWriter(ports, this.log, this);
     this.timeline = new ControllerTimeline(ports, config.nodeId, () => this.committed);
     this.#idleAfter();
   }
@@ -214,15 +213,15 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   }
 
   fence(brokerId: NodeId, cause: string): void {
-    this.#write(fenceBroker(this.projected, brokerId, this.context), cause);
+    this.#write(fenceBroker(this.projected, brokerId), cause);
   }
 
   unfence(brokerId: NodeId): void {
-    this.#write(unfenceBroker(this.projected, brokerId, this.context), 'it is ready and sends heartbeats');
+    this.#write(unfenceBroker(this.projected, brokerId), 'it is ready and sends heartbeats');
   }
 
   beginShutdown(brokerId: NodeId): void {
-    this.#write(beginShutdown(this.projected, brokerId, this.context), 'it was told to stop');
+    this.#write(beginShutdown(this.projected, brokerId), 'it was told to stop');
   }
 
   confirmLeadership(): Promise<void> {

@@ -16,7 +16,7 @@ function alter(image: ClusterImage, name: string, value: string, brokerId?: numb
       ? ({ resourceType: 'cluster' } as const)
       : ({ resourceType: 'broker', resourceName: `${brokerId}` } as const);
   const changes = [ConfigChange.create({ ...of, name, value })];
-  const { records, respond } = alterConfigs(image, { changes, resources: [], validateOnly: false }, context());
+  const { records, respond } = alterConfigs(image, { changes, resources: [], validateOnly: false });
   return { after: apply(image, records), message: respond(1).outcomes[0]?.message };
 }
 
@@ -40,7 +40,7 @@ function uneven(): ClusterImage {
 
 const automatic = (): ClusterImage => alter(uneven(), 'auto.replica.rebalance.enable', 'true').after;
 const cordon = (image: ClusterImage, id: number): ClusterImage => alter(image, 'cordoned.log.dirs', '*', id).after;
-const fence = (image: ClusterImage, id: number): ClusterImage => apply(image, fenceBroker(image, id, context()));
+const fence = (image: ClusterImage, id: number): ClusterImage => apply(image, fenceBroker(image, id));
 
 function started(image: ClusterImage): ClusterImage {
   const step = balanceStep(image, context());
@@ -64,7 +64,7 @@ describe('balance step', () => {
       reason: 'broker 4 is not running',
     });
     const down = fence(automatic(), 2);
-    const back = apply(down, unfenceBroker(down, 2, context()));
+    const back = apply(down, unfenceBroker(down, 2));
     expect(balanceStep(back, context())).toEqual({ state: 'paused', reason: 'partitions are under-replicated' });
   });
 
@@ -101,7 +101,7 @@ describe('cordon', () => {
 
   test('it ends with the registration of the broker', () => {
     const image = fence(cordon(uneven(), 3), 3);
-    const gone = apply(image, unregisterBroker(image, { brokerId: 3, onlyIfEmpty: true }, context()).records);
+    const gone = apply(image, unregisterBroker(image, { brokerId: 3, onlyIfEmpty: true }).records);
     expect([isCordoned(image, 3), isCordoned(gone, 3)]).toEqual([true, false]);
   });
 
@@ -111,7 +111,7 @@ describe('cordon', () => {
 });
 
 test('unregister: with onlyIfEmpty a broker that has replicas stays', () => {
-  const error = refused(() => unregisterBroker(fence(uneven(), 2), { brokerId: 2, onlyIfEmpty: true }, context()));
+  const error = refused(() => unregisterBroker(fence(uneven(), 2), { brokerId: 2, onlyIfEmpty: true }));
   expect(error.message).toContain('still has replicas');
 });
 

@@ -236,18 +236,4 @@ describe('controllers under random faults', () => {
       expect(observer.elections).toBeGreaterThan(0);
     },
   );
-
-  test.each([['fenced-broker-elected', /active members|an unfenced broker is elected|sets and leader/]] as const)(
-    'planted bug %s is found',
-    async (bug, invariant) => {
-      let found = '';
-      for (let seed = 200; seed < 240 && found === ''; seed++) {
-        found = await faultyRun(seed, { plantedBugs: new Set([bug]) }).then(
-          () => '',
-          (error: unknown) => String(error),
-        );
-      }
-      expect(found).toMatch(invariant);
-    },
-  );
 });

@@ -1,4 +1,4 @@
-import { type PlantedBug, RequestError } from '@moldau/base';
+import { RequestError } from '@moldau/base';
 import { applyBatch, type ClusterImage, EMPTY_IMAGE } from '@moldau/metadata';
 import type { MetadataRecord, RegisterBrokerRecord } from '@moldau/proto';
 import { SimRandom } from '@moldau/sim-host';
@@ -6,8 +6,8 @@ import type { DecisionContext } from '../src/managers/decision.ts';
 
 const random = new SimRandom('managers');
 
-export function context(...bugs: readonly PlantedBug[]): DecisionContext {
-  return { random, plantedBugs: new Set(bugs) };
+export function context(): DecisionContext {
+  return { random };
 }
 
 export function registration(brokerId: number, fields: Partial<RegisterBrokerRecord> = {}): RegisterBrokerRecord {

@@ -3,7 +3,7 @@ import type { MetadataRecord } from '@moldau/proto';
 import { RAFT_LIMITS } from '@moldau/raft';
 import { expect, test } from 'vitest';
 import { fenceBroker, registerBroker } from '../src/managers/brokers.ts';
-import { apply, cluster, context, registration } from './images.ts';
+import { apply, cluster, registration } from './images.ts';
 
 /**
  * Maximum number of partitions in a cluster. The test uses a fraction, because the size of a batch grows linearly with
@@ -53,14 +53,13 @@ test.each([3, 16])(
       incarnationId: uuid('n'),
       directories: [{ directoryId: uuid('f'), verdict: 'new' }],
     });
-    const fenced = fenceBroker(image, 1, context());
+    const fenced = fenceBroker(image, 1);
     const request = { clusterId: image.clusterId, registration: wiped, damaged: [] };
-    const registered = registerBroker(apply(image, fenced), request, context()).records;
-    const atOnce = registerBroker(
-      image,
-      { ...request, registration: { ...wiped, directories: [{ directoryId: 'directory-1', verdict: 'clean' }] } },
-      context(),
-    ).records;
+    const registered = registerBroker(apply(image, fenced), request).records;
+    const atOnce = registerBroker(image, {
+      ...request,
+      registration: { ...wiped, directories: [{ directoryId: 'directory-1', verdict: 'clean' }] },
+    }).records;
     for (const records of [fenced, registered, atOnce]) {
       expect(records.length).toBeGreaterThan(PARTITIONS_MAX / FRACTION);
       expect(encodeBatch(records, 1).length * FRACTION).toBeLessThan(RAFT_LIMITS.entryBytesMax);

@@ -1,4 +1,4 @@
-import { errorCodeFromNumber, NO_ERROR, type PlantedBug } from '@moldau/base';
+import { errorCodeFromNumber, NO_ERROR } from '@moldau/base';
 import { type ClusterImage, configResourceKey, partitionOf, topicByName, topicConfig } from '@moldau/metadata';
 import { AlteredResource, ConfigChange, type MetadataRecord, type NewTopic, type Outcome } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
@@ -104,17 +104,13 @@ describe('create topics', () => {
     const base = cluster();
     const image = apply(
       base,
-      alterConfigs(
-        base,
-        {
-          changes: [
-            ConfigChange.create({ resourceType: 'cluster', resourceName: '', name: 'num.partitions', value: '4' }),
-          ],
-          resources: [],
-          validateOnly: false,
-        },
-        context(),
-      ).records,
+      alterConfigs(base, {
+        changes: [
+          ConfigChange.create({ resourceType: 'cluster', resourceName: '', name: 'num.partitions', value: '4' }),
+        ],
+        resources: [],
+        validateOnly: false,
+      }).records,
     );
     const decision = createTopics(
       image,
@@ -244,7 +240,7 @@ describe('broker registration', () => {
       /another node\.id/,
     ],
   ] as const)('refused: %s', (_story, sent, code, message) => {
-    const error = refused(() => registerBroker(cluster(), sent, context()));
+    const error = refused(() => registerBroker(cluster(), sent));
     expect(error.code).toBe(code);
     expect(error.message).toMatch(message);
   });
@@ -256,7 +252,7 @@ describe('broker registration', () => {
     const image = { ...cluster(), features: new Map([['metadata.version', level]]) };
     const features = [{ name: 'metadata.version', minLevel: 1, maxLevel: 4 }];
     const sent = request({ features, kafkaListeners: [{ name: 'INTERNAL', address: 'a:9092' }] }, '', 9);
-    const [first] = registerBroker(image, sent, context()).records;
+    const [first] = registerBroker(image, sent).records;
     expect(first?.record).toMatchObject({ kind: 'registerBroker', value: { kafkaListeners: written } });
   });
 
@@ -266,7 +262,6 @@ describe('broker registration', () => {
     const decision = registerBroker(
       image,
       request({ incarnationId: 'next', directories: [{ directoryId: 'other', verdict: 'new' }] }),
-      context(),
     );
     expect(decision.respond(77).brokerEpoch).toBe(77);
   });
@@ -278,18 +273,16 @@ describe('broker registration', () => {
       ...request({ incarnationId: 'next' }),
       damaged: [{ topicId: one ?? '', partition: 0, fault: 'damaged' as const }],
     };
-    const after = apply(image, registerBroker(image, sent, context()).records);
+    const after = apply(image, registerBroker(image, sent).records);
     expect(partitionOf(after, one ?? '', 0)).toMatchObject({ isr: [2], elr: [], leader: 2 });
     expect(partitionOf(after, two ?? '', 0)).toMatchObject({ isr: [2], elr: [1], leader: 2, leaderEpoch: 1 });
   });
 
-  test('planted bug: a replica in a damaged directory stays eligible', () => {
+  test('a replica in a damaged directory does not stay eligible', () => {
     const image = withTopic(cluster(), 'one', [[1, 2]]);
     const sent = request({ incarnationId: 'next', directories: [{ directoryId: 'directory-1', verdict: 'damaged' }] });
-    const elr = (...bugs: PlantedBug[]) =>
-      topicByName(apply(image, registerBroker(image, sent, context(...bugs)).records), 'one')?.partitions[0]?.elr;
-    expect(elr()).toEqual([]);
-    expect(elr('unclean-broker-kept-in-elr')).toEqual([1]);
+    const after = apply(image, registerBroker(image, sent).records);
+    expect(topicByName(after, 'one')?.partitions[0]?.elr).toEqual([]);
   });
 });
 
@@ -299,39 +292,36 @@ describe('broker state', () => {
       [1, 2],
       [2, 1],
     ]);
-    const fenced = apply(image, fenceBroker(image, 1, context()));
+    const fenced = apply(image, fenceBroker(image, 1));
     expect(topicByName(fenced, 'prices')?.partitions.map(({ leader, isr, elr }) => [leader, isr, elr])).toEqual([
       [2, [2], [1]],
       [2, [2], [1]],
     ]);
-    const bothFenced = apply(fenced, fenceBroker(fenced, 2, context()));
+    const bothFenced = apply(fenced, fenceBroker(fenced, 2));
     expect(topicByName(bothFenced, 'prices')?.partitions.map(({ leader }) => leader)).toEqual([-1, -1]);
-    const back = apply(bothFenced, unfenceBroker(bothFenced, 1, context()));
+    const back = apply(bothFenced, unfenceBroker(bothFenced, 1));
     expect(topicByName(back, 'prices')?.partitions.map(({ leader, isr, elr }) => [leader, isr, elr])).toEqual([
       [1, [1], [2]],
       [1, [1], [2]],
     ]);
   });
 
-  test('planted bug: a fenced member of the ELR is elected', () => {
+  test('a fenced member of the ELR is not elected', () => {
     const base = withTopic(cluster(), 'prices', [[1, 2]]);
-    const image = apply(base, fenceBroker(base, 2, context()));
-    const leader = (...bugs: PlantedBug[]) =>
-      topicByName(apply(image, fenceBroker(image, 1, context(...bugs))), 'prices')?.partitions[0]?.leader;
-    expect(leader()).toBe(-1);
-    expect(leader('fenced-broker-elected')).toBe(2);
+    const image = apply(base, fenceBroker(base, 2));
+    expect(topicByName(apply(image, fenceBroker(image, 1)), 'prices')?.partitions[0]?.leader).toBe(-1);
   });
 
   test('a fenced broker can be unregistered, and leaves all ISRs and ELRs', () => {
     const image = withTopic(cluster(), 'prices', [[1]]);
-    expect(refused(() => unregisterBroker(image, { brokerId: 1, onlyIfEmpty: false }, context())).message).toMatch(
+    expect(refused(() => unregisterBroker(image, { brokerId: 1, onlyIfEmpty: false })).message).toMatch(
       /Stop it first/,
     );
-    expect(refused(() => unregisterBroker(image, { brokerId: 9, onlyIfEmpty: false }, context())).code).toBe(
+    expect(refused(() => unregisterBroker(image, { brokerId: 9, onlyIfEmpty: false })).code).toBe(
       'BROKER_ID_NOT_REGISTERED',
     );
-    const fenced = apply(image, fenceBroker(image, 1, context()));
-    const gone = apply(fenced, unregisterBroker(fenced, { brokerId: 1, onlyIfEmpty: false }, context()).records);
+    const fenced = apply(image, fenceBroker(image, 1));
+    const gone = apply(fenced, unregisterBroker(fenced, { brokerId: 1, onlyIfEmpty: false }).records);
     expect(gone.brokers.has(1)).toBe(false);
     expect(topicByName(gone, 'prices')?.partitions[0]).toMatchObject({ isr: [], elr: [] });
   });
@@ -355,7 +345,7 @@ describe('ISR change', () => {
 
   test('several partitions in one request are judged separately', () => {
     const partitions = [item([1, 2]), item([1], { partition: 1, leaderEpoch: 9 }), item([1, 3])];
-    const decision = alterPartition(image, { brokerId: 1, brokerEpoch: epochOf(1), partitions }, context());
+    const decision = alterPartition(image, { brokerId: 1, brokerEpoch: epochOf(1), partitions });
     expect(
       decision
         .respond(5)
@@ -369,28 +359,24 @@ describe('ISR change', () => {
   });
 
   test('an unchanged ISR writes nothing', () => {
-    const decision = alterPartition(
-      image,
-      { brokerId: 1, brokerEpoch: epochOf(1), partitions: [item([1, 2, 3])] },
-      context(),
-    );
+    const decision = alterPartition(image, { brokerId: 1, brokerEpoch: epochOf(1), partitions: [item([1, 2, 3])] });
     expect(decision.records).toEqual([]);
     expect(decision.respond(5).partitions).toEqual([{ errorCode: 0, partitionEpoch: 0, isr: [1, 2, 3] }]);
   });
 
   test('a request with an earlier broker epoch is refused', () => {
-    expect(refused(() => alterPartition(image, { brokerId: 1, brokerEpoch: 0, partitions: [] }, context())).code).toBe(
+    expect(refused(() => alterPartition(image, { brokerId: 1, brokerEpoch: 0, partitions: [] })).code).toBe(
       'STALE_BROKER_EPOCH',
     );
-    expect(refused(() => alterPartition(image, { brokerId: 9, brokerEpoch: 0, partitions: [] }, context())).code).toBe(
+    expect(refused(() => alterPartition(image, { brokerId: 9, brokerEpoch: 0, partitions: [] })).code).toBe(
       'BROKER_ID_NOT_REGISTERED',
     );
   });
 
-  test('planted bug: a member from an earlier run is accepted', () => {
+  test('a member from an earlier run is rejected', () => {
     const shrunk = apply(
       image,
-      alterPartition(image, { brokerId: 1, brokerEpoch: epochOf(1), partitions: [item([1, 2])] }, context()).records,
+      alterPartition(image, { brokerId: 1, brokerEpoch: epochOf(1), partitions: [item([1, 2])] }).records,
     );
     const partitions = [
       {
@@ -398,11 +384,8 @@ describe('ISR change', () => {
         isr: [1, 2, 3].map((brokerId) => ({ brokerId, brokerEpoch: brokerId === 3 ? 0 : epochOf(brokerId) })),
       },
     ];
-    const code = (...bugs: PlantedBug[]) =>
-      alterPartition(shrunk, { brokerId: 1, brokerEpoch: epochOf(1), partitions }, context(...bugs)).respond(1)
-        .partitions[0]?.errorCode;
-    expect(code()).toBe(107);
-    expect(code('no-broker-epoch-check')).toBe(0);
+    const decision = alterPartition(shrunk, { brokerId: 1, brokerEpoch: epochOf(1), partitions });
+    expect(decision.respond(1).partitions[0]?.errorCode).toBe(107);
   });
 });
 
@@ -414,22 +397,21 @@ test('replica report: a damaged replica leaves the ISR, and a leader loses leade
     brokerEpoch: image.brokers.get(1)?.brokerEpoch ?? -1,
     replicas: [{ topicId, partition: 0, fault: 'damaged' as const }],
   };
-  const after = apply(image, reportReplicas(image, sent, context()).records);
+  const after = apply(image, reportReplicas(image, sent).records);
   expect(partitionOf(after, topicId, 0)).toMatchObject({ isr: [2, 3], leader: 2, leaderEpoch: 1 });
-  expect(refused(() => reportReplicas(image, { ...sent, brokerEpoch: 0 }, context())).code).toBe('STALE_BROKER_EPOCH');
+  expect(refused(() => reportReplicas(image, { ...sent, brokerEpoch: 0 })).code).toBe('STALE_BROKER_EPOCH');
 });
 
 describe('leader election', () => {
   const base = withTopic(withTopic(cluster(), 'prices', [[1, 2]]), 'single', [[3]]);
   const elect = (image: ClusterImage, names: readonly (readonly [string, number])[], unclean = false) => {
-    const decision = electLeaders(
-      image,
-      { partitions: names.map(([topic, partition]) => ({ topic, partition })), unclean },
-      context(),
-    );
+    const decision = electLeaders(image, {
+      partitions: names.map(([topic, partition]) => ({ topic, partition })),
+      unclean,
+    });
     return { outcomes: codes(decision.respond(1).outcomes), after: apply(image, decision.records) };
   };
-  const allFenced = [1, 2, 3].reduce((image, id) => apply(image, fenceBroker(image, id, context())), base);
+  const allFenced = [1, 2, 3].reduce((image, id) => apply(image, fenceBroker(image, id)), base);
 
   test('the preferred leader is elected when it is in the ISR', () => {
     expect(
@@ -438,9 +420,9 @@ describe('leader election', () => {
         ['prices', 7],
       ]).outcomes,
     ).toEqual(['ELECTION_NOT_NEEDED', 'UNKNOWN_TOPIC_OR_PARTITION']);
-    const fenced = apply(base, fenceBroker(base, 1, context()));
+    const fenced = apply(base, fenceBroker(base, 1));
     expect(elect(fenced, [['prices', 0]]).outcomes).toEqual(['PREFERRED_LEADER_NOT_AVAILABLE']);
-    const returned = apply(fenced, unfenceBroker(fenced, 1, context()));
+    const returned = apply(fenced, unfenceBroker(fenced, 1));
     const caughtUp = apply(returned, [
       {
         record: {
@@ -460,11 +442,11 @@ describe('leader election', () => {
         },
       },
     ]);
-    expect(balanceLeaders(caughtUp, context())).toHaveLength(1);
+    expect(balanceLeaders(caughtUp)).toHaveLength(1);
     const elected = elect(caughtUp, [['prices', 0]]);
     expect(elected.outcomes).toEqual(['ok']);
     expect(topicByName(elected.after, 'prices')?.partitions[0]).toMatchObject({ leader: 1, isr: [2, 1] });
-    expect(balanceLeaders(elected.after, context())).toEqual([]);
+    expect(balanceLeaders(elected.after)).toEqual([]);
   });
 
   test('an unclean election needs a named partition, no leader, and an active replica', () => {
@@ -473,20 +455,16 @@ describe('leader election', () => {
     expect(elect(allFenced, [['prices', 0]], true).outcomes).toEqual(['ELIGIBLE_LEADERS_NOT_AVAILABLE']);
     const lost = apply(
       base,
-      registerBroker(
-        base,
-        {
-          clusterId: '',
-          registration: registration(3, {
-            incarnationId: 'next',
-            directories: [{ directoryId: 'directory-3', verdict: 'new' }],
-          }),
-          damaged: [],
-        },
-        context(),
-      ).records,
+      registerBroker(base, {
+        clusterId: '',
+        registration: registration(3, {
+          incarnationId: 'next',
+          directories: [{ directoryId: 'directory-3', verdict: 'new' }],
+        }),
+        damaged: [],
+      }).records,
     );
-    const back = apply(lost, unfenceBroker(lost, 3, context()));
+    const back = apply(lost, unfenceBroker(lost, 3));
     expect(topicByName(back, 'single')?.partitions[0]).toMatchObject({ isr: [], elr: [], leader: -1 });
     const elected = elect(back, [['single', 0]], true);
     expect(elected.outcomes).toEqual(['ok']);
@@ -508,15 +486,11 @@ describe('configs', () => {
     resourceName: string,
     values: Record<string, string | undefined>,
   ) =>
-    alterConfigs(
-      image,
-      {
-        changes: Object.entries(values).map(([name, value]) => change(resourceType, resourceName, name, value)),
-        resources: [],
-        validateOnly: false,
-      },
-      context(),
-    );
+    alterConfigs(image, {
+      changes: Object.entries(values).map(([name, value]) => change(resourceType, resourceName, name, value)),
+      resources: [],
+      validateOnly: false,
+    });
 
   test.each([
     ['topic', 'nothing', { 'retention.ms': '1' }, ['UNKNOWN_TOPIC_OR_PARTITION']],
@@ -566,7 +540,7 @@ describe('configs', () => {
       ]);
     const before = changed(withTopic(image, 'other', [[1, 2, 3]]), 'prices');
     const changes = durabilities.map(([type, name, value]) => change(type, name, 'durability', value));
-    const { respond } = alterConfigs(before, { changes, resources: [], validateOnly: false }, context());
+    const { respond } = alterConfigs(before, { changes, resources: [], validateOnly: false });
     expect(codes(respond(1).outcomes)).toEqual(expected);
   });
 
@@ -585,14 +559,14 @@ describe('configs', () => {
       change('topic', 'prices.dlq', 'segment.ms', 'x'),
     ];
     const known = withTopic(before, 'prices.dlq', [[1, 2]]);
-    const { records, respond } = alterConfigs(known, { changes, resources, validateOnly: false }, context());
+    const { records, respond } = alterConfigs(known, { changes, resources, validateOnly: false });
     expect(codes(respond(1).resourceOutcomes)).toEqual(['ok', 'UNKNOWN_TOPIC_OR_PARTITION', 'INVALID_CONFIG']);
     expect(codes(respond(1).outcomes)).toEqual(['ok', 'ok', 'INVALID_CONFIG']);
     expect(valuesOf(apply(known, records), 'prices')).toEqual([
       ['segment.ms', '3'],
       ['flush.ms', '9'],
     ]);
-    const nothing = alterConfigs(known, { changes: [], resources, validateOnly: false }, context());
+    const nothing = alterConfigs(known, { changes: [], resources, validateOnly: false });
     expect(valuesOf(apply(known, nothing.records), 'prices')).toEqual([]);
   });
 
@@ -600,11 +574,11 @@ describe('configs', () => {
     const strict = apply(image, alter('cluster', '', { 'min.insync.replicas': '1' }).records);
     const own = change('topic', 'prices', 'min.insync.replicas', '2');
     const request = { changes: [own], resources: [], validateOnly: false };
-    const raised = apply(strict, alterConfigs(strict, request, context()).records);
-    const fenced = apply(raised, fenceBroker(raised, 2, context()));
+    const raised = apply(strict, alterConfigs(strict, request).records);
+    const fenced = apply(raised, fenceBroker(raised, 2));
     expect(topicByName(fenced, 'prices')?.partitions[0]).toMatchObject({ isr: [1], elr: [2] });
     const resources = [{ resourceType: 'topic' as const, resourceName: 'prices', replace: true }];
-    const { records } = alterConfigs(fenced, { changes: [], resources, validateOnly: false }, context());
+    const { records } = alterConfigs(fenced, { changes: [], resources, validateOnly: false });
     expect(topicByName(apply(fenced, records), 'prices')?.partitions[0]).toMatchObject({ isr: [1], elr: [] });
   });
 
@@ -619,7 +593,7 @@ describe('configs', () => {
   ] as const)('list config: %s', (_, own, listChange, value, expected) => {
     const before = apply(image, alter('topic', 'prices', { 'cleanup.policy': own }).records);
     const changes = [change('topic', 'prices', 'cleanup.policy', value, listChange)];
-    const { records, respond } = alterConfigs(before, { changes, resources: [], validateOnly: false }, context());
+    const { records, respond } = alterConfigs(before, { changes, resources: [], validateOnly: false });
     const [code] = codes(respond(1).outcomes);
     expect(code === 'ok' ? new Map(valuesOf(apply(before, records), 'prices')).get('cleanup.policy') : code).toBe(
       expected,
@@ -640,21 +614,21 @@ describe('configs', () => {
 
   test('of 200,000 changes of one config, the last one is stored', () => {
     const changes = Array.from({ length: 200_000 }, (_, at) => change('topic', 'prices', 'retention.ms', `${at}`));
-    const { records } = alterConfigs(image, { changes, resources: [], validateOnly: false }, context());
+    const { records } = alterConfigs(image, { changes, resources: [], validateOnly: false });
     expect(records).toMatchObject([{ record: { value: { name: 'retention.ms', value: '199999' } } }]);
   });
 
   test('append to a config that is not a list is refused', () => {
     const changes = [change('topic', 'prices', 'retention.ms', '1', 'append')];
-    const { respond } = alterConfigs(image, { changes, resources: [], validateOnly: false }, context());
+    const { respond } = alterConfigs(image, { changes, resources: [], validateOnly: false });
     expect(codes(respond(1).outcomes)).toEqual(['INVALID_CONFIG']);
   });
 
   test('a lower min.insync.replicas clears the ELRs in the same batch', () => {
-    const fenced = apply(image, fenceBroker(image, 2, context()));
+    const fenced = apply(image, fenceBroker(image, 2));
     expect(topicByName(fenced, 'prices')?.partitions[0]).toMatchObject({ isr: [1], elr: [2] });
     const request = { changes: [change('topic', 'prices', 'min.insync.replicas', '1')], resources: [] };
-    const after = apply(fenced, alterConfigs(fenced, { ...request, validateOnly: false }, context()).records);
+    const after = apply(fenced, alterConfigs(fenced, { ...request, validateOnly: false }).records);
     expect(topicByName(after, 'prices')?.partitions[0]).toMatchObject({ isr: [1], elr: [] });
   });
 

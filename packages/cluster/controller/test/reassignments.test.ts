@@ -45,7 +45,7 @@ function propose(image: ClusterImage, isr: readonly number[]) {
   const members = isr.map((brokerId) => ({ brokerId, brokerEpoch: epochOf(brokerId) }));
   const item = { topicId, partition, leaderEpoch, partitionEpoch, isr: members };
   const request = { brokerId: leader, brokerEpoch: epochOf(leader), partitions: [item] };
-  const { records, respond } = alterPartition(image, request, context());
+  const { records, respond } = alterPartition(image, request);
   return { after: apply(image, records), answer: respond(9).partitions[0] };
 }
 
@@ -95,7 +95,7 @@ describe('reassignment', () => {
 
   test('a reassignment stays in progress while a broker of its target is dead', () => {
     const { after: moving } = decide(withTopic([[1, 2, 3]]), [move(0, [4, 5, 1])]);
-    const dead = apply(moving, fenceBroker(moving, 1, context()));
+    const dead = apply(moving, fenceBroker(moving, 1));
     expect(partitionOf(dead)).toMatchObject({ leader: 2, isr: [2, 3], addingReplicas: [4, 5] });
     expect(partitionOf(propose(dead, [2, 3, 4, 5]).after)).toMatchObject({ addingReplicas: [4, 5], leader: 2 });
   });

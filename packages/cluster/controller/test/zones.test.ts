@@ -40,12 +40,12 @@ class Zoned {
   start(brokerId: number, rack: string): void {
     const fields = { rack, features: FEATURES, incarnationId: `run-${this.#runs++}` };
     const request = { clusterId: '', registration: registration(brokerId, fields), damaged: [] };
-    this.#commit(registerBroker(this.image, request, context()).records);
-    this.#commit(unfenceBroker(this.image, brokerId, context()));
+    this.#commit(registerBroker(this.image, request).records);
+    this.#commit(unfenceBroker(this.image, brokerId));
   }
 
   fence(...brokerIds: readonly number[]): void {
-    for (const id of brokerIds) this.#commit(fenceBroker(this.image, id, context()));
+    for (const id of brokerIds) this.#commit(fenceBroker(this.image, id));
   }
 
   create(shape: { partitions: number; replicationFactor: number } | readonly number[], zones?: number): string {
@@ -66,7 +66,7 @@ class Zoned {
     const resourceName = resourceType === 'topic' ? 't' : '';
     const change = { resourceType, resourceName, name: 'min.insync.zones', value: zones?.toString() };
     const request = AlterConfigsRequest.create({ changes: [ConfigChange.create(change)] });
-    const { records, respond } = alterConfigs(this.image, request, context());
+    const { records, respond } = alterConfigs(this.image, request);
     return this.#commit(records, respond(1).outcomes[0]);
   }
 
@@ -84,7 +84,7 @@ class Zoned {
       brokerEpoch: this.image.brokers.get(brokerId)?.brokerEpoch ?? -1,
     });
     const item = { topicId, partition: 0, leaderEpoch, partitionEpoch, isr: isr.map(member) };
-    this.#commit(alterPartition(this.image, { ...member(leader), partitions: [item] }, context()).records);
+    this.#commit(alterPartition(this.image, { ...member(leader), partitions: [item] }).records);
   }
 
   #commit(records: readonly MetadataRecord[], outcome?: Outcome): string {

@@ -13,18 +13,12 @@ import type { Clock } from '@moldau/base';
  */
 export class AgeClock {
   readonly #clock: Clock;
-  readonly #isCredulous: boolean;
   #ageMs: number;
   #monotonicMs: number;
 
-  /**
-   * Trusts the wall clock until {@link continueFrom} is called.
-   *
-   * @param isCredulous simulation only: always trusts the wall clock
-   */
-  constructor(clock: Clock, isCredulous = false) {
+  /** Trusts the wall clock until {@link continueFrom} is called. */
+  constructor(clock: Clock) {
     this.#clock = clock;
-    this.#isCredulous = isCredulous;
     this.#monotonicMs = clock.nowMs();
     this.#ageMs = clock.wallMs();
   }
@@ -34,7 +28,7 @@ export class AgeClock {
     // Read the monotonic clock first: a pause between the two reads would otherwise look like a step back.
     const monotonicMs = this.#clock.nowMs();
     const wallMs = this.#clock.wallMs();
-    this.#ageMs = this.#isCredulous ? wallMs : Math.min(wallMs, this.#ageMs + monotonicMs - this.#monotonicMs);
+    this.#ageMs = Math.min(wallMs, this.#ageMs + monotonicMs - this.#monotonicMs);
     this.#monotonicMs = monotonicMs;
     return Math.floor(this.#ageMs);
   }

@@ -1,4 +1,3 @@
-import type { PlantedBug } from '@moldau/base';
 import { recordBatches } from '@moldau/records';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -80,9 +79,8 @@ class Run {
   #incarnation = 0;
   #value = 0;
 
-  constructor(seed: number, bugs: readonly PlantedBug[]) {
+  constructor(seed: number) {
     this.world = new LogWorld(seed);
-    this.world.plantedBugs = new Set(bugs);
     // Depending on the seed, all, some or none of the appends go directly to segments. The segments are small or large.
     this.world.config = { ...TINY, directBytesMin: [1, 120, 300, Infinity][seed % 4] ?? 0 };
     this.#logConfig = { ...SMALL_LOG, segmentBytesMax: seed % 3 === 0 ? 400 : 2_000 };
@@ -265,23 +263,7 @@ const historyArbitrary = fc.tuple(fc.nat(), fc.array(stepArbitrary, { minLength:
 
 describe('data directory with random crashes', () => {
   test('loses nothing flushed and restores nothing truncated', async () => {
-    const property = fc.asyncProperty(historyArbitrary, ([seed, steps]) => new Run(seed, []).perform(steps));
+    const property = fc.asyncProperty(historyArbitrary, ([seed, steps]) => new Run(seed).perform(steps));
     await fc.assert(property, { numRuns: 200 });
   }, 300_000);
-
-  const bugs: PlantedBug[] = [
-    'truncation-not-journaled',
-    'clean-marker-not-deleted',
-    'segment-not-synced',
-    'torn-segment-taken-for-whole',
-  ];
-  test.each(bugs)(
-    'planted bug %s is detected',
-    async (bug) => {
-      const property = fc.asyncProperty(historyArbitrary, ([seed, steps]) => new Run(seed, [bug]).perform(steps));
-      const outcome = await fc.check(property, { numRuns: 300, endOnFailure: true });
-      expect(outcome.failed).toBe(true);
-    },
-    300_000,
-  );
 });

@@ -73,16 +73,15 @@ describe('a damaged journal', () => {
     expect((await world.open()).damaged).toEqual([]);
   });
 
-  test('planted bug: a corrupt journal that is cut like a torn tail loses acknowledged records', async () => {
+  test('a corrupt journal is reported, and not cut like a torn tail', async () => {
     const world = new LogWorld(1);
     const flushedEnd = logOf(await filled(world, 20, false)).flushedEnd;
     world.kill();
     const path = pathOf(world, '/journal/', '.frames');
     world.disk.flipBit(path, Math.floor((world.disk.contents(path)?.length ?? 0) / 2));
-    world.plantedBugs = new Set(['corruption-cut-as-torn-tail']);
     const directory = await world.open();
-    expect(directory.damaged).toEqual([]);
     expect(logOf(directory).endOffset).toBeLessThan(flushedEnd);
+    expect(directory.damaged).toHaveLength(2);
   });
 
   test.each([

@@ -1,4 +1,4 @@
-import { type Disk, type PlantedBugs, pureChecksum, utf8Encode } from '@moldau/base';
+import { type Disk, pureChecksum, utf8Encode } from '@moldau/base';
 import { BatchBuilder, parseBatchHeader, readBatchRecords, recordBatches, splitBatches } from '@moldau/records';
 import {
   type Life,
@@ -50,7 +50,6 @@ export class LogWorld {
   readonly offline: unknown[] = [];
   readonly damaged: PartitionLog[] = [];
   config: LogDirectoryConfig = SMALL;
-  plantedBugs: PlantedBugs = new Set();
   /** Ports of the last process. */
   running: LogDirectoryPorts | undefined;
   /** Wraps the disk, so that a test can observe its operations. */
@@ -93,10 +92,10 @@ export class LogWorld {
   /** Opens the directory without waiting, so that a test can interrupt it. */
   opening(options: OpenOptions = {}): Promise<LogDirectory> {
     const { clusterId = CLUSTER, nodeId = 1 } = options;
-    const { config, plantedBugs } = this;
+    const { config } = this;
     return LogDirectory.open(
       this.ports(),
-      { path: PATH, clusterId, nodeId, config, plantedBugs },
+      { path: PATH, clusterId, nodeId, config },
       {
         onFlushed: (logs) => this.flushed.push([...logs]),
         onOffline: (reason) => this.offline.push(reason),

@@ -1,4 +1,4 @@
-import { type PlantedBug, pureChecksum } from '@moldau/base';
+import { pureChecksum } from '@moldau/base';
 import { assignBatch, parseBatchHeader, recordBatches } from '@moldau/records';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -51,15 +51,14 @@ describe('idempotent producer', () => {
     expect(log.endOffset).toBe(14);
   });
 
-  test('planted bug: a duplicate is answered with a new offset', async () => {
+  test('a duplicate gets its own offset, not the log end offset', async () => {
     const world = new LogWorld(1);
-    world.plantedBugs = new Set(['duplicate-answered-with-new-offset']);
     const { log } = await opened(world);
     const batch = { producerId: 9, baseSequence: 0 };
     appended(log, batchOf(['a'], batch));
     expect(log.appendAsLeader(recordBatches(batchOf(['a'], batch)), 0)).toMatchObject({
       kind: 'duplicate',
-      baseOffset: 1,
+      baseOffset: 0,
     });
   });
 
@@ -271,11 +270,8 @@ describe('read', () => {
 });
 
 describe('retention', () => {
-  async function aged(
-    bugs: readonly PlantedBug[] = [],
-  ): Promise<{ world: LogWorld; log: PartitionLog; directory: LogDirectory }> {
+  async function aged(): Promise<{ world: LogWorld; log: PartitionLog; directory: LogDirectory }> {
     const world = new LogWorld(1);
-    world.plantedBugs = new Set(bugs);
     const { directory, log } = await opened(world, { ...SMALL_LOG, segmentBytesMax: 500 });
     for (let round = 0; round < 60; round++) {
       appended(log, batchOf(['x'.repeat(100)], { timestampMs: 1_000 + round }));
@@ -366,11 +362,11 @@ describe('retention', () => {
     expect([2, 3]).toContain(log.segmentCount);
   });
 
-  test('planted bug: records above the high watermark are deleted', async () => {
-    const { log } = await aged(['retention-above-high-watermark']);
+  test('records above the high watermark are kept', async () => {
+    const { log } = await aged();
     log.setConfig({ ...log.config, retentionMs: 100 });
     log.applyRetention();
-    expect(log.startOffset).toBeGreaterThan(log.flushedEnd / 2);
+    expect(log.startOffset).toBe(0);
   });
 });
 
@@ -451,21 +447,15 @@ test('append: a log without offsets left refuses records and still serves reads'
   expect((await world.open()).get(TOPIC, 0)?.endOffset).toBe(Number.MAX_SAFE_INTEGER);
 });
 
-test('planted bug: an acknowledgement before the sync loses records after a loss of power', async () => {
-  const losses = { honest: 0, planted: 0 };
+test('flush: a record that was reported as flushed survives a loss of power', async () => {
   for (let seed = 0; seed < 30; seed++) {
-    for (const kind of ['honest', 'planted'] as const) {
-      const world = new LogWorld(seed);
-      if (kind === 'planted') world.plantedBugs = new Set(['ack-before-fsync']);
-      const { log } = await opened(world);
-      appended(log, batchOf(['x'.repeat(2_000)]));
-      await world.scheduler.run({ until: () => log.flushedEnd === 1 });
-      world.crash();
-      if ((await world.open()).get(TOPIC, 0)?.endOffset !== 1) losses[kind]++;
-    }
+    const world = new LogWorld(seed);
+    const { log } = await opened(world);
+    appended(log, batchOf(['x'.repeat(2_000)]));
+    await world.scheduler.run({ until: () => log.flushedEnd === 1 });
+    world.crash();
+    expect((await world.open()).get(TOPIC, 0)?.endOffset, `end offset in seed ${seed}`).toBe(1);
   }
-  expect(losses.honest).toBe(0);
-  expect(losses.planted).toBeGreaterThan(0);
 });
 
 test('epoch history: matches the epochs of the records', () => {

@@ -1,4 +1,4 @@
-import { assert, type ClusterId, type PlantedBugs } from '@moldau/base';
+import { assert, type ClusterId } from '@moldau/base';
 import type { Replica } from './membership/replica.ts';
 
 /** Configuration of one replica. All replicas of a cluster should use the same times. */
@@ -12,8 +12,6 @@ export interface RaftConfig {
    */
   readonly contacts: readonly Replica[];
   readonly limits: RaftLimits;
-  /** For tests only, see {@link PlantedBug}. */
-  readonly plantedBugs: PlantedBugs;
 }
 
 /** Times and bounds. {@link validateLimits} checks how they relate. */

@@ -166,7 +166,7 @@ export class RaftCore {
 
   /** Returns the identity of a replica. All comparisons of replicas use it. */
   keyOf(replica: ReplicaKey): string {
-    return this.config.plantedBugs.has('wiped-voter-keeps-vote') ? String(replica.nodeId) : replicaName(replica);
+    return replicaName(replica);
   }
 
   isSelf(replica: ReplicaKey): boolean {

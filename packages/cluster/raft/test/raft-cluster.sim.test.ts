@@ -1,11 +1,8 @@
-import type { PlantedBug } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
 import { RandomSchedule } from './harness/random-schedule.ts';
 import type { TestCluster } from './harness/test-cluster.ts';
 
 const SEEDS = 150;
-/** A planted bug must be found within this many seeds. */
-const SEEDS_TO_CATCH = 1000;
 
 function describeCluster(cluster: TestCluster): string {
   return cluster.running
@@ -20,7 +17,7 @@ describe('raft cluster under random loss, crashes, wipes and voter changes', () 
   test(`${SEEDS} seeds keep all invariants and recover`, () => {
     let committed = 0;
     for (let seed = 1; seed <= SEEDS; seed++) {
-      const schedule = new RandomSchedule(seed, new Set());
+      const schedule = new RandomSchedule(seed);
       try {
         schedule.run();
         schedule.heal();
@@ -41,24 +38,5 @@ describe('raft cluster under random loss, crashes, wipes and voter changes', () 
       }
     }
     expect(committed).toBeGreaterThan(SEEDS * 20);
-  });
-
-  test.each<PlantedBug>([
-    'commit-old-term',
-    'config-change-before-own-term-commit',
-    'wiped-voter-keeps-vote',
-    'snapshot-drops-later-entries',
-  ])('the planted bug %s is found', (bug) => {
-    let found: unknown;
-    for (let seed = 1; seed <= SEEDS_TO_CATCH && found === undefined; seed++) {
-      try {
-        new RandomSchedule(seed, new Set([bug])).run();
-      } catch (error) {
-        found = error;
-        // The same seed passes without the bug.
-        new RandomSchedule(seed, new Set()).run();
-      }
-    }
-    expect(String(found)).toContain('InvariantError');
   });
 });

@@ -26,7 +26,6 @@ export { indentJson } from './json/indent-json.ts';
 export { setOwnProperty } from './json/own-property.ts';
 export { JSON_DEPTH_MAX, type Json, JsonError, type JsonNumbers, lineAndColumn, parseJson } from './json/parse-json.ts';
 export { counter, gauge, type MetricSample, type MetricsSource } from './metrics.ts';
-export { NO_BUGS, type PlantedBug, type PlantedBugs } from './planted-bugs.ts';
 export type {
   ByteListener,
   ByteListenOptions,

@@ -1,7 +1,7 @@
 /** `npm run sim`: runs simulation seeds on all cores, and prints how to reproduce a failure. */
 import process from 'node:process';
 import { type Command, parseCommand, UsageError } from './command/arguments.ts';
-import type { Job } from './command/job.ts';
+import type { Job, JobResult } from './command/job.ts';
 import { catchPlanted, writeTable } from './command/planted.ts';
 import { runJobs } from './command/pool.ts';
 import {
@@ -14,15 +14,11 @@ import {
 import { sendRequests } from './command/requests.ts';
 import { runJob } from './command/run-job.ts';
 import { serveJobs } from './command/worker.ts';
-import { addCoverage, type Coverage, emptyCoverage, SEEDS_JUDGED, shortfalls } from './coverage.ts';
+import { addCoverage, type Coverage, emptyCoverage, shortfalls } from './coverage.ts';
 import { drawOptions, FAULT_KINDS } from './options.ts';
 import { Places } from './places.ts';
 import type { PartitionCounts } from './run-seed.ts';
 
-/** The same seeds in every run, so that every developer sees a change that breaks one. */
-const CI_FIXED_SEEDS = SEEDS_JUDGED;
-/** Time limit for the fixed and the new seeds, in ms. All fixed seeds and one new one run even on a slower machine. */
-const CI_MS = 40_000;
 const FRESH_SEED_END = 2 ** 31;
 /** A nightly run must cut the power of all nodes in at least one of this many seeds. */
 const SEEDS_PER_POWER_LOSS_MAX = 10;
@@ -34,9 +30,8 @@ const REQUESTS_SHARE = 0.2;
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
 function* seedsOf({ seedStart, seedEnd, minutes, only, planted, kind }: Command): Generator<Job> {
-  const endMs = performance.now() + (kind === 'ci' ? CI_MS : minutes * 60_000);
-  if (kind === 'ci') for (let seed = 1; seed <= CI_FIXED_SEEDS; seed++) yield { seed, only, planted };
-  if (kind === 'ci' || kind === 'minutes') {
+  const endMs = performance.now() + minutes * 60_000;
+  if (kind === 'minutes') {
     let seed = seedStart;
     do yield { seed: seed++, only, planted };
     while (performance.now() < endMs);
@@ -48,10 +43,16 @@ function* seedsOf({ seedStart, seedEnd, minutes, only, planted, kind }: Command)
 }
 
 async function runOne(job: Job, trace: boolean): Promise<boolean> {
-  const done = await runJob(job);
-  if (trace) for (const line of done.result.events) say(line);
-  say(describeFailure(done) + describeResult(done));
-  return done.result.failure === undefined;
+  let hasPassed = false;
+  const onResult = (done: JobResult): void => {
+    if (trace) for (const line of done.result.events) say(line);
+    say(describeFailure(done) + describeResult(done));
+    hasPassed = done.result.failure === undefined;
+  };
+  // This process has loaded the product already, so a planted bug needs another one.
+  if (job.planted === undefined) onResult(await runJob(job));
+  else await runJobs(import.meta.filename, [job].values(), { onResult, planted: job.planted });
+  return hasPassed;
 }
 
 async function runMany(command: Command): Promise<boolean> {
@@ -64,6 +65,7 @@ async function runMany(command: Command): Promise<boolean> {
   const isNightly = command.kind === 'nightly';
   const seedCount = command.seedEnd - command.seedStart;
   await runJobs(import.meta.filename, seedsOf(command), {
+    planted: command.planted,
     onResult: (done) => {
       const { failure, coverage, isThin } = done.result;
       addCoverage(total, coverage);
@@ -123,7 +125,6 @@ async function main(args: readonly string[]): Promise<boolean> {
     }
     case 'seeds':
     case 'minutes':
-    case 'ci':
       return runMany(command);
   }
 }

@@ -5,7 +5,7 @@
  *
  * All invariants are checked after every event.
  */
-import { type PlantedBugs, topicPartitionKey } from '@moldau/base';
+import { topicPartitionKey } from '@moldau/base';
 import { checkCompaction, checkHistory } from '@moldau/history';
 import { InvariantViolation } from './checkers/checker.ts';
 import { type Coverage, emptyCoverage, isEnough } from './coverage.ts';
@@ -53,7 +53,7 @@ interface SeedFailure {
 }
 
 export interface SeedSurroundings {
-  readonly plantedBugs?: PlantedBugs;
+  readonly hasPlantedBug?: boolean;
   /** Called with the new world, so that events outside of it can still fail it. */
   readonly onWorld?: (world: World) => void;
   /** Awaited before the verdict, while the world can still fail. */
@@ -97,7 +97,7 @@ class BrokenPromise extends Error {
 }
 
 export async function runSeed(options: SimOptions, surroundings: SeedSurroundings = {}): Promise<SeedResult> {
-  const world = new World(options, surroundings.plantedBugs);
+  const world = new World(options, surroundings.hasPlantedBug);
   surroundings.onWorld?.(world);
   let failure: SeedFailure | undefined;
   try {

@@ -5,7 +5,6 @@ import {
   type Logger,
   NO_ERROR,
   type NodeId,
-  type PlantedBugs,
   RequestError,
   RpcError,
   type Timers,
@@ -46,7 +45,6 @@ export class IsrProposer implements TurnTask {
   readonly #turn: Turn;
   readonly #brokerEpoch: () => BrokerEpoch | undefined;
   readonly #counters: BrokerCounters;
-  readonly #bugs: PlantedBugs;
   readonly #waiting = new Set<Partition>();
   #inFlight = false;
   #retryMs = RETRY_MS_MIN;
@@ -61,7 +59,6 @@ export class IsrProposer implements TurnTask {
     readonly turn: Turn;
     readonly brokerEpoch: () => BrokerEpoch | undefined;
     readonly counters: BrokerCounters;
-    readonly bugs: PlantedBugs;
   }) {
     this.#nodeId = of.nodeId;
     this.#clock = of.clock;
@@ -71,7 +68,6 @@ export class IsrProposer implements TurnTask {
     this.#turn = of.turn;
     this.#brokerEpoch = of.brokerEpoch;
     this.#counters = of.counters;
-    this.#bugs = of.bugs;
   }
 
   propose(partition: Partition): void {
@@ -131,7 +127,6 @@ export class IsrProposer implements TurnTask {
     // includes all earlier decisions, such as a raised `min.insync.replicas`, which this leader may not know yet but by
     // which the controller decides who may lead.
     if (result.errorCode === NO_ERROR) {
-      if (this.#bugs.has('isr-counts-with-answer')) leader.commit(result.isr, result.partitionEpoch);
       return result.partitionEpoch > proposal.partitionEpoch ? 'settled' : 'again';
     }
     this.#counters.failedIsrUpdates++;

@@ -5,7 +5,6 @@ import {
   type LeaderEpoch,
   MalformedBytesError,
   type Offset,
-  type PlantedBugs,
   type Ports,
   type ProducerEpoch,
   type ProducerId,
@@ -142,9 +141,7 @@ export interface RecordFormat<R> {
   readonly tooLarge: ErrorCode;
 }
 
-export interface CoordinatorLogPorts extends Pick<Ports, 'clock' | 'checksum' | 'logger' | 'timers' | 'stopProcess'> {
-  readonly bugs: PlantedBugs;
-}
+export interface CoordinatorLogPorts extends Pick<Ports, 'clock' | 'checksum' | 'logger' | 'timers' | 'stopProcess'> {}
 
 /**
  * A partition of a coordinator's topic during one leader epoch of this broker. It is read once from the start and then
@@ -201,7 +198,7 @@ export class CoordinatorLog<R> implements PartitionReader {
     this.#skipping = skipping;
     this.#replayEnd = partition.log.endOffset;
     this.#events = events;
-    this.#ageClock = new AgeClock(ports.clock, ports.bugs.has('offsets-expire-by-wall-clock'));
+    this.#ageClock = new AgeClock(ports.clock);
     partition.addConsumer(this);
   }
 
@@ -209,13 +206,9 @@ export class CoordinatorLog<R> implements PartitionReader {
     return this.#leader.leaderEpoch;
   }
 
-  get #goesOn(): boolean {
-    return this.#ports.bugs.has('two-coordinators-answer');
-  }
-
   /** Whether this broker may answer from the state in memory now. */
   get serves(): boolean {
-    return !this.#hasEnded && (this.#partition.servesAsLeader() || this.#goesOn);
+    return !this.#hasEnded && this.#partition.servesAsLeader();
   }
 
   /** Whether {@link CoordinatorLogEvents.loaded} was called. */
@@ -288,7 +281,7 @@ export class CoordinatorLog<R> implements PartitionReader {
     const checked = recordBatches(batch);
     const header = checked.batches[0]?.header;
     // The transaction has ended since its coordinator was asked. The client repeats the request and gets the reason.
-    if (producer && header && beginsUnjoined(this.#ports, this.#partition, header, producer.joinedAfter))
+    if (producer && header && beginsUnjoined(this.#partition, header, producer.joinedAfter))
       return 'COORDINATOR_NOT_AVAILABLE';
     const outcome = this.#appendBatch(checked);
     if (outcome.kind === 'refused') {
@@ -449,7 +442,6 @@ export class CoordinatorLog<R> implements PartitionReader {
   }
 
   leadershipEnded(): void {
-    if (this.#goesOn) return;
     this.#hasEnded = true;
     this.#waiting = [];
     this.#waitingBytes = 0;

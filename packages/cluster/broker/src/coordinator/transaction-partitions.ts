@@ -1,4 +1,4 @@
-import type { ErrorCode, Offset, PartitionId, PlantedBugs, ProducerEpoch, ProducerId, TopicId } from '@moldau/base';
+import type { ErrorCode, Offset, PartitionId, ProducerEpoch, ProducerId, TopicId } from '@moldau/base';
 import type { BatchHeader } from '@moldau/records';
 import type { Partition } from '../partition/partition.ts';
 
@@ -45,12 +45,6 @@ export async function joinTransaction(
  *
  * @param joinedAfter the result of {@link joinTransaction}; undefined when the coordinator was not asked
  */
-export function beginsUnjoined(
-  { bugs }: { readonly bugs: PlantedBugs },
-  { log }: Partition,
-  header: BatchHeader,
-  joinedAfter: Offset | undefined,
-): boolean {
-  if (!log.beginsTransaction(header) || joinedAfter === log.lastMarkerEnd(header.producerId)) return false;
-  return !bugs.has('transaction-without-verification');
+export function beginsUnjoined({ log }: Partition, header: BatchHeader, joinedAfter: Offset | undefined): boolean {
+  return log.beginsTransaction(header) && joinedAfter !== log.lastMarkerEnd(header.producerId);
 }

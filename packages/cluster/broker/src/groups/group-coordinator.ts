@@ -1,11 +1,4 @@
-import {
-  type ErrorCode,
-  type LeaderEpoch,
-  type MetricSample,
-  NO_BUGS,
-  type PlantedBugs,
-  type Ports,
-} from '@moldau/base';
+import type { ErrorCode, LeaderEpoch, MetricSample, Ports } from '@moldau/base';
 import {
   allowsServerAssignment,
   allowsShareGroups,
@@ -160,7 +153,6 @@ export class GroupCoordinator {
       Pick<GroupContext, 'events'> & { readonly hasAuthorizer: boolean },
     topic: InternalTopic,
     settings: GroupSettings = GROUP_SETTINGS_DEFAULT,
-    bugs: PlantedBugs = NO_BUGS,
   ) {
     const { clock, timers, checksum, stopProcess, logger } = ports;
     this.#ports = ports;
@@ -179,7 +171,6 @@ export class GroupCoordinator {
       counters: this.#counters,
       events: ports.events,
       patterns: this.#patterns,
-      bugs,
       hasRoom: () => this.#groupCount() < settings.groupsMax,
       ended: (shard) => this.#shards.ended(shard),
     };

@@ -1,4 +1,4 @@
-import type { ErrorCode, PlantedBugs } from '@moldau/base';
+import type { ErrorCode } from '@moldau/base';
 import { secondsText } from '@moldau/metadata';
 import { nextGeneration } from './generation.ts';
 import type { GroupBody, GroupLimits } from './group-body.ts';
@@ -15,17 +15,15 @@ const NEVER = Number.POSITIVE_INFINITY;
 export class GroupRebalance {
   readonly #body: GroupBody;
   readonly #limits: GroupLimits;
-  readonly #bugs: PlantedBugs;
   /** Remaining time by which the first rebalance of a group may be extended to wait for more members. */
   #initialLeftMs: number | undefined;
   #hasNewcomer = false;
   /** The generation whose assignment is being written. */
   #storingGeneration: number | undefined;
 
-  constructor(body: GroupBody, limits: GroupLimits, bugs: PlantedBugs) {
+  constructor(body: GroupBody, limits: GroupLimits) {
     this.#body = body;
     this.#limits = limits;
-    this.#bugs = bugs;
   }
 
   /** Called when a new member has joined. */
@@ -67,8 +65,7 @@ export class GroupRebalance {
   completeIfAllJoined(now: GroupNow): void {
     const { state, pending, roster } = this.#body;
     if (state !== 'PreparingRebalance' || this.#initialLeftMs !== undefined) return;
-    const haveAllCome = pending.size === 0 && roster.joining === roster.size;
-    if (haveAllCome || (roster.joining > 0 && this.#bugs.has('rebalance-awaits-nobody'))) this.#complete(now);
+    if (pending.size === 0 && roster.joining === roster.size) this.#complete(now);
   }
 
   /** Handles expired deadlines, except those of members' sessions. */
@@ -105,12 +102,6 @@ export class GroupRebalance {
         this.#assignmentStored(assignments, error, then);
       }
     });
-  }
-
-  /** True only with a planted bug. */
-  handsOld({ memberId, assignment }: Member): boolean {
-    const isFollower = this.#body.roster.leader !== memberId;
-    return isFollower && assignment.length > 0 && this.#bugs.has('sync-hands-old-assignment');
   }
 
   assignmentOf({ assignment }: Member): SyncAnswer {

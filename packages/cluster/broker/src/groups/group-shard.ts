@@ -248,8 +248,6 @@ export class GroupShard {
     }
     this.#unanswered.add(answer);
     for (const record of records) this.#appended(record, producer);
-    const isEarly = this.#context.bugs.has('group-commit-answered-before-high-watermark');
-    if (isEarly && records.every(({ kind }) => kind === 'offset')) answer(undefined);
     return true;
   }
 
@@ -390,14 +388,12 @@ export class GroupShard {
   #loaded(): void {
     const now = this.#now();
     for (const [groupId, snapshot] of this.snapshots) {
-      this.step(groupId, () =>
-        this.groups.set(groupId, Group.restore(this.#context.settings, snapshot, now, this.#context.bugs)),
-      );
+      this.step(groupId, () => this.groups.set(groupId, Group.restore(this.#context.settings, snapshot, now)));
       this.#active.add(groupId);
     }
     this.modern.start();
     for (const groupId of this.offsets.keys()) {
-      if (!this.#has(groupId)) this.groups.set(groupId, new Group(this.#context.settings, this.#context.bugs));
+      if (!this.#has(groupId)) this.groups.set(groupId, new Group(this.#context.settings));
     }
     if (this.#hasEnded) return;
     const { counters } = this.#context;
@@ -409,7 +405,6 @@ export class GroupShard {
   }
 
   #replayed(record: GroupRecord, place: RecordPlace): void {
-    if (record.kind === 'offset' && this.#context.bugs.has('group-offsets-not-loaded')) return;
     if (record.kind === 'offset') this.#applyOffset(record, place);
     else if (record.kind === 'modern') this.modern.apply(record);
     else if (record.value === null) this.snapshots.delete(record.group);
@@ -432,8 +427,7 @@ export class GroupShard {
     else this.#context.counters.commits++;
     this.#applyOffset(record, place);
     // The group was deleted while this commit was on its way, and the commit comes after the deletion in the log.
-    if (record.value !== null && !this.#has(group))
-      this.groups.set(group, new Group(this.#context.settings, this.#context.bugs));
+    if (record.value !== null && !this.#has(group)) this.groups.set(group, new Group(this.#context.settings));
   }
 
   #applyOffset(record: GroupRecord & { readonly kind: 'offset' }, { offset, producerId }: RecordPlace): void {
@@ -493,10 +487,7 @@ export class GroupShard {
     const modern = this.modern.groups.get(groupId);
     if (modern !== undefined) return this.modern.commitFault(modern, from);
     const group = this.groups.get(groupId);
-    if (group !== undefined) {
-      const isUnfenced = from.generation >= 0 && this.#context.bugs.has('group-commit-ignores-generation');
-      return group.checkCommit(isUnfenced ? { ...from, generation: group.generation } : from, this.#now());
-    }
+    if (group !== undefined) return group.checkCommit(from, this.#now());
     if (from.generation >= 0) return 'ILLEGAL_GENERATION';
     // A consumer without a group stores its offsets under a group id: this is a group without members.
     return this.#create(groupId) === undefined ? 'COORDINATOR_NOT_AVAILABLE' : undefined;
@@ -504,7 +495,7 @@ export class GroupShard {
 
   #create(groupId: string): Group | undefined {
     if (!this.#context.hasRoom()) return undefined;
-    const group = new Group(this.#context.settings, this.#context.bugs);
+    const group = new Group(this.#context.settings);
     this.groups.set(groupId, group);
     return group;
   }

@@ -1,4 +1,4 @@
-import { type ErrorCode, NO_BUGS, type PlantedBugs } from '@moldau/base';
+import type { ErrorCode } from '@moldau/base';
 import { secondsText } from '@moldau/metadata';
 import { GroupBody, type GroupLimits, isJudged } from './group-body.ts';
 import { GroupJoining } from './group-joining.ts';
@@ -41,14 +41,14 @@ export class Group {
   readonly #rebalance: GroupRebalance;
   readonly #joining: GroupJoining;
 
-  constructor(limits: GroupLimits, bugs: PlantedBugs = NO_BUGS) {
-    this.#rebalance = new GroupRebalance(this.#body, limits, bugs);
+  constructor(limits: GroupLimits) {
+    this.#rebalance = new GroupRebalance(this.#body, limits);
     this.#joining = new GroupJoining(this.#body, limits, this.#rebalance);
   }
 
   /** Restores a group from the log. Its members get a full session to send a heartbeat. */
-  static restore(limits: GroupLimits, snapshot: GroupSnapshot, now: GroupNow, bugs: PlantedBugs = NO_BUGS): Group {
-    const group = new Group(limits, bugs);
+  static restore(limits: GroupLimits, snapshot: GroupSnapshot, now: GroupNow): Group {
+    const group = new Group(limits);
     const body = group.#body;
     body.generation = snapshot.generation;
     body.protocolType = snapshot.protocolType === '' ? null : snapshot.protocolType;
@@ -129,7 +129,7 @@ export class Group {
       return body.take();
     }
     body.unsynced.delete(member.memberId);
-    if (body.state === 'Stable' || this.#rebalance.handsOld(member)) {
+    if (body.state === 'Stable') {
       body.touch(member, now);
       body.synced(sync.ticket, this.#rebalance.assignmentOf(member));
       return body.take();

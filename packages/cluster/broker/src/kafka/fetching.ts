@@ -255,7 +255,7 @@ export class Fetching implements TurnTask {
     }
     const [ownRoom, room] = [wanted.bytesMax - of.bytes, this.#roomFor(of)];
     const bytesMax = Math.min(ownRoom, room);
-    const end = this.#endOf(partition);
+    const end = readableEnd(partition, this.#bounds.isCommittedOnly);
     if (bytesMax <= 0 || of.position >= end) {
       this.#endRead(of);
       if (of.position < end && room < ownRoom) this.#holdBack(of);
@@ -298,11 +298,6 @@ export class Fetching implements TurnTask {
   #endRead(of: PartitionFetch): void {
     this.#pending.delete(of);
     this.#reads.end(of);
-  }
-
-  #endOf(partition: Partition): Offset {
-    const showsAll = partition.leader === undefined && this.#context.requests.bugs.has('follower-shows-unreplicated');
-    return showsAll ? partition.log.endOffset : readableEnd(partition, this.#bounds.isCommittedOnly);
   }
 
   /** Without disk reads in progress, the batch will not fit later either. */

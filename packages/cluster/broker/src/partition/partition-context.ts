@@ -1,4 +1,4 @@
-import type { Clock, NodeId, PartitionId, PlantedBugs } from '@moldau/base';
+import type { Clock, NodeId, PartitionId } from '@moldau/base';
 import type { ZoneOf } from '@moldau/metadata';
 import type { BrokerCounters } from '../counters.ts';
 import type { Turn } from '../turn.ts';
@@ -12,7 +12,6 @@ export interface PartitionContext {
   readonly clock: Clock;
   readonly turn: Turn;
   readonly lease: Lease;
-  readonly bugs: PlantedBugs;
   readonly counters: BrokerCounters;
   /** For the time line. */
   readonly events: { isrChanged(topic: string, partition: PartitionId, change: IsrChange): void };

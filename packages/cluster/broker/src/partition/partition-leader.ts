@@ -6,7 +6,6 @@ import {
   type NodeId,
   type Offset,
   type PartitionEpoch,
-  type PlantedBugs,
 } from '@moldau/base';
 import { secondsText } from '@moldau/metadata';
 
@@ -91,7 +90,6 @@ export class PartitionLeader {
   readonly leaderEpoch: LeaderEpoch;
   readonly epochStart: Offset;
   readonly #nodeId: NodeId;
-  readonly #bugs: PlantedBugs;
   readonly #followers = new Map<NodeId, Follower>();
   #replicas: readonly NodeId[];
   #isr: readonly NodeId[];
@@ -105,13 +103,12 @@ export class PartitionLeader {
   #countedEnd: Offset;
   #restUntilMs = 0;
 
-  constructor(start: LeaderStart, bugs: PlantedBugs) {
+  constructor(start: LeaderStart) {
     assert(start.isr.includes(start.nodeId), 'a leader is in its ISR', { ...start });
     assert(start.highWatermark <= start.epochStart, 'the high watermark lies within the log', { ...start });
     this.leaderEpoch = start.leaderEpoch;
     this.epochStart = start.epochStart;
     this.#nodeId = start.nodeId;
-    this.#bugs = bugs;
     this.#replicas = start.replicas;
     this.#isr = start.isr;
     this.#partitionEpoch = start.partitionEpoch;
@@ -156,9 +153,8 @@ export class PartitionLeader {
   /** The members of the committed and the proposed ISR. */
   maximalIsr(): readonly NodeId[] {
     const proposed = this.#proposal?.isr;
-    if (proposed === undefined || this.#bugs.has('hw-from-committed-isr')) return this.#isr;
+    if (proposed === undefined) return this.#isr;
     const proposedIds = proposed.map((member) => member.brokerId);
-    if (this.#bugs.has('shrink-before-commit')) return proposedIds;
     return [...this.#isr, ...proposedIds.filter((id) => !this.#isr.includes(id))];
   }
 
@@ -188,7 +184,7 @@ export class PartitionLeader {
     follower.brokerEpoch = subscription.brokerEpoch;
     follower.gone = undefined;
     follower.startOffset = undefined;
-    if (!this.#bugs.has('progress-credited-to-reused-subscription')) follower.countedEnd = undefined;
+    follower.countedEnd = undefined;
   }
 
   /** Ends the subscription. Its last report stays valid, because the follower has these records. */
@@ -225,7 +221,6 @@ export class PartitionLeader {
    */
   lowWatermark(ownStart: Offset, lives: (brokerId: NodeId) => boolean): Offset | undefined {
     let lowest = ownStart;
-    if (this.#bugs.has('deletion-answered-before-followers')) return lowest;
     for (const [brokerId, { startOffset }] of this.#followers) {
       if (!lives(brokerId)) continue;
       if (startOffset === undefined) return undefined;
@@ -269,7 +264,7 @@ export class PartitionLeader {
 
   /** Advances the high watermark as far as the maximal ISR allows. @returns whether it moved */
   advance(): boolean {
-    if (!this.hasMinIsr && !this.#bugs.has('hw-under-min-isr')) return false;
+    if (!this.hasMinIsr) return false;
     let lowest: Offset = this.#countedEnd;
     for (const brokerId of this.maximalIsr()) {
       const end = this.countedEndOf(brokerId);
@@ -332,8 +327,7 @@ export class PartitionLeader {
       // A joining member is named by the broker epoch that its stream reported. A remaining member may be named by the
       // epoch in the metadata: if it had restarted since, the controller would have raised the partition epoch, and the
       // proposal would fail.
-      const reported = joining.includes(brokerId) ? this.#followers.get(brokerId)?.brokerEpoch : registered;
-      const brokerEpoch = this.#bugs.has('no-broker-epoch-check') ? registered : reported;
+      const brokerEpoch = joining.includes(brokerId) ? this.#followers.get(brokerId)?.brokerEpoch : registered;
       if (brokerEpoch === undefined) return undefined;
       isr.push({ brokerId, brokerEpoch });
     }
@@ -435,9 +429,8 @@ export class PartitionLeader {
     const follower = this.#followers.get(brokerId);
     if (follower?.source === undefined || follower.countedEnd === undefined) return false;
     if (broker === undefined || broker.fenced || broker.shuttingDown) return false;
-    if (broker.epoch !== follower.brokerEpoch && !this.#bugs.has('no-broker-epoch-check')) return false;
+    if (broker.epoch !== follower.brokerEpoch) return false;
     if (follower.countedEnd < this.#highWatermark) return false;
-    if (this.#bugs.has('expand-without-epoch-start-check')) return true;
     return follower.countedEnd >= this.epochStart && this.#keepsUp(follower, nowMs, lagMsMax);
   }
 }

@@ -170,9 +170,8 @@ export class Partition implements TurnTask {
    * contact with an in-sync follower as well means that another leader may have been elected.
    */
   servesAsLeader(): boolean {
-    const { lease, clock, bugs } = this.#context;
+    const { lease, clock } = this.#context;
     if (this.#role.kind !== 'leader') return false;
-    if (bugs.has('deposed-leader-keeps-serving')) return true;
     return !lease.fenced && !(lease.over(clock.nowMs()) && this.#role.state.isrStreamDown());
   }
 
@@ -231,21 +230,18 @@ export class Partition implements TurnTask {
     assert(this.#state.leader === this.#context.nodeId, 'metadata names this broker as the leader', { ...this.#state });
     this.stepDown();
     this.log.beginEpoch(leaderEpoch);
-    const state = new PartitionLeader(
-      {
-        nodeId: this.#context.nodeId,
-        leaderEpoch,
-        partitionEpoch: this.#state.partitionEpoch,
-        isr: this.#state.isr,
-        replicas: this.#replicaIds(),
-        epochStart: this.log.endOffset,
-        highWatermark: Math.min(this.log.highWatermark, this.log.endOffset),
-        countedEnd: this.#leaderEnd(),
-        isEnough: this.#isEnough,
-        nowMs: this.#context.clock.nowMs(),
-      },
-      this.#context.bugs,
-    );
+    const state = new PartitionLeader({
+      nodeId: this.#context.nodeId,
+      leaderEpoch,
+      partitionEpoch: this.#state.partitionEpoch,
+      isr: this.#state.isr,
+      replicas: this.#replicaIds(),
+      epochStart: this.log.endOffset,
+      highWatermark: Math.min(this.log.highWatermark, this.log.endOffset),
+      countedEnd: this.countedEnd,
+      isEnough: this.#isEnough,
+      nowMs: this.#context.clock.nowMs(),
+    });
     this.#role = { kind: 'leader', state };
     this.#context.turn.settle(this);
   }
@@ -409,7 +405,7 @@ export class Partition implements TurnTask {
   runTurn(): void {
     const leader = this.leader;
     if (leader === undefined) return;
-    leader.setCountedEnd(this.#leaderEnd());
+    leader.setCountedEnd(this.countedEnd);
     const advanced = leader.advance();
     const { highWatermark } = leader;
     if (advanced) {
@@ -469,10 +465,6 @@ export class Partition implements TurnTask {
   #servesAsFollower(): boolean {
     if (this.#role.kind !== 'follower' || this.#context.lease.fenced || !this.isInSync) return false;
     return this.#context.isFed(this) && this.log.damagedAt === undefined;
-  }
-
-  #leaderEnd(): Offset {
-    return this.#context.bugs.has('ack-before-flush') ? this.log.endOffset : this.countedEnd;
   }
 
   #committed(): void {

@@ -216,7 +216,7 @@ export class ReplicaManager {
       (online) => online.get(topicId, number)?.name.incarnation === incarnation,
     );
     const mayBeHidden = this.#directories.mayHide(directory?.directoryId);
-    if (!isHere && mayBeHidden && !this.#context.bugs.has('offline-replica-made-anew')) {
+    if (!isHere && mayBeHidden) {
       hosted.place = 'offline';
       this.#events.fault(topicId, number, 'offline');
     } else if (!isHere && this.#directories.hasReplaced) {

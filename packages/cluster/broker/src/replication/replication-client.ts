@@ -6,7 +6,6 @@ import {
   type Logger,
   MalformedBytesError,
   type NodeId,
-  type PlantedBugs,
   type Ports,
   RequestError,
   type RpcCloseReason,
@@ -29,7 +28,6 @@ export interface ReplicationClientContext {
   readonly clusterId: ClusterId;
   readonly nodeId: NodeId;
   readonly turn: Turn;
-  readonly bugs: PlantedBugs;
   readonly quotas: ReplicationQuotas;
   readonly brokerEpoch: () => BrokerEpoch | undefined;
   readonly brokerAddress: (brokerId: NodeId) => string | undefined;
@@ -70,9 +68,7 @@ export class ReplicationClient {
     this.unfollow(partition);
     const replica = new FollowerReplica(partition, role.leader, role.leaderEpoch);
     this.#replicas.set(partition, replica);
-    const { log } = partition;
-    if (this.#context.bugs.has('truncate-to-hw')) this.#change(replica, () => partition.truncateTo(log.highWatermark));
-    else this.#subscribe(replica);
+    this.#subscribe(replica);
   }
 
   unfollow(partition: Partition): void {
@@ -200,8 +196,7 @@ export class ReplicationClient {
       turn: this.#context.turn,
       logger: this.#logger,
       quotas: this.#context.quotas,
-      countedEnd: ({ partition }) =>
-        this.#context.bugs.has('follower-reports-unflushed-end') ? partition.log.endOffset : partition.countedEnd,
+      countedEnd: ({ partition }) => partition.countedEnd,
       accepted: (replica, answer) => this.#accepted(replica, answer),
       diverging: (replica, answer) => this.#diverging(replica, answer),
       startAt: (replica, answer) => this.#startOver(replica, answer),

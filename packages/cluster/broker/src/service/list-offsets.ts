@@ -55,7 +55,7 @@ async function offsetOf(
     const first = epochs.entries.findLast((each) => each.startOffset <= startOffset);
     return { offset: startOffset, leaderEpoch: first?.epoch ?? -1 };
   }
-  if (!leader.reachedEpochStart && !context.bugs.has('list-offsets-before-applied-hw')) {
+  if (!leader.reachedEpochStart) {
     // The previous leader may have returned offsets above the high watermark that this leader knows.
     throw new RequestError('OFFSET_NOT_AVAILABLE', 'the new leader does not know the high watermark yet; try again');
   }

@@ -175,12 +175,12 @@ function takeTransactional(
     return refused('TRANSACTIONAL_ID_AUTHORIZATION_FAILED', 'a transactional batch needs a transactional id');
   const { starts } = context;
   const key = startKey(partition, header);
-  const isReady = !starts.isBusy(key) && !beginsUnjoined(context, partition, header, ask.joinedAfter);
+  const isReady = !starts.isBusy(key) && !beginsUnjoined(partition, header, ask.joinedAfter);
   if (isReady) return take(context, ask, partition, records);
   return starts.run(key, async () => {
     const refusal = leaderRefusal(context, ask, partition);
     if (refusal !== undefined) return refusal;
-    if (!beginsUnjoined(context, partition, header, ask.joinedAfter)) return take(context, ask, partition, records);
+    if (!beginsUnjoined(partition, header, ask.joinedAfter)) return take(context, ask, partition, records);
     const joined = await joinBatch(context, partition, header, ask);
     if (typeof joined === 'object') return joined;
     return leaderRefusal(context, ask, partition) ?? take(context, { ...ask, joinedAfter: joined }, partition, records);
@@ -232,7 +232,7 @@ function append(
   const { leader, config, counters } = partition;
   assert(leader !== undefined, 'only a leader appends');
   const header = checked.batches[0]?.header;
-  if (header !== undefined && isTransactional(header) && beginsUnjoined(context, partition, header, ask.joinedAfter))
+  if (header !== undefined && isTransactional(header) && beginsUnjoined(partition, header, ask.joinedAfter))
     return tryAgain('the transaction ended while the batch was prepared');
   const hasAppendTime = config.messageTimestampType === 'LogAppendTime';
   const appendTimeMs = hasAppendTime ? context.clock.wallMs() : -1;
@@ -244,10 +244,7 @@ function append(
   }
   const { baseOffset, endOffset: requiredOffset } = outcome;
   if (acks === ACKS_NONE) return { kind: 'done', partition, baseOffset, appendTimeMs, acknowledged: undefined };
-  const isKnown = outcome.kind === 'duplicate' && context.bugs.has('duplicate-answered-before-hw');
-  if (acks === ACKS_LEADER || isKnown) {
-    return { kind: 'done', partition, baseOffset, appendTimeMs, acknowledged: isKnown ? 'flushed' : 'appended' };
-  }
+  if (acks === ACKS_LEADER) return { kind: 'done', partition, baseOffset, appendTimeMs, acknowledged: 'appended' };
   const deadlineMs = context.clock.nowMs() + replicationWaitMs(leader, ask.timeoutMs);
   return { kind: 'waits', partition, baseOffset, appendTimeMs, requiredOffset, deadlineMs };
 }

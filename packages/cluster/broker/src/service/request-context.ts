@@ -1,4 +1,4 @@
-import type { Checksum, Clock, Logger, NodeId, PartitionId, PlantedBugs, TopicId } from '@moldau/base';
+import type { Checksum, Clock, Logger, NodeId, PartitionId, TopicId } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
 import type { TransactionPartitions } from '../coordinator/transaction-partitions.ts';
 import type { DiskReads } from '../partition/disk-reads.ts';
@@ -20,7 +20,6 @@ export interface RequestContext {
   readonly checksum: Checksum;
   readonly logger: Logger;
   readonly turn: Turn;
-  readonly bugs: PlantedBugs;
   readonly diskReads: DiskReads;
   readonly preparation: BatchPreparation;
   readonly validation: SchemaValidation;

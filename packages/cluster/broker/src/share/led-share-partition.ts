@@ -200,7 +200,6 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#context.requests.turn.send(this);
     if (result.change === 0) return Promise.resolve(undefined);
     const count = acknowledgements.reduce((sum, { first, end }) => sum + end - first, 0);
-    if (this.#context.requests.bugs.has('share-acknowledged-before-stored')) return Promise.resolve(undefined);
     return this.#confirmed(result.change, count);
   }
 

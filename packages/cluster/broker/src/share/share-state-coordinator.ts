@@ -1,13 +1,4 @@
-import {
-  type ErrorCode,
-  errorNumber,
-  isUuid,
-  NO_ERROR,
-  type PlantedBugs,
-  type Ports,
-  type RpcHandler,
-  unaryHandler,
-} from '@moldau/base';
+import { type ErrorCode, errorNumber, isUuid, NO_ERROR, type Ports, type RpcHandler, unaryHandler } from '@moldau/base';
 import { allowsShareGroups, isLevelTooLow, topicById } from '@moldau/metadata';
 import {
   ListShareStatesResponse,
@@ -44,7 +35,6 @@ export class ShareStateCoordinator {
     ports: Pick<Ports, 'clock' | 'timers' | 'checksum' | 'stopProcess' | 'logger'>,
     topic: InternalTopic,
     settings: ShareSettings,
-    bugs: PlantedBugs,
   ) {
     const { clock, timers, checksum, stopProcess, logger } = ports;
     this.#topic = topic;
@@ -56,7 +46,6 @@ export class ShareStateCoordinator {
       stopProcess,
       logger,
       settings,
-      bugs,
       hasRoom: () => this.stateCount < settings.statesMax,
       ended: (shard) => this.#shards.ended(shard),
     };

@@ -2,10 +2,8 @@ import {
   type ErrorCode,
   type LeaderEpoch,
   type MetricSample,
-  NO_BUGS,
   type NodeId,
   type PartitionId,
-  type PlantedBugs,
   type Ports,
   type ProducerId,
   RequestError,
@@ -91,7 +89,6 @@ export interface TransactionCoordinatorOptions {
   /** @throws RequestError when there is none now */
   readonly newProducerId: () => Promise<ProducerId>;
   readonly settings?: TransactionSettings;
-  readonly bugs?: PlantedBugs;
 }
 
 /**
@@ -117,7 +114,7 @@ export class TransactionCoordinator {
     options: TransactionCoordinatorOptions,
   ) {
     const { clock, timers, checksum, stopProcess, logger, channels } = ports;
-    const { newProducerId, settings = TRANSACTION_SETTINGS_DEFAULT, bugs = NO_BUGS } = options;
+    const { newProducerId, settings = TRANSACTION_SETTINGS_DEFAULT } = options;
     this.#ports = ports;
     this.#settings = settings;
     this.#topic = new InternalTopic(controllers, transactionsTopic(settings));
@@ -133,7 +130,6 @@ export class TransactionCoordinator {
       settings,
       counters: this.#counters,
       markers: this.#markers,
-      bugs,
       newProducerId,
       hasRoom: () => this.#idCount() < settings.idsMax,
       ended: (shard) => this.#shards.ended(shard),

@@ -142,7 +142,6 @@ export class TransactionShard {
     this.#log.expire(nowMs);
     if (this.fault !== undefined) return;
     for (const transactionalId of this.#incomplete) this.#complete(transactionalId);
-    if (this.#context.bugs.has('expired-transaction-not-aborted')) return;
     for (const [transactionalId, dueMs] of this.#timeouts) {
       if (dueMs <= nowMs) this.#step(transactionalId, () => this.#timedOut(transactionalId));
     }
@@ -198,8 +197,7 @@ export class TransactionShard {
   }
 
   #decide(transactionalId: string, decide: Decide, newProducerId?: number): Decision {
-    const { bugs } = this.#context;
-    return decide(this.#entries.get(transactionalId)?.appended, { ageMs: this.ageMs, newProducerId, bugs });
+    return decide(this.#entries.get(transactionalId)?.appended, { ageMs: this.ageMs, newProducerId });
   }
 
   #change(transactionalId: string, { next, error: after }: Decision & { readonly kind: 'changed' }): Promise<Answer> {
@@ -276,7 +274,7 @@ export class TransactionShard {
   #complete(transactionalId: string): void {
     this.#step(transactionalId, () => {
       const transaction = present(this.#entries.get(transactionalId)?.appended, 'a transaction with markers');
-      const value = complete(transaction, { ageMs: this.ageMs, bugs: this.#context.bugs });
+      const value = complete(transaction, { ageMs: this.ageMs });
       const isWritten = this.#write([{ transactionalId, value }]) === undefined;
       if (isWritten) this.#incomplete.delete(transactionalId);
       else this.#incomplete.add(transactionalId);
@@ -319,9 +317,8 @@ export class TransactionShard {
   #loaded(): void {
     const fields = { partition: this.partition, transactionalIds: this.#entries.size, bytes: this.#log.bytes };
     this.#context.logger.info('transactions are loaded', fields);
-    const isForgetful = this.#context.bugs.has('two-outcomes-of-one-transaction');
     for (const [transactionalId, transaction] of [...this.all()]) {
-      const committed = transaction.state === 'PrepareCommit' && !isForgetful;
+      const committed = transaction.state === 'PrepareCommit';
       this.#step(transactionalId, () => this.#follow(transactionalId, transaction, committed));
     }
   }

@@ -1,11 +1,4 @@
-import {
-  assert,
-  type ErrorCode,
-  type PartitionId,
-  type PlantedBugs,
-  type ProducerEpoch,
-  type ProducerId,
-} from '@moldau/base';
+import { assert, type ErrorCode, type PartitionId, type ProducerEpoch, type ProducerId } from '@moldau/base';
 
 // The state of one transactional id.
 //
@@ -109,7 +102,6 @@ export interface DecisionContext {
   readonly ageMs: number;
   /** An unused producer id, after a decision that needs one. */
   readonly newProducerId?: ProducerId | undefined;
-  readonly bugs: PlantedBugs;
 }
 
 /** Returns the identity that the producer has to use from now on. In Prepare* it is already that of the next one. */
@@ -208,8 +200,7 @@ export function end(transaction: Transaction | undefined, request: EndRequest, c
   }
   if (state === 'PrepareCommit' || state === 'PrepareAbort') return refused('CONCURRENT_TRANSACTIONS');
   if (state !== 'Ongoing' && committed) return refused('INVALID_TXN_STATE');
-  const raises = canRaiseEpoch && !context.bugs.has('producer-epoch-not-raised-per-transaction');
-  return prepare(transaction, { committed, raises }, context);
+  return prepare(transaction, { committed, raises: canRaiseEpoch }, context);
 }
 
 /** Aborts an open transaction and fences its producer, for another producer, an operator, or after its timeout. */

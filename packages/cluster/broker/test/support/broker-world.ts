@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { type PlantedBug, type PlantedBugs, type Ports, pureChecksum, type RpcStream, utf8Encode } from '@moldau/base';
+import { type Ports, pureChecksum, type RpcStream, utf8Encode } from '@moldau/base';
 import { partitionOf } from '@moldau/metadata';
 import {
   ApiService,
@@ -59,24 +59,17 @@ export class BrokerWorld {
   expectsOutages = false;
   readonly #random: SimRandom;
   readonly #nodes = new Map<number, Node>();
-  readonly #bugs: PlantedBugs;
   readonly #config: Partial<BrokerConfig>;
 
   readonly #kafka: Partial<KafkaLimits> | undefined;
 
   /** @param kafka limits of the Kafka listeners; undefined: the brokers have none */
-  constructor(
-    seed: string | number,
-    bugs: readonly PlantedBug[] = [],
-    config: Partial<BrokerConfig> = {},
-    kafka?: Partial<KafkaLimits>,
-  ) {
+  constructor(seed: string | number, config: Partial<BrokerConfig> = {}, kafka?: Partial<KafkaLimits>) {
     this.#kafka = kafka;
     this.#random = new SimRandom(seed);
     this.scheduler = new Scheduler(this.#random.fork('scheduler'));
     this.network = new SimNetwork(this.scheduler, this.#random.fork('network'));
     this.ring = new LogRing(this.scheduler);
-    this.#bugs = new Set(bugs);
     this.#config = config;
     this.controller = new TinyController(this.#portsOf(this.#node(11, 'controller')));
     this.client = this.#portsOf(this.#node(99, 'client'));
@@ -100,7 +93,6 @@ export class BrokerWorld {
         metadataDirectory: '/data/meta',
         listenAddress: `${node.host}:19100`,
         controllers: [this.controller.address],
-        plantedBugs: this.#bugs,
         ...(this.#kafka && {
           kafka: { listeners: [{ name: 'KAFKA', listenAddress: kafkaAddress(id) }], limits: this.#kafka },
         }),

@@ -1,4 +1,4 @@
-import { type PlantedBug, present, utf8Decode } from '@moldau/base';
+import { present, utf8Decode } from '@moldau/base';
 import type { PartitionState } from '@moldau/metadata';
 import { readBatchRecords, splitBatches } from '@moldau/records';
 import { SimRandom } from '@moldau/sim-host';
@@ -17,11 +17,10 @@ const STEPS = 40;
  */
 export async function faultRun(
   seed: string,
-  bugs: readonly PlantedBug[] = [],
 ): Promise<{ readonly wrong: string | undefined; readonly fromFollowers: number }> {
   const random = new SimRandom(`faults ${seed}`);
   const durability = random.between(0, 2) < 1 ? 'flushed' : 'replicated';
-  const world = new BrokerWorld(seed, bugs, {}, {});
+  const world = new BrokerWorld(seed, {}, {});
   await world.open(3);
   const topicId = world.controller.createTopic('t', [[1, 2, 3]], {
     durability,

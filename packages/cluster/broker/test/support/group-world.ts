@@ -12,7 +12,7 @@ export class GroupWorld extends BrokerWorld {
 
   constructor(seed: string, groups: Partial<GroupSettings> = {}) {
     const settings = { initialRebalanceDelayMs: 100, topicPartitions: 2, ...groups };
-    super(seed, [], { groups: settings }, {});
+    super(seed, { groups: settings }, {});
     this.#partitions = settings.topicPartitions;
   }
 

@@ -1,4 +1,3 @@
-import { NO_BUGS, type PlantedBugs } from '@moldau/base';
 import { GROUP_SETTINGS_DEFAULT } from '../../src/groups/group-settings.ts';
 import type { GroupNow } from '../../src/groups/group-types.ts';
 import type { ClusterTopics } from '../../src/groups/modern/group-draft.ts';
@@ -46,14 +45,12 @@ export class ModernDriver {
   nowMs = 1000;
   readonly #type: ModernGroupType;
   readonly #settings: ModernSettings;
-  readonly #bugs: PlantedBugs;
 
   constructor(
     topics: Readonly<Record<string, number>>,
     more: {
       readonly type?: ModernGroupType;
       readonly settings?: Partial<ModernSettings>;
-      readonly bugs?: PlantedBugs;
     } = {},
   ) {
     this.topics = new TestTopics(Object.entries(topics));
@@ -63,7 +60,6 @@ export class ModernDriver {
       sessionTimeoutMs: () => GROUP_SETTINGS_DEFAULT.consumerSessionTimeoutMs,
       ...more.settings,
     };
-    this.#bugs = more.bugs ?? NO_BUGS;
     this.group = this.#newGroup();
   }
 
@@ -130,7 +126,7 @@ export class ModernDriver {
   }
 
   #newGroup(): ModernGroup {
-    return new ModernGroup(new ModernState(this.#type, 'g'), this.#settings, this.topics, this.#bugs);
+    return new ModernGroup(new ModernState(this.#type, 'g'), this.#settings, this.topics);
   }
 
   #append(records: readonly ModernRecord[], answer: () => void): void {

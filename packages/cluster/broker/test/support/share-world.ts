@@ -1,4 +1,4 @@
-import { errorCodeFromNumber, NO_ERROR, type PlantedBug } from '@moldau/base';
+import { errorCodeFromNumber, NO_ERROR } from '@moldau/base';
 import { type RequestInput, type ResponseOf, shareAcknowledge, shareFetch } from '@moldau/kafka-protocol';
 import { METADATA_VERSION } from '@moldau/metadata';
 import { readBatchRecords, splitBatches } from '@moldau/records';
@@ -26,8 +26,8 @@ export interface SharedRecord {
 export class ShareWorld extends BrokerWorld {
   topicId = '';
 
-  constructor(seed: string, bugs: readonly PlantedBug[] = [], share: BrokerConfig['share'] = {}) {
-    super(seed, bugs, { share: { topicPartitions: 2, ...share } }, {});
+  constructor(seed: string, share: BrokerConfig['share'] = {}) {
+    super(seed, { share: { topicPartitions: 2, ...share } }, {});
   }
 
   /** @param configs of the group `g` */

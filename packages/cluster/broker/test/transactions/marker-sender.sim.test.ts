@@ -1,4 +1,4 @@
-import { NO_BUGS, type NodeId, type RpcListener, unaryHandler } from '@moldau/base';
+import { type NodeId, type RpcListener, unaryHandler } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
 import { CoordinationService, type WriteTransactionMarkersRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
@@ -19,7 +19,7 @@ class Leaders {
   readonly #fenced = new Set<NodeId>();
 
   constructor(seed: string) {
-    this.world = new BrokerWorld(seed, [...NO_BUGS]);
+    this.world = new BrokerWorld(seed);
     const { clock, timers, logger, stopProcess } = this.world.client;
     const channels = new BrokerChannels(
       this.world.client,

@@ -1,7 +1,6 @@
 import {
   errorCodeFromNumber,
   isRetriable,
-  type PlantedBug,
   pureChecksum,
   RpcError,
   type TopicPartition,
@@ -29,9 +28,9 @@ class Run {
   readonly world: TransactionWorld;
   readonly random: SimRandom;
 
-  constructor(seed: string, bugs: readonly PlantedBug[] = []) {
+  constructor(seed: string) {
     this.random = new SimRandom(`transaction faults ${seed}`);
-    this.world = new TransactionWorld(seed, { topicPartitions: 1 }, bugs);
+    this.world = new TransactionWorld(seed, { topicPartitions: 1 });
   }
 
   /** Kills a broker a moment later, or starts one that is down. */
@@ -145,11 +144,8 @@ test.each(['a', 'b', 'c', 'd', 'e', 'f'])(
   },
 );
 
-test.each<[string, PlantedBug[], string]>([
-  ['the next coordinator completes a commit whose markers are partly written', [], 'commit'],
-  ['with the planted bug it gives the transaction a second outcome', ['two-outcomes-of-one-transaction'], 'abort'],
-])('transactions: %s', async (_, bugs, second) => {
-  const run = new Run('half', bugs);
+test('transactions: the next coordinator completes a commit whose markers are partly written', async () => {
+  const run = new Run('half');
   const { world } = run;
   await world.openAll();
   const coordinator = await world.coordinatorId('x');
@@ -168,5 +164,5 @@ test.each<[string, PlantedBug[], string]>([
   await world.run(1000);
   await world.startBroker(lone);
   await world.run(5000);
-  expect(await world.outcomes(places)).toEqual(new Map([['half', ['commit', second]]]));
+  expect(await world.outcomes(places)).toEqual(new Map([['half', ['commit', 'commit']]]));
 });

@@ -56,7 +56,7 @@ test('FindCoordinator: every version names the coordinator of a group and of a t
 });
 
 test('FindCoordinator: below level 6 a transactional id has no coordinator, and the log has the reason', async () => {
-  const world = new BrokerWorld('level', [], {}, {});
+  const world = new BrokerWorld('level', {}, {});
   await world.open(1);
   const found = await world.kafka(1).ask(findCoordinator, 3, { key: 'x', keyType: 1 });
   expect(found).toMatchObject({

@@ -1,4 +1,4 @@
-import { NO_BUGS, type PlantedBugs, present } from '@moldau/base';
+import { present } from '@moldau/base';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -68,7 +68,6 @@ type Context = DecisionContext & { readonly partitionsMax: number };
 
 /** One transactional id with its coordinator, its producers and the network between them. */
 class Model {
-  readonly #bugs: PlantedBugs;
   readonly #producers: Producer[] = Array.from({ length: PRODUCERS }, () => {
     return { identity: undefined, transaction: 0, open: undefined };
   });
@@ -86,10 +85,6 @@ class Model {
   readonly marked = new Map<number, boolean>();
   commits = 0;
 
-  constructor(bugs: PlantedBugs) {
-    this.#bugs = bugs;
-  }
-
   take(each: Step): void {
     if (each.kind === 'act') this.#act(present(this.#producers[each.producer], 'a producer'), each);
     else if (each.kind === 'late') this.#repeatLate(each.request);
@@ -104,7 +99,7 @@ class Model {
   }
 
   #context(newProducerId?: number): Context {
-    return { ageMs: 1, bugs: this.#bugs, newProducerId, partitionsMax: 10 };
+    return { ageMs: 1, newProducerId, partitionsMax: 10 };
   }
 
   #act(from: Producer, { commits, isLost }: Step & { kind: 'act' }): void {
@@ -228,8 +223,8 @@ class Model {
   }
 }
 
-function run(steps: readonly Step[], bugs: PlantedBugs): Model {
-  const model = new Model(bugs);
+function run(steps: readonly Step[]): Model {
+  const model = new Model();
   for (const each of steps) model.take(each);
   model.judge();
   return model;
@@ -241,17 +236,9 @@ describe('transactions with lost answers, late requests, restarts and failovers'
   test('each transaction has the outcome that its producer was told', () => {
     let commits = 0;
     const property = fc.property(steps, (each) => {
-      commits += run(each, NO_BUGS).commits;
+      commits += run(each).commits;
     });
     fc.assert(property, { seed: 3, numRuns: 1000 });
     expect(commits).toBeGreaterThan(1000);
-  });
-
-  test('a producer epoch that is not raised is noticed', () => {
-    const bugs: PlantedBugs = new Set(['producer-epoch-not-raised-per-transaction']);
-    const property = fc.property(steps, (each) => void run(each, bugs));
-    expect(fc.check(property, { seed: 3, numRuns: 1000 }).errorInstance).toMatchObject({
-      message: expect.stringMatching(/ends only its own transaction|opened after its end/),
-    });
   });
 });

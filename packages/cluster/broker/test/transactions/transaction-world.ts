@@ -18,13 +18,9 @@ export class TransactionWorld extends BrokerWorld {
   topicId = '';
   readonly #partitions: number;
 
-  constructor(
-    seed: string,
-    transactions: Partial<TransactionSettings> = {},
-    bugs: ConstructorParameters<typeof BrokerWorld>[1] = [],
-  ) {
+  constructor(seed: string, transactions: Partial<TransactionSettings> = {}) {
     const settings = { topicPartitions: 2, ...transactions };
-    super(seed, bugs, { transactions: settings }, {});
+    super(seed, { transactions: settings }, {});
     this.#partitions = settings.topicPartitions;
   }
 

@@ -1,4 +1,3 @@
-import { NO_BUGS } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
 import {
   addPartitions,
@@ -16,7 +15,7 @@ import {
   verifyPartition,
 } from '../../src/transactions/transaction.ts';
 
-const CONTEXT: DecisionContext & { partitionsMax: number } = { ageMs: 1000, bugs: NO_BUGS, partitionsMax: 3 };
+const CONTEXT: DecisionContext & { partitionsMax: number } = { ageMs: 1000, partitionsMax: 3 };
 const PARTITIONS = new Map([['t', new Set([0, 1])]]);
 const TIMEOUT_MS = 60_000;
 

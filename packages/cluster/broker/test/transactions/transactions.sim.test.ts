@@ -58,12 +58,12 @@ test('transactions: a stall of the coordinator does not count for the timeout', 
   expect((await world.state('x'))?.state).toBe('CompleteAbort');
 });
 
-test('transactions: with the planted bug an expired transaction stays open', async () => {
-  const world = await open('expired', {}, ['expired-transaction-not-aborted']);
+test('transactions: an expired transaction is aborted', async () => {
+  const world = await open('expired');
   const producer = await world.initialize('x', undefined, 5000);
   await world.add('x', producer, 0);
   await world.run(20_000);
-  expect((await world.state('x'))?.state).toBe('Ongoing');
+  expect((await world.state('x'))?.state).toBe('CompleteAbort');
 });
 
 test('transactions: the next coordinator completes a decided transaction and repeats its answer', async () => {

@@ -70,7 +70,7 @@ export class Balancer {
   #checkLeaders(): void {
     this.#leaders = undefined;
     const image = this.#cluster.image();
-    const changes = balanceConfig(image).balancesLeaders ? balanceLeaders(image, this.#cluster.context) : [];
+    const changes = balanceConfig(image).balancesLeaders ? balanceLeaders(image) : [];
     if (changes.length > 0)
       this.#cluster.write(
         partitionChanges(changes),

@@ -26,7 +26,7 @@ import type {
   UnregisterBrokerResponse,
 } from '@moldau/proto';
 import { CORDONED_LOG_DIRS } from '@moldau/settings';
-import { type Decision, type DecisionContext, electable, partitionChanges } from './decision.ts';
+import { type Decision, electable, partitionChanges } from './decision.ts';
 
 /** More data directories than any host has. */
 const DIRECTORIES_MAX = 64;
@@ -37,11 +37,7 @@ const LABEL_LENGTH_MAX = 255;
 const BROKERS_MAX = 1_000;
 
 /** @throws RequestError when the broker may not join; the message says what to do */
-export function registerBroker(
-  image: ClusterImage,
-  request: RegisterBrokerRequest,
-  context: DecisionContext,
-): Decision<RegisterBrokerResponse> {
+export function registerBroker(image: ClusterImage, request: RegisterBrokerRequest): Decision<RegisterBrokerResponse> {
   const registration = validRegistration(image, request);
   const { brokerId, incarnationId } = registration;
   const existing = image.brokers.get(brokerId);
@@ -58,10 +54,7 @@ export function registerBroker(
   }
 
   const damaged = new Set(request.damaged.map(({ topicId, partition }) => topicPartitionKey(topicId, partition)));
-  const judged = context.plantedBugs.has('unclean-broker-kept-in-elr')
-    ? withCleanDirectories(registration)
-    : registration;
-  const changes = partitionsAtRegistration(image, judged, damaged, electable(image, context));
+  const changes = partitionsAtRegistration(image, registration, damaged, electable(image));
   // A node that does not know the field would keep the registration without it, for good.
   const kafkaListeners = namesListeners(image.features) ? registration.kafkaListeners : [];
   return {
@@ -133,29 +126,25 @@ function refuseWhileAlive(existing: BrokerState, registration: RegisterBrokerRec
   );
 }
 
-function withCleanDirectories(registration: RegisterBrokerRecord): RegisterBrokerRecord {
-  return { ...registration, directories: registration.directories.map((each) => ({ ...each, verdict: 'clean' })) };
-}
-
 /** Fences the broker and moves its leadership, in one batch. */
-export function fenceBroker(image: ClusterImage, brokerId: NodeId, context: DecisionContext): MetadataRecord[] {
+export function fenceBroker(image: ClusterImage, brokerId: NodeId): MetadataRecord[] {
   const broker = present(image.brokers.get(brokerId), 'a broker to fence');
   assert(!broker.fenced, 'only an unfenced broker is fenced', { brokerId });
   return [
     stateRecord(broker, { fenced: true, shuttingDown: broker.shuttingDown }),
-    ...partitionChanges(partitionsWithoutBroker(image, brokerId, electable(image, context))),
+    ...partitionChanges(partitionsWithoutBroker(image, brokerId, electable(image))),
   ];
 }
 
 /** Unfences the broker, and elects it for partitions that waited for it, in one batch. */
-export function unfenceBroker(image: ClusterImage, brokerId: NodeId, context: DecisionContext): MetadataRecord[] {
+export function unfenceBroker(image: ClusterImage, brokerId: NodeId): MetadataRecord[] {
   const broker = present(image.brokers.get(brokerId), 'a broker to unfence');
   assert(broker.fenced && !broker.shuttingDown, 'only a fenced broker that is not shutting down is unfenced', {
     brokerId,
   });
   return [
     stateRecord(broker, { fenced: false, shuttingDown: false }),
-    ...partitionChanges(partitionsWithBroker(image, brokerId, electable(image, context))),
+    ...partitionChanges(partitionsWithBroker(image, brokerId, electable(image))),
   ];
 }
 
@@ -163,11 +152,11 @@ export function unfenceBroker(image: ClusterImage, brokerId: NodeId, context: De
  * Moves leadership away and shrinks the ISRs, in one batch. The sole member of an ISR goes into the ELR, and leads
  * again when it is back.
  */
-export function beginShutdown(image: ClusterImage, brokerId: NodeId, context: DecisionContext): MetadataRecord[] {
+export function beginShutdown(image: ClusterImage, brokerId: NodeId): MetadataRecord[] {
   const broker = present(image.brokers.get(brokerId), 'a broker that shuts down');
   return [
     stateRecord(broker, { fenced: broker.fenced, shuttingDown: true }),
-    ...partitionChanges(partitionsWithoutBroker(image, brokerId, electable(image, context))),
+    ...partitionChanges(partitionsWithoutBroker(image, brokerId, electable(image))),
   ];
 }
 
@@ -175,7 +164,6 @@ export function beginShutdown(image: ClusterImage, brokerId: NodeId, context: De
 export function unregisterBroker(
   image: ClusterImage,
   { brokerId, onlyIfEmpty }: UnregisterBrokerRequest,
-  context: DecisionContext,
 ): Decision<UnregisterBrokerResponse> {
   const broker = image.brokers.get(brokerId);
   if (broker === undefined) {
@@ -193,7 +181,7 @@ export function unregisterBroker(
       `Broker ${brokerId} still has replicas. Move them to other brokers first.`,
     );
   }
-  const changes = partitionsAfterRemoval(image, brokerId, electable(image, context));
+  const changes = partitionsAfterRemoval(image, brokerId, electable(image));
   return {
     records: [
       { record: { kind: 'unregisterBroker', value: { brokerId, brokerEpoch: broker.brokerEpoch } } },

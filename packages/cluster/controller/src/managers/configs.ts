@@ -25,18 +25,14 @@ import {
   type Outcome,
 } from '@moldau/proto';
 import { BALANCE_CONFIGS_OF_LEVEL_8, configDefinition, configProblem, keptValue, listValue } from '@moldau/settings';
-import { attempt, type Decision, type DecisionContext, electable, OK, partitionChanges, refusal } from './decision.ts';
+import { attempt, type Decision, electable, OK, partitionChanges, refusal } from './decision.ts';
 import { checkZonesAllowed, raisedZonesProblem } from './zones.ts';
 
 /** As in the coordinators of groups. */
 const GROUP_ID_LENGTH_MAX = 4096;
 
 /** Applies or refuses all changes of one resource together, in the order in which the resources are first named. */
-export function alterConfigs(
-  image: ClusterImage,
-  request: AlterConfigsRequest,
-  context: DecisionContext,
-): Decision<AlterConfigsResponse> {
+export function alterConfigs(image: ClusterImage, request: AlterConfigsRequest): Decision<AlterConfigsResponse> {
   const refusals = new Map<string, Outcome>();
   const taken: ConfigChange[] = [];
   let changed = image;
@@ -46,7 +42,7 @@ export function alterConfigs(
     const problem =
       changes instanceof RequestError
         ? changes
-        : (durabilityProblem(changed, after, changes, context) ?? zonesProblem(changed, after, changes));
+        : (durabilityProblem(changed, after, changes) ?? zonesProblem(changed, after, changes));
     if (problem !== undefined || changes instanceof RequestError) {
       refusals.set(key, refusal(problem?.code ?? 'INVALID_CONFIG', problem?.message ?? ''));
       continue;
@@ -55,7 +51,7 @@ export function alterConfigs(
     taken.push(...changes);
   }
   return {
-    records: request.validateOnly ? [] : [...configRecords(taken), ...clearedElrs(changed, taken, context)],
+    records: request.validateOnly ? [] : [...configRecords(taken), ...clearedElrs(changed, taken)],
     respond: (metadataOffset) => ({
       metadataOffset,
       outcomes: request.changes.map((change) => refusals.get(keyOf(change)) ?? OK),
@@ -173,10 +169,8 @@ function durabilityProblem(
   before: ClusterImage,
   after: ClusterImage,
   changes: readonly ConfigChange[],
-  { plantedBugs }: DecisionContext,
 ): RequestError | undefined {
-  const isAsked = changes.some(({ name }) => name === 'durability');
-  if (!isAsked || plantedBugs.has('replicated-topic-becomes-flushed')) return undefined;
+  if (!changes.some(({ name }) => name === 'durability')) return undefined;
   const topics = [...before.topics.values()].map(({ name }) => name);
   const harmed = topics.find(
     (name) => topicDurability(before, name) === 'replicated' && topicDurability(after, name) === 'flushed',
@@ -195,13 +189,9 @@ function zonesProblem(
 }
 
 /** With a lower minimum, high watermarks advance without the ELR members, so the same batch clears the ELRs. */
-function clearedElrs(
-  after: ClusterImage,
-  changes: readonly ConfigChange[],
-  context: DecisionContext,
-): MetadataRecord[] {
+function clearedElrs(after: ClusterImage, changes: readonly ConfigChange[]): MetadataRecord[] {
   if (!changes.some(({ name }) => name === 'min.insync.replicas' || name === 'min.insync.zones')) return [];
-  return partitionChanges(partitionsAfterMinIsrChange(after, electable(after, context)));
+  return partitionChanges(partitionsAfterMinIsrChange(after, electable(after)));
 }
 
 /** Returns the image after these changes. */

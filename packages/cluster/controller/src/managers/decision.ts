@@ -4,7 +4,6 @@ import {
   type MetadataOffset,
   NO_ERROR,
   type NodeId,
-  type PlantedBugs,
   type Random,
   RequestError,
 } from '@moldau/base';
@@ -24,7 +23,6 @@ export interface Decision<Response> {
 /** Inputs of a manager besides the image. */
 export interface DecisionContext {
   readonly random: Random;
-  readonly plantedBugs: PlantedBugs;
 }
 
 export const OK: Outcome = { errorCode: NO_ERROR, message: '' };
@@ -48,7 +46,6 @@ export function partitionChanges(changes: readonly PartitionChangeRecord[]): Met
 }
 
 /** Returns which brokers may be elected. */
-export function electable(image: ClusterImage, { plantedBugs }: DecisionContext): IsActive {
-  if (plantedBugs.has('fenced-broker-elected')) return (brokerId: NodeId) => image.brokers.has(brokerId);
+export function electable(image: ClusterImage): IsActive {
   return (brokerId: NodeId) => isActive(image.brokers.get(brokerId));
 }

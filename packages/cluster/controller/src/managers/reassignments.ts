@@ -10,11 +10,9 @@ import {
   hasReplica,
   inSyncMinimum,
   isCordoned,
-  type PartitionChangeRequest,
   type PartitionState,
   partitionContext,
   type ReassignmentVerdict,
-  type ReplicaAssignmentState,
   type ReplicaState,
   reassign,
   targetReplicas,
@@ -57,8 +55,8 @@ export function alterPartitionReassignments(
     if (!verdict.ok) return refusal(verdict.error, `${each.topic}-${each.partition}: ${verdict.message}`);
     const change = changePartition(
       partition,
-      requestFor(partition, verdict.assignment, context),
-      partitionContext(image, each.topic, electable(image, context)),
+      { election: 'when-needed', assignment: verdict.assignment },
+      partitionContext(image, each.topic, electable(image)),
     );
     // The partition already has this assignment.
     if (change === undefined) return OK;
@@ -131,21 +129,5 @@ function newReplica(image: ClusterImage, brokerId: NodeId, { random }: DecisionC
     brokerId,
     directoryId: directoryForReplica(image.brokers.get(brokerId)?.directories ?? []),
     incarnationId: randomUuid(random),
-  };
-}
-
-function requestFor(
-  partition: PartitionState,
-  assignment: ReplicaAssignmentState,
-  { plantedBugs }: DecisionContext,
-): PartitionChangeRequest {
-  const isDone = plantedBugs.has('reassignment-completes-before-isr');
-  const joining = plantedBugs.has('reassigned-replica-starts-in-isr') ? assignment.addingReplicas : [];
-  return {
-    election: 'when-needed',
-    assignment: isDone
-      ? { replicas: targetReplicas(assignment), addingReplicas: [], removingReplicas: [] }
-      : assignment,
-    isr: [...new Set([...partition.isr, ...joining])],
   };
 }

@@ -4,8 +4,6 @@ import {
   allPartitions,
   type ClusterImage,
   changePartition,
-  isActive,
-  isEligibleMember,
   isReassigning,
   judgeAlterPartition,
   type PartitionState,
@@ -29,35 +27,28 @@ import type {
   ReportReplicasResponse,
 } from '@moldau/proto';
 import { brokerInEpoch } from './brokers.ts';
-import { type Decision, type DecisionContext, electable, OK, partitionChanges, refusal } from './decision.ts';
+import { type Decision, electable, OK, partitionChanges, refusal } from './decision.ts';
 
 /** Leaders that move back in one batch: each move interrupts its producers for a few ms. */
 const BALANCED_PER_BATCH_MAX = 1_000;
 
 /** @throws RequestError when the sender's broker epoch is outdated */
-export function alterPartition(
-  image: ClusterImage,
-  request: AlterPartitionRequest,
-  context: DecisionContext,
-): Decision<AlterPartitionResponse> {
+export function alterPartition(image: ClusterImage, request: AlterPartitionRequest): Decision<AlterPartitionResponse> {
   brokerInEpoch(image, request.brokerId, request.brokerEpoch);
-  const memberCheck: typeof isEligibleMember = context.plantedBugs.has('no-broker-epoch-check')
-    ? (of, brokerId) => isActive(of.brokers.get(brokerId))
-    : isEligibleMember;
   const changes: PartitionChangeRecord[] = [];
   const seen = new Set<string>();
   const partitions = request.partitions.map((item): AlterPartitionResult => {
     const key = topicPartitionKey(item.topicId, item.partition);
     if (seen.has(key)) return refusedItem('INVALID_REQUEST');
     seen.add(key);
-    const verdict = judgeAlterPartition(image, request.brokerId, item, memberCheck);
+    const verdict = judgeAlterPartition(image, request.brokerId, item);
     if (!verdict.ok) return refusedItem(verdict.error);
     const { partition, isr } = verdict;
     const topic = topicById(image, item.topicId)?.name ?? '';
     const change = changePartition(
       partition,
       { election: 'when-needed', isr },
-      partitionContext(image, topic, electable(image, context)),
+      partitionContext(image, topic, electable(image)),
     );
     if (change === undefined)
       return { errorCode: NO_ERROR, partitionEpoch: partition.partitionEpoch, isr: partition.isr };
@@ -79,24 +70,16 @@ function refusedItem(code: ErrorCode): AlterPartitionResult {
 }
 
 /** @throws RequestError when the sender's broker epoch is outdated */
-export function reportReplicas(
-  image: ClusterImage,
-  request: ReportReplicasRequest,
-  context: DecisionContext,
-): Decision<ReportReplicasResponse> {
+export function reportReplicas(image: ClusterImage, request: ReportReplicasRequest): Decision<ReportReplicasResponse> {
   brokerInEpoch(image, request.brokerId, request.brokerEpoch);
   const reported = new Map(
     request.replicas.map(({ topicId, partition, fault }) => [topicPartitionKey(topicId, partition), fault]),
   );
-  const changes = partitionsWithoutReplicas(image, request.brokerId, reported, electable(image, context));
+  const changes = partitionsWithoutReplicas(image, request.brokerId, reported, electable(image));
   return { records: partitionChanges(changes), respond: (metadataOffset) => ({ metadataOffset }) };
 }
 
-export function electLeaders(
-  image: ClusterImage,
-  request: ElectLeadersRequest,
-  context: DecisionContext,
-): Decision<ElectLeadersResponse> {
+export function electLeaders(image: ClusterImage, request: ElectLeadersRequest): Decision<ElectLeadersResponse> {
   const respond =
     (outcomes: readonly Outcome[]) =>
     (metadataOffset: number): ElectLeadersResponse => ({ metadataOffset, outcomes });
@@ -106,13 +89,13 @@ export function electLeaders(
       return { records: [], respond: respond([refusal('INVALID_REQUEST', message)]) };
     }
     return {
-      records: partitionChanges(partitionsToPreferredLeaders(image, electable(image, context))),
+      records: partitionChanges(partitionsToPreferredLeaders(image, electable(image))),
       respond: respond([]),
     };
   }
   const changes = new Map<string, PartitionChangeRecord>();
   const outcomes = request.partitions.map((name) => {
-    const elected = request.unclean ? electUnclean(image, name, context) : electPreferred(image, name, context);
+    const elected = request.unclean ? electUnclean(image, name) : electPreferred(image, name);
     if ('errorCode' in elected) return elected;
     changes.set(topicPartitionKey(elected.topicId, elected.partition), elected);
     return OK;
@@ -120,11 +103,7 @@ export function electLeaders(
   return { records: partitionChanges([...changes.values()]), respond: respond(outcomes) };
 }
 
-function electPreferred(
-  image: ClusterImage,
-  name: PartitionName,
-  context: DecisionContext,
-): PartitionChangeRecord | Outcome {
+function electPreferred(image: ClusterImage, name: PartitionName): PartitionChangeRecord | Outcome {
   const partition = namedPartition(image, name);
   if (partition === undefined) return unknownPartition(name);
   const preferred = partition.replicas[0]?.brokerId;
@@ -133,7 +112,7 @@ function electPreferred(
   const change = changePartition(
     partition,
     { election: 'preferred' },
-    partitionContext(image, name.topic, electable(image, context)),
+    partitionContext(image, name.topic, electable(image)),
   );
   if (change?.leader === preferred && change !== undefined) return change;
   return refusal(
@@ -142,11 +121,7 @@ function electPreferred(
   );
 }
 
-function electUnclean(
-  image: ClusterImage,
-  name: PartitionName,
-  context: DecisionContext,
-): PartitionChangeRecord | Outcome {
+function electUnclean(image: ClusterImage, name: PartitionName): PartitionChangeRecord | Outcome {
   const partition = namedPartition(image, name);
   if (partition === undefined) return unknownPartition(name);
   if (partition.leader !== NO_LEADER)
@@ -154,11 +129,9 @@ function electUnclean(
   const change = changePartition(
     partition,
     { election: 'unclean' },
-    partitionContext(image, name.topic, electable(image, context)),
+    partitionContext(image, name.topic, electable(image)),
   );
-  const staying = context.plantedBugs.has('unclean-election-keeps-members') ? partition.elr : [];
-  if (change !== undefined)
-    return { ...change, isr: change.isr && { brokerIds: [...change.isr.brokerIds, ...staying] } };
+  if (change !== undefined) return change;
   const replicas = partition.replicas.map(({ brokerId }) => brokerId).join(', ');
   return refusal('ELIGIBLE_LEADERS_NOT_AVAILABLE', `None of its brokers (${replicas}) is alive. Start one.`);
 }
@@ -175,8 +148,8 @@ function unknownPartition({ topic, partition }: PartitionName): Outcome {
 }
 
 /** Moves some partitions back to their preferred leaders, which restores the intended distribution of load. */
-export function balanceLeaders(image: ClusterImage, context: DecisionContext): PartitionChangeRecord[] {
-  return partitionsToPreferredLeaders(image, electable(image, context)).slice(0, BALANCED_PER_BATCH_MAX);
+export function balanceLeaders(image: ClusterImage): PartitionChangeRecord[] {
+  return partitionsToPreferredLeaders(image, electable(image)).slice(0, BALANCED_PER_BATCH_MAX);
 }
 
 /** Partition counts for metrics. */

@@ -4,10 +4,8 @@ import {
   MalformedBytesError,
   type MetadataOffset,
   type MetricsSource,
-  NO_BUGS,
   NO_LEADER,
   type NodeId,
-  type PlantedBugs,
   type Ports,
   RequestError,
   type RpcHandler,
@@ -67,7 +65,6 @@ export interface RaftQuorumConfig {
   /** Maximum payload of these entries. Default 64 MiB. */
   readonly snapshotBytes?: number;
   /** For tests only. */
-  readonly plantedBugs?: PlantedBugs;
 }
 
 /**
@@ -129,12 +126,10 @@ export class RaftQuorumNode implements QuorumNode {
     this.#recovered = disk.recovered;
     this.#snapshotIndex = disk.recovered.snapshot?.index ?? 0;
     this.#appliedIndex = this.#snapshotIndex;
-    this.#storageQueue = new StorageQueue(
-      disk.storage,
-      ports,
-      { answer: (input) => this.#step(input), onInstalled: ({ state, index }) => this.#load(state, index) },
-      { answersBeforeSync: (config.plantedBugs ?? NO_BUGS).has('vote-not-fsynced') },
-    );
+    this.#storageQueue = new StorageQueue(disk.storage, ports, {
+      answer: (input) => this.#step(input),
+      onInstalled: ({ state, index }) => this.#load(state, index),
+    });
     this.#timer = new ElectionTimer(ports.clock, ports.timers, (lagMs) => this.#onDeadline(lagMs));
     this.#links = new PeerLinks(ports, {
       nodeId: config.nodeId,
@@ -189,8 +184,7 @@ export class RaftQuorumNode implements QuorumNode {
     assert(clusterId !== undefined, 'a formed node belongs to a cluster');
     const contacts = voters.map((voter) => ({ ...voter, directoryId: ANY_DIRECTORY }));
     const self: Replica = { nodeId, directoryId, address: options.address };
-    const plantedBugs = this.#config.plantedBugs ?? NO_BUGS;
-    const config = { clusterId, self, contacts, limits: this.#limits, plantedBugs };
+    const config = { clusterId, self, contacts, limits: this.#limits };
     this.#raft = new Raft(config, this.#ports.random, this.#recovered, this.#ports.clock.nowMs());
     this.#recovered = { ...this.#recovered, entries: [] };
     this.#clusterCheck.start(clusterId, voters);

@@ -19,7 +19,6 @@ export class StorageQueue {
   readonly #ports: Pick<Ports, 'timers' | 'stopProcess'>;
   readonly #answer: (input: Input) => void;
   readonly #onInstalled: OnInstalled;
-  readonly #answersBeforeSync: boolean;
   #queue: StorageOutput[] = [];
   #running: Promise<void> | undefined;
   #scheduled = false;
@@ -29,13 +28,11 @@ export class StorageQueue {
     storage: QuorumStorage,
     ports: Pick<Ports, 'timers' | 'stopProcess'>,
     events: { readonly answer: (input: Input) => void; readonly onInstalled: OnInstalled },
-    options: { readonly answersBeforeSync: boolean },
   ) {
     this.#storage = storage;
     this.#ports = ports;
     this.#answer = events.answer;
     this.#onInstalled = events.onInstalled;
-    this.#answersBeforeSync = options.answersBeforeSync;
   }
 
   add(work: StorageOutput): void {
@@ -88,10 +85,8 @@ export class StorageQueue {
       this.#storage.persist(each);
       persistId = each.persistId;
     }
-    const flushed = this.#storage.flush();
-    if (this.#answersBeforeSync) this.#reply({ kind: 'persisted', persistId });
-    await flushed;
-    if (!this.#answersBeforeSync) this.#reply({ kind: 'persisted', persistId });
+    await this.#storage.flush();
+    this.#reply({ kind: 'persisted', persistId });
   }
 
   async #other(work: Exclude<StorageOutput, { kind: 'persist' }>): Promise<void> {

@@ -1,4 +1,4 @@
-import { assert, type PlantedBugs, RequestError, randomInteger, utf8Encode } from '@moldau/base';
+import { assert, RequestError, randomInteger, utf8Encode } from '@moldau/base';
 import { host, QuorumWorld, type WorldNode } from './quorum-world.ts';
 
 const ROUNDS = 60;
@@ -11,8 +11,8 @@ export class FaultyQuorum {
   readonly #acknowledged: string[] = [];
   #proposals = 0;
 
-  constructor(seed: number, plantedBugs: PlantedBugs) {
-    this.world = new QuorumWorld({ seed, snapshotEntries: 30, trailingEntries: 5, plantedBugs });
+  constructor(seed: number) {
+    this.world = new QuorumWorld({ seed, snapshotEntries: 30, trailingEntries: 5 });
     // The slower a sync, the more writes are not durable yet when the power fails.
     const slowness = this.#pick([1, 20, 100]);
     for (const { disk } of this.world.nodes.values()) disk.slowness = slowness;

@@ -2,7 +2,6 @@ import {
   type DirectoryId,
   type MetadataOffset,
   type NodeId,
-  type PlantedBugs,
   present,
   pureChecksum,
   RequestError,
@@ -79,7 +78,6 @@ export interface QuorumWorldOptions {
   readonly snapshotBytes?: number;
   readonly trailingEntries?: number;
   readonly trailingBytes?: number;
-  readonly plantedBugs?: PlantedBugs;
 }
 
 export interface StartOptions {
@@ -155,7 +153,7 @@ export class QuorumWorld {
       logger,
       stopProcess,
     };
-    const { snapshotEntries = 1000, trailingEntries = 1000, snapshotBytes, trailingBytes, plantedBugs } = this.#options;
+    const { snapshotEntries = 1000, trailingEntries = 1000, snapshotBytes, trailingBytes } = this.#options;
     const config = {
       nodeId,
       directory: '/data',
@@ -165,7 +163,6 @@ export class QuorumWorld {
       snapshotEntries,
       ...(snapshotBytes === undefined ? {} : { snapshotBytes }),
       logFileBytes: 4096,
-      ...(plantedBugs === undefined ? {} : { plantedBugs }),
     };
     const state = new ListState();
     const node = await RaftQuorumNode.open(ports, config, state);

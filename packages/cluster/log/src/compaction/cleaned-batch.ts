@@ -1,12 +1,4 @@
-import {
-  ByteReader,
-  ByteWriter,
-  type Checksum,
-  MalformedBytesError,
-  type Offset,
-  type PlantedBugs,
-  varlongSize,
-} from '@moldau/base';
+import { ByteReader, ByteWriter, type Checksum, MalformedBytesError, type Offset, varlongSize } from '@moldau/base';
 import {
   BATCH_HEADER_BYTES,
   BATCH_MAGIC,
@@ -56,7 +48,6 @@ export interface Survival {
   readonly isAborted: (header: BatchHeader) => boolean;
   /** Whether the transaction that this marker ends has no batch left. Called once for each marker. */
   readonly isSwept: (marker: BatchHeader) => boolean;
-  readonly plantedBugs?: PlantedBugs;
 }
 
 /** Returns the delete horizon of the batch; undefined when it has none. */
@@ -112,7 +103,6 @@ async function cleanedMarker(
   header: BatchHeader,
   survival: Survival,
 ): Promise<Uint8Array | undefined> {
-  if (survival.plantedBugs?.has('compaction-drops-marker-early') && !survival.isNeeded(header)) return undefined;
   if (!survival.isSwept(header) || survival.isNeeded(header)) return batch;
   const horizonMs = ownHorizonMs(header, survival);
   if (horizonMs !== undefined) return horizonMs <= survival.nowMs ? undefined : batch;

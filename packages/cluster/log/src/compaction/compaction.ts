@@ -1,12 +1,4 @@
-import {
-  type Checksum,
-  type Disk,
-  isMissing,
-  MalformedBytesError,
-  type Offset,
-  type PlantedBugs,
-  type Random,
-} from '@moldau/base';
+import { type Checksum, type Disk, isMissing, MalformedBytesError, type Offset, type Random } from '@moldau/base';
 import {
   type BatchHeader,
   batchEndOffset,
@@ -35,7 +27,6 @@ export interface CompactionPorts extends CompressionPorts {
 
 /** The services that the cleaner of the data directory gives to a compaction. */
 export interface CompactionHost {
-  readonly plantedBugs: PlantedBugs;
   /** Time of the age clock. */
   readonly nowMs: () => number;
   readonly mapBytesMax: number;
@@ -114,13 +105,12 @@ export class Compaction {
     const groups = segmentGroups(segments.segments, mapEnd, segmentBytesMax);
     let [sourceBytes, keptBytes, waitingBytes] = [0, 0, 0];
     let waiting: Replacement[] = [];
-    const { plantedBugs } = this.#host;
     const transactions = new SweptTransactions();
     const isSwept = (marker: BatchHeader): boolean => transactions.isSwept(marker);
     for (const [index, sources] of groups.entries()) {
       const bytes = sources.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
       if (!this.#log.isCurrent() || !(await this.#host.hasSpace(waitingBytes + bytes))) break;
-      const survival = { map, mapEnd, nowMs: this.#host.nowMs(), tombstoneMs, isNeeded, isSwept, plantedBugs };
+      const survival = { map, mapEnd, nowMs: this.#host.nowMs(), tombstoneMs, isNeeded, isSwept };
       const { compacted, isChanged } = await this.#copy(sources, survival, transactions);
       if (isChanged) waiting.push({ sources, compacted });
       else await compacted.abandon();
@@ -163,8 +153,7 @@ export class Compaction {
     try {
       const records = await decompressedRecords(this.#ports, batch, header);
       const walk = walkInOrder(records, header, ({ key, offsetDelta }) => {
-        const isDropped = this.#host.plantedBugs.has('compaction-drops-last-value');
-        const offset = header.baseOffset + offsetDelta + (isDropped ? 1 : 0);
+        const offset = header.baseOffset + offsetDelta;
         // Earlier records of the batch were in the map of the last compaction. They could fill this one again.
         const isNew = key !== undefined && offset >= this.#plan.dirtyStart;
         if (isNew && !map.put(records.subarray(...key), offset)) fullAt = offset;

@@ -141,7 +141,6 @@ export class Cleaner {
   async #compact({ log, plan }: Job, limits: CleanerLimits): Promise<boolean> {
     const target = this.#latched(log.openForCompaction());
     const host: CompactionHost = {
-      plantedBugs: this.#core.plantedBugs,
       nowMs: () => this.#core.ageClock.nowMs(),
       mapBytesMax: limits.mapBytesMax,
       spent: (bytes) => this.#rate.spent(bytes),

@@ -15,7 +15,6 @@ import { replicaDirectoryName } from './replica-directory.ts';
 export async function confirmWritten(ports: RecoveryPorts, redo: Redo, frame: WrittenFrame): Promise<boolean> {
   const log = redo.logs.get(frame.log);
   assert(log !== undefined, 'a written frame names an existing log', { log: frame.log });
-  if (ports.host.plantedBugs.has('torn-segment-taken-for-whole')) return true;
   const { generation = 0 } = log.segments.find(({ baseOffset }) => baseOffset === frame.segment) ?? {};
   const name = segmentName({ baseOffset: frame.segment, generation });
   const path = `${ports.directory}/${replicaDirectoryName(log.name)}/${name}.log`;

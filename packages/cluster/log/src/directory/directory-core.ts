@@ -1,14 +1,4 @@
-import {
-  assert,
-  type Checksum,
-  DiskError,
-  type Logger,
-  NO_BUGS,
-  type PlantedBugs,
-  type Ports,
-  randomFraction,
-  type Timer,
-} from '@moldau/base';
+import { assert, type Checksum, DiskError, type Logger, type Ports, randomFraction, type Timer } from '@moldau/base';
 import { AgeClock } from '../age-clock.ts';
 import { writeCheckedFile } from '../checked-file.ts';
 import type { FrameLog, WorkBeside } from '../journal/frame-log.ts';
@@ -86,7 +76,6 @@ export class DirectoryCore implements LogHost {
   readonly ports: LogDirectoryPorts;
   readonly path: string;
   readonly config: LogDirectoryConfig;
-  readonly plantedBugs: PlantedBugs;
   readonly observer: LogObserver | undefined;
   readonly ageClock: AgeClock;
   readonly openSegments: OpenSegments;
@@ -126,7 +115,6 @@ export class DirectoryCore implements LogHost {
     options: {
       readonly path: string;
       readonly config: LogDirectoryConfig;
-      readonly plantedBugs?: PlantedBugs;
       readonly observer?: LogObserver;
     },
     events: LogDirectoryEvents,
@@ -134,9 +122,8 @@ export class DirectoryCore implements LogHost {
     this.ports = ports;
     this.path = options.path;
     this.config = options.config;
-    this.plantedBugs = options.plantedBugs ?? NO_BUGS;
     this.observer = options.observer;
-    this.ageClock = new AgeClock(ports.clock, this.plantedBugs.has('ages-by-wall-clock'));
+    this.ageClock = new AgeClock(ports.clock);
     this.openSegments = new OpenSegments(ports.disk, ports.checksum, options.config.openSegmentsMax);
     this.tails = new TailCache(options.config.tailBytesMax);
     this.space = new FreeSpace(ports, options.path, options.config.freeBytesMin, (error) => this.fail(error));
@@ -234,7 +221,6 @@ export class DirectoryCore implements LogHost {
     assert(!this.#isClosed, 'changes need an open directory', { path: this.path });
     log.journalAppends();
     this.observer?.changed(log, frame);
-    if (frame.kind === 'truncate' && this.plantedBugs.has('truncation-not-journaled')) return;
     this.put(frame);
   }
 
@@ -420,11 +406,9 @@ export class DirectoryCore implements LogHost {
       log.journalAppends();
       log.flushStarts();
     }
-    const isEarly = this.plantedBugs.has('ack-before-fsync');
-    if (isEarly) this.#flushed(logs);
     await this.durable();
     this.#flushCount++;
-    if (!isEarly) this.#flushed(logs);
+    this.#flushed(logs);
   }
 
   /** Writes large appends directly to their segments, so that they are written only once, and backlogs of small ones. */

@@ -1,4 +1,4 @@
-import type { Clock, PlantedBugs, Random } from '@moldau/base';
+import type { Clock, Random } from '@moldau/base';
 import type { FilePorts } from '../checked-file.ts';
 import type { Frame, FrameSequence } from '../journal/frame.ts';
 import { FrameLog } from '../journal/frame-log.ts';
@@ -41,8 +41,7 @@ export interface RecoveredDirectory {
  * Removes the marker of a clean stop, durably, before the directory serves: after a crash it would otherwise make the
  * crash look like a clean stop. It is removed only after the recovery, so that a failed start changes nothing.
  */
-export async function removeCleanMarker(ports: FilePorts, path: string, bugs: PlantedBugs): Promise<void> {
-  if (bugs.has('clean-marker-not-deleted')) return;
+export async function removeCleanMarker(ports: FilePorts, path: string): Promise<void> {
   await ports.disk.removeFile(`${path}/${CLEAN_FILE_NAME}`);
   await ports.disk.syncDirectory(path);
 }
@@ -56,11 +55,10 @@ interface StartPorts {
 export async function recoverDirectory(
   ports: RecoveryPorts & StartPorts,
   journalFileBytesMax: number,
-  bugs: PlantedBugs,
 ): Promise<RecoveredDirectory> {
   const { checkpoint, damaged } = await readCheckpoint(ports, ports.directory);
   ports.host.ageClock.continueFrom(checkpoint.writtenMs);
-  const redo = new Redo(checkpoint, ports.host.ageClock.nowMs(), bugs);
+  const redo = new Redo(checkpoint, ports.host.ageClock.nowMs());
   const options = {
     directory: `${ports.directory}/${JOURNAL_NAME}`,
     // Above 0, so that every checkpoint except the first, empty one requires a journal.
@@ -71,7 +69,6 @@ export async function recoverDirectory(
       const written = decodeJournalFrame(frame);
       return written.kind === 'written' ? confirmWritten(ports, redo, written) : undefined;
     },
-    plantedBugs: bugs,
   };
   const opening = await FrameLog.open(ports, options, (frame) => {
     if (frame.sequence >= checkpoint.sequence) redo.apply(decodeJournalFrame(frame));

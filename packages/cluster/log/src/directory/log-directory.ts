@@ -7,7 +7,6 @@ import {
   type MetricSample,
   type NodeId,
   type PartitionId,
-  type PlantedBugs,
   type TopicId,
   topicPartitionKey,
 } from '@moldau/base';
@@ -52,7 +51,6 @@ export interface LogDirectoryOptions {
   /** The directory held replicas before, so an empty one is refused instead of being set up. Default: false. */
   readonly mustExist?: boolean;
   /** Simulation only. */
-  readonly plantedBugs?: PlantedBugs;
   /** Simulation only. */
   readonly observer?: LogObserver;
 }
@@ -408,9 +406,8 @@ async function openLocked(core: DirectoryCore, options: LogDirectoryOptions): Pr
   const isClean = marker.kind === 'valid';
   const note = await readCheckedFile(ports, `${path}/${DAMAGED_FILE_NAME}`, 'damaged');
   const recovery = { ...ports, openSegments: core.openSegments, host: core, directory: path, isClean };
-  const recovered = await recoverDirectory(recovery, core.config.journalFileBytesMax, core.plantedBugs);
-  const isJournalLost = recovered.isJournalLost && !core.plantedBugs.has('corrupt-journal-trusted');
-  const isDistrusted = isJournalLost || note.kind !== 'missing';
+  const recovered = await recoverDirectory(recovery, core.config.journalFileBytesMax);
+  const isDistrusted = recovered.isJournalLost || note.kind !== 'missing';
   const logs = new Map<string, PartitionLog>();
   for (const log of recovered.logs) {
     if (isDistrusted) log.distrust();
@@ -421,7 +418,7 @@ async function openLocked(core: DirectoryCore, options: LogDirectoryOptions): Pr
   const verdict = worseVerdict(before, found);
   // The next checkpoint removes the traces of the damage.
   if (verdict === 'damaged' && before !== verdict) await unreported.leave(verdict);
-  if (marker.kind !== 'missing') await removeCleanMarker(ports, path, core.plantedBugs);
+  if (marker.kind !== 'missing') await removeCleanMarker(ports, path);
   const { corruption } = recovered;
   ports.logger.info('data directory is open', {
     path,

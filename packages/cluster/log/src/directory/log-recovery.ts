@@ -56,11 +56,7 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, isJournalS
   const kept = facts.filter((each) => names.includes(`${segmentName(each)}.log`));
   const missing = firstMissing(facts, kept, redo);
   const heldEnd = redo.segments.find((each) => each.baseOffset >= redo.base)?.baseOffset ?? redo.segmentsEnd;
-  const isIndexLost = ports.host.plantedBugs.has('aborted-index-lost-at-restart');
-  const segments = new SegmentStore(ports, ports.openSegments, directory, {
-    facts: isIndexLost ? kept.map((each) => ({ ...each, abortedCount: 0 })) : kept,
-    endOffset: heldEnd,
-  });
+  const segments = new SegmentStore(ports, ports.openSegments, directory, { facts: kept, endOffset: heldEnd });
   await segments.removeUnnamed(names);
   if (redo.reset === undefined && redo.base < redo.segmentsEnd && missing === undefined) {
     const { startOffset, base } = redo;

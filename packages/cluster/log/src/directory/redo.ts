@@ -1,4 +1,4 @@
-import { assert, NO_BUGS, type Offset, type PlantedBugs } from '@moldau/base';
+import { assert, type Offset } from '@moldau/base';
 import type {
   JournalFrame,
   LogNumber,
@@ -49,12 +49,10 @@ export class Redo {
   readonly deleted: ReplicaName[] = [];
   nextLogNumber: LogNumber;
   readonly #nowMs: number;
-  readonly #bugs: PlantedBugs;
 
   /** @param nowMs time of the age clock */
-  constructor(checkpoint: Checkpoint, nowMs: number, bugs: PlantedBugs = NO_BUGS) {
+  constructor(checkpoint: Checkpoint, nowMs: number) {
     this.#nowMs = nowMs;
-    this.#bugs = bugs;
     this.nextLogNumber = checkpoint.nextLogNumber;
     for (const log of checkpoint.logs) {
       this.logs.set(log.number, {
@@ -92,7 +90,7 @@ export class Redo {
         written(log, frame, this.#nowMs);
         return;
       case 'truncate':
-        truncate(log, frame.endOffset, this.#bugs);
+        truncate(log, frame.endOffset);
         return;
       case 'delete':
         this.logs.delete(frame.log);
@@ -172,10 +170,10 @@ function written(log: LogRedo, frame: WrittenFrame, nowMs: number): void {
   log.operations = [];
 }
 
-function truncate(log: LogRedo, endOffset: Offset, bugs: PlantedBugs): void {
+function truncate(log: LogRedo, endOffset: Offset): void {
   if (endOffset >= log.end) return;
   log.end = endOffset;
-  if (!bugs.has('replayed-truncation-keeps-hw')) log.highWatermark = Math.min(log.highWatermark, endOffset);
+  log.highWatermark = Math.min(log.highWatermark, endOffset);
   log.compactedEnd = Math.min(log.compactedEnd, endOffset);
   log.abortedEnd = Math.min(log.abortedEnd, endOffset);
   if (endOffset <= log.base) {

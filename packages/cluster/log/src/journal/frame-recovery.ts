@@ -1,4 +1,4 @@
-import { assert, type Checksum, type Disk, type DiskFile, NO_BUGS, type PlantedBugs, type Random } from '@moldau/base';
+import { assert, type Checksum, type Disk, type DiskFile, type Random } from '@moldau/base';
 import { FILE_HEADER_BYTES, FRAME_HEADER_BYTES, type Frame, type FrameSequence } from './frame.ts';
 import { type FileScan, scanFile } from './frame-scan.ts';
 
@@ -24,7 +24,6 @@ export interface FrameLogOptions {
    */
   readonly confirm?: (frame: Frame) => Promise<boolean> | undefined;
   /** Tests only: invalid bytes below a durable end are cut like a torn tail. */
-  readonly plantedBugs?: PlantedBugs;
 }
 
 export interface FrameLogPorts {
@@ -141,10 +140,9 @@ async function finishLast(
   onFrame: (frame: Frame) => void,
 ): Promise<RecoveredFiles | FrameLogCorruption> {
   const { file, bytes, intact } = last;
-  const cutAnyway = (options.plantedBugs ?? NO_BUGS).has('corruption-cut-as-torn-tail');
   const durableEnd = Math.max(last.scan.durableEnd, options.neededSequence ?? 0);
   const { scan, besideEnd } = await handOut(last.scan, durableEnd, options, onFrame);
-  if (durableEnd > scan.endSequence && !cutAnyway) {
+  if (durableEnd > scan.endSequence) {
     await file.close();
     return lost(file.path, scan.endBytes, scan.endSequence, durableEnd);
   }

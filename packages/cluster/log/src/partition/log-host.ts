@@ -1,4 +1,4 @@
-import type { Checksum, ErrorCode, Logger, PlantedBugs } from '@moldau/base';
+import type { Checksum, ErrorCode, Logger } from '@moldau/base';
 import type { AgeClock } from '../age-clock.ts';
 import type { WorkBeside } from '../journal/frame-log.ts';
 import type { JournalFrame, PartitionFrame } from '../journal/partition-frames.ts';
@@ -19,7 +19,6 @@ export interface LogHost {
   readonly ageClock: AgeClock;
   readonly checksum: Checksum;
   readonly logger: Logger;
-  readonly plantedBugs: PlantedBugs;
   readonly producerExpiryMs: number;
   /** The disk has too little free space. Appends are refused until it has more. */
   readonly isFull: boolean;

@@ -156,7 +156,6 @@ export class PartitionLog {
    */
   get lastStableOffset(): Offset {
     const { highWatermark, start } = this.#at;
-    if (this.#host.plantedBugs.has('last-stable-offset-ignores-open-transactions')) return highWatermark;
     return Math.max(start, Math.min(highWatermark, this.#producers.firstUnstable, this.#stableMax));
   }
 
@@ -263,9 +262,7 @@ export class PartitionLog {
     const baseOffset = this.#at.end;
     for (const { header } of batches) {
       const verdict = this.#producers.check(header);
-      if (verdict.kind === 'accepted') continue;
-      if (verdict.kind === 'refused') return verdict;
-      return this.#host.plantedBugs.has('duplicate-answered-with-new-offset') ? { ...verdict, baseOffset } : verdict;
+      if (verdict.kind !== 'accepted') return verdict;
     }
     const own = detached(bytes);
     const assigned = assignBatches(own, batches, { baseOffset, leaderEpoch });
@@ -311,8 +308,7 @@ export class PartitionLog {
    * Appends the marker that ends a producer's transaction. A marker without an open transaction does no harm.
    */
   endTransaction(end: TransactionEnd, leaderEpoch: LeaderEpoch): AppendResult {
-    const raisesEpoch = end.raisesEpoch && !this.#host.plantedBugs.has('marker-with-equal-epoch-accepted');
-    const refusal = this.#producers.checkEnd({ ...end, raisesEpoch });
+    const refusal = this.#producers.checkEnd(end);
     if (refusal !== undefined) return refusal;
     const { outcome, coordinatorEpoch, producer } = end;
     const transaction = this.#producers.transactionToEnd(producer.producerId, this.#at.end);
@@ -350,8 +346,8 @@ export class PartitionLog {
    */
   advanceStartOffset(offset: Offset): void {
     if (offset <= this.#at.start) return;
-    const isAllowed = offset <= this.#at.highWatermark || this.#host.plantedBugs.has('retention-above-high-watermark');
-    assert(isAllowed, 'nothing above the high watermark is deleted', { offset, highWatermark: this.#at.highWatermark });
+    const { highWatermark } = this.#at;
+    assert(offset <= highWatermark, 'nothing above the high watermark is deleted', { offset, highWatermark });
     this.#at.start = offset;
     this.setHighWatermark(offset);
     this.#epochs.advanceStart(offset);
@@ -486,10 +482,9 @@ export class PartitionLog {
   applyRetention(): void {
     const nowMs = this.#host.ageClock.nowMs();
     this.#segments.dateBack(nowMs);
-    const isUnbound = this.#host.plantedBugs.has('retention-above-high-watermark');
     const limits = {
       nowMs,
-      endOffset: isUnbound ? this.#at.end : this.#at.highWatermark,
+      endOffset: this.#at.highWatermark,
       writtenEnd: this.#at.written,
       unwrittenBytes: this.unwrittenBytes,
     };
@@ -598,7 +593,6 @@ export class PartitionLog {
     const segment = this.#segments.segmentWithRoom(chunks, job);
     if (segment === undefined) return false;
     const savedBytes = this.#pendingBytes;
-    const isSynced = !this.#host.plantedBugs.has('segment-not-synced');
     this.#pending = [];
     this.#pendingBytes = 0;
     this.#backlogBytes = 0;
@@ -616,7 +610,7 @@ export class PartitionLog {
     this.#host.put(
       { kind: 'written', ...frame },
       {
-        write: () => this.#segments.extend(segment, chunks, job, isSynced),
+        write: () => this.#segments.extend(segment, chunks, job),
         durable: () => {
           // This is lower than the written end if the log was truncated meanwhile: the next checkpoint then cuts the
           // segment.
@@ -778,7 +772,6 @@ export class PartitionLog {
 
   /** Below this offset no truncation is expected, no transaction is open, and the segments hold the current records. */
   get #stableEnd(): Offset {
-    if (this.#host.plantedBugs.has('compaction-above-high-watermark')) return this.#at.written;
     return Math.min(this.#at.highWatermark, this.lastStableOffset, this.#at.written);
   }
 

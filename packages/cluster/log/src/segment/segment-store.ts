@@ -131,14 +131,10 @@ export class SegmentStore {
     return hasRoom(last, bytes, last.sizeBytes, job) ? last : undefined;
   }
 
-  /**
-   * Appends chunks to the segment from {@link segmentWithRoom}. Synced when this resolves.
-   *
-   * @param isSynced false only for a planted bug
-   */
-  async extend(segment: Segment, chunks: readonly Chunk[], job: WriteJob, isSynced: boolean): Promise<void> {
+  /** Appends chunks to the segment from {@link segmentWithRoom}. Synced when this resolves. */
+  async extend(segment: Segment, chunks: readonly Chunk[], job: WriteJob): Promise<void> {
     await this.#open.use(segment, 'journal', async (open) => {
-      const rest = await this.#append(open, segment, chunks, job, isSynced);
+      const rest = await this.#append(open, segment, chunks, job, true);
       assert(rest.length === 0, 'a segment with room takes all chunks');
     });
     this.#isIndexBehind = true;

@@ -1,4 +1,4 @@
-import { NO_BUGS, pureChecksum } from '@moldau/base';
+import { pureChecksum } from '@moldau/base';
 import { type Codec, compress, withRecords } from '@moldau/records';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -238,7 +238,6 @@ class Run {
       mapBytesMax: 100_000,
       spent: () => Promise.resolve(),
       hasSpace: () => Promise.resolve(true),
-      plantedBugs: NO_BUGS,
       swap: (replacements: readonly FinishedReplacement[]) => {
         // Nothing but joined segments.
         for (const { sources, compacted } of replacements)

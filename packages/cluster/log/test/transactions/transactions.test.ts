@@ -154,39 +154,36 @@ test.each(['clean', 'kill', 'power'] as const)(
   },
 );
 
-test('planted bug: aborted records appear after a restart', async () => {
+test('transactions: aborted records stay hidden after a clean stop', async () => {
   const world = new LogWorld(1);
   const { directory, log } = await opened(world);
   const expected = await history(world, log);
   await world.settle(directory.close({ clean: true }));
   world.kill();
-  world.plantedBugs = new Set(['aborted-index-lost-at-restart']);
   const { log: again } = await reopened(world);
   replicate(again);
-  expect((await committed(world, again)).length).toBeGreaterThan(expected.length);
+  expect((await committed(world, again)).length).toBe(expected.length);
 });
 
-test('planted bug: open records appear', async () => {
+test('transactions: records of an open transaction are hidden', async () => {
   const world = new LogWorld(1);
-  world.plantedBugs = new Set(['last-stable-offset-ignores-open-transactions']);
   const { log } = await opened(world);
   send(log, P, 0, 'open');
   replicate(log);
-  expect(await committed(world, log)).toEqual(['open']);
+  expect(await committed(world, log)).toEqual([]);
 });
 
-test('planted bug: a repeated marker ends the next transaction', async () => {
+test('transactions: a repeated marker does not end the next transaction', async () => {
   const world = new LogWorld(1);
-  world.plantedBugs = new Set(['marker-with-equal-epoch-accepted']);
   const { log } = await opened(world);
   send(log, P, 0, 'first');
   endTransaction(log, P, 'abort');
   const next = { ...P, producerEpoch: 1 };
-  send(log, next, 0, 'lost');
+  send(log, next, 0, 'second');
   endTransaction(log, P, 'abort');
   expect(endTransaction(log, next, 'commit')).toMatchObject({ kind: 'appended' });
   replicate(log);
-  expect(await committed(world, log)).toEqual([]);
+  expect(await committed(world, log)).toEqual(['second']);
 });
 
 test('transactions: a truncation opens those whose markers it cuts', async () => {

@@ -13,14 +13,11 @@ export type AlterPartitionVerdict =
 /**
  * Judges one proposal. The order of the checks matters: a leader with outdated metadata must learn that first, and must
  * not be told that its members are ineligible because of a state that it does not know.
- *
- * `memberCheck` exists for the planted bug `no-broker-epoch-check`; production passes {@link isEligibleMember}.
  */
 export function judgeAlterPartition(
   image: ClusterImage,
   sender: NodeId,
   item: AlterPartitionItem,
-  memberCheck: (image: ClusterImage, brokerId: NodeId, brokerEpoch: BrokerEpoch) => boolean = isEligibleMember,
 ): AlterPartitionVerdict {
   if (topicById(image, item.topicId) === undefined) return refused('UNKNOWN_TOPIC_ID');
   const partition = partitionOf(image, item.topicId, item.partition);
@@ -37,14 +34,14 @@ export function judgeAlterPartition(
   // because the leader's claim alone does not prove that they are in sync.
   if (!isr.includes(sender) && !isr.every((id) => partition.isr.includes(id))) return refused('INVALID_REQUEST');
   if (!isr.every((id) => hasReplica(partition, id))) return refused('INVALID_REQUEST');
-  if (!item.isr.every(({ brokerId, brokerEpoch }) => memberCheck(image, brokerId, brokerEpoch)))
+  if (!item.isr.every(({ brokerId, brokerEpoch }) => isEligibleMember(image, brokerId, brokerEpoch)))
     return refused('INELIGIBLE_REPLICA');
   if (isr.some((id) => isReplicaOffline(partition, id))) return refused('INELIGIBLE_REPLICA');
   return { ok: true, partition, isr };
 }
 
 /** Whether the broker is active in this broker epoch. A replica of an earlier run may have lost what it reported. */
-export function isEligibleMember(image: ClusterImage, brokerId: NodeId, brokerEpoch: BrokerEpoch): boolean {
+function isEligibleMember(image: ClusterImage, brokerId: NodeId, brokerEpoch: BrokerEpoch): boolean {
   const broker = image.brokers.get(brokerId);
   return broker?.brokerEpoch === brokerEpoch && isActive(broker);
 }

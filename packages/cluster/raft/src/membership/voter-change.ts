@@ -93,10 +93,7 @@ function leaderReadyForChange(core: RaftCore): LeaderRole | undefined {
   const { role } = core;
   if (role.kind !== 'leader') refuse(core, 'not-leader', 'this node does not lead the quorum');
   else if (role.handover !== undefined) refuse(core, 'transferring', 'leadership is being handed over');
-  else if (
-    core.commitIndex < role.termStartIndex &&
-    !core.config.plantedBugs.has('config-change-before-own-term-commit')
-  ) {
+  else if (core.commitIndex < role.termStartIndex) {
     refuse(core, 'not-ready', 'this leader has just been elected: try again in a moment');
   } else if (core.commitIndex < core.voters.currentIndex) {
     refuse(core, 'change-pending', 'another voter change is not committed yet: try again in a moment');

@@ -162,7 +162,7 @@ export function advanceCommit(core: RaftCore, role: LeaderRole): void {
     ),
   );
   if (index <= core.commitIndex) return;
-  if (core.log.termAt(index) !== core.term && !core.config.plantedBugs.has('commit-old-term')) return;
+  if (core.log.termAt(index) !== core.term) return;
   for (const entry of core.log.slice(core.commitIndex + 1, index + 1, Number.MAX_SAFE_INTEGER)) {
     role.uncommittedBytes -= entryBytes(entry);
   }
@@ -184,7 +184,7 @@ export function onHeartbeatTimeout(core: RaftCore, role: LeaderRole): void {
   const { limits } = core.config;
   role.heartbeatDeadlineMs = core.nowMs + limits.heartbeatMs;
   const silentMs = core.nowMs - majorityContactMs(core, role);
-  if (silentMs >= limits.checkQuorumMs && !core.config.plantedBugs.has('unheard-leader-keeps-leading')) {
+  if (silentMs >= limits.checkQuorumMs) {
     core.becomeFollower(core.term);
     return;
   }

@@ -50,7 +50,7 @@ export function onSnapshotWritten(core: RaftCore, snapshot: SnapshotMeta, endByt
   if (incoming?.state !== 'writing' || !sameSnapshot(incoming.snapshot, snapshot)) return;
   // Appends may have arrived during the write. None is accepted once the installation begins.
   const isCovered = hasLastEntry(core, snapshot) || snapshot.index <= core.commitIndex;
-  if (isCovered && !core.config.plantedBugs.has('snapshot-drops-later-entries')) {
+  if (isCovered) {
     core.incoming = undefined;
     return;
   }

@@ -1,4 +1,4 @@
-import { type PlantedBugs, randomInteger, utf8Encode } from '@moldau/base';
+import { randomInteger, utf8Encode } from '@moldau/base';
 import type { Message } from '@moldau/raft';
 import { Invariants } from './invariants.ts';
 import { SeededRandom } from './seeded-random.ts';
@@ -25,7 +25,7 @@ export class RandomSchedule {
   readonly #lateNodeId: number;
   #proposals = 0;
 
-  constructor(seed: number, plantedBugs: PlantedBugs) {
+  constructor(seed: number) {
     this.#random = new SeededRandom(seed);
     this.#lossPercent = this.#pick([0, 2, 10, 30]);
     this.#faultPermille = this.#pick([0, 5, 20]);
@@ -37,7 +37,7 @@ export class RandomSchedule {
       appendBytesMax: 100,
       inflightMessagesMax: 3,
     };
-    this.cluster = new TestCluster({ seed, limits, plantedBugs });
+    this.cluster = new TestCluster({ seed, limits });
     const founders = NODES.slice(0, this.#pick([1, 3, 3, 5]));
     this.cluster.add(founders, { founders: true });
     this.cluster.add(NODES.slice(founders.length), { founders: false });

@@ -1,4 +1,4 @@
-import { type NodeId, type PlantedBug, present, utf8Encode } from '@moldau/base';
+import { type NodeId, present, utf8Encode } from '@moldau/base';
 import type { Input, Message, MessageBody, Output, RaftLimits, Replica } from '@moldau/raft';
 import { Invariants } from './invariants.ts';
 import { TestCluster } from './test-cluster.ts';
@@ -144,8 +144,7 @@ export class Scenario {
       limits[name ?? ''] = Number(value);
     }
     const partial: Partial<RaftLimits> = limits;
-    const bugs = new Set<PlantedBug>();
-    this.#cluster = new TestCluster({ seed: 7, limits: partial, plantedBugs: bugs });
+    this.#cluster = new TestCluster({ seed: 7, limits: partial });
     new Invariants(this.#cluster);
     this.#cluster.observers.push((node, input, outputs) => this.#record(node, input, outputs));
     this.#cluster.add(words.filter((each) => !each.includes('=')).map(Number), { founders: true });

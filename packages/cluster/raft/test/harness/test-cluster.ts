@@ -1,4 +1,4 @@
-import { type NodeId, type PlantedBug, type PlantedBugs, present } from '@moldau/base';
+import { type NodeId, present } from '@moldau/base';
 import {
   ANY_DIRECTORY,
   type Input,
@@ -13,7 +13,6 @@ import { TestReplica } from './test-replica.ts';
 export interface ClusterOptions {
   readonly seed: number;
   readonly limits?: Partial<RaftLimits>;
-  readonly plantedBugs?: PlantedBugs;
 }
 
 export type Observer = (node: TestReplica, input: Input, outputs: readonly Output[]) => void;
@@ -142,13 +141,12 @@ export class TestCluster {
       address: `node${nodeId}`,
     };
     const contacts = [1, 2, 3, 4, 5].map((id) => ({ nodeId: id, directoryId: ANY_DIRECTORY, address: `node${id}` }));
-    const { seed, limits, plantedBugs } = this.#options;
+    const { seed, limits } = this.#options;
     const config = {
       clusterId: 'cluster',
       self,
       contacts,
       limits: { ...RAFT_LIMITS, ...limits },
-      plantedBugs: plantedBugs ?? new Set<PlantedBug>(),
     };
     const node = new TestReplica(config, seed * 1000 + nodeId * 16 + incarnation);
     this.nodes.set(nodeId, node);

@@ -50,7 +50,7 @@ export class SimNetwork {
    */
   onHandlerError: (life: Life, error: unknown) => void = () => undefined;
   /** Time after which a channel gives up a dial, in ms. */
-  dialMsMax: number = DIAL_MS_MAX;
+  readonly dialMsMax: number = DIAL_MS_MAX;
   /** Called when a channel gives up a dial that had no answer. */
   onHungDial: () => void = () => undefined;
   readonly #random: SimRandom;

@@ -1,18 +1,18 @@
 // biome-ignore lint/style/noRestrictedImports: the command line is read by its entry alone
 import { parseArgs } from 'node:util';
-import type { PlantedBug } from '@moldau/base';
+import { SEEDS_JUDGED } from '../coverage.ts';
 import { FAULT_KINDS, type FaultKind } from '../options.ts';
 import { PLANTED_CASES } from '../planted/table.ts';
 
 /** A parsed `npm run sim` command line. */
 export interface Command {
-  readonly kind: 'seed' | 'seeds' | 'minutes' | 'nightly' | 'planted' | 'table' | 'ci' | 'requests';
+  readonly kind: 'seed' | 'seeds' | 'minutes' | 'nightly' | 'planted' | 'table' | 'requests';
   readonly seedStart: number;
   /** Exclusive. */
   readonly seedEnd: number;
   readonly minutes: number;
   readonly only: readonly FaultKind[] | undefined;
-  readonly planted: PlantedBug | undefined;
+  readonly planted: string | undefined;
   readonly trace: boolean;
   /** Number of generated requests to send; 0 for none. */
   readonly requests: number;
@@ -29,8 +29,8 @@ const USAGE = `usage: npm run sim -- one of
   --minutes M            run new random seeds for M minutes
   --nightly [--minutes M] [--seeds A..B]  run 10,000 new seeds, or the given ones, for at most 10 hours or M minutes
   --planted BUG          run up to 1,000 seeds until one catches the planted bug
-  --table [--seeds A..B] search these seeds for every planted bug; writes docs/design/simulation-table.md
-  --ci                   run a fixed set of seeds, and new ones, in under a minute
+  --table [--seeds A..B] search these seeds for every planted bug; writes sim/src/planted/caught.md
+  --ci                   run the fixed seeds, 1 to ${SEEDS_JUDGED}
   --requests COUNT [--seed N] [--trace]  send generated requests with boundary values, in new seeds or from seed N on
 and  --only KIND[,KIND]  inject only these kinds of faults: ${FAULT_KINDS.join(', ')}
      --planted BUG       with --seed or --seeds: enable this bug`;
@@ -82,7 +82,7 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
   if (range != null) return command('seeds', Number(range[1]), Number(range[2]) + 1);
   if (minutes !== undefined)
     return command('minutes', freshSeed, Number.MAX_SAFE_INTEGER, positive('minutes', minutes));
-  if (ci) return command('ci', freshSeed, Number.MAX_SAFE_INTEGER);
+  if (ci) return command('seeds', 1, 1 + SEEDS_JUDGED);
   if (planted !== undefined) return command('planted', 1, 1 + SEEDS_MAX_PLANTED);
   throw new UsageError(USAGE);
 }
@@ -126,7 +126,7 @@ function positive(name: string, value: string): number {
   return Number(value);
 }
 
-function bug(name: string | undefined): PlantedBug | undefined {
+function bug(name: string | undefined): string | undefined {
   if (name === undefined) return undefined;
   const known = PLANTED_CASES.find((planted) => planted.bug === name);
   if (known !== undefined) return known.bug;

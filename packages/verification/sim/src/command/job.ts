@@ -1,4 +1,3 @@
-import type { PlantedBug } from '@moldau/base';
 import { emptyCoverage } from '../coverage.ts';
 import type { FaultKind } from '../options.ts';
 import type { SeedResult } from '../run-seed.ts';
@@ -7,7 +6,7 @@ import type { SeedResult } from '../run-seed.ts';
 export interface Job {
   readonly seed: number;
   readonly only: readonly FaultKind[] | undefined;
-  readonly planted: PlantedBug | undefined;
+  readonly planted: string | undefined;
 }
 
 export interface JobResult {

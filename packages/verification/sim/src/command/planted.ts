@@ -2,15 +2,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 // biome-ignore lint/style/noRestrictedImports: as above
 import path from 'node:path';
-import type { PlantedBug } from '@moldau/base';
 import { catches, PLANTED_CASES, type PlantedCase } from '../planted/table.ts';
 import type { Command } from './arguments.ts';
 import type { Job } from './job.ts';
 import { runJobs } from './pool.ts';
-import { commitHash, describeFailure } from './report.ts';
+import { describeFailure } from './report.ts';
 import { runJob } from './run-job.ts';
 
-const TABLE_PATH = path.join(import.meta.dirname, '../../../../../docs/design/simulation-table.md');
+const TABLE_PATH = path.join(import.meta.dirname, '../planted/caught.md');
 
 type Range = Pick<Command, 'seedStart' | 'seedEnd' | 'only'>;
 
@@ -26,7 +25,7 @@ interface PlantedVerdict {
 /** Returns whether every case of the table for this bug is caught. */
 export async function catchPlanted(
   entry: string,
-  bug: PlantedBug,
+  bug: string,
   range: Range,
   say: (line: string) => void,
 ): Promise<boolean> {
@@ -45,7 +44,7 @@ export async function writeTable(entry: string, command: Command, say: (line: st
     if (verdict.seed !== undefined) caughtCount++;
     writeFileSync(TABLE_PATH, tablePage(readFileSync(TABLE_PATH, 'utf8'), verdict));
   }
-  say(`${caughtCount} of ${cases.length} caught; see docs/design/simulation-table.md`);
+  say(`${caughtCount} of ${cases.length} caught; see ${path.relative('.', TABLE_PATH)}`);
   return caughtCount === cases.length;
 }
 
@@ -63,6 +62,7 @@ async function search(
       if (result.failure !== undefined) failures.set(job.seed, result.failure.check);
     },
     isDone: isCaught,
+    planted: planted.bug,
   });
   const found = [...failures].sort(([left], [right]) => left - right);
   const [seed, invariant] = found.find(([, check]) => catches(planted, check)) ?? [undefined, ''];
@@ -79,7 +79,7 @@ async function search(
 }
 
 function* jobsOf(
-  planted: PlantedBug | undefined,
+  planted: string | undefined,
   seedStart: number,
   seedEnd: number,
   only: Command['only'],
@@ -104,8 +104,8 @@ Written by \`npm run sim -- --table\`, each row as soon as it is known. The sear
 enabled at a time. The workload is that of every other seed, and so are the faults unless the row names some. If a bug can violate
 another invariant first, that one counts too. The seed that catches a bug passes without it.
 
-| bug | what it does | expected invariant | or | caught by | seed | lower seeds that failed otherwise | at commit |
-|---|---|---|---|---|---|---|---|
+| bug | what it does | expected invariant | or | caught by | seed | lower seeds that failed otherwise |
+|---|---|---|---|---|---|---|
 ${rows.join('\n')}
 `;
 }
@@ -119,5 +119,5 @@ function rowOf({ planted, seed, invariant, others }: PlantedVerdict): string {
   const other = alternative === undefined ? '' : `${alternative.invariant}: ${alternative.because}`;
   const seen = seed === undefined ? '**not caught**' : invariant;
   const needed = only === undefined || seed === undefined ? (seed ?? '') : `${seed}, \`--only ${only.join(',')}\``;
-  return `${rowStart(planted)} ${primary} | ${other} | ${seen} | ${needed} | ${others.join(', ')} | ${commitHash()} |`;
+  return `${rowStart(planted)} ${primary} | ${other} | ${seen} | ${needed} | ${others.join(', ')} |`;
 }

@@ -5,6 +5,7 @@ import { availableParallelism } from 'node:os';
 // biome-ignore lint/style/noRestrictedImports: the real clock ends a seed that makes no progress
 import { clearTimeout, setTimeout } from 'node:timers';
 import { brokenResult, type Job, type JobResult } from './job.ts';
+import { plantOption } from './plant.ts';
 
 /** A seed takes seconds, or minutes on a very busy machine. After this time it is taken for an endless loop. */
 const JOB_MS_MAX = 600_000;
@@ -12,6 +13,8 @@ const JOB_MS_MAX = 600_000;
 export interface PoolOptions<Result = JobResult> {
   readonly onResult: (result: Result) => void;
   readonly isDone?: () => boolean;
+  /** The bug to plant in the processes. */
+  readonly planted?: string | undefined;
   /** Number of processes. Default: one per core. */
   readonly workers?: number;
   /** Limit of real time for one job, in ms. */
@@ -55,7 +58,11 @@ async function runLine<Work extends object, Result>(
 ): Promise<void> {
   let worker: ChildProcess | undefined;
   for (let job = take(); job !== undefined; job = take()) {
-    worker ??= fork(entry, ['--worker']);
+    worker ??= fork(
+      entry,
+      ['--worker'],
+      options.planted === undefined ? {} : { execArgv: [plantOption(options.planted)] },
+    );
     const result = await runIn(worker, job, options.jobMsMax ?? JOB_MS_MAX, broken);
     if (!worker.connected) worker = undefined;
     options.onResult(result);

@@ -8,6 +8,7 @@ import { drawOptions } from '../options.ts';
 import { runRequests } from '../requests/run-requests.ts';
 import { runSeed } from '../run-seed.ts';
 import type { Job, JobResult } from './job.ts';
+import { assertPlanted } from './plant.ts';
 import type { RequestsJob, RequestsJobResult } from './requests.ts';
 
 /** An unhandled promise rejection. In production it ends the process. */
@@ -15,11 +16,13 @@ class UnhandledRejection extends Error {
   override readonly name = 'UnhandledRejection';
 }
 
+/** Runs a seed in this process, which must have the planted bug of the job. */
 export async function runJob(job: Job): Promise<JobResult> {
   const { seed, only, planted } = job;
+  assertPlanted(planted);
   const timed = await watched((onStart) =>
     runSeed(drawOptions(seed, only), {
-      plantedBugs: new Set(planted === undefined ? [] : [planted]),
+      hasPlantedBug: planted !== undefined,
       onWorld: (world) => onStart((error) => world.fail(error)),
       beforeVerdict: () => setImmediate(),
     }),

@@ -1,4 +1,3 @@
-import { DiskError } from '@moldau/base';
 import type { Machine } from '../world/machine.ts';
 import { type Fault, pick } from './fault.ts';
 
@@ -15,8 +14,6 @@ export const logFailure: Fault = {
     if (machine === undefined || machine.onLogged !== undefined) return false;
     let isWaiting = random.chance(STUCK_SHARE);
     machine.onLogged = () => {
-      if (world.plantedBugs.has('log-failure-ends-node'))
-        throw new DiskError('ENOSPC', 'log', 'cannot write a log line');
       if (isWaiting) machine.process.stall(WAIT_MS);
       isWaiting = false;
     };

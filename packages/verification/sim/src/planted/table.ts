@@ -1,9 +1,8 @@
-import type { PlantedBug } from '@moldau/base';
 import type { FaultKind } from '../options.ts';
 
 /** A planted bug, which proves that a checker catches its kind. */
 export interface PlantedCase {
-  readonly bug: PlantedBug;
+  readonly bug: string;
   readonly inverts: string;
   /** The invariant that the bug violates. */
   readonly primary: string;

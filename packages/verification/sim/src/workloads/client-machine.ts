@@ -38,7 +38,7 @@ export function clientMachine(
     stop: (client) => client.close(),
     onCrash: (_, reason) => {
       // A planted bug may break any assertion. The checkers must name what it violates.
-      if (world.plantedBugs.size > 0 && reason instanceof InvariantError) machine.start();
+      if (world.hasPlantedBug && reason instanceof InvariantError) machine.start();
       else world.fail(new NodeFailure(host, reason));
     },
   });
@@ -60,7 +60,7 @@ export const READ_CODES: readonly ClientErrorCode[] = ['LOG_TRUNCATED'];
 export function expectMoldauError(world: World, error: unknown, also: readonly ClientErrorCode[]): MoldauError {
   if (!(error instanceof MoldauError)) throw error;
   // A planted bug may cause any answer.
-  if (BAD_TIMES.includes(error.code) || also.includes(error.code) || world.plantedBugs.size > 0) return error;
+  if (BAD_TIMES.includes(error.code) || also.includes(error.code) || world.hasPlantedBug) return error;
   throw error;
 }
 

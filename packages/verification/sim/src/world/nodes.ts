@@ -1,5 +1,5 @@
 /** Configuration of the production nodes in a world: timeouts and sizes so small that little load exercises much. */
-import type { NodeId, PlantedBugs, Ports } from '@moldau/base';
+import type { NodeId, Ports } from '@moldau/base';
 import { type Broker, type GroupSettings, type ShareSettings, start as startBroker } from '@moldau/broker';
 import { type Controller, start as startController } from '@moldau/controller';
 import type { LogObserver } from '@moldau/log';
@@ -26,12 +26,7 @@ export const FREE_BYTES_MIN: number = 1024 * 1024;
 /** Session timeout of groups with server-side assignment and of share groups. */
 export const ASSIGNED_SESSION_MS: number = 3_000;
 
-export function bootController(
-  ports: Ports,
-  nodeId: NodeId,
-  options: SimOptions,
-  plantedBugs: PlantedBugs,
-): Promise<Controller> {
+export function bootController(ports: Ports, nodeId: NodeId, options: SimOptions): Promise<Controller> {
   return startController(ports, {
     nodeId,
     directory: CONTROLLER_DIRECTORY,
@@ -56,7 +51,6 @@ export function bootController(
     },
     snapshotEntries: options.metadataSnapshotEntries,
     logFileBytes: options.metadataFileBytes,
-    plantedBugs,
   });
 }
 
@@ -64,7 +58,6 @@ export function bootBroker(
   ports: Ports,
   nodeId: NodeId,
   options: SimOptions,
-  plantedBugs: PlantedBugs,
   logObserver: LogObserver,
 ): Promise<Broker> {
   return startBroker(ports, {
@@ -94,7 +87,6 @@ export function bootBroker(
       freeBytesMin: FREE_BYTES_MIN,
       openSegmentsMax: 8,
     },
-    plantedBugs,
     logObserver,
   });
 }

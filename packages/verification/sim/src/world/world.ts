@@ -3,7 +3,7 @@
  * clock. All nodes run production code. A run depends on the options alone.
  */
 
-import { type DirectoryId, InvariantError, NO_BUGS, type NodeId, type PlantedBugs } from '@moldau/base';
+import { type DirectoryId, InvariantError, type NodeId } from '@moldau/base';
 import type { Broker } from '@moldau/broker';
 import type { Controller } from '@moldau/controller';
 import type { LogObserver } from '@moldau/log';
@@ -63,7 +63,8 @@ interface OpenDirectory {
 
 export class World {
   readonly options: SimOptions;
-  readonly plantedBugs: PlantedBugs;
+  /** Whether the process has a planted bug. The world then tolerates failures, so that a checker can name the bug. */
+  readonly hasPlantedBug: boolean;
   readonly random: SimRandom;
   readonly scheduler: Scheduler;
   readonly network: SimNetwork;
@@ -91,9 +92,9 @@ export class World {
   #lookouts: (() => boolean)[] = [];
   #failure: { readonly error: unknown } | undefined;
 
-  constructor(options: SimOptions, plantedBugs: PlantedBugs = NO_BUGS) {
+  constructor(options: SimOptions, hasPlantedBug = false) {
     this.options = options;
-    this.plantedBugs = plantedBugs;
+    this.hasPlantedBug = hasPlantedBug;
     this.random = new SimRandom(options.seed).fork('world');
     const uptimeMs = options.ends.includes('years of uptime')
       ? pick(this.random.fork('uptime'), ROUND_UPTIMES_MS)
@@ -102,7 +103,6 @@ export class World {
     this.scheduler = new Scheduler(this.random.fork('scheduler'));
     this.network = new SimNetwork(this.scheduler, this.random.fork('network'));
     this.network.setDefaultQuality({ startMs: 0.05, endMs: options.networkDelayMsMax });
-    if (plantedBugs.has('dial-without-deadline')) this.network.dialMsMax = 1_000_000;
     this.network.onHandlerError = (life, error) => this.#onHandlerError(life, error);
     this.network.onHungDial = () => {
       this.coverage.hungDials++;
@@ -122,7 +122,7 @@ export class World {
     });
     for (const nodeId of CONTROLLER_IDS) {
       const machine = this.#machine<Controller>(controllerHost(nodeId), {
-        boot: (ports) => bootController(ports, nodeId, options, plantedBugs),
+        boot: (ports) => bootController(ports, nodeId, options),
         stop: (controller) => controller.close(),
       });
       this.controllers.set(nodeId, machine);
@@ -221,7 +221,7 @@ export class World {
             ghosts.opened(directory);
           },
         };
-        return bootBroker(ports, nodeId, this.options, this.plantedBugs, observer);
+        return bootBroker(ports, nodeId, this.options, observer);
       },
       stop: (broker) => broker.close({ clean: true }),
       onForcedStop: () => this.crashed(machine.host),
@@ -265,14 +265,14 @@ export class World {
    */
   #onHandlerError(life: Life, error: unknown): void {
     const machine = [...this.machines()].find(({ process }) => process === life.process);
-    const planted = this.plantedBugs.size > 0;
-    if (life.alive && !planted && !machine?.explains(error)) this.fail(new NodeFailure(life.process.name, error));
+    if (life.alive && !this.hasPlantedBug && !machine?.explains(error))
+      this.fail(new NodeFailure(life.process.name, error));
   }
 
   #onCrash<Node>(machine: Machine<Node>, reason: unknown): void {
     this.crashed(machine.host);
     // A planted bug may violate a node's assertion before the checker sees it. The node then ends as in production.
-    const planted = this.plantedBugs.size > 0 && reason instanceof InvariantError;
+    const planted = this.hasPlantedBug && reason instanceof InvariantError;
     if (!planted && !machine.explains(reason)) {
       this.fail(new NodeFailure(machine.host, reason));
       return;

@@ -69,14 +69,13 @@ export class DamageCluster {
       const onCrash = (_: unknown, reason: unknown): void => void this.crashes.push(`${host}: ${String(reason)}`);
       return new Machine<Node>(parts, { host, clockRate: 1, disk, onCrash, ...node });
     };
-    const noBugs = new Set<never>();
     const nobody = { opened: () => undefined, changed: () => undefined, compacted: () => undefined };
     for (const nodeId of CONTROLLER_IDS) {
-      const boot = (ports: Ports): Promise<Controller> => bootController(ports, nodeId, this.options, noBugs);
+      const boot = (ports: Ports): Promise<Controller> => bootController(ports, nodeId, this.options);
       this.controllers.set(nodeId, machine(controllerHost(nodeId), { boot, stop: (node) => node.close() }));
     }
     for (const nodeId of BROKER_IDS) {
-      const boot = (ports: Ports): Promise<Broker> => bootBroker(ports, nodeId, this.options, noBugs, nobody);
+      const boot = (ports: Ports): Promise<Broker> => bootBroker(ports, nodeId, this.options, nobody);
       this.brokers.set(nodeId, machine(brokerHost(nodeId), { boot, stop: (node) => node.close({ clean: true }) }));
     }
     const client = machine<Client>('client', {

@@ -1,4 +1,3 @@
-import type { PlantedBugs } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { drawOptions } from '../../src/options.ts';
 import { brokerHost } from '../../src/world/names.ts';
@@ -12,8 +11,8 @@ const CUT_MS = 22_000;
 const BACK_MS_MAX = 5_000;
 
 /** Returns how long after the end of the cut the broker is unfenced, in ms. */
-async function backAfterMs(plantedBugs: PlantedBugs): Promise<number> {
-  const world = new World({ ...drawOptions(1, []), networkDelayMsMax: 1, clockDrift: 0 }, plantedBugs);
+async function backAfterMs(): Promise<number> {
+  const world = new World({ ...drawOptions(1, []), networkDelayMsMax: 1, clockDrift: 0 });
   for (const machine of world.machines()) machine.start();
   const isFenced = (): boolean => {
     const active = [...world.controllers.values()].find(({ node }) => node?.inspect().active);
@@ -39,7 +38,6 @@ async function backAfterMs(plantedBugs: PlantedBugs): Promise<number> {
   return world.nowMs - healedMs;
 }
 
-test('dial deadline: a broker returns soon after a long cut, and late without the deadline', async () => {
-  expect(await backAfterMs(new Set())).toBeLessThan(BACK_MS_MAX);
-  expect(await backAfterMs(new Set(['dial-without-deadline']))).toBeGreaterThan(BACK_MS_MAX);
+test('dial deadline: a broker returns soon after a long cut', async () => {
+  expect(await backAfterMs()).toBeLessThan(BACK_MS_MAX);
 });

@@ -1,4 +1,4 @@
-import type { PlantedBugs, TopicId } from '@moldau/base';
+import type { TopicId } from '@moldau/base';
 import { nextGeneration } from '../generation.ts';
 import { type Assignment, NO_PARTITIONS, sameAssignment } from './assignment.ts';
 import { type Assignor, type MemberToAssign, rangeAssignor, simpleAssignor, uniformAssignor } from './assignors.ts';
@@ -43,17 +43,15 @@ export const SMALL_GROUP_SIZE_MAX = 100;
 export class GroupDraft {
   readonly records: ModernRecord[] = [];
   readonly #state: ModernState;
-  readonly #bugs: PlantedBugs;
   readonly #viewOf: ViewOf;
   /** Changed members; null for removed ones. */
   readonly #members = new Map<string, MemberMetadata | null>();
   readonly #targets = new Map<string, Assignment>();
   #epoch: number;
 
-  constructor(state: ModernState, bugs: PlantedBugs, viewOf: ViewOf) {
+  constructor(state: ModernState, viewOf: ViewOf) {
     this.#viewOf = viewOf;
     this.#state = state;
-    this.#bugs = bugs;
     this.#epoch = state.epoch;
   }
 
@@ -120,7 +118,6 @@ export class GroupDraft {
       targetEpoch: this.#epoch,
       owned,
       isFree: (topicId, partition) => {
-        if (this.#bugs.has('partition-assigned-before-release')) return true;
         const owner = this.#state.ownerOf(topicId, partition);
         return owner === undefined || owner === memberId || this.#members.get(owner) === null;
       },

@@ -1,4 +1,4 @@
-import { type ErrorCode, NO_BUGS, type PlantedBugs } from '@moldau/base';
+import type { ErrorCode } from '@moldau/base';
 import { secondsText } from '@moldau/metadata';
 import type { GroupSettings } from '../group-settings.ts';
 import type { GroupNow } from '../group-types.ts';
@@ -94,7 +94,6 @@ export class ModernGroup {
   readonly stored: ModernState;
   readonly #settings: ModernSettings;
   readonly #topics: ClusterTopics;
-  readonly #bugs: PlantedBugs;
   /** End of the session of each member. */
   readonly #sessions = new Map<string, number>();
   readonly #duties = new Map<string, Duty>();
@@ -110,11 +109,10 @@ export class ModernGroup {
   /** Why, for the time line. */
   #outdatedBy = '';
 
-  constructor(stored: ModernState, settings: ModernSettings, topics: ClusterTopics, bugs: PlantedBugs = NO_BUGS) {
+  constructor(stored: ModernState, settings: ModernSettings, topics: ClusterTopics) {
     this.stored = stored;
     this.#settings = settings;
     this.#topics = topics;
-    this.#bugs = bugs;
   }
 
   get type(): ModernGroupType {
@@ -204,7 +202,7 @@ export class ModernGroup {
   }
 
   draft(sender?: ModernHeartbeat): GroupDraft {
-    return new GroupDraft(this.stored, this.#bugs, (memberId) =>
+    return new GroupDraft(this.stored, (memberId) =>
       memberId === sender?.memberId ? sender.view : this.#views.get(memberId),
     );
   }
@@ -264,8 +262,7 @@ export class ModernGroup {
   offsetFault(memberId: string, epoch: number): ErrorCode | undefined {
     const member = this.stored.members.get(memberId);
     if (member === undefined) return 'UNKNOWN_MEMBER_ID';
-    if (epoch === this.stored.current(memberId).epoch || this.#bugs.has('stale-member-epoch-accepted'))
-      return undefined;
+    if (epoch === this.stored.current(memberId).epoch) return undefined;
     return member.classic === null ? 'STALE_MEMBER_EPOCH' : 'ILLEGAL_GENERATION';
   }
 

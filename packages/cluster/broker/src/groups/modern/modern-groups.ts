@@ -210,11 +210,11 @@ export class ModernGroups {
   }
 
   #newGroup(type: ModernGroupType, groupId: string): ModernGroup {
-    const { settings, timesOf, patterns, bugs } = this.#context;
+    const { settings, timesOf, patterns } = this.#context;
     const { consumerGroupSizeMax, shareGroupSizeMax } = settings;
     const sessionTimeoutMs = (): number => timesOf(type, groupId).sessionTimeoutMs;
     const own = { consumerGroupSizeMax, shareGroupSizeMax, sessionTimeoutMs };
-    return new ModernGroup(new ModernState(type, groupId), own, patterns, bugs);
+    return new ModernGroup(new ModernState(type, groupId), own, patterns);
   }
 
   #patternFault({ pattern }: ModernHeartbeat): Refusal | undefined {
@@ -278,7 +278,7 @@ export class ModernGroups {
     const value = downgradedGroup(group.stored, this.#context.patterns, now.ageMs);
     const records: GroupRecord[] = [...this.deletion(groupId), { kind: 'group', group: groupId, value }];
     if (!this.#shard.write(records, ignored)) return false;
-    this.#shard.replaceGroup(groupId, Group.restore(this.#context.settings, value, now, this.#context.bugs));
+    this.#shard.replaceGroup(groupId, Group.restore(this.#context.settings, value, now));
     return true;
   }
 

@@ -214,11 +214,11 @@ export class KafkaFetcher {
    * deletion.
    */
   #cut(position: Position, endOffset: number | undefined, why: string): void {
-    const { ghost, plantedBugs } = this.#world;
+    const { ghost, hasPlantedBug } = this.#world;
     const { topic, partition, offset = 0 } = position;
     const known = ghost.partition(topicPartitionKey(ghost.topicIds.get(topic) ?? '', partition));
     const isDeleted = offset < (known?.legalStart ?? 0);
-    if (known !== undefined && !isDeleted && plantedBugs.size === 0) {
+    if (known !== undefined && !isDeleted && !hasPlantedBug) {
       throw new InvariantViolation(
         consistentRead.name,
         `a Kafka consumer of ${topic}/${partition} has read up to ${offset}, but ${why}`,

@@ -29,7 +29,7 @@ export function kafkaMachine(
     stop: async () => undefined,
     onCrash: (_, reason) => {
       // A planted bug may break any assertion. The checkers must name what it violates.
-      if (world.plantedBugs.size > 0 && reason instanceof InvariantError) machine.start();
+      if (world.hasPlantedBug && reason instanceof InvariantError) machine.start();
       else world.fail(new NodeFailure(host, reason));
     },
   });
@@ -38,5 +38,5 @@ export function kafkaMachine(
 
 /** Fails the world, unless a bug is planted: the program may then get any answer, and only ends. */
 export function failUnlessPlanted(world: World, error: unknown): void {
-  if (world.plantedBugs.size === 0 || error instanceof InvariantViolation) world.fail(error);
+  if (!world.hasPlantedBug || error instanceof InvariantViolation) world.fail(error);
 }

@@ -1,0 +1,515 @@
+/**
+ * The planted bugs, which prove that the checks detect such faults. The product contains none of them: each is a list
+ * of edits that `command/plant.ts` applies to the source text when a module loads.
+ */
+
+/** One edit of a source file. */
+export interface Mutation {
+  /** The path below `packages/`. */
+  readonly file: string;
+  /** A text that occurs exactly once in the file. A space stands for any white space. */
+  readonly find: string;
+  readonly replace: string;
+}
+
+/** The mutations of each planted bug, by its name. */
+export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
+  // Raft.
+  /** The shell answers `persisted` before the sync, so a crash forgets a vote. */
+  'vote-not-fsynced': [
+    {
+      file: 'cluster/controller/src/quorum/storage-queue.ts',
+      find: 'await this.#storage.flush()',
+      replace: 'const flushed = this.#storage.flush()',
+    },
+    {
+      file: 'cluster/controller/src/quorum/storage-queue.ts',
+      find: "'persisted', persistId });",
+      replace: "'persisted', persistId }); await flushed;",
+    },
+  ],
+  /** A leader commits entries of earlier terms by counting replicas (figure 8 of the Raft paper). */
+  'commit-old-term': [
+    { file: 'cluster/raft/src/roles/leader.ts', find: 'core.log.termAt(index) !== core.term', replace: 'false' },
+  ],
+  /** A leader accepts a voter change before an entry of its own term is committed. */
+  'config-change-before-own-term-commit': [
+    {
+      file: 'cluster/raft/src/membership/voter-change.ts',
+      find: 'core.commitIndex < role.termStartIndex',
+      replace: 'false',
+    },
+  ],
+  /** Replicas are identified by node id alone, so a voter with an emptied disk votes in place of the old one. */
+  'wiped-voter-keeps-vote': [
+    { file: 'cluster/raft/src/core.ts', find: 'return replicaName(replica)', replace: 'return String(replica.nodeId)' },
+  ],
+  /** A leader that hears from no majority does not step down. */
+  'unheard-leader-keeps-leading': [
+    { file: 'cluster/raft/src/roles/leader.ts', find: 'silentMs >= limits.checkQuorumMs', replace: 'false' },
+  ],
+  /** A snapshot replaces the log although the log has caught up with it meanwhile. */
+  'snapshot-drops-later-entries': [
+    { file: 'cluster/raft/src/snapshot/incoming.ts', find: 'if (isCovered)', replace: 'if (false)' },
+  ],
+  // Controllers.
+  /** A fenced member of an ELR is elected leader. */
+  'fenced-broker-elected': [
+    {
+      file: 'cluster/controller/src/managers/decision.ts',
+      find: 'isActive(image.brokers.get(brokerId))',
+      replace: 'image.brokers.has(brokerId)',
+    },
+  ],
+  /** A damaged or emptied replica stays eligible as leader. */
+  'unclean-broker-kept-in-elr': [
+    {
+      file: 'cluster/controller/src/managers/brokers.ts',
+      find: 'registration, damaged,',
+      replace:
+        "{ ...registration, directories: registration.directories.map((each) => ({ ...each, verdict: 'clean' })) }, damaged,",
+    },
+  ],
+  /** A reassignment removes the old replicas at once, before the new ones are in the ISR. */
+  'reassignment-completes-before-isr': [
+    {
+      file: 'cluster/controller/src/managers/reassignments.ts',
+      find: 'assignment: verdict.assignment',
+      replace:
+        'assignment: { replicas: verdict.assignment.replicas.filter((each) => !verdict.assignment.removingReplicas.includes(each.brokerId)), addingReplicas: [], removingReplicas: [] }',
+    },
+  ],
+  /** A replica that a reassignment adds joins the ISR while it is still empty. */
+  'reassigned-replica-starts-in-isr': [
+    {
+      file: 'cluster/controller/src/managers/reassignments.ts',
+      find: 'assignment: verdict.assignment',
+      replace:
+        'assignment: verdict.assignment, isr: [...new Set([...partition.isr, ...verdict.assignment.addingReplicas])]',
+    },
+  ],
+  /** A request that changes nothing is answered without confirming that this node still leads. */
+  'deposed-controller-answers': [
+    {
+      file: 'cluster/controller/src/metadata-writer.ts',
+      find: 'isAsked ? this.#quorum.confirmLeadership()',
+      replace: 'false ? undefined',
+    },
+  ],
+  /** A `replicated` topic becomes `flushed` although acknowledged records may not be on disk. */
+  'replicated-topic-becomes-flushed': [
+    { file: 'cluster/controller/src/managers/configs.ts', find: "name === 'durability'", replace: 'false' },
+  ],
+  /** Replicas that were eligible before an unclean election stay in the ISR beside the new leader. */
+  'unclean-election-keeps-members': [
+    {
+      file: 'cluster/controller/src/managers/replication.ts',
+      find: 'return change; const replicas',
+      replace:
+        'return { ...change, isr: change.isr && { brokerIds: [...change.isr.brokerIds, ...partition.elr] } }; const replicas',
+    },
+  ],
+  // Controllers and brokers.
+  /** A follower joins the ISR on progress that an earlier run of its broker reported. */
+  'no-broker-epoch-check': [
+    {
+      file: 'cluster/broker/src/partition/partition-leader.ts',
+      find: 'joining.includes(brokerId) ?',
+      replace: 'false ?',
+    },
+    {
+      file: 'cluster/broker/src/partition/partition-leader.ts',
+      find: 'broker.epoch !== follower.brokerEpoch',
+      replace: 'false',
+    },
+    {
+      file: 'cluster/metadata/src/partition/alter-partition.ts',
+      find: 'broker?.brokerEpoch === brokerEpoch',
+      replace: 'true',
+    },
+  ],
+  // Replication.
+  /** The high watermark ignores ISR members that are proposed but not committed. */
+  'hw-from-committed-isr': [
+    {
+      file: 'cluster/broker/src/partition/partition-leader.ts',
+      find: 'if (proposed === undefined) return this.#isr',
+      replace: 'return this.#isr',
+    },
+  ],
+  /** A follower joins the ISR although it lacks the start of this leader epoch. */
+  'expand-without-epoch-start-check': [
+    {
+      file: 'cluster/broker/src/partition/partition-leader.ts',
+      find: 'return follower.countedEnd >= this.epochStart &&',
+      replace: 'return true ||',
+    },
+  ],
+  /** An ISR member that is proposed for removal no longer counts. */
+  'shrink-before-commit': [
+    {
+      file: 'cluster/broker/src/partition/partition-leader.ts',
+      find: 'return [...this.#isr, ...proposedIds',
+      replace: 'return proposedIds ?? [...proposedIds',
+    },
+  ],
+  /** The high watermark advances although the committed ISR is too small. */
+  'hw-under-min-isr': [
+    {
+      file: 'cluster/broker/src/partition/partition-leader.ts',
+      find: 'if (!this.hasMinIsr) return false',
+      replace: '',
+    },
+  ],
+  /** A new follower truncates to its high watermark instead of by leader epoch (before KIP-101). */
+  'truncate-to-hw': [
+    {
+      file: 'cluster/broker/src/replication/replication-client.ts',
+      find: 'this.#replicas.set(partition, replica);',
+      replace:
+        'this.#replicas.set(partition, replica); return this.#change(replica, () => partition.truncateTo(partition.log.highWatermark));',
+    },
+  ],
+  /** The leader counts its log end offset, not its flushed end, in a `flushed` topic. */
+  'ack-before-flush': [
+    {
+      file: 'cluster/broker/src/partition/partition.ts',
+      find: 'countedEnd: this.countedEnd',
+      replace: 'countedEnd: this.log.endOffset',
+    },
+    {
+      file: 'cluster/broker/src/partition/partition.ts',
+      find: 'setCountedEnd(this.countedEnd)',
+      replace: 'setCountedEnd(this.log.endOffset)',
+    },
+  ],
+  /** A follower reports its log end offset, not its flushed end, in a `flushed` topic. */
+  'follower-reports-unflushed-end': [
+    {
+      file: 'cluster/broker/src/replication/replication-client.ts',
+      find: '=> partition.countedEnd',
+      replace: '=> partition.log.endOffset',
+    },
+  ],
+  /** A leader without a lease and without its in-sync followers still answers. */
+  'deposed-leader-keeps-serving': [
+    { file: 'cluster/broker/src/partition/partition.ts', find: 'return !lease.fenced &&', replace: 'return true ||' },
+  ],
+  /** A new leader returns an end offset that may lie below an acknowledged record. */
+  'list-offsets-before-applied-hw': [
+    { file: 'cluster/broker/src/service/list-offsets.ts', find: '!leader.reachedEpochStart', replace: 'false' },
+  ],
+  /** A resent batch is acknowledged before the original is replicated. */
+  'duplicate-answered-before-hw': [
+    {
+      file: 'cluster/broker/src/service/produce.ts',
+      find: 'if (acks === ACKS_LEADER)',
+      replace:
+        "if (outcome.kind === 'duplicate') return { kind: 'done', partition, baseOffset, appendTimeMs, acknowledged: 'flushed' }; if (acks === ACKS_LEADER)",
+    },
+  ],
+  /** Progress that a follower reported on an earlier subscription counts for the next one. */
+  'progress-credited-to-reused-subscription': [
+    { file: 'cluster/broker/src/partition/partition-leader.ts', find: 'follower.countedEnd = undefined', replace: '' },
+  ],
+  /** A follower serves consumers up to its log end offset. */
+  'follower-shows-unreplicated': [
+    {
+      file: 'cluster/broker/src/kafka/fetching.ts',
+      find: 'const end = readableEnd(',
+      replace: 'const end = partition.leader === undefined ? partition.log.endOffset : readableEnd(',
+    },
+  ],
+  /** A deletion of records is answered as soon as the leader has done it. */
+  'deletion-answered-before-followers': [
+    {
+      file: 'cluster/broker/src/partition/partition-leader.ts',
+      find: 'let lowest = ownStart',
+      replace: 'return ownStart; let lowest',
+    },
+  ],
+  /** A new data directory trusts the wall clock at its creation for the ages of records. */
+  'new-directory-believes-its-clock': [
+    { file: 'cluster/broker/src/broker.ts', find: 'directory.continueFrom(unixMs)', replace: '' },
+  ],
+  /** A replica in an offline data directory is replaced by an empty log. */
+  'offline-replica-made-anew': [
+    { file: 'cluster/broker/src/partition/replica-manager.ts', find: '!isHere && mayBeHidden', replace: 'false' },
+  ],
+  /** An ISR takes effect with the controller's answer instead of with the metadata. */
+  'isr-counts-with-answer': [
+    {
+      file: 'cluster/broker/src/controller-link/isr-proposer.ts',
+      find: 'return result.partitionEpoch >',
+      replace: 'leader.commit(result.isr, result.partitionEpoch); return result.partitionEpoch >',
+    },
+  ],
+  // Groups.
+  /** A commit from an older generation is accepted. */
+  'group-commit-ignores-generation': [
+    {
+      file: 'cluster/broker/src/groups/group-shard.ts',
+      find: 'return group.checkCommit(from,',
+      replace: 'return group.checkCommit(from.generation >= 0 ? { ...from, generation: group.generation } : from,',
+    },
+  ],
+  /** A commit is answered as soon as it is in the leader's log. */
+  'group-commit-answered-before-high-watermark': [
+    {
+      file: 'cluster/broker/src/groups/group-shard.ts',
+      find: 'this.#appended(record, producer);',
+      replace:
+        "this.#appended(record, producer); if (records.every(({ kind }) => kind === 'offset')) answer(undefined);",
+    },
+  ],
+  /** A coordinator continues although another broker leads its partition. */
+  'two-coordinators-answer': [
+    {
+      file: 'cluster/broker/src/coordinator/coordinator-log.ts',
+      find: '!this.#hasEnded && this.#partition.servesAsLeader()',
+      replace: '!this.#hasEnded',
+    },
+    {
+      file: 'cluster/broker/src/coordinator/coordinator-log.ts',
+      find: 'leadershipEnded(): void {',
+      replace: 'leadershipEnded(): void { return;',
+    },
+  ],
+  /** A generation begins before all members have rejoined and released their partitions. */
+  'rebalance-awaits-nobody': [
+    {
+      file: 'cluster/broker/src/groups/group-rebalance.ts',
+      find: 'if (pending.size === 0 &&',
+      replace: 'if (roster.joining > 0 || pending.size === 0 &&',
+    },
+  ],
+  /** A member gets its assignment of the previous generation. */
+  'sync-hands-old-assignment': [
+    {
+      file: 'cluster/broker/src/groups/group.ts',
+      find: "if (body.state === 'Stable') { body.touch",
+      replace:
+        "if (body.state === 'Stable' || (body.roster.leader !== member.memberId && member.assignment.length > 0)) { body.touch",
+    },
+  ],
+  /** A new coordinator does not load the offsets committed at the previous one. */
+  'group-offsets-not-loaded': [
+    {
+      file: 'cluster/broker/src/groups/group-shard.ts',
+      find: '#replayed(record: GroupRecord, place: RecordPlace): void {',
+      replace: "#replayed(record: GroupRecord, place: RecordPlace): void { if (record.kind === 'offset') return;",
+    },
+  ],
+  /** The coordinator gives a partition to its next owner before the previous one has released it. */
+  'partition-assigned-before-release': [
+    {
+      file: 'cluster/broker/src/groups/modern/group-draft.ts',
+      find: 'return owner === undefined ||',
+      replace: 'return true ||',
+    },
+  ],
+  /** A member commits offsets with the epoch that it had before its last revocation. */
+  'stale-member-epoch-accepted': [
+    {
+      file: 'cluster/broker/src/groups/modern/modern-group.ts',
+      find: 'if (epoch === this.stored.current(memberId).epoch)',
+      replace: 'if (true)',
+    },
+  ],
+  /** Committed offsets expire when the coordinator's wall clock jumps ahead. */
+  'offsets-expire-by-wall-clock': [
+    {
+      file: 'cluster/broker/src/coordinator/coordinator-log.ts',
+      find: 'new AgeClock(ports.clock)',
+      replace: '{ nowMs: () => Math.floor(ports.clock.wallMs()), continueFrom() {} }',
+    },
+  ],
+  // Transactions.
+  /** A producer keeps its epoch after a transaction, so a late request can change the next one. */
+  'producer-epoch-not-raised-per-transaction': [
+    { file: 'cluster/broker/src/transactions/transaction.ts', find: 'raises: canRaiseEpoch', replace: 'raises: false' },
+  ],
+  /** A transaction stays open after its timeout. */
+  'expired-transaction-not-aborted': [
+    {
+      file: 'cluster/broker/src/transactions/transaction-shard.ts',
+      find: 'if (dueMs <= nowMs)',
+      replace: 'if (false)',
+    },
+  ],
+  /** A new coordinator aborts a transaction that the previous one has committed in some partitions. */
+  'two-outcomes-of-one-transaction': [
+    {
+      file: 'cluster/broker/src/transactions/transaction-shard.ts',
+      find: "const committed = transaction.state === 'PrepareCommit'",
+      replace: 'const committed = false',
+    },
+  ],
+  // Share groups.
+  /** An acknowledgement is confirmed before its state is stored. */
+  'share-acknowledged-before-stored': [
+    {
+      file: 'cluster/broker/src/share/led-share-partition.ts',
+      find: 'this.#confirmed(result.change, count)',
+      replace: 'Promise.resolve(undefined)',
+    },
+  ],
+  // The log.
+  /** A flushed end is reported when its flush starts, not when it ends. */
+  'ack-before-fsync': [
+    { file: 'cluster/log/src/directory/directory-core.ts', find: 'this.#flushed(logs);', replace: '' },
+    {
+      file: 'cluster/log/src/directory/directory-core.ts',
+      find: 'log.flushStarts(); }',
+      replace: 'log.flushStarts(); } this.#flushed(logs);',
+    },
+  ],
+  /** Bytes written straight to a segment count as flushed although the segment was not synced. */
+  'segment-not-synced': [
+    { file: 'cluster/log/src/segment/segment-store.ts', find: 'chunks, job, true)', replace: 'chunks, job, false)' },
+  ],
+  /** The remains of such a write after a crash are not compared with its checksum. */
+  'torn-segment-taken-for-whole': [
+    {
+      file: 'cluster/log/src/directory/confirm-written.ts',
+      find: 'const { generation = 0 }',
+      replace: 'return true; const { generation = 0 }',
+    },
+  ],
+  /** A truncation is not written to the journal, so a replay restores the divergent tail. */
+  'truncation-not-journaled': [
+    {
+      file: 'cluster/log/src/directory/directory-core.ts',
+      find: 'this.put(frame); } put(',
+      replace: "if (frame.kind !== 'truncate') this.put(frame); } put(",
+    },
+  ],
+  /** The replay of a truncation keeps the high watermark of the checkpoint. */
+  'replayed-truncation-keeps-hw': [
+    {
+      file: 'cluster/log/src/directory/redo.ts',
+      find: 'Math.min(log.highWatermark, endOffset)',
+      replace: 'log.highWatermark',
+    },
+  ],
+  /** The marker of a clean stop is not deleted, so the next crash counts as a clean stop. */
+  'clean-marker-not-deleted': [
+    {
+      file: 'cluster/log/src/directory/log-directory.ts',
+      find: 'await removeCleanMarker(ports, path)',
+      replace: 'await undefined',
+    },
+  ],
+  /** Invalid bytes below a durable end are cut instead of reported. */
+  'corruption-cut-as-torn-tail': [
+    {
+      file: 'cluster/log/src/journal/frame-recovery.ts',
+      find: 'if (durableEnd > scan.endSequence)',
+      replace: 'if (false)',
+    },
+  ],
+  /** A duplicate is answered with the log end offset instead of its original offset. */
+  'duplicate-answered-with-new-offset': [
+    {
+      file: 'cluster/log/src/partition/partition-log.ts',
+      find: "!== 'accepted') return verdict",
+      replace: "!== 'accepted') return verdict.kind === 'duplicate' ? { ...verdict, baseOffset } : verdict",
+    },
+  ],
+  /** Retention deletes segments that are not replicated yet. */
+  'retention-above-high-watermark': [
+    {
+      file: 'cluster/log/src/partition/partition-log.ts',
+      find: 'endOffset: this.#at.highWatermark',
+      replace: 'endOffset: this.#at.end',
+    },
+    {
+      file: 'cluster/log/src/partition/partition-log.ts',
+      find: 'assert(offset <= highWatermark,',
+      replace: 'assert(true,',
+    },
+  ],
+  /** Compaction removes the last value of a key too. */
+  'compaction-drops-last-value': [
+    {
+      file: 'cluster/log/src/compaction/compaction.ts',
+      find: 'header.baseOffset + offsetDelta',
+      replace: 'header.baseOffset + offsetDelta + 1',
+    },
+  ],
+  /** Compaction removes a transaction marker without waiting for its records to go and for its delete horizon. */
+  'compaction-drops-marker-early': [
+    {
+      file: 'cluster/log/src/compaction/cleaned-batch.ts',
+      find: 'if (!survival.isSwept(header) ||',
+      replace: 'if (!survival.isNeeded(header)) return undefined; if (',
+    },
+  ],
+  /** Compaction takes records into account that are not replicated yet, and may never be. */
+  'compaction-above-high-watermark': [
+    {
+      file: 'cluster/log/src/partition/partition-log.ts',
+      find: 'this.#at.highWatermark, this.lastStableOffset, this.#at.written',
+      replace: 'this.#at.written',
+    },
+  ],
+  /** The age of records follows the wall clock even when it jumps. */
+  'ages-by-wall-clock': [
+    {
+      file: 'cluster/log/src/directory/directory-core.ts',
+      find: 'new AgeClock(ports.clock)',
+      replace: '{ nowMs: () => Math.floor(ports.clock.wallMs()), continueFrom() {} }',
+    },
+  ],
+  /** A log with a corrupt journal is taken as complete. */
+  'corrupt-journal-trusted': [
+    { file: 'cluster/log/src/directory/log-directory.ts', find: 'recovered.isJournalLost ||', replace: '' },
+  ],
+  // Transactions in partitions.
+  /** Consumers with `read_committed` get records of open transactions. */
+  'last-stable-offset-ignores-open-transactions': [
+    {
+      file: 'cluster/log/src/partition/partition-log.ts',
+      find: 'Math.max(start, Math.min(highWatermark,',
+      replace: 'highWatermark ?? Math.max(start, Math.min(highWatermark,',
+    },
+  ],
+  /** After a restart, consumers with `read_committed` get the records of transactions that were aborted before. */
+  'aborted-index-lost-at-restart': [
+    {
+      file: 'cluster/log/src/directory/log-recovery.ts',
+      find: 'facts: kept,',
+      replace: 'facts: kept.map((each) => ({ ...each, abortedCount: 0 })),',
+    },
+  ],
+  /** A marker that arrives twice ends the next transaction of its producer too. */
+  'marker-with-equal-epoch-accepted': [
+    {
+      file: 'cluster/log/src/partition/partition-log.ts',
+      find: 'checkEnd(end)',
+      replace: 'checkEnd({ ...end, raisesEpoch: false })',
+    },
+  ],
+  /** A late batch begins a transaction that its coordinator does not know. */
+  'transaction-without-verification': [
+    {
+      file: 'cluster/broker/src/coordinator/transaction-partitions.ts',
+      find: 'return log.beginsTransaction(header)',
+      replace: 'return false',
+    },
+  ],
+  // Processes.
+  /** A log line that cannot be written stops the node. */
+  'log-failure-ends-node': [
+    {
+      file: 'verification/sim/src/faults/log-failure.ts',
+      find: 'isWaiting = false',
+      replace: "throw new Error('cannot write a log line')",
+    },
+  ],
+  // Connections.
+  /** A dial waits as long as the kernel does. */
+  'dial-without-deadline': [
+    { file: 'verification/sim-host/src/ports/sim-network.ts', find: '= DIAL_MS_MAX', replace: '= 1_000_000' },
+  ],
+};
