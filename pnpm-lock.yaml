@@ -211,6 +211,9 @@ importers:
         specifier: 'catalog:'
         version: 2.10.0
     devDependencies:
+      '@moldau/controller':
+        specifier: workspace:*
+        version: link:../controller
       '@moldau/sim-host':
         specifier: workspace:*
         version: link:../../verification/sim-host

@@ -162,7 +162,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
 
 /** Additional packages that tests may import. */
 export const TEST_LAYER: Layer = {
-  workspace: ['host', 'registry', 'sim-host', 'testing'],
+  workspace: ['controller', 'host', 'registry', 'sim-host', 'testing'],
   npm: ['ajv', 'avsc', 'protobufjs', 'fast-check', 'vitest'],
 };
 
@@ -249,6 +249,8 @@ export const EXPORTS: Readonly<Record<string, Readonly<Record<string, string>>>>
   client: { '.': './src/index.ts', './parts': './src/parts.ts' },
   // The second one is the certificate authority, for benchmarks and tests.
   cli: { '.': './src/index.ts', './authority': './src/authority/index.ts' },
+  // The second one is for the tests of the broker. It is not published.
+  controller: { '.': './src/index.ts', './parts': './src/parts.ts' },
   // The second one loads gRPC.
   host: { '.': './src/index.ts', './grpc': './src/grpc/index.ts' },
   // The second one does not need Node, for the client.

@@ -12,7 +12,7 @@ import {
 } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';
-import { CLUSTER_ID } from './support/tiny-controller.ts';
+import { CLUSTER_ID } from './support/test-controller.ts';
 
 const EVENTS = { onMessage: () => undefined, onReady: () => undefined, onClose: () => undefined };
 

@@ -1,5 +1,4 @@
 import { pureChecksum, utf8Decode, utf8Encode } from '@moldau/base';
-import { METADATA_VERSION } from '@moldau/metadata';
 import { BatchBuilder, readBatchRecords, splitBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';
@@ -25,7 +24,7 @@ class CompactionWorld extends BrokerWorld {
   }
 
   raiseLevel(): void {
-    this.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level: 5 } } }]);
+    this.controller.setMetadataVersion(5);
   }
 
   /** Produces values of ten keys, one per batch. */

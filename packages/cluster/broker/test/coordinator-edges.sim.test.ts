@@ -1,6 +1,5 @@
 import { type ErrorCode, errorNumber, present, type TopicPartition } from '@moldau/base';
 import { encodeConsumerSubscription } from '@moldau/kafka-protocol';
-import { METADATA_VERSION } from '@moldau/metadata';
 import { ShareCoordinationService, type ShareStateBatch, WriteShareStateRequest } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import type { JoinGroup } from '../src/groups/group-coordinator.ts';
@@ -22,7 +21,7 @@ class Groups extends GroupWorld {
   static async open(...of: ConstructorParameters<typeof GroupWorld>): Promise<Groups> {
     const world = new Groups(...of);
     await world.openWith(3);
-    world.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level: 6 } } }]);
+    world.controller.setMetadataVersion(6);
     await world.run(500);
     return world;
   }

@@ -1,5 +1,4 @@
 import { ByteWriter, present, type TopicPartition } from '@moldau/base';
-import { METADATA_VERSION } from '@moldau/metadata';
 import { ApiService, type ClusterProblem, ShareCoordinationService, SubjectFilter } from '@moldau/proto';
 import { SKIPPED_RECORDS } from '@moldau/settings';
 import { describe, expect, test } from 'vitest';
@@ -28,7 +27,7 @@ class OutageWorld extends BrokerWorld {
     const groups = { ...two, offsetsRetentionCheckMs: 5000, offsetsRetentionMs: 200_000 };
     const world = new OutageWorld(seed, { groups, transactions: two, share: two });
     await world.open(3);
-    world.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level } } }]);
+    world.controller.setMetadataVersion(level);
     world.topicId = world.controller.createTopic('t', [BROKERS, BROKERS]);
     for (const name of [OFFSETS, '__transaction_state', '__share_group_state'])
       world.controller.createTopic(name, [BROKERS, BROKERS], { 'cleanup.policy': 'compact' });

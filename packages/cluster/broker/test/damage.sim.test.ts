@@ -1,4 +1,5 @@
 import { errorNumber } from '@moldau/base';
+import { ControllerService } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 
@@ -79,7 +80,9 @@ test('damage: in the only replica, a search by timestamp gets an error after whi
 test('damage: a replica keeps its records until it can no longer be elected', async () => {
   const [world, topicId] = await filled('damaged in the ISR');
   let deliver: () => void = () => undefined;
-  world.controller.onReportReplicas = () => new Promise((resolve) => (deliver = resolve));
+  world.controller.intercept(ControllerService.reportReplicas, (_, handle) =>
+    new Promise<void>((resolve) => (deliver = resolve)).then(handle),
+  );
   const { path, size } = segmentOf(world, 1);
   world.node(1).disk.flipBit(path, Math.floor(size / 2));
   const consumer = world.consumer(1);
@@ -90,7 +93,7 @@ test('damage: a replica keeps its records until it can no longer be elected', as
   await expect(world.until(isEmptied, 3000)).rejects.toThrow('it does not hold');
   expect(world.replica(1, topicId)?.role).toBe('follower');
   expect(world.replica(2, topicId)?.isr).toEqual([1, 2, 3]);
-  world.controller.onReportReplicas = () => Promise.resolve();
+  world.controller.intercept(ControllerService.reportReplicas, undefined);
   deliver();
   await world.until(() => world.replica(2, topicId)?.isr.length === 2);
   await world.until(() => world.replica(2, topicId)?.isr.length === 3);
@@ -125,7 +128,7 @@ test('damage: a damaged leader hands over as soon as a follower is in sync', asy
   world.node(3).disk.flipBit(path, Math.floor(size / 2));
   for (const host of ['broker-1', 'broker-2']) world.network.partition('broker-3', host);
   await world.startBroker(3);
-  await world.until(() => world.controller.image.brokers.get(3)?.fenced === false);
+  await world.until(() => !world.broker(3).inspect().fenced);
   world.controller.electUncleanly(topicId, 0, 3);
   await world.until(() => world.replica(3, topicId)?.serves === true);
   expect(await world.producer(3).produce(topicId, ['x'], { acks: 1 })).toMatchObject({

@@ -26,12 +26,12 @@ async function open() {
   );
   const { controller } = world;
   const asked: object[] = [];
-  controller.answer(ControllerService.createDelegationToken, (request) => {
+  controller.intercept(ControllerService.createDelegationToken, (request) => {
     const expiryTimestampMs = world.client.clock.wallMs() + request.periodMs;
     const token = DelegationTokenRecord.create({ ...request, tokenId: `t${asked.push(request)}`, expiryTimestampMs });
     return { metadataOffset: controller.commit([tokenRecord(token)]), token };
   });
-  controller.answer(ControllerService.setDelegationTokenExpiry, (request) => {
+  controller.intercept(ControllerService.setDelegationTokenExpiry, (request) => {
     asked.push(request);
     return { metadataOffset: 0, token: controller.image.tokens.get(request.tokenId) };
   });

@@ -13,7 +13,7 @@ type Fetched = ResponseOf<typeof fetch>['responses'][number]['partitions'][numbe
 /** Starts brokers 1 to 3 in racks a, b and b. Broker 1 leads. */
 async function racks(seed: string, selector = RACK_AWARE): Promise<[BrokerWorld, string]> {
   const world = new BrokerWorld(seed, { retentionCheckMs: 500 }, {});
-  await world.settle(world.controller.open('controller:19090'));
+  await world.settle(world.controller.open());
   if (selector !== '') world.controller.setClusterConfig('replica.selector.class', selector);
   for (const [index, rack] of RACKS.entries()) await world.startBroker(index + 1, { rack });
   await world.until(() => [...world.controller.image.brokers.values()].filter((each) => !each.fenced).length === 3);

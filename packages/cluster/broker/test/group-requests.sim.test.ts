@@ -1,6 +1,5 @@
 import { errorNumber, RequestError, type RpcChannel } from '@moldau/base';
 import { decodeConsumerAssignment } from '@moldau/kafka-protocol';
-import { METADATA_VERSION } from '@moldau/metadata';
 import {
   ApiService,
   ConsumerGroupHeartbeatRequest,
@@ -75,7 +74,7 @@ test('groups over gRPC: a member joins in two steps and is visible to the Kafka 
 
 test('groups over gRPC: the coordinator assigns the partitions, and describes the group like a classic one', async () => {
   const { world, here } = await open('grpc-assigned');
-  world.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level: 6 } } }]);
+  world.controller.setMetadataVersion(6);
   await world.run(500);
   const request = ConsumerGroupHeartbeatRequest.create({
     groupId: 'g',

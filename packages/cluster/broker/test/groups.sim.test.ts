@@ -1,5 +1,5 @@
 import { errorNumber, utf8Decode } from '@moldau/base';
-import { METADATA_VERSION, topicByName } from '@moldau/metadata';
+import { topicByName } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { OFFSETS_TOPIC } from '../src/groups/offsets-topic.ts';
 import { GroupWorld } from './support/group-world.ts';
@@ -229,7 +229,7 @@ test('group log: from level 6 on, it is compacted instead of trimmed, and keeps 
   await fill();
   const trimmedTo = world.replica(id, topicId)?.startOffset ?? 0;
   expect(trimmedTo).toBeGreaterThan(100);
-  world.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level: 6 } } }]);
+  world.controller.setMetadataVersion(6);
   world.controller.setConfig(OFFSETS_TOPIC, 'cleanup.policy', 'compact');
   await fill();
   expect(world.replica(id, topicId)?.startOffset).toBe(trimmedTo);

@@ -15,7 +15,7 @@ import { ApiService, ControllerService, type ElectLeadersRequest, type UpdateFea
 import { describe, expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 import type { KafkaTestClient } from './support/kafka-test-client.ts';
-import { CLUSTER_ID } from './support/tiny-controller.ts';
+import { CLUSTER_ID } from './support/test-controller.ts';
 
 const DONE = { errorCode: NO_ERROR, message: '' };
 const DIRECTORY = 'DDDDDDDDDDDDDDDDDDDDDA';
@@ -36,7 +36,7 @@ describe('ElectLeaders', () => {
   test.each([0, 1, 2])('v%i: returns the outcome of each partition', async (version) => {
     const { world, client } = await brokers(`elect ${version}`);
     const asked: ElectLeadersRequest[] = [];
-    world.controller.answer(ControllerService.electLeaders, (request) => {
+    world.controller.intercept(ControllerService.electLeaders, (request) => {
       asked.push(request);
       const outcomes = [DONE, refused('ELECTION_NOT_NEEDED'), refused('PREFERRED_LEADER_NOT_AVAILABLE')];
       return { metadataOffset: 0, outcomes };
@@ -82,7 +82,7 @@ describe('ElectLeaders', () => {
     await world.until(() => world.controller.image.brokers.get(2)?.fenced === true);
     await world.until(() => world.broker(1).inspect().image.offset === world.controller.image.offset);
     const asked: ElectLeadersRequest[] = [];
-    world.controller.answer(ControllerService.electLeaders, (request) => {
+    world.controller.intercept(ControllerService.electLeaders, (request) => {
       asked.push(request);
       const outcomes = request.partitions.map(({ topic }) =>
         topic === 'moved' ? refused('ELECTION_NOT_NEEDED') : refused('PREFERRED_LEADER_NOT_AVAILABLE'),
@@ -112,7 +112,7 @@ describe('ElectLeaders', () => {
 
   test('a refusal of the whole request is returned for each partition', async () => {
     const { world, client } = await brokers('refused');
-    world.controller.answer(ControllerService.electLeaders, () => {
+    world.controller.intercept(ControllerService.electLeaders, () => {
       throw new RequestError('REQUEST_TIMED_OUT', 'too many requests are waiting');
     });
     const topicPartitions = [{ topic: 'a', partitions: [0] }];
@@ -132,7 +132,7 @@ describe('DescribeQuorum', () => {
     const replica = { nodeId: 12, directoryId: DIRECTORY, address: '[::1]:19090' };
     const voter = { ...replica, logEndOffset: 40, lastContactMs: 7, behindMs: 900 };
     const observer = { ...replica, nodeId: 13, directoryId: '', logEndOffset: -1, lastContactMs: -1, behindMs: -1 };
-    world.controller.answer(ControllerService.describeQuorum, () => ({
+    world.controller.intercept(ControllerService.describeQuorum, () => ({
       clusterId: CLUSTER_ID,
       leaderId: 11,
       epoch: 3,
@@ -167,7 +167,7 @@ describe('DescribeQuorum', () => {
 
   test('over gRPC, a controller that does not answer gives REQUEST_TIMED_OUT', async () => {
     const { world } = await brokers('silent quorum');
-    world.controller.answer(ControllerService.describeQuorum, () => new Promise(() => undefined) as never);
+    world.controller.intercept(ControllerService.describeQuorum, () => new Promise(() => undefined));
     const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
     const refusal = channel.call(ApiService.describeQuorum, {}, { timeoutMs: 5000 }).catch((error) => error);
     expect(await world.settle(refusal)).toMatchObject({ code: 'REQUEST_TIMED_OUT' });
@@ -195,7 +195,7 @@ describe('UpdateFeatures', () => {
   test.each([0, 1, 2])('v%i: sends the level to the controllers', async (version) => {
     const { world, client } = await brokers(`features ${version}`);
     const asked: UpdateFeaturesRequest[] = [];
-    world.controller.answer(ControllerService.updateFeatures, (request) => {
+    world.controller.intercept(ControllerService.updateFeatures, (request) => {
       asked.push(request);
       return { metadataOffset: 0 };
     });
@@ -231,7 +231,7 @@ describe('UpdateFeatures', () => {
 
   test('a refusal of the controllers is returned', async () => {
     const { world, client } = await brokers('refused');
-    world.controller.answer(ControllerService.updateFeatures, () => {
+    world.controller.intercept(ControllerService.updateFeatures, () => {
       throw new RequestError('INVALID_UPDATE_VERSION', 'it does not go back');
     });
     const answer = await client.ask(updateFeatures, 2, { featureUpdates: [at(METADATA_VERSION, 0, 2)] });
@@ -243,7 +243,7 @@ describe('UpdateFeatures', () => {
 
   test('ApiVersions lists supported features and finalized levels', async () => {
     const { world, client } = await brokers('listed');
-    world.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level: 1 } } }]);
+    world.controller.setMetadataVersion(1);
     await world.until(() => world.broker(1).inspect().image.offset === world.controller.image.offset);
     const software = { clientSoftwareName: 'test', clientSoftwareVersion: '1' };
     const { supportedFeatures, finalizedFeatures } = await client.ask(apiVersions, 4, software);
@@ -265,7 +265,7 @@ describe('UpdateFeatures', () => {
 
 test('UnregisterBroker: sends the broker id to the controllers and returns their refusal', async () => {
   const { world, client } = await brokers('unregister');
-  world.controller.answer(ControllerService.unregisterBroker, ({ brokerId }) => {
+  world.controller.intercept(ControllerService.unregisterBroker, ({ brokerId }) => {
     if (brokerId === 7) return { metadataOffset: 0 };
     throw new RequestError('BROKER_ID_NOT_REGISTERED', 'there is none');
   });
@@ -282,7 +282,7 @@ describe('quorum voters', () => {
 
   test.each([0, 1])('AddRaftVoter v%i: adds a voter', async (version) => {
     const { world, client } = await brokers(`add ${version}`);
-    world.controller.answer(ControllerService.addVoter, (request) => {
+    world.controller.intercept(ControllerService.addVoter, (request) => {
       expect(request).toEqual({ nodeId: 14, directoryId: DIRECTORY, address: '[::1]:9093' });
       return {};
     });
@@ -295,7 +295,7 @@ describe('quorum voters', () => {
 
   test('RemoveRaftVoter: removes a voter, and reports an unknown one', async () => {
     const { world, client } = await brokers('remove');
-    world.controller.answer(ControllerService.removeVoter, ({ nodeId }) => {
+    world.controller.intercept(ControllerService.removeVoter, ({ nodeId }) => {
       if (nodeId === 14) return {};
       throw new RequestError('VOTER_NOT_FOUND', 'there is none');
     });

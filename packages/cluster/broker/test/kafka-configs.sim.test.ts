@@ -7,6 +7,7 @@ import {
   type ResponseOf,
 } from '@moldau/kafka-protocol';
 import { BROKER_CONFIGS, GROUP_CONFIGS, NODE_CONFIGS, TOPIC_CONFIGS } from '@moldau/settings';
+import { ControllerService } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';
 import type { KafkaTestClient } from './support/kafka-test-client.ts';
@@ -241,6 +242,7 @@ test('IncrementalAlterConfigs: a change is in force when it is answered, and a v
 
 test('broker loggers: the log level can be changed while the broker runs', async () => {
   const world = await brokers(1, 'loggers');
+  const alterations = world.controller.requests(ControllerService.alterConfigs);
   const client = world.kafka(1);
   const level = async () => (await describe(client, LOGGER, '1')).configs;
   const debug = { name: 'root', value: 'DEBUG', readOnly: false, configSource: 6, isSensitive: false, synonyms: [] };
@@ -257,16 +259,17 @@ test('broker loggers: the log level can be changed while the broker runs', async
     expect(await level()).toMatchObject([{ value: shown }]);
   }
   expect((await describe(client, LOGGER, '1', { names: ['other'] })).configs).toEqual([]);
-  expect(world.controller.alterations).toEqual([]);
+  expect(alterations).toEqual([]);
 });
 
 test('IncrementalAlterConfigs: list operations are sent to the controller, which knows the current list', async () => {
   const world = await brokers(1, 'lists');
+  const alterations = world.controller.requests(ControllerService.alterConfigs);
   const changes: Change[] = [['cleanup.policy', APPEND, 'compact']];
   await alter(world.kafka(1), [[TOPIC, 't', changes]], { validateOnly: true });
   await alter(world.kafka(1), [[TOPIC, 't', [['cleanup.policy', SUBTRACT, 'delete']]]], { validateOnly: true });
   const resource = { resourceType: 'topic', resourceName: 't' };
-  expect(world.controller.alterations).toEqual([
+  expect(alterations).toEqual([
     {
       changes: [{ ...resource, name: 'cleanup.policy', value: 'compact', listChange: 'append' }],
       resources: [{ ...resource, replace: false }],
@@ -312,6 +315,7 @@ test.each<[string, number, string, Change[], ErrorCode | undefined]>([
   ['an unknown resource type', 3, 'x', [FLUSH], 'INVALID_REQUEST'],
 ])('IncrementalAlterConfigs: %s', async (_, type, name, changes, error) => {
   const world = await brokers(1, `alter-${type}-${name}-${changes[0]?.[0]}`);
+  if (type === GROUP) world.controller.setMetadataVersion(6);
   expect(await alter(world.kafka(1), [[type, name, changes]])).toEqual([error === undefined ? 0 : code(error)]);
 });
 
@@ -325,6 +329,7 @@ test('IncrementalAlterConfigs: a resource that is named twice is refused, the ot
 
 test('AlterConfigs: replaces all configs of a resource', async () => {
   const world = await brokers(1, 'replace');
+  const alterations = world.controller.requests(ControllerService.alterConfigs);
   const client = world.kafka(1);
   const resource = { resourceType: TOPIC, resourceName: 't' };
   for (let version = 0; version <= 2; version++) {
@@ -344,7 +349,7 @@ test('AlterConfigs: replaces all configs of a resource', async () => {
       code('INVALID_REQUEST'),
     ]);
   }
-  expect(world.controller.alterations[0]?.resources).toEqual([
+  expect(alterations[0]?.resources).toEqual([
     { resourceType: 'topic', resourceName: 't', replace: true },
     { resourceType: 'topic', resourceName: 'x', replace: true },
   ]);

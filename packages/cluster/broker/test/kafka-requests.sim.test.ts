@@ -17,7 +17,7 @@ import {
   type ResponseOf,
   ZERO_UUID,
 } from '@moldau/kafka-protocol';
-import { METADATA_VERSION } from '@moldau/metadata';
+import { ControllerService } from '@moldau/proto';
 import { parseBatchHeader, readBatchRecords, splitBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
@@ -142,7 +142,7 @@ const SHARE_KEYS: readonly number[] = [78, 79, 90, 91, 92];
 
 test('ApiVersions: every advertised version is answered, and no other API is advertised', async () => {
   const [world] = await brokers(1, 'advertised');
-  world.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level: 6 } } }]);
+  world.controller.setMetadataVersion(6);
   await world.run(500);
   const client = world.kafka(1);
   const { apiKeys } = await client.ask(apiVersions, 0, {});
@@ -258,12 +258,12 @@ test('InitProducerId: before ids are available, it returns an error that every c
   const request = { transactionalId: null, transactionTimeoutMs: 0 };
   const { controller } = world;
   // The controller does not answer.
-  controller.onAllocateProducerIds = () => new Promise(() => undefined);
+  controller.intercept(ControllerService.allocateProducerIds, () => new Promise(() => undefined));
   expect(await world.kafka(1).ask(initProducerId, 4, request)).toMatchObject({
     errorCode: errorNumber('COORDINATOR_LOAD_IN_PROGRESS'),
     producerId: -1,
   });
-  controller.onAllocateProducerIds = () => Promise.resolve();
+  controller.intercept(ControllerService.allocateProducerIds, undefined);
   expect(await world.kafka(1).ask(initProducerId, 4, request)).toMatchObject({ errorCode: 0 });
 });
 
@@ -559,6 +559,7 @@ test('Metadata: a missing topic is created only if the cluster and the client al
   const ask = async (name: string, allowAutoTopicCreation: boolean): Promise<number> =>
     (await client.ask(metadata, 8, { topics: [{ name }], allowAutoTopicCreation })).topics[0]?.errorCode ?? -2;
   expect(await ask('made', true)).toBe(errorNumber('UNKNOWN_TOPIC_OR_PARTITION'));
+  world.controller.setClusterConfig('default.replication.factor', '1');
   world.controller.setClusterConfig('auto.create.topics.enable', 'true');
   await world.run(100);
   expect(await ask('made', false)).toBe(errorNumber('UNKNOWN_TOPIC_OR_PARTITION'));
@@ -568,6 +569,7 @@ test('Metadata: a missing topic is created only if the cluster and the client al
 
 test('Metadata: two brokers that create the same missing topic both return it, without a warning', async () => {
   const [world] = await brokers(2, 'created twice');
+  world.controller.setClusterConfig('default.replication.factor', '1');
   world.controller.setClusterConfig('auto.create.topics.enable', 'true');
   await world.run(100);
   const asked = { topics: [{ name: 'made' }], allowAutoTopicCreation: true };

@@ -12,7 +12,6 @@ import {
   type ResponseOf,
   shareGroupHeartbeat,
 } from '@moldau/kafka-protocol';
-import { METADATA_VERSION } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { OFFSETS_TOPIC } from '../src/groups/offsets-topic.ts';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
@@ -27,7 +26,7 @@ function errorOf(outcome: { readonly errorCode: number } | undefined): string {
 async function groupWorld(seed: string): Promise<GroupWorld> {
   const world = new GroupWorld(seed);
   await world.openWith(1);
-  world.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level: 6 } } }]);
+  world.controller.setMetadataVersion(6);
   await world.run(500);
   return world;
 }

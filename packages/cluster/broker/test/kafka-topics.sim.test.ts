@@ -36,6 +36,7 @@ const WANTED = { numPartitions: 2, replicationFactor: 1 };
 
 test.each([2, 3, 4, 5, 6, 7])('CreateTopics v%i: creates topics and returns their settings', async (version) => {
   const { world, client } = await brokers(`create-${version}`);
+  world.controller.setClusterConfig('default.replication.factor', '1');
   world.controller.setClusterConfig('log.segment.bytes', '8192');
   await world.until(() => world.broker(1).inspect().image.offset === world.controller.image.offset);
   const { topics } = await create(client, version, [
@@ -103,7 +104,7 @@ test('CreateTopics: a topic that is named more than once is refused once and not
 test('CreateTopics: assignments, configs and validateOnly are sent to the controllers', async () => {
   const { world, client } = await brokers('told');
   const asked: CreateTopicsRequest[] = [];
-  world.controller.answer(ControllerService.createTopics, (request) => {
+  world.controller.intercept(ControllerService.createTopics, (request) => {
     asked.push(request);
     const outcome = { errorCode: errorNumber('INVALID_REPLICA_ASSIGNMENT'), message: 'broker 2 is not registered' };
     return { metadataOffset: 0, topics: [{ outcome, topicId: '', partitions: -1, replicationFactor: -1 }] };
@@ -137,7 +138,7 @@ test('CreateTopics: assignments, configs and validateOnly are sent to the contro
 
 test('topic requests: empty ones are not sent to the controllers', async () => {
   const { world, client } = await brokers('empty');
-  world.controller.answer(ControllerService.createTopics, () => {
+  world.controller.intercept(ControllerService.createTopics, () => {
     throw new Error('a request was sent');
   });
   expect(await create(client, 7, [])).toMatchObject({ topics: [] });
@@ -149,7 +150,7 @@ test('topic requests: empty ones are not sent to the controllers', async () => {
 
 test('CreateTopics: without controllers each topic gets an error within the timeout', async () => {
   const { world, client } = await brokers('alone');
-  world.controller.answer(ControllerService.createTopics, () => {
+  world.controller.intercept(ControllerService.createTopics, () => {
     throw new RequestError('NOT_CONTROLLER', 'no controller leads');
   });
   const before = world.scheduler.nowMs;
@@ -220,7 +221,7 @@ test('DeleteTopics v6: deletes by name and by id, but no topic that is named twi
 test.each([0, 1, 2, 3])('CreatePartitions v%i: returns the outcome of each topic', async (version) => {
   const { world, client } = await brokers(`grow-${version}`);
   const asked: CreatePartitionsRequest[] = [];
-  world.controller.answer(ControllerService.createPartitions, (request) => {
+  world.controller.intercept(ControllerService.createPartitions, (request) => {
     asked.push(request);
     const refused = { errorCode: errorNumber('INVALID_PARTITIONS'), message: 'never fewer' };
     return { metadataOffset: 0, outcomes: [{ errorCode: 0, message: '' }, refused] };

@@ -1,5 +1,4 @@
 import { type MetricSample, present, pureChecksum, unaryHandler, utf8Encode } from '@moldau/base';
-import { METADATA_VERSION } from '@moldau/metadata';
 import { ApiService, CoordinationService, LagService, ListOffsetsResult } from '@moldau/proto';
 import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
@@ -18,7 +17,7 @@ class LagWorld extends GroupWorld {
   static async create(seed: string, configs: Readonly<Record<string, string>> = {}): Promise<LagWorld> {
     const world = new LagWorld(seed);
     await world.openWith(3);
-    world.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level: 6 } } }]);
+    world.controller.setMetadataVersion(6);
     world.spreadId = world.controller.createTopic('spread', [[1], [2], [3]], { 'retention.ms': '-1', ...configs });
     await world.run(500);
     return world;

@@ -14,7 +14,6 @@ import {
   shareGroupDescribe,
   shareGroupHeartbeat,
 } from '@moldau/kafka-protocol';
-import { METADATA_VERSION } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import type { GroupCoordinator, JoinGroup } from '../src/groups/group-coordinator.ts';
 import type { GroupSettings } from '../src/groups/group-settings.ts';
@@ -34,7 +33,7 @@ class World extends GroupWorld {
 
   async start(brokers: number, level: number = LEVEL): Promise<void> {
     await this.openWith(brokers);
-    this.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level } } }]);
+    this.controller.setMetadataVersion(level);
     await this.run(500);
   }
 

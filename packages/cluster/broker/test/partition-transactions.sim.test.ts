@@ -8,7 +8,6 @@ import {
   type ResponseOf,
   writeTxnMarkers,
 } from '@moldau/kafka-protocol';
-import { METADATA_VERSION } from '@moldau/metadata';
 import { ApiService, CoordinationService, type ProduceResult } from '@moldau/proto';
 import { BATCH_HEADER_BYTES, BatchBuilder, RESET_PRODUCER_ID, splitBatches, withRecords } from '@moldau/records';
 import { expect, test } from 'vitest';
@@ -41,7 +40,7 @@ class TransactionWorld extends BrokerWorld {
 
   async start(brokers = 1, level = 6): Promise<void> {
     await this.open(brokers);
-    this.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level } } }]);
+    this.controller.setMetadataVersion(level);
     const ids = Array.from({ length: brokers }, (_, index) => index + 1);
     this.topicId = this.controller.createTopic('t', [ids], { 'retention.ms': '-1' });
     await this.until(() => this.replica(1, this.topicId)?.serves === true);

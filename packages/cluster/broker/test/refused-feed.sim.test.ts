@@ -3,7 +3,7 @@ import { BrokerWorld } from './support/broker-world.ts';
 
 test('metadata stream: a refusal is logged once, is shown in the health, and ends when the controller accepts', async () => {
   const world = new BrokerWorld('refused feed');
-  await world.settle(world.controller.open('controller:19090'));
+  await world.settle(world.controller.open());
   world.controller.feedRefusal = 'It comes from another history.';
   const broker = await world.startBroker(1);
   await world.run(10_000);

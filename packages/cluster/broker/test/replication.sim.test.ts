@@ -1,4 +1,5 @@
 import { errorNumber } from '@moldau/base';
+import { ControllerService } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 
@@ -85,7 +86,7 @@ test('min.insync.replicas: with too few replicas, batches fail after the append,
   const [world, topicId] = await cluster('min isr');
   const producer = world.producer(1);
   await producer.produce(topicId, ['a']);
-  world.controller.onAlterPartition = () => new Promise(() => undefined);
+  world.controller.intercept(ControllerService.alterPartition, () => new Promise(() => undefined));
   world.kill(2);
   world.kill(3);
   const after = await producer.produce(topicId, ['appended'], { timeoutMs: 60_000 });
@@ -93,7 +94,7 @@ test('min.insync.replicas: with too few replicas, batches fail after the append,
   const entry = await producer.produce(topicId, ['refused']);
   expect(entry.errorCode).toBe(errorNumber('NOT_ENOUGH_REPLICAS'));
   expect(world.replica(1, topicId)).toMatchObject({ highWatermark: 1, endOffset: 2 });
-  world.controller.onAlterPartition = () => Promise.resolve();
+  world.controller.intercept(ControllerService.alterPartition, undefined);
   await world.startBroker(2);
   await world.startBroker(3);
   await world.until(() => world.replica(1, topicId)?.isr.length === 3);
@@ -171,7 +172,8 @@ test('lease: a leader cut off from the controller and its followers stops answer
   await producer.produce(topicId, ['a']);
   for (const host of ['controller', 'broker-2', 'broker-3']) world.network.partition('broker-1', host);
   await world.until(() => world.replica(2, topicId)?.serves === true);
-  await world.until(() => world.replica(1, topicId)?.serves === false, 10_000);
+  // The keepalive of the replication streams ends them 30 s after the cut.
+  await world.until(() => world.replica(1, topicId)?.serves === false, 30_000);
   expect(world.replica(1, topicId)?.role).toBe('leader');
   expect((await producer.produce(topicId, ['b'])).errorCode).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
   expect((await world.listOffset(1, topicId, -1)).errorCode).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
@@ -327,7 +329,7 @@ test.each([500, 4000, 60_000])(
   'lease: with a session timeout of %i ms it never ends while the controller answers',
   async (ms) => {
     const world = new BrokerWorld(`session ${ms}`);
-    world.controller.sessionTimeoutMs = ms;
+    world.controller.times = { sessionTimeoutMs: ms };
     await world.open(1);
     const isOver = (): boolean => world.broker(1).inspect().leaseOver;
     await world.until(() => !isOver());

@@ -199,13 +199,14 @@ test('fetch: a consumer waits while the leadership is uncertain, and then contin
   const consumer = world.consumer(1);
   consumer.subscribe(topicId, { offset: 0, creditBytes: 1 });
   await world.until(() => consumer.count() === 1);
-  world.network.partition('broker-1', 'controller');
+  // A controller that runs would elect another leader.
+  world.node(11).process.pause();
   world.kill(3);
   await world.until(() => world.replica(1, topicId)?.serves === false);
   consumer.credit(1, 1_000_000);
   await world.run(500);
   expect(consumer.count()).toBe(1);
-  world.network.healAll();
+  world.node(11).process.resume();
   await world.until(() => world.replica(1, topicId)?.serves === true);
   await world.until(() => consumer.count() === 3);
 });

@@ -11,7 +11,6 @@ import {
   shareFetch,
   shareGroupHeartbeat,
 } from '@moldau/kafka-protocol';
-import { METADATA_VERSION } from '@moldau/metadata';
 import {
   ShareAcknowledgement,
   ShareApiService,
@@ -327,7 +326,7 @@ describe('share groups', () => {
     await world.run(500);
     await expect(new ShareMember(world, 'a', 1).fetch()).rejects.toThrow('UNSUPPORTED_VERSION');
     expect(world.controller.image.topicIds.get(SHARE_STATE_TOPIC)).toBeUndefined();
-    world.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level: 6 } } }]);
+    world.controller.setMetadataVersion(6);
     await world.run(500);
     expect(await versions()).toContain(shareFetch.key);
   });

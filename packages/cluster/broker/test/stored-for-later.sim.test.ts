@@ -43,7 +43,7 @@ async function shown(
 test('client quotas: they are set with the Kafka API and described by filters', async () => {
   const [, client] = await broker();
   const entries = [
-    quota({ user: 'a' }, 'producer_byte_rate', 1.5),
+    quota({ user: 'a' }, 'producer_byte_rate', 1),
     quota({ user: null }, 'producer_byte_rate', 2),
     quota({ user: 'a', 'client-id': 'x' }, 'producer_byte_rate', 3),
     quota({ ip: '10.0.0.1' }, 'connection_creation_rate', 4),

@@ -131,7 +131,7 @@ test('transaction offsets: the partition of the group is added to the transactio
 
 test('transaction offsets: a commit that a marker has overtaken is refused, and begins no transaction', async () => {
   const world = await open('overtaken');
-  world.controller.commit([{ record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 6 } } }]);
+  world.controller.setMetadataVersion(6);
   await world.run(500);
   const answers: (() => void)[] = [];
   const groups = await world.coordinatorWith({

@@ -37,7 +37,7 @@ import {
 } from '../../src/index.ts';
 import type { KafkaLimits } from '../../src/kafka/kafka-limits.ts';
 import { KafkaTestClient } from './kafka-test-client.ts';
-import { CLUSTER_ID, TinyController } from './tiny-controller.ts';
+import { CLUSTER_ID, TestController } from './test-controller.ts';
 
 interface Node {
   readonly id: number;
@@ -53,7 +53,7 @@ export class BrokerWorld {
   readonly network: SimNetwork;
   readonly ring: LogRing;
   readonly failures: unknown[] = [];
-  readonly controller: TinyController;
+  readonly controller: TestController;
   readonly client: Ports;
   /** Otherwise a coordinator that is out of service fails the test, as the end of a process does. */
   expectsOutages = false;
@@ -71,13 +71,13 @@ export class BrokerWorld {
     this.network = new SimNetwork(this.scheduler, this.#random.fork('network'));
     this.ring = new LogRing(this.scheduler);
     this.#config = config;
-    this.controller = new TinyController(this.#portsOf(this.#node(11, 'controller')));
+    this.controller = new TestController(this.#portsOf(this.#node(11, 'controller')));
     this.client = this.#portsOf(this.#node(99, 'client'));
   }
 
   /** Starts the controller and brokers 1 to `count`, and waits until all are unfenced. */
   async open(count: number): Promise<void> {
-    await this.settle(this.controller.open('controller:19090'));
+    await this.settle(this.controller.open());
     for (let id = 1; id <= count; id++) await this.startBroker(id);
     await this.until(() => [...this.controller.image.brokers.values()].filter((each) => !each.fenced).length === count);
   }

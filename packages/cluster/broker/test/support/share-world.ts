@@ -1,6 +1,5 @@
 import { errorCodeFromNumber, NO_ERROR } from '@moldau/base';
 import { type RequestInput, type ResponseOf, shareAcknowledge, shareFetch } from '@moldau/kafka-protocol';
-import { METADATA_VERSION } from '@moldau/metadata';
 import { readBatchRecords, splitBatches } from '@moldau/records';
 import type { BrokerConfig } from '../../src/config.ts';
 import { BrokerWorld } from './broker-world.ts';
@@ -33,7 +32,7 @@ export class ShareWorld extends BrokerWorld {
   /** @param configs of the group `g` */
   async openWith(brokers: number, configs: Readonly<Record<string, string>> = {}): Promise<void> {
     await this.open(brokers);
-    this.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level: 6 } } }]);
+    this.controller.setMetadataVersion(6);
     for (const [name, value] of Object.entries(configs)) {
       this.controller.commit([
         { record: { kind: 'config', value: { resourceType: 'group', resourceName: 'g', name, value } } },

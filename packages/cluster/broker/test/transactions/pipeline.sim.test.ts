@@ -193,8 +193,11 @@ test.each([
   const pipeline = new Pipeline(world, isNew);
   await pipeline.start();
   const input = async (texts: readonly string[]): Promise<void> => {
+    // The last step has killed a broker, which may have led the input.
+    await world.run(500);
     const leader = world.leaderOf({ topicId: world.topicId, partition: INPUT });
-    await world.producer(leader).produce(world.topicId, texts, { partition: INPUT });
+    const result = await world.producer(leader).produce(world.topicId, texts, { partition: INPUT });
+    expect(result.errorCode).toBe(NO_ERROR);
   };
   await input(['a', 'b']);
   await pipeline.transform('first', true);

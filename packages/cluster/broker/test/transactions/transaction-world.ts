@@ -1,6 +1,5 @@
 import { present, type TopicPartition, utf8Decode } from '@moldau/base';
 import { fetch } from '@moldau/kafka-protocol';
-import { METADATA_VERSION } from '@moldau/metadata';
 import { batchEndOffset, markerIn, readBatchRecords, splitBatches } from '@moldau/records';
 import { partitionForKey } from '../../src/coordinator/internal-topic.ts';
 import type { ProducerIdentity, Transaction } from '../../src/transactions/transaction.ts';
@@ -26,7 +25,7 @@ export class TransactionWorld extends BrokerWorld {
 
   async openAll(): Promise<void> {
     await this.open(BROKERS.length);
-    this.controller.commit([{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level: 6 } } }]);
+    this.controller.setMetadataVersion(6);
     this.topicId = this.controller.createTopic('t', [
       [1, 2, 3],
       [2, 3, 1],
