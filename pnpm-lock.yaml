@@ -969,6 +969,9 @@ importers:
       '@types/node':
         specifier: ^24.0.0
         version: 24.19.2
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
       knip:
         specifier: ^6.40.0
         version: 6.44.2
