@@ -1,0 +1,4 @@
+export { type HttpLimits, HttpListener, parseListenAddress } from './http-listener.ts';
+export { type HttpResponse, HttpTimeoutError, httpRequest } from './http-request.ts';
+export { isSameSecret } from './same-secret.ts';
+export { hostOfUrl, portOfUrl } from './url-address.ts';
