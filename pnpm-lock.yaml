@@ -398,6 +398,9 @@ importers:
       '@moldau/base':
         specifier: workspace:*
         version: link:../../foundation/base
+      '@moldau/host':
+        specifier: workspace:*
+        version: link:../../foundation/host
 
   packages/libraries/schemas:
     dependencies:
@@ -521,6 +524,9 @@ importers:
       '@moldau/connect':
         specifier: workspace:*
         version: link:../connect
+      '@moldau/host':
+        specifier: workspace:*
+        version: link:../../foundation/host
       '@redis/client':
         specifier: 'catalog:'
         version: 6.4.0(@opentelemetry/api@1.9.1)
@@ -809,6 +815,9 @@ importers:
       '@moldau/connectors':
         specifier: workspace:*
         version: link:../../services/connectors
+      '@moldau/host':
+        specifier: workspace:*
+        version: link:../../foundation/host
       '@moldau/local-cluster':
         specifier: workspace:*
         version: link:../local-cluster

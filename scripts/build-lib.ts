@@ -41,6 +41,7 @@ const DATA: Readonly<Record<string, string>> = {
 const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   { name: 'base', modules: /^base\// },
   { name: 'settings', modules: /^settings\// },
+  { name: 'host-http', modules: /^host\/src\/http\// },
   // The threads that check schemas and filter records need neither a client nor a node.
   { name: 'registry-client', modules: /^registry-client\// },
   { name: 'schemas', modules: /^schemas\// },

@@ -35,11 +35,11 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   streams: { workspace: ['base', 'client', 'host'], npm: ['level'] },
   connect: { workspace: ['base', 'client', 'host', 'http', 'registry-client', 'schemas'], npm: ['hono', 're2js'] },
   connectors: {
-    workspace: ['base', 'client', 'connect'],
+    workspace: ['base', 'client', 'connect', 'host'],
     npm: ['@bradenmacdonald/s3-lite-client', '@redis/client', 'hyparquet-writer', 'mqtt', 'mysql2', 'pg'],
   },
   http: { workspace: ['base', 'client', 'host'], npm: ['hono'] },
-  'registry-client': { workspace: ['base'], npm: [] },
+  'registry-client': { workspace: ['base', 'host'], npm: [] },
   schemas: { workspace: ['base', 'registry-client'], npm: ['re2js'] },
   registry: { workspace: ['base', 'client', 'host', 'http', 'registry-client', 'schemas'], npm: ['hono'] },
   gateway: {
@@ -73,7 +73,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     npm: [],
   },
   example: {
-    workspace: ['base', 'client', 'connect', 'connectors', 'local-cluster', 'streams'],
+    workspace: ['base', 'client', 'connect', 'connectors', 'host', 'local-cluster', 'streams'],
     npm: ['picocolors'],
   },
   harness: { workspace: ['client', 'local-cluster'], npm: [] },

@@ -161,6 +161,7 @@ async function runNode(
       facts: () => open.health(),
       inSync: () => latch.check(),
       mayStop: (options) => open.mayStop(options),
+      logger,
       stopProcess,
       versions: () => versionsText(release, open.roles[0]?.inspect().image),
       metrics: () => [nodeInfo(config), ...open.metrics(), tls, logging.lostLines],

@@ -1,6 +1,13 @@
 export { type AbortSignalLike, PureAbortController } from './abort.ts';
-export { dialAddress, formatAddress,
-  type HostAndPort, isDialable, isIpAddress, isLoopback, parseAddress } from './address.ts';
+export {
+  dialAddress,
+  formatAddress,
+  type HostAndPort,
+  isDialable,
+  isIpAddress,
+  isLoopback,
+  parseAddress,
+} from './address.ts';
 export { assert, InvariantError, present, unreachable } from './assert.ts';
 export { Backoff, type BackoffBounds, exponentialBackoffMs, withJitter } from './backoff.ts';
 export { base64Decode, base64Encode } from './bytes/base64.ts';

@@ -1,6 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { type Ports, readUpTo, sleep, type TokenVerdict, type TokenVerifier } from '@moldau/base';
 import type { JWTPayload, JWTVerifyGetKey } from 'jose';
+import { httpRequest } from './http/http-request.ts';
 
 /** Only signatures with a private key: with HMAC, whoever can read the key set could make tokens. */
 const ALGORITHMS = [
@@ -113,7 +114,7 @@ export class JwksTokenVerifier implements TokenVerifier {
     const abort = new AbortController();
     const timer = timers.after(READ_TIMEOUT_MS, () => abort.abort(new Error(`no answer in ${READ_TIMEOUT_MS} ms`)));
     try {
-      const bytes = await readUpTo(await open(url, abort.signal), KEY_SET_BYTES_MAX);
+      const bytes = await readKeySet(url, abort.signal);
       if (bytes === undefined) throw new Error(`the key set has more than ${KEY_SET_BYTES_MAX} bytes`);
       this.#keys = createLocalJWKSet(JSON.parse(decodeText(bytes)));
       this.#freshUntilMs = clock.nowMs() + refreshMs;
@@ -128,11 +129,17 @@ export class JwksTokenVerifier implements TokenVerifier {
   }
 }
 
-async function open(url: URL, signal: AbortSignal): Promise<AsyncIterable<Uint8Array>> {
-  if (url.protocol === 'file:') return createReadStream(url, { signal });
-  const { status, body } = await fetch(url, { signal, redirect: 'manual' });
-  if (status === 200 && body !== null) return body;
-  await body?.cancel();
+/** Returns undefined if the key set is too large. */
+async function readKeySet(url: URL, signal: AbortSignal): Promise<Uint8Array | undefined> {
+  if (url.protocol === 'file:') return await readUpTo(createReadStream(url, { signal }), KEY_SET_BYTES_MAX);
+  // The firewalls of some providers reject a request without User-Agent.
+  const headers = { accept: '*/*', 'user-agent': 'node' };
+  const { status, body, isTruncated } = await httpRequest(url, {
+    headers,
+    signal,
+    responseBytesMax: KEY_SET_BYTES_MAX,
+  });
+  if (status === 200) return isTruncated ? undefined : body;
   throw new Error(`the server answered with status ${status}`);
 }
 

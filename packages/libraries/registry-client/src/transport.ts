@@ -1,7 +1,6 @@
-import { request as httpRequest, type IncomingMessage } from 'node:http';
-import { request as httpsRequest } from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { readUpTo, type TlsClientOptions } from '@moldau/base';
+import type { TlsClientOptions } from '@moldau/base';
+import { httpRequest } from '@moldau/host/http';
 import { badAnswer } from './answers.ts';
 import { RegistryError } from './registry-error.ts';
 
@@ -103,15 +102,7 @@ export class Transport {
     signal: AbortSignal,
   ): Promise<unknown> {
     const authorization = await unlessAborted(authorizationOf(this.#options.login), signal);
-    const { ca, cert, key, pfx, passphrase, servername, minVersion } = this.#options.tls ?? {};
-    const settings = {
-      ca: ca === undefined ? undefined : [ca].flat().map((pem) => Buffer.from(pem)),
-      cert: cert && Buffer.from(cert),
-      key: key && Buffer.from(key),
-      pfx: pfx && Buffer.from(pfx),
-      passphrase,
-      servername,
-      minVersion,
+    const response = await httpRequest(url, {
       method,
       path: url.pathname.replace(/\/+$/, '') + target,
       headers: {
@@ -119,18 +110,16 @@ export class Transport {
         ...(body !== undefined && { 'content-type': CONTENT_TYPE }),
         ...(authorization !== undefined && { authorization }),
       },
+      body,
+      tls: this.#options.tls,
       signal,
-    };
-    const { status, bytes } = await new Promise<IncomingMessage>((resolve, reject) => {
-      (url.protocol === 'https:' ? httpsRequest : httpRequest)(url, settings, resolve).on('error', reject).end(body);
-    })
-      .then(async (answer) => ({ status: answer.statusCode ?? 0, bytes: await readUpTo(answer, RESPONSE_BYTES_MAX) }))
-      .catch((cause: NodeJS.ErrnoException) => {
-        const message = `the schema registry at ${url.origin} cannot be reached: ${cause.message || cause.code}`;
-        throw new RegistryError('unreachable', message, { cause });
-      });
-    if (bytes === undefined) throw badAnswer(`has more than ${RESPONSE_BYTES_MAX} bytes`);
-    return bodyOf(status, new TextDecoder().decode(bytes));
+      responseBytesMax: RESPONSE_BYTES_MAX,
+    }).catch((cause: NodeJS.ErrnoException) => {
+      const message = `the schema registry at ${url.origin} cannot be reached: ${cause.message || cause.code}`;
+      throw new RegistryError('unreachable', message, { cause });
+    });
+    if (response.isTruncated) throw badAnswer(`has more than ${RESPONSE_BYTES_MAX} bytes`);
+    return bodyOf(response.status, new TextDecoder().decode(response.body));
   }
 }
 

@@ -1,12 +1,16 @@
 import path from 'node:path';
 import type { NodeClientOptions } from '@moldau/client';
 import { type ConnectWorker, type RawConfig, startWorker } from '@moldau/connect';
+import { httpRequest } from '@moldau/host/http';
 import type { Guarantee } from './earlier-data.ts';
 import { ORDERS, PRICES } from './topics.ts';
 
 /** TypeScript in a checkout, JavaScript in a built package. */
 const PLUGIN = path.join(import.meta.dirname, `example-plugin${path.extname(import.meta.filename)}`);
 export const DATABASE = 'orders.db';
+/** A worker that has just started responds when it has joined its group. */
+const REQUEST_TIMEOUT_MS = 300_000;
+const RESPONSE_BYTES_MAX = 64 * 1024;
 
 export interface ConnectorsOptions {
   readonly client: NodeClientOptions;
@@ -51,13 +55,14 @@ export async function startConnectors({
     },
   });
   const put = async (name: string, config: RawConfig): Promise<void> => {
-    const response = await fetch(`${worker.url}/connectors/${name}/config`, {
+    const { status, body } = await httpRequest(new URL(`/connectors/${name}/config`, worker.url), {
       method: 'PUT',
       headers: { 'content-type': 'application/json', authorization: `Basic ${btoa(`${user}:${password}`)}` },
       body: JSON.stringify(config),
+      timeoutMs: REQUEST_TIMEOUT_MS,
+      responseBytesMax: RESPONSE_BYTES_MAX,
     });
-    const answer = await response.text();
-    if (!response.ok) throw new Error(`the worker has refused the connector ${name}: ${answer}`);
+    if (status >= 300) throw new Error(`the worker has refused the connector ${name}: ${body.toString()}`);
   };
   try {
     await put('trading-prices', {

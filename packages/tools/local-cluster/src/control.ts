@@ -1,8 +1,9 @@
-import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer, type IncomingMessage } from 'node:http';
+import type { RequestListener } from 'node:http';
 import path from 'node:path';
-import { uuidFromBytes } from '@moldau/base';
+import { CONNECTION_LIMITS, uuidFromBytes } from '@moldau/base';
+import { HttpListener, type HttpResponse, HttpTimeoutError, httpRequest, isSameSecret } from '@moldau/host/http';
 import { HOST } from './cluster-plan.ts';
 import { checkDataDirectory, dataOption } from './data-directory.ts';
 import { DevError } from './dev-error.ts';
@@ -42,6 +43,8 @@ const SUPERVISOR_FILE = 'supervisor.json';
 /** The longest request is a clean stop of all nodes. */
 const REQUEST_TIMEOUT_MS = 60_000;
 const PING_TIMEOUT_MS = 2_000;
+/** The status of a node has some hundred bytes. */
+const RESPONSE_BYTES_MAX = 1024 * 1024;
 
 export interface ControlServer {
   close(): Promise<void>;
@@ -54,12 +57,13 @@ export async function serveControl(
   onDown: () => void,
 ): Promise<ControlServer> {
   const token = uuidFromBytes(randomBytes(16));
-  const server = createServer((request, response) => {
+  const onRequest: RequestListener = (request, response) => {
     const reply = (status: number, body: unknown): void => {
       response.writeHead(status, { 'content-type': 'application/json' });
       response.end(JSON.stringify(body));
     };
-    if (request.method !== 'POST' || !sameToken(request, token)) return reply(403, { error: 'invalid token' });
+    if (request.method !== 'POST' || !isSameSecret(request.headers.authorization ?? '', token))
+      return reply(403, { error: 'invalid token' });
     // The answer is sent first, because the end of the supervisor closes this server.
     if (request.url === '/down') response.once('finish', onDown);
     perform(request.url ?? '', cluster).then(
@@ -69,20 +73,15 @@ export async function serveControl(
         else reply(500, { error: String(error instanceof Error ? error.message : error) });
       },
     );
-  });
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', reject);
-    server.listen({ host: HOST, port: 0 }, resolve);
-  });
-  const address = server.address();
+  };
+  const listener = new HttpListener({ limits: { ...CONNECTION_LIMITS, headersMsMax: REQUEST_TIMEOUT_MS }, onRequest });
+  const port = await listener.listen({ host: HOST, port: 0 }, (error) => process.emitWarning(error));
   const file = path.join(data, SUPERVISOR_FILE);
-  const port = typeof address === 'object' ? address?.port : undefined;
   writeFileSync(file, JSON.stringify({ pid: process.pid, address: `${HOST}:${port}`, token }), { mode: 0o600 });
   return {
     close: async () => {
       rmSync(file, { force: true });
-      server.closeAllConnections();
-      await new Promise((resolve) => server.close(resolve));
+      await listener.close();
     },
   };
 }
@@ -105,19 +104,20 @@ export async function runningSupervisor(data: string): Promise<number | undefine
 async function request(data: string, url: string, timeoutMs: number): Promise<ControlAnswer | undefined> {
   const file = readSupervisorFile(data);
   if (!file) return undefined;
-  let response: Response;
+  let response: HttpResponse;
   try {
-    response = await fetch(`http://${file.address}${url}`, {
+    response = await httpRequest(new URL(`http://${file.address}${url}`), {
       method: 'POST',
       headers: { authorization: file.token },
-      signal: AbortSignal.timeout(timeoutMs),
+      timeoutMs,
+      responseBytesMax: RESPONSE_BYTES_MAX,
     });
   } catch (error) {
-    if (error instanceof TypeError) return undefined; // Nothing listens: the file was left by a killed supervisor.
-    throw error;
+    if (error instanceof HttpTimeoutError) throw error;
+    return undefined; // Nothing listens: the file was left by a killed supervisor.
   }
-  if (response.status === 403) return undefined; // Another program uses the port now.
-  const body = (await response.json()) as ControlAnswer & { error?: string; hint?: string };
+  if (response.status === 403 || response.isTruncated) return undefined; // Another program uses the port now.
+  const body: ControlAnswer & { error?: string; hint?: string } = JSON.parse(response.body.toString());
   if (body.error !== undefined) throw new DevError(body.error, { hint: body.hint ?? '' });
   return body;
 }
@@ -151,11 +151,6 @@ export function statusOf(cluster: LocalCluster): NodeStatus[] {
     kafka: plan.kafkaPort === undefined ? '' : `${HOST}:${plan.kafkaPort}`,
     admin: `${HOST}:${plan.adminPort}`,
   }));
-}
-
-function sameToken(request: IncomingMessage, token: string): boolean {
-  const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
-  return timingSafeEqual(digest(request.headers.authorization ?? ''), digest(token));
 }
 
 function readSupervisorFile(data: string): SupervisorFile | undefined {

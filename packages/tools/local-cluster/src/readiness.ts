@@ -1,17 +1,20 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { httpRequest } from '@moldau/host/http';
 import { HOST } from './cluster-plan.ts';
 
 const POLL_MS = 50;
 const REQUEST_TIMEOUT_MS = 2_000;
+/** A node responds with a few lines. */
+const RESPONSE_BYTES_MAX = 64 * 1024;
 
 /** Returns what the node's /readyz reports as missing; undefined if the node is ready. */
 async function missingOf(adminPort: number): Promise<string | undefined> {
   try {
-    const response = await fetch(`http://${HOST}:${adminPort}/readyz`, {
-      signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
+    const { status, body } = await httpRequest(new URL(`http://${HOST}:${adminPort}/readyz`), {
+      timeoutMs: REQUEST_TIMEOUT_MS,
+      responseBytesMax: RESPONSE_BYTES_MAX,
     });
-    const body = await response.text();
-    return response.ok ? undefined : body.trim();
+    return status === 200 ? undefined : body.toString().trim();
   } catch (error) {
     // A node that does not answer yet is no failure. The caller has the deadline.
     return error instanceof Error ? `no answer (${error.message})` : String(error);

@@ -1,7 +1,8 @@
-import { createServer, type IncomingMessage, type Server, type ServerResponse, STATUS_CODES } from 'node:http';
-import type { AddressInfo, Socket } from 'node:net';
-import { ANONYMOUS_PRINCIPAL, type MetricsSource } from '@moldau/base';
-import { sharedExposition, TlsAcceptor, type TlsListenerOptions } from '@moldau/host';
+import { type IncomingMessage, type ServerResponse, STATUS_CODES } from 'node:http';
+import type { Socket } from 'node:net';
+import { ANONYMOUS_PRINCIPAL, type Logger, type MetricsSource } from '@moldau/base';
+import { type Arrival, sharedExposition, TlsAcceptor, type TlsListenerOptions } from '@moldau/host';
+import { HttpListener } from '@moldau/host/http';
 import { ConfigError } from '@moldau/settings';
 import { type Address, formatAddress } from '../address.ts';
 import { type HealthFact, readiness } from './health.ts';
@@ -24,6 +25,7 @@ export interface AdminSubject {
   inSync(): HealthFact;
   readonly mayStop: AskMayStop;
   versions(): string;
+  readonly logger: Pick<Logger, 'warn'>;
   /** Receives a bug. */
   readonly stopProcess: (reason: unknown) => void;
   metrics(): readonly MetricsSource[];
@@ -53,23 +55,18 @@ export async function startAdminServer(address: Address, subject: AdminSubject):
   const anonymous = new WeakSet<Socket>();
   const mayStop = new MayStopRoute(subject.mayStop);
   const exposition = sharedExposition(() => subject.metrics());
-  const server = createServer(
-    { requestTimeout: REQUEST_TIMEOUT_MS, headersTimeout: REQUEST_TIMEOUT_MS, maxHeaderSize: HEADER_BYTES_MAX },
-    (request, response) => {
-      const isStranger = strangers.has(request.socket);
-      // The time limit of an unauthenticated connection must not hit a later probe.
-      if (isStranger) response.setHeader('connection', 'close');
-      if (isStranger) answer(request, response, probe(request, subject));
-      else if (isRead(request, '/metrics'))
-        exposition().then((body) => answer(request, response, { status: 200, body }), subject.stopProcess);
-      else if (!isRead(request, '/may-stop')) answer(request, response, route(request, subject));
-      else if (anonymous.has(request.socket)) answer(request, response, FORBIDDEN);
-      else answerMayStop(request, response, mayStop).catch(subject.stopProcess);
-    },
-  );
-  server.maxConnections = CONNECTIONS_MAX;
-  const acceptor = https && new TlsAcceptor({ ...https.tls, limits: limitsOf(https.tls) }, 'http/1.1');
-  acceptor?.guard(server, ({ socket, tls, refusal, authenticated, handOver }) => {
+  const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
+    const isStranger = strangers.has(request.socket);
+    // The time limit of an unauthenticated connection must not hit a later probe.
+    if (isStranger) response.setHeader('connection', 'close');
+    if (isStranger) answer(request, response, probe(request, subject));
+    else if (isRead(request, '/metrics'))
+      exposition().then((body) => answer(request, response, { status: 200, body }), subject.stopProcess);
+    else if (!isRead(request, '/may-stop')) answer(request, response, route(request, subject));
+    else if (anonymous.has(request.socket)) answer(request, response, FORBIDDEN);
+    else answerMayStop(request, response, mayStop).catch(subject.stopProcess);
+  };
+  const onArrival = ({ socket, tls, refusal, authenticated, handOver }: Arrival): void => {
     const principal = tls?.principal ?? ANONYMOUS_PRINCIPAL;
     const isListed = principal !== ANONYMOUS_PRINCIPAL && https?.principals.has(principal) === true;
     const isKnown = tls === undefined || tls.isNode || isListed;
@@ -78,35 +75,24 @@ export async function startAdminServer(address: Address, subject: AdminSubject):
     else strangers.add(socket);
     if (refusal === undefined) handOver();
     else socket.destroy();
-  });
-  await listen(server, address);
-  const { port } = server.address() as AddressInfo;
-  return {
-    address: formatAddress({ host: address.host, port }),
-    close: () =>
-      new Promise((resolve, reject) => {
-        server.close((error) => (error ? reject(error) : resolve()));
-        acceptor?.close();
-        server.closeAllConnections();
-      }),
   };
+  const listener = new HttpListener({
+    limits: { connectionsMax: CONNECTIONS_MAX, headersMsMax: REQUEST_TIMEOUT_MS, headerBytesMax: HEADER_BYTES_MAX },
+    tls: https && { acceptor: new TlsAcceptor({ ...https.tls, limits: limitsOf(https.tls) }, 'http/1.1'), onArrival },
+    onRequest,
+  });
+  const port = await listener
+    .listen(address, (error) => subject.logger.warn('the admin port cannot accept a connection', { err: error }))
+    .catch((cause: NodeJS.ErrnoException) => {
+      const why = cause.code === 'EADDRINUSE' ? 'is in use by another process' : cause.message;
+      throw new ConfigError(`admin.listener ${formatAddress(address)}: ${why}. Choose another port`, { cause });
+    });
+  return { address: formatAddress({ host: address.host, port }), close: () => listener.close() };
 }
 
 /** One address must not take all connections, or it could fail the probes of a healthy node. */
 function limitsOf({ limits }: TlsListenerOptions): TlsListenerOptions['limits'] {
   return { ...limits, connectionsPerAddressMax: Math.min(limits.connectionsPerAddressMax, CONNECTIONS_MAX / 4) };
-}
-
-function listen(server: Server, address: Address): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once('error', (error) => {
-      const why = 'code' in error && error.code === 'EADDRINUSE' ? 'is in use by another process' : error.message;
-      reject(
-        new ConfigError(`admin.listener ${formatAddress(address)}: ${why}. Choose another port`, { cause: error }),
-      );
-    });
-    server.listen({ host: address.host, port: address.port }, resolve);
-  });
 }
 
 function answer(request: IncomingMessage, response: ServerResponse, { status, body }: Answer): void {

@@ -1,6 +1,5 @@
-import { get, type IncomingMessage } from 'node:http';
-import { get as getSecurely } from 'node:https';
-import { readUpTo, utf8Decode } from '@moldau/base';
+import { utf8Decode } from '@moldau/base';
+import { httpRequest } from '@moldau/host/http';
 import { decodeExcerpt, EXCERPT_BYTES_MAX } from '../queries/excerpt.ts';
 import { parametersOf } from '../queries/query.ts';
 import { QueryError } from '../queries/query-error.ts';
@@ -15,19 +14,23 @@ const ANSWER_BYTES_MAX = 2 * EXCERPT_BYTES_MAX;
 /** Returns the way to the query servers of the other instances. */
 export function instanceAsker({ token, tls }: QueryOptions): AskInstance {
   const headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
-  const trust = tls?.ca === undefined ? {} : { ca: Buffer.from(tls.ca) };
+  const protocol = tls === undefined ? 'http:' : 'https:';
   return async (address, query) => {
     try {
       const path = `/v1/stores/${encodeURIComponent(query.store)}/partitions/${query.partition}`;
       const url = new URL(`${path}?${parametersOf(query)}`, address);
-      const signal = AbortSignal.timeout(ASK_TIMEOUT_MS);
-      // Each of the two refuses the scheme of the other, so an instance with TLS never sends its token without.
-      const response = await new Promise<IncomingMessage>((resolve, reject) => {
-        (tls === undefined ? get : getSecurely)(url, { headers, signal, ...trust }, resolve).on('error', reject);
+      // An instance with TLS must never send its token without.
+      if (url.protocol !== protocol)
+        throw new Error(`its URL does not begin with ${protocol}, as that of this instance`);
+      const { status, body, isTruncated } = await httpRequest(url, {
+        headers,
+        tls: { ca: tls?.ca },
+        direct: true,
+        timeoutMs: ASK_TIMEOUT_MS,
+        responseBytesMax: ANSWER_BYTES_MAX,
       });
-      const body = await readUpTo(response, ANSWER_BYTES_MAX);
-      if (body === undefined) throw new Error(`its answer has more than ${ANSWER_BYTES_MAX} bytes`);
-      if (response.statusCode === 200) return decodeExcerpt(utf8Decode(body));
+      if (isTruncated) throw new Error(`its answer has more than ${ANSWER_BYTES_MAX} bytes`);
+      if (status === 200) return decodeExcerpt(utf8Decode(body));
       const { code, message }: { code: string; message: string } = JSON.parse(utf8Decode(body));
       throw code === 'INVALID_QUERY' ? new QueryError(code, message) : new Error(message);
     } catch (cause) {

@@ -1,8 +1,8 @@
 import type { IncomingMessage } from 'node:http';
-import { isLoopback, parseAddress } from '@moldau/base';
+import { isLoopback } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
+import { parseListenAddress } from '@moldau/host/http';
 
-const PORT_MAX = 65_535;
 /** Too long to guess over a network. */
 const TOKEN_LENGTH_MIN = 16;
 
@@ -35,8 +35,8 @@ export interface QueryOptions {
 /** Returns where to listen. @throws MoldauError INVALID_ARGUMENT */
 export function checkedListener(options: QueryOptions): { readonly host: string; readonly port: number } {
   const { listen = '127.0.0.1:0', advertise, token, authorize, tls, insecure } = options;
-  const address = /^(\[[^\]]+\]|[^:]+):\d{1,5}$/.test(listen) ? parseAddress(listen) : undefined;
-  if (address === undefined || address.port > PORT_MAX) throw invalid(`listen must be HOST:PORT, not ${listen}`);
+  const address = parseListenAddress(listen);
+  if (address === undefined) throw invalid(`listen must be HOST:PORT, not ${listen}`);
   if (advertise !== undefined && !(/^[\w.:[\]-]+$/.test(advertise) && URL.canParse(`http://${advertise}`))) {
     throw invalid(`advertise must be HOST or HOST:PORT, not ${advertise}`);
   }

@@ -1,9 +1,6 @@
-import { createHash, timingSafeEqual } from 'node:crypto';
-import { once } from 'node:events';
-import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { createServer as createSecureServer } from 'node:https';
-import type { AddressInfo } from 'node:net';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import { formatAddress, isLoopback, type Logger } from '@moldau/base';
+import { HttpListener, isSameSecret } from '@moldau/host/http';
 import { encodeExcerpt } from '../queries/excerpt.ts';
 import { queryOf } from '../queries/query.ts';
 import { QueryError } from '../queries/query-error.ts';
@@ -74,26 +71,27 @@ export async function startQueryServer(options: QueryOptions, logger: Logger): P
     response.writeHead(status, { ...usual, 'x-content-type-options': 'nosniff', ...headers }).end(body);
   };
 
-  const limits = { requestTimeout: SILENCE_MS_MAX, headersTimeout: SILENCE_MS_MAX, maxHeaderSize: HEADER_BYTES_MAX };
-  const keys = tls && { cert: Buffer.from(tls.cert), key: Buffer.from(tls.key), handshakeTimeout: SILENCE_MS_MAX };
-  const server = keys ? createSecureServer({ ...limits, ...keys }) : createServer(limits);
-  server.on('request', (request, response) => void respond(request, response));
-  server.maxConnections = CONNECTIONS_MAX;
-  server.timeout = SILENCE_MS_MAX;
-  await once(server.listen({ host, port }), 'listening');
-  server.on('error', (error) => logger.warn('streams.query_connection_failed', { err: error }));
-  const address = /:\d+$/.test(advertise) ? advertise : `${advertise}:${(server.address() as AddressInfo).port}`;
+  const listener = new HttpListener({
+    limits: {
+      connectionsMax: CONNECTIONS_MAX,
+      headersMsMax: SILENCE_MS_MAX,
+      headerBytesMax: HEADER_BYTES_MAX,
+      silenceMsMax: SILENCE_MS_MAX,
+    },
+    tls,
+    onRequest: (request, response) => void respond(request, response),
+  });
+  const boundPort = await listener.listen({ host, port }, (error) =>
+    logger.warn('streams.query_connection_failed', { err: error }),
+  );
+  const address = /:\d+$/.test(advertise) ? advertise : `${advertise}:${boundPort}`;
   return {
     url: `${tls ? 'https' : 'http'}://${address}`,
     ask,
     mount(application, topology) {
       subject = { application, topology, queries: new StoreQueries(application, ask) };
     },
-    async close() {
-      const closed = once(server.close(), 'close');
-      server.closeAllConnections();
-      await closed;
-    },
+    close: () => listener.close(),
   };
 }
 
@@ -111,9 +109,8 @@ async function refusalOf(
     );
     return !isLocal || isLoopback(asked) || asked === advertised ? undefined : 'without a token, ask for localhost';
   }
-  const digest = (text: string) => createHash('sha256').update(text).digest();
   const given = /^Bearer (.*)$/i.exec(request.headers.authorization ?? '')?.[1] ?? '';
-  if (timingSafeEqual(digest(given), digest(token))) return undefined;
+  if (isSameSecret(given, token)) return undefined;
   const isAllowed = (await authorize?.(request, STORE_PATH.exec(url.pathname)?.[1])) === true;
   return isAllowed ? undefined : 'the request has no token that may read this';
 }

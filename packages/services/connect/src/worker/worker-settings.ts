@@ -1,6 +1,7 @@
 import { Worker } from 'node:worker_threads';
-import { boundedDelayMs, isLoopback, parseAddress } from '@moldau/base';
+import { boundedDelayMs, isLoopback } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
+import { parseListenAddress } from '@moldau/host/http';
 import { workerTopics } from '../storage/topics.ts';
 import { checkTopic } from './connector-settings.ts';
 import { moduleUrl } from './plugins.ts';
@@ -44,15 +45,15 @@ export function workerSettings(options: WorkerOptions): WorkerSettings {
   const problem = checkTopic(workerTopics(groupId).configs);
   if (groupId === '' || problem !== undefined)
     refuse(`the group id must be the start of a topic's name. ${problem ?? ''}`);
-  if (!/^(\[[^\]]+\]|[^:]+):\d{1,5}$/.test(listen) || parseAddress(listen).port > 65_535)
-    refuse(`the address of the REST API must be host:port, not ${listen}`);
+  const address = parseListenAddress(listen);
+  if (address === undefined) refuse(`the address of the REST API must be host:port, not ${listen}`);
   const logins = Object.entries(users ?? {});
   if (
     users !== undefined &&
     (logins.length === 0 || logins.some(([user, password]) => user.includes(':') || !password))
   )
     refuse('the REST API needs at least one user, each with a password and without a colon in the name');
-  if (!isLoopback(parseAddress(listen).host) && !(tls && users) && options.insecure !== true) {
+  if (!isLoopback(address.host) && !(tls && users) && options.insecure !== true) {
     refuse(
       `other machines can reach ${listen}, so the REST API needs TLS and users. ` +
         'Set both, listen on 127.0.0.1, or make the worker insecure on a network where everyone may have full access',

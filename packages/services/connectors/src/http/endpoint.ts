@@ -1,8 +1,7 @@
-import http, { type IncomingMessage } from 'node:http';
-import https from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { exponentialBackoffMs, type Logger, printable } from '@moldau/base';
 import { DataError, RetriableError } from '@moldau/connect';
+import { type HttpResponse, httpRequest } from '@moldau/host/http';
 import { connectionError } from '../services/connection.ts';
 import type { TlsOptions } from '../services/tls.ts';
 
@@ -12,15 +11,15 @@ const RESPONSE_BYTES_MAX = 64 * 1024;
 const QUOTE_LENGTH_MAX = 200;
 const BACKOFF_MS_MIN = 100;
 const BACKOFF_MS_MAX = 10_000;
-/** Statuses below 500 that may pass. */
-const PASSING = [408, 425, 429];
+/** Statuses below 500 after which the same request may succeed. */
+const TRANSIENT_STATUSES = [408, 425, 429];
 /** Statuses that no record causes. Rejecting records for them would move the whole topic to the dead letters. */
 const ADVICE: Readonly<Record<number, string>> = {
   401: 'Check the login.',
   403: 'Check the login and its permissions.',
   404: 'Check http.url.',
   405: 'Check http.method.',
-  407: 'The connector does not log in to proxies.',
+  407: 'Check the login of the proxy.',
   410: 'Check http.url.',
   415: 'Check format and the header Content-Type.',
 };
@@ -38,21 +37,12 @@ export interface EndpointOptions {
   readonly logger: Logger;
 }
 
-interface Answer {
-  readonly status: number;
-  readonly retryAfter: string | undefined;
-  readonly text: string;
-}
-
 /** The receiver of the HTTP sink. Messages name only its host, since the path of a webhook is often its secret. */
 export class Endpoint {
   readonly #options: EndpointOptions;
-  readonly #agent: http.Agent;
 
   constructor(options: EndpointOptions) {
     this.#options = options;
-    const Agent = options.url.protocol === 'https:' ? https.Agent : http.Agent;
-    this.#agent = new Agent({ keepAlive: true, ...options.tls });
   }
 
   /** Sends a body until it is accepted. Returns the reason if the receiver refuses its content. */
@@ -65,7 +55,7 @@ export class Endpoint {
       if (failure === undefined || failure instanceof DataError) return failure;
       if (!(failure instanceof RetriableError) || signal.aborted) throw failure;
       const backoffMs = exponentialBackoffMs({ msMin: BACKOFF_MS_MIN, msMax: BACKOFF_MS_MAX }, failures);
-      const waitMs = Math.max(backoffMs, answer instanceof Error ? 0 : retryAfterMs(answer.retryAfter));
+      const waitMs = Math.max(backoffMs, answer instanceof Error ? 0 : retryAfterMs(answer.headers['retry-after']));
       const leftMs = Math.max(endMs - performance.now(), 0);
       logger.warn('http_sink.request_failed', { reason: failure.message, waitMs });
       const hasWaited = await sleep(Math.min(waitMs, leftMs), true, { signal }).catch(() => false);
@@ -73,55 +63,31 @@ export class Endpoint {
     }
   }
 
-  close(): void {
-    this.#agent.destroy();
-  }
-
-  async #request(body: Buffer, idempotencyKey: string): Promise<Answer> {
-    const { url, method, requestTimeoutMs, signal } = this.#options;
-    const headers = { ...this.#options.headers, 'idempotency-key': idempotencyKey, 'content-length': body.length };
-    const request = (url.protocol === 'https:' ? https : http).request(url, {
+  #request(body: Buffer, idempotencyKey: string): Promise<HttpResponse> {
+    const { url, method, headers, tls, requestTimeoutMs, signal } = this.#options;
+    return httpRequest(url, {
       method,
-      headers,
+      headers: { ...headers, 'idempotency-key': idempotencyKey },
+      body,
+      tls,
       signal,
-      agent: this.#agent,
+      timeoutMs: requestTimeoutMs,
+      responseBytesMax: RESPONSE_BYTES_MAX,
+      // The status decides.
+      acceptsBrokenBody: true,
     });
-    const timer = setTimeout(() => request.destroy(new Error(`no answer in ${requestTimeoutMs} ms`)), requestTimeoutMs);
-    try {
-      const response = await new Promise<IncomingMessage>((resolve, reject) => {
-        request.on('response', resolve).on('error', reject).end(body);
-        // After the status 101 there is neither a response nor an error.
-        request.on('close', () => reject(new Error('it ended without a response')));
-      });
-      const { statusCode: status = 0, headers: all } = response;
-      return { status, retryAfter: all['retry-after'], text: await beginningOf(response) };
-    } finally {
-      clearTimeout(timer);
-    }
   }
 
-  #failureOf({ status, text }: Answer): Error | undefined {
+  #failureOf({ status, body }: HttpResponse): Error | undefined {
     if (status >= 200 && status < 300) return undefined;
     const what = `${this.#options.url.host} answered ${status}`;
-    if (status >= 500 || PASSING.includes(status)) return new RetriableError(`${what}.`);
+    if (status >= 500 || TRANSIENT_STATUSES.includes(status)) return new RetriableError(`${what}.`);
     if (status < 400)
       return new Error(`${what}. The connector follows no redirect: set http.url to the final address.`);
     if (ADVICE[status] !== undefined) return new Error(`${what}. ${ADVICE[status]}`);
-    const hidden = this.#options.secrets.reduce((rest, secret) => rest.replaceAll(secret, '[hidden]'), text);
+    const hidden = this.#options.secrets.reduce((rest, secret) => rest.replaceAll(secret, '[hidden]'), body.toString());
     return new DataError(`${what}: ${printable(hidden.slice(0, QUOTE_LENGTH_MAX))}`);
   }
-}
-
-/** The status decides, so a body that breaks off is no failure. */
-function beginningOf(response: IncomingMessage): Promise<string> {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  response.on('data', (chunk: Buffer) => {
-    chunks.push(chunk);
-    bytes += chunk.length;
-    if (bytes > RESPONSE_BYTES_MAX) response.destroy();
-  });
-  return new Promise((resolve) => response.on('close', () => resolve(Buffer.concat(chunks).toString())));
 }
 
 /** The header has seconds or a date (RFC 9110, 10.2.3). */

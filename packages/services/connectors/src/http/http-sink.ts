@@ -123,7 +123,6 @@ export const httpSink: SinkConnector = defineSink({
         }
         for (const items of partitions.values()) for (const batch of batchesOf(items, config)) await deliver(batch);
       },
-      close: async () => endpoint.close(),
     };
   },
 });

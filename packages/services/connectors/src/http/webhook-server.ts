@@ -1,9 +1,8 @@
-import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
-import { once } from 'node:events';
-import http, { type IncomingHttpHeaders, type IncomingMessage, type ServerResponse } from 'node:http';
-import https from 'node:https';
+import { createHmac } from 'node:crypto';
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { parseAddress } from '@moldau/base';
 import { RetriableError } from '@moldau/connect';
+import { HttpListener, isSameSecret } from '@moldau/host/http';
 import type { TlsOptions } from '../services/tls.ts';
 
 /** Connections besides those of the waiting requests: idle ones, and those that get a refusal. */
@@ -41,45 +40,37 @@ type Refusal = readonly [status: number, text: string];
 export class WebhookServer {
   readonly #options: WebhookOptions;
   readonly #onDelivery: (delivery: Delivery) => void;
-  readonly #server: http.Server;
+  readonly #listener: HttpListener;
   readonly #waiting = new Set<ServerResponse>();
 
   constructor(options: WebhookOptions, onDelivery: (delivery: Delivery) => void) {
-    const { tls } = options;
-    const limits = { requestTimeout: RECEIVE_MS_MAX, connectionsCheckingInterval: RECEIVE_MS_MAX / 10 };
+    const { cert, key = '', ca: clientCa } = options.tls;
     this.#options = options;
     this.#onDelivery = onDelivery;
-    this.#server =
-      tls.cert === undefined
-        ? http.createServer(limits)
-        : https.createServer({
-            ...limits,
-            ...tls,
-            requestCert: tls.ca !== undefined,
-            handshakeTimeout: RECEIVE_MS_MAX,
-          });
-    this.#server.maxConnections = options.waitingMax + SPARE_CONNECTIONS;
-    this.#server.on('request', (request, response) => this.#receive(request, response));
+    this.#listener = new HttpListener({
+      limits: { connectionsMax: options.waitingMax + SPARE_CONNECTIONS, headersMsMax: RECEIVE_MS_MAX },
+      tls: cert === undefined ? undefined : { cert, key, clientCa },
+      onRequest: (request, response) => this.#receive(request, response),
+    });
   }
 
   async listen(onError: (error: Error) => void): Promise<void> {
     const { listen } = this.#options;
     try {
-      await once(this.#server.listen(parseAddress(listen)), 'listening');
+      await this.#listener.listen(parseAddress(listen), (error) =>
+        onError(new RetriableError(`The listener failed: ${error.message}`)),
+      );
     } catch (error) {
       const code = error instanceof Error && 'code' in error ? error.code : error;
       // The previous task may still have the port.
       if (code === 'EADDRINUSE') throw new RetriableError(`Another listener has the address ${listen}.`);
       throw new Error(`The webhook cannot listen on ${listen} (${code}). Set listen to an address of the worker.`);
     }
-    this.#server.on('error', (error) => onError(new RetriableError(`The listener failed: ${error.message}`)));
   }
 
   async close(): Promise<void> {
     for (const response of this.#waiting) reply(response, [503, 'The task stops. Send the request again.']);
-    const timer = setTimeout(() => this.#server.closeAllConnections(), CLOSE_MS_MAX);
-    await new Promise((resolve) => this.#server.close(resolve));
-    clearTimeout(timer);
+    await this.#listener.close({ msMax: CLOSE_MS_MAX });
   }
 
   #receive(request: IncomingMessage, response: ServerResponse): void {
@@ -126,7 +117,7 @@ export class WebhookServer {
     const { path, token, hmacSecret, bodyBytesMax, waitingMax } = this.#options;
     if (url.split('?')[0] !== path) return [404, 'There is no webhook at this path.'];
     if (method !== 'POST') return [405, 'Use POST.'];
-    if (token !== '' && !isSame(/^bearer +(.*)/i.exec(headers.authorization ?? '')?.[1] ?? '', token))
+    if (token !== '' && !isSameSecret(/^bearer +(.*)/i.exec(headers.authorization ?? '')?.[1] ?? '', token))
       return [401, 'The token is missing or wrong.'];
     // Any web page can make a browser post to loopback.
     if (token === '' && hmacSecret === '' && headers.origin !== undefined)
@@ -141,7 +132,7 @@ export class WebhookServer {
     if (hmacSecret === '') return true;
     const given = String(headers[hmacHeader.toLowerCase()]).replace(/^sha256=/, '');
     const digest = createHmac('sha256', hmacSecret).update(body).digest();
-    return isSame(given.toLowerCase(), digest.toString('hex')) || isSame(given, digest.toString('base64'));
+    return isSameSecret(given.toLowerCase(), digest.toString('hex')) || isSameSecret(given, digest.toString('base64'));
   }
 
   #tooLarge(): Refusal {
@@ -157,10 +148,4 @@ function reply(response: ServerResponse, [status, text]: Refusal): void {
   if (status === 405) response.setHeader('allow', 'POST');
   if (status === 429 || status === 503) response.setHeader('retry-after', '1');
   response.writeHead(status).end(text);
-}
-
-/** Takes the same time wherever the texts differ. */
-function isSame(one: string, other: string): boolean {
-  const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
-  return timingSafeEqual(digest(one), digest(other));
 }

@@ -10,6 +10,7 @@ import {
   type SourceConnector,
   type Value,
 } from '@moldau/connect';
+import { parseListenAddress } from '@moldau/host/http';
 import { Inbox } from '../services/inbox.ts';
 import { textOf } from '../services/payload.ts';
 import { checkTls, TLS_FIELDS, tlsOptions } from '../services/tls.ts';
@@ -23,10 +24,7 @@ const CONFIG = {
   listen: field.string({
     default: '127.0.0.1:8084',
     doc: '`host:port`. Another host than loopback needs a token, a signature or client certificates.',
-    check(address) {
-      const port = Number(/^(?:\[[^\]]+\]|[^:]+):(\d{1,5})$/.exec(address)?.[1]);
-      return port >= 1 && port <= 65_535 ? undefined : 'The value must be host:port.';
-    },
+    check: (address) => ((parseListenAddress(address)?.port ?? 0) > 0 ? undefined : 'The value must be host:port.'),
   }),
   path: field.string({
     default: '/',

@@ -1,8 +1,6 @@
 /** Requests to the HTTP services that the operator has named: a schema registry and workers of Connect. */
-import { request as httpRequest, type IncomingMessage } from 'node:http';
-import { request as httpsRequest } from 'node:https';
-import { readUpTo } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
+import { type HttpResponse, httpRequest } from '@moldau/host/http';
 import { authorizationOf, HttpError, type Login, parseJson } from '@moldau/http';
 
 /** Where a service is, and how the console logs in there. */
@@ -54,21 +52,29 @@ export async function askService(
 ): Promise<ServiceAnswer> {
   const path = request.path.map(segmentOf).join('/') + (request.query ?? '');
   const signal = AbortSignal.timeout(SERVICE_MS_MAX);
+  const { method, body, login } = request;
+  const settings = {
+    method,
+    headers: {
+      accept: 'application/json',
+      'content-type': 'application/json',
+      ...(login && { authorization: authorizationOf(login) }),
+    },
+    body,
+    tls: { ca: service.ca },
+    newConnection: true,
+    signal,
+    responseBytesMax: SERVICE_ANSWER_BYTES_MAX,
+  };
   let failure: unknown;
   for (const url of urlsOf(name, service)) {
     try {
-      const response = await send(
-        url,
-        { ...request, target: `${url.pathname.replace(/\/?$/, '/')}${path}` },
-        service,
-        signal,
-      );
-      return answerOf(name, response.statusCode ?? 0, await readUpTo(response, SERVICE_ANSWER_BYTES_MAX));
+      return answerOf(name, await httpRequest(url, { ...settings, path: url.pathname.replace(/\/?$/, '/') + path }));
     } catch (error) {
       if (error instanceof HttpError) throw error;
       failure = error;
       // After any other failure, the instance may have made the change.
-      if (signal.aborted || (request.method !== 'GET' && codeOf(error) !== 'ECONNREFUSED')) break;
+      if (signal.aborted || (method !== 'GET' && codeOf(error) !== 'ECONNREFUSED')) break;
     }
   }
   if (signal.aborted)
@@ -122,29 +128,10 @@ function segmentOf(name: string): string {
   );
 }
 
-function send(
-  url: URL,
-  { method, target, body, login }: ServiceRequest & { readonly target: string },
-  { ca }: ServiceOptions,
-  signal: AbortSignal,
-): Promise<IncomingMessage> {
-  const headers = {
-    accept: 'application/json',
-    'content-type': 'application/json',
-    ...(body !== undefined && { 'content-length': Buffer.byteLength(body) }),
-    ...(login && { authorization: authorizationOf(login) }),
-  };
-  // Without an agent, a request cannot meet a kept connection that the service is closing.
-  const options = { method, path: target, headers, signal, agent: false, ...(ca && { ca: Buffer.from(ca) }) };
-  return new Promise((resolve, reject) => {
-    (url.protocol === 'https:' ? httpsRequest : httpRequest)(url, options, resolve).on('error', reject).end(body);
-  });
-}
-
 /** @throws HttpError */
-function answerOf(name: string, status: number, bytes: Uint8Array | undefined): ServiceAnswer {
+function answerOf(name: string, { status, body: bytes, isTruncated }: HttpResponse): ServiceAnswer {
   const strange = (problem: string): HttpError => new HttpError(502, 'BAD_ANSWER', `the answer of ${name} ${problem}`);
-  if (bytes === undefined) throw strange(`has more than ${SERVICE_ANSWER_BYTES_MAX} bytes: ask for less`);
+  if (isTruncated) throw strange(`has more than ${SERVICE_ANSWER_BYTES_MAX} bytes: ask for less`);
   try {
     return { status, json: bytes.length === 0 ? undefined : parseJson(new TextDecoder().decode(bytes)) };
   } catch (error) {

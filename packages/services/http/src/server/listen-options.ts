@@ -1,5 +1,6 @@
-import { isLoopback, parseAddress } from '@moldau/base';
+import { isLoopback } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
+import { parseListenAddress } from '@moldau/host/http';
 
 /** Where a server listens, and for whom. The options of the gateway, the registry and the console include these. */
 export interface ListenOptions {
@@ -18,8 +19,8 @@ export interface ListenOptions {
 /** `serveHttp` calls it. A server may call it earlier, before it changes anything. @throws MoldauError INVALID_ARGUMENT */
 export function checkListen(options: ListenOptions & { readonly listen: string; readonly hasLogins: boolean }): void {
   const { listen, tls, insecure, hasLogins, corsOrigins = [], allowedHosts = [] } = options;
-  if (!/^(\[[^\]]+\]|[^:]+):\d{1,5}$/.test(listen) || parseAddress(listen).port > 65_535)
-    refuse(`the address to listen on must be HOST:PORT, not ${JSON.stringify(listen)}`);
+  const address = parseListenAddress(listen);
+  if (address === undefined) refuse(`the address to listen on must be HOST:PORT, not ${JSON.stringify(listen)}`);
   for (const origin of corsOrigins) {
     if (origin !== '*' && !(URL.canParse(origin) && origin === `${new URL(origin).protocol}//${new URL(origin).host}`))
       refuse(`${JSON.stringify(origin)} is not an origin: write it as https://shop.example, without a path`);
@@ -28,7 +29,7 @@ export function checkListen(options: ListenOptions & { readonly listen: string; 
     if (!/^[^\s/*,@]+$/.test(host))
       refuse(`${JSON.stringify(host)} is not the name of one host: write it as shop.example`);
   }
-  if (isLoopback(parseAddress(listen).host) || insecure === true || (tls !== undefined && hasLogins)) return;
+  if (isLoopback(address.host) || insecure === true || (tls !== undefined && hasLogins)) return;
   const missing = [...(tls ? [] : ['a certificate (--cert)']), ...(hasLogins ? [] : ['a cluster with logins'])];
   refuse(
     `other machines can reach ${listen}, so the server needs ${missing.join(' and ')}. ` +

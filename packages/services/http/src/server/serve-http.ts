@@ -1,11 +1,9 @@
 import { once } from 'node:events';
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { createServer as createTlsServer } from 'node:https';
+import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { hostname } from 'node:os';
 import {
   CONNECTION_LIMITS,
-  ConnectionCount,
   counter,
   formatAddress,
   gauge,
@@ -17,6 +15,7 @@ import {
 } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { tlsErrorText } from '@moldau/host';
+import { HttpListener } from '@moldau/host/http';
 import type { Hono } from 'hono';
 import type { HttpEnv } from '../env.ts';
 import { HttpError } from '../http-error.ts';
@@ -71,8 +70,7 @@ class NodeServer implements HttpServer {
   url = '';
   readonly #app: Hono<HttpEnv>;
   readonly #settings: Settings;
-  readonly #server: Server;
-  readonly #sockets = new Set<Socket>();
+  readonly #listener: HttpListener;
   readonly #exchanges = new Map<AbortController, Promise<void>>();
   readonly #responses = new Map<number, number>();
   #bodiesBytes = 0;
@@ -81,23 +79,11 @@ class NodeServer implements HttpServer {
   constructor(app: Hono<HttpEnv>, settings: Settings) {
     this.#app = app;
     this.#settings = settings;
-    this.#server = nodeServer(settings);
-    const { connectionsMax = CONNECTION_LIMITS.connectionsMax, logger } = settings;
-    const count = new ConnectionCount({ ...CONNECTION_LIMITS, connectionsMax });
-    this.#server.on('connection', (socket: Socket) => {
-      const peer = peerOf(socket);
-      if (!count.enter(peer)) return void socket.destroy();
-      this.#sockets.add(socket);
-      socket.once('close', () => {
-        count.leave(peer);
-        this.#sockets.delete(socket);
-      });
-    });
-    this.#server.on('request', (incoming, outgoing) => {
+    this.#listener = listenerOf(settings, (incoming, outgoing) => {
       const interruption = new AbortController();
       if (this.#closing !== undefined) interruption.abort();
       const exchange = this.#exchange(incoming, outgoing, interruption).catch((error: unknown) => {
-        if (!incoming.socket.destroyed) logger.error('http.response_failed', { err: error });
+        if (!incoming.socket.destroyed) settings.logger.error('http.response_failed', { err: error });
         outgoing.destroy();
       });
       this.#exchanges.set(
@@ -108,21 +94,19 @@ class NodeServer implements HttpServer {
   }
 
   async listen(): Promise<void> {
-    const { listen, tls } = this.#settings;
-    const { host, port } = parseAddress(listen);
-    await once(this.#server.listen({ host, port }), 'listening').catch((error: Error) => {
-      throw ListenError.of(listen, error);
-    });
-    const bound = this.#server.address();
-    this.address = formatAddress({
-      host: host === '0.0.0.0' || host === '::' ? hostname() : host,
-      port: typeof bound === 'object' && bound !== null ? bound.port : port,
-    });
+    const { listen, tls, logger } = this.#settings;
+    const { host, port: wantedPort } = parseAddress(listen);
+    const port = await this.#listener
+      .listen({ host, port: wantedPort }, (error) => logger.warn('http.connection_failed', { err: error }))
+      .catch((error: Error) => {
+        throw ListenError.of(listen, error);
+      });
+    this.address = formatAddress({ host: host === '0.0.0.0' || host === '::' ? hostname() : host, port });
     this.url = `${tls ? 'https' : 'http'}://${this.address}`;
   }
 
   *samples(): Iterable<MetricSample> {
-    yield gauge('moldau_http_connections', 'Open connections.', this.#sockets.size);
+    yield gauge('moldau_http_connections', 'Open connections.', this.#listener.connectionCount);
     yield gauge('moldau_http_requests_open', 'Requests whose response is not complete.', this.#exchanges.size);
     for (const [status, count] of this.#responses)
       yield counter('moldau_http_responses_total', 'Responses by status.', count, { status: String(status) });
@@ -134,17 +118,8 @@ class NodeServer implements HttpServer {
   }
 
   async #close(graceMs: number): Promise<void> {
-    const closed = once(this.#server.close(), 'close');
+    const closed = this.#listener.close({ msMax: graceMs, finished: Promise.all(this.#exchanges.values()) });
     for (const interruption of this.#exchanges.keys()) interruption.abort();
-    let timer: NodeJS.Timeout | undefined;
-    await Promise.race([
-      Promise.all(this.#exchanges.values()),
-      new Promise((resolve) => {
-        timer = setTimeout(resolve, graceMs);
-      }),
-    ]);
-    clearTimeout(timer);
-    for (const socket of this.#sockets) socket.destroy();
     await closed;
   }
 
@@ -205,18 +180,18 @@ class NodeServer implements HttpServer {
 }
 
 /** @throws MoldauError INVALID_ARGUMENT */
-function nodeServer({ tls }: Settings): Server {
+function listenerOf(settings: Settings, onRequest: RequestListener): HttpListener {
+  const { tls, connectionsMax = CONNECTION_LIMITS.connectionsMax } = settings;
   const limits = {
+    ...CONNECTION_LIMITS,
+    connectionsMax,
+    headersMsMax: HEADERS_MS_MAX,
     // A streamed body may take long. `bodyChunks` has the limits.
-    requestTimeout: 0,
-    headersTimeout: HEADERS_MS_MAX,
-    keepAliveTimeout: KEEP_ALIVE_MS,
-    connectionsCheckingInterval: 1_000,
+    requestMsMax: 0,
+    keepAliveMs: KEEP_ALIVE_MS,
   };
-  if (tls === undefined) return createServer(limits);
   try {
-    const pair = { cert: Buffer.from(tls.cert), key: Buffer.from(tls.key) };
-    return createTlsServer({ ...limits, ...pair, handshakeTimeout: HEADERS_MS_MAX });
+    return new HttpListener({ limits, tls, onRequest });
   } catch (cause) {
     if (!(cause instanceof Error)) throw cause;
     const message = `the certificate or the key cannot be used (${tlsErrorText(cause)}): give a matching pair as PEM`;

@@ -1,5 +1,5 @@
-import { CliError, EXIT } from '../cli-error.ts';
-import { inputUpTo } from '../input/small-file.ts';
+import { httpRequest } from '@moldau/host/http';
+import { CliError, EXIT, usageError } from '../cli-error.ts';
 import { SECRET_BYTES_MAX } from './secret.ts';
 
 /** A client of an OAuth server. */
@@ -20,20 +20,25 @@ export async function requestToken(credentials: ClientCredentials): Promise<stri
   const failed = (why: string): CliError =>
     new CliError('FAILED', `${endpoint.origin}${endpoint.pathname} ${why}`, { exitCode: EXIT.someFailed });
   const pair = [clientId, clientSecret].map((each) => (isEncoded ? encodeURIComponent(each) : each)).join(':');
-  const response = await fetch(endpoint, {
+  const { status, body, isTruncated } = await httpRequest(endpoint, {
     method: 'POST',
-    headers: { accept: 'application/json', authorization: `Basic ${Buffer.from(pair).toString('base64')}` },
-    body: new URLSearchParams({ grant_type: 'client_credentials', ...(scope !== undefined && { scope }) }),
-    // The secret goes only to the configured address.
-    redirect: 'manual',
-    signal: AbortSignal.timeout(REQUEST_MS_MAX),
-  }).catch((error: unknown) => {
-    throw failed(`cannot be reached: ${error instanceof Error ? (error.cause ?? error.name) : error}`);
+    headers: {
+      accept: 'application/json',
+      authorization: `Basic ${Buffer.from(pair).toString('base64')}`,
+      'content-type': 'application/x-www-form-urlencoded;charset=UTF-8',
+      // The firewalls of some providers reject a request without it.
+      'user-agent': 'node',
+    },
+    body: new URLSearchParams({ grant_type: 'client_credentials', ...(scope !== undefined && { scope }) }).toString(),
+    timeoutMs: REQUEST_MS_MAX,
+    responseBytesMax: SECRET_BYTES_MAX,
+  }).catch((error: NodeJS.ErrnoException) => {
+    throw failed(`cannot be reached: ${error.message || error.code}`);
   });
-  const body = await inputUpTo(response.body ?? [], SECRET_BYTES_MAX, 'the answer of the OAuth server');
-  const { access_token: token, error } = fieldsOf(Buffer.from(body).toString());
-  if (response.ok && typeof token === 'string') return token;
-  throw failed(`answered ${response.status} ${typeof error === 'string' ? error : 'without a token'}`);
+  if (isTruncated) throw usageError(`the answer of the OAuth server has more than ${SECRET_BYTES_MAX} bytes`);
+  const { access_token: token, error } = fieldsOf(body.toString());
+  if (status >= 200 && status < 300 && typeof token === 'string') return token;
+  throw failed(`answered ${status} ${typeof error === 'string' ? error : 'without a token'}`);
 }
 
 /** Proxies answer with pages. Then the status alone says what is wrong. */

@@ -1,7 +1,6 @@
-import { request as httpRequest, type IncomingMessage } from 'node:http';
-import { request as httpsRequest } from 'node:https';
 import path from 'node:path';
-import { boundedDelayMs, isLoopback, readUpTo } from '@moldau/base';
+import { isLoopback } from '@moldau/base';
+import { type HttpResponse, HttpTimeoutError, hostOfUrl, httpRequest } from '@moldau/host/http';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import { readSecret } from '../../connection/secret.ts';
 import type { Context } from '../../context.ts';
@@ -45,47 +44,41 @@ export async function restClient(context: Context, options: RestOptions): Promis
     throw usageError('the address of the worker is not a URL', 'write --url http://HOST:PORT');
   if (url.username !== '' || url.password !== '')
     throw usageError('the URL must not have a login', `give --user, and the password in ${PASSWORD_VARIABLE}`);
-  if (user && url.protocol === 'http:' && !isLoopback(url.hostname.replace(/^\[|\]$/g, '')))
+  if (user && url.protocol === 'http:' && !isLoopback(hostOfUrl(url)))
     context.note(`the password goes to ${url.host} without TLS`);
   const isTyped = env[PASSWORD_VARIABLE] === undefined && context.io.stdin.isTTY === true;
+  const password =
+    user && (await readSecret(`password of ${user}`, isTyped ? {} : { env: PASSWORD_VARIABLE }, context.io));
   const settings = {
-    ...(user && {
-      auth: `${user}:${await readSecret(`password of ${user}`, isTyped ? {} : { env: PASSWORD_VARIABLE }, context.io)}`,
-    }),
-    ...(ca && { ca: Buffer.from(await readSmallFile(path.resolve(directory, ca))) }),
-    headers: { accept: 'application/json', 'content-type': 'application/json' },
-    agent: false,
+    headers: {
+      accept: 'application/json',
+      'content-type': 'application/json',
+      ...(user && { authorization: `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}` }),
+    },
+    tls: ca ? { ca: await readSmallFile(path.resolve(directory, ca)) } : undefined,
+    newConnection: true,
+    responseBytesMax: RESPONSE_BYTES_MAX,
   };
   return async (method, parts, { query, body } = {}) => {
-    const { timeoutMs, signal: interrupted } = context.call;
-    const signal = AbortSignal.any([interrupted, AbortSignal.timeout(boundedDelayMs(timeoutMs))]);
+    const { timeoutMs, signal } = context.call;
     const target =
       [url.pathname.replace(/\/$/, ''), ...parts.map(segment)].join('/') + (query === undefined ? '' : `?${query}`);
-    const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-      const send = url.protocol === 'https:' ? httpsRequest : httpRequest;
-      send(url, { ...settings, method, path: target, signal }, resolve)
-        .on('error', reject)
-        .end(body === undefined ? undefined : JSON.stringify(body));
-    })
-      .then(async (response) => ({
-        status: response.statusCode ?? 0,
-        bytes: await readUpTo(response, RESPONSE_BYTES_MAX),
-      }))
-      .catch((error: Error) => {
-        if (interrupted.aborted)
-          throw new CliError('ABORTED', 'the command was interrupted', { exitCode: EXIT.interrupted });
-        throw new CliError(
-          signal.aborted ? 'TIMED_OUT' : 'UNREACHABLE',
-          `no answer from ${url.origin}: ${signal.aborted ? `none in ${context.options.timeout}` : error.message}`,
-          {
-            exitCode: EXIT.unreachable,
-            hint: /certificate/.test(error.message)
-              ? 'name its authority with --ca'
-              : 'start a worker with npx moldau connect worker, or name one with --url',
-          },
-        );
-      });
-    return bodyOf(answer.status, answer.bytes);
+    const request = { ...settings, method, path: target, body: JSON.stringify(body), timeoutMs, signal };
+    const response = await httpRequest(url, request).catch((error: Error) => {
+      if (signal.aborted) throw new CliError('ABORTED', 'the command was interrupted', { exitCode: EXIT.interrupted });
+      const isLate = error instanceof HttpTimeoutError;
+      throw new CliError(
+        isLate ? 'TIMED_OUT' : 'UNREACHABLE',
+        `no answer from ${url.origin}: ${isLate ? `none in ${context.options.timeout}` : error.message}`,
+        {
+          exitCode: EXIT.unreachable,
+          hint: /certificate/.test(error.message)
+            ? 'name its authority with --ca'
+            : 'start a worker with npx moldau connect worker, or name one with --url',
+        },
+      );
+    });
+    return bodyOf(response);
   };
 }
 
@@ -95,9 +88,9 @@ function segment(part: string): string {
   return encodeURIComponent(part);
 }
 
-function bodyOf(status: number, bytes: Uint8Array | undefined): unknown {
-  if (bytes === undefined) throw strange(`has more than ${RESPONSE_BYTES_MAX} bytes`);
-  const body = jsonOf(Buffer.from(bytes).toString());
+function bodyOf({ status, body: bytes, isTruncated }: HttpResponse): unknown {
+  if (isTruncated) throw strange(`has more than ${RESPONSE_BYTES_MAX} bytes`);
+  const body = jsonOf(bytes.toString());
   if (status >= 200 && status < 300) {
     if (body === undefined && bytes.length > 0) throw strange('is not JSON');
     return body;

@@ -1,8 +1,7 @@
-import { once } from 'node:events';
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { formatAddress, type Logger, parseAddress } from '@moldau/base';
+import type { RequestListener } from 'node:http';
+import { formatAddress, type Logger } from '@moldau/base';
 import { expose, pinoLogger } from '@moldau/host';
+import { HttpListener, parseListenAddress } from '@moldau/host/http';
 import { Copier, readLink } from '@moldau/mirror';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
@@ -12,7 +11,6 @@ import { checkTarget, openSource, type SourceOptions } from './source.ts';
 /** As on the admin port of a node. */
 const CONNECTIONS_MAX = 64;
 const REQUEST_TIMEOUT_MS = 5_000;
-const PORT_MAX = 65_535;
 const HEADERS = { 'content-type': 'text/plain; version=0.0.4; charset=utf-8', 'cache-control': 'no-store' };
 
 /** Copies until SIGTERM or SIGINT, or until the mirror is deleted, or with `exitOnRenewal` until a certificate changes. */
@@ -40,20 +38,17 @@ export async function runMirror(
   try {
     await copier.run(AbortSignal.any([context.io.interrupted(), ...(renewal ? [renewal.signal] : [])]));
   } finally {
-    server?.close();
-    server?.closeAllConnections();
+    await server?.close();
   }
   await context.showNothing('MirrorRun');
   return EXIT.done;
 }
 
 /** @throws CliError, or the error of the operating system */
-async function serve(listener: string, copier: Copier, logger: Logger): Promise<Server> {
-  const address = /^(\[[^\]]+\]|[^:]+):\d{1,5}$/.test(listener) ? parseAddress(listener) : undefined;
-  if (address === undefined || address.port > PORT_MAX)
-    throw usageError(`${JSON.stringify(listener)} is not an address`, 'write HOST:PORT');
-  const limits = { requestTimeout: REQUEST_TIMEOUT_MS, headersTimeout: REQUEST_TIMEOUT_MS };
-  const server = createServer(limits, ({ url = '' }, response) => {
+async function serve(listen: string, copier: Copier, logger: Logger): Promise<HttpListener> {
+  const address = parseListenAddress(listen);
+  if (address === undefined) throw usageError(`${JSON.stringify(listen)} is not an address`, 'write HOST:PORT');
+  const onRequest: RequestListener = ({ url = '' }, response) => {
     route(url.split('?', 1)[0], copier).then(
       ([status, body]) => response.writeHead(status, HEADERS).end(body),
       (error: unknown) => {
@@ -61,12 +56,14 @@ async function serve(listener: string, copier: Copier, logger: Logger): Promise<
         response.writeHead(500, HEADERS).end();
       },
     );
-  });
-  server.maxConnections = CONNECTIONS_MAX;
-  await once(server.listen(address), 'listening');
-  const { port } = server.address() as AddressInfo;
+  };
+  const limits = { connectionsMax: CONNECTIONS_MAX, headersMsMax: REQUEST_TIMEOUT_MS };
+  const listener = new HttpListener({ limits, onRequest });
+  const port = await listener.listen(address, (error) =>
+    logger.warn('the admin port cannot accept a connection', { err: error }),
+  );
   logger.info('admin port is open', { address: formatAddress({ host: address.host, port }) });
-  return server;
+  return listener;
 }
 
 /** A copier is live while the clusters are not: a restart would not help. */
