@@ -7,6 +7,8 @@ export interface Layer {
   readonly workspace: readonly string[];
   /** Packages from npm. Each has its reason in docs/decisions. */
   readonly npm: readonly string[];
+  /** Packages of the workspace that only the tests may import, besides those of {@link TEST_LAYER}. */
+  readonly tests?: readonly string[];
   /**
    * Compiled without the types of Node, so that the sources cannot use a clock, a timer or other APIs of the machine.
    */
@@ -27,10 +29,26 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   raft: { workspace: ['base'], npm: [], pure: true },
   metadata: { workspace: ['base', 'proto', 'settings'], npm: [], pure: true },
   log: { workspace: ['base', 'records'], npm: [], pure: true },
-  controller: { workspace: ['base', 'log', 'metadata', 'proto', 'raft', 'settings'], npm: [] },
-  broker: { workspace: ['base', 'log', 'metadata', 'proto', 'kafka-protocol', 'records', 'settings'], npm: ['re2js'] },
-  client: { workspace: ['base', 'host', 'proto', 'kafka-protocol', 'records', 'registry-client'], npm: [] },
-  mirror: { workspace: ['base', 'client', 'metadata', 'proto', 'records', 'settings'], npm: [] },
+  controller: {
+    workspace: ['base', 'log', 'metadata', 'proto', 'raft', 'settings'],
+    npm: [],
+    tests: ['broker', 'client'],
+  },
+  broker: {
+    workspace: ['base', 'log', 'metadata', 'proto', 'kafka-protocol', 'records', 'settings'],
+    npm: ['re2js'],
+    tests: ['client', 'controller'],
+  },
+  client: {
+    workspace: ['base', 'host', 'proto', 'kafka-protocol', 'records', 'registry-client'],
+    npm: [],
+    tests: ['bench', 'local-cluster', 'metadata', 'streams'],
+  },
+  mirror: {
+    workspace: ['base', 'client', 'metadata', 'proto', 'records', 'settings'],
+    npm: [],
+    tests: ['broker', 'controller'],
+  },
   'admin-plans': { workspace: ['base', 'client', 'metadata', 'settings'], npm: [] },
   streams: { workspace: ['base', 'client', 'host'], npm: ['level'] },
   connect: { workspace: ['base', 'client', 'host', 'http', 'registry-client', 'schemas'], npm: ['hono', 're2js'] },
@@ -146,7 +164,6 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'history',
       'log',
       'metadata',
-      'mirror',
       'proto',
       'kafka-protocol',
       'raft',
@@ -162,7 +179,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
 
 /** Additional packages that tests may import. */
 export const TEST_LAYER: Layer = {
-  workspace: ['controller', 'host', 'registry', 'sim-host', 'testing'],
+  workspace: ['host', 'registry', 'sim', 'sim-host', 'testing'],
   npm: ['ajv', 'avsc', 'protobufjs', 'fast-check', 'vitest'],
 };
 

@@ -155,7 +155,8 @@ function checkLayer(file: string, name: string, manifest: PackageJson): Finding[
   const layer = LAYERS[name];
   if (layer === undefined) return [{ file, message: 'the package has no layer: add it to scripts/layers.ts' }];
   const inSources = [...layer.workspace.map((other) => SCOPE + other), ...layer.npm];
-  const inTests = [...inSources, ...TEST_LAYER.workspace.map((other) => SCOPE + other), ...TEST_LAYER.npm];
+  const forTests = [...TEST_LAYER.workspace, ...(layer.tests ?? [])];
+  const inTests = [...inSources, ...forTests.map((other) => SCOPE + other), ...TEST_LAYER.npm];
   const refuse = (dependencies: object | undefined, allowed: readonly string[], what: string): Finding[] =>
     Object.keys(dependencies ?? {})
       .filter((dependency) => !allowed.includes(dependency))

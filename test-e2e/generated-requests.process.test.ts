@@ -1,14 +1,19 @@
 import { createClient, type NewAcl } from '@moldau/client';
 import { NodeByteStreams, NodeRandom, NodeTimers, nativeChecksum, pinoLogger, systemClock } from '@moldau/host';
+import { GrpcRpc } from '@moldau/host/grpc';
 import { HOST } from '@moldau/local-cluster';
+import {
+  byName,
+  ENDPOINTS,
+  type Endpoint,
+  isForNodes,
+  NAME_PREFIX,
+  RequestGenerator,
+  serveWitness,
+  WITNESS_PREFIX,
+} from '@moldau/sim';
+import { SimRandom } from '@moldau/sim-host';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { GrpcRpc } from '../packages/foundation/host/src/grpc/index.ts';
-import { NAME_PREFIX } from '../packages/verification/sim/src/requests/boundaries.ts';
-import { ENDPOINTS, type Endpoint, isForNodes } from '../packages/verification/sim/src/requests/endpoints.ts';
-import { RequestGenerator } from '../packages/verification/sim/src/requests/generator.ts';
-import { byName } from '../packages/verification/sim/src/requests/tally.ts';
-import { serveWitness, WITNESS_PREFIX } from '../packages/verification/sim/src/requests/witness.ts';
-import { SimRandom } from '../packages/verification/sim-host/src/ports/sim-random.ts';
 import { type LockedCluster, startLockedCluster } from './support/locked-cluster.ts';
 import { until } from './support/until.ts';
 

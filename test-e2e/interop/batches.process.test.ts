@@ -1,14 +1,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { KafkaPeer, LoneKafka } from '@moldau/bench';
 import { createClient } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
 import { decodeResponse, produce } from '@moldau/kafka-protocol';
 import { DevError } from '@moldau/local-cluster';
 import { expect, onTestFinished, test } from 'vitest';
 import { answerOf, CORPUS, CORPUS_TOPICS } from '../../packages/cluster/broker/test/support/batch-corpus.ts';
-import { LoneKafka } from '../../packages/verification/bench/src/against/contestants/lone-kafka.ts';
-import { KafkaPeer } from '../../packages/verification/bench/src/connections/kafka-peer.ts';
 import { STEP_TIMEOUT_MS } from '../support/installed.ts';
 import { START_TIMEOUT_MS } from '../support/until.ts';
 

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { LoneKafka } from '@moldau/bench';
 import { type Client, createClient, string } from '@moldau/client';
 import { SourceDriver } from '@moldau/connect';
 import { kafkaSource } from '@moldau/connectors';
@@ -9,7 +10,6 @@ import { startRegistry } from '@moldau/registry';
 import { RegistryClient } from '@moldau/registry-client';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { CLUSTER, PATIENT, Viewer } from '../../packages/services/console/test/viewer.ts';
-import { LoneKafka } from '../../packages/verification/bench/src/against/contestants/lone-kafka.ts';
 import { CommandProcess, moldau } from '../support/command.ts';
 import { STEP_TIMEOUT_MS } from '../support/installed.ts';
 import { TestCluster } from '../support/test-cluster.ts';

@@ -1,12 +1,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { type Client, createClient, type Isolation, MoldauError, string } from '@moldau/client';
+import { LoneKafka } from '@moldau/bench';
 import { pinoLogger } from '@moldau/host';
 import { DevError, LocalCluster } from '@moldau/local-cluster';
 import { describeApplication, streams, topic as typedTopic } from '@moldau/streams';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { LoneKafka } from '../src/against/contestants/lone-kafka.ts';
+import { type Client, createClient, type Isolation, MoldauError, string } from '../src/index.ts';
 
 // The client behaves the same over gRPC, over the Kafka protocol, and with Apache Kafka.
 

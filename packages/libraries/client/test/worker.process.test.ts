@@ -1,11 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { createClient, type Job, json, string } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
 import { LocalCluster } from '@moldau/local-cluster';
 import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { createClient, type Job, json, string } from '../src/index.ts';
 
 // Workers and a cluster of real processes.
 

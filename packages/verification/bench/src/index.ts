@@ -1,1 +1,3 @@
-export {};
+/** What the tests of other packages use. */
+export { LoneKafka } from './against/contestants/lone-kafka.ts';
+export { KafkaPeer } from './connections/kafka-peer.ts';

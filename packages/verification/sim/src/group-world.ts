@@ -7,11 +7,11 @@ import {
   type PartitionName,
   string,
 } from '@moldau/client';
-import { drawOptions, type SimOptions } from '../../src/options.ts';
-import { clientMachine, sleep } from '../../src/workloads/client-machine.ts';
-import { complaints } from '../../src/world/liveness.ts';
-import type { Machine } from '../../src/world/machine.ts';
-import { World } from '../../src/world/world.ts';
+import { drawOptions, type SimOptions } from './options.ts';
+import { clientMachine, sleep } from './workloads/client-machine.ts';
+import { complaints } from './world/liveness.ts';
+import type { Machine } from './world/machine.ts';
+import { World } from './world/world.ts';
 
 const TOPIC = 't';
 /** Longest wait. The first generation of a group alone waits 3 s for further members. */

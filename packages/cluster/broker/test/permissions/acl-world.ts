@@ -9,7 +9,6 @@ import {
   type StreamMethod,
   type UnaryMethod,
 } from '@moldau/base';
-import { type AuthorizerSettings, type Broker, start as startBroker } from '@moldau/broker';
 import { Client } from '@moldau/client';
 import { start as startController } from '@moldau/controller';
 import {
@@ -36,6 +35,7 @@ import {
   SimTimers,
   simCrypto,
 } from '@moldau/sim-host';
+import { type AuthorizerSettings, type Broker, start as startBroker } from '../../src/index.ts';
 
 const CONTROLLER = 'controller:19090';
 export const BOOTSTRAP = { gRPC: 'broker-1:19100', Kafka: 'kafka://broker-1:9092' } as const;

@@ -1,11 +1,10 @@
 import { type NodeId, type Ports, present } from '@moldau/base';
 import { type Broker, start as startBroker } from '@moldau/broker';
 import { type Admin, Client } from '@moldau/client';
-import { type Controller, start as startController } from '@moldau/controller';
 import { allPartitions, type ClusterImage, EMPTY_IMAGE, isActive, type PartitionState } from '@moldau/metadata';
+import { brokerAddress, brokerHost, CONTROLLER_IDS, controllerAddress, controllerHost, Machine } from '@moldau/sim';
 import { LogRing, Scheduler, SimDisk, SimNetwork, SimRandom } from '@moldau/sim-host';
-import { Machine } from '../../src/world/machine.ts';
-import { brokerAddress, brokerHost, CONTROLLER_IDS, controllerAddress, controllerHost } from '../../src/world/names.ts';
+import { type Controller, start as startController } from '../../src/index.ts';
 
 /** Three controllers, a client and the brokers that a test adds, all with the production code and its defaults. */
 export class GrowingCluster {

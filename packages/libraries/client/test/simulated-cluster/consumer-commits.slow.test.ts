@@ -1,5 +1,15 @@
 import { deferred, type Ports } from '@moldau/base';
 import {
+  BROKER_IDS,
+  bootstrapBrokers,
+  bootstrapKafka,
+  brokerHost,
+  clientMachine,
+  GroupWorld,
+  sleep,
+} from '@moldau/sim';
+import { beforeAll, describe, expect, test } from 'vitest';
+import {
   Client,
   type Consumer,
   type GroupOptions,
@@ -9,12 +19,7 @@ import {
   type Producer,
   string,
   type Transaction,
-} from '@moldau/client';
-import { beforeAll, describe, expect, test } from 'vitest';
-import { clientMachine, sleep } from '../../src/workloads/client-machine.ts';
-import { BROKER_IDS, brokerHost } from '../../src/world/names.ts';
-import { bootstrapBrokers, bootstrapKafka } from '../../src/world/nodes.ts';
-import { GroupWorld } from './group-world.ts';
+} from '../../src/index.ts';
 
 type Input = Message<Uint8Array, string>;
 type Reading = Consumer<Uint8Array, string>;

@@ -1,4 +1,6 @@
 import type { Ports } from '@moldau/base';
+import { clientMachine, GroupWorld, sleep } from '@moldau/sim';
+import { beforeAll, expect, test } from 'vitest';
 import {
   type Client,
   type ExactlyOnceOptions,
@@ -6,10 +8,7 @@ import {
   MoldauError,
   string,
   type Transaction,
-} from '@moldau/client';
-import { beforeAll, expect, test } from 'vitest';
-import { clientMachine, sleep } from '../../src/workloads/client-machine.ts';
-import { GroupWorld } from './group-world.ts';
+} from '../../src/index.ts';
 
 const world = new GroupWorld(51);
 const PARTITIONS = 3;

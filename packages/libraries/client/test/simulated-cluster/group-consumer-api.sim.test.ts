@@ -1,7 +1,6 @@
-import { type Client, type Consumer, type GroupOptions, type Message, MoldauError, string } from '@moldau/client';
+import { GroupWorld, sleep } from '@moldau/sim';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { sleep } from '../../src/workloads/client-machine.ts';
-import { GroupWorld } from './group-world.ts';
+import { type Client, type Consumer, type GroupOptions, type Message, MoldauError, string } from '../../src/index.ts';
 
 // All tests share one world. Each has its own group and topic.
 const world = new GroupWorld(21);

@@ -1,7 +1,6 @@
-import { type Client, type Consumer, type Message, MoldauError, type RunOptions, string } from '@moldau/client';
+import { clientMachine, GroupWorld, sleep } from '@moldau/sim';
 import { beforeAll, expect, test } from 'vitest';
-import { clientMachine, sleep } from '../../src/workloads/client-machine.ts';
-import { GroupWorld } from './group-world.ts';
+import { type Client, type Consumer, type Message, MoldauError, type RunOptions, string } from '../../src/index.ts';
 
 const world = new GroupWorld(31);
 const PARTITIONS = 4;

@@ -1,8 +1,7 @@
-import { type GroupProtocolName, MoldauError } from '@moldau/client';
 import { topicByName } from '@moldau/metadata';
+import { BROKER_IDS, brokerHost, GroupWorld, type Reader } from '@moldau/sim';
 import { describe, expect, test } from 'vitest';
-import { BROKER_IDS, brokerHost } from '../../src/world/names.ts';
-import { GroupWorld, type Reader } from './group-world.ts';
+import { type GroupProtocolName, MoldauError } from '../../src/index.ts';
 
 const PARTITIONS = 6;
 const SEEDS = [1, 2, 3];
@@ -118,9 +117,8 @@ describe.each<GroupProtocolName>(['classic', 'consumer'])('protocol %s', (protoc
       expect(repeated([...readers, third])).toEqual([]);
     });
 
-    test.runIf(protocol === 'classic')(
-      'with the range assignor all partitions are revoked, and no record is repeated',
-      async () => {
+    if (protocol === 'classic')
+      test('with the range assignor all partitions are revoked, and no record is repeated', async () => {
         const world = await worldWith(seed, protocol);
         const options = { assignors: ['range', 'cooperative-sticky'] as const };
         const readers = [world.join('one', options)];
@@ -137,8 +135,7 @@ describe.each<GroupProtocolName>(['classic', 'consumer'])('protocol %s', (protoc
         await world.stopProducing();
         await world.allIsSeen();
         expect(repeated(readers)).toEqual([]);
-      },
-    );
+      });
 
     test('closing a consumer commits all processed records', async () => {
       const world = await worldWith(seed, protocol);
@@ -217,9 +214,8 @@ describe.each<GroupProtocolName>(['classic', 'consumer'])('protocol %s', (protoc
       await world.allIsSeen();
     });
 
-    test.runIf(protocol === 'classic')(
-      'a static member is fenced when another one joins with its instance id',
-      async () => {
+    if (protocol === 'classic')
+      test('a static member is fenced when another one joins with its instance id', async () => {
         const world = await worldWith(7, protocol);
         const one = world.join('one', { instanceId: 'same' });
         await world.shared([one], PARTITIONS);
@@ -234,8 +230,7 @@ describe.each<GroupProtocolName>(['classic', 'consumer'])('protocol %s', (protoc
         // The first member has read some of the records, and is no longer among the readers.
         const before = new Set(one.seen.map(({ value }) => value));
         await world.until(() => world.missing().every((value) => before.has(value)), 'all records to be read');
-      },
-    );
+      });
 
     test('a member that is disconnected beyond its session timeout loses its partitions and rejoins later', async () => {
       const world = await worldWith(8, protocol);

@@ -1,7 +1,6 @@
+import { BROKER_IDS, brokerHost, GroupWorld, type Reader } from '@moldau/sim';
 import { SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
-import { BROKER_IDS, brokerHost } from '../../src/world/names.ts';
-import { GroupWorld, type Reader } from './group-world.ts';
 
 const PARTITIONS = 5;
 const STEPS = 10;

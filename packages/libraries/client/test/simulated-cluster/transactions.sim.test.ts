@@ -1,8 +1,7 @@
 import type { Ports } from '@moldau/base';
-import { type Client, defineTopic, type Isolation, MoldauError, type Producer, string } from '@moldau/client';
+import { GroupWorld, sleep } from '@moldau/sim';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { sleep } from '../../src/workloads/client-machine.ts';
-import { GroupWorld } from './group-world.ts';
+import { type Client, defineTopic, type Isolation, MoldauError, type Producer, string } from '../../src/index.ts';
 
 // All tests share one world. Each has its own topic, which is also the name of its transactional id and group.
 const world = new GroupWorld(41);

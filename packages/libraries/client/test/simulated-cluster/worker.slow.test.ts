@@ -1,9 +1,7 @@
 import type { Ports } from '@moldau/base';
-import { Client, type Job, string, type Worker, type WorkerOptions } from '@moldau/client';
+import { bootstrapBrokers, bootstrapKafka, clientMachine, GroupWorld, sleep } from '@moldau/sim';
 import { beforeAll, expect, test } from 'vitest';
-import { clientMachine, sleep } from '../../src/workloads/client-machine.ts';
-import { bootstrapBrokers, bootstrapKafka } from '../../src/world/nodes.ts';
-import { GroupWorld } from './group-world.ts';
+import { Client, type Job, string, type Worker, type WorkerOptions } from '../../src/index.ts';
 
 // Workers of one group, in a cluster of three brokers.
 

@@ -1,8 +1,8 @@
 import { present } from '@moldau/base';
 import { string } from '@moldau/client';
-import { changeLink, deleteLink } from '@moldau/mirror';
 import { CoordinationService, TransactionMarkers } from '@moldau/proto';
 import { expect, test } from 'vitest';
+import { changeLink, deleteLink } from '../../src/index.ts';
 import { CALL, LINK, MirrorWorld, values } from './mirror-world.ts';
 
 test('mirror: copies batches, transactions, configs, new partitions and new topics, and refuses producers', () =>

@@ -1,7 +1,7 @@
 import { randomInteger } from '@moldau/base';
-import { deleteLink, drill, failBack, planFailback } from '@moldau/mirror';
 import { type Acl, ControllerService } from '@moldau/proto';
 import { expect, test } from 'vitest';
+import { deleteLink, drill, failBack, planFailback } from '../../src/index.ts';
 import { CALL, LINK, MirrorWorld, values } from './mirror-world.ts';
 
 function reverse(world: MirrorWorld) {

@@ -3,12 +3,12 @@ import { type Broker, start as startBroker } from '@moldau/broker';
 import { Client, type ProducerOptions, string } from '@moldau/client';
 import { LinkedAbortController, listOffsets, partsOf } from '@moldau/client/parts';
 import { start as startController } from '@moldau/controller';
-import { Copier, createLink, describeLinks, failOver, type LinkStatus, type NewLink } from '@moldau/mirror';
 import { ApiService, FetchSubscribe } from '@moldau/proto';
 import { batchEndOffset, splitBatches } from '@moldau/records';
+import { Machine } from '@moldau/sim';
 import { LogRing, Scheduler, SimDisk, SimNetwork, SimRandom } from '@moldau/sim-host';
 import { expect } from 'vitest';
-import { Machine } from '../../src/world/machine.ts';
+import { Copier, createLink, describeLinks, failOver, type LinkStatus, type NewLink } from '../../src/index.ts';
 
 export const CALL = { timeoutMs: 20_000 };
 export const LINK = 'dr';

@@ -12,7 +12,7 @@ import {
 } from '@moldau/kafka-protocol';
 import { ApiService, OffsetToCommit, ShareApiService, ShareCoordinationService } from '@moldau/proto';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { AclWorld, EVERYTHING } from '../authorization/acl-world.ts';
+import { AclWorld, EVERYTHING } from '../../../../cluster/broker/test/permissions/acl-world.ts';
 
 /* What generated requests have found. */
 

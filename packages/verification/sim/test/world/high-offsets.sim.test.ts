@@ -1,10 +1,10 @@
 import { Client, string } from '@moldau/client';
 import { expect, test } from 'vitest';
+import { GroupWorld } from '../../src/group-world.ts';
 import { ageTopic, ROUND_OFFSET } from '../../src/workloads/aged-topic.ts';
 import { sleep } from '../../src/workloads/client-machine.ts';
 import { AGED_TOPIC } from '../../src/workloads/topics.ts';
 import { bootstrapBrokers, bootstrapKafka } from '../../src/world/nodes.ts';
-import { GroupWorld } from './group-world.ts';
 
 const BOOTSTRAPS = { gRPC: bootstrapBrokers(), Kafka: bootstrapKafka().map((address) => `kafka://${address}`) };
 const FIRST = BigInt(ROUND_OFFSET) - 3n;

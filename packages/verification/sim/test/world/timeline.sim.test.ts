@@ -1,12 +1,12 @@
 import { present } from '@moldau/base';
 import type { Admin, Client, ClusterEvent, EventFilter, GroupProtocolName } from '@moldau/client';
 import { expect, test } from 'vitest';
+import { GroupWorld, type Reader } from '../../src/group-world.ts';
 import type { SimOptions } from '../../src/options.ts';
 import { clientMachine } from '../../src/workloads/client-machine.ts';
 import { complaints } from '../../src/world/liveness.ts';
 import { brokerHost } from '../../src/world/names.ts';
 import { bootstrapKafka } from '../../src/world/nodes.ts';
-import { GroupWorld, type Reader } from './group-world.ts';
 
 const CALM = {
   keepsTimeline: true,
