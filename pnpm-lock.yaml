@@ -211,6 +211,9 @@ importers:
         specifier: 'catalog:'
         version: 2.10.0
     devDependencies:
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
       '@moldau/controller':
         specifier: workspace:*
         version: link:../controller
@@ -239,6 +242,15 @@ importers:
         specifier: workspace:*
         version: link:../../foundation/settings
     devDependencies:
+      '@moldau/broker':
+        specifier: workspace:*
+        version: link:../broker
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/sim':
+        specifier: workspace:*
+        version: link:../../verification/sim
       '@moldau/sim-host':
         specifier: workspace:*
         version: link:../../verification/sim-host
@@ -389,9 +401,27 @@ importers:
         specifier: workspace:*
         version: link:../registry-client
     devDependencies:
+      '@moldau/bench':
+        specifier: workspace:*
+        version: link:../../verification/bench
+      '@moldau/local-cluster':
+        specifier: workspace:*
+        version: link:../../tools/local-cluster
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../../cluster/metadata
+      '@moldau/sim':
+        specifier: workspace:*
+        version: link:../../verification/sim
       '@moldau/sim-host':
         specifier: workspace:*
         version: link:../../verification/sim-host
+      '@moldau/streams':
+        specifier: workspace:*
+        version: link:../streams
+      '@moldau/testing':
+        specifier: workspace:*
+        version: link:../testing
 
   packages/libraries/registry-client:
     dependencies:
@@ -670,6 +700,19 @@ importers:
       '@moldau/settings':
         specifier: workspace:*
         version: link:../../foundation/settings
+    devDependencies:
+      '@moldau/broker':
+        specifier: workspace:*
+        version: link:../../cluster/broker
+      '@moldau/controller':
+        specifier: workspace:*
+        version: link:../../cluster/controller
+      '@moldau/sim':
+        specifier: workspace:*
+        version: link:../../verification/sim
+      '@moldau/sim-host':
+        specifier: workspace:*
+        version: link:../../verification/sim-host
 
   packages/services/registry:
     dependencies:
@@ -949,10 +992,6 @@ importers:
       '@moldau/sim-host':
         specifier: workspace:*
         version: link:../sim-host
-    devDependencies:
-      '@moldau/mirror':
-        specifier: workspace:*
-        version: link:../../services/mirror
 
   packages/verification/sim-host:
     dependencies:
@@ -1002,6 +1041,9 @@ importers:
 
   test-e2e:
     devDependencies:
+      '@moldau/bench':
+        specifier: workspace:*
+        version: link:../packages/verification/bench
       '@moldau/chaos':
         specifier: workspace:*
         version: link:../packages/verification/chaos
@@ -1056,6 +1098,12 @@ importers:
       '@moldau/settings':
         specifier: workspace:*
         version: link:../packages/foundation/settings
+      '@moldau/sim':
+        specifier: workspace:*
+        version: link:../packages/verification/sim
+      '@moldau/sim-host':
+        specifier: workspace:*
+        version: link:../packages/verification/sim-host
       '@moldau/streams':
         specifier: workspace:*
         version: link:../packages/libraries/streams

@@ -12,9 +12,9 @@ import {
 } from '@moldau/kafka-protocol';
 import { ApiService, OffsetToCommit, ShareApiService, ShareCoordinationService } from '@moldau/proto';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { AclWorld, EVERYTHING } from '../../../../cluster/broker/test/permissions/acl-world.ts';
+import { AclWorld, EVERYTHING } from './acl-world.ts';
 
-/* What generated requests have found. */
+/* Odd requests of the kinds that the request generator of the simulator sends. */
 
 let world: AclWorld;
 let topicId: string;
