@@ -268,8 +268,8 @@ export const EXPORTS: Readonly<Record<string, Readonly<Record<string, string>>>>
   cli: { '.': './src/index.ts', './authority': './src/authority/index.ts' },
   // The second one is for the tests of the broker. It is not published.
   controller: { '.': './src/index.ts', './parts': './src/parts.ts' },
-  // The second one loads gRPC.
-  host: { '.': './src/index.ts', './grpc': './src/grpc/index.ts' },
+  // The second one loads gRPC. The third one loads nothing from npm.
+  host: { '.': './src/index.ts', './grpc': './src/grpc/index.ts', './http': './src/http/index.ts' },
   // The second one does not need Node, for the client.
   'registry-client': { '.': './src/index.ts', './framing': './src/framing.ts' },
   schemas: { '.': './src/index.ts', './resolve-source': './src/resolve-source.ts' },
