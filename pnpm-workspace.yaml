@@ -60,6 +60,7 @@ publicHoistPattern:
   - "@biomejs/biome"
   - "@moldau/*"
   - "@types/node"
+  - fast-check
   - knip
   - oxlint
   - oxlint-tsgolint
