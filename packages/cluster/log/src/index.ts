@@ -4,6 +4,7 @@ export type { LogDirectoryEvents, LogDirectoryPorts, LogObserver } from './direc
 export { LogDirectory, type LogDirectoryOptions } from './directory/log-directory.ts';
 export { checkSetUp, DirectoryRefusedError } from './directory/meta.ts';
 export type { DirectoryVerdict } from './directory/verdict.ts';
+export type { EpochEntry } from './epoch-history.ts';
 export type { Frame, FrameSequence } from './journal/frame.ts';
 export { FRAME_PAYLOAD_BYTES_MAX } from './journal/frame.ts';
 export { FrameLog, type FrameLogOpening } from './journal/frame-log.ts';
@@ -15,7 +16,6 @@ export {
   type LogConfig,
   type LogDirectoryConfig,
 } from './log-config.ts';
-export type { EpochEntry } from './partition/epoch-history.ts';
 export type { Refusal } from './partition/log-host.ts';
 export type { AppendResult, LogEpochs, ReadResult } from './partition/log-types.ts';
 export { PartitionLog } from './partition/partition-log.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { CHECKPOINT_FILE_NAME, decodeCheckpoint, encodeCheckpoint } from '../src/directory/checkpoint-file.ts';
-import { readTwofoldFile, replaceTwofoldFile } from '../src/twofold-file.ts';
+import { readTwofoldFile, replaceTwofoldFile } from '../src/redundant-file.ts';
 import { appended, batchOf, LogWorld, PATH, readAll, SMALL_LOG, TOPIC } from './log-world.ts';
 
 /** Rewrites the checkpoint of a closed directory as if this many logs had been created in it. */

@@ -2,6 +2,7 @@ import { pureChecksum } from '@moldau/base';
 import { assignBatch, parseBatchHeader, recordBatches } from '@moldau/records';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { EpochHistory } from '../src/epoch-history.ts';
 import {
   LOG_CONFIG_DEFAULT,
   type LogDirectory,
@@ -9,7 +10,6 @@ import {
   NO_PRODUCERS,
   type PartitionLog,
 } from '../src/index.ts';
-import { EpochHistory } from '../src/partition/epoch-history.ts';
 import { appended, batchOf, LogWorld, recordsOf, SMALL_LOG, TOPIC } from './log-world.ts';
 
 async function opened(world: LogWorld, config = SMALL_LOG): Promise<{ directory: LogDirectory; log: PartitionLog }> {

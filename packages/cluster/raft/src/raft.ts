@@ -4,7 +4,6 @@ import { RaftCore } from './core.ts';
 import type { Entry } from './entry.ts';
 import type { Input, RecoveredState } from './input.ts';
 import type { Replica, ReplicaKey } from './membership/replica.ts';
-import { addVoter, removeVoter } from './membership/voter-change.ts';
 import { type Message, RAFT_PROTOCOL_VERSIONS } from './messages.ts';
 import type { MessageRejection, Output, RoleName } from './output.ts';
 import { isPlausible } from './plausibility.ts';
@@ -28,8 +27,9 @@ import {
   propose,
   replicate,
 } from './roles/leader.ts';
-import { onSnapshotChunk, onSnapshotInstalled, onSnapshotWritten } from './snapshot/incoming.ts';
-import { onSnapshotProgress, onSnapshotRead } from './snapshot/outgoing.ts';
+import { onSnapshotChunk, onSnapshotInstalled, onSnapshotWritten } from './roles/snapshot-receiver.ts';
+import { onSnapshotProgress, onSnapshotRead } from './roles/snapshot-sender.ts';
+import { addVoter, removeVoter } from './roles/voter-change.ts';
 import type { SnapshotMeta } from './snapshot/snapshot-meta.ts';
 
 /** State of a replica, for its owner and for tests. */

@@ -24,12 +24,12 @@ import { LoopWorkload } from './workloads/loops/loop-workload.ts';
 import { operatorMachine } from './workloads/operator.ts';
 import { ProducerWorkload } from './workloads/producers.ts';
 import { ReassignerWorkload } from './workloads/reassigner.ts';
-import { COMPACTED_TOPIC, Topics } from './workloads/topics.ts';
 import { uncleanElectorMachine } from './workloads/unclean-elections.ts';
 import { directoriesInUse, replicaDifferences } from './world/byte-identity.ts';
 import { groupDifferences, groupsInMemory } from './world/group-replay.ts';
 import { shareDifferences, sharesInMemory } from './world/group-share-replay.ts';
 import { complaints } from './world/liveness.ts';
+import { COMPACTED_TOPIC, Topics } from './world/topics.ts';
 import { forgottenTransactions, openTransactions } from './world/transaction-state.ts';
 import { ROUND_UPTIME_AFTER_MS, World } from './world/world.ts';
 

@@ -1,4 +1,5 @@
 import { ByteReader, ByteWriter, MalformedBytesError, type Offset } from '@moldau/base';
+import type { EpochEntry } from '../epoch-history.ts';
 import type { FrameSequence } from '../journal/frame.ts';
 import {
   type LogNumber,
@@ -8,7 +9,6 @@ import {
   writeEpochs,
   writeReplicaName,
 } from '../journal/partition-frames.ts';
-import type { EpochEntry } from '../partition/epoch-history.ts';
 import type { SegmentFacts } from '../segment/segment.ts';
 
 /**

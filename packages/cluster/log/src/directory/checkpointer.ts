@@ -1,10 +1,10 @@
 import type { Offset } from '@moldau/base';
+import type { EpochEntry } from '../epoch-history.ts';
 import type { FrameSequence } from '../journal/frame.ts';
 import type { LogNumber } from '../journal/partition-frames.ts';
-import type { EpochEntry } from '../partition/epoch-history.ts';
 import type { LogCapture } from '../partition/log-types.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
-import { replaceTwofoldFile } from '../twofold-file.ts';
+import { replaceTwofoldFile } from '../redundant-file.ts';
 import { CHECKPOINT_FILE_NAME, type CheckpointedLog, encodeCheckpoint } from './checkpoint-file.ts';
 import type { DirectoryCore } from './directory-core.ts';
 

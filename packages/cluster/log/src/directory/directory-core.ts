@@ -6,7 +6,8 @@ import { encodeJournalFrame, type JournalFrame, type PartitionFrame } from '../j
 import type { LogDirectoryConfig } from '../log-config.ts';
 import type { AppendFrame, LogHost, Refusal } from '../partition/log-host.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
-import { CHUNK_OVERHEAD_BYTES, type Chunk } from '../partition/tail.ts';
+import { CHUNK_OVERHEAD_BYTES } from '../partition/tail.ts';
+import type { Chunk } from '../segment/chunk.ts';
 import { OpenSegments } from '../segment/open-segments.ts';
 import { DAMAGED_FILE_NAME } from './directory-recovery.ts';
 import { FreeSpace } from './free-space.ts';

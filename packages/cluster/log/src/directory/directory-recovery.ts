@@ -5,7 +5,7 @@ import { FrameLog } from '../journal/frame-log.ts';
 import type { FrameLogCorruption } from '../journal/frame-recovery.ts';
 import { decodeJournalFrame } from '../journal/partition-frames.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
-import { readTwofoldFile, replaceTwofoldFile, type TwofoldFile } from '../twofold-file.ts';
+import { readTwofoldFile, replaceTwofoldFile, type TwofoldFile } from '../redundant-file.ts';
 import { CHECKPOINT_FILE_NAME, type Checkpoint, checkpointKind, decodeCheckpoint } from './checkpoint-file.ts';
 import { confirmWritten } from './confirm-written.ts';
 import { type RecoveryPorts, recoverLog } from './log-recovery.ts';

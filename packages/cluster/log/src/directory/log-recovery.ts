@@ -1,12 +1,12 @@
 import { type Checksum, type Disk, isMissing, type Offset } from '@moldau/base';
 import { type BatchHeader, batchEndOffset, markerIn } from '@moldau/records';
+import { EpochHistory } from '../epoch-history.ts';
 import { LOG_CONFIG_DEFAULT, type LogConfig } from '../log-config.ts';
-import { EpochHistory } from '../partition/epoch-history.ts';
 import type { LogHost } from '../partition/log-host.ts';
 import type { RedoOperation } from '../partition/log-types.ts';
 import { PartitionLog } from '../partition/partition-log.ts';
 import { ProducerState } from '../partition/producer-state.ts';
-import { recallProducers } from '../partition/relearn-producers.ts';
+import { recallProducers } from '../partition/rebuild-producers.ts';
 import { StateFiles } from '../partition/state-files.ts';
 import { type AbortedTransaction, abortedBy } from '../segment/aborted-transactions.ts';
 import type { OpenSegments } from '../segment/open-segments.ts';

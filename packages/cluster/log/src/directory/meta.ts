@@ -12,7 +12,7 @@ import {
   uuidToBytes,
 } from '@moldau/base';
 import type { FilePorts } from '../checked-file.ts';
-import { readTwofoldFile, replaceTwofoldFile } from '../twofold-file.ts';
+import { readTwofoldFile, replaceTwofoldFile } from '../redundant-file.ts';
 import { parseReplicaDirectoryName } from './replica-directory.ts';
 import type { UnreportedVerdict } from './verdict.ts';
 

@@ -1,4 +1,5 @@
 import { assert, type Offset } from '@moldau/base';
+import type { EpochEntry } from '../epoch-history.ts';
 import type {
   JournalFrame,
   LogNumber,
@@ -6,7 +7,6 @@ import type {
   ReplicaName,
   WrittenFrame,
 } from '../journal/partition-frames.ts';
-import type { EpochEntry } from '../partition/epoch-history.ts';
 import type { RedoOperation } from '../partition/log-types.ts';
 import { sliceBatches } from '../partition/tail.ts';
 import { newestMsOf, type SegmentFacts } from '../segment/segment.ts';

@@ -9,7 +9,7 @@ import {
   uuidFromBytes,
   uuidToBytes,
 } from '@moldau/base';
-import type { EpochEntry } from '../partition/epoch-history.ts';
+import type { EpochEntry } from '../epoch-history.ts';
 import type { Frame } from './frame.ts';
 
 /**

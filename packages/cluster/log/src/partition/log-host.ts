@@ -2,8 +2,8 @@ import type { Checksum, ErrorCode, Logger } from '@moldau/base';
 import type { AgeClock } from '../age-clock.ts';
 import type { WorkBeside } from '../journal/frame-log.ts';
 import type { JournalFrame, PartitionFrame } from '../journal/partition-frames.ts';
+import type { Chunk } from '../segment/chunk.ts';
 import type { PartitionLog } from './partition-log.ts';
-import type { Chunk } from './tail.ts';
 
 export type AppendFrame = Extract<PartitionFrame, { readonly kind: 'append' }>;
 

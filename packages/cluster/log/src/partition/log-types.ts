@@ -1,8 +1,8 @@
 import type { LeaderEpoch, Offset } from '@moldau/base';
+import type { EpochEntry } from '../epoch-history.ts';
 import type { LogNumber, ReplicaName } from '../journal/partition-frames.ts';
 import type { AbortedTransaction } from '../segment/aborted-transactions.ts';
 import type { SegmentJob, SegmentStore } from '../segment/segment-store.ts';
-import type { EpochEntry } from './epoch-history.ts';
 import type { Refusal } from './log-host.ts';
 import type { ReplicaState, StateFiles } from './state-files.ts';
 

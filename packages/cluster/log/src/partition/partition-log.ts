@@ -22,13 +22,14 @@ import {
 } from '@moldau/records';
 import type { CompactionTarget } from '../compaction/compaction-target.ts';
 import { type CompactionPlan, compactionPlan } from '../compaction/plan.ts';
+import { type EpochEntry, EpochHistory } from '../epoch-history.ts';
 import type { LogNumber, PartitionFrame, ReplicaName, WrittenFrame } from '../journal/partition-frames.ts';
 import type { LogConfig } from '../log-config.ts';
 import { type AbortedTransaction, abortedBy } from '../segment/aborted-transactions.ts';
+import type { Chunk } from '../segment/chunk.ts';
 import type { Segment, SegmentFacts } from '../segment/segment.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
 import { assignBatches, detached, endOf, followerFault, leaderRefusal } from './append-checks.ts';
-import { type EpochEntry, EpochHistory } from './epoch-history.ts';
 import type { AppendFrame, LogHost } from './log-host.ts';
 import { LogOffsets } from './log-offsets.ts';
 import type {
@@ -42,8 +43,8 @@ import type {
 } from './log-types.ts';
 import { mirroredRefusal, mirroredRuns } from './mirrored-batches.ts';
 import { NO_PRODUCERS, type ProducerDescription, ProducerState, type TransactionEnd } from './producer-state.ts';
+import { relearnProducers } from './rebuild-producers.ts';
 import { RecentAborts } from './recent-aborts.ts';
-import { relearnProducers } from './relearn-producers.ts';
 import { expiredBelow } from './retention.ts';
 import {
   findTimestamp,
@@ -53,7 +54,7 @@ import {
   type SegmentDamage,
 } from './segment-reads.ts';
 import type { ReplicaState, StateFiles } from './state-files.ts';
-import { type Chunk, type ReadLimits, Tail } from './tail.ts';
+import { type ReadLimits, Tail } from './tail.ts';
 import type { FoundByTimestamp } from './timestamps.ts';
 
 /** Size of one read of {@link PartitionLog.verify}. */

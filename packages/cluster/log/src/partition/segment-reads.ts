@@ -1,10 +1,10 @@
 import { type Checksum, isMissing, type Offset } from '@moldau/base';
 import { batchEndOffset } from '@moldau/records';
+import type { EpochHistory } from '../epoch-history.ts';
 import type { OpenSegment } from '../segment/open-segments.ts';
 import type { Segment } from '../segment/segment.ts';
 import { scanSegment } from '../segment/segment-scan.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
-import type { EpochHistory } from './epoch-history.ts';
 import type { ReadResult } from './log-types.ts';
 import type { ReadLimits } from './tail.ts';
 import { type FoundByTimestamp, foundInBatch, type TimestampQuery } from './timestamps.ts';

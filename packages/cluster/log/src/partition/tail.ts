@@ -1,19 +1,8 @@
 import { assert, type Offset, release } from '@moldau/base';
 import { batchEndOffset, parseBatchHeader, splitBatches } from '@moldau/records';
+import type { Chunk } from '../segment/chunk.ts';
 import type { ReadResult } from './log-types.ts';
 import { type FoundByTimestamp, foundInBatch, type TimestampQuery } from './timestamps.ts';
-
-/** The batches of one append, contiguous in memory. */
-export interface Chunk {
-  readonly baseOffset: Offset;
-  readonly endOffset: Offset;
-  readonly maxTimestamp: number;
-  readonly bytes: Uint8Array;
-  /** Number of reads that have not released the chunk. */
-  readers?: number;
-  /** The tail has dropped the chunk. The last reader frees its memory. */
-  isDropped?: boolean;
-}
 
 /**
  * Memory of an append in addition to its bytes: the chunk, the buffer object, the frame and the queue entries.

@@ -1,7 +1,6 @@
 import { assert, type Checksum, type Disk, type DiskFile, isMissing, type Offset } from '@moldau/base';
 import { batchEndOffset } from '@moldau/records';
 import { readIfThere } from '../checked-file.ts';
-import type { Chunk } from '../partition/tail.ts';
 import {
   ABORTED_ENTRY_BYTES,
   type AbortedTransaction,
@@ -11,6 +10,7 @@ import {
   encodeAborted,
   type OffsetRange,
 } from './aborted-transactions.ts';
+import type { Chunk } from './chunk.ts';
 import type { OpenSegment, OpenSegments } from './open-segments.ts';
 import { newestMsOf, type Segment, type SegmentFacts, segmentAt, segmentName, segmentOfFile } from './segment.ts';
 import type { SegmentIndex } from './segment-index.ts';

@@ -6,7 +6,7 @@ import type { AppendRejected } from '../messages.ts';
 import type { Refusal } from '../output.ts';
 import { Progress } from '../progress/progress.ts';
 import { majorityIndex, reachedByMajority } from '../quorum/majority.ts';
-import { beginTransfer, sendTransferHeartbeat } from '../snapshot/outgoing.ts';
+import { beginTransfer, sendTransferHeartbeat } from './snapshot-sender.ts';
 
 const NO_BYTES = new Uint8Array(0);
 

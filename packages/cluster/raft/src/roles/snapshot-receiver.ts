@@ -1,8 +1,8 @@
 import { assert } from '@moldau/base';
 import type { RaftCore } from '../core.ts';
 import type { Envelope, SnapshotChunk } from '../messages.ts';
-import { acknowledge, follow } from '../roles/follower.ts';
-import { type SnapshotMeta, sameSnapshot } from './snapshot-meta.ts';
+import { type SnapshotMeta, sameSnapshot } from '../snapshot/snapshot-meta.ts';
+import { acknowledge, follow } from './follower.ts';
 
 /**
  * The follower's side of a snapshot transfer. The transfer survives a change of leader, and continues if the next

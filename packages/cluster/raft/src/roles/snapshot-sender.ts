@@ -3,7 +3,7 @@ import type { LeaderRole, RaftCore } from '../core.ts';
 import type { Input } from '../input.ts';
 import type { SnapshotProgress } from '../messages.ts';
 import type { Progress } from '../progress/progress.ts';
-import { sameSnapshot } from './snapshot-meta.ts';
+import { sameSnapshot } from '../snapshot/snapshot-meta.ts';
 
 /**
  * The leader's side of a snapshot transfer. It offers the snapshot with an empty chunk, the follower answers with the

@@ -1,7 +1,7 @@
 import type { LeaderRole, RaftCore } from '../core.ts';
-import { appendOwn, refuse, trackVoters } from '../roles/leader.ts';
-import type { Replica, ReplicaKey } from './replica.ts';
-import { encodeVoters, VOTERS_MAX } from './voter-set-codec.ts';
+import type { Replica, ReplicaKey } from '../membership/replica.ts';
+import { encodeVoters, VOTERS_MAX } from '../membership/voter-set-codec.ts';
+import { appendOwn, refuse, trackVoters } from './leader.ts';
 
 /**
  * Makes a caught-up observer a voter, or changes a voter's address. Only the address that the node itself advertises is

@@ -8,9 +8,10 @@
  */
 import type { NodeId } from '@moldau/base';
 import type { SimDisk } from '@moldau/sim-host';
+import { pick } from '../pick.ts';
 import type { Machine } from '../world/machine.ts';
 import { CONTROLLER_DIRECTORY, logDirectories } from '../world/nodes.ts';
-import { type Fault, type FaultContext, pick } from './fault.ts';
+import type { Fault, FaultContext } from './fault.ts';
 
 const SEGMENT = /\.log$/;
 /** Kinds of files, by name. Each kind is hit equally often, however many files it has. */

@@ -1,6 +1,7 @@
 import type { SimRandom } from '@moldau/sim-host';
+import { pick } from '../pick.ts';
 import type { Machine } from '../world/machine.ts';
-import { type Fault, pick } from './fault.ts';
+import type { Fault } from './fault.ts';
 
 const HOUR_MS = 3_600_000;
 const JUMP_MS_MIN = HOUR_MS;

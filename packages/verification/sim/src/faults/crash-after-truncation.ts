@@ -3,10 +3,11 @@
  * next checkpoint, while the replica holds new records that are not replicated. This fault takes these steps in order.
  */
 import type { NodeId } from '@moldau/base';
-import { RISKED_TOPIC } from '../workloads/topics.ts';
+import { pick } from '../pick.ts';
+import { partitionsOfTopic } from '../world/topic-partitions.ts';
+import { RISKED_TOPIC } from '../world/topics.ts';
 import type { World } from '../world/world.ts';
-import { type Fault, pick } from './fault.ts';
-import { partitionsOfTopic } from './process-faults.ts';
+import type { Fault } from './fault.ts';
 
 /** Longer than the time between two checkpoints, so that one stores a high watermark above the lagging replica's end. */
 const LAG_MS = 2_500;

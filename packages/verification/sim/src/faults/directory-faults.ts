@@ -6,10 +6,11 @@
  */
 import type { DiskOperation, SimDisk, SimRandom } from '@moldau/sim-host';
 import type { FaultKind } from '../options.ts';
+import { pick } from '../pick.ts';
 import type { Machine } from '../world/machine.ts';
 import { logDirectories } from '../world/nodes.ts';
 import type { World } from '../world/world.ts';
-import { type Fault, type FaultContext, pick } from './fault.ts';
+import type { Fault, FaultContext } from './fault.ts';
 
 /** Share of these faults that hit the same directory of all brokers. */
 const ALL_SHARE = 0.4;

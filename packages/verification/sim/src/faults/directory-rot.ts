@@ -1,7 +1,8 @@
 import type { SimDisk } from '@moldau/sim-host';
+import { pick } from '../pick.ts';
 import { logDirectories } from '../world/nodes.ts';
 import { type FilePart, turnBit } from './bit-rot.ts';
-import { type Fault, pick } from './fault.ts';
+import type { Fault } from './fault.ts';
 
 /** Header of a file of frames, and header of a frame, in bytes. */
 const FRAMES_START = 32;

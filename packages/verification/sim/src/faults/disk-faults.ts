@@ -1,8 +1,9 @@
 import type { NodeId } from '@moldau/base';
 import type { DiskOperation } from '@moldau/sim-host';
+import { pick } from '../pick.ts';
 import type { Machine } from '../world/machine.ts';
 import { FREE_BYTES_MIN } from '../world/nodes.ts';
-import { type Fault, pick } from './fault.ts';
+import type { Fault } from './fault.ts';
 import { AT_ONCE_SHARE, losePower } from './process-faults.ts';
 
 /** The disk is slow, as when another program uses it. */

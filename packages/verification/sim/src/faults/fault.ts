@@ -24,11 +24,6 @@ export interface Fault {
   readonly strike: (context: FaultContext) => boolean;
 }
 
-export function pick<T>(random: SimRandom, from: Iterable<T>): T | undefined {
-  const all = [...from];
-  return all[Math.floor(random.between(0, all.length))];
-}
-
 /** Returns the names of all hosts, including the clients'. */
 export function hosts({ world, clients }: FaultContext): string[] {
   return [...world.machines(), ...clients].map((machine) => machine.host);

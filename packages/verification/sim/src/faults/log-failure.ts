@@ -1,5 +1,6 @@
+import { pick } from '../pick.ts';
 import type { Machine } from '../world/machine.ts';
-import { type Fault, pick } from './fault.ts';
+import type { Fault } from './fault.ts';
 
 /** Share of failures in which the reader of the log blocks. In the others, all lines are lost at once. */
 const STUCK_SHARE = 0.5;

@@ -1,4 +1,5 @@
-import { type Fault, type FaultContext, hosts, pick } from './fault.ts';
+import { pick } from '../pick.ts';
+import { type Fault, type FaultContext, hosts } from './fault.ts';
 
 /** Share of partitions that cut one host off from all others instead of from one. */
 const ISOLATION_SHARE = 0.4;

@@ -1,10 +1,11 @@
 import type { NodeId } from '@moldau/base';
 import type { SimRandom } from '@moldau/sim-host';
-import { newestImage, type PartitionFacts, partitionsOf } from '../checkers/partition-state.ts';
-import { RISKED_TOPIC } from '../workloads/topics.ts';
+import { pick } from '../pick.ts';
 import type { Machine } from '../world/machine.ts';
+import { partitionsOfTopic } from '../world/topic-partitions.ts';
+import { RISKED_TOPIC } from '../world/topics.ts';
 import type { World } from '../world/world.ts';
-import { type Fault, type FaultContext, hosts, pick } from './fault.ts';
+import { type Fault, type FaultContext, hosts } from './fault.ts';
 
 /** When all machines lose power, each starts again within this time. */
 const POWER_RETURNS_MS_MAX = 500;
@@ -184,13 +185,6 @@ export function losePower(
       world.scheduler.after(delayMs, () => world.network.heal(machine.host, other));
     }
   });
-}
-
-/** Returns the topic's partitions as the newest metadata has them. */
-export function partitionsOfTopic({ watch, ghost }: World, topic: string): readonly PartitionFacts[] {
-  const image = newestImage(watch.observation);
-  const topicId = ghost.topicIds.get(topic);
-  return image === undefined ? [] : partitionsOf(image).filter((each) => each.topicId === topicId);
 }
 
 function running<M extends Machine<unknown>>(machines: Iterable<M>): M[] {

@@ -35,7 +35,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A leader accepts a voter change before an entry of its own term is committed. */
   'config-change-before-own-term-commit': [
     {
-      file: 'cluster/raft/src/membership/voter-change.ts',
+      file: 'cluster/raft/src/roles/voter-change.ts',
       find: 'core.commitIndex < role.termStartIndex',
       replace: 'false',
     },
@@ -50,7 +50,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   /** A snapshot replaces the log although the log has caught up with it meanwhile. */
   'snapshot-drops-later-entries': [
-    { file: 'cluster/raft/src/snapshot/incoming.ts', find: 'if (isCovered)', replace: 'if (false)' },
+    { file: 'cluster/raft/src/roles/snapshot-receiver.ts', find: 'if (isCovered)', replace: 'if (false)' },
   ],
   // Controllers.
   /** A fenced member of an ELR is elected leader. */

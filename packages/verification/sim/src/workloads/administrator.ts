@@ -2,12 +2,12 @@ import { type LeaderEpoch, type Ports, topicPartitionKey } from '@moldau/base';
 import { type Admin, type Client, type ClientErrorCode, MoldauError } from '@moldau/client';
 import type { SimRandom } from '@moldau/sim-host';
 import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
-import { pick } from '../faults/fault.ts';
+import { pick } from '../pick.ts';
 import type { Machine } from '../world/machine.ts';
+import { AGED_TOPIC, COMPACTED_TOPIC, FLUSHED_TOPIC, REPLICATED_TOPIC, RISKED_TOPIC } from '../world/topics.ts';
 import { ageTopic, hasAgedTopic } from './aged-topic.ts';
 import { clientMachine, expectMoldauError, sleep } from './client-machine.ts';
 import type { WorkloadContext } from './context.ts';
-import { AGED_TOPIC, COMPACTED_TOPIC, FLUSHED_TOPIC, REPLICATED_TOPIC, RISKED_TOPIC } from './topics.ts';
 
 const REPLICATION_FACTOR = 3;
 /** Maximum number of temporary topics at a time. */

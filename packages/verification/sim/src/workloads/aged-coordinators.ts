@@ -17,11 +17,11 @@ import { isBeforeEnd } from '../checkers/groups/generation-order.ts';
 import { complaints } from '../world/liveness.ts';
 import { OFFSETS_TOPIC } from '../world/observe/topic-ghosts.ts';
 import { TRANSACTIONS_TOPIC } from '../world/observe/transaction-ghosts.ts';
+import { SHARE_GROUP } from '../world/topics.ts';
 import type { World } from '../world/world.ts';
 import { clientMachine } from './client-machine.ts';
 import { ASSIGNED_GROUP, classicGroup } from './kafka/group-workload.ts';
 import { PIPELINE_ID, transactionalIdOf } from './kafka/transaction-workload.ts';
-import { SHARE_GROUP } from './topics.ts';
 
 /** One generation is left. The second member of a group, or its first rebalance, needs the next. */
 const GENERATION = 2 ** 31 - 2;

@@ -9,8 +9,8 @@ import { askLeaders, partsOf } from '@moldau/client/parts';
 import { ApiService, InitProducerIdRequest, MirrorApiService } from '@moldau/proto';
 import { assignBatch, assignProducer, BatchBuilder, type BatchProducer, SEQUENCE_MODULUS } from '@moldau/records';
 import type { SimOptions } from '../options.ts';
+import { AGED_TOPIC } from '../world/topics.ts';
 import type { World } from '../world/world.ts';
-import { AGED_TOPIC } from './topics.ts';
 
 /** Number of records that each counter has left. Few, since a seed writes few to one partition. */
 const RECORDS_LEFT = 3;

@@ -3,11 +3,11 @@ import { type Client, type ClientErrorCode, type Consumer, string } from '@molda
 import { InvariantViolation } from '../checkers/checker.ts';
 import { consistentRead } from '../checkers/replication/consistent-read.ts';
 import type { Machine } from '../world/machine.ts';
+import { LASTING_TOPICS } from '../world/topics.ts';
 import { clientMachine, expectMoldauError, READ_CODES, sleep } from './client-machine.ts';
 import type { WorkloadContext } from './context.ts';
 import { kafkaMachine } from './kafka/kafka-machine.ts';
 import { readByKafka } from './kafka/kafka-reader.ts';
-import { LASTING_TOPICS } from './topics.ts';
 
 const RETRY_MS = 500;
 const ASK_MS = 200;

@@ -1,6 +1,6 @@
 import type { History } from '../history/history.ts';
+import type { Topics } from '../world/topics.ts';
 import type { World } from '../world/world.ts';
-import type { Topics } from './topics.ts';
 
 /** State that all workloads of a run share. */
 export interface WorkloadContext {

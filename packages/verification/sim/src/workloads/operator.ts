@@ -1,6 +1,5 @@
 import type { NodeId, Ports } from '@moldau/base';
 import type { Admin, Client, ClientErrorCode } from '@moldau/client';
-import { voterRepairs } from '../faults/voter-change.ts';
 import type { Machine } from '../world/machine.ts';
 import { controllerAddress } from '../world/names.ts';
 import type { World } from '../world/world.ts';
@@ -68,4 +67,25 @@ async function giveUpDirectories(world: World, admin: Admin, brokerId: NodeId): 
     // The directory works again.
     expectMoldauError(world, error, ['INVALID_REQUEST']);
   }
+}
+
+/** Returns the changes that bring the voter set to its target: controllers to add and to remove. */
+function voterRepairs(
+  world: World,
+): { readonly kind: 'add' | 'remove'; readonly nodeId: NodeId; readonly directoryId: string }[] {
+  const { quorum } = world.watch.observation;
+  const leader = quorum.find(({ role }) => role === 'leader');
+  if (leader === undefined) return [];
+  const repairs: ReturnType<typeof voterRepairs> = [];
+  for (const { nodeId, directoryId } of leader.voters) {
+    const own = quorum.find((view) => view.nodeId === nodeId);
+    // The node now runs with another directory, so the voter's directory is gone for good.
+    const isGone = own !== undefined && own.directoryId !== directoryId;
+    if (isGone || world.dismissed.has(nodeId)) repairs.push({ kind: 'remove', nodeId, directoryId });
+  }
+  for (const { nodeId, directoryId } of quorum) {
+    const isVoter = leader.voters.some((voter) => voter.nodeId === nodeId);
+    if (!isVoter && !world.dismissed.has(nodeId)) repairs.push({ kind: 'add', nodeId, directoryId });
+  }
+  return repairs;
 }

@@ -6,6 +6,7 @@ import type { SimRandom } from '@moldau/sim-host';
 import { newestImage } from '../checkers/partition-state.ts';
 import { recordValue } from '../history/history.ts';
 import type { Machine } from '../world/machine.ts';
+import { AGED_TOPIC, COMPACTED_TOPIC, LASTING_TOPICS } from '../world/topics.ts';
 import type { World } from '../world/world.ts';
 import { ROUND_OFFSET } from './aged-topic.ts';
 import { clientMachine, expectMoldauError } from './client-machine.ts';
@@ -14,7 +15,6 @@ import type { TopicPartition } from './kafka/kafka-cluster.ts';
 import { failUnlessPlanted, kafkaMachine } from './kafka/kafka-machine.ts';
 import { KafkaProducer } from './kafka/kafka-producer.ts';
 import type { RecordSender } from './record-sender.ts';
-import { AGED_TOPIC, COMPACTED_TOPIC, LASTING_TOPICS } from './topics.ts';
 
 /** Time from `send` to the outcome. Longer than the faults, so that most records are acknowledged eventually. */
 const DELIVERY_TIMEOUT_MS = 25_000;

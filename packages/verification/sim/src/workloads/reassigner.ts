@@ -1,11 +1,11 @@
 import type { Ports } from '@moldau/base';
 import type { Admin, Client, ClientErrorCode } from '@moldau/client';
 import type { SimRandom } from '@moldau/sim-host';
-import { pick } from '../faults/fault.ts';
+import { pick } from '../pick.ts';
 import type { Machine } from '../world/machine.ts';
+import { RISKED_TOPIC } from '../world/topics.ts';
 import { clientMachine, expectMoldauError, sleep } from './client-machine.ts';
 import type { WorkloadContext } from './context.ts';
-import { RISKED_TOPIC } from './topics.ts';
 
 const TIMEOUT_MS = 5_000;
 /** Share of requests that cancel a reassignment. The others assign a new set of brokers. */

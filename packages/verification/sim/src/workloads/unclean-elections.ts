@@ -3,9 +3,9 @@ import { NO_LEADER } from '@moldau/base';
 import type { Admin, Client, ClientErrorCode } from '@moldau/client';
 import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
 import type { Machine } from '../world/machine.ts';
+import { RISKED_TOPIC } from '../world/topics.ts';
 import { clientMachine, expectMoldauError, sleep } from './client-machine.ts';
 import type { WorkloadContext } from './context.ts';
-import { RISKED_TOPIC } from './topics.ts';
 
 const TIMEOUT_MS = 5_000;
 /** Expected errors: an eligible replica has returned, or no replica is available at all. */

@@ -2,9 +2,8 @@ import { decodeShareRecord, ShareState } from '@moldau/broker';
 import { topicByName } from '@moldau/metadata';
 import { readBatchRecords } from '@moldau/records';
 import { newestImage } from '../checkers/partition-state.ts';
-import { LOOP_GROUP } from '../workloads/loops/loop-topics.ts';
-import { SHARE_GROUP } from '../workloads/topics.ts';
 import { storedBatches } from './byte-identity.ts';
+import { LOOP_GROUP, SHARE_GROUP } from './topics.ts';
 import type { World } from './world.ts';
 
 const SHARE_STATE_TOPIC = '__share_group_state';

@@ -39,3 +39,6 @@ export const LASTING_TOPICS: readonly string[] = [FLUSHED_TOPIC, REPLICATED_TOPI
 
 /** The share group, which reads the lasting topics. */
 export const SHARE_GROUP = 'shared';
+
+/** The group of the programs that run a loop of the client. */
+export const LOOP_GROUP = 'loop';

@@ -6,8 +6,8 @@ import { FaultBudget } from '../../src/faults/budget.ts';
 import { History } from '../../src/history/history.ts';
 import { drawOptions } from '../../src/options.ts';
 import { AdministratorWorkload } from '../../src/workloads/administrator.ts';
-import { RISKED_TOPIC, Topics } from '../../src/workloads/topics.ts';
 import { complaints } from '../../src/world/liveness.ts';
+import { RISKED_TOPIC, Topics } from '../../src/world/topics.ts';
 import { World } from '../../src/world/world.ts';
 
 const WAIT_MS = 20_000;

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { GroupWorld } from '../../src/group-world.ts';
 import { ageTopic, ROUND_OFFSET } from '../../src/workloads/aged-topic.ts';
 import { sleep } from '../../src/workloads/client-machine.ts';
-import { AGED_TOPIC } from '../../src/workloads/topics.ts';
 import { bootstrapBrokers, bootstrapKafka } from '../../src/world/nodes.ts';
+import { AGED_TOPIC } from '../../src/world/topics.ts';
 
 const BOOTSTRAPS = { gRPC: bootstrapBrokers(), Kafka: bootstrapKafka().map((address) => `kafka://${address}`) };
 const FIRST = BigInt(ROUND_OFFSET) - 3n;

@@ -4,7 +4,7 @@ import { drawOptions } from '../../src/options.ts';
 import { AdministratorWorkload } from '../../src/workloads/administrator.ts';
 import { GroupWorkload } from '../../src/workloads/kafka/group-workload.ts';
 import { ProducerWorkload } from '../../src/workloads/producers.ts';
-import { Topics } from '../../src/workloads/topics.ts';
+import { Topics } from '../../src/world/topics.ts';
 import { World } from '../../src/world/world.ts';
 
 const WAIT_MS = 20_000;

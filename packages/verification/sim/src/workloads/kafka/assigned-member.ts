@@ -1,7 +1,7 @@
 import { type ErrorCode, errorCodeFromNumber, NO_ERROR } from '@moldau/base';
 import { consumerGroupHeartbeat } from '@moldau/kafka-protocol';
 import { hasDeposedCoordinator } from '../../checkers/partition-state.ts';
-import { LASTING_TOPICS } from '../topics.ts';
+import { LASTING_TOPICS } from '../../world/topics.ts';
 import { partitionsIn, toTopicPartitions } from './assigned-partitions.ts';
 import type { MemberIdentity } from './coordinator-client.ts';
 import { nameOf } from './group-assignors.ts';

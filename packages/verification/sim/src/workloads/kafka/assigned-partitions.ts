@@ -1,5 +1,5 @@
 import { metadata, parseVersions, ZERO_UUID } from '@moldau/kafka-protocol';
-import { LASTING_TOPICS } from '../topics.ts';
+import { LASTING_TOPICS } from '../../world/topics.ts';
 import type { KafkaCluster, TopicPartition } from './kafka-cluster.ts';
 
 /** As in heartbeats, which name topics by id. */

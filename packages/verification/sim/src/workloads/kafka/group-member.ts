@@ -8,9 +8,9 @@ import {
   type ResponseOf,
 } from '@moldau/kafka-protocol';
 import type { SimRandom } from '@moldau/sim-host';
+import { LASTING_TOPICS } from '../../world/topics.ts';
 import type { World } from '../../world/world.ts';
 import { sleep } from '../client-machine.ts';
-import { LASTING_TOPICS } from '../topics.ts';
 import { CoordinatorClient, type GroupTimes, type MemberIdentity } from './coordinator-client.ts';
 import { assignCooperatively, assignRanges, nameOf, type Subscriber } from './group-assignors.ts';
 import type { KafkaCluster, TopicPartition } from './kafka-cluster.ts';

@@ -1,9 +1,9 @@
 import { newestImage, partitionsOf } from '../../checkers/partition-state.ts';
 import type { Machine } from '../../world/machine.ts';
 import { ASSIGNED_SESSION_MS } from '../../world/nodes.ts';
+import { LASTING_TOPICS, SHARE_GROUP } from '../../world/topics.ts';
 import type { World } from '../../world/world.ts';
 import type { WorkloadContext } from '../context.ts';
-import { LASTING_TOPICS, SHARE_GROUP } from '../topics.ts';
 import { AssignedMember } from './assigned-member.ts';
 import { GroupMember, type MemberOrders, type MemberPlan } from './group-member.ts';
 import { kafkaMachine } from './kafka-machine.ts';

@@ -10,9 +10,9 @@ import {
 import type { MoldauError } from '@moldau/client';
 import { initProducerId, produce, type ResponseOf, ZERO_UUID } from '@moldau/kafka-protocol';
 import { BatchBuilder, type BatchProducer } from '@moldau/records';
+import { AGED_TOPIC, LASTING_TOPICS } from '../../world/topics.ts';
 import { sleep } from '../client-machine.ts';
 import type { RecordSender } from '../record-sender.ts';
-import { AGED_TOPIC, LASTING_TOPICS } from '../topics.ts';
 import type { KafkaCluster } from './kafka-cluster.ts';
 import { type KafkaLink, LinkLost } from './kafka-link.ts';
 import { type LineBatch, ProducerLine } from './producer-line.ts';

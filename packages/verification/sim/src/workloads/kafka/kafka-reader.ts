@@ -1,10 +1,10 @@
 import { NO_LEADER_EPOCH, type Ports, randomInteger } from '@moldau/base';
 import type { FinalRead } from '../../history/history.ts';
 import { awaitNamedEnd } from '../../world/observe/named-ends.ts';
+import { LASTING_TOPICS } from '../../world/topics.ts';
 import type { World } from '../../world/world.ts';
 import { sleep } from '../client-machine.ts';
 import type { WorkloadContext } from '../context.ts';
-import { LASTING_TOPICS } from '../topics.ts';
 import type { KafkaCluster, TopicPartition } from './kafka-cluster.ts';
 import { KafkaFetcher } from './kafka-fetcher.ts';
 import { LinkLost } from './kafka-link.ts';

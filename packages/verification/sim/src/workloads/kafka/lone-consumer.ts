@@ -1,7 +1,7 @@
 import type { Machine } from '../../world/machine.ts';
+import { FLUSHED_TOPIC } from '../../world/topics.ts';
 import type { World } from '../../world/world.ts';
 import { sleep } from '../client-machine.ts';
-import { FLUSHED_TOPIC } from '../topics.ts';
 import { CoordinatorClient } from './coordinator-client.ts';
 import { LinkLost } from './kafka-link.ts';
 import { kafkaMachine } from './kafka-machine.ts';

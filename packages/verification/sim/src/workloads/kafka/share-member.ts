@@ -1,6 +1,6 @@
 import { type ErrorCode, errorCodeFromNumber, isRetriable, NO_ERROR } from '@moldau/base';
 import { shareGroupHeartbeat } from '@moldau/kafka-protocol';
-import { LASTING_TOPICS } from '../topics.ts';
+import { LASTING_TOPICS } from '../../world/topics.ts';
 import { partitionsIn } from './assigned-partitions.ts';
 import { nameOf } from './group-assignors.ts';
 import type { MemberSurroundings } from './group-member.ts';

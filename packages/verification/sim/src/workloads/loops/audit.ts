@@ -1,8 +1,9 @@
 import { assert, utf8Decode } from '@moldau/base';
 import { type Client, type Message, string } from '@moldau/client';
-import { partitionsOfTopic } from '../../faults/process-faults.ts';
 import type { DeadLetter, GroupAudit, RecordContent, WorkerAudit } from '../../ghost/loop-history.ts';
 import { shareStarts } from '../../world/group-share-replay.ts';
+import { partitionsOfTopic } from '../../world/topic-partitions.ts';
+import { LOOP_GROUP } from '../../world/topics.ts';
 import type { World } from '../../world/world.ts';
 import { sleep } from '../client-machine.ts';
 import { isTransactional, type LoopKind } from './loop-plan.ts';
@@ -12,7 +13,6 @@ import {
   INPUT_PARTITIONS,
   INPUT_TOPIC,
   inputName,
-  LOOP_GROUP,
   RESULT_TOPIC,
 } from './loop-topics.ts';
 import type { LoopState } from './program.ts';

@@ -5,7 +5,7 @@
 import type { Ports } from '@moldau/base';
 import { type ClientErrorCode, MoldauError, type TraceChannel, type Tracing } from '@moldau/client';
 import type { SimRandom } from '@moldau/sim-host';
-import { pick } from '../../faults/fault.ts';
+import { pick } from '../../pick.ts';
 import type { Machine } from '../../world/machine.ts';
 import { ASSIGNED_SESSION_MS } from '../../world/nodes.ts';
 import type { World } from '../../world/world.ts';

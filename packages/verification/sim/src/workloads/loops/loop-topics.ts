@@ -1,8 +1,8 @@
 import type { Admin } from '@moldau/client';
 import type { SimOptions } from '../../options.ts';
+import { LOOP_GROUP } from '../../world/topics.ts';
 import { isTransactional, type LoopOptions } from './loop-plan.ts';
 
-export const LOOP_GROUP = 'loop';
 export const INPUT_TOPIC = 'inputs';
 /** With three programs, one has no partition. */
 export const INPUT_PARTITIONS = 2;

@@ -6,7 +6,7 @@
 import type { Ports } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import type { Coverage } from '../../coverage.ts';
-import { pick } from '../../faults/fault.ts';
+import { pick } from '../../pick.ts';
 import type { Machine } from '../../world/machine.ts';
 import type { World } from '../../world/world.ts';
 import { clientMachine, expectMoldauError, sleep } from '../client-machine.ts';

@@ -1,11 +1,12 @@
 import type { AbortSignalLike, Ports } from '@moldau/base';
 import { type Client, type ClientErrorCode, type Consumer, MoldauError, type Producer, string } from '@moldau/client';
 import type { SimRandom } from '@moldau/sim-host';
+import { LOOP_GROUP } from '../../world/topics.ts';
 import type { World } from '../../world/world.ts';
 import { expectMoldauError } from '../client-machine.ts';
+import { HandlerError, type Mishaps } from './handler-faults.ts';
 import { isTransactional } from './loop-plan.ts';
-import { INPUT_TOPIC, LOOP_GROUP } from './loop-topics.ts';
-import { HandlerError, type Mishaps } from './mishaps.ts';
+import { INPUT_TOPIC } from './loop-topics.ts';
 
 /** What the owner and all lives of all programs share. */
 export interface LoopState {

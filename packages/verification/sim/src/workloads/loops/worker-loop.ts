@@ -1,7 +1,8 @@
 import { type Codec, string } from '@moldau/client';
+import { LOOP_GROUP } from '../../world/topics.ts';
 import { sleep } from '../client-machine.ts';
 import { DOOMED, UNREADABLE } from './feeder.ts';
-import { INPUT_TOPIC, inputName, LOOP_GROUP } from './loop-topics.ts';
+import { INPUT_TOPIC, inputName } from './loop-topics.ts';
 import { codeOf, noteReturned, type Program, RETRY_MS } from './program.ts';
 
 /** With the most, the group's limit of deliveries gives a job up before the worker does. */
