@@ -1,4 +1,5 @@
 export { BUILT_IN_PLUGINS } from './built-in-plugins.ts';
+export { DataError } from './data/data-error.ts';
 export { parseJson } from './data/json.ts';
 export { stringifyJson } from './data/json-writer.ts';
 export type { ConnectRecord, Header, Origin, SinkRecord } from './data/record.ts';
@@ -28,7 +29,7 @@ export {
   type SourceOffset,
   type TaskContext,
 } from './sdk/connector.ts';
-export { ConfigError, DataError, DependencyError, RetriableError } from './sdk/errors.ts';
+export { ConfigError, DependencyError, RetriableError } from './sdk/errors.ts';
 export { checkConfig, configOf, type ParsedConfig, parseConfig } from './sdk/parse-config.ts';
 export { compilePattern } from './sdk/pattern.ts';
 export {
@@ -47,9 +48,9 @@ export {
   type Transform,
   type TransformPlugin,
 } from './sdk/plugin.ts';
+export { startWorker } from './start-worker.ts';
 export type { DriverOptions } from './testing/driver-context.ts';
 export { SinkDriver } from './testing/sink-driver.ts';
 export { SourceDriver, type SourceDriverOptions } from './testing/source-driver.ts';
 export { COMMON_FIELDS, checkPattern, checkTopic, SINK_FIELDS, SOURCE_FIELDS } from './worker/connector-settings.ts';
-export { startWorker } from './worker/start-worker.ts';
 export type { ConfigProviders, ConnectWorker, WorkerOptions } from './worker/worker-options.ts';

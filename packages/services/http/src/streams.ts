@@ -6,7 +6,7 @@ import { assert } from '@moldau/base';
 import type { HttpContext } from './env.ts';
 import { errorBody } from './http-error.ts';
 import { stringifyJson } from './json/stringify-json.ts';
-import { reported } from './server/reported.ts';
+import { reported } from './server/report-failure.ts';
 
 /** One server-sent event. */
 export interface ServerEvent {

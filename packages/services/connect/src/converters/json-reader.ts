@@ -1,11 +1,11 @@
 /** Reads the schemas and payloads that Kafka's JsonConverter writes. */
 
 import { type Json, unreachable } from '@moldau/base';
+import { DataError } from '../data/data-error.ts';
 import { numberOf, parseJsonWith } from '../data/json.ts';
 import { decimalFromBytes, decimalText, floatOf, integerOf } from '../data/numbers.ts';
 import { type Field, LOGICAL, type PrimitiveType, type Schema, type Value } from '../data/schema.ts';
 import { inField, insteadOfNull, mismatch } from '../data/value.ts';
-import { DataError } from '../sdk/errors.ts';
 
 /** A long number. Only the schema tells whether it is an integer, a float or a decimal. */
 class Literal {

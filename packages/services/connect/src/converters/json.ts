@@ -1,6 +1,7 @@
 /** With `schemas.enable` the text is `{"schema": ..., "payload": ...}`, byte for byte as Kafka's JsonConverter writes it. */
 
 import { getOrCreate, utf8Encode } from '@moldau/base';
+import { DataError } from '../data/data-error.ts';
 import { parseJson } from '../data/json.ts';
 import { type JsonStyle, stringifyJson, writeJson } from '../data/json-writer.ts';
 import type { Schema } from '../data/schema.ts';
@@ -8,7 +9,6 @@ import { utf8Text } from '../data/text.ts';
 import { checkDepth, type Data, fieldOf, isStruct } from '../data/value.ts';
 import { builtIn, problemOf, USES_DEFAULTS } from '../sdk/built-in.ts';
 import { field } from '../sdk/config.ts';
-import { DataError } from '../sdk/errors.ts';
 import { type ConverterPlugin, defineConverter } from '../sdk/plugin.ts';
 import { isObject, type Node, parseNode, readSchema, readValue, TYPE_NAMES } from './json-reader.ts';
 

@@ -1,13 +1,13 @@
 /** Converters of one primitive value. Numbers are big-endian. */
 
 import { utf8Encode } from '@moldau/base';
+import { DataError } from '../data/data-error.ts';
 import { floatOf, integerOf } from '../data/numbers.ts';
 import type { PrimitiveType, Schema, Value } from '../data/schema.ts';
 import { textOf, utf8Text } from '../data/text.ts';
 import { type Data, mismatch, wholeNumber } from '../data/value.ts';
 import { builtIn } from '../sdk/built-in.ts';
 import { field } from '../sdk/config.ts';
-import { DataError } from '../sdk/errors.ts';
 import { type Converter, type ConverterPlugin, defineConverter } from '../sdk/plugin.ts';
 
 export const PLAIN_CONVERTERS: readonly ConverterPlugin[] = [

@@ -1,12 +1,12 @@
 import { isUtf8 } from 'node:buffer';
 import { utf8Decode, utf8Encode } from '@moldau/base';
+import { DataError } from '../data/data-error.ts';
 import { parseJson } from '../data/json.ts';
 import { fits } from '../data/numbers.ts';
 import { textOf } from '../data/text.ts';
 import { timeFromMs, timeSchema } from '../data/time.ts';
 import type { Data } from '../data/value.ts';
 import { builtIn } from '../sdk/built-in.ts';
-import { DataError } from '../sdk/errors.ts';
 import { defineHeaderConverter, type HeaderConverterPlugin } from '../sdk/plugin.ts';
 
 export const simpleHeaderConverter: HeaderConverterPlugin = defineHeaderConverter({

@@ -1,5 +1,5 @@
 import { unreachable } from '@moldau/base';
-import { DataError } from '../sdk/errors.ts';
+import { DataError } from './data-error.ts';
 import { decimalBytes, decimalText, floatOf, floatText, integerOf } from './numbers.ts';
 import { LOGICAL, type PrimitiveType, type Schema, type Value } from './schema.ts';
 import {

@@ -1,7 +1,7 @@
 /** JSON text that keeps every digit of numbers. */
 
 import { JSON_DEPTH_MAX, type Json, JsonError, NUMBER_LENGTH_MAX, parseJson as parseExactly } from '@moldau/base';
-import { DataError } from '../sdk/errors.ts';
+import { DataError } from './data-error.ts';
 import type { Value } from './schema.ts';
 import { wholeNumber } from './value.ts';
 

@@ -7,7 +7,7 @@ import {
   unscaledFromBytes,
   unscaledToBytes,
 } from '@moldau/base';
-import { DataError } from '../sdk/errors.ts';
+import { DataError } from './data-error.ts';
 import type { Schema } from './schema.ts';
 import { mismatch, wholeNumber } from './value.ts';
 

@@ -1,5 +1,5 @@
 import { utf8Decode } from '@moldau/base';
-import { DataError } from '../sdk/errors.ts';
+import { DataError } from './data-error.ts';
 import { writeJson } from './json-writer.ts';
 import { floatOf, floatText } from './numbers.ts';
 import { dateOf, timeKindOf, timeToMs } from './time.ts';

@@ -1,4 +1,4 @@
-import { DataError } from '../sdk/errors.ts';
+import { DataError } from './data-error.ts';
 import { integerOf } from './numbers.ts';
 import { LOGICAL, type Schema, type Value } from './schema.ts';
 

@@ -1,4 +1,4 @@
-import { DataError } from '../sdk/errors.ts';
+import { DataError } from './data-error.ts';
 import type { Schema, Struct, Value } from './schema.ts';
 
 /** Levels of lists, maps and structs in one another. The code that walks them is recursive. */

@@ -1,8 +1,8 @@
 /** What the converters, transforms and predicates of every worker share. */
 
+import { DataError } from '../data/data-error.ts';
 import { type ConfigField, field } from './config.ts';
 import type { Definition } from './connector.ts';
-import { DataError } from './errors.ts';
 
 /** Names a plugin as Kafka's class of the same behaviour, and also by the last part of that name. */
 export function builtIn(path: string, description: string): Omit<Definition<never>, 'config' | 'check'> {

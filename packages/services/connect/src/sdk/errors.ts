@@ -5,11 +5,6 @@ export class RetriableError extends Error {
   override readonly name = 'RetriableError';
 }
 
-/** A record that cannot be converted, transformed or written. `errors.tolerance` decides what happens to it. */
-export class DataError extends Error {
-  override readonly name = 'DataError';
-}
-
 /**
  * A converter cannot use a system that it depends on. The record is not at fault, so `errors.tolerance` does not skip it.
  * The task starts again if the failure is `retriable`, and otherwise fails.

@@ -1,5 +1,5 @@
 import { RE2JS, RE2JSException } from 're2js';
-import { DataError } from './errors.ts';
+import { DataError } from '../data/data-error.ts';
 
 /** The limits that brokers have for the expressions of clients. */
 const PATTERN_LENGTH_MAX = 1024;

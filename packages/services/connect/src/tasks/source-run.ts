@@ -12,10 +12,10 @@ import { offsetKey } from '../storage/offset-store.ts';
 import { logRecord } from '../storage/topic-log.ts';
 import { ensureTopic, unless, workerTopics } from '../storage/topics.ts';
 import { SOURCE_FIELDS } from '../worker/connector-settings.ts';
+import { topicSpec } from '../worker/topic-creation.ts';
 import { type Attempt, aborted, awaitEnd } from './attempt.ts';
 import { BatchQueue } from './batch-queue.ts';
 import type { OutgoingRecord } from './pipeline.ts';
-import { topicSpec } from './topic-creation.ts';
 
 const QUEUE_BYTES_MAX = 4 * 1024 * 1024;
 /** What a record or a batch counts in the queue besides its bytes. */

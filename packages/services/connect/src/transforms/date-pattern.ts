@@ -1,7 +1,7 @@
 /** The patterns of Java's SimpleDateFormat, in UTC and American English. Reading is strict: it guesses nothing. */
 
+import { DataError } from '../data/data-error.ts';
 import { DAY_MS, dateOf } from '../data/time.ts';
-import { DataError } from '../sdk/errors.ts';
 
 const PATTERN_LENGTH_MAX = 200;
 const MONTHS = 'January February March April May June July August September October November December'.split(' ');

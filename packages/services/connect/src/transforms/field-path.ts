@@ -1,7 +1,7 @@
+import { DataError } from '../data/data-error.ts';
 import type { Data } from '../data/value.ts';
 import { problemOf } from '../sdk/built-in.ts';
 import { type ConfigField, type ConfigProblems, field } from '../sdk/config.ts';
-import { DataError } from '../sdk/errors.ts';
 import { memberOf } from './members.ts';
 
 type Syntax = 'V1' | 'V2';

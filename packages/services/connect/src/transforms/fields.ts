@@ -1,12 +1,12 @@
 /** Transforms that add, remove, rename and move fields. */
 
+import { DataError } from '../data/data-error.ts';
 import type { ConnectRecord, SinkRecord } from '../data/record.ts';
 import type { Schema, Value } from '../data/schema.ts';
 import { timeSchema } from '../data/time.ts';
 import { checkDepth, type Data, isStruct, wholeNumber } from '../data/value.ts';
 import { builtIn, USES_DEFAULTS } from '../sdk/built-in.ts';
 import { type ConfigField, field } from '../sdk/config.ts';
-import { DataError } from '../sdk/errors.ts';
 import { defineTransform, type TransformPlugin } from '../sdk/plugin.ts';
 import { checkPaths, PATH_SYNTAX, pathReader } from './field-path.ts';
 import {

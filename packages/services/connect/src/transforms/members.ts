@@ -1,12 +1,12 @@
 /** Transforms see a struct, with or without a schema, as a list of members. One function then serves both. */
 
 import { present } from '@moldau/base';
+import { DataError } from '../data/data-error.ts';
 import type { ConnectRecord } from '../data/record.ts';
 import type { Schema } from '../data/schema.ts';
 import { type Data, fieldOf, inField, isStruct, mismatch } from '../data/value.ts';
 import { builtIn } from '../sdk/built-in.ts';
 import { type ConfigField, type ConfigOf, type ConfigSchema, field } from '../sdk/config.ts';
-import { DataError } from '../sdk/errors.ts';
 import type { Configurable } from '../sdk/parse-config.ts';
 import { defineTransform, type Transform, type TransformPlugin } from '../sdk/plugin.ts';
 

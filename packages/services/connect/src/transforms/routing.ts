@@ -1,9 +1,9 @@
 /** Transforms that decide where a record goes, and the predicates. */
 
 import type { RE2JS } from 're2js';
+import { DataError } from '../data/data-error.ts';
 import { builtIn, problemOf } from '../sdk/built-in.ts';
 import { type ConfigField, field } from '../sdk/config.ts';
-import { DataError } from '../sdk/errors.ts';
 import { compilePattern } from '../sdk/pattern.ts';
 import { definePredicate, defineTransform, type PredicatePlugin, type TransformPlugin } from '../sdk/plugin.ts';
 import { datePattern } from './date-pattern.ts';

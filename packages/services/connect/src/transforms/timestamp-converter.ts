@@ -1,10 +1,10 @@
+import { DataError } from '../data/data-error.ts';
 import { integerOf } from '../data/numbers.ts';
 import type { Schema, Value } from '../data/schema.ts';
 import { timeFromMs, timeKindOf, timeSchema, timeToMs } from '../data/time.ts';
 import type { Data } from '../data/value.ts';
 import { problemOf, USES_DEFAULTS } from '../sdk/built-in.ts';
 import { field } from '../sdk/config.ts';
-import { DataError } from '../sdk/errors.ts';
 import type { TransformPlugin } from '../sdk/plugin.ts';
 import { datePattern } from './date-pattern.ts';
 import { changedMembers, factsOf, forBothSides, structMaker } from './members.ts';

@@ -1,6 +1,7 @@
 /** Transforms that change the values of fields. */
 
 import { DECIMAL, NUMBER_LENGTH_MAX } from '@moldau/base';
+import { DataError } from '../data/data-error.ts';
 import { decimalText, floatOf, integerOf } from '../data/numbers.ts';
 import { LOGICAL, type Value } from '../data/schema.ts';
 import { textOf } from '../data/text.ts';
@@ -8,7 +9,6 @@ import { timeKindOf } from '../data/time.ts';
 import { type Data, isList, isMap, isStruct, mismatch } from '../data/value.ts';
 import { problemOf, USES_DEFAULTS } from '../sdk/built-in.ts';
 import { field } from '../sdk/config.ts';
-import { DataError } from '../sdk/errors.ts';
 import type { TransformPlugin } from '../sdk/plugin.ts';
 import { changedMembers, factsOf, forBothSides, identityOf, names, structMaker, unlessNull } from './members.ts';
 

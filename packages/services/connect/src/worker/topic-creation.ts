@@ -3,7 +3,7 @@ import type { NewTopicSpec } from '@moldau/client';
 import { type ConfigField, field, type RawConfig } from '../sdk/config.ts';
 import { configOf } from '../sdk/parse-config.ts';
 import { compilePattern } from '../sdk/pattern.ts';
-import { checkPattern, countField } from '../worker/connector-settings.ts';
+import { checkPattern, countField } from './connector-settings.ts';
 
 /** Returns the settings of one rule, without their prefix. All other names below it are settings of the topic. */
 export function ruleFields(name: string): {

@@ -4,11 +4,11 @@ import type { Connector } from '../sdk/connector.ts';
 import { type Configurable, checkConfig, configOf, parseConfig } from '../sdk/parse-config.ts';
 import { findPlugin, type Plugin } from '../sdk/plugin.ts';
 import type { ConnectorPlan } from '../storage/connector-record.ts';
-import { ruleFields } from '../tasks/topic-creation.ts';
 import { checkChain } from '../transforms/chain.ts';
 import { resolveConfig } from './config-providers.ts';
 import { COMMON_FIELDS, SINK_FIELDS, SOURCE_FIELDS } from './connector-settings.ts';
 import { hider, passwordsOf } from './secrets.ts';
+import { ruleFields } from './topic-creation.ts';
 import type { ConfigProviders } from './worker-options.ts';
 
 /** A configuration is stored in one record. */

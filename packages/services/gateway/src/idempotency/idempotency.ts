@@ -9,8 +9,8 @@ import { gunzip, gzip } from 'node:zlib';
 import type { Logger } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
 import { HttpError } from '@moldau/http';
+import type { Outcome } from '../app/record-outcome.ts';
 import type { Scope } from '../app/route.ts';
-import type { Outcome } from '../produce/shapes.ts';
 import { KEY_TOPIC, KeyLog } from './key-log.ts';
 import type { KeyEvent, KeyState } from './key-table.ts';
 

@@ -6,7 +6,7 @@ import { deferred } from '@moldau/base';
 import type { Client, Producer, ProducerRecord, RecordMetadata } from '@moldau/client';
 import { type ErrorBody, errorBody, HttpError, reported } from '@moldau/http';
 import type { Scope } from '../app/route.ts';
-import { OutcomeLine } from './outcome-line.ts';
+import { OutcomeLine } from './outcome-queue.ts';
 
 /** A record, and how to report its place. */
 interface Draft<Report> {

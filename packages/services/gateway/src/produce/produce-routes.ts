@@ -3,6 +3,7 @@ import type { ProducerRecord } from '@moldau/client';
 import { HttpError, jsonResponse, mediaType, parseJson, readBytes, stringifyJson, textStream } from '@moldau/http';
 import { clusterIdOf } from '../app/cluster-id.ts';
 import { ErrorShape, jsonContent } from '../app/openapi.ts';
+import { Outcome, Written } from '../app/record-outcome.ts';
 import { type Route, route, type Scope } from '../app/route.ts';
 import type { Slots } from '../app/slots.ts';
 import type { Idempotency } from '../idempotency/idempotency.ts';
@@ -10,7 +11,7 @@ import { type Drafting, deliveries, untilInterrupted } from './deliveries.ts';
 import { childTexts, concatenatedObjects, lines, textChunks } from './json-texts.ts';
 import { PlainRecords } from './plain-records.ts';
 import { SchemaEncoder } from './schema-encoder.ts';
-import { DeliveryReport, NewRecord, Outcome, Outcomes, ProduceQuery, TypedRecord, Written } from './shapes.ts';
+import { DeliveryReport, NewRecord, Outcomes, ProduceQuery, TypedRecord } from './shapes.ts';
 import { typedRecord } from './typed-records.ts';
 
 /** Of a request whose answer is made whole. */

@@ -1,6 +1,6 @@
 import { z } from '@hono/zod-openapi';
-import { ErrorShape } from '../app/openapi.ts';
 import { partitionParameter, wholeNumber } from '../app/parameters.ts';
+import { Outcome } from '../app/record-outcome.ts';
 
 const INT32_MAX = 2 ** 31 - 1;
 
@@ -51,14 +51,6 @@ export const NewRecord = z
     { error: 'a record is an object with "value", and may have "key", "headers", "partition_id" and "timestamp"' },
   )
   .openapi('NewRecord', { required: ['value'] });
-
-export const Written = z
-  .object({ partition_id: z.int(), offset: z.int().openapi({ format: 'int64' }), timestamp: z.int() })
-  .openapi('Written');
-
-/** What became of one record. */
-export const Outcome = z.union([Written, ErrorShape]).openapi('Outcome');
-export type Outcome = z.infer<typeof Outcome>;
 
 export const Outcomes = z.object({ records: z.array(Outcome) }).openapi('Outcomes');
 

@@ -1,8 +1,8 @@
 import { counter, gauge, type MetricSample, type MetricsSource } from '@moldau/base';
 import { HttpError } from '@moldau/http';
 import { Slots } from '../app/slots.ts';
+import { FilterFailure } from './filter/filter-record.ts';
 import { compileFilters } from './filter/filters.ts';
-import { FilterFailure } from './filter/seen-record.ts';
 import { FilterThreads } from './filter-thread.ts';
 import { SCANS_MAX } from './limits.ts';
 import { planScan } from './plan.ts';

@@ -4,7 +4,7 @@ import { errorBody, HttpError } from '../http-error.ts';
 import { jsonResponse } from '../json/json-response.ts';
 import type { ListenOptions } from './listen-options.ts';
 import { originGuard } from './origin-guard.ts';
-import { reported } from './reported.ts';
+import { reported } from './report-failure.ts';
 
 export interface AppOptions<E extends HttpEnv> extends ListenOptions {
   readonly listen: string;

@@ -2,12 +2,12 @@
 
 import { NUMBER_LENGTH_MAX, unreachable, unscaledFromBytes, unscaledToBytes } from '@moldau/base';
 import type { AvroRecord, AvroType, AvroUnion, RawObject } from '@moldau/schemas';
+import { DataError } from '../../data/data-error.ts';
 import { decimalBytes, decimalFromBytes, floatOf } from '../../data/numbers.ts';
 import { LOGICAL, type Schema } from '../../data/schema.ts';
 import { timeSchema } from '../../data/time.ts';
 import { isStruct, mismatch } from '../../data/value.ts';
 import { problemOf } from '../../sdk/built-in.ts';
-import { DataError } from '../../sdk/errors.ts';
 import { factsOf, textAttribute } from './attributes.ts';
 import {
   AVRO_LOGICAL,

@@ -1,7 +1,7 @@
+import { DataError } from '../../data/data-error.ts';
 import { floatOf, integerOf } from '../../data/numbers.ts';
 import { LOGICAL, type PrimitiveType, type Schema, type Value } from '../../data/schema.ts';
 import { checkDepth, fieldOf, inField, insteadOfNull, isList, isMap, isStruct, mismatch } from '../../data/value.ts';
-import { DataError } from '../../sdk/errors.ts';
 
 /** Characters of a name in a message. */
 const NAME_SHOWN_MAX = 100;

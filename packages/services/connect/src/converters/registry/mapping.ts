@@ -1,11 +1,11 @@
 /** A type of Avro or Protobuf as a schema of Connect, with the conversions of its values. */
 
 import type { RawObject, RawValue } from '@moldau/schemas';
+import { DataError } from '../../data/data-error.ts';
 import { integerOf } from '../../data/numbers.ts';
 import { LOGICAL, type PrimitiveType, type Schema, type Value } from '../../data/schema.ts';
 import { timeKindOf } from '../../data/time.ts';
 import { inField, isList, isMap, isStruct, mismatch } from '../../data/value.ts';
-import { DataError } from '../../sdk/errors.ts';
 
 /** Types in a schema of Connect, which writes out each use of a named type. */
 const TYPES_MAX = 20_000;

@@ -4,10 +4,10 @@
  * field `value`, which the parameter `connect.wrapper` marks.
  */
 
+import { DataError } from '../../data/data-error.ts';
 import { writeJson } from '../../data/json-writer.ts';
 import { type Field, LOGICAL, type PrimitiveType, type Schema } from '../../data/schema.ts';
 import { checkDepth, inField } from '../../data/value.ts';
-import { DataError } from '../../sdk/errors.ts';
 import { schemaKey, validName } from './conform.ts';
 
 /** Each scalar, and its message in wrappers.proto. */

@@ -15,9 +15,10 @@ import {
   SchemaCache,
   SchemaError,
 } from '@moldau/schemas';
+import { DataError } from '../../data/data-error.ts';
 import type { Schema, Value } from '../../data/schema.ts';
 import type { Data } from '../../data/value.ts';
-import { DataError, DependencyError } from '../../sdk/errors.ts';
+import { DependencyError } from '../../sdk/errors.ts';
 import type { AsyncConverter, ConverterContext } from '../../sdk/plugin.ts';
 import { conformed, schemaKey, schemaOfPrimitive } from './conform.ts';
 import type { Format } from './format.ts';

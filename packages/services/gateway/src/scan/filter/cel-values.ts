@@ -1,7 +1,7 @@
 import { HttpError, parseJson } from '@moldau/http';
 import { type Content, isDocument, plainTextOf, withoutMark } from '../../decode/content.ts';
 import { HIDDEN_TEXT } from '../../decode/mask-json.ts';
-import { FilterFailure } from './seen-record.ts';
+import { FilterFailure } from './filter-record.ts';
 
 /** Returns a key or value for CEL: a map or list for JSON and for data with a schema, otherwise a string or bytes. */
 export function celValue(content: Content | null): unknown {

@@ -1,6 +1,6 @@
 import { PatternError } from '../../decode/pattern.ts';
 import { celFilter } from './cel-filter.ts';
-import { type Filter, FilterFailure } from './seen-record.ts';
+import { type Filter, FilterFailure } from './filter-record.ts';
 import { patternFilter, textFilter } from './text-filter.ts';
 import type { Filters } from './thread-messages.ts';
 

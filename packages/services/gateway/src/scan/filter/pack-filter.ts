@@ -4,8 +4,8 @@ import type { Reading } from '../../decode/record-content.ts';
 import { type FoundSource, MISS_KEPT_MS, parsed, SCHEMAS_MAX } from '../../decode/schema-finder.ts';
 import { FILTER_ERRORS_SHOWN_MAX } from '../limits.ts';
 import { offsetAt, partsAt, type RecordPack, timestampAt } from '../record-pack.ts';
+import { type Filter, FilterFailure, SeenRecord } from './filter-record.ts';
 import { compileFilters } from './filters.ts';
-import { type Filter, FilterFailure, SeenRecord } from './seen-record.ts';
 import { candidatesOf } from './text-filter.ts';
 import { type FilterSettings, type Judgement, NO_RECORD, VERDICT } from './thread-messages.ts';
 

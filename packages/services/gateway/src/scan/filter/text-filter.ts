@@ -3,7 +3,7 @@ import { SCHEMA_ID_HEADERS } from '@moldau/registry-client';
 import { bufferOf, type Content } from '../../decode/content.ts';
 import { compilePattern } from '../../decode/pattern.ts';
 import { bytesStartAt, type RecordPack, startsWithZero } from '../record-pack.ts';
-import { type Filter, FilterFailure, searchedText } from './seen-record.ts';
+import { type Filter, FilterFailure, searchedText } from './filter-record.ts';
 import type { Filters } from './thread-messages.ts';
 
 type Where = Pick<Filters, 'in' | 'match_case'>;
