@@ -5,6 +5,9 @@ import { defineConfig } from 'vitest/config';
 const testFiles = (suffix: string): string[] =>
   ['packages/*/*/test', 'scripts/test', 'test-e2e'].map((folder) => `${folder}/**/*${suffix}.test.ts`);
 
+/** An `exclude` replaces Vitest's own. Without this pattern it would follow the links in test-e2e/node_modules. */
+const MODULES = '**/node_modules/**';
+
 const setupFiles = ['scripts/fixed-seed.ts'];
 
 /** Tests of real processes that cover the README, and install nothing. */
@@ -40,7 +43,7 @@ export default defineConfig({
           ...IN_PROCESS,
           name: 'unit',
           include: testFiles(''),
-          exclude: ['**/*.{sim,slow,process}.test.ts'],
+          exclude: [MODULES, '**/*.{sim,slow,process}.test.ts'],
           testTimeout: 60_000,
           hookTimeout: 60_000,
         },
@@ -53,7 +56,7 @@ export default defineConfig({
           ...REAL_PROCESSES,
           name: 'process',
           include: testFiles('.process'),
-          exclude: SMOKE,
+          exclude: [MODULES, ...SMOKE],
         },
       },
     ],
