@@ -67,10 +67,9 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, isJournalS
   stateFiles.truncateTo(redo.reset === undefined ? redo.base : -1);
   const epochs = new EpochHistory();
   epochs.replaceWith(redo.reset?.epochs ?? redo.epochs);
-  const learnt = await learn(ports, redo, { segments, stateFiles, epochs });
-  const damage = earlier(missing, learnt.damage);
-  if (damage !== undefined) await segments.quarantineFrom(damage.offset, damage.positionBytes);
-  else if (isJournalSound && !ports.isClean) await segments.cutUnpromised();
+  const learnt = await learnUpToDamage(ports, redo, { segments, stateFiles, epochs }, missing);
+  const { damage } = learnt;
+  if (damage === undefined && isJournalSound && !ports.isClean) await segments.cutUnpromised();
   const endOffset = damage?.offset ?? redo.base;
   epochs.truncateTo(endOffset);
   const parts = { number: redo.number, name: redo.name, directory, segments, stateFiles };
@@ -138,6 +137,31 @@ interface Sources {
   readonly segments: SegmentStore;
   readonly stateFiles: StateFiles;
   readonly epochs: EpochHistory;
+}
+
+/**
+ * Reads the producer state, and sets the segments aside from the first damage on. A state file may describe batches
+ * after the damage, such as the marker of a transaction that is open again. The state is then read again without it.
+ *
+ * @param known damage that is known before the segments are read
+ */
+async function learnUpToDamage(
+  ports: RecoveryPorts,
+  redo: LogRedo,
+  sources: Sources,
+  known: Learnt['damage'],
+): Promise<Learnt> {
+  let learnt = await learn(ports, redo, sources);
+  let damage = earlier(known, learnt.damage);
+  while (damage !== undefined) {
+    await sources.segments.quarantineFrom(damage.offset, damage.positionBytes);
+    sources.stateFiles.truncateTo(damage.offset);
+    if (!learnt.producers.reachesBeyond(damage.offset)) break;
+    learnt = await learn(ports, { ...redo, base: damage.offset }, sources);
+    if (learnt.damage === undefined || learnt.damage.offset >= damage.offset) break;
+    damage = learnt.damage;
+  }
+  return { ...learnt, damage };
 }
 
 async function learn(ports: RecoveryPorts, redo: LogRedo, { segments, stateFiles, epochs }: Sources): Promise<Learnt> {

@@ -240,3 +240,32 @@ test('transactions: a damaged list of aborted ones is rebuilt, and mended by the
   expect(await committed(world, again)).toEqual(expected);
   expect(lists[0]?.path.startsWith(PATH)).toBe(true);
 });
+
+test('transactions: one whose marker lies after a damage is open again, although the state file has ended it', async () => {
+  const world = new LogWorld('damage below the state');
+  const { directory, log } = await opened(world);
+  send(log, P, 0, 'aborted');
+  appended(log, batchOf(['plain']));
+  appended(log, batchOf(['damaged']));
+  endTransaction(log, P, 'abort');
+  replicate(log);
+  await world.settle(directory.close({ clean: true }));
+  world.kill();
+  // After a start and a kill, recovery reads the end of the log.
+  await world.open();
+  world.kill();
+  const [segment] = world.disk.files().filter(({ path }) => path.endsWith('.log'));
+  const bytes = world.disk.contents(segment?.path ?? '') ?? [];
+  world.disk.flipBit(segment?.path ?? '', Buffer.from(bytes).indexOf('damaged'));
+
+  const { log: again } = await reopened(world);
+  const { damagedAt, highWatermark, lastStableOffset } = again;
+  expect({ damagedAt, highWatermark, lastStableOffset }).toEqual({
+    damagedAt: 2,
+    highWatermark: 2,
+    lastStableOffset: 0,
+  });
+  expect(await committed(world, again)).toEqual([]);
+  await world.settle(again.dropDamage());
+  expect(again.openTransactions).toHaveLength(1);
+});
