@@ -1,5 +1,5 @@
 import { utf8Decode } from '@moldau/base';
-import { decodeConsumerAssignment } from '@moldau/kafka-protocol';
+import { decodeConsumerAssignment, encodeConsumerAssignment, encodeConsumerSubscription } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import { GroupDriver } from './support/group-driver.ts';
 
@@ -305,6 +305,28 @@ test('static member: a restart with another preferred protocol starts a rebalanc
   const ticket = driver.join({ instanceId: 'a', protocols: ['y', 'x'] });
   expect(driver.joined(ticket)).toMatchObject({ generation: 2, protocol: 'y' });
 });
+
+test.each([
+  { keeps: [0, 1], generation: 1 },
+  { keeps: [0], generation: 2 },
+])(
+  'static member: a restart rebalances only if it had partitions to give up, keeps $keeps',
+  ({ keeps, generation }) => {
+    const owning = (partitions: number[]): Uint8Array =>
+      encodeConsumerSubscription(1, { topics: ['t'], userData: null, ownedPartitions: [{ topic: 't', partitions }] });
+    const driver = new GroupDriver();
+    const first = driver.join({ instanceId: 'a', tells: owning([0, 1]) });
+    driver.pass(3000);
+    const { memberId } = driver.joined(first);
+    const assignedPartitions = [{ topic: 't', partitions: keeps }];
+    const assignment = encodeConsumerAssignment(1, { assignedPartitions, userData: null });
+    driver.sync(memberId, 1, { [memberId]: assignment }, { instanceId: 'a' });
+    driver.replicateAll();
+    const again = driver.join({ instanceId: 'a', tells: owning([]) });
+    driver.replicateAll();
+    expect(driver.joined(again)).toMatchObject({ error: undefined, generation });
+  },
+);
 
 test('static member: it keeps its place in a rebalance until its session ends', () => {
   const driver = new GroupDriver();

@@ -3,7 +3,7 @@ import type { GroupBody, GroupLimits } from './group-body.ts';
 import type { GroupRebalance } from './group-rebalance.ts';
 import { type Member, metadataIn } from './group-roster.ts';
 import { type GroupNow, type GroupProtocol, type JoinRequest, refusedJoin, refusedSync } from './group-types.ts';
-import { subscriptionChange } from './member-bytes.ts';
+import { mustGiveUpPartitions, subscriptionChange } from './member-bytes.ts';
 
 /**
  * Time limit for a new member, which cannot send heartbeats while it waits. Without it, the member would stay for ever
@@ -133,15 +133,17 @@ export class GroupJoining {
     const body = this.#body;
     const leaderBefore = body.roster.leader ?? '';
     const { memberId: before } = member;
+    // The new run does not know that the old one owed the group another join.
+    const isBetweenRounds = body.state === 'Stable' && mustGiveUpPartitions(body, member);
     body.answerJoin(member, refusedJoin('FENCED_INSTANCE_ID', before));
     body.answerSync(member, refusedSync('FENCED_INSTANCE_ID'));
     body.roster.rename(member, join.newMemberId);
     if (body.unsynced.delete(before)) body.unsynced.add(join.newMemberId);
     this.#update(member, join);
     body.touch(member, now);
-    if (body.state !== 'Stable' || body.roster.selectProtocol() !== body.protocol) {
+    if (body.state !== 'Stable' || isBetweenRounds || body.roster.selectProtocol() !== body.protocol) {
       // The leader may already know the old id, and its assignment would then name a member that no longer exists.
-      const why = body.state === 'Stable' ? 'with another assignor' : 'during a rebalance';
+      const why = body.state === 'Stable' && !isBetweenRounds ? 'with another assignor' : 'during a rebalance';
       this.#rebalance.prepare(now, `the static member ${member.instanceId} restarted ${why}`);
       return;
     }

@@ -1,7 +1,7 @@
 import { MalformedBytesError } from '@moldau/base';
-import { decodeConsumerSubscription, encodeConsumerAssignment } from '@moldau/kafka-protocol';
+import { decodeConsumerAssignment, decodeConsumerSubscription, encodeConsumerAssignment } from '@moldau/kafka-protocol';
 import type { GroupBody } from './group-body.ts';
-import { metadataIn } from './group-roster.ts';
+import { type Member, metadataIn } from './group-roster.ts';
 import { NO_BYTES } from './group-types.ts';
 
 const CONSUMER = 'consumer';
@@ -46,12 +46,36 @@ export function subscriptionChange(
   try {
     const [before, after] = [decodeConsumerSubscription(metadata.before), decodeConsumerSubscription(metadata.after)];
     if ([...before.topics].sort().join() !== [...after.topics].sort().join()) return 'changed its subscription';
-    const ownedIn = ({ ownedPartitions }: typeof before): string[] =>
-      ownedPartitions.flatMap(({ topic, partitions }) => partitions.map((partition) => `${topic}/${partition}`));
-    const owned = new Set(ownedIn(after));
-    return ownedIn(before).every((each) => owned.has(each)) ? undefined : 'gave up partitions for other members';
+    return isSubset(before.ownedPartitions, after.ownedPartitions) ? undefined : 'gave up partitions for other members';
   } catch (error) {
     if (!(error instanceof MalformedBytesError)) throw error;
     return undefined;
   }
+}
+
+/**
+ * Returns whether a consumer joined with partitions that its assignment lacks. In a cooperative rebalance no other
+ * member gets them until this one joins again (KIP-429).
+ */
+export function mustGiveUpPartitions(
+  { protocolType, protocol }: Pick<GroupBody, 'protocolType' | 'protocol'>,
+  member: Member,
+): boolean {
+  if (protocolType !== CONSUMER) return false;
+  try {
+    const { ownedPartitions } = decodeConsumerSubscription(metadataIn(member, protocol));
+    return !isSubset(ownedPartitions, decodeConsumerAssignment(member.assignment).assignedPartitions);
+  } catch (error) {
+    if (!(error instanceof MalformedBytesError)) throw error;
+    return false;
+  }
+}
+
+type Partitions = readonly { readonly topic: string; readonly partitions: readonly number[] }[];
+
+function isSubset(part: Partitions, whole: Partitions): boolean {
+  const keysOf = (topics: Partitions): string[] =>
+    topics.flatMap(({ topic, partitions }) => partitions.map((partition) => `${topic}/${partition}`));
+  const keys = new Set(keysOf(whole));
+  return keysOf(part).every((key) => keys.has(key));
 }

@@ -23,13 +23,15 @@ export interface Member {
   readonly instanceId?: string | null;
   readonly protocols?: readonly string[];
   /** Metadata that the member sends for each protocol. */
-  readonly tells?: string;
+  readonly tells?: string | Uint8Array;
   readonly sessionTimeoutMs?: number;
   readonly rebalanceTimeoutMs?: number;
   readonly protocolType?: string;
   readonly canRetryWithId?: boolean;
   readonly canSkipAssignment?: boolean;
 }
+
+const toBytes = (value: string | Uint8Array): Uint8Array => (typeof value === 'string' ? utf8Encode(value) : value);
 
 /** Drives one group: the test moves the time and decides when snapshots are replicated. */
 export class GroupDriver {
@@ -71,7 +73,7 @@ export class GroupDriver {
       sessionTimeoutMs: member.sessionTimeoutMs ?? 10_000,
       rebalanceTimeoutMs: member.rebalanceTimeoutMs ?? 60_000,
       protocolType: member.protocolType ?? 'consumer',
-      protocols: protocols.map((name) => ({ name, metadata: utf8Encode(tells) })),
+      protocols: protocols.map((name) => ({ name, metadata: toBytes(tells) })),
       canRetryWithId: member.canRetryWithId ?? false,
       canSkipAssignment: member.canSkipAssignment ?? false,
     };
@@ -83,13 +85,13 @@ export class GroupDriver {
   sync(
     memberId: string,
     generation: number,
-    assignments: Readonly<Record<string, string>> = {},
+    assignments: Readonly<Record<string, string | Uint8Array>> = {},
     more: { readonly instanceId?: string; readonly protocolType?: string; readonly protocol?: string } = {},
   ): number {
     const ticket = ++this.nextTicket;
     const { instanceId = null, protocolType = null, protocol = null } = more;
     const given = new Map(
-      Object.entries(assignments).map(([id, text]) => [id, text === '' ? NO_BYTES : utf8Encode(text)]),
+      Object.entries(assignments).map(([id, text]) => [id, text === '' ? NO_BYTES : toBytes(text)]),
     );
     this.tickets.add(ticket);
     const sync = { ticket, memberId, generation, instanceId, protocolType, protocol, assignments: given };
