@@ -13,13 +13,15 @@ export type { NewPassword, UserDescription } from './admin/user-admin.ts';
 export { Client, type ClientOptions } from './client.ts';
 export type { Isolation } from './cluster/isolation.ts';
 export { bytes, float64, int32, int64, json, string } from './codec.ts';
-export { Consumer, type MessageBatch } from './consumer/consumer.ts';
+export { Consumer, type MessageBatch, type ReadProgress } from './consumer/consumer.ts';
 export type {
   Assignment,
   AssignmentOptions,
   ConsumerOptions,
+  EndOffset,
   GroupOptions,
   ReadOptions,
+  ReadUntil,
 } from './consumer/consumer-options.ts';
 export type { Delivery, ExactlyOnceOptions, RunOptions } from './consumer/run-options.ts';
 export type { CommittedOffset, OffsetAndMetadata } from './coordinator/committed-offset.ts';

@@ -8,4 +8,5 @@ export { fetchCommitted } from './coordinator/group-offsets.ts';
 export { errorFromCall, errorFromWire } from './errors.ts';
 export { partitionKey } from './partition-name.ts';
 export { partsOf } from './parts-of.ts';
+export { TopicStore } from './store/topic-store.ts';
 export { abortable, type Deferred, deferred, delay, LinkedAbortController } from './waiting.ts';

@@ -4,6 +4,7 @@ import type { Isolation } from '../cluster/isolation.ts';
 import { MoldauError } from '../errors.ts';
 import type { StartFrom } from '../fetch/start-position.ts';
 import type { MembershipOptions } from '../group/membership-options.ts';
+import type { PartitionName } from '../partition-name.ts';
 
 /** A partition, or all partitions of a topic if `partition` is missing. */
 export interface Assignment {
@@ -11,6 +12,18 @@ export interface Assignment {
   readonly partition?: number | undefined;
   readonly from: StartFrom;
 }
+
+/** The offset after the last record of a partition that is to be read. */
+export interface EndOffset extends PartitionName {
+  readonly offset: bigint;
+}
+
+/**
+ * Where reading ends. `end`: at the ends that the partitions have when the consumer starts; with `read-committed`, that
+ * is before the first open transaction. A list: at these offsets, one for each assigned partition. The consumer waits
+ * for offsets that are not written yet, and with `read-committed` for the transactions that are open below them.
+ */
+export type ReadUntil = 'end' | readonly EndOffset[];
 
 /** Options of all consumers. */
 export interface ReadOptions<K = Uint8Array, V = Uint8Array> {
@@ -46,6 +59,11 @@ export interface ReadOptions<K = Uint8Array, V = Uint8Array> {
 /** Options of a consumer with fixed partitions. */
 export interface AssignmentOptions<K = Uint8Array, V = Uint8Array> extends ReadOptions<K, V> {
   readonly assignments: readonly Assignment[];
+  /**
+   * Loops and `run` finish when all partitions are read to their ends. A partition whose position is at or after its end
+   * delivers nothing. A seek does not move the end. Default: no end.
+   */
+  readonly until?: ReadUntil | undefined;
   /**
    * Handling of an offset that the log does not contain, for example after retention. Default `fail`, which throws
    * OFFSET_OUT_OF_RANGE.

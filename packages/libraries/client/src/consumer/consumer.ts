@@ -2,7 +2,6 @@ import { type AbortSignalLike, assert } from '@moldau/base';
 import type { BatchRecord } from '@moldau/records';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import { checkIsolation, ISOLATION } from '../cluster/isolation.ts';
-import { LATEST, listOffsets } from '../cluster/list-offsets.ts';
 import { codecOrBytes } from '../codec.ts';
 import type { CommittedOffset, OffsetAndMetadata } from '../coordinator/committed-offset.ts';
 import { MoldauError } from '../errors.ts';
@@ -19,10 +18,12 @@ import { tracedHandler } from '../tracing/tracing.ts';
 import type { OffsetCommitter, OffsetTransaction, Transaction } from '../transactions/transaction.ts';
 import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import { AwaitedFields } from './awaited-fields.ts';
-import { type ConsumerOptions, checkRack, isOfGroup, PREFETCH_BYTES } from './consumer-options.ts';
+import { type ConsumerOptions, checkRack, type EndOffset, isOfGroup, PREFETCH_BYTES } from './consumer-options.ts';
 import { runInTransactions } from './exactly-once.ts';
 import { checkAssignments, readersForAssignments } from './manual-assignment.ts';
 import { decodeMessage, type FieldsReader, type MessageDecoder } from './message-decoder.ts';
+import { ProgressTracker } from './progress-tracker.ts';
+import { checkUntil, currentEnds, setEnds } from './read-ends.ts';
 import { type KeyedMessage, RecordRun } from './record-run.ts';
 import { type ExactlyOnceOptions, isExactlyOnce, type RunOptions, runSettings } from './run-options.ts';
 
@@ -33,7 +34,14 @@ export interface MessageBatch<K, V> extends PartitionName {
   readonly highWatermark: bigint;
 }
 
-const OFFSETS_TIMEOUT_MS = 30_000;
+/** How far a partition is read, with the records since its previous report. There may be none. */
+export interface ReadProgress<K, V> extends MessageBatch<K, V> {
+  /** All records below this offset are delivered. Reading can continue here. */
+  readonly nextOffset: bigint;
+  /** Offset after the last record that consumers can read; -1 until the broker has named it. */
+  readonly highWatermark: bigint;
+}
+
 const TOPIC_TIMEOUT_MS = 5_000;
 
 /**
@@ -58,6 +66,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   #isAsked = false;
   #arrival: Deferred<void> = deferred();
   #iterating = false;
+  /** Whether a position that moves without records wakes the loop. Only `until` and {@link progress} need that. */
+  #watchesPositions = false;
   /** Key of the message that was taken last, in bytes. */
   #keyTaken: Uint8Array | null = null;
   #closing: Promise<void> | undefined;
@@ -69,6 +79,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     onClosed: () => void,
     readFields?: FieldsReader<K, V>,
   ) {
+    checkUntil(options);
     const membership = isOfGroup(options) ? groupSettings(options) : undefined;
     if (!isOfGroup(options)) checkAssignments(options.assignments);
     const { key, value, onBadRecord = 'fail', prefetchBytes = PREFETCH_BYTES, isolation = ISOLATION } = options;
@@ -98,7 +109,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
           rack,
           onOffsetOutOfRange: reading.reset === 'fail' ? 'none' : reading.reset,
         },
-        arrived,
+        { onArrival: arrived, onMoved: () => this.#watchesPositions && arrived() },
       ),
       (reader) => reader.prepare(source.ports, arrived),
     );
@@ -127,7 +138,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     return this.#readers.all.map(({ topic, partition }) => ({ topic, partition }));
   }
 
-  /** Returns the messages one at a time, without end. @throws MoldauError */
+  /** Returns the messages one at a time, up to `until` or without end. @throws MoldauError */
   [Symbol.asyncIterator](): AsyncIterableIterator<Message<K, V>> {
     return this.#iterator(
       () => this.#takeMessage(),
@@ -144,10 +155,28 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   }
 
   /**
-   * Passes each message to the handler, several at a time if `concurrency` allows it, until the signal aborts or the
-   * consumer is closed. If the handler throws (after `retries`), the run ends with that error when the other handlers
-   * have finished. The group commits only offsets below which all records are handled. The next run or loop continues
-   * at the first record that was not. With `delivery: 'exactly-once'` the handler also gets a transaction.
+   * Like {@link batches}, and also reports when the position or the high watermark of a partition moves without a
+   * message: at its start, and over markers of transactions, aborted records and gaps. Not for group members.
+   *
+   * @throws MoldauError
+   */
+  progress(): AsyncIterableIterator<ReadProgress<K, V>> {
+    if (this.#membership !== undefined)
+      throw new MoldauError('INVALID_ARGUMENT', 'progress() needs assignments: a group member reads with batches()');
+    this.#watchesPositions = true;
+    const tracker = new ProgressTracker();
+    return this.#iterator(
+      () => this.#takeProgress(tracker),
+      ({ messages }) => messages,
+    );
+  }
+
+  /**
+   * Passes each message to the handler, several at a time if `concurrency` allows it, until the signal aborts, the
+   * consumer is closed, or all messages before `until` are handled. If the handler throws (after `retries`), the run
+   * ends with that error when the other handlers have finished. The group commits only offsets below which all records
+   * are handled. The next run or loop continues at the first record that was not. With `delivery: 'exactly-once'`
+   * the handler also gets a transaction.
    *
    * @throws the error of the handler; MoldauError, like the loops
    */
@@ -207,7 +236,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   /** Returns the offset of the next message; undefined while it is unknown. @throws MoldauError INVALID_ARGUMENT */
   position(topic: string, partition: number): bigint | undefined {
     const reader = this.#reader(topic, partition);
-    return reader.start === undefined || reader.hasWaiting ? BigInt(reader.position) : undefined;
+    return reader.hasPosition ? BigInt(reader.position) : undefined;
   }
 
   /**
@@ -280,17 +309,12 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
    *
    * @throws MoldauError also ABORTED, by either signal, and CLOSED
    */
-  async endOffsets(
-    options: { readonly signal?: AbortSignalLike } = {},
-  ): Promise<readonly (PartitionName & { readonly offset: bigint })[]> {
+  async endOffsets(options: { readonly signal?: AbortSignalLike } = {}): Promise<readonly EndOffset[]> {
     const signal = new LinkedAbortController(this.#aborter, options.signal);
     try {
       await abortable(this.start(), signal);
-      const partitions = this.assignments();
-      const queries = partitions.map((each) => ({ ...each, timestamp: LATEST }));
       const { isolation = ISOLATION } = this.#options;
-      const found = await listOffsets(this.#source, queries, { timeoutMs: OFFSETS_TIMEOUT_MS, signal, isolation });
-      return partitions.map((each, index) => ({ ...each, offset: BigInt(found[index]?.offset ?? 0) }));
+      return await currentEnds(this.#source, this.assignments(), { isolation, signal });
     } finally {
       signal.unlink();
     }
@@ -331,13 +355,17 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       // A call outside of a loop starts the time within which the application must request records.
       if (!this.#isAsked) this.#membership?.handedOut();
     } else {
-      const { assignments, topicTimeoutMs: timeoutMs = TOPIC_TIMEOUT_MS } = this.#options;
+      const { assignments, until, isolation = ISOLATION, topicTimeoutMs: timeoutMs = TOPIC_TIMEOUT_MS } = this.#options;
       const { metadata } = this.#source;
       const limits = { timeoutMs, missingMs: this.#options.topicTimeoutMs, signal: this.#aborter };
       const readers = await readersForAssignments(metadata, assignments, {
         ...limits,
         onUnreadable: this.#onUnreadable,
       });
+      if (until !== undefined) {
+        await setEnds(this.#source, readers, { until, isolation, signal: this.#aborter });
+        this.#watchesPositions = true;
+      }
       throwIfAborted(this.#aborter);
       this.#readers.add(readers);
     }
@@ -388,7 +416,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     const channel = this.#source.ports.tracing?.receive;
     const received = async (next: Promise<IteratorResult<T>>): Promise<IteratorResult<T>> => {
       const result = await next;
-      if (result.done) return result;
+      if (result.done || messagesOf(result.value).length === 0) return result;
       await channel?.tracePromise(() => Promise.resolve(), { group: this.#group, messages: messagesOf(result.value) });
       return result;
     };
@@ -426,7 +454,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     try {
       if (!this.#isStarted) await this.start();
       if (mustRecover) await this.#recover(this.#aborter);
-      for (;;) {
+      while (!this.#readers.isAtEnd) {
         const isIdle = !this.#readers.turnToWaiting();
         if (isIdle) await this.#nextArrival();
         // A loop over prefetched records runs in microtasks alone. The sockets need the event loop between batches.
@@ -435,6 +463,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
         const value = this.#deliver(take);
         if (value !== undefined) return { done: false, value };
       }
+      this.#endReading();
+      return { done: true, value: undefined };
     } catch (error) {
       return await this.#endOfLoop(error);
     }
@@ -553,6 +583,16 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     }
     const { topic, partition } = reader;
     return { topic, partition, messages, highWatermark: BigInt(reader.highWatermark) };
+  }
+
+  #takeProgress(tracker: ProgressTracker): ReadProgress<K, V> | undefined {
+    const batch = this.#takeBatch();
+    const reader = batch === undefined ? tracker.findUnreported(this.#readers.all) : this.#readers.current;
+    if (reader === undefined) return undefined;
+    tracker.markReported(reader);
+    const { topic, partition, position, highWatermark } = reader;
+    const messages = batch?.messages ?? [];
+    return { topic, partition, messages, nextOffset: BigInt(position), highWatermark: BigInt(highWatermark) };
   }
 
   /**

@@ -80,7 +80,7 @@ export class RecordRun<K, V> {
     this.#aborter.addEventListener('abort', parts.wake);
   }
 
-  /** Resolves when the signal has aborted and all handlers have finished. @throws the error of a handler; MoldauError */
+  /** Resolves at the signal or the consumer's end, when all handlers have finished. @throws the error of a handler; MoldauError */
   async run(): Promise<void> {
     try {
       await this.#takeAll();
@@ -145,7 +145,8 @@ export class RecordRun<K, V> {
       const taken = this.#takeSome();
       if (taken.length > 0 && this.#settings.delivery === 'at-most-once') await this.#commitFirst(taken);
       this.#start();
-      if (taken.length === 0 && this.#heldSinceMs < Infinity && this.#lanes.runningCount === 0) return;
+      const isIdle = taken.length === 0 && this.#lanes.runningCount === 0;
+      if (isIdle && (this.#heldSinceMs < Infinity || this.#parts.readers.isAtEnd)) return;
       if (taken.length === 0) await event;
       count += taken.length;
       if (count < RECORDS_PER_TURN) continue;

@@ -21,6 +21,14 @@ export interface FetcherOptions {
   readonly rack: string;
 }
 
+/** What the fetcher tells its consumer. */
+export interface FetcherEvents {
+  /** A reader has received records, or has failed. */
+  readonly onArrival: () => void;
+  /** The position or the high watermark of a reader has changed without records. */
+  readonly onMoved: () => void;
+}
+
 /** Connection state of a reader to its leader: idle -> looking up -> idle -> subscribed -> idle. */
 interface Lane {
   readonly reader: PartitionReader;
@@ -68,7 +76,7 @@ const LEADER_ONLY_MS = 30_000;
 export class Fetcher {
   readonly #source: LeaderSource;
   readonly #options: FetcherOptions;
-  readonly #onArrival: () => void;
+  readonly #events: FetcherEvents;
   readonly #lanes = new Map<PartitionReader, Lane>();
   readonly #streams = new Map<string, FetchStream>();
   readonly #unsubscribe: () => void;
@@ -77,10 +85,10 @@ export class Fetcher {
   #wakeAtMs = Infinity;
   #ended = false;
 
-  constructor(source: LeaderSource, options: FetcherOptions, onArrival: () => void) {
+  constructor(source: LeaderSource, options: FetcherOptions, events: FetcherEvents) {
     this.#source = source;
     this.#options = options;
-    this.#onArrival = onArrival;
+    this.#events = events;
     this.#unsubscribe = source.metadata.onChange(() => this.#workSoon());
   }
 
@@ -176,13 +184,14 @@ export class Fetcher {
     const silent: Lane[] = [];
     for (const lane of this.#lanes.values()) {
       if (lane.phase === 'subscribed') this.#checkSubscription(lane, nowMs, silent);
-      if (lane.phase !== 'idle' || lane.reader.failure !== undefined) continue;
+      if (lane.phase !== 'idle' || lane.reader.failure !== undefined || lane.reader.hasReceivedAll) continue;
       if (nowMs < lane.retryAtMs) this.#wake(lane.retryAtMs);
       else if (this.#source.metadata.topic(lane.reader.topic) === undefined) this.#awaitTopic(lane, nowMs);
       else if (lane.reader.start === undefined) this.#subscribe(lane, nowMs);
       else if (typeof lane.reader.start === 'bigint') {
         lane.reader.startAt(Number(lane.reader.start));
-        this.#subscribe(lane, nowMs);
+        this.#events.onMoved();
+        if (!lane.reader.hasReceivedAll) this.#subscribe(lane, nowMs);
       } else lookups.push(lane);
     }
     if (lookups.length > 0) this.#lookUp(lookups);
@@ -328,7 +337,10 @@ export class Fetcher {
     const { reader } = lane;
     // Brokers that have no transactions yet do not send the last stable offset.
     const endOffset = push.lastStableOffset > 0 ? push.lastStableOffset : push.highWatermark;
-    reader.highWatermark = Math.max(reader.highWatermark, endOffset);
+    if (endOffset > reader.highWatermark) {
+      reader.highWatermark = endOffset;
+      this.#events.onMoved();
+    }
     reader.logStartOffset = Math.max(reader.logStartOffset, push.logStartOffset);
     if (push.records.length === 0) return;
     const waitingBefore = reader.waitingBytes;
@@ -339,9 +351,10 @@ export class Fetcher {
     }
     lane.failedAttempts = 0;
     lane.corruptCount = 0;
+    if (reader.hasReceivedAll) this.#leave(lane);
     // Records below the requested offset were dropped, so their credit is returned here.
     this.grant(reader, push.records.length - (reader.waitingBytes - waitingBefore));
-    this.#onArrival();
+    this.#events.onArrival();
   }
 
   #onDiverging(lane: Lane, { epoch, endOffset }: DivergingEpoch): void {
@@ -408,6 +421,7 @@ export class Fetcher {
         return;
       }
       lane.corruptCount = 0;
+      this.#events.onMoved();
     }
     this.#retry(lane, true);
   }
@@ -424,7 +438,7 @@ export class Fetcher {
   #fail(lane: Lane, error: MoldauError): void {
     lane.reader.failure = error;
     this.#leave(lane);
-    this.#onArrival();
+    this.#events.onArrival();
   }
 
   /** Subscribes again after a delay. A new leader is tried at once. */
@@ -449,6 +463,7 @@ export class Fetcher {
           const offset = offsets[index];
           if (!still(lane) || offset === undefined) continue;
           lane.reader.startAt(offset);
+          this.#events.onMoved();
           lane.failedAttempts = 0;
           this.#leave(lane);
         }

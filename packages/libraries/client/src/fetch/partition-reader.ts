@@ -63,6 +63,8 @@ export class PartitionReader {
   /** Start position, until its offset is known. */
   start: StartFrom | undefined;
   position: Offset = 0;
+  /** No record at or after this offset is delivered. */
+  end: Offset = Infinity;
   highWatermark: Offset = -1;
   logStartOffset: Offset = -1;
   paused = false;
@@ -105,9 +107,24 @@ export class PartitionReader {
     return this.#receiveEpoch;
   }
 
+  /** Whether {@link position} is known. It is not while the start is being looked up. */
+  get hasPosition(): boolean {
+    return this.start === undefined || this.hasWaiting;
+  }
+
+  /** Whether all records before {@link end} are delivered. */
+  get isAtEnd(): boolean {
+    return this.position >= this.end && this.hasPosition;
+  }
+
+  /** Whether all records before {@link end} are received, so that nothing remains to be fetched. */
+  get hasReceivedAll(): boolean {
+    return this.start === undefined && this.#receiveOffset >= this.end;
+  }
+
   /** Position after all delivered records; undefined while it is unknown. */
   get place(): Place | undefined {
-    if (this.start === undefined || this.hasWaiting) return { offset: this.position, leaderEpoch: this.#positionEpoch };
+    if (this.hasPosition) return { offset: this.position, leaderEpoch: this.#positionEpoch };
     return typeof this.start === 'bigint' ? { offset: Number(this.start), leaderEpoch: -1 } : undefined;
   }
 
@@ -126,7 +143,7 @@ export class PartitionReader {
 
   /** Whether delivery is stopped. */
   get isHeld(): boolean {
-    return this.paused || this.withheld;
+    return this.paused || this.withheld || this.isAtEnd;
   }
 
   /** Continues at another position. Received records are dropped. */
@@ -145,7 +162,7 @@ export class PartitionReader {
     this.#receiveOffset = offset;
     this.#receiveEpoch = leaderEpoch;
     // Records received before a reset are delivered first, and the position follows them.
-    if (this.#waiting.length > 0) return;
+    if (this.hasWaiting) return;
     this.position = offset;
     this.#positionEpoch = leaderEpoch;
   }
@@ -182,6 +199,7 @@ export class PartitionReader {
     const last = splitOrNothing(bytes)?.at(-1);
     if (last === undefined || batchEndOffset(last.header) <= this.#receiveOffset) return false;
     this.#receiveOffset = batchEndOffset(last.header);
+    this.#passSkipped();
     return true;
   }
 
@@ -225,7 +243,7 @@ export class PartitionReader {
 
   /**
    * Returns the next record of the current batch without passing it. Returns undefined at the end of the batch, which
-   * is then removed, and when no batch can be read.
+   * is then removed, at {@link end}, and when no batch can be read.
    *
    * @throws MoldauError CORRUPT_MESSAGE
    */
@@ -233,16 +251,19 @@ export class PartitionReader {
     for (;;) {
       const batch = this.#waiting[0];
       if (batch === undefined || !isReadable(batch)) return undefined;
+      if (batch.header.baseOffset >= this.end) return this.#stopAtEnd();
       batch.records ??= this.#read(batch);
       while (batch.recordNext < batch.records.length) {
         const record = batch.records[batch.recordNext];
-        if (record !== undefined && record.offset >= this.position) return record;
+        if (record !== undefined && record.offset >= this.position)
+          return record.offset < this.end ? record : this.#stopAtEnd();
         batch.recordNext++;
       }
       this.#waiting.shift();
       this.#waitingBytes -= batch.header.sizeBytes;
       this.position = Math.max(this.position, batchEndOffset(batch.header));
       this.#positionEpoch = batch.header.leaderEpoch;
+      this.#passSkipped();
       // A batch without records ends no delivery, so the next one follows at once.
       if (batch.records.length > 0) return undefined;
     }
@@ -271,10 +292,24 @@ export class PartitionReader {
     return { following: batch.records.slice(batch.recordNext + 1, batch.recordNext + 1 + followingMax), resume };
   }
 
-  /** Whether the current batch has more records. */
+  /** Whether the current batch has more records before {@link end}. */
   get inBatch(): boolean {
     const batch = this.#waiting[0];
-    return batch?.records !== undefined && batch.recordNext < batch.records.length;
+    const next = batch?.records?.[batch.recordNext];
+    return next !== undefined && next.offset < this.end;
+  }
+
+  /** Compaction may have removed the last records before the end, so a later record is what shows the end. */
+  #stopAtEnd(): undefined {
+    this.position = Math.max(this.position, this.end);
+    return undefined;
+  }
+
+  /** Moves the position over the offsets that a reset or a corrupt batch has skipped, once all before them is delivered. */
+  #passSkipped(): void {
+    if (this.hasWaiting || this.start !== undefined || this.#receiveOffset <= this.position) return;
+    this.position = this.#receiveOffset;
+    this.#positionEpoch = this.#receiveEpoch;
   }
 
   #read(batch: WaitingBatch): readonly BatchRecord[] {

@@ -41,6 +41,11 @@ export class ReaderSet {
     return this.#readers[this.#turn];
   }
 
+  /** Whether all partitions are read to their ends. Only a consumer with `until` has ends. */
+  get isAtEnd(): boolean {
+    return this.#readers.length > 0 && this.#readers.every((reader) => reader.isAtEnd);
+  }
+
   /** Whether the application processes records of this partition. */
   isInHand(reader: PartitionReader): boolean {
     if (this.#hand === reader || this.#taken.get(reader)?.isBusy === true) return true;

@@ -1,0 +1,145 @@
+import { type Deferred, deferred, present } from '@moldau/base';
+import type { Client } from '../client.ts';
+import type { Isolation } from '../cluster/isolation.ts';
+import type { Consumer } from '../consumer/consumer.ts';
+import { MoldauError } from '../errors.ts';
+import type { Producer } from '../producer/producer.ts';
+import type { ProducerOptions } from '../producer/producer-options.ts';
+import type { Message, ProducerRecord } from '../record.ts';
+
+/** Options of a {@link TopicStore}. */
+export interface TopicStoreOptions {
+  readonly topic: string;
+  /** Gets each committed record of partition 0, in order. If it throws, the store stops with that error. */
+  readonly apply: (message: Message) => void;
+  /** Maximum time of a read, in ms. */
+  readonly timeoutMs: number;
+  /** Whether that time starts again whenever the read advances, so that it does not limit the size of the topic. */
+  readonly progressRestartsTimeout?: boolean;
+  readonly producer?: ProducerOptions;
+}
+
+/**
+ * A topic as a store that several processes share: each one applies the records of partition 0 to its own state. The
+ * owner defines the records and the state. States: created -> following -> stopped. Reads need {@link follow}.
+ */
+export class TopicStore {
+  readonly #client: Client;
+  readonly #options: TopicStoreOptions;
+  readonly #consumer: Consumer;
+  readonly #producer: Producer;
+  /** All committed records below this offset are applied. */
+  #appliedEnd = 0n;
+  #stop: { readonly error: unknown } | undefined;
+  #change: Deferred<void> = deferred();
+
+  /** @throws MoldauError INVALID_ARGUMENT, CLOSED */
+  constructor(client: Client, options: TopicStoreOptions) {
+    this.#client = client;
+    this.#options = options;
+    this.#consumer = client.consumer({ assignments: [{ topic: options.topic, partition: 0, from: 'earliest' }] });
+    this.#producer = client.producer(options.producer);
+  }
+
+  /** Whether the state has stopped following the topic. All reads then throw the reason. */
+  get isStopped(): boolean {
+    return this.#stop !== undefined;
+  }
+
+  /** Applies records until the store or its client is closed. @throws MoldauError; the error of `apply` */
+  async follow(): Promise<void> {
+    const { topic, apply } = this.#options;
+    try {
+      for await (const { messages, nextOffset } of this.#consumer.progress()) {
+        for (const message of messages) apply(message);
+        this.#appliedEnd = nextOffset;
+        this.#notify();
+      }
+      this.#stop = { error: new MoldauError('CLOSED', `the reader of the topic ${topic} is closed`, { topic }) };
+    } catch (error) {
+      this.#stop = { error };
+      throw error;
+    } finally {
+      this.#notify();
+    }
+  }
+
+  /** Requests the end of the topic. With `read-committed` it is before the first open transaction. @throws MoldauError */
+  async endOffset(isolation: Isolation): Promise<bigint> {
+    const { topic, timeoutMs } = this.#options;
+    const spec = { topic, partition: 0, at: 'latest' } as const;
+    const [end] = await this.#client.admin().listOffsets([spec], { timeoutMs, isolation });
+    return present(end, 'the end of the topic').offset;
+  }
+
+  /**
+   * Resolves when all that was written before the call is applied. It waits for open transactions, because they hide
+   * the commits that follow them.
+   *
+   * @throws like {@link readTo}
+   */
+  async readToEnd(): Promise<void> {
+    const { clock } = this.#client.ports;
+    const deadlineMs = clock.nowMs() + this.#options.timeoutMs;
+    const end = await this.endOffset('read-uncommitted');
+    await this.#readTo(end, Math.max(deadlineMs - clock.nowMs(), 0));
+  }
+
+  /** Resolves when the committed records below `end` are applied. @throws MoldauError TIMED_OUT; like {@link until} */
+  readTo(end: bigint): Promise<void> {
+    return this.#readTo(end, this.#options.timeoutMs);
+  }
+
+  /** Waits until the state meets a condition. Returns false after the timeout. @throws the reason why the store stopped */
+  async until(isReached: () => boolean, timeoutMs: number): Promise<boolean> {
+    let isLate = false;
+    const timer = this.#client.ports.timers.after(timeoutMs, () => {
+      isLate = true;
+      this.#notify();
+    });
+    try {
+      for (;;) {
+        if (this.#stop !== undefined) throw this.#stop.error;
+        if (isReached()) return true;
+        if (isLate) return false;
+        await this.#change.promise;
+      }
+    } finally {
+      timer.cancel();
+    }
+  }
+
+  /** Resolves with the offset of the record when it is acknowledged; -1 if the broker names none. @throws MoldauError */
+  async write(record: ProducerRecord): Promise<bigint> {
+    return (await this.#producer.send(this.#options.topic, { ...record, partition: 0 })).offset;
+  }
+
+  /** Resolves when the record is written and applied. @throws MoldauError OUTCOME_UNKNOWN; like {@link readTo} */
+  async writeAndRead(record: ProducerRecord): Promise<void> {
+    const { topic } = this.#options;
+    const offset = await this.write(record);
+    if (offset < 0n) throw new MoldauError('OUTCOME_UNKNOWN', `the brokers did not name an offset in ${topic}`);
+    await this.readTo(offset + 1n);
+  }
+
+  /** Delivers the records that are being written, and ends {@link follow}. */
+  async close(): Promise<void> {
+    await Promise.all([this.#producer.close(), this.#consumer.close()]);
+  }
+
+  async #readTo(end: bigint, firstTimeoutMs: number): Promise<void> {
+    const { topic, timeoutMs, progressRestartsTimeout } = this.#options;
+    for (let waitMs = firstTimeoutMs; ; waitMs = timeoutMs) {
+      const goal = progressRestartsTimeout && this.#appliedEnd < end ? this.#appliedEnd + 1n : end;
+      if (!(await this.until(() => this.#appliedEnd >= goal, waitMs))) break;
+      if (this.#appliedEnd >= end) return;
+    }
+    const message = `the topic ${topic} was not read to its end within ${timeoutMs} ms: the cluster does not respond, or a transaction is still open`;
+    throw new MoldauError('TIMED_OUT', message, { topic });
+  }
+
+  #notify(): void {
+    this.#change.resolve();
+    this.#change = deferred();
+  }
+}
