@@ -1,7 +1,6 @@
 /** Computes the results from the input with plain maps, and compares them with the output topics and the stores. */
 import type { Client, Message } from '@moldau/client';
 import type { Topic } from '@moldau/streams';
-import { until } from '../support/until.ts';
 import { GRACE_MS, ITEMS, JOIN_MS, ORDERS, PAID, PAYMENTS, WINDOW_MS, WINDOWS } from './topology.ts';
 
 /** The lines that each output topic and each store must have, each once. */
@@ -74,18 +73,10 @@ export function differences(expected: readonly string[], actual: readonly string
 }
 
 async function committedIn<K, V>(client: Client, { name, key, value }: Topic<K, V>): Promise<Message<K, V>[]> {
-  await using consumer = client.consumer({ assignments: [{ topic: name, from: 'earliest' }], key, value });
-  await consumer.start();
-  const ends = await client.admin().listOffsets(consumer.assignments().map((each) => ({ ...each, at: 'latest' })));
+  const assignments = [{ topic: name, from: 'earliest' as const }];
+  await using consumer = client.consumer({ assignments, until: 'end', key, value });
   const messages: Message<K, V>[] = [];
-  const reading = (async () => {
-    for await (const batch of consumer.batches()) for (const message of batch.messages) messages.push(message);
-  })();
-  // A partition ends with the marker of a transaction, which only the position shows.
-  const isRead = () => ends.every(({ partition, offset }) => (consumer.position(name, partition) ?? -1n) >= offset);
-  await Promise.race([reading, until(`${name} is read`, isRead)]);
-  await consumer.close();
-  await reading;
+  for await (const message of consumer) messages.push(message);
   return messages;
 }
 

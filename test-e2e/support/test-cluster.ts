@@ -59,15 +59,11 @@ export class TestCluster {
   async read(topic: string): Promise<readonly (string | null)[]> {
     await using consumer = this.client.consumer({
       assignments: [{ topic, partition: 0, from: 'earliest' }],
+      until: 'end',
       value: string(),
     });
-    const [end] = await consumer.endOffsets();
     const values: (string | null)[] = [];
-    if (end?.offset === 0n) return values;
-    for await (const { offset, value } of consumer) {
-      values.push(value);
-      if (offset + 1n === end?.offset) break;
-    }
+    for await (const { value } of consumer) values.push(value);
     return values;
   }
 

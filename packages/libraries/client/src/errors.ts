@@ -138,3 +138,13 @@ export function errorFromCall(error: unknown, details: MoldauErrorDetails = {}):
       });
   }
 }
+
+/** Returns the result of a call, or undefined if it fails with the expected code. */
+export async function unlessError<T>(code: ClientErrorCode, call: Promise<T>): Promise<T | undefined> {
+  try {
+    return await call;
+  } catch (error) {
+    if (error instanceof MoldauError && error.code === code) return undefined;
+    throw error;
+  }
+}

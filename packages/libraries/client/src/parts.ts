@@ -1,11 +1,12 @@
 /** The inside of a client, for packages of this workspace that make calls of their own. It is not published. */
 
+export { createTopicIfMissing } from './admin/create-if-missing.ts';
 export type { ClientParts } from './cluster/client-parts.ts';
 export { askLeaders } from './cluster/leader-calls.ts';
 export { EARLIEST, LATEST, listOffsets } from './cluster/list-offsets.ts';
 export { Coordinator } from './coordinator/coordinator.ts';
 export { fetchCommitted } from './coordinator/group-offsets.ts';
-export { errorFromCall, errorFromWire } from './errors.ts';
+export { errorFromCall, errorFromWire, unlessError } from './errors.ts';
 export { partitionKey } from './partition-name.ts';
 export { partsOf } from './parts-of.ts';
 export { TopicStore } from './store/topic-store.ts';

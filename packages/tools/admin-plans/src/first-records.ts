@@ -1,11 +1,9 @@
-import { type Client, type Consumer, MoldauError, type PartitionName, partitionKey } from '@moldau/client';
+import { type Client, MoldauError, type PartitionName, partitionKey } from '@moldau/client';
 import { LinkedAbortController } from '@moldau/client/parts';
 import { type Call, unlessRefused } from './call.ts';
 
 /** Each partition may return a batch of 1 MB or more at the same time. */
 const PARTITIONS_AT_ONCE = 100;
-/** A partition that has only markers of transactions left delivers nothing. Its lag shows that. */
-const LAG_CHECK_MS = 20;
 
 export interface RecordPlace extends PartitionName {
   readonly offset: bigint;
@@ -66,34 +64,15 @@ async function readRound(
   const open = new Map(round);
   const assignments = [...round.values()].map(({ topic, partition, offset }) => ({ topic, partition, from: offset }));
   await using consumer = client.consumer({ assignments, prefetchBytes: 1, onOffsetOutOfRange: 'earliest', signal });
-  const settle = (name: PartitionName, record: FirstRecord): void => {
-    const place = open.get(partitionKey(name));
-    if (place === undefined) return;
-    open.delete(partitionKey(name));
-    found.set(place, record);
-    consumer.pause([name]);
-  };
-  const batches = consumer.batches();
-  let next = batches.next();
-  while (open.size > 0) {
-    const batch = await orNothingSoon(client, next);
-    if (batch?.done === true) break;
-    if (batch === undefined) for (const name of exhausted(consumer)) settle(name, 'none');
-    else {
-      const [first] = batch.value.messages;
-      if (first !== undefined) settle(batch.value, { offset: first.offset, timestamp: first.timestamp });
-      if (open.size > 0) next = batches.next();
-    }
+  for await (const progress of consumer.progress()) {
+    const { messages, nextOffset, highWatermark } = progress;
+    const [first] = messages;
+    const place = open.get(partitionKey(progress));
+    const isExhausted = highWatermark >= 0n && nextOffset >= highWatermark;
+    if (place === undefined || (first === undefined && !isExhausted)) continue;
+    found.set(place, first === undefined ? 'none' : { offset: first.offset, timestamp: first.timestamp });
+    open.delete(partitionKey(place));
+    if (open.size === 0) return;
+    consumer.pause([place]);
   }
-}
-
-function exhausted(consumer: Consumer<Uint8Array, Uint8Array>): readonly PartitionName[] {
-  return consumer.lag().filter(({ lag }) => lag === 0n);
-}
-
-function orNothingSoon<T>({ ports }: Client, work: Promise<T>): Promise<T | undefined> {
-  return new Promise((resolve, reject) => {
-    const timer = ports.timers.after(LAG_CHECK_MS, () => resolve(undefined));
-    work.finally(() => timer.cancel()).then(resolve, reject);
-  });
 }

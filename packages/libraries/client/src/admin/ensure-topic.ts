@@ -1,5 +1,5 @@
 import { checkObject } from '../checks.ts';
-import { MoldauError } from '../errors.ts';
+import { MoldauError, unlessError } from '../errors.ts';
 import type { Registrations } from '../typed/registrations.ts';
 import { isTypedTopic, type TypedTopic } from '../typed/typed-topic.ts';
 import { abortable, throwIfAborted } from '../waiting.ts';
@@ -37,15 +37,8 @@ export async function ensureTopic(
     if (registered instanceof MoldauError) throw registered;
     if (brokerValidation) validation[`confluent.${partName}.schema.validation`] = 'true';
   }
-  try {
-    await admin.createTopics(
-      [{ name, partitions, replicationFactor, configs: { ...topic.configs, ...validation } }],
-      call,
-    );
-    return { created: true };
-  } catch (error) {
-    if (!(error instanceof MoldauError && error.code === 'TOPIC_ALREADY_EXISTS')) throw error;
-  }
+  const spec = { name, partitions, replicationFactor, configs: { ...topic.configs, ...validation } };
+  if (await unlessError('TOPIC_ALREADY_EXISTS', admin.createTopics([spec], call))) return { created: true };
   const changes = Object.entries(validation).map(([setting, value]) => ({
     type: 'topic' as const,
     name,

@@ -15,6 +15,12 @@ export interface Chunk<C> {
   readonly offset: bigint;
 }
 
+/** The next chunk of a partition, while it is collected. */
+interface Lane<C> extends Chunk<C> {
+  readonly messages: Message[];
+  offset: bigint;
+}
+
 const PREFETCH_BYTES = 4 * 1024 * 1024;
 /** Large enough for efficient writes, and small enough not to hold up the running tasks. */
 const CHUNK_BYTES = 1024 * 1024;
@@ -54,16 +60,19 @@ export async function* readLogs<C extends Cursor>(
   const assignments = cursors.map(({ topic, partition, offset }) => ({ topic, partition, from: offset }));
   const consumer = client.consumer({ assignments, prefetchBytes: PREFETCH_BYTES, ...(signal && { signal }) });
   const notifier = new Notifier(client.ports.timers);
-  const lanes = cursors.map((cursor): { cursor: C; messages: Message[] } => ({ cursor, messages: [] }));
+  const lanes = cursors.map((cursor): Lane<C> => ({ cursor, messages: [], offset: cursor.offset }));
   let bytes = 0;
   let room = deferred<void>();
+  let advanced = deferred<void>();
   let failure: { readonly error: unknown } | undefined;
   const collect = async (): Promise<never> => {
-    for await (const { topic, partition, messages, highWatermark } of consumer.batches()) {
+    for await (const { topic, partition, messages, nextOffset, highWatermark } of consumer.progress()) {
       const found = lanes.find(({ cursor }) => cursor.topic === topic && cursor.partition === partition);
       const lane = present(found, 'an assigned partition');
       for (const message of messages) lane.messages.push(message);
       if (until === 'stop' && highWatermark > lane.cursor.end) lane.cursor.end = highWatermark;
+      if (nextOffset > lane.offset) advanced.resolve();
+      lane.offset = nextOffset;
       bytes += bytesOf(messages);
       if (bytes < CHUNK_BYTES) continue;
       notifier.notify();
@@ -76,18 +85,19 @@ export async function* readLogs<C extends Cursor>(
     bytes = 0;
     room.resolve();
     room = deferred();
-    return lanes.flatMap(({ cursor, messages }) => {
-      const offset = consumer.position(cursor.topic, cursor.partition) ?? cursor.offset;
-      return offset > cursor.offset ? [{ cursor, messages: messages.splice(0), offset }] : [];
-    });
+    advanced = deferred();
+    return lanes.flatMap(({ cursor, messages, offset }) =>
+      offset > cursor.offset ? [{ cursor, messages: messages.splice(0), offset }] : [],
+    );
   };
   try {
-    await consumer.start();
     collect().catch((error: unknown) => {
       failure = { error };
+      advanced.resolve();
       notifier.notify();
     });
     while (!isDone()) {
+      await advanced.promise;
       for (const chunk of await notifier.wait(COLLECT_MS[until], take)) {
         yield chunk;
         chunk.cursor.offset = chunk.offset;

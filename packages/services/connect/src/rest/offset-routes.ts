@@ -1,10 +1,10 @@
 /** Reads, changes and resets the offsets of connectors (KIP-875). */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MoldauError, type PartitionName } from '@moldau/client';
+import { unlessError } from '@moldau/client/parts';
 import { fenceZombies } from '../cluster/fencing.ts';
 import type { JsonObject, SourceOffset } from '../sdk/connector.ts';
 import type { ConnectorRecord } from '../storage/connector-record.ts';
-import { unless } from '../storage/topics.ts';
 import { findConnector, sinkGroup } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
 import { existing } from './connector-routes.ts';
@@ -23,7 +23,7 @@ export function offsetRoutes(parts: WorkerParts): Route[] {
 async function list({ configs, offsets, client }: WorkerParts, name: string): Promise<Reply> {
   await configs.log.readToEnd();
   if (existing(name, configs.get(name)).type === 'source') return { body: { offsets: await offsets.read(name) } };
-  const group = await unless('GROUP_ID_NOT_FOUND', client.admin().describeGroup(sinkGroup(name)));
+  const group = await unlessError('GROUP_ID_NOT_FOUND', client.admin().describeGroup(sinkGroup(name)));
   const committed = (group?.partitions ?? [])
     .filter(({ committedOffset }) => committedOffset !== undefined)
     .map(({ topic, partition, committedOffset }) => ({
@@ -76,14 +76,14 @@ async function changeSink(parts: WorkerParts, name: string, wanted: readonly Sou
   await awaitStop(
     parts,
     name,
-    async () => !(await unless('GROUP_ID_NOT_FOUND', admin.describeGroup(group)))?.members.length,
+    async () => !(await unlessError('GROUP_ID_NOT_FOUND', admin.describeGroup(group)))?.members.length,
   );
   const set = all.flatMap(({ offset, ...partition }) => (offset === undefined ? [] : [{ ...partition, offset }]));
   const deleted = all.filter(({ offset }) => offset === undefined);
   try {
-    if (wanted === 'reset') await unless('GROUP_ID_NOT_FOUND', admin.deleteGroup(group));
+    if (wanted === 'reset') await unlessError('GROUP_ID_NOT_FOUND', admin.deleteGroup(group));
     if (set.length > 0) await admin.alterGroupOffsets(group, set);
-    if (deleted.length > 0) await unless('GROUP_ID_NOT_FOUND', admin.deleteGroupOffsets(group, deleted));
+    if (deleted.length > 0) await unlessError('GROUP_ID_NOT_FOUND', admin.deleteGroupOffsets(group, deleted));
   } catch (error) {
     const codes = ['UNKNOWN_TOPIC_OR_PARTITION', 'INVALID_TOPIC_EXCEPTION', 'INVALID_ARGUMENT'];
     throw error instanceof MoldauError && codes.includes(error.code) ? new RestError(400, error.message) : error;

@@ -58,9 +58,9 @@ export class ConfigStore {
     const key = JSON.stringify(['connector', name, randomUUID()]);
     this.#outcomes.set(key, false);
     try {
-      await this.log.write([[key, record]]);
+      await this.log.writeEntries([[key, record]]);
       await this.log.readToEnd();
-      await this.log.write([...this.#obsoleteKeys].map((obsolete) => [obsolete, null]));
+      await this.log.writeEntries([...this.#obsoleteKeys].map((obsolete) => [obsolete, null]));
       return this.#outcomes.get(key) === true;
     } finally {
       this.#outcomes.delete(key);

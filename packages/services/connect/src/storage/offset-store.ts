@@ -29,6 +29,6 @@ export class OffsetStore {
 
   /** @throws MoldauError */
   write(connector: string, offsets: readonly SourceOffset[]): Promise<void> {
-    return this.log.write(offsets.map(({ partition, offset }) => [offsetKey(connector, partition), offset]));
+    return this.log.writeEntries(offsets.map(({ partition, offset }) => [offsetKey(connector, partition), offset]));
   }
 }

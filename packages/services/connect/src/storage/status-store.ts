@@ -72,12 +72,14 @@ export class StatusStore {
   /** @throws MoldauError */
   async resetTopics(connector: string): Promise<void> {
     await this.log.readToEnd();
-    await this.log.write(this.topicsOf(connector).map((topic) => [JSON.stringify(['topic', connector, topic]), null]));
+    await this.log.writeEntries(
+      this.topicsOf(connector).map((topic) => [JSON.stringify(['topic', connector, topic]), null]),
+    );
   }
 
   /** Sets a log level on all workers that run now. @throws MoldauError */
   setLevel(logger: string, level: LogLevel): Promise<void> {
-    return this.log.write([[JSON.stringify(['logger', logger]), { level }]]);
+    return this.log.writeEntries([[JSON.stringify(['logger', logger]), { level }]]);
   }
 
   /** Deletes the states of all other workers. One that is still alive writes its own again. */
@@ -120,7 +122,7 @@ export class StatusStore {
         else entries.set(key, status);
       }
       if (entries.size === 0) return;
-      await this.log.write(entries);
+      await this.log.writeEntries(entries);
       await this.log.readToEnd();
       for (const key of entries.keys()) this.#unwritten.delete(key);
     });

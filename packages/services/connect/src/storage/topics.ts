@@ -1,4 +1,5 @@
-import { type Admin, MoldauError, type NewTopicSpec } from '@moldau/client';
+import { type Admin, MoldauError } from '@moldau/client';
+import { createTopicIfMissing } from '@moldau/client/parts';
 
 /** The names of the topics of a group of workers. */
 export interface WorkerTopics {
@@ -23,7 +24,7 @@ export function workerTopics(groupId: string): WorkerTopics {
 /** Creates the topics of the workers, and refuses existing ones that would lose or reorder records. */
 export async function prepareTopics(admin: Admin, topics: WorkerTopics, replicationFactor?: number): Promise<void> {
   const prepare = async (name: string): Promise<void> => {
-    if (await ensureTopic(admin, { name, partitions: 1, replicationFactor, configs: CONFIGS })) return;
+    if (await createTopicIfMissing(admin, { name, partitions: 1, replicationFactor, configs: CONFIGS })) return;
     const [description] = await admin.describeTopics([name]);
     const [configs] = await admin.describeConfigs([{ type: 'topic', name }]);
     const policy = configs?.entries.find((entry) => entry.name === 'cleanup.policy')?.value;
@@ -32,21 +33,4 @@ export async function prepareTopics(admin: Admin, topics: WorkerTopics, replicat
     throw new MoldauError('INVALID_CONFIG', message, { topic: name });
   };
   await Promise.all(Object.values(topics).map(prepare));
-}
-
-/** Creates a topic unless it exists, and returns whether it was missing. Only then it needs the right to create. */
-export async function ensureTopic(admin: Admin, topic: NewTopicSpec): Promise<boolean> {
-  if (await unless('UNKNOWN_TOPIC_OR_PARTITION', admin.describeTopics([topic.name]))) return false;
-  await unless('TOPIC_ALREADY_EXISTS', admin.createTopics([topic]));
-  return true;
-}
-
-/** Returns the result of a call, or undefined if it ends with the expected error. */
-export async function unless<T>(code: MoldauError['code'], call: Promise<T>): Promise<T | undefined> {
-  try {
-    return await call;
-  } catch (error) {
-    if (error instanceof MoldauError && error.code === code) return undefined;
-    throw error;
-  }
 }

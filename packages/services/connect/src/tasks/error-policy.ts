@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { utf8Encode } from '@moldau/base';
 import type { Admin, RecordHeader } from '@moldau/client';
+import { createTopicIfMissing } from '@moldau/client/parts';
 import type { Origin } from '../data/record.ts';
-import { ensureTopic } from '../storage/topics.ts';
 import type { CommonSettings } from '../worker/connector-settings.ts';
 import type { TaskSpec } from './messages.ts';
 import type { OutgoingRecord, Pipeline, Step } from './pipeline.ts';
@@ -39,7 +39,7 @@ export class ErrorPolicy {
   async createTopic(admin: Admin): Promise<void> {
     const replicas = this.#settings['errors.deadletterqueue.topic.replication.factor'];
     const topic = { name: this.deadLetterTopic, partitions: 1, replicationFactor: replicas > 0 ? replicas : undefined };
-    if (topic.name !== '') await ensureTopic(admin, topic);
+    if (topic.name !== '') await createTopicIfMissing(admin, topic);
   }
 
   /**

@@ -5,12 +5,13 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { utf8Encode } from '@moldau/base';
 import { type ClientErrorCode, MoldauError, type Producer, type ProducerRecord } from '@moldau/client';
+import { createTopicIfMissing, unlessError } from '@moldau/client/parts';
 import type { ConfigOf } from '../sdk/config.ts';
 import type { JsonObject, SourceBatch, SourceConnector } from '../sdk/connector.ts';
 import { configOf } from '../sdk/parse-config.ts';
 import { offsetKey } from '../storage/offset-store.ts';
 import { logRecord } from '../storage/topic-log.ts';
-import { ensureTopic, unless, workerTopics } from '../storage/topics.ts';
+import { workerTopics } from '../storage/topics.ts';
 import { SOURCE_FIELDS } from '../worker/connector-settings.ts';
 import { topicSpec } from '../worker/topic-creation.ts';
 import { type Attempt, aborted, awaitEnd } from './attempt.ts';
@@ -201,12 +202,12 @@ export class SourceRun {
     const admin = client.admin();
     const rule = topicSpec(spec.config, this.#settings['topic.creation.groups'], topic);
     const partitions = partitionCount > (rule.partitions ?? 1) ? partitionCount : rule.partitions;
-    const isNew = await ensureTopic(admin, { ...rule, partitions });
+    const isNew = await createTopicIfMissing(admin, { ...rule, partitions });
     if (!isNew && partitionCount > 1) {
       const [found] = await admin.describeTopics([topic]);
       // Another task may add them at the same time.
       if ((found?.partitions.length ?? 0) < partitionCount)
-        await unless('INVALID_PARTITIONS', admin.createPartitions([{ name: topic, partitions: partitionCount }]));
+        await unlessError('INVALID_PARTITIONS', admin.createPartitions([{ name: topic, partitions: partitionCount }]));
     }
     this.#knownTopics.set(topic, partitionCount);
   }

@@ -18,8 +18,6 @@ export interface Range {
 }
 
 const PREFETCH_BYTES = 256 * 1024;
-/** The consumer passes the markers of transactions without an event, so its position is looked at this often. */
-const LOOK_MS = 20;
 /** Time to read records that are there. */
 const READ_MS_MAX = 20_000;
 
@@ -65,33 +63,34 @@ export async function fill(
   reading: Reading,
   { start, end, waitMs }: Range & { readonly waitMs: number },
 ): Promise<number> {
-  const { topic, partition, signal } = reading;
   if (start >= end && waitMs === 0) return start;
   const consumer = consumerAt(reading, start);
-  const startMs = performance.now();
   let next = start;
+  let isWaitOver = false;
   let isLate = false;
-  let closing: Promise<void> | undefined;
-  const look = (): void => {
-    if (consumer.assignments().length > 0) next = Math.max(next, Number(consumer.position(topic, partition) ?? 0));
-    const passedMs = performance.now() - startMs;
-    isLate = next < end && passedMs >= Math.max(waitMs, READ_MS_MAX);
-    if (isLate || (next >= end && (page.messages.length > 0 || passedMs >= waitMs))) closing = consumer.close();
-    else timer = setTimeout(look, next >= end ? waitMs - passedMs : LOOK_MS);
+  const isDone = (): boolean => page.isFull || (next >= end && (page.messages.length > 0 || isWaitOver));
+  const endWait = (): void => {
+    isWaitOver = true;
+    if (isDone()) void consumer.close();
   };
-  let timer = setTimeout(look, LOOK_MS);
+  const endRead = (): void => {
+    isLate = next < end;
+    void consumer.close();
+  };
+  const timers = [setTimeout(endWait, waitMs), setTimeout(endRead, Math.max(waitMs, READ_MS_MAX))];
   try {
-    for await (const { messages } of consumer.batches()) {
+    for await (const { messages, nextOffset } of consumer.progress()) {
       page.add(messages);
-      next = Number(present(page.messages.at(-1), 'the last record').offset) + 1;
-      if (page.isFull || next >= end) break;
+      // A full page may have taken only some of the messages.
+      next = Number(page.isFull ? present(page.messages.at(-1), 'the last record').offset + 1n : nextOffset);
+      if (isDone()) break;
     }
   } catch (error) {
     // The next read meets the failure again, after the caller has got the records before it.
-    if (!signal.aborted && page.messages.length === 0) throw error;
+    if (!reading.signal.aborted && page.messages.length === 0) throw error;
   } finally {
-    clearTimeout(timer);
-    await (closing ?? consumer.close());
+    for (const timer of timers) clearTimeout(timer);
+    await consumer.close();
   }
   if (isLate && next === start)
     throw new MoldauError('TIMED_OUT', 'the leader of the partition sent no records in time: try again');

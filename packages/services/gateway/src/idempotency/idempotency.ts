@@ -84,7 +84,7 @@ export class Idempotency {
       // Only a receipt is final. Any other state may be older than what the caller has heard from another gateway.
       if (stateOf()?.receiptOffset === undefined) {
         try {
-          await log.reach(await log.append(claim));
+          await log.appendAndRead(claim);
         } catch (error) {
           await settle(log, { ...claim, kind: 'release' }, null, logger);
           throw error;

@@ -2,9 +2,9 @@
  * The log of the idempotency keys: partition 0 of one topic. The key of a record is its event as four words, and the
  * value of a receipt is the answer.
  */
-import { EventEmitter, once } from 'node:events';
 import type { Logger } from '@moldau/base';
-import { type Client, type Consumer, type Message, MoldauError, type Producer } from '@moldau/client';
+import { type Client, type Message, MoldauError } from '@moldau/client';
+import { createTopicIfMissing, TopicStore } from '@moldau/client/parts';
 import { KEY_KEPT_MS, type KeyEvent, KeyTable } from './key-table.ts';
 
 export const KEY_TOPIC = '_moldau-idempotency';
@@ -16,77 +16,52 @@ const SKEW_MS_MAX = 3_600_000;
 export class KeyLog {
   readonly table = new KeyTable();
   readonly #client: Client;
-  readonly #producer: Producer;
-  readonly #consumer: Consumer;
+  readonly #store: TopicStore;
   readonly #following: Promise<void>;
-  readonly #events = new EventEmitter().setMaxListeners(0);
-  #endOffset = 0n;
-  #isOver = false;
 
   /** Creates the topic if it is missing. @throws MoldauError */
   static async open(client: Client, logger: Logger): Promise<KeyLog> {
-    const admin = client.admin();
     const configs = {
       'cleanup.policy': 'delete',
       'retention.ms': String(KEY_KEPT_MS + SKEW_MS_MAX),
       'retention.bytes': '-1',
       'segment.ms': String(SKEW_MS_MAX),
     };
-    const unless = (code: string) => (error: unknown) => {
-      if (!(error instanceof MoldauError && error.code === code)) throw error;
-    };
-    // A login that may use the topic need not have the right to create it.
-    if (!(await admin.describeTopics([KEY_TOPIC]).catch(unless('UNKNOWN_TOPIC_OR_PARTITION'))))
-      await admin.createTopics([{ name: KEY_TOPIC, partitions: 1, configs }]).catch(unless('TOPIC_ALREADY_EXISTS'));
+    await createTopicIfMissing(client.admin(), { name: KEY_TOPIC, partitions: 1, configs });
     return new KeyLog(client, logger);
   }
 
   private constructor(client: Client, logger: Logger) {
     this.#client = client;
-    this.#producer = client.producer({ deliveryTimeoutMs: CALL_MS_MAX });
-    this.#consumer = client.consumer({ assignments: [{ topic: KEY_TOPIC, partition: 0, from: 'earliest' }] });
-    this.#following = this.#follow()
-      .catch((err: unknown) => logger.warn('gateway.idempotency_log_failed', { err }))
-      .finally(() => {
-        this.#isOver = true;
-        this.#events.emit('change');
-      });
+    this.#store = new TopicStore(client, {
+      topic: KEY_TOPIC,
+      apply: (message) => this.#apply(message),
+      timeoutMs: CALL_MS_MAX,
+      producer: { deliveryTimeoutMs: CALL_MS_MAX },
+    });
+    this.#following = this.#store
+      .follow()
+      .catch((err: unknown) => logger.warn('gateway.idempotency_log_failed', { err }));
   }
 
-  /** Whether the table no longer follows the log. */
+  /** Whether the table has stopped following the log. */
   get isOver(): boolean {
-    return this.#isOver;
+    return this.#store.isStopped;
   }
 
-  /** Returns the offset of the event. @throws MoldauError */
-  async append({ kind, key, owner, digest }: KeyEvent, answer: Uint8Array | null = null): Promise<bigint> {
-    const record = { partition: 0, key: Buffer.from([kind, key, owner, digest].join(' ')), value: answer };
-    const { offset } = await this.#producer.send(KEY_TOPIC, record);
-    if (offset < 0n) throw new MoldauError('OUTCOME_UNKNOWN', `the brokers did not name an offset in ${KEY_TOPIC}`);
-    return offset;
+  /** Resolves when the event is in the log. @throws MoldauError */
+  async append(event: KeyEvent, answer: Uint8Array | null): Promise<void> {
+    await this.#store.write({ key: recordKey(event), value: answer });
   }
 
-  /** Waits until the table has the event at this offset. @throws MoldauError */
-  async reach(offset: bigint): Promise<void> {
-    if (!(await this.until(() => this.#endOffset > offset, CALL_MS_MAX)))
-      throw new MoldauError('TIMED_OUT', `${KEY_TOPIC} was not read in time`);
+  /** Resolves when the event is in the log and in the table. @throws MoldauError */
+  appendAndRead(event: KeyEvent): Promise<void> {
+    return this.#store.writeAndRead({ key: recordKey(event), value: null });
   }
 
   /** Waits for a state of the table. Returns false if the time is over first. @throws MoldauError */
-  async until(isReached: () => boolean, waitMs: number): Promise<boolean> {
-    const deadlineMs = performance.now() + waitMs;
-    const timer = setTimeout(() => this.#events.emit('change'), waitMs + 10);
-    try {
-      while (!isReached()) {
-        if (this.#isOver)
-          throw new MoldauError('CLOSED', `${KEY_TOPIC} cannot be read: the log of the server has the reason`);
-        if (performance.now() >= deadlineMs) return false;
-        await once(this.#events, 'change');
-      }
-      return true;
-    } finally {
-      clearTimeout(timer);
-    }
+  until(isReached: () => boolean, waitMs: number): Promise<boolean> {
+    return this.#store.until(isReached, waitMs);
   }
 
   /** Returns the answer in a receipt. Answers may be large, so the table has only their places. @throws MoldauError */
@@ -104,19 +79,17 @@ export class KeyLog {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.#producer.close(), this.#consumer.close(), this.#following]);
+    await Promise.all([this.#store.close(), this.#following]);
   }
 
-  async #follow(): Promise<void> {
-    for await (const { messages } of this.#consumer.batches()) {
-      for (const message of messages) {
-        const event = eventOf(message);
-        if (event !== undefined) this.table.apply(event, { offset: Number(message.offset), timeMs: message.timestamp });
-        this.#endOffset = message.offset + 1n;
-      }
-      this.#events.emit('change');
-    }
+  #apply(message: Message): void {
+    const event = eventOf(message);
+    if (event !== undefined) this.table.apply(event, { offset: Number(message.offset), timeMs: message.timestamp });
   }
+}
+
+function recordKey({ kind, key, owner, digest }: KeyEvent): Uint8Array {
+  return Buffer.from([kind, key, owner, digest].join(' '));
 }
 
 /** Returns undefined for a record that no gateway has written. */

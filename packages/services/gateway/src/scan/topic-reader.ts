@@ -13,8 +13,6 @@ const CHUNK_BYTES_MAX = KIB * KIB;
 /** Each window costs a round trip, and what is prefetched beyond its end. */
 const WINDOW_BYTES_MAX = 4 * KIB * KIB;
 const WINDOW_PREFETCH_SHARE = 1 / 4;
-/** The consumer passes markers and aborted records without a word, so its position is looked at this often. */
-const POSITION_CHECK_MS = 10;
 
 /** Reads the ranges of a plan with one consumer. A partition is paused while its next chunk is ready. */
 export class TopicReader {
@@ -65,18 +63,11 @@ export class TopicReader {
     if (this.#watch?.partition === partition) return;
     this.#unwatch();
     const reader = this.#reader(partition);
-    let heard = { position: reader.position, checks: 0 };
-    // In a timer, no batch is between the consumer and the loop that reads it. So all before the position is received.
-    const timer = setInterval(() => {
-      if (reader.wantsRecords && this.#consumer.assignments().length > 0) {
-        reader.reach(Number(this.#consumer.position(this.#topic, partition) ?? 0));
-        this.#steer(partition);
-      }
-      if (reader.position !== heard.position) heard = { position: reader.position, checks: 0 };
-      if (++heard.checks * POSITION_CHECK_MS < SCAN_SILENCE_MS_MAX || reader.hasChunk) return;
+    const timer = setTimeout(() => {
+      if (reader.hasChunk) return;
       const message = `partition ${partition} has sent nothing from offset ${reader.position} on for ${SCAN_SILENCE_MS_MAX / 1000} s: check that it has a leader, then continue`;
       this.#fail(new HttpError(504, 'TIMED_OUT', message));
-    }, POSITION_CHECK_MS);
+    }, SCAN_SILENCE_MS_MAX);
     this.#watch = { partition, timer };
   }
 
@@ -87,8 +78,12 @@ export class TopicReader {
   }
 
   async #read(): Promise<void> {
-    for await (const { partition, messages } of this.#consumer.batches()) {
-      this.#reader(partition).receive(messages);
+    for await (const { partition, messages, nextOffset } of this.#consumer.progress()) {
+      const reader = this.#reader(partition);
+      const { position } = reader;
+      if (messages.length > 0) reader.receive(messages);
+      else reader.reach(Number(nextOffset));
+      if (reader.position !== position && this.#watch?.partition === partition) this.#watch.timer.refresh();
       this.#steer(partition);
     }
     throw new HttpError(503, 'CLOSED', 'the connection to the cluster was closed: sign in again, then continue');
@@ -110,7 +105,7 @@ export class TopicReader {
   }
 
   #unwatch(): void {
-    clearInterval(this.#watch?.timer);
+    clearTimeout(this.#watch?.timer);
     this.#watch = undefined;
   }
 

@@ -1,9 +1,7 @@
 import { type AbortSignalLike, MalformedBytesError, utf8Decode } from '@moldau/base';
-import { bytes, type Client, MoldauError, string } from '@moldau/client';
-import { EARLIEST, LATEST, listOffsets, partsOf } from '@moldau/client/parts';
+import { bytes, type Client, type Message, MoldauError, string } from '@moldau/client';
+import { EARLIEST, LATEST, listOffsets, partsOf, unlessError } from '@moldau/client/parts';
 import { type Acl, type MessageCodec, MirroredAcls, MirrorLink, MirrorProgress } from '@moldau/proto';
-import { batchEndOffset, readBatchRecords, splitBatches } from '@moldau/records';
-import { BatchReader } from '../cluster/batch-reader.ts';
 import { type Call, hasCode, withDeadline } from '../cluster/call.ts';
 
 /** The compacted topic with the links into a cluster. Its values are in proto/moldau/mirror/v1/records.proto. */
@@ -75,11 +73,8 @@ export class LinkStore {
 
   /** Creates the topic unless it exists. @throws MoldauError */
   async create(call: Call): Promise<void> {
-    try {
-      await this.#client.admin().createTopics([{ name: TOPIC, partitions: 1, configs: TOPIC_CONFIGS }], call);
-    } catch (error) {
-      if (!hasCode(error, 'TOPIC_ALREADY_EXISTS')) throw error;
-    }
+    const topic = { name: TOPIC, partitions: 1, configs: TOPIC_CONFIGS };
+    await unlessError('TOPIC_ALREADY_EXISTS', this.#client.admin().createTopics([topic], call));
   }
 
   putLink(link: MirrorLink, call: Call): Promise<void> {
@@ -122,7 +117,6 @@ export class LinkStore {
 
   async #readOn({ timeoutMs }: Call, signal: AbortSignalLike): Promise<void> {
     const parts = partsOf(this.#client);
-    const reader = new BatchReader(parts);
     try {
       const queries = [EARLIEST, LATEST].map((timestamp) => ({ ...AT, timestamp }));
       const [start = 0, end = 0] = (await listOffsets(parts, queries, { timeoutMs, signal })).map(
@@ -132,17 +126,20 @@ export class LinkStore {
       if (topicId !== this.#read.topicId) this.#startOver(topicId);
       const offset = Math.max(start, this.#read.endOffset);
       if (offset >= end) return;
-      const subscription = reader.subscribe({ ...AT, topicId, offset, creditBytes: READ_BYTES });
-      while (this.#read.endOffset < end) {
-        const { records } = await subscription.take(signal);
-        this.#apply(records);
-        subscription.done(records.length);
+      await using consumer = this.#client.consumer({
+        assignments: [{ ...AT, from: BigInt(offset) }],
+        until: [{ ...AT, offset: BigInt(end) }],
+        prefetchBytes: READ_BYTES,
+        signal,
+      });
+      for await (const { messages, nextOffset } of consumer.progress()) {
+        for (const message of messages) this.#apply(message);
+        this.#read.endOffset = Number(nextOffset);
       }
+      if (this.#read.endOffset < end) throw new MoldauError('CLOSED', 'the client is closed');
     } catch (error) {
       if (!hasCode(error, 'UNKNOWN_TOPIC_OR_PARTITION')) throw unreadable(TOPIC, error);
       this.#startOver('');
-    } finally {
-      reader.close();
     }
   }
 
@@ -151,15 +148,10 @@ export class LinkStore {
     this.#read = { topicId, endOffset: 0 };
   }
 
-  #apply(records: Uint8Array): void {
-    for (const { header, position } of splitBatches(records)) {
-      for (const { key, value } of readBatchRecords(records, header, position)) {
-        if (key === null) continue;
-        if (value === null) this.#values.delete(utf8Decode(key));
-        else this.#values.set(utf8Decode(key), Uint8Array.from(value));
-      }
-      this.#read.endOffset = batchEndOffset(header);
-    }
+  #apply({ key, value }: Message): void {
+    if (key === null) return;
+    if (value === null) this.#values.delete(utf8Decode(key));
+    else this.#values.set(utf8Decode(key), Uint8Array.from(value));
   }
 
   #decoded<T>(key: Key, codec: MessageCodec<T>): T | undefined {
@@ -177,9 +169,10 @@ function producerOf(client: Client) {
 }
 
 function unreadable(what: string, error: unknown): unknown {
-  if (!(error instanceof MalformedBytesError)) return error;
+  const cause = hasCode(error, 'CORRUPT_MESSAGE') ? error.cause : error;
+  if (!(cause instanceof MalformedBytesError)) return error;
   return new MoldauError(
     'INVALID_RECORD',
-    `${what} cannot be read (${error.message}): only moldau mirror may write to it`,
+    `${what} cannot be read (${cause.message}): only moldau mirror may write to it`,
   );
 }

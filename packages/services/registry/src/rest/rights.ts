@@ -5,9 +5,9 @@
  */
 import type { Logger } from '@moldau/base';
 import { type Admin, MoldauError, type NewTopicSpec } from '@moldau/client';
+import { unlessError } from '@moldau/client/parts';
 import type { Caller } from '@moldau/http';
 import { Refusal } from '../core/refusal.ts';
-import { unless } from '../store/schemas-topic.ts';
 
 /** To read, to register, and to delete or change settings. */
 export type Right = 'Describe' | 'Create' | 'AlterConfigs';
@@ -69,11 +69,11 @@ export class Rights {
   /** Brokers check the right before they look for the topic. */
   #attempt(admin: Admin, right: Right): Promise<unknown> {
     const { name } = this.#spec;
-    if (right === 'Create') return unless('TOPIC_ALREADY_EXISTS', admin.createTopics([this.#spec], TRIAL));
+    if (right === 'Create') return unlessError('TOPIC_ALREADY_EXISTS', admin.createTopics([this.#spec], TRIAL));
     const call: Promise<unknown> =
       right === 'Describe'
         ? admin.describeTopics([name], CALL)
         : admin.alterConfigs([{ type: 'topic', name, setting: 'cleanup.policy', value: 'compact' }], TRIAL);
-    return unless('UNKNOWN_TOPIC_OR_PARTITION', call);
+    return unlessError('UNKNOWN_TOPIC_OR_PARTITION', call);
   }
 }

@@ -1,4 +1,5 @@
 import { type Admin, type AdminOptions, MoldauError, type NewTopicSpec } from '@moldau/client';
+import { unlessError } from '@moldau/client/parts';
 
 /** The largest request, with room for the escapes of JSON. */
 const RECORD_BYTES_MAX = 16 * 1024 * 1024;
@@ -10,7 +11,7 @@ export function topicSpec(name: string, replicationFactor: number | undefined): 
 
 /** Returns whether the topic exists. @throws MoldauError INVALID_CONFIG if it would lose or reorder records */
 export async function checkTopic(admin: Admin, name: string, call: AdminOptions): Promise<boolean> {
-  const topics = await unless('UNKNOWN_TOPIC_OR_PARTITION', admin.describeTopics([name], call));
+  const topics = await unlessError('UNKNOWN_TOPIC_OR_PARTITION', admin.describeTopics([name], call));
   if (topics === undefined) return false;
   const refuse = (problem: string) =>
     new MoldauError('INVALID_CONFIG', `the topic ${name} ${problem}`, { topic: name });
@@ -22,14 +23,4 @@ export async function checkTopic(admin: Admin, name: string, call: AdminOptions)
   if (policy !== 'compact')
     throw refuse(`has cleanup.policy=${policy}, so retention would delete schemas: set cleanup.policy=compact`);
   return true;
-}
-
-/** Returns the result of a call, or undefined if it ends with the expected error. */
-export async function unless<T>(code: MoldauError['code'], call: Promise<T>): Promise<T | undefined> {
-  try {
-    return await call;
-  } catch (error) {
-    if (error instanceof MoldauError && error.code === code) return undefined;
-    throw error;
-  }
 }

@@ -1,4 +1,3 @@
-import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import {
   counter,
   deferred,
@@ -9,7 +8,8 @@ import {
   present,
   utf8Decode,
 } from '@moldau/base';
-import { type Client, type Consumer, type Isolation, type Message, MoldauError } from '@moldau/client';
+import { type Client, type Isolation, type Message, MoldauError } from '@moldau/client';
+import { TopicStore } from '@moldau/client/parts';
 import { Refusal } from '../core/refusal.ts';
 import { type Change, RegistryState } from '../core/registry-state.ts';
 import { decodeChange, keyOf } from './record-format.ts';
@@ -17,7 +17,6 @@ import { checkTopic } from './schemas-topic.ts';
 
 /** For one call to the cluster, and for a wait without progress. It outlasts the election of a new leader. */
 const CALL_MS_MAX = 15_000;
-const POLL_MS_MAX = 20;
 
 /** Applies the committed records of the topic to the state, from the moment that the topic exists. */
 export class TopicReader {
@@ -29,8 +28,7 @@ export class TopicReader {
   readonly #logger: Logger;
   readonly #failed = deferred<unknown>();
   readonly #otherKeys = new Map<string, Set<string>>();
-  #consumer: Consumer | undefined;
-  #failure: { readonly error: unknown } | undefined;
+  #store: TopicStore | undefined;
   #running: Promise<unknown> = Promise.resolve();
   #next: Promise<void> | undefined;
   #skippedCount = 0;
@@ -47,7 +45,7 @@ export class TopicReader {
   }
 
   get hasTopic(): boolean {
-    return this.#consumer !== undefined;
+    return this.#store !== undefined;
   }
 
   /**
@@ -65,29 +63,17 @@ export class TopicReader {
     return this.#next;
   }
 
-  /** With `read-committed`, the end is before the first open transaction. @throws MoldauError */
-  async endOffset(isolation: Isolation): Promise<bigint> {
-    const spec = { topic: this.#topic, partition: 0, at: 'latest' } as const;
-    const [end] = await this.#client.admin().listOffsets([spec], { timeoutMs: CALL_MS_MAX, isolation });
-    return present(end, 'the end of the topic').offset;
+  /** With `read-committed`, the end is before the first open transaction. The topic must exist. @throws MoldauError */
+  endOffset(isolation: Isolation): Promise<bigint> {
+    return present(this.#store, 'the store of the topic').endOffset(isolation);
   }
 
   /** Resolves when the state has the committed records below `end`. The topic must exist. @throws MoldauError */
   async readUpTo(end: bigint): Promise<void> {
-    const consumer = present(this.#consumer, 'the consumer of the topic');
-    await consumer.start();
-    // The markers of transactions move the position without a delivery, so there is no event to wait for.
-    let seen = { position: -1n, atMs: 0 };
-    for (let waitMs = 0; ; waitMs = Math.min(waitMs + 1, POLL_MS_MAX)) {
-      // The position moves before the loop gets the records, but within the same turn.
-      await (waitMs === 0 ? nextTurn() : sleep(waitMs));
-      if (this.#failure !== undefined) throw this.#failure.error;
-      const position = consumer.position(this.#topic, 0) ?? 0n;
-      if (position >= end) return;
-      if (position > seen.position) seen = { position, atMs: performance.now() };
-      if (performance.now() - seen.atMs < CALL_MS_MAX) continue;
-      const message = `the topic ${this.#topic} was not read to its end: the cluster does not answer, or a transaction is still open`;
-      throw new MoldauError('TIMED_OUT', message, { topic: this.#topic });
+    try {
+      await present(this.#store, 'the store of the topic').readTo(end);
+    } catch (error) {
+      throw this.#withAdvice(error);
     }
   }
 
@@ -104,27 +90,28 @@ export class TopicReader {
   }
 
   async #readToEnd(): Promise<void> {
-    if (this.#consumer === undefined) {
+    if (this.#store === undefined) {
       if (!(await checkTopic(this.#client.admin(), this.#topic, { timeoutMs: CALL_MS_MAX }))) return;
-      this.#consumer = this.#follow();
+      this.#store = this.#follow();
     }
     await this.readUpTo(await this.endOffset('read-committed'));
   }
 
-  #follow(): Consumer {
-    const consumer = this.#client.consumer({ assignments: [{ topic: this.#topic, partition: 0, from: 'earliest' }] });
-    const run = async (): Promise<void> => {
-      for await (const { messages } of consumer.batches()) for (const message of messages) this.#take(message);
-      this.#failure = { error: new MoldauError('CLOSED', 'the registry is stopping') };
-    };
-    run().catch((cause: unknown) => {
-      const isDeleted = cause instanceof MoldauError && cause.code === 'UNKNOWN_TOPIC_OR_PARTITION';
-      const message = `the topic ${this.#topic} was deleted: restore it before the registry starts again, or its ids are given to other schemas`;
-      const error = isDeleted ? new MoldauError(cause.code, message, { cause }) : cause;
-      this.#failure = { error };
-      this.#failed.resolve(error);
+  #follow(): TopicStore {
+    const store = new TopicStore(this.#client, {
+      topic: this.#topic,
+      apply: (message) => this.#take(message),
+      timeoutMs: CALL_MS_MAX,
+      progressRestartsTimeout: true,
     });
-    return consumer;
+    store.follow().catch((error: unknown) => this.#failed.resolve(this.#withAdvice(error)));
+    return store;
+  }
+
+  #withAdvice(cause: unknown): unknown {
+    if (!(cause instanceof MoldauError && cause.code === 'UNKNOWN_TOPIC_OR_PARTITION')) return cause;
+    const message = `the topic ${this.#topic} was deleted: restore it before the registry starts again, or its ids are given to other schemas`;
+    return new MoldauError(cause.code, message, { cause });
   }
 
   #take({ key, value, offset, timestamp }: Message): void {

@@ -6,9 +6,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { counter, JobQueue, type MetricSample } from '@moldau/base';
 import { type Client, MoldauError, type NewTopicSpec, type Producer, string } from '@moldau/client';
+import { unlessError } from '@moldau/client/parts';
 import type { Change, Plan } from '../core/registry-state.ts';
 import { encodeChange, type StoredRecord } from './record-format.ts';
-import { unless } from './schemas-topic.ts';
 import type { TopicReader } from './topic-reader.ts';
 
 const CALL_MS_MAX = 15_000;
@@ -142,7 +142,10 @@ export class TopicWriter {
   /** The reader must have the topic before a decision counts. A broker may learn of a new topic late. */
   async #ensureTopic(): Promise<void> {
     if (this.#reader.hasTopic) return;
-    await unless('TOPIC_ALREADY_EXISTS', this.#client.admin().createTopics([this.#spec], { timeoutMs: CALL_MS_MAX }));
+    await unlessError(
+      'TOPIC_ALREADY_EXISTS',
+      this.#client.admin().createTopics([this.#spec], { timeoutMs: CALL_MS_MAX }),
+    );
     const endMs = performance.now() + CALL_MS_MAX;
     for (await this.#reader.catchUp(); !this.#reader.hasTopic; await this.#reader.catchUp()) {
       if (performance.now() > endMs)

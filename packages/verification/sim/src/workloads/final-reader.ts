@@ -1,5 +1,5 @@
 import { type Ports, topicPartitionKey } from '@moldau/base';
-import { type Client, type ClientErrorCode, type Consumer, string } from '@moldau/client';
+import { type Client, type ClientErrorCode, string } from '@moldau/client';
 import type { FinalRead } from '../history/history.ts';
 import type { World } from '../world/world.ts';
 import { clientMachine, expectMoldauError, READ_CODES, sleep } from './client-machine.ts';
@@ -31,7 +31,7 @@ export class FinalReader {
           return this.#run(ports, (at) => readPartitionByKafka(world, cluster, at));
         })
       : clientMachine(world, 'reader', (client, ports) => {
-          const run = this.#run(ports, ({ topic, partition }) => this.#read(client, ports, topic, partition));
+          const run = this.#run(ports, ({ topic, partition }) => this.#read(client, topic, partition));
           run.catch((error: unknown) => world.fail(error));
         });
     machine.start();
@@ -67,42 +67,19 @@ export class FinalReader {
     return (ghost.partition(key)?.legalStart ?? 0) > 0 ? [...READ_CODES, 'OFFSET_OUT_OF_RANGE'] : READ_CODES;
   }
 
-  async #read(
-    client: Client,
-    ports: Ports,
-    topic: string,
-    partition: number,
-  ): Promise<readonly FinalRead[] | undefined> {
+  async #read(client: Client, topic: string, partition: number): Promise<readonly FinalRead[] | undefined> {
     const assignments = [{ topic, partition, from: 'earliest' as const }];
-    const consumer = client.consumer({ key: string(), value: string(), assignments });
+    const consumer = client.consumer({ key: string(), value: string(), assignments, until: 'end' });
     const reads: FinalRead[] = [];
-    const reading = { done: false };
     try {
-      const [first] = await client.admin().listOffsets([{ topic, partition, at: 'earliest' }]);
-      const end = (await consumer.endOffsets())[0]?.offset ?? 0n;
-      // All records may have been deleted.
-      if (end > (first?.offset ?? 0n)) {
-        // Compaction may have removed the last records, so the loop gets no message that shows the end.
-        const isOver = (): boolean => reading.done || (consumer.position(topic, partition) ?? 0n) >= end;
-        this.#closeWhen(isOver, consumer, ports).catch((error: unknown) => this.#world.fail(error));
-        for await (const message of consumer) {
-          const { offset, key, value } = message;
-          reads.push({ topic, partition, offset: Number(offset), key: key ?? '', value: value ?? undefined });
-          if (offset >= end - 1n) break;
-        }
-      }
+      for await (const { offset, key, value } of consumer)
+        reads.push({ topic, partition, offset: Number(offset), key: key ?? '', value: value ?? undefined });
     } catch (error) {
       this.trouble = `${topic}/${partition}: ${expectMoldauError(this.#world, error, this.#codes(topic, partition)).message}`;
       return undefined;
     } finally {
-      reading.done = true;
       await consumer.close();
     }
     return reads;
-  }
-
-  async #closeWhen(isOver: () => boolean, consumer: Consumer<string, string>, ports: Ports): Promise<void> {
-    while (!isOver()) await sleep(ports, RETRY_MS);
-    await consumer.close();
   }
 }

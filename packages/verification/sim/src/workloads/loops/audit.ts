@@ -5,7 +5,6 @@ import { shareStarts } from '../../world/group-share-replay.ts';
 import { partitionsOfTopic } from '../../world/topic-partitions.ts';
 import { LOOP_GROUP } from '../../world/topics.ts';
 import type { World } from '../../world/world.ts';
-import { sleep } from '../client-machine.ts';
 import { isTransactional, type LoopKind } from './loop-plan.ts';
 import {
   DEAD_LETTER_TOPIC,
@@ -18,7 +17,6 @@ import {
 import type { LoopState } from './program.ts';
 
 const ORIGIN = '__dlq.errors.';
-const POLL_MS = 50;
 
 /**
  * Returns the input partitions that the group has not finished, and the programs that a consumer group lacks.
@@ -66,24 +64,13 @@ export async function audit(
 
 /** Reads a topic with `read-committed` up to its true end. An open transaction holds it up until its timeout. */
 async function readAll(world: World, client: Client, topic: string): Promise<readonly Message<string, string>[]> {
-  const consumer = client.consumer({ assignments: [{ topic, from: 'earliest' }], key: string(), value: string() });
+  const until = partitionsOfTopic(world, topic).map(({ state: { partition } }) => {
+    return { topic, partition, offset: BigInt(world.ghost.end({ topic, partition }) ?? 0) };
+  });
+  const assignments = [{ topic, from: 'earliest' as const }];
+  await using consumer = client.consumer({ assignments, until, key: string(), value: string() });
   const messages: Message<string, string>[] = [];
-  const isAtEnd = ({ partition }: { readonly partition: number }): boolean =>
-    Number(consumer.position(topic, partition) ?? 0) >= (world.ghost.end({ topic, partition }) ?? 0);
-  const read = async (): Promise<void> => {
-    for await (const message of consumer) messages.push(message);
-  };
-  // The last records may be markers, so the loop gets no message that shows the end.
-  const close = async (): Promise<void> => {
-    while (!consumer.assignments().every(isAtEnd)) await sleep(client.ports, POLL_MS);
-    await consumer.close();
-  };
-  try {
-    await consumer.start();
-    await Promise.all([read(), close()]);
-  } finally {
-    await consumer.close();
-  }
+  for await (const message of consumer) messages.push(message);
   return messages;
 }
 
