@@ -158,22 +158,6 @@ describe('admin', () => {
     expect(asked).toHaveLength(3);
   });
 
-  test('listOffsets: finds offsets by timestamp and at both ends', async () => {
-    const cluster = new FakeCluster(6);
-    cluster.addTopic('t', 1);
-    const { client } = cluster.client();
-    const producer = client.producer();
-    await cluster.settle(producer.send('t', { value: null, timestamp: 1000 }));
-    await cluster.settle(producer.send('t', { value: null, timestamp: 2000 }));
-    const at = ['earliest' as const, 'latest' as const, { timestamp: 1500 }, { timestamp: 9000 }];
-    const found = client.admin().listOffsets(at.map((each) => ({ topic: 't', partition: 0, at: each })));
-    expect((await cluster.settle(found)).map(({ offset, timestamp }) => [offset, timestamp])).toEqual([
-      [0n, -1],
-      [2n, -1],
-      [1n, 2000],
-      [-1n, -1],
-    ]);
-  });
 
   test('reassignments: they are started and cancelled, and the error lists each refused one', async () => {
     const cluster = new FakeCluster(7);
@@ -271,11 +255,4 @@ describe('admin', () => {
     await expect(cluster.settle(confused.start())).rejects.toMatchObject({ code: 'INCONSISTENT_CLUSTER_ID' });
   });
 
-  test('closed client: calls fail with CLOSED', async () => {
-    const cluster = new FakeCluster(9);
-    const { client } = cluster.client();
-    await cluster.settle(client.close());
-    expect(() => client.producer()).toThrow(/closed/);
-    await expect(cluster.settle(client.admin().listTopics())).rejects.toMatchObject({ code: 'CLOSED' });
-  });
 });

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { AssignmentOptions, Client, NewTopicSpec } from '../src/index.ts';
-import { describeBothWays, FakeCluster } from './fake-cluster.ts';
+import { type AssignmentOptions, type Client, type ClientOptions, createClient, type NewTopicSpec } from '../src/index.ts';
 
 /** Passes a value of a wrong type, as a JavaScript program can. */
 function any<T>(value: unknown): T {
@@ -53,7 +52,7 @@ describe('invalid argument: the error contains its name', () => {
       /offsets contains partition 0 of topic t twice/,
     ],
   ])('%s', async (_, use, message) => {
-    const { client } = new FakeCluster(1).client();
+    await using client = createClient({ bootstrap: ['127.0.0.1:1'] });
     const used = (async () => await use(client))();
     await expect(used).rejects.toMatchObject({ code: 'INVALID_ARGUMENT', message: expect.stringMatching(message) });
   });
@@ -69,23 +68,20 @@ test.each<readonly [unknown, RegExp]>([
   [['http://a:1'], /there is no protocol http:/],
   [['a:1', 'kafka://b:1'], /has another protocol/],
 ])('bootstrap list: %j is refused', (bootstrap, message) => {
-  const cluster = new FakeCluster(1);
-  expect(() => cluster.client({ bootstrap: any(bootstrap) })).toThrow(message);
+  expect(() => createClient({ bootstrap: any(bootstrap) })).toThrow(message);
 });
 
-describeBothWays('records', () => {
-  test('a record without a timestamp and with 3,000 unnamed headers can be consumed and produced again', async () => {
-    const cluster = new FakeCluster(2);
-    cluster.addTopic('t', 1);
-    const { client } = cluster.client();
-    const headers = Array.from({ length: 3_000 }, () => ({ name: '', value: null }));
-    const producer = client.producer();
-    await cluster.settle(producer.send('t', { value: new Uint8Array(1), timestamp: -1, headers }));
-    const messages = client.consumer({ assignments: [{ topic: 't', from: 'earliest' }] })[Symbol.asyncIterator]();
-    const { value: first } = await cluster.settle(messages.next());
-    expect(first).toMatchObject({ timestamp: -1, headers });
-    await cluster.settle(producer.send('t', first));
-    const { value: second } = await cluster.settle(messages.next());
-    expect(second).toEqual({ ...first, offset: 1n });
+  test.each([[[]], [['nonsense']], [['a:1', 'b:']], [['a:0']], [['a:70000']], [['http://a:1']], [[undefined]]])(
+    'bootstrap list %j is refused with the code INVALID_ARGUMENT',
+    (bootstrap) => {
+      const options = { bootstrap } as unknown as ClientOptions;
+      expect(() => createClient(options)).toThrow(
+        expect.objectContaining({ name: 'MoldauError', code: 'INVALID_ARGUMENT', retriable: false }),
+      );
+    },
+  );
+
+  test('IPv4 and IPv6 addresses are accepted', async () => {
+    const create = async () => createClient({ bootstrap: ['[::1]:19100', '127.0.0.1:1', 'a.b-c:65535'] }).close();
+await expect(create()).resolves.toBeUndefined();
   });
-});

@@ -1,6 +1,7 @@
 import { ApiService } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
-import { addressOf, codeOf, FakeCluster } from './fake-cluster.ts';
+import { addressOf, FakeCluster } from './fake-cluster.ts';
+import { codeOf } from './outcomes.ts';
 
 const CONTROLLER = 'controller-11:1';
 

@@ -3,7 +3,8 @@ import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { Client, Consumer, Message, RunOptions } from '../src/index.ts';
 import { string } from '../src/index.ts';
-import { codeOf, describeBothWays, FakeCluster } from './fake-cluster.ts';
+import { codeOf } from './outcomes.ts';
+import { describeBothWays, FakeCluster } from './fake-cluster.ts';
 
 type TextMessage = Message<string, string>;
 
@@ -88,28 +89,6 @@ describeBothWays('consumer run', () => {
     expect(runningMax).toBe(3);
   });
 
-  test('a throwing handler ends the run with its error, and the next run starts at its record', async () => {
-    const cluster = clusterWith(['a0', 'a1', 'a2']);
-    const consumer = consumerOf(cluster.client().client);
-    const seen: (string | null)[] = [];
-    const failing = consumer.run(({ value }) => {
-      seen.push(value);
-      if (value === 'a1') throw new Error('no tea left');
-    });
-    await expect(cluster.settle(failing)).rejects.toThrow('no tea left');
-    expect(seen).toEqual(['a0', 'a1']);
-    const stop = new AbortController();
-    const again = consumer.run(
-      ({ value }) => {
-        seen.push(value);
-        if (value === 'a2') stop.abort();
-      },
-      { signal: stop.signal },
-    );
-    await cluster.settle(again);
-    expect(seen).toEqual(['a0', 'a1', 'a1', 'a2']);
-    expect(consumer.position('t', 0)).toBe(3n);
-  });
 
   test('a record is retried with growing waits, and later records of its partition wait', async () => {
     const cluster = clusterWith(['a0', 'a1']);
@@ -146,25 +125,7 @@ describeBothWays('consumer run', () => {
     expect(consumer.position('t', 0)).toBe(0n);
   });
 
-  test('closing the consumer ends the run without an error, also within the handler', async () => {
-    const cluster = clusterWith(['a0', 'a1']);
-    const consumer = consumerOf(cluster.client().client);
-    const seen: (string | null)[] = [];
-    const handle = async ({ value }: TextMessage): Promise<void> => {
-      seen.push(value);
-      await consumer.close();
-    };
-    await cluster.settle(consumer.run(handle));
-    expect(seen).toEqual(['a0']);
-  });
 
-  test('the signal of the consumer ends the run with ABORTED', async () => {
-    const cluster = clusterWith(['a0']);
-    const stop = new AbortController();
-    const assignments = [{ topic: 't', from: 'earliest' } as const];
-    const consumer = cluster.client().client.consumer({ assignments, signal: stop.signal });
-    expect(await cluster.settle(codeOf(consumer.run(() => stop.abort())))).toBe('ABORTED');
-  });
 
   test('records that arrive later are handled, and a long backlog leaves time for other work', async () => {
     const cluster = clusterWith(Array.from({ length: 2_000 }, (_, index) => `a${index}`));
@@ -178,24 +139,3 @@ describeBothWays('consumer run', () => {
   });
 });
 
-test('consumer run: only one loop or run at a time, and invalid options are refused', async () => {
-  const cluster = clusterWith(['a0']);
-  const consumer = consumerOf(cluster.client().client);
-  const handle = (): void => undefined;
-  for (const options of [
-    { concurrency: 0 },
-    { concurrency: 1.5 },
-    { retries: -1 },
-    { orderBy: 'value' },
-    { delivery: 'never' },
-    { delivery: 'at-most-once', retries: 1 },
-    { delivery: 'at-most-once' },
-  ]) {
-    expect(await codeOf(consumer.run(handle, options as RunOptions))).toBe('INVALID_ARGUMENT');
-  }
-  const stop = new AbortController();
-  const run = consumer.run(handle, { signal: stop.signal });
-  expect(await codeOf(consumer.run(handle))).toBe('INVALID_ARGUMENT');
-  stop.abort();
-  await cluster.settle(run);
-});

@@ -41,7 +41,7 @@ import {
   SimTimers,
 } from '@moldau/sim-host';
 import { afterEach, beforeEach, describe } from 'vitest';
-import { Client, type ClientOptions, type ClientPorts, MoldauError } from '../src/index.ts';
+import { Client, type ClientOptions, type ClientPorts } from '../src/index.ts';
 import { kafkaListeners } from './fake-kafka-listener.ts';
 
 /** Reaction of the leader to a batch. */
@@ -68,7 +68,7 @@ interface ProducerEntry {
 }
 
 /** Partition with the guarantees of a replicated one: appended records stay when the leader changes. */
-export class FakePartition {
+class FakePartition {
   leaderId: number;
   leaderEpoch = 1;
   /** Assignment in metadata responses. It has no other effect. */
@@ -159,7 +159,9 @@ interface ServerSide {
 
 /**
  * A cluster in one object, behind the Rpc port, in virtual time, with brokers 1..n at `broker-n:1`. It has no quorum
- * and no replication. It answers clients as a correct cluster would, or as the test specifies.
+ * and no replication. It is for cases that a real cluster cannot provoke: a scripted response to one batch or call,
+ * damaged or diverging logs, the bytes of each request, and exact times. All others belong in `embedded-cluster/` or
+ * `simulated-cluster/`.
  */
 export class FakeCluster {
   readonly scheduler: Scheduler;
@@ -577,14 +579,6 @@ export function addressOf(brokerId: number): string {
 /** Copies a message, so that the receiver never gets the sender's object. */
 function copy<T>(codec: Codec<T>, message: T): T {
   return codec.decode(codec.encode(message));
-}
-
-/** Returns the code of a promise's error, or `no error`. */
-export function codeOf(promise: Promise<unknown>): Promise<string> {
-  return promise.then(
-    () => 'no error',
-    (error: unknown) => (error instanceof MoldauError ? error.code : `another error: ${String(error)}`),
-  );
 }
 
 /** Keeps the client's turn from ending until the returned function is called. */

@@ -2,7 +2,8 @@ import { type ErrorCode, utf8Decode } from '@moldau/base';
 import { parseBatchHeader } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { type Client, MoldauError, type RecordMetadata, string } from '../src/index.ts';
-import { addressOf, codeOf, describeBothWays, FakeCluster, type Fate, holdTurn } from './fake-cluster.ts';
+import { addressOf, describeBothWays, FakeCluster, type Fate, holdTurn } from './fake-cluster.ts';
+import { codeOf } from './outcomes.ts';
 
 const TEXT = { key: string(), value: string() };
 
@@ -14,21 +15,6 @@ function valuesOf(cluster: FakeCluster, topic: string, partition: number): strin
 }
 
 describeBothWays('producer', () => {
-  test('a record is acknowledged with its partition, offset and timestamp', async () => {
-    const cluster = new FakeCluster(1);
-    cluster.addTopic('orders', 3);
-    const { client } = cluster.client();
-    const producer = client.producer(TEXT);
-    const sent = Promise.all(
-      [0, 1].map((n) => producer.send('orders', { key: 'k', value: `v${n}`, partition: 1, timestamp: 1000 + n })),
-    );
-    expect(await cluster.settle(sent)).toEqual([
-      { partition: 1, offset: 0n, timestamp: 1000 },
-      { partition: 1, offset: 1n, timestamp: 1001 },
-    ]);
-    expect(valuesOf(cluster, 'orders', 1)).toEqual(['v0', 'v1']);
-    await cluster.settle(client.close());
-  });
 
   test('records of one turn are sent as one batch, with sequence numbers from 0', async () => {
     const cluster = new FakeCluster(2);
@@ -102,13 +88,6 @@ describeBothWays('producer', () => {
     expect(producer.bufferedBytes).toBe(0);
   });
 
-  test('a waiting record is written when its topic is created', async () => {
-    const cluster = new FakeCluster(6);
-    const producer = cluster.client().client.producer({ ...TEXT, topicTimeoutMs: 5_000 });
-    const sent = producer.send('late', { value: 'x' });
-    cluster.scheduler.after(1_000, () => void cluster.addTopic('late', 1));
-    expect(await cluster.settle(sent)).toMatchObject({ partition: 0, offset: 0n });
-  });
 
   test('every operation reports an unknown topic within a second', async () => {
     for (const ask of [
@@ -136,13 +115,6 @@ describeBothWays('producer', () => {
     }
   });
 
-  test('a missing partition is an error that contains the existing ones', async () => {
-    const cluster = new FakeCluster(7);
-    cluster.addTopic('t', 2);
-    const producer = cluster.client().client.producer(TEXT);
-    const sent = producer.send('t', { value: 'x', partition: 2 });
-    await expect(cluster.settle(sent)).rejects.toThrow(/partitions 0 to 1/);
-  });
 
   test('changes of the leader, with and without a hint, lose no record and keep the order', async () => {
     const cluster = new FakeCluster(8);
@@ -266,19 +238,6 @@ describeBothWays('producer', () => {
     expect(timeoutMs).toBeLessThan(2 ** 31);
   });
 
-  test('a topic that was created again receives new records', async () => {
-    const cluster = new FakeCluster(14);
-    cluster.addTopic('t', 1);
-    const producer = cluster.client().client.producer(TEXT);
-    await cluster.settle(producer.send('t', { value: 'old' }));
-    cluster.topics.delete('t');
-    cluster.addTopic('other', 1);
-    cluster.addTopic('t', 1);
-    const outcome = codeOf(producer.send('t', { value: 'new' }));
-    expect(['OUTCOME_UNKNOWN', 'no error']).toContain(await cluster.settle(outcome));
-    await cluster.settle(producer.send('t', { value: 'newer' }));
-    expect(valuesOf(cluster, 't', 0)).toContain('newer');
-  });
 
   test('acks 0: resolves without a response, with an unknown offset', async () => {
     const cluster = new FakeCluster(15);
@@ -300,34 +259,7 @@ describeBothWays('producer', () => {
     expect(parseBatchHeader(cluster.requests[0]?.records ?? new Uint8Array(0)).producerId).toBe(-1);
   });
 
-  test('metadata is refreshed before a partition is refused, because the topic may have grown', async () => {
-    const cluster = new FakeCluster(78);
-    cluster.addTopic('t', 1);
-    const producer = cluster.client().client.producer({ value: string() });
-    await cluster.settle(producer.send('t', { value: 'x', partition: 0 }));
-    cluster.growTopic('t');
-    const sent = producer.send('t', { value: 'y', partition: 1 });
-    expect(await cluster.settle(sent)).toMatchObject({ partition: 1, offset: 0n });
-  });
 
-  test('full buffer: enqueue refuses records, send waits in order, and ready resolves when there is space', async () => {
-    const cluster = new FakeCluster(17);
-    cluster.addTopic('t', 1);
-    const producer = cluster.client().client.producer({ ...TEXT, bufferBytesMax: 4096, batchBytesMax: 1024 });
-    const value = 'x'.repeat(452);
-    let taken = 0;
-    while (producer.enqueue('t', { value: `${value}${taken % 10}` })) taken++;
-    expect(taken).toBe(8);
-    expect(producer.bufferedBytes).toBeLessThanOrEqual(4096);
-    const last = producer.send('t', { value: 'last' });
-    expect(producer.enqueue('t', { value: 'z' })).toBe(false);
-    await cluster.settle(producer.ready());
-    expect(producer.enqueue('t', { value: 'behind' })).toBe(true);
-    await cluster.settle(last);
-    await cluster.settle(producer.flush());
-    expect(valuesOf(cluster, 't', 0).slice(-2)).toEqual(['last', 'behind']);
-    expect(producer.bufferedBytes).toBe(0);
-  });
 
   test('full buffer: waiting records fail after deliveryTimeoutMs, and later ones are written', async () => {
     const cluster = new FakeCluster(24);
@@ -357,15 +289,6 @@ describeBothWays('producer', () => {
     expect(reports).toMatchObject([{ topic: 't', partition: 0, recordCount: 1, baseOffset: -1n }]);
   });
 
-  test('close delivers accepted records, and then refuses new ones', async () => {
-    const cluster = new FakeCluster(19);
-    cluster.addTopic('t', 1);
-    const producer = cluster.client().client.producer({ ...TEXT, lingerMs: 60_000 });
-    const sent = producer.send('t', { value: 'a' });
-    await cluster.settle(producer.close());
-    expect(await sent).toMatchObject({ offset: 0n });
-    expect(await codeOf(producer.send('t', { value: 'b' }))).toBe('CLOSED');
-  });
 
   test('close ends at its timeout without a broker, and reports the outcome of each record', async () => {
     const cluster = new FakeCluster(20);
@@ -393,19 +316,6 @@ describeBothWays('producer', () => {
     expect(await cluster.settle(code)).toBe('ABORTED');
   });
 
-  test('invalid options and records are refused', async () => {
-    const cluster = new FakeCluster(22);
-    const { client } = cluster.client();
-    expect(() => client.producer({ acks: 1, idempotent: true })).toThrow(/acks 'all'/);
-    expect(() => client.producer({ batchBytesMax: 10 })).toThrow(/batchBytesMax/);
-    const producer = client.producer({ bufferBytesMax: 2048, batchBytesMax: 1024 });
-    await expect(producer.send('t', { value: new Uint8Array(4000) })).rejects.toMatchObject({
-      code: 'MESSAGE_TOO_LARGE',
-    });
-    await expect(producer.send('t', { value: null, timestamp: 1.5 })).rejects.toMatchObject({
-      code: 'INVALID_ARGUMENT',
-    });
-  });
 
   test('one running broker of the bootstrap list is enough, and without any the error contains the addresses', async () => {
     const cluster = new FakeCluster(23);

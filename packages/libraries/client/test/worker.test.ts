@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import { Client } from '../src/index.ts';
+import { createClient } from '../src/index.ts';
 import { acknowledgementBatches } from '../src/kafka/share-acknowledgements.ts';
 import { workerBackoffMs } from '../src/worker/worker-options.ts';
-import { FakeCluster } from './fake-cluster.ts';
 
 test.each([
   [{}, 'group must be text, not undefined'],
@@ -11,20 +10,19 @@ test.each([
   [{ group: 'g', retries: -1 }, 'retries must be at least 0, not -1'],
   [{ group: 'g', backoff: 5 }, 'backoff must be an object, not a number'],
   [{ group: 'g', backoff: { firstMs: Number.NaN } }, 'backoff.firstMs must be from 0 to 2592000000 ms, not NaN'],
-])('worker: %j is refused', (options, message) => {
-  const { client } = new FakeCluster(1).client();
+])('worker: %j is refused', async (options, message) => {
+  await using client = createClient({ bootstrap: ['127.0.0.1:1'] });
   expect(() => client.worker('t', options as { group: string }, () => undefined)).toThrow(message);
 });
 
-test('worker: the handler is required', () => {
-  const { client } = new FakeCluster(1).client();
+test('worker: the handler is required', async () => {
+  await using client = createClient({ bootstrap: ['127.0.0.1:1'] });
   const handler = undefined as unknown as () => void;
   expect(() => client.worker('t', { group: 'g' }, handler)).toThrow('must be a function, not undefined');
 });
 
-test('worker: a backoff is refused with the Kafka protocol', () => {
-  const { ports } = new FakeCluster(1).client();
-  const client = new Client(ports, { bootstrap: ['kafka://broker-1:1'] });
+test('worker: a backoff is refused with the Kafka protocol', async () => {
+  await using client = createClient({ bootstrap: ['kafka://127.0.0.1:1'] });
   expect(() => client.worker('t', { group: 'g', backoff: { firstMs: 1 } }, () => undefined)).toThrow(
     'cannot delay a failed record',
   );
