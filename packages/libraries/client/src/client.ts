@@ -240,7 +240,7 @@ export class Client {
   }
 }
 
-/** The client id is part of every request. */
+/** Maximum size of the client id, which is part of every request. */
 const CLIENT_ID_BYTES_MAX = 1_024;
 
 /** @throws MoldauError INVALID_ARGUMENT */

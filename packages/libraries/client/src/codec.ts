@@ -32,7 +32,7 @@ export function jsonText(value: unknown): string {
 
 /** Codec for 32-bit integers, big-endian, like Kafka's IntegerSerializer. */
 export function int32(): Codec<number> {
-  return fixed(4, {
+  return fixedSizeCodec(4, {
     write(view, value) {
       if (!Number.isInteger(value) || value < -(2 ** 31) || value >= 2 ** 31)
         throw new RangeError(`${value} is no int32`);
@@ -44,7 +44,7 @@ export function int32(): Codec<number> {
 
 /** Codec for 64-bit integers, big-endian, like Kafka's LongSerializer. */
 export function int64(): Codec<bigint> {
-  return fixed<bigint>(8, {
+  return fixedSizeCodec<bigint>(8, {
     write(view, value) {
       if (BigInt.asIntN(64, value) !== value) throw new RangeError(`${value} is no int64`);
       view.setBigInt64(0, value);
@@ -55,10 +55,10 @@ export function int64(): Codec<bigint> {
 
 /** Codec for 64-bit floating-point numbers, big-endian, like Kafka's DoubleSerializer. */
 export function float64(): Codec<number> {
-  return fixed(8, { write: (view, value) => view.setFloat64(0, value), read: (view) => view.getFloat64(0) });
+  return fixedSizeCodec(8, { write: (view, value) => view.setFloat64(0, value), read: (view) => view.getFloat64(0) });
 }
 
-function fixed<T>(
+function fixedSizeCodec<T>(
   sizeBytes: number,
   parts: { readonly write: (view: DataView, value: T) => void; readonly read: (view: DataView) => T },
 ): Codec<T> {

@@ -57,7 +57,7 @@ export function createClient(options: NodeClientOptions): Client {
     clock: systemClock,
     timers: new NodeTimers(systemClock),
     random: new NodeRandom(),
-    ...network(tls, logger),
+    ...networkPorts(tls, logger),
     checksum: nativeChecksum,
     compression: nodeCompression,
     crypto: nodeCrypto,
@@ -80,7 +80,7 @@ function tracing({ openTelemetry, clientId = CLIENT_ID_DEFAULT }: NodeClientOpti
   return withOpenTelemetry(channels, openTelemetry, clientId);
 }
 
-function network(tls: TlsClientOptions | undefined, logger: Logger): Pick<Ports, 'rpc' | 'byteStreams'> {
+function networkPorts(tls: TlsClientOptions | undefined, logger: Logger): Pick<Ports, 'rpc' | 'byteStreams'> {
   try {
     return { rpc: new GrpcRpc(systemClock, logger, { tls }), byteStreams: new NodeByteStreams({ tls }) };
   } catch (cause) {

@@ -1,7 +1,10 @@
 import { present } from '@moldau/base';
 import type { ClientParts } from './cluster/client-parts.ts';
 
-/** Kept outside of the class, so that the published type of a client does not have them. */
+/**
+ * The parts of each client. They are kept outside of the class, so that the published type of a client does not have
+ * them.
+ */
 const PARTS = new WeakMap<object, ClientParts>();
 
 export function registerParts(client: object, parts: ClientParts): void {

@@ -75,9 +75,9 @@ export function delay(timers: Timers, delayMs: number, signal?: AbortSignalLike)
   return abortable(sleep(timers, delayMs, signal), signal);
 }
 
-/** First retries are quick, because a new leader is elected within some hundred ms. */
+/** First backoff. It is short, because a new leader is elected within some hundred ms. */
 const BACKOFF_MS_MIN = 20;
-/** A longer backoff would only prolong the interruption of a failover. */
+/** Longest backoff. A longer one would only prolong the interruption of a failover. */
 const BACKOFF_MS_MAX = 500;
 
 /** Returns the time before the next attempt, in ms, after this number of failed attempts (from 1). */

@@ -3,7 +3,6 @@ import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { Client, Consumer, Message, RunOptions } from '../src/index.ts';
 import { string } from '../src/index.ts';
-import { codeOf } from './outcomes.ts';
 import { describeBothWays, FakeCluster } from './fake-cluster.ts';
 
 type TextMessage = Message<string, string>;
@@ -89,7 +88,6 @@ describeBothWays('consumer run', () => {
     expect(runningMax).toBe(3);
   });
 
-
   test('a record is retried with growing waits, and later records of its partition wait', async () => {
     const cluster = clusterWith(['a0', 'a1']);
     const consumer = consumerOf(cluster.client().client);
@@ -125,8 +123,6 @@ describeBothWays('consumer run', () => {
     expect(consumer.position('t', 0)).toBe(0n);
   });
 
-
-
   test('records that arrive later are handled, and a long backlog leaves time for other work', async () => {
     const cluster = clusterWith(Array.from({ length: 2_000 }, (_, index) => `a${index}`));
     const consumer = consumerOf(cluster.client().client);
@@ -138,4 +134,3 @@ describeBothWays('consumer run', () => {
     expect(count).toBe(2_001);
   });
 });
-

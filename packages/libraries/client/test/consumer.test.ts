@@ -1,10 +1,9 @@
 import { pureChecksum, utf8Encode } from '@moldau/base';
 import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { type Consumer, type Message, MoldauError, string } from '../src/index.ts';
-import { take, valuesOf } from './outcomes.ts';
-import { codeOf } from './outcomes.ts';
+import { type Message, MoldauError, string } from '../src/index.ts';
 import { describeBothWays, FakeCluster, holdTurn } from './fake-cluster.ts';
+import { codeOf, take, valuesOf } from './outcomes.ts';
 
 const TEXT = { key: string(), value: string() };
 
@@ -50,10 +49,6 @@ describeBothWays('consumer', (way) => {
     expect(await cluster.settle(values)).toEqual(['a']);
   });
 
-
-
-
-
   test('all partitions of a topic are read alternately, each in order', async () => {
     const cluster = newCluster(4, 3);
     for (let round = 0; round < 10; round++) for (const p of [0, 1, 2]) append(cluster, p, [`${p}-${round}`]);
@@ -67,12 +62,6 @@ describeBothWays('consumer', (way) => {
     }
     expect(new Set(values.slice(0, 3).map((value) => value?.[0])).size).toBe(3);
   });
-
-
-
-
-
-
 
   test('prefetch: its size is limited, and delivered records free space', async () => {
     const cluster = newCluster(11);
@@ -148,7 +137,6 @@ describeBothWays('consumer', (way) => {
     }
   });
 
-
   test('corrupt batch: it is fetched again; if it stays corrupt, it is an error or skipped', async () => {
     const cluster = newCluster(15);
     append(cluster, 0, ['a']);
@@ -169,8 +157,6 @@ describeBothWays('consumer', (way) => {
     const skipping = client.consumer({ assignments, onBadRecord: 'skip', ...TEXT });
     expect(await cluster.settle(valuesOf(skipping, 1))).toEqual(['b']);
   });
-
-
 });
 
 describeBothWays('consumer under faults', () => {

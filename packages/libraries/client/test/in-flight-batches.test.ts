@@ -168,7 +168,7 @@ class Model {
   }
 }
 
-describe('delivery line', () => {
+describe('in-flight batches', () => {
   test('under any faults, batches are written once and in order, and reported outcomes are true', () => {
     fc.assert(
       fc.property(steps, (script) => {
@@ -293,7 +293,7 @@ describe('delivery line', () => {
   });
 });
 
-test('delivery line: sequence numbers wrap to 0 after 2^31 - 1, and a retry keeps its number', () => {
+test('in-flight batches: sequence numbers wrap to 0 after 2^31 - 1, and a retry keeps its number', () => {
   const line = new InFlightBatches<ModelBatch>({ inFlightMax: 5, sequenced: true });
   const batches = [2 ** 31 - 3, 2, 3, 1].map((recordCount, name) => newBatch(name, recordCount));
   for (const batch of batches) line.admit(batch);

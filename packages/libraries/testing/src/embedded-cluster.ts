@@ -10,13 +10,13 @@ import { pause } from './pause.ts';
 import { topicSpec } from './topic-spec.ts';
 import type { Cluster, ClusterClock, Fault, Injection, TopicOptions } from './types.ts';
 
-/** On a busy machine nodes need seconds to start. */
+/** Time for the nodes to become ready. On a busy machine they need seconds. */
 const READY_MS_MAX = 60_000;
 /**
  * During the start the clock advances by this many ms per pause. Delays of the nodes, such as that before they retry to
  * reach each other, then end sooner.
  */
-const HASTE_MS = 10;
+const START_ADVANCE_MS = 10;
 
 /** The nodes, their clock and faults, and the clients that this cluster created. */
 export class EmbeddedCluster implements Cluster {
@@ -30,15 +30,15 @@ export class EmbeddedCluster implements Cluster {
   readonly #clients = new Set<Client>();
   #closing: Promise<void> | undefined;
 
-  /** @param of.isKept whether the files are kept after the close, so that the nodes must stop cleanly */
+  /** @param of.isPersistent whether the files are kept after the close, so that the nodes must stop cleanly */
   constructor(
     nodes: readonly ClusterNode[],
-    of: { readonly clock: AdjustableClock; readonly faults: Faults; readonly isKept: boolean },
+    of: { readonly clock: AdjustableClock; readonly faults: Faults; readonly isPersistent: boolean },
   ) {
     this.#nodes = nodes;
     this.#clock = of.clock;
     this.#faults = of.faults;
-    this.#isKept = of.isKept;
+    this.#isKept = of.isPersistent;
     this.clock = new TestClock(of.clock, () => this.#untilReady(() => this.#running('broker')));
     const brokers = this.#of('broker').map(({ plan }) => plan);
     this.kafka = brokers.map(({ kafkaPort }) => `${HOST}:${kafkaPort}`);
@@ -47,7 +47,7 @@ export class EmbeddedCluster implements Cluster {
 
   /** Resolves when all nodes serve. @throws ListenError if a port is no longer free */
   async open(): Promise<void> {
-    const hasten = (): void => this.#clock.hasten(HASTE_MS);
+    const hasten = (): void => this.#clock.hasten(START_ADVANCE_MS);
     // Controllers start one after the other: a waiting node retries all the time, and all nodes share one processor.
     // The first controller founds the quorum and starts last, so that it can reach the others.
     const controllers = this.#of('controller');

@@ -21,7 +21,7 @@ export interface PlannedNode {
 
 const MEMORY = '/';
 const WHERE = 'settings';
-/** A test has few groups, and the first one waits until this topic exists. */
+/** Defaults for tests. A test has few groups, and the first one waits until the topic of offsets exists. */
 const SETTINGS = [['offsets.topic.num.partitions', '1']] as const;
 
 /** Plans the nodes like a local cluster of the `moldau` command, on free ports. @throws MoldauError INVALID_ARGUMENT */

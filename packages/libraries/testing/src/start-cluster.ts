@@ -3,7 +3,7 @@ import { pinoLogger, zstdMissing } from '@moldau/host';
 import { AdjustableClock } from './clock/adjustable-clock.ts';
 import { EmbeddedCluster } from './embedded-cluster.ts';
 import { Faults } from './faults/faults.ts';
-import { ClusterNode, type Surroundings } from './node/cluster-node.ts';
+import { ClusterNode, type SharedResources } from './node/cluster-node.ts';
 import { memoryMachine, REAL_MACHINE } from './node/machine.ts';
 import { type ClusterOptions, checkOptions } from './options.ts';
 import { planCluster } from './plan.ts';
@@ -28,7 +28,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   const cluster = await openCluster(options);
   try {
     // The folder may have some of the topics already.
-    const there = isKept(options) ? await cluster.client().admin().listTopics() : [];
+    const there = isPersistent(options) ? await cluster.client().admin().listTopics() : [];
     const missing = topics.filter(({ name }) => !there.includes(name));
     if (missing.length > 0) await cluster.createTopics(missing);
     return cluster;
@@ -40,7 +40,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
 
 async function openCluster(options: ClusterOptions): Promise<EmbeddedCluster> {
   for (let attempt = 1; ; attempt++) {
-    const cluster = await planned(options);
+    const cluster = await createCluster(options);
     try {
       await cluster.open();
       return cluster;
@@ -48,28 +48,29 @@ async function openCluster(options: ClusterOptions): Promise<EmbeddedCluster> {
       // The close repeats the error that is handled here.
       await cluster.close().catch(() => undefined);
       // A cluster on a folder keeps its ports, so a retry would fail again.
-      const isOther = !(error instanceof ListenError) || isKept(options);
+      const isOther = !(error instanceof ListenError) || isPersistent(options);
       if (isOther || attempt === ATTEMPTS_MAX) throw error;
     }
   }
 }
 
-async function planned(options: ClusterOptions): Promise<EmbeddedCluster> {
+async function createCluster(options: ClusterOptions): Promise<EmbeddedCluster> {
   const { logLevel = 'silent' } = options;
   const clock = new AdjustableClock();
   const faults = new Faults();
-  const surroundings: Surroundings = {
+  const resources: SharedResources = {
     clock,
     faults,
     logger: pinoLogger({ level: logLevel }),
     logThreshold: { level: logLevel === 'silent' ? 'error' : logLevel },
   };
   const nodes = (await planCluster(options)).map(
-    ({ plan, config }) => new ClusterNode(plan, config, isKept(options) ? REAL_MACHINE : memoryMachine(), surroundings),
+    ({ plan, config }) =>
+      new ClusterNode(plan, config, isPersistent(options) ? REAL_MACHINE : memoryMachine(), resources),
   );
-  return new EmbeddedCluster(nodes, { clock, faults, isKept: isKept(options) });
+  return new EmbeddedCluster(nodes, { clock, faults, isPersistent: isPersistent(options) });
 }
 
-function isKept({ disk = 'memory' }: ClusterOptions): boolean {
+function isPersistent({ disk = 'memory' }: ClusterOptions): boolean {
   return disk !== 'memory';
 }

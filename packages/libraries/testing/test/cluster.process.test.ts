@@ -100,7 +100,7 @@ describe('startCluster', () => {
           { clock, faults, logger, logThreshold: { level: 'error' } },
         ),
     );
-    const cluster = new EmbeddedCluster(nodes, { clock, faults, isKept: false });
+    const cluster = new EmbeddedCluster(nodes, { clock, faults, isPersistent: false });
     await cluster.open();
     isBroken = true;
     // The broker writes the metadata that it applies to its store. It may end before its response has left.

@@ -88,7 +88,7 @@ const TIMEOUT_MS = 30_000;
  * After a success, a second attempt of these calls would be refused. So they end with REQUEST_TIMED_OUT, and the caller
  * must check whether the change was made.
  */
-const MADE_ONCE: ReadonlySet<string> = new Set(
+const NOT_REPEATABLE: ReadonlySet<string> = new Set(
   [
     ApiService.createTopics,
     ApiService.deleteTopics,
@@ -778,7 +778,7 @@ export class Admin {
   ): Promise<Response> {
     const attempt = (channel: RpcChannel, limits: { timeoutMs: number; signal: AbortSignalLike }): Promise<Response> =>
       channel.call(method, request, limits);
-    return this.#source.calls.any(attempt, { ...callOptions(options), isMadeOnce: MADE_ONCE.has(method.path) });
+    return this.#source.calls.any(attempt, { ...callOptions(options), isMadeOnce: NOT_REPEATABLE.has(method.path) });
   }
 }
 

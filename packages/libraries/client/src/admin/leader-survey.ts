@@ -10,7 +10,7 @@ import { backoffMs, delay, throwIfAborted } from '../waiting.ts';
 const SURVEY_MS_MAX = 5_000;
 /** Timeout of one call. After it, the call is repeated to the same leader or its successor. */
 const CALL_TIMEOUT_MS = 3_000;
-/** The most that a broker accepts in one request. */
+/** Number of items in one request: the most that a broker accepts. */
 const OFFSETS_PER_CALL = 10_000;
 const TIMES_PER_CALL = 1_000;
 

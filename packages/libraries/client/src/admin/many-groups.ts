@@ -13,7 +13,7 @@ import { findGroup, foundGroupOf, groupsAt, LIST_ATTEMPT_TIMEOUT_MS, listEverywh
 import { type FoundGroup, type LagOptions, withLags } from './group-lags.ts';
 import type { GroupDescriptions, GroupListing } from './group-types.ts';
 
-/** The most that a broker accepts in one request. */
+/** Number of items in one request: the most that a broker accepts. */
 const GROUPS_PER_CALL = 500;
 /** Groups that are described alone at the same time. */
 const SINGLE_CALLS_MAX = 16;

@@ -7,7 +7,7 @@ import { delay } from '../waiting.ts';
 import type { StopAnswer } from './admin-types.ts';
 
 /** Pause between two questions. Each costs the active controller a visit of all partitions. */
-const ASK_AGAIN_MS = 500;
+const RECHECK_MS = 500;
 
 /** Asks until the answer is yes or the time is over, and returns the last answer. */
 export async function waitUntilMayStop(
@@ -18,8 +18,8 @@ export async function waitUntilMayStop(
   const { clock, timers } = source.ports;
   const deadlineMs = clock.nowMs() + timeoutMs;
   let answer = await askMayStop(source, request, { timeoutMs, signal });
-  while (!answer.allowed && clock.nowMs() + ASK_AGAIN_MS < deadlineMs) {
-    await delay(timers, ASK_AGAIN_MS, signal);
+  while (!answer.allowed && clock.nowMs() + RECHECK_MS < deadlineMs) {
+    await delay(timers, RECHECK_MS, signal);
     try {
       answer = await askMayStop(source, request, { timeoutMs: Math.max(deadlineMs - clock.nowMs(), 1), signal });
     } catch (error) {

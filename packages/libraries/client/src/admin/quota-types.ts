@@ -5,7 +5,7 @@ export interface QuotaEntity {
   readonly ip?: string | null | undefined;
 }
 
-/** The last one is for IP addresses only, the others for users and client ids only. */
+/** Names of the quotas. The last one is for IP addresses only, the others for users and client ids only. */
 export const QUOTA_NAMES = [
   'producer_byte_rate',
   'consumer_byte_rate',

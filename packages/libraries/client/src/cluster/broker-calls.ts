@@ -28,8 +28,8 @@ export interface CallOptions {
  * would take its whole timeout. The same holds for the other brokers of its rack, which may have been lost with it.
  */
 const AVOIDED_MS = 10_000;
-/** An attempt with less time may end before its connection is refused. Its timeout does not mean a silent broker. */
-const TELLING_ATTEMPT_MS_MIN = 100;
+/** Shortest attempt whose timeout shows a silent broker. A shorter one may end before its connection is rejected. */
+const CONCLUSIVE_ATTEMPT_MS_MIN = 100;
 
 /** Advice when no broker answers. A gRPC client and a Kafka listener close the connection without a reason. */
 const HINTS: Readonly<Record<Bootstrap['protocol'], string>> = {
@@ -106,7 +106,7 @@ export class BrokerCalls {
 
   /** Returns the error for a caller whose time ran out before any broker answered. */
   unanswered(timeoutMs: number): MoldauError {
-    return this.#givenUp(this.#silence ?? new MoldauError('TIMED_OUT', 'no broker answered'), timeoutMs);
+    return this.#giveUpError(this.#silence ?? new MoldauError('TIMED_OUT', 'no broker answered'), timeoutMs);
   }
 
   async #any<T>(
@@ -135,7 +135,7 @@ export class BrokerCalls {
         if (!(failure instanceof MoldauError)) throw failure;
         if (isStranger ? strangers.size === this.#addresses().length : !failure.retriable) throw failure;
         if (options.isMadeOnce === true && failure.code === 'REQUEST_TIMED_OUT') throw failure;
-        this.#silence = isSilence(failure) ? failure : undefined;
+        this.#silence = isUnreachable(failure) ? failure : undefined;
         if (failure.code === 'UNREACHABLE') this.#unreachable = failure;
         if (failure.code === 'TIMED_OUT') {
           this.#silent = { address: channel.address, untilMs: clock.nowMs() + AVOIDED_MS };
@@ -145,8 +145,8 @@ export class BrokerCalls {
         const { code, message: reason } = failure;
         logger.debug('client.attempt_failed', { address: channel.address, code, reason, attempts, waitMs });
         if (clock.nowMs() + waitMs >= deadlineMs) {
-          const isCutShort = code === 'TIMED_OUT' && timeoutMs < TELLING_ATTEMPT_MS_MIN;
-          throw this.#givenUp((isCutShort && this.#unreachable) || failure, options.timeoutMs);
+          const isCutShort = code === 'TIMED_OUT' && timeoutMs < CONCLUSIVE_ATTEMPT_MS_MIN;
+          throw this.#giveUpError((isCutShort && this.#unreachable) || failure, options.timeoutMs);
         }
         await delay(timers, waitMs, signal);
       }
@@ -186,8 +186,8 @@ export class BrokerCalls {
     return address;
   }
 
-  #givenUp(last: MoldauError, timeoutMs: number): MoldauError {
-    if (!isSilence(last)) return last;
+  #giveUpError(last: MoldauError, timeoutMs: number): MoldauError {
+    if (!isUnreachable(last)) return last;
     const asked = this.#addresses().join(', ');
     const before = last.code === 'TIMED_OUT' && this.#unreachable ? `; earlier ${this.#unreachable.message}` : '';
     return new MoldauError(
@@ -198,7 +198,7 @@ export class BrokerCalls {
   }
 }
 
-function isSilence({ code }: MoldauError): boolean {
+function isUnreachable({ code }: MoldauError): boolean {
   return code === 'UNREACHABLE' || code === 'TIMED_OUT';
 }
 

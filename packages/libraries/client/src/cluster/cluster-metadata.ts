@@ -68,7 +68,7 @@ const MISSING_MAX = 1_000;
 const MISSING_MS = 800;
 const MISSING_ANSWERS_MIN = 3;
 
-const NOWHERE: Leader = { leaderId: NO_LEADER, leaderEpoch: -1, address: '' };
+const UNKNOWN_LEADER: Leader = { leaderId: NO_LEADER, leaderEpoch: -1, address: '' };
 
 /**
  * Cached metadata of the topics that this client uses: ids, partition counts, leaders. It never goes back to an older
@@ -299,7 +299,7 @@ export class ClusterMetadata {
     for (const info of topic.partitions) leaders[info.partition] = leaderOf(info, addresses);
     for (let partition = 0; partition < leaders.length; partition++) {
       const known = before?.topicId === topicId ? before.leaders[partition] : undefined;
-      const told = leaders[partition] ?? NOWHERE;
+      const told = leaders[partition] ?? UNKNOWN_LEADER;
       leaders[partition] = known !== undefined && known.leaderEpoch > told.leaderEpoch ? known : told;
     }
     this.#topics.set(name, { name, topicId, partitionCount: leaders.length, leaders });

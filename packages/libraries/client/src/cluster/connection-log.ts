@@ -2,7 +2,7 @@ import type { Logger, Rpc, RpcChannel, RpcCloseCode, RpcStreamEvents } from '@mo
 import { RequestError, RpcError } from '@moldau/base';
 
 /** Close codes that mean a lost connection. The others are responses, or were caused by this client. */
-const LOSSES: ReadonlySet<RpcCloseCode> = new Set(['refused', 'broken', 'deadline', 'unauthenticated']);
+const CONNECTION_LOST_CODES: ReadonlySet<RpcCloseCode> = new Set(['refused', 'broken', 'deadline', 'unauthenticated']);
 
 /**
  * Logs which brokers this client reaches: changes as info, repeated failures as debug. It observes all calls and
@@ -28,11 +28,11 @@ export class ConnectionLog {
       call: async (method, request, limits) => {
         try {
           const answer = await channel.call(method, request, limits);
-          this.#heard(address);
+          this.#markHeard(address);
           return answer;
         } catch (error) {
           if (error instanceof RpcError) this.#ended(address, error.code, error.message);
-          else if (error instanceof RequestError) this.#heard(address);
+          else if (error instanceof RequestError) this.#markHeard(address);
           throw error;
         }
       },
@@ -43,7 +43,7 @@ export class ConnectionLog {
   #watched<Incoming>(address: string, events: RpcStreamEvents<Incoming>): RpcStreamEvents<Incoming> {
     return {
       onMessage: (message, memory) => {
-        this.#heard(address);
+        this.#markHeard(address);
         events.onMessage(message, memory);
       },
       onReady: () => events.onReady(),
@@ -54,7 +54,7 @@ export class ConnectionLog {
     };
   }
 
-  #heard(address: string): void {
+  #markHeard(address: string): void {
     if (this.#reached.get(address) === true) return;
     this.#reached.set(address, true);
     this.#logger.info('client.broker_reached', { address });
@@ -62,7 +62,7 @@ export class ConnectionLog {
 
   #ended(address: string, code: RpcCloseCode, reason: string): void {
     if (code === 'unauthenticated') this.#onRefused();
-    if (!LOSSES.has(code)) return;
+    if (!CONNECTION_LOST_CODES.has(code)) return;
     const wasReached = this.#reached.get(address);
     this.#reached.set(address, false);
     if (wasReached === true) this.#logger.info('client.broker_lost', { address, code, reason });

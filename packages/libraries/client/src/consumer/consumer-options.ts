@@ -88,7 +88,7 @@ export function isOfGroup<K, V>(options: ConsumerOptions<K, V>): options is Grou
 
 export const PREFETCH_BYTES: number = 16 * 1024 * 1024;
 
-/** As for the rack of a broker. */
+/** Maximum length of `rack`, as for the rack of a broker. */
 const RACK_LENGTH_MAX = 255;
 
 /** @throws MoldauError INVALID_ARGUMENT */

@@ -53,7 +53,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   readonly #source: ClientParts;
   readonly #options: ConsumerOptions<K, V>;
   readonly #decoder: MessageDecoder<K, V>;
-  /** Only for typed topics. */
+  /** Validates the keys and values of typed topics; undefined with codecs. */
   readonly #fields: AwaitedFields<K, V> | undefined;
   readonly #onClosed: () => void;
   /** Ends all waiting operations when the caller's signal aborts or the consumer is closed. */
@@ -63,13 +63,13 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   #starting: Promise<void> | undefined;
   #isStarted = false;
   /** Whether a loop waits for the next item. */
-  #isAsked = false;
+  #isLoopWaiting = false;
   #arrival: Deferred<void> = deferred();
   #iterating = false;
   /** Whether a position that moves without records wakes the loop. Only `until` and {@link progress} need that. */
   #watchesPositions = false;
   /** Key of the message that was taken last, in bytes. */
-  #keyTaken: Uint8Array | null = null;
+  #lastKey: Uint8Array | null = null;
   #closing: Promise<void> | undefined;
 
   /** @throws MoldauError INVALID_ARGUMENT */
@@ -193,7 +193,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     if (settings.delivery !== 'at-least-once') this.#member();
     this.#beginReading();
     try {
-      this.#isAsked = true;
+      this.#isLoopWaiting = true;
       this.#readers.takeBack();
       this.#membership?.polled();
       const isReady = await this.#untilAborted(settings.signal, async (signal) => {
@@ -353,7 +353,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     if (isOfGroup(this.#options)) {
       await abortable(this.#member().start(), this.#aborter);
       // A call outside of a loop starts the time within which the application must request records.
-      if (!this.#isAsked) this.#membership?.handedOut();
+      if (!this.#isLoopWaiting) this.#membership?.handedOut();
     } else {
       const { assignments, until, isolation = ISOLATION, topicTimeoutMs: timeoutMs = TOPIC_TIMEOUT_MS } = this.#options;
       const { metadata } = this.#source;
@@ -402,7 +402,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
 
   #endReading(): void {
     this.#iterating = false;
-    this.#isAsked = false;
+    this.#isLoopWaiting = false;
     // A member that stalled before its first assignment would never finish its start.
     if (this.#isStarted) this.#membership?.handedOut();
   }
@@ -439,7 +439,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
    */
   #next<T>(take: () => T | undefined): Promise<IteratorResult<T>> {
     try {
-      this.#isAsked = true;
+      this.#isLoopWaiting = true;
       this.#readers.takeBack();
       this.#membership?.polled();
       const mustRecover = this.#membership?.commits.askedForMore() === true;
@@ -455,11 +455,11 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       if (!this.#isStarted) await this.start();
       if (mustRecover) await this.#recover(this.#aborter);
       while (!this.#readers.isAtEnd) {
-        const isIdle = !this.#readers.turnToWaiting();
+        const isIdle = !this.#readers.selectReady();
         if (isIdle) await this.#nextArrival();
         // A loop over prefetched records runs in microtasks alone. The sockets need the event loop between batches.
         // Records that the loop has waited for are delivered at once.
-        if (!(isIdle && this.#readers.turnToWaiting())) await this.#endOfTurn();
+        if (!(isIdle && this.#readers.selectReady())) await this.#endOfTurn();
         const value = this.#deliver(take);
         if (value !== undefined) return { done: false, value };
       }
@@ -479,7 +479,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     const { position, positionEpoch } = current;
     const value = take();
     if (value === undefined) return undefined;
-    this.#isAsked = false;
+    this.#isLoopWaiting = false;
     // Only group members commit, so only they need the position of processed records.
     if (this.#membership !== undefined) {
       this.#readers.handOut(current, position, positionEpoch);
@@ -521,7 +521,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     this.#arrival = deferred();
     // Records may have arrived since the last check.
     const hasFailed = this.#membership?.hasFailed || this.#readers.all.some((reader) => reader.failure !== undefined);
-    if (this.#readers.turnToWaiting() || hasFailed || this.#aborter.aborted) return;
+    if (this.#readers.selectReady() || hasFailed || this.#aborter.aborted) return;
     await this.#arrival.promise;
   }
 
@@ -542,8 +542,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       const message = this.#takeMessage();
       if (message === undefined) continue;
       const record = this.#readers.take(current, before);
-      return { message, key: this.#keyTaken, record };
-    } while (this.#readers.turnToWaiting(isWanted));
+      return { message, key: this.#lastKey, record };
+    } while (this.#readers.selectReady(isWanted));
     this.#throwFailure();
     return undefined;
   }
@@ -561,7 +561,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       const message = this.#decode(reader, record);
       if (message === 'stop') break;
       reader.pass(record);
-      this.#keyTaken = record.key;
+      this.#lastKey = record.key;
       if (message !== undefined) return message;
     }
     this.#throwFailure();

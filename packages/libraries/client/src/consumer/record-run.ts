@@ -118,7 +118,7 @@ export class RecordRun<K, V> {
     return this.#held?.length ?? 0;
   }
 
-  /** The transaction has ended. If it was aborted, its records are taken again. */
+  /** Releases the records of a transaction that has ended. If it was aborted, they are taken again. */
   release(isCommitted: boolean): void {
     const { readers, membership } = this.#parts;
     for (const record of this.#held ?? []) {
@@ -202,7 +202,7 @@ export class RecordRun<K, V> {
     }
   }
 
-  /** Starts the records whose turn it is. */
+  /** Starts the handlers of the records that are next in their lanes. */
   #start(): void {
     for (let job = this.#lanes.start(); job !== undefined; job = this.#lanes.start()) {
       if (this.#mayHandle(job.record)) this.#handle(job).catch((error: unknown) => this.#fail(error));

@@ -24,12 +24,12 @@ export function typedFields(topics: readonly TypedTopic[]): FieldsReader<unknown
     const { offset } = record;
     const key = read(typed.key, record.key, { topic, partition, offset, part: 'key' });
     const value = read(typed.value, record.value, { topic, partition, offset, part: 'value' });
-    if (key instanceof Promise || value instanceof Promise) return Promise.all([key, value]).then(joined);
-    return joined([key, value]);
+    if (key instanceof Promise || value instanceof Promise) return Promise.all([key, value]).then(joinFields);
+    return joinFields([key, value]);
   };
 }
 
-function joined([key, value]: readonly [Validated<unknown>, Validated<unknown>]): DecodedFields<unknown, unknown> {
+function joinFields([key, value]: readonly [Validated<unknown>, Validated<unknown>]): DecodedFields<unknown, unknown> {
   if (key instanceof MoldauError) return key;
   return value instanceof MoldauError ? value : { key: key.output, value: value.output };
 }

@@ -93,9 +93,9 @@ export class Coordinator {
         if (code === undefined || !isRetriable(code)) return response;
       } catch (error) {
         if (!(error instanceof MoldauError && error.retriable)) throw error;
-        if (isLast) throw this.#late(error, timeoutMs);
+        if (isLast) throw this.#timeoutError(error, timeoutMs);
       }
-      if (isLast && code !== undefined) throw this.#late(this.#errorOf(code), timeoutMs);
+      if (isLast && code !== undefined) throw this.#timeoutError(this.#errorOf(code), timeoutMs);
       await delay(timers, waitMs, signal);
     }
   }
@@ -115,8 +115,11 @@ export class Coordinator {
     return this.#found;
   }
 
-  /** Calls about a group keep the last code, such as UNKNOWN_TOPIC_OR_PARTITION, because programs rely on it. */
-  #late(last: MoldauError, timeoutMs: number): MoldauError {
+  /**
+   * Returns the error of a call that has timed out. Calls about a group keep the last code, such as
+   * UNKNOWN_TOPIC_OR_PARTITION, because programs rely on it.
+   */
+  #timeoutError(last: MoldauError, timeoutMs: number): MoldauError {
     if (this.#transactionalId === '' || last.code === 'UNREACHABLE' || last.code === 'TIMED_OUT') return last;
     const message = `${last.message} (${last.code}); gave up after ${Math.round(timeoutMs)} ms`;
     return new MoldauError('TIMED_OUT', message, { cause: last });

@@ -2,7 +2,7 @@ import type { ErrorCode } from '@moldau/base';
 import { MoldauError, type MoldauErrorDetails } from '../errors.ts';
 
 /** Explanations of a coordinator's error codes for users. */
-const MEANINGS: Partial<Record<ErrorCode, string>> = {
+const EXPLANATIONS: Partial<Record<ErrorCode, string>> = {
   FENCED_INSTANCE_ID: 'another consumer with the same instanceId was started: give each consumer a different one',
   UNKNOWN_MEMBER_ID:
     'this consumer is no longer a member, because it sent no heartbeat for too long: another member may read its partitions from the last commit on',
@@ -30,7 +30,11 @@ const MEANINGS: Partial<Record<ErrorCode, string>> = {
 
 /** Returns the error for a coordinator's error code, with the name of the group and advice. */
 export function groupError(code: ErrorCode, groupId: string, details: MoldauErrorDetails = {}): MoldauError {
-  return new MoldauError(code, `group ${groupId}: ${MEANINGS[code] ?? `the coordinator answered ${code}`}`, details);
+  return new MoldauError(
+    code,
+    `group ${groupId}: ${EXPLANATIONS[code] ?? `the coordinator answered ${code}`}`,
+    details,
+  );
 }
 
 /** Returns whether another broker is the coordinator, or this broker cannot coordinate the group yet. */

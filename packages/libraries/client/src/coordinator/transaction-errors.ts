@@ -5,7 +5,7 @@ const FENCED =
   'another producer with this id was started, or the transaction was open for longer than transactionTimeoutMs and was aborted: give each producer its own id, and create a new producer to continue';
 
 /** Explanations of error codes for users. */
-const MEANINGS: Partial<Record<ErrorCode, string>> = {
+const EXPLANATIONS: Partial<Record<ErrorCode, string>> = {
   PRODUCER_FENCED: FENCED,
   INVALID_PRODUCER_EPOCH: FENCED,
   INVALID_PRODUCER_ID_MAPPING: FENCED,
@@ -32,7 +32,7 @@ export function transactionError(
   transactionalId: string,
   details: MoldauErrorDetails = {},
 ): MoldauError {
-  const reason = MEANINGS[code] ?? `the coordinator answered ${code}`;
+  const reason = EXPLANATIONS[code] ?? `the coordinator answered ${code}`;
   // A fenced producer gets one of several codes, depending on the request that finds it out.
   return new MoldauError(
     isFencing(code) ? 'PRODUCER_FENCED' : code,

@@ -30,7 +30,7 @@ export interface FetcherEvents {
 }
 
 /** Connection state of a reader to its leader: idle -> looking up -> idle -> subscribed -> idle. */
-interface Lane {
+interface FetchState {
   readonly reader: PartitionReader;
   phase: 'idle' | 'lookingUp' | 'subscribed';
   stream: FetchStream | undefined;
@@ -54,9 +54,9 @@ interface Lane {
   missedMs: number | undefined;
 }
 
-/** With a smaller share, each batch would need a fetch of its own. */
+/** Smallest share of a partition in the prefetch limit. With less, each batch would need a fetch of its own. */
 const PARTITION_CREDIT_BYTES_MIN = 64 * 1024;
-/** After so many reads with a wrong checksum the log is corrupt, not the transfer. */
+/** Number of reads with a wrong checksum after which the log counts as corrupt, not the transfer. */
 const CORRUPT_ATTEMPTS_MAX = 3;
 /**
  * A leader that is cut off sends nothing. After this time without data, the leader of a partition is looked up again.
@@ -77,7 +77,7 @@ export class Fetcher {
   readonly #source: LeaderSource;
   readonly #options: FetcherOptions;
   readonly #events: FetcherEvents;
-  readonly #lanes = new Map<PartitionReader, Lane>();
+  readonly #states = new Map<PartitionReader, FetchState>();
   readonly #streams = new Map<string, FetchStream>();
   readonly #unsubscribe: () => void;
   #working = false;
@@ -94,7 +94,7 @@ export class Fetcher {
 
   add(readers: readonly PartitionReader[]): void {
     for (const reader of readers) {
-      this.#lanes.set(reader, {
+      this.#states.set(reader, {
         reader,
         phase: 'idle',
         stream: undefined,
@@ -117,37 +117,37 @@ export class Fetcher {
 
   remove(readers: readonly PartitionReader[]): void {
     for (const reader of readers) {
-      const lane = this.#lanes.get(reader);
-      if (lane !== undefined) this.#leave(lane);
-      this.#lanes.delete(reader);
+      const state = this.#states.get(reader);
+      if (state !== undefined) this.#leave(state);
+      this.#states.delete(reader);
     }
   }
 
   /** Subscribes again, because the reader has a new position. */
   restart(reader: PartitionReader): void {
-    const lane = this.#lanes.get(reader);
-    if (lane === undefined) return;
-    this.#leave(lane);
-    lane.failedAttempts = 0;
-    lane.retryAtMs = 0;
-    lane.missedMs = undefined;
+    const state = this.#states.get(reader);
+    if (state === undefined) return;
+    this.#leave(state);
+    state.failedAttempts = 0;
+    state.retryAtMs = 0;
+    state.missedMs = undefined;
   }
 
   /** Returns the credit of delivered records to the broker, adapted to the current share of the partition. */
   grant(reader: PartitionReader, bytes: number): void {
-    const lane = this.#lanes.get(reader);
-    if (bytes <= 0 || lane?.phase !== 'subscribed') return;
+    const state = this.#states.get(reader);
+    if (bytes <= 0 || state?.phase !== 'subscribed') return;
     // A follower that had no credit was not silent.
-    if (lane.follower !== undefined) this.#heard(lane);
-    lane.creditBytes -= bytes;
-    const moreBytes = Math.max(this.#shareBytes - lane.creditBytes, 0);
-    lane.creditBytes += moreBytes;
-    if (moreBytes > 0) lane.stream?.grant(lane.subscription, moreBytes);
+    if (state.follower !== undefined) this.#markHeard(state);
+    state.creditBytes -= bytes;
+    const moreBytes = Math.max(this.#shareBytes - state.creditBytes, 0);
+    state.creditBytes += moreBytes;
+    if (moreBytes > 0) state.stream?.grant(state.subscription, moreBytes);
   }
 
   /** Share of one partition in the prefetch limit. */
   get #shareBytes(): number {
-    return Math.max(Math.floor(this.#options.prefetchBytes / this.#lanes.size), PARTITION_CREDIT_BYTES_MIN);
+    return Math.max(Math.floor(this.#options.prefetchBytes / this.#states.size), PARTITION_CREDIT_BYTES_MIN);
   }
 
   end(): void {
@@ -159,13 +159,13 @@ export class Fetcher {
   }
 
   /** Ends the subscription or lookup of a reader. Its pending results are ignored. */
-  #leave(lane: Lane): void {
-    if (lane.phase === 'subscribed') lane.stream?.unsubscribe(lane.subscription);
-    lane.generation++;
-    lane.phase = 'idle';
-    lane.stream = undefined;
-    lane.follower = undefined;
-    lane.expectedEnd = -1;
+  #leave(state: FetchState): void {
+    if (state.phase === 'subscribed') state.stream?.unsubscribe(state.subscription);
+    state.generation++;
+    state.phase = 'idle';
+    state.stream = undefined;
+    state.follower = undefined;
+    state.expectedEnd = -1;
     this.#workSoon();
   }
 
@@ -180,73 +180,76 @@ export class Fetcher {
 
   #work(): void {
     const nowMs = this.#source.ports.clock.nowMs();
-    const lookups: Lane[] = [];
-    const silent: Lane[] = [];
-    for (const lane of this.#lanes.values()) {
-      if (lane.phase === 'subscribed') this.#checkSubscription(lane, nowMs, silent);
-      if (lane.phase !== 'idle' || lane.reader.failure !== undefined || lane.reader.hasReceivedAll) continue;
-      if (nowMs < lane.retryAtMs) this.#wake(lane.retryAtMs);
-      else if (this.#source.metadata.topic(lane.reader.topic) === undefined) this.#awaitTopic(lane, nowMs);
-      else if (lane.reader.start === undefined) this.#subscribe(lane, nowMs);
-      else if (typeof lane.reader.start === 'bigint') {
-        lane.reader.startAt(Number(lane.reader.start));
+    const lookups: FetchState[] = [];
+    const silent: FetchState[] = [];
+    for (const state of this.#states.values()) {
+      if (state.phase === 'subscribed') this.#checkSubscription(state, nowMs, silent);
+      if (state.phase !== 'idle' || state.reader.failure !== undefined || state.reader.hasReceivedAll) continue;
+      if (nowMs < state.retryAtMs) this.#wake(state.retryAtMs);
+      else if (this.#source.metadata.topic(state.reader.topic) === undefined) this.#awaitTopic(state, nowMs);
+      else if (state.reader.start === undefined) this.#subscribe(state, nowMs);
+      else if (typeof state.reader.start === 'bigint') {
+        state.reader.startAt(Number(state.reader.start));
         this.#events.onMoved();
-        if (!lane.reader.hasReceivedAll) this.#subscribe(lane, nowMs);
-      } else lookups.push(lane);
+        if (!state.reader.hasReceivedAll) this.#subscribe(state, nowMs);
+      } else lookups.push(state);
     }
     if (lookups.length > 0) this.#lookUp(lookups);
     if (silent.length > 0) this.#askForEnds(silent);
   }
 
   /** Waits for a topic that was deleted after the assignment. It may be created again. */
-  #awaitTopic(lane: Lane, nowMs: number): void {
+  #awaitTopic(state: FetchState, nowMs: number): void {
     const { topicTimeoutMs } = this.#options;
     // After a seek the metadata may be old, because it was not requested while the topic was not read.
-    lane.missedMs ??= nowMs;
-    const gone = this.#source.metadata.gone(lane.reader.topic, topicTimeoutMs);
-    if (gone === undefined || nowMs - lane.missedMs < topicTimeoutMs) this.#retry(lane, true);
-    else this.#fail(lane, gone);
+    state.missedMs ??= nowMs;
+    const gone = this.#source.metadata.gone(state.reader.topic, topicTimeoutMs);
+    if (gone === undefined || nowMs - state.missedMs < topicTimeoutMs) this.#retry(state, true);
+    else this.#fail(state, gone);
   }
 
-  /** Adds the lane to `silent` if its follower has sent nothing for long. */
-  #checkSubscription(lane: Lane, nowMs: number, silent: Lane[]): void {
+  /** Adds the state to `silent` if its follower has sent nothing for long. */
+  #checkSubscription(state: FetchState, nowMs: number, silent: FetchState[]): void {
     const { metadata } = this.#source;
-    const leader = metadata.leader(lane.reader.topic, lane.reader.partition);
-    if (leader !== undefined && lane.leader !== undefined && leader.leaderEpoch > lane.leader.leaderEpoch) {
-      this.#leave(lane);
+    const leader = metadata.leader(state.reader.topic, state.reader.partition);
+    if (leader !== undefined && state.leader !== undefined && leader.leaderEpoch > state.leader.leaderEpoch) {
+      this.#leave(state);
       return;
     }
-    if (lane.leaderOnlyUntilMs !== undefined && nowMs >= lane.leaderOnlyUntilMs) {
-      lane.leaderOnlyUntilMs = undefined;
-      this.#leave(lane);
+    if (state.leaderOnlyUntilMs !== undefined && nowMs >= state.leaderOnlyUntilMs) {
+      state.leaderOnlyUntilMs = undefined;
+      this.#leave(state);
       return;
     }
-    if (nowMs - lane.heardMs >= SILENCE_MS) {
-      if (lane.reader.receiveOffset < lane.expectedEnd) {
-        this.#avoidFollower(lane, 'it does not send the records that the leader has');
+    if (nowMs - state.heardMs >= SILENCE_MS) {
+      if (state.reader.receiveOffset < state.expectedEnd) {
+        this.#avoidFollower(state, 'it does not send the records that the leader has');
         return;
       }
-      lane.heardMs = nowMs;
+      state.heardMs = nowMs;
       metadata.refreshSoon();
-      if (lane.follower !== undefined && !lane.reader.hasWaiting) silent.push(lane);
+      if (state.follower !== undefined && !state.reader.hasWaiting) silent.push(state);
     }
-    this.#wake(lane.heardMs + SILENCE_MS);
+    this.#wake(state.heardMs + SILENCE_MS);
   }
 
-  /** Only the leader can tell an idle partition from a follower that is cut off, from it or from this client. */
-  #askForEnds(lanes: readonly Lane[]): void {
+  /**
+   * Asks the leaders for the ends of silent partitions. Only a leader can tell an idle partition from a follower that
+   * is cut off.
+   */
+  #askForEnds(states: readonly FetchState[]): void {
     const { ports } = this.#source;
-    const asked = lanes.map((lane) => ({ lane, generation: lane.generation, heardMs: lane.heardMs }));
-    const queries = lanes.map(({ reader: { topic, partition } }) => ({ topic, partition, timestamp: LATEST }));
-    const still = ({ lane, generation, heardMs }: (typeof asked)[number]): boolean =>
-      lane.generation === generation && lane.heardMs === heardMs && !this.#ended;
+    const asked = states.map((state) => ({ state, generation: state.generation, heardMs: state.heardMs }));
+    const queries = states.map(({ reader: { topic, partition } }) => ({ topic, partition, timestamp: LATEST }));
+    const still = ({ state, generation, heardMs }: (typeof asked)[number]): boolean =>
+      state.generation === generation && state.heardMs === heardMs && !this.#ended;
     listOffsets(this.#source, queries, { timeoutMs: SILENCE_MS, isolation: this.#options.isolation }).then(
       (ends) => {
         for (const [index, each] of asked.entries()) {
           const endOffset = ends[index]?.offset ?? -1;
-          if (!still(each) || endOffset <= each.lane.reader.receiveOffset) continue;
-          each.lane.expectedEnd = endOffset;
-          each.lane.heardMs = ports.clock.nowMs() - SILENCE_MS + FOLLOWER_GRACE_MS;
+          if (!still(each) || endOffset <= each.state.reader.receiveOffset) continue;
+          each.state.expectedEnd = endOffset;
+          each.state.heardMs = ports.clock.nowMs() - SILENCE_MS + FOLLOWER_GRACE_MS;
           this.#workSoon();
         }
       },
@@ -255,22 +258,22 @@ export class Fetcher {
     );
   }
 
-  #heard(lane: Lane): void {
-    lane.heardMs = this.#source.ports.clock.nowMs();
-    lane.expectedEnd = -1;
+  #markHeard(state: FetchState): void {
+    state.heardMs = this.#source.ports.clock.nowMs();
+    state.expectedEnd = -1;
   }
 
-  #subscribe(lane: Lane, nowMs: number): void {
+  #subscribe(state: FetchState, nowMs: number): void {
     const { metadata } = this.#source;
-    const { reader } = lane;
+    const { reader } = state;
     const leader = metadata.leader(reader.topic, reader.partition);
     const topic = metadata.topic(reader.topic);
     if (leader === undefined || topic === undefined) {
-      this.#retry(lane, true);
+      this.#retry(state, true);
       return;
     }
-    const stream = this.#stream(lane.follower ?? leader.address);
-    const { generation } = lane;
+    const stream = this.#stream(state.follower ?? leader.address);
+    const { generation } = state;
     const wanted = {
       topicId: topic.topicId,
       partition: reader.partition,
@@ -279,62 +282,62 @@ export class Fetcher {
       lastFetchedEpoch: reader.receiveEpoch,
       creditBytes: Math.max(this.#shareBytes - reader.waitingBytes, 0),
       readCommitted: this.#options.isolation === 'read-committed',
-      rack: lane.leaderOnlyUntilMs === undefined ? this.#options.rack : '',
+      rack: state.leaderOnlyUntilMs === undefined ? this.#options.rack : '',
     };
-    lane.creditBytes = wanted.creditBytes + reader.waitingBytes;
-    lane.phase = 'subscribed';
-    lane.missedMs = undefined;
-    lane.leader = leader;
-    lane.stream = stream;
-    lane.heardMs = nowMs;
-    lane.subscription = stream.subscribe(wanted, {
-      onPush: (push) => lane.generation === generation && this.#onPush(lane, push),
-      onClose: (reason) => lane.generation === generation && this.#onStreamLost(lane, reason),
+    state.creditBytes = wanted.creditBytes + reader.waitingBytes;
+    state.phase = 'subscribed';
+    state.missedMs = undefined;
+    state.leader = leader;
+    state.stream = stream;
+    state.heardMs = nowMs;
+    state.subscription = stream.subscribe(wanted, {
+      onPush: (push) => state.generation === generation && this.#onPush(state, push),
+      onClose: (reason) => state.generation === generation && this.#onStreamLost(state, reason),
     });
     this.#wake(nowMs + SILENCE_MS);
   }
 
-  #onPush(lane: Lane, push: FetchPush): void {
+  #onPush(state: FetchState, push: FetchPush): void {
     // A follower that is cut off from its leader still answers requests of the Kafka protocol, without records.
-    if (lane.follower === undefined || push.records.length > 0) this.#heard(lane);
+    if (state.follower === undefined || push.records.length > 0) this.#markHeard(state);
     const isRefused = push.diverging !== undefined || push.errorCode !== NO_ERROR;
-    if (push.readReplica !== undefined) this.#onRedirected(lane, push.readReplica);
-    else if (isRefused && lane.follower !== undefined) this.#onFollowerRefused(lane, push);
-    else if (push.diverging !== undefined) this.#onDiverging(lane, push.diverging);
-    else if (push.errorCode !== NO_ERROR) this.#onRefused(lane, push);
-    else this.#onRecords(lane, push);
+    if (push.readReplica !== undefined) this.#onRedirected(state, push.readReplica);
+    else if (isRefused && state.follower !== undefined) this.#onFollowerRefused(state, push);
+    else if (push.diverging !== undefined) this.#onDiverging(state, push.diverging);
+    else if (push.errorCode !== NO_ERROR) this.#onRefused(state, push);
+    else this.#onRecords(state, push);
   }
 
-  #onRedirected(lane: Lane, { brokerId, grpcAddress }: ReadReplica): void {
-    const { topic, partition } = lane.reader;
-    if (lane.follower !== undefined || grpcAddress === '') {
+  #onRedirected(state: FetchState, { brokerId, grpcAddress }: ReadReplica): void {
+    const { topic, partition } = state.reader;
+    if (state.follower !== undefined || grpcAddress === '') {
       // Followers name no others, so this broker leads now. Or the address is newer than the metadata.
       this.#source.metadata.lookAgain(topic);
-      this.#avoidFollower(lane, 'the metadata is outdated');
+      this.#avoidFollower(state, 'the metadata is outdated');
       return;
     }
     this.#source.ports.logger.debug('consumer.reads_from_follower', { topic, partition, brokerId });
-    this.#leave(lane);
-    lane.follower = grpcAddress;
+    this.#leave(state);
+    state.follower = grpcAddress;
   }
 
-  #onFollowerRefused(lane: Lane, { currentLeader, errorCode }: FetchPush): void {
-    const { topic, partition } = lane.reader;
+  #onFollowerRefused(state: FetchState, { currentLeader, errorCode }: FetchPush): void {
+    const { topic, partition } = state.reader;
     // An election ends all subscriptions, and is no fault of the follower.
-    if (this.#source.metadata.learnLeader(topic, partition, currentLeader)) this.#leave(lane);
-    else this.#avoidFollower(lane, `it has refused with error ${errorCode}`);
+    if (this.#source.metadata.learnLeader(topic, partition, currentLeader)) this.#leave(state);
+    else this.#avoidFollower(state, `it has refused with error ${errorCode}`);
   }
 
-  #avoidFollower(lane: Lane, reason: string): void {
+  #avoidFollower(state: FetchState, reason: string): void {
     const { clock, logger } = this.#source.ports;
-    const { topic, partition } = lane.reader;
-    logger.info('consumer.reads_from_leader', { topic, partition, follower: lane.follower ?? '', reason });
-    this.#leave(lane);
-    lane.leaderOnlyUntilMs = clock.nowMs() + LEADER_ONLY_MS;
+    const { topic, partition } = state.reader;
+    logger.info('consumer.reads_from_leader', { topic, partition, follower: state.follower ?? '', reason });
+    this.#leave(state);
+    state.leaderOnlyUntilMs = clock.nowMs() + LEADER_ONLY_MS;
   }
 
-  #onRecords(lane: Lane, push: FetchPush): void {
-    const { reader } = lane;
+  #onRecords(state: FetchState, push: FetchPush): void {
+    const { reader } = state;
     // Brokers that have no transactions yet do not send the last stable offset.
     const endOffset = push.lastStableOffset > 0 ? push.lastStableOffset : push.highWatermark;
     if (endOffset > reader.highWatermark) {
@@ -345,24 +348,24 @@ export class Fetcher {
     if (push.records.length === 0) return;
     const waitingBefore = reader.waitingBytes;
     if (reader.receive(push.records, this.#source.ports.checksum, push.abortedTransactions) === 'corrupt') {
-      if (lane.follower === undefined) this.#onCorrupt(lane, push);
-      else this.#avoidFollower(lane, 'it has sent a corrupt batch');
+      if (state.follower === undefined) this.#onCorrupt(state, push);
+      else this.#avoidFollower(state, 'it has sent a corrupt batch');
       return;
     }
-    lane.failedAttempts = 0;
-    lane.corruptCount = 0;
-    if (reader.hasReceivedAll) this.#leave(lane);
+    state.failedAttempts = 0;
+    state.corruptCount = 0;
+    if (reader.hasReceivedAll) this.#leave(state);
     // Records below the requested offset were dropped, so their credit is returned here.
     this.grant(reader, push.records.length - (reader.waitingBytes - waitingBefore));
     this.#events.onArrival();
   }
 
-  #onDiverging(lane: Lane, { epoch, endOffset }: DivergingEpoch): void {
-    const { topic, partition, position } = lane.reader;
-    switch (lane.reader.diverged(epoch, endOffset)) {
+  #onDiverging(state: FetchState, { epoch, endOffset }: DivergingEpoch): void {
+    const { topic, partition, position } = state.reader;
+    switch (state.reader.diverged(epoch, endOffset)) {
       case 'truncated': {
         const message = `the log lost records before offset ${position} that were delivered: the new leader has the same records up to offset ${Math.min(endOffset, position)} at most; seek to continue`;
-        this.#fail(lane, new MoldauError('LOG_TRUNCATED', message, { topic, partition }));
+        this.#fail(state, new MoldauError('LOG_TRUNCATED', message, { topic, partition }));
         return;
       }
       case 'unchecked':
@@ -371,12 +374,12 @@ export class Fetcher {
       case 'again':
         break;
     }
-    this.#retry(lane, false);
+    this.#retry(state, false);
   }
 
-  #onRefused(lane: Lane, push: FetchPush): void {
+  #onRefused(state: FetchState, push: FetchPush): void {
     const { metadata } = this.#source;
-    const { topic, partition } = lane.reader;
+    const { topic, partition } = state.reader;
     // The log of the broker is corrupt. A retry cannot help.
     const isFinal = errorCodeFromNumber(push.errorCode) === 'CORRUPT_MESSAGE';
     const error = errorFromWire(push.errorCode, push.message, {
@@ -384,17 +387,17 @@ export class Fetcher {
       partition,
       ...(isFinal && { retriable: false }),
     });
-    if (errorCodeFromNumber(push.errorCode) === 'OFFSET_OUT_OF_RANGE') this.#onOutOfRange(lane, error);
-    else if (!error.retriable) this.#fail(lane, error);
-    else if (metadata.learnLeader(topic, partition, push.currentLeader)) this.#leave(lane);
-    else this.#retry(lane, true);
+    if (errorCodeFromNumber(push.errorCode) === 'OFFSET_OUT_OF_RANGE') this.#onOutOfRange(state, error);
+    else if (!error.retriable) this.#fail(state, error);
+    else if (metadata.learnLeader(topic, partition, push.currentLeader)) this.#leave(state);
+    else this.#retry(state, true);
   }
 
-  #onOutOfRange(lane: Lane, error: MoldauError): void {
-    const { reader } = lane;
+  #onOutOfRange(state: FetchState, error: MoldauError): void {
+    const { reader } = state;
     const { onOffsetOutOfRange } = this.#options;
     if (onOffsetOutOfRange === 'none') {
-      this.#fail(lane, error);
+      this.#fail(state, error);
       return;
     }
     const start = startAfterReset(onOffsetOutOfRange, this.#source.ports.clock.wallMs());
@@ -405,67 +408,67 @@ export class Fetcher {
       to: typeof start === 'object' ? start.timestamp : start,
     });
     reader.start = start;
-    this.#retry(lane, false);
+    this.#retry(state, false);
   }
 
-  #onCorrupt(lane: Lane, push: FetchPush): void {
-    const { reader } = lane;
+  #onCorrupt(state: FetchState, push: FetchPush): void {
+    const { reader } = state;
     const { topic, partition, receiveOffset } = reader;
-    lane.corruptCount++;
+    state.corruptCount++;
     this.#source.ports.logger.warn('consumer.corrupt_batch', { topic, partition, offset: receiveOffset });
-    if (lane.corruptCount >= CORRUPT_ATTEMPTS_MAX) {
+    if (state.corruptCount >= CORRUPT_ATTEMPTS_MAX) {
       const skipped = this.#options.onCorrupt === 'skip' && reader.skipCorrupt(push.records);
-      const message = `a batch at or after offset ${receiveOffset} is corrupt in the broker's log, also after ${lane.corruptCount} reads: seek past it, or set onBadRecord to 'skip'`;
+      const message = `a batch at or after offset ${receiveOffset} is corrupt in the broker's log, also after ${state.corruptCount} reads: seek past it, or set onBadRecord to 'skip'`;
       if (!skipped) {
-        this.#fail(lane, new MoldauError('CORRUPT_MESSAGE', message, { topic, partition, retriable: false }));
+        this.#fail(state, new MoldauError('CORRUPT_MESSAGE', message, { topic, partition, retriable: false }));
         return;
       }
-      lane.corruptCount = 0;
+      state.corruptCount = 0;
       this.#events.onMoved();
     }
-    this.#retry(lane, true);
+    this.#retry(state, true);
   }
 
-  #onStreamLost(lane: Lane, reason: RpcCloseReason): void {
-    const { topic, partition } = lane.reader;
+  #onStreamLost(state: FetchState, reason: RpcCloseReason): void {
+    const { topic, partition } = state.reader;
     const error = errorFromCall(new RpcError(reason), { topic, partition });
     const isFinal = reason.code === 'unimplemented' || reason.code === 'unauthenticated';
-    if (lane.follower !== undefined) this.#avoidFollower(lane, reason.message);
-    else if (isFinal && error instanceof MoldauError) this.#fail(lane, error);
-    else this.#retry(lane, true);
+    if (state.follower !== undefined) this.#avoidFollower(state, reason.message);
+    else if (isFinal && error instanceof MoldauError) this.#fail(state, error);
+    else this.#retry(state, true);
   }
 
-  #fail(lane: Lane, error: MoldauError): void {
-    lane.reader.failure = error;
-    this.#leave(lane);
+  #fail(state: FetchState, error: MoldauError): void {
+    state.reader.failure = error;
+    this.#leave(state);
     this.#events.onArrival();
   }
 
   /** Subscribes again after a delay. A new leader is tried at once. */
-  #retry(lane: Lane, refresh: boolean): void {
+  #retry(state: FetchState, refresh: boolean): void {
     const { ports, metadata } = this.#source;
-    this.#leave(lane);
-    lane.failedAttempts++;
-    const waitMs = backoffMs(ports.random, lane.failedAttempts);
-    lane.retryAtMs = ports.clock.nowMs() + waitMs;
-    const { topic, partition } = lane.reader;
-    ports.logger.debug('consumer.retries', { topic, partition, attempts: lane.failedAttempts, waitMs });
-    if (refresh) metadata.lookAgain(lane.reader.topic);
+    this.#leave(state);
+    state.failedAttempts++;
+    const waitMs = backoffMs(ports.random, state.failedAttempts);
+    state.retryAtMs = ports.clock.nowMs() + waitMs;
+    const { topic, partition } = state.reader;
+    ports.logger.debug('consumer.retries', { topic, partition, attempts: state.failedAttempts, waitMs });
+    if (refresh) metadata.lookAgain(state.reader.topic);
   }
 
-  #lookUp(lanes: readonly Lane[]): void {
-    const generations = new Map(lanes.map((lane) => [lane, lane.generation]));
-    for (const lane of lanes) lane.phase = 'lookingUp';
-    const still = (lane: Lane): boolean => lane.generation === generations.get(lane) && !this.#ended;
-    this.#find(lanes).then(
+  #lookUp(states: readonly FetchState[]): void {
+    const generations = new Map(states.map((state) => [state, state.generation]));
+    for (const state of states) state.phase = 'lookingUp';
+    const still = (state: FetchState): boolean => state.generation === generations.get(state) && !this.#ended;
+    this.#find(states).then(
       (offsets) => {
-        for (const [index, lane] of lanes.entries()) {
+        for (const [index, state] of states.entries()) {
           const offset = offsets[index];
-          if (!still(lane) || offset === undefined) continue;
-          lane.reader.startAt(offset);
+          if (!still(state) || offset === undefined) continue;
+          state.reader.startAt(offset);
           this.#events.onMoved();
-          lane.failedAttempts = 0;
-          this.#leave(lane);
+          state.failedAttempts = 0;
+          this.#leave(state);
         }
       },
       (error: unknown) => {
@@ -475,34 +478,38 @@ export class Fetcher {
             : new MoldauError('UNKNOWN_SERVER_ERROR', `the start offsets could not be found: ${String(error)}`, {
                 cause: error,
               });
-        for (const lane of lanes.filter(still)) {
+        for (const state of states.filter(still)) {
           // A missing topic has its own timeout, which is checked in #awaitTopic.
-          if (failure.retriable || failure.code === 'UNKNOWN_TOPIC_OR_PARTITION') this.#retry(lane, true);
-          else this.#fail(lane, failure);
+          if (failure.retriable || failure.code === 'UNKNOWN_TOPIC_OR_PARTITION') this.#retry(state, true);
+          else this.#fail(state, failure);
         }
       },
     );
   }
 
   /** Returns the start offsets. A time after the last record means the end of the log. */
-  async #find(lanes: readonly Lane[]): Promise<readonly number[]> {
+  async #find(states: readonly FetchState[]): Promise<readonly number[]> {
     const options = { timeoutMs: LOOKUP_TIMEOUT_MS, isolation: this.#options.isolation };
-    const query = ({ reader: { topic, partition } }: Lane, timestamp: number) => ({ topic, partition, timestamp });
+    const query = ({ reader: { topic, partition } }: FetchState, timestamp: number) => ({
+      topic,
+      partition,
+      timestamp,
+    });
     const found = await listOffsets(
       this.#source,
-      lanes.map((lane) => query(lane, timestampOf(lane.reader.start))),
+      states.map((state) => query(state, timestampOf(state.reader.start))),
       options,
     );
-    const late = lanes.filter((_, index) => (found[index]?.offset ?? -1) < 0);
+    const late = states.filter((_, index) => (found[index]?.offset ?? -1) < 0);
     if (late.length === 0) return found.map(({ offset }) => offset);
     const ends = await listOffsets(
       this.#source,
-      late.map((lane) => query(lane, LATEST)),
+      late.map((state) => query(state, LATEST)),
       options,
     );
     return found.map(({ offset }, index) => {
-      const lane = lanes[index];
-      return offset >= 0 || lane === undefined ? offset : (ends[late.indexOf(lane)]?.offset ?? 0);
+      const state = states[index];
+      return offset >= 0 || state === undefined ? offset : (ends[late.indexOf(state)]?.offset ?? 0);
     });
   }
 

@@ -28,7 +28,7 @@ interface WaitingBatch {
   readonly header: BatchHeader;
   /** The batch as received. Its size counts for the prefetch limit. */
   readonly bytes: Uint8Array;
-  /** Its records. Compressed ones are decompressed in the background, before they are needed. */
+  /** The records of the batch. Compressed ones are decompressed in the background, before they are needed. */
   content: Content;
   /** Decoded when the batch is read. */
   records: readonly BatchRecord[] | undefined;
@@ -72,7 +72,7 @@ export class PartitionReader {
   withheld = false;
   /** Id of the topic. A topic that was created again under the same name has another id. */
   topicId = '';
-  /** Thrown when all records before it are delivered. A seek clears it. */
+  /** Error that ended the fetching. It is thrown when all received records are delivered. A seek clears it. */
   failure: MoldauError | undefined;
   #positionEpoch: LeaderEpoch = -1;
   #receiveOffset: Offset = 0;

@@ -16,15 +16,15 @@ export class ReaderSet {
   #readers: readonly PartitionReader[] = [];
   #turn = 0;
   /** Partition whose records the application processes, and the position before those records. */
-  #hand: PartitionReader | undefined;
-  #handOffset: Offset = 0;
-  #handEpoch: LeaderEpoch = -1;
+  #processing: PartitionReader | undefined;
+  #processingOffset: Offset = 0;
+  #processingEpoch: LeaderEpoch = -1;
   /** Records that a run has taken, by partition. */
   readonly #taken = new Map<PartitionReader, TakenRecords>();
-  /** Those of partitions that were removed or have another position, as long as handlers need them. */
+  /** Taken records of partitions that were removed or have another position, as long as handlers need them. */
   #dropped: readonly { readonly reader: PartitionReader; readonly taken: TakenRecords }[] = [];
   /** Whether the partition was removed whose records the loop processes. */
-  #isHandLost = false;
+  #isProcessingLost = false;
 
   /** @param prepare starts the decompression of the next batches of a reader */
   constructor(fetcher: Fetcher, prepare: (reader: PartitionReader) => void) {
@@ -47,19 +47,19 @@ export class ReaderSet {
   }
 
   /** Whether the application processes records of this partition. */
-  isInHand(reader: PartitionReader): boolean {
-    if (this.#hand === reader || this.#taken.get(reader)?.isBusy === true) return true;
+  isProcessing(reader: PartitionReader): boolean {
+    if (this.#processing === reader || this.#taken.get(reader)?.isBusy === true) return true;
     return this.#dropped.some((each) => each.reader === reader && each.taken.isBusy);
   }
 
   /** Partitions that were removed while the application processed records, which it still does. */
-  get lostInHand(): readonly (PartitionName & { readonly isResumed: boolean })[] {
+  get lostWhileProcessing(): readonly (PartitionName & { readonly isResumed: boolean })[] {
     const lost = this.#dropped.filter(({ reader, taken }) => taken.isBusy && !this.has(reader));
     const ofRun = lost.map(({ reader }) => {
       const isResumed = [...this.#taken.keys()].some((each) => partitionKey(each) === partitionKey(reader));
       return { topic: reader.topic, partition: reader.partition, isResumed };
     });
-    return this.#isHandLost ? [...ofRun, ...this.uncommitted.orphans] : ofRun;
+    return this.#isProcessingLost ? [...ofRun, ...this.uncommitted.orphans] : ofRun;
   }
 
   /** Whether a run has taken records since {@link rewindTaken}. */
@@ -85,9 +85,9 @@ export class ReaderSet {
     this.#readers = this.#readers.filter((each) => !gone.has(each));
     this.#fetcher.remove(readers);
     this.#turn = 0;
-    if (this.#hand !== undefined && gone.has(this.#hand)) {
-      this.#hand = undefined;
-      this.#isHandLost = true;
+    if (this.#processing !== undefined && gone.has(this.#processing)) {
+      this.#processing = undefined;
+      this.#isProcessingLost = true;
     }
     for (const reader of readers) {
       this.#drop(reader);
@@ -97,7 +97,7 @@ export class ReaderSet {
 
   /** Subscribes again, because the reader has a new position. */
   restart(reader: PartitionReader): void {
-    if (this.#hand === reader) this.#hand = undefined;
+    if (this.#processing === reader) this.#processing = undefined;
     this.#drop(reader);
     this.uncommitted.sought(reader);
     this.#fetcher.restart(reader);
@@ -126,7 +126,7 @@ export class ReaderSet {
   }
 
   /** Selects the next partition with records to deliver, of those that are wanted. Returns false if there is none. */
-  turnToWaiting(isWanted: (reader: PartitionReader) => boolean = () => true): boolean {
+  selectReady(isWanted: (reader: PartitionReader) => boolean = () => true): boolean {
     for (let step = 1; step <= this.#readers.length; step++) {
       const turn = (this.#turn + step) % this.#readers.length;
       const reader = this.#readers[turn];
@@ -144,30 +144,32 @@ export class ReaderSet {
    * before them.
    */
   handOut(reader: PartitionReader, offset: Offset, leaderEpoch: LeaderEpoch): void {
-    this.#hand = reader;
-    this.#handOffset = offset;
-    this.#handEpoch = leaderEpoch;
+    this.#processing = reader;
+    this.#processingOffset = offset;
+    this.#processingEpoch = leaderEpoch;
     this.uncommitted.handedOut(reader, offset, leaderEpoch);
   }
 
   /** Sets the position up to which the application has processed its current records. */
   processedUpTo(reader: PartitionReader, place: Place): void {
-    if (this.#hand === reader) {
-      this.#handOffset = place.offset;
-      this.#handEpoch = place.leaderEpoch;
+    if (this.#processing === reader) {
+      this.#processingOffset = place.offset;
+      this.#processingEpoch = place.leaderEpoch;
     }
     this.#taken.get(reader)?.processedUpTo(place);
   }
 
   /** The application requests more records, so the previous ones are processed. */
   takeBack(): void {
-    this.#hand = undefined;
-    this.#isHandLost = false;
+    this.#processing = undefined;
+    this.#isProcessingLost = false;
   }
 
   /** Returns the position up to which all records are processed. */
   processed(reader: PartitionReader): Place | undefined {
-    return this.#hand === reader ? { offset: this.#handOffset, leaderEpoch: this.#handEpoch } : this.delivered(reader);
+    return this.#processing === reader
+      ? { offset: this.#processingOffset, leaderEpoch: this.#processingEpoch }
+      : this.delivered(reader);
   }
 
   /** Returns the position after the records that a loop got, or that a run has processed. */

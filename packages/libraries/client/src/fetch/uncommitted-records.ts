@@ -11,7 +11,7 @@ interface Span {
 }
 
 /** Uncommitted records of a partition that the member has lost or given up. Whoever gets it reads them again. */
-export interface Orphans extends PartitionName {
+export interface LostRecords extends PartitionName {
   /** Whether the partition has come back, and the application has got a record or has set the position since. */
   isResumed: boolean;
   isStaged: boolean;
@@ -24,10 +24,10 @@ export interface Orphans extends PartitionName {
 export class UncommittedRecords {
   readonly #spans = new Map<PartitionReader, Span>();
   /** By partition. */
-  readonly #orphans = new Map<string, Orphans>();
+  readonly #orphans = new Map<string, LostRecords>();
 
-  /** Those that no commit can cover any more. */
-  get orphans(): readonly Orphans[] {
+  /** Uncommitted records that no commit can cover any more. */
+  get orphans(): readonly LostRecords[] {
     return [...this.#orphans.values()].filter(({ isStaged }) => !isStaged);
   }
 

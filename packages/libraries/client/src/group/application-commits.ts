@@ -31,7 +31,7 @@ export class ApplicationCommits {
   readonly #committer: Committer;
   readonly #readers: ReaderSet;
   /** Transaction whose outcome is unknown, with its offsets. */
-  #doubt: { readonly transaction: OffsetTransaction; readonly commits: readonly Commit[] } | undefined;
+  #unknownOutcome: { readonly transaction: OffsetTransaction; readonly commits: readonly Commit[] } | undefined;
   /** Whether the last transaction has failed, and the application has not repeated it. */
   #hasFailed = false;
   /** A partition whose records the loop still has, although their failed transaction was committed after all. */
@@ -57,11 +57,11 @@ export class ApplicationCommits {
    */
   async commit(offsets: readonly OffsetAndMetadata[] | undefined, limits: Limits): Promise<void> {
     if (offsets !== undefined) checkPartitions('offsets', offsets);
-    if (this.#doubt !== undefined) await this.#decide(limits);
+    if (this.#unknownOutcome !== undefined) await this.#decide(limits);
     const readers = this.#readers;
-    const commits = offsets?.map((each) => this.#asked(each)) ?? this.#delivered();
+    const commits = offsets?.map((each) => this.#commitOf(each)) ?? this.#delivered();
     // The offset of a partition that is read again may be that of a new record.
-    const lost = readers.lostInHand.filter((each) => offsets === undefined || !each.isResumed);
+    const lost = readers.lostWhileProcessing.filter((each) => offsets === undefined || !each.isResumed);
     this.#refuse(lost, offsets, limits.signal);
     if (offsets === undefined) this.#logOrphans();
     for (const { reader, place } of commits) readers.processedUpTo(reader, place);
@@ -82,15 +82,16 @@ export class ApplicationCommits {
       this.#ended(commits, outcome);
       if (offsets !== undefined || outcome === 'committed') return;
       this.#hasFailed = true;
-      if (outcome === 'unknown') this.#doubt = { transaction, commits: [...(this.#doubt?.commits ?? []), ...commits] };
+      if (outcome === 'unknown')
+        this.#unknownOutcome = { transaction, commits: [...(this.#unknownOutcome?.commits ?? []), ...commits] };
     });
-    if (this.#doubt !== undefined) await this.#decide(limits);
+    if (this.#unknownOutcome !== undefined) await this.#decide(limits);
     throwIfAborted(limits.signal);
     if (offsets === undefined && this.#committedAfterAll !== undefined)
       throw this.#refusal(this.#committedAfterAll, 'the last transaction with its records was committed after all');
     const orphans = readers.uncommitted.orphans.filter((each) => offsets === undefined || !each.isResumed);
-    this.#refuse([...readers.lostInHand, ...orphans], offsets, limits.signal);
-    commits = offsets?.map((each) => this.#asked(each)) ?? [...this.#delivered(), ...this.#beforeSeeks()];
+    this.#refuse([...readers.lostWhileProcessing, ...orphans], offsets, limits.signal);
+    commits = offsets?.map((each) => this.#commitOf(each)) ?? [...this.#delivered(), ...this.#beforeSeeks()];
     for (const { reader, place } of commits) readers.uncommitted.staged(reader, place);
     await this.#committer.commit(commits, { ...limits, transaction: transaction.identity });
   }
@@ -99,11 +100,11 @@ export class ApplicationCommits {
   askedForMore(): boolean {
     if (this.#isRefused) this.#readers.uncommitted.forgetOrphans();
     this.#isRefused = false;
-    return this.#hasFailed || this.#doubt !== undefined || this.#readers.hasTaken;
+    return this.#hasFailed || this.#unknownOutcome !== undefined || this.#readers.hasTaken;
   }
 
   get isInDoubt(): boolean {
-    return this.#doubt !== undefined;
+    return this.#unknownOutcome !== undefined;
   }
 
   /**
@@ -114,7 +115,7 @@ export class ApplicationCommits {
    */
   async recover(signal: AbortSignalLike): Promise<void> {
     const { logger, timers, random } = this.#source.ports;
-    for (let attempts = 1; this.#doubt !== undefined; attempts++) {
+    for (let attempts = 1; this.#unknownOutcome !== undefined; attempts++) {
       try {
         await this.#decide({ timeoutMs: DECIDE_ATTEMPT_MS, signal });
       } catch (error) {
@@ -142,14 +143,14 @@ export class ApplicationCommits {
 
   /** The coordinator returns the offsets only when no open transaction has newer ones. @throws MoldauError */
   async #decide(limits: Limits): Promise<void> {
-    const doubt = this.#doubt;
+    const doubt = this.#unknownOutcome;
     if (doubt === undefined) return;
     await doubt.transaction.settle(limits.signal);
     const commits = doubt.commits.filter(({ reader }) => this.#readers.has(reader));
     const partitions = new Set(commits.map(({ reader }) => reader));
     const found = await fetchCommitted(this.#coordinator, [...partitions], limits);
-    if (this.#doubt !== doubt) return;
-    this.#doubt = undefined;
+    if (this.#unknownOutcome !== doubt) return;
+    this.#unknownOutcome = undefined;
     const offsets = new Map(found.map((each) => [partitionKey(each), each.offset]));
     for (const commit of commits) {
       const { reader, place } = commit;
@@ -198,17 +199,20 @@ export class ApplicationCommits {
     });
   }
 
-  /** The records before a seek need an offset in their transaction, also while the new position is unknown. */
+  /**
+   * Returns the offsets from before seeks. Their records need an offset in their transaction, also while the new
+   * position is unknown.
+   */
   #beforeSeeks(): readonly Commit[] {
     const readers = this.#readers;
     return readers.all
       .filter((each) => readers.delivered(each) === undefined)
-      .filter((each) => readers.uncommitted.has(each) || readers.isInHand(each))
+      .filter((each) => readers.uncommitted.has(each) || readers.isProcessing(each))
       .map((reader) => ({ reader, place: { offset: reader.position, leaderEpoch: -1 }, metadata: '' }));
   }
 
   /** @throws MoldauError INVALID_ARGUMENT */
-  #asked({ topic, partition, offset, metadata = '' }: OffsetAndMetadata): Commit {
+  #commitOf({ topic, partition, offset, metadata = '' }: OffsetAndMetadata): Commit {
     const reader = this.#readers.find({ topic, partition });
     const details = { topic, partition };
     if (reader === undefined)

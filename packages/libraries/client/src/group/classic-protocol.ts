@@ -14,7 +14,7 @@ import {
   type ProtocolParts,
 } from './member-protocol.ts';
 
-/** A coordinator answers a join at the end of the rebalance, or at its timeout. This is the time for the response. */
+/** Time for the response to a join, beyond the rebalance timeout. The coordinator responds when the rebalance ends. */
 const JOIN_SLACK_MS = 5_000;
 
 /** Member of a group in which one of the members assigns the partitions. */

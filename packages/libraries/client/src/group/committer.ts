@@ -172,7 +172,7 @@ export class Committer {
       failed.push(each);
       const code = errorCodeFromNumber(number);
       const { topic, partition } = each.reader;
-      failure ??= this.#isPassing(code, member.generation, wasSettled)
+      failure ??= this.#isTransient(code, member.generation, wasSettled)
         ? groupError(code, groupId, { topic, partition, retriable: true })
         : this.#final(code, member.generation, { topic, partition });
     }
@@ -200,7 +200,7 @@ export class Committer {
   }
 
   /** Whether the group is changing to another generation, in which the member may still have these partitions. */
-  #isPassing(code: ErrorCode, generation: number, wasSettled: boolean): boolean {
+  #isTransient(code: ErrorCode, generation: number, wasSettled: boolean): boolean {
     // With a stale epoch, the answer to a heartbeat with the next one is under way.
     if (code === 'REBALANCE_IN_PROGRESS' || code === 'STALE_MEMBER_EPOCH' || isRetriable(code)) return true;
     if (code !== 'ILLEGAL_GENERATION' && code !== 'UNKNOWN_MEMBER_ID') return false;

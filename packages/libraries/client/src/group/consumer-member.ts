@@ -27,7 +27,7 @@ export interface HeartbeatAnswer {
   readonly isPartial: boolean;
 }
 
-type After = 'stable' | 'join' | 'out' | 'left';
+type NextStep = 'stable' | 'join' | 'out' | 'left';
 
 /** Time between failed heartbeats. It doubles each time, up to the maximum. */
 const RETRY_MS_MIN = 50;
@@ -41,7 +41,7 @@ export class ConsumerMember implements Member {
   #owned: readonly PartitionName[] = NOTHING;
   /** Newest assignment that is not applied yet. */
   #target: readonly PartitionName[] | undefined;
-  #after: { readonly next: After; readonly owned: readonly PartitionName[] } = { next: 'out', owned: NOTHING };
+  #after: { readonly next: NextStep; readonly owned: readonly PartitionName[] } = { next: 'out', owned: NOTHING };
   /** Number of the current heartbeat. Responses to earlier ones are ignored. */
   #attempt = 0;
   #isBeating = false;
@@ -49,7 +49,7 @@ export class ConsumerMember implements Member {
   #failures = 0;
   /** Whether the next heartbeat contains the subscription and the partitions of this member. */
   #mustReport = true;
-  /** Events during a change. They are handled after it. */
+  /** Notes an event that came during a change of partitions, to handle it after the change. */
   #mustLose = false;
   #mustClose = false;
 
@@ -114,7 +114,7 @@ export class ConsumerMember implements Member {
 
   /** Handles an error of this member in an epoch, from the response to a heartbeat or a commit. */
   heard(error: ErrorCode | undefined, epoch: number, nowMs: number): readonly MemberEffect[] {
-    if (error === undefined || epoch !== this.#epoch || !this.#isIn) return [];
+    if (error === undefined || epoch !== this.#epoch || !this.#isJoined) return [];
     switch (error) {
       case 'UNKNOWN_MEMBER_ID':
       case 'FENCED_MEMBER_EPOCH':
@@ -153,7 +153,7 @@ export class ConsumerMember implements Member {
   }
 
   stall(nowMs: number): readonly MemberEffect[] {
-    if (!this.#isIn) return [];
+    if (!this.#isJoined) return [];
     const next = this.#mustClose || (this.#state === 'changing' && this.#after.next === 'left') ? 'left' : 'out';
     const left = this.#leave(next);
     return [
@@ -172,7 +172,7 @@ export class ConsumerMember implements Member {
     return nowMs < this.dueMs ? [] : this.#beat();
   }
 
-  get #isIn(): boolean {
+  get #isJoined(): boolean {
     return this.#state === 'joining' || this.#state === 'changing' || this.#state === 'stable';
   }
 
@@ -220,7 +220,7 @@ export class ConsumerMember implements Member {
 
   #change(
     change: Omit<MemberChange, 'kind'>,
-    after: { readonly next: After; readonly owned: readonly PartitionName[] },
+    after: { readonly next: NextStep; readonly owned: readonly PartitionName[] },
     nowMs: number,
   ): readonly MemberEffect[] {
     this.#state = 'changing';

@@ -13,9 +13,9 @@ import {
   type ProtocolParts,
 } from './member-protocol.ts';
 
-const LEAVING = -1;
+const LEAVE_EPOCH = -1;
 /** Epoch with which a static member leaves. It keeps its partitions until its session ends. */
-const LEAVING_FOR_A_WHILE = -2;
+const STATIC_LEAVE_EPOCH = -2;
 const HEARTBEAT_TIMEOUT_MS = 10_000;
 
 /** Member of a group whose coordinator assigns the partitions (KIP-848). */
@@ -107,7 +107,7 @@ export class ConsumerProtocol implements MemberProtocol {
     const { coordinator, settings, signal, source } = this.#parts;
     const { groupId, instanceId, leavesOnClose } = settings;
     const memberEpoch =
-      instanceId === '' || (leavesOnClose && this.member.state === 'left') ? LEAVING : LEAVING_FOR_A_WHILE;
+      instanceId === '' || (leavesOnClose && this.member.state === 'left') ? LEAVE_EPOCH : STATIC_LEAVE_EPOCH;
     const { memberId } = this.member;
     const request = ConsumerGroupHeartbeatRequest.create({ groupId, memberId, instanceId, memberEpoch });
     try {

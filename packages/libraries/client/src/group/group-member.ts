@@ -70,7 +70,7 @@ export interface Joined {
   readonly leader: string;
 }
 
-type After = 'join' | 'stable' | 'out' | 'left';
+type NextStep = 'join' | 'stable' | 'out' | 'left';
 
 /** Time between failed attempts. It doubles each time, up to the maximum. */
 const RETRY_MS_MIN = 50;
@@ -93,8 +93,8 @@ export class GroupMember implements Member {
   #heartbeatAtMs = Infinity;
   #isBeating = false;
   /** During a change: the partitions and the next step after it. */
-  #after: { readonly next: After; readonly owned: readonly PartitionName[] } = { next: 'out', owned: NOTHING };
-  /** Events during a change. They are handled after it. */
+  #after: { readonly next: NextStep; readonly owned: readonly PartitionName[] } = { next: 'out', owned: NOTHING };
+  /** Notes an event that came during a change of partitions, to handle it after the change. */
   #mustRejoin = false;
   #mustLose = false;
   #mustClose = false;
@@ -108,7 +108,7 @@ export class GroupMember implements Member {
     return this.#state;
   }
 
-  /** Empty if the coordinator has not assigned one yet. */
+  /** The id of this member; empty until the coordinator has assigned one. */
   get memberId(): string {
     return this.#memberId;
   }
@@ -268,9 +268,9 @@ export class GroupMember implements Member {
         return [];
       case 'changing':
         // The current change may be waiting for the application.
-        return this.#goWithout(this.#mustClose || this.#after.next === 'left' ? 'left' : 'out', nowMs);
+        return this.#continueWithoutPartitions(this.#mustClose || this.#after.next === 'left' ? 'left' : 'out', nowMs);
       default:
-        return this.#goWithout('out', nowMs);
+        return this.#continueWithoutPartitions('out', nowMs);
     }
   }
 
@@ -341,11 +341,11 @@ export class GroupMember implements Member {
     return this.#change({ losesAll: true, revoke: NOTHING, assign: NOTHING }, { next: 'join', owned: NOTHING }, nowMs);
   }
 
-  #giveUp(next: After, nowMs: number): readonly MemberEffect[] {
+  #giveUp(next: NextStep, nowMs: number): readonly MemberEffect[] {
     return this.#change({ losesAll: false, revoke: this.#owned, assign: NOTHING }, { next, owned: NOTHING }, nowMs);
   }
 
-  #goWithout(next: 'out' | 'left', nowMs: number): readonly MemberEffect[] {
+  #continueWithoutPartitions(next: 'out' | 'left', nowMs: number): readonly MemberEffect[] {
     const left = this.#leave(next);
     const change = { losesAll: true, revoke: NOTHING, assign: NOTHING };
     return [...left, ...this.#change(change, { next, owned: NOTHING }, nowMs)];
@@ -353,7 +353,7 @@ export class GroupMember implements Member {
 
   #change(
     change: Omit<MemberChange, 'kind'>,
-    after: { readonly next: After; readonly owned: readonly PartitionName[] },
+    after: { readonly next: NextStep; readonly owned: readonly PartitionName[] },
     nowMs: number,
   ): readonly MemberEffect[] {
     this.#state = 'changing';
@@ -364,7 +364,10 @@ export class GroupMember implements Member {
     return losesAll || revoke.length + assign.length > 0 ? [{ kind: 'change', ...change }] : this.changed(nowMs);
   }
 
-  /** A static member sends no leave request. If it restarts within its session timeout, it keeps its partitions. */
+  /**
+   * Leaves the group. A static member sends no request: if it restarts within its session timeout, it keeps its
+   * partitions.
+   */
   #leave(state: 'left' | 'out'): readonly MemberEffect[] {
     const memberId = this.#memberId;
     this.#state = state;

@@ -224,16 +224,16 @@ export class GroupMembership {
       switch (effect.kind) {
         case 'leave':
           this.#leaving = this.#send(effect);
-          this.#background(this.#leaving);
+          this.#runInBackground(this.#leaving);
           break;
         case 'change':
-          this.#background(this.#change(effect));
+          this.#runInBackground(this.#change(effect));
           break;
         case 'fail':
           this.#fail(groupError(effect.code, this.#settings.groupId));
           break;
         default:
-          this.#background(this.#send(effect));
+          this.#runInBackground(this.#send(effect));
       }
     }
     if (this.#member.state === 'left' && !effects.some(({ kind }) => kind === 'leave')) this.#left.resolve();
@@ -245,7 +245,7 @@ export class GroupMembership {
   }
 
   /** Runs work whose errors end the membership, unless that has ended already. */
-  #background(work: Promise<void>): void {
+  #runInBackground(work: Promise<void>): void {
     work.catch((error: unknown) => {
       if (!this.#aborter.aborted) this.#fail(error);
     });
@@ -256,7 +256,7 @@ export class GroupMembership {
     this.#failure = { error };
     this.#source.ports.logger.error('consumer.group_failed', { group: this.#settings.groupId, err: error });
     this.#run(this.#member.stall(this.#nowMs()));
-    this.#background(this.#partitions.loseAll());
+    this.#runInBackground(this.#partitions.loseAll());
     this.#started.resolve();
     this.#hooks.changed();
     this.#left.resolve();
@@ -305,7 +305,7 @@ export class GroupMembership {
     }
   }
 
-  async #look(): Promise<void> {
+  async #refreshTopics(): Promise<void> {
     try {
       await this.#topics.look(this.#aborter);
     } catch (error) {
@@ -338,12 +338,12 @@ export class GroupMembership {
     if (nowMs >= this.#commitAtMs) {
       this.#commitAtMs = nowMs + autoCommitIntervalMs;
       if (this.#member.generation >= 0) {
-        this.#background(this.#partitions.autoCommit(this.#hooks.readers.all, autoCommitIntervalMs));
+        this.#runInBackground(this.#partitions.autoCommit(this.#hooks.readers.all, autoCommitIntervalMs));
       }
     }
     if (nowMs >= this.#lookAtMs) {
       this.#lookAtMs = nowMs + metadataMaxAgeMs;
-      this.#background(this.#look());
+      this.#runInBackground(this.#refreshTopics());
     }
     this.#run(this.#member.tick(nowMs));
   }

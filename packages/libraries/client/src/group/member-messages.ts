@@ -15,9 +15,12 @@ import type { ClientGroupSettings } from './group-settings.ts';
 // Messages between members, which the coordinator passes on, in the formats of Kafka's consumer protocol.
 
 const PROTOCOL_TYPE = 'consumer';
-/** Version 1 adds the owned partitions, version 2 the generation, version 3 the rack. */
+/**
+ * Version of the subscriptions that are sent. Version 1 adds the owned partitions, version 2 the generation, version 3
+ * the rack.
+ */
 const SUBSCRIPTION_VERSION = 3;
-/** All versions of an assignment have the same format, and all clients support this one. */
+/** Version of the assignments that are sent. All versions have the same format, and all clients support this one. */
 const ASSIGNMENT_VERSION = 0;
 
 export function joinRequest(
@@ -53,7 +56,7 @@ export function viewsOf(members: readonly JoinedMember[], logger: Logger): reado
     try {
       const { topics, ownedPartitions, generationId, userData } = decodeConsumerSubscription(metadata);
       const generation = generationId >= 0 ? generationId : generationOfUserData(userData);
-      return { memberId, instanceId, topics, owned: named(ownedPartitions), generation, userData };
+      return { memberId, instanceId, topics, owned: toPartitionNames(ownedPartitions), generation, userData };
     } catch (error) {
       if (!(error instanceof MalformedBytesError)) throw error;
       logger.warn('consumer.member_unreadable', { memberId, err: error });
@@ -73,10 +76,10 @@ export function assignmentsOf(shares: ReadonlyMap<string, MemberShare>): readonl
 export function shareIn(bytes: Uint8Array): MemberShare {
   if (bytes.length === 0) return { partitions: [], userData: null };
   const { assignedPartitions, userData } = decodeConsumerAssignment(bytes);
-  return { partitions: named(assignedPartitions), userData };
+  return { partitions: toPartitionNames(assignedPartitions), userData };
 }
 
-function named(
+function toPartitionNames(
   topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
 ): readonly PartitionName[] {
   return topics.flatMap(({ topic, partitions }) => partitions.map((partition) => ({ topic, partition })));

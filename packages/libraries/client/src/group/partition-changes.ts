@@ -65,7 +65,7 @@ export class PartitionChanges {
     }
     const readers = assigned.map(({ reader }) => reader);
     this.#of.readers.add(readers);
-    await this.#tell('onAssigned', readers);
+    await this.#callListener('onAssigned', readers);
     if (isOver()) return false;
     for (const reader of readers) reader.withheld = false;
     return true;
@@ -93,7 +93,7 @@ export class PartitionChanges {
     const { readers } = this.#of;
     const lost = readers.all;
     readers.remove(lost);
-    await this.#tell('onLost', lost);
+    await this.#callListener('onLost', lost);
   }
 
   /** Stops the delivery of these partitions, waits for the application, commits, and removes them. */
@@ -102,14 +102,14 @@ export class PartitionChanges {
     const keys = new Set(partitions.map(partitionKey));
     const going = readers.all.filter((each) => keys.has(partitionKey(each)));
     for (const reader of going) reader.withheld = true;
-    while (this.#waits && going.some((reader) => readers.isInHand(reader))) {
+    while (this.#waits && going.some((reader) => readers.isProcessing(reader))) {
       this.#returned = deferred();
       await this.#returned.promise;
       if (isOver()) return;
     }
     if (this.#settings.autoCommit && isMember()) await this.autoCommit(going, LAST_COMMIT_TIMEOUT_MS);
     if (isOver()) return;
-    await this.#tell(isMember() ? 'onRevoked' : 'onLost', going);
+    await this.#callListener(isMember() ? 'onRevoked' : 'onLost', going);
     if (!isOver()) readers.remove(going);
   }
 
@@ -133,7 +133,7 @@ export class PartitionChanges {
     }
   }
 
-  async #tell(event: keyof RebalanceListener, readers: readonly PartitionReader[]): Promise<void> {
+  async #callListener(event: keyof RebalanceListener, readers: readonly PartitionReader[]): Promise<void> {
     if (readers.length === 0) return;
     const partitions = readers.map(({ topic, partition }) => ({ topic, partition }));
     this.#source.ports.logger.debug('consumer.partitions', { group: this.#settings.groupId, event, partitions });

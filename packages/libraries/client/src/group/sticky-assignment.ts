@@ -33,15 +33,15 @@ export function stickyAssignment(members: readonly MemberView[], counts: Partiti
     for (let partition = 0; partition < (counts.get(topic) ?? 0); partition++) {
       const owner = byId.get(owners.get(partitionKey({ topic, partition })) ?? '');
       if (owner === undefined) free.push({ topic, partition });
-      else give(owner, topic, partition);
+      else addPartition(owner, topic, partition);
     }
   }
   // Topics with few possible readers come first. The other topics then go to members that have fewer partitions.
   const narrow = (topic: string): number => readers.get(topic)?.length ?? 0;
   free.sort((left, right) => narrow(left.topic) - narrow(right.topic));
   for (const { topic, partition } of free) {
-    const reader = leastOf(readers.get(topic) ?? []);
-    if (reader !== undefined) give(reader, topic, partition);
+    const reader = smallestShare(readers.get(topic) ?? []);
+    if (reader !== undefined) addPartition(reader, topic, partition);
   }
   balance(shares, readers);
   return new Map(shares.map((share) => [share.memberId, partitionsOf(share)]));
@@ -72,17 +72,17 @@ function rightfulOwners(members: readonly MemberView[], counts: PartitionCounts)
 function balance(shares: readonly Share[], readers: ReadonlyMap<string, readonly Share[]>): void {
   const richestFirst = [...shares];
   do richestFirst.sort((left, right) => right.count - left.count);
-  while (richestFirst.some((share) => giveOne(share, readers)));
+  while (richestFirst.some((share) => moveOnePartition(share, readers)));
 }
 
 /**
  * Moves one partition of this member to the member with the fewest among those that can read it. Returns false if no
  * move would improve the balance.
  */
-function giveOne(share: Share, readers: ReadonlyMap<string, readonly Share[]>): boolean {
+function moveOnePartition(share: Share, readers: ReadonlyMap<string, readonly Share[]>): boolean {
   let best: { readonly topic: string; readonly to: Share } | undefined;
   for (const topic of share.given.keys()) {
-    const to = leastOf(readers.get(topic) ?? []);
+    const to = smallestShare(readers.get(topic) ?? []);
     if (to !== undefined && to.count + 1 < share.count && to.count < (best?.to.count ?? Infinity)) best = { topic, to };
   }
   if (best === undefined) return false;
@@ -92,18 +92,18 @@ function giveOne(share: Share, readers: ReadonlyMap<string, readonly Share[]>): 
   if (partition === undefined) return false;
   if (partitions?.length === 0) share.given.delete(topic);
   share.count--;
-  give(to, topic, partition);
+  addPartition(to, topic, partition);
   return true;
 }
 
-function give(share: Share, topic: string, partition: number): void {
+function addPartition(share: Share, topic: string, partition: number): void {
   const partitions = share.given.get(topic);
   if (partitions === undefined) share.given.set(topic, [partition]);
   else partitions.push(partition);
   share.count++;
 }
 
-function leastOf(shares: readonly Share[]): Share | undefined {
+function smallestShare(shares: readonly Share[]): Share | undefined {
   let least: Share | undefined;
   for (const share of shares) if (least === undefined || share.count < least.count) least = share;
   return least;

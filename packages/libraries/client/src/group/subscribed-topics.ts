@@ -4,9 +4,9 @@ import type { ClientParts } from '../cluster/client-parts.ts';
 import type { PartitionCounts } from './assignor.ts';
 import type { MembershipOptions } from './membership-options.ts';
 
-/** Internal topics. Patterns do not match them, as in Kafka. */
+/** Names of internal topics. Patterns do not match them, as in Kafka. */
 const INTERNAL = /^__/;
-const LOOK_TIMEOUT_MS = 10_000;
+const METADATA_TIMEOUT_MS = 10_000;
 
 /** Topics to which a member subscribes, by name or by pattern. */
 export class SubscribedTopics {
@@ -36,8 +36,8 @@ export class SubscribedTopics {
       const denial = this.#source.metadata.denied(topic);
       // A pattern no longer matches such a topic at the next look.
       if (denial !== undefined && this.#matches === undefined) throw denial;
-      const isThere = this.#source.metadata.topic(topic) !== undefined;
-      if (isThere) this.#told.delete(topic);
+      const isExistingTopic = this.#source.metadata.topic(topic) !== undefined;
+      if (isExistingTopic) this.#told.delete(topic);
       else if (!this.#told.has(topic)) {
         this.#told.add(topic);
         this.#source.ports.logger.warn('consumer.topic_missing', { topic });
@@ -54,7 +54,7 @@ export class SubscribedTopics {
           { topics: [], brokersOnly: false, minMetadataOffset: metadata.metadataOffset },
           limits,
         ),
-      { timeoutMs: LOOK_TIMEOUT_MS, signal },
+      { timeoutMs: METADATA_TIMEOUT_MS, signal },
     );
     metadata.saw(metadataOffset);
     this.#names = topics

@@ -10,7 +10,7 @@ export interface AskedPartition {
 }
 
 /** Topic in a response: by its id, or by its name in older versions. */
-interface ToldTopic {
+interface ResponseTopic {
   readonly topicId: string;
   readonly name: string;
 }
@@ -21,7 +21,7 @@ interface ToldTopic {
  * Clusters before 2.8 have no ids, so there the name is used as id.
  */
 export class AskedTopics<Item extends AskedPartition> {
-  readonly topics: readonly (ToldTopic & { readonly items: readonly Item[] })[];
+  readonly topics: readonly (ResponseTopic & { readonly items: readonly Item[] })[];
   readonly #items = new Map<string, Item>();
   readonly #ids = new Map<string, string>();
 
@@ -41,7 +41,7 @@ export class AskedTopics<Item extends AskedPartition> {
     return this.topics.every(({ topicId }) => topicId !== ZERO_UUID);
   }
 
-  find({ topicId, name }: ToldTopic, partition: number): Item | undefined {
+  find({ topicId, name }: ResponseTopic, partition: number): Item | undefined {
     const asked = topicId === ZERO_UUID ? this.#ids.get(name) : topicId;
     return asked === undefined ? undefined : this.#items.get(keyOf(asked, partition));
   }

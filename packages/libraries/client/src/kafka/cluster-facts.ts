@@ -20,7 +20,7 @@ interface Expectation {
 /** Maximum number of remembered ids. A forgotten id is learned again from the next metadata. */
 const TOPICS_MAX = 200_000;
 /** Time within which a running broker has received a change from the controller. */
-const EXPECTED_MS = 5_000;
+const PROPAGATION_MS = 5_000;
 const UNKNOWN_TOPIC = errorNumber('UNKNOWN_TOPIC_OR_PARTITION');
 
 /**
@@ -86,7 +86,7 @@ export class ClusterFacts {
   /** Remembers a change of this client. Metadata without it is old. */
   expect(name: string, nowMs: number, isMet: Expectation['isMet']): void {
     this.#expected.delete(name);
-    this.#expected.set(name, { isMet, untilMs: nowMs + EXPECTED_MS });
+    this.#expected.set(name, { isMet, untilMs: nowMs + PROPAGATION_MS });
   }
 
   /** Whether the metadata lacks a change of this client. */
@@ -103,6 +103,6 @@ export function idOf(name: string, topicId: string): string {
   return topicId === ZERO_UUID ? name : topicId;
 }
 
-export function isThere(topic: KafkaTopic | undefined): topic is KafkaTopic {
+export function isExistingTopic(topic: KafkaTopic | undefined): topic is KafkaTopic {
   return topic !== undefined && topic.errorCode !== UNKNOWN_TOPIC;
 }

@@ -62,7 +62,7 @@ const STREAMS = {
 const CANCELLED: RpcCloseReason = { code: 'cancelled', message: 'the channel was closed' };
 
 /** A connection with the number of its pending calls. */
-interface Line {
+interface PooledConnection {
   readonly connection: KafkaConnection;
   calls: number;
   /** Whether a call was not answered. Other calls would have to wait for it. */
@@ -76,11 +76,11 @@ interface Line {
 export class KafkaChannel implements RpcChannel {
   readonly address: string;
   readonly #parts: KafkaChannelParts;
-  readonly #lines = new Set<Line>();
+  readonly #lines = new Set<PooledConnection>();
   readonly #streams = new Set<RpcStream<never>>();
-  #shared: Line | undefined;
+  #shared: PooledConnection | undefined;
   /** Connection of a finished long call, for the next one. */
-  #spare: Line | undefined;
+  #spare: PooledConnection | undefined;
   #closed = false;
 
   constructor(address: string, parts: KafkaChannelParts) {
@@ -94,9 +94,9 @@ export class KafkaChannel implements RpcChannel {
     { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal?: AbortSignalLike },
   ): Promise<Response> {
     const call = CALLS.get(method);
-    if (call === undefined) throw new RequestError('UNSUPPORTED_VERSION', cannot(method.path));
+    if (call === undefined) throw new RequestError('UNSUPPORTED_VERSION', unsupportedText(method.path));
     if (this.#closed) throw new RpcError(CANCELLED);
-    const line = call.waits ? this.#lineToWait() : this.#lineToShare();
+    const line = call.waits ? this.#exclusiveConnection() : this.#sharedConnection();
     line.calls++;
     try {
       return (await abortable(call.run(request, this.#context(line.connection, timeoutMs)), signal)) as Response;
@@ -137,20 +137,20 @@ export class KafkaChannel implements RpcChannel {
     for (const { connection } of this.#lines) connection.destroy(CANCELLED);
   }
 
-  #lineToShare(): Line {
+  #sharedConnection(): PooledConnection {
     if (this.#shared === undefined || this.#shared.isStuck || this.#shared.connection.isClosed) {
-      this.#shared = this.#newLine();
+      this.#shared = this.#newConnection();
     }
     return this.#shared;
   }
 
-  #lineToWait(): Line {
+  #exclusiveConnection(): PooledConnection {
     const spare = this.#spare;
     this.#spare = undefined;
-    return spare === undefined || spare.connection.isClosed ? this.#newLine() : spare;
+    return spare === undefined || spare.connection.isClosed ? this.#newConnection() : spare;
   }
 
-  #newLine(): Line {
+  #newConnection(): PooledConnection {
     const connection = this.#connect(this.address);
     const line = { connection, calls: 0, isStuck: false };
     this.#lines.add(line);
@@ -168,7 +168,7 @@ export class KafkaChannel implements RpcChannel {
     return connection;
   }
 
-  #release(line: Line, waited: boolean): void {
+  #release(line: PooledConnection, waited: boolean): void {
     if (waited && !line.isStuck && this.#spare === undefined) this.#spare = line;
     else if (line.calls === 0 && (waited || line.isStuck)) line.connection.destroy(CANCELLED);
   }
@@ -196,7 +196,7 @@ export class KafkaChannel implements RpcChannel {
   }
 }
 
-function cannot(path: string): string {
+function unsupportedText(path: string): string {
   const name = path.slice(path.lastIndexOf('/') + 1);
   return `the Kafka protocol has no ${name}: use the gRPC address of a Moldau cluster, without kafka://`;
 }

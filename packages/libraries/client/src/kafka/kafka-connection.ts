@@ -157,7 +157,7 @@ export class KafkaConnection {
         };
         this.#send(api, version, request(version), { read, fail });
       };
-      this.#inTurn(send, fail);
+      this.#sendInOrder(send, fail);
     });
   }
 
@@ -167,7 +167,7 @@ export class KafkaConnection {
       const version = this.#versionOf(api, options.versionMax);
       this.#send(api, version, request(version), undefined);
     };
-    this.#inTurn(send, () => undefined);
+    this.#sendInOrder(send, () => undefined);
   }
 
   pause(): void {
@@ -189,9 +189,9 @@ export class KafkaConnection {
     this.#fail(reason);
   }
 
-  #inTurn(send: () => void, fail: (error: unknown) => void): void {
+  #sendInOrder(send: () => void, fail: (error: unknown) => void): void {
     if (this.#closed !== undefined) fail(new RpcError(this.#closed));
-    else if (this.#state === 'open') attempt(send, fail);
+    else if (this.#state === 'open') trySend(send, fail);
     else {
       this.#waiting.push({ send, fail });
       this.#logInIfDue();
@@ -268,7 +268,7 @@ export class KafkaConnection {
 
   #open(): void {
     this.#state = 'open';
-    for (const { send, fail } of this.#waiting.splice(0)) attempt(send, fail);
+    for (const { send, fail } of this.#waiting.splice(0)) trySend(send, fail);
     if (this.#isEnding) this.#stream.end();
     else this.#events.onReady();
   }
@@ -341,8 +341,8 @@ export class KafkaConnection {
   }
 }
 
-/** An error while a request is encoded concerns only its sender. */
-function attempt(send: () => void, fail: (error: unknown) => void): void {
+/** Calls `send`, and passes its error to `fail`. An error while a request is encoded concerns only its sender. */
+function trySend(send: () => void, fail: (error: unknown) => void): void {
   try {
     send();
   } catch (error) {

@@ -33,7 +33,10 @@ const ANSWER_BYTES_MAX = 16 * 1024 * 1024;
  */
 const ANSWER_BYTES_MIN = 1024 * 1024;
 const ANSWER_MS_LONG = 5;
-/** Delivering this much takes about as long as sending a request. */
+/**
+ * Size up to which records are delivered before the next request is sent. Delivering them takes about as long as
+ * sending it.
+ */
 const FEW_RECORDS_BYTES_MAX = 16 * 1024;
 /**
  * Minimum for one partition. A larger batch is returned only as the first one of a response, so this must be enough for

@@ -5,11 +5,14 @@ import type { Credentials } from '../security/credentials.ts';
 /** Sends a request ahead of those that wait for the login. */
 type Ask = <A extends Api>(api: A, request: RequestInput<A>) => Promise<ResponseOf<A>>;
 
-/** Requests that are sent just before the next login must arrive within the rest of the session. */
+/**
+ * Share of a session after which the client logs in again. Requests that were sent just before must arrive within the
+ * rest.
+ */
 const SESSION_SHARE = 0.8;
-/** Kafka refuses more than one login a second on a connection. */
+/** Shortest time between logins. Kafka rejects more than one login a second on a connection. */
 const SESSION_MS_MIN = 1_000;
-/** Node's timers cannot wait for 25 days, and an early login does no harm. */
+/** Longest time between logins. Node's timers cannot wait for 25 days, and an early login does no harm. */
 const SESSION_MS_MAX = 24 * 3_600_000;
 
 /**

@@ -1,6 +1,6 @@
 import type { ProducerLimits } from './producer-options.ts';
 
-/** Enough for the batches in flight to a few brokers. Further batches allocate their own memory. */
+/** Size of the pool: enough for the batches in flight to a few brokers. Further batches allocate their own memory. */
 const POOL_BYTES_MAX = 4 * 1024 * 1024;
 
 /**

@@ -14,11 +14,11 @@ import { sequenceAfter } from '@moldau/records';
  *   then all waiting batches leave in order. So a later batch never passes an earlier one.
  * - The broker recognises duplicates of only its latest `inFlightMax` batches. So no batch is sent that many places
  *   after the oldest one, even if those between them are delivered.
- * - Sequence numbers start at 0 for each (producer id, epoch). A batch that leaves the line undelivered leaves a gap
- *   before the numbers of its successors: the line is `broken`. When no batch is in flight, the line is renewed under a
+ * - Sequence numbers start at 0 for each (producer id, epoch). A batch that is removed undelivered leaves a gap
+ *   before the numbers of its successors: the sequence is `broken`. When no batch is in flight, the sequence is renewed under a
  *   higher epoch, which also fences requests of the old epoch that are still on their way. A batch that may have been
  *   appended is never renumbered: the broker recognises a duplicate by the old number, and cannot by a new one.
- * - A batch that is too large for its topic, or has some records that the topic refuses, also breaks the line, with or
+ * - A batch that is too large for its topic, or has some records that the topic refuses, also breaks the sequence, with or
  *   without sequence numbers. At the renewal its parts take its place.
  */
 export interface InFlightBatch {
@@ -138,7 +138,7 @@ export class InFlightBatches<B extends InFlightBatch> {
         this.#broken = true;
         break;
       case 'outOfSequence':
-        // Behind a batch that must be sent again, this error only follows from that one. At the head, the line itself
+        // Behind a batch that must be sent again, this error only follows from that one. At the head, the sequence itself
         // is invalid.
         if (this.#batches[0] === batch) this.#break();
         break;
@@ -163,11 +163,11 @@ export class InFlightBatches<B extends InFlightBatch> {
 
   /**
    * Restarts the sequence numbers at 0; the owner raises the epoch. Returns the batches that may have been appended
-   * under the old numbers: they leave the line, and their outcome is unknown. The others wait to be sent, each as the
+   * under the old numbers: they are removed, and their outcome is unknown. The others wait to be sent, each as the
    * parts that `partsOf` returns.
    */
   renew(partsOf: (batch: B) => readonly B[]): readonly B[] {
-    assert(this.mustRenew, 'a line is renewed when it is broken and nothing is in flight');
+    assert(this.mustRenew, 'a sequence is renewed when it is broken and nothing is in flight');
     const lost = this.#batches.filter((batch) => batch.maybeAppended);
     this.#batches = this.#batches.filter((batch) => !batch.maybeAppended).flatMap(partsOf);
     this.#sequenceNext = 0;

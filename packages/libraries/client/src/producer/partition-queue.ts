@@ -6,19 +6,19 @@ import type { ProducerLimits } from './producer-options.ts';
 const IN_FLIGHT_MAX = 5;
 
 /**
- * Batches of one partition: one gathers records, some are closed, those in the line were sent. Only the producer uses
+ * Batches of one partition: one gathers records, some are closed, those in `sent` are in flight or wait for a retry. Only the producer uses
  * it.
  */
 export class PartitionQueue {
   readonly topic: string;
   readonly partition: number;
-  readonly line: InFlightBatches<ProducerBatch>;
+  readonly sent: InFlightBatches<ProducerBatch>;
   /** Id of the topic that the sequence numbers belong to. */
   topicId = '';
   identity: ProducerIdentity | undefined;
   /** Whether the broker has a higher epoch for this producer id. The next renewal then needs a new id. */
   identityVoid = false;
-  /** Whether the line waits for its renewal because of refused records. That is no reason for a backoff. */
+  /** Whether the sequence waits for its renewal because of refused records. That is no reason for a backoff. */
   hasRefusedRecords = false;
   gathering: ProducerBatch | undefined;
   readonly closed: ProducerBatch[] = [];
@@ -36,22 +36,22 @@ export class PartitionQueue {
     this.batchBytesMax = limits.batchBytesMax;
     // Without sequence numbers the order is lost when one of several batches in flight fails.
     const inFlightMax = limits.idempotent ? IN_FLIGHT_MAX : 1;
-    this.line = new InFlightBatches({ inFlightMax, sequenced: limits.idempotent });
+    this.sent = new InFlightBatches({ inFlightMax, sequenced: limits.idempotent });
   }
 
   get isEmpty(): boolean {
-    return this.gathering === undefined && this.closed.length === 0 && this.line.batches.length === 0;
+    return this.gathering === undefined && this.closed.length === 0 && this.sent.batches.length === 0;
   }
 
   /** Earliest deadline. Batches are created in order, so the first one expires first. */
   get firstDeadlineMs(): number {
-    const first = this.line.batches[0] ?? this.closed[0] ?? this.gathering;
+    const first = this.sent.batches[0] ?? this.closed[0] ?? this.gathering;
     return first?.deadlineMs ?? Infinity;
   }
 
   /** Batches that are not settled, oldest first. */
   *batches(): Iterable<ProducerBatch> {
-    yield* this.line.batches;
+    yield* this.sent.batches;
     yield* this.closed;
     if (this.gathering !== undefined) yield this.gathering;
   }
@@ -86,7 +86,7 @@ export class PartitionQueue {
   remove(batch: ProducerBatch): void {
     if (this.gathering === batch) this.gathering = undefined;
     else if (this.closed.includes(batch)) this.closed.splice(this.closed.indexOf(batch), 1);
-    else this.line.forget(batch);
+    else this.sent.forget(batch);
   }
 
   /** Returns the time at which the gathering batch must be sent, if it is not closed before. */

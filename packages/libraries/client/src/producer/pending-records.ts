@@ -20,41 +20,41 @@ interface Entry extends Unplaced {
   left: Deferred<void> | undefined;
 }
 
-interface Line {
+interface PendingQueue {
   first: Entry | undefined;
   last: Entry;
   timer: Timer | undefined;
 }
 
-/** Where records go when they leave their line. */
-interface Exits {
+/** Callbacks that get the records when they leave their queue. */
+interface RecordTargets {
   readonly onReady: (topic: string, unplaced: Unplaced) => void;
   readonly onFailed: (topic: string, unplaced: Unplaced, error: MoldauError) => void;
 }
 
 /**
  * Records that wait for an asynchronous validator or for the registry, and the later records of their topics. Each topic
- * has a line, which records leave in the order of `send`, whichever validation ends first.
+ * has a queue, which records leave in the order of `send`, whichever validation ends first.
  */
 export class PendingRecords {
   readonly #ports: Pick<ClientPorts, 'clock' | 'timers' | 'logger'>;
   readonly #timeoutMs: number;
-  readonly #exits: Exits;
-  readonly #lines = new Map<string, Line>();
+  readonly #targets: RecordTargets;
+  readonly #queues = new Map<string, PendingQueue>();
 
-  constructor(ports: Pick<ClientPorts, 'clock' | 'timers' | 'logger'>, timeoutMs: number, exits: Exits) {
+  constructor(ports: Pick<ClientPorts, 'clock' | 'timers' | 'logger'>, timeoutMs: number, exits: RecordTargets) {
     this.#ports = ports;
     this.#timeoutMs = timeoutMs;
-    this.#exits = exits;
+    this.#targets = exits;
   }
 
   get isEmpty(): boolean {
-    return this.#lines.size === 0;
+    return this.#queues.size === 0;
   }
 
   /** Whether a record of the topic must wait behind others. */
   holds(topic: string): boolean {
-    return this.#lines.size > 0 && this.#lines.has(topic);
+    return this.#queues.size > 0 && this.#queues.has(topic);
   }
 
   /** Takes a record that is pending, or one of a topic that it {@link holds}. */
@@ -63,12 +63,12 @@ export class PendingRecords {
     const deadlineMs = this.#ports.clock.nowMs() + this.#timeoutMs;
     const outcome = pending === undefined ? data : undefined;
     const entry: Entry = { record, settlement, deadlineMs, outcome, next: undefined, left: undefined };
-    const line = this.#lines.get(topic) ?? { first: undefined, last: entry, timer: undefined };
-    if (line.first === undefined) line.first = entry;
-    else line.last.next = entry;
-    line.last = entry;
-    this.#lines.set(topic, line);
-    this.#watch(topic, line);
+    const queue = this.#queues.get(topic) ?? { first: undefined, last: entry, timer: undefined };
+    if (queue.first === undefined) queue.first = entry;
+    else queue.last.next = entry;
+    queue.last = entry;
+    this.#queues.set(topic, queue);
+    this.#watch(topic, queue);
     pending
       ?.then((fields) => {
         entry.outcome ??= fields;
@@ -77,51 +77,51 @@ export class PendingRecords {
       .catch((err: unknown) => this.#ports.logger.error('producer.pending_record_failed', { topic, err }));
   }
 
-  /** Resolves when the records that wait now have left their lines. */
+  /** Resolves when the records that wait now have left their queues. */
   async flushed(): Promise<void> {
-    const lasts = [...this.#lines.values()].filter(({ first }) => first !== undefined).map(({ last }) => last);
+    const lasts = [...this.#queues.values()].filter(({ first }) => first !== undefined).map(({ last }) => last);
     for (const last of lasts) last.left ??= deferred();
     await Promise.all(lasts.map(({ left }) => present(left, 'the promise of a flush').promise));
   }
 
   /** Fails all records. */
   drop(error: MoldauError): void {
-    for (const [topic, line] of [...this.#lines]) {
-      for (let entry = line.first; entry !== undefined; entry = entry.next) entry.outcome = error;
+    for (const [topic, queue] of [...this.#queues]) {
+      for (let entry = queue.first; entry !== undefined; entry = entry.next) entry.outcome = error;
       this.#advance(topic);
     }
   }
 
-  /** The line stays while its records leave: an exit can make room for new records, which must come after them. */
+  /** The queue stays while its records leave: an exit can make room for new records, which must come after them. */
   #advance(topic: string): void {
-    const line = this.#lines.get(topic);
-    if (line === undefined) return;
-    while (line.first?.outcome !== undefined) {
-      const { record, settlement, outcome, left, next } = line.first;
-      line.first = next;
-      if (outcome instanceof MoldauError) this.#exits.onFailed(topic, { record, settlement }, outcome);
+    const queue = this.#queues.get(topic);
+    if (queue === undefined) return;
+    while (queue.first?.outcome !== undefined) {
+      const { record, settlement, outcome, left, next } = queue.first;
+      queue.first = next;
+      if (outcome instanceof MoldauError) this.#targets.onFailed(topic, { record, settlement }, outcome);
       else {
         const data = { ...record.data, key: outcome.key, value: outcome.value };
-        this.#exits.onReady(topic, { record: { ...record, data, pending: undefined }, settlement });
+        this.#targets.onReady(topic, { record: { ...record, data, pending: undefined }, settlement });
       }
       left?.resolve();
     }
-    if (line.first !== undefined || this.#lines.get(topic) !== line) return;
-    line.timer?.cancel();
-    this.#lines.delete(topic);
+    if (queue.first !== undefined || this.#queues.get(topic) !== queue) return;
+    queue.timer?.cancel();
+    this.#queues.delete(topic);
   }
 
-  /** One timer is enough: the first record of a line expires first. */
-  #watch(topic: string, line: Line): void {
-    if (line.timer !== undefined || line.first === undefined) return;
+  /** One timer is enough: the first record of a queue expires first. */
+  #watch(topic: string, queue: PendingQueue): void {
+    if (queue.timer !== undefined || queue.first === undefined) return;
     const { clock, timers } = this.#ports;
-    line.timer = timers.after(Math.max(line.first.deadlineMs - clock.nowMs(), 0), () => {
-      line.timer = undefined;
+    queue.timer = timers.after(Math.max(queue.first.deadlineMs - clock.nowMs(), 0), () => {
+      queue.timer = undefined;
       const message = `the schema or the registry did not answer for the record within ${this.#timeoutMs} ms`;
-      for (let entry = line.first; entry !== undefined && entry.deadlineMs <= clock.nowMs(); entry = entry.next)
+      for (let entry = queue.first; entry !== undefined && entry.deadlineMs <= clock.nowMs(); entry = entry.next)
         entry.outcome ??= new MoldauError('TIMED_OUT', message, { topic });
       this.#advance(topic);
-      this.#watch(topic, line);
+      this.#watch(topic, queue);
     });
   }
 }

@@ -5,10 +5,10 @@ import type { ProducerBatch } from './producer-batch.ts';
 
 /** Maximum size of the items in one message. Larger messages gain nothing and delay those behind them. */
 const MESSAGE_BYTES_MAX = 1024 * 1024;
-/** A response this late makes the owner check for a new leader. A healthy broker responds within some ms. */
+/** Time without a response after which the sender checks for a new leader. A healthy broker responds within some ms. */
 const SLOW_ANSWER_MS = 1_000;
 /** Interval of further checks. A new leader is elected within some seconds. */
-const LOOK_AGAIN_MS = 500;
+const RECHECK_MS = 500;
 
 /** One attempt to send a batch. */
 export interface ProduceAttempt {
@@ -129,6 +129,6 @@ export class ProduceStream {
     }
     const isSlow = ageMs >= SLOW_ANSWER_MS;
     if (isSlow) this.#events.onSlow();
-    this.#watch(isSlow ? LOOK_AGAIN_MS : SLOW_ANSWER_MS);
+    this.#watch(isSlow ? RECHECK_MS : SLOW_ANSWER_MS);
   }
 }

@@ -182,7 +182,7 @@ export class ProducerBatch implements InFlightBatch {
       }
       last.append(record, this.#settlements[index]);
     }
-    return this.#giveWayTo(parts, last);
+    return this.#splitInto(parts, last);
   }
 
   /**
@@ -202,7 +202,7 @@ export class ProducerBatch implements InFlightBatch {
     }
     assert(rest.recordCount > 0, 'a batch is sifted only if a part of it is refused');
     refused.recordErrors = errors;
-    this.#giveWayTo([refused], rest);
+    this.#splitInto([refused], rest);
     return { rest, refused };
   }
 
@@ -216,7 +216,7 @@ export class ProducerBatch implements InFlightBatch {
   }
 
   /** Returns all parts. */
-  #giveWayTo(others: readonly ProducerBatch[], last: ProducerBatch): readonly ProducerBatch[] {
+  #splitInto(others: readonly ProducerBatch[], last: ProducerBatch): readonly ProducerBatch[] {
     const parts = [...others, last];
     // The parts release exactly the bytes that were reserved, even if the caller changed a record's buffer in between.
     const counted = parts.reduce((sum, { reservedBytes }) => sum + reservedBytes, 0);

@@ -362,7 +362,10 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     if (this.#closed) throw new MoldauError('CLOSED', 'the producer is closed');
   }
 
-  /** Waiting records come first, so records of one sender keep their order. */
+  /**
+   * Whether the buffer has room for a new record. Waiting records come first, so records of one sender keep their
+   * order.
+   */
   #hasRoom(bytesMax: number): boolean {
     return this.#waiting.length === 0 && this.#bufferedBytes + bytesMax <= this.#limits.bufferBytesMax;
   }

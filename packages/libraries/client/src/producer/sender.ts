@@ -126,7 +126,7 @@ export class Sender {
   /** Collects the batches that this queue may send now, or schedules the next attempt. */
   #advance(queue: PartitionQueue, nowMs: number, outgoing: Map<string, ProduceAttempt[]>): void {
     const { metadata, limits } = this.#context;
-    const { line } = queue;
+    const { sent } = queue;
     const topic = metadata.topic(queue.topic);
     const leader = metadata.leader(queue.topic, queue.partition);
     this.#wake(queue.firstDeadlineMs);
@@ -142,7 +142,7 @@ export class Sender {
     const { transactions } = this.#context;
     const isPrepared =
       transactions === undefined
-        ? this.#prepareLine(queue, topic.topicId)
+        ? this.#prepareInFlight(queue, topic.topicId)
         : this.#joinTransaction(queue, topic.topicId, transactions);
     if (!isPrepared) return;
     // The backoff belongs to the previous leader. A new leader is tried at once.
@@ -151,14 +151,14 @@ export class Sender {
       return;
     }
     if (!this.#stream(leader.address).ready()) return;
-    // Parts of a batch that was too large are in the line already, and are compressed before they are sent.
-    if (!line.batches.every((batch) => this.#isPacked(batch))) return;
-    const batches = [...line.takeResends()];
+    // Parts of a batch that was too large are in `sent` already, and are compressed before they are sent.
+    if (!sent.batches.every((batch) => this.#isPacked(batch))) return;
+    const batches = [...sent.takeResends()];
     const unanswered = limits.acks === 0;
-    while (unanswered || line.mayAdmit) {
+    while (unanswered || sent.mayAdmit) {
       const batch = this.#next(queue, nowMs);
       if (batch === undefined) break;
-      if (!unanswered) line.admit(batch);
+      if (!unanswered) sent.admit(batch);
       batches.push(batch);
     }
     if (batches.length === 0) return;
@@ -205,19 +205,19 @@ export class Sender {
   }
 
   /**
-   * Makes the sequence numbers of the line valid for this topic id and producer id. Returns false if batches must wait
+   * Makes the sequence numbers of the sent batches valid for this topic id and producer id. Returns false if batches must wait
    * for that.
    */
-  #prepareLine(queue: PartitionQueue, topicId: string): boolean {
-    const { line } = queue;
+  #prepareInFlight(queue: PartitionQueue, topicId: string): boolean {
+    const { sent } = queue;
     const { idempotent, batchBytesMax } = this.#context.limits;
     const renamed = queue.topicId !== topicId && queue.topicId !== '';
     if (renamed) {
-      line.breakOff();
+      sent.breakOff();
       queue.batchBytesMax = batchBytesMax;
     }
-    if (line.mustRenew) this.#renew(queue);
-    else if (renamed && idempotent && line.batches.length > 0) return false;
+    if (sent.mustRenew) this.#renew(queue);
+    else if (renamed && idempotent && sent.batches.length > 0) return false;
     else if (renamed) this.#raiseEpoch(queue);
     queue.topicId = topicId;
     if (!idempotent) return true;
@@ -231,17 +231,17 @@ export class Sender {
    * raises the epoch of a producer with transactions, so a gap in the numbers ends the transaction.
    */
   #joinTransaction(queue: PartitionQueue, topicId: string, transactions: SenderTransactions): boolean {
-    const { line } = queue;
+    const { sent } = queue;
     const { identity } = transactions;
     assert(identity !== undefined, 'records are accepted only in a transaction');
     const isNew = !isSameIdentity(queue.identity, identity) || queue.topicId !== topicId;
-    if (isNew && line.batches.length === 0) {
-      if (line.mustRenew) line.renew((batch) => [batch]);
-      line.breakOff();
+    if (isNew && sent.batches.length === 0) {
+      if (sent.mustRenew) sent.renew((batch) => [batch]);
+      sent.breakOff();
       queue.identity = identity;
       queue.topicId = topicId;
-    } else if (isNew || line.mustRenew) {
-      const { lastError: cause } = line.batches[0] ?? {};
+    } else if (isNew || sent.mustRenew) {
+      const { lastError: cause } = sent.batches[0] ?? {};
       const { topic, partition } = queue;
       const reason = cause?.message ?? 'an earlier record of the partition has failed';
       const code = cause?.code ?? 'TRANSACTION_ABORTABLE';
@@ -254,7 +254,7 @@ export class Sender {
   /** Renumbers the waiting batches. They lose their refused records, and are split if they are too large. */
   #renew(queue: PartitionQueue): void {
     const refusals: ProducerBatch[] = [];
-    const lost = queue.line.renew((batch) => {
+    const lost = queue.sent.renew((batch) => {
       const { rest, refused } = batch.sift();
       if (refused !== undefined) refusals.push(refused);
       return rest.split(queue.batchBytesMax);
@@ -313,7 +313,7 @@ export class Sender {
     this.#answered(queue, batch, outcome, baseOffset);
     if (identityLost) {
       queue.identityVoid = true;
-      queue.line.breakOff();
+      queue.sent.breakOff();
     }
     if (outcome === 'delivered') {
       queue.failedAttempts = 0;
@@ -350,7 +350,7 @@ export class Sender {
   }
 
   #answered(queue: PartitionQueue, batch: ProducerBatch, outcome: AttemptOutcome, baseOffset: number): void {
-    for (const verdict of queue.line.answered(batch, outcome)) {
+    for (const verdict of queue.sent.answered(batch, outcome)) {
       this.#settle(queue, verdict.batch, verdict.kind, baseOffset);
     }
   }
@@ -391,7 +391,7 @@ export class Sender {
       this.#giveUp(
         queue,
         batch,
-        new MoldauError('TIMED_OUT', `${timeout}${lastWords(batch)}`, {
+        new MoldauError('TIMED_OUT', `${timeout}${lastErrorText(batch)}`, {
           topic: queue.topic,
           partition: queue.partition,
           attempts: batch.attempts,
@@ -431,8 +431,8 @@ export class Sender {
   #onMetadata(): void {
     for (const queue of this.#busy) {
       const leader = this.#context.metadata.leader(queue.topic, queue.partition);
-      if (leader === undefined || leader.address === queue.sentTo || queue.line.inFlightCount === 0) continue;
-      const inFlight = new Set(queue.line.batches.filter((batch) => batch.inFlight));
+      if (leader === undefined || leader.address === queue.sentTo || queue.sent.inFlightCount === 0) continue;
+      const inFlight = new Set(queue.sent.batches.filter((batch) => batch.inFlight));
       this.#streams.get(queue.sentTo)?.forget(inFlight);
       for (const batch of inFlight) this.#answered(queue, batch, 'unknown', -1);
     }
@@ -509,6 +509,6 @@ function outcomeUnknown(queue: PartitionQueue, batch: ProducerBatch, why: string
   );
 }
 
-function lastWords(batch: ProducerBatch): string {
+function lastErrorText(batch: ProducerBatch): string {
   return batch.lastError === undefined ? '' : `; last attempt: ${batch.lastError.message}`;
 }

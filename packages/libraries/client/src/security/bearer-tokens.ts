@@ -4,13 +4,16 @@ import type { ClientPorts } from '../ports.ts';
 import { type LinkedAbortController, within } from '../waiting.ts';
 import type { OAuthLogin } from './security-options.ts';
 
-/** A token without a readable expiry is renewed after half of this. */
+/** Lifetime of a token without a readable expiry. It is renewed after half of it. */
 const ASSUMED_LIFETIME_MS = 120_000;
-/** The provider is called at most this often, also if it fails or returns expired tokens. */
+/** Shortest time between calls of the token provider, also if it fails or returns expired tokens. */
 const INTERVAL_MS_MIN = 500;
-/** A token that expires sooner could expire on its way to the broker, whose refusal is final. */
+/**
+ * Time for which a token must still be valid. Otherwise it could expire on its way to the broker, whose rejection is
+ * final.
+ */
 const MARGIN_MS = 10_000;
-/** A provider that hangs must not block all later logins. */
+/** Timeout of the token provider. One that hangs must not block all later logins. */
 const PROVIDER_MS_MAX = 30_000;
 
 /**

@@ -14,9 +14,11 @@ interface Mechanism {
   onRefused?(): void;
 }
 
-/** The client never repeats a refused login, but a program may call it in a loop. Then each login waits this long. */
+/**
+ * Delay of a login after a rejected one. The client never repeats such a login, but a program may call it in a loop.
+ */
 const PAUSE_MS = 500;
-/** Enough for the status, the scope and the address with which RFC 7628 explains a refusal. */
+/** Size of a broker's explanation that is kept: enough for the status, the scope and the address of RFC 7628. */
 const REFUSAL_BYTES_MAX = 500;
 
 /** The login of a client, for all its connections. */

@@ -51,7 +51,7 @@ const TLS_NAMES: readonly (keyof TlsClientOptions)[] = [
   'minVersion',
 ];
 /** Advice for options of kafkajs. */
-const INSTEAD: ReadonlyMap<string, string> = new Map([
+const KAFKAJS_ADVICE: ReadonlyMap<string, string> = new Map([
   ['tls.rejectUnauthorized', 'the certificate of a broker is always verified, so pass its authority as tls.ca'],
   ['sasl.oauthBearerProvider', 'pass sasl.token, a function that returns the token as text'],
 ]);
@@ -125,7 +125,7 @@ function checkNames(option: string, given: object, known: readonly string[]): vo
   const odd = Object.keys(given).find((name) => !known.includes(name));
   if (odd === undefined) return;
   const name = `${option}.${odd}`;
-  throw invalid(`there is no option ${name}: ${INSTEAD.get(name) ?? `use ${known.join(', ')}`}`);
+  throw invalid(`there is no option ${name}: ${KAFKAJS_ADVICE.get(name) ?? `use ${known.join(', ')}`}`);
 }
 
 function checkType(name: string, given: unknown, type: 'string' | 'boolean'): void {

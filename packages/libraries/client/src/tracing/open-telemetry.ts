@@ -10,14 +10,14 @@ import type { CommitContext, ProcessContext, ReceiveContext, SendContext, TraceC
 
 /** Maximum number of links of one span. The SDK keeps as many by default. */
 const LINKS_MAX = 128;
-/** Longer headers are not read. W3C's limit for `baggage` is the highest of its headers. */
+/** Size of the longest header that is read. W3C's limit for `baggage` is the highest of its headers. */
 const HEADER_BYTES_MAX = 8_192;
 
 /** The operations by their names, with their types in the conventions. */
 const OPERATION_TYPES = { send: 'send', receive: 'receive', process: 'process', commit: 'settle' } as const;
 
 /** A span that has begun, and the context in which its operation runs. */
-interface Begun {
+interface StartedSpan {
   readonly span: Span;
   /** Only handlers get one. The client's own work would pass it on to connections and timers that outlive the span. */
   readonly active?: TraceContext;
@@ -54,7 +54,7 @@ class Spans {
 
   around<Context, Result>(
     channel: TraceChannel<Context, Result>,
-    begin: (context: Context) => Begun,
+    begin: (context: Context) => StartedSpan,
     ofResult?: (result: Result) => SpanAttributes,
   ): TraceChannel<Context, Result> {
     const api = this.#api;
@@ -78,8 +78,8 @@ class Spans {
     };
   }
 
-  /** A record that already has a context keeps it, and the span links to it. */
-  send({ topic, headers, isTombstone }: SendContext): Begun {
+  /** Starts the span of a send. A record that already has a context keeps it, and the span links to that context. */
+  send({ topic, headers, isTombstone }: SendContext): StartedSpan {
     const { context, propagation, trace, SpanKind } = this.#api;
     const links = this.#links([this.#extract(headers)]);
     const kind = links.length === 0 ? SpanKind.PRODUCER : SpanKind.CLIENT;
@@ -94,7 +94,7 @@ class Spans {
     return { span };
   }
 
-  receive({ group, messages }: ReceiveContext): Begun {
+  receive({ group, messages }: ReceiveContext): StartedSpan {
     const { context, SpanKind } = this.#api;
     const [first] = messages;
     const attributes = {
@@ -112,7 +112,7 @@ class Spans {
   }
 
   /** The span continues the trace of the record's producer, and has its baggage. */
-  process({ group, message }: ProcessContext): Begun {
+  process({ group, message }: ProcessContext): StartedSpan {
     const { trace, SpanKind } = this.#api;
     const created = this.#extract(message.headers);
     const attributes = { ...placeOf(message), 'messaging.consumer.group.name': group };
@@ -121,7 +121,7 @@ class Spans {
     return { span, active: trace.setSpan(created, span) };
   }
 
-  commit({ group, offsets }: CommitContext): Begun {
+  commit({ group, offsets }: CommitContext): StartedSpan {
     const { context, SpanKind } = this.#api;
     const topic = offsets[0]?.topic;
     const destination = offsets.every((each) => each.topic === topic) ? topic : undefined;

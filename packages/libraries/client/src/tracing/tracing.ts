@@ -6,7 +6,7 @@ import type { Message, RecordMetadata } from '../record.ts';
 export interface TraceChannel<Context, Result = unknown> {
   /** While it is false, the client creates no context and does not call {@link tracePromise}. */
   readonly hasSubscribers: boolean;
-  /** Calls `run` before it returns, and has its outcome. */
+  /** Calls `run` synchronously, and returns its outcome. */
   tracePromise<T extends Result>(run: () => Promise<T>, context: Context): Promise<T>;
 }
 

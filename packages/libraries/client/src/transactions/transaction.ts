@@ -8,7 +8,7 @@ import type { TransactionalIdentity } from './transactional-id.ts';
 /** `unknown`: the commit was requested and not confirmed. */
 export type TransactionOutcome = 'committed' | 'aborted' | 'unknown';
 
-/** A transaction, as the consumer sees it whose offsets it contains. */
+/** The view of a transaction that a consumer needs to commit offsets in it. */
 export interface OffsetTransaction {
   readonly identity: TransactionalIdentity;
   /**
@@ -68,7 +68,7 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
   // Repeated, because `Parameters` and the types of mocks see only the last overload.
   send(topic: string, record: ProducerRecord<K, V>): Promise<RecordMetadata>;
   send(topic: string | TypedTopic, record: ProducerRecord<K, V>): Promise<RecordMetadata> {
-    if (this.#hasEnded) return Promise.reject(over());
+    if (this.#hasEnded) return Promise.reject(endedError());
     const sent = this.#parts.send(topic, record);
     // If the caller does not await the record, transaction() throws its error.
     sent.catch(() => undefined);
@@ -88,13 +88,13 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
   ): boolean;
   enqueue(topic: string, record: ProducerRecord<K, V>): boolean;
   enqueue(topic: string | TypedTopic, record: ProducerRecord<K, V>): boolean {
-    if (this.#hasEnded) throw over();
+    if (this.#hasEnded) throw endedError();
     return this.#parts.enqueue(topic, record);
   }
 
   /** Resolves when there is space for the record that {@link enqueue} refused last. @throws MoldauError by rejection */
   ready(): Promise<void> {
-    return this.#hasEnded ? Promise.reject(over()) : this.#parts.ready();
+    return this.#hasEnded ? Promise.reject(endedError()) : this.#parts.ready();
   }
 
   /**
@@ -106,7 +106,7 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
    * of these records, so go on with the next record; INVALID_ARGUMENT. The transaction can then only be aborted
    */
   commitOffsets(consumer: OffsetCommitter, offsets?: readonly OffsetAndMetadata[]): Promise<void> {
-    if (this.#hasEnded) return Promise.reject(over());
+    if (this.#hasEnded) return Promise.reject(endedError());
     const commit = this.#parts.commitOffsets(consumer, offsets);
     commit.catch(() => undefined);
     this.#commits.push(commit);
@@ -120,7 +120,7 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
   }
 }
 
-function over(): MoldauError {
+function endedError(): MoldauError {
   const message = 'the transaction has ended: await all its calls within the function of transaction()';
   return new MoldauError('INVALID_ARGUMENT', message);
 }

@@ -159,7 +159,7 @@ function codeOf({ errorCode }: { readonly errorCode: number }): number {
 
 const OPERATION_NOT_ATTEMPTED = errorNumber('OPERATION_NOT_ATTEMPTED');
 
-/** If one partition is refused, the others are not attempted. */
+/** Returns the error code of the whole request. If one partition is rejected, the others are not attempted. */
 function codeOfAll(answer: AddPartitionsToTransactionResponse): number {
   const { errorCode, partitionErrorCodes } = answer;
   return partitionErrorCodes.find((code) => code !== NO_ERROR && code !== OPERATION_NOT_ATTEMPTED) ?? errorCode;

@@ -229,16 +229,16 @@ export class Transactions<K, V> {
     }
   }
 
-  /** A part of the transaction has failed, so it cannot be committed. Returns the error to throw. */
+  /** Marks the transaction as failed, so that it cannot be committed. Returns the error to throw. */
   #failed(error: unknown, open: LinkedAbortController): unknown {
     const failure = errorFromCall(error);
     if (!(failure instanceof MoldauError)) return failure;
-    const told = this.#id.failed(this.#explained(failure));
+    const told = this.#id.failed(this.#withAdvice(failure));
     open.abort(told);
     return told;
   }
 
-  #explained(failure: MoldauError): MoldauError {
+  #withAdvice(failure: MoldauError): MoldauError {
     const { code, message, topic, partition, attempts } = failure;
     const details = { topic, partition, attempts, cause: failure };
     if (isFencing(code)) return transactionError('PRODUCER_FENCED', this.transactionalId, details);

@@ -8,10 +8,10 @@ import type { JsonSchema } from './standard-schema.ts';
 type Node = Readonly<Record<string, unknown>>;
 
 const ALTERNATIVES = ['anyOf', 'oneOf', 'allOf'];
-const ABOUT_OTHERS = ['additionalProperties', 'patternProperties', 'unevaluatedProperties'];
+const OTHER_PROPERTY_KEYWORDS = ['additionalProperties', 'patternProperties', 'unevaluatedProperties'];
 const CHILDREN = [...ALTERNATIVES, 'items', 'additionalItems', 'additionalProperties'];
 const DEFINITIONS = ['definitions', '$defs'];
-/** Alternatives and references that are followed for one value. Beyond it the value is kept whole. */
+/** Number of alternatives and references that are followed for one value. A value with more is kept whole. */
 const BRANCHES_MAX = 1000;
 
 /** Returns the schema with `additionalProperties: false` in each object that says nothing about other properties. */
@@ -29,7 +29,7 @@ export function withClosedObjects(schema: JsonSchema): unknown {
     for (const name of CHILDREN) if (name in node) closed[name] = close(node[name]);
     if (!isNode(node['properties'])) return closed;
     closed['properties'] = mapValues(node['properties'], close);
-    return ABOUT_OTHERS.some((name) => name in node) ? closed : { ...closed, additionalProperties: false };
+    return OTHER_PROPERTY_KEYWORDS.some((name) => name in node) ? closed : { ...closed, additionalProperties: false };
   };
   const root = close(schema);
   if (!isNode(root)) return root;

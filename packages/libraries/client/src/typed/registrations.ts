@@ -48,14 +48,17 @@ export class Registrations {
   }
 
   async #register(topic: string, name: 'key' | 'value', part: SchemaPart): Promise<Registered> {
-    const jsonSchema = part.jsonSchema ?? derived(name, part);
+    const jsonSchema = part.jsonSchema ?? deriveJsonSchema(name, part);
     const asked = { subject: `${topic}-${name}`, jsonSchema: JSON.stringify(jsonSchema) };
     return { id: await this.#registry.schemaId(asked, this.#aborter), jsonSchema };
   }
 }
 
-/** The input is described, because that is what the records contain. @throws MoldauError INVALID_ARGUMENT */
-function derived(name: 'key' | 'value', { schema }: SchemaPart): unknown {
+/**
+ * Returns the JSON Schema of the validator's input, because that is what the records contain. @throws MoldauError
+ * INVALID_ARGUMENT
+ */
+function deriveJsonSchema(name: 'key' | 'value', { schema }: SchemaPart): unknown {
   const { vendor, jsonSchema } = schema['~standard'];
   const advice = `give defineTopic the option jsonSchema: { ${name}: ... }`;
   if (jsonSchema === undefined)

@@ -10,7 +10,7 @@ export interface ValidationIssue {
 }
 
 /** Issues that the message of an error names. */
-const ISSUES_TOLD_MAX = 5;
+const ISSUES_IN_MESSAGE_MAX = 5;
 
 /** A key or value does not fit the schema of its typed topic. The code is BAD_RECORD. */
 export class ValidationError extends MoldauError {
@@ -19,7 +19,7 @@ export class ValidationError extends MoldauError {
   readonly issues: readonly ValidationIssue[];
 
   constructor(field: FieldPlace, issues: readonly ValidationIssue[]) {
-    const told = issues.slice(0, ISSUES_TOLD_MAX).map(({ path, message }) => `${pathText(path)}: ${message}`);
+    const told = issues.slice(0, ISSUES_IN_MESSAGE_MAX).map(({ path, message }) => `${pathText(path)}: ${message}`);
     if (issues.length > told.length) told.push(`and ${issues.length - told.length} more`);
     super('BAD_RECORD', `${fieldText(field)} does not fit the schema: ${told.join('; ')}`, detailsOf(field));
     this.part = field.part;

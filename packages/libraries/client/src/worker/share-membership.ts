@@ -10,7 +10,7 @@ import { withoutShareGroups } from './share-stream.ts';
 const JOIN_EPOCH = 0;
 const LEAVE_EPOCH = -1;
 const HEARTBEAT_TIMEOUT_MS = 10_000;
-/** A member that cannot leave in this time is removed when its session ends. */
+/** Timeout of leaving the group. A member that cannot leave is removed when its session ends. */
 const LEAVE_TIMEOUT_MS = 2_000;
 /** Interval of a member without partitions. Kafka prepares the state of a new group after its first heartbeat. */
 const UNASSIGNED_INTERVAL_MS = 500;

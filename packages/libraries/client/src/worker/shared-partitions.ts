@@ -44,7 +44,7 @@ const TURN_MS = 1_000;
 export class SharedPartitions {
   readonly #source: LeaderSource;
   readonly #of: { readonly group: string; readonly topic: string };
-  /** Without one, all partitions are read. */
+  /** Membership in the share group. Without one, all partitions are read. */
   readonly #membership: ShareMembership | undefined;
   readonly #events: SharedPartitionsEvents;
   readonly #lanes = new Map<number, Lane>();

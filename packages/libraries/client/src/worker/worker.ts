@@ -54,7 +54,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   /** Only for a typed topic. */
   readonly #readFields: FieldsReader<K, V> | undefined;
   readonly #handler: (job: Job<K, V>) => unknown;
-  /** Only the Kafka protocol has one. */
+  /** Membership in the share group; only with the Kafka protocol. */
   readonly #membership: ShareMembership | undefined;
   readonly #partitions: SharedPartitions;
   readonly #removeSignal: () => void;

@@ -2,7 +2,8 @@ import { present, utf8Encode } from '@moldau/base';
 import { pinoLogger } from '@moldau/host';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, afterEach, beforeAll, describe } from 'vitest';
-import { type Client, createClient, string } from '../../src/index.ts';
+import { type Client, createClient, type Message, string } from '../../src/index.ts';
+import { take } from '../outcomes.ts';
 
 const logger = pinoLogger({ level: 'silent' });
 
@@ -52,9 +53,10 @@ export class TestCluster {
   }
 
   /** Returns all records of a partition. */
-  async records(topic: string, partition: number) {
+  async records(topic: string, partition: number): Promise<Message<Uint8Array, string>[]> {
     const assignments = [{ topic, partition, from: 'earliest' as const }];
-    return await Array.fromAsync(this.client().consumer({ assignments, until: 'end', value: string() }));
+    const consumer = this.client().consumer({ assignments, until: 'end', value: string() });
+    return await take(consumer, Infinity);
   }
 
   async values(topic: string, partition: number): Promise<(string | null)[]> {

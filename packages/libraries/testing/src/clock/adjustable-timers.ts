@@ -20,7 +20,7 @@ export class AdjustableTimers implements Timers {
     this.#clock = clock;
     this.#life = life;
     this.#timers = new NodeTimers(clock);
-    const forget = clock.onTurned(() => this.#turned());
+    const forget = clock.onTurned(() => this.#onAdvanced());
     life.atEnd(async () => {
       forget();
       for (const { timer } of this.#pending) timer.cancel();
@@ -58,7 +58,7 @@ export class AdjustableTimers implements Timers {
     if (!this.#life.isOver) run();
   }
 
-  #turned(): void {
+  #onAdvanced(): void {
     const nowMs = this.#clock.nowMs();
     // Node runs timers that are due at the same time in the order in which they were set.
     for (const pending of [...this.#pending].sort((left, right) => left.dueMs - right.dueMs)) {

@@ -3,10 +3,13 @@ import { pause } from '../pause.ts';
 import type { ClusterClock } from '../types.ts';
 import type { AdjustableClock } from './adjustable-clock.ts';
 
-/** Brokers check deadlines every 100 ms, and after a long silence no deadline expires at the first check. */
-const LOOK_MS = 50;
-const LOOKS = 6;
-/** 100 years. */
+/**
+ * Time between the steps of an advance. Brokers check deadlines every 100 ms, and after a long silence no deadline
+ * expires at the first check.
+ */
+const CHECK_INTERVAL_MS = 50;
+const CHECK_COUNT = 6;
+/** Longest advance: 100 years. */
 const ADVANCE_MS_MAX = 100 * 365 * 86_400_000;
 
 /** Advances the clock, and waits until the nodes have noticed. */
@@ -28,9 +31,9 @@ export class TestClock implements ClusterClock {
     if (!Number.isSafeInteger(ms) || ms < 0 || ms > ADVANCE_MS_MAX)
       throw invalid(`advance needs a whole number of ms from 0 to ${ADVANCE_MS_MAX}, not ${String(ms)}`);
     this.#clock.turn(ms);
-    for (let look = 0; look < LOOKS; look++) {
+    for (let look = 0; look < CHECK_COUNT; look++) {
       await pause();
-      this.#clock.hasten(LOOK_MS);
+      this.#clock.hasten(CHECK_INTERVAL_MS);
     }
     await this.#settled();
   }

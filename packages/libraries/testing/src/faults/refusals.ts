@@ -61,7 +61,7 @@ function refusal<A extends Api>(
   };
 }
 
-/** After these errors a producer cannot know whether its records are in the log, and they are. */
+/** Errors that come after the append: the records are in the log, and the producer cannot know it. */
 const AFTER_APPEND: ReadonlySet<ErrorCode> = new Set(['NOT_ENOUGH_REPLICAS_AFTER_APPEND', 'REQUEST_TIMED_OUT']);
 const NONE = -1;
 const NULLABLE_PROTOCOL_FROM = 7;

@@ -1,4 +1,4 @@
-/** There are many small files, and a large file has thousands of blocks. */
+/** Size of a block. There are many small files, and a large file has thousands of blocks. */
 const BLOCK_BYTES = 32 * 1024;
 
 /** The bytes of one file in blocks. A growing file is not copied, and a gap needs no memory. */

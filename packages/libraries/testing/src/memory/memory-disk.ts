@@ -12,7 +12,7 @@ import {
 import { type FileNode, Tree } from '@moldau/sim-host';
 import { FileBytes } from './file-bytes.ts';
 
-/** The limit is the memory of the process, whose size is unknown. */
+/** The space that the disk reports. The real limit is the memory of the process, whose size is unknown. */
 const SPACE: DiskSpace = { freeBytes: Number.MAX_SAFE_INTEGER, totalBytes: Number.MAX_SAFE_INTEGER };
 
 /**

@@ -14,7 +14,7 @@ import { KillableByteStreams, KillableRpc } from './killable-network.ts';
 import type { Machine } from './machine.ts';
 
 /** Resources that the nodes of a cluster share. */
-export interface Surroundings {
+export interface SharedResources {
   readonly clock: AdjustableClock;
   readonly faults: Faults;
   readonly logger: Logger;
@@ -26,16 +26,16 @@ export class ClusterNode {
   readonly plan: NodePlan;
   readonly #config: NodeConfig;
   readonly #machine: Machine;
-  readonly #surroundings: Surroundings;
+  readonly #resources: SharedResources;
   #life: Lifetime | undefined;
   #role: RunningRole | undefined;
   #failure: Error | undefined;
 
-  constructor(plan: NodePlan, config: NodeConfig, machine: Machine, surroundings: Surroundings) {
+  constructor(plan: NodePlan, config: NodeConfig, machine: Machine, resources: SharedResources) {
     this.plan = plan;
     this.#config = config;
     this.#machine = machine;
-    this.#surroundings = surroundings;
+    this.#resources = resources;
   }
 
   get isRunning(): boolean {
@@ -70,7 +70,7 @@ export class ClusterNode {
       if (life.isOver) return;
       const why = reason instanceof Error ? reason.message : String(reason);
       this.#failure = new Error(`${this.plan.name} ended by itself: ${why}`, { cause: reason });
-      life.end().catch((err: unknown) => this.#surroundings.logger.error('node does not stop', { err }));
+      life.end().catch((err: unknown) => this.#resources.logger.error('node does not stop', { err }));
     };
     try {
       this.#role = await Promise.race([this.#open(life, this.#ports(life, stopProcess)), life.over]);
@@ -97,13 +97,13 @@ export class ClusterNode {
     const config = brokerConfig(this.#config, ports);
     const { recordValidator } = config;
     if (recordValidator !== undefined) life.atEnd(() => recordValidator.close());
-    const interceptor = this.#surroundings.faults.interceptorOf(this.plan.id);
+    const interceptor = this.#resources.faults.interceptorOf(this.plan.id);
     return startBroker(ports, { ...config, ...(config.kafka && { kafka: { ...config.kafka, interceptor } }) });
   }
 
   #ports(life: Lifetime, stopProcess: (reason: unknown) => void): Ports {
-    const { clock, logThreshold } = this.#surroundings;
-    const logger = this.#surroundings.logger.child({ node: this.plan.id });
+    const { clock, logThreshold } = this.#resources;
+    const logger = this.#resources.logger.child({ node: this.plan.id });
     const { settings } = this.#config;
     const connectionLimits = {
       connectionsMax: settings.integer('max.connections'),

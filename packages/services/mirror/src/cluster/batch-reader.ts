@@ -18,7 +18,7 @@ import {
 } from '@moldau/client/parts';
 import { ApiService, type FetchPush, type FetchRequest } from '@moldau/proto';
 
-/** Pushes are joined up to this size. A larger one is taken alone. */
+/** Size up to which pushes are joined. A larger push is taken alone. */
 const TAKE_BYTES_MAX = 4 * 1024 * 1024;
 const NOTHING: FetchRequest = { subscribe: [], unsubscribe: [], credit: [] };
 
@@ -30,7 +30,7 @@ export interface Wanted extends PartitionName {
 }
 
 /** The stream to one broker. */
-interface Line {
+interface BrokerStream {
   readonly address: string;
   readonly stream: RpcStream<FetchRequest>;
   readonly subscriptions: Map<number, Subscription>;
@@ -42,7 +42,7 @@ interface Line {
  */
 export class BatchReader {
   readonly #parts: ClientParts;
-  readonly #lines = new Map<string, Line>();
+  readonly #brokers = new Map<string, BrokerStream>();
   readonly #unwatch: () => void;
   readonly #numbers = new WrappingNumbers();
 
@@ -58,21 +58,21 @@ export class BatchReader {
     const leader = this.#parts.metadata.leader(topic, partition);
     if (leader === undefined) throw new MoldauError('LEADER_NOT_AVAILABLE', `${topic}/${partition} has no leader`);
     const { address, leaderEpoch } = leader;
-    const line = this.#lines.get(address) ?? this.#open(address);
-    const number = this.#numbers.next(line.subscriptions);
+    const broker = this.#brokers.get(address) ?? this.#open(address);
+    const number = this.#numbers.next(broker.subscriptions);
     const subscription = new Subscription(
       { topic, partition, leaderEpoch },
       {
         credit: (bytes) => {
-          if (line.subscriptions.has(number))
-            line.stream.send({ ...NOTHING, credit: [{ subscription: number, creditBytes: bytes }] });
+          if (broker.subscriptions.has(number))
+            broker.stream.send({ ...NOTHING, credit: [{ subscription: number, creditBytes: bytes }] });
         },
-        close: () => this.#unsubscribe(line, number),
+        close: () => this.#unsubscribe(broker, number),
       },
     );
-    line.subscriptions.set(number, subscription);
+    broker.subscriptions.set(number, subscription);
     const position = { topicId, partition, offset, leaderEpoch, lastFetchedEpoch: -1 };
-    line.stream.send({
+    broker.stream.send({
       ...NOTHING,
       subscribe: [{ subscription: number, ...position, creditBytes, readCommitted: false, rack: '' }],
     });
@@ -84,7 +84,7 @@ export class BatchReader {
     for (const subscription of this.#all()) subscription.fail(new MoldauError('CLOSED', 'the reader is closed'));
   }
 
-  #open(address: string): Line {
+  #open(address: string): BrokerStream {
     const subscriptions = new Map<number, Subscription>();
     const stream = this.#parts.connections.channel(address).open(ApiService.fetch, {
       onMessage: ({ pushes }) => {
@@ -92,24 +92,24 @@ export class BatchReader {
       },
       onReady: () => undefined,
       onClose: (reason) => {
-        if (this.#lines.get(address) === line) this.#lines.delete(address);
+        if (this.#brokers.get(address) === broker) this.#brokers.delete(address);
         const lost = [...subscriptions.values()];
         subscriptions.clear();
         for (const subscription of lost) subscription.fail(errorFromCall(new RpcError(reason)));
       },
     });
-    const line: Line = { address, stream, subscriptions };
-    this.#lines.set(address, line);
-    return line;
+    const broker: BrokerStream = { address, stream, subscriptions };
+    this.#brokers.set(address, broker);
+    return broker;
   }
 
-  #unsubscribe({ address, stream, subscriptions }: Line, number: number): void {
+  #unsubscribe({ address, stream, subscriptions }: BrokerStream, number: number): void {
     if (!subscriptions.delete(number)) return;
     if (subscriptions.size > 0) {
       stream.send({ ...NOTHING, unsubscribe: [number] });
       return;
     }
-    this.#lines.delete(address);
+    this.#brokers.delete(address);
     stream.close();
   }
 
@@ -122,7 +122,7 @@ export class BatchReader {
   }
 
   #all(): Subscription[] {
-    return [...this.#lines.values()].flatMap(({ subscriptions }) => [...subscriptions.values()]);
+    return [...this.#brokers.values()].flatMap(({ subscriptions }) => [...subscriptions.values()]);
   }
 }
 

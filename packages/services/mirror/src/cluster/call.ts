@@ -44,7 +44,10 @@ export async function withDeadline<T>(
   }
 }
 
-/** Enough to hide the round trips, and few enough not to crowd out the clients of a broker. */
+/**
+ * Number of calls at the same time: enough to hide the round trips, and few enough not to crowd out the clients of a
+ * broker.
+ */
 const CONCURRENT_MAX = 32;
 
 /** Returns the results in the order of the items. After a failure no further item begins. */

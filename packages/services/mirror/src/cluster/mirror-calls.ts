@@ -10,10 +10,10 @@ export interface CopyPartition extends PartitionName {
   readonly topicId: string;
 }
 
-/** A leader that does not answer within this time may have been replaced. */
+/** Timeout of one attempt. A leader that does not respond within it may have been replaced. */
 const ATTEMPT_MS = 5_000;
 /** Time between questions to a leader that has not received a change of the configs yet. */
-const LOOK_AGAIN_MS = 20;
+const RECHECK_MS = 20;
 
 export function describeMirrored(target: Client, at: CopyPartition, call: Call): Promise<MirroredResult> {
   return askLeader(target, MirrorApiService.describeMirrored, at, call);
@@ -30,7 +30,7 @@ export function describeInState(
     for (;;) {
       const result = await describeMirrored(target, at, { ...call, signal });
       if (result.state === state) return result;
-      await delay(partsOf(target).ports.timers, LOOK_AGAIN_MS, signal);
+      await delay(partsOf(target).ports.timers, RECHECK_MS, signal);
     }
   });
 }

@@ -6,7 +6,7 @@ import type { Call } from './call.ts';
 import type { CopyPartition } from './mirror-calls.ts';
 import { selectsTopic } from './name-patterns.ts';
 
-/** The description of a topic's configs has about 10 KB. */
+/** Number of topics in one call. The description of a topic's configs has about 10 KB. */
 const TOPICS_PER_CALL = 100;
 
 export interface Topic {

@@ -29,12 +29,12 @@ const TOPICS_EVERY_MS = 5_000;
 const GROUPS_EVERY_MS = 2_000;
 const REPORT_EVERY_MS = 1_000;
 const CALL_MS = 10_000;
-/** Short, so that reports go on while the source is gone. */
+/** Timeout of the request for end offsets. It is short, so that reports go on while the source is gone. */
 const ENDS_MS = 3_000;
-/** Batches that are read and not yet appended: of all partitions, and of one. */
+/** Size of the batches that are read and not yet appended: of all partitions, and of one. */
 const CREDIT_BYTES = 256 * 1024 * 1024;
 const PARTITION_CREDIT_BYTES = { min: 32 * 1024, max: 4 * 1024 * 1024 };
-/** Keeps a report small. The metric counts the same ones. */
+/** Number of problems in a report, which must stay small. The metric counts the same ones. */
 const PROBLEMS_MAX = 1_000;
 const MESSAGE_LENGTH_MAX = 500;
 
@@ -45,7 +45,7 @@ export interface CopierState {
   progress: MirrorProgress | undefined;
 }
 
-/** A copy of the link, and the work on it. */
+/** A copied topic of the link, with the copiers of its partitions. */
 interface Copy {
   topic: ConfiguredTopic;
   readonly lags: PartitionLag[];
@@ -63,7 +63,7 @@ export class LinkRun {
   readonly #call: Call;
   readonly #context: CopyContext;
   readonly #copies = new Map<string, Copy>();
-  /** By the task that found them. */
+  /** The current problems, by the task that found them. */
   readonly #problems = new Map<string, readonly MirrorProblem[]>();
   readonly #tasks = new Set<Promise<void>>();
   #blocked: ReadonlySet<string> = new Set();
@@ -127,7 +127,7 @@ export class LinkRun {
     const { timers } = this.#ports;
     this.#spawn(this.#aborter, async () => {
       for (;;) {
-        this.#found(task, await this.#attempt(task, work));
+        this.#setProblems(task, await this.#attempt(task, work));
         await delay(timers, intervalMs, this.#aborter);
       }
     });
@@ -141,7 +141,7 @@ export class LinkRun {
     }
   }
 
-  #found(task: string, problems: readonly MirrorProblem[]): void {
+  #setProblems(task: string, problems: readonly MirrorProblem[]): void {
     const known = new Set(this.#problems.get(task)?.map(({ topic, message }) => `${topic} ${message}`));
     for (const { topic, message } of problems)
       if (!known.has(`${topic} ${message}`))
@@ -187,7 +187,7 @@ export class LinkRun {
       this.#stop(copy);
       this.#copies.delete(name);
     }
-    const reported = this.#reported();
+    const reported = this.#reportedPartitions();
     for (const topic of topics.values()) {
       const copy = this.#copies.get(topic.name) ?? { topic, lags: [], copying: undefined, unnoted: undefined };
       copy.topic = topic;
@@ -206,7 +206,7 @@ export class LinkRun {
     return existing;
   }
 
-  #reported(): Map<string, MirrorProgress['topics'][number]['partitions']> {
+  #reportedPartitions(): Map<string, MirrorProgress['topics'][number]['partitions']> {
     const topics = this.#state.store.progress(this.#link.name)?.topics ?? [];
     return new Map(topics.map(({ topicId, partitions }) => [topicId, partitions]));
   }
@@ -272,7 +272,7 @@ export class LinkRun {
       copies.map(({ topic }) => topic),
       call,
     );
-    const reported = this.#reported();
+    const reported = this.#reportedPartitions();
     for (const { topic, lags } of copies) {
       for (const [partition, lag] of lags.entries()) {
         const key = partitionKey({ topic: topic.name, partition });
@@ -282,8 +282,11 @@ export class LinkRun {
       }
     }
     const silence = ofSource.ends.size === 0 ? ofSource.failure : undefined;
-    this.#found('source', silence ? [{ topic: '', message: `the source does not answer: ${silence.message}` }] : []);
-    this.#found('copies', copies.flatMap(problemsOf));
+    this.#setProblems(
+      'source',
+      silence ? [{ topic: '', message: `the source does not answer: ${silence.message}` }] : [],
+    );
+    this.#setProblems('copies', copies.flatMap(problemsOf));
     const problems = [...this.#problems].flatMap(([task, found]) => (task === 'lag' ? [] : found));
     this.#state.progress = {
       reportedMs: this.#ports.clock.wallMs(),

@@ -12,9 +12,11 @@ import type { Throttle } from './throttle.ts';
 const CALL_MS = 10_000;
 const BACKOFF_MS_MIN = 50;
 const BACKOFF_MS_MAX = 2_000;
-/** Failures for less than this are a change of leaders, not a problem. */
+/** Time after which failures count as a problem. Shorter ones are a change of leaders. */
 const PROBLEM_AFTER_MS = 5_000;
-/** A deposed leader may name an old end. The source is asked again after this time, with new metadata. */
+/**
+ * Delay before a source that seems too short is asked again, with new metadata. A deposed leader may name an old end.
+ */
 const SHORT_CONFIRMED_MS = 1_000;
 const NO_BYTES = new Uint8Array(0);
 
@@ -155,7 +157,7 @@ export class PartitionCopier {
     copyEnd: Offset,
     last: BatchIdentity | undefined,
   ): { readonly bytes: Uint8Array; readonly endOffset: Offset } {
-    const batches = readable(records, copyEnd);
+    const batches = splitOrDiverge(records, copyEnd);
     const [first] = batches;
     if (
       first !== undefined &&
@@ -188,7 +190,7 @@ export class PartitionCopier {
 }
 
 /** @throws Divergence */
-function readable(records: Uint8Array, offset: Offset): ReturnType<typeof splitBatches> {
+function splitOrDiverge(records: Uint8Array, offset: Offset): ReturnType<typeof splitBatches> {
   try {
     return splitBatches(records);
   } catch (error) {

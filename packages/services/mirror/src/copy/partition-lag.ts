@@ -1,7 +1,10 @@
 import type { Offset } from '@moldau/base';
 import type { PartitionProgress } from '@moldau/proto';
 
-/** With more, every second one is dropped. The lag in seconds is then less exact, but never too low. */
+/**
+ * Number of marks that are kept. With more, every second one is dropped. The lag in seconds is then less exact, but
+ * never too low.
+ */
 const MARKS_MAX = 64;
 
 /**

@@ -138,7 +138,7 @@ export class LinkStore {
       }
       if (this.#read.endOffset < end) throw new MoldauError('CLOSED', 'the client is closed');
     } catch (error) {
-      if (!hasCode(error, 'UNKNOWN_TOPIC_OR_PARTITION')) throw unreadable(TOPIC, error);
+      if (!hasCode(error, 'UNKNOWN_TOPIC_OR_PARTITION')) throw unreadableError(TOPIC, error);
       this.#startOver('');
     }
   }
@@ -159,7 +159,7 @@ export class LinkStore {
     try {
       return value && codec.decode(value);
     } catch (error) {
-      throw unreadable(`the record ${key} of ${TOPIC}`, error);
+      throw unreadableError(`the record ${key} of ${TOPIC}`, error);
     }
   }
 }
@@ -168,7 +168,7 @@ function producerOf(client: Client) {
   return client.producer({ key: string(), value: bytes() });
 }
 
-function unreadable(what: string, error: unknown): unknown {
+function unreadableError(what: string, error: unknown): unknown {
   const cause = hasCode(error, 'CORRUPT_MESSAGE') ? error.cause : error;
   if (!(cause instanceof MalformedBytesError)) return error;
   return new MoldauError(

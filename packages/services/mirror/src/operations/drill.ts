@@ -12,7 +12,7 @@ import { type RecoveryPoint, recoveryPoints } from './failover.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
 import { statusOf } from './status.ts';
 
-/** A stand-in gets batches of this many of the last offsets of its copy, up to about this many bytes. */
+/** Number of last offsets, and about the size, that a drill copies to its stand-in topic. */
 const TAIL_OFFSETS = 100;
 const TAIL_BYTES = 256 * 1024;
 

@@ -10,7 +10,7 @@ import { handOver } from './handover.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
 import { type PartitionStatus, statusOf } from './status.ts';
 
-/** The source may be gone, and nothing waits for it. */
+/** Timeout of calls to the source. It may be gone, and a failover must not wait for it. */
 const SOURCE_MS = 2_000;
 
 /** Where the copy of a partition ends, and what it lacks. */
@@ -80,7 +80,7 @@ export async function failOver(options: FailoverOptions, call: Call): Promise<Re
     recoveryPoints(options, { points: link.failoverPoints, reported, aborted }, call),
     eachTopic(stopped, { failures, call }, (copy) => promoteTopic(target, copy, call)),
   ]);
-  if (failures.length > 0) throw unfinished(link, failures);
+  if (failures.length > 0) throw unfinishedError(link, failures);
   await store.putLink({ ...link, state: 'failed-over' }, call);
   return recovery;
 }
@@ -138,7 +138,7 @@ async function eachTopic<T extends Topic>(
   return done.flat();
 }
 
-function unfinished({ name }: MirrorLink, failures: readonly string[]): MoldauError {
+function unfinishedError({ name }: MirrorLink, failures: readonly string[]): MoldauError {
   const message = `the failover of ${name} has not ended for ${failures.length} of its topics (${failures[0]}); the others are writable. Run it again`;
   return new MoldauError('REQUEST_TIMED_OUT', message);
 }

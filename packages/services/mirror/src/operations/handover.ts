@@ -20,9 +20,11 @@ import { syncGroups } from '../sync/group-sync.ts';
 import { applyTopicPlan, compareTopics } from '../sync/topic-sync.ts';
 import { statusOf } from './status.ts';
 
-/** The ends must stand still for this time: a leader may not have received the fence yet, or still replicate batches. */
+/**
+ * Time for which the ends must stand still: a leader may not have received the fence yet, or still replicate batches.
+ */
 const SETTLE_MS = 500;
-const LOOK_AGAIN_MS = 100;
+const RECHECK_MS = 100;
 const ENDS_MS_MAX = 3_000;
 
 /**
@@ -42,9 +44,9 @@ export async function handOver(
   call: Call,
 ): Promise<void> {
   const { source, target } = clusters;
-  if (link.state === 'paused') throw unplanned(`mirror ${link.name} is paused: resume it`);
+  if (link.state === 'paused') throw handoverError(`mirror ${link.name} is paused: resume it`);
   if (!statusOf(store, link.name, partsOf(target).ports.clock.wallMs()).isCopierRunning)
-    throw unplanned(`no copier is running: start moldau mirror run ${link.name}`);
+    throw handoverError(`no copier is running: start moldau mirror run ${link.name}`);
   const copies = await completeTopics(clusters, link, call);
   const originals = await withConfigs(source, await sourceTopics(source, link, call), call);
   // A topic that is a copy itself has no producers. One that an interrupted failover has fenced is fenced again.
@@ -131,17 +133,17 @@ async function awaitEqualEnds(
     const obstacle = keys.map(obstacleOf).find((each) => each !== undefined);
     if (obstacle === undefined && settled !== undefined) return;
     if (obstacle !== undefined && clock.nowMs() >= deadlineMs)
-      throw unplanned(`after ${call.timeoutMs} ms ${obstacle}: stop the producers, allow more time`);
+      throw handoverError(`after ${call.timeoutMs} ms ${obstacle}: stop the producers, allow more time`);
     settled = obstacle === undefined ? ends : undefined;
-    await delay(timers, obstacle === undefined ? SETTLE_MS : LOOK_AGAIN_MS, call.signal);
+    await delay(timers, obstacle === undefined ? SETTLE_MS : RECHECK_MS, call.signal);
   }
 }
 
 function throwFirst([problem]: readonly MirrorProblem[]): void {
   if (problem !== undefined)
-    throw unplanned(problem.topic === '' ? problem.message : `topic ${problem.topic}: ${problem.message}`);
+    throw handoverError(problem.topic === '' ? problem.message : `topic ${problem.topic}: ${problem.message}`);
 }
 
-function unplanned(why: string): MoldauError {
+function handoverError(why: string): MoldauError {
   return new MoldauError('POLICY_VIOLATION', `nothing was failed over; ${why}; or use --force`);
 }

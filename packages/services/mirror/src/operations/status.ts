@@ -6,7 +6,10 @@ import type { Call } from '../cluster/call.ts';
 import { lagRecords, lagSeconds } from '../copy/partition-lag.ts';
 import { LinkStore } from '../link/link-store.ts';
 
-/** A copier reports every second, and every few seconds while a cluster does not answer. */
+/**
+ * Age at which a report counts as missing. A copier reports every second, and every few seconds while a cluster does
+ * not answer.
+ */
 const REPORT_AGE_MS_MAX = 15_000;
 
 export interface PartitionStatus {

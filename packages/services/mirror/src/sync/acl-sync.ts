@@ -5,7 +5,7 @@ import { type Call, type Clusters, hasCode } from '../cluster/call.ts';
 import { commonNames, type Names, namesOf } from '../cluster/name-patterns.ts';
 import type { LinkStore } from '../link/link-store.ts';
 
-/** Far below what a controller accepts in one request. */
+/** Number of ACLs in one call: far below what a controller accepts. */
 const ACLS_PER_CALL = 500;
 
 /**

@@ -35,8 +35,8 @@ export async function syncGroups(
   const { ends } = await endOffsets(target, sound, call);
   const failures = await mapConcurrently(groups, async ({ groupId }) => {
     try {
-      const wanted = clamped(await committed(source, groupId, call), ends);
-      const changed = wanted.length === 0 ? [] : differing(wanted, await committed(target, groupId, call));
+      const wanted = clampToEnds(await fetchGroupOffsets(source, groupId, call), ends);
+      const changed = wanted.length === 0 ? [] : changedOffsets(wanted, await fetchGroupOffsets(target, groupId, call));
       if (changed.length > 0 && (await mayChange())) await target.admin().alterGroupOffsets(groupId, changed, call);
       return [];
     } catch (error) {
@@ -48,12 +48,15 @@ export async function syncGroups(
   return failures.flat();
 }
 
-function committed(client: Client, groupId: string, call: Call): Promise<readonly CommittedOffset[]> {
+function fetchGroupOffsets(client: Client, groupId: string, call: Call): Promise<readonly CommittedOffset[]> {
   return fetchCommitted(new Coordinator(partsOf(client), groupId), undefined, call);
 }
 
-/** After a failover, an offset beyond the copy would skip the first new records. */
-function clamped(offsets: readonly CommittedOffset[], ends: ReadonlyMap<string, Offset>): GroupOffset[] {
+/**
+ * Limits the offsets to the ends of the copies. After a failover, an offset beyond the copy would skip the first new
+ * records.
+ */
+function clampToEnds(offsets: readonly CommittedOffset[], ends: ReadonlyMap<string, Offset>): GroupOffset[] {
   return offsets.flatMap(({ topic, partition, offset, metadata }) => {
     const end = ends.get(partitionKey({ topic, partition }));
     if (end === undefined || offset === undefined) return [];
@@ -61,7 +64,7 @@ function clamped(offsets: readonly CommittedOffset[], ends: ReadonlyMap<string, 
   });
 }
 
-function differing(wanted: readonly GroupOffset[], existing: readonly CommittedOffset[]): GroupOffset[] {
+function changedOffsets(wanted: readonly GroupOffset[], existing: readonly CommittedOffset[]): GroupOffset[] {
   const known = new Map(existing.map((each) => [partitionKey(each), each]));
   return wanted.filter((each) => {
     const found = known.get(partitionKey(each));

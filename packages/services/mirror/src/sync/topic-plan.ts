@@ -3,10 +3,16 @@ import type { MirrorLink, MirrorProblem } from '@moldau/proto';
 import { configDefinition, configProblem, keptValue } from '@moldau/settings';
 import { type ConfiguredTopic, configOf, inSource, isCopy, type Topic } from '../cluster/topics.ts';
 
-/** A report of the progress has all partitions, and one request asks a broker for their ends. */
+/**
+ * Maximum number of partitions of a link. A report of the progress has all partitions, and one request asks a broker
+ * for their ends.
+ */
 export const PARTITIONS_MAX = 10_000;
 
-/** Also copied if they are defaults of the source: with its own defaults, the copy could keep other records. */
+/**
+ * Configs that are copied also if they are defaults of the source: with its own defaults, the copy could keep other
+ * records.
+ */
 const COPIED_DEFAULTS: ReadonlySet<string> = new Set([
   'cleanup.policy',
   'retention.ms',
@@ -17,7 +23,7 @@ const COPIED_DEFAULTS: ReadonlySet<string> = new Set([
   'message.timestamp.type',
 ]);
 
-/** They depend on the brokers of a cluster. */
+/** Configs that are not copied, because they depend on the brokers of a cluster. */
 const OWN_CONFIGS =
   /^(min\.insync\..*|durability|batch\.validation\.enable|confluent\.(key|value)\..*|.*\.throttled\.replicas)$/;
 
@@ -48,7 +54,7 @@ export function planTopics(
     const { name, topicId, partitionCount: partitions } = original;
     const copy = existing.get(name);
     const added = Math.max(partitions - (copy?.partitionCount ?? 0), 0);
-    const why = obstacle(link, original, copy) ?? (added > Math.max(room, 0) ? 'too-many' : undefined);
+    const why = findObstacle(link, original, copy) ?? (added > Math.max(room, 0) ? 'too-many' : undefined);
     if (why !== undefined) {
       blocked.push({ topic: name, why, message: BLOCKED[why] });
       continue;
@@ -82,7 +88,7 @@ const BLOCKED = {
   replaced: 'the source has deleted the topic and created it again; delete the copy to mirror the new one',
 } as const;
 
-function obstacle(
+function findObstacle(
   link: MirrorLink,
   original: Topic,
   copy: ConfiguredTopic | undefined,

@@ -140,14 +140,11 @@ export class Site {
   async read(topic: string): Promise<string[]> {
     await using consumer = this.client.consumer({
       assignments: [{ topic, partition: 0, from: 'earliest' }],
+      until: 'end',
       value: string(),
     });
-    const [end] = await consumer.endOffsets();
     const read: string[] = [];
-    const reading = consumer.run(({ offset, value }) => void read.push(`${offset} ${value}`));
-    await this.#world.until('the end is read', () => (consumer.position(topic, 0) ?? -1n) >= (end?.offset ?? 0n));
-    await consumer.close();
-    await reading;
+    await consumer.run(({ offset, value }) => void read.push(`${offset} ${value}`));
     return read;
   }
 

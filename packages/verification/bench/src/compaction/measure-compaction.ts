@@ -123,16 +123,9 @@ export async function checkLastValues(
   expected: Uint32Array,
 ): Promise<{ readonly records: number; readonly wrongKeys: number }> {
   const found = new Uint32Array(expected.length);
-  const partitions = Array.from({ length: PARTITIONS }, (_, partition) => ({
-    topic,
-    partition,
-    at: 'latest' as const,
-  }));
-  const ends = await client.admin().listOffsets(partitions);
-  const left = new Map(ends.filter(({ offset }) => offset > 0n).map(({ partition, offset }) => [partition, offset]));
   let records = 0;
-  await using consumer = client.consumer({ assignments: [{ topic, from: 'earliest' }] });
-  for await (const { partition, messages } of consumer.batches()) {
+  await using consumer = client.consumer({ assignments: [{ topic, from: 'earliest' }], until: 'end' });
+  for await (const { messages } of consumer.batches()) {
     for (const { key, value } of messages) {
       records++;
       if (key?.length !== KEY_BYTES || value === null) continue;
@@ -141,8 +134,6 @@ export async function checkLastValues(
         value.byteOffset,
       ).getUint32(0);
     }
-    if ((messages.at(-1)?.offset ?? -1n) + 1n >= (left.get(partition) ?? 0n)) left.delete(partition);
-    if (left.size === 0) break;
   }
   return { records, wrongKeys: expected.reduce((sum, value, key) => sum + (value === found[key] ? 0 : 1), 0) };
 }

@@ -14,7 +14,7 @@ import { idOf, type KafkaMetadata, type KafkaTopic } from '../cluster-facts.ts';
 import { type KafkaCall, type KafkaCallContext, kafkaCall, throwRefusal } from '../kafka-call.ts';
 
 /** Time between requests to a broker that has not received a change of this client yet. */
-const LOOK_AGAIN_MS = 20;
+const RECHECK_MS = 20;
 
 export const METADATA_CALLS: readonly KafkaCall[] = [
   kafkaCall(ApiService.metadata, async (request, context) => infoOf(await ask(request, context))),
@@ -39,9 +39,9 @@ async function ask(request: MetadataRequest, context: KafkaCallContext): Promise
     }));
     facts.learn(response);
     if (!facts.isOld(response, (name) => isAll || asked.has(name), clock.nowMs())) return response;
-    if (clock.nowMs() + LOOK_AGAIN_MS >= context.deadlineMs)
+    if (clock.nowMs() + RECHECK_MS >= context.deadlineMs)
       throw new RequestError('REQUEST_TIMED_OUT', 'the broker has not seen the latest change yet');
-    await delay(timers, LOOK_AGAIN_MS);
+    await delay(timers, RECHECK_MS);
   }
 }
 

@@ -28,7 +28,7 @@ export const OFFSET_CALLS: readonly KafkaCall[] = [
 
   kafkaCall(ApiService.deleteRecords, async ({ items }, context) => {
     const { topics } = await context.ask(deleteRecords, () => ({
-      topics: named(items, context.facts).map(({ name, items: wanted }) => ({
+      topics: withTopicNames(items, context.facts).map(({ name, items: wanted }) => ({
         name,
         partitions: wanted.map(({ partition, beforeOffset: offset }) => ({ partitionIndex: partition, offset })),
       })),
@@ -65,7 +65,7 @@ async function find(
   results: Map<ListOffsetsItem, ListOffsetsResult>,
   context: KafkaCallContext,
 ): Promise<void> {
-  const wanted = named(items, context.facts);
+  const wanted = withTopicNames(items, context.facts);
   const { topics } = await context.ask(listOffsets, (version) => ({
     ...(version >= ISOLATION_VERSION_MIN && readCommitted && { isolationLevel: READ_COMMITTED }),
     topics: wanted.map((topic) => ({
@@ -96,7 +96,7 @@ function byNumber<Result extends { readonly partitionIndex: number }>(
  * Groups items by topic name, which these requests need. Items of topics with an unknown name are left out, and the
  * caller returns an error for them.
  */
-function named<Item extends { readonly topicId: string }>(
+function withTopicNames<Item extends { readonly topicId: string }>(
   items: readonly Item[],
   facts: ClusterFacts,
 ): ReturnType<typeof byTopicName<Item>> {

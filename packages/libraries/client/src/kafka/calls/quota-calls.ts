@@ -8,7 +8,7 @@ interface KafkaPart {
   readonly entityName: string | null;
 }
 
-/** In the order of Kafka's numbers. */
+/** The names by the numbers that the Kafka protocol has for them. */
 const MATCHES: readonly QuotaMatch[] = ['name', 'default', 'any'];
 
 export const QUOTA_CALLS: readonly KafkaCall[] = [

@@ -5,7 +5,7 @@ import { type KafkaCall, kafkaCall } from '../kafka-call.ts';
 
 export type ShareHeartbeatResponse = ResponseOf<typeof shareGroupHeartbeat>;
 
-/** Only channels of the Kafka protocol have this call: members of the gRPC API need no coordinator. */
+/** The heartbeat of a share group. Only the Kafka protocol has it: members of the gRPC API need no coordinator. */
 export const SHARE_HEARTBEAT: UnaryMethod<RequestInput<typeof shareGroupHeartbeat>, ShareHeartbeatResponse> = {
   kind: 'unary',
   path: shareGroupHeartbeat.name,

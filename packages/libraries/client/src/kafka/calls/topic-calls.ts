@@ -9,7 +9,7 @@ import {
 } from '@moldau/kafka-protocol';
 import { ApiService, type CreatedTopic, type Outcome, type ReplicaAssignment } from '@moldau/proto';
 import { partitionKey } from '../../partition-name.ts';
-import { isThere } from '../cluster-facts.ts';
+import { isExistingTopic } from '../cluster-facts.ts';
 import { brokerWaitMs, byTopicName, type KafkaCall, kafkaCall, throwRefusal } from '../kafka-call.ts';
 
 const NOT_CONTROLLER = errorNumber('NOT_CONTROLLER');
@@ -45,7 +45,7 @@ export const TOPIC_CALLS: readonly KafkaCall[] = [
         if (topic === undefined) return { outcome: UNANSWERED, topicId: '', partitions: -1, replicationFactor: -1 };
         const { topicId, numPartitions, replicationFactor } = topic;
         const isDone = topic.errorCode === NO_ERROR && !validateOnly;
-        if (isDone) context.facts.expect(name, context.clock.nowMs(), isThere);
+        if (isDone) context.facts.expect(name, context.clock.nowMs(), isExistingTopic);
         const id = topicId === ZERO_UUID ? '' : topicId;
         return { outcome: outcomeOf(topic), topicId: id, partitions: numPartitions, replicationFactor };
       }),
@@ -65,7 +65,7 @@ export const TOPIC_CALLS: readonly KafkaCall[] = [
       if (name === null || errorCode !== NO_ERROR) continue;
       // A topic of the same name may have been created since.
       const isAnother = (other: string): boolean => topicId !== ZERO_UUID && other !== topicId;
-      context.facts.expect(name, context.clock.nowMs(), (topic) => !isThere(topic) || isAnother(topic.topicId));
+      context.facts.expect(name, context.clock.nowMs(), (topic) => !isExistingTopic(topic) || isAnother(topic.topicId));
     }
     return { metadataOffset: 0, outcomes: names.map((name) => outcomeOf(deleted.get(name))), topics: [] };
   }),

@@ -12,7 +12,7 @@ import { outcomeOf } from './topic-calls.ts';
 
 type Change = ScramUpsertion | RemoveScramCredentialRecord;
 
-/** In the order of Kafka's numbers. */
+/** The names by the numbers that the Kafka protocol has for them. */
 const MECHANISMS: readonly ScramMechanism[] = ['unspecified', 'sha-256', 'sha-512'];
 const DUPLICATE_RESOURCE = errorNumber('DUPLICATE_RESOURCE');
 
