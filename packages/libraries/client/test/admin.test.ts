@@ -158,7 +158,6 @@ describe('admin', () => {
     expect(asked).toHaveLength(3);
   });
 
-
   test('reassignments: they are started and cancelled, and the error lists each refused one', async () => {
     const cluster = new FakeCluster(7);
     const requests: AlterPartitionReassignmentsRequest[] = [];
@@ -254,5 +253,4 @@ describe('admin', () => {
     });
     await expect(cluster.settle(confused.start())).rejects.toMatchObject({ code: 'INCONSISTENT_CLUSTER_ID' });
   });
-
 });

@@ -1,5 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { type AssignmentOptions, type Client, type ClientOptions, createClient, type NewTopicSpec } from '../src/index.ts';
+import {
+  type AssignmentOptions,
+  type Client,
+  type ClientOptions,
+  createClient,
+  type NewTopicSpec,
+} from '../src/index.ts';
 
 /** Passes a value of a wrong type, as a JavaScript program can. */
 function any<T>(value: unknown): T {
@@ -71,17 +77,17 @@ test.each<readonly [unknown, RegExp]>([
   expect(() => createClient({ bootstrap: any(bootstrap) })).toThrow(message);
 });
 
-  test.each([[[]], [['nonsense']], [['a:1', 'b:']], [['a:0']], [['a:70000']], [['http://a:1']], [[undefined]]])(
-    'bootstrap list %j is refused with the code INVALID_ARGUMENT',
-    (bootstrap) => {
-      const options = { bootstrap } as unknown as ClientOptions;
-      expect(() => createClient(options)).toThrow(
-        expect.objectContaining({ name: 'MoldauError', code: 'INVALID_ARGUMENT', retriable: false }),
-      );
-    },
-  );
+test.each([[[]], [['nonsense']], [['a:1', 'b:']], [['a:0']], [['a:70000']], [['http://a:1']], [[undefined]]])(
+  'bootstrap list %j is refused with the code INVALID_ARGUMENT',
+  (bootstrap) => {
+    const options = { bootstrap } as unknown as ClientOptions;
+    expect(() => createClient(options)).toThrow(
+      expect.objectContaining({ name: 'MoldauError', code: 'INVALID_ARGUMENT', retriable: false }),
+    );
+  },
+);
 
-  test('IPv4 and IPv6 addresses are accepted', async () => {
-    const create = async () => createClient({ bootstrap: ['[::1]:19100', '127.0.0.1:1', 'a.b-c:65535'] }).close();
-await expect(create()).resolves.toBeUndefined();
-  });
+test('IPv4 and IPv6 addresses are accepted', async () => {
+  const create = async () => createClient({ bootstrap: ['[::1]:19100', '127.0.0.1:1', 'a.b-c:65535'] }).close();
+  await expect(create()).resolves.toBeUndefined();
+});

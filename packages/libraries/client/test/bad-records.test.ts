@@ -5,7 +5,6 @@ import { json, string } from '../src/index.ts';
 import { describeBothWays, FakeCluster } from './fake-cluster.ts';
 
 describeBothWays('invalid record', () => {
-
   test('one batch can contain the largest and the smallest timestamp', async () => {
     const cluster = new FakeCluster(2);
     cluster.addTopic('t', 1);
@@ -17,9 +16,6 @@ describeBothWays('invalid record', () => {
     expect(kept.map(({ timestampMs }) => timestampMs)).toEqual(times);
     expect(cluster.requests.length).toBe(1);
   });
-
-
-
 });
 
 describeBothWays('batch with a valid checksum and unreadable records', () => {
@@ -62,4 +58,3 @@ describeBothWays('batch with a valid checksum and unreadable records', () => {
     });
   });
 });
-

@@ -9,8 +9,8 @@ import {
 } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { type Consumer, string } from '../src/index.ts';
-import { codeOf } from './outcomes.ts';
 import { describeBothWays, FakeCluster } from './fake-cluster.ts';
+import { codeOf } from './outcomes.ts';
 
 const CODECS: readonly Codec[] = ['gzip', 'snappy', 'lz4', 'zstd'];
 

@@ -1,8 +1,8 @@
 import { ApiService } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import type { AbortSignalLike, Client } from '../src/index.ts';
-import { codeOf } from './outcomes.ts';
 import { describeBothWays, FakeCluster } from './fake-cluster.ts';
+import { codeOf } from './outcomes.ts';
 
 /** Operations that wait for a broker until their signal aborts. */
 const WAITING: readonly (readonly [string, (client: Client, signal: AbortSignalLike) => Promise<unknown>])[] = [

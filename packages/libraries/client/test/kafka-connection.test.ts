@@ -2,8 +2,8 @@ import { type ByteStreamEvents, type ByteStreams, concatBytes, pureChecksum } fr
 import { ApiTable, apiVersions, encodeResponse, findCoordinator, metadata, openRequest } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import { Client, type ClientPorts } from '../src/index.ts';
-import { codeOf } from './outcomes.ts';
 import { FakeCluster } from './fake-cluster.ts';
+import { codeOf } from './outcomes.ts';
 
 const TABLE = new ApiTable([metadata, findCoordinator, apiVersions]);
 

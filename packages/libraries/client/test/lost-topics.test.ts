@@ -1,8 +1,8 @@
 import type { ErrorCode } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { type DeliveryReport, MoldauError, type ProducerOptions, string } from '../src/index.ts';
-import { codeOf } from './outcomes.ts';
 import { describeBothWays, FakeCluster } from './fake-cluster.ts';
+import { codeOf } from './outcomes.ts';
 
 const ASSIGNMENTS = [{ topic: 't', from: 'earliest' as const }];
 

@@ -2,9 +2,9 @@ import { type RpcHandler, type RpcListener, unaryHandler } from '@moldau/base';
 import { pinoLogger, systemClock } from '@moldau/host';
 import { GrpcRpc } from '@moldau/host/grpc';
 import { ControllerService } from '@moldau/proto';
+import { startCluster } from '@moldau/testing';
 import { afterEach, describe, expect, test } from 'vitest';
 import { createClient, json, string } from '../src/index.ts';
-import { startCluster } from '@moldau/testing';
 
 const logger = pinoLogger({ level: 'silent' });
 const open: { close(): Promise<void> }[] = [];

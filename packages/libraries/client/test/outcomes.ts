@@ -20,4 +20,3 @@ export async function take<K, V>(consumer: Consumer<K, V>, count: number): Promi
 export async function valuesOf<K, V>(consumer: Consumer<K, V>, count: number): Promise<(V | null)[]> {
   return (await take(consumer, count)).map(({ value }) => value);
 }
-

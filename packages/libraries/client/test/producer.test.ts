@@ -15,7 +15,6 @@ function valuesOf(cluster: FakeCluster, topic: string, partition: number): strin
 }
 
 describeBothWays('producer', () => {
-
   test('records of one turn are sent as one batch, with sequence numbers from 0', async () => {
     const cluster = new FakeCluster(2);
     cluster.addTopic('t', 1);
@@ -88,7 +87,6 @@ describeBothWays('producer', () => {
     expect(producer.bufferedBytes).toBe(0);
   });
 
-
   test('every operation reports an unknown topic within a second', async () => {
     for (const ask of [
       (client: Client) => client.producer(TEXT).send('nope', { value: 'x' }),
@@ -114,7 +112,6 @@ describeBothWays('producer', () => {
       expect(await cluster.settle(sent)).toMatchObject({ offset: 0n });
     }
   });
-
 
   test('changes of the leader, with and without a hint, lose no record and keep the order', async () => {
     const cluster = new FakeCluster(8);
@@ -238,7 +235,6 @@ describeBothWays('producer', () => {
     expect(timeoutMs).toBeLessThan(2 ** 31);
   });
 
-
   test('acks 0: resolves without a response, with an unknown offset', async () => {
     const cluster = new FakeCluster(15);
     cluster.addTopic('t', 1);
@@ -258,8 +254,6 @@ describeBothWays('producer', () => {
     expect(valuesOf(cluster, 't', 0).map((text) => Number(text.replaceAll('.', '')))).toEqual([...sent.keys()]);
     expect(parseBatchHeader(cluster.requests[0]?.records ?? new Uint8Array(0)).producerId).toBe(-1);
   });
-
-
 
   test('full buffer: waiting records fail after deliveryTimeoutMs, and later ones are written', async () => {
     const cluster = new FakeCluster(24);
@@ -289,7 +283,6 @@ describeBothWays('producer', () => {
     expect(reports).toMatchObject([{ topic: 't', partition: 0, recordCount: 1, baseOffset: -1n }]);
   });
 
-
   test('close ends at its timeout without a broker, and reports the outcome of each record', async () => {
     const cluster = new FakeCluster(20);
     cluster.addTopic('t', 1);
@@ -315,7 +308,6 @@ describeBothWays('producer', () => {
     cluster.scheduler.after(200, () => controller.abort());
     expect(await cluster.settle(code)).toBe('ABORTED');
   });
-
 
   test('one running broker of the bootstrap list is enough, and without any the error contains the addresses', async () => {
     const cluster = new FakeCluster(23);

@@ -48,8 +48,7 @@ describeOnCluster('consumer', (cluster) => {
   test('a message contains its topic, partition and offset as bigint', async () => {
     await cluster.addTopic('t', 2);
     await cluster.append(1, ['a']);
-    const consumer = cluster
-      .client().consumer({ assignments: [{ topic: 't', partition: 1, from: 0n }], ...TEXT });
+    const consumer = cluster.client().consumer({ assignments: [{ topic: 't', partition: 1, from: 0n }], ...TEXT });
     expect(await take(consumer, 1)).toEqual([
       { topic: 't', partition: 1, offset: 0n, timestamp: 1000, key: null, value: 'a', headers: [] },
     ]);
@@ -191,7 +190,7 @@ describeOnCluster('consumer', (cluster) => {
 
   test('run: a throwing handler ends the run with its error, and the next run starts at its record', async () => {
     await cluster.addTopic('t', 1);
-await cluster.append(0, ['a0', 'a1', 'a2']);
+    await cluster.append(0, ['a0', 'a1', 'a2']);
     const consumer = cluster.client().consumer({ assignments: [{ topic: 't', from: 'earliest' }], ...TEXT });
     const seen: (string | null)[] = [];
     const failing = consumer.run(({ value }) => {
@@ -215,7 +214,7 @@ await cluster.append(0, ['a0', 'a1', 'a2']);
 
   test('run: closing the consumer ends the run without an error, also within the handler', async () => {
     await cluster.addTopic('t', 1);
-await cluster.append(0, ['a0', 'a1']);
+    await cluster.append(0, ['a0', 'a1']);
     const consumer = cluster.client().consumer({ assignments: [{ topic: 't', from: 'earliest' }], ...TEXT });
     const seen: (string | null)[] = [];
     const handle = async ({ value }: Message<string, string>): Promise<void> => {
@@ -228,33 +227,33 @@ await cluster.append(0, ['a0', 'a1']);
 
   test('run: the signal of the consumer ends the run with ABORTED', async () => {
     await cluster.addTopic('t', 1);
-await cluster.append(0, ['a0']);
+    await cluster.append(0, ['a0']);
     const stop = new AbortController();
     const assignments = [{ topic: 't', from: 'earliest' } as const];
     const consumer = cluster.client().consumer({ assignments, signal: stop.signal });
     expect(await codeOf(consumer.run(() => stop.abort()))).toBe('ABORTED');
   });
 
-test('run: only one loop or run at a time, and invalid options are refused', async () => {
-  await cluster.addTopic('t', 1);
-await cluster.append(0, ['a0']);
-  const consumer = cluster.client().consumer({ assignments: [{ topic: 't', from: 'earliest' }], ...TEXT });
-  const handle = (): void => undefined;
-  for (const options of [
-    { concurrency: 0 },
-    { concurrency: 1.5 },
-    { retries: -1 },
-    { orderBy: 'value' },
-    { delivery: 'never' },
-    { delivery: 'at-most-once', retries: 1 },
-    { delivery: 'at-most-once' },
-  ]) {
-    expect(await codeOf(consumer.run(handle, options as RunOptions))).toBe('INVALID_ARGUMENT');
-  }
-  const stop = new AbortController();
-  const run = consumer.run(handle, { signal: stop.signal });
-  expect(await codeOf(consumer.run(handle))).toBe('INVALID_ARGUMENT');
-  stop.abort();
-  await run;
-});
+  test('run: only one loop or run at a time, and invalid options are refused', async () => {
+    await cluster.addTopic('t', 1);
+    await cluster.append(0, ['a0']);
+    const consumer = cluster.client().consumer({ assignments: [{ topic: 't', from: 'earliest' }], ...TEXT });
+    const handle = (): void => undefined;
+    for (const options of [
+      { concurrency: 0 },
+      { concurrency: 1.5 },
+      { retries: -1 },
+      { orderBy: 'value' },
+      { delivery: 'never' },
+      { delivery: 'at-most-once', retries: 1 },
+      { delivery: 'at-most-once' },
+    ]) {
+      expect(await codeOf(consumer.run(handle, options as RunOptions))).toBe('INVALID_ARGUMENT');
+    }
+    const stop = new AbortController();
+    const run = consumer.run(handle, { signal: stop.signal });
+    expect(await codeOf(consumer.run(handle))).toBe('INVALID_ARGUMENT');
+    stop.abort();
+    await run;
+  });
 });

@@ -17,7 +17,7 @@ describeOnCluster('producer', (cluster) => {
       { partition: 1, offset: 0n, timestamp: 1000 },
       { partition: 1, offset: 1n, timestamp: 1001 },
     ]);
-    expect((await cluster.values('orders', 1))).toEqual(['v0', 'v1']);
+    expect(await cluster.values('orders', 1)).toEqual(['v0', 'v1']);
     await client.close();
   });
 
@@ -46,7 +46,7 @@ describeOnCluster('producer', (cluster) => {
     const outcome = codeOf(producer.send('t', { value: 'new' }));
     expect(['OUTCOME_UNKNOWN', 'no error']).toContain(await outcome);
     await producer.send('t', { value: 'newer' });
-    expect((await cluster.values('t', 0))).toContain('newer');
+    expect(await cluster.values('t', 0)).toContain('newer');
   });
 
   test('metadata is refreshed before a partition is refused, because the topic may have grown', async () => {
