@@ -189,6 +189,9 @@ importers:
       '@moldau/base':
         specifier: workspace:*
         version: link:../../foundation/base
+      '@moldau/coordinators':
+        specifier: workspace:*
+        version: link:../coordinators
       '@moldau/kafka-protocol':
         specifier: workspace:*
         version: link:../../foundation/kafka-protocol
@@ -207,9 +210,6 @@ importers:
       '@moldau/settings':
         specifier: workspace:*
         version: link:../../foundation/settings
-      re2js:
-        specifier: 'catalog:'
-        version: 2.10.0
     devDependencies:
       '@moldau/client':
         specifier: workspace:*
@@ -255,6 +255,33 @@ importers:
         specifier: workspace:*
         version: link:../../verification/sim-host
 
+  packages/cluster/coordinators:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/kafka-protocol':
+        specifier: workspace:*
+        version: link:../../foundation/kafka-protocol
+      '@moldau/log':
+        specifier: workspace:*
+        version: link:../log
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../metadata
+      '@moldau/proto':
+        specifier: workspace:*
+        version: link:../../foundation/proto
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../../foundation/records
+      '@moldau/settings':
+        specifier: workspace:*
+        version: link:../../foundation/settings
+      re2js:
+        specifier: 'catalog:'
+        version: 2.10.0
+
   packages/cluster/log:
     dependencies:
       '@moldau/base':
@@ -297,6 +324,9 @@ importers:
       '@moldau/controller':
         specifier: workspace:*
         version: link:../controller
+      '@moldau/coordinators':
+        specifier: workspace:*
+        version: link:../coordinators
       '@moldau/host':
         specifier: workspace:*
         version: link:../../foundation/host
@@ -965,6 +995,9 @@ importers:
       '@moldau/controller':
         specifier: workspace:*
         version: link:../../cluster/controller
+      '@moldau/coordinators':
+        specifier: workspace:*
+        version: link:../../cluster/coordinators
       '@moldau/history':
         specifier: workspace:*
         version: link:../history

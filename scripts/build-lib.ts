@@ -53,6 +53,7 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   },
   { name: 'replicas', modules: /^(log|metadata|raft)\// },
   { name: 'controller', modules: /^controller\// },
+  { name: 'coordinators', modules: /^coordinators\// },
   { name: 'broker', modules: /^broker\// },
   {
     name: 'supervisor',

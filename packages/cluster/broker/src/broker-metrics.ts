@@ -1,10 +1,10 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
+import type { GroupCoordinator, TransactionCoordinator } from '@moldau/coordinators';
 import { isReassigning, replicationFactor } from '@moldau/metadata';
 import type { AuditLog } from './audit/audit-log.ts';
 import type { LoginGate } from './authentication/login-gate.ts';
 import type { BrokerCounters, TopicCounters } from './counters.ts';
 import type { DataDirectories } from './directories/data-directories.ts';
-import type { GroupCoordinator } from './groups/group-coordinator.ts';
 import type { KafkaCounters } from './kafka/kafka-counters.ts';
 import type { MeasuredLag } from './lag/group-lag.ts';
 import { lagSamples, partitionLagSamples } from './lag/lag-metrics.ts';
@@ -14,8 +14,7 @@ import { isAtMinimum, partitionSamples } from './partition-metrics.ts';
 import type { ClientQuotaManager } from './quotas/client-quota-manager.ts';
 import type { ReplicationQuotas } from './replication/replication-quotas.ts';
 import type { SchemaValidation } from './service/schema-validation.ts';
-import type { ShareGroups } from './share/share-groups.ts';
-import type { TransactionCoordinator } from './transactions/transaction-coordinator.ts';
+import type { ShareDelivery } from './share-delivery/share-delivery.ts';
 
 /** Metrics of a broker under the names of Kafka's, for existing dashboards. Computed at each scrape. */
 export function* brokerSamples(of: {
@@ -25,7 +24,7 @@ export function* brokerSamples(of: {
   readonly kafka: KafkaCounters;
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
-  readonly share: ShareGroups;
+  readonly share: ShareDelivery;
   readonly outages: number;
   readonly validation: SchemaValidation;
   readonly audit: AuditLog;

@@ -12,6 +12,13 @@ import {
   type TopicId,
   topicPartitionKey,
 } from '@moldau/base';
+import {
+  Coordinators,
+  type GroupCoordinator,
+  outageProblem,
+  type ShareStateCoordinator,
+  type TransactionCoordinator,
+} from '@moldau/coordinators';
 import type { CleanerLimits, LogDirectory, PartitionLog } from '@moldau/log';
 import {
   allowsCompaction,
@@ -34,20 +41,13 @@ import { type BrokerHealthFact, brokerHealth } from './broker-health.ts';
 import { brokerDetails, brokerSamples } from './broker-metrics.ts';
 import type { BrokerConfig, KafkaListenersConfig } from './config.ts';
 import type { ControllerLink } from './controller-link/controller-link.ts';
-import { askController } from './controller-link/controller-requests.ts';
+import { askController, changeMetadata } from './controller-link/controller-requests.ts';
 import { IsrProposer } from './controller-link/isr-proposer.ts';
 import { MetadataObserver } from './controller-link/metadata-observer.ts';
 import { Registration, type RegistrationFacts } from './controller-link/registration.ts';
 import { ReplicaReports } from './controller-link/replica-reports.ts';
-import { BrokerChannels, identifyHandler } from './coordinator/broker-channels.ts';
-import { type CoordinatorOutage, outageProblem } from './coordinator/coordinator-outage.ts';
-import { InternalTopic } from './coordinator/internal-topic.ts';
-import type { TransactionPartitions } from './coordinator/transaction-partitions.ts';
 import { BrokerCounters } from './counters.ts';
 import { type DataDirectories, reasonOf } from './directories/data-directories.ts';
-import { GroupCoordinator } from './groups/group-coordinator.ts';
-import { GROUP_SETTINGS_DEFAULT } from './groups/group-settings.ts';
-import { offsetsTopic } from './groups/offsets-topic.ts';
 import { CallLogins } from './grpc/call-logins.ts';
 import { grpcHandlers } from './grpc/handlers.ts';
 import { logDirHandlers } from './grpc/log-dir-requests.ts';
@@ -81,14 +81,8 @@ import type { RequestContext } from './service/request-context.ts';
 import { SchemaValidation } from './service/schema-validation.ts';
 import type { Services } from './service/services.ts';
 import { TransactionStarts } from './service/transaction-starts.ts';
-import { ShareGroups } from './share/share-groups.ts';
-import { SHARE_SETTINGS_DEFAULT, shareStateTopic } from './share/share-settings.ts';
-import { ShareStateClient } from './share/share-state-client.ts';
-import { ShareStateCoordinator } from './share/share-state-coordinator.ts';
+import { ShareDelivery } from './share-delivery/share-delivery.ts';
 import { BrokerTimeline } from './timeline/broker-timeline.ts';
-import { PartitionJoiner } from './transactions/partition-joiner.ts';
-import { TransactionCoordinator } from './transactions/transaction-coordinator.ts';
-import { TRANSACTION_SETTINGS_DEFAULT } from './transactions/transaction-settings.ts';
 import { Turn } from './turn.ts';
 
 /** Interval at which timeouts of acks=all and of groups are checked. A timeout is late by at most this. */
@@ -96,8 +90,6 @@ const ACK_SWEEP_MS = 100;
 /** Interval at which the lag of followers is checked. The permitted lag is `replica.lag.time.max.ms`. */
 const LAG_CHECK_MS = 1000;
 const RETENTION_CHECK_MS = 30_000;
-/** Time for the answer of a coordinator of share states, beyond the time that it waits for replication. */
-const SHARE_STATE_GRACE_MS = 1000;
 /** Interval at which offline data directories are opened again: a disk may have free space or be mounted by then. */
 const REOPEN_MS = 10_000;
 const CONTROLLED_SHUTDOWN_MS = 10_000;
@@ -130,13 +122,12 @@ export class Broker {
   /** Coordinator of the delivery state of share groups. */
   readonly shareStates: ShareStateCoordinator;
   /** Delivers records to share groups. */
-  readonly share: ShareGroups;
+  readonly share: ShareDelivery;
   readonly #ports: Ports;
   readonly #logger: Logger;
   readonly #config: BrokerConfig;
   readonly #opened: OpenedBroker;
-  readonly #transactionPartitions: TransactionPartitions;
-  readonly #channels: BrokerChannels;
+  readonly #coordinators: Coordinators;
   readonly #lease = new Lease();
   readonly #counters = new BrokerCounters();
   readonly #kafkaCounters = new KafkaCounters();
@@ -208,7 +199,10 @@ export class Broker {
       nodeId,
       link,
       image: () => this.#observer.image,
-      ownProblems: () => [...this.#outages().map((outage) => outageProblem(nodeId, outage)), ...this.share.problems()],
+      ownProblems: () => [
+        ...this.#coordinators.outages().map((outage) => outageProblem(nodeId, outage)),
+        ...this.share.problems(),
+      ],
       store: config.keepsTimeline === true ? opened.keyValues : undefined,
     });
     const { events } = this.#timeline;
@@ -228,45 +222,28 @@ export class Broker {
       },
     });
     const controllers = { observer: this.#observer, link };
-    const channels = new BrokerChannels(
-      ports,
-      { purpose: 'coordination', clientId: `broker-${nodeId}` },
-      (id) => this.#observer.image.brokers.get(id)?.grpcAddress,
-    );
-    this.#channels = channels;
-    this.transactions = new TransactionCoordinator({ ...ports, logger, channels }, controllers, {
-      newProducerId: () => this.#producerIds.take(),
-      settings: { ...TRANSACTION_SETTINGS_DEFAULT, ...config.transactions },
-    });
-    this.#transactionPartitions =
-      config.transactionPartitions ?? new PartitionJoiner({ ...ports, channels }, nodeId, this.transactions);
-    const shareSettings = { ...SHARE_SETTINGS_DEFAULT, ...config.share };
-    const shareTopic = new InternalTopic(controllers, shareStateTopic(shareSettings));
-    const states = new ShareStateClient(channels, shareTopic, shareSettings.writeTimeoutMs + SHARE_STATE_GRACE_MS);
-    const settings = { ...GROUP_SETTINGS_DEFAULT, ...config.groups };
-    this.groups = new GroupCoordinator(
-      {
-        ...ports,
-        logger,
-        transactionPartitions: this.#transactionPartitions,
-        shareStates: states,
-        events,
-        hasAuthorizer: this.#authorizer.isEnabled,
+    const newProducerId = (): Promise<number> => this.#producerIds.take();
+    const coordinators = new Coordinators(ports, logger, config, {
+      metadata: {
+        image: () => this.#observer.image,
+        createTopics: (request, timeoutMs) =>
+          changeMetadata(controllers, ControllerService.createTopics, request, timeoutMs),
       },
-      new InternalTopic(
-        controllers,
-        offsetsTopic(settings, () => this.#observer.image.features),
-      ),
-      settings,
-    );
-    this.shareStates = new ShareStateCoordinator({ ...ports, logger }, shareTopic, shareSettings);
-    this.share = new ShareGroups(ports, {
+      events,
+      hasAuthorizer: this.#authorizer.isEnabled,
+      newProducerId,
+    });
+    this.#coordinators = coordinators;
+    this.groups = coordinators.groups;
+    this.transactions = coordinators.transactions;
+    this.shareStates = coordinators.shareStates;
+    this.share = new ShareDelivery(ports, {
       requests: this.#requestContext(),
-      channels,
+      channels: coordinators.channels,
       controllers,
-      states,
-      newProducerId: () => this.#producerIds.take(),
-      settings: shareSettings,
+      states: coordinators.shareStateClient,
+      newProducerId,
+      settings: coordinators.shareSettings,
     });
     this.#quotas = new ReplicationQuotas(ports, () => brokerDynamicConfig(this.#observer.image, nodeId));
     this.#clientQuotas = new ClientQuotaManager(
@@ -280,9 +257,7 @@ export class Broker {
       unfollows: (partition) => this.#client.unfollow(partition),
       leads: (partition) => {
         this.#client.connect(partition);
-        this.groups.leads(partition);
-        this.transactions.leads(partition);
-        this.shareStates.leads(partition);
+        this.#coordinators.leads(partition);
       },
       fault: (topicId, partition, fault) => this.#reports.add(topicId, partition, fault),
     });
@@ -358,9 +333,8 @@ export class Broker {
       handlers: [
         this.#server.handler(),
         ...grpcHandlers(services, this.#ports.timers),
-        ...this.shareStates.handlers(),
+        ...this.#coordinators.handlers(),
         transactionJoinHandler(this.transactions),
-        identifyHandler(this.#config.nodeId),
         ...lagHandlers(services, this.#ports.timers),
         ...this.#timeline.handlers(this.#authorizer, () => this.#isActive),
         trafficHandler(services, this.#counters, () => this.#replicas.topicCounters()),
@@ -421,7 +395,7 @@ export class Broker {
       fenced: this.#lease.fenced,
       leaseOver: this.#lease.over(this.#ports.clock.nowMs()),
       image: this.#observer.image,
-      outages: this.#outages(),
+      outages: this.#coordinators.outages(),
       partitions: [...this.#replicas.partitions()].map((partition) =>
         inspectPartition(partition, subscriptions.get(partition) ?? 0),
       ),
@@ -522,7 +496,7 @@ export class Broker {
     this.#reports.close();
     this.#client.close();
     this.#server.close();
-    this.#channels.close();
+    this.#coordinators.close();
     this.#lag.close();
     this.#timeline.close();
     const grace = { graceMs: LISTENER_GRACE_MS };
@@ -554,8 +528,7 @@ export class Broker {
       if (before?.grpcAddress !== after?.grpcAddress) this.#client.reconnect(brokerId);
       if (after?.fenced !== false) {
         this.#client.fenced(brokerId);
-        this.#channels.drop(brokerId);
-        this.transactions.fenced(brokerId);
+        this.#coordinators.fenced(brokerId);
       }
       // A follower that is unfenced now may join the ISR.
       for (const partition of this.#replicas.led()) {
@@ -572,8 +545,7 @@ export class Broker {
     else if (this.#isActive) this.#replicas.apply(image, delta);
     else this.#activate();
     this.#timeline.events.applied(delta);
-    this.groups.topicsChanged(delta);
-    if (delta.topicsDeleted.length > 0) this.groups.topicsDeleted(delta.topicsDeleted.map(({ name }) => name));
+    this.#coordinators.applied(delta);
   }
 
   #hasHandedOver(image: ClusterImage): boolean {
@@ -741,7 +713,7 @@ export class Broker {
       image: () => this.#observer.image,
       isCurrent: () => this.#isActive,
       partition: (topicId, partition) => this.#replicas.get(topicId, partition),
-      transactionPartitions: this.#transactionPartitions,
+      transactionPartitions: this.#coordinators.transactionPartitions,
       stopProcess,
     };
   }
@@ -762,18 +734,12 @@ export class Broker {
     return broker && { epoch: broker.brokerEpoch, fenced: broker.fenced, shuttingDown: broker.shuttingDown };
   }
 
-  #outages(): readonly CoordinatorOutage[] {
-    return [...this.groups.outages(), ...this.transactions.outages(), ...this.shareStates.outages()];
-  }
-
   #sweep(stalledMs: number): void {
     const nowMs = this.#ports.clock.nowMs();
     for (const partition of this.#replicas.led()) partition.expireAcks(nowMs);
-    this.groups.sweep(stalledMs);
     // Deadlines that are moved by it must not drift with the usual delay of timers.
     const lostMs = stalledMs >= ACK_SWEEP_MS ? stalledMs : 0;
-    this.transactions.sweep(lostMs);
-    this.shareStates.sweep();
+    this.#coordinators.sweep({ stalledMs, lostMs });
     this.share.sweep(lostMs);
     this.#audit.sweep();
   }
@@ -819,7 +785,7 @@ export class Broker {
       groups: this.groups,
       transactions: this.transactions,
       share: this.share,
-      outages: this.#outages().length,
+      outages: this.#coordinators.outages().length,
       validation: this.#validation,
       audit: this.#audit,
       logins: this.#authentication.gate,

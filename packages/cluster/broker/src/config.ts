@@ -1,13 +1,10 @@
-import type { ClusterId, NodeId, RecordValidator } from '@moldau/base';
+import type { ClusterId, RecordValidator } from '@moldau/base';
+import type { CoordinatorsConfig } from '@moldau/coordinators';
 import type { LogDirectoryConfig, LogObserver } from '@moldau/log';
 import type { AuthenticationSettings, SaslConfig } from './authentication/authentication-settings.ts';
 import type { AuthorizerSettings } from './authorization/policy.ts';
-import type { TransactionPartitions } from './coordinator/transaction-partitions.ts';
-import type { GroupSettings } from './groups/group-settings.ts';
 import type { KafkaInterceptor } from './kafka/kafka-handler.ts';
 import type { KafkaLimits } from './kafka/kafka-limits.ts';
-import type { ShareSettings } from './share/share-settings.ts';
-import type { TransactionSettings } from './transactions/transaction-settings.ts';
 
 /** One address that Kafka clients connect to. */
 export interface KafkaListenerConfig {
@@ -31,9 +28,7 @@ export interface KafkaListenersConfig {
 }
 
 /** Static broker configuration. Dynamic configs come with the metadata. */
-export interface BrokerConfig {
-  /** Unique among all nodes of the cluster, brokers and controllers. */
-  readonly nodeId: NodeId;
+export interface BrokerConfig extends CoordinatorsConfig {
   /** Undefined: the cluster id that the quorum reports. A directory of another cluster is refused. */
   readonly clusterId?: ClusterId;
   /** Data directories; at least one. Missing ones are created. */
@@ -63,14 +58,6 @@ export interface BrokerConfig {
   readonly recordValidator?: RecordValidator | undefined;
   /** Overrides of the defaults for data directories. */
   readonly log?: Partial<LogDirectoryConfig>;
-  /** Joins partitions to transactions, for tests of a broker without a transaction coordinator. */
-  readonly transactionPartitions?: TransactionPartitions;
-  /** Overrides of the defaults for the group coordinator. */
-  readonly groups?: Partial<GroupSettings>;
-  /** Overrides of the defaults for the transaction coordinator. */
-  readonly transactions?: Partial<TransactionSettings>;
-  /** Overrides of the defaults for share groups. */
-  readonly share?: Partial<ShareSettings>;
   /**
    * Settings of the broker's configuration file as they were written, for requests that describe its configs. Default:
    * none.

@@ -1,7 +1,7 @@
 import type { BrokerEpoch, LeaderEpoch, NodeId, Offset, PartitionEpoch, TopicId } from '@moldau/base';
+import type { CoordinatorOutage } from '@moldau/coordinators';
 import type { EpochEntry, PartitionLog } from '@moldau/log';
 import type { ClusterImage } from '@moldau/metadata';
-import type { CoordinatorOutage } from './coordinator/coordinator-outage.ts';
 import type { Partition } from './partition/partition.ts';
 
 /** Read-only state of one replica for the checkers of the simulation. */

@@ -1,13 +1,16 @@
 import { type ErrorCode, errorNumber, present, type TopicPartition } from '@moldau/base';
+import {
+  encodeGroupRecord,
+  type GroupRecord,
+  type JoinGroup,
+  type ModernGroupType,
+  type ModernHeartbeat,
+  SHARE_RECORDS,
+  type ShareStateValue,
+} from '@moldau/coordinators';
 import { encodeConsumerSubscription } from '@moldau/kafka-protocol';
 import { ShareCoordinationService, type ShareStateBatch, WriteShareStateRequest } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
-import type { JoinGroup } from '../src/groups/group-coordinator.ts';
-import type { ModernHeartbeat } from '../src/groups/modern/modern-group.ts';
-import type { ModernGroupType } from '../src/groups/modern/modern-records.ts';
-import { encodeGroupRecord, type GroupRecord } from '../src/groups/records.ts';
-import { SHARE_RECORDS } from '../src/share/share-records.ts';
-import type { ShareStateValue } from '../src/share/share-state.ts';
 import { GroupWorld } from './support/group-world.ts';
 import { ShareMember, ShareWorld } from './support/share-world.ts';
 import { moveCoordinator, storeRecords } from './support/stored-records.ts';

@@ -1,13 +1,16 @@
 import { ByteWriter, present, type TopicPartition } from '@moldau/base';
+import {
+  coordinatorKey,
+  encodeGroupRecord,
+  encodeTransactionRecord,
+  type KeyAndValue,
+  partitionForKey,
+  SHARE_RECORDS,
+  unsigned,
+} from '@moldau/coordinators';
 import { ApiService, type ClusterProblem, ShareCoordinationService, SubjectFilter } from '@moldau/proto';
 import { SKIPPED_RECORDS } from '@moldau/settings';
 import { describe, expect, test } from 'vitest';
-import type { KeyAndValue } from '../src/coordinator/coordinator-log.ts';
-import { partitionForKey } from '../src/coordinator/internal-topic.ts';
-import { unsigned } from '../src/coordinator/record-fields.ts';
-import { encodeGroupRecord } from '../src/groups/records.ts';
-import { coordinatorKey, SHARE_RECORDS } from '../src/share/share-records.ts';
-import { encodeTransactionRecord } from '../src/transactions/transaction-records.ts';
 import { BrokerWorld } from './support/broker-world.ts';
 import { moveCoordinator, storeRecords } from './support/stored-records.ts';
 

@@ -1,4 +1,5 @@
 import { concatBytes, pureChecksum, utf8Decode, utf8Encode } from '@moldau/base';
+import { SHARE_STATE_TOPIC } from '@moldau/coordinators';
 import { partitionOf } from '@moldau/metadata';
 import { ApiService, type ClusterProblem, DescribeProblemsRequest } from '@moldau/proto';
 import {
@@ -14,7 +15,6 @@ import {
 } from '@moldau/records';
 import { SimRandom } from '@moldau/sim-host';
 import { describe, expect, test } from 'vitest';
-import { SHARE_STATE_TOPIC } from '../src/share/share-settings.ts';
 import { ACCEPT, REJECT, ShareMember, ShareWorld } from './support/share-world.ts';
 
 const DEAD_TOPIC = 'errors.deadletterqueue.topic.name';

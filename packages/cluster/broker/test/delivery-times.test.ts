@@ -1,7 +1,7 @@
 import { pureChecksum, utf8Encode } from '@moldau/base';
 import { BATCH_HEADER_BYTES, BatchBuilder, parseBatchHeader } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { deliveryTimes, parseDeliverAt, parseDuration } from '../src/share/delivery-times.ts';
+import { deliveryTimes, parseDeliverAt, parseDuration } from '../src/share-delivery/delivery-times.ts';
 
 test.each([
   ['0', 0],

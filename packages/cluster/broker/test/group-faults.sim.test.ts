@@ -1,6 +1,6 @@
+import { OFFSETS_TOPIC } from '@moldau/coordinators';
 import { SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
-import { OFFSETS_TOPIC } from '../src/groups/offsets-topic.ts';
 import { GroupWorld } from './support/group-world.ts';
 
 const BROKERS = [1, 2, 3];

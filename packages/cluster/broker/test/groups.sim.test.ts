@@ -1,7 +1,7 @@
 import { errorNumber, utf8Decode } from '@moldau/base';
+import { OFFSETS_TOPIC } from '@moldau/coordinators';
 import { topicByName } from '@moldau/metadata';
 import { expect, test } from 'vitest';
-import { OFFSETS_TOPIC } from '../src/groups/offsets-topic.ts';
 import { GroupWorld } from './support/group-world.ts';
 
 test('coordinator: the first lookup creates the topic, and all brokers return the same coordinator', async () => {

@@ -1,4 +1,5 @@
 import { errorCodeFromNumber } from '@moldau/base';
+import { OFFSETS_TOPIC } from '@moldau/coordinators';
 import {
   alterReplicaLogDirs,
   alterShareGroupOffsets,
@@ -13,7 +14,6 @@ import {
   shareGroupHeartbeat,
 } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
-import { OFFSETS_TOPIC } from '../src/groups/offsets-topic.ts';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 import { GroupWorld } from './support/group-world.ts';
 

@@ -1,5 +1,12 @@
 import { errorCodeFromNumber } from '@moldau/base';
 import {
+  type GroupCoordinator,
+  type GroupSettings,
+  type JoinAnswer,
+  type JoinGroup,
+  OFFSETS_TOPIC,
+} from '@moldau/coordinators';
+import {
   consumerGroupDescribe,
   consumerGroupHeartbeat,
   decodeConsumerAssignment,
@@ -15,10 +22,6 @@ import {
   shareGroupHeartbeat,
 } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
-import type { GroupCoordinator, JoinGroup } from '../src/groups/group-coordinator.ts';
-import type { GroupSettings } from '../src/groups/group-settings.ts';
-import type { JoinAnswer } from '../src/groups/group-types.ts';
-import { OFFSETS_TOPIC } from '../src/groups/offsets-topic.ts';
 import { GroupWorld } from './support/group-world.ts';
 
 type Heartbeat = RequestInput<typeof consumerGroupHeartbeat>;

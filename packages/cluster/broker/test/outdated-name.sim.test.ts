@@ -1,8 +1,8 @@
 import { errorNumber, present, type RpcHandler, streamHandler, unaryHandler } from '@moldau/base';
+import { BrokerChannels } from '@moldau/coordinators';
 import { ControllerService, CoordinationService, DescribeQuorumResponse, HeartbeatResponse } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { ControllerLink } from '../src/controller-link/controller-link.ts';
-import { BrokerChannels } from '../src/coordinator/broker-channels.ts';
 import { BrokerWorld } from './support/broker-world.ts';
 
 /** Leads new connections to another listener, as an outdated DNS answer does. Returns the function that ends it. */

@@ -1,5 +1,6 @@
 import { zstdCompressSync } from 'node:zlib';
 import { concatBytes, type ErrorCode, errorNumber, pureChecksum, utf8Encode } from '@moldau/base';
+import type { PartitionInTransaction } from '@moldau/coordinators';
 import {
   describeProducers,
   fetch,
@@ -11,7 +12,6 @@ import {
 import { ApiService, CoordinationService, type ProduceResult } from '@moldau/proto';
 import { BATCH_HEADER_BYTES, BatchBuilder, RESET_PRODUCER_ID, splitBatches, withRecords } from '@moldau/records';
 import { expect, test } from 'vitest';
-import type { PartitionInTransaction } from '../src/coordinator/transaction-partitions.ts';
 import { BrokerWorld } from './support/broker-world.ts';
 
 const ID = 'tx';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { RecordRuns, type Run } from '../src/share/record-runs.ts';
+import { RecordRuns, type Run } from '../src/share-delivery/record-runs.ts';
 
 const itself = (state: number): number => state;
 

@@ -1,7 +1,7 @@
+import { SHARE_STATE_TOPIC } from '@moldau/coordinators';
 import { shareAcknowledge, shareFetch } from '@moldau/kafka-protocol';
 import { SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
-import { SHARE_STATE_TOPIC } from '../src/share/share-settings.ts';
 import { batchOf } from './support/broker-world.ts';
 import { ACCEPT, recordsOf, ShareMember, ShareWorld } from './support/share-world.ts';
 

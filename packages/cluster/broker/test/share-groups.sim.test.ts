@@ -1,4 +1,5 @@
 import { errorCodeFromNumber, errorNumber, pureChecksum, utf8Decode, utf8Encode } from '@moldau/base';
+import { SHARE_STATE_TOPIC } from '@moldau/coordinators';
 import {
   alterShareGroupOffsets,
   apiVersions,
@@ -22,7 +23,6 @@ import {
 } from '@moldau/proto';
 import { BatchBuilder, readBatchRecords, splitBatches } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
-import { SHARE_STATE_TOPIC } from '../src/share/share-settings.ts';
 import { ACCEPT, REJECT, RELEASE, RENEW, recordsOf, ShareMember, ShareWorld } from './support/share-world.ts';
 
 async function openWorld(seed: string, configs: Readonly<Record<string, string>> = {}): Promise<ShareWorld> {

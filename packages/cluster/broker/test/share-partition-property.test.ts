@@ -1,9 +1,8 @@
 import { present } from '@moldau/base';
+import { SHARE_RECORDS, type ShareRecord, ShareState, type StateChanges } from '@moldau/coordinators';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { SharePartition, type ShareRules, type StateChanges } from '../src/share/share-partition.ts';
-import { SHARE_RECORDS, type ShareRecord } from '../src/share/share-records.ts';
-import { ShareState } from '../src/share/share-state.ts';
+import { SharePartition, type ShareRules } from '../src/share-delivery/share-partition.ts';
 
 const RECORDS = 40;
 const KEY = { groupId: 'g', topicId: 'AAAAAAAAAAAAAAAAAAAAAQ', partition: 0 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ShareSessions } from '../src/share/share-sessions.ts';
+import { ShareSessions } from '../src/share-delivery/share-sessions.ts';
 
 test('share sessions: epoch 1 follows the highest epoch', () => {
   const sessions = new ShareSessions(1, () => undefined);

@@ -1,6 +1,5 @@
+import type { GroupCoordinator, PartitionInTransaction } from '@moldau/coordinators';
 import { expect, test } from 'vitest';
-import type { PartitionInTransaction } from '../src/coordinator/transaction-partitions.ts';
-import type { GroupCoordinator } from '../src/groups/group-coordinator.ts';
 import { TransactionWorld } from './support/transaction-world.ts';
 
 const PRODUCER = { producerId: 7, producerEpoch: 3 };

@@ -1,10 +1,10 @@
 import { ByteWriter, MalformedBytesError, utf8Encode, uuidFromBytes } from '@moldau/base';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { partitionForKey } from '../src/coordinator/internal-topic.ts';
 import { GroupOffsets } from '../src/groups/group-offsets.ts';
 import { toAssignment } from '../src/groups/modern/modern-records.ts';
 import { decodeGroupRecord, encodeGroupRecord, type GroupRecord, type OffsetEntry } from '../src/groups/records.ts';
+import { partitionForKey } from '../src/runtime/internal-topic.ts';
 
 function topicIdOf(): fc.Arbitrary<string> {
   return fc.uint8Array({ minLength: 16, maxLength: 16 }).map(uuidFromBytes);

@@ -2,25 +2,28 @@ import { errorNumber } from '@moldau/base';
 import { type BrokerState, EMPTY_IMAGE } from '@moldau/metadata';
 import { type CreateTopicsRequest, CreateTopicsResponse } from '@moldau/proto';
 import { expect, test } from 'vitest';
-import { InternalTopic } from '../src/coordinator/internal-topic.ts';
+import { InternalTopic } from '../src/runtime/internal-topic.ts';
 
 const CONTROLLER_OFFSET = 10;
 
 /** Returns the replication factors that the controller accepts from a broker whose metadata stays as it is. */
 async function created(activeCount: number, known: { offset: number; brokerCount: number }): Promise<number[]> {
   const accepted: number[] = [];
-  const call = async (_: unknown, { topics }: CreateTopicsRequest) => {
+  const createTopics = async ({ topics }: CreateTopicsRequest): Promise<CreateTopicsResponse> => {
     const factor = topics[0]?.replicationFactor ?? 0;
     const fits = factor > 0 && factor <= activeCount;
     if (fits) accepted.push(factor);
     const outcome = { errorCode: fits ? 0 : errorNumber('INVALID_REPLICATION_FACTOR'), message: '' };
-    return { ...CreateTopicsResponse.create({}), metadataOffset: CONTROLLER_OFFSET, topics: [{ outcome }] };
+    return {
+      ...CreateTopicsResponse.create({}),
+      metadataOffset: CONTROLLER_OFFSET,
+      topics: [{ outcome, topicId: '', partitions: 1, replicationFactor: factor }],
+    };
   };
   const brokers = new Map(Array.from({ length: known.brokerCount }, (_, id) => [id, {} as BrokerState]));
   const image = { ...EMPTY_IMAGE, offset: known.offset, brokers };
-  const observer = { image, awaitOffset: async (offset: number) => image.offset >= offset };
   const definition = { name: '__state', partitions: 1, replicationFactor: 3, configs: new Map() };
-  const topic = new InternalTopic({ link: { call } as never, observer }, definition);
+  const topic = new InternalTopic({ image: () => image, createTopics }, definition);
   await expect(topic.coordinatorOf('key')).rejects.toMatchObject({ code: 'COORDINATOR_NOT_AVAILABLE' });
   return accepted;
 }

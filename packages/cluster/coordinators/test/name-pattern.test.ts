@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { namePattern, PatternError } from '../src/coordinator/name-pattern.ts';
+import { namePattern, PatternError } from '../src/runtime/name-pattern.ts';
 
 describe('name pattern', () => {
   test.each([

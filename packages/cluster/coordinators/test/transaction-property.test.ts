@@ -12,8 +12,8 @@ import {
   type ProducerIdentity,
   producerOf,
   type Transaction,
-} from '../../src/transactions/transaction.ts';
-import { decodeTransactionRecord, encodeTransactionRecord } from '../../src/transactions/transaction-records.ts';
+} from '../src/transactions/transaction.ts';
+import { decodeTransactionRecord, encodeTransactionRecord } from '../src/transactions/transaction-records.ts';
 
 const PRODUCERS = 2;
 

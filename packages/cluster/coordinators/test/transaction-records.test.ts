@@ -1,7 +1,7 @@
 import { ByteWriter, MalformedBytesError, utf8Encode } from '@moldau/base';
 import { expect, test } from 'vitest';
-import type { Transaction } from '../../src/transactions/transaction.ts';
-import { decodeTransactionRecord, encodeTransactionRecord } from '../../src/transactions/transaction-records.ts';
+import type { Transaction } from '../src/transactions/transaction.ts';
+import { decodeTransactionRecord, encodeTransactionRecord } from '../src/transactions/transaction-records.ts';
 
 const PREPARED: Transaction = {
   state: 'PrepareCommit',

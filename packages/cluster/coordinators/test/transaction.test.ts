@@ -13,7 +13,7 @@ import {
   type Transaction,
   type TransactionState,
   verifyPartition,
-} from '../../src/transactions/transaction.ts';
+} from '../src/transactions/transaction.ts';
 
 const CONTEXT: DecisionContext & { partitionsMax: number } = { ageMs: 1000, partitionsMax: 3 };
 const PARTITIONS = new Map([['t', new Set([0, 1])]]);

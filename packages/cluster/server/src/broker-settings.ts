@@ -1,4 +1,4 @@
-import type { GroupSettings, ShareSettings, TransactionSettings } from '@moldau/broker';
+import type { GroupSettings, ShareSettings, TransactionSettings } from '@moldau/coordinators';
 import type { Settings } from '@moldau/settings';
 import { isSecret, NODE_CONFIGS } from '@moldau/settings';
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { SHARE_SETTINGS_DEFAULT } from '@moldau/broker';
+import { SHARE_SETTINGS_DEFAULT } from '@moldau/coordinators';
 import {
   parseProperties,
   parseSetting,

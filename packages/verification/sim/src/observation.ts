@@ -9,7 +9,8 @@ import type {
   PartitionId,
   TopicId,
 } from '@moldau/base';
-import type { BrokerInspection, CoordinatorInspection } from '@moldau/broker';
+import type { BrokerInspection } from '@moldau/broker';
+import type { CoordinatorInspection } from '@moldau/coordinators';
 import type { ClusterImage } from '@moldau/metadata';
 import type { RoleName } from '@moldau/raft';
 import type { Ghost } from './ghost/ghost.ts';

@@ -1,8 +1,7 @@
 import { errorNumber, type RpcHandler, unaryHandler } from '@moldau/base';
+import { fromAssignment, type ModernDescription, toAssignment } from '@moldau/coordinators';
 import { encodeConsumerAssignment, encodeConsumerSubscription } from '@moldau/kafka-protocol';
 import { ApiService, ConsumerGroupHeartbeatResponse, DescribeGroupResponse, GroupMember } from '@moldau/proto';
-import type { ModernDescription } from '../groups/modern/modern-description.ts';
-import { fromAssignment, toAssignment } from '../groups/modern/modern-records.ts';
 import type { GroupsOf } from '../service/services.ts';
 
 /** Handlers for groups whose coordinator assigns the partitions (KIP-848). */

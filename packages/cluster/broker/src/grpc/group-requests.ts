@@ -1,4 +1,5 @@
 import { type ErrorCode, errorNumber, NO_ERROR, type RpcHandler, unaryHandler } from '@moldau/base';
+import { NO_BYTES } from '@moldau/coordinators';
 import {
   ApiService,
   CommitOffsetsResponse,
@@ -16,7 +17,6 @@ import {
   ListGroupsResponse,
   SyncGroupResponse,
 } from '@moldau/proto';
-import { NO_BYTES } from '../groups/group-types.ts';
 import { checkCount } from '../service/check-count.ts';
 import type { ClientGroups } from '../service/client-groups.ts';
 import type { GroupsOf } from '../service/services.ts';

@@ -12,6 +12,7 @@ import {
   randomUuid,
   streamHandler,
 } from '@moldau/base';
+import type { SharePartitionKey } from '@moldau/coordinators';
 import {
   type ShareAcknowledgement,
   ShareApiService,
@@ -31,10 +32,9 @@ import type {
   LedSharePartition,
   RecordsRequest,
   RecordsWanted,
-} from '../share/led-share-partition.ts';
-import { type ShareGroups, shareDenial } from '../share/share-groups.ts';
-import type { AcknowledgeType } from '../share/share-partition.ts';
-import type { SharePartitionKey } from '../share/share-records.ts';
+} from '../share-delivery/led-share-partition.ts';
+import { type ShareDelivery, shareDenial } from '../share-delivery/share-delivery.ts';
+import type { AcknowledgeType } from '../share-delivery/share-partition.ts';
 import type { TurnTask } from '../turn.ts';
 
 const SUBSCRIPTIONS_MAX = 10_000;
@@ -44,7 +44,7 @@ const PUSH_BYTES_MAX = 1024 * 1024;
 /** Longest delay of a released record: a year. */
 const DELAY_MS_MAX = 366 * 24 * 60 * 60_000;
 
-export function shareHandler(services: Services, share: ShareGroups, random: Random): RpcHandler {
+export function shareHandler(services: Services, share: ShareDelivery, random: Random): RpcHandler {
   // The id is not shown to other members, so that nobody can acknowledge their records.
   return streamHandler(
     ShareApiService.share,
@@ -108,7 +108,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
   queued = false;
   readonly access: Access;
   readonly #context: RequestContext;
-  readonly #share: ShareGroups;
+  readonly #share: ShareDelivery;
   readonly #stream: RpcStream<ShareResponse>;
   readonly #memberId: string;
   readonly #call: RpcContext;
@@ -126,7 +126,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
 
   constructor(
     { requests, authorizer, quotas }: Services,
-    share: ShareGroups,
+    share: ShareDelivery,
     stream: RpcStream<ShareResponse>,
     { memberId, call }: { readonly memberId: string; readonly call: RpcContext },
   ) {

@@ -1,4 +1,5 @@
 import { type ErrorCode, errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
+import { PatternError, type TransactionCoordinator } from '@moldau/coordinators';
 import {
   AddPartitionsToTransactionResponse,
   ApiService,
@@ -8,10 +9,8 @@ import {
   InitProducerIdResponse,
   ListTransactionsResponse,
 } from '@moldau/proto';
-import { PatternError } from '../coordinator/name-pattern.ts';
 import type { ClientTransactions } from '../service/client-transactions.ts';
 import type { Services } from '../service/services.ts';
-import type { TransactionCoordinator } from '../transactions/transaction-coordinator.ts';
 
 /** Handlers for producers with transactions and for operators. */
 export function transactionHandlers({ transactions, producerIds, authorizer }: Services): RpcHandler[] {

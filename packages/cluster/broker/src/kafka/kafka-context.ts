@@ -16,7 +16,7 @@ import type { DataDirectories } from '../directories/data-directories.ts';
 import { leaderInstead, unknownTopicHere } from '../service/leadership.ts';
 import type { RequestContext } from '../service/request-context.ts';
 import type { Services } from '../service/services.ts';
-import type { ShareGroups } from '../share/share-groups.ts';
+import type { ShareDelivery } from '../share-delivery/share-delivery.ts';
 
 /** Context that the handlers of the Kafka API share. */
 export interface KafkaContext extends Services {
@@ -25,7 +25,7 @@ export interface KafkaContext extends Services {
   readonly disk: Disk;
   readonly logThreshold: LogThreshold;
   readonly directories: DataDirectories;
-  readonly share: ShareGroups;
+  readonly share: ShareDelivery;
 }
 
 /** Address of a broker for Kafka clients. */

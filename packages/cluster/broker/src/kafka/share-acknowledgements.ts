@@ -1,9 +1,9 @@
 import type { ErrorCode } from '@moldau/base';
 import type { RequestOf, shareAcknowledge, shareFetch } from '@moldau/kafka-protocol';
 import type { Access } from '../authorization/access.ts';
-import type { ShareGroups } from '../share/share-groups.ts';
-import type { Acknowledgement, AcknowledgeType } from '../share/share-partition.ts';
-import type { SharedPartition } from '../share/share-sessions.ts';
+import type { ShareDelivery } from '../share-delivery/share-delivery.ts';
+import type { Acknowledgement, AcknowledgeType } from '../share-delivery/share-partition.ts';
+import type { SharedPartition } from '../share-delivery/share-sessions.ts';
 
 type Topics = RequestOf<typeof shareFetch>['topics'] | RequestOf<typeof shareAcknowledge>['topics'];
 type Batches = Topics[number]['partitions'][number]['acknowledgementBatches'];
@@ -18,7 +18,7 @@ export interface AcknowledgeOutcome extends SharedPartition {
 
 /** Applies the acknowledgements of a request. Resolves when each partition has stored them or has an error. */
 export function acknowledgeAll(
-  share: ShareGroups,
+  share: ShareDelivery,
   from: { readonly access: Access; readonly groupId: string; readonly memberId: string; readonly mayRenew: boolean },
   topics: Topics,
 ): Promise<readonly AcknowledgeOutcome[]> {

@@ -1,7 +1,6 @@
 import { getOrCreate, type NodeId, type Offset, type Ports, type TopicId, yieldToIo } from '@moldau/base';
+import { BrokerChannels, type GroupProgress } from '@moldau/coordinators';
 import { type ClusterImage, type PartitionState, topicByName } from '@moldau/metadata';
-import { BrokerChannels } from '../coordinator/broker-channels.ts';
-import type { GroupProgress } from '../groups/group-progress.ts';
 import type { GroupPositions, Position } from './lag-metrics.ts';
 import { LeaderSurvey } from './leader-survey.ts';
 import { NO_RECORD, TIME_UNKNOWN } from './record-times.ts';

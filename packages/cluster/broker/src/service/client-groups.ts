@@ -1,30 +1,28 @@
 import type { ErrorCode } from '@moldau/base';
+import {
+  type CommitRequest,
+  type FetchedTopic,
+  type GroupCoordinator,
+  type JoinAnswer,
+  type JoinGroup,
+  type MemberIdentity,
+  type MemberInGeneration,
+  type ModernGroupType,
+  type ModernHeartbeat,
+  type ModernHeartbeatOutcome,
+  type OffsetToCommit,
+  type PartitionsWanted,
+  refusedJoin,
+  refusedSync,
+  type SyncAnswer,
+  type SyncGroup,
+  type TopicReference,
+  type TransactionCommitRequest,
+} from '@moldau/coordinators';
 import type { BrokerState } from '@moldau/metadata';
 import { type Access, type Denial, enforce } from '../authorization/access.ts';
 import type { NamedAction } from '../authorization/permissions.ts';
 import { Screening } from '../authorization/screening.ts';
-import type { MemberInGeneration } from '../groups/group.ts';
-import type {
-  CommitRequest,
-  FetchedTopic,
-  GroupCoordinator,
-  JoinGroup,
-  ModernHeartbeatOutcome,
-  OffsetToCommit,
-  PartitionsWanted,
-  SyncGroup,
-  TopicReference,
-  TransactionCommitRequest,
-} from '../groups/group-coordinator.ts';
-import {
-  type JoinAnswer,
-  type MemberIdentity,
-  refusedJoin,
-  refusedSync,
-  type SyncAnswer,
-} from '../groups/group-types.ts';
-import type { ModernHeartbeat } from '../groups/modern/modern-group.ts';
-import type { ModernGroupType } from '../groups/modern/modern-records.ts';
 
 /** The records of a member hold its rebalance timeout in 32 bits with a sign. gRPC allows twice as much. */
 const REBALANCE_TIMEOUT_MS_MAX = 2 ** 31 - 1;
@@ -32,7 +30,7 @@ const REBALANCE_TIMEOUT_MS_MAX = 2 ** 31 - 1;
 const MEMBER_ID_LENGTH_MAX = 4096;
 
 type Outcomes = readonly (ErrorCode | undefined)[];
-type Answer<Method extends keyof GroupCoordinator> = ReturnType<GroupCoordinator[Method]>;
+type Answer<Method extends Exclude<keyof GroupCoordinator, 'shards'>> = ReturnType<GroupCoordinator[Method]>;
 
 /** The {@link GroupCoordinator} as one client may use it. Both listeners reach groups only through this class. */
 export class ClientGroups {

@@ -1,13 +1,15 @@
 import type { ErrorCode } from '@moldau/base';
-import { type BrokerState, type ClusterImage, topicByName } from '@moldau/metadata';
-import { type Access, enforce } from '../authorization/access.ts';
-import type { EndRequest, InitRequest, ProducerIdentity } from '../transactions/transaction.ts';
 import type {
+  EndRequest,
+  InitRequest,
   NamedPartition,
   ProducerAnswer,
+  ProducerIdentity,
   TransactionCoordinator,
   TransactionFilter,
-} from '../transactions/transaction-coordinator.ts';
+} from '@moldau/coordinators';
+import { type BrokerState, type ClusterImage, topicByName } from '@moldau/metadata';
+import { type Access, enforce } from '../authorization/access.ts';
 
 type Outcomes = readonly (ErrorCode | undefined)[];
 

@@ -1,9 +1,9 @@
 import { assert, type ErrorCode, type LeaderEpoch, type Offset, type PartitionId, type TopicId } from '@moldau/base';
+import { beginsUnjoined } from '@moldau/coordinators';
 import { allowsTransactions, isInternalTopic, type TopicConfig, zoneShortage } from '@moldau/metadata';
 import type { Acknowledged } from '@moldau/proto';
 import { type BatchHeader, isTransactional, type RecordBatches, withAppendTime } from '@moldau/records';
 import type { Access } from '../authorization/access.ts';
-import { beginsUnjoined } from '../coordinator/transaction-partitions.ts';
 import type { Partition } from '../partition/partition.ts';
 import { isConverted } from './batch-preparation.ts';
 import { epochFault, isLedHere, notLedHere, replicationWaitMs } from './leadership.ts';

@@ -1,6 +1,6 @@
 import type { Checksum, Clock, Logger, NodeId, PartitionId, TopicId } from '@moldau/base';
+import type { TransactionPartitions } from '@moldau/coordinators';
 import type { ClusterImage } from '@moldau/metadata';
-import type { TransactionPartitions } from '../coordinator/transaction-partitions.ts';
 import type { DiskReads } from '../partition/disk-reads.ts';
 import type { Partition } from '../partition/partition.ts';
 import type { Turn } from '../turn.ts';

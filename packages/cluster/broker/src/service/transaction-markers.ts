@@ -1,9 +1,9 @@
 import { type ErrorCode, type PartitionId, RequestError, type TopicId } from '@moldau/base';
+import { PRODUCER_EPOCH_MAX } from '@moldau/coordinators';
 import type { TransactionEnd } from '@moldau/log';
 import { allowsTransactions, isLevelTooLow } from '@moldau/metadata';
 import { RESET_PRODUCER_ID } from '@moldau/records';
 import type { ProduceWait } from '../partition/partition.ts';
-import { PRODUCER_EPOCH_MAX } from '../transactions/transaction.ts';
 import { ledPartition } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
 

@@ -1,6 +1,6 @@
 import type { ErrorCode, Offset } from '@moldau/base';
+import { joinTransaction } from '@moldau/coordinators';
 import type { BatchHeader } from '@moldau/records';
-import { joinTransaction } from '../coordinator/transaction-partitions.ts';
 import type { Partition } from '../partition/partition.ts';
 import { type ProduceRefusal, refused } from './record-rules.ts';
 import type { RequestContext } from './request-context.ts';

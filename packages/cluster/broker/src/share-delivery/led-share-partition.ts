@@ -1,4 +1,5 @@
 import { type ErrorCode, type Offset, RequestError } from '@moldau/base';
+import type { SharePartitionKey } from '@moldau/coordinators';
 import type { ReadResult } from '@moldau/log';
 import { type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
 import { type BatchAt, batchEndOffset, splitBatches } from '@moldau/records';
@@ -18,7 +19,6 @@ import {
   type ShareRules,
 } from './share-partition.ts';
 import { isAborted, readBatch } from './share-readings.ts';
-import type { SharePartitionKey } from './share-records.ts';
 
 // One partition of a share group on the leader of the partition:
 //

@@ -1,9 +1,8 @@
 import type { Ports, ProducerId } from '@moldau/base';
+import type { BrokerChannels, ShareStateClient } from '@moldau/coordinators';
 import type { ControllerAccess } from '../controller-link/controller-requests.ts';
-import type { BrokerChannels } from '../coordinator/broker-channels.ts';
 import type { RequestContext } from '../service/request-context.ts';
 import type { ShareCounters } from './share-counters.ts';
-import type { ShareStateClient } from './share-state-client.ts';
 
 /** Dependencies that all share partitions of a broker share. */
 export interface ShareContext extends Pick<Ports, 'compression' | 'timers' | 'random'> {

@@ -1,5 +1,12 @@
 import type { MetricSample, Ports } from '@moldau/base';
 import {
+  coordinatorKey,
+  GROUP_ID_LENGTH_MAX,
+  type SharePartitionKey,
+  type ShareSettings,
+  type ShareStateClient,
+} from '@moldau/coordinators';
+import {
   allowsShareGroups,
   isInternalTopic,
   isLevelTooLow,
@@ -14,11 +21,7 @@ import { LedSharePartition } from './led-share-partition.ts';
 import type { ShareContext } from './share-context.ts';
 import { ShareCounters } from './share-counters.ts';
 import { shareSamples } from './share-metrics.ts';
-import { coordinatorKey, type SharePartitionKey } from './share-records.ts';
 import { ShareSessions } from './share-sessions.ts';
-import type { ShareSettings } from './share-settings.ts';
-import type { ShareStateClient } from './share-state-client.ts';
-import { GROUP_ID_LENGTH_MAX } from './share-state-coordinator.ts';
 
 /** Why records of a partition cannot be delivered here. */
 export type ShareRefusal = Denial;
@@ -29,7 +32,7 @@ export function shareDenial(access: Access, { groupId, topicId }: SharePartition
 }
 
 /** Delivers records of the partitions that this broker leads to the members of share groups. */
-export class ShareGroups {
+export class ShareDelivery {
   readonly sessions: ShareSessions;
   readonly states: ShareStateClient;
   readonly #context: ShareContext;

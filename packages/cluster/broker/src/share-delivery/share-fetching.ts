@@ -2,7 +2,7 @@ import type { ErrorCode, Timer, Timers } from '@moldau/base';
 import type { Access } from '../authorization/access.ts';
 import type { Turn, TurnTask } from '../turn.ts';
 import type { DeliveredRecords, LedSharePartition, RecordsRequest, RecordsWanted } from './led-share-partition.ts';
-import { type ShareRefusal, shareDenial } from './share-groups.ts';
+import { type ShareRefusal, shareDenial } from './share-delivery.ts';
 import type { SharedPartition } from './share-sessions.ts';
 
 // One ShareFetch request. It asks all its partitions at once and is answered at the end of the turn in which the first

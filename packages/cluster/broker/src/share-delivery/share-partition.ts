@@ -1,4 +1,5 @@
 import { assert, type ErrorCode, type Offset } from '@moldau/base';
+import { DELIVERY_COUNT_MAX, type StateBatch, type StateChanges, type StoredState } from '@moldau/coordinators';
 import { RecordRuns, type Run } from './record-runs.ts';
 
 // The delivery state of one share group in one partition. Pure: takes requests and times, returns results.
@@ -19,8 +20,6 @@ import { RecordRuns, type Run } from './record-runs.ts';
  * time: each one with a time of its own is a run.
  */
 const RUNS_MAX = 20_000;
-/** The count has 16 bits in records and responses. It stays at this value, which is above every delivery limit. */
-export const DELIVERY_COUNT_MAX = 32_767;
 
 /** The outcome that a member reports for records. `gap`: they do not exist. */
 export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew';
@@ -46,26 +45,6 @@ export interface AcquiredRecords {
 export interface DeadRecord {
   readonly offset: Offset;
   readonly deliveryCount: number;
-}
-
-/** States that survive a failover. `archiving`: not yet copied to the dead-letter topic. */
-export type StoredState = 'available' | 'acknowledged' | 'archiving' | 'archived';
-
-/** The stored state of the records `[first, end)`. Records without one are available and were never delivered. */
-export interface StateBatch {
-  readonly first: Offset;
-  readonly end: Offset;
-  readonly state: StoredState;
-  readonly deliveryCount: number;
-  /** Unix time in ms before which the records are not delivered; 0: none. */
-  readonly dueMs: number;
-}
-
-/** Changes that must be stored. `change` identifies them in {@link SharePartition.stored}. */
-export interface StateChanges {
-  readonly change: number;
-  readonly startOffset: Offset;
-  readonly batches: readonly StateBatch[];
 }
 
 export type AcknowledgeResult = { readonly error: ErrorCode } | { readonly error: undefined; readonly change: number };

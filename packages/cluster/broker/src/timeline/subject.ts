@@ -1,9 +1,8 @@
 import { type PartitionId, RequestError } from '@moldau/base';
+import { OFFSETS_TOPIC, partitionForKey } from '@moldau/coordinators';
 import { type ClusterImage, topicByName } from '@moldau/metadata';
 import type { AffectedTopic, SubjectFilter } from '@moldau/proto';
 import { type Access, enforce } from '../authorization/access.ts';
-import { partitionForKey } from '../coordinator/internal-topic.ts';
-import { OFFSETS_TOPIC } from '../groups/offsets-topic.ts';
 
 /** Partitions that a response names for one event or problem. */
 const NAMED_PARTITIONS_MAX = 100;

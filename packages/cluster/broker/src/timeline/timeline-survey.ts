@@ -1,4 +1,5 @@
 import { type NodeId, type Ports, RequestError, type RpcChannel, RpcError } from '@moldau/base';
+import { BrokerChannels } from '@moldau/coordinators';
 import type { ClusterImage, Timeline } from '@moldau/metadata';
 import {
   type ClusterProblem,
@@ -8,7 +9,6 @@ import {
   TimelineService,
 } from '@moldau/proto';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
-import { BrokerChannels } from '../coordinator/broker-channels.ts';
 
 /** Time for which a silent node delays an answer. */
 const CALL_TIMEOUT_MS = 1_000;

@@ -1,8 +1,11 @@
 import { utf8Encode } from '@moldau/base';
-import { partitionForKey } from '../../src/coordinator/internal-topic.ts';
-import type { GroupCoordinator, JoinGroup } from '../../src/groups/group-coordinator.ts';
-import type { GroupSettings } from '../../src/groups/group-settings.ts';
-import type { JoinAnswer } from '../../src/groups/group-types.ts';
+import {
+  type GroupCoordinator,
+  type GroupSettings,
+  type JoinAnswer,
+  type JoinGroup,
+  partitionForKey,
+} from '@moldau/coordinators';
 import { BrokerWorld } from './broker-world.ts';
 
 /** Brokers with a topic `t`, and direct access to their group coordinators. */

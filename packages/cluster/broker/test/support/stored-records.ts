@@ -1,7 +1,7 @@
 import { present, pureChecksum, type TopicPartition } from '@moldau/base';
+import type { KeyAndValue } from '@moldau/coordinators';
 import { type PartitionState, partitionOf } from '@moldau/metadata';
 import { assignProducer, BatchBuilder, recordBatches } from '@moldau/records';
-import type { KeyAndValue } from '../../src/coordinator/coordinator-log.ts';
 import type { BrokerWorld } from './broker-world.ts';
 
 const LAST_OFFSET_DELTA_AT = 23;

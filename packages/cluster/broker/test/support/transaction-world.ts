@@ -1,14 +1,13 @@
 import { type ProducerEpoch, type ProducerId, pureChecksum } from '@moldau/base';
+import {
+  GROUP_SETTINGS_DEFAULT,
+  GroupCoordinator,
+  type MemberInGeneration,
+  OFFSETS_TOPIC,
+  type TransactionPartitions,
+  type TransactionProducer,
+} from '@moldau/coordinators';
 import { BatchBuilder, encodeMarker, recordBatches } from '@moldau/records';
-import { SimLogger } from '@moldau/sim-host';
-import type { TransactionProducer } from '../../src/coordinator/coordinator-log.ts';
-import { InternalTopic } from '../../src/coordinator/internal-topic.ts';
-import type { TransactionPartitions } from '../../src/coordinator/transaction-partitions.ts';
-import type { MemberInGeneration } from '../../src/groups/group.ts';
-import { GroupCoordinator } from '../../src/groups/group-coordinator.ts';
-import { GROUP_SETTINGS_DEFAULT } from '../../src/groups/group-settings.ts';
-import { offsetsTopic } from '../../src/groups/offsets-topic.ts';
-import type { Broker, BrokerConfig } from '../../src/index.ts';
 import type { Partition } from '../../src/partition/partition.ts';
 import { GroupWorld } from './group-world.ts';
 
@@ -16,21 +15,14 @@ const NO_MEMBER: MemberInGeneration = { memberId: '', instanceId: null, generati
 
 /** Brokers whose groups get offsets of transactions. The test writes the markers. */
 export class TransactionWorld extends GroupWorld {
-  readonly #led = new Map<number, Partition>();
-
   constructor(seed: string, settings: ConstructorParameters<typeof GroupWorld>[1] = {}) {
     super(seed, { topicPartitions: 1, ...settings });
   }
 
-  override async startBroker(id: number, config: Partial<BrokerConfig> = {}): Promise<Broker> {
-    const broker = await super.startBroker(id, config);
-    const { groups } = broker;
-    const leads = groups.leads.bind(groups);
-    groups.leads = (partition) => {
-      if (partition.topic === '__consumer_offsets') this.#led.set(id, partition);
-      leads(partition);
-    };
-    return broker;
+  /** Returns the leader's replica of the offsets topic. */
+  async #replica(): Promise<Partition | undefined> {
+    const topicId = this.controller.image.topicIds.get(OFFSETS_TOPIC) ?? '';
+    return this.broker(await this.coordinatorId('g')).replica(topicId, 0);
   }
 
   /**
@@ -38,27 +30,20 @@ export class TransactionWorld extends GroupWorld {
    * coordinator of the broker must not be used any more.
    */
   async coordinatorWith(transactionPartitions: TransactionPartitions): Promise<GroupCoordinator> {
-    const partition = this.#led.get(await this.coordinatorId('g'));
+    const partition = await this.#replica();
     if (partition === undefined) throw new Error('the log of the groups has no leader');
-    const link = { call: () => Promise.reject(new Error('the topic exists')) };
-    const observer = { image: this.controller.image, awaitOffset: () => Promise.resolve(true) };
-    const settings = { ...GROUP_SETTINGS_DEFAULT, topicPartitions: 1 };
-    const topic = new InternalTopic(
-      { link, observer },
-      offsetsTopic(settings, () => observer.image.features),
-    );
-    const logger = new SimLogger(this.ring, 'second coordinator');
-    const shareStates = { delete: () => Promise.reject(new Error('there are no share groups')) };
-    const ports = {
-      ...this.client,
+    const groups = new GroupCoordinator(this.client, {
+      metadata: {
+        image: () => this.controller.image,
+        createTopics: () => Promise.reject(new Error('the topic exists')),
+      },
+      settings: { ...GROUP_SETTINGS_DEFAULT, topicPartitions: 1 },
       hasAuthorizer: false,
-      logger,
       transactionPartitions,
-      shareStates,
+      shareStates: { delete: () => Promise.reject(new Error('there are no share groups')) },
       events: { rebalanced: () => undefined },
-    };
-    const groups = new GroupCoordinator(ports, topic, settings);
-    groups.leads(partition);
+    });
+    groups.shards.leads(partition);
     await this.until(() => groups.inspect(0)?.fault === undefined);
     return groups;
   }
@@ -91,7 +76,7 @@ export class TransactionWorld extends GroupWorld {
 
   /** Writes a marker to the log of the groups, as the coordinator of the transaction has it done. */
   async end(producerId: ProducerId, producerEpoch: ProducerEpoch, outcome: 'abort' | 'commit'): Promise<void> {
-    const partition = this.#led.get(await this.coordinatorId('g'));
+    const partition = await this.#replica();
     if (partition?.leader === undefined) throw new Error('the log of the groups has no leader');
     const builder = new BatchBuilder({
       transactional: true,

@@ -1,9 +1,8 @@
 import { errorNumber, present, pureChecksum, utf8Encode } from '@moldau/base';
+import { encodeTransactionRecord, type ProducerIdentity, type Transaction } from '@moldau/coordinators';
 import { addPartitionsToTxn, endTxn, initProducerId, produce } from '@moldau/kafka-protocol';
 import { BatchBuilder } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
-import type { ProducerIdentity, Transaction } from '../../src/transactions/transaction.ts';
-import { encodeTransactionRecord } from '../../src/transactions/transaction-records.ts';
 import { storeRecords } from '../support/stored-records.ts';
 import { TransactionWorld } from './transaction-world.ts';
 

@@ -1,9 +1,8 @@
 import { type NodeId, type RpcListener, unaryHandler } from '@moldau/base';
+import { BrokerChannels, MarkerSender, type TransactionEnd } from '@moldau/coordinators';
 import type { ClusterImage } from '@moldau/metadata';
 import { CoordinationService, type WriteTransactionMarkersRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
-import { BrokerChannels } from '../../src/coordinator/broker-channels.ts';
-import { MarkerSender, type TransactionEnd } from '../../src/transactions/marker-sender.ts';
 import { BrokerWorld } from '../support/broker-world.ts';
 
 const NOT_LEADER = 6;

@@ -1,4 +1,5 @@
 import { type ErrorCode, errorNumber, type RpcChannel } from '@moldau/base';
+import { OFFSETS_TOPIC } from '@moldau/coordinators';
 import {
   addOffsetsToTxn,
   addPartitionsToTxn,
@@ -11,7 +12,6 @@ import {
 } from '@moldau/kafka-protocol';
 import { ApiService, EndTransactionRequest, InitProducerIdRequest, ListTransactionsRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
-import { OFFSETS_TOPIC } from '../../src/groups/offsets-topic.ts';
 import { BrokerWorld } from '../support/broker-world.ts';
 import type { KafkaTestClient } from '../support/kafka-test-client.ts';
 import { TIMEOUT_MS, TransactionWorld } from './transaction-world.ts';

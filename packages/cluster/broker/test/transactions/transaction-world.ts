@@ -1,11 +1,15 @@
 import { present, type TopicPartition, utf8Decode } from '@moldau/base';
+import {
+  type ProducerAnswer,
+  type ProducerIdentity,
+  partitionForKey,
+  TRANSACTIONS_TOPIC,
+  type Transaction,
+  type TransactionCoordinator,
+  type TransactionSettings,
+} from '@moldau/coordinators';
 import { fetch } from '@moldau/kafka-protocol';
 import { batchEndOffset, markerIn, readBatchRecords, splitBatches } from '@moldau/records';
-import { partitionForKey } from '../../src/coordinator/internal-topic.ts';
-import type { ProducerIdentity, Transaction } from '../../src/transactions/transaction.ts';
-import type { ProducerAnswer, TransactionCoordinator } from '../../src/transactions/transaction-coordinator.ts';
-import type { TransactionSettings } from '../../src/transactions/transaction-settings.ts';
-import { TRANSACTIONS_TOPIC } from '../../src/transactions/transactions-topic.ts';
 import { BrokerWorld } from '../support/broker-world.ts';
 
 export const TIMEOUT_MS = 60_000;

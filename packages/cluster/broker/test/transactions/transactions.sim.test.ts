@@ -1,6 +1,5 @@
+import { BrokerChannels, PartitionJoiner } from '@moldau/coordinators';
 import { expect, test } from 'vitest';
-import { BrokerChannels } from '../../src/coordinator/broker-channels.ts';
-import { PartitionJoiner } from '../../src/transactions/partition-joiner.ts';
 import { BROKERS, TransactionWorld } from './transaction-world.ts';
 
 async function open(...of: ConstructorParameters<typeof TransactionWorld>): Promise<TransactionWorld> {

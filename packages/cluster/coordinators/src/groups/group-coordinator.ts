@@ -1,4 +1,4 @@
-import type { ErrorCode, LeaderEpoch, MetricSample, Ports } from '@moldau/base';
+import type { ErrorCode, LeaderEpoch, MetricSample, Ports, Random } from '@moldau/base';
 import {
   allowsServerAssignment,
   allowsShareGroups,
@@ -10,19 +10,19 @@ import {
   topicById,
   topicByName,
 } from '@moldau/metadata';
-import type { CoordinatorFault, TransactionProducer } from '../coordinator/coordinator-log.ts';
-import type { CoordinatorOutage } from '../coordinator/coordinator-outage.ts';
-import type { InternalTopic } from '../coordinator/internal-topic.ts';
-import { STRING_BYTES_MAX } from '../coordinator/record-fields.ts';
-import { Shards } from '../coordinator/shards.ts';
-import { joinTransaction, type TransactionPartitions } from '../coordinator/transaction-partitions.ts';
-import type { Partition } from '../partition/partition.ts';
+import type { MetadataAccess } from '../runtime/broker-access.ts';
+import type { CoordinatorFault, CoordinatorPorts, TransactionProducer } from '../runtime/coordinator-log.ts';
+import { InternalTopic } from '../runtime/internal-topic.ts';
+import { STRING_BYTES_MAX } from '../runtime/record-fields.ts';
+import type { ShardPartition } from '../runtime/shard.ts';
+import { Shards } from '../runtime/shards.ts';
+import { joinTransaction, type TransactionPartitions } from '../runtime/transaction-partitions.ts';
 import type { Group, MemberInGeneration } from './group.ts';
 import type { GroupContext } from './group-context.ts';
 import { GroupCounters } from './group-counters.ts';
 import { groupSamples } from './group-metrics.ts';
 import { type GroupProgress, groupProgress } from './group-progress.ts';
-import { GROUP_SETTINGS_DEFAULT, type GroupSettings } from './group-settings.ts';
+import type { GroupSettings } from './group-settings.ts';
 import { type CommittedOffset, GroupShard } from './group-shard.ts';
 import {
   type GroupSnapshot,
@@ -41,6 +41,7 @@ import { type ModernGroupState, type ModernHeartbeat, type Refusal, refuse } fro
 import type { ModernOutcome } from './modern/modern-groups.ts';
 import type { ModernGroupType } from './modern/modern-records.ts';
 import { TopicPatterns } from './modern/topic-patterns.ts';
+import { offsetsTopic } from './offsets-topic.ts';
 import type { OffsetEntry } from './records.ts';
 
 /** A record key must hold a group id and a topic name. In UTF-8 one UTF-16 unit takes up to three bytes. */
@@ -133,56 +134,51 @@ interface OtherCoordinators {
   };
 }
 
+export interface GroupCoordinatorOptions extends OtherCoordinators, Pick<GroupContext, 'settings' | 'events'> {
+  readonly metadata: MetadataAccess;
+  /** Whether the broker checks ACLs. */
+  readonly hasAuthorizer: boolean;
+}
+
 /**
  * Coordinates the groups whose partition of the offsets topic this broker leads, for gRPC and Kafka clients. Expected
  * refusals are returned as values; only {@link find} throws.
  */
 export class GroupCoordinator {
-  readonly #ports: Pick<Ports, 'clock' | 'random'> & OtherCoordinators;
+  readonly shards: Shards<GroupShard>;
+  readonly #random: Random;
+  readonly #others: OtherCoordinators;
   readonly #context: GroupContext;
   readonly #settings: GroupSettings;
   readonly #topic: InternalTopic;
   readonly #counters = new GroupCounters();
   readonly #patterns: TopicPatterns;
-  readonly #shards: Shards<GroupShard>;
-  #nextExpiryMs: number;
 
-  constructor(
-    ports: Pick<Ports, 'clock' | 'random' | 'timers' | 'checksum' | 'stopProcess' | 'logger'> &
-      OtherCoordinators &
-      Pick<GroupContext, 'events'> & { readonly hasAuthorizer: boolean },
-    topic: InternalTopic,
-    settings: GroupSettings = GROUP_SETTINGS_DEFAULT,
-  ) {
-    const { clock, timers, checksum, stopProcess, logger } = ports;
-    this.#ports = ports;
+  constructor(ports: CoordinatorPorts & Pick<Ports, 'random'>, options: GroupCoordinatorOptions) {
+    const { metadata, settings, events, hasAuthorizer } = options;
+    const topic = new InternalTopic(
+      metadata,
+      offsetsTopic(settings, () => metadata.image().features),
+    );
+    this.#random = ports.random;
+    this.#others = options;
     this.#settings = settings;
     this.#topic = topic;
-    this.#patterns = new TopicPatterns(() => topic.image, ports.hasAuthorizer);
-    this.#nextExpiryMs = clock.nowMs() + settings.offsetsRetentionCheckMs;
+    this.#patterns = new TopicPatterns(() => topic.image, hasAuthorizer);
     this.#context = {
-      clock,
-      timers,
-      checksum,
-      stopProcess,
-      logger,
+      ...ports,
       settings,
       timesOf: (type, groupId) => memberTimes(topic.image, settings, { type, groupId }),
       counters: this.#counters,
-      events: ports.events,
+      events,
       patterns: this.#patterns,
-      hasRoom: () => this.#groupCount() < settings.groupsMax,
-      ended: (shard) => this.#shards.ended(shard),
+      hasRoom: () => this.shards.size < settings.groupsMax,
     };
-    this.#shards = new Shards(this.#topic, (of) => new GroupShard(this.#context, of));
+    const create = (of: ShardPartition): GroupShard => new GroupShard(this.#context, of);
+    this.shards = new Shards({ clock: ports.clock, topic, expiryCheckMs: settings.offsetsRetentionCheckMs, create });
   }
 
   // Called by the broker.
-
-  /** This broker leads the partition, possibly in a new epoch. The partition notifies its readers when that ends. */
-  leads(partition: Partition): void {
-    this.#shards.leads(partition);
-  }
 
   /** Topics were created or deleted, have more partitions, or other ACLs. */
   topicsChanged(delta: ClusterDelta): void {
@@ -194,48 +190,33 @@ export class GroupCoordinator {
     }
     if (names.size === 0 && delta.acls.length === 0) return;
     this.#patterns.topicsCreated(created);
-    for (const shard of this.#shards) shard.modern.topicsChanged(names);
+    for (const shard of this.shards) shard.modern.topicsChanged(names);
   }
 
   topicsDeleted(names: readonly string[]): void {
     const gone = new Set(names);
-    for (const shard of this.#shards) shard.topicsDeleted(gone);
-  }
-
-  /** The partitions whose coordinator on this broker is out of service. */
-  outages(): readonly CoordinatorOutage[] {
-    return this.#shards.outages();
-  }
-
-  /** Must be called about ten times a second. @param stalledMs how late this call is */
-  sweep(stalledMs: number): void {
-    const nowMs = this.#ports.clock.nowMs();
-    this.#shards.sweep();
-    for (const shard of this.#shards) shard.sweep(nowMs, stalledMs);
-    if (nowMs < this.#nextExpiryMs) return;
-    this.#nextExpiryMs = nowMs + this.#settings.offsetsRetentionCheckMs;
-    for (const shard of this.#shards) shard.expireOffsets();
+    for (const shard of this.shards) shard.topicsDeleted(gone);
   }
 
   samples(): Iterable<MetricSample> {
-    return groupSamples(this.#shards, this.#counters);
+    return groupSamples(this.shards, this.#counters);
   }
 
   /** Returns the committed offsets of the groups, for the metrics of lag. */
   progress(): Iterable<GroupProgress> {
-    return groupProgress([...this.#shards]);
+    return groupProgress([...this.shards]);
   }
 
   /** For the checkers of the simulation: the partitions whose groups this broker coordinates. */
   inspectAll(): readonly CoordinatorInspection[] {
-    return [...this.#shards].map(({ partition, leaderEpoch, fault }) => {
+    return [...this.shards].map(({ partition, leaderEpoch, fault }) => {
       return { partition, leaderEpoch, answers: fault === undefined };
     });
   }
 
   /** For checkers and tests: the current groups of a partition. */
   inspect(partition: number): GroupShard | undefined {
-    return this.#shards.get(partition);
+    return this.shards.get(partition);
   }
 
   // Called for clients.
@@ -264,7 +245,7 @@ export class GroupCoordinator {
     const names = [protocolType, ...protocols.map(({ name }) => name)];
     if (names.some((name) => name.length > CLIENT_ID_LENGTH_MAX)) return refuse('INCONSISTENT_GROUP_PROTOCOL');
     const clientId = request.clientId.slice(0, CLIENT_ID_LENGTH_MAX);
-    const newMemberId = `${instanceId ?? clientId}-${memberUuid(this.#ports.random.bytes(16))}`;
+    const newMemberId = `${instanceId ?? clientId}-${memberUuid(this.#random.bytes(16))}`;
     return shard.join(groupId, { ...request, clientId, newMemberId });
   }
 
@@ -307,7 +288,7 @@ export class GroupCoordinator {
     if (shard === 'INVALID_GROUP_ID')
       return { ...refuse(shard, `A group id has 1 to ${GROUP_ID_LENGTH_MAX} characters.`), heartbeatIntervalMs };
     if (typeof shard === 'string') return { ...refuse(shard, 'Find the coordinator again.'), heartbeatIntervalMs };
-    const memberId = request.memberId === '' ? memberUuid(this.#ports.random.bytes(16)) : request.memberId;
+    const memberId = request.memberId === '' ? memberUuid(this.#random.bytes(16)) : request.memberId;
     const clientId = request.clientId.slice(0, CLIENT_ID_LENGTH_MAX);
     const outcome = await shard.modern.heartbeat(type, groupId, { ...request, memberId, clientId });
     return { ...outcome, heartbeatIntervalMs };
@@ -351,7 +332,7 @@ export class GroupCoordinator {
     if (fault !== undefined) return refuse(fault);
     const { transactionalId, producerId, producerEpoch, verifyOnly } = request;
     const transaction = { transactionalId, producerId, producerEpoch, verifyOnly };
-    const joined = await joinTransaction(this.#ports.transactionPartitions, before.replica, transaction);
+    const joined = await joinTransaction(this.#others.transactionPartitions, before.replica, transaction);
     if (joined.error !== undefined) return refuse(joined.error);
     const producer = { producerId, producerEpoch, joinedAfter: joined.joinedAfter };
     const shard = this.#shardOf(groupId);
@@ -453,7 +434,7 @@ export class GroupCoordinator {
   list(): { readonly groups: readonly GroupListing[]; readonly isLoading: boolean } {
     const groups: GroupListing[] = [];
     let isLoading = false;
-    for (const shard of this.#shards) {
+    for (const shard of this.shards) {
       if (shard.fault === 'COORDINATOR_LOAD_IN_PROGRESS') isLoading = true;
       if (shard.fault !== undefined) continue;
       for (const [groupId, { protocolType, state }] of shard.groups) {
@@ -474,7 +455,7 @@ export class GroupCoordinator {
     const hasExpired = typeof found === 'string';
     if (hasExpired || found.modern.groups.get(groupId)?.type === 'share') {
       // Deleted before the group. If this fails, the group still exists and the deletion can be repeated.
-      const error = await this.#ports.shareStates.delete(groupId);
+      const error = await this.#others.shareStates.delete(groupId);
       if (hasExpired || (error !== undefined && error !== 'GROUP_ID_NOT_FOUND')) return error;
     }
     const shard = this.#deletable(groupId);
@@ -524,18 +505,12 @@ export class GroupCoordinator {
 
   #shardOf(groupId: string, { mayBeEmpty = false } = {}): GroupShard | Fault {
     if ((groupId === '' && !mayBeEmpty) || groupId.length > GROUP_ID_LENGTH_MAX) return 'INVALID_GROUP_ID';
-    return this.#shards.of(groupId);
+    return this.shards.of(groupId);
   }
 
   #topicOf({ topic, topicId }: TopicReference): TopicImage | undefined {
     const { image } = this.#topic;
     return topic === '' ? topicById(image, topicId) : topicByName(image, topic);
-  }
-
-  #groupCount(): number {
-    let count = 0;
-    for (const { groups, modern } of this.#shards) count += groups.size + modern.groups.size;
-    return count;
   }
 
   /** Groups of a new kind are refused until all brokers can read their records. */

@@ -1,14 +1,6 @@
-import { assert, type ErrorCode, type LeaderEpoch, type ProducerId } from '@moldau/base';
-import {
-  type CoordinatedPartition,
-  type CoordinatorFault,
-  CoordinatorLog,
-  type CoordinatorWrite,
-  type JoinedProducer,
-  type RecordPlace,
-} from '../coordinator/coordinator-log.ts';
-import type { CoordinatorOutage } from '../coordinator/coordinator-outage.ts';
-import type { Partition } from '../partition/partition.ts';
+import { assert, type ErrorCode, type ProducerId } from '@moldau/base';
+import type { CoordinatorWrite, JoinedProducer, RecordPlace } from '../runtime/coordinator-log.ts';
+import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { Group, type MemberInGeneration } from './group.ts';
 import type { GroupContext } from './group-context.ts';
 import { type ExpiryRule, GroupOffsets, type NamedPartition } from './group-offsets.ts';
@@ -53,7 +45,7 @@ type Outcome = (error: ErrorCode | undefined) => void;
  * The groups of one partition of the offsets topic during one leader epoch of this broker. Only this object changes
  * them.
  */
-export class GroupShard {
+export class GroupShard extends Shard<GroupRecord> {
   /** Groups that use the classic protocol, or only store offsets. */
   readonly groups: Map<string, Group> = new Map();
   /** Groups whose coordinator assigns the partitions, and share groups. */
@@ -61,10 +53,7 @@ export class GroupShard {
   readonly offsets: Map<string, GroupOffsets> = new Map();
   /** The latest snapshot of each group in the log. */
   readonly snapshots: Map<string, GroupSnapshot> = new Map();
-  /** The partition of the offsets topic. */
-  readonly replica: Partition;
   readonly #context: GroupContext;
-  readonly #log: CoordinatorLog<GroupRecord>;
   readonly #trim: GroupTrim;
   readonly #joins = new Map<number, (answer: JoinAnswer) => void>();
   readonly #syncs = new Map<number, (answer: SyncAnswer) => void>();
@@ -76,52 +65,19 @@ export class GroupShard {
   readonly #active = new Set<string>();
   readonly #openedMs: number;
   #nextTicket = 0;
-  #hasEnded = false;
 
-  constructor(context: GroupContext, of: CoordinatedPartition) {
+  constructor(context: GroupContext, of: ShardPartition) {
+    super(context, GROUP_RECORDS, of);
     this.#context = context;
-    this.replica = of.partition;
     this.#openedMs = context.clock.nowMs();
-    this.#log = new CoordinatorLog(context, GROUP_RECORDS, of, {
-      ended: () => this.end(),
-      replayed: (record, place) => this.#replayed(record, place),
-      loaded: () => this.#loaded(),
-      loadFailed: (error) => this.#loadFailed(error),
-      transactionEnded: (producerId, outcome) => this.#transactionEnded(producerId, outcome),
-    });
-    this.#trim = new GroupTrim(this, this.#log, context.settings.trimBytesMin, () => {
+    this.#trim = new GroupTrim(this, this.log, context.settings.trimBytesMin, () => {
       return of.partition.log.config.compaction !== undefined;
     });
-    this.modern = new ModernGroups(context, this, this.#log);
-    this.#log.load();
+    this.modern = new ModernGroups(context, this, this.log);
   }
 
-  get partition(): number {
-    return this.replica.partition;
-  }
-
-  /** The leader epoch in which this broker leads the partition. */
-  get leaderEpoch(): LeaderEpoch {
-    return this.#log.leaderEpoch;
-  }
-
-  /** See {@link CoordinatorLog.ageMs}. */
-  get ageMs(): number {
-    return this.#log.ageMs;
-  }
-
-  get hasEnded(): boolean {
-    return this.#hasEnded;
-  }
-
-  /** Undefined unless the shard is out of service. */
-  get outage(): CoordinatorOutage | undefined {
-    return this.#log.outage;
-  }
-
-  /** Why requests cannot be answered now; undefined if they can. */
-  get fault(): CoordinatorFault | undefined {
-    return this.#log.fault;
+  get size(): number {
+    return this.groups.size + this.modern.groups.size;
   }
 
   join(groupId: string, join: Omit<JoinRequest, 'ticket'>): Promise<JoinAnswer> {
@@ -230,7 +186,7 @@ export class GroupShard {
       if (isAnswered) return;
       isAnswered = true;
       this.#unanswered.delete(answer);
-      done(error === undefined && !this.#log.serves ? 'NOT_COORDINATOR' : error);
+      done(error === undefined && !this.log.serves ? 'NOT_COORDINATOR' : error);
     };
     const write: CoordinatorWrite = {
       committed: (baseOffset) => {
@@ -241,7 +197,7 @@ export class GroupShard {
       },
       timedOut: () => answer('COORDINATOR_NOT_AVAILABLE'),
     };
-    const refused = this.#log.append(records, write, this.#context.settings.commitTimeoutMs, producer);
+    const refused = this.log.append(records, write, this.#context.settings.commitTimeoutMs, producer);
     if (refused !== undefined) {
       done(refused);
       return false;
@@ -263,13 +219,13 @@ export class GroupShard {
 
   /** Runs a step on the members of a group, which leaves its offsets alone. See {@link CoordinatorLog.step}. */
   step(groupId: string, run: () => void): void {
-    this.#log.step(({ kind, group }) => kind !== 'offset' && group === groupId, run);
+    this.log.step(({ kind, group }) => kind !== 'offset' && group === groupId, run);
   }
 
   /** Called periodically. Handles deadlines and trims the log if it has grown. */
   sweep(nowMs: number, stalledMs: number): void {
-    this.#log.expire(nowMs);
-    if (!this.#log.isLoaded || this.#hasEnded) return;
+    this.log.expire(nowMs);
+    if (!this.log.isLoaded || this.hasEnded) return;
     for (const groupId of this.#active) {
       const group = this.groups.get(groupId);
       if (group === undefined || group.dueMs === Number.POSITIVE_INFINITY) this.#active.delete(groupId);
@@ -281,15 +237,15 @@ export class GroupShard {
   }
 
   /** Deletes expired offsets, and groups that have nothing left. */
-  expireOffsets(): void {
+  deleteExpired(): void {
     if (this.fault !== undefined) return;
     const { offsetsRetentionMs: retentionMs } = this.#context.settings;
     const of = { nowMs: this.ageMs, retentionMs };
     for (const [groupId, group] of this.groups)
-      this.#log.step(isOfGroup(groupId), () => this.#expireClassic(groupId, group, of));
+      this.log.step(isOfGroup(groupId), () => this.#expireClassic(groupId, group, of));
     for (const [groupId, group] of this.modern.groups)
-      this.#log.step(isOfGroup(groupId), () => this.#expireModern(groupId, group, of));
-    if (this.#log.unnotedMs >= retentionMs / TIME_NOTES_PER_RETENTION) this.#noteTime();
+      this.log.step(isOfGroup(groupId), () => this.#expireModern(groupId, group, of));
+    if (this.log.unnotedMs >= retentionMs / TIME_NOTES_PER_RETENTION) this.#noteTime();
   }
 
   #expireClassic(groupId: string, group: Group, of: { readonly nowMs: number; readonly retentionMs: number }): void {
@@ -339,9 +295,7 @@ export class GroupShard {
           record.group === group &&
           record.topic === topic &&
           record.partition === partition;
-        this.#log.step(concerns, () =>
-          this.write([{ kind: 'offset', group, topic, partition, value: entry }], ignored),
-        );
+        this.log.step(concerns, () => this.write([{ kind: 'offset', group, topic, partition, value: entry }], ignored));
         return;
       }
     }
@@ -354,15 +308,11 @@ export class GroupShard {
       const gone = [...offsets.latest()].filter(
         ({ topic, partition }) => names.has(topic) && !offsets.isPending(topic, partition),
       );
-      if (gone.length > 0) this.#log.step(isOfGroup(groupId), () => this.delete(groupId, gone, ignored));
+      if (gone.length > 0) this.log.step(isOfGroup(groupId), () => this.delete(groupId, gone, ignored));
     }
   }
 
-  /** Ends the shard and drops its state. All waiting requests get NOT_COORDINATOR. */
-  end(): void {
-    if (this.#hasEnded) return;
-    this.#hasEnded = true;
-    this.#log.close();
+  protected dropState(): void {
     // The effects are not used: after a failed step, a group may have lost a ticket, or may answer one twice.
     for (const group of this.groups.values()) group.end('NOT_COORDINATOR');
     for (const answer of this.#joins.values()) answer(refusedJoin('NOT_COORDINATOR', ''));
@@ -374,10 +324,9 @@ export class GroupShard {
     this.snapshots.clear();
     this.modern.clear();
     this.#active.clear();
-    this.#context.ended(this);
   }
 
-  #loadFailed(err: Error): void {
+  protected loadFailed(err: Error): void {
     this.#context.logger.error('groups could not be loaded; retrying', { partition: this.partition, err });
     this.offsets.clear();
     this.#transactions.clear();
@@ -385,7 +334,7 @@ export class GroupShard {
     this.modern.clear();
   }
 
-  #loaded(): void {
+  protected loaded(): void {
     const now = this.#now();
     for (const [groupId, snapshot] of this.snapshots) {
       this.step(groupId, () => this.groups.set(groupId, Group.restore(this.#context.settings, snapshot, now)));
@@ -395,16 +344,16 @@ export class GroupShard {
     for (const groupId of this.offsets.keys()) {
       if (!this.#has(groupId)) this.groups.set(groupId, new Group(this.#context.settings));
     }
-    if (this.#hasEnded) return;
+    if (this.hasEnded) return;
     const { counters } = this.#context;
     counters.loads++;
     counters.loadMs += now.ms - this.#openedMs;
     const groups = this.groups.size + this.modern.groups.size;
-    const fields = { partition: this.partition, groups, bytes: this.#log.bytes };
+    const fields = { partition: this.partition, groups, bytes: this.log.bytes };
     this.#context.logger.info('groups are loaded', fields);
   }
 
-  #replayed(record: GroupRecord, place: RecordPlace): void {
+  protected replayed(record: GroupRecord, place: RecordPlace): void {
     if (record.kind === 'offset') this.#applyOffset(record, place);
     else if (record.kind === 'modern') this.modern.apply(record);
     else if (record.value === null) this.snapshots.delete(record.group);
@@ -437,7 +386,7 @@ export class GroupShard {
     this.#dropIfNone(record.group);
   }
 
-  #transactionEnded(producerId: ProducerId, outcome: 'abort' | 'commit'): void {
+  protected override transactionEnded(producerId: ProducerId, outcome: 'abort' | 'commit'): void {
     const groups = this.#transactions.get(producerId) ?? new Set();
     for (const groupId of groups) {
       if (this.offsets.get(groupId)?.endTransaction(producerId, outcome) !== true) groups.delete(groupId);
@@ -542,7 +491,7 @@ export class GroupShard {
     assert(resolve !== undefined, 'a ticket is answered once', { ticket });
     waiting.delete(ticket);
     // Another broker may have become leader, so this decision must not take effect.
-    const isStale = answer.error === undefined && !this.#log.serves;
+    const isStale = answer.error === undefined && !this.log.serves;
     resolve(isStale ? refused('NOT_COORDINATOR', 'memberId' in answer ? answer.memberId : '') : answer);
   }
 

@@ -1,5 +1,5 @@
 import type { Offset } from '@moldau/base';
-import type { CoordinatorLog } from '../coordinator/coordinator-log.ts';
+import type { CoordinatorLog } from '../runtime/coordinator-log.ts';
 import type { GroupShard } from './group-shard.ts';
 import { type GroupRecord, isOfGroup } from './records.ts';
 

@@ -1,5 +1,5 @@
 import { allowsTransactions } from '@moldau/metadata';
-import type { InternalTopicDefinition } from '../coordinator/internal-topic.ts';
+import type { InternalTopicDefinition } from '../runtime/internal-topic.ts';
 import type { GroupSettings } from './group-settings.ts';
 
 /** The topic that stores groups and their offsets. */

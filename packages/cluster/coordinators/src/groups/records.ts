@@ -1,6 +1,6 @@
 import { ByteReader, ByteWriter, MalformedBytesError, utf8Encode, uuidFromBytes, uuidToBytes } from '@moldau/base';
-import type { KeyAndValue, RecordFormat } from '../coordinator/coordinator-log.ts';
-import { decodeText, readNullable, readString, readUnsigned, string, unsigned } from '../coordinator/record-fields.ts';
+import type { KeyAndValue, RecordFormat } from '../runtime/coordinator-log.ts';
+import { decodeText, readNullable, readString, readUnsigned, string, unsigned } from '../runtime/record-fields.ts';
 import type { GroupSnapshot, MemberSnapshot } from './group-types.ts';
 import { decodeModernRecord, encodeModernRecord, type ModernRecord } from './modern/modern-records.ts';
 

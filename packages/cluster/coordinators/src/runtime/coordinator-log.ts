@@ -23,8 +23,7 @@ import {
   recordBatches,
   splitBatches,
 } from '@moldau/records';
-import type { Partition, PartitionReader } from '../partition/partition.ts';
-import type { PartitionLeader } from '../partition/partition-leader.ts';
+import type { Leadership, Replica, ReplicaListener } from './broker-access.ts';
 import { type CoordinatorOutage, remedyOf } from './coordinator-outage.ts';
 import { beginsUnjoined } from './transaction-partitions.ts';
 
@@ -73,8 +72,8 @@ export type CoordinatorFault = 'NOT_COORDINATOR' | 'COORDINATOR_LOAD_IN_PROGRESS
 
 /** A partition of a coordinator's topic that this broker leads. */
 export interface CoordinatedPartition {
-  readonly partition: Partition;
-  readonly leader: PartitionLeader;
+  readonly partition: Replica;
+  readonly leader: Leadership;
   /** Records that the operator has given up. Each counts as the deletion of its key. */
   readonly skipped: ReadonlySet<Offset>;
   /** Below level 10 an operator cannot name records, and older brokers leave out those that they cannot read. */
@@ -141,7 +140,8 @@ export interface RecordFormat<R> {
   readonly tooLarge: ErrorCode;
 }
 
-export interface CoordinatorLogPorts extends Pick<Ports, 'clock' | 'checksum' | 'logger' | 'timers' | 'stopProcess'> {}
+/** The ports that every coordinator needs. */
+export type CoordinatorPorts = Pick<Ports, 'clock' | 'checksum' | 'logger' | 'timers' | 'stopProcess'>;
 
 /**
  * A partition of a coordinator's topic during one leader epoch of this broker. It is read once from the start and then
@@ -158,11 +158,11 @@ export interface CoordinatorLogPorts extends Pick<Ports, 'clock' | 'checksum' | 
  *   replaying ──> loaded ──> ended
  *       └───────────┴──────> out of service
  */
-export class CoordinatorLog<R> implements PartitionReader {
-  readonly #ports: CoordinatorLogPorts;
+export class CoordinatorLog<R> implements ReplicaListener {
+  readonly #ports: CoordinatorPorts;
   readonly #format: RecordFormat<R>;
-  readonly #partition: Partition;
-  readonly #leader: PartitionLeader;
+  readonly #partition: Replica;
+  readonly #leader: Leadership;
   readonly #skipping: Pick<CoordinatedPartition, 'skipped' | 'skipsUnreadable'>;
   /** The log end offset when this coordinator began. */
   readonly #replayEnd: Offset;
@@ -186,7 +186,7 @@ export class CoordinatorLog<R> implements PartitionReader {
   #outage: CoordinatorOutage | undefined;
 
   constructor(
-    ports: CoordinatorLogPorts,
+    ports: CoordinatorPorts,
     format: RecordFormat<R>,
     { partition, leader, ...skipping }: CoordinatedPartition,
     events: CoordinatorLogEvents<R>,
@@ -303,7 +303,7 @@ export class CoordinatorLog<R> implements PartitionReader {
   }
 
   /** An error of the partition is no fault of the stored records, so a {@link step} must not outlive it. */
-  #appendBatch(batch: RecordBatches): ReturnType<Partition['append']> {
+  #appendBatch(batch: RecordBatches): ReturnType<Replica['append']> {
     try {
       return this.#partition.append(batch, this.#leader);
     } catch (error) {

@@ -1,8 +1,7 @@
 import { errorCodeFromNumber, RequestError } from '@moldau/base';
 import { type BrokerState, type ClusterImage, isActive, type TopicImage, topicByName } from '@moldau/metadata';
-import { ControllerService, type CreateTopicsRequest, CreateTopicsResponse } from '@moldau/proto';
-import { type ControllerAccess, changeMetadata } from '../controller-link/controller-requests.ts';
-import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
+import { type CreateTopicsRequest, CreateTopicsResponse } from '@moldau/proto';
+import type { MetadataAccess } from './broker-access.ts';
 
 const CREATE_TIMEOUT_MS = 5000;
 
@@ -27,15 +26,12 @@ export function partitionForKey(key: string, partitions: number): number {
 
 /** An internal topic, which is created on first use. The leader of a partition coordinates the keys in it. */
 export class InternalTopic {
-  readonly #controllers: ControllerAccess & { readonly observer: Pick<MetadataObserver, 'image'> };
+  readonly #metadata: MetadataAccess;
   readonly #definition: InternalTopicDefinition;
   #creating: Promise<void> | undefined;
 
-  constructor(
-    controllers: ControllerAccess & { readonly observer: Pick<MetadataObserver, 'image'> },
-    definition: InternalTopicDefinition,
-  ) {
-    this.#controllers = controllers;
+  constructor(metadata: MetadataAccess, definition: InternalTopicDefinition) {
+    this.#metadata = metadata;
     this.#definition = definition;
   }
 
@@ -44,7 +40,7 @@ export class InternalTopic {
   }
 
   get image(): ClusterImage {
-    return this.#controllers.observer.image;
+    return this.#metadata.image();
   }
 
   /** Whether this broker has started without a copy of the metadata, and has not received any yet. */
@@ -88,12 +84,7 @@ export class InternalTopic {
     const { name } = this.#definition;
     let response = CreateTopicsResponse.create({});
     try {
-      response = await changeMetadata(
-        this.#controllers,
-        ControllerService.createTopics,
-        this.#request(replicationFactor),
-        CREATE_TIMEOUT_MS,
-      );
+      response = await this.#metadata.createTopics(this.#request(replicationFactor), CREATE_TIMEOUT_MS);
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       const message = `topic ${name} could not be created (${error.message}); try again`;

@@ -1,37 +1,45 @@
-import type { Offset } from '@moldau/base';
+import type { Clock, Offset } from '@moldau/base';
 import { allowsTuningConfigs, type ClusterImage, skippedOffsets } from '@moldau/metadata';
-import type { Partition } from '../partition/partition.ts';
+import type { Replica } from './broker-access.ts';
 import type { CoordinatedPartition, CoordinatorFault } from './coordinator-log.ts';
 import type { CoordinatorOutage } from './coordinator-outage.ts';
 import { type InternalTopic, partitionForKey } from './internal-topic.ts';
+import type { AnyShard, ShardPartition } from './shard.ts';
 
-/** The state of a coordinator for one partition of its topic during one leader epoch of this broker. */
-interface Shard {
-  readonly partition: number;
-  readonly hasEnded: boolean;
-  readonly fault: CoordinatorFault | undefined;
-  /** A shard that is out of service has ended, too. */
-  readonly outage: CoordinatorOutage | undefined;
-  end(): void;
+interface ShardsOptions<S> {
+  readonly clock: Clock;
+  readonly topic: InternalTopic;
+  /** Interval between the calls of {@link AnyShard.deleteExpired}. */
+  readonly expiryCheckMs: number;
+  readonly create: (of: ShardPartition) => S;
 }
 
 /**
  * The shards of a coordinator, one for each partition of its topic that this broker leads. A shard that is out of service
  * keeps its place until the leadership ends, or until the operator names other records to skip.
  */
-export class Shards<S extends Shard> {
+export class Shards<S extends AnyShard> {
   readonly #topic: InternalTopic;
-  readonly #open: (of: CoordinatedPartition) => S;
+  readonly #options: ShardsOptions<S>;
   readonly #byPartition = new Map<number, { readonly shard: S; readonly of: CoordinatedPartition }>();
   #configs: ClusterImage['configs'] | undefined;
+  #nextExpiryMs: number;
 
-  constructor(topic: InternalTopic, open: (of: CoordinatedPartition) => S) {
-    this.#topic = topic;
-    this.#open = open;
+  constructor(options: ShardsOptions<S>) {
+    this.#topic = options.topic;
+    this.#options = options;
+    this.#nextExpiryMs = options.clock.nowMs() + options.expiryCheckMs;
+  }
+
+  /** The number of groups, transactional ids or share states in all shards. */
+  get size(): number {
+    let count = 0;
+    for (const { size } of this) count += size;
+    return count;
   }
 
   /** This broker leads the partition, possibly in a new epoch. The partition notifies its readers when that ends. */
-  leads(partition: Partition): void {
+  leads(partition: Replica): void {
     const { leader } = partition;
     if (partition.topic !== this.#topic.name || leader === undefined) return;
     const held = this.#byPartition.get(partition.partition);
@@ -39,16 +47,29 @@ export class Shards<S extends Shard> {
     const { image } = this.#topic;
     const skipped = skippedOffsets(image, partition);
     const of = { partition, leader, skipped, skipsUnreadable: !allowsTuningConfigs(image.features) };
-    this.#byPartition.set(partition.partition, { shard: this.#open(of), of });
+    const shard: S = this.#options.create({ ...of, ended: () => this.#ended(shard) });
+    shard.load();
+    this.#byPartition.set(partition.partition, { shard, of });
   }
 
-  /** The shard has ended. A newer shard of the partition stays. */
-  ended(shard: S): void {
+  /** Must be called about ten times a second. @param stalledMs see {@link AnyShard.sweep} */
+  sweep(stalledMs: number): void {
+    const { clock, expiryCheckMs } = this.#options;
+    const nowMs = clock.nowMs();
+    this.#reload();
+    for (const shard of this) shard.sweep(nowMs, stalledMs);
+    if (nowMs < this.#nextExpiryMs) return;
+    this.#nextExpiryMs = nowMs + expiryCheckMs;
+    for (const shard of this) shard.deleteExpired();
+  }
+
+  /** Forgets a shard that has ended. A newer shard of the partition stays. */
+  #ended(shard: S): void {
     if (this.get(shard.partition) === shard && shard.outage === undefined) this.#byPartition.delete(shard.partition);
   }
 
-  /** Must be called periodically. Loads the partitions again whose skipped records have changed. */
-  sweep(): void {
+  /** Replaces the shards whose leadership is over, or whose skipped records have changed. */
+  #reload(): void {
     const { image } = this.#topic;
     const hasNewConfigs = image.configs !== this.#configs;
     this.#configs = image.configs;

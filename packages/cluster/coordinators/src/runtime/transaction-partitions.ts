@@ -1,6 +1,6 @@
 import type { ErrorCode, Offset, PartitionId, ProducerEpoch, ProducerId, TopicId } from '@moldau/base';
 import type { BatchHeader } from '@moldau/records';
-import type { Partition } from '../partition/partition.ts';
+import type { Replica } from './broker-access.ts';
 
 // The first batch of a transaction in a partition (KIP-890). A late one could begin a transaction that nobody ends, so the
 // coordinator is asked first whether the transaction is open. A marker that is appended before the answer arrives wins:
@@ -32,7 +32,7 @@ export interface TransactionPartitions {
 /** Asks the coordinator. Returns the error, or the end of the producer's last marker before the question. */
 export async function joinTransaction(
   coordinators: TransactionPartitions,
-  { topicId, partition, log }: Partition,
+  { topicId, partition, log }: Replica,
   transaction: OpenTransaction,
 ): Promise<{ readonly error: ErrorCode } | { readonly error: undefined; readonly joinedAfter: Offset }> {
   const joinedAfter = log.lastMarkerEnd(transaction.producerId);
@@ -45,6 +45,6 @@ export async function joinTransaction(
  *
  * @param joinedAfter the result of {@link joinTransaction}; undefined when the coordinator was not asked
  */
-export function beginsUnjoined({ log }: Partition, header: BatchHeader, joinedAfter: Offset | undefined): boolean {
+export function beginsUnjoined({ log }: Replica, header: BatchHeader, joinedAfter: Offset | undefined): boolean {
   return log.beginsTransaction(header) && joinedAfter !== log.lastMarkerEnd(header.producerId);
 }

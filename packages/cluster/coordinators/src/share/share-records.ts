@@ -7,10 +7,10 @@ import {
   uuidFromBytes,
   uuidToBytes,
 } from '@moldau/base';
-import type { KeyAndValue, RecordFormat } from '../coordinator/coordinator-log.ts';
-import { readString, readUnsigned, string, unsigned } from '../coordinator/record-fields.ts';
-import type { StateBatch, StoredState } from './share-partition.ts';
+import type { KeyAndValue, RecordFormat } from '../runtime/coordinator-log.ts';
+import { readString, readUnsigned, string, unsigned } from '../runtime/record-fields.ts';
 import type { ShareStateValue } from './share-state.ts';
+import type { StateBatch, StoredState } from './state-batch.ts';
 
 // The records of `__share_group_state`. The layout is Moldau's own: Kafka's formatter for this topic cannot read it.
 // Numbers are big-endian; an unsigned varint begins each list and the tagged fields.

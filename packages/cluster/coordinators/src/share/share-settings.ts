@@ -1,4 +1,4 @@
-import type { InternalTopicDefinition } from '../coordinator/internal-topic.ts';
+import type { InternalTopicDefinition } from '../runtime/internal-topic.ts';
 
 /** The topic that stores what share groups have acknowledged. */
 export const SHARE_STATE_TOPIC = '__share_group_state';

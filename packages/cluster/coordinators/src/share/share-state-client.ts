@@ -7,6 +7,7 @@ import {
   type Offset,
   RequestError,
   RpcError,
+  type TopicPartition,
   type UnaryMethod,
 } from '@moldau/base';
 import { partitionOf } from '@moldau/metadata';
@@ -17,13 +18,12 @@ import {
   ShareCoordinationService,
   type ShareStateSummary,
 } from '@moldau/proto';
-import type { BrokerChannels } from '../coordinator/broker-channels.ts';
-import type { InternalTopic } from '../coordinator/internal-topic.ts';
-import type { StateBatch, StateChanges } from './share-partition.ts';
+import type { BrokerChannels } from '../runtime/broker-channels.ts';
+import type { InternalTopic } from '../runtime/internal-topic.ts';
 import { coordinatorKey, type SharePartitionKey } from './share-records.ts';
-import type { SharedPartition } from './share-sessions.ts';
 import type { Writer } from './share-state.ts';
 import { decodedBatches, encodedBatch } from './share-state-coordinator.ts';
+import type { StateBatch, StateChanges } from './state-batch.ts';
 
 /** Timestamp that stands for the high watermark. */
 const LATEST = -1;
@@ -119,15 +119,15 @@ export class ShareStateClient {
   }
 
   /** Returns the high watermarks of partitions, as their leaders report them; undefined where one is not available. */
-  async highWatermarks(partitions: readonly SharedPartition[]): Promise<ReadonlyMap<SharedPartition, Offset>> {
+  async highWatermarks(partitions: readonly TopicPartition[]): Promise<ReadonlyMap<TopicPartition, Offset>> {
     const { image } = this.#topic;
-    const byBroker = new Map<NodeId, SharedPartition[]>();
+    const byBroker = new Map<NodeId, TopicPartition[]>();
     for (const each of partitions) {
       const leader = partitionOf(image, each.topicId, each.partition)?.leader ?? NO_LEADER;
       if (leader !== NO_LEADER) byBroker.set(leader, [...(byBroker.get(leader) ?? []), each]);
     }
-    const found = new Map<SharedPartition, Offset>();
-    const ask = async (leader: NodeId, asked: readonly SharedPartition[]): Promise<void> => {
+    const found = new Map<TopicPartition, Offset>();
+    const ask = async (leader: NodeId, asked: readonly TopicPartition[]): Promise<void> => {
       const items = asked.map(({ topicId, partition }) => ({ topicId, partition, leaderEpoch: -1, timestamp: LATEST }));
       const { results } = await this.#call(leader, ApiService.listOffsets, { items, readCommitted: false });
       for (const [index, each] of asked.entries()) {

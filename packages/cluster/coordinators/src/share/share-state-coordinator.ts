@@ -1,4 +1,4 @@
-import { type ErrorCode, errorNumber, isUuid, NO_ERROR, type Ports, type RpcHandler, unaryHandler } from '@moldau/base';
+import { type ErrorCode, errorNumber, isUuid, NO_ERROR, type RpcHandler, unaryHandler } from '@moldau/base';
 import { allowsShareGroups, isLevelTooLow, topicById } from '@moldau/metadata';
 import {
   ListShareStatesResponse,
@@ -7,15 +7,15 @@ import {
   type ShareStateBatch,
   type ShareStateSummary,
 } from '@moldau/proto';
-import type { CoordinatorOutage } from '../coordinator/coordinator-outage.ts';
-import type { InternalTopic } from '../coordinator/internal-topic.ts';
-import { Shards } from '../coordinator/shards.ts';
-import type { Partition } from '../partition/partition.ts';
-import { DELIVERY_COUNT_MAX, type StateBatch } from './share-partition.ts';
+import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
+import type { InternalTopic } from '../runtime/internal-topic.ts';
+import type { ShardPartition } from '../runtime/shard.ts';
+import { Shards } from '../runtime/shards.ts';
 import { coordinatorKey, type SharePartitionKey } from './share-records.ts';
 import type { ShareSettings } from './share-settings.ts';
 import { completedCount } from './share-state.ts';
 import { type ShareStateContext, ShareStateShard } from './share-state-shard.ts';
+import { DELIVERY_COUNT_MAX, type StateBatch } from './state-batch.ts';
 
 /** Interval between checks for states of deleted topics, in ms. */
 const ORPHAN_CHECK_MS = 10 * 60_000;
@@ -26,61 +26,24 @@ export const GROUP_ID_LENGTH_MAX = 4096;
 
 /** Coordinates the share states whose partition of `__share_group_state` this broker leads. */
 export class ShareStateCoordinator {
-  readonly #context: ShareStateContext;
+  readonly shards: Shards<ShareStateShard>;
   readonly #topic: InternalTopic;
-  readonly #shards: Shards<ShareStateShard>;
-  #nextCheckMs: number;
 
-  constructor(
-    ports: Pick<Ports, 'clock' | 'timers' | 'checksum' | 'stopProcess' | 'logger'>,
-    topic: InternalTopic,
-    settings: ShareSettings,
-  ) {
-    const { clock, timers, checksum, stopProcess, logger } = ports;
+  constructor(ports: CoordinatorPorts, topic: InternalTopic, settings: ShareSettings) {
     this.#topic = topic;
-    this.#nextCheckMs = clock.nowMs() + ORPHAN_CHECK_MS;
-    this.#context = {
-      clock,
-      timers,
-      checksum,
-      stopProcess,
-      logger,
+    const context: ShareStateContext = {
+      ...ports,
       settings,
-      hasRoom: () => this.stateCount < settings.statesMax,
-      ended: (shard) => this.#shards.ended(shard),
+      hasRoom: () => this.shards.size < settings.statesMax,
+      hasTopic: (topicId) => topicById(topic.image, topicId) !== undefined,
     };
-    this.#shards = new Shards(this.#topic, (of) => new ShareStateShard(this.#context, of));
-  }
-
-  /** Number of states that this broker coordinates. */
-  get stateCount(): number {
-    return [...this.#shards].reduce((sum, { size }) => sum + size, 0);
-  }
-
-  /** This broker leads the partition, possibly in a new epoch. The partition notifies its readers when that ends. */
-  leads(partition: Partition): void {
-    this.#shards.leads(partition);
-  }
-
-  /** The partitions whose coordinator on this broker is out of service. */
-  outages(): readonly CoordinatorOutage[] {
-    return this.#shards.outages();
-  }
-
-  /** Must be called about ten times a second. */
-  sweep(): void {
-    const nowMs = this.#context.clock.nowMs();
-    this.#shards.sweep();
-    for (const shard of this.#shards) shard.sweep(nowMs);
-    if (nowMs < this.#nextCheckMs) return;
-    this.#nextCheckMs = nowMs + ORPHAN_CHECK_MS;
-    const { image } = this.#topic;
-    for (const shard of this.#shards) shard.deleteOrphans((id) => topicById(image, id) !== undefined);
+    const create = (of: ShardPartition): ShareStateShard => new ShareStateShard(context, of);
+    this.shards = new Shards({ clock: ports.clock, topic, expiryCheckMs: ORPHAN_CHECK_MS, create });
   }
 
   /** For checkers and tests. */
   inspect(partition: number): ShareStateShard | undefined {
-    return this.#shards.get(partition);
+    return this.shards.get(partition);
   }
 
   handlers(): RpcHandler[] {
@@ -122,7 +85,7 @@ export class ShareStateCoordinator {
 
   #list(groupId: string): ListShareStatesResponse {
     const states: ShareStateSummary[] = [];
-    for (const shard of this.#shards) {
+    for (const shard of this.shards) {
       if (shard.fault !== undefined) return ListShareStatesResponse.create({ errorCode: errorNumber(shard.fault) });
       for (const { key, value } of shard.list(groupId)) {
         const { topicId, partition } = key;
@@ -137,7 +100,7 @@ export class ShareStateCoordinator {
     if (isLevelTooLow(this.#topic.image, allowsShareGroups)) return 'UNSUPPORTED_VERSION';
     if (key.groupId.length > GROUP_ID_LENGTH_MAX) return 'INVALID_GROUP_ID';
     // The topic itself may be missing here, since its leader can have newer metadata.
-    return isUuid(key.topicId) ? this.#shards.of(coordinatorKey(key)) : 'UNKNOWN_TOPIC_ID';
+    return isUuid(key.topicId) ? this.shards.of(coordinatorKey(key)) : 'UNKNOWN_TOPIC_ID';
   }
 }
 

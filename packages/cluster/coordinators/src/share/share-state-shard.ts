@@ -1,24 +1,19 @@
 import type { ErrorCode, LeaderEpoch, Offset } from '@moldau/base';
-import {
-  type CoordinatedPartition,
-  type CoordinatorFault,
-  CoordinatorLog,
-  type CoordinatorLogPorts,
-} from '../coordinator/coordinator-log.ts';
-import type { CoordinatorOutage } from '../coordinator/coordinator-outage.ts';
-import type { StateBatch } from './share-partition.ts';
+import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
+import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { coordinatorKey, SHARE_RECORDS, type SharePartitionKey, type ShareRecord } from './share-records.ts';
 import type { ShareSettings } from './share-settings.ts';
 import { ShareState, type ShareStateChange, type ShareStateValue, type Writer } from './share-state.ts';
+import type { StateBatch } from './state-batch.ts';
 
 const EPOCH_END = 2 ** 31;
 
-export interface ShareStateContext extends CoordinatorLogPorts {
+export interface ShareStateContext extends CoordinatorPorts {
   readonly settings: ShareSettings;
   /** Whether this broker may coordinate another state. */
   readonly hasRoom: () => boolean;
-  /** Called when this broker no longer leads the partition of the shard. */
-  readonly ended: (shard: ShareStateShard) => void;
+  /** Whether the metadata of this broker has the topic. */
+  readonly hasTopic: (topicId: string) => boolean;
 }
 
 type Outcome = (error: ErrorCode | undefined) => void;
@@ -34,48 +29,19 @@ interface StateEntry {
  * The share states of one partition of `__share_group_state` during one leader epoch of this broker. The states in memory
  * contain all appended changes. Each answer waits until the changes before it are replicated.
  */
-export class ShareStateShard {
-  readonly partition: number;
+export class ShareStateShard extends Shard<ShareRecord> {
   readonly #context: ShareStateContext;
-  readonly #log: CoordinatorLog<ShareRecord>;
   readonly #states = new Map<string, StateEntry>();
   readonly #unanswered = new Set<Outcome>();
-  #hasEnded = false;
 
-  constructor(context: ShareStateContext, of: CoordinatedPartition) {
+  constructor(context: ShareStateContext, of: ShardPartition) {
+    super(context, SHARE_RECORDS, of);
     this.#context = context;
-    this.partition = of.partition.partition;
-    this.#log = new CoordinatorLog(context, SHARE_RECORDS, of, {
-      ended: () => this.end(),
-      replayed: (record) => this.#apply(record),
-      loaded: () => this.#loaded(),
-      loadFailed: (error) => this.#loadFailed(error),
-    });
-    this.#log.load();
-  }
-
-  get hasEnded(): boolean {
-    return this.#hasEnded;
-  }
-
-  /** The leader epoch in which this broker leads the partition. */
-  get leaderEpoch(): LeaderEpoch {
-    return this.#log.leaderEpoch;
   }
 
   /** Number of states. */
   get size(): number {
     return this.#states.size;
-  }
-
-  /** Undefined unless the shard is out of service. */
-  get outage(): CoordinatorOutage | undefined {
-    return this.#log.outage;
-  }
-
-  /** Why requests cannot be answered now; undefined if they can. */
-  get fault(): CoordinatorFault | undefined {
-    return this.#log.fault;
   }
 
   /** Returns the state to a new leader, and refuses the writes of earlier ones. Creates it if there is none. */
@@ -119,37 +85,32 @@ export class ShareStateShard {
 
   /** Must be called periodically. */
   sweep(nowMs: number): void {
-    this.#log.expire(nowMs);
+    this.log.expire(nowMs);
   }
 
   /**
    * Deletes states whose topic is missing at two checks in a row. At the first one this broker may not have heard of a
    * new topic yet.
    */
-  deleteOrphans(hasTopic: (topicId: string) => boolean): void {
+  deleteExpired(): void {
     if (this.fault !== undefined) return;
     for (const entry of this.#states.values()) {
-      const isOrphan = !hasTopic(entry.key.topicId);
+      const isOrphan = !this.#context.hasTopic(entry.key.topicId);
       const concerns = ({ key }: ShareRecord): boolean => coordinatorKey(key) === coordinatorKey(entry.key);
       if (isOrphan && entry.isOrphan)
-        this.#log.step(concerns, () => this.#append(entry.key, 'deletion', () => undefined));
+        this.log.step(concerns, () => this.#append(entry.key, 'deletion', () => undefined));
       entry.isOrphan = isOrphan;
     }
   }
 
-  /** Ends the shard and drops its state. All waiting requests get NOT_COORDINATOR. */
-  end(): void {
-    if (this.#hasEnded) return;
-    this.#hasEnded = true;
-    this.#log.close();
+  protected dropState(): void {
     for (const answer of [...this.#unanswered]) answer('NOT_COORDINATOR');
     this.#states.clear();
-    this.#context.ended(this);
   }
 
   #created(startOffset: Offset, leaderEpoch: LeaderEpoch): ShareStateValue {
     // The offset in the log grows, so that no earlier state of this key had the same epoch.
-    const stateEpoch = this.#log.endOffset % EPOCH_END;
+    const stateEpoch = this.log.endOffset % EPOCH_END;
     return { snapshotEpoch: 0, stateEpoch, leaderEpoch, sequence: 1, startOffset, batches: [] };
   }
 
@@ -167,9 +128,9 @@ export class ShareStateShard {
         : [{ ...change, key }];
     const answer: Outcome = (error) => {
       if (!this.#unanswered.delete(answer)) return;
-      done(error === undefined && !this.#log.serves ? 'NOT_COORDINATOR' : error);
+      done(error === undefined && !this.log.serves ? 'NOT_COORDINATOR' : error);
     };
-    const refused = this.#log.append(
+    const refused = this.log.append(
       records,
       { committed: () => answer(undefined), timedOut: () => answer('COORDINATOR_NOT_AVAILABLE') },
       this.#context.settings.writeTimeoutMs,
@@ -182,6 +143,10 @@ export class ShareStateShard {
     for (const record of records) this.#apply(record);
   }
 
+  protected replayed(record: ShareRecord): void {
+    this.#apply(record);
+  }
+
   #apply({ kind, key, value }: ShareRecord): void {
     const name = coordinatorKey(key);
     const entry = this.#states.get(name);
@@ -191,14 +156,14 @@ export class ShareStateShard {
     else if (kind === 'snapshot') this.#states.set(name, { key, state: new ShareState(value), isOrphan: false });
   }
 
-  #loadFailed(err: Error): void {
+  protected loadFailed(err: Error): void {
     const fields = { partition: this.partition, err };
     this.#context.logger.error('states of share groups could not be loaded; retrying', fields);
     this.#states.clear();
   }
 
-  #loaded(): void {
-    const fields = { partition: this.partition, states: this.#states.size, bytes: this.#log.bytes };
+  protected loaded(): void {
+    const fields = { partition: this.partition, states: this.#states.size, bytes: this.log.bytes };
     this.#context.logger.info('states of share groups are loaded', fields);
   }
 }

@@ -1,5 +1,5 @@
 import type { ErrorCode, Offset } from '@moldau/base';
-import type { StateBatch } from './share-partition.ts';
+import type { StateBatch } from './state-batch.ts';
 
 // The stored state of one share partition, as its coordinator sees it. Pure. The log contains a snapshot of the whole
 // state and one update with all changes since that snapshot. Each record replaces the previous one with its key, so the

@@ -12,7 +12,7 @@ import {
 } from '@moldau/base';
 import { type ClusterImage, isActive, topicByName } from '@moldau/metadata';
 import { CoordinationService, type PartitionById } from '@moldau/proto';
-import type { BrokerChannels } from '../coordinator/broker-channels.ts';
+import type { BrokerChannels } from '../runtime/broker-channels.ts';
 import type { PartitionsByTopic, ProducerIdentity } from './transaction.ts';
 
 /** Maximum number of partitions in a request. */

@@ -1,4 +1,5 @@
 import {
+  Backoff,
   type Clock,
   type ErrorCode,
   errorCodeFromNumber,
@@ -8,12 +9,12 @@ import {
   type Random,
   RequestError,
   RpcError,
+  sleep,
   type Timers,
 } from '@moldau/base';
 import { CoordinationService } from '@moldau/proto';
-import { Backoff, pause } from '../backoff.ts';
-import type { BrokerChannels } from '../coordinator/broker-channels.ts';
-import type { PartitionInTransaction, TransactionPartitions } from '../coordinator/transaction-partitions.ts';
+import type { BrokerChannels } from '../runtime/broker-channels.ts';
+import type { PartitionInTransaction, TransactionPartitions } from '../runtime/transaction-partitions.ts';
 import type { TransactionCoordinator } from './transaction-coordinator.ts';
 
 /**
@@ -86,7 +87,7 @@ export class PartitionJoiner implements TransactionPartitions {
         return false;
       });
       queue.unshift(...again);
-      if (again.length > 0) await pause(this.#ports.timers, backoff.next());
+      if (again.length > 0) await sleep(this.#ports.timers, backoff.next());
     }
     this.#queues.delete(key);
   }

@@ -1,21 +1,22 @@
 import {
   type ErrorCode,
   type LeaderEpoch,
+  type Logger,
   type MetricSample,
   type NodeId,
   type PartitionId,
-  type Ports,
   type ProducerId,
   RequestError,
   type TopicId,
 } from '@moldau/base';
 import { allowsTransactions, type BrokerState, isLevelTooLow, topicById } from '@moldau/metadata';
-import type { BrokerChannels } from '../coordinator/broker-channels.ts';
-import type { CoordinatorOutage } from '../coordinator/coordinator-outage.ts';
-import { InternalTopic } from '../coordinator/internal-topic.ts';
-import { namePattern } from '../coordinator/name-pattern.ts';
-import { Shards } from '../coordinator/shards.ts';
-import type { Partition } from '../partition/partition.ts';
+import type { MetadataAccess } from '../runtime/broker-access.ts';
+import type { BrokerChannels } from '../runtime/broker-channels.ts';
+import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
+import { InternalTopic } from '../runtime/internal-topic.ts';
+import { namePattern } from '../runtime/name-pattern.ts';
+import type { ShardPartition } from '../runtime/shard.ts';
+import { Shards } from '../runtime/shards.ts';
 import { MarkerSender } from './marker-sender.ts';
 import {
   addPartitions,
@@ -36,7 +37,7 @@ import {
 import type { TransactionContext } from './transaction-context.ts';
 import { TransactionCounters } from './transaction-counters.ts';
 import { transactionSamples } from './transaction-metrics.ts';
-import { TRANSACTION_SETTINGS_DEFAULT, type TransactionSettings } from './transaction-settings.ts';
+import type { TransactionSettings } from './transaction-settings.ts';
 import { TransactionShard } from './transaction-shard.ts';
 import { transactionsTopic } from './transactions-topic.ts';
 
@@ -85,10 +86,9 @@ export interface TransactionsInspection {
   readonly transactions: ReadonlyMap<string, Transaction>;
 }
 
-export interface TransactionCoordinatorOptions {
-  /** @throws RequestError when there is none now */
-  readonly newProducerId: () => Promise<ProducerId>;
-  readonly settings?: TransactionSettings;
+export interface TransactionCoordinatorOptions extends Pick<TransactionContext, 'newProducerId' | 'settings'> {
+  readonly metadata: MetadataAccess;
+  readonly channels: BrokerChannels;
 }
 
 /**
@@ -96,82 +96,52 @@ export interface TransactionCoordinatorOptions {
  * Expected refusals are returned as values; only {@link find} throws.
  */
 export class TransactionCoordinator {
-  readonly #ports: Pick<Ports, 'clock' | 'logger'>;
-  readonly #context: TransactionContext;
+  readonly shards: Shards<TransactionShard>;
+  readonly #logger: Logger;
   readonly #settings: TransactionSettings;
   readonly #topic: InternalTopic;
   readonly #markers: MarkerSender;
   readonly #counters = new TransactionCounters();
-  readonly #shards: Shards<TransactionShard>;
-  #nextExpiryMs: number;
   #hasWarned = false;
 
-  constructor(
-    ports: Pick<Ports, 'clock' | 'timers' | 'checksum' | 'stopProcess' | 'logger'> & {
-      readonly channels: BrokerChannels;
-    },
-    controllers: ConstructorParameters<typeof InternalTopic>[0],
-    options: TransactionCoordinatorOptions,
-  ) {
-    const { clock, timers, checksum, stopProcess, logger, channels } = ports;
-    const { newProducerId, settings = TRANSACTION_SETTINGS_DEFAULT } = options;
-    this.#ports = ports;
+  constructor(ports: CoordinatorPorts, { metadata, channels, newProducerId, settings }: TransactionCoordinatorOptions) {
+    const topic = new InternalTopic(metadata, transactionsTopic(settings));
+    this.#logger = ports.logger;
     this.#settings = settings;
-    this.#topic = new InternalTopic(controllers, transactionsTopic(settings));
-    this.#nextExpiryMs = clock.nowMs() + EXPIRY_CHECK_MS;
-    const image = (): InternalTopic['image'] => this.#topic.image;
-    this.#markers = new MarkerSender({ clock, timers, stopProcess, logger, image, channels });
-    this.#context = {
-      clock,
-      timers,
-      checksum,
-      stopProcess,
-      logger,
+    this.#topic = topic;
+    this.#markers = new MarkerSender({ ...ports, image: () => topic.image, channels });
+    const context: TransactionContext = {
+      ...ports,
       settings,
       counters: this.#counters,
       markers: this.#markers,
       newProducerId,
-      hasRoom: () => this.#idCount() < settings.idsMax,
-      ended: (shard) => this.#shards.ended(shard),
+      hasRoom: () => this.shards.size < settings.idsMax,
     };
-    this.#shards = new Shards(this.#topic, (of) => new TransactionShard(this.#context, of));
+    const create = (of: ShardPartition): TransactionShard => new TransactionShard(context, of);
+    this.shards = new Shards({ clock: ports.clock, topic, expiryCheckMs: EXPIRY_CHECK_MS, create });
   }
 
   // Called by the broker.
-
-  /** This broker leads the partition, possibly in a new epoch. The partition notifies its readers when that ends. */
-  leads(partition: Partition): void {
-    this.#shards.leads(partition);
-  }
 
   /** A broker is fenced. Its partitions have other leaders now. */
   fenced(brokerId: NodeId): void {
     this.#markers.fenced(brokerId);
   }
 
-  /** The partitions whose coordinator on this broker is out of service. */
-  outages(): readonly CoordinatorOutage[] {
-    return this.#shards.outages();
-  }
-
   /** Must be called about ten times a second. @param stalledMs see {@link TransactionShard.sweep} */
   sweep(stalledMs: number): void {
-    const nowMs = this.#ports.clock.nowMs();
     this.#markers.sweep();
-    this.#shards.sweep();
-    for (const shard of this.#shards) shard.sweep(nowMs, stalledMs);
-    if (nowMs < this.#nextExpiryMs) return;
-    this.#nextExpiryMs = nowMs + EXPIRY_CHECK_MS;
-    for (const shard of this.#shards) shard.expireIds();
+    this.shards.sweep(stalledMs);
   }
 
   samples(): Iterable<MetricSample> {
-    return transactionSamples(this.#shards, this.#counters, this.#markers);
+    return transactionSamples(this.shards, this.#counters, this.#markers);
   }
 
   /** For the checkers of the simulation: the partitions whose transactions this broker coordinates. */
   inspect(): readonly TransactionsInspection[] {
-    return [...this.#shards].map((shard) => {
+    return [...this.shards].map((shard) => {
       const { partition, leaderEpoch, fault } = shard;
       return { partition, leaderEpoch, answers: fault === undefined, transactions: new Map(shard.all()) };
     });
@@ -184,7 +154,7 @@ export class TransactionCoordinator {
     if (!isLevelTooLow(this.#topic.image, allowsTransactions)) return true;
     if (!this.#hasWarned) {
       const toAllow = 'raise metadata.version to level 6';
-      this.#ports.logger.warn('transactions are refused, because metadata.version is below level 6', { toAllow });
+      this.#logger.warn('transactions are refused, because metadata.version is below level 6', { toAllow });
     }
     this.#hasWarned = true;
     return false;
@@ -296,7 +266,7 @@ export class TransactionCoordinator {
     const [inStates, ofProducers] = [new Set(states), new Set(producerIds)];
     const matches = pattern === '' ? () => true : namePattern(pattern);
     let isLoading = false;
-    for (const shard of this.#shards) {
+    for (const shard of this.shards) {
       const { fault, ageMs } = shard;
       if (fault === 'COORDINATOR_LOAD_IN_PROGRESS') isLoading = true;
       if (fault !== undefined) continue;
@@ -328,13 +298,7 @@ export class TransactionCoordinator {
 
   #shardOf(transactionalId: string): TransactionShard | ErrorCode {
     if (!isValidId(transactionalId)) return 'INVALID_REQUEST';
-    return this.#topic.topic !== undefined && this.isAllowed ? this.#shards.of(transactionalId) : 'NOT_COORDINATOR';
-  }
-
-  #idCount(): number {
-    let count = 0;
-    for (const { size } of this.#shards) count += size;
-    return count;
+    return this.#topic.topic !== undefined && this.isAllowed ? this.shards.of(transactionalId) : 'NOT_COORDINATOR';
   }
 }
 

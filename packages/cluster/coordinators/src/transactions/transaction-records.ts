@@ -1,6 +1,6 @@
 import { ByteReader, ByteWriter, MalformedBytesError, utf8Encode } from '@moldau/base';
-import type { KeyAndValue, RecordFormat } from '../coordinator/coordinator-log.ts';
-import { decodeText, readUnsigned, unsigned } from '../coordinator/record-fields.ts';
+import type { KeyAndValue, RecordFormat } from '../runtime/coordinator-log.ts';
+import { decodeText, readUnsigned, unsigned } from '../runtime/record-fields.ts';
 import { type PartitionsByTopic, type ProducerIdentity, TRANSACTION_STATES, type Transaction } from './transaction.ts';
 
 // The records of `__transaction_state` in Kafka's layout, so that tools for this topic can read them. Numbers are

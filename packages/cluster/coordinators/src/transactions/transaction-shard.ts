@@ -1,6 +1,5 @@
-import { assert, type ErrorCode, type LeaderEpoch, present } from '@moldau/base';
-import { type CoordinatedPartition, type CoordinatorFault, CoordinatorLog } from '../coordinator/coordinator-log.ts';
-import type { CoordinatorOutage } from '../coordinator/coordinator-outage.ts';
+import { assert, type ErrorCode, present } from '@moldau/base';
+import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { complete, type Decision, type DecisionContext, fence, type Transaction } from './transaction.ts';
 import type { TransactionContext } from './transaction-context.ts';
 import { TRANSACTION_RECORDS, type TransactionRecord } from './transaction-records.ts';
@@ -32,10 +31,8 @@ type Answer = { readonly error: ErrorCode } | { readonly error: undefined; reado
  * The transactions of one partition of `__transaction_state` during one leader epoch of this broker. Only this object
  * changes them. A change is answered and acted on when its record is replicated, in the order of the log.
  */
-export class TransactionShard {
-  readonly partition: number;
+export class TransactionShard extends Shard<TransactionRecord> {
   readonly #context: TransactionContext;
-  readonly #log: CoordinatorLog<TransactionRecord>;
   readonly #entries = new Map<string, Entry>();
   /** When open transactions are aborted, by the monotonic clock. */
   readonly #timeouts = new Map<string, number>();
@@ -43,32 +40,10 @@ export class TransactionShard {
   readonly #incomplete = new Set<string>();
   /** Requests that wait for replication. */
   readonly #unanswered = new Set<(error: ErrorCode) => void>();
-  #hasEnded = false;
 
-  constructor(context: TransactionContext, of: CoordinatedPartition) {
+  constructor(context: TransactionContext, of: ShardPartition) {
+    super(context, TRANSACTION_RECORDS, of);
     this.#context = context;
-    this.partition = of.partition.partition;
-    this.#log = new CoordinatorLog(context, TRANSACTION_RECORDS, of, {
-      ended: () => this.end(),
-      replayed: (record) => this.#replayed(record),
-      loaded: () => this.#loaded(),
-      loadFailed: (error) => this.#loadFailed(error),
-    });
-    this.#log.load();
-  }
-
-  /** The leader epoch in which this broker leads the partition. It is the coordinator epoch of the markers. */
-  get leaderEpoch(): LeaderEpoch {
-    return this.#log.leaderEpoch;
-  }
-
-  /** See {@link CoordinatorLog.ageMs}. */
-  get ageMs(): number {
-    return this.#log.ageMs;
-  }
-
-  get hasEnded(): boolean {
-    return this.#hasEnded;
   }
 
   /** Number of transactional ids, including those that are not replicated yet. */
@@ -79,16 +54,6 @@ export class TransactionShard {
   /** Number of open transactions. */
   get openCount(): number {
     return this.#timeouts.size;
-  }
-
-  /** Undefined unless the shard is out of service. */
-  get outage(): CoordinatorOutage | undefined {
-    return this.#log.outage;
-  }
-
-  /** Why requests cannot be answered now; undefined if they can. */
-  get fault(): CoordinatorFault | undefined {
-    return this.#log.fault;
   }
 
   /** Returns the replicated state of a transactional id. */
@@ -139,7 +104,7 @@ export class TransactionShard {
    */
   sweep(nowMs: number, stalledMs: number): void {
     if (stalledMs > 0) for (const [id, dueMs] of this.#timeouts) this.#timeouts.set(id, dueMs + stalledMs);
-    this.#log.expire(nowMs);
+    this.log.expire(nowMs);
     if (this.fault !== undefined) return;
     for (const transactionalId of this.#incomplete) this.#complete(transactionalId);
     for (const [transactionalId, dueMs] of this.#timeouts) {
@@ -162,7 +127,7 @@ export class TransactionShard {
   }
 
   /** Deletes transactional ids that have not been used for `transactional.id.expiration.ms`. */
-  expireIds(): void {
+  deleteExpired(): void {
     if (this.fault !== undefined) return;
     const { idExpirationMs } = this.#context.settings;
     const { ageMs } = this;
@@ -178,22 +143,17 @@ export class TransactionShard {
       // A refused deletion is repeated at the next check.
       const concerns = (record: TransactionRecord): boolean =>
         records.some(({ transactionalId }) => transactionalId === record.transactionalId);
-      if (this.#log.step(concerns, () => this.#write(records) === undefined) !== true) return;
+      if (this.log.step(concerns, () => this.#write(records) === undefined) !== true) return;
       this.#context.counters.expirations += records.length;
     }
-    if (this.#log.unnotedMs >= idExpirationMs / TIME_NOTES_PER_EXPIRATION) this.#noteTime();
+    if (this.log.unnotedMs >= idExpirationMs / TIME_NOTES_PER_EXPIRATION) this.#noteTime();
   }
 
-  /** Ends the shard and drops its state. All waiting requests get NOT_COORDINATOR. */
-  end(): void {
-    if (this.#hasEnded) return;
-    this.#hasEnded = true;
-    this.#log.close();
+  protected dropState(): void {
     for (const refuse of [...this.#unanswered]) refuse('NOT_COORDINATOR');
     this.#entries.clear();
     this.#timeouts.clear();
     this.#incomplete.clear();
-    this.#context.ended(this);
   }
 
   #decide(transactionalId: string, decide: Decide, newProducerId?: number): Decision {
@@ -225,11 +185,11 @@ export class TransactionShard {
     answer: (error: ErrorCode | undefined) => void = () => undefined,
   ): ErrorCode | undefined {
     const committed = (): void => {
-      answer(this.#log.serves ? undefined : 'NOT_COORDINATOR');
+      answer(this.log.serves ? undefined : 'NOT_COORDINATOR');
       for (const record of records) this.#replicated(record);
     };
     const write = { committed, timedOut: () => answer('COORDINATOR_NOT_AVAILABLE') };
-    const refused = this.#log.append(records, write, WRITE_TIMEOUT_MS);
+    const refused = this.log.append(records, write, WRITE_TIMEOUT_MS);
     if (refused !== undefined) return refused;
     for (const { transactionalId, value } of records) {
       const entry = this.#entryOf(transactionalId);
@@ -282,7 +242,7 @@ export class TransactionShard {
   }
 
   #step(transactionalId: string, run: () => void): void {
-    this.#log.step((record) => record.transactionalId === transactionalId, run);
+    this.log.step((record) => record.transactionalId === transactionalId, run);
   }
 
   #entryOf(transactionalId: string): Entry {
@@ -304,18 +264,18 @@ export class TransactionShard {
     }
   }
 
-  #replayed({ transactionalId, value }: TransactionRecord): void {
+  protected replayed({ transactionalId, value }: TransactionRecord): void {
     if (value === null) this.#entries.delete(transactionalId);
     else this.#entries.set(transactionalId, { replicated: value, appended: value, pending: 0 });
   }
 
-  #loadFailed(err: Error): void {
+  protected loadFailed(err: Error): void {
     this.#context.logger.error('transactions could not be loaded; retrying', { partition: this.partition, err });
     this.#entries.clear();
   }
 
-  #loaded(): void {
-    const fields = { partition: this.partition, transactionalIds: this.#entries.size, bytes: this.#log.bytes };
+  protected loaded(): void {
+    const fields = { partition: this.partition, transactionalIds: this.#entries.size, bytes: this.log.bytes };
     this.#context.logger.info('transactions are loaded', fields);
     for (const [transactionalId, transaction] of [...this.all()]) {
       const committed = transaction.state === 'PrepareCommit';

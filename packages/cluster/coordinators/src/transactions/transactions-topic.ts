@@ -1,4 +1,4 @@
-import type { InternalTopicDefinition } from '../coordinator/internal-topic.ts';
+import type { InternalTopicDefinition } from '../runtime/internal-topic.ts';
 import type { TransactionSettings } from './transaction-settings.ts';
 
 /** The topic that stores the state of all transactional ids. */

@@ -248,7 +248,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A commit from an older generation is accepted. */
   'group-commit-ignores-generation': [
     {
-      file: 'cluster/broker/src/groups/group-shard.ts',
+      file: 'cluster/coordinators/src/groups/group-shard.ts',
       find: 'return group.checkCommit(from,',
       replace: 'return group.checkCommit(from.generation >= 0 ? { ...from, generation: group.generation } : from,',
     },
@@ -256,7 +256,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A commit is answered as soon as it is in the leader's log. */
   'group-commit-answered-before-high-watermark': [
     {
-      file: 'cluster/broker/src/groups/group-shard.ts',
+      file: 'cluster/coordinators/src/groups/group-shard.ts',
       find: 'this.#appended(record, producer);',
       replace:
         "this.#appended(record, producer); if (records.every(({ kind }) => kind === 'offset')) answer(undefined);",
@@ -265,12 +265,12 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A coordinator continues although another broker leads its partition. */
   'two-coordinators-answer': [
     {
-      file: 'cluster/broker/src/coordinator/coordinator-log.ts',
+      file: 'cluster/coordinators/src/runtime/coordinator-log.ts',
       find: '!this.#hasEnded && this.#partition.servesAsLeader()',
       replace: '!this.#hasEnded',
     },
     {
-      file: 'cluster/broker/src/coordinator/coordinator-log.ts',
+      file: 'cluster/coordinators/src/runtime/coordinator-log.ts',
       find: 'leadershipEnded(): void {',
       replace: 'leadershipEnded(): void { return;',
     },
@@ -278,7 +278,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A generation begins before all members have rejoined and released their partitions. */
   'rebalance-awaits-nobody': [
     {
-      file: 'cluster/broker/src/groups/group-rebalance.ts',
+      file: 'cluster/coordinators/src/groups/group-rebalance.ts',
       find: 'if (pending.size === 0 &&',
       replace: 'if (roster.joining > 0 || pending.size === 0 &&',
     },
@@ -286,7 +286,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A member gets its assignment of the previous generation. */
   'sync-hands-old-assignment': [
     {
-      file: 'cluster/broker/src/groups/group.ts',
+      file: 'cluster/coordinators/src/groups/group.ts',
       find: "if (body.state === 'Stable') { body.touch",
       replace:
         "if (body.state === 'Stable' || (body.roster.leader !== member.memberId && member.assignment.length > 0)) { body.touch",
@@ -295,15 +295,16 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A new coordinator does not load the offsets committed at the previous one. */
   'group-offsets-not-loaded': [
     {
-      file: 'cluster/broker/src/groups/group-shard.ts',
-      find: '#replayed(record: GroupRecord, place: RecordPlace): void {',
-      replace: "#replayed(record: GroupRecord, place: RecordPlace): void { if (record.kind === 'offset') return;",
+      file: 'cluster/coordinators/src/groups/group-shard.ts',
+      find: 'protected replayed(record: GroupRecord, place: RecordPlace): void {',
+      replace:
+        "protected replayed(record: GroupRecord, place: RecordPlace): void { if (record.kind === 'offset') return;",
     },
   ],
   /** The coordinator gives a partition to its next owner before the previous one has released it. */
   'partition-assigned-before-release': [
     {
-      file: 'cluster/broker/src/groups/modern/group-draft.ts',
+      file: 'cluster/coordinators/src/groups/modern/group-draft.ts',
       find: 'return owner === undefined ||',
       replace: 'return true ||',
     },
@@ -311,7 +312,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A member commits offsets with the epoch that it had before its last revocation. */
   'stale-member-epoch-accepted': [
     {
-      file: 'cluster/broker/src/groups/modern/modern-group.ts',
+      file: 'cluster/coordinators/src/groups/modern/modern-group.ts',
       find: 'if (epoch === this.stored.current(memberId).epoch)',
       replace: 'if (true)',
     },
@@ -319,7 +320,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** Committed offsets expire when the coordinator's wall clock jumps ahead. */
   'offsets-expire-by-wall-clock': [
     {
-      file: 'cluster/broker/src/coordinator/coordinator-log.ts',
+      file: 'cluster/coordinators/src/runtime/coordinator-log.ts',
       find: 'new AgeClock(ports.clock)',
       replace: '{ nowMs: () => Math.floor(ports.clock.wallMs()), continueFrom() {} }',
     },
@@ -327,12 +328,16 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   // Transactions.
   /** A producer keeps its epoch after a transaction, so a late request can change the next one. */
   'producer-epoch-not-raised-per-transaction': [
-    { file: 'cluster/broker/src/transactions/transaction.ts', find: 'raises: canRaiseEpoch', replace: 'raises: false' },
+    {
+      file: 'cluster/coordinators/src/transactions/transaction.ts',
+      find: 'raises: canRaiseEpoch',
+      replace: 'raises: false',
+    },
   ],
   /** A transaction stays open after its timeout. */
   'expired-transaction-not-aborted': [
     {
-      file: 'cluster/broker/src/transactions/transaction-shard.ts',
+      file: 'cluster/coordinators/src/transactions/transaction-shard.ts',
       find: 'if (dueMs <= nowMs)',
       replace: 'if (false)',
     },
@@ -340,7 +345,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A new coordinator aborts a transaction that the previous one has committed in some partitions. */
   'two-outcomes-of-one-transaction': [
     {
-      file: 'cluster/broker/src/transactions/transaction-shard.ts',
+      file: 'cluster/coordinators/src/transactions/transaction-shard.ts',
       find: "const committed = transaction.state === 'PrepareCommit'",
       replace: 'const committed = false',
     },
@@ -349,7 +354,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** An acknowledgement is confirmed before its state is stored. */
   'share-acknowledged-before-stored': [
     {
-      file: 'cluster/broker/src/share/led-share-partition.ts',
+      file: 'cluster/broker/src/share-delivery/led-share-partition.ts',
       find: 'this.#confirmed(result.change, count)',
       replace: 'Promise.resolve(undefined)',
     },
@@ -493,7 +498,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A late batch begins a transaction that its coordinator does not know. */
   'transaction-without-verification': [
     {
-      file: 'cluster/broker/src/coordinator/transaction-partitions.ts',
+      file: 'cluster/coordinators/src/runtime/transaction-partitions.ts',
       find: 'return log.beginsTransaction(header)',
       replace: 'return false',
     },

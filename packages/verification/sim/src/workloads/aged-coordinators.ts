@@ -3,13 +3,8 @@
  * the records are appended to the coordinators' topics before the load, and the coordinators then load them.
  */
 import { type PartitionId, present, pureChecksum, RequestError } from '@moldau/base';
-import {
-  type Broker,
-  encodeGroupRecord,
-  encodeTransactionRecord,
-  type GroupRecord,
-  partitionForKey,
-} from '@moldau/broker';
+import type { Broker } from '@moldau/broker';
+import { encodeGroupRecord, encodeTransactionRecord, type GroupRecord, partitionForKey } from '@moldau/coordinators';
 import { skippedRecordsValue, topicByName } from '@moldau/metadata';
 import { BatchBuilder, recordBatches } from '@moldau/records';
 import { SKIPPED_RECORDS } from '@moldau/settings';

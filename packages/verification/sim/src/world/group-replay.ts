@@ -1,4 +1,4 @@
-import { decodeGroupRecord, type GroupRecord } from '@moldau/broker';
+import { decodeGroupRecord, type GroupRecord } from '@moldau/coordinators';
 import { topicByName } from '@moldau/metadata';
 import { readBatchRecords } from '@moldau/records';
 import { newestImage } from '../checkers/partition-state.ts';

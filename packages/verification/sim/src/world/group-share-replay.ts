@@ -1,4 +1,4 @@
-import { decodeShareRecord, ShareState } from '@moldau/broker';
+import { decodeShareRecord, ShareState } from '@moldau/coordinators';
 import { topicByName } from '@moldau/metadata';
 import { readBatchRecords } from '@moldau/records';
 import { newestImage } from '../checkers/partition-state.ts';

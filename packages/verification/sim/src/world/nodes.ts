@@ -1,7 +1,8 @@
 /** Configuration of the production nodes in a world: timeouts and sizes so small that little load exercises much. */
 import type { NodeId, Ports } from '@moldau/base';
-import { type Broker, type GroupSettings, type ShareSettings, start as startBroker } from '@moldau/broker';
+import { type Broker, start as startBroker } from '@moldau/broker';
 import { type Controller, start as startController } from '@moldau/controller';
+import type { GroupSettings, ShareSettings } from '@moldau/coordinators';
 import type { LogObserver } from '@moldau/log';
 import type { SimOptions } from '../options.ts';
 import { BROKER_IDS, brokerAddress, CONTROLLER_IDS, controllerAddress, kafkaAddress } from './names.ts';

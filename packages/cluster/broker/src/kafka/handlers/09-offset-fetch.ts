@@ -1,6 +1,6 @@
 import { NO_LEADER_EPOCH, type Offset } from '@moldau/base';
+import type { FetchedTopic, PartitionsWanted } from '@moldau/coordinators';
 import { offsetFetch } from '@moldau/kafka-protocol';
-import type { FetchedTopic, PartitionsWanted } from '../../groups/group-coordinator.ts';
 import { type ClientGroups, refusedTopic } from '../../service/client-groups.ts';
 import { Repeats } from '../../service/repeats.ts';
 import type { GroupsOf } from '../../service/services.ts';

@@ -1,6 +1,6 @@
 import { NO_ERROR } from '@moldau/base';
+import { NO_BYTES } from '@moldau/coordinators';
 import { describeGroups, type ResponseInput } from '@moldau/kafka-protocol';
-import { NO_BYTES } from '../../groups/group-types.ts';
 import type { ClientGroups } from '../../service/client-groups.ts';
 import { Repeats } from '../../service/repeats.ts';
 import type { GroupsOf } from '../../service/services.ts';

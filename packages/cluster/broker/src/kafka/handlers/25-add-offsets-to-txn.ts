@@ -1,8 +1,7 @@
 import { type ErrorCode, RequestError } from '@moldau/base';
+import { OFFSETS_TOPIC, partitionForKey } from '@moldau/coordinators';
 import { addOffsetsToTxn, type RequestOf } from '@moldau/kafka-protocol';
 import { topicByName } from '@moldau/metadata';
-import { partitionForKey } from '../../coordinator/internal-topic.ts';
-import { OFFSETS_TOPIC } from '../../groups/offsets-topic.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { transactionError } from '../transaction-errors.ts';

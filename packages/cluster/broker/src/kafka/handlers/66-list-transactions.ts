@@ -1,6 +1,5 @@
+import { PatternError, TRANSACTION_STATES } from '@moldau/coordinators';
 import { listTransactions } from '@moldau/kafka-protocol';
-import { PatternError } from '../../coordinator/name-pattern.ts';
-import { TRANSACTION_STATES } from '../../transactions/transaction.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -1,5 +1,5 @@
+import { toAssignment } from '@moldau/coordinators';
 import { consumerGroupHeartbeat } from '@moldau/kafka-protocol';
-import { toAssignment } from '../../groups/modern/modern-records.ts';
 import type { GroupsOf } from '../../service/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { clientHost } from './client-host.ts';

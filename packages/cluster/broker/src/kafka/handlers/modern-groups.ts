@@ -1,7 +1,10 @@
 import { type ErrorCode, NO_ERROR } from '@moldau/base';
-import type { ModernHeartbeatOutcome } from '../../groups/group-coordinator.ts';
-import type { DescribedMember } from '../../groups/modern/modern-description.ts';
-import { fromAssignment, type ModernGroupType } from '../../groups/modern/modern-records.ts';
+import {
+  type DescribedMember,
+  fromAssignment,
+  type ModernGroupType,
+  type ModernHeartbeatOutcome,
+} from '@moldau/coordinators';
 import type { ClientGroups } from '../../service/client-groups.ts';
 import { Repeats } from '../../service/repeats.ts';
 import { groupOperations, OPERATIONS_UNTOLD } from '../authorized-operations.ts';

@@ -1,5 +1,5 @@
 import type { ErrorCode, Offset } from '@moldau/base';
-import type { CoordinatorLog } from '../../coordinator/coordinator-log.ts';
+import type { CoordinatorLog } from '../../runtime/coordinator-log.ts';
 import { Group, type MemberInGeneration } from '../group.ts';
 import type { GroupContext } from '../group-context.ts';
 import { bytesOf, protocolsFault } from '../group-joining.ts';

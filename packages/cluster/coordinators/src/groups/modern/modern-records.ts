@@ -1,7 +1,7 @@
 import { type ByteReader, ByteWriter, type PartitionId, type TopicId } from '@moldau/base';
 import { storedValue } from '@moldau/kafka-protocol';
-import type { KeyAndValue } from '../../coordinator/coordinator-log.ts';
-import { readString, string } from '../../coordinator/record-fields.ts';
+import type { KeyAndValue } from '../../runtime/coordinator-log.ts';
+import { readString, string } from '../../runtime/record-fields.ts';
 import type { Assignment } from './assignment.ts';
 import type { CurrentAssignment, MemberState } from './reconciliation.ts';
 

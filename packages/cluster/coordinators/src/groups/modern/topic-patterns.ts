@@ -1,5 +1,5 @@
 import { type ClusterImage, topicByName } from '@moldau/metadata';
-import { namePattern, PatternError } from '../../coordinator/name-pattern.ts';
+import { namePattern, PatternError } from '../../runtime/name-pattern.ts';
 import type { ClusterTopics } from './group-draft.ts';
 
 /** Number of regular expressions whose topics are kept. Others are matched again when they are needed. */

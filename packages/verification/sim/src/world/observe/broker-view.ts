@@ -1,5 +1,6 @@
 import type { NodeId } from '@moldau/base';
-import type { Broker, CoordinatorInspection, PartitionInspection } from '@moldau/broker';
+import type { Broker, PartitionInspection } from '@moldau/broker';
+import type { CoordinatorInspection } from '@moldau/coordinators';
 import { type ClusterImage, partitionOf, topicByName } from '@moldau/metadata';
 import type { Ghost } from '../../ghost/ghost.ts';
 import { partitionKey } from '../../ghost/partition-key.ts';

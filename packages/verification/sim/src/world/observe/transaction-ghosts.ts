@@ -1,5 +1,5 @@
 import { topicPartitionKey, utf8Decode } from '@moldau/base';
-import { decodeTransactionRecord } from '@moldau/broker';
+import { decodeTransactionRecord } from '@moldau/coordinators';
 import type { PartitionFrame, PartitionLog } from '@moldau/log';
 import { type BatchAt, batchEndOffset, markerIn, readBatchRecords, splitBatches } from '@moldau/records';
 import { changedReplicas } from '../../checkers/changes.ts';

@@ -1,0 +1,126 @@
+import type { Logger, NodeId, Ports, ProducerId, RpcHandler } from '@moldau/base';
+import type { ClusterDelta } from '@moldau/metadata';
+import { GroupCoordinator, type GroupCoordinatorOptions } from './groups/group-coordinator.ts';
+import { GROUP_SETTINGS_DEFAULT, type GroupSettings } from './groups/group-settings.ts';
+import type { Replica } from './runtime/broker-access.ts';
+import { BrokerChannels, identifyHandler } from './runtime/broker-channels.ts';
+import type { CoordinatorOutage } from './runtime/coordinator-outage.ts';
+import { InternalTopic } from './runtime/internal-topic.ts';
+import type { AnyShard } from './runtime/shard.ts';
+import type { Shards } from './runtime/shards.ts';
+import type { TransactionPartitions } from './runtime/transaction-partitions.ts';
+import { SHARE_SETTINGS_DEFAULT, type ShareSettings, shareStateTopic } from './share/share-settings.ts';
+import { ShareStateClient } from './share/share-state-client.ts';
+import { ShareStateCoordinator } from './share/share-state-coordinator.ts';
+import { PartitionJoiner } from './transactions/partition-joiner.ts';
+import { TransactionCoordinator } from './transactions/transaction-coordinator.ts';
+import { TRANSACTION_SETTINGS_DEFAULT, type TransactionSettings } from './transactions/transaction-settings.ts';
+
+/** Time for the response of a coordinator of share states, beyond the time that it waits for replication. */
+const SHARE_STATE_GRACE_MS = 1000;
+
+/** The part of a broker's configuration that concerns its coordinators. */
+export interface CoordinatorsConfig {
+  /** Unique among all nodes of the cluster, brokers and controllers. */
+  readonly nodeId: NodeId;
+  /** Overrides of the defaults for the group coordinator. */
+  readonly groups?: Partial<GroupSettings>;
+  /** Overrides of the defaults for the transaction coordinator. */
+  readonly transactions?: Partial<TransactionSettings>;
+  /** Overrides of the defaults for share groups. */
+  readonly share?: Partial<ShareSettings>;
+  /** Joins partitions to transactions, for tests of a broker without a transaction coordinator. */
+  readonly transactionPartitions?: TransactionPartitions;
+}
+
+/** What the broker provides. */
+interface BrokerServices extends Pick<GroupCoordinatorOptions, 'metadata' | 'events' | 'hasAuthorizer'> {
+  /** Returns an unused producer id. @throws RequestError when there is none now */
+  readonly newProducerId: () => Promise<ProducerId>;
+}
+
+/** The three coordinators of one broker, and the clients with which that broker reaches the coordinators of all. */
+export class Coordinators {
+  readonly groups: GroupCoordinator;
+  readonly transactions: TransactionCoordinator;
+  readonly shareStates: ShareStateCoordinator;
+  readonly shareSettings: ShareSettings;
+  readonly shareStateClient: ShareStateClient;
+  readonly transactionPartitions: TransactionPartitions;
+  readonly channels: BrokerChannels;
+  readonly #nodeId: NodeId;
+  readonly #shards: readonly Pick<Shards<AnyShard>, 'leads' | 'outages'>[];
+
+  constructor(ports: Ports, logger: Logger, config: CoordinatorsConfig, broker: BrokerServices) {
+    const { nodeId } = config;
+    const { metadata } = broker;
+    const ownPorts = { ...ports, logger };
+    const channels = new BrokerChannels(
+      ports,
+      { purpose: 'coordination', clientId: `broker-${nodeId}` },
+      (id) => metadata.image().brokers.get(id)?.grpcAddress,
+    );
+    this.#nodeId = nodeId;
+    this.channels = channels;
+    this.transactions = new TransactionCoordinator(ownPorts, {
+      ...broker,
+      channels,
+      settings: { ...TRANSACTION_SETTINGS_DEFAULT, ...config.transactions },
+    });
+    this.transactionPartitions =
+      config.transactionPartitions ?? new PartitionJoiner({ ...ports, channels }, nodeId, this.transactions);
+    this.shareSettings = { ...SHARE_SETTINGS_DEFAULT, ...config.share };
+    const shareTopic = new InternalTopic(metadata, shareStateTopic(this.shareSettings));
+    const shareTimeoutMs = this.shareSettings.writeTimeoutMs + SHARE_STATE_GRACE_MS;
+    this.shareStateClient = new ShareStateClient(channels, shareTopic, shareTimeoutMs);
+    this.shareStates = new ShareStateCoordinator(ownPorts, shareTopic, this.shareSettings);
+    this.groups = new GroupCoordinator(ownPorts, {
+      ...broker,
+      transactionPartitions: this.transactionPartitions,
+      shareStates: this.shareStateClient,
+      settings: { ...GROUP_SETTINGS_DEFAULT, ...config.groups },
+    });
+    this.#shards = [this.groups.shards, this.transactions.shards, this.shareStates.shards];
+  }
+
+  /** Returns the gRPC handlers for the channels and the share state clients of other brokers. */
+  handlers(): RpcHandler[] {
+    return [...this.shareStates.handlers(), identifyHandler(this.#nodeId)];
+  }
+
+  /** Called when this broker leads a partition of any topic, possibly in a new epoch. */
+  leads(replica: Replica): void {
+    for (const shards of this.#shards) shards.leads(replica);
+  }
+
+  /** Called when another broker is fenced or removed. Its partitions have other leaders now. */
+  fenced(brokerId: NodeId): void {
+    this.channels.drop(brokerId);
+    this.transactions.fenced(brokerId);
+  }
+
+  /** Called after each change of the metadata. */
+  applied(delta: ClusterDelta): void {
+    this.groups.topicsChanged(delta);
+    if (delta.topicsDeleted.length > 0) this.groups.topicsDeleted(delta.topicsDeleted.map(({ name }) => name));
+  }
+
+  /**
+   * Must be called about ten times a second. `stalledMs` is how late the call is. `lostMs` is the same, but 0 for the usual
+   * delay of timers, with which the deadlines of transactions must not drift.
+   */
+  sweep({ stalledMs, lostMs }: { readonly stalledMs: number; readonly lostMs: number }): void {
+    this.groups.shards.sweep(stalledMs);
+    this.transactions.sweep(lostMs);
+    this.shareStates.shards.sweep(lostMs);
+  }
+
+  /** Returns the partitions whose coordinator on this broker is out of service. */
+  outages(): readonly CoordinatorOutage[] {
+    return this.#shards.flatMap((shards) => shards.outages());
+  }
+
+  close(): void {
+    this.channels.close();
+  }
+}
