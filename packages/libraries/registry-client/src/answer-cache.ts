@@ -2,7 +2,7 @@ import { RecentlyUsed } from '@moldau/base';
 
 /** More schemas than an application uses. */
 const ENTRIES_MAX = 10_000;
-/** Of keys and schemas together. */
+/** Size of the cache: the characters of keys and schemas together. */
 const CHARACTERS_MAX = 32 * 1024 * 1024;
 
 /** Keeps answers that do not change, and drops the least recently used. Callers of one key share one request. */
@@ -14,7 +14,7 @@ export class AnswerCache<T> {
     this.#sizeOf = sizeOf;
   }
 
-  /** A failure is not kept. */
+  /** Returns the cached response, or asks for it. A failure is not cached. */
   get(key: string, ask: () => Promise<T>): Promise<T> {
     const answers = this.#answers;
     const known = answers.get(key);

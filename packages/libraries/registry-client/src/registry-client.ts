@@ -39,9 +39,9 @@ type Options<T> = RegistryCallOptions & { readonly [Name in keyof T]?: T[Name] |
 type Deleted = { deleted: boolean };
 /** `offset` entries are skipped, and at most `limit` returned. */
 type Paged = Deleted & { offset: number; limit: number };
-/** Without `subject`, a call concerns the whole registry. `:.NAME:` is a context. */
+/** The scope of a call. Without `subject`, a call concerns the whole registry. `:.NAME:` is a context. */
 type Scope = { subject: string };
-/** With `normalize`, differences of notation do not make a new schema. */
+/** The option `normalize`. With `normalize`, differences of notation do not make a new schema. */
 type Normalized = { normalize: boolean };
 
 /**

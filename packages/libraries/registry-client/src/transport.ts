@@ -25,7 +25,7 @@ export interface RegistryClientOptions {
   readonly url: string | readonly string[];
   /** Default: the login in the URL, or none. */
   readonly login?: RegistryLogin | undefined;
-  /** For https. Default: the public authorities. */
+  /** TLS for https. Default: the public authorities. */
   readonly tls?: Omit<TlsClientOptions, 'checkHostName'> | undefined;
   /** The deadline of a call with all its attempts. Default 30000. */
   readonly timeoutMs?: number | undefined;
@@ -138,7 +138,7 @@ export function invalid(message: string): RegistryError {
   return new RegistryError('invalid-argument', message);
 }
 
-/** A second DELETE of `latest` would delete another version, so it is repeated only if the first one was never sent. */
+/** Whether a failed request may be sent again. A second DELETE of `latest` would delete another version. */
 function mayRepeat(method: Method, error: unknown): boolean {
   if (!(error instanceof RegistryError && error.retriable)) return false;
   const { cause } = error;

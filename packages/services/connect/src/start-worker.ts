@@ -155,7 +155,7 @@ class Worker implements ConnectWorker {
     return this.close();
   }
 
-  /** The worker leaves the group after its tasks have stopped, so that their next owners find their last offsets. */
+  /** Stops the tasks, and then leaves the group, so that the next owners of the tasks find their last offsets. */
   async #close(): Promise<void> {
     const { server, statuses, membership, client, logger } = this.#parts;
     clearImmediate(this.#review);

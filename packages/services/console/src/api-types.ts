@@ -46,7 +46,7 @@ export interface StreamsApplication {
     readonly topic_name: string;
     readonly kind: 'source' | 'repartition' | 'changelog' | 'manifest';
     readonly partitions_count: number;
-    /** Of a changelog. */
+    /** The store, if the topic is a changelog. */
     readonly store: string | null;
     readonly lag: number | null;
   }[];

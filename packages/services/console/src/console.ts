@@ -28,12 +28,12 @@ import { streamsRoutes } from './services/streams-routes.ts';
 export interface ConsoleOptions extends Omit<ListenOptions, 'corsOrigins'> {
   /** How to reach the cluster. Each viewer brings a login, and one that is given here is never used. */
   readonly client: NodeClientOptions;
-  /** Of the viewers' passwords. Default: that of `client`, or SCRAM-SHA-256. */
+  /** The SASL mechanism of the viewers' passwords. Default: that of `client`, or SCRAM-SHA-256. */
   readonly mechanism?: PasswordMechanism | undefined;
   /** A login that has become invalid is served at most this long. Default 60,000. */
   readonly loginMsMax?: number | undefined;
   readonly sessions?: SessionLimits | undefined;
-  /** Without a login of its own, the registry gets that of the viewer. Default: none. */
+  /** The schema registry. Without a login of its own, the registry gets that of the viewer. Default: none. */
   readonly registry?: ServiceOptions | undefined;
   /** Groups of Connect workers by their names. The map is read at each request, so its owner may change it. */
   readonly connect?: ReadonlyMap<string, ServiceOptions> | undefined;
@@ -42,7 +42,7 @@ export interface ConsoleOptions extends Omit<ListenOptions, 'corsOrigins'> {
   readonly masks?: readonly MaskRule[] | undefined;
   /** A name for the cluster, which each page shows. Default: none. */
   readonly title?: string | undefined;
-  /** Of Moldau. */
+  /** The version of Moldau. */
   readonly version?: string | undefined;
   /** The folder with the built pages. Default: that of this package. */
   readonly pages?: string | undefined;

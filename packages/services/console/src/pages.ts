@@ -28,7 +28,9 @@ const POLICY = [
   "require-trusted-types-for 'script'",
 ].join('; ');
 
-/** For every response. The API needs them too, because a browser can open the bytes of a record as a page. */
+/**
+ * The headers of every response. The API needs them too, because a browser can open the bytes of a record as a page.
+ */
 export const BROWSER_HEADERS: Readonly<Record<string, string>> = {
   'content-security-policy': POLICY,
   'cross-origin-opener-policy': 'same-origin',
@@ -71,7 +73,10 @@ export function pageRoutes(directory: string): Hono<HttpEnv> {
   });
 }
 
-/** The pages keep their address in the fragment. The link is relative, for a console below the prefix of a proxy. */
+/**
+ * Redirects a path to its page. The pages keep their address in the fragment. The link is relative, for a console below
+ * the prefix of a proxy.
+ */
 function deepLink(target: string): Response {
   const depth = target.replace(/\?.*/s, '').split('/').length - 2;
   return new Response(null, { status: 302, headers: { location: `./${'../'.repeat(depth)}#${target}` } });

@@ -33,17 +33,21 @@ export interface GatewayAppOptions {
   readonly callerOf: (c: Context<HttpEnv>) => Promise<Caller>;
   /** Every call passes here. It may refuse by throwing HttpError. `run` throws nothing else. */
   readonly around?: (call: RouteCall, run: () => Promise<Response>) => Promise<Response>;
-  /** For records with a schema. Without a login in it, the registry gets that of the caller. Default: none. */
+  /**
+   * The registry for records with a schema. Without a login in it, the registry gets that of the caller. Default: none.
+   */
   readonly registry?: RegistryClientOptions | undefined;
   /** What no route shows. Default: nothing is masked. */
   readonly masks?: readonly MaskRule[] | undefined;
-  /** With the server's own login, for the log of idempotency keys. Default: requests with a key are refused. */
+  /**
+   * A client with the server's own login, for the log of idempotency keys. Default: requests with a key are refused.
+   */
   readonly ownClient?: Client | undefined;
   /** A consumer without a request leaves its group after this time. Default 60,000. */
   readonly consumerIdleMs?: number | undefined;
   /** Routes of the server beside this app, for the OpenAPI document. */
   readonly alsoServed?: readonly RouteDefinition[];
-  /** Of Moldau, for the OpenAPI document. */
+  /** The version of Moldau, for the OpenAPI document. */
   readonly version?: string | undefined;
 }
 
@@ -55,7 +59,7 @@ export interface GatewayApp {
   close(): Promise<void>;
 }
 
-/** Each has a consumer, or up to 100,000 answers. */
+/** Open readers. Each has a consumer, or up to 100,000 responses. */
 const READERS_MAX = 2_000;
 const UPLOADS_MAX = 256;
 
@@ -119,7 +123,10 @@ async function served(run: () => Promise<Response>, caller: Caller): Promise<Res
   }
 }
 
-/** Hono reads a colon as the start of a parameter, so a segment that has one becomes a parameter with one value. */
+/**
+ * Returns a path as a pattern of Hono. Hono reads a colon as the start of a parameter, so a segment that has one
+ * becomes a parameter with one value.
+ */
 function patternOf(path: string): string {
   return path
     .split('/')

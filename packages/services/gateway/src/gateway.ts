@@ -18,7 +18,10 @@ export interface GatewayOptions
     Pick<GatewayAppOptions, 'registry' | 'masks' | 'consumerIdleMs' | 'version'> {
   /** How to reach the cluster. Each caller brings its own login. One that is given here serves only idempotency keys. */
   readonly client: NodeClientOptions;
-  /** Of the callers' passwords over the Kafka protocol. Default: that of `client`; without one the cluster must be open. */
+  /**
+   * The SASL mechanism of the callers' passwords over the Kafka protocol. Default: that of `client`; without one the
+   * cluster must be open.
+   */
   readonly mechanism?: PasswordMechanism | undefined;
   /** A login that has become invalid is served at most this long. Default 60,000. */
   readonly loginMsMax?: number | undefined;

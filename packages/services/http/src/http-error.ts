@@ -12,7 +12,7 @@ interface HttpErrorDetails {
 export class HttpError extends Error {
   override readonly name: string = 'HttpError';
   readonly status: number;
-  /** For programs: a code of `MoldauError`, or one of the server in the same style. */
+  /** The code for programs: that of a `MoldauError`, or one of the server in the same style. */
   readonly code: string;
   readonly errorCode: number;
   readonly headers: Readonly<Record<string, string>>;

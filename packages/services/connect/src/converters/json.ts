@@ -1,4 +1,7 @@
-/** With `schemas.enable` the text is `{"schema": ..., "payload": ...}`, byte for byte as Kafka's JsonConverter writes it. */
+/**
+ * The JSON converter. With `schemas.enable` the text is `{"schema": ..., "payload": ...}`, byte for byte as Kafka's
+ * JsonConverter writes it.
+ */
 
 import { getOrCreate, utf8Encode } from '@moldau/base';
 import { DataError } from '../data/data-error.ts';
@@ -48,7 +51,10 @@ export const jsonConverter: ConverterPlugin = defineConverter({
   },
 });
 
-/** Kafka escapes characters beyond 16 bits, and writes hex in capitals. A key with other bytes would change its partition. */
+/**
+ * Escapes JSON text as Kafka's converter does. Kafka escapes characters beyond 16 bits, and writes hex in capitals. A
+ * key with other bytes would change its partition.
+ */
 function withJavaEscapes(text: string): string {
   return text.replace(/\\\\|\\u(.{4})|([\ud800-\udfff])/g, (found, hex?: string, half?: string) => {
     const code = hex ?? half?.charCodeAt(0).toString(16);

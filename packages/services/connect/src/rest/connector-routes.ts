@@ -159,7 +159,7 @@ async function remove({ configs, statuses }: WorkerParts, name: string): Promise
   return { status: 204 };
 }
 
-/** A connector has no instance besides its tasks, so without `includeTasks` there is nothing to restart. */
+/** Restarts a connector's tasks. It has no instance besides them, so without `includeTasks` nothing restarts. */
 async function restart(parts: WorkerParts, { name, query }: RestRequest): Promise<Reply> {
   const includeTasks = isTrue(query, 'includeTasks');
   const onlyFailed = isTrue(query, 'onlyFailed');

@@ -78,7 +78,7 @@ function definitions(schema: ConfigSchema) {
   });
 }
 
-/** `String` joins a list with commas. */
+/** Returns the default of a setting as text, a list with commas. */
 function defaultText({ default: value }: ConfigField<unknown>): string | null {
   return value === undefined ? null : String(value);
 }

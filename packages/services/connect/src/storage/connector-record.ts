@@ -97,7 +97,7 @@ export function taskKey({ connector, task }: TaskId): string {
   return `${connector}-${task}`;
 }
 
-/** The slash ends the name of the group, which cannot have one. */
+/** Returns the transactional id of a task. The slash ends the name of the group, which cannot have one. */
 export function transactionalId(groupId: string, id: TaskId, epoch: number): string {
   return `${groupId}/${taskKey(id)}/${epoch}`;
 }

@@ -37,7 +37,7 @@ export class StatusStore {
   readonly log: TopicLog<Entry>;
   readonly #logger: Logger;
   readonly #hooks: StatusHooks;
-  /** In the order of the log. */
+  /** The status of each task, in the order of the log. */
   readonly #tasks = new Map<string, TaskStatus>();
   readonly #topics = new Map<string, Set<string>>();
   readonly #unwritten = new Map<string, Entry | null>();

@@ -11,7 +11,7 @@ import type { WorkerLink } from './worker-link.ts';
 export interface Attempt {
   readonly spec: TaskSpec;
   readonly link: WorkerLink;
-  /** It is closed after the attempt. */
+  /** The client of this attempt, which is closed afterwards. */
   readonly client: Client;
   readonly pipeline: Pipeline;
   readonly errors: ErrorPolicy;

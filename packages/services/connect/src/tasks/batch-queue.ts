@@ -23,7 +23,7 @@ export class BatchQueue<T> {
     return this.#bytes >= this.#bytesMax;
   }
 
-  /** A closed queue drops the item. */
+  /** Adds an item. A closed queue drops it. */
   push(item: T, bytes: number): void {
     if (this.#isClosed) return;
     this.#items.push(item);

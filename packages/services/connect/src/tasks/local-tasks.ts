@@ -131,7 +131,10 @@ export class LocalTasks {
     return trace;
   }
 
-  /** This worker may have other plugins, files and variables than the one that accepted the configuration. */
+  /**
+   * Validates the configuration again, and returns what the task needs. This worker may have other plugins, files and
+   * variables than the one that accepted the configuration.
+   */
   async #specOf({ connector, task }: TaskId, record: ConnectorRecord): Promise<TaskSpec> {
     const { settings, plugins } = this.#parts;
     const { groupId } = settings;

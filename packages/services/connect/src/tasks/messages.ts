@@ -9,7 +9,7 @@ import type { TaskId } from '../storage/connector-record.ts';
 /** All that a task needs. A thread can receive only data. */
 export interface TaskSpec extends TaskId {
   readonly taskCount: number;
-  /** With the defaults of the worker and the values of providers. */
+  /** The configuration, with the defaults of the worker and the values of providers. */
   readonly config: RawConfig;
   readonly secrets: readonly string[];
   /** Present if records and offsets are written in transactions. */
@@ -55,7 +55,7 @@ export type FromTask =
   | { readonly kind: 'state'; readonly state: 'RUNNING' | 'RESTARTING'; readonly trace?: string | undefined }
   | { readonly kind: 'log'; readonly level: LogLevel; readonly event: string; readonly fields: LogFields }
   | { readonly kind: 'question'; readonly id: number; readonly what: keyof Questions }
-  /** With a trace if it has failed. */
+  /** The task has ended. `trace` is set if it has failed. */
   | { readonly kind: 'end'; readonly trace: string | undefined };
 
 export type ToTask =

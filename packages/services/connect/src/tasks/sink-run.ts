@@ -240,7 +240,7 @@ export class SinkRun {
     this.#attempt.link.counters.commits++;
   }
 
-  /** The consumer may lose partitions during a call, before `onLost` has its turn. */
+  /** Returns the assigned partitions. The consumer may lose partitions during a call, before `onLost` has its turn. */
   #assigned(): ReadonlySet<string> {
     return new Set(this.#consumer.assignments().map(partitionKey));
   }
@@ -263,7 +263,7 @@ export class SinkRun {
     this.#deadLetters.push(sent);
   }
 
-  /** No offset is committed before the dead letters below it are acknowledged. */
+  /** Waits until the dead letters are acknowledged. No offset above them may be committed earlier. */
   async #awaitDeadLetters(): Promise<void> {
     while (this.#deadLetters.length > 0) await Promise.all(this.#deadLetters.splice(0));
   }

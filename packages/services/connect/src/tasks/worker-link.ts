@@ -67,7 +67,7 @@ export class WorkerLink implements Questions {
     return JSON.parse(await this.#ask('token'));
   }
 
-  /** The worker then ends the thread, with whatever the connector has left open. */
+  /** Reports the end of the task. The worker then ends the thread, with whatever the connector has left open. */
   end(trace: string | undefined): void {
     this.#beat();
     this.#send({ kind: 'end', trace });

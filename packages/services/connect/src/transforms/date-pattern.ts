@@ -134,7 +134,7 @@ function timeOf(parts: ReadonlyMap<string, Part>): number {
   );
 }
 
-/** Two digits mean a year from 80 years ago to 19 years ahead, as in Java. */
+/** Returns the full year. Two digits mean a year from 80 years ago to 19 years ahead, as in Java. */
 function yearOf(part: Part | undefined): number {
   if (part === undefined) return 1970;
   if (part.count > 2 || part.text.length !== 2) return Number(part.text);

@@ -143,7 +143,7 @@ const flatten = forBothSides('Flatten', 'Replaces nested structs with their fiel
   },
 });
 
-/** A field of an optional struct may be missing once it stands alone. */
+/** Returns a field as it stands outside its struct. The field of an optional struct becomes optional. */
 function within(parent: Data, member: Member): Member {
   return parent.schema?.optional === true && member.schema !== undefined
     ? { ...member, schema: { ...member.schema, optional: true } }

@@ -8,7 +8,7 @@ import type { ConfigProviders } from './worker-options.ts';
 
 const REFERENCE = /\$\{(env|file):([^${}]*)\}/g;
 const FILE_BYTES_MAX = 65_536;
-/** Each one may read a file, and makes the configuration larger. */
+/** References to providers in one configuration. Each may read a file, and makes the configuration larger. */
 const REFERENCES_MAX = 100;
 
 export interface ResolvedConfig {

@@ -5,7 +5,7 @@ import { type ConfigField, type ConfigOf, field } from '../sdk/config.ts';
 import { compilePattern } from '../sdk/pattern.ts';
 
 const NAME_LENGTH_MAX = 200;
-/** Each task is a thread. */
+/** Tasks of one connector. Each task is a thread. */
 const TASKS_MAX = 128;
 const JSON_CONVERTER = 'org.apache.kafka.connect.json.JsonConverter';
 

@@ -22,7 +22,7 @@ export class LogLevels {
     return this.#connectors.get(name) ?? this.#root;
   }
 
-  /** The level of `root` replaces all others. */
+  /** Sets the level of a logger. The level of `root` replaces all others. */
   set(name: string, level: LogLevel): void {
     const changed = { level, changedAtMs: Date.now() };
     if (name !== ROOT_LOGGER) this.#connectors.set(name, changed);

@@ -35,9 +35,9 @@ export interface Validation {
   /** Every setting that applies, by its full name. */
   readonly fields: ConfigSchema;
   readonly problems: ConfigProblems;
-  /** With the worker's defaults. */
+  /** The configuration with the worker's defaults. */
   readonly unresolved: RawConfig;
-  /** With the values of providers too. */
+  /** The configuration with the values of providers too. */
   readonly resolved: RawConfig;
   readonly secrets: readonly string[];
   /** Present if there is no problem. */
@@ -70,7 +70,7 @@ export async function validate(raw: RawConfig, parts: ValidationParts): Promise<
   return { fields, problems: Object.fromEntries(all), unresolved, resolved, secrets, plan };
 }
 
-/** A connector that names its own converter does not get the worker's settings for another one. */
+/** Adds the worker's defaults. A connector that names its own converter gets no settings of the worker's converter. */
 function withDefaults(raw: RawConfig, defaults: RawConfig): RawConfig {
   const own = CONVERTERS.filter((name) => name in raw);
   const kept = Object.entries(defaults).filter(([name]) => !own.some((prefix) => name.startsWith(prefix)));

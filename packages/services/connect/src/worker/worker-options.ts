@@ -31,7 +31,10 @@ export interface WorkerOptions {
   readonly configProviders?: ConfigProviders | undefined;
   /** Settings of connectors that do not have their own, such as `value.converter`. */
   readonly connectorDefaults?: RawConfig | undefined;
-  /** Of the topics that the worker creates for itself. Default: the cluster's `default.replication.factor`. */
+  /**
+   * Replication factor of the topics that the worker creates for itself. Default: the cluster's
+   * `default.replication.factor`.
+   */
   readonly replicationFactor?: number | undefined;
   /** Time after which other workers take the tasks of a silent one, in ms; default 10,000. Brokers allow 6,000 and more. */
   readonly sessionTimeoutMs?: number | undefined;
@@ -49,7 +52,7 @@ export interface WorkerOptions {
 
 /** A running worker. Close it with `close()` or `await using`. */
 export interface ConnectWorker extends AsyncDisposable {
-  /** Of the REST API, such as `http://127.0.0.1:8083`. */
+  /** The URL of the REST API, such as `http://127.0.0.1:8083`. */
   readonly url: string;
   /** Resolves after `close()`. Rejects if the worker had to stop, for example because it may not use its group. */
   readonly closed: Promise<void>;

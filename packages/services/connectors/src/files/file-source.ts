@@ -22,7 +22,7 @@ import { readAt, successorOf } from './open-file.ts';
 const LINE_BYTES_MAX = 1024 * 1024;
 /** A line of the greatest length, its CRLF in UTF-16, and the bytes of the hash. */
 const READ_BYTES = HASHED_BYTES + LINE_BYTES_MAX + 4;
-/** Of a line that is too long, the start is reported. */
+/** Bytes that are reported from the start of a line that is too long. */
 const REJECTED_BYTES_MAX = 1024;
 /** Time after which a last line without an end is worth a warning. */
 const PARTIAL_WARNING_MS = 10_000;

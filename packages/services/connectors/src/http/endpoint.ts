@@ -90,7 +90,7 @@ export class Endpoint {
   }
 }
 
-/** The header has seconds or a date (RFC 9110, 10.2.3). */
+/** Parses Retry-After, which has seconds or a date (RFC 9110, 10.2.3). */
 function retryAfterMs(header = ''): number {
   return (/^\d+$/.test(header) ? Number(header) * 1000 : Date.parse(header) - Date.now()) || 0;
 }

@@ -97,7 +97,7 @@ export const httpSink: SinkConnector = defineSink({
       logger,
     });
 
-    /** The halves of a refused batch are sent separately, so that only the records at fault are rejected. */
+    /** Sends a batch. The halves of a rejected batch are sent separately, to find the records at fault. */
     async function deliver(batch: readonly Item[]): Promise<void> {
       const body = bodyOf(batch, config);
       const refusal = await endpoint.send(body, idempotencyKey(connector, batch, body));
@@ -155,7 +155,7 @@ function bodyOf(batch: readonly Item[], { format }: Config): Buffer {
   return Buffer.concat([...parts, Buffer.from(after)]);
 }
 
-/** The body is part of it, because a topic that is created again has the same offsets. */
+/** Returns the key of a batch. It covers the body, because a topic that is created again has the same offsets. */
 function idempotencyKey(connector: string, batch: readonly Item[], body: Buffer): string {
   const origins = batch.map(({ record: { origin } }) => `${origin.topic}/${origin.partition}/${origin.offset}`);
   return createHash('sha256')
@@ -164,7 +164,7 @@ function idempotencyKey(connector: string, batch: readonly Item[], body: Buffer)
     .digest('hex');
 }
 
-/** A line that is no header gets an empty name. */
+/** Parses lines of `Name: value`. A line that is no header gets an empty name. */
 function headersOf(text: string): [name: string, value: string][] {
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   return lines.map((line) => {

@@ -140,7 +140,7 @@ export class WebhookServer {
   }
 }
 
-/** The first answer counts. A refusal closes the connection, so that the rest of a body is not read. */
+/** Responds, unless a response was sent. An error closes the connection, so that the rest of a body is not read. */
 function reply(response: ServerResponse, [status, text]: Refusal): void {
   if (response.headersSent) return;
   if (status >= 400) response.setHeader('connection', 'close').setHeader('content-type', 'text/plain; charset=utf-8');

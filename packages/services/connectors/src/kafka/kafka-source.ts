@@ -56,7 +56,7 @@ type Context = SourceContext<ConfigOf<typeof CONFIG>>;
 
 interface SourcePartition extends PartitionName {
   readonly topicId: string;
-  /** Of its topic. */
+  /** The number of partitions of its topic. */
   readonly partitionCount: number;
 }
 
@@ -147,7 +147,7 @@ async function* copy(context: Context, client: Client, offsets: Map<string, Json
   if (round.signal.reason instanceof Error) throw round.signal.reason;
 }
 
-/** A consumer waits for lost brokers without end. These searches notice them. */
+/** Waits until the source's partitions change. This also notices lost brokers, for which a consumer waits forever. */
 async function untilChanged(context: Context, client: Client, known: readonly SourcePartition[]): Promise<void> {
   do await sleep(context.config['refresh.interval.ms'], undefined, { signal: context.signal });
   while (JSON.stringify(await sourcePartitions(context, client)) === JSON.stringify(known));
@@ -169,7 +169,10 @@ async function sourcePartitions({ config, signal }: Context, client: Client): Pr
     );
 }
 
-/** A partition stays with its task when topics come and go, since the tasks notice that at different times. */
+/**
+ * Whether a partition belongs to this task. Other topics do not affect that, since tasks notice them at different
+ * times.
+ */
 function isOwn({ taskId, taskCount }: Context, { topic, partition }: PartitionName): boolean {
   return (partitionOfKey(utf8Encode(topic), taskCount) + partition) % taskCount === taskId;
 }

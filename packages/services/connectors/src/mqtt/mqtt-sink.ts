@@ -38,7 +38,10 @@ export const mqttSink: SinkConnector = defineSink({
     const client = await connectMqtt(config, { clientId }, (error) => ended.abort(error));
     const stopped = AbortSignal.any([signal, ended.signal]);
 
-    /** The library does not call back for the messages of a lost connection. */
+    /**
+     * Waits for the broker's response, or for the loss of the connection, which the library does not report to the
+     * caller.
+     */
     async function answered<T>(work: Promise<T>): Promise<T> {
       try {
         return await within(work, ANSWER_MS_MAX, stopped);
@@ -83,7 +86,9 @@ export const mqttSink: SinkConnector = defineSink({
   },
 });
 
-/** A key is one level, unless it is the whole topic. So a record cannot leave the place that the template gives it. */
+/**
+ * Returns the MQTT topic of a record. A key is one level unless it is the whole topic, so it cannot leave the template.
+ */
 function topicOf(template: string, record: SinkRecord): string {
   const topic = fillTemplate(template, record);
   if (template !== KEY && template.includes(KEY) && keyText(record).includes('/'))
@@ -95,7 +100,7 @@ function topicOf(template: string, record: SinkRecord): string {
   return topic;
 }
 
-/** The library itself refuses what exceeds the limits that the broker has stated. Those errors have no code. */
+/** Whether the message caused the error. The library rejects what exceeds the broker's limits with no error code. */
 function isAboutMessage(error: Error): boolean {
   return 'code' in error ? MESSAGE_CODES.includes(error.code) : error.message.includes('Maximum Packet Size');
 }

@@ -96,7 +96,10 @@ export const mqttSource: SourceConnector = defineSource({
   },
 });
 
-/** `rh: 1` asks for the retained messages only when the session does not have the subscription yet. */
+/**
+ * Returns the options of a subscription. `rh: 1` asks for the retained messages only when the session does not have the
+ * subscription yet.
+ */
 function subscription(config: Config): { qos: 0 | 1; rh: number } {
   return { qos: config['mqtt.qos'] === 0 ? 0 : 1, rh: 1 };
 }

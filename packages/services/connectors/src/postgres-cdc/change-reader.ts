@@ -23,7 +23,7 @@ export class ChangeReader {
   readonly #stream: ReplicationStream;
   readonly #catalog: Database;
   readonly #isCaptured: (table: TableName) => boolean;
-  /** Null: not captured. */
+  /** The tables by their id; null for one that is not captured. */
   readonly #tables = new Map<number, Table | null>();
   #position: Position;
   #transaction: { readonly timeMs: number; readonly xid: number; changes: number } | undefined;
@@ -85,7 +85,10 @@ export class ChangeReader {
     if (lsn > this.#position.lsn) this.#position = { lsn, changes: 0 };
   }
 
-  /** The server repeats a transaction from its start. The count includes other tables, so a new filter does not shift it. */
+  /**
+   * Returns the changes of a message that are new. The server repeats a transaction from its start. The count includes
+   * other tables, so a new filter does not shift it.
+   */
   #changesOf(message: Extract<Message, { type: 'row' | 'truncate' }>): Change[] {
     const transaction = present(this.#transaction, 'the transaction of a change');
     if (++transaction.changes <= this.#position.changes) return [];

@@ -28,7 +28,7 @@ export interface Relation {
   readonly oid: number;
   readonly schema: string;
   readonly name: string;
-  /** With REPLICA IDENTITY FULL each column is marked as a key. */
+  /** Whether the table has REPLICA IDENTITY FULL, which marks each column as a key. */
   readonly isFull: boolean;
   readonly columns: readonly RelationColumn[];
 }

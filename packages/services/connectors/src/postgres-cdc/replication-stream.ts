@@ -108,7 +108,10 @@ export class ReplicationStream {
     } else this.#sendStatus({ flushedLsn: this.#confirmedLsn, isReplyWanted: true });
   }
 
-  /** CopyData 'd' length:4, then 'r' received:8 flushed:8 applied:8 time:8 isReplyWanted:1. Only `flushed` moves the slot. */
+  /**
+   * Sends a status update. CopyData 'd' length:4, then 'r' received:8 flushed:8 applied:8 time:8 isReplyWanted:1. Only
+   * `flushed` moves the slot.
+   */
   #sendStatus({ flushedLsn, isReplyWanted }: { flushedLsn: bigint; isReplyWanted: boolean }): void {
     const { stream } = this.#database.client.connection;
     if (this.#failure !== undefined || !stream.writable) return;

@@ -181,7 +181,7 @@ function keyOf(order: readonly KeyColumn[], { columns }: Table, row: Tuple): Tup
   return order.map(({ name }) => row[columns.findIndex((column) => column.name === name)]);
 }
 
-/** The text has the columns too: with other columns, types or collations the key would mean another place. */
+/** Returns a key as text, with its columns: with other columns, types or collations it would mean another place. */
 function keyText(order: readonly KeyColumn[], values: Tuple): string {
   return JSON.stringify({ columns: order.map(({ name, cast }) => name + cast), values });
 }

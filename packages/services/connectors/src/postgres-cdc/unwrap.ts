@@ -88,7 +88,10 @@ function child({ value, schema }: Data, name: string): Data | undefined {
   };
 }
 
-/** In a column of bytes the placeholder is bytes, and JSON without a schema has those as base64. */
+/**
+ * Returns a test for the placeholder. In a column of bytes the placeholder is bytes, and JSON without a schema has
+ * those as base64.
+ */
 function matcherOf(placeholder: string): (value: Value) => boolean {
   const bytes = Buffer.from(placeholder);
   const base64 = bytes.toString('base64');

@@ -13,7 +13,7 @@ export interface ObjectContent {
 /** A record that waits for its object. */
 export interface Row<T> {
   readonly data: T;
-  /** Its size without compression. */
+  /** The size of the object without compression. */
   readonly bytes: number;
   /** Rows with different layouts cannot share an object. */
   readonly layout: string;

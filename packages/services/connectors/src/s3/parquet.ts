@@ -20,7 +20,10 @@ const JSON_TEXT: Schema = { type: 'string' };
 /** The library holds several copies of the group that it encodes. */
 const GROUP_ROWS_MAX = 20_000;
 
-/** The fields of a struct become columns. Any other value is the column `value`; without a schema it is JSON text. */
+/**
+ * Returns the format Parquet. The fields of a struct become columns. Any other value is the column `value`; without a
+ * schema it is JSON text.
+ */
 export async function parquet(compression: 'none' | 'gzip' | 'snappy'): Promise<ObjectFormat<ParquetRow>> {
   const { parquetWriteBuffer } = await import('hyparquet-writer');
   const tables = new WeakMap<Schema, Table>();

@@ -12,7 +12,7 @@ function matching(pattern: RegExp, problem: string): (text: string) => string | 
   return (text) => (pattern.test(text) ? undefined : problem);
 }
 
-/** These values become parts of headers. */
+/** The check of a credential, which becomes part of a header. */
 const CREDENTIAL = matching(/^[!-~]+$/, 'The value must be ASCII without spaces.');
 
 /** Writes the records of each partition to objects in a bucket, each record once. */

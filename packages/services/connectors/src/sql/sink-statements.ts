@@ -63,7 +63,7 @@ function insertOf(dialect: Dialect, run: Run, mode: InsertMode): Statement {
   });
 }
 
-/** PostgreSQL refuses a statement that upserts a row twice. */
+/** Keeps the last change of each key. PostgreSQL rejects a statement that upserts a row twice. */
 function lastOfEachKey(run: Run): Change[] {
   const last = new Map<string, Change>();
   for (const row of run) {

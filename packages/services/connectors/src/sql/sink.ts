@@ -84,7 +84,7 @@ function checkKeys(config: Config): ConfigProblems {
   return {};
 }
 
-/** Each `put` commits before it returns, so the task holds no records. */
+/** A task of the SQL sink. Each `put` commits before it returns, so the task holds no records. */
 class SqlSinkTask implements SinkTask {
   readonly #context: SinkContext<Config>;
   readonly #database: Database;
@@ -111,7 +111,9 @@ class SqlSinkTask implements SinkTask {
     return this.#offsets?.read(partitions);
   }
 
-  /** After an error the worker closes the task, which rolls the transaction back. */
+  /**
+   * Writes the records in one transaction. After an error the worker closes the task, which rolls the transaction back.
+   */
   async put(records: readonly SinkRecord[]): Promise<void> {
     const size = this.#context.config['batch.size'];
     for (let start = 0; start < records.length; start += size) {
@@ -144,7 +146,7 @@ class SqlSinkTask implements SinkTask {
     return rows;
   }
 
-  /** The database does not say which row it refuses. Halving finds it, and keeps the order of the others. */
+  /** Writes rows. The database does not name a row that it rejects, so halving finds it, and keeps the order. */
   async #write(rows: readonly SinkRow[]): Promise<void> {
     const [first] = rows;
     if (first === undefined) return;

@@ -75,7 +75,7 @@ function cellsOf({ dialect: { fold } }: Database, { columns, rows }: Rows, colum
   return rows.map((row) => row[at] ?? null);
 }
 
-/** A time is text, and in SQLite it may be a number. */
+/** Returns a time in the form that an offset stores: text, or in SQLite also a number. */
 function storable(time: Cell | undefined): string | number | null {
   if (time === null) return null;
   const value = typeof time === 'bigint' ? wholeNumber(time) : time;

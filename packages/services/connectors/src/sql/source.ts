@@ -80,7 +80,7 @@ function checkInput(config: Config): ConfigProblems {
   return {};
 }
 
-/** The tables of a task take turns, so that a long backlog of one does not hold up the others. */
+/** Reads the tables of a task in turns, so that a long backlog of one does not hold up the others. */
 async function* poll(context: SourceContext<Config>, own: Own): AsyncIterable<SourceBatch> {
   const { config, signal, taskId, taskCount } = context;
   const tables = config.query === '' ? config['table.whitelist'] : [undefined];

@@ -30,7 +30,7 @@ export class Audit {
     this.#isReadOnly = isReadOnly;
   }
 
-  /** The newest first. */
+  /** The entries, the newest first. */
   get entries(): readonly AuditEntry[] {
     return this.#entries.toReversed();
   }
@@ -71,7 +71,7 @@ function outcomeOf(status: number): AuditEntry['outcome'] {
   return status === 504 ? 'unknown' : 'failed';
 }
 
-/** A slice would keep the whole text in memory, so the rest is copied. */
+/** Truncates a text. The result is a copy, because a slice would keep the whole text in memory. */
 function cut(text: string): string {
   return text.length <= TEXT_LENGTH_MAX ? text : `${Buffer.from(text.slice(0, TEXT_LENGTH_MAX)).toString()}...`;
 }

@@ -10,7 +10,10 @@ const CHECK_MS_MAX = 10_000;
 /** `DescribeConfigs` shows how the cluster is set up. With `Alter`, a user can grant any right to itself. */
 export type ClusterRight = 'DescribeConfigs' | 'Alter';
 
-/** On a cluster without logins everybody has all rights. @throws MoldauError if the brokers do not decide */
+/**
+ * Whether the caller has a right on the cluster. On a cluster without logins everybody has all rights.
+ * @throws MoldauError if the brokers do not decide
+ */
 export async function hasClusterRight({ client, login }: Caller, right: ClusterRight): Promise<boolean> {
   if (login === undefined) return true;
   const admin = client.admin();

@@ -41,7 +41,7 @@ export class Session {
     this.#lifetime = setTimeout(() => this.end(), boundedDelayMs(lifetimeMsMax)).unref();
   }
 
-  /** The session is not idle until the signal aborts. */
+  /** Keeps the session from becoming idle until the signal aborts. */
   hold(until: AbortSignal): void {
     if (until.aborted) return;
     this.#requests++;
@@ -61,7 +61,7 @@ export class Session {
 
 export class Sessions {
   readonly #limits: SessionLimits;
-  /** By the hash of the id, so that the time of a lookup tells nothing about an id. The oldest comes first. */
+  /** The sessions, the oldest first. The key is the hash of the id, so that the time of a lookup reveals no id. */
   readonly #sessions = new Map<string, Session>();
 
   constructor(limits: SessionLimits) {

@@ -6,7 +6,7 @@ import { hashOf, type Session, type Sessions } from './sessions.ts';
 
 export type ConsoleContext = Context<HttpEnv>;
 
-/** Without a session there is no secret. Another site still cannot send this header, because the console has no CORS. */
+/** The CSRF token where no session has a secret. Another site still cannot send it, because the console has no CORS. */
 const CSRF_TOKEN_WITHOUT_SESSION = 'none';
 
 export class Viewers {
@@ -71,7 +71,10 @@ function cookieName(c: ConsoleContext): string {
   return `moldau_session${/:(\d+)$/.exec(c.req.header('host') ?? '')?.[1] ?? ''}`;
 }
 
-/** Without a Path, the cookie is for the folder of `/api/session`, also below the prefix of a proxy. */
+/**
+ * Returns the session cookie. Without a Path, the cookie is for the folder of `/api/session`, also below the prefix of
+ * a proxy.
+ */
 function cookieOf(c: ConsoleContext, id: string): string {
   // A proxy may end TLS. The browser's Origin shows that.
   const isSecure = [c.req.url, c.req.header('origin')].some((url) => url?.startsWith('https:'));

@@ -3,7 +3,7 @@ import { HttpError } from '@moldau/http';
 
 export const HIDDEN = '[hidden]';
 
-/** For settings that no plugin declares, such as those of converters and of overrides. */
+/** Names of secret settings that no plugin declares, such as those of converters and of overrides. */
 const SECRET_NAME =
   /passw|passphrase|secret|token|credential|jaas|authorization|user\.info|headers$|(api|access|private|account|keystore|sas)[._-]?key|keyfile/i;
 /** The value is only the place of a secret. */

@@ -56,7 +56,10 @@ function checkKeepsNames(query: string, body: unknown): void {
   throw new HttpError(403, 'MASKING', message);
 }
 
-/** A registry that gets the viewer's login and checks it decides alone. @throws HttpError */
+/**
+ * Checks the viewer's right to use the registry. A registry that gets the viewer's login and checks it decides alone.
+ * @throws HttpError
+ */
 async function checkRights(registry: ServiceOptions, caller: Caller, changes: boolean): Promise<void> {
   if (caller.login === undefined) return;
   if (registry.login === undefined) {

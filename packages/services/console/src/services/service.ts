@@ -118,7 +118,10 @@ export function restOf(target: string, skipped: number): Required<Pick<ServiceRe
   return { path: segments.map(decodeURIComponent), query: parameters === '' ? '' : `?${parameters}` };
 }
 
-/** A server, or a proxy that decodes the path, would read these as a step to another path. @throws HttpError */
+/**
+ * Encodes a name as a path segment. It rejects `.` and `..`, which a server or proxy would resolve.
+ * @throws HttpError
+ */
 function segmentOf(name: string): string {
   if (name !== '' && !name.split(/[/\\]/).some((part) => /^\.\.?(;|$)/.test(part))) return encodeURIComponent(name);
   throw new HttpError(

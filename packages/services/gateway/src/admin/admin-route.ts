@@ -23,7 +23,7 @@ const PATH_VALUES = {
 };
 export type PathValues = z.infer<z.ZodObject<typeof PATH_VALUES>>;
 
-/** These may be any text, but browsers remove the segments `.` and `..` from a path. */
+/** Path parameters that may be any text, though browsers remove the segments `.` and `..` from a path. */
 const FREE_NAMES = ['consumer_group_id', 'user_name', 'transactional_id'];
 const NAME_IN_QUERY = { name: z.string().optional().openapi({ description: 'Replaces the name `-` in the path.' }) };
 const CLUSTER_ID = { cluster_id: z.string().openapi({ description: 'The id of the cluster, or `-`.' }) };
@@ -91,7 +91,10 @@ export function adminRoute<Path extends string, Query = unknown, Body = unknown,
   });
 }
 
-/** A change goes on when its caller leaves, so that an audit log learns its outcome. @throws MoldauError */
+/**
+ * Returns what an admin route needs. A change goes on when its caller leaves, so that an audit log learns its outcome.
+ * @throws MoldauError
+ */
 export async function adminScope({ c, client, signal }: Scope, { changes = false } = {}): Promise<AdminScope> {
   const call = { timeoutMs: CALL_TIMEOUT_MS, signal: changes ? undefined : signal };
   const admin = client.admin();

@@ -10,7 +10,9 @@ import { topicRoutes } from './routes/topic-routes.ts';
 import { transactionRoutes } from './routes/transaction-routes.ts';
 import { userRoutes } from './routes/user-routes.ts';
 
-/** The first route that fits serves a request, so paths with `-` come before those with a name in its place. */
+/**
+ * Returns all admin routes. The first match serves a request, so paths with `-` come before those with a name there.
+ */
 export function adminRoutes(): Route[] {
   return [
     clusterRoutes,

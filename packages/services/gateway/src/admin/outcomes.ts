@@ -20,7 +20,7 @@ export function outcomeOf(name: PartitionName, refusals: Refusals) {
   return { ...partitionRef(name), error: error === undefined ? null : { code: error.code, message: error.message } };
 }
 
-/** If nothing was changed, the status of the response must show it. @throws MoldauError the first refusal */
+/** Throws if nothing was changed, so that the status shows it. @throws MoldauError the first rejection */
 export function throwIfAllRefused(refusals: Refusals, askedCount: number): void {
   const [first] = refusals.values();
   if (first !== undefined && refusals.size >= askedCount) throw first;

@@ -45,7 +45,7 @@ export interface RouteDefinition<
   readonly body?: Body;
   /** The answer as JSON. Without it and without `answers` the status is 204. */
   readonly answer?: Answer;
-  /** Of a success. Default 200. */
+  /** The status of a success. Default 200. */
   readonly status?: number;
   /** Only for OpenAPI: headers and bodies that the handler reads itself, and responses that it makes itself. */
   readonly headers?: z.ZodObject;
@@ -56,7 +56,7 @@ export interface RouteDefinition<
 interface Intent {
   /** Whether the request only shows what it would change. */
   readonly isPreview: boolean;
-  /** For an audit log, as JSON. It has no secret and no content of a record. */
+  /** What the request changes, as JSON for an audit log. It has no secret and no content of a record. */
   readonly subject: unknown;
 }
 
@@ -125,7 +125,7 @@ export function parsed<Shape extends z.ZodType | undefined>(
 const ISSUES_MAX = 3;
 const ISSUE_LENGTH_MAX = 300;
 
-/** A misspelled parameter would be ignored, and the answer would look right. @throws HttpError */
+/** Returns the query. It rejects unknown parameters, because a misspelled one would go unnoticed. @throws HttpError */
 function queryOf(c: Context<HttpEnv>, shape: Part): Record<string, unknown> {
   const fields = new Map<string, z.ZodType>(Object.entries(shape?.shape ?? {}));
   const given = new URL(c.req.url).searchParams;

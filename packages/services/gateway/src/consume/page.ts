@@ -50,7 +50,7 @@ export class Page {
   }
 }
 
-/** An empty header has a cost too. */
+/** Returns the size of a record. An empty header has a cost too. */
 export function bytesOf({ key, value, headers }: Message): number {
   const ofHeaders = headers.reduce((sum, header) => sum + 16 + header.name.length + (header.value?.length ?? 0), 0);
   return (key?.length ?? 0) + (value?.length ?? 0) + ofHeaders;

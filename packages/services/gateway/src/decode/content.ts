@@ -16,7 +16,7 @@ export type Content =
   | { readonly kind: 'hidden'; readonly error?: string }
   | {
       readonly kind: 'bytes';
-      /** Those of the record, or the text of masked JSON. */
+      /** The bytes of the record, or the text of masked JSON. */
       readonly bytes: Uint8Array;
       readonly isMasked: boolean;
       /** Why the schema that the bytes name was not used. */
@@ -25,7 +25,7 @@ export type Content =
   | {
       readonly kind: 'schema';
       readonly json: string;
-      /** Those of the record, or those of `json` if it is masked. */
+      /** The bytes of the record, or those of `json` if it is masked. */
       readonly bytes: Uint8Array;
       readonly isMasked: boolean;
       readonly type: SchemaType;

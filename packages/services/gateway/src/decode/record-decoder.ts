@@ -25,7 +25,7 @@ export class RecordDecoder {
     this.schemas = new SchemaFinder(options.registry);
   }
 
-  /** It does not fail for a bad record or a missing schema. Write the result with `stringifyJson`. */
+  /** Decodes records. A bad record or a missing schema is no failure. Write the result with `stringifyJson`. */
   async decode(messages: readonly Message[], query: FormatQuery): Promise<DecodedRecord[]> {
     const records: DecodedRecord[] = [];
     const schemas = new Map<SchemaName, FoundSchema>();

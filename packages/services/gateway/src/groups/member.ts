@@ -40,7 +40,7 @@ export class Member {
   readonly #consumer: Consumer;
   readonly #held = new Unacknowledged();
   readonly #events = new EventEmitter().setMaxListeners(0);
-  /** A commit must not follow a look at the committed offsets that another commit has made stale. */
+  /** Runs commits one at a time, so that none acts on committed offsets that another commit has made stale. */
   readonly #commits = new JobQueue(1);
   readonly #reading: Promise<void>;
   #isJoined = false;
@@ -111,7 +111,7 @@ export class Member {
     await this.#reading;
   }
 
-  /** It always waits for the next batch, because the client gives up partitions only then. Full partitions are paused. */
+  /** Reads without end: the client gives up partitions only while a read waits. Full partitions are paused. */
   async #read(client: Client): Promise<void> {
     // A member would wait for a missing topic without a word.
     await client.admin().describeTopics(this.subscription.topics);
@@ -161,7 +161,9 @@ export class Member {
     return known;
   }
 
-  /** Without a committed offset, the next member would begin at a later end, behind records that were not acknowledged. */
+  /**
+   * Commits the start offsets. Otherwise the next member would begin at a later end, and skip unacknowledged records.
+   */
   async #commitStarts(page: Page): Promise<void> {
     this.#held.fill(page);
     const starts = this.#consumer.assignments().flatMap(({ topic, partition }) => {
@@ -174,7 +176,7 @@ export class Member {
     if (news.length > 0) await this.#consumer.commit(news);
   }
 
-  /** An offset behind the end would skip records that are written later. @throws MoldauError */
+  /** Rejects an offset beyond the end, which would skip records that are written later. @throws MoldauError */
   async #checkEnds(offsets: readonly OffsetAndMetadata[]): Promise<void> {
     const ahead = offsets.filter(
       ({ topic, partition, offset }) => offset > (this.#consumer.position(topic, partition) ?? -1n),

@@ -29,7 +29,10 @@ export class Members {
     this.#idleMsMax = idleMsMax;
   }
 
-  /** If another gateway has taken the consumer over, this one takes it back and works again. @throws HttpError, MoldauError */
+  /**
+   * Runs work with a consumer. If another gateway has taken it over, takes it back and repeats the work.
+   * @throws HttpError, MoldauError
+   */
   async use<T>(scope: Scope, subscription: Subscription, work: (member: Member) => Promise<T>): Promise<T> {
     try {
       return await this.#use(scope, subscription, work);
@@ -111,7 +114,10 @@ function keyOf(caller: Caller, { group, name }: Pick<Subscription, 'group' | 'na
   return JSON.stringify([caller.name, group, name]);
 }
 
-/** After a takeover and a leave, the group does not know the earlier member at all. */
+/**
+ * Whether another member has replaced this one. After a takeover and a leave, the group does not know the earlier
+ * member at all.
+ */
 function isFenced(error: unknown): boolean {
   return error instanceof MoldauError && (error.code === 'FENCED_INSTANCE_ID' || error.code === 'UNKNOWN_MEMBER_ID');
 }

@@ -15,7 +15,7 @@ interface Held {
 
 /** The records that a member has read and its group has not committed. Each poll gets the oldest of them. */
 export class Unacknowledged {
-  /** In the order of their turns. */
+  /** The records of each partition, in the order of the partitions' turns. */
   readonly #partitions = new Map<string, Held>();
   #bytes = 0;
 

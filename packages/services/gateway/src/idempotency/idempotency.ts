@@ -113,7 +113,7 @@ export class Idempotency {
     }
   }
 
-  /** The log is opened at the first key, so a gateway without keys needs no topic and no right. */
+  /** Opens the log at the first key, so that a gateway without keys needs no topic and no right. */
   async #opened(logger: Logger): Promise<KeyLog> {
     if (this.#client === undefined)
       throw new HttpError(
@@ -137,17 +137,17 @@ export class Idempotency {
   }
 }
 
-/** The caller gets its answer also if the log fails now. Its key then stays claimed, which writes nothing twice. */
+/** Records the result of a key. If that fails, the caller still gets its response, and the key stays claimed. */
 async function settle(log: KeyLog, event: KeyEvent, answer: Uint8Array | null, logger: Logger): Promise<void> {
   await log.append(event, answer).catch((err: unknown) => logger.warn('gateway.idempotency_key_unsettled', { err }));
 }
 
-/** The client's other errors say that the record is not in the log. A bug says nothing. */
+/** Whether the record is certainly not in the log. After a bug that is unknown. */
 function isUnwritten(outcome: Outcome): boolean {
   return 'code' in outcome && outcome.code !== 'OUTCOME_UNKNOWN' && outcome.error_code !== 500;
 }
 
-/** A failure of the log is one of the server, whatever its code. */
+/** Throws a failure of the log as one of the server, whatever its code. */
 function unavailable(cause: unknown): never {
   if (!(cause instanceof MoldauError)) throw cause;
   const isDenied = /AUTHENTICATION_FAILED|AUTHORIZATION_FAILED/.test(cause.code);

@@ -9,7 +9,7 @@
  */
 
 export const KEY_KEPT_MS = 24 * 3_600_000;
-/** They take about 150 MB. */
+/** Keys in memory. They take about 150 MB. */
 const KEYS_MAX = 500_000;
 
 /** One record of the log. */

@@ -15,7 +15,7 @@ export class OutcomeLine<Outcome> {
   #isOver = false;
   #change = deferred<void>();
 
-  /** The promise must not reject. */
+  /** Adds the outcome of a record. The promise must not reject. */
   add(outcome: Promise<Outcome>, bytes: number): void {
     this.#flightBytes += bytes;
     this.#last = this.#last.then(async () => {

@@ -14,7 +14,7 @@ import { SchemaEncoder } from './schema-encoder.ts';
 import { DeliveryReport, NewRecord, Outcomes, ProduceQuery, TypedRecord } from './shapes.ts';
 import { typedRecord } from './typed-records.ts';
 
-/** Of a request whose answer is made whole. */
+/** Records of a request whose answer is made whole. */
 const RECORDS_MAX = 10_000;
 const STREAM_BYTES_MAX = 2 ** 40;
 const LINES = 'application/x-ndjson';
@@ -185,7 +185,7 @@ async function recordTexts(body: Uint8Array, kind: 'json' | 'lines'): Promise<{ 
   return { texts, isList: true };
 }
 
-/** If no record is written, the answer is the refusal of the first. */
+/** Returns the response in one piece. If no record is written, it is the error of the first. */
 function wholeAnswer(records: readonly Outcome[], isList: boolean): Response {
   const failures = records.filter((outcome) => 'code' in outcome);
   const [first] = failures;
@@ -194,7 +194,7 @@ function wholeAnswer(records: readonly Outcome[], isList: boolean): Response {
   return jsonResponse(isList ? { records } : records[0], first === undefined ? 200 : 207);
 }
 
-/** The status waits for the first record, so that a missing topic or right is a refusal of the request. */
+/** Streams the response. Its status waits for the first record, so that a missing topic or right fails the request. */
 async function streamedAnswer(lists: AsyncGenerator<readonly Outcome[]>): Promise<Response> {
   const first = await lists.next();
   const [outcome] = first.done ? [] : first.value;

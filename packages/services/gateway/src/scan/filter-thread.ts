@@ -53,7 +53,7 @@ export class FilterThread {
     this.#send({ kind: 'begin', settings });
   }
 
-  /** The pack of the given chunk is empty afterwards. @throws HttpError if the filter costs too much */
+  /** Filters a chunk in the thread. Its pack is empty afterwards. @throws HttpError if the filter costs too much */
   async judge(chunk: Chunk): Promise<JudgedChunk> {
     if (this.#ending !== undefined) throw this.#ending.reason;
     assert(this.#job === undefined, 'a thread judges one chunk at a time');
@@ -91,7 +91,7 @@ export class FilterThread {
     this.#worker.postMessage(message, moved);
   }
 
-  /** The scan then ends, and closes the thread. */
+  /** Fails the current job. The scan then ends, and closes the thread. */
   #end(reason: unknown): void {
     this.#ending ??= { reason };
     this.#job?.done.reject(reason);

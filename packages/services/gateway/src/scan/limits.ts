@@ -8,7 +8,7 @@ export const SCAN_RECORDS_DEFAULT = 100;
 export const SCAN_RECORDS_MAX = 10_000;
 export const SCAN_SECONDS_DEFAULT = 300;
 export const SCAN_SECONDS_MAX = 3_600;
-/** Of the text to find, and of a CEL expression. */
+/** Length of the text to find, and of a CEL expression. */
 export const FILTER_LENGTH_MAX = 2_000;
 /** A filter that needs more for one record is stopped. */
 export const FILTER_RECORD_MS_MAX = 5_000;

@@ -24,7 +24,7 @@ interface Lane {
   readonly partition: number;
   start: number;
   end: number;
-  /** Its record at `index` is a match. */
+  /** The current chunk. Its record at `index` is a match. */
   chunk: JudgedChunk | undefined;
   index: number;
   /** The time of that match, or without a chunk that of the last record; negated if the newest come first. */
@@ -99,7 +99,7 @@ export class Merge {
     return errors;
   }
 
-  /** A live scan does not wait for partitions that have nothing new. */
+  /** Returns the partition whose match comes next. A live scan does not wait for partitions that have nothing new. */
   #first(): Lane | undefined {
     let first: Lane | undefined;
     for (const lane of this.#lanes.values()) {

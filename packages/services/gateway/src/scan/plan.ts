@@ -66,7 +66,7 @@ export async function planScan(admin: Admin, topic: string, query: ScanQuery, si
   };
 }
 
-/** A time that no record has reached has the offset -1. */
+/** Returns the ranges that the query asks for. A time that no record has reached has the offset -1. */
 function wantedOf(
   log: Range,
   { order, offset }: ScanQuery,

@@ -82,7 +82,7 @@ export class PackBuilder {
   #lengthCount = 0;
   #count = 0;
 
-  /** With room for a pack of about the size of `like`, which saves copies. */
+  /** Makes room for a pack of about the size of `like`, which saves copies. */
   constructor(like?: RecordPack) {
     const room = (length = 0): number => Math.ceil(length * 1.125) + PLACE.size;
     this.#bytes = new Uint8Array(room(like?.bytes.length));

@@ -22,7 +22,7 @@ import { TopicReader } from './topic-reader.ts';
 export interface ScanParts {
   readonly client: Client;
   readonly decoder: RecordDecoder;
-  /** It has begun with the filters of the query. Undefined if the query has none. */
+  /** The thread that runs the filters of the query. Undefined if the query has none. */
   readonly thread: FilterThread | undefined;
   /** Ends the scan as `stopped`. */
   readonly signal: AbortSignal;
@@ -65,7 +65,7 @@ export class Scan {
     return this.#merge.counts;
   }
 
-  /** The first event is `start`, and the last one `end`. It throws only for a bug. */
+  /** Yields the events: first `start`, and last `end`. It throws only for a bug. */
   async *events(): AsyncGenerator<ScanEvent> {
     const { logs, notices } = this.#plan;
     const { limit, max_seconds: seconds, max_bytes: bytes = null } = this.#query;

@@ -10,7 +10,7 @@ const KIB = 1024;
 const CHUNKS_BYTES = 16 * KIB * KIB;
 const CHUNK_BYTES_MIN = 64 * KIB;
 const CHUNK_BYTES_MAX = KIB * KIB;
-/** Each window costs a round trip, and what is prefetched beyond its end. */
+/** Bytes of one window. Each window costs a round trip, and what is prefetched beyond its end. */
 const WINDOW_BYTES_MAX = 4 * KIB * KIB;
 const WINDOW_PREFETCH_SHARE = 1 / 4;
 

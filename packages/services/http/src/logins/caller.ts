@@ -7,9 +7,9 @@ import { type Login, nameOf } from './login.ts';
 export interface Caller {
   /** The user, or the subject of the token. Undefined on a cluster without logins. */
   readonly name: string | undefined;
-  /** For calls to other servers in the caller's name. Undefined on a cluster without logins. */
+  /** The login for calls to other servers in the caller's name. Undefined on a cluster without logins. */
   readonly login: Login | undefined;
-  /** It has the rights of the caller. `Callers` closes it. */
+  /** A client with the rights of the caller. `Callers` closes it. */
   readonly client: Client;
   /** Returns a client of this login that has room for one more consumer, until the signal aborts. */
   clientWithRoom(until: AbortSignal): Client;

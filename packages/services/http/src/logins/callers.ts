@@ -30,7 +30,10 @@ export interface CallersOptions {
   /** How to reach the cluster. A login or a certificate in it is never used for a caller. */
   readonly client: NodeClientOptions;
   readonly logger: Logger;
-  /** Of the callers' passwords over the Kafka protocol. Default: that of `client`; without one the cluster must be open. */
+  /**
+   * The SASL mechanism of the callers' passwords over the Kafka protocol. Default: that of `client`; without one the
+   * cluster must be open.
+   */
   readonly mechanism?: PasswordMechanism | undefined;
   /** A login that has become invalid is served at most this long. Default 60,000. */
   readonly loginMsMax?: number | undefined;
@@ -67,7 +70,7 @@ export class Callers {
   readonly #closing = new AbortController();
   readonly #sweeper: NodeJS.Timeout;
   readonly #counts = { accepted: 0, refused: 0, postponed: 0 };
-  /** It never becomes false again: a server that was started for logins must not become open. */
+  /** Whether the cluster has logins. It never becomes false again: a server with logins must not become open. */
   #isLocked: boolean;
 
   constructor(options: CallersOptions) {
@@ -160,7 +163,9 @@ export class Callers {
     return first;
   }
 
-  /** A guess is charged before it waits, so that guesses at the same time see one another. */
+  /**
+   * Checks a login that is not known yet. It is charged before it waits, so that concurrent guesses see one another.
+   */
   async #guess(key: string, login: Login, guesser: Guesser): Promise<KeptCaller | undefined> {
     const { ofPair, shared } = accountsOf(guesser);
     const ask = async (): Promise<KeptCaller | undefined> => {

@@ -44,7 +44,10 @@ export class GuessLimit {
   }
 }
 
-/** `ofPair` limits every comparison of a password. `shared` limits only the logins that the brokers have not accepted yet. */
+/**
+ * Returns the accounts that a guess is charged to. `ofPair` limits every comparison of a password. `shared` limits only
+ * the logins that the brokers have not accepted yet.
+ */
 export function accountsOf({
   address,
   name: given,

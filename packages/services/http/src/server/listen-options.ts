@@ -16,7 +16,10 @@ export interface ListenOptions {
   readonly allowedHosts?: readonly string[] | undefined;
 }
 
-/** `serveHttp` calls it. A server may call it earlier, before it changes anything. @throws MoldauError INVALID_ARGUMENT */
+/**
+ * Checks the options. `serveHttp` calls it; a server may call it before it changes anything.
+ * @throws MoldauError INVALID_ARGUMENT
+ */
 export function checkListen(options: ListenOptions & { readonly listen: string; readonly hasLogins: boolean }): void {
   const { listen, tls, insecure, hasLogins, corsOrigins = [], allowedHosts = [] } = options;
   const address = parseListenAddress(listen);

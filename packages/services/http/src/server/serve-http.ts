@@ -28,7 +28,7 @@ export interface ServeOptions<E extends HttpEnv = HttpEnv> extends AppOptions<E>
   /** Whether the app serves only callers who log in. An address other than loopback needs that, or `insecure`. */
   readonly hasLogins: boolean;
   readonly logger: Logger;
-  /** Of a body that is read whole, after decompression. Default 8 MiB. */
+  /** Size of a body that is read whole, after decompression. Default 8 MiB. */
   readonly bodyBytesMax?: number | undefined;
   /** Default 10,000, and 1,000 from one address. */
   readonly connectionsMax?: number | undefined;
@@ -46,7 +46,7 @@ export interface HttpServer {
 }
 
 const BODY_BYTES_MAX = 8 * 1024 * 1024;
-/** Of all bodies that are read whole at one time. */
+/** Size of all bodies that are read whole at one time. */
 const BODIES_BYTES_MAX = 256 * 1024 * 1024;
 const STALL_MS_MAX = 60_000;
 /** Time for a TLS handshake, for the headers of a request, and for the rest of a body that was refused. */
@@ -224,7 +224,7 @@ function requestOf(
   return new Request(origin + url, { method, headers, signal, body: stream, duplex: 'half' });
 }
 
-/** Many clients read a refusal only after they have sent their whole body. */
+/** Discards the rest of a body. Many clients read an error only after they have sent their whole body. */
 function dropRest(incoming: IncomingMessage): void {
   incoming.resume();
   if (incoming.complete) return;

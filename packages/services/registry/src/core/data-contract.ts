@@ -4,7 +4,10 @@ import { type Content, metadataOf, RULE_LISTS, rulesOf } from './fields.ts';
 
 type Contract = Pick<Content, 'metadata' | 'ruleSet'>;
 
-/** What a request omits comes from the previous version. The config puts defaults below it and overrides above it. */
+/**
+ * Returns the contract of a new version. What a request omits comes from the previous version. The config puts defaults
+ * below it and overrides above it.
+ */
 export function contractOf(given: Contract, previous: Contract | undefined, config: RegistryConfig): Contract {
   const metadata = [config.defaultMetadata, given.metadata ?? previous?.metadata, config.overrideMetadata];
   const ruleSets = [config.defaultRuleSet, given.ruleSet ?? previous?.ruleSet, config.overrideRuleSet];
@@ -28,7 +31,7 @@ function mergeMetadata(below: SchemaMetadata, above: SchemaMetadata): SchemaMeta
   return metadataOf(all, 'metadata');
 }
 
-/** A rule replaces the one with its name. */
+/** Merges two rule sets. A rule replaces the one with its name. */
 function mergeRuleSets(below: RuleSet, above: RuleSet): RuleSet {
   const lists = RULE_LISTS.map((list) => {
     const rules = [...rulesOf(below, list), ...rulesOf(above, list)];

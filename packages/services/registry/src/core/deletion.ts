@@ -6,7 +6,7 @@ import { quoted, Refusal } from './refusal.ts';
 import type { Change, Plan, RegistryState, Version } from './registry-state.ts';
 import { checkWritable } from './settings.ts';
 
-/** The subject loses its config and mode too. The result is the deleted versions. @throws Refusal */
+/** Plans to delete a subject with its config and mode. The result is the deleted versions. @throws Refusal */
 export function planSubjectDeletion(state: RegistryState, subject: string, permanent: boolean): Plan<number[]> {
   const all = versionsOf(state, subject, 'all');
   const live = all.filter(({ deleted }) => !deleted);
@@ -29,7 +29,7 @@ export function planSubjectDeletion(state: RegistryState, subject: string, perma
   return { changes, result: versions.map(({ version }) => version) };
 }
 
-/** The result is the deleted version. @throws Refusal */
+/** Plans to delete a version. The result is the deleted version. @throws Refusal */
 export function planVersionDeletion(
   state: RegistryState,
   subject: string,
@@ -60,7 +60,7 @@ export function planContextDeletion(state: RegistryState, context: string): Plan
 const SOFT_FIRST = 'Delete it without permanent first.';
 const PERMANENT_NEXT = 'A permanent delete removes it.';
 
-/** Records in topics may still carry the ids, so no other schema may ever get them. */
+/** Returns the changes of a permanent delete. The ids stay reserved, because records in topics may still carry them. */
 function removals(state: RegistryState, subject: string, versions: readonly Version[]): Change[] {
   const context = contextOf(subject);
   return [
@@ -69,7 +69,9 @@ function removals(state: RegistryState, subject: string, versions: readonly Vers
   ];
 }
 
-/** The id of a soft-deleted referrer still resolves, so it keeps its references from a permanent delete. */
+/**
+ * Checks that nothing references the versions. For a permanent delete soft-deleted referrers count: their ids resolve.
+ */
 function checkUnreferenced(state: RegistryState, versions: readonly Version[], permanent: boolean): void {
   const leaving = new Set(versions);
   for (const version of versions) {

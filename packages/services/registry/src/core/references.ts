@@ -24,7 +24,7 @@ export function pinned(
   });
 }
 
-/** A new version must not reference what is soft-deleted. @throws Refusal */
+/** Checks that a new version references nothing that is soft-deleted. @throws Refusal */
 export function checkReferencesLive(state: RegistryState, subject: string, { references }: Content): void {
   for (const reference of references) {
     const found = state.version({ ...reference, subject: qualified(reference.subject, contextOf(subject)) });

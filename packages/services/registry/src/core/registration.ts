@@ -102,7 +102,9 @@ export function checkAddable(state: RegistryState, { subject, content, id, isImp
   if (!isImport) checkReferencesLive(state, subject, content);
 }
 
-/** An import keeps the text, and so its guid, unless it is a Protobuf descriptor in base64. */
+/**
+ * Returns the text to store. An import keeps the text, and so its guid, unless it is a Protobuf descriptor in base64.
+ */
 export function storedText(
   { content, normalize, isImport }: Proposal,
   forms: { readonly text: string; readonly normalized: string },

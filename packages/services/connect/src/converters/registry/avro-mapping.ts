@@ -155,7 +155,7 @@ function recordMapping(record: AvroRecord, extent: Extent): Mapping {
   return structMapping(UNNAMED.test(record.name) ? undefined : record.name, new Map(fields));
 }
 
-/** Several branches become a struct with one optional field for each. */
+/** Maps an Avro union. Several branches become a struct with one optional field for each. */
 function unionMapping(union: AvroUnion, extent: Extent): Mapping {
   const optional = union.indexes.has('null') || undefined;
   const branches = [...union.indexes].flatMap(([name, index]) => {

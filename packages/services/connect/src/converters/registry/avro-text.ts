@@ -89,7 +89,9 @@ class Writer {
     });
   }
 
-  /** A record is defined once. Another one with the same name gets a number. */
+  /**
+   * Defines an Avro record, or refers to its earlier definition. A different record with the same name gets a number.
+   */
   #record(wanted: string, fields: readonly Field[], facts: Struct, depth: number): Value {
     const content = schemaKey({ type: 'struct', name: wanted, fields }) + stringifyJson(facts);
     const known = this.#names.get(content);

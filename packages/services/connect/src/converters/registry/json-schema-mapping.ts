@@ -86,7 +86,7 @@ function shapeOfKinds(node: JsonNode, kinds: number, extent: Extent): Schema {
   return { type: 'map', keys: { type: 'string' }, values: connectSchema(node.additionalProperties, extent) };
 }
 
-/** A converter writes no `required`. It gives each property an index, and allows null for the optional ones. */
+/** Returns the fields of an object. A converter writes no `required`: it allows null for the optional ones. */
 function fieldsOf(node: JsonNode, extent: Extent): Field[] {
   const required = new Set(node.required);
   const fields = Array.from(node.properties, ([name, part], place) => {

@@ -63,7 +63,7 @@ export function withFacts(mapping: Mapping, facts: Partial<Omit<Schema, 'type'>>
   return { ...mapping, schema: { ...mapping.schema, ...Object.fromEntries(given) } };
 }
 
-/** For a type whose raw values are those of Connect. The encoder checks them. */
+/** Maps a type whose raw values are those of Connect. The encoder checks the values. */
 export function primitiveMapping(type: PrimitiveType): Mapping {
   const same = (value: Value | RawValue): Value & RawValue => {
     if (typeof value !== 'object' || value instanceof Uint8Array) return value;
@@ -74,7 +74,7 @@ export function primitiveMapping(type: PrimitiveType): Mapping {
   return { schema: { type }, read: isNarrow ? (raw) => integerOf(raw, type) : same, write };
 }
 
-/** The encoder would read a string or a decimal as base64. */
+/** Checks that a value is bytes. The encoder would read a string or a decimal as base64. */
 function onlyBytes(value: Value): Uint8Array {
   if (value instanceof Uint8Array) return value;
   throw mismatch('bytes', value);
@@ -91,7 +91,7 @@ export function arrayMapping(items: Mapping): Mapping {
   };
 }
 
-/** For a map that is a list of `{ key, value }`. */
+/** Maps a map that is a list of `{ key, value }`. */
 export function entriesMapping(keys: Mapping, values: Mapping): Mapping {
   return {
     schema: { type: 'map', keys: keys.schema, values: values.schema },
@@ -108,7 +108,7 @@ export function entriesOf(value: Value): (readonly [Value, Value])[] {
   throw mismatch('a Map', value);
 }
 
-/** Null in a required field is left out, so that the default of the target applies. */
+/** Maps a struct. Null in a required field is left out, so that the default of the target applies. */
 export function structMapping(name: string | undefined, fields: ReadonlyMap<string, Mapping>): Mapping {
   const list = [...fields];
   return {

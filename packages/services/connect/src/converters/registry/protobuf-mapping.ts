@@ -115,7 +115,7 @@ function fieldMapping(field: ProtoField, extent: Extent): Mapping {
     : withFacts(mapping, { optional: label === 'optional' || undefined });
 }
 
-/** A field without presence has its zero value as the default, which lets a sink add its column. */
+/** Gives a field without presence its zero value as the default, which lets a sink add its column. */
 function withDefault(mapping: Mapping, field: ProtoField): Mapping {
   const text = ProtobufSchema.metaOf(field).get('connect.default');
   if (text !== undefined) return withFacts(mapping, { default: readValue(parseNode(text), mapping.schema, true) });
@@ -155,7 +155,7 @@ function unwrapped(name: string, inner: Mapping): Mapping {
   };
 }
 
-/** Each value has its own scale. Unless the field states one for all, the values are text. */
+/** Maps a decimal. Each value has its own scale, so the values are text unless the field states one scale for all. */
 function decimalMapping(meta: Meta): Mapping {
   const stated = Number(meta.get('scale'));
   const precision = meta.get('precision');

@@ -10,7 +10,7 @@ import { type Field, LOGICAL, type PrimitiveType, type Schema } from '../../data
 import { checkDepth, inField } from '../../data/value.ts';
 import { schemaKey, validName } from './conform.ts';
 
-/** Each scalar, and its message in wrappers.proto. */
+/** The Protobuf scalar of each primitive type, and its message in wrappers.proto. */
 const SCALARS: Readonly<Record<PrimitiveType, readonly [string, string]>> = {
   int8: ['int32', 'Int32'],
   int16: ['int32', 'Int32'],

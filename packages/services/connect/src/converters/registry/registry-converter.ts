@@ -43,11 +43,11 @@ export class RegistryConverter implements AsyncConverter {
   readonly #signal: AbortSignal | undefined;
   readonly #registry: RegistryClient;
   readonly #schemas: SchemaCache;
-  /** Equal schemas have one number, because some connectors make a new object for each record. */
+  /** A number for each schema. Equal schemas share one, because some connectors make a new object for each record. */
   readonly #numbers = new Map<string, number>();
   readonly #numbersByIdentity = new WeakMap<Schema, number>();
   #nextNumber = 0;
-  /** By the number of the schema and the topic. */
+  /** The writers, by the number of the schema and the topic. */
   readonly #writers = new Map<string, Writer>();
   readonly #readers = new WeakMap<RegistrySchema, Map<string, Reader>>();
 
@@ -154,7 +154,10 @@ export class RegistryConverter implements AsyncConverter {
     return { id: await this.#registry.schemaId(subject, definition, { register, normalize, signal }), target };
   }
 
-  /** A wrong id would hit every record, and `errors.tolerance` would drop them all. */
+  /**
+   * Returns the schema with the configured id. A wrong id would hit every record, and `errors.tolerance` would drop
+   * them all.
+   */
   async #fixed(id: number): Promise<RegistrySchema> {
     try {
       const schema = await this.#schemas.get(id);
@@ -181,7 +184,7 @@ export class RegistryConverter implements AsyncConverter {
   }
 }
 
-/** An optional struct is a union in Avro, and has the name of its record. */
+/** Returns the name of the schema's record. An optional struct is a union in Avro, and has the name of its record. */
 function recordName(schema: RegistrySchema): string | undefined {
   const branches = schema instanceof AvroSchema && schema.root.kind === 'union' ? schema.root.branches : [];
   return schema.recordName() ?? branches.find((branch) => branch.kind === 'record')?.name;

@@ -6,14 +6,16 @@ import { type Cell, type Database, type Dialect, quoteName, type Rows, type Stat
 import { CONNECT_TIMEOUT_MS, isNetworkError, type Server } from '../server.ts';
 
 const NAME_LENGTH_MAX = 64;
-/** Each number of rows makes another statement, and the server has one limit for all connections. */
+/**
+ * Prepared statements of one connection. Each batch size needs its own, and the server limits the total of all clients.
+ */
 const PREPARED_STATEMENTS_MAX = 32;
 /** Room in a packet for the type and the length of a parameter, or for a number. */
 const PARAMETER_BYTES = 32;
 const UNSIGNED_FLAG = 32;
 const BINARY_CHARSET = 63;
 
-/** Without the strict mode MariaDB would cut a value that does not fit. */
+/** The settings of each session. Without the strict mode MariaDB would cut a value that does not fit. */
 const SESSION =
   "SET time_zone = '+00:00', sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION', autocommit = 1";
 
@@ -45,7 +47,7 @@ const TYPE_NAMES: Readonly<Record<Kind, string>> = {
 const KEY_TYPE_NAMES: Partial<typeof TYPE_NAMES> = { string: `VARCHAR(255) ${EXACT_TEXT}`, bytes: 'VARBINARY(1024)' };
 
 const { Types } = mysql;
-/** For a signed and for an unsigned column. */
+/** The kinds of each column type: for a signed and for an unsigned column. */
 const KINDS = new Map<number | undefined, readonly [ColumnType['kind'], ColumnType['kind']?]>([
   [Types.TINY, ['int16']],
   [Types.SHORT, ['int16', 'int32']],

@@ -111,7 +111,7 @@ export class PostgresDatabase implements Database {
     });
   }
 
-  /** A connection for replication takes no parameters. */
+  /** Opens a connection. A connection for replication takes no parameters. */
   static async open(
     server: Server,
     { isReadOnly = false, isReplication = false }: { isReadOnly?: boolean; isReplication?: boolean },
@@ -154,7 +154,7 @@ export class PostgresDatabase implements Database {
     await this.query({ sql: 'COMMIT' });
   }
 
-  /** As `pages`, within a transaction of the caller. */
+  /** Yields pages like `pages`, within a transaction of the caller. */
   async *pagesInTransaction({ sql, parameters = [] }: Statement, rowsMax: number): AsyncIterable<Rows> {
     await this.query({ sql: `DECLARE pages NO SCROLL CURSOR FOR ${sql}`, parameters });
     for (let count = Math.min(FIRST_PAGE_ROWS, rowsMax); ; ) {

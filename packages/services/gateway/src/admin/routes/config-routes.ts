@@ -113,7 +113,9 @@ function routesOf(owner: Owner, path: string): Route[] {
   ];
 }
 
-/** `brokerId` is that of a running broker that is the target. The others know only its dynamic configs. */
+/**
+ * Returns the target of a request. `brokerId` is set for a running broker: the others know only its dynamic configs.
+ */
 async function targetOf(request: ConfigRequest): Promise<{ target: ConfigTarget; brokerId?: number }> {
   const { topic_name, broker_id } = request.path;
   if (topic_name !== undefined) return { target: { type: 'topic', name: topic_name } };

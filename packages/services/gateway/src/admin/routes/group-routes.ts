@@ -232,7 +232,7 @@ function groupData(links: Links, { groupId, protocolType, protocol, state, coord
   };
 }
 
-/** Confluent's API has empty strings where no member reads a partition. */
+/** Returns the ids of a member. Confluent's API has empty strings where no member reads a partition. */
 function identityOf(member: GroupMemberDescription | undefined) {
   return {
     consumer_id: member?.memberId ?? '',

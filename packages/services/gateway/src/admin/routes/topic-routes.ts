@@ -164,7 +164,7 @@ function topicData(links: Links, name: string, partitionCount: number, replicati
   };
 }
 
-/** All offsets are checked first, so that a wrong one deletes nothing. */
+/** Deletes records. All offsets are checked first, so that a wrong one deletes nothing. */
 async function deleteRecords(scope: AdminScope, name: string, body: DeleteRecordsRequest): Promise<DeletedRecords> {
   const { admin, call } = scope;
   const topic = await findTopic(scope, name);

@@ -27,7 +27,7 @@ export class Gaps {
     return undefined;
   }
 
-  /** A part keeps its first reason. */
+  /** Notes a missing part. A part keeps its first reason. */
   add(part: string, { code, message }: { readonly code: string; readonly message: string }): void {
     if (!this.#gaps.has(part)) this.#gaps.set(part, { part, code, message });
   }

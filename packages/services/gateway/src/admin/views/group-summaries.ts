@@ -15,7 +15,7 @@ interface RecordTime {
   readonly readAtMs: number;
 }
 
-/** Those that each login has read. So a group that stands still costs one read. */
+/** The timestamps of records that each login has read, so that a group that stands still costs one read. */
 const recordTimes = new WeakMap<Client, Map<string, RecordTime>>();
 
 /** Returns the lag of a partition in seconds; null if it is unknown. */
@@ -48,7 +48,7 @@ export async function lagSeconds(client: Client, groups: readonly GroupDescripti
   };
 }
 
-/** A partition without a committed offset has no lag yet, and is left out of the sums. */
+/** Summarises a group. A partition without a committed offset has no lag yet, and is left out of the sums. */
 export function groupSummary(group: GroupDescription, secondsOf: SecondsOf): GroupSummary {
   const committed = group.partitions.filter(({ committedOffset }) => committedOffset !== undefined);
   const topics = [...group.partitions.map(({ topic }) => topic), ...group.members.flatMap((member) => member.topics)];

@@ -7,7 +7,10 @@ import { problemsOf } from './problems.ts';
 import { laggingReplicas, partitionCounts } from './topic-summaries.ts';
 import { trafficRates } from './traffic-rates.ts';
 
-/** The counts are of the topics that the caller may describe. @throws MoldauError if no broker answers */
+/**
+ * Returns the overview. It counts the topics that the caller may describe.
+ * @throws MoldauError if no broker responds
+ */
 export async function overviewOf({ client, admin, call, links }: AdminScope): Promise<Overview> {
   const gaps = new Gaps(call);
   const { brokers, controllerId } = await admin.describeCluster(call);

@@ -2,7 +2,7 @@ import type { Call } from '@moldau/admin-plans';
 import { type Admin, type Client, type ConfigDescription, PartialFailureError } from '@moldau/client';
 import type { Gaps } from './gaps.ts';
 
-/** Each topic has some kB of configs with their documentation. */
+/** Topics whose configs one call reads. Each has some kB of configs with their documentation. */
 const TOPICS_PER_CALL = 100;
 /** A list is loaded every few seconds, and configs rarely change. */
 const POLICY_AGE_MS_MAX = 30_000;
@@ -56,7 +56,7 @@ export async function cleanupPolicies(
   return known;
 }
 
-/** After a change through this login, its next list must show it. */
+/** Drops the cached policies of a login after a change, so that its next list shows the change. */
 export function forgetPolicies(client: Client): void {
   policies.delete(client);
 }

@@ -7,12 +7,12 @@ import type { Gaps } from './gaps.ts';
 import { cleanupPolicies } from './topic-configs.ts';
 import { trafficRates } from './traffic-rates.ts';
 
-/** Kafka's own mark of internal topics is not part of `Admin`. These names are what it marks. */
+/** Whether Kafka marks the topic as internal. `Admin` does not report that mark, so the name decides. */
 export function isInternal(topic: string): boolean {
   return topic.startsWith('__');
 }
 
-/** That of the first partition, as it will be after a reassignment. */
+/** Returns the replication factor of the first partition, as it will be after a reassignment. */
 export function replicationFactorOf({ partitions: [first] }: TopicDescription): number {
   return first === undefined ? 0 : targetOf(first).length;
 }

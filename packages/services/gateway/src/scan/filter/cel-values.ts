@@ -23,7 +23,7 @@ export function celText(content: Content | null): string | Uint8Array | null {
   return content.kind === 'hidden' ? HIDDEN_TEXT : (plainTextOf(content.bytes) ?? new Uint8Array(content.bytes));
 }
 
-/** `JSON.parse` is much faster than the exact parser, and enough for most records. @throws SyntaxError */
+/** Parses JSON, with `JSON.parse` where that is exact: it is much faster than the exact parser. @throws SyntaxError */
 function parsed(json: string): unknown {
   const state = { isRounded: false };
   const value = converted(JSON.parse(json), state, 0);

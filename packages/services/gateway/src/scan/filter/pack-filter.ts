@@ -79,7 +79,7 @@ export class PackFilter {
       this.#schemas.set(name, parsed(name, await this.#find(name)));
   }
 
-  /** A registry that was down may be back. */
+  /** Forgets the schemas that were not found, because a registry that was down may be back. */
   #forgetMisses(): void {
     if (performance.now() < this.#missesUntilMs) return;
     this.#missesUntilMs = performance.now() + MISS_KEPT_MS;

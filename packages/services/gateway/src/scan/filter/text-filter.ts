@@ -19,7 +19,10 @@ export function patternFilter(pattern: string, where: Where): Filter {
   return searching((searched) => compiled.test(searched), where);
 }
 
-/** Without the flag `u`, no other character is the same letter as one of ASCII. {@link candidatesOf} relies on that. */
+/**
+ * Returns a pattern for literal text. Without the flag `u`, no other character is the same letter as one of ASCII.
+ * {@link candidatesOf} relies on that.
+ */
 function literalOf(text: string, { match_case: matchesCase }: Where, flags = ''): RegExp {
   return new RegExp(text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'), matchesCase ? flags : `i${flags}`);
 }
@@ -40,7 +43,7 @@ function searching(test: (text: string) => boolean, { in: parts }: Where): Filte
   };
 }
 
-/** Many programs write `ä` in JSON as `\u00e4`, and some `/` as `\/`. */
+/** Undoes the escapes of JSON. Many programs write `ä` as `\u00e4`, and some `/` as `\/`. */
 function unescaped(text: string): string {
   return text.replace(/(?:\\(?:u[\da-fA-F]{4}|["\\/bfnrt])){1,1000}/g, (escapes) => JSON.parse(`"${escapes}"`));
 }
