@@ -62,7 +62,7 @@ export class RegistryClient {
   async schemaById(id: number, options: Options<Scope> = {}): Promise<Schema> {
     const { subject, timeoutMs, signal } = options;
     const ask = async (): Promise<Schema> =>
-      schemaOf(await this.#get(`/schemas/ids/${whole(id)}`, { timeoutMs, query: { subject } }));
+      schemaOf(await this.#get(`/schemas/ids/${checkWholeNumber(id)}`, { timeoutMs, query: { subject } }));
     return unlessAborted(this.#schemas.get(`${id} ${subject ?? ''}`, ask), signal);
   }
 
@@ -94,7 +94,9 @@ export class RegistryClient {
   ): Promise<number> {
     const { normalize, id, version } = options;
     const call = { ...options, query: { normalize }, body: { ...bodyOf(schema), id, version } };
-    return integerOf(objectOf(await this.#transport.send('POST', `/subjects/${name(subject)}/versions`, call))['id']);
+    return integerOf(
+      objectOf(await this.#transport.send('POST', `/subjects/${subjectSegment(subject)}/versions`, call))['id'],
+    );
   }
 
   /** Returns the version of a subject that has this schema. */
@@ -104,7 +106,7 @@ export class RegistryClient {
     options: Options<Normalized & Deleted> = {},
   ): Promise<SchemaVersion> {
     const call = { ...options, query: pick(options, 'normalize', 'deleted'), body: bodyOf(schema) };
-    return schemaVersionOf(await this.#transport.send('POST', `/subjects/${name(subject)}`, call));
+    return schemaVersionOf(await this.#transport.send('POST', `/subjects/${subjectSegment(subject)}`, call));
   }
 
   /** Compares a schema with one version, or without `version` with those that `register` would compare it with. */
@@ -114,7 +116,8 @@ export class RegistryClient {
     options: Options<Normalized & { version: number | 'latest' }> = {},
   ): Promise<{ readonly isCompatible: boolean; readonly messages: readonly string[] }> {
     const { version, normalize } = options;
-    const path = version === undefined ? `/subjects/${name(subject)}/versions` : versionPath(subject, version);
+    const path =
+      version === undefined ? `/subjects/${subjectSegment(subject)}/versions` : versionPath(subject, version);
     const call = { ...options, query: { normalize, verbose: true }, body: bodyOf(schema) };
     const answer = objectOf(await this.#transport.send('POST', `/compatibility${path}`, call));
     const { is_compatible: isCompatible, messages } = answer;
@@ -139,7 +142,7 @@ export class RegistryClient {
   /** Returns the version numbers of a subject. */
   async versions(subject: string, options: Options<Paged & { deletedOnly: boolean }> = {}): Promise<number[]> {
     const query = pick(options, 'deleted', 'deletedOnly', 'offset', 'limit');
-    return listOf(await this.#get(`/subjects/${name(subject)}/versions`, { ...options, query }), integerOf);
+    return listOf(await this.#get(`/subjects/${subjectSegment(subject)}/versions`, { ...options, query }), integerOf);
   }
 
   /** Returns one version of a subject. */
@@ -185,7 +188,7 @@ export class RegistryClient {
       query.append('key', key);
       query.append('value', value);
     }
-    return schemaVersionOf(await this.#get(`/subjects/${name(subject)}/metadata?${query}`, options));
+    return schemaVersionOf(await this.#get(`/subjects/${subjectSegment(subject)}/metadata?${query}`, options));
   }
 
   /** Returns the ids of the schemas that reference a version. */
@@ -200,7 +203,10 @@ export class RegistryClient {
   /** Returns the versions that have the schema of an id. */
   async versionsOfId(id: number, options: Options<Scope & Paged> = {}): Promise<SubjectVersion[]> {
     const query = pick(options, 'subject', 'deleted', 'offset', 'limit');
-    return listOf(await this.#get(`/schemas/ids/${whole(id)}/versions`, { ...options, query }), subjectVersionOf);
+    return listOf(
+      await this.#get(`/schemas/ids/${checkWholeNumber(id)}/versions`, { ...options, query }),
+      subjectVersionOf,
+    );
   }
 
   /** Returns the contexts that have the schema of a guid. */
@@ -210,7 +216,7 @@ export class RegistryClient {
 
   /** Returns the deleted versions. A permanent delete needs a soft delete before it. */
   async deleteSubject(subject: string, options: Options<{ permanent: boolean }> = {}): Promise<number[]> {
-    return listOf(await this.#delete(`/subjects/${name(subject)}`, options), integerOf);
+    return listOf(await this.#delete(`/subjects/${subjectSegment(subject)}`, options), integerOf);
   }
 
   /** Returns the deleted version. A permanent delete needs a soft delete before it. */
@@ -224,34 +230,37 @@ export class RegistryClient {
 
   /** Returns the settings that apply. With `defaultToGlobal: false`, a subject without its own is an error. */
   async config(options: Options<Scope & { defaultToGlobal: boolean }> = {}): Promise<RegistryConfig> {
-    return configOf(await this.#get(scoped('/config', options), { ...options, query: inherited(options) }));
+    return configOf(await this.#get(scopedPath('/config', options), { ...options, query: inheritanceQuery(options) }));
   }
 
   /** Changes the given settings and keeps the others. */
   async setConfig(config: RegistryConfig, options: Options<Scope> = {}): Promise<void> {
     const { compatibilityLevel: compatibility, ...others } = config;
-    await this.#transport.send('PUT', scoped('/config', options), { ...options, body: { compatibility, ...others } });
+    await this.#transport.send('PUT', scopedPath('/config', options), {
+      ...options,
+      body: { compatibility, ...others },
+    });
   }
 
   /** Removes the settings, so that the defaults apply. */
   async deleteConfig(options: Options<Scope> = {}): Promise<void> {
-    await this.#transport.send('DELETE', scoped('/config', options), options);
+    await this.#transport.send('DELETE', scopedPath('/config', options), options);
   }
 
   /** Returns the mode that applies. With `defaultToGlobal: false`, a subject without its own is an error. */
   async mode(options: Options<Scope & { defaultToGlobal: boolean }> = {}): Promise<Mode> {
-    return modeOf(await this.#get(scoped('/mode', options), { ...options, query: inherited(options) }));
+    return modeOf(await this.#get(scopedPath('/mode', options), { ...options, query: inheritanceQuery(options) }));
   }
 
   /** Sets the mode. IMPORT needs `force` where schemas exist. */
   async setMode(mode: Mode, options: Options<Scope & { force: boolean }> = {}): Promise<void> {
     const call = { ...options, query: pick(options, 'force'), body: { mode } };
-    await this.#transport.send('PUT', scoped('/mode', options), call);
+    await this.#transport.send('PUT', scopedPath('/mode', options), call);
   }
 
   /** Removes the mode, so that the default applies. */
   async deleteMode(options: Options<Scope> = {}): Promise<void> {
-    await this.#transport.send('DELETE', scoped('/mode', options), options);
+    await this.#transport.send('DELETE', scopedPath('/mode', options), options);
   }
 
   /** Returns the names of the contexts. The default one is `.`. */
@@ -289,14 +298,14 @@ function bodyOf({ schema, schemaType, references, metadata, ruleSet }: SchemaDef
   };
 }
 
-function name(subject: string): string {
+function subjectSegment(subject: string): string {
   if (typeof subject !== 'string' || subject === '' || /\p{Cs}/u.test(subject))
     throw invalid(`${JSON.stringify(subject)} is not the name of a subject`);
   // A server reads `.` and `..` as another path. The prefix of the default context keeps them names.
   return encodeURIComponent(/^\.\.?$/.test(subject) ? `:.:${subject}` : subject);
 }
 
-function whole(number: number): number {
+function checkWholeNumber(number: number): number {
   if (!Number.isSafeInteger(number)) throw invalid(`an id or a version is a whole number, not ${String(number)}`);
   return number;
 }
@@ -307,14 +316,14 @@ function guidPath(guid: string): string {
 }
 
 function versionPath(subject: string, version: number | 'latest'): string {
-  return `/subjects/${name(subject)}/versions/${version === 'latest' ? version : whole(version)}`;
+  return `/subjects/${subjectSegment(subject)}/versions/${version === 'latest' ? version : checkWholeNumber(version)}`;
 }
 
-function scoped(path: string, { subject }: Options<Scope>): string {
-  return subject === undefined ? path : `${path}/${name(subject)}`;
+function scopedPath(path: string, { subject }: Options<Scope>): string {
+  return subject === undefined ? path : `${path}/${subjectSegment(subject)}`;
 }
 
-function inherited(options: Options<Scope & { defaultToGlobal: boolean }>): NonNullable<Call['query']> {
+function inheritanceQuery(options: Options<Scope & { defaultToGlobal: boolean }>): NonNullable<Call['query']> {
   return options.subject === undefined ? {} : { defaultToGlobal: options.defaultToGlobal ?? true };
 }
 

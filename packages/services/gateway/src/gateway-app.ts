@@ -86,7 +86,7 @@ export function gatewayApp(options: GatewayAppOptions): GatewayApp {
       const caller = await callerOf(c);
       const scope = { ...registries.of(caller), c, caller, client: caller.client, signal: c.req.raw.signal };
       const { run, ...input } = await accept(scope);
-      return await around({ c, caller, route: definition, ...input }, () => served(run, caller));
+      return await around({ c, caller, route: definition, ...input }, () => serveRoute(run, caller));
     });
   }
   let document: object | undefined;
@@ -111,7 +111,7 @@ export function gatewayApp(options: GatewayAppOptions): GatewayApp {
   };
 }
 
-async function served(run: () => Promise<Response>, caller: Caller): Promise<Response> {
+async function serveRoute(run: () => Promise<Response>, caller: Caller): Promise<Response> {
   try {
     const response = await run();
     if (response.status === 401) caller.doubt();

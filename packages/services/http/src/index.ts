@@ -9,7 +9,7 @@ export type { Caller } from './logins/caller.ts';
 export { Callers, type CallersOptions, type PasswordMechanism } from './logins/callers.ts';
 export { authorizationOf, type Login, loginOf } from './logins/login.ts';
 export { checkListen, type ListenOptions } from './server/listen-options.ts';
-export { reported } from './server/report-failure.ts';
+export { reportFailure } from './server/report-failure.ts';
 export { type HttpServer, type ServeOptions, serveHttp } from './server/serve-http.ts';
 export { acceptsGzip } from './server/write-response.ts';
 export { eventStream, type ServerEvent, textStream } from './streams.ts';

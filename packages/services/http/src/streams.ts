@@ -6,7 +6,7 @@ import { assert } from '@moldau/base';
 import type { HttpContext } from './env.ts';
 import { errorBody } from './http-error.ts';
 import { stringifyJson } from './json/stringify-json.ts';
-import { reported } from './server/report-failure.ts';
+import { reportFailure } from './server/report-failure.ts';
 
 /** One server-sent event. */
 export interface ServerEvent {
@@ -38,7 +38,7 @@ export function eventStream(
     try {
       for await (const events of source(interrupted)) yield [events].flat().map(eventText).join('');
     } catch (error) {
-      if (!interrupted.aborted) yield eventText({ event: 'failure', data: errorBody(reported(error, logger)) });
+      if (!interrupted.aborted) yield eventText({ event: 'failure', data: errorBody(reportFailure(error, logger)) });
     }
   }
   return textStream(texts(), { type: 'text/event-stream', heartbeat: ':\n\n' });

@@ -15,9 +15,9 @@ export interface RegistryOptions extends ListenOptions {
   readonly client: NodeClientOptions;
   /** Default `_schemas`. Instances with the same topic are one registry. */
   readonly topic?: string | undefined;
-  /** Of the topic, when the first write creates it. Default: that of the cluster. */
+  /** Replication factor of the topic, when the first write creates it. Default: that of the cluster. */
   readonly replicationFactor?: number | undefined;
-  /** Of the callers' passwords. Default: that of `client`, or SCRAM-SHA-256. */
+  /** The SASL mechanism of the callers' passwords. Default: that of `client`, or SCRAM-SHA-256. */
   readonly mechanism?: PasswordMechanism | undefined;
   /** Time for parsing one schema, or for comparing two. Default 10,000. */
   readonly checkMsMax?: number | undefined;

@@ -115,7 +115,9 @@ export class Submissions {
     return this.#checker.forms(this.#proposed(proposal), signal);
   }
 
-  /** What is imported comes from another registry, which may have been more lenient. */
+  /**
+   * Returns the source of a proposal. An import is checked leniently, because the other registry may have been lenient.
+   */
   #proposed({ subject, content, isImport }: Proposal): SchemaSource {
     return { ...sourceOf(this.#state, subject, content), isRegistered: isImport };
   }

@@ -26,7 +26,7 @@ export function assignTasks(tasks: readonly string[], claims: readonly Claim[]):
     .sort((left, right) => right.tasks.length - left.tasks.length)
     .map((share, rank) => {
       const quota = Math.floor(tasks.length / claims.length) + (rank < tasks.length % claims.length ? 1 : 0);
-      return { worker: share.worker, quota, ...shed(share.tasks, quota) };
+      return { worker: share.worker, quota, ...releaseSurplus(share.tasks, quota) };
     });
   for (const task of free) {
     const [least] = shares
@@ -38,7 +38,7 @@ export function assignTasks(tasks: readonly string[], claims: readonly Claim[]):
 }
 
 /** Gives up tasks at even distances, so that those of one connector spread. */
-function shed(owned: readonly string[], quota: number): TaskShare {
+function releaseSurplus(owned: readonly string[], quota: number): TaskShare {
   const kept = (count: number): number => Math.ceil((count * quota) / owned.length);
   const share: TaskShare = { tasks: [], moving: [] };
   for (const [index, task] of owned.toSorted().entries())

@@ -92,7 +92,7 @@ function readParameter([name, value]: readonly [string, Node]): [string, string]
 export function readValue(node: Node | undefined, schema: Schema, usesDefaults: boolean): Value {
   if (node === undefined || node === null) return insteadOfNull(schema, usesDefaults);
   if (schema.type === 'array') {
-    if (!isArray(node)) throw mismatch('an array', plain(node));
+    if (!isArray(node)) throw mismatch('an array', toPlainValue(node));
     return node.map((item) => readValue(item, schema.items, usesDefaults));
   }
   if (schema.type === 'map') {
@@ -104,12 +104,12 @@ export function readValue(node: Node | undefined, schema: Schema, usesDefaults: 
     );
   }
   if (schema.type === 'struct') {
-    if (!isObject(node)) throw mismatch('an object', plain(node));
+    if (!isObject(node)) throw mismatch('an object', toPlainValue(node));
     const read = ({ name, schema: own }: Field): Value =>
       readValue(Object.hasOwn(node, name) ? node[name] : null, own, usesDefaults);
     return Object.fromEntries(schema.fields.map((field) => [field.name, inField(field.name, () => read(field))]));
   }
-  if (schema.name !== LOGICAL.decimal) return readPrimitive(plain(node), schema.type);
+  if (schema.name !== LOGICAL.decimal) return readPrimitive(toPlainValue(node), schema.type);
   if (typeof node === 'string') return decimalFromBytes(readBytes(node), schema);
   return decimalText(node instanceof Literal ? node.text : node, schema);
 }
@@ -119,10 +119,10 @@ function pairsOf(node: Node): readonly (readonly Node[])[] {
   if (isArray(node) && node.every(isArray) && node.every((pair) => pair.length === 2)) return node;
   if (isArray(node) && node.every(isObject) && node.every((pair) => Object.hasOwn(pair, 'key')))
     return node.map(({ key = null, value = null }) => [key, value]);
-  throw mismatch('an object or a list of pairs', plain(node));
+  throw mismatch('an object or a list of pairs', toPlainValue(node));
 }
 
-function plain(node: Node): unknown {
+function toPlainValue(node: Node): unknown {
   return node instanceof Literal ? numberOf(node.text) : node;
 }
 

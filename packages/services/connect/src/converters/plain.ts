@@ -21,48 +21,48 @@ export const PLAIN_CONVERTERS: readonly ConverterPlugin[] = [
     },
     create: (config) =>
       config['converter.encoding'] === 'ISO-8859-1'
-        ? nullable(
+        ? nullableConverter(
             'string',
             (data) => latin1Bytes(textOf(data)),
             (bytes) => Buffer.from(bytes).toString('latin1'),
           )
-        : nullable('string', (data) => utf8Encode(textOf(data)), utf8Text),
+        : nullableConverter('string', (data) => utf8Encode(textOf(data)), utf8Text),
   }),
   defineConverter({
     ...builtIn('converters.ByteArrayConverter', 'Bytes, unchanged.'),
     config: {},
-    create: () => nullable('bytes', bytesOf, (bytes) => bytes),
+    create: () => nullableConverter('bytes', bytesOf, (bytes) => bytes),
   }),
-  fixed('Boolean', 'boolean', 1, (bytes, value) => bytes.writeUInt8(bitOf(value)), booleanOf),
-  fixed(
+  fixedSizeConverter('Boolean', 'boolean', 1, (bytes, value) => bytes.writeUInt8(bitOf(value)), booleanOf),
+  fixedSizeConverter(
     'Short',
     'int16',
     2,
     (bytes, value) => bytes.writeInt16BE(Number(integerOf(value, 'int16'))),
     (bytes) => bytes.readInt16BE(),
   ),
-  fixed(
+  fixedSizeConverter(
     'Integer',
     'int32',
     4,
     (bytes, value) => bytes.writeInt32BE(Number(integerOf(value, 'int32'))),
     (bytes) => bytes.readInt32BE(),
   ),
-  fixed(
+  fixedSizeConverter(
     'Long',
     'int64',
     8,
     (bytes, value) => bytes.writeBigInt64BE(BigInt(integerOf(value, 'int64'))),
     (bytes) => wholeNumber(bytes.readBigInt64BE()),
   ),
-  fixed(
+  fixedSizeConverter(
     'Float',
     'float32',
     4,
     (bytes, value) => bytes.writeFloatBE(floatOf(value, 'float32')),
     (bytes) => floatOf(bytes.readFloatBE(), 'float32'),
   ),
-  fixed(
+  fixedSizeConverter(
     'Double',
     'float64',
     8,
@@ -71,7 +71,7 @@ export const PLAIN_CONVERTERS: readonly ConverterPlugin[] = [
   ),
 ];
 
-function nullable(
+function nullableConverter(
   type: PrimitiveType,
   encode: (data: Data) => Uint8Array,
   decode: (bytes: Uint8Array) => Value,
@@ -83,7 +83,7 @@ function nullable(
   };
 }
 
-function fixed(
+function fixedSizeConverter(
   name: string,
   type: PrimitiveType,
   length: number,
@@ -104,7 +104,7 @@ function fixed(
   return defineConverter({
     ...builtIn(`converters.${name}Converter`, description),
     config: {},
-    create: () => nullable(type, encode, decode),
+    create: () => nullableConverter(type, encode, decode),
   });
 }
 

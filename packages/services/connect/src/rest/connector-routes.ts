@@ -3,10 +3,10 @@ import { isDeepStrictEqual } from 'node:util';
 import type { RawConfig } from '../sdk/config.ts';
 import {
   type ConnectorRecord,
-  replaced,
   runOf,
   type TargetState,
   taskNumbers,
+  withNewTasks,
   withRestarts,
   withState,
 } from '../storage/connector-record.ts';
@@ -23,10 +23,10 @@ export function connectorRoutes(parts: WorkerParts): Route[] {
   const { configs, statuses } = parts;
   const read = (show: (record: ConnectorRecord, request: RestRequest) => unknown) => async (request: RestRequest) => {
     await catchUp(parts);
-    return { body: show(existing(request.name, configs.get(request.name)), request) };
+    return { body: show(requireConnector(request.name, configs.get(request.name)), request) };
   };
   const setState = (state: TargetState, status: number) => async (request: RestRequest) => {
-    await configs.update(request.name, (current) => withState(existing(request.name, current), state));
+    await configs.update(request.name, (current) => withState(requireConnector(request.name, current), state));
     return { status };
   };
   return [
@@ -57,7 +57,7 @@ export function connectorRoutes(parts: WorkerParts): Route[] {
       '/connectors/:name/tasks/:task/restart',
       async (request) => {
         await configs.update(request.name, (current) =>
-          withRestarts(current, [taskIn(request, existing(request.name, current))]),
+          withRestarts(current, [taskIn(request, requireConnector(request.name, current))]),
         );
         return { status: 204 };
       },
@@ -75,7 +75,7 @@ export function connectorRoutes(parts: WorkerParts): Route[] {
 }
 
 /** @throws RestError */
-export function existing(name: string, record: ConnectorRecord): ConnectorRecord {
+export function requireConnector(name: string, record: ConnectorRecord): ConnectorRecord {
   if (record.state === 'DELETED') throw new RestError(404, `Connector ${name} not found`);
   return record;
 }
@@ -116,7 +116,10 @@ function put(parts: WorkerParts, { name, body }: RestRequest): Promise<Reply> {
 
 function patch(parts: WorkerParts, { name, body }: RestRequest): Promise<Reply> {
   return configure(parts, name, 'RUNNING', (current) => {
-    const merged = new Map([...Object.entries(existing(name, current).config), ...fieldsOf(body, 'The configuration')]);
+    const merged = new Map([
+      ...Object.entries(requireConnector(name, current).config),
+      ...fieldsOf(body, 'The configuration'),
+    ]);
     return configIn(Object.fromEntries([...merged].filter(([, value]) => value !== null)));
   });
 }
@@ -142,8 +145,8 @@ async function configure(
     const total = configs.names().reduce((sum, each) => sum + configs.get(each).taskCount, 0);
     if (total - current.taskCount + plan.taskCount > GROUP_TASKS_MAX)
       throw new RestError(400, `A group of workers has at most ${GROUP_TASKS_MAX} tasks: start another group`);
-    if (current.state === 'DELETED') return replaced(current, { ...plan, state: firstState });
-    return isDeepStrictEqual({ ...current, ...plan }, current) ? current : replaced(current, plan);
+    if (current.state === 'DELETED') return withNewTasks(current, { ...plan, state: firstState });
+    return isDeepStrictEqual({ ...current, ...plan }, current) ? current : withNewTasks(current, plan);
   });
   const body = infoOf(name, after);
   return before.state === 'DELETED'
@@ -153,7 +156,7 @@ async function configure(
 
 async function remove({ configs, statuses }: WorkerParts, name: string): Promise<Reply> {
   await configs.update(name, (current) =>
-    replaced(existing(name, current), { state: 'DELETED', config: {}, taskCount: 0 }),
+    withNewTasks(requireConnector(name, current), { state: 'DELETED', config: {}, taskCount: 0 }),
   );
   await statuses.resetTopics(name);
   return { status: 204 };
@@ -165,7 +168,7 @@ async function restart(parts: WorkerParts, { name, query }: RestRequest): Promis
   const onlyFailed = isTrue(query, 'onlyFailed');
   await parts.statuses.log.readToEnd();
   const { after } = await parts.configs.update(name, (current) => {
-    const { tasks } = statusOf(parts, name, existing(name, current));
+    const { tasks } = statusOf(parts, name, requireConnector(name, current));
     const chosen = tasks.filter(({ state }) => includeTasks && (!onlyFailed || state === 'FAILED'));
     return withRestarts(
       current,

@@ -7,7 +7,7 @@ import type { JsonObject, SourceOffset } from '../sdk/connector.ts';
 import type { ConnectorRecord } from '../storage/connector-record.ts';
 import { findConnector, sinkGroup } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
-import { existing } from './connector-routes.ts';
+import { requireConnector } from './connector-routes.ts';
 import { fieldsOf, type Reply, RestError, type Route } from './route.ts';
 
 const POLL_MS = 50;
@@ -22,7 +22,8 @@ export function offsetRoutes(parts: WorkerParts): Route[] {
 
 async function list({ configs, offsets, client }: WorkerParts, name: string): Promise<Reply> {
   await configs.log.readToEnd();
-  if (existing(name, configs.get(name)).type === 'source') return { body: { offsets: await offsets.read(name) } };
+  if (requireConnector(name, configs.get(name)).type === 'source')
+    return { body: { offsets: await offsets.read(name) } };
   const group = await unlessError('GROUP_ID_NOT_FOUND', client.admin().describeGroup(sinkGroup(name)));
   const committed = (group?.partitions ?? [])
     .filter(({ committedOffset }) => committedOffset !== undefined)
@@ -36,7 +37,7 @@ async function list({ configs, offsets, client }: WorkerParts, name: string): Pr
 async function change(parts: WorkerParts, name: string, wanted: readonly SourceOffset[] | 'reset'): Promise<Reply> {
   const { configs } = parts;
   await configs.log.readToEnd();
-  const record = existing(name, configs.get(name));
+  const record = requireConnector(name, configs.get(name));
   if (record.state !== 'STOPPED')
     throw new RestError(
       400,
@@ -108,13 +109,13 @@ function offsetsIn(body: unknown): SourceOffset[] {
     const fields = fieldsOf(each, 'Each item of offsets');
     const offset = fields.get('offset');
     return {
-      partition: flat(fields.get('partition'), 'A partition'),
-      offset: offset === null ? null : flat(offset, 'An offset'),
+      partition: requireFlatObject(fields.get('partition'), 'A partition'),
+      offset: offset === null ? null : requireFlatObject(offset, 'An offset'),
     };
   });
 }
 
-function flat(value: unknown, what: string): JsonObject {
+function requireFlatObject(value: unknown, what: string): JsonObject {
   const entries = [...fieldsOf(value, what)].map(([name, field]) => {
     const isExact = typeof field === 'number' && Math.abs(field) <= Number.MAX_SAFE_INTEGER;
     if (field === null || typeof field === 'string' || typeof field === 'boolean' || isExact) return [name, field];

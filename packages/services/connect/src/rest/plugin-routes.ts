@@ -18,19 +18,23 @@ export function pluginRoutes(parts: WorkerParts): Route[] {
   });
   return [
     ['GET', '/connector-plugins', list],
-    ['GET', '/connector-plugins/:name/config', ({ name }) => ({ body: definitions(named(parts, name).config) })],
+    [
+      'GET',
+      '/connector-plugins/:name/config',
+      ({ name }) => ({ body: definitions(requirePlugin(parts, name).config) }),
+    ],
     ['PUT', '/connector-plugins/:name/config/validate', (request) => validation(parts, request)],
   ];
 }
 
-function named({ plugins }: WorkerParts, name: string): Plugin {
+function requirePlugin({ plugins }: WorkerParts, name: string): Plugin {
   const plugin = findPlugin(plugins, PLUGIN_TYPES, name);
   if (plugin === undefined) throw new RestError(404, `Unknown plugin ${name}.`);
   return plugin;
 }
 
 async function validation(parts: WorkerParts, { name, body }: RestRequest): Promise<Reply> {
-  const plugin = named(parts, name);
+  const plugin = requirePlugin(parts, name);
   const config = { 'connector.class': plugin.name, ...configIn(body) };
   if (findConnector(parts.plugins, config) !== plugin)
     throw new RestError(400, `The path and connector.class must name the same connector, not ${name}`);

@@ -93,17 +93,17 @@ function parseText(field: ConfigField<unknown>, text: string): Outcome {
     case 'long': {
       if (!/^[+-]?\d+$/.test(text)) return { problem: 'The value must be a whole number.' };
       const max = field.type === 'int' ? 2 ** 31 - 1 : Number.MAX_SAFE_INTEGER;
-      return within(Number(text), { min: field.min ?? -max, max: field.max ?? max });
+      return checkRange(Number(text), { min: field.min ?? -max, max: field.max ?? max });
     }
     case 'double':
       if (!/^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i.test(text)) return { problem: 'The value must be a number.' };
-      return within(Number(text), { min: field.min ?? -Number.MAX_VALUE, max: field.max ?? Number.MAX_VALUE });
+      return checkRange(Number(text), { min: field.min ?? -Number.MAX_VALUE, max: field.max ?? Number.MAX_VALUE });
     default:
       return unreachable(field.type);
   }
 }
 
-function within(value: number, { min, max }: { readonly min: number; readonly max: number }): Outcome {
+function checkRange(value: number, { min, max }: { readonly min: number; readonly max: number }): Outcome {
   if (value < min) return { problem: `The value must be at least ${min}.` };
   return value > max ? { problem: `The value must be at most ${max}.` } : { value };
 }

@@ -49,7 +49,7 @@ export const NO_CONNECTOR: ConnectorRecord = {
 };
 
 /** Returns the record with a new set of tasks. */
-export function replaced(
+export function withNewTasks(
   current: ConnectorRecord,
   changes: Partial<ConnectorPlan & Pick<ConnectorRecord, 'state'>>,
 ): ConnectorRecord {
@@ -68,7 +68,7 @@ export function replaced(
 
 export function withState(current: ConnectorRecord, state: TargetState): ConnectorRecord {
   if (state === current.state) return current;
-  return state === 'STOPPED' ? replaced(current, { state }) : { ...current, state, revision: current.revision + 1 };
+  return state === 'STOPPED' ? withNewTasks(current, { state }) : { ...current, state, revision: current.revision + 1 };
 }
 
 export function withRestarts(current: ConnectorRecord, tasks: readonly number[]): ConnectorRecord {

@@ -7,7 +7,7 @@ import type { Origin } from '../data/record.ts';
 import type { CommonSettings } from '../worker/connector-settings.ts';
 import type { TaskSpec } from './messages.ts';
 import type { OutgoingRecord, Pipeline, Step } from './pipeline.ts';
-import { isDependencyError, mayPass, waitMs } from './retries.ts';
+import { isDependencyError, isTransient, retryBackoffMs } from './retries.ts';
 import type { WorkerLink } from './worker-link.ts';
 
 const MESSAGE_LENGTH_MAX = 2_000;
@@ -82,7 +82,7 @@ export class ErrorPolicy {
   note({ stage, plugin, error, content, origin }: Failure): void {
     this.#link.counters.record_errors++;
     if (!this.#settings['errors.log.enable']) return;
-    const shown = this.#settings['errors.log.include.messages'] ? { content: readable(content) } : {};
+    const shown = this.#settings['errors.log.include.messages'] ? { content: toLoggable(content) } : {};
     this.#link.logger.error('connect.bad_record', { stage, plugin, ...origin, ...shown, err: error });
   }
 
@@ -112,9 +112,9 @@ export class ErrorPolicy {
     const timeoutMs = this.#settings['errors.retry.timeout'];
     const endMs = timeoutMs < 0 ? Infinity : performance.now() + timeoutMs;
     let error = first;
-    for (let failures = 0; mayPass(error) && performance.now() < endMs; failures++) {
+    for (let failures = 0; isTransient(error) && performance.now() < endMs; failures++) {
       const delayMs = Math.min(
-        waitMs(failures, this.#settings['errors.retry.delay.max.ms']),
+        retryBackoffMs(failures, this.#settings['errors.retry.delay.max.ms']),
         endMs - performance.now(),
       );
       await sleep(Math.max(delayMs, 0), undefined, { signal: this.#link.stop });
@@ -130,6 +130,6 @@ export class ErrorPolicy {
   }
 }
 
-function readable(content: unknown): unknown {
+function toLoggable(content: unknown): unknown {
   return content instanceof Uint8Array ? Buffer.from(content).toString() : content;
 }

@@ -43,7 +43,7 @@ export const COUNTERS = {
 export type Counters = Record<keyof typeof COUNTERS, number>;
 
 /** What a task asks of its worker. */
-export interface Questions {
+export interface WorkerRequests {
   /** Returns the offsets of a source. The task must have initialised its transactional id. */
   offsets(): Promise<readonly SourceOffset[]>;
   /** Returns a token for a login with OAuth. */
@@ -54,7 +54,7 @@ export type FromTask =
   | { readonly kind: 'beat'; readonly counters: Counters; readonly topics: readonly string[] }
   | { readonly kind: 'state'; readonly state: 'RUNNING' | 'RESTARTING'; readonly trace?: string | undefined }
   | { readonly kind: 'log'; readonly level: LogLevel; readonly event: string; readonly fields: LogFields }
-  | { readonly kind: 'question'; readonly id: number; readonly what: keyof Questions }
+  | { readonly kind: 'question'; readonly id: number; readonly what: keyof WorkerRequests }
   /** The task has ended. `trace` is set if it has failed. */
   | { readonly kind: 'end'; readonly trace: string | undefined };
 

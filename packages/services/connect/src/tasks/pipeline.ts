@@ -24,7 +24,7 @@ interface ConverterStep extends Step {
   readonly converter: AsyncConverter;
 }
 
-type Soon<T> = T | Promise<T>;
+type MaybePromise<T> = T | Promise<T>;
 
 /** A record of a source, as bytes. */
 export interface OutgoingRecord extends ProducerRecord {
@@ -56,7 +56,7 @@ export class Pipeline {
     this.step = this.#value;
   }
 
-  encode(original: ConnectRecord): Soon<OutgoingRecord | null> {
+  encode(original: ConnectRecord): MaybePromise<OutgoingRecord | null> {
     const record = this.#transform(original);
     if (record === null) return null;
     const { topic, partition, timestamp, headers } = record;
@@ -80,7 +80,7 @@ export class Pipeline {
     );
   }
 
-  decode(message: Message): Soon<SinkRecord | null> {
+  decode(message: Message): MaybePromise<SinkRecord | null> {
     const parts = [message.key, message.value];
     for (const header of message.headers) parts.push(header.value);
     return this.#inOrder(
@@ -121,10 +121,10 @@ export class Pipeline {
   /** Converts the key, the value and the headers, one after the other. It makes no promise unless a converter does. */
   #inOrder<Part, Converted, Result>(
     parts: readonly Part[],
-    convert: (converter: AsyncConverter, part: Part) => Soon<Converted>,
+    convert: (converter: AsyncConverter, part: Part) => MaybePromise<Converted>,
     finish: (converted: readonly Converted[]) => Result,
     done: Converted[] = [],
-  ): Soon<Result> {
+  ): MaybePromise<Result> {
     for (const part of parts.slice(done.length)) {
       const step = done.length === 0 ? this.#key : done.length === 1 ? this.#value : this.#header;
       this.step = step;

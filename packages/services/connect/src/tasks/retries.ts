@@ -4,7 +4,7 @@ import { type DependencyError, RetriableError } from '../sdk/errors.ts';
 
 const FIRST_WAIT_MS = 300;
 /** The same call cannot be repeated after these, but a task that starts at its committed offsets can continue. */
-const ENDS_A_RUN: ReadonlySet<ClientErrorCode> = new Set([
+const RESTART_CODES: ReadonlySet<ClientErrorCode> = new Set([
   'OUTCOME_UNKNOWN',
   'PRODUCER_FENCED',
   'INVALID_PRODUCER_ID_MAPPING',
@@ -16,8 +16,8 @@ const ENDS_A_RUN: ReadonlySet<ClientErrorCode> = new Set([
 ]);
 
 /** Whether a failure may pass. A plugin may have its own copy of this package, so the name of the class counts too. */
-export function mayPass(error: unknown): boolean {
-  if (error instanceof MoldauError) return error.retriable || ENDS_A_RUN.has(error.code);
+export function isTransient(error: unknown): boolean {
+  if (error instanceof MoldauError) return error.retriable || RESTART_CODES.has(error.code);
   if (isDependencyError(error)) return error.retriable;
   return error instanceof RetriableError || (error instanceof Error && error.name === 'RetriableError');
 }
@@ -28,6 +28,6 @@ export function isDependencyError(error: unknown): error is DependencyError {
 }
 
 /** Returns the wait after some failures in a row, from 0. */
-export function waitMs(failures: number, waitMsMax: number): number {
+export function retryBackoffMs(failures: number, waitMsMax: number): number {
   return exponentialBackoffMs({ msMin: FIRST_WAIT_MS, msMax: waitMsMax }, failures + 1);
 }

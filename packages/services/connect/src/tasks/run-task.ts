@@ -9,7 +9,7 @@ import { type Attempt, aborted } from './attempt.ts';
 import { ErrorPolicy } from './error-policy.ts';
 import type { TaskSpec } from './messages.ts';
 import { Pipeline } from './pipeline.ts';
-import { isDependencyError, mayPass, waitMs } from './retries.ts';
+import { isDependencyError, isTransient, retryBackoffMs } from './retries.ts';
 import { SinkRun } from './sink-run.ts';
 import { SourceRun } from './source-run.ts';
 import type { WorkerLink } from './worker-link.ts';
@@ -66,7 +66,7 @@ export async function runTask(spec: TaskSpec, link: WorkerLink): Promise<void> {
     } catch (error) {
       // The stop has ended the wait of a converter.
       if (stop.aborted && isDependencyError(error) && error.retriable) return;
-      if (stop.aborted || !mayPass(error)) throw error;
+      if (stop.aborted || !isTransient(error)) throw error;
       link.counters.restarts++;
       link.report('RESTARTING', link.traceOf(error));
       failures++;
@@ -75,7 +75,7 @@ export async function runTask(spec: TaskSpec, link: WorkerLink): Promise<void> {
       abort.abort();
       await client.close();
     }
-    const delayMs = waitMs(failures - 1, settings['errors.retry.delay.max.ms']);
+    const delayMs = retryBackoffMs(failures - 1, settings['errors.retry.delay.max.ms']);
     await sleep(delayMs, undefined, { signal: stop }).catch(() => aborted(stop));
   }
 }

@@ -1,9 +1,9 @@
 import { Worker } from 'node:worker_threads';
 import { type Logger, type LogLevel, unreachable } from '@moldau/base';
 import { TASK_ENTRY_FILE } from '../task-entry-file.ts';
-import { hider, traceOf } from '../worker/secrets.ts';
-import type { Counters, FromTask, Questions, TaskSpec, ThreadData, ToTask } from './messages.ts';
-import { mayPass } from './retries.ts';
+import { secretRedactor, traceOf } from '../worker/secrets.ts';
+import type { Counters, FromTask, TaskSpec, ThreadData, ToTask, WorkerRequests } from './messages.ts';
+import { isTransient } from './retries.ts';
 
 /** Time between looks at a thread. A task can exceed its memory by what it allocates in this time. */
 const WATCH_MS = 50;
@@ -18,7 +18,7 @@ const MIB = 1024 * 1024;
 const HEAP_RESERVE_MIB = 1024;
 const YOUNG_HEAP_MIB = 48;
 
-export interface ThreadHost extends Questions {
+export interface ThreadHost extends WorkerRequests {
   readonly memoryBytesMax: number;
   readonly blockMsMax: number;
   /** Asks the task to stop. */
@@ -45,7 +45,7 @@ export function runInThread(spec: TaskSpec, host: ThreadHost): Promise<string | 
   };
   const thread = new Worker(TASK_ENTRY_FILE, { workerData, resourceLimits });
   const send = (message: ToTask): void => thread.postMessage(message);
-  const hide = hider(spec.secrets);
+  const hide = secretRedactor(spec.secrets);
   const tooLarge = (what: string): string => `the task used more than ${limitMib} MiB of ${what}`;
 
   return new Promise((resolve) => {
@@ -92,10 +92,10 @@ export function runInThread(spec: TaskSpec, host: ThreadHost): Promise<string | 
       }
     }, WATCH_MS);
 
-    const answer = (id: number, what: keyof Questions): void => {
+    const answer = (id: number, what: keyof WorkerRequests): void => {
       host[what]().then(
         (value) => send({ kind: 'answer', id, json: JSON.stringify(value) }),
-        (error: unknown) => send({ kind: 'refusal', id, message: String(error), isRetriable: mayPass(error) }),
+        (error: unknown) => send({ kind: 'refusal', id, message: String(error), isRetriable: isTransient(error) }),
       );
     };
     const receive = (message: FromTask): void => {

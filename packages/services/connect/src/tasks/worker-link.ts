@@ -4,17 +4,17 @@ import type { LogFields, Logger, LogLevel } from '@moldau/base';
 import type { SourceOffset } from '../sdk/connector.ts';
 import { RetriableError } from '../sdk/errors.ts';
 import { levelLogger } from '../worker/loggers.ts';
-import { type Hide, hider, traceOf } from '../worker/secrets.ts';
-import type { Counters, FromTask, Questions, ThreadData, ToTask } from './messages.ts';
+import { type Redact, secretRedactor, traceOf } from '../worker/secrets.ts';
+import type { Counters, FromTask, ThreadData, ToTask, WorkerRequests } from './messages.ts';
 
 /** Messages wait in the memory of the worker, which a task must not fill. */
 const LOG_LINES_PER_BEAT_MAX = 500;
 const LOG_TEXT_LENGTH_MAX = 8_000;
 
 /** The worker as the thread of a task sees it. Secrets are hidden in all that it sends. */
-export class WorkerLink implements Questions {
+export class WorkerLink implements WorkerRequests {
   readonly logger: Logger;
-  readonly hide: Hide;
+  readonly hide: Redact;
   readonly counters: Counters = {
     records_read: 0,
     records_written: 0,
@@ -36,7 +36,7 @@ export class WorkerLink implements Questions {
   constructor(port: MessagePort, { spec, logLevel, beatMs }: ThreadData) {
     this.#port = port;
     this.#logLevel = logLevel;
-    this.hide = hider(spec.secrets);
+    this.hide = secretRedactor(spec.secrets);
     this.logger = levelLogger(
       () => this.#logLevel,
       (level, event, fields) => this.#log(level, event, fields),
@@ -73,7 +73,7 @@ export class WorkerLink implements Questions {
     this.#send({ kind: 'end', trace });
   }
 
-  #ask(what: keyof Questions): Promise<string> {
+  #ask(what: keyof WorkerRequests): Promise<string> {
     const id = this.#questionCount++;
     this.#send({ kind: 'question', id, what });
     return new Promise((resolve, reject) => this.#asked.set(id, { resolve, reject }));

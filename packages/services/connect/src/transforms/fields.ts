@@ -131,12 +131,12 @@ const flatten = forBothSides('Flatten', 'Replaces nested structs with their fiel
         const joined = name + delimiter + inner.name;
         if (joined.length > FLAT_NAME_LENGTH_MAX)
           throw new DataError(`A joined name has more than ${FLAT_NAME_LENGTH_MAX} characters.`);
-        return leaves({ ...within(member, inner), name: joined }, depth + 1);
+        return leaves({ ...hoistMember(member, inner), name: joined }, depth + 1);
       });
     };
     return unlessNull(side, (data) =>
       make(
-        membersOf(data, true).flatMap((member) => leaves(within(data, member), 1)),
+        membersOf(data, true).flatMap((member) => leaves(hoistMember(data, member), 1)),
         data,
       ),
     );
@@ -144,7 +144,7 @@ const flatten = forBothSides('Flatten', 'Replaces nested structs with their fiel
 });
 
 /** Returns a field as it stands outside its struct. The field of an optional struct becomes optional. */
-function within(parent: Data, member: Member): Member {
+function hoistMember(parent: Data, member: Member): Member {
   return parent.schema?.optional === true && member.schema !== undefined
     ? { ...member, schema: { ...member.schema, optional: true } }
     : member;

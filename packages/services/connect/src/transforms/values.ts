@@ -115,7 +115,7 @@ const maskField = forBothSides(
       const make = structMaker();
       const mask = (data: Data): Data => ({
         ...data,
-        value: data.value === null ? null : replacement === '' ? emptyOf(data) : replaced(data, replacement),
+        value: data.value === null ? null : replacement === '' ? emptyOf(data) : parseReplacement(data, replacement),
       });
       const masks = new Map(fields.map((name) => [name, mask]));
       return unlessNull(side, (data) => ({
@@ -138,7 +138,7 @@ function emptyOf({ value, schema }: Data): Value {
   return {};
 }
 
-function replaced({ value, schema }: Data, replacement: string): Value {
+function parseReplacement({ value, schema }: Data, replacement: string): Value {
   if (schema?.name === LOGICAL.decimal) return decimalText(replacement, schema);
   if (typeof value === 'string') return replacement;
   if ((typeof value !== 'number' && typeof value !== 'bigint') || timeKindOf(schema) !== undefined)

@@ -7,7 +7,7 @@ const TRACE_LENGTH_MAX = 8_000;
 const CAUSES_MAX = 8;
 
 /** Removes secrets from a text. */
-export type Hide = (text: string) => string;
+export type Redact = (text: string) => string;
 
 /** Returns the values of the password fields, and the password within a value that is a URL. */
 export function passwordsOf(fields: ConfigSchema, config: RawConfig): string[] {
@@ -18,7 +18,7 @@ export function passwordsOf(fields: ConfigSchema, config: RawConfig): string[] {
 }
 
 /** Hides the secrets, also in the forms that they have in URLs and in JSON. */
-export function hider(secrets: readonly string[]): Hide {
+export function secretRedactor(secrets: readonly string[]): Redact {
   const forms = secrets
     .map((secret) => secret.trim())
     .flatMap((secret) => [secret, escapeForUrl(secret), unescapeFromUrl(secret), JSON.stringify(secret).slice(1, -1)])
@@ -29,7 +29,7 @@ export function hider(secrets: readonly string[]): Hide {
 }
 
 /** Returns the stacks of an error and its causes. Other properties of errors may hold records or logins. */
-export function traceOf(error: unknown, hide: Hide): string {
+export function traceOf(error: unknown, hide: Redact): string {
   const stacks: string[] = [];
   for (let at = error; stacks.length < CAUSES_MAX; ) {
     stacks.push(at instanceof Error ? (at.stack ?? String(at)) : String(at));

@@ -7,7 +7,7 @@ import type { ConnectorPlan } from '../storage/connector-record.ts';
 import { checkChain } from '../transforms/chain.ts';
 import { resolveConfig } from './config-providers.ts';
 import { COMMON_FIELDS, SINK_FIELDS, SOURCE_FIELDS } from './connector-settings.ts';
-import { hider, passwordsOf } from './secrets.ts';
+import { passwordsOf, secretRedactor } from './secrets.ts';
 import { ruleFields } from './topic-creation.ts';
 import type { ConfigProviders } from './worker-options.ts';
 
@@ -64,7 +64,7 @@ export async function validate(raw: RawConfig, parts: ValidationParts): Promise<
   if (Buffer.byteLength(JSON.stringify(raw)) > CONFIG_BYTES_MAX)
     problems.set('name', `The configuration has more than ${CONFIG_BYTES_MAX} bytes.`);
   const secrets = [...provided.secrets, ...passwordsOf(fields, resolved)];
-  const hide = hider(secrets);
+  const hide = secretRedactor(secrets);
   const all = [...[...problems].map(([name, problem]) => [name, hide(problem)]), ...Object.entries(provided.problems)];
   const plan = connector && all.length === 0 ? { config: raw, ...planOf(connector, resolved) } : undefined;
   return { fields, problems: Object.fromEntries(all), unresolved, resolved, secrets, plan };

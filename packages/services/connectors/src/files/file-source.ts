@@ -117,7 +117,7 @@ async function* follow(
     const isFinal = typeof successor === 'object' && successor.size > 0;
     const { ino: inode, mtimeMs: modified, nlink, size } = await handle.stat();
     // An editor saves a longer text as a new file, and deletes the old one.
-    if (isFinal && nlink === 0 && (await continues(path, offset))) return offset;
+    if (isFinal && nlink === 0 && (await continuesAtOffset(path, offset))) return offset;
     if (size !== still.size) still = { size, sinceMs: performance.now(), isWarned: false };
     const stillMs = performance.now() - still.sinceMs;
     const encoding = byteOrderMark(await readAt(handle, 0, Buffer.alloc(3)))?.encoding ?? context.config.encoding;
@@ -213,7 +213,7 @@ function recordOf(
   }
 }
 
-async function continues(path: string, offset: FileOffset): Promise<boolean> {
+async function continuesAtOffset(path: string, offset: FileOffset): Promise<boolean> {
   const handle = await openAt(path, offset);
   await handle?.close();
   return handle !== undefined;

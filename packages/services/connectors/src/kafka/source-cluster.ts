@@ -60,6 +60,7 @@ export function clusterError(error: unknown): unknown {
   if (!(error instanceof MoldauError)) return error;
   const message = `Reading the source cluster failed (${error.code}): ${error.message}`;
   // The next attempt lists the topics again, and goes on without one that was deleted.
-  const isPassing = error.retriable || error.code === 'UNKNOWN_TOPIC_OR_PARTITION' || error.code === 'UNKNOWN_TOPIC_ID';
-  return isPassing ? new RetriableError(message) : new Error(message);
+  const isTransient =
+    error.retriable || error.code === 'UNKNOWN_TOPIC_OR_PARTITION' || error.code === 'UNKNOWN_TOPIC_ID';
+  return isTransient ? new RetriableError(message) : new Error(message);
 }

@@ -5,7 +5,7 @@ import { DataError, type JsonObject, type SourceBatch, type SourceContext, strin
 import type { TableName } from '../sql/database.ts';
 import { PostgresDatabase } from '../sql/drivers/postgres.ts';
 import type { Server } from '../sql/server.ts';
-import type { Own } from '../sql/until-stopped.ts';
+import type { CloseOnStop } from '../sql/until-stopped.ts';
 import { type Change, ChangeReader } from './change-reader.ts';
 import { type EnvelopeRules, Envelopes } from './envelope.ts';
 import { type Cursor, offsetOf, type Progress, progressOf } from './position.ts';
@@ -32,7 +32,7 @@ export interface CaptureRules extends EnvelopeRules {
 type Context = Omit<SourceContext<unknown>, 'config'>;
 
 /** Yields the batches of a connector until a connection fails or is closed. */
-export async function* capture(context: Context, rules: CaptureRules, own: Own): AsyncIterable<SourceBatch> {
+export async function* capture(context: Context, rules: CaptureRules, own: CloseOnStop): AsyncIterable<SourceBatch> {
   const { server, slot, isCaptured, batchChangesMax } = rules;
   const { logger } = context;
   const publication = rules.publication.name;

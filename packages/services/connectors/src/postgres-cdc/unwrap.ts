@@ -54,7 +54,7 @@ export const extractNewRecordState: TransformPlugin = defineTransform({
       if (row === undefined || !isStruct(row.value)) throw new DataError(`The change event "${op}" has no row.`);
       const added = config['add.fields'].map((path) => ({
         name: `__${path.replace('.', '_')}`,
-        ...fact(envelope, path),
+        ...envelopeField(envelope, path),
       }));
       if (mode.startsWith('rewrite'))
         added.push({ name: '__deleted', value: String(op === 'd'), schema: { type: 'string' } });
@@ -72,7 +72,7 @@ export const extractNewRecordState: TransformPlugin = defineTransform({
 });
 
 /** Returns a field of the envelope, or else of its `source`. */
-function fact(envelope: Data, path: string): Data {
+function envelopeField(envelope: Data, path: string): Data {
   const source = child(envelope, 'source');
   const found = child(envelope, path) ?? (source && child(source, path.replace(/^source\./, '')));
   if (found === undefined) throw new DataError(`The change event has no field ${JSON.stringify(path)}.`);

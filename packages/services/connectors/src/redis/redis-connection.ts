@@ -19,7 +19,7 @@ export interface Redis {
 
 const ANSWER_MS_MAX = 30_000;
 /** Errors of a server that starts, fails over, or is short of memory, disk or connections. */
-const PASSING = /^(LOADING|BUSY|TRYAGAIN|MASTERDOWN|READONLY|NOREPLICAS|OOM|MISCONF|UNBLOCKED|ERR max number)/;
+const TRANSIENT_ERRORS = /^(LOADING|BUSY|TRYAGAIN|MASTERDOWN|READONLY|NOREPLICAS|OOM|MISCONF|UNBLOCKED|ERR max number)/;
 const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/^(NOAUTH|WRONGPASS|ERR AUTH)/, 'Check redis.username and redis.password.'],
   [/^NOPERM/, 'Allow the user this command and key.'],
@@ -71,7 +71,7 @@ export async function connectRedis(config: ConfigOf<RedisFields>, signal: AbortS
   const refusalOf = ({ message }: Error): Error => {
     // Redis quotes the arguments of a command that it does not know, and those of AUTH are secret.
     const what = `Redis at ${host} answered: ${printable(message.replace(/, with args.*/s, ''))}`;
-    if (PASSING.test(message)) return new RetriableError(what);
+    if (TRANSIENT_ERRORS.test(message)) return new RetriableError(what);
     return new Error(`${what} (${ADVICE.find(([start]) => start.test(message))?.[1] ?? 'Check redis.url.'})`);
   };
   async function answered<T>(work: Promise<T>): Promise<T> {

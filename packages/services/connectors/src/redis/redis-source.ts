@@ -63,7 +63,7 @@ export const redisSource: SourceConnector = defineSource({
     try {
       redis = await connectRedis(config, signal);
       // The first round looks at each stream, also at one that has lost its entries.
-      for (let due = streams; !signal.aborted; due = await streamsWithNews(redis, positions)) {
+      for (let due = streams; !signal.aborted; due = await streamsWithNewEntries(redis, positions)) {
         for (const stream of due) {
           const read = await readStream(context, redis, stream, positions.get(stream) ?? START);
           if (read === undefined) continue;
@@ -79,7 +79,7 @@ export const redisSource: SourceConnector = defineSource({
   },
 });
 
-async function streamsWithNews(redis: Redis, positions: ReadonlyMap<string, Position>): Promise<string[]> {
+async function streamsWithNewEntries(redis: Redis, positions: ReadonlyMap<string, Position>): Promise<string[]> {
   const after = [...positions.keys(), ...Array.from(positions.values(), ({ id }) => id)];
   const [reply] = await redis.send<[ReadReply]>([['XREAD', 'COUNT', '1', 'BLOCK', `${BLOCK_MS}`, 'STREAMS', ...after]]);
   // A stream that was replaced by one with lower ids never has news, so a quiet time is used to look at all.

@@ -65,13 +65,13 @@ function shapeOf(schema: Schema): Shape {
     case 'string':
       return {
         element: { type: 'BYTE_ARRAY', converted_type: 'UTF8' },
-        cell: (value, size) => (typeof value === 'string' ? counted(value, size) : undefined),
+        cell: (value, size) => (typeof value === 'string' ? countBytes(value, size) : undefined),
       };
     case 'bytes':
       return {
         element: { type: 'BYTE_ARRAY' },
         // A view would keep its whole batch in memory.
-        cell: (value, size) => (value instanceof Uint8Array ? counted(new Uint8Array(value), size) : undefined),
+        cell: (value, size) => (value instanceof Uint8Array ? countBytes(new Uint8Array(value), size) : undefined),
       };
     case 'array': {
       const item = columnOf('element', schema.items);
@@ -146,7 +146,7 @@ function decimal(scale: number): Shape {
   };
 }
 
-function counted<T extends string | Uint8Array>(value: T, size: Size): T {
+function countBytes<T extends string | Uint8Array>(value: T, size: Size): T {
   size.bytes += Buffer.byteLength(value);
   return value;
 }

@@ -27,7 +27,7 @@ export interface Span {
 }
 
 /** Returns the span of an object that gets one more record, or of a new one. */
-export function extended(span: Span | undefined, { origin, timestamp }: SinkRecord): Span {
+export function extendSpan(span: Span | undefined, { origin, timestamp }: SinkRecord): Span {
   const time = String(timestamp ?? -1);
   const { start = origin.offset, firstTimestamp = time } = span ?? {};
   return { start, firstTimestamp, end: origin.offset + 1n, lastTimestamp: time };
@@ -49,7 +49,7 @@ export class PartitionObjects {
   /** Whether an object of an earlier task has the record. Records must come in order. */
   async contains(record: SinkRecord): Promise<boolean> {
     if (this.#isPastChain) return false;
-    const own = extended(undefined, record);
+    const own = extendSpan(undefined, record);
     if (this.#found === undefined || own.start >= this.#found.end) this.#found = await this.#spanAround(own.start);
     const found = this.#found;
     if (found === undefined) {

@@ -8,12 +8,12 @@ import { S3Task } from './s3-task.ts';
 
 const MIB = 1024 * 1024;
 
-function matching(pattern: RegExp, problem: string): (text: string) => string | undefined {
+function patternCheck(pattern: RegExp, problem: string): (text: string) => string | undefined {
   return (text) => (pattern.test(text) ? undefined : problem);
 }
 
 /** The check of a credential, which becomes part of a header. */
-const CREDENTIAL = matching(/^[!-~]+$/, 'The value must be ASCII without spaces.');
+const CREDENTIAL = patternCheck(/^[!-~]+$/, 'The value must be ASCII without spaces.');
 
 /** Writes the records of each partition to objects in a bucket, each record once. */
 export const s3Sink: SinkConnector = defineSink({
@@ -23,12 +23,12 @@ export const s3Sink: SinkConnector = defineSink({
   config: {
     's3.bucket.name': field.string({
       doc: 'The bucket. It must exist.',
-      check: matching(/^(?!.*\.\.)[a-z\d][a-z\d.-]{1,61}[a-z\d]$/i, 'The value is no name of a bucket.'),
+      check: patternCheck(/^(?!.*\.\.)[a-z\d][a-z\d.-]{1,61}[a-z\d]$/i, 'The value is no name of a bucket.'),
     }),
     's3.region': field.string({
       default: 'us-east-1',
       doc: 'The region of the bucket.',
-      check: matching(/^[\w-]+$/, 'The value is no name of a region.'),
+      check: patternCheck(/^[\w-]+$/, 'The value is no name of a region.'),
     }),
     'store.url': field.string({
       default: '',
@@ -41,7 +41,7 @@ export const s3Sink: SinkConnector = defineSink({
     'topics.dir': field.string({
       default: 'topics',
       doc: 'The beginning of the names of all objects.',
-      check: matching(
+      check: patternCheck(
         /^(?=.{1,400}$)[\w=-][\w=.-]*(\/[\w=-][\w=.-]*)*$/,
         'The value must be a relative path of at most 400 letters, digits and the characters _ = . -',
       ),

@@ -4,7 +4,7 @@ import type { Origin, SinkContext, SinkRecord, SinkTask } from '@moldau/connect'
 import { orRejected } from '../services/payload.ts';
 import type { Bucket } from './bucket.ts';
 import type { ObjectFormat, Row } from './object-format.ts';
-import { extended, PartitionObjects, type Span } from './partition-objects.ts';
+import { extendSpan, PartitionObjects, type Span } from './partition-objects.ts';
 
 /** What a waiting record takes in memory besides its data. */
 const ROW_OVERHEAD_BYTES = 64;
@@ -73,10 +73,10 @@ export class S3Task<T> implements SinkTask {
 
   #append(objects: PartitionObjects, record: SinkRecord, { data, bytes, layout }: Row<T>): Draft<T> {
     const draft = getOrCreate(this.#drafts, partitionKey(record.origin), () => {
-      return { objects, layout, openedMs: performance.now(), rows: [], span: extended(undefined, record), bytes: 0 };
+      return { objects, layout, openedMs: performance.now(), rows: [], span: extendSpan(undefined, record), bytes: 0 };
     });
     draft.rows.push(data);
-    draft.span = extended(draft.span, record);
+    draft.span = extendSpan(draft.span, record);
     draft.bytes += bytes;
     this.#heldBytes += bytes + ROW_OVERHEAD_BYTES;
     return draft;

@@ -3,7 +3,9 @@ import { type Database, quoteTable, type TableName } from './database.ts';
 import type { RowField, SinkRow } from './sink-row.ts';
 
 /** What a table must have. The key comes first. */
-type Needed = Pick<SinkRow, 'table' | 'keyCount'> & { readonly fields: readonly Pick<RowField, 'name' | 'kind'>[] };
+type TableRequirements = Pick<SinkRow, 'table' | 'keyCount'> & {
+  readonly fields: readonly Pick<RowField, 'name' | 'kind'>[];
+};
 
 export interface TableRights {
   readonly canCreate: boolean;
@@ -36,10 +38,10 @@ export class SinkTables {
   }
 
   /** Returns the columns of the table, once it has one for each field with a kind. */
-  async ensure(needed: Needed, rights: TableRights): Promise<ReadonlySet<string>> {
+  async ensure(needed: TableRequirements, rights: TableRights): Promise<ReadonlySet<string>> {
     const { dialect } = this.#database;
     const table = quoteTable(dialect, needed.table);
-    const lacking = (columns: ReadonlySet<string>): Needed['fields'][number] | undefined =>
+    const lacking = (columns: ReadonlySet<string>): TableRequirements['fields'][number] | undefined =>
       needed.fields.find(({ name, kind }) => kind !== undefined && !columns.has(dialect.fold(name)));
     const known = this.#known.get(table);
     if (known !== undefined && lacking(known) === undefined) return known;
@@ -68,7 +70,7 @@ export class SinkTables {
     return new Set(rows.map(([name]) => dialect.fold(String(name))));
   }
 
-  #create({ table, fields, keyCount }: Needed, { canCreate }: TableRights): string {
+  #create({ table, fields, keyCount }: TableRequirements, { canCreate }: TableRights): string {
     const { dialect } = this.#database;
     const name = quoteTable(dialect, table);
     if (!canCreate) throw new Error(`The table ${name} does not exist. Create it, or set auto.create=true.`);
@@ -78,7 +80,11 @@ export class SinkTables {
     return `CREATE TABLE ${name} (${parts.join(', ')})`;
   }
 
-  #add({ table, fields, keyCount }: Needed, field: Needed['fields'][number], { canEvolve }: TableRights): string {
+  #add(
+    { table, fields, keyCount }: TableRequirements,
+    field: TableRequirements['fields'][number],
+    { canEvolve }: TableRights,
+  ): string {
     const name = quoteTable(this.#database.dialect, table);
     const lack = `The table ${name} has no column ${JSON.stringify(field.name)}`;
     if (fields.indexOf(field) < keyCount) throw new DataError(`${lack}, which belongs to the key.`);
@@ -86,7 +92,7 @@ export class SinkTables {
     return `ALTER TABLE ${name} ADD COLUMN ${this.#definition(field, false).join()}`;
   }
 
-  #definition({ name, kind }: Needed['fields'][number], isKey: boolean): string[] {
+  #definition({ name, kind }: TableRequirements['fields'][number], isKey: boolean): string[] {
     const { quote, typeName } = this.#database.dialect;
     return kind === undefined ? [] : [`${quote(name)} ${typeName(kind, isKey)}${isKey ? ' NOT NULL' : ''}`];
   }

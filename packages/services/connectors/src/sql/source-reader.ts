@@ -31,7 +31,7 @@ export async function* readRound(database: Database, rules: ReadRules, offset: J
     const id = String(cellsOf(database, page, incrementing).at(-1));
     if (!isWhole(id))
       throw new Error(`The column ${incrementing} has ${stringifyJson(id)}, which is not a whole number.`);
-    const time = timestamp === undefined ? {} : { timestamp: storable(cellsOf(database, page, timestamp).at(-1)) };
+    const time = timestamp === undefined ? {} : { timestamp: toOffsetTime(cellsOf(database, page, timestamp).at(-1)) };
     yield { ...page, offset: { ...time, incrementing: id }, isFull: page.rows.length === rowsMax };
   } else if (timestamp === undefined) yield* database.pages(statement, rowsMax);
   else {
@@ -41,9 +41,9 @@ export async function* readRound(database: Database, rules: ReadRules, offset: J
       const times = [last, ...cellsOf(database, page, timestamp)];
       last = times.at(-1);
       const complete = times.findLast((time) => time !== last);
-      yield { ...page, offset: complete === undefined ? undefined : { timestamp: storable(complete) } };
+      yield { ...page, offset: complete === undefined ? undefined : { timestamp: toOffsetTime(complete) } };
     }
-    if (last !== undefined) yield { columns: [], rows: [], offset: { timestamp: storable(last) } };
+    if (last !== undefined) yield { columns: [], rows: [], offset: { timestamp: toOffsetTime(last) } };
   }
 }
 
@@ -76,7 +76,7 @@ function cellsOf({ dialect: { fold } }: Database, { columns, rows }: Rows, colum
 }
 
 /** Returns a time in the form that an offset stores: text, or in SQLite also a number. */
-function storable(time: Cell | undefined): string | number | null {
+function toOffsetTime(time: Cell | undefined): string | number | null {
   if (time === null) return null;
   const value = typeof time === 'bigint' ? wholeNumber(time) : time;
   return typeof value === 'number' ? value : String(value);

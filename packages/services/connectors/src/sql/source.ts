@@ -16,7 +16,7 @@ import { type Database, parseTableName, quoteTable } from './database.ts';
 import { isWhole, type Page, type ReadRules, readRound } from './source-reader.ts';
 import { recordMaker } from './source-record.ts';
 import { topicName } from './topic-name.ts';
-import { type Own, untilStopped } from './until-stopped.ts';
+import { type CloseOnStop, untilStopped } from './until-stopped.ts';
 
 const CONFIG = {
   ...CONNECTION_FIELDS,
@@ -81,7 +81,7 @@ function checkInput(config: Config): ConfigProblems {
 }
 
 /** Reads the tables of a task in turns, so that a long backlog of one does not hold up the others. */
-async function* poll(context: SourceContext<Config>, own: Own): AsyncIterable<SourceBatch> {
+async function* poll(context: SourceContext<Config>, own: CloseOnStop): AsyncIterable<SourceBatch> {
   const { config, signal, taskId, taskCount } = context;
   const tables = config.query === '' ? config['table.whitelist'] : [undefined];
   const inputs = tables

@@ -1,7 +1,7 @@
 import type { SourceBatch } from '@moldau/connect';
 
 /** Registers a connection for closing. Returns it. */
-export type Own = <T extends { close(): void }>(connection: T) => T;
+export type CloseOnStop = <T extends { close(): void }>(connection: T) => T;
 
 /**
  * Runs the loop of a source, and closes its connections when it ends. A stop closes them at once, which interrupts the
@@ -9,7 +9,7 @@ export type Own = <T extends { close(): void }>(connection: T) => T;
  */
 export async function* untilStopped(
   signal: AbortSignal,
-  loop: (own: Own) => AsyncIterable<SourceBatch>,
+  loop: (own: CloseOnStop) => AsyncIterable<SourceBatch>,
 ): AsyncIterable<SourceBatch> {
   const connections: { close(): void }[] = [];
   const closeAll = (): void => {

@@ -52,7 +52,7 @@ export class Audit {
 
   record(given: Omit<AuditEntry, 'time_ms' | 'outcome'>, told?: AuditEntry['outcome']): void {
     const outcome = told ?? outcomeOf(given.status);
-    const fields = { ...given, user: cut(given.user), resource: cut(given.resource), outcome };
+    const fields = { ...given, user: truncate(given.user), resource: truncate(given.resource), outcome };
     this.#logger.info('audit', fields);
     this.#counts.set(outcome, (this.#counts.get(outcome) ?? 0) + 1);
     if (this.#entries.push({ time_ms: Date.now(), ...fields }) > AUDIT_ENTRIES_MAX) this.#entries.shift();
@@ -72,6 +72,6 @@ function outcomeOf(status: number): AuditEntry['outcome'] {
 }
 
 /** Truncates a text. The result is a copy, because a slice would keep the whole text in memory. */
-function cut(text: string): string {
+function truncate(text: string): string {
   return text.length <= TEXT_LENGTH_MAX ? text : `${Buffer.from(text.slice(0, TEXT_LENGTH_MAX)).toString()}...`;
 }

@@ -22,7 +22,7 @@ export type Config = Readonly<Record<string, unknown>>;
 
 /** @param declared the settings that the plugin declares as passwords */
 export function withoutSecrets(config: Config, declared: ReadonlySet<string>): Config {
-  return Object.fromEntries(Object.entries(config).map(([name, value]) => [name, shown(name, value, declared)]));
+  return Object.fromEntries(Object.entries(config).map(([name, value]) => [name, redactValue(name, value, declared)]));
 }
 
 /** Returns the configuration with the current values where it has their hidden forms, and those, the longest first. @throws HttpError */
@@ -35,7 +35,7 @@ export function withSecrets(
   const entries = Object.entries(given).map(([name, value]) => {
     if (!isHidden(value)) return [name, value];
     const kept = Object.hasOwn(current, name) ? current[name] : undefined;
-    if (typeof kept !== 'string' || shown(name, kept, declared) !== value)
+    if (typeof kept !== 'string' || redactValue(name, kept, declared) !== value)
       throw new HttpError(
         400,
         'INVALID_ARGUMENT',
@@ -73,7 +73,7 @@ export function isHidden(value: unknown): boolean {
   return typeof value === 'string' && value.includes(HIDDEN);
 }
 
-function shown(name: string, value: unknown, declared: ReadonlySet<string>): unknown {
+function redactValue(name: string, value: unknown, declared: ReadonlySet<string>): unknown {
   if (typeof value !== 'string' || value === '' || REFERENCE.test(value)) return value;
   if (declared.has(name) || SECRET_NAME.test(name)) return HIDDEN;
   if (value.length > SEARCHED_LENGTH_MAX) return /[@=]/.test(value) && value.includes('://') ? HIDDEN : value;

@@ -109,7 +109,7 @@ export async function adminScope({ c, client, signal }: Scope, { changes = false
 }
 
 /** @throws MoldauError RESOURCE_NOT_FOUND */
-export function found<T>(item: T | undefined, message: string): T {
+export function requireFound<T>(item: T | undefined, message: string): T {
   if (item === undefined) throw new MoldauError('RESOURCE_NOT_FOUND', message);
   return item;
 }

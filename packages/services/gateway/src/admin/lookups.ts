@@ -1,7 +1,7 @@
 /** Finds what a request names, or refuses it. */
 import { present } from '@moldau/base';
 import { MoldauError, type PartitionDescription, type PartitionName, type TopicDescription } from '@moldau/client';
-import { type AdminScope, found } from './admin-route.ts';
+import { type AdminScope, requireFound } from './admin-route.ts';
 
 /** @throws MoldauError */
 export async function findTopic({ admin, call }: AdminScope, name: string): Promise<TopicDescription> {
@@ -20,7 +20,7 @@ export function partitionIn({ name, partitions }: TopicDescription, number: numb
 export async function findBroker({ admin, call }: AdminScope, id: number) {
   const { brokers } = await admin.describeCluster(call);
   const ids = brokers.map(({ brokerId }) => brokerId).join(', ');
-  return found(
+  return requireFound(
     brokers.find(({ brokerId }) => brokerId === id),
     `there is no broker ${id}: the brokers are ${ids}`,
   );

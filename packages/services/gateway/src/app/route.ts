@@ -92,9 +92,9 @@ export function route<
     async accept(scope) {
       const { c } = scope;
       const input = {
-        params: parsed(definition.params, c.req.param(), 'the path'),
-        query: parsed(definition.query, queryOf(c, definition.query), 'the query'),
-        body: parsed(definition.body, definition.body && (await readJson(c)), 'the body'),
+        params: parseRequestPart(definition.params, c.req.param(), 'the path'),
+        query: parseRequestPart(definition.query, queryOf(c, definition.query), 'the query'),
+        body: parseRequestPart(definition.body, definition.body && (await readJson(c)), 'the body'),
       };
       const run = async (): Promise<Response> => {
         const answer = await Promise.resolve(handle({ ...scope, ...input }));
@@ -107,7 +107,7 @@ export function route<
 }
 
 /** Checks a part of a request. `what` names it in the refusal. @throws HttpError */
-export function parsed<Shape extends z.ZodType | undefined>(
+export function parseRequestPart<Shape extends z.ZodType | undefined>(
   shape: Shape | undefined,
   given: unknown,
   what: string,

@@ -40,7 +40,7 @@ export interface Framing extends Frame {
 export function contentOf(bytes: Uint8Array, mask: Mask, framing?: Framing): Content {
   if (mask === 'whole') return { kind: 'hidden' };
   const content: Content = framing === undefined ? { kind: 'bytes', bytes, isMasked: false } : bySchema(bytes, framing);
-  return mask.length === 0 || content.kind === 'hidden' ? content : masked(content, mask);
+  return mask.length === 0 || content.kind === 'hidden' ? content : applyMask(content, mask);
 }
 
 function bySchema(bytes: Uint8Array, framing: Framing): Content {
@@ -62,7 +62,7 @@ function jsonBySchema({ payload, indexesInHeader }: Frame, schema: Schema): stri
   return stringifyJson(schema.decode(indexesInHeader ? payload : message.payload, message.messageIndexes));
 }
 
-function masked(content: Exclude<Content, { kind: 'hidden' }>, paths: Exclude<Mask, 'whole'>): Content {
+function applyMask(content: Exclude<Content, { kind: 'hidden' }>, paths: Exclude<Mask, 'whole'>): Content {
   const text = content.kind === 'schema' ? content.json : jsonTextOf(content.bytes);
   // The reason for a misfit may name keys of a map, so it is left out.
   if (text === undefined || !isDocument(text))

@@ -22,7 +22,7 @@ export function formatPart(
   if (content === null) return null;
   if (content.kind === 'hidden')
     return { type: 'HIDDEN', data: null, size: null, masked: true, ...(content.error && { error: content.error }) };
-  const { type, text, error } = formatted(content, format);
+  const { type, text, error } = formatContent(content, format);
   const isCut = text.length > lengthMax;
   const isText = asText === 'true' || TEXT_TYPES.includes(type);
   return {
@@ -42,17 +42,17 @@ function startOf(text: string, lengthMax: number): string {
   return text.slice(0, (text.codePointAt(lengthMax - 1) ?? 0) > 0xffff ? lengthMax - 1 : lengthMax);
 }
 
-function formatted(content: Visible, format: Format): Formatted {
+function formatContent(content: Visible, format: Format): Formatted {
   const { bytes } = content;
   switch (format) {
     case 'auto':
-      return guessed(content);
+      return guessFormat(content);
     case 'schema':
-      if (content.kind === 'schema') return guessed(content);
-      return { error: 'the bytes do not name a schema', ...guessed(content) };
+      if (content.kind === 'schema') return guessFormat(content);
+      return { error: 'the bytes do not name a schema', ...guessFormat(content) };
     case 'json': {
       const text = content.kind === 'schema' ? content.json : jsonTextOf(bytes);
-      return text === undefined ? { error: 'the bytes are not JSON', ...guessed(content) } : { type: 'JSON', text };
+      return text === undefined ? { error: 'the bytes are not JSON', ...guessFormat(content) } : { type: 'JSON', text };
     }
     case 'text':
       return isUtf8(bytes)
@@ -67,7 +67,7 @@ function formatted(content: Visible, format: Format): Formatted {
   }
 }
 
-function guessed(content: Visible): Formatted {
+function guessFormat(content: Visible): Formatted {
   if (content.kind === 'schema') return { type: SCHEMA_TYPES[content.type], text: content.json };
   const reason = content.error !== undefined && { error: content.error };
   const text = plainTextOf(content.bytes);

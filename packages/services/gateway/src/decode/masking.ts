@@ -34,7 +34,7 @@ export class Masking {
 
   /** @throws MaskRuleError */
   constructor(rules: readonly MaskRule[] = []) {
-    this.#rules = rules.map(compiled);
+    this.#rules = rules.map(compileRule);
   }
 
   of(topic: string): TopicMasks {
@@ -68,7 +68,7 @@ function maskOf(rules: readonly CompiledRule[]): Mask {
   return paths.every((path) => path !== undefined) ? paths : 'whole';
 }
 
-function compiled(given: MaskRule, index: number): CompiledRule {
+function compileRule(given: MaskRule, index: number): CompiledRule {
   const wrong = (reason: string): MaskRuleError => new MaskRuleError(`masking rule ${index + 1} is wrong: ${reason}`);
   if (!['key', 'value', 'headers'].includes(given.part)) throw wrong('its part must be key, value or headers');
   if (given.header !== undefined && given.part !== 'headers') throw wrong('only the part headers has a header');

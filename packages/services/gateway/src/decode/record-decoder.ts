@@ -4,7 +4,7 @@ import type { RegistryClient } from '@moldau/registry-client';
 import { formatPart } from './format-part.ts';
 import { type FoundSchema, frameOf, type SchemaName } from './frame.ts';
 import { Masking, type TopicMasks } from './masking.ts';
-import { headerContent, partContent, type Reading } from './record-content.ts';
+import { type DecodeContext, headerContent, partContent } from './record-content.ts';
 import { SchemaFinder } from './schema-finder.ts';
 import type { DecodedRecord, FormatQuery } from './shapes.ts';
 
@@ -37,15 +37,15 @@ export class RecordDecoder {
       }
       const masks = topics.get(message.topic) ?? this.masking.of(message.topic);
       topics.set(message.topic, masks);
-      records.push(decoded(message, query, { masks, schemas }));
+      records.push(decodeRecord(message, query, { masks, schemas }));
       if (performance.now() > turnEndMs) turnEndMs = await setImmediate().then(() => performance.now() + TURN_MS);
     }
     return records;
   }
 }
 
-function decoded(message: Message, query: FormatQuery, reading: Reading): DecodedRecord {
-  const headers = decodedHeaders(message, query, reading);
+function decodeRecord(message: Message, query: FormatQuery, reading: DecodeContext): DecodedRecord {
+  const headers = decodeHeaders(message, query, reading);
   return {
     topic_name: message.topic,
     partition_id: message.partition,
@@ -58,7 +58,7 @@ function decoded(message: Message, query: FormatQuery, reading: Reading): Decode
   };
 }
 
-function decodedHeaders({ headers }: Message, query: FormatQuery, reading: Reading): DecodedRecord['headers'] {
+function decodeHeaders({ headers }: Message, query: FormatQuery, reading: DecodeContext): DecodedRecord['headers'] {
   const { max_length: lengthMax = Infinity } = query;
   const shown: DecodedRecord['headers'] = [];
   let length = 0;

@@ -28,7 +28,7 @@ export class SchemaFinder {
 
   async schema(name: SchemaName): Promise<FoundSchema> {
     const source = await this.source(name);
-    const schema = this.#schemas.get(source) ?? parsed(name, source);
+    const schema = this.#schemas.get(source) ?? parseFoundSchema(name, source);
     this.#schemas.set(source, schema);
     return schema;
   }
@@ -65,7 +65,7 @@ export class SchemaFinder {
   }
 }
 
-export function parsed(name: SchemaName, source: FoundSource): FoundSchema {
+export function parseFoundSchema(name: SchemaName, source: FoundSource): FoundSchema {
   if ('missing' in source) return source;
   try {
     return parseSchema(source);

@@ -6,7 +6,7 @@ import { bytesOf, type Page } from '../consume/page.ts';
 const HELD_BYTES_MAX = 4 * 1024 * 1024;
 const RECORD_OVERHEAD_BYTES = 200;
 
-interface Held {
+interface PartitionRecords {
   messages: Message[];
   /** The committed offset, as far as it is known. */
   floor: bigint;
@@ -16,7 +16,7 @@ interface Held {
 /** The records that a member has read and its group has not committed. Each poll gets the oldest of them. */
 export class Unacknowledged {
   /** The records of each partition, in the order of the partitions' turns. */
-  readonly #partitions = new Map<string, Held>();
+  readonly #partitions = new Map<string, PartitionRecords>();
   #bytes = 0;
 
   get isEmpty(): boolean {
@@ -64,11 +64,11 @@ export class Unacknowledged {
     for (const { messages } of this.#partitions.values()) if (!page.isFull) page.add(messages);
   }
 
-  #held(partition: PartitionName): Held {
+  #held(partition: PartitionName): PartitionRecords {
     return getOrCreate(this.#partitions, partitionKey(partition), () => ({ messages: [], floor: 0n, bytes: 0 }));
   }
 
-  #count(held: Held, bytes: number): void {
+  #count(held: PartitionRecords, bytes: number): void {
     held.bytes += bytes;
     this.#bytes += bytes;
   }

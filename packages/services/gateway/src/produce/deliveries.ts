@@ -4,9 +4,9 @@
  */
 import { deferred } from '@moldau/base';
 import type { Client, Producer, ProducerRecord, RecordMetadata } from '@moldau/client';
-import { type ErrorBody, errorBody, HttpError, reported } from '@moldau/http';
+import { type ErrorBody, errorBody, HttpError, reportFailure } from '@moldau/http';
 import type { Scope } from '../app/route.ts';
-import { OutcomeLine } from './outcome-queue.ts';
+import { OutcomeQueue } from './outcome-queue.ts';
 
 /** A record, and how to report its place. */
 interface Draft<Report> {
@@ -15,7 +15,7 @@ interface Draft<Report> {
 }
 
 /** Makes a record. If it throws, only this record fails. */
-export type Drafting<Report> = () => Promise<Draft<Report>>;
+export type DraftFactory<Report> = () => Promise<Draft<Report>>;
 
 /** Less than proxies and clients wait for an answer. */
 const DELIVERY_MS_MAX = 25_000;
@@ -29,37 +29,37 @@ const producers = new WeakMap<Client, Producer>();
 export async function* deliveries<Report>(
   { client, signal, c }: Scope,
   topic: string,
-  source: AsyncIterable<Drafting<Report>> | Iterable<Drafting<Report>>,
+  source: AsyncIterable<DraftFactory<Report>> | Iterable<DraftFactory<Report>>,
 ): AsyncGenerator<readonly (Report | ErrorBody)[]> {
   const producer = producers.get(client) ?? client.producer({ deliveryTimeoutMs: DELIVERY_MS_MAX });
   producers.set(client, producer);
   const failure = (error: unknown): ErrorBody => {
-    const body = errorBody(reported(error, c.env.logger));
+    const body = errorBody(reportFailure(error, c.env.logger));
     return { ...body, message: body.message.slice(0, MESSAGE_LENGTH_MAX) };
   };
-  const line = new OutcomeLine<Report | ErrorBody>();
+  const queue = new OutcomeQueue<Report | ErrorBody>();
   const feed = async (): Promise<void> => {
     for await (const draft of source) {
-      if (line.isAbandoned) return;
+      if (queue.isAbandoned) return;
       try {
         const { record, report } = await draft();
-        line.add(producer.send(topic, record).then(report, failure), sizeOf(record));
+        queue.add(producer.send(topic, record).then(report, failure), sizeOf(record));
       } catch (error) {
-        line.add(Promise.resolve(failure(error)), RECORD_BYTES_MIN);
+        queue.add(Promise.resolve(failure(error)), RECORD_BYTES_MIN);
       }
-      await line.room();
+      await queue.room();
     }
   };
   const feeding = feed()
     .catch((error: unknown) => {
-      if (!signal.aborted) line.add(Promise.resolve(failure(error)), 0);
+      if (!signal.aborted) queue.add(Promise.resolve(failure(error)), 0);
     })
-    .then(() => line.end());
+    .then(() => queue.end());
   try {
-    for (let outcomes = await line.take(); outcomes.length > 0; outcomes = await line.take()) yield outcomes;
+    for (let outcomes = await queue.take(); outcomes.length > 0; outcomes = await queue.take()) yield outcomes;
     await feeding;
   } finally {
-    line.abandon();
+    queue.abandon();
   }
 }
 

@@ -49,7 +49,7 @@ export async function* lines(chunks: AsyncIterable<string>): AsyncGenerator<stri
   for await (const chunk of chunks) {
     for (const [index, piece] of chunk.split('\n').entries()) {
       if (index > 0 && line.trim() !== '') yield line;
-      line = bounded(index > 0 ? piece : line + piece);
+      line = checkRecordLength(index > 0 ? piece : line + piece);
     }
   }
   if (line.trim() !== '') yield line;
@@ -72,18 +72,18 @@ export async function* concatenatedObjects(chunks: AsyncIterable<string>): Async
         throw new HttpError(400, 'INVALID_JSON', 'the body must be JSON objects, one after the other, without commas');
       else if (character === '"') place = 'string';
       else if (character === '}' && --depth === 0) {
-        yield bounded(begun + chunk.slice(start, at + 1));
+        yield checkRecordLength(begun + chunk.slice(start, at + 1));
         begun = '';
         start = at + 1;
       }
     }
-    begun = bounded(begun + chunk.slice(start));
+    begun = checkRecordLength(begun + chunk.slice(start));
   }
   if (depth > 0)
     throw new HttpError(400, 'INVALID_JSON', 'the body ends within a record: check its quotes and brackets');
 }
 
-function bounded(text: string): string {
+function checkRecordLength(text: string): string {
   if (text.length <= RECORD_LENGTH_MAX) return text;
   const message = `a record has more than ${RECORD_LENGTH_MAX} characters: send smaller records`;
   throw new HttpError(413, 'BODY_TOO_LARGE', message);

@@ -7,7 +7,7 @@ const FLIGHT_BYTES_MAX = 2 * 1024 * 1024;
 const UNREAD_MAX = 100_000;
 
 /** The outcomes of a request in their order, between the code that sends and the code that answers. */
-export class OutcomeLine<Outcome> {
+export class OutcomeQueue<Outcome> {
   isAbandoned = false;
   #unread: Outcome[] = [];
   #last: Promise<void> = Promise.resolve();

@@ -1,6 +1,6 @@
 import type { ProducerRecord, RecordHeader } from '@moldau/client';
 import { HttpError, parseJson } from '@moldau/http';
-import { parsed } from '../app/route.ts';
+import { parseRequestPart } from '../app/route.ts';
 import { memberTexts } from './json-texts.ts';
 import { bytesOfString } from './part-bytes.ts';
 import { type ChosenSchema, encodeBy, type SchemaEncoder } from './schema-encoder.ts';
@@ -32,7 +32,7 @@ export class PlainRecords {
   /** @throws HttpError */
   async ofJson(text: string): Promise<ProducerRecord> {
     const given = parseJson(text);
-    const record = parsed(NewRecord, given, 'the record');
+    const record = parseRequestPart(NewRecord, given, 'the record');
     const texts = memberTexts(text);
     if (!texts.has('value'))
       throw new HttpError(400, 'INVALID_ARGUMENT', 'the record has no "value": to delete a key, write null');

@@ -7,7 +7,7 @@ import { Outcome, Written } from '../app/record-outcome.ts';
 import { type Route, route, type Scope } from '../app/route.ts';
 import type { Slots } from '../app/slots.ts';
 import type { Idempotency } from '../idempotency/idempotency.ts';
-import { type Drafting, deliveries, untilInterrupted } from './deliveries.ts';
+import { type DraftFactory, deliveries, untilInterrupted } from './deliveries.ts';
 import { childTexts, concatenatedObjects, lines, textChunks } from './json-texts.ts';
 import { PlainRecords } from './plain-records.ts';
 import { SchemaEncoder } from './schema-encoder.ts';
@@ -102,14 +102,16 @@ async function produce(scope: Scope, topic: string, query: ProduceQuery, parts: 
   if (kind === 'lines' && key === undefined) {
     parts.uploads.take(signal);
     await records.prepare();
-    const drafts = mapped(lines(streamedText(scope)), (text) => plain(() => records.ofJson(text)));
+    const drafts = mapAsync(lines(streamedText(scope)), (text) => plainDraft(() => records.ofJson(text)));
     return await streamedAnswer(deliveries(scope, topic, drafts));
   }
   const body = await readBytes(c);
   const { texts, isList } = kind === 'bytes' ? { texts: undefined, isList: false } : await recordTexts(body, kind);
   const write = async (): Promise<Outcome[]> => {
     await records.prepare();
-    const drafts = texts?.map((text) => plain(() => records.ofJson(text))) ?? [plain(() => records.ofBytes(body))];
+    const drafts = texts?.map((text) => plainDraft(() => records.ofJson(text))) ?? [
+      plainDraft(() => records.ofBytes(body)),
+    ];
     const lists: (readonly Outcome[])[] = [];
     for await (const list of deliveries(scope, topic, drafts)) lists.push(list);
     return lists.flat();
@@ -119,7 +121,7 @@ async function produce(scope: Scope, topic: string, query: ProduceQuery, parts: 
       ? { outcomes: await write(), isReplayed: false }
       : await parts.idempotency.once(scope, { key, topic, request: [JSON.stringify([kind, query]), body] }, write);
   const response =
-    kind === 'lines' ? await streamedAnswer(mapped([outcomes], (all) => all)) : wholeAnswer(outcomes, isList);
+    kind === 'lines' ? await streamedAnswer(mapAsync([outcomes], (all) => all)) : wholeAnswer(outcomes, isList);
   if (isReplayed) response.headers.set('idempotent-replayed', 'true');
   return response;
 }
@@ -138,9 +140,9 @@ async function produceTyped(
   if (c.req.header('content-length') === undefined || Number(c.req.header('content-length')) > 65_536)
     uploads.take(signal);
   const encoder = new SchemaEncoder(scope, topic_name);
-  const drafts = mapped(
+  const drafts = mapAsync(
     concatenatedObjects(streamedText(scope)),
-    (text): Drafting<DeliveryReport> =>
+    (text): DraftFactory<DeliveryReport> =>
       async () => {
         const { record, sizes } = await typedRecord(text, encoder);
         return {
@@ -157,10 +159,10 @@ async function produceTyped(
         };
       },
   );
-  return textStream(mapped(deliveries(scope, topic_name, drafts), linesOf), { type: 'application/json' });
+  return textStream(mapAsync(deliveries(scope, topic_name, drafts), linesOf), { type: 'application/json' });
 }
 
-function plain(make: () => Promise<ProducerRecord>): Drafting<Outcome> {
+function plainDraft(make: () => Promise<ProducerRecord>): DraftFactory<Outcome> {
   return async () => ({
     record: await make(),
     report: ({ partition, offset, timestamp }) => ({ partition_id: partition, offset: Number(offset), timestamp }),
@@ -204,7 +206,7 @@ async function streamedAnswer(lists: AsyncGenerator<readonly Outcome[]>): Promis
   }
   async function* all(): AsyncGenerator<string> {
     if (!first.done) yield linesOf(first.value);
-    yield* mapped(lists, linesOf);
+    yield* mapAsync(lists, linesOf);
   }
   return textStream(all(), { type: LINES });
 }
@@ -213,6 +215,6 @@ function linesOf(outcomes: readonly object[]): string {
   return outcomes.map((outcome) => `${stringifyJson(outcome)}\n`).join('');
 }
 
-async function* mapped<T, U>(items: AsyncIterable<T> | Iterable<T>, map: (item: T) => U): AsyncGenerator<U> {
+async function* mapAsync<T, U>(items: AsyncIterable<T> | Iterable<T>, map: (item: T) => U): AsyncGenerator<U> {
   for await (const item of items) yield map(item);
 }

@@ -2,7 +2,7 @@
 import { parseIsoTime } from '@moldau/base';
 import type { ProducerRecord } from '@moldau/client';
 import { parseJson } from '@moldau/http';
-import { parsed } from '../app/route.ts';
+import { parseRequestPart } from '../app/route.ts';
 import { memberTexts } from './json-texts.ts';
 import { badRecord, bytesOfString } from './part-bytes.ts';
 import { encodeBy, type SchemaEncoder } from './schema-encoder.ts';
@@ -21,10 +21,10 @@ export async function typedRecord(
   text: string,
   encoder: SchemaEncoder,
 ): Promise<{ readonly record: ProducerRecord; readonly sizes: Pick<DeliveryReport, 'key' | 'value'> }> {
-  const given = parsed(TypedRecord, parseJson(text), 'the record');
+  const given = parseRequestPart(TypedRecord, parseJson(text), 'the record');
   const texts = memberTexts(text);
   const part = (name: 'key' | 'value'): Promise<EncodedPart> =>
-    encoded(name, given[name], { encoder, dataText: () => memberTexts(texts.get(name) ?? '{}').get('data') ?? '' });
+    encodePart(name, given[name], { encoder, dataText: () => memberTexts(texts.get(name) ?? '{}').get('data') ?? '' });
   const [key, value] = [await part('key'), await part('value')];
   const headers = (given.headers ?? []).map(({ name, value: data }, index) => ({
     name,
@@ -37,7 +37,7 @@ export async function typedRecord(
   };
 }
 
-async function encoded(
+async function encodePart(
   part: 'key' | 'value',
   given: TypedData | null | undefined,
   { encoder, dataText }: { readonly encoder: SchemaEncoder; readonly dataText: () => string },

@@ -28,7 +28,7 @@ export class FilterThread {
   readonly #recordMsMax: number;
   #schemas: SchemaFinder | undefined;
   #job: Job | undefined;
-  #ending: { readonly reason: unknown } | undefined;
+  #failure: { readonly reason: unknown } | undefined;
 
   constructor(recordMsMax: number) {
     this.#recordMsMax = recordMsMax;
@@ -45,7 +45,7 @@ export class FilterThread {
 
   /** Whether it can serve another scan. */
   get isIdle(): boolean {
-    return this.#job === undefined && this.#ending === undefined;
+    return this.#job === undefined && this.#failure === undefined;
   }
 
   begin(settings: FilterSettings, schemas: SchemaFinder): void {
@@ -55,7 +55,7 @@ export class FilterThread {
 
   /** Filters a chunk in the thread. Its pack is empty afterwards. @throws HttpError if the filter costs too much */
   async judge(chunk: Chunk): Promise<JudgedChunk> {
-    if (this.#ending !== undefined) throw this.#ending.reason;
+    if (this.#failure !== undefined) throw this.#failure.reason;
     assert(this.#job === undefined, 'a thread judges one chunk at a time');
     const job = { chunk, done: deferred<JudgedChunk>() };
     this.#job = job;
@@ -93,7 +93,7 @@ export class FilterThread {
 
   /** Fails the current job. The scan then ends, and closes the thread. */
   #end(reason: unknown): void {
-    this.#ending ??= { reason };
+    this.#failure ??= { reason };
     this.#job?.done.reject(reason);
   }
 

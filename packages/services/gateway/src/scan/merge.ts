@@ -5,13 +5,13 @@
  */
 import type { RecordParts } from '../decode/frame.ts';
 import type { Cursor, Range } from './cursor.ts';
-import { type Judgement, VERDICT } from './filter/thread-messages.ts';
+import { type FilterResult, VERDICT } from './filter/thread-messages.ts';
 import { FILTER_ERRORS_SHOWN_MAX } from './limits.ts';
 import type { Chunk } from './range-reader.ts';
 import { bytesStartAt, offsetAt, partsAt, releasePack, timestampAt } from './record-pack.ts';
 import type { FilterError } from './shapes.ts';
 
-export type JudgedChunk = Chunk & Judgement;
+export type JudgedChunk = Chunk & FilterResult;
 
 /** A record that passed the filters. */
 export interface Match extends RecordParts {
@@ -20,7 +20,7 @@ export interface Match extends RecordParts {
   readonly timestamp: number;
 }
 
-interface Lane {
+interface PartitionQueue {
   readonly partition: number;
   start: number;
   end: number;
@@ -35,45 +35,45 @@ export class Merge {
   readonly counts = { records: 0, bytes: 0, matches: 0, dropped: 0, errors: 0 };
   readonly #cursor: Cursor;
   readonly #step: 1 | -1;
-  readonly #lanes = new Map<number, Lane>();
+  readonly #queues = new Map<number, PartitionQueue>();
   #errors: FilterError[] = [];
 
   constructor(cursor: Cursor) {
     this.#cursor = cursor;
     this.#step = cursor.order === 'newest' ? -1 : 1;
     for (const range of cursor.ranges)
-      this.#lanes.set(range.partition, { ...range, chunk: undefined, index: 0, rank: -Infinity });
+      this.#queues.set(range.partition, { ...range, chunk: undefined, index: 0, rank: -Infinity });
   }
 
   get cursor(): Cursor {
-    const ranges = [...this.#lanes.values()].map(({ partition, start, end }): Range => ({ partition, start, end }));
+    const ranges = [...this.#queues.values()].map(({ partition, start, end }): Range => ({ partition, start, end }));
     return { ...this.#cursor, ranges };
   }
 
   get isDone(): boolean {
-    return this.#lanes.size === 0;
+    return this.#queues.size === 0;
   }
 
   /** The partitions whose next chunk is needed to go on. Empty if a match can be taken. */
   get needed(): readonly number[] {
     const first = this.#first();
     if (first !== undefined) return first.chunk === undefined ? [first.partition] : [];
-    return [...this.#lanes.keys()];
+    return [...this.#queues.keys()];
   }
 
   /** Takes the chunk that follows in its partition. */
   add(chunk: JudgedChunk): void {
-    const lane = this.#lanes.get(chunk.partition);
-    if (lane === undefined) return;
-    lane.index = this.#step > 0 ? 0 : chunk.pack.count - 1;
-    this.#advance(lane, chunk, 0);
+    const queue = this.#queues.get(chunk.partition);
+    if (queue === undefined) return;
+    queue.index = this.#step > 0 ? 0 : chunk.pack.count - 1;
+    this.#advance(queue, chunk, 0);
   }
 
   /** Returns the next match; undefined if a chunk is needed first. */
   take(): Match | undefined {
-    const lane = this.#first();
-    if (lane?.chunk === undefined) return undefined;
-    const { partition, chunk, index } = lane;
+    const queue = this.#first();
+    if (queue?.chunk === undefined) return undefined;
+    const { partition, chunk, index } = queue;
     const { pack } = chunk;
     const match = {
       partition,
@@ -81,14 +81,15 @@ export class Merge {
       timestamp: timestampAt(pack, index),
       ...partsAt(pack, index, true),
     };
-    this.#advance(lane, chunk, 1);
+    this.#advance(queue, chunk, 1);
     return match;
   }
 
   /** Counts the matches of all chunks that it has, instead of returning them. */
   drop(): void {
     const before = this.counts.matches;
-    for (const lane of this.#lanes.values()) if (lane.chunk !== undefined) this.#advance(lane, lane.chunk, Infinity);
+    for (const queue of this.#queues.values())
+      if (queue.chunk !== undefined) this.#advance(queue, queue.chunk, Infinity);
     this.counts.dropped += this.counts.matches - before;
   }
 
@@ -100,21 +101,21 @@ export class Merge {
   }
 
   /** Returns the partition whose match comes next. A live scan does not wait for partitions that have nothing new. */
-  #first(): Lane | undefined {
-    let first: Lane | undefined;
-    for (const lane of this.#lanes.values()) {
-      if (lane.chunk === undefined && this.#cursor.order === 'live') continue;
-      if (first === undefined || lane.rank < first.rank) first = lane;
+  #first(): PartitionQueue | undefined {
+    let first: PartitionQueue | undefined;
+    for (const queue of this.#queues.values()) {
+      if (queue.chunk === undefined && this.#cursor.order === 'live') continue;
+      if (first === undefined || queue.rank < first.rank) first = queue;
     }
     return first;
   }
 
   /** Passes so many matches, and stops before the next one. */
-  #advance(lane: Lane, chunk: JudgedChunk, matches: number): void {
+  #advance(queue: PartitionQueue, chunk: JudgedChunk, matches: number): void {
     const { pack, verdicts } = chunk;
     const step = this.#step;
     let passed = 0;
-    let index = lane.index;
+    let index = queue.index;
     for (; index >= 0 && index < pack.count; index += step) {
       const verdict = verdicts[index];
       if (verdict === VERDICT.failed) this.#noteError(chunk, index);
@@ -125,16 +126,16 @@ export class Merge {
     }
     const edge = step > 0 ? 0 : 1;
     this.counts.matches += passed;
-    this.counts.records += Math.abs(index - lane.index);
-    this.counts.bytes += Math.abs(bytesStartAt(pack, index + edge) - bytesStartAt(pack, lane.index + edge));
+    this.counts.records += Math.abs(index - queue.index);
+    this.counts.bytes += Math.abs(bytesStartAt(pack, index + edge) - bytesStartAt(pack, queue.index + edge));
     const isAtMatch = index >= 0 && index < pack.count;
-    lane.index = index;
-    lane.chunk = isAtMatch ? chunk : undefined;
-    if (pack.count > 0) lane.rank = step * timestampAt(pack, isAtMatch ? index : index - step);
-    if (step > 0) lane.start = isAtMatch ? offsetAt(pack, index) : chunk.end;
-    else lane.end = isAtMatch ? offsetAt(pack, index) + 1 : chunk.start;
+    queue.index = index;
+    queue.chunk = isAtMatch ? chunk : undefined;
+    if (pack.count > 0) queue.rank = step * timestampAt(pack, isAtMatch ? index : index - step);
+    if (step > 0) queue.start = isAtMatch ? offsetAt(pack, index) : chunk.end;
+    else queue.end = isAtMatch ? offsetAt(pack, index) + 1 : chunk.start;
     if (!isAtMatch) releasePack(pack);
-    if (lane.start >= lane.end) this.#lanes.delete(lane.partition);
+    if (queue.start >= queue.end) this.#queues.delete(queue.partition);
   }
 
   #noteError({ partition, pack, errors }: JudgedChunk, index: number): void {

@@ -20,7 +20,10 @@ export async function planScan(admin: Admin, topic: string, query: ScanQuery, si
   const { topicId, partitions: all } = present(described, 'the description of a topic');
   const topicChecksum = crc32c(utf8Encode(topicId));
   const resumed = query.cursor === undefined ? undefined : checkedCursor(query.cursor, topicChecksum);
-  const partitions = chosen(resumed?.ranges.map(({ partition }) => [partition]) ?? spans(query.partitions), all.length);
+  const partitions = selectPartitions(
+    resumed?.ranges.map(({ partition }) => [partition]) ?? parseSpans(query.partitions),
+    all.length,
+  );
   const find = async (at: OffsetSpec['at'] | undefined, isolation: Isolation = query.isolation): Promise<number[]> => {
     if (at === undefined || partitions.length === 0) return [];
     const specs = partitions.map((partition) => ({ topic, partition, at }));
@@ -39,7 +42,7 @@ export async function planScan(admin: Admin, topic: string, query: ScanQuery, si
     resumed?.ranges ?? logs.map((log, index) => wantedOf(log, query, { since: since[index], after: after[index] }));
   const order = resumed?.order ?? query.order;
   const ranges = wanted
-    .map((range, index) => within(range, present(logs[index], 'the log of a range')))
+    .map((range, index) => clampRange(range, present(logs[index], 'the log of a range')))
     .filter(({ start, end }) => start < end);
   const notices = [
     ...noticeOf(
@@ -83,7 +86,7 @@ function wantedOf(
   return { ...log, start, end: Math.min(after === -1 ? log.end : after, (last ?? Infinity) + 1, log.end) };
 }
 
-function within({ partition, start, end }: Range, log: Range): Range {
+function clampRange({ partition, start, end }: Range, log: Range): Range {
   return { partition, start: Math.max(start, log.start), end: end === Infinity ? end : Math.min(end, log.end) };
 }
 
@@ -102,12 +105,12 @@ function checkedCursor(text: string, topicChecksum: number): Cursor {
   throw invalid('the cursor is of another topic, or the topic was created again: start without a cursor');
 }
 
-function spans(list: string | undefined): number[][] | undefined {
+function parseSpans(list: string | undefined): number[][] | undefined {
   return list?.split(',').map((span) => span.split('-').map(Number));
 }
 
 /** Returns the partitions of spans such as `[5, 9]` and `[2]`, in order; without spans all. @throws HttpError */
-function chosen(given: readonly (readonly number[])[] | undefined, count: number): number[] {
+function selectPartitions(given: readonly (readonly number[])[] | undefined, count: number): number[] {
   const partitions = new Set<number>();
   for (const [first = 0, last = first] of given ?? [[0, count - 1]]) {
     if (first > last) throw invalid(`the partitions ${first}-${last} are no range: write the lower number first`);

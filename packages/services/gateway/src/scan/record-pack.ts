@@ -98,9 +98,9 @@ export class PackBuilder {
   add({ timestamp, key, value, headers }: Message, offset: number): void {
     const at = this.#count++ * PLACE.size;
     if (at + 2 * PLACE.size > this.#places.length)
-      this.#places = grown(this.#places, new Float64Array(2 * at + 2 * PLACE.size));
+      this.#places = copyInto(this.#places, new Float64Array(2 * at + 2 * PLACE.size));
     const lengthsEnd = this.#lengthCount + 2 + 2 * headers.length;
-    if (lengthsEnd > this.#lengths.length) this.#lengths = grown(this.#lengths, new Int32Array(2 * lengthsEnd));
+    if (lengthsEnd > this.#lengths.length) this.#lengths = copyInto(this.#lengths, new Int32Array(2 * lengthsEnd));
     this.#places[at + PLACE.offset] = offset;
     this.#places[at + PLACE.timestamp] = timestamp;
     this.#append(key);
@@ -127,7 +127,7 @@ export class PackBuilder {
     this.#lengths[this.#lengthCount++] = part === null ? -1 : part.length;
     if (part === null) return;
     const end = this.#byteCount + part.length;
-    if (end > this.#bytes.length) this.#bytes = grown(this.#bytes, new Uint8Array(2 * end));
+    if (end > this.#bytes.length) this.#bytes = copyInto(this.#bytes, new Uint8Array(2 * end));
     this.#bytes.set(part, this.#byteCount);
     this.#byteCount = end;
   }
@@ -140,7 +140,7 @@ export class PackBuilder {
   }
 }
 
-function grown<T extends Uint8Array | Int32Array | Float64Array>(old: T, larger: T): T {
+function copyInto<T extends Uint8Array | Int32Array | Float64Array>(old: T, larger: T): T {
   larger.set(old);
   release(new Uint8Array(old.buffer));
   return larger;

@@ -35,7 +35,7 @@ const EVENT_RECORDS_MAX = 250;
 const EVENT_BYTES_MAX = 1024 * 1024;
 const SECOND_MS = 1_000;
 
-type Ending = Pick<ScanEnd, 'reason' | 'message'>;
+type EndReason = Pick<ScanEnd, 'reason' | 'message'>;
 
 export class Scan {
   readonly #plan: Plan;
@@ -76,19 +76,19 @@ export class Scan {
     }));
     const limits = { records: limit, seconds, bytes };
     yield { event: 'start', data: { ...this.#progress(), partitions, notices: [...notices], limits } };
-    let ending: Ending;
+    let endReason: EndReason;
     try {
-      ending = this.#ending() ?? (yield* this.#read());
+      endReason = this.#endReason() ?? (yield* this.#read());
     } catch (error) {
       if (!(error instanceof HttpError || error instanceof MoldauError)) throw error;
-      ending = { reason: 'failed', message: error.message };
+      endReason = { reason: 'failed', message: error.message };
     }
     const last = await this.#report();
     if (last.event === 'records') yield last;
-    yield { event: 'end', data: { ...this.#progress(), ...ending } };
+    yield { event: 'end', data: { ...this.#progress(), ...endReason } };
   }
 
-  async *#read(): AsyncGenerator<ScanEvent, Ending> {
+  async *#read(): AsyncGenerator<ScanEvent, EndReason> {
     const { client, signal } = this.#parts;
     const wake = (): void => this.#wake();
     const reader = new TopicReader(client, this.#plan, this.#query.isolation, wake);
@@ -96,8 +96,8 @@ export class Scan {
     try {
       for (let reportedMs = performance.now(); ; ) {
         const isFull = this.#collect();
-        const ending = this.#ending();
-        if (ending !== undefined) return ending;
+        const endReason = this.#endReason();
+        if (endReason !== undefined) return endReason;
         const pauseMs = EVENT_MS[this.#found.length > 0 ? 'records' : this.#isLive ? 'live' : 'progress'];
         const waitMs = reportedMs + pauseMs - performance.now();
         if (isFull || waitMs <= 0) {
@@ -180,7 +180,7 @@ export class Scan {
     });
   }
 
-  #ending(): Ending | undefined {
+  #endReason(): EndReason | undefined {
     const { limit, count, max_seconds: seconds, max_bytes: bytes = Infinity } = this.#query;
     const more = 'continue with the cursor';
     if (this.#merge.isDone) return { reason: 'done', message: 'the scan has read all that was chosen' };

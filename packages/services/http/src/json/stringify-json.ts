@@ -10,18 +10,18 @@ export class JsonText {
 
 /** Like `JSON.stringify`, but it writes a bigint as a number, and {@link JsonText} as it is. The result is one line. */
 export function stringifyJson(value: unknown): string {
-  return written(value) ?? 'null';
+  return writeValue(value) ?? 'null';
 }
 
-function written(value: unknown): string | undefined {
+function writeValue(value: unknown): string | undefined {
   if (typeof value === 'bigint') return String(value);
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   if (value instanceof JsonText) return value.text;
   if (Array.isArray(value)) return `[${value.map(stringifyJson).join(',')}]`;
-  if ('toJSON' in value && typeof value.toJSON === 'function') return written(value.toJSON());
+  if ('toJSON' in value && typeof value.toJSON === 'function') return writeValue(value.toJSON());
   let members = '';
   for (const [name, each] of Object.entries(value)) {
-    const text = written(each);
+    const text = writeValue(each);
     if (text !== undefined) members += `${members === '' ? '' : ','}${JSON.stringify(name)}:${text}`;
   }
   return `{${members}}`;

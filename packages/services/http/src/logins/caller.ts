@@ -25,7 +25,7 @@ export interface Caller {
 const CONSUMERS_PER_CLIENT = 64;
 
 /** A caller with what `Callers` needs to expire it. Times are those of `performance.now()`. */
-export class KeptCaller implements Caller {
+export class CachedCaller implements Caller {
   readonly name: string | undefined;
   readonly login: Login | undefined;
   readonly client: Client;

@@ -19,7 +19,7 @@ import {
 import { MoldauError, type NodeClientOptions } from '@moldau/client';
 import type { HttpContext } from '../env.ts';
 import { HttpError } from '../http-error.ts';
-import { type Caller, KeptCaller } from './caller.ts';
+import { CachedCaller, type Caller } from './caller.ts';
 import { accountsOf, type Guesser, GuessLimit } from './guess-limit.ts';
 import { type Login, loginOf, unauthorized } from './login.ts';
 import { acceptedClient, isKafka, optionsFor, type PasswordMechanism } from './login-clients.ts';
@@ -50,23 +50,23 @@ const VERDICTS_MAX = 10_000;
 const REFUSAL_KEPT_MS = 5_000;
 /** Unknown logins that are checked at the same time, and that wait for it. */
 const CHECKS_MAX = 4;
-const WAITING = { connectionsMax: 1_024, connectionsPerAddressMax: 256 };
+const WAITING_LIMITS = { connectionsMax: 1_024, connectionsPerAddressMax: 256 };
 const ANONYMOUS = '';
 
 export class Callers {
   readonly #options: CallersOptions;
   readonly #loginMsMax: number;
   readonly #secret = randomBytes(32);
-  readonly #callers = new Map<string, KeptCaller>();
-  readonly #checks = new Map<string, Promise<KeptCaller | undefined>>();
-  readonly #firsts = new Map<string, Promise<KeptCaller | undefined>>();
+  readonly #callers = new Map<string, CachedCaller>();
+  readonly #checks = new Map<string, Promise<CachedCaller | undefined>>();
+  readonly #firsts = new Map<string, Promise<CachedCaller | undefined>>();
   readonly #accepted = new RecentlyUsed<string, true>({ entriesMax: VERDICTS_MAX });
   readonly #refusedAtMs = new RecentlyUsed<string, number>({ entriesMax: VERDICTS_MAX });
   /** The login of the last request of each connection, if it was accepted. */
   readonly #proven = new WeakMap<object, string>();
   readonly #guesses = new GuessLimit();
   readonly #unknown = new JobQueue(CHECKS_MAX);
-  readonly #waiting = new ConnectionCount(WAITING);
+  readonly #waiting = new ConnectionCount(WAITING_LIMITS);
   readonly #closing = new AbortController();
   readonly #sweeper: NodeJS.Timeout;
   readonly #counts = { accepted: 0, refused: 0, postponed: 0 };
@@ -110,7 +110,7 @@ export class Callers {
 
   /** Like {@link logIn}, for a login that the server has kept in a session. No guesser can hold it up. */
   async resume(c: HttpContext, login: Login | undefined): Promise<Caller> {
-    return await this.#serve(c, () => this.#current(this.#keyOf(required(login)), login));
+    return await this.#serve(c, () => this.#current(this.#keyOf(requireLogin(login)), login));
   }
 
   *samples(): Iterable<MetricSample> {
@@ -127,14 +127,14 @@ export class Callers {
     this.#callers.clear();
   }
 
-  async #serve(c: HttpContext, find: () => Promise<KeptCaller | undefined>): Promise<Caller> {
+  async #serve(c: HttpContext, find: () => Promise<CachedCaller | undefined>): Promise<Caller> {
     const caller = (await this.#anonymous()) ?? (await find());
     if (caller === undefined) throw unauthorized('the cluster has refused the login: check the password or the token');
     caller.hold(c.req.raw.signal);
     return caller;
   }
 
-  async #anonymous(): Promise<KeptCaller | undefined> {
+  async #anonymous(): Promise<CachedCaller | undefined> {
     if (this.#isLocked) return undefined;
     // While the cluster is down it stays open. The sweep notices when it gets logins.
     const caller = this.#callers.get(ANONYMOUS);
@@ -142,8 +142,8 @@ export class Callers {
   }
 
   /** Returns undefined for a wrong login. @throws HttpError 429 */
-  async #guarded({ env }: HttpContext, given: Login | undefined): Promise<KeptCaller | undefined> {
-    const login = required(given);
+  async #guarded({ env }: HttpContext, given: Login | undefined): Promise<CachedCaller | undefined> {
+    const login = requireLogin(given);
     const key = this.#keyOf(login);
     const guesser = { address: env.peer, name: 'user' in login ? login.user : undefined };
     const isProven = this.#proven.get(env.connection) === key;
@@ -157,7 +157,7 @@ export class Callers {
   }
 
   /** Requests with the same unknown login are one guess. */
-  #first(key: string, login: Login, guesser: Guesser): Promise<KeptCaller | undefined> {
+  #first(key: string, login: Login, guesser: Guesser): Promise<CachedCaller | undefined> {
     const first = this.#firsts.get(key) ?? this.#guess(key, login, guesser).finally(() => this.#firsts.delete(key));
     this.#firsts.set(key, first);
     return first;
@@ -166,9 +166,9 @@ export class Callers {
   /**
    * Checks a login that is not known yet. It is charged before it waits, so that concurrent guesses see one another.
    */
-  async #guess(key: string, login: Login, guesser: Guesser): Promise<KeptCaller | undefined> {
+  async #guess(key: string, login: Login, guesser: Guesser): Promise<CachedCaller | undefined> {
     const { ofPair, shared } = accountsOf(guesser);
-    const ask = async (): Promise<KeptCaller | undefined> => {
+    const ask = async (): Promise<CachedCaller | undefined> => {
       this.#postponeFor(this.#guesses.waitMs(shared, performance.now()));
       this.#guesses.charge(shared, performance.now());
       const caller = await this.#check(key, login).catch((error: unknown) => {
@@ -188,20 +188,20 @@ export class Callers {
     }
   }
 
-  async #current(key: string, login: Login | undefined): Promise<KeptCaller | undefined> {
+  async #current(key: string, login: Login | undefined): Promise<CachedCaller | undefined> {
     const caller = this.#callers.get(key);
     if (caller?.isDoubted === false && performance.now() - caller.checkedAtMs < this.#loginMsMax / 2) return caller;
     return this.#isRefused(key) ? undefined : await this.#check(key, login);
   }
 
   /** Requests with the same login share one check. */
-  #check(key: string, login: Login | undefined): Promise<KeptCaller | undefined> {
+  #check(key: string, login: Login | undefined): Promise<CachedCaller | undefined> {
     const check = this.#checks.get(key) ?? this.#ask(key, login).finally(() => this.#checks.delete(key));
     this.#checks.set(key, check);
     return check;
   }
 
-  async #ask(key: string, login: Login | undefined): Promise<KeptCaller | undefined> {
+  async #ask(key: string, login: Login | undefined): Promise<CachedCaller | undefined> {
     const startMs = performance.now();
     const options = optionsFor(this.#options.client, login, this.#options.mechanism);
     const client = await acceptedClient(options, this.#closing.signal);
@@ -216,7 +216,7 @@ export class Callers {
     this.#accepted.set(key, true);
     const kept = this.#callers.get(key);
     if (kept === undefined && this.#makeRoom()) {
-      const caller = new KeptCaller(login, { client, options, logger: this.#options.logger }, startMs);
+      const caller = new CachedCaller(login, { client, options, logger: this.#options.logger }, startMs);
       this.#callers.set(key, caller);
       return caller;
     }
@@ -284,7 +284,7 @@ export class Callers {
 }
 
 /** @throws HttpError 401 */
-function required(login: Login | undefined): Login {
+function requireLogin(login: Login | undefined): Login {
   if (login === undefined)
     throw unauthorized('the cluster needs a login: send a user and a password (Basic), or a token (Bearer)');
   const isValid =

@@ -4,7 +4,7 @@ import { errorBody, HttpError } from '../http-error.ts';
 import { jsonResponse } from '../json/json-response.ts';
 import type { ListenOptions } from './listen-options.ts';
 import { originGuard } from './origin-guard.ts';
-import { reported } from './report-failure.ts';
+import { reportFailure } from './report-failure.ts';
 
 export interface AppOptions<E extends HttpEnv> extends ListenOptions {
   readonly listen: string;
@@ -35,7 +35,7 @@ export function guardedApp<E extends HttpEnv>(options: AppOptions<E>): Hono<Http
     await next();
   });
   app.route('/', options.app);
-  app.onError((error, c) => refuse(reported(error, c.env.logger)));
+  app.onError((error, c) => refuse(reportFailure(error, c.env.logger)));
   app.notFound((c) => {
     const has = (method: string): boolean =>
       app.router

@@ -15,7 +15,7 @@ export interface BodyLimits {
 export async function* bodyChunks(incoming: IncomingMessage, limits: BodyLimits): AsyncGenerator<Uint8Array> {
   const { bytesMax, waitMsMax, isWaitForAll } = limits;
   if (Number(incoming.headers['content-length']) > bytesMax) throw tooLarge(bytesMax);
-  const source = decompressed(incoming, bytesMax);
+  const source = decompress(incoming, bytesMax);
   const chunks: AsyncIterator<Buffer> = source.iterator({ destroyOnReturn: false });
   let bytes = 0;
   let leftMs = waitMsMax;
@@ -36,7 +36,7 @@ export async function* bodyChunks(incoming: IncomingMessage, limits: BodyLimits)
   }
 }
 
-function decompressed(incoming: IncomingMessage, bytesMax: number): Readable {
+function decompress(incoming: IncomingMessage, bytesMax: number): Readable {
   const encoding = incoming.headers['content-encoding']?.toLowerCase() ?? 'identity';
   if (encoding === 'identity') return incoming;
   if (encoding !== 'gzip' && encoding !== 'x-gzip')
@@ -64,11 +64,11 @@ function nextChunk(chunks: AsyncIterator<Buffer>, waitMs: number): Promise<Itera
     chunks
       .next()
       .finally(() => clearTimeout(timer))
-      .then(resolve, (cause: unknown) => reject(cause instanceof HttpError ? cause : broken(cause)));
+      .then(resolve, (cause: unknown) => reject(cause instanceof HttpError ? cause : brokenBodyError(cause)));
   });
 }
 
-function broken(cause: unknown): HttpError {
+function brokenBodyError(cause: unknown): HttpError {
   const isZlib = cause instanceof Error && 'code' in cause && String(cause.code).startsWith('Z_');
   const message = isZlib
     ? 'the body is not valid gzip: check its Content-Encoding'

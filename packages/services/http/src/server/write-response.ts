@@ -26,7 +26,7 @@ export async function writeResponse(outgoing: ServerResponse, response: Response
       const first = await parts.next();
       const second = await parts.next();
       if (first.done) return void outgoing.end();
-      if (second.done) return void outgoing.end(await encoded(outgoing, first.value));
+      if (second.done) return void outgoing.end(await compressIfAccepted(outgoing, first.value));
       outgoing.write(Buffer.concat([first.value, second.value]));
     }
     while (!over.aborted) {
@@ -39,7 +39,7 @@ export async function writeResponse(outgoing: ServerResponse, response: Response
   }
 }
 
-async function encoded(outgoing: ServerResponse, body: Uint8Array): Promise<Uint8Array> {
+async function compressIfAccepted(outgoing: ServerResponse, body: Uint8Array): Promise<Uint8Array> {
   if (body.length < COMPRESSED_BYTES_MIN || outgoing.hasHeader('content-encoding')) return body;
   if (!COMPRESSIBLE.test(String(outgoing.getHeader('content-type')))) return body;
   outgoing.appendHeader('vary', 'accept-encoding');

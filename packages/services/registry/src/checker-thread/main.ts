@@ -26,19 +26,19 @@ function outcomeOf(job: Job): Outcome {
 function run(job: Job): readonly string[] {
   switch (job.kind) {
     case 'forms': {
-      const { text, normalized } = parsed(job.source);
+      const { text, normalized } = parseCached(job.source);
       return [text, normalized];
     }
     case 'serialized':
-      return [parsed(job.source).serialized()];
+      return [parseCached(job.source).serialized()];
     case 'compare':
-      return incompatibilities({ reader: parsed(job.reader), writer: parsed(job.writer) });
+      return incompatibilities({ reader: parseCached(job.reader), writer: parseCached(job.writer) });
     default:
       return unreachable(job);
   }
 }
 
-function parsed(source: SchemaSource): Schema {
+function parseCached(source: SchemaSource): Schema {
   const entry = kept.find((each) => isDeepStrictEqual(each.source, source)) ?? { source, schema: parseSchema(source) };
   kept = [entry, ...kept.filter((each) => each !== entry)].slice(0, KEPT_MAX);
   return entry.schema;

@@ -12,12 +12,15 @@ export function contractOf(given: Contract, previous: Contract | undefined, conf
   const metadata = [config.defaultMetadata, given.metadata ?? previous?.metadata, config.overrideMetadata];
   const ruleSets = [config.defaultRuleSet, given.ruleSet ?? previous?.ruleSet, config.overrideRuleSet];
   return {
-    metadata: merged(metadata, mergeMetadata),
-    ruleSet: merged(ruleSets, mergeRuleSets),
+    metadata: mergeLayers(metadata, mergeMetadata),
+    ruleSet: mergeLayers(ruleSets, mergeRuleSets),
   };
 }
 
-function merged<T extends object>(layers: readonly (T | undefined)[], merge: (below: T, above: T) => T): T | undefined {
+function mergeLayers<T extends object>(
+  layers: readonly (T | undefined)[],
+  merge: (below: T, above: T) => T,
+): T | undefined {
   const given = layers.filter((layer) => layer !== undefined);
   return given.length === 0 ? undefined : given.reduce(merge);
 }

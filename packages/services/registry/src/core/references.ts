@@ -10,7 +10,7 @@ import type { RegistryState } from './registry-state.ts';
 const REFERENCES_MAX = 1_000;
 
 /** Replaces the version -1 by the latest one. @throws Refusal */
-export function pinned(
+export function pinReferences(
   state: RegistryState,
   subject: string,
   references: readonly SchemaReference[],
@@ -19,7 +19,7 @@ export function pinned(
   return references.map((reference) => {
     if (reference.version !== -1) return reference;
     const latest = liveVersions(state, qualified(reference.subject, contextOf(subject))).at(-1);
-    if (latest === undefined) throw missing(reference);
+    if (latest === undefined) throw missingReference(reference);
     return { ...reference, version: latest.version };
   });
 }
@@ -28,7 +28,7 @@ export function pinned(
 export function checkReferencesLive(state: RegistryState, subject: string, { references }: Content): void {
   for (const reference of references) {
     const found = state.version({ ...reference, subject: qualified(reference.subject, contextOf(subject)) });
-    if (found === undefined || found.deleted) throw missing(reference);
+    if (found === undefined || found.deleted) throw missingReference(reference);
   }
 }
 
@@ -39,7 +39,7 @@ export function sourceOf(state: RegistryState, subject: string, content: Content
   for (const referrer of referrers) {
     for (const reference of referrer.references) {
       const found = state.version({ ...reference, subject: qualified(reference.subject, contextOf(referrer.subject)) });
-      if (found === undefined) throw missing(reference);
+      if (found === undefined) throw missingReference(reference);
       const key = JSON.stringify([reference.name, found.subject, found.version]);
       if (texts.has(key)) continue;
       if (texts.size === REFERENCES_MAX) throw tooMany();
@@ -50,7 +50,7 @@ export function sourceOf(state: RegistryState, subject: string, content: Content
   return { type: content.schemaType, text: content.schema, references: [...texts.values()] };
 }
 
-function missing({ name, subject, version }: SchemaReference): Refusal {
+function missingReference({ name, subject, version }: SchemaReference): Refusal {
   const message = `The reference ${quoted(name)} names version ${version} of ${quoted(subject)}, which does not exist. Register that schema first.`;
   return new Refusal('invalidSchema', message);
 }

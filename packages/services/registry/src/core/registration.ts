@@ -5,7 +5,7 @@ import { contractOf } from './data-contract.ts';
 import { type Content, NUMBER_MAX } from './fields.ts';
 import { guidOf } from './guid.ts';
 import { liveVersions } from './queries.ts';
-import { checkReferencesLive, pinned } from './references.ts';
+import { checkReferencesLive, pinReferences } from './references.ts';
 import { quoted, Refusal } from './refusal.ts';
 import type { Change, Plan, RegistryState, Version } from './registry-state.ts';
 import { checkWritable, type EffectiveConfig, effectiveConfig, effectiveMode } from './settings.ts';
@@ -49,7 +49,7 @@ export function proposalOf(state: RegistryState, submission: Submission): Propos
   // A request with only metadata or rules changes those of the latest schema.
   const base = isEmpty ? (metadata ?? ruleSet) && previous : given;
   if (base === undefined) throw new Refusal('invalidSchema', 'The schema is empty. Send its text in the field schema.');
-  const references = pinned(state, subject, base.references);
+  const references = pinReferences(state, subject, base.references);
   const content = { schemaType: base.schemaType, schema: base.schema, references, metadata, ruleSet };
   return {
     ...submission,
@@ -124,7 +124,7 @@ export function planVersion(state: RegistryState, proposal: Proposal, text: stri
   };
   const guid = guidOf(content);
   const twin = state.withGuid(guid).find((each) => contextOf(each.subject) === context && isSame(each, content));
-  const id = proposal.id ?? twin?.id ?? next(state.highestId(context), 'id');
+  const id = proposal.id ?? twin?.id ?? nextNumber(state.highestId(context), 'id');
   const version = versionNumber(state, proposal);
   const owner = state.withId(context, id).find((each) => !isSame(each, content));
   if (owner !== undefined && proposal.id !== undefined)
@@ -145,7 +145,7 @@ export function planVersion(state: RegistryState, proposal: Proposal, text: stri
 
 function versionNumber(state: RegistryState, { subject, version, isImport }: Proposal): number {
   if (isImport && version !== undefined) return version;
-  const number = next(state.versions(subject).at(-1)?.version ?? 0, 'version');
+  const number = nextNumber(state.versions(subject).at(-1)?.version ?? 0, 'version');
   if (version === undefined || version === number) return number;
   throw new Refusal(
     'invalidSchema',
@@ -153,7 +153,7 @@ function versionNumber(state: RegistryState, { subject, version, isImport }: Pro
   );
 }
 
-function next(highest: number, what: string): number {
+function nextNumber(highest: number, what: string): number {
   if (highest < NUMBER_MAX) return highest + 1;
   throw notPermitted(`The highest ${what}, ${NUMBER_MAX}, is in use. Use another context.`);
 }

@@ -109,12 +109,12 @@ export class RegistryState {
     return this.#modes;
   }
 
-  /** Sorted. */
+  /** Returns the subjects, sorted. */
   subjects(): string[] {
     return [...this.#subjects.keys()].sort();
   }
 
-  /** Sorted, with the default context. */
+  /** Returns the contexts, sorted, with the default one. */
   contexts(): string[] {
     return [...new Set([DEFAULT_CONTEXT, ...this.#contexts, ...[...this.#subjects.keys()].map(contextOf)])].sort();
   }
@@ -123,7 +123,7 @@ export class RegistryState {
     return this.#contexts.has(context);
   }
 
-  /** The oldest first. */
+  /** Returns the versions of a subject, the oldest first. */
   versions(subject: string): Version[] {
     return [...(this.#subjects.get(subject)?.values() ?? [])].sort((left, right) => left.version - right.version);
   }

@@ -9,7 +9,7 @@ import { checkScope, GLOBAL_SCOPE, isInScope } from './subject-name.ts';
 
 export type EffectiveConfig = RegistryConfig & { readonly compatibilityLevel: CompatibilityLevel };
 
-/** Each setting comes from the nearest scope that has it. */
+/** Returns the config that applies to a scope. Each setting comes from the nearest scope that has it. */
 export function effectiveConfig(state: RegistryState, scope: string): EffectiveConfig {
   const configs = scopesOf(scope).map((each) => state.configs.get(each));
   const merged: RegistryConfig = Object.assign({}, ...configs.toReversed());
@@ -22,7 +22,11 @@ export function effectiveMode(state: RegistryState, scope: string): Mode {
   return modes.includes('READONLY_OVERRIDE') ? 'READONLY_OVERRIDE' : (modes[0] ?? 'READWRITE');
 }
 
-/** With `inherits: false` the scope must have its own config. The default context always has one. @throws Refusal */
+/**
+ * Returns the config that the API shows. With `inherits: false` the scope must have its own config. The default context
+ * always has one.
+ * @throws Refusal
+ */
 export function shownConfig(state: RegistryState, scope: string, inherits: boolean): RegistryConfig {
   if (inherits || scope === '') return effectiveConfig(state, scope);
   const own = state.configs.get(scope);
@@ -31,7 +35,7 @@ export function shownConfig(state: RegistryState, scope: string, inherits: boole
   throw new Refusal('configNotFound', message);
 }
 
-/** As {@link shownConfig}. @throws Refusal */
+/** Returns the mode that the API shows, by the rules of {@link shownConfig}. @throws Refusal */
 export function shownMode(state: RegistryState, scope: string, inherits: boolean): Mode {
   if (inherits || scope === '') return effectiveMode(state, scope);
   const own = state.modes.get(scope);
@@ -64,7 +68,7 @@ export function planConfig(
   return { changes: isDeepStrictEqual(old, config) ? [] : [{ kind: 'config', scope, value }], result: undefined };
 }
 
-/** The result is the config before. @throws Refusal */
+/** Plans to remove the config of a scope. The result is the previous config. @throws Refusal */
 export function planConfigRemoval(state: RegistryState, scope: string): Plan<RegistryConfig> {
   const own = state.configs.get(scope);
   if (own === undefined && scope !== '') throw nothingToRemove(scope, 'config');
@@ -90,7 +94,10 @@ export function planMode(
   return { changes: state.modes.get(scope) === mode ? [] : [{ kind: 'mode', scope, value: mode }], result: undefined };
 }
 
-/** With `recursive` the subjects of a context lose their modes too. The result is the mode before. @throws Refusal */
+/**
+ * Plans to remove a mode, with `recursive` also those of a context's subjects. The result is the previous mode.
+ * @throws Refusal
+ */
 export function planModeRemoval(state: RegistryState, scope: string, recursive: boolean): Plan<Mode> {
   const scopes = [...state.modes.keys()].filter((each) => each === scope || (recursive && isInScope(each, scope)));
   if (scopes.length === 0 && scope !== '') throw nothingToRemove(scope, 'mode');
@@ -100,7 +107,7 @@ export function planModeRemoval(state: RegistryState, scope: string, recursive: 
   };
 }
 
-/** The nearest first. */
+/** Returns a scope and those around it, the nearest first. */
 function scopesOf(scope: string): string[] {
   return [...new Set([scope, qualified('', contextOf(scope)), GLOBAL_SCOPE])];
 }

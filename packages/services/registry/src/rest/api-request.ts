@@ -41,7 +41,7 @@ export class ApiRequest {
     return flagOf(this.query(name) || false, name);
   }
 
-  /** The one of a path that begins with `/contexts/NAME`. */
+  /** The context of a path that begins with `/contexts/NAME`. */
   get context(): string {
     const name = this.param('context').replace(/^:|:$/g, '');
     return name.startsWith('.') ? name : `${DEFAULT_CONTEXT}${name}`;

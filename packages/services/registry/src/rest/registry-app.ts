@@ -9,7 +9,7 @@ import type { TopicWriter } from '../store/topic-writer.ts';
 import type { Submissions } from '../submissions.ts';
 import { ApiRequest, readBody, responseType } from './api-request.ts';
 import type { Rights } from './rights.ts';
-import { type Route, Verbatim } from './route.ts';
+import { RawBody, type Route } from './route.ts';
 import { SCHEMA_ROUTES } from './schema-routes.ts';
 import { CONTEXT_ROUTES, SETTING_ROUTES } from './setting-routes.ts';
 import { SUBJECT_ROUTES } from './subject-routes.ts';
@@ -21,7 +21,7 @@ const REQUESTS_OPEN_MAX = 2_000;
 /** The sum of their bodies. */
 const CHARACTERS_OPEN_MAX = 128 * 1024 * 1024;
 
-/** For the errors that no repetition mends. */
+/** Advice for the errors that a retry does not cure. */
 const SETUP_ADVICE: Partial<Record<MoldauError['code'], string>> = {
   INVALID_TOPIC_EXCEPTION: 'Start the registry with another --schemas-topic.',
   INVALID_REPLICATION_FACTOR: 'The registry has the option --replication-factor.',
@@ -76,7 +76,7 @@ export function registryApp(parts: AppParts): Hono<HttpEnv> {
   return app;
 }
 
-/** The form of all refusals. */
+/** Returns the response for an error. */
 export function refusalResponse({ status, errorCode, message }: HttpError): Response {
   const body = JSON.stringify({ error_code: errorCode, message });
   return new Response(body, { status, headers: { 'content-type': CONTENT_TYPE } });
@@ -99,7 +99,7 @@ class Api {
       const headers = { 'content-type': responseType(c.req.header('accept')) };
       const answer = await this.#answer(c, route, signal);
       if (answer === undefined) return new Response(null, { status: 204 });
-      return new Response(answer instanceof Verbatim ? answer.text : JSON.stringify(answer), { headers });
+      return new Response(answer instanceof RawBody ? answer.text : JSON.stringify(answer), { headers });
     } catch (cause) {
       const refusal = refusalOf(cause, signal);
       if (refusal === undefined) throw cause;

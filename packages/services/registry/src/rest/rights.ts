@@ -13,7 +13,7 @@ import { Refusal } from '../core/refusal.ts';
 export type Right = 'Describe' | 'Create' | 'AlterConfigs';
 
 const CALL = { timeoutMs: 15_000 };
-const TRIAL = { ...CALL, validateOnly: true };
+const VALIDATE_ONLY = { ...CALL, validateOnly: true };
 /** After this time a read asks the brokers again, without waiting for them. */
 const READ_FRESH_MS = 5_000;
 /** After this time it waits. Without logins it never does, so that ids resolve while the cluster is down. */
@@ -69,11 +69,11 @@ export class Rights {
   /** Brokers check the right before they look for the topic. */
   #attempt(admin: Admin, right: Right): Promise<unknown> {
     const { name } = this.#spec;
-    if (right === 'Create') return unlessError('TOPIC_ALREADY_EXISTS', admin.createTopics([this.#spec], TRIAL));
+    if (right === 'Create') return unlessError('TOPIC_ALREADY_EXISTS', admin.createTopics([this.#spec], VALIDATE_ONLY));
     const call: Promise<unknown> =
       right === 'Describe'
         ? admin.describeTopics([name], CALL)
-        : admin.alterConfigs([{ type: 'topic', name, setting: 'cleanup.policy', value: 'compact' }], TRIAL);
+        : admin.alterConfigs([{ type: 'topic', name, setting: 'cleanup.policy', value: 'compact' }], VALIDATE_ONLY);
     return unlessError('UNKNOWN_TOPIC_OR_PARTITION', call);
   }
 }

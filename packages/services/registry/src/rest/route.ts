@@ -13,7 +13,7 @@ export interface Call {
 }
 
 /** An answer that is sent as it is, not as a JSON string. */
-export class Verbatim {
+export class RawBody {
   readonly text: string;
 
   constructor(text: string) {

@@ -3,8 +3,8 @@ import { RULE_LISTS, rulesOf } from '../core/fields.ts';
 import { isVisible, versionsWithGuid, versionsWithId } from '../core/queries.ts';
 import type { Version } from '../core/registry-state.ts';
 import { hasPrefix } from '../core/subject-name.ts';
-import { type Call, type Route, Verbatim } from './route.ts';
-import { formatted } from './subject-routes.ts';
+import { type Call, RawBody, type Route } from './route.ts';
+import { formatVersion } from './subject-routes.ts';
 
 export const SCHEMA_ROUTES: readonly Route[] = [
   { method: 'GET', path: '/schemas', read: schemas },
@@ -14,7 +14,7 @@ export const SCHEMA_ROUTES: readonly Route[] = [
     path: '/schemas/ids/:id',
     isImmutable: true,
     read: async (call) => {
-      const version = await formatted(call, withId(call)[0]);
+      const version = await formatVersion(call, withId(call)[0]);
       const maxId = call.request.flag('fetchMaxId') ? call.state.highestId(contextOf(version.subject)) : undefined;
       return { ...contentOf(version), maxId };
     },
@@ -23,7 +23,7 @@ export const SCHEMA_ROUTES: readonly Route[] = [
     method: 'GET',
     path: '/schemas/ids/:id/schema',
     isImmutable: true,
-    read: async (call) => new Verbatim((await formatted(call, withId(call)[0])).schema),
+    read: async (call) => new RawBody((await formatVersion(call, withId(call)[0])).schema),
   },
   {
     method: 'GET',
@@ -39,7 +39,7 @@ export const SCHEMA_ROUTES: readonly Route[] = [
     method: 'GET',
     path: '/schemas/guids/:guid',
     isImmutable: true,
-    read: async (call) => contentOf(await formatted(call, withGuid(call)[0])),
+    read: async (call) => contentOf(await formatVersion(call, withGuid(call)[0])),
   },
   {
     method: 'GET',

@@ -27,7 +27,7 @@ export const SETTING_ROUTES: readonly Route[] = [
   ]),
 ];
 
-/** These do not exist below `/contexts/NAME`. */
+/** The routes of contexts. They do not exist below `/contexts/NAME`. */
 export const CONTEXT_ROUTES: readonly Route[] = [
   {
     method: 'GET',
@@ -47,7 +47,10 @@ function inherits(request: Call['request']): boolean {
   return request.flag('defaultToGlobal') || request.param('subject') === '';
 }
 
-/** A request calls the level `compatibility`, and a response `compatibilityLevel`. Null removes a setting. */
+/**
+ * Plans a change of a config. A request calls the level `compatibility`, and a response `compatibilityLevel`. Null
+ * removes a setting.
+ */
 function changeConfig({ request, state }: Call): Plan<object> {
   const { compatibility, ...others } = request.body;
   const fields = compatibility === undefined ? others : { ...others, compatibilityLevel: compatibility };

@@ -3,7 +3,7 @@ import { isVisible, type VersionName, versionOf, versionsOf } from '../core/quer
 import { quoted, Refusal } from '../core/refusal.ts';
 import type { Version } from '../core/registry-state.ts';
 import { ANY_CONTEXT, hasPrefix } from '../core/subject-name.ts';
-import { type Call, type Route, Verbatim } from './route.ts';
+import { type Call, RawBody, type Route } from './route.ts';
 
 const SUBJECT = '/subjects/:subject';
 const VERSION = `${SUBJECT}/versions/:version`;
@@ -15,7 +15,7 @@ export const SUBJECT_ROUTES: readonly Route[] = [
     path: SUBJECT,
     read: async (call) => {
       const { request, submissions, signal } = call;
-      return await formatted(call, await submissions.lookup(request.submission, request.visibility, signal));
+      return await formatVersion(call, await submissions.lookup(request.submission, request.visibility, signal));
     },
   },
   {
@@ -36,11 +36,11 @@ export const SUBJECT_ROUTES: readonly Route[] = [
     right: 'Create',
     plan: async (call) => {
       const { changes, result } = await call.submissions.planRegistration(call.request.submission, call.signal);
-      return { changes, result: await formatted(call, result) };
+      return { changes, result: await formatVersion(call, result) };
     },
   },
-  { method: 'GET', path: `${SUBJECT}/metadata`, read: (call) => formatted(call, latestWithMetadata(call)) },
-  { method: 'GET', path: VERSION, read: (call) => formatted(call, named(call)) },
+  { method: 'GET', path: `${SUBJECT}/metadata`, read: (call) => formatVersion(call, latestWithMetadata(call)) },
+  { method: 'GET', path: VERSION, read: (call) => formatVersion(call, requestedVersion(call)) },
   {
     method: 'DELETE',
     path: VERSION,
@@ -53,14 +53,14 @@ export const SUBJECT_ROUTES: readonly Route[] = [
   {
     method: 'GET',
     path: `${VERSION}/schema`,
-    read: async (call) => new Verbatim((await formatted(call, named(call))).schema),
+    read: async (call) => new RawBody((await formatVersion(call, requestedVersion(call))).schema),
   },
   { method: 'GET', path: `${VERSION}/referencedby`, read: referrers },
   { method: 'POST', path: `/compatibility${SUBJECT}/versions`, read: (call) => compatibility(call, undefined) },
   { method: 'POST', path: `/compatibility${VERSION}`, read: (call) => compatibility(call, call.request.version) },
 ];
 
-export function formatted({ request, submissions, signal }: Call, version: Version): Promise<Version> {
+export function formatVersion({ request, submissions, signal }: Call, version: Version): Promise<Version> {
   return submissions.formatted(version, request.query('format'), signal);
 }
 
@@ -72,7 +72,7 @@ function subjects({ request, state }: Call): string[] {
   return request.page(state.subjects().filter((subject) => hasPrefix(subject, prefix) && isListed(subject)));
 }
 
-function named({ request, state }: Call): Version {
+function requestedVersion({ request, state }: Call): Version {
   return versionOf(state, request.subject, request.version, request.visibility);
 }
 

@@ -6,7 +6,7 @@ import { isStruct } from '../../data/value.ts';
 
 /** Returns `connect.version` and `connect.parameters`. */
 export function attributesOf({ version, parameters = {} }: Schema): Struct {
-  return defined({
+  return withoutUndefined({
     'connect.version': version,
     'connect.parameters': Object.keys(parameters).length === 0 ? undefined : parameters,
   });
@@ -31,6 +31,6 @@ export function textAttribute(attributes: JsonObject, name: string): string | un
 }
 
 /** Returns an object without its undefined properties. */
-export function defined(object: Readonly<Record<string, Value | undefined>>): Struct {
+export function withoutUndefined(object: Readonly<Record<string, Value | undefined>>): Struct {
   return Object.fromEntries(Object.entries(object).filter((entry): entry is [string, Value] => entry[1] !== undefined));
 }

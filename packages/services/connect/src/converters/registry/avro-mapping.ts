@@ -13,11 +13,11 @@ import {
   AVRO_LOGICAL,
   arrayMapping,
   decimalSchema,
-  Extent,
   entriesMapping,
   entriesOf,
   isLogicalName,
   type Mapping,
+  MappingBudget,
   primitiveMapping,
   read,
   structMapping,
@@ -30,7 +30,7 @@ const UNNAMED = /^io\.confluent\.connect\.avro\.ConnectDefault\d*$/;
 const MAP_ENTRY = /^io\.confluent\.connect\.avro\.MapEntry\d*$/;
 
 /** Returns the mapping of a type. Throws `UnmappableError`. */
-export function avroMapping(type: AvroType, extent: Extent = new Extent()): Mapping {
+export function avroMapping(type: AvroType, extent: MappingBudget = new MappingBudget()): Mapping {
   const mapping = extent.within(() => shapeOf(type, extent));
   const { properties } = type;
   const { schema } = mapping;
@@ -43,7 +43,7 @@ export function avroMapping(type: AvroType, extent: Extent = new Extent()): Mapp
   });
 }
 
-function shapeOf(type: AvroType, extent: Extent): Mapping {
+function shapeOf(type: AvroType, extent: MappingBudget): Mapping {
   switch (type.kind) {
     case 'null':
       return withFacts(primitiveMapping('string'), { optional: true });
@@ -145,7 +145,7 @@ function mapMapping(values: Mapping): Mapping {
   };
 }
 
-function recordMapping(record: AvroRecord, extent: Extent): Mapping {
+function recordMapping(record: AvroRecord, extent: MappingBudget): Mapping {
   const fields = record.fields.map((field) => {
     const mapping = avroMapping(field.type, extent);
     // A decimal often has the default "", which is no number. Payloads have all fields, so they can be read without it.
@@ -156,7 +156,7 @@ function recordMapping(record: AvroRecord, extent: Extent): Mapping {
 }
 
 /** Maps an Avro union. Several branches become a struct with one optional field for each. */
-function unionMapping(union: AvroUnion, extent: Extent): Mapping {
+function unionMapping(union: AvroUnion, extent: MappingBudget): Mapping {
   const optional = union.indexes.has('null') || undefined;
   const branches = [...union.indexes].flatMap(([name, index]) => {
     const type = union.branches[index];

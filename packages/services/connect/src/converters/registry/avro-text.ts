@@ -5,8 +5,8 @@ import { decimalBytes } from '../../data/numbers.ts';
 import { type Field, LOGICAL, type PrimitiveType, type Schema, type Struct, type Value } from '../../data/schema.ts';
 import { timeKindOf } from '../../data/time.ts';
 import { checkDepth, inField, isList, isMap, isStruct } from '../../data/value.ts';
-import { attributesOf, defined } from './attributes.ts';
-import { conformed, schemaKey, validName } from './conform.ts';
+import { attributesOf, withoutUndefined } from './attributes.ts';
+import { conformToSchema, schemaKey, validName } from './conform.ts';
 import { AVRO_LOGICAL } from './mapping.ts';
 
 const NAMESPACE = 'io.confluent.connect.avro';
@@ -65,7 +65,7 @@ class Writer {
         ...decimalAttributes(schema),
         ...facts,
         ...(isNarrow && { 'connect.type': schema.type }),
-        ...defined({ logicalType: logicalType(schema) }),
+        ...withoutUndefined({ logicalType: logicalType(schema) }),
       };
     }
     if (hasTextKeys(schema)) return { type: 'map', values: this.type(schema.values, depth), ...facts };
@@ -81,7 +81,7 @@ class Writer {
     const parameters = Object.fromEntries(
       Object.entries(schema.parameters ?? {}).filter(([name]) => name !== AVRO_LOGICAL),
     );
-    return defined({
+    return withoutUndefined({
       'connect.doc': schema.doc,
       ...attributesOf({ ...schema, parameters }),
       'connect.default': Object.hasOwn(TYPES, schema.type) ? this.#defaultOf(schema) : undefined,
@@ -118,7 +118,7 @@ class Writer {
   }
 
   #field({ name, schema }: Field, depth: number): Value {
-    return defined({
+    return withoutUndefined({
       name: validName(name, this.#style.scrubs),
       type: this.type(schema, depth),
       doc: schema.doc,
@@ -129,7 +129,7 @@ class Writer {
   #defaultOf(schema: Schema): Value | undefined {
     const given = schema.default ?? null;
     const rules = { scrubs: this.#style.scrubs, usesDefaults: true };
-    return given === null ? undefined : this.#default(conformed(given, schema, rules), schema);
+    return given === null ? undefined : this.#default(conformToSchema(given, schema, rules), schema);
   }
 
   #default(value: Value | undefined, schema: Schema): Value {

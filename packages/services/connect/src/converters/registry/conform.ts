@@ -30,7 +30,7 @@ export function schemaOfPrimitive(value: Value): Schema | undefined {
 }
 
 /** Checks a value against its schema, and returns it with its defaults and with valid names. Throws `DataError`. */
-export function conformed(given: Value | undefined, schema: Schema, rules: Rules, depth = 0): Value {
+export function conformToSchema(given: Value | undefined, schema: Schema, rules: Rules, depth = 0): Value {
   const value = given ?? insteadOfNull(schema, rules.usesDefaults || schema.optional !== true);
   if (value === null) return null;
   checkDepth(depth);
@@ -39,17 +39,17 @@ export function conformed(given: Value | undefined, schema: Schema, rules: Rules
     return Object.fromEntries(
       schema.fields.map(({ name, schema: own }) => [
         rules.scrubs ? validName(name, true) : name,
-        inField(name, () => conformed(fieldOf(value, name), own, rules, depth + 1)),
+        inField(name, () => conformToSchema(fieldOf(value, name), own, rules, depth + 1)),
       ]),
     );
   }
   if (schema.type === 'array') {
     if (!isList(value)) throw mismatch('an array', value);
-    return value.map((item) => conformed(item, schema.items, rules, depth + 1));
+    return value.map((item) => conformToSchema(item, schema.items, rules, depth + 1));
   }
   if (schema.type !== 'map') return schema.name === LOGICAL.decimal ? value : primitive(value, schema.type);
   if (!isMap(value)) throw mismatch('a Map', value);
-  const part = (item: Value, own: Schema): Value => conformed(item, own, rules, depth + 1);
+  const part = (item: Value, own: Schema): Value => conformToSchema(item, own, rules, depth + 1);
   return new Map(Array.from(value, ([key, item]) => [part(key, schema.keys), part(item, schema.values)]));
 }
 

@@ -7,19 +7,19 @@ import { timeKindOf, timeSchema } from '../../data/time.ts';
 import { problemOf } from '../../sdk/built-in.ts';
 import { parseNode, readValue } from '../json-reader.ts';
 import { factsOf, textAttribute } from './attributes.ts';
-import { Extent, isLogicalName, UnmappableError } from './mapping.ts';
+import { isLogicalName, MappingBudget, UnmappableError } from './mapping.ts';
 
 const INTEGERS: readonly PrimitiveType[] = ['int8', 'int16', 'int32', 'int64'];
 
 /** Returns the schema of Connect. Throws `UnmappableError`. */
-export function connectSchema(node: JsonNode, extent: Extent = new Extent()): Schema {
+export function connectSchema(node: JsonNode, extent: MappingBudget = new MappingBudget()): Schema {
   return extent.within(() => {
     const shape = shapeOf(node, extent);
     const { json } = node;
     const title = textAttribute(json, 'title');
     const doc = textAttribute(json, 'description');
     const described: Schema = { ...shape, ...(doc !== undefined && { doc }), ...factsOf(json, shape.parameters) };
-    const schema = title !== undefined && suits(title, described) ? { ...described, name: title } : described;
+    const schema = title !== undefined && isSuitableName(title, described) ? { ...described, name: title } : described;
     const given = json['default'] ?? null;
     const fallback = (): Schema['default'] => readValue(parseNode(stringifyJson(given)), schema, true);
     // JSON Schema does not require a default to fit.
@@ -27,13 +27,13 @@ export function connectSchema(node: JsonNode, extent: Extent = new Extent()): Sc
   });
 }
 
-function suits(name: string, schema: Schema): boolean {
+function isSuitableName(name: string, schema: Schema): boolean {
   if (!isLogicalName(name)) return !isLogicalName(schema.name);
   if (name === LOGICAL.decimal) return schema.type === 'bytes' && schema.parameters?.['scale'] !== undefined;
   return timeSchema(timeKindOf({ ...schema, name }) ?? 'date').type === schema.type;
 }
 
-function shapeOf(node: JsonNode, extent: Extent): Schema {
+function shapeOf(node: JsonNode, extent: MappingBudget): Schema {
   const choices = [...node.anyOf, ...node.oneOf];
   const inner = [...node.allOf, ...choices.filter(({ kinds }) => kinds !== KINDS.null)];
   const [only, other] = inner;
@@ -64,7 +64,7 @@ function kindsOfValues({ values }: JsonNode): number {
   return kinds;
 }
 
-function shapeOfKinds(node: JsonNode, kinds: number, extent: Extent): Schema {
+function shapeOfKinds(node: JsonNode, kinds: number, extent: MappingBudget): Schema {
   const marked = textAttribute(node.json, 'connect.type');
   const isNumber = kinds !== 0 && (kinds & ~(KINDS.integer | KINDS.fraction)) === 0;
   if (marked === 'bytes' && (isNumber || kinds === KINDS.string)) return { type: 'bytes' };
@@ -87,7 +87,7 @@ function shapeOfKinds(node: JsonNode, kinds: number, extent: Extent): Schema {
 }
 
 /** Returns the fields of an object. A converter writes no `required`: it allows null for the optional ones. */
-function fieldsOf(node: JsonNode, extent: Extent): Field[] {
+function fieldsOf(node: JsonNode, extent: MappingBudget): Field[] {
   const required = new Set(node.required);
   const fields = Array.from(node.properties, ([name, part], place) => {
     const index = part.json['connect.index'];

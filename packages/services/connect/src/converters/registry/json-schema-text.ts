@@ -4,7 +4,7 @@ import { parseJson } from '../../data/json.ts';
 import { type JsonStyle, stringifyJson, writeJson } from '../../data/json-writer.ts';
 import { LOGICAL, type Schema, type Struct } from '../../data/schema.ts';
 import { checkDepth } from '../../data/value.ts';
-import { attributesOf, defined } from './attributes.ts';
+import { attributesOf, withoutUndefined } from './attributes.ts';
 
 interface Style extends JsonStyle {
   /** Whether objects allow other properties. */
@@ -13,13 +13,13 @@ interface Style extends JsonStyle {
 
 /** Returns the text of the JSON Schema. Throws `DataError`. */
 export function jsonSchemaText(schema: Schema, style: Style): string {
-  return stringifyJson(described(schema, style, 0));
+  return stringifyJson(describeSchema(schema, style, 0));
 }
 
-function described(schema: Schema, style: Style, depth: number): Struct {
+function describeSchema(schema: Schema, style: Style, depth: number): Struct {
   checkDepth(depth);
   const value = schema.default ?? null;
-  const required = defined({
+  const required = withoutUndefined({
     ...shapeOf(schema, style, depth + 1),
     title: schema.name,
     description: schema.doc,
@@ -30,7 +30,7 @@ function described(schema: Schema, style: Style, depth: number): Struct {
 }
 
 function shapeOf(schema: Schema, style: Style, depth: number): Struct {
-  const inner = (part: Schema): Struct => described(part, style, depth);
+  const inner = (part: Schema): Struct => describeSchema(part, style, depth);
   const object = (fields: readonly (readonly [string, Schema])[]): Struct => ({
     type: 'object',
     properties: Object.fromEntries(

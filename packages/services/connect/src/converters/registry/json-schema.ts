@@ -21,13 +21,13 @@ export function jsonFormat(config: ConfigOf<typeof JSON_FIELDS> & RegistrySettin
     scrubs: false,
     textOf: (schema) => jsonSchemaText(schema, { ...style, isOpen: config['object.additional.properties'] }),
     writer: (target, schema) => ({
-      write: (value) => checked(target, utf8Encode(writeJson({ value, schema }, style))),
+      write: (value) => checkPayload(target, utf8Encode(writeJson({ value, schema }, style))),
     }),
     reader(source) {
       assert(source instanceof JsonSchema, 'the schema has the type of the converter');
       const schema = ifMappable(() => connectSchema(source.root));
       return (payload) => {
-        if (config['json.fail.invalid.schema']) checked(source, payload);
+        if (config['json.fail.invalid.schema']) checkPayload(source, payload);
         if (schema === undefined) return { value: source.decode(payload) };
         return { value: readValue(parseNode(utf8Text(payload)), schema, usesDefaults), schema };
       };
@@ -35,7 +35,7 @@ export function jsonFormat(config: ConfigOf<typeof JSON_FIELDS> & RegistrySettin
   };
 }
 
-function checked(schema: RegistrySchema, payload: Uint8Array): Uint8Array {
+function checkPayload(schema: RegistrySchema, payload: Uint8Array): Uint8Array {
   const misfit = schema.validate(payload);
   if (misfit !== undefined) throw new MisfitError(misfit);
   return payload;

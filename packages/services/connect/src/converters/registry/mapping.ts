@@ -26,7 +26,7 @@ export interface Mapping {
 export class UnmappableError extends DataError {}
 
 /** Ends the mapping of a type that is recursive or too large. */
-export class Extent {
+export class MappingBudget {
   #types = 0;
   #levels = 0;
 
@@ -120,7 +120,9 @@ export function structMapping(name: string | undefined, fields: ReadonlyMap<stri
     read(raw) {
       const object = raw as RawObject;
       const part = (field: string, mapping: Mapping): Value =>
-        Object.hasOwn(object, field) ? inField(field, () => read(mapping, object[field])) : absent(mapping.schema);
+        Object.hasOwn(object, field)
+          ? inField(field, () => read(mapping, object[field]))
+          : valueIfAbsent(mapping.schema);
       return Object.fromEntries(list.map(([field, mapping]) => [field, part(field, mapping)]));
     },
     write(value) {
@@ -139,7 +141,7 @@ export function structMapping(name: string | undefined, fields: ReadonlyMap<stri
   };
 }
 
-function absent(schema: Schema): Value {
+function valueIfAbsent(schema: Schema): Value {
   return schema.optional === true ? null : (schema.default ?? null);
 }
 

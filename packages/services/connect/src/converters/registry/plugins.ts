@@ -14,28 +14,29 @@ import {
 
 export const REGISTRY_CONVERTERS: readonly Plugin[] = [
   defineConverter({
-    ...named('avro', 'Avro', 'Avro with its schema in a registry.'),
+    ...pluginNames('avro', 'Avro', 'Avro with its schema in a registry.'),
     config: { ...REGISTRY_FIELDS, ...AVRO_FIELDS },
     check: (config) => checkRegistry(config),
-    create: (config, context) => lazy(config, context, async () => (await import('./avro.ts')).avroFormat(config)),
+    create: (config, context) =>
+      lazyConverter(config, context, async () => (await import('./avro.ts')).avroFormat(config)),
   }),
   defineConverter({
-    ...named('protobuf', 'Protobuf', 'Protobuf with its schema in a registry.'),
+    ...pluginNames('protobuf', 'Protobuf', 'Protobuf with its schema in a registry.'),
     config: { ...REGISTRY_FIELDS, ...PROTOBUF_FIELDS },
     check: (config) => checkRegistry(config),
     create: (config, context) =>
-      lazy(config, context, async () => (await import('./protobuf.ts')).protobufFormat(config)),
+      lazyConverter(config, context, async () => (await import('./protobuf.ts')).protobufFormat(config)),
   }),
   defineConverter({
-    ...named('json', 'JsonSchema', 'JSON with its JSON Schema in a registry.'),
+    ...pluginNames('json', 'JsonSchema', 'JSON with its JSON Schema in a registry.'),
     config: { ...REGISTRY_FIELDS, ...JSON_FIELDS },
     check: (config) => checkRegistry(config),
     create: (config, context) =>
-      lazy(config, context, async () => (await import('./json-schema.ts')).jsonFormat(config)),
+      lazyConverter(config, context, async () => (await import('./json-schema.ts')).jsonFormat(config)),
   }),
 ];
 
-function named(
+function pluginNames(
   folder: string,
   format: string,
   description: string,
@@ -45,7 +46,7 @@ function named(
 }
 
 /** Loads the code of the formats at the first record, so that other tasks start without it. */
-function lazy(
+function lazyConverter(
   settings: RegistrySettings,
   context: ConverterContext | undefined,
   format: () => Promise<Format>,

@@ -10,10 +10,10 @@ import { parseNode, readValue } from '../json-reader.ts';
 import {
   arrayMapping,
   decimalSchema,
-  Extent,
   entriesMapping,
   isLogicalName,
   type Mapping,
+  MappingBudget,
   primitiveMapping,
   read,
   structMapping,
@@ -36,7 +36,7 @@ const TIMES: ReadonlyMap<string, Mapping> = new Map<string, Mapping>([
     'google.protobuf.Timestamp',
     {
       schema: timeSchema('timestamp'),
-      read: (raw) => dateOf(part(raw, 'seconds') * 1000 + Math.floor(part(raw, 'nanos') / 1e6)).getTime(),
+      read: (raw) => dateOf(numberField(raw, 'seconds') * 1000 + Math.floor(numberField(raw, 'nanos') / 1e6)).getTime(),
       write(value) {
         const ms = timeToMs(value, 'timestamp');
         const seconds = Math.floor(ms / 1000);
@@ -49,8 +49,10 @@ const TIMES: ReadonlyMap<string, Mapping> = new Map<string, Mapping>([
     {
       schema: timeSchema('date'),
       read(raw) {
-        const date = dateOf(new Date(0).setUTCFullYear(part(raw, 'year'), part(raw, 'month') - 1, part(raw, 'day')));
-        if (date.getUTCMonth() + 1 !== part(raw, 'month'))
+        const date = dateOf(
+          new Date(0).setUTCFullYear(numberField(raw, 'year'), numberField(raw, 'month') - 1, numberField(raw, 'day')),
+        );
+        if (date.getUTCMonth() + 1 !== numberField(raw, 'month'))
           throw new DataError('The date is not a day of the calendar.');
         return date.getTime() / DAY_MS;
       },
@@ -65,8 +67,8 @@ const TIMES: ReadonlyMap<string, Mapping> = new Map<string, Mapping>([
     {
       schema: timeSchema('time'),
       read: (raw) =>
-        ((part(raw, 'hours') * 60 + part(raw, 'minutes')) * 60 + part(raw, 'seconds')) * 1000 +
-        Math.floor(part(raw, 'nanos') / 1e6),
+        ((numberField(raw, 'hours') * 60 + numberField(raw, 'minutes')) * 60 + numberField(raw, 'seconds')) * 1000 +
+        Math.floor(numberField(raw, 'nanos') / 1e6),
       write(value) {
         const ms = timeToMs(value, 'time');
         const seconds = Math.floor(ms / 1000);
@@ -83,27 +85,27 @@ const TIMES: ReadonlyMap<string, Mapping> = new Map<string, Mapping>([
 
 /** Returns the mapping of a message. Throws `UnmappableError`. */
 export function protobufMapping(message: ProtoMessage): Mapping {
-  return typeMapping(message, new Map(), new Extent());
+  return typeMapping(message, new Map(), new MappingBudget());
 }
 
-function typeMapping(type: ProtoType, meta: Meta, extent: Extent): Mapping {
+function typeMapping(type: ProtoType, meta: Meta, extent: MappingBudget): Mapping {
   return extent.within(() => {
-    if (type.kind !== 'message') return described(scalarMapping(type.kind, meta), meta);
+    if (type.kind !== 'message') return withMeta(scalarMapping(type.kind, meta), meta);
     const time = type.isBuiltIn ? TIMES.get(type.name) : undefined;
     if (time !== undefined) return time;
     if (type.isBuiltIn && type.name === 'confluent.type.Decimal') return decimalMapping(meta);
     const own = ProtobufSchema.metaOf(type);
     const [first] = type.fields;
     if (first !== undefined && type.isBuiltIn && WRAPPER.test(type.name))
-      return unwrapped(first.name, typeMapping(first.type, meta, extent));
+      return wrapperMapping(first.name, typeMapping(first.type, meta, extent));
     if (first !== undefined && type.fields.length === 1 && own.has('connect.wrapper'))
-      return unwrapped(first.name, fieldMapping(first, extent));
+      return wrapperMapping(first.name, fieldMapping(first, extent));
     const fields = new Map(type.fields.map((field) => [field.name, withDefault(fieldMapping(field, extent), field)]));
-    return described(structMapping(UNNAMED.test(type.name) ? undefined : type.name, fields), own);
+    return withMeta(structMapping(UNNAMED.test(type.name) ? undefined : type.name, fields), own);
   });
 }
 
-function fieldMapping(field: ProtoField, extent: Extent): Mapping {
+function fieldMapping(field: ProtoField, extent: MappingBudget): Mapping {
   const meta = ProtobufSchema.metaOf(field);
   const { type, label } = field;
   const [key, value] = label === 'map' && type.kind === 'message' ? type.fields : [];
@@ -136,7 +138,7 @@ function scalarMapping(kind: Exclude<ProtoType['kind'], 'message'>, meta: Meta):
   return primitiveMapping(kind === 'int32' || kind === 'sint32' || kind === 'sfixed32' ? small : 'int64');
 }
 
-function described(mapping: Mapping, meta: Meta): Mapping {
+function withMeta(mapping: Mapping, meta: Meta): Mapping {
   const name = meta.get('connect.name');
   const version = Number(meta.get('connect.version'));
   const parameters = [...meta].filter(([key]) => !/^connect\.(name|version|type|default|wrapper)$/.test(key));
@@ -147,7 +149,7 @@ function described(mapping: Mapping, meta: Meta): Mapping {
   });
 }
 
-function unwrapped(name: string, inner: Mapping): Mapping {
+function wrapperMapping(name: string, inner: Mapping): Mapping {
   return {
     schema: inner.schema,
     read: (raw) => read(inner, (raw as RawObject)[name]),
@@ -168,7 +170,7 @@ function decimalMapping(meta: Meta): Mapping {
   return {
     schema: hasScale ? { ...plain, parameters } : { type: 'string' },
     read(raw) {
-      const [bytes, scale] = [(raw as RawObject)['value'] as Uint8Array, part(raw, 'scale')];
+      const [bytes, scale] = [(raw as RawObject)['value'] as Uint8Array, numberField(raw, 'scale')];
       if (Math.max(bytes.length, Math.abs(scale)) > NUMBER_LENGTH_MAX)
         throw new DataError(`A decimal has more than ${NUMBER_LENGTH_MAX} bytes or places.`);
       return decimalText(formatDecimal({ unscaled: unscaledFromBytes(bytes), scale }), plain);
@@ -181,6 +183,6 @@ function decimalMapping(meta: Meta): Mapping {
   };
 }
 
-function part(message: unknown, name: string): number {
+function numberField(message: unknown, name: string): number {
   return Number((message as RawObject)[name]);
 }

@@ -20,7 +20,7 @@ import type { Schema, Value } from '../../data/schema.ts';
 import type { Data } from '../../data/value.ts';
 import { DependencyError } from '../../sdk/errors.ts';
 import type { AsyncConverter, ConverterContext } from '../../sdk/plugin.ts';
-import { conformed, schemaKey, schemaOfPrimitive } from './conform.ts';
+import { conformToSchema, schemaKey, schemaOfPrimitive } from './conform.ts';
 import type { Format } from './format.ts';
 import { clientOptions, type RegistrySettings, STRATEGY } from './settings.ts';
 
@@ -65,7 +65,7 @@ export class RegistryConverter implements AsyncConverter {
     topic: string,
   ): Uint8Array | null | Promise<Uint8Array | null> {
     if (value === null) return null;
-    return translated(() => {
+    return withConnectErrors(() => {
       const key = `${schema === undefined ? '' : this.#numberOf(schema)} ${topic}`;
       const known = this.#writers.get(key);
       if (known !== undefined && performance.now() < known.expiresAtMs) return known.write(value);
@@ -84,7 +84,7 @@ export class RegistryConverter implements AsyncConverter {
       throw new DataError(
         'The bytes do not begin with 0 and a schema id. Choose the converter that suits their producer.',
       );
-    return translated(() => {
+    return withConnectErrors(() => {
       const { id, payload } = framed;
       const known = this.#schemas.peek(id);
       return known ? this.#read(known, payload) : this.#schemas.get(id).then((schema) => this.#read(schema, payload));
@@ -124,7 +124,7 @@ export class RegistryConverter implements AsyncConverter {
     return {
       expiresAtMs: ttlMs < 0 ? Number.POSITIVE_INFINITY : performance.now() + ttlMs,
       write: (value) =>
-        frame(id, write(source === undefined ? value : conformed(value, source, rules)), messageIndexes),
+        frame(id, write(source === undefined ? value : conformToSchema(value, source, rules)), messageIndexes),
     };
   }
 
@@ -138,7 +138,7 @@ export class RegistryConverter implements AsyncConverter {
       'normalize.schemas': normalize,
     } = this.#settings;
     const signal = this.#signal;
-    if (!register && fixedId >= 0) return { id: fixedId, target: await this.#fixed(fixedId) };
+    if (!register && fixedId >= 0) return { id: fixedId, target: await this.#configuredSchema(fixedId) };
     if (!register && this.#settings['use.latest.version']) {
       const { id } = await this.#registry.version(this.#subject(topic, source?.name), 'latest', { signal });
       return { id, target: await this.#schemas.get(id), isLatest: true };
@@ -158,7 +158,7 @@ export class RegistryConverter implements AsyncConverter {
    * Returns the schema with the configured id. A wrong id would hit every record, and `errors.tolerance` would drop
    * them all.
    */
-  async #fixed(id: number): Promise<RegistrySchema> {
+  async #configuredSchema(id: number): Promise<RegistrySchema> {
     try {
       const schema = await this.#schemas.get(id);
       this.#checkType(schema);
@@ -191,7 +191,7 @@ function recordName(schema: RegistrySchema): string | undefined {
 }
 
 /** Runs work that may wait, and turns its errors into those of Connect. */
-function translated<T>(work: () => T | Promise<T>): T | Promise<T> {
+function withConnectErrors<T>(work: () => T | Promise<T>): T | Promise<T> {
   try {
     const result = work();
     return result instanceof Promise ? result.catch((error: unknown) => Promise.reject(connectError(error))) : result;

@@ -20,7 +20,7 @@ const SESSION =
   "SET time_zone = '+00:00', sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION', autocommit = 1";
 
 /** Too many connections, shutdown, wait for a lock, deadlock, read-only after a failover, killed query or connection. */
-const PASSING = new Set([1040, 1053, 1205, 1213, 1290, 1317, 1927]);
+const TRANSIENT_CODES = new Set([1040, 1053, 1205, 1213, 1290, 1317, 1927]);
 /** Besides SQLSTATE 22 and 23: key too long, too many columns, row too large, bad name, cut data, no default, SIGNAL. */
 const REFUSED = new Set([1071, 1117, 1118, 1166, 1265, 1300, 1364, 1644]);
 
@@ -217,7 +217,7 @@ function typeOf({ columnType, flags, decimals, characterSet, extendedFormat }: F
 function mariaError(error: unknown): unknown {
   if (!(error instanceof Error) || error instanceof RetriableError) return error;
   const { code, errno = 0, sqlState = '' }: Error & Partial<mysql.QueryError> = error;
-  const isPassing = isNetworkError(error) || code === 'PROTOCOL_CONNECTION_LOST' || PASSING.has(errno);
-  const Class = isPassing ? RetriableError : /^2[23]/.test(sqlState) || REFUSED.has(errno) ? DataError : Error;
+  const isTransient = isNetworkError(error) || code === 'PROTOCOL_CONNECTION_LOST' || TRANSIENT_CODES.has(errno);
+  const Class = isTransient ? RetriableError : /^2[23]/.test(sqlState) || REFUSED.has(errno) ? DataError : Error;
   return new Class(`MariaDB: ${error.message || code}`, { cause: error });
 }

@@ -25,7 +25,7 @@ const SESSION =
   "SET DateStyle = ISO; SET TimeZone = 'UTC'; SET IntervalStyle = iso_8601; SET bytea_output = hex; SET extra_float_digits = 3";
 
 /** SQLSTATE: connection, rollback, resources, shutdown, an object in use, a lock that is not available. */
-const PASSING = /^(08|40|53|57|55006|55P03)/;
+const TRANSIENT_CODES = /^(08|40|53|57|55006|55P03)/;
 /** SQLSTATE: one key twice in a statement, data, constraints, limits, RAISE in a trigger. */
 const REFUSED = /^(21|22|23|54|P0001)/;
 
@@ -188,6 +188,6 @@ export function postgresError(error: unknown): unknown {
   const state = error instanceof pg.DatabaseError ? (error.code ?? '') : '';
   // pg reports a closed socket and a timeout of the login without a code.
   const isLost = isNetworkError(error) || /^(Connection terminated|timeout expired)/.test(error.message);
-  const Class = isLost || PASSING.test(state) ? RetriableError : REFUSED.test(state) ? DataError : Error;
+  const Class = isLost || TRANSIENT_CODES.test(state) ? RetriableError : REFUSED.test(state) ? DataError : Error;
   return new Class(`PostgreSQL: ${error.message || 'No address of the host accepts connections.'}`, { cause: error });
 }

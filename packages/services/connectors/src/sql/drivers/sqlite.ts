@@ -17,7 +17,7 @@ import {
 const BUSY_TIMEOUT_MS = 1000;
 
 /** Result codes: busy, locked, I/O error, disk full. */
-const PASSING = new Set([5, 6, 10, 13]);
+const TRANSIENT_CODES = new Set([5, 6, 10, 13]);
 /** Result codes: too big, constraint, mismatch of types. */
 const REFUSED = new Set([18, 19, 20]);
 
@@ -124,6 +124,6 @@ function typeOf(declared: string): Column['type'] {
 function sqliteError(error: unknown, what = 'SQLite'): unknown {
   if (!(error instanceof Error && 'errcode' in error)) return error;
   const code = Number(error.errcode) & 0xff;
-  const Class = PASSING.has(code) ? RetriableError : REFUSED.has(code) ? DataError : Error;
+  const Class = TRANSIENT_CODES.has(code) ? RetriableError : REFUSED.has(code) ? DataError : Error;
   return new Class(`${what}: ${error.message}`, { cause: error });
 }

@@ -1,7 +1,7 @@
 /** The configs of the cluster, of brokers and of topics have the same five routes. */
 import { type BrokerDescription, type ConfigDescription, type ConfigTarget, MoldauError } from '@moldau/client';
 import type { Route } from '../../app/route.ts';
-import { type AdminScope, adminRoute, found, type PathValues } from '../admin-route.ts';
+import { type AdminScope, adminRoute, type PathValues, requireFound } from '../admin-route.ts';
 import type { Links } from '../links.ts';
 import { findBroker } from '../lookups.ts';
 import { AlterConfigsRequest, ConfigData, UpdateConfigRequest } from '../shapes/config.ts';
@@ -93,7 +93,7 @@ function routesOf(owner: Owner, path: string): Route[] {
       async (request) => {
         const { name } = request.path;
         const config = (await describe(request)).find((each) => each.name === name);
-        return found(config, `there is no config ${name} ${whose}: list the configs to see their names`);
+        return requireFound(config, `there is no config ${name} ${whose}: list the configs to see their names`);
       },
     ),
     adminRoute(

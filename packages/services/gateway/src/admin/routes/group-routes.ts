@@ -2,7 +2,7 @@ import { z } from '@hono/zod-openapi';
 import type { GroupDescription, GroupMemberDescription, PartitionName } from '@moldau/client';
 import { flag } from '../../app/parameters.ts';
 import type { Route } from '../../app/route.ts';
-import { type AdminScope, adminRoute, found } from '../admin-route.ts';
+import { type AdminScope, adminRoute, requireFound } from '../admin-route.ts';
 import { toConstant } from '../constant-case.ts';
 import type { Links } from '../links.ts';
 import { partitionRef } from '../outcomes.ts';
@@ -105,7 +105,7 @@ export function groupRoutes(): Route[] {
         answer: AssignmentData,
       },
       async (request) =>
-        found(atPath(await assignments(request), request.path), 'the member does not read this partition'),
+        requireFound(atPath(await assignments(request), request.path), 'the member does not read this partition'),
     ),
     adminRoute(
       {
@@ -127,7 +127,7 @@ export function groupRoutes(): Route[] {
       },
       async (request) => {
         const lags = lagsOf(request.links, await findGroup(request));
-        return found(atPath(lags, request.path), 'the group has no committed offset in this partition');
+        return requireFound(atPath(lags, request.path), 'the group has no committed offset in this partition');
       },
     ),
     adminRoute(
@@ -207,7 +207,7 @@ function findGroup({ admin, call, path }: GroupRequest): Promise<GroupDescriptio
 async function findMember(request: GroupRequest & { readonly path: { readonly consumer_id: string } }) {
   const { consumer_group_id, consumer_id } = request.path;
   const member = (await findGroup(request)).members.find(({ memberId }) => memberId === consumer_id);
-  return found(member, `group ${consumer_group_id} has no member ${consumer_id}: list its consumers`);
+  return requireFound(member, `group ${consumer_group_id} has no member ${consumer_id}: list its consumers`);
 }
 
 function atPath<Item extends ReturnType<typeof partitionRef>>(
@@ -288,7 +288,10 @@ function lagsOf(links: Links, { groupId, members, partitions }: GroupDescription
 function lagSummary(links: Links, group: GroupDescription) {
   const { groupId } = group;
   const lags = lagsOf(links, group).sort((left, right) => right.lag - left.lag);
-  const most = found(lags[0], `group ${groupId} has no lag yet: it has no committed offset in an existing partition`);
+  const most = requireFound(
+    lags[0],
+    `group ${groupId} has no lag yet: it has no committed offset in an existing partition`,
+  );
   return {
     ...links.resource('ConsumerGroupLagSummary', 'consumer-groups', groupId, 'lag-summary'),
     consumer_group_id: groupId,

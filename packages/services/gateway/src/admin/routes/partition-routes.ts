@@ -4,7 +4,7 @@ import { offsetRanges } from '@moldau/admin-plans';
 import { present } from '@moldau/base';
 import type { OngoingReassignment, PartitionDescription } from '@moldau/client';
 import type { Route } from '../../app/route.ts';
-import { type AdminScope, adminRoute, found } from '../admin-route.ts';
+import { type AdminScope, adminRoute, requireFound } from '../admin-route.ts';
 import type { Links } from '../links.ts';
 import { findBroker, findTopic, partitionIn } from '../lookups.ts';
 import { partitionRef } from '../outcomes.ts';
@@ -50,7 +50,7 @@ export function partitionRoutes(): Route[] {
       async (request) => {
         const { topic_name, partition_id } = request.path;
         const ongoing = (await reassignments(request, [topic_name])).find((each) => each.partition_id === partition_id);
-        return found(ongoing, `partition ${partition_id} of ${topic_name} is not being reassigned`);
+        return requireFound(ongoing, `partition ${partition_id} of ${topic_name} is not being reassigned`);
       },
     ),
     adminRoute(
@@ -126,7 +126,7 @@ export function partitionRoutes(): Route[] {
         return replicaData(
           request.links,
           partition,
-          found(
+          requireFound(
             partition.replicas.find((id) => id === broker_id),
             message,
           ),

@@ -19,7 +19,7 @@ export function problemsOf(
   { quorum, told }: { quorum: QuorumDescription | undefined; told: readonly ClusterProblem[] | undefined },
 ): Problem[] {
   const all = [
-    ...(told?.map(toldProblem) ?? metadataProblems(cluster, quorum)),
+    ...(told?.map(fromClusterProblem) ?? metadataProblems(cluster, quorum)),
     ...(quorum === undefined ? [] : silentVoters(quorum)).map(({ nodeId, lastContactMs }) => ({
       ...problem('voter-silent', `controller ${nodeId} does not answer the active controller`),
       since_ms: Math.round(Date.now() - lastContactMs),
@@ -38,7 +38,7 @@ export function subjectsOf({ nodeIds, topics, partitionCount }: ClusterEvent | C
   };
 }
 
-function toldProblem(told: ClusterProblem): Problem {
+function fromClusterProblem(told: ClusterProblem): Problem {
   const since = { since_ms: told.sinceMs ?? null, is_since_exact: told.isSinceExact };
   return { ...problem(told.kind, told.summary), cause: told.cause, ...since, ...subjectsOf(told) };
 }

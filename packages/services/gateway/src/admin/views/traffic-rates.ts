@@ -22,7 +22,7 @@ interface Rates {
   readonly topics: ReadonlyMap<string, Traffic>;
 }
 
-const NONE: Traffic = { bytes_in_per_second: 0, bytes_out_per_second: 0, records_in_per_second: 0 };
+const NO_TRAFFIC: Traffic = { bytes_in_per_second: 0, bytes_out_per_second: 0, records_in_per_second: 0 };
 /** The older one first. */
 const samples = new WeakMap<Client, readonly [Sample, Sample]>();
 
@@ -58,7 +58,7 @@ function ratesBetween(earlier: readonly BrokerTraffic[], later: readonly BrokerT
     // A broker that has restarted counts from zero.
     const seconds = Math.max(now.timeMs - (before?.timeMs ?? now.startedMs), 1) / 1000;
     const counts = new Map(before?.topics.map((each) => [each.topic, each]));
-    let sum = NONE;
+    let sum = NO_TRAFFIC;
     for (const each of now.topics) {
       const rate = (name: keyof TrafficCounts): number =>
         Math.max(each[name] - (counts.get(each.topic)?.[name] ?? 0), 0) / seconds;
@@ -67,12 +67,12 @@ function ratesBetween(earlier: readonly BrokerTraffic[], later: readonly BrokerT
         bytes_out_per_second: rate('bytesOut'),
         records_in_per_second: rate('recordsIn'),
       };
-      topics.set(each.topic, add(topics.get(each.topic) ?? NONE, rates));
+      topics.set(each.topic, add(topics.get(each.topic) ?? NO_TRAFFIC, rates));
       sum = add(sum, rates);
     }
     brokers.set(now.brokerId, sum);
   }
-  return { total: [...brokers.values()].reduce(add, NONE), brokers, topics };
+  return { total: [...brokers.values()].reduce(add, NO_TRAFFIC), brokers, topics };
 }
 
 function add(left: Traffic, right: Traffic): Traffic {

@@ -8,7 +8,7 @@ import { type ASTNode, Environment, EvaluationError, ParseError } from '@marcbac
 import type { RE2JS } from 're2js';
 import { compilePattern } from '../../decode/pattern.ts';
 import { celText, celValue } from './cel-values.ts';
-import { type Filter, FilterFailure, type SeenRecord, searchedText } from './filter-record.ts';
+import { type Filter, FilterFailure, type FilterRecord, searchedText } from './filter-record.ts';
 
 /** Characters, bytes and elements that an expression may make for one record. */
 const MADE_LENGTH_MAX = 16_000_000;
@@ -21,11 +21,11 @@ const OWN_METHODS = new Map([
 
 /** The variables of an expression. The library reads them by name, so only those that it uses are computed. */
 class Variables {
-  readonly #record: SeenRecord;
+  readonly #record: FilterRecord;
   #key: unknown;
   #value: unknown;
 
-  constructor(record: SeenRecord) {
+  constructor(record: FilterRecord) {
     this.#record = record;
   }
 

@@ -1,18 +1,22 @@
 import { type Content, textOf } from '../../decode/content.ts';
 import type { RecordParts } from '../../decode/frame.ts';
-import { headerContent, partContent, type Reading } from '../../decode/record-content.ts';
+import { type DecodeContext, headerContent, partContent } from '../../decode/record-content.ts';
 
 /** A record as filters see it: decoded and masked. Each part is decoded when a filter first asks for it. */
-export class SeenRecord {
+export class FilterRecord {
   readonly partition: number;
   readonly offset: number;
   readonly timestamp: number;
   readonly #parts: RecordParts;
-  readonly #reading: Reading;
+  readonly #reading: DecodeContext;
   #key: Content | null | undefined;
   #value: Content | null | undefined;
 
-  constructor(place: Pick<SeenRecord, 'partition' | 'offset' | 'timestamp'>, parts: RecordParts, reading: Reading) {
+  constructor(
+    place: Pick<FilterRecord, 'partition' | 'offset' | 'timestamp'>,
+    parts: RecordParts,
+    reading: DecodeContext,
+  ) {
     this.partition = place.partition;
     this.offset = place.offset;
     this.timestamp = place.timestamp;
@@ -42,7 +46,7 @@ export function searchedText(content: Content | null): string | undefined {
 }
 
 /** Says whether a record is a match. @throws FilterFailure */
-export type Filter = (record: SeenRecord) => boolean;
+export type Filter = (record: FilterRecord) => boolean;
 
 /** A filter is not valid, or cannot judge a record. The message is for its author. */
 export class FilterFailure extends Error {

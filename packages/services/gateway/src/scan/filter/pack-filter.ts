@@ -1,13 +1,13 @@
 import { type FoundSchema, frameOf, type RecordParts, type SchemaName } from '../../decode/frame.ts';
 import { Masking } from '../../decode/masking.ts';
-import type { Reading } from '../../decode/record-content.ts';
-import { type FoundSource, MISS_KEPT_MS, parsed, SCHEMAS_MAX } from '../../decode/schema-finder.ts';
+import type { DecodeContext } from '../../decode/record-content.ts';
+import { type FoundSource, MISS_KEPT_MS, parseFoundSchema, SCHEMAS_MAX } from '../../decode/schema-finder.ts';
 import { FILTER_ERRORS_SHOWN_MAX } from '../limits.ts';
 import { offsetAt, partsAt, type RecordPack, timestampAt } from '../record-pack.ts';
-import { type Filter, FilterFailure, SeenRecord } from './filter-record.ts';
+import { type Filter, FilterFailure, FilterRecord } from './filter-record.ts';
 import { compileFilters } from './filters.ts';
 import { candidatesOf } from './text-filter.ts';
-import { type FilterSettings, type Judgement, NO_RECORD, VERDICT } from './thread-messages.ts';
+import { type FilterResult, type FilterSettings, NO_RECORD, VERDICT } from './thread-messages.ts';
 
 /** A message may quote data of the record. */
 const MESSAGE_LENGTH_MAX = 300;
@@ -18,7 +18,7 @@ export class PackFilter {
   readonly #candidates: ((pack: RecordPack) => Uint8Array) | undefined;
   readonly #isBackward: boolean;
   readonly #schemas = new Map<SchemaName, FoundSchema>();
-  readonly #reading: Reading;
+  readonly #reading: DecodeContext;
   readonly #place: Int32Array;
   readonly #find: (name: SchemaName) => Promise<FoundSource>;
   #missesUntilMs = 0;
@@ -34,7 +34,7 @@ export class PackFilter {
     this.#find = find;
   }
 
-  async judge(pack: RecordPack, partition: number): Promise<Judgement> {
+  async judge(pack: RecordPack, partition: number): Promise<FilterResult> {
     this.#forgetMisses();
     const candidates = this.#candidates?.(pack);
     const verdicts = new Uint8Array(pack.count);
@@ -46,7 +46,7 @@ export class PackFilter {
       if (this.#unknownSchema(parts) !== undefined) await this.#learnSchemas(parts);
       Atomics.store(this.#place, 0, index);
       const place = { partition, offset: offsetAt(pack, index), timestamp: timestampAt(pack, index) };
-      const verdict = this.#verdict(new SeenRecord(place, parts, this.#reading));
+      const verdict = this.#verdict(new FilterRecord(place, parts, this.#reading));
       verdicts[index] = typeof verdict === 'number' ? verdict : VERDICT.failed;
       if (typeof verdict === 'string' && errors.size < FILTER_ERRORS_SHOWN_MAX)
         errors.set(index, verdict.slice(0, MESSAGE_LENGTH_MAX));
@@ -56,7 +56,7 @@ export class PackFilter {
   }
 
   /** Returns the reason of a failure, or one of the other verdicts. */
-  #verdict(record: SeenRecord): number | string {
+  #verdict(record: FilterRecord): number | string {
     try {
       for (const filter of this.#filters) if (!filter(record)) return VERDICT.other;
       return VERDICT.match;
@@ -76,7 +76,7 @@ export class PackFilter {
     Atomics.store(this.#place, 0, NO_RECORD);
     if (this.#schemas.size >= SCHEMAS_MAX) this.#schemas.clear();
     for (let name = this.#unknownSchema(parts); name !== undefined; name = this.#unknownSchema(parts))
-      this.#schemas.set(name, parsed(name, await this.#find(name)));
+      this.#schemas.set(name, parseFoundSchema(name, await this.#find(name)));
   }
 
   /** Forgets the schemas that were not found, because a registry that was down may be back. */

@@ -10,13 +10,13 @@ type Where = Pick<Filters, 'in' | 'match_case'>;
 
 export function textFilter(text: string, where: Where): Filter {
   const literal = literalOf(text, where);
-  return searching((searched) => literal.test(searched), where);
+  return searchFilter((searched) => literal.test(searched), where);
 }
 
 /** @throws PatternError */
 export function patternFilter(pattern: string, where: Where): Filter {
   const compiled = compilePattern(pattern, { ignoresCase: !where.match_case });
-  return searching((searched) => compiled.test(searched), where);
+  return searchFilter((searched) => compiled.test(searched), where);
 }
 
 /**
@@ -27,11 +27,11 @@ function literalOf(text: string, { match_case: matchesCase }: Where, flags = '')
   return new RegExp(text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'), matchesCase ? flags : `i${flags}`);
 }
 
-function searching(test: (text: string) => boolean, { in: parts }: Where): Filter {
+function searchFilter(test: (text: string) => boolean, { in: parts }: Where): Filter {
   const [inKey, inValue, inHeaders] = [parts.includes('key'), parts.includes('value'), parts.includes('headers')];
   const has = (content: Content | null): boolean => {
     const text = searchedText(content);
-    return text !== undefined && (test(text) || (text.includes('\\') && test(unescaped(text))));
+    return text !== undefined && (test(text) || (text.includes('\\') && test(unescapeJson(text))));
   };
   return (record) => {
     if ((inValue && has(record.value)) || (inKey && has(record.key))) return true;
@@ -44,7 +44,7 @@ function searching(test: (text: string) => boolean, { in: parts }: Where): Filte
 }
 
 /** Undoes the escapes of JSON. Many programs write `ä` as `\u00e4`, and some `/` as `\/`. */
-function unescaped(text: string): string {
+function unescapeJson(text: string): string {
   return text.replace(/(?:\\(?:u[\da-fA-F]{4}|["\\/bfnrt])){1,1000}/g, (escapes) => JSON.parse(`"${escapes}"`));
 }
 

@@ -18,7 +18,7 @@ export interface FilterSettings {
 
 export const VERDICT = { other: 0, match: 1, failed: 2 } as const;
 
-export interface Judgement {
+export interface FilterResult {
   /** One of {@link VERDICT} for each record. */
   readonly verdicts: Uint8Array;
   /** The reasons of the first failures, by the index of the record. */
@@ -38,4 +38,4 @@ export type ToThread =
 
 export type FromThread =
   | { readonly kind: 'needs-schema'; readonly name: SchemaName }
-  | ({ readonly kind: 'judged'; readonly pack: RecordPack } & Judgement);
+  | ({ readonly kind: 'judged'; readonly pack: RecordPack } & FilterResult);
