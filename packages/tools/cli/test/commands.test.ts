@@ -1,20 +1,16 @@
 import { errorNumber } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
-import { Collector, ScriptedCluster } from './scripted-cluster.ts';
+import { ScriptedCluster } from './scripted-cluster.ts';
+import { Collector, jsonOf } from './run-command.ts';
 
 const DONE = { errorCode: 0, message: '' };
-const EXISTS = { errorCode: errorNumber('TOPIC_ALREADY_EXISTS'), message: 'topic b exists' };
 
 function withTopics(): ScriptedCluster {
   const cluster = new ScriptedCluster();
   cluster.addTopic('orders', 2);
   cluster.addTopic('prices', 1);
   return cluster;
-}
-
-function jsonOf(text: string): { kind: string; items: Record<string, unknown>[]; errors: Record<string, unknown>[] } {
-  return JSON.parse(text) as ReturnType<typeof jsonOf>;
 }
 
 describe('topics', () => {
@@ -46,193 +42,6 @@ describe('topics', () => {
         .split('\n')
         .map((line) => JSON.parse(line) as unknown),
     ).toMatchObject([{ name: 'orders' }, { name: 'prices' }]);
-  });
-
-  test('describe: leaders, replicas and offsets of each partition', async () => {
-    const cluster = withTopics();
-    await cluster.run(['produce', 'orders', '-p', '1', '-q'], { stdin: 'a\nb\n' });
-    expect((await cluster.run(['topic', 'describe', 'orders'])).out).toMatchInlineSnapshot(`
-      "TOPIC   PARTITION  LEADER  EPOCH  REPLICAS  ISR    ELR  START  END
-      orders          0       1      4  1,2,3     1,2,3  -        0    0
-      orders          1       1      4  1,2,3     1,2,3  -        0    2
-      "
-    `);
-  });
-
-  test('describe: an unknown topic is exit code 1, with the reason and what to try', async () => {
-    const { code, out, err } = await withTopics().run(['topic', 'describe', 'ordres']);
-    expect({ code, out }).toEqual({ code: 1, out: '' });
-    expect(err).toBe(
-      'error: topic ordres does not exist: check its name\n' +
-        '  why: UNKNOWN_TOPIC_OR_PARTITION\n  try: list the topics with npx moldau topic list\n',
-    );
-  });
-
-  test('create: sends the options; one refused topic of several is exit code 1 and an error in the JSON', async () => {
-    const cluster = withTopics();
-    cluster.onChange = () => ({
-      metadataOffset: 1,
-      topics: [
-        { outcome: DONE, topicId: 'x', partitions: 6, replicationFactor: 3 },
-        { outcome: EXISTS, topicId: '', partitions: 0, replicationFactor: 0 },
-      ],
-    });
-    const argv = ['topic', 'create', 'a', 'b', '-p', '6', '-c', 'retention.ms=1000', '-o', 'json', '--dry-run'];
-    const { code, out, err } = await cluster.run(argv);
-    expect(code).toBe(1);
-    expect(err).toContain('nothing was created: --dry-run');
-    expect(jsonOf(out)).toMatchObject({
-      items: [{ name: 'a' }],
-      errors: [{ name: 'b', code: 'TOPIC_ALREADY_EXISTS' }],
-    });
-    expect(cluster.changes[0]).toMatchObject([
-      ApiService.createTopics.path,
-      { validateOnly: true, topics: [{ name: 'a', partitions: 6, replicationFactor: -1 }, {}] },
-    ]);
-  });
-
-  test('delete: asks, with no as the default; needs -y without a terminal', async () => {
-    const cluster = withTopics();
-    cluster.onChange = () => ({ metadataOffset: 1, outcomes: [DONE] });
-    const refused = await cluster.run(['topic', 'delete', 'orders']);
-    expect(refused.code).toBe(2);
-    expect(refused.err).toContain('add -y');
-    const answered = await cluster.run(['topic', 'delete', 'orders'], { terminal: true, stdin: '\n' });
-    expect(answered.code).toBe(2);
-    expect(answered.err).toContain(
-      'this deletes orders and all their records (2 partitions, 0 records). Continue? [y/N]',
-    );
-    expect((await cluster.run(['topic', 'delete', 'orders', '--dry-run'])).code).toBe(0);
-    expect(cluster.changes).toEqual([]);
-    expect((await cluster.run(['topic', 'delete', 'orders'], { terminal: true, stdin: 'y\n' })).code).toBe(0);
-    expect((await cluster.run(['topic', 'delete', 'orders', '-y'])).code).toBe(0);
-    expect(cluster.changes.length).toBe(2);
-  });
-
-  test('delete: several topics must be confirmed with their number', async () => {
-    const cluster = withTopics();
-    cluster.onChange = () => ({ metadataOffset: 1, outcomes: [DONE, DONE] });
-    await cluster.run(['produce', 'prices'], { stdin: 'a\nb\nc\n' });
-    const argv = ['topic', 'delete', 'orders', 'prices'];
-    const answered = await cluster.run(argv, { terminal: true, stdin: 'y\n' });
-    expect(answered.code).toBe(2);
-    expect(answered.err).toContain(
-      'this deletes orders, prices and all their records (3 partitions, 3 records). Type the number of topics (2) to go on:',
-    );
-    expect(cluster.changes).toEqual([]);
-    expect((await cluster.run(argv, { terminal: true, stdin: '2\n' })).code).toBe(0);
-    expect(cluster.changes).toEqual([[ApiService.deleteTopics.path, { names: ['orders', 'prices'], topicIds: [] }]]);
-  });
-
-  test('describe and delete: an unknown topic is an error, and the others are handled', async () => {
-    const cluster = withTopics();
-    cluster.onChange = () => ({ metadataOffset: 1, outcomes: [DONE] });
-    const errors = [{ name: 'nope', code: 'UNKNOWN_TOPIC_OR_PARTITION' }];
-    const described = await cluster.run(['topic', 'describe', 'prices', 'nope', '-o', 'json']);
-    expect(described.code).toBe(1);
-    expect(jsonOf(described.out)).toMatchObject({ items: [{ topic: 'prices' }], errors });
-    const deleted = await cluster.run(['topic', 'delete', 'nope', 'prices', '-y', '-o', 'json']);
-    expect(deleted.code).toBe(1);
-    expect(jsonOf(deleted.out)).toMatchObject({ items: [{ name: 'prices' }], errors });
-    expect(cluster.changes).toEqual([[ApiService.deleteTopics.path, { names: ['prices'], topicIds: [] }]]);
-    expect((await cluster.run(['topic', 'delete', 'nope', '-y'])).code).toBe(1);
-    expect(cluster.changes.length).toBe(1);
-  });
-
-  test('config: get, set and unset', async () => {
-    const cluster = withTopics();
-    const entry = {
-      name: 'retention.ms',
-      value: '5',
-      source: 'topic',
-      type: 'long',
-      documentation: '',
-      readOnly: false,
-    };
-    cluster.onChange = (path) =>
-      path === ApiService.describeConfigs.path
-        ? { resources: [{ outcome: DONE, entries: [entry] }] }
-        : { metadataOffset: 1, outcomes: [DONE] };
-    expect((await cluster.run(['topic', 'config', 'get', 'orders'])).out).toBe(
-      'NAME          VALUE  SOURCE\nretention.ms  5      topic\n',
-    );
-    expect((await cluster.run(['topic', 'config', 'get', 'orders', 'nope'])).code).toBe(2);
-    expect((await cluster.run(['topic', 'config', 'set', 'orders', 'retention.ms=7'])).code).toBe(0);
-    expect((await cluster.run(['topic', 'config', 'unset', 'orders', 'retention.ms'])).code).toBe(0);
-    const altered = cluster.changes
-      .filter(([path]) => path === ApiService.alterConfigs.path)
-      .map(([, request]) => request);
-    expect(altered).toMatchObject([
-      { changes: [{ name: 'retention.ms', value: '7' }] },
-      { changes: [{ value: undefined }] },
-    ]);
-    expect((await cluster.run(['topic', 'config', 'set', 'orders', 'retention.ms'])).err).toContain('write NAME=VALUE');
-  });
-});
-
-describe('records', () => {
-  test('produce: keys and headers from lines, which consume prints in a format', async () => {
-    const cluster = withTopics();
-    const produced = await cluster.run(['produce', 'prices', '-K', ':', '--header', 'a=1'], {
-      stdin: 'k1:v1\nk2:v:2\n',
-    });
-    expect(produced).toEqual({
-      code: 0,
-      out: 'PARTITION  RECORDS  FIRST-OFFSET  LAST-OFFSET\n        0        2             0            1\n',
-      err: '2 records to prices\n',
-    });
-    const consumed = await cluster.run(['consume', 'prices', '-n', '2', '-f', '%p:%o %k=%v %h\\n']);
-    expect(consumed).toEqual({ code: 0, out: '0:0 k1=v1 a=1\n0:1 k2=v:2 a=1\n', err: '' });
-  });
-
-  test('produce: reads the output of consume -o jsonl with keys, values, headers and timestamps', async () => {
-    const cluster = withTopics();
-    await cluster.run(['produce', 'prices', '-k', 'key', '--header', 'h=x'], { stdin: 'one\ntwo\n' });
-    const { out } = await cluster.run(['consume', 'prices', '--until-end', '-o', 'jsonl']);
-    cluster.addTopic('copy', 1);
-    expect((await cluster.run(['produce', 'copy', '--input', 'jsonl'], { stdin: out })).code).toBe(0);
-    expect(cluster.records('copy')).toEqual(cluster.records('prices'));
-  });
-
-  test.each([
-    ['start', 'abcde'],
-    ['+2', 'cde'],
-    ['-2', 'de'],
-    ['3', 'de'],
-    ['end', ''],
-  ])('consume: -O %s --until-end', async (offset, expected) => {
-    const cluster = withTopics();
-    await cluster.run(['produce', 'prices'], { stdin: 'a\nb\nc\nd\ne\n' });
-    const { code, out } = await cluster.run(['consume', 'prices', '-O', offset, '--until-end', '-f', '%v']);
-    expect({ code, out }).toEqual({ code: 0, out: expected });
-  });
-
-  test('consume: --until-end ends at once for a topic without records', async () => {
-    expect(await withTopics().run(['consume', 'orders', '--until-end', '-o', 'json'])).toMatchObject({
-      code: 0,
-      err: '',
-    });
-  });
-
-  test('consume: -o json needs an end, -p an existing partition; Ctrl-C is exit code 130', async () => {
-    const cluster = withTopics();
-    expect((await cluster.run(['consume', 'orders', '-o', 'json'])).err).toContain('jsonl');
-    const wrong = await cluster.run(['consume', 'orders', '-p', '0,2']);
-    expect(wrong.code).toBe(2);
-    expect(wrong.err).toContain('partitions 0 to 1, not 2');
-    const controller = new AbortController();
-    const waiting = cluster.run(['consume', 'orders'], { signal: controller.signal });
-    setImmediate(() => setImmediate(() => controller.abort()));
-    expect(await waiting).toEqual({ code: 130, out: '', err: '' });
-  });
-
-  test('produce: a bad line ends the input with an error; the lines before it are sent', async () => {
-    const cluster = withTopics();
-    const stdin = '{"value":"a"}\nnonsense\n{"value":"b"}\n';
-    const { code, out } = await cluster.run(['produce', 'prices', '--input', 'jsonl', '-o', 'json'], { stdin });
-    expect(code).toBe(2);
-    expect(jsonOf(out)).toMatchObject({ items: [{ records: 1 }], errors: [{ code: 'USAGE' }] });
-    expect(cluster.records('prices').length).toBe(1);
   });
 });
 
@@ -342,43 +151,7 @@ describe('cluster', () => {
   });
 });
 
-describe('settings and leaders', () => {
-  test('config: get and set for cluster and broker; unset for the cluster needs a confirmation', async () => {
-    const cluster = withTopics();
-    const entry = { name: 'num.partitions', value: '6', source: 'cluster', type: 'int', documentation: '' };
-    cluster.onChange = (path) =>
-      path === ApiService.describeConfigs.path
-        ? { resources: [{ outcome: DONE, entries: [{ ...entry, readOnly: false }] }] }
-        : { metadataOffset: 1, outcomes: [DONE] };
-    expect((await cluster.run(['cluster', 'config', 'get'])).out).toContain('num.partitions  6      cluster');
-    expect((await cluster.run(['cluster', 'config', 'get', 'nope'])).err).toContain(
-      'try: npx moldau cluster config get',
-    );
-    expect((await cluster.run(['cluster', 'config', 'set', 'num.partitions=3'])).code).toBe(0);
-    expect((await cluster.run(['cluster', 'config', 'unset', 'num.partitions'])).code).toBe(2);
-    expect((await cluster.run(['cluster', 'config', 'unset', 'num.partitions', '-y'])).code).toBe(0);
-    expect((await cluster.run(['broker', 'config', 'set', '2', 'replica.lag.time.max.ms=500'])).code).toBe(0);
-    const altered = cluster.changes.filter(([path]) => path === ApiService.alterConfigs.path);
-    const target = { resourceType: 'cluster', resourceName: '', name: 'num.partitions', listChange: 'unspecified' };
-    expect(altered.map(([, request]) => request)).toEqual([
-      { changes: [{ ...target, value: '3' }], resources: [], validateOnly: false },
-      { changes: [{ ...target, value: undefined }], resources: [], validateOnly: false },
-      {
-        changes: [
-          {
-            resourceType: 'broker',
-            resourceName: '2',
-            name: 'replica.lag.time.max.ms',
-            value: '500',
-            listChange: 'unspecified',
-          },
-        ],
-        resources: [],
-        validateOnly: false,
-      },
-    ]);
-  });
-
+describe('leaders', () => {
   test('leader elect: a replica that leads already is no error; the new leaders are shown', async () => {
     const cluster = withTopics();
     const [first] = cluster.topics.get('orders') ?? [];

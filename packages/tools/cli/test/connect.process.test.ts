@@ -9,7 +9,7 @@ import { createClient } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { run } from '../src/run.ts';
-import { Collector } from './scripted-cluster.ts';
+import { Collector } from './run-command.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'moldau-connect-'));
 const env = {

@@ -22,17 +22,6 @@ describe('console tools of Kafka', () => {
     expect(inOurWords(typed.split(' ')).join(' ')).toBe(meant);
   });
 
-  test('produce and consume accept them', async () => {
-    const cluster = new ScriptedCluster();
-    cluster.addTopic('orders', 1);
-    const keys = ['--property', 'key.separator=:', '--bootstrap-server', 'localhost:9092', '--topic', 'orders'];
-    const produce = ['produce', '--property', 'parse.key=true', ...keys];
-    expect((await cluster.run(produce, { stdin: 'a:1\nb:2:3\n' })).code).toBe(0);
-    const consume = ['consume', '--from-beginning', '--max-messages', '2', '--property', 'print.key=true', ...keys];
-    expect(await cluster.run(consume)).toMatchObject({ code: 0, out: 'a:1\nb:2:3\n' });
-    expect((await cluster.run(['topics', 'list'])).out).toContain('orders');
-  });
-
   test.each([
     [['kafka-topics', '--create', '--topic', 't', '--partitions', '3'], 'topic create NAME -p 3'],
     [['kafka-console-consumer.sh', '--from-beginning', '--bootstrap-server', 'localhost:9092'], 'consume TOPIC'],

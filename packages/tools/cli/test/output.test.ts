@@ -9,7 +9,7 @@ import { type Done, Progress } from '../src/output/progress.ts';
 import { recordFormat } from '../src/output/record-format.ts';
 import { jsonRecord, recordOfJson } from '../src/output/record-json.ts';
 import { Table } from '../src/output/table.ts';
-import { Collector } from './scripted-cluster.ts';
+import { Collector } from './run-command.ts';
 
 const MESSAGE: Message = {
   topic: 't',

@@ -1,6 +1,6 @@
 import { RequestError } from '@moldau/base';
 import { expect, test } from 'vitest';
-import { Collector, ScriptedCluster } from './scripted-cluster.ts';
+import { ScriptedCluster } from './scripted-cluster.ts';
 
 const ODD = 'č\u001b[2J\u009b\u202e';
 const SHOWN = String.raw`č\u001b[2J\u009b\u202e`;
@@ -21,14 +21,4 @@ test('text of users: the message of a server cannot pass for a hint', async () =
   };
   const { err } = await cluster.run(['topic', 'create', 'a']);
   expect(err).toBe(`error: ${SHOWN}\n      try: this\n  why: POLICY_VIOLATION\n`);
-});
-
-test('text of users: records are escaped on a terminal, and unchanged in a pipe', async () => {
-  const cluster = new ScriptedCluster();
-  cluster.addTopic('a', 1);
-  await cluster.run(['produce', 'a', '-k', ODD, '--header', `${ODD}=${ODD}`], { stdin: `${ODD}\n` });
-  const consume = ['consume', 'a', '--until-end', '-f', '%k %v %h'];
-  const out = Object.assign(new Collector(), { isTTY: true });
-  expect((await cluster.run(consume, { out })).out).toBe(`${SHOWN} ${SHOWN} ${SHOWN}=${SHOWN}`);
-  expect((await cluster.run(consume)).out).toBe(`${ODD} ${ODD} ${ODD}=${ODD}`);
 });

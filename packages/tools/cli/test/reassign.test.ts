@@ -1,16 +1,16 @@
 import { errorNumber } from '@moldau/base';
 import { type AlterPartitionReassignmentsRequest, ApiService } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
-import { type Said, ScriptedCluster } from './scripted-cluster.ts';
+import { ScriptedCluster } from './scripted-cluster.ts';
+import { type Said } from './run-command.ts';
 
 /** Four brokers; `orders` has two partitions on brokers 1, 2 and 3, and two records. Reassignments complete at once. */
-async function fourBrokers(): Promise<ScriptedCluster> {
+function fourBrokers(): ScriptedCluster {
   const cluster = new ScriptedCluster();
   cluster.brokerIds = [1, 2, 3, 4];
   cluster.configs = [];
-  cluster.addTopic('orders', 2);
+  Object.assign(cluster.addTopic('orders', 2)[0] ?? {}, { endOffset: 2 });
   cluster.addTopic('prices', 1);
-  await cluster.run(['produce', 'orders', '-p', '0', '-q'], { stdin: 'a\nb\n' });
   cluster.onChange = (path, request) => {
     expect(path).toBe(ApiService.alterPartitionReassignments.path);
     const { reassignments } = request as AlterPartitionReassignmentsRequest;
@@ -44,7 +44,7 @@ function items({ out }: Said): Record<string, unknown>[] {
 
 describe('reassign apply', () => {
   test('shows the plan, then asks with no as the default', async () => {
-    const cluster = await fourBrokers();
+    const cluster = fourBrokers();
     const argv = ['reassign', 'apply', 'orders/0', '--brokers', '2,3,4'];
     const answered = await cluster.run(argv, { terminal: true, stdin: '\n' });
     expect(answered.code).toBe(2);
@@ -84,7 +84,7 @@ describe('reassign apply', () => {
     ['only the preferred leader', ['prices', '--replicas', '2,1,3'], [['prices/0', [2, 1, 3]]]],
     ['nothing if the replicas are even', ['prices'], []],
   ])('apply: moves %s', async (_, argv, expected) => {
-    const cluster = await fourBrokers();
+    const cluster = fourBrokers();
     const { code } = await cluster.run(['reassign', 'apply', ...argv, '-y']);
     expect([code, asked(cluster)]).toEqual([0, expected]);
   });
@@ -98,7 +98,7 @@ describe('reassign apply', () => {
     ['an unknown topic', ['ordres'], 1, 'topic ordres does not exist'],
     ['ids that are not numbers', ['orders', '--brokers', 'all'], 2, 'whole number'],
   ])('apply: %s is refused', async (_, argv, code, message) => {
-    const cluster = await fourBrokers();
+    const cluster = fourBrokers();
     const said = await cluster.run(['reassign', 'apply', ...argv, '-y']);
     expect(said.err).toContain(message);
     expect(said.code).toBe(code);
@@ -106,7 +106,7 @@ describe('reassign apply', () => {
   });
 
   test('a broker that is not running gets no new replicas', async () => {
-    const cluster = await fourBrokers();
+    const cluster = fourBrokers();
     cluster.fencedBroker = true;
     const [prices] = cluster.topics.get('prices') ?? [];
     Object.assign(prices ?? {}, { replicas: [1, 2], isr: [1, 2] });
@@ -117,7 +117,7 @@ describe('reassign apply', () => {
   });
 
   test('a refused move is an error with exit code 1; the others start', async () => {
-    const cluster = await fourBrokers();
+    const cluster = fourBrokers();
     const full = { errorCode: errorNumber('INVALID_REPLICA_ASSIGNMENT'), message: 'not there' };
     cluster.onChange = () => ({ metadataOffset: 1, outcomes: [{ errorCode: 0, message: '' }, full] });
     const said = await cluster.run(['reassign', 'apply', 'orders', '--replicas', '4,2,3', '-y']);
@@ -129,13 +129,13 @@ describe('reassign apply', () => {
 
 describe('reassign apply --wait', () => {
   test('ends when all have moved', async () => {
-    const cluster = await fourBrokers();
+    const cluster = fourBrokers();
     const said = await cluster.run(['reassign', 'apply', 'orders', '--replicas', '4,2,3', '-y', '--wait']);
     expect([said.code, said.err]).toEqual([0, 'done: 2 partitions\n']);
   });
 
   test('ends with exit code 1 if another client changed a move', async () => {
-    const cluster = await fourBrokers();
+    const cluster = fourBrokers();
     cluster.onChange = () => ({ metadataOffset: 1, outcomes: [{ errorCode: 0, message: '' }] });
     const said = await cluster.run(['reassign', 'apply', 'prices', '--replicas', '4,2,3', '-y', '--wait']);
     expect(said.code).toBe(1);
@@ -143,7 +143,7 @@ describe('reassign apply --wait', () => {
   });
 
   test('Ctrl-C ends the wait; a note says that the moves continue', async () => {
-    const cluster = await fourBrokers();
+    const cluster = fourBrokers();
     const interrupt = new AbortController();
     cluster.onChange = () => {
       begin(cluster);
@@ -159,7 +159,7 @@ describe('reassign apply --wait', () => {
 });
 
 test('broker drain: moves the replicas of this broker and no others', async () => {
-  const cluster = await fourBrokers();
+  const cluster = fourBrokers();
   const [prices] = cluster.topics.get('prices') ?? [];
   Object.assign(prices ?? {}, { replicas: [2, 3] });
   expect((await cluster.run(['broker', 'drain', '9', '-y'])).err).toContain('there is no broker 9');
@@ -173,7 +173,7 @@ test('broker drain: moves the replicas of this broker and no others', async () =
 });
 
 test('reassign status: reassignments in progress, with the number of replicas that caught up', async () => {
-  const cluster = await fourBrokers();
+  const cluster = fourBrokers();
   expect((await cluster.run(['reassign', 'status'])).err).toBe('no reassignment is in progress\n');
   begin(cluster);
   let looks = 0;
@@ -193,7 +193,7 @@ test('reassign status: reassignments in progress, with the number of replicas th
 
 describe('reassign cancel', () => {
   test('shows the old and new replicas, asks, and cancels', async () => {
-    const cluster = await fourBrokers();
+    const cluster = fourBrokers();
     begin(cluster);
     const said = await cluster.run(['reassign', 'cancel', '--all', '-y']);
     expect(said).toMatchInlineSnapshot(`
@@ -214,7 +214,7 @@ describe('reassign cancel', () => {
   });
 
   test.each([[['orders', '--all']], [[]]])('%j is wrong usage', async (argv) => {
-    const said = await (await fourBrokers()).run(['reassign', 'cancel', ...argv]);
+    const said = fourBrokers().run(['reassign', 'cancel', ...argv]);
     expect([said.code, said.err]).toEqual([2, expect.stringContaining('or use --all')]);
   });
 });

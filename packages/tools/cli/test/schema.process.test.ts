@@ -6,7 +6,7 @@ import { createClient } from '@moldau/client';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { run } from '../src/run.ts';
-import { Collector } from './scripted-cluster.ts';
+import { Collector } from './run-command.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'moldau-schema-'));
 const env = { MOLDAU_REGISTRY_URL: '', XDG_CONFIG_HOME: directory };

@@ -1,39 +1,16 @@
-import { PassThrough, Readable, Writable } from 'node:stream';
-import {
-  type ErrorCode,
-  errorNumber,
-  pureChecksum,
-  type Rpc,
-  type RpcChannel,
-  RpcError,
-  type RpcStream,
-  type RpcStreamEvents,
-} from '@moldau/base';
+import { pureChecksum, type Rpc, type RpcChannel, RpcError, type RpcStream, type RpcStreamEvents } from '@moldau/base';
 import { Client, type NodeClientOptions } from '@moldau/client';
 import { NodeRandom, NodeTimers, nodeCompression, nodeCrypto, pinoLogger, systemClock } from '@moldau/host';
 import {
   ApiService,
   type FetchRequest,
-  InitProducerIdResponse,
   type ListOffsetsRequest,
   type MetadataRequest,
-  type ProduceRequest,
   type QuorumReplica,
 } from '@moldau/proto';
-import { assignBatch, type BatchRecord, parseBatchHeader, readBatchRecords } from '@moldau/records';
-import { type CliIo, run } from '../src/index.ts';
-import { ScriptedGroups } from './scripted-groups.ts';
-import { ScriptedTransactions } from './scripted-transactions.ts';
-
-/** Output and exit code of a command. */
-export interface Said {
-  readonly code: number;
-  readonly out: string;
-  readonly err: string;
-}
+import { type RunOptions, runCommand, type Said } from './run-command.ts';
 
 interface Partition {
-  readonly batches: Uint8Array[];
   endOffset: number;
   leaderId: number;
   replicas: readonly number[];
@@ -45,15 +22,16 @@ interface Partition {
 
 const QUIET = pinoLogger({ level: 'silent' });
 
-/** Answers as one broker, from memory. The client and the commands are the real ones. */
+/**
+ * A stand-in for the metadata and the admin calls of a cluster. It holds states that a real cluster leaves at once or
+ * that `startCluster` cannot cause: moves in progress, racks, offline directories. Other tests use `RealCluster`.
+ */
 export class ScriptedCluster {
   readonly topics = new Map<string, Partition[]>();
   /** Requests other than reads: path and request. */
   readonly changes: [path: string, request: unknown][] = [];
   /** The options of each client that a command has created. */
   readonly clients: NodeClientOptions[] = [];
-  readonly groups = new ScriptedGroups();
-  readonly transactions: ScriptedTransactions = new ScriptedTransactions();
   brokerIds: readonly number[] = [1, 2, 3];
   readonly racks = new Map<number, string>();
   /** The racks that subscriptions have named. */
@@ -74,14 +52,11 @@ export class ScriptedCluster {
   directoryProblem = '';
   /** Whether the node is a controller, which implements no calls of a broker. */
   isController = false;
-  /** Error of each produced batch; undefined: none. */
-  refuseProduce: ErrorCode | undefined;
   /** Answers `changes`; the default reports success. */
   onChange: (path: string, request: unknown) => unknown = () => ({ metadataOffset: 1 });
 
   addTopic(name: string, partitions: number): Partition[] {
     const made = Array.from({ length: partitions }, () => ({
-      batches: [],
       endOffset: 0,
       leaderId: 1,
       replicas: [1, 2, 3],
@@ -94,66 +69,22 @@ export class ScriptedCluster {
     return made;
   }
 
-  records(topic: string): BatchRecord[] {
-    const partitions = this.topics.get(topic) ?? [];
-    return partitions.flatMap(({ batches }) =>
-      batches.flatMap((bytes) => readBatchRecords(bytes, parseBatchHeader(bytes))),
-    );
-  }
-
-  /** Runs a command as a shell would, by default without a terminal. */
-  async run(
-    argv: readonly string[],
-    options: {
-      /** A stream may stay open. */
-      readonly stdin?: string | Readable;
-      readonly inputBytes?: number;
-      readonly nowMs?: () => number;
-      readonly env?: Record<string, string>;
-      /** Whether stdin is a terminal. */
-      readonly terminal?: boolean;
-      readonly signal?: AbortSignal;
-      /** Lets the test read stdout while the command runs. */
-      readonly out?: Collector;
-    } = {},
-  ): Promise<Said> {
-    const out = options.out ?? new Collector();
-    const err = new Collector();
-    const given = options.stdin ?? '';
-    const stdin = Object.assign(given instanceof Readable ? given : new PassThrough().end(given), {
-      isTTY: options.terminal === true,
+  run(argv: readonly string[], options: RunOptions = {}): Promise<Said> {
+    return runCommand(argv, options, (given) => {
+      this.clients.push(given);
+      const { tls: _, ...clientOptions } = given;
+      const ports = {
+        clock: systemClock,
+        timers: new NodeTimers(systemClock),
+        random: new NodeRandom(),
+        rpc: this.#rpc(),
+        checksum: pureChecksum,
+        compression: nodeCompression,
+        crypto: nodeCrypto,
+        logger: QUIET,
+      };
+      return new Client(ports, clientOptions);
     });
-    const rpc = this.#rpc();
-    const io: CliIo = {
-      stdin,
-      stdout: out,
-      stderr: err,
-      env: options.env ?? {},
-      directory: '/nowhere',
-      inputBytes: () => options.inputBytes,
-      nowMs: options.nowMs ?? (() => performance.now()),
-      interrupted: () => options.signal ?? new AbortController().signal,
-      createClient: (client) => {
-        this.clients.push(client);
-        const { tls: _, ...options } = client;
-        const timers = new NodeTimers(systemClock);
-        return new Client(
-          {
-            clock: systemClock,
-            timers,
-            random: new NodeRandom(),
-            rpc,
-            checksum: pureChecksum,
-            compression: nodeCompression,
-            crypto: nodeCrypto,
-            logger: QUIET,
-          },
-          options,
-        );
-      },
-    };
-    const code = await run(argv, io);
-    return { code, out: out.text, err: err.text };
   }
 
   #rpc(): Rpc {
@@ -174,7 +105,7 @@ export class ScriptedCluster {
         if (!this.reachable) throw new RpcError({ code: 'refused', message: `connect to ${address} refused` });
         return this.#answer(address, method.path, request) as never;
       },
-      open: (method, events) => this.#open(method.path, events as RpcStreamEvents<unknown>) as RpcStream<never>,
+      open: (_, events) => this.#openFetch(events),
     };
   }
 
@@ -182,8 +113,6 @@ export class ScriptedCluster {
     switch (path) {
       case ApiService.metadata.path:
         return this.#metadata(request as MetadataRequest);
-      case ApiService.initProducerId.path:
-        return InitProducerIdResponse.create({ producerId: 1 });
       case ApiService.listOffsets.path:
         return { results: (request as ListOffsetsRequest).items.map((item) => this.#offset(item)) };
       case ApiService.describeLogDirs.path: {
@@ -219,8 +148,6 @@ export class ScriptedCluster {
       }
       default: {
         if (path === ApiService.describeConfigs.path && this.configs) return { resources: [{ entries: this.configs }] };
-        const answer = this.groups.answer(path, request) ?? this.transactions.answer(path, request);
-        if (answer !== undefined) return answer;
         this.changes.push([path, request]);
         return this.onChange(path, request);
       }
@@ -243,7 +170,7 @@ export class ScriptedCluster {
     const topics = names.map((name) => {
       const partitions = this.topics.get(name);
       if (partitions === undefined) return { errorCode: 3, message: '', name, topicId: '', partitions: [] };
-      const infos = partitions.map(({ batches: _, endOffset: __, ...state }, partition) => ({
+      const infos = partitions.map(({ endOffset: _, ...state }, partition) => ({
         partition,
         leaderEpoch: 4,
         partitionEpoch: 4,
@@ -256,99 +183,23 @@ export class ScriptedCluster {
     return { metadataOffset: 1, clusterId: 'cluster-id', controllerId: 11, brokers, topics };
   }
 
-  #partition(topicId: string, partition: number): Partition | undefined {
-    return this.topics.get(topicId.slice('id-'.length))?.[partition];
-  }
-
   #offset({ topicId, partition, timestamp }: ListOffsetsRequest['items'][number]): unknown {
-    const found = this.#partition(topicId, partition);
-    const end = found?.endOffset ?? 0;
-    const searched = timestamp < 0 ? [] : (found?.batches ?? []);
-    const records = searched.flatMap((bytes) => readBatchRecords(bytes, parseBatchHeader(bytes)));
-    const young = records.find((record) => record.timestampMs >= timestamp);
-    const offset = timestamp === -1 ? end : timestamp === -2 ? 0 : (young?.offset ?? -1);
-    return {
-      errorCode: 0,
-      message: '',
-      offset,
-      timestamp: young?.timestampMs ?? -1,
-      leaderEpoch: 4,
-      currentLeader: undefined,
-    };
+    const end = this.topics.get(topicId.slice('id-'.length))?.[partition]?.endOffset ?? 0;
+    const offset = timestamp === -1 ? end : 0;
+    return { errorCode: 0, message: '', offset, timestamp: -1, leaderEpoch: 4, currentLeader: undefined };
   }
 
-  #open(path: string, events: RpcStreamEvents<unknown>): RpcStream<unknown> {
-    let open = true;
-    const answer = (message: unknown): void =>
-      queueMicrotask(() => open && events.onMessage(message, new Uint8Array(0)));
+  /** A fetch stream that notes the racks of its subscriptions, and has no records. */
+  #openFetch(events: Pick<RpcStreamEvents<unknown>, 'onClose'>): RpcStream<unknown> {
     return {
       send: (message) => {
-        if (path === ApiService.produce.path) answer({ results: this.#produce(message as ProduceRequest) });
-        else answer({ pushes: this.#fetch(message as FetchRequest) });
+        for (const { rack } of (message as FetchRequest).subscribe) this.consumerRacks.add(rack);
         return true;
       },
       ready: () => true,
       pause: () => undefined,
       resume: () => undefined,
-      close: () => {
-        open = false;
-        queueMicrotask(() => events.onClose({ code: 'cancelled', message: '' }));
-      },
+      close: () => queueMicrotask(() => events.onClose({ code: 'cancelled', message: '' })),
     };
-  }
-
-  #produce({ items }: ProduceRequest): unknown[] {
-    return items.map(({ correlation, topicId, partition, records }) => {
-      const base = {
-        correlation,
-        message: '',
-        logStartOffset: 0,
-        acknowledged: 'flushed',
-        currentLeader: undefined,
-        recordErrors: [],
-      };
-      if (this.refuseProduce !== undefined)
-        return { ...base, errorCode: errorNumber(this.refuseProduce), baseOffset: -1 };
-      const log = this.#partition(topicId, partition);
-      const bytes = records.slice();
-      const baseOffset = log?.endOffset ?? 0;
-      assignBatch(bytes, 0, { baseOffset, leaderEpoch: 4 });
-      log?.batches.push(bytes);
-      if (log !== undefined) log.endOffset += parseBatchHeader(bytes).recordCount;
-      return { ...base, errorCode: 0, baseOffset };
-    });
-  }
-
-  #fetch({ subscribe }: FetchRequest): unknown[] {
-    for (const { rack } of subscribe) this.consumerRacks.add(rack);
-    return subscribe.flatMap(({ subscription, topicId, partition, offset }) => {
-      const log = this.#partition(topicId, partition);
-      const batches = (log?.batches ?? []).filter((bytes) => {
-        const { baseOffset, recordCount } = parseBatchHeader(bytes);
-        return baseOffset + recordCount > offset;
-      });
-      const base = { subscription, errorCode: 0, message: '', highWatermark: log?.endOffset ?? 0, logStartOffset: 0 };
-      return batches.map((bytes) => ({
-        ...base,
-        records: bytes.slice(),
-        currentLeader: undefined,
-        diverging: undefined,
-      }));
-    });
-  }
-}
-
-/** Collects the written text. */
-export class Collector extends Writable {
-  text = '';
-
-  override _write(chunk: Buffer, _encoding: string, done: () => void): void {
-    this.text += chunk.toString();
-    done();
-  }
-
-  /** Waits until the output contains this text. */
-  async has(text: string): Promise<void> {
-    while (!this.text.includes(text)) await new Promise((resolve) => setTimeout(resolve, 5));
   }
 }

@@ -27,9 +27,11 @@ test('zones: health names partitions whose ISR or replicas are in too few zones'
 test('zones: consume --rack names the rack to the brokers; one that is too long is refused', async () => {
   const cluster = new ScriptedCluster();
   cluster.addTopic('orders', 1);
-  await cluster.run(['produce', 'orders'], { stdin: 'a\n' });
-  expect((await cluster.run(['consume', 'orders', '-n', '1', '--rack', 'b'])).code).toBe(0);
-  expect([...cluster.consumerRacks]).toEqual(['b']);
+  const interrupt = new AbortController();
+  const consuming = cluster.run(['consume', 'orders', '--rack', 'b'], { signal: interrupt.signal });
+  await expect.poll(() => [...cluster.consumerRacks], { timeout: 30_000 }).toEqual(['b']);
+  interrupt.abort();
+  expect((await consuming).code).toBe(130);
   const refused = await cluster.run(['consume', 'orders', '-n', '1', '--rack', 'b'.repeat(256)]);
   expect(refused.err).toContain('rack must have at most 255 characters');
 });

@@ -2,54 +2,79 @@ import { mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { partitionKey } from '@moldau/client';
 import { describe, expect, test } from 'vitest';
-import { Collector, ScriptedCluster } from './scripted-cluster.ts';
+import { RealCluster } from './real-cluster.ts';
+import { Collector, jsonOf } from './run-command.ts';
 
-function jsonOf(text: string): { kind: string; items: Record<string, unknown>[]; errors: Record<string, unknown>[] } {
-  return JSON.parse(text) as ReturnType<typeof jsonOf>;
-}
-
-/** `orders` with 3 and 1 records; the empty group `idle` with committed offsets, and `busy` with a member. */
-async function withGroups(): Promise<ScriptedCluster> {
-  const cluster = new ScriptedCluster();
-  cluster.addTopic('orders', 2);
+/** `orders` with 3 and 1 records, and two empty groups with committed offsets: `idle` and `busy`. */
+async function withGroups(): Promise<RealCluster> {
+  const cluster = await RealCluster.start();
   await cluster.run(['produce', 'orders', '-p', '0', '-q'], { stdin: 'a\nb\nc\n' });
   await cluster.run(['produce', 'orders', '-p', '1', '-q'], { stdin: 'x\n' });
-  cluster.groups.add('idle', { 'orders/0': 1, 'orders/1': 1 });
-  cluster.groups.add('busy', { 'orders/0': 2 }, 'm-9');
+  const at = (partition: number, offset: bigint) => ({ topic: 'orders', partition, offset });
+  await cluster.admin.alterGroupOffsets('idle', [at(0, 1n), at(1, 1n)]);
+  await cluster.admin.alterGroupOffsets('busy', [at(0, 2n)]);
   return cluster;
 }
 
-function offsetsOf(cluster: ScriptedCluster, group: string): Record<string, number> {
-  return Object.fromEntries(cluster.groups.all.get(group)?.offsets ?? []);
+/** As {@link withGroups}, and `busy` has a member that commits nothing. */
+async function withMember(): Promise<{ cluster: RealCluster; memberId: string }> {
+  const cluster = await withGroups();
+  const consumer = cluster.client.consumer({
+    group: 'busy',
+    topics: ['orders'],
+    autoOffsetReset: 'earliest',
+    autoCommit: false,
+  });
+  await consumer.batches()[Symbol.asyncIterator]().next();
+  const { members } = await cluster.admin.describeGroup('busy');
+  return { cluster, memberId: members[0]?.memberId ?? '' };
+}
+
+async function offsetsOf({ admin }: RealCluster, group: string): Promise<Record<string, number>> {
+  const committed = (await admin.describeGroup(group)).partitions.filter((each) => each.committedOffset !== undefined);
+  return Object.fromEntries(committed.map((each) => [partitionKey(each), Number(each.committedOffset)]));
+}
+
+async function groupsOf({ admin }: RealCluster): Promise<string[]> {
+  return (await admin.listGroups()).map(({ groupId }) => groupId).sort();
 }
 
 describe('group list and describe', () => {
   test('list: the groups with state and type', async () => {
-    const { code, out } = await (await withGroups()).run(['group', 'list']);
+    const { code, out } = await (await withMember()).cluster.run(['group', 'list']);
     expect(code).toBe(0);
-    expect(out).toBe('GROUP  STATE   TYPE\nbusy   Stable  consumer\nidle   Empty   consumer\n');
+    expect(out).toBe('GROUP  STATE   TYPE\nbusy   Stable  consumer\nidle   Empty   -\n');
   });
 
   test('describe: committed offsets, lag, state and members', async () => {
-    const cluster = await withGroups();
+    const { cluster, memberId } = await withMember();
     const { code, out, err } = await cluster.run(['group', 'describe', 'idle', 'busy']);
     expect(code).toBe(0);
-    expect(out).toMatchInlineSnapshot(`
+    expect(out.replaceAll(memberId, 'm-9')).toMatchInlineSnapshot(`
       "GROUP  TOPIC   PARTITION  COMMITTED  END  LAG  MEMBER
       idle   orders          0          1    3    2  -
       idle   orders          1          1    1    0  -
       busy   orders          0          2    3    1  m-9
+      busy   orders          1          -    1    -  m-9
       "
     `);
     expect(err).toBe(
-      'idle: Empty, 0 members, 2 records behind, coordinator 2\n' +
-        'busy: Stable, range, 1 member, 1 record behind, coordinator 2\n',
+      'idle: Empty, 0 members, 2 records behind, coordinator 1\n' +
+        'busy: Stable, cooperative-sticky, 1 member, 1 record behind, coordinator 1\n',
     );
     const members = await cluster.run(['group', 'describe', 'busy', '--members', '-o', 'json', '-q']);
     expect(jsonOf(members.out)).toMatchObject({
       kind: 'GroupMemberList',
-      items: [{ group: 'busy', memberId: 'm-9', topics: ['orders'], assignment: [{ topic: 'orders', partition: 0 }] }],
+      items: [
+        {
+          group: 'busy',
+          memberId,
+          topics: ['orders'],
+          assignment: [0, 1].map((partition) => ({ topic: 'orders', partition })),
+        },
+      ],
     });
   });
 
@@ -85,9 +110,9 @@ describe('group seek', () => {
     expect(refused.code).toBe(2);
     const dry = await cluster.run([...argv, '--dry-run', '-y']);
     expect(dry).toMatchObject({ code: 0, out: unasked.out, err: 'nothing was changed: --dry-run\n' });
-    expect(offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 1, 'orders/1': 1 });
+    expect(await offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 1, 'orders/1': 1 });
     expect((await cluster.run(argv, { terminal: true, stdin: 'y\n' })).code).toBe(0);
-    expect(offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 0, 'orders/1': 0 });
+    expect(await offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 0, 'orders/1': 0 });
     const again = await cluster.run([...argv, '-y']);
     expect(again).toMatchObject({ code: 0, err: 'there is nothing to change\n' });
   });
@@ -109,7 +134,7 @@ describe('group seek', () => {
     const cluster = await withGroups();
     const { code } = await cluster.run(['group', 'seek', 'idle', ...where, '-y', '-q']);
     expect(code).toBe(0);
-    expect(offsetsOf(cluster, 'idle')).toEqual(offsets);
+    expect(await offsetsOf(cluster, 'idle')).toEqual(offsets);
   });
 
   test('an offset out of range becomes the nearest valid one, with a note', async () => {
@@ -126,13 +151,13 @@ describe('group seek', () => {
     const good = join(directory, 'good');
     await writeFile(good, '# where it was\norders 0 2\n\norders,1,0\n');
     expect((await cluster.run(['group', 'seek', 'idle', '--to-file', good, '-y'])).code).toBe(0);
-    expect(offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 2, 'orders/1': 0 });
+    expect(await offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 2, 'orders/1': 0 });
     const bad = join(directory, 'bad');
     await writeFile(bad, 'orders 0 1\norders zero 1\n');
     const refused = await cluster.run(['group', 'seek', 'idle', '--to-file', bad, '-y']);
     expect(refused.code).toBe(2);
     expect(refused.err).toContain('line 2 of');
-    expect(offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 2, 'orders/1': 0 });
+    expect(await offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 2, 'orders/1': 0 });
   });
 
   test.each([
@@ -147,7 +172,7 @@ describe('group seek', () => {
     const file = join(await mkdtemp(join(tmpdir(), 'moldau-seek-')), 'places');
     await writeFile(file, text, text.startsWith('\ufeff') ? 'utf16le' : 'utf8');
     expect(await cluster.run(['group', 'seek', 'idle', '--to-file', file, '-y'])).toMatchObject({ code: 0 });
-    expect(offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 2, 'orders/1': 0 });
+    expect(await offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 2, 'orders/1': 0 });
   });
 
   test.each([
@@ -157,13 +182,13 @@ describe('group seek', () => {
     ['a fifth column', 'a,idle,orders,0,1\n', 'line 1 of', 'is malformed'],
   ])('--to-file: a file with %s is refused', async (_, text, ...messages) => {
     const cluster = await withGroups();
-    const before = offsetsOf(cluster, 'idle');
+    const before = await offsetsOf(cluster, 'idle');
     const file = join(await mkdtemp(join(tmpdir(), 'moldau-seek-')), 'places');
     await writeFile(file, text);
     const { code, err } = await cluster.run(['group', 'seek', 'idle', '--to-file', file, '-y']);
     expect(code).toBe(2);
     for (const message of messages) expect(err).toContain(message);
-    expect(offsetsOf(cluster, 'idle')).toEqual(before);
+    expect(await offsetsOf(cluster, 'idle')).toEqual(before);
   });
 
   test.each([
@@ -173,16 +198,16 @@ describe('group seek', () => {
     const cluster = await withGroups();
     const file = fileURLToPath(new URL(`./field/${name}`, import.meta.url));
     expect((await cluster.run(['group', 'seek', 'idle', '--to-file', file, '-y'])).code).toBe(0);
-    expect(offsetsOf(cluster, 'idle')).toEqual(offsets);
+    expect(await offsetsOf(cluster, 'idle')).toEqual(offsets);
   });
 
   test('a group with members is shown but not changed', async () => {
-    const cluster = await withGroups();
+    const { cluster } = await withMember();
     const { code, out, err } = await cluster.run(['group', 'seek', 'busy', '--to', 'start', '-y']);
     expect(code).toBe(1);
     expect(out).toContain('orders          0     2   0');
     expect(err).toContain('error: group busy is Stable, with 1 member: it must be empty\n  why: NON_EMPTY_GROUP\n');
-    expect(offsetsOf(cluster, 'busy')).toEqual({ 'orders/0': 2 });
+    expect(await offsetsOf(cluster, 'busy')).toEqual({ 'orders/0': 2 });
   });
 
   test('an unknown group is created with --topics, and refused without', async () => {
@@ -210,7 +235,7 @@ describe('group seek', () => {
         { from: null, to: 1 },
       ],
     });
-    expect(offsetsOf(cluster, 'new')).toEqual({ 'orders/0': 3, 'orders/1': 1 });
+    expect(await offsetsOf(cluster, 'new')).toEqual({ 'orders/0': 3, 'orders/1': 1 });
   });
 
   test.each([[[]], [['--to', 'start', '--shift-by', '1']], [['--to', 'somewhere']], [['--shift-by', 'x']]])(
@@ -224,12 +249,12 @@ describe('group seek', () => {
 
 describe('group delete', () => {
   test('asks first; a group with members is refused', async () => {
-    const cluster = await withGroups();
+    const { cluster } = await withMember();
     const unasked = await cluster.run(['group', 'delete', 'idle']);
     expect(unasked.code).toBe(2);
     expect(unasked.err).toContain('this deletes idle with its committed offsets (2 partitions)');
     expect((await cluster.run(['group', 'delete', 'idle', '--dry-run'])).code).toBe(0);
-    expect(cluster.groups.all.has('idle')).toBe(true);
+    expect(await groupsOf(cluster)).toEqual(['busy', 'idle']);
     const { code, out } = await cluster.run(['group', 'delete', 'idle', 'busy', 'nope', '-y', '-o', 'json']);
     expect(code).toBe(1);
     expect(jsonOf(out)).toMatchObject({
@@ -240,33 +265,39 @@ describe('group delete', () => {
         { name: 'busy', code: 'NON_EMPTY_GROUP' },
       ],
     });
-    expect([...cluster.groups.all.keys()]).toEqual(['busy']);
+    expect(await groupsOf(cluster)).toEqual(['busy']);
   });
 });
 
 describe('consume -g', () => {
+  async function withPrices(): Promise<RealCluster> {
+    const cluster = await RealCluster.start();
+    await cluster.run(['produce', 'prices'], { stdin: 'a\nb\nc\n' });
+    return cluster;
+  }
+
   test('starts at the committed offsets, commits the printed records, and leaves the group', async () => {
-    const cluster = await withGroups();
-    const first = await cluster.run(['consume', 'orders', '-g', 'new', '-n', '2']);
+    const cluster = await withPrices();
+    const first = await cluster.run(['consume', 'prices', '-g', 'new', '-n', '2']);
     expect(first).toMatchObject({ code: 0, out: 'a\nb\n' });
-    expect(cluster.groups.all.get('new')).toMatchObject({ member: undefined });
-    expect(offsetsOf(cluster, 'new')).toEqual({ 'orders/0': 2 });
-    const second = await cluster.run(['consume', 'orders', '-g', 'new', '-n', '1', '-o', 'jsonl']);
+    expect((await cluster.admin.describeGroup('new')).members).toEqual([]);
+    expect(await offsetsOf(cluster, 'new')).toEqual({ 'prices/0': 2 });
+    const second = await cluster.run(['consume', 'prices', '-g', 'new', '-n', '1', '-o', 'jsonl']);
     expect(jsonOf(second.out)).toMatchObject({ offset: 2 });
-    expect(offsetsOf(cluster, 'new')).toEqual({ 'orders/0': 3 });
+    expect(await offsetsOf(cluster, 'new')).toEqual({ 'prices/0': 3 });
   });
 
   test('Ctrl-C commits and leaves the group', async () => {
-    const cluster = await withGroups();
+    const cluster = await withPrices();
     const interrupt = new AbortController();
     const out = new Collector();
-    const running = cluster.run(['consume', 'orders', '-g', 'new'], { signal: interrupt.signal, out });
+    const running = cluster.run(['consume', 'prices', '-g', 'new'], { signal: interrupt.signal, out });
     await out.has('c\n');
-    expect(cluster.groups.all.get('new')?.member).toBe('m-1');
+    expect((await cluster.admin.describeGroup('new')).members).toHaveLength(1);
     interrupt.abort();
     expect(await running).toMatchObject({ code: 130, out: 'a\nb\nc\n' });
-    expect(cluster.groups.all.get('new')?.member).toBeUndefined();
-    expect(offsetsOf(cluster, 'new')).toEqual({ 'orders/0': 3 });
+    expect((await cluster.admin.describeGroup('new')).members).toEqual([]);
+    expect(await offsetsOf(cluster, 'new')).toEqual({ 'prices/0': 3 });
   });
 
   test.each([[['-p', '0']], [['--until-end']], [['-O', '5']]])('%j cannot be used with -g', async (more) => {

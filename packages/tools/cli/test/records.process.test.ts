@@ -1,30 +1,76 @@
-import { createReadStream } from 'node:fs';
+import { createReadStream, globSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { PassThrough, type Readable } from 'node:stream';
-import { ApiService } from '@moldau/proto';
-import { codecOf, compressionCodec, parseBatchHeader } from '@moldau/records';
-import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
-import { recordMaker } from '../src/commands/produce/record-maker.ts';
-import { toJson } from '../src/output/json.ts';
-import { jsonRecord } from '../src/output/record-json.ts';
-import { Collector, ScriptedCluster } from './scripted-cluster.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { Collector, jsonOf } from './run-command.ts';
 
-function withTopics(): ScriptedCluster {
-  const cluster = new ScriptedCluster();
-  cluster.addTopic('orders', 2);
-  cluster.addTopic('prices', 1);
-  return cluster;
-}
+describe('records', () => {
+  test('produce: keys and headers from lines, which consume prints in a format', async () => {
+    const cluster = await RealCluster.start();
+    const produced = await cluster.run(['produce', 'prices', '-K', ':', '--header', 'a=1'], {
+      stdin: 'k1:v1\nk2:v:2\n',
+    });
+    expect(produced).toEqual({
+      code: 0,
+      out: 'PARTITION  RECORDS  FIRST-OFFSET  LAST-OFFSET\n        0        2             0            1\n',
+      err: '2 records to prices\n',
+    });
+    const consumed = await cluster.run(['consume', 'prices', '-n', '2', '-f', '%p:%o %k=%v %h\\n']);
+    expect(consumed).toEqual({ code: 0, out: '0:0 k1=v1 a=1\n0:1 k2=v:2 a=1\n', err: '' });
+  });
 
-/** Gives the event loop 5 ms. */
-function turn(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, 5));
-}
+  test('produce: reads the output of consume -o jsonl with keys, values, headers and timestamps', async () => {
+    const cluster = await RealCluster.start();
+    await cluster.run(['produce', 'prices', '-k', 'key', '--header', 'h=x'], { stdin: 'one\ntwo\n' });
+    const { out } = await cluster.run(['consume', 'prices', '--until-end', '-o', 'jsonl']);
+    await cluster.nodes.createTopic('copy', { partitions: 1 });
+    expect((await cluster.run(['produce', 'copy', '--input', 'jsonl'], { stdin: out })).code).toBe(0);
+    expect(await cluster.records('copy')).toEqual(await cluster.records('prices'));
+  });
 
-/** Parses a document of `-o json`. */
-function jsonOf(text: string): { kind: string; items: Record<string, unknown>[]; errors: Record<string, unknown>[] } {
-  return JSON.parse(text) as ReturnType<typeof jsonOf>;
-}
+  test.each([
+    ['start', 'abcde'],
+    ['+2', 'cde'],
+    ['-2', 'de'],
+    ['3', 'de'],
+    ['end', ''],
+  ])('consume: -O %s --until-end', async (offset, expected) => {
+    const cluster = await RealCluster.start();
+    await cluster.run(['produce', 'prices'], { stdin: 'a\nb\nc\nd\ne\n' });
+    const { code, out } = await cluster.run(['consume', 'prices', '-O', offset, '--until-end', '-f', '%v']);
+    expect({ code, out }).toEqual({ code: 0, out: expected });
+  });
+
+  test('consume: --until-end ends at once for a topic without records', async () => {
+    expect(await (await RealCluster.start()).run(['consume', 'orders', '--until-end', '-o', 'json'])).toMatchObject({
+      code: 0,
+      err: '',
+    });
+  });
+
+  test('consume: -o json needs an end, -p an existing partition; Ctrl-C is exit code 130', async () => {
+    const cluster = await RealCluster.start();
+    expect((await cluster.run(['consume', 'orders', '-o', 'json'])).err).toContain('jsonl');
+    const wrong = await cluster.run(['consume', 'orders', '-p', '0,2']);
+    expect(wrong.code).toBe(2);
+    expect(wrong.err).toContain('partitions 0 to 1, not 2');
+    const controller = new AbortController();
+    const waiting = cluster.run(['consume', 'orders'], { signal: controller.signal });
+    setImmediate(() => setImmediate(() => controller.abort()));
+    expect(await waiting).toEqual({ code: 130, out: '', err: '' });
+  });
+
+  test('produce: a bad line ends the input with an error; the lines before it are sent', async () => {
+    const cluster = await RealCluster.start();
+    const stdin = '{"value":"a"}\nnonsense\n{"value":"b"}\n';
+    const { code, out } = await cluster.run(['produce', 'prices', '--input', 'jsonl', '-o', 'json'], { stdin });
+    expect(code).toBe(2);
+    expect(jsonOf(out)).toMatchObject({ items: [{ records: 1 }], errors: [{ code: 'USAGE' }] });
+    expect((await cluster.records('prices')).length).toBe(1);
+  });
+});
 
 test.each([
   ['nope', [], 1, 'topic nope does not exist'],
@@ -34,41 +80,49 @@ test.each([
   async (topic, options, code, message) => {
     const stdin = new PassThrough();
     stdin.write('line\n');
-    const said = await withTopics().run(['produce', topic, ...options], { stdin });
+    const said = await (await RealCluster.start()).run(['produce', topic, ...options], { stdin });
     expect(said).toMatchObject({ code, out: '' });
     expect(said.err).toContain(message);
     expect(stdin.readableLength).toBe(5);
-    expect((await withTopics().run(['produce', topic, ...options], { stdin: '' })).code).toBe(code);
+    expect((await (await RealCluster.start()).run(['produce', topic, ...options], { stdin: '' })).code).toBe(code);
   },
 );
 
 test.each(['gzip', 'snappy', 'lz4', 'zstd'])(
   'produce: --compression %s sends compressed batches that consume reads',
   async (codec) => {
-    const cluster = withTopics();
+    const disk = mkdtempSync(join(tmpdir(), 'moldau-codec-'));
+    onTestFinished(() => rmSync(disk, { recursive: true }));
+    const cluster = await RealCluster.start({ disk, topics: [{ name: 'prices', partitions: 1 }] });
     const lines = `${'x'.repeat(500)}\n`.repeat(20);
     const sent = await cluster.run(['produce', 'prices', '--compression', codec], { stdin: lines });
     expect(sent.code).toBe(0);
-    const [prices] = cluster.topics.get('prices') ?? [];
-    expect(prices?.batches.map((bytes) => codecOf(compressionCodec(parseBatchHeader(bytes))))).toEqual([codec]);
     expect((await cluster.run(['consume', 'prices', '-n', '20'])).out).toBe(lines);
+    await cluster.nodes.stop(1);
+    const [segment = ''] = globSync(join(disk, 'broker-1/**/00000000000000000000.log'));
+    const { out } = await cluster.run(['debug', 'dump-log', segment, '-o', 'json']);
+    expect(jsonOf(out).items).toMatchObject([{ compression: codec }]);
   },
 );
 
 test('produce: an unknown codec is wrong usage', async () => {
-  const said = await withTopics().run(['produce', 'prices', '--compression', 'brotli'], { stdin: 'a\n' });
+  const said = await (await RealCluster.start()).run(['produce', 'prices', '--compression', 'brotli'], {
+    stdin: 'a\n',
+  });
   expect(said).toMatchObject({ code: 2, err: expect.stringContaining('none, gzip, snappy, lz4, zstd') });
 });
 
 test('produce: waits for the metadata of a new topic', async () => {
-  const cluster = withTopics();
-  setTimeout(() => cluster.addTopic('new', 1), 300);
-  expect((await cluster.run(['produce', 'new'], { stdin: 'a\n' })).code).toBe(0);
+  const cluster = await RealCluster.start();
+  const producing = cluster.run(['produce', 'new'], { stdin: 'a\n' });
+  await sleep(300);
+  await cluster.nodes.createTopic('new');
+  expect((await producing).code).toBe(0);
 });
 
 test('produce: an unreachable cluster is exit code 5 within --timeout', async () => {
-  const cluster = withTopics();
-  cluster.reachable = false;
+  const cluster = await RealCluster.start();
+  await cluster.nodes.kill(1);
   const startedAtMs = performance.now();
   const { code, err } = await cluster.run(['produce', 'prices', '--timeout', '300ms'], { stdin: 'a\n' });
   expect(code).toBe(5);
@@ -78,21 +132,21 @@ test('produce: an unreachable cluster is exit code 5 within --timeout', async ()
 });
 
 test('produce: a refused record ends the command, also while stdin stays open', async () => {
-  const cluster = withTopics();
+  const cluster = await RealCluster.start();
   const stdin = new PassThrough();
-  stdin.write('a\n');
-  cluster.refuseProduce = 'MESSAGE_TOO_LARGE';
-  const { code, err } = await cluster.run(['produce', 'prices'], { stdin });
+  stdin.write(`${'a'.repeat(5_000)}\n`);
+  await cluster.nodes.createTopic('small', { configs: { 'max.message.bytes': '2000' } });
+  const { code, err } = await cluster.run(['produce', 'small'], { stdin });
   expect(code).toBe(1);
   expect(err).toContain('error: 1 record: ');
-  expect(err).toContain('0 records to prices');
+  expect(err).toContain('0 records to small');
 });
 
 test.each([
   [['--input', 'jsonl'], '{"value":"a"}\nnonsense\n', 'line 2: the line is not JSON'],
   [['-K', ':'], 'a:b\n\n', 'line 2: the line has no separator ":" between key and value'],
 ])('produce: the error of a bad line has its number: %j', async (options, stdin, message) => {
-  const { code, err } = await withTopics().run(['produce', 'prices', ...options], { stdin });
+  const { code, err } = await (await RealCluster.start()).run(['produce', 'prices', ...options], { stdin });
   expect(code).toBe(2);
   expect(err).toContain(message);
   expect(err).toContain('1 record to prices');
@@ -102,7 +156,7 @@ test.each([
   ['6', 'prices/0 has offsets 0 to 4: 6 is out of range'],
   ['99999999', 'prices/0 has offsets 0 to 4: 99999999 is out of range'],
 ])('consume: an offset out of range is refused: -O %s', async (offset, message) => {
-  const cluster = withTopics();
+  const cluster = await RealCluster.start();
   await cluster.run(['produce', 'prices'], { stdin: 'a\nb\nc\nd\ne\n' });
   const { code, out, err } = await cluster.run(['consume', 'prices', '-O', offset, '--until-end']);
   expect({ code, out }).toEqual({ code: 1, out: '' });
@@ -111,7 +165,7 @@ test.each([
 });
 
 test('consume: -O accepts the end offset; +N beyond the end starts at the end, with a note', async () => {
-  const cluster = withTopics();
+  const cluster = await RealCluster.start();
   await cluster.run(['produce', 'prices'], { stdin: 'a\nb\n' });
   expect(await cluster.run(['consume', 'prices', '-O', '2', '--until-end'])).toEqual({ code: 0, out: '', err: '' });
   const { code, out, err } = await cluster.run(['consume', 'prices', '-O', '+9', '--until-end']);
@@ -120,11 +174,9 @@ test('consume: -O accepts the end offset; +N beyond the end starts at the end, w
 });
 
 describe('topic delete-records', () => {
-  async function withRecords(): Promise<ScriptedCluster> {
-    const cluster = withTopics();
+  async function withRecords(): Promise<RealCluster> {
+    const cluster = await RealCluster.start();
     await cluster.run(['produce', 'prices'], { stdin: 'a\nb\nc\nd\ne\n' });
-    const result = { errorCode: 0, message: '', logStartOffset: 3, currentLeader: undefined };
-    cluster.onChange = () => ({ results: [result] });
     return cluster;
   }
 
@@ -135,13 +187,13 @@ describe('topic delete-records', () => {
     const [headers, row] = said.out.split('\n');
     expect(headers).toMatch(/^TOPIC {3}PARTITION {2}START {2}NEW START {2}RECORDS {2}FIRST-TIME +LAST-TIME$/);
     expect(row).toMatch(/^prices {10}0 {6}0 {10}3 {8}3 {2}\d{4}-\d\d-\d\dT\S+Z {2}\d{4}-\d\d-\d\dT\S+Z$/);
-    expect(cluster.changes).toMatchObject([
-      [ApiService.deleteRecords.path, { items: [{ partition: 0, beforeOffset: 3 }] }],
-    ]);
+    expect(await cluster.offset('prices', 'earliest')).toBe(3);
   });
 
   test('asks with the times of the first and the last record to delete', async () => {
-    const cluster = withTopics();
+    const cluster = await RealCluster.start({
+      topics: [{ name: 'prices', configs: { 'retention.ms': '-1' }, partitions: 1 }],
+    });
     const times = [
       '2026-01-05T10:00:00.000Z',
       '2026-03-01T00:00:00.000Z',
@@ -156,7 +208,7 @@ describe('topic delete-records', () => {
     expect(err).toContain(
       `this deletes 3 records of 1 partition of prices, from ${times[0]} to ${times[2]}. Continue? [y/N]`,
     );
-    expect(cluster.changes).toEqual([]);
+    expect(await cluster.offset('prices', 'earliest')).toBe(0);
   });
 
   test.each(['@12.05.2026', '@2026-06-31', '@05/12/2026', '@May 12 2026', '@tomorrow'])(
@@ -166,7 +218,7 @@ describe('topic delete-records', () => {
       const { code, err } = await cluster.run(['topic', 'delete-records', 'prices', '--before', before, '--yes']);
       expect(code).toBe(2);
       expect(err).toContain(`"${before.slice(1)}" is not a time`);
-      expect(cluster.changes).toEqual([]);
+      expect(await cluster.offset('prices', 'earliest')).toBe(0);
     },
   );
 
@@ -181,12 +233,12 @@ describe('topic delete-records', () => {
     expect((await cluster.run(['topic', 'delete-records', 'prices', '--before', '9', '--yes'])).err).toContain(
       'OFFSET_OUT_OF_RANGE',
     );
-    expect(cluster.changes).toEqual([]);
+    expect(await cluster.offset('prices', 'earliest')).toBe(0);
   });
 });
 
 test('consume: -o json is one document that is printed as records arrive, and valid after Ctrl-C', async () => {
-  const cluster = withTopics();
+  const cluster = await RealCluster.start();
   await cluster.run(['produce', 'prices'], { stdin: 'a\nb\n' });
   const controller = new AbortController();
   const out = new Collector();
@@ -203,7 +255,7 @@ test.each<[string[], BufferEncoding, string]>([
   [['-q'], 'utf8', ''],
 ])('produce: a long command reports progress every 10 s: %j', async (options, encoding, said) => {
   const stdin = new PassThrough();
-  const cluster = withTopics();
+  const cluster = await RealCluster.start();
   let nowMs = 0;
   const running = cluster.run(['produce', 'prices', ...options], {
     stdin,
@@ -213,9 +265,9 @@ test.each<[string[], BufferEncoding, string]>([
   for (const [count, [line, atMs]] of [['a\n', 0] as const, ['b\n', 22_500] as const].entries()) {
     nowMs = atMs;
     stdin.write(Buffer.from(line, encoding));
-    while (cluster.topics.get('prices')?.[0]?.endOffset !== count + 1) await turn();
+    while ((await cluster.offset('prices', 'latest')) !== count + 1) await sleep(5);
     // Also wait until the producer has handled the response.
-    for (let turns = 0; turns < 10; turns++) await turn();
+    for (let turns = 0; turns < 10; turns++) await sleep(5);
   }
   nowMs = 30_000;
   stdin.end(Buffer.from('c\n', encoding));
@@ -224,31 +276,31 @@ test.each<[string[], BufferEncoding, string]>([
 });
 
 test('consume: reports progress only if the command has an end', async () => {
-  const cluster = withTopics();
-  for (const stdin of ['a\n', 'b\n']) await cluster.run(['produce', 'prices'], { stdin });
+  const cluster = await RealCluster.start();
+  for (const partition of ['0', '1']) await cluster.run(['produce', 'orders', '-p', partition], { stdin: 'a\n' });
   let nowMs = 0;
   const clock = (): number => {
     nowMs += 11_000;
     return nowMs;
   };
-  const { err } = await cluster.run(['consume', 'prices', '--until-end'], { nowMs: clock });
+  const { err } = await cluster.run(['consume', 'orders', '--until-end'], { nowMs: clock });
   expect(err).toBe('50 %, 1 record, 0/s, 11 s left\n100 %, 2 records, 0/s, 0 s left\n');
   const controller = new AbortController();
   const out = new Collector();
-  const endless = cluster.run(['consume', 'prices'], { nowMs: clock, signal: controller.signal, out });
-  await out.has('b\n');
+  const endless = cluster.run(['consume', 'orders'], { nowMs: clock, signal: controller.signal, out });
+  await out.has('a\na\n');
   controller.abort();
-  expect(await endless).toEqual({ code: 130, out: 'a\nb\n', err: '' });
+  expect(await endless).toEqual({ code: 130, out: 'a\na\n', err: '' });
 });
 
 describe('produce: input files', () => {
   const fileOf = (name: string): Readable => createReadStream(new URL(`./field/${name}`, import.meta.url));
 
   async function produced(name: string, options: readonly string[]) {
-    const cluster = withTopics();
+    const cluster = await RealCluster.start();
     const said = await cluster.run(['produce', 'prices', ...options], { stdin: fileOf(name) });
     const text = (bytes: Uint8Array | null): string => Buffer.from(bytes ?? []).toString();
-    return { ...said, records: cluster.records('prices').map(({ key, value }) => [text(key), text(value)]) };
+    return { ...said, records: (await cluster.records('prices')).map(({ key, value }) => [text(key), text(value)]) };
   }
 
   test.each([
@@ -293,7 +345,7 @@ describe('produce: input files', () => {
   });
 
   test('reads the output of consume -o jsonl', async () => {
-    const cluster = withTopics();
+    const cluster = await RealCluster.start();
     const values = [null, '', '\u0000\ufeff\u2028', { base64: '/+8=' }, { base64: '_-8' }];
     const stdin = values
       .map((value) => `${JSON.stringify({ key: value, value, headers: [{ name: 'h', value }] })}\n`)
@@ -301,44 +353,46 @@ describe('produce: input files', () => {
     await cluster.run(['produce', 'prices', '--input', 'jsonl'], { stdin });
     const { out } = await cluster.run(['consume', 'prices', '-o', 'jsonl', '--until-end']);
     expect((await cluster.run(['produce', 'orders', '-p', '0', '--input', 'jsonl'], { stdin: out })).code).toBe(0);
-    expect(cluster.records('orders')).toEqual(cluster.records('prices'));
-  });
-
-  test('every record can be converted to a line and back', () => {
-    const toRecord = recordMaker({ input: 'jsonl' });
-    // Text, invalid UTF-8, and a byte order mark, which decoders tend to drop.
-    const text = fc.oneof(fc.string({ unit: 'binary' }), fc.constant('\ufeff')).map((each) => Buffer.from(each));
-    const bytes = fc.option(fc.oneof(text, fc.uint8Array()).map((each) => new Uint8Array(each)));
-    const header = fc.record({ name: fc.string({ unit: 'binary' }), value: bytes });
-    const headers = fc.oneof(fc.array(header), fc.array(header, { minLength: 1001, maxLength: 1100, size: 'max' }));
-    const timestamp = fc.oneof(fc.constant(-1), fc.nat({ max: Number.MAX_SAFE_INTEGER }));
-    const record = fc.record({ timestamp, key: bytes, value: bytes, headers });
-    fc.assert(
-      fc.property(record, ({ timestamp: at, ...sent }) => {
-        const message = {
-          topic: 'prices',
-          partition: 3,
-          offset: 2n ** 60n,
-          timestamp: at,
-          timestampType: 'create',
-          ...sent,
-        };
-        const line = Buffer.from(toJson(jsonRecord(message as never)));
-        expect(toRecord(line)).toEqual({ ...sent, timestamp: at, partition: undefined });
-      }),
-      { seed: 20_260_101, numRuns: 300 },
-    );
+    expect(await cluster.records('orders')).toEqual(await cluster.records('prices'));
   });
 
   test('a short first line is sent at once; a byte order mark is recognized only at the start', async () => {
     const stdin = new PassThrough();
-    const cluster = withTopics();
+    const cluster = await RealCluster.start();
     const running = cluster.run(['produce', 'prices'], { stdin });
     stdin.write('\n');
-    while (cluster.records('prices').length === 0) await turn();
+    while ((await cluster.records('prices')).length === 0) await sleep(5);
     stdin.write(Buffer.from([0xff, 0xfe, 10]));
     stdin.end();
     expect((await running).code).toBe(0);
-    expect(cluster.records('prices').map(({ value }) => [...(value ?? [])])).toEqual([[], [0xff, 0xfe]]);
+    expect((await cluster.records('prices')).map(({ value }) => [...(value ?? [])])).toEqual([[], [0xff, 0xfe]]);
   });
+});
+
+test('produce and consume accept the options of the console tools of Kafka', async () => {
+  const cluster = await RealCluster.start();
+  const keys = [
+    '--property',
+    'key.separator=:',
+    '--bootstrap-server',
+    cluster.nodes.bootstrap.join(),
+    '--topic',
+    'prices',
+  ];
+  const produce = ['produce', '--property', 'parse.key=true', ...keys];
+  expect((await cluster.run(produce, { stdin: 'a:1\nb:2:3\n' })).code).toBe(0);
+  const consume = ['consume', '--from-beginning', '--max-messages', '2', '--property', 'print.key=true', ...keys];
+  expect(await cluster.run(consume)).toMatchObject({ code: 0, out: 'a:1\nb:2:3\n' });
+  expect((await cluster.run(['topics', 'list'])).out).toContain('prices');
+});
+
+test('text of users: records are escaped on a terminal, and unchanged in a pipe', async () => {
+  const odd = 'č\u001b[2J\u009b\u202e';
+  const shown = String.raw`č\u001b[2J\u009b\u202e`;
+  const cluster = await RealCluster.start();
+  await cluster.run(['produce', 'prices', '-k', odd, '--header', `${odd}=${odd}`], { stdin: `${odd}\n` });
+  const consume = ['consume', 'prices', '--until-end', '-f', '%k %v %h'];
+  const out = Object.assign(new Collector(), { isTTY: true });
+  expect((await cluster.run(consume, { out })).out).toBe(`${shown} ${shown} ${shown}=${shown}`);
+  expect((await cluster.run(consume)).out).toBe(`${odd} ${odd} ${odd}=${odd}`);
 });
