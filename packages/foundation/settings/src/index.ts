@@ -17,4 +17,4 @@ export { CLUSTER_DEFAULT_NAMES, GREATER_UNITS, SETTING_DEFINITIONS } from './nod
 export { splitPrincipals } from './node/principal-list.ts';
 export { parseProperties, propertiesText } from './node/properties.ts';
 export { publicSettings, readSettings, type SettingSources } from './node/read-settings.ts';
-export { ConfigError, LISTENER_PREFIX, listenerPrefix, parseSetting, Settings } from './node/setting.ts';
+export { ConfigError, LISTENER_PREFIX, listenerPrefix, Settings } from './node/setting.ts';

@@ -1,0 +1,161 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { parseProperties, propertiesText, readSettings, SETTING_DEFINITIONS, type SettingSources } from '../src/index.ts';
+import { parseSetting } from '../src/node/setting.ts';
+
+const BROKER = `
+process.roles=broker
+node.id=1
+controller.quorum.voters=11@127.0.0.1:19090
+listeners=GRPC://127.0.0.1:19100
+log.dirs=/data/a,/data/b
+metadata.log.dir=/meta
+`;
+
+function read(text: string, rest: Partial<SettingSources> = {}): ReturnType<typeof readSettings> {
+  return readSettings({ file: { path: 'node.properties', text }, env: {}, sets: [], ...rest });
+}
+
+describe('sources', () => {
+  test('the environment overrides the file, --set overrides both, with a warning for each overridden value', () => {
+    const { settings, warnings } = read(BROKER, { env: { MOLDAU_NODE_ID: '2', HOME: '/' }, sets: ['node.id=3'] });
+    expect(settings.integer('node.id')).toBe(3);
+    expect(warnings).toEqual([
+      'node.id is set twice: environment MOLDAU_NODE_ID (2) wins over node.properties:3 (1)',
+      'node.id is set twice: --set (3) wins over environment MOLDAU_NODE_ID (2)',
+    ]);
+  });
+
+  test('the same value from two sources gives no warning', () => {
+    expect(read(BROKER, { sets: ['node.id=1'] }).warnings).toEqual([]);
+  });
+
+  test.each<[string, Partial<SettingSources>, string]>([
+    [
+      'file',
+      { file: { path: 'f', text: 'nod.id=1' } },
+      'nod.id (f:1) is not a setting of Moldau. Did you mean node.id?',
+    ],
+    [
+      'environment',
+      { env: { MOLDAU_LOG_DIR: '/x' } },
+      'log.dir (environment MOLDAU_LOG_DIR) is not a setting of Moldau. Did you mean log.dirs?',
+    ],
+    [
+      '--set',
+      { sets: ['zookeeper.connect=a'] },
+      'zookeeper.connect (--set) is not a setting of Moldau. See docs/reference/settings.md',
+    ],
+    [
+      'file, twice',
+      { file: { path: 'f', text: 'node.id=1\nnode.id=2' } },
+      'node.id is set twice: f:1 and f:2. Keep one of them',
+    ],
+    [
+      'file, no equals sign',
+      { file: { path: 'f', text: 'node.id' } },
+      'node.id (f:1) must be a whole number from 0 to 2147483647, not ""',
+    ],
+    ['--set, no equals sign', { sets: ['node.id'] }, '--set needs name=value, not "node.id"'],
+  ])('%s: an invalid setting is refused', (_, sources, message) => {
+    expect(() => readSettings({ env: {}, sets: [], ...sources })).toThrow(message);
+  });
+
+  test('all invalid values are reported together', () => {
+    expect(() => read('node.id=x\nlog.level=loud')).toThrow(
+      'node.id (node.properties:1) must be a whole number from 0 to 2147483647, not "x"\n' +
+        'log.level (node.properties:2) must be one of debug, info, warn, error, not "loud"',
+    );
+  });
+
+  test('properties file: comments, blank lines and continued lines', () => {
+    const { settings } = read('# a\n! b\n\nlog.dirs = /a, \\\n  /b\nbroker.rack=r=1\n');
+    expect(settings.list('log.dirs')).toEqual(['/a', '/b']);
+    expect(settings.text('broker.rack')).toBe('r=1');
+  });
+
+  test('properties file: written by java.util.Properties', () => {
+    const { settings } = read(readFileSync(new URL('./field/java.properties', import.meta.url), 'utf8'));
+    expect(settings.integer('node.id')).toBe(1);
+    expect(settings.list('process.roles')).toEqual(['broker', 'controller']);
+    expect(settings.list('log.dirs')).toEqual([expect.stringMatching(/donn\u00e9es$/)]);
+    expect(settings.list('controller.quorum.voters')).toEqual(['1@127.0.0.1:47190']);
+    // The cluster takes its initial value from here.
+    expect(initialClusterConfigs(settings).get('auto.create.topics.enable')).toBe('true');
+  });
+
+  // Expected values are those of Java 17.
+  test.each([
+    ['a=b', [['a', 'b']]],
+    ['a b c', [['a', 'b c']]],
+    [' a\\ b\\== : c ', [['a b=', ': c ']]],
+    ['a\\:b:c\\\\', [['a:b', 'c\\']]],
+    ['a=\\tb\\q\\u0041', [['a', '\tbqA']]],
+    [
+      'a=b\\\n  #c\rd',
+      [
+        ['a', 'b#c'],
+        ['d', ''],
+      ],
+    ],
+    [
+      'a=b\\\n\nc=d',
+      [
+        ['a', 'b'],
+        ['c', 'd'],
+      ],
+    ],
+    ['a=b\\', [['a', 'b']]],
+  ])('properties file: %j', (text, expected) => {
+    expect(parseProperties(text, 'f').map(({ name, value }) => [name, value])).toEqual(expected);
+  });
+
+  test.each([
+    ['UTF-8', Buffer.from('\ufefflog.dirs=/donn\u00e9es')],
+    ['Latin-1', Buffer.from('log.dirs=/donn\u00e9es', 'latin1')],
+    ['UTF-16', Buffer.from('\ufefflog.dirs=/donn\u00e9es', 'utf16le')],
+    ['UTF-16, big endian', Buffer.from('\ufefflog.dirs=/donn\u00e9es', 'utf16le').swap16()],
+  ])('properties file: encoded in %s', (_, bytes) => {
+    expect(propertiesText(bytes)).toBe('log.dirs=/donn\u00e9es');
+  });
+
+  test.each(['\udc00=3\nd=4', 'c=\ud800\nd=4', 'c=\ud800'])(
+    'properties file: the UTF-16 %j is refused with its line',
+    (rest) => {
+      const bytes = Buffer.from(`\ufeffa=\u010a\u{1f40a}\r\nb=2\n${rest}`, 'utf16le');
+      expect(() => propertiesText(bytes)).toThrow('line 3 is not UTF-16LE');
+      expect(() => propertiesText(bytes.swap16())).toThrow('line 3 is not UTF-16BE');
+    },
+  );
+
+  test.each([
+    ['log.cleanup.policy=', ''],
+    ['auto.create.topics.enable= TRUE ', 'true'],
+    ['compression.gzip.level=-1', '-1'],
+  ])('values are normalized as in Kafka, in every source: %s', (set, kept) => {
+    const [name = ''] = set.split('=');
+    for (const sources of [{ sets: [set] }, { file: { path: 'f', text: set } }])
+      expect(readSettings({ env: {}, sets: [], ...sources }).settings.given(name)).toBe(kept);
+  });
+
+  test('an excluded value within the bounds is refused', () => {
+    expect(() => read('compression.gzip.level=0')).toThrow('a whole number from -1 to 9, but not 0, not "0"');
+  });
+
+  test('an invalid escape is refused', () => {
+    expect(() => read('log.dirs=C:\\users')).toThrow('node.properties:1: \\u needs four hexadecimal digits');
+  });
+
+  test('the variable of the command-line tool is not a setting', () => {
+    expect(() => read(BROKER, { env: { MOLDAU_BOOTSTRAP_SERVER: 'x:1' } })).not.toThrow();
+  });
+});
+
+test('setting definitions: every default is valid', () => {
+  for (const definition of SETTING_DEFINITIONS) {
+    if (definition.default !== undefined) parseSetting(definition, definition.default, 'default');
+    expect(definition.doc).toMatch(/\.$/);
+  }
+  expect(new Set(SETTING_DEFINITIONS.map(({ name }) => name)).size).toBe(SETTING_DEFINITIONS.length);
+});
+
