@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { installed } from '@moldau/harness';
+import { ensureInstalled } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 import { cached, step } from '../support/installed.ts';
 
@@ -37,7 +37,7 @@ export async function findHelm(): Promise<Program> {
   const module = `helm.sh/helm/v4/cmd/helm@v${HELM_VERSION}`;
   try {
     const wanted = { name: 'helm', packages: [module], signal: new AbortController().signal };
-    const folder = await installed(wanted, (bin, run) => run('go', ['install', module], { GOBIN: bin }));
+    const folder = await ensureInstalled(wanted, (bin, run) => run('go', ['install', module], { GOBIN: bin }));
     return { path: path.join(folder, 'helm') };
   } catch (error) {
     if (!(error instanceof DevError)) throw error;

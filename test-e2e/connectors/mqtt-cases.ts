@@ -5,7 +5,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ConnectRecord, checkConfig, type RawConfig, SinkDriver, SourceDriver } from '@moldau/connect';
 import { mqttSink, mqttSource } from '@moldau/connectors';
-import { endsWithUs } from '@moldau/harness';
+import { killOnExit } from '@moldau/harness';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { until } from '../support/until.ts';
 import {
@@ -90,7 +90,7 @@ describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
   async function subscriber() {
     publish('ready', '', '-r', '-m', 'ready');
     const child = spawn(path.join(folder, 'usr/bin/mosquitto_sub'), [...clientArgs('#'), '-F', '%t %p'], { env });
-    endsWithUs(child);
+    killOnExit(child);
     let said = '';
     child.stdout.on('data', (text) => {
       said += text;

@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import { initAuthority } from '@moldau/cli/authority';
 import type { DriverOptions } from '@moldau/connect';
-import { endsWithUs } from '@moldau/harness';
+import { killOnExit } from '@moldau/harness';
 import { findFreePorts } from '@moldau/local-cluster';
 import { afterAll } from 'vitest';
 import { unpackDebian } from '../support/debian.ts';
@@ -50,7 +50,7 @@ export async function startServer(
   { port, env }: { readonly port: number; readonly env: Record<string, string> },
 ): Promise<() => Promise<void>> {
   const child = spawn(program, argv, { env });
-  endsWithUs(child);
+  killOnExit(child);
   let said = '';
   for (const output of [child.stdout, child.stderr])
     output.on('data', (text) => {

@@ -3,7 +3,7 @@ import { copyFileSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { installedJars, KAFKA_VERSION } from '@moldau/harness';
+import { ensureJars, KAFKA_VERSION } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 import { unpackDebian } from '../support/debian.ts';
 import { cached, type Installed, STEP_TIMEOUT_MS, StepError, step } from '../support/installed.ts';
@@ -120,7 +120,7 @@ export async function installJars(
   programs: string,
 ): Promise<Installed> {
   try {
-    const jars = await installedJars({ ...wanted, signal: AbortSignal.timeout(STEP_TIMEOUT_MS) });
+    const jars = await ensureJars({ ...wanted, signal: AbortSignal.timeout(STEP_TIMEOUT_MS) });
     const folder = path.resolve(path.dirname(jars), '..');
     const sources = readdirSync(programs).flatMap((name) => (name.endsWith('.java') ? path.join(programs, name) : []));
     await step('javac', ['-cp', jars, '-d', path.join(folder, 'classes'), ...sources]);

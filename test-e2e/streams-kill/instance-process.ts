@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { closeSync, openSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { endsWithUs } from '@moldau/harness';
+import { killOnExit } from '@moldau/harness';
 
 /** An instance in a process of its own, with its state directory and its log. */
 export class InstanceProcess {
@@ -30,7 +30,7 @@ export class InstanceProcess {
       stdio: ['ignore', log, log, 'ipc'],
     });
     closeSync(log);
-    endsWithUs(child);
+    killOnExit(child);
     this.#child = child;
     child.on('message', (url) => {
       this.url = `${url}`;

@@ -19,7 +19,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { configOf, RetriableError } from '@moldau/connect';
-import { endsWithUs } from '@moldau/harness';
+import { killOnExit } from '@moldau/harness';
 import { findFreePorts } from '@moldau/local-cluster';
 import { CONNECTION_FIELDS, openDatabase } from '../../packages/services/connectors/src/sql/connection.ts';
 import type { Cell, Database } from '../../packages/services/connectors/src/sql/database.ts';
@@ -161,7 +161,7 @@ export class DatabaseServer implements AsyncDisposable {
     const [program = '', ...argv] = this.#command;
     const child = spawn(program, argv, { ...this.#options(), stdio: ['ignore', 'ignore', 'pipe'] });
     this.#child = child;
-    endsWithUs(child);
+    killOnExit(child);
     let log = '';
     child.stderr.on('data', (chunk) => {
       log = (log + chunk).slice(-2000);

@@ -1,7 +1,16 @@
 import { topicNameProblem } from '@moldau/base';
 import { isThrottled } from '@moldau/settings';
 import { expect, test } from 'vitest';
-import { brokerDynamicConfig, type ClusterImage, clusterConfig, describeConfigs, describeNodeConfigs, EMPTY_IMAGE, topicCollisionKey, topicConfig } from '../src/index.ts';
+import {
+  brokerDynamicConfig,
+  type ClusterImage,
+  clusterConfig,
+  describeConfigs,
+  describeNodeConfigs,
+  EMPTY_IMAGE,
+  topicCollisionKey,
+  topicConfig,
+} from '../src/index.ts';
 import { apply, record } from './fixtures.ts';
 
 test.each([

@@ -62,7 +62,7 @@ export async function runServer(options: ServerOptions): Promise<number> {
     const logger = pinoLogger({ level: logThreshold, onLost }).child({ node: config.nodeId });
     for (const warning of warnings) logger.warn('setting given twice', { warning });
     stopOnBugs(logger);
-    goOnAfterHangUp(logger);
+    ignoreHangUp(logger);
     const auditLogger = pinoLogger({ onLost }).child({ node: config.nodeId });
     return await runNode(config, { logger, auditLogger, logThreshold, lostLines }, stop, options.release);
   } catch (error) {
@@ -95,7 +95,7 @@ function isRefusal(reason: unknown): reason is RequestError {
   );
 }
 
-/** After a bug the state of the process is unknown, so the process ends at once. The next start recovers. */
+/** Ends the process at once after a bug, because its state is then unknown. The next start recovers. */
 function stopOnBugs(logger: Logger): void {
   const exit = (err: unknown): void => {
     logger.error('bug: the process stops', { err });
@@ -109,7 +109,7 @@ function stopOnBugs(logger: Logger): void {
  * Ignores SIGHUP, as other servers do. Closing a terminal or requesting a reload must not stop a broker. The settings
  * file is read only at the start.
  */
-function goOnAfterHangUp(logger: Logger): void {
+function ignoreHangUp(logger: Logger): void {
   process.on('SIGHUP', () => logger.info('SIGHUP ignored: settings are read only at the start'));
 }
 

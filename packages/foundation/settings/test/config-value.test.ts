@@ -81,4 +81,3 @@ describe('config value', () => {
     expect(integerValue('9223372036854775807')).toBe(Number.MAX_SAFE_INTEGER);
   });
 });
-

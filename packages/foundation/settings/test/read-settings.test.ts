@@ -1,6 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { parseProperties, propertiesText, readSettings, SETTING_DEFINITIONS, type SettingSources } from '../src/index.ts';
+import {
+  parseProperties,
+  propertiesText,
+  readSettings,
+  SETTING_DEFINITIONS,
+  type SettingSources,
+} from '../src/index.ts';
 import { parseSetting } from '../src/node/setting.ts';
 
 const BROKER = `
@@ -158,4 +164,3 @@ test('setting definitions: every default is valid', () => {
   }
   expect(new Set(SETTING_DEFINITIONS.map(({ name }) => name)).size).toBe(SETTING_DEFINITIONS.length);
 });
-

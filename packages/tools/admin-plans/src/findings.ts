@@ -24,11 +24,11 @@ export function silentVoters({ leaderId, voters }: QuorumDescription): readonly 
 
 interface PartitionFindings {
   readonly all: readonly NamedPartition[];
-  /** They have no leader. */
+  /** Partitions without a leader. */
   readonly offline: readonly NamedPartition[];
-  /** A replica of them is in an offline data directory. */
+  /** Partitions with a replica in an offline data directory. */
   readonly waiting: readonly NamedPartition[];
-  /** A replica of them is not in sync. */
+  /** Partitions with a replica that is not in sync. */
   readonly lacking: readonly NamedPartition[];
 }
 
@@ -49,9 +49,9 @@ function namedPartitions({ name: topic, partitions }: TopicDescription): NamedPa
 /** Findings about the partitions of topics whose min.insync.zones is above 1. */
 export interface ZoneFindings {
   readonly total: number;
-  /** Their ISR is in too few zones, so they refuse records. */
+  /** Partitions whose ISR is in too few zones, so that they reject records. */
   readonly underMinimum: readonly NamedPartition[];
-  /** Their replicas are in fewer zones than the minimum, or than the running brokers would allow. */
+  /** Partitions whose replicas are in fewer zones than the minimum, or than the running brokers would allow. */
   readonly narrow: readonly NamedPartition[];
 }
 

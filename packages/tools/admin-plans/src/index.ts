@@ -11,7 +11,7 @@ export { type FirstRecord, firstRecords, type RecordPlace } from './first-record
 export {
   type Cluster,
   isMoving,
-  type MoveWish,
+  type MoveConstraints,
   PlanError,
   type PlannedMove,
   partitionsByKey,
@@ -19,7 +19,7 @@ export {
   planCancel,
   planDrain,
   planMoves,
-  serving,
+  runningBrokerIds,
   targetOf,
 } from './move-plans.ts';
 export { alterMoves, setMoveRate } from './moves.ts';

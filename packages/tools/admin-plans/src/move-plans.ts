@@ -32,7 +32,7 @@ export interface PlannedMove extends PartitionName {
   readonly removing: readonly number[];
 }
 
-export interface MoveWish {
+export interface MoveConstraints {
   /** The only brokers that may have the partitions; undefined: any broker that is running and not cordoned. */
   readonly brokers?: readonly number[] | undefined;
   readonly replicationFactor?: number | undefined;
@@ -49,7 +49,7 @@ export interface Cluster {
 export function planMoves(
   { brokers, topics }: Cluster,
   named: readonly PartitionName[],
-  wish: MoveWish,
+  wish: MoveConstraints,
 ): PlannedMove[] {
   checkBrokers(brokers, [...(wish.brokers ?? []), ...(wish.replicas ?? [])]);
   const wanted = new Set(named.map(partitionKey));
@@ -69,7 +69,7 @@ export function planMoves(
       );
     const placed = moveReplicas({
       brokers,
-      targets: takers(brokers),
+      targets: eligibleBrokerIds(brokers),
       leaving,
       partitions: moving.map(targetOf),
       existing: topic.partitions.filter((each) => !isWanted(each)).map(targetOf),
@@ -90,7 +90,7 @@ export function planDrain({ brokers, topics }: Cluster, brokerId: number): Plann
     const moving = topic.partitions.filter(isOnIt);
     const placed = moveReplicas({
       brokers,
-      targets: takers(brokers),
+      targets: eligibleBrokerIds(brokers),
       leaving: new Set([brokerId]),
       partitions: moving.map(targetOf),
       existing: topic.partitions.filter((each) => !isOnIt(each)).map(targetOf),
@@ -107,16 +107,16 @@ export function planBalance({ brokers, topics }: Cluster): PlannedMove[] {
   refuseWhileDown({ brokers, topics });
   const placed = balanceReplicas({
     brokers,
-    targets: takers(brokers),
+    targets: eligibleBrokerIds(brokers),
     topics: topics.map(({ partitions }) => partitions.map(targetOf)),
     start: 0,
   });
   return topics.flatMap((topic, index) => changes(topic, topic.partitions, placed[index] ?? [], brokers));
 }
 
-/** A move ends only when all its brokers are in sync, and a plan without one broker is uneven at its return. */
+/** Throws if a broker is down: its moves could not end, and a plan without it would be uneven at its return. */
 function refuseWhileDown({ brokers, topics }: Cluster): void {
-  const running = serving(brokers);
+  const running = runningBrokerIds(brokers);
   // Kafka's protocol lists no fenced brokers, so they show only as replicas.
   const holders = topics.flatMap(({ partitions }) => partitions.flatMap(({ replicas }) => replicas));
   const down = [...brokers.map(({ brokerId }) => brokerId), ...holders].find((id) => !running.has(id));
@@ -167,7 +167,7 @@ function changes(
   placed: readonly (readonly number[] | undefined)[],
   brokers: readonly BrokerDescription[],
 ): PlannedMove[] {
-  const running = serving(brokers);
+  const running = runningBrokerIds(brokers);
   return partitions.flatMap((each, index): PlannedMove[] => {
     const [from, to] = [targetOf(each), placed[index]];
     const name = partitionKey({ topic: topic.name, partition: each.partition });
@@ -194,14 +194,14 @@ function without(ids: readonly number[], others: readonly number[]): readonly nu
 }
 
 /** Returns the ids of the brokers that run. */
-export function serving(brokers: readonly BrokerDescription[]): ReadonlySet<number> {
+export function runningBrokerIds(brokers: readonly BrokerDescription[]): ReadonlySet<number> {
   return new Set(
     brokers.filter(({ fenced, shuttingDown }) => !fenced && !shuttingDown).map(({ brokerId }) => brokerId),
   );
 }
 
-function takers(brokers: readonly BrokerDescription[]): ReadonlySet<number> {
-  return serving(brokers.filter(({ cordoned }) => !cordoned));
+function eligibleBrokerIds(brokers: readonly BrokerDescription[]): ReadonlySet<number> {
+  return runningBrokerIds(brokers.filter(({ cordoned }) => !cordoned));
 }
 
 function checkBrokers(brokers: readonly BrokerDescription[], ids: readonly number[]): void {

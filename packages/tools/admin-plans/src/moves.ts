@@ -2,7 +2,7 @@ import { type Admin, type MoldauError, PartialFailureError, type PartitionMove }
 import { REASSIGNMENT_RATE } from '@moldau/settings';
 import type { Call } from './call.ts';
 
-/** Keeps a request well below the limit of the controller (100,000 replicas). */
+/** Moves in one request: well below the limit of the controller (100,000 replicas). */
 const MOVES_PER_REQUEST_MAX = 1_000;
 
 /** Starts or cancels moves, and reports each one that is refused. @throws an error that concerns all of them */

@@ -16,7 +16,7 @@ export interface CopySize {
   readonly bytesLeft: number | null;
 }
 
-/** A live broker answers at once. Sizes are only shown, so no command should wait long for them. */
+/** Time limit for the sizes of one broker. It is short, because sizes are only shown. */
 const SIZES_TIMEOUT_MS = 3_000;
 
 /** Asks the brokers for the sizes of their replicas. Returns the copies with them. */
@@ -57,7 +57,7 @@ export function copyOf(topic: string, { partition, leaderId, addingReplicas, isr
   return { topic, partition, leaderId, copying: addingReplicas.filter((id) => !isr.includes(id)) };
 }
 
-/** Null if any amount is. */
+/** Returns the sum; null if any amount is null. */
 export function sumOf(amounts: readonly (number | null)[]): number | null {
   return amounts.reduce<number | null>((sum, each) => (sum === null || each === null ? null : sum + each), 0);
 }

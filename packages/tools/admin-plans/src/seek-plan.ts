@@ -68,7 +68,7 @@ function offsetOf(
   }
 }
 
-/** `Math.min` and `Math.max` do not accept a bigint. */
+/** Clamps an offset to the range. `Math.min` and `Math.max` do not accept a bigint. */
 function within(offset: bigint, { earliest, latest }: OffsetRange): bigint {
   if (offset < earliest) return earliest;
   return offset > latest ? latest : offset;

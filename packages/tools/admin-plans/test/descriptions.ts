@@ -14,6 +14,12 @@ export function topic(...partitions: readonly Partition[]): TopicDescription {
   return {
     name: 't',
     topicId: 'id',
-    partitions: partitions.map((each, partition) => ({ partition, leaderId: each.replicas[0] ?? -1, isr: each.replicas, ...usual, ...each })),
+    partitions: partitions.map((each, partition) => ({
+      partition,
+      leaderId: each.replicas[0] ?? -1,
+      isr: each.replicas,
+      ...usual,
+      ...each,
+    })),
   };
 }

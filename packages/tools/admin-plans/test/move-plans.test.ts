@@ -8,7 +8,9 @@ const ON_1_AND_2 = [topic({ replicas: [1, 2] })];
 
 test('move plans: given replicas are taken as they are, and an unchanged partition is left out', () => {
   const cluster = { brokers: BROKERS, topics: ON_1_AND_2 };
-  expect(planMoves(cluster, [FIRST], { replicas: [3, 1] })).toEqual([{ ...FIRST, from: [1, 2], to: [3, 1], adding: [3], removing: [2] }]);
+  expect(planMoves(cluster, [FIRST], { replicas: [3, 1] })).toEqual([
+    { ...FIRST, from: [1, 2], to: [3, 1], adding: [3], removing: [2] },
+  ]);
   expect(planMoves(cluster, [FIRST], { replicas: [1, 2] })).toEqual([]);
 });
 
@@ -29,11 +31,17 @@ test('move plans: a drain moves only the replicas of its broker, and none to a c
 
 test('move plans: a balance gives each broker its share, and is rejected while a broker with replicas is down', () => {
   const topics = [topic({ replicas: [1] }, { replicas: [1] }, { replicas: [1] })];
-  expect(planBalance({ brokers: BROKERS, topics }).flatMap(({ to }) => to).sort()).toEqual([2, 3]);
+  expect(
+    planBalance({ brokers: BROKERS, topics })
+      .flatMap(({ to }) => to)
+      .sort(),
+  ).toEqual([2, 3]);
   expect(() => planBalance({ brokers: BROKERS.slice(1), topics })).toThrow('broker 1 is not running');
 });
 
 test('move plans: a cancellation returns a moving partition to its original replicas', () => {
   const topics = [topic({ replicas: [3, 1, 2], addingReplicas: [3], removingReplicas: [2] }, { replicas: [1, 2] })];
-  expect(planCancel(topics, [FIRST, { topic: 't', partition: 1 }])).toEqual([{ ...FIRST, from: [3, 1], to: [1, 2], adding: [], removing: [3] }]);
+  expect(planCancel(topics, [FIRST, { topic: 't', partition: 1 }])).toEqual([
+    { ...FIRST, from: [3, 1], to: [1, 2], adding: [], removing: [3] },
+  ]);
 });

@@ -8,8 +8,8 @@ import { durationMs } from './input/duration.ts';
 import { prompt } from './input/prompt.ts';
 import { type CliIo, write } from './io.ts';
 import { envelope, type JsonError, toJson } from './output/json.ts';
-import { type Listed, Listing, type OutputFormat } from './output/listing.ts';
-import { type Done, Progress } from './output/progress.ts';
+import { Listing, type ListingSpec, type OutputFormat } from './output/listing.ts';
+import { Progress, type ProgressState } from './output/progress.ts';
 
 /** Global options of every command. */
 export interface GlobalOptions extends TargetOptions {
@@ -27,7 +27,7 @@ export interface GlobalOptions extends TargetOptions {
 export type Act = (command: Command, work: (context: Context) => Promise<number>) => Promise<void>;
 
 /** Result of a command. */
-export interface Shown<T> extends Listed<T> {
+export interface CommandResult<T> extends ListingSpec<T> {
   readonly items: readonly T[];
   readonly errors?: readonly JsonError[];
 }
@@ -39,7 +39,7 @@ export interface OpenListing<T> {
   end(errors?: readonly JsonError[]): Promise<number>;
 }
 
-/** After a longer silence a user believes that the command hangs. */
+/** Wait for the first response before a note is printed, so that the command does not seem to hang. */
 const SILENCE_MS_MAX = 1_000;
 
 /** One run of one command: its options, its client and its output. */
@@ -108,7 +108,7 @@ export class Context {
   }
 
   /** Prints the result. Returns the exit code: whether some items failed. */
-  async show<T>({ items, errors = [], ...listed }: Shown<T>): Promise<number> {
+  async show<T>({ items, errors = [], ...listed }: CommandResult<T>): Promise<number> {
     const listing = this.listing(listed);
     await listing.add(items);
     return await listing.end(errors);
@@ -123,7 +123,7 @@ export class Context {
    * Starts a result that is printed as its items arrive. If the command fails before its end, the error becomes part of
    * it.
    */
-  listing<T>(listed: Listed<T>): OpenListing<T> {
+  listing<T>(listed: ListingSpec<T>): OpenListing<T> {
     const listing = new Listing(this.io.stdout, listed, this.options);
     this.#listing = listing;
     return {
@@ -155,7 +155,7 @@ export class Context {
    * Returns a function that shows the progress of a long command on stderr. With `-q` it shows nothing. On a terminal
    * it needs `isDrawn`: false means that the records themselves go to the terminal or come from it.
    */
-  progress(noun: string, { isDrawn }: { readonly isDrawn: boolean }): (done: Done) => void {
+  progress(noun: string, { isDrawn }: { readonly isDrawn: boolean }): (done: ProgressState) => void {
     const { stderr } = this.io;
     if (this.options.quiet === true || (stderr.isTTY === true && !isDrawn)) return () => undefined;
     const progress = new Progress(stderr, noun, this.io.nowMs);

@@ -1,7 +1,7 @@
 import { type Command, CommanderError } from 'commander';
 import { CliError, EXIT, explain } from './cli-error.ts';
 import { Context, type GlobalOptions } from './context.ts';
-import { inOurWords } from './input/kafka-words.ts';
+import { translateKafkaOptions } from './input/kafka-words.ts';
 import { type CliIo, write } from './io.ts';
 import { envelope, type JsonError } from './output/json.ts';
 import { buildProgram } from './program.ts';
@@ -21,29 +21,29 @@ export async function run(argv: readonly string[], io: CliIo): Promise<number> {
     return EXIT.done;
   }
   try {
-    await program.parseAsync(understood(program, argv), { from: 'user' });
+    await program.parseAsync(translateArguments(program, argv), { from: 'user' });
     return code;
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     // Commander has printed the error. Requested help is a success; help because of a missing verb is a usage error.
     if (error.exitCode === 0) return EXIT.done;
     if (program.opts<GlobalOptions>().output === 'json')
-      await write(io.stdout, envelope('Error', [], [mistake(error)]));
+      await write(io.stdout, envelope('Error', [], [usageJsonError(error)]));
     return EXIT.usage;
   }
 }
 
 /** @throws CommanderError for options of Kafka's tools that have no equivalent */
-function understood(program: Command, argv: readonly string[]): readonly string[] {
+function translateArguments(program: Command, argv: readonly string[]): readonly string[] {
   try {
-    return inOurWords(argv);
+    return translateKafkaOptions(argv);
   } catch (error) {
     if (!(error instanceof CliError)) throw error;
     return program.error(`error: ${error.message}\n  try: ${error.hint}`);
   }
 }
 
-function mistake({ code, message }: CommanderError): JsonError {
+function usageJsonError({ code, message }: CommanderError): JsonError {
   const isVerbMissing = code === 'commander.help';
   return {
     code: 'USAGE',
@@ -57,13 +57,13 @@ async function runCommand(command: Command, work: (context: Context) => Promise<
   try {
     return await work(context);
   } catch (error) {
-    return await tell(context, error);
+    return await reportFailure(context, error);
   } finally {
     await context.close();
   }
 }
 
-async function tell(context: Context, error: unknown): Promise<number> {
+async function reportFailure(context: Context, error: unknown): Promise<number> {
   const explained = explain(error);
   if (explained === undefined) throw error;
   await context.fail(explained);

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { aclText } from '@moldau/metadata';
 import { ApiService, ConfigEntry } from '@moldau/proto';
 import { afterAll, expect, test } from 'vitest';
-import { CLUSTER, type Present, planChanges } from '../src/commands/cluster/apply-plan.ts';
+import { CLUSTER, type CurrentState, planChanges } from '../src/commands/cluster/apply-plan.ts';
 import { readDeclaration } from '../src/input/declaration.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 
@@ -22,7 +22,7 @@ test('cluster apply: only own values that differ are set, and other settings sta
     { name: 'changed', value: '2', source: 'cluster' },
     { name: 'other', value: '1', source: 'cluster' },
   ].map((entry) => ConfigEntry.create(entry));
-  const present: Present = { topics: [], acls: [], configs: [{ ...CLUSTER, entries }] };
+  const present: CurrentState = { topics: [], acls: [], configs: [{ ...CLUSTER, entries }] };
   expect(planChanges(declared({ config: { same: '1', inherited: '1', changed: '1' } }), present)).toEqual([
     { kind: 'set-config', target: CLUSTER, config: { inherited: '1', changed: '1' } },
   ]);

@@ -1,8 +1,8 @@
 import { errorNumber } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
-import { ScriptedCluster } from './scripted-cluster.ts';
 import { Collector, jsonOf } from './run-command.ts';
+import { ScriptedCluster } from './scripted-cluster.ts';
 
 const DONE = { errorCode: 0, message: '' };
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { bootstrapAddresses } from '../src/connection/bootstrap.ts';
-import { inOurWords } from '../src/input/kafka-words.ts';
+import { translateKafkaOptions } from '../src/input/kafka-words.ts';
 import type { CliIo } from '../src/io.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 
@@ -19,7 +19,7 @@ describe('console tools of Kafka', () => {
       'topic create t --partitions 3 --replication-factor 1',
     ],
   ])('%s', (typed, meant) => {
-    expect(inOurWords(typed.split(' ')).join(' ')).toBe(meant);
+    expect(translateKafkaOptions(typed.split(' ')).join(' ')).toBe(meant);
   });
 
   test.each([

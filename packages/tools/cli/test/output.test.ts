@@ -5,7 +5,7 @@ import { lines } from '../src/input/lines.ts';
 import { parseStartOffset } from '../src/input/start-offset.ts';
 import { envelope } from '../src/output/json.ts';
 import { Listing } from '../src/output/listing.ts';
-import { type Done, Progress } from '../src/output/progress.ts';
+import { Progress, type ProgressState } from '../src/output/progress.ts';
 import { recordFormat } from '../src/output/record-format.ts';
 import { jsonRecord, recordOfJson } from '../src/output/record-json.ts';
 import { Table } from '../src/output/table.ts';
@@ -133,7 +133,7 @@ describe('record format', () => {
 
 describe('progress', () => {
   /** Output after these updates. */
-  function said(isTTY: boolean, steps: readonly (readonly [atMs: number, done: Done])[]): string {
+  function said(isTTY: boolean, steps: readonly (readonly [atMs: number, done: ProgressState])[]): string {
     const stderr = Object.assign(new Collector(), { isTTY });
     let nowMs = 1_000;
     const progress = new Progress(stderr, 'record', () => nowMs);

@@ -2,8 +2,8 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { Said } from './run-command.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
-import { type Said } from './run-command.ts';
 
 const SECRET = 'open sesame';
 let home = '';

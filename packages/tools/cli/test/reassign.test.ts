@@ -1,8 +1,8 @@
 import { errorNumber } from '@moldau/base';
 import { type AlterPartitionReassignmentsRequest, ApiService } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
+import type { Said } from './run-command.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
-import { type Said } from './run-command.ts';
 
 /** Four brokers; `orders` has two partitions on brokers 1, 2 and 3, and two records. Reassignments complete at once. */
 function fourBrokers(): ScriptedCluster {

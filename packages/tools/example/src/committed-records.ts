@@ -6,7 +6,7 @@ const ORDERS_KEPT = 5;
 const SYMBOLS_MAX = 16;
 
 /** What was committed to the three topics since the start, for the view. */
-export class Seen {
+export class CommittedRecords {
   priceCount = 0;
   orderCount = 0;
   readonly averages: Map<string, number> = new Map();

@@ -5,10 +5,10 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { createClient } from '@moldau/client';
 import type { DevContext } from '@moldau/local-cluster';
+import { CommittedRecords } from './committed-records.ts';
 import { DATABASE, startConnectors, type WorkerLogin } from './connectors.ts';
 import { guaranteeOf, takeOverEarlierData } from './earlier-data.ts';
 import { runView } from './run-view.ts';
-import { Seen } from './seen.ts';
 import { SIGNALS_ID, signalsTopology } from './signals.ts';
 import { runStrategy, STRATEGIES } from './strategies.ts';
 import { ensureExampleTopics } from './topics.ts';
@@ -35,7 +35,7 @@ export async function runExample(context: DevContext, { isOpen, onWorker }: Exam
   const guarantee = await guaranteeOf(client);
   if (guarantee === 'at-least-once')
     context.notices.tell('the example runs without transactions until metadata.version is raised to level 6');
-  const seen = new Seen();
+  const seen = new CommittedRecords();
   await Promise.all([
     runView(context, { client, seen, file: path.join(directory, DATABASE) }),
     keepRunning(context, 'view', () => seen.follow(client, signal)),

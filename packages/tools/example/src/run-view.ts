@@ -4,26 +4,26 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type Client, MoldauError } from '@moldau/client';
 import type { DevContext } from '@moldau/local-cluster';
 import pc from 'picocolors';
+import type { CommittedRecords } from './committed-records.ts';
 import { type PartitionView, renderPlain, renderView, type ViewState } from './live-view.ts';
 import { Screen } from './screen.ts';
-import type { Seen } from './seen.ts';
 import { PRICES } from './topics.ts';
 
 const REDRAW_MS = 500;
 const PLAIN_LINE_MS = 5_000;
 const NOTICES_SHOWN = 6;
-/** Short, because the view shows old figures while it waits for a dead broker. */
+/** Time limit of the view's calls. It is short, because the view shows old figures while it waits. */
 const DESCRIBE_TIMEOUT_MS = 1_000;
 
-interface Shown {
+interface ViewSnapshot {
   readonly client: Client;
-  readonly seen: Seen;
+  readonly seen: CommittedRecords;
   /** File with the orders. */
   readonly file: string;
 }
 
 /** Shows the cluster and the example until the signal aborts. */
-export async function runView(context: DevContext, { client, seen, file }: Shown): Promise<void> {
+export async function runView(context: DevContext, { client, seen, file }: ViewSnapshot): Promise<void> {
   const { notices, stdout, signal } = context;
   const recent: string[] = [];
   const screen = stdout.isTTY ? new Screen(stdout) : undefined;

@@ -29,17 +29,17 @@ export interface Order extends Price {
 export const PARTITIONS = 6;
 
 // The key of each topic is the symbol, so that the records of one symbol stay in order.
-export const PRICES: Topic<string, PriceEvent> = topic('prices', string(), priced(), { partitions: PARTITIONS });
+export const PRICES: Topic<string, PriceEvent> = topic('prices', string(), priceCodec(), { partitions: PARTITIONS });
 export const SIGNALS: Topic<string, Signal> = topic(
   'signals',
   string(),
-  priced<Signal>((it) => Number.isFinite(it.average) && it.positions instanceof Object),
+  priceCodec<Signal>((it) => Number.isFinite(it.average) && it.positions instanceof Object),
   { partitions: PARTITIONS },
 );
 export const ORDERS: Topic<string, Order> = topic(
   'orders',
   string(),
-  priced<Order>((it) => Number.isFinite(it.quantity)),
+  priceCodec<Order>((it) => Number.isFinite(it.quantity)),
   { partitions: 1 },
 );
 
@@ -64,8 +64,8 @@ export async function ensureExampleTopics(client: Client, replicationFactor: num
   }
 }
 
-/** JSON that is checked, because users who try `moldau produce` write other things to these topics. */
-function priced<T extends Price>(hasRest: (value: T) => boolean = () => true): Codec<T> {
+/** Returns a codec for JSON that checks each value, because users may `moldau produce` anything to these topics. */
+function priceCodec<T extends Price>(hasRest: (value: T) => boolean = () => true): Codec<T> {
   const { encode, decode } = json<T>();
   return {
     encode,

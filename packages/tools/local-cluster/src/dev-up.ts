@@ -103,7 +103,7 @@ export async function devUp(options: DevUpOptions): Promise<void> {
   }
 }
 
-interface Running {
+interface RunningCluster {
   readonly options: DevUpOptions;
   readonly data: string;
   readonly notices: Notices;
@@ -111,7 +111,7 @@ interface Running {
   readonly startedAtMs: number;
 }
 
-async function runUntilStopped(cluster: LocalCluster, running: Running): Promise<void> {
+async function runUntilStopped(cluster: LocalCluster, running: RunningCluster): Promise<void> {
   const { options, data, notices, stop, startedAtMs } = running;
   const services = new Map<string, string>();
   const control = await serveControl(data, { cluster, services }, () => stop.ask());

@@ -9,7 +9,7 @@ import { DevError } from './dev-error.ts';
  */
 const PORT_FIRST = 15_000;
 const PORT_END = 32_000;
-/** After this many occupied ranges, the machine has no free ports. */
+/** Ranges of ports to try before the search fails. */
 const ATTEMPTS_MAX = 1000;
 
 /** Returns consecutive ports without a listener. Another process may still take one before it is used. */

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { ClientSecurity } from '@moldau/client';
 import { DevUsageError } from '@moldau/local-cluster';
-import { type Ground, onOwnCluster } from './ground.ts';
 import type { Entry } from './history-file/entry.ts';
 import { HistoryReader } from './history-file/history-reader.ts';
 import { HistoryWriter } from './history-file/history-writer.ts';
@@ -14,6 +13,7 @@ import { reportPage } from './report/page.ts';
 import { judge, type Verdict } from './report/verdict.ts';
 import { runScenario } from './run-scenario.ts';
 import type { Scenario } from './scenarios/scenario.ts';
+import { onOwnCluster, type TargetCluster } from './target-cluster.ts';
 
 export interface ChaosOptions {
   readonly scenario: Scenario;
@@ -55,7 +55,7 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosOutcome> {
   const historyFile = path.join(directory, HISTORY_FILE);
   const progress = new Progress(scenario, note);
   const history = new HistoryWriter(historyFile, (entry) => progress.add(entry));
-  const work = (ground: Ground): Promise<void> => runScenario(scenario, { ...ground, history, signal });
+  const work = (target: TargetCluster): Promise<void> => runScenario(scenario, { ...target, history, signal });
   if (bootstrap) {
     await onNamedCluster({ bootstrap, security, nodes }, note, work);
     history.close();

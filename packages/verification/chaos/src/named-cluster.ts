@@ -2,13 +2,13 @@
 import { randomBytes } from 'node:crypto';
 import { createClient, MoldauError } from '@moldau/client';
 import { DevError } from '@moldau/local-cluster';
-import type { Ground } from './ground.ts';
 import type { Nodes } from './nodes/nodes.ts';
 import { type FaultSpec, faultName, losesZone, type Scenario } from './scenarios/scenario.ts';
+import type { TargetCluster } from './target-cluster.ts';
 
-type Access = Pick<Ground, 'bootstrap' | 'security' | 'nodes'>;
+type Access = Pick<TargetCluster, 'bootstrap' | 'security' | 'nodes'>;
 
-/** Enough time to inject by hand a fault that the run cannot. */
+/** Pause in which the user can inject by hand a fault that the run cannot. */
 const WAIT_MS = 10_000;
 
 /** Replaces the faults that cannot be caused with this access by waiting times. `left` names them. */
@@ -37,7 +37,7 @@ function canCause(fault: FaultSpec, { all, wipe, disconnect }: Nodes): boolean {
 export async function onNamedCluster(
   access: Access,
   note: (line: string) => void,
-  work: (ground: Ground) => Promise<void>,
+  work: (target: TargetCluster) => Promise<void>,
 ): Promise<void> {
   await refuseOtherCluster(access);
   const topicPrefix = `chaos-${randomBytes(4).toString('hex')}`;

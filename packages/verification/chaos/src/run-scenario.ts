@@ -6,16 +6,16 @@ import { DevError } from '@moldau/local-cluster';
 import type { FaultContext } from './faults/fault-context.ts';
 import { inject } from './faults/inject.ts';
 import { inSync, victimsOf } from './faults/victims.ts';
-import type { Ground } from './ground.ts';
 import { FORMAT } from './history-file/entry.ts';
 import type { HistoryWriter } from './history-file/history-writer.ts';
 import { watchLeaders } from './leader-watch.ts';
 import { type FaultSpec, faultName, type Scenario } from './scenarios/scenario.ts';
+import type { TargetCluster } from './target-cluster.ts';
 import { pause, StuckError, until } from './waiting.ts';
 import { startWorkload, topicConfigs, topicsOf } from './workloads/start-workload.ts';
 import type { Workload } from './workloads/workload.ts';
 
-export interface RunContext extends Ground {
+export interface RunContext extends TargetCluster {
   readonly history: HistoryWriter;
   readonly signal: AbortSignal;
 }
@@ -53,7 +53,7 @@ export async function runScenario(scenario: Scenario, context: RunContext): Prom
   const run: Run = { ...context, observer, topics: created, workloads };
   try {
     // The first records of a new load are slow, and their gaps belong to no fault.
-    await untilHeard(run, 'the start');
+    await untilAllPartitionsAck(run, 'the start');
     for (const { gaps } of workloads) gaps?.reset();
     const endMs = performance.now() + scenario.durationMs;
     for (let cycle = 1; cycle <= scenario.cycles || performance.now() < endMs; cycle++) {
@@ -120,7 +120,7 @@ async function doFault(fault: FaultSpec, run: Run): Promise<void> {
     victims: async (victim) => await victimsOf(context, victim, await partitionsOf(observer, topics[0] ?? '')),
     begins: (detail) => write('begins', detail),
     repairs: (detail) => write('repairs', detail),
-    untilHeard: () => untilHeard(run, name),
+    untilHeard: () => untilAllPartitionsAck(run, name),
     untilInSync: () =>
       until(
         async () => (await Promise.all(topics.map((topic) => partitionsOf(observer, topic)))).flat().every(inSync),
@@ -137,7 +137,7 @@ async function doFault(fault: FaultSpec, run: Run): Promise<void> {
 }
 
 /** Resolves when each partition of each workload has got a record after this call. @throws StuckError */
-async function untilHeard({ workloads, signal }: Run, event: string): Promise<void> {
+async function untilAllPartitionsAck({ workloads, signal }: Run, event: string): Promise<void> {
   const sinceMs = performance.now();
   const silent = (): string[] =>
     workloads.flatMap(({ gaps }, load) =>

@@ -10,7 +10,7 @@ import type { Nodes } from './nodes/nodes.ts';
 import { type FaultSpec, losesZone, type Scenario } from './scenarios/scenario.ts';
 
 /** The cluster on which a scenario runs. */
-export interface Ground {
+export interface TargetCluster {
   /** gRPC addresses of brokers. */
   readonly bootstrap: readonly string[];
   readonly security: ClientSecurity;
@@ -36,7 +36,7 @@ const SCRUB_OFTEN: readonly [string, string] = ['log.scrub.interval.ms', '5000']
 export async function onOwnCluster(
   scenario: Scenario,
   { data, note }: { readonly data: string; readonly note: (line: string) => void },
-  work: (ground: Ground) => Promise<void>,
+  work: (target: TargetCluster) => Promise<void>,
 ): Promise<void> {
   const { brokers, controllers, settings } = scenario.cluster;
   const has = (...kinds: readonly FaultSpec['kind'][]): boolean =>

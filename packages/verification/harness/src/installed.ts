@@ -16,7 +16,7 @@ export const KAFKA_VERSION = '4.4.0';
 /** Long, because compiling Go modules takes minutes on a busy machine. */
 const INSTALL_DEADLINE_MS = 600_000;
 
-export interface Wanted {
+export interface Installation {
   /** Name of the folder, to which a hash is added. */
   readonly name: string;
   /** Packages with exact versions. */
@@ -35,8 +35,8 @@ export type InstallStep = (
  * Returns the folder with these packages. Calls `install` to fill it on first use. @throws DevError if the installation
  * fails
  */
-export async function installed(
-  { name, packages, signal }: Wanted,
+export async function ensureInstalled(
+  { name, packages, signal }: Installation,
   install: (folder: string, step: InstallStep) => Promise<void>,
 ): Promise<string> {
   const hash = createHash('sha256').update(packages.join(' ')).digest('hex').slice(0, 12);
@@ -62,8 +62,8 @@ export async function installed(
  * Installs these jars (`group:artifact:version`) with their dependencies, and returns their class path. @throws
  * DevError if that fails
  */
-export async function installedJars(wanted: Wanted): Promise<string> {
-  const folder = await installed(wanted, async (where, step) => {
+export async function ensureJars(wanted: Installation): Promise<string> {
+  const folder = await ensureInstalled(wanted, async (where, step) => {
     writeFileSync(path.join(where, 'pom.xml'), projectOf(wanted.packages));
     const copy = ['dependency:copy-dependencies', '-DoutputDirectory=jars', '-DincludeScope=runtime'];
     await step('mvn', ['--batch-mode', '--quiet', ...copy]);

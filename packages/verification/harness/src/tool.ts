@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { DevError } from '@moldau/local-cluster';
-import { endsWithUs } from './ends-with-us.ts';
+import { killOnExit } from './kill-on-exit.ts';
 
 /** A program that ends by itself, such as a client under load or an installer. */
 export interface Tool {
@@ -34,7 +34,7 @@ export async function runTool(tool: Tool): Promise<string> {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...process.env, ...tool.env },
   });
-  endsWithUs(child);
+  killOnExit(child);
   let enough = false;
   let late = false;
   let errors = '';

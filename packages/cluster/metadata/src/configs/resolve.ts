@@ -63,7 +63,7 @@ export function describeConfigs(image: ClusterImage, resource: ConfigResource): 
   return [...TOPIC_CONFIGS, ...GROUP_CONFIGS, ...BROKER_CONFIGS]
     .filter(shows)
     .map((definition) =>
-      resolved(definition, nameOn(type, definition), {
+      toResolvedConfig(definition, nameOn(type, definition), {
         synonyms: synonymsOf(image, resource, definition),
         isReadOnly: definition.isManaged === true,
       }),
@@ -81,7 +81,7 @@ export function describeNodeConfigs(given: ReadonlyMap<string, string>): Resolve
     const value = given.get(name);
     if (value !== undefined) synonyms.push({ name, value, source: 'static' });
     if (defaultValue !== undefined) synonyms.push({ name, value: defaultValue, source: 'default' });
-    return resolved(definition, name, { synonyms, isReadOnly: true });
+    return toResolvedConfig(definition, name, { synonyms, isReadOnly: true });
   });
 }
 
@@ -90,7 +90,7 @@ function nameOn(type: ConfigResource['type'], { name, defaultName }: ConfigDefin
   return type === 'topic' || type === 'group' ? name : defaultName;
 }
 
-function resolved(
+function toResolvedConfig(
   definition: ConfigDefinition,
   name: string,
   rest: Pick<ResolvedConfig, 'synonyms' | 'isReadOnly'>,

@@ -327,7 +327,7 @@ export class ImageBuilder {
     partitions[change.partition] = {
       topicId: before.topicId,
       partition: before.partition,
-      replicas: moved(change.replicas?.replicas ?? before.replicas, change.moved),
+      replicas: withDirectory(change.replicas?.replicas ?? before.replicas, change.moved),
       isr: change.isr?.brokerIds ?? before.isr,
       elr: change.elr?.brokerIds ?? before.elr,
       leader: change.leader ?? before.leader,
@@ -410,7 +410,7 @@ export class ImageBuilder {
   }
 }
 
-function moved(replicas: readonly ReplicaState[], to: ReplicaDirectory | undefined): readonly ReplicaState[] {
+function withDirectory(replicas: readonly ReplicaState[], to: ReplicaDirectory | undefined): readonly ReplicaState[] {
   if (to === undefined) return replicas;
   assert(
     replicas.some(({ brokerId }) => brokerId === to.brokerId),

@@ -57,7 +57,7 @@ export class MetadataStore {
    * wrote it, or when the digest does not match. The store is only a copy, so it is then emptied and fetched again.
    */
   async load(): Promise<ClusterImage> {
-    let applied: Applied | undefined;
+    let applied: AppliedPosition | undefined;
     const entries: (readonly [string, Uint8Array])[] = [];
     for await (const [key, value] of this.#store.entries({ from: '', to: KEYS_END })) {
       if (key === APPLIED) applied = decodeApplied(value);
@@ -227,20 +227,20 @@ function toChanges(changes: Changes): KeyValueChange[] {
   return [...changes].map(([key, value]) => ({ key, value }));
 }
 
-interface Applied extends BatchPosition {
+interface AppliedPosition extends BatchPosition {
   readonly count: number;
   readonly sum: number;
 }
 
 /** u32 version | u64 offset | u64 epoch | u32 count | u32 sum */
-function encodeApplied({ offset, epoch, count, sum }: Applied): Uint8Array {
+function encodeApplied({ offset, epoch, count, sum }: AppliedPosition): Uint8Array {
   const writer = new ByteWriter();
   writer.uint32(STORE_VERSION).int64(offset).int64(epoch).uint32(count).uint32(sum);
   return writer.finish();
 }
 
 /** Returns undefined for an entry of another version. */
-function decodeApplied(bytes: Uint8Array): Applied | undefined {
+function decodeApplied(bytes: Uint8Array): AppliedPosition | undefined {
   const reader = new ByteReader(bytes);
   if (bytes.length !== APPLIED_BYTES || reader.uint32() !== STORE_VERSION) return undefined;
   return { offset: reader.int64(), epoch: reader.int64(), count: reader.uint32(), sum: reader.uint32() };

@@ -19,24 +19,24 @@ export function judgeAlterPartition(
   sender: NodeId,
   item: AlterPartitionItem,
 ): AlterPartitionVerdict {
-  if (topicById(image, item.topicId) === undefined) return refused('UNKNOWN_TOPIC_ID');
+  if (topicById(image, item.topicId) === undefined) return rejection('UNKNOWN_TOPIC_ID');
   const partition = partitionOf(image, item.topicId, item.partition);
-  if (partition === undefined) return refused('UNKNOWN_TOPIC_OR_PARTITION');
+  if (partition === undefined) return rejection('UNKNOWN_TOPIC_OR_PARTITION');
   // Only a newer controller can have given the leader these epochs.
   if (item.leaderEpoch > partition.leaderEpoch || item.partitionEpoch > partition.partitionEpoch)
-    return refused('NOT_CONTROLLER');
-  if (item.leaderEpoch < partition.leaderEpoch) return refused('FENCED_LEADER_EPOCH');
-  if (partition.leader !== sender) return refused('INVALID_REQUEST');
-  if (item.partitionEpoch < partition.partitionEpoch) return refused('INVALID_UPDATE_VERSION');
+    return rejection('NOT_CONTROLLER');
+  if (item.leaderEpoch < partition.leaderEpoch) return rejection('FENCED_LEADER_EPOCH');
+  if (partition.leader !== sender) return rejection('INVALID_REQUEST');
+  if (item.partitionEpoch < partition.partitionEpoch) return rejection('INVALID_UPDATE_VERSION');
   const isr = item.isr.map(({ brokerId }) => brokerId);
-  if (isr.length === 0 || new Set(isr).size !== isr.length) return refused('INVALID_REQUEST');
+  if (isr.length === 0 || new Set(isr).size !== isr.length) return rejection('INVALID_REQUEST');
   // A leader may leave the ISR; one of the remaining members is then elected. They must be in the committed ISR,
   // because the leader's claim alone does not prove that they are in sync.
-  if (!isr.includes(sender) && !isr.every((id) => partition.isr.includes(id))) return refused('INVALID_REQUEST');
-  if (!isr.every((id) => hasReplica(partition, id))) return refused('INVALID_REQUEST');
+  if (!isr.includes(sender) && !isr.every((id) => partition.isr.includes(id))) return rejection('INVALID_REQUEST');
+  if (!isr.every((id) => hasReplica(partition, id))) return rejection('INVALID_REQUEST');
   if (!item.isr.every(({ brokerId, brokerEpoch }) => isEligibleMember(image, brokerId, brokerEpoch)))
-    return refused('INELIGIBLE_REPLICA');
-  if (isr.some((id) => isReplicaOffline(partition, id))) return refused('INELIGIBLE_REPLICA');
+    return rejection('INELIGIBLE_REPLICA');
+  if (isr.some((id) => isReplicaOffline(partition, id))) return rejection('INELIGIBLE_REPLICA');
   return { ok: true, partition, isr };
 }
 
@@ -46,6 +46,6 @@ function isEligibleMember(image: ClusterImage, brokerId: NodeId, brokerEpoch: Br
   return broker?.brokerEpoch === brokerEpoch && isActive(broker);
 }
 
-function refused(error: ErrorCode): AlterPartitionVerdict {
+function rejection(error: ErrorCode): AlterPartitionVerdict {
   return { ok: false, error };
 }

@@ -9,11 +9,11 @@ import { evenLeaders } from './even-leaders.ts';
 import { evenReplicas } from './even-replicas.ts';
 import {
   bestSeat,
+  ChosenSeats,
   countReplica,
   countReplicas,
   type PlacementBroker,
   type Seat,
-  Taken,
   takeSeats,
 } from './place-replicas.ts';
 import { type Movable, Shares } from './shares.ts';
@@ -58,7 +58,7 @@ export function moveReplicas(request: MoveRequest): (readonly NodeId[] | undefin
   const filled = kept.map((slots, index) => fill(slots, { seats, open, start: request.start + index }));
   if (request.even) {
     const placed = filled.map((slots, index) => slots && { topic: request.topics?.[index] ?? 0, seats: slots });
-    const movable = scattered(
+    const movable = scatterPartitions(
       placed.filter((each) => each !== undefined),
       request.start,
     );
@@ -105,8 +105,8 @@ function fill(slots: Slots, { seats, open, start }: Ring): Seat[] | undefined {
   return result.map((seat) => present(seat, 'a broker for each replica'));
 }
 
-function takenBy(slots: Slots, seatCount: number): Taken {
-  const taken = new Taken(seatCount);
+function takenBy(slots: Slots, seatCount: number): ChosenSeats {
+  const taken = new ChosenSeats(seatCount);
   for (const seat of slots) if (seat !== undefined) taken.add(seat);
   return taken;
 }
@@ -115,6 +115,6 @@ function takenBy(slots: Slots, seatCount: number): Taken {
 const STRIDE = 15_485_863;
 
 /** Changes the order of partitions, so that any few in a row are a sample of all topics. */
-function scattered(partitions: readonly Movable[], start: number): Movable[] {
+function scatterPartitions(partitions: readonly Movable[], start: number): Movable[] {
   return partitions.map((_, index) => present(partitions[(start + index * STRIDE) % partitions.length], 'a partition'));
 }

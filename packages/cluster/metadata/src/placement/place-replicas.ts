@@ -83,7 +83,7 @@ export function takeSeats(brokers: readonly PlacementBroker[]): Seat[] {
 }
 
 function placePartition(ring: readonly Seat[], start: number, replicationFactor: number): NodeId[] {
-  const taken = new Taken(ring.length);
+  const taken = new ChosenSeats(ring.length);
   while (taken.chosen.length < replicationFactor) {
     taken.add(present(bestSeat(ring, start, taken), 'a broker that is not chosen'));
   }
@@ -91,7 +91,7 @@ function placePartition(ring: readonly Seat[], start: number, replicationFactor:
 }
 
 /** The seats chosen for a partition, and their number per rack and per host. */
-export class Taken {
+export class ChosenSeats {
   readonly chosen: Seat[] = [];
   readonly inRack: Uint16Array;
   readonly onHost: Uint16Array;
@@ -112,7 +112,11 @@ export class Taken {
 /**
  * Returns the seat for the next replica, the first from `start` on among equals; undefined when all seats are taken.
  */
-export function bestSeat(ring: readonly Seat[], start: number, { chosen, inRack, onHost }: Taken): Seat | undefined {
+export function bestSeat(
+  ring: readonly Seat[],
+  start: number,
+  { chosen, inRack, onHost }: ChosenSeats,
+): Seat | undefined {
   const isLeader = chosen.length === 0;
   const taken = new Set(chosen);
   let best: Seat | undefined;

@@ -35,7 +35,7 @@ export type EventKind =
   | 'client-throttled'
   | 'replication-throttled';
 
-/** An event as the code that decides knows it. The texts name no topic, because a reader may not be allowed to see it. */
+/** An event before it is stored. Its texts name no topic, because a reader may not be allowed to see the topic. */
 export interface Happening {
   readonly kind: EventKind;
   readonly summary: string;
@@ -51,7 +51,7 @@ export type Repetitions = Pick<ClusterEvent, 'count' | 'timeMs' | 'lastTimeMs'>;
 
 /** Events of one kind that are kept. */
 const EVENTS_PER_KIND_MAX = 2_000;
-/** Their size in memory. The death of a broker with 10,000 partitions takes about 0.1 MiB. */
+/** Memory for the events of one kind. The death of a broker with 10,000 partitions takes about 0.1 MiB. */
 const BYTES_PER_KIND_MAX = 4 * 1024 * 1024;
 /** One group that rebalances all the time must not push out the others. */
 const EVENTS_PER_GROUP_MAX = 200;
@@ -75,7 +75,7 @@ interface Entry {
 }
 
 /** The events of one kind. */
-interface Shelf {
+interface EventsOfKind {
   readonly entries: Set<Entry>;
   bytes: number;
   droppedUntilMs: number;
@@ -89,7 +89,7 @@ export class Timeline {
   readonly #startedMs: number;
   /** By id, in the order of their sequences. */
   readonly #entries = new Map<string, Entry>();
-  readonly #shelves = new Map<string, Shelf>();
+  readonly #shelves = new Map<string, EventsOfKind>();
   readonly #groups = new Map<string, Set<Entry>>();
   /** The latest own event with the same texts, by {@link likenessOf}. */
   readonly #latest = new Map<string, string>();
@@ -268,11 +268,11 @@ export class Timeline {
     if (ofGroup?.delete(entry) === true && ofGroup.size === 0) this.#groups.delete(groupId);
   }
 
-  #shelf(kind: string): Shelf {
+  #shelf(kind: string): EventsOfKind {
     return getOrCreate(this.#shelves, kind, () => ({ entries: new Set(), bytes: 0, droppedUntilMs: 0 }));
   }
 
-  #shelvesOf(kinds: readonly string[]): Shelf[] {
+  #shelvesOf(kinds: readonly string[]): EventsOfKind[] {
     return [...this.#shelves].filter(([kind]) => kinds.length === 0 || kinds.includes(kind)).map(([, shelf]) => shelf);
   }
 
@@ -293,17 +293,17 @@ function isWithin(gapMs: number, msMax: number): boolean {
 
 function eventOf(happening: Happening, id: string, { timeMs, lastTimeMs, count }: Repetitions): ClusterEvent {
   const { kind, summary, cause, nodeIds, groupId = '', topics = [] } = happening;
-  const texts = { summary: clipped(summary), cause: clipped(cause) };
+  const texts = { summary: truncateText(summary), cause: truncateText(cause) };
   const about = { nodeIds: [...new Set(nodeIds)], groupId, topics, partitionCount: countPartitions(topics) };
   return { id, kind, timeMs, lastTimeMs, count, ...texts, ...about };
 }
 
-function clipped(text: string): string {
+function truncateText(text: string): string {
   return text.length <= TEXT_LENGTH_MAX ? text : `${[...text.slice(0, TEXT_LENGTH_MAX)].slice(0, -3).join('')}...`;
 }
 
 function likenessOf({ kind, summary, cause }: Happening): string {
-  return `${kind}\n${clipped(summary)}\n${clipped(cause)}`;
+  return `${kind}\n${truncateText(summary)}\n${truncateText(cause)}`;
 }
 
 /** An estimate of the memory that an event takes. */

@@ -9,7 +9,7 @@ import { type HealthFact, readiness } from './health.ts';
 import { type AskMayStop, MayStopRoute } from './may-stop.ts';
 import type { LoopLag } from './process-metrics.ts';
 
-/** Enough for a kubelet, a scraper and some people. Further connections are refused. */
+/** Open connections: enough for a kubelet, a scraper and some people. Further connections are refused. */
 const CONNECTIONS_MAX = 64;
 const REQUEST_TIMEOUT_MS = 5_000;
 const HEADER_BYTES_MAX = 8 * 1024;
@@ -51,7 +51,7 @@ export interface AdminServer {
 export async function startAdminServer(address: Address, subject: AdminSubject): Promise<AdminServer> {
   const { https } = subject;
   const strangers = new WeakSet<Socket>();
-  /** They may read because everybody may. A reservation holds up other nodes, so it needs a name. */
+  /** Connections without a known caller. They may read, but not reserve a stop, which holds up other nodes. */
   const anonymous = new WeakSet<Socket>();
   const mayStop = new MayStopRoute(subject.mayStop);
   const exposition = sharedExposition(() => subject.metrics());

@@ -14,7 +14,7 @@ export function parseMappingRules(text: string): Rule {
   const rules: Rule[] = [];
   for (let rest = text.trim(); rest !== ''; ) {
     const [whole, pattern, replacement = '', letterCase = ''] = RULE.exec(rest) ?? [];
-    if (whole === undefined) throw wrong(rest, 'a rule is RULE:pattern/replacement/ or DEFAULT');
+    if (whole === undefined) throw invalidRule(rest, 'a rule is RULE:pattern/replacement/ or DEFAULT');
     rules.push(pattern === undefined ? (subject) => subject : ruleOf({ pattern, replacement, letterCase }));
     rest = rest.slice(whole.length);
   }
@@ -45,16 +45,16 @@ function ruleOf({ pattern, replacement, letterCase }: Record<'pattern' | 'replac
 
 function compile(pattern: string): RegExp {
   const foreign = pattern.match(/\\.|&&/g)?.find((each) => each === '&&' || JAVA_ESCAPES.test(each));
-  if (foreign !== undefined) throw wrong(pattern, `JavaScript's regular expressions have no ${foreign}`);
+  if (foreign !== undefined) throw invalidRule(pattern, `JavaScript's regular expressions have no ${foreign}`);
   const source = pattern.replace(/^(\^?)\(\?i\)/, '$1');
   try {
     return new RegExp(source, source === pattern ? 'g' : 'gi');
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    throw wrong(pattern, error.message);
+    throw invalidRule(pattern, error.message);
   }
 }
 
-function wrong(text: string, why: string): ConfigError {
+function invalidRule(text: string, why: string): ConfigError {
   return new ConfigError(`ssl.principal.mapping.rules has ${JSON.stringify(text)}: ${why}`);
 }

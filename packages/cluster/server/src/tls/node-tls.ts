@@ -34,8 +34,8 @@ export class NodeTls implements MetricsSource {
     };
     for (const each of tls.listeners) {
       const { listener, keyStore, trustStore, isNode } = each;
-      const keys = shared(this.#keyStores, keyStore, readKeys);
-      const trust = trustStore && shared(this.#trustStores, trustStore, readTrust);
+      const keys = sharedStore(this.#keyStores, keyStore, readKeys);
+      const trust = trustStore && sharedStore(this.#trustStores, trustStore, readTrust);
       const secured = new SecuredListener(each, () => ({ ...keys.content, ca: trust?.content }), ports);
       this.#secured.push(secured);
       if (listener === listeners.admin) this.admin = secured.options(limits);
@@ -70,8 +70,8 @@ export class NodeTls implements MetricsSource {
   }
 }
 
-/** Listeners with the same store share it, so that it is read and decrypted once. */
-function shared<Content>(
+/** Returns one store for all listeners that name it, so that it is read and decrypted once. */
+function sharedStore<Content>(
   stores: Map<string, WatchedStore<Content>>,
   source: StoreSource,
   parse: (bytes: Uint8Array, source: StoreSource) => Promise<Content>,

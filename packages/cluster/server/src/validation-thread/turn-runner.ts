@@ -5,7 +5,7 @@ import { sourceCharacters } from '@moldau/schemas/resolve-source';
 import { FIELD_NUMBERS, type Field, fieldAt } from '../validation/field-at.ts';
 import { NO_FIELD, PROGRESS, type Turn, type TurnError, type TurnResult } from '../validation/turn.ts';
 
-/** After this time a turn ends with the current record, so that the batches of other partitions get theirs. */
+/** Length of a turn. It ends after the current record, so that the batches of other partitions get a turn too. */
 const TURN_MS = 50;
 /** The schema of a key or value that takes this long counts as slow. */
 const SLOW_MS = 500;

@@ -29,8 +29,8 @@ export interface ValidatorSettings {
   readonly timeoutMs: number;
 }
 
-/** The fields of one turn, with their schemas. */
-interface Portion {
+/** The fields that one turn validates, with their schemas. */
+interface TurnInput {
   readonly start: number;
   readonly end: number;
   readonly schemas: ReadonlyMap<number, KnownSchema | 'missing'>;
@@ -91,7 +91,7 @@ export class RegistryValidator implements RecordValidator {
   }
 
   /** Returns whole records from `start` on, as far as their schemas can be found. */
-  async #portion(records: RecordFields, start: number): Promise<Portion> {
+  async #portion(records: RecordFields, start: number): Promise<TurnInput> {
     const schemas = new Map<number, KnownSchema | 'missing'>();
     const { topic, fields } = records;
     let recordStart = start;
@@ -109,7 +109,7 @@ export class RegistryValidator implements RecordValidator {
     return { start, end: fields.length, schemas, undecided: undefined };
   }
 
-  async #step(records: RecordFields, portion: Portion): Promise<Step> {
+  async #step(records: RecordFields, portion: TurnInput): Promise<Step> {
     let end = await this.#turn(records, portion, { withSources: false });
     if (end.kind === 'lacks-schema') end = await this.#turn(records, portion, { withSources: true });
     assert(end.kind !== 'lacks-schema', 'a turn with sources has all its schemas');
@@ -127,7 +127,11 @@ export class RegistryValidator implements RecordValidator {
     }
   }
 
-  #turn(records: RecordFields, portion: Portion, { withSources }: { readonly withSources: boolean }): Promise<TurnEnd> {
+  #turn(
+    records: RecordFields,
+    portion: TurnInput,
+    { withSources }: { readonly withSources: boolean },
+  ): Promise<TurnEnd> {
     const schemas = new Map<number, TurnSchema>();
     let thread = this.#usual;
     for (const [id, known] of portion.schemas) {
@@ -158,7 +162,7 @@ export class RegistryValidator implements RecordValidator {
   }
 
   /** Later records of the batch are left alone, because each of them could cost the same. */
-  #stuck(records: RecordFields, portion: Portion, { at, isCompiling, error }: TurnEnd & { kind: 'stuck' }): Step {
+  #stuck(records: RecordFields, portion: TurnInput, { at, isCompiling, error }: TurnEnd & { kind: 'stuck' }): Step {
     const { index, part } = fieldAt(records, portion.start + at);
     const { id, known } = this.#blame(records, portion, at);
     const reason =
@@ -179,7 +183,7 @@ export class RegistryValidator implements RecordValidator {
   /** Moves the schema of a field of the turn to the second thread. */
   #blame(
     records: RecordFields,
-    portion: Portion,
+    portion: TurnInput,
     at: number,
   ): { readonly id: number | undefined; readonly known: KnownSchema | undefined } {
     const id = unframe(fieldAt(records, portion.start + at).bytes)?.id;

@@ -13,7 +13,7 @@ import { type RegistryClient, RegistryError } from '@moldau/registry-client';
 import type { SchemaSource } from '@moldau/schemas';
 import { resolveSource, sourceCharacters } from '@moldau/schemas/resolve-source';
 import { ConfigError } from '@moldau/settings';
-import { Allowance } from './allowance.ts';
+import { TokenBucket } from './token-bucket.ts';
 
 const SCHEMAS_MAX = 10_000;
 const SCHEMA_CHARACTERS_MAX = 32 * 1024 * 1024;
@@ -44,7 +44,7 @@ export interface KnownSchema {
 }
 
 /** The id that a record of a topic has, and the subject that it needs, if that is known. */
-export interface Wanted {
+export interface SchemaLookup {
   readonly topic: string;
   readonly id: number;
   readonly subject?: string;
@@ -62,8 +62,8 @@ export class SchemaCatalog {
     sizeMax: SCHEMA_CHARACTERS_MAX,
   });
   readonly #missedMs = new RecentlyUsed<string, number>({ entriesMax: MISSES_KEPT });
-  readonly #topicAllowances = new RecentlyUsed<string, Allowance>({ entriesMax: MISSES_KEPT });
-  readonly #allowance = new Allowance(BROKER_MISSES_PER_SECOND);
+  readonly #topicBuckets = new RecentlyUsed<string, TokenBucket>({ entriesMax: MISSES_KEPT });
+  readonly #brokerBucket = new TokenBucket(BROKER_MISSES_PER_SECOND);
   readonly #running = new Map<number, Promise<Finding>>();
   readonly #closing = new AbortController();
   #outage: { readonly undecided: string; probeAtMs: number } | undefined;
@@ -80,7 +80,7 @@ export class SchemaCatalog {
     return this.#schemas.count;
   }
 
-  async find(wanted: Wanted): Promise<Finding> {
+  async find(wanted: SchemaLookup): Promise<Finding> {
     const { clock } = this.#ports;
     const { topic, id, subject = '' } = wanted;
     const known = this.#schemas.get(id);
@@ -118,16 +118,16 @@ export class SchemaCatalog {
     return { undecided: outage.undecided };
   }
 
-  async #rationedLookUp(wanted: Wanted): Promise<Finding> {
-    const ofTopic = this.#topicAllowances.get(wanted.topic) ?? new Allowance(TOPIC_MISSES_PER_SECOND);
-    this.#topicAllowances.set(wanted.topic, ofTopic);
-    const allowances = [ofTopic, this.#allowance];
+  async #rationedLookUp(wanted: SchemaLookup): Promise<Finding> {
+    const ofTopic = this.#topicBuckets.get(wanted.topic) ?? new TokenBucket(TOPIC_MISSES_PER_SECOND);
+    this.#topicBuckets.set(wanted.topic, ofTopic);
+    const buckets = [ofTopic, this.#brokerBucket];
     const nowMs = this.#ports.clock.nowMs();
-    if (!allowances.every((each) => each.hasToken(nowMs)))
+    if (!buckets.every((each) => each.hasToken(nowMs)))
       return { undecided: 'too many records have schema ids that are not registered' };
-    for (const each of allowances) each.take();
+    for (const each of buckets) each.take();
     const found = await this.#lookUp(wanted.id);
-    if (matches(found, wanted)) for (const each of allowances) each.giveBack();
+    if (matches(found, wanted)) for (const each of buckets) each.giveBack();
     return found;
   }
 
@@ -187,7 +187,7 @@ export class SchemaCatalog {
   }
 }
 
-function matches(found: Finding, { subject }: Wanted): boolean {
+function matches(found: Finding, { subject }: SchemaLookup): boolean {
   return typeof found === 'object' && 'subjects' in found && (subject === undefined || found.subjects.has(subject));
 }
 

@@ -1,5 +1,5 @@
 /** A token bucket that starts full. */
-export class Allowance {
+export class TokenBucket {
   readonly #perSecond: number;
   #left: number;
   #atMs = -Infinity;

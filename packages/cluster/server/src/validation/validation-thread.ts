@@ -6,7 +6,7 @@ import { NO_FIELD, PROGRESS, type Turn, type TurnResult } from './turn.ts';
 
 /** Interval of the watchdog. It counts its ticks and not the time, so that a pause of the process blames no record. */
 const TICK_MS = 50;
-/** Enough for the parsed form of the largest record. A thread that needs more ends, and the broker continues. */
+/** Heap of the thread: enough for the largest record when parsed. A thread that needs more ends; the broker runs on. */
 const HEAP_MIB_MAX = 1024;
 
 /** The end of a turn. */
@@ -17,7 +17,7 @@ export type TurnEnd =
   /** The thread has ended for a reason that is not in the records. */
   | { readonly kind: 'failed'; readonly error: Error };
 
-interface Started {
+interface RunningThread {
   readonly worker: Worker;
   readonly progress: Int32Array;
 }
@@ -29,7 +29,7 @@ interface Started {
 export class ValidationThread {
   readonly #timeoutMs: number;
   readonly #turns = new JobQueue(1);
-  #started: Started | undefined;
+  #started: RunningThread | undefined;
   #onEnd: ((end: TurnResult | Error) => void) | undefined;
   #isClosed = false;
 
@@ -48,7 +48,7 @@ export class ValidationThread {
   }
 
   async #run(turn: Turn): Promise<TurnEnd> {
-    if (this.#isClosed) return stopping();
+    if (this.#isClosed) return stoppingTurnEnd();
     this.#started ??= this.#start();
     const { worker, progress } = this.#started;
     const ended = deferred<TurnResult | Error | 'timeout'>();
@@ -63,7 +63,7 @@ export class ValidationThread {
     const isCompiling = Atomics.load(progress, PROGRESS.isCompiling) === 1;
     this.#started = undefined;
     await worker.terminate();
-    if (this.#isClosed) return stopping();
+    if (this.#isClosed) return stoppingTurnEnd();
     if (at !== NO_FIELD) return { kind: 'stuck', at, isCompiling, error: end };
     return { kind: 'failed', error: end === 'timeout' ? new Error('the validation was interrupted') : end };
   }
@@ -79,7 +79,7 @@ export class ValidationThread {
     }, TICK_MS);
   }
 
-  #start(): Started {
+  #start(): RunningThread {
     const progress = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
     progress[PROGRESS.field] = NO_FIELD;
     const { dir, base } = path.parse(SERVER_ENTRY_FILE);
@@ -100,6 +100,6 @@ export class ValidationThread {
   }
 }
 
-function stopping(): TurnEnd {
+function stoppingTurnEnd(): TurnEnd {
   return { kind: 'failed', error: new Error('the broker is stopping') };
 }

@@ -5,9 +5,9 @@ import { GROUP_CONFIGS } from './group-configs.ts';
 import { NODE_CONFIGS } from './node-configs.ts';
 import { TOPIC_CONFIGS } from './topic-configs.ts';
 
-/** Far above the length of any valid value. */
+/** Characters in a value; far more than any valid value has. */
 const VALUE_LENGTH_MAX = 1024;
-/** Enough for 10,000 partitions with three replicas each, or 10,000 records. */
+/** Characters in a long list: enough for 10,000 partitions with three replicas each, or 10,000 records. */
 const LONG_LIST_LENGTH_MAX = 384 * 1024;
 const INT64_MAX = 2n ** 63n - 1n;
 
@@ -72,14 +72,14 @@ function valueProblem(definition: ConfigDefinition, name: string, value: string)
   if (value.length > lengthMax)
     return `The value of ${name} has ${value.length} characters. Give at most ${lengthMax}.`;
   const shown = JSON.stringify(value.slice(0, VALUE_LENGTH_MAX));
-  const expected = unlikeType(definition.type, value);
+  const expected = expectedInstead(definition.type, value);
   if (expected !== undefined) return `${name}=${shown} is not valid. Give ${expected}.`;
   if (definition.fixed === undefined || value === definition.defaultValue) return undefined;
   return `${name}=${shown} is not valid. ${definition.fixed}`;
 }
 
 /** Returns what is expected instead of the value, or undefined when the value has the right type. */
-function unlikeType(type: ConfigType, value: string): string | undefined {
+function expectedInstead(type: ConfigType, value: string): string | undefined {
   switch (type.kind) {
     case 'integer': {
       const max = type.max === Number.MAX_SAFE_INTEGER ? INT64_MAX : BigInt(type.max);

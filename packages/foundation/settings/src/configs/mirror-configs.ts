@@ -5,7 +5,7 @@ const STATES = ['none', 'mirroring', 'stopped'] as const;
 /** See the config `mirror.state`. */
 export type MirrorState = (typeof STATES)[number];
 
-function managed(name: string, type: ConfigType, defaultValue: string, doc: string): ConfigDefinition {
+function managedConfig(name: string, type: ConfigType, defaultValue: string, doc: string): ConfigDefinition {
   return { name, defaultName: name, type, defaultValue, scopes: ['topic'], isManaged: true, doc };
 }
 
@@ -13,15 +13,20 @@ const TEXT: ConfigType = { kind: 'text' };
 
 /** What `moldau mirror` notes on a topic. */
 export const MIRROR_CONFIGS: readonly ConfigDefinition[] = [
-  managed(
+  managedConfig(
     'mirror.state',
     { kind: 'choice', values: STATES },
     'none',
     'Who may write to the topic: producers (none), only a mirror (mirroring), or nobody (stopped). Set by moldau mirror.',
   ),
-  managed('mirror.link', TEXT, '', 'The mirror that the topic belongs to. Set by moldau mirror.'),
-  managed('mirror.source.topic.id', TEXT, '', 'Id of the topic of which this one is a copy. Set by moldau mirror.'),
-  managed('mirror.error', TEXT, '', 'Why the mirror no longer copies this topic. Set by moldau mirror.'),
+  managedConfig('mirror.link', TEXT, '', 'The mirror that the topic belongs to. Set by moldau mirror.'),
+  managedConfig(
+    'mirror.source.topic.id',
+    TEXT,
+    '',
+    'Id of the topic of which this one is a copy. Set by moldau mirror.',
+  ),
+  managedConfig('mirror.error', TEXT, '', 'Why the mirror no longer copies this topic. Set by moldau mirror.'),
 ];
 
 export function mirrorStateOf(value: string | undefined): MirrorState {

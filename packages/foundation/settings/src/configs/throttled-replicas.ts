@@ -6,8 +6,8 @@ export type ThrottledReplicas = '*' | ReadonlySet<string>;
 
 const NONE: ThrottledReplicas = new Set();
 
-/** Enough for the topics that are reassigned at the same time. */
-const KNOWN_MAX = 16;
+/** Parsed lists that are cached: enough for the topics that are reassigned at the same time. */
+const CACHED_LISTS_MAX = 16;
 /** Parsed values. A list may name all replicas of a large topic, and is read whenever one of its partitions changes. */
 const known = new Map<string, ThrottledReplicas>();
 
@@ -16,7 +16,7 @@ export function throttledReplicas(value: string): ThrottledReplicas {
   if (value === '') return NONE;
   let replicas = known.get(value);
   if (replicas === undefined) {
-    if (known.size >= KNOWN_MAX) known.clear();
+    if (known.size >= CACHED_LISTS_MAX) known.clear();
     replicas = parse(value);
     known.set(value, replicas);
   }

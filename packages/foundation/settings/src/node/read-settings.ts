@@ -15,7 +15,7 @@ export interface SettingSources {
   readonly sets: readonly string[];
 }
 
-interface Given {
+interface GivenSetting {
   readonly text: string;
   readonly where: string;
 }
@@ -52,7 +52,7 @@ function environmentVariable(name: string): string {
 export function readSettings(sources: SettingSources): { settings: Settings; warnings: string[] } {
   const problems: string[] = [];
   const warnings: string[] = [];
-  const given = new Map<string, Given>();
+  const given = new Map<string, GivenSetting>();
   const definitions = new Map(BY_NAME);
   const give = (definition: SettingDefinition, text: string, where: string): void => {
     const { name, type } = definition;
@@ -111,7 +111,7 @@ export function publicSettings(
   );
 }
 
-interface Entry extends Given {
+interface Entry extends GivenSetting {
   readonly name: string;
 }
 

@@ -51,7 +51,7 @@ const THIS_MACHINE = 'localhost,127.0.0.1,::1';
 /** Makes an authority, and certificates for the nodes (default: this machine) and an administrator. @throws CliError */
 export function initAuthority(options: AuthorityOptions): Promise<IssuedCertificate[]> {
   const { directory, nodes = [], users = [] } = options;
-  return explained(async () => {
+  return withFileErrors(async () => {
     const holders = holdersOf({
       nodes: nodes.length > 0 ? nodes : [THIS_MACHINE],
       users: [...new Set([ADMINISTRATOR, ...users])],
@@ -81,7 +81,7 @@ export function initAuthority(options: AuthorityOptions): Promise<IssuedCertific
 
 /** Makes certificates for further nodes and users. @throws CliError */
 export function issueCertificates(options: AuthorityOptions): Promise<IssuedCertificate[]> {
-  return explained(async () => {
+  return withFileErrors(async () => {
     const holders = holdersOf(options);
     if (holders.length === 0) throw usageError('name at least one --node or --user');
     const authority = await readAuthority(options.directory);
@@ -93,7 +93,7 @@ export function issueCertificates(options: AuthorityOptions): Promise<IssuedCert
 
 /** Replaces the key stores of these holders (default: all). A node keeps its hosts and gains the given ones. @throws CliError */
 export function renewCertificates(options: AuthorityOptions): Promise<IssuedCertificate[]> {
-  return explained(async () => {
+  return withFileErrors(async () => {
     const named = holdersOf(options);
     const authority = await readAuthority(options.directory);
     const holders: Holder[] = [];
@@ -105,7 +105,7 @@ export function renewCertificates(options: AuthorityOptions): Promise<IssuedCert
   });
 }
 
-interface Signed {
+interface SignedCertificate {
   readonly holder: Holder;
   readonly folder: string;
   readonly keyStore: string;
@@ -116,7 +116,7 @@ async function sign(
   options: AuthorityOptions,
   authority: KeyPair,
   holders: readonly Holder[],
-  save: (signed: Signed) => Promise<void>,
+  save: (signed: SignedCertificate) => Promise<void>,
 ): Promise<IssuedCertificate[]> {
   const validToMs = Date.now() + (options.days ?? DAYS_DEFAULT) * DAY_MS;
   const issued: IssuedCertificate[] = [];
@@ -130,11 +130,11 @@ async function sign(
   return issued;
 }
 
-function createFolder({ holder, folder, keyStore, trustStore }: Signed): Promise<void> {
+function createFolder({ holder, folder, keyStore, trustStore }: SignedCertificate): Promise<void> {
   return create(folder, [[KEY_STORE, keyStore], [TRUST_STORE, trustStore], propertiesFile(holder, folder)]);
 }
 
-async function replaceKeyStore({ folder, keyStore }: Signed): Promise<void> {
+async function replaceKeyStore({ folder, keyStore }: SignedCertificate): Promise<void> {
   const next = `${KEY_STORE}.${randomBytes(4).toString('hex')}`;
   await create(folder, [[next, keyStore]]);
   await rename(path.join(folder, next), path.join(folder, KEY_STORE));
@@ -194,8 +194,8 @@ async function readStore(file: string, hint: string): Promise<KeyPair> {
   }
 }
 
-/** Reports a refusal of the file system as an obstacle, not as a bug. */
-async function explained<T>(work: () => Promise<T>): Promise<T> {
+/** Runs the work, and turns an error of the file system into a CliError. */
+async function withFileErrors<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (cause) {

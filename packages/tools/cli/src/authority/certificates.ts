@@ -12,7 +12,7 @@ export interface CertificateRequest {
   readonly validToMs: number;
 }
 
-/** Only the subject of a node has this unit, so no user name can equal it. */
+/** Organizational unit of nodes. Only their subjects have it, so no user's subject can equal a node's. */
 export const NODE_UNIT = 'moldau-nodes';
 
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;

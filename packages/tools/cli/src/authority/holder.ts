@@ -6,21 +6,21 @@ import { NODE_UNIT } from './certificates.ts';
 /** The machine or the user that a certificate is for. */
 export interface Holder {
   readonly kind: 'node' | 'user';
-  /** Also the name of its folder. */
+  /** Name of the holder, and of its folder. */
   readonly name: string;
   readonly hosts: readonly string[];
 }
 
-/** All nodes have one subject, so that a new node needs no change of the others. Their hosts tell them apart. */
+/** Common name of all nodes, so that a new node needs no change of the others. Their hosts tell them apart. */
 export const NODE_COMMON_NAME = 'node';
 export const ADMINISTRATOR = 'admin';
-/** Key and certificate are in one file, so that one rename replaces both. */
+/** File with both key and certificate, so that one rename replaces them together. */
 export const KEY_STORE = 'keystore.pem';
 export const TRUST_STORE = 'ca.pem';
 
 const HOST_LENGTH_MAX = 253;
 const HOST = /^(\*\.)?\w[\w-]{0,62}(\.\w[\w-]{0,62})*$/;
-/** X.509 allows 64 characters. These need no escape in a subject, a path or a list of principals. */
+/** A user name: at most 64 characters (X.509) that need no escape in a subject, a path or a list of principals. */
 const USER = /^\w[\w.@-]{0,63}$/;
 
 /** @param text the names of one machine, separated by commas @throws CliError */

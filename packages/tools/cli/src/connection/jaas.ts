@@ -13,7 +13,7 @@ export function jaasOptions(text: string): ReadonlyMap<string, string> {
   const words: string[] = [];
   let shape = '';
   for (const [, , quoted, bare, sign] of text.matchAll(TOKEN)) {
-    const word = quoted === undefined ? bare : unescaped(quoted);
+    const word = quoted === undefined ? bare : unescapeJaas(quoted);
     if (word !== undefined) words.push(word);
     shape += word === undefined ? (sign ?? '') : 'w';
   }
@@ -24,7 +24,7 @@ export function jaasOptions(text: string): ReadonlyMap<string, string> {
   return options;
 }
 
-function unescaped(text: string): string {
+function unescapeJaas(text: string): string {
   return text.replace(/\\(?:([0-3]?[0-7]{1,2})|(.))/g, (_, octal: string | undefined, letter: string) =>
     octal === undefined ? (ESCAPES[letter] ?? letter) : String.fromCharCode(Number.parseInt(octal, 8)),
   );

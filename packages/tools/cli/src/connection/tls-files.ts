@@ -21,17 +21,18 @@ export interface TlsFiles {
 export async function readTls(files: TlsFiles): Promise<TlsClientOptions> {
   const { trustStore, trustStorePassword, keyStore, key, keyPassword, keyStorePassword: storePassword } = files;
   if (key !== undefined && keyStore === undefined) throw usageError('there is a key, but no certificate');
-  const ca = trustStore && (await opened(trustStore, readTrustStore(await bytesOf(trustStore), trustStorePassword)));
+  const ca =
+    trustStore && (await withSourceInErrors(trustStore, readTrustStore(await bytesOf(trustStore), trustStorePassword)));
   if (keyStore === undefined) return { ca };
   const bytes = Buffer.concat(await Promise.all((key ? [keyStore, key] : [keyStore]).map(bytesOf)));
-  return { ca, ...(await opened(keyStore, readKeyStore(bytes, { storePassword, keyPassword }))) };
+  return { ca, ...(await withSourceInErrors(keyStore, readKeyStore(bytes, { storePassword, keyPassword }))) };
 }
 
 async function bytesOf(source: Source): Promise<Uint8Array> {
   return typeof source === 'string' ? await readSmallFile(source) : source;
 }
 
-async function opened<Content>(source: Source, opening: Promise<Content>): Promise<Content> {
+async function withSourceInErrors<Content>(source: Source, opening: Promise<Content>): Promise<Content> {
   try {
     return await opening;
   } catch (error) {

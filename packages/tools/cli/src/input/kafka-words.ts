@@ -17,7 +17,7 @@ const PROPERTIES: ReadonlySet<string> = new Set(['--property', '--reader-propert
 const PROPERTY_HINT = 'supported are parse.key, print.key and key.separator; for more, use -K and -f';
 
 /** Translates options of Kafka's console tools in the arguments of a command. @throws CliError */
-export function inOurWords(argv: readonly string[]): readonly string[] {
+export function translateKafkaOptions(argv: readonly string[]): readonly string[] {
   const words: string[] = [];
   const properties = new Map<string, string>();
   for (let at = 0; at < argv.length; at++) {

@@ -36,8 +36,8 @@ export const MOVE_COLUMNS: readonly Column<PlannedMove>[] = [
 ];
 const PLAN_COLUMNS: readonly Column<MoveRow>[] = [
   ...MOVE_COLUMNS,
-  { header: 'ADDS', value: (move) => listed(move.adding) },
-  { header: 'REMOVES', value: (move) => listed(move.removing) },
+  { header: 'ADDS', value: (move) => brokerIdsText(move.adding) },
+  { header: 'REMOVES', value: (move) => brokerIdsText(move.removing) },
   { header: 'RECORDS', value: (move) => move.records ?? '?', right: true },
   { header: 'SIZE', value: (move) => bytesText(move.bytes), right: true },
 ];
@@ -129,7 +129,7 @@ export async function runMoves(context: Context, admin: Admin, run: MoveRun): Pr
   // The moves of other clients share the rate, so it stays for them.
   if (rate !== undefined && !topics.some(({ partitions }) => partitions.some(isMoving)))
     await setMoveRate(admin, undefined, context.call);
-  const elsewhere = tellChanged(context, begun, topics);
+  const elsewhere = reportChangedMoves(context, begun, topics);
   if (awaited.size > 0) context.note(`done: ${counted(awaited.size - elsewhere, 'partition')}`);
   return elsewhere === 0 ? exitCode : EXIT.someFailed;
 }
@@ -150,7 +150,11 @@ export async function alterAll(
 }
 
 /** Reports moves that another client has cancelled or changed, and returns their number. Deleted topics are no error. */
-function tellChanged(context: Context, moves: readonly PlannedMove[], topics: readonly TopicDescription[]): number {
+function reportChangedMoves(
+  context: Context,
+  moves: readonly PlannedMove[],
+  topics: readonly TopicDescription[],
+): number {
   const partitions = partitionsByKey(topics);
   let changed = 0;
   for (const move of moves) {
@@ -164,6 +168,6 @@ function tellChanged(context: Context, moves: readonly PlannedMove[], topics: re
 }
 
 /** `1,2`, or `-` for no broker. */
-export function listed(ids: readonly number[]): string {
+export function brokerIdsText(ids: readonly number[]): string {
   return ids.length === 0 ? '-' : ids.join(',');
 }

@@ -1,11 +1,11 @@
 import { bytesText, durationText } from './amounts.ts';
 import { counted } from './counted.ts';
-import type { Done } from './progress.ts';
+import type { ProgressState } from './progress.ts';
 
 /** What reassignments still have to do at one moment. */
 export interface Backlog {
   readonly partitions: number;
-  /** Null if a broker has not reported its sizes. */
+  /** Bytes that remain to be copied; null if a broker has not reported its sizes. */
   readonly bytesLeft: number | null;
 }
 
@@ -20,7 +20,7 @@ export class CopyProgress {
   #samples: { readonly atMs: number; readonly bytesLeft: number }[] = [];
   #bytesMax = 0;
 
-  update({ partitions, bytesLeft }: Backlog, atMs: number): Required<Done> {
+  update({ partitions, bytesLeft }: Backlog, atMs: number): Required<ProgressState> {
     const moving = `${counted(partitions, 'partition')} moving`;
     if (bytesLeft === null) return { count: partitions, share: undefined, text: `${moving}, sizes unknown` };
     const latest = { atMs, bytesLeft };

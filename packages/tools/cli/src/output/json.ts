@@ -43,7 +43,7 @@ export class EnvelopeParts {
     let text = this.#begun ? '' : `{\n  "apiVersion": "v1",\n  "kind": ${toJson(this.#kind)},\n  "items": [`;
     this.#begun = true;
     for (const item of items) {
-      text += `${this.#hasItems ? ',' : ''}\n    ${indented(item, '    ')}`;
+      text += `${this.#hasItems ? ',' : ''}\n    ${indentJson(item, '    ')}`;
       this.#hasItems = true;
     }
     return text;
@@ -51,12 +51,12 @@ export class EnvelopeParts {
 
   /** Call this once, after at least one call of {@link items}. */
   end(errors: readonly JsonError[]): string {
-    return `${this.#hasItems ? '\n  ' : ''}],\n  "errors": ${indented(errors, '  ')}\n}\n`;
+    return `${this.#hasItems ? '\n  ' : ''}],\n  "errors": ${indentJson(errors, '  ')}\n}\n`;
   }
 }
 
-/** JSON escapes line ends within strings, so every remaining one is between two lines of the document. */
-function indented(value: unknown, indent: string): string {
+/** Returns JSON with each line indented. That changes no string, because JSON escapes their line ends. */
+function indentJson(value: unknown, indent: string): string {
   return toJson(value, 2).replaceAll('\n', `\n${indent}`);
 }
 

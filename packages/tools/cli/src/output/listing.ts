@@ -7,7 +7,7 @@ import { type Column, Table } from './table.ts';
 export type OutputFormat = 'table' | 'json' | 'jsonl';
 
 /** Description of a listing. */
-export interface Listed<T> {
+export interface ListingSpec<T> {
   /** `kind` of the JSON document. */
   readonly kind: string;
   readonly columns: readonly Column<T>[];
@@ -28,7 +28,7 @@ export class Listing<T> {
 
   constructor(
     stdout: Writable,
-    listed: Listed<T>,
+    listed: ListingSpec<T>,
     options: { readonly output: OutputFormat; readonly headers: boolean },
   ) {
     this.#stdout = stdout;

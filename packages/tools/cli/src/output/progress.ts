@@ -6,7 +6,7 @@ import type { Writable } from 'node:stream';
 import { counted } from './counted.ts';
 
 /** Progress so far. */
-export interface Done {
+export interface ProgressState {
   /** Number of finished items. */
   readonly count: number;
   /** 0 to 1; undefined if the total is unknown. */
@@ -42,8 +42,8 @@ export class Progress {
     this.#nextAtMs = this.#startedAtMs + (stderr.isTTY === true ? BAR_DELAY_MS : LINE_INTERVAL_MS);
   }
 
-  /** May be called often: it prints only after an interval, and only if the count has changed. */
-  update({ count, share, text: given }: Done): void {
+  /** Prints the progress if an interval has passed and the count has changed. It may be called often. */
+  update({ count, share, text: given }: ProgressState): void {
     const nowMs = this.#nowMs();
     if (nowMs < this.#nextAtMs || (given === undefined && count === this.#shownCount)) return;
     this.#shownCount = count;
@@ -67,7 +67,7 @@ export class Progress {
     this.#isDrawn = false;
   }
 
-  #text({ count, share }: Done, elapsedMs: number): string {
+  #text({ count, share }: ProgressState, elapsedMs: number): string {
     const perSecond = Math.round(count / (elapsedMs / 1000));
     const parts = [counted(count, this.#noun), `${perSecond.toLocaleString('en')}/s`];
     if (share !== undefined && share > 0) {

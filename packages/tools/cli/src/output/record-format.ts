@@ -1,7 +1,7 @@
 import { printableLines } from '@moldau/base';
 import type { Message } from '@moldau/client';
 import { usageError } from '../cli-error.ts';
-import { unescaped } from '../input/escapes.ts';
+import { unescapeText } from '../input/escapes.ts';
 import { textOfBytes } from './record-json.ts';
 import { timeText } from './time-text.ts';
 
@@ -32,7 +32,7 @@ export function recordFormat(
 ): (message: Message) => Uint8Array {
   const parts: (string | ((message: Message) => string | Uint8Array))[] = [];
   for (const [token, escaped, verb] of format.matchAll(/\\(.)|%(.?)|[^\\%]+|\\$/gsu)) {
-    if (escaped !== undefined) parts.push(unescaped(token));
+    if (escaped !== undefined) parts.push(unescapeText(token));
     else if (verb === '%') parts.push('%');
     else if (verb === undefined) parts.push(token);
     else {

@@ -15,7 +15,7 @@ export interface Place extends PartitionName {
 }
 
 /** Records of a partition at the start of the command: offsets `[first, end)`. */
-interface Held extends PartitionName {
+interface OffsetRange extends PartitionName {
   readonly first: bigint;
   readonly end: bigint;
 }
@@ -64,7 +64,7 @@ async function offsetsAt(
 }
 
 /** A relative offset is limited to the records of the partition. An absolute offset out of range is an error. */
-function startIn(context: Context, held: Held, start: StartOffset, time: bigint): bigint {
+function startIn(context: Context, held: OffsetRange, start: StartOffset, time: bigint): bigint {
   const { topic, partition, first, end } = held;
   switch (start.kind) {
     case 'start':
@@ -82,7 +82,7 @@ function startIn(context: Context, held: Held, start: StartOffset, time: bigint)
 }
 
 /** Starting at another offset would print records that the user did not ask for. */
-function notThere({ topic, partition, first, end }: Held, wanted: bigint): CliError {
+function notThere({ topic, partition, first, end }: OffsetRange, wanted: bigint): CliError {
   const holds = first === end ? `has no records, and its next offset is ${end}` : `has offsets ${first} to ${end - 1n}`;
   return new CliError('OFFSET_OUT_OF_RANGE', `${topic}/${partition} ${holds}: ${wanted} is out of range`, {
     exitCode: EXIT.someFailed,

@@ -1,4 +1,4 @@
-import { installed, installedJars, KAFKA_VERSION } from '@moldau/harness';
+import { ensureInstalled, ensureJars, KAFKA_VERSION } from '@moldau/harness';
 
 export const NATS_VERSION = '2.15.3';
 const NATS_TOOL_VERSION = '0.5.0';
@@ -29,14 +29,14 @@ export class Rivals {
 
   /** Returns the class path with Kafka's jars, for `java -cp`. @throws DevError if they cannot be installed */
   kafkaClassPath(): Promise<string> {
-    this.#jars ??= installedJars({ name: 'kafka', packages: JARS, signal: this.#signal });
+    this.#jars ??= ensureJars({ name: 'kafka', packages: JARS, signal: this.#signal });
     return this.#jars;
   }
 
   /** Returns the directory with `nats-server` and `nats`. @throws DevError if they cannot be installed */
   natsPrograms(): Promise<string> {
     const wanted = { name: 'nats', packages: GO_MODULES, signal: this.#signal };
-    this.#nats ??= installed(wanted, async (folder, step) => {
+    this.#nats ??= ensureInstalled(wanted, async (folder, step) => {
       for (const module of GO_MODULES) await step('go', ['install', module], { GOBIN: folder });
     });
     return this.#nats;

@@ -101,7 +101,7 @@ export const ROWS: readonly Row[] = [
   tail(10),
   history(),
   restart(),
-  stored(),
+  storedDataRow(),
   topics(),
 ];
 
@@ -246,7 +246,7 @@ function restart(): Row {
 }
 
 /** Measures with much stored data, for comparison with the rows that start with empty disks. */
-function stored(): Row {
+function storedDataRow(): Row {
   const recordsPerSecond = 1_000;
   return {
     name: 'stored',

@@ -27,14 +27,14 @@ const SPARE_BYTES = 5e9;
  * @throws the reason of the signal when it aborts
  */
 export async function measureAll(run: Run): Promise<FigureResult[]> {
-  const measured = new Map<Row, Map<Contestant, Measured[]>>();
+  const measured = new Map<Row, Map<Contestant, RowValues[]>>();
   for (let round = 0; round < run.rounds; round++) {
     for (const row of run.rows) {
       const first = round % run.contestants.length;
       for (const contestant of [...run.contestants.slice(first), ...run.contestants.slice(0, first)]) {
         const result = await measure(run, row, contestant);
         run.onMeasured(`round ${round + 1} of ${run.rounds}, ${row.name}, ${contestant.name}: ${wordsOf(result, row)}`);
-        const ofRow = measured.get(row) ?? new Map<Contestant, Measured[]>();
+        const ofRow = measured.get(row) ?? new Map<Contestant, RowValues[]>();
         measured.set(row, ofRow.set(contestant, [...(ofRow.get(contestant) ?? []), result]));
       }
     }
@@ -51,9 +51,9 @@ export async function measureAll(run: Run): Promise<FigureResult[]> {
 }
 
 /** Values of a row, or the reason why there are none. */
-type Measured = { readonly values: readonly number[] } | { readonly missing: string };
+type RowValues = { readonly values: readonly number[] } | { readonly missing: string };
 
-async function measure(run: Run, row: Row, contestant: Contestant): Promise<Measured> {
+async function measure(run: Run, row: Row, contestant: Contestant): Promise<RowValues> {
   run.signal.throwIfAborted();
   const directory = mkdtempSync(path.join(run.data, `${contestant.system}-`));
   let cluster: Cluster | undefined;
@@ -87,13 +87,13 @@ function gigabytes(bytes: number): string {
   return (bytes / 1e9).toFixed(1);
 }
 
-function entryOf({ name, system }: Contestant, all: readonly Measured[], index: number): Entry {
+function entryOf({ name, system }: Contestant, all: readonly RowValues[], index: number): Entry {
   const values = all.flatMap((one) => ('values' in one ? one.values.slice(index, index + 1) : []));
   const missing = all.flatMap((one) => ('missing' in one ? [one.missing] : [])).at(-1);
   return { contestant: name, system, values, ...(missing !== undefined && { missing }) };
 }
 
-function wordsOf(measured: Measured, row: Row): string {
+function wordsOf(measured: RowValues, row: Row): string {
   if ('missing' in measured) return measured.missing;
   return measured.values.map((value, index) => `${value.toFixed(2)} ${row.figures[index]?.unit}`).join(', ');
 }

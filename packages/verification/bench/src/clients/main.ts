@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createClient } from '@moldau/client';
-import { installed, runScript, runTool } from '@moldau/harness';
+import { ensureInstalled, runScript, runTool } from '@moldau/harness';
 import { DevError, LocalCluster } from '@moldau/local-cluster';
 import { LoneKafka } from '../against/contestants/lone-kafka.ts';
 import { summarize } from '../against/statistics.ts';
@@ -24,7 +24,7 @@ const FIGURE_WIDTH = 36;
 const RUN_MS_MAX = 60_000;
 
 /** Values of each round, by figure and client. */
-type Measured = Map<string, Map<string, number[]>>;
+type ValuesByFigure = Map<string, Map<string, number[]>>;
 
 await runScript({ usage: CLIENTS_USAGE, read: (argv) => clientsOptions(argv.slice(1)), run: main });
 
@@ -51,7 +51,7 @@ async function main(options: ClientsOptions): Promise<number> {
 }
 
 async function installClients(signal: AbortSignal): Promise<string> {
-  return await installed({ name: 'clients', packages: PACKAGES, signal }, async (folder, step) => {
+  return await ensureInstalled({ name: 'clients', packages: PACKAGES, signal }, async (folder, step) => {
     writeFileSync(path.join(folder, 'package.json'), '{ "private": true, "type": "module" }\n');
     const quiet = ['--no-package-lock', '--no-audit', '--no-fund', '--ignore-scripts'];
     await step('npm', ['install', '--prefix', folder, ...quiet, ...PACKAGES]);
@@ -73,8 +73,8 @@ async function startBroker({ broker }: ClientsOptions, directory: string, signal
 async function measureAll(
   { rounds, seconds }: ClientsOptions,
   { address, folder, signal }: { readonly address: string; readonly folder: string; readonly signal: AbortSignal },
-): Promise<Measured> {
-  const measured: Measured = new Map();
+): Promise<ValuesByFigure> {
+  const measured: ValuesByFigure = new Map();
   let runs = 0;
   const run = async (client: string, measure: Measure): Promise<Record<string, number>> => {
     const topic = await newTopic(address, `${measure}-${runs++}`);
@@ -125,7 +125,7 @@ async function newTopic(address: string, name: string): Promise<string> {
 }
 
 /** Median, lowest and highest value, and the ratio of the median to that of `@moldau/client`. */
-function tableOf(measured: Measured): string {
+function tableOf(measured: ValuesByFigure): string {
   const lines: string[] = [];
   for (const [figure, clients] of measured) {
     const ours = summarize(clients.get('moldau') ?? [])?.median ?? Number.NaN;

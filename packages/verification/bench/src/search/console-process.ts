@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { present } from '@moldau/base';
-import { endsWithUs } from '@moldau/harness';
+import { killOnExit } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 
 const COMMAND = fileURLToPath(new URL('../../../../tools/cli/src/main.ts', import.meta.url));
@@ -17,7 +17,7 @@ export interface ConsoleProcess extends AsyncDisposable {
 export async function startConsoleProcess(bootstrap: readonly string[]): Promise<ConsoleProcess> {
   const argv = [COMMAND, '-b', bootstrap.join(','), 'console', '--listen', '127.0.0.1:0'];
   const child = spawn(process.execPath, argv, { stdio: ['ignore', 'pipe', 'pipe'] });
-  endsWithUs(child);
+  killOnExit(child);
   const ended = once(child, 'exit');
   let said = '';
   const url = await new Promise<string>((resolve, reject) => {

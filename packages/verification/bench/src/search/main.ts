@@ -6,7 +6,7 @@ import { runScript } from '@moldau/harness';
 import { LocalCluster } from '@moldau/local-cluster';
 import { chromium } from 'playwright-core';
 import { startConsoleProcess } from './console-process.ts';
-import { type Measured, measureSearch } from './measure-search.ts';
+import { measureSearch, type SearchMeasurement } from './measure-search.ts';
 import { fillTopic, searchesOf } from './orders.ts';
 import { SEARCH_USAGE, type SearchOptions, searchOptions } from './search-options.ts';
 
@@ -46,7 +46,7 @@ async function main(options: SearchOptions): Promise<number> {
   return 0;
 }
 
-function cellsOf(measured: Measured, records: number): string[] {
+function cellsOf(measured: SearchMeasurement, records: number): string[] {
   const { seconds, events, gapMsMax, serverBytesMax, browserBytesMax, latencyMs } = measured;
   const whole = [
     records / seconds,

@@ -27,7 +27,7 @@ const EVENT_CLOCK = `{
   };
 }`;
 
-export interface Measured {
+export interface SearchMeasurement {
   /** From the request of the page to the last event. */
   readonly seconds: number;
   readonly events: number;
@@ -39,7 +39,11 @@ export interface Measured {
 }
 
 /** Opens the link of a search, and waits until the page says that it is complete. @throws DevError for a wrong result */
-export async function measureSearch(browser: Browser, server: ConsoleProcess, search: Search): Promise<Measured> {
+export async function measureSearch(
+  browser: Browser,
+  server: ConsoleProcess,
+  search: Search,
+): Promise<SearchMeasurement> {
   await using page = await browser.newPage();
   await page.addInitScript(EVENT_CLOCK);
   await page.goto(`${server.url}/#/topics/${TOPIC}/messages?${new URLSearchParams(search.query)}`);

@@ -1,7 +1,7 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
-import { endsWithUs } from '@moldau/harness';
+import { killOnExit } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 import { type Usage, usageOf } from '../against/process-usage.ts';
 
@@ -14,7 +14,7 @@ export class ApplicationProcess {
   /** @param signal kills the process */
   constructor([program = '', ...argv]: readonly string[], signal: AbortSignal) {
     this.#child = spawn(program, argv, { stdio: ['pipe', 'pipe', 'inherit'], signal, killSignal: 'SIGKILL' });
-    endsWithUs(this.#child);
+    killOnExit(this.#child);
     const fail = (error: Error): void => {
       this.#failure ??= error;
     };

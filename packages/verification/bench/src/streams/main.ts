@@ -4,7 +4,7 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { type Admin, type Client, createClient, string } from '@moldau/client';
-import { installedJars, KAFKA_VERSION, runScript } from '@moldau/harness';
+import { ensureJars, KAFKA_VERSION, runScript } from '@moldau/harness';
 import { DevError, LocalCluster } from '@moldau/local-cluster';
 import { numberText } from '../against/report/numbers.ts';
 import { summarize } from '../against/statistics.ts';
@@ -14,7 +14,7 @@ import { type Load, STREAMS_USAGE, type StreamsOptions, streamsOptions } from '.
 const JARS = [`org.apache.kafka:kafka-streams:${KAFKA_VERSION}`, 'org.slf4j:slf4j-simple:1.7.36'];
 const OUR_PROGRAM = fileURLToPath(new URL('../streams-run/main.ts', import.meta.url));
 const JAVA_PROGRAM = fileURLToPath(new URL('KafkaStreamsLoad.java', import.meta.url));
-/** Without a limit the JVM takes a quarter of the machine's memory before it collects in earnest. */
+/** Limits the heap. Otherwise the JVM takes a quarter of the machine's memory before it collects in earnest. */
 const JAVA_OPTIONS = ['-Xmx512m', '-Dorg.slf4j.simpleLogger.defaultLogLevel=error'];
 const PARTITIONS = 4;
 const KEYS = 10_000;
@@ -40,7 +40,7 @@ async function main(options: StreamsOptions): Promise<number> {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     process.on(signal, () => stop.abort(new DevError(`stopped by ${signal}`)));
   }
-  const classPath = await installedJars({ name: 'kafka-streams', packages: JARS, signal: stop.signal });
+  const classPath = await ensureJars({ name: 'kafka-streams', packages: JARS, signal: stop.signal });
   mkdirSync(options.data, { recursive: true });
   const data = mkdtempSync(path.join(options.data, '.moldau-bench-'));
   const nodes = { brokers: 1, controllers: 1, port: 0, restart: false };

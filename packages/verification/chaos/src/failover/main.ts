@@ -63,10 +63,10 @@ async function run(cluster: LocalCluster, { rounds, rate, supervised, allAtOnce 
   for (const text of summary(reports)) say(text);
   const found: ReadRecord[] = [];
   await readBack(client, TOPIC, (record) => found.push(record));
-  return tellVerdict(sent, found);
+  return printVerdict(sent, found);
 }
 
-function tellVerdict(sent: readonly SentRecord[], found: readonly ReadRecord[]): boolean {
+function printVerdict(sent: readonly SentRecord[], found: readonly ReadRecord[]): boolean {
   const verdict = checkHistory(sent, found);
   const { acknowledged, unknown, unknownFound, read, counts, violations } = verdict;
   say(

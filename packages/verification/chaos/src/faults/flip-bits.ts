@@ -9,7 +9,7 @@ type FlipSpec = Extract<FaultSpec, { kind: 'flip-bits' }>;
 
 const SEGMENT = /^\d{20}\.log$/;
 
-/** Enough bytes to recognise the damage later. */
+/** Bytes around a flipped bit that are kept, to recognise the damage later. */
 const SURROUNDINGS_BYTES = 64;
 
 /** A damaged place in a file, with its damaged bytes. */

@@ -46,7 +46,7 @@ export class Links {
     ]);
   }
 
-  /** Must be called whenever a node starts or ends. */
+  /** Updates the links of a node. Call it whenever the node starts or ends. */
   changed(node: NodeProcess): void {
     const { name } = node.plan;
     this.#nodes.set(name, node);

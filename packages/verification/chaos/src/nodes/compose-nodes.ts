@@ -9,7 +9,7 @@ import { runCommand, untilPasses } from './command.ts';
 import { type ClusterNode, controllersFirst, type Nodes } from './nodes.ts';
 
 /** The fields of `docker inspect` that are used here. */
-interface Inspected {
+interface DockerInspection {
   readonly Id: string;
   readonly Name: string;
   readonly Image: string;
@@ -30,7 +30,7 @@ interface Endpoint {
 }
 
 interface ContainerNode extends ClusterNode {
-  readonly container: Inspected;
+  readonly container: DockerInspection;
   /** What a lost disk takes with it. Undefined if the environment does not name the directories. */
   readonly directories: readonly string[] | undefined;
 }
@@ -85,7 +85,7 @@ async function findNodes(project: string): Promise<readonly ContainerNode[]> {
   const labels = [`com.docker.compose.project=${project}`, 'com.docker.compose.oneoff=False'];
   const listed = await docker('ps', '--all', '--quiet', ...labels.map((label) => `--filter=label=${label}`));
   const ids = listed.split('\n').filter((id) => id !== '');
-  const containers: readonly Inspected[] = ids.length === 0 ? [] : JSON.parse(await docker('inspect', ...ids));
+  const containers: readonly DockerInspection[] = ids.length === 0 ? [] : JSON.parse(await docker('inspect', ...ids));
   const nodes = containers.flatMap((container) => nodeOf(container) ?? []);
   if (nodes.length === 0) {
     throw new DevError(`the Compose project ${project} has no container with MOLDAU_NODE_ID and MOLDAU_PROCESS_ROLES`, {
@@ -100,7 +100,7 @@ async function findNodes(project: string): Promise<readonly ContainerNode[]> {
   return controllersFirst(nodes);
 }
 
-function nodeOf(container: Inspected): ContainerNode | undefined {
+function nodeOf(container: DockerInspection): ContainerNode | undefined {
   const { Env, Labels } = container.Config;
   const setting = (name: string): string | undefined => {
     const prefix = `MOLDAU_${name}=`;
@@ -124,7 +124,7 @@ function nodeOf(container: Inspected): ContainerNode | undefined {
 }
 
 /** Returns the arguments of `docker exec` for the container's health check. @throws DevError if it has none */
-function healthCheck({ Id, Name, Config }: Inspected): readonly string[] {
+function healthCheck({ Id, Name, Config }: DockerInspection): readonly string[] {
   const [kind, ...argv] = Config.Healthcheck?.Test ?? [];
   if (kind === 'CMD') return [Id, ...argv];
   if (kind === 'CMD-SHELL') return [Id, 'sh', '-c', ...argv];
@@ -138,7 +138,7 @@ async function wipe({ container, directories = [] }: ContainerNode): Promise<voi
   await docker('run', ...options, Image, ...directories, '-mindepth', '1', '-delete');
 }
 
-/** Without its aliases, the name of the service would no longer resolve. */
+/** Returns the options that reconnect a container. Without its aliases, its service name would not resolve. */
 function endpointOptions({ Aliases, IPAMConfig }: Endpoint): readonly string[] {
   return [
     ...(Aliases ?? []).map((alias) => `--alias=${alias}`),

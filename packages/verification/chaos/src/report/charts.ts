@@ -74,7 +74,7 @@ export function leadersChart(figures: Figures, load: number, topic: string): Mar
       const label =
         to - from > LABEL_WIDTH ? html`<text class="inside" x="${from + 6}" y="${top + 13}">${leader}</text>` : '';
       const className = leader < 0 ? 'nobody' : `broker${leader % 9}`;
-      return html`<rect class="${className}" x="${one(from)}" y="${top + 1}" width="${one(Math.max(to - from, 0.5))}" height="${ROW_HEIGHT - 2}"><title>partition ${partition}: ${leader < 0 ? 'no leader' : `led by broker ${leader}`}, ${seconds(fromMs)} to ${seconds(toMs)} s</title></rect>${label}`;
+      return html`<rect class="${className}" x="${oneDecimal(from)}" y="${top + 1}" width="${oneDecimal(Math.max(to - from, 0.5))}" height="${ROW_HEIGHT - 2}"><title>partition ${partition}: ${leader < 0 ? 'no leader' : `led by broker ${leader}`}, ${seconds(fromMs)} to ${seconds(toMs)} s</title></rect>${label}`;
     });
     return html`<text class="axis" x="${LEFT - 6}" y="${top + 13}" text-anchor="end">${partition}</text>${spans}`;
   });
@@ -98,7 +98,7 @@ function plot(figures: Figures, { title, ticks, lines }: Plot): Markup {
   const x = timeScale(figures);
   const grid = ticks.map(
     ({ at, text }) =>
-      html`<line class="grid" x1="${LEFT}" x2="${WIDTH - RIGHT}" y1="${one(at)}" y2="${one(at)}"/><text class="axis" x="${LEFT - 6}" y="${one(at + 4)}" text-anchor="end">${text}</text>`,
+      html`<line class="grid" x1="${LEFT}" x2="${WIDTH - RIGHT}" y1="${oneDecimal(at)}" y2="${oneDecimal(at)}"/><text class="axis" x="${LEFT - 6}" y="${oneDecimal(at + 4)}" text-anchor="end">${text}</text>`,
   );
   const drawn = lines.map(({ className, points }) => {
     let isBegun = false;
@@ -109,7 +109,7 @@ function plot(figures: Figures, { title, ticks, lines }: Plot): Markup {
       }
       const command = isBegun ? 'L' : 'M';
       isBegun = true;
-      return `${command}${one(x((index + 0.5) * figures.slotMs))} ${one(at)}`;
+      return `${command}${oneDecimal(x((index + 0.5) * figures.slotMs))} ${oneDecimal(at)}`;
     });
     return html`<path class="${className}" d="${path.join('')}"/>`;
   });
@@ -139,12 +139,13 @@ function faultBands(figures: Figures, height: number): Markup {
     const hasRoom = from >= labelledTo;
     if (hasRoom) labelledTo = from + LABEL_WIDTH;
     const label = hasRoom
-      ? html`<text class="fault-number" x="${one(from + 2)}" y="${bottom - 3}">${index + 1}</text>`
+      ? html`<text class="fault-number" x="${oneDecimal(from + 2)}" y="${bottom - 3}">${index + 1}</text>`
       : '';
     return html`${band('fault', from, x(repairsMs), bottom)}${band('repair', x(repairsMs), x(overMs), bottom)}${faultLine(from, height)}${label}`;
   });
   const kills = figures.killsMs.map(
-    (atMs) => html`<line class="kill-line" x1="${one(x(atMs))}" x2="${one(x(atMs))}" y1="${TOP}" y2="${bottom}"/>`,
+    (atMs) =>
+      html`<line class="kill-line" x1="${oneDecimal(x(atMs))}" x2="${oneDecimal(x(atMs))}" y1="${TOP}" y2="${bottom}"/>`,
   );
   return html`${bands}${kills}`;
 }
@@ -157,11 +158,11 @@ function faultLines(figures: Figures, height: number): Markup {
 }
 
 function faultLine(at: number, height: number): Markup {
-  return html`<line class="fault-line" x1="${one(at)}" x2="${one(at)}" y1="${TOP}" y2="${height - BOTTOM}"/>`;
+  return html`<line class="fault-line" x1="${oneDecimal(at)}" x2="${oneDecimal(at)}" y1="${TOP}" y2="${height - BOTTOM}"/>`;
 }
 
 function band(className: string, from: number, to: number, bottom: number): Markup {
-  return html`<rect class="${className}" x="${one(from)}" y="${TOP}" width="${one(Math.max(to - from, 0))}" height="${bottom - TOP}"/>`;
+  return html`<rect class="${className}" x="${oneDecimal(from)}" y="${TOP}" width="${oneDecimal(Math.max(to - from, 0))}" height="${bottom - TOP}"/>`;
 }
 
 function endsOf(
@@ -178,7 +179,7 @@ function timeAxis(figures: Figures, height: number): Markup {
   const count = Math.floor(figures.durationMs / 1000 / step) + 1;
   const ticks = Array.from({ length: count }, (_, index) => index * step).map(
     (second) =>
-      html`<text class="axis" x="${one(x(second * 1000))}" y="${height - 6}" text-anchor="middle">${second} s</text>`,
+      html`<text class="axis" x="${oneDecimal(x(second * 1000))}" y="${height - 6}" text-anchor="middle">${second} s</text>`,
   );
   return html`${ticks}`;
 }
@@ -213,7 +214,7 @@ function seconds(ms: number): string {
   return (ms / 1000).toFixed(1);
 }
 
-/** One decimal, because a screen does not show more. */
-function one(value: number): string {
+/** Formats a coordinate with one decimal, because a screen does not show more. */
+function oneDecimal(value: number): string {
   return value.toFixed(1);
 }

@@ -16,7 +16,7 @@ export interface SumVerdict {
   readonly violations: readonly Finding<SumViolationKind>[];
 }
 
-/** Enough to see what went wrong. */
+/** Findings that one check shows. */
 const TOLD_MAX = 20;
 
 /** Checks the sums that the readers of a bank computed. No transfer changes the sum of all accounts. */

@@ -201,13 +201,13 @@ function checkGaps(faults: readonly FaultFigures[], goals: Goals): Check[] {
     const gaps = same.map(({ gapMs }) => gapMs).sort((left, right) => left - right);
     const repairs = same.filter(({ repairsMs }) => repairsMs !== undefined).map(({ repairGapMs }) => repairGapMs);
     const over = `over ${gaps.length}`;
-    const afterwards = repairs.length === 0 ? '' : `; at most ${whole(Math.max(...repairs))} ms during the repair`;
+    const afterwards = repairs.length === 0 ? '' : `; at most ${wholeMs(Math.max(...repairs))} ms during the repair`;
     const [p50, p99] = [percentile(gaps, 0.5), percentile(gaps, 0.99)];
     return [
-      { name: `gap p50, ${name}`, ...against(`${whole(p50)} ms ${over}`, p50, goals.gapMsP50, ' ms'), findings: [] },
+      { name: `gap p50, ${name}`, ...against(`${wholeMs(p50)} ms ${over}`, p50, goals.gapMsP50, ' ms'), findings: [] },
       {
         name: `gap p99, ${name}`,
-        ...against(`${whole(p99)} ms ${over}${afterwards}`, p99, goals.gapMsP99, ' ms'),
+        ...against(`${wholeMs(p99)} ms ${over}${afterwards}`, p99, goals.gapMsP99, ' ms'),
         findings: [],
       },
     ];
@@ -229,7 +229,7 @@ function percentile(sorted: readonly number[], share: number): number {
   return sorted[Math.ceil(sorted.length * share) - 1] ?? 0;
 }
 
-function whole(ms: number): string {
+function wholeMs(ms: number): string {
   return ms.toFixed(0);
 }
 

@@ -2,7 +2,7 @@ import { type Consumer, type Message, MoldauError, string } from '@moldau/client
 import { sequenceOf } from './steady-load.ts';
 import type { WorkloadContext } from './workload.ts';
 
-/** Short, so that little has to be read again after a member is lost. */
+/** Time between commits. It is short, so that little is read again after a member is lost. */
 const COMMIT_INTERVAL_MS = 250;
 /** The shortest timeout that brokers allow, so that other members take over soon. */
 const SESSION_MS = 6_000;

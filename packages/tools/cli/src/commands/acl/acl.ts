@@ -81,9 +81,9 @@ export async function deleteAcls(context: Context, options: AclOptions): Promise
   return await context.show({ ...listed, items: await admin.deleteAcls(found, context.call) });
 }
 
-type Checked = Omit<AccessCheck, 'host'> & Omit<AccessDecision, 'acl'> & { readonly acl: Acl | null };
+type AccessRow = Omit<AccessCheck, 'host'> & Omit<AccessDecision, 'acl'> & { readonly acl: Acl | null };
 
-const CHECKED: readonly Column<Checked>[] = [
+const CHECKED: readonly Column<AccessRow>[] = [
   { header: 'RESULT', value: (each) => (each.allowed ? 'allowed' : 'denied') },
   { header: 'PRINCIPAL', value: (each) => each.principal },
   { header: 'OPERATION', value: (each) => each.operation },
@@ -101,7 +101,7 @@ export async function checkAcls(context: Context, options: AclOptions): Promise<
     },
   );
   const admin = await context.admin();
-  const items: Checked[] = [];
+  const items: AccessRow[] = [];
   for (const check of checks) {
     const decision = await admin.checkAccess(check, context.call);
     items.push({ ...check, ...decision, acl: decision.acl ?? null });
@@ -110,7 +110,7 @@ export async function checkAcls(context: Context, options: AclOptions): Promise<
   return items.every(({ allowed }) => allowed) ? EXIT.done : EXIT.no;
 }
 
-function ruleOf({ allowed, reason, acl }: Checked): string {
+function ruleOf({ allowed, reason, acl }: AccessRow): string {
   switch (reason) {
     case 'acl':
       return acl === null ? 'an ACL' : aclText(acl);

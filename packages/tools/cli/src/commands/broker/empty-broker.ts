@@ -1,6 +1,13 @@
 /** `broker drain` and `broker remove`. Both can be repeated after an interruption, and continue where they ended. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Cluster, type PlannedMove, partitionsByKey, planDrain, serving, targetOf } from '@moldau/admin-plans';
+import {
+  type Cluster,
+  type PlannedMove,
+  partitionsByKey,
+  planDrain,
+  runningBrokerIds,
+  targetOf,
+} from '@moldau/admin-plans';
 import type { Admin } from '@moldau/client';
 import { AUTO_REPLICA_REBALANCE, CORDONED_LOG_DIRS } from '@moldau/settings';
 import { CliError, EXIT, explain } from '../../cli-error.ts';
@@ -83,7 +90,7 @@ async function balancesReplicas(context: Context, admin: Admin): Promise<boolean
 
 /** @throws CliError for a partition of the broker that cannot be copied, or whose move would wait for another broker */
 function refuseEndless({ brokers, topics }: Cluster, brokerId: number, moves: readonly PlannedMove[]): void {
-  const running = serving(brokers);
+  const running = runningBrokerIds(brokers);
   const targets = new Map(moves.map((move) => [keyOf(move), move.to]));
   for (const [key, partition] of partitionsByKey(topics)) {
     if (!partition.replicas.includes(brokerId)) continue;

@@ -13,7 +13,7 @@ import {
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { readSmallText } from '../../input/small-file.ts';
-import type { Listed } from '../../output/listing.ts';
+import type { ListingSpec } from '../../output/listing.ts';
 import { type ChaosTarget, type ChaosTargetOptions, findChaosTarget } from './chaos-target.ts';
 
 export interface ChaosRunOptions extends ChaosTargetOptions {
@@ -21,7 +21,7 @@ export interface ChaosRunOptions extends ChaosTargetOptions {
   readonly out?: string;
 }
 
-const CHECKS: Listed<Check> = {
+const CHECKS: ListingSpec<Check> = {
   kind: 'ChaosCheckList',
   columns: [
     { header: 'CHECK', value: ({ name }) => name },
@@ -118,7 +118,7 @@ async function showOutcome(context: Context, { verdict, historyFile, reportFile 
   return violated.length === 0 ? EXIT.done : EXIT.someFailed;
 }
 
-/** Lies in the data directory of the local cluster, which ignores it. */
+/** Returns a new folder for a run, within the data directory of the local cluster, which ignores it. */
 function defaultDirectory(scenario: string): string {
   const time = new Date().toISOString().replaceAll(/[-:]|\.\d+Z$/g, '');
   return path.join('.moldau', 'chaos', `${scenario}-${time}`);

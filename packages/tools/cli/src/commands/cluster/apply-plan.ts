@@ -5,8 +5,8 @@ import { usageError } from '../../cli-error.ts';
 import { parsePrincipal } from '../../input/acl-rights.ts';
 import type { Config, Declaration, DeclaredTopic } from '../../input/declaration.ts';
 
-/** The part of a cluster that a declaration speaks of. */
-export interface Present {
+/** The current state of what a declaration names. */
+export interface CurrentState {
   readonly topics: readonly TopicDescription[];
   readonly configs: readonly ConfigDescription[];
   readonly acls: readonly Acl[];
@@ -30,7 +30,7 @@ export const CLUSTER: ConfigTarget = { type: 'cluster', name: '' };
  *
  * @throws CliError if a topic cannot become what is declared
  */
-export function planChanges({ config, topics, users }: Declaration, present: Present): Change[] {
+export function planChanges({ config, topics, users }: Declaration, present: CurrentState): Change[] {
   const declaredAcls = users.flatMap(({ acls }) => acls ?? []);
   const owners = new Set(users.filter(({ acls }) => acls !== undefined).map(({ name }) => parsePrincipal(name)));
   const ownedAcls = present.acls.filter(({ principal }) => owners.has(principal));
@@ -45,7 +45,7 @@ export function planChanges({ config, topics, users }: Declaration, present: Pre
   ];
 }
 
-function topicChanges(topic: DeclaredTopic, present: Present): Change[] {
+function topicChanges(topic: DeclaredTopic, present: CurrentState): Change[] {
   const { name, config } = topic;
   const found = present.topics.find((each) => each.name === name)?.partitions;
   if (found === undefined) return [{ kind: 'create-topic', topic }];
@@ -69,7 +69,7 @@ function topicChanges(topic: DeclaredTopic, present: Present): Change[] {
 }
 
 /** An equal value that is only inherited is set too: it would change with its source. */
-function configChanges(target: ConfigTarget, config: Config, { configs }: Present): Change[] {
+function configChanges(target: ConfigTarget, config: Config, { configs }: CurrentState): Change[] {
   const entries = configs.find(({ type, name }) => type === target.type && name === target.name)?.entries ?? [];
   const own = new Map(entries.filter(({ source }) => source === target.type).map(({ name, value }) => [name, value]));
   const different = Object.entries(config).filter(([name, value]) => own.get(name) !== value);

@@ -9,8 +9,8 @@ import type { Context } from '../../context.ts';
 import { type Declaration, readDeclaration } from '../../input/declaration.ts';
 import { readSmallText } from '../../input/small-file.ts';
 import { counted } from '../../output/counted.ts';
-import type { Listed } from '../../output/listing.ts';
-import { type Change, CLUSTER, type Present, planChanges } from './apply-plan.ts';
+import type { ListingSpec } from '../../output/listing.ts';
+import { type Change, CLUSTER, type CurrentState, planChanges } from './apply-plan.ts';
 
 export interface ApplyOptions {
   /** Topics are created only when this many brokers run, so that their replicas are spread over all of them. */
@@ -27,7 +27,7 @@ interface Step {
   run(): Promise<unknown>;
 }
 
-const CHANGES: Listed<Row> = {
+const CHANGES: ListingSpec<Row> = {
   kind: 'ChangeList',
   columns: [
     { header: 'CHANGE', value: ({ change }) => change },
@@ -64,7 +64,11 @@ export async function applyFile(context: Context, file: string, { brokers = 1 }:
 }
 
 /** Asks only for what is declared, so that a file without ACLs needs no authorizer and no right to see them. */
-async function describe({ call }: Context, admin: Admin, { config, topics, users }: Declaration): Promise<Present> {
+async function describe(
+  { call }: Context,
+  admin: Admin,
+  { config, topics, users }: Declaration,
+): Promise<CurrentState> {
   const names = new Set(topics.map(({ name }) => name));
   const found = (await admin.describeTopics([], call)).filter(({ name }) => names.has(name));
   const targets = found.map(({ name }): ConfigTarget => ({ type: 'topic', name }));

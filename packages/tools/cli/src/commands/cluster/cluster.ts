@@ -134,7 +134,7 @@ function brokerCheck(brokers: readonly BrokerDescription[]): Check {
   return { check: 'brokers', ok: brokers.length > 0 && fenced.length === 0, detail };
 }
 
-/** Short, because a live broker answers at once and `cluster health` is mostly used while some brokers are down. */
+/** Time limit for the directories of one broker. It is short, because some brokers may be down. */
 const DIRECTORIES_TIMEOUT_MS = 3_000;
 
 /**

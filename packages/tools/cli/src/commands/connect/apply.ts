@@ -1,7 +1,7 @@
 import { present } from '@moldau/base';
 import type { Context } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
-import type { Listed } from '../../output/listing.ts';
+import type { ListingSpec } from '../../output/listing.ts';
 import { type Definition, readDefinitions } from './definitions.ts';
 import { entriesIn, forEachName, listIn, type Rest, type RestOptions, restClient, textIn } from './rest-client.ts';
 
@@ -9,7 +9,7 @@ const HIDDEN = '[hidden]';
 
 type Options = RestOptions & { readonly file: readonly string[] };
 
-interface Checked extends Definition {
+interface CheckedDefinition extends Definition {
   /** The settings that the worker knows, and that are no passwords. */
   readonly visible: ReadonlySet<string>;
   readonly problems: readonly JsonError[];
@@ -23,7 +23,7 @@ interface Difference {
   readonly new: string | undefined;
 }
 
-const DIFFERENCES: Listed<Difference> = {
+const DIFFERENCES: ListingSpec<Difference> = {
   kind: 'ConnectorChangeList',
   columns: [
     { header: 'CONNECTOR', value: ({ connector }) => connector },
@@ -76,7 +76,7 @@ export async function apply(context: Context, options: Options): Promise<number>
 }
 
 function differencesOf(
-  { name, config, visible }: Checked,
+  { name, config, visible }: CheckedDefinition,
   current: ReadonlyMap<string, string> | undefined,
 ): Difference[] {
   const settings = [...new Set([...config.keys(), ...(current?.keys() ?? [])])];
@@ -99,7 +99,7 @@ function withoutPassword(value: string): string {
 async function check(
   context: Context,
   options: Options,
-): Promise<{ rest: Rest; checked: readonly Checked[]; errors: readonly JsonError[] }> {
+): Promise<{ rest: Rest; checked: readonly CheckedDefinition[]; errors: readonly JsonError[] }> {
   const definitions = new Map(
     (await readDefinitions(context.io.directory, options.file)).map((each) => [each.name, each]),
   );
@@ -110,7 +110,7 @@ async function check(
   return { rest, checked: items, errors: [...errors, ...items.flatMap(({ problems }) => problems)] };
 }
 
-async function checkOne(context: Context, rest: Rest, definition: Definition): Promise<Checked> {
+async function checkOne(context: Context, rest: Rest, definition: Definition): Promise<CheckedDefinition> {
   const { name, config } = definition;
   const plugin = config.get('connector.class')?.trim() ?? '';
   const fields = listIn(

@@ -89,10 +89,10 @@ function segment(part: string): string {
 }
 
 function bodyOf({ status, body: bytes, isTruncated }: HttpResponse): unknown {
-  if (isTruncated) throw strange(`has more than ${RESPONSE_BYTES_MAX} bytes`);
+  if (isTruncated) throw unexpectedResponse(`has more than ${RESPONSE_BYTES_MAX} bytes`);
   const body = jsonOf(bytes.toString());
   if (status >= 200 && status < 300) {
-    if (body === undefined && bytes.length > 0) throw strange('is not JSON');
+    if (body === undefined && bytes.length > 0) throw unexpectedResponse('is not JSON');
     return body;
   }
   const [code, hint] = REFUSALS[status] ?? ['FAILED', ''];
@@ -102,7 +102,7 @@ function bodyOf({ status, body: bytes, isTruncated }: HttpResponse): unknown {
   });
 }
 
-function strange(problem: string): CliError {
+function unexpectedResponse(problem: string): CliError {
   return new CliError('FAILED', `the answer ${problem}`, {
     exitCode: EXIT.someFailed,
     hint: 'check that --url names a worker',
@@ -137,14 +137,14 @@ export function textIn(json: unknown, ...names: readonly string[]): string {
 /** Returns the list at a path in a response. @throws CliError */
 export function listIn(json: unknown, ...names: readonly string[]): readonly unknown[] {
   const value = valueIn(json, ...names);
-  if (!Array.isArray(value)) throw strange('lacks a list');
+  if (!Array.isArray(value)) throw unexpectedResponse('lacks a list');
   return value;
 }
 
 /** Returns the members of the object at a path in a response. @throws CliError */
 export function entriesIn(json: unknown, ...names: readonly string[]): readonly (readonly [string, unknown])[] {
   const value = valueIn(json, ...names);
-  if (!isObject(value)) throw strange('lacks an object');
+  if (!isObject(value)) throw unexpectedResponse('lacks an object');
   return Object.entries(value);
 }
 

@@ -8,7 +8,7 @@ import { packageVersion } from '../../package-version.ts';
 import { adminParts } from './bundle/admin-parts.ts';
 import { clusterParts } from './bundle/cluster-parts.ts';
 import { logPart, nodeParts } from './bundle/node-parts.ts';
-import { type Collected, collect, jsonLines, type Part } from './bundle/part.ts';
+import { type CollectedPart, collect, jsonLines, type Part } from './bundle/part.ts';
 
 export interface BundleOptions {
   readonly file?: string;
@@ -64,7 +64,7 @@ function versionPart(time: string): Part {
   return { name: 'version.jsonl', read: () => Promise.resolve(jsonLines([version])) };
 }
 
-function archiveOf(files: readonly Pick<Collected, 'name' | 'bytes'>[]): Uint8Array {
+function archiveOf(files: readonly Pick<CollectedPart, 'name' | 'bytes'>[]): Uint8Array {
   const tar = createTar(files.map(({ name, bytes }) => ({ name: `${FOLDER}/${name}`, data: bytes })));
   return gzipSync(Buffer.concat([tar, END_OF_ARCHIVE]));
 }

@@ -6,7 +6,7 @@ import { type BatchHeader, decompressedRecords, isControl, isTransactional, read
 import { CliError, EXIT } from '../../cli-error.ts';
 import type { Context, OpenListing } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
-import type { Listed } from '../../output/listing.ts';
+import type { ListingSpec } from '../../output/listing.ts';
 import { type JsonBytes, type JsonHeader, jsonBytes, jsonHeaders } from '../../output/record-json.ts';
 import { timeText } from '../../output/time-text.ts';
 
@@ -145,7 +145,7 @@ function recordRows(bytes: Uint8Array, header: BatchHeader): readonly RecordRow[
   }));
 }
 
-const BATCHES: Listed<BatchRow> = {
+const BATCHES: ListingSpec<BatchRow> = {
   kind: 'BatchList',
   columns: [
     { header: 'POSITION', value: (row) => row.position, right: true },
@@ -160,7 +160,7 @@ const BATCHES: Listed<BatchRow> = {
   ],
 };
 
-const RECORDS: Listed<RecordRow> = {
+const RECORDS: ListingSpec<RecordRow> = {
   kind: 'DumpedRecordList',
   columns: [
     { header: 'OFFSET', value: (row) => row.offset, right: true },

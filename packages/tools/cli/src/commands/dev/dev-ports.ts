@@ -11,7 +11,7 @@ interface HeldPort {
   readonly address: string;
   /** The wanted port, if another process has it. */
   readonly taken: number | undefined;
-  /** May be called again. */
+  /** Frees the port. A second call does nothing. */
   release(): Promise<void>;
 }
 

@@ -3,7 +3,7 @@ import type { ServiceOptions } from '@moldau/console';
 import { askSupervisor, type ControlAction, DATA_DEFAULT, devUp, type NodeStatus } from '@moldau/local-cluster';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
-import type { Listed } from '../../output/listing.ts';
+import type { ListingSpec } from '../../output/listing.ts';
 import { FREE_PORTS, holdPorts, USUAL_PORTS } from './dev-ports.ts';
 
 export interface DevUpCommandOptions {
@@ -22,7 +22,7 @@ export interface DevUpCommandOptions {
 /** The usual port of Kafka Connect, which `moldau connect` uses by default. */
 const CONNECT_PORT = 8083;
 
-const NODES: Listed<NodeStatus> = {
+const NODES: ListingSpec<NodeStatus> = {
   kind: 'DevNodeList',
   columns: [
     { header: 'NODE', value: (node) => node.name },

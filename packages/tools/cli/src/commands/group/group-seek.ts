@@ -22,7 +22,7 @@ export interface SeekOptions {
 }
 
 /** The group to move; `group` is undefined if it does not exist yet. */
-interface Seeking {
+interface SeekSubject {
   readonly name: string;
   readonly group: GroupDescription | undefined;
 }
@@ -92,7 +92,7 @@ async function groupOrNothing(context: Context, admin: Admin, name: string): Pro
 async function movesOf(
   context: Context,
   admin: Admin,
-  { name, group }: Seeking,
+  { name, group }: SeekSubject,
   options: SeekOptions,
 ): Promise<readonly Move[]> {
   const wanted = await wantedOf(context, admin, { name, group }, options);
@@ -113,7 +113,7 @@ async function movesOf(
 async function wantedOf(
   context: Context,
   admin: Admin,
-  { name, group }: Seeking,
+  { name, group }: SeekSubject,
   { to, shiftBy, toGroup, toFile, topics }: SeekOptions,
 ): Promise<readonly WantedSeek[]> {
   const named = topics === undefined ? undefined : await namedPartitions(context, admin, topics);

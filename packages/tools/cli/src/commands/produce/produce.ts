@@ -81,7 +81,7 @@ class MeasuredInput implements AsyncIterable<Uint8Array> {
   }
 }
 
-interface Sending {
+interface SendContext {
   readonly context: Context;
   readonly producer: Producer;
   readonly deliveries: Deliveries;
@@ -94,7 +94,7 @@ interface Sending {
 }
 
 /** Enqueues each line. A bad line ends the input and is returned; the lines before it are still sent. */
-async function sendLines(sending: Sending): Promise<Explanation | undefined> {
+async function sendLines(sending: SendContext): Promise<Explanation | undefined> {
   const { context, producer, deliveries, ended, input, enqueue } = sending;
   const { stdin, inputBytes } = context.io;
   const advance = context.progress('record', { isDrawn: stdin.isTTY !== true });
@@ -134,13 +134,13 @@ function atLine<T>(lineNumber: number, work: () => T): T {
   }
 }
 
-interface Produced {
+interface ProduceOutcome {
   readonly topic: string;
   readonly deliveries: Deliveries;
   readonly badInput: Explanation | undefined;
 }
 
-async function showDeliveries(context: Context, { topic, deliveries, badInput }: Produced): Promise<number> {
+async function showDeliveries(context: Context, { topic, deliveries, badInput }: ProduceOutcome): Promise<number> {
   const { signal } = context.call;
   const { failures, sums } = deliveries;
   const errors: JsonError[] = [...deliveries.errors()];

@@ -1,7 +1,7 @@
 import type { ProducerRecord } from '@moldau/client';
 import { usageError } from '../../cli-error.ts';
 import { textOf } from '../../input/encoding.ts';
-import { unescaped } from '../../input/escapes.ts';
+import { unescapeText } from '../../input/escapes.ts';
 import { settings } from '../../input/settings.ts';
 import { recordOfJson } from '../../output/record-json.ts';
 
@@ -22,7 +22,7 @@ export interface RecordOptions {
  */
 export function recordMaker(options: RecordOptions): (line: Uint8Array) => ProducerRecord | undefined {
   const { input, key, header = [], partition } = options;
-  const keySeparator = options.keySeparator === undefined ? undefined : unescaped(options.keySeparator);
+  const keySeparator = options.keySeparator === undefined ? undefined : unescapeText(options.keySeparator);
   if (key !== undefined && keySeparator !== undefined) throw usageError('-k and -K cannot be used together');
   if (input === 'jsonl' && keySeparator !== undefined)
     throw usageError('-K cannot be used with --input jsonl: the key is a field of each line');

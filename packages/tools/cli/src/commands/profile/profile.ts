@@ -6,7 +6,7 @@ import { ProfileStore } from '../../connection/profile-store.ts';
 import type { Context } from '../../context.ts';
 import { readSmallFile } from '../../input/small-file.ts';
 import type { JsonError } from '../../output/json.ts';
-import type { Listed } from '../../output/listing.ts';
+import type { ListingSpec } from '../../output/listing.ts';
 
 /** A profile without its commands, because they may contain secrets. */
 interface ProfileRow {
@@ -20,7 +20,7 @@ interface ProfileRow {
   readonly commandConfig: string | null;
 }
 
-const PROFILES: Listed<ProfileRow> = {
+const PROFILES: ListingSpec<ProfileRow> = {
   kind: 'ProfileList',
   columns: [
     { header: 'PROFILE', value: ({ name }) => name },

@@ -4,7 +4,7 @@ import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { bytesPerSecond } from '../../input/byte-rate.ts';
 import { settings } from '../../input/settings.ts';
-import type { Listed } from '../../output/listing.ts';
+import type { ListingSpec } from '../../output/listing.ts';
 
 export interface EntityOptions {
   readonly user?: string;
@@ -22,7 +22,7 @@ interface QuotaRow {
   readonly value: number | null;
 }
 
-const QUOTAS: Listed<QuotaRow> = {
+const QUOTAS: ListingSpec<QuotaRow> = {
   kind: 'QuotaList',
   columns: [
     { header: 'USER', value: ({ entity }) => partText(entity.user) },

@@ -4,7 +4,7 @@ import {
   type CopySize,
   copyOf,
   isMoving,
-  type MoveWish,
+  type MoveConstraints,
   planCancel,
   planMoves,
   sumOf,
@@ -15,7 +15,7 @@ import type { Admin, PartitionDescription, TopicDescription } from '@moldau/clie
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { awaitMoves, LOOK_INTERVAL_MS } from '../../moves/await-moves.ts';
-import { alterAll, listed, MOVE_COLUMNS, type MoveOptions, runMoves, showPlan } from '../../moves/move-run.ts';
+import { alterAll, brokerIdsText, MOVE_COLUMNS, type MoveOptions, runMoves, showPlan } from '../../moves/move-run.ts';
 import { bytesText } from '../../output/amounts.ts';
 import { type Backlog, CopyProgress } from '../../output/copy-progress.ts';
 import { counted } from '../../output/counted.ts';
@@ -25,7 +25,7 @@ import { partitionsOf, topicOf } from '../../partitions/partition-arguments.ts';
 export async function reassign(
   context: Context,
   names: readonly string[],
-  { wait = false, rate, ...wish }: MoveWish & MoveOptions,
+  { wait = false, rate, ...wish }: MoveConstraints & MoveOptions,
 ): Promise<number> {
   if (wish.replicas !== undefined && (wish.brokers ?? wish.replicationFactor) !== undefined) {
     throw usageError('--replicas cannot be used together with --brokers or --replication-factor');
@@ -70,8 +70,8 @@ export async function reassignStatus(
       { header: 'PARTITION', value: (row) => row.partition, right: true },
       { header: 'LEADER', value: (row) => (row.leaderId < 0 ? 'none' : row.leaderId), right: true },
       { header: 'TARGET', value: (row) => row.target.join(',') },
-      { header: 'ADDS', value: (row) => listed(row.adding) },
-      { header: 'REMOVES', value: (row) => listed(row.removing) },
+      { header: 'ADDS', value: (row) => brokerIdsText(row.adding) },
+      { header: 'REMOVES', value: (row) => brokerIdsText(row.removing) },
       { header: 'CAUGHT-UP', value: (row) => `${row.caughtUp.length}/${row.adding.length}`, right: true },
       { header: 'SIZE', value: (row) => bytesText(row.bytes), right: true },
       { header: 'TO-COPY', value: (row) => bytesText(row.bytesLeft), right: true },

@@ -35,7 +35,7 @@ export async function withRegistry(
   try {
     return await work(new RegistryClient(await optionsOf(context, flags)));
   } catch (error) {
-    throw error instanceof RegistryError ? explained(error) : error;
+    throw error instanceof RegistryError ? toCliError(error) : error;
   }
 }
 
@@ -76,7 +76,7 @@ async function loginOf({ io }: Context, username: string | undefined): Promise<R
   };
 }
 
-function explained({ failure, message, status, errorCode }: RegistryError): CliError {
+function toCliError({ failure, message, status, errorCode }: RegistryError): CliError {
   if (failure === 'invalid-argument') return usageError(message);
   if (failure === 'aborted') return new CliError('ABORTED', message, { exitCode: EXIT.interrupted });
   if (failure === 'unreachable' || failure === 'timed-out')

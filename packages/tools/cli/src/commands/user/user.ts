@@ -4,7 +4,7 @@ import { readSecret, SECRET_BYTES_MAX } from '../../connection/secret.ts';
 import type { Context } from '../../context.ts';
 import { inUtf8, textOf } from '../../input/encoding.ts';
 import { inputUpTo } from '../../input/small-file.ts';
-import type { Listed } from '../../output/listing.ts';
+import type { ListingSpec } from '../../output/listing.ts';
 
 export interface PasswordOptions {
   readonly mechanism?: ScramMechanismName;
@@ -12,7 +12,7 @@ export interface PasswordOptions {
   readonly passwordEnv?: string;
 }
 
-const USERS: Listed<UserDescription> = {
+const USERS: ListingSpec<UserDescription> = {
   kind: 'UserList',
   columns: [
     { header: 'USER', value: ({ name }) => name },

@@ -45,7 +45,7 @@ export class KafkaAdmin {
       replicationFactor: BROKERS,
       configs: [...configs].map(([key, value]) => ({ name: key, value })),
     };
-    const answer = await asked(address, this.#signal, (peer) =>
+    const answer = await sendAdminRequest(address, this.#signal, (peer) =>
       peer.ask(createTopics, CREATE_TOPICS_VERSION, { topics: [topic] }),
     );
     const [created] = decodeResponse(createTopics, CREATE_TOPICS_VERSION, answer).topics;
@@ -68,7 +68,9 @@ export class KafkaAdmin {
 
   async #metadata(address: string, names: readonly string[]) {
     const request = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
-    const answer = await asked(address, this.#signal, (peer) => peer.ask(metadata, METADATA_VERSION, request));
+    const answer = await sendAdminRequest(address, this.#signal, (peer) =>
+      peer.ask(metadata, METADATA_VERSION, request),
+    );
     return decodeResponse(metadata, METADATA_VERSION, answer);
   }
 
@@ -90,7 +92,7 @@ export class KafkaAdmin {
   }
 }
 
-async function asked(
+async function sendAdminRequest(
   address: string,
   signal: AbortSignal,
   ask: (peer: KafkaPeer) => Promise<Uint8Array>,

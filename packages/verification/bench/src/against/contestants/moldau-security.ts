@@ -11,7 +11,7 @@ export const SECURITIES = ['TLS', 'TLS + SCRAM'] as const;
 export type Security = (typeof SECURITIES)[number];
 
 /** The differences from a cluster without security. */
-export interface Secured {
+export interface SecuritySetup {
   readonly cluster: Pick<LocalClusterOptions, 'port' | 'settings' | 'settingsOf'>;
   readonly listener: NonNullable<KafkaClientOptions['listener']>;
   /** Call this when the cluster is ready. */
@@ -22,7 +22,7 @@ export interface Secured {
  * Nodes use mutual TLS among themselves, and the load gets its own listener. The listener KAFKA stays without TLS: it only
  * creates the topics and the user.
  */
-export async function secured(security: Security, directory: string): Promise<Secured> {
+export async function setUpSecurity(security: Security, directory: string): Promise<SecuritySetup> {
   const authority = path.resolve(directory, 'security');
   await initAuthority({ directory: authority });
   // One range for all ports, so that they differ.

@@ -3,7 +3,7 @@ import { KafkaAdmin } from '../clients/kafka-admin.ts';
 import { KafkaClient } from '../clients/kafka-client.ts';
 import type { Rivals } from '../rivals.ts';
 import { BROKERS, type Cluster, CONTROLLERS, type Contestant } from './contestant.ts';
-import { SECURITIES, type Security, secured } from './moldau-security.ts';
+import { SECURITIES, type Security, setUpSecurity } from './moldau-security.ts';
 
 const RESTARTED = 'broker-1';
 
@@ -18,7 +18,7 @@ export function moldau(variant: Variant, rivals: Rivals): Contestant {
     system: 'moldau',
     start: async (directory, signal) => {
       const classPath = await rivals.kafkaClassPath();
-      const locks = security && (await secured(security, directory));
+      const locks = security && (await setUpSecurity(security, directory));
       const cluster = await LocalCluster.start({
         data: directory,
         brokers: BROKERS,

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, readFileSync } from 'node:fs';
-import { endsWithUs } from '@moldau/harness';
+import { killOnExit } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 
 export interface NodeCommand {
@@ -31,7 +31,7 @@ export class NodeProcess {
     const log = openSync(logFile, 'a');
     this.#child = spawn(program, argv, { detached: true, stdio: ['ignore', log, log] });
     closeSync(log);
-    endsWithUs(this.#child);
+    killOnExit(this.#child);
     // If the process cannot be started, there is no exit event. The getter `pid` then throws.
     this.#child.on('error', () => undefined);
   }

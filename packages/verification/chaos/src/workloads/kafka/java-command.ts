@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import type { Client } from '@moldau/client';
-import { installedJars, KAFKA_VERSION } from '@moldau/harness';
+import { ensureJars, KAFKA_VERSION } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 
 export const KAFKA_SENDER: URL = new URL('KafkaSender.java', import.meta.url);
@@ -22,6 +22,6 @@ export async function javaArguments(
   const { brokers } = await client.admin().describeCluster();
   const bootstrap = brokers.map(({ kafkaAddress }) => kafkaAddress).filter((address) => address !== '');
   if (bootstrap.length === 0) throw new DevError('no broker has a listener for Kafka clients');
-  const classPath = await installedJars({ name: 'kafka-clients', packages: JARS, signal });
+  const classPath = await ensureJars({ name: 'kafka-clients', packages: JARS, signal });
   return [...JAVA_OPTIONS, '-cp', classPath, fileURLToPath(program), bootstrap.join(','), ...argv];
 }

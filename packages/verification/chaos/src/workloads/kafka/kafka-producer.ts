@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { type Client, MoldauError, type RecordMetadata } from '@moldau/client';
-import { endsWithUs } from '@moldau/harness';
+import { killOnExit } from '@moldau/harness';
 import type { LoadProducer, LoadRecord } from '../load-producer.ts';
 import { javaArguments, KAFKA_SENDER } from './java-command.ts';
 
@@ -12,7 +12,7 @@ const ACKNOWLEDGED = /^(\d+) (\d+) (-?\d+)$/;
 
 const PROCESS_ENDED = 'the process of Kafka’s producer has ended';
 
-interface Waiting {
+interface PendingSend {
   readonly resolve: (place: Pick<RecordMetadata, 'partition' | 'offset'>) => void;
   readonly reject: (error: MoldauError) => void;
 }
@@ -20,7 +20,7 @@ interface Waiting {
 /** Kafka's own Java producer in a separate process, as most programs use it. */
 export class KafkaProducer implements LoadProducer {
   readonly #child: ChildProcessByStdio<Writable, Readable, null>;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #waiting = new Map<number, PendingSend>();
   #sent = 0;
   #hasEnded = false;
   #flushed: (() => void) | undefined;
@@ -47,7 +47,7 @@ export class KafkaProducer implements LoadProducer {
       signal,
       killSignal: 'SIGKILL',
     });
-    endsWithUs(child);
+    killOnExit(child);
     return new KafkaProducer(child);
   }
 

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { present } from '@moldau/base';
 import type { ClientSecurity } from '@moldau/client';
-import { endsWithUs } from '@moldau/harness';
+import { killOnExit } from '@moldau/harness';
 import { shareSecurity } from '../../shared-security.ts';
 
 /** A processor that does not end by itself within this time is killed. */
@@ -39,7 +39,7 @@ export class ProcessorProcess {
       serialization: 'advanced',
     });
     if (security) shareSecurity(child, security);
-    endsWithUs(child);
+    killOnExit(child);
     this.#child = child;
     createInterface({ input: present(child.stdout ?? undefined, 'the output is a pipe') }).on('line', (line) => {
       const [code = ''] = line.split(' ', 1);

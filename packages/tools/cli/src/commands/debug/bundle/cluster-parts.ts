@@ -10,11 +10,11 @@ const TARGETS_PER_CALL = 100;
 /** Of topics and of brokers. */
 const CONFIG_CALLS_MAX = 100;
 
-type Lacks = Parameters<Part['read']>[0];
+type ReportMissing = Parameters<Part['read']>[0];
 
 /** Returns the parts that describe the cluster. None of them reads a record. */
 export function clusterParts(context: Context): Part[] {
-  const part = (name: string, items: (admin: Admin, lacks: Lacks) => Promise<readonly unknown[]>): Part => ({
+  const part = (name: string, items: (admin: Admin, lacks: ReportMissing) => Promise<readonly unknown[]>): Part => ({
     name: `cluster/${name}.jsonl`,
     read: async (lacks) => jsonLines(await items(await context.admin(), lacks)),
   });
@@ -31,7 +31,7 @@ export function clusterParts(context: Context): Part[] {
 }
 
 /** Returns the values that are set. Brokers never tell those of secret settings. */
-async function configs(admin: Admin, call: Context['call'], lacks: Lacks): Promise<unknown[]> {
+async function configs(admin: Admin, call: Context['call'], lacks: ReportMissing): Promise<unknown[]> {
   const [{ brokers }, topics] = await Promise.all([admin.describeCluster(call), admin.listTopics(call)]);
   const calls: ConfigTarget[][] = [
     [{ type: 'cluster', name: '' }],
@@ -56,7 +56,7 @@ async function configs(admin: Admin, call: Context['call'], lacks: Lacks): Promi
   return described.flat();
 }
 
-async function groups(admin: Admin, call: Context['call'], lacks: Lacks): Promise<unknown[]> {
+async function groups(admin: Admin, call: Context['call'], lacks: ReportMissing): Promise<unknown[]> {
   const listed = await admin.listGroups(call);
   return await inTurn(listed, { countMax: GROUPS_MAX, noun: 'groups', call, lacks }, async ({ groupId }, limits) => {
     const group = await admin.describeGroup(groupId, limits);
@@ -68,7 +68,12 @@ async function groups(admin: Admin, call: Context['call'], lacks: Lacks): Promis
 /** Asks about one item after the other, all within the time of one call. An item that fails is reported and left out. */
 async function inTurn<Item, Result>(
   items: readonly Item[],
-  limits: { readonly countMax: number; readonly noun: string; readonly call: Context['call']; readonly lacks: Lacks },
+  limits: {
+    readonly countMax: number;
+    readonly noun: string;
+    readonly call: Context['call'];
+    readonly lacks: ReportMissing;
+  },
   ask: (item: Item, call: Context['call']) => Promise<Result>,
 ): Promise<Result[]> {
   const { countMax, noun, call, lacks } = limits;

@@ -6,23 +6,23 @@ import { readSmallText } from '../../../input/small-file.ts';
 import type { CliIo } from '../../../io.ts';
 import { jsonLines, type Part, problemOf } from './part.ts';
 
-/** Their lines fit into a part. */
+/** Files that a bundle lists. That many lines fit into one part. */
 const FILES_MAX = 40_000;
 const LOG_TAIL_BYTES = 2 * 1024 * 1024;
 /** Other lines are not from the logger of a node, so nothing is known about what they hold. */
 const EVENT = /^\{"level":"\w+","time":".*\}\r?$/;
 
-type Given = ReturnType<typeof publicSettings>;
+type PublicSettings = ReturnType<typeof publicSettings>;
 
 /** Returns the settings of a local node, and the names and sizes of its files. No file of its data is opened. */
 export function nodeParts(file: string | undefined, env: CliIo['env']): Part[] {
   // The file may be a pipe, which can be read only once.
-  let reading: Promise<Given> | undefined;
-  const given = (): Promise<Given> => {
+  let reading: Promise<PublicSettings> | undefined;
+  const given = (): Promise<PublicSettings> => {
     reading ??= readGiven(file, env);
     return reading;
   };
-  const shown = ({ name = '(unknown)', text = '(hidden)', where }: Given[number]): unknown => ({
+  const shown = ({ name = '(unknown)', text = '(hidden)', where }: PublicSettings[number]): unknown => ({
     name,
     value: text,
     where,
@@ -50,7 +50,7 @@ export function logPart(file: string): Part {
   };
 }
 
-async function readGiven(file: string | undefined, env: CliIo['env']): Promise<Given> {
+async function readGiven(file: string | undefined, env: CliIo['env']): Promise<PublicSettings> {
   const source = file === undefined ? {} : { file: { path: file, text: await readSmallText(file) } };
   try {
     return publicSettings({ ...source, env, sets: [] });
@@ -59,7 +59,7 @@ async function readGiven(file: string | undefined, env: CliIo['env']): Promise<G
   }
 }
 
-function directoriesOf(given: Given): string[] {
+function directoriesOf(given: PublicSettings): string[] {
   const textOf = (setting: string): string => given.findLast(({ name }) => name === setting)?.text ?? '';
   const named = [textOf('metadata.log.dir'), ...textOf('log.dirs').split(',')].map((each) => each.trim());
   const directories = named.filter((each) => each !== '').map((each) => path.resolve(each));

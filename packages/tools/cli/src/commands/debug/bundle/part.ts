@@ -13,14 +13,14 @@ export interface Part {
 }
 
 /** A part after it was read. It has no bytes if that failed. */
-export interface Collected {
+export interface CollectedPart {
   readonly name: string;
   readonly bytes: Uint8Array;
   readonly problems: readonly JsonError[];
 }
 
 /** Reads a part. A failure becomes one of its problems. @throws after Ctrl-C, and for a bug */
-export async function collect({ name, read }: Part): Promise<Collected> {
+export async function collect({ name, read }: Part): Promise<CollectedPart> {
   const problems: JsonError[] = [];
   const lacks = (message: string): void => void problems.push({ code: 'INCOMPLETE', message: withoutLogins(message) });
   try {
