@@ -87,7 +87,7 @@ describe('sources', () => {
     expect(settings.list('log.dirs')).toEqual([expect.stringMatching(/donn\u00e9es$/)]);
     expect(settings.list('controller.quorum.voters')).toEqual(['1@127.0.0.1:47190']);
     // The cluster takes its initial value from here.
-    expect(initialClusterConfigs(settings).get('auto.create.topics.enable')).toBe('true');
+    expect(settings.given('auto.create.topics.enable')).toBe('true');
   });
 
   // Expected values are those of Java 17.

@@ -64,6 +64,6 @@ test.each([
   { users: ['node,OU=moldau-nodes'] },
   { users: ['ANONYMOUS'] },
 ])('authority: %j is wrong usage, and nothing is written', async (holders) => {
-  await expect(initAuthority({ directory, ...holders })).rejects.toMatchObject({ isUsage: true });
+  await expect(initAuthority({ directory, ...holders })).rejects.toMatchObject({ code: 'USAGE' });
   expect(existsSync(directory)).toBe(false);
 });

@@ -57,7 +57,7 @@ describe('group list and describe', () => {
       idle   orders          0          1    3    2  -
       idle   orders          1          1    1    0  -
       busy   orders          0          2    3    1  m-9
-      busy   orders          1          -    1    -  m-9
+      busy   orders          1          -    1    ?  m-9
       "
     `);
     expect(err).toBe(

@@ -214,7 +214,7 @@ describe('reassign cancel', () => {
   });
 
   test.each([[['orders', '--all']], [[]]])('%j is wrong usage', async (argv) => {
-    const said = fourBrokers().run(['reassign', 'cancel', ...argv]);
+    const said = await fourBrokers().run(['reassign', 'cancel', ...argv]);
     expect([said.code, said.err]).toEqual([2, expect.stringContaining('or use --all')]);
   });
 });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { PassThrough, type Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { RealCluster } from './real-cluster.ts';
 import { Collector, jsonOf } from './run-command.ts';
 
 describe('records', () => {
