@@ -1,8 +1,9 @@
-import { createReadStream, globSync, mkdtempSync, rmSync } from 'node:fs';
+import { createReadStream, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, type Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { codecOf, compressionCodec, parseBatchHeader } from '@moldau/records';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { RealCluster } from './real-cluster.ts';
 import { Collector, jsonOf } from './run-command.ts';
@@ -101,8 +102,7 @@ test.each(['gzip', 'snappy', 'lz4', 'zstd'])(
     expect((await cluster.run(['consume', 'prices', '-n', '20'])).out).toBe(lines);
     await cluster.nodes.stop(1);
     const [segment = ''] = globSync(join(disk, 'broker-1/**/00000000000000000000.log'));
-    const { out } = await cluster.run(['debug', 'dump-log', segment, '-o', 'json']);
-    expect(jsonOf(out).items).toMatchObject([{ compression: codec }]);
+    expect(codecOf(compressionCodec(parseBatchHeader(readFileSync(segment))))).toBe(codec);
   },
 );
 
