@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events';
 import { expect, onTestFinished, test } from 'vitest';
 import { RealCluster } from './real-cluster.ts';
 
@@ -9,18 +10,19 @@ async function withTransactions(): Promise<RealCluster> {
   const cluster = await RealCluster.start();
   await cluster.client.producer({ transactionalId: 'shop-2' }).transaction((tx) => tx.send('orders', RECORD));
   await expect.poll(() => stateOf(cluster, 'shop-2'), PATIENT).toBe('CompleteCommit');
-  const [sent, finished] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const steps = new EventEmitter();
+  const [sent, finished] = [once(steps, 'sent'), once(steps, 'finished')];
   const open = cluster.client.producer({ transactionalId: 'shop-1' }).transaction(async (tx) => {
     await tx.send('orders', RECORD);
-    sent.resolve();
-    await finished.promise;
+    steps.emit('sent');
+    await finished;
   });
   onTestFinished(async () => {
-    finished.resolve();
+    steps.emit('finished');
     // The commit fails if the test has aborted the transaction.
     await Promise.allSettled([open]);
   });
-  await Promise.race([sent.promise, open]);
+  await Promise.race([sent, open]);
   return cluster;
 }
 
