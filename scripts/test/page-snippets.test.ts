@@ -62,9 +62,9 @@ function modulesOf(page: string): [file: string, source: string][] {
 }
 
 test('pages: each TypeScript snippet of the README and the guides compiles under strict', () => {
-  // Within the checkout, the snippets find the packages.
-  mkdirSync(path.join(ROOT, '.moldau'), { recursive: true });
-  const folder = mkdtempSync(path.join(ROOT, '.moldau', 'snippets-'));
+  // Below test-e2e, the snippets find the packages of the workspace, and others that they import.
+  mkdirSync(path.join(ROOT, 'test-e2e/.moldau'), { recursive: true });
+  const folder = mkdtempSync(path.join(ROOT, 'test-e2e/.moldau', 'snippets-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const modules = globSync(['README.md', 'docs/guide/*.md'], { cwd: ROOT }).flatMap(modulesOf);
   expect(modules.length).toBeGreaterThan(20);
