@@ -4,8 +4,6 @@ import { parseConfig } from '../src/connectors/config-text.ts';
 import { link, matchPath, parseAddress, queryOf } from '../src/shell/address.ts';
 import { amountOf, settingsOf, wholeOf, wholesOf } from '../src/text/form-values.ts';
 import { formatBytes, formatCount, formatDuration, formatWord } from '../src/text/format.ts';
-import { indentJson } from '../src/text/indent-json.ts';
-import { diffLines } from '../src/text/line-diff.ts';
 import { compareKeys } from '../src/text/order.ts';
 import { visible } from '../src/text/visible.ts';
 
@@ -50,16 +48,6 @@ describe('formats', () => {
     expect([2n ** 60n + 1n, 3, null, 2n ** 60n].sort(compareKeys)).toEqual([null, 3, 2n ** 60n, 2n ** 60n + 1n]);
     expect(['t-10', 't-2'].sort(compareKeys)).toEqual(['t-2', 't-10']);
   });
-
-  test('indented JSON has the usual layout, and keeps every digit', () => {
-    fc.assert(
-      fc.property(fc.jsonValue({ maxDepth: 4 }), fc.nat(3), (value, indent) => {
-        expect(indentJson(JSON.stringify(value, null, indent))).toBe(JSON.stringify(value, null, 2));
-      }),
-      SEEDED,
-    );
-    expect(indentJson('{"b":9223372036854775807,"1":1.0}')).toBe('{\n  "b": 9223372036854775807,\n  "1": 1.0\n}');
-  });
 });
 
 describe('forms', () => {
@@ -80,32 +68,4 @@ describe('forms', () => {
     [() => parseConfig('{"a":[]}'), 'The value of a must be'],
     [() => parseConfig('{'), 'The settings are not JSON'],
   ])('refusal %# says what to write', (read, message) => expect(read).toThrow(message));
-});
-
-describe('differences of texts', () => {
-  const textOf = (runs: ReturnType<typeof diffLines>, without: string): string =>
-    runs.flatMap(({ kind, lines }) => (kind === without ? [] : lines)).join('\n');
-  const longestCommon = ([x, ...a]: string[], [y, ...b]: string[]): number => {
-    if (x === undefined || y === undefined) return 0;
-    return x === y ? 1 + longestCommon(a, b) : Math.max(longestCommon([x, ...a], b), longestCommon(a, [y, ...b]));
-  };
-
-  test('they contain both texts, and keep as many lines as possible', () => {
-    const lines = fc.array(fc.constantFrom('a', 'b', 'c', ''), { minLength: 1, maxLength: 8 });
-    fc.assert(
-      fc.property(lines, lines, (a, b) => {
-        const runs = diffLines({ before: a.join('\n'), after: b.join('\n') });
-        expect([textOf(runs, 'added'), textOf(runs, 'removed')]).toEqual([a.join('\n'), b.join('\n')]);
-        expect(runs.flatMap(({ kind, lines }) => (kind === 'same' ? lines : []))).toHaveLength(longestCommon(a, b));
-      }),
-      SEEDED,
-    );
-  });
-
-  test('texts of 100,000 different lines count as replaced', () => {
-    const [before = '', after = ''] = ['a', 'b'].map((word) =>
-      Array.from({ length: 100_000 }, (_, at) => word + at).join('\n'),
-    );
-    expect(diffLines({ before, after }).map(({ kind }) => kind)).toEqual(['removed', 'added']);
-  });
 });

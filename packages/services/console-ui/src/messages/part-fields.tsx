@@ -1,3 +1,4 @@
+import { indentJson } from '@moldau/base';
 import type { SchemaSample } from '@moldau/gateway';
 import { get } from '../api/request.ts';
 import { useAction } from '../api/use-action.ts';
@@ -8,7 +9,6 @@ import { SelectField, TextArea, TextField } from '../parts/fields.tsx';
 import { ErrorNote } from '../parts/states.tsx';
 import { queryOf } from '../shell/address.ts';
 import { useSession } from '../shell/session.ts';
-import { indentJson } from '../text/indent-json.ts';
 import { type PartDraft, samplePath } from './record-draft.ts';
 
 const FORMATS = [

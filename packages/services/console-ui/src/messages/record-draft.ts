@@ -1,9 +1,9 @@
 /** A record as the form has it, and as the API wants it. */
+import { indentJson } from '@moldau/base';
 import type { DecodedPart, DecodedRecord } from '@moldau/gateway';
 import { parseJson } from '../api/json.ts';
 import { encoded } from '../shell/address.ts';
 import { wholeOf } from '../text/form-values.ts';
-import { indentJson } from '../text/indent-json.ts';
 import { fromBase64, textOf, toBase64 } from './bytes.ts';
 
 export interface PartDraft {

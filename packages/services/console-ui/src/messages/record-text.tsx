@@ -1,6 +1,6 @@
 /** Data of records as text nodes. Characters that hide or reorder text are written as escapes, in a colour of their own. */
+import { indentJson } from '@moldau/base';
 import type { ComponentChildren } from 'preact';
-import { indentJson } from '../text/indent-json.ts';
 import { visible, visibleRuns } from '../text/visible.ts';
 
 /** Beyond so many elements for one text, the rest has no colours. */

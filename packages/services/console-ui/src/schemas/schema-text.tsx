@@ -1,8 +1,8 @@
+import { indentJson } from '@moldau/base';
 import type { SchemaVersion } from '@moldau/console';
+import { type DiffRun, lineDiff } from '@moldau/schemas/line-diff';
 import { useMemo } from 'preact/hooks';
 import { counted } from '../text/format.ts';
-import { indentJson } from '../text/indent-json.ts';
-import { diffLines } from '../text/line-diff.ts';
 import { visible } from '../text/visible.ts';
 
 /** The registry returns Avro and JSON Schema in one line. */
@@ -12,21 +12,24 @@ export function textOf({ schema, schemaType }: SchemaVersion): string {
 
 /** A schema, with the lines marked that differ from `before`. */
 export function SchemaText({ text, before }: { readonly text: string; readonly before: string | undefined }) {
-  const runs = useMemo(() => (before === undefined ? undefined : diffLines({ before, after: text })), [text, before]);
+  const runs = useMemo(
+    () => (before === undefined ? undefined : lineDiff({ from: before.split('\n'), to: text.split('\n') })),
+    [text, before],
+  );
   if (runs === undefined) return <pre class="code">{visible(text)}</pre>;
-  const count = (kind: string): string =>
+  const count = (change: DiffRun['change']): string =>
     counted(
-      runs.reduce((sum, run) => sum + (run.kind === kind ? run.lines.length : 0), 0),
+      runs.reduce((sum, run) => sum + (run.change === change ? run.lines.length : 0), 0),
       'line',
     );
   return (
     <>
       <p class="muted small" role="status">
-        {count('added')} added, {count('removed')} removed
+        {count('add')} added, {count('remove')} removed
       </p>
       <pre class="code diff">
-        {runs.map(({ kind, lines }, index) => {
-          const [Tag, sign] = ({ same: ['span', ' '], added: ['ins', '+'], removed: ['del', '-'] } as const)[kind];
+        {runs.map(({ change, lines }, index) => {
+          const [Tag, sign] = ({ keep: ['span', ' '], add: ['ins', '+'], remove: ['del', '-'] } as const)[change];
           return <Tag key={index}>{visible(lines.map((line) => `${sign} ${line}`).join('\n'))}</Tag>;
         })}
       </pre>

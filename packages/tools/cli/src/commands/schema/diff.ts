@@ -1,10 +1,11 @@
 import { printable } from '@moldau/base';
 import type { RegistryClient, SchemaDefinition } from '@moldau/registry-client';
 import { parseSchema, resolveSource, SchemaError } from '@moldau/schemas';
+import { lineDiff } from '@moldau/schemas/line-diff';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { write } from '../../io.ts';
-import { diffText, lineDiff } from '../../output/line-diff.ts';
+import { diffLines, diffText } from '../../output/line-diff.ts';
 import { type RegistryFlags, versionOf, withRegistry } from './connection.ts';
 import { type FileFlags, readSchemaFile } from './schema-file.ts';
 import { readable } from './show.ts';
@@ -28,7 +29,7 @@ export function diff(context: Context, names: Arguments, flags: RegistryFlags & 
     const [from, to] = await (file === undefined
       ? versionSides(context, registry, names)
       : fileSides(context, registry, names, { ...flags, file }));
-    const lines = lineDiff({ from: linesOf(from), to: linesOf(to) });
+    const lines = diffLines(lineDiff({ from: linesOf(from), to: linesOf(to) }));
     const isEqual = lines.every(({ change }) => change === 'keep');
     if (context.options.output !== 'table') {
       const items = [{ from: from.name, to: to.name, equal: isEqual, lines }];

@@ -1,9 +1,8 @@
-import { printableLines } from '@moldau/base';
+import { indentJson, printableLines } from '@moldau/base';
 import type { Schema, SchemaDefinition, SchemaVersion } from '@moldau/registry-client';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { write } from '../../io.ts';
-import { indentedJson } from '../../output/indented-json.ts';
 import type { Column } from '../../output/table.ts';
 import { type RegistryFlags, versionOf, withRegistry } from './connection.ts';
 import { type FileFlags, readSchemaFile } from './schema-file.ts';
@@ -89,7 +88,7 @@ export function check(
 
 /** Returns a schema's text with one member on each line. */
 export function readable({ schemaType, schema }: SchemaDefinition): string {
-  return schemaType === 'PROTOBUF' ? schema.trimEnd() : indentedJson(schema);
+  return schemaType === 'PROTOBUF' ? schema.trimEnd() : indentJson(schema);
 }
 
 async function print(
