@@ -36,6 +36,9 @@ catalogs:
     commander:
       specifier: ^14.0.0
       version: 14.0.3
+    diff:
+      specifier: ^9.0.0
+      version: 9.0.0
     fast-check:
       specifier: ^4.10.0
       version: 4.10.2
@@ -91,7 +94,7 @@ catalogs:
       specifier: ^5.1.0
       version: 5.1.0
     zod:
-      specifier: ^4.3.0
+      specifier: ^4.6.0
       version: 4.6.7
 
 overrides:
@@ -410,6 +413,12 @@ importers:
         specifier: workspace:*
         version: link:../proto
 
+  packages/foundation/shapes:
+    dependencies:
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
+
   packages/libraries/client:
     dependencies:
       '@moldau/base':
@@ -470,6 +479,9 @@ importers:
       '@moldau/registry-client':
         specifier: workspace:*
         version: link:../registry-client
+      diff:
+        specifier: 'catalog:'
+        version: 9.0.0
       re2js:
         specifier: 'catalog:'
         version: 2.10.0
@@ -642,12 +654,18 @@ importers:
 
   packages/services/console-ui:
     dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
       '@moldau/console':
         specifier: workspace:*
         version: link:../console
       '@moldau/gateway':
         specifier: workspace:*
         version: link:../gateway
+      '@moldau/schemas':
+        specifier: workspace:*
+        version: link:../../libraries/schemas
       preact:
         specifier: 'catalog:'
         version: 10.29.8
@@ -764,9 +782,15 @@ importers:
       '@moldau/schemas':
         specifier: workspace:*
         version: link:../../libraries/schemas
+      '@moldau/shapes':
+        specifier: workspace:*
+        version: link:../../foundation/shapes
       hono:
         specifier: 'catalog:'
         version: 4.13.27
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
     devDependencies:
       '@moldau/testing':
         specifier: workspace:*
@@ -855,6 +879,9 @@ importers:
       '@moldau/settings':
         specifier: workspace:*
         version: link:../../foundation/settings
+      '@moldau/shapes':
+        specifier: workspace:*
+        version: link:../../foundation/shapes
       '@moldau/streams':
         specifier: workspace:*
         version: link:../../libraries/streams
@@ -873,6 +900,9 @@ importers:
       reflect-metadata:
         specifier: 'catalog:'
         version: 0.2.2
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
 
   packages/tools/example:
     dependencies:
@@ -912,6 +942,9 @@ importers:
       '@moldau/server':
         specifier: workspace:*
         version: link:../../cluster/server
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
 
   packages/verification/bench:
     dependencies:
@@ -969,6 +1002,12 @@ importers:
       '@moldau/local-cluster':
         specifier: workspace:*
         version: link:../../tools/local-cluster
+      '@moldau/shapes':
+        specifier: workspace:*
+        version: link:../../foundation/shapes
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
 
   packages/verification/harness:
     dependencies:
@@ -2553,6 +2592,10 @@ packages:
   detect-libc@2.1.2:
     resolution: {integrity: sha512-Btj2BOOO83o3WyH59e8MgXsxEQVcarkUOpEYrubB0urwnN10yQ364rsiByU11nZlqWYZm05i/of7io4mzihBtQ==}
     engines: {node: '>=8'}
+
+  diff@9.0.0:
+    resolution: {integrity: sha512-svtcdpS8CgJyqAjEQIXdb3OjhFVVYjzGAPO8WGCmRbrml64SPw/jJD4GoE98aR7r25A0XcgrK3F02yw9R/vhQw==}
+    engines: {node: '>=0.3.1'}
 
   docker-compose@1.5.0:
     resolution: {integrity: sha512-O+eD6c63+BJORUWddXA7uAlI6H1KLDPd/aS14k73nXYpFliM48C3xrrKB3sXsR1Fp/rHUZQe7+fJ+QA7+jepyw==}
@@ -4572,6 +4615,8 @@ snapshots:
       ms: 2.1.3
 
   detect-libc@2.1.2: {}
+
+  diff@9.0.0: {}
 
   docker-compose@1.5.0:
     dependencies:

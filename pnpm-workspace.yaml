@@ -17,6 +17,7 @@ catalog:
   ajv: ^8.20.0
   avsc: ^5.7.9
   commander: ^14.0.0
+  diff: ^9.0.0
   fast-check: ^4.10.0
   hono: ^4.12.0
   hyparquet-writer: ^0.17.0
@@ -35,7 +36,7 @@ catalog:
   re2js: ^2.10.0
   reflect-metadata: ^0.2.2
   vitest: ^5.1.0
-  zod: ^4.3.0
+  zod: ^4.6.0
 
 # One version of these in the whole workspace. They are peers of Vitest, and pnpm installs it once for each set of peers.
 overrides:

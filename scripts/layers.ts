@@ -22,6 +22,7 @@ export interface Layer {
 export const LAYERS: Readonly<Record<string, Layer>> = {
   base: { workspace: [], npm: [], pure: true },
   history: { workspace: [], npm: [], pure: true },
+  shapes: { workspace: [], npm: ['zod'] },
   proto: { workspace: ['base'], npm: ['protobufjs'] },
   records: { workspace: ['base'], npm: [], pure: true },
   'kafka-protocol': { workspace: ['base'], npm: [], pure: true, inferred: true },
@@ -59,8 +60,11 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   },
   http: { workspace: ['base', 'client', 'host'], npm: ['hono'] },
   'registry-client': { workspace: ['base', 'host'], npm: [] },
-  schemas: { workspace: ['base', 'registry-client'], npm: ['re2js'] },
-  registry: { workspace: ['base', 'client', 'host', 'http', 'registry-client', 'schemas'], npm: ['hono'] },
+  schemas: { workspace: ['base', 'registry-client'], npm: ['re2js', 'diff'] },
+  registry: {
+    workspace: ['base', 'client', 'host', 'http', 'registry-client', 'schemas', 'shapes'],
+    npm: ['hono', 'zod'],
+  },
   gateway: {
     workspace: ['base', 'client', 'host', 'http', 'admin-plans', 'registry-client', 'schemas'],
     npm: ['@hono/zod-openapi', '@marcbachmann/cel-js', 'hono', 're2js', 'zod'],
@@ -70,7 +74,12 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     workspace: ['base', 'client', 'gateway', 'host', 'http', 'mirror', 'registry-client', 'streams'],
     npm: ['hono'],
   },
-  'console-ui': { workspace: ['console', 'gateway'], npm: ['preact'], inferred: true, browser: true },
+  'console-ui': {
+    workspace: ['console', 'gateway', 'base', 'schemas'],
+    npm: ['preact'],
+    inferred: true,
+    browser: true,
+  },
   host: { workspace: ['base'], npm: ['@grpc/grpc-js', '@node-rs/crc32', 'jose', 'level', 'node-forge', 'pino'] },
   server: {
     workspace: [
@@ -90,14 +99,14 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   },
   'local-cluster': {
     workspace: ['base', 'host', 'server'],
-    npm: [],
+    npm: ['zod'],
   },
   example: {
     workspace: ['base', 'client', 'connect', 'connectors', 'host', 'local-cluster', 'streams'],
     npm: ['picocolors'],
   },
   harness: { workspace: ['client', 'local-cluster'], npm: [] },
-  chaos: { workspace: ['base', 'client', 'local-cluster', 'history', 'host', 'harness'], npm: [] },
+  chaos: { workspace: ['base', 'client', 'local-cluster', 'history', 'host', 'harness', 'shapes'], npm: ['zod'] },
   bench: {
     workspace: [
       'base',
@@ -139,8 +148,9 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'server',
       'streams',
       'settings',
+      'shapes',
     ],
-    npm: ['commander', 'nanotar', 'picocolors', '@peculiar/x509', 'reflect-metadata'],
+    npm: ['commander', 'nanotar', 'picocolors', '@peculiar/x509', 'reflect-metadata', 'zod'],
   },
   testing: {
     workspace: [
@@ -251,7 +261,12 @@ export const EXPORTS: Readonly<Record<string, Readonly<Record<string, string>>>>
   host: { '.': './src/index.ts', './grpc': './src/grpc/index.ts', './http': './src/http/index.ts' },
   // The second one does not need Node, for the client.
   'registry-client': { '.': './src/index.ts', './framing': './src/framing.ts' },
-  schemas: { '.': './src/index.ts', './resolve-source': './src/resolve-source.ts' },
+  // The pages of the console import `line-diff`.
+  schemas: {
+    '.': './src/index.ts',
+    './line-diff': './src/line-diff.ts',
+    './resolve-source': './src/resolve-source.ts',
+  },
   // The supervisor imports only the first one, so that it does not load the code of a node.
   server: { '.': './src/index.ts', './composition': './src/composition.ts' },
   'sim-host': { '.': './src/index.ts', './suites': './src/suites/index.ts' },

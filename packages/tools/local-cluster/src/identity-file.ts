@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { uuidFromBytes } from '@moldau/base';
+import type { ZodType } from 'zod';
 import { type ClusterIdentity, type ClusterOptions, newIdentity } from './cluster-plan.ts';
 import { DevError } from './dev-error.ts';
 import { findFreePorts } from './free-ports.ts';
@@ -16,7 +17,7 @@ export async function openIdentity(
   check: (made: ClusterIdentity) => Promise<void> = () => Promise.resolve(),
 ): Promise<ClusterIdentity> {
   const file = path.join(options.data, IDENTITY_FILE);
-  const kept = readIdentity(file);
+  const kept = await readIdentity(file);
   if (kept) return kept;
   const identity = await newIdentity(uuidFromBytes(randomBytes(16)), options, findFreePorts);
   await check(identity);
@@ -27,7 +28,7 @@ export async function openIdentity(
   return identity;
 }
 
-function readIdentity(file: string): ClusterIdentity | undefined {
+async function readIdentity(file: string): Promise<ClusterIdentity | undefined> {
   let text: string;
   try {
     text = readFileSync(file, 'utf8');
@@ -35,14 +36,14 @@ function readIdentity(file: string): ClusterIdentity | undefined {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
     throw error;
   }
-  const found = parsed(text);
-  if (isIdentity(found)) return found;
+  const found = (await identitySchema()).safeParse(jsonOrUndefined(text));
+  if (found.success) return found.data;
   throw new DevError(`${file} is damaged`, {
     hint: 'start another cluster with --data DIR, or remove the directory',
   });
 }
 
-function parsed(text: string): unknown {
+function jsonOrUndefined(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
@@ -51,23 +52,17 @@ function parsed(text: string): unknown {
   }
 }
 
-function isIdentity(value: unknown): value is ClusterIdentity {
-  if (!isFields(value) || typeof value['clusterId'] !== 'string') return false;
-  const { brokers, controllers, grpcPorts, adminPorts } = value;
-  return isCount(brokers) && isCount(controllers) && isPorts(grpcPorts) && isPorts(adminPorts);
-}
-
-function isFields(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
-}
-
-function isPorts(value: unknown): boolean {
-  return (
-    isFields(value) &&
-    [value['brokers'], value['controllers']].every((list) => Array.isArray(list) && list.every(isCount))
-  );
-}
-
-function isCount(value: unknown): boolean {
-  return Number.isSafeInteger(value) && Number(value) > 0;
+/** Loads zod only now, because every command and every test cluster imports this file. */
+async function identitySchema(): Promise<ZodType<ClusterIdentity>> {
+  const { z } = await import('zod');
+  const count = z.int().positive();
+  const ports = z.object({ brokers: z.array(count), controllers: z.array(count) });
+  return z.object({
+    clusterId: z.string(),
+    brokers: count,
+    controllers: count,
+    grpcPorts: ports,
+    adminPorts: ports,
+    kafkaPorts: z.array(count).exactOptional(),
+  });
 }

@@ -1,5 +1,4 @@
 export { type ChaosOptions, type ChaosOutcome, checkChaos, runChaos } from './chaos.ts';
-export { Fields, parseJson } from './fields.ts';
 export { fromOutside } from './named-cluster.ts';
 export { composeNodes } from './nodes/compose-nodes.ts';
 export { kubernetesNodes } from './nodes/kubernetes-nodes.ts';

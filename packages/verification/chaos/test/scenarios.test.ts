@@ -49,7 +49,7 @@ test.each([
   [{ workloads: [] }, 'workloads must contain a "produce"'],
   [{ workloads: [{ kind: 'bank', accounts: 1 }] }, 'accounts must be a whole number from 2 to 10000, not 1'],
   [{ workloads: [{ kind: 'pipeline', processors: 0 }] }, 'processors must be a whole number from 1 to 20, not 0'],
-  [{ workloads: produce, cycle: 2 }, 'x.json has an unknown field "cycle"; known fields: cluster, name, about'],
+  [{ workloads: produce, cycle: 2 }, 'x.json has an unknown field "cycle"; known fields: name, about, cluster'],
   [{ workloads: produce, durationMs: 1 }, 'durationMs repeats the faults, but there are none'],
   [{ workloads: produce, cycles: 0 }, 'cycles must be a whole number from 1 to 10000, not 0'],
   [{ workloads: produce, cycles: '2' }, 'cycles must be a whole number from 1 to 10000, not "2"'],

@@ -1,4 +1,5 @@
 /** Reads the JSON of requests and of stored records. Null is the same as a missing field. All throw a Refusal. */
+import { INT32_MAX } from '@moldau/base';
 import {
   COMPATIBILITY_LEVELS,
   MODES,
@@ -10,10 +11,12 @@ import {
   type SchemaReference,
   type SchemaType,
 } from '@moldau/registry-client';
+import { list, readShape, record, wholeNumber } from '@moldau/shapes';
+import { z } from 'zod';
 import { quoted, type Reason, Refusal } from './refusal.ts';
 
 /** Ids and versions are 32 bits wide in records and in clients. */
-export const NUMBER_MAX: number = 2 ** 31 - 1;
+export const NUMBER_MAX: number = INT32_MAX;
 export const RULE_LISTS = ['migrationRules', 'domainRules', 'encodingRules'] as const;
 
 export type Fields = Readonly<Record<string, unknown>>;
@@ -27,114 +30,127 @@ export interface Content {
   readonly ruleSet: RuleSet | undefined;
 }
 
-/** The readers of the settings. The last five settings are only stored. */
-const SETTINGS: Readonly<Record<string, (json: unknown, name: string) => unknown>> = {
-  compatibilityLevel: (json) => oneOf(COMPATIBILITY_LEVELS, json, 'compatibility', 'invalidCompatibilityLevel'),
-  normalize: flagOf,
-  alias: textOf,
-  compatibilityGroup: textOf,
-  defaultMetadata: metadataOf,
-  overrideMetadata: metadataOf,
-  defaultRuleSet: ruleSetOf,
-  overrideRuleSet: ruleSetOf,
-  aliasForDeks: textOf,
-  compatibilityPolicy: textOf,
-  validateFields: flagOf,
-  validateNewSchemas: flagOf,
-  validateRules: flagOf,
-};
+/** Reads a value, whose name is for the message. */
+type Reader<T> = (json: unknown, name: string) => T;
+
+const TEXT = z.string();
+/** Some clients send numbers as strings. */
+const INTEGER = z.preprocess(
+  (json) => (typeof json === 'string' && /^-?\d+$/.test(json) ? Number(json) : json),
+  wholeNumber(-NUMBER_MAX, NUMBER_MAX),
+);
+const FLAG = z.union([z.boolean(), z.stringbool({ truthy: ['true'], falsy: ['false'] })], 'true or false');
+const SCALAR = z.union([TEXT, z.number(), z.boolean()], 'a string').transform(String);
+const SORTED_SET = list(TEXT).transform((texts) => [...new Set(texts)].sort());
+const OBJECTS = list(record(z.unknown()));
+const REFERENCES = list(z.object({ name: TEXT, subject: TEXT, version: INTEGER }));
+
+/** Metadata in its one form: sorted, without repetitions and without empty parts. */
+const METADATA = optionalFields({
+  tags: sortedMap(SORTED_SET),
+  properties: sortedMap(SCALAR),
+  sensitive: unlessEmpty(SORTED_SET),
+});
+
+/** The order of the fields is that of the guid. */
+const RULE = optionalFields({
+  name: TEXT,
+  doc: TEXT,
+  kind: TEXT,
+  mode: TEXT,
+  type: TEXT,
+  tags: unlessEmpty(SORTED_SET),
+  params: sortedMap(SCALAR),
+  expr: TEXT,
+  onSuccess: TEXT,
+  onFailure: TEXT,
+  disabled: FLAG,
+}).transform((rule) => {
+  if (!rule['name']) throw new Refusal('invalidRuleSet', 'A rule has no name. Give each rule one.');
+  return { ...rule, disabled: rule['disabled'] ?? false };
+});
+const RULE_SET = optionalFields({
+  ...Object.fromEntries(RULE_LISTS.map((name) => [name, unlessEmpty(list(RULE))])),
+  enableAt: TEXT,
+});
+
+/** The last five settings are only stored. */
+const CONFIG = optionalFields({
+  compatibilityLevel: z
+    .unknown()
+    .transform((json) => oneOf(COMPATIBILITY_LEVELS, json, 'compatibility', 'invalidCompatibilityLevel')),
+  normalize: FLAG,
+  alias: TEXT,
+  compatibilityGroup: TEXT,
+  defaultMetadata: METADATA,
+  overrideMetadata: METADATA,
+  defaultRuleSet: RULE_SET,
+  overrideRuleSet: RULE_SET,
+  aliasForDeks: TEXT,
+  compatibilityPolicy: TEXT,
+  validateFields: FLAG,
+  validateNewSchemas: FLAG,
+  validateRules: FLAG,
+});
+
+export const fieldsOf: Reader<Fields> = readerOf(record(z.unknown()));
+export const textOf: Reader<string> = readerOf(TEXT);
+export const integerOf: Reader<number> = readerOf(INTEGER);
+export const flagOf: Reader<boolean> = readerOf(FLAG);
+export const metadataOf: Reader<SchemaMetadata> = readerOf(METADATA);
 
 export function contentOf(fields: Fields): Content {
   return {
     schemaType: oneOf(SCHEMA_TYPES, fields['schemaType'] || 'AVRO', 'schemaType', 'invalidSchema'),
     schema: schemaTextOf(fields['schema'] ?? ''),
-    references: listOf(fields['references'] ?? [], 'references').map(referenceOf),
+    references: optional(fields, 'references', readerOf(REFERENCES)) ?? [],
     metadata: optional(fields, 'metadata', metadataOf),
-    ruleSet: optional(fields, 'ruleSet', ruleSetOf),
+    ruleSet: optional(fields, 'ruleSet', readerOf(RULE_SET)),
   };
 }
 
 export function configOf(fields: Fields): RegistryConfig {
-  return defined(Object.entries(SETTINGS).map(([name, read]) => [name, optional(fields, name, read)]));
+  return readerOf(CONFIG)(fields, 'the config');
 }
 
 export function modeOf(json: unknown): Mode {
   return oneOf(MODES, json, 'mode', 'invalidMode');
 }
 
-export function optional<T>(fields: Fields, name: string, read: (json: unknown, name: string) => T): T | undefined {
+export function optional<T>(fields: Fields, name: string, read: Reader<T>): T | undefined {
   const json = fields[name];
   return json === undefined || json === null ? undefined : read(json, name);
 }
 
-export function fieldsOf(json: unknown, name: string): Fields {
-  if (typeof json !== 'object' || json === null || Array.isArray(json)) throw wrongType(name, 'a JSON object');
-  return json as Fields;
-}
-
-export function textOf(json: unknown, name: string): string {
-  if (typeof json !== 'string') throw wrongType(name, 'a string');
-  return json;
-}
-
-/** Some clients send numbers as strings. */
-export function integerOf(json: unknown, name: string): number {
-  const number = typeof json === 'string' && /^-?\d+$/.test(json) ? Number(json) : json;
-  if (typeof number === 'number' && Number.isInteger(number) && Math.abs(number) <= NUMBER_MAX) return number;
-  throw wrongType(name, `a whole number up to ${NUMBER_MAX}`);
-}
-
-export function flagOf(json: unknown, name: string): boolean {
-  const flag = typeof json === 'string' ? json.toLowerCase() : json;
-  if (flag === true || flag === 'true') return true;
-  if (flag === false || flag === 'false') return false;
-  throw wrongType(name, 'true or false');
-}
-
-/** Returns the metadata in its one form: sorted, without repetitions and without empty parts. */
-export function metadataOf(json: unknown, name: string): SchemaMetadata {
-  const fields = fieldsOf(json, name);
-  return defined([
-    ['tags', optional(fields, 'tags', (tags) => mapOf(tags, 'tags', (each) => setOf(each, 'tags') ?? []))],
-    ['properties', optional(fields, 'properties', (properties) => mapOf(properties, 'properties', scalarOf))],
-    ['sensitive', optional(fields, 'sensitive', setOf)],
-  ]);
-}
-
 /** Returns the rules of one list of a checked rule set. */
-export function rulesOf(ruleSet: RuleSet | undefined, list: (typeof RULE_LISTS)[number]): readonly Fields[] {
-  return listOf(ruleSet?.[list] ?? [], list).map((rule) => fieldsOf(rule, 'a rule'));
+export function rulesOf(ruleSet: RuleSet | undefined, name: (typeof RULE_LISTS)[number]): readonly Fields[] {
+  return readerOf(OBJECTS)(ruleSet?.[name] ?? [], name);
 }
 
-function ruleSetOf(json: unknown, name: string): RuleSet {
-  const fields = fieldsOf(json, name);
-  const lists = RULE_LISTS.map((list) => [list, rulesOf(fields, list).map(ruleOf)] as const);
-  return defined([
-    ...lists.filter(([, rules]) => rules.length > 0),
-    ['enableAt', optional(fields, 'enableAt', textOf)],
-  ]);
+function readerOf<T>(schema: z.ZodType<T>): Reader<T> {
+  const fail = (message: string): Refusal => new Refusal('badRequest', `The request is not valid: ${message}.`);
+  return (json, where) => readShape(schema, json, { where, fail });
 }
 
-/** The order of the fields is that of the guid. */
-function ruleOf(rule: Fields): Fields {
-  if (!rule['name']) throw new Refusal('invalidRuleSet', 'A rule has no name. Give each rule one.');
-  const texts = (...names: string[]) => names.map((name) => [name, optional(rule, name, textOf)] as const);
-  return defined([
-    ...texts('name', 'doc', 'kind', 'mode', 'type'),
-    ['tags', optional(rule, 'tags', setOf)],
-    ['params', optional(rule, 'params', (params) => mapOf(params, 'params', scalarOf))],
-    ...texts('expr', 'onSuccess', 'onFailure'),
-    ['disabled', optional(rule, 'disabled', flagOf) ?? false],
-  ]);
+/** An object with these fields in this order, without those that are null or undefined. */
+function optionalFields(shape: Readonly<Record<string, z.ZodType>>): z.ZodType<Fields> {
+  return z
+    .object(Object.fromEntries(Object.entries(shape).map(([name, schema]) => [name, schema.nullish()])))
+    .transform((fields) => Object.fromEntries(Object.entries(fields).filter(([, value]) => value != null)));
 }
 
-function referenceOf(json: unknown): SchemaReference {
-  const { name, subject, version } = fieldsOf(json, 'a reference');
-  return {
-    name: textOf(name, 'the name of a reference'),
-    subject: textOf(subject, 'the subject of a reference'),
-    version: integerOf(version, 'the version of a reference'),
-  };
+function sortedMap(value: z.ZodType): z.ZodType {
+  const sorted = (map: Fields): Fields =>
+    Object.fromEntries(
+      Object.keys(map)
+        .sort()
+        .map((key) => [key, map[key]]),
+    );
+  return unlessEmpty(record(value).transform(sorted));
+}
+
+function unlessEmpty(schema: z.ZodType<object>): z.ZodType {
+  return schema.transform((value) => (Object.keys(value).length === 0 ? undefined : value));
 }
 
 function schemaTextOf(json: unknown): string {
@@ -150,33 +166,4 @@ function oneOf<T extends string>(known: readonly T[], json: unknown, name: strin
   if (found !== undefined) return found;
   const given = typeof json === 'string' ? ` ${quoted(json)}` : '';
   throw new Refusal(reason, `The ${name}${given} is not valid. Use one of ${known.join(', ')}.`);
-}
-
-function listOf(json: unknown, name: string): readonly unknown[] {
-  if (!Array.isArray(json)) throw wrongType(name, 'a list');
-  return json;
-}
-
-function scalarOf(json: unknown, name: string): string {
-  return typeof json === 'number' || typeof json === 'boolean' ? String(json) : textOf(json, name);
-}
-
-function setOf(json: unknown, name: string): readonly string[] | undefined {
-  const texts = [...new Set(listOf(json, name).map((each) => textOf(each, `each of ${name}`)))].sort();
-  return texts.length === 0 ? undefined : texts;
-}
-
-function mapOf<T>(json: unknown, name: string, read: (json: unknown, name: string) => T): object | undefined {
-  const fields = fieldsOf(json, name);
-  const keys = Object.keys(fields).sort();
-  if (keys.length === 0) return undefined;
-  return Object.fromEntries(keys.map((key) => [key, read(fields[key], `each value of ${name}`)]));
-}
-
-function defined(entries: readonly (readonly [string, unknown])[]): Fields {
-  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
-}
-
-function wrongType(name: string, expected: string): Refusal {
-  return new Refusal('badRequest', `The request is not valid: ${name} must be ${expected}.`);
 }

@@ -1,6 +1,8 @@
-import { Fields, parseJson } from '@moldau/chaos';
+import { INT32_MAX } from '@moldau/base';
 import type { Acl } from '@moldau/client';
 import { aclProblem } from '@moldau/metadata';
+import { list, readJsonShape, record, wholeNumber } from '@moldau/shapes';
+import { z } from 'zod';
 import { usageError } from '../cli-error.ts';
 import { OPERATION_FLAGS, parsePrincipal, parseResource } from './acl-rights.ts';
 
@@ -17,8 +19,8 @@ export interface Declaration {
 /** A count that is absent is the cluster's default for a new topic, and is not compared for an existing one. */
 export interface DeclaredTopic {
   readonly name: string;
-  readonly partitions: number | undefined;
-  readonly replicationFactor: number | undefined;
+  readonly partitions?: number | undefined;
+  readonly replicationFactor?: number | undefined;
   readonly config: Config;
 }
 
@@ -32,56 +34,48 @@ interface DeclaredUser {
 
 /** Each change is a request of its own, so a longer list would take minutes. */
 const ITEMS_MAX = 1_000;
-const COUNT = { min: 1, max: 2 ** 31 - 1 } as const;
 
-/** @throws DevUsageError, CliError, which name the wrong field */
+const CONFIG = record(z.string()).default({});
+const COUNT = wholeNumber(1, INT32_MAX).optional();
+const TOPIC = z.strictObject({ name: z.string(), partitions: COUNT, replicationFactor: COUNT, config: CONFIG });
+const ACL = z.strictObject({
+  operation: z.enum([...OPERATION_FLAGS.keys()]),
+  resource: z.string(),
+  host: z.string().default('*'),
+  deny: z.boolean().default(false),
+});
+const USER = z.strictObject({
+  name: z.string(),
+  acls: list(ACL, ITEMS_MAX).optional(),
+  passwordEnv: z.string().optional(),
+});
+const FILE = z.strictObject({
+  config: CONFIG,
+  topics: list(TOPIC, ITEMS_MAX).default([]),
+  users: list(USER, ITEMS_MAX).default([]),
+});
+
+/** @throws CliError that names the wrong field */
 export function readDeclaration(text: string, file: string): Declaration {
-  const fields = new Fields(parseJson(text, file), file);
-  const declaration = {
-    config: fields.settings('config'),
-    topics: fields.list('topics', ITEMS_MAX).map(topicOf),
-    users: fields.list('users', ITEMS_MAX).map(userOf),
-  };
-  fields.end();
-  for (const list of ['topics', 'users'] as const) {
-    const names = declaration[list].map(({ name }) => name);
+  const given = readJsonShape(FILE, text, { where: file, fail: usageError });
+  const declaration = { ...given, users: given.users.map(userOf) };
+  for (const field of ['topics', 'users'] as const) {
+    const names = declaration[field].map(({ name }) => name);
     const twice = names.find((name, index) => names.indexOf(name) < index);
-    if (twice !== undefined) throw usageError(`${file}: ${list} has ${twice} twice`);
+    if (twice !== undefined) throw usageError(`${file}: ${field} has ${twice} twice`);
   }
   return declaration;
 }
 
-function topicOf(fields: Fields): DeclaredTopic {
-  const count = (name: string): number | undefined => (fields.has(name) ? fields.integer(name, COUNT) : undefined);
-  const topic = {
-    name: fields.text('name'),
-    partitions: count('partitions'),
-    replicationFactor: count('replicationFactor'),
-    config: fields.settings('config'),
-  };
-  fields.end();
-  return topic;
-}
-
-function userOf(fields: Fields): DeclaredUser {
-  const name = fields.text('name');
+function userOf({ name, acls, passwordEnv }: z.infer<typeof USER>): DeclaredUser {
+  const principal = parsePrincipal(name);
   // With both spellings, two entries could name one principal, and each would delete the ACLs of the other.
-  if (name === parsePrincipal(name)) throw usageError(`write the user ${name} without User:`);
-  const acls = fields.list('acls', ITEMS_MAX).map((each) => aclOf(each, parsePrincipal(name)));
-  const passwordEnv = fields.text('passwordEnv', '') || undefined;
-  fields.end();
-  return { name, passwordEnv, acls: fields.has('acls') ? acls : undefined };
+  if (name === principal) throw usageError(`write the user ${name} without User:`);
+  return { name, passwordEnv: passwordEnv || undefined, acls: acls?.map((each) => aclOf(each, principal)) };
 }
 
-function aclOf(fields: Fields, principal: string): Acl {
-  const acl: Acl = {
-    principal,
-    operation: fields.choice('operation', [...OPERATION_FLAGS.keys()]),
-    ...parseResource(fields.text('resource')),
-    host: fields.text('host', '*'),
-    permission: fields.flag('deny') ? 'deny' : 'allow',
-  };
-  fields.end();
+function aclOf({ operation, resource, host, deny }: z.infer<typeof ACL>, principal: string): Acl {
+  const acl: Acl = { principal, operation, ...parseResource(resource), host, permission: deny ? 'deny' : 'allow' };
   const problem = aclProblem(acl);
   if (problem !== undefined) throw usageError(`${principal}: ${problem}`);
   return acl;

@@ -18,11 +18,12 @@
  *   topic    an administrator learned the outcome of a change; topic-found: a topic that exists at the end
  *   end      last line: without it the run was interrupted, and cannot be judged
  */
-import { unreachable } from '@moldau/base';
+
 import type { TopicChange } from '@moldau/history';
 import { DevUsageError } from '@moldau/local-cluster';
-import { Fields, parseJson } from '../fields.ts';
-import { scenarioOf } from '../scenarios/read-scenario.ts';
+import { list, readJsonShape, wholeNumber } from '@moldau/shapes';
+import { z } from 'zod';
+import { checkScenario, SCENARIO } from '../scenarios/read-scenario.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 
 /** `atMs`: monotonic time since the start of the run. In all entries, `load` is the index of the workload, from 0. */
@@ -188,163 +189,68 @@ export type Entry =
 
 export const FORMAT = 1;
 
-const KINDS = [
-  'run',
-  'sent',
-  'leaders',
-  'fault',
-  'error',
-  'stuck',
-  'found',
-  'assigned',
-  'polled',
-  'committed',
-  'output',
-  'visible',
-  'killed',
-  'sum',
-  'transactions',
-  'topic',
-  'topic-found',
-  'end',
-] as const satisfies readonly Entry['kind'][];
-const OUTCOMES = ['acknowledged', 'kept', 'unknown', 'refused'] as const;
-const PHASES = ['begins', 'repairs', 'over'] as const;
-const COUNT = { min: 0, max: Number.MAX_SAFE_INTEGER } as const;
-const COUNT_OR_NONE = { min: -1, max: Number.MAX_SAFE_INTEGER } as const;
-const LOADS = { min: 0, max: 99 } as const;
+const LOAD_MAX = 99;
 const PARTITIONS_MAX = 10_000;
+
+const text = z.string();
+const atMs = z.number();
+const load = wholeNumber(0, LOAD_MAX);
+const count = wholeNumber(0, Number.MAX_SAFE_INTEGER);
+const countOrNone = wholeNumber(-1, Number.MAX_SAFE_INTEGER);
+const byPartition = list(z.int('a whole number'), PARTITIONS_MAX).default([]);
+const RECORD = { load, partition: count, offset: count, key: text, sequence: count };
+const MEMBERSHIP = { load, member: text, partition: count };
+
+const ENTRY: z.ZodType<Entry> = z.discriminatedUnion('kind', [
+  ofKind('run', {
+    format: z.literal(FORMAT, `${FORMAT}, the format that this version reads`),
+    scenario: SCENARIO,
+    startedAt: z.number(),
+    topics: list(text, LOAD_MAX + 1).default([]),
+  }),
+  ofKind('sent', {
+    atMs,
+    load,
+    key: text,
+    sequence: count,
+    outcome: z.enum(['acknowledged', 'kept', 'unknown', 'refused']),
+    partition: countOrNone,
+    offset: countOrNone,
+    tookMs: z.number(),
+    isTombstone: z.boolean().default(false),
+  }),
+  ofKind('leaders', { atMs, load, leaders: byPartition }),
+  ofKind('fault', { atMs, phase: z.enum(['begins', 'repairs', 'over']), name: text, detail: text }),
+  ofKind('error', { atMs, load, code: text, message: text }),
+  ofKind('stuck', { atMs, message: text }),
+  ofKind('found', RECORD),
+  ofKind('assigned', MEMBERSHIP),
+  ofKind('polled', { ...RECORD, member: text }),
+  ofKind('committed', { ...MEMBERSHIP, offset: count }),
+  ofKind('output', RECORD),
+  ofKind('visible', { atMs, load, counts: byPartition }),
+  ofKind('killed', { atMs, load, processor: text }),
+  ofKind('sum', { atMs, load, reader: text, sum: z.number(), transfers: count, half: count }),
+  ofKind('transactions', { load, committed: count, aborted: count, gapMs: z.number() }),
+  ofKind('topic', {
+    atMs,
+    load,
+    topic: text,
+    change: z.enum(['create', 'delete']),
+    outcome: z.enum(['acknowledged', 'unknown', 'refused']),
+  }),
+  ofKind('topic-found', { load, topic: text }),
+  ofKind('end', { atMs }),
+]);
 
 /** @throws DevUsageError that names `where` */
 export function parseEntry(line: string, where: string): Entry {
-  const fields = new Fields(parseJson(line, where), where);
-  const kind = fields.choice('kind', KINDS);
-  switch (kind) {
-    case 'run':
-      return {
-        kind,
-        format: readFormat(fields, where),
-        scenario: scenarioOf(fields.object('scenario'), `${where}: scenario`),
-        startedAt: fields.number('startedAt'),
-        topics: fields.texts('topics', LOADS.max + 1),
-      };
-    case 'sent':
-      return {
-        kind,
-        atMs: fields.number('atMs'),
-        load: fields.integer('load', LOADS),
-        key: fields.text('key'),
-        sequence: fields.integer('sequence', COUNT),
-        outcome: fields.choice('outcome', OUTCOMES),
-        partition: fields.integer('partition', COUNT_OR_NONE),
-        offset: fields.integer('offset', COUNT_OR_NONE),
-        tookMs: fields.number('tookMs'),
-        isTombstone: fields.flag('isTombstone'),
-      };
-    case 'leaders':
-      return {
-        kind,
-        atMs: fields.number('atMs'),
-        load: fields.integer('load', LOADS),
-        leaders: fields.integers('leaders', PARTITIONS_MAX),
-      };
-    case 'fault':
-      return {
-        kind,
-        atMs: fields.number('atMs'),
-        phase: fields.choice('phase', PHASES),
-        name: fields.text('name'),
-        detail: fields.text('detail'),
-      };
-    case 'error':
-      return {
-        kind,
-        atMs: fields.number('atMs'),
-        load: fields.integer('load', LOADS),
-        code: fields.text('code'),
-        message: fields.text('message'),
-      };
-    case 'stuck':
-      return { kind, atMs: fields.number('atMs'), message: fields.text('message') };
-    case 'found':
-    case 'output':
-      return { kind, ...readRecord(fields) };
-    case 'polled':
-      return { kind, ...readRecord(fields), member: fields.text('member') };
-    case 'assigned':
-      return { kind, ...readMembership(fields) };
-    case 'committed':
-      return { kind, ...readMembership(fields), offset: fields.integer('offset', COUNT) };
-    case 'visible':
-      return {
-        kind,
-        atMs: fields.number('atMs'),
-        load: fields.integer('load', LOADS),
-        counts: fields.integers('counts', PARTITIONS_MAX),
-      };
-    case 'killed':
-      return {
-        kind,
-        atMs: fields.number('atMs'),
-        load: fields.integer('load', LOADS),
-        processor: fields.text('processor'),
-      };
-    case 'sum':
-      return {
-        kind,
-        atMs: fields.number('atMs'),
-        load: fields.integer('load', LOADS),
-        reader: fields.text('reader'),
-        sum: fields.number('sum'),
-        transfers: fields.integer('transfers', COUNT),
-        half: fields.integer('half', COUNT),
-      };
-    case 'transactions':
-      return {
-        kind,
-        load: fields.integer('load', LOADS),
-        committed: fields.integer('committed', COUNT),
-        aborted: fields.integer('aborted', COUNT),
-        gapMs: fields.number('gapMs'),
-      };
-    case 'topic':
-      return {
-        kind,
-        atMs: fields.number('atMs'),
-        load: fields.integer('load', LOADS),
-        topic: fields.text('topic'),
-        change: fields.choice('change', ['create', 'delete']),
-        outcome: fields.choice('outcome', ['acknowledged', 'unknown', 'refused']),
-      };
-    case 'topic-found':
-      return { kind, load: fields.integer('load', LOADS), topic: fields.text('topic') };
-    case 'end':
-      return { kind, atMs: fields.number('atMs') };
-    default:
-      return unreachable(kind);
-  }
+  const entry = readJsonShape(ENTRY, line, { where, fail: (message) => new DevUsageError(message) });
+  if (entry.kind === 'run') checkScenario(entry.scenario, `${where}: scenario`);
+  return entry;
 }
 
-function readRecord(fields: Fields): Omit<FoundEntry, 'kind'> {
-  return {
-    load: fields.integer('load', LOADS),
-    partition: fields.integer('partition', COUNT),
-    offset: fields.integer('offset', COUNT),
-    key: fields.text('key'),
-    sequence: fields.integer('sequence', COUNT),
-  };
-}
-
-function readMembership(fields: Fields): Omit<AssignedEntry, 'kind'> {
-  return {
-    load: fields.integer('load', LOADS),
-    member: fields.text('member'),
-    partition: fields.integer('partition', COUNT),
-  };
-}
-
-function readFormat(fields: Fields, where: string): typeof FORMAT {
-  const format = fields.number('format');
-  if (format === FORMAT) return format;
-  throw new DevUsageError(`${where} has format ${format}, but this version reads format ${FORMAT}`);
+/** An entry may have further fields, which are ignored. */
+function ofKind<Kind extends string, Shape extends z.ZodRawShape>(kind: Kind, shape: Shape) {
+  return z.object({ kind: z.literal(kind), ...shape });
 }

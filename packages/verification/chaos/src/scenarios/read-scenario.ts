@@ -1,76 +1,105 @@
-import { unreachable } from '@moldau/base';
 import { DevUsageError } from '@moldau/local-cluster';
-import { Fields, parseJson } from '../fields.ts';
-import type {
-  BankSpec,
-  BrokerVictim,
-  FaultSpec,
-  Goals,
-  LoadSpec,
-  Peers,
-  Scenario,
-  Victim,
-  WorkloadSpec,
-} from './scenario.ts';
+import { list, readJsonShape, record, wholeNumber } from '@moldau/shapes';
+import { z } from 'zod';
+import type { BrokerVictim, FaultSpec, Scenario, Victim, WorkloadSpec } from './scenario.ts';
 
 const WORKLOADS_MAX = 10;
 const FAULTS_MAX = 100;
-const CYCLES = { min: 1, max: 10_000 } as const;
-const DURATION_MS = { min: 0, max: 600_000 } as const;
-/** A day. */
-const RUN_MS = { min: 0, max: 86_400_000 } as const;
-const QUIET_MS = 500;
-const GOAL_MS = { min: 1, max: 600_000 } as const;
-const ERRORS = { min: 0, max: 1_000_000 } as const;
-const FAULT_KINDS = [
-  'wait',
-  'kill',
-  'restart',
-  'rolling-restart',
-  'freeze',
-  'cut',
-  'slow',
-  'reassign',
-  'flip-bits',
-  'wipe-disk',
-  'missing-directory',
-  'clock-jump',
-  'disk-full',
-] as const satisfies readonly FaultSpec['kind'][];
+const DAY_MS = 86_400_000;
 /** Twice the default session timeout of a broker: the cluster continues without it, and it returns deposed. */
 const SILENCE_MS = 8_000;
-/** One year in each direction. */
-const JUMP_MS = { min: -31_536_000_000, max: 31_536_000_000 } as const;
-const BROKER_NAME = /^broker-\d{1,3}$/;
 const MEASURED: ReadonlySet<WorkloadSpec['kind']> = new Set(['produce', 'pipeline', 'bank']);
-const NODE_NAME = /^(broker|controller)-\d{1,3}$/;
-const VICTIMS: readonly string[] = ['leader', 'follower', 'controller', 'any', 'zone', 'all-brokers'];
+
+const DURATION_MS = wholeNumber(0, 600_000);
+const GOAL_MS = wholeNumber(1, 600_000).optional();
+
+const TOPIC = {
+  partitions: wholeNumber(1, 100).default(6),
+  replicationFactor: wholeNumber(1, 9).default(3),
+  recordsPerSecond: wholeNumber(1, 100_000).default(1000),
+  segmentBytes: wholeNumber(0, 2 ** 30).default(0),
+};
+const LOAD = {
+  client: z.enum(['moldau', 'kafka']).default('moldau'),
+  ...TOPIC,
+  keys: wholeNumber(1, 1_000_000).default(64),
+};
+const WORKLOAD: z.ZodType<WorkloadSpec> = z.discriminatedUnion('kind', [
+  ofKind('produce', LOAD),
+  ofKind('group', { ...LOAD, members: wholeNumber(1, 50).default(3) }),
+  ofKind('compaction', LOAD),
+  ofKind('pipeline', { ...LOAD, processors: wholeNumber(1, 20).default(3), killEveryMs: DURATION_MS.default(10_000) }),
+  ofKind('bank', {
+    ...TOPIC,
+    recordsPerSecond: TOPIC.recordsPerSecond.unwrap().default(200),
+    tellers: wholeNumber(1, 50).default(4),
+    accounts: wholeNumber(2, 10_000).default(20),
+    readers: wholeNumber(1, 20).default(2),
+  }),
+  ofKind('admin', { intervalMs: wholeNumber(1, 600_000).default(500) }),
+]);
+
+const VICTIM = nodeName<Victim>(
+  /^(leader|follower|controller|any|zone|all-brokers|(broker|controller)-\d{1,3})$/,
+  'leader, follower, controller, any, zone, all-brokers or a name such as broker-1',
+);
+const BROKER = nodeName<BrokerVictim>(
+  /^(leader|follower|broker-\d{1,3})$/,
+  'leader, follower or a broker such as broker-1',
+);
+const BROKER_NAME = nodeName<`broker-${number}`>(/^broker-\d{1,3}$/, 'the name of a broker, such as broker-1');
+const FOR_MS = DURATION_MS.default(5_000);
+const LINKS = {
+  node: VICTIM,
+  peers: z.enum(['nodes', 'brokers', 'controllers', 'clients', 'all']).default('nodes'),
+  forMs: DURATION_MS.default(SILENCE_MS),
+};
+const FAULT: z.ZodType<FaultSpec> = z.discriminatedUnion('kind', [
+  ofKind('wait', { forMs: FOR_MS }),
+  ofKind('kill', { node: VICTIM, downMs: DURATION_MS.default(500) }),
+  ofKind('restart', { node: VICTIM }),
+  ofKind('rolling-restart', {}),
+  ofKind('freeze', { node: VICTIM, forMs: DURATION_MS.default(SILENCE_MS) }),
+  ofKind('cut', LINKS),
+  ofKind('slow', { ...LINKS, delayMs: wholeNumber(1, 10_000).default(100) }),
+  ofKind('reassign', {}),
+  ofKind('flip-bits', { node: BROKER, files: wholeNumber(1, 100).default(3) }),
+  ofKind('wipe-disk', { node: BROKER }),
+  ofKind('missing-directory', { node: BROKER, forMs: FOR_MS }),
+  ofKind('clock-jump', { node: VICTIM, byMs: wholeNumber(-365 * DAY_MS, 365 * DAY_MS), forMs: FOR_MS }),
+  ofKind('disk-full', { node: BROKER_NAME, freeMiB: wholeNumber(0, 512).default(0), forMs: FOR_MS }),
+]);
+
+/** The fields of a scenario with their defaults. {@link checkScenario} has the rules between them. */
+export const SCENARIO: z.ZodType<Scenario> = z.strictObject({
+  name: z.string(),
+  about: z.string().default(''),
+  cluster: z
+    .strictObject({
+      brokers: wholeNumber(1, 9).default(3),
+      controllers: wholeNumber(1, 5).default(3),
+      settings: record(z.string()).default({}),
+    })
+    .prefault({}),
+  workloads: list(WORKLOAD, WORKLOADS_MAX).default([]),
+  cycles: wholeNumber(1, 10_000).default(1),
+  durationMs: wholeNumber(0, DAY_MS).default(0),
+  quietMs: DURATION_MS.default(500),
+  faults: list(FAULT, FAULTS_MAX).default([]),
+  goals: z
+    .strictObject({ gapMsP50: GOAL_MS, gapMsP99: GOAL_MS, errors: wholeNumber(0, 1_000_000).optional() })
+    .default({}),
+});
 
 /** @throws DevUsageError that names the wrong field and its place */
 export function readScenario(text: string, where: string): Scenario {
-  return scenarioOf(new Fields(parseJson(text, where), where), where);
+  const scenario = readJsonShape(SCENARIO, text, { where, fail: (message) => new DevUsageError(message) });
+  checkScenario(scenario, where);
+  return scenario;
 }
 
-/** @throws DevUsageError */
-export function scenarioOf(fields: Fields, where: string): Scenario {
-  const cluster = fields.object('cluster');
-  const scenario: Scenario = {
-    name: fields.text('name'),
-    about: fields.text('about', ''),
-    cluster: {
-      brokers: cluster.integer('brokers', { min: 1, max: 9 }, 3),
-      controllers: cluster.integer('controllers', { min: 1, max: 5 }, 3),
-      settings: cluster.settings('settings'),
-    },
-    workloads: fields.list('workloads', WORKLOADS_MAX).map(readWorkload),
-    cycles: fields.integer('cycles', CYCLES, 1),
-    durationMs: fields.integer('durationMs', RUN_MS, 0),
-    quietMs: fields.integer('quietMs', DURATION_MS, QUIET_MS),
-    faults: fields.list('faults', FAULTS_MAX).map(readFault),
-    goals: readGoals(fields.object('goals')),
-  };
-  cluster.end();
-  fields.end();
+/** Rejects a scenario whose fields do not fit together. @throws DevUsageError */
+export function checkScenario(scenario: Scenario, where: string): void {
   if (!/^[\w.-]{1,60}$/.test(scenario.name)) {
     throw new DevUsageError(`${where}: name must have 1 to 60 letters, digits, ".", "_" and "-"`);
   }
@@ -84,7 +113,6 @@ export function scenarioOf(fields: Fields, where: string): Scenario {
     throw new DevUsageError(`${where}: durationMs repeats the faults, but there are none: add one, such as "wait"`);
   }
   checkCluster(scenario, where);
-  return scenario;
 }
 
 /** Refuses what would otherwise fail only after the cluster has started. */
@@ -117,150 +145,10 @@ function checkCluster({ cluster, workloads, faults }: Scenario, where: string): 
   }
 }
 
-function readWorkload(fields: Fields): WorkloadSpec {
-  const workload = readWorkloadKind(fields);
-  fields.end();
-  return workload;
+function ofKind<Kind extends string, Shape extends z.ZodRawShape>(kind: Kind, shape: Shape) {
+  return z.strictObject({ kind: z.literal(kind), ...shape });
 }
 
-function readWorkloadKind(fields: Fields): WorkloadSpec {
-  const kind = fields.choice('kind', ['produce', 'group', 'compaction', 'pipeline', 'bank', 'admin']);
-  switch (kind) {
-    case 'produce':
-    case 'compaction':
-      return { kind, ...readLoad(fields) };
-    case 'group':
-      return { kind, ...readLoad(fields), members: fields.integer('members', { min: 1, max: 50 }, 3) };
-    case 'pipeline':
-      return {
-        kind,
-        ...readLoad(fields),
-        processors: fields.integer('processors', { min: 1, max: 20 }, 3),
-        killEveryMs: fields.integer('killEveryMs', DURATION_MS, 10_000),
-      };
-    case 'bank':
-      return readBank(fields);
-    case 'admin':
-      return { kind, intervalMs: fields.integer('intervalMs', { min: 1, max: 600_000 }, 500) };
-    default:
-      return unreachable(kind);
-  }
-}
-
-function readLoad(fields: Fields): LoadSpec {
-  return {
-    client: fields.choice('client', ['moldau', 'kafka'], 'moldau'),
-    ...readTopic(fields, 1000),
-    keys: fields.integer('keys', { min: 1, max: 1_000_000 }, 64),
-  };
-}
-
-function readBank(fields: Fields): BankSpec {
-  return {
-    kind: 'bank',
-    ...readTopic(fields, 200),
-    tellers: fields.integer('tellers', { min: 1, max: 50 }, 4),
-    accounts: fields.integer('accounts', { min: 2, max: 10_000 }, 20),
-    readers: fields.integer('readers', { min: 1, max: 20 }, 2),
-  };
-}
-
-function readTopic(fields: Fields, recordsPerSecond: number): Omit<LoadSpec, 'client' | 'keys'> {
-  return {
-    partitions: fields.integer('partitions', { min: 1, max: 100 }, 6),
-    replicationFactor: fields.integer('replicationFactor', { min: 1, max: 9 }, 3),
-    recordsPerSecond: fields.integer('recordsPerSecond', { min: 1, max: 100_000 }, recordsPerSecond),
-    segmentBytes: fields.integer('segmentBytes', { min: 0, max: 2 ** 30 }, 0),
-  };
-}
-
-function readFault(fields: Fields): FaultSpec {
-  const fault = readKind(fields);
-  fields.end();
-  return fault;
-}
-
-function readKind(fields: Fields): FaultSpec {
-  const kind = fields.choice('kind', FAULT_KINDS);
-  switch (kind) {
-    case 'wait':
-      return { kind, forMs: readForMs(fields) };
-    case 'kill':
-      return { kind, node: readVictim(fields), downMs: fields.integer('downMs', DURATION_MS, 500) };
-    case 'restart':
-      return { kind, node: readVictim(fields) };
-    case 'rolling-restart':
-      return { kind };
-    case 'freeze':
-      return { kind, node: readVictim(fields), forMs: fields.integer('forMs', DURATION_MS, SILENCE_MS) };
-    case 'cut':
-      return { kind, ...readLinks(fields) };
-    case 'slow':
-      return { kind, ...readLinks(fields), delayMs: fields.integer('delayMs', { min: 1, max: 10_000 }, 100) };
-    case 'reassign':
-      return { kind };
-    case 'flip-bits':
-      return { kind, node: readBroker(fields), files: fields.integer('files', { min: 1, max: 100 }, 3) };
-    case 'wipe-disk':
-      return { kind, node: readBroker(fields) };
-    case 'missing-directory':
-      return { kind, node: readBroker(fields), forMs: readForMs(fields) };
-    case 'clock-jump':
-      return { kind, node: readVictim(fields), byMs: fields.integer('byMs', JUMP_MS), forMs: readForMs(fields) };
-    case 'disk-full':
-      return {
-        kind,
-        node: readBrokerName(fields),
-        freeMiB: fields.integer('freeMiB', { min: 0, max: 512 }, 0),
-        forMs: readForMs(fields),
-      };
-    default:
-      return unreachable(kind);
-  }
-}
-
-function readLinks(fields: Fields): { node: Victim; peers: Peers; forMs: number } {
-  return {
-    node: readVictim(fields),
-    peers: fields.choice('peers', ['nodes', 'brokers', 'controllers', 'clients', 'all'], 'nodes'),
-    forMs: fields.integer('forMs', DURATION_MS, SILENCE_MS),
-  };
-}
-
-function readForMs(fields: Fields): number {
-  return fields.integer('forMs', DURATION_MS, 5_000);
-}
-
-function readBrokerName(fields: Fields): `broker-${number}` {
-  const name = fields.text('node');
-  if (BROKER_NAME.test(name)) return name as `broker-${number}`;
-  throw new DevUsageError(
-    `the node of this fault must be the name of a broker, such as broker-1, not ${JSON.stringify(name)}`,
-  );
-}
-
-function readBroker(fields: Fields): BrokerVictim {
-  const name = fields.text('node');
-  if (name === 'leader' || name === 'follower' || BROKER_NAME.test(name)) return name as BrokerVictim;
-  throw new DevUsageError(
-    `the node of this fault must be leader, follower or a broker such as broker-1, not ${JSON.stringify(name)}`,
-  );
-}
-
-function readVictim(fields: Fields): Victim {
-  const name = fields.text('node');
-  if (VICTIMS.includes(name) || NODE_NAME.test(name)) return name as Victim;
-  throw new DevUsageError(
-    `the node of a fault must be ${VICTIMS.join(', ')} or a name such as broker-1, not ${JSON.stringify(name)}`,
-  );
-}
-
-function readGoals(fields: Fields): Goals {
-  const goals: Goals = {
-    gapMsP50: fields.has('gapMsP50') ? fields.integer('gapMsP50', GOAL_MS) : undefined,
-    gapMsP99: fields.has('gapMsP99') ? fields.integer('gapMsP99', GOAL_MS) : undefined,
-    errors: fields.has('errors') ? fields.integer('errors', ERRORS) : undefined,
-  };
-  fields.end();
-  return goals;
+function nodeName<Name extends string>(pattern: RegExp, wanted: string): z.ZodType<Name> {
+  return z.custom<Name>((name) => typeof name === 'string' && pattern.test(name), wanted);
 }
