@@ -39,6 +39,6 @@ export { TestDriver, type TestDriverOptions, type TestInput } from './testing/te
 export type { Duration } from './topology/duration.ts';
 export { type Topic, topic } from './topology/topic.ts';
 export type { Topology } from './topology/topology.ts';
-export { TopologyError } from './topology/topology-error.ts';
+export { TopologyError } from './topology-error.ts';
 export { sessionWindowed, type Windowed, windowed } from './windows/windowed.ts';
 export { hopping, sessions, sliding, tumbling, type WindowOptions, type Windows } from './windows/windows.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseConfig } from '../src/connectors/config-text.ts';
-import { link, matchPath, parseAddress, queryOf } from '../src/shell/address.ts';
+import { link, matchPath, parseAddress, queryOf } from '../src/state/address.ts';
 import { amountOf, settingsOf, wholeOf, wholesOf } from '../src/text/form-values.ts';
 import { formatBytes, formatCount, formatDuration, formatWord } from '../src/text/format.ts';
 import { compareKeys } from '../src/text/order.ts';

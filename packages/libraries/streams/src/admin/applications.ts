@@ -6,7 +6,7 @@ import { type AdminOptions, type Client, type GroupDescription, MoldauError } fr
 import type { Manifest } from '../runtime/manifest.ts';
 import { TopicNames } from '../runtime/plan.ts';
 import { readManifest } from '../runtime/prepare-topics.ts';
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 
 const MANIFEST_SUFFIX = new TopicNames('').manifest;
 

@@ -4,7 +4,7 @@ import { needed } from '../steps/flow.ts';
 import { copyOf } from '../stores/layout.ts';
 import { COUNT_CODEC } from '../stores/object-cache.ts';
 import { guarded } from '../task/failure.ts';
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 
 export interface StoreOptions {
   /** Name of the store, for its changelog and for queries. Default: derived from the topic or store before it. */

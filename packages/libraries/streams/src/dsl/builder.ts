@@ -7,7 +7,7 @@ import { describeSteps } from '../topology/describe.ts';
 import { Graph } from '../topology/graph.ts';
 import type { Topic } from '../topology/topic.ts';
 import type { Topology } from '../topology/topology.ts';
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 import type { StoreOptions } from './aggregations.ts';
 import { Stream, streamOf } from './stream.ts';
 import { Table } from './table.ts';

@@ -10,7 +10,7 @@ import { NO_BYTES, NUMBER_BYTES, numberAt, pack } from '../stores/layout.ts';
 import { StoreAccess, scan } from '../stores/store-access.ts';
 import { decoderOf, encoderOf, guarded } from '../task/failure.ts';
 import type { Topic } from '../topology/topic.ts';
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 import { guardedJoiners, type Joiners, joinRows, kindOf } from './joiners.ts';
 
 export interface ForeignJoinOptions<Out> {

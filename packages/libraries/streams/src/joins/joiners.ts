@@ -2,7 +2,7 @@ import type { Codec } from '@moldau/client';
 import { checkSameBuilder, type Flow } from '../steps/flow.ts';
 import { encodeDifferently } from '../stores/key-samples.ts';
 import { guarded } from '../task/failure.ts';
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 
 /** The function of the user for each case that has a result: an inner join has only `both`. */
 export interface Joiners<L, R, Out> {

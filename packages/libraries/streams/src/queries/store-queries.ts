@@ -1,8 +1,8 @@
 import { partitionOfKey } from '@moldau/client';
-import type { HostedStores } from '../runtime/hosted-stores.ts';
 import type { StateEntry, StoreReader } from '../task/task.ts';
 import { MemoryStore } from '../testing/memory-store.ts';
 import { bytesOf, cursorOf, EXCERPT_BYTES_MAX, type Excerpt, entriesFrom, entriesOfKey, placeOf } from './excerpt.ts';
+import type { HostedStores } from './hosted-stores.ts';
 import { checkedLimit, type Query, type QueryResult } from './query.ts';
 import { QueryError } from './query-error.ts';
 

@@ -1,13 +1,13 @@
 import { type MetricSample, type MetricsSource, PureAbortController, present } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { taskId } from '../assignment/user-data.ts';
+import type { HostedStores, LocalPartition, PartitionHosts, StoreInfo } from '../queries/hosted-stores.ts';
 import type { Query, QueryResult } from '../queries/query.ts';
 import { type AskInstance, StoreQueries } from '../queries/store-queries.ts';
 import type { StateDirectory } from '../state/task-state.ts';
 import type { Topology } from '../topology/topology.ts';
 import type { Context } from './context.ts';
 import { GlobalTable } from './global-table.ts';
-import type { HostedStores, LocalPartition, PartitionHosts, StoreInfo } from './hosted-stores.ts';
 import { Counters, samplesOf } from './metrics.ts';
 import type { Settings } from './options.ts';
 import type { Plan } from './plan.ts';

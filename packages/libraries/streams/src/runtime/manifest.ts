@@ -3,7 +3,7 @@
  * as JSON. The next topology is compared with it, so that an edit cannot lose or misread state unnoticed.
  */
 import { utf8Decode } from '@moldau/base';
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 
 /** Version of the format. */
 export const MANIFEST_VERSION = 1;

@@ -3,7 +3,7 @@ import type { Consumer, PartitionName, ReceivedShare } from '@moldau/client';
 import { assignGroup } from '../assignment/assign-group.ts';
 import { decodeOrders, encodeUserData, type Orders, taskId } from '../assignment/user-data.ts';
 import type { Subtopology } from '../topology/topology.ts';
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 import type { Context } from './context.ts';
 import type { Role } from './local-task.ts';
 

@@ -1,7 +1,8 @@
 import { getOrCreate, present } from '@moldau/base';
 import type { TaskLayout } from '../assignment/user-data.ts';
+import type { TopicRef } from '../task/topic-ref.ts';
 import { partitionCounts } from '../topology/partition-counts.ts';
-import type { Subtopology, TopicRef, Topology } from '../topology/topology.ts';
+import type { Subtopology, Topology } from '../topology/topology.ts';
 
 /** A topic as it is in the cluster. */
 export interface KnownTopic {

@@ -1,7 +1,7 @@
 import { present, sleep, utf8Encode } from '@moldau/base';
 import { type AdminOptions, type Client, type Message, MoldauError, PartialFailureError } from '@moldau/client';
 import type { Topology } from '../topology/topology.ts';
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 import { retryMs } from './failures.ts';
 import { conflictsOf, decodeManifest, MANIFEST_VERSION, type Manifest } from './manifest.ts';
 import type { Settings } from './options.ts';

@@ -10,7 +10,8 @@ import {
 import type { TaskState } from '../state/task-state.ts';
 import type { ByteStore } from '../task/byte-store.ts';
 import type { Output, Task } from '../task/task.ts';
-import type { Subtopology, TopicRef } from '../topology/topology.ts';
+import type { TopicRef } from '../task/topic-ref.ts';
+import type { Subtopology } from '../topology/topology.ts';
 import { badRecordHandler } from './bad-records.ts';
 import type { Context } from './context.ts';
 import { countIn } from './metrics.ts';

@@ -1,5 +1,5 @@
 import type { Message, PartitionName } from '@moldau/client';
-import type { TopicRef } from '../topology/topology.ts';
+import type { TopicRef } from '../task/topic-ref.ts';
 import { bytesOf, type Cursor } from './read-logs.ts';
 
 /**

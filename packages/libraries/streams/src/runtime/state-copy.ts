@@ -1,7 +1,7 @@
 import type { AbortSignalLike } from '@moldau/base';
 import type { Message, PartitionName } from '@moldau/client';
 import type { TaskState } from '../state/task-state.ts';
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 import type { Context } from './context.ts';
 import { type Cursor, lagOf, readLogs } from './read-logs.ts';
 import type { TaskStatus } from './status.ts';

@@ -1,9 +1,9 @@
 import type { Codec } from '@moldau/client';
 import { narrowed, type Stamped } from '../stores/layout.ts';
 import type { TaskContext } from '../task/task-context.ts';
+import type { TopicRef } from '../task/topic-ref.ts';
 import type { Graph, Outlet, Receive, Step } from '../topology/graph.ts';
-import type { TopicRef } from '../topology/topology.ts';
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 
 /** What the builder knows about the records that leave a step. */
 export interface Flow<K, V> {

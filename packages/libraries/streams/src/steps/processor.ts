@@ -8,7 +8,7 @@ import { type Duration, durationMs } from '../topology/duration.ts';
 import type { Receive } from '../topology/graph.ts';
 import { checkName } from '../topology/topic.ts';
 import type { StoreSpec } from '../topology/topology.ts';
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 import { extend, type Flow, isPresent, labelOf } from './flow.ts';
 import { isTimestamp } from './topics.ts';
 

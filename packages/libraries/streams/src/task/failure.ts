@@ -1,4 +1,4 @@
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 import type { BadRecord } from './task.ts';
 
 /** An error on its way through the steps. One of the stage `state` is not the fault of a record, and ends the task. */

@@ -1,10 +1,11 @@
 // A record has all of its effects or none. Steps note how to undo each change of state, and their output waits until
 // the record has passed all of them. A skipped record therefore leaves nothing behind, and can be sent again.
+
 import type { Message, RecordHeader } from '@moldau/client';
-import type { TopicRef } from '../topology/topology.ts';
 import { Failure } from './failure.ts';
 import { Schedules } from './schedules.ts';
 import type { Output, TaskHost } from './task.ts';
+import type { TopicRef } from './topic-ref.ts';
 
 const NO_HEADERS: readonly RecordHeader[] = [];
 

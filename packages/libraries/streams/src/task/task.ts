@@ -1,6 +1,6 @@
 import type { Message, RecordHeader } from '@moldau/client';
-import type { TopicRef } from '../topology/topology.ts';
 import type { ByteStore } from './byte-store.ts';
+import type { TopicRef } from './topic-ref.ts';
 
 /** An encoded record that a task sends. */
 export interface Output {

@@ -1,11 +1,12 @@
 import { getOrCreate, present } from '@moldau/base';
 import { type Message, partitionOfKey, type RecordHeader } from '@moldau/client';
 import type { BadRecord, DropReason, Output, StateEntry, StateQuery, Task, TaskHost } from '../task/task.ts';
+import type { TopicRef } from '../task/topic-ref.ts';
 import { type Duration, durationMs } from '../topology/duration.ts';
 import { partitionCounts } from '../topology/partition-counts.ts';
 import type { SinkTopic, Topic } from '../topology/topic.ts';
-import type { Subtopology, TopicRef, Topology } from '../topology/topology.ts';
-import { TopologyError } from '../topology/topology-error.ts';
+import type { Subtopology, Topology } from '../topology/topology.ts';
+import { TopologyError } from '../topology-error.ts';
 import { MemoryStore } from './memory-store.ts';
 
 /** A topology that reads its own output may never come to rest. */

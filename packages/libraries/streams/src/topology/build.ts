@@ -1,10 +1,10 @@
 import { present } from '@moldau/base';
-import { createTask } from '../task/step-task.ts';
+import { TopologyError } from '../topology-error.ts';
 import { describeSteps } from './describe.ts';
 import type { Graph, Step } from './graph.ts';
 import { checkDeclaredPartitions } from './partition-counts.ts';
+import { createTask } from './step-task.ts';
 import type { Subtopology, Topology } from './topology.ts';
-import { TopologyError } from './topology-error.ts';
 
 /** Splits the steps into subtopologies. @throws TopologyError */
 export function buildTopology(graph: Graph, cacheBytesMax: number): Topology {

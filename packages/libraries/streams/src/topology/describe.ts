@@ -1,5 +1,5 @@
+import type { TopicRef } from '../task/topic-ref.ts';
 import type { Step } from './graph.ts';
-import type { TopicRef } from './topology.ts';
 
 /** Draws steps as a Mermaid flowchart. `checkName` has allowed no character in a name that could end its quotes. */
 export function describeSteps(steps: readonly Step[]): string {

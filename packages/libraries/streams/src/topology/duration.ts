@@ -1,5 +1,5 @@
 import { parseDurationMs } from '@moldau/base';
-import { TopologyError } from './topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 
 /** About 9,000 years. A timestamp plus a few such durations is still a safe integer. */
 const DURATION_MS_MAX = 2 ** 48;

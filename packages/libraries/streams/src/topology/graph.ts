@@ -1,10 +1,12 @@
 // The builder records steps in a graph. A task turns them into functions that call one another, so that a record
 // passes through the steps as arguments, without an object or a queue.
+
 import type { Message } from '@moldau/client';
 import { perTask, type TaskContext } from '../task/task-context.ts';
+import type { TopicRef } from '../task/topic-ref.ts';
+import { TopologyError } from '../topology-error.ts';
 import { checkName } from './topic.ts';
-import type { StoreSpec, TopicRef } from './topology.ts';
-import { TopologyError } from './topology-error.ts';
+import type { StoreSpec } from './topology.ts';
 
 /** Passes a record to a step. An update of a table also has the value that it replaces. */
 export type Receive<K, V> = (key: K, value: V, timestamp: number, old?: V) => void;

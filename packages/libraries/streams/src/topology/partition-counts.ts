@@ -1,6 +1,7 @@
 import { present } from '@moldau/base';
-import type { TopicRef, Topology } from './topology.ts';
-import { TopologyError } from './topology-error.ts';
+import type { TopicRef } from '../task/topic-ref.ts';
+import { TopologyError } from '../topology-error.ts';
+import type { Topology } from './topology.ts';
 
 /**
  * Returns the number of partitions of each source of the subtopologies, by its name in the topology. An internal topic

@@ -1,7 +1,7 @@
 import { topicNameProblem } from '@moldau/base';
 import type { Codec } from '@moldau/client';
-import type { TopicRef } from './topology.ts';
-import { TopologyError } from './topology-error.ts';
+import type { TopicRef } from '../task/topic-ref.ts';
+import { TopologyError } from '../topology-error.ts';
 
 /** A topic with the codecs of its keys and values. */
 export interface Topic<K, V> extends TopicRef {

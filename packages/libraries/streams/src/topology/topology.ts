@@ -1,13 +1,5 @@
 import type { StoreReader, Task, TaskHost } from '../task/task.ts';
-
-/** A topic of a topology. The name of an internal topic in the cluster is `<applicationId>-<name>`. */
-export interface TopicRef {
-  readonly name: string;
-  /** Whether it is a repartition topic, which the application creates. */
-  readonly isInternal: boolean;
-  /** Number of partitions that the topology requires of an internal topic. Default: derived from the sources. */
-  readonly partitions?: number | undefined;
-}
+import type { TopicRef } from '../task/topic-ref.ts';
 
 /** A state store. Its changelog is the topic `<applicationId>-<name>-changelog`; a global store has none. */
 export interface StoreSpec {

@@ -2,7 +2,7 @@ import type { Aggregation } from '../steps/aggregates.ts';
 import type { Flow, TableFlow } from '../steps/flow.ts';
 import { byKey } from '../steps/topics.ts';
 import type { TimeEntry } from '../stores/time-store.ts';
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 import { sessionWindowed, type Windowed } from './windowed.ts';
 import { type WindowShape, windowedTable } from './windowed-table.ts';
 import type { SessionWindows } from './windows.ts';

@@ -6,7 +6,7 @@ import { StoredNumber } from '../stores/stored-number.ts';
 import { TimeQueue } from '../stores/time-queue.ts';
 import { decoderOf, encoderOf } from '../task/failure.ts';
 import { perTask } from '../task/task-context.ts';
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 import type { Windowed } from './windowed.ts';
 
 /** Keeps the last update of each window in a store, by its end, and passes it on when the window has closed. */

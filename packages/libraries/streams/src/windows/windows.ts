@@ -1,5 +1,5 @@
 import { type Duration, durationMs } from '../topology/duration.ts';
-import { TopologyError } from '../topology/topology-error.ts';
+import { TopologyError } from '../topology-error.ts';
 
 /** Each record updates this many hopping windows at most. */
 const OVERLAP_MAX = 10_000;

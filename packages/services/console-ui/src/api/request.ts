@@ -1,4 +1,4 @@
-import { session } from '../shell/session.ts';
+import { session } from '../state/session.ts';
 import { parseJson, writeJson } from './json.ts';
 
 /** A request has failed if it has no whole answer after this time. Streams have no deadline. */

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { Store, useStore } from '../shell/store.ts';
+import { Store, useStore } from '../state/store.ts';
 import { get } from './request.ts';
 
 /** Pause between an answer and the next request. A slow server is therefore never asked twice at a time. */

@@ -5,7 +5,7 @@ import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { Name } from '../parts/name.tsx';
 import { StateBadge } from '../parts/state-badge.tsx';
 import { Table } from '../parts/table.tsx';
-import { link } from '../shell/address.ts';
+import { link } from '../state/address.ts';
 import { counted, formatByteRate, formatBytes, formatCount, NONE } from '../text/format.ts';
 import { DiskMeter, fullest } from './disk-meter.tsx';
 

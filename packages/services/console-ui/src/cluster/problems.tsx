@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { Badge } from '../parts/badge.tsx';
 import { Button } from '../parts/button.tsx';
 import { Note } from '../parts/states.tsx';
-import { queryOf } from '../shell/address.ts';
+import { queryOf } from '../state/address.ts';
 import { counted, formatDuration, formatTime, formatWord } from '../text/format.ts';
 import { Finding } from '../timeline/finding.tsx';
 

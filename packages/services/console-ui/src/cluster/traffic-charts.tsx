@@ -1,5 +1,5 @@
 import type { Traffic } from '@moldau/gateway';
-import { useStore } from '../shell/store.ts';
+import { useStore } from '../state/store.ts';
 import { formatBytes, formatDuration, formatRate } from '../text/format.ts';
 import { type Sample, samples } from './use-overview.ts';
 

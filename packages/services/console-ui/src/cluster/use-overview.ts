@@ -1,7 +1,7 @@
 import type { Overview, Traffic } from '@moldau/gateway';
 import { CLUSTER, get } from '../api/request.ts';
 import { type Load, useLoad } from '../api/use-load.ts';
-import { Store } from '../shell/store.ts';
+import { Store } from '../state/store.ts';
 
 const OVERVIEW_POLL_MS = 3_000;
 /** How far the charts look back. With the pause between requests, it also bounds the number of samples. */

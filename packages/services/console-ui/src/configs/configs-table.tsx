@@ -9,7 +9,7 @@ import { Documentation } from '../parts/documentation.tsx';
 import { CheckField, TextField } from '../parts/fields.tsx';
 import { Empty, Loaded, Note } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
-import { useSession } from '../shell/session.ts';
+import { useSession } from '../state/session.ts';
 import { formatBytes, formatDuration, NONE } from '../text/format.ts';
 import { compareKeys } from '../text/order.ts';
 import { visible } from '../text/visible.ts';

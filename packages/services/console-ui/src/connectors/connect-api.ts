@@ -1,6 +1,6 @@
 /** The part of Kafka Connect's REST API that the pages use. */
-import { encoded, link, queryOf } from '../shell/address.ts';
-import { useSession } from '../shell/session.ts';
+import { encoded, link, queryOf } from '../state/address.ts';
+import { useSession } from '../state/session.ts';
 
 export type Config = Readonly<Record<string, string>>;
 

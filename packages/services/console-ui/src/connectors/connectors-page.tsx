@@ -1,14 +1,13 @@
 import { useGet } from '../api/use-load.ts';
-
 import { ChangeButton } from '../parts/dialog.tsx';
 import { Name } from '../parts/name.tsx';
 import { Page } from '../parts/page.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
 import { Tabs } from '../parts/tabs.tsx';
-import { queryOf } from '../shell/address.ts';
-import type { PageProps } from '../shell/routes.ts';
-import { useSession } from '../shell/session.ts';
+import { queryOf } from '../state/address.ts';
+import type { PageProps } from '../state/page-props.ts';
+import { useSession } from '../state/session.ts';
 import { formatWord, NONE } from '../text/format.ts';
 import { type Connectors, connectorLink, useWorkers, workersPath } from './connect-api.ts';
 import { ConnectorState, stateOf } from './connector-state.tsx';

@@ -1,5 +1,6 @@
 import type { GroupDetail } from '@moldau/gateway';
 import { send } from '../api/request.ts';
+import { topicLink } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { ChangeButton } from '../parts/dialog.tsx';
@@ -11,11 +12,10 @@ import { StateBadge } from '../parts/state-badge.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { Stat, Stats } from '../parts/stats.tsx';
 import { Table } from '../parts/table.tsx';
-import { navigate } from '../shell/navigation.ts';
-import type { PageProps } from '../shell/routes.ts';
+import { navigate } from '../state/navigation.ts';
+import type { PageProps } from '../state/page-props.ts';
 import { counted, formatCount, formatSeconds, NONE } from '../text/format.ts';
 import { RecentEvents } from '../timeline/recent-events.tsx';
-import { topicLink } from '../topics/topic-paths.ts';
 import { groupPath } from './group-path.ts';
 import { ResetOffsets } from './reset-offsets.tsx';
 

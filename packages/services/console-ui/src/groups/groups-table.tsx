@@ -1,5 +1,6 @@
 import type { GroupSummary, PartialList } from '@moldau/gateway';
 import { CLUSTER } from '../api/request.ts';
+import { topicLink } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { Gaps } from '../parts/gaps.tsx';
 import { Name } from '../parts/name.tsx';
@@ -7,9 +8,8 @@ import { NameList } from '../parts/name-list.tsx';
 import { StateBadge } from '../parts/state-badge.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
-import { link, queryOf } from '../shell/address.ts';
+import { link, queryOf } from '../state/address.ts';
 import { formatSeconds, formatWord } from '../text/format.ts';
-import { topicLink } from '../topics/topic-paths.ts';
 
 /** The groups with their lag: all, or those that read a topic. */
 export function GroupsTable({ topic }: { readonly topic?: string }) {

@@ -1,14 +1,14 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { Note } from '../parts/states.tsx';
-import { navigate } from '../shell/navigation.ts';
-import type { PageProps } from '../shell/routes.ts';
-import { useStore } from '../shell/store.ts';
+import { navigate } from '../state/navigation.ts';
+import type { PageProps } from '../state/page-props.ts';
+import { useStore } from '../state/store.ts';
+import { placeOf, placeText, type SearchQuery, searchLink, searchOf } from '../topics/search-query.ts';
 import { TopicFrame } from '../topics/topic-frame.tsx';
 import { RecordDialog } from './record-dialog.tsx';
 import { RecordList } from './record-list.tsx';
 import { Search } from './search.ts';
 import { SearchForm } from './search-form.tsx';
-import { placeOf, placeText, type SearchQuery, searchLink, searchOf } from './search-query.ts';
 import { SearchFaults, SearchStatus } from './search-status.tsx';
 
 /** The address has the whole search, and the record that is open. */

@@ -1,6 +1,6 @@
 import type { DecodedRecord } from '@moldau/gateway';
+import type { RecordPlace } from '../topics/search-query.ts';
 import { scanEvents } from './scan-events.ts';
-import type { RecordPlace } from './search-query.ts';
 
 interface Wish {
   readonly format: 'auto' | 'base64';

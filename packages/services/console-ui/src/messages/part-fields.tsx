@@ -7,8 +7,8 @@ import { Button } from '../parts/button.tsx';
 import { Card } from '../parts/card.tsx';
 import { SelectField, TextArea, TextField } from '../parts/fields.tsx';
 import { ErrorNote } from '../parts/states.tsx';
-import { queryOf } from '../shell/address.ts';
-import { useSession } from '../shell/session.ts';
+import { queryOf } from '../state/address.ts';
+import { useSession } from '../state/session.ts';
 import { type PartDraft, samplePath } from './record-draft.ts';
 
 const FORMATS = [

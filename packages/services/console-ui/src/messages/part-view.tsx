@@ -5,7 +5,7 @@ import { useGet } from '../api/use-load.ts';
 import { Badge } from '../parts/badge.tsx';
 import { Button } from '../parts/button.tsx';
 import { ErrorNote, Loaded, Note } from '../parts/states.tsx';
-import { encoded } from '../shell/address.ts';
+import { encoded } from '../state/address.ts';
 import { formatBytes } from '../text/format.ts';
 import { sentence } from '../text/visible.ts';
 import { fromBase64, hexDump, hexOf, textOf } from './bytes.ts';

@@ -1,16 +1,17 @@
 import type { SchemaSample } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { send } from '../api/request.ts';
+import { topicPath } from '../api/topic-paths.ts';
 import { useAction } from '../api/use-action.ts';
 import { useGet, useLoad } from '../api/use-load.ts';
 import { Button } from '../parts/button.tsx';
 import { Card } from '../parts/card.tsx';
 import { SelectField, TextField } from '../parts/fields.tsx';
 import { Empty, ErrorNote, Loaded, Note } from '../parts/states.tsx';
-import type { PageProps } from '../shell/routes.ts';
-import { useSession } from '../shell/session.ts';
+import type { PageProps } from '../state/page-props.ts';
+import { useSession } from '../state/session.ts';
+import { placeOf, placeText, type RecordPlace, SEARCH_DEFAULTS, searchLink } from '../topics/search-query.ts';
 import { TopicFrame } from '../topics/topic-frame.tsx';
-import { topicPath } from '../topics/topic-paths.ts';
 import { isMasked, loadRecord } from './one-record.ts';
 import { PartFields } from './part-fields.tsx';
 import {
@@ -22,7 +23,6 @@ import {
   requestOf,
   samplePath,
 } from './record-draft.ts';
-import { placeOf, placeText, type RecordPlace, SEARCH_DEFAULTS, searchLink } from './search-query.ts';
 
 const HEADER_FORMATS = [
   ['text', 'Text'],

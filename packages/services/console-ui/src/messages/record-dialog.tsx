@@ -5,14 +5,14 @@ import { Badge } from '../parts/badge.tsx';
 import { Button } from '../parts/button.tsx';
 import { Dialog } from '../parts/dialog.tsx';
 import { ErrorNote, Loaded } from '../parts/states.tsx';
-import { link, queryOf } from '../shell/address.ts';
-import { useSession } from '../shell/session.ts';
+import { link, queryOf } from '../state/address.ts';
+import { useSession } from '../state/session.ts';
 import { counted, formatTime } from '../text/format.ts';
+import { placeText, type RecordPlace, SEARCH_DEFAULTS, searchLink } from '../topics/search-query.ts';
 import { isMasked, loadRecord } from './one-record.ts';
 import { isJson, PartView } from './part-view.tsx';
 import { PlainText } from './record-text.tsx';
 import { copy, download } from './save.ts';
-import { placeText, type RecordPlace, SEARCH_DEFAULTS, searchLink } from './search-query.ts';
 
 /** So many characters of a key or value are shown. Copies and downloads have all. */
 const SHOWN_LENGTH_MAX = 100_000;

@@ -2,7 +2,7 @@
 import { indentJson } from '@moldau/base';
 import type { DecodedPart, DecodedRecord } from '@moldau/gateway';
 import { parseJson } from '../api/json.ts';
-import { encoded } from '../shell/address.ts';
+import { encoded } from '../state/address.ts';
 import { wholeOf } from '../text/form-values.ts';
 import { fromBase64, textOf, toBase64 } from './bytes.ts';
 

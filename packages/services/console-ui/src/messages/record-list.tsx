@@ -5,8 +5,8 @@ import { Button } from '../parts/button.tsx';
 import { Empty } from '../parts/states.tsx';
 import { counted, formatCount, formatTime, NONE } from '../text/format.ts';
 import { sentence } from '../text/visible.ts';
+import { placeText, type SearchQuery, searchLink } from '../topics/search-query.ts';
 import { PlainText } from './record-text.tsx';
-import { placeText, type SearchQuery, searchLink } from './search-query.ts';
 import { LIVE_ROWS_MAX, ROWS_MAX, type SearchState } from './search-state.ts';
 
 interface RecordListProps {

@@ -1,6 +1,6 @@
 import type { ScanEvent } from '@moldau/gateway';
 import { request } from '../api/request.ts';
-import { encoded, type Query, queryOf } from '../shell/address.ts';
+import { encoded, type Query, queryOf } from '../state/address.ts';
 
 /** The server sends an event in each second. A connection can die without a sign. */
 const SILENCE_MS_MAX = 45_000;

@@ -2,7 +2,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { Button } from '../parts/button.tsx';
 import { CheckField, SelectField, TextField } from '../parts/fields.tsx';
 import { formatTime } from '../text/format.ts';
-import { SEARCH_DEFAULTS, type SearchQuery } from './search-query.ts';
+import { SEARCH_DEFAULTS, type SearchQuery } from '../topics/search-query.ts';
 
 const ORDERS = [
   ['newest', 'Newest first'],

@@ -4,8 +4,8 @@ import { Meter } from '../parts/meter.tsx';
 import { ErrorNote, Note } from '../parts/states.tsx';
 import { counted, formatBytes, formatCount, formatDuration, formatRate } from '../text/format.ts';
 import { sentence } from '../text/visible.ts';
+import { placeText, type SearchQuery, searchLink } from '../topics/search-query.ts';
 import type { Search } from './search.ts';
-import { placeText, type SearchQuery, searchLink } from './search-query.ts';
 import { rateOf, type SearchState } from './search-state.ts';
 
 const PHASES: Readonly<Record<SearchState['phase'], readonly [Tone, string]>> = {

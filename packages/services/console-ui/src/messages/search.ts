@@ -1,7 +1,7 @@
-import type { Query } from '../shell/address.ts';
-import { Store } from '../shell/store.ts';
+import type { Query } from '../state/address.ts';
+import { Store } from '../state/store.ts';
+import { type SearchQuery, scanParameters } from '../topics/search-query.ts';
 import { scanEvents } from './scan-events.ts';
-import { type SearchQuery, scanParameters } from './search-query.ts';
 import { afterEvent, continued, firstState, paused, type SearchState } from './search-state.ts';
 
 /** Progress is drawn at most so often, so that a fast scan leaves the page time for its user. */

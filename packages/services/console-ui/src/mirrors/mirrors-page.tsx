@@ -1,5 +1,6 @@
 import type { Listing, Mirror } from '@moldau/console';
 import { send } from '../api/request.ts';
+import { topicLink } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { Gaps } from '../parts/gaps.tsx';
@@ -9,10 +10,9 @@ import { StateBadge } from '../parts/state-badge.tsx';
 import { Empty, Loaded, Note } from '../parts/states.tsx';
 import { Stat, Stats } from '../parts/stats.tsx';
 import { Table } from '../parts/table.tsx';
-import { encoded } from '../shell/address.ts';
+import { encoded } from '../state/address.ts';
 import { formatByteRate, formatCount, formatSeconds } from '../text/format.ts';
 import { sentence, visible } from '../text/visible.ts';
-import { topicLink } from '../topics/topic-paths.ts';
 
 const PROBLEMS_SHOWN = 5;
 

@@ -1,4 +1,4 @@
-import { link } from '../shell/address.ts';
+import { link } from '../state/address.ts';
 import { Badge, type Tone } from './badge.tsx';
 
 /** What is special about a replica: the colour, and the same in words. */

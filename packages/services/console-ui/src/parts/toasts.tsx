@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import { Store, useStore } from '../shell/store.ts';
+import { Store, useStore } from '../state/store.ts';
 import { visible } from '../text/visible.ts';
 
 const SHOWN_MS = 6_000;

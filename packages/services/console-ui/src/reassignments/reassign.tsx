@@ -7,7 +7,7 @@ import { Name } from '../parts/name.tsx';
 import { PreviewDialog } from '../parts/preview-dialog.tsx';
 import { Empty } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
-import { navigate } from '../shell/navigation.ts';
+import { navigate } from '../state/navigation.ts';
 import { amountOf, wholeOf, wholesOf } from '../text/form-values.ts';
 import { formatBytes } from '../text/format.ts';
 

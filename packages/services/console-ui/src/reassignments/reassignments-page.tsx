@@ -11,8 +11,8 @@ import { Page } from '../parts/page.tsx';
 import { Replicas } from '../parts/replicas.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
-import { link } from '../shell/address.ts';
-import { useSession } from '../shell/session.ts';
+import { link } from '../state/address.ts';
+import { useSession } from '../state/session.ts';
 import { formatBytes, NONE } from '../text/format.ts';
 import { Reassign } from './reassign.tsx';
 

@@ -1,5 +1,5 @@
 import type { CompatibilityLevel, Mode, SchemaType } from '@moldau/console';
-import { encoded } from '../shell/address.ts';
+import { encoded } from '../state/address.ts';
 
 /** Schemas change seldom, and their lists are large. */
 export const SCHEMAS_POLL_MS = 30_000;

@@ -5,7 +5,7 @@ import { ChangeButton, FormDialog } from '../parts/dialog.tsx';
 import { SelectField } from '../parts/fields.tsx';
 import { ErrorNote } from '../parts/states.tsx';
 import { Stat } from '../parts/stats.tsx';
-import { encoded } from '../shell/address.ts';
+import { encoded } from '../state/address.ts';
 import { formatWord, NONE } from '../text/format.ts';
 import { LEVELS, MODES, SCHEMAS_POLL_MS } from './registry-api.ts';
 

@@ -6,7 +6,7 @@ import { Button } from '../parts/button.tsx';
 import { Dialog } from '../parts/dialog.tsx';
 import { SelectField, TextField } from '../parts/fields.tsx';
 import { ErrorNote, Note } from '../parts/states.tsx';
-import { queryOf } from '../shell/address.ts';
+import { queryOf } from '../state/address.ts';
 import { sentence } from '../text/visible.ts';
 import {
   type Acl,

@@ -10,7 +10,7 @@ import { Name } from '../parts/name.tsx';
 import { Page } from '../parts/page.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { type Column, Table } from '../parts/table.tsx';
-import { useSession } from '../shell/session.ts';
+import { useSession } from '../state/session.ts';
 import { amountOf } from '../text/form-values.ts';
 import { formatByteRate, NONE } from '../text/format.ts';
 

@@ -9,8 +9,8 @@ import { Name } from '../parts/name.tsx';
 import { Page } from '../parts/page.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
-import { queryOf } from '../shell/address.ts';
-import { useSession } from '../shell/session.ts';
+import { queryOf } from '../state/address.ts';
+import { useSession } from '../state/session.ts';
 
 /** The users that log in with a password. */
 export function UsersPage() {

@@ -3,12 +3,12 @@ import { useLayoutEffect } from 'preact/hooks';
 import { useGet } from '../api/use-load.ts';
 import { Loaded } from '../parts/states.tsx';
 import { Toasts } from '../parts/toasts.tsx';
+import { followLocation } from '../state/navigation.ts';
+import { session } from '../state/session.ts';
+import { useStore } from '../state/store.ts';
 import { Menu } from './menu.tsx';
-import { followLocation } from './navigation.ts';
 import { Router } from './router.tsx';
-import { session } from './session.ts';
 import { SignInPage } from './sign-in-page.tsx';
-import { useStore } from './store.ts';
 
 /** A console that was started again has other modes, and another token against forged requests. */
 const SESSION_POLL_MS = 15_000;

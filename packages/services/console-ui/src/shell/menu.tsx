@@ -2,8 +2,8 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { Badge } from '../parts/badge.tsx';
 import { Icon, type IconName } from '../parts/icon.tsx';
 import { Name } from '../parts/name.tsx';
-import { useAddress } from './navigation.ts';
-import { useSession } from './session.ts';
+import { useAddress } from '../state/navigation.ts';
+import { useSession } from '../state/session.ts';
 import { SessionSummary } from './session-summary.tsx';
 import { applyTheme, storedTheme, THEMES } from './theme.ts';
 

@@ -3,9 +3,10 @@ import { useEffect, useErrorBoundary, useState } from 'preact/hooks';
 import { Button } from '../parts/button.tsx';
 import { Page } from '../parts/page.tsx';
 import { Empty, ErrorNote, Loading } from '../parts/states.tsx';
-import { matchPath } from './address.ts';
-import { useAddress } from './navigation.ts';
-import { type PageProps, ROUTES } from './routes.ts';
+import { matchPath } from '../state/address.ts';
+import { useAddress } from '../state/navigation.ts';
+import type { PageProps } from '../state/page-props.ts';
+import { ROUTES } from './routes.ts';
 
 const loaded = new Map<string, ComponentType<PageProps>>();
 

@@ -3,7 +3,7 @@ import { useAction } from '../api/use-action.ts';
 import { Button } from '../parts/button.tsx';
 import { Name } from '../parts/name.tsx';
 import { ErrorNote } from '../parts/states.tsx';
-import { useSession } from './session.ts';
+import { useSession } from '../state/session.ts';
 
 /** The user, the way out, and the version of the console. */
 export function SessionSummary() {

@@ -8,7 +8,7 @@ import { Card } from '../parts/card.tsx';
 import { TextField } from '../parts/fields.tsx';
 import { Page } from '../parts/page.tsx';
 import { ErrorNote } from '../parts/states.tsx';
-import { session, useSession } from './session.ts';
+import { session, useSession } from '../state/session.ts';
 
 /** Takes the place of every page while there is no session. The address stays, so a shared link opens afterwards. */
 export function SignInPage() {

@@ -1,14 +1,14 @@
 import type { Listing, StreamsApplication } from '@moldau/console';
+import { topicLink } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { Name } from '../parts/name.tsx';
 import { Page } from '../parts/page.tsx';
 import { StateBadge } from '../parts/state-badge.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
-import { link } from '../shell/address.ts';
-import type { PageProps } from '../shell/routes.ts';
+import { link } from '../state/address.ts';
+import type { PageProps } from '../state/page-props.ts';
 import { formatWord, NONE } from '../text/format.ts';
-import { topicLink } from '../topics/topic-paths.ts';
 
 /** One stream processing application: its topics, stores and instances. */
 export function ApplicationPage({ name }: PageProps) {

@@ -1,4 +1,5 @@
 import type { Listing, StreamsApplication } from '@moldau/console';
+import { topicLink } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { Gaps } from '../parts/gaps.tsx';
 import { Name } from '../parts/name.tsx';
@@ -7,8 +8,7 @@ import { Page } from '../parts/page.tsx';
 import { StateBadge } from '../parts/state-badge.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
-import { link } from '../shell/address.ts';
-import { topicLink } from '../topics/topic-paths.ts';
+import { link } from '../state/address.ts';
 
 /** The stream processing applications of the cluster. */
 export function StreamsPage() {

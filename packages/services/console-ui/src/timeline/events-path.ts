@@ -1,5 +1,5 @@
 import { CLUSTER } from '../api/request.ts';
-import { type Query, queryOf } from '../shell/address.ts';
+import { type Query, queryOf } from '../state/address.ts';
 
 /** What events are about, by the names in the address of the time line. */
 export type About = { readonly topic?: string; readonly group?: string; readonly node?: string };

@@ -1,6 +1,6 @@
 import type { EventData, Problem } from '@moldau/gateway';
 import { Name } from '../parts/name.tsx';
-import { link } from '../shell/address.ts';
+import { link } from '../state/address.ts';
 import { counted } from '../text/format.ts';
 import { sentence, visible } from '../text/visible.ts';
 

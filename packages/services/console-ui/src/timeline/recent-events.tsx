@@ -2,8 +2,8 @@ import type { EventList } from '@moldau/gateway';
 import { useGet } from '../api/use-load.ts';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { Ago } from '../parts/time.tsx';
-import { queryOf } from '../shell/address.ts';
-import { useSession } from '../shell/session.ts';
+import { queryOf } from '../state/address.ts';
+import { useSession } from '../state/session.ts';
 import { type About, eventsPath } from './events-path.ts';
 import { Finding } from './finding.tsx';
 

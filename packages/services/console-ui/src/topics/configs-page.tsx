@@ -1,7 +1,7 @@
+import { topicPath } from '../api/topic-paths.ts';
 import { ConfigsTable } from '../configs/configs-table.tsx';
-import type { PageProps } from '../shell/routes.ts';
+import type { PageProps } from '../state/page-props.ts';
 import { TopicFrame } from './topic-frame.tsx';
-import { topicPath } from './topic-paths.ts';
 
 /** The configs of a topic. */
 export function ConfigsPage({ name }: PageProps) {

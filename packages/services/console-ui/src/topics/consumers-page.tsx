@@ -1,5 +1,5 @@
 import { GroupsTable } from '../groups/groups-table.tsx';
-import type { PageProps } from '../shell/routes.ts';
+import type { PageProps } from '../state/page-props.ts';
 import { TopicFrame } from './topic-frame.tsx';
 
 /** The groups that read a topic. */

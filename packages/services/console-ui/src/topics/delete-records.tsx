@@ -1,12 +1,12 @@
 import type { DeletedRecords, DeleteRecordsRequest } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { send } from '../api/request.ts';
+import { topicPath } from '../api/topic-paths.ts';
 import { SelectField, TextField } from '../parts/fields.tsx';
 import { PreviewDialog } from '../parts/preview-dialog.tsx';
 import { Table } from '../parts/table.tsx';
 import { wholeOf } from '../text/form-values.ts';
 import { counted } from '../text/format.ts';
-import { topicPath } from './topic-paths.ts';
 
 /** The dialog that deletes the start of partitions. Records that arrive after the preview stay. */
 export function DeleteRecords({ topic, onClose }: { readonly topic: string; readonly onClose: () => void }) {

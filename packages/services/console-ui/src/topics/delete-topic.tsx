@@ -1,10 +1,10 @@
 import type { TopicDetail } from '@moldau/gateway';
 import { send } from '../api/request.ts';
+import { topicPath } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { FormDialog } from '../parts/dialog.tsx';
-import { navigate } from '../shell/navigation.ts';
+import { navigate } from '../state/navigation.ts';
 import { counted } from '../text/format.ts';
-import { topicPath } from './topic-paths.ts';
 
 /** The dialog that deletes a topic. It also works when the size of the topic is not known. */
 export function DeleteTopic({ topic, onClose }: { readonly topic: string; readonly onClose: () => void }) {

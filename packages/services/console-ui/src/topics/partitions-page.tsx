@@ -1,8 +1,8 @@
 import type { PartitionSummary, TopicDetail } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { send } from '../api/request.ts';
+import { topicPath } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
-import { SEARCH_DEFAULTS, searchLink } from '../messages/search-query.ts';
 import { ChangeButton, FormDialog } from '../parts/dialog.tsx';
 import { TextField } from '../parts/fields.tsx';
 import { Gaps } from '../parts/gaps.tsx';
@@ -11,13 +11,13 @@ import { Loaded, Note } from '../parts/states.tsx';
 import { Stat, Stats } from '../parts/stats.tsx';
 import { Table } from '../parts/table.tsx';
 import { Reassign } from '../reassignments/reassign.tsx';
-import type { PageProps } from '../shell/routes.ts';
+import type { PageProps } from '../state/page-props.ts';
 import { wholeOf } from '../text/form-values.ts';
 import { counted, formatByteRate, formatBytes, formatCount } from '../text/format.ts';
 import { RecentEvents } from '../timeline/recent-events.tsx';
 import { DeleteRecords } from './delete-records.tsx';
+import { SEARCH_DEFAULTS, searchLink } from './search-query.ts';
 import { TopicFrame } from './topic-frame.tsx';
-import { topicPath } from './topic-paths.ts';
 
 /** The partitions of a topic: where they are, and what they hold. */
 export function PartitionsPage({ name }: PageProps) {

@@ -2,8 +2,8 @@ import type { ComponentChildren } from 'preact';
 import { ChangeButton } from '../parts/dialog.tsx';
 import { Page } from '../parts/page.tsx';
 import { Tabs } from '../parts/tabs.tsx';
-import { link } from '../shell/address.ts';
-import { useSession } from '../shell/session.ts';
+import { link } from '../state/address.ts';
+import { useSession } from '../state/session.ts';
 import { DeleteTopic } from './delete-topic.tsx';
 
 interface TopicFrameProps {

@@ -1,5 +1,6 @@
 import type { PartialList, TopicSummary } from '@moldau/gateway';
 import { CLUSTER } from '../api/request.ts';
+import { topicLink } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { ChangeButton } from '../parts/dialog.tsx';
 import { CheckField } from '../parts/fields.tsx';
@@ -9,11 +10,10 @@ import { Page } from '../parts/page.tsx';
 import { SyncState } from '../parts/replicas.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
-import { setQuery } from '../shell/navigation.ts';
-import type { PageProps } from '../shell/routes.ts';
+import { setQuery } from '../state/navigation.ts';
+import type { PageProps } from '../state/page-props.ts';
 import { formatBytes, formatCount, formatDuration, formatRate, NONE } from '../text/format.ts';
 import { CreateTopic } from './create-topic.tsx';
-import { topicLink } from './topic-paths.ts';
 
 /** All topics. */
 export function TopicsPage({ query }: PageProps) {

@@ -1,8 +1,8 @@
 import { present } from '@moldau/base';
-import type { SourceReader, Step } from '../topology/graph.ts';
-import type { TopicRef } from '../topology/topology.ts';
-import type { Task, TaskHost } from './task.ts';
-import { TaskContext } from './task-context.ts';
+import type { Task, TaskHost } from '../task/task.ts';
+import { TaskContext } from '../task/task-context.ts';
+import type { TopicRef } from '../task/topic-ref.ts';
+import type { SourceReader, Step } from './graph.ts';
 
 /** Connects the steps of a subtopology for one partition. The stores of the host must be restored. */
 export function createTask(steps: readonly Step[], host: TaskHost, cacheBytesMax: number): Task {

@@ -1,5 +1,5 @@
 /** A search as the address and the form have it, and as the server wants it. */
-import { link, queryOf } from '../shell/address.ts';
+import { link, queryOf } from '../state/address.ts';
 
 /** The parameters of the address, with the values that it leaves out. */
 export const SEARCH_DEFAULTS = {

@@ -1,5 +1,5 @@
-import { CLUSTER } from '../api/request.ts';
-import { encoded, link } from '../shell/address.ts';
+import { encoded, link } from '../state/address.ts';
+import { CLUSTER } from './request.ts';
 
 /** The topic in the API. */
 export function topicPath(topic: string): string {

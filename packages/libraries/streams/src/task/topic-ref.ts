@@ -1,0 +1,8 @@
+/** A topic of a topology. The name of an internal topic in the cluster is `<applicationId>-<name>`. */
+export interface TopicRef {
+  readonly name: string;
+  /** Whether it is a repartition topic, which the application creates. */
+  readonly isInternal: boolean;
+  /** Number of partitions that the topology requires of an internal topic. Default: derived from the sources. */
+  readonly partitions?: number | undefined;
+}
