@@ -6,7 +6,7 @@ export interface BackoffBounds {
   readonly msMax: number;
 }
 
-/** Enough to reach every maximum. Without a bound, a first delay of 0 would end as 0 times Infinity. */
+/** The most doublings, enough to reach every maximum. Without a bound, a first delay of 0 would end as 0 times Infinity. */
 const DOUBLINGS = 40;
 
 /** Returns the delay after this number of failures in a row (from 1). It doubles with each, up to the maximum. */

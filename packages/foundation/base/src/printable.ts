@@ -6,14 +6,14 @@ const UNPRINTABLE = /[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
  * `\u001b`, so JSON keeps its meaning.
  */
 export function printable(text: string): string {
-  return text.replace(UNPRINTABLE, escaped);
+  return text.replace(UNPRINTABLE, escapeCharacter);
 }
 
 /** Like {@link printable}, but keeps line feeds and tabs. */
 export function printableLines(text: string): string {
-  return text.replace(UNPRINTABLE, (found) => (found === '\n' || found === '\t' ? found : escaped(found)));
+  return text.replace(UNPRINTABLE, (found) => (found === '\n' || found === '\t' ? found : escapeCharacter(found)));
 }
 
-function escaped(character: string): string {
+function escapeCharacter(character: string): string {
   return character === '\n' ? '\\n' : `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }

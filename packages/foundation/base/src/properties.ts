@@ -25,7 +25,7 @@ export function readProperties(text: string, file: string): Property[] {
   const take = (logical: string): void => {
     const [, name = '', value = ''] = NAME_AND_VALUE.exec(logical) ?? [];
     const where = `${file}:${begunAt}`;
-    properties.push({ name: unescaped(name, where), value: unescaped(value, where), line: begunAt });
+    properties.push({ name: unescapeText(name, where), value: unescapeText(value, where), line: begunAt });
     pending = '';
   };
   for (const [index, raw] of text.split(/\r\n|\r|\n/).entries()) {
@@ -41,7 +41,7 @@ export function readProperties(text: string, file: string): Property[] {
   return properties;
 }
 
-function unescaped(text: string, where: string): string {
+function unescapeText(text: string, where: string): string {
   return text.replace(/\\(?:u([\da-fA-F]{4})|(.)|$)/gsu, (_, code: string | undefined, letter: string | undefined) => {
     if (code !== undefined) return String.fromCharCode(Number.parseInt(code, 16));
     if (letter === 'u')

@@ -22,7 +22,7 @@ export function diskError(error: unknown, path: string, what: string): DiskError
   return new DiskError(codeOf(error), path, `${what}: ${reason}`, { cause: error });
 }
 
-/** For LevelDB the reason is in the cause: the outer error only says that the store is not open. */
+/** Returns the code of an error. LevelDB has it in the cause: the outer error only says that the store is not open. */
 function codeOf(error: unknown): DiskErrorCode {
   if (!(error instanceof Error)) return 'EOTHER';
   const own = 'code' in error && typeof error.code === 'string' ? CODES[error.code] : undefined;

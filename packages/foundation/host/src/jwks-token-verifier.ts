@@ -3,7 +3,7 @@ import { type Ports, readUpTo, sleep, type TokenVerdict, type TokenVerifier } fr
 import type { JWTPayload, JWTVerifyGetKey } from 'jose';
 import { httpRequest } from './http/http-request.ts';
 
-/** Only signatures with a private key: with HMAC, whoever can read the key set could make tokens. */
+/** The accepted algorithms, which all sign with a private key: with HMAC, whoever can read the key set could make tokens. */
 const ALGORITHMS = [
   'RS256',
   'RS384',

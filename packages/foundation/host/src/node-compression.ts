@@ -41,7 +41,7 @@ export const nodeCompression: Compression = {
     try {
       return codec === 'gzip' ? zlib.gunzipSync(bytes, options) : zlib.zstdDecompressSync(bytes, options);
     } catch (error) {
-      throw error instanceof Error ? malformed(codec, error, bytesMax) : error;
+      throw error instanceof Error ? toMalformedError(codec, error, bytesMax) : error;
     }
   },
 
@@ -72,7 +72,7 @@ function inThread(codec: NativeCodec, bytes: Uint8Array, limits: Limits): Promis
     const options = optionsFor(codec, bytes, limits);
     const done = (error: Error | null, result: Uint8Array): void => {
       if (error === null) resolve(result);
-      else reject(malformed(codec, error, limits.bytesMax));
+      else reject(toMalformedError(codec, error, limits.bytesMax));
     };
     if (codec === 'gzip') zlib.gunzip(bytes, options, done);
     else zlib.zstdDecompress(bytes, options, done);
@@ -91,7 +91,7 @@ function optionsFor(
   return { maxOutputLength: Math.max(1, bytesMax), chunkSize };
 }
 
-function malformed(codec: NativeCodec, error: NodeJS.ErrnoException, bytesMax: number): MalformedBytesError {
+function toMalformedError(codec: NativeCodec, error: NodeJS.ErrnoException, bytesMax: number): MalformedBytesError {
   if (error.code === 'ERR_BUFFER_TOO_LARGE') return new ExpansionError(bytesMax);
   return new MalformedBytesError(`${codec} cannot be decompressed: ${error.message}`, { cause: error });
 }

@@ -25,7 +25,7 @@ import { Level } from 'level';
 import { diskError } from './disk-errors.ts';
 import { diskSpace } from './disk-space.ts';
 
-/** Each data directory has a journal, with at most one write and one sync in progress. */
+/** Writes and syncs of journals in progress. Each data directory has a journal, with at most one of each. */
 const JOURNAL_JOBS_MAX = 8;
 /**
  * A file system makes several files durable in one transaction. With 1,000 files of 64 KiB, two jobs at a time reached

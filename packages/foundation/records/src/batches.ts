@@ -81,7 +81,7 @@ export function wholeBatchesBytes(bytes: Uint8Array): number {
   return position;
 }
 
-/** Below this size, reading the bytes is faster than joining two checksums. */
+/** The smallest part whose checksum is joined. For a smaller one, reading the bytes is faster. */
 const JOINED_BYTES_MIN = 8 * 1024;
 
 /**

@@ -4,7 +4,7 @@ import { RecordCursor } from './record-cursor.ts';
 
 /** Records and headers written in one step: 1 to 2 ms. */
 const FIELDS_PER_STEP = 5_000;
-/** What a record can gain by a longer offset delta and a longer size. */
+/** Bytes that a record can gain by a longer offset delta and a longer size. */
 const GROWTH_BYTES_MAX = 5;
 
 /**

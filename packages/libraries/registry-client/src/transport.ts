@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { TlsClientOptions } from '@moldau/base';
+import { INT32_MAX, type TlsClientOptions } from '@moldau/base';
 import { httpRequest } from '@moldau/host/http';
 import { badAnswer } from './answers.ts';
 import { RegistryError } from './registry-error.ts';
@@ -8,7 +8,7 @@ import { RegistryError } from './registry-error.ts';
 export const CONTENT_TYPE = 'application/vnd.schemaregistry.v1+json';
 const TIMEOUT_MS_DEFAULT = 30_000;
 /** The longest delay of a timer. */
-const TIMEOUT_MS_MAX = 2 ** 31 - 1;
+const TIMEOUT_MS_MAX = INT32_MAX;
 /** A list of some ten thousand large schemas. */
 const RESPONSE_BYTES_MAX = 256 * 1024 * 1024;
 /** The pause before each round through all URLs. */

@@ -1,6 +1,6 @@
 import { diffArrays } from 'diff';
 
-/** With more changed lines, all between the common start and the common end counts as replaced. */
+/** Changed lines that are searched for. With more, all between the common start and the common end counts as replaced. */
 const CHANGES_MAX = 2_000;
 
 /** Neighbouring lines with the same change. */

@@ -24,7 +24,7 @@ export interface SchemaSource {
 
 /** A message of a .proto file that records can have as their type. */
 export interface MessageName {
-  /** With the package, such as `shop.Order.Line`. */
+  /** The full name with the package, such as `shop.Order.Line`. */
   readonly name: string;
   readonly indexes: readonly number[];
 }

@@ -1,6 +1,6 @@
 import type { ScanEvent } from '@moldau/gateway';
 import { expect, test } from 'vitest';
-import { afterEvent, continued, firstState } from '../src/messages/search-state.ts';
+import { afterEvent, continueSearch, firstState } from '../src/messages/search-state.ts';
 
 function found(offset: number, dropped: number): ScanEvent {
   const record = { topic_name: 't', partition_id: 0, offset, timestamp: 0, key: null, value: null, headers: [] };
@@ -12,7 +12,7 @@ function found(offset: number, dropped: number): ScanEvent {
 test('a search that is continued lists no record behind those that were only counted', () => {
   const events = [found(0, 0), found(1, 5), found(7, 0)];
   const { rows, unseen, counts } = events.reduce(
-    (state, each) => afterEvent(continued(state), each),
+    (state, each) => afterEvent(continueSearch(state), each),
     firstState(false),
   );
   expect(rows.map(({ offset }) => offset)).toEqual([0, 1]);

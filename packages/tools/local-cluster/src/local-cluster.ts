@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { exponentialBackoffMs } from '@moldau/base';
 import { readNodeInfo } from '@moldau/server';
 import {
   type ClusterIdentity,
@@ -55,7 +56,7 @@ export class LocalCluster {
   readonly #nodes = new Map<string, NodeProcess>();
   readonly #options: LocalClusterOptions;
   readonly #events: ClusterEvents;
-  readonly #restarts = new Map<string, { timer: NodeJS.Timeout; delayMs: number }>();
+  readonly #restarts = new Map<string, { timer: NodeJS.Timeout; failures: number }>();
   readonly #startedAtMs = new Map<string, number>();
   #closing = false;
 
@@ -200,13 +201,13 @@ export class LocalCluster {
     if (!ended || !this.#options.restart || this.#closing) return;
     const { name } = node.plan;
     const livedMs = performance.now() - (this.#startedAtMs.get(name) ?? 0);
-    const before = this.#restarts.get(name)?.delayMs ?? RESTART_MS;
     const again = node.state === 'died' && exit.signal !== 'SIGKILL' && livedMs < SHORT_LIFE_MS;
-    const delayMs = again ? Math.min(before * 2, RESTART_MS_MAX) : RESTART_MS;
+    const failures = again ? (this.#restarts.get(name)?.failures ?? 1) + 1 : 1;
+    const delayMs = exponentialBackoffMs({ msMin: RESTART_MS, msMax: RESTART_MS_MAX }, failures);
     const timer = setTimeout(() => {
       if (node.pid === undefined && !this.#closing) this.start(name);
     }, delayMs);
-    this.#restarts.set(name, { timer, delayMs });
+    this.#restarts.set(name, { timer, failures });
   }
 
   #cancelRestart(name: string): void {

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, MoldauError } from '@moldau/client';
 import { partitionsOf } from '@moldau/harness';
 import type { HistoryWriter } from './history-file/history-writer.ts';
@@ -28,7 +29,7 @@ export async function watchLeaders(
   let isClosed = false;
   const watching = (async () => {
     while (!isClosed) {
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+      await sleep(POLL_MS);
       try {
         await look(TIMEOUT_MS);
       } catch (error) {

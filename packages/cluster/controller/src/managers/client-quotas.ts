@@ -1,4 +1,4 @@
-import { isIpAddress, RequestError } from '@moldau/base';
+import { INT32_MAX, isIpAddress, RequestError } from '@moldau/base';
 import { type ClusterImage, type QuotaEntity, quotaEntityKey, quotaEntityOf } from '@moldau/metadata';
 import type {
   AlterClientQuotasRequest,
@@ -23,7 +23,6 @@ const WHOLE_RATES: ReadonlySet<string> = new Set([
 ]);
 const CLIENT_KEYS = ['producer_byte_rate', 'consumer_byte_rate', 'request_percentage', 'controller_mutation_rate'];
 const IP_KEYS = ['connection_creation_rate'];
-const INT_MAX = 2 ** 31 - 1;
 
 /** Applies or refuses the changes of each entity together. An entity that is named twice is not changed. */
 export function alterClientQuotas(
@@ -112,5 +111,7 @@ function changeProblem(keys: readonly string[], { key, value }: QuotaChange): st
   if (!(value > 0) || !Number.isFinite(value)) return `The quota ${key} must be greater than 0.`;
   if (!WHOLE_RATES.has(key)) return undefined;
   if (!Number.isSafeInteger(value)) return `The quota ${key} must be a whole number.`;
-  return key === 'connection_creation_rate' && value > INT_MAX ? `The quota ${key} is at most ${INT_MAX}.` : undefined;
+  return key === 'connection_creation_rate' && value > INT32_MAX
+    ? `The quota ${key} is at most ${INT32_MAX}.`
+    : undefined;
 }

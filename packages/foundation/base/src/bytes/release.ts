@@ -1,4 +1,4 @@
-/** Below this size the call costs more time than it saves. */
+/** The smallest buffer that is released. For a smaller one the call costs more time than it saves. */
 const RELEASE_BYTES_MIN = 16 * 1024;
 
 /**

@@ -18,7 +18,7 @@ export interface Compression {
    * @throws MalformedBytesError when the bytes are not of the codec or are truncated; ExpansionError above `bytesMax`
    */
   decompress(codec: NativeCodec, bytes: Uint8Array, bytesMax: number): Promise<Uint8Array>;
-  /** The same on the event loop, for bytes so few that a thread would cost more than it saves. */
+  /** Decompresses on the event loop, for bytes so few that a thread would cost more than it saves. */
   decompressAtOnce(codec: NativeCodec, bytes: Uint8Array, bytesMax: number): Uint8Array;
   /** `level`: zlib's (-1 is its default, or 1 to 9) or zstd's (up to 22). */
   compress(codec: NativeCodec, bytes: Uint8Array, level: number): Promise<Uint8Array>;

@@ -18,7 +18,7 @@ export interface Caller extends Login {
   readonly isNode: boolean;
 }
 
-/** Not `unauthenticated`, which is final: the caller opens the stream again, with its current credentials. */
+/** Ends a stream whose login has expired. Its code is not `unauthenticated`, which is final: the caller opens the stream again, with its current credentials. */
 export const LOGIN_EXPIRED: RpcCloseReason = { code: 'broken', message: 'the login has expired' };
 
 /** Returns the caller on a listener without TLS and logins. */

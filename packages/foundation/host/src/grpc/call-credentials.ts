@@ -1,6 +1,6 @@
 import { CallCredentials, Metadata } from '@grpc/grpc-js';
 import { authorizationFailure } from '@moldau/base';
-import { carried } from './close-reason.ts';
+import { toTransportError } from './close-reason.ts';
 
 export const AUTHORIZATION_HEADER = 'authorization';
 
@@ -9,7 +9,7 @@ export function callCredentials(authorization: () => Promise<string>): CallCrede
   return CallCredentials.createFromMetadataGenerator((_, done) => {
     metadataOf(authorization).then(
       (metadata) => done(null, metadata),
-      (error: unknown) => done(carried(authorizationFailure(error))),
+      (error: unknown) => done(toTransportError(authorizationFailure(error))),
     );
   });
 }

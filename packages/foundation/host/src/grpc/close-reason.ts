@@ -64,7 +64,7 @@ export function refusalStatus(reason: RpcCloseReason): StatusObject {
  * Returns an error that carries a reason of this side to {@link reasonOf}. grpc-js keeps only the text of an error of
  * credentials, within a text of its own.
  */
-export function carried({ code, message }: RpcCloseReason): Error {
+export function toTransportError({ code, message }: RpcCloseReason): Error {
   return new Error(`<${CLOSE_CODE} ${code} ${encodeURIComponent(wireText(message))}>`);
 }
 

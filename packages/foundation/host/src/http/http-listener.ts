@@ -31,7 +31,7 @@ export interface HttpLimits {
 interface FixedTls {
   readonly cert: string | Uint8Array;
   readonly key: string | Uint8Array;
-  /** If set, each client needs a certificate of these authorities. */
+  /** Authorities of which each client needs a certificate. Default: clients need none. */
   readonly clientCa?: string | undefined;
 }
 

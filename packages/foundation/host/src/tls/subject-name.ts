@@ -67,7 +67,7 @@ function attributeText({ content }: Element): string {
   const oid = oidText(type.content);
   const keyword = KEYWORDS.get(oid);
   const text = keyword === undefined ? undefined : stringOf(value);
-  return `${keyword ?? oid}=${text === undefined ? `#${value.whole.toString('hex')}` : escaped(text)}`;
+  return `${keyword ?? oid}=${text === undefined ? `#${value.whole.toString('hex')}` : escapeValue(text)}`;
 }
 
 function oidText(bytes: Buffer): string {
@@ -91,7 +91,7 @@ function stringOf({ tag, content }: Element): string | undefined {
   return BYTE_STRINGS.includes(tag) ? content.toString('latin1') : undefined;
 }
 
-function escaped(text: string): string {
+function escapeValue(text: string): string {
   const inner = text.replace(/[,=+<>#;"\\]/g, '\\$&').replaceAll('\0', '\\00');
   return inner.replace(/[ \r]+/g, (blanks, at: number) =>
     at === 0 || at + blanks.length === inner.length ? blanks.replace(/./gs, '\\$&') : blanks,

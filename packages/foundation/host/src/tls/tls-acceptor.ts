@@ -15,7 +15,7 @@ import { tlsErrorText } from './tls-dialer.ts';
 /** Limits of the connections of one listener that have not authenticated. */
 interface UnauthenticatedLimits extends ConnectionLimits {
   readonly timeoutMs: number;
-  /** Concurrent gRPC calls of each. */
+  /** Concurrent gRPC calls of each connection that has not logged in. */
   readonly callsMax: number;
 }
 
@@ -24,7 +24,7 @@ export interface TlsListenerOptions {
   /** Called for each connection. It returns the same object until the certificates change. */
   credentials(): SecureContextOptions;
   readonly clientAuth: 'none' | 'requested' | 'required';
-  /** Also serves connections without TLS, while a cluster moves to TLS. */
+  /** Whether the listener also serves connections without TLS, while a cluster moves to TLS. */
   readonly isOptional: boolean;
   readonly limits: UnauthenticatedLimits;
   /** Returns undefined if no rule maps the subject. */
@@ -53,7 +53,7 @@ export interface Arrival {
 /** The first byte of a TLS client. No request of HTTP begins with it, and no Kafka request below 352 MiB. */
 const HANDSHAKE_RECORD = 0x16;
 
-/** Each connection shows its certificate once, to the current trust store: no resumption, no renegotiation. */
+/** Turns off resumption and renegotiation, so each connection shows its certificate once, to the current trust store. */
 const SECURE_OPTIONS = constants.SSL_OP_NO_TICKET | constants.SSL_OP_NO_RENEGOTIATION;
 
 interface Unauthenticated {
@@ -161,7 +161,9 @@ export class TlsAcceptor {
       else connection.arrive({ socket, ...this.#identify(socket) });
     });
     server.on('tlsClientError', (error, socket) => {
-      const reason = socket.authorizationError ? untrusted(socket) : `the handshake failed: ${tlsErrorText(error)}`;
+      const reason = socket.authorizationError
+        ? untrustedCertificateText(socket)
+        : `the handshake failed: ${tlsErrorText(error)}`;
       this.#options.onRefused({ peer: peerOf(socket), reason });
       socket.destroy();
     });
@@ -182,7 +184,7 @@ export class TlsAcceptor {
     }
     if (clientAuth === 'none' || (clientAuth === 'requested' && certificate === undefined)) return nobody();
     if (certificate === undefined) return nobody('the listener requires a client certificate');
-    if (!socket.authorized) return nobody(untrusted(socket));
+    if (!socket.authorized) return nobody(untrustedCertificateText(socket));
     if (subject === undefined) return nobody('the client certificate has no subject');
     const principal = this.#options.principalOf(subject);
     if (principal === undefined) return nobody(`no rule of ssl.principal.mapping.rules matches ${subject}`);
@@ -199,7 +201,7 @@ export function connectionKey(ends: {
   return `${ends.localAddress} ${ends.remoteAddress} ${ends.remotePort}`;
 }
 
-function untrusted(socket: TLSSocket): string {
+function untrustedCertificateText(socket: TLSSocket): string {
   return `the server does not accept the client certificate (${String(socket.authorizationError)})`;
 }
 

@@ -20,7 +20,7 @@ interface Compiled {
  */
 const COMPILED = new WeakMap<Api, Readonly<Record<Direction, (Compiled | undefined)[]>>>();
 
-export function compiled(api: Api, direction: Direction, version: number): Compiled {
+export function compiledCodec(api: Api, direction: Direction, version: number): Compiled {
   let kept = COMPILED.get(api);
   if (kept === undefined) {
     kept = { request: [], response: [] };
@@ -44,7 +44,7 @@ function compile(api: Api, direction: Direction, version: number): Compiled {
 }
 
 /** Adds the name of the message and the position to a MalformedBytesError. */
-export function explained<T>(reader: WireReader, what: string, read: () => T): T {
+export function withErrorContext<T>(reader: WireReader, what: string, read: () => T): T {
   try {
     return read();
   } catch (error) {

@@ -8,7 +8,7 @@ import { WireWriter } from '../codec/wire-writer.ts';
 import type { Fields } from '../definition/field.ts';
 import type { InputOf, StructOf } from '../definition/types.ts';
 import { consumerAssignment, consumerSubscription } from '../definitions/consumer-protocol.ts';
-import { explained } from './compiled.ts';
+import { withErrorContext } from './compiled.ts';
 
 /**
  * Highest version of the consumer protocol, which travels inside the bytes that JoinGroup and SyncGroup carry: a 16-bit
@@ -70,7 +70,7 @@ interface Reading {
 
 function decode(codecs: readonly Codec[], bytes: Uint8Array, { limits = REQUEST_LIMITS, what }: Reading): unknown {
   const reader = new WireReader(bytes, limits);
-  return explained(reader, what, () => {
+  return withErrorContext(reader, what, () => {
     const version = reader.int16();
     if (version < 0) throw new MalformedBytesError(`the version is negative: ${version}`);
     // Some clients write version 1 or higher and then the structure of version 0, which then uses up all bytes.

@@ -6,7 +6,7 @@ import type { Api, RequestInput, RequestOf } from '../definition/api.ts';
 import { inVersions, isFlexible } from '../definition/versions.ts';
 import { apiVersions } from '../definitions/18-api-versions.ts';
 import type { ApiTable } from './api-table.ts';
-import { compiled, explained } from './compiled.ts';
+import { compiledCodec, withErrorContext } from './compiled.ts';
 import { framed } from './framed.ts';
 
 /**
@@ -53,12 +53,12 @@ export type OpenedRequest =
  */
 export function openRequest(frame: Uint8Array, apis: ApiTable): OpenedRequest {
   const reader = new WireReader(frame, REQUEST_LIMITS);
-  const header = explained(reader, 'request header', () => readHeader(reader));
+  const header = withErrorContext(reader, 'request header', () => readHeader(reader));
   const api = apis.find(header.apiKey);
   if (api === undefined || !inVersions(api.versions, header.apiVersion)) {
     return { kind: api === apiVersions ? 'unserved-api-versions' : 'unserved', header };
   }
-  if (isFlexible(api, header.apiVersion)) explained(reader, 'request header', () => reader.tags());
+  if (isFlexible(api, header.apiVersion)) withErrorContext(reader, 'request header', () => reader.tags());
   return { kind: 'request', header, api, body: frame.subarray(reader.position) };
 }
 
@@ -88,9 +88,9 @@ export function decodeRequest<A extends Api>(
   body: Uint8Array,
   limits: DecodeLimits = REQUEST_LIMITS,
 ): RequestOf<A> {
-  const { decode } = compiled(api, 'request', version);
+  const { decode } = compiledCodec(api, 'request', version);
   const reader = new WireReader(body, limits);
-  return explained(reader, `${api.name} request version ${version}`, () => decode(reader)) as RequestOf<A>;
+  return withErrorContext(reader, `${api.name} request version ${version}`, () => decode(reader)) as RequestOf<A>;
 }
 
 /**
@@ -105,7 +105,7 @@ export function encodeRequest<A extends Api>(
   request: RequestInput<A>,
 ): Uint8Array[] {
   const { apiVersion, correlationId, clientId } = header;
-  const { encode } = compiled(api, 'request', apiVersion);
+  const { encode } = compiledCodec(api, 'request', apiVersion);
   return framed((writer) => {
     writer.int16(api.key).int16(apiVersion).int32(correlationId);
     writeClientId(writer, clientId);

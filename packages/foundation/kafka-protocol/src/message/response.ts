@@ -4,7 +4,7 @@ import { WireReader } from '../codec/wire-reader.ts';
 import type { Api, ResponseInput, ResponseOf } from '../definition/api.ts';
 import { isFlexible, parseVersions } from '../definition/versions.ts';
 import { apiVersions } from '../definitions/18-api-versions.ts';
-import { compiled, explained } from './compiled.ts';
+import { compiledCodec, withErrorContext } from './compiled.ts';
 import { framed } from './framed.ts';
 
 const UNSUPPORTED_VERSION = errorNumber('UNSUPPORTED_VERSION');
@@ -28,7 +28,7 @@ export function encodeResponse<A extends Api>(
   response: ResponseInput<A>,
 ): Uint8Array[] {
   const { apiVersion, correlationId } = header;
-  const { encode } = compiled(api, 'response', apiVersion);
+  const { encode } = compiledCodec(api, 'response', apiVersion);
   return framed((writer) => {
     writer.int32(correlationId);
     if (hasHeaderTags(api, apiVersion)) writer.unsignedVarint(0);
@@ -53,7 +53,7 @@ export function encodeApiVersionsFallback(correlationId: number): Uint8Array[] {
 /** Returns the correlation id of a response. @throws MalformedBytesError */
 export function responseCorrelationId(frame: Uint8Array): number {
   const reader = new WireReader(frame, RESPONSE_LIMITS);
-  return explained(reader, 'response header', () => reader.int32());
+  return withErrorContext(reader, 'response header', () => reader.int32());
 }
 
 /**
@@ -69,15 +69,15 @@ export function decodeResponse<A extends Api>(
   limits: DecodeLimits = RESPONSE_LIMITS,
 ): ResponseOf<A> {
   const header = new WireReader(frame, limits);
-  explained(header, 'response header', () => {
+  withErrorContext(header, 'response header', () => {
     header.int32();
     if (hasHeaderTags(api, apiVersion)) header.tags();
   });
   const body = frame.subarray(header.position);
   const version = isFallback(api, body) ? 0 : apiVersion;
-  const { decode } = compiled(api, 'response', version);
+  const { decode } = compiledCodec(api, 'response', version);
   const reader = new WireReader(body, limits);
-  return explained(reader, `${api.name} response version ${version}`, () => {
+  return withErrorContext(reader, `${api.name} response version ${version}`, () => {
     const response = decode(reader);
     if (reader.remaining > 0) throw new MalformedBytesError(`${reader.remaining} extra bytes follow the response`);
     return response;

@@ -6,7 +6,7 @@ import { WireReader } from '../codec/wire-reader.ts';
 import { WireWriter } from '../codec/wire-writer.ts';
 import type { Fields } from '../definition/field.ts';
 import type { InputOf, StructOf } from '../definition/types.ts';
-import { explained } from './compiled.ts';
+import { withErrorContext } from './compiled.ts';
 
 /** Encodes and decodes the values of one kind of record. */
 export interface StoredValue<F extends Fields> {
@@ -32,7 +32,7 @@ export function storedValue<const F extends Fields>(name: string, fields: F): St
     },
     decode: (bytes) => {
       const reader = new WireReader(bytes, RESPONSE_LIMITS);
-      return explained(reader, name, () => {
+      return withErrorContext(reader, name, () => {
         const version = reader.int16();
         if (version !== wire.version) throw new MalformedBytesError(`unknown version ${version}`);
         return decode(reader) as StructOf<F>;

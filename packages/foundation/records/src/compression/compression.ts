@@ -112,10 +112,10 @@ async function decompressZstd(
     parts.push(part);
   }
   const [only] = parts;
-  return parts.length === 1 && only !== undefined ? only : inSteps(joined(parts, bytesMax - leftBytes), timers);
+  return parts.length === 1 && only !== undefined ? only : inSteps(joinParts(parts, bytesMax - leftBytes), timers);
 }
 
-function* joined(parts: readonly Uint8Array[], sizeBytes: number): Generator<void, Uint8Array> {
+function* joinParts(parts: readonly Uint8Array[], sizeBytes: number): Generator<void, Uint8Array> {
   const bytes = new Uint8Array(sizeBytes);
   let position = 0;
   for (const part of parts) {

@@ -1,3 +1,4 @@
+import { INT32_MAX } from '@moldau/base';
 import { BALANCE_CONFIGS } from './balance-configs.ts';
 import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition.ts';
 
@@ -12,7 +13,7 @@ export const BROKER_CONFIGS: readonly ConfigDefinition[] = [
   {
     name: 'replica.lag.time.max.ms',
     defaultName: 'replica.lag.time.max.ms',
-    type: long(100, 2 ** 31 - 1),
+    type: long(100, INT32_MAX),
     defaultValue: '30000',
     scopes: ['broker', 'cluster'],
     doc: 'A follower that has not caught up with its leader for this many ms leaves the ISR.',
@@ -62,7 +63,7 @@ export const BROKER_CONFIGS: readonly ConfigDefinition[] = [
     name: 'log.cleaner.backoff.ms',
     defaultName: 'log.cleaner.backoff.ms',
     // The maximum delay of a timer.
-    type: long(1, 2 ** 31 - 1),
+    type: long(1, INT32_MAX),
     defaultValue: '15000',
     scopes: ['broker', 'cluster'],
     doc: 'How many ms a broker waits when no log has to be compacted, before it looks again.',
@@ -71,7 +72,7 @@ export const BROKER_CONFIGS: readonly ConfigDefinition[] = [
     name: 'max.connection.creation.rate',
     defaultName: 'max.connection.creation.rate',
     type: int(1),
-    defaultValue: String(2 ** 31 - 1),
+    defaultValue: String(INT32_MAX),
     scopes: ['broker', 'cluster'],
     doc: 'Connections of Kafka clients that a broker accepts per second. Further ones wait; a connection that would wait for more than 10 s is closed.',
   },

@@ -1,3 +1,5 @@
+import { INT32_MAX } from '@moldau/base';
+
 /**
  * Resources on which a config can be set at run time. The default of a topic config can be set on the cluster, and on a
  * broker if listed. A node config has no scope: it is in the node's own configuration, which is read at start.
@@ -60,7 +62,6 @@ export interface ConfigDefinition {
   readonly greaterUnits?: ReadonlyMap<string, number>;
 }
 
-const INT32_MAX = 2 ** 31 - 1;
 /** Kafka's value for "unlimited". */
 export const INT64_MAX = '9223372036854775807';
 

@@ -1,3 +1,4 @@
+import { INT32_MAX } from '@moldau/base';
 import { type ConfigDefinition, type ConfigType, int, long, ofNode, short } from './config-definition.ts';
 import { SASL_CONFIGS } from './sasl-configs.ts';
 import { TLS_CONFIGS } from './tls-configs.ts';
@@ -89,7 +90,7 @@ const TIMES: readonly ConfigDefinition[] = [
   ofNode(
     'log.retention.check.interval.ms',
     // The maximum delay of a timer.
-    long(100, 2 ** 31 - 1),
+    long(100, INT32_MAX),
     '30000',
     'How often a broker looks for segments that retention lets go.',
   ),
@@ -101,7 +102,7 @@ const TIMES: readonly ConfigDefinition[] = [
   ),
   ofNode(
     'log.scrub.interval.ms',
-    long(1000, 2 ** 31 - 1),
+    long(1000, INT32_MAX),
     '86400000',
     'How often a broker reads all its records again, to find what its disks have changed. At most 8 MiB a second from each data directory.',
   ),
@@ -163,7 +164,7 @@ const KAFKA: readonly ConfigDefinition[] = [
   ),
   ofNode(
     'connections.max.idle.ms',
-    long(1000, 2 ** 31 - 1),
+    long(1000, INT32_MAX),
     '600000',
     'A connection of a Kafka client is closed after this time without a request.',
   ),
@@ -241,7 +242,7 @@ const GROUPS: readonly ConfigDefinition[] = [
   ),
   ofNode(
     'offsets.retention.check.interval.ms',
-    long(1000, 2 ** 31 - 1),
+    long(1000, INT32_MAX),
     '600000',
     'How often a broker looks for offsets that have expired, in ms.',
   ),

@@ -1,3 +1,4 @@
+import { INT32_MAX } from '@moldau/base';
 import { type ConfigDefinition, int, long, ofListener, ofNode } from './config-definition.ts';
 
 /** Logins and delegation tokens. */
@@ -10,7 +11,7 @@ export const SASL_CONFIGS: readonly ConfigDefinition[] = [
   ),
   ofListener(
     'connections.max.reauth.ms',
-    long(0, 2 ** 31 - 1),
+    long(0, INT32_MAX),
     '0',
     'A client must log in again after this time, so a deleted user loses its connections. 0: only when its token expires.',
   ),

@@ -1,11 +1,10 @@
+import { INT32_MAX } from '@moldau/base';
 import { BROKER_CONFIGS } from '../configs/broker-configs.ts';
 import type { ConfigDefinition } from '../configs/config-definition.ts';
 import { GROUP_CONFIGS } from '../configs/group-configs.ts';
 import { NODE_CONFIGS } from '../configs/node-configs.ts';
 import { TOPIC_CONFIGS } from '../configs/topic-configs.ts';
 import type { SettingDefinition } from './setting.ts';
-
-const INT_MAX = 2_147_483_647;
 
 /** Settings of one node. */
 const OF_NODE: readonly SettingDefinition[] = NODE_CONFIGS.map(({ name, type, defaultValue, doc, perListener }) => ({
@@ -46,7 +45,7 @@ export const GREATER_UNITS: readonly GreaterUnit[] = OF_CLUSTER.flatMap(({ defau
 
 const UNITS: readonly SettingDefinition[] = GREATER_UNITS.map(({ name, of }) => ({
   name,
-  type: { kind: 'integer', bits: 32, min: 1, max: INT_MAX },
+  type: { kind: 'integer', bits: 32, min: 1, max: INT32_MAX },
   doc: `${of} in ${name.slice(name.lastIndexOf('.') + 1)}. Give only one of them.`,
 }));
 

@@ -1,3 +1,4 @@
+import { INT32_MAX } from '@moldau/base';
 import { checkList } from '../checks.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
 import { MoldauError } from '../errors.ts';
@@ -43,7 +44,7 @@ export interface ClientGroupSettings {
 }
 
 /** Largest timeout. Requests have 32 bits for it. */
-const TIMEOUT_MS_MAX = 2 ** 31 - 1;
+const TIMEOUT_MS_MAX = INT32_MAX;
 
 /** @throws MoldauError INVALID_ARGUMENT */
 export function groupSettings(options: MembershipOptions): ClientGroupSettings {

@@ -1,4 +1,4 @@
-import { type Clock, errorCodeFromNumber, NO_ERROR, RequestError, type UnaryMethod } from '@moldau/base';
+import { type Clock, errorCodeFromNumber, INT32_MAX, NO_ERROR, RequestError, type UnaryMethod } from '@moldau/base';
 import type { Api, ResponseOf } from '@moldau/kafka-protocol';
 import type { ClientPorts } from '../ports.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
@@ -40,7 +40,6 @@ export function kafkaCall<Request, Response>(
 
 /** Share of the time that the broker may wait for replicas and controllers. The rest is for the network. */
 export const WAIT_SHARE = 0.8;
-const INT32_MAX = 2 ** 31 - 1;
 
 /** Returns the timeout to put into a request. */
 export function brokerWaitMs({ timeoutMs }: KafkaCallContext): number {

@@ -1,5 +1,6 @@
 import {
   errorNumber,
+  INT32_MAX,
   NO_ERROR,
   present,
   RequestError,
@@ -28,7 +29,7 @@ const ANSWER_BYTES_MAX = 1024 * 1024;
 /** First version that limits the records of a fetch (KIP-1206) and renews locks (KIP-1222). */
 const VERSION_MIN = 2;
 const RECORD_LIMIT_MODE = 1;
-const EPOCH_MAX = 2 ** 31 - 1;
+const EPOCH_MAX = INT32_MAX;
 const NO_BYTES = new Uint8Array(0);
 
 /** A subscription with the id of its member, which only the Kafka protocol sends. */

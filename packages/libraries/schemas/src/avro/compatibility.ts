@@ -46,11 +46,13 @@ function compare({ reader, writer, path }: Pair, comparison: Comparison): Pair[]
   if (reader.kind === 'union') {
     const branch = branchFor(reader, writer, comparison);
     if (branch !== undefined) return [{ reader: branch, writer, path }];
-    return report(`The writer can write ${described(writer)}, but the union of the reader has no branch for it.`);
+    return report(`The writer can write ${describeType(writer)}, but the union of the reader has no branch for it.`);
   }
   if (!matches(reader, writer, comparison)) {
     const hint = reader.kind === writer.kind ? ' Keep the name, or add the old one to the aliases.' : '';
-    return report(`The writer can write ${described(writer)}, but the reader expects ${described(reader)}.${hint}`);
+    return report(
+      `The writer can write ${describeType(writer)}, but the reader expects ${describeType(reader)}.${hint}`,
+    );
   }
   const [ours, theirs] = [reader.logical, writer.logical];
   if (ours?.kind === 'decimal' && theirs?.kind === 'decimal') {
@@ -99,6 +101,6 @@ function hasName(reader: AvroNamed, { name }: AvroNamed): boolean {
   return shortName(reader.name) === shortName(name) || reader.aliases.includes(name);
 }
 
-function described(type: AvroType): string {
+function describeType(type: AvroType): string {
   return 'name' in type ? `the ${type.kind} ${quoted(type.name)}` : type.kind;
 }

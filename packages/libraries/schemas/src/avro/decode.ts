@@ -13,7 +13,7 @@ import { decodingSteps, nameSteps, OBJECT_STEPS, validationSteps } from '../data
 import { bytesJson, timeJson } from './logical.ts';
 import { type AvroCollection, type AvroRecord, type AvroType, type AvroUnion, typeName } from './types.ts';
 
-/** With `none` the payload is only checked, and no object or string is made. */
+/** The form of the decoded value. With `none` the payload is only checked, and no object or string is made. */
 type Result = Form | 'none';
 
 /** Returns the value of a payload. @throws MisfitError */

@@ -9,13 +9,13 @@ import { type AvroType, typeName } from './types.ts';
  * take their own defaults: filling them in could double the value at each level. @throws MisfitError
  */
 export function defaultValue(type: AvroType, json: JsonValue, walk: Walk): RawValue {
-  const value = fitting(type, json, walk);
+  const value = defaultIfFits(type, json, walk);
   if (value !== undefined) return value;
   const names = (type.kind === 'union' ? type.branches.slice(0, 10) : [type]).map((part) => quoted(typeName(part)));
   throw walk.misfit(`It must be a value of ${names.join(' or ')}.`);
 }
 
-function fitting(type: AvroType, json: JsonValue, walk: Walk): RawValue | undefined {
+function defaultIfFits(type: AvroType, json: JsonValue, walk: Walk): RawValue | undefined {
   walk.spend(1);
   switch (type.kind) {
     case 'null':
@@ -39,22 +39,22 @@ function fitting(type: AvroType, json: JsonValue, walk: Walk): RawValue | undefi
       walk.spend(json.length >> 2);
       return /[\u0100-\uffff]/.test(json) ? undefined : Uint8Array.from(json, (character) => character.charCodeAt(0));
     case 'array': {
-      const items = isList(json) ? json.map((item) => fitting(type.items, item, walk)) : undefined;
+      const items = isList(json) ? json.map((item) => defaultIfFits(type.items, item, walk)) : undefined;
       return items?.every((item) => item !== undefined) ? items : undefined;
     }
     case 'map':
       if (!isObject(json)) return undefined;
-      return objectOf(Object.entries(json).map(([key, item]) => [key, fitting(type.items, item, walk)]));
+      return objectOf(Object.entries(json).map(([key, item]) => [key, defaultIfFits(type.items, item, walk)]));
     case 'record': {
       if (!isObject(json)) return undefined;
       walk.spend(type.fields.length);
       const given = type.fields.filter((field) => field.defaultJson === undefined || Object.hasOwn(json, field.name));
       if (given.some(({ name }) => !Object.hasOwn(json, name))) return undefined;
-      return objectOf(given.map(({ name, type }) => [name, fitting(type, own(json, name) ?? null, walk)]));
+      return objectOf(given.map(({ name, type }) => [name, defaultIfFits(type, own(json, name) ?? null, walk)]));
     }
     case 'union':
       for (const branch of type.branches) {
-        const value = fitting(branch, json, walk);
+        const value = defaultIfFits(branch, json, walk);
         if (value !== undefined) return type.isChoice && value !== null ? { [typeName(branch)]: value } : value;
       }
       return undefined;

@@ -55,7 +55,7 @@ function write(type: AvroType, given: unknown, sink: Sink, origin: Origin): void
     }
     case 'enum': {
       const index = typeof value === 'string' ? type.indexes.get(value) : undefined;
-      if (index === undefined) throw sink.misfit(`Expected one of the symbols ${listed(type.symbols)}.`);
+      if (index === undefined) throw sink.misfit(`Expected one of the symbols ${formatNames(type.symbols)}.`);
       sink.zigzag(index);
       return;
     }
@@ -123,7 +123,7 @@ function takesNull(type: AvroType): boolean {
  * final, because trying the branches of nested unions takes exponential time.
  */
 function branchOf(union: AvroUnion, value: unknown, sink: Sink, origin: Origin): readonly [AvroType, unknown] {
-  const wrapped = unwrapped(union, value);
+  const wrapped = unwrapBranch(union, value);
   const expectsWrapper = origin === 'json' ? union.isAmbiguous : union.isChoice;
   if (wrapped !== undefined && expectsWrapper) return wrapped;
   sink.spend(union.branches.length);
@@ -134,10 +134,10 @@ function branchOf(union: AvroUnion, value: unknown, sink: Sink, origin: Origin):
   // The only candidate gives the more exact error.
   const alike = others.length === 1 ? others : others.filter((branch) => hasKind(branch, value));
   if (alike[0] !== undefined && alike.length === 1) return [alike[0], value];
-  throw sink.misfit(`Expected one of the types ${listed([...union.indexes.keys()])}, but found ${kindOf(value)}.`);
+  throw sink.misfit(`Expected one of the types ${formatNames([...union.indexes.keys()])}, but found ${kindOf(value)}.`);
 }
 
-function unwrapped({ branches, indexes }: AvroUnion, value: unknown): readonly [AvroType, unknown] | undefined {
+function unwrapBranch({ branches, indexes }: AvroUnion, value: unknown): readonly [AvroType, unknown] | undefined {
   if (!isObject(value)) return undefined;
   const [name = '', other] = Object.keys(value);
   const branch = other === undefined ? branches[indexes.get(name) ?? -1] : undefined;
@@ -147,7 +147,7 @@ function unwrapped({ branches, indexes }: AvroUnion, value: unknown): readonly [
 function suits(type: AvroType, value: unknown, sink: Sink, depth: number): boolean {
   if (type.kind === 'union') {
     sink.spend(type.branches.length);
-    return unwrapped(type, value) !== undefined || type.branches.some((branch) => suits(branch, value, sink, depth));
+    return unwrapBranch(type, value) !== undefined || type.branches.some((branch) => suits(branch, value, sink, depth));
   }
   if (value instanceof Uint8Array)
     return type.kind === 'bytes' || (type.kind === 'fixed' && type.size === value.length);
@@ -176,6 +176,6 @@ function hasKind(type: AvroType, value: unknown): boolean {
   return kind === 'object' ? isObject(value) : typeof value === kind;
 }
 
-function listed(names: readonly string[]): string {
+function formatNames(names: readonly string[]): string {
   return names.slice(0, 10).map(quoted).join(', ') + (names.length > 10 ? ' and more' : '');
 }

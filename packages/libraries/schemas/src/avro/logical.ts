@@ -2,7 +2,7 @@
 
 import { formatDecimal, NUMBER_LENGTH_MAX, unscaledAt, unscaledFromBytes, unscaledToBytes } from '@moldau/base';
 import { guidText } from '@moldau/registry-client';
-import { isObject, type JsonObject, type JsonValue, narrowed, own } from '../data/json-value.ts';
+import { isObject, type JsonObject, type JsonValue, own, toSafeNumber } from '../data/json-value.ts';
 import { decimalOf, integerOf, UINT32 } from '../data/scalars.ts';
 import { clockText, dateText, type Instant, parseTimestamp, timestampText } from '../data/time-text.ts';
 import type { Walk } from '../data/walk.ts';
@@ -90,7 +90,7 @@ export function rawOf(value: unknown, type: AvroType, logical: Logical, walk: Wa
   if (!('places' in logical)) return instant.seconds / 86_400;
   const part = instant.nanos / 10 ** (9 - logical.places);
   if (!Number.isInteger(part)) throw walk.misfit(`The time has more than the ${logical.places} places of its type.`);
-  return narrowed(BigInt(instant.seconds) * 10n ** BigInt(logical.places) + BigInt(part));
+  return toSafeNumber(BigInt(instant.seconds) * 10n ** BigInt(logical.places) + BigInt(part));
 }
 
 function decimalBytes(value: unknown, type: Logical & { kind: 'decimal' }, lengthMin: number, walk: Walk): Uint8Array {

@@ -16,10 +16,10 @@ export function printAvro({ root, defined }: ParsedAvro, order: Order): string {
   const text = (value: JsonValue | undefined): string | undefined =>
     value === undefined ? undefined : jsonText(value, order);
   const extras = (properties: JsonObject): Attribute[] =>
-    arranged(Object.keys(properties), order).map((name) => [name, text(properties[name])]);
+    inOrder(Object.keys(properties), order).map((name) => [name, text(properties[name])]);
   const aliases = (names: readonly string[]): Attribute => [
     'aliases',
-    names.length === 0 ? undefined : text(arranged(names, order)),
+    names.length === 0 ? undefined : text(inOrder(names, order)),
   ];
 
   function print(type: AvroType, namespace: string): string {
@@ -84,7 +84,7 @@ function relative(name: string, namespace: string): string {
   return namespaceOf(name) === namespace && !isReserved ? shortName(name) : name;
 }
 
-function arranged(names: readonly string[], order: Order): readonly string[] {
+function inOrder(names: readonly string[], order: Order): readonly string[] {
   return order === 'sorted' ? names.toSorted() : names;
 }
 

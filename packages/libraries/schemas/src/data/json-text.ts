@@ -1,13 +1,13 @@
 /** JSON text that keeps every digit of whole numbers. */
 
 import { type JsonNumbers, NUMBER_LENGTH_MAX, parseJson } from '@moldau/base';
-import { isList, isObject, type JsonValue, narrowed } from './json-value.ts';
+import { isList, isObject, type JsonValue, toSafeNumber } from './json-value.ts';
 
 const NUMBERS: JsonNumbers<number | bigint> = {
   suspect: /\d{16}|\d[eE]\+?\d{3}/,
   read: (literal) => {
     if (literal.length > NUMBER_LENGTH_MAX) return undefined;
-    if (literal.length > 15 && /^-?\d+$/.test(literal)) return narrowed(BigInt(literal));
+    if (literal.length > 15 && /^-?\d+$/.test(literal)) return toSafeNumber(BigInt(literal));
     const number = Number(literal);
     return Number.isFinite(number) ? number : undefined;
   },

@@ -37,7 +37,7 @@ export function own<T>(object: Readonly<Record<string, T>>, name: string): T | u
 }
 
 /** Returns a whole number as a `number` if it is a safe integer. */
-export function narrowed(value: bigint): number | bigint {
+export function toSafeNumber(value: bigint): number | bigint {
   return value >= Number.MIN_SAFE_INTEGER && value <= Number.MAX_SAFE_INTEGER ? Number(value) : value;
 }
 

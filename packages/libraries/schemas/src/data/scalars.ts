@@ -8,7 +8,7 @@ import {
   NUMBER_LENGTH_MAX,
   parseDecimal,
 } from '@moldau/base';
-import { isNumeric, narrowed } from './json-value.ts';
+import { isNumeric, toSafeNumber } from './json-value.ts';
 import type { Walk } from './walk.ts';
 
 /**
@@ -40,7 +40,7 @@ export const UINT64: IntegerRange = { name: 'an unsigned integer of 64 bits', st
 /** Returns an integer of a range, which may be given as text. Returns undefined for other values. */
 export function asInteger(given: unknown, { start, end }: IntegerRange): number | bigint | undefined {
   const value = typeof given === 'string' && /^-?\d{1,20}$/.test(given) ? BigInt(given) : given;
-  if (typeof value === 'bigint') return value >= start && value < end ? narrowed(value) : undefined;
+  if (typeof value === 'bigint') return value >= start && value < end ? toSafeNumber(value) : undefined;
   // A larger `number` has already lost digits.
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= start && value < end ? value : undefined;
 }

@@ -1,5 +1,5 @@
 import { utf8Decode } from '@moldau/base';
-import { narrowed } from './json-value.ts';
+import { toSafeNumber } from './json-value.ts';
 import { Walk } from './walk.ts';
 
 /** Bytes of a string that a loop decodes faster than a call of the decoder. V8 joins longer strings as ropes. */
@@ -50,7 +50,7 @@ export class Source extends Walk {
     const { high } = this;
     const sign = -(low & 1);
     if (high === 0) return (low >>> 1) ^ sign;
-    return joined((((low >>> 1) | (high << 31)) ^ sign) >>> 0, (high >>> 1) ^ sign);
+    return joinHalves((((low >>> 1) | (high << 31)) ^ sign) >>> 0, (high >>> 1) ^ sign);
   }
 
   /** Reads four bytes as a number with a sign. */
@@ -116,7 +116,7 @@ export class Source extends Walk {
 }
 
 /** Returns the number of two halves. The lower one has no sign. The upper one gives the sign. */
-export function joined(low: number, high: number): number | bigint {
+export function joinHalves(low: number, high: number): number | bigint {
   if (Math.abs(high) < 2 ** 20) return high * 2 ** 32 + low;
-  return narrowed((BigInt(high) << 32n) + BigInt(low));
+  return toSafeNumber((BigInt(high) << 32n) + BigInt(low));
 }

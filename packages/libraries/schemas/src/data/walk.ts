@@ -87,18 +87,18 @@ export function pathOf(trail: readonly (string | number)[]): string {
 
 /** Returns the path of a field or item. */
 export function pathTo(path: string, step: string | number): string {
-  if (typeof step === 'number') return shortened(`${path}[${step}]`);
+  if (typeof step === 'number') return truncate(`${path}[${step}]`);
   const isPlain = step.length <= NAME_SHOWN_MAX && /^[A-Za-z_]\w*$/.test(step);
-  return shortened(isPlain ? `${path}.${step}` : `${path}[${quoted(step)}]`);
+  return truncate(isPlain ? `${path}.${step}` : `${path}[${quoted(step)}]`);
 }
 
 /** Returns the path of all items or values. */
 export function pathToAll(path: string): string {
-  return shortened(`${path}[*]`);
+  return truncate(`${path}[*]`);
 }
 
 /** Returns a path without its middle, if it is long. */
-export function shortened(path: string): string {
+export function truncate(path: string): string {
   return path.length > PATH_SHOWN_MAX
     ? `${path.slice(0, PATH_SHOWN_MAX / 3)}…${path.slice(-PATH_SHOWN_MAX / 2)}`
     : path;

@@ -7,7 +7,7 @@
 
 import { type Comparison, TooComplexError } from '../comparison.ts';
 import { jsonText } from '../data/json-text.ts';
-import { pathTo, pathToAll, quoted, shortened, Walk } from '../data/walk.ts';
+import { pathTo, pathToAll, quoted, truncate, Walk } from '../data/walk.ts';
 import { MisfitError } from '../errors.ts';
 import { DEPTH_MAX } from '../limits.ts';
 import { limitProblems } from './limit-problems.ts';
@@ -96,7 +96,7 @@ class Comparer {
     const known = this.#results.get(key);
     if (known !== undefined) {
       this.#comparison.spend(known.problems.length);
-      return known.problems.map((problem) => moved(problem, known.path, path));
+      return known.problems.map((problem) => relocateProblem(problem, known.path, path));
     }
     if (++this.#depth > 2 * DEPTH_MAX) throw new TooComplexError('a comparison has too many levels');
     const start = this.#passed.length;
@@ -332,10 +332,8 @@ class Comparer {
 }
 
 /** Returns a problem of a subschema for another place that uses it. */
-function moved(problem: Problem, from: string, to: string): Problem {
-  return problem.path.startsWith(from)
-    ? { ...problem, path: shortened(to + problem.path.slice(from.length)) }
-    : problem;
+function relocateProblem(problem: Problem, from: string, to: string): Problem {
+  return problem.path.startsWith(from) ? { ...problem, path: truncate(to + problem.path.slice(from.length)) } : problem;
 }
 
 function conjuncts({ allOf, dynamicRef }: JsonNode): readonly JsonNode[] {

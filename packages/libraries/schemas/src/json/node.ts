@@ -46,7 +46,7 @@ export class JsonNode {
   pattern: Pattern | undefined = undefined;
 
   prefixItems: readonly JsonNode[] = NONE;
-  /** For the items after the prefix. */
+  /** The schema of the items after the prefix. */
   items: JsonNode | undefined = undefined;
   unevaluatedItems: JsonNode | undefined = undefined;
   minItems = 0;
@@ -67,7 +67,7 @@ export class JsonNode {
   dependentRequired: ReadonlyMap<string, readonly string[]> = NO_NAMES;
   dependentSchemas: ReadonlyMap<string, JsonNode> = NO_NAMES;
 
-  /** With the target of `$ref`. */
+  /** The schemas that always apply, including the target of `$ref`. */
   allOf: readonly JsonNode[] = NONE;
   /** The first target of `$dynamicRef` or `$recursiveRef`, and the anchor that can replace it. */
   dynamicRef: { readonly target: JsonNode; readonly anchor: string } | undefined = undefined;

@@ -24,11 +24,12 @@ const FORMATS: ReadonlyMap<JsonValue | undefined, string> = new Map([
 export function jsonSample(root: JsonNode): JsonValue {
   const open = new Set<JsonNode>();
   let count = 0;
-  const ends = (node: JsonNode): boolean => count > SAMPLE_VALUES_MAX || combined(node).some((part) => open.has(part));
+  const ends = (node: JsonNode): boolean =>
+    count > SAMPLE_VALUES_MAX || applicableSchemas(node).some((part) => open.has(part));
 
   function sample(node: JsonNode, depth: number): JsonValue {
     if (++count > 10 * SAMPLE_VALUES_MAX || depth >= DEPTH_MAX / 2) return null;
-    const nodes = combined(node);
+    const nodes = applicableSchemas(node);
     const [given] = nodes.flatMap(examplesOf);
     if (given !== undefined) {
       count += sizeOf(given, 10 * SAMPLE_VALUES_MAX);
@@ -74,7 +75,7 @@ export function jsonSample(root: JsonNode): JsonValue {
 }
 
 /** Returns a schema with those that always apply, and with one branch of each choice. */
-function combined(node: JsonNode): JsonNode[] {
+function applicableSchemas(node: JsonNode): JsonNode[] {
   const nodes = new Set([node]);
   for (const { allOf, anyOf, oneOf, dynamicRef } of nodes) {
     const chosen = [anyOf, oneOf].map((list) => (list[0]?.kinds === KINDS.null ? (list[1] ?? list[0]) : list[0]));

@@ -18,7 +18,7 @@ export interface Option {
   readonly value: OptionValue;
 }
 
-/** Both ends are included. */
+/** A range of numbers. Both ends are included. */
 export interface NumberRange {
   readonly first: number;
   readonly last: number;
@@ -32,7 +32,7 @@ export interface Declaration {
 export interface FieldDeclaration extends Declaration {
   readonly number: number;
   readonly label: 'optional' | 'required' | 'repeated' | undefined;
-  /** For a map, the type of its values. */
+  /** The name of the type; for a map, that of its values. */
   readonly type: string;
   readonly keyType: string | undefined;
   readonly oneof: string | undefined;
@@ -76,7 +76,7 @@ interface Import {
   readonly kind: 'public' | 'weak' | undefined;
 }
 
-/** Its `name` is the package, which can be empty. */
+/** A parsed file. Its `name` is the package, which can be empty. */
 export interface FileDeclaration extends Container {
   readonly syntax: 'proto2' | 'proto3';
   readonly imports: Import[];

@@ -6,7 +6,7 @@
 
 import { base64Encode, setOwnProperty, unreachable } from '@moldau/base';
 import { type Form, floatJson, type RawObject, type RawValue } from '../data/scalars.ts';
-import { joined, Source } from '../data/source.ts';
+import { joinHalves, Source } from '../data/source.ts';
 import { decodingSteps, nameSteps, OBJECT_STEPS, validationSteps } from '../data/walk.ts';
 import { DELIMITED, type ProtoField, type ProtoMessage, type ProtoType } from './types.ts';
 import { readableOf } from './well-known.ts';
@@ -14,7 +14,7 @@ import { readableOf } from './well-known.ts';
 const GROUP_START = 3;
 const GROUP_END = 4;
 
-/** With `none` the payload is only checked. */
+/** The form of the decoded value. With `none` the payload is only checked. */
 type Result = Form | 'none';
 /** Start and end of each part of a message, one after the other. */
 type Ranges = number[];
@@ -48,7 +48,7 @@ function readMessage(message: ProtoMessage, ranges: Ranges, source: Source, resu
       if (field.oneof !== undefined && chosen !== undefined) {
         const earlier = chosen.get(field.oneof);
         if (earlier !== undefined && earlier !== field) {
-          finished(earlier, slots[earlier.index], source, 'none');
+          finalValue(earlier, slots[earlier.index], source, 'none');
           slots[earlier.index] = undefined;
         }
         chosen.set(field.oneof, field);
@@ -60,7 +60,7 @@ function readMessage(message: ProtoMessage, ranges: Ranges, source: Source, resu
   }
   const object: Record<string, RawValue> | null = result === 'none' ? null : {};
   for (const field of message.fields) {
-    const value = finished(field, slots[field.index], source, result);
+    const value = finalValue(field, slots[field.index], source, result);
     if (object === null || value === undefined) continue;
     source.spend(nameSteps(field.name));
     setOwnProperty(object, field.name, value);
@@ -99,7 +99,7 @@ function readField(field: ProtoField, wire: number, slot: Slot, source: Source, 
 }
 
 /** Returns the value of a field when its whole message has been read, or undefined if it has none. */
-function finished(field: ProtoField, slot: Slot, source: Source, result: Result): RawValue | undefined {
+function finalValue(field: ProtoField, slot: Slot, source: Source, result: Result): RawValue | undefined {
   const { type, label } = field;
   if (label === 'repeated' || label === 'map') {
     if (result === 'none') return undefined;
@@ -146,7 +146,7 @@ function readScalar(type: Exclude<ProtoType, ProtoMessage>, source: Source, resu
     case 'int32':
       return source.varint() | 0;
     case 'int64':
-      return joined(source.varint(), source.high | 0);
+      return joinHalves(source.varint(), source.high | 0);
     case 'double':
       return result === 'json' ? floatJson(source.double(), 64) : source.double();
     case 'bool':
@@ -160,7 +160,7 @@ function readScalar(type: Exclude<ProtoType, ProtoMessage>, source: Source, resu
     case 'uint32':
       return source.varint();
     case 'uint64':
-      return joined(source.varint(), source.high);
+      return joinHalves(source.varint(), source.high);
     case 'sint32': {
       const bits = source.varint();
       return (bits >>> 1) ^ -(bits & 1);
@@ -174,9 +174,9 @@ function readScalar(type: Exclude<ProtoType, ProtoMessage>, source: Source, resu
     case 'sfixed32':
       return source.fixed32();
     case 'fixed64':
-      return joined(source.fixed32() >>> 0, source.fixed32() >>> 0);
+      return joinHalves(source.fixed32() >>> 0, source.fixed32() >>> 0);
     case 'sfixed64':
-      return joined(source.fixed32() >>> 0, source.fixed32());
+      return joinHalves(source.fixed32() >>> 0, source.fixed32());
     case 'bytes': {
       const bytes = source.bytes(readLength(source));
       return result === 'json' ? base64Encode(bytes) : bytes;

@@ -35,11 +35,11 @@ export function entryMessage({ name, keyType = '', type }: FieldDeclaration, syn
 export function withMapFields<T extends Container>(container: T, which: 'trailing' | 'all'): T {
   return {
     ...container,
-    messages: container.messages.map((message) => collapsed(withMapFields(message, which), which)),
+    messages: container.messages.map((message) => collapseEntries(withMapFields(message, which), which)),
   };
 }
 
-function collapsed(message: MessageDeclaration, which: 'trailing' | 'all'): MessageDeclaration {
+function collapseEntries(message: MessageDeclaration, which: 'trailing' | 'all'): MessageDeclaration {
   const places = new Map<string, number>();
   for (const [index, { name, label, type }] of message.fields.entries()) {
     const tail = `.${message.name}.${entryName(name)}`;

@@ -1,5 +1,6 @@
 /** The grammar of the language specifications of proto2 and proto3. Comments are dropped. */
 
+import { INT32_MAX } from '@moldau/base';
 import { quoted } from '../data/walk.ts';
 import {
   type Container,
@@ -144,7 +145,7 @@ class Parser {
       reservedNames: [],
     };
     this.#body(declaration, () => {
-      if (tokens.takes('reserved')) this.#reserved(declaration, 2 ** 31 - 1);
+      if (tokens.takes('reserved')) this.#reserved(declaration, INT32_MAX);
       else {
         const name = tokens.name();
         tokens.expect('=');

@@ -1,4 +1,4 @@
-import { getOrCreate, utf8Encode } from '@moldau/base';
+import { getOrCreate, INT32_MAX, utf8Encode } from '@moldau/base';
 import { SchemaError } from '../errors.ts';
 import { SCHEMA_LENGTH_MAX } from '../limits.ts';
 import {
@@ -100,7 +100,7 @@ class Printer {
     const ordered = [...values.slice(0, 1), ...this.#ordered(values.slice(1), ({ number }) => number)];
     this.#gap();
     this.#block(`enum ${declaration.name}`, declaration, () => {
-      this.#reservations(declaration, 2 ** 31 - 1);
+      this.#reservations(declaration, INT32_MAX);
       for (const { name, number, options } of ordered) this.#line(`${name} = ${number}${inBrackets(options)};`);
     });
   }

@@ -30,7 +30,7 @@ export class ProtobufSchema implements Schema {
 
   /** @throws SchemaError */
   constructor(source: SchemaSource) {
-    this.file = linked(source);
+    this.file = parseAndLink(source);
     const { declaration, scope, messages } = this.file;
     this.text = printFile(declaration, scope, 'given');
     this.normalized = printFile(withMapFields(declaration, 'all'), scope, 'sorted');
@@ -92,7 +92,7 @@ export class ProtobufSchema implements Schema {
   }
 }
 
-function linked({ text, references = [] }: SchemaSource): ProtoFile {
+function parseAndLink({ text, references = [] }: SchemaSource): ProtoFile {
   let plain: DescriptorTypes | undefined;
   const read = (written: string): FileDeclaration => {
     if (!isDescriptor(written)) return withMapFields(parseText(written), 'trailing');

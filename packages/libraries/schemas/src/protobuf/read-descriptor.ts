@@ -33,12 +33,12 @@ export function isDescriptor(text: string): boolean {
 
 /** Reads a FileDescriptorProto in base64. Options that `types` does not know are dropped. @throws SchemaError */
 export function readDescriptor(text: string, types: DescriptorTypes): FileDeclaration {
-  const declaration = new Reader(types).file(decoded(text, types));
+  const declaration = new Reader(types).file(decodeDescriptor(text, types));
   // What the parser accepts can be stored as text, and be read again.
   return parseText(printFile(declaration, undefined, 'given'));
 }
 
-function decoded(text: string, types: DescriptorTypes): FileDescriptor {
+function decodeDescriptor(text: string, types: DescriptorTypes): FileDescriptor {
   try {
     return decodeProtobuf(types('FileDescriptorProto'), base64Decode(text.trim()), 'raw') as unknown as FileDescriptor;
   } catch (error) {
@@ -67,7 +67,7 @@ class Reader {
       ...file.public_dependency.map((index) => [index, 'public'] as const),
     ]);
     return {
-      name: file.package ? dotted(file.package) : '',
+      name: file.package ? checkDottedName(file.package) : '',
       syntax,
       options: optionsOf(this.#types('FileOptions'), file.options),
       imports: file.dependency.map((path, index) => ({ path, kind: kinds.get(index) })),
@@ -78,8 +78,8 @@ class Reader {
         ...this.#named(service, 'Service'),
         methods: service.method.map((method) => ({
           ...this.#named(method, 'Method'),
-          input: { type: dotted(method.input_type), isStream: method.client_streaming === true },
-          output: { type: dotted(method.output_type), isStream: method.server_streaming === true },
+          input: { type: checkDottedName(method.input_type), isStream: method.client_streaming === true },
+          output: { type: checkDottedName(method.output_type), isStream: method.server_streaming === true },
         })),
       })),
     };
@@ -107,7 +107,7 @@ class Reader {
   #field(field: FieldDescriptor, oneofs: readonly Declaration[]): FieldDeclaration {
     const { name, options } = this.#named(field, 'Field');
     if (field.type === 'TYPE_GROUP') throw new SchemaError(`${name}: Groups are not supported. Use a nested message.`);
-    const type = scalarOf(String(field.type).slice('TYPE_'.length).toLowerCase()) ?? dotted(field.type_name);
+    const type = scalarOf(String(field.type).slice('TYPE_'.length).toLowerCase()) ?? checkDottedName(field.type_name);
     const oneof = field.proto3_optional ? undefined : oneofs[field.oneof_index ?? -1]?.name;
     const isOptional = oneof === undefined && (!this.#isProto3 || field.proto3_optional === true);
     const given =
@@ -115,7 +115,7 @@ class Reader {
     if (field.json_name !== undefined)
       options.push({ name: 'json_name', value: { kind: 'string', bytes: utf8Encode(field.json_name) } });
     if (field.default_value !== undefined) options.push(defaultOption(field.default_value, type));
-    const extendee = field.extendee === undefined ? undefined : dotted(field.extendee);
+    const extendee = field.extendee === undefined ? undefined : checkDottedName(field.extendee);
     const label = given ?? (isOptional ? 'optional' : undefined);
     return { name, options, number: field.number ?? 0, label, type, keyType: undefined, oneof, extendee };
   }
@@ -130,21 +130,21 @@ class Reader {
   }
 
   #named({ name = '', options }: Named, kind: string): Declaration {
-    return { name: checked(name, /^[A-Za-z_]\w*$/), options: optionsOf(this.#types(`${kind}Options`), options) };
+    return { name: checkWord(name, /^[A-Za-z_]\w*$/), options: optionsOf(this.#types(`${kind}Options`), options) };
   }
 }
 
 function defaultOption(text: string, type: string): Option {
   if (type !== 'string' && type !== 'bytes')
-    return { name: 'default', value: { kind: 'word', text: checked(text, /^[\w.+-]+$/) } };
+    return { name: 'default', value: { kind: 'word', text: checkWord(text, /^[\w.+-]+$/) } };
   return { name: 'default', value: { kind: 'string', bytes: type === 'bytes' ? unescaped(text) : utf8Encode(text) } };
 }
 
-function dotted(name = ''): string {
-  return checked(name, /^[\w.]+$/);
+function checkDottedName(name = ''): string {
+  return checkWord(name, /^[\w.]+$/);
 }
 
-function checked(word: string, pattern: RegExp): string {
+function checkWord(word: string, pattern: RegExp): string {
   if (pattern.test(word)) return word;
   throw new SchemaError(`The descriptor has ${quoted(word)}, which is not a valid name or number.`);
 }

@@ -37,7 +37,7 @@ export interface ProtoEnum {
 
 export interface ProtoMessage {
   readonly kind: 'message';
-  /** With the package. */
+  /** The full name, with the package. */
   readonly name: string;
   readonly declaration: MessageDeclaration;
   /** Whether a built-in file defines it, so that its fields are the known ones. */
@@ -45,7 +45,7 @@ export interface ProtoMessage {
   /** In the order of the file. Extensions follow, with names such as `[shop.note]`. */
   readonly fields: ProtoField[];
   readonly byNumber: Map<number, ProtoField>;
-  /** Also by the names in JSON. */
+  /** The fields by their names, and by their names in JSON. */
   readonly byName: Map<string, ProtoField>;
   readonly required: ProtoField[];
   /** The messages that message indexes count. */
@@ -60,7 +60,7 @@ export interface ProtoField {
   /** Its place in `fields`. */
   readonly index: number;
   readonly declaration: FieldDeclaration;
-  /** For a map, the message of its entries: `key` and `value`. */
+  /** The type; for a map, the message of its entries: `key` and `value`. */
   readonly type: ProtoType;
   /** An `implicit` field has its zero value when it is absent. */
   readonly label: 'implicit' | 'optional' | 'required' | 'repeated' | 'map';

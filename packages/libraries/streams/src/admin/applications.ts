@@ -23,7 +23,7 @@ export interface ApplicationTopic {
 /** An application, as the topology that last started has described it. */
 export interface ApplicationDescription {
   readonly applicationId: string;
-  /** Its members are the instances. undefined if it has never run, or if its offsets have expired. */
+  /** The group of the instances. undefined if the application has never run, or if its offsets have expired. */
   readonly group: GroupDescription | undefined;
   readonly topics: readonly ApplicationTopic[];
 }

@@ -1,6 +1,6 @@
 import type { Codec } from '@moldau/client';
 import type { Aggregation } from '../steps/aggregates.ts';
-import { needed } from '../steps/flow.ts';
+import { requireCodec } from '../steps/flow.ts';
 import { copyOf } from '../stores/layout.ts';
 import { COUNT_CODEC } from '../stores/object-cache.ts';
 import { guarded } from '../task/failure.ts';
@@ -44,7 +44,7 @@ export function reducing<V>(
   { store = `${input.anchor}-reduce` }: StoreOptions,
 ): Aggregation<unknown, V, V> {
   const reduce = guarded(store, reducer);
-  const codec = needed(input.value, 'value', store);
+  const codec = requireCodec(input.value, 'value', store);
   // The first value is copied: a reducer may change its aggregate, and overlapping windows begin with the same value.
   const copy = guarded(store, (value: V) =>
     typeof value === 'object' && value !== null ? codec.decode(copyOf(codec.encode(value))) : value,

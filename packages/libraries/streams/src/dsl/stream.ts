@@ -1,12 +1,12 @@
 import type { Codec } from '@moldau/client';
 import { type JoinWindowOptions, joinStreams } from '../joins/stream-stream.ts';
 import { joinStreamGlobal, joinStreamTable } from '../joins/stream-table.ts';
-import { checkSameBuilder, extend, type Flow, labelOf, within, withNulls } from '../steps/flow.ts';
+import { checkSameBuilder, extend, extendWithinStep, type Flow, labelOf, withNulls } from '../steps/flow.ts';
 import { type Processor, type ProcessorOptions, processWith } from '../steps/processor.ts';
 import { type GlobalTable, latestValues } from '../steps/tables.ts';
 import { byKey, repartition, writeTopic } from '../steps/topics.ts';
 import { encodeDifferently } from '../stores/key-samples.ts';
-import { narrowed } from '../stores/layout.ts';
+import { narrowCodec } from '../stores/layout.ts';
 import { guarded } from '../task/failure.ts';
 import type { Receive } from '../topology/graph.ts';
 import type { SinkTopic } from '../topology/topic.ts';
@@ -28,7 +28,7 @@ export interface TableJoinOptions {
 
 /** Records one after the other. Functions get the value first, and must not change their arguments. */
 export class Stream<K, V> {
-  /** For other steps of the builder. */
+  /** The flow of records, on which other steps of the builder build. */
   readonly flow: Flow<K, V>;
 
   constructor(flow: Flow<K, V>) {
@@ -176,11 +176,11 @@ export class Stream<K, V> {
 
   groupByKey(): GroupedStream<NonNullable<K>, V> {
     const { flow } = this;
-    const keyed = within<K, V, NonNullable<K> | null, V>(
+    const keyed = extendWithinStep<K, V, NonNullable<K> | null, V>(
       flow,
       (next) => (key, value, timestamp) => next(key ?? null, value, timestamp),
     );
-    return groupedStream({ ...keyed, key: narrowed<K, NonNullable<K>>(flow.key), value: flow.value }, streamOf);
+    return groupedStream({ ...keyed, key: narrowCodec<K, NonNullable<K>>(flow.key), value: flow.value }, streamOf);
   }
 
   /** Groups the records by a new key, through an internal topic. */

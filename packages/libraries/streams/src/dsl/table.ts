@@ -5,7 +5,7 @@ import { aggregateTable, PRESENCE } from '../steps/aggregates.ts';
 import { type Flow, labelOf, type TableFlow } from '../steps/flow.ts';
 import { latestUpdates, latestValues, tableView } from '../steps/tables.ts';
 import { writeTopic } from '../steps/topics.ts';
-import { narrowed } from '../stores/layout.ts';
+import { narrowCodec } from '../stores/layout.ts';
 import { guarded } from '../task/failure.ts';
 import type { SinkTopic, Topic } from '../topology/topic.ts';
 import { suppress } from '../windows/suppress.ts';
@@ -26,7 +26,7 @@ export interface UpdateOptions {
 
 /** The current value of each key. Functions get the value first, and are not called for deleted rows. */
 export class Table<K, V> {
-  /** For other steps of the builder. */
+  /** The flow of records, on which other steps of the builder build. */
   readonly flow: TableFlow<K, V>;
   readonly #streamOf: StreamOf;
 
@@ -68,10 +68,12 @@ export class Table<K, V> {
     return {
       count: (options = {}) => {
         const aggregation = { ...counting(flow, options), subtract: (count: bigint) => count - 1n };
-        return this.#table(aggregateTable({ ...flow, value: narrowed<unknown, V>(PRESENCE) }, grouping, aggregation));
+        return this.#table(
+          aggregateTable({ ...flow, value: narrowCodec<unknown, V>(PRESENCE) }, grouping, aggregation),
+        );
       },
       reduce: (options) => {
-        const aggregation = reducing({ ...flow, value: narrowed<V | null, V>(flow.value) }, options.add, options);
+        const aggregation = reducing({ ...flow, value: narrowCodec<V | null, V>(flow.value) }, options.add, options);
         const subtract = guarded(aggregation.store, (sum: V, value: V) => options.subtract(sum, value) ?? null);
         return this.#table(aggregateTable(flow, grouping, { ...aggregation, subtract }));
       },

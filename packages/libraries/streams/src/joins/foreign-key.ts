@@ -3,7 +3,15 @@
 // overtake one another, so each names its foreign key, and counts only if the left row still has that key.
 import { bytesEqual, MalformedBytesError } from '@moldau/base';
 import { bytes, type Codec } from '@moldau/client';
-import { checkSameBuilder, extend, type Flow, isPresent, needed, type TableFlow, within } from '../steps/flow.ts';
+import {
+  checkSameBuilder,
+  extend,
+  extendWithinStep,
+  type Flow,
+  isPresent,
+  requireCodec,
+  type TableFlow,
+} from '../steps/flow.ts';
 import { NAME_THE_STORE, storedTable } from '../steps/tables.ts';
 import { internalTopic, keepKeyed, keepValued, readTopic, writeTopic } from '../steps/topics.ts';
 import { NO_BYTES, NUMBER_BYTES, numberAt, pack } from '../stores/layout.ts';
@@ -44,10 +52,10 @@ export function joinForeign<K, L, F, R, Out>(
   checkSameBuilder(left, right);
   if (value === undefined) throw new TopologyError(`${store} needs the option 'value': a codec of its results`);
   const [select, joiners] = [guarded(store, selector), guardedJoiners(store, unguarded)];
-  const [keys, foreignKeys] = [needed(left.key, 'key', store), needed(right.key, 'key', store)];
+  const [keys, foreignKeys] = [requireCodec(left.key, 'key', store), requireCodec(right.key, 'key', store)];
   const [encodeKey, encodeForeign] = [encoderOf(store, keys), encoderOf(store, foreignKeys)];
   const requests = internalTopic(`${store}-subscriptions`, foreignKeys, bytes());
-  const answers = internalTopic(`${store}-responses`, keys, answerCodec(needed(right.value, 'value', store)));
+  const answers = internalTopic(`${store}-responses`, keys, answerCodec(requireCodec(right.value, 'value', store)));
   const foreignKeyOf = (row: L | null, key: K): F | null => (row === null ? null : (select(row, key) ?? null));
   const bytesOf = (foreignKey: F | null): Uint8Array | null => (foreignKey === null ? null : encodeForeign(foreignKey));
 
@@ -65,7 +73,7 @@ export function joinForeign<K, L, F, R, Out>(
   });
   writeTopic(asked, requests);
   if (joiners.left) {
-    const unlinked = within<K, L | null, K, Answer<R>>(left, (next) => (key, row, timestamp, old = null) => {
+    const unlinked = extendWithinStep<K, L | null, K, Answer<R>>(left, (next) => (key, row, timestamp, old = null) => {
       if ((row === null && old === null) || foreignKeyOf(row, key) !== null) return;
       next(key, { foreignKey: null, row: null, isQuiet: false }, timestamp);
     });

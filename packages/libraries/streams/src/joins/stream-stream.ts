@@ -1,8 +1,8 @@
 // Each side keeps its records in a store, and looks up those of the other side. In a left or outer join, a record
 // without a partner also waits in a queue. It leaves the queue when a partner comes, or alone when none can come.
-import { type Flow, isPresent, needed } from '../steps/flow.ts';
+import { type Flow, isPresent, requireCodec } from '../steps/flow.ts';
 import { keepKeyed, repartition } from '../steps/topics.ts';
-import { copyOf, NUMBER_BYTES, narrowed, pack } from '../stores/layout.ts';
+import { copyOf, NUMBER_BYTES, narrowCodec, pack } from '../stores/layout.ts';
 import { StoreAccess } from '../stores/store-access.ts';
 import { StoredNumber } from '../stores/stored-number.ts';
 import { TimeQueue } from '../stores/time-queue.ts';
@@ -44,7 +44,7 @@ export function joinStreams<K, L, R, Out>(
   const [beforeMs, afterMs] = [durationMs('within', before), durationMs('within', after)];
   const graceMs = durationMs('grace', grace);
   const spanMs = Math.max(1, beforeMs + afterMs);
-  const keys = needed(commonKey(name, leftFlow, rightFlow), 'key', name);
+  const keys = requireCodec(commonKey(name, leftFlow, rightFlow), 'key', name);
   const [encodeKey, decodeKey] = [encoderOf(name, keys), decoderOf(name, keys, 'state')];
   const joiners = guardedJoiners(name, unguarded);
 
@@ -57,7 +57,7 @@ export function joinStreams<K, L, R, Out>(
     graph.claim('store', store, "give one of the joins a 'name'");
     const all: Flow<K | null, V | null> = { ...from, key: keys };
     const usable: Flow<K | null, V | null> = alone ? all : keepKeyed(all, name);
-    const codec = needed(narrowed<V | null, V>(usable.value), 'value', store);
+    const codec = requireCodec(narrowCodec<V | null, V>(usable.value), 'value', store);
     return {
       name: store,
       flow: usable.isRekeyed ? repartition(usable, store) : usable,

@@ -15,7 +15,7 @@ import { LocalStateDirectory, type StatePorts } from '../state/local-state-direc
 import { StateCorruptError, type StateDirectory } from '../state/task-state.ts';
 
 const CHECKSUM_BYTES = 4;
-/** With the defaults of 4 and 2 MiB, a restore spends most of its time on compactions. */
+/** Sizes of LevelDB's buffer and files. With the defaults of 4 and 2 MiB, a restore spends most of its time on compactions. */
 const LEVEL_SIZES = { writeBufferSize: 16 * 1024 * 1024, maxFileSize: 16 * 1024 * 1024 };
 
 /**
@@ -70,28 +70,28 @@ async function openDatabase(path: string): Promise<Database> {
   try {
     await level.open();
   } catch (error) {
-    throw translated(error instanceof Error && error.cause !== undefined ? error.cause : error, path);
+    throw toStateError(error instanceof Error && error.cause !== undefined ? error.cause : error, path);
   }
   return {
     get(binary) {
       const key = bufferOf(binary);
       try {
         const stored = level.getSync(key);
-        return stored && verified(key, stored, path);
+        return stored && verifyChecksum(key, stored, path);
       } catch (error) {
-        throw translated(error, path);
+        throw toStateError(error, path);
       }
     },
     // Unlike a chained batch, an array frees its native copy without the garbage collector.
     write: (writes) =>
-      level.batch(writes.map(operationOf)).catch((error: unknown) => Promise.reject(translated(error, path))),
+      level.batch(writes.map(operationOf)).catch((error: unknown) => Promise.reject(toStateError(error, path))),
     async *entries({ start, end }) {
       try {
         for await (const [key, stored] of level.iterator({ gte: bufferOf(start), lt: bufferOf(end) })) {
-          yield [key.toString('latin1'), verified(key, stored, path)];
+          yield [key.toString('latin1'), verifyChecksum(key, stored, path)];
         }
       } catch (error) {
-        throw translated(error, path);
+        throw toStateError(error, path);
       }
     },
     close: () => level.close(),
@@ -115,7 +115,7 @@ function checksumOf(key: Buffer, value: Uint8Array): number {
   return nativeChecksum.crc32c(value, nativeChecksum.crc32c(key));
 }
 
-function verified(key: Buffer, stored: Buffer, path: string): Uint8Array {
+function verifyChecksum(key: Buffer, stored: Buffer, path: string): Uint8Array {
   const length = stored.length - CHECKSUM_BYTES;
   const value = new Uint8Array(stored.buffer, stored.byteOffset, Math.max(length, 0));
   if (length >= 0 && stored.readUInt32BE(length) === checksumOf(key, value)) return value;
@@ -123,7 +123,7 @@ function verified(key: Buffer, stored: Buffer, path: string): Uint8Array {
 }
 
 /** LevelDB reports a missing manifest as an error of I/O. A full disk or a lack of permission is no damage. */
-function translated(error: unknown, path: string): unknown {
+function toStateError(error: unknown, path: string): unknown {
   if (!(error instanceof Error && 'code' in error)) return error;
   const isDamage = error.code === 'LEVEL_CORRUPTION' || /MANIFEST.*No such file/.test(error.message);
   return isDamage ? new StateCorruptError(`${path} is damaged: ${error.message}`, { cause: error }) : error;

@@ -12,9 +12,9 @@ import { checkedListener, type QueryOptions } from './query-options.ts';
 
 /** Further connections are closed. */
 const CONNECTIONS_MAX = 256;
-/** Each may hold an excerpt in memory, and all take their time from the tasks. Further ones get 503. */
+/** Requests in progress; further ones get 503. Each may hold an excerpt in memory, and takes time from the tasks. */
 const REQUESTS_MAX = 64;
-/** For the handshake, for the request, and for a client that does not read its answer. */
+/** Time limit of the handshake, of the request, and of a client that does not read its answer. */
 const SILENCE_MS_MAX = 10_000;
 /** Limits the length of a key or cursor. */
 const HEADER_BYTES_MAX = 64 * 1024;

@@ -2,8 +2,8 @@ import { exponentialBackoffMs } from '@moldau/base';
 import { type ClientErrorCode, MoldauError } from '@moldau/client';
 import { StateCorruptError } from '../state/task-state.ts';
 
-/** After these errors the same work can succeed with a new producer, from the committed offsets. */
-const PASSING: ReadonlySet<ClientErrorCode> = new Set<ClientErrorCode>([
+/** Transient errors: after them the same work can succeed with a new producer, from the committed offsets. */
+const TRANSIENT: ReadonlySet<ClientErrorCode> = new Set<ClientErrorCode>([
   'PRODUCER_FENCED',
   'OUTCOME_UNKNOWN',
   'TRANSACTION_ABORTABLE',
@@ -18,9 +18,9 @@ const PASSING: ReadonlySet<ClientErrorCode> = new Set<ClientErrorCode>([
 const RETRY_MS_MIN = 50;
 const RETRY_MS_MAX = 5_000;
 
-/** Whether the instance can go on after this error. */
-export function isPassing(error: unknown): boolean {
-  return error instanceof MoldauError && (error.retriable || PASSING.has(error.code));
+/** Whether the error is transient, so that the instance can go on. */
+export function isTransient(error: unknown): boolean {
+  return error instanceof MoldauError && (error.retriable || TRANSIENT.has(error.code));
 }
 
 /** Whether the error, or its cause, is damage of local state. */

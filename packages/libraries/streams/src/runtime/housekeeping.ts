@@ -3,7 +3,7 @@ import { MoldauError, type OffsetAndMetadata, type RecordDeletion } from '@molda
 import type { Context } from './context.ts';
 
 const INTERVAL_MS = 30_000;
-/** Also bounds the purge in `close`. */
+/** Time limit of a purge, also of the one in `close`. */
 const PURGE_TIMEOUT_MS = 5_000;
 /** State is kept for a while, because its task may come back, for example in a rolling restart. */
 const STATE_IDLE_MS = 600_000;

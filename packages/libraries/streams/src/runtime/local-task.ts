@@ -4,7 +4,7 @@ import { taskId } from '../assignment/user-data.ts';
 import type { TaskState } from '../state/task-state.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import type { Context } from './context.ts';
-import { isCorruption, isPassing, retryMs } from './failures.ts';
+import { isCorruption, isTransient, retryMs } from './failures.ts';
 import { decodeStreamTime } from './offset-metadata.ts';
 import { RunningTask, type Start, type TaskParts } from './running-task.ts';
 import { StateCopy } from './state-copy.ts';
@@ -122,7 +122,7 @@ export class LocalTask {
         const isDiverged =
           error instanceof MoldauError && (error.code === 'LOG_TRUNCATED' || error.code === 'OFFSET_OUT_OF_RANGE');
         const isUseless = isDiverged || isCorruption(error);
-        if (!isUseless && !isPassing(error)) throw error;
+        if (!isUseless && !isTransient(error)) throw error;
         logger.warn(isUseless ? 'streams.state_discarded' : 'streams.restore_failed', { task: this.id, err: error });
         if (isUseless) await this.#stored?.state.wipe();
         await sleep(timers, retryMs(failures), stop);

@@ -58,7 +58,7 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
   refuse(applicationId, [
     ...conflictsOf(kept, stores, settings.retiredStores),
     ...internal.flatMap((each) => wrongCount(each, existing)),
-    ...(await unprocessed(settings, unused)),
+    ...(await topicsWithUnprocessedRecords(settings, unused)),
   ]);
 
   await create(
@@ -205,7 +205,10 @@ async function writeManifest(client: Client, topic: string, manifest: Manifest):
 }
 
 /** Names the repartition topics that have records which no task would process any more. */
-async function unprocessed({ client, applicationId }: Settings, topics: readonly string[]): Promise<readonly string[]> {
+async function topicsWithUnprocessedRecords(
+  { client, applicationId }: Settings,
+  topics: readonly string[],
+): Promise<readonly string[]> {
   if (topics.length === 0) return [];
   const group = await client
     .admin()

@@ -8,7 +8,7 @@
 import { type AbortSignalLike, sleep } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import type { Context } from './context.ts';
-import { isCorruption, isPassing, retryMs } from './failures.ts';
+import { isCorruption, isTransient, retryMs } from './failures.ts';
 import type { GlobalTable } from './global-table.ts';
 import { Housekeeping } from './housekeeping.ts';
 import { LocalTask, type Role } from './local-task.ts';
@@ -251,7 +251,7 @@ export class TaskLoop {
 
   #isRecoverable(error: unknown): boolean {
     // Any call about a lost partition fails.
-    return isPassing(error) || isCorruption(error) || (this.membership.isLost && error instanceof MoldauError);
+    return isTransient(error) || isCorruption(error) || (this.membership.isLost && error instanceof MoldauError);
   }
 
   /** @throws the error, if the instance cannot go on after it */
@@ -278,7 +278,7 @@ export class TaskLoop {
         return await this.#writer.reset(this.#stop);
       } catch (error) {
         if (this.#stop.aborted && error instanceof MoldauError) return;
-        if (!isPassing(error)) throw error;
+        if (!isTransient(error)) throw error;
         logger.warn('streams.producer_failed', { err: error });
         await sleep(timers, retryMs(failures), this.#stop);
       }

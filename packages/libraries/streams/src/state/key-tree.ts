@@ -14,7 +14,7 @@ import { StateCorruptError } from './task-state.ts';
 /** A new key rewrites its page, so pages are small. */
 const PAGE_KEYS_MAX = 32;
 const PAGE_BYTES_MAX = 4096;
-/** Both halves of a split page keep a key, however long the keys are. */
+/** Keys that a page needs to be split, so that both halves keep a key however long the keys are. */
 const SPLIT_KEYS_MIN = 4;
 /** Memory of the unchanged pages of one tree. */
 const CACHE_BYTES_MAX = 8 * 1024 * 1024;

@@ -4,7 +4,7 @@ import type { Database, Databases } from './databases.ts';
 import { LocalStateDirectory, type StatePorts } from './local-state-directory.ts';
 import type { StateDirectory } from './task-state.ts';
 
-/** More than the largest page of a query. */
+/** Entries of one read, which are more than the largest page of a query. */
 const BATCH_COUNT = 1024;
 
 /** Returns local state that lives in memory, and ends with the process. */

@@ -89,7 +89,7 @@ export interface StateDirectory {
   checkpoints(): ReadonlyMap<string, Checkpoint>;
   /** Deletes the state of the tasks that have not been open for `idleMs`, counted from the start of this instance. */
   clean(idleMs: number): Promise<void>;
-  /** Also closes the open tasks. */
+  /** Closes the directory and its open tasks. */
   close(): Promise<void>;
 }
 

@@ -2,7 +2,7 @@ import { bytesEqual, MalformedBytesError } from '@moldau/base';
 import type { Codec } from '@moldau/client';
 import { NO_BYTES, NUMBER_BYTES, numberAt, pack } from '../stores/layout.ts';
 import { encoderOf } from '../task/failure.ts';
-import { extend, type Flow, isPresent, needed, type TableFlow } from './flow.ts';
+import { extend, type Flow, isPresent, requireCodec, type TableFlow } from './flow.ts';
 import { storedTable } from './tables.ts';
 import { byKey, keepValued } from './topics.ts';
 
@@ -58,7 +58,7 @@ export function aggregateTable<K, V, G, A>(
       if (isPresent(to)) next(to, { removed: null, added }, timestamp);
     };
   });
-  const value = changeCodec(needed(table.value, 'value', store));
+  const value = changeCodec(requireCodec(table.value, 'value', store));
   const grouped: Flow<G, Change<V>> = byKey({ ...changes, key: grouping.key, value, isRekeyed: true }, store);
   const step = { ...aggregation, layout: layoutOf('key-value', aggregation) };
   return storedTable(grouped, step, (row, set, key, { removed, added }, timestamp) => {

@@ -1,5 +1,5 @@
 import type { Codec } from '@moldau/client';
-import { narrowed, type Stamped } from '../stores/layout.ts';
+import { narrowCodec, type Stamped } from '../stores/layout.ts';
 import type { TaskContext } from '../task/task-context.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
 import type { Graph, Outlet, Receive, Step } from '../topology/graph.ts';
@@ -39,11 +39,11 @@ export function extend<K, V, K2, V2>(
   open: (next: Receive<K2, V2>, task: TaskContext) => Receive<K, V>,
 ): Flow<K2, V2> {
   const added = flow.graph.add({ ...step, inputs: [flow.outlet.step, ...(step.inputs ?? [])] }).step;
-  return within({ ...flow, outlet: { ...flow.outlet, step: added } }, open);
+  return extendWithinStep({ ...flow, outlet: { ...flow.outlet, step: added } }, open);
 }
 
 /** Like {@link extend}, for a detail that is not drawn as a step of its own. */
-export function within<K, V, K2, V2>(
+export function extendWithinStep<K, V, K2, V2>(
   flow: Flow<K, V>,
   open: (next: Receive<K2, V2>, task: TaskContext) => Receive<K, V>,
 ): Flow<K2, V2> {
@@ -55,11 +55,11 @@ export function within<K, V, K2, V2>(
 
 /** Turns undefined, which a function of the user may have returned, into null. */
 export function withNulls<K, V>(flow: Flow<K, V>): Flow<NonNullable<K> | null, NonNullable<V> | null> {
-  const plain = within<K, V, NonNullable<K> | null, NonNullable<V> | null>(
+  const plain = extendWithinStep<K, V, NonNullable<K> | null, NonNullable<V> | null>(
     flow,
     (next) => (key, value, timestamp) => next(key ?? null, value ?? null, timestamp),
   );
-  return { ...plain, key: narrowed<K, NonNullable<K>>(flow.key), value: narrowed<V, NonNullable<V>>(flow.value) };
+  return { ...plain, key: narrowCodec<K, NonNullable<K>>(flow.key), value: narrowCodec<V, NonNullable<V>>(flow.value) };
 }
 
 /** Returns the name of a step without state, for errors and metrics. */
@@ -68,7 +68,7 @@ export function labelOf(flow: { readonly anchor: string }, kind: string): string
 }
 
 /** Returns a codec that a step needs. @throws TopologyError */
-export function needed<T>(codec: Codec<T> | undefined, part: 'key' | 'value', step: string): Codec<T> {
+export function requireCodec<T>(codec: Codec<T> | undefined, part: 'key' | 'value', step: string): Codec<T> {
   if (codec !== undefined) return codec;
   throw new TopologyError(`${step} needs a codec for each ${part}: call withCodecs({ ${part}: ... }) before it`);
 }

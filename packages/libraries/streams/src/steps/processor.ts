@@ -50,7 +50,7 @@ export interface ProcessorContext<K, V> {
   onClose(close: () => void): void;
 }
 
-/** Is called once for each task, and returns the function that gets its records. */
+/** Creates the function that gets the records of a task. It is called once for each task. */
 export type Processor<K, V, K2, V2> = (context: ProcessorContext<K2, V2>) => (value: V, key: K) => void;
 
 export interface ProcessorOptions {

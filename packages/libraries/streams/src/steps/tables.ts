@@ -1,5 +1,5 @@
 import type { Codec } from '@moldau/client';
-import { copyOf, identityOf, narrowed, pack, unstamp } from '../stores/layout.ts';
+import { copyOf, identityOf, narrowCodec, pack, unstamp } from '../stores/layout.ts';
 import { type CacheEntry, ObjectCache } from '../stores/object-cache.ts';
 import { keyValueSpec } from '../stores/readers.ts';
 import { StoreAccess } from '../stores/store-access.ts';
@@ -7,7 +7,7 @@ import { decoderOf, encoderOf } from '../task/failure.ts';
 import { perTask, type TaskContext } from '../task/task-context.ts';
 import type { Graph } from '../topology/graph.ts';
 import type { Topic } from '../topology/topic.ts';
-import { ABSENT, extend, type Flow, labelOf, needed, type TableFlow } from './flow.ts';
+import { ABSENT, extend, type Flow, labelOf, requireCodec, type TableFlow } from './flow.ts';
 import { keepKeyed, readTopic } from './topics.ts';
 
 /** Memory of a held update without its value, roughly. */
@@ -32,7 +32,7 @@ export function storedTable<K, In, V>(
   update: (row: CacheEntry<V>, set: SetRow<V>, key: K, input: In, timestamp: number) => void,
 ): TableFlow<K, V> {
   flow.graph.claim('store', store, NAME_THE_STORE);
-  const codecs = { key: needed(flow.key, 'key', store), value };
+  const codecs = { key: requireCodec(flow.key, 'key', store), value };
   const cacheOf = perTask((task) => new ObjectCache(new StoreAccess(task, store), codecs));
   let isOldNeeded = false;
   const stores = [keyValueSpec(store, codecs, { layout })];
@@ -64,7 +64,7 @@ export function storedTable<K, In, V>(
 
 /** Keeps the last value of each key. */
 export function latestValues<K, V>(flow: Flow<K, V | null>, kind: string, store: string): TableFlow<K, V> {
-  const value = needed(narrowed<V | null, V>(flow.value), 'value', store);
+  const value = requireCodec(narrowCodec<V | null, V>(flow.value), 'value', store);
   return storedTable(flow, { kind, store, value }, (_row, set, _key, input, timestamp) => set(input, timestamp));
 }
 
@@ -106,8 +106,8 @@ export function tableView<K, V, R>(
 /** Holds the updates of a table back until the next flush, and passes on the last one of each key. */
 export function latestUpdates<K, V>(table: Flow<K, V | null>): Flow<K, V | null> {
   const step = labelOf(table, 'latest');
-  const encodeKey = encoderOf(step, needed(table.key, 'key', step));
-  const codec = needed(table.value, 'value', step);
+  const encodeKey = encoderOf(step, requireCodec(table.key, 'key', step));
+  const codec = requireCodec(table.value, 'value', step);
   const encode = encoderOf(step, codec);
   const decode = decoderOf(step, codec, 'deserialization');
   const latest = extend<K, V | null, K, V | null>(table, { kind: 'latest' }, (next, task) => {

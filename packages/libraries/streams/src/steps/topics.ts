@@ -1,10 +1,10 @@
 import type { Codec, Message } from '@moldau/client';
-import { narrowed } from '../stores/layout.ts';
+import { narrowCodec } from '../stores/layout.ts';
 import { decoderOf, encoderOf, Failure, guarded } from '../task/failure.ts';
 import type { TaskContext } from '../task/task-context.ts';
 import type { Graph, OwnOutlet, Receive, SourceReader } from '../topology/graph.ts';
 import { type SinkTopic, type Topic, topic } from '../topology/topic.ts';
-import { extend, type Flow, isPresent, labelOf, needed, within } from './flow.ts';
+import { extend, extendWithinStep, type Flow, isPresent, labelOf, requireCodec } from './flow.ts';
 
 /** The producer refuses timestamps from here on. */
 const TIMESTAMP_END_MS = 2 ** 52 - 1;
@@ -112,8 +112,8 @@ export function repartition<K, V>(flow: Flow<K, V>, name: string, partitions?: n
   const { graph, key, value } = flow;
   const through = internalTopic(
     `${name}-repartition`,
-    needed(key, 'key', name),
-    needed(value, 'value', name),
+    requireCodec(key, 'key', name),
+    requireCodec(value, 'value', name),
     partitions,
   );
   writeTopic(flow, through);
@@ -123,20 +123,20 @@ export function repartition<K, V>(flow: Flow<K, V>, name: string, partitions?: n
 
 /** Drops and counts the records that lack a key. */
 export function keepKeyed<K, V>(flow: Flow<K | null, V>, step: string): Flow<K, V> {
-  const keyed = within<K | null, V, K, V>(flow, (next, task) => (key, value, timestamp) => {
+  const keyed = extendWithinStep<K | null, V, K, V>(flow, (next, task) => (key, value, timestamp) => {
     if (isPresent(key)) next(key, value, timestamp);
     else task.host.onDropped(step, 'no-key');
   });
-  return { ...keyed, key: narrowed(flow.key), value: flow.value };
+  return { ...keyed, key: narrowCodec(flow.key), value: flow.value };
 }
 
 /** Drops and counts tombstones. */
 export function keepValued<K, V>(flow: Flow<K, V | null>, step: string): Flow<K, NonNullable<V>> {
-  const valued = within<K, V | null, K, NonNullable<V>>(flow, (next, task) => (key, value, timestamp) => {
+  const valued = extendWithinStep<K, V | null, K, NonNullable<V>>(flow, (next, task) => (key, value, timestamp) => {
     if (isPresent(value)) next(key, value, timestamp);
     else task.host.onDropped(step, 'no-value');
   });
-  return { ...valued, key: flow.key, value: narrowed(flow.value) };
+  return { ...valued, key: flow.key, value: narrowCodec(flow.value) };
 }
 
 /** Returns a flow in which each key is in one partition, and no record lacks a key. */

@@ -59,6 +59,6 @@ export function identityOf<K>(key: K, encode: (key: K) => Uint8Array): unknown {
 }
 
 /** Returns the codec of a type for a part of that type. It decodes only what it has encoded. */
-export function narrowed<T, Part extends T>(codec: Codec<T> | undefined): Codec<Part> | undefined {
+export function narrowCodec<T, Part extends T>(codec: Codec<T> | undefined): Codec<Part> | undefined {
   return codec as Codec<Part> | undefined;
 }

@@ -68,7 +68,7 @@ export class ObjectCache<K, V> {
   set(entry: CacheEntry<V>, value: V | null, timestamp: number): void {
     const { task } = this.#store;
     const { value: oldValue, timestamp: oldTimestamp, encoded: oldEncoded } = entry;
-    entry.encoded = value === null || this.#isCount ? undefined : owned(value, this.#encode(value));
+    entry.encoded = value === null || this.#isCount ? undefined : copyIfShared(value, this.#encode(value));
     entry.value = value instanceof Uint8Array && entry.encoded ? this.#decode(copyOf(entry.encoded)) : value;
     entry.timestamp = timestamp;
     task.cacheBytes += 2 * ((entry.encoded?.length ?? 0) - (oldEncoded?.length ?? 0));
@@ -85,7 +85,7 @@ export class ObjectCache<K, V> {
 
   #load(key: K, identity: unknown, windowStartMs: number): CacheEntry<V> {
     const { task } = this.#store;
-    const storeKey = this.#storeKey(owned(key, this.#encodeKey(key)), windowStartMs);
+    const storeKey = this.#storeKey(copyIfShared(key, this.#encodeKey(key)), windowStartMs);
     const stored = this.#store.get(storeKey);
     const encoded = stored && copyOf(stored, NUMBER_BYTES);
     const entry = {
@@ -112,6 +112,6 @@ export class ObjectCache<K, V> {
 }
 
 /** Copies bytes that `bytes()` has passed on: they may be a view of a whole fetch, or be changed by an aggregator. */
-function owned(value: unknown, encoded: Uint8Array): Uint8Array {
+function copyIfShared(value: unknown, encoded: Uint8Array): Uint8Array {
   return value === encoded ? copyOf(encoded) : encoded;
 }

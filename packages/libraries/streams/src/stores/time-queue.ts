@@ -12,7 +12,7 @@ export interface Queued {
 /** Entries that wait in a store until a time has come. Key: tag, time, id. */
 export class TimeQueue {
   readonly #store: StoreAccess;
-  /** No entry is earlier. It spares most records a look into the store. */
+  /** A time before which the queue has no entry. It spares most records a look into the store. */
   #earliestMs = 0;
 
   constructor(store: StoreAccess) {

@@ -1,4 +1,4 @@
-import { ABSENT, extend, needed, type TableFlow } from '../steps/flow.ts';
+import { ABSENT, extend, requireCodec, type TableFlow } from '../steps/flow.ts';
 import { NAME_THE_STORE } from '../steps/tables.ts';
 import { pack, unstamp } from '../stores/layout.ts';
 import { StoreAccess } from '../stores/store-access.ts';
@@ -14,7 +14,7 @@ export function suppress<K, V>(table: TableFlow<Windowed<K>, V>, name: string): 
   const { closeDelayMs } = table;
   if (closeDelayMs === undefined) throw new TopologyError(`${name} needs a table that windowedBy() has produced`);
   table.graph.claim('store', name, NAME_THE_STORE);
-  const [keys, values] = [needed(table.key, 'key', name), needed(table.value, 'value', name)];
+  const [keys, values] = [requireCodec(table.key, 'key', name), requireCodec(table.value, 'value', name)];
   const [encodeKey, decodeKey] = [encoderOf(name, keys), decoderOf(name, keys, 'state')];
   const [encode, decode] = [encoderOf(name, values), decoderOf(name, values, 'state')];
   const queueOf = perTask((task) => new TimeQueue(new StoreAccess(task, name)));

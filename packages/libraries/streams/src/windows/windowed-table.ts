@@ -1,6 +1,6 @@
 import type { Codec } from '@moldau/client';
 import { type Aggregation, layoutOf } from '../steps/aggregates.ts';
-import { ABSENT, extend, type Flow, needed, type TableFlow } from '../steps/flow.ts';
+import { ABSENT, extend, type Flow, requireCodec, type TableFlow } from '../steps/flow.ts';
 import { NAME_THE_STORE } from '../steps/tables.ts';
 import { keyOfText } from '../stores/key-samples.ts';
 import { pack, type Stamped, unstamp } from '../stores/layout.ts';
@@ -58,7 +58,7 @@ export function windowedTable<K, V, A>(
 ): TableFlow<Windowed<K>, A> {
   const { kind, store: name, value } = aggregation;
   flow.graph.claim('store', name, NAME_THE_STORE);
-  const codecs = { key: needed(flow.key, 'key', name), value };
+  const codecs = { key: requireCodec(flow.key, 'key', name), value };
   const [encodeKey, encode] = [encoderOf(name, codecs.key), encoderOf(name, value)];
   const decode = decoderOf(name, value, 'state');
   const read = (stamped: Uint8Array | undefined): Stamped<A | null> => (stamped ? unstamp(stamped, decode) : ABSENT);

@@ -1,7 +1,7 @@
 import { type Duration, durationMs } from '../topology/duration.ts';
 import { TopologyError } from '../topology-error.ts';
 
-/** Each record updates this many hopping windows at most. */
+/** The most hopping windows that one record updates. */
 const OVERLAP_MAX = 10_000;
 
 export interface WindowOptions {
@@ -46,19 +46,19 @@ export function hopping(size: Duration, options: WindowOptions & { readonly adva
   if (advanceMs > sizeMs || sizeMs > advanceMs * OVERLAP_MAX) {
     throw new TopologyError(`the size of a window must be 1 to ${OVERLAP_MAX} times its advance`);
   }
-  return { kind: 'hopping', sizeMs, advanceMs, ...closing(options) };
+  return { kind: 'hopping', sizeMs, advanceMs, ...closingTimes(options) };
 }
 
 /** A window `[start, end]` for each distinct set of records that are at most `size` apart. */
 export function sliding(size: Duration, options: WindowOptions = {}): SlidingWindows {
-  return { kind: 'sliding', sizeMs: durationMs('the size of a window', size, 1), ...closing(options) };
+  return { kind: 'sliding', sizeMs: durationMs('the size of a window', size, 1), ...closingTimes(options) };
 }
 
 /** Windows `[first record, last record]` of the records of a key that follow one another within `gap`. */
 export function sessions(gap: Duration, options: WindowOptions = {}): SessionWindows {
-  return { kind: 'session', gapMs: durationMs('the gap of sessions', gap, 1), ...closing(options) };
+  return { kind: 'session', gapMs: durationMs('the gap of sessions', gap, 1), ...closingTimes(options) };
 }
 
-function closing({ grace = 0, keep = 0 }: WindowOptions): Closing {
+function closingTimes({ grace = 0, keep = 0 }: WindowOptions): Closing {
   return { graceMs: durationMs('grace', grace), keepMs: durationMs('keep', keep) };
 }

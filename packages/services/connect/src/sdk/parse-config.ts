@@ -1,4 +1,4 @@
-import { unreachable } from '@moldau/base';
+import { INT32_MAX, unreachable } from '@moldau/base';
 import type { ConfigField, ConfigOf, ConfigProblems, ConfigSchema, RawConfig } from './config.ts';
 import { ConfigError } from './errors.ts';
 
@@ -92,7 +92,7 @@ function parseText(field: ConfigField<unknown>, text: string): Outcome {
     case 'int':
     case 'long': {
       if (!/^[+-]?\d+$/.test(text)) return { problem: 'The value must be a whole number.' };
-      const max = field.type === 'int' ? 2 ** 31 - 1 : Number.MAX_SAFE_INTEGER;
+      const max = field.type === 'int' ? INT32_MAX : Number.MAX_SAFE_INTEGER;
       return checkRange(Number(text), { min: field.min ?? -max, max: field.max ?? max });
     }
     case 'double':

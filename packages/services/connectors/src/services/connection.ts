@@ -1,4 +1,6 @@
+import { abortable, withTimeout } from '@moldau/base';
 import { RetriableError } from '@moldau/connect';
+import { NodeTimers, systemClock } from '@moldau/host';
 
 /** Codes with which Node or the peer refuses a certificate. Another attempt would end in the same way. */
 const CERTIFICATE_CODE = /CERT|UNABLE_TO_VERIFY|UNKNOWN_CA|^ERR_OSSL/;
@@ -24,21 +26,11 @@ export function connectionError(server: string, error: unknown): Error {
   return new RetriableError(`The connection to ${server} failed: ${reason}`);
 }
 
+const timers = new NodeTimers(systemClock);
+
 /** Waits for the work of a library that takes no signal. Rejects when the time is over or the signal aborts. */
 export function within<T>(work: Promise<T>, timeoutMs: number, signal?: AbortSignal): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const fail = (reason: string): void => {
-      release();
-      reject(new Error(reason));
-    };
-    const stop = (): void => fail('the task stops');
-    const timer = setTimeout(fail, timeoutMs, `no answer in ${timeoutMs} ms`);
-    const release = (): void => {
-      clearTimeout(timer);
-      signal?.removeEventListener('abort', stop);
-    };
-    work.finally(release).then(resolve, reject);
-    if (signal?.aborted) stop();
-    else signal?.addEventListener('abort', stop);
-  });
+  const late = (): Error => new Error(`no answer in ${timeoutMs} ms`);
+  const untilStopped = abortable(work, signal, () => new Error('the task stops'));
+  return withTimeout(timers, untilStopped, { timeoutMs, late });
 }

@@ -6,7 +6,7 @@ import { Name } from '../parts/name.tsx';
 import { StateBadge } from '../parts/state-badge.tsx';
 import { Table } from '../parts/table.tsx';
 import { link } from '../state/address.ts';
-import { counted, formatByteRate, formatBytes, formatCount, NONE } from '../text/format.ts';
+import { formatByteRate, formatBytes, formatCount, NONE, pluralize } from '../text/format.ts';
 import { DiskMeter, fullest } from './disk-meter.tsx';
 
 /** All brokers with their load. */
@@ -81,8 +81,8 @@ function ElectPreferred({ count }: { readonly count: number }) {
   };
   return (
     <ConfirmButton text="Elect preferred leaders" question="Elect the preferred leaders?" onConfirm={elect}>
-      The leader of {counted(count, 'partition')} is not the first replica. That replica becomes the leader where it is
-      in sync. Clients follow it, and no record is lost.
+      The leader of {pluralize(count, 'partition')} is not the first replica. That replica becomes the leader where it
+      is in sync. Clients follow it, and no record is lost.
     </ConfirmButton>
   );
 }

@@ -4,7 +4,7 @@ import { Badge } from '../parts/badge.tsx';
 import { Button } from '../parts/button.tsx';
 import { Note } from '../parts/states.tsx';
 import { queryOf } from '../state/address.ts';
-import { counted, formatDuration, formatTime, formatWord } from '../text/format.ts';
+import { formatDuration, formatTime, formatWord, pluralize } from '../text/format.ts';
 import { Finding } from '../timeline/finding.tsx';
 
 const PROBLEMS_SHOWN = 4;
@@ -15,7 +15,7 @@ export function Problems({ problems, nowMs }: { readonly problems: readonly Prob
   return (
     <div>
       <p class="unseen" role="status">
-        {counted(problems.length, 'problem')}
+        {pluralize(problems.length, 'problem')}
       </p>
       {problems.length === 0 ? (
         <Note tone="good">

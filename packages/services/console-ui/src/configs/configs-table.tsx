@@ -28,7 +28,7 @@ const DELETING = /retention\.|cleanup\.policy$/;
 
 interface ConfigsTableProps {
   readonly path: string;
-  /** For sentences: `topic orders`. */
+  /** The owner of the settings as messages name it: `topic orders`. */
   readonly owner: string;
   /** The source of the values that were set here, and can be reset here. */
   readonly ownSource: ConfigData['source'];

@@ -2,7 +2,7 @@ import { parseJson } from '../api/json.ts';
 
 /** Parses the settings of a connector: a JSON object, or the same as `config` beside a `name`, as in files. */
 export function parseConfig(text: string): Record<string, string> {
-  const whole = objectOf(parsed(text));
+  const whole = objectOf(parseSettingsJson(text));
   const { name, config } = whole;
   const settings = typeof config === 'object' ? { ...(name !== undefined && { name }), ...objectOf(config) } : whole;
   return Object.fromEntries(
@@ -13,7 +13,7 @@ export function parseConfig(text: string): Record<string, string> {
   );
 }
 
-function parsed(text: string): unknown {
+function parseSettingsJson(text: string): unknown {
   try {
     return parseJson(text);
   } catch (cause) {

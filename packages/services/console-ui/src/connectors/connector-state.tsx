@@ -1,12 +1,12 @@
 import { Badge } from '../parts/badge.tsx';
 import { StateBadge } from '../parts/state-badge.tsx';
-import { counted } from '../text/format.ts';
+import { pluralize } from '../text/format.ts';
 import type { ConnectorStatus } from './connect-api.ts';
 
 /** Returns the state in words. A connector counts as running while its tasks fail, so their failure comes first. */
 export function stateOf(status: ConnectorStatus | undefined): string {
   const failed = status?.tasks.filter(({ state }) => state === 'FAILED').length ?? 0;
-  return failed > 0 ? `${counted(failed, 'task')} failed` : (status?.connector.state ?? 'UNKNOWN');
+  return failed > 0 ? `${pluralize(failed, 'task')} failed` : (status?.connector.state ?? 'UNKNOWN');
 }
 
 /** The badge of {@link stateOf}. */

@@ -9,7 +9,7 @@ import { SelectField, TextArea, TextField } from '../parts/fields.tsx';
 import { ErrorNote, Note } from '../parts/states.tsx';
 import { encoded } from '../state/address.ts';
 import { navigate } from '../state/navigation.ts';
-import { counted } from '../text/format.ts';
+import { pluralize } from '../text/format.ts';
 import { visible } from '../text/visible.ts';
 import { parseConfig } from './config-text.ts';
 import { type Config, connectorLink, type Plugin, type Setting, type Validation, workersPath } from './connect-api.ts';
@@ -102,7 +102,7 @@ function Verdict({ verdict: { error_count, configs } }: { readonly verdict: Vali
   return (
     <Note tone={error_count === 0 ? 'good' : 'bad'} alert>
       <strong>
-        {error_count === 0 ? 'The settings are valid.' : `The worker has found ${counted(error_count, 'error')}.`}
+        {error_count === 0 ? 'The settings are valid.' : `The worker has found ${pluralize(error_count, 'error')}.`}
       </strong>
       {configs.map(
         ({ value: { name, errors } }) =>

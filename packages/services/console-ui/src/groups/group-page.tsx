@@ -14,7 +14,7 @@ import { Stat, Stats } from '../parts/stats.tsx';
 import { Table } from '../parts/table.tsx';
 import { navigate } from '../state/navigation.ts';
 import type { PageProps } from '../state/page-props.ts';
-import { counted, formatCount, formatSeconds, NONE } from '../text/format.ts';
+import { formatCount, formatSeconds, NONE, pluralize } from '../text/format.ts';
 import { RecentEvents } from '../timeline/recent-events.tsx';
 import { groupPath } from './group-path.ts';
 import { ResetOffsets } from './reset-offsets.tsx';
@@ -61,9 +61,9 @@ function Actions({ group }: { readonly group: GroupDetail }) {
     <>
       <ChangeButton dialog={(close) => <ResetOffsets group={group} onClose={close} />}>Reset offsets</ChangeButton>
       <ConfirmButton danger text="Delete group" question={`Delete the group ${name}?`} onConfirm={remove}>
-        The group loses its offsets in {counted(partitions.length, 'partition')}. Consumers that join it later start at
-        the beginning or the end, as they are configured. The records stay.
-        {members.length > 0 && <strong> Stop its {counted(members.length, 'member')} first.</strong>}
+        The group loses its offsets in {pluralize(partitions.length, 'partition')}. Consumers that join it later start
+        at the beginning or the end, as they are configured. The records stay.
+        {members.length > 0 && <strong> Stop its {pluralize(members.length, 'member')} first.</strong>}
       </ConfirmButton>
     </>
   );

@@ -9,7 +9,7 @@ import { PreviewDialog } from '../parts/preview-dialog.tsx';
 import { Note } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
 import { timeOf, wholeOf, wholesOf } from '../text/form-values.ts';
-import { counted } from '../text/format.ts';
+import { pluralize } from '../text/format.ts';
 import { sentence } from '../text/visible.ts';
 import { groupPath } from './group-path.ts';
 
@@ -136,8 +136,8 @@ function Effect({
     <span class="names">
       {moved === undefined && 'First commit'}
       {moved === 0n && <span class="muted">No change</span>}
-      {moved !== undefined && moved < 0 && `Reads ${counted(-moved, 'record')} again`}
-      {moved !== undefined && moved > 0 && <span class="bad">Skips {counted(moved, 'record')}</span>}
+      {moved !== undefined && moved < 0 && `Reads ${pluralize(-moved, 'record')} again`}
+      {moved !== undefined && moved > 0 && <span class="bad">Skips {pluralize(moved, 'record')}</span>}
       {is_clamped && <Badge tone="warn">Limited to the log</Badge>}
     </span>
   );

@@ -29,7 +29,7 @@ type View = 'JSON' | 'Text' | 'Hex' | 'Schema';
 interface PartViewProps {
   readonly part: 'key' | 'value';
   readonly decoded: DecodedPart | null;
-  /** The same in base64. Both may be cut. */
+  /** The bytes of the part in base64. Both forms may be cut. */
   readonly raw: DecodedPart | null;
   readonly fileName: string;
   /** Loads the data without a cut. */

@@ -29,7 +29,7 @@ const HEADER_FORMATS = [
   ['base64', 'Base64'],
   ['none', 'Null'],
 ] as const;
-/** More headers are sent, and have no fields. */
+/** Headers that get fields in the form. Further ones are sent unchanged. */
 const HEADER_LINES_MAX = 200;
 
 /** Writes one record. With `record` in the address, the form begins with the bytes of that record. */

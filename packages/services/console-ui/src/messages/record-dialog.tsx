@@ -7,14 +7,14 @@ import { Dialog } from '../parts/dialog.tsx';
 import { ErrorNote, Loaded } from '../parts/states.tsx';
 import { link, queryOf } from '../state/address.ts';
 import { useSession } from '../state/session.ts';
-import { counted, formatTime } from '../text/format.ts';
+import { formatTime, pluralize } from '../text/format.ts';
 import { placeText, type RecordPlace, SEARCH_DEFAULTS, searchLink } from '../topics/search-query.ts';
 import { isMasked, loadRecord } from './one-record.ts';
 import { isJson, PartView } from './part-view.tsx';
 import { PlainText } from './record-text.tsx';
 import { copy, download } from './save.ts';
 
-/** So many characters of a key or value are shown. Copies and downloads have all. */
+/** Characters of a key or value that are shown. Copies and downloads have all. */
 const SHOWN_LENGTH_MAX = 100_000;
 const HEADERS_SHOWN_MAX = 200;
 
@@ -106,7 +106,7 @@ function Headers({ record }: { readonly record: DecodedRecord }) {
           ])}
         </dl>
       )}
-      {more > 0 && <p class="small muted">The download of the record has {counted(more, 'more header')}.</p>}
+      {more > 0 && <p class="small muted">The download of the record has {pluralize(more, 'more header')}.</p>}
     </section>
   );
 }

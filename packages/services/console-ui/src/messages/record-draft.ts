@@ -34,7 +34,7 @@ export function samplePath(subject: string): string {
   return encoded`/subjects/${subject}/sample`;
 }
 
-/** With a sample of the subject of the values, the value begins as that sample. */
+/** Returns the draft of a new record. Its value is the sample of the topic's subject, if there is one. */
 export function newDraft(topic: string, sample?: string): RecordDraft {
   const part = (name: string, format: PartDraft['format'], text = ''): PartDraft => ({
     format,

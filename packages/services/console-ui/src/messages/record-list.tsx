@@ -3,7 +3,7 @@ import { useMemo } from 'preact/hooks';
 import { Badge } from '../parts/badge.tsx';
 import { Button } from '../parts/button.tsx';
 import { Empty } from '../parts/states.tsx';
-import { counted, formatCount, formatTime, NONE } from '../text/format.ts';
+import { formatCount, formatTime, NONE, pluralize } from '../text/format.ts';
 import { sentence } from '../text/visible.ts';
 import { placeText, type SearchQuery, searchLink } from '../topics/search-query.ts';
 import { PlainText } from './record-text.tsx';
@@ -27,7 +27,7 @@ export function RecordList({ topic, query, state, onContinue }: RecordListProps)
   const remarks = isLive
     ? [`The list keeps the newest ${LIVE_ROWS_MAX} records. What comes too fast to show counts as dropped.`]
     : [
-        `${counted(rows.length, 'record')} listed.`,
+        `${pluralize(rows.length, 'record')} listed.`,
         removed > 0 && `The list keeps ${formatCount(ROWS_MAX)}, so the first ${formatCount(removed)} have left it.`,
         counts.dropped_records > 0 && `${formatCount(counts.dropped_records + unseen)} more were only counted.`,
       ];
@@ -81,7 +81,7 @@ function Row({ topic, query, record }: Pick<RecordListProps, 'topic' | 'query'> 
         <td>
           <div class="row tight">
             {value === null ? <Badge tone="warn">tombstone</Badge> : <Preview part={value} marked={marked} />}
-            {headers > 0 && <Badge>{counted(headers, 'header')}</Badge>}
+            {headers > 0 && <Badge>{pluralize(headers, 'header')}</Badge>}
           </div>
         </td>
       </tr>
@@ -122,7 +122,7 @@ function NoRecords({ state, isFiltered }: { readonly state: SearchState; readonl
   if (isFiltered && counts.scanned_records > 0)
     return (
       <Empty title="No record matches">
-        All {counted(counts.scanned_records, 'record')} were read. Try another filter.
+        All {pluralize(counts.scanned_records, 'record')} were read. Try another filter.
       </Empty>
     );
   const logs = (start?.partitions ?? []).filter((log) => log.end_offset > log.start_offset);

@@ -3,13 +3,13 @@ import { indentJson } from '@moldau/base';
 import type { ComponentChildren } from 'preact';
 import { visible, visibleRuns } from '../text/visible.ts';
 
-/** Beyond so many elements for one text, the rest has no colours. */
+/** Coloured elements of one text. The rest has no colours. */
 const COLOURED_MAX = 5_000;
 const JSON_TOKENS = /("[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*|true|false|null)/;
 
 interface PlainTextProps {
   readonly text: string;
-  /** Is highlighted wherever it stands, in any case. */
+  /** Text to highlight at each occurrence, ignoring case. */
   readonly marked?: string;
   readonly isOneLine?: boolean;
 }

@@ -62,7 +62,7 @@ export function firstState(isLive: boolean): SearchState {
   };
 }
 
-export function continued(state: SearchState): SearchState {
+export function continueSearch(state: SearchState): SearchState {
   return { ...state, phase: 'running', error: undefined, earlier: state.counts };
 }
 
@@ -96,7 +96,7 @@ function withRecords(state: SearchState, records: readonly DecodedRecord[]): Sea
 }
 
 /** Holds a live list still, or shows what came meanwhile. */
-export function paused(state: SearchState, isPaused: boolean): SearchState {
+export function setSearchPaused(state: SearchState, isPaused: boolean): SearchState {
   if (isPaused) return { ...state, held: state.held ?? [] };
   return { ...state, held: undefined, rows: [...(state.held ?? []), ...state.rows].slice(0, LIVE_ROWS_MAX) };
 }

@@ -2,7 +2,7 @@ import { Badge, type Tone } from '../parts/badge.tsx';
 import { Button } from '../parts/button.tsx';
 import { Meter } from '../parts/meter.tsx';
 import { ErrorNote, Note } from '../parts/states.tsx';
-import { counted, formatBytes, formatCount, formatDuration, formatRate } from '../text/format.ts';
+import { formatBytes, formatCount, formatDuration, formatRate, pluralize } from '../text/format.ts';
 import { sentence } from '../text/visible.ts';
 import { placeText, type SearchQuery, searchLink } from '../topics/search-query.ts';
 import type { Search } from './search.ts';
@@ -31,10 +31,10 @@ export function SearchStatus({ search, state, isFiltered }: SearchStatusProps) {
   const { phase, isLive, counts, held } = state;
   const isRunning = phase === 'running';
   const [tone, word] = isRunning && isLive && state.start ? liveWord(held !== undefined) : PHASES[phase];
-  const found = counted(counts.matched_records, isFiltered ? 'match' : 'record', isFiltered ? 'matches' : 'records');
+  const found = pluralize(counts.matched_records, isFiltered ? 'match' : 'record', isFiltered ? 'matches' : 'records');
   const dropped = counts.dropped_records + state.unseen;
   const facts = [
-    isFiltered ? `${counted(counts.scanned_records, 'record')} read` : undefined,
+    isFiltered ? `${pluralize(counts.scanned_records, 'record')} read` : undefined,
     formatBytes(counts.scanned_bytes),
     isLive ? undefined : formatDuration(counts.elapsed_ms),
     isRunning ? `${formatRate(rateOf(state))} records/s` : undefined,
@@ -86,7 +86,7 @@ export function SearchFaults({ topic, query, state: { error, notices, errors, co
         <Note tone="warn">
           <details>
             <summary>
-              The filter failed for {counted(counts.filter_errors, 'record')}. First reason:{' '}
+              The filter failed for {pluralize(counts.filter_errors, 'record')}. First reason:{' '}
               {sentence(errors[0].message)}
             </summary>
             <ul class="filter-errors">

@@ -2,7 +2,7 @@ import type { Query } from '../state/address.ts';
 import { Store } from '../state/store.ts';
 import { type SearchQuery, scanParameters } from '../topics/search-query.ts';
 import { scanEvents } from './scan-events.ts';
-import { afterEvent, continued, firstState, paused, type SearchState } from './search-state.ts';
+import { afterEvent, continueSearch, firstState, type SearchState, setSearchPaused } from './search-state.ts';
 
 /** Progress is drawn at most so often, so that a fast scan leaves the page time for its user. */
 const DRAW_MS = 100;
@@ -28,7 +28,7 @@ export class Search {
     this.#request.abort();
     this.#request = new AbortController();
     const { signal } = this.#request;
-    this.#show(continued(this.#state));
+    this.#show(continueSearch(this.#state));
     this.#follow(signal).catch((error: unknown) => {
       if (!signal.aborted) this.#show({ ...this.#state, phase: 'broken', error });
     });
@@ -40,7 +40,7 @@ export class Search {
   }
 
   pause(isPaused: boolean): void {
-    this.#show(paused(this.#state, isPaused));
+    this.#show(setSearchPaused(this.#state, isPaused));
   }
 
   async #follow(signal: AbortSignal): Promise<void> {

@@ -11,7 +11,7 @@ export interface ButtonProps {
   readonly label?: string | undefined;
   /** The button does nothing. It keeps the focus, which one with the attribute `disabled` would lose. */
   readonly disabled?: boolean | undefined;
-  /** Without it, the button submits its form. */
+  /** Handles a click. Default: the button submits its form. */
   readonly onClick?: (() => void) | undefined;
 }
 

@@ -1,5 +1,5 @@
 import type { Gap } from '@moldau/gateway';
-import { counted } from '../text/format.ts';
+import { pluralize } from '../text/format.ts';
 import { visible } from '../text/visible.ts';
 import { Note } from './states.tsx';
 
@@ -14,7 +14,7 @@ export function Gaps({ gaps }: { readonly gaps: readonly Readonly<Gap>[] }) {
       <details>
         <summary>
           Not shown: {visible(first.part)}
-          {gaps.length > 1 && `, and ${counted(gaps.length - 1, 'other part')}`}
+          {gaps.length > 1 && `, and ${pluralize(gaps.length - 1, 'other part')}`}
         </summary>
         {gaps.slice(0, GAPS_SHOWN_MAX).map(({ part, message }) => (
           <p key={part + message}>

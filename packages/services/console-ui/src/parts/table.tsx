@@ -46,7 +46,7 @@ export function Table<Row>({ title, rows, columns: given, rowKey, sortBy, empty,
   const [wantedPage, setPage] = useState(0);
   const sorting = columns.find((column) => column.title === order.title);
   const descending = (sorting?.kind === 'number' && sorting !== columns[0]) !== order.reversed;
-  const found = sorted(filtered(rows, columns, filter), sorting, descending);
+  const found = sortRows(filterRows(rows, columns, filter), sorting, descending);
   const page = Math.max(0, Math.min(wantedPage, Math.ceil(found.length / PAGE_ROWS) - 1));
   const sort = (column: Column<Row>): void => {
     setOrder({ title: column.title, reversed: column === sorting && !order.reversed });
@@ -166,7 +166,7 @@ function Pager({ page, rowCount, onPage }: PagerProps) {
 }
 
 /** Keeps the rows whose texts contain every word of the filter. */
-function filtered<Row>(rows: readonly Row[], columns: readonly Column<Row>[], filter: string): readonly Row[] {
+function filterRows<Row>(rows: readonly Row[], columns: readonly Column<Row>[], filter: string): readonly Row[] {
   const words = filter.toLowerCase().split(' ').filter(Boolean);
   if (words.length === 0) return rows;
   const searched = columns.filter(({ kind }, index) => index === 0 || kind !== 'number');
@@ -179,7 +179,7 @@ function filtered<Row>(rows: readonly Row[], columns: readonly Column<Row>[], fi
   });
 }
 
-function sorted<Row>(rows: readonly Row[], column: Column<Row> | undefined, descending: boolean): readonly Row[] {
+function sortRows<Row>(rows: readonly Row[], column: Column<Row> | undefined, descending: boolean): readonly Row[] {
   const value = column?.value;
   if (value === undefined) return rows;
   return rows

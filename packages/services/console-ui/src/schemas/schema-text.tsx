@@ -2,7 +2,7 @@ import { indentJson } from '@moldau/base';
 import type { SchemaVersion } from '@moldau/console';
 import { type DiffRun, lineDiff } from '@moldau/schemas/line-diff';
 import { useMemo } from 'preact/hooks';
-import { counted } from '../text/format.ts';
+import { pluralize } from '../text/format.ts';
 import { visible } from '../text/visible.ts';
 
 /** The registry returns Avro and JSON Schema in one line. */
@@ -18,7 +18,7 @@ export function SchemaText({ text, before }: { readonly text: string; readonly b
   );
   if (runs === undefined) return <pre class="code">{visible(text)}</pre>;
   const count = (change: DiffRun['change']): string =>
-    counted(
+    pluralize(
       runs.reduce((sum, run) => sum + (run.change === change ? run.lines.length : 0), 0),
       'line',
     );

@@ -14,7 +14,7 @@ import { link, queryOf } from '../state/address.ts';
 import { navigate, setQuery } from '../state/navigation.ts';
 import type { PageProps } from '../state/page-props.ts';
 import { useSession } from '../state/session.ts';
-import { counted, NONE } from '../text/format.ts';
+import { NONE, pluralize } from '../text/format.ts';
 import { NoRegistry } from './no-registry.tsx';
 import { RegisterSchema } from './register-schema.tsx';
 import { FORMATS, SCHEMAS_POLL_MS, subjectPath } from './registry-api.ts';
@@ -68,7 +68,7 @@ export function SubjectPage({ name, query }: PageProps) {
               question={`Delete the subject ${name}?`}
               onConfirm={() => remove('')}
             >
-              The subject is deleted with {counted(versions.length, 'version')}. Producers that look it up fail.{' '}
+              The subject is deleted with {pluralize(versions.length, 'version')}. Producers that look it up fail.{' '}
               {STILL_DECODED}
             </ConfirmButton>
           </>

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { CLUSTER, send } from '../api/request.ts';
 import { FormDialog } from '../parts/dialog.tsx';
 import { CheckField, SelectField, TextField } from '../parts/fields.tsx';
-import { counted, formatWord } from '../text/format.ts';
+import { formatWord, pluralize } from '../text/format.ts';
 import {
   type Acl,
   CLUSTER_NAME,
@@ -48,7 +48,7 @@ export function CreateAcls({
       );
     if (data.length === 0) throw new Error('Choose at least one operation.');
     await send('POST', `${CLUSTER}/acls:batch`, { data });
-    return `Created ${counted(data.length, 'ACL')}.`;
+    return `Created ${pluralize(data.length, 'ACL')}.`;
   };
   return (
     <FormDialog title="Create ACLs" submit="Create" wide onSubmit={create} onClose={onClose}>

@@ -34,10 +34,10 @@ export function queryOf(query: Query | URLSearchParams): string {
 /** Parses a fragment, with or without `#`. A part with invalid escapes is taken as it is written. */
 export function parseAddress(fragment: string): Address {
   const [path = '', ...query] = fragment.replace(/^#?\/?/, '').split('?');
-  return { parts: path === '' ? [] : path.split('/').map(decoded), query: new URLSearchParams(query.join('?')) };
+  return { parts: path === '' ? [] : path.split('/').map(decodeName), query: new URLSearchParams(query.join('?')) };
 }
 
-function decoded(part: string): string {
+function decodeName(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch (error) {

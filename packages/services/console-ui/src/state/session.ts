@@ -1,7 +1,7 @@
 import type { SessionInfo } from '@moldau/console';
 import { Store, useStore } from './store.ts';
 
-/** Who looks, and what this console offers. Undefined until the server has answered. */
+/** The signed-in user and the features of this console. Undefined until the server has responded. */
 export const session = new Store<SessionInfo | undefined>(undefined);
 
 /** Returns the session. Pages are shown only when there is one. */

@@ -12,7 +12,7 @@ export function formatCount(count: Whole | null | undefined): string {
 }
 
 /** `1 topic`, `2,000 topics`. */
-export function counted(count: Whole, one: string, many = `${one}s`): string {
+export function pluralize(count: Whole, one: string, many = `${one}s`): string {
   return `${formatCount(count)} ${String(count) === '1' ? one : many}`;
 }
 

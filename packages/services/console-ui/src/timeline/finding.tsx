@@ -1,7 +1,7 @@
 import type { EventData, Problem } from '@moldau/gateway';
 import { Name } from '../parts/name.tsx';
 import { link } from '../state/address.ts';
-import { counted } from '../text/format.ts';
+import { pluralize } from '../text/format.ts';
 import { sentence, visible } from '../text/visible.ts';
 
 const TOPICS_SHOWN = 4;
@@ -25,7 +25,7 @@ export function Finding({ finding }: { readonly finding: EventData | Problem }) 
             in <Name href={link`/groups/${group}`}>{group}</Name>
           </>
         )}
-        {'count' in finding && finding.count > 1 && <span class="muted"> ({counted(finding.count, 'time')})</span>}
+        {'count' in finding && finding.count > 1 && <span class="muted"> ({pluralize(finding.count, 'time')})</span>}
       </p>
       {cause !== '' && <p class="muted small">Cause: {visible(cause)}</p>}
       {topics.length > 0 && (
@@ -34,11 +34,11 @@ export function Finding({ finding }: { readonly finding: EventData | Problem }) 
             <span key={topic_name}>
               <Name href={link`/topics/${topic_name}/partitions`}>{topic_name}</Name>
               <span class="muted">
-                {ids.length > PARTITIONS_SHOWN ? ` (${counted(ids.length, 'partition')})` : `/${ids.join(',')}`}
+                {ids.length > PARTITIONS_SHOWN ? ` (${pluralize(ids.length, 'partition')})` : `/${ids.join(',')}`}
               </span>
             </span>
           ))}
-          {others > 0 && <span class="muted">and {counted(others, 'other partition')}</span>}
+          {others > 0 && <span class="muted">and {pluralize(others, 'other partition')}</span>}
         </div>
       )}
     </div>

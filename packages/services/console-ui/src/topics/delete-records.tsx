@@ -6,7 +6,7 @@ import { SelectField, TextField } from '../parts/fields.tsx';
 import { PreviewDialog } from '../parts/preview-dialog.tsx';
 import { Table } from '../parts/table.tsx';
 import { wholeOf } from '../text/form-values.ts';
-import { counted } from '../text/format.ts';
+import { pluralize } from '../text/format.ts';
 
 /** The dialog that deletes the start of partitions. Records that arrive after the preview stay. */
 export function DeleteRecords({ topic, onClose }: { readonly topic: string; readonly onClose: () => void }) {
@@ -28,7 +28,7 @@ export function DeleteRecords({ topic, onClose }: { readonly topic: string; read
       partition_id,
       before_offset: earliest_offset,
     }));
-    return `Deleted ${counted(total(await call({ partitions })), 'record')}.`;
+    return `Deleted ${pluralize(total(await call({ partitions })), 'record')}.`;
   };
   return (
     <PreviewDialog
@@ -43,7 +43,7 @@ export function DeleteRecords({ topic, onClose }: { readonly topic: string; read
       onClose={onClose}
       show={(plan) => (
         <Table
-          title={`${counted(total(plan), 'record')} will be deleted`}
+          title={`${pluralize(total(plan), 'record')} will be deleted`}
           rows={plan.data}
           rowKey={(row) => row.partition_id}
           columns={[

@@ -4,7 +4,7 @@ import { topicPath } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { FormDialog } from '../parts/dialog.tsx';
 import { navigate } from '../state/navigation.ts';
-import { counted } from '../text/format.ts';
+import { pluralize } from '../text/format.ts';
 
 /** The dialog that deletes a topic. It also works when the size of the topic is not known. */
 export function DeleteTopic({ topic, onClose }: { readonly topic: string; readonly onClose: () => void }) {
@@ -24,7 +24,7 @@ export function DeleteTopic({ topic, onClose }: { readonly topic: string; readon
       onClose={onClose}
     >
       <p>
-        The topic is deleted with {count === null ? 'all its records' : `up to ${counted(count, 'record')}`}, its
+        The topic is deleted with {count === null ? 'all its records' : `up to ${pluralize(count, 'record')}`}, its
         configs, and the offsets that groups have committed in it. This cannot be undone.
       </p>
     </FormDialog>

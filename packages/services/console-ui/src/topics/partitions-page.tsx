@@ -13,7 +13,7 @@ import { Table } from '../parts/table.tsx';
 import { Reassign } from '../reassignments/reassign.tsx';
 import type { PageProps } from '../state/page-props.ts';
 import { wholeOf } from '../text/form-values.ts';
-import { counted, formatByteRate, formatBytes, formatCount } from '../text/format.ts';
+import { formatByteRate, formatBytes, formatCount, pluralize } from '../text/format.ts';
 import { RecentEvents } from '../timeline/recent-events.tsx';
 import { DeleteRecords } from './delete-records.tsx';
 import { SEARCH_DEFAULTS, searchLink } from './search-query.ts';
@@ -116,14 +116,14 @@ function AddPartitions({ topic, onClose }: { readonly topic: TopicDetail; readon
   const [total, setTotal] = useState(String(topic.partitions_count + 1));
   const grow = async (): Promise<string> => {
     await send('PATCH', topicPath(topic.topic_name), { partitions_count: wholeOf('New total', total) });
-    return `The topic has ${counted(total, 'partition')} now.`;
+    return `The topic has ${pluralize(total, 'partition')} now.`;
   };
   return (
     <FormDialog title={`Add partitions to ${topic.topic_name}`} submit="Add" onSubmit={grow} onClose={onClose}>
       <TextField
         label="New total"
         type="whole"
-        hint={`The topic has ${counted(topic.partitions_count, 'partition')}.`}
+        hint={`The topic has ${pluralize(topic.partitions_count, 'partition')}.`}
         required
         value={total}
         onChange={setTotal}

@@ -1,5 +1,7 @@
 /** Schemas for the parameters of paths and queries, which arrive as text. */
+
 import { z } from '@hono/zod-openapi';
+import { INT32_MAX } from '@moldau/base';
 
 /** A whole number in decimal digits. */
 export function wholeNumber(min = 0, max = Number.MAX_SAFE_INTEGER) {
@@ -15,4 +17,4 @@ export function flag() {
   return z.stringbool({ truthy: ['true'], falsy: ['false'] }).openapi({ type: 'boolean' });
 }
 
-export const partitionParameter = wholeNumber(0, 2 ** 31 - 1);
+export const partitionParameter = wholeNumber(0, INT32_MAX);

@@ -1,4 +1,5 @@
 import { z } from '@hono/zod-openapi';
+import { INT32_MAX } from '@moldau/base';
 import { partitionKey } from '@moldau/client';
 import { type Route, route } from '../app/route.ts';
 import { Isolation, isolationOf, Page, pageParameters } from '../consume/page.ts';
@@ -34,10 +35,7 @@ const Ack = z
       .array(
         z.strictObject({
           topic_name: z.string(),
-          partition_id: z
-            .int()
-            .min(0)
-            .max(2 ** 31 - 1),
+          partition_id: z.int().min(0).max(INT32_MAX),
           offset: z
             .int()
             .min(0)

@@ -1,8 +1,7 @@
 import { z } from '@hono/zod-openapi';
+import { INT32_MAX } from '@moldau/base';
 import { partitionParameter, wholeNumber } from '../app/parameters.ts';
 import { Outcome } from '../app/record-outcome.ts';
-
-const INT32_MAX = 2 ** 31 - 1;
 
 const PartFormat = z.enum(['auto', 'json', 'text', 'hex', 'base64', 'schema']).openapi('ProduceFormat', {
   description:

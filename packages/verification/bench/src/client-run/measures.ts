@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { percentile } from '../raw/figures.ts';
 import type { ClientDriver, ConsumeWay, DrivenClient } from './driver.ts';
 import { checkValue, RECORD_BYTES, recordValue } from './record-value.ts';
@@ -193,8 +194,4 @@ function recordDueAt(dueMs: number): Uint8Array {
   const value = new Uint8Array(RECORD_BYTES);
   new DataView(value.buffer).setFloat64(0, dueMs);
   return value;
-}
-
-function sleep(durationMs: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, durationMs));
 }

@@ -1,4 +1,4 @@
-import { errorNumber, NO_ERROR } from '@moldau/base';
+import { errorNumber, INT32_MAX, NO_ERROR } from '@moldau/base';
 import {
   addOffsetsToTxn,
   addPartitionsToTxn,
@@ -41,7 +41,6 @@ export const TRANSACTION_KEY = 1;
 const UNKNOWN_SERVER_ERROR = errorNumber('UNKNOWN_SERVER_ERROR');
 const INVALID_TXN_STATE = errorNumber('INVALID_TXN_STATE');
 const CONCURRENT_TRANSACTIONS = errorNumber('CONCURRENT_TRANSACTIONS');
-const INT32_MAX = 2 ** 31 - 1;
 
 export const TRANSACTION_CALLS: readonly KafkaCall[] = [
   kafkaCall(ApiService.initProducerId, async (request, context) => {
