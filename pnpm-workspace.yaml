@@ -61,6 +61,8 @@ publicHoistPattern:
   - "@biomejs/biome"
   - "@moldau/*"
   - "@types/node"
+  - "@types/node-forge"
+  - "@types/pg"
   - fast-check
   - knip
   - oxlint
