@@ -129,6 +129,9 @@ importers:
       commander:
         specifier: ^14.0.0
         version: 14.0.3
+      diff:
+        specifier: ^9.0.0
+        version: 9.0.0
       hono:
         specifier: ^4.12.0
         version: 4.13.27
@@ -172,7 +175,7 @@ importers:
         specifier: ^0.2.2
         version: 0.2.2
       zod:
-        specifier: ^4.3.0
+        specifier: ^4.6.0
         version: 4.6.7
 
   node:
