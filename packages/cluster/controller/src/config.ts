@@ -44,7 +44,7 @@ export interface ControllerTimes {
   readonly probeTimeoutMs: number;
   /** Replaces the cluster's `leader.imbalance.check.interval.seconds`. */
   readonly leaderBalanceIntervalMs?: number;
-  /** A node that may stop counts as stopped for this time, unless it has restarted before. */
+  /** How long a permission to stop is reserved. The node counts as stopped until then, or until it restarts. */
   readonly stopReservationMs: number;
 }
 

@@ -38,7 +38,7 @@ import type { ElectionCause, LeadershipChange, QuorumListener, QuorumNode } from
 import type { BatchCause } from './timeline/batch-events.ts';
 import type { BatchOrigin } from './timeline/controller-timeline.ts';
 
-/** Further requests are refused. Broker events are not; there is at most one of each kind per broker. */
+/** Maximum number of requests in flight. Broker events are exempt: each broker has at most one of each kind. */
 const IN_FLIGHT_MAX = 1_000;
 
 /** A batch that is proposed, not committed, and applied to the projection. */

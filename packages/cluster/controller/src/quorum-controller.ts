@@ -48,7 +48,7 @@ export interface ControllerCounts {
   /** Open metadata streams. */
   readonly feeds: number;
   readonly elections: number;
-  /** Only those that were committed while this controller was active. */
+  /** Unclean elections that were committed while this controller was active. */
   readonly uncleanElections: number;
   readonly fencings: number;
   readonly batchesApplied: number;
@@ -104,7 +104,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     return this.committed;
   }
 
-  /** What the automatic balancing of replicas does; undefined unless this node is the active controller. */
+  /** The state of the automatic balancing of replicas; undefined unless this node is the active controller. */
   get balancing(): BalanceStep['state'] | undefined {
     return this.#balancer?.state;
   }
@@ -117,7 +117,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     return this.writer.clusterId ?? '';
   }
 
-  /** May only be read while this node is the active controller. */
+  /** The reservations of nodes that may stop. Only the active controller may read them. */
   get stops(): StopReservations {
     return present(this.#stops, 'the stop reservations of the active controller');
   }

@@ -28,7 +28,7 @@ export function controllerHandlers(
   const decided = <Request, Response>(
     method: UnaryMethod<Request, Response>,
     decide: (image: ClusterImage, request: Request, context: DecisionContext) => Decision<Response>,
-    /** For requests that can change brokers or partitions. */
+    /** Returns the cause for the timeline. Only requests that can change brokers or partitions have one. */
     causeOf?: (request: Request) => BatchCause,
   ): RpcHandler =>
     unaryHandler(method, (request) =>

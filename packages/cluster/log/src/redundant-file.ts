@@ -11,7 +11,7 @@ import {
  * otherwise one flipped bit in a small file would cost all replicas in the directory. Older versions do not update the
  * copy, so the copy counts only when the file itself is not valid.
  */
-export interface TwofoldFile {
+export interface RedundantFile {
   readonly file: CheckedFile;
   /** The one of the two that is invalid or out of date. The caller writes it again; the other one was read. */
   readonly damaged: 'none' | 'file' | 'copy';
@@ -22,11 +22,11 @@ interface Target {
   readonly name: string;
 }
 
-export async function readTwofoldFile(
+export async function readRedundantFile(
   ports: FilePorts,
   { directory, name }: Target,
   kind: CheckedFileKind,
-): Promise<TwofoldFile> {
+): Promise<RedundantFile> {
   const file = await readCheckedFile(ports, `${directory}/${name}`, kind);
   const copy = await readCheckedFile(ports, `${directory}/${copyOf(name)}`, kind);
   if (file.kind !== 'valid') return { file: copy.kind === 'valid' ? copy : file, damaged: 'file' };
@@ -38,7 +38,7 @@ export async function readTwofoldFile(
  * After a crash each of the two holds the old or the new payload, and the copy is never newer than the file. Durable
  * when resolved.
  */
-export async function replaceTwofoldFile(
+export async function replaceRedundantFile(
   ports: FilePorts,
   { directory, name }: Target,
   kind: CheckedFileKind,

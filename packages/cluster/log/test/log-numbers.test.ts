@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { CHECKPOINT_FILE_NAME, decodeCheckpoint, encodeCheckpoint } from '../src/directory/checkpoint-file.ts';
-import { readTwofoldFile, replaceTwofoldFile } from '../src/redundant-file.ts';
+import { readRedundantFile, replaceRedundantFile } from '../src/redundant-file.ts';
 import { appended, batchOf, LogWorld, PATH, readAll, SMALL_LOG, TOPIC } from './log-world.ts';
 
 /** Rewrites the checkpoint of a closed directory as if this many logs had been created in it. */
 async function setLogsCreated(world: LogWorld, nextLogNumber: number): Promise<void> {
   const ports = world.ports();
   const target = { directory: PATH, name: CHECKPOINT_FILE_NAME };
-  const { file } = await world.settle(readTwofoldFile(ports, target, 'checkpoint'));
+  const { file } = await world.settle(readRedundantFile(ports, target, 'checkpoint'));
   if (file.kind !== 'valid') throw new Error('the checkpoint cannot be read');
   const checkpoint = { ...decodeCheckpoint(file.payload), nextLogNumber };
   const { kind, payload } = encodeCheckpoint(checkpoint, ports.clock.wallMs());
-  await world.settle(replaceTwofoldFile(ports, target, kind, payload));
+  await world.settle(replaceRedundantFile(ports, target, kind, payload));
   world.kill();
 }
 

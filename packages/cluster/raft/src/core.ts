@@ -287,7 +287,7 @@ export class RaftCore {
   }
 
   #persist(): void {
-    const { truncateFrom, append } = this.log.handOut();
+    const { truncateFrom, append } = this.log.takeUnpersisted();
     if (truncateFrom === undefined && append.length === 0 && !this.#hardStateDirty) return;
     const hardState = this.#hardStateDirty ? this.#hardState : undefined;
     const persistId = this.durability.begin({ lastIndex: this.log.lastIndex, withHardState: this.#hardStateDirty });

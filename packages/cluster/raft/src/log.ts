@@ -82,7 +82,7 @@ export class RaftLog {
   }
 
   /** Returns the truncation and the entries that storage has not received yet, and marks them as handed out. */
-  handOut(): { readonly truncateFrom: MetadataOffset | undefined; readonly append: readonly Entry[] } {
+  takeUnpersisted(): { readonly truncateFrom: MetadataOffset | undefined; readonly append: readonly Entry[] } {
     const truncateFrom = this.#truncatedFrom;
     const append = this.#entries.slice(this.#handedOutIndex - this.#base.index);
     this.#truncatedFrom = undefined;

@@ -38,7 +38,7 @@ export type Output =
   | { readonly kind: 'refused'; readonly reason: Refusal; readonly message: string }
   /** Answer to `confirmLeadership`. Rounds count up from 1 in each term. */
   | { readonly kind: 'confirming'; readonly round: number }
-  /** No other leader had been elected when this round, or any before it, was requested. */
+  /** A round is confirmed: no other leader had been elected when it, or any round before it, was requested. */
   | { readonly kind: 'confirmed'; readonly round: number }
   /** Entries before `startIndex` may be deleted from disk; `startIndex` itself is still needed. */
   | { readonly kind: 'trimLog'; readonly startIndex: MetadataOffset }

@@ -8,7 +8,7 @@ const entry = (index: number, term: number): Entry => ({ index, term, kind: 'dat
 
 const OPERATIONS = fc.array(
   fc.record({
-    kind: fc.constantFrom('append', 'truncate', 'handOut', 'compact'),
+    kind: fc.constantFrom('append', 'truncate', 'takeUnpersisted', 'compact'),
     share: fc.double({ min: 0, max: 1, noNaN: true }),
   }),
   { maxLength: 60 },
@@ -20,8 +20,8 @@ describe('log', () => {
       fc.property(OPERATIONS, (operations) => {
         const log = new RaftLog({ index: 0, term: 0 }, []);
         let stored: Entry[] = [];
-        const handOut = (): void => {
-          const { truncateFrom, append } = log.handOut();
+        const takeUnpersisted = (): void => {
+          const { truncateFrom, append } = log.takeUnpersisted();
           if (truncateFrom !== undefined) stored = stored.filter(({ index }) => index < truncateFrom);
           stored.push(...append);
         };
@@ -29,16 +29,16 @@ describe('log', () => {
         for (const { kind, share } of operations) {
           const length = log.lastIndex - log.base.index;
           if (kind === 'append') log.append(entry(log.lastIndex + 1, term));
-          else if (kind === 'handOut') handOut();
+          else if (kind === 'takeUnpersisted') takeUnpersisted();
           else if (kind === 'truncate' && length > 0) {
             log.truncateFrom(log.base.index + 1 + Math.floor(share * (length - 1)));
             term += 1;
           } else if (kind === 'compact') {
-            handOut();
+            takeUnpersisted();
             log.compactTo(log.base.index + Math.floor(share * length));
           }
         }
-        handOut();
+        takeUnpersisted();
         const kept = log.slice(log.base.index + 1, log.lastIndex + 1, Number.MAX_SAFE_INTEGER);
         expect(stored.slice(log.base.index)).toEqual(kept);
         expect(stored.map(({ index }) => index)).toEqual(stored.map((_, position) => position + 1));

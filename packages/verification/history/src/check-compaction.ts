@@ -34,7 +34,7 @@ interface LatestOfKey {
 /** Both iterables are read more than once. */
 export function checkCompaction(sent: Iterable<SentValue>, read: Iterable<ReadRecord>): CompactionVerdict {
   const latest = latestOfKeys(sent, read);
-  const { counts, violations, read: readCount } = checkHistory(required(sent, latest), read);
+  const { counts, violations, read: readCount } = checkHistory(requiredRecords(sent, latest), read);
   const findings = new Findings<'stale'>({ stale: 0 });
   for (const [key, { acknowledged, isTombstone, read }] of latest) {
     if (isTombstone && read >= 0 && read < acknowledged) {
@@ -78,7 +78,7 @@ function latestOfKeys(sent: Iterable<SentValue>, read: Iterable<ReadRecord>): Re
 }
 
 /** Yields the same records. Those that compaction may have removed get an unknown outcome, so they need not exist. */
-function* required(sent: Iterable<SentValue>, latest: ReadonlyMap<string, LatestOfKey>): Iterable<SentRecord> {
+function* requiredRecords(sent: Iterable<SentValue>, latest: ReadonlyMap<string, LatestOfKey>): Iterable<SentRecord> {
   for (const record of sent) {
     const { key, sequence, outcome, isTombstone } = record;
     const of = latest.get(key);

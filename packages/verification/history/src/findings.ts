@@ -4,8 +4,8 @@ export interface Finding<Kind extends string> {
   readonly message: string;
 }
 
-/** Enough to see what went wrong. A lost partition would otherwise fill the terminal. */
-const TOLD_MAX = 20;
+/** Maximum number of reported violations. A lost partition would otherwise fill the terminal. */
+const REPORTED_MAX = 20;
 
 /** Counts the violations of each kind, and keeps the first ones. */
 export class Findings<Kind extends string> {
@@ -19,6 +19,6 @@ export class Findings<Kind extends string> {
 
   add(kind: Kind, message: string): void {
     this.counts[kind]++;
-    if (this.violations.length < TOLD_MAX) this.violations.push({ kind, message });
+    if (this.violations.length < REPORTED_MAX) this.violations.push({ kind, message });
   }
 }

@@ -5,7 +5,7 @@ export { gunzipAtOnce, SimCompression } from './ports/sim-compression.ts';
 export { simCrypto } from './ports/sim-crypto.ts';
 export { type DiskFault, type DiskLatency, type DiskOperation, SimDisk } from './ports/sim-disk.ts';
 export { type LogEvent, LogRing, SimLogger } from './ports/sim-logger.ts';
-export { type Directed, type LinkQuality, SimNetwork } from './ports/sim-network.ts';
+export { type LinkDirection, type LinkQuality, SimNetwork } from './ports/sim-network.ts';
 export { Life, SimProcess, type SimProcessOptions } from './ports/sim-process.ts';
 export { SimRandom } from './ports/sim-random.ts';
 export { entriesBetween, openSimStore } from './ports/sim-store.ts';

@@ -61,14 +61,14 @@ export interface Coverage {
   consumerProtocolLoops: number;
   /** Calls of `onLost` in these programs. */
   loopLosses: number;
-  /** Their commits of transactions that ended with OUTCOME_UNKNOWN. */
+  /** Commits of transactions by loops that ended with OUTCOME_UNKNOWN. */
   loopUnknownOutcomes: number;
   /** Runs on a consumer whose last run had failed. */
   loopReruns: number;
   deadLetters: number;
 }
 
-/** Below this, hardly any record met a fault. */
+/** Minimum number of acknowledged records in a seed. With fewer, hardly any record met a fault. */
 const ACKNOWLEDGED_MIN = 50;
 /** The first generation, and one that some event caused. */
 const GROUP_GENERATIONS_MIN = 2;
@@ -122,7 +122,7 @@ const SUMS_MIN: Readonly<Coverage> = {
   deadLetters: 40,
 };
 
-/** As many seeds as the fixed ones of CI: fewer may all be quiet by chance. */
+/** Seeds over which coverage is judged, and the fixed seeds of `--ci`. Fewer may all be quiet by chance. */
 export const SEEDS_JUDGED = 24;
 
 export function emptyCoverage(): Coverage {

@@ -9,7 +9,7 @@ import {
 } from '@moldau/client';
 import { drawOptions, type SimOptions } from './options.ts';
 import { clientMachine, sleep } from './workloads/client-machine.ts';
-import { complaints } from './world/liveness.ts';
+import { livenessProblems } from './world/liveness.ts';
 import type { Machine } from './world/machine.ts';
 import { World } from './world/world.ts';
 
@@ -57,7 +57,7 @@ export class GroupWorld {
 
   async open(partitions: number): Promise<void> {
     for (const machine of this.world.machines()) machine.start();
-    await this.until(() => complaints(this.world).length === 0, 'the boot');
+    await this.until(() => livenessProblems(this.world).length === 0, 'the boot');
     await this.asAdmin(async (client) => {
       const configs = { durability: 'flushed' };
       await client.admin().createTopics([{ name: TOPIC, partitions, replicationFactor: 3, configs }]);
@@ -86,7 +86,7 @@ export class GroupWorld {
   }
 
   deleteTopic(name: string): Promise<void> {
-    this.world.ghost.condemn(name);
+    this.world.ghost.markDeletionRequested(name);
     return this.asAdmin((client) => client.admin().deleteTopics([name]));
   }
 

@@ -243,7 +243,7 @@ function drawMembers(random: SimRandom, share: number): number {
   return random.chance(share) ? 2 + Math.floor(random.between(0, 3)) : 0;
 }
 
-/** Has its own random source, so that seeds without reassignments do not change with this option. */
+/** Draws the interval of reassignments. It has its own random source, so that it changes no other option. */
 function drawReassignments(seed: number): number {
   const random = new SimRandom(seed).fork('reassignments');
   return random.chance(REASSIGNING_SHARE) ? Math.round(random.between(300, 3_000)) : 0;
@@ -282,7 +282,7 @@ function drawTransactions(
   return { transactionalProducers, transactionalIds, kafkaTransactions };
 }
 
-/** In half of these seeds, tombstones are removed within the run. */
+/** Draws the option of compaction. In half of the seeds with compaction, tombstones are removed within the run. */
 function drawCompaction(seed: number): number {
   const random = new SimRandom(seed).fork('compaction');
   if (!random.chance(COMPACTED_SHARE)) return 0;

@@ -28,7 +28,7 @@ import { uncleanElectorMachine } from './workloads/unclean-elections.ts';
 import { directoriesInUse, replicaDifferences } from './world/byte-identity.ts';
 import { groupDifferences, groupsInMemory } from './world/group-replay.ts';
 import { shareDifferences, sharesInMemory } from './world/group-share-replay.ts';
-import { complaints } from './world/liveness.ts';
+import { livenessProblems } from './world/liveness.ts';
 import { COMPACTED_TOPIC, Topics } from './world/topics.ts';
 import { forgottenTransactions, openTransactions } from './world/transaction-state.ts';
 import { ROUND_UPTIME_AFTER_MS, World } from './world/world.ts';
@@ -52,7 +52,7 @@ interface SeedFailure {
   readonly lastEvents: readonly string[];
 }
 
-export interface SeedSurroundings {
+export interface SeedHooks {
   readonly hasPlantedBug?: boolean;
   /** Called with the new world, so that events outside of it can still fail it. */
   readonly onWorld?: (world: World) => void;
@@ -86,8 +86,8 @@ export interface SeedResult {
 }
 
 /** A violated guarantee of the whole cluster that cannot be attributed to a single step. */
-class BrokenPromise extends Error {
-  override readonly name = 'BrokenPromise';
+class GuaranteeViolation extends Error {
+  override readonly name = 'GuaranteeViolation';
   readonly check: string;
 
   constructor(check: string, message: string) {
@@ -96,7 +96,7 @@ class BrokenPromise extends Error {
   }
 }
 
-export async function runSeed(options: SimOptions, surroundings: SeedSurroundings = {}): Promise<SeedResult> {
+export async function runSeed(options: SimOptions, surroundings: SeedHooks = {}): Promise<SeedResult> {
   const world = new World(options, surroundings.hasPlantedBug);
   surroundings.onWorld?.(world);
   let failure: SeedFailure | undefined;
@@ -152,11 +152,14 @@ async function runWorld(world: World): Promise<void> {
   for (const machine of world.machines()) machine.start();
   administrator.machine.start();
   operatorMachine(world).start();
-  if (!(await world.runUntil(() => administrator.ready && complaints(world).length === 0, BOOT_MS_MAX)))
-    throw new BrokenPromise('boot', complaints(world).join('; ') || 'the topics cannot be created');
+  if (!(await world.runUntil(() => administrator.ready && livenessProblems(world).length === 0, BOOT_MS_MAX)))
+    throw new GuaranteeViolation('boot', livenessProblems(world).join('; ') || 'the topics cannot be created');
   loops.prepare();
-  if (!(await world.runUntil(() => loops.isReady && complaints(world).length === 0, BOOT_MS_MAX)))
-    throw new BrokenPromise('boot', complaints(world).join('; ') || 'the topics of the loop cannot be created');
+  if (!(await world.runUntil(() => loops.isReady && livenessProblems(world).length === 0, BOOT_MS_MAX)))
+    throw new GuaranteeViolation(
+      'boot',
+      livenessProblems(world).join('; ') || 'the topics of the loop cannot be created',
+    );
 
   await ageCoordinators(world);
 
@@ -175,7 +178,7 @@ async function runWorld(world: World): Promise<void> {
   for (const machine of clients) if (machine !== consumer.machine && !machine.running) machine.start();
   await runUntilContent(world, options.healMsMax, function* () {
     if (producers.some(({ isWriting }) => isWriting)) yield 'records are neither acknowledged nor refused';
-    yield* complaints(world);
+    yield* livenessProblems(world);
   });
   if (!(await world.runUntil(() => loops.finish() === undefined, LOOPS_MS_MAX)))
     world.ghost.loopSeen({ kind: 'standing', what: loops.finish() ?? '' });
@@ -185,12 +188,12 @@ async function runWorld(world: World): Promise<void> {
     world.check();
   }
   if (!(await world.runUntil(() => transactions.readBack(), READ_MS_MAX)))
-    throw new BrokenPromise('liveness', 'the transactions cannot be read back');
+    throw new GuaranteeViolation('liveness', 'the transactions cannot be read back');
   // The leadership may have moved during the read. A coordinator that still loads has no state to compare.
   await runUntilContent(world, TRANSACTIONS_MS_MAX, () => openTransactions(world));
   const forgotten = forgottenTransactions(world);
-  if (forgotten.length > 0) throw new BrokenPromise('transactions-are-the-replay', forgotten.join('; '));
-  await runUntilContent(world, GROUPS_MS_MAX, () => groups.complaints());
+  if (forgotten.length > 0) throw new GuaranteeViolation('transactions-are-the-replay', forgotten.join('; '));
+  await runUntilContent(world, GROUPS_MS_MAX, () => groups.livenessProblems());
   groups.end();
   noteCrossedEnds(world);
   await readBack(world, context);
@@ -199,24 +202,25 @@ async function runWorld(world: World): Promise<void> {
   await runUntilContent(world, GROUPS_MS_MAX, function* () {
     if (producers.some(({ owesOutcome }) => owesOutcome)) yield 'records that cannot be written have no outcome';
     yield* groups.remaining();
-    yield* complaints(world);
+    yield* livenessProblems(world);
   });
   await stopAndCompare(world);
 }
 
-/** Runs until there is no complaint. After each event, only the first one is computed. @throws BrokenPromise */
+/** Runs until there is no complaint. After each event, only the first one is computed. @throws GuaranteeViolation */
 async function runUntilContent(world: World, timeoutMs: number, complain: () => Iterable<string>): Promise<void> {
   const isContent = (): boolean => {
     const [first] = complain();
     return first === undefined;
   };
-  if (!(await world.runUntil(isContent, timeoutMs))) throw new BrokenPromise('liveness', [...complain()].join('; '));
+  if (!(await world.runUntil(isContent, timeoutMs)))
+    throw new GuaranteeViolation('liveness', [...complain()].join('; '));
 }
 
 async function readBack(world: World, { history, topics }: WorkloadContext): Promise<void> {
   const reader = new FinalReader(world, topics.names());
   if (!(await world.runUntil(() => reader.done, READ_MS_MAX)))
-    throw new BrokenPromise('liveness', `cannot read everything back: ${reader.trouble}`);
+    throw new GuaranteeViolation('liveness', `cannot read everything back: ${reader.trouble}`);
   const isPromised = (topic: string, partition: number): boolean => {
     const key = topicPartitionKey(world.ghost.topicIds.get(topic) ?? '', partition);
     return topics.get(topic) > 0 && reader.finished.has(key) && world.ghost.promised(key) !== undefined;
@@ -238,7 +242,7 @@ async function readBack(world: World, { history, topics }: WorkloadContext): Pro
   const areDeletionsSure = world.options.tombstoneMs === LONG_TOMBSTONES_MS;
   const broken = [...violations, ...compacted.filter(({ kind }) => areDeletionsSure || kind !== 'stale')];
   if (broken.length > 0)
-    throw new BrokenPromise('history', broken.map(({ kind, message }) => `${kind}: ${message}`).join('; '));
+    throw new GuaranteeViolation('history', broken.map(({ kind, message }) => `${kind}: ${message}`).join('; '));
 }
 
 async function stopAndCompare(world: World): Promise<void> {
@@ -253,13 +257,13 @@ async function stopAndCompare(world: World): Promise<void> {
     });
   }
   if (!(await world.runUntil(() => stopped === world.brokers.size, STOP_MS_MAX)))
-    throw new BrokenPromise('liveness', 'a broker did not stop');
+    throw new GuaranteeViolation('liveness', 'a broker did not stop');
   const differences = replicaDifferences(world, inUse);
-  if (differences.length > 0) throw new BrokenPromise('replicas-equal', differences.join('; '));
+  if (differences.length > 0) throw new GuaranteeViolation('replicas-equal', differences.join('; '));
   const forgotten = groupDifferences(world, inUse, known);
-  if (forgotten.length > 0) throw new BrokenPromise('groups-are-the-replay', forgotten.join('; '));
+  if (forgotten.length > 0) throw new GuaranteeViolation('groups-are-the-replay', forgotten.join('; '));
   const lost = shareDifferences(world, inUse, shares);
-  if (lost.length > 0) throw new BrokenPromise('shares-are-the-replay', lost.join('; '));
+  if (lost.length > 0) throw new GuaranteeViolation('shares-are-the-replay', lost.join('; '));
 }
 
 function describeFailure(world: World, error: unknown): SeedFailure {
@@ -267,7 +271,7 @@ function describeFailure(world: World, error: unknown): SeedFailure {
   const check =
     error instanceof InvariantViolation
       ? error.invariant
-      : error instanceof BrokenPromise
+      : error instanceof GuaranteeViolation
         ? error.check
         : `error ${known.name}`;
   const cause = known.cause instanceof Error ? `\n  caused by ${known.cause.stack ?? ''}` : '';

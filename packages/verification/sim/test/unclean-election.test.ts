@@ -13,7 +13,7 @@ function afterElection(): { readonly ghost: Ghost; readonly partition: Partition
     partition.witness('acknowledged', { offset, value });
   }
   logged(ghost, 2, [[1, 'a']]);
-  partition.beginAnew(3, ghost.log(2, KEY), ghost.logsOf(KEY));
+  partition.beginUncleanEpoch(3, ghost.log(2, KEY), ghost.logsOf(KEY));
   return { ghost, partition };
 }
 
@@ -52,7 +52,7 @@ test('unclean election: a record can be lost at its acknowledged offset, and rem
   ]);
   partition.witness('acknowledged', { offset: 1, value: 'b' });
   logged(ghost, 2, [[1, 'b']]);
-  partition.beginAnew(3, ghost.log(2, KEY), ghost.logsOf(KEY));
+  partition.beginUncleanEpoch(3, ghost.log(2, KEY), ghost.logsOf(KEY));
   partition.appended({ offset: 0, epoch: 1, value: 'b' });
   expect(partition.isLost('b')).toBe(false);
   expect([0, 1].map((offset) => partition.isLostAt({ offset, value: 'b' }))).toEqual([false, true]);

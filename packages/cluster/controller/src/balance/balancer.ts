@@ -7,9 +7,9 @@ import { type DecisionContext, partitionChanges } from '../managers/decision.ts'
 import { balanceLeaders, countPartitions } from '../managers/replication.ts';
 import { type BalanceStep, balanceStep, throttleRecord, throttlingConfigs } from './balance-step.ts';
 
-/** A check visits all partitions. */
+/** Time between two checks of the balance. Each check visits all partitions. */
 const CHECK_INTERVAL_MS = 5_000;
-/** A client sets the throttle before it starts its moves, and may start them with several requests. */
+/** Longest time that a throttle stays without moves. A client sets it first, and may need several requests. */
 const THROTTLE_IDLE_MS_MAX = 10_000;
 
 /** The cluster as the active controller has decided it. */

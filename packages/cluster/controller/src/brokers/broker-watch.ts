@@ -50,7 +50,7 @@ interface Connection {
 
 /** Interval between checks of the sessions, short compared with a session. */
 const TICK_MS = 100;
-/** A tick later than this counts as a stall. Smaller delays are timer noise. */
+/** Longest delay of a tick that is timer noise. A longer one counts as a stall. */
 const TICK_LATE_MS_MAX = 25;
 const PROBES_REFUSED = 2;
 /** Time between two probes of one broker. It doubles up to PROBE_GAP_MS_MAX while probes prove nothing. */

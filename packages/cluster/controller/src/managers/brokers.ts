@@ -28,12 +28,12 @@ import type {
 import { CORDONED_LOG_DIRS } from '@moldau/settings';
 import { type Decision, electable, partitionChanges } from './decision.ts';
 
-/** More data directories than any host has. */
+/** Maximum number of data directories of a broker. No host has as many. */
 const DIRECTORIES_MAX = 64;
-/** More than there are ways to reach a broker. */
+/** Maximum number of Kafka listeners of a broker. */
 const KAFKA_LISTENERS_MAX = 64;
 const LABEL_LENGTH_MAX = 255;
-/** Each broker costs memory on every node, and time in every placement. */
+/** Maximum number of brokers. Each costs memory on every node, and time in every placement. */
 const BROKERS_MAX = 1_000;
 
 /** @throws RequestError when the broker may not join; the message says what to do */

@@ -28,7 +28,7 @@ import { BALANCE_CONFIGS_OF_LEVEL_8, configDefinition, configProblem, keptValue,
 import { attempt, type Decision, electable, OK, partitionChanges, refusal } from './decision.ts';
 import { checkZonesAllowed, raisedZonesProblem } from './zones.ts';
 
-/** As in the coordinators of groups. */
+/** Maximum length of a group id, the same as in the group coordinator. */
 const GROUP_ID_LENGTH_MAX = 4096;
 
 /** Applies or refuses all changes of one resource together, in the order in which the resources are first named. */
@@ -188,7 +188,7 @@ function zonesProblem(
   return changes.some(({ name }) => name === 'min.insync.zones') ? raisedZonesProblem(before, after) : undefined;
 }
 
-/** With a lower minimum, high watermarks advance without the ELR members, so the same batch clears the ELRs. */
+/** Returns the records that clear the ELRs. With a lower minimum, high watermarks advance without ELR members. */
 function clearedElrs(after: ClusterImage, changes: readonly ConfigChange[]): MetadataRecord[] {
   if (!changes.some(({ name }) => name === 'min.insync.replicas' || name === 'min.insync.zones')) return [];
   return partitionChanges(partitionsAfterMinIsrChange(after, electable(after)));

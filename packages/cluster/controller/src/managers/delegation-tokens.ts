@@ -12,14 +12,14 @@ import type { Decision } from './decision.ts';
 
 /** Tokens in the cluster. Each change of one copies the map of all. */
 const TOKENS_MAX = 10_000;
-/** Every user may create tokens, and one of them must not use up all. */
+/** Maximum number of tokens of one user. Every user may create tokens, and must not use up all. */
 const TOKENS_PER_REQUESTER_MAX = 1000;
 /** Characters of the owner, the requester and the renewers of a token together. */
 const PRINCIPALS_LENGTH_MAX = 4096;
 /** Expired tokens that one creation removes. */
 const REMOVALS_MAX = 1000;
 
-/** Also removes expired tokens. They have no effect, so no timer is needed for that. @throws RequestError */
+/** Creates a token, and removes expired ones. Those have no effect, so they need no timer. @throws RequestError */
 export function createDelegationToken(
   image: ClusterImage,
   { owner, requester, renewers, periodMs, maxLifetimeMs }: CreateDelegationTokenRequest,

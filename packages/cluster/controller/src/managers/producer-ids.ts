@@ -3,7 +3,7 @@ import type { AllocateProducerIdsRequest, AllocateProducerIdsResponse } from '@m
 import { brokerInEpoch } from './brokers.ts';
 import type { Decision } from './decision.ts';
 
-/** One metadata batch serves a thousand producers. Ids that a dead broker did not use are lost, but there are 2^53. */
+/** Producer ids in one block, which costs one metadata batch. Unused ids are lost, but there are 2^53. */
 const BLOCK_SIZE = 1_000;
 
 /** @throws RequestError when the sender's broker epoch is outdated */

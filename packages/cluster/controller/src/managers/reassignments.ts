@@ -28,7 +28,7 @@ import type {
 import { type Decision, type DecisionContext, electable, OK, partitionChanges, refusal } from './decision.ts';
 import { REPLICATION_FACTOR_MAX } from './topics.ts';
 
-/** Each takes about 50 bytes of the batch, which must fit into one log entry (8 MiB). */
+/** Maximum number of replicas in a request. Each takes about 50 bytes of a log entry (at most 8 MiB). */
 const REPLICAS_PER_REQUEST_MAX = 100_000;
 
 /** @throws RequestError when the request exceeds what one batch can hold */

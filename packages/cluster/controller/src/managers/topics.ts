@@ -38,7 +38,7 @@ import { configProblem, integerValue, keptValue } from '@moldau/settings';
 import { attempt, type Decision, type DecisionContext, OK, refusal } from './decision.ts';
 import { checkPlacementZones, checkZonesAllowed } from './zones.ts';
 
-/** A batch with this many partitions stays far below the limit of a log entry (8 MiB). */
+/** Maximum number of partitions in a request. Their batch stays far below the limit of a log entry (8 MiB). */
 const PARTITIONS_PER_REQUEST_MAX = 5_000;
 /**
  * An event of one broker becomes one batch with all partitions it affects, which must fit into one log entry (8 MiB).
@@ -144,7 +144,8 @@ function planTopic(image: ClusterImage, topic: NewTopic, budget: PartitionBudget
   const ownZones = values.find(({ name }) => name === 'min.insync.zones')?.value;
   const minInsyncZones = ownZones === undefined ? topicMinInsyncZones(image, topic.name) : integerValue(ownZones);
   const zoned = { ...topic, minInsyncZones };
-  const placement = topic.assignments.length > 0 ? assigned(image, topic) : placed(image, zoned, budget, random);
+  const placement =
+    topic.assignments.length > 0 ? explicitAssignment(image, topic) : automaticAssignment(image, zoned, budget, random);
   checkPlacementZones(image, zoned, placement);
   budget.take(placement.length);
   const topicId = randomUuid(random);
@@ -165,7 +166,7 @@ function planTopic(image: ClusterImage, topic: NewTopic, budget: PartitionBudget
   };
 }
 
-function assigned(image: ClusterImage, topic: NewTopic): (readonly NodeId[])[] {
+function explicitAssignment(image: ClusterImage, topic: NewTopic): (readonly NodeId[])[] {
   if (topic.partitions > 0 || topic.replicationFactor > 0) {
     throw new RequestError(
       'INVALID_REQUEST',
@@ -175,7 +176,7 @@ function assigned(image: ClusterImage, topic: NewTopic): (readonly NodeId[])[] {
   return inOrder(image, topic.assignments, { firstPartition: 0 });
 }
 
-function placed(
+function automaticAssignment(
   image: ClusterImage,
   topic: NewTopic & { readonly minInsyncZones: number },
   budget: PartitionBudget,

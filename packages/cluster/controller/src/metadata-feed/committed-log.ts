@@ -7,7 +7,7 @@ export interface CommittedEntry {
   readonly bytes: Uint8Array;
 }
 
-/** Enough for a broker that was briefly away. After a longer absence it takes a snapshot, which costs little more. */
+/** Entries kept for a broker that was briefly away. After a longer absence the broker takes a snapshot. */
 const ENTRIES_MAX = 10_000;
 const BYTES_MAX = 16 * 1024 * 1024;
 

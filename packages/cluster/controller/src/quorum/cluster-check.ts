@@ -1,7 +1,7 @@
 import { type ClusterId, type NodeId, type Ports, RequestError, type Timer } from '@moldau/base';
 import type { MessageRejection } from '@moldau/raft';
 import type { Introduction, VoterAddress } from './formation.ts';
-import { askWhoItIs } from './introduce.ts';
+import { fetchIntroduction } from './introduce.ts';
 
 /**
  * Checks whether this node's directory belongs to the cluster of its configured voters. A node with an empty directory
@@ -32,7 +32,7 @@ export function judgeCluster(
   return { kind: 'strangers', strangers };
 }
 
-/** One or two election timeouts: asking is cheap, and an operator is waiting. */
+/** Time between two checks of the other nodes. A check is cheap, and an operator is waiting. */
 const ASK_EVERY_MS = 2000;
 /** Interval between warnings of one kind. */
 const WARN_EVERY_MS = 10_000;
@@ -88,7 +88,7 @@ export class ClusterCheck {
     }
     this.#rejections++;
     const text = `node ${fromNodeId} ${REJECTED[reason]}`;
-    this.#complain(reason, text, { fromNodeId, reason, rejections: this.#rejections });
+    this.#reportProblem(reason, text, { fromNodeId, reason, rejections: this.#rejections });
   }
 
   close(): void {
@@ -98,7 +98,7 @@ export class ClusterCheck {
 
   async #ask(clusterId: ClusterId, voters: readonly VoterAddress[], others: readonly VoterAddress[]): Promise<void> {
     if (!this.#hasLeader()) {
-      const answers = await Promise.all(others.map((voter) => askWhoItIs(this.#ports, this.#self, voter)));
+      const answers = await Promise.all(others.map((voter) => fetchIntroduction(this.#ports, this.#self, voter)));
       if (this.#closed) return;
       this.#judge(
         clusterId,
@@ -119,10 +119,10 @@ export class ClusterCheck {
       return;
     }
     const names = verdict.strangers.map((each) => `node ${each.nodeId} belongs to cluster ${each.clusterId ?? ''}`);
-    this.#complain('voters', `this node belongs to cluster ${clusterId}, but ${names.join(', ')}`, { clusterId });
+    this.#reportProblem('voters', `this node belongs to cluster ${clusterId}, but ${names.join(', ')}`, { clusterId });
   }
 
-  #complain(kind: string, text: string, fields: Readonly<Record<string, unknown>>): void {
+  #reportProblem(kind: string, text: string, fields: Readonly<Record<string, unknown>>): void {
     const atMs = this.#ports.clock.nowMs();
     this.#complaint = { text, atMs };
     if (atMs - (this.#warnedMs.get(kind) ?? Number.NEGATIVE_INFINITY) < WARN_EVERY_MS) return;

@@ -1,6 +1,6 @@
 import { RequestError } from '@moldau/base';
 
-/** Further requests are refused. Each waits for one round trip between controllers. */
+/** Maximum number of requests that wait for a confirmation, which takes one round trip between controllers. */
 const WAITING_MAX = 1_000;
 
 interface Waiter {

@@ -1,6 +1,6 @@
 import type { Clock, Timer, Timers } from '@moldau/base';
 
-/** A larger delay of a timer was caused by this process's event loop or its machine. */
+/** Longest ordinary delay of a timer. A longer one comes from the event loop or the machine of this process. */
 const LAG_MS_TOLERATED = 50;
 
 /**

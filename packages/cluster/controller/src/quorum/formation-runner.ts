@@ -2,11 +2,11 @@ import type { ClusterId, Ports, Timer } from '@moldau/base';
 import type { FeatureRange } from '@moldau/proto';
 import type { DirectoryMeta } from './directory-meta.ts';
 import { type FormationStep, type Introduction, nextFormationStep, type VoterAddress } from './formation.ts';
-import { askWhoItIs } from './introduce.ts';
+import { fetchIntroduction } from './introduce.ts';
 
-/** A new cluster should be ready within a second or two after its processes start. */
+/** Time between two rounds of the formation. A new cluster should be ready a second or two after its start. */
 const ASK_EVERY_MS = 100;
-/** Logs about every ten seconds what the node is waiting for. */
+/** Rounds between two warnings that say what the node waits for: about ten seconds. */
 const ROUNDS_PER_WARNING = 100;
 
 /** Asks the configured voters for their state until this node can found or join the quorum. See formation.ts. */
@@ -47,7 +47,7 @@ export class FormationRunner {
     for (let round = 1; !this.#closed; round++) {
       const self = this.introduce(undefined);
       if (self === undefined) return undefined;
-      const answers = await Promise.all(others.map((voter) => askWhoItIs(this.#ports, this.#meta, voter)));
+      const answers = await Promise.all(others.map((voter) => fetchIntroduction(this.#ports, this.#meta, voter)));
       const step = nextFormationStep(
         self,
         voters,

@@ -8,7 +8,7 @@ const ASK_TIMEOUT_MS = 1000;
  * Asks the node at this address for its state. Returns undefined when it is down, not ready, or another node than
  * expected.
  */
-export async function askWhoItIs(
+export async function fetchIntroduction(
   ports: Pick<Ports, 'rpc'>,
   self: { readonly nodeId: NodeId },
   { nodeId, address }: VoterAddress,

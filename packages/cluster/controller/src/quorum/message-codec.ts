@@ -9,7 +9,7 @@ import {
   type SnapshotMeta,
 } from '@moldau/raft';
 
-/** Terms and indexes are incremented from received values. This limit leaves room for that. */
+/** Highest term or index in a message. It leaves room to increment a received value. */
 const COUNT_MAX = Number.MAX_SAFE_INTEGER - 2 ** 32;
 
 /**

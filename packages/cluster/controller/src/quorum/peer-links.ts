@@ -3,7 +3,7 @@ import { type Message, type Replica, type ReplicaKey, replicaName } from '@molda
 import type { VoterAddress } from './formation.ts';
 import { PeerLink } from './peer-link.ts';
 
-/** Enough for the voters and observers of a large quorum. Beyond it the least recently used link is closed. */
+/** Maximum number of links to voters and observers. Beyond it the least recently used link is closed. */
 const LINKS_MAX = 128;
 /** Replicas whose address is remembered. Beyond it the address that was announced first is removed. */
 const ANNOUNCED_MAX = 128;
@@ -14,7 +14,7 @@ const PROBE_TIMEOUT_MS = 200;
  */
 const PROBES_MAX = 6;
 const PROBE_EVERY_MS = 10;
-/** A single refusal may come from a process that has just been replaced and does not listen yet. */
+/** Refused connections that show a peer as gone. A single one may come from a process that does not listen yet. */
 const REFUSALS_NEEDED = 2;
 
 type LinkPorts = Pick<Ports, 'clock' | 'timers' | 'rpc' | 'logger' | 'stopProcess'>;

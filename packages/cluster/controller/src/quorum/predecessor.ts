@@ -3,7 +3,7 @@ import { secondsText } from '@moldau/metadata';
 import type { Message } from '@moldau/raft';
 import type { ElectionCause } from '../quorum-node.ts';
 
-/** What a node has last seen of the leader of the quorum. If the node is elected next, that is the cause. */
+/** The last leader of the quorum that this node has seen. It explains the election if this node is elected next. */
 export class Predecessor {
   readonly #nodeId: NodeId;
   #last: { readonly nodeId: NodeId; readonly heardMs: number; readonly end?: string } | undefined;

@@ -23,7 +23,7 @@ export class Proposals {
     return this.#open.length;
   }
 
-  /** Must be called after the state machine has applied the entries. */
+  /** Resolves the proposals of these entries. Call this after the state machine has applied them. */
   committed(entries: readonly Entry[]): void {
     let settled = 0;
     for (const entry of entries) {
@@ -42,7 +42,7 @@ export class Proposals {
   }
 }
 
-/** Not NOT_CONTROLLER, which would mean that nothing was done. */
+/** Returns the error for an unknown outcome. NOT_CONTROLLER would mean that nothing was done. */
 function leadershipLost(): RequestError {
   return new RequestError(
     'REQUEST_TIMED_OUT',

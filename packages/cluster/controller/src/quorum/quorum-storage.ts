@@ -95,11 +95,11 @@ export class QuorumStorage {
       replay.apply(frame),
     );
     if (opening.kind === 'corrupt') {
-      throw lost(directory, `${opening.path} is damaged at byte ${opening.positionBytes}`);
+      throw lostDataError(directory, `${opening.path} is damaged at byte ${opening.positionBytes}`);
     }
     const { log } = opening;
-    if (known !== undefined && replay.frameCount === 0) throw lost(directory, 'its log is missing');
-    if (known === undefined && replay.entries.length > 0) throw lost(directory, 'meta.json is missing');
+    if (known !== undefined && replay.frameCount === 0) throw lostDataError(directory, 'its log is missing');
+    if (known === undefined && replay.entries.length > 0) throw lostDataError(directory, 'meta.json is missing');
     const meta = known ?? { nodeId: options.nodeId, directoryId: randomUuid(ports.random), clusterId: undefined };
     const parts = { lock, log, meta, hardState: replay.hardState, frames: replay.frames, snapshots };
     const storage = new QuorumStorage(ports.disk, directory, parts);
@@ -182,12 +182,12 @@ export class QuorumStorage {
   async #fitToSnapshot(entries: readonly Entry[], snapshot: SnapshotMeta | undefined): Promise<readonly Entry[]> {
     const first = entries[0];
     if (snapshot === undefined) {
-      if (first !== undefined && first.index !== 1) throw lost(this.#directory, 'its snapshots are missing');
+      if (first !== undefined && first.index !== 1) throw lostDataError(this.#directory, 'its snapshots are missing');
       return entries;
     }
     if (first === undefined || first.index === snapshot.index + 1) return entries;
     if (first.index > snapshot.index + 1)
-      throw lost(this.#directory, `entries ${snapshot.index + 1} to ${first.index - 1} are missing`);
+      throw lostDataError(this.#directory, `entries ${snapshot.index + 1} to ${first.index - 1} are missing`);
     if (entries[snapshot.index - first.index]?.term === snapshot.term) return entries;
     await this.#reset(snapshot);
     return [];
@@ -289,7 +289,7 @@ function checkOwner(meta: DirectoryMeta, options: StorageOptions): void {
   }
 }
 
-function lost(directory: string, what: string): QuorumDirectoryError {
+function lostDataError(directory: string, what: string): QuorumDirectoryError {
   return new QuorumDirectoryError(
     `${directory} has lost durable data: ${what}. Remove the directory, so that the node joins as a new replica, then replace its voter.`,
   );

@@ -32,7 +32,7 @@ import { Confirmations } from './confirmations.ts';
 import { ElectionTimer } from './election-timer.ts';
 import { describeVoters, type Introduction, type VoterAddress } from './formation.ts';
 import { FormationRunner } from './formation-runner.ts';
-import { askWhoItIs } from './introduce.ts';
+import { fetchIntroduction } from './introduce.ts';
 import { fromWire } from './message-codec.ts';
 import { PeerLinks } from './peer-links.ts';
 import { Predecessor } from './predecessor.ts';
@@ -314,7 +314,10 @@ export class RaftQuorumNode implements QuorumNode {
     const { nodeId, directoryId } = voter;
     if (directoryId === this.directoryId)
       return { features: this.#config.features, startedMs: this.#formation.startedMs };
-    const answer = await askWhoItIs(this.#ports, this.#config, { nodeId, address: this.#links.addressOf(voter) });
+    const answer = await fetchIntroduction(this.#ports, this.#config, {
+      nodeId,
+      address: this.#links.addressOf(voter),
+    });
     return answer?.directoryId === directoryId ? answer : undefined;
   }
 

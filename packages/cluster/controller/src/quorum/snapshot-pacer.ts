@@ -1,11 +1,11 @@
 import { type Random, randomInteger } from '@moldau/base';
 import type { Entry } from '@moldau/raft';
 
-/** A few MiB of log, and the most entries that a start replays. */
+/** Default number of entries between snapshots: a few MiB of log, and the most that a start replays. */
 const ENTRIES_DEFAULT = 20_000;
-/** A few entries can be large, so bytes also limit memory, disk space and the time of a start. */
+/** Default number of bytes between snapshots. It limits memory, disk space and start time if entries are large. */
 const BYTES_DEFAULT = 64 * 1024 * 1024;
-/** Encoding a large state takes a moment. Nodes that apply the same entries must not all pause at the same entry. */
+/** Earliest point of a snapshot, in percent of the interval. Nodes must not all pause to encode at one entry. */
 const EARLIEST_PERCENT = 75;
 
 /** Decides when enough entries have been applied for another snapshot. */

@@ -63,7 +63,7 @@ export function judgeStop(question: StopQuestion): StopVerdict {
     if (causes.length > 0) reasons.push(`${group.name} would ${harm}: ${causes.join(', ')}`);
     else warnings.push(`${group.name} will ${harm} while ${group.role} ${nodeId} is down`);
   }
-  return { reasons: bounded(reasons), warnings: bounded(warnings) };
+  return { reasons: limitLines(reasons), warnings: limitLines(warnings) };
 }
 
 /** Yields the groups that rely on the node. */
@@ -118,7 +118,7 @@ function afterReassignment(partition: PartitionState): PartitionState {
   return { ...partition, replicas, isr, addingReplicas: [], removingReplicas: [] };
 }
 
-function bounded(lines: readonly string[]): readonly string[] {
+function limitLines(lines: readonly string[]): readonly string[] {
   if (lines.length <= LINES_MAX) return lines;
   return [...lines.slice(0, LINES_MAX), `and ${lines.length - LINES_MAX} more partitions`];
 }

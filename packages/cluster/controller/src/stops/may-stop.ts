@@ -32,13 +32,13 @@ export async function askMayStop(
   try {
     return await channel.call(ControllerService.mayStop, request, { timeoutMs: ANSWER_TIMEOUT_MS });
   } catch (error) {
-    throw error instanceof RpcError ? unanswered(leaderId, error) : error;
+    throw error instanceof RpcError ? noResponseError(leaderId, error) : error;
   } finally {
     channel.close();
   }
 }
 
-function unanswered(leaderId: NodeId, cause: RpcError): RequestError {
+function noResponseError(leaderId: NodeId, cause: RpcError): RequestError {
   if (cause.code !== 'unimplemented')
     return new RequestError('REQUEST_TIMED_OUT', `Controller ${leaderId} did not answer: ${cause.message}`, { cause });
   const message = `The active controller ${leaderId} runs an older version, which does not know this request. Upgrade all controllers first.`;

@@ -14,7 +14,7 @@ import type { Decision } from '../managers/decision.ts';
 import type { VoterState } from '../quorum-node.ts';
 import { judgeStop } from './judge-stop.ts';
 
-/** In a reservation: the node does not have this role. */
+/** Marks a role that the node of a reservation does not have. */
 const NO_RUN = -1;
 const NOT_STORED =
   'below level 8 of metadata.version the reservation is lost when the active controller changes: stop one node at a time';

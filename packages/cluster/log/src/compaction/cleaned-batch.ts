@@ -24,11 +24,11 @@ import { APPEND_PREFIX_BYTES } from '../journal/partition-frames.ts';
 import type { OffsetMap } from './offset-map.ts';
 import { RECORDS_PER_STEP, walkInOrder } from './record-walk.ts';
 
-/** A larger batch could not be sent to followers: their journals hold it as one frame. */
+/** Maximum size of a compacted batch. The journal of a follower must hold it as one frame. */
 const BATCH_BYTES_MAX = FRAME_PAYLOAD_BYTES_MAX - APPEND_PREFIX_BYTES;
 
 /** The rules by which a pass keeps records. */
-export interface Survival {
+export interface KeepRules {
   /** Last offset of each key below `mapEnd`, as far as the keys occur in the dirty part of the log. */
   readonly map: OffsetMap;
   /** Records from this offset on are kept. */
@@ -67,33 +67,33 @@ export async function cleanedBatch(
   ports: CompressionPorts & { readonly checksum: Checksum },
   batch: Uint8Array,
   header: BatchHeader,
-  survival: Survival,
+  rules: KeepRules,
 ): Promise<Uint8Array | undefined> {
-  const hasForeignHorizon = deleteHorizonMs(header) !== ownHorizonMs(header, survival);
-  if (header.baseOffset >= survival.mapEnd && (isControl(header) || !hasForeignHorizon)) return batch;
-  if (isControl(header)) return cleanedMarker(ports, batch, header, survival);
-  if (header.recordCount === 0) return survival.isNeeded(header) ? batch : undefined;
-  if (survival.isAborted(header)) return survival.isNeeded(header) ? emptiedBatch(batch, ports.checksum) : undefined;
-  const kept = await keptRecords(ports, batch, header, survival);
+  const hasForeignHorizon = deleteHorizonMs(header) !== ownHorizonMs(header, rules);
+  if (header.baseOffset >= rules.mapEnd && (isControl(header) || !hasForeignHorizon)) return batch;
+  if (isControl(header)) return cleanedMarker(ports, batch, header, rules);
+  if (header.recordCount === 0) return rules.isNeeded(header) ? batch : undefined;
+  if (rules.isAborted(header)) return rules.isNeeded(header) ? emptiedBatch(batch, ports.checksum) : undefined;
+  const kept = await keptRecords(ports, batch, header, rules);
   if (kept === undefined) return batch;
-  if (kept.count === 0) return survival.isNeeded(header) ? emptiedBatch(batch, ports.checksum) : undefined;
+  if (kept.count === 0) return rules.isNeeded(header) ? emptiedBatch(batch, ports.checksum) : undefined;
   const isFirstDue =
     deleteHorizonMs(header) === undefined &&
     // Otherwise earlier records of a key may remain, and a reader of them must still find the tombstone later.
-    batchEndOffset(header) <= survival.mapEnd;
+    batchEndOffset(header) <= rules.mapEnd;
   const isHorizonDue = kept.hasTombstone && (hasForeignHorizon || isFirstDue);
   if (kept.count === header.recordCount && !isHorizonDue) return batch;
-  const horizonMs = isHorizonDue ? newHorizonMs(survival) : undefined;
+  const horizonMs = isHorizonDue ? newHorizonMs(rules) : undefined;
   const rebuilt = await rebuiltBatch(ports, header, kept, horizonMs);
   return rebuilt.length <= BATCH_BYTES_MAX ? rebuilt : batch;
 }
 
 /** Returns the delete horizon if the clock of this replica has set it. */
-function ownHorizonMs(header: BatchHeader, { isFromLeader = false }: Survival): number | undefined {
+function ownHorizonMs(header: BatchHeader, { isFromLeader = false }: KeepRules): number | undefined {
   return isFromLeader ? undefined : deleteHorizonMs(header);
 }
 
-function newHorizonMs({ nowMs, tombstoneMs }: Survival): number {
+function newHorizonMs({ nowMs, tombstoneMs }: KeepRules): number {
   return Math.min(nowMs + tombstoneMs, TIMESTAMP_END_MS - 1);
 }
 
@@ -101,15 +101,15 @@ async function cleanedMarker(
   ports: CompressionPorts & { readonly checksum: Checksum },
   batch: Uint8Array,
   header: BatchHeader,
-  survival: Survival,
+  rules: KeepRules,
 ): Promise<Uint8Array | undefined> {
-  if (!survival.isSwept(header) || survival.isNeeded(header)) return batch;
-  const horizonMs = ownHorizonMs(header, survival);
-  if (horizonMs !== undefined) return horizonMs <= survival.nowMs ? undefined : batch;
+  if (!rules.isSwept(header) || rules.isNeeded(header)) return batch;
+  const horizonMs = ownHorizonMs(header, rules);
+  if (horizonMs !== undefined) return horizonMs <= rules.nowMs ? undefined : batch;
   const plain = batch.subarray(BATCH_HEADER_BYTES);
   const { recordCount: count, maxTimestamp } = header;
   const kept = { plain, ranges: [0, plain.length], count, hasTombstone: false, maxTimestamp };
-  return rebuiltBatch(ports, header, kept, newHorizonMs(survival));
+  return rebuiltBatch(ports, header, kept, newHorizonMs(rules));
 }
 
 interface KeptRecords {
@@ -128,16 +128,16 @@ async function keptRecords(
   ports: CompressionPorts,
   batch: Uint8Array,
   header: BatchHeader,
-  survival: Survival,
+  rules: KeepRules,
 ): Promise<KeptRecords | undefined> {
   const ranges: number[] = [];
   let [count, hasTombstone, maxTimestamp] = [0, false, -1];
-  const horizonMs = ownHorizonMs(header, survival);
-  const isExpired = horizonMs !== undefined && horizonMs <= survival.nowMs;
+  const horizonMs = ownHorizonMs(header, rules);
+  const isExpired = horizonMs !== undefined && horizonMs <= rules.nowMs;
   const isKept = (plain: Uint8Array, { offsetDelta, key, valueBytes }: WalkedRecord): boolean => {
     const offset = header.baseOffset + offsetDelta;
-    if (offset >= survival.mapEnd) return true;
-    if (key === undefined || offset < survival.map.lastOffset(plain.subarray(...key))) return false;
+    if (offset >= rules.mapEnd) return true;
+    if (key === undefined || offset < rules.map.lastOffset(plain.subarray(...key))) return false;
     return valueBytes >= 0 || !isExpired;
   };
   const visit = (plain: Uint8Array, record: WalkedRecord): boolean => {

@@ -10,7 +10,7 @@ import {
 } from '@moldau/records';
 import type { Segment, SegmentFacts } from '../segment/segment.ts';
 import { scanSegment } from '../segment/segment-scan.ts';
-import { cleanedBatch, type Survival } from './cleaned-batch.ts';
+import { cleanedBatch, type KeepRules } from './cleaned-batch.ts';
 import { CompactedSegment } from './compacted-segment.ts';
 import type { CompactionTarget } from './compaction-target.ts';
 import { KeyDigest } from './key-digest.ts';
@@ -31,7 +31,7 @@ export interface CompactionHost {
   readonly nowMs: () => number;
   readonly mapBytesMax: number;
   /** Called after each read and write of this many bytes, and after each batch. Limits the rate and lets the event loop do other work. */
-  readonly spent: (bytes: number) => Promise<void>;
+  readonly throttle: (bytes: number) => Promise<void>;
   /** Whether the disk has room for a copy of this size. */
   readonly hasSpace: (bytes: number) => Promise<boolean>;
   /**
@@ -110,8 +110,8 @@ export class Compaction {
     for (const [index, sources] of groups.entries()) {
       const bytes = sources.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
       if (!this.#log.isCurrent() || !(await this.#host.hasSpace(waitingBytes + bytes))) break;
-      const survival = { map, mapEnd, nowMs: this.#host.nowMs(), tombstoneMs, isNeeded, isSwept };
-      const { compacted, isChanged } = await this.#copy(sources, survival, transactions);
+      const rules = { map, mapEnd, nowMs: this.#host.nowMs(), tombstoneMs, isNeeded, isSwept };
+      const { compacted, isChanged } = await this.#copy(sources, rules, transactions);
       if (isChanged) waiting.push({ sources, compacted });
       else await compacted.abandon();
       sourceBytes += bytes;
@@ -170,7 +170,7 @@ export class Compaction {
   /** Copies what survives of the sources to one new segment. */
   async #copy(
     sources: readonly Segment[],
-    rules: Omit<Survival, 'isAborted'>,
+    rules: Omit<KeepRules, 'isAborted'>,
     transactions: SweptTransactions,
   ): Promise<{ readonly compacted: CompactedSegment; readonly isChanged: boolean }> {
     const { directory, segments } = this.#log;
@@ -180,14 +180,14 @@ export class Compaction {
       const aborted = new AbortedBatches(await this.#log.abortedIn(source));
       // Only the compactions of this replica have written to later generations.
       const isFromLeader = source.generation === 0;
-      const survival = { ...rules, isFromLeader, isAborted: (header: BatchHeader) => aborted.has(header) };
+      const sourceRules = { ...rules, isFromLeader, isAborted: (header: BatchHeader) => aborted.has(header) };
       await this.#scan(source, 0, async (batch, header) => {
-        const kept = await cleanedBatch(this.#ports, batch, header, survival);
+        const kept = await cleanedBatch(this.#ports, batch, header, sourceRules);
         isChanged ||= kept !== batch;
         if (kept === undefined) return true;
         transactions.keep(header);
         await compacted.add(kept, source);
-        await this.#host.spent(kept.length);
+        await this.#host.throttle(kept.length);
         return true;
       });
     }
@@ -216,11 +216,11 @@ export class Compaction {
       await segments.use(segment, async ({ file, index, buffers }) => {
         const range = segments.rangeFrom(index.positionBelow(from), index, segment);
         let memory: Uint8Array | undefined;
-        const giveBack = (): void => {
+        const releaseChunks = (): void => {
           if (memory !== undefined) buffers.give(memory);
         };
         const take = (bytes: number): Uint8Array => {
-          giveBack();
+          releaseChunks();
           memory = buffers.take(bytes);
           return memory;
         };
@@ -235,11 +235,11 @@ export class Compaction {
             if (!isEpochRight) return false;
             offset = batchEndOffset(header);
             const goesOn = offset <= from || (await visit(batch, header));
-            await this.#host.spent(batch.length);
+            await this.#host.throttle(batch.length);
             return goesOn && this.#log.isCurrent();
           },
         );
-        giveBack();
+        releaseChunks();
         const isDamaged = !isEpochRight || scan.fault !== undefined;
         if (isDamaged && this.#log.isCurrent() && !segments.wasCut(segment, range)) this.#log.damaged(offset);
       });

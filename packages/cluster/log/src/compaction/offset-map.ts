@@ -1,7 +1,7 @@
 import { assert, type Offset } from '@moldau/base';
 import type { KeyDigest } from './key-digest.ts';
 
-/** 16 bytes digest and 8 bytes offset. */
+/** Size of a slot: 16 bytes of digest and 8 bytes of offset. */
 const SLOT_BYTES = 24;
 /** Share of the slots that may be used. A search visits 2.5 slots on average at this share, and 50 at 0.9. */
 const LOAD_MAX = 0.75;

@@ -132,7 +132,7 @@ export function decodeCheckpoint(payload: Uint8Array): Checkpoint {
   const lagMs = reader.int64() - writtenMs;
   const compacted = reader.remaining === 0 ? logs : withCompaction(logs, reader);
   const whole = reader.remaining === 0 ? compacted : withTransactions(compacted, reader);
-  return { sequence, nextLogNumber, logs: whole.map((log) => datedBack(log, lagMs)), writtenMs };
+  return { sequence, nextLogNumber, logs: whole.map((log) => shiftTimesBack(log, lagMs)), writtenMs };
 }
 
 function withCompaction(logs: readonly CheckpointedLog[], reader: ByteReader): CheckpointedLog[] {
@@ -160,7 +160,7 @@ function withTransactions(logs: readonly CheckpointedLog[], reader: ByteReader):
   return [...byNumber.values()];
 }
 
-function datedBack(log: CheckpointedLog, lagMs: number): CheckpointedLog {
+function shiftTimesBack(log: CheckpointedLog, lagMs: number): CheckpointedLog {
   const segments = log.segments.map((segment) => {
     return { ...segment, createdMs: segment.createdMs - lagMs, newestMs: segment.newestMs - lagMs };
   });

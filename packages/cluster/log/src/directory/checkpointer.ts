@@ -4,7 +4,7 @@ import type { FrameSequence } from '../journal/frame.ts';
 import type { LogNumber } from '../journal/partition-frames.ts';
 import type { LogCapture } from '../partition/log-types.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
-import { replaceTwofoldFile } from '../redundant-file.ts';
+import { replaceRedundantFile } from '../redundant-file.ts';
 import { CHECKPOINT_FILE_NAME, type CheckpointedLog, encodeCheckpoint } from './checkpoint-file.ts';
 import type { DirectoryCore } from './directory-core.ts';
 
@@ -68,7 +68,7 @@ export class Checkpointer {
 
   /** Runs a checkpoint of everything that was appended before the call. */
   run(options: { readonly forceState: boolean }): Promise<void> {
-    return this.alone(async () => {
+    return this.withoutCheckpoint(async () => {
       this.#isAsked = false;
       if (this.#core.isOffline) return;
       await this.#core.checkpointPrepares();
@@ -85,11 +85,11 @@ export class Checkpointer {
 
   /** Runs a checkpoint without a journal, because the journal was corrupt. The logs hold its intact part. */
   runWithoutJournal(sequence: FrameSequence): Promise<void> {
-    return this.alone(() => this.#write(this.#capture(true), sequence));
+    return this.withoutCheckpoint(() => this.#write(this.#capture(true), sequence));
   }
 
   /** Runs the work while no checkpoint runs, in the order of the calls. */
-  alone(work: () => Promise<void>): Promise<void> {
+  withoutCheckpoint(work: () => Promise<void>): Promise<void> {
     const done = this.#queue.then(() => this.#core.orFail(work()));
     this.#queue = done.catch(() => undefined);
     return done;
@@ -120,7 +120,7 @@ export class Checkpointer {
     const checkpoint = { sequence, nextLogNumber: this.#nextLogNumber(), logs, writtenMs: ageClock.nowMs() };
     const { kind, payload } = encodeCheckpoint(checkpoint, ports.clock.wallMs());
     const target = { directory: this.#core.path, name: CHECKPOINT_FILE_NAME };
-    await replaceTwofoldFile(ports, target, kind, payload);
+    await replaceRedundantFile(ports, target, kind, payload);
     this.#count++;
     this.#core.checkpointEnds();
   }

@@ -37,7 +37,7 @@ interface Job {
   readonly plan: CompactionPlan;
 }
 
-/** A compaction needs space for a copy of each segment. Encoded again, a batch may be a little larger. */
+/** Free space that a compaction needs per byte of a segment. A batch that is encoded again may grow a little. */
 const COPY_FACTOR = 1.1;
 
 /**
@@ -82,14 +82,14 @@ export class Cleaner {
     this.#isStopped = true;
     this.#timer?.cancel();
     this.#wake();
-    this.#rate.hurry();
+    this.#rate.endPause();
     return this.#running;
   }
 
   /** Resolves when no compaction uses the files of this log, which must be closed. */
   async leave(log: PartitionLog): Promise<void> {
     if (this.#current?.log !== log) return;
-    this.#rate.hurry();
+    this.#rate.endPause();
     // The loop handles a failure.
     await this.#current.done.catch(() => undefined);
   }
@@ -125,7 +125,7 @@ export class Cleaner {
         .sort((left, right) => compareUrgency(left.plan, right.plan));
       if (job === undefined || this.#core.isFull) {
         cancelled.clear();
-        await this.#rest(limits().backoffMs);
+        await this.#sleep(limits().backoffMs);
       } else if (!(await this.#compact(job, limits()))) cancelled.add(job.log);
     }
   }
@@ -139,11 +139,11 @@ export class Cleaner {
 
   /** Returns false when the compaction was cancelled. */
   async #compact({ log, plan }: Job, limits: CleanerLimits): Promise<boolean> {
-    const target = this.#latched(log.openForCompaction());
+    const target = this.#withStickyCancel(log.openForCompaction());
     const host: CompactionHost = {
       nowMs: () => this.#core.ageClock.nowMs(),
       mapBytesMax: limits.mapBytesMax,
-      spent: (bytes) => this.#rate.spent(bytes),
+      throttle: (bytes) => this.#rate.throttle(bytes),
       hasSpace: (bytes) => this.#hasSpace(log, bytes * COPY_FACTOR),
       swap: (replacements, compactedEnd) => this.#swap(log, target, replacements, compactedEnd),
     };
@@ -161,10 +161,10 @@ export class Cleaner {
   }
 
   /**
-   * Also cancels the compaction when the cleaner stops, and when appends have filled the disk. Once cancelled it stays so: an
-   * interrupted copy of a segment must never replace it.
+   * Returns a target that is also cancelled when the cleaner stops, and when appends have filled the disk. It then stays
+   * cancelled: an interrupted copy of a segment must never replace the segment.
    */
-  #latched(target: CompactionTarget): CompactionTarget {
+  #withStickyCancel(target: CompactionTarget): CompactionTarget {
     let isCancelled = false;
     return {
       ...target,
@@ -197,7 +197,7 @@ export class Cleaner {
   ): Promise<boolean> {
     const replaced: Segment[] = [];
     let isCancelled = false;
-    await this.#checkpoints.alone(async () => {
+    await this.#checkpoints.withoutCheckpoint(async () => {
       isCancelled = !target.isCurrent();
       if (isCancelled) return;
       for (const { sources, compacted } of replacements) replaced.push(...target.replace(sources, compacted));
@@ -220,7 +220,7 @@ export class Cleaner {
     this.#core.logger.info('log compacted', { directory, endOffset, sourceBytes, keptBytes, durationMs });
   }
 
-  #rest(ms: number): Promise<void> {
+  #sleep(ms: number): Promise<void> {
     if (this.#isOver) return Promise.resolve();
     return new Promise((resolve) => {
       this.#wake = resolve;

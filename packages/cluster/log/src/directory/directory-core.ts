@@ -180,7 +180,7 @@ export class DirectoryCore implements LogHost {
   }
 
   /** Closes all files. Later failures are ignored, since the directory no longer has an owner. */
-  async letGo(): Promise<void> {
+  async closeFiles(): Promise<void> {
     this.#isLetGo = true;
     await this.openSegments.closeAll();
     await this.#journal?.abandon();
@@ -329,7 +329,7 @@ export class DirectoryCore implements LogHost {
     this.#checkpointTimer?.cancel();
     this.logger.error('data directory is offline', { path: this.path, err: reason });
     const isFull = reason instanceof DiskError && reason.code === 'ENOSPC';
-    this.#events.onOffline(reason, isFull ? Promise.resolve() : this.#leaveNote());
+    this.#events.onOffline(reason, isFull ? Promise.resolve() : this.#writeFailureNote());
   }
 
   /** Prepares a checkpoint. When this resolves, only the checkpoint writes to the segments until it ends. */
@@ -362,7 +362,7 @@ export class DirectoryCore implements LogHost {
     this.#memorySinceCheckpoint += memory;
   }
 
-  /** Also limits the memory, which many small appends fill before they reach the limit in bytes. */
+  /** Whether a checkpoint is due. Memory counts too: small appends fill it before they reach the byte limit. */
   #isCheckpointDue(): boolean {
     const { checkpointBytes, unwrittenBytesMax } = this.config;
     if (this.#directBytesSinceCheckpoint >= checkpointBytes * DIRECT_CHECKPOINT_FACTOR) return true;
@@ -433,7 +433,7 @@ export class DirectoryCore implements LogHost {
     if (moved.length > 0) this.#events.onFlushed(moved);
   }
 
-  async #leaveNote(): Promise<void> {
+  async #writeFailureNote(): Promise<void> {
     let timer: Timer | undefined;
     const late = new Promise<void>((resolve) => {
       timer = this.ports.timers.after(NOTE_MS_MAX, resolve);

@@ -5,7 +5,7 @@ import { FrameLog } from '../journal/frame-log.ts';
 import type { FrameLogCorruption } from '../journal/frame-recovery.ts';
 import { decodeJournalFrame } from '../journal/partition-frames.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
-import { readTwofoldFile, replaceTwofoldFile, type TwofoldFile } from '../redundant-file.ts';
+import { type RedundantFile, readRedundantFile, replaceRedundantFile } from '../redundant-file.ts';
 import { CHECKPOINT_FILE_NAME, type Checkpoint, checkpointKind, decodeCheckpoint } from './checkpoint-file.ts';
 import { confirmWritten } from './confirm-written.ts';
 import { type RecoveryPorts, recoverLog } from './log-recovery.ts';
@@ -107,14 +107,14 @@ export async function recoverDirectory(
 async function readCheckpoint(
   ports: FilePorts,
   directory: string,
-): Promise<Pick<TwofoldFile, 'damaged'> & { readonly checkpoint: Checkpoint }> {
+): Promise<Pick<RedundantFile, 'damaged'> & { readonly checkpoint: Checkpoint }> {
   const target = { directory, name: CHECKPOINT_FILE_NAME };
-  const { file, damaged } = await readTwofoldFile(ports, target, 'checkpoint');
+  const { file, damaged } = await readRedundantFile(ports, target, 'checkpoint');
   if (file.kind === 'valid') {
     const checkpoint = decodeCheckpoint(file.payload);
     // An older copy may name segments that a compaction has replaced. The recovery removes their files.
     const kind = checkpointKind(checkpoint);
-    if (damaged === 'copy' && kind !== 'checkpoint') await replaceTwofoldFile(ports, target, kind, file.payload);
+    if (damaged === 'copy' && kind !== 'checkpoint') await replaceRedundantFile(ports, target, kind, file.payload);
     return { checkpoint, damaged };
   }
   throw checkpointRefused(directory, file.kind === 'missing' ? 'it is missing' : file.fault);
@@ -139,7 +139,7 @@ async function settleDirectories(ports: RecoveryPorts & StartPorts, redo: Redo):
     // An empty directory belongs to a creation that never became durable.
     const isEmpty = (await ports.disk.list(path)).length === 0;
     if (deleted.has(name) || isEmpty) await ports.disk.removeDirectory(path);
-    else await strays.putAside(name, ports.clock.wallMs());
+    else await strays.moveAside(name, ports.clock.wallMs());
   }
   await ports.disk.syncDirectory(ports.directory);
 }

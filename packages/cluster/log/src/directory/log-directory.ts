@@ -16,7 +16,7 @@ import type { ReplicaName } from '../journal/partition-frames.ts';
 import type { LogConfig, LogDirectoryConfig } from '../log-config.ts';
 import { PartitionLog } from '../partition/partition-log.ts';
 import { StateFiles } from '../partition/state-files.ts';
-import { replaceTwofoldFile } from '../redundant-file.ts';
+import { replaceRedundantFile } from '../redundant-file.ts';
 import { SegmentStore } from '../segment/segment-store.ts';
 import { CHECKPOINT_FILE_NAME, encodeCheckpoint } from './checkpoint-file.ts';
 import { Checkpointer } from './checkpointer.ts';
@@ -31,7 +31,7 @@ import {
   removeCleanMarker,
 } from './directory-recovery.ts';
 import { directorySamples } from './directory-samples.ts';
-import { checkSetUp, type DirectoryMeta, mendMeta, openMeta } from './meta.ts';
+import { checkSetUp, type DirectoryMeta, openMeta, repairMeta } from './meta.ts';
 import { parseReplicaDirectoryName, replicaDirectoryName } from './replica-directory.ts';
 import { Scrubber } from './scrubber.ts';
 import { Strays } from './strays.ts';
@@ -93,8 +93,8 @@ export class LogDirectory {
     this.#logs = opened.logs;
     this.#nextLogNumber = opened.recovered.nextLogNumber;
     this.#checkpoints = new Checkpointer(core, opened.logs, () => this.#nextLogNumber);
-    const mendDirectory = (): Promise<void> => mendMeta(core.ports, core.path, opened.meta);
-    this.#scrubber = new Scrubber(core, opened.logs, this.#checkpoints, mendDirectory);
+    const repairDirectory = (): Promise<void> => repairMeta(core.ports, core.path, opened.meta);
+    this.#scrubber = new Scrubber(core, opened.logs, this.#checkpoints, repairDirectory);
     this.#cleaner = new Cleaner(core, opened.logs, this.#checkpoints);
     this.path = core.path;
     this.directoryId = opened.meta.directoryId;
@@ -129,7 +129,7 @@ export class LogDirectory {
       return directory;
     } catch (error) {
       core.stop();
-      await core.letGo();
+      await core.closeFiles();
       await lock.release();
       throw error;
     }
@@ -211,7 +211,7 @@ export class LogDirectory {
     await this.#core.durable();
     const moved = logs.map((log) => {
       const name = replicaDirectoryName(log.name);
-      return this.#remove(log, () => this.#strays.putAside(name, this.#core.ports.clock.wallMs()));
+      return this.#remove(log, () => this.#strays.moveAside(name, this.#core.ports.clock.wallMs()));
     });
     await Promise.all(moved);
   }
@@ -283,15 +283,15 @@ export class LogDirectory {
       if (options.clean && !this.#core.isOffline) await this.#core.drain();
       this.#isClosed = true;
       this.#core.stop();
-      if (options.clean && !this.#core.isOffline) await this.#leaveClean();
+      if (options.clean && !this.#core.isOffline) await this.#writeCleanMarker();
     } catch (error) {
       // onOffline has reported the failed disk. The files must be closed anyway.
       if (!this.#core.isOffline) throw error;
     }
-    await this.#letGo();
+    await this.#closeFiles();
   }
 
-  async #leaveClean(): Promise<void> {
+  async #writeCleanMarker(): Promise<void> {
     await this.#checkpoints.run({ forceState: true });
     await this.#core.frames.close();
     if (!this.#isReported) return;
@@ -299,13 +299,13 @@ export class LogDirectory {
     await this.#core.orFail(replaceCheckedFile(this.#core.ports, target, 'clean', new Uint8Array(0)));
   }
 
-  async #letGo(): Promise<void> {
+  async #closeFiles(): Promise<void> {
     this.#isClosed = true;
     this.#core.stop();
-    await this.#checkpoints.alone(() => Promise.resolve());
+    await this.#checkpoints.withoutCheckpoint(() => Promise.resolve());
     await this.#strayWork;
     for (const log of this.#logs.values()) log.close();
-    await this.#core.letGo();
+    await this.#core.closeFiles();
     await this.#lock.release();
   }
 
@@ -352,7 +352,7 @@ export class LogDirectory {
     const done = this.#cleaner
       .leave(log)
       .then(() =>
-        this.#checkpoints.alone(async () => {
+        this.#checkpoints.withoutCheckpoint(async () => {
           await log.closeFiles();
           if (this.#core.isOffline) return;
           await this.#core.settled();
@@ -400,7 +400,7 @@ async function openLocked(core: DirectoryCore, options: LogDirectoryOptions): Pr
   if (isNew) {
     const checkpoint = { sequence: 0, nextLogNumber: 0, logs: [], writtenMs: core.ageClock.nowMs() };
     const { kind, payload } = encodeCheckpoint(checkpoint, ports.clock.wallMs());
-    await replaceTwofoldFile(ports, { directory: path, name: CHECKPOINT_FILE_NAME }, kind, payload);
+    await replaceRedundantFile(ports, { directory: path, name: CHECKPOINT_FILE_NAME }, kind, payload);
   }
   const marker = await readCheckedFile(ports, `${path}/${CLEAN_FILE_NAME}`, 'clean');
   const isClean = marker.kind === 'valid';

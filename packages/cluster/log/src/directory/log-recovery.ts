@@ -6,7 +6,7 @@ import type { LogHost } from '../partition/log-host.ts';
 import type { RedoOperation } from '../partition/log-types.ts';
 import { PartitionLog } from '../partition/partition-log.ts';
 import { ProducerState } from '../partition/producer-state.ts';
-import { recallProducers } from '../partition/rebuild-producers.ts';
+import { restoreProducers } from '../partition/rebuild-producers.ts';
 import { StateFiles } from '../partition/state-files.ts';
 import { type AbortedTransaction, abortedBy } from '../segment/aborted-transactions.ts';
 import type { OpenSegments } from '../segment/open-segments.ts';
@@ -33,7 +33,7 @@ export interface RecoveryPorts {
 const UNTIL_CONFIGURED: LogConfig = { ...LOG_CONFIG_DEFAULT, retentionMs: -1, retentionBytes: -1 };
 
 /** The result of reading the segments up to their end, or up to the first damaged batch. */
-interface Learnt {
+interface ScanResult {
   readonly producers: ProducerState;
   readonly damage: { readonly offset: Offset; readonly positionBytes: number } | undefined;
   /** Size of the batches after the state file. */
@@ -67,9 +67,9 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, isJournalS
   stateFiles.truncateTo(redo.reset === undefined ? redo.base : -1);
   const epochs = new EpochHistory();
   epochs.replaceWith(redo.reset?.epochs ?? redo.epochs);
-  const learnt = await learnUpToDamage(ports, redo, { segments, stateFiles, epochs }, missing);
-  const { damage } = learnt;
-  if (damage === undefined && isJournalSound && !ports.isClean) await segments.cutUnpromised();
+  const scan = await scanUpToDamage(ports, redo, { segments, stateFiles, epochs }, missing);
+  const { damage } = scan;
+  if (damage === undefined && isJournalSound && !ports.isClean) await segments.cutTornTail();
   const endOffset = damage?.offset ?? redo.base;
   epochs.truncateTo(endOffset);
   const parts = { number: redo.number, name: redo.name, directory, segments, stateFiles };
@@ -80,14 +80,14 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, isJournalS
     damagedAt: damage?.offset ?? redo.damagedAt,
     isSoundBefore: redo.damagedAt === undefined,
     epochs: epochs.entries,
-    producers: learnt.producers.encode(),
-    bytesSinceState: learnt.bytesRead,
+    producers: scan.producers.encode(),
+    bytesSinceState: scan.bytesRead,
     compactedEnd: Math.min(redo.compactedEnd, endOffset),
-    aborted: learnt.aborted.filter(({ markerOffset }) => markerOffset < endOffset),
+    aborted: scan.aborted.filter(({ markerOffset }) => markerOffset < endOffset),
     abortedEnd: Math.min(redo.abortedEnd, endOffset),
   });
   if (damage === undefined) log.replay(redo);
-  else await keepAside(ports.disk, directory, redo.operations);
+  else await saveUnappendable(ports.disk, directory, redo.operations);
   log.setHighWatermark(Math.min(Math.max(redo.highWatermark, log.startOffset), log.endOffset));
   return log;
 }
@@ -97,7 +97,7 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, isJournalS
  * so they cannot be appended. They are intact, though, and may be the only copy of these records, so they are kept
  * before the journal is trimmed.
  */
-async function keepAside(disk: Disk, directory: string, operations: readonly RedoOperation[]): Promise<void> {
+async function saveUnappendable(disk: Disk, directory: string, operations: readonly RedoOperation[]): Promise<void> {
   const appends = operations.filter((operation) => operation.kind === 'append');
   const [first] = appends;
   if (first === undefined) return;
@@ -118,7 +118,11 @@ async function keepAside(disk: Disk, directory: string, operations: readonly Red
 }
 
 /** Returns the first segment that the checkpoint names and that is missing although it was still needed. */
-function firstMissing(facts: readonly SegmentFacts[], kept: readonly SegmentFacts[], redo: LogRedo): Learnt['damage'] {
+function firstMissing(
+  facts: readonly SegmentFacts[],
+  kept: readonly SegmentFacts[],
+  redo: LogRedo,
+): ScanResult['damage'] {
   for (const [index, each] of facts.entries()) {
     const end = facts[index + 1]?.baseOffset ?? redo.base;
     if (!kept.includes(each) && end > redo.startOffset) {
@@ -128,7 +132,7 @@ function firstMissing(facts: readonly SegmentFacts[], kept: readonly SegmentFact
   return undefined;
 }
 
-function earlier(left: Learnt['damage'], right: Learnt['damage']): Learnt['damage'] {
+function earlierDamage(left: ScanResult['damage'], right: ScanResult['damage']): ScanResult['damage'] {
   if (left === undefined || right === undefined) return left ?? right;
   return left.offset <= right.offset ? left : right;
 }
@@ -145,26 +149,26 @@ interface Sources {
  *
  * @param known damage that is known before the segments are read
  */
-async function learnUpToDamage(
+async function scanUpToDamage(
   ports: RecoveryPorts,
   redo: LogRedo,
   sources: Sources,
-  known: Learnt['damage'],
-): Promise<Learnt> {
-  let learnt = await learn(ports, redo, sources);
-  let damage = earlier(known, learnt.damage);
+  known: ScanResult['damage'],
+): Promise<ScanResult> {
+  let scan = await scanSegments(ports, redo, sources);
+  let damage = earlierDamage(known, scan.damage);
   while (damage !== undefined) {
     await sources.segments.quarantineFrom(damage.offset, damage.positionBytes);
     sources.stateFiles.truncateTo(damage.offset);
-    if (!learnt.producers.reachesBeyond(damage.offset)) break;
-    learnt = await learn(ports, { ...redo, base: damage.offset }, sources);
-    if (learnt.damage === undefined || learnt.damage.offset >= damage.offset) break;
-    damage = learnt.damage;
+    if (!scan.producers.reachesBeyond(damage.offset)) break;
+    scan = await scanSegments(ports, { ...redo, base: damage.offset }, sources);
+    if (scan.damage === undefined || scan.damage.offset >= damage.offset) break;
+    damage = scan.damage;
   }
-  return { ...learnt, damage };
+  return { ...scan, damage };
 }
 
-async function learn(ports: RecoveryPorts, redo: LogRedo, { segments, stateFiles, epochs }: Sources): Promise<Learnt> {
+async function scanSegments(ports: RecoveryPorts, redo: LogRedo, { segments, stateFiles, epochs }: Sources): Promise<ScanResult> {
   const producers = new ProducerState();
   if (redo.reset !== undefined) {
     producers.replaceWith(redo.reset.producers);
@@ -173,7 +177,7 @@ async function learn(ports: RecoveryPorts, redo: LogRedo, { segments, stateFiles
     return { producers, damage: undefined, bytesRead: 0, aborted: [] };
   }
   const state = await stateFiles.load(redo.base);
-  const known = recallProducers(producers, state, segments.segments[0]?.baseOffset ?? redo.base);
+  const known = restoreProducers(producers, state, segments.segments[0]?.baseOffset ?? redo.base);
   if (ports.isClean && known === redo.base && redo.abortedEnd === redo.base)
     return { producers, damage: undefined, bytesRead: 0, aborted: [] };
   const nowMs = ports.host.ageClock.nowMs();
@@ -201,7 +205,7 @@ async function scanFrom(
   from: Offset,
   logEnd: Offset,
   take: (batch: Uint8Array, header: BatchHeader) => void,
-): Promise<Learnt['damage']> {
+): Promise<ScanResult['damage']> {
   const { segments: store, epochs, checksum } = log;
   const historyStart = epochs.entries[0]?.startOffset ?? logEnd;
   let end: Offset = from;

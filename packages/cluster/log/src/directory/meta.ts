@@ -12,7 +12,7 @@ import {
   uuidToBytes,
 } from '@moldau/base';
 import type { FilePorts } from '../checked-file.ts';
-import { readTwofoldFile, replaceTwofoldFile } from '../redundant-file.ts';
+import { readRedundantFile, replaceRedundantFile } from '../redundant-file.ts';
 import { parseReplicaDirectoryName } from './replica-directory.ts';
 import type { UnreportedVerdict } from './verdict.ts';
 
@@ -72,7 +72,7 @@ export async function openMeta(
   unreported: UnreportedVerdict,
 ): Promise<DirectoryMeta & { readonly isNew: boolean }> {
   const target = { directory: path, name: META_FILE_NAME };
-  const { file, damaged } = await readTwofoldFile(ports, target, 'meta');
+  const { file, damaged } = await readRedundantFile(ports, target, 'meta');
   if (file.kind === 'invalid') {
     throw new DirectoryRefusedError('damaged', `${path}/${META_FILE_NAME}: ${file.fault}. Restore it`);
   }
@@ -84,7 +84,7 @@ export async function openMeta(
     const meta = { ...owner, directoryId: randomUuid(ports.random) };
     // Write the verdict before the meta file: a later start that finds the meta file regards the directory as existing.
     await unreported.leave('new');
-    await replaceTwofoldFile(ports, target, 'meta', encodeMeta(meta));
+    await replaceRedundantFile(ports, target, 'meta', encodeMeta(meta));
     return { ...meta, isNew: true };
   }
   const meta = decodeMeta(file.payload);
@@ -97,15 +97,15 @@ export async function openMeta(
     throw new DirectoryRefusedError('foreign', `${path} belongs to node ${meta.nodeId}, ${advice}`);
   }
   // A missing copy waits for the first scrub. A start writes as little as possible, since the disk may be full.
-  if (damaged === 'file') await replaceTwofoldFile(ports, target, 'meta', file.payload);
+  if (damaged === 'file') await replaceRedundantFile(ports, target, 'meta', file.payload);
   return { ...meta, isNew: false };
 }
 
 /** Writes the meta file and its copy again if one of them is damaged. Durable when resolved. */
-export async function mendMeta(ports: FilePorts, path: string, meta: DirectoryMeta): Promise<void> {
+export async function repairMeta(ports: FilePorts, path: string, meta: DirectoryMeta): Promise<void> {
   const target = { directory: path, name: META_FILE_NAME };
-  const { damaged } = await readTwofoldFile(ports, target, 'meta');
-  if (damaged !== 'none') await replaceTwofoldFile(ports, target, 'meta', encodeMeta(meta));
+  const { damaged } = await readRedundantFile(ports, target, 'meta');
+  if (damaged !== 'none') await replaceRedundantFile(ports, target, 'meta', encodeMeta(meta));
 }
 
 function encodeMeta(meta: DirectoryMeta): Uint8Array {

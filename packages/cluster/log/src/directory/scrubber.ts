@@ -20,7 +20,7 @@ export class Scrubber {
   readonly #logs: ReadonlyMap<string, PartitionLog>;
   readonly #checkpoints: Checkpointer;
   /** Repairs files that belong to no log. */
-  readonly #mendDirectory: () => Promise<void>;
+  readonly #repairDirectory: () => Promise<void>;
   #timer: Timer | undefined;
   #wake: () => void = () => undefined;
   #running: Promise<void> = Promise.resolve();
@@ -32,12 +32,12 @@ export class Scrubber {
     core: DirectoryCore,
     logs: ReadonlyMap<string, PartitionLog>,
     checkpoints: Checkpointer,
-    mendDirectory: () => Promise<void>,
+    repairDirectory: () => Promise<void>,
   ) {
     this.#core = core;
     this.#logs = logs;
     this.#checkpoints = checkpoints;
-    this.#mendDirectory = mendDirectory;
+    this.#repairDirectory = repairDirectory;
   }
 
   get passCount(): number {
@@ -68,11 +68,11 @@ export class Scrubber {
     const { clock } = this.#core.ports;
     const { scrubMs } = this.#core.config;
     // Brokers that start together should not scrub together.
-    await this.#rest(Math.min(START_MS * (1 + randomFraction(this.#core.ports.random)), scrubMs));
+    await this.#sleep(Math.min(START_MS * (1 + randomFraction(this.#core.ports.random)), scrubMs));
     while (!this.#isOver) {
       const startedMs = clock.nowMs();
       await this.#pass();
-      await this.#rest(startedMs + scrubMs - clock.nowMs());
+      await this.#sleep(startedMs + scrubMs - clock.nowMs());
     }
   }
 
@@ -83,9 +83,9 @@ export class Scrubber {
     const first = Math.floor(randomFraction(this.#core.ports.random) * logs.length);
     for (const log of [...logs.slice(first), ...logs.slice(0, first)]) {
       await log.verify((bytes) => this.#paced(bytes));
-      await log.mend((work) => this.#alone(work));
+      await log.repair((work) => this.#withoutCheckpoint(work));
     }
-    await this.#alone(this.#mendDirectory);
+    await this.#withoutCheckpoint(this.#repairDirectory);
     if (this.#isOver) return;
     // The checkpoint writes its own files again, and the files that were found out of date.
     this.#checkpoints.ask();
@@ -93,18 +93,18 @@ export class Scrubber {
   }
 
   /** Runs the work while no checkpoint writes, unless the scrub has ended. */
-  #alone(work: () => Promise<void>): Promise<void> {
-    return this.#isOver ? Promise.resolve() : this.#checkpoints.alone(work);
+  #withoutCheckpoint(work: () => Promise<void>): Promise<void> {
+    return this.#isOver ? Promise.resolve() : this.#checkpoints.withoutCheckpoint(work);
   }
 
   /** Limits the read rate. Returns false when the scrub must end. */
   async #paced(bytes: number): Promise<boolean> {
     this.#readBytes += bytes;
-    await this.#rest((bytes / BYTES_PER_SECOND) * 1000);
+    await this.#sleep((bytes / BYTES_PER_SECOND) * 1000);
     return !this.#isOver;
   }
 
-  #rest(ms: number): Promise<void> {
+  #sleep(ms: number): Promise<void> {
     if (this.#isOver) return Promise.resolve();
     return new Promise((resolve) => {
       this.#wake = resolve;

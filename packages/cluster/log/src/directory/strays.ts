@@ -24,7 +24,7 @@ export class Strays {
   }
 
   /** Moves the directory of a replica, unless it has already been moved. Durable when resolved. */
-  async putAside(name: string, nowWallMs: number): Promise<void> {
+  async moveAside(name: string, nowWallMs: number): Promise<void> {
     await this.#disk.makeDirectory(this.#path);
     // The same replica may be moved twice, and a directory cannot be renamed to an existing one.
     const taken = new Set((await this.#disk.list(this.#path)).map((entry) => entry.name));

@@ -8,7 +8,7 @@ const COMPACT_MIN = 4096;
 /**
  * Maximum number of appends that are skipped because their segments do not have them yet. Later ones may be in theirs.
  */
-const PASSED_MAX = 16;
+const SKIPPED_MAX = 16;
 
 /**
  * Limits the memory of the tails of all logs in a directory. The oldest append of any log is dropped first, as soon as
@@ -51,7 +51,7 @@ export class TailCache {
     let passedCount = 0;
     for (let log = this.#queue[this.#head]; log !== undefined; log = this.#queue[this.#head]) {
       if (log.memoryBytes > 0) {
-        if (this.#bytes <= this.#bytesMax || passedCount === PASSED_MAX) break;
+        if (this.#bytes <= this.#bytesMax || passedCount === SKIPPED_MAX) break;
         const freed = log.dropOldest();
         this.#bytes -= freed;
         if (freed === 0) {

@@ -9,8 +9,8 @@ import { type FilePorts, readCheckedFile, replaceCheckedFile } from '../checked-
  */
 export type DirectoryVerdict = 'clean' | 'crashed-intact' | 'damaged' | 'new';
 
-/** Ordered by how much is lost. The index is the byte in the file. */
-const WORSE: readonly DirectoryVerdict[] = ['clean', 'crashed-intact', 'damaged', 'new'];
+/** The verdicts, ordered by how much is lost. The index is the byte in the file. */
+const VERDICTS_BY_LOSS: readonly DirectoryVerdict[] = ['clean', 'crashed-intact', 'damaged', 'new'];
 
 const FILE_NAME = 'unreported';
 
@@ -42,7 +42,7 @@ export class UnreportedVerdict {
   /** Durable when resolved. */
   async leave(verdict: DirectoryVerdict): Promise<void> {
     this.#isThere = true;
-    const payload = new ByteWriter(1).int8(WORSE.indexOf(verdict)).finish();
+    const payload = new ByteWriter(1).int8(VERDICTS_BY_LOSS.indexOf(verdict)).finish();
     await replaceCheckedFile(this.#ports, { directory: this.#directory, name: FILE_NAME }, 'unreported', payload);
   }
 
@@ -57,11 +57,11 @@ export class UnreportedVerdict {
 
 /** Returns the verdict with the greater loss. */
 export function worseVerdict(left: DirectoryVerdict, right: DirectoryVerdict): DirectoryVerdict {
-  return WORSE.indexOf(left) > WORSE.indexOf(right) ? left : right;
+  return VERDICTS_BY_LOSS.indexOf(left) > VERDICTS_BY_LOSS.indexOf(right) ? left : right;
 }
 
 function decode(payload: Uint8Array): DirectoryVerdict {
-  const verdict = WORSE[new ByteReader(payload).int8()];
+  const verdict = VERDICTS_BY_LOSS[new ByteReader(payload).int8()];
   if (verdict === undefined)
     throw new MalformedBytesError('unknown verdict in the unreported file; a newer version wrote it');
   return verdict;

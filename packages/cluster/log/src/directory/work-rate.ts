@@ -2,9 +2,9 @@ import { type Clock, type Timer, type Timers, yieldToIo } from '@moldau/base';
 
 /** Work after which the event loop gets a turn: up to 2 ms for small records. */
 const SLICE_BYTES = 64 * 1024;
-/** Shorter pauses are added up, since timers are not exact. */
+/** Shortest pause. Shorter ones are added up, since timers are not exact. */
 const PAUSE_MS_MIN = 10;
-/** A changed rate applies after this time at the latest. */
+/** Longest pause, and so the longest time until a changed rate applies. */
 const PAUSE_MS_MAX = 1000;
 
 /** Limits background work to a number of bytes per second, and lets the event loop do other work in between. */
@@ -27,7 +27,7 @@ export class WorkRate {
   }
 
   /** Resolves when the work may go on. */
-  async spent(bytes: number): Promise<void> {
+  async throttle(bytes: number): Promise<void> {
     this.#sliceBytes += bytes;
     if (this.#sliceBytes < SLICE_BYTES) return;
     this.#aheadBytes += this.#sliceBytes;
@@ -41,7 +41,7 @@ export class WorkRate {
   }
 
   /** Ends the current pause, because the work is cancelled. */
-  hurry(): void {
+  endPause(): void {
     this.#timer?.cancel();
     this.#wake(true);
   }

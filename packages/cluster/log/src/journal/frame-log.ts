@@ -28,7 +28,7 @@ export type FrameLogOpening =
   | FrameLogCorruption;
 
 const FILE_BYTES_MAX_DEFAULT = 16 * 1024 * 1024;
-/** Linux accepts at most 1024 parts in one writev. */
+/** Maximum number of buffers in one write. Linux accepts no more in one writev. */
 const WRITE_PARTS_MAX = 1024;
 
 /** A write outside the log that belongs to a frame. */

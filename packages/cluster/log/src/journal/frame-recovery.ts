@@ -2,7 +2,7 @@ import { assert, type Checksum, type Disk, type DiskFile, type Random } from '@m
 import { FILE_HEADER_BYTES, FRAME_HEADER_BYTES, type Frame, type FrameSequence } from './frame.ts';
 import { type FileScan, scanFile } from './frame-scan.ts';
 
-/** More digits than the largest safe integer has, so that names sort in numeric order. */
+/** Digits of a file name. The largest safe integer has fewer, so names sort in numeric order. */
 const NAME_DIGITS = 20;
 const NAME_PATTERN = /^(\d{20})\.frames$/;
 
@@ -88,10 +88,11 @@ export async function recoverFiles(
   const first = files[0];
   if (first === undefined) {
     const needed = options.neededSequence ?? 0;
-    return needed > 0 ? lost(options.directory, 0, 0, needed) : emptyTail(options.firstSequence ?? 0);
+    return needed > 0 ? lostFrames(options.directory, 0, 0, needed) : emptyTail(options.firstSequence ?? 0);
   }
   const needed = options.neededSequence ?? first.firstSequence;
-  if (first.firstSequence > needed) return { ...lost(first.path, 0, needed, first.firstSequence), isTrimmed: true };
+  if (first.firstSequence > needed)
+    return { ...lostFrames(first.path, 0, needed, first.firstSequence), isTrimmed: true };
 
   let expected: { firstSequence: FrameSequence; previousCrc: number | undefined } = {
     firstSequence: first.firstSequence,
@@ -109,15 +110,15 @@ export async function recoverFiles(
       // was synced. This does not hold when the owner knows of a frame in this file.
       const isKnown = needed > expected.firstSequence;
       if (isLast && bytes.length <= FILE_HEADER_BYTES && !isKnown)
-        return withoutUnborn(ports, options, path, intact, expected);
-      return lost(path, 0, expected.firstSequence, Math.max(needed, expected.firstSequence + 1));
+        return dropUncreatedFile(ports, options, path, intact, expected);
+      return lostFrames(path, 0, expected.firstSequence, Math.max(needed, expected.firstSequence + 1));
     }
     const nextFile = files[index + 1];
     if (nextFile === undefined) return finishLast(ports, options, { file, bytes, scan, intact }, onFrame);
     for (const frame of scan.frames) onFrame(frame);
     await file.close();
     if (scan.endSequence !== nextFile.firstSequence || scan.endBytes !== bytes.length) {
-      return lost(path, scan.endBytes, scan.endSequence, nextFile.firstSequence);
+      return lostFrames(path, scan.endBytes, scan.endSequence, nextFile.firstSequence);
     }
     intact.push({ path, firstSequence: expected.firstSequence, sizeBytes: bytes.length });
     expected = { firstSequence: scan.endSequence, previousCrc: scan.endCrc };
@@ -141,10 +142,10 @@ async function finishLast(
 ): Promise<RecoveredFiles | FrameLogCorruption> {
   const { file, bytes, intact } = last;
   const durableEnd = Math.max(last.scan.durableEnd, options.neededSequence ?? 0);
-  const { scan, besideEnd } = await handOut(last.scan, durableEnd, options, onFrame);
+  const { scan, besideEnd } = await replayFrames(last.scan, durableEnd, options, onFrame);
   if (durableEnd > scan.endSequence) {
     await file.close();
-    return lost(file.path, scan.endBytes, scan.endSequence, durableEnd);
+    return lostFrames(file.path, scan.endBytes, scan.endSequence, durableEnd);
   }
   const cutBytes = bytes.length - scan.endBytes;
   if (cutBytes > 0) await file.truncate(scan.endBytes);
@@ -167,7 +168,7 @@ async function finishLast(
 }
 
 /** Passes on the frames up to the first one that was never reported as durable and whose own write is incomplete. */
-async function handOut(
+async function replayFrames(
   scan: FileScan,
   durableEnd: FrameSequence,
   { confirm }: FrameLogOptions,
@@ -206,7 +207,7 @@ function unnamedStartBytes(scan: FileScan): number {
  * The creation of the last file did not become durable. The log ends with the file before it, and the next flush
  * creates a new file.
  */
-async function withoutUnborn(
+async function dropUncreatedFile(
   ports: FrameLogPorts,
   options: FrameLogOptions,
   path: string,
@@ -224,7 +225,7 @@ function emptyTail(endSequence: FrameSequence): RecoveredFiles {
   return { kind: 'recovered', files: [], file: undefined, ...position, cutBytes: 0 };
 }
 
-function lost(
+function lostFrames(
   path: string,
   positionBytes: number,
   sequence: FrameSequence,

@@ -55,7 +55,7 @@ export function followerFault(
  * Returns the bytes, copied if they would keep a buffer alive that is more than twice as large. Batches of one message
  * share its memory, but the tail counts only the batch. A copy of 100 KiB takes about 20 µs.
  */
-export function detached(bytes: Uint8Array): Uint8Array {
+export function copyIfOversized(bytes: Uint8Array): Uint8Array {
   return bytes.buffer.byteLength > bytes.length * 2 ? bytes.slice() : bytes;
 }
 

@@ -49,7 +49,7 @@ export interface LogBeginnings {
   readonly compactedEnd: Offset;
   /** Aborted transactions that the files of the segments do not contain, in the order of their markers. */
   readonly aborted: readonly AbortedTransaction[];
-  /** These files contain all aborted transactions whose markers lie below this offset. */
+  /** The offset below which the `.aborted` files have the markers of all aborted transactions. */
   readonly abortedEnd: Offset;
 }
 

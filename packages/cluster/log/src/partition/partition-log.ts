@@ -29,7 +29,7 @@ import { type AbortedTransaction, abortedBy } from '../segment/aborted-transacti
 import type { Chunk } from '../segment/chunk.ts';
 import type { Segment, SegmentFacts } from '../segment/segment.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
-import { assignBatches, detached, endOf, followerFault, leaderRefusal } from './append-checks.ts';
+import { assignBatches, copyIfOversized, endOf, followerFault, leaderRefusal } from './append-checks.ts';
 import type { AppendFrame, LogHost } from './log-host.ts';
 import { LogOffsets } from './log-offsets.ts';
 import type {
@@ -43,7 +43,7 @@ import type {
 } from './log-types.ts';
 import { mirroredRefusal, mirroredRuns } from './mirrored-batches.ts';
 import { NO_PRODUCERS, type ProducerDescription, ProducerState, type TransactionEnd } from './producer-state.ts';
-import { relearnProducers } from './rebuild-producers.ts';
+import { rebuildProducers } from './rebuild-producers.ts';
 import { RecentAborts } from './recent-aborts.ts';
 import { expiredBelow } from './retention.ts';
 import {
@@ -265,7 +265,7 @@ export class PartitionLog {
       const verdict = this.#producers.check(header);
       if (verdict.kind !== 'accepted') return verdict;
     }
-    const own = detached(bytes);
+    const own = copyIfOversized(bytes);
     const assigned = assignBatches(own, batches, { baseOffset, leaderEpoch });
     const nextOffset = endOf(assigned, baseOffset);
     this.#append(own, assigned);
@@ -286,7 +286,7 @@ export class PartitionLog {
       this.#host.refusal() ?? leaderRefusal(records.bytes, [], state) ?? mirroredRefusal(records.batches, state);
     if (refusal !== undefined) return refusal;
     for (const { bytes, batches } of mirroredRuns(records, { leaderEpoch, producers, checksum: this.#host.checksum }))
-      this.#append(detached(bytes), batches);
+      this.#append(copyIfOversized(bytes), batches);
     return { kind: 'appended', baseOffset, endOffset: this.#at.end };
   }
 
@@ -329,7 +329,7 @@ export class PartitionLog {
     if (refusal !== undefined) throw new RequestError(refusal.code, refusal.message);
     const fault = followerFault(batches, { offset: this.#at.end, epoch: this.#epochs.epochAt(this.#at.end - 1) });
     if (fault !== undefined) throw new RequestError('CORRUPT_MESSAGE', fault);
-    if (batches.length > 0) this.#append(detached(bytes), batches);
+    if (batches.length > 0) this.#append(copyIfOversized(bytes), batches);
     return { endOffset: this.#at.end };
   }
 
@@ -393,7 +393,7 @@ export class PartitionLog {
     const durable = this.#host.durable();
     if (this.#producers.reachesBeyond(boundary)) {
       this.#stableMax = stableMax;
-      await Promise.all([this.#relearnUnlessDamaged(), durable]);
+      await Promise.all([this.#rebuildUnlessDamaged(), durable]);
       this.#stableMax = Number.POSITIVE_INFINITY;
     }
     await durable;
@@ -424,7 +424,7 @@ export class PartitionLog {
   async resetTo(offset: Offset, epochs: readonly EpochEntry[], producers: Uint8Array): Promise<void> {
     this.#checkChangeable();
     this.#producers.replaceWith(producers);
-    this.#producers.dateAll(this.#host.ageClock.nowMs());
+    this.#producers.setLastAppendTimes(this.#host.ageClock.nowMs());
     this.#epochs.replaceWith(epochs);
     this.#generation++;
     this.#host.released(this.#tail.clear());
@@ -482,7 +482,7 @@ export class PartitionLog {
   /** Moves the log start offset past expired segments, never above the high watermark. */
   applyRetention(): void {
     const nowMs = this.#host.ageClock.nowMs();
-    this.#segments.dateBack(nowMs);
+    this.#segments.clampFutureTimes(nowMs);
     const limits = {
       nowMs,
       endOffset: this.#at.highWatermark,
@@ -554,9 +554,9 @@ export class PartitionLog {
    * @param alone runs work while no checkpoint writes. Each call must be short, since appends may have to wait for the
    *   next checkpoint.
    */
-  async mend(alone: (work: () => Promise<void>) => Promise<void>): Promise<void> {
-    for (const segment of [...this.#segments.segments]) await alone(() => this.#mendIndex(segment));
-    await alone(() => this.#mendStates());
+  async repair(withoutCheckpoint: (work: () => Promise<void>) => Promise<void>): Promise<void> {
+    for (const segment of [...this.#segments.segments]) await withoutCheckpoint(() => this.#repairIndex(segment));
+    await withoutCheckpoint(() => this.#repairStates());
   }
 
   get isDirty(): boolean {
@@ -771,7 +771,7 @@ export class PartitionLog {
     if (aborted !== undefined) this.#aborts.add(aborted);
   }
 
-  /** Below this offset no truncation is expected, no transaction is open, and the segments hold the current records. */
+  /** The offset below which no truncation is expected, no transaction is open, and the segments are current. */
   get #stableEnd(): Offset {
     return Math.min(this.#at.highWatermark, this.lastStableOffset, this.#at.written);
   }
@@ -814,18 +814,18 @@ export class PartitionLog {
    * Ignores damage that the reads find: a damaged log accepts no producers, and it gets new producer state when it is
    * emptied.
    */
-  async #relearnUnlessDamaged(): Promise<void> {
+  async #rebuildUnlessDamaged(): Promise<void> {
     try {
-      await this.#orFail(this.#relearnProducers());
+      await this.#orFail(this.#rebuildProducers());
     } catch (error) {
       if (!(error instanceof RequestError && error.code === 'KAFKA_STORAGE_ERROR')) throw error;
     }
   }
 
-  async #relearnProducers(): Promise<void> {
+  async #rebuildProducers(): Promise<void> {
     const isReset = this.#resetState !== undefined && this.#resetState.offset <= this.#at.end;
     const state = (await this.#stateFiles.load(this.#at.end)) ?? (isReset ? this.#resetState : undefined);
-    await relearnProducers(this.#producers, state, {
+    await rebuildProducers(this.#producers, state, {
       startOffset: this.#at.start,
       endOffset: this.#at.end,
       nowMs: this.#host.ageClock.nowMs(),
@@ -910,14 +910,14 @@ export class PartitionLog {
     }
   }
 
-  async #mendIndex(segment: Segment): Promise<void> {
+  async #repairIndex(segment: Segment): Promise<void> {
     if (this.#isClosed || this.#damagedAt !== undefined) return;
-    if (await this.#segments.mendIndex(segment)) this.#isDirty = true;
-    await this.#segments.mendAborted(segment);
+    if (await this.#segments.repairIndex(segment)) this.#isDirty = true;
+    await this.#segments.repairAborted(segment);
   }
 
-  async #mendStates(): Promise<void> {
-    if (this.#isClosed || !(await this.#stateFiles.weed())) return;
+  async #repairStates(): Promise<void> {
+    if (this.#isClosed || !(await this.#stateFiles.dropDamaged())) return;
     this.#bytesSinceState = Infinity;
     this.#isDirty = true;
   }
@@ -937,7 +937,7 @@ export class PartitionLog {
     throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'this replica is gone; refresh the metadata');
   }
 
-  /** Must be called again after each `await`, since the log may have been deleted or the directory closed meanwhile. */
+  /** Checks that the log may change. Call this after each `await`: the log may be deleted or closed by then. */
   #checkChangeable(): void {
     this.#checkOpen();
     const ended = this.#host.ended();

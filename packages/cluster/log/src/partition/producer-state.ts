@@ -117,7 +117,7 @@ const ACCEPTED: SequenceVerdict = { kind: 'accepted' };
  * sequence. Any other batch with old sequences may or may not be in the log, and is refused.
  */
 export class ProducerState {
-  /** In the order of the last append. */
+  /** The producers, in the order of their last appends. */
   #producers = new Map<ProducerId, ProducerEntry>();
   /** Highest id of a producer that was, or may have been, forgotten. Ids are never reused, so one number is enough. */
   #forgottenMax: ProducerId = NO_PRODUCER_ID;
@@ -310,7 +310,7 @@ export class ProducerState {
   }
 
   /** Sets the last append of every producer to `nowMs`. For a state from another broker, whose clock differs. */
-  dateAll(nowMs: number): void {
+  setLastAppendTimes(nowMs: number): void {
     for (const entry of this.#producers.values()) entry.lastAppendMs = nowMs;
   }
 
@@ -318,7 +318,7 @@ export class ProducerState {
     for (const [producerId, entry] of this.#producers) {
       // The clock went back. Later entries may be in the future as well, and would delay the expiry of others.
       if (entry.lastAppendMs > nowMs) {
-        this.dateAll(nowMs);
+        this.setLastAppendTimes(nowMs);
         return;
       }
       if (nowMs - entry.lastAppendMs < expiryMs) return;
@@ -334,7 +334,7 @@ export class ProducerState {
   }
 
   /** Called when the state of older batches is lost: any producer may have sent them. */
-  lackBeginning(): void {
+  markHistoryLost(): void {
     this.#forgottenMax = Number.MAX_SAFE_INTEGER;
   }
 

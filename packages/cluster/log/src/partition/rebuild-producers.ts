@@ -13,7 +13,7 @@ const READ_BYTES = 1024 * 1024;
  *
  * @param readableFrom the first offset whose batch can still be read
  */
-export function recallProducers(
+export function restoreProducers(
   producers: ProducerState,
   state: ReplicaState | undefined,
   readableFrom: Offset,
@@ -21,7 +21,7 @@ export function recallProducers(
   producers.clear();
   const offset = state?.offset ?? 0;
   if (offset < readableFrom) {
-    producers.lackBeginning();
+    producers.markHistoryLost();
     return readableFrom;
   }
   if (state !== undefined) producers.replaceWith(state.producers);
@@ -29,7 +29,7 @@ export function recallProducers(
 }
 
 /** Rebuilds the producer state from the newest saved state and the batches after it. */
-export async function relearnProducers(
+export async function rebuildProducers(
   producers: ProducerState,
   state: ReplicaState | undefined,
   log: {
@@ -39,7 +39,7 @@ export async function relearnProducers(
     readonly read: (from: Offset, limits: ReadLimits) => ReadResult | Promise<ReadResult>;
   },
 ): Promise<void> {
-  let from = recallProducers(producers, state, log.startOffset);
+  let from = restoreProducers(producers, state, log.startOffset);
   while (from < log.endOffset) {
     const { parts, nextOffset } = await log.read(from, { maxBytes: READ_BYTES, end: log.endOffset, minOneBatch: true });
     // After a truncation, a log may end after its last batch.

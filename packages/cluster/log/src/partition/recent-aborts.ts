@@ -6,7 +6,7 @@ import { type AbortedTransaction, addTouching, countBelow, type OffsetRange } fr
  * tail. So a read from memory finds all that it needs here.
  */
 export class RecentAborts {
-  /** In the order of their markers. */
+  /** The aborted transactions, in the order of their markers. */
   #transactions: AbortedTransaction[];
   /** All transactions with a marker at or above this offset are here. */
   #startOffset: Offset;

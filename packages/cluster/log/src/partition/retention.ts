@@ -5,7 +5,7 @@ import type { Segment } from '../segment/segment.ts';
 export interface RetentionLimits {
   /** Time of the age clock. */
   readonly nowMs: number;
-  /** Nothing at or above this offset is deleted: the high watermark. */
+  /** The high watermark. Nothing at or above it is deleted. */
   readonly endOffset: Offset;
   /** End offset of the last segment. */
   readonly writtenEnd: Offset;

@@ -42,7 +42,7 @@ export interface ReadableLog {
   readonly segments: SegmentStore;
   readonly checksum: Checksum;
   readonly epochs: EpochHistory;
-  /** After this offset the files may still contain truncated records. */
+  /** The end of the valid records in the files. Truncated records may still follow it. */
   readonly writtenEnd: Offset;
 }
 
@@ -79,7 +79,7 @@ async function readSegment(
 ): Promise<SegmentRead & { isCut?: boolean }> {
   const { buffers } = open;
   let memory: Uint8Array | undefined;
-  const giveBack = (): void => {
+  const releaseChunks = (): void => {
     if (memory !== undefined) buffers.give(memory);
     memory = undefined;
   };
@@ -97,7 +97,7 @@ async function readSegment(
       ...range,
       windowBytes: Math.min(limits.maxBytes, READ_BYTES_MAX) + INDEX_SLACK_BYTES,
       memory: (bytes) => {
-        giveBack();
+        releaseChunks();
         memory = buffers.take(bytes);
         return memory;
       },
@@ -124,8 +124,8 @@ async function readSegment(
   );
   const fault = isEpochWrong ? EPOCH_FAULT : scan.fault;
   const bytes = part.length;
-  if (bytes > 0) return { kind: 'read', parts: [part], bytes, nextOffset, isCut, isAtEnd, release: giveBack };
-  giveBack();
+  if (bytes > 0) return { kind: 'read', parts: [part], bytes, nextOffset, isCut, isAtEnd, release: releaseChunks };
+  releaseChunks();
   if (fault === undefined)
     return { kind: 'read', parts: [], bytes, nextOffset, isCut, isAtEnd, release: nothingToRelease };
   if (log.segments.wasCut(segment, range)) return { kind: 'changed' };

@@ -67,7 +67,7 @@ export class StateFiles {
    * Drops states whose files are damaged or missing. Returns whether there were any. Must not run together with {@link
    * tidy}.
    */
-  async weed(): Promise<boolean> {
+  async dropDamaged(): Promise<boolean> {
     const before = this.#offsets.length;
     for (const offset of [...this.#offsets]) {
       const file = await readCheckedFile(this.#ports, this.#path(offset), 'state');

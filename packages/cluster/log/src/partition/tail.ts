@@ -132,7 +132,7 @@ export class Tail {
       if (slice.endOffset < chunk.endOffset) break;
     }
     for (const chunk of lent) chunk.readers = (chunk.readers ?? 0) + 1;
-    return { parts, bytes, nextOffset, release: () => giveBack(lent) };
+    return { parts, bytes, nextOffset, release: () => releaseChunks(lent) };
   }
 
   findTimestamp(query: TimestampQuery): FoundByTimestamp | undefined {
@@ -166,7 +166,7 @@ export interface ReadLimits {
   readonly end: Offset;
   /** Returns one batch even if it is larger than `maxBytes`, so that its reader can make progress. */
   readonly minOneBatch: boolean;
-  /** Also returns the aborted transactions, for a consumer with `read_committed`. */
+  /** Whether the read also returns the aborted transactions, for a consumer with `read_committed`. */
   readonly withAborted?: boolean;
 }
 
@@ -198,7 +198,7 @@ export function sliceBatches(
   return start < 0 ? undefined : { bytes: bytes.subarray(start, end), endOffset };
 }
 
-function giveBack(lent: readonly Chunk[]): void {
+function releaseChunks(lent: readonly Chunk[]): void {
   for (const chunk of lent) {
     chunk.readers = (chunk.readers ?? 0) - 1;
     releaseUnread(chunk);

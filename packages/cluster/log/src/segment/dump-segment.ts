@@ -18,7 +18,7 @@ export interface SegmentFault {
   readonly reason: string;
 }
 
-/** Bound for a file of random bytes, which has an unlimited number of faults. */
+/** Maximum number of reported faults. A file of random bytes has any number of them. */
 const FAULTS_MAX = 100;
 const SEARCH_WINDOW_BYTES = 1024 * 1024;
 

@@ -14,7 +14,7 @@ export interface OpenSegment {
   readonly buffers: ReadBuffers;
   /** Returns the aborted transactions whose markers are in the segment, as far as its file counts them. */
   readonly aborted: () => Promise<readonly AbortedTransaction[]>;
-  /** Must be called when the segment's number of aborted transactions has changed. */
+  /** Reports that the segment's number of aborted transactions has changed. */
   readonly abortedChanged: () => void;
 }
 

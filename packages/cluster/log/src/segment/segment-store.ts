@@ -38,7 +38,7 @@ export interface SegmentJob extends WriteJob {
 
 /** Maximum size of one write. Larger writes are no faster and keep the lane busy for longer. */
 const WRITE_BYTES_MAX = 4 * 1024 * 1024;
-/** Linux accepts at most 1024 parts in one writev. */
+/** Maximum number of buffers in one write. Linux accepts no more in one writev. */
 const WRITE_PARTS_MAX = 1024;
 
 /**
@@ -89,7 +89,7 @@ export class SegmentStore {
   }
 
   /** Lowers times that lie in the future after a step back of the clock to the current time. */
-  dateBack(nowMs: number): void {
+  clampFutureTimes(nowMs: number): void {
     for (const segment of this.#segments) {
       segment.createdMs = Math.min(segment.createdMs, nowMs);
       segment.newestMs = Math.min(segment.newestMs, nowMs);
@@ -144,7 +144,7 @@ export class SegmentStore {
    * Writes the index file of the segment again if it differs from the index in memory. Checkpoints extend the index
    * file of the last segment; the result tells whether the next one has to do so. Must not run during a checkpoint.
    */
-  async mendIndex(segment: Segment): Promise<boolean> {
+  async repairIndex(segment: Segment): Promise<boolean> {
     if (!this.#segments.includes(segment)) return false;
     const isLast = this.next(segment) === undefined;
     await this.#open.use(segment, 'bulk', async ({ index }) => {
@@ -203,7 +203,7 @@ export class SegmentStore {
    * Cuts bytes after the last batch that a crash left behind. They belong to a flush that did not end, so no caller was
    * told that they are durable.
    */
-  async cutUnpromised(): Promise<void> {
+  async cutTornTail(): Promise<void> {
     const last = this.#segments.at(-1);
     if (last === undefined) return;
     await this.use(last, async ({ file }) => {
@@ -281,7 +281,7 @@ export class SegmentStore {
   }
 
   /** Writes the file of aborted transactions again if it differs from the markers. Must not run during a checkpoint. */
-  async mendAborted(segment: Segment): Promise<void> {
+  async repairAborted(segment: Segment): Promise<void> {
     if (segment.abortedCount === 0 || !this.#segments.includes(segment)) return;
     const bytes = await readIfThere(this.#disk, segment.abortedPath, 'bulk');
     if (decodeAborted(bytes, segment.abortedCount, this.#checksum) !== undefined) return;

@@ -14,7 +14,7 @@ import {
 } from '@moldau/records';
 import { Scheduler, SimClock, SimCompression, SimProcess, SimRandom, SimTimers } from '@moldau/sim-host';
 import { describe, expect, test } from 'vitest';
-import { cleanedBatch, deleteHorizonMs, type Survival } from '../../src/compaction/cleaned-batch.ts';
+import { cleanedBatch, deleteHorizonMs, type KeepRules } from '../../src/compaction/cleaned-batch.ts';
 import { KeyDigest } from '../../src/compaction/key-digest.ts';
 import { OffsetMap } from '../../src/compaction/offset-map.ts';
 
@@ -49,7 +49,7 @@ async function batchOf(pairs: readonly Pair[], codec?: Codec, options: BatchOpti
 }
 
 /** @param last last offsets of keys */
-function survivalOf(last: Readonly<Record<string, number>>, changes: Partial<Survival> = {}): Survival {
+function survivalOf(last: Readonly<Record<string, number>>, changes: Partial<KeepRules> = {}): KeepRules {
   const map = new OffsetMap(KeyDigest.random(random), { bytesMax: 10_000, keysMax: 100 });
   for (const [key, offset] of Object.entries(last)) map.put(utf8Encode(key), offset);
   const never = (): boolean => false;
@@ -57,7 +57,7 @@ function survivalOf(last: Readonly<Record<string, number>>, changes: Partial<Sur
   return { map, mapEnd: 1_000, nowMs: 10_000, tombstoneMs: 500, ...rules, ...changes };
 }
 
-async function clean(batch: Uint8Array, survival: Survival): Promise<Uint8Array | undefined> {
+async function clean(batch: Uint8Array, survival: KeepRules): Promise<Uint8Array | undefined> {
   return await scheduler.settle(cleanedBatch(ports, batch, parseBatchHeader(batch), survival));
 }
 

@@ -236,7 +236,7 @@ class Run {
     const host = {
       nowMs: () => 0,
       mapBytesMax: 100_000,
-      spent: () => Promise.resolve(),
+      throttle: () => Promise.resolve(),
       hasSpace: () => Promise.resolve(true),
       swap: (replacements: readonly FinishedReplacement[]) => {
         // Nothing but joined segments.

@@ -235,7 +235,7 @@ test('transactions: a damaged list of aborted ones is rebuilt, and mended by the
   const { log: again } = await reopened(world);
   replicate(again);
   expect(await committed(world, again)).toEqual(expected);
-  await world.settle(again.mend((work) => work()));
+  await world.settle(again.repair((work) => work()));
   expect(lists.every(({ path }, index) => `${world.disk.contents(path)}` !== `${before[index]}`)).toBe(true);
   expect(await committed(world, again)).toEqual(expected);
   expect(lists[0]?.path.startsWith(PATH)).toBe(true);

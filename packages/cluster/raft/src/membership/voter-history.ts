@@ -40,7 +40,7 @@ export class VoterHistory {
     return found.voters;
   }
 
-  /** Must be called for each entry appended to the log. */
+  /** Notes a change of the voters. Call this for each entry that is appended to the log. */
   onAppended(entry: Entry): void {
     if (entry.kind !== 'voters' || entry.index <= this.currentIndex) return;
     this.#sets.push({ index: entry.index, voters: decodeVoters(entry.payload) });

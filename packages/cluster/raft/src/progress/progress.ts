@@ -36,7 +36,7 @@ export class Progress {
   confirmedRound = 0;
   /** The last commit index sent to it. */
   toldCommitIndex: MetadataOffset = 0;
-  /** In probe mode: an append is unanswered. The next one is sent after the answer or with the heartbeat. */
+  /** Whether an append is unanswered in probe mode. The next one is sent after the response or with the heartbeat. */
   probing = false;
   transfer: SnapshotTransfer | undefined;
   #inflights: Inflight[] = [];

@@ -32,7 +32,7 @@ export function resign(core: RaftCore): void {
   else core.becomeFollower(core.term);
 }
 
-/** Must be called whenever a follower's progress changes. */
+/** Advances a handover of the leadership. Call this whenever the progress of a follower changes. */
 export function continueHandover(core: RaftCore, role: LeaderRole): void {
   const progress = role.handover && role.progress.get(role.handover.to);
   if (progress?.match === core.log.lastIndex) core.send(progress.replica, { kind: 'timeoutNow' });

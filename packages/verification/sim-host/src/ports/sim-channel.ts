@@ -19,7 +19,7 @@ import type { SimNetwork } from './sim-network.ts';
 import type { Frame } from './sim-pipe.ts';
 import { StreamEnd } from './sim-stream.ts';
 
-type Standing = Exclude<DialResult, string>;
+type Connected = Exclude<DialResult, string>;
 
 /** A call or stream that waits for the connection. */
 interface Waiting {
@@ -37,7 +37,7 @@ export class SimChannel implements RpcChannel {
   readonly #authorization: RpcConnectOptions['authorization'];
   readonly #logger: Logger;
   readonly #open = new Set<() => void>();
-  #standing: Standing | undefined;
+  #standing: Connected | undefined;
   #waiting: Waiting[] | undefined;
   #closed = false;
 

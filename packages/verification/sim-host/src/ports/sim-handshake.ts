@@ -8,7 +8,7 @@ import type { SimNetwork } from './sim-network.ts';
  */
 export const DIAL_MS_MAX = 5_000;
 
-type Standing = Exclude<DialResult, string>;
+type Connected = Exclude<DialResult, string>;
 
 /**
  * Opens a connection for calls and streams. It is established when the server has sent its HTTP/2 settings, which needs
@@ -45,7 +45,7 @@ export function dialChannel(
 function greet(
   network: SimNetwork,
   client: Endpoint,
-  standing: Standing & { readonly accept: Accept },
+  standing: Connected & { readonly accept: Accept },
   end: (result: DialResult) => void,
 ): void {
   const { serverLife, serverHost } = standing.connection;

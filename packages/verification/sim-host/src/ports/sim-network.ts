@@ -32,10 +32,10 @@ const QUALITY_DEFAULT: LinkQuality = { startMs: 0.05, endMs: 0.5, bytesPerMs: 1_
 /** Like the keepalive of real connections: 10 s of silence, and 20 s to wait for an answer. */
 const SILENCE_MS_MAX = 30_000;
 
-/** More than the hosts of any world. Names of links that are forgotten are only made again. */
+/** Maximum number of hosts with cached link names. A name that is dropped is made again. */
 const SOURCES_MAX = 1_000;
 
-export interface Directed {
+export interface LinkDirection {
   /** Affects only the direction from the first host to the second. Default: both directions. */
   readonly oneWay?: boolean;
 }
@@ -83,7 +83,7 @@ export class SimNetwork {
     this.#quality = { ...QUALITY_DEFAULT, ...quality };
   }
 
-  setQuality(source: string, target: string, quality: Partial<LinkQuality>, directed: Directed = {}): void {
+  setQuality(source: string, target: string, quality: Partial<LinkQuality>, directed: LinkDirection = {}): void {
     for (const link of links(source, target, directed)) this.#qualities.set(link, { ...this.#quality, ...quality });
   }
 
@@ -93,7 +93,7 @@ export class SimNetwork {
   }
 
   /** Cuts the link until {@link heal}. */
-  partition(source: string, target: string, directed: Directed = {}): void {
+  partition(source: string, target: string, directed: LinkDirection = {}): void {
     for (const link of links(source, target, directed)) {
       if (this.#cuts.has(link)) continue;
       const waiting: (() => void)[] = [];
@@ -104,7 +104,7 @@ export class SimNetwork {
     }
   }
 
-  heal(source: string, target: string, directed: Directed = {}): void {
+  heal(source: string, target: string, directed: LinkDirection = {}): void {
     for (const link of links(source, target, directed)) this.#heal(link);
   }
 
@@ -200,6 +200,6 @@ function linkName(source: string, target: string): string {
   return name;
 }
 
-function links(source: string, target: string, { oneWay = false }: Directed): string[] {
+function links(source: string, target: string, { oneWay = false }: LinkDirection): string[] {
   return oneWay ? [linkName(source, target)] : [linkName(source, target), linkName(target, source)];
 }

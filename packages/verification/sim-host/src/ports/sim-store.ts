@@ -113,7 +113,7 @@ class SimStore implements KeyValueStore {
   }
 }
 
-/** With `from <= key < to`, in the order of the keys' UTF-8 bytes. */
+/** Returns the entries with `from <= key < to`, in the order of the keys' UTF-8 bytes. */
 export function entriesBetween(
   entries: ReadonlyMap<string, Uint8Array>,
   from: string,
@@ -137,7 +137,7 @@ function compareBytes(left: Uint8Array, right: Uint8Array): number {
 }
 
 /** Ignores disk errors, because the dead process cannot be told of them. */
-function unheard(perform: () => void): void {
+function ignoreDiskErrors(perform: () => void): void {
   try {
     perform();
   } catch (error) {
@@ -156,7 +156,7 @@ function afterLatency<T>(
   if (!life.alive) return new Promise(() => undefined);
   return new Promise<T>((resolve, reject) => {
     const forget = life.onEnd(() => {
-      if (atDeath !== undefined && disk.random.chance(0.5)) unheard(atDeath);
+      if (atDeath !== undefined && disk.random.chance(0.5)) ignoreDiskErrors(atDeath);
     });
     life.after(disk.random.between(0, latencyMsMax) * disk.slownessAt(directory), 'io', () => {
       forget();

@@ -34,7 +34,7 @@ export function byteStreamsSuite(name: string, make: () => Promise<ByteStreamsWo
 }
 
 /** Records the events of one end of a stream. */
-class Ear implements ByteStreamEvents {
+class EventRecorder implements ByteStreamEvents {
   readonly chunks: Uint8Array[] = [];
   readies = 0;
   reasons: RpcCloseReason[] = [];
@@ -71,14 +71,14 @@ class Ear implements ByteStreamEvents {
 interface Pair {
   readonly listener: ByteListener;
   readonly client: ByteStream;
-  readonly atClient: Ear;
+  readonly atClient: EventRecorder;
   readonly server: ByteStream;
-  readonly atServer: Ear;
+  readonly atServer: EventRecorder;
 }
 
 async function pair(world: ByteStreamsWorld): Promise<Pair> {
-  const atServer = new Ear();
-  const atClient = new Ear();
+  const atServer = new EventRecorder();
+  const atClient = new EventRecorder();
   let accepted: (stream: ByteStream) => void = () => undefined;
   const server = new Promise<ByteStream>((resolve) => {
     accepted = resolve;
@@ -138,9 +138,9 @@ function bytesSuite(make: () => Promise<ByteStreamsWorld>): void {
 
   test('bytes written before the connection is established are sent later', () =>
     within(make, async (world) => {
-      const atServer = new Ear();
+      const atServer = new EventRecorder();
       const listener = await world.server.listen({ address: world.address, open: () => atServer });
-      const client = world.client.connect(listener.address, new Ear());
+      const client = world.client.connect(listener.address, new EventRecorder());
       client.write([numbered(10)]);
       await atServer.until(() => atServer.bytes.length === 10);
       client.end();
@@ -186,9 +186,9 @@ function endSuite(make: () => Promise<ByteStreamsWorld>): void {
 
   test('a connection to an address without a listener is refused', () =>
     within(make, async (world) => {
-      const listener = await world.server.listen({ address: world.address, open: () => new Ear() });
+      const listener = await world.server.listen({ address: world.address, open: () => new EventRecorder() });
       await listener.close({ graceMs: 0 });
-      const ear = new Ear();
+      const ear = new EventRecorder();
       world.client.connect(listener.address, ear);
       await ear.until(() => ear.reasons.length > 0);
       expect(ear.reasons[0]?.code).toBe('refused');
@@ -222,12 +222,12 @@ function listenSuite(make: () => Promise<ByteStreamsWorld>): void {
   test('an address in use is refused, and free again after the listener closes', () =>
     within(make, async (world) => {
       const { listener, client, atClient } = await pair(world);
-      const again = world.server.listen({ address: listener.address, open: () => new Ear() });
+      const again = world.server.listen({ address: listener.address, open: () => new EventRecorder() });
       await expect(again).rejects.toMatchObject({ name: 'ListenError', code: 'EADDRINUSE', address: listener.address });
       await listener.close({ graceMs: 10 });
       await atClient.until(() => atClient.reasons.length > 0);
       expect(client.ready()).toBe(false);
-      const next = await world.server.listen({ address: listener.address, open: () => new Ear() });
+      const next = await world.server.listen({ address: listener.address, open: () => new EventRecorder() });
       expect(next.address).toBe(listener.address);
       await next.close({ graceMs: 0 });
     }));

@@ -1,6 +1,6 @@
 import { type Authenticate, RpcError, sleep, streamHandler, unaryHandler } from '@moldau/base';
 import { expect, test } from 'vitest';
-import { ASK, Ear, end, failure, PATIENCE, type RpcWorld, type Served, TALK } from './rpc-toys.ts';
+import { ASK, CALL_OPTIONS, EventRecorder, end, failure, type RpcWorld, type Served, TALK } from './rpc-toys.ts';
 import { within } from './suite-world.ts';
 
 const LOGIN_MS = 20;
@@ -25,7 +25,7 @@ async function serveLogins(
     }),
     streamHandler(TALK, (stream, { principal }) => {
       handled.push(principal);
-      return new Ear((message) => stream.send(message));
+      return new EventRecorder((message) => stream.send(message));
     }),
   ];
   const listener = await world.server.listen({ address: world.address, listener: 'toys', handlers, authenticate });
@@ -37,12 +37,12 @@ export function loginSuite(make: () => Promise<RpcWorld>): void {
   test('handlers get the login, and the messages that were sent before it', () =>
     within(make, async (world) => {
       const served = await serveLogins(world, () => sleep(world.timers, LOGIN_MS).then(() => 'ann'));
-      const ear = new Ear();
+      const ear = new EventRecorder();
       const stream = served.channel.open(TALK, ear);
       for (const text of ['a', 'b', 'c']) stream.send({ text });
       await ear.until(() => ear.heard.length === 3);
       expect(ear.heard).toEqual(['a', 'b', 'c']);
-      expect(await served.channel.call(ASK, { text: '' }, PATIENCE)).toEqual({ text: 'node false, token true' });
+      expect(await served.channel.call(ASK, { text: '' }, CALL_OPTIONS)).toEqual({ text: 'node false, token true' });
       expect(served.handled).toEqual(['User:ann', 'User:ann']);
       await end(served);
     }));
@@ -60,8 +60,8 @@ export function loginSuite(make: () => Promise<RpcWorld>): void {
   ])('a call with %s reaches no handler', (_, authorization, reason) =>
     within(make, async (world) => {
       const served = await serveLogins(world, authorization);
-      expect(await failure(served.channel.call(ASK, { text: '' }, PATIENCE))).toMatchObject(reason);
-      const ear = new Ear();
+      expect(await failure(served.channel.call(ASK, { text: '' }, CALL_OPTIONS))).toMatchObject(reason);
+      const ear = new EventRecorder();
       served.channel.open(TALK, ear).send({ text: 'a' });
       expect(await ear.closed()).toEqual(reason);
       expect(served.handled).toEqual([]);
@@ -72,7 +72,7 @@ export function loginSuite(make: () => Promise<RpcWorld>): void {
   test('a stream closes when its login expires', () =>
     within(make, async (world) => {
       const served = await serveLogins(world, () => Promise.resolve('expired'));
-      const ear = new Ear();
+      const ear = new EventRecorder();
       served.channel.open(TALK, ear);
       expect(await ear.closed()).toEqual({ code: 'broken', message: 'the login has expired' });
       await end(served);

@@ -17,11 +17,11 @@ import {
   ASK,
   BLOCK,
   BLOCKS_UNDER_WAY_MAX,
-  Ear,
+  CALL_OPTIONS,
+  EventRecorder,
   end,
   failure,
   fill,
-  PATIENCE,
   type RpcWorld,
   serve,
   serveOne,
@@ -56,7 +56,7 @@ function answerSuite(make: () => Promise<RpcWorld>): void {
         return { text: `${request.text}, yes` };
       });
       const served = await serve(world, [handler]);
-      expect(await served.channel.call(ASK, { text: 'is it' }, PATIENCE)).toEqual({ text: 'is it, yes' });
+      expect(await served.channel.call(ASK, { text: 'is it' }, CALL_OPTIONS)).toEqual({ text: 'is it, yes' });
       expect(seen).toMatchObject({ principal: 'User:ANONYMOUS', clientId: 'tester ě', listener: 'toys' });
       expect(seen?.peer).not.toBe('');
       expect(Number.isFinite(seen?.deadlineMs)).toBe(true);
@@ -71,7 +71,7 @@ function answerSuite(make: () => Promise<RpcWorld>): void {
       const served = await serve(world, [unaryHandler(ASK, refuse)]);
       for (const code of ['UNKNOWN_TOPIC_OR_PARTITION', 'NOT_CONTROLLER'] as const) {
         const error: unknown = await served.channel
-          .call(ASK, { text: code }, PATIENCE)
+          .call(ASK, { text: code }, CALL_OPTIONS)
           .catch((reason: unknown) => reason);
         expect(error).toBeInstanceOf(RequestError);
         expect(error).toMatchObject({
@@ -99,7 +99,7 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
         throw new Error('the password is hunter2');
       };
       const served = await serve(world, [unaryHandler(ASK, fail)]);
-      const error = await failure(served.channel.call(ASK, { text: '' }, PATIENCE));
+      const error = await failure(served.channel.call(ASK, { text: '' }, CALL_OPTIONS));
       expect(error.code).toBe('failed');
       expect(error.message).not.toContain('hunter2');
       await end(served);
@@ -108,15 +108,15 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
   test('a response that cannot be encoded fails only its call', () =>
     within(make, async (world) => {
       const served = await serve(world, [unaryHandler({ ...ASK, response: strictCodec }, async (toy) => toy)]);
-      expect((await failure(served.channel.call(ASK, { text: 'unfit' }, PATIENCE))).code).toBe('failed');
-      expect(await served.channel.call(ASK, { text: 'fit' }, PATIENCE)).toEqual({ text: 'fit' });
+      expect((await failure(served.channel.call(ASK, { text: 'unfit' }, CALL_OPTIONS))).code).toBe('failed');
+      expect(await served.channel.call(ASK, { text: 'fit' }, CALL_OPTIONS)).toEqual({ text: 'fit' });
       await end(served);
     }));
 
   test('a method without a handler is "unimplemented"', () =>
     within(make, async (world) => {
       const served = await serve(world, []);
-      expect((await failure(served.channel.call(UNKNOWN_ASK, { text: '' }, PATIENCE))).code).toBe('unimplemented');
+      expect((await failure(served.channel.call(UNKNOWN_ASK, { text: '' }, CALL_OPTIONS))).code).toBe('unimplemented');
       await end(served);
     }));
 
@@ -154,12 +154,12 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
         return new Promise<Toy>(() => undefined);
       });
       const served = await serve(world, [handler]);
-      const call = served.channel.call(ASK, { text: '' }, { ...PATIENCE, signal: controller });
+      const call = served.channel.call(ASK, { text: '' }, { ...CALL_OPTIONS, signal: controller });
       expect((await failure(call)).code).toBe('cancelled');
       await aborted;
-      expect((await failure(served.channel.call(ASK, { text: '' }, { ...PATIENCE, signal: controller }))).code).toBe(
-        'cancelled',
-      );
+      expect(
+        (await failure(served.channel.call(ASK, { text: '' }, { ...CALL_OPTIONS, signal: controller }))).code,
+      ).toBe('cancelled');
       await end(served);
     }));
 
@@ -168,7 +168,7 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
       const served = await serve(world, []);
       await served.listener.close({ graceMs: 0 });
       // This channel has not dialled yet, so the call cannot fail with a lost connection instead.
-      expect((await failure(served.channel.call(ASK, { text: '' }, PATIENCE))).code).toBe('refused');
+      expect((await failure(served.channel.call(ASK, { text: '' }, CALL_OPTIONS))).code).toBe('refused');
       served.channel.close();
     }));
 }
@@ -176,9 +176,12 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
 function streamSuite(make: () => Promise<RpcWorld>): void {
   test('messages arrive complete and in order, in both directions', () =>
     within(make, async (world) => {
-      const echo = streamHandler(TALK, (stream) => new Ear((message) => stream.send({ text: `${message.text}!` })));
+      const echo = streamHandler(
+        TALK,
+        (stream) => new EventRecorder((message) => stream.send({ text: `${message.text}!` })),
+      );
       const served = await serve(world, [echo]);
-      const ear = new Ear();
+      const ear = new EventRecorder();
       const stream = served.channel.open(TALK, ear);
       const texts = Array.from({ length: 500 }, (_, index) => `${index}`);
       for (const text of texts) stream.send({ text });
@@ -189,10 +192,10 @@ function streamSuite(make: () => Promise<RpcWorld>): void {
 
   test('a message may be empty, or larger than any window', () =>
     within(make, async (world) => {
-      const ear = new Ear();
+      const ear = new EventRecorder();
       const served = await serveOne(world, ear);
       const large = BLOCK.repeat(48);
-      const stream = served.channel.open(TALK, new Ear());
+      const stream = served.channel.open(TALK, new EventRecorder());
       stream.send({ text: '' });
       stream.send({ text: large });
       await ear.until(() => ear.heard.length === 2);
@@ -204,14 +207,14 @@ function streamSuite(make: () => Promise<RpcWorld>): void {
   test('an undecodable message or a handler that throws ends the stream as "failed"', () =>
     within(make, async (world) => {
       const throwing = streamHandler(TALK, () => {
-        return new Ear(() => {
+        return new EventRecorder(() => {
           throw new Error('the password is hunter2');
         });
       });
       const served = await serve(world, [throwing]);
       const garbled: StreamMethod<Toy, Toy> = { ...TALK, request: { ...toyCodec, encode: () => utf8Encode('{') } };
       for (const method of [TALK, garbled]) {
-        const ear = new Ear();
+        const ear = new EventRecorder();
         served.channel.open(method, ear).send({ text: 'a' });
         const reason = await ear.closed();
         expect(reason.code).toBe('failed');
@@ -222,9 +225,12 @@ function streamSuite(make: () => Promise<RpcWorld>): void {
 
   test('a message of a server that cannot be encoded ends only its stream', () =>
     within(make, async (world) => {
-      const echo = streamHandler({ ...TALK, response: strictCodec }, (stream) => new Ear((toy) => stream.send(toy)));
+      const echo = streamHandler(
+        { ...TALK, response: strictCodec },
+        (stream) => new EventRecorder((toy) => stream.send(toy)),
+      );
       const served = await serve(world, [echo]);
-      const [failing, working] = [new Ear(), new Ear()];
+      const [failing, working] = [new EventRecorder(), new EventRecorder()];
       served.channel.open(TALK, failing).send({ text: 'unfit' });
       expect((await failing.closed()).code).toBe('failed');
       served.channel.open(TALK, working).send({ text: 'fit' });
@@ -237,8 +243,8 @@ function streamSuite(make: () => Promise<RpcWorld>): void {
 function closeSuite(make: () => Promise<RpcWorld>): void {
   test('after the caller closes, all messages arrive before each side gets one close event', () =>
     within(make, async (world) => {
-      const serverEar = new Ear();
-      const clientEar = new Ear();
+      const serverEar = new EventRecorder();
+      const clientEar = new EventRecorder();
       const served = await serveOne(world, serverEar);
       const stream = served.channel.open(TALK, clientEar);
       for (const text of ['a', 'b', 'c']) stream.send({ text });
@@ -254,8 +260,8 @@ function closeSuite(make: () => Promise<RpcWorld>): void {
 
   test('after the server closes, all messages arrive before each side gets one close event', () =>
     within(make, async (world) => {
-      const serverEar = new Ear();
-      const clientEar = new Ear();
+      const serverEar = new EventRecorder();
+      const clientEar = new EventRecorder();
       const served = await serveOne(world, serverEar);
       served.channel.open(TALK, clientEar).send({ text: 'hello' });
       const stream = await served.accepted;
@@ -273,8 +279,8 @@ function closeSuite(make: () => Promise<RpcWorld>): void {
     within(make, async (world) => {
       // Fewer and more than the messages that a transport reads ahead.
       for (const count of [10, 40]) {
-        const clientEar = new Ear();
-        const served = await serveOne(world, new Ear());
+        const clientEar = new EventRecorder();
+        const served = await serveOne(world, new EventRecorder());
         const caller = served.channel.open(TALK, clientEar);
         caller.send({ text: 'hello' });
         const stream = await served.accepted;
@@ -295,8 +301,8 @@ function closeSuite(make: () => Promise<RpcWorld>): void {
     within(make, async (world) => {
       const reason = { code: 'overloaded', message: 'too many žluťoučký kůň' } as const;
       for (const closer of ['caller', 'server'] as const) {
-        const serverEar = new Ear();
-        const clientEar = new Ear();
+        const serverEar = new EventRecorder();
+        const clientEar = new EventRecorder();
         const served = await serveOne(world, serverEar);
         const caller = served.channel.open(TALK, clientEar);
         caller.send({ text: 'hello' });
@@ -316,13 +322,13 @@ function lossSuite(make: () => Promise<RpcWorld>): void {
   test('a stream that cannot be opened closes with a reason, after the call has returned', () =>
     within(make, async (world) => {
       const served = await serve(world, []);
-      const unknown = new Ear();
+      const unknown = new EventRecorder();
       served.channel.open(UNKNOWN_TALK, unknown).send({ text: 'a' });
       expect(unknown.closes).toEqual([]);
       expect((await unknown.closed()).code).toBe('unimplemented');
       await end(served);
       const channel = world.client.connect(served.listener.address, { purpose: 'test', clientId: 'tester' });
-      const refused = new Ear();
+      const refused = new EventRecorder();
       channel.open(TALK, refused).send({ text: 'a' });
       expect(refused.closes).toEqual([]);
       expect((await refused.closed()).code).toBe('refused');
@@ -331,16 +337,16 @@ function lossSuite(make: () => Promise<RpcWorld>): void {
 
   test('closing a channel cancels its streams, breaks them at the server, and prevents new ones', () =>
     within(make, async (world) => {
-      const serverEar = new Ear();
+      const serverEar = new EventRecorder();
       const served = await serveOne(world, serverEar);
-      const clientEar = new Ear();
+      const clientEar = new EventRecorder();
       served.channel.open(TALK, clientEar).send({ text: 'a' });
       await served.accepted;
       served.channel.close();
       expect((await clientEar.closed()).code).toBe('cancelled');
       expect((await serverEar.closed()).code).toBe('broken');
-      expect((await failure(served.channel.call(ASK, { text: '' }, PATIENCE))).code).toBe('cancelled');
-      const late = new Ear();
+      expect((await failure(served.channel.call(ASK, { text: '' }, CALL_OPTIONS))).code).toBe('cancelled');
+      const late = new EventRecorder();
       served.channel.open(TALK, late);
       expect((await late.closed()).code).toBe('cancelled');
       await served.listener.close({ graceMs: 0 });
@@ -351,8 +357,8 @@ function flowSuite(make: () => Promise<RpcWorld>): void {
   test('a paused reader holds the sender back, and gets everything after it resumes', () =>
     within(make, async (world) => {
       for (const sender of ['caller', 'server'] as const) {
-        const serverEar = new Ear();
-        const clientEar = new Ear();
+        const serverEar = new EventRecorder();
+        const clientEar = new EventRecorder();
         const served = await serveOne(world, serverEar);
         const caller = served.channel.open(TALK, clientEar);
         caller.send({ text: 'hello' });
@@ -373,8 +379,8 @@ function flowSuite(make: () => Promise<RpcWorld>): void {
 
   test('a paused reader learns of a lost connection at once', () =>
     within(make, async (world) => {
-      const served = await serveOne(world, new Ear());
-      const ear = new Ear();
+      const served = await serveOne(world, new EventRecorder());
+      const ear = new EventRecorder();
       const stream = served.channel.open(TALK, ear);
       stream.send({ text: 'hello' });
       await served.accepted;
@@ -396,11 +402,11 @@ function connectionSuite(make: () => Promise<RpcWorld>): void {
         arrive();
         return sleep(world.timers, 30).then(() => request);
       });
-      const talk = streamHandler(TALK, () => new Ear());
+      const talk = streamHandler(TALK, () => new EventRecorder());
       const served = await serve(world, [slow, talk]);
-      const ear = new Ear();
+      const ear = new EventRecorder();
       served.channel.open(TALK, ear).send({ text: 'a' });
-      const call = served.channel.call(ASK, { text: 'slow' }, PATIENCE);
+      const call = served.channel.call(ASK, { text: 'slow' }, CALL_OPTIONS);
       await arrived;
       const closed = served.listener.close({ graceMs: 200 });
       expect(await call).toEqual({ text: 'slow' });
@@ -413,17 +419,17 @@ function connectionSuite(make: () => Promise<RpcWorld>): void {
     within(make, async (world) => {
       const echo = unaryHandler(ASK, async (request) => request);
       const served = await serve(world, [echo]);
-      await served.channel.call(ASK, { text: 'before' }, PATIENCE);
+      await served.channel.call(ASK, { text: 'before' }, CALL_OPTIONS);
       await served.listener.close({ graceMs: 0 });
       // The first call may still use the connection that is about to break.
       const down = async (): Promise<string> =>
-        (await failure(served.channel.call(ASK, { text: 'down' }, PATIENCE))).code;
+        (await failure(served.channel.call(ASK, { text: 'down' }, CALL_OPTIONS))).code;
       expect(['broken', 'refused']).toContain(await down());
       await sleep(world.timers, 10);
       expect(await down()).toBe('refused');
       const again = await world.server.listen({ address: served.listener.address, listener: 'toys', handlers: [echo] });
       const ask = (): Promise<Toy> =>
-        served.channel.call(ASK, { text: 'after' }, PATIENCE).catch(() => sleep(world.timers, 10).then(ask));
+        served.channel.call(ASK, { text: 'after' }, CALL_OPTIONS).catch(() => sleep(world.timers, 10).then(ask));
       expect(await ask()).toEqual({ text: 'after' });
       await end({ listener: again, channel: served.channel });
     }));

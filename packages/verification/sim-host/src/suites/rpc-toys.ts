@@ -50,13 +50,13 @@ export const TALK: StreamMethod<Toy, Toy> = {
 };
 export const UNKNOWN_ASK: UnaryMethod<Toy, Toy> = { ...ASK, path: '/moldau.api.Toy/Unknown' };
 export const UNKNOWN_TALK: StreamMethod<Toy, Toy> = { ...TALK, path: '/moldau.api.Toy/UnknownTalk' };
-export const PATIENCE = { timeoutMs: 10_000 } as const;
+export const CALL_OPTIONS = { timeoutMs: 10_000 } as const;
 export const BLOCK: string = 'x'.repeat(256 * 1024);
-/** More than any transport holds for one stream, on both sides together. */
+/** Maximum number of blocks in flight. No transport holds as many for one stream, on both sides together. */
 export const BLOCKS_UNDER_WAY_MAX = 200;
 
 /** Records the events of one side of a stream, and lets a test wait for them. */
-export class Ear implements RpcStreamEvents<Toy> {
+export class EventRecorder implements RpcStreamEvents<Toy> {
   readonly heard: string[] = [];
   readonly closes: RpcCloseReason[] = [];
   readyCount = 0;
@@ -118,7 +118,7 @@ export async function end({ listener, channel }: Served): Promise<void> {
 /** Starts a server that gives its only stream to the test. */
 export async function serveOne(
   world: RpcWorld,
-  ear: Ear,
+  ear: EventRecorder,
 ): Promise<Served & { readonly accepted: Promise<RpcStream<Toy>> }> {
   let accept: (stream: RpcStream<Toy>) => void = () => undefined;
   const accepted = new Promise<RpcStream<Toy>>((resolve) => {
@@ -141,7 +141,7 @@ export async function failure(call: Promise<unknown>): Promise<RpcError> {
 }
 
 /** Sends until the transport accepts no more for a while. Returns the number of messages. */
-export async function fill(world: RpcWorld, stream: RpcStream<Toy>, ear: Ear): Promise<number> {
+export async function fill(world: RpcWorld, stream: RpcStream<Toy>, ear: EventRecorder): Promise<number> {
   let sent = 0;
   for (;;) {
     while (stream.ready()) {

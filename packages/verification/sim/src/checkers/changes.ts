@@ -1,4 +1,4 @@
-/** What has changed since the last observation. Each list is made once, however many checkers read it. */
+/** The changes since the last observation. Each list is made once, however many checkers read it. */
 import type { PartitionGhost } from '../ghost/partition-ghost.ts';
 import type { BrokerView, Observation, ReplicaView } from '../observation.ts';
 import { newestImage, type PartitionFacts, partitionsOf, registeredBrokers, replicaOf } from './partition-state.ts';
@@ -11,7 +11,7 @@ interface RunningReplica {
 }
 
 interface ChangedPartition extends Pick<PartitionFacts, 'key' | 'state'> {
-  /** Its replicas in those processes that are the registered ones of their brokers. */
+  /** The partition's replicas in the registered processes of their brokers. */
   readonly registered: readonly RunningReplica[];
 }
 

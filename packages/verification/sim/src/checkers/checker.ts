@@ -23,7 +23,7 @@ export interface Invariant {
 }
 
 /** Returns the function with which a checker reports a violation of `invariant`. */
-export function complain(invariant: string): (holds: boolean, what: () => string) => void {
+export function violationReporter(invariant: string): (holds: boolean, what: () => string) => void {
   return (holds, what) => {
     if (!holds) throw new InvariantViolation(invariant, what());
   };

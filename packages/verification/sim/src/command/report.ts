@@ -6,7 +6,7 @@ import type { PartitionCounts } from '../run-seed.ts';
 import { type JobResult, replayCommand } from './job.ts';
 
 /** Number of last events that a failure prints. */
-const EVENTS_TOLD = 60;
+const EVENTS_PRINTED = 60;
 
 /** Returns the short commit hash, with `-dirty` if files other than docs differ from it. */
 export function commitHash(): string {
@@ -53,8 +53,8 @@ export function describeFailure({ job, result }: JobResult): string {
   if (failure === undefined) return '';
   return [
     '',
-    `last ${Math.min(EVENTS_TOLD, failure.lastEvents.length)} events:`,
-    ...failure.lastEvents.slice(-EVENTS_TOLD),
+    `last ${Math.min(EVENTS_PRINTED, failure.lastEvents.length)} events:`,
+    ...failure.lastEvents.slice(-EVENTS_PRINTED),
     '',
     failure.stack,
     '',

@@ -8,7 +8,7 @@ import { runPool } from './pool.ts';
 import { commitHash } from './report.ts';
 
 /** Number of last log events and of last requests that a failure prints. `--trace` prints all that were kept. */
-const LINES_TOLD = 40;
+const LINES_PRINTED = 40;
 
 export interface RequestsJob {
   readonly seed: number;
@@ -56,7 +56,7 @@ function describe({ job, result, durationMs }: RequestsJobResult, isTraced: bool
   const { failure, rights, traceHash } = result;
   const run = `rights: ${rights}, ${(durationMs / 1000).toFixed(1)} s, trace ${traceHash.toString(16)}`;
   if (failure === undefined) return `seed ${job.seed}: passed (${job.requests} requests, ${run})`;
-  const last = (lines: readonly string[]): readonly string[] => (isTraced ? lines : lines.slice(-LINES_TOLD));
+  const last = (lines: readonly string[]): readonly string[] => (isTraced ? lines : lines.slice(-LINES_PRINTED));
   return [
     '\nlast events:',
     ...last(failure.lastEvents),

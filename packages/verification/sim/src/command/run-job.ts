@@ -20,7 +20,7 @@ class UnhandledRejection extends Error {
 export async function runJob(job: Job): Promise<JobResult> {
   const { seed, only, planted } = job;
   assertPlanted(planted);
-  const timed = await watched((onStart) =>
+  const timed = await measureRun((onStart) =>
     runSeed(drawOptions(seed, only), {
       hasPlantedBug: planted !== undefined,
       onWorld: (world) => onStart((error) => world.fail(error)),
@@ -31,11 +31,11 @@ export async function runJob(job: Job): Promise<JobResult> {
 }
 
 export async function runRequestsJob(job: RequestsJob): Promise<RequestsJobResult> {
-  return { job, ...(await watched((onStart) => runRequests({ ...job, onStart }))) };
+  return { job, ...(await measureRun((onStart) => runRequests({ ...job, onStart }))) };
 }
 
 /** Measures a run. An unhandled rejection goes to the function that the run has passed to `onStart`. */
-async function watched<Result>(
+async function measureRun<Result>(
   run: (onStart: (fail: (error: Error) => void) => void) => Promise<Result>,
 ): Promise<{ readonly result: Result; readonly durationMs: number }> {
   const startedMs = performance.now();

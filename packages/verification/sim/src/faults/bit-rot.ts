@@ -40,12 +40,12 @@ export const bitRot: Fault = {
     const file = pick(random, pick(random, kinds) ?? []);
     if (file === undefined) return false;
     if (!(isBroker ? budget.takeBroker(nodeId, true) : budget.takeController(nodeId, true))) return false;
-    turnBit(context, machine, file);
+    flipRandomBit(context, machine, file);
     return true;
   },
 };
 
-export function turnBit(
+export function flipRandomBit(
   { world, random }: FaultContext,
   machine: Machine<unknown>,
   { path, size, start = 0 }: FilePart,

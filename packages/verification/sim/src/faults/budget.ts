@@ -117,7 +117,9 @@ export class FaultBudget {
       this.#leastMinIsr.set(key, leastMinIsr);
       const gone = ghost.flushed ? this.#harmedAlone(state, leastMinIsr) : this.#crashedReplicas(image, key, state);
       if (gone.length >= leastMinIsr)
-        ghost.excuse(`brokers ${gone} were harmed before they were in sync again, isr ${state.isr} elr ${state.elr}`);
+        ghost.markExempt(
+          `brokers ${gone} were harmed before they were in sync again, isr ${state.isr} elr ${state.elr}`,
+        );
       else if (gone.length === 0 && state.leader !== NO_LEADER && isFull) ghost.promiseAgain();
     }
   }

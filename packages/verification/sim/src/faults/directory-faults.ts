@@ -22,7 +22,7 @@ const SLOW_AT_START_SHARE = 0.5;
 const SLOWNESS_MIN = 10;
 const SLOWNESS_MAX = 1_000;
 
-interface Way {
+interface Removal {
   readonly name: string;
   /** Takes the directory away while the machine has no process. Returns the function that brings it back. */
   readonly take: (disk: SimDisk, path: string, random: SimRandom) => () => void;
@@ -30,7 +30,7 @@ interface Way {
   readonly endsProcess?: true;
 }
 
-const AWAY: readonly Way[] = [
+const AWAY: readonly Removal[] = [
   {
     name: 'full',
     take: (disk, path) => disk.inject({ operation: 'write', pathPart: path, code: 'ENOSPC', count: Infinity }),
@@ -50,7 +50,7 @@ const CHANGES: readonly (readonly [DiskOperation, 'EIO' | 'EACCES'])[] = [
   ['truncate', 'EACCES'],
 ];
 
-const READ_ONLY: Way = {
+const READ_ONLY: Removal = {
   name: 'read-only',
   take: (disk, path) => {
     const mends = CHANGES.map(([operation, code]) => disk.inject({ operation, pathPart: path, code, count: Infinity }));
@@ -60,7 +60,7 @@ const READ_ONLY: Way = {
   },
 };
 
-const SLOW: Way = {
+const SLOW: Removal = {
   name: 'slow',
   // Each order of magnitude is equally likely.
   take: (disk, path, random) =>
@@ -86,7 +86,7 @@ export const directorySlow: Fault = {
   },
 };
 
-function takenAway(kind: FaultKind, ways: readonly Way[]): Fault {
+function takenAway(kind: FaultKind, ways: readonly Removal[]): Fault {
   const strike = (context: FaultContext): boolean => {
     const { world, random } = context;
     const path = pick(random, logDirectories(world.options));
@@ -119,7 +119,7 @@ function end(world: World, machine: Machine<unknown>, isOrderly: boolean, then: 
 function takeAway(
   { world, random, healLater }: FaultContext,
   machine: Machine<unknown>,
-  { take, endsProcess }: Way,
+  { take, endsProcess }: Removal,
   path: string,
 ): void {
   const start = (): void => {

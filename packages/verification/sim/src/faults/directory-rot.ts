@@ -1,7 +1,7 @@
 import type { SimDisk } from '@moldau/sim-host';
 import { pick } from '../pick.ts';
 import { logDirectories } from '../world/nodes.ts';
-import { type FilePart, turnBit } from './bit-rot.ts';
+import { type FilePart, flipRandomBit } from './bit-rot.ts';
 import type { Fault } from './fault.ts';
 
 /** Header of a file of frames, and header of a frame, in bytes. */
@@ -37,7 +37,7 @@ export const directoryRotten: Fault = {
     else {
       const file =
         part === 'meta' ? disk.files().find(({ path }) => path === `${directory}/meta`) : closedFrames(disk, directory);
-      if (file !== undefined) turnBit(context, machine, file);
+      if (file !== undefined) flipRandomBit(context, machine, file);
     }
     for (const each of ending) world.startLater(each, random.between(0, START_MS_MAX));
     return true;

@@ -83,8 +83,8 @@ export const storeFailure: Fault = {
 };
 
 /** Share of brokers' full disks that have less free space than the broker keeps in reserve. */
-const BRIM_SHARE = 0.5;
-const BRIM_BYTES_MAX = 32 * 1024;
+const NEARLY_FULL_SHARE = 0.5;
+const NEARLY_FULL_BYTES_MAX = 32 * 1024;
 
 /** A disk is full: either only the broker's reserve is left, or hardly anything. */
 export const diskFull: Fault = {
@@ -94,10 +94,10 @@ export const diskFull: Fault = {
     if (victim === undefined) return false;
     const [nodeId, { host, disk }] = victim;
     const isBroker = world.brokers.has(nodeId);
-    const isBrim = !isBroker || random.chance(BRIM_SHARE);
+    const isBrim = !isBroker || random.chance(NEARLY_FULL_SHARE);
     // A failed write costs a broker its replicas. A controller has not acknowledged what it failed to write.
     if (isBroker && isBrim && !budget.takeBroker(nodeId, false)) return false;
-    const freeBytes = isBrim ? Math.floor(random.between(0, BRIM_BYTES_MAX)) : FREE_BYTES_MIN - 1;
+    const freeBytes = isBrim ? Math.floor(random.between(0, NEARLY_FULL_BYTES_MAX)) : FREE_BYTES_MIN - 1;
     world.ring.add(host, 'info', 'disk is full', { freeBytes });
     disk.capacityBytes = disk.usedBytes() + freeBytes;
     healLater(() => {

@@ -70,7 +70,7 @@ export class FaultDriver {
   /** Ends all faults, repairs what they broke, and starts every node. */
   end(): void {
     this.#ended = true;
-    this.#world.calmDown();
+    this.#world.cancelPendingFaults();
     for (const heal of [...this.#heals]) heal();
     for (const machine of this.#world.machines()) {
       machine.held = false;

@@ -25,7 +25,7 @@ const SILENT_SHARE = 0.5;
 /** Probability that a killed process restarts at once, as under a supervisor. */
 export const AT_ONCE_SHARE: number = 0.3;
 
-/** With unclean elections: share of kills that end every in-sync replica of a partition of the topic `risked`. */
+/** Share of kills that end every in-sync replica of a partition of `risked`, in seeds with unclean elections. */
 const ALL_LEADERS_SHARE = 0.4;
 /** Longest wait for the ISR to drop a killed broker. */
 const SHRINK_MS_MAX = 5_000;

@@ -151,7 +151,7 @@ export class Ghost {
   }
 
   /** Records that a client asks to delete the topic. From now on it may be gone at any time. */
-  condemn(topic: string): void {
+  markDeletionRequested(topic: string): void {
     this.condemned.add(topic);
     const topicId = this.topicIds.get(topic);
     if (topicId === undefined) return;

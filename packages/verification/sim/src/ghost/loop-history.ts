@@ -46,7 +46,7 @@ export interface WorkerAudit {
   readonly deadLetterBytesMax: number;
 }
 
-/** What became of the programs that run a loop of `@moldau/client`. */
+/** An event in the life of a program that runs a loop of `@moldau/client`. */
 export type LoopEvent =
   | GroupAudit
   | WorkerAudit

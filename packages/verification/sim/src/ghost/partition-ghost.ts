@@ -24,7 +24,7 @@ interface KeyedRecord {
 
 export type WitnessKind = 'acknowledged' | 'consumed' | 'committed';
 
-/** What is known of one partition from outside the nodes. */
+/** The true state of one partition, tracked outside the nodes. */
 export class PartitionGhost {
   /** Records acknowledged with acks=all, by offset. */
   readonly acknowledged: Map<Offset, string> = new Map();
@@ -94,7 +94,7 @@ export class PartitionGhost {
     return this.#exempt;
   }
 
-  excuse(why: string): void {
+  markExempt(why: string): void {
     this.#exempt ??= why;
     this.wasExempt = true;
   }
@@ -127,7 +127,11 @@ export class PartitionGhost {
   }
 
   /** An uncleanly elected leader starts its epoch. Only the records that its log lacks are lost. */
-  beginAnew(leaderEpoch: LeaderEpoch, elected: ReplicaLog, others: Iterable<readonly [NodeId, ReplicaLog]>): void {
+  beginUncleanEpoch(
+    leaderEpoch: LeaderEpoch,
+    elected: ReplicaLog,
+    others: Iterable<readonly [NodeId, ReplicaLog]>,
+  ): void {
     this.uncleanEpoch = leaderEpoch;
     this.#elected = elected.copy();
     for (const record of elected.records()) this.#keeps(record);

@@ -1,6 +1,6 @@
 import { type PartitionId, type TopicId, topicPartitionKey } from '@moldau/base';
 
-/** More than the topics of many seeds. Keys that are forgotten are only made again. */
+/** Maximum number of topics with cached keys. A key that is dropped is made again. */
 const TOPICS_MAX = 10_000;
 
 const keys = new Map<TopicId, string[]>();

@@ -21,19 +21,19 @@ export interface GhostRecord {
   readonly value: string;
   /** Undefined for a record without a key. */
   readonly key: string | undefined;
-  /** Only for records of transactions and for markers, which have the outcome. */
+  /** The transaction of a record or a marker. Only a marker has the outcome. */
   readonly transaction?: { readonly producerId: ProducerId; readonly outcome: 'commit' | 'abort' | undefined };
 }
 
 const decoder = new TextDecoder();
-/** Has a character for each byte: keys of groups are not UTF-8, and different ones must not become equal. */
+/** Decodes each byte to one character: keys of groups are not UTF-8, and different keys must stay different. */
 const byteDecoder = new TextDecoder('latin1');
 
 export function keyText(key: Uint8Array): string {
   return byteDecoder.decode(key);
 }
 
-/** No workload compresses. A broker uses gzip for a dead letter that is too large otherwise. */
+/** Returns the records of a batch. No workload compresses, but a broker uses gzip for a large dead letter. */
 function recordsOf(bytes: Uint8Array, header: BatchHeader, position: number): readonly BatchRecord[] {
   if (compressionCodec(header) === 0) return readBatchRecords(bytes, header, position);
   return readRecords(gunzipAtOnce(bytes.subarray(position + BATCH_HEADER_BYTES, position + header.sizeBytes)), header);

@@ -51,7 +51,7 @@ export interface TransactionalRead {
   readonly records: readonly Witnessed[];
 }
 
-/** What happened to transactions. Logs, clients and the end of a run are the sources. */
+/** An event of a transaction, seen in a log, by a client, or at the end of a run. */
 export type TransactionEvent =
   | TransactionStep
   | TransactionBatch

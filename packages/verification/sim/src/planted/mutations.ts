@@ -446,8 +446,8 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'compaction-drops-marker-early': [
     {
       file: 'cluster/log/src/compaction/cleaned-batch.ts',
-      find: 'if (!survival.isSwept(header) ||',
-      replace: 'if (!survival.isNeeded(header)) return undefined; if (',
+      find: 'if (!rules.isSwept(header) ||',
+      replace: 'if (!rules.isNeeded(header)) return undefined; if (',
     },
   ],
   /** Compaction takes records into account that are not replicated yet, and may never be. */

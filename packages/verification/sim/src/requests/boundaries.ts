@@ -8,7 +8,7 @@ import { INTEGER_RANGES, type IntegerKind, isMessage, type Message, type Shape }
 export const NAME_PREFIX = 'any-';
 export const INTERNAL_TOPICS: readonly string[] = ['__consumer_offsets', '__transaction_state', '__share_group_state'];
 
-/** In Kafka, the safe integers at both ends are sent as -2^63 and 2^63-1. */
+/** Boundary values of integers. The Kafka protocol sends the two extreme safe integers as -2^63 and 2^63-1. */
 const INTEGERS = [-3, -2, -2, -1, -1, 0, 0, 1, 2, 3, 2 ** 15 - 2, 2 ** 15 - 1, 2 ** 15, 2 ** 16]
   .concat([31, 32, 53].flatMap((bits) => [-(2 ** bits), 2 ** bits - 2, 2 ** bits - 1, 2 ** bits]))
   .concat([2 - 2 ** 53, 8.64e15 + 1]);
@@ -142,13 +142,13 @@ function crowdOf(random: SimRandom, shape: Shape, element: unknown): unknown[] {
 }
 
 function copyOf(value: unknown): unknown {
-  return mapped(value, (leaf) => leaf);
+  return mapLeaves(value, (leaf) => leaf);
 }
 
 /** Returns the request as its codec takes it: Kafka's strings are cut to their limit, and gRPC has no null. */
 export function sendable(request: unknown, protocol: 'kafka' | 'grpc'): unknown {
-  if (protocol === 'grpc') return mapped(request, (leaf) => leaf ?? undefined);
-  return mapped(request, (leaf) => (typeof leaf === 'string' ? cut(leaf, 32_767) : leaf));
+  if (protocol === 'grpc') return mapLeaves(request, (leaf) => leaf ?? undefined);
+  return mapLeaves(request, (leaf) => (typeof leaf === 'string' ? cut(leaf, 32_767) : leaf));
 }
 
 export function cut(text: string, bytesMax: number): string {
@@ -157,8 +157,8 @@ export function cut(text: string, bytesMax: number): string {
   return utf8Encode(start).length <= bytesMax ? start : text.slice(0, Math.floor(bytesMax / 3));
 }
 
-function mapped(value: unknown, change: (leaf: unknown) => unknown): unknown {
-  if (Array.isArray(value)) return value.map((each) => mapped(each, change));
+function mapLeaves(value: unknown, change: (leaf: unknown) => unknown): unknown {
+  if (Array.isArray(value)) return value.map((each) => mapLeaves(each, change));
   if (!isMessage(value)) return change(value);
-  return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, mapped(each, change)]));
+  return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, mapLeaves(each, change)]));
 }

@@ -34,13 +34,13 @@ export interface Facts {
   producerId: number;
   producerEpoch: number;
   sequence: number;
-  /** Of a fetch session or a share session. */
+  /** The id of a fetch session or a share session. */
   sessionId: number;
   sessionEpoch: number;
   /** Whether a stream has the subscription. */
   isSubscribed: boolean;
   acquired: { readonly first: number; readonly end: number } | undefined;
-  /** Of the stored state of a share partition. */
+  /** The epoch of the stored state of a share partition. */
   stateEpoch: number;
   stateSequence: number;
   config: ConfigChoice;

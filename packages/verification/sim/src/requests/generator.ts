@@ -23,11 +23,11 @@ import { usualRequest } from './usual-values.ts';
 const CLIENTS = 12;
 const SENT_KEPT = 400;
 const UNSENT_PER_STORY = 3;
-/** After this many refused steps in a row, a story has lost its state, and only undoes its settings. */
+/** Maximum number of rejected steps in a row. The story has then lost its state, and only undoes its settings. */
 const REFUSALS_MAX = 3;
 const RETRY_MS = 10;
 /** Errors after which the same request may succeed. */
-const PASSING = (
+const TRANSIENT_CODES = (
   [
     'CONCURRENT_TRANSACTIONS',
     'MEMBER_ID_REQUIRED',
@@ -185,7 +185,7 @@ export class RequestGenerator {
     const isOdd = player.random.chance(player.oddness);
     const errors = await this.#request(player, endpoint, isOdd);
     if (errors?.length === 0) return true;
-    const isPassing = errors?.some((code) => PASSING.includes(code)) ?? false;
+    const isPassing = errors?.some((code) => TRANSIENT_CODES.includes(code)) ?? false;
     if (!isOdd && !isPassing) return false;
     if (isPassing) await sleep(this.#ports, RETRY_MS);
     return (await this.#request(player, endpoint, false))?.length === 0;

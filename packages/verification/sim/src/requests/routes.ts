@@ -17,7 +17,7 @@ export interface Listeners {
   readonly controllers: ReadonlyMap<number, string>;
 }
 
-/** After these errors, the client looks up its topic again. */
+/** Errors after which the client looks up its topic again. */
 const MISROUTED = (
   [
     'NOT_LEADER_OR_FOLLOWER',
@@ -55,7 +55,7 @@ export class Routes {
     this.#listeners = listeners;
   }
 
-  /** Also brings the facts about the topic up to date. */
+  /** Returns the address for a request, and updates the facts about its topic. */
   async addressOf(asker: Asker, { name, protocol }: Endpoint): Promise<string> {
     const { brokers, controllers } = this.#listeners;
     const { facts } = asker;

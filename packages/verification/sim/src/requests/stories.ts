@@ -55,7 +55,7 @@ const TRANSACTION: readonly Step[] = [ADD, PRODUCE, 'AddOffsetsToTxn', 'TxnOffse
 const SHARE_ROUND: readonly Step[] = [PRODUCE, 'ShareFetch', 'ShareAcknowledge|ShareFetch'];
 const SHARE_STREAM: readonly Step[] = ['ShareApi/Share', PRODUCE, 'ShareApi/Share', 'ShareApi/Share', 'ShareApi/Share'];
 
-/** What follows when the epochs of a transactional id are nearly used up. */
+/** The steps that follow when the epochs of a transactional id are nearly used up. */
 export const LAST_EPOCHS: readonly Step[] = [
   set({ isTransactional: true, timeoutMs: 300 }),
   ...[1, 2, 3].flatMap(() => ['AddPartitionsToTxn', PRODUCE, 2_000, DESCRIBE_TRANSACTION]),

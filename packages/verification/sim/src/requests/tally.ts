@@ -10,7 +10,7 @@ export interface Sent {
   readonly label: string;
   readonly address: string;
   readonly request: unknown;
-  /** Its error codes, or why it has no response. Undefined while it is on its way. */
+  /** The error codes of the request, or why it has no response. Undefined while the request is in flight. */
   outcome: readonly number[] | string | undefined;
 }
 

@@ -18,7 +18,7 @@ import type { Endpoint } from './endpoints.ts';
 import { type Facts, SHARED_PARTITIONS } from './facts.ts';
 import { isMessage, type Message, type Shape } from './shape.ts';
 
-export interface Occasion {
+export interface RequestContext {
   readonly endpoint: Endpoint;
   readonly random: SimRandom;
   readonly wallMs: number;
@@ -27,10 +27,10 @@ export interface Occasion {
 }
 
 /** Returns the value. For a list of structures it returns the fields that each element has of its own. */
-type Usual = (facts: Facts, occasion: Occasion) => unknown;
+type Usual = (facts: Facts, occasion: RequestContext) => unknown;
 
 const KAFKA_RESOURCES = { topic: 2, broker: 4, cluster: 4, group: 32 };
-const isKafka = ({ endpoint }: Occasion): boolean => endpoint.protocol === 'kafka';
+const isKafka = ({ endpoint }: RequestContext): boolean => endpoint.protocol === 'kafka';
 const oneIf = (condition: boolean): Message[] => (condition ? [{}] : []);
 const either =
   (...values: readonly unknown[]): Usual =>
@@ -175,7 +175,7 @@ const USUAL: ReadonlyMap<string, Usual> = new Map(
   Object.entries(BY_NAMES).flatMap(([names, usual]) => names.split(' ').map((name) => [name, usual] as const)),
 );
 
-export function usualRequest(facts: Facts, occasion: Occasion): Message {
+export function usualRequest(facts: Facts, occasion: RequestContext): Message {
   const { verb, shape: root } = occasion.endpoint;
   const fill = (shape: Shape, name: string, given: unknown): unknown => {
     if (given === null && shape.isOptional) return null;

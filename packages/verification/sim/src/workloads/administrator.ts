@@ -11,7 +11,7 @@ import type { WorkloadContext } from './context.ts';
 
 const REPLICATION_FACTOR = 3;
 /** Maximum number of temporary topics at a time. */
-const PASSING_TOPICS_MAX = 2;
+const TEMPORARY_TOPICS_MAX = 2;
 const PARTITIONS_MAX = 4;
 /** Share of temporary topics with retention, and of runs that start with such a topic. */
 const RETENTION_SHARE = 0.5;
@@ -24,9 +24,9 @@ const RETENTIONS: readonly Readonly<Record<string, string>>[] = [
   { 'segment.bytes': '4096', 'retention.ms': '3000' },
   { 'segment.bytes': '4096', 'retention.ms': '3600000' },
 ];
-/** No record reaches this age during a run, and every wrong clock is off by at least as much. */
+/** A retention that no record reaches during a run. Every wrong clock is off by at least as much. */
 const UNTOUCHED: Readonly<Record<string, string>> = { 'retention.ms': '3600000' };
-/** With one sufficient replica, few replicas remain eligible as leaders. */
+/** Settings of the topic `risked`. One replica is enough there, so few replicas remain eligible as leaders. */
 const RISKED: Readonly<Record<string, string>> = { ...UNTOUCHED, 'min.insync.replicas': '1' };
 const AGED: Readonly<Record<string, string>> = { ...UNTOUCHED, 'mirror.state': 'mirroring' };
 /** The smallest segments, so that the cleaner has work within a run. */
@@ -116,7 +116,7 @@ export class AdministratorWorkload {
       await sleep(ports, RETRY_MS);
     }
     // Created at the start, because a segment takes time to fill.
-    if (this.#random.chance(RETENTION_SHARE)) await this.#try(() => this.#createPassing(admin, this.#retention()));
+    if (this.#random.chance(RETENTION_SHARE)) await this.#try(() => this.#createTemporary(admin, this.#retention()));
     for (;;) {
       await sleep(ports, this.#random.between(0, 2 * this.#context.world.options.adminEveryMs));
       if (this.#context.loading) await this.#try(() => this.#act(admin));
@@ -149,9 +149,9 @@ export class AdministratorWorkload {
     while (world.options.topicChangeEveryMs > 0) {
       await sleep(ports, random.between(0, 2 * world.options.topicChangeEveryMs));
       if (!this.#context.loading || !this.ready) continue;
-      const name = pick(random, this.#passing());
+      const name = pick(random, this.#temporaryTopics());
       const change = pick(random, TOPIC_CHANGES);
-      if (name === undefined) await this.#try(() => this.#createPassing(admin, { 'segment.bytes': '4096' }));
+      if (name === undefined) await this.#try(() => this.#createTemporary(admin, { 'segment.bytes': '4096' }));
       else if (change !== undefined) await this.#changeTopic(admin, name, change);
     }
   }
@@ -211,8 +211,8 @@ export class AdministratorWorkload {
 
   async #act(admin: Admin): Promise<void> {
     const acts = [
-      () => this.#createPassing(admin, this.#random.chance(RETENTION_SHARE) ? this.#retention() : {}),
-      () => this.#deletePassing(admin),
+      () => this.#createTemporary(admin, this.#random.chance(RETENTION_SHARE) ? this.#retention() : {}),
+      () => this.#deleteTemporary(admin),
       () => this.#deleteRecords(admin),
       () => this.#grow(admin),
       () => this.#configure(admin),
@@ -225,23 +225,23 @@ export class AdministratorWorkload {
     return pick(this.#random, RETENTIONS) ?? {};
   }
 
-  async #createPassing(admin: Admin, configs: Readonly<Record<string, string>>): Promise<void> {
-    if (this.#passing().length >= PASSING_TOPICS_MAX) return;
+  async #createTemporary(admin: Admin, configs: Readonly<Record<string, string>>): Promise<void> {
+    if (this.#temporaryTopics().length >= TEMPORARY_TOPICS_MAX) return;
     const durability = this.#random.chance(0.5) ? 'flushed' : 'replicated';
     await this.#create(admin, `passing-${++this.#topicCount}`, durability, configs);
   }
 
-  async #deletePassing(admin: Admin): Promise<void> {
-    const [name] = this.#passing();
+  async #deleteTemporary(admin: Admin): Promise<void> {
+    const [name] = this.#temporaryTopics();
     if (name === undefined) return;
     this.#context.topics.remove(name);
-    this.#context.world.ghost.condemn(name);
+    this.#context.world.ghost.markDeletionRequested(name);
     await admin.deleteTopics([name], { timeoutMs: TIMEOUT_MS });
   }
 
   /** Deletes the oldest records of one partition. */
   async #deleteRecords(admin: Admin): Promise<void> {
-    const [name] = this.#passing();
+    const [name] = this.#temporaryTopics();
     if (name === undefined) return;
     const { world, topics } = this.#context;
     const partition = Math.floor(this.#random.between(0, topics.get(name)));
@@ -295,7 +295,7 @@ export class AdministratorWorkload {
     if (change !== undefined) await admin.alterConfigs([change], { timeoutMs: TIMEOUT_MS });
   }
 
-  #passing(): string[] {
+  #temporaryTopics(): string[] {
     return this.#context.topics.names().filter((name) => name.startsWith('passing-'));
   }
 }

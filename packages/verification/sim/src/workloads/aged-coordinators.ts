@@ -9,7 +9,7 @@ import { skippedRecordsValue, topicByName } from '@moldau/metadata';
 import { BatchBuilder, recordBatches } from '@moldau/records';
 import { SKIPPED_RECORDS } from '@moldau/settings';
 import { isBeforeEnd } from '../checkers/groups/generation-order.ts';
-import { complaints } from '../world/liveness.ts';
+import { livenessProblems } from '../world/liveness.ts';
 import { OFFSETS_TOPIC } from '../world/observe/topic-ghosts.ts';
 import { TRANSACTIONS_TOPIC } from '../world/observe/transaction-ghosts.ts';
 import { SHARE_GROUP } from '../world/topics.ts';
@@ -157,6 +157,6 @@ function store(world: World, broker: Broker, { topic, id, record }: Past): { top
 
 async function whole(world: World): Promise<void> {
   await world.runFor(PAUSE_MS);
-  if (!(await world.runUntil(() => complaints(world).length === 0, STEP_MS_MAX)))
-    throw new Error(`the cluster is not whole: ${complaints(world).join('; ')}`);
+  if (!(await world.runUntil(() => livenessProblems(world).length === 0, STEP_MS_MAX)))
+    throw new Error(`the cluster is not whole: ${livenessProblems(world).join('; ')}`);
 }

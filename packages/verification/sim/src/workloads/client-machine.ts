@@ -46,7 +46,7 @@ export function clientMachine(
 }
 
 /** Errors that any call may end with during faults: no broker is reachable, or none answers in time. */
-const BAD_TIMES: readonly ClientErrorCode[] = ['UNREACHABLE', 'TIMED_OUT', 'REQUEST_TIMED_OUT'];
+const TRANSIENT_CODES: readonly ClientErrorCode[] = ['UNREACHABLE', 'TIMED_OUT', 'REQUEST_TIMED_OUT'];
 
 /** Further errors of reads: delivered records no longer exist. The reader judges whether they may be lost. */
 export const READ_CODES: readonly ClientErrorCode[] = ['LOG_TRUNCATED'];
@@ -60,7 +60,7 @@ export const READ_CODES: readonly ClientErrorCode[] = ['LOG_TRUNCATED'];
 export function expectMoldauError(world: World, error: unknown, also: readonly ClientErrorCode[]): MoldauError {
   if (!(error instanceof MoldauError)) throw error;
   // A planted bug may cause any answer.
-  if (BAD_TIMES.includes(error.code) || also.includes(error.code) || world.hasPlantedBug) return error;
+  if (TRANSIENT_CODES.includes(error.code) || also.includes(error.code) || world.hasPlantedBug) return error;
   throw error;
 }
 

@@ -28,7 +28,7 @@ async function operate(world: World, admin: Admin, ports: Ports): Promise<void> 
   const restarted = new Set<NodeId>();
   for (;;) {
     await sleep(ports, LOOK_MS);
-    await mendBrokers(world, admin, restarted);
+    await repairBrokers(world, admin, restarted);
     const [repair] = voterRepairs(world);
     if (repair === undefined) continue;
     const { kind, nodeId, directoryId } = repair;
@@ -45,7 +45,7 @@ async function operate(world: World, admin: Admin, ports: Ports): Promise<void> 
 }
 
 /** Restarts brokers whose logs are offline. If a flipped bit keeps a directory unusable after that, gives it up. */
-async function mendBrokers(world: World, admin: Admin, restarted: Set<NodeId>): Promise<void> {
+async function repairBrokers(world: World, admin: Admin, restarted: Set<NodeId>): Promise<void> {
   for (const [brokerId, machine] of world.brokers) {
     const missesLogs = machine.node?.health().some(({ name, ok }) => name === 'logs' && !ok);
     if (missesLogs === false) restarted.delete(brokerId);

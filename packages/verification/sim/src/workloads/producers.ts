@@ -34,8 +34,8 @@ const TOMBSTONE_SHARE = 0.2;
 const LASTING: readonly string[] = [...LASTING_TOPICS, COMPACTED_TOPIC, AGED_TOPIC];
 /** `INVALID_ARGUMENT`: the topic has new partitions that the asked broker does not know yet. */
 const SEND_CODES: readonly ClientErrorCode[] = ['OUTCOME_UNKNOWN', 'INVALID_ARGUMENT'];
-/** For temporary topics. A lasting topic exists before the first record is sent. */
-const SEND_CODES_PASSING: readonly ClientErrorCode[] = [...SEND_CODES, 'UNKNOWN_TOPIC_OR_PARTITION'];
+/** Errors that a send to a temporary topic may get. A lasting topic exists before the first record is sent. */
+const TEMPORARY_TOPIC_SEND_CODES: readonly ClientErrorCode[] = [...SEND_CODES, 'UNKNOWN_TOPIC_OR_PARTITION'];
 /** Errors that guarantee that the record was never written. */
 const REFUSALS: readonly ClientErrorCode[] = ['TIMED_OUT', 'INVALID_ARGUMENT'];
 
@@ -181,7 +181,11 @@ export class ProducerWorkload {
       },
       (error: unknown) => {
         this.#pending.delete(at);
-        const { code } = expectMoldauError(world, error, LASTING.includes(topic) ? SEND_CODES : SEND_CODES_PASSING);
+        const { code } = expectMoldauError(
+          world,
+          error,
+          LASTING.includes(topic) ? SEND_CODES : TEMPORARY_TOPIC_SEND_CODES,
+        );
         if (isPromising && REFUSALS.includes(code)) settle({ kind: 'refused' });
       },
     );

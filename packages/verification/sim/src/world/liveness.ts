@@ -23,7 +23,7 @@ function unreplicated(observation: Observation): ReadonlySet<string> {
 }
 
 /** Returns what the healed cluster still lacks; empty if it is whole. */
-export function complaints(world: World): string[] {
+export function livenessProblems(world: World): string[] {
   const { observation } = world.watch;
   const { quorum, brokers } = observation;
   const found: string[] = [];

@@ -59,7 +59,7 @@ export class Machine<Node> {
   readonly disk: SimDisk;
   /** Number of starts. */
   lifeNumber = 0;
-  /** No start has completed on this disk. */
+  /** Whether no start has completed on this disk. */
   isDiskNew = true;
   /** Files with a flipped bit that the node may not have noticed yet. */
   readonly rottenPaths: Set<string> = new Set();

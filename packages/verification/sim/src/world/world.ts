@@ -184,7 +184,7 @@ export class World {
   }
 
   /** Cancels everything that waits in {@link atMoment}. */
-  calmDown(): void {
+  cancelPendingFaults(): void {
     this.#lookouts = [];
   }
 

@@ -6,7 +6,7 @@ import { FaultBudget } from '../../src/faults/budget.ts';
 import { History } from '../../src/history/history.ts';
 import { drawOptions } from '../../src/options.ts';
 import { AdministratorWorkload } from '../../src/workloads/administrator.ts';
-import { complaints } from '../../src/world/liveness.ts';
+import { livenessProblems } from '../../src/world/liveness.ts';
 import { RISKED_TOPIC, Topics } from '../../src/world/topics.ts';
 import { World } from '../../src/world/world.ts';
 
@@ -21,7 +21,7 @@ async function boot() {
   const until = async (holds: () => boolean): Promise<void> => expect(await world.runUntil(holds, WAIT_MS)).toBe(true);
   const broker = (brokerId: NodeId) => present(world.brokers.get(brokerId), 'a broker');
   for (const machine of [...world.machines(), administrator.machine]) machine.start();
-  await until(() => administrator.ready && complaints(world).length === 0);
+  await until(() => administrator.ready && livenessProblems(world).length === 0);
   administrator.machine.kill();
   return { world, budget, until, broker };
 }
@@ -31,7 +31,7 @@ test('fault budget: no second disk is harmed while an error of the first may sti
   expect(budget.takeBroker(1, false)).toBe(true);
   const repair = broker(1).disk.inject({ pathPart: 'a file that is made later', code: 'EIO' });
   broker(1).stop(() => broker(1).start());
-  await until(() => broker(1).lifeNumber === 2 && complaints(world).length === 0);
+  await until(() => broker(1).lifeNumber === 2 && livenessProblems(world).length === 0);
   expect(budget.takeBroker(2, false)).toBe(false);
   repair();
   expect(budget.takeBroker(2, false)).toBe(true);
@@ -53,7 +53,7 @@ test('fault budget: a partition is exempt if one commit leaves a harmed replica 
   expect(risked()).toMatchObject({ isr: [], elr: [3] });
   broker(3).replaceDisk();
   for (const brokerId of [1, 2, 3]) broker(brokerId).start();
-  await world.runUntil(() => complaints(world).length === 0, WAIT_MS);
+  await world.runUntil(() => livenessProblems(world).length === 0, WAIT_MS);
   expect(risked()).toMatchObject({ isr: [], elr: [] });
-  expect(complaints(world)).toEqual([]);
+  expect(livenessProblems(world)).toEqual([]);
 });

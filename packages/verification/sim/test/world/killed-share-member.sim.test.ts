@@ -28,6 +28,6 @@ test('share workload: the group settles although a member was killed while its a
   member?.kill();
   context.loading = false;
   member?.start();
-  await world.runUntil(() => [...groups.complaints()].length === 0, WAIT_MS);
-  expect([...groups.complaints()]).toEqual([]);
+  await world.runUntil(() => [...groups.livenessProblems()].length === 0, WAIT_MS);
+  expect([...groups.livenessProblems()]).toEqual([]);
 });

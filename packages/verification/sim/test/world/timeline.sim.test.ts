@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { GroupWorld, type Reader } from '../../src/group-world.ts';
 import type { SimOptions } from '../../src/options.ts';
 import { clientMachine } from '../../src/workloads/client-machine.ts';
-import { complaints } from '../../src/world/liveness.ts';
+import { livenessProblems } from '../../src/world/liveness.ts';
 import { brokerHost } from '../../src/world/names.ts';
 import { bootstrapKafka } from '../../src/world/nodes.ts';
 
@@ -39,7 +39,7 @@ class TimelineWorld extends GroupWorld {
   }
 
   whole(): Promise<void> {
-    return this.until(() => complaints(this.world).length === 0, 'a whole cluster');
+    return this.until(() => livenessProblems(this.world).length === 0, 'a whole cluster');
   }
 
   admin<T>(work: (admin: Admin) => Promise<T>): Promise<T> {

@@ -4,7 +4,7 @@ import { type PartitionState, topicByName } from '@moldau/metadata';
 import { newestImage } from '../../src/checkers/partition-state.ts';
 import { drawOptions } from '../../src/options.ts';
 import { clientMachine, sleep } from '../../src/workloads/client-machine.ts';
-import { complaints } from '../../src/world/liveness.ts';
+import { livenessProblems } from '../../src/world/liveness.ts';
 import { brokerAddress, brokerHost, controllerHost, kafkaAddress } from '../../src/world/names.ts';
 import { World } from '../../src/world/world.ts';
 
@@ -57,7 +57,7 @@ export class ZoneWorld {
   }
 
   whole(): Promise<void> {
-    return this.until(() => complaints(this.world).length === 0, 'a whole cluster');
+    return this.until(() => livenessProblems(this.world).length === 0, 'a whole cluster');
   }
 
   /** Runs a program on a new host of the zone. It ends with the zone, or with the returned function. */

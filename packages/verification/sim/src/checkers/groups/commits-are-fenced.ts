@@ -1,7 +1,7 @@
 import { type GroupEvent, groupEvents } from '../../ghost/group-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { isOlder } from './generation-order.ts';
-import { ToldGenerations } from './told-generations.ts';
+import { AssignedGenerations } from './told-generations.ts';
 
 type Commit = GroupEvent & { readonly kind: 'commit' };
 
@@ -10,9 +10,9 @@ export const commitsAreFenced: Invariant = {
   sentence:
     'The coordinator accepts a commit only from the newest generation that any member knew when the commit was sent, and only from the newest run of a static member.',
   create() {
-    const check = complain(commitsAreFenced.name);
+    const check = violationReporter(commitsAreFenced.name);
     const events = groupEvents();
-    const generations = new ToldGenerations();
+    const generations = new AssignedGenerations();
     const sent = new Map<
       string,
       { readonly commit: Commit; readonly generation: number; readonly run: string | undefined }

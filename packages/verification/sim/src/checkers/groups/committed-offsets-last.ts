@@ -1,5 +1,5 @@
 import { groupEvents } from '../../ghost/group-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /**
  * Event indexes of one commit: when it was sent, first known to be stored, and first known to be replaced by another
@@ -29,7 +29,7 @@ export const committedOffsetsLast: Invariant = {
   sentence:
     'A fetched offset is that of the last accepted commit, or of a commit that may have been accepted after it. It is never that of a replaced or refused commit.',
   create() {
-    const check = complain(committedOffsetsLast.name);
+    const check = violationReporter(committedOffsetsLast.name);
     const events = groupEvents();
     const lives = new Map<string, Life>();
     const places = new Map<string, string>();

@@ -1,4 +1,4 @@
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /** A broker outlives a failed assertion in a coordinator, so the end of its process does not show the bug. */
 export const coordinatorsInService: Invariant = {
@@ -6,7 +6,7 @@ export const coordinatorsInService: Invariant = {
   sentence:
     'No coordinator of groups, transactions or share states is out of service because it cannot apply its records.',
   create() {
-    const check = complain(coordinatorsInService.name);
+    const check = violationReporter(coordinatorsInService.name);
     return ({ brokers }) => {
       for (const { brokerId, outages } of brokers) {
         for (const { topic, partition, reason } of outages)

@@ -1,7 +1,7 @@
 import { groupEvents } from '../../ghost/group-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { isOlder } from './generation-order.ts';
-import { ToldGenerations } from './told-generations.ts';
+import { AssignedGenerations } from './told-generations.ts';
 
 /** A generation that began but was never sent to a member may begin again after a failover: it was never replicated. */
 export const generationsGrow: Invariant = {
@@ -9,9 +9,9 @@ export const generationsGrow: Invariant = {
   sentence:
     'A member that asks for its assignment after any member learned of a newer generation does not get an assignment of an older one.',
   create() {
-    const check = complain(generationsGrow.name);
+    const check = violationReporter(generationsGrow.name);
     const events = groupEvents();
-    const generations = new ToldGenerations();
+    const generations = new AssignedGenerations();
     return ({ ghost }) => {
       for (const [index, event] of events(ghost.groups)) {
         if (event.kind === 'assigned') {

@@ -1,5 +1,5 @@
 import { groupEvents } from '../../ghost/group-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 interface Holder {
   readonly memberId: string;
@@ -16,7 +16,7 @@ export const handedOver: Invariant = {
   sentence:
     'A partition is assigned to another member only after its owner has released it, or when the owner is not in the new generation.',
   create() {
-    const check = complain(handedOver.name);
+    const check = violationReporter(handedOver.name);
     const events = groupEvents();
     /** Maps `group partition` to the members that believe they own it. */
     const holders = new Map<string, Map<string, Holder>>();

@@ -1,5 +1,5 @@
 import { groupEvents } from '../../ghost/group-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { isOlder } from './generation-order.ts';
 
 export const memberEpochsGrow: Invariant = {
@@ -7,7 +7,7 @@ export const memberEpochsGrow: Invariant = {
   sentence:
     'The epoch of a member with server-side assignment, or of a share group, never decreases, also if the member joins again.',
   create() {
-    const check = complain(memberEpochsGrow.name);
+    const check = violationReporter(memberEpochsGrow.name);
     const events = groupEvents();
     const epochs = new Map<string, number>();
     return ({ ghost }) => {

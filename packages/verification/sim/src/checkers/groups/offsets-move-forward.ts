@@ -1,5 +1,5 @@
 import { groupEvents } from '../../ghost/group-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 interface Kept {
   readonly memberId: string;
@@ -13,7 +13,7 @@ export const offsetsMoveForward: Invariant = {
   sentence:
     'With server-side assignment, a member never moves a committed offset back behind the one that another member has committed before.',
   create() {
-    const check = complain(offsetsMoveForward.name);
+    const check = violationReporter(offsetsMoveForward.name);
     const events = groupEvents();
     const members = new Set<string>();
     const sent = new Map<string, { readonly place: string; readonly index: number } & Omit<Kept, 'known'>>();

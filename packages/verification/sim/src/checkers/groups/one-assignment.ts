@@ -1,5 +1,5 @@
 import { groupEvents } from '../../ghost/group-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /**
  * An assignment is sent only after it was replicated, so this also holds across failovers. The simulated group leaders
@@ -10,7 +10,7 @@ export const oneAssignment: Invariant = {
   sentence:
     'Within a generation of a group, each member gets one assignment, and no partition is assigned to two members.',
   create() {
-    const check = complain(oneAssignment.name);
+    const check = violationReporter(oneAssignment.name);
     const events = groupEvents();
     const told = new Map<string, string>();
     const owners = new Map<string, string>();

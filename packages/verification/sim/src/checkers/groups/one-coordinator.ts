@@ -1,5 +1,5 @@
 import type { LeaderEpoch, NodeId } from '@moldau/base';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { replicaOf } from '../partition-state.ts';
 
 /**
@@ -11,7 +11,7 @@ export const oneCoordinator: Invariant = {
   sentence:
     'A broker coordinates groups only while it is the serving leader of their partition, in the epoch in which it loaded the partition. No two brokers do so in one epoch.',
   create() {
-    const check = complain(oneCoordinator.name);
+    const check = violationReporter(oneCoordinator.name);
     /** Maps each partition and epoch to the broker that answered in it. */
     const answered = new Map<string, Map<LeaderEpoch, NodeId>>();
     return ({ brokers }) => {

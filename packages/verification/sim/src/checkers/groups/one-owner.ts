@@ -1,12 +1,12 @@
 import { groupEvents } from '../../ghost/group-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 export const oneOwner: Invariant = {
   name: 'groups/one-owner',
   sentence:
     'With server-side assignment, a partition has one owner at any time. A member owns a partition from the answer that assigns it until the member releases it, or may have been removed for its silence.',
   create() {
-    const check = complain(oneOwner.name);
+    const check = violationReporter(oneOwner.name);
     const events = groupEvents();
     /** Maps `group partition` to its owners, and to the time at which each of them may have been removed. */
     const owners = new Map<string, Map<string, number>>();

@@ -1,12 +1,12 @@
 import { groupEvents } from '../../ghost/group-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 export const sharedUntilAcknowledged: Invariant = {
   name: 'groups/shared-until-acknowledged',
   sentence:
     'A share group never delivers a record again after its acceptance or rejection was confirmed. After a confirmed release, its delivery count is higher.',
   create() {
-    const check = complain(sharedUntilAcknowledged.name);
+    const check = violationReporter(sharedUntilAcknowledged.name);
     const events = groupEvents();
     /** Maps `group partition offset` to the event that confirmed the end of the record. */
     const done = new Map<string, number>();

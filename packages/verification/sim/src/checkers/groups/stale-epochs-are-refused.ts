@@ -1,5 +1,5 @@
 import { groupEvents } from '../../ghost/group-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { isOlder } from './generation-order.ts';
 
 export const staleEpochsAreRefused: Invariant = {
@@ -7,7 +7,7 @@ export const staleEpochsAreRefused: Invariant = {
   sentence:
     'The coordinator accepts a commit of a member with server-side assignment only from the newest epoch that the member knew when the commit was sent.',
   create() {
-    const check = complain(staleEpochsAreRefused.name);
+    const check = violationReporter(staleEpochsAreRefused.name);
     const events = groupEvents();
     const epochs = new Map<string, number>();
     /** Commits with an old epoch that are not answered yet. */

@@ -7,7 +7,7 @@ interface Told {
 }
 
 /** The newest generation of each group of which a member has received an assignment, by event index. */
-export class ToldGenerations {
+export class AssignedGenerations {
   readonly #byGroup = new Map<string, Told[]>();
 
   note(index: number, event: GroupEvent): void {

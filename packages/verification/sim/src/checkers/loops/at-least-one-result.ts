@@ -1,12 +1,12 @@
 import { loopEvents } from '../../ghost/loop-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { countsOf } from './counts.ts';
 
 export const atLeastOneResult: Invariant = {
   name: 'loops/at-least-one-result',
   sentence: 'In a run with at-least-once, a handler has returned for each input that the group has committed.',
   create() {
-    const check = complain(atLeastOneResult.name);
+    const check = violationReporter(atLeastOneResult.name);
     const events = loopEvents();
     return ({ ghost }) => {
       for (const event of events(ghost.loops)) {

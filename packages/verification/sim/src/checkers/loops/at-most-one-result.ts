@@ -1,5 +1,5 @@
 import { loopEvents } from '../../ghost/loop-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { countsOf } from './counts.ts';
 
 export const atMostOneResult: Invariant = {
@@ -7,7 +7,7 @@ export const atMostOneResult: Invariant = {
   sentence:
     'In a run with at-most-once, no input reaches a handler twice. Each end of a process, failed run or loss of partitions skips at most as many inputs as the concurrency.',
   create() {
-    const check = complain(atMostOneResult.name);
+    const check = violationReporter(atMostOneResult.name);
     const events = loopEvents();
     return ({ ghost }) => {
       for (const event of events(ghost.loops)) {

@@ -1,12 +1,12 @@
 import { loopEvents, type RecordContent } from '../../ghost/loop-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 export const completeDeadLetters: Invariant = {
   name: 'loops/complete-dead-letters',
   sentence:
     'A job for which no handler has returned has a dead letter, and at most one more for each change of its leader. Each has the key, value and headers of the job, or says that they are missing if the job is too large for the dead-letter topic.',
   create() {
-    const check = complain(completeDeadLetters.name);
+    const check = violationReporter(completeDeadLetters.name);
     const events = loopEvents();
     return ({ ghost }) => {
       for (const event of events(ghost.loops)) {

@@ -1,5 +1,5 @@
 import { loopEvents } from '../../ghost/loop-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { countsOf } from './counts.ts';
 
 export const exactlyOneResult: Invariant = {
@@ -7,7 +7,7 @@ export const exactlyOneResult: Invariant = {
   sentence:
     'With commitOffsets in a transaction, and in a run with exactly-once, a reader with read_committed gets exactly one result for each input.',
   create() {
-    const check = complain(exactlyOneResult.name);
+    const check = violationReporter(exactlyOneResult.name);
     const events = loopEvents();
     return ({ ghost }) => {
       for (const event of events(ghost.loops)) {

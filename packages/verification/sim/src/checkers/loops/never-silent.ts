@@ -1,12 +1,12 @@
 import { loopEvents } from '../../ghost/loop-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 export const neverSilent: Invariant = {
   name: 'loops/never-silent',
   sentence:
     'A loop, run or worker ends without an error only when its program tells it to. On the healed cluster each consumer is a member of its group, the group finishes all inputs, and each loop ends when it is told to.',
   create() {
-    const check = complain(neverSilent.name);
+    const check = violationReporter(neverSilent.name);
     const events = loopEvents();
     return ({ ghost }) => {
       for (const event of events(ghost.loops)) {

@@ -1,12 +1,12 @@
 import type { BrokerEpoch, NodeId } from '@moldau/base';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { ImageTracker } from '../image-tracker.ts';
 
 export const brokerEpochsAreUnique: Invariant = {
   name: 'metadata/broker-epochs-are-unique',
   sentence: "A broker's epoch never decreases, and each epoch belongs to one incarnation of one broker.",
   create() {
-    const check = complain(brokerEpochsAreUnique.name);
+    const check = violationReporter(brokerEpochsAreUnique.name);
     const tracker = new ImageTracker();
     const owners = new Map<BrokerEpoch, string>();
     const newest = new Map<NodeId, BrokerEpoch>();

@@ -1,5 +1,5 @@
 import { allPartitions, type PartitionState, partitionOf } from '@moldau/metadata';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { ImageTracker } from '../image-tracker.ts';
 
 export const epochsGrow: Invariant = {
@@ -7,7 +7,7 @@ export const epochsGrow: Invariant = {
   sentence:
     'Leader and partition epochs never decrease. Every change of a partition raises its partition epoch by one, and every change of its leader raises the leader epoch.',
   create() {
-    const check = complain(epochsGrow.name);
+    const check = violationReporter(epochsGrow.name);
     const tracker = new ImageTracker();
     return (observation) => {
       for (const { before: earlier, after, isSingle } of tracker.next(observation)) {

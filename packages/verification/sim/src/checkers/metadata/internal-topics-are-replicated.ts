@@ -1,4 +1,4 @@
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { ImageTracker } from '../image-tracker.ts';
 
 const INTERNAL_PREFIX = '__';
@@ -9,7 +9,7 @@ export const internalTopicsAreReplicated: Invariant = {
   name: 'metadata/internal-topics-are-replicated',
   sentence: 'The topics of the coordinators have three replicas, whatever metadata the broker had that created them.',
   create() {
-    const check = complain(internalTopicsAreReplicated.name);
+    const check = violationReporter(internalTopicsAreReplicated.name);
     const tracker = new ImageTracker();
     return (observation) => {
       for (const { after } of tracker.next(observation)) {

@@ -1,6 +1,6 @@
 import { NO_LEADER } from '@moldau/base';
 import { inSyncMinimum, meetsMinimum } from '@moldau/metadata';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { ImageTracker } from '../image-tracker.ts';
 
 /** KIP-966. Kafka's TLA+ specification calls it ValidControllerIsrAndElr. */
@@ -9,7 +9,7 @@ export const isrAndElrSets: Invariant = {
   sentence:
     'ISR and ELR are disjoint subsets of the replicas, the ELR is empty while the ISR has min.insync.replicas members in min.insync.zones zones, and a leader is a replica.',
   create() {
-    const check = complain(isrAndElrSets.name);
+    const check = violationReporter(isrAndElrSets.name);
     const tracker = new ImageTracker();
     return (observation) => {
       for (const { after } of tracker.next(observation)) {

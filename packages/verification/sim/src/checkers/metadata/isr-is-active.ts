@@ -1,5 +1,5 @@
 import { allPartitions, isActive } from '@moldau/metadata';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { ImageTracker } from '../image-tracker.ts';
 
 /**
@@ -10,7 +10,7 @@ export const isrIsActive: Invariant = {
   name: 'metadata/isr-is-active',
   sentence: 'No fenced, unknown or shutting-down broker is in an ISR.',
   create() {
-    const check = complain(isrIsActive.name);
+    const check = violationReporter(isrIsActive.name);
     const tracker = new ImageTracker();
     return (observation) => {
       for (const { after } of tracker.next(observation)) {

@@ -1,6 +1,6 @@
 import { NO_LEADER } from '@moldau/base';
 import { allPartitions, isActive, isReassigning, isReplicaOffline, partitionOf } from '@moldau/metadata';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { ImageTracker } from '../image-tracker.ts';
 
 /** Prevents KAFKA-19522, in which a fenced last known leader was elected. */
@@ -9,7 +9,7 @@ export const leaderWasEligible: Invariant = {
   sentence:
     'A leader is in the ISR. It was elected while unfenced, from the ISR, from the ELR, or from the replicas whose joining of the ISR completed a reassignment. Any other replica is elected only in an unclean election that an operator requested, and only while no member of ISR or ELR is alive.',
   create() {
-    const check = complain(leaderWasEligible.name);
+    const check = violationReporter(leaderWasEligible.name);
     const tracker = new ImageTracker();
     return (observation) => {
       for (const { before: earlier, after, isSingle } of tracker.next(observation)) {

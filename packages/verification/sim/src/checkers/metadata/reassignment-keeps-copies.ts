@@ -1,5 +1,5 @@
 import { inSyncMinimum, meetsMinimum, type PartitionState, partitionOf, type ReplicaState } from '@moldau/metadata';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { ImageTracker } from '../image-tracker.ts';
 import { partitionsOf } from '../partition-state.ts';
 
@@ -9,7 +9,7 @@ export const reassignmentKeepsCopies: Invariant = {
   sentence:
     'The original replicas of a reassignment stay until all target replicas are in the ISR. A replica that a reassignment adds does not start in the ISR, and removing replicas does not shrink the ISR below min.insync.replicas or min.insync.zones.',
   create() {
-    const check = complain(reassignmentKeepsCopies.name);
+    const check = violationReporter(reassignmentKeepsCopies.name);
     const tracker = new ImageTracker();
     return (observation) => {
       for (const { before: earlier, after, isSingle } of tracker.next(observation)) {

@@ -2,7 +2,7 @@ import { type DirectoryId, type NodeId, present, topicPartitionKey } from '@mold
 import { allPartitions, type BrokerState, type ClusterImage, topicDurability } from '@moldau/metadata';
 import type { DirectoryVerdict } from '@moldau/proto';
 import type { Observation } from '../../observation.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { ImageTracker } from '../image-tracker.ts';
 import { newestImage } from '../partition-state.ts';
 
@@ -15,7 +15,7 @@ export const uncleanIsExcluded: Invariant = {
   sentence:
     'A broker that crashed does not register as cleanly stopped. A replica in a directory that is registered as damaged or new, and not as offline, is in no ISR and no ELR. After any crash, neither is a replica of a `replicated` topic.',
   create() {
-    const check = complain(uncleanIsExcluded.name);
+    const check = violationReporter(uncleanIsExcluded.name);
     const tracker = new ImageTracker();
     /** Maps each broker to its last life whose registration was judged. */
     const registered = new Map<NodeId, number>();

@@ -1,5 +1,5 @@
 import type { MetadataOffset } from '@moldau/base';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /**
  * A stopped voter counts as having the entry, so only running voters are judged. The check fails when so many of them
@@ -11,7 +11,7 @@ export const commitOnMajority: Invariant = {
     'The commit index never decreases within a life, and committed entries are on the disks of a majority of the voters.',
   create() {
     const commits = new Map<string, MetadataOffset>();
-    const check = complain(commitOnMajority.name);
+    const check = violationReporter(commitOnMajority.name);
     return ({ quorum }) => {
       for (const node of quorum) {
         const life = `${node.nodeId}/${node.directoryId}/${node.life}`;

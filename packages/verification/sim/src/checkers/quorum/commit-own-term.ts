@@ -1,5 +1,5 @@
 import type { MetadataOffset } from '@moldau/base';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /** Raft paper, 5.4.2 and figure 8. */
 export const commitOwnTerm: Invariant = {
@@ -7,7 +7,7 @@ export const commitOwnTerm: Invariant = {
   sentence: 'A leader advances its commit index only to an entry of its own term.',
   create() {
     const commits = new Map<string, { readonly term: number; readonly commitIndex: MetadataOffset }>();
-    const check = complain(commitOwnTerm.name);
+    const check = violationReporter(commitOwnTerm.name);
     return ({ quorum }) => {
       for (const node of quorum) {
         if (node.role !== 'leader') continue;

@@ -1,5 +1,5 @@
 import type { ControllerEpoch, NodeId } from '@moldau/base';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /** Raft paper, figure 3. */
 export const electionSafety: Invariant = {
@@ -7,7 +7,7 @@ export const electionSafety: Invariant = {
   sentence: 'At most one leader is elected in a term.',
   create() {
     const leaders = new Map<ControllerEpoch, NodeId>();
-    const check = complain(electionSafety.name);
+    const check = violationReporter(electionSafety.name);
     return ({ quorum }) => {
       for (const node of quorum) {
         if (node.role !== 'leader') continue;

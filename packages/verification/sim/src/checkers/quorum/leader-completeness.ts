@@ -1,5 +1,5 @@
 import type { ControllerEpoch } from '@moldau/base';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /** Raft paper, figure 3. Checked once for each leader, when it first appears. */
 export const leaderCompleteness: Invariant = {
@@ -7,7 +7,7 @@ export const leaderCompleteness: Invariant = {
   sentence: 'The leader of the newest term holds every committed entry.',
   create() {
     const looked = new Set<ControllerEpoch>();
-    const check = complain(leaderCompleteness.name);
+    const check = violationReporter(leaderCompleteness.name);
     return ({ quorum, ghost }) => {
       for (const node of quorum) {
         if (node.role !== 'leader' || looked.has(node.term)) continue;

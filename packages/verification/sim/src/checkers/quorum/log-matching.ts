@@ -1,4 +1,4 @@
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { entryHash, LogTracker } from './log-tracker.ts';
 
 /**
@@ -11,7 +11,7 @@ export const logMatching: Invariant = {
   create() {
     const known = new Map<string, { readonly hash: number; readonly previousTerm: number | undefined }>();
     const tracker = new LogTracker();
-    const check = complain(logMatching.name);
+    const check = violationReporter(logMatching.name);
     return ({ quorum }) => {
       for (const node of quorum) {
         const { from, to } = tracker.fresh(node);

@@ -1,6 +1,6 @@
 import type { ControllerEpoch, NodeId } from '@moldau/base';
 import type { QuorumView } from '../../observation.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /**
  * Votes and terms are read from the network, where they take effect: a crashed node may forget what it never sent. So a
@@ -14,7 +14,7 @@ export const oneVotePerTerm: Invariant = {
     const terms = new Map<string, ControllerEpoch>();
     /** The last view of each node, with the name of its replica. */
     const judged = new Map<NodeId, { readonly node: QuorumView; readonly replica: string }>();
-    const check = complain(oneVotePerTerm.name);
+    const check = violationReporter(oneVotePerTerm.name);
     return ({ quorum, ghost }) => {
       check(ghost.doubleVotes.length === 0, () => ghost.doubleVotes.join('; '));
       for (const node of quorum) {

@@ -1,4 +1,4 @@
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /** Raft thesis, 4.1, with its correction: a change needs a committed entry of the leader's own term before it. */
 export const oneVoterChange: Invariant = {
@@ -6,7 +6,7 @@ export const oneVoterChange: Invariant = {
   sentence:
     'Consecutive voter sets differ by at most one voter. A leader starts a change only after an entry of its own term is committed, and while no other change is pending.',
   create() {
-    const check = complain(oneVoterChange.name);
+    const check = violationReporter(oneVoterChange.name);
     const last = new Map<string, { readonly index: number; readonly names: ReadonlySet<string> }>();
     return ({ quorum }) => {
       for (const node of quorum) {

@@ -1,11 +1,11 @@
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 export const roles: Invariant = {
   name: 'quorum/roles',
   sentence:
     'Only a voter campaigns or leads, or a node that does not know that its removal is committed. A replica is a follower if the voter set names its directory, and an observer otherwise. No node commits entries that it does not hold.',
   create() {
-    const check = complain(roles.name);
+    const check = violationReporter(roles.name);
     return ({ quorum }) => {
       for (const node of quorum) {
         const voter = node.voters.some((each) => each.nodeId === node.nodeId && each.directoryId === node.directoryId);

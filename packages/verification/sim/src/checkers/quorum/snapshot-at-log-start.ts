@@ -1,4 +1,4 @@
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /** Kafka's RaftEventSimulationTest calls these SnapshotAtLogStart and LeaderNeverLoadSnapshot. */
 export const snapshotAtLogStart: Invariant = {
@@ -6,7 +6,7 @@ export const snapshotAtLogStart: Invariant = {
   sentence:
     'A log that does not start at the first entry is preceded by a snapshot, and a leader never installs a snapshot.',
   create() {
-    const check = complain(snapshotAtLogStart.name);
+    const check = violationReporter(snapshotAtLogStart.name);
     const before = new Map<
       string,
       { readonly leaderOf: number | undefined; readonly snapshotIndex: number; readonly commitIndex: number }

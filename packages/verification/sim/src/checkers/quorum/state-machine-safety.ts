@@ -1,9 +1,9 @@
 import type { MetadataOffset, NodeId } from '@moldau/base';
 import type { Observation, QuorumView } from '../../observation.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { entryHash } from './log-tracker.ts';
 
-/** Also records the committed entries in the ghost, where other checkers read them. */
+/** This check also records the committed entries in the ghost, where other checkers read them. */
 export const stateMachineSafety: Invariant = {
   name: 'quorum/state-machine-safety',
   sentence:
@@ -12,7 +12,7 @@ export const stateMachineSafety: Invariant = {
     const seen = new Map<string, MetadataOffset>();
     /** The last view of each node. The same view has committed nothing new. */
     const judged = new Map<NodeId, QuorumView>();
-    const check = complain(stateMachineSafety.name);
+    const check = violationReporter(stateMachineSafety.name);
     const commit = (node: QuorumView, ghost: Observation['ghost']): void => {
       if (judged.get(node.nodeId) === node) return;
       judged.set(node.nodeId, node);

@@ -1,11 +1,11 @@
 import { changedGhosts } from '../changes.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 export const consistentRead: Invariant = {
   name: 'replication/consistent-read',
   sentence: 'Once a record was acknowledged or shown to a consumer, no other record appears at its offset.',
   create() {
-    const check = complain(consistentRead.name);
+    const check = violationReporter(consistentRead.name);
     return (observation) => {
       for (const { key, partition } of changedGhosts(observation)) {
         check(partition.conflicts.length === 0, () => `${key}: ${partition.conflicts.join('; ')}`);

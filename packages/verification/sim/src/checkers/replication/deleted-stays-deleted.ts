@@ -1,6 +1,6 @@
 import type { Offset } from '@moldau/base';
 import { changedPartitions } from '../changes.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /**
  * A replica whose broker was fenced when the request was answered may still hold the deleted records, and may be
@@ -11,7 +11,7 @@ export const deletedStaysDeleted: Invariant = {
   sentence:
     'When a request to delete records is answered, every member of the ISR has deleted them. A replica that has deleted them never holds them again while it is in the ISR.',
   create() {
-    const check = complain(deletedStaysDeleted.name);
+    const check = violationReporter(deletedStaysDeleted.name);
     const answered = new Map<string, Offset>();
     /** Maps `broker topicId:partition` to the highest confirmed start offset that the replica's log has reached. */
     const gone = new Map<string, Offset>();

@@ -1,4 +1,4 @@
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /** A leader of the quorum steps down after one second without a majority (check-quorum). */
 const SILENCE_MS_MAX = 2_500;
@@ -15,7 +15,7 @@ export const deposedLeaderIsSilent: Invariant = {
   sentence:
     'A partition leader serves no requests when it knows that it is fenced or deposed, or when its lease has expired and an in-sync follower is disconnected. A quorum leader steps down when no majority answers it, and does not answer requests that it receives after another leader was elected.',
   create() {
-    const check = complain(deposedLeaderIsSilent.name);
+    const check = violationReporter(deposedLeaderIsSilent.name);
     const silentFrom = new Map<string, number>();
     return (observation) => {
       const { staleAnswers } = observation.ghost;

@@ -1,5 +1,5 @@
 import { changedPartitions } from '../changes.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { WitnessTracker } from './witness-tracker.ts';
 
 /** LeaderCandidateCompleteness of Vanlightly's TLA+ specification of Kafka's replication. */
@@ -8,7 +8,7 @@ export const leaderCandidateCompleteness: Invariant = {
   sentence:
     'Every running member of ISR and ELR holds all records that were acknowledged or shown to a consumer, and holds those of a `flushed` topic on its disk.',
   create() {
-    const check = complain(leaderCandidateCompleteness.name);
+    const check = violationReporter(leaderCandidateCompleteness.name);
     const tracker = new WitnessTracker();
     return (observation) => {
       for (const { key, state, registered } of changedPartitions(observation)) {

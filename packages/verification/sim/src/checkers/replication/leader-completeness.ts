@@ -1,12 +1,12 @@
 import { currentLeaders } from '../changes.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { WitnessTracker } from './witness-tracker.ts';
 
 export const partitionLeaderCompleteness: Invariant = {
   name: 'replication/leader-completeness',
   sentence: 'The leader of the newest epoch holds all records that were acknowledged or shown to a consumer.',
   create() {
-    const check = complain(partitionLeaderCompleteness.name);
+    const check = violationReporter(partitionLeaderCompleteness.name);
     const tracker = new WitnessTracker();
     return (observation) => {
       for (const { key, broker, state, ghost } of currentLeaders(observation)) {

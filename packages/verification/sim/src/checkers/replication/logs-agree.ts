@@ -2,7 +2,7 @@ import type { Offset } from '@moldau/base';
 import type { ReplicaLog } from '../../ghost/replica-log.ts';
 import type { ReplicaView } from '../../observation.ts';
 import { changedReplicas } from '../changes.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /** How far two logs were found equal, and the sum of their rewrites at that time. */
 interface Compared {
@@ -15,7 +15,7 @@ export const logsAgree: Invariant = {
   sentence:
     'Two replicas of a partition hold the same records below the smaller of their high watermarks, except records that retention or compaction may delete. After an unclean election, this covers only replicas that have been in the ISR since.',
   create() {
-    const check = complain(logsAgree.name);
+    const check = violationReporter(logsAgree.name);
     const compared = new Map<ReplicaLog, Map<ReplicaLog, Compared>>();
     return (observation) => {
       const { ghost, nowMs } = observation;

@@ -1,5 +1,5 @@
 import { changedGhosts } from '../changes.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /**
  * The log of a stopped broker counts as last known, and after a restart as recovered. Faults stay within the budget
@@ -11,7 +11,7 @@ export const nothingAcknowledgedIsLost: Invariant = {
   sentence:
     'Every record that was acknowledged, shown to a consumer or replicated is in the log of some replica, unless retention, compaction or a request has deleted it.',
   create() {
-    const check = complain(nothingAcknowledgedIsLost.name);
+    const check = violationReporter(nothingAcknowledgedIsLost.name);
     const looked = new Map<string, { readonly rewrites: number; readonly count: number }>();
     return (observation) => {
       const { ghost } = observation;

@@ -1,5 +1,5 @@
 import { changedGhosts } from '../changes.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /**
  * The log's observer in the world reports truncations and deletions when they happen, since the state afterwards does
@@ -10,7 +10,7 @@ export const nothingSafeIsCut: Invariant = {
   sentence:
     "No replica truncates below its high watermark. No log starts above the offset up to which retention may delete, which is never above the high watermark. No log is deleted before the broker's metadata has passed its own registration (NATS 7556).",
   create() {
-    const check = complain(nothingSafeIsCut.name);
+    const check = violationReporter(nothingSafeIsCut.name);
     return (observation) => {
       const { ghost } = observation;
       check(ghost.truncationsBelowHighWatermark.length === 0, () => ghost.truncationsBelowHighWatermark.join('; '));

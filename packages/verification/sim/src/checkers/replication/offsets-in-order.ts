@@ -2,7 +2,7 @@ import type { Offset } from '@moldau/base';
 import type { ReplicaLog } from '../../ghost/replica-log.ts';
 import type { ReplicaView } from '../../observation.ts';
 import { changedReplicas } from '../changes.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 interface Looked {
   readonly rewrites: number;
@@ -17,7 +17,7 @@ export const offsetsInOrder: Invariant = {
   sentence:
     'Log start <= high watermark <= log end, flushed end <= log end, offsets have no gaps except in compacted topics, and the epoch history ascends and agrees with the epoch of each record.',
   create() {
-    const check = complain(offsetsInOrder.name);
+    const check = violationReporter(offsetsInOrder.name);
     const looked = new Map<ReplicaLog, Looked>();
     return (observation) => {
       const { ghost } = observation;

@@ -1,5 +1,5 @@
 import { currentLeaders } from '../changes.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /** ReplicationQuorumSuperset of Vanlightly's specification. */
 export const replicationQuorumSuperset: Invariant = {
@@ -7,7 +7,7 @@ export const replicationQuorumSuperset: Invariant = {
   sentence:
     "The leader of the newest epoch waits for every member of the controllers' ISR. Without a pending proposal, its maximal ISR equals its ISR.",
   create() {
-    const check = complain(replicationQuorumSuperset.name);
+    const check = violationReporter(replicationQuorumSuperset.name);
     return (observation) => {
       for (const { key, state, replica } of currentLeaders(observation)) {
         const missing = state.isr.filter((member) => !replica.maximalIsr.includes(member));

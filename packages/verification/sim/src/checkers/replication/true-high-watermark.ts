@@ -1,6 +1,6 @@
 import type { ReplicaView } from '../../observation.ts';
 import { currentLeaders } from '../changes.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 /**
  * A new leader's high watermark may be too low until it reaches the start of its epoch. Until then the leader answers
@@ -11,7 +11,7 @@ export const trueHighWatermark: Invariant = {
   sentence:
     'The established high watermark of a leader covers every acknowledged record and never decreases. Before a leader has established it, the leader reports no end offset to clients. After an unclean election, no log is recovered with a high watermark above the replicated records.',
   create() {
-    const check = complain(trueHighWatermark.name);
+    const check = violationReporter(trueHighWatermark.name);
     /** The last view of each partition's leader. Current leaders never return to an earlier reign. */
     const last = new Map<string, ReplicaView>();
     return (observation) => {

@@ -1,6 +1,6 @@
 import { topicPartitionKey } from '@moldau/base';
 import { transactionEvents } from '../../ghost/transaction-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { PartitionTransactions } from './partition-transactions.ts';
 
 /** The value of a copy names the partition and the offset of its input. */
@@ -11,7 +11,7 @@ export const copiedOnce: Invariant = {
   sentence:
     'A program that commits its input offsets in the transactions of its output has exactly one committed output for each committed input, in order.',
   create() {
-    const check = complain(copiedOnce.name);
+    const check = violationReporter(copiedOnce.name);
     const events = transactionEvents();
     const partitions = new PartitionTransactions();
     /** Maps an input partition to the offset of the last record that was copied. */

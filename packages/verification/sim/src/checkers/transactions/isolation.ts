@@ -1,6 +1,6 @@
 import type { TransactionalRead } from '../../ghost/transaction-history.ts';
 import { transactionEvents } from '../../ghost/transaction-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { PartitionTransactions } from './partition-transactions.ts';
 
 export const isolation: Invariant = {
@@ -8,7 +8,7 @@ export const isolation: Invariant = {
   sentence:
     'A reader with read_committed gets all records of committed transactions and no others, and stops before the first open transaction. A reader with read_uncommitted gets all replicated records.',
   create() {
-    const check = complain(isolation.name);
+    const check = violationReporter(isolation.name);
     const events = transactionEvents();
     const partitions = new PartitionTransactions();
     return ({ ghost }) => {

@@ -1,5 +1,5 @@
 import { transactionEvents } from '../../ghost/transaction-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { CoordinatedTransactions } from './coordinated-transactions.ts';
 import { PartitionTransactions } from './partition-transactions.ts';
 
@@ -7,7 +7,7 @@ export const knownToCoordinator: Invariant = {
   name: 'transactions/known-to-coordinator',
   sentence: 'A transaction has records only in partitions that its coordinator has added to it before.',
   create() {
-    const check = complain(knownToCoordinator.name);
+    const check = violationReporter(knownToCoordinator.name);
     const events = transactionEvents();
     const partitions = new PartitionTransactions();
     const coordinated = new CoordinatedTransactions();

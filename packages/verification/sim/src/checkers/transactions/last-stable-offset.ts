@@ -1,7 +1,7 @@
 import type { Offset } from '@moldau/base';
 import { transactionEvents } from '../../ghost/transaction-history.ts';
 import { changedReplicas } from '../changes.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { PartitionTransactions } from './partition-transactions.ts';
 
 export const lastStableOffset: Invariant = {
@@ -9,7 +9,7 @@ export const lastStableOffset: Invariant = {
   sentence:
     'The last stable offset of a replica is at most its high watermark, and at most the first offset of any transaction whose marker is not below the high watermark.',
   create() {
-    const check = complain(lastStableOffset.name);
+    const check = violationReporter(lastStableOffset.name);
     const events = transactionEvents();
     const partitions = new PartitionTransactions();
     return (observation) => {

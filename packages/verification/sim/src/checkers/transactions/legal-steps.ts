@@ -1,5 +1,5 @@
 import { type TransactionStep, transactionEvents } from '../../ghost/transaction-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 const NEXT: Readonly<Record<string, readonly string[]>> = {
   Empty: ['Empty', 'Ongoing', 'PrepareAbort'],
@@ -14,7 +14,7 @@ export const legalSteps: Invariant = {
   name: 'transactions/legal-steps',
   sentence: 'A transactional id takes only legal steps, and the epoch of its producer never decreases.',
   create() {
-    const check = complain(legalSteps.name);
+    const check = violationReporter(legalSteps.name);
     const events = transactionEvents();
     const last = new Map<string, TransactionStep>();
     return ({ ghost }) => {

@@ -1,5 +1,5 @@
 import { transactionEvents } from '../../ghost/transaction-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { PartitionTransactions } from './partition-transactions.ts';
 
 /** The marker of one transaction can then not end the next one. */
@@ -8,7 +8,7 @@ export const markersHaveHigherEpochs: Invariant = {
   sentence:
     'The marker that ends a transaction has a higher producer epoch than its records, unless the producer ends its transactions with the old protocol.',
   create() {
-    const check = complain(markersHaveHigherEpochs.name);
+    const check = violationReporter(markersHaveHigherEpochs.name);
     const events = transactionEvents();
     const partitions = new PartitionTransactions();
     const keepsEpoch = new Set<string>();

@@ -1,12 +1,12 @@
 import { transactionEvents } from '../../ghost/transaction-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 
 export const nothingHangs: Invariant = {
   name: 'transactions/nothing-hangs',
   sentence:
     'Every transaction ends, at the latest after its timeout, and the last stable offset reaches the high watermark.',
   create() {
-    const check = complain(nothingHangs.name);
+    const check = violationReporter(nothingHangs.name);
     const events = transactionEvents();
     return ({ ghost }) => {
       for (const event of events(ghost.transactions))

@@ -1,5 +1,5 @@
 import { type ProducerName, transactionEvents } from '../../ghost/transaction-history.ts';
-import { complain, type Invariant } from '../checker.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
 import { CoordinatedTransactions, recordsOf } from './coordinated-transactions.ts';
 import { PartitionTransactions } from './partition-transactions.ts';
 
@@ -8,7 +8,7 @@ export const oneOutcome: Invariant = {
   sentence:
     'Every partition of a transaction gets a marker with the outcome that the coordinator has decided, before the transaction is complete. A producer that is told an outcome is told this one, and a commit contains all its records.',
   create() {
-    const check = complain(oneOutcome.name);
+    const check = violationReporter(oneOutcome.name);
     const events = transactionEvents();
     const partitions = new PartitionTransactions();
     const coordinated = new CoordinatedTransactions();

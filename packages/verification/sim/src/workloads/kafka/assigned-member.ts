@@ -5,19 +5,19 @@ import { LASTING_TOPICS } from '../../world/topics.ts';
 import { partitionsIn, toTopicPartitions } from './assigned-partitions.ts';
 import type { MemberIdentity } from './coordinator-client.ts';
 import { nameOf } from './group-assignors.ts';
-import { isCoordinatorCode, type MemberSurroundings } from './group-member.ts';
+import { isCoordinatorCode, type MemberContext } from './group-member.ts';
 import type { TopicPartition } from './kafka-cluster.ts';
 import { KafkaFetcher } from './kafka-fetcher.ts';
 import { MemberCommits } from './member-commits.ts';
-import { LEAVING, type MemberHabits, ModernMember } from './modern-member.ts';
+import { LEAVING, type MemberBehaviour, ModernMember } from './modern-member.ts';
 
 const WAIT_MS = 200;
 const LEAVING_FOR_A_WHILE = -2;
 /** Coordinators' clocks may run fast by this share. */
 const CLOCK_TOLERANCE = 0.03;
-const HABITS: MemberHabits = { restMsMax: 300, slow: 0.02, leave: 0.01, vanish: 0.01 };
+const BEHAVIOUR: MemberBehaviour = { restMsMax: 300, slow: 0.02, leave: 0.01, vanish: 0.01 };
 /** Share of revocations without a last commit, and of those after which a commit with the old epoch arrives late. */
-const HASTY = 0.3;
+const SKIPPED_COMMIT_SHARE = 0.3;
 const ZOMBIE = 0.6;
 /** Share of heartbeats that repeat everything although nothing has changed. */
 const FULL = 0.1;
@@ -51,8 +51,8 @@ export class AssignedMember extends ModernMember {
   #dutySinceMs: number | undefined;
   #late: Commitment | undefined;
 
-  constructor(surroundings: MemberSurroundings, name: string) {
-    super(surroundings, HABITS);
+  constructor(surroundings: MemberContext, name: string) {
+    super(surroundings, BEHAVIOUR);
     const { world, random, plan } = surroundings;
     this.#fetcher = new KafkaFetcher(world, this.cluster);
     this.#commits = new MemberCommits(world, this.coordinator, plan.group, name);
@@ -172,8 +172,8 @@ export class AssignedMember extends ModernMember {
     const lost = this.#lost;
     if (lost.length === 0) return;
     if (this.random.chance(ZOMBIE)) this.#late = this.#commits.remember(this.#identity, this.#fetcher.positions);
-    if (!this.random.chance(HASTY)) await this.#commit();
-    this.#letGo(lost);
+    if (!this.random.chance(SKIPPED_COMMIT_SHARE)) await this.#commit();
+    this.#revoke(lost);
     this.beatMs = 0;
   }
 
@@ -199,7 +199,7 @@ export class AssignedMember extends ModernMember {
   }
 
   #joinAgain(): void {
-    this.#letGo([...this.#owned.keys()]);
+    this.#revoke([...this.#owned.keys()]);
     this.#assigned = new Set();
     this.#reported = undefined;
     this.epoch = 0;
@@ -225,7 +225,7 @@ export class AssignedMember extends ModernMember {
     this.#dutySinceMs = undefined;
   }
 
-  #letGo(partitions: readonly string[]): void {
+  #revoke(partitions: readonly string[]): void {
     if (partitions.length === 0) return;
     this.world.ghost.groupSeen({ kind: 'let-go', group: this.plan.group, memberId: this.memberId, partitions });
     for (const name of partitions) {

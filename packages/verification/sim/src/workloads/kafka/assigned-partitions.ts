@@ -2,7 +2,7 @@ import { metadata, parseVersions, ZERO_UUID } from '@moldau/kafka-protocol';
 import { LASTING_TOPICS } from '../../world/topics.ts';
 import type { KafkaCluster, TopicPartition } from './kafka-cluster.ts';
 
-/** As in heartbeats, which name topics by id. */
+/** Partitions by topic id, as heartbeats name them. */
 export type TopicPartitions = readonly { readonly topicId: string; readonly partitions: readonly number[] }[];
 
 /** Clients whose coordinator assigns the partitions need topic ids, which old versions of Metadata lack. */

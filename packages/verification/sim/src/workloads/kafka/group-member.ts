@@ -51,7 +51,7 @@ export interface MemberOrders {
 }
 
 /** What each run of a member is given. */
-export interface MemberSurroundings {
+export interface MemberContext {
   readonly world: World;
   readonly ports: Ports;
   readonly random: SimRandom;
@@ -86,7 +86,7 @@ export class GroupMember {
   #isSilent = false;
   #isReading = false;
 
-  constructor({ world, ports, random, plan, orders, open }: MemberSurroundings, name: string) {
+  constructor({ world, ports, random, plan, orders, open }: MemberContext, name: string) {
     this.#world = world;
     this.#ports = ports;
     this.#random = random;
@@ -142,7 +142,7 @@ export class GroupMember {
   /** @throws LinkLost */
   async #enter(): Promise<boolean> {
     await this.#cluster.refresh(LASTING_TOPICS);
-    if (!this.#isCooperative) this.#letGo([...this.#owned.keys()]);
+    if (!this.#isCooperative) this.#revoke([...this.#owned.keys()]);
     const before = this.#commits.remember(this.#identity, this.#fetcher.positions);
     const { groupProtocol } = this.#world.options;
     const metadata = this.#subscription();
@@ -228,7 +228,7 @@ export class GroupMember {
     const names = new Set(assigned.map(nameOf));
     this.#world.ghost.groupSeen({ kind: 'assigned', group, ...this.#identity, asked, partitions: [...names] });
     const lost = [...this.#owned.keys()].filter((name) => !names.has(name));
-    this.#letGo(lost);
+    this.#revoke(lost);
     const added = assigned.filter((at) => !this.#owned.has(nameOf(at)));
     for (const at of added) this.#owned.set(nameOf(at), at);
     if (added.length > 0) await this.#resume(added);
@@ -275,14 +275,14 @@ export class GroupMember {
         }
         if (this.#orders.loading && (await this.#isAway())) return;
       }
-      await this.#obey(this.#told);
+      await this.#handleSignal(this.#told);
     } finally {
       this.#isReading = false;
       reading.isOver = true;
     }
   }
 
-  async #obey(told: ErrorCode | 'topics have grown'): Promise<void> {
+  async #handleSignal(told: ErrorCode | 'topics have grown'): Promise<void> {
     if (told === 'topics have grown') return;
     // Commits before it rejoins, so that the next owner of each partition starts where this member stopped.
     if (told === 'REBALANCE_IN_PROGRESS') await this.#commits.commit(this.#identity, this.#fetcher.positions);
@@ -326,7 +326,7 @@ export class GroupMember {
       return true;
     }
     if (!this.#random.chance(VANISH)) return false;
-    this.#startAnew();
+    this.#resetMembership();
     return true;
   }
 
@@ -334,29 +334,29 @@ export class GroupMember {
     const isStatic = this.#plan.instanceId !== null;
     // A static member only restarts. It leaves the group at the end of the run.
     if (!isStatic || this.#orders.isOver) await this.#coordinator.leave(this.#identity);
-    this.#startAnew();
+    this.#resetMembership();
   }
 
   /** @throws Error for an unexpected error code */
   #react(code: ErrorCode): void {
     if (isCoordinatorCode(code)) {
       if (code !== 'COORDINATOR_LOAD_IN_PROGRESS') this.#coordinator.forget();
-    } else if (code === 'UNKNOWN_MEMBER_ID' || code === 'FENCED_INSTANCE_ID') this.#startAnew();
+    } else if (code === 'UNKNOWN_MEMBER_ID' || code === 'FENCED_INSTANCE_ID') this.#resetMembership();
     else if (code === 'ILLEGAL_GENERATION') {
-      this.#letGo([...this.#owned.keys()]);
+      this.#revoke([...this.#owned.keys()]);
       this.#generation = -1;
     } else if (code !== 'REBALANCE_IN_PROGRESS' && !isRetriable(code)) {
       throw new Error(`unexpected error ${code} for a member of ${this.#plan.group}`);
     }
   }
 
-  #startAnew(): void {
-    this.#letGo([...this.#owned.keys()]);
+  #resetMembership(): void {
+    this.#revoke([...this.#owned.keys()]);
     this.#memberId = '';
     this.#generation = -1;
   }
 
-  #letGo(partitions: readonly string[]): void {
+  #revoke(partitions: readonly string[]): void {
     if (partitions.length === 0) return;
     this.#world.ghost.groupSeen({ kind: 'let-go', group: this.#plan.group, memberId: this.#memberId, partitions });
     for (const name of partitions) {

@@ -22,7 +22,7 @@ export function classicGroup(number: number): string {
 }
 
 /** One group member on a machine of its own. */
-interface Seat {
+interface MemberSlot {
   readonly group: string;
   readonly machine: Machine<undefined>;
   /** The member of the machine's current life. */
@@ -33,7 +33,7 @@ interface Seat {
 export class GroupWorkload {
   readonly #world: World;
   readonly #orders: MemberOrders;
-  readonly #seats: readonly Seat[];
+  readonly #seats: readonly MemberSlot[];
   readonly #alone: Machine<undefined>;
   readonly #shared: ShareProgress;
   #isOver = false;
@@ -65,7 +65,7 @@ export class GroupWorkload {
   }
 
   /** Yields what is missing until every group has assigned, read and committed everything. */
-  *complaints(): Iterable<string> {
+  *livenessProblems(): Iterable<string> {
     const image = newestImage(this.#world.watch.observation);
     for (const { group, machine, member } of this.#seats) {
       const complaint = machine.running ? member?.complaint : 'does not run';
@@ -100,7 +100,7 @@ export class GroupWorkload {
     return found;
   }
 
-  #seat(host: string, group: string): Seat {
+  #seat(host: string, group: string): MemberSlot {
     const world = this.#world;
     const random = world.random.fork(`workload ${host}`);
     const drawnMs = Math.round(random.between(1_500, 4_000));
@@ -114,7 +114,7 @@ export class GroupWorkload {
       heartbeatMs: sessionTimeoutMs / 3,
       commitMs: random.between(300, 2_000),
     };
-    const seat: Seat = {
+    const seat: MemberSlot = {
       group,
       machine: kafkaMachine(world, host, (open, ports, life) => {
         if (seat.member instanceof ShareMember) seat.member.linkLost();

@@ -11,7 +11,7 @@ import { listOffsets, metadata, type ResponseOf, ZERO_UUID } from '@moldau/kafka
 import { type KafkaClientPorts, type KafkaClientSide, KafkaLink, LinkLost, type SpokenVersions } from './kafka-link.ts';
 
 const TIMEOUT_MS = 2_000;
-/** In earlier versions, every Metadata request may create the topic. */
+/** The first version of Metadata in which a request can forbid the creation of its topics. */
 const NO_CREATION_FROM = 4;
 /** Share of clients that use the newest versions. Only newer versions identify topics by id. */
 const NEWEST_SHARE = 0.3;
@@ -32,7 +32,7 @@ interface KnownTopic {
   /** Zero if no version used so far contains it. */
   topicId: string;
   readonly partitions: Map<number, PartitionPlace>;
-  /** As in the last Metadata response. */
+  /** The replicas of each partition in the last Metadata response. */
   readonly replicas: Map<number, readonly NodeId[]>;
 }
 

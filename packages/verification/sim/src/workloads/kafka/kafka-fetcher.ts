@@ -25,7 +25,7 @@ const ANY_REPLICA_FROM = 11;
 /** Error codes that are worth a retry, in addition to those that Kafka marks as retriable. */
 const REPEATABLE: readonly ErrorCode[] = ['UNKNOWN_TOPIC_ID', 'OFFSET_NOT_AVAILABLE'];
 
-type Told = ResponseOf<typeof fetch>['responses'][number]['partitions'][number];
+type PartitionResponse = ResponseOf<typeof fetch>['responses'][number]['partitions'][number];
 
 /** How far a partition was read. */
 export interface Position extends TopicPartition {
@@ -162,7 +162,11 @@ export class KafkaFetcher {
     }
   }
 
-  #take(wanted: WantedFetch, told: Told, endpoints: ResponseOf<typeof fetch>['nodeEndpoints']): FetchedRecord[] {
+  #take(
+    wanted: WantedFetch,
+    told: PartitionResponse,
+    endpoints: ResponseOf<typeof fetch>['nodeEndpoints'],
+  ): FetchedRecord[] {
     const position = this.#positions.get(`${wanted.topic}/${wanted.partition}`);
     // The partition was dropped or repositioned while the answer was in flight.
     if (position?.offset !== wanted.offset) return [];

@@ -15,7 +15,7 @@ import { sleep } from '../client-machine.ts';
 import type { RecordSender } from '../record-sender.ts';
 import type { KafkaCluster } from './kafka-cluster.ts';
 import { type KafkaLink, LinkLost } from './kafka-link.ts';
-import { type LineBatch, ProducerLine } from './producer-line.ts';
+import { PartitionQueue, type QueuedBatch } from './partition-queue.ts';
 
 const REQUEST_TIMEOUT_MS = 4_000;
 const ACKS_ALL = -1;
@@ -32,7 +32,7 @@ const REPEATABLE: readonly ErrorCode[] = ['UNKNOWN_TOPIC_ID', 'NOT_ENOUGH_REPLIC
  * yet. For the first outstanding batch, these codes mean that the broker has lost the producer's state, because the
  * topic's old records were deleted.
  */
-const OUT_OF_PLACE: readonly ErrorCode[] = ['OUT_OF_ORDER_SEQUENCE_NUMBER', 'UNKNOWN_PRODUCER_ID'];
+const OUT_OF_SEQUENCE: readonly ErrorCode[] = ['OUT_OF_ORDER_SEQUENCE_NUMBER', 'UNKNOWN_PRODUCER_ID'];
 
 type PartitionAnswer = ResponseOf<typeof produce>['responses'][number]['partitionResponses'][number];
 
@@ -43,8 +43,8 @@ interface ProducerPast extends BatchProducer {
 }
 
 interface Sending {
-  readonly line: ProducerLine;
-  readonly batch: LineBatch;
+  readonly queue: PartitionQueue;
+  readonly batch: QueuedBatch;
 }
 
 /**
@@ -56,7 +56,7 @@ export class KafkaProducer implements RecordSender {
   readonly #deliveryMs: number;
   readonly #fail: (error: unknown) => void;
   readonly #past: ProducerPast | undefined;
-  readonly #lines = new Map<string, ProducerLine>();
+  readonly #queues = new Map<string, PartitionQueue>();
   #identity: { readonly producerId: ProducerId; readonly producerEpoch: ProducerEpoch } | undefined;
   #isFlushDue = false;
   #isOver = false;
@@ -70,7 +70,7 @@ export class KafkaProducer implements RecordSender {
     this.#past = past;
     this.#identity = past;
     if (past !== undefined)
-      this.#lines.set(`${AGED_TOPIC}/0`, new ProducerLine({ topic: AGED_TOPIC, partition: 0 }, past.baseSequence));
+      this.#queues.set(`${AGED_TOPIC}/0`, new PartitionQueue({ topic: AGED_TOPIC, partition: 0 }, past.baseSequence));
     this.#identify().catch(fail);
     this.#expireLater();
   }
@@ -81,14 +81,14 @@ export class KafkaProducer implements RecordSender {
   ): Promise<{ readonly offset: bigint }> {
     const { key, value, partition } = record;
     const name = `${topic}/${partition}`;
-    const line = this.#lines.get(name) ?? new ProducerLine({ topic, partition });
-    this.#lines.set(name, line);
+    const queue = this.#queues.get(name) ?? new PartitionQueue({ topic, partition });
+    this.#queues.set(name, queue);
     const { clock } = this.#cluster.ports;
     const createdWallMs = Math.floor(clock.wallMs());
     const deadlineMs = clock.nowMs() + this.#deliveryMs;
     return new Promise((resolve, reject: (error: MoldauError) => void) => {
       const kept = (offset: bigint): void => resolve({ offset });
-      line.add({ key, value, createdWallMs, deadlineMs, kept, failed: reject });
+      queue.add({ key, value, createdWallMs, deadlineMs, kept, failed: reject });
       this.#flushLater();
     });
   }
@@ -127,14 +127,14 @@ export class KafkaProducer implements RecordSender {
     if (this.#identity === undefined) return;
     for (;;) {
       const requests = new Map<KafkaLink, Sending[]>();
-      for (const line of this.#lines.values()) {
-        const batch = line.next();
+      for (const queue of this.#queues.values()) {
+        const batch = queue.next();
         if (batch === undefined) continue;
-        const leader = this.#cluster.leader(line.at.topic, line.at.partition);
+        const leader = this.#cluster.leader(queue.at.topic, queue.at.partition);
         if (leader === undefined) {
-          line.failed(batch);
-          this.#takeBack(line);
-        } else requests.set(leader.link, [...(requests.get(leader.link) ?? []), { line, batch }]);
+          queue.failed(batch);
+          this.#takeBack(queue);
+        } else requests.set(leader.link, [...(requests.get(leader.link) ?? []), { queue, batch }]);
       }
       if (requests.size === 0) return;
       for (const [link, sendings] of requests) this.#request(link, sendings).catch(this.#fail);
@@ -142,9 +142,9 @@ export class KafkaProducer implements RecordSender {
   }
 
   async #request(link: KafkaLink, sendings: readonly Sending[]): Promise<void> {
-    const topicData = sendings.map(({ line, batch }) => {
+    const topicData = sendings.map(({ queue, batch }) => {
       batch.wasSent = true;
-      const { topic: name, partition: index } = line.at;
+      const { topic: name, partition: index } = queue.at;
       const partitionData = [{ index, records: this.#encode(batch) }];
       return { name, topicId: this.#cluster.topicId(name), partitionData };
     });
@@ -162,55 +162,55 @@ export class KafkaProducer implements RecordSender {
       }
     } catch (error) {
       if (!(error instanceof LinkLost)) throw error;
-      for (const { line, batch } of sendings) line.failed(batch);
+      for (const { queue, batch } of sendings) queue.failed(batch);
     }
-    for (const { line } of sendings) this.#takeBack(line);
+    for (const { queue } of sendings) this.#takeBack(queue);
     this.#flushLater();
   }
 
   #answered(
-    { line, batch }: Sending,
+    { queue, batch }: Sending,
     told: PartitionAnswer,
     endpoints: ResponseOf<typeof produce>['nodeEndpoints'],
   ): void {
     const { errorCode, baseOffset, currentLeader } = told;
     if (errorCode === NO_ERROR) {
-      line.kept(batch, baseOffset);
-      const isAged = line.at.topic === AGED_TOPIC && line.at.partition === 0;
+      queue.kept(batch, baseOffset);
+      const isAged = queue.at.topic === AGED_TOPIC && queue.at.partition === 0;
       if (isAged && batch.baseSequence < (this.#past?.baseSequence ?? 0)) this.#past?.onWrapped();
       return;
     }
     const code = errorCodeFromNumber(errorCode);
     if (code === 'DUPLICATE_SEQUENCE_NUMBER') {
-      line.kept(batch, -1);
+      queue.kept(batch, -1);
       return;
     }
-    const isEarly = OUT_OF_PLACE.includes(code) && !line.isFirst(batch);
+    const isEarly = OUT_OF_SEQUENCE.includes(code) && !queue.isFirst(batch);
     if (isRetriable(code) || REPEATABLE.includes(code) || isEarly) {
-      this.#cluster.learn(line.at, currentLeader, endpoints);
-      line.failed(batch);
-    } else if (OUT_OF_PLACE.includes(code) && ![...LASTING_TOPICS, AGED_TOPIC].includes(line.at.topic)) {
-      line.failed(batch);
-      this.#abandon(line);
-    } else throw unexpected(`Produce to ${line.at.topic}/${line.at.partition}`, errorCode);
+      this.#cluster.learn(queue.at, currentLeader, endpoints);
+      queue.failed(batch);
+    } else if (OUT_OF_SEQUENCE.includes(code) && ![...LASTING_TOPICS, AGED_TOPIC].includes(queue.at.topic)) {
+      queue.failed(batch);
+      this.#abandon(queue);
+    } else throw unexpected(`Produce to ${queue.at.topic}/${queue.at.partition}`, errorCode);
   }
 
-  #takeBack(line: ProducerLine): void {
-    if (line.takeBack()) this.#sendAgain(line).catch(this.#fail);
+  #takeBack(queue: PartitionQueue): void {
+    if (queue.takeBack()) this.#sendAgain(queue).catch(this.#fail);
   }
 
-  async #sendAgain(line: ProducerLine): Promise<void> {
+  async #sendAgain(queue: PartitionQueue): Promise<void> {
     await this.#pause();
-    await this.#cluster.refresh([line.at.topic]);
-    line.sendAgain();
+    await this.#cluster.refresh([queue.at.topic]);
+    queue.sendAgain();
     this.#flushLater();
   }
 
   #expireLater(): void {
     const { timers, clock } = this.#cluster.ports;
     timers.after(EXPIRY_MS, () => {
-      for (const line of this.#lines.values()) if (line.expire(clock.nowMs())) this.#abandon(line);
-      if (this.isRetired && [...this.#lines.values()].every(({ isEmpty }) => isEmpty)) {
+      for (const queue of this.#queues.values()) if (queue.expire(clock.nowMs())) this.#abandon(queue);
+      if (this.isRetired && [...this.#queues.values()].every(({ isEmpty }) => isEmpty)) {
         this.#isOver = true;
         this.#cluster.close();
       }
@@ -218,13 +218,13 @@ export class KafkaProducer implements RecordSender {
     });
   }
 
-  #abandon(line: ProducerLine): void {
-    line.end();
-    this.#lines.delete(`${line.at.topic}/${line.at.partition}`);
+  #abandon(queue: PartitionQueue): void {
+    queue.end();
+    this.#queues.delete(`${queue.at.topic}/${queue.at.partition}`);
     this.isRetired = true;
   }
 
-  #encode({ baseSequence, records }: LineBatch): Uint8Array {
+  #encode({ baseSequence, records }: QueuedBatch): Uint8Array {
     const { producerId, producerEpoch } = this.#identity ?? { producerId: -1, producerEpoch: -1 };
     const builder = new BatchBuilder({ producer: { producerId, producerEpoch, baseSequence } });
     for (const { key, value, createdWallMs } of records) {

@@ -15,7 +15,7 @@ const WAIT_MS = 300;
 const REST_MS = 150;
 /** Interval between two checks for new partitions and end offsets. */
 const ASK_MS = 700;
-/** After this time the reader starts again from the beginning. */
+/** Time after which the reader starts again from the beginning. */
 const READING_MS = 6_000;
 /** Maximum number of polls before a final read gives up and starts again. */
 const POLLS_MAX = 200;

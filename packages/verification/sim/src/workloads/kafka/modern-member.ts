@@ -4,14 +4,14 @@ import type { World } from '../../world/world.ts';
 import { sleep } from '../client-machine.ts';
 import { knowsTopics, speakTopicIds } from './assigned-partitions.ts';
 import { CoordinatorClient } from './coordinator-client.ts';
-import { isCoordinatorCode, type MemberOrders, type MemberPlan, type MemberSurroundings } from './group-member.ts';
+import { isCoordinatorCode, type MemberContext, type MemberOrders, type MemberPlan } from './group-member.ts';
 import type { KafkaCluster } from './kafka-cluster.ts';
 import { LinkLost } from './kafka-link.ts';
 
 /** The member epoch with which a member leaves its group. */
 export const LEAVING: number = -1;
 
-export interface MemberHabits {
+export interface MemberBehaviour {
   /** Longest rest between two turns. */
   readonly restMsMax: number;
   /** Probabilities per turn that the member is silent for about its session timeout, leaves, or vanishes. */
@@ -34,9 +34,9 @@ export abstract class ModernMember {
   protected epoch = 0;
   /** Time of the next heartbeat. */
   protected beatMs = 0;
-  readonly #habits: MemberHabits;
+  readonly #habits: MemberBehaviour;
 
-  constructor({ world, ports, random, plan, orders, open }: MemberSurroundings, habits: MemberHabits) {
+  constructor({ world, ports, random, plan, orders, open }: MemberContext, habits: MemberBehaviour) {
     this.world = world;
     this.ports = ports;
     this.random = random;

@@ -18,7 +18,7 @@ export interface PipelineParts {
   readonly world: World;
   readonly ports: Ports;
   readonly cluster: KafkaCluster;
-  /** For the group, whose coordinator may be another broker. */
+  /** The connections for the group, whose coordinator may be another broker. */
   readonly coordination: KafkaCluster;
   readonly client: TransactionalClient;
   readonly isOver: () => boolean;

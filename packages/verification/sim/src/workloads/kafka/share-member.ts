@@ -3,10 +3,10 @@ import { shareGroupHeartbeat } from '@moldau/kafka-protocol';
 import { LASTING_TOPICS } from '../../world/topics.ts';
 import { partitionsIn } from './assigned-partitions.ts';
 import { nameOf } from './group-assignors.ts';
-import type { MemberSurroundings } from './group-member.ts';
+import type { MemberContext } from './group-member.ts';
 import type { TopicPartition } from './kafka-cluster.ts';
 import type { KafkaLink } from './kafka-link.ts';
-import { LEAVING, type MemberHabits, ModernMember } from './modern-member.ts';
+import { LEAVING, type MemberBehaviour, ModernMember } from './modern-member.ts';
 import type { ShareProgress } from './share-progress.ts';
 import {
   type Acknowledgements,
@@ -22,7 +22,7 @@ const RECORDS_MIN = 3;
 const RECORDS_MAX = 40;
 /** Records per fetch when the load is over, so that the rest does not take long. */
 const RECORDS_AT_END = 500;
-const HABITS: MemberHabits = { restMsMax: 200, slow: 0.04, leave: 0.01, vanish: 0.02 };
+const BEHAVIOUR: MemberBehaviour = { restMsMax: 200, slow: 0.04, leave: 0.01, vanish: 0.02 };
 /** Shares of the records that are released, rejected, and left until their locks end. All others are accepted. */
 const RELEASE = 0.1;
 const REJECT = 0.03;
@@ -46,8 +46,8 @@ export class ShareMember extends ModernMember {
   #unanswered: readonly Acknowledgements[] = [];
   #isStale = true;
 
-  constructor(surroundings: MemberSurroundings, progress: ShareProgress) {
-    super(surroundings, HABITS);
+  constructor(surroundings: MemberContext, progress: ShareProgress) {
+    super(surroundings, BEHAVIOUR);
     this.#progress = progress;
     this.#recordsMax = Math.round(this.random.between(RECORDS_MIN, RECORDS_MAX));
   }

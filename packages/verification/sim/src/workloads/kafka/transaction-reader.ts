@@ -24,7 +24,7 @@ const BY_NAME_MAX = 12;
 /** From this version on, consumers may fetch from followers (KIP-392). */
 const ANY_REPLICA_FROM = 11;
 
-type Told = ResponseOf<typeof fetch>['responses'][number]['partitions'][number];
+type PartitionResponse = ResponseOf<typeof fetch>['responses'][number]['partitions'][number];
 
 /** Reads one partition from its start, skips aborted records as Kafka's consumer does, and reports the rest. */
 export class TransactionReader {
@@ -73,7 +73,7 @@ export class TransactionReader {
     }
   }
 
-  #take({ records, abortedTransactions }: Told): readonly Witnessed[] {
+  #take({ records, abortedTransactions }: PartitionResponse): readonly Witnessed[] {
     const bytes = records ?? new Uint8Array(0);
     const from = this.position;
     const aborted = [...(abortedTransactions ?? [])].sort((left, right) => left.firstOffset - right.firstOffset);

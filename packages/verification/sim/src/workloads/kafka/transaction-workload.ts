@@ -27,7 +27,7 @@ const TIMEOUT_MS = 3_000;
 const RETRY_MS = 200;
 /** Share of producers that use the protocol of clients before Kafka 4. */
 const OLD_SHARE = 0.3;
-/** After this time the reader starts again from the beginning. */
+/** Time after which the reader starts again from the beginning. */
 const READING_MS = 4_000;
 /** Pause between two polls, as in a program that processes its records. */
 const REST_MS = 200;

@@ -19,7 +19,7 @@ const REJECTED_RECORDS = 7;
 const SMALL_BYTES_MAX = 1_500;
 /** Share of these batches with a job that is too large for the dead-letter topic. */
 const TOO_LARGE_SHARE = 0.5;
-/** More records than a run takes from a partition beyond one that it has not finished. */
+/** Size of a backlog. It exceeds what a run takes from a partition beyond a record that it has not finished. */
 const BACKLOG_RECORDS = 1_050;
 /** Longer than the faults and the healing together, so that every input is acknowledged. */
 const DELIVERY_TIMEOUT_MS = 300_000;

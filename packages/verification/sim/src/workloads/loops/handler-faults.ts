@@ -1,6 +1,6 @@
 /**
- * What goes wrong in one program, besides the faults of the seed. Those rarely hit a client, and hardly ever between the
- * commit of offsets and the end of a transaction. Every few seconds, the next handler of the program meets one mishap.
+ * Faults in the handlers of one program: one every few seconds. The faults of the seed rarely hit a client, and hardly
+ * ever between the commit of offsets and the end of a transaction.
  */
 import type { Ports } from '@moldau/base';
 import { type ClientErrorCode, MoldauError, type TraceChannel, type Tracing } from '@moldau/client';
@@ -12,7 +12,7 @@ import type { World } from '../../world/world.ts';
 import { sleep } from '../client-machine.ts';
 import { isTransactional } from './loop-plan.ts';
 
-/** Mean time between two mishaps of a program. */
+/** Mean time between two faults of a program. */
 const EVERY_MS = 1_200;
 /** Hangs, stalls and cuts last up to this time, which exceeds poll intervals, locks and most sessions. */
 const DURATION_MS_MAX = ASSIGNED_SESSION_MS + 1_500;
@@ -36,19 +36,19 @@ const THROWN_CODES: readonly ClientErrorCode[] = [
 /** An error that a handler throws on purpose. */
 export class HandlerError extends MoldauError {}
 
-/** The life of a program that meets mishaps. */
+/** The life of a program that meets handler faults. */
 export interface Victim {
   readonly world: World;
   readonly machine: Machine<unknown>;
   readonly ports: Ports;
   readonly random: SimRandom;
-  /** Time at which the faults of the seed end. No mishap lasts longer. */
+  /** Time at which the faults of the seed end. No fault lasts longer. */
   readonly untilMs: number;
   /** Tells the program to end its loop, as a signal does. It then starts again. */
   readonly stop: () => void;
 }
 
-export class Mishaps {
+export class HandlerFaults {
   readonly #victim: Victim;
   #dueMs: number;
   #throws = 0;
@@ -59,7 +59,7 @@ export class Mishaps {
     this.#dueMs = this.#drawDue();
   }
 
-  /** Must be awaited by each handler. @throws HandlerError */
+  /** Injects the fault that is due. Each handler must await this. @throws HandlerError */
   async inHandler(): Promise<void> {
     const { world, random, untilMs } = this.#victim;
     if (world.nowMs >= untilMs) return;
@@ -72,7 +72,7 @@ export class Mishaps {
     throw new HandlerError(pick(random, THROWN_CODES) ?? 'OUTCOME_UNKNOWN', 'a call of the handler has failed');
   }
 
-  /** Must be called after each commit of offsets. In a transaction, the next request is its commit. */
+  /** Reports a commit of offsets. In a transaction, the next request commits the transaction. */
   offsetsCommitted(): void {
     if (this.#cutsAtCommit) this.#cut();
     this.#cutsAtCommit = false;
@@ -94,9 +94,9 @@ export class Mishaps {
         machine.kill();
         world.startLater(machine, random.between(0, DOWN_MS_MAX));
       });
-    const mishap = pick<() => void | Promise<void>>(random, [fail, fail, cut, cut, hang, hang, stall, crash, stop]);
-    world.ring.add(machine.host, 'info', `mishap ${mishap?.name}`, {});
-    await mishap?.();
+    const fault = pick<() => void | Promise<void>>(random, [fail, fail, cut, cut, hang, hang, stall, crash, stop]);
+    world.ring.add(machine.host, 'info', `fault ${fault?.name}`, {});
+    await fault?.();
   }
 
   /** Cuts the program off from all brokers. The requests that wait meanwhile arrive late, or never. */

@@ -4,7 +4,7 @@ import { LOOP_GROUP } from '../../world/topics.ts';
 import { isTransactional, type LoopOptions } from './loop-plan.ts';
 
 export const INPUT_TOPIC = 'inputs';
-/** With three programs, one has no partition. */
+/** Partitions of the input topic. With three programs, one program has no partition. */
 export const INPUT_PARTITIONS = 2;
 export const RESULT_TOPIC = 'results';
 export const DEAD_LETTER_TOPIC = 'dlq.inputs';

@@ -6,7 +6,7 @@ import { bootstrapBrokers, bootstrapKafka } from '../../world/nodes.ts';
 import type { World } from '../../world/world.ts';
 import { clientMachine } from '../client-machine.ts';
 import { failUnlessPlanted } from '../kafka/kafka-machine.ts';
-import { afterOffsetCommits, Mishaps } from './handler-faults.ts';
+import { afterOffsetCommits, HandlerFaults } from './handler-faults.ts';
 import type { LoopKind } from './loop-plan.ts';
 import type { LoopState, Program } from './program.ts';
 import { runWithHandler } from './run-loop.ts';
@@ -27,7 +27,7 @@ export function programMachine(world: World, loop: LoopKind, number: number, sta
   const isKafka = number < world.options.kafkaLoops;
   const isStatic = random.chance(STATIC_SHARE);
   const concurrency = 1 + Math.floor(random.between(0, loop === 'worker' ? WORKER_CONCURRENCY_MAX : CONCURRENCY_MAX));
-  let mishaps: Mishaps | undefined;
+  let handlerFaults: HandlerFaults | undefined;
 
   const live = async (client: Client, ports: Ports, life: number): Promise<void> => {
     if (life > 1) state.interruptedMax += concurrency;
@@ -35,8 +35,8 @@ export function programMachine(world: World, loop: LoopKind, number: number, sta
     const stop = (): void => signal.abort(new MoldauError('ABORTED', 'the program is told to end'));
     const look = (): void => void (state.dismissed.has(host) ? stop() : ports.timers.after(LOOK_MS, look));
     look();
-    mishaps = new Mishaps({ world, machine, ports, random, stop, untilMs: state.faultsEndMs });
-    const program = { world, host, client, ports, random, mishaps, state, isKafka, isStatic, concurrency };
+    handlerFaults = new HandlerFaults({ world, machine, ports, random, stop, untilMs: state.faultsEndMs });
+    const program = { world, host, client, ports, random, handlerFaults, state, isKafka, isStatic, concurrency };
     for (; !state.dismissed.has(host); signal = new LinkedAbortController())
       await runProgram(loop, { ...program, signal });
     await client.close();
@@ -48,7 +48,7 @@ export function programMachine(world: World, loop: LoopKind, number: number, sta
     host,
     (client, ports, life) => void live(client, ports, life).catch((error: unknown) => failUnlessPlanted(world, error)),
     isKafka ? bootstrapKafka().map((address) => `kafka://${address}`) : bootstrapBrokers(),
-    afterOffsetCommits(() => mishaps?.offsetsCommitted()),
+    afterOffsetCommits(() => handlerFaults?.offsetsCommitted()),
   );
   return machine;
 }

@@ -4,7 +4,7 @@ import type { SimRandom } from '@moldau/sim-host';
 import { LOOP_GROUP } from '../../world/topics.ts';
 import type { World } from '../../world/world.ts';
 import { expectMoldauError } from '../client-machine.ts';
-import { HandlerError, type Mishaps } from './handler-faults.ts';
+import { HandlerError, type HandlerFaults } from './handler-faults.ts';
 import { isTransactional } from './loop-plan.ts';
 import { INPUT_TOPIC } from './loop-topics.ts';
 
@@ -28,7 +28,7 @@ export interface Program {
   readonly client: Client;
   readonly ports: Ports;
   readonly random: SimRandom;
-  readonly mishaps: Mishaps;
+  readonly handlerFaults: HandlerFaults;
   readonly concurrency: number;
   /** Whether it is a static member of its group. */
   readonly isStatic: boolean;

@@ -78,9 +78,12 @@ function runAtMostOnce(program: Program, consumer: Consumer<string, string>): Pr
 }
 
 /** The records of a backlog have no key, and take no time. */
-async function work({ ports, random, mishaps }: Program, { key }: { readonly key: string | null }): Promise<void> {
+async function work(
+  { ports, random, handlerFaults }: Program,
+  { key }: { readonly key: string | null },
+): Promise<void> {
   if (key !== null && random.chance(SLOW_SHARE)) await sleep(ports, random.between(0, WORK_MS_MAX));
-  await mishaps.inHandler();
+  await handlerFaults.inHandler();
 }
 
 function drawOrder({ random, concurrency, signal }: Program) {

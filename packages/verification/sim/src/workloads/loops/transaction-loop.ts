@@ -46,16 +46,16 @@ export class TransactionLoop {
 
   /** Repeats the transaction until it is committed, or the record is another member's, or nobody can tell. */
   async #handle(consumer: Consumer<string, string>, message: Message<string, string>): Promise<'done' | 'unknown'> {
-    const { mishaps, ports, random, signal } = this.#program;
+    const { handlerFaults, ports, random, signal } = this.#program;
     while (!signal.aborted) {
       let hasOffsets = false;
       try {
         const isAsInGuide = random.chance(0.5);
-        if (isAsInGuide) await mishaps.inHandler();
+        if (isAsInGuide) await handlerFaults.inHandler();
         await this.#producer.transaction(async (transaction) => {
           const sent = transaction.send(RESULT_TOPIC, { value: inputName(message) });
           // The other form works within the transaction, after its first record is in the log.
-          if (!isAsInGuide) await sent.then(() => mishaps.inHandler());
+          if (!isAsInGuide) await sent.then(() => handlerFaults.inHandler());
           hasOffsets = true;
           await Promise.all([sent, transaction.commitOffsets(consumer)]);
         });

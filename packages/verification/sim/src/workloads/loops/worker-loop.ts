@@ -5,7 +5,7 @@ import { DOOMED, UNREADABLE } from './feeder.ts';
 import { INPUT_TOPIC, inputName } from './loop-topics.ts';
 import { codeOf, noteReturned, type Program, RETRY_MS } from './program.ts';
 
-/** With the most, the group's limit of deliveries gives a job up before the worker does. */
+/** Maximum number of retries. At this number, the group's delivery limit ends a job before the worker does. */
 const RETRIES_MAX = 4;
 /** Handlers of doomed jobs throw at multiples of this time, as if they all waited for one service. */
 const OUTAGE_MS = 50;
@@ -21,7 +21,7 @@ const JOB: Codec<string> = {
 
 /** Runs a worker, and another one if it fails. */
 export async function runWorker(program: Program): Promise<void> {
-  const { world, client, ports, random, mishaps, concurrency, signal, isKafka } = program;
+  const { world, client, ports, random, handlerFaults, concurrency, signal, isKafka } = program;
   // A delay ends at a time of the leader's wall clock. A successor whose clock is hours behind would wait for hours.
   const areClocksRight = world.options.wrongClockMs === 0 && !world.options.faultEveryMs.has('clock-jump');
   for (;;) {
@@ -29,7 +29,7 @@ export async function runWorker(program: Program): Promise<void> {
     const options = { group: LOOP_GROUP, concurrency, retries, value: JOB, signal };
     const backoff = isKafka ? {} : { backoff: { firstMs: areClocksRight ? OUTAGE_MS : 0 } };
     const worker = client.worker(INPUT_TOPIC, { ...options, ...backoff }, async (job) => {
-      await mishaps.inHandler();
+      await handlerFaults.inHandler();
       if (!job.value?.startsWith(DOOMED)) return void program.state.results.push(inputName(job));
       await sleep(ports, OUTAGE_MS - (world.nowMs % OUTAGE_MS));
       throw new Error('the service is down');

@@ -9,7 +9,7 @@ interface Beat {
   readonly leftMs: number;
 }
 
-interface Surroundings {
+interface TapContext {
   readonly ghost: Ghost;
   readonly nowMs: number;
   readonly brokers: ReadonlyMap<NodeId, { readonly process: { readonly clockRate: number } }>;
@@ -19,7 +19,7 @@ interface Surroundings {
  * Records how long each broker's lease lasts in true time. A lease starts when the broker sends a heartbeat that a
  * controller then answers. The broker measures it with its own clock, which may be slow.
  */
-export function leaseTap(world: Surroundings): Tap {
+export function leaseTap(world: TapContext): Tap {
   const beats = new WeakMap<object, Map<number, Beat>>();
   return {
     sent(path, message, stream) {

@@ -17,7 +17,7 @@ import type { BrokerView } from '../../observation.ts';
 import { noteAppended } from './transaction-ghosts.ts';
 
 /** The parts of {@link World} that this module needs. */
-export interface LogSurroundings {
+export interface LogContext {
   readonly ghost: Ghost;
   readonly coverage: Pick<Coverage, 'truncations' | 'logResets' | 'compactions'>;
   readonly watch: { readonly observation: { readonly brokers: readonly BrokerView[] } };
@@ -51,7 +51,7 @@ export interface SeenLogObserver {
   compacted(log: SeenLog): void;
 }
 
-export function logGhosts(world: LogSurroundings, brokerId: NodeId): SeenLogObserver {
+export function logGhosts(world: LogContext, brokerId: NodeId): SeenLogObserver {
   const copiesOf = ({ name }: SeenLog): ReplicaCopies =>
     world.ghost.copies(brokerId, partitionKey(name.topicId, name.partition));
   return {
@@ -88,7 +88,7 @@ export function logGhosts(world: LogSurroundings, brokerId: NodeId): SeenLogObse
 }
 
 /** Rebuilds the ghost's copy from the segments, which hold the whole recovered log when it starts to serve. */
-function recover(world: LogSurroundings, brokerId: NodeId, log: SeenLog, ghost: ReplicaLog): void {
+function recover(world: LogContext, brokerId: NodeId, log: SeenLog, ghost: ReplicaLog): void {
   const host = world.brokers.get(brokerId);
   const segments = log.segmentFacts();
   const before = ghost.copy();
@@ -102,7 +102,7 @@ function recover(world: LogSurroundings, brokerId: NodeId, log: SeenLog, ghost: 
       // The log still claims to hold records that have rotted unnoticed. It verifies records before it returns them.
       ghost.recall(before, baseOffset, end);
       // The ghost may have dropped these records in a reset that did not become durable.
-      if (bytes !== undefined) ghost.complete(soundPart(bytes.subarray(0, sizeBytes)));
+      if (bytes !== undefined) ghost.complete(intactPrefix(bytes.subarray(0, sizeBytes)));
     } else if (bytes !== undefined) ghost.append(bytes.subarray(0, sizeBytes));
   }
   ghost.advanceStart(log.startOffset);
@@ -131,7 +131,7 @@ function noteDamaged(ghost: Ghost, brokerId: NodeId, { name, endOffset }: SeenLo
 }
 
 /** Applies a compaction: only closed segments are compacted, and their files are complete. */
-function compact(world: LogSurroundings, brokerId: NodeId, log: SeenLog, ghost: ReplicaLog): void {
+function compact(world: LogContext, brokerId: NodeId, log: SeenLog, ghost: ReplicaLog): void {
   const host = world.brokers.get(brokerId);
   const segments = log.segmentFacts();
   const last = segments.at(-1);
@@ -143,7 +143,7 @@ function compact(world: LogSurroundings, brokerId: NodeId, log: SeenLog, ghost: 
 }
 
 /** Returns the batches before the first damaged one. */
-function soundPart(bytes: Uint8Array): Uint8Array {
+function intactPrefix(bytes: Uint8Array): Uint8Array {
   let position = 0;
   while (position + BATCH_HEADER_BYTES <= bytes.length) {
     let header: BatchHeader;
@@ -159,13 +159,7 @@ function soundPart(bytes: Uint8Array): Uint8Array {
   return bytes.subarray(0, position);
 }
 
-function change(
-  world: LogSurroundings,
-  key: string,
-  copies: ReplicaCopies,
-  directory: string,
-  frame: PartitionFrame,
-): void {
+function change(world: LogContext, key: string, copies: ReplicaCopies, directory: string, frame: PartitionFrame): void {
   const ghost = copies.at(directory);
   switch (frame.kind) {
     case 'append':
@@ -198,12 +192,7 @@ function change(
   }
 }
 
-function noteFaults(
-  world: LogSurroundings,
-  brokerId: NodeId,
-  { name, damagedAt }: SeenLog,
-  frame: PartitionFrame,
-): void {
+function noteFaults(world: LogContext, brokerId: NodeId, { name, damagedAt }: SeenLog, frame: PartitionFrame): void {
   const { ghost } = world;
   const key = partitionKey(name.topicId, name.partition);
   if (frame.kind === 'truncate') {

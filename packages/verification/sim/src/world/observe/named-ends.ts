@@ -9,7 +9,7 @@ import type { Tap } from '../tapped-rpc.ts';
 
 const LATEST = -1;
 
-interface Surroundings {
+interface TapContext {
   readonly ghost: Ghost;
   readonly watch: { readonly observation: Observation };
 }
@@ -20,7 +20,7 @@ interface Surroundings {
  * it. Returns the function that judges the answer; undefined if there is nothing to judge.
  */
 export function awaitNamedEnd(
-  world: Surroundings,
+  world: TapContext,
   brokerId: NodeId | undefined,
   { topicId, partition }: { readonly topicId: TopicId; readonly partition: PartitionId },
 ): ((offset: Offset) => void) | undefined {
@@ -39,7 +39,7 @@ export function awaitNamedEnd(
 }
 
 /** Judges the end offsets that brokers return to gRPC clients. */
-export function namedEndsTap(world: Surroundings): Tap {
+export function namedEndsTap(world: TapContext): Tap {
   return {
     asked(path, request, address) {
       if (!isListOffsets(path, request)) return undefined;

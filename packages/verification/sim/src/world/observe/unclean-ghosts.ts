@@ -52,7 +52,7 @@ function settle(observation: Observation): void {
     if (partition === undefined || replica?.role !== 'leader' || start?.epoch !== state.leaderEpoch) continue;
     if (replica.flushedEnd < start.startOffset) continue;
     const logs = ghost.logsOf(key);
-    partition.beginAnew(state.leaderEpoch, ghost.log(state.leader, key), logs);
+    partition.beginUncleanEpoch(state.leaderEpoch, ghost.log(state.leader, key), logs);
     // Forces the checkers to compare these logs again.
     for (const [, log] of logs) log.rewrites++;
     ghost.unsettled.delete(key);

@@ -15,7 +15,7 @@ export interface PendingRecord {
   readonly failed: (error: MoldauError) => void;
 }
 
-export interface LineBatch {
+export interface QueuedBatch {
   /** Number of batches before it. */
   readonly ordinal: number;
   readonly baseSequence: number;
@@ -26,12 +26,12 @@ export interface LineBatch {
 
 /**
  * A producer's state of one partition: queued records, and batches with assigned sequences. After a batch fails, the
- * line sends nothing until all batches in flight are back. It then sends the remaining ones again in order.
+ * queue sends nothing until all batches in flight are back. It then sends the remaining ones again in order.
  */
-export class ProducerLine {
+export class PartitionQueue {
   readonly at: TopicPartition;
   readonly #queue: PendingRecord[] = [];
-  #batches: LineBatch[] = [];
+  #batches: QueuedBatch[] = [];
   #nextSequence: number;
   #nextOrdinal = 0;
   #isHeld = false;
@@ -55,12 +55,12 @@ export class ProducerLine {
   }
 
   /** Returns whether no earlier batch is outstanding, so that an error concerns this batch itself. */
-  isFirst(batch: LineBatch): boolean {
+  isFirst(batch: QueuedBatch): boolean {
     return this.#batches[0] === batch;
   }
 
   /** Returns the next batch to send, and marks it as in flight. */
-  next(): LineBatch | undefined {
+  next(): QueuedBatch | undefined {
     if (this.#isHeld) return undefined;
     const batch = this.#batches.find(({ isInFlight }) => !isInFlight) ?? this.#begin();
     if (batch !== undefined) batch.isInFlight = true;
@@ -68,12 +68,12 @@ export class ProducerLine {
   }
 
   /** @param baseOffset negative if the batch was written earlier and its offset is no longer known */
-  kept(batch: LineBatch, baseOffset: number): void {
+  kept(batch: QueuedBatch, baseOffset: number): void {
     this.#batches = this.#batches.filter((each) => each !== batch);
     for (const [index, { kept }] of batch.records.entries()) kept(baseOffset < 0 ? -1n : BigInt(baseOffset + index));
   }
 
-  failed(batch: LineBatch): void {
+  failed(batch: QueuedBatch): void {
     batch.isInFlight = false;
     this.#isHeld = true;
   }
@@ -109,13 +109,19 @@ export class ProducerLine {
     for (const { failed } of this.#queue.splice(0)) failed(neverSent());
   }
 
-  #begin(): LineBatch | undefined {
+  #begin(): QueuedBatch | undefined {
     const ordinal = this.#nextOrdinal;
     // Later batches may be answered before the oldest one. They must not push it out of the window.
     if (ordinal - (this.#batches[0]?.ordinal ?? ordinal) >= WINDOW_BATCHES) return undefined;
     const records = this.#queue.splice(0, RECORDS_PER_BATCH_MAX);
     if (records.length === 0) return undefined;
-    const batch: LineBatch = { ordinal, baseSequence: this.#nextSequence, records, wasSent: false, isInFlight: false };
+    const batch: QueuedBatch = {
+      ordinal,
+      baseSequence: this.#nextSequence,
+      records,
+      wasSent: false,
+      isInFlight: false,
+    };
     this.#nextOrdinal++;
     this.#nextSequence = sequenceAfter(this.#nextSequence, records.length);
     this.#batches.push(batch);
