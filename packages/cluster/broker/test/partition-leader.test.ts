@@ -363,7 +363,7 @@ function violates(steps: readonly Step[]): string | undefined {
 
 test('partition leader property: every possible ISR holds everything below the high watermark', () => {
   fc.assert(
-    fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
+    fc.property(fc.array(step, { maxLength: 80, size: 'max' }), (steps) => {
       expect(violates(steps)).toBeUndefined();
     }),
     { numRuns: 2000 },

@@ -58,6 +58,17 @@ test('replication: a killed follower delays acknowledgements by less than 0.2 s 
   expect(agree(world, topicId, [1, 2, 3], 2)).toBe(true);
 });
 
+test('ISR: a removed follower counts until the metadata confirms its removal', async () => {
+  const [world, topicId] = await cluster('late metadata');
+  const producer = world.producer(1);
+  await producer.produce(topicId, ['before']);
+  world.controller.feedDelayMs = 2000;
+  world.kill(3);
+  const killedMs = world.scheduler.nowMs;
+  expect((await producer.produce(topicId, ['during'])).errorCode).toBe(0);
+  expect(world.scheduler.nowMs - killedMs).toBeGreaterThanOrEqual(2000);
+});
+
 test('replication: a killed leader loses no acknowledged record, and its divergent records are truncated', async () => {
   const [world, topicId] = await cluster('leader dies');
   const producer = world.producer(1);

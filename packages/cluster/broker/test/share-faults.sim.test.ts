@@ -7,7 +7,8 @@ import { ACCEPT, recordsOf, ShareMember, ShareWorld } from './support/share-worl
 
 const BROKERS = [1, 2, 3];
 const STEPS = 60;
-const SEEDS = Array.from({ length: 20 }, (_, index) => `${index}`);
+/** The first seed catches the planted bug `share-acknowledged-before-stored`, as about one seed in forty does. */
+const SEEDS = ['67', ...Array.from({ length: 20 }, (_, index) => `${index}`)];
 
 /** The time at which each record was confirmed as done; infinite while the answer is missing, or if it was lost. */
 type Confirmed = Map<string, number>;

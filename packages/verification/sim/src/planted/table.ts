@@ -2,6 +2,7 @@ import type { FaultKind } from '../options.ts';
 
 /** A planted bug, which proves that a checker catches its kind. */
 export interface PlantedCase {
+  /** Its name in `mutations.ts`. */
   readonly bug: string;
   readonly inverts: string;
   /** The invariant that the bug violates. */
@@ -23,9 +24,8 @@ export function catches({ primary, alternative }: PlantedCase, check: string): b
 const CANDIDATES = 'replication/leader-candidate-completeness';
 
 /**
- * These bugs are missing, because seeds trigger them too rarely or never: `config-change-before-own-term-commit`,
- * `snapshot-drops-later-entries`, `segment-not-synced`, `torn-segment-taken-for-whole` and
- * `corruption-cut-as-torn-tail`. Tests of `raft` and `log` cover them.
+ * The bugs that seeds catch. Seeds trigger the other bugs too rarely or never; `test/planted/catching-tests.ts` names the
+ * tests that catch those.
  */
 export const PLANTED_CASES: readonly PlantedCase[] = [
   {

@@ -1,0 +1,17 @@
+import { spawnSync } from 'node:child_process';
+import path from 'node:path';
+import process from 'node:process';
+import { expect, test } from 'vitest';
+import { CATCHING_TESTS } from './catching-tests.ts';
+
+const RUNNER = path.join(import.meta.dirname, 'run-with-bug.ts');
+const RUN_MS_MAX = 280_000;
+
+// The ordinary run of each test shows that it passes without the bug, with the same seeds.
+test.each(CATCHING_TESTS)('planted bugs: $bug makes a test fail: $name', ({ bug, file, name, failure }) => {
+  const { stderr } = spawnSync(process.execPath, [RUNNER, bug, file, name], { encoding: 'utf8', timeout: RUN_MS_MAX });
+  // The report also quotes the source of the test, which must not count as the failure.
+  const errors = stderr.split('\n').filter((line) => /^(Caused by: )?\w*Error: /.test(line));
+  expect(stderr).toContain('Failed Tests 1');
+  expect(errors.join('\n')).toMatch(failure);
+});
