@@ -31,7 +31,6 @@ export interface ControllerConfig {
   readonly snapshotEntries?: number;
   /** Size at which a new file of the metadata log begins. Default: that of the frame log. */
   readonly logFileBytes?: number;
-  /** For tests only. */
 }
 
 /** Times in ms on the monotonic clock. */

@@ -64,7 +64,6 @@ export interface RaftQuorumConfig {
   readonly snapshotEntries?: number;
   /** Maximum payload of these entries. Default 64 MiB. */
   readonly snapshotBytes?: number;
-  /** For tests only. */
 }
 
 /**

@@ -51,7 +51,6 @@ export interface LogDirectoryOptions {
   /** The directory held replicas before, so an empty one is refused instead of being set up. Default: false. */
   readonly mustExist?: boolean;
   /** Simulation only. */
-  /** Simulation only. */
   readonly observer?: LogObserver;
 }
 

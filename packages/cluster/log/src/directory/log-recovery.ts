@@ -168,7 +168,11 @@ async function scanUpToDamage(
   return { ...scan, damage };
 }
 
-async function scanSegments(ports: RecoveryPorts, redo: LogRedo, { segments, stateFiles, epochs }: Sources): Promise<ScanResult> {
+async function scanSegments(
+  ports: RecoveryPorts,
+  redo: LogRedo,
+  { segments, stateFiles, epochs }: Sources,
+): Promise<ScanResult> {
   const producers = new ProducerState();
   if (redo.reset !== undefined) {
     producers.replaceWith(redo.reset.producers);

@@ -23,7 +23,6 @@ export interface FrameLogOptions {
    * before the first incomplete one, whose flush was never reported. Default: no frame has such a write.
    */
   readonly confirm?: (frame: Frame) => Promise<boolean> | undefined;
-  /** Tests only: invalid bytes below a durable end are cut like a torn tail. */
 }
 
 export interface FrameLogPorts {
