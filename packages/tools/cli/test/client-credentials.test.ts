@@ -15,9 +15,11 @@ async function tokenFrom(onRequest: RequestListener): Promise<string> {
 }
 
 test('client credentials: the login and the scope are sent as RFC 6749 says', async () => {
-  const token = await tokenFrom(async (request, response) => {
+  const token = await tokenFrom((request, response) => {
     const { authorization, 'content-type': type } = request.headers;
-    response.end(JSON.stringify({ access_token: JSON.stringify({ authorization, type, body: await text(request) }) }));
+    text(request)
+      .then((body) => response.end(JSON.stringify({ access_token: JSON.stringify({ authorization, type, body }) })))
+      .catch((error: Error) => response.destroy(error));
   });
   expect(JSON.parse(token)).toEqual({
     authorization: `Basic ${btoa('app:a%20b')}`,

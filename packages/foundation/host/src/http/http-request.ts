@@ -57,7 +57,10 @@ export class HttpTimeoutError extends Error {
   override readonly name = 'HttpTimeoutError';
 }
 
-/** As in the global agents of Node. An idle connection does not keep the process alive. */
+/**
+ * The settings of the pools, as in the global agents of Node. A pool reuses a connection only for the same certificates
+ * and authorities. Each thread has its own pools, and an idle connection does not keep it alive.
+ */
 const POOL = { keepAlive: true, timeout: 5_000 };
 const AGENTS = { http: new http.Agent(POOL), https: new https.Agent(POOL), tunnel: new TunnelAgent(POOL) };
 

@@ -36,8 +36,9 @@ describe('HTTP listener', () => {
 
   test('with clientCa, only a client with a certificate is served', async () => {
     const { url } = await serve((_, response) => response.end(), { tls: { ...PAIR, clientCa: PAIR.cert } });
-    await expect(httpRequest(url, { ...BOUNDS, tls: { ca: PAIR.cert } })).rejects.toThrow();
     expect((await httpRequest(url, { ...BOUNDS, tls: { ca: PAIR.cert, ...PAIR } })).status).toBe(200);
+    // The pool has the connection with the certificate now, and must not lend it to this request.
+    await expect(httpRequest(url, { ...BOUNDS, tls: { ca: PAIR.cert } })).rejects.toThrow();
   });
 
   test('close ends a connection that is in its handshake', async () => {

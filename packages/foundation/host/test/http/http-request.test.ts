@@ -1,4 +1,3 @@
-import { text } from 'node:stream/consumers';
 import { describe, expect, test } from 'vitest';
 import { HttpTimeoutError, httpRequest } from '../../src/http/index.ts';
 import { TlsDialer } from '../../src/tls/tls-dialer.ts';
@@ -8,8 +7,9 @@ const BOUNDS = { timeoutMs: 30_000, responseBytesMax: 100 };
 
 describe('HTTP request', () => {
   test('the path and the body arrive as they were given, and a redirect is not followed', async () => {
-    const { url } = await serve(async (request, response) => {
-      response.writeHead(307, { location: '/other' }).end(`${request.method} ${request.url} ${await text(request)}`);
+    const { url } = await serve((request, response) => {
+      response.writeHead(307, { location: '/other' }).write(`${request.method} ${request.url} `);
+      request.pipe(response);
     });
     const response = await httpRequest(url, { ...BOUNDS, method: 'DELETE', path: '/a/../b', body: 'ü' });
     expect(response).toMatchObject({ status: 307, body: Buffer.from('DELETE /a/../b ü'), isTruncated: false });
