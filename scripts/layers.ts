@@ -35,7 +35,10 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     npm: [],
     tests: ['broker', 'client'],
   },
-  coordinators: { workspace: ['base', 'log', 'metadata', 'proto', 'kafka-protocol', 'records', 'settings'], npm: ['re2js'] },
+  coordinators: {
+    workspace: ['base', 'log', 'metadata', 'proto', 'kafka-protocol', 'records', 'settings'],
+    npm: ['re2js'],
+  },
   broker: {
     workspace: ['base', 'coordinators', 'log', 'metadata', 'proto', 'kafka-protocol', 'records', 'settings'],
     npm: [],
@@ -220,6 +223,7 @@ const BROKER_ROOMS = [
  */
 export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   broker: {
+    lifecycle: [...BROKER_ROOMS, 'kafka', 'grpc', 'lag', 'replication', 'timeline'],
     kafka: BROKER_ROOMS,
     grpc: BROKER_ROOMS,
     authentication: ['audit', 'quotas'],

@@ -89,9 +89,9 @@ async function openDirectory(
       ...(logObserver && { observer: logObserver }),
     },
     {
-      onFlushed: (logs) => broker()?.flushed(logs),
-      onOffline: (reason, noted) => broker()?.directoryFailed(directory, reason, noted),
-      onDamaged: (log) => broker()?.logDamaged(log),
+      onFlushed: (logs) => broker()?.storage.flushed(logs),
+      onOffline: (reason, noted) => broker()?.storage.directoryFailed(directory, reason, noted),
+      onDamaged: (log) => broker()?.storage.logDamaged(log),
     },
   );
   return directory;

@@ -1,3 +1,4 @@
+import { sleep } from '@moldau/base';
 import { EMPTY_IMAGE } from '@moldau/metadata';
 import { SimTokenVerifier } from '@moldau/sim-host';
 import { describe, expect, test } from 'vitest';
@@ -5,7 +6,6 @@ import { AuditLog } from '../src/audit/audit-log.ts';
 import { createAuthentication } from '../src/authentication/authentication.ts';
 import type { LoginOutcome } from '../src/authentication/identity.ts';
 import { Lockout } from '../src/authentication/lockout.ts';
-import { pause } from '../src/backoff.ts';
 import { CallLogins } from '../src/grpc/call-logins.ts';
 import type { AuthenticationSettings } from '../src/index.ts';
 import { BrokerWorld } from './support/broker-world.ts';
@@ -29,7 +29,7 @@ function open(settings: Partial<AuthenticationSettings> = {}) {
     const check = async () => {
       checks.total++;
       checks.runningMax = Math.max(checks.runningMax, ++checks.running);
-      await pause(timers, 1);
+      await sleep(timers, 1);
       checks.running--;
       return outcome;
     };

@@ -7,9 +7,9 @@ import {
   type MetricSample,
   type Ports,
   peerHost,
+  sleep,
 } from '@moldau/base';
 import type { AuditLog } from '../audit/audit-log.ts';
-import { pause } from '../backoff.ts';
 import type { AuthenticationSettings } from './authentication-settings.ts';
 import type { LoginFailure, LoginOutcome } from './identity.ts';
 import { LOCKOUT_WAIT_MS_MAX, Lockout } from './lockout.ts';
@@ -107,7 +107,7 @@ export class LoginGate {
       // Counted from the start, which hides how long the check took.
       waitMs = Math.max(waitMs, startMs + this.#context.settings.refusalMs - nowMs);
     }
-    if (waitMs > 0) await pause(timers, waitMs);
+    if (waitMs > 0) await sleep(timers, waitMs);
     return outcome;
   }
 

@@ -1,4 +1,5 @@
 import {
+  Backoff,
   type ClusterId,
   type Logger,
   type NodeId,
@@ -6,10 +7,10 @@ import {
   RequestError,
   type RpcChannel,
   RpcError,
+  sleep,
   type UnaryMethod,
 } from '@moldau/base';
 import { ControllerService, type DescribeQuorumResponse } from '@moldau/proto';
-import { Backoff, pause } from '../backoff.ts';
 
 const DESCRIBE_TIMEOUT_MS = 1000;
 /**
@@ -118,7 +119,7 @@ export class ControllerLink {
           const isUntouched = isElsewhere(error) || (error instanceof RpcError && error.code === 'refused');
           if (!isUntouched || isOver || this.#closed) throw error;
         }
-        await pause(this.#ports.timers, backoff.next());
+        await sleep(this.#ports.timers, backoff.next());
       }
     } finally {
       timer.cancel();
@@ -135,12 +136,12 @@ export class ControllerLink {
     const backoff = new Backoff(this.#ports.random, { msMin: SEARCH_MS_MIN, msMax: SEARCH_MS_MAX });
     while (!this.#closed) {
       const answers = this.#addresses.map((address) => this.#ask(address));
-      const found = await Promise.race([firstOf(answers), pause(this.#ports.timers, ASK_AGAIN_MS)]);
+      const found = await Promise.race([firstOf(answers), sleep(this.#ports.timers, ASK_AGAIN_MS)]);
       if (found !== undefined) {
         this.#active = found;
         return found;
       }
-      await pause(this.#ports.timers, backoff.next());
+      await sleep(this.#ports.timers, backoff.next());
     }
     throw new RpcError({ code: 'cancelled', message: 'the broker is closing' });
   }

@@ -1,14 +1,15 @@
-import type {
-  Clock,
-  ClusterId,
-  Logger,
-  MetadataOffset,
-  NodeId,
-  Ports,
-  RpcCloseReason,
-  RpcStream,
-  Timer,
-  Timers,
+import {
+  Backoff,
+  type Clock,
+  type ClusterId,
+  type Logger,
+  type MetadataOffset,
+  type NodeId,
+  type Ports,
+  type RpcCloseReason,
+  type RpcStream,
+  type Timer,
+  type Timers,
 } from '@moldau/base';
 import {
   advanceImage,
@@ -27,7 +28,6 @@ import {
   type FollowMetadataResponse,
   type SnapshotChunk,
 } from '@moldau/proto';
-import { Backoff } from '../backoff.ts';
 import type { ControllerLink } from './controller-link.ts';
 
 /** Number of bytes that a quorum node may send before the broker grants more. */

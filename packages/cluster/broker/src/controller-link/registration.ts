@@ -1,5 +1,6 @@
 import {
   assert,
+  Backoff,
   type BrokerEpoch,
   type Clock,
   errorCodeFromNumber,
@@ -13,6 +14,7 @@ import {
   type RpcStream,
   type RpcStreamEvents,
   randomUuid,
+  sleep,
   type Timer,
   type Timers,
   WrappingNumbers,
@@ -25,7 +27,6 @@ import {
   RegisterBrokerRequest,
   type ReplicaReport,
 } from '@moldau/proto';
-import { Backoff, pause } from '../backoff.ts';
 import type { Lease } from '../partition/lease.ts';
 import type { ActiveController, ControllerLink } from './controller-link.ts';
 
@@ -139,7 +140,7 @@ export class Registration {
         if (!(error instanceof RpcError || error instanceof RequestError) || isFinal(error)) throw error;
         if (!this.#closed) this.#logger.warn('registration with the controller failed', { err: error });
       }
-      if (!this.#closed) await pause(this.#timers, backoff.next());
+      if (!this.#closed) await sleep(this.#timers, backoff.next());
     }
   }
 

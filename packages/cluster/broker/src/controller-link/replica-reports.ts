@@ -1,4 +1,5 @@
 import {
+  Backoff,
   type BrokerEpoch,
   type Logger,
   type NodeId,
@@ -6,11 +7,11 @@ import {
   type Ports,
   RequestError,
   RpcError,
+  sleep,
   type TopicId,
   topicPartitionKey,
 } from '@moldau/base';
 import { ControllerService, type ReplicaFault, ReplicaReport, ReportReplicasRequest } from '@moldau/proto';
-import { Backoff, pause } from '../backoff.ts';
 import type { ControllerLink } from './controller-link.ts';
 
 const REPORT_TIMEOUT_MS = 5000;
@@ -72,7 +73,7 @@ export class ReplicaReports {
         for (const [key] of heard) this.#waiting.delete(key);
         if (!this.#closed) this.#heard(heard.map(([, report]) => report));
       } else {
-        await pause(this.#ports.timers, backoff.next());
+        await sleep(this.#ports.timers, backoff.next());
       }
     }
     this.#isRunning = false;

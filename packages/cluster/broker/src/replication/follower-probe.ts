@@ -1,5 +1,4 @@
-import type { Rpc, Timers } from '@moldau/base';
-import { pause } from '../backoff.ts';
+import { type Rpc, sleep, type Timers } from '@moldau/base';
 
 /** A process that restarts may refuse one connection. A second refusal shows that the port stays closed. */
 const REFUSALS = 2;
@@ -30,7 +29,7 @@ export async function isProvedGone(
     refusals = result === 'refused' ? refusals + 1 : 0;
     if (refusals === REFUSALS) return !isBack();
     if (result === 'refused') continue;
-    await pause(ports.timers, pauseMs);
+    await sleep(ports.timers, pauseMs);
     pauseMs = Math.min(pauseMs * 2, PAUSE_MS_MAX);
   }
   return false;

@@ -1,4 +1,5 @@
 import {
+  Backoff,
   type BrokerEpoch,
   type ClusterId,
   DiskError,
@@ -12,7 +13,6 @@ import {
 } from '@moldau/base';
 import type { Accepted, Diverging, Push, Rejected, StartAt } from '@moldau/proto';
 import { type RecordBatches, validateBatches } from '@moldau/records';
-import { Backoff } from '../backoff.ts';
 import { checkStartOver, truncationOffset } from '../partition/divergence.ts';
 import type { Partition } from '../partition/partition.ts';
 import type { Turn } from '../turn.ts';

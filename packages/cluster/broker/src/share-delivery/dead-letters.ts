@@ -1,4 +1,5 @@
 import {
+  Backoff,
   type ErrorCode,
   errorCodeFromNumber,
   NO_ERROR,
@@ -6,6 +7,7 @@ import {
   type Offset,
   type PartitionId,
   RequestError,
+  sleep,
   type TopicId,
 } from '@moldau/base';
 import {
@@ -18,7 +20,6 @@ import {
 } from '@moldau/metadata';
 import { ApiService, ControllerService, CreateTopicsRequest, NewTopic, ProduceItem } from '@moldau/proto';
 import { type BatchProducer, sequenceAfter } from '@moldau/records';
-import { Backoff, pause } from '../backoff.ts';
 import { changeMetadata } from '../controller-link/controller-requests.ts';
 import type { Partition } from '../partition/partition.ts';
 import { type DeadLetter, type LetterBatch, letterBatch, reduced } from './dead-letter.ts';
@@ -106,7 +107,7 @@ export class DeadLetters {
         this.#reportedMs = requests.clock.nowMs();
         requests.logger.warn('dead letters cannot be written now, and wait', { ...fields, reason: error.message });
       }
-      await pause(timers, this.#backoff.next());
+      await sleep(timers, this.#backoff.next());
       return [];
     }
   }

@@ -1,9 +1,8 @@
-import { type ErrorCode, type Offset, RequestError } from '@moldau/base';
+import { Backoff, type ErrorCode, type Offset, RequestError, sleep } from '@moldau/base';
 import type { SharePartitionKey } from '@moldau/coordinators';
 import type { ReadResult } from '@moldau/log';
 import { type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
 import { type BatchAt, batchEndOffset, splitBatches } from '@moldau/records';
-import { Backoff, pause } from '../backoff.ts';
 import type { Partition, PartitionReader } from '../partition/partition.ts';
 import type { PartitionLeader } from '../partition/partition-leader.ts';
 import { readFault } from '../service/fetch.ts';
@@ -445,7 +444,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       } catch (error) {
         this.#failed(error);
       }
-      await pause(this.#context.timers, backoff.next());
+      await sleep(this.#context.timers, backoff.next());
     }
   }
 
@@ -474,7 +473,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         this.#leaseRenewed(sentMs);
       } catch (error) {
         this.#failed(error);
-        await pause(this.#context.timers, backoff.next());
+        await sleep(this.#context.timers, backoff.next());
       }
     }
     this.#isWriting = false;
@@ -494,7 +493,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       const confirmed = this.#confirmed(state.touch(), 0);
       this.#context.requests.turn.send(this);
       if ((await confirmed) !== undefined || this.#hasEnded) {
-        await pause(this.#context.timers, RETRY_MS.msMax);
+        await sleep(this.#context.timers, RETRY_MS.msMax);
         continue;
       }
       this.#deadLetters ??= new DeadLetters(this.#context, this.key.groupId, this.partition);

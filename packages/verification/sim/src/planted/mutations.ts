@@ -230,7 +230,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   /** A new data directory trusts the wall clock at its creation for the ages of records. */
   'new-directory-believes-its-clock': [
-    { file: 'cluster/broker/src/broker.ts', find: 'directory.continueFrom(unixMs)', replace: '' },
+    { file: 'cluster/broker/src/lifecycle/directory-upkeep.ts', find: 'directory.continueFrom(unixMs)', replace: '' },
   ],
   /** A replica in an offline data directory is replaced by an empty log. */
   'offline-replica-made-anew': [

@@ -1,0 +1,44 @@
+import type { ClusterDelta, ClusterImage } from '@moldau/metadata';
+import type { Activation } from './activation.ts';
+import type { BrokerParts } from './broker-parts.ts';
+import type { DirectoryUpkeep } from './directory-upkeep.ts';
+import type { Shutdown } from './shutdown.ts';
+
+interface Lifecycle {
+  readonly activation: Activation;
+  readonly upkeep: DirectoryUpkeep;
+  readonly shutdown: Shutdown;
+}
+
+/** Passes a change of the metadata to the parts of the broker that follow it. */
+export function applyMetadata(
+  parts: BrokerParts,
+  { activation, upkeep, shutdown }: Lifecycle,
+  image: ClusterImage,
+  delta: ClusterDelta,
+): void {
+  const { client, clientQuotas, config, coordinators, replicas, timeline } = parts;
+  for (const { brokerId, before, after } of delta.brokers) {
+    if (brokerId === config.nodeId) continue;
+    if (before?.grpcAddress !== after?.grpcAddress) client.reconnect(brokerId);
+    if (after?.fenced !== false) {
+      client.fenced(brokerId);
+      coordinators.fenced(brokerId);
+    }
+    // A follower that is unfenced now may join the ISR.
+    for (const partition of replicas.led()) {
+      if (partition.leader?.replicas.includes(brokerId)) partition.progressed();
+    }
+  }
+  if (delta.features.length > 0) upkeep.followFeatures(image);
+  if (delta.quotas.length > 0) clientQuotas.changed();
+  upkeep.setAgeClocks();
+  activation.updateFencing(image);
+  // Other brokers lead now. Following them for the last milliseconds would only delay the clients that still wait for
+  // answers.
+  if (shutdown.hasHandedOver(image)) replicas.close();
+  else if (activation.isActive) replicas.apply(image, delta);
+  else activation.activate();
+  timeline.events.applied(delta);
+  coordinators.applied(delta);
+}

@@ -1,0 +1,57 @@
+import type { KeyValueStore, Logger, Ports } from '@moldau/base';
+import type { Coordinators } from '@moldau/coordinators';
+import type { ClusterImage, MetadataStore } from '@moldau/metadata';
+import type { AuditLog } from '../audit/audit-log.ts';
+import type { BrokerConfig } from '../config.ts';
+import type { ControllerLink } from '../controller-link/controller-link.ts';
+import type { IsrProposer } from '../controller-link/isr-proposer.ts';
+import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
+import type { Registration } from '../controller-link/registration.ts';
+import type { ReplicaReports } from '../controller-link/replica-reports.ts';
+import type { BrokerCounters } from '../counters.ts';
+import type { DataDirectories } from '../directories/data-directories.ts';
+import type { GroupLag } from '../lag/group-lag.ts';
+import type { Lease } from '../partition/lease.ts';
+import type { ReplicaManager } from '../partition/replica-manager.ts';
+import type { ClientQuotaManager } from '../quotas/client-quota-manager.ts';
+import type { ReplicationClient } from '../replication/replication-client.ts';
+import type { ReplicationQuotas } from '../replication/replication-quotas.ts';
+import type { ReplicationServer } from '../replication/replication-server.ts';
+import type { ShareDelivery } from '../share-delivery/share-delivery.ts';
+import type { BrokerTimeline } from '../timeline/broker-timeline.ts';
+
+/** The resources that `start` opens for the broker. */
+export interface OpenedBroker {
+  readonly clusterId: string;
+  readonly image: ClusterImage;
+  readonly store: MetadataStore;
+  /** Holds the metadata, the roster of the directories and the time line. */
+  readonly keyValues: KeyValueStore;
+  readonly directories: DataDirectories;
+  readonly link: ControllerLink;
+}
+
+/** The parts of a broker that its lifecycle acts on. `broker.ts` wires them. */
+export interface BrokerParts extends OpenedBroker {
+  readonly ports: Ports;
+  readonly logger: Logger;
+  readonly config: BrokerConfig;
+  readonly lease: Lease;
+  readonly counters: BrokerCounters;
+  readonly observer: MetadataObserver;
+  readonly registration: Registration;
+  readonly reports: ReplicaReports;
+  readonly proposer: IsrProposer;
+  readonly replicas: ReplicaManager;
+  /** The follower's side of replication. */
+  readonly client: ReplicationClient;
+  /** The leader's side of replication. */
+  readonly server: ReplicationServer;
+  readonly quotas: ReplicationQuotas;
+  readonly clientQuotas: ClientQuotaManager;
+  readonly coordinators: Coordinators;
+  readonly share: ShareDelivery;
+  readonly audit: AuditLog;
+  readonly lag: GroupLag;
+  readonly timeline: BrokerTimeline;
+}

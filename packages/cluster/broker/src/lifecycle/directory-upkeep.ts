@@ -1,0 +1,94 @@
+import type { CleanerLimits, LogDirectory } from '@moldau/log';
+import { allowsCompaction, allowsDirectWrites, brokerDynamicConfig, type ClusterImage } from '@moldau/metadata';
+import type { BrokerParts } from './broker-parts.ts';
+
+/** Keeps the data directories in step with the cluster: their features, their age clocks, and the return of offline ones. */
+export class DirectoryUpkeep {
+  readonly #parts: BrokerParts;
+  readonly #isServing: () => boolean;
+  /** Directories whose age clock has been set to the time of the cluster. */
+  readonly #dated = new WeakSet<LogDirectory>();
+  #reopening: Promise<void> | undefined;
+
+  /** @param isServing whether the broker is active and not closing */
+  constructor(parts: BrokerParts, isServing: () => boolean) {
+    this.#parts = parts;
+    this.#isServing = isServing;
+  }
+
+  /** The running attempt to open offline directories. */
+  get reopening(): Promise<void> | undefined {
+    return this.#reopening;
+  }
+
+  /** Gives up an offline directory. @throws RequestError when no offline directory has this path or id */
+  async replace(name: string): Promise<void> {
+    await this.#reopening;
+    await this.#parts.directories.replace(name);
+    await this.#reopen();
+  }
+
+  /** Tries to open the offline directories again. */
+  retryOffline(): void {
+    // A directory that returned while the broker had no session with the controller is not registered yet.
+    const { offline, isClaimed } = this.#parts.directories;
+    if (offline.length > 0 || !isClaimed) this.#reopen().catch(this.#parts.ports.stopProcess);
+  }
+
+  /** Sets the age clocks that are not set yet, if the time of the cluster is known. */
+  setAgeClocks(): void {
+    for (const directory of this.#parts.directories.online) this.#setAgeClock(directory);
+  }
+
+  applyRetention(): void {
+    for (const directory of this.#parts.directories.online)
+      if (this.#setAgeClock(directory)) directory.applyRetention();
+  }
+
+  /** Lets the directories use the formats that the level of `metadata.version` allows. */
+  followFeatures({ features }: ClusterImage): void {
+    for (const directory of this.#parts.directories.opened) {
+      if (allowsDirectWrites(features)) directory.allowDirectWrites();
+      if (allowsCompaction(features)) directory.allowCompaction(() => this.#cleanerLimits());
+    }
+  }
+
+  #cleanerLimits(): CleanerLimits {
+    const { config, observer } = this.#parts;
+    const dynamic = brokerDynamicConfig(observer.image, config.nodeId);
+    return {
+      bytesPerSecondMax: dynamic.cleanerBytesPerSecondMax,
+      mapBytesMax: dynamic.cleanerDedupeBytesMax / config.logDirectories.length,
+      backoffMs: dynamic.cleanerBackoffMs,
+    };
+  }
+
+  /**
+   * Opens offline directories, one attempt at a time. A new registration then reports the directories that are back, as
+   * after a start.
+   */
+  #reopen(): Promise<void> {
+    const { directories, observer, registration } = this.#parts;
+    this.#reopening ??= directories.reopen().finally(() => {
+      this.#reopening = undefined;
+      this.followFeatures(observer.image);
+      if (this.#isServing() && !directories.isClaimed) registration.renew();
+    });
+    return this.#reopening;
+  }
+
+  /**
+   * Sets a directory's age clock back to the time of the active controller, once in each run. Returns whether it is
+   * set, so that retention may run. A new directory would otherwise trust a wall clock that is weeks ahead, and delete
+   * records. Every run does this, because the run that created the directory may have ended before its first metadata.
+   */
+  #setAgeClock(directory: LogDirectory): boolean {
+    if (this.#dated.has(directory)) return true;
+    const { brokerEpoch } = this.#parts.registration;
+    const unixMs = brokerEpoch === undefined ? undefined : this.#parts.observer.unixMsSince(brokerEpoch);
+    if (unixMs === undefined) return false;
+    directory.continueFrom(unixMs);
+    this.#dated.add(directory);
+    return true;
+  }
+}

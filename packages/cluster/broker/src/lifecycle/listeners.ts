@@ -1,0 +1,87 @@
+import type { RpcHandler, RpcListener } from '@moldau/base';
+import { CallLogins } from '../grpc/call-logins.ts';
+import { grpcHandlers } from '../grpc/handlers.ts';
+import { logDirHandlers } from '../grpc/log-dir-requests.ts';
+import { shareHandler } from '../grpc/share-stream.ts';
+import { trafficHandler } from '../grpc/traffic-requests.ts';
+import { transactionJoinHandler } from '../grpc/transaction-requests.ts';
+import { KafkaCounters } from '../kafka/kafka-counters.ts';
+import type { KafkaListeners } from '../kafka/kafka-listeners.ts';
+import { openKafkaListeners } from '../kafka/open-kafka-listeners.ts';
+import { lagHandlers } from '../lag/lag-requests.ts';
+import type { Services } from '../service/services.ts';
+import type { BrokerParts } from './broker-parts.ts';
+import type { DirectoryUpkeep } from './directory-upkeep.ts';
+
+/** Time for responses that are already on their way when the broker stops. */
+const LISTENER_GRACE_MS = 500;
+
+/** The gRPC listener and the Kafka listeners of a broker. */
+export class Listeners {
+  readonly kafkaCounters: KafkaCounters = new KafkaCounters();
+  readonly #parts: BrokerParts;
+  #grpc: RpcListener | undefined;
+  #kafka: KafkaListeners | undefined;
+  #address = '';
+
+  constructor(parts: BrokerParts) {
+    this.#parts = parts;
+  }
+
+  /** The advertised gRPC address; empty before {@link open}. */
+  get address(): string {
+    return this.#address;
+  }
+
+  get kafkaListeners(): KafkaListeners['listeners'] {
+    return this.#kafka?.listeners ?? [];
+  }
+
+  /** The address of the first Kafka listener; empty without one. */
+  get kafkaAddress(): string {
+    return this.kafkaListeners[0]?.address ?? '';
+  }
+
+  /** @throws ListenError */
+  async open(services: Services, upkeep: DirectoryUpkeep): Promise<void> {
+    const { audit, config, directories, logger, ports, share } = this.#parts;
+    const { listenAddress, listenerName = 'grpc', advertisedAddress, sasl, kafka } = config;
+    this.#grpc = await ports.rpc.listen({
+      address: listenAddress,
+      listener: listenerName,
+      authenticate: sasl && new CallLogins(services.authentication, sasl).authenticate,
+      onDenied: ({ path, ...caller }) =>
+        audit.record({ ...caller, action: path, outcome: 'denied', reason: 'is not a node' }),
+      handlers: this.#handlers(services, upkeep),
+    });
+    this.#address = advertisedAddress ?? this.#grpc.address;
+    logger.info('listening', { address: this.#grpc.address, advertised: this.#address });
+    if (kafka === undefined) return;
+    this.#kafka = await openKafkaListeners(ports, logger, kafka, this.kafkaCounters, {
+      ...services,
+      directories,
+      share,
+    });
+  }
+
+  async close(): Promise<void> {
+    const grace = { graceMs: LISTENER_GRACE_MS };
+    await Promise.all([this.#grpc?.close(grace), this.#kafka?.close(grace)]);
+  }
+
+  #handlers(services: Services, upkeep: DirectoryUpkeep): RpcHandler[] {
+    const { coordinators, counters, directories, ports, replicas, server, share, timeline } = this.#parts;
+    const { authorizer, requests } = services;
+    return [
+      server.handler(),
+      ...grpcHandlers(services, ports.timers),
+      ...coordinators.handlers(),
+      transactionJoinHandler(coordinators.transactions),
+      ...lagHandlers(services, ports.timers),
+      ...timeline.handlers(authorizer, requests.isCurrent),
+      trafficHandler(services, counters, () => replicas.topicCounters()),
+      shareHandler(services, share, ports.random),
+      ...logDirHandlers(ports.disk, authorizer, directories, requests.image, (name) => upkeep.replace(name)),
+    ];
+  }
+}

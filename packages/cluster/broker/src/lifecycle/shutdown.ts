@@ -1,0 +1,86 @@
+import { sleep } from '@moldau/base';
+import type { ClusterImage } from '@moldau/metadata';
+import type { Recurring } from '../recurring.ts';
+import type { Activation } from './activation.ts';
+import type { BrokerParts } from './broker-parts.ts';
+import type { DirectoryUpkeep } from './directory-upkeep.ts';
+import type { Listeners } from './listeners.ts';
+
+const CONTROLLED_SHUTDOWN_MS = 10_000;
+/**
+ * Time limit for the metadata of a controlled shutdown. It is usually a few milliseconds late, unless the broker is cut
+ * off.
+ */
+const METADATA_WAIT_MS_MAX = 500;
+
+/** What runs beside the parts, and must be stopped or awaited too. */
+interface Running {
+  readonly activation: Activation;
+  readonly upkeep: DirectoryUpkeep;
+  readonly listeners: Listeners;
+  readonly recurring: Recurring;
+}
+
+/** Closes a broker: hands over its leadership if the stop is clean, then closes its parts in order. */
+export class Shutdown {
+  readonly #parts: BrokerParts;
+  readonly #running: Running;
+  #closing: Promise<void> | undefined;
+
+  constructor(parts: BrokerParts, running: Running) {
+    this.#parts = parts;
+    this.#running = running;
+  }
+
+  get hasBegun(): boolean {
+    return this.#closing !== undefined;
+  }
+
+  /** Later calls return the promise of the first. */
+  run({ clean }: { readonly clean: boolean }): Promise<void> {
+    this.#closing ??= this.#close(clean);
+    return this.#closing;
+  }
+
+  /** Whether the metadata shows that the controller has moved this broker's leadership away. */
+  hasHandedOver(image: ClusterImage): boolean {
+    const own = image.brokers.get(this.#parts.config.nodeId);
+    if (this.#closing === undefined || own === undefined) return false;
+    return own.shuttingDown && own.brokerEpoch === this.#parts.registration.brokerEpoch;
+  }
+
+  async #close(clean: boolean): Promise<void> {
+    const parts = this.#parts;
+    const { activation, listeners, recurring, upkeep } = this.#running;
+    if (clean && parts.registration.brokerEpoch !== undefined) {
+      const waitMs = parts.config.controlledShutdownMs ?? CONTROLLED_SHUTDOWN_MS;
+      await Promise.race([this.#handOver(), sleep(parts.ports.timers, waitMs)]);
+    }
+    activation.stop();
+    recurring.stop();
+    parts.share.close();
+    parts.replicas.close();
+    parts.proposer.close();
+    parts.reports.close();
+    parts.client.close();
+    parts.server.close();
+    parts.coordinators.close();
+    parts.lag.close();
+    parts.timeline.close();
+    await Promise.all([listeners.close(), parts.timeline.keeper?.close(), parts.config.recordValidator?.close()]);
+    parts.registration.close();
+    await parts.observer.close();
+    parts.link.close();
+    await activation.reporting;
+    await upkeep.reopening;
+    await parts.directories.close({ clean });
+    await parts.keyValues.close();
+    parts.logger.info('closed', { clean });
+  }
+
+  /** Resolves when other brokers lead and this broker's metadata names them, so that it can redirect clients. */
+  async #handOver(): Promise<void> {
+    const offset = await this.#parts.registration.requestShutdown();
+    await this.#parts.observer.awaitOffset(offset, METADATA_WAIT_MS_MAX);
+  }
+}
