@@ -21,9 +21,9 @@ export interface KafkaListenerConfig {
 export interface KafkaListenersConfig {
   /** At least one, each with a name of its own. */
   readonly listeners: readonly KafkaListenerConfig[];
-  /** Of all listeners together. */
+  /** Limits that apply to all listeners together. */
   readonly limits?: Partial<KafkaLimits>;
-  /** Stands before every handler. Default: nobody does. */
+  /** Gets every request before its handler. Default: none. */
   readonly interceptor?: KafkaInterceptor;
 }
 
@@ -54,7 +54,7 @@ export interface BrokerConfig extends CoordinatorsConfig {
   readonly host?: string;
   /** Checks ACLs. Default: every client may do everything. */
   readonly authorizer?: AuthorizerSettings | undefined;
-  /** For topics that validate their records. The broker closes it. Default: such topics refuse all records. */
+  /** Checks the records of topics with validation. The broker closes it. Default: such topics refuse all records. */
   readonly recordValidator?: RecordValidator | undefined;
   /** Overrides of the defaults for data directories. */
   readonly log?: Partial<LogDirectoryConfig>;

@@ -14,7 +14,7 @@ import type { Identity, LoginOutcome } from './identity.ts';
 import type { TokenSecret } from './token-secret.ts';
 
 /** The one answer to an unknown user, a wrong password, and an unknown or expired delegation token. */
-const WRONG: LoginOutcome = { kind: 'refused', reason: 'the user name or the password is wrong' };
+const WRONG_CREDENTIALS: LoginOutcome = { kind: 'refused', reason: 'the user name or the password is wrong' };
 
 /** The parameters with which a SCRAM client must hash its password, and the check of its proof. */
 export interface ScramChallenge {
@@ -47,7 +47,7 @@ export class Credentials {
       if (crypto.equal(scramKeys(crypto, hash, salted).storedKey, credential.storedKey))
         return this.#acceptUser(credential);
     }
-    return WRONG;
+    return WRONG_CREDENTIALS;
   }
 
   /** Also accepts the id and the password of a delegation token. */
@@ -65,7 +65,7 @@ export class Credentials {
       iterations: credential.iterations,
       check: async (opening, clientFinal) => {
         const reply = verifyScram(this.#ports.crypto, opening, credential, clientFinal);
-        return reply === undefined ? WRONG : { ...this.#acceptUser(credential), reply };
+        return reply === undefined ? WRONG_CREDENTIALS : { ...this.#acceptUser(credential), reply };
       },
     };
   }
@@ -78,10 +78,10 @@ export class Credentials {
       ...salting,
       check: async (opening, clientFinal) => {
         const password = this.#tokenPassword(tokenId);
-        if (password === undefined) return WRONG;
+        if (password === undefined) return WRONG_CREDENTIALS;
         const keys = scramKeys(crypto, hash, await crypto.pbkdf2(hash, { ...salting, password }));
         const reply = verifyScram(crypto, opening, keys, clientFinal);
-        return reply === undefined ? WRONG : { ...this.#acceptToken(tokenId), reply };
+        return reply === undefined ? WRONG_CREDENTIALS : { ...this.#acceptToken(tokenId), reply };
       },
     };
   }
@@ -107,12 +107,12 @@ export class Credentials {
       },
     };
     // The user may have changed since the login began.
-    return identity.isCurrent() ? { kind: 'accepted', identity } : WRONG;
+    return identity.isCurrent() ? { kind: 'accepted', identity } : WRONG_CREDENTIALS;
   }
 
   #acceptToken(tokenId: string): LoginOutcome {
     const token = this.#image().tokens.get(tokenId);
-    if (token === undefined || token.expiryTimestampMs <= this.#ports.clock.wallMs()) return WRONG;
+    if (token === undefined || token.expiryTimestampMs <= this.#ports.clock.wallMs()) return WRONG_CREDENTIALS;
     const { owner: principal, expiryTimestampMs } = token;
     const isCurrent = (): boolean => this.#image().tokens.get(tokenId) === token;
     return { kind: 'accepted', identity: { principal, isToken: true, expiryTimestampMs, isCurrent } };

@@ -10,11 +10,11 @@ export const LOCKOUT_WAIT_MS_MAX = 5000;
 /** Wrong passwords in a row that delay nothing. */
 const FAILURES_FREE = 5;
 const ADDRESS_SHARE = 0.1;
-/** Above this number the oldest debt is forgotten. They take at most 12 MiB. */
+/** Maximum number of debts, which take at most 12 MiB. Above it the oldest is forgotten. */
 const DEBTS_MAX = 20_000;
 
 interface Guesser {
-  /** As `peerHost` returns it. */
+  /** The client's host, as `peerHost` returns it. */
   readonly host: string;
   /** Undefined for a bearer token, which counts only for the address. */
   readonly name: string | undefined;

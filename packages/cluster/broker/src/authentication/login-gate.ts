@@ -92,7 +92,9 @@ export class LoginGate {
     const name = user?.slice(0, NAME_LENGTH_MAX);
     const guesser = { host, name };
     const checkUnlessLocked = async (): Promise<LoginOutcome> =>
-      this.#lockout.waitMs(guesser, clock.nowMs()) > LOCKOUT_WAIT_MS_MAX ? LOCKED : await check().catch(malformed);
+      this.#lockout.waitMs(guesser, clock.nowMs()) > LOCKOUT_WAIT_MS_MAX
+        ? LOCKED
+        : await check().catch(malformedLoginFailure);
     const outcome = await (isHashed ? this.#hashing.run(checkUnlessLocked) : checkUnlessLocked());
     // Concurrent guesses may have failed meanwhile. From here on each sees the debt of those before it.
     const nowMs = clock.nowMs();
@@ -118,7 +120,7 @@ export class LoginGate {
 }
 
 /** Returns the refusal for a message that cannot be decoded, and throws any other error again. */
-export function malformed(error: unknown): LoginFailure {
+export function malformedLoginFailure(error: unknown): LoginFailure {
   if (!(error instanceof MalformedBytesError)) throw error;
   return { kind: 'refused', reason: error.message };
 }

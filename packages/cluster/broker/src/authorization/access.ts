@@ -28,7 +28,7 @@ export type MetadataState = 'current' | 'unconfirmed' | 'behind';
 
 export interface AccessContext {
   readonly isEnabled: boolean;
-  /** For the ACLs that the broker has now. */
+  /** The policy of the ACLs that the broker has now. */
   readonly policy: Policy;
   readonly audit: AuditLog;
   readonly image: () => ClusterImage;

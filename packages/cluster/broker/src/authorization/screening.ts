@@ -11,7 +11,7 @@ export class Screening<Item> {
   }
 
   /**
-   * Returns the results in the order of the request. They end before the first missing one.
+   * Returns results and denials in the order of the request. The list ends at the first allowed item without a result.
    *
    * @param results in the order of {@link allowed}
    */

@@ -209,7 +209,7 @@ export class DataDirectories {
     const back = this.#opened.filter((each) => !before.includes(each));
     if (back.length === 0) return;
     this.#logger.info('data directories are online again', { paths: back.map(({ path }) => path) });
-    await this.#welcome(back);
+    await this.#addToRoster(back);
     this.#isClaimed = false;
   }
 
@@ -230,7 +230,7 @@ export class DataDirectories {
     for (const [path, { isEmpty }] of this.#refusals) {
       if (isEmpty && this.#mayBeNew(path)) failure = (await this.#tryOpen(path, false)) ?? failure;
     }
-    if (this.#opened.length === 0) throw this.#explained(failure);
+    if (this.#opened.length === 0) throw this.#withAdvice(failure);
     for (const { directoryId, path, reason } of this.offline) {
       const ifLost = this.replaceCommand(path === '' ? directoryId : path);
       this.#logger.error('data directory is unavailable; its replicas are offline', {
@@ -240,11 +240,11 @@ export class DataDirectories {
         ifLost,
       });
     }
-    await this.#welcome(this.#opened);
+    await this.#addToRoster(this.#opened);
   }
 
   /** Adds advice for a broker without any usable directory, since such a broker cannot answer the replace command. */
-  #explained(failure: unknown): unknown {
+  #withAdvice(failure: unknown): unknown {
     if (!(failure instanceof DirectoryRefusedError)) return failure;
     const lost = this.#absent().find(({ isReplaced }) => !isReplaced);
     if (lost === undefined) return failure;
@@ -287,7 +287,7 @@ export class DataDirectories {
   }
 
   /** Adds the directories to the roster. This is durable before any replica is created in them. */
-  async #welcome(opened: readonly LogDirectory[]): Promise<void> {
+  async #addToRoster(opened: readonly LogDirectory[]): Promise<void> {
     const welcome: KnownDirectory[] = [];
     for (const directory of opened) {
       const { directoryId, path } = directory;

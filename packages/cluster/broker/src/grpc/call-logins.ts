@@ -6,7 +6,7 @@ import type { Authentication } from '../authentication/authentication.ts';
 import type { SaslConfig } from '../authentication/authentication-settings.ts';
 import { checkBearerToken } from '../authentication/bearer-token.ts';
 import { failureText, type LoginOutcome, sessionMs } from '../authentication/identity.ts';
-import { malformed } from '../authentication/login-gate.ts';
+import { malformedLoginFailure } from '../authentication/login-gate.ts';
 import { IdleTable } from '../quotas/idle-table.ts';
 
 const CONNECTIONS_MAX = 10_000;
@@ -90,7 +90,7 @@ export class CallLogins {
     try {
       given = decodeAuthorization(authorization);
     } catch (error) {
-      return gate.refuse(peer, malformed(error).reason);
+      return gate.refuse(peer, malformedLoginFailure(error).reason);
     }
     if (given.scheme === 'bearer' && mechanisms.includes('OAUTHBEARER')) {
       return await gate.pass({

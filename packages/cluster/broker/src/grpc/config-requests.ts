@@ -20,13 +20,13 @@ export function describeConfigsHandler({ requests, authorizer }: Services): RpcH
     const repeats = new Repeats();
     return Promise.resolve({
       resources: resources.map(({ resourceType: type, resourceName: name }) =>
-        repeats.answer(`${type} ${name}`, described(requests, access, { type, name })),
+        repeats.answer(`${type} ${name}`, describeIfAllowed(requests, access, { type, name })),
       ),
     });
   });
 }
 
-function described(context: RequestContext, access: Access, resource: ConfigResource): DescribedResource {
+function describeIfAllowed(context: RequestContext, access: Access, resource: ConfigResource): DescribedResource {
   try {
     const entries = describeResource(context, access, resource).map(entryOf);
     return DescribedResource.create({ outcome: { errorCode: 0, message: '' }, entries });

@@ -34,7 +34,7 @@ const ENDS_WAITING_MAX = 1000;
 const ENDS_PER_MESSAGE_MAX = 10_000;
 /** Maximum credit of a subscription. */
 const CREDIT_BYTES_MAX = 256 * 1024 * 1024;
-/** As for the rack of a broker. */
+/** Maximum length of a consumer's rack, the same as for a broker. */
 const RACK_LENGTH_MAX = 255;
 
 export function fetchHandler(services: Services): RpcHandler {

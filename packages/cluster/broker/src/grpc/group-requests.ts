@@ -64,7 +64,7 @@ function memberHandlers(groups: GroupsOf): RpcHandler[] {
       });
       const { error, generation, leader, skipAssignment, members } = answer;
       return JoinGroupResponse.create({
-        errorCode: outcome(error),
+        errorCode: toErrorNumber(error),
         generation,
         protocolType: answer.protocolType ?? '',
         protocol: answer.protocol ?? '',
@@ -84,18 +84,18 @@ function memberHandlers(groups: GroupsOf): RpcHandler[] {
         protocol: orNull(request.protocol),
         assignments: new Map(assignments.map((each) => [each.memberId, each.assignment.slice()])),
       });
-      return SyncGroupResponse.create({ errorCode: outcome(error), assignment });
+      return SyncGroupResponse.create({ errorCode: toErrorNumber(error), assignment });
     }),
     unaryHandler(ApiService.groupHeartbeat, ({ groupId, memberId, instanceId, generation }, call) => {
       const error = groups(call).heartbeat(groupId, { memberId, instanceId: orNull(instanceId), generation });
-      return Promise.resolve({ errorCode: outcome(error) });
+      return Promise.resolve({ errorCode: toErrorNumber(error) });
     }),
     unaryHandler(ApiService.leaveGroup, ({ groupId, members }, call) => {
       checkCount(members.length, LEAVING_MAX, 'members');
       const leaving = members.map((each) => ({ memberId: each.memberId, instanceId: orNull(each.instanceId) }));
       const left = groups(call).leave(groupId, leaving);
-      const memberErrorCodes = left.error === undefined ? left.outcomes.map(outcome) : [];
-      return Promise.resolve(LeaveGroupResponse.create({ errorCode: outcome(left.error), memberErrorCodes }));
+      const memberErrorCodes = left.error === undefined ? left.outcomes.map(toErrorNumber) : [];
+      return Promise.resolve(LeaveGroupResponse.create({ errorCode: toErrorNumber(left.error), memberErrorCodes }));
     }),
   ];
 }
@@ -106,7 +106,7 @@ function offsetHandlers(groups: GroupsOf): RpcHandler[] {
       checkCount(offsets.length, OFFSETS_MAX, 'offsets');
       const from = { memberId, instanceId: orNull(instanceId), generation };
       const outcomes = await groups(call).commit(groupId, { ...from, offsets });
-      return CommitOffsetsResponse.create({ errorCodes: outcomes.map(outcome) });
+      return CommitOffsetsResponse.create({ errorCodes: outcomes.map(toErrorNumber) });
     }),
     unaryHandler(ApiService.commitTransactionOffsets, async (request, call) => {
       const { groupId, transactionalId, producerId, producerEpoch, memberId, instanceId, generation, offsets } =
@@ -122,14 +122,14 @@ function offsetHandlers(groups: GroupsOf): RpcHandler[] {
         generation,
         offsets,
       });
-      return CommitTransactionOffsetsResponse.create({ offsetErrorCodes: outcomes.map(outcome) });
+      return CommitTransactionOffsetsResponse.create({ offsetErrorCodes: outcomes.map(toErrorNumber) });
     }),
     unaryHandler(ApiService.fetchOffsets, (request, call) => Promise.resolve(fetchOffsets(groups(call), request))),
     unaryHandler(ApiService.deleteOffsets, async ({ groupId, offsets }, call) => {
       checkCount(offsets.length, OFFSETS_MAX, 'offsets');
       const deleted = await groups(call).deleteOffsets(groupId, offsets);
-      const errorCodes = deleted.error === undefined ? deleted.outcomes.map(outcome) : [];
-      return DeleteOffsetsResponse.create({ errorCode: outcome(deleted.error), errorCodes });
+      const errorCodes = deleted.error === undefined ? deleted.outcomes.map(toErrorNumber) : [];
+      return DeleteOffsetsResponse.create({ errorCode: toErrorNumber(deleted.error), errorCodes });
     }),
   ];
 }
@@ -142,11 +142,11 @@ function overviewHandlers(groups: GroupsOf): RpcHandler[] {
     ),
     unaryHandler(ApiService.listGroups, (_, call) => {
       const { groups: found, isLoading } = groups(call).list();
-      const errorCode = outcome(isLoading ? 'COORDINATOR_LOAD_IN_PROGRESS' : undefined);
+      const errorCode = toErrorNumber(isLoading ? 'COORDINATOR_LOAD_IN_PROGRESS' : undefined);
       return Promise.resolve(ListGroupsResponse.create({ errorCode, groups: found }));
     }),
     unaryHandler(ApiService.deleteGroup, async ({ groupId }, call) => ({
-      errorCode: outcome(await groups(call).deleteGroup(groupId)),
+      errorCode: toErrorNumber(await groups(call).deleteGroup(groupId)),
     })),
   ];
 }
@@ -160,7 +160,7 @@ function fetchOffsets(groups: ClientGroups, { groupId, all, topics }: FetchOffse
   const error =
     found.error ?? found.topics.flatMap((each) => each.partitions).find((each) => each.error !== undefined)?.error;
   if (found.error !== undefined || error !== undefined)
-    return FetchOffsetsResponse.create({ errorCode: outcome(error) });
+    return FetchOffsetsResponse.create({ errorCode: toErrorNumber(error) });
   const offsets = found.topics.flatMap(({ topic, partitions: each }) =>
     each.map(({ partition, entry }) => {
       const { offset = -1, leaderEpoch = -1, metadata = '' } = entry ?? {};
@@ -175,7 +175,7 @@ function describe(groups: ClientGroups, groupId: string): DescribeGroupResponse 
   if (modern.error === undefined) return describeAsClassic(modern.group);
   const isDenied = modern.error === 'GROUP_AUTHORIZATION_FAILED' || modern.error === 'TOPIC_AUTHORIZATION_FAILED';
   const found = isDenied ? modern : groups.describe(groupId);
-  if (found.error !== undefined) return DescribeGroupResponse.create({ errorCode: outcome(found.error) });
+  if (found.error !== undefined) return DescribeGroupResponse.create({ errorCode: toErrorNumber(found.error) });
   const { state, protocolType, protocol, generation, members } = found.group;
   // Between generations no member has an assignment, and subscriptions may be about to change.
   const isStable = state === 'Stable';
@@ -214,7 +214,7 @@ function describeMany(groups: ClientGroups, groupIds: readonly string[]): Descri
   return { groups: described };
 }
 
-function outcome(error: ErrorCode | undefined): number {
+function toErrorNumber(error: ErrorCode | undefined): number {
   return error === undefined ? NO_ERROR : errorNumber(error);
 }
 

@@ -5,7 +5,7 @@ import { ApiService, LogDirInfo, type ReplicaSize } from '@moldau/proto';
 import { enforce } from '../authorization/access.ts';
 import type { Authorizer } from '../authorization/authorizer.ts';
 import type { DataDirectories } from '../directories/data-directories.ts';
-import { audited } from '../service/forwarding/forward.ts';
+import { withAudit } from '../service/forwarding/forward.ts';
 
 /** Handlers for the data directories. Each broker answers only for its own. */
 export function logDirHandlers(
@@ -31,7 +31,7 @@ export function logDirHandlers(
     unaryHandler(ApiService.replaceLogDir, async ({ logDir }, call) => {
       const access = authorizer.admit(call);
       enforce(access.clusterRefusal('replaceLogDir'));
-      await audited(
+      await withAudit(
         access,
         () => replace(logDir),
         () => [{ action: 'replaceLogDir', resource: `directory ${logDir}` }],

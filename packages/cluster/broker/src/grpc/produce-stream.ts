@@ -78,7 +78,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
     this.#client = call;
     this.#durations = produceDurations;
     this.#inFlight = inFlight.open({ pause: () => this.#hold(true), resume: () => this.#hold(false) });
-    this.#throttle = quotas.open(() => this.#steer());
+    this.#throttle = quotas.open(() => this.#applyBackPressure());
     // A producer opens a new stream when the old one was paused for longer than its timeout.
     this.#throttle.inherit('producer_byte_rate', call);
   }
@@ -143,10 +143,10 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
 
   #hold(isHeld: boolean): void {
     this.#isHeld = isHeld;
-    this.#steer();
+    this.#applyBackPressure();
   }
 
-  #steer(): void {
+  #applyBackPressure(): void {
     const isPaused = this.#isHeld || this.#throttle.isPaused;
     if (isPaused === this.#isPaused || this.#closed) return;
     this.#isPaused = isPaused;

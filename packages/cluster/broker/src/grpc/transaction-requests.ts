@@ -22,13 +22,13 @@ export function transactionHandlers({ transactions, producerIds, authorizer }: S
           return InitProducerIdResponse.create({ producerId: await producerIds.takeFor(authorizer.admit(call)) });
         checkAllowed(transactions(call));
         const { error, ...producer } = await transactions(call).initialize(transactionalId, { timeoutMs, current });
-        return InitProducerIdResponse.create({ errorCode: outcome(error), message: reason(error), ...producer });
+        return InitProducerIdResponse.create({ errorCode: toErrorNumber(error), message: reason(error), ...producer });
       },
     ),
     unaryHandler(ApiService.endTransaction, async ({ transactionalId, ...request }, call) => {
       checkAllowed(transactions(call));
       const { error, ...producer } = await transactions(call).end(transactionalId, { ...request, canRaiseEpoch: true });
-      return EndTransactionResponse.create({ errorCode: outcome(error), message: reason(error), ...producer });
+      return EndTransactionResponse.create({ errorCode: toErrorNumber(error), message: reason(error), ...producer });
     }),
 
     ...operatorHandlers(transactions),
@@ -39,7 +39,7 @@ export function transactionHandlers({ transactions, producerIds, authorizer }: S
 export function transactionJoinHandler(transactions: TransactionCoordinator): RpcHandler {
   return unaryHandler(CoordinationService.addPartitionsToTransaction, async ({ transactionalId, ...request }) => {
     const errors = await transactions.join(transactionalId, request);
-    return AddPartitionsToTransactionResponse.create({ partitionErrorCodes: errors.map(outcome) });
+    return AddPartitionsToTransactionResponse.create({ partitionErrorCodes: errors.map(toErrorNumber) });
   });
 }
 
@@ -48,7 +48,7 @@ function operatorHandlers(transactions: Services['transactions']): RpcHandler[] 
     unaryHandler(ApiService.describeTransaction, ({ transactionalId }, call) => {
       const found = transactions(call).describe(transactionalId);
       if (found.error !== undefined)
-        return Promise.resolve(DescribeTransactionResponse.create({ errorCode: outcome(found.error) }));
+        return Promise.resolve(DescribeTransactionResponse.create({ errorCode: toErrorNumber(found.error) }));
       const { state, producerId, producerEpoch, timeoutMs, startedMs } = found.transaction;
       const partitions = [...found.transaction.partitions].flatMap(([topic, numbers]) =>
         Array.from(numbers, (partition) => ({ topic, partition })),
@@ -58,7 +58,7 @@ function operatorHandlers(transactions: Services['transactions']): RpcHandler[] 
     }),
     unaryHandler(ApiService.abortTransaction, async ({ transactionalId }, call) => {
       const error = await transactions(call).abort(transactionalId);
-      return { errorCode: outcome(error), message: reason(error) };
+      return { errorCode: toErrorNumber(error), message: reason(error) };
     }),
     unaryHandler(
       ApiService.listTransactions,
@@ -67,7 +67,7 @@ function operatorHandlers(transactions: Services['transactions']): RpcHandler[] 
         try {
           const filter = { states, producerIds, openLongerThanMs, pattern: transactionalIdPattern };
           const { transactions: found, isLoading } = transactions(call).list(filter);
-          const errorCode = outcome(isLoading ? 'COORDINATOR_LOAD_IN_PROGRESS' : undefined);
+          const errorCode = toErrorNumber(isLoading ? 'COORDINATOR_LOAD_IN_PROGRESS' : undefined);
           return Promise.resolve(ListTransactionsResponse.create({ errorCode, transactions: found }));
         } catch (error) {
           if (!(error instanceof PatternError)) throw error;
@@ -83,7 +83,7 @@ function checkAllowed({ isAllowed }: ClientTransactions): void {
   if (!isAllowed) throw new RequestError('UNSUPPORTED_VERSION', 'transactions need level 6 of metadata.version');
 }
 
-function outcome(error: ErrorCode | undefined): number {
+function toErrorNumber(error: ErrorCode | undefined): number {
   return error === undefined ? NO_ERROR : errorNumber(error);
 }
 

@@ -19,7 +19,7 @@ const DECISION_WAIT_MS_MAX = 30_000;
 const DECISION_WAIT_MS = 10_000;
 
 /** An outcome as Kafka responses carry it. */
-export interface ToldOutcome {
+export interface ErrorFields {
   readonly errorCode: number;
   readonly errorMessage: string | null;
 }
@@ -65,7 +65,7 @@ export function mutationRefusal(call: KafkaCall, cost: number, strictFromVersion
 }
 
 /** Converts an outcome. `undefined` means success. */
-export function told(outcome: Outcome | Denial | undefined): ToldOutcome {
+export function toErrorFields(outcome: Outcome | Denial | undefined): ErrorFields {
   if (outcome !== undefined && 'code' in outcome)
     return { errorCode: errorNumber(outcome.code), errorMessage: outcome.message };
   if (outcome === undefined || outcome.errorCode === NO_ERROR) return { errorCode: NO_ERROR, errorMessage: null };

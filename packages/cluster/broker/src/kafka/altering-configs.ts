@@ -8,10 +8,10 @@ import { askedLevel } from './broker-loggers.ts';
 import {
   BROKER_LOGGER,
   configResourceOf,
+  errorOutcome,
   type KafkaResource,
   type ResourceOutcome,
-  refused,
-  succeeded,
+  successOutcome,
 } from './config-resources.ts';
 import type { KafkaContext } from './kafka-context.ts';
 
@@ -43,12 +43,12 @@ export async function alterConfigs(
   options: { readonly replace: boolean; readonly validateOnly: boolean },
 ): Promise<ResourceOutcome[]> {
   const counts = new Map<string, number>();
-  for (const { resource } of asked) counts.set(keyOf(resource), (counts.get(keyOf(resource)) ?? 0) + 1);
+  for (const { resource } of asked) counts.set(resourceKey(resource), (counts.get(resourceKey(resource)) ?? 0) + 1);
   const understood = asked.map((alteration) => {
     try {
-      if (counts.get(keyOf(alteration.resource)) !== 1)
+      if (counts.get(resourceKey(alteration.resource)) !== 1)
         throw new RequestError('INVALID_REQUEST', 'The request names this resource twice. Name it once.');
-      return understand(context, access, alteration, options.validateOnly);
+      return parseResource(context, access, alteration, options.validateOnly);
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       return error;
@@ -63,7 +63,7 @@ export async function alterConfigs(
       alteration === undefined || alteration instanceof RequestError
         ? alteration
         : answers[outcomes.get(alteration) ?? -1];
-    return error === undefined ? succeeded(resource) : refused(resource, error);
+    return error === undefined ? successOutcome(resource) : errorOutcome(resource, error);
   });
 }
 
@@ -71,7 +71,7 @@ export async function alterConfigs(
  * Returns the change to send to the controllers, `undefined` if there is none. Changes of loggers are applied here:
  * they belong to this broker. @throws RequestError
  */
-function understand(
+function parseResource(
   { requests, logThreshold }: KafkaContext,
   access: Access,
   { resource, changes }: AskedAlteration,
@@ -130,7 +130,7 @@ async function ask(
   }
 }
 
-/** For a broker config that cannot be set, Kafka answers INVALID_REQUEST, and users of its clients expect that code. */
+/** Returns the error of an outcome. A broker config that cannot be set gets INVALID_REQUEST, as in Kafka. */
 function errorOf(outcome: Outcome | undefined, { type }: ConfigResource): RequestError | undefined {
   if (outcome === undefined || outcome.errorCode === NO_ERROR) return undefined;
   const code = errorCodeFromNumber(outcome.errorCode);
@@ -138,6 +138,6 @@ function errorOf(outcome: Outcome | undefined, { type }: ConfigResource): Reques
   return new RequestError(isOfBroker ? 'INVALID_REQUEST' : code, outcome.message);
 }
 
-function keyOf({ resourceType, resourceName }: KafkaResource): string {
+function resourceKey({ resourceType, resourceName }: KafkaResource): string {
   return `${resourceType} ${resourceName}`;
 }

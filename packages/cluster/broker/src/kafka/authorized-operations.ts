@@ -5,7 +5,7 @@ import type { Access } from '../authorization/access.ts';
 import type { Permission, ResourceType } from '../authorization/permissions.ts';
 
 /** Value for operations that the client did not request. */
-export const OPERATIONS_UNTOLD = -2_147_483_648;
+export const OPERATIONS_NOT_REQUESTED = -2_147_483_648;
 
 const CONFIGS: readonly AclOperation[] = ['describe-configs', 'alter-configs'];
 const OF_TOPIC = permissions('topic', ['read', 'write', 'create', 'delete', 'alter', 'describe', ...CONFIGS]);

@@ -32,11 +32,11 @@ export interface ResourceOutcome extends KafkaResource {
   readonly errorMessage: string | null;
 }
 
-export function succeeded({ resourceType, resourceName }: KafkaResource): ResourceOutcome {
+export function successOutcome({ resourceType, resourceName }: KafkaResource): ResourceOutcome {
   return { resourceType, resourceName, errorCode: NO_ERROR, errorMessage: null };
 }
 
-export function refused({ resourceType, resourceName }: KafkaResource, error: RequestError): ResourceOutcome {
+export function errorOutcome({ resourceType, resourceName }: KafkaResource, error: RequestError): ResourceOutcome {
   return { resourceType, resourceName, errorCode: errorNumber(error.code), errorMessage: error.message };
 }
 

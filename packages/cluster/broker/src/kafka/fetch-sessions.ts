@@ -32,7 +32,7 @@ export interface WantedPartition {
 }
 
 /** The offsets last sent to the consumer for a partition of its session. */
-export interface ToldOffsets {
+export interface SentOffsets {
   readonly highWatermark: Offset;
   readonly logStartOffset: Offset;
 }
@@ -44,7 +44,7 @@ export class FetchSession {
   readonly usesTopicIds: boolean;
   /** In reading order. A partition that returned records moves to the end. */
   readonly partitions: Map<string, WantedPartition> = new Map();
-  readonly told: Map<string, ToldOffsets> = new Map();
+  readonly lastSent: Map<string, SentOffsets> = new Map();
   epoch = 1;
   usedMs: number;
 
@@ -153,7 +153,7 @@ export class FetchSessions {
       for (const partition of partitions) {
         const key = partitionKey({ name, topicId, partition });
         session.partitions.delete(key);
-        session.told.delete(key);
+        session.lastSent.delete(key);
       }
     }
     for (const each of wantedOf(request)) {
@@ -170,7 +170,9 @@ export class FetchSessions {
   }
 }
 
-/** As in Kafka, a partition that is named several times is read once, with its last values. */
+/**
+ * Returns the partitions of a request. As in Kafka, one that is named several times is read once, with its last values.
+ */
 function wantedOf({ topics }: FetchRequest): WantedPartition[] {
   const named = topics.flatMap(({ topic: name, topicId, partitions }) =>
     partitions.map((each) => ({

@@ -35,7 +35,7 @@ const ANSWER_BYTES_MAX = 16 * 1024 * 1024;
  */
 const ANSWER_BYTES_MIN = 1024 * 1024;
 /** One response takes at most this share of the free bytes in flight, which leaves room for other requests. */
-const ROOM_SHARE = 1 / 16;
+const FREE_BYTES_FRACTION = 1 / 16;
 /** Maximum wait for records, in ms. After it the response is empty, and the client asks again. */
 const WAIT_MS_MAX = 60_000;
 /** Extra time for a disk read that has not finished when the wait ends, in ms. */
@@ -144,7 +144,7 @@ export class Fetching implements TurnTask {
     this.#access = context.authorizer.admit(call);
     this.#from = call.apiVersion >= ANY_REPLICA_FROM_VERSION ? 'any replica' : 'leader';
     this.#replicas = new ReadReplicas(context.requests, bounds.rackId, hasKafkaListener);
-    const room = Math.min(ANSWER_BYTES_MAX, Math.max(ANSWER_BYTES_MIN, context.inFlight.room * ROOM_SHARE));
+    const room = Math.min(ANSWER_BYTES_MAX, Math.max(ANSWER_BYTES_MIN, context.inFlight.room * FREE_BYTES_FRACTION));
     const bytesMax = Math.max(1, Math.min(bounds.bytesMax, room));
     const { isCommittedOnly } = bounds;
     const waitMs = Math.max(0, Math.min(bounds.waitMs, WAIT_MS_MAX));

@@ -125,7 +125,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
     this.#inFlight = context.inFlight.open({
       pause: () => {
         this.#isHeld = true;
-        this.#steer();
+        this.#applyBackPressure();
       },
       resume: () => {
         this.#isHeld = false;
@@ -133,7 +133,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
       },
     });
     this.#throttle = context.quotas.open((isPaused) => {
-      if (isPaused) this.#steer();
+      if (isPaused) this.#applyBackPressure();
       else context.turn.send(this);
     });
   }
@@ -176,7 +176,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
     if (this.#state === 'closed') return;
     this.#state = 'closed';
     if (this.#isPaused) this.#context.counters.connectionsMuted--;
-    this.#unfinished(0);
+    this.#countUnfinishedBytes(0);
     this.#drop();
     this.#inFlight.close();
     this.#throttle.close();
@@ -239,8 +239,8 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
       else if (this.sasl?.expectsBareFrame) this.#serveBare(this.sasl, frame);
       else this.#serve(frame);
     }
-    this.#unfinished(this.#state === 'open' ? this.#splitter.heldBytes : 0);
-    this.#steer();
+    this.#countUnfinishedBytes(this.#state === 'open' ? this.#splitter.heldBytes : 0);
+    this.#applyBackPressure();
   }
 
   #mayTake(): boolean {
@@ -249,7 +249,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
     return this.#exchanges.length + count < EXCHANGES_MAX && bytes < UNSENT_BYTES_MAX;
   }
 
-  #steer(): void {
+  #applyBackPressure(): void {
     const isPaused = this.#state === 'open' && !this.#mayTake();
     if (isPaused === this.#isPaused || this.#state === 'closed') return;
     this.#isPaused = isPaused;
@@ -271,7 +271,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
       return;
     }
     const objection =
-      opened.kind === 'request' ? this.sasl?.objection(opened.api, this.#context.clock.nowMs()) : undefined;
+      opened.kind === 'request' ? this.sasl?.reasonToClose(opened.api, this.#context.clock.nowMs()) : undefined;
     if (objection !== undefined) {
       this.disconnect(objection);
       return;
@@ -343,9 +343,9 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
     }
     // Clients that know the field wait by themselves. They would otherwise take the pause for a slow broker.
     const { leftMs: throttleTimeMs } = this.#throttle;
-    const told = throttleTimeMs === 0 ? response : { ...response, throttleTimeMs };
+    const withThrottle = throttleTimeMs === 0 ? response : { ...response, throttleTimeMs };
     try {
-      this.#answered(exchange, encodeResponse(handler.api, exchange, told as ResponseInput<Api>));
+      this.#answered(exchange, encodeResponse(handler.api, exchange, withThrottle as ResponseInput<Api>));
     } catch (error) {
       this.#failed(handler, error);
     }
@@ -408,7 +408,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
     return false;
   }
 
-  #unfinished(bytes: number): void {
+  #countUnfinishedBytes(bytes: number): void {
     const more = bytes - this.#unfinishedBytes;
     this.#unfinishedBytes = bytes;
     if (more !== 0) this.#context.unfinished(more);

@@ -59,7 +59,7 @@ export class KafkaListeners {
       ...context,
       loggedIn: (connection) => this.#endPending(connection),
       closed: (connection) => this.#closed(connection),
-      unfinished: (bytes) => this.#unfinished(bytes),
+      unfinished: (bytes) => this.#countUnfinishedBytes(bytes),
     };
     this.#checkLater();
   }
@@ -140,7 +140,7 @@ export class KafkaListeners {
     this.#context.counters.connectionsRefused++;
     this.#refused(stream.peer, reason);
     stream.destroy();
-    return NOBODY;
+    return IGNORED_EVENTS;
   }
 
   #refused(peer: string, reason: string): void {
@@ -169,7 +169,7 @@ export class KafkaListeners {
    * Limits the memory of incomplete requests over all connections. Complete requests are limited by the bytes in
    * flight.
    */
-  #unfinished(bytes: number): void {
+  #countUnfinishedBytes(bytes: number): void {
     this.#unfinishedBytes += bytes;
     if (this.#unfinishedBytes <= this.#context.limits.unfinishedBytesMax) return;
     let largest: KafkaConnection | undefined;
@@ -192,7 +192,11 @@ export class KafkaListeners {
   }
 }
 
-const NOBODY: ByteStreamEvents = { onBytes: () => undefined, onReady: () => undefined, onClose: () => undefined };
+const IGNORED_EVENTS: ByteStreamEvents = {
+  onBytes: () => undefined,
+  onReady: () => undefined,
+  onClose: () => undefined,
+};
 
 function hostOf(peer: string): string {
   return parseAddress(peer).host;

@@ -9,11 +9,11 @@ const NAME = 'errorCode';
 
 /** Returns a function that reports every error code other than 0 in a response of this API. */
 export function errorsIn({ response }: Pick<Api, 'response'>): Visit {
-  return visitOf(response) ?? (() => undefined);
+  return createVisitor(response) ?? (() => undefined);
 }
 
 /** Returns `undefined` if the structure contains no error codes. */
-function visitOf(fields: Fields): Visit | undefined {
+function createVisitor(fields: Fields): Visit | undefined {
   const visits: Visit[] = [];
   for (const [name, field] of Object.entries(fields)) {
     if (name === NAME) {
@@ -23,7 +23,7 @@ function visitOf(fields: Fields): Visit | undefined {
       });
     }
     const inner = field.type === 'struct' ? field.fields : field.type === 'array' ? field.of : undefined;
-    const visit = typeof inner === 'object' ? visitOf(inner) : undefined;
+    const visit = typeof inner === 'object' ? createVisitor(inner) : undefined;
     if (visit === undefined) continue;
     visits.push((of, found) => {
       const value = of[name];

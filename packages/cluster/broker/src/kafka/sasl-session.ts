@@ -11,7 +11,7 @@ import { type Api, apiVersions, type SaslMechanism, saslAuthenticate, saslHandsh
 import type { Authentication } from '../authentication/authentication.ts';
 import type { SaslConfig } from '../authentication/authentication-settings.ts';
 import { failureText, type Identity, type LoginFailure, sessionMs } from '../authentication/identity.ts';
-import { malformed } from '../authentication/login-gate.ts';
+import { malformedLoginFailure } from '../authentication/login-gate.ts';
 import { type SaslStep, saslServer } from '../authentication/sasl-server.ts';
 import type { KafkaCounters } from './kafka-counters.ts';
 
@@ -71,7 +71,7 @@ export class SaslSession {
   }
 
   /** Returns why a request closes the connection, or undefined if it may be served. */
-  objection(api: Api, nowMs: number): string | undefined {
+  reasonToClose(api: Api, nowMs: number): string | undefined {
     if ((this.#identity !== undefined && nowMs < this.#expiresAtMs) || LOGIN_APIS.has(api)) return undefined;
     if (this.#identity === undefined) return this.#refuse(`the client sent ${api.name} without a SASL login`).reason;
     this.#context.counters.sessionsExpired++;
@@ -105,7 +105,9 @@ export class SaslSession {
       return this.#fail(this.#refuse('the message exceeds sasl.server.max.receive.size'));
     }
     this.#state = { kind: 'checking' };
-    const outcome = await state.step(message.slice()).catch((error: unknown) => this.#refuse(malformed(error).reason));
+    const outcome = await state
+      .step(message.slice())
+      .catch((error: unknown) => this.#refuse(malformedLoginFailure(error).reason));
     if (outcome.kind === 'accepted') return this.#accept(outcome.identity, outcome.reply ?? new Uint8Array(0));
     if (outcome.kind !== 'challenge') return this.#fail(outcome);
     this.#state = { ...state, step: outcome.next };

@@ -31,7 +31,7 @@ export function acknowledgeAll(
     for (const { partitionIndex: partition, acknowledgementBatches } of partitions) {
       if (acknowledgementBatches.length === 0) continue;
       const of = { topicId, partition };
-      const acknowledgements = decoded(acknowledgementBatches, mayRenew);
+      const acknowledgements = decodeAcknowledgements(acknowledgementBatches, mayRenew);
       if (acknowledgements === undefined) {
         refuse(of, { code: 'INVALID_REQUEST', message: 'the acknowledgements are not valid' });
         continue;
@@ -41,7 +41,7 @@ export function acknowledgeAll(
       else {
         const isRefusedRenewal = led.refusesRenewal(acknowledgements);
         const applied = led.acknowledge(memberId, acknowledgements);
-        outcomes.push(applied.then((code) => ({ ...of, error: explained(code, isRefusedRenewal) })));
+        outcomes.push(applied.then((code) => ({ ...of, error: explainError(code, isRefusedRenewal) })));
       }
     }
   }
@@ -49,7 +49,7 @@ export function acknowledgeAll(
 }
 
 /** Returns undefined for unknown types and for counts that do not match. */
-function decoded(batches: Batches, mayRenew: boolean): readonly Acknowledgement[] | undefined {
+function decodeAcknowledgements(batches: Batches, mayRenew: boolean): readonly Acknowledgement[] | undefined {
   const acknowledgements: Acknowledgement[] = [];
   for (const { firstOffset, lastOffset, acknowledgeTypes } of batches) {
     const count = lastOffset - firstOffset + 1;
@@ -68,7 +68,7 @@ function decoded(batches: Batches, mayRenew: boolean): readonly Acknowledgement[
   return acknowledgements;
 }
 
-function explained(code: ErrorCode | undefined, isRefusedRenewal: boolean): AcknowledgeOutcome['error'] {
+function explainError(code: ErrorCode | undefined, isRefusedRenewal: boolean): AcknowledgeOutcome['error'] {
   if (code === undefined) return undefined;
   if (code !== 'INVALID_RECORD_STATE') return { code, message: code };
   if (isRefusedRenewal) return { code, message: 'the group renews no locks (share.renew.acknowledge.enable)' };

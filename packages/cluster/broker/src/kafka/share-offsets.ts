@@ -34,10 +34,10 @@ export async function shareOffsets(
 ): Promise<readonly TopicOffsets[]> {
   enforce(access.refusal('describeGroupOffsets', groupId));
   const image = requests.image();
-  const states = new Map((await share.states.list(groupId)).map((state) => [nameOf(state), state]));
+  const states = new Map((await share.states.list(groupId)).map((state) => [partitionKey(state), state]));
   const highWatermarks = await share.states.highWatermarks([...states.values()]);
   const offsetOf = (of: SharedPartition): ShareOffset => {
-    const state = states.get(nameOf(of));
+    const state = states.get(partitionKey(of));
     if (state === undefined) return { ...of, startOffset: -1, leaderEpoch: -1, lag: -1 };
     const { startOffset, leaderEpoch } = state;
     return { ...of, startOffset, leaderEpoch, lag: lagOf(state, highWatermarks.get(state)) };
@@ -108,6 +108,6 @@ function lagOf({ startOffset, completedCount }: ShareStateSummary, highWatermark
   return Math.max(0, highWatermark - startOffset - completedCount);
 }
 
-function nameOf({ topicId, partition }: SharedPartition): string {
+function partitionKey({ topicId, partition }: SharedPartition): string {
   return `${topicId} ${partition}`;
 }

@@ -100,7 +100,7 @@ export class GroupLag {
       if (copied + length > OFFSETS_MAX) skipped += length;
       else {
         copied += length;
-        groups.push(place(group, image, positions));
+        groups.push(addGroupPositions(group, image, positions));
       }
       inTurn += length + 1;
       if (inTurn < OFFSETS_PER_TURN) continue;
@@ -138,7 +138,11 @@ export class GroupLag {
 }
 
 /** Adds the offsets of the group to the positions. Offsets of partitions that do not exist are left out. */
-function place({ groupId, members, offsets }: GroupProgress, image: ClusterImage, all: Positions): GroupPositions {
+function addGroupPositions(
+  { groupId, members, offsets }: GroupProgress,
+  image: ClusterImage,
+  all: Positions,
+): GroupPositions {
   const topics = new Map<string, Position[]>();
   for (const { topic, partition, offset } of offsets) {
     const state = topicByName(image, topic)?.partitions[partition];

@@ -4,7 +4,9 @@ import { type BatchHeader, batchEndOffset, isAppendTime, isControl, parseBatchHe
 import { isLedHere, type LedPartition } from '../service/leadership.ts';
 import type { RequestContext } from '../service/request-context.ts';
 
-/** The partition is not led here, its log cannot be read, or the record has no timestamp. */
+/**
+ * Stands for an unknown time: the partition is not led here, its log cannot be read, or the record has no timestamp.
+ */
 export const TIME_UNKNOWN = -1;
 /** No record for consumers follows the position. */
 export const NO_RECORD = -2;

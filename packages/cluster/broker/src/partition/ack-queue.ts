@@ -2,7 +2,7 @@ import type { Offset } from '@moldau/base';
 
 /** A produce request with acks=all that waits for the high watermark. */
 export interface WaitingAck {
-  /** The request is answered when the high watermark has reached this offset. */
+  /** The offset that the high watermark must reach before the request gets its response. */
   readonly requiredOffset: Offset;
   /** Monotonic time of the timeout. */
   readonly deadlineMs: number;

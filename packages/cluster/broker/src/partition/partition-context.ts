@@ -13,7 +13,7 @@ export interface PartitionContext {
   readonly turn: Turn;
   readonly lease: Lease;
   readonly counters: BrokerCounters;
-  /** For the time line. */
+  /** Records events on the timeline. */
   readonly events: { isrChanged(topic: string, partition: PartitionId, change: IsrChange): void };
   /** State of a broker in the applied metadata. */
   readonly broker: (brokerId: NodeId) => BrokerView | undefined;

@@ -145,7 +145,9 @@ export class PartitionLeader {
     return this.#hasMinIsr;
   }
 
-  /** Until the high watermark reaches the epoch start, the known value may be below the true one. */
+  /**
+   * Whether the high watermark has reached the start of this epoch. Until then it may be below the previous leader's.
+   */
   get reachedEpochStart(): boolean {
     return this.#highWatermark >= this.epochStart;
   }

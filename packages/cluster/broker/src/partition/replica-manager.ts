@@ -31,13 +31,13 @@ import { Partition } from './partition.ts';
 import type { PartitionContext } from './partition-context.ts';
 
 /** A replica that the metadata assigns to this broker. Its log may not be open yet. */
-interface Hosted {
+interface AssignedReplica {
   readonly topicId: TopicId;
   readonly number: number;
   /** A replica that was removed and assigned again has a new incarnation. */
   readonly incarnation: number;
   partition: Partition | undefined;
-  /** The log is being opened or deleted. Changes of metadata are applied when that has ended. */
+  /** Whether the log is being opened or deleted. Changes of metadata wait until that has ended. */
   busy: boolean;
   directory: LogDirectory | undefined;
   place: Place;
@@ -59,7 +59,7 @@ export interface ReplicaManagerEvents {
   leads(partition: Partition): void;
   /** The partition no longer follows a leader. */
   unfollows(partition: Partition): void;
-  /** The replica is offline or its records are lost. The controller must know. */
+  /** Reports to the controller that a replica is offline, or that its records are lost. */
   fault(topicId: TopicId, partition: PartitionId, fault: ReplicaFault): void;
 }
 
@@ -75,7 +75,7 @@ export class ReplicaManager {
   readonly #context: PartitionContext;
   readonly #directories: DataDirectories;
   readonly #events: ReplicaManagerEvents;
-  readonly #hosted = new Map<string, Hosted>();
+  readonly #hosted = new Map<string, AssignedReplica>();
   readonly #byLog = new Map<PartitionLog, Partition>();
   readonly #counters = new Map<string, TopicCounters>();
   readonly #replicaCounts = new Map<LogDirectory, number>();
@@ -204,13 +204,13 @@ export class ReplicaManager {
     if (hosted.place === 'offline' && this.#countsOn(state)) this.#events.fault(topicId, number, 'offline');
     if (hosted.busy || hosted.place !== 'here') return;
     if (hosted.partition === undefined) this.#open(hosted);
-    else this.#assume(hosted.partition, state);
+    else this.#applyRole(hosted.partition, state);
   }
 
   /**
    * Finds out whether a replica from an earlier run, or from before its directory failed, is in an online directory.
    */
-  #find(hosted: Hosted): void {
+  #find(hosted: AssignedReplica): void {
     const { topicId, number, incarnation, directory } = hosted;
     const isHere = this.#directories.online.some(
       (online) => online.get(topicId, number)?.name.incarnation === incarnation,
@@ -234,7 +234,7 @@ export class ReplicaManager {
   }
 
   /** Applies the role and the configs from the metadata. */
-  #assume(partition: Partition, state: PartitionState): void {
+  #applyRole(partition: Partition, state: PartitionState): void {
     const image = this.#image;
     if (image === undefined || partition.isChanging) return;
     const config = topicConfig(image, partition.topic);
@@ -258,7 +258,7 @@ export class ReplicaManager {
     partition.stepDown();
   }
 
-  #open(hosted: Hosted): void {
+  #open(hosted: AssignedReplica): void {
     const { topicId, number } = hosted;
     const image = this.#image;
     const topic = image && topicById(image, topicId);
@@ -295,7 +295,7 @@ export class ReplicaManager {
     );
   }
 
-  async #openLog(hosted: Hosted, config: LogConfig): Promise<PartitionLog | undefined> {
+  async #openLog(hosted: AssignedReplica, config: LogConfig): Promise<PartitionLog | undefined> {
     const { topicId, number, incarnation } = hosted;
     const found = this.#directories.online.flatMap((directory) => {
       const log = directory.get(topicId, number);
@@ -350,7 +350,7 @@ export class ReplicaManager {
     );
   }
 
-  #setOffline(hosted: Hosted): void {
+  #setOffline(hosted: AssignedReplica): void {
     if (hosted.place === 'offline') return;
     hosted.place = 'offline';
     if (hosted.partition !== undefined) this.#forget(hosted.partition);
@@ -418,7 +418,7 @@ export class ReplicaManager {
     return this.#replicaCounts.get(directory) ?? 0;
   }
 
-  #assign(hosted: Hosted, directory: LogDirectory): void {
+  #assign(hosted: AssignedReplica, directory: LogDirectory): void {
     if (hosted.directory !== undefined)
       this.#replicaCounts.set(hosted.directory, this.#replicasIn(hosted.directory) - 1);
     hosted.directory = directory;

@@ -92,7 +92,7 @@ export class ClientQuotaManager {
 
   /** Called after a change of quotas: clients that wait now continue as soon as the new quotas allow it. */
   changed(): void {
-    for (const throttle of [...this.#paused]) throttle.reconsider();
+    for (const throttle of [...this.#paused]) throttle.reapplyQuotas();
   }
 
   /** Returns the limit of new connections per second from this host, or `undefined` if it has none. */

@@ -111,7 +111,7 @@ export class ClientThrottle {
   }
 
   /** Applies changed quotas to the current pause. It stays as it is if the limit is the same. */
-  reconsider(): void {
+  reapplyQuotas(): void {
     if (this.#cause === undefined) return;
     const { key, client } = this.#cause;
     const perSecond = this.#quotas.limit(key, client);

@@ -1,6 +1,6 @@
 import { type Rpc, sleep, type Timers } from '@moldau/base';
 
-/** A process that restarts may refuse one connection. A second refusal shows that the port stays closed. */
+/** The number of refused connections that prove a closed port. A process that restarts may refuse one. */
 const REFUSALS = 2;
 /**
  * The system closes the sockets of a killed process one after the other, so its listener may still accept after a

@@ -111,7 +111,7 @@ export class FollowerStream implements TurnTask {
     return this.#replicas.values();
   }
 
-  /** The replica may have a new end or credit to report. */
+  /** Called when the replica may have a new end or credit to report. */
   progressed(replica: FollowerReplica): void {
     this.#progressed.add(replica);
     this.#context.turn.send(this);

@@ -7,7 +7,7 @@ import type { PartitionLeader } from '../partition/partition-leader.ts';
 export interface SubscriptionOwner {
   readonly brokerId: NodeId;
   readonly brokerEpoch: BrokerEpoch;
-  /** The subscription may have more to send. */
+  /** Called when the subscription may have more to send. */
   dirty(subscription: LeaderSubscription): void;
   /** The subscription must end, because this replica no longer leads or cannot read its log. */
   lost(subscription: LeaderSubscription, cause: 'leadership' | { readonly fault: unknown }): void;

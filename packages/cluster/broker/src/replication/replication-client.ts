@@ -270,7 +270,7 @@ export class ReplicationClient {
     const { partition } = replica;
     if (push.records.length > 0) {
       try {
-        partition.appendAsFollower(this.#validated(push));
+        partition.appendAsFollower(this.#validatePush(push));
       } catch (error) {
         if (!(error instanceof RequestError || error instanceof MalformedBytesError)) throw error;
         this.#refused(replica, error);
@@ -288,7 +288,7 @@ export class ReplicationClient {
   }
 
   /** @throws RequestError when the leader cannot have written these batches */
-  #validated(push: Push): RecordBatches {
+  #validatePush(push: Push): RecordBatches {
     const batches = validateBatches(push.records, this.#ports.checksum);
     // The checksum of a batch does not cover its epoch. An epoch above the leader's would make this log diverge from
     // every leader.
@@ -312,7 +312,7 @@ export class ReplicationClient {
     this.#subscribeLater(replica);
   }
 
-  /** The leader has ended the subscription on this stream. The replica continues from its log end on the other one. */
+  /** Moves a replica to the other stream, from its log end, after the leader has ended its subscription on this one. */
   #move(replica: FollowerReplica, kind: 'live' | 'catch-up'): void {
     this.#streamOf(replica)?.ended(replica);
     replica.stage = 'waiting';

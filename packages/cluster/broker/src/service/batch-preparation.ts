@@ -23,11 +23,17 @@ import {
   withRecords,
 } from '@moldau/records';
 import { DecompressionLanes } from './decompression-lanes.ts';
-import { checkRecords, looksAtRecords, type ProduceRefusal, refused, unreadable } from './record-rules.ts';
+import {
+  checkRecords,
+  looksAtRecords,
+  malformedBatchError,
+  type ProduceRefusal,
+  produceError,
+} from './record-rules.ts';
 
 /** Records up to this size, decompressed, are checked at once: at most a few milliseconds. */
 const AT_ONCE_BYTES_MAX = 1024 * 1024;
-/** After this time of checks in one turn, the other batches of the turn are checked later. */
+/** Maximum time for checks in one turn. The other batches of the turn are checked later. */
 const TURN_MS_MAX = 10;
 
 type PreparationPorts = Pick<Ports, 'compression' | 'timers' | 'checksum' | 'clock'>;
@@ -51,15 +57,15 @@ export class BatchPreparation {
     this.#lanes = new DecompressionLanes(ports);
   }
 
-  /** May change the headers within the bytes of `records`. */
+  /** Checks batches and prepares them for the log. May change the headers within the bytes of `records`. */
   prepare(records: RecordBatches, config: TopicConfig): Prepared | Promise<Prepared> {
-    if (records.batches.some(({ header }) => isConverted(header, config))) return this.#later(records, config);
+    if (records.batches.some(({ header }) => isConverted(header, config))) return this.#prepareLater(records, config);
     if (!looksAtRecords(config)) return records;
     const batches: BatchAt[] = [];
     for (const { header, position } of records.batches) {
       const batch = records.bytes.subarray(position, position + header.sizeBytes);
       const checked = this.#withinTurn(batch, header, config);
-      if (checked === undefined) return this.#later(records, config);
+      if (checked === undefined) return this.#prepareLater(records, config);
       if ('kind' in checked) return checked;
       batches.push({ header: checked, position });
     }
@@ -86,7 +92,7 @@ export class BatchPreparation {
       if (found.kind === 'refused') return found;
       return found.isIrregular ? undefined : assignCreateTime(batch, header, found.maxTimestamp, checksum);
     } catch (error) {
-      return unreadable(error);
+      return malformedBatchError(error);
     } finally {
       this.#spend(clock.nowMs() - startedMs);
     }
@@ -111,11 +117,11 @@ export class BatchPreparation {
     this.#turnMs += ms;
   }
 
-  async #later({ bytes, batches }: RecordBatches, config: TopicConfig): Promise<Prepared> {
+  async #prepareLater({ bytes, batches }: RecordBatches, config: TopicConfig): Promise<Prepared> {
     const parts: Uint8Array[] = [];
     for (const { header, position } of batches) {
       const batch = bytes.subarray(position, position + header.sizeBytes);
-      const part = await this.#inLane(batch, header, config).catch(unreadable);
+      const part = await this.#inLane(batch, header, config).catch(malformedBatchError);
       if (!(part instanceof Uint8Array)) return part;
       parts.push(part);
     }
@@ -134,16 +140,16 @@ export class BatchPreparation {
       assignCreateTime(batch, header, found.maxTimestamp, checksum);
       if (found.isIrregular) {
         const regular = await inSteps(regularRecords(plain, header.recordCount), timers);
-        return this.#rewritten(batch, regular, targetCodec(codec, config), config);
+        return this.#rewriteBatch(batch, regular, targetCodec(codec, config), config);
       }
-      if (isConverted(header, config)) return this.#rewritten(batch, plain, targetCodec(codec, config), config);
+      if (isConverted(header, config)) return this.#rewriteBatch(batch, plain, targetCodec(codec, config), config);
       const isWhole = BATCH_HEADER_BYTES + records.length === batch.length;
       return isWhole ? batch : withRecords(batch, records, codec, checksum);
     });
   }
 
   /** Returns the batch with these records instead of its own. */
-  async #rewritten(
+  async #rewriteBatch(
     batch: Uint8Array,
     plain: Uint8Array,
     codec: Codec | undefined,
@@ -151,7 +157,7 @@ export class BatchPreparation {
   ): Promise<Uint8Array | ProduceRefusal> {
     const { compressionType, compressionLevel, maxMessageBytes } = config;
     if (plain.length > DECOMPRESSED_BYTES_MAX)
-      return refused('MESSAGE_TOO_LARGE', `the repaired records have ${plain.length} bytes: send smaller batches`);
+      return produceError('MESSAGE_TOO_LARGE', `the repaired records have ${plain.length} bytes: send smaller batches`);
     const records =
       codec === undefined
         ? plain
@@ -164,7 +170,10 @@ export class BatchPreparation {
     const sizeBytes = BATCH_HEADER_BYTES + records.length;
     if (sizeBytes <= maxMessageBytes) return withRecords(batch, records, codec, this.#ports.checksum);
     const sizes = `a batch has ${sizeBytes} bytes after recompression (compression.type) or repair`;
-    return refused('MESSAGE_TOO_LARGE', `${sizes}, but max.message.bytes is ${maxMessageBytes}: send smaller batches`);
+    return produceError(
+      'MESSAGE_TOO_LARGE',
+      `${sizes}, but max.message.bytes is ${maxMessageBytes}: send smaller batches`,
+    );
   }
 }
 

@@ -26,7 +26,10 @@ import { Screening } from '../authorization/screening.ts';
 
 /** The records of a member hold its rebalance timeout in 32 bits with a sign. gRPC allows twice as much. */
 const REBALANCE_TIMEOUT_MS_MAX = 2 ** 31 - 1;
-/** Above the length of any id that a coordinator gives out. A consumer group stores the id with which a member joins. */
+/**
+ * Maximum length of a member id, which a consumer group stores. It is above that of any id that a coordinator gives
+ * out.
+ */
 const MEMBER_ID_LENGTH_MAX = 4096;
 
 type Outcomes = readonly (ErrorCode | undefined)[];

@@ -24,7 +24,7 @@ export async function createToken(
     enforce(access.unconfirmedRefusal() ?? access.refusal('createTokens', owner));
   }
   const { tokenPeriodMs, tokenLifetimeMsMax } = services.authentication.settings;
-  const token = await audited(services, caller, action, async () => {
+  const token = await withAudit(services, caller, action, async () => {
     if (![owner, ...renewers].every((principal) => principal.startsWith(userPrincipal('')))) {
       throw new RequestError(
         'INVALID_PRINCIPAL_TYPE',
@@ -94,7 +94,7 @@ async function setExpiry(
   { action, hmac, periodMs }: { readonly action: string; readonly hmac: Uint8Array; readonly periodMs: number },
 ): Promise<DelegationToken> {
   const secret = secretFor(services, caller, action);
-  return await audited(services, caller, action, async () => {
+  return await withAudit(services, caller, action, async () => {
     const token = secret.find(services.requests.image().tokens.values(), hmac);
     if (token === undefined) throw new RequestError('DELEGATION_TOKEN_NOT_FOUND', 'There is no such token.');
     // Whoever may create tokens for the owner may also remove them, such as those of a deleted user.
@@ -124,7 +124,7 @@ function secretFor(
   );
 }
 
-async function audited(
+async function withAudit(
   { audit }: Services,
   { principal, peer }: Caller,
   action: string,

@@ -49,7 +49,7 @@ export function startFetch(
     epochFault(ask.leaderEpoch, partition.leaderEpoch) ??
     notHereYet(ask, partition) ??
     readAtSuccessor(ask, partition) ??
-    truncated(ask, partition) ??
+    truncationFault(ask, partition) ??
     outOfRange(ask, partition);
   if (fault === undefined) return { kind: 'reads', partition };
   partition.counters.failedFetchRequests++;
@@ -101,7 +101,7 @@ function notHereYet({ offset }: FetchAsk, { leader, log }: Partition): Fault | u
   return { code: 'OFFSET_NOT_AVAILABLE', message };
 }
 
-/** A leader that may be deposed must not decide that either: the consumer may have read on at its successor. */
+/** Returns a fault if this leader may be deposed, and the consumer may have read further at its successor. */
 function readAtSuccessor({ offset, lastFetchedEpoch }: FetchAsk, partition: Partition): Fault | undefined {
   const { leader, log } = partition;
   const isAhead = leader !== undefined && (offset > log.endOffset || lastFetchedEpoch > leader.leaderEpoch);
@@ -110,7 +110,7 @@ function readAtSuccessor({ offset, lastFetchedEpoch }: FetchAsk, partition: Part
 }
 
 /** Checks whether the log diverges from what the consumer has read (KIP-320). */
-function truncated({ lastFetchedEpoch, offset }: FetchAsk, { log }: Partition): Fault | undefined {
+function truncationFault({ lastFetchedEpoch, offset }: FetchAsk, { log }: Partition): Fault | undefined {
   if (lastFetchedEpoch < 0) return undefined;
   const own = log.epochs.endOffsetFor(lastFetchedEpoch);
   if (own !== undefined && own.epoch === lastFetchedEpoch && own.endOffset >= offset) return undefined;

@@ -24,11 +24,12 @@ export type LedPartition = Partition & { readonly leader: PartitionLeader };
 /** Far above a flush of a disk that works. */
 const OWN_DISK_WAIT_MS = 5000;
 
-const NOT_HEARD = 'this broker has not heard from the controllers since it started; try again, or use another broker';
+const NO_METADATA_MESSAGE =
+  'this broker has not heard from the controllers since it started; try again, or use another broker';
 
 /** Checks the metadata before a list of all topics: clients regard a missing topic as deleted. @throws RequestError */
 export function checkCurrent(isCurrent: () => boolean): void {
-  if (!isCurrent()) throw new RequestError('REQUEST_TIMED_OUT', NOT_HEARD);
+  if (!isCurrent()) throw new RequestError('REQUEST_TIMED_OUT', NO_METADATA_MESSAGE);
 }
 
 /**
@@ -42,7 +43,7 @@ export function unknownTopic(
   readonly code: 'UNKNOWN_TOPIC_OR_PARTITION' | 'UNKNOWN_TOPIC_ID' | 'LEADER_NOT_AVAILABLE';
   readonly message: string;
 } {
-  if (!isCurrent()) return { code: 'LEADER_NOT_AVAILABLE', message: NOT_HEARD };
+  if (!isCurrent()) return { code: 'LEADER_NOT_AVAILABLE', message: NO_METADATA_MESSAGE };
   const code = by === 'name' ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'UNKNOWN_TOPIC_ID';
   return { code, message: 'this broker does not know this topic (yet)' };
 }

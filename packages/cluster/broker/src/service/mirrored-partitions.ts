@@ -35,7 +35,7 @@ export async function describeMirrored(
   const { log, config } = partition;
   const { startOffset, endOffset } = log;
   const openTransactions = log.openTransactions.length;
-  await replicated(context, partition, endOffset);
+  await awaitReplication(context, partition, endOffset);
   return {
     state: config.mirrorState,
     logStartOffset: startOffset,
@@ -68,7 +68,7 @@ export async function appendMirrored(
   counters.bytesIn += bytes.length;
   for (const { header } of batches) counters.messagesIn += header.recordCount;
   const { endOffset } = log;
-  await replicated(context, partition, endOffset);
+  await awaitReplication(context, partition, endOffset);
   if (partition.leader === leader) moveStart(partition, Math.min(logStartOffset, endOffset));
   return { logStartOffset: log.startOffset, endOffset };
 }
@@ -84,7 +84,7 @@ export async function promoteMirrored(context: RequestContext, access: Access, a
   }
   if (log.endOffset > 0) resetProducers(context, partition, log.endOffset);
   const { startOffset, endOffset } = log;
-  await replicated(context, partition, endOffset);
+  await awaitReplication(context, partition, endOffset);
   return { logStartOffset: startOffset, endOffset };
 }
 
@@ -146,7 +146,11 @@ function checkRoom({ acks }: LedPartition): void {
 }
 
 /** Resolves when the high watermark has reached the offset. @throws RequestError */
-async function replicated({ clock }: RequestContext, partition: LedPartition, requiredOffset: Offset): Promise<void> {
+async function awaitReplication(
+  { clock }: RequestContext,
+  partition: LedPartition,
+  requiredOffset: Offset,
+): Promise<void> {
   if (partition.highWatermark >= requiredOffset) return;
   checkRoom(partition);
   const code = await new Promise<ErrorCode | undefined>((resolve) => {

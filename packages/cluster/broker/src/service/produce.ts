@@ -7,7 +7,7 @@ import type { Access } from '../authorization/access.ts';
 import type { Partition } from '../partition/partition.ts';
 import { isConverted } from './batch-preparation.ts';
 import { epochFault, isLedHere, notLedHere, replicationWaitMs } from './leadership.ts';
-import { checkBatches, type ProduceRefusal, refused } from './record-rules.ts';
+import { checkBatches, type ProduceRefusal, produceError } from './record-rules.ts';
 import type { RequestContext } from './request-context.ts';
 import { joinBatch, startKey, type TransactionAsk, tryAgain } from './transaction-starts.ts';
 import type { WorkQueues } from './work-queues.ts';
@@ -84,8 +84,8 @@ export function produce(
   const partition = context.partition(ask.topicId, ask.partition);
   if (partition === undefined) return { kind: 'refused', ...notLedHere(context, ask) };
   const outcome = checkAndAppend(context, access, ask, partition);
-  if (outcome instanceof Promise) return outcome.then((later) => counted(partition, later));
-  return counted(partition, outcome);
+  if (outcome instanceof Promise) return outcome.then((later) => countOutcome(partition, later));
+  return countOutcome(partition, outcome);
 }
 
 /**
@@ -93,7 +93,7 @@ export function produce(
  * must send the same batch again.
  */
 export function afterAppend(code: ErrorCode): ProduceRefusal {
-  return refused(code, OUTCOMES[code] ?? code);
+  return produceError(code, OUTCOMES[code] ?? code);
 }
 
 const OUTCOMES: Partial<Record<ErrorCode, string>> = {
@@ -102,7 +102,7 @@ const OUTCOMES: Partial<Record<ErrorCode, string>> = {
   REQUEST_TIMED_OUT: 'the batch was appended but not replicated in time; send it again, or use a longer timeout',
 };
 
-function counted(partition: Partition, outcome: ProduceOutcome): ProduceOutcome {
+function countOutcome(partition: Partition, outcome: ProduceOutcome): ProduceOutcome {
   if (outcome.kind === 'refused') partition.counters.failedProduceRequests++;
   return outcome;
 }
@@ -170,9 +170,9 @@ function takeTransactional(
   header: BatchHeader,
 ): ProduceOutcome | Promise<ProduceOutcome> {
   if (!allowsTransactions(context.image().features))
-    return refused('INVALID_RECORD', 'transactional batches need level 6 of metadata.version: raise it first');
+    return produceError('INVALID_RECORD', 'transactional batches need level 6 of metadata.version: raise it first');
   if (ask.transactionalId === '')
-    return refused('TRANSACTIONAL_ID_AUTHORIZATION_FAILED', 'a transactional batch needs a transactional id');
+    return produceError('TRANSACTIONAL_ID_AUTHORIZATION_FAILED', 'a transactional batch needs a transactional id');
   const { starts } = context;
   const key = startKey(partition, header);
   const isReady = !starts.isBusy(key) && !beginsUnjoined(partition, header, ask.joinedAfter);
@@ -191,23 +191,26 @@ function takeTransactional(
 function leaderRefusal(context: RequestContext, ask: ProduceAsk, partition: Partition): ProduceRefusal | undefined {
   const { acks } = ask;
   if (acks !== ACKS_NONE && acks !== ACKS_LEADER && acks !== ACKS_ALL) {
-    return refused('INVALID_REQUIRED_ACKS', `acks must be -1, 0 or 1, not ${acks}`);
+    return produceError('INVALID_REQUIRED_ACKS', `acks must be -1, 0 or 1, not ${acks}`);
   }
   if (!isLedHere(partition)) return { kind: 'refused', ...notLedHere(context, ask) };
   if (isInternalTopic(partition.topic)) {
-    return refused('INVALID_TOPIC_EXCEPTION', `only brokers write to ${partition.topic}; produce to another topic`);
+    return produceError(
+      'INVALID_TOPIC_EXCEPTION',
+      `only brokers write to ${partition.topic}; produce to another topic`,
+    );
   }
-  if (partition.config.mirrorState !== 'none') return refused('POLICY_VIOLATION', readOnlyText(partition));
+  if (partition.config.mirrorState !== 'none') return produceError('POLICY_VIOLATION', readOnlyText(partition));
   const { leader } = partition;
   const fault = epochFault(ask.leaderEpoch, leader.leaderEpoch);
-  if (fault !== undefined) return refused(fault.code, fault.message);
+  if (fault !== undefined) return produceError(fault.code, fault.message);
   if (acks !== ACKS_ALL || leader.hasMinIsr) return undefined;
   const shortage = zoneShortage(leader.isr, partition.minimum);
   const reason =
     shortage === undefined
       ? `only ${leader.isr.length} replicas are in sync, fewer than min.insync.replicas`
       : `the in-sync replicas are in ${shortage}`;
-  return refused('NOT_ENOUGH_REPLICAS', `${reason}; nothing was appended`);
+  return produceError('NOT_ENOUGH_REPLICAS', `${reason}; nothing was appended`);
 }
 
 function readOnlyText({ topic, config }: Partition): string {

@@ -43,13 +43,13 @@ interface ValidRecords {
 
 /** Records and headers checked in one step: about 1 ms. */
 const FIELDS_PER_STEP = 50_000;
-const WITHOUT_END = Number.MAX_SAFE_INTEGER;
+const UNLIMITED = Number.MAX_SAFE_INTEGER;
 /** Maximum number of reported records per batch. The producer sees the others after it has corrected these. */
 const ERRORS_MAX = 100;
 /** Codec number of zstd. */
 export const CODEC_MAX = 4;
 
-export function refused(code: ErrorCode, message: string): ProduceRefusal {
+export function produceError(code: ErrorCode, message: string): ProduceRefusal {
   return { kind: 'refused', code, message };
 }
 
@@ -64,7 +64,7 @@ export function checkBatches(
     batches = producedBatches(records, ports.checksum, config.maxMessageBytes);
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
-    return refused(error.code, error.message);
+    return produceError(error.code, error.message);
   }
   const nowWallMs = ports.clock.wallMs();
   for (const { header } of batches) {
@@ -76,20 +76,21 @@ export function checkBatches(
 
 function headerRefusal(header: BatchHeader, config: TopicConfig, nowWallMs: number): ProduceRefusal | undefined {
   const codec = compressionCodec(header);
-  if (codec > CODEC_MAX) return refused('UNSUPPORTED_COMPRESSION_TYPE', `compression codec ${codec} is not supported`);
+  if (codec > CODEC_MAX)
+    return produceError('UNSUPPORTED_COMPRESSION_TYPE', `compression codec ${codec} is not supported`);
   const untimely = headerTimeFault(header, config, nowWallMs);
-  if (untimely !== undefined) return refused('INVALID_TIMESTAMP', untimely);
+  if (untimely !== undefined) return produceError('INVALID_TIMESTAMP', untimely);
   const { recordCount, lastOffsetDelta, sizeBytes } = header;
-  if (isControl(header)) return refused('INVALID_RECORD', 'only brokers write control batches');
+  if (isControl(header)) return produceError('INVALID_RECORD', 'only brokers write control batches');
   if (isTransactional(header) && (header.producerId === NO_PRODUCER_ID || header.baseSequence < 0))
-    return refused('INVALID_RECORD', 'a transactional batch needs a producer id and a sequence');
+    return produceError('INVALID_RECORD', 'a transactional batch needs a producer id and a sequence');
   if (recordCount !== lastOffsetDelta + 1) {
     const found = `${recordCount} records with a last offset delta of ${lastOffsetDelta}`;
-    return refused('INVALID_RECORD', `a produced batch must not have offset gaps, but this one has ${found}`);
+    return produceError('INVALID_RECORD', `a produced batch must not have offset gaps, but this one has ${found}`);
   }
   if (recordCount > recordCountMax(header)) {
     const found = `${recordCount} records in ${sizeBytes} bytes`;
-    return refused('INVALID_RECORD', `the record count does not fit the size of the batch: ${found}`);
+    return produceError('INVALID_RECORD', `the record count does not fit the size of the batch: ${found}`);
   }
   return undefined;
 }
@@ -110,7 +111,7 @@ function headerTimeFault(header: BatchHeader, config: TopicConfig, nowWallMs: nu
 export function looksAtRecords(config: TopicConfig): boolean {
   const { validatesBatches, isCompacted, schemaRules, messageTimestampType, timestampBeforeMsMax } = config;
   if (validatesBatches || isCompacted || schemaRules !== undefined) return true;
-  return messageTimestampType === 'CreateTime' && timestampBeforeMsMax !== WITHOUT_END;
+  return messageTimestampType === 'CreateTime' && timestampBeforeMsMax !== UNLIMITED;
 }
 
 /**
@@ -155,13 +156,13 @@ export function* checkRecords(
   const [first] = recordErrors;
   if (first === undefined) return { kind: 'valid', maxTimestamp, isIrregular: isMisnumbered || cursor.isIrregular };
   const message = `${keyless + untimely} of ${recordCount} records are refused; record ${first.index}: ${first.message}`;
-  return { ...refused(untimely > 0 ? 'INVALID_TIMESTAMP' : 'INVALID_RECORD', message), recordErrors };
+  return { ...produceError(untimely > 0 ? 'INVALID_TIMESTAMP' : 'INVALID_RECORD', message), recordErrors };
 }
 
 /** @throws the error itself, unless it is a MalformedBytesError */
-export function unreadable(error: unknown): ProduceRefusal {
+export function malformedBatchError(error: unknown): ProduceRefusal {
   if (!(error instanceof MalformedBytesError)) throw error;
-  return refused('INVALID_RECORD', `the records of a batch cannot be read: ${error.message}`);
+  return produceError('INVALID_RECORD', `the records of a batch cannot be read: ${error.message}`);
 }
 
 /** Timestamp -1 means that the record has none, so it has no limits. */
@@ -176,6 +177,6 @@ function isTimely(timestampMs: number, config: TopicConfig, nowWallMs: number): 
 function timeFault(timestampMs: number, config: TopicConfig, nowWallMs: number): string {
   if (!Number.isSafeInteger(timestampMs)) return `timestamp ${timestampMs} is out of range: send Unix milliseconds`;
   const until = `timestamp ${timestampMs} is not at most ${config.timestampAfterMsMax} ms after the broker's time ${nowWallMs}`;
-  if (config.timestampBeforeMsMax === WITHOUT_END) return `${until} (message.timestamp.after.max.ms)`;
+  if (config.timestampBeforeMsMax === UNLIMITED) return `${until} (message.timestamp.after.max.ms)`;
   return `${until}, and at most ${config.timestampBeforeMsMax} ms before it (message.timestamp.before.max.ms)`;
 }

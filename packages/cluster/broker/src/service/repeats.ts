@@ -29,7 +29,7 @@ export class Repeats {
 }
 
 /** Returns the items that a request names more than once. Like Kafka, the broker processes none of them. */
-export function repeated<T>(items: readonly T[]): Set<T> {
+export function findDuplicates<T>(items: readonly T[]): Set<T> {
   const once = new Set<T>();
   const twice = new Set<T>();
   for (const item of items) (once.has(item) ? twice : once).add(item);

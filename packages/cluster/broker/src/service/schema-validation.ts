@@ -17,7 +17,7 @@ import {
   walkRecords,
 } from '@moldau/records';
 import { DecompressionLanes } from './decompression-lanes.ts';
-import { type ProduceRefusal, refused, unreadable } from './record-rules.ts';
+import { malformedBatchError, type ProduceRefusal, produceError } from './record-rules.ts';
 import { tryAgain } from './transaction-starts.ts';
 
 /** Records for one call of the validator. With more, the list of their fields could be larger than the batch. */
@@ -58,7 +58,7 @@ export class SchemaValidation {
     const validator = this.#validator;
     if (validator === undefined) {
       const advice = 'set confluent.schema.registry.url on all brokers, or turn the validation off';
-      return refused(
+      return produceError(
         'POLICY_VIOLATION',
         `topic ${of.topic} validates records, but its leader has no registry: ${advice}`,
       );
@@ -74,7 +74,7 @@ export class SchemaValidation {
       }
       return undefined;
     } catch (error) {
-      return unreadable(error);
+      return malformedBatchError(error);
     }
   }
 
@@ -125,7 +125,7 @@ export class SchemaValidation {
       this.#invalidRecords += errors.length;
       const count = `${undecided !== undefined || errors.length >= ERRORS_MAX ? 'at least ' : ''}${errors.length}`;
       const message = `${count} of ${header.recordCount} records are refused; record ${first.index}: ${first.message}`;
-      return { ...refused('INVALID_RECORD', message), recordErrors: errors };
+      return { ...produceError('INVALID_RECORD', message), recordErrors: errors };
     }
     if (undecided === undefined) {
       this.#validRecords += header.recordCount;

@@ -3,7 +3,7 @@ import type { ClusterImage } from '@moldau/metadata';
 import type { DescribedScramUser, ScramCredentialInfo } from '@moldau/proto';
 import { type Access, enforce } from '../authorization/access.ts';
 import { checkCount } from './check-count.ts';
-import { repeated } from './repeats.ts';
+import { findDuplicates } from './repeats.ts';
 
 /** Maximum number of names in one request. A client that needs more asks for all users. */
 const USERS_MAX = 100_000;
@@ -22,7 +22,7 @@ export function describeScramCredentials(
     credentials.push({ mechanism, iterations });
     found.set(user, credentials);
   }
-  const twice = repeated(users);
+  const twice = findDuplicates(users);
   const wanted = users.length === 0 ? [...found.keys()] : [...new Set(users)];
   return wanted.map((user) => {
     const refused = (code: 'DUPLICATE_RESOURCE' | 'RESOURCE_NOT_FOUND', message: string): DescribedScramUser => {

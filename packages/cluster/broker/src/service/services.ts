@@ -19,7 +19,7 @@ export interface Services {
   readonly authorizer: Authorizer;
   readonly audit: AuditLog;
   readonly inFlight: InFlightBytes;
-  /** Of batches that arrive by gRPC. */
+  /** How long batches that arrive by gRPC take. */
   readonly produceDurations: Durations;
   readonly quotas: ClientQuotaManager;
   readonly observer: MetadataObserver;

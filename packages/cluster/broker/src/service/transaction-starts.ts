@@ -2,7 +2,7 @@ import type { ErrorCode, Offset } from '@moldau/base';
 import { joinTransaction } from '@moldau/coordinators';
 import type { BatchHeader } from '@moldau/records';
 import type { Partition } from '../partition/partition.ts';
-import { type ProduceRefusal, refused } from './record-rules.ts';
+import { type ProduceRefusal, produceError } from './record-rules.ts';
 import type { RequestContext } from './request-context.ts';
 import { WorkQueues } from './work-queues.ts';
 
@@ -19,7 +19,7 @@ export interface TransactionAsk {
   readonly transactionalId: string;
   /** Version of a Kafka client's Produce request. undefined: the gRPC API, which behaves as the newest version. */
   readonly produceVersion?: number | undefined;
-  /** The coordinator has joined the partition to the transaction. The value is the end of the producer's last marker then. */
+  /** The end of the producer's last marker when the coordinator joined the partition to the transaction. */
   readonly joinedAfter?: Offset | undefined;
 }
 
@@ -45,7 +45,7 @@ export async function joinBatch(
 
 /** A retriable refusal that every version of Kafka's producer handles without a look at the metadata. */
 export function tryAgain(reason: string): ProduceRefusal {
-  return refused('NOT_ENOUGH_REPLICAS', `${reason}; nothing was appended, send the batch again`);
+  return produceError('NOT_ENOUGH_REPLICAS', `${reason}; nothing was appended, send the batch again`);
 }
 
 /** Translates an error of the coordinator to one that the producer expects. */
@@ -53,13 +53,13 @@ function joinRefusal(error: ErrorCode, produceVersion: number): ProduceRefusal {
   switch (error) {
     case 'PRODUCER_FENCED':
     case 'INVALID_PRODUCER_EPOCH':
-      return refused(
+      return produceError(
         'INVALID_PRODUCER_EPOCH',
         'a newer producer has the transactional id, or the transaction has ended',
       );
     case 'CONCURRENT_TRANSACTIONS':
       if (produceVersion < ADDING_VERSION) return tryAgain('the previous transaction is still ending');
-      return refused(error, 'the previous transaction is still ending; send the batch again');
+      return produceError(error, 'the previous transaction is still ending; send the batch again');
     case 'NETWORK_EXCEPTION':
     case 'COORDINATOR_LOAD_IN_PROGRESS':
     case 'COORDINATOR_NOT_AVAILABLE':
@@ -69,9 +69,9 @@ function joinRefusal(error: ErrorCode, produceVersion: number): ProduceRefusal {
     case 'INVALID_TXN_STATE':
     case 'TRANSACTION_ABORTABLE': {
       const code = produceVersion < ABORTABLE_VERSION ? 'INVALID_TXN_STATE' : error;
-      return refused(code, 'the partition does not belong to an open transaction of this producer; abort it');
+      return produceError(code, 'the partition does not belong to an open transaction of this producer; abort it');
     }
     default:
-      return refused(error, `the coordinator refused to add the partition to the transaction (${error})`);
+      return produceError(error, `the coordinator refused to add the partition to the transaction (${error})`);
   }
 }

@@ -77,7 +77,7 @@ export async function letterBatch(
  * Returns what to send after the topic has refused these letters: the first half of them, or the only one without its
  * content. Undefined when nothing more can be left out.
  */
-export function reduced(refused: readonly DeadLetter[], refusal: string): readonly DeadLetter[] | undefined {
+export function reduceLetters(refused: readonly DeadLetter[], refusal: string): readonly DeadLetter[] | undefined {
   if (refused.length > 1) return refused.slice(0, Math.ceil(refused.length / 2));
   const letter = present(refused[0], 'a letter of a batch');
   if (typeof letter.content !== 'object') return undefined;

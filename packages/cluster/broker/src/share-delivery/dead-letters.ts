@@ -22,7 +22,7 @@ import { ApiService, ControllerService, CreateTopicsRequest, NewTopic, ProduceIt
 import { type BatchProducer, sequenceAfter } from '@moldau/records';
 import { changeMetadata } from '../controller-link/controller-requests.ts';
 import type { Partition } from '../partition/partition.ts';
-import { type DeadLetter, type LetterBatch, letterBatch, reduced } from './dead-letter.ts';
+import { type DeadLetter, type LetterBatch, letterBatch, reduceLetters } from './dead-letter.ts';
 import { withContent } from './dead-letter-content.ts';
 import type { ShareContext } from './share-context.ts';
 import type { DeadRecord } from './share-partition.ts';
@@ -37,8 +37,8 @@ const ANSWER_MS_MAX = WRITE_TIMEOUT_MS + 5000;
 const RETRY_MS = { msMin: 100, msMax: 5000 };
 /** Time between two log lines about letters that wait. */
 const REPORT_EVERY_MS = 60_000;
-/** Refusals that other letters, or the same without their content, may not meet. */
-const ABOUT_CONTENT: ReadonlySet<ErrorCode> = new Set(['MESSAGE_TOO_LARGE', 'INVALID_RECORD']);
+/** Errors that the content of a letter causes. Other letters, or the same one without its content, may succeed. */
+const CONTENT_ERRORS: ReadonlySet<ErrorCode> = new Set(['MESSAGE_TOO_LARGE', 'INVALID_RECORD']);
 
 /** The producer of one partition of a dead-letter topic. */
 interface Sender {
@@ -140,8 +140,8 @@ export class DeadLetters {
         }
         return await this.#send(sender, batch);
       } catch (error) {
-        const isAboutContent = error instanceof RequestError && ABOUT_CONTENT.has(error.code);
-        const fewer = isAboutContent ? reduced(batch.letters, error.message) : undefined;
+        const isAboutContent = error instanceof RequestError && CONTENT_ERRORS.has(error.code);
+        const fewer = isAboutContent ? reduceLetters(batch.letters, error.message) : undefined;
         if (fewer === undefined) throw error;
         letters = fewer;
       }
@@ -194,7 +194,7 @@ export class DeadLetters {
       if (!(error instanceof RequestError)) throw error;
       if (error.retriable) sender.unconfirmed = batch;
       // The sequence may be used up. Another batch with it could be taken for a duplicate, and be lost.
-      else if (sender.unconfirmed !== undefined || !ABOUT_CONTENT.has(error.code)) this.#sender = undefined;
+      else if (sender.unconfirmed !== undefined || !CONTENT_ERRORS.has(error.code)) this.#sender = undefined;
       throw error;
     }
     const baseSequence = sequenceAfter(sender.producer.baseSequence, batch.letters.length);

@@ -79,9 +79,9 @@ function dueOf(reader: ByteReader, timestampMs: number): number {
       skipNullable(reader);
       continue;
     }
-    const name = textOf(reader.bytes(nameBytes));
+    const name = decodeText(reader.bytes(nameBytes));
     const valueBytes = reader.varint();
-    const value = valueBytes < 0 ? '' : textOf(reader.bytes(valueBytes));
+    const value = valueBytes < 0 ? '' : decodeText(reader.bytes(valueBytes));
     if (name === DELIVER_AT) dueMs = parseDeliverAt(value) ?? dueMs;
     else if (name === DELIVER_AFTER) {
       const delayMs = parseDuration(value);
@@ -97,7 +97,7 @@ function skipNullable(reader: ByteReader): void {
 }
 
 /** Returns an empty text for bytes that are not UTF-8. */
-function textOf(bytes: Uint8Array): string {
+function decodeText(bytes: Uint8Array): string {
   try {
     return utf8Decode(bytes);
   } catch {

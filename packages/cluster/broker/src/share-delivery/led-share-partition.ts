@@ -97,7 +97,10 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   readonly #context: ShareContext;
   readonly #leader: PartitionLeader;
   readonly #ended: (ended: LedSharePartition) => void;
-  /** Each request with the time that the lease must cover for it. A slow write therefore cannot keep it waiting forever. */
+  /**
+   * The waiting requests, each with the time that the lease must cover. That time is fixed, so a slow write cannot
+   * delay a request forever.
+   */
   readonly #queue = new Map<RecordsRequest, number>();
   #answers: WaitingAnswer[] = [];
   #state: SharePartition | undefined;
@@ -199,7 +202,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#context.requests.turn.send(this);
     if (result.change === 0) return Promise.resolve(undefined);
     const count = acknowledgements.reduce((sum, { first, end }) => sum + end - first, 0);
-    return this.#confirmed(result.change, count);
+    return this.#awaitStored(result.change, count);
   }
 
   /** Whether one of the acknowledgements is a renewal, and the group allows none. */
@@ -207,7 +210,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     return !this.config.allowsRenewals && acknowledgements.some(({ type }) => type === 'renew');
   }
 
-  /** The member has left: its records are available for others. */
+  /** Makes the records of a member that has left available for others. */
   releaseAll(memberId: string): void {
     this.#state?.releaseAll(memberId);
     this.#context.requests.turn.send(this);
@@ -226,7 +229,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       if (!this.#isPreparing) this.#queue.set(request, now.ms);
     }
     this.#state.rules = this.#rules;
-    if (stalledMs > 0 && this.#state.locks > 0) this.#state.prolong(stalledMs);
+    if (stalledMs > 0 && this.#state.locks > 0) this.#state.extendLocks(stalledMs);
     if (this.#state.tick(now)) this.#context.requests.turn.send(this);
   }
 
@@ -254,7 +257,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#serve();
     if (this.#hasEnded) return;
     if (!this.#isWriting) this.#write().catch(this.#context.requests.stopProcess);
-    if (!this.#isBurying) this.#bury().catch(this.#context.requests.stopProcess);
+    if (!this.#isBurying) this.#writeDeadLetters().catch(this.#context.requests.stopProcess);
   }
 
   #now(): ShareNow {
@@ -293,7 +296,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         read.then((ready) => this.#readEnded(ready)).catch((error: unknown) => this.#readFailed(error));
         return;
       }
-      this.#hand(read);
+      this.#deliverBatches(read);
       // The next request continues in another turn, so that other work is not held up.
       if (this.#queue.size > 0) this.#context.requests.turn.send(this);
       return;
@@ -307,7 +310,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#context.requests.turn.send(this);
   }
 
-  /** The coordinator has accepted a request that was sent at this time. */
+  /** Renews the lease, after the coordinator has accepted a request that was sent at `sentMs`. */
   #leaseRenewed(sentMs: number): void {
     this.#leaseEndMs = sentMs + LEASE_MS;
     if (!this.#isRenewing) return;
@@ -323,7 +326,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #readEnded(ready: ReadBatches): void {
     this.#isReading = false;
     if (this.#hasEnded) ready.read.release();
-    else this.#hand(ready);
+    else this.#deliverBatches(ready);
     this.#passOver();
     this.#context.requests.turn.send(this);
   }
@@ -381,7 +384,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   }
 
   /** Acquires the records for the first request that still wants some. */
-  #hand({ from, read, batches }: ReadBatches): void {
+  #deliverBatches({ from, read, batches }: ReadBatches): void {
     for (const [request, sinceMs] of this.#queue) {
       if (sinceMs >= this.#leaseEndMs) break;
       const wanted = request.wants();
@@ -483,14 +486,14 @@ export class LedSharePartition implements PartitionReader, TurnTask {
    * Copies records that are given up to the dead-letter topic. Each batch follows a write of the state. So a record with
    * a letter is never delivered again, a failover doubles one batch at most, and a leader that is replaced stops.
    */
-  async #bury(): Promise<void> {
+  async #writeDeadLetters(): Promise<void> {
     const state = this.#state;
     if (state === undefined) return;
     this.#isBurying = true;
     while (!this.#hasEnded) {
       const dead = state.deadLetters(DEAD_LETTERS_MAX);
       if (dead.length === 0) break;
-      const confirmed = this.#confirmed(state.touch(), 0);
+      const confirmed = this.#awaitStored(state.touch(), 0);
       this.#context.requests.turn.send(this);
       if ((await confirmed) !== undefined || this.#hasEnded) {
         await sleep(this.#context.timers, RETRY_MS.msMax);
@@ -508,7 +511,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   }
 
   /** Resolves when the change is stored and no predecessor delivers, or with the error. `count`: acknowledged records. */
-  #confirmed(change: number, count: number): Promise<ErrorCode | undefined> {
+  #awaitStored(change: number, count: number): Promise<ErrorCode | undefined> {
     return new Promise((done) => {
       this.#answers.push({ change, count, deadlineMs: this.#now().ms + ANSWER_MS_MAX, done });
     });

@@ -96,7 +96,7 @@ export class ShareDelivery {
     return led;
   }
 
-  /** The member has left, or its connection is lost. Its records are available for others. */
+  /** Makes the records of a member available for others, after it has left or lost its connection. */
   leave(groupId: string, memberId: string): void {
     for (const led of this.#led.values()) {
       if (led.key.groupId === groupId && led.members.delete(memberId)) led.releaseAll(memberId);

@@ -111,7 +111,7 @@ export class SharePartition {
   constructor(rules: ShareRules, stored: { readonly startOffset: Offset; readonly batches: readonly StateBatch[] }) {
     this.rules = rules;
     this.#storedStart = stored.startOffset;
-    this.#runs = new RecordRuns(stored.startOffset, joined);
+    this.#runs = new RecordRuns(stored.startOffset, mergeStates);
     for (const { first, end, state: kind, deliveryCount, dueMs } of stored.batches) {
       if (end <= this.#runs.endOffset) continue;
       this.#runs.append(first, UNREAD);
@@ -243,7 +243,7 @@ export class SharePartition {
   }
 
   /** Prolongs all locks, because their members could not reach the leader for this time. */
-  prolong(ms: number): void {
+  extendLocks(ms: number): void {
     this.#runs.update(this.startOffset, this.endOffset, (state) =>
       state.kind === 'acquired' ? { ...state, lockEndMs: state.lockEndMs + ms } : state,
     );
@@ -281,7 +281,7 @@ export class SharePartition {
     return dead;
   }
 
-  /** These records of {@link deadLetters} were copied to the dead-letter topic. */
+  /** Archives records of {@link deadLetters} that were copied to the dead-letter topic. */
   archived(offsets: readonly Offset[]): void {
     if (offsets.length === 0) return;
     const change = ++this.#change;
@@ -389,7 +389,7 @@ export class SharePartition {
  * Returns the state of two neighbours as one run, which is stored again if either has changed. Records that are done are
  * joined however they ended: behind one waiting record they would otherwise use up the runs.
  */
-function joined(left: RecordState, right: RecordState): RecordState | undefined {
+function mergeStates(left: RecordState, right: RecordState): RecordState | undefined {
   const isSame =
     left.kind === right.kind &&
     left.deliveryCount === right.deliveryCount &&

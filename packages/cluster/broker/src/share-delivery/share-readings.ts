@@ -30,13 +30,13 @@ export function readBatch(
   if (compressionCodec(header) !== 0 || header.sizeBytes > AT_ONCE_BYTES_MAX) {
     return decompressedRecords(ports, batch, header)
       .then((records) => inSteps(deliveryTimes(records, header), ports.timers))
-      .catch((error: unknown) => unreadable(error, end));
+      .catch((error: unknown) => readingsOfMalformed(error, end));
   }
   try {
     const steps = deliveryTimes(batch.subarray(BATCH_HEADER_BYTES), header);
     for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
   } catch (error) {
-    return unreadable(error, end);
+    return readingsOfMalformed(error, end);
   }
 }
 
@@ -50,7 +50,7 @@ export function isAborted(header: BatchHeader, transactions: readonly AbortedTra
 }
 
 /** Malformed records are delivered as they are. The member reports them, as it does for other groups. */
-function unreadable(error: unknown, end: number): readonly ReadRecords[] {
+function readingsOfMalformed(error: unknown, end: number): readonly ReadRecords[] {
   if (!(error instanceof MalformedBytesError)) throw error;
   return [{ end, due: 0 }];
 }

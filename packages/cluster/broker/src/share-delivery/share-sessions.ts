@@ -63,9 +63,9 @@ export class ShareSessions {
     const opened = this.acknowledge(request);
     if (opened.kind !== 'open') return opened;
     const { partitions } = opened.session;
-    for (const each of added) if (partitions.size < PARTITIONS_MAX) partitions.set(nameOf(each), each);
+    for (const each of added) if (partitions.size < PARTITIONS_MAX) partitions.set(partitionKey(each), each);
     // A request with the last acknowledgements of a partition names it in both lists. It is forgotten, as in Kafka.
-    for (const each of forgotten) partitions.delete(nameOf(each));
+    for (const each of forgotten) partitions.delete(partitionKey(each));
     // The next request begins with another partition, so that each of them gets its turn.
     const [first] = partitions;
     if (first !== undefined) {
@@ -82,7 +82,7 @@ export class ShareSessions {
     epoch,
   }: Pick<ShareSessionRequest, 'groupId' | 'memberId' | 'epoch'>): OpenedShareSession {
     if (epoch === FIRST_EPOCH) return { kind: 'refused', code: 'INVALID_SHARE_SESSION_EPOCH' };
-    const session = this.#sessions.get(keyOf(groupId, memberId));
+    const session = this.#sessions.get(sessionKey(groupId, memberId));
     if (session === undefined) return { kind: 'refused', code: 'SHARE_SESSION_NOT_FOUND' };
     if (epoch === LAST_EPOCH) return { kind: 'last', session };
     if (epoch !== session.epoch) return { kind: 'refused', code: 'INVALID_SHARE_SESSION_EPOCH' };
@@ -92,7 +92,7 @@ export class ShareSessions {
 
   end(session: ShareSession): void {
     const { groupId, memberId } = session;
-    const key = keyOf(groupId, memberId);
+    const key = sessionKey(groupId, memberId);
     if (this.#sessions.get(key) !== session) return;
     this.#sessions.delete(key);
     session.forget();
@@ -100,12 +100,12 @@ export class ShareSessions {
   }
 
   #create({ groupId, memberId, added, whenDisconnected }: ShareSessionRequest): OpenedShareSession {
-    const key = keyOf(groupId, memberId);
+    const key = sessionKey(groupId, memberId);
     const before = this.#sessions.get(key);
     // The member has started again: it does not know the records that it had.
     if (before !== undefined) this.end(before);
     if (this.#sessions.size >= this.#sessionsMax) return { kind: 'refused', code: 'SHARE_SESSION_LIMIT_REACHED' };
-    const partitions = new Map(added.slice(0, PARTITIONS_MAX).map((each) => [nameOf(each), each]));
+    const partitions = new Map(added.slice(0, PARTITIONS_MAX).map((each) => [partitionKey(each), each]));
     const session: ShareSession = { groupId, memberId, epoch: 1, partitions, forget: () => undefined };
     session.forget = whenDisconnected(() => this.end(session));
     this.#sessions.set(key, session);
@@ -113,10 +113,10 @@ export class ShareSessions {
   }
 }
 
-function keyOf(groupId: string, memberId: string): string {
+function sessionKey(groupId: string, memberId: string): string {
   return `${memberId} ${groupId}`;
 }
 
-function nameOf({ topicId, partition }: SharedPartition): string {
+function partitionKey({ topicId, partition }: SharedPartition): string {
   return `${topicId} ${partition}`;
 }

@@ -134,7 +134,7 @@ function ofPartitions({ image, timeline, starts }: ProblemSources, subject: Subj
       const ofTopic = troubled.get(topic);
       for (const partition of ofTopic === undefined ? [] : partitions) {
         const found = ofTopic?.get(partition);
-        if (found !== undefined && explains(event, found)) found.cause = event;
+        if (found !== undefined && explainsProblem(event, found)) found.cause = event;
       }
     }
   }
@@ -154,7 +154,7 @@ function ofPartitions({ image, timeline, starts }: ProblemSources, subject: Subj
       cause: why,
     });
     const found = getOrCreate(alike, `${problem.summary}\n${why}`, () => ({ problem, topics: new AffectedTopics() }));
-    found.problem = { ...found.problem, ...earlier(found.problem, problem) };
+    found.problem = { ...found.problem, ...earlierSince(found.problem, problem) };
     found.topics.add(topic, state.partition);
   }
   return [...alike.values()].map(({ problem, topics }) => ({ ...problem, ...firstPartitions(topics.sorted()) }));
@@ -179,7 +179,7 @@ function troubledPartitions(image: ClusterImage, subject: Subject): Map<string, 
   return troubled;
 }
 
-function explains({ kind, nodeIds: [brokerId = -1], lastTimeMs }: ClusterEvent, found: Troubled): boolean {
+function explainsProblem({ kind, nodeIds: [brokerId = -1], lastTimeMs }: ClusterEvent, found: Troubled): boolean {
   const isOffline = found.kind === 'offline';
   const sinceMs = found.starts.get(isOffline ? 'offline' : 'under-replicated') ?? 0;
   if (lastTimeMs < sinceMs - CAUSE_AGE_MS_MAX) return false;
@@ -197,7 +197,7 @@ function sinceOf(knownMs: number | undefined, event: ClusterEvent | undefined): 
   return { sinceMs: knownMs ?? event?.lastTimeMs, isSinceExact: knownMs !== undefined, cause: event?.cause ?? '' };
 }
 
-function earlier(one: Since, other: Since): Omit<Since, 'cause'> {
+function earlierSince(one: Since, other: Since): Omit<Since, 'cause'> {
   const known = [one.sinceMs, other.sinceMs].filter((each) => each !== undefined);
   return {
     sinceMs: known.length === 0 ? undefined : Math.min(...known),

@@ -33,7 +33,7 @@ export function selectEvents(
     .filter(({ event }) => event.lastTimeMs >= sinceMs && event.timeMs < untilMs && subject.includesNode(event.nodeIds))
     .map(({ event, metadataOffset }) => ({
       event,
-      place: `${padded(event.timeMs)}.${padded(metadataOffset)}.${event.id}`,
+      place: `${zeroPad(event.timeMs)}.${zeroPad(metadataOffset)}.${event.id}`,
     }))
     .filter(({ place }) => after === '' || place < after)
     .sort((left, right) => (left.place < right.place ? 1 : -1));
@@ -74,6 +74,6 @@ function visiblePart(event: ClusterEvent, subject: Subject): ClusterEvent | unde
   return shown.partitionCount === 0 ? undefined : { ...event, ...shown };
 }
 
-function padded(number: number): string {
+function zeroPad(number: number): string {
   return String(Math.max(0, number)).padStart(16, '0');
 }

@@ -7,7 +7,7 @@ import { type Access, enforce } from '../authorization/access.ts';
 /** Partitions that a response names for one event or problem. */
 const NAMED_PARTITIONS_MAX = 100;
 
-/** What a client asks about, and what it may see of that. */
+/** The part of the cluster that a client asks about, limited to what the client may see. */
 export class Subject {
   readonly filter: SubjectFilter;
   readonly access: Access;

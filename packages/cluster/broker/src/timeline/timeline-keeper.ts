@@ -28,7 +28,7 @@ export class TimelineKeeper {
   readonly #link: ControllerLink;
   readonly #timeline: Timeline;
   readonly #store: TimelineStore;
-  /** Each ends a pause or a wait for a change. */
+  /** Callbacks, each of which ends a pause or a wait for a change. */
   readonly #sleepers = new Set<() => void>();
   /** The run of the active controller; empty until it has answered. */
   #controllerRun = '';

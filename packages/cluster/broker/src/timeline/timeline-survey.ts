@@ -19,7 +19,7 @@ type SurveyPorts = Pick<Ports, 'rpc' | 'clock' | 'logger' | 'stopProcess'>;
 
 /** Why a node has not answered. */
 export interface Silence extends SilentNode {
-  /** It runs, but has no time line. */
+  /** Whether the node runs, but in a version without a timeline. */
   readonly isOld: boolean;
 }
 

@@ -229,7 +229,7 @@ export class TestController {
         else stream.close({ code: 'failed', message: this.feedRefusal });
       },
       onReady: () => feed.onReady(),
-      onClose: (reason) => feed.onClose(reason),
+      onClose: (...close) => feed.onClose(...close),
     };
   }
 }

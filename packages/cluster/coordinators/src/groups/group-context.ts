@@ -11,7 +11,7 @@ export interface GroupContext extends CoordinatorPorts {
   readonly settings: GroupSettings;
   readonly timesOf: (type: ModernGroupType, groupId: string) => MemberTimes;
   readonly counters: GroupCounters;
-  /** For the time line. */
+  /** Records events on the timeline. */
   readonly events: { rebalanced(groupId: string, rebalance: Rebalance): void };
   readonly patterns: TopicPatterns;
   /** Whether this broker may coordinate another group. */

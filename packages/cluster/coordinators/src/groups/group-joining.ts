@@ -31,7 +31,7 @@ export class GroupJoining {
     if (error !== undefined) this.#refuse(join, error);
     else if (join.memberId === '') this.#first(join, now);
     else if (this.#body.pending.has(join.memberId)) this.#add(join.memberId, join, now);
-    else this.#again(join, now);
+    else this.#rejoin(join, now);
   }
 
   #fault(join: JoinRequest): ErrorCode | undefined {
@@ -89,11 +89,11 @@ export class GroupJoining {
     body.roster.setJoin(member, join.ticket);
     member.sessionDeadlineMs = now.ms + NEW_MEMBER_JOIN_MS;
     body.due(member.sessionDeadlineMs);
-    this.#rebalance.newcomer();
+    this.#rebalance.memberAdded();
     this.#rebalance.prepare(now, `member ${memberId} joined`);
   }
 
-  #again(join: JoinRequest, now: GroupNow): void {
+  #rejoin(join: JoinRequest, now: GroupNow): void {
     const body = this.#body;
     const member = body.roster.get(join.memberId);
     assert(member !== undefined, 'a known member joins again', { memberId: join.memberId });

@@ -18,12 +18,12 @@ export function* groupProgress(shards: readonly GroupShard[]): Iterable<GroupPro
       if (shard.hasEnded || shard.fault !== undefined) break;
       const members = (shard.modern.groups.get(groupId) ?? shard.groups.get(groupId))?.size ?? 0;
       const offsets = shard.offsets.get(groupId);
-      yield { groupId, members, offsets: offsets === undefined ? [] : committed(offsets) };
+      yield { groupId, members, offsets: offsets === undefined ? [] : committedOffsets(offsets) };
     }
   }
 }
 
-function committed(offsets: GroupOffsets): GroupProgress['offsets'] {
+function committedOffsets(offsets: GroupOffsets): GroupProgress['offsets'] {
   const found: GroupProgress['offsets'][number][] = [];
   for (const topic of offsets.topics()) {
     for (const partition of offsets.partitionsOf(topic)) {

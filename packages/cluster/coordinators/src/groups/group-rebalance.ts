@@ -27,7 +27,7 @@ export class GroupRebalance {
   }
 
   /** Called when a new member has joined. */
-  newcomer(): void {
+  memberAdded(): void {
     const { state, generation } = this.#body;
     if (state === 'PreparingRebalance' && generation === 0) this.#hasNewcomer = true;
   }

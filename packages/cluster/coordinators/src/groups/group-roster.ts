@@ -20,7 +20,7 @@ export interface Member {
   /** Set while the member waits for the answer to a join. */
   joinTicket: number | undefined;
   syncTicket: number | undefined;
-  /** The member has not been in a generation yet, so it cannot send heartbeats. */
+  /** Whether the member has not been in a generation yet, so that it cannot send heartbeats. */
   isNew: boolean;
   sessionDeadlineMs: number;
 }

@@ -283,7 +283,7 @@ export class GroupShard extends Shard<GroupRecord> {
     const [snapshot] = this.snapshots;
     if (snapshot !== undefined) {
       const [group, value] = snapshot;
-      this.step(group, () => this.write([{ kind: 'group', group, value }], ignored));
+      this.step(group, () => this.write([{ kind: 'group', group, value }], ignoreOutcome));
       return;
     }
     for (const [group, offsets] of this.offsets) {
@@ -295,7 +295,9 @@ export class GroupShard extends Shard<GroupRecord> {
           record.group === group &&
           record.topic === topic &&
           record.partition === partition;
-        this.log.step(concerns, () => this.write([{ kind: 'offset', group, topic, partition, value: entry }], ignored));
+        this.log.step(concerns, () =>
+          this.write([{ kind: 'offset', group, topic, partition, value: entry }], ignoreOutcome),
+        );
         return;
       }
     }
@@ -308,7 +310,7 @@ export class GroupShard extends Shard<GroupRecord> {
       const gone = [...offsets.latest()].filter(
         ({ topic, partition }) => names.has(topic) && !offsets.isPending(topic, partition),
       );
-      if (gone.length > 0) this.log.step(isOfGroup(groupId), () => this.delete(groupId, gone, ignored));
+      if (gone.length > 0) this.log.step(isOfGroup(groupId), () => this.delete(groupId, gone, ignoreOutcome));
     }
   }
 
@@ -520,7 +522,7 @@ function expiryRule(group: Group): ExpiryRule {
   return topics === undefined ? { kind: 'never' } : { kind: 'unread', topics };
 }
 
-/** The outcome does not matter, since the write is repeated at the next check if necessary. */
-function ignored(): void {
+/** The callback of a write that the next check repeats if it fails. */
+function ignoreOutcome(): void {
   return;
 }

@@ -105,7 +105,7 @@ export interface SyncAnswer {
 export type GroupEffect =
   | { readonly kind: 'joined'; readonly ticket: number; readonly answer: JoinAnswer }
   | { readonly kind: 'synced'; readonly ticket: number; readonly answer: SyncAnswer }
-  /** For the time line. */
+  /** An event for the timeline. */
   | ({ readonly kind: 'rebalanced' } & Rebalance)
   /** The snapshot must be written. {@link Group.persisted} then gets the outcome. */
   | { readonly kind: 'persist'; readonly token: number; readonly snapshot: GroupSnapshot };

@@ -85,7 +85,7 @@ export interface CoordinatorLogEvents<R> {
   readonly ended: () => void;
   /** Called for each record that was in the log when this coordinator began, in order. */
   readonly replayed: (record: R, place: RecordPlace) => void;
-  /** All of them are replicated, so the loaded state is final. Called once. */
+  /** Called once, when all replayed records are replicated, so that the loaded state is final. */
   readonly loaded: () => void;
   /** The log cannot be read now. It is replayed again from its start later: the state so far must be dropped. */
   readonly loadFailed: (error: RequestError | DiskError) => void;
@@ -505,7 +505,9 @@ export class CoordinatorLog<R> implements ReplicaListener {
     );
   }
 
-  /** Only markers are appended by others. Clients cannot produce to the topics of coordinators. */
+  /**
+   * Applies the batches that others have appended. They are all markers, since clients cannot produce to these topics.
+   */
   #applyMarkers({ parts, bytes, nextOffset, release }: ReadResult, end: Offset): void {
     for (const part of parts) {
       for (const { header, position } of splitBatches(part)) {
@@ -626,7 +628,7 @@ export class CoordinatorLog<R> implements ReplicaListener {
   }
 }
 
-/** The replay has logged the records that cannot be read, and no state comes from them. */
+/** Runs a read and ignores malformed records. The replay has logged those, and no state comes from them. */
 function ifReadable(read: () => void): void {
   try {
     read();

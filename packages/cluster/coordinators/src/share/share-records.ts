@@ -79,9 +79,9 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
       .int64(end - 1)
       .int8(STATES.get(state) ?? 0)
       .int16(deliveryCount);
-    tagged(writer, dueMs);
+    writeTaggedFields(writer, dueMs);
   }
-  tagged(writer, value.sequence);
+  writeTaggedFields(writer, value.sequence);
   return writer.finish();
 }
 
@@ -118,7 +118,7 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
 }
 
 /** Writes the tagged fields of a structure: none, or one number. */
-function tagged(writer: ByteWriter, value: number): void {
+function writeTaggedFields(writer: ByteWriter, value: number): void {
   if (value === 0) writer.uint8(0);
   else writer.uint8(1).uint8(TAG).uint8(INT64_BYTES).int64(value);
 }

@@ -22,7 +22,7 @@ import type { BrokerChannels } from '../runtime/broker-channels.ts';
 import type { InternalTopic } from '../runtime/internal-topic.ts';
 import { coordinatorKey, type SharePartitionKey } from './share-records.ts';
 import type { Writer } from './share-state.ts';
-import { decodedBatches, encodedBatch } from './share-state-coordinator.ts';
+import { decodeBatches, encodeBatch } from './share-state-coordinator.ts';
 import type { StateBatch, StateChanges } from './state-batch.ts';
 
 /** Timestamp that stands for the high watermark. */
@@ -54,7 +54,7 @@ export class ShareStateClient {
     const response = await this.#call(await this.#coordinatorOf(key), method, { ...key, leaderEpoch });
     check(response.errorCode);
     const { stateEpoch, sequence, startOffset } = response;
-    const batches = decodedBatches(response.batches);
+    const batches = decodeBatches(response.batches);
     if (batches === undefined)
       throw new RequestError('UNKNOWN_SERVER_ERROR', 'the stored state of a share group is invalid');
     return { stateEpoch, sequence, startOffset, batches };
@@ -66,7 +66,7 @@ export class ShareStateClient {
     { stateEpoch, leaderEpoch, sequence }: Writer,
     { startOffset, batches }: Omit<StateChanges, 'change'>,
   ): Promise<void> {
-    const request = { ...key, stateEpoch, leaderEpoch, sequence, startOffset, batches: batches.map(encodedBatch) };
+    const request = { ...key, stateEpoch, leaderEpoch, sequence, startOffset, batches: batches.map(encodeBatch) };
     const method = ShareCoordinationService.writeShareState;
     check((await this.#call(await this.#coordinatorOf(key), method, request)).errorCode);
   }

@@ -41,7 +41,7 @@ export class ShareStateCoordinator {
     this.shards = new Shards({ clock: ports.clock, topic, expiryCheckMs: ORPHAN_CHECK_MS, create });
   }
 
-  /** For checkers and tests. */
+  /** Returns the shard of a partition, for checkers and tests. */
   inspect(partition: number): ShareStateShard | undefined {
     return this.shards.get(partition);
   }
@@ -53,18 +53,20 @@ export class ShareStateCoordinator {
         const value = typeof shard === 'string' ? shard : await shard.open(key, leaderEpoch);
         if (typeof value === 'string') return OpenShareStateResponse.create({ errorCode: errorNumber(value) });
         const { stateEpoch, sequence, startOffset } = value;
-        const batches = value.batches.map(encodedBatch);
+        const batches = value.batches.map(encodeBatch);
         return { errorCode: NO_ERROR, stateEpoch, sequence, startOffset, batches };
       }),
       unaryHandler(ShareCoordinationService.writeShareState, async (request) => {
         const shard = this.#shardOf(request);
         if (typeof shard === 'string') return { errorCode: errorNumber(shard) };
-        const batches = decodedBatches(request.batches);
+        const batches = decodeBatches(request.batches);
         if (batches === undefined || request.sequence >= SEQUENCE_END)
           return { errorCode: errorNumber('INVALID_REQUEST') };
         const { groupId, topicId, partition, startOffset } = request;
         return {
-          errorCode: outcome(await shard.write({ groupId, topicId, partition }, request, { startOffset, batches })),
+          errorCode: toErrorNumber(
+            await shard.write({ groupId, topicId, partition }, request, { startOffset, batches }),
+          ),
         };
       }),
       unaryHandler(ShareCoordinationService.resetShareStates, async ({ groupId, states }) => {
@@ -77,7 +79,7 @@ export class ShareStateCoordinator {
               : await shard.reset(key, startOffset < 0 ? 'deleted' : startOffset);
           }),
         );
-        return { errorCodes: errors.map(outcome) };
+        return { errorCodes: errors.map(toErrorNumber) };
       }),
       unaryHandler(ShareCoordinationService.listShareStates, ({ groupId }) => Promise.resolve(this.#list(groupId))),
     ];
@@ -104,12 +106,12 @@ export class ShareStateCoordinator {
   }
 }
 
-export function encodedBatch({ first, end, ...rest }: StateBatch): ShareStateBatch {
+export function encodeBatch({ first, end, ...rest }: StateBatch): ShareStateBatch {
   return { firstOffset: first, endOffset: end, ...rest };
 }
 
 /** Returns undefined when the batches are not in order, overlap, or have a state or a count that cannot be stored. */
-export function decodedBatches(batches: readonly ShareStateBatch[]): StateBatch[] | undefined {
+export function decodeBatches(batches: readonly ShareStateBatch[]): StateBatch[] | undefined {
   const decoded: StateBatch[] = [];
   let from = 0;
   for (const { firstOffset: first, endOffset: end, state, deliveryCount, dueMs } of batches) {
@@ -121,6 +123,6 @@ export function decodedBatches(batches: readonly ShareStateBatch[]): StateBatch[
   return decoded;
 }
 
-function outcome(error: ErrorCode | undefined): number {
+function toErrorNumber(error: ErrorCode | undefined): number {
   return error === undefined ? NO_ERROR : errorNumber(error);
 }

@@ -21,7 +21,7 @@ type Outcome = (error: ErrorCode | undefined) => void;
 interface StateEntry {
   readonly key: SharePartitionKey;
   readonly state: ShareState;
-  /** The topic was missing in the metadata at the last check. */
+  /** Whether the topic was missing in the metadata at the last check. */
   isOrphan: boolean;
 }
 

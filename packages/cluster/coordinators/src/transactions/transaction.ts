@@ -121,16 +121,16 @@ export function initialize(
   if (transaction === undefined) {
     // Also for a producer that recovers: its transactional id has expired.
     if (newProducerId === undefined) return NEEDS_ID;
-    return { kind: 'changed', next: created(newProducerId, timeoutMs, context) };
+    return { kind: 'changed', next: newTransaction(newProducerId, timeoutMs, context) };
   }
   const isCurrent = current !== undefined && checkProducer(transaction, current) === undefined;
   const isRepeated = current !== undefined && !isCurrent && isSame(current, transaction.previous);
-  if (current !== undefined && !isCurrent && !isRepeated) return refused('PRODUCER_FENCED');
+  if (current !== undefined && !isCurrent && !isRepeated) return rejection('PRODUCER_FENCED');
   const { state } = transaction;
-  if (state === 'PrepareCommit' || state === 'PrepareAbort') return refused('CONCURRENT_TRANSACTIONS');
+  if (state === 'PrepareCommit' || state === 'PrepareAbort') return rejection('CONCURRENT_TRANSACTIONS');
   if (state === 'Ongoing') {
     // A late request: the producer has got its answer and goes on.
-    if (isRepeated) return refused('PRODUCER_FENCED');
+    if (isRepeated) return rejection('PRODUCER_FENCED');
     // The producer itself may continue after the abort; any other one fences it.
     const decision = isCurrent
       ? prepare(transaction, { committed: false, raises: true }, context)
@@ -156,14 +156,14 @@ export function addPartitions(
   context: DecisionContext & { readonly partitionsMax: number },
 ): Decision {
   const error = checkProducer(transaction, from);
-  if (error !== undefined || transaction === undefined) return refused(error ?? 'INVALID_PRODUCER_ID_MAPPING');
+  if (error !== undefined || transaction === undefined) return rejection(error ?? 'INVALID_PRODUCER_ID_MAPPING');
   const { state } = transaction;
-  if (state === 'PrepareCommit' || state === 'PrepareAbort') return refused('CONCURRENT_TRANSACTIONS');
+  if (state === 'PrepareCommit' || state === 'PrepareAbort') return rejection('CONCURRENT_TRANSACTIONS');
   const isOpen = state === 'Ongoing';
   const before = isOpen ? transaction.partitions : NO_PARTITIONS;
   const partitions = union(before, added);
   if (partitionCount(partitions) === partitionCount(before)) return UNCHANGED;
-  if (partitionCount(partitions) > context.partitionsMax) return refused('TRANSACTION_ABORTABLE');
+  if (partitionCount(partitions) > context.partitionsMax) return rejection('TRANSACTION_ABORTABLE');
   const startedMs = isOpen ? transaction.startedMs : context.ageMs;
   return change(transaction, { state: 'Ongoing', partitions, startedMs }, context);
 }
@@ -187,25 +187,25 @@ export function verifyPartition(
 
 /** EndTxn. Unchanged: this request was carried out before, and gets the same answer. */
 export function end(transaction: Transaction | undefined, request: EndRequest, context: DecisionContext): Decision {
-  if (transaction === undefined) return refused('INVALID_PRODUCER_ID_MAPPING');
+  if (transaction === undefined) return rejection('INVALID_PRODUCER_ID_MAPPING');
   const { committed, canRaiseEpoch } = request;
   const { state } = transaction;
   const isEnding = state !== 'Empty' && state !== 'Ongoing';
   if (isEnding && canRaiseEpoch && isSame(request, transaction.previous)) return repeatedEnd(state, committed);
   const error = checkProducer(transaction, request);
-  if (error !== undefined) return refused(error);
+  if (error !== undefined) return rejection(error);
   // Without a raised epoch, a repeated request cannot be told from the next one.
   if (!canRaiseEpoch && state !== 'Ongoing') {
-    return state === 'Empty' ? refused('INVALID_TXN_STATE') : repeatedEnd(state, committed);
+    return state === 'Empty' ? rejection('INVALID_TXN_STATE') : repeatedEnd(state, committed);
   }
-  if (state === 'PrepareCommit' || state === 'PrepareAbort') return refused('CONCURRENT_TRANSACTIONS');
-  if (state !== 'Ongoing' && committed) return refused('INVALID_TXN_STATE');
+  if (state === 'PrepareCommit' || state === 'PrepareAbort') return rejection('CONCURRENT_TRANSACTIONS');
+  if (state !== 'Ongoing' && committed) return rejection('INVALID_TXN_STATE');
   return prepare(transaction, { committed, raises: canRaiseEpoch }, context);
 }
 
 /** Aborts an open transaction and fences its producer, for another producer, an operator, or after its timeout. */
 export function fence(transaction: Transaction, context: DecisionContext): Decision {
-  if (transaction.state !== 'Ongoing') return refused('INVALID_TXN_STATE');
+  if (transaction.state !== 'Ongoing') return rejection('INVALID_TXN_STATE');
   // A stored transaction may be open with the highest epoch. Its markers keep it, since no producer can use it again.
   const isEpochRaised = transaction.producerEpoch < PRODUCER_EPOCH_MAX;
   const producerEpoch = transaction.producerEpoch + (isEpochRaised ? 1 : 0);
@@ -218,7 +218,7 @@ export function complete(transaction: Transaction, context: DecisionContext): Tr
   assert(state === 'PrepareCommit' || state === 'PrepareAbort', 'only a decided transaction is completed', { state });
   const next = state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort';
   const to = { state: next, partitions: NO_PARTITIONS, nextProducerId: undefined } as const;
-  return changed(transaction, { ...to, ...producerOf(transaction) }, context);
+  return withChanges(transaction, { ...to, ...producerOf(transaction) }, context);
 }
 
 function partitionCount(partitions: PartitionsByTopic): number {
@@ -227,7 +227,7 @@ function partitionCount(partitions: PartitionsByTopic): number {
   return count;
 }
 
-function created(producerId: ProducerId, timeoutMs: number, { ageMs }: DecisionContext): Transaction {
+function newTransaction(producerId: ProducerId, timeoutMs: number, { ageMs }: DecisionContext): Transaction {
   return {
     state: 'Empty',
     producerId,
@@ -268,8 +268,8 @@ function prepare(
 
 function repeatedEnd(state: Exclude<TransactionState, 'Empty' | 'Ongoing'>, committed: boolean): Decision {
   const wasCommitted = state === 'PrepareCommit' || state === 'CompleteCommit';
-  if (wasCommitted !== committed) return refused('INVALID_TXN_STATE');
-  return state === 'CompleteCommit' || state === 'CompleteAbort' ? UNCHANGED : refused('CONCURRENT_TRANSACTIONS');
+  if (wasCommitted !== committed) return rejection('INVALID_TXN_STATE');
+  return state === 'CompleteCommit' || state === 'CompleteAbort' ? UNCHANGED : rejection('CONCURRENT_TRANSACTIONS');
 }
 
 function checkProducer(transaction: Transaction | undefined, from: ProducerIdentity): ErrorCode | undefined {
@@ -284,10 +284,10 @@ function isSame(one: ProducerIdentity, other: ProducerIdentity | undefined): boo
 }
 
 function change(transaction: Transaction, to: Partial<Transaction>, context: DecisionContext): Decision {
-  return { kind: 'changed', next: changed(transaction, to, context) };
+  return { kind: 'changed', next: withChanges(transaction, to, context) };
 }
 
-function changed(transaction: Transaction, to: Partial<Transaction>, { ageMs }: DecisionContext): Transaction {
+function withChanges(transaction: Transaction, to: Partial<Transaction>, { ageMs }: DecisionContext): Transaction {
   const next = { ...transaction, ...to, updatedMs: ageMs };
   const { state, producerEpoch } = next;
   assert(SUCCESSORS[transaction.state].includes(state), 'a transaction takes only legal steps', {
@@ -304,6 +304,6 @@ function union(partitions: PartitionsByTopic, added: PartitionsByTopic): Partiti
   return all;
 }
 
-function refused(error: ErrorCode): Decision {
+function rejection(error: ErrorCode): Decision {
   return { kind: 'refused', error };
 }

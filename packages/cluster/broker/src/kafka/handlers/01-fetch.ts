@@ -31,7 +31,10 @@ export function fetchHandler(context: KafkaContext): KafkaHandler {
       if (fetching.bytes > 0 && !call.throttle.fits(call, fetching.bytes)) return withoutRecords(opened);
       return respond(new LeaderHints(context.requests, call.listener), opened, fetching, isCommittedOnly);
     };
-    /** The client is over its quota: it fetches the same records again after the throttle time (KIP-219). */
+    /**
+     * The response for a client above its quota, which fetches the same records again after the throttle time
+     * (KIP-219).
+     */
     const withoutRecords = ({ kind, session }: OpenedSession): FetchResponse => {
       // Clients begin a new session after an empty response to a full request.
       if (kind === 'full') sessions.forget(session);
@@ -75,14 +78,14 @@ function respond(
  */
 function isTold(session: FetchSession, of: PartitionFetch, data: PartitionData, kind: 'full' | 'incremental'): boolean {
   const key = partitionKey(of.wanted);
-  const told = session.told.get(key);
+  const sent = session.lastSent.get(key);
   const { highWatermark, logStartOffset = -1 } = data;
   // An error is repeated until it is resolved; after that the partition is reported once more.
-  if (of.refused === undefined) session.told.set(key, { highWatermark, logStartOffset });
-  else session.told.delete(key);
+  if (of.refused === undefined) session.lastSent.set(key, { highWatermark, logStartOffset });
+  else session.lastSent.delete(key);
   if (of.bytes > 0) session.moveBehind(key);
   if (kind === 'full' || of.bytes > 0 || of.refused !== undefined || of.readInstead !== undefined) return true;
-  return told?.highWatermark !== highWatermark || told.logStartOffset !== logStartOffset;
+  return sent?.highWatermark !== highWatermark || sent.logStartOffset !== logStartOffset;
 }
 
 function partitionData(of: PartitionFetch, hints: LeaderHints, isCommittedOnly: boolean): PartitionData {

@@ -4,7 +4,7 @@ import { isInternalTopic, type TopicImage, topicById, topicByName } from '@molda
 import type { Access } from '../../authorization/access.ts';
 import { checkCurrent, unknownTopic } from '../../service/leadership.ts';
 import type { RequestContext } from '../../service/request-context.ts';
-import { clusterOperations, OPERATIONS_UNTOLD, topicOperations } from '../authorized-operations.ts';
+import { clusterOperations, OPERATIONS_NOT_REQUESTED, topicOperations } from '../authorized-operations.ts';
 import { createMissing } from '../auto-creation.ts';
 import { type KafkaContext, liveKafkaNodes } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -69,7 +69,7 @@ function describe(context: KafkaContext, request: MetadataRequest, asking: Askin
     topics: describeTopics(context.requests, asking, request.includeTopicAuthorizedOperations),
     clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
       ? clusterOperations(asking.access)
-      : OPERATIONS_UNTOLD,
+      : OPERATIONS_NOT_REQUESTED,
   };
 }
 
@@ -85,7 +85,7 @@ function describeTopics(
     topicId: topic.topicId,
     isInternal: isInternalTopic(topic.name),
     partitions: topic.partitions.map((state) => partitionFacts(image, state)),
-    topicAuthorizedOperations: withOperations ? topicOperations(access, topic.name) : OPERATIONS_UNTOLD,
+    topicAuthorizedOperations: withOperations ? topicOperations(access, topic.name) : OPERATIONS_NOT_REQUESTED,
   });
   if (wanted.kind === 'all') {
     checkCurrent(requests.isCurrent);

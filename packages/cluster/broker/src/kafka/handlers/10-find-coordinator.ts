@@ -32,22 +32,26 @@ async function coordinatorOf(
   { keyType, call }: { readonly keyType: number; readonly call: KafkaCall },
 ): Promise<Found> {
   if (keyType !== GROUP && keyType !== TRANSACTION)
-    return refused(key, 'INVALID_REQUEST', `there is no coordinator of type ${keyType}`);
+    return errorResult(key, 'INVALID_REQUEST', `there is no coordinator of type ${keyType}`);
   const coordinator = keyType === TRANSACTION ? transactions(call) : groups(call);
   try {
     const broker = await coordinator.find(key);
     const node = kafkaNode(broker, call.listener);
     if (node === undefined) {
-      return refused(key, 'COORDINATOR_NOT_AVAILABLE', `broker ${broker.brokerId} has no listener for Kafka clients`);
+      return errorResult(
+        key,
+        'COORDINATOR_NOT_AVAILABLE',
+        `broker ${broker.brokerId} has no listener for Kafka clients`,
+      );
     }
     const { nodeId, host, port } = node;
     return { key, nodeId, host, port, errorCode: outcomeNumber(undefined), errorMessage: null };
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
-    return refused(key, error.code, error.message);
+    return errorResult(key, error.code, error.message);
   }
 }
 
-function refused(key: string, error: ErrorCode, errorMessage: string): Found {
+function errorResult(key: string, error: ErrorCode, errorMessage: string): Found {
   return { key, nodeId: -1, host: '', port: -1, errorCode: outcomeNumber(error), errorMessage };
 }

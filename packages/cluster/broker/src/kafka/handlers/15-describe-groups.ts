@@ -4,7 +4,7 @@ import { describeGroups, type ResponseInput } from '@moldau/kafka-protocol';
 import type { ClientGroups } from '../../service/client-groups.ts';
 import { Repeats } from '../../service/repeats.ts';
 import type { GroupsOf } from '../../service/services.ts';
-import { groupOperations, OPERATIONS_UNTOLD } from '../authorized-operations.ts';
+import { groupOperations, OPERATIONS_NOT_REQUESTED } from '../authorized-operations.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -22,7 +22,7 @@ export function describeGroupsHandler(groups: GroupsOf): KafkaHandler {
       const areShown = includeAuthorizedOperations && described.errorCode === NO_ERROR;
       return repeats.answer(groupId, {
         ...described,
-        authorizedOperations: areShown ? groupOperations(own.access, groupId) : OPERATIONS_UNTOLD,
+        authorizedOperations: areShown ? groupOperations(own.access, groupId) : OPERATIONS_NOT_REQUESTED,
       });
     });
     return { groups: answers };

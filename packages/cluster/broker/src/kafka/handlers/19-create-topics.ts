@@ -4,8 +4,8 @@ import { describeConfigs, type ResolvedConfig } from '@moldau/metadata';
 import { type CreatedTopic, CreateTopicsRequest, NewTopic } from '@moldau/proto';
 import { forwardCreateTopics } from '../../service/forwarding/topic-changes.ts';
 import { costOfCreation } from '../../service/mutation-costs.ts';
-import { repeated } from '../../service/repeats.ts';
-import { changeCluster, mutationRefusal, told } from '../administration.ts';
+import { findDuplicates } from '../../service/repeats.ts';
+import { changeCluster, mutationRefusal, toErrorFields } from '../administration.ts';
 import { CONFIG_SOURCES } from '../config-resources.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -29,9 +29,9 @@ const HIDDEN_CONFIGS = { configs: [], topicConfigErrorCode: errorNumber('TOPIC_A
 export function createTopicsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(createTopics, async ({ topics, timeoutMs, validateOnly }, call) => {
     const access = context.authorizer.admit(call);
-    const twice = repeated(topics.map(({ name }) => name));
+    const twice = findDuplicates(topics.map(({ name }) => name));
     const results: Result[] = [...twice].map((name) =>
-      refused(name, new RequestError('INVALID_REQUEST', 'The request names this topic twice.')),
+      errorResult(name, new RequestError('INVALID_REQUEST', 'The request names this topic twice.')),
     );
     const asked: { readonly topic: Topic; readonly request: NewTopic }[] = [];
     const refusalByQuota = (topic: NewTopic): RequestError | undefined => {
@@ -43,7 +43,7 @@ export function createTopicsHandler(context: KafkaContext): KafkaHandler {
       const request = newTopic(topic);
       const refusal = access.refusal('createTopic', topic.name) ?? problemOf(topic) ?? refusalByQuota(request);
       if (refusal === undefined) asked.push({ topic, request });
-      else results.push(refused(topic.name, refusal));
+      else results.push(errorResult(topic.name, refusal));
     }
     if (asked.length === 0) return { topics: results };
     const request = CreateTopicsRequest.create({ topics: asked.map((each) => each.request), validateOnly });
@@ -69,14 +69,14 @@ function resultOf(
   configsOf: (topic: Topic) => readonly Config[],
 ): Result {
   const { name } = topic;
-  if (created instanceof RequestError) return refused(name, created);
+  if (created instanceof RequestError) return errorResult(name, created);
   const { outcome, topicId, partitions: numPartitions, replicationFactor } = created;
-  if (outcome !== undefined && outcome.errorCode !== NO_ERROR) return refused(name, outcome);
-  return { ...told(outcome), name, topicId, numPartitions, replicationFactor, configs: configsOf(topic) };
+  if (outcome !== undefined && outcome.errorCode !== NO_ERROR) return errorResult(name, outcome);
+  return { ...toErrorFields(outcome), name, topicId, numPartitions, replicationFactor, configs: configsOf(topic) };
 }
 
-function refused(name: string, outcome: Parameters<typeof told>[0]): Result {
-  return { ...told(outcome), name, topicId: ZERO_UUID, configs: [] };
+function errorResult(name: string, outcome: Parameters<typeof toErrorFields>[0]): Result {
+  return { ...toErrorFields(outcome), name, topicId: ZERO_UUID, configs: [] };
 }
 
 /** Finds faults that the controllers cannot see, since 0 means "unspecified" in requests to them. */

@@ -5,8 +5,8 @@ import type { Access } from '../../authorization/access.ts';
 import { topicDeletionRefusal } from '../../authorization/topic-deletion.ts';
 import { forwardDeleteTopics } from '../../service/forwarding/topic-changes.ts';
 import { costOfDeletion } from '../../service/mutation-costs.ts';
-import { repeated } from '../../service/repeats.ts';
-import { changeCluster, mutationRefusal, outcomeAt, told } from '../administration.ts';
+import { findDuplicates } from '../../service/repeats.ts';
+import { changeCluster, mutationRefusal, outcomeAt, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -18,13 +18,13 @@ const QUOTA_ERROR_FROM_VERSION = 5;
 
 export function deleteTopicsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(deleteTopics, async (request, call) => {
-    const valid = sorted(context, context.authorizer.admit(call), request);
+    const valid = splitRequest(context, context.authorizer.admit(call), request);
     const { responses } = valid;
     const isAllowed = (named: Named): boolean => {
       const { name, topicId } = named;
       const topic = name === null ? { names: [], topicIds: [topicId] } : { names: [name], topicIds: [] };
       const refusal = mutationRefusal(call, costOfDeletion(context.requests.image(), topic), QUOTA_ERROR_FROM_VERSION);
-      if (refusal !== undefined) responses.push({ ...told(refusal), ...named });
+      if (refusal !== undefined) responses.push({ ...toErrorFields(refusal), ...named });
       return refusal === undefined;
     };
     const names = valid.names.filter((name) => isAllowed({ name, topicId: ZERO_UUID }));
@@ -36,11 +36,11 @@ export function deleteTopicsHandler(context: KafkaContext): KafkaHandler {
       ...topicIds.map((topicId): Named => ({ name: null, topicId })),
     ];
     for (const [index, { name, topicId }] of asked.entries()) {
-      if (answer instanceof RequestError) responses.push({ ...told(answer), name, topicId });
+      if (answer instanceof RequestError) responses.push({ ...toErrorFields(answer), name, topicId });
       else {
         const deleted = answer.topics[index];
         responses.push({
-          ...told(outcomeAt(answer.outcomes, index)),
+          ...toErrorFields(outcomeAt(answer.outcomes, index)),
           name: name ?? (deleted?.name || null),
           topicId: deleted?.topicId || topicId,
         });
@@ -51,14 +51,14 @@ export function deleteTopicsHandler(context: KafkaContext): KafkaHandler {
 }
 
 /** Splits the request into topics to delete and refusals. A topic that is named more than once is not deleted. */
-function sorted(
+function splitRequest(
   { requests }: KafkaContext,
   access: Access,
   { topics, topicNames }: Request,
 ): { readonly responses: Result[]; readonly names: string[]; readonly topicIds: string[] } {
   const responses: Result[] = [];
   const refuse = (named: Named, message: string): void => {
-    responses.push({ ...told(new RequestError('INVALID_REQUEST', message)), ...named });
+    responses.push({ ...toErrorFields(new RequestError('INVALID_REQUEST', message)), ...named });
   };
   const image = requests.image();
   // Decided first: later refusals and the quota would tell which topics exist, and which id a name has.
@@ -66,7 +66,7 @@ function sorted(
     const { name, topicId } = named;
     const denial =
       name === null ? access.topicIdRefusal('deleteTopic', topicId) : topicDeletionRefusal(access, image, name);
-    if (denial !== undefined) responses.push({ ...told(denial), ...named });
+    if (denial !== undefined) responses.push({ ...toErrorFields(denial), ...named });
     else if (name === null) topicIds.push(topicId);
     else names.push(name);
   };
@@ -79,7 +79,7 @@ function sorted(
     else if (name !== null && topicId !== ZERO_UUID) refuse(named, 'Both a name and an id are set. Use one of them.');
     else take(named);
   }
-  const [namesTwice, idsTwice] = [repeated(names), repeated(topicIds)];
+  const [namesTwice, idsTwice] = [findDuplicates(names), findDuplicates(topicIds)];
   for (const name of namesTwice) refuse({ name, topicId: ZERO_UUID }, 'The request names this topic twice.');
   for (const topicId of idsTwice) refuse({ name: null, topicId }, 'The request names this topic id twice.');
   const idsOfNames = new Map(names.map((name) => [topicByName(image, name)?.topicId, name]));

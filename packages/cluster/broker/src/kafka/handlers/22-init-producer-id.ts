@@ -15,34 +15,38 @@ export function initProducerIdHandler(context: KafkaContext): KafkaHandler {
     const { transactionalId, transactionTimeoutMs: timeoutMs, producerId, producerEpoch } = request;
     if (transactionalId === null) return await withoutTransactions(context, context.authorizer.admit(call));
     // This error code stops the producer in every client; on UNSUPPORTED_VERSION librdkafka would try again forever.
-    if (!context.transactions(call).isAllowed) return refused('TRANSACTIONAL_ID_AUTHORIZATION_FAILED', apiVersion);
-    if ((producerId === NONE) !== (producerEpoch === NONE)) return refused('INVALID_REQUEST', apiVersion);
+    if (!context.transactions(call).isAllowed)
+      return errorResponse('TRANSACTIONAL_ID_AUTHORIZATION_FAILED', apiVersion);
+    if ((producerId === NONE) !== (producerEpoch === NONE)) return errorResponse('INVALID_REQUEST', apiVersion);
     const current = producerId === NONE ? undefined : { producerId, producerEpoch };
     const answer = await context.transactions(call).initialize(transactionalId, { timeoutMs, current });
-    return answer.error === undefined ? accepted(answer) : refused(answer.error, apiVersion);
+    return answer.error === undefined ? successResponse(answer) : errorResponse(answer.error, apiVersion);
   });
 }
 
-/** A producer that already has an id gets a new one. No state of the old id is carried over. */
+/**
+ * Serves a producer without a transactional id. One that has a producer id gets a new one, without the state of the
+ * old.
+ */
 async function withoutTransactions(
   { producerIds }: KafkaContext,
   access: Access,
 ): Promise<ResponseInput<typeof initProducerId>> {
   try {
-    return accepted({ producerId: await producerIds.takeFor(access), producerEpoch: 0 });
+    return successResponse({ producerId: await producerIds.takeFor(access), producerEpoch: 0 });
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
     // Happens while a broker starts. Every client retries on this code; on REQUEST_TIMED_OUT older Java clients and
     // kafkajs give up.
-    return refused(error.code === 'REQUEST_TIMED_OUT' ? 'COORDINATOR_LOAD_IN_PROGRESS' : error.code, 0);
+    return errorResponse(error.code === 'REQUEST_TIMED_OUT' ? 'COORDINATOR_LOAD_IN_PROGRESS' : error.code, 0);
   }
 }
 
-function accepted({ producerId, producerEpoch }: ProducerIdentity): ResponseInput<typeof initProducerId> {
+function successResponse({ producerId, producerEpoch }: ProducerIdentity): ResponseInput<typeof initProducerId> {
   return { errorCode: 0, producerId, producerEpoch };
 }
 
-function refused(code: ErrorCode, apiVersion: number): ResponseInput<typeof initProducerId> {
+function errorResponse(code: ErrorCode, apiVersion: number): ResponseInput<typeof initProducerId> {
   const errorCode = transactionError(code, apiVersion, KNOWN_ERRORS);
   return { errorCode, producerId: NONE, producerEpoch: NONE };
 }

@@ -2,7 +2,7 @@ import { RequestError } from '@moldau/base';
 import { describeAcls, type ResponseInput } from '@moldau/kafka-protocol';
 import { aclFilterFromKafka, aclToKafka, type KafkaAcl } from '@moldau/proto';
 import { listAcls } from '../../service/acls.ts';
-import { told } from '../administration.ts';
+import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -10,10 +10,10 @@ export function describeAclsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(describeAcls, (filter, call) => {
     try {
       const acls = listAcls(context, call, aclFilterFromKafka(filter));
-      return { ...told(undefined), resources: byPattern(acls.map(aclToKafka)) };
+      return { ...toErrorFields(undefined), resources: byPattern(acls.map(aclToKafka)) };
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
-      return { ...told(error), resources: [] };
+      return { ...toErrorFields(error), resources: [] };
     }
   });
 }

@@ -2,7 +2,7 @@ import { RequestError } from '@moldau/base';
 import { createAcls } from '@moldau/kafka-protocol';
 import { aclFromKafka } from '@moldau/proto';
 import { forwardCreateAcls } from '../../service/forwarding/cluster-changes.ts';
-import { changeCluster, outcomeAt, told } from '../administration.ts';
+import { changeCluster, outcomeAt, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -12,7 +12,7 @@ export function createAclsHandler(context: KafkaContext): KafkaHandler {
     const answer = await changeCluster(context, call, forwardCreateAcls, { acls });
     return {
       results: acls.map((_, index) =>
-        told(answer instanceof RequestError ? answer : outcomeAt(answer.outcomes, index)),
+        toErrorFields(answer instanceof RequestError ? answer : outcomeAt(answer.outcomes, index)),
       ),
     };
   });

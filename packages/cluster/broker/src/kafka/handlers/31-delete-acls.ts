@@ -2,7 +2,7 @@ import { RequestError } from '@moldau/base';
 import { deleteAcls } from '@moldau/kafka-protocol';
 import { aclFilterFromKafka, aclToKafka } from '@moldau/proto';
 import { forwardDeleteAcls } from '../../service/forwarding/cluster-changes.ts';
-import { changeCluster, told } from '../administration.ts';
+import { changeCluster, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -10,11 +10,11 @@ export function deleteAclsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(deleteAcls, async ({ filters }, call) => {
     const answer = await changeCluster(context, call, forwardDeleteAcls, { filters: filters.map(aclFilterFromKafka) });
     if (answer instanceof RequestError)
-      return { filterResults: filters.map(() => ({ ...told(answer), matchingAcls: [] })) };
+      return { filterResults: filters.map(() => ({ ...toErrorFields(answer), matchingAcls: [] })) };
     return {
       filterResults: answer.results.map(({ outcome, acls }) => ({
-        ...told(outcome),
-        matchingAcls: acls.map((acl) => ({ ...told(undefined), ...aclToKafka(acl) })),
+        ...toErrorFields(outcome),
+        matchingAcls: acls.map((acl) => ({ ...toErrorFields(undefined), ...aclToKafka(acl) })),
       })),
     };
   });

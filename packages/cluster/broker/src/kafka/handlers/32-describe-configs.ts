@@ -7,7 +7,7 @@ import { type Access, enforce } from '../../authorization/access.ts';
 import { describeResource, RESOURCES_MAX } from '../../service/describe-configs.ts';
 import { Repeats } from '../../service/repeats.ts';
 import { describeLoggers } from '../broker-loggers.ts';
-import { BROKER_LOGGER, CONFIG_SOURCES, configResourceOf, refused, succeeded } from '../config-resources.ts';
+import { BROKER_LOGGER, CONFIG_SOURCES, configResourceOf, errorOutcome, successOutcome } from '../config-resources.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -40,7 +40,7 @@ export function describeConfigsHandler(context: KafkaContext): KafkaHandler {
     const repeats = new Repeats();
     for (const [index, resource] of resources.entries()) {
       const key = `${resource.resourceType} ${resource.resourceName}`;
-      if (index >= RESOURCES_MAX) results.push({ ...refused(resource, TOO_MANY), configs: [] });
+      if (index >= RESOURCES_MAX) results.push({ ...errorOutcome(resource, TOO_MANY), configs: [] });
       else results.push(repeats.answer(key, describe(context, access, request, resource)));
       if (index % RESOURCES_PER_TURN === RESOURCES_PER_TURN - 1) {
         await yieldToIo(context.timers);
@@ -68,19 +68,19 @@ function describe(
     const isAsked = ({ name }: { readonly name: string }): boolean =>
       names === null || names.length === 0 || names.includes(name);
     if (resourceType === BROKER_LOGGER)
-      return { ...succeeded(resource), configs: describeLoggers(logThreshold).filter(isAsked).map(loggerEntryOf) };
+      return { ...successOutcome(resource), configs: describeLoggers(logThreshold).filter(isAsked).map(loggerEntryOf) };
     // Client metrics have no configs here.
-    if (known === undefined) return { ...succeeded(resource), configs: [] };
+    if (known === undefined) return { ...successOutcome(resource), configs: [] };
     const configs = describeResource(requests, access, known)
       .filter(isAsked)
       // For the cluster, show only values that are set: the others may differ between brokers.
       .filter(({ source }) => known.type !== 'cluster' || source === 'cluster')
       .map((config) => entryOf(config, request))
       .map((entry) => (known.type === 'cluster' ? withoutDefault(entry) : entry));
-    return { ...succeeded(resource), configs };
+    return { ...successOutcome(resource), configs };
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
-    return { ...refused(resource, error), configs: [] };
+    return { ...errorOutcome(resource, error), configs: [] };
   }
 }
 

@@ -3,8 +3,8 @@ import { createPartitions, type RequestOf, type ResponseInput } from '@moldau/ka
 import { GrowTopic } from '@moldau/proto';
 import { forwardCreatePartitions } from '../../service/forwarding/topic-changes.ts';
 import { costOfGrowth } from '../../service/mutation-costs.ts';
-import { repeated } from '../../service/repeats.ts';
-import { changeCluster, mutationRefusal, outcomeAt, told } from '../administration.ts';
+import { findDuplicates } from '../../service/repeats.ts';
+import { changeCluster, mutationRefusal, outcomeAt, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { awaitServed } from '../served-topics.ts';
@@ -18,9 +18,9 @@ const QUOTA_ERROR_FROM_VERSION = 3;
 export function createPartitionsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(createPartitions, async ({ topics, timeoutMs, validateOnly }, call) => {
     const access = context.authorizer.admit(call);
-    const twice = repeated(topics.map(({ name }) => name));
+    const twice = findDuplicates(topics.map(({ name }) => name));
     const results: Result[] = [...twice].map((name) => ({
-      ...told(new RequestError('INVALID_REQUEST', 'The request names this topic twice.')),
+      ...toErrorFields(new RequestError('INVALID_REQUEST', 'The request names this topic twice.')),
       name,
     }));
     const asked = topics.filter((topic) => {
@@ -28,7 +28,7 @@ export function createPartitionsHandler(context: KafkaContext): KafkaHandler {
       if (twice.has(name)) return false;
       const cost = costOfGrowth(context.requests.image(), { topics: [growTopic(topic)], validateOnly });
       const refusal = access.refusal('createPartitions', name) ?? mutationRefusal(call, cost, QUOTA_ERROR_FROM_VERSION);
-      if (refusal !== undefined) results.push({ ...told(refusal), name });
+      if (refusal !== undefined) results.push({ ...toErrorFields(refusal), name });
       return refusal === undefined;
     });
     if (asked.length === 0) return { results };
@@ -40,7 +40,10 @@ export function createPartitionsHandler(context: KafkaContext): KafkaHandler {
         asked.map(({ name }) => name),
       );
     for (const [index, { name }] of asked.entries())
-      results.push({ ...told(answer instanceof RequestError ? answer : outcomeAt(answer.outcomes, index)), name });
+      results.push({
+        ...toErrorFields(answer instanceof RequestError ? answer : outcomeAt(answer.outcomes, index)),
+        name,
+      });
     return { results };
   });
 }

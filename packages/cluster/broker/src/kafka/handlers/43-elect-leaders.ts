@@ -5,7 +5,7 @@ import type { PartitionName } from '@moldau/proto';
 import { enforce } from '../../authorization/access.ts';
 import { forwardElectLeaders } from '../../service/forwarding/cluster-changes.ts';
 import { checkCurrent } from '../../service/leadership.ts';
-import { changeCluster, outcomeAt, told } from '../administration.ts';
+import { changeCluster, outcomeAt, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -38,7 +38,7 @@ export function electLeadersHandler(context: KafkaContext): KafkaHandler {
     const answer = await changeCluster(context, call, forwardElectLeaders, { partitions, unclean }, timeoutMs);
     const results = new Map<string, PartitionResult[]>();
     for (const [index, { topic, partition: partitionId }] of partitions.entries()) {
-      const outcome = told(answer instanceof RequestError ? answer : outcomeAt(answer.outcomes, index));
+      const outcome = toErrorFields(answer instanceof RequestError ? answer : outcomeAt(answer.outcomes, index));
       if (topicPartitions === null && outcome.errorCode === errorNumber('ELECTION_NOT_NEEDED')) continue;
       const result = { partitionId, ...outcome };
       const others = results.get(topic);

@@ -2,7 +2,7 @@ import { RequestError } from '@moldau/base';
 import { alterPartitionReassignments, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import type { PartitionReassignment } from '@moldau/proto';
 import { forwardReassignments } from '../../service/forwarding/cluster-changes.ts';
-import { changeCluster, outcomeAt, told } from '../administration.ts';
+import { changeCluster, outcomeAt, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -14,13 +14,14 @@ export function alterPartitionReassignmentsHandler(context: KafkaContext): Kafka
     const { allowReplicationFactorChange, timeoutMs } = request;
     const asked = { reassignments: reassignmentsOf(request), allowReplicationFactorChange };
     const answer = await changeCluster(context, call, forwardReassignments, asked, timeoutMs);
-    if (answer instanceof RequestError) return { allowReplicationFactorChange, ...told(answer), responses: [] };
+    if (answer instanceof RequestError)
+      return { allowReplicationFactorChange, ...toErrorFields(answer), responses: [] };
     let next = 0;
     const responses = request.topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => ({
         partitionIndex,
-        ...told(outcomeAt(answer.outcomes, next++)),
+        ...toErrorFields(outcomeAt(answer.outcomes, next++)),
       })),
     }));
     return { allowReplicationFactorChange, errorCode: 0, responses };

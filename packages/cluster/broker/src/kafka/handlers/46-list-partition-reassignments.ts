@@ -1,7 +1,7 @@
 import { getOrCreate } from '@moldau/base';
 import { listPartitionReassignments, type ResponseInput } from '@moldau/kafka-protocol';
 import { isReassigning, type PartitionState, type TopicImage, topicByName } from '@moldau/metadata';
-import { told } from '../administration.ts';
+import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -14,9 +14,10 @@ type Topic = ResponseInput<typeof listPartitionReassignments>['topics'][number];
 export function listPartitionReassignmentsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(listPartitionReassignments, ({ topics }, call) => {
     const denial = context.authorizer.admit(call).clusterRefusal('listReassignments');
-    if (denial !== undefined) return { ...told(denial), topics: [] };
+    if (denial !== undefined) return { ...toErrorFields(denial), topics: [] };
     const image = context.requests.image();
-    if (topics === null) return { errorCode: 0, topics: [...image.topics.values()].flatMap((each) => moving(each)) };
+    if (topics === null)
+      return { errorCode: 0, topics: [...image.topics.values()].flatMap((each) => listReassigning(each)) };
     // Like Kafka, leave out unknown topics and partitions.
     const asked = new Map<string, Set<number>>();
     for (const { name, partitionIndexes } of topics) {
@@ -25,20 +26,20 @@ export function listPartitionReassignmentsHandler(context: KafkaContext): KafkaH
     }
     const found = [...asked].flatMap(([name, numbers]) => {
       const topic = topicByName(image, name);
-      return topic === undefined ? [] : moving(topic, numbers);
+      return topic === undefined ? [] : listReassigning(topic, numbers);
     });
     return { errorCode: 0, topics: found };
   });
 }
 
-function moving({ name, partitions }: TopicImage, numbers?: ReadonlySet<number>): Topic[] {
+function listReassigning({ name, partitions }: TopicImage, numbers?: ReadonlySet<number>): Topic[] {
   const found = partitions.filter(
     (each) => isReassigning(each) && (numbers === undefined || numbers.has(each.partition)),
   );
-  return found.length === 0 ? [] : [{ name, partitions: found.map(described) }];
+  return found.length === 0 ? [] : [{ name, partitions: found.map(describeReassignment) }];
 }
 
-function described({ partition, replicas, addingReplicas, removingReplicas }: PartitionState) {
+function describeReassignment({ partition, replicas, addingReplicas, removingReplicas }: PartitionState) {
   return {
     partitionIndex: partition,
     replicas: replicas.map(({ brokerId }) => brokerId),

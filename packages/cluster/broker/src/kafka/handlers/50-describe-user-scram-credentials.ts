@@ -1,7 +1,7 @@
 import { NO_ERROR, RequestError } from '@moldau/base';
 import { describeUserScramCredentials } from '@moldau/kafka-protocol';
 import { describeScramCredentials } from '../../service/scram-credentials.ts';
-import { told } from '../administration.ts';
+import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { scramMechanismNumber } from '../scram-mechanisms.ts';
@@ -28,7 +28,7 @@ export function describeUserScramCredentialsHandler({ requests, authorizer }: Ka
       };
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
-      return { ...told(error), results: [] };
+      return { ...toErrorFields(error), results: [] };
     }
   });
 }

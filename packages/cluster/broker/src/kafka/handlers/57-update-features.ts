@@ -1,8 +1,8 @@
 import { RequestError } from '@moldau/base';
 import { type RequestOf, updateFeatures } from '@moldau/kafka-protocol';
 import { forwardUpdateFeatures } from '../../service/forwarding/cluster-changes.ts';
-import { repeated } from '../../service/repeats.ts';
-import { changeCluster, told } from '../administration.ts';
+import { findDuplicates } from '../../service/repeats.ts';
+import { changeCluster, toErrorFields } from '../administration.ts';
 import { builtInLevel, KAFKA_FEATURES } from '../features.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -15,17 +15,18 @@ const UPGRADE_TYPES: readonly number[] = [1, 2, 3];
 export function updateFeaturesHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(updateFeatures, async ({ featureUpdates, timeoutMs, validateOnly }, call) => {
     const denial = context.authorizer.admit(call).clusterRefusal('updateFeatures');
-    if (denial !== undefined) return { ...told(denial), results: [] };
+    if (denial !== undefined) return { ...toErrorFields(denial), results: [] };
     const { features } = context.requests.image();
     const error =
       problemOf(featureUpdates, features) ?? (await update(context, call, featureUpdates, { timeoutMs, validateOnly }));
-    const results = error === undefined ? featureUpdates.map(({ feature }) => ({ ...told(undefined), feature })) : [];
-    return { ...told(error), results };
+    const results =
+      error === undefined ? featureUpdates.map(({ feature }) => ({ ...toErrorFields(undefined), feature })) : [];
+    return { ...toErrorFields(error), results };
   });
 }
 
 function problemOf(updates: readonly Update[], features: ReadonlyMap<string, number>): RequestError | undefined {
-  const [twice] = repeated(updates.map(({ feature }) => feature));
+  const [twice] = findDuplicates(updates.map(({ feature }) => feature));
   if (twice !== undefined)
     return new RequestError('INVALID_REQUEST', `The request names ${twice} twice. Name it once.`);
   for (const { feature, maxVersionLevel: level, upgradeType } of updates) {

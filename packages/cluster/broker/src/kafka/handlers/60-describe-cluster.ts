@@ -1,6 +1,6 @@
 import { errorNumber } from '@moldau/base';
 import { describeCluster } from '@moldau/kafka-protocol';
-import { clusterOperations, OPERATIONS_UNTOLD } from '../authorized-operations.ts';
+import { clusterOperations, OPERATIONS_NOT_REQUESTED } from '../authorized-operations.ts';
 import { type KafkaContext, kafkaNode } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -29,7 +29,7 @@ export function describeClusterHandler(context: KafkaContext): KafkaHandler {
       }),
       clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
         ? clusterOperations(context.authorizer.admit(call))
-        : OPERATIONS_UNTOLD,
+        : OPERATIONS_NOT_REQUESTED,
     };
   });
 }

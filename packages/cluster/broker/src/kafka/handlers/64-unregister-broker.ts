@@ -1,13 +1,13 @@
 import { RequestError } from '@moldau/base';
 import { unregisterBroker } from '@moldau/kafka-protocol';
 import { forwardUnregisterBroker } from '../../service/forwarding/cluster-changes.ts';
-import { changeCluster, told } from '../administration.ts';
+import { changeCluster, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 export function unregisterBrokerHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(unregisterBroker, async ({ brokerId }, call) => {
     const answer = await changeCluster(context, call, forwardUnregisterBroker, { brokerId, onlyIfEmpty: false });
-    return told(answer instanceof RequestError ? answer : undefined);
+    return toErrorFields(answer instanceof RequestError ? answer : undefined);
   });
 }

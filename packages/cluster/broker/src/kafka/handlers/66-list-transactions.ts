@@ -4,7 +4,7 @@ import type { KafkaContext } from '../kafka-context.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
-/** With the states of Kafka in which no transaction is here. */
+/** The states that a filter may name. They include Kafka's states that no transaction has here. */
 const KNOWN_STATES: ReadonlySet<string> = new Set([...TRANSACTION_STATES, 'Dead', 'PrepareEpochFence']);
 
 export function listTransactionsHandler({ transactions }: KafkaContext): KafkaHandler {

@@ -36,7 +36,7 @@ function page(requests: RequestContext, access: Access, { topics, responsePartit
   for (const name of wanted) {
     const topic = access.allows('describeTopic', name) ? topicByName(image, name) : undefined;
     if (topic === undefined) {
-      described.push(unknown(requests, access, name));
+      described.push(missingTopic(requests, access, name));
       continue;
     }
     const start = name === cursor?.topicName ? Math.max(0, cursor.partitionIndex) : 0;
@@ -68,7 +68,7 @@ function describe(image: ClusterImage, topic: TopicImage, of: { readonly start: 
   };
 }
 
-function unknown(requests: RequestContext, access: Access, name: string): Topic {
+function missingTopic(requests: RequestContext, access: Access, name: string): Topic {
   const isValid = topicNameProblem(name) === undefined;
   const missing = isValid ? unknownTopic(requests, 'name').code : 'INVALID_TOPIC_EXCEPTION';
   const errorCode = errorNumber(access.refusal('describeTopic', name)?.code ?? missing);

@@ -1,7 +1,7 @@
 import { formatAddress, RequestError } from '@moldau/base';
 import { addRaftVoter, type RequestOf } from '@moldau/kafka-protocol';
 import { forwardAddVoter } from '../../service/forwarding/cluster-changes.ts';
-import { changeCluster, told } from '../administration.ts';
+import { changeCluster, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { CONTROLLER_LISTENER, voterProblem } from '../raft-voters.ts';
@@ -14,13 +14,13 @@ type Request = RequestOf<typeof addRaftVoter>;
 export function addRaftVoterHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(addRaftVoter, async (request, call) => {
     const address = addressOf(request);
-    if (address instanceof RequestError) return told(voterProblem(context, request) ?? address);
+    if (address instanceof RequestError) return toErrorFields(voterProblem(context, request) ?? address);
     const problem = voterProblem(context, request);
-    if (problem !== undefined) return told(problem);
+    if (problem !== undefined) return toErrorFields(problem);
     const { voterId: nodeId, voterDirectoryId: directoryId, timeoutMs } = request;
     const voter = { nodeId, directoryId, address };
     const answer = await changeCluster(context, call, forwardAddVoter, voter, timeoutMs);
-    return told(answer instanceof RequestError ? answer : undefined);
+    return toErrorFields(answer instanceof RequestError ? answer : undefined);
   });
 }
 

@@ -1,7 +1,7 @@
 import { RequestError } from '@moldau/base';
 import { removeRaftVoter } from '@moldau/kafka-protocol';
 import { forwardRemoveVoter } from '../../service/forwarding/cluster-changes.ts';
-import { changeCluster, told } from '../administration.ts';
+import { changeCluster, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { voterProblem } from '../raft-voters.ts';
@@ -9,9 +9,9 @@ import { voterProblem } from '../raft-voters.ts';
 export function removeRaftVoterHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(removeRaftVoter, async (request, call) => {
     const problem = voterProblem(context, request);
-    if (problem !== undefined) return told(problem);
+    if (problem !== undefined) return toErrorFields(problem);
     const voter = { nodeId: request.voterId, directoryId: request.voterDirectoryId };
     const answer = await changeCluster(context, call, forwardRemoveVoter, voter);
-    return told(answer instanceof RequestError ? answer : undefined);
+    return toErrorFields(answer instanceof RequestError ? answer : undefined);
   });
 }

@@ -7,7 +7,7 @@ import {
 } from '@moldau/coordinators';
 import type { ClientGroups } from '../../service/client-groups.ts';
 import { Repeats } from '../../service/repeats.ts';
-import { groupOperations, OPERATIONS_UNTOLD } from '../authorized-operations.ts';
+import { groupOperations, OPERATIONS_NOT_REQUESTED } from '../authorized-operations.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 
 // Responses that consumer groups of KIP-848 and share groups have in common.
@@ -83,7 +83,7 @@ export function describedGroups<M>(
       members: members.map(describe),
       authorizedOperations: request.includeAuthorizedOperations
         ? groupOperations(groups.access, groupId)
-        : OPERATIONS_UNTOLD,
+        : OPERATIONS_NOT_REQUESTED,
     };
   };
   const repeats = new Repeats();

@@ -10,7 +10,7 @@ import { topicByName } from '@moldau/metadata';
 import type { Access } from '../../authorization/access.ts';
 import { checkCount } from '../../service/check-count.ts';
 import { Repeats } from '../../service/repeats.ts';
-import { told } from '../administration.ts';
+import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -58,7 +58,7 @@ export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
           topicId: found[index]?.topicId ?? ZERO_UUID,
           partitions: partitions.map(({ partitionIndex }) => {
             const exists = found[index]?.partitions[partitionIndex] !== undefined;
-            return { partitionIndex, ...(exists ? outcome(errors.next().value) : refusalAt(index)) };
+            return { partitionIndex, ...(exists ? codeToErrorFields(errors.next().value) : refusalAt(index)) };
           }),
         }));
         return { errorCode: NO_ERROR, responses };
@@ -79,7 +79,7 @@ export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
           return {
             topicName,
             topicId: topicId ?? ZERO_UUID,
-            ...(topicId === undefined ? refusalAt(index) : outcome(failed.get(topicId))),
+            ...(topicId === undefined ? refusalAt(index) : codeToErrorFields(failed.get(topicId))),
           };
         });
         return { errorCode: NO_ERROR, responses };
@@ -100,7 +100,7 @@ function topicsToChange(
     found: topics.map(({ topicName }, index) =>
       denials[index] === undefined ? topicByName(requests.image(), topicName) : undefined,
     ),
-    refusalAt: (index: number) => (denials[index] === undefined ? UNKNOWN_TOPIC : told(denials[index])),
+    refusalAt: (index: number) => (denials[index] === undefined ? UNKNOWN_TOPIC : toErrorFields(denials[index])),
   };
 }
 
@@ -116,7 +116,7 @@ async function describe(
         topicName,
         topicId: topic?.topicId ?? ZERO_UUID,
         partitions: offsets.map(({ partition, startOffset, leaderEpoch, lag }) => {
-          return { partitionIndex: partition, startOffset, leaderEpoch, lag, ...told(denial) };
+          return { partitionIndex: partition, startOffset, leaderEpoch, lag, ...toErrorFields(denial) };
         }),
       }),
     );
@@ -138,6 +138,9 @@ async function orRefused<T extends { readonly responses: readonly unknown[] }>(
   }
 }
 
-function outcome(error: ErrorCode | undefined): { readonly errorCode: number; readonly errorMessage: string | null } {
+function codeToErrorFields(error: ErrorCode | undefined): {
+  readonly errorCode: number;
+  readonly errorMessage: string | null;
+} {
   return { errorCode: outcomeNumber(error), errorMessage: error ?? null };
 }

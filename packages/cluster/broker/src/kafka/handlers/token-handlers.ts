@@ -46,7 +46,7 @@ export function tokenHandlers(context: KafkaContext): KafkaHandler[] {
   ];
 }
 
-/** These responses have an error code but no message. */
+/** Serves a request whose response has an error code but no message. */
 async function answer<T>(ifRefused: T, serve: () => Promise<T>): Promise<T & { readonly errorCode: number }> {
   try {
     return { ...(await serve()), errorCode: NO_ERROR };

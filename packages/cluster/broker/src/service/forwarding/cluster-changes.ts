@@ -30,7 +30,7 @@ import { enforce } from '../../authorization/access.ts';
 import type { ClusterAction } from '../../authorization/permissions.ts';
 import { askController, type ControllerAccess, changeMetadata } from '../../controller-link/controller-requests.ts';
 import { checkAuthorizer } from '../acls.ts';
-import { audited, type Change, type Forward } from './forward.ts';
+import { type Change, type Forward, withAudit } from './forward.ts';
 
 export const forwardCreateAcls: Forward<CreateAclsRequest, CreateAclsResponse> = withAuthorizer(
   onCluster('createAcls', ControllerService.createAcls, changeMetadata, ({ acls }, answer) =>
@@ -151,7 +151,7 @@ function onCluster<Request, Response>(
 ): Forward<Request, Response> {
   return async ({ services, access, timeoutMs }, request) => {
     enforce(access.clusterRefusal(action));
-    return await audited(
+    return await withAudit(
       access,
       () => send(services, method, request, timeoutMs),
       (answer) => changesOf(request, answer).map((change) => ({ ...change, action })),

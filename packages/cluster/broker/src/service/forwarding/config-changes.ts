@@ -12,21 +12,21 @@ import type { Denial } from '../../authorization/access.ts';
 import { configRefusal, deadLetterRefusal } from '../../authorization/config-access.ts';
 import { Screening } from '../../authorization/screening.ts';
 import { changeMetadata } from '../../controller-link/controller-requests.ts';
-import { audited, type Change, deniedOutcome, type Forwarding } from './forward.ts';
+import { type Change, deniedOutcome, type Forwarding, withAudit } from './forward.ts';
 
 type Named = Pick<AlteredResource, 'resourceType' | 'resourceName'>;
 
 /** All changes of one resource are allowed or denied together. */
 export async function forwardAlterConfigs(by: Forwarding, request: AlterConfigsRequest): Promise<AlterConfigsResponse> {
   const denials = denialsOf(by, request);
-  const changes = new Screening(request.changes, (each) => denials.get(keyOf(each)));
-  const resources = new Screening(request.resources, (each) => denials.get(keyOf(each)));
+  const changes = new Screening(request.changes, (each) => denials.get(resourceKey(each)));
+  const resources = new Screening(request.resources, (each) => denials.get(resourceKey(each)));
   const allowed = { ...request, changes: changes.allowed, resources: resources.allowed };
   const send = () => changeMetadata(by.services, ControllerService.alterConfigs, allowed, by.timeoutMs);
   const response =
     allowed.changes.length + allowed.resources.length === 0
       ? AlterConfigsResponse.create({})
-      : await audited(by.access, send, (answer) => changesOf(allowed, answer));
+      : await withAudit(by.access, send, (answer) => changesOf(allowed, answer));
   return {
     metadataOffset: response.metadataOffset,
     outcomes: changes.merge(response.outcomes, deniedOutcome),
@@ -41,10 +41,13 @@ function denialsOf(
   const denials = new Map<string, Denial | undefined>();
   for (const each of [...resources, ...changes]) {
     const resource = { type: each.resourceType, name: each.resourceName };
-    if (!denials.has(keyOf(each))) denials.set(keyOf(each), configRefusal(access, 'alter', resource));
+    if (!denials.has(resourceKey(each))) denials.set(resourceKey(each), configRefusal(access, 'alter', resource));
   }
   for (const each of changes)
-    denials.set(keyOf(each), denials.get(keyOf(each)) ?? deadLetterRefusal(access, services.observer.image, each));
+    denials.set(
+      resourceKey(each),
+      denials.get(resourceKey(each)) ?? deadLetterRefusal(access, services.observer.image, each),
+    );
   return denials;
 }
 
@@ -57,12 +60,12 @@ function changesOf(
     ...resources.flatMap((each, index) =>
       each.replace ? [changeOf(each, 'reset all', answer?.resourceOutcomes[index])] : [],
     ),
-    ...changes.map((each, index) => changeOf(each, textOf(each, answer?.outcomes[index]), answer?.outcomes[index])),
+    ...changes.map((each, index) => changeOf(each, auditText(each, answer?.outcomes[index]), answer?.outcomes[index])),
   ];
 }
 
 /** No config in the metadata is secret. A refused value may be a password, so it is left out. */
-function textOf({ name, value, listChange }: ConfigChange, outcome: Outcome | undefined): string {
+function auditText({ name, value, listChange }: ConfigChange, outcome: Outcome | undefined): string {
   if (value === undefined) return `reset ${name}`;
   const verb = listChange === 'unspecified' ? 'set' : listChange;
   return outcome?.errorCode === NO_ERROR ? `${verb} ${name}=${value}` : `${verb} ${name}`;
@@ -78,6 +81,6 @@ function changeOf(
   return { action, resource: `${name === '' ? type : `${type} ${name}`}: ${text}`, outcome };
 }
 
-function keyOf({ resourceType: type, resourceName: name }: Named): string {
+function resourceKey({ resourceType: type, resourceName: name }: Named): string {
   return configResourceKey({ type, name });
 }

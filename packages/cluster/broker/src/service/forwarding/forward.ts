@@ -33,7 +33,7 @@ export interface Change {
  *
  * @param changesOf gets no response when the whole request has failed
  */
-export async function audited<Response>(
+export async function withAudit<Response>(
   access: Access,
   send: () => Promise<Response>,
   changesOf: (response: Response | undefined) => readonly Change[],

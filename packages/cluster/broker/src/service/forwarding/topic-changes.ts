@@ -11,7 +11,7 @@ import { Screening } from '../../authorization/screening.ts';
 import { topicDeletionRefusal } from '../../authorization/topic-deletion.ts';
 import { changeMetadata } from '../../controller-link/controller-requests.ts';
 import { costOfCreation, costOfDeletion, costOfGrowth } from '../mutation-costs.ts';
-import { audited, type Change, deniedOutcome, type Forwarding } from './forward.ts';
+import { type Change, deniedOutcome, type Forwarding, withAudit } from './forward.ts';
 
 export async function forwardCreateTopics(
   { services, access, timeoutMs, charge }: Forwarding,
@@ -28,7 +28,7 @@ export async function forwardCreateTopics(
   const response =
     allowed.topics.length === 0
       ? CreateTopicsResponse.create({})
-      : await audited(
+      : await withAudit(
           access,
           () => changeMetadata(services, ControllerService.createTopics, allowed, timeoutMs),
           changesOf,
@@ -61,7 +61,7 @@ export async function forwardDeleteTopics(
   const { metadataOffset, outcomes, topics } =
     all.length === 0
       ? DeleteTopicsResponse.create({})
-      : await audited(
+      : await withAudit(
           access,
           () => changeMetadata(services, ControllerService.deleteTopics, allowed, timeoutMs),
           changesOf,
@@ -91,7 +91,7 @@ export async function forwardCreatePartitions(
   const response =
     allowed.topics.length === 0
       ? CreatePartitionsResponse.create({})
-      : await audited(
+      : await withAudit(
           access,
           () => changeMetadata(services, ControllerService.createPartitions, allowed, timeoutMs),
           changesOf,

@@ -99,7 +99,7 @@ export const simpleAssignor: Assignor = (members, partitions) => {
     for (let turn = 0; turn < Math.max(all.length, subscribers.length); turn++) {
       const given = all[turn % all.length];
       const assignment = assignments[subscribers[turn % subscribers.length] ?? 0];
-      if (given !== undefined && assignment !== undefined) give(assignment, given.topicId, given.partition);
+      if (given !== undefined && assignment !== undefined) assignPartition(assignment, given.topicId, given.partition);
     }
   }
   return assignments;
@@ -176,13 +176,13 @@ function assignmentsOf(members: readonly MemberToAssign[], topics: readonly Topi
   for (const { topicId, owners } of topics) {
     for (const [partition, owner] of owners.entries()) {
       const assignment = assignments[owner];
-      if (assignment !== undefined) give(assignment, topicId, partition);
+      if (assignment !== undefined) assignPartition(assignment, topicId, partition);
     }
   }
   return assignments;
 }
 
-function give(assignment: Map<TopicId, number[]>, topicId: TopicId, partition: number): void {
+function assignPartition(assignment: Map<TopicId, number[]>, topicId: TopicId, partition: number): void {
   const others = assignment.get(topicId);
   if (others === undefined) assignment.set(topicId, [partition]);
   else others.push(partition);

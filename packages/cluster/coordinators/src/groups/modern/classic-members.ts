@@ -114,11 +114,11 @@ export function syncClassic(
   if (!isSame) return refusedSync('INCONSISTENT_GROUP_PROTOCOL');
   const { epoch, state, assigned } = group.stored.current(memberId);
   if (epoch !== group.stored.epoch && state !== 'unrevoked') {
-    group.expect(memberId, now);
+    group.setRebalanceDeadline(memberId, now);
     return refusedSync('REBALANCE_IN_PROGRESS');
   }
   group.touch(memberId, now);
-  group.met(memberId);
+  group.clearRebalanceDeadline(memberId);
   return { error: undefined, protocolType: CONSUMER, protocol, assignment: encodeAssignment(assigned, topics) };
 }
 
@@ -133,7 +133,7 @@ export function heartbeatClassic(group: ModernGroup, from: MemberInGeneration, n
   const isComplete =
     current.state === 'unreleased' && group.draft().reconcile(memberId, current, null).state === 'stable';
   if (!isBehind && !isComplete) return undefined;
-  group.expect(memberId, now);
+  group.setRebalanceDeadline(memberId, now);
   return 'REBALANCE_IN_PROGRESS';
 }
 

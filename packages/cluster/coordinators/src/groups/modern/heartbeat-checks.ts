@@ -19,16 +19,16 @@ export function heartbeatFault(
   { needsMemberId }: { readonly needsMemberId: boolean },
 ): Refusal | undefined {
   const { memberId, epoch, instanceId, rackId, assignor } = request;
-  if (memberId === '' && (needsMemberId || epoch !== 0)) return invalid('The member id must not be empty.');
-  if (instanceId === '') return invalid('The instance id must not be empty.');
-  if (rackId === '') return invalid('The rack id must not be empty.');
+  if (memberId === '' && (needsMemberId || epoch !== 0)) return invalidRequest('The member id must not be empty.');
+  if (instanceId === '') return invalidRequest('The instance id must not be empty.');
+  if (rackId === '') return invalidRequest('The rack id must not be empty.');
   if ([memberId, instanceId, rackId].some((text) => text !== null && text.length > MEMBER_TEXT_LENGTH_MAX)) {
-    return invalid(`Ids of members may have at most ${MEMBER_TEXT_LENGTH_MAX} characters.`);
+    return invalidRequest(`Ids of members may have at most ${MEMBER_TEXT_LENGTH_MAX} characters.`);
   }
   if (epoch < (type === 'share' ? LEAVING : LEAVING_FOR_A_WHILE))
-    return invalid(`The member epoch ${epoch} is invalid.`);
+    return invalidRequest(`The member epoch ${epoch} is invalid.`);
   if (epoch === LEAVING_FOR_A_WHILE && instanceId === null) {
-    return invalid('Only a member with an instance id can leave for a while.');
+    return invalidRequest('Only a member with an instance id can leave for a while.');
   }
   if (assignor !== null && !CONSUMER_ASSIGNORS.has(assignor)) {
     const known = [...CONSUMER_ASSIGNORS.keys()].join(', ');
@@ -37,15 +37,19 @@ export function heartbeatFault(
   return subscriptionFault(request) ?? (epoch === 0 ? joinFault(type, request) : undefined);
 }
 
-/** A name that no topic can have is no fault, as in Kafka: after the error librdkafka would give up all its topics. */
+/**
+ * Checks a subscription. As in Kafka, an invalid topic name passes: after an error librdkafka would give up all its
+ * topics.
+ */
 function subscriptionFault({ topics }: ModernHeartbeat): Refusal | undefined {
   if (topics === null) return undefined;
   let length = 0;
   for (const name of topics) {
     if (name.length > MEMBER_TEXT_LENGTH_MAX)
-      return invalid(`Names in a subscription may have at most ${MEMBER_TEXT_LENGTH_MAX} characters.`);
+      return invalidRequest(`Names in a subscription may have at most ${MEMBER_TEXT_LENGTH_MAX} characters.`);
     length += name.length;
-    if (length > SUBSCRIPTION_LENGTH_MAX) return invalid('The member names too many topics. Use a regular expression.');
+    if (length > SUBSCRIPTION_LENGTH_MAX)
+      return invalidRequest('The member names too many topics. Use a regular expression.');
   }
   return undefined;
 }
@@ -53,14 +57,15 @@ function subscriptionFault({ topics }: ModernHeartbeat): Refusal | undefined {
 function joinFault(type: ModernGroupType, request: ModernHeartbeat): Refusal | undefined {
   const { topics, pattern, rebalanceTimeoutMs, owned } = request;
   if (topics === null && (pattern === null || pattern === '')) {
-    return invalid('A member that joins must subscribe to topics.');
+    return invalidRequest('A member that joins must subscribe to topics.');
   }
   if (type === 'share') return undefined;
-  if (rebalanceTimeoutMs < 0) return invalid('A member that joins must send its rebalance timeout.');
-  if (owned === null || assignmentSize(owned) > 0) return invalid('A member that joins must not have partitions.');
+  if (rebalanceTimeoutMs < 0) return invalidRequest('A member that joins must send its rebalance timeout.');
+  if (owned === null || assignmentSize(owned) > 0)
+    return invalidRequest('A member that joins must not have partitions.');
   return undefined;
 }
 
-function invalid(message: string): Refusal {
+function invalidRequest(message: string): Refusal {
   return refuse('INVALID_REQUEST', message);
 }

@@ -84,8 +84,8 @@ export function refuse(error: ErrorCode, message: string): Refusal {
   return { error, message };
 }
 
-/** A step that a member must take, and its deadline. */
-interface Duty {
+/** The time by which a member must take its next step of a rebalance. */
+interface RebalanceDeadline {
   readonly epoch: number;
   readonly deadlineMs: number;
 }
@@ -96,8 +96,8 @@ export class ModernGroup {
   readonly #topics: ClusterTopics;
   /** End of the session of each member. */
   readonly #sessions = new Map<string, number>();
-  readonly #duties = new Map<string, Duty>();
-  /** Of the members with a pattern, from their last heartbeats. */
+  readonly #rebalanceDeadlines = new Map<string, RebalanceDeadline>();
+  /** The topics that each member with a pattern may see, from its last heartbeat. */
   readonly #views = new Map<string, TopicView>();
   /** {@link overdue} has no work before this time. It is not exact: a heartbeat moves a deadline without updating it. */
   #dueMs: number = NEVER;
@@ -150,7 +150,7 @@ export class ModernGroup {
   start(now: GroupNow): void {
     for (const memberId of this.stored.members.keys()) {
       this.touch(memberId, now);
-      if (this.stored.current(memberId).state === 'unrevoked') this.expect(memberId, now);
+      if (this.stored.current(memberId).state === 'unrevoked') this.setRebalanceDeadline(memberId, now);
     }
     if (this.size === 0) this.#emptySinceMs = now.ageMs;
     this.isOutdated = true;
@@ -167,7 +167,7 @@ export class ModernGroup {
     if (record.part === 'member') {
       if (record.value === null) {
         this.#sessions.delete(record.member);
-        this.#duties.delete(record.member);
+        this.#rebalanceDeadlines.delete(record.member);
         this.#views.delete(record.member);
       } else if (!this.#sessions.has(record.member)) {
         this.touch(record.member, now);
@@ -176,8 +176,8 @@ export class ModernGroup {
     }
     if (record.part === 'epoch' && this.size === 0) this.#emptySinceMs ??= now.ageMs;
     if (record.part !== 'current' || record.value === null) return;
-    if (record.value.state === 'unrevoked') this.expect(record.member, now);
-    else this.met(record.member);
+    if (record.value.state === 'unrevoked') this.setRebalanceDeadline(record.member, now);
+    else this.clearRebalanceDeadline(record.member);
   }
 
   /** Restarts the session of a member. */
@@ -187,18 +187,18 @@ export class ModernGroup {
     this.#dueMs = Math.min(this.#dueMs, deadlineMs);
   }
 
-  /** The member must do its next step within its rebalance timeout. */
-  expect(memberId: string, now: GroupNow): void {
+  /** Gives the member its rebalance timeout for its next step. */
+  setRebalanceDeadline(memberId: string, now: GroupNow): void {
     const { epoch } = this.stored.current(memberId);
-    if (this.#duties.get(memberId)?.epoch === epoch) return;
+    if (this.#rebalanceDeadlines.get(memberId)?.epoch === epoch) return;
     const deadlineMs = now.ms + (this.stored.members.get(memberId)?.rebalanceTimeoutMs ?? 0);
-    this.#duties.set(memberId, { epoch, deadlineMs });
+    this.#rebalanceDeadlines.set(memberId, { epoch, deadlineMs });
     this.#dueMs = Math.min(this.#dueMs, deadlineMs);
   }
 
-  /** The member has done what was expected. */
-  met(memberId: string): void {
-    this.#duties.delete(memberId);
+  /** Called when the member has taken the step that {@link setRebalanceDeadline} waits for. */
+  clearRebalanceDeadline(memberId: string): void {
+    this.#rebalanceDeadlines.delete(memberId);
   }
 
   draft(sender?: ModernHeartbeat): GroupDraft {
@@ -217,7 +217,7 @@ export class ModernGroup {
     if (before === undefined && this.size >= this.#sizeMax) {
       return refuse('GROUP_MAX_SIZE_REACHED', `The group has its maximum of ${this.#sizeMax} members.`);
     }
-    const metadata = updated(before, request);
+    const metadata = updateMetadata(before, request);
     if (hasPattern(metadata)) this.#keepView(request);
     const draft = this.draft(request);
     if (from.takesOver !== undefined && from.takesOver !== memberId) {
@@ -288,7 +288,7 @@ export class ModernGroup {
   /** Returns what a member that is {@link overdue} has failed to do. */
   failureOf(memberId: string): string {
     const sessionEndMs = this.#sessions.get(memberId) ?? NEVER;
-    if (sessionEndMs <= (this.#duties.get(memberId)?.deadlineMs ?? NEVER))
+    if (sessionEndMs <= (this.#rebalanceDeadlines.get(memberId)?.deadlineMs ?? NEVER))
       return `sent no heartbeat for ${secondsText(this.#sessionMs(memberId))}`;
     const timeoutMs = this.stored.members.get(memberId)?.rebalanceTimeoutMs ?? 0;
     const duty =
@@ -314,7 +314,7 @@ export class ModernGroup {
     const found: string[] = [];
     this.#dueMs = NEVER;
     for (const [memberId, sessionMs] of this.#sessions) {
-      const deadlineMs = Math.min(sessionMs, this.#duties.get(memberId)?.deadlineMs ?? NEVER);
+      const deadlineMs = Math.min(sessionMs, this.#rebalanceDeadlines.get(memberId)?.deadlineMs ?? NEVER);
       if (deadlineMs <= judgedMs) found.push(memberId);
       this.#dueMs = Math.min(this.#dueMs, deadlineMs);
     }
@@ -403,7 +403,7 @@ function hasOnly(owned: Assignment | null, { assigned }: CurrentAssignment): boo
 }
 
 /** Returns the metadata after a heartbeat: `before` itself if nothing has changed. */
-function updated(before: MemberMetadata | undefined, request: ModernHeartbeat): MemberMetadata {
+function updateMetadata(before: MemberMetadata | undefined, request: ModernHeartbeat): MemberMetadata {
   const { instanceId, rackId, clientId, clientHost, rebalanceTimeoutMs, topics, pattern, assignor } = request;
   const next: MemberMetadata = {
     instanceId: instanceId ?? before?.instanceId ?? null,

@@ -127,9 +127,9 @@ export class ModernGroups {
       if (!this.#write(groupId, records, done, causeOf(group, { ...join, memberId: answer.memberId, epoch: 0 })))
         return;
       // The member fetches its assignment within the rebalance timeout.
-      group.met(answer.memberId);
+      group.clearRebalanceDeadline(answer.memberId);
       group.touch(answer.memberId, this.#now());
-      group.expect(answer.memberId, this.#now());
+      group.setRebalanceDeadline(answer.memberId, this.#now());
     });
   }
 
@@ -176,19 +176,19 @@ export class ModernGroups {
     let refreshes = 0;
     for (const [groupId, group] of this.groups) {
       this.#shard.step(groupId, () => {
-        this.#expel(groupId, group, group.overdue(now, stalledMs));
+        this.#removeOverdue(groupId, group, group.overdue(now, stalledMs));
         if (group.needsRefresh(now) && refreshes++ < REFRESHES_PER_SWEEP) this.#refresh(groupId, group);
         if (group.size > 0 && group.stored.classicMembers === group.size) this.#downgrade(groupId, group);
       });
     }
   }
 
-  #expel(groupId: string, group: ModernGroup, overdue: readonly string[]): void {
+  #removeOverdue(groupId: string, group: ModernGroup, overdue: readonly string[]): void {
     if (overdue.length === 0) return;
     const fields = { group: groupId, members: overdue.length, member: overdue[0] };
     const others = overdue.length > 1 ? `; the time of ${overdue.length - 1} more was over too` : '';
     const cause = `member ${overdue[0]} ${group.failureOf(overdue[0] ?? '')}${others}`;
-    if (this.#write(groupId, group.remove(overdue), ignored, cause)) {
+    if (this.#write(groupId, group.remove(overdue), ignoreOutcome, cause)) {
       this.#context.logger.info('members of a group sent no heartbeat or released no partitions in time', fields);
     }
   }
@@ -262,7 +262,7 @@ export class ModernGroups {
   #refresh(groupId: string, group: ModernGroup): void {
     const cause = group.refreshCause;
     const records = group.refresh();
-    group.isOutdated = records.length > 0 && !this.#write(groupId, records, ignored, cause);
+    group.isOutdated = records.length > 0 && !this.#write(groupId, records, ignoreOutcome, cause);
   }
 
   /** Turns a group whose members all use the classic protocol into a classic group. They join it again. */
@@ -277,7 +277,7 @@ export class ModernGroups {
     const now = this.#now();
     const value = downgradedGroup(group.stored, this.#context.patterns, now.ageMs);
     const records: GroupRecord[] = [...this.deletion(groupId), { kind: 'group', group: groupId, value }];
-    if (!this.#shard.write(records, ignored)) return false;
+    if (!this.#shard.write(records, ignoreOutcome)) return false;
     this.#shard.replaceGroup(groupId, Group.restore(this.#context.settings, value, now));
     return true;
   }
@@ -328,7 +328,7 @@ function causeOf(
   return `member ${memberId} ${isKnown ? 'changed its subscription or its assignor' : 'joined'}`;
 }
 
-/** The outcome does not matter, since the next sweep repeats the change if necessary. */
-function ignored(): void {
+/** The callback of a change that the next sweep repeats if it fails. */
+function ignoreOutcome(): void {
   return;
 }

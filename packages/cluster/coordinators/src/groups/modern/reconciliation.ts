@@ -54,28 +54,31 @@ export interface Reconciliation {
  */
 export function reconcile(current: CurrentAssignment, to: Reconciliation): CurrentAssignment {
   if (current.state === 'stable' && current.epoch === to.targetEpoch) return current;
-  if (current.state !== 'unrevoked') return next(current, current.epoch, to);
+  if (current.state !== 'unrevoked') return nextAssignment(current, current.epoch, to);
   if (to.owned === null || overlap(current.revoking, to.owned)) return current;
   // The epoch rises with each revocation, so that the member can no longer commit offsets of what it has given up.
-  return next(current, nextGeneration(current.epoch), to);
+  return nextAssignment(current, nextGeneration(current.epoch), to);
 }
 
-function next(current: CurrentAssignment, epoch: number, to: Reconciliation): CurrentAssignment {
+function nextAssignment(current: CurrentAssignment, epoch: number, to: Reconciliation): CurrentAssignment {
   const { target, targetEpoch, owned, isFree } = to;
   const isWanted = (topicId: TopicId, partition: PartitionId): boolean => inAssignment(target, topicId, partition);
   const kept = filterAssignment(current.assigned, isWanted);
   const revoking = filterAssignment(current.assigned, (topicId, partition) => !isWanted(topicId, partition));
   if (revoking.size > 0 && (owned === null || overlap(revoking, owned))) {
-    return changed(current, { epoch, state: 'unrevoked', assigned: kept, revoking });
+    return withPreviousEpoch(current, { epoch, state: 'unrevoked', assigned: kept, revoking });
   }
   const missing = filterAssignment(target, (topicId, partition) => !inAssignment(kept, topicId, partition));
   const free = filterAssignment(missing, isFree);
   const state = sameAssignment(missing, free) ? 'stable' : 'unreleased';
   const assigned = mergeAssignments(kept, free);
-  return changed(current, { epoch: targetEpoch, state, assigned, revoking: NO_PARTITIONS });
+  return withPreviousEpoch(current, { epoch: targetEpoch, state, assigned, revoking: NO_PARTITIONS });
 }
 
-function changed(current: CurrentAssignment, next: Omit<CurrentAssignment, 'previousEpoch'>): CurrentAssignment {
+function withPreviousEpoch(
+  current: CurrentAssignment,
+  next: Omit<CurrentAssignment, 'previousEpoch'>,
+): CurrentAssignment {
   const isSame =
     next.epoch === current.epoch &&
     next.state === current.state &&
