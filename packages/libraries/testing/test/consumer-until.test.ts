@@ -192,6 +192,16 @@ describe.each(['gRPC', 'Kafka'])('consumer with an end, over %s', (protocol) => 
     expect(handled).toEqual(['a', 'b', 'c', 'd']);
   });
 
+  test('progress reports every partition before it ends', async () => {
+    await using client = connect();
+    const { consumer, send } = await newTopic(client, { partitions: 4 });
+    await send('a');
+    const offsets: bigint[] = [];
+    for await (const { partition, nextOffset } of consumer({ until: 'end' }).progress())
+      offsets[partition] = nextOffset;
+    expect(offsets).toEqual([1n, 0n, 0n, 0n]);
+  });
+
   test('progress reports the start, records, and offsets without records', async () => {
     await using client = connect();
     const { consumer, at, begin } = await newTopic(client);

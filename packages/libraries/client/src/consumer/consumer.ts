@@ -586,8 +586,9 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   }
 
   #takeProgress(tracker: ProgressTracker): ReadProgress<K, V> | undefined {
-    const batch = this.#takeBatch();
-    const reader = batch === undefined ? tracker.findUnreported(this.#readers.all) : this.#readers.current;
+    const found = tracker.nextFound();
+    const batch = found === undefined ? this.#takeBatch() : undefined;
+    const reader = found ?? (batch === undefined ? tracker.scan(this.#readers.all) : this.#readers.current);
     if (reader === undefined) return undefined;
     tracker.markReported(reader);
     const { topic, partition, position, highWatermark } = reader;
