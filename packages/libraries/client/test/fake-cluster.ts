@@ -56,7 +56,7 @@ export type Fate =
   /** Appends the batch and never responds. */
   | { readonly kind: 'mute' };
 
-export interface StoredBatch {
+interface StoredBatch {
   readonly bytes: Uint8Array;
   readonly baseOffset: number;
   readonly endOffset: number;

@@ -68,14 +68,15 @@ export async function fill(
   let next = start;
   let isWaitOver = false;
   let isLate = false;
+  let closing: Promise<void> | undefined;
   const isDone = (): boolean => page.isFull || (next >= end && (page.messages.length > 0 || isWaitOver));
   const endWait = (): void => {
     isWaitOver = true;
-    if (isDone()) void consumer.close();
+    if (isDone()) closing = consumer.close();
   };
   const endRead = (): void => {
     isLate = next < end;
-    void consumer.close();
+    closing = consumer.close();
   };
   const timers = [setTimeout(endWait, waitMs), setTimeout(endRead, Math.max(waitMs, READ_MS_MAX))];
   try {
@@ -90,7 +91,7 @@ export async function fill(
     if (!reading.signal.aborted && page.messages.length === 0) throw error;
   } finally {
     for (const timer of timers) clearTimeout(timer);
-    await consumer.close();
+    await (closing ?? consumer.close());
   }
   if (isLate && next === start)
     throw new MoldauError('TIMED_OUT', 'the leader of the partition sent no records in time: try again');
