@@ -224,12 +224,12 @@ export class TestController {
       close: (reason) => stream.close(reason),
     });
     return {
-      onMessage: (request) => {
-        if (this.feedRefusal === undefined) feed.onMessage(request);
+      onMessage: (request, memory) => {
+        if (this.feedRefusal === undefined) feed.onMessage(request, memory);
         else stream.close({ code: 'failed', message: this.feedRefusal });
       },
       onReady: () => feed.onReady(),
-      onClose: (...close) => feed.onClose(...close),
+      onClose: (reason) => feed.onClose(reason),
     };
   }
 }

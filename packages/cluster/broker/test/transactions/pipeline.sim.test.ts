@@ -190,6 +190,8 @@ test.each([
 ])('pipeline: offsets and records have one outcome, whatever broker fails, %s', async (name, isNew) => {
   const world = new TransactionWorld(name);
   await world.openAll();
+  // The records have timestamps of 1970.
+  world.controller.setConfig('t', 'retention.ms', '-1');
   const pipeline = new Pipeline(world, isNew);
   await pipeline.start();
   const input = async (texts: readonly string[]): Promise<void> => {

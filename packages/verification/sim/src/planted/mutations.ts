@@ -355,7 +355,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'share-acknowledged-before-stored': [
     {
       file: 'cluster/broker/src/share-delivery/led-share-partition.ts',
-      find: 'this.#confirmed(result.change, count)',
+      find: 'this.#awaitStored(result.change, count)',
       replace: 'Promise.resolve(undefined)',
     },
   ],
