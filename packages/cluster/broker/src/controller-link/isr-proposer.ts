@@ -2,6 +2,7 @@ import {
   type BrokerEpoch,
   type Clock,
   errorCodeFromNumber,
+  exponentialBackoffMs,
   type Logger,
   NO_ERROR,
   type NodeId,
@@ -47,7 +48,7 @@ export class IsrProposer implements TurnTask {
   readonly #counters: BrokerCounters;
   readonly #waiting = new Set<Partition>();
   #inFlight = false;
-  #retryMs = RETRY_MS_MIN;
+  #failures = 0;
   #closed = false;
 
   constructor(of: {
@@ -139,13 +140,13 @@ export class IsrProposer implements TurnTask {
     this.#inFlight = false;
     if (this.#closed) return;
     if (again.length === 0) {
-      this.#retryMs = RETRY_MS_MIN;
+      this.#failures = 0;
       if (this.#waiting.size > 0) this.#turn.send(this);
       return;
     }
     for (const { partition } of again) this.#waiting.add(partition);
-    this.#timers.after(this.#retryMs, () => this.#turn.send(this));
-    this.#retryMs = Math.min(this.#retryMs * 2, RETRY_MS_MAX);
+    const retryMs = exponentialBackoffMs({ msMin: RETRY_MS_MIN, msMax: RETRY_MS_MAX }, ++this.#failures);
+    this.#timers.after(retryMs, () => this.#turn.send(this));
   }
 }
 

@@ -1,4 +1,12 @@
-import { type Clock, type ErrorCode, type Offset, type Random, randomInteger, type TopicId } from '@moldau/base';
+import {
+  type Clock,
+  type ErrorCode,
+  INT32_MAX,
+  type Offset,
+  type Random,
+  randomInteger,
+  type TopicId,
+} from '@moldau/base';
 import type { fetch, RequestOf } from '@moldau/kafka-protocol';
 
 // Fetch sessions (KIP-227): a consumer of many partitions sends only what changes, and the response contains only what
@@ -11,7 +19,7 @@ const PARTITIONS_MAX = 250_000;
 /** A session unused for this long may be replaced by a new one. */
 const EVICT_AFTER_MS = 120_000;
 const SESSION_ID_END = 2 ** 31;
-const EPOCH_MAX = 2 ** 31 - 1;
+const EPOCH_MAX = INT32_MAX;
 const NO_SESSION = 0;
 const FIRST_EPOCH = 0;
 const LAST_EPOCH = -1;

@@ -6,7 +6,7 @@
 //
 // Nothing is read while a message is checked. A failed connection closes when its responses are sent. Other requests
 // are served while there is an identity that has not expired, also during a renewal.
-import type { ErrorCode } from '@moldau/base';
+import { type ErrorCode, INT32_MAX } from '@moldau/base';
 import { type Api, apiVersions, type SaslMechanism, saslAuthenticate, saslHandshake } from '@moldau/kafka-protocol';
 import type { Authentication } from '../authentication/authentication.ts';
 import type { SaslConfig } from '../authentication/authentication-settings.ts';
@@ -17,7 +17,7 @@ import type { KafkaCounters } from './kafka-counters.ts';
 
 const LOGIN_APIS: ReadonlySet<Api> = new Set([apiVersions, saslHandshake, saslAuthenticate]);
 /** Longest lifetime that a client is told. Clients put it into a timer, and those of Node end after 24 days. */
-const LIFETIME_MS_MAX = 2 ** 31 - 1;
+const LIFETIME_MS_MAX = INT32_MAX;
 
 type State =
   | { readonly kind: 'idle' | 'checking' | 'failed' }

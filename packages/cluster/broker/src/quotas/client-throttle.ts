@@ -1,11 +1,9 @@
-import type { Clock, Timer, Timers } from '@moldau/base';
+import { type Clock, INT32_MAX, type Timer, type Timers } from '@moldau/base';
 import type { ClientQuotaKey, QuotaClient } from './client-limit.ts';
 import type { ClientQuotaManager } from './client-quota-manager.ts';
 
 /** Longest time of one timer, in ms. A longer pause sets another one: the timers of Node end after 24 days. */
 const TIMER_MS_MAX = 3_600_000;
-/** Longest throttle time that a response can contain. */
-const INT_MAX = 2 ** 31 - 1;
 
 /** The quota that a connection waits for. */
 interface Cause {
@@ -51,7 +49,7 @@ export class ClientThrottle {
   /** Time for which the client should send nothing, in whole ms: `throttle_time_ms` of responses. */
   get leftMs(): number {
     if (!this.isPaused) return 0;
-    return Math.min(INT_MAX, Math.max(1, Math.ceil(this.#untilMs - this.#ports.clock.nowMs())));
+    return Math.min(INT32_MAX, Math.max(1, Math.ceil(this.#untilMs - this.#ports.clock.nowMs())));
   }
 
   /** Counts what the client has used, and pauses the connection if that is too much. */

@@ -1,4 +1,4 @@
-import { type Rpc, sleep, type Timers } from '@moldau/base';
+import { exponentialBackoffMs, type Rpc, sleep, type Timers } from '@moldau/base';
 
 /** The number of refused connections that prove a closed port. A process that restarts may refuse one. */
 const REFUSALS = 2;
@@ -23,14 +23,13 @@ export async function isProvedGone(
   isBack: () => boolean,
 ): Promise<boolean> {
   let refusals = 0;
-  let pauseMs = PAUSE_MS;
+  let pauses = 0;
   for (let probe = 0; probe < PROBES_MAX && !isBack(); probe++) {
     const result = await ports.rpc.probe(address, { timeoutMs: PROBE_TIMEOUT_MS });
     refusals = result === 'refused' ? refusals + 1 : 0;
     if (refusals === REFUSALS) return !isBack();
     if (result === 'refused') continue;
-    await sleep(ports.timers, pauseMs);
-    pauseMs = Math.min(pauseMs * 2, PAUSE_MS_MAX);
+    await sleep(ports.timers, exponentialBackoffMs({ msMin: PAUSE_MS, msMax: PAUSE_MS_MAX }, ++pauses));
   }
   return false;
 }

@@ -4,6 +4,7 @@ import {
   type ClusterId,
   DiskError,
   errorNumber,
+  exponentialBackoffMs,
   type Logger,
   MalformedBytesError,
   type NodeId,
@@ -166,8 +167,7 @@ export class ReplicationClient {
 
   #subscribeLater(replica: FollowerReplica): void {
     replica.stage = 'waiting';
-    const ms = Math.min(RETRY_MS_MIN * 2 ** replica.rejections, RETRY_MS_MAX);
-    replica.rejections = Math.min(replica.rejections + 1, 10);
+    const ms = exponentialBackoffMs({ msMin: RETRY_MS_MIN, msMax: RETRY_MS_MAX }, ++replica.rejections);
     this.#ports.timers.after(ms, () => {
       if (replica.stage === 'waiting') this.#subscribe(replica);
     });

@@ -1,4 +1,4 @@
-import type { ErrorCode } from '@moldau/base';
+import { type ErrorCode, INT32_MAX } from '@moldau/base';
 import {
   type CommitRequest,
   type FetchedTopic,
@@ -25,7 +25,7 @@ import type { NamedAction } from '../authorization/permissions.ts';
 import { Screening } from '../authorization/screening.ts';
 
 /** The records of a member hold its rebalance timeout in 32 bits with a sign. gRPC allows twice as much. */
-const REBALANCE_TIMEOUT_MS_MAX = 2 ** 31 - 1;
+const REBALANCE_TIMEOUT_MS_MAX = INT32_MAX;
 /**
  * Maximum length of a member id, which a consumer group stores. It is above that of any id that a coordinator gives
  * out.

@@ -1,11 +1,11 @@
-import type { ErrorCode, PartitionId, TopicId } from '@moldau/base';
+import { type ErrorCode, INT32_MAX, type PartitionId, type TopicId } from '@moldau/base';
 
 // Share sessions (KIP-932): a member sends only the partitions that change. A session ends with epoch -1 or with the
 // connection of the member. All its records are then released.
 
 const FIRST_EPOCH = 0;
 const LAST_EPOCH = -1;
-const EPOCH_MAX = 2 ** 31 - 1;
+const EPOCH_MAX = INT32_MAX;
 /** Maximum number of partitions in a session, about 200 bytes each. */
 const PARTITIONS_MAX = 10_000;
 

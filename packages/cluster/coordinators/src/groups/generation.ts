@@ -1,4 +1,6 @@
-const GENERATION_MAX = 2 ** 31 - 1;
+import { INT32_MAX } from '@moldau/base';
+
+const GENERATION_MAX = INT32_MAX;
 
 /**
  * Returns the generation or group epoch after this one. The last one is followed by 1, because 0 and negative numbers

@@ -2,6 +2,7 @@ import {
   type Clock,
   type ErrorCode,
   errorCodeFromNumber,
+  exponentialBackoffMs,
   type LeaderEpoch,
   type Logger,
   NO_ERROR,
@@ -52,7 +53,7 @@ interface Marker {
   readonly of: OpenEnd;
   readonly topic: string;
   readonly partition: PartitionId;
-  delayMs: number;
+  failures: number;
   dueMs: number;
 }
 
@@ -98,7 +99,7 @@ export class MarkerSender {
       for (const partition of partitions) {
         open.partitionsLeft++;
         this.#waiting++;
-        this.#route({ of: open, topic, partition, delayMs: RETRY_MS_MIN, dueMs: 0 });
+        this.#route({ of: open, topic, partition, failures: 0, dueMs: 0 });
       }
     }
     this.#settle(open);
@@ -135,8 +136,8 @@ export class MarkerSender {
   }
 
   #delay(marker: Marker): void {
-    marker.dueMs = this.#ports.clock.nowMs() + marker.delayMs;
-    marker.delayMs = Math.min(2 * marker.delayMs, RETRY_MS_MAX);
+    marker.dueMs =
+      this.#ports.clock.nowMs() + exponentialBackoffMs({ msMin: RETRY_MS_MIN, msMax: RETRY_MS_MAX }, ++marker.failures);
     this.#delayed.push(marker);
   }
 
