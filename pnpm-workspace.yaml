@@ -46,7 +46,8 @@ overrides:
 # A package version must be a week old before it is taken: most malicious releases are gone by then.
 minimumReleaseAge: 10080
 
-# No install script runs, neither of a dependency nor of this workspace.
+# No install script runs, neither of a dependency nor of this workspace. So in an install from git pnpm does not run
+# `prepare`, and package.json has the same command as `prepublish`, which pnpm does run.
 ignoreScripts: true
 # Links in node_modules/.bin, not shells: npm puts that folder first on PATH, and a shell between npm and Node swallows
 # signals.

@@ -15,6 +15,7 @@ const SMOKE = ['command-line', 'killed-cluster', 'page-programs'].map((name) => 
 
 const REAL_PROCESSES = {
   setupFiles,
+  globalSetup: 'scripts/test-setup.mjs',
   fileParallelism: false,
   // The commands that tests start must not find the profiles or the cluster of the person who runs the tests.
   env: {

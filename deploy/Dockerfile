@@ -6,15 +6,12 @@ ARG BASE=node:24-bookworm-slim
 FROM ${BASE} AS files
 # Node does not reap orphans, so it cannot be process 1.
 RUN command -v tini-static || { apt-get update && apt-get install -y --no-install-recommends tini; }
-COPY package.json pnpm-lock.yaml pnpm-workspace.yaml LICENSE /checkout/
-COPY scripts/bootstrap.mjs /checkout/scripts/
-# With deploy/dist, if the packages were installed before the build.
-COPY deploy /checkout/deploy
+# With deploy/dist and lib, if the script below has run before the build. It replaces them if they are out of date.
+COPY . /checkout
 RUN /checkout/deploy/image/install-modules.sh
-COPY lib /image/opt/moldau/lib
 # chmod: the checkout may be readable only for its owner.
-RUN cd /checkout && mkdir -p /image/usr/local/bin \
- && cp -a LICENSE package.json deploy/image/health.mjs deploy/dist/node_modules /image/opt/moldau \
+RUN cd /checkout && mkdir -p /image/usr/local/bin /image/opt/moldau \
+ && cp -a LICENSE package.json lib deploy/image/health.mjs deploy/dist/node_modules /image/opt/moldau \
  && cp deploy/image/moldau /image/usr/local/bin && cp "$(command -v tini-static)" /image/usr/local/bin/tini \
  && chmod -R a+rX,go-w /image
 

@@ -6,11 +6,12 @@
  * It installs the packages of pnpm-lock.yaml if node_modules does not match it, selects a Node that runs TypeScript,
  * and starts that directly: npm, npx and the shell scripts in node_modules/.bin cost a second each and swallow signals.
  *
+ * The command `prepare` only builds lib/. A package manager runs it in an install from git.
+ *
  * State files in the checkout:
- * node_modules/.moldau-installed   {lockfile, node}: the install is complete; `node` is the binary, which was started
- * once   node_modules/.moldau-installing  an install started and did not finish: the next one deletes node_modules
- * first   .install-lock                    {pid, installer, host}: the running install, which touches the file
- * regularly
+ * - node_modules/.moldau-installed {lockfile, node, scope}: the install is complete, and the binary `node` has run once.
+ * - node_modules/.moldau-installing: an install did not finish. The next one deletes node_modules first.
+ * - .install-lock {pid, installer, host}: the running install or build, which touches the file regularly.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -19,6 +20,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { BUILDS, hashSources, isBuilt, markBuilt, packageFolders } from './builds.mjs';
+import { NODE_BINARY, NODE_PACKAGE, whyNodeFails } from './pinned-node.mjs';
 import { onSignals, servingEnvironment, start } from './start.mjs';
 
 const PNPM_VERSION = '10.34.9';
@@ -37,6 +40,8 @@ const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 const modules = path.join(root, 'node_modules');
 const installedFile = path.join(modules, '.moldau-installed');
 const installingFile = path.join(modules, '.moldau-installing');
+/** npm writes this file. It installs the root's dependencies before it runs `prepare`. */
+const npmFile = path.join(modules, '.package-lock.json');
 const lockFile = path.join(root, '.install-lock');
 const windows = process.platform === 'win32';
 
@@ -53,7 +58,7 @@ const COMMANDS = {
   check: ['scripts/check.ts'],
   tidy: ['scripts/tidy.ts'],
   gen: ['scripts/gen-proto.ts'],
-  lib: ['scripts/build-lib.ts'],
+  lib: ['scripts/build-lib.ts', '--write-dependencies'],
   pack: ['scripts/pack.ts'],
   format: ['node_modules/@biomejs/biome/bin/biome', 'check', '--write', '.'],
   program: [],
@@ -63,6 +68,9 @@ const COMMANDS = {
 const NODE_OPTIONS_KEPT =
   /^--(max-old-space-size|max-semi-space-size|stack-trace-limit|inspect|trace-|report-|heap|cpu-prof|use-|dns-result-order|no-deprecation|no-warnings|enable-source-maps)/;
 
+/** Options that a package manager passes to its scripts, and that would make npx or pnpm install something else. */
+const CALLER_OPTIONS = /^npm_config_(force|global|location|package|call|omit|include|production)$/i;
+
 /** A failure that is reported to the user without a stack. */
 class BootstrapError extends Error {}
 
@@ -71,15 +79,53 @@ const say = (line) => process.stderr.write(`moldau: ${line}\n`);
 /** Runs one command to its end and returns the exit code for this process. */
 export async function run([command, ...args]) {
   try {
+    if (command === 'prepare') {
+      await ensureBuilt(BUILDS.lib, () => ensureInstalled(hasTools() ? 'all' : 'build'));
+      return 0;
+    }
     if (!Object.hasOwn(COMMANDS, command ?? '')) {
-      throw new BootstrapError(`usage: node scripts/bootstrap.mjs ${Object.keys(COMMANDS).join('|')} [arguments]`);
+      const commands = [...Object.keys(COMMANDS), 'prepare'].join('|');
+      throw new BootstrapError(`usage: node scripts/bootstrap.mjs ${commands} [arguments]`);
     }
     const what = command === 'program' ? programOf(args) : ownFile(command, args);
-    return await startCommand(await ensureInstalled(), what, command);
+    const node = await ensureInstalled('all');
+    if (mayServePages(command, args)) await ensureBuilt(BUILDS.pages, () => node);
+    return await startCommand(node, what, command);
   } catch (error) {
     if (!(error instanceof BootstrapError)) throw error;
     say(error.message);
     return 1;
+  }
+}
+
+/** Whether the development tools are installed. An install for the build alone would remove them. */
+function hasTools() {
+  return fs.existsSync(path.join(modules, 'vitest'));
+}
+
+function mayServePages(command, args) {
+  if (command !== 'moldau') return command === 'program';
+  return args.includes('console') || (args.includes('dev') && args.includes('up'));
+}
+
+/** Runs a build unless it matches the sources. `getNode` is called only if it must run, so it may install. */
+export async function ensureBuilt(build, getNode) {
+  const sources = hashSources(root);
+  if (isBuilt(root, build, sources)) return;
+  const node = await getNode();
+  const release = await lockInstall();
+  try {
+    if (isBuilt(root, build, sources)) return;
+    // Its output goes to stderr, because stdout belongs to the command that follows.
+    const code = await start(node, [path.join(root, build.script)], {
+      env: childEnvironment(),
+      stdio: ['ignore', 2, 2],
+    });
+    if (code !== 0)
+      throw new BootstrapError(`the build of ${build.folder}/ failed (exit code ${code}); see its output above`);
+    markBuilt(root, build, sources);
+  } finally {
+    release();
   }
 }
 
@@ -95,7 +141,8 @@ function programOf([file, ...args]) {
   if (file === undefined) throw new BootstrapError('give a file to run: npm run program -- FILE [arguments]');
   const entry = path.resolve(typedIn(), file);
   if (!fs.existsSync(entry)) throw new BootstrapError(`there is no ${entry}`);
-  return [entry, ...args];
+  // With this condition `moldau/client` and the other exports of package.json are the sources, not lib/.
+  return ['--conditions=moldau-source', entry, ...args];
 }
 
 /**
@@ -106,23 +153,23 @@ function typedIn() {
   return process.env.npm_execpath === undefined ? process.cwd() : (process.env.INIT_CWD ?? process.cwd());
 }
 
-/** Returns the Node to use, after the packages of the lockfile are installed. */
-async function ensureInstalled() {
+/** Installs packages of the lockfile: `all`, or those that the `build` needs. Returns the Node to use. */
+async function ensureInstalled(scope) {
   const lockfile = createHash('sha256')
     .update(fs.readFileSync(path.join(root, 'pnpm-lock.yaml')))
     .digest('hex');
-  const before = installedNode(lockfile);
+  const before = installedNode(lockfile, scope);
   if (before) return before;
   refuseHopelessPlatform();
   const release = await lockInstall();
   try {
-    const meanwhile = installedNode(lockfile);
+    const meanwhile = installedNode(lockfile, scope);
     if (meanwhile) return meanwhile;
     const startedAt = performance.now();
-    await install();
+    await install(scope);
     const node = pickNode();
-    linkCommand();
-    fs.writeFileSync(installedFile, JSON.stringify({ lockfile, node }));
+    if (scope === 'all') linkCommand();
+    fs.writeFileSync(installedFile, JSON.stringify({ lockfile, node, scope }));
     fs.rmSync(installingFile, { force: true });
     say(`installed in ${((performance.now() - startedAt) / 1000).toFixed(1)} s`);
     return node;
@@ -135,9 +182,10 @@ async function ensureInstalled() {
  * Returns the Node of a complete install for this lockfile. If the host has another Node than then, it is checked
  * again.
  */
-function installedNode(lockfile) {
+function installedNode(lockfile, scope) {
   const stamp = readJson(installedFile);
-  if (stamp?.lockfile !== lockfile || fs.existsSync(installingFile)) return undefined;
+  if (stamp?.lockfile !== lockfile || fs.existsSync(installingFile) || fs.existsSync(npmFile)) return undefined;
+  if (stamp.scope === 'build' && scope === 'all') return undefined;
   const usable = stamp.node === process.execPath ? hostIsNewEnough() : fs.existsSync(stamp.node);
   return usable ? stamp.node : undefined;
 }
@@ -147,14 +195,9 @@ function hostIsNewEnough() {
   return major(process.versions.node) >= NODE_MAJOR_MIN && !process.execPath.startsWith(modules + path.sep);
 }
 
-/** Name of the package with the Node binary for this platform. */
-function nodePackage() {
-  return `node-${windows ? 'win' : process.platform}-${process.arch}`;
-}
-
 function refuseHopelessPlatform() {
   const { optionalDependencies = {} } = readJson(path.join(root, 'node', 'package.json')) ?? {};
-  if (hostIsNewEnough() || Object.hasOwn(optionalDependencies, nodePackage())) return;
+  if (hostIsNewEnough() || Object.hasOwn(optionalDependencies, NODE_PACKAGE)) return;
   throw new BootstrapError(
     `Node ${process.versions.node} is too old, and there is no pinned Node for ${process.platform} ${process.arch}. ` +
       `Install Node ${NODE_MAJOR_MIN} or newer and run the command again.`,
@@ -164,10 +207,9 @@ function refuseHopelessPlatform() {
 /** Returns the host's Node if it is new enough, else the pinned one. Either has been started successfully. */
 function pickNode() {
   if (hostIsNewEnough()) return process.execPath;
-  const binary = path.join(modules, nodePackage(), 'bin', windows ? 'node.exe' : 'node');
-  const probe = spawnSync(binary, ['--version'], { encoding: 'utf8' });
-  if (probe.status === 0 && major(probe.stdout.trim().slice(1)) >= NODE_MAJOR_MIN) return binary;
-  const why = probe.error?.message ?? (probe.stderr.trim() || probe.stdout.trim() || `signal ${probe.signal}`);
+  const binary = path.join(modules, NODE_PACKAGE, NODE_BINARY);
+  const why = whyNodeFails(binary);
+  if (why === undefined) return binary;
   throw new BootstrapError(
     `the pinned Node does not run here (${binary}: ${why}). Install Node ${NODE_MAJOR_MIN} or newer and try again.`,
   );
@@ -179,7 +221,7 @@ function linkCommand() {
   if (!windows && !fs.existsSync(link)) fs.symlinkSync(path.join('..', '..', 'scripts', 'moldau.mjs'), link);
 }
 
-/** Waits for the exclusive right to install. Returns a function that releases it. */
+/** Waits for the exclusive right to install or build. Returns a function that releases it. */
 async function lockInstall() {
   const mine = { pid: process.pid, host: os.hostname(), nonce: Math.random() };
   let seen = '';
@@ -211,9 +253,12 @@ async function lockInstall() {
 }
 
 /** Installs exactly the packages of the lockfile. If the last attempt did not finish, it deletes node_modules first. */
-async function install() {
+async function install(scope) {
   if (fs.existsSync(installingFile)) {
     say('the last install did not finish: deleting node_modules and starting again');
+    removeModules();
+  } else if (fs.existsSync(npmFile) || readJson(installedFile)?.scope === 'build') {
+    // pnpm would keep parts of such an install.
     removeModules();
   }
   fs.mkdirSync(modules, { recursive: true });
@@ -226,6 +271,8 @@ async function install() {
     ...first,
     'install',
     '--frozen-lockfile',
+    ...(scope === 'build' ? buildFilters() : []),
+    '--ignore-scripts',
     '--reporter=append-only',
     '--config.confirmModulesPurge=false',
   ];
@@ -237,12 +284,25 @@ async function install() {
   if (code !== 0) throw new BootstrapError(whyInstallFailed(error, code, signal, tail));
 }
 
+/** Returns the options with which pnpm adds only the bundler, Preact and perhaps a Node to the root's packages. */
+function buildFilters() {
+  const names = ['scripts', 'console-ui', ...(hostIsNewEnough() ? [] : ['node'])];
+  return ['--prod', ...names.map((name) => `--filter=@moldau/${name}`)];
+}
+
 /**
  * Runs the installer as the leader of its own process group, so that a signal to the group stops npx, its shell and
  * pnpm. Its output goes to stderr, because stdout belongs to the command that follows.
  */
 async function runInstaller(tool, args) {
-  const child = spawn(tool, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], detached: !windows, shell: windows });
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !CALLER_OPTIONS.test(name)));
+  const child = spawn(tool, args, {
+    cwd: root,
+    env,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    detached: !windows,
+    shell: windows,
+  });
   const lock = readJson(lockFile);
   if (child.pid !== undefined && lock) fs.writeFileSync(lockFile, JSON.stringify({ ...lock, installer: child.pid }));
   let tail = '';
@@ -289,26 +349,26 @@ function whyInstallFailed(error, code, signal, tail) {
 }
 
 function removeModules() {
-  for (const folder of [root, ...subfolders(path.join(root, 'packages')).flatMap(subfolders)]) {
-    fs.rmSync(path.join(folder, 'node_modules'), { recursive: true, force: true, maxRetries: 3 });
+  for (const folder of ['.', 'node', 'scripts', 'test-e2e', ...packageFolders(root)]) {
+    fs.rmSync(path.join(root, folder, 'node_modules'), { recursive: true, force: true, maxRetries: 3 });
   }
-}
-
-function subfolders(folder) {
-  const entries = fs.existsSync(folder) ? fs.readdirSync(folder, { withFileTypes: true }) : [];
-  return entries.filter((entry) => entry.isDirectory()).map((entry) => path.join(folder, entry.name));
 }
 
 /** Runs the command in this terminal. Resolves with its exit code. */
 async function startCommand(node, args, command) {
-  const env = { ...process.env, NODE_COMPILE_CACHE: path.join(modules, '.cache', 'node-compile') };
-  keepNodeOptions(env);
+  const env = childEnvironment();
   const cwd = command === 'program' ? typedIn() : process.cwd();
   try {
     return await start(node, args, { env: command === 'moldau' ? servingEnvironment(env) : env, cwd });
   } catch (error) {
     throw new BootstrapError(`cannot start ${node}: ${error.message}`);
   }
+}
+
+function childEnvironment() {
+  const env = { ...process.env, NODE_COMPILE_CACHE: path.join(modules, '.cache', 'node-compile') };
+  keepNodeOptions(env);
+  return env;
 }
 
 function keepNodeOptions(env) {

@@ -1,20 +1,22 @@
 /**
- * Builds the files that the console sends to browsers. `npm run lib` puts them into `lib/console/`, and a checkout serves
- * them from there too. As a command, this script writes only that folder.
+ * Builds the files that the console sends to browsers. A built package has them in `lib/console/`. As a command, this
+ * script writes them to `dist/console/`, from where a checkout serves them.
  */
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { rolldown } from 'rolldown';
 import { root } from './check.ts';
+import { packageAliases } from './packages.ts';
 
 const PACKAGE = path.join(root, 'packages/services/console-ui');
 
-/** Returns the scripts, and the files of `public/`, by their paths in `lib/`. */
+/** Returns the scripts, and the files of `public/`, by their names. */
 export async function buildConsole(): Promise<ReadonlyMap<string, string | Uint8Array>> {
   await using build = await rolldown({
     cwd: PACKAGE,
     platform: 'browser',
     input: { main: 'src/main.tsx' },
+    resolve: { alias: packageAliases() },
     transform: { target: 'es2022' },
     checks: { bundlerTimings: false },
     onLog: (_, { message }) => {
@@ -30,12 +32,13 @@ export async function buildConsole(): Promise<ReadonlyMap<string, string | Uint8
   const scripts = output.map((chunk) => [chunk.fileName, chunk.type === 'asset' ? chunk.source : chunk.code] as const);
   const folder = path.join(PACKAGE, 'public');
   const others = readdirSync(folder).map((name) => [name, readFileSync(path.join(folder, name))] as const);
-  return new Map([...scripts, ...others].map(([name, content]) => [`console/${name}`, content]));
+  return new Map([...scripts, ...others]);
 }
 
 if (import.meta.main) {
   const files = await buildConsole();
-  rmSync(path.join(root, 'lib/console'), { recursive: true, force: true });
-  mkdirSync(path.join(root, 'lib/console'));
-  for (const [file, content] of files) writeFileSync(path.join(root, 'lib', file), content);
+  const folder = path.join(root, 'dist/console');
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  for (const [name, content] of files) writeFileSync(path.join(folder, name), content);
 }

@@ -1,7 +1,7 @@
 /**
- * `npm run lib` writes `lib/`, the code that an installed Moldau runs. `lib/` is in the repository because a package
- * manager does not build a package that it installs from a git address. `npm run check` fails if it does not match the
- * sources.
+ * Builds `lib/`, the code that an installed Moldau runs. An install from git and the container image run this script
+ * through the bootstrap's `prepare`. `npm run lib` also writes the `dependencies` of the root's package.json
+ * (`--write-dependencies`), and `npm run check` only compares them with what the code imports (`--check`).
  *
  * - client.js: the client as one file, for `moldau/client` and the package `@moldau/client`
  * - streams.js: for `moldau/streams` and `@moldau/streams`
@@ -9,19 +9,21 @@
  * - moldau.js: the command; the code of its subcommands is loaded when they run
  * - main.js: one node, as the supervisor starts it
  * - console/: the pages of the console
+ * - node-check.js: the first import of each library; pinned-node.json: what `moldau` fetches on an old Node
  * - base, core, ...: shared code
  *
  * Files that a source finds relative to itself (`import.meta.dirname`) are directly in `lib/`.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { type OutputOptions, type RolldownOptions, type RolldownPlugin, rolldown } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
 import { buildConsole } from './build-console.ts';
 import { root } from './check.ts';
+import { packageAliases } from './packages.ts';
 
-/** The oldest supported Node. package.json has the oldest one for a checkout, which brings its own. */
+/** The oldest Node that runs the built code. package.json has the oldest one for the command, which fetches a newer. */
 export const NODE_MIN = '22.12';
 const LIB: string = path.join(root, 'lib');
 const MANIFEST: string = path.join(root, 'package.json');
@@ -86,7 +88,7 @@ export interface Built {
 }
 
 interface Maps {
-  /** Whether to add source maps. The packed files have them, the repository does not. */
+  /** Whether to add source maps. Only the packed files have them. */
   readonly withMaps: boolean;
 }
 
@@ -111,6 +113,8 @@ const COMMAND = {
 };
 
 const CLIENT_FILE = './client.js';
+const LIBRARIES = Object.keys({ ...CLIENT, ...TESTING, ...STREAMS, ...CONNECT, ...CONNECTORS });
+const NODE_CHECK = 'node-check.js';
 
 /** Makes a package import the client from `specifier`, so that it has the same classes and errors as its user. */
 function clientOutside(name: string, specifier: string): RolldownPlugin {
@@ -174,7 +178,8 @@ function moduleOf(id: string): string {
 }
 
 export async function buildLib(maps: Maps): Promise<Built> {
-  const data = { files: new Map([...dataFiles(), ...(await buildConsole())]), dependencies: {} };
+  const pages = [...(await buildConsole())].map(([name, content]) => [`console/${name}`, content] as const);
+  const data = { files: new Map([...dataFiles(), ...pages, ['pinned-node.json', pinnedNodes()]]), dependencies: {} };
   const programs = await buildPrograms({ ...COMMAND, ...TESTING, ...CONNECT, ...CONNECTORS, ...TASK_THREAD }, maps);
   const types = await Promise.all([TESTING, CONNECT, CONNECTORS].map((input) => buildTypes(input)));
   const built = merge([await buildClient(maps), await buildStreams(maps, CLIENT_FILE), programs, ...types, data]);
@@ -195,6 +200,7 @@ async function bundle(input: RolldownOptions, output: OutputOptions): Promise<Bu
     cwd: root,
     platform: 'node',
     external: (id) => ranges.has(packageOf(id)),
+    resolve: { alias: packageAliases() },
     transform: { target: `node${NODE_MIN}` },
     // Our modules have no side effects at import, so unused ones are removed.
     treeshake: { moduleSideEffects: false },
@@ -213,7 +219,8 @@ async function bundle(input: RolldownOptions, output: OutputOptions): Promise<Bu
       const [, name] = /^([^/]+)\/src\/index\.ts$/.exec(moduleOf(facadeModuleId ?? '')) ?? [];
       return name === undefined ? '[name].js' : `${name}-index.js`;
     },
-    // Short names would change with each new export.
+    banner: ({ fileName }) => (isLibrary(fileName) ? `import "./${NODE_CHECK}";` : ''),
+    // Short names would make stack traces and the built code hard to read.
     minifyInternalExports: false,
     comments: { legal: true, annotation: true, jsdoc: false },
     ...output,
@@ -227,6 +234,7 @@ async function bundle(input: RolldownOptions, output: OutputOptions): Promise<Bu
     // The entry of a lazily loaded package would also load all unused modules that the package imports.
     const isEntry = chunk.isDynamicEntry && chunk.moduleIds.length === 0;
     files.set(chunk.fileName, isEntry ? chunk.code.replaceAll(/^import "[^"]+";\n/gm, '') : chunk.code);
+    if (isLibrary(chunk.fileName)) files.set(NODE_CHECK, read('scripts/node-check.mjs'));
     for (const id of [...chunk.imports, ...chunk.dynamicImports]) {
       if (ranges.has(packageOf(id))) names.add(packageOf(id));
     }
@@ -236,6 +244,10 @@ async function bundle(input: RolldownOptions, output: OutputOptions): Promise<Bu
   return { files, dependencies };
 }
 
+function isLibrary(file: string): boolean {
+  return LIBRARIES.some((name) => file === `${name}.js`);
+}
+
 /** Returns the package of an import such as `@scope/name/file.js`. */
 function packageOf(specifier: string): string {
   return /^(@[^/]+\/)?[^/]+/.exec(specifier)?.[0] ?? specifier;
@@ -243,9 +255,25 @@ function packageOf(specifier: string): string {
 
 /** `name: range` of each package in the catalog of the workspace. */
 function catalog(): ReadonlyMap<string, string> {
-  const [, lines = ''] =
-    /^catalog:\n((?: {2}.+\n)+)/m.exec(readFileSync(path.join(root, 'pnpm-workspace.yaml'), 'utf8')) ?? [];
+  const [, lines = ''] = /^catalog:\n((?: {2}.+\n)+)/m.exec(read('pnpm-workspace.yaml')) ?? [];
   return new Map([...lines.matchAll(/^ {2}"?([^":]+)"?: (.+)$/gm)].map(([, name = '', range = '']) => [name, range]));
+}
+
+/** Returns JSON with the version and the checksum of each package of the pinned Node, from the lockfile. */
+function pinnedNodes(): string {
+  const versions: Record<string, string> = JSON.parse(read('node/package.json')).optionalDependencies;
+  const lockfile = read('pnpm-lock.yaml');
+  const pins = Object.entries(versions).map(([name, version]) => {
+    const [, integrity] = RegExp(`^ {2}${name}@${version}:\\s+resolution: {integrity: (.+)}`, 'm').exec(lockfile) ?? [];
+    if (integrity === undefined) throw new Error(`pnpm-lock.yaml has no checksum of ${name}@${version}`);
+    return [name, { version, integrity }];
+  });
+  return JSON.stringify(Object.fromEntries(pins));
+}
+
+/** Returns the text of a file of the checkout. */
+export function read(file: string): string {
+  return readFileSync(path.join(root, file), 'utf8');
 }
 
 function dataFiles(): [string, Uint8Array][] {
@@ -259,16 +287,21 @@ function dataFiles(): [string, Uint8Array][] {
 
 function merge(parts: readonly Built[]): Built {
   const dependencies = parts.flatMap((part) => Object.entries(part.dependencies)).sort(([a], [b]) => (a < b ? -1 : 1));
-  const files = parts.flatMap((part) => [...part.files]);
-  const [twice] = files.find(([name], index) => files.findIndex(([other]) => other === name) !== index) ?? [];
-  if (twice !== undefined) throw new Error(`two builds produce the file ${twice}: rename one of the sources`);
-  return { files: new Map(files), dependencies: Object.fromEntries(dependencies) };
+  const files = new Map<string, string | Uint8Array>();
+  for (const [name, content] of parts.flatMap((part) => [...part.files])) {
+    if (files.has(name) && files.get(name) !== content) {
+      throw new Error(`two builds produce the file ${name}: rename one of the sources`);
+    }
+    files.set(name, content);
+  }
+  return { files, dependencies: Object.fromEntries(dependencies) };
 }
 
 /** Fields of the root's package.json that the packed packages use. */
 export interface Manifest {
   readonly version: string;
   readonly license: string;
+  readonly files: readonly string[];
   readonly dependencies?: Readonly<Record<string, string>>;
 }
 
@@ -285,37 +318,24 @@ export function writeFiles(folder: string, files: Built['files']): void {
   }
 }
 
-/** Returns the files of `lib/`, and the fields of package.json, that differ from the build. */
-export function differences({ files, dependencies }: Built): string[] {
-  const there = existsSync(LIB) ? readdirSync(LIB, { recursive: true, withFileTypes: true }) : [];
-  const extra = there
-    .filter((entry) => entry.isFile())
-    .map((entry) => path.relative(LIB, path.join(entry.parentPath, entry.name)).replaceAll('\\', '/'))
-    .filter((file) => !files.has(file));
-  const changed = [...files].flatMap(([file, content]) => {
-    const found = path.join(LIB, file);
-    return existsSync(found) && Buffer.from(content).equals(readFileSync(found)) ? [] : [file];
-  });
-  const isListed = JSON.stringify(readManifest().dependencies) === JSON.stringify(dependencies);
-  return [
-    ...[...extra, ...changed].map((file) => `lib/${file}`),
-    ...(isListed ? [] : ['dependencies in package.json']),
-  ];
+/** Returns the names of the packages that are missing in `listed`, are too many, or have another range. */
+export function wrongDependencies({ dependencies }: Built, listed: Manifest['dependencies'] = {}): string[] {
+  return Object.keys({ ...dependencies, ...listed }).filter((name) => dependencies[name] !== listed[name]);
 }
 
 if (import.meta.main) {
   const built = await buildLib({ withMaps: false });
   if (process.argv.includes('--check')) {
-    const found = differences(built);
-    if (found.length > 0) {
-      process.stdout.write(`does not match the sources: ${found.join(', ')}\nrun: npm run lib\n`);
+    const wrong = wrongDependencies(built, readManifest().dependencies);
+    if (wrong.length > 0) {
+      process.stdout.write(
+        `the dependencies in package.json do not match the code (${wrong.join(', ')}): run npm run lib\n`,
+      );
       process.exitCode = 1;
     }
-  } else {
-    writeFiles(LIB, built.files);
-    writeFileSync(
-      MANIFEST,
-      `${JSON.stringify({ ...readManifest(), dependencies: built.dependencies }, undefined, 2)}\n`,
-    );
+  } else writeFiles(LIB, built.files);
+  if (process.argv.includes('--write-dependencies')) {
+    const manifest = { ...readManifest(), dependencies: built.dependencies };
+    writeFileSync(MANIFEST, `${JSON.stringify(manifest, undefined, 2)}\n`);
   }
 }

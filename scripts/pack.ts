@@ -4,7 +4,7 @@
  * default the checkout.
  */
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
@@ -16,15 +16,15 @@ import {
   buildStreams,
   buildTesting,
   NODE_MIN,
+  read,
   readManifest,
   writeFiles,
 } from './build-lib.ts';
 import { root } from './check.ts';
 
 /** Fields of the root's package.json that concern only the checkout. */
-const OF_THE_CHECKOUT = new Set(['private', 'scripts', 'devDependencies']);
+const OF_THE_CHECKOUT = new Set(['private', 'scripts']);
 
-const engines = { node: `>=${NODE_MIN}` };
 const target = path.resolve(process.argv[2] ?? root);
 const folder = mkdtempSync(path.join(tmpdir(), 'moldau-pack-'));
 try {
@@ -60,8 +60,9 @@ try {
 
 function command({ files }: Built): Built['files'] {
   const shared = Object.entries(readManifest()).filter(([name]) => !OF_THE_CHECKOUT.has(name));
-  const manifest = { ...Object.fromEntries(shared), engines };
-  const scripts = ['scripts/moldau.mjs', 'scripts/start.mjs', 'README.md'].map((file) => [file, read(file)] as const);
+  const manifest = Object.fromEntries(shared);
+  const others = [...readManifest().files.filter((file) => file !== 'lib'), 'README.md'];
+  const scripts = others.map((file) => [file, read(file)] as const);
   const lib = [...files].map(([file, content]) => [`lib/${file}`, content] as const);
   return new Map([['package.json', JSON.stringify(manifest, undefined, 2)], ...scripts, ...lib]);
 }
@@ -80,15 +81,11 @@ function library(
     license,
     type: 'module',
     exports: { '.': { types: `./${name}.d.ts`, default: `./${name}.js` }, './package.json': './package.json' },
-    engines,
+    engines: { node: `>=${NODE_MIN}` },
     dependencies,
     ...(peer !== undefined && { peerDependencies: { [peer]: version } }),
   };
   return new Map([['package.json', JSON.stringify(manifest, undefined, 2)], ['README.md', read(guide)], ...files]);
-}
-
-function read(file: string): string {
-  return readFileSync(path.join(root, file), 'utf8');
 }
 
 /** Runs `npm pack`, which prints the name of the new file. */

@@ -1,5 +1,5 @@
 /** The packages of the workspace. Each lies in `packages/GROUP/NAME`. */
-import { globSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
 const ROOT = path.dirname(import.meta.dirname);
@@ -16,4 +16,21 @@ export function packageFolder(name: string): string {
   const folder = packageFolders().get(name);
   if (folder === undefined) throw new Error(`there is no package ${name}`);
   return folder;
+}
+
+/**
+ * Returns the file of each import of a package, such as `@moldau/host/grpc`, as aliases for the bundler. With them a
+ * build needs no links in node_modules, so an install from git does not install the dependencies of every package.
+ */
+export function packageAliases(): Record<string, string> {
+  const aliases = [...packageFolders()].flatMap(([name, folder]) => {
+    const manifest = readFileSync(path.join(ROOT, folder, 'package.json'), 'utf8');
+    const exports: Record<string, string> = JSON.parse(manifest).exports;
+    // `$` makes an alias match only the whole specifier.
+    return Object.entries(exports).map(([entry, file]) => [
+      `@moldau/${name}${entry.slice(1)}$`,
+      path.join(ROOT, folder, file),
+    ]);
+  });
+  return Object.fromEntries(aliases);
 }

@@ -22,9 +22,9 @@ interface PackageJson {
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
 
-const FOLDERS_SKIPPED = new Set(['node_modules', 'dist', '.git', '.moldau', 'coverage']);
+const FOLDERS_SKIPPED = new Set(['node_modules', 'dist', 'lib', '.git', '.moldau', 'coverage']);
 /** Generated files, which their generator checks. */
-const GENERATED = /(^|\/)gen\/|^lib\//;
+const GENERATED = /(^|\/)gen\//;
 const TEXT = /\.(ts|tsx|mjs|js|json|md|ya?ml|proto|txt|grit|html|css)$|(^|\/)(run|Dockerfile|LICENSE|\.[a-z]+)$/;
 /** Pages may link to these, but nothing in them is checked. */
 const PICTURE = /\.png$/;

@@ -1,9 +1,14 @@
 #!/bin/sh
-# Installs the npm packages that lib/ imports into deploy/dist, in the versions of the lockfile. The build of the image
-# runs this script. If it has run in the checkout before, with the same lockfile and platform, the build needs no
-# network.
+# Builds lib/, and installs the npm packages that it imports into deploy/dist, in the versions of the lockfile. The build
+# of the image runs this script. If it has run in the checkout before, with the same sources and platform, the build
+# needs no network.
 set -eu
 cd "$(dirname "$0")/../.."
+if ! node scripts/bootstrap.mjs prepare; then
+  echo "lib/ does not match the sources, and cannot be built here: run deploy/image/install-modules.sh before the build" >&2
+  exit 1
+fi
+
 target=deploy/dist
 # Some packages have native code.
 installed=installed-$(node -p 'process.platform + "-" + process.arch').yaml

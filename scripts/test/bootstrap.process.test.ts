@@ -47,6 +47,15 @@ if (args.includes('fail')) process.exit(3);
 console.log('up');
 `;
 
+/** Replaces a build. It records that it ran, and fails if the file `mode` says so. */
+const buildInto = (folder: string): string => `
+import fs from 'node:fs';
+fs.appendFileSync('builds', '${folder}\\n');
+fs.rmSync('${folder}', { recursive: true, force: true });
+fs.mkdirSync('${folder}', { recursive: true });
+if (fs.existsSync('mode') && fs.readFileSync('mode', 'utf8') === 'broken') process.exit(2);
+`;
+
 const scripts = (file: string): string => readFileSync(path.join(root, 'scripts', file), 'utf8');
 
 /** Installers that a host may have on its PATH. */
@@ -62,7 +71,11 @@ function checkout(...installers: readonly Installer[]): MadeUpTree {
     'bin/package.json': '{ "type": "commonjs" }',
     'old-host.cjs': OLD_HOST,
     'scripts/bootstrap.mjs': scripts('bootstrap.mjs'),
+    'scripts/builds.mjs': scripts('builds.mjs'),
+    'scripts/build-console.ts': buildInto('dist/console'),
+    'scripts/build-lib.ts': buildInto('lib'),
     'scripts/moldau.mjs': scripts('moldau.mjs'),
+    'scripts/pinned-node.mjs': scripts('pinned-node.mjs'),
     'scripts/start.mjs': scripts('start.mjs'),
     'packages/tools/cli/src/main.ts': MAIN,
   });
@@ -225,6 +238,53 @@ test("bootstrap program: a user's program runs on the same Node, in the folder w
   expect(await runToEnd(tree, 'program')).toMatchObject({ code: 1, output: expect.stringContaining('-- FILE') });
   const missing = await runToEnd(tree, 'program', 'nowhere.ts');
   expect(missing).toMatchObject({ code: 1, output: expect.stringContaining('there is no ') });
+});
+
+describe('bootstrap builds', () => {
+  const builds = (tree: MadeUpTree): string => readFileSync(path.join(tree.root, 'builds'), 'utf8');
+
+  test('the pages are built for commands that serve them, and again only after a source has changed', async () => {
+    using tree = checkout('pnpm');
+    await Promise.all([runToEnd(tree, 'moldau', 'dev', 'up'), runToEnd(tree, 'moldau', 'console')]);
+    tree.write('packages/services/console-ui/public/index.html', '');
+    await runToEnd(tree, 'moldau', 'topic', 'list');
+    expect(builds(tree)).toBe('dist/console\n');
+    await runToEnd(tree, 'moldau', 'console');
+    expect(builds(tree)).toBe('dist/console\ndist/console\n');
+  });
+
+  test('a failed build stops the command, and runs again the next time', async () => {
+    using tree = checkout('pnpm');
+    tree.write('mode', 'broken');
+    for (const _ of ['first', 'second']) {
+      const { code, output } = await runToEnd(tree, 'moldau', 'console');
+      expect(code).toBe(1);
+      expect(output).toMatch(/the build of dist\/console\/ failed.*\n$/);
+    }
+  });
+
+  test('prepare installs only what the build needs, and the next command installs the rest', async () => {
+    using tree = checkout('pnpm');
+    for (const _ of ['first', 'second']) expect(await runToEnd(tree, 'prepare')).toMatchObject({ code: 0 });
+    expect(builds(tree)).toBe('lib\n');
+    await runToEnd(tree, 'moldau');
+    expect(installs(tree)).toEqual([expect.stringContaining('--filter'), expect.not.stringContaining('--filter')]);
+  });
+
+  test('prepare keeps the tools of a checkout', async () => {
+    using tree = checkout('pnpm');
+    tree.write('node_modules/vitest/package.json', '{}');
+    await runToEnd(tree, 'prepare');
+    expect(installs(tree)).toEqual([expect.not.stringContaining('--filter')]);
+  });
+
+  test('the packages of `npm install` are replaced', async () => {
+    using tree = checkout('pnpm');
+    await runToEnd(tree, 'moldau');
+    tree.write('node_modules/.package-lock.json', '{}');
+    for (const _ of ['first', 'second']) await runToEnd(tree, 'moldau');
+    expect(installs(tree)).toHaveLength(2);
+  });
 });
 
 test('bootstrap: without pnpm, npx installs the version that wrote the lockfile', async () => {

@@ -1,27 +1,20 @@
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
 import { expect, test } from 'vitest';
-import { differences, readManifest } from '../build-lib.ts';
-import { root } from '../check.ts';
+import { buildLib, wrongDependencies } from '../build-lib.ts';
 
-const { dependencies = {} } = readManifest();
-const client = readFileSync(path.join(root, 'lib/client.js'));
+const built = await buildLib({ withMaps: false });
 
-test('built package: finds files that are extra, missing or changed', () => {
-  const files = new Map([
-    ['client.js', client],
-    ['main.js', Buffer.from('// changed')],
-    ['new.js', Buffer.from('')],
-  ]);
-  const found = differences({ files, dependencies });
-  expect(found).toEqual(expect.arrayContaining(['lib/main.js', 'lib/new.js', 'lib/core.js']));
-  expect(found).not.toContain('lib/client.js');
+test('built package: finds a dependency that package.json lacks, has too many, or has with another range', () => {
+  const { commander: _, ...others } = built.dependencies;
+  expect(wrongDependencies(built, built.dependencies)).toEqual([]);
+  expect(wrongDependencies(built, { ...others, other: '^1.0.0', pino: '1' })).toEqual(['commander', 'pino', 'other']);
 });
 
-test('built package: finds a dependency that is missing in package.json', () => {
-  const found = differences({ files: new Map(), dependencies: { ...dependencies, other: '^1.0.0' } });
-  expect(found).toContain('dependencies in package.json');
-});
+test.for(['client', 'testing', 'streams', 'connect', 'connectors'])(
+  'built package: %s checks the version of Node before it loads other code',
+  (name) => {
+    expect(importsOf(`./${name}.js`)[0]).toBe('./node-check.js');
+  },
+);
 
 test('built package: the command loads neither client nor node before it knows its subcommand', () => {
   expect(loadedBy('./moldau.js')).toEqual(['./base.js', './cli.js', './moldau.js', 'commander', 'picocolors']);
@@ -39,8 +32,13 @@ function loadedBy(entry: string): string[] {
   const loaded = new Set([entry]);
   for (const file of loaded) {
     if (!file.startsWith('./')) continue;
-    const code = readFileSync(path.join(root, 'lib', file), 'utf8');
-    for (const [, imported = ''] of code.matchAll(/^import .*"([^"]+)";$/gm)) loaded.add(imported);
+    for (const imported of importsOf(file)) loaded.add(imported);
   }
   return [...loaded].filter((name) => !name.startsWith('node:')).sort();
+}
+
+function importsOf(file: string): string[] {
+  const code = built.files.get(file.slice('./'.length));
+  if (typeof code !== 'string') throw new Error(`the build has no ${file}`);
+  return [...code.matchAll(/^import .*"([^"]+)";$/gm)].map(([, imported = '']) => imported);
 }

@@ -1,6 +1,7 @@
+import path from 'node:path';
 import process from 'node:process';
 import { afterAll, describe, test, vi } from 'vitest';
-import { StepError } from '../support/installed.ts';
+import { StepError, step } from '../support/installed.ts';
 import { installOld, OLD_COMMIT } from '../support/old-version.ts';
 import { composeSite } from './compose-site.ts';
 import { datacenterTests } from './datacenter-tests.ts';
@@ -8,6 +9,7 @@ import { Engine, installDebianPackages } from './engine.ts';
 import { imageTests } from './image-tests.ts';
 import { namespaceSite } from './namespace-site.ts';
 import { Sandbox } from './sandbox.ts';
+import { ROOT } from './site.ts';
 
 /*
  * The image, the Compose file, and faults in three datacenters. One file, so that engine and image are made once.
@@ -19,6 +21,8 @@ import { Sandbox } from './sandbox.ts';
 // Nodes of the old version take these variables of the command line for unknown settings.
 for (const name of ['MOLDAU_CONFIG_DIR', 'MOLDAU_PROFILE']) vi.stubEnv(name, undefined);
 
+// The nodes in namespaces, and the commands on the host, run lib/.
+await step(process.execPath, [path.join(ROOT, 'scripts/bootstrap.mjs'), 'prepare']);
 const [notInstalled, old] = await Promise.all([installDebianPackages(), installOld()]);
 const withEngine = await orReason(openWithEngine);
 const engine = typeof withEngine === 'string' ? undefined : withEngine.engine;

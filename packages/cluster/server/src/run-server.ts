@@ -1,5 +1,6 @@
 import { mkdir } from 'node:fs/promises';
-import { flushCompileCache } from 'node:module';
+// Node 20 would reject a named import of flushCompileCache before a built library can say which Node it needs.
+import module from 'node:module';
 import { setTimeout as delay } from 'node:timers/promises';
 import {
   DiskError,
@@ -173,7 +174,7 @@ async function runNode(
   }
   await announce(config, open, logger);
   // A killed node would not write the compile cache at its exit, and its next start would compile everything again.
-  flushCompileCache();
+  module.flushCompileCache();
   const stopped = new AbortController();
   const comparing = warnOfOverruledDefaults(config, open, logger, stopped.signal);
   const latching = pollUntil(() => latch.check().ok, stopped.signal);

@@ -46,9 +46,9 @@ interface PageFile {
   readonly compressed: Uint8Array;
 }
 
-/** Returns the folder of the pages: beside the code in a built package, and in `lib/` of a checkout. */
+/** Returns the folder of the pages: beside the code in a built package, and in `dist/` of a checkout. */
 export function builtPages(): string {
-  return path.join(import.meta.dirname, import.meta.filename.endsWith('.ts') ? '../../../../lib/console' : 'console');
+  return path.join(import.meta.dirname, import.meta.filename.endsWith('.ts') ? '../../../../dist/console' : 'console');
 }
 
 /** Returns the routes for all paths outside `/api`. The files are read at the first request. */
@@ -85,7 +85,11 @@ function deepLink(target: string): Response {
 /** @throws HttpError */
 async function load(directory: string): Promise<ReadonlyMap<string, PageFile>> {
   if (!existsSync(path.join(directory, 'index.html')))
-    throw new HttpError(503, 'PAGES_MISSING', 'the pages of the console are not built: run npm run lib');
+    throw new HttpError(
+      503,
+      'PAGES_MISSING',
+      'the pages of the console are not built: start it with npx moldau console',
+    );
   const files = new Map<string, PageFile>();
   for (const name of await readdir(directory)) {
     const type = TYPES[path.extname(name)];

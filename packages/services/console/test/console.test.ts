@@ -84,7 +84,7 @@ describe('pages', () => {
 
   test('without built pages the console says what to do', async () => {
     const { viewer } = await open({ pages: path.join(pages, 'none') });
-    expect((await viewer.get('/')).json.message).toContain('npm run lib');
+    expect((await viewer.get('/')).json.message).toContain('npx moldau console');
   });
 });
 

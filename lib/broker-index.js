@@ -1,1 +1,0 @@
-export { Broker, SHARE_SETTINGS_DEFAULT, ShareState, decodeGroupRecord, decodeShareRecord, decodeTransactionRecord, encodeGroupRecord, encodeTransactionRecord, partitionForKey, replaceWhileStopped, start } from "./broker.js";

@@ -1,1 +1,0 @@
-export { addVoter, clusterHealth, clusterInfo, describeQuorum, healthChecks, listBrokers, removeVoter } from "./cli-commands.js";

@@ -1,1 +1,0 @@
-export { CONNECTORS_ENTRY_FILE, extractNewRecordState, fileSink, fileSource, httpSink, kafkaSource, mqttSink, mqttSource, postgresCdcSource, redisSink, redisSource, s3Sink, sqlSink, sqlSource, webhookSource } from "./connectors-shared.js";

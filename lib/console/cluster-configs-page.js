@@ -1,1 +1,0 @@
-import{A as e,S as t,o as n}from"./main.js";import{t as r}from"./configs-table.js";function i(){return/* @__PURE__ */ t(n,{title:`Cluster configs`,parent:{label:`Overview`,href:`#/`},children:/* @__PURE__ */ t(r,{path:`${e}/broker-configs`,owner:`the cluster`,ownSource:`DYNAMIC_DEFAULT_BROKER_CONFIG`})})}export{i as ClusterConfigsPage};

@@ -1,1 +1,0 @@
-import{t as e}from"./configs-table.js";import{t}from"./topic-frame.js";import{n}from"./topic-paths.js";import{S as r}from"./main.js";function i({name:i}){return/* @__PURE__ */ r(t,{topic:i,tab:`Configs`,children:/* @__PURE__ */ r(e,{path:`${n(i)}/configs`,owner:`topic ${i}`,ownSource:`DYNAMIC_TOPIC_CONFIG`})})}export{i as ConfigsPage};

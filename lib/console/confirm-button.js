@@ -1,1 +1,0 @@
-import{r as e,t}from"./dialog.js";import{S as n}from"./main.js";function r({text:r,question:i,onConfirm:a,children:o,...s}){return/* @__PURE__ */ n(t,{...s,dialog:t=>/* @__PURE__ */ n(e,{title:i,submit:r,danger:s.danger,onSubmit:a,onClose:t,children:/* @__PURE__ */ n(`p`,{children:o})}),children:r})}export{r as t};

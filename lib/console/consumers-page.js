@@ -1,1 +1,0 @@
-import{t as e}from"./groups-table.js";import{t}from"./topic-frame.js";import{S as n}from"./main.js";function r({name:r}){return/* @__PURE__ */ n(t,{topic:r,tab:`Consumers`,children:/* @__PURE__ */ n(e,{topic:r})})}export{r as ConsumersPage};

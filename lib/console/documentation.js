@@ -1,1 +1,0 @@
-import{S as e,U as t,w as n}from"./main.js";function r({text:r}){return/* @__PURE__ */ e(t,{children:n(r).split("`").map((t,n)=>n%2==0?t:/* @__PURE__ */ e(`code`,{children:t},n))})}export{r as t};

@@ -1,1 +1,0 @@
-import{S as e,o as t}from"./main.js";import{t as n}from"./groups-table.js";function r(){return/* @__PURE__ */ e(t,{title:`Groups`,children:/* @__PURE__ */ e(n,{})})}export{r as GroupsPage};

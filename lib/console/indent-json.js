@@ -1,1 +1,0 @@
-const e=/"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|\s+/g;function t(t){let n=0,r=()=>`\n${`  `.repeat(Math.max(0,Math.min(n,40)))}`;return t.replace(e,e=>{if(e.startsWith(`"`))return e;if(e===`{`||e===`[`)n++;else if(e===`}`||e===`]`)n--;else if(e!==`,`)return e===`:`?`: `:e.replace(/\s/g,``);return e===`}`||e===`]`?r()+e:e+r()})}export{t};

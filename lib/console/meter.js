@@ -1,1 +1,0 @@
-import{S as e}from"./main.js";function t({label:t,share:n,tone:r}){let i=Math.floor(Math.min(1,Math.max(0,n))*100);return/* @__PURE__ */ e(`span`,{class:`meter`,children:[/* @__PURE__ */ e(`progress`,{class:r,"aria-label":t,max:100,value:i}),/* @__PURE__ */ e(`span`,{class:`number`,children:[i,`%`]})]})}export{t};

@@ -1,1 +1,0 @@
-import{i as e}from"./format.js";import{S as t,h as n}from"./main.js";function r({names:r,href:i}){return/* @__PURE__ */ t(`span`,{class:`names`,children:[r.slice(0,2).map(e=>/* @__PURE__ */ t(n,{href:i?.(e),children:e},e)),r.length>2&&/* @__PURE__ */ t(`span`,{class:`muted`,children:[`+`,e(r.length-2)]})]})}export{r as t};

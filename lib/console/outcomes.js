@@ -1,1 +1,0 @@
-import{t as e}from"./format.js";function t({data:t}){let n=t.filter(({error:e})=>e!==null),[r]=n;if(r===void 0)return e(t.length,`partition`);let i=`${n.length} of ${e(t.length,`partition`)} failed`;throw Error(`${i}. ${r.topic_name}/${r.partition_id}: ${r.error?.message}`)}export{t};

@@ -1,1 +1,0 @@
-import{l as e}from"./format.js";import{S as t,g as n}from"./main.js";const r=new Map([...[`Active`,`Stable`,`Running`,`Done`].map(e=>[e,`good`]),...[`Fenced`,`Failed`,`Dead`,`Denied`].map(e=>[e,`bad`]),...[`Empty`,`Stopped`,`Unknown`,`Failed over`].map(e=>[e,`plain`])]);function i({state:i}){let a=e(i);return/* @__PURE__ */ t(n,{tone:r.get(a)??`warn`,children:a})}export{i as t};

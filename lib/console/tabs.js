@@ -1,1 +1,0 @@
-import{S as e}from"./main.js";function t({label:t,tabs:n,current:r}){return/* @__PURE__ */ e(`nav`,{class:`tabs`,"aria-label":t,children:Object.entries(n).map(([t,n])=>/* @__PURE__ */ e(`a`,{href:n,"aria-current":t===r?`page`:void 0,children:t},t))})}export{t};

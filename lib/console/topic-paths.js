@@ -1,1 +1,0 @@
-import{A as e,f as t,p as n}from"./main.js";function r(n){return e+t`/topics/${n}`}function i(e){return n`/topics/${e}/messages`}export{r as n,i as t};

@@ -1,1 +1,0 @@
-export { QuorumDirectoryError, start } from "./controller.js";

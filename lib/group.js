@@ -1,1 +1,0 @@
-export { activeError, deleteGroups, describeGroups, listGroups } from "./cli-commands.js";

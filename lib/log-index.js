@@ -1,1 +1,0 @@
-export { AgeClock, DirectoryRefusedError, FRAME_PAYLOAD_BYTES_MAX, FrameLog, LOG_CONFIG_DEFAULT, LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory, NO_PRODUCERS, PartitionLog, checkSetUp, dumpSegment, firstOf, segmentName } from "./replicas.js";

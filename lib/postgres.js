@@ -1,1 +1,0 @@
-export { PostgresDatabase } from "./postgres2.js";

@@ -1,1 +1,0 @@
-export { replaceDirectory } from "./cli-commands.js";

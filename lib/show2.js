@@ -1,1 +1,0 @@
-export { check, get, list, readable } from "./cli-commands.js";

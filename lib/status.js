@@ -1,1 +1,0 @@
-export { listMirrors, mirrorStatus } from "./mirror.js";

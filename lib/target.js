@@ -1,1 +1,0 @@
-export { findTarget } from "./cli-commands.js";

@@ -1,0 +1,59 @@
+/**
+ * The builds of a checkout, and whether they match the sources. Plain JavaScript for any Node >= 20, because it runs
+ * before anything is installed. A complete build has the file `.sources`, with the hash of what it was built from.
+ */
+import { createHash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+
+/** The folder of each build, and the script that replaces this folder. */
+export const BUILDS = {
+  lib: { folder: 'lib', script: 'scripts/build-lib.ts' },
+  pages: { folder: 'dist/console', script: 'scripts/build-console.ts' },
+};
+
+/** What a build can read: in the root, and in the folder of each package. */
+const ROOT_INPUTS = [
+  ...Object.values(BUILDS).map(({ script }) => script),
+  'scripts/node-check.mjs',
+  'scripts/packages.ts',
+  'pnpm-lock.yaml',
+  'pnpm-workspace.yaml',
+  'tsconfig.base.json',
+  'tsconfig.browser.json',
+];
+const PACKAGE_INPUTS = ['package.json', 'public', 'src'];
+
+/** Returns the hash of the names and contents of all inputs. Times would change when a checkout is copied. */
+export function hashSources(root) {
+  const hash = createHash('sha256');
+  const add = (file) => {
+    const stat = fs.statSync(path.join(root, file), { throwIfNoEntry: false });
+    if (stat?.isFile()) hash.update(`${file} ${stat.size}\n`).update(fs.readFileSync(path.join(root, file)));
+    if (stat?.isDirectory()) for (const name of fs.readdirSync(path.join(root, file)).sort()) add(`${file}/${name}`);
+  };
+  for (const file of ROOT_INPUTS) add(file);
+  for (const folder of packageFolders(root)) for (const input of PACKAGE_INPUTS) add(`${folder}/${input}`);
+  return hash.digest('hex');
+}
+
+/** Returns `packages/GROUP/NAME` of each package. */
+export function packageFolders(root) {
+  const subfolders = (folder) =>
+    fs
+      .readdirSync(path.join(root, folder), { withFileTypes: true })
+      .filter((entry) => entry.isDirectory())
+      .map((entry) => `${folder}/${entry.name}`);
+  return subfolders('packages').flatMap(subfolders).sort();
+}
+
+/** Whether the build is complete, and was made from the sources with this hash. */
+export function isBuilt(root, { folder }, sources) {
+  const stamp = path.join(root, folder, '.sources');
+  return fs.existsSync(stamp) && fs.readFileSync(stamp, 'utf8') === sources;
+}
+
+/** Records that the build is complete. */
+export function markBuilt(root, { folder }, sources) {
+  fs.writeFileSync(path.join(root, folder, '.sources'), sources);
+}
