@@ -6,8 +6,8 @@ import {
   listConfigResources,
   type ResponseOf,
 } from '@moldau/kafka-protocol';
-import { BROKER_CONFIGS, GROUP_CONFIGS, NODE_CONFIGS, TOPIC_CONFIGS } from '@moldau/settings';
 import { ControllerService } from '@moldau/proto';
+import { BROKER_CONFIGS, GROUP_CONFIGS, NODE_CONFIGS, TOPIC_CONFIGS } from '@moldau/settings';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';
 import type { KafkaTestClient } from './support/kafka-test-client.ts';
