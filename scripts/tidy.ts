@@ -6,6 +6,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { BANS, LINES_MAX } from './bans.ts';
+import { findCircle } from './circles.ts';
 import { EXPORTS, FOLDERS, LAYERS, ONLY_IN, TEST_LAYER } from './layers.ts';
 import { packageFolders } from './packages.ts';
 import { Checkout, checkPage } from './pages.ts';
@@ -144,11 +145,28 @@ function checkPackage(
   const names = dependencies.map(([dependency]) => dependency);
   const sources = files.filter((other) => other.startsWith(`${folder}/src/`) && /\.tsx?$/.test(other));
   findings.push(...sources.flatMap((source) => checkSourceImports(root, source, names)));
+  findings.push(...checkCircles(root, folder, sources));
   const filled = files.some((other) => other.startsWith(`${folder}/src/`) && other !== `${folder}/src/index.ts`);
   if (filled && !existsSync(path.join(root, folder, 'README.md'))) {
     findings.push({ file: folder, message: 'has no README.md: write purpose, invariants and entry file' });
   }
   return findings;
+}
+
+/** Checks that the folders directly in src/ do not import each other in a circle. Imports of types count too. */
+function checkCircles(root: string, folder: string, sources: readonly string[]): Finding[] {
+  const edges = new Map<string, Set<string>>();
+  for (const source of sources) {
+    const inside = path.posix.relative(folder, source);
+    const from = folderOf(inside);
+    if (from === undefined) continue;
+    for (const specifier of specifiers(readFileSync(path.join(root, source), 'utf8'))) {
+      const to = specifier.startsWith('.') ? folderOf(path.posix.join(inside, '..', specifier)) : undefined;
+      if (to !== undefined && to !== from) edges.set(from, (edges.get(from) ?? new Set<string>()).add(to));
+    }
+  }
+  const circle = findCircle(edges);
+  return circle ? [{ file: folder, message: `its folders import each other in a circle: ${circle.join(' -> ')}` }] : [];
 }
 
 function checkLayer(file: string, name: string, manifest: PackageJson): Finding[] {

@@ -79,7 +79,10 @@ test('ci run: a stopped run stops its processes and is one failure', async () =>
 
 test('ci run: a failed install is one failure', async () => {
   const scripts = Object.fromEntries(
-    ['scripts/bootstrap.mjs', 'scripts/start.mjs'].map((file) => [file, readFileSync(path.join(root, file), 'utf8')]),
+    ['bootstrap', 'builds', 'pinned-node', 'start'].map((name) => [
+      `scripts/${name}.mjs`,
+      readFileSync(path.join(root, `scripts/${name}.mjs`), 'utf8'),
+    ]),
   );
   using tree = checkout(`exec "${process.execPath}" scripts/bootstrap.mjs test`, {
     ...scripts,

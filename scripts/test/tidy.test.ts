@@ -86,6 +86,15 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
     /has no layer/,
   ],
   [
+    'folders that import each other in a circle',
+    {
+      'packages/cluster/raft/src/a/x.ts': "import '../b/x.ts';\n",
+      'packages/cluster/raft/src/b/x.ts': "import type { X } from '../c/deep/x.ts';\n",
+      'packages/cluster/raft/src/c/deep/x.ts': "import '../../a/y.ts';\n",
+    },
+    /in a circle: a -> b -> c -> a/,
+  ],
+  [
     'a missing project reference',
     { 'packages/cluster/raft/tsconfig.json': tsconfig('pure') },
     /missing \[\.\.\/\.\.\/foundation\/base\]/,
