@@ -118,7 +118,7 @@ services:
     ports: ["127.0.0.1:9094:29092"]
     volumes: ["broker-3:/var/lib/moldau"]
 
-  # With --allow-host they refuse other names, which a web page could point at this machine.
+  # With --allow-host they reject other names, which a web page could point at this machine.
   registry:
     <<: *http-server
     command: [registry, --listen, "0.0.0.0:8081", --insecure, --allow-host, registry]

@@ -160,7 +160,7 @@ async function ensureInstalled(scope) {
     .digest('hex');
   const before = installedNode(lockfile, scope);
   if (before) return before;
-  refuseHopelessPlatform();
+  rejectHopelessPlatform();
   const release = await lockInstall();
   try {
     const meanwhile = installedNode(lockfile, scope);
@@ -195,7 +195,7 @@ function hostIsNewEnough() {
   return major(process.versions.node) >= NODE_MAJOR_MIN && !process.execPath.startsWith(modules + path.sep);
 }
 
-function refuseHopelessPlatform() {
+function rejectHopelessPlatform() {
   const { optionalDependencies = {} } = readJson(path.join(root, 'node', 'package.json')) ?? {};
   if (hostIsNewEnough() || Object.hasOwn(optionalDependencies, NODE_PACKAGE)) return;
   throw new BootstrapError(

@@ -175,13 +175,13 @@ function checkLayer(file: string, name: string, manifest: PackageJson): Finding[
   const inSources = [...layer.workspace.map((other) => SCOPE + other), ...layer.npm];
   const forTests = [...TEST_LAYER.workspace, ...(layer.tests ?? [])];
   const inTests = [...inSources, ...forTests.map((other) => SCOPE + other), ...TEST_LAYER.npm];
-  const refuse = (dependencies: object | undefined, allowed: readonly string[], what: string): Finding[] =>
+  const reject = (dependencies: object | undefined, allowed: readonly string[], what: string): Finding[] =>
     Object.keys(dependencies ?? {})
       .filter((dependency) => !allowed.includes(dependency))
       .map((dependency) => ({ file, message: `${name} may not ${what} ${dependency} (scripts/layers.ts)` }));
   return [
-    ...refuse(manifest.dependencies, inSources, 'import'),
-    ...refuse(manifest.devDependencies, inTests, 'import in its tests'),
+    ...reject(manifest.dependencies, inSources, 'import'),
+    ...reject(manifest.devDependencies, inTests, 'import in its tests'),
   ];
 }
 

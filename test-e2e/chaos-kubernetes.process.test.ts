@@ -122,7 +122,7 @@ test('chaos on Kubernetes: without a confirmation no pod is touched, and the que
 test.each([
   ['streams/other', 'the release other has no pods of a StatefulSet in the namespace streams'],
   ['other/shop', 'kubectl failed: error: no such context or namespace'],
-])('chaos on Kubernetes: the target %s is refused', async (target, message) => {
+])('chaos on Kubernetes: the target %s is rejected', async (target, message) => {
   const { code, err } = await run([], ['--kubernetes', target, '--kube-context', 'staging', '--yes']);
   expect({ code, err }).toEqual({ code: 1, err: expect.stringContaining(message) });
 });

@@ -50,7 +50,7 @@ describe('topics', () => {
     expect((await cluster.ask(['topic', 'list'])).items).toEqual([]);
   });
 
-  test('topic create: one refused topic is an error, and the others are created', async () => {
+  test('topic create: one rejected topic is an error, and the others are created', async () => {
     await cluster.run(['topic', 'create', 'there']);
     const { code, items, errors } = await cluster.ask(['topic', 'create', 'there', 'new']);
     expect(code).toBe(1);
@@ -189,9 +189,9 @@ describe('groups', () => {
     });
     const reader = start(['consume', 'shared', '-g', 'readers']);
     await reader.untilSaid(/^three$/m);
-    const refused = await cluster.run(['group', 'seek', 'readers', '--to', 'start', '-y']);
-    expect(refused.code).toBe(1);
-    expect(refused.err).toContain('NON_EMPTY_GROUP');
+    const rejected = await cluster.run(['group', 'seek', 'readers', '--to', 'start', '-y']);
+    expect(rejected.code).toBe(1);
+    expect(rejected.err).toContain('NON_EMPTY_GROUP');
     reader.child.kill('SIGINT');
     expect(await reader.ended).toBe(130);
     expect(reader.out).toBe('two\nthree\n');

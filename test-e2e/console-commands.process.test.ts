@@ -62,7 +62,7 @@ test.each([
   [['--registry', 'http://127.0.0.1:1', '--registry-user', 'ann'], 'MOLDAU_REGISTRY_PASSWORD'],
   [['--registry-user', 'ann'], 'need --registry'],
   [['--listen', '0.0.0.0:0'], 'needs a certificate (--cert) and a cluster with logins'],
-])('moldau console: %j is refused', async (options, message) => {
+])('moldau console: %j is rejected', async (options, message) => {
   const [, grpc = ''] = / grpc (\S+)/.exec(up.out) ?? [];
   const { code, err } = await moldau(['-b', grpc, 'console', '--listen', '127.0.0.1:0', ...options]);
   expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining(message) });

@@ -151,8 +151,8 @@ describe.each(['grpc', 'kafka'] as const)('console of a locked cluster over %s',
   test("a registry that checks logins gets the viewer's, and decides itself", async () => {
     const { as } = await open({ registry: { url: registry.url } });
     const schema = { schema: '"string"' };
-    const refusal = await (await as('root')).ask('POST', '/api/registry/subjects/s/versions', schema);
-    expect(refusal).toMatchObject({ status: 403, json: { code: 'SERVICE_REFUSED' } });
+    const rejection = await (await as('root')).ask('POST', '/api/registry/subjects/s/versions', schema);
+    expect(rejection).toMatchObject({ status: 403, json: { code: 'SERVICE_REFUSED' } });
     const name = `writer-${protocol}`;
     await client.admin().setPassword({ name, password: loginOf(name).password });
     await client

@@ -143,7 +143,7 @@ test('debug bundle: parts that fail, hang or are too large are named, and the re
     expect(made.part('problems.jsonl')).toMatch(problem);
 });
 
-test('debug bundle: it replaces no file, and refuses an address with a login', async () => {
+test('debug bundle: it replaces no file, and rejects an address with a login', async () => {
   const file = path.join(nodes.root, 'taken');
   writeFileSync(file, 'kept');
   const argv = ['-b', `127.0.0.1:${await freePort()}`, '--timeout', '10ms', 'debug', 'bundle', '--file', file];

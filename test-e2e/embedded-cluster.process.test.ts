@@ -39,17 +39,17 @@ function connect(brokers: readonly string[]): KafkajsClient {
 }
 
 describe('kafkajs', () => {
-  test('retries refused requests; a fault of another API has no effect', async () => {
+  test('retries rejected requests; a fault of another API has no effect', async () => {
     await using cluster = await startCluster({ topics: ['orders'] });
     const kafka = connect(cluster.kafka);
-    const refused = cluster.inject({ api: 'Produce', error: 'NOT_ENOUGH_REPLICAS', times: 2 });
+    const rejected = cluster.inject({ api: 'Produce', error: 'NOT_ENOUGH_REPLICAS', times: 2 });
     const other = cluster.inject({ api: 'DeleteTopics', error: 'NOT_CONTROLLER' });
     const producer = kafka.producer();
     await producer.connect();
     const [sent] = await producer.send({ topic: 'orders', messages: [{ value: 'one' }] });
     await producer.disconnect();
     expect(sent).toMatchObject({ errorCode: 0, baseOffset: '0' });
-    expect([refused.count, other.count]).toEqual([2, 0]);
+    expect([rejected.count, other.count]).toEqual([2, 0]);
   });
 
   test('retries after REQUEST_TIMED_OUT, which duplicates the record because it is in the log', async () => {

@@ -125,9 +125,9 @@ function batchOf(value: string): Uint8Array {
 async function produceOne(wire: KafkaWire, records: Uint8Array): Promise<{ errorCode: number; baseOffset: number }> {
   const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records }] }];
   const { responses } = await wire.ask(produce, 9, { acks: -1, timeoutMs: 10_000, topicData });
-  const [answer] = responses[0]?.partitionResponses ?? [];
-  if (answer === undefined) throw new Error('the response has no partition');
-  return { errorCode: answer.errorCode, baseOffset: Number(answer.baseOffset) };
+  const [response] = responses[0]?.partitionResponses ?? [];
+  if (response === undefined) throw new Error('the response has no partition');
+  return { errorCode: response.errorCode, baseOffset: Number(response.baseOffset) };
 }
 
 /**
@@ -163,7 +163,7 @@ describe('disconnected, with one log line about the client', () => {
     ['a frame without a header', framed(0, 18), /./],
     ['an API key that does not exist', framed(3, 231, 0, 0, 0, 0, 0, 1, 255, 255), /API 999/],
     ['an API of Kafka that is not supported', framed(0, 4, 0, 0, 0, 0, 0, 1, 255, 255), /API 4/],
-    ['Produce 2, which is advertised but refused', framed(0, 0, 0, 2, 0, 0, 0, 1, 255, 255), /API 0 version 2/],
+    ['Produce 2, which is advertised but rejected', framed(0, 0, 0, 2, 0, 0, 0, 1, 255, 255), /API 0 version 2/],
     ['Metadata 99', framed(0, 3, 0, 99, 0, 0, 0, 1, 255, 255), /API 3 version 99/],
     ['a body that ends too early', framed(0, 3, 0, 5, 0, 0, 0, 1, 255, 255, 0, 0, 0, 1), /./],
     ['an array that is longer than the request', framed(0, 3, 0, 5, 0, 0, 0, 1, 255, 255, 0x7f, 255, 255, 255), /./],
@@ -186,11 +186,11 @@ describe('disconnected, with one log line about the client', () => {
     bad.on('connect', () => {
       peer = `${bad.localAddress}:${bad.localPort}`;
     });
-    let isRefused = false;
+    let isRejected = false;
     bad.on('error', () => {
-      isRefused = true;
+      isRejected = true;
     });
-    await until('the client gives up', () => isRefused);
+    await until('the client gives up', () => isRejected);
     await until('the log line is written', () => linesOf(peer).length > 0);
     expect(linesOf(peer)).toEqual([
       expect.stringMatching(/a Kafka connection is closed.*TLS|TLS.*connection is closed/),
@@ -241,7 +241,7 @@ describe('answered, and the connection stays open', () => {
     ['its records', -1],
     ['its checksum', 17],
     ['its attributes', 22],
-  ])('a batch with damage in %s is refused', async (_, at) => {
+  ])('a batch with damage in %s is rejected', async (_, at) => {
     const wire = await KafkaWire.open(kafka);
     const damaged = batchOf('damaged on its way');
     const position = at < 0 ? damaged.length + at : at;

@@ -46,8 +46,8 @@ test('may stop: nodes with both roles that all ask at once restart one after the
   let last = 0;
   await Promise.all(
     running.map(async ({ id, command }) => {
-      const answer = await fetch(`http://${address(2, id)}/may-stop?wait=100`);
-      expect(answer.status, await answer.text()).toBe(200);
+      const response = await fetch(`http://${address(2, id)}/may-stop?wait=100`);
+      expect(response.status, await response.text()).toBe(200);
       events.push('allowed');
       command.child.kill('SIGTERM');
       expect(await command.ended).toBe(0);

@@ -54,7 +54,7 @@ beforeAll(async () => {
 }, START_TIMEOUT_MS);
 afterAll(() => nodes.close());
 
-/** Returns a row for each family of an answer of /metrics. */
+/** Returns a row for each family of a response of /metrics. */
 function rows(text: string): string[] {
   return [...text.matchAll(/^# HELP (\w+) (.+)\n# TYPE \1 (\w+)\n\1(?:_bucket)?(?:\{(.*)\})? /gm)].map(
     ([, name, help = '', type, labels = '']) => {

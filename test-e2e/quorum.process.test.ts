@@ -69,8 +69,8 @@ test('quorum: an observer becomes a voter, replaces a killed one in the majority
   lost = observer.directoryId;
 
   const stranger = { ...observer, directoryId: 'AAAAAAAAAAAAAAAAAAAAAA' };
-  const refused = await vote('add', stranger, '--address', address, '--timeout', '5s');
-  expect(refused).toMatchObject({
+  const rejected = await vote('add', stranger, '--address', address, '--timeout', '5s');
+  expect(rejected).toMatchObject({
     code: 1,
     errors: [{ message: 'node 14 does not follow this leader: start it first' }],
   });

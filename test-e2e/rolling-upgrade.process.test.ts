@@ -14,7 +14,7 @@ import { START_TIMEOUT_MS, until } from './support/until.ts';
 /*
  * Upgrades a cluster of each released commit node by node while a Kafka client produces and consumes. One node of each role goes
  * back to the old version and forward again. Then metadata.version is raised. As soon as the cluster can tell whether a
- * node may stop, only its answer holds up the next step.
+ * node may stop, only its response holds up the next step.
  */
 
 const THIS_VERSION = '';
@@ -81,15 +81,15 @@ async function startOld(oldVersion: string) {
     await untilHealthy();
     return err;
   };
-  /** Returns the answer to may-stop. */
+  /** Returns the response to may-stop. */
   const change = async (id: number, version: string): Promise<string> => {
-    const answer = await untilMayStop(id);
+    const response = await untilMayStop(id);
     const before = running.get(id);
     before?.child.kill('SIGTERM');
     expect(await before?.ended, `node ${id}: ${before?.err}`).toBe(0);
     start(id, version);
     for (const [each, command] of running) await nodes.untilReady(String(each), command);
-    return answer;
+    return response;
   };
 
   for (const id of [...CONTROLLERS, ...BROKERS]) start(id, oldVersion);

@@ -43,7 +43,7 @@ test('stored node: a directory of level 8 opens with its mirrors, producer reset
 });
 
 // The sample is such a directory after `topic create` with `confluent.value.schema.validation=true`.
-test('stored node: a directory of level 9 opens with its validating topic and its time line', async () => {
+test('stored node: a directory of level 9 opens with its validating topic and its timeline', async () => {
   const directory = path.join(nodes.root, 'validating');
   cpSync(path.join(import.meta.dirname, 'samples/level-9'), directory, { recursive: true });
   const node = nodes.start('validating', combined(await freePort(), directory));

@@ -219,7 +219,7 @@ test('OpenTelemetry: each attempt of a worker has a span, and channels still get
   expect(processed).toHaveLength(2);
 });
 
-test('OpenTelemetry: anything but the module is refused', () => {
+test('OpenTelemetry: anything but the module is rejected', () => {
   const tracer: object = trace.getTracer('test');
   expect(() => connect({ openTelemetry: tracer as OpenTelemetryApi })).toThrow('must be the whole module');
 });

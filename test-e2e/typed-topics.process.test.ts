@@ -115,7 +115,7 @@ describe('typed topics', () => {
     expect(String(Buffer.from(bare ?? []))).toBe('{"item":"jam","count":2}');
   });
 
-  test('the producer refuses what a consumer could not read', async () => {
+  test('the producer rejects what a consumer could not read', async () => {
     const value = z.object({ at: z.date(), lines: z.array(z.object({ price: z.number() })) });
     const sent = plain
       .producer()
@@ -206,7 +206,7 @@ describe('typed topics', () => {
       ]);
   });
 
-  test('a transaction writes to several typed topics, and a late refusal aborts it', async () => {
+  test('a transaction writes to several typed topics, and a late rejection aborts it', async () => {
     const { topic: orders } = await validating('paid-orders');
     const amount = z.number().refine(async (cents) => cents > 0);
     const payments = defineTopic('payments', { value: amount, partitions: 1 });
@@ -249,7 +249,7 @@ describe('validation by the broker', () => {
     expect((await read(topic, good.length + 1)).map(({ value }) => value?.count)).toEqual([...good, undefined]);
   });
 
-  test('a batch with more bad records than a refusal names still delivers its good ones', async () => {
+  test('a batch with more bad records than a rejection names still delivers its good ones', async () => {
     const { topic, order } = await validating('many-bad');
     const producer = plain.producer({ batchBytesMax: 1024 * 1024 });
     const values = Array.from({ length: 4500 }, (_, n) => (n % 2 === 0 ? Uint8Array.of(1) : order(n)));
@@ -259,7 +259,7 @@ describe('validation by the broker', () => {
     );
   });
 
-  test('a refused record aborts its transaction, and the next one commits', async () => {
+  test('a rejected record aborts its transaction, and the next one commits', async () => {
     const { topic, order } = await validating('in-transaction');
     const producer = plain.producer({ transactionalId: 'checked', compression: 'gzip' });
     const send = (...counts: number[]): Promise<void> =>

@@ -40,7 +40,7 @@ test.each([
   [['why', 'broker', '9'], 'no broker or controller 9'],
   [['why', '--since', 'noon'], 'is not a time'],
   [['why', '--kind', 'all'], 'use leader-elected'],
-])('%j is refused with advice', async (argv, advice) => {
+])('%j is rejected with advice', async (argv, advice) => {
   // If the controller answers late, that is a problem to show, and the subject is not checked.
   await expect
     .poll(() => cluster.run(argv), { timeout: 60_000 })

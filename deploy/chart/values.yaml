@@ -1,4 +1,4 @@
-# docs/guide/kubernetes.md explains these values. values.schema.json refuses all others.
+# docs/guide/kubernetes.md explains these values. values.schema.json rejects all others.
 
 # The start of the names of all resources. Default: RELEASE-moldau, or RELEASE if that contains "moldau".
 fullnameOverride: ""
@@ -24,7 +24,7 @@ controllers:
   replicas: 3
   # Controllers that evictions may take at once. Default and maximum: as many as the quorum can spare.
   maxUnavailable: null
-  # An upgrade that lowers replicas is refused unless this has the new number.
+  # An upgrade that lowers replicas is rejected unless this has the new number.
   confirmScaleIn: 0
   # An upgrade replaces only the pods from this number on.
   updatePartition: 0

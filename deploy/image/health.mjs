@@ -15,6 +15,6 @@ get(url, { rejectUnauthorized: false, signal: AbortSignal.timeout(TIMEOUT_MS) },
   process.exitCode = response.statusCode === 200 ? 0 : 1;
   response.pipe(process.stdout);
 }).on('error', (error) => {
-  process.stdout.write(`no answer from ${url} (${error.message}). MOLDAU_ADMIN_LISTENER must name the admin port\n`);
+  process.stdout.write(`no response from ${url} (${error.message}). MOLDAU_ADMIN_LISTENER must name the admin port\n`);
   process.exitCode = 1;
 });

@@ -308,7 +308,7 @@ test('bootstrap: without pnpm and npx the error says what to install', async () 
   });
 });
 
-test('bootstrap: an old Node on a platform without a pinned one is refused before the install', async () => {
+test('bootstrap: an old Node on a platform without a pinned one is rejected before the install', async () => {
   using tree = checkout('npx');
   tree.write('node/package.json', '{}');
   await using run = new Run(tree, ['moldau'], oldHost(tree));

@@ -110,7 +110,7 @@ const CLEAN = Object.keys(LAYERS).filter((name) => !IMPURE_BY_TRADE.includes(nam
 const inEach = <T>(names: readonly string[], file: string, value: T): Record<string, T> =>
   Object.fromEntries(names.map((name) => [`${packageFolder(name)}/src/${file}.ts`, value]));
 
-test('lint: non-deterministic APIs are refused, except in packages that implement ports', () => {
+test('lint: non-deterministic APIs are rejected, except in packages that implement ports', () => {
   const sources = IMPURE.map(([, source], index) => inEach(Object.keys(LAYERS), `impure-${index}`, source));
   const expected = IMPURE.map(([, , rule], index) => inEach(CLEAN, `impure-${index}`, [rule]));
   expect(brokenByFile(Object.assign({}, ...sources))).toEqual(Object.assign({}, ...expected));

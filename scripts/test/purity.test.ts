@@ -20,7 +20,7 @@ export const h: unknown = import('node:fs');
 `;
 
 /** Returns the lines of the probe that the compiler refuses among the sources of a package. */
-function refused(name: string): number[] {
+function rejected(name: string): number[] {
   const folder = path.join(root, packageFolder(name));
   using tree = new MadeUpTree({
     'probe.mts': PROBE,
@@ -55,10 +55,10 @@ function refused(name: string): number[] {
 
 const pure = Object.keys(LAYERS).filter((name) => LAYERS[name]?.pure);
 
-test.each(pure)('purity: the compiler refuses APIs of the machine in %s', (name) => {
-  expect(refused(name)).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
+test.each(pure)('purity: the compiler rejects APIs of the machine in %s', (name) => {
+  expect(rejected(name)).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
 });
 
 test('purity: the same lines compile in a package with the types of Node', () => {
-  expect(refused('host')).toEqual([]);
+  expect(rejected('host')).toEqual([]);
 });

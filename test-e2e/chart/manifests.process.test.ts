@@ -247,6 +247,6 @@ test.concurrent.each<[object, string | RegExp, Release?]>([
   [{ brokers: { settings: { 'node.id': 1 } } }, 'the chart sets node.id'],
   [{ patches: [{ kind: 'Service', name: 'a', merge: {} }] }, 'patches[0] matches no resource'],
   [{}, 'set fullnameOverride', { name: '1st' }],
-])('chart: %j is refused', async (values, message, release = {}) => {
+])('chart: %j is rejected', async (values, message, release = {}) => {
   await expect(render({ ...release, values })).rejects.toThrow(message);
 });

@@ -25,7 +25,7 @@ async function configOf(resources: Resources, name: string, surroundings?: Surro
   const pod = pods.create(name);
   await pod.initialize();
   const file = pod.localized(pod.container.args?.at(-1) ?? '');
-  // On loopback a node would accept open listeners that it refuses in a pod.
+  // On loopback a node would accept open listeners that it rejects in a pod.
   const text = readFileSync(file, 'utf8').replaceAll(`${pod.ip}:`, '0.0.0.0:');
   const { settings, warnings } = readSettings({ file: { path: file, text }, env: pod.variables(), sets: [] });
   expect(warnings).toEqual([]);
@@ -42,7 +42,7 @@ async function configOf(resources: Resources, name: string, surroundings?: Surro
 
 const advertised = ({ listeners }: NodeConfig) => listeners.kafka.map((listener) => listener.advertised);
 
-/** Starts an API server that knows the machine of broker 5, and refuses all other requests. */
+/** Starts an API server that knows the machine of broker 5, and rejects all other requests. */
 async function startApi(): Promise<NonNullable<Surroundings['api']>> {
   const directory = mkdtempSync(path.join(tmpdir(), 'moldau-api-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));

@@ -111,7 +111,7 @@ export async function runFaults(postgres: DatabaseServer, options: FaultOptions)
   };
 }
 
-/** A repeated statement changes nothing, so the loss of its answer does no harm. */
+/** A repeated statement changes nothing, so the loss of its response does no harm. */
 function insert(first: number, last: number): string {
   return `INSERT INTO load_rows SELECT n, n % 100000 / 100.0, now(), md5(n::text) FROM generate_series(${first}, ${last}) n ON CONFLICT DO NOTHING`;
 }
@@ -268,7 +268,7 @@ class Worker {
       headers: { 'content-type': 'application/json' },
       body,
     });
-    if (!response.ok) throw new Error(`The worker refused the connector: ${await response.text()}`);
+    if (!response.ok) throw new Error(`The worker rejected the connector: ${await response.text()}`);
   }
 
   /** Throws if the worker has ended or the task has failed. Asks at most once a second. */

@@ -25,14 +25,14 @@ interface Received {
 }
 
 async function receiver(
-  answer: (response: ServerResponse, body: string, index: number) => unknown = (response) => response.end(),
+  respond: (response: ServerResponse, body: string, index: number) => unknown = (response) => response.end(),
   tls?: Certificates['server'],
 ) {
   const requests: Received[] = [];
   const listener: RequestListener = (request, response) =>
     void text(request).then((body) => {
       requests.push({ body, headers: request.headers, atMs: performance.now() });
-      answer(response, body, requests.length - 1);
+      respond(response, body, requests.length - 1);
     });
   const server = tls ? https.createServer({ ...tls, requestCert: true }, listener) : http.createServer(listener);
   const port = await freePort();
@@ -63,7 +63,7 @@ test.each([
   expect(server.requests[0]?.headers['content-type']).toBe(type);
 });
 
-test('HttpSink: delivers with TLS, a client certificate and a login, and refuses an unknown authority', async () => {
+test('HttpSink: delivers with TLS, a client certificate and a login, and rejects an unknown authority', async () => {
   using server = await receiver(undefined, certificates.server);
   await using sink = server.sink({ ...tlsSettings(certificates.client), 'http.username': 'a', 'http.password': 'b' });
   await sink.put(records(1));
@@ -90,9 +90,9 @@ test('HttpSink: resumes with the same idempotency keys', async () => {
 });
 
 test('HttpSink: lost server that is silent, fails, and asks for patience', async () => {
-  const answers = [undefined, [500, {}], [429, { 'retry-after': '1' }], [200, {}]] as const;
+  const responses = [undefined, [500, {}], [429, { 'retry-after': '1' }], [200, {}]] as const;
   using server = await receiver((response, _, index) => {
-    const answer = answers[index];
+    const answer = responses[index];
     return answer && response.writeHead(answer[0], answer[1]).end();
   });
   await using sink = server.sink({ 'request.timeout.ms': '500' });
@@ -258,8 +258,8 @@ test('WebhookSource: delivers to the HttpSink in a worker', async () => {
   const sink = { 'connector.class': 'HttpSink', topics: 'hooks', 'http.url': server.url };
   await using _source = await runInWorker('webhook', source);
   await until('the webhook listens', () => isListening(port));
-  const answer = await fetch(`http://127.0.0.1:${port}`, { method: 'POST', headers: { id: 'k' }, body: '{"a":1}' });
-  expect(answer.status).toBe(204);
+  const response = await fetch(`http://127.0.0.1:${port}`, { method: 'POST', headers: { id: 'k' }, body: '{"a":1}' });
+  expect(response.status).toBe(204);
   await using _sink = await runInWorker('http', sink);
   await until('the request has come', () => server.requests.length > 0);
   expect(server.bodies()).toEqual(['[{"a":1}]']);

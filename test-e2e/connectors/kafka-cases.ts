@@ -84,8 +84,8 @@ test('KafkaSource: delivers over TLS with a login, and a wrong password fails th
   };
   await using source = new SourceDriver(kafkaSource, { ...config, 'sasl.password': 's3cret' });
   expect(texts(await source.read(1, 30_000))).toEqual(['a/0 1']);
-  await using refused = new SourceDriver(kafkaSource, { ...config, 'sasl.password': 'wr0ng' });
-  expect(await failureOf(refused.read(1, 30_000))).toMatch(/^Error: (?!.*wr0ng).*AUTHENTICATION_FAILED/);
+  await using rejected = new SourceDriver(kafkaSource, { ...config, 'sasl.password': 'wr0ng' });
+  expect(await failureOf(rejected.read(1, 30_000))).toMatch(/^Error: (?!.*wr0ng).*AUTHENTICATION_FAILED/);
 });
 
 test('KafkaSource: resumes', async () => {

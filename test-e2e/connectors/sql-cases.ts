@@ -168,9 +168,9 @@ export function sqlCases(product: 'sqlite' | 'mariadb' | 'postgresql', fixture: 
       expect(() => sink(config)).toThrow(ConfigError);
     }
     await expect(sink({}).put(numbered('absent', [1]))).rejects.toThrow(/does not exist.*auto.create/);
-    const refused =
+    const rejected =
       product === 'sqlite' ? { 'connection.url': 'sqlite:../outside.db' } : { 'connection.password': 'wrong' };
-    await expect(sink(refused).put([])).rejects.toMatchObject({
+    await expect(sink(rejected).put([])).rejects.toMatchObject({
       name: 'Error',
       message: expect.stringMatching(/outside the directories|password/),
     });

@@ -5,8 +5,8 @@ import { DESKTOP, installChromium, launchChromium, PHONE } from './chromium.ts';
 
 /** Long enough for a busy machine. */
 const WAIT_MS = 60_000;
-/** Chromium logs each answer with an error status. Refusals of the API are ordinary, and the pages show them. */
-const REFUSAL = /^Failed to load resource: the server responded with a status of (4\d\d|50[1-4])/;
+/** Chromium logs each response with an error status. Rejections of the API are ordinary, and the pages show them. */
+const REJECTION = /^Failed to load resource: the server responded with a status of (4\d\d|50[1-4])/;
 
 /** Opens an address in a new browser context, which ends with the test. Skips the test if there is no Chromium. */
 export type OpenPage = (context: TestContext, url: string, options?: BrowserContextOptions) => Promise<Page>;
@@ -27,8 +27,8 @@ export async function browserOfFile(): Promise<OpenPage> {
     const faults: string[] = [];
     session.on('weberror', (event) => faults.push(event.error().stack ?? event.error().message));
     session.on('console', (message) => {
-      const refusal = REFUSAL.test(message.text()) && message.location().url.includes('/api/');
-      if (message.type() === 'error' && !refusal) faults.push(`${message.text()} (${message.location().url})`);
+      const rejection = REJECTION.test(message.text()) && message.location().url.includes('/api/');
+      if (message.type() === 'error' && !rejection) faults.push(`${message.text()} (${message.location().url})`);
     });
     context.onTestFinished(async () => {
       // Closing breaks the requests that are on their way.

@@ -246,7 +246,7 @@ describe('console pages', () => {
     }
   });
 
-  test('the overview says what is wrong and since when, and the time line says why', async (context) => {
+  test('the overview says what is wrong and since when, and the timeline says why', async (context) => {
     // This page asks the cluster nothing, so no request is on its way at the kill.
     const page = await open(context, `${site.url}/#/nothing`);
     await site.cluster.kill(2);
@@ -256,7 +256,7 @@ describe('console pages', () => {
     await problem.waitFor();
     expect(await accessibilityFaults(page)).toEqual([]);
     expect(await overflowOnPhone(page)).toBe(0);
-    await problem.getByRole('link', { name: 'Time line' }).click();
+    await problem.getByRole('link', { name: 'Timeline' }).click();
     await fill(page, { Kind: 'Brokers' });
     await press(page, 'Filter');
     await page.waitForURL(/#\/events\?node=2&kind=Brokers$/);

@@ -12,14 +12,14 @@ export class Dialogue {
     this.#child = child;
     this.#lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
     this.#complaints = text(child.stderr);
-    // A write fails when the program has ended, which the missing answer reports.
+    // A write fails when the program has ended, which the missing response reports.
     child.stdin.on('error', () => undefined);
   }
 
   async ask(line: string): Promise<string> {
     this.#child.stdin.write(`${line}\n`);
-    const answer = await this.#lines.next();
-    if (answer.done) throw new Error(`${this.#child.spawnargs.join(' ')} has ended:\n${await this.#complaints}`);
-    return answer.value;
+    const response = await this.#lines.next();
+    if (response.done) throw new Error(`${this.#child.spawnargs.join(' ')} has ended:\n${await this.#complaints}`);
+    return response.value;
   }
 }

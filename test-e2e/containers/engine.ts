@@ -73,7 +73,7 @@ export class Engine {
     vi.stubEnv('TESTCONTAINERS_RYUK_DISABLED', 'true');
     vi.stubEnv('TESTCONTAINERS_HOST_OVERRIDE', 'localhost');
     await provideCompose(place('client/cli-plugins'));
-    // The machine's daemon.json is for its own engine. Names that no container has are refused at once.
+    // The machine's daemon.json is for its own engine. Names that no container has are rejected at once.
     writeFileSync(place('daemon.json'), JSON.stringify({ 'data-root': place('docker'), dns: ['127.0.0.1'] }));
     const daemon = sandbox.spawn(['dockerd', `--config-file=${place('daemon.json')}`, `--host=${host}`]);
     let log = '';
@@ -113,7 +113,7 @@ async function provideCompose(plugins: string): Promise<void> {
   symlinkSync(path.join(installed.folder, 'env/bin/docker-compose'), path.join(plugins, 'docker-compose'));
 }
 
-/** An engine also starts on machines whose kernel then refuses its containers. */
+/** An engine also starts on machines whose kernel then rejects its containers. */
 async function tryContainer(): Promise<void> {
   await step('sh', ['-c', 'tar -h -C "$(dirname "$(command -v tini-static)")" -c tini-static | docker import - probe']);
   await docker(['run', '--rm', 'probe', '/tini-static', '--version']);

@@ -39,7 +39,7 @@ for await (const _ of createInterface({ input: process.stdin })) {
 
 async function createMirror(): Promise<void> {
   await source.admin().createTopics([{ name: TOPIC, partitions: PARTITIONS.length, replicationFactor: 3 }]);
-  // The standby answers before its broker is unfenced, and refuses new topics until then.
+  // The standby answers before its broker is unfenced, and rejects new topics until then.
   await until('the standby has an active broker', async () => {
     const { brokers } = await standby.admin().describeCluster();
     return brokers.some(({ fenced }) => !fenced);
@@ -84,7 +84,7 @@ function judge(read: readonly ReadRecord[], writableAtMs: number): Recovery {
   const isBehindCopy = ({ outcome }: Settled): boolean =>
     outcome.kind === 'acknowledged' && outcome.offset >= (ends.get(outcome.partition) ?? 0n);
   const lost = acknowledged.filter(isBehindCopy);
-  // All other records must be in the copy as they were in the source. Those without an answer may be there too.
+  // All other records must be in the copy as they were in the source. Those without a response may be there too.
   const others = sent
     .filter((record) => !isBehindCopy(record))
     .map((record) => (record.error === undefined ? record : { ...record, outcome: { kind: 'unknown' } as const }));

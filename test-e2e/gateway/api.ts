@@ -6,7 +6,7 @@ import { pinoLogger } from '@moldau/host';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect } from 'vitest';
 
-// biome-ignore lint/suspicious/noExplicitAny: each answer is checked against the OpenAPI document
+// biome-ignore lint/suspicious/noExplicitAny: each response is checked against the OpenAPI document
 export type Json = any;
 
 export interface Reply {
@@ -26,7 +26,7 @@ export interface Asking {
 export type Api = Awaited<ReturnType<typeof startApi>>;
 
 /**
- * Starts a gateway. Every answer must fit the gateway's own OpenAPI document, and no request may make it log an error.
+ * Starts a gateway. Every response must fit the gateway's own OpenAPI document, and no request may make it log an error.
  * Each request has a connection of its own, and its path is sent as it is written.
  */
 export async function startApi(options: GatewayOptions & { readonly ca?: string }) {
@@ -126,7 +126,7 @@ export async function startApi(options: GatewayOptions & { readonly ca?: string 
   };
 }
 
-/** Returns the values of the records in an answer. */
+/** Returns the values of the records in a response. */
 export function valuesOf({ json }: Reply): unknown[] {
   return json.records.map((record: Json) => record.value?.data ?? null);
 }

@@ -60,8 +60,8 @@ afterAll(async () => {
 
 describe('gateway on a locked cluster', () => {
   test('a caller without a login gets nothing but health and the document', async () => {
-    const refused = await api.get(READ);
-    expect([refused.status, refused.headers['www-authenticate']]).toEqual([401, expect.stringContaining('Basic')]);
+    const rejected = await api.get(READ);
+    expect([rejected.status, rejected.headers['www-authenticate']]).toEqual([401, expect.stringContaining('Basic')]);
     const others = [
       api.get('/v3/clusters'),
       api.get('/metrics'),
@@ -122,7 +122,7 @@ describe('gateway on a locked cluster', () => {
     await until('the stream is open', () => stream.text.includes('id: ') || stream.isOver);
     await admin.admin().setPassword({ name: 'dan', password: 'new-password' });
     await until('the stream has ended', () => stream.isOver);
-    await until('the old password is refused', async () => (await gateway.get(READ, as('dan'))).status === 401);
+    await until('the old password is rejected', async () => (await gateway.get(READ, as('dan'))).status === 401);
     await until(
       'the new one is accepted',
       async () => (await gateway.get(READ, as('dan', 'new-password'))).status === 200,

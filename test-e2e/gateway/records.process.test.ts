@@ -92,15 +92,15 @@ describe('gateway produce', () => {
     expect(valuesOf(await api.get(read))).toEqual(['a', 'b']);
   });
 
-  test('a record that the brokers refuse does not fail its neighbours', async () => {
+  test('a record that the brokers reject does not fail its neighbours', async () => {
     const { write } = await newTopic(1, { 'cleanup.policy': 'compact' });
     const { json } = await api.post(write, [{ key: 'a', value: 1 }, { value: 2 }, { key: 'c', value: 3 }]);
     expect(json.records.map((each: Json) => each.offset ?? each.error_code)).toEqual([0, 422, 1]);
   });
 
-  test('each refusal has its status and says what to do', async () => {
+  test('each rejection has its status and says what to do', async () => {
     const { write, read } = await newTopic();
-    const refusals = await Promise.all([
+    const rejections = await Promise.all([
       api.post('/topics/missing/records', [{ value: 1 }]),
       api.post('/topics/missing/records', '{"value":1}', LINES),
       api.post('/topics/a%2Fb/records', { value: 1 }),
@@ -119,7 +119,7 @@ describe('gateway produce', () => {
       other.get('/topics/missing/partitions/0/records'),
     ]);
     expect(
-      refusals.map(({ status, json }) => `${status} ${json.message}`.replaceAll(/topic-\d+/g, 'T')),
+      rejections.map(({ status, json }) => `${status} ${json.message}`.replaceAll(/topic-\d+/g, 'T')),
     ).toMatchInlineSnapshot(`
       [
         "404 topic missing does not exist: create it, or check its name",
@@ -148,8 +148,8 @@ describe('gateway produce', () => {
     const request = api.open('POST', write, LINES);
     request.write('{"value":1}\n');
     const [response] = await once(request, 'response');
-    const answers = createInterface(response)[Symbol.asyncIterator]();
-    const next = async (): Promise<Json> => JSON.parse((await answers.next()).value ?? '');
+    const responses = createInterface(response)[Symbol.asyncIterator]();
+    const next = async (): Promise<Json> => JSON.parse((await responses.next()).value ?? '');
     expect(await next()).toMatchObject({ offset: 0 });
     request.end('{"value":\n{"value":3}');
     expect([await next(), await next()]).toMatchObject([{ code: 'INVALID_JSON' }, { offset: 1 }]);
@@ -364,20 +364,20 @@ describe('gateway read', () => {
     expect((await api.get(`${read}?offset=latest`)).json.next_offset).toBe(100);
   });
 
-  test('a stop ends polls, streams and uploads with an answer', async () => {
+  test('a stop ends polls, streams and uploads with a response', async () => {
     const { write, read } = await newTopic();
     const stopping = await startApi({ client: { bootstrap: cluster.bootstrap } });
     const upload = stopping.open('POST', write, LINES).on('error', () => undefined);
     upload.write('{"value":1}\n');
     const [response] = await once(upload, 'response');
-    const answers = text(response);
+    const responses = text(response);
     const polled = stopping.get(`${read}?offset=1&wait_ms=60000`);
     const stream = stopping.listen(read);
     await until('both wait', async () => (await stopping.metric('moldau_gateway_reads')) === 2);
     await stopping.close();
     expect((await polled).json).toMatchObject({ records: [], next_offset: 1 });
     expect(
-      (await answers)
+      (await responses)
         .trim()
         .split('\n')
         .map((line) => JSON.parse(line)),
@@ -465,7 +465,7 @@ describe('gateway groups', () => {
     expect((await poll(api, at(name, 'next'), body)).json.records[0]).toEqual(first);
   });
 
-  test('a missing topic is refused', async () => {
+  test('a missing topic is rejected', async () => {
     expect((await poll(api, at('g'), { topics: ['missing'] })).status).toBe(404);
   });
 });
@@ -497,7 +497,7 @@ describe('gateway OpenAPI', () => {
     }
   });
 
-  test('the answers of the admin routes fit it', async () => {
+  test('the responses of the admin routes fit it', async () => {
     const { name, write } = await newTopic();
     await api.post(write, { value: 1 });
     await api.post(`/groups/${name}/consumers/c/poll`, { topics: [name] });

@@ -67,8 +67,8 @@ test("ACLs: kafka-acls grants and revokes what Kafka's Java client and kafka-con
   });
   run.write(steps.map(([line]) => `${line}\n`).join(''));
   await run.finish();
-  const answers = said.split(/(?<=^= .*\n)/m);
-  for (const [index, [line, expected]] of steps.entries()) expect(answers[index], line).toMatch(expected);
+  const responses = said.split(/(?<=^= .*\n)/m);
+  for (const [index, [line, expected]] of steps.entries()) expect(responses[index], line).toMatch(expected);
 }, 240_000);
 
 test('ACLs: moldau acl manages them and names the rule that decides, and the audit log ignores log.level', async () => {

@@ -24,14 +24,14 @@ async function topics(client: InteropClient, name: ClientName): Promise<void> {
   const topic = topicOf('made', name);
   const create = ['create', topic, 2, 3, { 'retention.ms': '3600000' }] as const;
   const describe = ['describe', topic] as const;
-  const answers = await client.administer([create, create, describe, ['grow', topic, 5]]);
-  expect(answers.map(({ error }) => error)).toEqual([
+  const responses = await client.administer([create, create, describe, ['grow', topic, 5]]);
+  expect(responses.map(({ error }) => error)).toEqual([
     undefined,
     expect.stringMatching(/already.?exists/i),
     undefined,
     undefined,
   ]);
-  expect(answers[2]?.answer).toEqual({ partitions: 2, replicas: 3 });
+  expect(responses[2]?.answer).toEqual({ partitions: 2, replicas: 3 });
   const [grown, before, deleted] = await client.administer([describe, ['topics'], ['delete', topic]]);
   expect(grown?.answer).toEqual({ partitions: 5, replicas: 3 });
   expect(before?.answer).toContain(topic);
@@ -47,9 +47,9 @@ async function configs(client: InteropClient, name: ClientName): Promise<void> {
   const [before, altered] = await client.administer([config, ['alter', topic, 'retention.ms', '7200000']]);
   expect(before).toEqual({ answer: '604800000' });
   expect(altered?.error).toBeUndefined();
-  const [after, refused] = await client.administer([config, ['alter', topic, 'retention.ms', 'a week']]);
+  const [after, rejected] = await client.administer([config, ['alter', topic, 'retention.ms', 'a week']]);
   expect(after).toEqual({ answer: '7200000' });
-  expect(refused?.error).toMatch(/invalid.?config/i);
+  expect(rejected?.error).toMatch(/invalid.?config/i);
 }
 
 async function records(client: InteropClient, name: ClientName): Promise<void> {
@@ -78,10 +78,10 @@ async function administerGroup(client: InteropClient, name: ClientName, options:
   await cluster().createTopic(topic, 1);
   const member = client.join(options);
   await until(`${name}: the member has the partition`, () => member.assigned?.length === 1);
-  const [listed, described, refused] = await client.administer([['groups'], ['group', group], ['forget', group]]);
+  const [listed, described, rejected] = await client.administer([['groups'], ['group', group], ['forget', group]]);
   expect(listed?.answer).toContain(group);
   expect(described).toEqual({ answer: { state: 'stable', members: 1 } });
-  expect(refused?.error).toBeDefined();
+  expect(rejected?.error).toBeDefined();
   await member.leave();
   const [empty, forgotten, after] = await client.administer([['group', group], ['forget', group], ['groups']]);
   expect(empty).toEqual({ answer: { state: 'empty', members: 0 } });
@@ -98,9 +98,9 @@ async function offsets(client: InteropClient, name: ClientName): Promise<void> {
   for (const value of values) stream.send(value);
   await stream.finish();
   const committed = ['committed', group, topic] as const;
-  const [altered, answer] = await client.administer([['commit', group, topic, 7], committed]);
+  const [altered, response] = await client.administer([['commit', group, topic, 7], committed]);
   expect(altered?.error).toBeUndefined();
-  expect(answer).toEqual({ answer: 7 });
+  expect(response).toEqual({ answer: 7 });
   const read = async (count: number): Promise<readonly string[]> => {
     const member = client.join({ group, topic, ...TIMES });
     await until(`${name}: the member reads ${count}`, () => member.values.length >= count);
@@ -119,12 +119,12 @@ async function offsetsGo(client: InteropClient, name: ClientName): Promise<void>
   const group = topicOf('forgotten-group', name);
   await cluster().createTopic(topic, 1);
   const committed = ['committed', group, topic] as const;
-  const answers = await client.administer([
+  const responses = await client.administer([
     ['commit', group, topic, 0],
     committed,
     ['uncommit', group, topic],
     committed,
   ]);
-  expect(answers.map(({ error }) => error)).toEqual([undefined, undefined, undefined, undefined]);
-  expect([answers[1]?.answer, answers[3]?.answer]).toEqual([0, null]);
+  expect(responses.map(({ error }) => error)).toEqual([undefined, undefined, undefined, undefined]);
+  expect([responses[1]?.answer, responses[3]?.answer]).toEqual([0, null]);
 }

@@ -7,11 +7,11 @@ import { pinoLogger } from '@moldau/host';
 import { decodeResponse, produce } from '@moldau/kafka-protocol';
 import { DevError } from '@moldau/local-cluster';
 import { expect, onTestFinished, test } from 'vitest';
-import { answerOf, CORPUS, CORPUS_TOPICS } from '../../packages/cluster/broker/test/support/batch-corpus.ts';
+import { CORPUS, CORPUS_TOPICS, responseOf } from '../../packages/cluster/broker/test/support/batch-corpus.ts';
 import { STEP_TIMEOUT_MS } from '../support/installed.ts';
 import { START_TIMEOUT_MS } from '../support/until.ts';
 
-test('batch corpus: Apache Kafka gives the answers that the table says', {
+test('batch corpus: Apache Kafka gives the responses that the table says', {
   timeout: STEP_TIMEOUT_MS + START_TIMEOUT_MS,
 }, async (context) => {
   const directory = mkdtempSync(path.join(tmpdir(), 'moldau-batches-'));
@@ -38,8 +38,8 @@ test('batch corpus: Apache Kafka gives the answers that the table says', {
   for (const { name, topic, batch, kafka: expected } of CORPUS) {
     const topicData = [{ name: topic, partitionData: [{ index: 0, records: batch(Date.now()) }] }];
     const frame = await peer.ask(produce, 9, { acks: -1, timeoutMs: 30_000, topicData });
-    const answer = answerOf(decodeResponse(produce, 9, frame));
-    if (answer !== expected) differences.push(`${name}: ${answer}, not ${expected}`);
+    const response = responseOf(decodeResponse(produce, 9, frame));
+    if (response !== expected) differences.push(`${name}: ${response}, not ${expected}`);
   }
   expect(differences).toEqual([]);
 });

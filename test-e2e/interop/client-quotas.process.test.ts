@@ -22,8 +22,8 @@ async function setQuota(clientId: string | null, key: string, value: number): Pr
   const wire = await KafkaWire.open(cluster.kafka.split(',')[0] ?? '');
   const entity = [{ entityType: 'client-id', entityName: clientId }];
   const entries = [{ entity, ops: [{ key, value, remove: false }] }];
-  const answer = await wire.ask(alterClientQuotas, 1, { entries, validateOnly: false });
-  expect(answer.entries).toMatchObject([{ errorCode: 0, errorMessage: null }]);
+  const response = await wire.ask(alterClientQuotas, 1, { entries, validateOnly: false });
+  expect(response.entries).toMatchObject([{ errorCode: 0, errorMessage: null }]);
   await wire.close();
 }
 

@@ -72,12 +72,12 @@ export type AdminStep =
   | readonly ['grow', topic: string, partitions: number]
   | readonly ['trim', topic: string, offset: number]
   | readonly ['group' | 'forget', group: string]
-  /** For partition 0. The answer of `committed` is null if there is no offset. */
+  /** For partition 0. The response of `committed` is null if there is no offset. */
   | readonly ['commit', group: string, topic: string, offset: number]
   | readonly ['committed' | 'uncommit', group: string, topic: string];
 
 /** Result of a step. */
-export interface AdminAnswer {
+export interface AdminResponse {
   readonly answer?: unknown;
   readonly error?: string;
 }
@@ -99,7 +99,7 @@ export interface InteropClient {
   transact(topic: string, transactionalId: string, count: number): Promise<void>;
   join(options: MemberOptions): Member;
   /** Executes the steps in order. @throws if the client has no admin API */
-  administer(steps: readonly AdminStep[]): Promise<readonly AdminAnswer[]>;
+  administer(steps: readonly AdminStep[]): Promise<readonly AdminResponse[]>;
 }
 
 export function sampleOf(value: string): Sample {

@@ -48,8 +48,8 @@ describe('records of each client, read by all', () => {
 
   beforeAll(async () => {
     for (const name of present) {
-      const refusals = await clientOf(name).send(topicOf('written', name), SAMPLES);
-      expect([name, refusals]).toEqual([name, SAMPLES.map(() => undefined)]);
+      const rejections = await clientOf(name).send(topicOf('written', name), SAMPLES);
+      expect([name, rejections]).toEqual([name, SAMPLES.map(() => undefined)]);
     }
   }, 3 * MINUTE_MS);
 
@@ -172,32 +172,32 @@ describe('producer', () => {
     expect(record?.value?.equals(Buffer.from(value))).toBe(true);
   });
 
-  feature('too large a record is refused as that', async (client, name) => {
+  feature('too large a record is rejected as that', async (client, name) => {
     const topic = topicOf('large', name);
     const limits = { bytesMax: 3_000_000 };
-    const [refusal] = await client.send(topic, [sampleOf('x'.repeat(2_000_000))], limits);
-    expect(refusal).toMatch(/too.?large|MSG_SIZE|PRODUCE/i);
+    const [rejection] = await client.send(topic, [sampleOf('x'.repeat(2_000_000))], limits);
+    expect(rejection).toMatch(/too.?large|MSG_SIZE|PRODUCE/i);
     expect(await client.send(topic, [sampleOf('fits')], limits)).toEqual([undefined]);
   });
 
-  feature("a topic's own max.message.bytes: what is above is refused, what is below goes", async (client, name) => {
+  feature("a topic's own max.message.bytes: what is above is rejected, what is below goes", async (client, name) => {
     const topic = topicOf('narrow', name);
     await cluster().createTopic(topic, 1, { 'max.message.bytes': String(16 * KIB) });
-    const [refusal] = await client.send(topic, [sampleOf('x'.repeat(32 * KIB))]);
-    expect(refusal).toMatch(/too.?large|MSG_SIZE/i);
+    const [rejection] = await client.send(topic, [sampleOf('x'.repeat(32 * KIB))]);
+    expect(rejection).toMatch(/too.?large|MSG_SIZE/i);
     const fits = 'x'.repeat(8 * KIB);
     expect(await client.send(topic, [sampleOf(fits)])).toEqual([undefined]);
     expect(text(await client.read([topic], 1))).toEqual([fits]);
   });
 
-  feature('a compacted topic: tombstones are read, records without a key are refused', async (client, name) => {
+  feature('a compacted topic: tombstones are read, records without a key are rejected', async (client, name) => {
     const topic = topicOf('compacted', name);
     await cluster().createTopic(topic, 1, { 'cleanup.policy': 'compact' });
     const key = Buffer.from('key');
     const written = [Buffer.from('value'), null].map((value): Sample => ({ key, value, headers: [] }));
     expect(await client.send(topic, written)).toEqual([undefined, undefined]);
-    const [refusal] = await client.send(topic, [sampleOf('without a key')]);
-    expect(refusal).toMatch(/invalid.?record|failed to validate/i);
+    const [rejection] = await client.send(topic, [sampleOf('without a key')]);
+    expect(rejection).toMatch(/invalid.?record|failed to validate/i);
     const read = await client.read([topic], written.length);
     expect(read.map(({ offset, value }) => [offset, value])).toEqual([
       [0, Buffer.from('value')],

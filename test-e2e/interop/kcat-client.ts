@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { buffer } from 'node:stream/consumers';
 import { ClientProcess, type Command } from './client-process.ts';
 import type {
-  AdminAnswer,
+  AdminResponse,
   InteropClient,
   Member,
   MemberOptions,
@@ -35,7 +35,7 @@ export class KcatClient implements InteropClient {
 
   /** Each record needs its own run, because the key, the headers and "empty means null" are arguments. */
   async send(topic: string, samples: readonly Sample[], options: SendOptions = {}): Promise<(string | undefined)[]> {
-    const refusals: (string | undefined)[] = [];
+    const rejections: (string | undefined)[] = [];
     for (const { key, value, headers } of samples) {
       const argv = ['-D', RECORD_END, ...headers.flatMap(([name, data]) => ['-H', `${name}=${data}`])];
       if (key !== null) argv.push('-K', KEY_END);
@@ -45,14 +45,14 @@ export class KcatClient implements InteropClient {
       if (value !== null) process.write(value);
       process.write(RECORD_END);
       const end = process.finish();
-      refusals.push(
+      rejections.push(
         await end.then(
           () => undefined,
           () => process.complaints,
         ),
       );
     }
-    return refusals;
+    return rejections;
   }
 
   async logIn(topic: string, attempts: readonly LoginAttempt[]): Promise<(string | undefined)[]> {
@@ -129,7 +129,7 @@ export class KcatClient implements InteropClient {
     throw new Error('kcat sends all its input in one transaction');
   }
 
-  async administer(): Promise<AdminAnswer[]> {
+  async administer(): Promise<AdminResponse[]> {
     throw new Error('kcat has no administration');
   }
 

@@ -68,7 +68,7 @@ afterAll(async () => {
   if (MOLDAU_INTEROP_TABLE !== undefined) table.writeInto(MOLDAU_INTEROP_TABLE);
 });
 
-describe('logins: right credentials write, and wrong ones are refused', () => {
+describe('logins: right credentials write, and wrong ones are rejected', () => {
   test.for(OTHERS)('%s', async (name, context) => {
     const missing = whyMissing(name, installed);
     if (missing !== undefined) context.skip(`${name} could not be installed: ${missing}`);
@@ -77,7 +77,7 @@ describe('logins: right credentials write, and wrong ones are refused', () => {
     await fillColumn(
       name,
       (topic, attempts) => client.logIn(topic, attempts),
-      // A refused certificate is an alert, a close or a reset, depending on the client and on timing.
+      // A rejected certificate is an alert, a close or a reset, depending on the client and on timing.
       (login) => (login === 'mutual TLS' ? /./ : /authentication (failed|error)|AuthenticationException/i),
     );
   });
@@ -91,7 +91,7 @@ describe('logins: right credentials write, and wrong ones are refused', () => {
       name,
       (topic, attempts) => Promise.all(attempts.map((each) => send(topic, { ...each, bootstrap: addressOf(each) }))),
       // A Kafka listener closes the connection without a reason.
-      (login) => (isKafka && login === 'mutual TLS' ? /refuses the client certificate/ : /AUTHENTICATION_FAILED/),
+      (login) => (isKafka && login === 'mutual TLS' ? /rejects the client certificate/ : /AUTHENTICATION_FAILED/),
     );
   });
 });
@@ -124,7 +124,7 @@ describe.each([
     await ann.admin().deleteUsers(['bob']);
     await expect(records.next()).rejects.toMatchObject({ code: 'AUTHENTICATION_FAILED' });
     // The producer's session may last a little longer, and a record in flight at its end has an unknown outcome.
-    await until('the producer is refused', () =>
+    await until('the producer is rejected', () =>
       producer.send(topic, { value: 'late' }).then(
         () => false,
         ({ code }: MoldauError) => code === 'AUTHENTICATION_FAILED',
@@ -138,7 +138,7 @@ describe.each([
   });
 });
 
-test('command config: the refusal of the OAuth server is reported, without the secret', async () => {
+test('command config: the rejection of the OAuth server is reported, without the secret', async () => {
   const said = await sendByCommand(
     'none',
     loginAttempt({ ...factsOf('OAUTHBEARER', true), bootstrap: grpc(), password: 'sesame' }),
@@ -166,7 +166,7 @@ test("command config: stores in PKCS12, as OpenSSL and Java's keytool write them
 async function fillColumn(
   name: (typeof COLUMNS)[number],
   send: (topic: string, attempts: readonly LoginAttempt[]) => Promise<readonly (string | undefined)[]>,
-  refusal: (login: Login) => RegExp,
+  rejection: (login: Login) => RegExp,
 ): Promise<void> {
   const lacks = (login: Login): boolean => LACKING[login]?.includes(name) ?? false;
   for (const login of LOGINS) table.note(login, name, lacks(login) ? 'lacks' : 'failed');
@@ -184,7 +184,7 @@ async function fillColumn(
       .split('\n')
       .filter((line) => line.startsWith(login))
       .join();
-    const isPassed = right === undefined && refusal(login).test(wrong) && written === `${login} right`;
+    const isPassed = right === undefined && rejection(login).test(wrong) && written === `${login} right`;
     expect.soft(isPassed, JSON.stringify({ login, right, wrong, written })).toBe(true);
     if (isPassed) table.note(login, name, 'passed');
   }

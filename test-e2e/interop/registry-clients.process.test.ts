@@ -114,7 +114,7 @@ test.for(CLIENTS)('registry clients: %s manages a subject', async (name, context
     JSON.stringify({ type: 'record', name: 'R', namespace: 'shop', fields: [{ name: 'a', type }] }),
   );
   const result = await ask(context, name, { operation: 'manage', subject: `${name}-managed`, schemas });
-  const all = { refusal: 40901, level: 'FULL', isCompatible: false, isListed: true, versions: [1], deleted: [1] };
+  const all = { rejection: 40901, level: 'FULL', isCompatible: false, isListed: true, versions: [1], deleted: [1] };
   // The client of KafkaJS has fewer calls, and reports only the status.
   expect(result).toEqual({ isFound: true, ...(name === 'kafkajs' ? { status: 409 } : all) });
 });

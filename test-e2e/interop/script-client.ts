@@ -1,6 +1,6 @@
 import { ClientProcess, type Command } from './client-process.ts';
 import {
-  type AdminAnswer,
+  type AdminResponse,
   type AdminStep,
   type InteropClient,
   type Member,
@@ -14,7 +14,7 @@ import {
 import type { LoginAttempt } from './login-attempt.ts';
 
 /** One line of output of the programs in `clients/`. */
-interface Line extends AdminAnswer {
+interface Line extends AdminResponse {
   readonly version?: string;
   readonly sent?: number;
   readonly failed?: number;
@@ -118,12 +118,12 @@ export class ScriptClient implements InteropClient {
     };
   }
 
-  async administer(steps: readonly AdminStep[]): Promise<AdminAnswer[]> {
-    const answers: AdminAnswer[] = [];
+  async administer(steps: readonly AdminStep[]): Promise<AdminResponse[]> {
+    const responses: AdminResponse[] = [];
     await this.#start('admin', { steps }, ({ answer, error }) => {
-      answers.push({ answer, ...(error !== undefined && { error }) });
+      responses.push({ answer, ...(error !== undefined && { error }) });
     }).finish();
-    return answers;
+    return responses;
   }
 
   #start(command: string, options: object, onLine: (line: Line) => void): ClientProcess {

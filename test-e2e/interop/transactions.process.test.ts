@@ -38,10 +38,10 @@ test('transactions: kafka-transactions lists and describes them, and finds none 
 
 test("bad input: Kafka's client gets the errors that it expects of transactions and groups", async (context) => {
   if (installed.java.missing !== undefined) return context.skip(installed.java.missing);
-  await cluster.createTopic('refusals', 1);
+  await cluster.createTopic('rejections', 1);
   const said: string[] = [];
   const command = javaIn(installed.java.folder, 'JavaRefusals');
-  await new ClientProcess(command, [cluster.kafka, 'refusals'], (line) => said.push(line)).finish();
+  await new ClientProcess(command, [cluster.kafka, 'rejections'], (line) => said.push(line)).finish();
   const outcomes = said.map((line) => line.split('\t')).map(([name, outcome]) => [name, outcome?.split(':')[0]]);
   expect(Object.fromEntries(outcomes), said.join('\n')).toEqual({
     'produce without a transaction, version 9': 'InvalidTxnStateException',

@@ -24,16 +24,16 @@ export async function startIdentityProvider(): Promise<IdentityProvider> {
   const [own, other] = [keyPair(), keyPair()];
   const clientSecret = 'client-secret';
   const server = createServer((request, response) => {
-    const answer = (status: number, body: object): void =>
+    const respond = (status: number, body: object): void =>
       void response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
     if (request.url === '/keys')
-      return answer(200, { keys: [{ ...own.publicKey.export({ format: 'jwk' }), kid: '1' }] });
+      return respond(200, { keys: [{ ...own.publicKey.export({ format: 'jwk' }), kid: '1' }] });
     const [user = '', secret] = atob(request.headers.authorization?.slice('Basic '.length) ?? '').split(':');
     text(request).then(
       (form) => {
         if (secret !== clientSecret || !form.includes('grant_type=client_credentials'))
-          answer(401, { error: 'invalid_client' });
-        else answer(200, { access_token: token(user, request.url === '/token'), expires_in: LIFETIME_SECONDS });
+          respond(401, { error: 'invalid_client' });
+        else respond(200, { access_token: token(user, request.url === '/token'), expires_in: LIFETIME_SECONDS });
       },
       () => response.destroy(),
     );

@@ -56,7 +56,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $value }} partitions led by {{ $labels.instance }} have too few in-sync replicas."
-          description: "Producers with acks=all are refused. Start the missing brokers."
+          description: "Producers with acks=all are rejected. Start the missing brokers."
       - alert: MoldauUnderReplicatedPartitions
         expr: |-
           kafka_server_replicamanager_underreplicatedpartitions > 0

@@ -46,12 +46,12 @@ function machineLabels(credentials: string): Promise<Readonly<Record<string, str
     headers: { authorization: `Bearer ${readFileSync(path.join(credentials, 'token'), 'utf8')}` },
     signal: AbortSignal.timeout(API_TIMEOUT_MS),
   };
-  const refused = (why: string): never => fail(`the API did not describe the machine ${NODE_NAME}: ${why}`);
+  const rejected = (why: string): never => fail(`the API did not describe the machine ${NODE_NAME}: ${why}`);
   return new Promise((resolve) => {
     get(options, (response) => {
-      if (response.statusCode !== 200) refused(`status ${response.statusCode}; check the ClusterRole of the release`);
+      if (response.statusCode !== 200) rejected(`status ${response.statusCode}; check the ClusterRole of the release`);
       resolve(text(response).then((body) => JSON.parse(body).metadata.labels ?? {}));
-    }).on('error', ({ message }) => refused(`${message}; check the network policies`));
+    }).on('error', ({ message }) => rejected(`${message}; check the network policies`));
   });
 }
 

@@ -1,7 +1,7 @@
 /**
  * The preStop hook of a node: `may-stop.mts PORT SECONDS [CERTIFICATES]` waits until the controllers allow the stop.
  * An HTTP hook of Kubernetes cannot show the certificate that /may-stop needs. Kubernetes stops the container whatever
- * the answer is, and shows the output of a failed hook as the event FailedPreStopHook.
+ * the response is, and shows the output of a failed hook as the event FailedPreStopHook.
  */
 import { readFileSync } from 'node:fs';
 import http from 'node:http';
@@ -10,7 +10,7 @@ import path from 'node:path';
 import process from 'node:process';
 
 /** The last question of the node to the controllers may begin just before the end of the wait. */
-const ANSWER_SECONDS_MAX = 10;
+const RESPONSE_SECONDS_MAX = 10;
 
 const [port, seconds, certificates] = process.argv.slice(2);
 const { POD_IP } = process.env;
@@ -19,7 +19,7 @@ const options = {
   port,
   path: `/may-stop?wait=${seconds}`,
   agent: false,
-  signal: AbortSignal.timeout((Number(seconds) + ANSWER_SECONDS_MAX) * 1000),
+  signal: AbortSignal.timeout((Number(seconds) + RESPONSE_SECONDS_MAX) * 1000),
 };
 
 (certificates === undefined ? http.get(options) : https.get({ ...options, ...tlsOf(certificates) }))

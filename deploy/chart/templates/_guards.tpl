@@ -1,4 +1,4 @@
-{{- /* Refuses values that contradict each other. values.schema.json checks each value by itself. */ -}}
+{{- /* Rejects values that contradict each other. values.schema.json checks each value by itself. */ -}}
 {{- define "moldau.guards" }}
   {{- $name := include "moldau.name" . }}
   {{- /* Kubernetes adds 11 characters to NAME-controller for a label, which may have 63. */}}

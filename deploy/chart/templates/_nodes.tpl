@@ -52,7 +52,7 @@ spec:
     spec:
       {{- include "moldau.pod" $ | nindent 6 }}
       serviceAccountName: {{ quote $name }}
-      # The wait, 10 s for its last answer, 30 s of controlled.shutdown.timeout.ms, and a margin.
+      # The wait, 10 s for its last response, 30 s of controlled.shutdown.timeout.ms, and a margin.
       terminationGracePeriodSeconds: {{ add (int $.Values.stopWaitSeconds) 45 }}
       {{- range $field := list "nodeSelector" "tolerations" "priorityClassName" }}
       {{- with get $own $field }}

@@ -1,6 +1,6 @@
 {{- /*
 Renders all resources. Each file _NAME.tpl defines some of them. They pass through here to get the namespace, the labels
-of the release and the user's patches, and so that a patch which matches nothing can be refused.
+of the release and the user's patches, and so that a patch which matches nothing can be rejected.
 */ -}}
 {{- include "moldau.guards" . }}
 {{- $resources := list }}

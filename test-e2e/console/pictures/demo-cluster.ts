@@ -69,7 +69,7 @@ export async function startDemo(stack: AsyncDisposableStack): Promise<Demo> {
     headers: { 'content-type': 'application/json', 'x-csrf-token': 'none' },
     body: JSON.stringify(config),
   });
-  if (!response.ok) throw new Error(`the connector was refused: ${await response.text()}`);
+  if (!response.ok) throw new Error(`the connector was rejected: ${await response.text()}`);
 
   const locked = stack.adopt(await startLockedCluster(), (cluster) => cluster.close());
   const lockedClient = { bootstrap: locked.local.bootstrap, tls: locked.tls() };

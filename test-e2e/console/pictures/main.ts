@@ -93,7 +93,7 @@ async function open(page: Page, url: string, [, address, text, ...buttons]: Shot
   await page.goto(`${url}/#${address}`);
   await page.getByRole('main').getByText(text).first().waitFor();
   for (const name of buttons) await page.getByRole('button', { name, exact: true }).click();
-  // A button for a preview or a check is disabled until its answer is there.
+  // A button for a preview or a check is disabled until its response is there.
   if (buttons.length > 1)
     await page.getByRole('button', { name: buttons.at(-1) ?? '', exact: true, disabled: false }).waitFor();
   await page.locator('.loading').first().waitFor({ state: 'detached' });

@@ -224,9 +224,9 @@ public final class JavaClient {
                 Map<String, Object> told = new HashMap<>();
                 try {
                     told.put("answer", answer(admin, step));
-                } catch (ExecutionException refusal) {
+                } catch (ExecutionException rejection) {
                     told.put("answer", null);
-                    told.put("error", refusal.getCause().toString());
+                    told.put("error", rejection.getCause().toString());
                 }
                 say(told);
             }

@@ -62,7 +62,7 @@ public final class JavaRefusals {
         cases.staleMembers("consumer");
         cases.unknownAssignors();
         cases.longIds();
-        // The refused clients are not closed: that would wait for their timeouts.
+        // The rejected clients are not closed: that would wait for their timeouts.
         System.exit(0);
     }
 
@@ -203,7 +203,7 @@ public final class JavaRefusals {
 
     /** Throws the exception that the client has for the error in the response. */
     private static void send(Node broker, AbstractRequest request) throws Exception {
-        var header = new RequestHeader(request.apiKey(), request.version(), "refusals", 1);
+        var header = new RequestHeader(request.apiKey(), request.version(), "rejections", 1);
         byte[] bytes = Utils.toArray(request.serializeWithHeader(header));
         try (var socket = new Socket(broker.host(), broker.port())) {
             var out = new DataOutputStream(socket.getOutputStream());

@@ -64,7 +64,7 @@ def login(options):
         while not outcomes:
             producer.poll(0.05)
         say(**({} if outcomes[0] is None else {"error": str(outcomes[0])}))
-        # librdkafka would repeat a refused login.
+        # librdkafka would repeat a rejected login.
         producer.purge()
         producer.flush()
         del producer

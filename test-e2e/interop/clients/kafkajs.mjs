@@ -9,7 +9,7 @@ import { administer, namesOf, obey, say, stopped, tellRecord, tryLogins, wantedT
 const { CompressionCodecs, CompressionTypes, ConfigResourceTypes, Kafka, PartitionAssigners, Partitioners } = kafkajs;
 // kafkajs includes gzip. Users must add the other codecs.
 CompressionCodecs[CompressionTypes.Snappy] = snappy;
-// Kafka's Java client refuses frames with linked blocks, such as those of lz4js. This package writes independent blocks.
+// Kafka's Java client rejects frames with linked blocks, such as those of lz4js. This package writes independent blocks.
 CompressionCodecs[CompressionTypes.LZ4] = () => ({
   compress: ({ buffer }) => compressFrame(buffer),
   decompress: decompressFrame,
@@ -69,13 +69,13 @@ async function produce(options) {
     }));
     try {
       const compressionType = CompressionTypes[CODECS[compression]];
-      const answers = await producer.send({ topic, messages, acks: -1, compression: compressionType });
+      const responses = await producer.send({ topic, messages, acks: -1, compression: compressionType });
       // The response has only the first offset of each partition.
-      const isOne = answers.length === 1;
+      const isOne = responses.length === 1;
       for (const [at, { index }] of records.entries()) {
         say({
           sent: index,
-          ...(isOne && { partition: answers[0].partition, offset: Number(answers[0].baseOffset) + at }),
+          ...(isOne && { partition: responses[0].partition, offset: Number(responses[0].baseOffset) + at }),
         });
       }
     } catch (error) {

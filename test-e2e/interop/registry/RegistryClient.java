@@ -73,17 +73,17 @@ public class RegistryClient {
     var incompatible = new AvroSchema(request.get("schemas").get(1).asText());
     int id = client.register(subject, first);
     client.updateCompatibility(subject, "FULL");
-    int refusal;
+    int rejection;
     try {
-      refusal = client.register(subject, incompatible);
+      rejection = client.register(subject, incompatible);
     } catch (RestClientException error) {
-      refusal = error.getErrorCode();
+      rejection = error.getErrorCode();
     }
     return Map.of(
         "isFound", connect().getId(subject, first) == id,
         "level", client.getCompatibility(subject),
         "isCompatible", client.testCompatibility(subject, incompatible),
-        "refusal", refusal,
+        "rejection", rejection,
         "isListed", client.getAllSubjects().contains(subject),
         "versions", client.getAllVersions(subject),
         "deleted", client.deleteSubject(subject));

@@ -42,7 +42,7 @@ const OPERATIONS = {
       isFound: (await connect().getId(subject, { schema: first })) === id,
       level: await client.getCompatibility(subject),
       isCompatible: (await client.testSubjectCompatibility(subject, { schema: incompatible })) === true,
-      refusal: await client.register(subject, { schema: incompatible }).catch((error) => error.errorCode),
+      rejection: await client.register(subject, { schema: incompatible }).catch((error) => error.errorCode),
       isListed: (await client.getAllSubjects()).includes(subject),
       versions: await client.getAllVersions(subject),
       deleted: await client.deleteSubject(subject),
@@ -52,9 +52,9 @@ const OPERATIONS = {
 
 for await (const line of createInterface({ input: process.stdin })) {
   const request = JSON.parse(line);
-  const answer = await OPERATIONS[request.operation](request).then(
+  const response = await OPERATIONS[request.operation](request).then(
     (result) => ({ result }),
     (error) => ({ error: error.stack }),
   );
-  process.stdout.write(`${JSON.stringify(answer, (key, value) => (key === '$typeName' ? undefined : value))}\n`);
+  process.stdout.write(`${JSON.stringify(response, (key, value) => (key === '$typeName' ? undefined : value))}\n`);
 }

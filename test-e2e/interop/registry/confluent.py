@@ -67,14 +67,14 @@ def manage(request):
     schema_id = client.register_schema(subject, first)
     client.set_compatibility(subject, "FULL")
     try:
-        refusal = client.register_schema(subject, incompatible)
+        rejection = client.register_schema(subject, incompatible)
     except SchemaRegistryError as error:
-        refusal = error.error_code
+        rejection = error.error_code
     return {
         "isFound": connect().lookup_schema(subject, first).schema_id == schema_id,
         "level": client.get_compatibility(subject),
         "isCompatible": client.test_compatibility(subject, incompatible),
-        "refusal": refusal,
+        "rejection": rejection,
         "isListed": subject in client.get_subjects(),
         "versions": client.get_versions(subject),
         "deleted": client.delete_subject(subject),

@@ -19,19 +19,19 @@ const OPERATIONS = {
     const registry = connect();
     const options = { subject, compatibility: 'FULL' };
     const { id } = await registry.register({ type: 'AVRO', schema: first }, options);
-    const refusal = await registry.register({ type: 'AVRO', schema: incompatible }, options).catch((error) => error);
+    const rejection = await registry.register({ type: 'AVRO', schema: incompatible }, options).catch((error) => error);
     return {
       isFound: (await registry.getRegistryIdBySchema(subject, { type: 'AVRO', schema: first })) === id,
-      status: refusal.status,
+      status: rejection.status,
     };
   },
 };
 
 for await (const line of createInterface({ input: process.stdin })) {
   const request = JSON.parse(line);
-  const answer = await OPERATIONS[request.operation](request).then(
+  const response = await OPERATIONS[request.operation](request).then(
     (result) => ({ result }),
     (error) => ({ error: error.stack }),
   );
-  process.stdout.write(`${JSON.stringify(answer)}\n`);
+  process.stdout.write(`${JSON.stringify(response)}\n`);
 }

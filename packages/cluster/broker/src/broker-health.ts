@@ -16,11 +16,11 @@ export function brokerHealth(of: {
   readonly fenced: boolean;
   /** Whether the broker acts on its metadata. */
   readonly isActive: boolean;
-  readonly observer: Pick<MetadataObserver, 'image' | 'lag' | 'refusal'>;
+  readonly observer: Pick<MetadataObserver, 'image' | 'lag' | 'rejection'>;
   readonly offlineDirectories: readonly OfflineDirectory[];
 }): readonly BrokerHealthFact[] {
   const { brokerEpoch, fenced, isActive, offlineDirectories } = of;
-  const { image, lag, refusal } = of.observer;
+  const { image, lag, rejection } = of.observer;
   const registered = brokerEpoch !== undefined;
   return [
     {
@@ -35,8 +35,8 @@ export function brokerHealth(of: {
     },
     {
       name: 'metadata',
-      ok: isActive && refusal === undefined,
-      detail: refusal ?? `applied up to ${image.offset}, ${lag} behind`,
+      ok: isActive && rejection === undefined,
+      detail: rejection ?? `applied up to ${image.offset}, ${lag} behind`,
     },
     {
       name: 'logs',

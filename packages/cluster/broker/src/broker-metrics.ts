@@ -68,7 +68,7 @@ export function* brokerSamples(of: {
   yield counter(`${manager}_isrexpands_total`, 'ISR changes that added a replica', counters.isrExpands);
   yield counter(
     `${manager}_failedisrupdates_total`,
-    'ISR changes that the controller refused',
+    'ISR changes that the controller rejected',
     counters.failedIsrUpdates,
   );
   yield gauge(
@@ -147,8 +147,8 @@ function* topicSamples(prefix: string, topic: string, counters: TopicCounters): 
     labels,
   );
   yield counter(`${prefix}_totalfetchrequests_total`, 'Subscriptions of consumers', counters.fetchRequests, labels);
-  yield counter(`${prefix}_failedproducerequests_total`, 'Batches refused', counters.failedProduceRequests, labels);
-  yield counter(`${prefix}_failedfetchrequests_total`, 'Subscriptions refused', counters.failedFetchRequests, labels);
+  yield counter(`${prefix}_failedproducerequests_total`, 'Batches rejected', counters.failedProduceRequests, labels);
+  yield counter(`${prefix}_failedfetchrequests_total`, 'Subscriptions rejected', counters.failedFetchRequests, labels);
 }
 
 function isrSize(partition: Partition): number {

@@ -29,7 +29,7 @@ export interface KafkaListenersConfig {
 
 /** Static broker configuration. Dynamic configs come with the metadata. */
 export interface BrokerConfig extends CoordinatorsConfig {
-  /** Undefined: the cluster id that the quorum reports. A directory of another cluster is refused. */
+  /** Undefined: the cluster id that the quorum reports. A directory of another cluster is rejected. */
   readonly clusterId?: ClusterId;
   /** Data directories; at least one. Missing ones are created. */
   readonly logDirectories: readonly string[];
@@ -54,7 +54,7 @@ export interface BrokerConfig extends CoordinatorsConfig {
   readonly host?: string;
   /** Checks ACLs. Default: every client may do everything. */
   readonly authorizer?: AuthorizerSettings | undefined;
-  /** Checks the records of topics with validation. The broker closes it. Default: such topics refuse all records. */
+  /** Checks the records of topics with validation. The broker closes it. Default: such topics reject all records. */
   readonly recordValidator?: RecordValidator | undefined;
   /** Overrides of the defaults for data directories. */
   readonly log?: Partial<LogDirectoryConfig>;
@@ -64,7 +64,7 @@ export interface BrokerConfig extends CoordinatorsConfig {
    */
   readonly givenConfigs?: ReadonlyMap<string, string>;
   /**
-   * Saves the time line and exchanges it with the active controller all the time. Default false: the broker keeps its
+   * Saves the timeline and exchanges it with the active controller all the time. Default false: the broker keeps its
    * own events in memory, and reads those of the other nodes only when a client asks.
    */
   readonly keepsTimeline?: boolean;

@@ -9,7 +9,7 @@ export class BrokerCounters {
   replicationBytesOut = 0;
   truncations = 0;
   truncatedBelowHighWatermark = 0;
-  /** Times from the arrival of a batch on a gRPC stream to its answer. */
+  /** Times from the arrival of a batch on a gRPC stream to its response. */
   readonly grpcProduceDurations: Durations = new Durations();
 }
 

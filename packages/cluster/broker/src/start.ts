@@ -11,7 +11,7 @@ import { DirectoryRoster } from './directories/directory-roster.ts';
  * Starts a broker: opens the data directories, listens, and begins the registration. Resolves when the broker listens.
  * It serves clients once {@link Broker.health} reports that it is ready.
  *
- * @throws ListenError when the listen address is not available; DiskError; DirectoryRefusedError, or RequestError with
+ * @throws ListenError when the listen address is not available; DiskError; DirectoryRejectedError, or RequestError with
  *   code INCONSISTENT_CLUSTER_ID, when a directory belongs to another cluster
  */
 export async function start(ports: Ports, config: BrokerConfig): Promise<Broker> {

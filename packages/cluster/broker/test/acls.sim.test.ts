@@ -14,16 +14,16 @@ const ALL = {
   permissionType: 1,
 };
 
-test.each([1, 2, 3])('ACLs: all requests are refused because there is no authorizer, version %i', async (version) => {
+test.each([1, 2, 3])('ACLs: all requests are rejected because there is no authorizer, version %i', async (version) => {
   const world = new BrokerWorld('acls', {}, {});
   await world.open(1);
   const client = world.kafka(1);
-  const refused = { errorCode: errorNumber('SECURITY_DISABLED'), errorMessage: expect.stringContaining('authorizer') };
-  expect(await client.ask(describeAcls, version, ALL)).toMatchObject({ ...refused, resources: [] });
+  const rejected = { errorCode: errorNumber('SECURITY_DISABLED'), errorMessage: expect.stringContaining('authorizer') };
+  expect(await client.ask(describeAcls, version, ALL)).toMatchObject({ ...rejected, resources: [] });
   expect(await client.ask(createAcls, version, { creations: [RULE, RULE] })).toMatchObject({
-    results: [refused, refused],
+    results: [rejected, rejected],
   });
   expect(await client.ask(deleteAcls, version, { filters: [ALL] })).toMatchObject({
-    filterResults: [{ ...refused, matchingAcls: [] }],
+    filterResults: [{ ...rejected, matchingAcls: [] }],
   });
 });

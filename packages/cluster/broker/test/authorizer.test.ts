@@ -53,7 +53,7 @@ test('authorizer: allow.everyone.if.no.acl.found opens only resources without an
 test('authorizer: with old metadata only nodes and super users pass, and nothing counts as denied', () => {
   const { authorizer, lines } = opened(ACL, 'behind');
   const callers = [ANN, { ...ANN, isNode: true }, { ...ANN, principal: 'User:admin' }];
-  expect(callers.map((caller) => authorizer.admitStream(caller).refusal('consume', 't')?.code)).toEqual([
+  expect(callers.map((caller) => authorizer.admitStream(caller).rejection('consume', 't')?.code)).toEqual([
     'NOT_LEADER_OR_FOLLOWER',
     undefined,
     undefined,
@@ -61,7 +61,7 @@ test('authorizer: with old metadata only nodes and super users pass, and nothing
   expect(lines()).toEqual([]);
 });
 
-test('audit log: a flood of refusals is bounded and counted, and hides no change', async () => {
+test('audit log: a flood of rejections is bounded and counted, and hides no change', async () => {
   const { audit, lines, scheduler } = opened();
   const deny = (principal: string): void =>
     audit.record({ ...ANN, principal, action: 'produce', resource: 'x'.repeat(5000), outcome: 'denied' });

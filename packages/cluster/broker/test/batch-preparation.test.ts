@@ -62,7 +62,7 @@ test('batch preparation: a consumer can read every batch that is accepted', asyn
       CONFIG,
     );
     const kept = await scheduler.settle(Promise.resolve(begun));
-    outcomes.add('kind' in kept ? 'refused' : begun === kept ? 'kept' : 'repaired');
+    outcomes.add('kind' in kept ? 'rejected' : begun === kept ? 'kept' : 'repaired');
     if ('kind' in kept) return;
     for (const { header } of kept.batches) {
       const read = readBatchRecords(kept.bytes, header);
@@ -71,5 +71,5 @@ test('batch preparation: a consumer can read every batch that is accepted', asyn
     }
   });
   await fc.assert(property, { seed: 1, numRuns: 2000 });
-  expect(outcomes).toEqual(new Set(['refused', 'kept', 'repaired']));
+  expect(outcomes).toEqual(new Set(['rejected', 'kept', 'repaired']));
 });

@@ -18,7 +18,7 @@ import {
   withRecords,
 } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { answerOf, CORPUS, CORPUS_TOPICS } from './support/batch-corpus.ts';
+import { CORPUS, CORPUS_TOPICS, responseOf } from './support/batch-corpus.ts';
 import { BrokerWorld } from './support/broker-world.ts';
 import type { KafkaTestClient } from './support/kafka-test-client.ts';
 
@@ -61,7 +61,7 @@ test.each(CORPUS)('batch corpus: $name', async ({ name, topic, batch, moldau }) 
   const [world, topicId] = await topicWith(CORPUS_TOPICS[topic], name);
   const client = world.kafka(1);
   const sent = batch(Math.floor(world.client.clock.wallMs()));
-  expect(answerOf(await client.ask(produce, 9, requestOf(sent)))).toBe(moldau);
+  expect(responseOf(await client.ask(produce, 9, requestOf(sent)))).toBe(moldau);
   expect(world.replica(1, topicId)?.endOffset).toBe(moldau === 'accepted' ? 3 : 0);
   if (moldau !== 'accepted') return;
   const stored = await storedBatch(client);
@@ -79,28 +79,28 @@ test.each(CORPUS)('batch corpus: $name', async ({ name, topic, batch, moldau }) 
   expect(header.maxTimestamp).toBe(Math.max(...records.map(({ timestampMs }) => timestampMs)));
 });
 
-test('batch corpus: the gRPC API gives the same answers for the records of a batch', async () => {
+test('batch corpus: the gRPC API gives the same responses for the records of a batch', async () => {
   const [world, topicId] = await topicWith({}, 'corpus over gRPC');
   const producer = world.producer(1);
   const cases = CORPUS.filter(({ name, topic }) => topic === 'plain' && /^(gzip|lz4)/.test(name) && !/MiB/.test(name));
-  const answers: string[] = [];
+  const responses: string[] = [];
   for (const { batch } of cases) {
     const sent = producer.send(topicId, batch(Math.floor(world.client.clock.wallMs())));
     const { errorCode, recordErrors } = await producer.answer(sent);
-    const refusal = `${errorCodeFromNumber(errorCode)} ${recordErrors.map(({ index }) => index)}`.trim();
-    answers.push(errorCode === 0 ? 'accepted' : refusal);
+    const rejection = `${errorCodeFromNumber(errorCode)} ${recordErrors.map(({ index }) => index)}`.trim();
+    responses.push(errorCode === 0 ? 'accepted' : rejection);
   }
-  expect(answers).toEqual(cases.map(({ moldau }) => moldau));
+  expect(responses).toEqual(cases.map(({ moldau }) => moldau));
 });
 
 test.each([
   [{}, 'accepted'],
   [{ 'cleanup.policy': 'compact' }, 'INVALID_RECORD'],
   [{ 'compression.type': 'zstd' }, 'INVALID_RECORD'],
-])('batch.validation.enable=false with %o: a batch with a false count is %s', async (configs, answer) => {
+])('batch.validation.enable=false with %o: a batch with a false count is %s', async (configs, response) => {
   const [world] = await topicWith({ ...configs, 'batch.validation.enable': 'false' }, 'off');
   const batch = corpusCase('gzip: a count above the records').batch(1000);
-  expect(answerOf(await world.kafka(1).ask(produce, 9, requestOf(batch)))).toBe(answer);
+  expect(responseOf(await world.kafka(1).ask(produce, 9, requestOf(batch)))).toBe(response);
 });
 
 test('batch validation: the records of a mirror are stored and replicated unopened', async () => {
@@ -120,7 +120,7 @@ test('batch validation: the records of a mirror are stored and replicated unopen
   expect(world.replica(2, topicId)?.endOffset).toBe(12);
 });
 
-test('batch validation: a batch that expands beyond the limit of consumers is refused', async () => {
+test('batch validation: a batch that expands beyond the limit of consumers is rejected', async () => {
   const [world] = await topicWith({}, 'limit');
   const member = gzipSync(new Uint8Array(MIB));
   const members = Buffer.concat(Array(DECOMPRESSED_BYTES_MAX / MIB + 1).fill(member));
@@ -140,8 +140,8 @@ test('batch validation: batches that expand hugely delay only their own connecti
   const between = responses[0]?.partitionResponses[0]?.baseOffset ?? -1;
   const offsets: number[] = [];
   for (const id of ids) {
-    const answer = await greedy.answer(produce, 9, id);
-    offsets.push(answer.responses[0]?.partitionResponses[0]?.baseOffset ?? -1);
+    const response = await greedy.answer(produce, 9, id);
+    offsets.push(response.responses[0]?.partitionResponses[0]?.baseOffset ?? -1);
   }
   expect(between).toBeLessThan(5);
   expect(offsets).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9].filter((offset) => offset !== between));

@@ -24,7 +24,7 @@ async function world(seed: string): Promise<[BrokerWorld, string]> {
   return [made, topicId];
 }
 
-/** Sends requests without reading any answer until the broker stops reading, at most `messages` times. */
+/** Sends requests without reading any response until the broker stops reading, at most `messages` times. */
 async function pester<T>(of: BrokerWorld, stream: RpcStream<T>, message: () => T, messages: number): Promise<number> {
   stream.pause();
   let sent = 0;
@@ -36,7 +36,7 @@ async function pester<T>(of: BrokerWorld, stream: RpcStream<T>, message: () => T
   return sent;
 }
 
-test('replication stream: the leader stops reading from a follower that does not read its answers', async () => {
+test('replication stream: the leader stops reading from a follower that does not read its responses', async () => {
   const [broker, topicId] = await world('silent follower');
   const channel = broker.client.rpc.connect('broker-1:19100', { purpose: 'replication', clientId: 'test' });
   const stream = channel.open(ReplicationService.replicate, EVENTS);

@@ -102,8 +102,8 @@ describe('client quotas', () => {
     const { world, topicId } = await oneBroker(`consumer ${door}`);
     const producer = world.producer(1);
     const batch = batchOf(['x'.repeat(4000)]);
-    const answers = Array.from({ length: BATCHES }, () => producer.send(topicId, batch));
-    await world.until(() => answers.every((answer) => producer.results.has(answer)));
+    const responses = Array.from({ length: BATCHES }, () => producer.send(topicId, batch));
+    await world.until(() => responses.every((response) => producer.results.has(response)));
     await setQuota(world, { 'client-id': 'slow' }, 'consumer_byte_rate', READ_RATE);
     const readFor = async (clientId: string, ms: number): Promise<number> => {
       const endMs = world.scheduler.nowMs + ms;
@@ -119,10 +119,10 @@ describe('client quotas', () => {
       while (world.scheduler.nowMs < endMs && fetchOffset < BATCHES) {
         const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 10_000_000 }];
         const request = { maxWaitMs: 100, minBytes: 1, topics: [{ topic: 't', partitions }] };
-        const answer = await client.ask(fetch, 11, request);
-        const records = answer.responses[0]?.partitions[0]?.records?.length ?? 0;
+        const response = await client.ask(fetch, 11, request);
+        const records = response.responses[0]?.partitions[0]?.records?.length ?? 0;
         // A throttled response has no records, and the client asks for the same ones again.
-        expect(records === 0).toBe(answer.throttleTimeMs > 0);
+        expect(records === 0).toBe(response.throttleTimeMs > 0);
         bytes += records;
         fetchOffset += records / batch.length;
       }
@@ -161,14 +161,14 @@ describe('client quotas', () => {
     await setQuota(world, { 'client-id': undefined }, 'producer_byte_rate', 10);
     const records = batchOf(['x'.repeat(10_000)]);
     const clients = [world.kafka(1, 'a'), world.kafka(1, 'b')];
-    const answers = clients.map((client) => {
+    const responses = clients.map((client) => {
       client.send(produce, 9, produceRequest(records));
       return client.send(metadata, 5, { topics: [] });
     });
     const streamed = world.producer(1, 'c');
     await streamed.produce(topicId, ['x'.repeat(10_000)]);
     const waiting = streamed.send(topicId, records);
-    const hasAnswered = (index: number): boolean => clients[index]?.answered.includes(answers[index] ?? -1) === true;
+    const hasAnswered = (index: number): boolean => clients[index]?.answered.includes(responses[index] ?? -1) === true;
     await world.run(MINUTE_MS);
     expect([hasAnswered(0), hasAnswered(1), streamed.results.has(waiting)]).toEqual([false, false, false]);
     // Within this quota of its own, a has not used too much.
@@ -242,7 +242,7 @@ describe('client quotas', () => {
     expect(metric(world, 'kafka_server_request_request_time', '')).toBe(0);
   });
 
-  test('controller_mutation_rate: new versions are refused, older ones wait after the change', async () => {
+  test('controller_mutation_rate: new versions are rejected, older ones wait after the change', async () => {
     const { world } = await oneBroker('mutations');
     await setQuota(world, { 'client-id': 'strict' }, 'controller_mutation_rate', 1);
     await setQuota(world, { 'client-id': 'old' }, 'controller_mutation_rate', 1);
@@ -250,7 +250,7 @@ describe('client quotas', () => {
       topics: names.map((name) => ({ name, numPartitions: 10, replicationFactor: 1, assignments: [], configs: [] })),
       timeoutMs: 5000,
     });
-    const refusedCode = errorNumber('THROTTLING_QUOTA_EXCEEDED');
+    const rejectedCode = errorNumber('THROTTLING_QUOTA_EXCEEDED');
     const strict = world.kafka(1, 'strict');
     const created = await strict.ask(createTopics, 7, topicsOf('a', 'b', 'c', 't'));
     // 11 partitions may be created at once, and the topic that passes this limit too. An existing topic costs nothing.
@@ -259,7 +259,7 @@ describe('client quotas', () => {
       new Map([
         ['a', 0],
         ['b', 0],
-        ['c', refusedCode],
+        ['c', rejectedCode],
         ['t', errorNumber('TOPIC_ALREADY_EXISTS')],
       ]),
     );
@@ -270,11 +270,11 @@ describe('client quotas', () => {
     expect(again).toMatchObject({ throttleTimeMs: 0, topics: [{ errorCode: 0 }] });
     expect(world.scheduler.nowMs - startMs).toBeGreaterThan(8000);
     const growth = { topics: [{ name: 'a', count: 12, assignments: null }], timeoutMs: 5000, validateOnly: false };
-    expect(await strict.ask(createPartitions, 3, growth)).toMatchObject({ results: [{ errorCode: refusedCode }] });
+    expect(await strict.ask(createPartitions, 3, growth)).toMatchObject({ results: [{ errorCode: rejectedCode }] });
     expect(
       await world.kafka(1, 'strict').ask(deleteTopics, 6, { topics: [{ name: 'a' }], timeoutMs: 5000 }),
     ).toMatchObject({
-      responses: [{ errorCode: refusedCode }],
+      responses: [{ errorCode: rejectedCode }],
     });
 
     const old = world.kafka(1, 'old');
@@ -288,7 +288,7 @@ describe('client quotas', () => {
     await expect(world.settle(call)).rejects.toMatchObject({ code: 'THROTTLING_QUOTA_EXCEEDED' });
   });
 
-  test('connection_creation_rate: connections from an address wait for their turn, or are refused', async () => {
+  test('connection_creation_rate: connections from an address wait for their turn, or are rejected', async () => {
     const { world } = await oneBroker('connections');
     await setQuota(world, { ip: undefined }, 'connection_creation_rate', 2);
     const startMs = world.scheduler.nowMs;
@@ -323,7 +323,7 @@ describe('client quotas', () => {
     const entity = [{ entityType: 'client-id', entityName: 'slow' }];
     const ops = [{ key: 'producer_byte_rate', value: 100, remove: false }];
     await client.ask(alterClientQuotas, 1, { entries: [{ entity, ops }], validateOnly: false });
-    const answer = await client.ask(produce, 9, produceRequest(batchOf(['x'.repeat(2000)])));
-    expect(answer.throttleTimeMs).toBeGreaterThan(10_000);
+    const response = await client.ask(produce, 9, produceRequest(batchOf(['x'.repeat(2000)])));
+    expect(response.throttleTimeMs).toBeGreaterThan(10_000);
   });
 });

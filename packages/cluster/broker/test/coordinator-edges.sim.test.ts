@@ -38,15 +38,15 @@ class Groups extends GroupWorld {
     await storeRecords(this, this.place, [encodeGroupRecord(record)]);
   }
 
-  /** Sends a heartbeat. Returns the epoch of the answer, or the error. */
+  /** Sends a heartbeat. Returns the epoch of the response, or the error. */
   async beat(memberId: string, epoch: number, type: ModernGroupType = 'consumer'): Promise<number | string> {
     const request: ModernHeartbeat = {
       ...{ memberId, epoch, instanceId: null, rackId: null, clientId: 'test', clientHost: '' },
       ...{ rebalanceTimeoutMs: 60_000, topics: ['t'], pattern: null, assignor: null, owned: new Map() },
     };
     const groups = await this.coordinator('g');
-    const answer = await this.settle(groups.modernHeartbeat(type, 'g', request, { needsMemberId: true }));
-    return answer.error ?? answer.epoch;
+    const response = await this.settle(groups.modernHeartbeat(type, 'g', request, { needsMemberId: true }));
+    return response.error ?? response.epoch;
   }
 
   async joinAsConsumer(more: Partial<JoinGroup> = {}) {
@@ -214,7 +214,7 @@ describe('values that a coordinator cannot store', () => {
   });
 
   test.each([{ batches: [released(0, 32_768)] }, { batches: [released(0, -1)] }])(
-    'a write of a share state with %j is refused',
+    'a write of a share state with %j is rejected',
     async (changes) => {
       const world = await Shares.open('writes');
       await world.store({});

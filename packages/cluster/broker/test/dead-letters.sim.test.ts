@@ -252,8 +252,8 @@ describe('dead letters', () => {
     expect(await world.settle(world.broker(1).share.states.list('g'))).toMatchObject([{ startOffset: 2 }]);
   });
 
-  test('a batch whose answer is lost is appended once', async () => {
-    const world = await LetterWorld.open('letters lost answer');
+  test('a batch whose response is lost is appended once', async () => {
+    const world = await LetterWorld.open('letters lost response');
     world.createDeadTopic();
     await world.send(jobs(3));
     const member = await world.acquireAll();

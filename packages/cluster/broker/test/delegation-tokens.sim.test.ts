@@ -65,7 +65,7 @@ describe('delegation tokens', () => {
     for (const secret of [SECRET, login.password]) expect(log).not.toContain(secret);
   });
 
-  test('a wrong HMAC and a removed token are refused', async () => {
+  test('a wrong HMAC and a removed token are rejected', async () => {
     const { world, login } = await open();
     const call = world.grpc();
     expect((await world.login({ ...login, password: 'wrong' })).outcome).toBe(FAILED);
@@ -161,7 +161,7 @@ describe('delegation tokens', () => {
     await allow('user', 'User:joe', 'create-tokens');
     const created = await create(bob, forJoe);
     expect(outcomeOf(created)).toBe('ok');
-    // Without a controller the permission may have been revoked. The broker refuses at once, without asking.
+    // Without a controller the permission may have been revoked. The broker rejects at once, without asking.
     world.network.partition('broker-1', 'controller');
     await world.until(() => world.broker(1).inspect().leaseOver);
     const startMs = world.scheduler.nowMs;

@@ -154,7 +154,7 @@ test.each([
   ['a number that means nothing', { before: -2 }, 'OFFSET_OUT_OF_RANGE'],
   ['a follower', { broker: 2, before: 1 }, 'NOT_LEADER_OR_FOLLOWER'],
   ['a partition that is not there', { partition: 7, before: 1 }, 'UNKNOWN_TOPIC_OR_PARTITION'],
-] as const)('DeleteRecords: %s is refused, and nothing is deleted', async (story, of, code) => {
+] as const)('DeleteRecords: %s is rejected, and nothing is deleted', async (story, of, code) => {
   const [world, topicId] = await cluster(story);
   expect(await remove(world, topicId, of)).toMatchObject({ errorCode: errorNumber(code), logStartOffset: -1 });
   expect(starts(world, topicId)).toEqual([0, 0, 0]);

@@ -29,13 +29,13 @@ async function readAll(world: BrokerWorld, id: number, topicId: string, count: n
   await world.until(() => consumer.count() === count);
 }
 
-/** Sends to this broker until it refuses. Returns the number of acknowledged records and the last error message. */
-async function fill(world: BrokerWorld, id: number, topicId: string): Promise<{ kept: number; refusal: string }> {
+/** Sends to this broker until it rejects. Returns the number of acknowledged records and the last error message. */
+async function fill(world: BrokerWorld, id: number, topicId: string): Promise<{ kept: number; rejection: string }> {
   const producer = world.producer(id);
   for (let kept = 0; kept < 200; kept++) {
     const { errorCode, message } = await producer.produce(topicId, [VALUE], { timeoutMs: 60_000 });
-    if (errorCode === STORAGE_ERROR) return { kept, refusal: message };
-    if (errorCode !== 0) return { kept, refusal: `error ${errorCode}` };
+    if (errorCode === STORAGE_ERROR) return { kept, rejection: message };
+    if (errorCode !== 0) return { kept, rejection: `error ${errorCode}` };
   }
   throw new Error('the broker accepts everything');
 }
@@ -70,7 +70,7 @@ test('full disk: the leader hands over, and joins the ISR again when there is sp
   expect(world.replica(1, topicId)).toMatchObject({ flushedEnd: end });
 });
 
-test('full disk: a disk filled by other programs is detected without a refused record', async () => {
+test('full disk: a disk filled by other programs is detected without a rejected record', async () => {
   const [world, topicId] = await open('filled by others');
   const producer = world.producer(1);
   await producer.produce(topicId, [VALUE]);
@@ -85,14 +85,14 @@ test('full disk: with all disks full, one leader stays, explains what to do, and
   for (const id of [1, 2, 3]) leave(world, id, 60_000);
   const leaderId = (): number => partitionOf(controller.image, topicId, 0)?.leader ?? -1;
   let kept = 0;
-  let refusal = '';
+  let rejection = '';
   for (let leaders = 0; leaders < 3; leaders++) {
     const filled = await fill(world, leaderId(), topicId);
     kept += filled.kept;
-    refusal = filled.refusal;
+    rejection = filled.rejection;
     await world.run(2_000);
   }
-  expect(refusal).toBe('/data/log is full: less than 20000 bytes are free. Free some space or add a broker');
+  expect(rejection).toBe('/data/log is full: less than 20000 bytes are free. Free some space or add a broker');
   const epoch = partitionOf(controller.image, topicId, 0)?.leaderEpoch;
   await world.run(20_000);
   expect(partitionOf(controller.image, topicId, 0)?.leaderEpoch).toBe(epoch);
@@ -125,11 +125,11 @@ test('full disk: a follower leaves the ISR at once, and joins it again when ther
   leave(world, 3, 60_000);
   for (let batch = 0; batch < 100; batch++)
     expect(await producer.produce(topicId, [VALUE], { timeoutMs: 500 })).toMatchObject({ errorCode: 0 });
-  let refused = 0;
-  world.ring.onEvent('records from the leader were refused', () => refused++);
+  let rejected = 0;
+  world.ring.onEvent('records from the leader were rejected', () => rejected++);
   await world.run(10_000);
   expect(world.replica(1, topicId)?.isr).toEqual([1, 2]);
-  expect(refused).toBe(0);
+  expect(rejected).toBe(0);
   leave(world, 3, Infinity);
   await world.until(() => world.replica(1, topicId)?.isr.length === 3);
   expect(world.replica(3, topicId)).toMatchObject({ flushedEnd: 100 });

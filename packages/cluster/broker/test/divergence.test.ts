@@ -109,11 +109,11 @@ test('divergence: truncating until the logs agree keeps exactly their common pre
       while (common < follower.end && leaderEpochs[common] === followerEpochs[common] && common < leader.end) common++;
       for (let round = 0; ; round++) {
         expect(round).toBeLessThan(10);
-        const answer = compare(leader, follower);
-        if (answer.kind === 'agrees') break;
-        if (answer.kind === 'startOver') throw new Error('both logs begin at 0');
+        const response = compare(leader, follower);
+        if (response.kind === 'agrees') break;
+        if (response.kind === 'startOver') throw new Error('both logs begin at 0');
         const before = follower.end;
-        follower.truncateTo(truncationOffset(follower.history(), answer));
+        follower.truncateTo(truncationOffset(follower.history(), response));
         expect(follower.end).toBeLessThan(before);
       }
       expect(follower.epochsOf).toEqual(leaderEpochs.slice(0, follower.end));

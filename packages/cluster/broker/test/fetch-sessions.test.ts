@@ -14,7 +14,7 @@ test('fetch sessions: another principal can neither use nor close a session', ()
   };
   const first = open('User:ann', 0, 0);
   const sessionId = first.kind === 'full' ? (first.session?.sessionId ?? 0) : 0;
-  expect(open('User:bob', sessionId, 1)).toEqual({ kind: 'refused', code: 'FETCH_SESSION_ID_NOT_FOUND' });
+  expect(open('User:bob', sessionId, 1)).toEqual({ kind: 'rejected', code: 'FETCH_SESSION_ID_NOT_FOUND' });
   open('User:bob', sessionId, -1);
   expect(open('User:ann', sessionId, 1).kind).toBe('incremental');
 });

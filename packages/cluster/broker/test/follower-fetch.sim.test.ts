@@ -108,10 +108,10 @@ test('follower fetch: a fetch session returns a partition again when another rep
   expect(only(await client.ask(fetch, 12, next))).toMatchObject({ errorCode: 0, preferredReadReplica: 2 });
 });
 
-test('follower fetch: a follower refuses versions that can read only from the leader', async () => {
+test('follower fetch: a follower rejects versions that can read only from the leader', async () => {
   const [world] = await racks('old readers');
-  const refused = await ask(world, 2, {}, 10);
-  expect(refused.errorCode).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
+  const rejected = await ask(world, 2, {}, 10);
+  expect(rejected.errorCode).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
   expect(await ask(world, 2, {}, 11)).toMatchObject({ errorCode: 0, records: new Uint8Array(0) });
 });
 
@@ -178,7 +178,7 @@ test('follower fetch: the leader does not send consumers to a follower whose ret
   expect((await ask(world, 2)).errorCode).toBe(errorNumber('OFFSET_OUT_OF_RANGE'));
 });
 
-test('follower fetch: a follower refuses its readers when it leaves the ISR or its leader changes', async () => {
+test('follower fetch: a follower rejects its readers when it leaves the ISR or its leader changes', async () => {
   const [world, topicId] = await racks('leaves');
   await send(world.kafka(1), 'x');
   await world.until(() => world.replica(2, topicId)?.highWatermark === 1);

@@ -4,16 +4,16 @@ import { type LeaderMessage, RegisterBrokerRecord, ReplicationService, StartAt, 
 import { expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';
 
-/** Starts broker 1 and a leader, broker 2, whose answers the test provides. */
+/** Starts broker 1 and a leader, broker 2, whose responses the test provides. */
 async function ledBy(
   seed: string,
-  answer: (subscribe: Subscribe, stream: RpcStream<LeaderMessage>) => void,
+  respond: (subscribe: Subscribe, stream: RpcStream<LeaderMessage>) => void,
 ): Promise<[BrokerWorld, string]> {
   const world = new BrokerWorld(seed);
   await world.open(1);
   const handler = streamHandler(ReplicationService.replicate, (stream) => ({
     onMessage: ({ subscribe }) => {
-      for (const each of subscribe) answer(each, stream);
+      for (const each of subscribe) respond(each, stream);
     },
     onReady: () => undefined,
     onClose: () => undefined,
@@ -44,7 +44,7 @@ test.each<[string, Partial<StartAt>]>([
     },
   ],
   ['an epoch from the future', { offset: 5, producerState: NO_PRODUCERS, epochs: [{ epoch: 9, startOffset: 1 }] }],
-])('start over: an answer with %s changes nothing, and the follower asks again', async (name, told) => {
+])('start over: a response with %s changes nothing, and the follower asks again', async (name, told) => {
   let asked = 0;
   const [world, topicId] = await ledBy(`start over ${name}`, ({ subscription }, stream) => {
     asked++;

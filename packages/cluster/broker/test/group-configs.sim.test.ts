@@ -14,10 +14,10 @@ test.each(['consumer', 'share'] as const)(
     const client = world.kafka(1);
     const join = async (groupId: string): Promise<number> => {
       const member = { groupId, memberId: 'a', memberEpoch: 0, rackId: null, subscribedTopicNames: ['jobs'] };
-      const answer = await (type === 'share'
+      const response = await (type === 'share'
         ? client.ask(shareGroupHeartbeat, 1, member)
         : client.ask(consumerGroupHeartbeat, 1, { ...member, rebalanceTimeoutMs: 60_000, topicPartitions: [] }));
-      return answer.heartbeatIntervalMs;
+      return response.heartbeatIntervalMs;
     };
     const withMembers = (): string[] => {
       const { groups } = world.broker(1).groups.list();

@@ -9,7 +9,7 @@ const STEPS = 40;
 /** A commit that was sent. `answer` is set when it is answered. */
 interface Commit {
   readonly offset: number;
-  answer: { readonly error: string | undefined } | undefined;
+  response: { readonly error: string | undefined } | undefined;
 }
 
 /**
@@ -30,11 +30,11 @@ async function run(seed: string): Promise<void> {
       if (!world.isUp(id)) continue;
       const { groups } = world.broker(id);
       for (let count = random.between(0, 4); count >= 1; count--) {
-        const commit: Commit = { offset: commits.length + 1, answer: undefined };
+        const commit: Commit = { offset: commits.length + 1, response: undefined };
         commits.push(commit);
         world.commit(groups, 'g', commit.offset).then(
           (error) => {
-            commit.answer = { error };
+            commit.response = { error };
           },
           (error: unknown) => world.failures.push(error),
         );
@@ -94,8 +94,8 @@ async function inflict(world: GroupWorld, random: SimRandom, topicId: string): P
 }
 
 function highest(commits: readonly Commit[]): number {
-  return commits.reduce((most, { offset, answer }) => {
-    return answer !== undefined && answer.error === undefined ? Math.max(most, offset) : most;
+  return commits.reduce((most, { offset, response }) => {
+    return response !== undefined && response.error === undefined ? Math.max(most, offset) : most;
   }, 0);
 }
 

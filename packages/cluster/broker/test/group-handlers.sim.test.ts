@@ -141,8 +141,8 @@ test.each(range(2, 10))('OffsetCommit v%i: an offset is committed and fetched wi
     { partitionIndex: 99, committedOffset: 1, committedMetadata: null },
   ];
   const topics = [version < 10 ? { name: 't', partitions } : { topicId: world.topicId, partitions }];
-  const answer = await client.ask(offsetCommit, version, { groupId: 'g', topics });
-  expect(answer.topics[0]?.partitions.map(({ errorCode }) => errorCode)).toEqual([
+  const response = await client.ask(offsetCommit, version, { groupId: 'g', topics });
+  expect(response.topics[0]?.partitions.map(({ errorCode }) => errorCode)).toEqual([
     0,
     errorNumber('OFFSET_METADATA_TOO_LARGE'),
     errorNumber('UNKNOWN_TOPIC_OR_PARTITION'),
@@ -166,29 +166,31 @@ test.each(range(2, 10))('OffsetCommit v%i: an offset is committed and fetched wi
   }
 });
 
-test.each(range(0, 6))('TxnOffsetCommit v%i: is refused before the cluster allows transactions', async (version) => {
+test.each(range(0, 6))('TxnOffsetCommit v%i: is rejected before the cluster allows transactions', async (version) => {
   const { client, world } = await opened();
   const partitions = [{ partitionIndex: 1, committedOffset: 42, committedMetadata: 'note' }];
   const topics = [version < 6 ? { name: 't', partitions } : { topicId: world.topicId, partitions }];
   const producer = { transactionalId: 'app', producerId: 1, producerEpoch: 0 };
-  const answer = await client.ask(txnOffsetCommit, version, { ...producer, groupId: 'g', topics });
-  expect(answer.topics[0]).toMatchObject(version < 6 ? { name: 't' } : { topicId: world.topicId });
-  expect(answer.topics[0]?.partitions).toEqual([{ partitionIndex: 1, errorCode: errorNumber('UNSUPPORTED_VERSION') }]);
+  const response = await client.ask(txnOffsetCommit, version, { ...producer, groupId: 'g', topics });
+  expect(response.topics[0]).toMatchObject(version < 6 ? { name: 't' } : { topicId: world.topicId });
+  expect(response.topics[0]?.partitions).toEqual([
+    { partitionIndex: 1, errorCode: errorNumber('UNSUPPORTED_VERSION') },
+  ]);
 });
 
-test('OffsetCommit and OffsetFetch: an unknown topic id is refused for each partition', async () => {
+test('OffsetCommit and OffsetFetch: an unknown topic id is rejected for each partition', async () => {
   const { client } = await opened();
   const topicId = 'AAAAAAAAAAAAAAAAAAAAAg';
   const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }];
-  const answer = await client.ask(offsetCommit, 10, { groupId: 'g', topics: [{ topicId, partitions }] });
-  expect(errorCodeFromNumber(answer.topics[0]?.partitions[0]?.errorCode ?? 0)).toBe('UNKNOWN_TOPIC_ID');
+  const response = await client.ask(offsetCommit, 10, { groupId: 'g', topics: [{ topicId, partitions }] });
+  expect(errorCodeFromNumber(response.topics[0]?.partitions[0]?.errorCode ?? 0)).toBe('UNKNOWN_TOPIC_ID');
   const groups = [{ groupId: 'g', topics: [{ topicId, partitionIndexes: [0] }] }];
   const fetched = await client.ask(offsetFetch, 10, { groups });
   expect(fetched.groups[0]?.topics[0]?.topicId).toBe(topicId);
   expect(errorCodeFromNumber(fetched.groups[0]?.topics[0]?.partitions[0]?.errorCode ?? 0)).toBe('UNKNOWN_TOPIC_ID');
 });
 
-test('OffsetCommit: an old generation is refused for each partition', async () => {
+test('OffsetCommit: an old generation is rejected for each partition', async () => {
   const { client } = await opened();
   const { memberId } = await joined(client, 9);
   const topics = [
@@ -276,10 +278,10 @@ test.each([
   },
   { name: 'empty group id', request: { ...JOIN, groupId: '' }, code: 'INVALID_GROUP_ID' },
   { name: 'unknown member id', request: { ...JOIN, memberId: 'x' }, code: 'UNKNOWN_MEMBER_ID' },
-])('JoinGroup: refused, $name', async ({ request, code }) => {
+])('JoinGroup: rejected, $name', async ({ request, code }) => {
   const { client, world } = await opened();
-  const answer = await client.ask(joinGroup, 3, { memberId: '', ...request });
-  expect(errorCodeFromNumber(answer.errorCode)).toBe(code);
+  const response = await client.ask(joinGroup, 3, { memberId: '', ...request });
+  expect(errorCodeFromNumber(response.errorCode)).toBe(code);
   // A group without members leaves no state.
   expect(world.broker(1).groups.list().groups).toEqual([]);
 });

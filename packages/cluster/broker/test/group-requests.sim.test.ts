@@ -99,7 +99,7 @@ test('groups over gRPC: the coordinator assigns the partitions, and describes th
   ]);
 });
 
-test('groups over gRPC: offsets are committed by topic name or id, and an unknown id is refused', async () => {
+test('groups over gRPC: offsets are committed by topic name or id, and an unknown id is rejected', async () => {
   const { world, here } = await open('grpc-commit');
   const place = { partition: 0, offset: 5, leaderEpoch: 2, metadata: 'm' };
   const from = { groupId: 'g', memberId: '', instanceId: '', generation: -1 };
@@ -118,11 +118,11 @@ test('groups over gRPC: offsets are committed by topic name or id, and an unknow
   expect(all.offsets).toMatchObject([{ topic: 't', partition: 0, leaderEpoch: 2, metadata: 'm' }, { partition: 1 }]);
 });
 
-test('groups over gRPC: requests with too many items are refused', async () => {
+test('groups over gRPC: requests with too many items are rejected', async () => {
   const { world, here } = await open('grpc-bounds');
   const topics = [{ topic: 't', partitions: Array.from({ length: 10_001 }, (_, index) => index) }];
-  const refused = here.call(ApiService.fetchOffsets, { groupId: 'g', all: false, topics }, LIMITS);
-  await expect(world.settle(refused)).rejects.toThrow(RequestError);
+  const rejected = here.call(ApiService.fetchOffsets, { groupId: 'g', all: false, topics }, LIMITS);
+  await expect(world.settle(rejected)).rejects.toThrow(RequestError);
   const members = Array.from({ length: 1001 }, () => ({ memberId: 'm', instanceId: '' }));
   await expect(world.settle(here.call(ApiService.leaveGroup, { groupId: 'g', members }, LIMITS))).rejects.toThrow(
     /at most 1000 members/,

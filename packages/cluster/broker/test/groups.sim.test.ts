@@ -75,10 +75,10 @@ test('offset commit: it is answered and visible only after its replication', asy
   const groups = world.broker(id).groups;
   expect(await world.settle(world.commit(groups, 'g', 1))).toBeUndefined();
   for (const other of [1, 2, 3]) if (other !== id) world.network.partition(`broker-${id}`, `broker-${other}`);
-  const answer = world.commit(groups, 'g', 2);
+  const response = world.commit(groups, 'g', 2);
   await world.run(1000);
   expect(world.committed(groups, 'g')).toBe(1);
-  expect(await world.settle(answer)).toBe('COORDINATOR_NOT_AVAILABLE');
+  expect(await world.settle(response)).toBe('COORDINATOR_NOT_AVAILABLE');
   world.network.healAll();
   await world.run(10_000);
   // The commit was appended and is replicated after its timeout.
@@ -254,7 +254,7 @@ test('offsets topic: clients cannot produce to it', async () => {
   expect(await world.settle(world.commit(world.broker(id).groups, 'g', 7))).toBeUndefined();
   const topicId = world.controller.image.topicIds.get(OFFSETS_TOPIC) ?? '';
   const endOffset = world.replica(id, topicId)?.endOffset;
-  const answer = await world.producer(id).produce(topicId, ['x']);
-  expect(answer).toMatchObject({ errorCode: errorNumber('INVALID_TOPIC_EXCEPTION'), baseOffset: -1 });
+  const response = await world.producer(id).produce(topicId, ['x']);
+  expect(response).toMatchObject({ errorCode: errorNumber('INVALID_TOPIC_EXCEPTION'), baseOffset: -1 });
   expect(world.replica(id, topicId)?.endOffset).toBe(endOffset);
 });

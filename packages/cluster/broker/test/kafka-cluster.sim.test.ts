@@ -22,7 +22,7 @@ const DIRECTORY = 'DDDDDDDDDDDDDDDDDDDDDA';
 const PREFERRED = 0;
 const UNCLEAN = 1;
 
-function refused(code: ErrorCode) {
+function rejected(code: ErrorCode) {
   return { errorCode: errorNumber(code), message: 'no' };
 }
 
@@ -38,7 +38,7 @@ describe('ElectLeaders', () => {
     const asked: ElectLeadersRequest[] = [];
     world.controller.intercept(ControllerService.electLeaders, (request) => {
       asked.push(request);
-      const outcomes = [DONE, refused('ELECTION_NOT_NEEDED'), refused('PREFERRED_LEADER_NOT_AVAILABLE')];
+      const outcomes = [DONE, rejected('ELECTION_NOT_NEEDED'), rejected('PREFERRED_LEADER_NOT_AVAILABLE')];
       return { metadataOffset: 0, outcomes };
     });
     const { errorCode, replicaElectionResults } = await client.ask(electLeaders, version, {
@@ -85,7 +85,7 @@ describe('ElectLeaders', () => {
     world.controller.intercept(ControllerService.electLeaders, (request) => {
       asked.push(request);
       const outcomes = request.partitions.map(({ topic }) =>
-        topic === 'moved' ? refused('ELECTION_NOT_NEEDED') : refused('PREFERRED_LEADER_NOT_AVAILABLE'),
+        topic === 'moved' ? rejected('ELECTION_NOT_NEEDED') : rejected('PREFERRED_LEADER_NOT_AVAILABLE'),
       );
       return { metadataOffset: 0, outcomes };
     });
@@ -100,7 +100,7 @@ describe('ElectLeaders', () => {
     ]);
   });
 
-  test('an empty list elects nothing, and an unknown election type is refused', async () => {
+  test('an empty list elects nothing, and an unknown election type is rejected', async () => {
     const { client } = await brokers('none');
     const elect = (electionType: number, topicPartitions: { topic: string; partitions: number[] }[] | null) =>
       client.ask(electLeaders, 2, { electionType, topicPartitions, timeoutMs: 0 });
@@ -110,15 +110,15 @@ describe('ElectLeaders', () => {
     expect(await elect(2, null)).toMatchObject({ errorCode: errorNumber('INVALID_REQUEST') });
   });
 
-  test('a refusal of the whole request is returned for each partition', async () => {
-    const { world, client } = await brokers('refused');
+  test('a rejection of the whole request is returned for each partition', async () => {
+    const { world, client } = await brokers('rejected');
     world.controller.intercept(ControllerService.electLeaders, () => {
       throw new RequestError('REQUEST_TIMED_OUT', 'too many requests are waiting');
     });
     const topicPartitions = [{ topic: 'a', partitions: [0] }];
-    const answer = await client.ask(electLeaders, 2, { electionType: PREFERRED, topicPartitions, timeoutMs: 1_000 });
-    expect(answer.errorCode).toBe(errorNumber('REQUEST_TIMED_OUT'));
-    expect(answer.replicaElectionResults).toMatchObject([
+    const response = await client.ask(electLeaders, 2, { electionType: PREFERRED, topicPartitions, timeoutMs: 1_000 });
+    expect(response.errorCode).toBe(errorNumber('REQUEST_TIMED_OUT'));
+    expect(response.replicaElectionResults).toMatchObject([
       { partitionResult: [{ errorCode: errorNumber('REQUEST_TIMED_OUT') }] },
     ]);
   });
@@ -169,8 +169,8 @@ describe('DescribeQuorum', () => {
     const { world } = await brokers('silent quorum');
     world.controller.intercept(ControllerService.describeQuorum, () => new Promise(() => undefined));
     const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
-    const refusal = channel.call(ApiService.describeQuorum, {}, { timeoutMs: 5000 }).catch((error) => error);
-    expect(await world.settle(refusal)).toMatchObject({ code: 'REQUEST_TIMED_OUT' });
+    const rejection = channel.call(ApiService.describeQuorum, {}, { timeoutMs: 5000 }).catch((error) => error);
+    expect(await world.settle(rejection)).toMatchObject({ code: 'REQUEST_TIMED_OUT' });
   });
 
   test.each([
@@ -179,10 +179,10 @@ describe('DescribeQuorum', () => {
     ['two topics', [...quorum, ...quorum]],
   ])('a request for %s is answered with UNKNOWN_TOPIC_OR_PARTITION', async (story, topics) => {
     const { client } = await brokers(story);
-    const answer = await client.ask(describeQuorum, 2, { topics });
-    expect(answer.errorCode).toBe(NO_ERROR);
-    expect(answer.topics).toHaveLength(topics.length);
-    for (const { partitions } of answer.topics)
+    const response = await client.ask(describeQuorum, 2, { topics });
+    expect(response.errorCode).toBe(NO_ERROR);
+    expect(response.topics).toHaveLength(topics.length);
+    for (const { partitions } of response.topics)
       expect(partitions).toMatchObject([{ errorCode: errorNumber('UNKNOWN_TOPIC_OR_PARTITION') }]);
   });
 });
@@ -199,12 +199,12 @@ describe('UpdateFeatures', () => {
       asked.push(request);
       return { metadataOffset: 0 };
     });
-    const answer = await client.ask(updateFeatures, version, {
+    const response = await client.ask(updateFeatures, version, {
       featureUpdates: [at(METADATA_VERSION, 1), at('kraft.version', 1)],
       ...(version > 0 && { validateOnly: true }),
     });
-    expect(answer).toMatchObject({ errorCode: NO_ERROR, errorMessage: null });
-    const names = answer.results.map(({ feature, errorCode }) => [feature, errorCode]);
+    expect(response).toMatchObject({ errorCode: NO_ERROR, errorMessage: null });
+    const names = response.results.map(({ feature, errorCode }) => [feature, errorCode]);
     expect(names).toEqual(
       version < 2
         ? [
@@ -223,19 +223,19 @@ describe('UpdateFeatures', () => {
     ['an unknown upgrade type', [at(METADATA_VERSION, 1, 4)], 'INVALID_UPDATE_VERSION'],
     ['a built-in feature', [at('eligible.leader.replicas.version', 0, 3)], 'INVALID_UPDATE_VERSION'],
     ['a feature that is named twice', [at(METADATA_VERSION, 1), at(METADATA_VERSION, 1)], 'INVALID_REQUEST'],
-  ] as const)('%s: the whole request is refused', async (story, featureUpdates, code) => {
+  ] as const)('%s: the whole request is rejected', async (story, featureUpdates, code) => {
     const { client } = await brokers(story);
-    const answer = await client.ask(updateFeatures, 1, { featureUpdates: [...featureUpdates] });
-    expect(answer).toMatchObject({ errorCode: errorNumber(code), results: [] });
+    const response = await client.ask(updateFeatures, 1, { featureUpdates: [...featureUpdates] });
+    expect(response).toMatchObject({ errorCode: errorNumber(code), results: [] });
   });
 
-  test('a refusal of the controllers is returned', async () => {
-    const { world, client } = await brokers('refused');
+  test('a rejection of the controllers is returned', async () => {
+    const { world, client } = await brokers('rejected');
     world.controller.intercept(ControllerService.updateFeatures, () => {
       throw new RequestError('INVALID_UPDATE_VERSION', 'it does not go back');
     });
-    const answer = await client.ask(updateFeatures, 2, { featureUpdates: [at(METADATA_VERSION, 0, 2)] });
-    expect(answer).toMatchObject({
+    const response = await client.ask(updateFeatures, 2, { featureUpdates: [at(METADATA_VERSION, 0, 2)] });
+    expect(response).toMatchObject({
       errorCode: errorNumber('INVALID_UPDATE_VERSION'),
       errorMessage: 'it does not go back',
     });
@@ -263,7 +263,7 @@ describe('UpdateFeatures', () => {
   });
 });
 
-test('UnregisterBroker: sends the broker id to the controllers and returns their refusal', async () => {
+test('UnregisterBroker: sends the broker id to the controllers and returns their rejection', async () => {
   const { world, client } = await brokers('unregister');
   world.controller.intercept(ControllerService.unregisterBroker, ({ brokerId }) => {
     if (brokerId === 7) return { metadataOffset: 0 };
@@ -311,7 +311,7 @@ describe('quorum voters', () => {
     ['without a directory', { voterDirectoryId: ZERO_UUID }, 'INVALID_REQUEST'],
     ['without a listener', { listeners: [] }, 'INVALID_REQUEST'],
     ['with another listener only', { listeners: [{ ...listener, name: 'SSL' }] }, 'INVALID_REQUEST'],
-  ] as const)('a voter %s is refused', async (story, fields, code) => {
+  ] as const)('a voter %s is rejected', async (story, fields, code) => {
     const { client } = await brokers(story);
     const request = { ...voter, listeners: [listener], ...fields };
     expect(await client.ask(addRaftVoter, 1, { ...request, listeners: [...request.listeners] })).toMatchObject({

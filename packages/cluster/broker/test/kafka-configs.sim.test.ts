@@ -104,7 +104,7 @@ test('DescribeConfigs: names filter the configs, and synonyms and documentation 
   expect((await describe(client, TOPIC, 't', { names: [] })).configs).toHaveLength(DESCRIBED_NAMES.length);
 });
 
-test('DescribeConfigs: a broker returns its static configs, and refuses requests about other brokers', async () => {
+test('DescribeConfigs: a broker returns its static configs, and rejects requests about other brokers', async () => {
   const world = await brokers(2, 'broker');
   const client = world.kafka(1);
   const { configs } = await describe(client, BROKER, '1');
@@ -190,7 +190,7 @@ test.each([
   expect(configs).toEqual([]);
 });
 
-test('DescribeConfigs: resources beyond the limit are refused, the others are described', async () => {
+test('DescribeConfigs: resources beyond the limit are rejected, the others are described', async () => {
   const world = await brokers(1, 'many');
   const resources = Array.from({ length: 10_001 }, () => ({
     resourceType: TOPIC,
@@ -319,7 +319,7 @@ test.each<[string, number, string, Change[], ErrorCode | undefined]>([
   expect(await alter(world.kafka(1), [[type, name, changes]])).toEqual([error === undefined ? 0 : code(error)]);
 });
 
-test('IncrementalAlterConfigs: a resource that is named twice is refused, the others are changed', async () => {
+test('IncrementalAlterConfigs: a resource that is named twice is rejected, the others are changed', async () => {
   const world = await brokers(1, 'twice');
   const client = world.kafka(1);
   const broker: readonly [number, string, Change[]] = [BROKER, '1', [['replica.lag.time.max.ms', SET, '500']]];

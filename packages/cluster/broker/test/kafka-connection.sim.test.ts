@@ -187,13 +187,13 @@ test('connection: a broker that shuts down closes it, with requests in progress'
   expect(client.closed).toBeDefined();
 });
 
-test('connection rate: connections that arrive too fast wait, and are refused if the wait would be too long', async () => {
+test('connection rate: connections that arrive too fast wait, and are rejected if the wait would be too long', async () => {
   const world = await oneBroker('rate');
   world.controller.setClusterConfig('max.connection.creation.rate', '2');
   await world.run(100);
   const startMs = world.scheduler.nowMs;
   const clients = Array.from({ length: 30 }, () => world.kafka(1));
-  const answers = clients.map((client) => client.send(metadata, 5, { topics: [] }));
+  const responses = clients.map((client) => client.send(metadata, 5, { topics: [] }));
   await world.run(100);
   const served = (): number => clients.filter(({ answered }) => answered.length > 0).length;
   expect(served()).toBe(2);
@@ -210,7 +210,7 @@ test('connection rate: connections that arrive too fast wait, and are refused if
   await world.until(() => served() === 22);
   expect(world.scheduler.nowMs - startMs).toBeGreaterThan(9500);
   expect(sample(world, 'kafka_server_socket_server_connection_muted_count')).toBe(0);
-  expect(answers).toHaveLength(30);
+  expect(responses).toHaveLength(30);
   world.controller.setClusterConfig('max.connection.creation.rate', '1000');
   await world.run(1000);
   await works(world.kafka(1));

@@ -228,13 +228,13 @@ test.each<[string, number, ErrorCode, RequestInput<typeof produce>]>([
   ['zstd before version 7', 6, 'UNSUPPORTED_COMPRESSION_TYPE', produceRequest(zstdBatch())],
   ['an empty record set', 9, 'INVALID_RECORD', produceRequest(new Uint8Array(0))],
   ['more than one batch', 9, 'INVALID_RECORD', produceRequest(joined(batchOf(['a']), batchOf(['b'])))],
-])('Produce: %s is refused', async (_name, version, code, request) => {
-  const [world] = await brokers(1, 'produce refusals');
+])('Produce: %s is rejected', async (_name, version, code, request) => {
+  const [world] = await brokers(1, 'produce rejections');
   const { responses } = await world.kafka(1).ask(produce, version, request);
   expect(responses[0]?.partitionResponses[0]).toMatchObject({ errorCode: errorNumber(code), baseOffset: -1 });
 });
 
-test('Produce: a batch sent again returns its first offset, and a gap in the sequence is refused', async () => {
+test('Produce: a batch sent again returns its first offset, and a gap in the sequence is rejected', async () => {
   const [world] = await brokers(1, 'idempotence');
   const client = world.kafka(1);
   const { producerId, producerEpoch, errorCode } = await client.ask(initProducerId, 5, {

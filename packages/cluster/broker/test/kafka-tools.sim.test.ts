@@ -17,7 +17,7 @@ import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 import { GroupWorld } from './support/group-world.ts';
 
-// Requests as Kafka's own tools and librdkafka send them, with the answers of Kafka's brokers.
+// Requests as Kafka's own tools and librdkafka send them, with the responses of Kafka's brokers.
 
 function errorOf(outcome: { readonly errorCode: number } | undefined): string {
   return outcome?.errorCode === 0 ? 'none' : errorCodeFromNumber(outcome?.errorCode ?? -1);
@@ -48,15 +48,15 @@ test('DescribeProducers: every replica answers, and no other broker', async () =
   await producer.answer(
     producer.send(topicId, batchOf(['a', 'b'], { producerId: 7, producerEpoch: 0, baseSequence: 0 })),
   );
-  const answers: unknown[] = [];
+  const responses: unknown[] = [];
   for (const id of [1, 2, 3]) {
     const { topics } = await world
       .kafka(id)
       .ask(describeProducers, 0, { topics: [{ name: 't', partitionIndexes: [0] }] });
-    answers.push([errorOf(topics[0]?.partitions[0]), topics[0]?.partitions[0]?.activeProducers]);
+    responses.push([errorOf(topics[0]?.partitions[0]), topics[0]?.partitions[0]?.activeProducers]);
   }
   const known = ['none', [{ producerId: 7, lastSequence: 1 }]];
-  expect(answers).toMatchObject([known, known, ['NOT_LEADER_OR_FOLLOWER', []]]);
+  expect(responses).toMatchObject([known, known, ['NOT_LEADER_OR_FOLLOWER', []]]);
 });
 
 test.each([1, 2])(

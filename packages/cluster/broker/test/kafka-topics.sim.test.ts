@@ -78,7 +78,7 @@ test.each([
   ],
   ['the log of the controllers', { name: '__cluster_metadata' }, 'TOPIC_AUTHORIZATION_FAILED'],
 ] as const)(
-  'CreateTopics: %s is refused, and the other topic of the request is created',
+  'CreateTopics: %s is rejected, and the other topic of the request is created',
   async (_story, fields, code) => {
     const { world, client } = await brokers(_story);
     const { topics } = await create(client, 7, [
@@ -92,7 +92,7 @@ test.each([
   },
 );
 
-test('CreateTopics: a topic that is named more than once is refused once and not created', async () => {
+test('CreateTopics: a topic that is named more than once is rejected once and not created', async () => {
   const { world, client } = await brokers('twice');
   const named = (name: string): NewTopic => ({ ...WANTED, name });
   const { topics } = await create(client, 7, [named('a'), named('b'), named('a'), named('a')]);
@@ -223,8 +223,8 @@ test.each([0, 1, 2, 3])('CreatePartitions v%i: returns the outcome of each topic
   const asked: CreatePartitionsRequest[] = [];
   world.controller.intercept(ControllerService.createPartitions, (request) => {
     asked.push(request);
-    const refused = { errorCode: errorNumber('INVALID_PARTITIONS'), message: 'never fewer' };
-    return { metadataOffset: 0, outcomes: [{ errorCode: 0, message: '' }, refused] };
+    const rejected = { errorCode: errorNumber('INVALID_PARTITIONS'), message: 'never fewer' };
+    return { metadataOffset: 0, outcomes: [{ errorCode: 0, message: '' }, rejected] };
   });
   const { results } = await client.ask(createPartitions, version, {
     topics: [

@@ -202,8 +202,8 @@ test('lag: a leader of an older version gives its high watermarks, in parts, and
   expect(await world.settle(survey.recordTimes(positions))).toEqual([]);
 });
 
-test('lag: a leader knows nothing of partitions that it does not lead, and refuses too many at once', async () => {
-  const world = await LagWorld.create('lag refusals');
+test('lag: a leader knows nothing of partitions that it does not lead, and rejects too many at once', async () => {
+  const world = await LagWorld.create('lag rejections');
   const position = { topicId: world.spreadId, partition: 1, offset: 0 };
   const times = (count: number) =>
     world.settle(world.channel(1).call(LagService.findRecordTimes, { positions: Array(count).fill(position) }, LIMITS));

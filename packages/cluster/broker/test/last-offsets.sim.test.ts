@@ -7,7 +7,7 @@ import { BrokerWorld } from './support/broker-world.ts';
 
 const END_MAX = Number.MAX_SAFE_INTEGER;
 
-test('last offsets: a partition is written up to 2^53 - 1, refuses more, and stays readable', async () => {
+test('last offsets: a partition is written up to 2^53 - 1, rejects more, and stays readable', async () => {
   const world = new BrokerWorld('last offsets', {}, {});
   await world.open(3);
   const topicId = world.controller.createTopic('t', [[1, 2, 3]], { 'mirror.state': 'mirroring' });
@@ -19,11 +19,11 @@ test('last offsets: a partition is written up to 2^53 - 1, refuses more, and sta
   await world.run(100);
 
   const producer = world.producer(1);
-  const refused = { errorCode: errorNumber('INVALID_RECORD'), message: expect.stringContaining('no offsets left') };
+  const rejected = { errorCode: errorNumber('INVALID_RECORD'), message: expect.stringContaining('no offsets left') };
   expect(await producer.produce(topicId, ['a', 'b'])).toMatchObject({ errorCode: 0, baseOffset: END_MAX - 3 });
-  expect(await producer.produce(topicId, ['c', 'd'])).toMatchObject(refused);
+  expect(await producer.produce(topicId, ['c', 'd'])).toMatchObject(rejected);
   expect(await producer.produce(topicId, ['c'])).toMatchObject({ errorCode: 0, baseOffset: END_MAX - 1 });
-  expect(await producer.produce(topicId, ['d'])).toMatchObject(refused);
+  expect(await producer.produce(topicId, ['d'])).toMatchObject(rejected);
 
   world.kill(1);
   await world.startBroker(1);

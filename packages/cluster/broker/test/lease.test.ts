@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Lease } from '../src/partition/lease.ts';
 
-test('lease: it counts from the sending of the heartbeat, and late answers do not shorten it', () => {
+test('lease: it counts from the sending of the heartbeat, and late responses do not shorten it', () => {
   const lease = new Lease();
   expect(lease.over(0)).toBe(true);
   lease.renewed({ sentMs: 1000, sessionTimeoutMs: 4000, fenced: false });
@@ -10,7 +10,7 @@ test('lease: it counts from the sending of the heartbeat, and late answers do no
   expect(lease.over(5000)).toBe(true);
 });
 
-test('lease: the answer to a heartbeat from before the unfencing does not fence the broker again', () => {
+test('lease: the response to a heartbeat from before the unfencing does not fence the broker again', () => {
   const lease = new Lease();
   expect(lease.fenced).toBe(true);
   lease.setFenced(false, 100);

@@ -44,15 +44,15 @@ describe('lockout', () => {
   test.each([
     ['one name', () => 'ann', 30],
     ['many names', (guess: number) => `user-${guess}`, 300],
-  ])('an address that guesses 50 times a second for %s gets few answers', async (_, nameOf, answers) => {
+  ])('an address that guesses 50 times a second for %s gets few answers', async (_, nameOf, responses) => {
     const { world, attempt, checks } = open();
     const guesses: ReturnType<typeof attempt>[] = [];
     for (let guess = 0; guess < 1000; guess++) {
       guesses.push(attempt(WRONG, { user: nameOf(guess) }));
       await world.run(20);
     }
-    const refused = (await world.settle(Promise.all(guesses))).filter(({ kind }) => kind === 'refused');
-    expect([refused.length, checks.total]).toEqual([answers, answers]);
+    const rejected = (await world.settle(Promise.all(guesses))).filter(({ kind }) => kind === 'refused');
+    expect([rejected.length, checks.total]).toEqual([responses, responses]);
   });
 
   test('the right password is as slow as a guess, but only for that name and address, and for seconds', async () => {

@@ -25,12 +25,12 @@ const DELETE_BOB = { kind: 'removeScramCredential', value: { user: 'bob', mechan
 function begin(world: LoginWorld, mechanism: string, authBytes: Uint8Array, client = world.kafka(1)) {
   client.send(saslHandshake, 1, { mechanism });
   const id = client.send(saslAuthenticate, 1, { authBytes });
-  return { client, answer: () => client.answer(saslAuthenticate, 1, id) };
+  return { client, respond: () => client.answer(saslAuthenticate, 1, id) };
 }
 
 describe('Kafka logins', () => {
   test.each(['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)(
-    '%s accepts the right password, and refuses an unknown user like a wrong password',
+    '%s accepts the right password, and rejects an unknown user like a wrong password',
     async (mechanism) => {
       const world = await LoginWorld.start();
       const right = await world.login({ mechanism });
@@ -58,7 +58,7 @@ describe('Kafka logins', () => {
         world,
         'SCRAM-SHA-512',
         encodeScramClientFirst({ user, nonce: 'n', isToken: false }),
-      ).answer();
+      ).respond();
       const { salt, iterations } = decodeScramServerFirst(authBytes);
       return `${utf8Decode(salt)} ${iterations}`;
     };
@@ -71,7 +71,7 @@ describe('Kafka logins', () => {
     expect(await saltOf('eve')).toBe(salts[1]);
   });
 
-  test('a user who is deleted during SCRAM is refused', async () => {
+  test('a user who is deleted during SCRAM is rejected', async () => {
     const world = await LoginWorld.start();
     const { outcome } = await world.login({
       mechanism: 'SCRAM-SHA-512',
@@ -87,11 +87,11 @@ describe('Kafka logins', () => {
     ['OAUTHBEARER', 'n,a=bob,\x01auth=Bearer bearer-0\x01\x01', /authorization id/],
     ['OAUTHBEARER', 'n,,\x01auth=Bearer other\x01\x01', /token is invalid/],
     ['PLAIN', '', /malformed/],
-  ])('%s refuses %j', async (mechanism, text, reason) => {
+  ])('%s rejects %j', async (mechanism, text, reason) => {
     const world = await LoginWorld.start();
     world.provider.issue('ann', world.client.clock.wallMs() + 60_000);
-    const { client, answer } = begin(world, mechanism, utf8Encode(text));
-    expect((await answer()).errorMessage).toMatch(reason);
+    const { client, respond } = begin(world, mechanism, utf8Encode(text));
+    expect((await respond()).errorMessage).toMatch(reason);
     expect(await world.serves(client)).toBe(false);
   });
 
@@ -117,7 +117,7 @@ describe('Kafka logins', () => {
     await world.until(() => [early, twice, plain].every(({ closed }) => closed !== undefined), 100);
   });
 
-  test('a listener without SASL refuses a login', async () => {
+  test('a listener without SASL rejects a login', async () => {
     const world = await LoginWorld.start();
     const client = new KafkaTestClient(world, 'broker-1:9093');
     expect(outcomeOf(await client.ask(saslHandshake, 1, { mechanism: 'PLAIN' }))).toBe('ILLEGAL_SASL_STATE');
@@ -126,7 +126,7 @@ describe('Kafka logins', () => {
 
   test.each([
     ['accepted by an empty frame', PASSWORD, [0, 0, 0, 0], false],
-    ['refused by closing', 'wrong', [], true],
+    ['rejected by closing', 'wrong', [], true],
   ])('after handshake version 0 a bare message is %s', async (_, password, reply, closes) => {
     const world = await LoginWorld.start();
     const received: Uint8Array[] = [];
@@ -201,9 +201,9 @@ describe('limits before the login', () => {
   test('a frame is small before the login, and a SASL message always', async () => {
     const world = await LoginWorld.start({ messageBytesMax: 2048 });
     const large = new Uint8Array(2049);
-    await expect(begin(world, 'PLAIN', large).answer()).rejects.toThrow(/connection closed/);
+    await expect(begin(world, 'PLAIN', large).respond()).rejects.toThrow(/connection closed/);
     const { client } = await world.login();
-    expect((await begin(world, 'PLAIN', large, client).answer()).errorMessage).toMatch(/max.receive.size/);
+    expect((await begin(world, 'PLAIN', large, client).respond()).errorMessage).toMatch(/max.receive.size/);
     expect(await world.grpc()(`Bearer ${'x'.repeat(2048)}`)).toBe('unauthenticated');
     expect(world.ring.lines().join()).toContain('the authorization exceeds');
   });

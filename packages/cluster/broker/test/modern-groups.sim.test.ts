@@ -2,8 +2,8 @@ import { errorCodeFromNumber } from '@moldau/base';
 import {
   type GroupCoordinator,
   type GroupSettings,
-  type JoinAnswer,
   type JoinGroup,
+  type JoinResponse,
   OFFSETS_TOPIC,
 } from '@moldau/coordinators';
 import {
@@ -61,12 +61,12 @@ function errorOf({ errorCode }: { readonly errorCode: number }): string | undefi
   return errorCode === 0 ? undefined : errorCodeFromNumber(errorCode);
 }
 
-test('server-side assignment: it is refused below its level of metadata.version', async () => {
+test('server-side assignment: it is rejected below its level of metadata.version', async () => {
   const world = new World('level');
   await world.start(1, LEVEL - 1);
-  const answer = await world.joins('a');
-  expect(errorOf(answer)).toBe('UNSUPPORTED_VERSION');
-  expect(answer.errorMessage).toContain('metadata.version');
+  const response = await world.joins('a');
+  expect(errorOf(response)).toBe('UNSUPPORTED_VERSION');
+  expect(response.errorMessage).toContain('metadata.version');
   expect((await world.coordinator('g')).list().groups).toEqual([]);
 });
 
@@ -111,7 +111,7 @@ test('server-side assignment: a trim of the log keeps the group', async () => {
   });
 });
 
-test('server-side assignment: an answer waits until the group is replicated', async () => {
+test('server-side assignment: a response waits until the group is replicated', async () => {
   const world = new World('unreplicated', { commitTimeoutMs: 2000 });
   await world.start(3);
   await world.joins('a');
@@ -126,7 +126,7 @@ test('server-side assignment: an answer waits until the group is replicated', as
     subscribedTopicNames: ['t'],
     topicPartitions: [],
   });
-  // This heartbeat writes nothing, but its answer would show the effect of the other one.
+  // This heartbeat writes nothing, but its response would show the effect of the other one.
   const beating = client.send(consumerGroupHeartbeat, 1, { groupId: 'g', memberId: 'a', memberEpoch: 1 });
   expect(errorOf(await client.answer(consumerGroupHeartbeat, 1, joining))).toMatch(/COORDINATOR/);
   expect(errorOf(await client.answer(consumerGroupHeartbeat, 1, beating))).toMatch(/COORDINATOR/);
@@ -144,8 +144,8 @@ test('server-side assignment: offsets need the current member epoch', async () =
     const partitions = [{ partitionIndex: 0, committedOffset: 5, committedMetadata: null }];
     const topics = [{ topicId: world.topicId, partitions }];
     const request = { groupId: 'g', memberId, generationIdOrMemberEpoch, topics };
-    const answer = await client.ask(offsetCommit, 10, request);
-    return errorOf(answer.topics[0]?.partitions[0] ?? { errorCode: -1 });
+    const response = await client.ask(offsetCommit, 10, request);
+    return errorOf(response.topics[0]?.partitions[0] ?? { errorCode: -1 });
   };
   expect(await commit('a', 1)).toBeUndefined();
   expect(await commit('a', 0)).toBe('STALE_MEMBER_EPOCH');
@@ -174,13 +174,13 @@ test('server-side assignment: subscriptions with regular expressions follow the 
     memberEpoch: 2,
     assignment: { topicPartitions: [{ topicId, partitions: [0] }] },
   });
-  const refused = await world.joins('b', { subscribedTopicNames: null, subscribedTopicRegex: 'orders-(' });
-  expect(errorOf(refused)).toBe('INVALID_REGULAR_EXPRESSION');
+  const rejected = await world.joins('b', { subscribedTopicNames: null, subscribedTopicRegex: 'orders-(' });
+  expect(errorOf(rejected)).toBe('INVALID_REGULAR_EXPRESSION');
   const complex = await world.joins('b', { subscribedTopicNames: null, subscribedTopicRegex: '((a{50}){10}b){9}' });
   expect(errorOf(complex)).toBe('INVALID_REGULAR_EXPRESSION');
 });
 
-test('server-side assignment: malformed heartbeats are refused', async () => {
+test('server-side assignment: malformed heartbeats are rejected', async () => {
   const world = new World('malformed');
   await world.start(1);
   const cases: readonly (readonly [Partial<Heartbeat>, string])[] = [
@@ -251,7 +251,7 @@ function classic(
   world: World,
   groups: GroupCoordinator,
   more: Partial<JoinGroup> & { readonly owned?: readonly number[] } = {},
-): Promise<JoinAnswer> {
+): Promise<JoinResponse> {
   const { owned = [], ...join } = more;
   const ownedPartitions = owned.length === 0 ? [] : [{ topic: 't', partitions: [...owned] }];
   const metadata = encodeConsumerSubscription(3, { topics: ['t'], ownedPartitions });
@@ -261,7 +261,7 @@ function classic(
 async function synced(
   world: World,
   groups: GroupCoordinator,
-  { memberId, generation }: JoinAnswer,
+  { memberId, generation }: JoinResponse,
 ): Promise<readonly number[] | string> {
   const from = { memberId, generation, instanceId: null, protocolType: 'consumer', protocol: 'cooperative-sticky' };
   const { error, assignment } = await world.settle(groups.sync('g', { ...from, assignments: new Map() }));

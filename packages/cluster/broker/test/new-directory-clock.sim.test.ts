@@ -24,11 +24,11 @@ test.each(CASES)(
     process.wallOffsetMs = 30 * DAY_MS;
     if (restarts) {
       // This run ends between its registration and its first metadata.
-      world.controller.feedRefusal = 'no metadata yet';
+      world.controller.feedRejection = 'no metadata yet';
       await world.startBroker(3);
       await world.run(1000);
       world.kill(3);
-      world.controller.feedRefusal = undefined;
+      world.controller.feedRejection = undefined;
     }
     await world.startBroker(3);
     const producer = world.producer(1);

@@ -136,7 +136,7 @@ describe.each(TROUBLES)('offline directory that is $what at the start', ({ what,
     for (const id of there) {
       expect(world.replica(1, id)).toBeUndefined();
       expect(stateOf(world, id)).toEqual([[], [1], -1]);
-      expect(await world.producer(1).produce(id, ['refused'])).not.toMatchObject({ errorCode: 0 });
+      expect(await world.producer(1).produce(id, ['rejected'])).not.toMatchObject({ errorCode: 0 });
     }
     const logs = world
       .broker(1)
@@ -308,8 +308,8 @@ test('offline directory: a broker does not start when its only directory is unex
   expect(world.controller.image.brokers.get(1)?.directories.map(({ verdict }) => verdict)).toEqual(['new']);
 });
 
-test('offline directory: requests for its replicas are refused with NOT_LEADER_OR_FOLLOWER', async () => {
-  const { world, topics } = await filled('refused', [1]);
+test('offline directory: requests for its replicas are rejected with NOT_LEADER_OR_FOLLOWER', async () => {
+  const { world, topics } = await filled('rejected', [1]);
   await stop(world, 1);
   const topicId = topics.find((id) => inDirectory(world, 1, A, id)) ?? '';
   await fails('write', 'ENOSPC')(world, 1);
@@ -340,8 +340,8 @@ test('offline directory: both APIs list it with its replicas, and the gRPC API c
     [B, 0],
     [A, errorNumber('KAFKA_STORAGE_ERROR')],
   ]);
-  const answer = await client.ask(metadata, 9, { topics: there.map((name) => ({ name })) });
-  expect(answer.topics.map(({ partitions }) => partitions[0]?.offlineReplicas)).toEqual([[1], [1]]);
+  const response = await client.ask(metadata, 9, { topics: there.map((name) => ({ name })) });
+  expect(response.topics.map(({ partitions }) => partitions[0]?.offlineReplicas)).toEqual([[1], [1]]);
   await expect(ask(ApiService.replaceLogDir, { logDir: B })).rejects.toMatchObject({ code: 'INVALID_REQUEST' });
   await ask(ApiService.replaceLogDir, { logDir: A });
   await world.until(() => topics.every((id) => world.replica(1, id)?.serves === true));

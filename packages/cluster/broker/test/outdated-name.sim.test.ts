@@ -58,10 +58,10 @@ test('outdated name: the search finds the active controller after its address ha
   await world.open(0);
   const { address } = world.controller;
   const voters = [{ nodeId: 11, address, directoryId: '', logEndOffset: 0, lastContactMs: 0, behindMs: 0 }];
-  const answer = DescribeQuorumResponse.create({ nodeId: 12, leaderId: 11, voters });
+  const response = DescribeQuorumResponse.create({ nodeId: 12, leaderId: 11, voters });
   const to = await standby(
     world,
-    unaryHandler(ControllerService.describeQuorum, async () => answer),
+    unaryHandler(ControllerService.describeQuorum, async () => response),
   );
   const correct = mislead(world, { from: address, to });
   const link = new ControllerLink(world.client, world.client.logger, { bootstrap: [address], clientId: 'test' });
@@ -77,12 +77,12 @@ test('outdated name: heartbeats that have reached another controller return to t
   const world = new BrokerWorld('heartbeat');
   await world.open(0);
   const { address } = world.controller;
-  let refusals = 0;
+  let rejections = 0;
   const to = await standby(
     world,
     streamHandler(ControllerService.heartbeat, (stream) => ({
       onMessage: ({ sequence }) => {
-        refusals++;
+        rejections++;
         stream.send(HeartbeatResponse.create({ sequence, errorCode: errorNumber('NOT_CONTROLLER') }));
       },
       onReady: () => undefined,
@@ -93,7 +93,7 @@ test('outdated name: heartbeats that have reached another controller return to t
   // The registration has used the right connection, and the heartbeats have none yet.
   await world.until(() => world.controller.image.brokers.has(1));
   const correct = mislead(world, { from: address, to });
-  await world.until(() => refusals > 0);
+  await world.until(() => rejections > 0);
   correct();
   await world.until(() => world.controller.image.brokers.get(1)?.fenced === false, 3000);
 });

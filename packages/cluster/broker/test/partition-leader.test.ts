@@ -108,7 +108,7 @@ test('partition leader: only one proposal is open, and an unknown outcome keeps 
   leader.followerGone(2, 'dead');
   expect(leader.decide(registered, 0, LAG_MS)).toBeUndefined();
   for (const code of ['NOT_CONTROLLER', 'INVALID_UPDATE_VERSION', 'REQUEST_TIMED_OUT'] as const) {
-    expect(leader.refuse(code, 0)).toBe('again');
+    expect(leader.reject(code, 0)).toBe('again');
   }
   expect(leader.proposal).toBeDefined();
 });
@@ -122,7 +122,7 @@ test('partition leader: a full leader proposes the ISR without itself, and count
   expect(leader.maximalIsr()).toEqual([1, 2, 3]);
   expect(leader.resign(registered, 0)).toBeUndefined();
   // An older controller does not support this and answers INVALID_REQUEST.
-  expect(leader.refuse('INVALID_REQUEST', 0)).toBe('withdrawn');
+  expect(leader.reject('INVALID_REQUEST', 0)).toBe('withdrawn');
   expect(leader.resign(registered, 1)).toBeUndefined();
   expect(leader.resign(registered, 600)).toBeDefined();
 });
@@ -137,7 +137,7 @@ test('partition leader: an ineligible member closes the proposal, and the next o
   const leader = leaderOf({ isr: [1, 2] });
   report(leader, 3, 100);
   expect(leader.decide(registered, 0, LAG_MS)).toBeDefined();
-  expect(leader.refuse('INELIGIBLE_REPLICA', 0)).toBe('withdrawn');
+  expect(leader.reject('INELIGIBLE_REPLICA', 0)).toBe('withdrawn');
   expect(leader.maximalIsr()).toEqual([1, 2]);
   expect(leader.decide(registered, 1, LAG_MS)).toBeUndefined();
   expect(leader.decide(registered, 600, LAG_MS)).toBeDefined();
@@ -285,11 +285,11 @@ test('partition leader: `isrStreamDown` holds while an in-sync follower has no s
  * Every possible ISR must have everything below the high watermark on the disks of its members.
  */
 type Step =
-  | { readonly kind: 'append' | 'tick' | 'answer' | 'lose' | 'refuse' }
+  | { readonly kind: 'append' | 'tick' | 'answer' | 'lose' | 'reject' }
   | { readonly kind: 'report' | 'restart' | 'gone'; readonly brokerId: number; readonly part: number };
 
 const step: fc.Arbitrary<Step> = fc.oneof(
-  { weight: 4, arbitrary: fc.record({ kind: fc.constantFrom('append', 'tick', 'answer', 'lose', 'refuse') }) },
+  { weight: 4, arbitrary: fc.record({ kind: fc.constantFrom('append', 'tick', 'answer', 'lose', 'reject') }) },
   {
     weight: 8,
     arbitrary: fc.record({
@@ -318,11 +318,11 @@ function violates(steps: readonly Step[]): string | undefined {
       end += 10;
       leader.setCountedEnd(end);
     } else if (each.kind === 'tick') leader.tick(now, 0);
-    else if (each.kind === 'refuse') {
-      if (proposed !== undefined) leader.refuse('INELIGIBLE_REPLICA', now);
+    else if (each.kind === 'reject') {
+      if (proposed !== undefined) leader.reject('INELIGIBLE_REPLICA', now);
       proposed = undefined;
     } else if (each.kind === 'answer' || each.kind === 'lose') {
-      // The controller commits the proposal. Its answer may be lost; then only the metadata shows the commit later.
+      // The controller commits the proposal. Its response may be lost; then only the metadata shows the commit later.
       if (proposed !== undefined) {
         committed = proposed;
         partitionEpoch++;

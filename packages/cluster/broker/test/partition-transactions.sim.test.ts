@@ -20,11 +20,11 @@ const LIMITS = { timeoutMs: 5_000 };
 /** A coordinator that answers as the test says, and keeps the questions. */
 class Coordinator {
   readonly asked: PartitionInTransaction[] = [];
-  answer: () => Promise<ErrorCode | undefined> = () => Promise.resolve(undefined);
+  respond: () => Promise<ErrorCode | undefined> = () => Promise.resolve(undefined);
 
   add(partition: PartitionInTransaction): Promise<ErrorCode | undefined> {
     this.asked.push(partition);
-    return this.answer();
+    return this.respond();
   }
 }
 
@@ -158,13 +158,13 @@ test.each<[ErrorCode, number, ErrorCode]>([
 ])('transactions: %s of the coordinator reaches producers of version %i as %s', async (error, version, code) => {
   const world = new TransactionWorld('errors');
   await world.start();
-  world.coordinator.answer = () => Promise.resolve(error);
+  world.coordinator.respond = () => Promise.resolve(error);
   expect(await world.produce(batch(0), version)).toBe(errorNumber(code));
   expect(world.coordinator.asked).toMatchObject([{ verifyOnly: version < 12 }]);
   expect(world.replica(1, world.topicId)?.endOffset).toBe(0);
 });
 
-test('transactions: batches that need none are refused, and those of older levels', async () => {
+test('transactions: batches that need none are rejected, and those of older levels', async () => {
   const world = new TransactionWorld('refusals');
   await world.start();
   expect(await world.produce(batch(0), 13, null)).toBe(errorNumber('TRANSACTIONAL_ID_AUTHORIZATION_FAILED'));
@@ -180,7 +180,7 @@ test('transactions: batches that need none are refused, and those of older level
 test.each<[boolean, ErrorCode]>([
   [false, 'INVALID_PRODUCER_EPOCH'],
   [true, 'NOT_ENOUGH_REPLICAS'],
-])('transactions: a batch that is still opened at the marker is refused, keepsEpoch %s', async (keepsEpoch, code) => {
+])('transactions: a batch that is still opened at the marker is rejected, keepsEpoch %s', async (keepsEpoch, code) => {
   const world = new TransactionWorld('opened');
   await world.start();
   expect(await world.produce(batch(0))).toBe(0);
@@ -195,16 +195,16 @@ test.each<[boolean, ErrorCode]>([
   expect(world.replica(1, world.topicId)).toMatchObject({ endOffset: 2, log: { openTransactions: [] } });
 });
 
-test('transactions: later batches of the producer wait for the answer in order, others do not', async () => {
+test('transactions: later batches of the producer wait for the response in order, others do not', async () => {
   const world = new TransactionWorld('order');
   await world.start();
-  let answer = (_: ErrorCode | undefined): void => undefined;
-  world.coordinator.answer = () => new Promise((resolve) => (answer = resolve));
+  let respond = (_: ErrorCode | undefined): void => undefined;
+  world.coordinator.respond = () => new Promise((resolve) => (respond = resolve));
   const producer = world.producer(1);
   const item = { transactionalId: ID };
   const sent = [0, 1, 2].map((sequence) => producer.send(world.topicId, batch(sequence), item));
   await producer.produce(world.topicId, ['plain']);
-  answer(undefined);
+  respond(undefined);
   const results: ProduceResult[] = [];
   for (const each of sent) results.push(await producer.answer(each));
   expect(results.map(({ errorCode, baseOffset }) => [errorCode, baseOffset])).toEqual([
@@ -218,16 +218,16 @@ test('transactions: later batches of the producer wait for the answer in order, 
 /** A late batch of an old producer, which keeps its epoch, arrives together with the marker of its transaction. */
 async function lateBatch(world: TransactionWorld): Promise<number> {
   await world.start();
-  let answer = (_: ErrorCode | undefined): void => undefined;
-  world.coordinator.answer = () => new Promise((resolve) => (answer = resolve));
+  let respond = (_: ErrorCode | undefined): void => undefined;
+  world.coordinator.respond = () => new Promise((resolve) => (respond = resolve));
   const late = world.send(batch(0), 9);
   await world.run(50);
   expect(await world.mark(0, false, true)).toBe(0);
-  answer(undefined);
+  respond(undefined);
   return late();
 }
 
-test('transactions: a marker that arrives before the answer wins over the batch', async () => {
+test('transactions: a marker that arrives before the response wins over the batch', async () => {
   const world = new TransactionWorld('guard');
   expect(await lateBatch(world)).toBe(errorNumber('NOT_ENOUGH_REPLICAS'));
   expect(world.replica(1, world.topicId)).toMatchObject({
@@ -242,7 +242,7 @@ test('transactions: a late batch does not block consumers', async () => {
   await world.start();
   await world.produce(batch(0), 9);
   await world.mark(0, false, true);
-  world.coordinator.answer = () => Promise.resolve('INVALID_TXN_STATE');
+  world.coordinator.respond = () => Promise.resolve('INVALID_TXN_STATE');
   await world.produce(batch(1), 9);
   expect(world.replica(1, world.topicId)).toMatchObject({ lastStableOffset: 2, highWatermark: 2 });
 });
@@ -275,7 +275,7 @@ test('WriteTxnMarkers and DescribeProducers: every version is answered', async (
   expect(producers).toMatchObject([{ producerId: 7, coordinatorEpoch: 5, transactionStartOffset: -1 }]);
 });
 
-test('transactions: markers of earlier epochs and coordinators are refused', async () => {
+test('transactions: markers of earlier epochs and coordinators are rejected', async () => {
   const world = new TransactionWorld('fenced markers');
   await world.start();
   await world.produce(batch(0));
@@ -292,7 +292,7 @@ test.each<[Readonly<Record<string, number>>, ErrorCode]>([
   [{ producerId: -2 }, 'INVALID_REQUEST'],
   [{ producerId: RESET_PRODUCER_ID }, 'INVALID_REQUEST'],
   [{ coordinatorEpoch: -2 }, 'TRANSACTION_COORDINATOR_FENCED'],
-])('transactions: a marker with %o is refused with %s, and nothing is stored', async (values, code) => {
+])('transactions: a marker with %o is rejected with %s, and nothing is stored', async (values, code) => {
   const world = new TransactionWorld('impossible markers');
   await world.start();
   await world.produce(batch(0));

@@ -24,7 +24,7 @@ test.each(levels)(
 
     // The metadata stream stops, but heartbeats and calls still work. So the leader can propose an ISR without its
     // follower.
-    world.controller.feedRefusal = 'lags';
+    world.controller.feedRejection = 'lags';
     world.network.reset('broker-1', 'controller');
     await world.run(500);
     set(world, '2');
@@ -36,7 +36,7 @@ test.each(levels)(
     expect(producer.results.get(sent)).toBeUndefined();
 
     // The leader gets both changes at once.
-    world.controller.feedRefusal = undefined;
+    world.controller.feedRejection = undefined;
     await world.until(() => producer.results.get(sent) !== undefined);
     expect(producer.results.get(sent)?.errorCode).toBe(errorNumber('NOT_ENOUGH_REPLICAS_AFTER_APPEND'));
 

@@ -180,9 +180,9 @@ test('reassignment with the Kafka API: it is started, listed, shown in the metad
   const client = world.kafka(2);
   const ask = async (partitionIndex: number, replicas: number[] | null, name = 't') => {
     const topics = [{ name, partitions: [{ partitionIndex, replicas }] }];
-    const answer = await client.ask(alterPartitionReassignments, 1, { topics });
-    expect([answer.errorCode, answer.allowReplicationFactorChange]).toEqual([0, true]);
-    return answer.responses[0]?.partitions[0];
+    const response = await client.ask(alterPartitionReassignments, 1, { topics });
+    expect([response.errorCode, response.allowReplicationFactorChange]).toEqual([0, true]);
+    return response.responses[0]?.partitions[0];
   };
   const list = async (topics: { name: string; partitionIndexes: number[] }[] | null) =>
     (await client.ask(listPartitionReassignments, 0, { topics })).topics;

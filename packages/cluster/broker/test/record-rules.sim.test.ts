@@ -108,9 +108,9 @@ describe.each(CODECS)('record rules, batch compression %s', (codec) => {
       ]),
       codec,
     );
-    const refused = await send(client, bad);
-    expect(refused).toMatchObject({ errorCode: code('INVALID_RECORD'), baseOffset: -1 });
-    expect(refused.recordErrors.map(({ batchIndex }) => batchIndex)).toEqual([1, 3]);
+    const rejected = await send(client, bad);
+    expect(rejected).toMatchObject({ errorCode: code('INVALID_RECORD'), baseOffset: -1 });
+    expect(rejected.recordErrors.map(({ batchIndex }) => batchIndex)).toEqual([1, 3]);
     const good = await inCodec(
       world,
       plainBatch([
@@ -121,9 +121,9 @@ describe.each(CODECS)('record rules, batch compression %s', (codec) => {
     );
     expect(await send(client, good)).toMatchObject({ errorCode: 0, baseOffset: 0 });
     const producer = world.producer(1);
-    const answer = await producer.answer(producer.send(topicId, bad));
-    expect(answer).toMatchObject({ errorCode: code('INVALID_RECORD') });
-    expect(answer.message).toMatch(/2 of 4 records are refused; record 1: .* needs a key/);
+    const response = await producer.answer(producer.send(topicId, bad));
+    expect(response).toMatchObject({ errorCode: code('INVALID_RECORD') });
+    expect(response.message).toMatch(/2 of 4 records are rejected; record 1: .* needs a key/);
     expect((await producer.answer(producer.send(topicId, good))).baseOffset).toBe(2);
   });
 
@@ -134,9 +134,9 @@ describe.each(CODECS)('record rules, batch compression %s', (codec) => {
     const nowMs = world.client.clock.wallMs();
     const times = [nowMs, nowMs - 60_000, nowMs + 1000, -1, nowMs - 9000];
     const bad = plainBatch(times.map((timeMs) => ['k', 'v', timeMs]));
-    const refused = await send(client, await inCodec(world, bad, codec));
-    expect(refused.errorCode).toBe(code('INVALID_TIMESTAMP'));
-    expect(refused.recordErrors.map(({ batchIndex }) => batchIndex)).toEqual([1]);
+    const rejected = await send(client, await inCodec(world, bad, codec));
+    expect(rejected.errorCode).toBe(code('INVALID_TIMESTAMP'));
+    expect(rejected.recordErrors.map(({ batchIndex }) => batchIndex)).toEqual([1]);
     const good = plainBatch([
       ['k', 'v', nowMs],
       ['k', 'v', nowMs - 5000],
@@ -286,7 +286,7 @@ test('max.message.bytes: applies to the received batch and to the stored one', a
   expect((await send(client, plainBatch([['k', 'v']]))).errorCode).toBe(0);
 });
 
-test('decompression: invalid records are refused, and the next batch is accepted', async () => {
+test('decompression: invalid records are rejected, and the next batch is accepted', async () => {
   const [world] = await topicWith({ 'cleanup.policy': 'compact' }, 'bombs');
   const client = world.kafka(1);
   const plain = plainBatch([['k', 'v']]);
@@ -306,7 +306,7 @@ test('decompression: invalid records are refused, and the next batch is accepted
   expect((await send(client, plain)).errorCode).toBe(0);
 });
 
-test('acks=0: a refused batch closes the connection, and earlier batches are appended', async () => {
+test('acks=0: a rejected batch closes the connection, and earlier batches are appended', async () => {
   const [world, topicId] = await topicWith({ 'cleanup.policy': 'compact' }, 'acks 0');
   const client = world.kafka(1);
   client.send(produce, 9, requestOf(await inCodec(world, plainBatch([['k', 'v']]), 'gzip'), 0));
@@ -315,7 +315,7 @@ test('acks=0: a refused batch closes the connection, and earlier batches are app
   expect(world.replica(1, topicId)?.endOffset).toBe(1);
 });
 
-test('batch preparation: when the leadership ends, batches that are not appended yet are refused', async () => {
+test('batch preparation: when the leadership ends, batches that are not appended yet are rejected', async () => {
   const world = new BrokerWorld('moved', {}, {});
   await world.open(2);
   const topicId = world.controller.createTopic('t', [[1, 2]], { 'compression.type': 'gzip' });
@@ -333,7 +333,7 @@ test('batch preparation: when the leadership ends, batches that are not appended
   const taken = answers.filter(({ errorCode }) => errorCode === 0);
   expect(taken.length).toBeGreaterThan(0);
   expect(taken.map(({ baseOffset }) => baseOffset)).toEqual(taken.map((_, index) => index));
-  const refused = answers.slice(taken.length);
-  expect(refused.length).toBeGreaterThan(0);
-  expect(refused.every(({ errorCode }) => errorCode === code('NOT_LEADER_OR_FOLLOWER'))).toBe(true);
+  const rejected = answers.slice(taken.length);
+  expect(rejected.length).toBeGreaterThan(0);
+  expect(rejected.every(({ errorCode }) => errorCode === code('NOT_LEADER_OR_FOLLOWER'))).toBe(true);
 });

@@ -22,7 +22,7 @@ test('only directory: it is made anew only after an operator gave it up, and tha
         return Promise.resolve(isYes);
       },
     });
-  const expectRefusedStart = async (): Promise<void> => {
+  const expectRejectedStart = async (): Promise<void> => {
     await expect(world.startBroker(1)).rejects.toThrow('/data/log is empty, and held replicas');
     world.kill(1);
   };
@@ -31,7 +31,7 @@ test('only directory: it is made anew only after an operator gave it up, and tha
   await world.moveDirectory(1, '/data/log', '/lost/first');
   await expect(replace('/data/other', true)).rejects.toThrow('has no data directory /data/other. It has: /data/log');
   await replace('/data/log', false);
-  await expectRefusedStart();
+  await expectRejectedStart();
 
   await replace('/data/log', true);
   await world.startBroker(1);
@@ -41,5 +41,5 @@ test('only directory: it is made anew only after an operator gave it up, and tha
 
   world.kill(1);
   await world.moveDirectory(1, '/data/log', '/lost/second');
-  await expectRefusedStart();
+  await expectRejectedStart();
 });

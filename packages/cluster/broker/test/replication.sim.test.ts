@@ -102,7 +102,7 @@ test('min.insync.replicas: with too few replicas, batches fail after the append,
   world.kill(3);
   const after = await producer.produce(topicId, ['appended'], { timeoutMs: 60_000 });
   expect(after.errorCode).toBe(errorNumber('NOT_ENOUGH_REPLICAS_AFTER_APPEND'));
-  const entry = await producer.produce(topicId, ['refused']);
+  const entry = await producer.produce(topicId, ['rejected']);
   expect(entry.errorCode).toBe(errorNumber('NOT_ENOUGH_REPLICAS'));
   expect(world.replica(1, topicId)).toMatchObject({ highWatermark: 1, endOffset: 2 });
   world.controller.intercept(ControllerService.alterPartition, undefined);
@@ -138,8 +138,8 @@ test('leadership: when it moves, clients get the new leader, which continues', a
   await world.until(() => consumer.count() === 1);
   world.controller.moveLeader(topicId, 0, 2);
   await world.until(() => world.replica(2, topicId)?.serves === true && world.replica(1, topicId)?.role === 'follower');
-  const refused = await producer.produce(topicId, ['b']);
-  expect(refused).toMatchObject({
+  const rejected = await producer.produce(topicId, ['b']);
+  expect(rejected).toMatchObject({
     errorCode: errorNumber('NOT_LEADER_OR_FOLLOWER'),
     currentLeader: { leaderId: 2, leaderEpoch: 1, grpcAddress: 'broker-2:19100' },
   });
@@ -151,7 +151,7 @@ test('leadership: followers need no new connection to an in-sync replica that is
   const [world, topicId] = await cluster('connected');
   await world.producer(1).produce(topicId, ['a']);
   const producer = world.producer(2);
-  await producer.produce(topicId, ['refused']);
+  await producer.produce(topicId, ['rejected']);
   const connections = new Set(world.network.connections);
   world.controller.moveLeader(topicId, 0, 2);
   await world.until(() => world.replica(2, topicId)?.serves === true);
@@ -159,7 +159,7 @@ test('leadership: followers need no new connection to an in-sync replica that is
   expect([...world.network.connections].filter((connection) => !connections.has(connection))).toEqual([]);
 });
 
-test('clean stop: the leader refuses requests only when it can name the new leader', async () => {
+test('clean stop: the leader rejects requests only when it can name the new leader', async () => {
   const [world, topicId] = await cluster('stops');
   const producer = world.producer(1);
   await producer.produce(topicId, ['a']);
@@ -172,9 +172,9 @@ test('clean stop: the leader refuses requests only when it can name the new lead
     expect(world.replica(1, topicId)?.role).not.toBe('follower');
   }
   await world.settle(closed);
-  const refused = [...producer.results.values()].filter(({ errorCode }) => errorCode !== 0);
-  expect(refused).not.toEqual([]);
-  for (const { currentLeader } of refused) expect(currentLeader).toMatchObject({ leaderId: 2, leaderEpoch: 1 });
+  const rejected = [...producer.results.values()].filter(({ errorCode }) => errorCode !== 0);
+  expect(rejected).not.toEqual([]);
+  for (const { currentLeader } of rejected) expect(currentLeader).toMatchObject({ leaderId: 2, leaderEpoch: 1 });
 });
 
 test('lease: a leader cut off from the controller and its followers stops answering', async () => {
@@ -325,8 +325,8 @@ test('topic deletion: the files are deleted', async () => {
   await world.producer(1).produce(topicId, ['a']);
   world.controller.commit([{ record: { kind: 'removeTopic', value: { topicId } } }]);
   await world.until(() => [1, 2, 3].every((id) => world.replica(id, topicId) === undefined));
-  const refused = await world.producer(1).produce(topicId, ['b']);
-  expect(refused.errorCode).toBe(errorNumber('UNKNOWN_TOPIC_ID'));
+  const rejected = await world.producer(1).produce(topicId, ['b']);
+  expect(rejected.errorCode).toBe(errorNumber('UNKNOWN_TOPIC_ID'));
   await world.run(1000);
   expect(
     world

@@ -55,7 +55,7 @@ test.each<[string, ErrorCode, Partial<ProduceItem>]>([
   ['a changed byte', 'CORRUPT_MESSAGE', { records: flipped(GOOD, 64) }],
   ['a control batch', 'INVALID_RECORD', { records: controlBatch() }],
   ['a batch above max.message.bytes', 'MESSAGE_TOO_LARGE', { records: batchOf(['x'.repeat(3000)]) }],
-])('produce: refuses %s and appends nothing', async (_name, code, item) => {
+])('produce: rejects %s and appends nothing', async (_name, code, item) => {
   const [world, topicId] = await oneBroker('refusals', { 'max.message.bytes': '2000' });
   world.controller.moveLeader(topicId, 0, 1);
   await world.until(() => world.replica(1, topicId)?.leaderEpoch === 1 && world.replica(1, topicId)?.serves === true);
@@ -70,16 +70,16 @@ test('produce: acks=1 is answered after the append, acks=0 is not answered', asy
   const [world, topicId] = await oneBroker('acks');
   const producer = world.producer(1);
   const silent = producer.send(topicId, GOOD, { acks: 0 });
-  const refused = producer.send(topicId, GOOD.subarray(0, 40), { acks: 0 });
+  const rejected = producer.send(topicId, GOOD.subarray(0, 40), { acks: 0 });
   expect(await producer.produce(topicId, ['b'], { acks: 1 })).toMatchObject({
     acknowledged: 'appended',
     baseOffset: 1,
   });
   await world.run(1000);
-  expect(producer.results.has(silent) || producer.results.has(refused)).toBe(false);
+  expect(producer.results.has(silent) || producer.results.has(rejected)).toBe(false);
 });
 
-test('produce: a gap in the sequence of an idempotent producer is refused', async () => {
+test('produce: a gap in the sequence of an idempotent producer is rejected', async () => {
   const [world, topicId] = await oneBroker('sequence');
   const producer = world.producer(1);
   const batch = (baseSequence: number): Uint8Array => batchOf(['a'], { producerId: 5, producerEpoch: 0, baseSequence });

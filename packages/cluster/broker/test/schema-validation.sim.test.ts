@@ -13,7 +13,7 @@ import { BrokerWorld, batchOf } from './support/broker-world.ts';
 
 const VALIDATING = { 'confluent.value.schema.validation': 'true', 'retention.ms': '-1' };
 
-/** Refuses values that begin with `bad`, after a time that the first value of a call may state. */
+/** Rejects values that begin with `bad`, after a time that the first value of a call may state. */
 class SimValidator implements RecordValidator {
   readonly counts = undefined;
   readonly seen: string[] = [];
@@ -59,12 +59,12 @@ describe('schema validation', () => {
       expect(await producer.answer(correlation)).toMatchObject({ errorCode: 0, baseOffset });
   });
 
-  test('a refusal names its records, and the batches behind it are neither validated nor appended', async () => {
+  test('a rejection names its records, and the batches behind it are neither validated nor appended', async () => {
     const { validator, producer, send } = await setUp('refusal');
     const [first, second] = [send(0, 'a', 'bad 1', 'b', 'bad 2'), send(4, 'c')];
     expect(await producer.answer(first)).toMatchObject({
       errorCode: errorNumber('INVALID_RECORD'),
-      message: '2 of 4 records are refused; record 1: bad 1',
+      message: '2 of 4 records are rejected; record 1: bad 1',
       recordErrors: [
         { index: 1, message: 'bad 1' },
         { index: 3, message: 'bad 2' },
@@ -87,7 +87,7 @@ describe('schema validation', () => {
     expect(await producer.answer(send(1, 'b'))).toMatchObject({ errorCode: 0, baseOffset: 1 });
   });
 
-  test('a value that claims the bytes of the next record is refused', async () => {
+  test('a value that claims the bytes of the next record is rejected', async () => {
     const { topicId, producer } = await setUp('malformed');
     const batch = batchOf(['a', 'b']);
     // After the length, the attributes, two deltas and the length of the key; as a zigzag varint.
@@ -99,7 +99,7 @@ describe('schema validation', () => {
     });
   });
 
-  test('a broker without a registry refuses the records, and names the setting', async () => {
+  test('a broker without a registry rejects the records, and names the setting', async () => {
     const { topicId, producer } = await setUp('without', { hasValidator: false });
     expect(await producer.produce(topicId, ['a'])).toMatchObject({
       errorCode: errorNumber('POLICY_VIOLATION'),

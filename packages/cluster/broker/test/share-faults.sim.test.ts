@@ -10,7 +10,7 @@ const STEPS = 60;
 /** The first seed catches the planted bug `share-acknowledged-before-stored`, as about one seed in forty does. */
 const SEEDS = ['67', ...Array.from({ length: 20 }, (_, index) => `${index}`)];
 
-/** The time at which each record was confirmed as done; infinite while the answer is missing, or if it was lost. */
+/** The time at which each record was confirmed as done; infinite while the response is missing, or if it was lost. */
 type Confirmed = Map<string, number>;
 
 /** A member that goes to the current leader and accepts most of what it gets. */

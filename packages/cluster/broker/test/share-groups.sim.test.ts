@@ -198,7 +198,7 @@ describe('share groups', () => {
     expect(await c.fetch()).toMatchObject([{ offset: 0, deliveryCount: 3 }]);
   });
 
-  test('sessions: wrong epochs and unknown sessions are refused', async () => {
+  test('sessions: wrong epochs and unknown sessions are rejected', async () => {
     const world = await openWorld('share sessions');
     const member = await firstMember(world);
     await expect(member.fetch({ shareSessionEpoch: 7 })).rejects.toThrow('INVALID_SHARE_SESSION_EPOCH');

@@ -20,7 +20,7 @@ type Step =
     }
   | { readonly kind: 'pass'; readonly ms: number }
   | { readonly kind: 'produce'; readonly count: number }
-  /** `write`: changes are stored; `store`: and the leader gets the answer; `lose`: it gets no answer. */
+  /** `write`: changes are stored; `store`: and the leader gets the response; `lose`: it gets no response. */
   | { readonly kind: 'write' | 'store' | 'lose' | 'leader fails' | 'coordinator fails' | 'member leaves' };
 
 const step: fc.Arbitrary<Step> = fc.oneof(
@@ -82,7 +82,7 @@ class Model {
   partition = new SharePartition(RULES, this.state.value);
   /** Confirmed records that survived a change of the leader. */
   survived = 0;
-  /** Changes that are stored, and whose answer has not arrived. */
+  /** Changes that are stored, and whose response has not arrived. */
   written: StateChanges | undefined;
   readonly waiting: { readonly change: number; readonly offsets: readonly number[] }[] = [];
 

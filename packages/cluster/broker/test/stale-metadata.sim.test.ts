@@ -22,7 +22,7 @@ async function unheard(): Promise<[BrokerWorld, string]> {
   await world.run(100);
   const topicId = world.controller.createTopic(NAME, [[1]]);
   world.controller.setClusterConfig('auto.create.topics.enable', 'true');
-  world.controller.feedRefusal = 'not now';
+  world.controller.feedRejection = 'not now';
   await world.startBroker(2);
   await world.run(1000);
   return [world, topicId];
@@ -81,7 +81,7 @@ test('stale metadata: a broker without updates denies no topic, over gRPC and th
   const asked = channel.call(ApiService.metadata, MetadataRequest.create({ topics: [NAME] }), { timeoutMs: 5000 });
   await expect(world.settle(asked)).rejects.toMatchObject({ code: 'REQUEST_TIMED_OUT' });
 
-  world.controller.feedRefusal = undefined;
+  world.controller.feedRejection = undefined;
   await world.until(() =>
     world
       .broker(2)

@@ -94,11 +94,11 @@ test.each<[string, RequestInput<typeof describeClientQuotas>['components'], 'INV
       'INVALID_REQUEST',
     ],
   ],
-)('client quotas: a filter with %s is refused', async (_name, components, code) => {
+)('client quotas: a filter with %s is rejected', async (_name, components, code) => {
   const [, client] = await broker();
-  const answer = await client.ask(describeClientQuotas, 1, { components, strict: false });
-  expect(answer).toMatchObject({ errorCode: errorNumber(code), entries: null });
-  expect(answer.errorMessage).not.toBe(null);
+  const response = await client.ask(describeClientQuotas, 1, { components, strict: false });
+  expect(response).toMatchObject({ errorCode: errorNumber(code), entries: null });
+  expect(response.errorMessage).not.toBe(null);
 });
 
 test('SCRAM credentials: they are stored and described without secrets', async () => {

@@ -6,7 +6,7 @@ import { TimelineStore } from '../src/timeline/timeline-store.ts';
 
 const CLOCK = { nowMs: () => 1, wallMs: () => 1 };
 
-test('time line store: a damaged entry and a failed read lose only those events', async () => {
+test('timeline store: a damaged entry and a failed read lose only those events', async () => {
   const saved = new Map<string, Uint8Array | undefined>([['~timeline/event/damaged', Uint8Array.of(10, 99)]]);
   const store: KeyValueStore = {
     get: async (key) => saved.get(key),

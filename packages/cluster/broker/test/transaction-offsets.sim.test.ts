@@ -50,7 +50,7 @@ test('transaction offsets: the next coordinator knows the pending ones, and comm
   expect(world.state(await world.coordinatorId('g'), 0)).toEqual(before);
 });
 
-test('transaction offsets: an old epoch of the producer is refused', async () => {
+test('transaction offsets: an old epoch of the producer is rejected', async () => {
   const world = await open('old epoch');
   expect(await world.commitInTransaction(PRODUCER, 2)).toBeUndefined();
   expect(await world.commitInTransaction({ ...PRODUCER, producerEpoch: 2 }, 3)).toBe('INVALID_PRODUCER_EPOCH');
@@ -128,13 +128,13 @@ test('transaction offsets: the partition of the group is added to the transactio
   expect(stable(groups)).toBe('UNSTABLE_OFFSET_COMMIT');
 });
 
-test('transaction offsets: a commit that a marker has overtaken is refused, and begins no transaction', async () => {
+test('transaction offsets: a commit that a marker has overtaken is rejected, and begins no transaction', async () => {
   const world = await open('overtaken');
   world.controller.setMetadataVersion(6);
   await world.run(500);
-  const answers: (() => void)[] = [];
+  const responses: (() => void)[] = [];
   const groups = await world.coordinatorWith({
-    add: () => new Promise((resolve) => answers.push(() => resolve(undefined))),
+    add: () => new Promise((resolve) => responses.push(() => resolve(undefined))),
   });
   const offsets = [{ topic: 't', topicId: '', partition: 0, offset: 2, leaderEpoch: 0, metadata: '' }];
   const member = { memberId: '', instanceId: null, generation: -1 };
@@ -142,12 +142,12 @@ test('transaction offsets: a commit that a marker has overtaken is refused, and 
   const overtaken = groups.commitInTransaction('g', request);
   // Clients of the old protocol keep their epoch, so the marker does not fence the commit.
   await world.end(PRODUCER.producerId, PRODUCER.producerEpoch, 'commit');
-  answers.shift()?.();
+  responses.shift()?.();
   expect(await world.settle(overtaken)).toEqual(['COORDINATOR_NOT_AVAILABLE']);
   expect(stable(groups)).toBeUndefined();
   expect(groups.inspect(0)?.replica.log.openTransactions).toEqual([]);
   const repeated = groups.commitInTransaction('g', request);
-  answers.shift()?.();
+  responses.shift()?.();
   expect(await world.settle(repeated)).toEqual([undefined]);
   expect(stable(groups)).toBe('UNSTABLE_OFFSET_COMMIT');
 });

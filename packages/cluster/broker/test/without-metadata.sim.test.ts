@@ -26,7 +26,7 @@ describe('a broker without metadata', () => {
     expect(errorCode).toBe(errorNumber('NOT_COORDINATOR'));
   });
 
-  test('offers the requests of share groups, and does not refuse a fetch for good', async () => {
+  test('offers the requests of share groups, and does not reject a fetch for good', async () => {
     const client = await clientOfBrokerWithoutMetadata();
     const { apiKeys } = await client.ask(apiVersions, 0, {});
     expect(apiKeys.map(({ apiKey }) => apiKey)).toContain(78);

@@ -10,7 +10,7 @@ export interface InitialVoter {
 
 export interface ControllerConfig {
   readonly nodeId: NodeId;
-  /** Directory of the quorum's log. Created when missing; refused if it belongs to another cluster or node. */
+  /** Directory of the quorum's log. Created when missing; rejected if it belongs to another cluster or node. */
   readonly directory: string;
   /** `host:port` to listen on; port 0 lets the system choose. */
   readonly listenAddress: string;
@@ -19,7 +19,7 @@ export interface ControllerConfig {
    * actually bound.
    */
   readonly advertisedAddress?: string;
-  /** Cluster id of a new quorum. A directory of another cluster is refused. Default: the founder generates one. */
+  /** Cluster id of a new quorum. A directory of another cluster is rejected. Default: the founder generates one. */
   readonly clusterId?: ClusterId;
   /** Voters with which a new directory forms a quorum. Later changes are in the log and take precedence. */
   readonly initialVoters: readonly InitialVoter[];

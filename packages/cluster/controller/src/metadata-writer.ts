@@ -132,7 +132,7 @@ export class MetadataWriter implements QuorumListener {
     try {
       decision = decide(leading.projected);
     } catch (error) {
-      // A refusal, too, depends on the state of this node.
+      // A rejection, too, depends on the state of this node.
       if (error instanceof RequestError) await this.#confirm(leading);
       throw error;
     }
@@ -255,7 +255,7 @@ export class MetadataWriter implements QuorumListener {
     return this.#leading;
   }
 
-  /** Returns the refusal that names the active controller. */
+  /** Returns the rejection that names the active controller. */
   notController(): RequestError {
     const { leaderId, leaderAddress } = this.#quorum?.state ?? { leaderId: -1 };
     const where =

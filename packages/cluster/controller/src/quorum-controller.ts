@@ -25,7 +25,7 @@ import type {
 } from '@moldau/proto';
 import type { BalanceStep } from './balance/balance-step.ts';
 import { Balancer } from './balance/balancer.ts';
-import { BrokerWatch, refusal, type WatchedCluster } from './brokers/broker-watch.ts';
+import { BrokerWatch, rejection, type WatchedCluster } from './brokers/broker-watch.ts';
 import type { ControllerConfig, ControllerTimes } from './config.ts';
 import { beginShutdown, fenceBroker, unfenceBroker } from './managers/brokers.ts';
 import type { Decision, DecisionContext } from './managers/decision.ts';
@@ -139,7 +139,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
       onMessage: (request) => {
         if (this.#watch !== undefined) this.#watch.heartbeat(stream, request);
         else {
-          stream.send(refusal('NOT_CONTROLLER', request.sequence, this));
+          stream.send(rejection('NOT_CONTROLLER', request.sequence, this));
           stream.close();
         }
       },
@@ -239,7 +239,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   }
 
   /**
-   * Writes a batch. One that is refused because of overload is requested again by the next tick of the watch or the
+   * Writes a batch. One that is rejected because of overload is requested again by the next tick of the watch or the
    * broker's next heartbeat.
    */
   #write(records: readonly MetadataRecord[], cause = ''): void {
@@ -247,7 +247,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
       this.writer.write(records, { text: cause });
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
-      this.#ports.logger.warn('metadata batch refused', { err: error, records: records.length });
+      this.#ports.logger.warn('metadata batch rejected', { err: error, records: records.length });
     }
   }
 

@@ -3,7 +3,7 @@ import { type ClusterImage, EMPTY_IMAGE, encodeBatch } from '@moldau/metadata';
 import { type Acl, AclFilter } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { createAcls, deleteAcls } from '../src/managers/acls.ts';
-import { apply, refused } from './images.ts';
+import { apply, rejected } from './images.ts';
 
 const ACL: Acl = {
   resourceType: 'topic',
@@ -26,7 +26,7 @@ function many(length: number, fields: (index: number) => Partial<Acl>): Acl[] {
 }
 
 test('ACLs: none is written below level 7', () => {
-  expect(refused(() => createAcls(atLevel(6), { acls: [ACL] })).code).toBe('UNSUPPORTED_VERSION');
+  expect(rejected(() => createAcls(atLevel(6), { acls: [ACL] })).code).toBe('UNSUPPORTED_VERSION');
 });
 
 test('ACLs: a filter with an unknown value deletes nothing', () => {
@@ -35,13 +35,13 @@ test('ACLs: a filter with an unknown value deletes nothing', () => {
   expect([records, respond(1).results[0]?.outcome?.errorCode]).toEqual([[], errorNumber('INVALID_REQUEST')]);
 });
 
-test('ACLs: the largest request fits into a log entry, and larger ones are refused', () => {
+test('ACLs: the largest request fits into a log entry, and larger ones are rejected', () => {
   const named = (count: number, length: number) => ({
     acls: many(count, (index) => ({ resourceName: `${index}`.padEnd(length, '語') })),
   });
   expect(encodeBatch(createAcls(atLevel(7), named(10_000, 194)).records, 0).length).toBeLessThan(7 * 1024 * 1024);
   for (const request of [named(10_000, 195), named(10_001, 5)])
-    expect(refused(() => createAcls(atLevel(7), request)).code).toBe('POLICY_VIOLATION');
+    expect(rejected(() => createAcls(atLevel(7), request)).code).toBe('POLICY_VIOLATION');
 });
 
 test('ACLs: the hosts of one principal on one resource are limited', () => {
@@ -49,7 +49,7 @@ test('ACLs: the hosts of one principal on one resource are limited', () => {
   expect(outcomes.slice(-2).map(({ errorCode }) => errorCode)).toEqual([0, TOO_MANY]);
 });
 
-test('ACLs: a full cluster refuses more, and bounds the work of a deletion', () => {
+test('ACLs: a full cluster rejects more, and bounds the work of a deletion', () => {
   const acls = many(100_000, (index) => ({ resourceName: `t${index}` }));
   const image = apply(
     atLevel(7),

@@ -8,7 +8,7 @@ import { alterConfigs } from '../src/managers/configs.ts';
 import { alterPartitionReassignments } from '../src/managers/reassignments.ts';
 import { countPartitions } from '../src/managers/replication.ts';
 import { createTopics } from '../src/managers/topics.ts';
-import { apply, cluster, context, refused } from './images.ts';
+import { apply, cluster, context, rejected } from './images.ts';
 
 function alter(image: ClusterImage, name: string, value: string, brokerId?: number) {
   const of =
@@ -105,13 +105,13 @@ describe('cordon', () => {
     expect([isCordoned(image, 3), isCordoned(gone, 3)]).toEqual([true, false]);
   });
 
-  test('a single directory is refused', () => {
+  test('a single directory is rejected', () => {
     expect(alter(uneven(), 'cordoned.log.dirs', '/data', 3).message).toContain('Give a list of: *');
   });
 });
 
 test('unregister: with onlyIfEmpty a broker that has replicas stays', () => {
-  const error = refused(() => unregisterBroker(fence(uneven(), 2), { brokerId: 2, onlyIfEmpty: true }));
+  const error = rejected(() => unregisterBroker(fence(uneven(), 2), { brokerId: 2, onlyIfEmpty: true }));
   expect(error.message).toContain('still has replicas');
 });
 

@@ -48,7 +48,7 @@ async function createTopic(
 function failure(promise: Promise<unknown>): Promise<RequestError> {
   return promise.then(
     () => {
-      throw new Error('it should have been refused');
+      throw new Error('it should have been rejected');
     },
     (error: RequestError) => error,
   );
@@ -79,7 +79,7 @@ describe('controllers', () => {
     ]);
   });
 
-  test('requests: a node that is not active refuses them and names the active controller', async () => {
+  test('requests: a node that is not active rejects them and names the active controller', async () => {
     const { world, active, brokers } = await cluster(2, [1]);
     const other = [...world.nodes.values()].find((node) => node !== active);
     if (other === undefined || brokers[0] === undefined) throw new Error('no other node');
@@ -231,8 +231,8 @@ describe('controllers', () => {
     const double = new TestBroker(world, 1, 9200);
     double.directoryId = 'another-disk';
     await world.settle(double.boot());
-    const refused = await world.settle(failure(double.register(active)));
-    expect(refused.code).toBe('DUPLICATE_BROKER_REGISTRATION');
+    const rejected = await world.settle(failure(double.register(active)));
+    expect(rejected.code).toBe('DUPLICATE_BROKER_REGISTRATION');
     broker.kill();
     await world.until('the first is fenced', () => active.image.brokers.get(1)?.fenced === true);
     expect(await world.settle(double.register(active))).toBeGreaterThan(broker.epoch);
@@ -336,7 +336,7 @@ describe('controllers', () => {
     await createTopic(world, broker, active, 'prices', { partitions: 1, replicas: 1 });
   });
 
-  test('ISR: a leader changes it, and the answer carries the metadata offset of the change', async () => {
+  test('ISR: a leader changes it, and the response carries the metadata offset of the change', async () => {
     const { world, active, brokers } = await cluster(12);
     if (brokers[0] === undefined) throw new Error('no broker');
     const { topics } = await createTopic(world, brokers[0], active, 'prices', { partitions: 1 });
@@ -412,13 +412,13 @@ describe('metadata follower', () => {
     await world.until('it follows on', () => topicByName(observer.image, 'late') !== undefined);
   });
 
-  test('a follower from another cluster or history is refused with a reason', async () => {
+  test('a follower from another cluster or history is rejected with a reason', async () => {
     const { world, active } = await cluster(22, [1]);
     const observer = new TestBroker(world, 9);
     await world.settle(observer.boot());
     observer.follow(active, { offset: 0, epoch: 0 }, 'another-cluster');
-    await world.until('it is refused', () => observer.closeReason.includes('belongs to cluster another-cluster'));
+    await world.until('it is rejected', () => observer.closeReason.includes('belongs to cluster another-cluster'));
     observer.follow(active, { offset: 2, epoch: 99 });
-    await world.until('it is refused again', () => observer.closeReason.includes('another history'));
+    await world.until('it is rejected again', () => observer.closeReason.includes('another history'));
   });
 });

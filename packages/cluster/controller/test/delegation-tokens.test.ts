@@ -3,7 +3,7 @@ import { type ClusterImage, METADATA_VERSION, tokenRecord } from '@moldau/metada
 import type { CreateDelegationTokenRequest } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { createDelegationToken, setDelegationTokenExpiry } from '../src/managers/delegation-tokens.ts';
-import { apply, cluster, context, refused } from './images.ts';
+import { apply, cluster, context, rejected } from './images.ts';
 
 const { random } = context();
 const WANTED = {
@@ -38,10 +38,10 @@ describe('delegation tokens', () => {
     expect(create(image, 1000, { maxLifetimeMs: 10 }).token.expiryTimestampMs).toBe(1010);
   });
 
-  test('a stranger, an expired token and an unknown token are refused', () => {
-    expect(refused(() => expiryAfter('User:eve', -1)).code).toBe('DELEGATION_TOKEN_OWNER_MISMATCH');
-    expect(refused(() => expiryAfter('User:ann', 100, 1100)).code).toBe('DELEGATION_TOKEN_EXPIRED');
-    expect(refused(() => expiryAfter('User:ann', 100, 1050, 'other')).code).toBe('DELEGATION_TOKEN_NOT_FOUND');
+  test('a stranger, an expired token and an unknown token are rejected', () => {
+    expect(rejected(() => expiryAfter('User:eve', -1)).code).toBe('DELEGATION_TOKEN_OWNER_MISMATCH');
+    expect(rejected(() => expiryAfter('User:ann', 100, 1100)).code).toBe('DELEGATION_TOKEN_EXPIRED');
+    expect(rejected(() => expiryAfter('User:ann', 100, 1050, 'other')).code).toBe('DELEGATION_TOKEN_NOT_FOUND');
   });
 
   test('a creation removes expired tokens', () => {
@@ -50,7 +50,7 @@ describe('delegation tokens', () => {
 
   test('tokens wait for level 7', () => {
     const old = atLevel(6);
-    expect(refused(() => create(old, 1000)).code).toBe('UNSUPPORTED_VERSION');
+    expect(rejected(() => create(old, 1000)).code).toBe('UNSUPPORTED_VERSION');
   });
 
   test('the size of a token and the number of live tokens are limited', () => {
@@ -59,10 +59,10 @@ describe('delegation tokens', () => {
         atLevel(7),
         Array.from({ length: count }, (_, id) => tokenRecord({ ...token, tokenId: `${id}` })),
       );
-    expect(refused(() => create(image, 1000, { renewers: ['x'.repeat(4096)] })).code).toBe('INVALID_REQUEST');
-    expect(refused(() => create(holding(1000), 1000)).code).toBe('POLICY_VIOLATION');
+    expect(rejected(() => create(image, 1000, { renewers: ['x'.repeat(4096)] })).code).toBe('INVALID_REQUEST');
+    expect(rejected(() => create(holding(1000), 1000)).code).toBe('POLICY_VIOLATION');
     expect(create(holding(1000), 1000, { requester: 'User:ann' }).image.tokens.size).toBe(1001);
     expect(create(holding(1000), 2000).image.tokens.size).toBe(1);
-    expect(refused(() => create(holding(10_000), 1000, { requester: 'User:ann' })).code).toBe('POLICY_VIOLATION');
+    expect(rejected(() => create(holding(10_000), 1000, { requester: 'User:ann' })).code).toBe('POLICY_VIOLATION');
   });
 });

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { alterConfigs } from '../src/managers/configs.ts';
 import { cluster } from './images.ts';
 
-/** Returns the message of the refusal; empty if the value is accepted. */
-function refusalOf(level: number, name: string, value: string | undefined): string | undefined {
+/** Returns the message of the rejection; empty if the value is accepted. */
+function rejectionOf(level: number, name: string, value: string | undefined): string | undefined {
   const image = { ...cluster(), features: new Map([[METADATA_VERSION, level]]) };
   const changes = [ConfigChange.create({ resourceType: 'group', resourceName: 'g', name, value })];
   return alterConfigs(image, { changes, resources: [], validateOnly: false }).respond(1).outcomes[0]?.message;
@@ -24,11 +24,11 @@ test.each([
   ],
 ])('group configs: %s has the values of Kafka, from level 10 on', (name, valid, invalid) => {
   for (const value of valid) {
-    expect(refusalOf(10, name, value), value).toBe('');
-    expect(refusalOf(9, name, value), value).toContain('needs level 10');
+    expect(rejectionOf(10, name, value), value).toBe('');
+    expect(rejectionOf(9, name, value), value).toContain('needs level 10');
   }
-  for (const value of invalid) expect(refusalOf(10, name, value), value).toContain('is not valid');
-  expect(refusalOf(9, name, undefined)).toBe('');
+  for (const value of invalid) expect(rejectionOf(10, name, value), value).toContain('is not valid');
+  expect(rejectionOf(9, name, undefined)).toBe('');
 });
 
 test.each([
@@ -37,6 +37,6 @@ test.each([
   ['errors.deadletterqueue.topic.name', '', /^$/],
   ['errors.deadletterqueue.topic.name', 'dlq jobs', /not allowed/],
   ['errors.deadletterqueue.topic.name', '__jobs', /begins with "__"/],
-])('group configs: %s=%s at level 6 is answered with %s', (name, value, answer) => {
-  expect(refusalOf(6, name, value)).toMatch(answer);
+])('group configs: %s=%s at level 6 is answered with %s', (name, value, response) => {
+  expect(rejectionOf(6, name, value)).toMatch(response);
 });

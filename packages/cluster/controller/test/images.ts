@@ -53,13 +53,13 @@ export function cluster(count = 3): ClusterImage {
   );
 }
 
-/** Returns the error with which the decision was refused. */
-export function refused(decide: () => unknown): RequestError {
+/** Returns the error with which the decision was rejected. */
+export function rejected(decide: () => unknown): RequestError {
   try {
     decide();
   } catch (error) {
     if (error instanceof RequestError) return error;
     throw error;
   }
-  throw new Error('it should have been refused');
+  throw new Error('it should have been rejected');
 }

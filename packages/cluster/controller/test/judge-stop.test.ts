@@ -153,7 +153,7 @@ describe('may stop', () => {
     );
   });
 
-  test('an answer names 20 partitions and counts the rest', () => {
+  test('a response names 20 partitions and counts the rest', () => {
     const image = imageOf({ replicas: [1, 2, 3], isr: [1, 2], partitions: 500 });
     const { reasons } = judgeStop({ nodeId: 1, image, voters: [], reserved: new Set() });
     expect(reasons).toHaveLength(21);

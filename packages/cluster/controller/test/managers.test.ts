@@ -9,7 +9,7 @@ import { allocateProducerIds } from '../src/managers/producer-ids.ts';
 import { alterPartition, balanceLeaders, electLeaders, reportReplicas } from '../src/managers/replication.ts';
 import { createPartitions, createTopics, deleteTopics } from '../src/managers/topics.ts';
 import type { VoterFeatures } from '../src/quorum-node.ts';
-import { apply, cluster, context, refused, registration, state } from './images.ts';
+import { apply, cluster, context, registration, rejected, state } from './images.ts';
 
 function newTopic(name: string, fields: Partial<NewTopic> = {}): NewTopic {
   return { name, partitions: 3, replicationFactor: 3, assignments: [], configs: new Map(), ...fields };
@@ -74,7 +74,7 @@ describe('create topics', () => {
       'INVALID_REPLICA_ASSIGNMENT',
       /not registered/,
     ],
-  ] as const)('%o is refused, and the other topics of the request are created', (fields, code, message) => {
+  ] as const)('%o is rejected, and the other topics of the request are created', (fields, code, message) => {
     const image = withTopic(withTopic(cluster(), 'taken', [[1]]), 'ta.ken', [[1]]);
     const topics = [newTopic('new', fields), newTopic('fine')];
     const decision = createTopics(image, { topics, validateOnly: false }, context());
@@ -84,7 +84,7 @@ describe('create topics', () => {
     expect(topicByName(apply(image, decision.records), 'fine')).toBeDefined();
   });
 
-  test('names that collide within one request are refused', () => {
+  test('names that collide within one request are rejected', () => {
     const topics = ['a', 'b.c', 'b_c', 'a.d'].map((name) => newTopic(name));
     const decision = createTopics(cluster(), { topics, validateOnly: false }, context());
     const outcomes = decision.respond(1).topics.map(({ outcome }) => outcome);
@@ -239,8 +239,8 @@ describe('broker registration', () => {
       'DUPLICATE_BROKER_REGISTRATION',
       /another node\.id/,
     ],
-  ] as const)('refused: %s', (_story, sent, code, message) => {
-    const error = refused(() => registerBroker(cluster(), sent));
+  ] as const)('rejected: %s', (_story, sent, code, message) => {
+    const error = rejected(() => registerBroker(cluster(), sent));
     expect(error.code).toBe(code);
     expect(error.message).toMatch(message);
   });
@@ -314,10 +314,10 @@ describe('broker state', () => {
 
   test('a fenced broker can be unregistered, and leaves all ISRs and ELRs', () => {
     const image = withTopic(cluster(), 'prices', [[1]]);
-    expect(refused(() => unregisterBroker(image, { brokerId: 1, onlyIfEmpty: false })).message).toMatch(
+    expect(rejected(() => unregisterBroker(image, { brokerId: 1, onlyIfEmpty: false })).message).toMatch(
       /Stop it first/,
     );
-    expect(refused(() => unregisterBroker(image, { brokerId: 9, onlyIfEmpty: false })).code).toBe(
+    expect(rejected(() => unregisterBroker(image, { brokerId: 9, onlyIfEmpty: false })).code).toBe(
       'BROKER_ID_NOT_REGISTERED',
     );
     const fenced = apply(image, fenceBroker(image, 1));
@@ -364,11 +364,11 @@ describe('ISR change', () => {
     expect(decision.respond(5).partitions).toEqual([{ errorCode: 0, partitionEpoch: 0, isr: [1, 2, 3] }]);
   });
 
-  test('a request with an earlier broker epoch is refused', () => {
-    expect(refused(() => alterPartition(image, { brokerId: 1, brokerEpoch: 0, partitions: [] })).code).toBe(
+  test('a request with an earlier broker epoch is rejected', () => {
+    expect(rejected(() => alterPartition(image, { brokerId: 1, brokerEpoch: 0, partitions: [] })).code).toBe(
       'STALE_BROKER_EPOCH',
     );
-    expect(refused(() => alterPartition(image, { brokerId: 9, brokerEpoch: 0, partitions: [] })).code).toBe(
+    expect(rejected(() => alterPartition(image, { brokerId: 9, brokerEpoch: 0, partitions: [] })).code).toBe(
       'BROKER_ID_NOT_REGISTERED',
     );
   });
@@ -399,7 +399,7 @@ test('replica report: a damaged replica leaves the ISR, and a leader loses leade
   };
   const after = apply(image, reportReplicas(image, sent).records);
   expect(partitionOf(after, topicId, 0)).toMatchObject({ isr: [2, 3], leader: 2, leaderEpoch: 1 });
-  expect(refused(() => reportReplicas(image, { ...sent, brokerEpoch: 0 })).code).toBe('STALE_BROKER_EPOCH');
+  expect(rejected(() => reportReplicas(image, { ...sent, brokerEpoch: 0 })).code).toBe('STALE_BROKER_EPOCH');
 });
 
 describe('leader election', () => {
@@ -618,7 +618,7 @@ describe('configs', () => {
     expect(records).toMatchObject([{ record: { value: { name: 'retention.ms', value: '199999' } } }]);
   });
 
-  test('append to a config that is not a list is refused', () => {
+  test('append to a config that is not a list is rejected', () => {
     const changes = [change('topic', 'prices', 'retention.ms', '1', 'append')];
     const { respond } = alterConfigs(image, { changes, resources: [], validateOnly: false });
     expect(codes(respond(1).outcomes)).toEqual(['INVALID_CONFIG']);
@@ -633,7 +633,7 @@ describe('configs', () => {
   });
 
   test('initial configs are checked before the cluster is founded', () => {
-    expect(refused(() => checkInitialConfigs(new Map([['num.partitions', '0']]))).code).toBe('INVALID_CONFIG');
+    expect(rejected(() => checkInitialConfigs(new Map([['num.partitions', '0']]))).code).toBe('INVALID_CONFIG');
     const [, , config, ...more] = foundCluster('moldau', new Map([['num.partitions', '3']]));
     expect(more).toEqual([]);
     const value = { resourceType: 'founding', resourceName: '', name: 'num.partitions', value: '3' };
@@ -660,10 +660,10 @@ test('feature levels: a level rises when all nodes support it, and never falls',
   const asked = (validateOnly: boolean): number =>
     updateFeatures(everybody, { name: 'metadata.version', level: 2, validateOnly }, levels(2, 2, 2)).records.length;
   expect([asked(false), asked(true)]).toEqual([1, 0]);
-  expect(refused(() => update(2, 2, 1, 2)).message).toMatch(/Controller 12 does not support .* Upgrade it first/);
-  expect(refused(() => update(2, 2, 2, undefined)).message).toMatch(/Controller 13 does not answer/);
-  expect(refused(() => update(2, 2, 2, 2)).message).toMatch(/Broker 1 does not support/);
-  expect(refused(() => update(0, 1, 1, 1)).code).toBe('INVALID_UPDATE_VERSION');
+  expect(rejected(() => update(2, 2, 1, 2)).message).toMatch(/Controller 12 does not support .* Upgrade it first/);
+  expect(rejected(() => update(2, 2, 2, undefined)).message).toMatch(/Controller 13 does not answer/);
+  expect(rejected(() => update(2, 2, 2, 2)).message).toMatch(/Broker 1 does not support/);
+  expect(rejected(() => update(0, 1, 1, 1)).code).toBe('INVALID_UPDATE_VERSION');
 });
 
 test('feature levels: with level 6 of metadata.version, existing internal topics become compacted', () => {

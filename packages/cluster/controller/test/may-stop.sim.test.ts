@@ -49,17 +49,17 @@ class Cluster {
 }
 
 const LIMITS = { timeoutMs: 5000 };
-const reasonsOf = async (answer: Promise<MayStopResponse>): Promise<string> => (await answer).reasons.join();
+const reasonsOf = async (response: Promise<MayStopResponse>): Promise<string> => (await response).reasons.join();
 
 describe('stop reservations', () => {
   test.each([1, 2, 3])('of nodes that ask at once, one broker and one controller get a yes (seed %i)', async (seed) => {
     const cluster = await new Cluster(seed).start();
-    const answers = await cluster.world.settle(Promise.all([1, 2, 3, 11, 12, 13].map((id) => cluster.send(id))));
-    expect(answers.slice(0, 3).filter(({ allowed }) => allowed)).toHaveLength(1);
-    expect(answers.slice(3).filter(({ allowed }) => allowed)).toHaveLength(1);
+    const responses = await cluster.world.settle(Promise.all([1, 2, 3, 11, 12, 13].map((id) => cluster.send(id))));
+    expect(responses.slice(0, 3).filter(({ allowed }) => allowed)).toHaveLength(1);
+    expect(responses.slice(3).filter(({ allowed }) => allowed)).toHaveLength(1);
   });
 
-  test('a question without a reservation holds up nobody, and a repeated one gets the same answer', async () => {
+  test('a question without a reservation holds up nobody, and a repeated one gets the same response', async () => {
     const cluster = await new Cluster(4).start();
     expect(await cluster.ask(1, true)).toMatchObject({ allowed: true, reservedMs: 0 });
     const yes = { allowed: true, reasons: [], warnings: [], reservedMs: stopReservationMs };

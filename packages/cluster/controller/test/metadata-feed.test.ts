@@ -184,7 +184,7 @@ describe('metadata feed', () => {
     expect(follower.received).toHaveLength(2);
   });
 
-  test('a follower from another cluster is refused', () => {
+  test('a follower from another cluster is rejected', () => {
     expect(follow(new Source(), { clusterId: 'other' }).follower.closed?.message).toMatch(/belongs to cluster other/);
   });
 });

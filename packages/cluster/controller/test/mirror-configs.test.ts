@@ -18,7 +18,7 @@ function createCopy(image: ClusterImage, name: string): ReturnType<typeof create
 test.each([
   [7, 't', 'level 8'],
   [8, '__consumer_offsets', 'internal state'],
-])('mirror configs: are refused at level %i for topic %s', (level, name, reason) => {
+])('mirror configs: are rejected at level %i for topic %s', (level, name, reason) => {
   const { records, respond } = createCopy(atLevel(level), name);
   expect(records).toEqual([]);
   expect(respond(0).topics[0]?.outcome?.message).toContain(reason);

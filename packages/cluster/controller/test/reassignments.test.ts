@@ -6,7 +6,7 @@ import { fenceBroker } from '../src/managers/brokers.ts';
 import { alterPartitionReassignments } from '../src/managers/reassignments.ts';
 import { alterPartition, countPartitions } from '../src/managers/replication.ts';
 import { createPartitions, createTopics } from '../src/managers/topics.ts';
-import { apply, cluster, context, refused } from './images.ts';
+import { apply, cluster, context, rejected } from './images.ts';
 
 function withTopic(assignments: readonly (readonly number[])[], brokers = 5): ClusterImage {
   const image = cluster(brokers);
@@ -66,7 +66,7 @@ describe('reassignment', () => {
     expect(decide(withTopic([[1, 2, 3]]), [reassignment], allow).codes).toEqual([code]);
   });
 
-  test('a refused partition does not affect the others in the request', () => {
+  test('a rejected partition does not affect the others in the request', () => {
     const image = withTopic([
       [1, 2, 3],
       [2, 3, 4],
@@ -115,7 +115,7 @@ describe('reassignment', () => {
     expect(partitionOf(apply(moving, records), 1).replicas).toHaveLength(2);
   });
 
-  test('a request with more replicas than one batch can hold is refused', () => {
+  test('a request with more replicas than one batch can hold is rejected', () => {
     const image = withTopic(
       Array.from({ length: 5_000 }, () => [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]),
       22,
@@ -123,6 +123,6 @@ describe('reassignment', () => {
     const target = Array.from({ length: 11 }, (_, index) => index + 12);
     const reassignments = Array.from({ length: 5_000 }, (_, partition) => move(partition, target));
     const request = { reassignments, allowReplicationFactorChange: true };
-    expect(refused(() => alterPartitionReassignments(image, request, context())).code).toBe('INVALID_REQUEST');
+    expect(rejected(() => alterPartitionReassignments(image, request, context())).code).toBe('INVALID_REQUEST');
   });
 });

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { alterConfigs } from '../src/managers/configs.ts';
 import { apply, cluster } from './images.ts';
 
-/** Sets the config. Returns the offsets that it then names in partition 1 of the offsets topic, or the refusal. */
+/** Sets the config. Returns the offsets that it then names in partition 1 of the offsets topic, or the rejection. */
 function skipped(level: number, value: string): readonly number[] | string | undefined {
   const image = apply(cluster(), [{ record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level } } }]);
   const resources = [AlteredResource.create({ resourceType: 'cluster' })];
@@ -25,6 +25,6 @@ test.each([
   [10, 'orders:1:7', 'topic:partition:offset'],
   [10, '__consumer_offsets:7', 'topic:partition:offset'],
   [10, '__consumer_offsets:1:-7', 'topic:partition:offset'],
-])('skipped records: at level %i, %s is refused', (level, value, reason) => {
+])('skipped records: at level %i, %s is rejected', (level, value, reason) => {
   expect(skipped(level, value)).toContain(reason);
 });

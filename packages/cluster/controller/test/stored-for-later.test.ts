@@ -13,7 +13,7 @@ import { Scheduler, SimProcess, SimRandom, SimTimers, simCrypto } from '@moldau/
 import { describe, expect, test } from 'vitest';
 import { alterClientQuotas } from '../src/managers/client-quotas.ts';
 import { alterScramCredentials } from '../src/managers/scram-credentials.ts';
-import { apply, cluster, refused } from './images.ts';
+import { apply, cluster, rejected } from './images.ts';
 
 const random = new SimRandom('hashes');
 const hashes = simCrypto(new SimTimers(new SimProcess(new Scheduler(random), { name: 'p' }).start(), random));
@@ -97,7 +97,7 @@ describe('client quotas', () => {
     expect(removed.image.quotas.size).toBe(0);
   });
 
-  test('the quotas of one entity are applied together, and an entity named twice is refused', () => {
+  test('the quotas of one entity are applied together, and an entity named twice is rejected', () => {
     const { codes, image } = alter(cluster(), [
       alteration({ user: 'a' }, { producer_byte_rate: 1, consumer_byte_rate: -1 }),
       alteration({ user: 'b' }, { producer_byte_rate: 1 }),
@@ -116,7 +116,7 @@ describe('client quotas', () => {
     const many = Array.from({ length: 1001 }, (_, index) =>
       alteration({ user: `${index}` }, { producer_byte_rate: 1 }),
     );
-    expect(refused(() => alter(cluster(), many)).code).toBe('INVALID_REQUEST');
+    expect(rejected(() => alter(cluster(), many)).code).toBe('INVALID_REQUEST');
     let image = cluster();
     for (let round = 0; round < 10; round++) {
       const users = Array.from({ length: 1000 }, (_, index) => `${round}-${index}`);
@@ -190,7 +190,7 @@ describe('SCRAM credentials', () => {
 
   test('a request alters a limited number of credentials', () => {
     const upsertions = Array.from({ length: 101 }, (_, index) => upsertion(`${index}`));
-    expect(refused(() => alter(cluster(), { upsertions })).code).toBe('INVALID_REQUEST');
+    expect(rejected(() => alter(cluster(), { upsertions })).code).toBe('INVALID_REQUEST');
   });
 
   test('the stored keys verify a login, and a deletion removes them', () => {

@@ -11,7 +11,7 @@ import { apply, cluster, context, registration } from './images.ts';
 
 const FEATURES = [{ name: 'metadata.version', minLevel: 1, maxLevel: 8 }];
 
-/** A cluster with one topic `t`. Requests return `ok`, or the code and message of their refusal. */
+/** A cluster with one topic `t`. Requests return `ok`, or the code and message of their rejection. */
 class Zoned {
   image: ClusterImage;
   #runs = 0;
@@ -122,7 +122,7 @@ describe('zones: placement', () => {
   });
 });
 
-describe('zones: refusals', () => {
+describe('zones: rejections', () => {
   test('the config needs level 8', () => {
     const zoned = new Zoned('abc', 7);
     expect(zoned.create([1, 2, 3], 2)).toMatch(/^INVALID_CONFIG: .*level 8/);

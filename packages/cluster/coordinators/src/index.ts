@@ -16,12 +16,12 @@ export {
 export type { GroupProgress } from './groups/group-progress.ts';
 export { GROUP_SETTINGS_DEFAULT, type GroupSettings } from './groups/group-settings.ts';
 export {
-  type JoinAnswer,
+  type JoinResponse,
   type MemberIdentity,
   NO_BYTES,
-  refusedJoin,
-  refusedSync,
-  type SyncAnswer,
+  rejectedJoin,
+  rejectedSync,
+  type SyncResponse,
 } from './groups/group-types.ts';
 export type { DescribedMember, ModernDescription } from './groups/modern/modern-description.ts';
 export type { ModernHeartbeat } from './groups/modern/modern-group.ts';
@@ -64,7 +64,7 @@ export {
 } from './transactions/transaction.ts';
 export {
   type NamedPartition,
-  type ProducerAnswer,
+  type ProducerResponse,
   TransactionCoordinator,
   type TransactionFilter,
 } from './transactions/transaction-coordinator.ts';

@@ -1,7 +1,7 @@
 import { present, utf8Decode } from '@moldau/base';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { JoinAnswer } from '../src/groups/group-types.ts';
+import type { JoinResponse } from '../src/groups/group-types.ts';
 import { GroupDriver } from './support/group-driver.ts';
 
 const PARTITIONS = 6;
@@ -14,7 +14,7 @@ interface Client {
   generation: number;
   join: number | undefined;
   sync: number | undefined;
-  answer: JoinAnswer | undefined;
+  response: JoinResponse | undefined;
   version: number;
 }
 
@@ -47,7 +47,7 @@ class Model {
     generation: -1,
     join: undefined,
     sync: undefined,
-    answer: undefined,
+    response: undefined,
     version: 0,
   }));
   /** The owner of each partition by generation. */
@@ -86,11 +86,11 @@ class Model {
 
   #client(kind: 'join' | 'sync' | 'beat' | 'leave' | 'restart' | 'change', client: Client): void {
     const { driver } = this;
-    const { memberId, instanceId, generation, answer } = client;
+    const { memberId, instanceId, generation, response } = client;
     if (kind === 'restart') {
       client.memberId = '';
       client.generation = -1;
-      client.answer = undefined;
+      client.response = undefined;
       client.join = undefined;
       client.sync = undefined;
     } else if (kind === 'change') {
@@ -105,9 +105,9 @@ class Model {
       else if (error !== undefined) this.#client('restart', client);
     } else if (kind === 'join' && client.join === undefined && generation < 0) {
       client.join = driver.join({ memberId, instanceId, tells: `${client.version}`, canRetryWithId: true });
-    } else if (kind === 'sync' && answer !== undefined && client.sync === undefined) {
+    } else if (kind === 'sync' && response !== undefined && client.sync === undefined) {
       const more = instanceId === null ? {} : { instanceId };
-      client.sync = driver.sync(memberId, answer.generation, assignment(answer), more);
+      client.sync = driver.sync(memberId, response.generation, assignment(response), more);
     }
   }
 
@@ -116,7 +116,7 @@ class Model {
       const joined = client.join === undefined ? undefined : this.driver.joins.get(client.join);
       if (joined !== undefined) {
         client.join = undefined;
-        client.answer = joined.error === undefined ? joined : undefined;
+        client.response = joined.error === undefined ? joined : undefined;
         client.generation = joined.error === undefined ? joined.generation : -1;
         const isOut = joined.error === 'UNKNOWN_MEMBER_ID' || joined.error === 'FENCED_INSTANCE_ID';
         client.memberId = isOut ? '' : joined.memberId;
@@ -127,7 +127,7 @@ class Model {
       if (synced.error === undefined) this.#owns(client, utf8Decode(synced.assignment));
       else client.generation = -1;
       if (synced.error === 'UNKNOWN_MEMBER_ID' || synced.error === 'FENCED_INSTANCE_ID') client.memberId = '';
-      client.answer = undefined;
+      client.response = undefined;
     }
   }
 
@@ -135,7 +135,7 @@ class Model {
   #owns(client: Client, partitions: string): void {
     const owner = client.instanceId ?? client.memberId;
     for (const partition of partitions.startsWith('[') ? (JSON.parse(partitions) as number[]) : []) {
-      const key = `${client.answer?.generation ?? client.generation}:${partition}`;
+      const key = `${client.response?.generation ?? client.generation}:${partition}`;
       expect(this.owners.get(key) ?? owner).toBe(owner);
       this.owners.set(key, owner);
     }
@@ -171,14 +171,14 @@ class Model {
     }
   }
 
-  /** Number of requests without an answer. */
+  /** Number of requests without a response. */
   unanswered(): number {
     return this.drivers.reduce((sum, { tickets, joins, syncs }) => sum + tickets.size - joins.size - syncs.size, 0);
   }
 }
 
 /** Range assignment over the members in order. */
-function assignment({ leader, memberId, members }: JoinAnswer): Record<string, string> {
+function assignment({ leader, memberId, members }: JoinResponse): Record<string, string> {
   if (leader !== memberId || members.length === 0) return {};
   const share = Math.ceil(PARTITIONS / members.length);
   const all = Array.from({ length: PARTITIONS }, (_, index) => index);

@@ -17,11 +17,11 @@ test('group: the first member waits for others and becomes the leader', () => {
   driver.pass(1500);
   expect(driver.joins.size).toBe(0);
   driver.pass(3000);
-  const answer = driver.joined(first);
-  expect(answer).toMatchObject({ error: undefined, generation: 1, protocol: 'range', protocolType: 'consumer' });
-  expect(answer.leader).toBe(answer.memberId);
-  expect(answer.members.map(({ metadata }) => utf8Decode(metadata))).toEqual(['a', 'b']);
-  expect(driver.joined(second)).toMatchObject({ generation: 1, leader: answer.memberId, members: [] });
+  const response = driver.joined(first);
+  expect(response).toMatchObject({ error: undefined, generation: 1, protocol: 'range', protocolType: 'consumer' });
+  expect(response.leader).toBe(response.memberId);
+  expect(response.members.map(({ metadata }) => utf8Decode(metadata))).toEqual(['a', 'b']);
+  expect(driver.joined(second)).toMatchObject({ generation: 1, leader: response.memberId, members: [] });
 });
 
 test('group: new members delay the first rebalance by at most the rebalance timeout', () => {
@@ -138,13 +138,13 @@ test.each([
   { name: 'another protocol type', member: { protocolType: 'connect' } },
   { name: 'no common protocol', member: { protocols: ['sticky'] } },
   { name: 'no protocol', member: { protocols: [] } },
-])('group: a join is refused, $name', ({ member }) => {
+])('group: a join is rejected, $name', ({ member }) => {
   const driver = new GroupDriver();
   driver.stable({});
   expect(driver.joined(driver.join(member)).error).toBe('INCONSISTENT_GROUP_PROTOCOL');
 });
 
-test('group: a sync with another protocol than the selected one is refused', () => {
+test('group: a sync with another protocol than the selected one is rejected', () => {
   const { driver, follower } = two();
   expect(driver.synced(driver.sync(follower, 1, {}, { protocol: 'sticky' })).error).toBe('INCONSISTENT_GROUP_PROTOCOL');
   expect(driver.synced(driver.sync(follower, 1, {}, { protocolType: 'x' })).error).toBe('INCONSISTENT_GROUP_PROTOCOL');
@@ -158,9 +158,9 @@ test('group: a member is removed when its session ends, and the others join agai
   expect(driver.heartbeat(follower, 1)).toBeUndefined();
   driver.pass(1000);
   expect(driver.heartbeat(follower, 1)).toBe('REBALANCE_IN_PROGRESS');
-  const answer = driver.joined(driver.join({ memberId: follower }));
-  expect(answer).toMatchObject({ generation: 2, leader: follower });
-  expect(answer.members).toHaveLength(1);
+  const response = driver.joined(driver.join({ memberId: follower }));
+  expect(response).toMatchObject({ generation: 2, leader: follower });
+  expect(response.members).toHaveLength(1);
   expect(driver.heartbeat(leader, 1)).toBe('UNKNOWN_MEMBER_ID');
 });
 
@@ -206,9 +206,9 @@ test('group: many simultaneous joins result in one generation', () => {
   const tickets = Array.from({ length: 100 }, () => driver.join());
   driver.pass(3000);
   driver.pass(3000);
-  const answers = tickets.map((ticket) => driver.joined(ticket));
-  expect(new Set(answers.map(({ generation }) => generation))).toEqual(new Set([1]));
-  expect(answers[0]?.members).toHaveLength(100);
+  const responses = tickets.map((ticket) => driver.joined(ticket));
+  expect(new Set(responses.map(({ generation }) => generation))).toEqual(new Set([1]));
+  expect(responses[0]?.members).toHaveLength(100);
   expect(driver.joined(driver.join()).error).toBe('GROUP_MAX_SIZE_REACHED');
 });
 
@@ -227,7 +227,7 @@ test.each([
   { name: 'a future generation', member: 'follower', generation: 2, error: 'ILLEGAL_GENERATION' },
   { name: 'an unknown member', member: 'x', generation: 1, error: 'UNKNOWN_MEMBER_ID' },
   { name: 'no generation and no member id', member: '', generation: -1, error: 'UNKNOWN_MEMBER_ID' },
-])('offset commit: a commit with $name is refused', ({ member, generation, error }) => {
+])('offset commit: a commit with $name is rejected', ({ member, generation, error }) => {
   const { driver, follower } = two();
   expect(driver.commit(member === 'follower' ? follower : member, generation)).toBe(error);
 });
@@ -270,10 +270,10 @@ test('static member: a restart keeps its place without a rebalance', () => {
   const ticket = driver.join({ instanceId: 'b' });
   expect(driver.joins.has(ticket)).toBe(false);
   driver.replicate();
-  const answer = driver.joined(ticket);
-  expect(answer).toMatchObject({ error: undefined, generation: 1, leader: first?.memberId, skipAssignment: false });
-  expect(answer.memberId).not.toBe(second?.memberId);
-  const sync = driver.synced(driver.sync(answer.memberId, 1, {}, { instanceId: 'b' }));
+  const response = driver.joined(ticket);
+  expect(response).toMatchObject({ error: undefined, generation: 1, leader: first?.memberId, skipAssignment: false });
+  expect(response.memberId).not.toBe(second?.memberId);
+  const sync = driver.synced(driver.sync(response.memberId, 1, {}, { instanceId: 'b' }));
   expect(utf8Decode(sync.assignment)).toBe(`work of ${second?.memberId}`);
   expect(driver.heartbeat(second?.memberId ?? '', 1, 'b')).toBe('FENCED_INSTANCE_ID');
   expect(driver.commit(second?.memberId ?? '', 1, 'b')).toBe('FENCED_INSTANCE_ID');
@@ -291,11 +291,11 @@ test.each([
     const [first] = driver.stable({ instanceId: 'a' }, {});
     const ticket = driver.join({ instanceId: 'a', canSkipAssignment });
     driver.replicate();
-    const answer = driver.joined(ticket);
-    expect(answer.leader === answer.memberId).toBe(leads);
-    expect(answer.skipAssignment).toBe(leads);
-    expect(answer.members).toHaveLength(leads ? 2 : 0);
-    expect(answer.memberId).not.toBe(first?.memberId);
+    const response = driver.joined(ticket);
+    expect(response.leader === response.memberId).toBe(leads);
+    expect(response.skipAssignment).toBe(leads);
+    expect(response.members).toHaveLength(leads ? 2 : 0);
+    expect(response.memberId).not.toBe(first?.memberId);
   },
 );
 
@@ -367,13 +367,13 @@ test('group: the metadata of a member and of a group is limited', () => {
 
 test('group: it is restored as it was replicated', () => {
   const driver = new GroupDriver();
-  const answers = driver.stable({ tells: 'a' }, { instanceId: 's', tells: 'b' });
+  const responses = driver.stable({ tells: 'a' }, { instanceId: 's', tells: 'b' });
   const [snapshot] = driver.log;
   if (snapshot === undefined) throw new Error('an assignment was written');
   const after = new GroupDriver({}, snapshot);
   expect(after.group.snapshot()).toEqual(snapshot);
   expect(after.group.snapshot()).toEqual(driver.group.snapshot());
-  for (const { memberId } of answers) {
+  for (const { memberId } of responses) {
     const instanceId = memberId.startsWith('s') ? 's' : null;
     expect(after.heartbeat(memberId, 1, instanceId)).toBeUndefined();
   }

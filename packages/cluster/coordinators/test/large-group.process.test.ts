@@ -49,17 +49,17 @@ test('large group: members that join, leave and die do not stop the others', () 
     const member = members.get(memberId);
     if (member === undefined) return;
     const { epoch, owned, hasChanged } = member;
-    const answer = timed(times.heartbeat, () => group.beat({ memberId, epoch, owned: hasChanged ? owned : null }));
-    if (answer.error !== undefined) throw new Error(answer.message);
-    const now = answer.assignment ?? owned;
+    const response = timed(times.heartbeat, () => group.beat({ memberId, epoch, owned: hasChanged ? owned : null }));
+    if (response.error !== undefined) throw new Error(response.message);
+    const now = response.assignment ?? owned;
     revoked += Math.max(0, assignmentSize(owned) - assignmentSize(now));
-    members.set(memberId, { epoch: answer.epoch, owned: now, hasChanged: answer.assignment !== null });
+    members.set(memberId, { epoch: response.epoch, owned: now, hasChanged: response.assignment !== null });
   };
   const join = (memberId: string): void => {
     const request = { memberId, epoch: 0, topics: ['t'], rebalanceTimeoutMs: 60_000, owned: NO_PARTITIONS };
-    const answer = timed(times.join, () => group.beat(request));
-    if (answer.error !== undefined) throw new Error(answer.message);
-    members.set(memberId, { epoch: answer.epoch, owned: answer.assignment ?? NO_PARTITIONS, hasChanged: true });
+    const response = timed(times.join, () => group.beat(request));
+    if (response.error !== undefined) throw new Error(response.message);
+    members.set(memberId, { epoch: response.epoch, owned: response.assignment ?? NO_PARTITIONS, hasChanged: true });
   };
   const settle = (): void => {
     for (let round = 0; round < 12; round++) {

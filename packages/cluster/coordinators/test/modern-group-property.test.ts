@@ -2,12 +2,12 @@ import { present } from '@moldau/base';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Assignment, NO_PARTITIONS } from '../src/groups/modern/assignment.ts';
-import { type DriverAnswer, ModernDriver } from './support/modern-driver.ts';
+import { type DriverResponse, ModernDriver } from './support/modern-driver.ts';
 
 const CLIENTS = 5;
 const SESSION_MS = 45_000;
 
-/** A consumer that follows KIP-848. It is fenced by itself when it has had no answer for the time of its session. */
+/** A consumer that follows KIP-848. It is fenced by itself when it has had no response for the time of its session. */
 interface Client {
   readonly instanceId: string | null;
   memberId: string;
@@ -149,28 +149,28 @@ class Model {
       topics: isFull ? ['t', 'u'] : null,
       owned: hasOwned ? each.owned : null,
     };
-    driver.send(request, (answer) => {
-      if (outcome === 'nothing' && each.run === run) this.#answered(each, answer, sentMs);
+    driver.send(request, (response) => {
+      if (outcome === 'nothing' && each.run === run) this.#answered(each, response, sentMs);
     });
   }
 
-  #answered(each: Client, answer: DriverAnswer, sentMs: number): void {
+  #answered(each: Client, response: DriverResponse, sentMs: number): void {
     each.isWaiting = false;
-    if (answer.error !== undefined) {
+    if (response.error !== undefined) {
       // The previous run of a static member may still be in the group.
-      if (answer.error !== 'UNRELEASED_INSTANCE_ID') this.#lose(each);
+      if (response.error !== 'UNRELEASED_INSTANCE_ID') this.#lose(each);
       return;
     }
-    expect(answer.epoch).toBeGreaterThanOrEqual(each.epoch);
+    expect(response.epoch).toBeGreaterThanOrEqual(each.epoch);
     // With a new epoch, the member can no longer commit what it did before.
-    if (answer.epoch > each.epoch) {
+    if (response.epoch > each.epoch) {
       expect(this.driver.group.offsetFault(each.memberId, each.epoch)).toBeDefined();
     }
     each.answeredMs = sentMs;
-    each.epoch = answer.epoch;
+    each.epoch = response.epoch;
     each.isFull = false;
-    each.hasChanged = answer.assignment !== null;
-    if (answer.assignment !== null) each.owned = answer.assignment;
+    each.hasChanged = response.assignment !== null;
+    if (response.assignment !== null) each.owned = response.assignment;
   }
 
   #lose(each: Client): void {

@@ -38,7 +38,7 @@ test('heartbeats: one that changes nothing writes nothing', () => {
   expect(group.log.length).toBe(written);
 });
 
-test('heartbeats: refusals', () => {
+test('heartbeats: rejections', () => {
   const group = new ModernDriver({ t: 4 }, { settings: { consumerGroupSizeMax: 3 } });
   group.beat(join('a'));
   group.beat(join('s', { instanceId: 'i' }));
@@ -56,7 +56,7 @@ test('heartbeats: refusals', () => {
   expect(error({ memberId: 's', instanceId: 'other', epoch: 2 })).toBe('UNKNOWN_MEMBER_ID');
 });
 
-test('heartbeats: a lost answer is repeated', () => {
+test('heartbeats: a lost response is repeated', () => {
   const group = new ModernDriver({ t: 4 });
   group.send(join('a'), () => undefined);
   expect(group.beat(join('a'))).toMatchObject({ epoch: 1, assignment: of(0, 1, 2, 3) });

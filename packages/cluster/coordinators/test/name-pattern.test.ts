@@ -23,7 +23,7 @@ describe('name pattern', () => {
   });
 
   test.each(['(', ')', '[a', '*a', '\\', '(?=a)', '(a)\\1', 'a{3,2}', '[b-a]', '((a{99}){99}){99}', 'a'.repeat(1025)])(
-    'refuses /%s/',
+    'rejects /%s/',
     (pattern) => {
       expect(() => namePattern(pattern)).toThrow(PatternError);
     },

@@ -27,16 +27,16 @@ type Request =
       readonly committed: boolean;
     };
 
-/** A producer that follows the protocol. It repeats its requests until it gets an answer. */
+/** A producer that follows the protocol. It repeats its requests until it gets a response. */
 interface Producer {
   identity: ProducerIdentity | undefined;
   /** Number of its current transaction; 0 if none is open. */
   transaction: number;
-  /** The request without an answer. */
+  /** The request without a response. */
   open: Request | undefined;
 }
 
-/** `producer` does its next step; its answer may be lost. */
+/** `producer` does its next step; its response may be lost. */
 type Step =
   | { readonly kind: 'act'; readonly producer: number; readonly commits: boolean; readonly isLost: boolean }
   | { readonly kind: 'late'; readonly request: number }
@@ -130,7 +130,7 @@ class Model {
     return { kind: 'add', from: from.identity, transaction: from.transaction };
   }
 
-  /** A request arrives again, long after the producer has its answer. */
+  /** A request arrives again, long after the producer has its response. */
   #repeatLate(index: number): void {
     const request = this.#sent[index % Math.max(1, this.#sent.length)];
     if (request !== undefined) this.#serve(request, () => undefined);
@@ -141,15 +141,15 @@ class Model {
     from.open = { kind: 'initialize', current: recovers ? from.identity : undefined };
   }
 
-  #serve(request: Request, answer: (error: string | undefined, identity?: ProducerIdentity) => void): void {
+  #serve(request: Request, respond: (error: string | undefined, identity?: ProducerIdentity) => void): void {
     if (this.#pending !== undefined) {
-      answer('CONCURRENT_TRANSACTIONS');
+      respond('CONCURRENT_TRANSACTIONS');
       return;
     }
     let decision = this.#decide(request, this.#context());
     if (decision.kind === 'needs-producer-id') decision = this.#decide(request, this.#context(++this.#newProducerId));
-    if (decision.kind === 'refused') answer(decision.error);
-    else if (decision.kind === 'unchanged') answer(undefined, producerOf(present(this.#replicated, 'a known state')));
+    if (decision.kind === 'rejected') respond(decision.error);
+    else if (decision.kind === 'unchanged') respond(undefined, producerOf(present(this.#replicated, 'a known state')));
     else if (decision.kind === 'changed') {
       const { next, error } = decision;
       this.#write(next, () => {
@@ -157,7 +157,7 @@ class Model {
         if (request.kind === 'end' && next.partitions.size > 0) {
           expect(request.transaction, 'a request ends only its own transaction').toBe(this.#inLog);
         }
-        answer(error, producerOf(next));
+        respond(error, producerOf(next));
       });
     } else throw new Error('one new producer id is enough');
   }
@@ -200,7 +200,7 @@ class Model {
     this.#write(complete(transaction, this.#context()), () => undefined);
   }
 
-  /** The next coordinator reads the log. Nobody gets an answer to the open request. */
+  /** The next coordinator reads the log. Nobody gets a response to the open request. */
   #failover(kept: boolean): void {
     const pending = this.#pending;
     if (pending !== undefined && kept) this.#replicate();
@@ -230,7 +230,7 @@ function run(steps: readonly Step[]): Model {
   return model;
 }
 
-describe('transactions with lost answers, late requests, restarts and failovers', () => {
+describe('transactions with lost responses, late requests, restarts and failovers', () => {
   const steps = fc.array(step, { minLength: 100, maxLength: 300 });
 
   test('each transaction has the outcome that its producer was told', () => {

@@ -66,7 +66,7 @@ test('transaction records: a list that is null, as Kafka writes it in state Empt
   expect(decodeTransactionRecord(key, bytes.finish())?.value?.partitions).toEqual(new Map());
 });
 
-test('transaction records: unknown kinds are skipped, damaged values are refused', () => {
+test('transaction records: unknown kinds are skipped, damaged values are rejected', () => {
   const { key, value } = encodeTransactionRecord({ transactionalId: 'x', value: PREPARED });
   expect(decodeTransactionRecord(new ByteWriter().int16(1).finish(), value)).toBeUndefined();
   for (let length = 0; length < (value?.length ?? 0); length++) {

@@ -36,7 +36,7 @@ function inState(state: TransactionState, more: Partial<Transaction> = {}): Tran
 }
 
 function outcomeOf(decision: Decision): string {
-  if (decision.kind === 'refused') return decision.error;
+  if (decision.kind === 'rejected') return decision.error;
   if (decision.kind !== 'changed') return decision.kind;
   const { state, producerId, producerEpoch } = decision.next;
   return `${state} ${producerId}/${producerEpoch}`;
@@ -172,7 +172,7 @@ describe('transaction: partitions', () => {
     });
   });
 
-  test('known partitions change nothing, too many are refused, and so is an unknown producer', () => {
+  test('known partitions change nothing, too many are rejected, and so is an unknown producer', () => {
     expect(outcomeOf(add(inState('Ongoing'), [1]))).toBe('unchanged');
     expect(outcomeOf(add(inState('Ongoing'), [2, 3]))).toBe('TRANSACTION_ABORTABLE');
     expect(outcomeOf(add(inState('Ongoing'), [2], { producerId: 8, producerEpoch: 3 }))).toBe(

@@ -2,7 +2,7 @@ export { AgeClock } from './age-clock.ts';
 export type { CleanerLimits } from './directory/cleaner.ts';
 export type { LogDirectoryEvents, LogDirectoryPorts, LogObserver } from './directory/directory-core.ts';
 export { LogDirectory, type LogDirectoryOptions } from './directory/log-directory.ts';
-export { checkSetUp, DirectoryRefusedError } from './directory/meta.ts';
+export { checkSetUp, DirectoryRejectedError } from './directory/meta.ts';
 export type { DirectoryVerdict } from './directory/verdict.ts';
 export type { EpochEntry } from './epoch-history.ts';
 export type { Frame, FrameSequence } from './journal/frame.ts';
@@ -16,7 +16,7 @@ export {
   type LogConfig,
   type LogDirectoryConfig,
 } from './log-config.ts';
-export type { Refusal } from './partition/log-host.ts';
+export type { Rejection } from './partition/log-host.ts';
 export type { AppendResult, LogEpochs, ReadResult } from './partition/log-types.ts';
 export { PartitionLog } from './partition/partition-log.ts';
 export { NO_PRODUCERS, type ProducerDescription, type TransactionEnd } from './partition/producer-state.ts';

@@ -65,11 +65,11 @@ export interface LogDirectoryConfig {
   /** Size at which the journal starts a new file. A checkpoint trims whole files only. Default 16 MiB. */
   readonly journalFileBytesMax: number;
   /**
-   * Appends are refused while the batches that are not in segments yet use this much memory: the disk is too slow.
+   * Appends are rejected while the batches that are not in segments yet use this much memory: the disk is too slow.
    * Default 256 MiB.
    */
   readonly unwrittenBytesMax: number;
-  /** Appends are refused when they would leave less free space than this on the disk. Default 256 MiB. */
+  /** Appends are rejected when they would leave less free space than this on the disk. Default 256 MiB. */
   readonly freeBytesMin: number;
   /** Maximum number of open segments. Default 512. */
   readonly openSegmentsMax: number;

@@ -2,7 +2,7 @@ import { batchEndOffset, recordBatches, splitBatches } from '@moldau/records';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
-  DirectoryRefusedError,
+  DirectoryRejectedError,
   type DumpedBatch,
   dumpSegment,
   type LogDirectory,
@@ -281,7 +281,7 @@ describe('a damaged segment', () => {
     await expect(second).rejects.toMatchObject({ code: 'KAFKA_STORAGE_ERROR' });
     expect(world.damaged).toEqual([log]);
     expect((await world.settle(Promise.resolve(log.read(21, limits)))).nextOffset).toBeGreaterThan(21);
-    expect(log.appendAsLeader(recordBatches(batchOf(['no'])), 1)).toMatchObject({ kind: 'refused' });
+    expect(log.appendAsLeader(recordBatches(batchOf(['no'])), 1)).toMatchObject({ kind: 'rejected' });
     await world.pass(200);
     world.crash();
     const again = await world.open();
@@ -408,7 +408,7 @@ test('one flipped bit anywhere after a clean stop: every record is read unchange
     try {
       again = await world.open();
     } catch (error) {
-      expect(error).toBeInstanceOf(DirectoryRefusedError);
+      expect(error).toBeInstanceOf(DirectoryRejectedError);
       return;
     }
     for (const partition of [0, 1]) {
@@ -448,7 +448,8 @@ test('one failed disk operation: the directory is offline or unharmed, and no fl
       await world.pass(after / 3);
       world.disk.inject({ operation, code: 'EIO' });
       for (let round = 0; round < 30; round++) {
-        if (log.appendAsLeader(recordBatches(batchOf([`value-${round}`, 'x'.repeat(60)])), 1).kind === 'refused') break;
+        if (log.appendAsLeader(recordBatches(batchOf([`value-${round}`, 'x'.repeat(60)])), 1).kind === 'rejected')
+          break;
         await world.pass(5);
       }
       const flushedEnd = log.flushedEnd;

@@ -290,10 +290,10 @@ test('frame log: a log that is abandoned during a flush writes nothing more and 
   const first = log.flush();
   append(log, 'two');
   const second = log.flush();
-  const refused = expect(second).rejects.toMatchObject({ code: 'EOTHER' });
+  const rejected = expect(second).rejects.toMatchObject({ code: 'EOTHER' });
   await world.settle(log.abandon());
   await world.settle(first);
-  await refused;
+  await rejected;
   world.kill();
   expect((await world.openSound()).texts).toEqual(['1:one']);
 });

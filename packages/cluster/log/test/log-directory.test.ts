@@ -2,7 +2,7 @@ import { type DiskFile, type DiskLane, present } from '@moldau/base';
 import { recordBatches } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { TailCache } from '../src/directory/tail-cache.ts';
-import { DirectoryRefusedError, type LogDirectory, NO_PRODUCERS, type PartitionLog } from '../src/index.ts';
+import { DirectoryRejectedError, type LogDirectory, NO_PRODUCERS, type PartitionLog } from '../src/index.ts';
 import { appended, batchOf, LogWorld, PATH, readAll, SMALL, SMALL_LOG, TOPIC, watched } from './log-world.ts';
 
 const REPLICA = { topicId: TOPIC, partition: 0, incarnation: 1, config: SMALL_LOG };
@@ -22,16 +22,16 @@ describe('data directory', () => {
     expect([second.verdict, second.directoryId]).toEqual(['clean', first.directoryId]);
   });
 
-  test('the directory of another cluster or node is refused', async () => {
+  test('the directory of another cluster or node is rejected', async () => {
     const world = new LogWorld(1);
     await world.settle((await world.open()).close({ clean: true }));
     world.kill();
     await expect(world.open({ clusterId: 'DDDDDDDDDDDDDDDDDDDDDA' })).rejects.toThrow(/belongs to cluster CCCC/);
     world.kill();
-    await expect(world.open({ nodeId: 2 })).rejects.toThrow(DirectoryRefusedError);
+    await expect(world.open({ nodeId: 2 })).rejects.toThrow(DirectoryRejectedError);
   });
 
-  test('a directory in use is refused until its process has ended', async () => {
+  test('a directory in use is rejected until its process has ended', async () => {
     const world = new LogWorld(1);
     await world.open();
     const other = new (await import('@moldau/sim-host')).SimProcess(world.scheduler, { name: 'other' });
@@ -41,7 +41,7 @@ describe('data directory', () => {
     expect((await world.open()).verdict).toBe('crashed-intact');
   });
 
-  test('a directory with logs but without a meta file is refused', async () => {
+  test('a directory with logs but without a meta file is rejected', async () => {
     const world = new LogWorld(1);
     const directory = await world.open();
     await world.settle(directory.create(REPLICA));
@@ -146,30 +146,30 @@ describe('append', () => {
     expect(log.flushedEnd).toBe(1);
   });
 
-  test('is refused before the disk is full, and accepted again when there is space', async () => {
+  test('is rejected before the disk is full, and accepted again when there is space', async () => {
     const world = new LogWorld(3);
     world.config = { ...SMALL, freeBytesMin: 5_000 };
     world.disk.capacityBytes = 20_000;
     const directory = await world.open();
     const log = await world.settle(directory.create(REPLICA));
     log.beginEpoch(0);
-    let refused = false;
-    for (let round = 0; round < 100 && !refused; round++) {
+    let rejected = false;
+    for (let round = 0; round < 100 && !rejected; round++) {
       const result = log.appendAsLeader(recordBatches(batchOf(values(5, round))), 0);
-      refused = result.kind === 'refused';
-      if (result.kind === 'refused') expect(result).toMatchObject({ code: 'KAFKA_STORAGE_ERROR' });
+      rejected = result.kind === 'rejected';
+      if (result.kind === 'rejected') expect(result).toMatchObject({ code: 'KAFKA_STORAGE_ERROR' });
       await world.pass(150);
     }
-    expect([refused, directory.isOffline]).toEqual([true, false]);
+    expect([rejected, directory.isOffline]).toEqual([true, false]);
     world.disk.capacityBytes = Infinity;
-    expect(log.appendAsLeader(recordBatches(batchOf(['x'])), 0).kind).toBe('refused');
+    expect(log.appendAsLeader(recordBatches(batchOf(['x'])), 0).kind).toBe('rejected');
     await world.pass(200);
     expect(log.appendAsLeader(recordBatches(batchOf(['x'])), 0).kind).toBe('appended');
   });
 });
 
 describe('memory', () => {
-  test('includes the overhead of each append, so that many small appends are refused in time', async () => {
+  test('includes the overhead of each append, so that many small appends are rejected in time', async () => {
     const world = new LogWorld(3);
     world.config = { ...SMALL, checkpointBytes: 1_000_000, unwrittenBytesMax: 20_000 };
     const directory = await world.open();
@@ -385,7 +385,7 @@ describe('failed sync', () => {
     const next = await world.open();
     expect([next.verdict, next.damaged]).toEqual(['damaged', [log.name]]);
     next.get(TOPIC, 0)?.beginEpoch(1);
-    expect(next.get(TOPIC, 0)?.appendAsLeader(recordBatches(batchOf(['x'])), 1)).toMatchObject({ kind: 'refused' });
+    expect(next.get(TOPIC, 0)?.appendAsLeader(recordBatches(batchOf(['x'])), 1)).toMatchObject({ kind: 'rejected' });
   });
 });
 

@@ -27,14 +27,14 @@ function pushed(values: readonly string[], baseOffset: number, leaderEpoch: numb
 }
 
 describe('idempotent producer', () => {
-  test('a batch sent again gets its first offsets; other sequences are refused with the matching error', async () => {
+  test('a batch sent again gets its first offsets; other sequences are rejected with the matching error', async () => {
     const { log } = await opened(new LogWorld(1));
     const send = (baseSequence: number, producerEpoch = 0): unknown => {
       const result = log.appendAsLeader(
         recordBatches(batchOf(['a', 'b'], { producerId: 9, producerEpoch, baseSequence })),
         0,
       );
-      return result.kind === 'refused' ? result.code : [result.kind, result.baseOffset, result.endOffset];
+      return result.kind === 'rejected' ? result.code : [result.kind, result.baseOffset, result.endOffset];
     };
     expect(send(2)).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER');
     expect(send(0)).toEqual(['appended', 0, 2]);
@@ -186,7 +186,7 @@ test('producer snapshot: it covers only the batches below its offset', async () 
 });
 
 describe('follower', () => {
-  test('appends keep offsets, epochs and gaps; lower offsets and epochs are refused', async () => {
+  test('appends keep offsets, epochs and gaps; lower offsets and epochs are rejected', async () => {
     const { log } = await opened(new LogWorld(1));
     expect(log.appendAsFollower(recordBatches(pushed(['a', 'b'], 3, 1))).endOffset).toBe(5);
     expect(log.appendAsFollower(recordBatches(pushed(['c'], 9, 4))).endOffset).toBe(10);
@@ -434,13 +434,13 @@ test('search by timestamp: finds nothing below the start offset of the search', 
   ]);
 });
 
-test('append: a log without offsets left refuses records and still serves reads', async () => {
+test('append: a log without offsets left rejects records and still serves reads', async () => {
   const world = new LogWorld(1);
   const { log } = await opened(world);
   await world.settle(log.resetTo(Number.MAX_SAFE_INTEGER - 3, [{ epoch: 0, startOffset: 0 }], NO_PRODUCERS));
   appended(log, batchOf(['a', 'b']));
-  const refused = log.appendAsLeader(recordBatches(batchOf(['c', 'd'])), 0);
-  expect(refused).toMatchObject({ kind: 'refused', code: 'INVALID_RECORD' });
+  const rejected = log.appendAsLeader(recordBatches(batchOf(['c', 'd'])), 0);
+  expect(rejected).toMatchObject({ kind: 'rejected', code: 'INVALID_RECORD' });
   expect(appended(log, batchOf(['c']))).toBe(Number.MAX_SAFE_INTEGER);
   await world.pass(100);
   world.crash();

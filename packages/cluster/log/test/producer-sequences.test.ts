@@ -16,10 +16,10 @@ class Line {
     return { ...TEMPLATE, baseOffset: this.#endOffset, baseSequence, lastOffsetDelta: count - 1, recordCount: count };
   }
 
-  /** Returns the verdict, or the error code of a refusal. */
+  /** Returns the verdict, or the error code of a rejection. */
   verdict(header: BatchHeader): string {
     const verdict = this.state.check(header);
-    return verdict.kind === 'refused' ? verdict.code : verdict.kind;
+    return verdict.kind === 'rejected' ? verdict.code : verdict.kind;
   }
 
   /** Appends the producer's next batch. */
@@ -50,7 +50,7 @@ describe('sequences of a producer', () => {
     for (let batch = 0; batch < 6; batch++) line.append(2 ** 30);
   });
 
-  test('around the wrap a retry is a duplicate and a gap is refused, also after a restore', () => {
+  test('around the wrap a retry is a duplicate and a gap is rejected, also after a restore', () => {
     const step = fc.record({ count: fc.integer({ min: 1, max: 9 }), restores: fc.boolean() });
     const steps = fc.array(step, { minLength: 12, maxLength: 20 });
     const property = fc.property(fc.integer({ min: 1, max: 12 }), steps, (left, drawn) => {
@@ -79,7 +79,7 @@ describe('sequences of a producer', () => {
     }
   });
 
-  test('a retry from before the last 105 batches is refused', () => {
+  test('a retry from before the last 105 batches is rejected', () => {
     const line = new Line();
     for (let batch = 0; batch < 106; batch++) line.append(1);
     expect(line.verdict(line.header(1, 1))).toBe('duplicate');

@@ -119,7 +119,7 @@ test('checkpoint copy: replaces a damaged checkpoint after a loss of power at an
   expect(checkpoints).toBeGreaterThan(100);
 });
 
-test('checkpoint copy: a copy that an older version did not update is refused', async () => {
+test('checkpoint copy: a copy that an older version did not update is rejected', async () => {
   for (const trimmed of [false, true]) {
     const world = new LogWorld('outdated');
     const journalFileBytesMax = trimmed ? 500 : 1_000_000;

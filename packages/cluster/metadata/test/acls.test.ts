@@ -140,7 +140,7 @@ test.each<[Partial<Acl>, string]>([
   [{ resourceType: 'cluster' }, 'kafka-cluster'],
   [{ principal: 'ann' }, 'User:name'],
   [{ host: '10.0.0.0/8' }, 'IP address'],
-])('ACLs: invalid one %# is refused', (fields, message) => {
+])('ACLs: invalid one %# is rejected', (fields, message) => {
   expect(aclProblem({ ...ACL, ...fields })).toContain(message);
 });
 

@@ -335,7 +335,7 @@ describe('ISR proposal', () => {
     ['an ISR that names a broker twice', { isr: members([1, 1], [1, 1]) }, 1, 'INVALID_REQUEST'],
     ['a member with an earlier broker epoch', { isr: members([1, 1], [2, 0]) }, 1, 'INELIGIBLE_REPLICA'],
     ['a member without a broker epoch', { isr: members([1, 1], [2, -1]) }, 1, 'INELIGIBLE_REPLICA'],
-  ] as const)('refused: %s', (_story, fields, sender, error) => {
+  ] as const)('rejected: %s', (_story, fields, sender, error) => {
     expect(judgeAlterPartition(image, sender, { ...item, ...fields })).toEqual({ ok: false, error });
   });
 
@@ -348,7 +348,7 @@ describe('ISR proposal', () => {
   test.each([
     ['fenced', true, false],
     ['shutting down', false, true],
-  ])('refused: a member that is %s', (_story, fenced, shuttingDown) => {
+  ])('rejected: a member that is %s', (_story, fenced, shuttingDown) => {
     const changedImage = apply(image, record.state(image, 3, fenced, shuttingDown));
     expect(judgeAlterPartition(changedImage, 1, item)).toEqual({ ok: false, error: 'INELIGIBLE_REPLICA' });
   });

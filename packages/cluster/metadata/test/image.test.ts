@@ -144,7 +144,7 @@ describe('cluster image', () => {
     expect(image.topics.get('T2')).toBe(before.topics.get('T2'));
   });
 
-  test('records and formats of later versions are refused, with what to do', () => {
+  test('records and formats of later versions are rejected, with what to do', () => {
     expect(() => apply(EMPTY_IMAGE, { record: undefined })).toThrow(MetadataError);
     expect(() =>
       apply(EMPTY_IMAGE, { record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 99 } } }),

@@ -65,7 +65,7 @@ describe('replicas that must leave their brokers', () => {
       ],
     ],
     [
-      'get no answer when there are too few brokers',
+      'get no response when there are too few brokers',
       {
         leaving: new Set([1]),
         targets: new Set([2, 3]),

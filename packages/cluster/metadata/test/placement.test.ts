@@ -119,7 +119,7 @@ describe('explicit assignment', () => {
     else expect(found).toMatch(problem);
   });
 
-  test('an assignment to fenced brokers only is refused', () => {
+  test('an assignment to fenced brokers only is rejected', () => {
     expect(
       assignmentProblem([{ partition: 0, brokerIds: [3] }], { ...options, firstPartition: 0, replicationFactor: 1 }),
     ).toMatch(/fenced/);

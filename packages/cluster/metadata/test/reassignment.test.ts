@@ -144,7 +144,7 @@ const ROWS: readonly Row[] = [
     after: [[2, 1], [], [], [1, 2], 1],
   },
   {
-    story: 'cancelling is refused while too few original replicas are in sync',
+    story: 'cancelling is rejected while too few original replicas are in sync',
     replicas: [1, 2],
     isr: [1],
     steps: [{ to: [3, 4] }, { isr: [1, 3] }, { to: 'cancel' }],
@@ -160,7 +160,7 @@ const ROWS: readonly Row[] = [
     after: [[1, 2], [], [], [1], 1],
   },
   {
-    story: 'cancelling without a reassignment is refused',
+    story: 'cancelling without a reassignment is rejected',
     replicas: [1, 2],
     steps: [{ to: 'cancel' }],
     after: [[1, 2], [], [], [1, 2], 1],

@@ -28,14 +28,14 @@ const joined = (partitions: number[], topic = 't'): Happening => {
 };
 const rebalanced = (groupId: string): Happening => ({ ...FENCED, kind: 'group-rebalanced', groupId });
 
-test('time line: 10,000 partitions that join one by one make ten events', () => {
+test('timeline: 10,000 partitions that join one by one make ten events', () => {
   const node = new Node('b1');
   for (let partition = 0; partition < 10_000; partition += 10)
     node.timeline.extend(joined(Array.from({ length: 10 }, (_, index) => partition + index)));
   expect(node.events().map(({ partitionCount }) => partitionCount)).toEqual(Array(10).fill(1_000));
 });
 
-test('time line: a partition that changes twice, or much later, has two events', () => {
+test('timeline: a partition that changes twice, or much later, has two events', () => {
   const node = new Node('b1');
   node.timeline.extend(joined([0]));
   node.timeline.extend(joined([0]));
@@ -44,7 +44,7 @@ test('time line: a partition that changes twice, or much later, has two events',
   expect(node.events()).toHaveLength(3);
 });
 
-test('time line: a flood of one kind drops only the oldest of that kind, and every copy knows that', () => {
+test('timeline: a flood of one kind drops only the oldest of that kind, and every copy knows that', () => {
   const [node, other] = [new Node('b1'), new Node('b2')];
   node.timeline.record(FENCED);
   const partitions = Array.from({ length: 10_000 }, (_, index) => index);
@@ -63,13 +63,13 @@ test('time line: a flood of one kind drops only the oldest of that kind, and eve
   }
 });
 
-test('time line: the time from which it is complete is a safe integer, whatever a peer has dropped', () => {
+test('timeline: the time from which it is complete is a safe integer, whatever a peer has dropped', () => {
   const { timeline } = new Node('b1');
   timeline.merge({ events: [], dropped: [{ kind: 'broker-fenced', untilMs: Number.MAX_SAFE_INTEGER }] }, 'b2');
   expect(timeline.completeSinceMs([], undefined)).toBe(Number.MAX_SAFE_INTEGER);
 });
 
-test('time line: a group that rebalances all the time does not push out another', () => {
+test('timeline: a group that rebalances all the time does not push out another', () => {
   const node = new Node('b1');
   node.timeline.record(rebalanced('calm'));
   for (let count = 0; count < 3_000; count++) {
@@ -81,7 +81,7 @@ test('time line: a group that rebalances all the time does not push out another'
   expect(node.timeline.completeSinceMs([], 'noisy')).toBe(node.nowMs - 199);
 });
 
-test('time line: repetitions are one event until they pause, also in a copy', () => {
+test('timeline: repetitions are one event until they pause, also in a copy', () => {
   const [node, other] = [new Node('b1'), new Node('b2')];
   for (const timeMs of [0, 50_000, 100_000, 200_000]) {
     node.timeline.repeat({ ...FENCED, kind: 'client-throttled' }, { timeMs, lastTimeMs: timeMs + 1, count: 5 });
@@ -93,7 +93,7 @@ test('time line: repetitions are one event until they pause, also in a copy', ()
   ]);
 });
 
-test('time line: a copy with a cause replaces one without, in both orders', () => {
+test('timeline: a copy with a cause replaces one without, in both orders', () => {
   const [active, standby] = [new Node('c11'), new Node('c12')];
   active.timeline.derive(FENCED, { id: 'm7', timeMs: 5 });
   standby.timeline.derive({ ...FENCED, cause: '' }, { id: 'm7', timeMs: 5 });
@@ -102,13 +102,13 @@ test('time line: a copy with a cause replaces one without, in both orders', () =
   for (const node of [active, standby]) expect(node.events().map(({ cause }) => cause)).toEqual(['silent']);
 });
 
-test('time line: a long name in a cause is cut between characters', () => {
+test('timeline: a long name in a cause is cut between characters', () => {
   const node = new Node('b1');
   node.timeline.record({ ...FENCED, cause: `x${'😀'.repeat(10_000)}` });
   expect(node.events()[0]?.cause).toMatch(/^x(😀){200,250}\.\.\.$/u);
 });
 
-test('time line: after the clock is set back, changes and repetitions are new events', () => {
+test('timeline: after the clock is set back, changes and repetitions are new events', () => {
   const node = new Node('b1');
   for (const [partition, timeMs] of [1_000_000, 5_000].entries()) {
     node.nowMs = timeMs;

@@ -41,7 +41,7 @@ export interface RaftLimits {
   readonly inflightMessagesMax: number;
   readonly inflightBytesMax: number;
   /**
-   * Maximum of proposed and uncommitted bytes. The leader refuses proposals above it, which bounds its memory when it
+   * Maximum of proposed and uncommitted bytes. The leader rejects proposals above it, which bounds its memory when it
    * is cut off from its followers.
    */
   readonly uncommittedBytesMax: number;

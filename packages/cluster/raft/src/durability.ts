@@ -2,7 +2,7 @@ import { assert, type MetadataOffset } from '@moldau/base';
 import type { Output } from './output.ts';
 
 /**
- * Only the answers of one flush are withheld, so they are few. Beyond this limit the oldest is dropped, as a network
+ * Only the responses of one flush are withheld, so they are few. Beyond this limit the oldest is dropped, as a network
  * may drop it.
  */
 const WITHHELD_MAX = 1024;

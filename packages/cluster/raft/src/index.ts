@@ -5,6 +5,6 @@ export { ANY_DIRECTORY, type Replica, type ReplicaKey, replicaName } from './mem
 export { foundingEntry } from './membership/voter-history.ts';
 export { decodeVoters, encodeVoters } from './membership/voter-set-codec.ts';
 export * from './messages.ts';
-export type { MessageRejection, Output, Persist, Refusal, RoleName } from './output.ts';
+export type { MessageRejection, Output, Persist, Rejection, RoleName } from './output.ts';
 export { type FollowerStatus, Raft, type RaftStatus } from './raft.ts';
 export { type SnapshotMeta, sameSnapshot } from './snapshot/snapshot-meta.ts';

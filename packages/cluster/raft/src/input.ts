@@ -33,7 +33,7 @@ export type Input =
   | { readonly kind: 'addVoter'; readonly voter: Replica }
   | { readonly kind: 'removeVoter'; readonly voter: ReplicaKey }
   /**
-   * Transfers leadership to the named voter, or to the one with the longest log. Refused when this node does not lead.
+   * Transfers leadership to the named voter, or to the one with the longest log. Rejected when this node does not lead.
    */
   | { readonly kind: 'transferLeadership'; readonly to?: NodeId }
   /**

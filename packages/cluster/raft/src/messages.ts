@@ -14,7 +14,7 @@ export const RAFT_PROTOCOL_VERSIONS: { readonly min: number; readonly max: numbe
 export interface Envelope {
   readonly protocolVersion: number;
   readonly clusterId: ClusterId;
-  /** Sender, with the address to which answers are sent. */
+  /** Sender, with the address to which responses are sent. */
   readonly from: Replica;
   /** Intended replica. A node with another directory drops the message, which was meant for its previous disk. */
   readonly to: ReplicaKey;

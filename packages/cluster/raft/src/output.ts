@@ -35,7 +35,7 @@ export type Output =
    * term at that index.
    */
   | { readonly kind: 'proposed'; readonly index: MetadataOffset; readonly term: ControllerEpoch }
-  | { readonly kind: 'refused'; readonly reason: Refusal; readonly message: string }
+  | { readonly kind: 'refused'; readonly reason: Rejection; readonly message: string }
   /** Answer to `confirmLeadership`. Rounds count up from 1 in each term. */
   | { readonly kind: 'confirming'; readonly round: number }
   /** A round is confirmed: no other leader had been elected when it, or any round before it, was requested. */
@@ -85,7 +85,7 @@ export interface Persist {
  */
 export type RoleName = 'observer' | 'follower' | 'prospective' | 'candidate' | 'leader' | 'resigned';
 
-export type Refusal =
+export type Rejection =
   /** Another node leads, or none. */
   | 'not-leader'
   /** A leadership transfer is in progress. */

@@ -13,9 +13,9 @@ function dumbMajorityIndex(matchIndexes: readonly number[]): number {
   return best;
 }
 
-/** Reference by trying both extremes: won if all missing answers may be denials, lost if even grants cannot help. */
-function dumbOutcome(answers: readonly (boolean | undefined)[]): VoteOutcome {
-  const wins = (filler: boolean): boolean => answers.filter((each) => each ?? filler).length * 2 > answers.length;
+/** Reference by trying both extremes: won if all missing responses may be denials, lost if even grants cannot help. */
+function dumbOutcome(responses: readonly (boolean | undefined)[]): VoteOutcome {
+  const wins = (filler: boolean): boolean => responses.filter((each) => each ?? filler).length * 2 > responses.length;
   if (wins(false)) return 'won';
   return wins(true) ? 'open' : 'lost';
 }
@@ -44,18 +44,21 @@ describe('majority', () => {
 describe('votes', () => {
   test('the outcome matches the reference', () => {
     fc.assert(
-      fc.property(fc.array(fc.option(fc.boolean(), { nil: undefined }), { minLength: 1, maxLength: 9 }), (answers) => {
-        const votes = new Votes();
-        const voters = answers.map((_, position) => `voter ${position}`);
-        for (const [position, answer] of answers.entries()) {
-          if (answer !== undefined) votes.record(`voter ${position}`, answer);
-        }
-        expect(votes.outcome(voters)).toBe(dumbOutcome(answers));
-      }),
+      fc.property(
+        fc.array(fc.option(fc.boolean(), { nil: undefined }), { minLength: 1, maxLength: 9 }),
+        (responses) => {
+          const votes = new Votes();
+          const voters = responses.map((_, position) => `voter ${position}`);
+          for (const [position, response] of responses.entries()) {
+            if (response !== undefined) votes.record(`voter ${position}`, response);
+          }
+          expect(votes.outcome(voters)).toBe(dumbOutcome(responses));
+        },
+      ),
     );
   });
 
-  test('answers of non-voters and second answers do not count', () => {
+  test('responses of non-voters and second answers do not count', () => {
     const votes = new Votes();
     votes.record('1/a', true);
     votes.record('2/wiped', true);

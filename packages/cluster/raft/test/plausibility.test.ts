@@ -72,7 +72,7 @@ test.each<[string, MessageBody, Partial<Message>]>([
     { kind: 'snapshotChunk', snapshot: SNAPSHOT, positionBytes: 8, bytes: new Uint8Array(4) },
     LATER,
   ],
-])('plausibility: a message that %s is refused and changes nothing', (_, body, change) => {
+])('plausibility: a message that %s is rejected and changes nothing', (_, body, change) => {
   const cluster = leading();
   const before = cluster.node(1).running.status;
   const outputs = send(cluster, body, change);

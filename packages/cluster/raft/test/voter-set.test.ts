@@ -13,7 +13,7 @@ test('voter set: decoding returns what was encoded', () => {
   expect(decodeVoters(encodeVoters([]))).toEqual([]);
 });
 
-test('voter set: truncated bytes and later versions are refused', () => {
+test('voter set: truncated bytes and later versions are rejected', () => {
   const bytes = encodeVoters(VOTERS);
   for (let length = 0; length < bytes.length; length++) {
     expect(() => decodeVoters(bytes.subarray(0, length))).toThrow();
@@ -21,7 +21,7 @@ test('voter set: truncated bytes and later versions are refused', () => {
   expect(() => decodeVoters(Uint8Array.of(2, 0))).toThrow(MalformedBytesError);
 });
 
-test('voter set: arbitrary bytes are decoded or refused', () => {
+test('voter set: arbitrary bytes are decoded or rejected', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 64 }), (bytes) => {
       try {

@@ -5,7 +5,7 @@ import { allListeners, type Listeners } from './listeners.ts';
 import type { ListenerTls, TlsConfig } from './tls/tls-config.ts';
 
 /** @throws ConfigError if other machines can use a listener without TLS or without authentication */
-export function refuseExposure(listeners: Listeners, config: TlsConfig): void {
+export function rejectExposure(listeners: Listeners, config: TlsConfig): void {
   for (const listener of allListeners(listeners)) {
     if (isLoopback(listener.listen.host)) continue;
     const tls = config.listeners.find((each) => each.listener === listener);

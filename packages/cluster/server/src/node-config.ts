@@ -3,7 +3,7 @@ import path from 'node:path';
 import { type NodeId, uuidFromBytes, uuidToBytes } from '@moldau/base';
 import { CLUSTER_DEFAULT_NAMES, ConfigError, GREATER_UNITS, type Settings } from '@moldau/settings';
 import { type Address, formatAddress, parseAddress } from './address.ts';
-import { refuseExposure } from './exposure.ts';
+import { rejectExposure } from './exposure.ts';
 import { allListeners, type ListenerConfig, type Listeners, type Role, readListeners } from './listeners.ts';
 import { readTls, type TlsConfig } from './tls/tls-config.ts';
 
@@ -42,8 +42,8 @@ export function nodeConfig(settings: Settings): NodeConfig {
   const voters = parseVoters(settings.list('controller.quorum.voters'));
   const listeners = readListeners(settings, roles);
   const tls = readTls(settings, listeners);
-  if (!settings.flag('insecure.listeners')) refuseExposure(listeners, tls);
-  refuseSharedPorts(allListeners(listeners).map(({ listen }) => listen));
+  if (!settings.flag('insecure.listeners')) rejectExposure(listeners, tls);
+  rejectSharedPorts(allListeners(listeners).map(({ listen }) => listen));
   const clusterId = settings.text('cluster.id');
   if (clusterId !== undefined) checkClusterId(clusterId);
   checkRoles(settings, { roles, nodeId, voters });
@@ -138,7 +138,7 @@ function isWithin(inner: string, outer: string): boolean {
   return relative === '' || !(relative.startsWith('..') || path.isAbsolute(relative));
 }
 
-function refuseSharedPorts(addresses: readonly Address[]): void {
+function rejectSharedPorts(addresses: readonly Address[]): void {
   const seen = new Set<number>();
   for (const { port } of addresses) {
     if (port !== 0 && seen.has(port)) throw new ConfigError(`port ${port} is used by two listeners of this node`);

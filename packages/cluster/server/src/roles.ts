@@ -25,23 +25,29 @@ const HANDOVER_SHARE = 0.6;
 export async function startRoles(config: NodeConfig, ports: Ports, running: RunningRole[]): Promise<void> {
   if (config.roles.has('controller')) {
     const { QuorumDirectoryError, start } = await import('@moldau/controller');
-    running.push(await refusedAsConfig(start(ports, controllerConfig(config)), QuorumDirectoryError));
+    running.push(await rejectedAsConfig(start(ports, controllerConfig(config)), QuorumDirectoryError));
   }
   if (config.roles.has('broker')) {
     const ignored = idleAuthorizerSettings(config.settings);
     if (ignored.length > 0)
       ports.logger.warn('every client may do everything, because authorizer.class.name is not set', { ignored });
-    const [{ start }, { DirectoryRefusedError }] = await Promise.all([import('@moldau/broker'), import('@moldau/log')]);
-    running.push(await refusedAsConfig(start(ports, brokerConfig(config, ports)), DirectoryRefusedError));
+    const [{ start }, { DirectoryRejectedError }] = await Promise.all([
+      import('@moldau/broker'),
+      import('@moldau/log'),
+    ]);
+    running.push(await rejectedAsConfig(start(ports, brokerConfig(config, ports)), DirectoryRejectedError));
   }
 }
 
 /** Reports a directory that belongs to another node as a wrong setting. */
-async function refusedAsConfig<T>(starting: Promise<T>, Refused: abstract new (...args: never[]) => Error): Promise<T> {
+async function rejectedAsConfig<T>(
+  starting: Promise<T>,
+  Rejected: abstract new (...args: never[]) => Error,
+): Promise<T> {
   try {
     return await starting;
   } catch (error) {
-    if (error instanceof Refused) throw new ConfigError(error.message, { cause: error });
+    if (error instanceof Rejected) throw new ConfigError(error.message, { cause: error });
     throw error;
   }
 }

@@ -34,7 +34,7 @@ import { NodeTls } from './tls/node-tls.ts';
 export interface ServerOptions extends ConfigSources {
   /** Version of Moldau, for /version. */
   readonly release?: string;
-  /** Receives the message for the user if the node cannot start, or if its cluster refuses it. */
+  /** Receives the message for the user if the node cannot start, or if its cluster rejects it. */
   readonly onRefused: (message: string) => void;
 }
 
@@ -89,7 +89,7 @@ function isObstacle(error: unknown): error is Error {
 }
 
 /** Whether the cluster will never accept this node: it belongs to another cluster, or its version is not supported. */
-function isRefusal(reason: unknown): reason is RequestError {
+function isRejection(reason: unknown): reason is RequestError {
   return (
     reason instanceof RequestError &&
     (reason.code === 'INCONSISTENT_CLUSTER_ID' || reason.code === 'UNSUPPORTED_VERSION')
@@ -127,11 +127,11 @@ async function runNode(
 ): Promise<number> {
   const { logger } = logging;
   const real = realPorts(logging);
-  let refusal: RequestError | undefined;
+  let rejection: RequestError | undefined;
   const stopProcess = (reason: unknown): void => {
-    if (isRefusal(reason)) {
-      refusal = reason;
-      stop.ask('refused by the cluster');
+    if (isRejection(reason)) {
+      rejection = reason;
+      stop.ask('rejected by the cluster');
     } else {
       real.stopProcess(reason);
     }
@@ -186,7 +186,7 @@ async function runNode(
   if (!clean) logger.error('clean stop timed out: the next start recovers');
   await removeNodeInfo(config.nodeDir);
   logger.info('stopped', { clean });
-  if (refusal !== undefined) throw refusal;
+  if (rejection !== undefined) throw rejection;
   return clean ? 0 : EXIT_CODE_STOP_TOO_SLOW;
 }
 

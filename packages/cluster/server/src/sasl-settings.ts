@@ -23,7 +23,7 @@ export function authenticationSettings(settings: Settings): AuthenticationSettin
     pendingMax: settings.integer('max.unauthenticated.connections'),
     pendingPerAddressMax: settings.integer('max.unauthenticated.connections.per.ip'),
     hashesMax: settings.integer('sasl.server.max.concurrent.hashes'),
-    refusalMs: settings.integer('connection.failed.authentication.delay.ms'),
+    rejectionMs: settings.integer('connection.failed.authentication.delay.ms'),
     lockoutMs: settings.integer('sasl.server.lockout.ms'),
     tokenSecret,
     tokenPeriodMs: settings.integer('delegation.token.expiry.time.ms'),

@@ -1,7 +1,7 @@
 import { constants } from 'node:os';
 
 /** Reason for a node to stop. */
-export type StopReason = 'SIGTERM' | 'SIGINT' | 'supervisor gone' | 'refused by the cluster';
+export type StopReason = 'SIGTERM' | 'SIGINT' | 'supervisor gone' | 'rejected by the cluster';
 
 /** The part of `process` that concerns its end. Tests pass their own. */
 export interface StoppableProcess {

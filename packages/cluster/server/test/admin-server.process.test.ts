@@ -100,7 +100,7 @@ test('admin server: /metrics has the process metrics', async () => {
   expect(body).toContain('# TYPE process_cpu_seconds_total counter\n');
 });
 
-test('admin server: other paths and methods are refused', async () => {
+test('admin server: other paths and methods are rejected', async () => {
   const server = await start();
   expect((await get(server, '/')).status).toBe(404);
   expect((await get(server, '/readyz', 'POST')).status).toBe(405);

@@ -17,7 +17,7 @@ test('authorizer settings: an escaped semicolon is part of a super user', () => 
   expect(read(ON, 'super.users=User:CN=a\\;b;User:c')?.superUsers).toEqual(new Set(['User:CN=a\\;b', 'User:c']));
 });
 
-test('authorizer settings: another class and mistyped super users are refused', () => {
+test('authorizer settings: another class and mistyped super users are rejected', () => {
   expect(() => read('authorizer.class.name=com.example.Own')).toThrow('is not built in');
   for (const users of ['admin', 'User:a,User:b'])
     expect(() => read(ON, `super.users=${users}`)).toThrow('is not a principal');

@@ -1,7 +1,7 @@
 import { pinoLogger } from '@moldau/host';
 import type { AdminSubject } from '../src/admin/admin-server.ts';
 
-/** The answers of a node that is in sync and may stop. */
+/** The responses of a node that is in sync and may stop. */
 export const QUIET_NODE: Pick<AdminSubject, 'inSync' | 'mayStop' | 'versions' | 'logger' | 'stopProcess'> = {
   logger: pinoLogger({ level: 'warn' }),
   stopProcess: (reason) => {

@@ -49,7 +49,7 @@ describe('SASL settings', () => {
     [[OAUTH, `${JWKS}=https://me:SECRET@127.0.0.1/keys`], /without a user or a password/],
     [[OAUTH, `${JWKS}=http://provider.invalid/keys`], /could replace the keys/],
     [['delegation.token.secret.key=SECRET'], /at least 16/],
-  ])('%j is refused, and no secret is quoted', (sets, message) => {
+  ])('%j is rejected, and no secret is quoted', (sets, message) => {
     expect(() => configOf(...sets)).toThrow(message);
     expect(() => configOf(...sets)).not.toThrow(/SECRET/);
   });

@@ -126,8 +126,8 @@ describe('combined node', () => {
     );
     const info = await untilReady(node);
     // ApiVersions in version 0: size, key, version, correlation id 7, no client id.
-    const answer = await said(info.kafka, new Uint8Array([0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 7, 255, 255]), 60);
-    expect([...answer.subarray(4, 10)]).toEqual([0, 0, 0, 7, 0, 0]);
+    const response = await said(info.kafka, new Uint8Array([0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 7, 255, 255]), 60);
+    expect([...response.subarray(4, 10)]).toEqual([0, 0, 0, 7, 0, 0]);
     expect(await said(info.kafka, Buffer.from('GET / HTTP/1.1\r\n\r\n'), Infinity)).toHaveLength(0);
     await node.says('the first bytes are those of an HTTP request');
     const metrics = await (await fetch(`http://${info.admin}/metrics`)).text();
@@ -197,7 +197,7 @@ describe('combined node', () => {
     expect(await node.exited).toBe(0);
   });
 
-  test('refuses a directory that another process uses', async () => {
+  test('rejects a directory that another process uses', async () => {
     const port = await freePort();
     const settings = alone({
       'controller.quorum.voters': `1@127.0.0.1:${port}`,
@@ -211,7 +211,7 @@ describe('combined node', () => {
     expect(second.output).toMatch(/in use|another process/);
   });
 
-  test('refuses a directory of another cluster', async () => {
+  test('rejects a directory of another cluster', async () => {
     const port = await freePort();
     const settings = alone({
       'controller.quorum.voters': `1@127.0.0.1:${port}`,

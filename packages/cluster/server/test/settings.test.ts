@@ -147,7 +147,7 @@ describe('node config', () => {
       ['log.retention.ms=1', 'log.retention.hours=1'],
       'log.retention.ms and log.retention.hours set the same config',
     ],
-  ])('%s is refused', (_, sets, message) => {
+  ])('%s is rejected', (_, sets, message) => {
     expect(() => configOf(BROKER, { sets })).toThrow(message);
   });
 
@@ -169,7 +169,7 @@ metadata.log.dir=/meta
     expect(configOf(CONTROLLER, { sets: mapped }).nodeId).toBe(11);
   });
 
-  test.each(['broker.rack', 'broker.host'])('%s of a controller is refused', (name) => {
+  test.each(['broker.rack', 'broker.host'])('%s of a controller is rejected', (name) => {
     expect(() => configOf(CONTROLLER, { sets: [`${name}=a`] })).toThrow(`${name} is for brokers`);
   });
 

@@ -222,7 +222,7 @@ describe('validator', () => {
     expect(await validate('known', [json(61, 1)])).toEqual(VALID);
     await expect.poll(() => shared.counts?.failedLookups, WAIT).toBe(failedLookups + 1);
     expect(Object.keys(await reasons('known', [json(61, 1), json(61, 'x')]))).toEqual(['1']);
-    // A lookup that this record had waited for would have failed before the answer.
+    // A lookup that this record had waited for would have failed before the response.
     registry.state = 'silent';
     nowMs += 1000;
     expect(await validate('new', [json(63, 1)])).toEqual(undecided);
@@ -235,7 +235,7 @@ describe('validator', () => {
     await expect.poll(later, WAIT).toEqual(VALID);
   });
 
-  test('a record that takes too long is refused, and its schema no longer delays others', async () => {
+  test('a record that takes too long is rejected, and its schema no longer delays others', async () => {
     const by = validatorOf(`${URL_SETTING}=${url}`, 'schema.validation.timeout.ms=1500');
     // A billion rules are applied, which the limits of the validator allow for a payload of this size.
     const allOf = Array.from({ length: 25 }, (_, n) => ({ anyOf: [{ minimum: -n }] }));
@@ -251,7 +251,7 @@ describe('validator', () => {
     // In one thread, all five would have come first.
     expect(by.counts?.timeouts).toBeLessThan(6);
     await by.close();
-    // The turn that was running gives the same answer as those that waited.
+    // The turn that was running gives the same response as those that waited.
     const stopped = (await Promise.all(again)).filter((verdict) => verdict.errors.length === 0);
     expect(new Set(stopped.map(({ undecided }) => undecided))).toEqual(new Set(['the broker is stopping']));
   });
@@ -268,8 +268,8 @@ describe('validator', () => {
         `confluent.ssl.truststore.location=${openssl.path(`${name}.crt`)}`,
       );
     registry.versions.set('secure-value', { id: 81, ...NUMBER });
-    const refused = await validate('secure', [json(81, 1)], { by: trusting('other') });
-    expect(refused.undecided).toContain('certificate');
+    const rejected = await validate('secure', [json(81, 1)], { by: trusting('other') });
+    expect(rejected.undecided).toContain('certificate');
     const by = trusting('ca');
     expect(by.counts).toBeUndefined();
     expect(await validate('secure', [json(81, 1)], { by })).toEqual(VALID);

@@ -154,7 +154,7 @@ export function isRetriable(code: ErrorCode): boolean {
 }
 
 /**
- * An expected refusal of a request, sent to the client. The message says what is wrong and what to do. It crosses the
+ * An expected rejection of a request, sent to the client. The message says what is wrong and what to do. It crosses the
  * network, so it must not contain secrets.
  */
 export class RequestError extends Error {

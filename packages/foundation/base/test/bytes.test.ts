@@ -60,13 +60,13 @@ test('varint: zigzag encoding matches the protobuf specification', () => {
   ]);
 });
 
-test('byte reader: a 64-bit number outside the safe integers is refused', () => {
+test('byte reader: a 64-bit number outside the safe integers is rejected', () => {
   const bytes = Uint8Array.of(0x00, 0x20, 0, 0, 0, 0, 0, 1);
   expect(() => new ByteReader(bytes).int64()).toThrow(MalformedBytesError);
   expect(() => new ByteWriter().int64(2 ** 53)).toThrow('safe integer');
 });
 
-test('byte reader: reads past the end, negative lengths and endless varints are refused', () => {
+test('byte reader: reads past the end, negative lengths and endless varints are rejected', () => {
   expect(() => new ByteReader(Uint8Array.of(1, 2, 3)).int32()).toThrow('4 bytes are wanted at 0, 3 are left');
   expect(() => new ByteReader(Uint8Array.of(1)).bytes(-1)).toThrow('a length is negative');
   expect(() => new ByteReader(Uint8Array.of(1)).skip(2)).toThrow(MalformedBytesError);
@@ -90,7 +90,7 @@ test('utf8: a text of any length and alphabet is decoded as it was encoded', () 
   );
 });
 
-test('utf8: invalid bytes are refused, and a byte order mark is kept', () => {
+test('utf8: invalid bytes are rejected, and a byte order mark is kept', () => {
   expect(() => utf8Decode(Uint8Array.of(0xc3, 0x28))).toThrow(TypeError);
   expect(utf8Decode(utf8Encode('\ufeffVltava ☂'))).toBe('\ufeffVltava ☂');
 });

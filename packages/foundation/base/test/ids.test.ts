@@ -24,7 +24,7 @@ test('uuid: the text is the unpadded URL-safe base64 of the 16 bytes, and conver
   );
 });
 
-test('uuid: invalid texts and lengths are refused', () => {
+test('uuid: invalid texts and lengths are rejected', () => {
   expect(() => uuidToBytes('short')).toThrow('22 characters');
   expect(() => uuidToBytes('!'.repeat(22))).toThrow('does not contain "!"');
   expect(() => uuidFromBytes(new Uint8Array(15))).toThrow('16 bytes');

@@ -13,7 +13,7 @@ test.each([
 });
 
 test.each(['2100-02-29', '2026-04-31', '2026-12-32', '2026-12-00', '2026-00-01', '2026-12-31T24:00', '2026', 'Z'])(
-  'ISO time: %s is refused',
+  'ISO time: %s is rejected',
   (text) => {
     expect(parseIsoTime(text)).toBeUndefined();
   },

@@ -16,4 +16,4 @@ export { type KeyPair, readKeyStore, readTrustStore, STORE_BYTES_MAX } from './t
 export { KeyStoreError } from './tls/key-store-error.ts';
 export { subjectName } from './tls/subject-name.ts';
 export { type Arrival, connectionKey, TlsAcceptor, type TlsListenerOptions } from './tls/tls-acceptor.ts';
-export { TlsDialer, tlsErrorText, tlsRefusal } from './tls/tls-dialer.ts';
+export { TlsDialer, tlsErrorText, tlsRejection } from './tls/tls-dialer.ts';

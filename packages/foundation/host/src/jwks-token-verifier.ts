@@ -112,7 +112,7 @@ export class JwksTokenVerifier implements TokenVerifier {
     if (pauseMs > 0) await sleep(timers, pauseMs);
     this.#readMs = clock.nowMs();
     const abort = new AbortController();
-    const timer = timers.after(READ_TIMEOUT_MS, () => abort.abort(new Error(`no answer in ${READ_TIMEOUT_MS} ms`)));
+    const timer = timers.after(READ_TIMEOUT_MS, () => abort.abort(new Error(`no response in ${READ_TIMEOUT_MS} ms`)));
     try {
       const bytes = await readKeySet(url, abort.signal);
       if (bytes === undefined) throw new Error(`the key set has more than ${KEY_SET_BYTES_MAX} bytes`);

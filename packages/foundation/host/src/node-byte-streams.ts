@@ -14,7 +14,7 @@ import {
   type TlsClientOptions,
 } from '@moldau/base';
 import { TlsAcceptor, type TlsListenerOptions } from './tls/tls-acceptor.ts';
-import { TlsDialer, tlsRefusal } from './tls/tls-dialer.ts';
+import { TlsDialer, tlsRejection } from './tls/tls-dialer.ts';
 
 /**
  * Above this number of queued bytes the writer is asked to wait. One large response fits, and a slow reader costs
@@ -59,10 +59,10 @@ export class NodeByteStreams implements ByteStreams {
     const server = createServer({ ...SOCKET_OPTIONS, highWaterMark: HIGH_WATER_BYTES }, serve);
     const options = this.#listeners?.get(listener);
     const acceptor = options && new TlsAcceptor(options);
-    acceptor?.guard(server, ({ socket, tls, refusal, authenticated }) => {
+    acceptor?.guard(server, ({ socket, tls, rejection, authenticated }) => {
       // A login that follows is limited by the code that performs it.
       authenticated();
-      if (refusal === undefined) serve(socket.resume(), tls?.principal);
+      if (rejection === undefined) serve(socket.resume(), tls?.principal);
       else socket.destroy();
     });
     const bound = formatAddress({
@@ -185,16 +185,16 @@ class SocketStream implements ByteStream {
   }
 }
 
-/** Node sends no alert when it refuses the certificate of a client. It only closes, as it does for other reasons. */
+/** Node sends no alert when it rejects the certificate of a client. It only closes, as it does for other reasons. */
 function withCertificateHint(socket: TLSSocket, reason: RpcCloseReason): RpcCloseReason {
   if (!socket.authorized || socket.bytesRead > 0 || reason.code === 'unauthenticated') return reason;
-  const hint = 'right after the TLS handshake: if the server refuses the client certificate, its log says why';
+  const hint = 'right after the TLS handshake: if the server rejects the client certificate, its log says why';
   return { code: reason.code, message: `${reason.message} ${hint}` };
 }
 
 function reasonOf(socket: Socket, error: NodeJS.ErrnoException): RpcCloseReason {
-  const refusal = socket instanceof TLSSocket ? tlsRefusal(socket, error) : undefined;
-  return refusal ?? { code: error.code === 'ECONNREFUSED' ? 'refused' : 'broken', message: error.message };
+  const rejection = socket instanceof TLSSocket ? tlsRejection(socket, error) : undefined;
+  return rejection ?? { code: error.code === 'ECONNREFUSED' ? 'refused' : 'broken', message: error.message };
 }
 
 function bind(server: Server, address: string, to: { readonly host: string; readonly port: number }): Promise<number> {

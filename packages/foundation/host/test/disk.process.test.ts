@@ -57,7 +57,7 @@ test.each([
   await store.close();
 });
 
-test('level store: a CURRENT that names a missing manifest is refused, and not changed', async () => {
+test('level store: a CURRENT that names a missing manifest is rejected, and not changed', async () => {
   const path = await usedStore();
   await writeFile(join(path, 'CURRENT'), 'MANIFEST-000999\n');
   await expect(openLevelStore(path)).rejects.toMatchObject({ code: 'EIO' });

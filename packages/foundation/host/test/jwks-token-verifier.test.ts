@@ -139,10 +139,10 @@ describe('JWKS verifier', () => {
     ['status 302', (response) => response.writeHead(302, { location: '/other' }).end()],
     ['more than 1048576 bytes', (response) => response.end(first.set.padEnd(1_048_577))],
     ['malformed', (response) => response.end('{}')],
-    ['no answer in 4000 ms', (_, pass) => pass(4000)],
-  ])('a failed read is logged: %s', async (message, answer) => {
+    ['no response in 4000 ms', (_, pass) => pass(4000)],
+  ])('a failed read is logged: %s', async (message, respond) => {
     const { provider, kindOf, pass, lines } = await open();
-    provider.answer = (response) => answer(response, pass);
+    provider.answer = (response) => respond(response, pass);
     expect([await kindOf(first.sign()), provider.reads]).toEqual(['unavailable', 1]);
     expect(lines).toEqual([expect.stringContaining(message)]);
   });

@@ -62,7 +62,7 @@ test('logger: text of a client adds neither lines, fields nor control characters
     logger.warn('refused', { clientId: 'a user=root\n12:00', group: '\u001b[2J\u009b', err: new Error('\u0007\rx') }),
   );
   expect(text.slice(19).split('\n', 2)).toEqual([
-    String.raw`refused clientId="a user=root\n12:00" group=\u001b[2J\u009b`,
+    String.raw`rejected clientId="a user=root\n12:00" group=\u001b[2J\u009b`,
     String.raw`  Error: \u0007\u000dx`,
   ]);
 });

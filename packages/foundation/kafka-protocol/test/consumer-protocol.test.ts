@@ -70,7 +70,7 @@ describe('consumer protocol: subscription', () => {
     ['a truncated subscription', '0000 00000001 0001'],
     ['an empty subscription', ''],
     ['a topic count above the number of bytes', '0000 7fffffff 0001 74'],
-  ])('%s is refused', (_, hex) => {
+  ])('%s is rejected', (_, hex) => {
     expect(() => decodeConsumerSubscription(hexToBytes(hex))).toThrow(MalformedBytesError);
   });
 });

@@ -120,7 +120,7 @@ describe('wrong values from our own code', () => {
   });
 });
 
-test('encoding: a string that is too long is refused with a RequestError', () => {
+test('encoding: a string that is too long is rejected with a RequestError', () => {
   const encode = (): unknown =>
     encodeRequest(
       createTopics,

@@ -131,7 +131,7 @@ describe('frame splitter: invalid sizes', () => {
     ['SSH', utf8Encode('SSH-2.0-OpenSSH_9.6'), 'an SSH connection'],
   ];
   for (const [what, bytes, message] of openings) {
-    test(`${what} is refused, and the message names the reason`, () => {
+    test(`${what} is rejected, and the message names the reason`, () => {
       const splitter = new FrameSplitter(MAX);
       splitter.append(bytes);
       expect(() => splitter.next()).toThrow(MalformedBytesError);

@@ -35,7 +35,9 @@ function run(of: FuzzKind): void {
 function show({ frames: done, values, refused, heapGrowthBytes, residentGrowthBytes, blockMs }: FuzzSample): void {
   const [heap, resident] = [heapGrowthBytes, residentGrowthBytes].map((bytes) => `${(bytes / 2 ** 20).toFixed(1)} MiB`);
   const block = `longest block ${blockMs.toFixed(1)} ms of processor time`;
-  stdout.write(`${done}: ${values} values, ${refused} refused; growth: heap ${heap}, resident ${resident}; ${block}\n`);
+  stdout.write(
+    `${done}: ${values} values, ${refused} rejected; growth: heap ${heap}, resident ${resident}; ${block}\n`,
+  );
 }
 
 async function inProcess(of: string): Promise<void> {

@@ -11,7 +11,7 @@ const FRAMES = 100_000;
 const SEED = Number(process.env['MOLDAU_FUZZ_SEED'] ?? '20261128');
 
 test.each<FuzzKind>(['random', 'mutated'])(
-  `fuzzing: each of ${FRAMES} %s frames is decoded within its budget or refused, without memory growth (seed ${SEED})`,
+  `fuzzing: each of ${FRAMES} %s frames is decoded within its budget or rejected, without memory growth (seed ${SEED})`,
   (kind) => {
     const plan = { kind, frames: FRAMES, warmUpFrames: 20_000, sampleFrames: FRAMES, seed: SEED };
     const sample = watchedFuzz(plan);

@@ -187,7 +187,7 @@ const BODIES: readonly Hostile[] = [
 
 describe('malformed input: body', () => {
   for (const { what, api, version, body, message } of BODIES) {
-    test(`${what} is refused`, () => {
+    test(`${what} is rejected`, () => {
       const decode = (): unknown => decodeRequest(api, version, hexToBytes(body));
       expect(decode).toThrow(MalformedBytesError);
       expect(decode).toThrow(message);
@@ -218,7 +218,7 @@ describe('malformed input: header', () => {
     ['too many tagged fields', `0012 0003 00000001 ffff ffffff7f ${'0000'.repeat(99)}`, 'tagged fields'],
   ];
   for (const [what, frame, message] of HEADERS) {
-    test(`${what} is refused`, () => {
+    test(`${what} is rejected`, () => {
       expect(() => openRequest(hexToBytes(frame), EVERYTHING)).toThrow(MalformedBytesError);
       expect(() => openRequest(hexToBytes(frame), EVERYTHING)).toThrow(message);
     });
@@ -240,7 +240,7 @@ describe('object budget', () => {
     return { partitionIndex: index, committedOffset: index, committedMetadata: null };
   }
 
-  test('a message above the limit is refused before its objects are created', () => {
+  test('a message above the limit is rejected before its objects are created', () => {
     const message = { api: offsetCommit, direction: 'request', version: 2 } as const;
     const frame = encodeFrame(message, commit);
     expect(decodeFrame(message, frame, { objectsMax: 300 })).toBeDefined();
@@ -263,7 +263,7 @@ describe('truncated input', () => {
    */
   const ENDS_MAX = 600;
 
-  /** Returns every outcome that is not a refusal with a MalformedBytesError. */
+  /** Returns every outcome that is not a rejection with a MalformedBytesError. */
   function accepted(message: MessageVersion, frames: Iterable<Uint8Array>): unknown[] {
     const outcomes: unknown[] = [];
     for (const frame of frames) {
@@ -278,7 +278,7 @@ describe('truncated input', () => {
 
   for (const message of messageVersions(APIS)) {
     const { direction } = message;
-    test(`${nameOf(message)} is refused when truncated at any position${direction === 'response' ? ' or followed by an extra byte' : ''}`, () => {
+    test(`${nameOf(message)} is rejected when truncated at any position${direction === 'response' ? ' or followed by an extra byte' : ''}`, () => {
       for (const value of fc.sample(arbitraryMessage(message), ONE)) {
         const frame = encodeFrame(message, value);
         const ends = Array.from({ length: Math.min(frame.length, ENDS_MAX) }, (_, index) => index);

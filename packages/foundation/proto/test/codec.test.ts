@@ -36,7 +36,7 @@ test('64-bit fields: every safe integer is decoded as it was encoded', () => {
   );
 });
 
-test('64-bit fields: a number beyond 53 bits is refused, not rounded', () => {
+test('64-bit fields: a number beyond 53 bits is rejected, not rounded', () => {
   // Field 1, varint 2^53 + 1.
   const bytes = Uint8Array.of(8, 0x81, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x10);
   expect(() => CommittedBatch.decode(bytes)).toThrow(MalformedBytesError);
@@ -89,7 +89,7 @@ test('message codec: maps, packed numbers and enums are decoded as they were enc
   expect(RegisterBrokerRecord.decode(RegisterBrokerRecord.encode(registration))).toEqual(registration);
 });
 
-test('message codec: random bytes are decoded or refused with a MalformedBytesError', () => {
+test('message codec: random bytes are decoded or rejected with a MalformedBytesError', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       try {
@@ -117,7 +117,7 @@ function repeated(tag: number, bytes: Uint8Array, count: number): Uint8Array {
   return all;
 }
 
-test('nested messages: more than the limit are refused', () => {
+test('nested messages: more than the limit are rejected', () => {
   const empty = new Uint8Array(0);
   expect(ProduceRequest.decode(repeated(10, empty, 100_000)).items).toHaveLength(100_000);
   expect(() => ProduceRequest.decode(repeated(10, empty, 100_001))).toThrow(MalformedBytesError);

@@ -158,7 +158,7 @@ describe('record batch validation', () => {
     );
   });
 
-  test('every truncated batch is refused', () => {
+  test('every truncated batch is rejected', () => {
     const bytes = batchOf(['one', 'two', 'three']);
     for (let length = 1; length < bytes.length; length++) {
       expect(() => splitBatches(bytes.subarray(0, length))).toThrow(MalformedBytesError);
@@ -173,18 +173,18 @@ describe('record batch validation', () => {
       const bytes = intact.slice();
       bytes[bit >> 3] = (bytes[bit >> 3] ?? 0) ^ (1 << (bit & 7));
       const assignedByLeader = bit < 8 * 8 || (bit >= 12 * 8 && bit < 16 * 8);
-      let refused = false;
+      let rejected = false;
       try {
         validateBatches(bytes, pureChecksum);
       } catch (error) {
         expect(error).toBeInstanceOf(RequestError);
-        refused = true;
+        rejected = true;
       }
-      if (!refused) expect(assignedByLeader).toBe(true);
+      if (!rejected) expect(assignedByLeader).toBe(true);
     }
   });
 
-  test('random bytes are refused', () => {
+  test('random bytes are rejected', () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 300 }), (bytes) => {
         expect(() => validateBatches(bytes, pureChecksum)).toThrow(RequestError);
@@ -192,7 +192,7 @@ describe('record batch validation', () => {
     );
   });
 
-  test('corrupted records with a matching header are refused when they are read', () => {
+  test('corrupted records with a matching header are rejected when they are read', () => {
     fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 0, max: 255 }), (at, byte) => {
         const bytes = batchOf(['one', 'two', 'three']);
@@ -206,7 +206,7 @@ describe('record batch validation', () => {
     );
   });
 
-  const refusals: [string, RequestError['code'], (bytes: Uint8Array) => void][] = [
+  const rejections: [string, RequestError['code'], (bytes: Uint8Array) => void][] = [
     ['magic 1', 'CORRUPT_MESSAGE', (bytes) => new DataView(bytes.buffer).setInt8(16, 1)],
     ['a negative length', 'CORRUPT_MESSAGE', (bytes) => new DataView(bytes.buffer).setInt32(8, -5)],
     ['more records than offsets', 'CORRUPT_MESSAGE', (bytes) => new DataView(bytes.buffer).setInt32(57, 3)],
@@ -215,18 +215,18 @@ describe('record batch validation', () => {
     ['a timestamp beyond 53 bits', 'CORRUPT_MESSAGE', (bytes) => new DataView(bytes.buffer).setInt32(27, 2 ** 30)],
     ['a wrong checksum', 'CORRUPT_MESSAGE', (bytes) => new DataView(bytes.buffer).setUint8(70, 0x7f)],
   ];
-  test.each(refusals)('%s is refused as %s', (_, code, damage) => {
+  test.each(rejections)('%s is rejected as %s', (_, code, damage) => {
     const bytes = batchOf(['one', 'two']);
     damage(bytes);
     expect(() => validateBatches(bytes, pureChecksum)).toThrow(expect.objectContaining({ code }));
   });
 
-  test("a batch above the topic's limit is refused with both sizes", () => {
+  test("a batch above the topic's limit is rejected with both sizes", () => {
     const bytes = batchOf(['x'.repeat(100)]);
     expect(() => producedBatches(bytes, pureChecksum, 100)).toThrow(/max.message.bytes is 100/);
   });
 
-  test('an empty request is refused', () => {
+  test('an empty request is rejected', () => {
     expect(() => validateBatches(new Uint8Array(0), pureChecksum)).toThrow(RequestError);
     expect(() => producedBatches(new Uint8Array(0), pureChecksum, 100)).toThrow(RequestError);
   });

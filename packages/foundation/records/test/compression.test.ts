@@ -62,7 +62,7 @@ test.each([
   expect(() => run(decompress(bytes, TEXT.length - 1))).toThrow(MalformedBytesError);
 });
 
-test('lz4: only a strict decoder refuses a block that ends with a match', () => {
+test('lz4: only a strict decoder rejects a block that ends with a match', () => {
   const bytes = bytesOf('04224d18604082040000001361010000000000');
   expect(utf8Decode(run(decompressLz4(bytes, 100)).value)).toBe('aaaaaaaa');
   expect(() => run(lz4Steps(bytes, { bytesMax: 100, isStrict: true }))).toThrow('does not end with 5 literals');
@@ -225,7 +225,7 @@ test('decompression: a few bytes cannot claim a large buffer', () => {
   expect(() => run(decompressSnappy(bytesOf('808080400061'), 1024 * MIB))).toThrow(/cannot become/);
 });
 
-test('codecs: numbers above 4 are refused', () => {
+test('codecs: numbers above 4 are rejected', () => {
   expect([0, 1, 2, 3, 4].map(codecOf)).toEqual([undefined, 'gzip', 'snappy', 'lz4', 'zstd']);
   expect(() => codecOf(5)).toThrow(MalformedBytesError);
 });
@@ -238,7 +238,7 @@ function batch(): Uint8Array {
   return builder.finish(pureChecksum);
 }
 
-test('walk records: positions and timestamps are read, and inconsistent counts refused', () => {
+test('walk records: positions and timestamps are read, and inconsistent counts rejected', () => {
   const bytes = batch();
   const header = parseBatchHeader(bytes);
   const seen: unknown[] = [];

@@ -63,7 +63,7 @@ describe('sources', () => {
       'node.id (f:1) must be a whole number from 0 to 2147483647, not ""',
     ],
     ['--set, no equals sign', { sets: ['node.id'] }, '--set needs name=value, not "node.id"'],
-  ])('%s: an invalid setting is refused', (_, sources, message) => {
+  ])('%s: an invalid setting is rejected', (_, sources, message) => {
     expect(() => readSettings({ env: {}, sets: [], ...sources })).toThrow(message);
   });
 
@@ -126,7 +126,7 @@ describe('sources', () => {
   });
 
   test.each(['\udc00=3\nd=4', 'c=\ud800\nd=4', 'c=\ud800'])(
-    'properties file: the UTF-16 %j is refused with its line',
+    'properties file: the UTF-16 %j is rejected with its line',
     (rest) => {
       const bytes = Buffer.from(`\ufeffa=\u010a\u{1f40a}\r\nb=2\n${rest}`, 'utf16le');
       expect(() => propertiesText(bytes)).toThrow('line 3 is not UTF-16LE');
@@ -144,11 +144,11 @@ describe('sources', () => {
       expect(readSettings({ env: {}, sets: [], ...sources }).settings.given(name)).toBe(kept);
   });
 
-  test('an excluded value within the bounds is refused', () => {
+  test('an excluded value within the bounds is rejected', () => {
     expect(() => read('compression.gzip.level=0')).toThrow('a whole number from -1 to 9, but not 0, not "0"');
   });
 
-  test('an invalid escape is refused', () => {
+  test('an invalid escape is rejected', () => {
     expect(() => read('log.dirs=C:\\users')).toThrow('node.properties:1: \\u needs four hexadecimal digits');
   });
 

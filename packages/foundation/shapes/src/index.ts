@@ -1,2 +1,2 @@
-export { type Input, readJsonShape, readShape } from './read-shape.ts';
 export { list, record, wholeNumber } from './field-schemas.ts';
+export { type Input, readJsonShape, readShape } from './read-shape.ts';

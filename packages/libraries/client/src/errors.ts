@@ -8,10 +8,10 @@ import { type ErrorCode, errorCodeFromNumber, isRetriable, RequestError, RpcErro
  * - `OUTCOME_UNKNOWN`: the records were sent and not acknowledged. The log may contain them, so sending them again may
  *   create duplicates.
  * - `UNREACHABLE`: no broker could be reached.
- * - `AUTHENTICATION_FAILED`: a login or a certificate was refused, by a broker or by this client.
+ * - `AUTHENTICATION_FAILED`: a login or a certificate was rejected, by a broker or by this client.
  * - `INVALID_ARGUMENT`: the arguments of the call are invalid.
  * - `BAD_RECORD`: a codec or a schema rejected a record, or a part of it is not bytes.
- * - `INCOMPATIBLE_SCHEMA`: the registry refused the schema of a typed topic, because of its earlier versions.
+ * - `INCOMPATIBLE_SCHEMA`: the registry rejected the schema of a typed topic, because of its earlier versions.
  * - `LOG_TRUNCATED`: the log no longer contains records that this consumer has delivered.
  * - `NO_COMMITTED_OFFSET`: the group has no committed offset for a partition, and `autoOffsetReset` is `none`.
  */
@@ -109,7 +109,7 @@ export function errorFromWire(code: number, message: string, details: MoldauErro
 }
 
 /**
- * Converts the error of a failed call. An error that is neither a refusal by the broker nor a network failure is a bug
+ * Converts the error of a failed call. An error that is neither a rejection by the broker nor a network failure is a bug
  * and is returned unchanged.
  */
 export function errorFromCall(error: unknown, details: MoldauErrorDetails = {}): unknown {
@@ -118,7 +118,7 @@ export function errorFromCall(error: unknown, details: MoldauErrorDetails = {}):
   if (!(error instanceof RpcError)) return error;
   switch (error.code) {
     case 'deadline':
-      return new MoldauError('TIMED_OUT', `no answer in time: ${error.message}`, { ...details, cause: error });
+      return new MoldauError('TIMED_OUT', `no response in time: ${error.message}`, { ...details, cause: error });
     case 'unimplemented':
       return new MoldauError('UNSUPPORTED_VERSION', `the broker does not know this call: ${error.message}`, {
         ...details,

@@ -84,7 +84,7 @@ describe('admin', () => {
     await expect(cluster.settle(update)).rejects.toMatchObject({ code: 'INVALID_UPDATE_VERSION', attempts: 4 });
   });
 
-  test('unknown outcome: a change is not repeated if a second attempt would be refused after a success', async () => {
+  test('unknown outcome: a change is not repeated if a second attempt would be rejected after a success', async () => {
     const cluster = new FakeCluster(4);
     let calls = 0;
     cluster.onCall = () => {
@@ -100,7 +100,7 @@ describe('admin', () => {
     expect(calls).toBeGreaterThan(2);
   });
 
-  test('topics: they are listed and described by name, and an unknown one is refused', async () => {
+  test('topics: they are listed and described by name, and an unknown one is rejected', async () => {
     const cluster = new FakeCluster(5);
     cluster.addTopic('b', 2);
     cluster.addTopic('a', 1);
@@ -158,7 +158,7 @@ describe('admin', () => {
     expect(asked).toHaveLength(3);
   });
 
-  test('reassignments: they are started and cancelled, and the error lists each refused one', async () => {
+  test('reassignments: they are started and cancelled, and the error lists each rejected one', async () => {
     const cluster = new FakeCluster(7);
     const requests: AlterPartitionReassignmentsRequest[] = [];
     const none = { errorCode: errorNumber('NO_REASSIGNMENT_IN_PROGRESS'), message: 'nothing is under way' };
@@ -226,7 +226,7 @@ describe('admin', () => {
     await expect(admin.electLeaders('all', { unclean: true })).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' });
   });
 
-  test('bootstrap: a list with brokers of two clusters is refused', async () => {
+  test('bootstrap: a list with brokers of two clusters is rejected', async () => {
     const cluster = new FakeCluster(8);
     cluster.addTopic('t', 1);
     const { client, ports } = cluster.client();
@@ -238,9 +238,9 @@ describe('admin', () => {
       const call = channel.call.bind(channel);
       let asked = 0;
       channel.call = async (method, request, callOptions) => {
-        const answer = await call(method, request, callOptions);
+        const response = await call(method, request, callOptions);
         const isMetadata = method.path === ApiService.metadata.path && (request as MetadataRequest).topics.length > 0;
-        return isMetadata && asked++ > 0 ? { ...answer, clusterId: 'another' } : answer;
+        return isMetadata && asked++ > 0 ? { ...response, clusterId: 'another' } : response;
       };
       return channel;
     };

@@ -73,12 +73,12 @@ test.each<readonly [unknown, RegExp]>([
   [['kafka://ann:secret@a:1'], /^an address cannot contain a login: use the option sasl$/],
   [['http://a:1'], /there is no protocol http:/],
   [['a:1', 'kafka://b:1'], /has another protocol/],
-])('bootstrap list: %j is refused', (bootstrap, message) => {
+])('bootstrap list: %j is rejected', (bootstrap, message) => {
   expect(() => createClient({ bootstrap: any(bootstrap) })).toThrow(message);
 });
 
 test.each([[[]], [['nonsense']], [['a:1', 'b:']], [['a:0']], [['a:70000']], [['http://a:1']], [[undefined]]])(
-  'bootstrap list %j is refused with the code INVALID_ARGUMENT',
+  'bootstrap list %j is rejected with the code INVALID_ARGUMENT',
   (bootstrap) => {
     const options = { bootstrap } as unknown as ClientOptions;
     expect(() => createClient(options)).toThrow(

@@ -29,7 +29,7 @@ describe('codecs', () => {
     expect([...int64().encode(258n)]).toEqual([0, 0, 0, 0, 0, 0, 1, 2]);
   });
 
-  test('a value outside the range of the type is refused, not truncated', () => {
+  test('a value outside the range of the type is rejected, not truncated', () => {
     expect(() => int32().encode(2 ** 31)).toThrow(/int32/);
     expect(() => int32().encode(1.5)).toThrow(/int32/);
     expect(() => int64().encode(2n ** 63n)).toThrow(/int64/);

@@ -136,7 +136,7 @@ describeBothWays('compressed batches', () => {
   });
 
   test.each(['gzip', 'zstd'] as const)(
-    'a %s bomb is refused, or skipped if onBadRecord is set to skip',
+    'a %s bomb is rejected, or skipped if onBadRecord is set to skip',
     async (codec) => {
       const cluster = newCluster();
       append(cluster, await bomb(cluster, codec));

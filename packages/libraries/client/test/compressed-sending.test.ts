@@ -89,7 +89,7 @@ describeBothWays('producer with compression', () => {
     expect(Math.max(...counts)).toBeLessThanOrEqual(100);
   });
 
-  test('the size limit of a topic applies to compressed batches, and parts of a refused batch are compressed too', async () => {
+  test('the size limit of a topic applies to compressed batches, and parts of a rejected batch are compressed too', async () => {
     const cluster = newCluster();
     cluster.fate = ({ records }) =>
       records.length > 400 ? { kind: 'refuse', code: 'MESSAGE_TOO_LARGE' } : { kind: 'keep' };
@@ -122,7 +122,7 @@ describeBothWays('producer with compression', () => {
     expect(await valuesOf(cluster, ports)).toEqual(texts(50));
   });
 
-  test('an unknown codec is refused, and the error contains its name', () => {
+  test('an unknown codec is rejected, and the error contains its name', () => {
     const { client } = newCluster().client();
     const options = { compression: 'brotli' } as unknown as ProducerOptions;
     expect(() => client.producer(options)).toThrow(
@@ -131,12 +131,12 @@ describeBothWays('producer with compression', () => {
   });
 });
 
-const REFUSALS: readonly ErrorCode[] = ['NOT_LEADER_OR_FOLLOWER', 'CORRUPT_MESSAGE', 'MESSAGE_TOO_LARGE'];
+const REJECTIONS: readonly ErrorCode[] = ['NOT_LEADER_OR_FOLLOWER', 'CORRUPT_MESSAGE', 'MESSAGE_TOO_LARGE'];
 const FATES: readonly Fate[] = [
   { kind: 'break', appended: true },
   { kind: 'break', appended: false },
   { kind: 'mute' },
-  ...REFUSALS.map((code): Fate => ({ kind: 'refuse', code })),
+  ...REJECTIONS.map((code): Fate => ({ kind: 'refuse', code })),
 ];
 
 describeBothWays('compression under faults', (way) => {

@@ -129,8 +129,8 @@ describe('client log', () => {
     const cluster = new FakeCluster(3);
     cluster.addTopic('t', 1);
     const { client } = cluster.client();
-    let refusals = 2;
-    cluster.fate = () => (refusals-- > 0 ? { kind: 'refuse', code: 'NOT_ENOUGH_REPLICAS' } : { kind: 'keep' });
+    let rejections = 2;
+    cluster.fate = () => (rejections-- > 0 ? { kind: 'refuse', code: 'NOT_ENOUGH_REPLICAS' } : { kind: 'keep' });
     await cluster.settle(client.producer().send('t', { value: null }));
     const consumer = client.consumer({ assignments: [{ topic: 't', from: 'earliest' }] });
     await cluster.settle(consumer[Symbol.asyncIterator]().next());

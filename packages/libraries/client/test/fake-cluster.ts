@@ -312,7 +312,7 @@ export class FakeCluster {
     return new Promise<A>((resolve, reject) => {
       this.scheduler.after(this.#latencyMs(), () => {
         if (this.down.has(address)) {
-          reject(new RpcError({ code: 'refused', message: `${address} refused` }));
+          reject(new RpcError({ code: 'refused', message: `${address} rejected` }));
           return;
         }
         if (this.mute || this.frozen.has(address)) return;
@@ -322,10 +322,12 @@ export class FakeCluster {
         }
         Promise.resolve()
           .then(() => this.#answer(address, method.path, asked))
-          .then((answer) => this.scheduler.after(this.#latencyMs(), () => resolve(copy(method.response, answer as A))))
+          .then((response) =>
+            this.scheduler.after(this.#latencyMs(), () => resolve(copy(method.response, response as A))),
+          )
           .catch(reject);
       });
-      this.scheduler.after(timeoutMs, () => reject(new RpcError({ code: 'deadline', message: 'no answer' })));
+      this.scheduler.after(timeoutMs, () => reject(new RpcError({ code: 'deadline', message: 'no response' })));
     });
   }
 
@@ -418,7 +420,7 @@ export class FakeCluster {
       break: close,
     };
     this.#streams.add(server);
-    if (this.down.has(address)) close({ code: 'refused', message: `${address} refused` });
+    if (this.down.has(address)) close({ code: 'refused', message: `${address} rejected` });
     return {
       send: (message) => {
         const sent = copy(method.request, message);

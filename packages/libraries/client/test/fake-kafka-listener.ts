@@ -156,14 +156,14 @@ class FakeKafkaConnection implements ByteStream {
   async #metadata({ topics }: RequestOf<typeof metadata>): Promise<ResponseInput<typeof metadata>> {
     const names = (topics ?? []).map(({ name }) => name ?? '');
     const request = { topics: names, brokersOnly: topics?.length === 0, minMetadataOffset: 0 };
-    const answer = await this.#channel.call(ApiService.metadata, request, CALL);
+    const response = await this.#channel.call(ApiService.metadata, request, CALL);
     return {
-      brokers: answer.brokers
+      brokers: response.brokers
         .filter(({ fenced }) => !fenced)
         .map(({ brokerId, grpcAddress }) => ({ nodeId: brokerId, ...parseAddress(grpcAddress) })),
-      clusterId: answer.clusterId,
-      controllerId: answer.controllerId,
-      topics: answer.topics.map(({ errorCode, name, topicId, partitions }) => ({
+      clusterId: response.clusterId,
+      controllerId: response.controllerId,
+      topics: response.topics.map(({ errorCode, name, topicId, partitions }) => ({
         errorCode,
         name,
         topicId: topicId === '' ? ZERO_UUID : topicId,
@@ -195,12 +195,12 @@ class FakeKafkaConnection implements ByteStream {
     const responses = topicData.map(async ({ topicId, partitionData }) => {
       const answers = partitionData.map(async ({ index, records }) => {
         const correlation = this.#next++;
-        const answer = new Promise<ProduceResult>((resolve) => this.#answers.set(correlation, resolve));
+        const response = new Promise<ProduceResult>((resolve) => this.#answers.set(correlation, resolve));
         const item = { correlation, topicId, partition: index, leaderEpoch: -1, acks, timeoutMs };
         this.#link.send({ items: [{ ...item, records: present(records, 'records'), transactionalId: '' }] });
         if (acks === 0) return undefined;
         const late = new Promise<void>((resolve) => this.#cluster.scheduler.after(timeoutMs, resolve));
-        const result = await Promise.race([answer, late]);
+        const result = await Promise.race([response, late]);
         if (result === undefined) return { index, errorCode: errorNumber('REQUEST_TIMED_OUT'), baseOffset: -1 };
         const { errorCode, message, baseOffset, currentLeader } = result;
         if (currentLeader !== undefined) endpoints.set(currentLeader.leaderId, parseAddress(currentLeader.grpcAddress));
@@ -260,12 +260,12 @@ class FakeKafkaConnection implements ByteStream {
       errorCode: NO_ERROR,
       responses: wanted.map(({ topicId, partition, subscription }) => {
         const came = pushes.get(subscription) ?? [];
-        const refusal = came.find(({ errorCode, diverging }) => errorCode !== NO_ERROR || diverging !== undefined);
+        const rejection = came.find(({ errorCode, diverging }) => errorCode !== NO_ERROR || diverging !== undefined);
         const known = [...this.#cluster.topics.values()].find((each) => each.topicId === topicId)?.partitions[
           partition
         ];
-        const errorCode = refusal?.errorCode ?? (known === undefined ? errorNumber('UNKNOWN_TOPIC_ID') : NO_ERROR);
-        const diverging = refusal?.diverging;
+        const errorCode = rejection?.errorCode ?? (known === undefined ? errorNumber('UNKNOWN_TOPIC_ID') : NO_ERROR);
+        const diverging = rejection?.diverging;
         return {
           topic: '',
           topicId,
@@ -276,7 +276,7 @@ class FakeKafkaConnection implements ByteStream {
               highWatermark: known?.endOffset ?? -1,
               logStartOffset: known?.startOffset ?? -1,
               ...(diverging && { divergingEpoch: diverging }),
-              records: refusal === undefined ? concatBytes(came.map(({ records }) => records)) : null,
+              records: rejection === undefined ? concatBytes(came.map(({ records }) => records)) : null,
             },
           ],
         };

@@ -8,7 +8,7 @@ interface ModelBatch extends InFlightBatch {
   /** Range of names for this batch and its parts: from `name` to less than `name + span`. */
   readonly span: number;
   tooLarge: boolean;
-  fate: 'open' | 'delivered' | 'refused' | 'overtaken' | 'lost' | 'expired' | 'split';
+  fate: 'open' | 'delivered' | 'rejected' | 'overtaken' | 'lost' | 'expired' | 'split';
 }
 
 function newBatch(name: number, recordCount: number, span = 1): ModelBatch {
@@ -42,7 +42,7 @@ class ModelLog {
   }
 }
 
-type Fault = 'none' | 'refuse' | 'retry' | 'lose' | 'tooLarge';
+type Fault = 'none' | 'reject' | 'retry' | 'lose' | 'tooLarge';
 
 type Step =
   | { readonly kind: 'send'; readonly recordCount: number }
@@ -60,7 +60,7 @@ const steps: fc.Arbitrary<Step[]> = fc.array(
       weight: 5,
       arbitrary: fc.record({
         kind: fc.constant('arrive' as const),
-        fault: fc.constantFrom<Fault[]>('none', 'none', 'none', 'refuse', 'retry', 'lose', 'tooLarge'),
+        fault: fc.constantFrom<Fault[]>('none', 'none', 'none', 'reject', 'retry', 'lose', 'tooLarge'),
       }),
     },
     { weight: 5, arbitrary: fc.record({ kind: fc.constant('answer' as const), pick: fc.nat(), lost: fc.boolean() }) },
@@ -98,10 +98,10 @@ class Model {
         this.#arrive(step.fault);
         break;
       case 'answer': {
-        const answer = this.answers.splice(step.pick % Math.max(this.answers.length, 1), 1)[0];
+        const response = this.answers.splice(step.pick % Math.max(this.answers.length, 1), 1)[0];
         // A response to an attempt that was given up is ignored.
-        if (answer === undefined || this.#live.get(answer.batch) !== answer.attempt) break;
-        this.#answered(answer.batch, step.lost && answer.outcome !== 'refused' ? 'unknown' : answer.outcome);
+        if (response === undefined || this.#live.get(response.batch) !== response.attempt) break;
+        this.#answered(response.batch, step.lost && response.outcome !== 'rejected' ? 'unknown' : response.outcome);
         break;
       }
       case 'expire': {
@@ -148,14 +148,14 @@ class Model {
     const attempt = this.wire.shift();
     if (attempt === undefined) return;
     const { batch } = attempt;
-    const answer = (outcome: AttemptOutcome): void => void this.answers.push({ batch, outcome, attempt });
-    if (fault === 'lose') answer('unknown');
-    else if (fault === 'retry') answer('notAppended');
-    else if (fault === 'tooLarge' && batch.recordCount > 1) answer('tooLarge');
-    else if (fault === 'refuse' && !batch.maybeAppended) answer('refused');
+    const respond = (outcome: AttemptOutcome): void => void this.answers.push({ batch, outcome, attempt });
+    if (fault === 'lose') respond('unknown');
+    else if (fault === 'retry') respond('notAppended');
+    else if (fault === 'tooLarge' && batch.recordCount > 1) respond('tooLarge');
+    else if (fault === 'reject' && !batch.maybeAppended) respond('rejected');
     else {
       const verdict = this.log.offer({ ...batch, sequence: attempt.sequence }, attempt.epoch);
-      answer(verdict === 'outOfSequence' ? 'outOfSequence' : 'delivered');
+      respond(verdict === 'outOfSequence' ? 'outOfSequence' : 'delivered');
     }
   }
 
@@ -199,7 +199,7 @@ describe('in-flight batches', () => {
     const [first, second, third] = [newBatch(0, 2), newBatch(1, 3), newBatch(2, 1)];
     for (const batch of [first, second, third]) line.admit(batch);
     expect([first.sequence, second.sequence, third.sequence]).toEqual([0, 2, 5]);
-    line.answered(first, 'refused');
+    line.answered(first, 'rejected');
     expect(line.mayAdmit).toBe(false);
     line.answered(second, 'outOfSequence');
     line.answered(third, 'outOfSequence');

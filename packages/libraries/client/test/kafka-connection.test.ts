@@ -7,10 +7,10 @@ import { codeOf } from './outcomes.ts';
 
 const TABLE = new ApiTable([metadata, findCoordinator, apiVersions]);
 
-type Answer = (apiKey: number, correlationId: number, apiVersion: number) => Uint8Array | 'end' | undefined;
+type Response = (apiKey: number, correlationId: number, apiVersion: number) => Uint8Array | 'end' | undefined;
 
 /** Returns a client of a broker that consists only of its responses. */
-function clientOf(answer: Answer): {
+function clientOf(respond: Response): {
   readonly cluster: FakeCluster;
   readonly client: Client;
   readonly dials: string[];
@@ -27,7 +27,7 @@ function clientOf(answer: Answer): {
           const bytes = concatBytes(parts).slice(4);
           const { header } = openRequest(bytes, TABLE);
           cluster.scheduler.after(1, () => {
-            const said = answer(header.apiKey, header.correlationId, header.apiVersion);
+            const said = respond(header.apiKey, header.correlationId, header.apiVersion);
             if (said === 'end') events.onClose({ code: 'ended', message: 'closed' });
             else if (said !== undefined) events.onBytes(said.slice());
           });
@@ -71,7 +71,7 @@ test('Kafka connection: uses the highest version that both sides support', async
   expect(asked[0]).toBe(5);
 });
 
-test('Kafka connection: an oversized response is refused before memory is allocated', async () => {
+test('Kafka connection: an oversized response is rejected before memory is allocated', async () => {
   const peer = clientOf((apiKey, correlationId, apiVersion) =>
     apiKey === apiVersions.key ? versions(correlationId, apiVersion) : Uint8Array.of(0x7f, 0, 0, 0, 1),
   );
@@ -102,14 +102,14 @@ test('Kafka connection: the error contains the name of an unsupported call', asy
 });
 
 test('Kafka connection: calls after an unanswered one use a new connection', async () => {
-  let answers = false;
+  let responses = false;
   const peer = clientOf((apiKey, correlationId, apiVersion) => {
     if (apiKey === apiVersions.key) return versions(correlationId, apiVersion);
-    if (!answers) return undefined;
+    if (!responses) return undefined;
     return concatBytes(encodeResponse(metadata, { apiVersion, correlationId }, { brokers: [], topics: [] }));
   });
   expect(await peer.cluster.settle(codeOf(peer.client.admin().listTopics({ timeoutMs: 300 })))).toBe('TIMED_OUT');
-  answers = true;
+  responses = true;
   expect(await list(peer)).toBe('');
   expect(peer.dials.length).toBe(2);
 });

@@ -35,7 +35,7 @@ import { FakeCluster } from './fake-cluster.ts';
 const APIS = [apiVersions, metadata, saslHandshake, saslAuthenticate];
 const TABLE = new ApiTable(APIS);
 const ANN = { mechanism: 'scram-sha-256', username: 'ann', password: 'sesame' } as const;
-const ANSWER_MS = 10;
+const RESPONSE_MS = 10;
 
 type Verdict = Partial<ResponseInput<typeof saslAuthenticate>> | 'end';
 
@@ -81,18 +81,18 @@ class Pair {
     if (opened.kind !== 'request') throw new Error('an unserved request');
     const { header, body } = opened;
     const asked = APIS.find(({ key }) => key === header.apiKey);
-    const answer = <A extends Api>(api: A, response: ResponseInput<A>): void =>
+    const respond = <A extends Api>(api: A, response: ResponseInput<A>): void =>
       events.onBytes(concatBytes(encodeResponse(api, header, response)).slice());
     this.requests.push(`${asked?.name}${this.#pending++ > 0 ? '*' : ''}`);
-    this.cluster.scheduler.after(ANSWER_MS, () => {
+    this.cluster.scheduler.after(RESPONSE_MS, () => {
       this.#pending--;
       const apiKeys = APIS.map(({ key }) => ({ apiKey: key, minVersion: 0, maxVersion: 9 }));
-      if (asked === apiVersions) return answer(apiVersions, { errorCode: 0, apiKeys });
-      if (asked === metadata) return answer(metadata, { brokers: [], topics: [] });
-      if (asked === saslHandshake) return answer(saslHandshake, { errorCode: 0, mechanisms: [] });
+      if (asked === apiVersions) return respond(apiVersions, { errorCode: 0, apiKeys });
+      if (asked === metadata) return respond(metadata, { brokers: [], topics: [] });
+      if (asked === saslHandshake) return respond(saslHandshake, { errorCode: 0, mechanisms: [] });
       const verdict = this.#judge(decodeRequest(saslAuthenticate, header.apiVersion, body).authBytes);
       if (verdict === 'end') events.onClose({ code: 'ended', message: 'closed' });
-      else answer(saslAuthenticate, { errorCode: 0, authBytes: new Uint8Array(), ...verdict });
+      else respond(saslAuthenticate, { errorCode: 0, authBytes: new Uint8Array(), ...verdict });
     });
     return true;
   }
@@ -143,7 +143,7 @@ test('login: it is repeated after a lost connection', async () => {
 
 test('login: the next one uses the same connection, after pending requests and before new ones', async () => {
   const pair = new Pair({ ...ANN, mechanism: 'plain' }, () => ({ sessionLifetimeMs: 10_000 }));
-  const dueMs = 3 * ANSWER_MS + 8_000;
+  const dueMs = 3 * RESPONSE_MS + 8_000;
   expect(await pair.call(0, dueMs - 4, dueMs + 4)).toBe('ok,ok,ok');
   const login = ['SaslHandshake', 'SaslAuthenticate'];
   expect(pair.requests).toEqual(['ApiVersions', ...login, 'Metadata', 'Metadata', ...login, 'Metadata']);
@@ -170,7 +170,7 @@ test('login: a token is renewed after half its life, and serves during an outage
   expect(seen.join('')).toBe('111223');
 });
 
-test('login: a refused token is not used again', async () => {
+test('login: a rejected token is not used again', async () => {
   const tokens = ['old', 'new'];
   const pair = new Pair({ mechanism: 'oauthbearer', token: () => String(tokens.shift()) }, (message) =>
     decodeOAuthBearer(message).token === 'new' ? {} : { authBytes: utf8Encode('{"status":"invalid_token"}') },
@@ -197,6 +197,6 @@ test.each([
   [{ sasl: { mechanism: 'oauthbearer', token: String, extensions: { auth: 'a' } } }, 'sasl.extensions.auth'],
   [{ sasl: ANN }, 'a login over gRPC needs TLS'],
   [{ sasl: ANN, tls: false }, 'a login over gRPC needs TLS'],
-])('security options: %j is refused by name', (options, message) => {
+])('security options: %j is rejected by name', (options, message) => {
   expect(() => createClient({ bootstrap: ['127.0.0.1:1'], ...options } as NodeClientOptions)).toThrow(message);
 });

@@ -89,9 +89,9 @@ describeBothWays('consumer of a deleted topic', () => {
   });
 });
 
-describeBothWays('records refused before the append', () => {
-  const REFUSALS: readonly ErrorCode[] = ['KAFKA_STORAGE_ERROR', 'FENCED_LEADER_EPOCH', 'UNKNOWN_TOPIC_ID'];
-  test.each(REFUSALS)('%s: they are retried, and fail with TIMED_OUT in the end', async (code) => {
+describeBothWays('records rejected before the append', () => {
+  const REJECTIONS: readonly ErrorCode[] = ['KAFKA_STORAGE_ERROR', 'FENCED_LEADER_EPOCH', 'UNKNOWN_TOPIC_ID'];
+  test.each(REJECTIONS)('%s: they are retried, and fail with TIMED_OUT in the end', async (code) => {
     const cluster = newCluster(4);
     cluster.fate = () => ({ kind: 'refuse', code });
     const { client } = cluster.client();

@@ -144,7 +144,7 @@ describeBothWays('producer', () => {
     expect(valuesOf(cluster, 't', 0)).toEqual(['a', 'b']);
   });
 
-  test('an unacknowledged record fails with OUTCOME_UNKNOWN, and one that was always refused with TIMED_OUT', async () => {
+  test('an unacknowledged record fails with OUTCOME_UNKNOWN, and one that was always rejected with TIMED_OUT', async () => {
     const cluster = new FakeCluster(10);
     cluster.addTopic('t', 2);
     cluster.fate = ({ partition }) =>

@@ -50,7 +50,7 @@ describe('typed producer', () => {
     expect(producer.bufferedBytes).toBe(0);
   });
 
-  test('enqueue throws a synchronous refusal, and flush an asynchronous one', async () => {
+  test('enqueue throws a synchronous rejection, and flush an asynchronous one', async () => {
     const { cluster, client, later, texts } = setUp('enqueue');
     const topic = defineTopic('t', { value: doubling((value) => (value === -1 ? undefined : later())) });
     const producer = client.producer();
@@ -164,7 +164,7 @@ test.each<readonly [unknown, string]>([
   [{ key: null, value: doubling() }, 'key must be a Standard Schema or a codec'],
   [{ value: doubling(), jsonSchema: { type: 'number' } }, 'write jsonSchema: { value: SCHEMA }'],
   [{ value: doubling(), partitions: '3' }, 'partitions must be a whole number'],
-])('defineTopic: refuses %j', (definition, message) => {
+])('defineTopic: rejects %j', (definition, message) => {
   expect(() => defineTopic('t', definition as { value: StandardSchema })).toThrow(message);
 });
 

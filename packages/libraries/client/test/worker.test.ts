@@ -10,7 +10,7 @@ test.each([
   [{ group: 'g', retries: -1 }, 'retries must be at least 0, not -1'],
   [{ group: 'g', backoff: 5 }, 'backoff must be an object, not a number'],
   [{ group: 'g', backoff: { firstMs: Number.NaN } }, 'backoff.firstMs must be from 0 to 2592000000 ms, not NaN'],
-])('worker: %j is refused', async (options, message) => {
+])('worker: %j is rejected', async (options, message) => {
   await using client = createClient({ bootstrap: ['127.0.0.1:1'] });
   expect(() => client.worker('t', options as { group: string }, () => undefined)).toThrow(message);
 });
@@ -21,7 +21,7 @@ test('worker: the handler is required', async () => {
   expect(() => client.worker('t', { group: 'g' }, handler)).toThrow('must be a function, not undefined');
 });
 
-test('worker: a backoff is refused with the Kafka protocol', async () => {
+test('worker: a backoff is rejected with the Kafka protocol', async () => {
   await using client = createClient({ bootstrap: ['kafka://127.0.0.1:1'] });
   expect(() => client.worker('t', { group: 'g', backoff: { firstMs: 1 } }, () => undefined)).toThrow(
     'cannot delay a failed record',

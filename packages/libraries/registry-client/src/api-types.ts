@@ -84,7 +84,7 @@ export interface RegistryConfig {
   readonly overrideRuleSet?: RuleSet | undefined;
 }
 
-/** The `error_code` of a refusal. Its first three digits are the HTTP status. */
+/** The `error_code` of a rejection. Its first three digits are the HTTP status. */
 export const ERROR_CODES = {
   subjectNotFound: 40401,
   versionNotFound: 40402,

@@ -1,16 +1,3 @@
-import { AnswerCache } from './answer-cache.ts';
-import {
-  badAnswer,
-  configOf,
-  integerOf,
-  listOf,
-  modeOf,
-  objectOf,
-  schemaOf,
-  schemaVersionOf,
-  subjectVersionOf,
-  textOf,
-} from './answers.ts';
 import {
   ERROR_CODES,
   type Mode,
@@ -22,6 +9,19 @@ import {
 } from './api-types.ts';
 import { qualified, split } from './contexts.ts';
 import { RegistryError } from './registry-error.ts';
+import { ResponseCache } from './response-cache.ts';
+import {
+  badResponse,
+  configOf,
+  integerOf,
+  listOf,
+  modeOf,
+  objectOf,
+  schemaOf,
+  schemaVersionOf,
+  subjectVersionOf,
+  textOf,
+} from './responses.ts';
 import {
   type Call,
   invalid,
@@ -50,8 +50,8 @@ type Normalized = { normalize: boolean };
  */
 export class RegistryClient {
   readonly #transport: Transport;
-  readonly #schemas = new AnswerCache<Schema>(({ schema }) => schema.length);
-  readonly #ids = new AnswerCache<number>(() => 0);
+  readonly #schemas = new ResponseCache<Schema>(({ schema }) => schema.length);
+  readonly #ids = new ResponseCache<number>(() => 0);
 
   /** @throws RegistryError for a wrong URL or timeout */
   constructor(options: RegistryClientOptions) {
@@ -119,9 +119,9 @@ export class RegistryClient {
     const path =
       version === undefined ? `/subjects/${subjectSegment(subject)}/versions` : versionPath(subject, version);
     const call = { ...options, query: { normalize, verbose: true }, body: bodyOf(schema) };
-    const answer = objectOf(await this.#transport.send('POST', `/compatibility${path}`, call));
-    const { is_compatible: isCompatible, messages } = answer;
-    if (typeof isCompatible !== 'boolean') throw badAnswer('lacks is_compatible');
+    const response = objectOf(await this.#transport.send('POST', `/compatibility${path}`, call));
+    const { is_compatible: isCompatible, messages } = response;
+    if (typeof isCompatible !== 'boolean') throw badResponse('lacks is_compatible');
     return { isCompatible, messages: listOf(messages ?? [], textOf) };
   }
 
@@ -287,7 +287,7 @@ export class RegistryClient {
   }
 }
 
-/** Omits the defaults, which registries from before JSON Schema and Protobuf refuse. */
+/** Omits the defaults, which registries from before JSON Schema and Protobuf reject. */
 function bodyOf({ schema, schemaType, references, metadata, ruleSet }: SchemaDefinition): SchemaDefinition {
   return {
     schema,

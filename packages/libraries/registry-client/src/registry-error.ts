@@ -1,13 +1,13 @@
-/** Why a request failed: the registry refused it, gave no answer in time or none that fits, or it was never sent. */
+/** Why a request failed: the registry rejected it, gave no response in time or none that fits, or it was never sent. */
 export type RegistryFailure = 'refused' | 'unreachable' | 'timed-out' | 'aborted' | 'bad-answer' | 'invalid-argument';
 
 /** A request to a schema registry failed. */
 export class RegistryError extends Error {
   override readonly name: string = 'RegistryError';
   readonly failure: RegistryFailure;
-  /** The HTTP status of a refusal, otherwise 0. */
+  /** The HTTP status of a rejection, otherwise 0. */
   readonly status: number;
-  /** The `error_code` of a refusal (see `ERROR_CODES`), its status if it has none, otherwise 0. */
+  /** The `error_code` of a rejection (see `ERROR_CODES`), its status if it has none, otherwise 0. */
   readonly errorCode: number;
 
   constructor(

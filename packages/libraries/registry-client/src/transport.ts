@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { INT32_MAX, type TlsClientOptions } from '@moldau/base';
 import { httpRequest } from '@moldau/host/http';
-import { badAnswer } from './answers.ts';
 import { RegistryError } from './registry-error.ts';
+import { badResponse } from './responses.ts';
 
 /** The media type of the API. */
 export const CONTENT_TYPE = 'application/vnd.schemaregistry.v1+json';
@@ -118,7 +118,7 @@ export class Transport {
       const message = `the schema registry at ${url.origin} cannot be reached: ${cause.message || cause.code}`;
       throw new RegistryError('unreachable', message, { cause });
     });
-    if (response.isTruncated) throw badAnswer(`has more than ${RESPONSE_BYTES_MAX} bytes`);
+    if (response.isTruncated) throw badResponse(`has more than ${RESPONSE_BYTES_MAX} bytes`);
     return bodyOf(response.status, new TextDecoder().decode(response.body));
   }
 }
@@ -148,7 +148,7 @@ function mayRepeat(method: Method, error: unknown): boolean {
 function bodyOf(status: number, text: string): unknown {
   const json = jsonOf(text);
   if (status >= 200 && status < 300) {
-    if (json === undefined && text !== '') throw badAnswer('is not JSON');
+    if (json === undefined && text !== '') throw badResponse('is not JSON');
     return json;
   }
   const { error_code: code, message }: Record<string, unknown> = Object(json);

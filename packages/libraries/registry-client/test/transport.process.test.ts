@@ -4,12 +4,12 @@ import type { AddressInfo } from 'node:net';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { RegistryClient } from '../src/index.ts';
 
-/** A server that gives these answers in turn, and then the last one again. */
-async function serve(...answers: readonly ((response: ServerResponse) => unknown)[]) {
+/** A server that gives these responses in turn, and then the last one again. */
+async function serve(...responses: readonly ((response: ServerResponse) => unknown)[]) {
   const seen: { line: string; authorization: string | undefined }[] = [];
   const server = createServer(({ method, url, headers }, response) => {
     seen.push({ line: `${method} ${url}`, authorization: headers.authorization });
-    answers[Math.min(seen.length, answers.length) - 1]?.(response);
+    responses[Math.min(seen.length, responses.length) - 1]?.(response);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => server.close().closeAllConnections());
@@ -31,7 +31,7 @@ describe('registry client', () => {
     expect([broken, busy, good].map(({ seen }) => seen.length)).toEqual([1, 1, 2]);
   });
 
-  test('a delete that may have arrived is not repeated, and neither is a refusal or a redirect', async () => {
+  test('a delete that may have arrived is not repeated, and neither is a rejection or a redirect', async () => {
     const moved = (response: ServerResponse) => response.writeHead(307, { location: '/other' }).end();
     const { url, seen } = await serve(reset, json({ error_code: 40401, message: 'none' }, 404), moved);
     const client = new RegistryClient({ url });

@@ -41,7 +41,7 @@ export async function fetchSource(
 /**
  * Fetches the direct and indirect references of a schema, for `parseSchema`. As in the registry, a reference follows no
  * alias, and one without a context is in that of its referrer. It stops at the first one past the limits, and
- * `parseSchema` then refuses the source. @throws RegistryError
+ * `parseSchema` then rejects the source. @throws RegistryError
  */
 export async function resolveSource(
   registry: Pick<RegistryClient, 'storedVersion'>,

@@ -63,12 +63,12 @@ describe('avro parsing', () => {
     [{ type: 'array' }, 'lacks "items"'],
     [withField({ type: 'string', default: null }), '$.a: The default does not fit'],
     [7, 'this is a number'],
-  ])('%j is refused', (json, message) => {
+  ])('%j is rejected', (json, message) => {
     expect(() => avro(json)).toThrow(SchemaError);
     expect(() => avro(json)).toThrow(message);
   });
 
-  test('broken JSON is refused with its place, and a byte order mark is ignored', () => {
+  test('broken JSON is rejected with its place, and a byte order mark is ignored', () => {
     expect(() => parseSchema({ type: 'AVRO', text: '{\r\n  "type" "int"}' })).toThrow('line 2, column 10');
     expect(() => parseSchema({ type: 'AVRO', text: '['.repeat(100_000) })).toThrow('more than 200 levels');
     expect(parseSchema({ type: 'AVRO', text: '\ufeff"int"' }).text).toBe('"int"');
@@ -235,7 +235,7 @@ describe('avro bounds', () => {
     [doubling({}), '', 'too many steps'],
     [record('Loop', { self: 'Loop' }), '', 'more than 200 levels'],
     [LIST, '02'.repeat(100_000), 'more than 200 levels'],
-  ])('payload %# is refused', (json, bytes, reason) => {
+  ])('payload %# is rejected', (json, bytes, reason) => {
     expect(avro(json).validate(hex(bytes))?.reason).toContain(reason);
     expect(() => avro(json).decode(hex(bytes))).toThrow(reason);
   });

@@ -70,7 +70,7 @@ describe('json schema parsing', () => {
     [{ $ref: '#/definitions/constructor', definitions: {} }, 'points to nothing'],
     [{ $ref: 'https://example.com/a.json' }, 'no address is fetched'],
     ['object', 'A schema is an object or a boolean'],
-  ])('%j is refused', (schema, message) => {
+  ])('%j is rejected', (schema, message) => {
     expect(() => json(schema)).toThrow(SchemaError);
     expect(() => json(schema)).toThrow(message);
   });
@@ -202,11 +202,11 @@ describe('json schema bounds', () => {
     [{ pattern: '(a{1000}){1000}' }, 'a', 'it is too large'],
     [{ pattern: `(?i)${'[\\u0100-\\uffff]'.repeat(1000)}` }, 'a', 'it is too large'],
     [{ pattern: '[ab]{1000}' }, 'a'.repeat(100_000), 'too long for the pattern'],
-  ])('payload %# is refused', (schema, value, reason) => {
+  ])('payload %# is rejected', (schema, value, reason) => {
     expect(misfit(json(schema), value)?.reason).toContain(reason);
   });
 
-  test('deep data is refused, and many unique objects are not', () => {
+  test('deep data is rejected, and many unique objects are not', () => {
     expect(json(true).validate(Buffer.from('['.repeat(50_000) + ']'.repeat(50_000)))?.reason).toContain('200 levels');
     expect(
       misfit(

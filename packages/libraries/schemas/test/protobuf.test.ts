@@ -105,18 +105,18 @@ describe('protobuf parsing', () => {
     ['import "b.proto";', 'Add a reference'],
     ['/* open', 'has no end'],
     ['message A {'.repeat(1000), 'nested more than 32'],
-  ])('text %# is refused', (body, message) => {
+  ])('text %# is rejected', (body, message) => {
     expect(() => proto3(body)).toThrow(SchemaError);
     expect(() => proto3(body)).toThrow(message);
   });
 
-  test('editions, groups and other base64 are refused', () => {
+  test('editions, groups and other base64 are rejected', () => {
     expect(() => parse('edition = "2023";')).toThrow('Editions are not supported');
     expect(() => parse('message A { optional group G = 1 {} }')).toThrow('Groups are not supported');
     expect(() => parse('nonsense')).toThrow('neither a .proto file nor');
   });
 
-  test('a damaged text or descriptor is refused, or has a text that stays the same', () => {
+  test('a damaged text or descriptor is rejected, or has a text that stays the same', () => {
     const forms = [Buffer.from(ORDER), Buffer.from(ORDER_DESCRIPTOR, 'base64')];
     const check = fc.property(fc.nat(1), fc.nat(), fc.nat(127), (form, at, byte) => {
       const bytes = Buffer.from(forms[form] ?? []);
@@ -209,7 +209,7 @@ describe('protobuf values', () => {
     expect(schema.decode(schema.encode(schema.sample()))).toEqual(schema.sample());
   });
 
-  test('null in a map is refused, unless it is a Value', () => {
+  test('null in a map is rejected, unless it is a Value', () => {
     const schema = proto3(
       'import "google/protobuf/struct.proto"; message A { map<string, int32> a = 1; google.protobuf.Struct b = 2; }',
     );
@@ -232,7 +232,7 @@ describe('protobuf values', () => {
     expect(JSON.stringify(schema.decode(schema.encode(JSON.parse(json))))).toBe(json);
   });
 
-  test('deep groups, deep values and false lengths are refused', () => {
+  test('deep groups, deep values and false lengths are rejected', () => {
     const schema = proto3('message A { A a = 1; }');
     const cycle: Record<string, unknown> = {};
     cycle['a'] = cycle;

@@ -8,18 +8,18 @@ const reference = (name: string): SchemaReference => ({ name, subject: name, ver
 function registry(schema: string, next: (subject: string) => string) {
   const calls: string[] = [];
   const state = { isDown: false };
-  const answer = async (call: string, text: string, references: SchemaReference[]) => {
+  const respond = async (call: string, text: string, references: SchemaReference[]) => {
     calls.push(call);
     if (state.isDown) throw new RegistryError('unreachable', 'it is down');
     return { schemaType: 'JSON', schema: text, references, subject: call, version: 1, id: 0 } as const;
   };
   const first = schema.includes('$ref') ? [reference('a')] : [];
   const finder: SchemaFinder = {
-    schemaById: (id) => answer(String(id), schema, first),
-    schemaByGuid: (guid) => answer(guid, schema, first),
+    schemaById: (id) => respond(String(id), schema, first),
+    schemaByGuid: (guid) => respond(guid, schema, first),
     contextsOfGuid: async () => ['.'],
     storedVersion: (subject) =>
-      answer(subject, `{"items":{"$ref":"${next(subject)}"},"type":"array"}`, [reference(next(subject))]),
+      respond(subject, `{"items":{"$ref":"${next(subject)}"},"type":"array"}`, [reference(next(subject))]),
   };
   return { cache: new SchemaCache(finder), calls, state };
 }
@@ -44,7 +44,7 @@ test('schema cache: an invalid schema is kept, and an outage is not', async () =
   expect(calls).toHaveLength(2);
 });
 
-test('schema cache: references without end are refused', async () => {
+test('schema cache: references without end are rejected', async () => {
   const { cache } = registry('{"$ref":"a"}', (subject) => String((Number(subject) || 0) + 1));
   await expect(cache.get(1)).rejects.toThrow('more than 1000 direct and indirect references');
 });

@@ -37,15 +37,15 @@ export async function planCluster(options: ClusterOptions): Promise<readonly Pla
     disk === 'memory'
       ? await newIdentity(randomUuid(new NodeRandom()), wanted, findFreePorts)
       : await openIdentity(wanted);
-  refuseOther('brokers', brokers, identity);
-  refuseOther('controllers', controllers, identity);
+  rejectOther('brokers', brokers, identity);
+  rejectOther('controllers', controllers, identity);
   const plan = planNodes(identity, { data: wanted.data });
   const given = Object.entries(settings).map(([name, value]) => [name, String(value)] as const);
   const texts = new Map([...SETTINGS, ...given]);
   return plan.map((node) => ({ plan: node, config: configOf(node, { identity, plan, settings: texts }) }));
 }
 
-function refuseOther(name: 'brokers' | 'controllers', wanted: number | undefined, identity: ClusterIdentity): void {
+function rejectOther(name: 'brokers' | 'controllers', wanted: number | undefined, identity: ClusterIdentity): void {
   if (wanted === undefined || wanted === identity[name]) return;
   throw invalid(
     `${name} is ${wanted}, but the folder has a cluster with ${identity[name]}: omit the option, or use another disk`,

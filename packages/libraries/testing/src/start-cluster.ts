@@ -23,8 +23,8 @@ const ATTEMPTS_MAX = 10;
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   checkOptions(options);
   const topics = (options.topics ?? []).map(topicSpec);
-  const refusal = zstdMissing();
-  if (refusal !== undefined) throw new Error(refusal);
+  const rejection = zstdMissing();
+  if (rejection !== undefined) throw new Error(rejection);
   const cluster = await openCluster(options);
   try {
     // The folder may have some of the topics already.

@@ -20,7 +20,7 @@ export interface Cluster {
    * @throws MoldauError TOPIC_ALREADY_EXISTS, INVALID_TOPIC_EXCEPTION, INVALID_REPLICATION_FACTOR, INVALID_CONFIG
    */
   createTopic(name: string, options?: TopicOptions): Promise<void>;
-  /** Refuses requests of Kafka clients with an error of the protocol. @throws MoldauError INVALID_ARGUMENT */
+  /** Rejects requests of Kafka clients with an error of the protocol. @throws MoldauError INVALID_ARGUMENT */
   inject(fault: Fault): Injection;
   /** Ends a broker or a controller as `kill -9` does. Its written data remains for the next start. */
   kill(id: number): Promise<void>;
@@ -72,13 +72,13 @@ export interface Fault {
 
 /** An injected fault. */
 export interface Injection {
-  /** Number of requests refused so far. */
+  /** Number of requests rejected so far. */
   readonly count: number;
   /** Ends the fault. */
   cancel(): void;
 }
 
-/** APIs whose requests can be refused, by their names in Kafka's protocol. */
+/** APIs whose requests can be rejected, by their names in Kafka's protocol. */
 export type ApiName =
   | 'Produce'
   | 'Fetch'

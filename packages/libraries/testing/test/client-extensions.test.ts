@@ -53,7 +53,7 @@ describe.each(['grpc', 'kafka'])('client over %s', (protocol) => {
     expect(await client.admin().describeGroup('g')).toMatchObject({ protocol: 'gossip' });
   });
 
-  test('transaction.enqueue: a full buffer refuses, and a failed record aborts the transaction', async () => {
+  test('transaction.enqueue: a full buffer rejects, and a failed record aborts the transaction', async () => {
     const started = await start();
     await using _ = started.cluster;
     await using client = started.client;
@@ -69,13 +69,13 @@ describe.each(['grpc', 'kafka'])('client over %s', (protocol) => {
     });
     await expect(failed).rejects.toMatchObject({ code: 'MESSAGE_TOO_LARGE' });
     const sent = Array.from({ length: 200 }, (_, index) => String(index));
-    let refusals = 0;
+    let rejections = 0;
     await producer.transaction(async (transaction) => {
       for (const value of sent) {
-        for (; !transaction.enqueue('t', { value, partition: 0 }); refusals++) await transaction.ready();
+        for (; !transaction.enqueue('t', { value, partition: 0 }); rejections++) await transaction.ready();
       }
     });
-    expect(refusals).toBeGreaterThan(0);
+    expect(rejections).toBeGreaterThan(0);
     const read: unknown[] = [];
     for await (const { value } of client.consumer({
       assignments: [{ topic: 't', from: 'earliest' }],

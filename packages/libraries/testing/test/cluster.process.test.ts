@@ -62,7 +62,7 @@ describe('startCluster', () => {
     }
   });
 
-  test('refuses a folder that another cluster uses', async () => {
+  test('rejects a folder that another cluster uses', async () => {
     const disk = mkdtempSync(path.join(tmpdir(), 'moldau-testing-'));
     try {
       await using _ = await startCluster({ disk });
@@ -134,7 +134,7 @@ describe('startCluster', () => {
     ],
     [{ settings: { 'num.partitions': 'many' } }, 'num.partitions (settings) must be a whole number'],
     [{ topics: ['no/name'] }, 'no/name'],
-  ])('refuses %j with the name of the option', async (options, message) => {
+  ])('rejects %j with the name of the option', async (options, message) => {
     await expect(startCluster(options as ClusterOptions)).rejects.toThrow(message);
   });
 });
@@ -145,7 +145,7 @@ test.each([
   [{ api: 'Produce', error: 'NOT_ENOUGH_REPLICAS', times: 0 }, 'times must be a whole number'],
   [{ api: 'Produce', error: 'NOT_ENOUGH_REPLICAS', time: 2 }, 'unknown option time of a fault;'],
   [{ api: 'Produce', error: 'NOT_ENOUGH_REPLICAS', broker: 11 }, 'broker must be one of 1, not 11'],
-])('inject: %j is refused with the name of the option', async (fault, message) => {
+])('inject: %j is rejected with the name of the option', async (fault, message) => {
   await using cluster = await startCluster();
   expect(() => cluster.inject(fault as Fault)).toThrow(message);
 });
@@ -153,9 +153,9 @@ test.each([
 test('inject: reaches the client through Kafka addresses, and it retries', async () => {
   await using cluster = await startCluster({ topics: ['orders'] });
   await using client = createClient({ bootstrap: cluster.kafka.map((address) => `kafka://${address}`) });
-  const refused = cluster.inject({ api: 'Produce', error: 'NOT_ENOUGH_REPLICAS', times: 2 });
+  const rejected = cluster.inject({ api: 'Produce', error: 'NOT_ENOUGH_REPLICAS', times: 2 });
   const sent = await client.producer({ value: string() }).send('orders', { value: 'tea' });
-  expect({ offset: sent.offset, refused: refused.count }).toEqual({ offset: 0n, refused: 2 });
+  expect({ offset: sent.offset, refused: rejected.count }).toEqual({ offset: 0n, refused: 2 });
 });
 
 describe('cluster clock', () => {
@@ -175,7 +175,7 @@ describe('cluster clock', () => {
     expect((await client.producer().send('hour', { value: null })).offset).toBe(1n);
   });
 
-  test.each([-1, 0.5, Number.NaN])('advance refuses %d', async (ms) => {
+  test.each([-1, 0.5, Number.NaN])('advance rejects %d', async (ms) => {
     await using cluster = await startCluster();
     await expect(cluster.clock.advance(ms)).rejects.toThrow('advance needs a whole number of ms');
   });

@@ -135,10 +135,13 @@ test(
 
 test('overviews: the Kafka protocol says what it lacks', async () => {
   const admin = clientFor('Kafka').admin();
-  const refusal = { code: 'UNSUPPORTED_VERSION', message: expect.stringContaining('use the gRPC address of a Moldau') };
-  await expect(admin.describeEvents()).rejects.toMatchObject(refusal);
-  await expect(admin.describeProblems()).rejects.toMatchObject(refusal);
-  await expect(admin.describeTraffic()).rejects.toMatchObject(refusal);
+  const rejection = {
+    code: 'UNSUPPORTED_VERSION',
+    message: expect.stringContaining('use the gRPC address of a Moldau'),
+  };
+  await expect(admin.describeEvents()).rejects.toMatchObject(rejection);
+  await expect(admin.describeProblems()).rejects.toMatchObject(rejection);
+  await expect(admin.describeTraffic()).rejects.toMatchObject(rejection);
   expect((await admin.describeGroup('g000', { lagSeconds: true })).partitions[0]).not.toHaveProperty('lagSeconds');
 });
 
@@ -147,6 +150,6 @@ test.each([
   [{ limit: 1001 }, 'at most 1000 events'],
   [{ after: 'x' }, 'give the "next" of the page before'],
   [{ sinceMs: Number.NaN }, 'whole number of ms'],
-])('overviews: the filter %o of events is refused', async (filter, message) => {
+])('overviews: the filter %o of events is rejected', async (filter, message) => {
   await expect(clientFor('gRPC').admin().describeEvents(filter)).rejects.toThrow(message);
 });

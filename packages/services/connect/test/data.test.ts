@@ -42,7 +42,7 @@ test.each([
   '1e999',
   '1'.repeat(1001),
   '['.repeat(100_000),
-])('JSON: %.20s is refused', (text) => {
+])('JSON: %.20s is rejected', (text) => {
   expect(() => parseJson(text)).toThrow(DataError);
 });
 
@@ -50,7 +50,7 @@ test('JSON: a whole number with a point keeps its digits', () => {
   expect(parseJson('9007199254740993.0')).toBe(9007199254740993n);
 });
 
-test('JSON: 200 levels pass, and a cycle is refused', () => {
+test('JSON: 200 levels pass, and a cycle is rejected', () => {
   const deepest = '['.repeat(200) + ']'.repeat(200);
   expect(stringifyJson(parseJson(deepest))).toBe(deepest);
   const cycle: Value[] = [];

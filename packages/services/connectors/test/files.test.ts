@@ -95,7 +95,7 @@ test.each([
   expect([...values, ...(await read(2 - values.length))]).toEqual(['€ਊü', '😀']);
 });
 
-test('FileSource: reads Latin-1 as Windows saves it, and refuses UTF-8 for it', async () => {
+test('FileSource: reads Latin-1 as Windows saves it, and rejects UTF-8 for it', async () => {
   writeFileSync(file, Buffer.from('\x80 f\xfcr \x93x\x94\nf\xc3\xbcr\n', 'latin1'));
   const { read } = source({ encoding: 'latin1' });
   expect(await read(1)).toEqual(['€ für “x”']);

@@ -28,7 +28,7 @@ test('unwrap: a row gets fields of the envelope, and loses its unavailable value
   expect(row).toEqual({ id: 1, __op: 'u', __table: 't', __ts_ms: 6, __source_ts_ms: 5 });
 });
 
-test('unwrap: a truncate is dropped, another record passes, and an event without its row is refused', () => {
+test('unwrap: a truncate is dropped, another record passes, and an event without its row is rejected', () => {
   expect([unwrap({}, { op: 't', source }), unwrap({}, { op: 'x' }), unwrap({}, 'text')]).toEqual([
     'dropped',
     { op: 'x' },

@@ -12,7 +12,7 @@ test('SQL times: text keeps every microsecond, also before 1970 and before the y
   );
 });
 
-test('SQL times: an offset counts with its minutes, and a day that does not exist is refused', () => {
+test('SQL times: an offset counts with its minutes, and a day that does not exist is rejected', () => {
   expect(parseTimestamp('1969-12-31T20:30:00.000001-03:30')).toBe(1n);
   for (const text of ['2023-02-29', '2024-00-10', 'now', '']) expect(() => parseTimestamp(text)).toThrow(DataError);
 });

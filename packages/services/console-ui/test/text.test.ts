@@ -67,5 +67,5 @@ describe('forms', () => {
     [() => parseConfig('[]'), 'Write the settings as a JSON object'],
     [() => parseConfig('{"a":[]}'), 'The value of a must be'],
     [() => parseConfig('{'), 'The settings are not JSON'],
-  ])('refusal %# says what to write', (read, message) => expect(read).toThrow(message));
+  ])('rejection %# says what to write', (read, message) => expect(read).toThrow(message));
 });

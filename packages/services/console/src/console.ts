@@ -37,7 +37,7 @@ export interface ConsoleOptions extends Omit<ListenOptions, 'corsOrigins'> {
   readonly registry?: ServiceOptions | undefined;
   /** Groups of Connect workers by their names. The map is read at each request, so its owner may change it. */
   readonly connect?: ReadonlyMap<string, ServiceOptions> | undefined;
-  /** Refuses all changes. Default false. */
+  /** Rejects all changes. Default false. */
   readonly readOnly?: boolean | undefined;
   readonly masks?: readonly MaskRule[] | undefined;
   /** A name for the cluster, which each page shows. Default: none. */

@@ -36,14 +36,14 @@ async function open(options: Partial<ConsoleOptions> = {}): Promise<{ viewer: Vi
   return { viewer: new Viewer(server.url), audited };
 }
 
-type Answer = readonly [status: number, body: unknown];
+type Response = readonly [status: number, body: unknown];
 
 /** Starts another service below `/base`, which answers by `METHOD /path` and keeps what it gets. */
-async function service(answers: Readonly<Record<string, Answer>>) {
+async function service(responses: Readonly<Record<string, Response>>) {
   const got: { request: string; body: string; headers: object }[] = [];
   const server = createServer((incoming, response) => {
     const request = `${incoming.method} ${incoming.url?.replace('/base', '')}`;
-    const [status, body] = answers[request] ?? [404, { error_code: 40401, message: 'not found' }];
+    const [status, body] = responses[request] ?? [404, { error_code: 40401, message: 'not found' }];
     text(incoming).then(
       (sent) => {
         got.push({ request, body: sent, headers: incoming.headers });
@@ -123,7 +123,7 @@ describe('changes', () => {
     expect(await viewer.get(`${CLUSTER}/topics/kept`)).toMatchObject({ status: 200 });
   });
 
-  test('a read-only console refuses each one, and still shows previews', async () => {
+  test('a read-only console rejects each one, and still shows previews', async () => {
     const { url, got } = await service({ 'POST /compatibility/subjects/s/versions': [200, { is_compatible: true }] });
     const { viewer, audited } = await open({ readOnly: true, registry: { url }, connect: new Map([['c', { url }]]) });
     const changes = [
@@ -215,7 +215,7 @@ describe('registry', () => {
     expect(got).toEqual([]);
   });
 
-  test('a redirect, a refused login and a stopped instance are errors of the service; the next instance is tried', async () => {
+  test('a redirect, a rejected login and a stopped instance are errors of the service; the next instance is tried', async () => {
     const first = await service({
       'GET /config': [302, {}],
       'GET /mode': [401, {}],
@@ -231,7 +231,7 @@ describe('registry', () => {
     expect((await viewer.get('/api/registry/subjects')).json.message).toContain('cannot be reached');
   });
 
-  test('an address with a login is refused without repeating it', async () => {
+  test('an address with a login is rejected without repeating it', async () => {
     await expect(open({ registry: { url: 'http://ann:planted@127.0.0.1:1' } })).rejects.toThrow(
       /^(?!.*planted).*without a login/,
     );
@@ -242,7 +242,7 @@ describe('connect', () => {
   const config = { 'connector.class': 'Sink', pin: 'planted', url: 'pg://ann:planted2@db/x', topics: 'a' };
   const shown = { ...config, pin: '[hidden]', url: 'pg://ann:[hidden]@db/x' };
   const status = { tasks: [{ state: 'FAILED', trace: 'cannot parse planted3' }] };
-  const answers: Record<string, Answer> = {
+  const responses: Record<string, Response> = {
     'GET /connector-plugins/Sink/config': [
       200,
       [
@@ -257,15 +257,15 @@ describe('connect', () => {
     'PUT /connectors/c/config': [400, { message: 'the password planted2 is wrong' }],
   };
 
-  test('no answer has a secret, and a change keeps those that it leaves hidden', async () => {
-    const { url, got } = await service(answers);
+  test('no response has a secret, and a change keeps those that it leaves hidden', async () => {
+    const { url, got } = await service(responses);
     const { viewer, audited } = await open({ connect: new Map([['w', { url }]]) });
     const all = await viewer.get('/api/connect/w/connectors?expand=info&expand=status');
     expect(all.json).toEqual({ config: { info: { config: shown }, status } });
     expect((await viewer.get('/api/connect/w/connectors/c/config')).json).toEqual(shown);
     expect((await viewer.get('/api/connect/w/connectors/c/tasks')).json).toEqual([{ config: shown }]);
-    const refusal = await viewer.ask('PUT', '/api/connect/w/connectors/c/config', { ...shown, topics: 'b' });
-    expect(refusal.json.message).toBe('the password [hidden] is wrong');
+    const rejection = await viewer.ask('PUT', '/api/connect/w/connectors/c/config', { ...shown, topics: 'b' });
+    expect(rejection.json.message).toBe('the password [hidden] is wrong');
     expect(JSON.parse(got.at(-1)?.body ?? '')).toEqual({ ...config, topics: 'b' });
     expect(await viewer.ask('POST', '/api/connect/w/connectors', { name: 'copy', config: shown })).toMatchObject({
       status: 400,
@@ -287,7 +287,7 @@ describe('connect', () => {
     ['PATCH', { 'database.sslmode': 'disable' }],
     ['PATCH', { url: null }],
   ])('a hidden secret is not sent to another place: %s %j', async (method, change) => {
-    const { url, got } = await service(answers);
+    const { url, got } = await service(responses);
     const { viewer } = await open({ connect: new Map([['w', { url }]]) });
     const reply = await viewer.ask(method, '/api/connect/w/connectors/c/config', change);
     expect(reply.json.message).toMatch(/decides where secrets go: write pin.* again/);
@@ -297,7 +297,7 @@ describe('connect', () => {
   test.each([{ topics: 'b' }, { host: 'other', pin: 'mine', url: 'pg://ann:mine@other/x' }])(
     'a change that moves no hidden secret is passed on: %j',
     async (change) => {
-      const { url, got } = await service(answers);
+      const { url, got } = await service(responses);
       const { viewer } = await open({ connect: new Map([['w', { url }]]) });
       await viewer.ask('PATCH', '/api/connect/w/connectors/c/config', change);
       expect(got.at(-1)).toMatchObject({ request: 'PATCH /connectors/c/config', body: JSON.stringify(change) });
@@ -305,7 +305,7 @@ describe('connect', () => {
   );
 
   test('a console that masks shows no record in a trace or an offset, and configures no connector', async () => {
-    const { url } = await service(answers);
+    const { url } = await service(responses);
     const { viewer } = await open({ connect: new Map([['w', { url }]]), masks: [{ topic: 'a', part: 'value' }] });
     for (const rest of ['connectors?expand=info&expand=status', 'connectors/c/offsets'])
       expect((await viewer.get(`/api/connect/w/${rest}`)).bytes.toString()).toMatch(/^(?!.*planted).*\[hidden\]/);

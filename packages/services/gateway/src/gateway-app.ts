@@ -6,8 +6,8 @@ import type { RegistryClientOptions } from '@moldau/registry-client';
 import { type Context, Hono } from 'hono';
 import { adminRoutes } from './admin/admin-routes.ts';
 import { openApiDocument } from './app/openapi.ts';
-import { refusalOf } from './app/refusal.ts';
 import { Registries } from './app/registries.ts';
+import { rejectionOf } from './app/rejection.ts';
 import type { Input, Route, RouteDefinition } from './app/route.ts';
 import { OPENAPI } from './app/service-definitions.ts';
 import { Slots } from './app/slots.ts';
@@ -31,7 +31,7 @@ export interface RouteCall extends Input {
 export interface GatewayAppOptions {
   /** Returns who makes a request: by its header, or by a session. @throws HttpError */
   readonly callerOf: (c: Context<HttpEnv>) => Promise<Caller>;
-  /** Every call passes here. It may refuse by throwing HttpError. `run` throws nothing else. */
+  /** Every call passes here. It may reject by throwing HttpError. `run` throws nothing else. */
   readonly around?: (call: RouteCall, run: () => Promise<Response>) => Promise<Response>;
   /**
    * The registry for records with a schema. Without a login in it, the registry gets that of the caller. Default: none.
@@ -40,7 +40,7 @@ export interface GatewayAppOptions {
   /** What no route shows. Default: nothing is masked. */
   readonly masks?: readonly MaskRule[] | undefined;
   /**
-   * A client with the server's own login, for the log of idempotency keys. Default: requests with a key are refused.
+   * A client with the server's own login, for the log of idempotency keys. Default: requests with a key are rejected.
    */
   readonly ownClient?: Client | undefined;
   /** A consumer without a request leaves its group after this time. Default 60,000. */
@@ -117,9 +117,9 @@ async function serveRoute(run: () => Promise<Response>, caller: Caller): Promise
     if (response.status === 401) caller.doubt();
     return response;
   } catch (error) {
-    const refusal = refusalOf(error);
-    if (refusal.status === 401) caller.doubt();
-    throw refusal;
+    const rejection = rejectionOf(error);
+    if (rejection.status === 401) caller.doubt();
+    throw rejection;
   }
 }
 

@@ -44,7 +44,7 @@ describe('texts of records', () => {
     );
   });
 
-  test.for([lines, concatenatedObjects])('a record without end is refused (%#)', async (split) => {
+  test.for([lines, concatenatedObjects])('a record without end is rejected (%#)', async (split) => {
     await expect(cut(split, Buffer.alloc(9 * 1024 * 1024, '{'), 65_536)).rejects.toThrow(
       'more than 8388608 characters',
     );

@@ -8,7 +8,7 @@ interface HttpErrorDetails {
   readonly cause?: unknown;
 }
 
-/** A refusal of a request. Its message says what failed and what to do, and has no secret. */
+/** A rejection of a request. Its message says what failed and what to do, and has no secret. */
 export class HttpError extends Error {
   override readonly name: string = 'HttpError';
   readonly status: number;
@@ -26,7 +26,7 @@ export class HttpError extends Error {
   }
 }
 
-/** The body of a refusal. `error_code` and `message` are those of Confluent's APIs. */
+/** The body of a rejection. `error_code` and `message` are those of Confluent's APIs. */
 export interface ErrorBody {
   readonly error_code: number;
   readonly code: string;
@@ -46,7 +46,7 @@ export function errorBody({ errorCode, code, message }: HttpError): ErrorBody {
 /** The code of a failure that is a bug. Only the log has its details. */
 export const INTERNAL_ERROR = 'INTERNAL_ERROR';
 
-/** Returns the refusal for anything that a handler has thrown. */
+/** Returns the rejection for anything that a handler has thrown. */
 export function httpErrorOf(error: unknown): HttpError {
   if (error instanceof HttpError) return error;
   const cause = error;

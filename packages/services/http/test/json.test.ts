@@ -35,7 +35,7 @@ describe('json', () => {
     expect(stringifyJson({ a: new JsonText('[\r\n1.10]'), b: undefined })).toBe('{"a":[ 1.10]}');
   });
 
-  test('a refusal does not quote the text', () => {
+  test('a rejection does not quote the text', () => {
     expect(() => parseJson('{"password": secret}')).toThrow(/^the text is not valid JSON[^"]*$/);
     expect(() => parseJson(`${'['.repeat(100_000)}${']'.repeat(100_000)}`)).toThrow('more than 200 levels');
   });

@@ -40,7 +40,7 @@ describe('http server', () => {
     expect(names.map(({ text }) => JSON.parse(text))).toEqual(['..', '.', 'a/b', '%2F', '__proto__']);
   });
 
-  test('all refusals have one form, and that of a bug tells nothing', async () => {
+  test('all rejections have one form, and that of a bug tells nothing', async () => {
     const { ask } = await serve(echo());
     const replies = await Promise.all(
       ['/none', '/echo', '/names/%ff', '/denied', '/bug'].map((path) => ask('GET', path)),
@@ -54,7 +54,7 @@ describe('http server', () => {
     ]);
   });
 
-  test('a refusal that repeats a long text keeps only its beginning and its end', async () => {
+  test('a rejection that repeats a long text keeps only its beginning and its end', async () => {
     const error = new MoldauError('INVALID_GROUP_ID', `group ${'x'.repeat(100_000)} is too long`);
     const { ask } = await serve(new Hono<HttpEnv>().get('/', () => Promise.reject(error)));
     expect(JSON.parse((await ask('GET', '/')).text).message).toMatch(/^group x{1994}\.{3}x{1988} is too long$/);
@@ -66,8 +66,8 @@ describe('http server', () => {
     const statusWith = async (headers: OutgoingHttpHeaders) => (await ask('GET', '/names/a', headers)).status;
     const allowed = [{ origin }, { origin: server.url }, { host: 'localhost:1' }, { host: 'Proxy.example:443' }];
     expect(await Promise.all(allowed.map(statusWith))).toEqual([200, 200, 200, 200]);
-    const refused = [{ origin: `${origin}.org` }, { origin: 'null' }, { host: 'rebound.example' }];
-    expect(await Promise.all(refused.map(statusWith))).toEqual([403, 403, 403]);
+    const rejected = [{ origin: `${origin}.org` }, { origin: 'null' }, { host: 'rebound.example' }];
+    expect(await Promise.all(rejected.map(statusWith))).toEqual([403, 403, 403]);
     expect(await ask('OPTIONS', '/echo', { origin, 'access-control-request-method': 'POST' })).toMatchObject({
       status: 204,
       headers: { 'access-control-allow-origin': origin, vary: 'origin' },
@@ -91,17 +91,17 @@ describe('http server', () => {
     const { bytes } = await ask('POST', '/echo', { ...packed, 'accept-encoding': 'br, gzip' }, gzipSync(text));
     expect(JSON.parse(gunzipSync(bytes).toString())).toBe(text);
     expect((await ask('POST', '/echo', { 'accept-encoding': 'gzip;q=0' }, text)).text).toBe(`"${text}"`);
-    const refusals = await Promise.all([
+    const rejections = await Promise.all([
       ask('POST', '/echo', packed, gzipSync(`${text}x`)),
       ask('POST', '/echo', { 'transfer-encoding': 'chunked' }, `${text}x`),
       ask('POST', '/echo', packed, 'plain'),
       ask('POST', '/echo', { 'content-encoding': 'br' }, 'x'),
       ask('POST', '/echo', {}, Uint8Array.of(0xc3)),
     ]);
-    expect(refusals.map(({ status }) => status)).toEqual([413, 413, 400, 415, 400]);
+    expect(rejections.map(({ status }) => status)).toEqual([413, 413, 400, 415, 400]);
   });
 
-  test('a client that reads only after it has sent a large body gets the refusal', async () => {
+  test('a client that reads only after it has sent a large body gets the rejection', async () => {
     const { open } = await serve(echo(), { bodyBytesMax: 100 });
     const sending = open('POST', '/echo', { 'transfer-encoding': 'chunked', connection: 'keep-alive' });
     const [[response]] = await Promise.all([
@@ -111,7 +111,7 @@ describe('http server', () => {
     expect(response.statusCode).toBe(413);
   });
 
-  test('a body that stalls is refused', async () => {
+  test('a body that stalls is rejected', async () => {
     const { open } = await serve(echo(), { stallMsMax: 300 });
     const sending = open('POST', '/echo');
     sending.write('a');

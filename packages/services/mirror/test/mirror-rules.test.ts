@@ -21,8 +21,8 @@ test.each<readonly [string, Partial<BatchHeader>, plain: boolean, compacted: boo
   ['a delete horizon', { crc: 2, attributes: DELETE_HORIZON_BIT }, false, true],
   ['a gap', { baseOffset: 15 }, false, true],
 ])('last batch of a copy: the source has %s', (_, found, plain, compacted) => {
-  const answers = [false, true].map((isCompacted) => continuesCopy(LAST, { ...LAST, ...found }, isCompacted));
-  expect(answers).toEqual([plain, compacted]);
+  const responses = [false, true].map((isCompacted) => continuesCopy(LAST, { ...LAST, ...found }, isCompacted));
+  expect(responses).toEqual([plain, compacted]);
 });
 
 test('lag: a copy is complete up to the time at which the source had its end, and never later', () => {
@@ -59,7 +59,7 @@ test.each([
   expect(acls.map((each) => `${each.patternType} ${each.resourceName}`).join()).toBe(wanted);
 });
 
-test('topic plan: leaves out what the target would refuse', () => {
+test('topic plan: leaves out what the target would reject', () => {
   const topic = (name: string, partitionCount: number, values: Record<string, string> = {}): ConfiguredTopic => {
     const entry = { source: 'topic', type: '', documentation: '', readOnly: false };
     const configs = new Map(Object.entries(values).map(([key, value]) => [key, { ...entry, name: key, value }]));

@@ -3,7 +3,7 @@ import { createClient, type NodeClientOptions } from '@moldau/client';
 import { pinoLogger, sharedExposition } from '@moldau/host';
 import { Callers, checkListen, type ListenOptions, type PasswordMechanism, serveHttp } from '@moldau/http';
 import { Checker } from './checker/checker.ts';
-import { refusalResponse, registryApp } from './rest/registry-app.ts';
+import { registryApp, rejectionResponse } from './rest/registry-app.ts';
 import { Rights } from './rest/rights.ts';
 import { topicSpec } from './store/schemas-topic.ts';
 import { TopicReader } from './store/topic-reader.ts';
@@ -65,7 +65,7 @@ export async function startRegistry(options: RegistryOptions): Promise<Registry>
       version,
     });
     const realm = 'moldau registry';
-    const server = await serveHttp({ ...options, listen, hasLogins, logger, app, realm, refusal: refusalResponse });
+    const server = await serveHttp({ ...options, listen, hasLogins, logger, app, realm, rejection: rejectionResponse });
     logger.info('registry.started', { url: server.url, topic, ...reader.state.counts });
 
     const stop = deferred<undefined>();

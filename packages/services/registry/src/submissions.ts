@@ -4,7 +4,6 @@ import type { SchemaSource } from '@moldau/schemas';
 import type { Checker, Forms } from './checker/checker.ts';
 import { type VersionName, type Visibility, versionOf, versionsOf } from './core/queries.ts';
 import { sourceOf } from './core/references.ts';
-import { quoted, Refusal } from './core/refusal.ts';
 import {
   candidatesOf,
   checkAddable,
@@ -16,11 +15,12 @@ import {
   storedText,
 } from './core/registration.ts';
 import type { Plan, RegistryState, Version } from './core/registry-state.ts';
+import { quoted, Rejection } from './core/rejection.ts';
 
 /** With so many reasons, further versions are not compared. */
 const MESSAGES_MAX = 100;
 
-/** All methods throw a Refusal. */
+/** All methods throw a Rejection. */
 export class Submissions {
   readonly #state: RegistryState;
   readonly #checker: Checker;
@@ -41,13 +41,13 @@ export class Submissions {
     const existing = await this.#find(proposal, wanted, signal);
     if (existing !== undefined) {
       if ((id ?? existing.id) === existing.id) return { changes: [], result: existing };
-      throw new Refusal('idDoesNotMatch', `The schema has the id ${existing.id}, not ${id}. Send no id.`);
+      throw new Rejection('idDoesNotMatch', `The schema has the id ${existing.id}, not ${id}. Send no id.`);
     }
     checkAddable(this.#state, proposal);
     const forms = await this.#forms(proposal, signal);
     const messages = isImport ? [] : await this.#compare(proposal, undefined, signal);
     if (messages.length === 0) return planVersion(this.#state, proposal, storedText(proposal, forms), Date.now());
-    throw new Refusal(
+    throw new Rejection(
       'incompatibleSchema',
       `The schema is incompatible with an earlier schema of ${quoted(subject)} at the level ${config.compatibilityLevel}. ${messages.join(' ')} Change the schema, or the level of the subject.`,
     );
@@ -57,7 +57,7 @@ export class Submissions {
     const versions = versionsOf(this.#state, submission.subject, visibility);
     const found = await this.#find(proposalOf(this.#state, submission), versions, signal);
     if (found !== undefined) return found;
-    throw new Refusal('schemaNotFound', `Schema not found in ${quoted(submission.subject)}. Register it first.`);
+    throw new Rejection('schemaNotFound', `Schema not found in ${quoted(submission.subject)}. Register it first.`);
   }
 
   /** Compares with one version, or as a registration does. A subject without versions accepts any valid schema. */
@@ -104,7 +104,7 @@ export class Submissions {
         direction === 'backward'
           ? `The new schema cannot read data of version ${version.version}`
           : `Version ${version.version} cannot read data of the new schema`;
-      if (found instanceof Refusal) messages.push(`Version ${version.version} cannot be compared. ${found.message}`);
+      if (found instanceof Rejection) messages.push(`Version ${version.version} cannot be compared. ${found.message}`);
       else messages.push(...found.map((reason) => `${where}: ${reason}`));
       if (messages.length >= MESSAGES_MAX) break;
     }
@@ -131,17 +131,17 @@ export class Submissions {
     if (this.#digests.has(version)) return this.#digests.get(version);
     const forms = await unlessInvalid(() => this.#checker.forms(this.#stored(version), signal));
     const digests =
-      forms instanceof Refusal ? undefined : { text: digest(forms.text), normalized: digest(forms.normalized) };
+      forms instanceof Rejection ? undefined : { text: digest(forms.text), normalized: digest(forms.normalized) };
     this.#digests.set(version, digests);
     return digests;
   }
 }
 
-async function unlessInvalid<T>(work: () => Promise<T>): Promise<T | Refusal> {
+async function unlessInvalid<T>(work: () => Promise<T>): Promise<T | Rejection> {
   try {
     return await work();
   } catch (error) {
-    if (error instanceof Refusal && error.reason === 'invalidSchema') return error;
+    if (error instanceof Rejection && error.reason === 'invalidSchema') return error;
     throw error;
   }
 }

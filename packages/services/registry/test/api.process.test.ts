@@ -2,7 +2,7 @@ import { CONTENT_TYPE, type CompatibilityLevel, RegistryClient } from '@moldau/r
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Registry, startRegistry } from '../src/index.ts';
-import { record, refused } from './examples.ts';
+import { record, rejected } from './examples.ts';
 
 let cluster: Cluster;
 let registry: Registry;
@@ -31,10 +31,10 @@ async function get(path: string): Promise<unknown> {
 }
 
 describe('registry', () => {
-  test('reads and refusals create no topic, and the first write creates a compacted one', async () => {
+  test('reads and rejections create no topic, and the first write creates a compacted one', async () => {
     const admin = cluster.client().admin();
     expect(await api.subjects()).toEqual([]);
-    await expect(api.register('first', { schema: '{' })).rejects.toMatchObject(refused(42201));
+    await expect(api.register('first', { schema: '{' })).rejects.toMatchObject(rejected(42201));
     expect(await get('/health')).toEqual({ status: 'ok' });
     expect(await admin.listTopics()).toEqual([]);
     expect(await api.register('first', { schema: '"string"' })).toBe(1);
@@ -57,14 +57,14 @@ describe('registry', () => {
     expect(await get(`/schemas/ids/${id}?fetchMaxId=true`)).toMatchObject({ maxId: id });
     expect((await api.schemaByGuid(found.guid ?? '')).schema).toBe(found.schema);
     expect(await get(`/schemas/guids/${found.guid}/ids`)).toEqual([{ context: '.', id }]);
-    await expect(api.lookup('same-1', record('Same', 'b'))).rejects.toMatchObject(refused(40403));
+    await expect(api.lookup('same-1', record('Same', 'b'))).rejects.toMatchObject(rejected(40403));
   });
 
   test('normalize makes the order of keywords irrelevant, by parameter or by config', async () => {
     const one = { schemaType: 'JSON', schema: '{"type":"string","maxLength":3}' } as const;
     const other = { schemaType: 'JSON', schema: '{"maxLength":3,"type":"string"}' } as const;
     const id = await api.register('normal', one);
-    await expect(api.lookup('normal', other)).rejects.toMatchObject(refused(40403));
+    await expect(api.lookup('normal', other)).rejects.toMatchObject(rejected(40403));
     expect(await api.register('normal', other, { normalize: true })).toBe(id);
     await api.setConfig({ normalize: true }, { subject: 'normal' });
     expect((await api.lookup('normal', other)).id).toBe(id);
@@ -90,7 +90,7 @@ describe('registry', () => {
     expect(checks.map(({ messages }) => messages.length === 0)).toEqual(expected);
   });
 
-  test('an incompatible schema is refused with the version and the field', async () => {
+  test('an incompatible schema is rejected with the version and the field', async () => {
     await api.register('strict', record('R', 'a'));
     await expect(api.register('strict', record('R', 'a', 'price!'))).rejects.toMatchObject({
       status: 409,
@@ -108,10 +108,10 @@ describe('registry', () => {
   test('a soft delete hides a version and keeps its id, and a permanent one follows it', async () => {
     const subject = 'gone';
     const ids = [await api.register(subject, record('Gone', 'a')), await api.register(subject, record('Gone', 'b'))];
-    await expect(api.deleteVersion(subject, 2, { permanent: true })).rejects.toMatchObject(refused(40407));
+    await expect(api.deleteVersion(subject, 2, { permanent: true })).rejects.toMatchObject(rejected(40407));
     expect(await api.deleteVersion(subject, 'latest')).toBe(2);
-    await expect(api.deleteVersion(subject, 2)).rejects.toMatchObject(refused(40406));
-    await expect(api.version(subject, 2)).rejects.toMatchObject(refused(40402));
+    await expect(api.deleteVersion(subject, 2)).rejects.toMatchObject(rejected(40406));
+    await expect(api.version(subject, 2)).rejects.toMatchObject(rejected(40402));
     expect(await api.version(subject, 2, { deleted: true })).toMatchObject({ deleted: true });
     expect(await api.versions(subject, { deletedOnly: true })).toEqual([2]);
     expect((await send(`GET /schemas/ids/${ids[1]}`)).status).toBe(200);
@@ -119,10 +119,10 @@ describe('registry', () => {
     expect(await api.versions(subject)).toEqual([1, 3]);
 
     await api.setConfig({ compatibilityLevel: 'NONE' }, { subject });
-    await expect(api.deleteSubject(subject, { permanent: true })).rejects.toMatchObject(refused(40405));
+    await expect(api.deleteSubject(subject, { permanent: true })).rejects.toMatchObject(rejected(40405));
     expect(await api.deleteSubject(subject)).toEqual([1, 3]);
-    await expect(api.deleteSubject(subject)).rejects.toMatchObject(refused(40404));
-    await expect(api.config({ subject, defaultToGlobal: false })).rejects.toMatchObject(refused(40408));
+    await expect(api.deleteSubject(subject)).rejects.toMatchObject(rejected(40404));
+    await expect(api.config({ subject, defaultToGlobal: false })).rejects.toMatchObject(rejected(40408));
     expect(await api.subjects({ subjectPrefix: subject })).toEqual([]);
     expect(await api.subjects({ subjectPrefix: subject, deletedOnly: true })).toEqual([subject]);
     expect(await api.deleteSubject(subject, { permanent: true })).toEqual([1, 2, 3]);
@@ -137,7 +137,7 @@ describe('registry', () => {
       references: names.map((name) => ({ name, subject: name, version: -1 })),
     });
     const line = proto('message Line { Money price = 1; }', 'shop/money.proto');
-    await expect(api.register('line.proto', line)).rejects.toMatchObject(refused(42201));
+    await expect(api.register('line.proto', line)).rejects.toMatchObject(rejected(42201));
     await api.register('shop/money.proto', proto('message Money { int64 cents = 1; }'));
     const id = await api.register('line.proto', line);
     await api.register('order', proto('message Order { repeated Line lines = 1; }', 'line.proto'));
@@ -149,15 +149,15 @@ describe('registry', () => {
     expect(Buffer.from(schema, 'base64').toString()).toContain('price');
     expect((await api.lookup('line.proto', { ...line, schema })).id).toBe(id);
 
-    await expect(api.deleteSubject('line.proto')).rejects.toMatchObject(refused(42206));
+    await expect(api.deleteSubject('line.proto')).rejects.toMatchObject(rejected(42206));
     await api.deleteSubject('order');
     await api.deleteVersion('line.proto', 1);
-    await expect(api.deleteVersion('line.proto', 1, { permanent: true })).rejects.toMatchObject(refused(42206));
+    await expect(api.deleteVersion('line.proto', 1, { permanent: true })).rejects.toMatchObject(rejected(42206));
     const late = {
       ...proto('message Late {}', 'line.proto'),
       references: [{ name: 'line.proto', subject: 'line.proto', version: 1 }],
     };
-    await expect(api.register('late', late)).rejects.toMatchObject(refused(42201));
+    await expect(api.register('late', late)).rejects.toMatchObject(rejected(42201));
   });
 
   test('a read-only subject gives known ids and accepts no change', async () => {
@@ -165,46 +165,46 @@ describe('registry', () => {
     const id = await api.register(subject, record('R', 'a'));
     await api.setMode('READONLY', { subject: ':.frozen:' });
     expect(await api.register(subject, record('R', 'a'))).toBe(id);
-    await expect(api.register(subject, record('R', 'b'))).rejects.toMatchObject(refused(42205));
-    await expect(api.deleteSubject(subject)).rejects.toMatchObject(refused(42205));
-    await expect(api.setConfig({ normalize: true }, { subject })).rejects.toMatchObject(refused(42205));
-    await expect(api.mode({ subject, defaultToGlobal: false })).rejects.toMatchObject(refused(40409));
+    await expect(api.register(subject, record('R', 'b'))).rejects.toMatchObject(rejected(42205));
+    await expect(api.deleteSubject(subject)).rejects.toMatchObject(rejected(42205));
+    await expect(api.setConfig({ normalize: true }, { subject })).rejects.toMatchObject(rejected(42205));
+    await expect(api.mode({ subject, defaultToGlobal: false })).rejects.toMatchObject(rejected(40409));
     await api.setMode('READWRITE', { subject });
     await api.register(subject, record('R', 'b'));
     await api.setMode('READONLY_OVERRIDE', { subject: ':.__GLOBAL:' });
-    await expect(api.register(subject, record('R', 'c'))).rejects.toMatchObject(refused(42205));
+    await expect(api.register(subject, record('R', 'c'))).rejects.toMatchObject(rejected(42205));
     await api.deleteMode({ subject: ':.__GLOBAL:' });
     expect((await send('DELETE /mode/:.frozen:?recursive=true')).json).toEqual({ mode: 'READONLY' });
-    await expect(api.mode({ subject, defaultToGlobal: false })).rejects.toMatchObject(refused(40409));
+    await expect(api.mode({ subject, defaultToGlobal: false })).rejects.toMatchObject(rejected(40409));
   });
 
   test('an import keeps ids, versions and texts, and later ids are higher', async () => {
     const [scope, subject] = [':.import:', ':.import:s'];
     const spaced = { schema: '{ "type": "long" }' };
-    await expect(api.register(subject, spaced, { id: 70 })).rejects.toMatchObject(refused(42205));
+    await expect(api.register(subject, spaced, { id: 70 })).rejects.toMatchObject(rejected(42205));
     await api.setMode('IMPORT', { subject: scope });
-    await expect(api.register(subject, spaced)).rejects.toMatchObject(refused(42205));
+    await expect(api.register(subject, spaced)).rejects.toMatchObject(rejected(42205));
     for (let round = 0; round < 2; round++) await api.register(subject, spaced, { id: 70, version: 7 });
     await api.register(subject, record('R'), { id: 30, version: 3 });
-    await expect(api.register(subject, record('S'), { id: 70, version: 8 })).rejects.toMatchObject(refused(42205));
-    await expect(api.register(subject, record('S'), { id: 71, version: 7 })).rejects.toMatchObject(refused(42205));
+    await expect(api.register(subject, record('S'), { id: 70, version: 8 })).rejects.toMatchObject(rejected(42205));
+    await expect(api.register(subject, record('S'), { id: 71, version: 7 })).rejects.toMatchObject(rejected(42205));
     expect(await api.version(subject, 'latest')).toMatchObject({ id: 70, version: 7, ...spaced });
     await api.setMode('READWRITE', { subject: scope });
     expect(await api.register(subject, { schema: '"long"' })).toBe(70);
-    await expect(api.register(subject, { schema: '"long"' }, { id: 5 })).rejects.toMatchObject(refused(42207));
-    await expect(api.register(subject, { schema: '"double"' }, { version: 9 })).rejects.toMatchObject(refused(42201));
+    await expect(api.register(subject, { schema: '"long"' }, { id: 5 })).rejects.toMatchObject(rejected(42207));
+    await expect(api.register(subject, { schema: '"double"' }, { version: 9 })).rejects.toMatchObject(rejected(42201));
     expect(await api.register(subject, { schema: '"double"' }, { version: 8 })).toBe(71);
-    await expect(api.setMode('IMPORT', { subject: scope })).rejects.toMatchObject(refused(42205));
+    await expect(api.setMode('IMPORT', { subject: scope })).rejects.toMatchObject(rejected(42205));
     await api.setMode('IMPORT', { subject: scope, force: true });
   });
 
-  test('after the highest id of a context, a new schema is refused', async () => {
+  test('after the highest id of a context, a new schema is rejected', async () => {
     const [scope, subject] = [':.last:', ':.last:s'];
     await api.setMode('IMPORT', { subject: scope });
     await api.register(subject, record('R'), { id: 2 ** 31 - 2, version: 1 });
     await api.setMode('READWRITE', { subject: scope });
     expect(await api.register(`${subject}2`, record('S'))).toBe(2 ** 31 - 1);
-    await expect(api.register(`${subject}3`, record('T'))).rejects.toMatchObject(refused(42205));
+    await expect(api.register(`${subject}3`, record('T'))).rejects.toMatchObject(rejected(42205));
   });
 
   test('a context has its own ids and references, by name or by path', async () => {
@@ -241,7 +241,7 @@ describe('registry', () => {
       metadata: { properties: { major: '1', owner: 'shop' } },
       ruleSet,
     });
-    await expect(api.register(subject, record('R', 'c!'))).rejects.toMatchObject(refused(40901));
+    await expect(api.register(subject, record('R', 'c!'))).rejects.toMatchObject(rejected(40901));
     await api.register(subject, { ...record('R', 'c!'), metadata: { properties: { major: '2' } } });
     await api.register(subject, { schema: '', metadata: { properties: { major: '2' }, sensitive: ['major'] } });
     expect(await api.version(subject, 'latest')).toMatchObject({ version: 4, ...record('R', 'c!') });
@@ -308,7 +308,7 @@ describe('registry', () => {
     ['POST /subjects/a%00b/versions', { schema: '"int"' }, 42208],
     ['POST /subjects/:.context:/versions', { schema: '"int"' }, 42208],
     ['POST /compatibility/subjects/first/versions/9', { schema: '"int"' }, 40402],
-  ])('%s is refused with its code (%#)', async ([line, body, code]) => {
+  ])('%s is rejected with its code (%#)', async ([line, body, code]) => {
     expect(await send(line, body)).toEqual({
       status: Number(String(code).slice(0, 3)),
       type: CONTENT_TYPE,

@@ -8,6 +8,6 @@ export function record(name: string, ...fields: readonly string[]): SchemaDefini
 }
 
 /** What a rejection with this code matches. */
-export function refused(errorCode: number): object {
+export function rejected(errorCode: number): object {
   return { name: 'RegistryError', errorCode };
 }

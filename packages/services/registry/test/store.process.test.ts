@@ -3,7 +3,7 @@ import { RegistryClient } from '@moldau/registry-client';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type RegistryOptions, startRegistry } from '../src/index.ts';
-import { record, refused } from './examples.ts';
+import { record, rejected } from './examples.ts';
 
 const COMPACTED = { partitions: 1, configs: { 'cleanup.policy': 'compact' } };
 
@@ -85,7 +85,7 @@ describe('registry store', () => {
       const outcomes = await Promise.allSettled(
         instances.map(({ api }, index) => api.register(`s${round}`, record('R', `f${index}!`))),
       );
-      expect(outcomes.filter(({ status }) => status === 'rejected')).toMatchObject([{ reason: refused(40901) }]);
+      expect(outcomes.filter(({ status }) => status === 'rejected')).toMatchObject([{ reason: rejected(40901) }]);
     }
   });
 
@@ -186,10 +186,13 @@ describe('registry store', () => {
   test.for([
     ['a/b', 1, '--schemas-topic'],
     ['copies', 5, '--replication-factor'],
-  ] as const)('the topic %s cannot be created, and the refusal says what to change', async ([topic, count, advice]) => {
-    const { api } = await start(topic, { replicationFactor: count });
-    await expect(api.setMode('READONLY')).rejects.toThrow(advice);
-  });
+  ] as const)(
+    'the topic %s cannot be created, and the rejection says what to change',
+    async ([topic, count, advice]) => {
+      const { api } = await start(topic, { replicationFactor: count });
+      await expect(api.setMode('READONLY')).rejects.toThrow(advice);
+    },
+  );
 
   test('an instance whose topic is deleted ends instead of giving ids out again', async () => {
     const { api, registry } = await start('deleted');
@@ -198,10 +201,11 @@ describe('registry store', () => {
     expect(await registry.closed).toMatchObject({ failure: { code: 'UNKNOWN_TOPIC_OR_PARTITION' } });
   });
 
-  test('a check that takes too long is refused, and the registry goes on', async () => {
+  test('a check that takes too long is rejected, and the registry goes on', async () => {
     const { api } = await start('slow', { checkMsMax: 1 });
     const wide = record('R', ...Array.from({ length: 50_000 }, (_, index) => `f${index}`));
-    for (let round = 0; round < 2; round++) await expect(api.register('s', wide)).rejects.toMatchObject(refused(42209));
+    for (let round = 0; round < 2; round++)
+      await expect(api.register('s', wide)).rejects.toMatchObject(rejected(42209));
     expect(await api.subjects()).toEqual([]);
   });
 

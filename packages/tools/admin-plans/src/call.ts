@@ -8,7 +8,7 @@ export interface Call {
 }
 
 /** Returns the result of a call, or its failure. @throws an error that is a bug, and any error after the signal has aborted */
-export async function unlessRefused<T>({ signal }: Call, work: Promise<T>): Promise<T | MoldauError> {
+export async function unlessRejected<T>({ signal }: Call, work: Promise<T>): Promise<T | MoldauError> {
   try {
     return await work;
   } catch (error) {

@@ -1,6 +1,6 @@
 import { type Client, MoldauError, type PartitionName, partitionKey } from '@moldau/client';
 import { LinkedAbortController } from '@moldau/client/parts';
-import { type Call, unlessRefused } from './call.ts';
+import { type Call, unlessRejected } from './call.ts';
 
 /** Each partition may return a batch of 1 MB or more at the same time. */
 const PARTITIONS_AT_ONCE = 100;
@@ -28,7 +28,7 @@ export async function firstRecords(
   const timer = client.ports.timers.after(call.timeoutMs, late);
   try {
     for (const round of roundsOf(places)) {
-      const failure = await unlessRefused(call, readRound(client, round, { signal, found }));
+      const failure = await unlessRejected(call, readRound(client, round, { signal, found }));
       if (failure !== undefined) onMissing?.(signal.reason instanceof MoldauError ? signal.reason : failure);
       if (signal.aborted) break;
     }

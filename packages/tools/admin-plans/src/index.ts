@@ -1,4 +1,4 @@
-export { type Call, unlessRefused } from './call.ts';
+export { type Call, unlessRejected } from './call.ts';
 export {
   type NamedPartition,
   partitionFindings,

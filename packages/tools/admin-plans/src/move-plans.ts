@@ -104,7 +104,7 @@ export function planDrain({ brokers, topics }: Cluster, brokerId: number): Plann
 
 /** Evens out the replicas and preferred leaders of all topics together. @throws PlanError as {@link planMoves} */
 export function planBalance({ brokers, topics }: Cluster): PlannedMove[] {
-  refuseWhileDown({ brokers, topics });
+  rejectWhileDown({ brokers, topics });
   const placed = balanceReplicas({
     brokers,
     targets: eligibleBrokerIds(brokers),
@@ -115,7 +115,7 @@ export function planBalance({ brokers, topics }: Cluster): PlannedMove[] {
 }
 
 /** Throws if a broker is down: its moves could not end, and a plan without it would be uneven at its return. */
-function refuseWhileDown({ brokers, topics }: Cluster): void {
+function rejectWhileDown({ brokers, topics }: Cluster): void {
   const running = runningBrokerIds(brokers);
   // Kafka's protocol lists no fenced brokers, so they show only as replicas.
   const holders = topics.flatMap(({ partitions }) => partitions.flatMap(({ replicas }) => replicas));

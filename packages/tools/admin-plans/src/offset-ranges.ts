@@ -9,7 +9,7 @@ export interface OffsetRange {
 
 /** Returns the offsets in the order of the partitions. @throws MoldauError */
 export async function offsetRanges(admin: Admin, names: readonly PartitionName[], call: Call): Promise<OffsetRange[]> {
-  // Kafka refuses a request that names a partition twice.
+  // Kafka rejects a request that names a partition twice.
   const at = (end: 'earliest' | 'latest') =>
     admin.listOffsets(
       names.map(({ topic, partition }) => ({ topic, partition, at: end })),

@@ -1,5 +1,5 @@
 import { type Admin, MoldauError, type PartitionDescription, type PartitionName, partitionKey } from '@moldau/client';
-import { type Call, unlessRefused } from './call.ts';
+import { type Call, unlessRejected } from './call.ts';
 
 /** A partition that brokers copy from its leader, or will. */
 export interface Copy extends PartitionName {
@@ -27,8 +27,8 @@ export async function withSizes<T extends Copy>(
 ): Promise<(T & CopySize)[]> {
   const topics = [...new Set(copies.map(({ topic }) => topic))];
   const ids = new Set(copies.flatMap(({ leaderId, copying }) => (leaderId < 0 ? [] : [leaderId, ...copying])));
-  const answers = [...ids].map(async (id) => [id, await sizesOn(admin, id, topics, call)] as const);
-  const sizes = new Map(await Promise.all(answers));
+  const responses = [...ids].map(async (id) => [id, await sizesOn(admin, id, topics, call)] as const);
+  const sizes = new Map(await Promise.all(responses));
   return copies.map((copy) => {
     const bytes = sizes.get(copy.leaderId)?.get(partitionKey(copy)) ?? null;
     const lacking = copy.copying.map((id) => {
@@ -39,7 +39,7 @@ export async function withSizes<T extends Copy>(
   });
 }
 
-/** Returns undefined if the broker is down, or refuses because the user may not describe the cluster. */
+/** Returns undefined if the broker is down, or rejects because the user may not describe the cluster. */
 async function sizesOn(
   admin: Admin,
   brokerId: number,
@@ -47,7 +47,7 @@ async function sizesOn(
   call: Call,
 ): Promise<ReadonlyMap<string, number> | undefined> {
   const timeoutMs = Math.min(call.timeoutMs, SIZES_TIMEOUT_MS);
-  const replicas = await unlessRefused(call, admin.describeReplicaSizes(brokerId, topics, { ...call, timeoutMs }));
+  const replicas = await unlessRejected(call, admin.describeReplicaSizes(brokerId, topics, { ...call, timeoutMs }));
   if (replicas instanceof MoldauError) return undefined;
   return new Map(replicas.map((replica) => [partitionKey(replica), replica.sizeBytes]));
 }

@@ -195,7 +195,7 @@ export class Context {
   }
 
   /**
-   * Asks before a destructive change; the default answer is no. With `typed` the user must type that text instead of y.
+   * Asks before a destructive change; the default response is no. With `typed` the user must type that text instead of y.
    *
    * @throws CliError if the user does not confirm, or if there is neither a terminal nor `-y`
    */
@@ -206,8 +206,8 @@ export class Context {
     const question = typed === undefined ? 'Continue? [y/N]' : `Type ${typed.what} (${typed.text}) to go on:`;
     const profile = (await this.#target)?.profile;
     const where = profile === undefined ? '' : `profile ${profile}: `;
-    const answer = (await prompt(this.io, `${where}${what}. ${question} `)).trim();
-    const isYes = typed === undefined ? /^y(es)?$/i.test(answer) : answer === typed.text;
+    const response = (await prompt(this.io, `${where}${what}. ${question} `)).trim();
+    const isYes = typed === undefined ? /^y(es)?$/i.test(response) : response === typed.text;
     if (!isYes) throw usageError('nothing was changed');
   }
 
@@ -232,7 +232,7 @@ export class Context {
   async #firstContact(client: Client): Promise<void> {
     const addresses = (await this.target()).bootstrap.join(', ');
     const timer = setTimeout(() => {
-      if (!this.#saidWaiting) this.note(`no answer yet from ${addresses}; waiting for up to ${this.options.timeout}`);
+      if (!this.#saidWaiting) this.note(`no response yet from ${addresses}; waiting for up to ${this.options.timeout}`);
       this.#saidWaiting = true;
     }, SILENCE_MS_MAX);
     try {

@@ -37,11 +37,11 @@ function calls({ changes }: ScriptedCluster): string[] {
 describe('cluster balance', () => {
   test('shows each broker before and after, asks, and sets the rate only for the time of the moves', async () => {
     const cluster = fourBrokers();
-    const refused = await cluster.run(['cluster', 'balance', '--rate', '1MiB']);
-    expect(refused.code).toBe(2);
-    expect(refused.err).toContain('broker 1: 4 -> 3 replicas, 4 -> 1 preferred leader\n');
-    expect(refused.err).toContain('broker 4: 0 -> 3 replicas, 0 -> 1 preferred leader\n');
-    expect(refused.err).toContain('3 new replicas, 0 records (6.0 KiB) to copy');
+    const rejected = await cluster.run(['cluster', 'balance', '--rate', '1MiB']);
+    expect(rejected.code).toBe(2);
+    expect(rejected.err).toContain('broker 1: 4 -> 3 replicas, 4 -> 1 preferred leader\n');
+    expect(rejected.err).toContain('broker 4: 0 -> 3 replicas, 0 -> 1 preferred leader\n');
+    expect(rejected.err).toContain('3 new replicas, 0 records (6.0 KiB) to copy');
     expect((await cluster.run(['cluster', 'balance', '--rate', '1MiB', '--dry-run'])).code).toBe(0);
     expect(calls(cluster)).toEqual([]);
     expect((await cluster.run(['cluster', 'balance', '--rate', '1MiB', '-y'])).code).toBe(0);
@@ -73,7 +73,7 @@ describe('cluster balance', () => {
     expect(calls(cluster)).toEqual(['reassignment.throttled.rate=1000', 'AlterPartitionReassignments']);
   });
 
-  test('leaves a cordoned broker empty, and is refused while a broker is down', async () => {
+  test('leaves a cordoned broker empty, and is rejected while a broker is down', async () => {
     const cluster = fourBrokers();
     cluster.cordoned.add(4);
     expect((await cluster.run(['cluster', 'balance', '--dry-run'])).err).toContain(
@@ -115,7 +115,7 @@ describe('broker remove', () => {
       (cluster) => Object.assign(cluster, { fencedBroker: true }),
       'while broker 3 is not running',
     ],
-  ])('is refused with %s', async (_, prepare, message) => {
+  ])('is rejected with %s', async (_, prepare, message) => {
     const cluster = fourBrokers();
     prepare(cluster);
     const said = await cluster.run(['broker', 'remove', '2', '-y']);
@@ -139,8 +139,8 @@ test('broker drain: cordons the broker if the controller balances replicas', asy
 test.each<[string, number, Partial<QuorumReplica>, string[]]>([
   ['the new directory at the old address gets the vote', 12, {}, ['RemoveVoter', 'AddVoter']],
   ['a run that ended after the removal is continued', 14, { nodeId: 14 }, ['AddVoter']],
-  ['a node without a new directory is refused', 13, {}, []],
-  ['a directory that has gone silent is refused', 14, { nodeId: 14, lastContactMs: 9_000 }, []],
+  ['a node without a new directory is rejected', 13, {}, []],
+  ['a directory that has gone silent is rejected', 14, { nodeId: 14, lastContactMs: 9_000 }, []],
   ['a voter that answered after the observer stays', 12, { lastContactMs: 900 }, []],
   ['a voter that still answers at another address stays', 12, { address: 'other:19091' }, []],
 ])('quorum replace: %s', async (_, id, observer, expected) => {
@@ -171,7 +171,7 @@ test('copy progress: the time left follows the last 30 s, and is unknown while t
   ]);
 });
 
-test('rate: units are those of bytes, and anything else is refused', () => {
+test('rate: units are those of bytes, and anything else is rejected', () => {
   expect(['800', '1.5KiB', '2MB/s', '1GiB'].map(bytesPerSecond)).toEqual([800, 1_536, 2e6, 2 ** 30]);
   for (const text of ['', '0', '-1', '5Mb', '5M', '1e3', '9'.repeat(20)])
     expect(() => bytesPerSecond(text), text).toThrow('bytes per second');

@@ -62,7 +62,7 @@ test.each([
   expect(said).not.toContain('sesame');
 });
 
-test('JAAS: each quoted value is read back, and long malformed texts are refused', () => {
+test('JAAS: each quoted value is read back, and long malformed texts are rejected', () => {
   const roundTrip = fc.property(fc.string(), (value) => {
     expect(jaasOptions(`M required a=${JSON.stringify(value)};`).get('a')).toBe(value);
   });

@@ -178,7 +178,7 @@ describe('leaders', () => {
     [['orders/2'], 'topic orders has partitions 0 to 1, not 2'],
     [['orders', '--unclean'], 'with --unclean write TOPIC/PARTITION'],
     [['orders/0', '--unclean'], 'this can lose acknowledged records of orders/0 for good'],
-  ])('leader elect: %j is refused', async (argv, why) => {
+  ])('leader elect: %j is rejected', async (argv, why) => {
     const cluster = withTopics();
     const { code, err } = await cluster.run(['leader', 'elect', ...argv]);
     expect(code).toBe(2);
@@ -198,11 +198,11 @@ describe('leaders', () => {
 });
 
 describe('connection', () => {
-  test('no answer: a note after a second says which brokers were tried, except with -q', async () => {
+  test('no response: a note after a second says which brokers were tried, except with -q', async () => {
     const cluster = withTopics();
     cluster.reachable = false;
     const argv = ['topic', 'list', '-b', 'a:1,b:2,', '--timeout', '2s'];
-    expect((await cluster.run(argv)).err).toMatch(/^no answer yet from a:1, b:2; waiting for up to 2s\nerror: /);
+    expect((await cluster.run(argv)).err).toMatch(/^no response yet from a:1, b:2; waiting for up to 2s\nerror: /);
     expect((await cluster.run([...argv, '-q'])).err).toMatch(/^error: /);
   });
 
@@ -216,7 +216,7 @@ describe('connection', () => {
     );
   });
 
-  test('no answer: Ctrl-C is exit code 130, and still a JSON document on stdout', async () => {
+  test('no response: Ctrl-C is exit code 130, and still a JSON document on stdout', async () => {
     const cluster = withTopics();
     cluster.reachable = false;
     const controller = new AbortController();

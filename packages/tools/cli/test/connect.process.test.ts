@@ -189,7 +189,7 @@ test.each([
   [[SOURCE, SOURCE], 'defined twice'],
   [{ name: 'other', config: SOURCE }, 'two different names'],
   [{ config: SOURCE, 'tasks.max': '2' }, 'tasks.max stands outside'],
-])('connect: a bad file is refused without its values: %j', async (content, message) => {
+])('connect: a bad file is rejected without its values: %j', async (content, message) => {
   const { code, err } = await moldau(`apply -f ${save('bad', content)}`);
   expect([code, err.includes(message), err.includes('secret')], err).toEqual([2, true, false]);
 });

@@ -82,7 +82,7 @@ test('dump-log: skips a damaged batch and continues with the next valid one', as
   ]);
 });
 
-test('dump-log: a file that is not a segment is refused with a hint', async () => {
+test('dump-log: a file that is not a segment is rejected with a hint', async () => {
   const { code, errors } = await dump(await segment([new Uint8Array(500)], '00000000000000000005.index'));
   expect(code).toBe(1);
   expect(errors).toMatchObject([{ hint: expect.stringContaining('a segment is log/') as unknown }]);
@@ -91,7 +91,7 @@ test('dump-log: a file that is not a segment is refused with a hint', async () =
 test.each([
   ['a directory', '', 'is not a file'],
   ['a missing file', 'none.log', 'there is no file'],
-])('dump-log: %s is refused with a hint', async (_, name, message) => {
+])('dump-log: %s is rejected with a hint', async (_, name, message) => {
   const { code, errors } = await dump(path.join(directory, name));
   expect(code).toBe(1);
   expect(errors[0]?.message).toContain(message);

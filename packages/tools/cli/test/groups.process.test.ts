@@ -106,8 +106,8 @@ describe('group seek', () => {
     expect(unasked.out).toBe('TOPIC   PARTITION  FROM  TO\norders          0     1   0\norders          1     1   0\n');
     expect(unasked.err).toContain('this moves group idle in 2 partitions');
     expect(unasked.err).toContain('add -y');
-    const refused = await cluster.run(argv, { terminal: true, stdin: '\n' });
-    expect(refused.code).toBe(2);
+    const rejected = await cluster.run(argv, { terminal: true, stdin: '\n' });
+    expect(rejected.code).toBe(2);
     const dry = await cluster.run([...argv, '--dry-run', '-y']);
     expect(dry).toMatchObject({ code: 0, out: unasked.out, err: 'nothing was changed: --dry-run\n' });
     expect(await offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 1, 'orders/1': 1 });
@@ -145,7 +145,7 @@ describe('group seek', () => {
     expect(err).not.toContain('orders/1');
   });
 
-  test('--to-file: a malformed line is refused before any offset changes', async () => {
+  test('--to-file: a malformed line is rejected before any offset changes', async () => {
     const cluster = await withGroups();
     const directory = await mkdtemp(join(tmpdir(), 'moldau-seek-'));
     const good = join(directory, 'good');
@@ -154,9 +154,9 @@ describe('group seek', () => {
     expect(await offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 2, 'orders/1': 0 });
     const bad = join(directory, 'bad');
     await writeFile(bad, 'orders 0 1\norders zero 1\n');
-    const refused = await cluster.run(['group', 'seek', 'idle', '--to-file', bad, '-y']);
-    expect(refused.code).toBe(2);
-    expect(refused.err).toContain('line 2 of');
+    const rejected = await cluster.run(['group', 'seek', 'idle', '--to-file', bad, '-y']);
+    expect(rejected.code).toBe(2);
+    expect(rejected.err).toContain('line 2 of');
     expect(await offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 2, 'orders/1': 0 });
   });
 
@@ -180,7 +180,7 @@ describe('group seek', () => {
     ['only other groups', 'busy,orders,0,1\n', 'has no offsets of idle', 'it has those of busy'],
     ['letters in another encoding', Buffer.from('caf\u00e9 0 1', 'latin1'), 'line 1 is not UTF-8', 'save it as UTF-8'],
     ['a fifth column', 'a,idle,orders,0,1\n', 'line 1 of', 'is malformed'],
-  ])('--to-file: a file with %s is refused', async (_, text, ...messages) => {
+  ])('--to-file: a file with %s is rejected', async (_, text, ...messages) => {
     const cluster = await withGroups();
     const before = await offsetsOf(cluster, 'idle');
     const file = join(await mkdtemp(join(tmpdir(), 'moldau-seek-')), 'places');
@@ -210,11 +210,11 @@ describe('group seek', () => {
     expect(await offsetsOf(cluster, 'busy')).toEqual({ 'orders/0': 2 });
   });
 
-  test('an unknown group is created with --topics, and refused without', async () => {
+  test('an unknown group is created with --topics, and rejected without', async () => {
     const cluster = await withGroups();
-    const refused = await cluster.run(['group', 'seek', 'new', '--to', 'end', '-y']);
-    expect(refused.code).toBe(1);
-    expect(refused.err).toContain('--topics TOPIC');
+    const rejected = await cluster.run(['group', 'seek', 'new', '--to', 'end', '-y']);
+    expect(rejected.code).toBe(1);
+    expect(rejected.err).toContain('--topics TOPIC');
     const { code, out } = await cluster.run([
       'group',
       'seek',
@@ -248,7 +248,7 @@ describe('group seek', () => {
 });
 
 describe('group delete', () => {
-  test('asks first; a group with members is refused', async () => {
+  test('asks first; a group with members is rejected', async () => {
     const { cluster } = await withMember();
     const unasked = await cluster.run(['group', 'delete', 'idle']);
     expect(unasked.code).toBe(2);

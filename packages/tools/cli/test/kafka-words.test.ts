@@ -27,7 +27,7 @@ describe('console tools of Kafka', () => {
     [['kafka-console-consumer.sh', '--from-beginning', '--bootstrap-server', 'localhost:9092'], 'consume TOPIC'],
     [['consume', 't', '--property', 'print.offset=true'], 'for more, use -K and -f'],
     [['consume', '--topic'], '--topic needs a value'],
-  ])('%j is refused with the equivalent', async (argv, hint) => {
+  ])('%j is rejected with the equivalent', async (argv, hint) => {
     const { code, out, err } = await new ScriptedCluster().run(argv);
     expect({ code, out }).toEqual({ code: 2, out: '' });
     expect(err).toContain(hint);

@@ -114,7 +114,7 @@ describe('json', () => {
     ['{"value":"x","headers":{}}', /"headers" must be a list/],
     ['{"value":"x","headers":[{}]}', /each header must have a "name"/],
     ['{"value":"x","timestamp":"now"}', /"timestamp"/],
-  ])('the line %s is refused', (line, why) => {
+  ])('the line %s is rejected', (line, why) => {
     expect(() => recordOfJson(line)).toThrow(why);
   });
 });
@@ -126,7 +126,7 @@ describe('record format', () => {
     expect([...recordFormat('%v')(MESSAGE)]).toEqual([255, 0]);
   });
 
-  test.each(['%x', '%'])('%j is refused, with the list of verbs', (format) => {
+  test.each(['%x', '%'])('%j is rejected, with the list of verbs', (format) => {
     expect(() => recordFormat(format)).toThrow(/is not part of the format/);
   });
 });
@@ -187,7 +187,7 @@ describe('input', () => {
     expect(parseStartOffset(text, 1_000_000)).toEqual(parsed);
   });
 
-  test.each(['', 'begin', '@soon', '+x', '1.5', '@-5'])('position %j is refused', (text) => {
+  test.each(['', 'begin', '@soon', '+x', '1.5', '@-5'])('position %j is rejected', (text) => {
     expect(() => parseStartOffset(text, 0)).toThrow();
   });
 

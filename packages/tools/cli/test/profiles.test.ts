@@ -74,7 +74,7 @@ test.each([
   [['profile', 'create', 'x', '-b', 'a:1', '--token-env', SECRET], 'the name of a variable, not its value'],
   ['profile create prod -b c:1', 'this replaces profile prod: this needs a confirmation'],
   ['profile use', 'give either'],
-])('profiles: %s is refused', async (line, message) => {
+])('profiles: %s is rejected', async (line, message) => {
   expect(await moldau(line)).toMatchObject({ code: 2, err: expect.stringContaining(message) });
   expect(cluster.clients).toEqual([]);
 });

@@ -56,8 +56,8 @@ describe('reassign apply', () => {
     expect(answered.err).toContain(
       'this changes 1 partition: 1 new replica, 2 records (2.0 KiB) to copy. Continue? [y/N]',
     );
-    const refused = await cluster.run(argv);
-    expect([refused.code, refused.err]).toEqual([2, expect.stringContaining('add -y')]);
+    const rejected = await cluster.run(argv);
+    expect([rejected.code, rejected.err]).toEqual([2, expect.stringContaining('add -y')]);
     const tried = await cluster.run([...argv, '--dry-run', '-o', 'json']);
     expect([tried.code, tried.err]).toEqual([0, 'nothing was changed: --dry-run\n']);
     expect(items(tried)).toMatchObject([{ topic: 'orders', partition: 0, adding: [4], removing: [1], records: 2 }]);
@@ -97,7 +97,7 @@ describe('reassign apply', () => {
     ['an unknown partition', ['orders/7'], 2, 'topic orders has partitions 0 to 1, not 7'],
     ['an unknown topic', ['ordres'], 1, 'topic ordres does not exist'],
     ['ids that are not numbers', ['orders', '--brokers', 'all'], 2, 'whole number'],
-  ])('apply: %s is refused', async (_, argv, code, message) => {
+  ])('apply: %s is rejected', async (_, argv, code, message) => {
     const cluster = fourBrokers();
     const said = await cluster.run(['reassign', 'apply', ...argv, '-y']);
     expect(said.err).toContain(message);
@@ -116,7 +116,7 @@ describe('reassign apply', () => {
     expect(asked(cluster)).toEqual([['prices/0', [1, 2, 4]]]);
   });
 
-  test('a refused move is an error with exit code 1; the others start', async () => {
+  test('a rejected move is an error with exit code 1; the others start', async () => {
     const cluster = fourBrokers();
     const full = { errorCode: errorNumber('INVALID_REPLICA_ASSIGNMENT'), message: 'not there' };
     cluster.onChange = () => ({ metadataOffset: 1, outcomes: [{ errorCode: 0, message: '' }, full] });

@@ -78,7 +78,7 @@ test.each([
   ['nope', [], 1, 'topic nope does not exist'],
   ['orders', ['-p', '2'], 2, 'topic orders has partitions 0 to 1, not 2'],
 ])(
-  'produce: %s %j is refused before the first line is read, also without input',
+  'produce: %s %j is rejected before the first line is read, also without input',
   async (topic, options, code, message) => {
     const stdin = new PassThrough();
     stdin.write('line\n');
@@ -132,7 +132,7 @@ test('produce: an unreachable cluster is exit code 5 within --timeout', async ()
   expect(performance.now() - startedAtMs).toBeLessThan(20_000);
 });
 
-test('produce: a refused record ends the command, also while stdin stays open', async () => {
+test('produce: a rejected record ends the command, also while stdin stays open', async () => {
   const cluster = await RealCluster.start();
   const stdin = new PassThrough();
   stdin.write(`${'a'.repeat(5_000)}\n`);
@@ -156,7 +156,7 @@ test.each([
 test.each([
   ['6', 'prices/0 has offsets 0 to 4: 6 is out of range'],
   ['99999999', 'prices/0 has offsets 0 to 4: 99999999 is out of range'],
-])('consume: an offset out of range is refused: -O %s', async (offset, message) => {
+])('consume: an offset out of range is rejected: -O %s', async (offset, message) => {
   const cluster = await RealCluster.start();
   await cluster.run(['produce', 'prices'], { stdin: 'a\nb\nc\nd\ne\n' });
   const { code, out, err } = await cluster.run(['consume', 'prices', '-O', offset, '--until-end']);
@@ -213,7 +213,7 @@ describe('topic delete-records', () => {
   });
 
   test.each(['@12.05.2026', '@2026-06-31', '@05/12/2026', '@May 12 2026', '@tomorrow'])(
-    'an ambiguous time is refused: %s',
+    'an ambiguous time is rejected: %s',
     async (before) => {
       const cluster = await withRecords();
       const { code, err } = await cluster.run(['topic', 'delete-records', 'prices', '--before', before, '--yes']);
@@ -338,7 +338,7 @@ describe('produce: input files', () => {
   test.each([
     ['latin1.jsonl', 'line 1: the text is not UTF-8\n', '--encoding latin1'],
     ['bad-base64.jsonl', 'line 1: "value" is not base64', ''],
-  ])('%s is refused', async (name, message, hint) => {
+  ])('%s is rejected', async (name, message, hint) => {
     const { code, err, records } = await produced(name, ['--input', 'jsonl']);
     expect({ code, records }).toEqual({ code: 2, records: [] });
     expect(err).toContain(message);

@@ -177,7 +177,7 @@ describe('moldau schema', () => {
     ['{"key":"a","value":1}', 'looks like a record'],
     ['{"schema":"{}","schemaType":"XML"}', 'schemaType in the file'],
     ['{"schema":"{}","references":[null]}', 'references in the file'],
-  ] as const)('the file %s is refused', async ([input, message]) => {
+  ] as const)('the file %s is rejected', async ([input, message]) => {
     for (const verb of ['register', 'diff'])
       expect(await schema(`${verb} s -f -`, input)).toMatchObject({ code: 2, err: expect.stringContaining(message) });
   });
@@ -190,13 +190,13 @@ describe('moldau schema', () => {
 });
 
 describe('HTTP servers', () => {
-  async function refusal(line: string) {
+  async function rejection(line: string) {
     const { code, stderr } = start(`${line} -b ${cluster.bootstrap.join()}`);
     return { code: await code, err: stderr.text };
   }
 
   test.for(['registry', 'gateway', 'console'])('the %s says that its port is in use', async (name) => {
-    expect(await refusal(`${name} --listen ${new URL(env.MOLDAU_REGISTRY_URL).host}`)).toEqual({
+    expect(await rejection(`${name} --listen ${new URL(env.MOLDAU_REGISTRY_URL).host}`)).toEqual({
       code: 1,
       err: expect.stringContaining('another process listens there'),
     });
@@ -206,6 +206,6 @@ describe('HTTP servers', () => {
     ['gateway --registry nowhere', 'is not a URL'],
     ['console --connect-user ann', 'need --connect'],
   ] as const)('%s is wrong usage', async ([line, message]) => {
-    expect(await refusal(`${line} --listen 127.0.0.1:0`)).toEqual({ code: 2, err: expect.stringContaining(message) });
+    expect(await rejection(`${line} --listen 127.0.0.1:0`)).toEqual({ code: 2, err: expect.stringContaining(message) });
   });
 });

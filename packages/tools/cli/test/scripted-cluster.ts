@@ -102,7 +102,7 @@ export class ScriptedCluster {
       call: async (method, request) => {
         await Promise.resolve();
         if (this.isController) throw new RpcError({ code: 'unimplemented', message: `no ${method.path}` });
-        if (!this.reachable) throw new RpcError({ code: 'refused', message: `connect to ${address} refused` });
+        if (!this.reachable) throw new RpcError({ code: 'refused', message: `connect to ${address} rejected` });
         return this.#answer(address, method.path, request) as never;
       },
       open: (_, events) => this.#openFetch(events),

@@ -22,10 +22,10 @@ async function user(line: string, options: RunOptions = {}) {
   return { ...said, users: await cluster.admin.describeUsers(), logIn };
 }
 
-/** Returns a terminal at which each question gets the next answer. */
-function typing(...answers: string[]) {
+/** Returns a terminal at which each question gets the next response. */
+function typing(...responses: string[]) {
   const stdin = new Readable({ read: () => undefined });
-  const setRawMode = (isRaw: boolean) => isRaw && setImmediate(() => stdin.push(`${answers.shift()}\r`));
+  const setRawMode = (isRaw: boolean) => isRaw && setImmediate(() => stdin.push(`${responses.shift()}\r`));
   return { terminal: true, stdin: Object.assign(stdin, { setRawMode }) };
 }
 

@@ -24,7 +24,7 @@ test('zones: health names partitions whose ISR or replicas are in too few zones'
   expect((await cluster.run(['cluster', 'health'])).out).toMatch(/under-min-zones +2 of 2.* NO\n.*zones +2 of 2.* NO/);
 });
 
-test('zones: consume --rack names the rack to the brokers; one that is too long is refused', async () => {
+test('zones: consume --rack names the rack to the brokers; one that is too long is rejected', async () => {
   const cluster = new ScriptedCluster();
   cluster.addTopic('orders', 1);
   const interrupt = new AbortController();
@@ -32,6 +32,6 @@ test('zones: consume --rack names the rack to the brokers; one that is too long 
   await expect.poll(() => [...cluster.consumerRacks], { timeout: 30_000 }).toEqual(['b']);
   interrupt.abort();
   expect((await consuming).code).toBe(130);
-  const refused = await cluster.run(['consume', 'orders', '-n', '1', '--rack', 'b'.repeat(256)]);
-  expect(refused.err).toContain('rack must have at most 255 characters');
+  const rejected = await cluster.run(['consume', 'orders', '-n', '1', '--rack', 'b'.repeat(256)]);
+  expect(rejected.err).toContain('rack must have at most 255 characters');
 });

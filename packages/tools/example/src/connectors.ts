@@ -62,7 +62,7 @@ export async function startConnectors({
       timeoutMs: REQUEST_TIMEOUT_MS,
       responseBytesMax: RESPONSE_BYTES_MAX,
     });
-    if (status >= 300) throw new Error(`the worker has refused the connector ${name}: ${body.toString()}`);
+    if (status >= 300) throw new Error(`the worker has rejected the connector ${name}: ${body.toString()}`);
   };
   try {
     await put('trading-prices', {

@@ -25,7 +25,7 @@ describe('market data', () => {
     ]);
   });
 
-  test('invalid lines are refused', () => {
+  test('invalid lines are rejected', () => {
     expect(() => parsePrices('symbol,date,price\nMSFT,Foo 1 2000,1')).toThrow('invalid price');
     expect(() => parsePrices('a,b')).toThrow('unexpected header');
   });

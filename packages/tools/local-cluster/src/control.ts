@@ -25,7 +25,7 @@ export interface NodeStatus {
 }
 
 /** State of all nodes after the action, and the pid of a killed node. */
-export interface ControlAnswer {
+export interface ControlResponse {
   readonly killedPid?: number;
   readonly nodes: readonly NodeStatus[];
   /** The URLs of the console and the other servers. A supervisor of an older version leaves them out. */
@@ -64,7 +64,7 @@ export async function serveControl(
     };
     if (request.method !== 'POST' || !isSameSecret(request.headers.authorization ?? '', token))
       return reply(403, { error: 'invalid token' });
-    // The answer is sent first, because the end of the supervisor closes this server.
+    // The response is sent first, because the end of the supervisor closes this server.
     if (request.url === '/down') response.once('finish', onDown);
     perform(request.url ?? '', cluster).then(
       (answer) => reply(200, { ...answer, services: Object.fromEntries(services) }),
@@ -86,22 +86,22 @@ export async function serveControl(
   };
 }
 
-/** @throws DevError if no supervisor runs on this directory, or it refuses the request */
-export async function askSupervisor(data: string, action: ControlAction, node?: string): Promise<ControlAnswer> {
+/** @throws DevError if no supervisor runs on this directory, or it rejects the request */
+export async function askSupervisor(data: string, action: ControlAction, node?: string): Promise<ControlResponse> {
   checkDataDirectory(data);
-  const answer = await request(data, node === undefined ? `/${action}` : `/${action}/${node}`, REQUEST_TIMEOUT_MS);
-  if (answer) return answer;
+  const response = await request(data, node === undefined ? `/${action}` : `/${action}/${node}`, REQUEST_TIMEOUT_MS);
+  if (response) return response;
   const hint = `start it with npx moldau dev up${dataOption(data)}, or name another directory with --data DIR`;
   throw new DevError(`no cluster runs on ${data}`, { hint });
 }
 
 /** Returns the pid of the supervisor that runs on this data directory; undefined if there is none. */
 export async function runningSupervisor(data: string): Promise<number | undefined> {
-  const answer = await request(data, '/status', PING_TIMEOUT_MS);
-  return answer && readSupervisorFile(data)?.pid;
+  const response = await request(data, '/status', PING_TIMEOUT_MS);
+  return response && readSupervisorFile(data)?.pid;
 }
 
-async function request(data: string, url: string, timeoutMs: number): Promise<ControlAnswer | undefined> {
+async function request(data: string, url: string, timeoutMs: number): Promise<ControlResponse | undefined> {
   const file = readSupervisorFile(data);
   if (!file) return undefined;
   let response: HttpResponse;
@@ -117,12 +117,12 @@ async function request(data: string, url: string, timeoutMs: number): Promise<Co
     return undefined; // Nothing listens: the file was left by a killed supervisor.
   }
   if (response.status === 403 || response.isTruncated) return undefined; // Another program uses the port now.
-  const body: ControlAnswer & { error?: string; hint?: string } = JSON.parse(response.body.toString());
+  const body: ControlResponse & { error?: string; hint?: string } = JSON.parse(response.body.toString());
   if (body.error !== undefined) throw new DevError(body.error, { hint: body.hint ?? '' });
   return body;
 }
 
-async function perform(url: string, cluster: LocalCluster): Promise<ControlAnswer> {
+async function perform(url: string, cluster: LocalCluster): Promise<ControlResponse> {
   const [, action = '', node = ''] = url.split('/');
   switch (action) {
     case 'status':

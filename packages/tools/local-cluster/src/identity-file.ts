@@ -10,7 +10,7 @@ import { findFreePorts } from './free-ports.ts';
 const IDENTITY_FILE = 'cluster.json';
 
 /**
- * Returns the identity in the data directory. The first start creates it and keeps it, unless `check` refuses it.
+ * Returns the identity in the data directory. The first start creates it and keeps it, unless `check` rejects it.
  */
 export async function openIdentity(
   options: ClusterOptions,

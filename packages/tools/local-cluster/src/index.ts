@@ -1,5 +1,5 @@
 export { type ClusterIdentity, HOST, type NodePlan, newIdentity, nodeProperties, planNodes } from './cluster-plan.ts';
-export { askSupervisor, type ControlAction, type ControlAnswer, type NodeStatus } from './control.ts';
+export { askSupervisor, type ControlAction, type ControlResponse, type NodeStatus } from './control.ts';
 export { DATA_DEFAULT } from './data-directory.ts';
 export { DevError, DevUsageError } from './dev-error.ts';
 export { type DevContext, type DevUpOptions, devUp } from './dev-up.ts';

@@ -84,9 +84,9 @@ export class LocalCluster {
   static async start(options: LocalClusterOptions, events: ClusterEvents = {}): Promise<LocalCluster> {
     checkOptions(options);
     // If a port is occupied at the first start, the identity is not saved, so the next start may use other ports.
-    const identity = await openIdentity(options, (made) => refuseTakenPorts(planNodes(made, options)));
+    const identity = await openIdentity(options, (made) => rejectTakenPorts(planNodes(made, options)));
     const cluster = new LocalCluster(identity, options, events);
-    await refuseTakenPorts(cluster.plan);
+    await rejectTakenPorts(cluster.plan);
     for (const { name } of cluster.plan) cluster.start(name);
     return cluster;
   }
@@ -215,7 +215,7 @@ export class LocalCluster {
   }
 }
 
-async function refuseTakenPorts(plan: readonly NodePlan[]): Promise<void> {
+async function rejectTakenPorts(plan: readonly NodePlan[]): Promise<void> {
   let taken = await takenPorts(plan);
   for (let waitedMs = 0; taken.length > 0 && waitedMs < LEFTOVER_MS && (await leftoverRuns(plan)); ) {
     await delay(LEFTOVER_POLL_MS);

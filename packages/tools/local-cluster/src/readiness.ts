@@ -17,7 +17,7 @@ async function missingOf(adminPort: number): Promise<string | undefined> {
     return status === 200 ? undefined : body.toString().trim();
   } catch (error) {
     // A node that does not answer yet is no failure. The caller has the deadline.
-    return error instanceof Error ? `no answer (${error.message})` : String(error);
+    return error instanceof Error ? `no response (${error.message})` : String(error);
   }
 }
 

@@ -46,7 +46,7 @@ test.each<[Partial<ClusterOptions>, string]>([
   [{ port: 65_530 }, '--port must be from 0 to 65520, not 65530'],
   [{ kafkaPorts: [9092, Number.NaN] }, '--kafka-ports must be different ports from 1 to 65535, not 9092,NaN'],
   [{ kafkaPorts: [9092, 9092] }, '--kafka-ports must be different ports from 1 to 65535, not 9092,9092'],
-])('cluster plan: %o is refused', (options, message) => {
+])('cluster plan: %o is rejected', (options, message) => {
   expect(() => checkOptions({ ...OPTIONS, ...options })).toThrow(message);
 });
 
@@ -63,7 +63,7 @@ describe('cluster plan: second start', () => {
   test.each<[Partial<ClusterOptions>, string]>([
     [{ controllers: 1 }, '/d holds a cluster of 3 controllers, but --controllers is 1'],
     [{ port: 7000 }, '/d holds a cluster whose ports start at 19100, but --port is 7000'],
-  ])('%o is refused because it contradicts the data directory', async (options, message) => {
+  ])('%o is rejected because it contradicts the data directory', async (options, message) => {
     const kept = await identity();
     expect(() => planNodes(kept, { ...OPTIONS, ...options })).toThrow(message);
   });

@@ -20,7 +20,7 @@ test.each([
   expect(dataOption(data)).toBe(option);
 });
 
-test('data directory: an empty name and a file are refused, a missing directory is not', async () => {
+test('data directory: an empty name and a file are rejected, a missing directory is not', async () => {
   const file = path.join(directory, 'file');
   writeFileSync(file, '');
   expect(() => checkDataDirectory('')).toThrow('--data must not be empty');

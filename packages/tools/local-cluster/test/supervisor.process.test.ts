@@ -161,7 +161,7 @@ describe('supervisor', () => {
     expect(plan.filter(({ directory }) => existsSync(path.join(directory, 'node.json')))).toEqual([]);
   });
 
-  test('a second supervisor on the same data directory is refused', async () => {
+  test('a second supervisor on the same data directory is rejected', async () => {
     const first = startSupervisor();
     await lineOf(first, /^ready in /);
     const second = startSupervisor();
@@ -171,7 +171,7 @@ describe('supervisor', () => {
     await once(first, 'exit');
   });
 
-  test('a request without the token is refused', async () => {
+  test('a request without the token is rejected', async () => {
     const supervisor = startSupervisor();
     await lineOf(supervisor, /^ready in /);
     const { address } = JSON.parse(readFileSync(path.join(data, 'supervisor.json'), 'utf8')) as { address: string };

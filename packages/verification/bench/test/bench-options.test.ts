@@ -16,6 +16,6 @@ test.each([
   [['-o', 'yaml'], '--output must be table or json, not "yaml"'],
   [['--data', ''], '--data must not be empty'],
   [['--bogus'], "Unknown option '--bogus'"],
-])('bench options: %j is refused', (argv, message) => {
+])('bench options: %j is rejected', (argv, message) => {
   expect(() => benchOptions(argv)).toThrow(message);
 });

@@ -13,6 +13,6 @@ test.each([
   [['--idle', '30000'], '--idle and --active together must be at most 20000, not 30500'],
   [['--data', ''], '--data must not be empty'],
   [['--bogus'], "Unknown option '--bogus'"],
-])('connections options: %j is refused', (argv, message) => {
+])('connections options: %j is rejected', (argv, message) => {
   expect(() => connectionsOptions(argv)).toThrow(message);
 });

@@ -75,8 +75,8 @@ beforeAll(async () => {
   while (producers.length < PRODUCERS) producers.push(await KafkaPeer.open(leader));
   const assignments = [{ partitionIndex: 0, brokerIds: [1, 2, 3] }];
   const topics = [{ name: TOPIC, numPartitions: -1, replicationFactor: -1, assignments }];
-  const answer = decodeResponse(createTopics, 5, await producer.ask(createTopics, 5, { topics }));
-  expect(answer.topics[0]?.errorCode).toBe(0);
+  const response = decodeResponse(createTopics, 5, await producer.ask(createTopics, 5, { topics }));
+  expect(response.topics[0]?.errorCode).toBe(0);
 });
 
 afterAll(async () => {
@@ -142,8 +142,8 @@ async function produceBatches(
   await Promise.all(
     connections.map(async (connection) => {
       while (left-- > 0) {
-        const answer = await connection.ask(produce, 9, { acks: -1, timeoutMs: 60_000, topicData });
-        expect(decodeResponse(produce, 9, answer).responses[0]?.partitionResponses[0]?.errorCode).toBe(0);
+        const response = await connection.ask(produce, 9, { acks: -1, timeoutMs: 60_000, topicData });
+        expect(decodeResponse(produce, 9, response).responses[0]?.partitionResponses[0]?.errorCode).toBe(0);
         await acknowledged?.();
       }
     }),
@@ -155,8 +155,8 @@ async function workSoFar(): Promise<Record<keyof typeof BROKERS, WorkCounts>> {
 }
 
 async function workOf(broker: string): Promise<WorkCounts> {
-  const answer = await text(connect(`${data}/work-${cluster?.node(broker).pid}`));
-  return JSON.parse(answer) as WorkCounts;
+  const response = await text(connect(`${data}/work-${cluster?.node(broker).pid}`));
+  return JSON.parse(response) as WorkCounts;
 }
 
 async function collectionsSoFar(): Promise<number> {

@@ -39,7 +39,7 @@ export async function onNamedCluster(
   note: (line: string) => void,
   work: (target: TargetCluster) => Promise<void>,
 ): Promise<void> {
-  await refuseOtherCluster(access);
+  await rejectOtherCluster(access);
   const topicPrefix = `chaos-${randomBytes(4).toString('hex')}`;
   try {
     await work({ ...access, topicPrefix, cluster: undefined, links: undefined });
@@ -49,7 +49,7 @@ export async function onNamedCluster(
 }
 
 /** The faults would hit one cluster, and the verdict be about another. */
-async function refuseOtherCluster({ bootstrap, security, nodes }: Access): Promise<void> {
+async function rejectOtherCluster({ bootstrap, security, nodes }: Access): Promise<void> {
   if (nodes === undefined) return;
   await using client = createClient({ bootstrap, ...security, clientId: 'chaos' });
   const { brokers } = await client.admin().describeCluster();

@@ -10,15 +10,15 @@ import type { ClientSecurity } from '@moldau/client';
 /** Answers the questions of {@link securityOfParent}. */
 export function shareSecurity(child: ChildProcess, { tls, sasl }: ClientSecurity): void {
   // Sending fails if the child was killed meanwhile, which its 'close' reports.
-  const answer = (message: object): void => void child.send(message, () => undefined);
+  const respond = (message: object): void => void child.send(message, () => undefined);
   child.on('message', (question) => {
-    if (sasl?.mechanism !== 'oauthbearer') return answer({ tls, sasl });
-    if (question === 'security') return answer({ tls, sasl: { ...sasl, token: undefined } });
+    if (sasl?.mechanism !== 'oauthbearer') return respond({ tls, sasl });
+    if (question === 'security') return respond({ tls, sasl: { ...sasl, token: undefined } });
     Promise.resolve()
       .then(sasl.token)
       .then(
-        (token) => answer({ token }),
-        (error: unknown) => answer({ error }),
+        (token) => respond({ token }),
+        (error: unknown) => respond({ error }),
       );
   });
 }
@@ -29,9 +29,9 @@ export async function securityOfParent(): Promise<ClientSecurity> {
   return { tls, sasl: sasl?.mechanism === 'oauthbearer' ? { ...sasl, token } : sasl };
 }
 
-async function ask<Answer>(question: 'security' | 'token'): Promise<Answer> {
+async function ask<Response>(question: 'security' | 'token'): Promise<Response> {
   process.send?.(question);
-  const [answer] = await once(process, 'message');
-  if ('error' in answer) throw answer.error;
-  return answer;
+  const [response] = await once(process, 'message');
+  if ('error' in response) throw response.error;
+  return response;
 }

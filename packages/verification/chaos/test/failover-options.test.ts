@@ -16,6 +16,6 @@ test.each([
   [['--rounds', '0'], '--rounds is a whole number of at least 1, not "0"'],
   [['--rate', '-1'], 'argument is ambiguous'],
   [['--bogus'], "Unknown option '--bogus'"],
-])('failover options: %j is refused', (argv, message) => {
+])('failover options: %j is rejected', (argv, message) => {
   expect(() => failoverOptions(argv)).toThrow(message);
 });

@@ -41,7 +41,7 @@ test.each([
   ['{', 'x.json is not valid JSON'],
   ['[]', 'x.json must be an object, not []'],
   ['{}', 'x.json: name is missing'],
-])('scenarios: the text %s is refused', (text, message) => {
+])('scenarios: the text %s is rejected', (text, message) => {
   expect(() => readScenario(text, 'x.json')).toThrow(message);
 });
 
@@ -74,11 +74,11 @@ test.each([
   [{ workloads: produce, cluster: { brokers: 2 } }, 'replicationFactor is 3, but there are only 2 brokers'],
   [{ workloads: produce, cluster: { controllers: 2 } }, 'controllers must be 1, 3 or 5'],
   [{ workloads: produce, name: '<b>' }, 'name must have 1 to 60 letters'],
-])('scenarios: %j is refused with a message that names the place', (scenario, message) => {
+])('scenarios: %j is rejected with a message that names the place', (scenario, message) => {
   expect(() => read(scenario)).toThrow(message);
 });
 
-test('scenarios: an unknown name or file is refused', async () => {
+test('scenarios: an unknown name or file is rejected', async () => {
   await expect(find('nope')).rejects.toThrow('there is no scenario "nope"');
   await expect(find('./nope.json')).rejects.toThrow('there is no file');
 });

@@ -98,7 +98,7 @@ describe('verdict', () => {
   test.each([
     ['without an end', HISTORY.slice(0, -1), 'has no end'],
     ['without a run entry', HISTORY.slice(1), 'does not begin with a run entry'],
-  ])('a history %s is refused', (_, history, message) => {
+  ])('a history %s is rejected', (_, history, message) => {
     expect(() => judge(history)).toThrow(message);
   });
 });

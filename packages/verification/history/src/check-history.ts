@@ -1,7 +1,7 @@
 /**
  * Checks the guarantees of a log from the view of its clients: every acknowledged record is in the log exactly once, at
  * its acknowledged offset, and the records of one key are in the order in which they were sent. A record with unknown
- * outcome may be there once or not at all. A refused record must not be there.
+ * outcome may be there once or not at all. A rejected record must not be there.
  *
  * Pure, for real and simulated processes. Senders number the records of each key 0, 1, 2 ...
  */
@@ -36,7 +36,7 @@ export interface ReadRecord {
  * - `duplicate`: there twice
  * - `moved`: at another offset than the acknowledged one
  * - `disorder`: after a later record of its key, or at an offset that did not increase
- * - `phantom`: never sent, or sent and refused
+ * - `phantom`: never sent, or sent and rejected
  */
 export type ViolationKind = 'lost' | 'duplicate' | 'moved' | 'disorder' | 'phantom';
 
@@ -85,7 +85,7 @@ export function checkHistory(sent: Iterable<SentRecord>, read: Iterable<ReadReco
   }
   log.forEach((key, sequence) => {
     if (known.get(key, sequence) === undefined)
-      findings.add('phantom', `${key}#${sequence} is in the log, but was not sent or was refused`);
+      findings.add('phantom', `${key}#${sequence} is in the log, but was not sent or was rejected`);
   });
   const { counts, violations } = findings;
   return { acknowledged, unknown, unknownFound, read: log.count, counts, violations };

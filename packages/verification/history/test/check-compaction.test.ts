@@ -35,7 +35,7 @@ describe('check compaction: violations', () => {
     ['the latest value is gone', SENT, read(0, 1), ['lost']],
     ['no value of the key remains', SENT, [], ['lost']],
     ['a deleted key is back', [...SENT, tombstone(3)], read(2), ['stale']],
-    ['a refused value is there', [...SENT, value(3, 'refused')], read(2, 3), ['phantom']],
+    ['a rejected value is there', [...SENT, value(3, 'refused')], read(2, 3), ['phantom']],
     ['values are out of order', SENT, [...read(1), ...read(0), ...read(2)], ['disorder', 'disorder']],
     ['the latest value moved', SENT, [{ partition: 0, offset: 7n, key: 'a', sequence: 2 }], ['moved']],
   ])('%s', (_, sent, found, kinds) => {

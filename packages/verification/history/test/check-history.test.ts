@@ -32,7 +32,7 @@ test('check history: a record of unknown outcome may be there once or not at all
   expect(checkHistory(sent, [...READ, at(3, 'a', 3)])).toMatchObject({ unknown: 2, unknownFound: 1, violations: [] });
 });
 
-test('check history: a refused record need not be there', () => {
+test('check history: a rejected record need not be there', () => {
   expect(checkHistory([...SENT, sentAs('a', 2, 'refused')], READ).violations).toEqual([]);
 });
 
@@ -61,7 +61,7 @@ describe('check history: violations', () => {
     ],
     ['offsets go back', SENT, [at(1, 'b', 0), at(0, 'a', 0), at(2, 'a', 1)], ['disorder']],
     ['a record that was never sent', SENT, [...READ, at(3, 'x', 0)], ['phantom']],
-    ['a refused record is there', [...SENT, sentAs('a', 2, 'refused')], [...READ, at(3, 'a', 2)], ['phantom']],
+    ['a rejected record is there', [...SENT, sentAs('a', 2, 'refused')], [...READ, at(3, 'a', 2)], ['phantom']],
   ])('%s', (_, sent, read, kinds) => {
     expect(checkHistory(sent, read).violations.map(({ kind }) => kind)).toEqual(kinds);
   });

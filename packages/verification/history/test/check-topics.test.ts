@@ -16,7 +16,7 @@ test.each<[string, readonly TopicChange[], readonly string[], string[]]>([
     ['a'],
     [],
   ],
-  ['a refused deletion changes nothing', [change('a', 'create'), change('a', 'delete', 'refused')], ['a'], []],
+  ['a rejected deletion changes nothing', [change('a', 'create'), change('a', 'delete', 'refused')], ['a'], []],
   ['an unknown deletion may have taken effect', [change('a', 'create'), change('a', 'delete', 'unknown')], [], []],
   ['created, but it does not exist', [change('a', 'create')], ['b'], ['lost']],
   ['deleted, but it exists', [change('a', 'create'), change('a', 'delete')], ['a'], ['undead']],

@@ -16,6 +16,6 @@ test('record table: values are found at any distance between numbers', () => {
   expect(Object.fromEntries(told)).toEqual({ 'a#0': 'first', 'a#64': 'second', 'a#9007199254740991': 'last' });
 });
 
-test.each([-1, 0.5, Number.NaN, 2 ** 53])('record table: the invalid record number %s is refused', (sequence) => {
+test.each([-1, 0.5, Number.NaN, 2 ** 53])('record table: the invalid record number %s is rejected', (sequence) => {
   expect(() => new RecordTable().set('a', sequence, true)).toThrow(`numbered from 0, and a has one with ${sequence}`);
 });

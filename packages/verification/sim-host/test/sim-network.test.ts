@@ -170,7 +170,7 @@ describe('network partition', () => {
     expect(world.scheduler.nowMs - startMs).toBeLessThan(2_100);
   });
 
-  test('a probe and a new call get no answer', async () => {
+  test('a probe and a new call get no response', async () => {
     const world = await standing('silent');
     world.network.partition('server', 'client', { oneWay: true });
     expect(await world.scheduler.settle(world.client.probe(ADDRESS, { timeoutMs: 300 }))).toBe('silent');
@@ -276,7 +276,7 @@ describe('end of a process or machine', () => {
   });
 });
 
-test('paused process: a dial is accepted, and given up without an answer', async () => {
+test('paused process: a dial is accepted, and given up without a response', async () => {
   const world = new World('paused dial');
   await world.startServer();
   world.serverProcess.pause();
@@ -286,7 +286,7 @@ test('paused process: a dial is accepted, and given up without an answer', async
   expect(await world.scheduler.settle(world.channel().call(ASK, 'a', { timeoutMs: 1_000 }))).toBe('a!');
 });
 
-test('hung dials: only a dial that is given up without an answer is reported', async () => {
+test('hung dials: only a dial that is given up without a response is reported', async () => {
   const world = new World('hung dials');
   let hungCount = 0;
   world.network.onHungDial = () => hungCount++;

@@ -46,7 +46,7 @@ export interface Coverage {
   minIsrChanges: number;
   /** Leaders that an operator had elected uncleanly. */
   uncleanElections: number;
-  /** Dials that had no answer until their channel gave them up. */
+  /** Dials that had no response until their channel gave them up. */
   hungDials: number;
   /** Inputs whose results were judged, for each loop of `@moldau/client`. */
   transactionLoopInputs: number;

@@ -53,7 +53,7 @@ export interface QuorumView {
   readonly voters: readonly { readonly nodeId: NodeId; readonly directoryId: DirectoryId }[];
   /** Index of the log entry that defines the current voter set. */
   readonly votersIndex: MetadataOffset;
-  /** On a leader: time without answers from a majority of the voters, itself included, in ms. 0 on other nodes. */
+  /** On a leader: time without responses from a majority of the voters, itself included, in ms. 0 on other nodes. */
   readonly majoritySilentMs: number;
   entryAt(
     index: MetadataOffset,

@@ -173,7 +173,7 @@ export interface SimOptions extends KafkaClientOptions, LoopOptions {
   readonly ends: readonly End[];
   /** The brokers with their racks, instead of the usual ones. No seed draws it. */
   readonly racks?: ReadonlyMap<NodeId, string>;
-  /** Brokers save the time line and exchange it, as in production. No seed draws it. */
+  /** Brokers save the timeline and exchange it, as in production. No seed draws it. */
   readonly keepsTimeline?: boolean;
 }
 

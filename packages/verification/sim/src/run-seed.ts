@@ -177,7 +177,7 @@ async function runWorld(world: World): Promise<void> {
   context.loading = false;
   for (const machine of clients) if (machine !== consumer.machine && !machine.running) machine.start();
   await runUntilContent(world, options.healMsMax, function* () {
-    if (producers.some(({ isWriting }) => isWriting)) yield 'records are neither acknowledged nor refused';
+    if (producers.some(({ isWriting }) => isWriting)) yield 'records are neither acknowledged nor rejected';
     yield* livenessProblems(world);
   });
   if (!(await world.runUntil(() => loops.finish() === undefined, LOOPS_MS_MAX)))

@@ -5,7 +5,7 @@ import { History, type Judgement } from '../src/history/history.ts';
 const ACKNOWLEDGED: SendOutcome = { kind: 'acknowledged', partition: 0, offset: 7n };
 const KEPT: SendOutcome = { kind: 'kept' };
 const UNKNOWN: SendOutcome = { kind: 'unknown' };
-const REFUSED: SendOutcome = { kind: 'refused' };
+const REJECTED: SendOutcome = { kind: 'refused' };
 
 /** Returns the judged outcome of one record in partition 0, if everything below `start` may have been deleted. */
 function judged(outcome: SendOutcome, start: bigint, others: Partial<Judgement> = {}): SendOutcome | undefined {
@@ -26,7 +26,7 @@ test.each([
   ['acknowledged below the start', ACKNOWLEDGED, 8n, UNKNOWN],
   ['acknowledged without an offset, nothing deleted', KEPT, 0n, KEPT],
   ['acknowledged without an offset, something deleted', KEPT, 1n, UNKNOWN],
-  ['refused', REFUSED, 8n, REFUSED],
+  ['refused', REJECTED, 8n, REJECTED],
   ['unknown', UNKNOWN, 0n, UNKNOWN],
 ])('history: the outcome of a record that was %s', (_what, outcome, start, asked) => {
   expect(judged(outcome, start)).toEqual(asked);

@@ -1,8 +1,8 @@
 import { type Clock, counter, type Logger, type MetricSample } from '@moldau/base';
 
-/** Refusals that are written in one second. Any client can cause them, so they must not fill the disk. */
+/** Rejections that are written in one second. Any client can cause them, so they must not fill the disk. */
 const DENIED_PER_SECOND_MAX = 100;
-/** The share of one principal, so that its refusals do not hide those of others. */
+/** The share of one principal, so that its rejections do not hide those of others. */
 const DENIED_PER_PRINCIPAL_MAX = 20;
 /** Longer texts are cut. The longest ACL fits. */
 const TEXT_LENGTH_MAX = 1200;
@@ -19,7 +19,7 @@ export interface AuditEvent {
   readonly reason?: string | undefined;
 }
 
-/** Writes one line for each change, and for refusals up to a rate. Refusals above the rate are counted. */
+/** Writes one line for each change, and for rejections up to a rate. Rejections above the rate are counted. */
 export class AuditLog {
   readonly #clock: Clock;
   readonly #logger: Logger;
@@ -57,7 +57,7 @@ export class AuditLog {
   *samples(): Iterable<MetricSample> {
     for (const [outcome, count] of Object.entries(this.#counts))
       yield counter('moldau_audit_events_total', 'Events of the audit log, dropped ones included', count, { outcome });
-    yield counter('moldau_audit_events_dropped_total', 'Refusals above the rate of the audit log', this.#dropped);
+    yield counter('moldau_audit_events_dropped_total', 'Rejections above the rate of the audit log', this.#dropped);
   }
 
   #takeRoom(principal: string): boolean {

@@ -22,8 +22,8 @@ export interface AuthenticationSettings {
   readonly pendingPerAddressMax: number;
   /** Passwords that are hashed at the same time (`sasl.server.max.concurrent.hashes`). */
   readonly hashesMax: number;
-  /** A refusal takes at least this time (`connection.failed.authentication.delay.ms`). */
-  readonly refusalMs: number;
+  /** A rejection takes at least this time (`connection.failed.authentication.delay.ms`). */
+  readonly rejectionMs: number;
   /** Time that one wrong password costs; 0: no lockout (`sasl.server.lockout.ms`). */
   readonly lockoutMs: number;
   /** Undefined: there are no delegation tokens (`delegation.token.secret.key`). */
@@ -40,7 +40,7 @@ export const AUTHENTICATION_SETTINGS_DEFAULT: AuthenticationSettings = {
   pendingMax: 512,
   pendingPerAddressMax: 128,
   hashesMax: 2,
-  refusalMs: 100,
+  rejectionMs: 100,
   lockoutMs: 1000,
   tokenSecret: undefined,
   tokenPeriodMs: 86_400_000,

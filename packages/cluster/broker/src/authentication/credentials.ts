@@ -13,7 +13,7 @@ import { DecoyCredentials } from './decoy-credentials.ts';
 import type { Identity, LoginOutcome } from './identity.ts';
 import type { TokenSecret } from './token-secret.ts';
 
-/** The one answer to an unknown user, a wrong password, and an unknown or expired delegation token. */
+/** The one response to an unknown user, a wrong password, and an unknown or expired delegation token. */
 const WRONG_CREDENTIALS: LoginOutcome = { kind: 'refused', reason: 'the user name or the password is wrong' };
 
 /** The parameters with which a SCRAM client must hash its password, and the check of its proof. */
@@ -38,7 +38,7 @@ export class Credentials {
     this.#decoys = new DecoyCredentials(ports.crypto);
   }
 
-  /** Accepts the password of either credential of the user. Every refusal costs both hashes. */
+  /** Accepts the password of either credential of the user. Every rejection costs both hashes. */
   async checkPassword({ user, password }: UserPassword): Promise<LoginOutcome> {
     const { crypto } = this.#ports;
     for (const hash of ['sha-256', 'sha-512'] as const) {

@@ -1,11 +1,11 @@
 // Each wrong password adds a debt of time: to the name at the client's address, and a tenth of it to the address as a
-// whole, against one guess for many names. Time pays the debt. While it is above an allowance, the answers wait, also
-// those to right passwords: otherwise a guesser would take every slow answer for a refusal, and not wait for it.
+// whole, against one guess for many names. Time pays the debt. While it is above an allowance, the responses wait, also
+// those to right passwords: otherwise a guesser would take every slow response for a rejection, and not wait for it.
 //
 // A name alone has no debt, so nobody can lock a user out from another address.
 import { IdleTable } from '../quotas/idle-table.ts';
 
-/** Longest wait of an answer. Beyond it a password is not checked, so the debt stops growing. */
+/** Longest wait of a response. Beyond it a password is not checked, so the debt stops growing. */
 export const LOCKOUT_WAIT_MS_MAX = 5000;
 /** Wrong passwords in a row that delay nothing. */
 const FAILURES_FREE = 5;
@@ -29,7 +29,7 @@ export class Lockout {
     this.#debts = new IdleTable({ idleMs: (FAILURES_FREE + 1) * lockoutMs + LOCKOUT_WAIT_MS_MAX, sizeMax: DEBTS_MAX });
   }
 
-  /** Returns how long the answer to a login must wait. */
+  /** Returns how long the response to a login must wait. */
   waitMs(guesser: Guesser, nowMs: number): number {
     const paidAtMs = Math.max(...accounts(guesser).map(({ key }) => this.#debts.peek(key)?.paidAtMs ?? nowMs));
     return Math.max(0, paidAtMs - nowMs - FAILURES_FREE * this.#lockoutMs);

@@ -67,8 +67,8 @@ export class LoginGate {
     }
   }
 
-  /** Records a refusal. Called directly when the reason says nothing about a credential. */
-  refuse(peer: string, reason: string, claimed?: string): LoginFailure {
+  /** Records a rejection. Called directly when the reason says nothing about a credential. */
+  reject(peer: string, reason: string, claimed?: string): LoginFailure {
     this.#counts.refused++;
     // The claimed user is not the principal of the event: anybody could use up that user's share of the audit log.
     const who = { principal: ANONYMOUS_PRINCIPAL, peer, resource: claimed };
@@ -80,8 +80,8 @@ export class LoginGate {
     const { accepted, refused, postponed, delayed } = this.#counts;
     const server = 'kafka_server_socket_server';
     yield counter(`${server}_successful_authentication_total`, 'Logins with a right password or token', accepted);
-    yield counter(`${server}_failed_authentication_total`, 'Refused logins', refused);
-    yield counter('moldau_logins_delayed_total', 'Logins whose answer waited because of the lockout', delayed);
+    yield counter(`${server}_failed_authentication_total`, 'Rejected logins', refused);
+    yield counter('moldau_logins_delayed_total', 'Logins whose response waited because of the lockout', delayed);
     const help = 'Logins that must be tried again: lockout, overload, or missing metadata or OAuth keys';
     yield counter('moldau_logins_postponed_total', help, postponed);
   }
@@ -105,9 +105,9 @@ export class LoginGate {
     if (outcome.kind === 'accepted') this.#counts.accepted++;
     else {
       this.#lockout.failed(guesser, nowMs);
-      this.refuse(peer, outcome.reason, name && `user ${name}`);
+      this.reject(peer, outcome.reason, name && `user ${name}`);
       // Counted from the start, which hides how long the check took.
-      waitMs = Math.max(waitMs, startMs + this.#context.settings.refusalMs - nowMs);
+      waitMs = Math.max(waitMs, startMs + this.#context.settings.rejectionMs - nowMs);
     }
     if (waitMs > 0) await sleep(timers, waitMs);
     return outcome;
@@ -119,7 +119,7 @@ export class LoginGate {
   }
 }
 
-/** Returns the refusal for a message that cannot be decoded, and throws any other error again. */
+/** Returns the rejection for a message that cannot be decoded, and throws any other error again. */
 export function malformedLoginFailure(error: unknown): LoginFailure {
   if (!(error instanceof MalformedBytesError)) throw error;
   return { kind: 'refused', reason: error.message };

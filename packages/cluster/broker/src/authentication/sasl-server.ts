@@ -36,7 +36,7 @@ function plain({ gate, credentials }: Authentication, peer: string): SaslStep {
   };
 }
 
-/** A bad token is refused at once. RFC 7628 sends the reason as a challenge first, which kafkajs takes for success. */
+/** A bad token is rejected at once. RFC 7628 sends the reason as a challenge first, which kafkajs takes for success. */
 function oauthBearer({ gate }: Authentication, config: SaslConfig, peer: string): SaslStep {
   return async (message) => {
     const given = decodeOAuthBearer(message);

@@ -91,18 +91,18 @@ export class Access {
   }
 
   /** Decides about a resource that the caller has named, whether it exists or not. A denial is audited. */
-  refusal(action: NamedAction, name: string): Denial | undefined {
+  rejection(action: NamedAction, name: string): Denial | undefined {
     return this.allows(action, name) ? undefined : this.#deny(action, name, { showsName: true });
   }
 
-  clusterRefusal(action: ClusterAction): Denial | undefined {
+  clusterRejection(action: ClusterAction): Denial | undefined {
     return this.allows(action, CLUSTER_RESOURCE)
       ? undefined
       : this.#deny(action, CLUSTER_RESOURCE, { showsName: false });
   }
 
-  /** Decides about a topic that the caller has given by id. An unknown id is refused, since no ACL can be found for it. */
-  topicIdRefusal(action: NamedAction, topicId: TopicId): Denial | undefined {
+  /** Decides about a topic that the caller has given by id. An unknown id is rejected, since no ACL can be found for it. */
+  topicIdRejection(action: NamedAction, topicId: TopicId): Denial | undefined {
     if (!this.isRestricted) return undefined;
     const name = topicById(this.#context.image(), topicId)?.name;
     if (name === undefined) return this.#context.metadataState() === 'behind' ? NOT_CURRENT : UNKNOWN_ID;
@@ -111,16 +111,16 @@ export class Access {
   }
 
   /** Decides about a producer id without a transactional id. */
-  producerIdRefusal(): Denial | undefined {
+  producerIdRejection(): Denial | undefined {
     if (!this.isRestricted || this.#context.policy.grantsSomeWrite(this.subject)) return undefined;
-    const denial = this.clusterRefusal('initProducerId');
+    const denial = this.clusterRejection('initProducerId');
     return (
       denial && { ...denial, message: `${this.#principal} may not write to any topic; ask an administrator for an ACL` }
     );
   }
 
-  /** Refuses a change of the cluster while the right to it may have been revoked without this broker's knowledge. */
-  unconfirmedRefusal(): Denial | undefined {
+  /** Rejects a change of the cluster while the right to it may have been revoked without this broker's knowledge. */
+  unconfirmedRejection(): Denial | undefined {
     if (!this.isRestricted || this.#context.metadataState() === 'current') return undefined;
     return { code: 'NOT_CONTROLLER', message: 'no active controller has confirmed the ACLs of this broker; try again' };
   }

@@ -45,7 +45,7 @@ export class Authorizer implements AccessContext {
     return access;
   }
 
-  /** Returns the rights for a stream. Its items get a retriable refusal while the metadata is behind. */
+  /** Returns the rights for a stream. Its items get a retriable rejection while the metadata is behind. */
   admitStream(caller: Caller): Access {
     const settings = this.#settings;
     const isRestricted = settings !== undefined && caller.isNode !== true && !settings.superUsers.has(caller.principal);

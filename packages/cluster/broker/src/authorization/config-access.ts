@@ -6,18 +6,18 @@ import type { Access, Denial } from './access.ts';
 const DEAD_LETTER_TOPIC = 'errors.deadletterqueue.topic.name';
 
 /** Configs of topics and groups need a permission on these. All other configs need it on the cluster. */
-export function configRefusal(
+export function configRejection(
   access: Access,
   verb: 'describe' | 'alter',
   { type, name }: ConfigResource,
 ): Denial | undefined {
-  if (type === 'topic') return access.refusal(`${verb}TopicConfigs`, name);
-  if (type === 'group') return access.refusal(`${verb}GroupConfigs`, name);
-  return access.clusterRefusal(`${verb}ClusterConfigs`);
+  if (type === 'topic') return access.rejection(`${verb}TopicConfigs`, name);
+  if (type === 'group') return access.rejection(`${verb}GroupConfigs`, name);
+  return access.clusterRejection(`${verb}ClusterConfigs`);
 }
 
 /** Brokers write and create dead-letter topics with their own rights. So the client that names one needs these rights too. */
-export function deadLetterRefusal(
+export function deadLetterRejection(
   access: Access,
   image: ClusterImage,
   { resourceType, name, value }: ConfigChange,
@@ -26,5 +26,5 @@ export function deadLetterRefusal(
   const topic = keptValue(resourceType, name, value);
   if (topic === '') return undefined;
   const isCreated = createsDeadLetterTopics(image) && topicByName(image, topic) === undefined;
-  return access.refusal('produce', topic) ?? (isCreated ? access.refusal('createTopic', topic) : undefined);
+  return access.rejection('produce', topic) ?? (isCreated ? access.rejection('createTopic', topic) : undefined);
 }

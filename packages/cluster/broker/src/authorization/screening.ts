@@ -5,8 +5,8 @@ export class Screening<Item> {
   readonly allowed: readonly Item[];
   readonly #items: readonly { readonly item: Item; readonly denial: Denial | undefined }[];
 
-  constructor(items: readonly Item[], refusalOf: (item: Item) => Denial | undefined) {
-    this.#items = items.map((item) => ({ item, denial: refusalOf(item) }));
+  constructor(items: readonly Item[], rejectionOf: (item: Item) => Denial | undefined) {
+    this.#items = items.map((item) => ({ item, denial: rejectionOf(item) }));
     this.allowed = this.#items.filter(({ denial }) => denial === undefined).map(({ item }) => item);
   }
 
@@ -15,11 +15,11 @@ export class Screening<Item> {
    *
    * @param results in the order of {@link allowed}
    */
-  merge<Result>(results: readonly Result[], refused: (denial: Denial, item: Item) => Result): Result[] {
+  merge<Result>(results: readonly Result[], rejected: (denial: Denial, item: Item) => Result): Result[] {
     const served = results.values();
     const merged: Result[] = [];
     for (const { item, denial } of this.#items) {
-      const next = denial === undefined ? served.next() : { done: false as const, value: refused(denial, item) };
+      const next = denial === undefined ? served.next() : { done: false as const, value: rejected(denial, item) };
       if (next.done === true) break;
       merged.push(next.value);
     }

@@ -95,7 +95,7 @@ export class ControllerLink {
   /**
    * Calls the active controller. If the node is no longer active, calls the next one.
    *
-   * @throws RpcError when the outcome is unknown or the time is over; RequestError when the controller refused
+   * @throws RpcError when the outcome is unknown or the time is over; RequestError when the controller rejected
    */
   async call<Request, Response>(
     method: UnaryMethod<Request, Response>,
@@ -135,8 +135,8 @@ export class ControllerLink {
   async #find(): Promise<ActiveController> {
     const backoff = new Backoff(this.#ports.random, { msMin: SEARCH_MS_MIN, msMax: SEARCH_MS_MAX });
     while (!this.#closed) {
-      const answers = this.#addresses.map((address) => this.#ask(address));
-      const found = await Promise.race([firstOf(answers), sleep(this.#ports.timers, ASK_AGAIN_MS)]);
+      const responses = this.#addresses.map((address) => this.#ask(address));
+      const found = await Promise.race([firstOf(responses), sleep(this.#ports.timers, ASK_AGAIN_MS)]);
       if (found !== undefined) {
         this.#active = found;
         return found;
@@ -165,7 +165,7 @@ export class ControllerLink {
     }
     for (const voter of quorum.voters) this.#remember(voter.address);
     const { nodeId, leaderId, clusterId, voters } = quorum;
-    // An outdated DNS answer has led to another node, and would hide this voter for as long as the connection lasts.
+    // An outdated DNS response has led to another node, and would hide this voter for as long as the connection lasts.
     if (voters.some((voter) => voter.address === address && voter.nodeId !== nodeId)) this.drop(address, 'control');
     return leaderId === nodeId && leaderId >= 0 ? { nodeId, address, clusterId } : undefined;
   }
@@ -191,12 +191,12 @@ function isElsewhere(error: unknown): boolean {
 }
 
 /** Resolves with the first defined result, or with undefined when all are undefined. */
-function firstOf<T>(answers: readonly Promise<T | undefined>[]): Promise<T | undefined> {
+function firstOf<T>(responses: readonly Promise<T | undefined>[]): Promise<T | undefined> {
   return new Promise((resolve, reject) => {
-    let left = answers.length;
+    let left = responses.length;
     if (left === 0) resolve(undefined);
-    for (const answer of answers) {
-      answer.then((value) => {
+    for (const response of responses) {
+      response.then((value) => {
         left--;
         if (value !== undefined || left === 0) resolve(value);
       }, reject);

@@ -2,7 +2,7 @@ import { type MetadataOffset, RequestError, RpcError, type UnaryMethod } from '@
 import type { ControllerLink } from './controller-link.ts';
 import type { MetadataObserver } from './metadata-observer.ts';
 
-const ANSWER_TIMEOUT_MS = 10_000;
+const RESPONSE_TIMEOUT_MS = 10_000;
 /** A change is answered after this broker has applied it, so that the client sees it here. This limits the wait. */
 const APPLY_WAIT_MS = 1000;
 
@@ -20,7 +20,7 @@ export async function askController<Request, Response>(
   { link }: Pick<ControllerAccess, 'link'>,
   method: UnaryMethod<Request, Response>,
   request: Request,
-  timeoutMs: number = ANSWER_TIMEOUT_MS,
+  timeoutMs: number = RESPONSE_TIMEOUT_MS,
 ): Promise<Response> {
   try {
     return await link.call(method, request, timeoutMs);

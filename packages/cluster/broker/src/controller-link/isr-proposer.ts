@@ -131,7 +131,7 @@ export class IsrProposer implements TurnTask {
       return result.partitionEpoch > proposal.partitionEpoch ? 'settled' : 'again';
     }
     this.#counters.failedIsrUpdates++;
-    const outcome = leader.refuse(errorCodeFromNumber(result.errorCode), this.#clock.nowMs());
+    const outcome = leader.reject(errorCodeFromNumber(result.errorCode), this.#clock.nowMs());
     partition.progressed();
     return outcome === 'again' ? 'again' : 'settled';
   }

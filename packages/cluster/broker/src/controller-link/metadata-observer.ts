@@ -82,7 +82,7 @@ export class MetadataObserver {
    * monotonic clock when it arrived.
    */
   #written: { readonly offset: MetadataOffset; readonly unixMs: number; readonly heardMs: number } | undefined;
-  #refusal: string | undefined;
+  #rejection: string | undefined;
   #unsaved: ClusterDelta[] = [];
   #unsavedReplaces = false;
   #saving: Promise<void> | undefined;
@@ -124,8 +124,8 @@ export class MetadataObserver {
   }
 
   /** Why the last node refused to send metadata: it belongs to another cluster or has another history. */
-  get refusal(): string | undefined {
-    return this.#refusal;
+  get rejection(): string | undefined {
+    return this.#rejection;
   }
 
   start(): void {
@@ -212,11 +212,11 @@ export class MetadataObserver {
     stream.send(this.#request(WINDOW_BYTES));
   }
 
-  /** Logs a refusal only once, since it lasts until an operator acts on its message. */
+  /** Logs a rejection only once, since it lasts until an operator acts on its message. */
   #ended(address: string, { code, message }: RpcCloseReason): void {
     if (code !== 'failed') this.#logger.debug('metadata stream ended', { address, reason: message });
-    else if (message !== this.#refusal) {
-      this.#refusal = message;
+    else if (message !== this.#rejection) {
+      this.#rejection = message;
       this.#logger.warn('controller refuses to send metadata', { address, reason: message });
     }
   }
@@ -251,7 +251,7 @@ export class MetadataObserver {
 
   #onMessage({ part }: FollowMetadataResponse): void {
     this.#heardMs = this.#clock.nowMs();
-    this.#refusal = undefined;
+    this.#rejection = undefined;
     this.#backoff.reset();
     try {
       if (part?.kind === 'snapshot') this.#snapshotChunk(part.value);

@@ -40,12 +40,12 @@ import type { ActiveController, ControllerLink } from './controller-link.ts';
 const HEARTBEAT_MS_MAX = 500;
 /** Minimum interval between heartbeats, whatever session timeout the controller returns. */
 const HEARTBEAT_MS_MIN = 50;
-/** Interval before the first answer tells the session timeout. Every session is longer than this. */
+/** Interval before the first response tells the session timeout. Every session is longer than this. */
 const HEARTBEAT_MS_FIRST = 100;
 /** Number of heartbeats per session, so that some may be late or lost. */
 const HEARTBEATS_PER_SESSION = 8;
 /**
- * Number of heartbeat intervals without an answer after which the broker searches for the controller. Most of the
+ * Number of heartbeat intervals without a response after which the broker searches for the controller. Most of the
  * session is left then.
  */
 const SILENT_HEARTBEATS_MAX = 3;
@@ -175,13 +175,13 @@ export class Registration {
     const { record, damaged } = this.#facts();
     const registration = RegisterBrokerRecord.create({ ...record, incarnationId: this.#incarnationId });
     const request = RegisterBrokerRequest.create({ clusterId: this.#clusterId, registration, damaged });
-    const answer = await this.#link.call(ControllerService.registerBroker, request, REGISTER_TIMEOUT_MS);
-    assert(answer.brokerEpoch > 0, 'a registration has an epoch', { brokerEpoch: answer.brokerEpoch });
-    if (this.#closed) return answer.brokerEpoch;
-    this.#brokerEpoch = answer.brokerEpoch;
-    this.#logger.info('registered', { brokerEpoch: answer.brokerEpoch, incarnationId: this.#incarnationId });
-    this.#events.registered(answer.brokerEpoch);
-    return answer.brokerEpoch;
+    const response = await this.#link.call(ControllerService.registerBroker, request, REGISTER_TIMEOUT_MS);
+    assert(response.brokerEpoch > 0, 'a registration has an epoch', { brokerEpoch: response.brokerEpoch });
+    if (this.#closed) return response.brokerEpoch;
+    this.#brokerEpoch = response.brokerEpoch;
+    this.#logger.info('registered', { brokerEpoch: response.brokerEpoch, incarnationId: this.#incarnationId });
+    this.#events.registered(response.brokerEpoch);
+    return response.brokerEpoch;
   }
 
   async #beat(controller: ActiveController, brokerEpoch: BrokerEpoch, backoff: Backoff): Promise<void> {
@@ -215,7 +215,7 @@ export class Registration {
     } else {
       this.#link.lost(controller);
       // An outdated DNS answer may have led this channel to another node than the one that the search found.
-      if (end === 'refused') this.#link.drop(controller.address, 'heartbeat');
+      if (end === 'rejected') this.#link.drop(controller.address, 'heartbeat');
     }
   }
 
@@ -233,8 +233,8 @@ function isFinal(error: RpcError | RequestError): boolean {
   );
 }
 
-/** `lost`: search for the controller. `refused`: the same, after an error in an answer. `void`: register again. */
-type SessionEnd = 'lost' | 'refused' | 'void';
+/** `lost`: search for the controller. `refused`: the same, after an error in a response. `void`: register again. */
+type SessionEnd = 'lost' | 'rejected' | 'void';
 
 /** Returns the heartbeat interval for a session timeout; the maximum while the timeout is unknown. */
 function heartbeatMs(sessionTimeoutMs: number | undefined): number {
@@ -303,11 +303,11 @@ class HeartbeatSession {
     if (this.#ended) return;
     this.#answeredMs = this.#context.clock.nowMs();
     const sentMs = this.#sentMs.get(response.sequence);
-    // An answer also stands for the heartbeats before it. Their sequences may be higher, because sequences wrap.
+    // A response also stands for the heartbeats before it. Their sequences may be higher, because sequences wrap.
     for (const sequence of this.#sentMs.keys()) if (this.#sentMs.has(response.sequence)) this.#sentMs.delete(sequence);
     if (response.errorCode !== NO_ERROR) {
       const code = errorCodeFromNumber(response.errorCode);
-      this.end(code === 'STALE_BROKER_EPOCH' || code === 'BROKER_ID_NOT_REGISTERED' ? 'void' : 'refused');
+      this.end(code === 'STALE_BROKER_EPOCH' || code === 'BROKER_ID_NOT_REGISTERED' ? 'void' : 'rejected');
       return;
     }
     this.#sessionTimeoutMs = response.sessionTimeoutMs;

@@ -7,7 +7,7 @@ import {
   type TopicId,
   topicPartitionKey,
 } from '@moldau/base';
-import { DirectoryRefusedError, type LogDirectory } from '@moldau/log';
+import { DirectoryRejectedError, type LogDirectory } from '@moldau/log';
 import type { DirectoryClaims } from '@moldau/metadata';
 import type { BrokerConfig } from '../config.ts';
 import type { DirectoryRoster, KnownDirectory } from './directory-roster.ts';
@@ -24,11 +24,11 @@ export interface OfflineDirectory {
 
 export type DirectoriesConfig = Pick<BrokerConfig, 'nodeId' | 'logDirectories'>;
 
-/** @param mustExist refuse an empty directory instead of setting it up */
+/** @param mustExist reject an empty directory instead of setting it up */
 export type OpenDirectory = (path: string, mustExist: boolean) => Promise<LogDirectory>;
 
 /** The reason why a configured path is not open. */
-interface Refusal {
+interface Rejection {
   readonly reason: string;
   readonly isEmpty: boolean;
 }
@@ -54,7 +54,7 @@ export class DataDirectories {
   readonly #config: DirectoriesConfig;
   readonly #open: OpenDirectory;
   #opened: readonly LogDirectory[] = [];
-  readonly #refusals = new Map<string, Refusal>();
+  readonly #rejections = new Map<string, Rejection>();
   #isClaimed = false;
   /**
    * The roster is missing although directories were used before. A path that cannot be opened may then hold any
@@ -69,7 +69,7 @@ export class DataDirectories {
     this.#open = open;
   }
 
-  /** @throws DiskError or DirectoryRefusedError when no directory can be used, or one belongs to another broker */
+  /** @throws DiskError or DirectoryRejectedError when no directory can be used, or one belongs to another broker */
   static async open(
     logger: Logger,
     roster: DirectoryRoster,
@@ -103,12 +103,12 @@ export class DataDirectories {
     const missed = this.#absent().flatMap(({ directoryId, path, isReplaced }) => {
       const isTaken = this.#opened.some((directory) => directory.path === path);
       const reason =
-        this.#refusals.get(path)?.reason ??
+        this.#rejections.get(path)?.reason ??
         (isTaken ? 'another data directory is at its path' : 'it is not in log.dirs');
       return isReplaced ? [] : [{ directoryId, path, reason }];
     });
     const named = new Set(missed.map(({ path }) => path));
-    const unknown = [...this.#refusals].flatMap(([path, { reason }]) =>
+    const unknown = [...this.#rejections].flatMap(([path, { reason }]) =>
       named.has(path) ? [] : [{ directoryId: '', path, reason }],
     );
     return [...failed, ...missed, ...unknown];
@@ -143,7 +143,7 @@ export class DataDirectories {
 
   /** Whether a missing replica may be in an offline directory: in the given one, if it is known. */
   mayHide(directoryId: DirectoryId | undefined): boolean {
-    if (this.#hasForgotten && this.#refusals.size > 0) return true;
+    if (this.#hasForgotten && this.#rejections.size > 0) return true;
     const online = new Set(this.online.map((directory) => directory.directoryId));
     return this.#roster.known.some(
       (known) =>
@@ -187,8 +187,8 @@ export class DataDirectories {
     for (const directory of this.#opened)
       if (replaced.some(({ path }) => path === directory.path)) await this.#letGo(directory);
     this.#isClaimed = false;
-    // A directory without a known id is not in the roster, so only the refusal has to be removed.
-    for (const { directoryId, path } of replaced) if (directoryId === '') this.#refusals.delete(path);
+    // A directory without a known id is not in the roster, so only the rejection has to be removed.
+    for (const { directoryId, path } of replaced) if (directoryId === '') this.#rejections.delete(path);
   }
 
   /** Tries to open directories that could not be opened or were full. */
@@ -197,13 +197,13 @@ export class DataDirectories {
       if (directory.isOffline && isFull(directory.failure)) await this.#letGo(directory);
     }
     const before = this.#opened;
-    for (const path of this.#refusals.keys()) {
+    for (const path of this.#rejections.keys()) {
       try {
         await this.#tryOpen(path, !this.#mayBeNew(path));
       } catch (error) {
         // At the start this would be a configuration error. Now the broker runs and serves the other directories.
-        if (!(error instanceof DiskError || error instanceof DirectoryRefusedError)) throw error;
-        this.#refusals.set(path, { reason: reasonOf(error), isEmpty: false });
+        if (!(error instanceof DiskError || error instanceof DirectoryRejectedError)) throw error;
+        this.#rejections.set(path, { reason: reasonOf(error), isEmpty: false });
       }
     }
     const back = this.#opened.filter((each) => !before.includes(each));
@@ -216,7 +216,7 @@ export class DataDirectories {
   async #letGo(directory: LogDirectory): Promise<void> {
     await directory.close({ clean: false });
     this.#opened = this.#opened.filter((each) => each !== directory);
-    this.#refusals.set(directory.path, { reason: reasonOf(directory.failure), isEmpty: false });
+    this.#rejections.set(directory.path, { reason: reasonOf(directory.failure), isEmpty: false });
   }
 
   async close(options: { readonly clean: boolean }): Promise<void> {
@@ -227,7 +227,7 @@ export class DataDirectories {
     let failure: unknown;
     for (const path of this.#config.logDirectories) failure = (await this.#tryOpen(path, true)) ?? failure;
     this.#hasForgotten = this.#roster.isNew && this.#opened.some(({ verdict }) => verdict !== 'new');
-    for (const [path, { isEmpty }] of this.#refusals) {
+    for (const [path, { isEmpty }] of this.#rejections) {
       if (isEmpty && this.#mayBeNew(path)) failure = (await this.#tryOpen(path, false)) ?? failure;
     }
     if (this.#opened.length === 0) throw this.#withAdvice(failure);
@@ -245,12 +245,12 @@ export class DataDirectories {
 
   /** Adds advice for a broker without any usable directory, since such a broker cannot answer the replace command. */
   #withAdvice(failure: unknown): unknown {
-    if (!(failure instanceof DirectoryRefusedError)) return failure;
+    if (!(failure instanceof DirectoryRejectedError)) return failure;
     const lost = this.#absent().find(({ isReplaced }) => !isReplaced);
     if (lost === undefined) return failure;
     const command = `${this.replaceCommand(lost.path || lost.directoryId)} --stopped --config FILE`;
     const advice = `If the data is lost for good, put an empty disk in its place and run on this machine: ${command}`;
-    return new DirectoryRefusedError(failure.refusal, `${failure.message}. ${advice}`);
+    return new DirectoryRejectedError(failure.rejection, `${failure.message}. ${advice}`);
   }
 
   /**
@@ -260,16 +260,16 @@ export class DataDirectories {
   async #tryOpen(path: string, mustExist: boolean): Promise<unknown> {
     try {
       this.#opened = [...this.#opened, await this.#open(path, mustExist)];
-      this.#refusals.delete(path);
+      this.#rejections.delete(path);
       return undefined;
     } catch (error) {
       const isMistake =
         error instanceof DiskError
           ? error.code === 'ELOCKED'
-          : !(error instanceof DirectoryRefusedError) || error.refusal === 'foreign';
+          : !(error instanceof DirectoryRejectedError) || error.rejection === 'foreign';
       if (isMistake) throw error;
-      const isEmpty = error instanceof DirectoryRefusedError && error.refusal === 'empty';
-      this.#refusals.set(path, { reason: reasonOf(error), isEmpty });
+      const isEmpty = error instanceof DirectoryRejectedError && error.rejection === 'empty';
+      this.#rejections.set(path, { reason: reasonOf(error), isEmpty });
       return error;
     }
   }

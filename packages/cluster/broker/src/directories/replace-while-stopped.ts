@@ -1,5 +1,5 @@
 import { type Disk, type Ports, RequestError } from '@moldau/base';
-import { checkSetUp, DirectoryRefusedError } from '@moldau/log';
+import { checkSetUp, DirectoryRejectedError } from '@moldau/log';
 import { type ClusterImage, hasReplica, isSoleCopy, MetadataStore } from '@moldau/metadata';
 import type { BrokerConfig } from '../config.ts';
 import { DirectoryRoster } from './directory-roster.ts';
@@ -54,7 +54,7 @@ async function checkEmpty(disk: Disk, path: string): Promise<void> {
   try {
     await checkSetUp(disk, path);
   } catch (error) {
-    if (error instanceof DirectoryRefusedError) return;
+    if (error instanceof DirectoryRejectedError) return;
     throw error;
   }
   const message = `${path} still holds a data directory. If it is beyond repair, put an empty disk in its place first.`;

@@ -40,7 +40,7 @@ export class CallLogins {
     if (authorization !== undefined) return this.#login(await this.#keptOrChecked({ authorization, peer }));
     // An administrator creates the first user in this way.
     if (certificatePrincipal !== undefined) return { principal: certificatePrincipal };
-    return this.#login(this.#authentication.gate.refuse(peer, 'the listener needs a login, and the client sent none'));
+    return this.#login(this.#authentication.gate.reject(peer, 'the listener needs a login, and the client sent none'));
   };
 
   /** @throws RpcError */
@@ -84,13 +84,13 @@ export class CallLogins {
     const { gate, credentials, settings } = this.#authentication;
     const { mechanisms } = this.#config;
     if (authorization.length > settings.messageBytesMax) {
-      return gate.refuse(peer, 'the authorization exceeds sasl.server.max.receive.size');
+      return gate.reject(peer, 'the authorization exceeds sasl.server.max.receive.size');
     }
     let given: Authorization;
     try {
       given = decodeAuthorization(authorization);
     } catch (error) {
-      return gate.refuse(peer, malformedLoginFailure(error).reason);
+      return gate.reject(peer, malformedLoginFailure(error).reason);
     }
     if (given.scheme === 'bearer' && mechanisms.includes('OAUTHBEARER')) {
       return await gate.pass({
@@ -108,6 +108,6 @@ export class CallLogins {
         check: () => credentials.checkPasswordOrToken(given),
       });
     }
-    return gate.refuse(peer, `the listener accepts only ${mechanisms.join(', ')}`);
+    return gate.reject(peer, `the listener accepts only ${mechanisms.join(', ')}`);
   }
 }

@@ -24,14 +24,18 @@ export function consumerGroupHandlers(groups: GroupsOf): RpcHandler[] {
         assignor: orNull(request.assignor),
         owned: owned === undefined ? null : toAssignment(owned.topics),
       };
-      const answer = await groups(call).modernHeartbeat('consumer', groupId, heartbeat, { needsMemberId: true });
-      const { heartbeatIntervalMs } = answer;
-      if (answer.error !== undefined) {
-        const errorCode = errorNumber(answer.error);
-        return ConsumerGroupHeartbeatResponse.create({ errorCode, errorMessage: answer.message, heartbeatIntervalMs });
+      const response = await groups(call).modernHeartbeat('consumer', groupId, heartbeat, { needsMemberId: true });
+      const { heartbeatIntervalMs } = response;
+      if (response.error !== undefined) {
+        const errorCode = errorNumber(response.error);
+        return ConsumerGroupHeartbeatResponse.create({
+          errorCode,
+          errorMessage: response.message,
+          heartbeatIntervalMs,
+        });
       }
-      const assignment = answer.assignment === null ? undefined : { topics: fromAssignment(answer.assignment) };
-      return ConsumerGroupHeartbeatResponse.create({ memberEpoch: answer.epoch, heartbeatIntervalMs, assignment });
+      const assignment = response.assignment === null ? undefined : { topics: fromAssignment(response.assignment) };
+      return ConsumerGroupHeartbeatResponse.create({ memberEpoch: response.epoch, heartbeatIntervalMs, assignment });
     }),
   ];
 }

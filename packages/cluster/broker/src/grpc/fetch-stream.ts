@@ -16,7 +16,7 @@ import type { Partition, PartitionReader, ReadFrom } from '../partition/partitio
 import type { QuotaClient } from '../quotas/client-limit.ts';
 import type { ClientQuotaManager } from '../quotas/client-quota-manager.ts';
 import type { ClientThrottle } from '../quotas/client-throttle.ts';
-import { type FetchRefusal, interruption, readableEnd, readFault, startFetch } from '../service/fetch.ts';
+import { type FetchRejection, interruption, readableEnd, readFault, startFetch } from '../service/fetch.ts';
 import { leaderInstead } from '../service/leadership.ts';
 import { ReadReplicas } from '../service/read-replicas.ts';
 import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../service/request-context.ts';
@@ -41,9 +41,9 @@ export function fetchHandler(services: Services): RpcHandler {
   return streamHandler(ApiService.fetch, (stream, call) => new FetchStream(services, stream, call));
 }
 
-type Ended = Omit<FetchRefusal, 'kind'>;
+type Ended = Omit<FetchRejection, 'kind'>;
 
-/** A consumer that names its rack can be sent to a follower, and knows what to do when the follower refuses. */
+/** A consumer that names its rack can be sent to a follower, and knows what to do when the follower rejects. */
 function readFrom({ rack }: Pick<FetchSubscribe, 'rack'>): ReadFrom {
   return rack === '' ? 'leader' : 'any replica';
 }
@@ -207,7 +207,7 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
       return { code: 'INVALID_REQUEST', message: `a rack has at most ${RACK_LENGTH_MAX} characters` };
     }
     const start = startFetch(this.#context, this.#access, { ...request, from: readFrom(request) });
-    if (start.kind === 'refused') return start;
+    if (start.kind === 'rejected') return start;
     if (this.#subscriptions.has(number) || this.#subscriptions.size >= SUBSCRIPTIONS_MAX) {
       start.partition.counters.failedFetchRequests++;
       return {

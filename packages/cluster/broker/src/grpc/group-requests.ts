@@ -48,7 +48,7 @@ function memberHandlers(groups: GroupsOf): RpcHandler[] {
     unaryHandler(ApiService.joinGroup, async (request, call) => {
       const { clientId, peer } = call;
       const { groupId, memberId, sessionTimeoutMs, rebalanceTimeoutMs, protocolType } = request;
-      const answer = await groups(call).join(groupId, {
+      const response = await groups(call).join(groupId, {
         memberId,
         instanceId: orNull(request.instanceId),
         clientId,
@@ -62,14 +62,14 @@ function memberHandlers(groups: GroupsOf): RpcHandler[] {
         canRetryWithId: true,
         canSkipAssignment: true,
       });
-      const { error, generation, leader, skipAssignment, members } = answer;
+      const { error, generation, leader, skipAssignment, members } = response;
       return JoinGroupResponse.create({
         errorCode: toErrorNumber(error),
         generation,
-        protocolType: answer.protocolType ?? '',
-        protocol: answer.protocol ?? '',
+        protocolType: response.protocolType ?? '',
+        protocol: response.protocol ?? '',
         leader,
-        memberId: answer.memberId,
+        memberId: response.memberId,
         skipAssignment,
         members: members.map((each) => ({ ...each, instanceId: each.instanceId ?? '' })),
       });

@@ -18,7 +18,7 @@ export function logDirHandlers(
 ): RpcHandler[] {
   return [
     unaryHandler(ApiService.describeLogDirs, async ({ topics, withSpace }, call) => {
-      enforce(authorizer.admit(call).clusterRefusal('describeLogDirs'));
+      enforce(authorizer.admit(call).clusterRejection('describeLogDirs'));
       const offline = directories.offline.map(({ reason, ...directory }) =>
         LogDirInfo.create({ ...directory, problem: reason }),
       );
@@ -30,7 +30,7 @@ export function logDirHandlers(
     }),
     unaryHandler(ApiService.replaceLogDir, async ({ logDir }, call) => {
       const access = authorizer.admit(call);
-      enforce(access.clusterRefusal('replaceLogDir'));
+      enforce(access.clusterRejection('replaceLogDir'));
       await withAudit(
         access,
         () => replace(logDir),

@@ -50,7 +50,7 @@ export function metadataHandlers(services: Services): RpcHandler[] {
       Promise.resolve({ users: describeScramCredentials(observer.image, authorizer.admit(call), users) }),
     ),
     unaryHandler(ApiService.describeQuorum, (request, call) => {
-      enforce(authorizer.admit(call).clusterRefusal('describeQuorum'));
+      enforce(authorizer.admit(call).clusterRejection('describeQuorum'));
       return askController(services, ControllerService.describeQuorum, request, FORWARD_TIMEOUT_MS);
     }),
     unaryHandler(ApiService.describeAcls, (filter, call) =>
@@ -84,7 +84,7 @@ function topicInfos(image: ClusterImage, access: Access, names: readonly string[
   checkCount(names.length, NAMES_MAX, 'topics');
   const repeats = new Repeats();
   return names.map((name) => {
-    const denial = access.refusal('describeTopic', name);
+    const denial = access.rejection('describeTopic', name);
     if (denial !== undefined)
       return TopicInfo.create({ errorCode: errorNumber(denial.code), message: denial.message, name });
     const topic = topicByName(image, name);

@@ -57,7 +57,7 @@ async function listOffset(
   try {
     return ListOffsetsResult.create(await findOffset(context, access, item, isCommittedOnly));
   } catch (error) {
-    return ListOffsetsResult.create({ ...refusal(context, item, error), offset: -1, timestamp: -1, leaderEpoch: -1 });
+    return ListOffsetsResult.create({ ...rejection(context, item, error), offset: -1, timestamp: -1, leaderEpoch: -1 });
   }
 }
 
@@ -70,12 +70,12 @@ async function deleteBelow(
   try {
     return DeleteRecordsResult.create({ logStartOffset: await deleteRecords(context, access, item, timeoutMs) });
   } catch (error) {
-    return DeleteRecordsResult.create({ ...refusal(context, item, error), logStartOffset: -1 });
+    return DeleteRecordsResult.create({ ...rejection(context, item, error), logStartOffset: -1 });
   }
 }
 
 /** @throws the error itself, unless it is a RequestError */
-function refusal(
+function rejection(
   context: RequestContext,
   item: ListOffsetsItem | DeleteRecordsItem,
   error: unknown,

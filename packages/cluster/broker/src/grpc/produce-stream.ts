@@ -26,14 +26,14 @@ import {
   type ProduceOutcome,
   produce,
 } from '../service/produce.ts';
-import type { ProduceRefusal } from '../service/record-rules.ts';
+import type { ProduceRejection } from '../service/record-rules.ts';
 import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../service/request-context.ts';
 import type { Services } from '../service/services.ts';
 import { WorkQueues } from '../service/work-queues.ts';
 import type { TurnTask } from '../turn.ts';
 
 /**
- * Size with which an unsent answer counts as in flight, so that a producer that does not read its answers is paused
+ * Size with which an unsent answer counts as in flight, so that a producer that does not read its responses is paused
  * too.
  */
 const RESULT_BYTES = 128;
@@ -49,7 +49,7 @@ export function produceHandler(services: Services): RpcHandler {
   return streamHandler(ApiService.produce, (stream, call) => new ProduceStream(services, stream, call));
 }
 
-/** The stream of one producer. All answers of a turn leave in one message. */
+/** The stream of one producer. All responses of a turn leave in one message. */
 class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
   queued = false;
   readonly #context: RequestContext;
@@ -133,7 +133,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
       partition.counters.failedProduceRequests++;
       const item = { correlation, topicId, partition: number, acks: ACKS_ALL };
       // The offset of an old duplicate is forgotten. Any offset but -1 says that the records were appended.
-      this.#refuse(item, afterAppend(error), Math.max(baseOffset, 0));
+      this.#reject(item, afterAppend(error), Math.max(baseOffset, 0));
       return;
     }
     const logStartOffset = partition.log.startOffset;
@@ -171,8 +171,8 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
   #take(item: ProduceItem, outcome: ProduceOutcome, startedMs: number): void {
     const { correlation } = item;
     if (outcome.kind !== 'waits') this.#durations.observe(this.#context.clock.nowMs() - startedMs);
-    if (outcome.kind === 'refused') {
-      this.#refuse(item, outcome);
+    if (outcome.kind === 'rejected') {
+      this.#reject(item, outcome);
       return;
     }
     const { partition, baseOffset } = outcome;
@@ -198,20 +198,20 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
     partition.awaitReplication(pending);
   }
 
-  #refuse(
+  #reject(
     item: Pick<ProduceItem, 'correlation' | 'topicId' | 'partition' | 'acks'>,
-    refusal: Omit<ProduceRefusal, 'kind'>,
+    rejection: Omit<ProduceRejection, 'kind'>,
     baseOffset: Offset = -1,
   ): void {
     if (item.acks === ACKS_NONE) return;
     this.#answer(
       ProduceResult.create({
         correlation: item.correlation,
-        errorCode: errorNumber(refusal.code),
-        message: refusal.message,
+        errorCode: errorNumber(rejection.code),
+        message: rejection.message,
         baseOffset,
-        currentLeader: leaderInstead(this.#context, refusal.code, item),
-        recordErrors: refusal.recordErrors ?? [],
+        currentLeader: leaderInstead(this.#context, rejection.code, item),
+        recordErrors: rejection.recordErrors ?? [],
       }),
     );
   }

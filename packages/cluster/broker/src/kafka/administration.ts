@@ -25,7 +25,7 @@ export interface ErrorFields {
 }
 
 /**
- * Sends a request to the active controller. A refusal of the whole request is returned: it goes into the result of each
+ * Sends a request to the active controller. A rejection of the whole request is returned: it goes into the result of each
  * item.
  */
 export function changeCluster<Request, Response>(
@@ -36,7 +36,7 @@ export function changeCluster<Request, Response>(
   timeoutMs: number = DECISION_WAIT_MS,
 ): Promise<Response | RequestError> {
   const access = services.authorizer.admit(call);
-  return orRefusal(forward({ services, access, timeoutMs: decisionWaitMs(timeoutMs) }, request));
+  return orRejection(forward({ services, access, timeoutMs: decisionWaitMs(timeoutMs) }, request));
 }
 
 function decisionWaitMs(timeoutMs: number): number {
@@ -44,7 +44,7 @@ function decisionWaitMs(timeoutMs: number): number {
 }
 
 /** Returns a RequestError instead of throwing it. */
-export async function orRefusal<Response>(response: Promise<Response>): Promise<Response | RequestError> {
+export async function orRejection<Response>(response: Promise<Response>): Promise<Response | RequestError> {
   try {
     return await response;
   } catch (error) {
@@ -54,10 +54,10 @@ export async function orRefusal<Response>(response: Promise<Response>): Promise<
 }
 
 /**
- * Returns the refusal of a change that creates or deletes `cost` partitions while the client exceeds its
+ * Returns the rejection of a change that creates or deletes `cost` partitions while the client exceeds its
  * `controller_mutation_rate`. Older versions do not know the error code: their clients wait after the change.
  */
-export function mutationRefusal(call: KafkaCall, cost: number, strictFromVersion: number): RequestError | undefined {
+export function mutationRejection(call: KafkaCall, cost: number, strictFromVersion: number): RequestError | undefined {
   const isStrict = call.apiVersion >= strictFromVersion;
   if (cost === 0 || call.throttle.allowsMutations(call, cost, { isStrict })) return undefined;
   const message = 'The client exceeds its quota controller_mutation_rate. Nothing was changed. Try again later.';

@@ -56,13 +56,13 @@ export async function alterConfigs(
   });
   const valid = understood.filter((each): each is Alteration => each !== undefined && !(each instanceof RequestError));
   const outcomes = new Map(valid.map((each, index) => [each, index] as const));
-  const answers = valid.length === 0 ? [] : await ask(context, access, valid, options);
+  const responses = valid.length === 0 ? [] : await ask(context, access, valid, options);
   return asked.map(({ resource }, index) => {
     const alteration = understood[index];
     const error =
       alteration === undefined || alteration instanceof RequestError
         ? alteration
-        : answers[outcomes.get(alteration) ?? -1];
+        : responses[outcomes.get(alteration) ?? -1];
     return error === undefined ? successOutcome(resource) : errorOutcome(resource, error);
   });
 }
@@ -79,7 +79,7 @@ function parseResource(
 ): Alteration | undefined {
   const known = configResourceOf(resource, requests.nodeId);
   // Changes of other resources are authorized when they are forwarded.
-  if (known === undefined) enforce(access.clusterRefusal('alterClusterConfigs'));
+  if (known === undefined) enforce(access.clusterRejection('alterClusterConfigs'));
   const asked = changes();
   if (new Set(asked.map(({ name }) => name)).size !== asked.length)
     throw new RequestError('INVALID_REQUEST', 'The request names a config of this resource twice. Name it once.');
@@ -122,8 +122,8 @@ async function ask(
     validateOnly,
   });
   try {
-    const answer = await forwardAlterConfigs({ services: context, access }, request);
-    return alterations.map(({ resource }, index) => errorOf(answer.resourceOutcomes[index], resource));
+    const response = await forwardAlterConfigs({ services: context, access }, request);
+    return alterations.map(({ resource }, index) => errorOf(response.resourceOutcomes[index], resource));
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
     return alterations.map(() => error);

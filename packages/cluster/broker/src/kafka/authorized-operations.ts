@@ -24,7 +24,7 @@ export function topicOperations(access: Access, topic: string): number {
   return bits(access, OF_TOPIC, topic);
 }
 
-/** Kafka 4 has added the operations on configs. Without an authorizer the answer stays that of Kafka 3. */
+/** Kafka 4 has added the operations on configs. Without an authorizer the response stays that of Kafka 3. */
 export function groupOperations(access: Access, groupId: string): number {
   return bits(access, OF_GROUP, groupId) + (access.hasAuthorizer ? bits(access, OF_GROUP_CONFIGS, groupId) : 0);
 }

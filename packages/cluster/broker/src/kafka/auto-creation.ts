@@ -23,7 +23,7 @@ export async function createMissing(
   names: readonly string[],
 ): Promise<ReadonlySet<string>> {
   if (!clusterConfig(context.requests.image()).autoCreateTopics) return new Set();
-  const denied = new Set(names.filter((name) => access.refusal('createTopic', name) !== undefined));
+  const denied = new Set(names.filter((name) => access.rejection('createTopic', name) !== undefined));
   const wanted = names.filter((name) => !denied.has(name) && topicNameProblem(name) === undefined);
   if (wanted.length > 0) await create(context, call, access, wanted.slice(0, TOPICS_MAX));
   return denied;
@@ -37,7 +37,7 @@ async function create(
 ): Promise<void> {
   const topics = wanted.map((name) => NewTopic.create({ name, partitions: -1, replicationFactor: -1 }));
   const request = CreateTopicsRequest.create({ topics });
-  // The response has no place for a refusal, so the client waits after the creation.
+  // The response has no place for a rejection, so the client waits after the creation.
   call.throttle.allowsMutations(call, costOfCreation(context.requests.image(), request), { isStrict: false });
   try {
     const created = await forwardCreateTopics({ services: context, access }, request);

@@ -3,7 +3,7 @@ const BURST_MS = 1000;
 
 /**
  * Limits the rate of new connections (`max.connection.creation.rate`). As in Kafka, a connection that arrives too early
- * is not refused: it waits.
+ * is not rejected: it waits.
  */
 export class ConnectionRate {
   /** Time at which the latest connection is due at the configured rate, in ms. */

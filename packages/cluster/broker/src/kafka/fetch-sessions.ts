@@ -73,7 +73,7 @@ export class FetchSession {
 
 /** The partitions that a request asks for, and its session. */
 export type OpenedFetch =
-  | { readonly kind: 'refused'; readonly code: ErrorCode }
+  | { readonly kind: 'rejected'; readonly code: ErrorCode }
   /** The response contains every partition. `session` is the new session, if the request creates one. */
   | { readonly kind: 'full'; readonly wanted: readonly WantedPartition[]; readonly session: FetchSession | undefined }
   /** The response contains only partitions with changes. */
@@ -110,9 +110,9 @@ export class FetchSessions {
       return { kind: 'full', wanted, session };
     }
     const session = this.#own(sessionId, principal);
-    if (session === undefined) return { kind: 'refused', code: 'FETCH_SESSION_ID_NOT_FOUND' };
-    if (session.epoch !== sessionEpoch) return { kind: 'refused', code: 'INVALID_FETCH_SESSION_EPOCH' };
-    if (session.usesTopicIds !== usesTopicIds) return { kind: 'refused', code: 'FETCH_SESSION_TOPIC_ID_ERROR' };
+    if (session === undefined) return { kind: 'rejected', code: 'FETCH_SESSION_ID_NOT_FOUND' };
+    if (session.epoch !== sessionEpoch) return { kind: 'rejected', code: 'INVALID_FETCH_SESSION_EPOCH' };
+    if (session.usesTopicIds !== usesTopicIds) return { kind: 'rejected', code: 'FETCH_SESSION_TOPIC_ID_ERROR' };
     this.#update(session, request);
     if (session.partitions.size === 0) {
       this.#remove(session);

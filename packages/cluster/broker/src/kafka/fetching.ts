@@ -4,7 +4,7 @@ import type { Access } from '../authorization/access.ts';
 import { type StreamReads, takeNext } from '../partition/disk-reads.ts';
 import { LogCursor } from '../partition/log-cursor.ts';
 import type { Partition, PartitionReader, ReadFrom } from '../partition/partition.ts';
-import { type FetchRefusal, interruption, readableEnd, readFault, startFetch } from '../service/fetch.ts';
+import { type FetchRejection, interruption, readableEnd, readFault, startFetch } from '../service/fetch.ts';
 import { notLedHere } from '../service/leadership.ts';
 import { ReadReplicas } from '../service/read-replicas.ts';
 import type { TurnTask } from '../turn.ts';
@@ -29,11 +29,11 @@ import type { KafkaCall } from './kafka-handler.ts';
 /**
  * Maximum size of a response, whatever the client allows. All disk reads of a broker (32 of 1 MiB) come to twice this.
  */
-const ANSWER_BYTES_MAX = 16 * 1024 * 1024;
+const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
 /**
  * The limit does not go below this when many bytes are in flight already. A response always holds at least one batch.
  */
-const ANSWER_BYTES_MIN = 1024 * 1024;
+const RESPONSE_BYTES_MIN = 1024 * 1024;
 /** One response takes at most this share of the free bytes in flight, which leaves room for other requests. */
 const FREE_BYTES_FRACTION = 1 / 16;
 /** Maximum wait for records, in ms. After it the response is empty, and the client asks again. */
@@ -71,7 +71,7 @@ export class PartitionFetch implements PartitionReader {
   doesNotFit = false;
   /** The last read returned the next batch whatever its size, if there was one. */
   tookAnySize = false;
-  refused: FetchRefusal | undefined;
+  refused: FetchRejection | undefined;
   #cursor: LogCursor | undefined;
 
   constructor(
@@ -82,8 +82,8 @@ export class PartitionFetch implements PartitionReader {
     this.#owner = owner;
     this.wanted = wanted;
     this.topicId = at.topicId;
-    this.refused = at.kind === 'refused' ? at : undefined;
-    this.partition = at.kind === 'refused' ? undefined : at.partition;
+    this.refused = at.kind === 'rejected' ? at : undefined;
+    this.partition = at.kind === 'rejected' ? undefined : at.partition;
     this.readInstead = at.readInstead;
   }
 
@@ -102,13 +102,13 @@ export class PartitionFetch implements PartitionReader {
   }
 
   leadershipEnded(): void {
-    this.fail({ kind: 'refused', code: 'NOT_LEADER_OR_FOLLOWER', message: 'the leader has changed' });
+    this.fail({ kind: 'rejected', code: 'NOT_LEADER_OR_FOLLOWER', message: 'the leader has changed' });
     this.#owner.dirty(this);
   }
 
-  /** Refuses the partition. Records that were already read stay valid, so then the response contains those. */
-  fail(refused: FetchRefusal): void {
-    if (this.bytes === 0) this.refused ??= refused;
+  /** Rejects the partition. Records that were already read stay valid, so then the response contains those. */
+  fail(rejected: FetchRejection): void {
+    if (this.bytes === 0) this.refused ??= rejected;
   }
 
   close(): void {
@@ -144,7 +144,10 @@ export class Fetching implements TurnTask {
     this.#access = context.authorizer.admit(call);
     this.#from = call.apiVersion >= ANY_REPLICA_FROM_VERSION ? 'any replica' : 'leader';
     this.#replicas = new ReadReplicas(context.requests, bounds.rackId, hasKafkaListener);
-    const room = Math.min(ANSWER_BYTES_MAX, Math.max(ANSWER_BYTES_MIN, context.inFlight.room * FREE_BYTES_FRACTION));
+    const room = Math.min(
+      RESPONSE_BYTES_MAX,
+      Math.max(RESPONSE_BYTES_MIN, context.inFlight.room * FREE_BYTES_FRACTION),
+    );
     const bytesMax = Math.max(1, Math.min(bounds.bytesMax, room));
     const { isCommittedOnly } = bounds;
     const waitMs = Math.max(0, Math.min(bounds.waitMs, WAIT_MS_MAX));
@@ -189,7 +192,7 @@ export class Fetching implements TurnTask {
 
   cursorOf(of: PartitionFetch): LogCursor {
     const { partition } = of;
-    if (partition === undefined) throw new Error('a refused partition is not read');
+    if (partition === undefined) throw new Error('a rejected partition is not read');
     const fault = (error: unknown): void => {
       this.#endRead(of);
       of.fail(readFault(this.#context.requests, partition, error));
@@ -218,7 +221,7 @@ export class Fetching implements TurnTask {
     const { requests } = this.#context;
     const topic = topicFor(requests, this.#access, 'consume', usesIds ? { topicId: wanted.topicId } : wanted);
     if ('code' in topic)
-      return new PartitionFetch(this, wanted, { topicId: wanted.topicId, kind: 'refused', ...topic });
+      return new PartitionFetch(this, wanted, { topicId: wanted.topicId, kind: 'rejected', ...topic });
     const { topicId } = topic;
     const { partition, offset, leaderEpoch, lastFetchedEpoch } = wanted;
     const from = this.#from;
@@ -230,7 +233,7 @@ export class Fetching implements TurnTask {
       lastFetchedEpoch,
       from,
     });
-    if (start.kind === 'refused') return new PartitionFetch(this, wanted, { topicId, ...start });
+    if (start.kind === 'rejected') return new PartitionFetch(this, wanted, { topicId, ...start });
     start.partition.counters.fetchRequests++;
     const readInstead = this.#replicas.choose(start.partition, offset);
     return new PartitionFetch(this, wanted, { topicId, readInstead, ...start });
@@ -248,7 +251,7 @@ export class Fetching implements TurnTask {
     if (!partition.servesReads(this.#from)) {
       this.#endRead(of);
       of.fail({
-        kind: 'refused',
+        kind: 'rejected',
         ...notLedHere(this.#context.requests, { topicId: of.topicId, partition: wanted.partition }),
       });
       return false;

@@ -226,7 +226,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
   /** Closes the connection immediately, without waiting for the peer. */
   cut(reason: string): void {
     if (this.#state === 'closed') return;
-    this.#refuse(reason);
+    this.#reject(reason);
     this.#stream.destroy();
   }
 
@@ -235,7 +235,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
       const frame = this.#nextFrame();
       if (frame === undefined) break;
       this.#requests++;
-      if (this.#awaitsLogin && this.#requests > LOGIN_REQUESTS_MAX) this.#refuse('too many requests before the login');
+      if (this.#awaitsLogin && this.#requests > LOGIN_REQUESTS_MAX) this.#reject('too many requests before the login');
       else if (this.sasl?.expectsBareFrame) this.#serveBare(this.sasl, frame);
       else this.#serve(frame);
     }
@@ -259,15 +259,15 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
   }
 
   #nextFrame(): Uint8Array | undefined {
-    return this.#orRefuse(() => this.#splitter.next());
+    return this.#orReject(() => this.#splitter.next());
   }
 
   #serve(frame: Uint8Array): void {
-    const opened = this.#orRefuse(() => openRequest(frame, this.#context.apis.table));
+    const opened = this.#orReject(() => openRequest(frame, this.#context.apis.table));
     if (opened === undefined) return;
     const { header } = opened;
     if (opened.kind === 'unserved') {
-      this.#refuse(`API ${header.apiKey} version ${header.apiVersion} is not supported`);
+      this.#reject(`API ${header.apiKey} version ${header.apiVersion} is not supported`);
       return;
     }
     const objection =
@@ -284,7 +284,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
     }
     const { api, body } = opened;
     this.#context.counters.request(api.name);
-    const request = this.#orRefuse(() => decodeRequest(api, header.apiVersion, body));
+    const request = this.#orReject(() => decodeRequest(api, header.apiVersion, body));
     if (request !== undefined) this.#ask(this.#context.apis.handler(api.key), request, exchange);
   }
 
@@ -293,9 +293,9 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
     const exchange = this.#begin({ correlationId: 0, apiVersion: 0, clientId: null }, frame);
     sasl
       .authenticate(frame)
-      .then((answer) => {
+      .then((response) => {
         if (this.#state === 'open')
-          this.#answered(exchange, answer.kind === 'reply' ? encodeBareFrame(answer.authBytes) : []);
+          this.#answered(exchange, response.kind === 'reply' ? encodeBareFrame(response.authBytes) : []);
       })
       .catch(this.#context.stopProcess);
   }
@@ -363,8 +363,8 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
       this.#context.stopProcess(error);
       return;
     }
-    // The handler refused the whole request, or the response cannot be encoded in this version.
-    this.#refuse(`${handler.api.name}: ${error.code}: ${error.message}`);
+    // The handler rejected the whole request, or the response cannot be encoded in this version.
+    this.#reject(`${handler.api.name}: ${error.code}: ${error.message}`);
   }
 
   #answered(exchange: Exchange, parts: readonly Uint8Array[]): void {
@@ -414,18 +414,18 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
     if (more !== 0) this.#context.unfinished(more);
   }
 
-  #orRefuse<T>(read: () => T): T | undefined {
+  #orReject<T>(read: () => T): T | undefined {
     try {
       return read();
     } catch (error) {
       if (!(error instanceof MalformedBytesError)) throw error;
-      this.#refuse(error.message);
+      this.#reject(error.message);
       return undefined;
     }
   }
 
   /** Logs a single line that helps to find the faulty client, and closes the connection. */
-  #refuse(reason: string): void {
+  #reject(reason: string): void {
     if (this.#state !== 'open') return;
     this.#context.counters.connectionsCut++;
     this.#context.logger.warn('a Kafka connection is closed', { peer: this.peer, reason });

@@ -69,11 +69,13 @@ export function topicFor(
 ): TopicImage | Denial {
   const image = requests.image();
   if ('name' in of)
-    return access.refusal(action, of.name) ?? topicByName(image, of.name) ?? unknownTopicHere(requests, 'name');
-  return access.topicIdRefusal(action, of.topicId) ?? topicById(image, of.topicId) ?? unknownTopicHere(requests, 'id');
+    return access.rejection(action, of.name) ?? topicByName(image, of.name) ?? unknownTopicHere(requests, 'name');
+  return (
+    access.topicIdRejection(action, of.topicId) ?? topicById(image, of.topicId) ?? unknownTopicHere(requests, 'id')
+  );
 }
 
-/** Collects the current leaders for the refused partitions of one response (KIP-951). */
+/** Collects the current leaders for the rejected partitions of one response (KIP-951). */
 export class LeaderHints {
   readonly #context: RequestContext;
   readonly #listener: string;

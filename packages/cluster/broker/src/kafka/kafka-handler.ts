@@ -50,7 +50,7 @@ export interface KafkaHandler {
    * keep that order has to happen before the first `await`. Responses are sent in the same order, whichever is ready
    * first.
    *
-   * Refusals are part of the response; their place differs between APIs. A thrown RequestError closes the connection,
+   * Rejections are part of the response; their place differs between APIs. A thrown RequestError closes the connection,
    * and any other error is a bug. Returns `undefined` if the client wants no response.
    */
   readonly serve: (request: unknown, call: KafkaCall) => Promise<unknown> | unknown;

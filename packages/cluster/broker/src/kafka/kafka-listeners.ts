@@ -16,7 +16,7 @@ const CHECK_MS = 2000;
 /**
  * Refused connections are logged once per interval, in ms. This prevents a flood of connections from flooding the log.
  */
-const REFUSALS_TOLD_MS = 10_000;
+const REJECTIONS_TOLD_MS = 10_000;
 /** Maximum wait of a new connection, in ms. Above it the connection is refused: clients give up at about that time. */
 const THROTTLE_MS_MAX = 10_000;
 
@@ -47,8 +47,8 @@ export class KafkaListeners {
   readonly #byteListeners: ByteListener[] = [];
   readonly #listeners: OpenListener[] = [];
   #unfinishedBytes = 0;
-  #refusals = 0;
-  #refusalsToldMs = Number.NEGATIVE_INFINITY;
+  #rejections = 0;
+  #rejectionsToldMs = Number.NEGATIVE_INFINITY;
   #isClosed = false;
 
   constructor(ports: Pick<Ports, 'byteStreams' | 'timers' | 'clock'>, context: KafkaListenersContext) {
@@ -92,9 +92,9 @@ export class KafkaListeners {
   #accept(stream: ByteStream, context: KafkaConnectionContext, pending: ConnectionCount | undefined): ByteStreamEvents {
     const { counters } = context;
     const host = hostOf(stream.peer);
-    if (this.#counts.isFull(host)) return this.#refuse(stream, 'too many connections');
+    if (this.#counts.isFull(host)) return this.#reject(stream, 'too many connections');
     if (pending?.isFull(host)) {
-      return this.#refuse(stream, 'too many connections have not logged in');
+      return this.#reject(stream, 'too many connections have not logged in');
     }
     const nowMs = this.#ports.clock.nowMs();
     const rates = this.#ratesOf(host, nowMs);
@@ -107,7 +107,7 @@ export class KafkaListeners {
     if (waitMs > THROTTLE_MS_MAX) {
       for (const { rate, perSecond } of rates) rate.giveBack(perSecond);
       const limits = rates.map(({ name }) => name).join(', ');
-      return this.#refuse(stream, `connections arrive too fast (${limits})`);
+      return this.#reject(stream, `connections arrive too fast (${limits})`);
     }
     const connection = new KafkaConnection(context, stream);
     this.#connections.add(connection);
@@ -136,7 +136,7 @@ export class KafkaListeners {
     return [ofAll, { name: 'connection_creation_rate', rate: this.#hostRates.of(host, nowMs), perSecond }];
   }
 
-  #refuse(stream: ByteStream, reason: string): ByteStreamEvents {
+  #reject(stream: ByteStream, reason: string): ByteStreamEvents {
     this.#context.counters.connectionsRefused++;
     this.#refused(stream.peer, reason);
     stream.destroy();
@@ -144,13 +144,13 @@ export class KafkaListeners {
   }
 
   #refused(peer: string, reason: string): void {
-    this.#refusals++;
+    this.#rejections++;
     const nowMs = this.#ports.clock.nowMs();
-    if (nowMs - this.#refusalsToldMs < REFUSALS_TOLD_MS) return;
-    const fields = { peer, reason, connections: this.#connections.size, refused: this.#refusals };
+    if (nowMs - this.#rejectionsToldMs < REJECTIONS_TOLD_MS) return;
+    const fields = { peer, reason, connections: this.#connections.size, refused: this.#rejections };
     this.#context.logger.warn('Kafka connections are refused', fields);
-    this.#refusalsToldMs = nowMs;
-    this.#refusals = 0;
+    this.#rejectionsToldMs = nowMs;
+    this.#rejections = 0;
   }
 
   #closed(connection: KafkaConnection): void {

@@ -29,8 +29,8 @@ export class OutgoingBytes {
     return this.#bytes;
   }
 
-  push(answer: Outgoing, bytes: number): void {
-    this.#queue.push(answer);
+  push(response: Outgoing, bytes: number): void {
+    this.#queue.push(response);
     this.#bytes += bytes;
   }
 

@@ -2,7 +2,7 @@
 //
 //   idle ──SaslHandshake──> awaiting ──message──> checking ──accepted──> idle, with an identity
 //                               ^────challenge───────┘
-//     any ──refused, or a request out of order──> failed
+//     any ──rejected, or a request out of order──> failed
 //
 // Nothing is read while a message is checked. A failed connection closes when its responses are sent. Other requests
 // are served while there is an identity that has not expired, also during a renewal.
@@ -23,8 +23,8 @@ type State =
   | { readonly kind: 'idle' | 'checking' | 'failed' }
   | { readonly kind: 'awaiting'; readonly step: SaslStep; readonly isBare: boolean };
 
-/** The answer to a message. Without an error code the connection only closes, and the client tries again. */
-type SaslAnswer =
+/** The response to a message. Without an error code the connection only closes, and the client tries again. */
+type SaslResponse =
   | { readonly kind: 'reply'; readonly authBytes: Uint8Array; readonly sessionLifetimeMs: number }
   | { readonly kind: 'failure'; readonly code: ErrorCode | undefined; readonly message: string };
 
@@ -73,7 +73,7 @@ export class SaslSession {
   /** Returns why a request closes the connection, or undefined if it may be served. */
   reasonToClose(api: Api, nowMs: number): string | undefined {
     if ((this.#identity !== undefined && nowMs < this.#expiresAtMs) || LOGIN_APIS.has(api)) return undefined;
-    if (this.#identity === undefined) return this.#refuse(`the client sent ${api.name} without a SASL login`).reason;
+    if (this.#identity === undefined) return this.#reject(`the client sent ${api.name} without a SASL login`).reason;
     this.#context.counters.sessionsExpired++;
     return 'the login has expired, and the client did not renew it';
   }
@@ -83,11 +83,11 @@ export class SaslSession {
     const { authentication, config, peer } = this.#context;
     const mechanism = config.mechanisms.find((each) => each === name);
     if (mechanism === undefined) {
-      this.#refuse(`the listener accepts only ${config.mechanisms.join(', ')}`);
+      this.#reject(`the listener accepts only ${config.mechanisms.join(', ')}`);
       return 'UNSUPPORTED_SASL_MECHANISM';
     }
     if (this.#state.kind !== 'idle' || (this.#identity !== undefined && (isBare || mechanism !== this.#mechanism))) {
-      this.#refuse('a second SaslHandshake must follow a complete login, with the same mechanism and version 1');
+      this.#reject('a second SaslHandshake must follow a complete login, with the same mechanism and version 1');
       return 'ILLEGAL_SASL_STATE';
     }
     this.#mechanism = mechanism;
@@ -96,30 +96,30 @@ export class SaslSession {
   }
 
   /** Takes the next message of the mechanism. */
-  async authenticate(message: Uint8Array): Promise<SaslAnswer> {
+  async authenticate(message: Uint8Array): Promise<SaslResponse> {
     const state = this.#state;
     if (state.kind !== 'awaiting') {
-      return this.#fail(this.#refuse('SaslAuthenticate must follow SaslHandshake'), 'ILLEGAL_SASL_STATE');
+      return this.#fail(this.#reject('SaslAuthenticate must follow SaslHandshake'), 'ILLEGAL_SASL_STATE');
     }
     if (message.length > this.#context.authentication.settings.messageBytesMax) {
-      return this.#fail(this.#refuse('the message exceeds sasl.server.max.receive.size'));
+      return this.#fail(this.#reject('the message exceeds sasl.server.max.receive.size'));
     }
     this.#state = { kind: 'checking' };
     const outcome = await state
       .step(message.slice())
-      .catch((error: unknown) => this.#refuse(malformedLoginFailure(error).reason));
+      .catch((error: unknown) => this.#reject(malformedLoginFailure(error).reason));
     if (outcome.kind === 'accepted') return this.#accept(outcome.identity, outcome.reply ?? new Uint8Array(0));
     if (outcome.kind !== 'challenge') return this.#fail(outcome);
     this.#state = { ...state, step: outcome.next };
     return { kind: 'reply', authBytes: outcome.reply, sessionLifetimeMs: 0 };
   }
 
-  #accept(identity: Identity, authBytes: Uint8Array): SaslAnswer {
+  #accept(identity: Identity, authBytes: Uint8Array): SaslResponse {
     const { authentication, config, counters, loggedIn } = this.#context;
     const { clock } = authentication.ports;
     if (this.#identity === undefined) loggedIn();
     else if (this.#identity.principal === identity.principal) counters.sessionsRenewed++;
-    else return this.#fail(this.#refuse('a connection cannot change its user'));
+    else return this.#fail(this.#reject('a connection cannot change its user'));
     const lifetimeMs = sessionMs(identity, config, clock.wallMs());
     this.#identity = identity;
     this.#expiresAtMs = clock.nowMs() + lifetimeMs;
@@ -128,12 +128,12 @@ export class SaslSession {
     return { kind: 'reply', authBytes, sessionLifetimeMs };
   }
 
-  #refuse(reason: string): LoginFailure {
+  #reject(reason: string): LoginFailure {
     this.#state = { kind: 'failed' };
-    return this.#context.authentication.gate.refuse(this.#context.peer, reason);
+    return this.#context.authentication.gate.reject(this.#context.peer, reason);
   }
 
-  #fail(failure: LoginFailure, code: ErrorCode = 'SASL_AUTHENTICATION_FAILED'): SaslAnswer {
+  #fail(failure: LoginFailure, code: ErrorCode = 'SASL_AUTHENTICATION_FAILED'): SaslResponse {
     this.#state = { kind: 'failed' };
     return { kind: 'failure', code: failure.kind === 'refused' ? code : undefined, message: failureText(failure) };
   }

@@ -24,7 +24,7 @@ export function acknowledgeAll(
 ): Promise<readonly AcknowledgeOutcome[]> {
   const { access, groupId, memberId, mayRenew } = from;
   const outcomes: Promise<AcknowledgeOutcome>[] = [];
-  const refuse = (of: SharedPartition, error: AcknowledgeOutcome['error']): void => {
+  const reject = (of: SharedPartition, error: AcknowledgeOutcome['error']): void => {
     outcomes.push(Promise.resolve({ ...of, error }));
   };
   for (const { topicId, partitions } of topics) {
@@ -33,15 +33,15 @@ export function acknowledgeAll(
       const of = { topicId, partition };
       const acknowledgements = decodeAcknowledgements(acknowledgementBatches, mayRenew);
       if (acknowledgements === undefined) {
-        refuse(of, { code: 'INVALID_REQUEST', message: 'the acknowledgements are not valid' });
+        reject(of, { code: 'INVALID_REQUEST', message: 'the acknowledgements are not valid' });
         continue;
       }
       const led = share.lead({ groupId, ...of }, memberId, access);
-      if ('code' in led) refuse(of, led);
+      if ('code' in led) reject(of, led);
       else {
-        const isRefusedRenewal = led.refusesRenewal(acknowledgements);
+        const isRejectedRenewal = led.rejectsRenewal(acknowledgements);
         const applied = led.acknowledge(memberId, acknowledgements);
-        outcomes.push(applied.then((code) => ({ ...of, error: explainError(code, isRefusedRenewal) })));
+        outcomes.push(applied.then((code) => ({ ...of, error: explainError(code, isRejectedRenewal) })));
       }
     }
   }
@@ -68,9 +68,9 @@ function decodeAcknowledgements(batches: Batches, mayRenew: boolean): readonly A
   return acknowledgements;
 }
 
-function explainError(code: ErrorCode | undefined, isRefusedRenewal: boolean): AcknowledgeOutcome['error'] {
+function explainError(code: ErrorCode | undefined, isRejectedRenewal: boolean): AcknowledgeOutcome['error'] {
   if (code === undefined) return undefined;
   if (code !== 'INVALID_RECORD_STATE') return { code, message: code };
-  if (isRefusedRenewal) return { code, message: 'the group renews no locks (share.renew.acknowledge.enable)' };
+  if (isRejectedRenewal) return { code, message: 'the group renews no locks (share.renew.acknowledge.enable)' };
   return { code, message: 'the member no longer has all of these records; they are delivered again' };
 }

@@ -32,7 +32,7 @@ export async function shareOffsets(
   groupId: string,
   wanted: readonly { readonly topicName: string; readonly partitions: readonly number[] }[] | null,
 ): Promise<readonly TopicOffsets[]> {
-  enforce(access.refusal('describeGroupOffsets', groupId));
+  enforce(access.rejection('describeGroupOffsets', groupId));
   const image = requests.image();
   const states = new Map((await share.states.list(groupId)).map((state) => [partitionKey(state), state]));
   const highWatermarks = await share.states.highWatermarks([...states.values()]);
@@ -48,7 +48,7 @@ export async function shareOffsets(
       access.allows('describeTopicOffsets', topicName),
     );
   return all.map(({ topicName, partitions }) => {
-    const denial = access.refusal('describeTopicOffsets', topicName);
+    const denial = access.rejection('describeTopicOffsets', topicName);
     if (denial !== undefined)
       return {
         topic: undefined,

@@ -30,7 +30,7 @@ export function lagHandlers({ requests: context, authorizer }: Services, timers:
         context,
         timers,
         positions,
-        (topicId) => access.topicIdRefusal('listOffsets', topicId) === undefined,
+        (topicId) => access.topicIdRejection('listOffsets', topicId) === undefined,
       );
     }),
   ];

@@ -25,7 +25,7 @@ export interface OpenedBroker {
   readonly clusterId: string;
   readonly image: ClusterImage;
   readonly store: MetadataStore;
-  /** Holds the metadata, the roster of the directories and the time line. */
+  /** Holds the metadata, the roster of the directories and the timeline. */
   readonly keyValues: KeyValueStore;
   readonly directories: DataDirectories;
   readonly link: ControllerLink;

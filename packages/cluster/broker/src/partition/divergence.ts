@@ -30,7 +30,7 @@ export type Comparison =
   /** The follower's log has nothing in common with the leader's, so it must start over at the leader's log start. */
   | { readonly kind: 'startOver' };
 
-/** Returns the leader's answer to a subscription. */
+/** Returns the leader's response to a subscription. */
 export function compareLogs(
   leader: {
     /** Base offset of the batch that contains the log start offset. */
@@ -69,7 +69,7 @@ export function truncationOffset(
 
 /**
  * Checks the position at which a leader tells its follower to start over. The journal would store any values, and this
- * broker could never read the journal again if they were invalid. So impossible values are refused first.
+ * broker could never read the journal again if they were invalid. So impossible values are rejected first.
  *
  * @throws MalformedBytesError
  */

@@ -7,10 +7,10 @@ export class Lease {
   #fenced = true;
   #unfencedMs = Number.NEGATIVE_INFINITY;
 
-  /** Renews the lease after an answer. `fenced` is the state that the controller had when it answered. */
+  /** Renews the lease after a response. `fenced` is the state that the controller had when it answered. */
   renewed(echo: { readonly sentMs: number; readonly sessionTimeoutMs: number; readonly fenced: boolean }): void {
     this.#endMs = Math.max(this.#endMs, echo.sentMs + echo.sessionTimeoutMs);
-    // Metadata may show the unfencing before the answer to an earlier heartbeat arrives. That answer is outdated.
+    // Metadata may show the unfencing before the response to an earlier heartbeat arrives. That response is outdated.
     if (echo.fenced && echo.sentMs > this.#unfencedMs) this.#fenced = true;
   }
 

@@ -13,7 +13,7 @@ import { secondsText } from '@moldau/metadata';
 // may advance, and which ISR to propose. This code does not wait, read a clock or send messages.
 //
 // committed ──decide──> committed + proposed ──commit──> committed'      (the metadata shows a newer partition epoch)
-//                            └──────refuse───> committed                 (only if the controller certainly did not commit)
+//                            └──────reject───> committed                 (only if the controller certainly did not commit)
 //
 // While a proposal is open, only the controller knows which of the two sets is valid. The high watermark therefore
 // counts the union of both (the maximal ISR): every replica that may be elected next from either set has all records
@@ -83,8 +83,8 @@ interface Follower {
   gone: keyof typeof GONE_CAUSES | undefined;
 }
 
-/** Time after a refused proposal before the next one. The refusal shows that this broker's metadata is outdated. */
-const REFUSED_REST_MS = 500;
+/** Time after a rejected proposal before the next one. The rejection shows that this broker's metadata is outdated. */
+const REJECTED_REST_MS = 500;
 
 export class PartitionLeader {
   readonly leaderEpoch: LeaderEpoch;
@@ -367,17 +367,17 @@ export class PartitionLeader {
   }
 
   /**
-   * Handles a refusal by the controller.
+   * Handles a rejection by the controller.
    *
    * @returns `withdrawn` when the proposal is closed and the metadata will show the current state, `again` when it must
    *   be sent again
    */
-  refuse(code: ErrorCode, nowMs: number): 'withdrawn' | 'again' {
+  reject(code: ErrorCode, nowMs: number): 'withdrawn' | 'again' {
     if (this.#proposal === undefined) return 'withdrawn';
     // Older controllers answer INVALID_REQUEST to a leader that resigns.
     if (code !== 'INELIGIBLE_REPLICA' && code !== 'INVALID_REQUEST') return 'again';
     this.#proposal = undefined;
-    this.#restUntilMs = nowMs + REFUSED_REST_MS;
+    this.#restUntilMs = nowMs + REJECTED_REST_MS;
     return 'withdrawn';
   }
 

@@ -33,7 +33,7 @@ import { PartitionLeader } from './partition-leader.ts';
 //
 // A change of role keeps only the log. All waiting requests are answered with NOT_LEADER_OR_FOLLOWER.
 
-/** A waiting produce request with acks=all. Its stream takes the answer. */
+/** A waiting produce request with acks=all. Its stream takes the response. */
 export interface ProduceWait extends WaitingAck {
   readonly baseOffset: Offset;
   readonly answerTo: { produced(wait: ProduceWait, partition: Partition, error: ErrorCode | undefined): void };
@@ -269,7 +269,7 @@ export class Partition implements TurnTask {
   append(records: RecordBatches, leader: PartitionLeader): AppendResult {
     assert(this.leader === leader, 'only the leader of this epoch appends');
     const outcome = this.log.appendAsLeader(records, leader.leaderEpoch);
-    // Also after a refusal: with a full disk, another replica should lead.
+    // Also after a rejection: with a full disk, another replica should lead.
     this.#context.turn.settle(this);
     return outcome;
   }
@@ -382,7 +382,7 @@ export class Partition implements TurnTask {
     this.#consumers.delete(reader);
   }
 
-  /** Called when a subscription, a report, or an answer of the controller has changed the state of the leader. */
+  /** Called when a subscription, a report, or a response of the controller has changed the state of the leader. */
   progressed(): void {
     this.#context.turn.settle(this);
   }
@@ -458,7 +458,7 @@ export class Partition implements TurnTask {
   }
 
   /**
-   * Each condition for a refusal must also become known to the leader, which would otherwise send consumers here again
+   * Each condition for a rejection must also become known to the leader, which would otherwise send consumers here again
    * and again. Records below the applied high watermark are committed for good, even if the leader that reported it is
    * gone.
    */

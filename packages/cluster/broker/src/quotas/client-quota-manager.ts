@@ -6,7 +6,7 @@ import { LimitTable } from './limit-table.ts';
 import { SAMPLE_MS, SampledRate } from './sampled-rate.ts';
 import { TokenBucket } from './token-bucket.ts';
 
-// Quotas of clients (KIP-13, KIP-55, KIP-124, KIP-599). A client over its quota is not refused but slowed down: the
+// Quotas of clients (KIP-13, KIP-55, KIP-124, KIP-599). A client over its quota is not rejected but slowed down: the
 // broker reads nothing more from its connection until the rate is within the limit again.
 //
 //   handler ──charge──> ClientThrottle ──> ClientQuotaManager ──> LimitTable: which limit, shared by which clients
@@ -59,7 +59,7 @@ class QuotaUsage {
 
 /** Enforces the quotas of clients on this broker, for both protocols. */
 export class ClientQuotaManager {
-  /** Tells the time line that a limit has made a client wait. */
+  /** Tells the timeline that a limit has made a client wait. */
   readonly reached: (limit: ReachedLimit) => void;
   readonly #ports: { readonly clock: Clock; readonly timers: Timers };
   readonly #limits: LimitTable;
@@ -155,7 +155,7 @@ export class ClientQuotaManager {
     this.reached(limit);
   }
 
-  /** Records that a request of the client was refused because of a limit. */
+  /** Records that a request of the client was rejected because of a limit. */
   refused(key: ClientQuotaKey, client: QuotaClient): void {
     const limit = this.#limits.ofClient(key, client);
     if (limit !== undefined) this.reached(limit);

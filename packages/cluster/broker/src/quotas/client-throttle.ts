@@ -83,7 +83,7 @@ export class ClientThrottle {
   }
 
   /**
-   * Whether the client may create or delete this many partitions (KIP-599). A strict quota refuses while it is
+   * Whether the client may create or delete this many partitions (KIP-599). A strict quota rejects while it is
    * exceeded. Otherwise the change is allowed and the client waits after it, because it does not know the error code.
    */
   allowsMutations(client: QuotaClient, partitions: number, { isStrict }: { readonly isStrict: boolean }): boolean {

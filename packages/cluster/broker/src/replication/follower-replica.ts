@@ -22,8 +22,8 @@ export class FollowerReplica {
   number = 0;
   /** Consecutive rejections, by the leader or by this broker. Each one increases the delay of the next attempt. */
   rejections = 0;
-  /** This broker refused the last records. A new subscription that the leader accepts does not reset the delay then. */
-  isRefusing = false;
+  /** This broker rejected the last records. A new subscription that the leader accepts does not reset the delay then. */
+  isRejecting = false;
   /** Last reported counted end of this subscription; -1 before the first report. */
   reportedEnd: Offset = -1;
   /** Last reported flushed start of this subscription; -1 before the first report. */

@@ -36,10 +36,10 @@ export interface FollowerStreamContext {
   readonly quotas: ReplicationQuotas;
   /** The end that the replica reports: the flushed end, or the log end of a `replicated` topic. */
   readonly countedEnd: (replica: FollowerReplica) => number;
-  readonly accepted: (replica: FollowerReplica, answer: Accepted) => void;
-  readonly diverging: (replica: FollowerReplica, answer: Diverging) => void;
-  readonly startAt: (replica: FollowerReplica, answer: StartAt) => void;
-  readonly rejected: (replica: FollowerReplica, answer: Rejected) => void;
+  readonly accepted: (replica: FollowerReplica, response: Accepted) => void;
+  readonly diverging: (replica: FollowerReplica, response: Diverging) => void;
+  readonly startAt: (replica: FollowerReplica, response: StartAt) => void;
+  readonly rejected: (replica: FollowerReplica, response: Rejected) => void;
   readonly pushed: (replica: FollowerReplica, push: Push) => void;
   readonly closed: (stream: FollowerStream, reason: RpcCloseReason, replicas: readonly FollowerReplica[]) => void;
 }
@@ -160,22 +160,23 @@ export class FollowerStream implements TurnTask {
 
   #onMessage(message: LeaderMessage, memory: Uint8Array): void {
     const { accepted, diverging, startAt, rejected, pushed } = this.#context;
-    for (const answer of message.accepted) this.#to(answer.subscription, (replica) => accepted(replica, answer));
-    for (const answer of message.diverging) this.#ended(answer.subscription, (replica) => diverging(replica, answer));
-    for (const answer of message.startAt) this.#ended(answer.subscription, (replica) => startAt(replica, answer));
+    for (const response of message.accepted) this.#to(response.subscription, (replica) => accepted(replica, response));
+    for (const response of message.diverging)
+      this.#ended(response.subscription, (replica) => diverging(replica, response));
+    for (const response of message.startAt) this.#ended(response.subscription, (replica) => startAt(replica, response));
     // Process pushes before rejections: records that the leader sent while it led are valid. Each log gets its own
     // copy, which it can release. Otherwise the batches of several logs would keep the whole message in memory. slice()
     // is not enough: for Buffers it returns a view, and the memory of the message is released below.
     for (const push of message.push) {
       this.#to(push.subscription, (replica) => pushed(replica, { ...push, records: new Uint8Array(push.records) }));
     }
-    for (const answer of message.rejected) {
+    for (const response of message.rejected) {
       const { leader } = this;
-      const code = errorCodeFromNumber(answer.errorCode);
-      this.#context.logger.debug('subscription was rejected', { leader, code, reason: answer.message });
-      this.#ended(answer.subscription, (replica) => rejected(replica, answer));
+      const code = errorCodeFromNumber(response.errorCode);
+      this.#context.logger.debug('subscription was rejected', { leader, code, reason: response.message });
+      this.#ended(response.subscription, (replica) => rejected(replica, response));
     }
-    // A `startAt` answer is still being read after this call.
+    // A `startAt` response is still being read after this call.
     if (message.startAt.length === 0) release(memory);
   }
 

@@ -26,7 +26,7 @@ import type { Partition } from '../partition/partition.ts';
 import type { PartitionLeader } from '../partition/partition-leader.ts';
 import type { Turn, TurnTask } from '../turn.ts';
 import { LeaderSubscription, type SubscriptionOwner } from './leader-subscription.ts';
-import { PendingAnswers } from './pending-answers.ts';
+import { PendingResponses } from './pending-responses.ts';
 import type { ReplicationQuotas } from './replication-quotas.ts';
 
 /**
@@ -68,7 +68,7 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
   readonly #reads: StreamReads<LeaderSubscription>;
   /** Subscriptions whose follower does not know the latest high watermark or log start offset. */
   readonly #behind = new Set<LeaderSubscription>();
-  readonly #answers = new PendingAnswers();
+  readonly #answers = new PendingResponses();
   /** Reads in the message of the current turn. */
   readonly #taken: ReadResult[] = [];
   /** Subscriptions that wait until the start of the log's first batch is known. */
@@ -230,11 +230,11 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
     }
     const follower = { startOffset: request.logStart, endOffset: request.logEnd, lastEpoch: request.lastEpoch };
     const { startOffset, endOffset, epochs } = log;
-    const answer = compareLogs({ firstBatch: firstBatch.offset, startOffset, endOffset, epochs }, follower);
-    if (answer.kind === 'agrees') {
+    const response = compareLogs({ firstBatch: firstBatch.offset, startOffset, endOffset, epochs }, follower);
+    if (response.kind === 'agrees') {
       this.#accept(request, partition, leader);
-    } else if (answer.kind === 'diverges') {
-      this.#answers.diverge(request.subscription, answer);
+    } else if (response.kind === 'diverges') {
+      this.#answers.diverge(request.subscription, response);
     } else {
       this.#answers.startOver(request.subscription, partition, leader);
     }

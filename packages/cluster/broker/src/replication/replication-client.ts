@@ -197,16 +197,16 @@ export class ReplicationClient {
       logger: this.#logger,
       quotas: this.#context.quotas,
       countedEnd: ({ partition }) => partition.countedEnd,
-      accepted: (replica, answer) => this.#accepted(replica, answer),
-      diverging: (replica, answer) => this.#diverging(replica, answer),
-      startAt: (replica, answer) => this.#startOver(replica, answer),
-      rejected: (replica, answer) => this.#rejected(replica, answer),
+      accepted: (replica, response) => this.#accepted(replica, response),
+      diverging: (replica, response) => this.#diverging(replica, response),
+      startAt: (replica, response) => this.#startOver(replica, response),
+      rejected: (replica, response) => this.#rejected(replica, response),
       pushed: (replica, push) => this.#pushed(replica, push),
       closed: (stream, reason, replicas) => this.#streamClosed(stream, reason, replicas),
     };
   }
 
-  #accepted(replica: FollowerReplica, answer: Accepted): void {
+  #accepted(replica: FollowerReplica, response: Accepted): void {
     if (!this.#isCurrent(replica)) return;
     this.#backoffs.get(replica.leader)?.reset();
     if (replica.partition.log.damagedAt !== undefined) {
@@ -214,20 +214,20 @@ export class ReplicationClient {
       this.#change(replica, () => replica.partition.dropDamage());
       return;
     }
-    if (answer.catchUp) {
+    if (response.catchUp) {
       this.#move(replica, 'catch-up');
       return;
     }
     replica.stage = 'following';
-    if (!replica.isRefusing) replica.rejections = 0;
-    replica.leaderHighWatermark = answer.highWatermark;
-    replica.partition.applyLeaderOffsets(answer.highWatermark, answer.logStart);
+    if (!replica.isRejecting) replica.rejections = 0;
+    replica.leaderHighWatermark = response.highWatermark;
+    replica.partition.applyLeaderOffsets(response.highWatermark, response.logStart);
     this.#streamOf(replica)?.progressed(replica);
   }
 
-  #diverging(replica: FollowerReplica, answer: Diverging): void {
+  #diverging(replica: FollowerReplica, response: Diverging): void {
     const { partition } = replica;
-    this.#change(replica, () => partition.truncateTo(truncationOffset(partition.log.epochs, answer)));
+    this.#change(replica, () => partition.truncateTo(truncationOffset(partition.log.epochs, response)));
   }
 
   #startOver(replica: FollowerReplica, at: Pick<StartAt, 'offset' | 'epochs' | 'producerState'>): void {
@@ -247,7 +247,7 @@ export class ReplicationClient {
         this.#subscribe(replica);
       },
       (error: unknown) => {
-        // The answer was refused before the log was changed.
+        // The response was rejected before the log was changed.
         if (error instanceof MalformedBytesError) return this.#refused(replica, error);
         // The directory is offline now, and so are its replicas.
         if (!(error instanceof DiskError || error instanceof RequestError)) this.#ports.stopProcess(error);
@@ -277,7 +277,7 @@ export class ReplicationClient {
         return;
       }
       replica.received(push.records.length);
-      replica.isRefusing = false;
+      replica.isRejecting = false;
       replica.rejections = 0;
     }
     replica.leaderHighWatermark = push.highWatermark;
@@ -301,14 +301,14 @@ export class ReplicationClient {
   /** Subscribes again after a delay, because the records are invalid, or because the disk is full or too slow. */
   #refused(replica: FollowerReplica, error: unknown): void {
     const { topic, partition } = replica.partition;
-    this.#logger.warn('records from the leader were refused', {
+    this.#logger.warn('records from the leader were rejected', {
       topic,
       partition,
       leader: replica.leader,
       err: error,
     });
     this.#streamOf(replica)?.release(replica);
-    replica.isRefusing = true;
+    replica.isRejecting = true;
     this.#subscribeLater(replica);
   }
 

@@ -8,20 +8,20 @@ import type { Services } from './services.ts';
 /** @throws RequestError */
 export function listAcls({ authorizer, requests }: Services, caller: Caller, filter: AclFilter): Acl[] {
   const access = authorizer.admit(caller);
-  enforce(access.clusterRefusal('describeAcls'));
+  enforce(access.clusterRejection('describeAcls'));
   checkAuthorizer(access);
   checkCurrent(requests.isCurrent);
   return selectAcls(requests.image().acls, filter).selected;
 }
 
-/** Tells how this broker would decide. The answer may show an ACL, so it needs the right to list them. @throws RequestError */
+/** Tells how this broker would decide. The response may show an ACL, so it needs the right to list them. @throws RequestError */
 export function checkAccess(
   { authorizer, requests }: Services,
   caller: Caller,
   request: CheckAccessRequest,
 ): CheckAccessResponse {
   const access = authorizer.admit(caller);
-  enforce(access.clusterRefusal('describeAcls'));
+  enforce(access.clusterRejection('describeAcls'));
   checkCurrent(requests.isCurrent);
   const problem = questionProblem(request);
   if (problem !== undefined) throw new RequestError('INVALID_REQUEST', problem);
@@ -29,7 +29,7 @@ export function checkAccess(
   return { ...authorizer.policy.verdict({ ...request, host }), host };
 }
 
-/** Refuses requests about ACLs that would have no effect. Tools know this error code and continue. @throws RequestError */
+/** Rejects requests about ACLs that would have no effect. Tools know this error code and continue. @throws RequestError */
 export function checkAuthorizer({ hasAuthorizer }: Access): void {
   if (hasAuthorizer) return;
   const message =

@@ -27,7 +27,7 @@ import {
   checkRecords,
   looksAtRecords,
   malformedBatchError,
-  type ProduceRefusal,
+  type ProduceRejection,
   produceError,
 } from './record-rules.ts';
 
@@ -38,8 +38,8 @@ const TURN_MS_MAX = 10;
 
 type PreparationPorts = Pick<Ports, 'compression' | 'timers' | 'checksum' | 'clock'>;
 
-/** The batches as the topic stores them, or the reason why their records are refused. */
-type Prepared = RecordBatches | ProduceRefusal;
+/** The batches as the topic stores them, or the reason why their records are rejected. */
+type Prepared = RecordBatches | ProduceRejection;
 
 /**
  * Opens produced batches, checks their records, repairs them, and converts them to the codec of the topic. The usual
@@ -81,7 +81,7 @@ export class BatchPreparation {
   }
 
   /** Returns the header of the checked batch; undefined if the batch must be done later. */
-  #withinTurn(batch: Uint8Array, header: BatchHeader, config: TopicConfig): BatchHeader | ProduceRefusal | undefined {
+  #withinTurn(batch: Uint8Array, header: BatchHeader, config: TopicConfig): BatchHeader | ProduceRejection | undefined {
     if (this.#turnMs > TURN_MS_MAX) return undefined;
     const { clock, checksum } = this.#ports;
     const startedMs = clock.nowMs();
@@ -89,7 +89,7 @@ export class BatchPreparation {
       const plain = this.#plainAtOnce(codecOf(compressionCodec(header)), batch.subarray(BATCH_HEADER_BYTES));
       if (plain === undefined) return undefined;
       const found = atOnce(checkRecords(plain, header, config, clock.wallMs()));
-      if (found.kind === 'refused') return found;
+      if (found.kind === 'rejected') return found;
       return found.isIrregular ? undefined : assignCreateTime(batch, header, found.maxTimestamp, checksum);
     } catch (error) {
       return malformedBatchError(error);
@@ -130,13 +130,13 @@ export class BatchPreparation {
   }
 
   /** @throws MalformedBytesError */
-  async #inLane(batch: Uint8Array, header: BatchHeader, config: TopicConfig): Promise<Uint8Array | ProduceRefusal> {
+  async #inLane(batch: Uint8Array, header: BatchHeader, config: TopicConfig): Promise<Uint8Array | ProduceRejection> {
     const { clock, timers, checksum } = this.#ports;
     const codec = codecOf(compressionCodec(header));
     const records = partForKafka(codec, batch.subarray(BATCH_HEADER_BYTES));
     return this.#lanes.open({ codec, records, isStrict: true }, async (plain) => {
       const found = await inSteps(checkRecords(plain, header, config, clock.wallMs()), timers);
-      if (found.kind === 'refused') return found;
+      if (found.kind === 'rejected') return found;
       assignCreateTime(batch, header, found.maxTimestamp, checksum);
       if (found.isIrregular) {
         const regular = await inSteps(regularRecords(plain, header.recordCount), timers);
@@ -154,7 +154,7 @@ export class BatchPreparation {
     plain: Uint8Array,
     codec: Codec | undefined,
     config: TopicConfig,
-  ): Promise<Uint8Array | ProduceRefusal> {
+  ): Promise<Uint8Array | ProduceRejection> {
     const { compressionType, compressionLevel, maxMessageBytes } = config;
     if (plain.length > DECOMPRESSED_BYTES_MAX)
       return produceError('MESSAGE_TOO_LARGE', `the repaired records have ${plain.length} bytes: send smaller batches`);

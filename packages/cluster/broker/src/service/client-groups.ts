@@ -3,8 +3,8 @@ import {
   type CommitRequest,
   type FetchedTopic,
   type GroupCoordinator,
-  type JoinAnswer,
   type JoinGroup,
+  type JoinResponse,
   type MemberIdentity,
   type MemberInGeneration,
   type ModernGroupType,
@@ -12,10 +12,10 @@ import {
   type ModernHeartbeatOutcome,
   type OffsetToCommit,
   type PartitionsWanted,
-  refusedJoin,
-  refusedSync,
-  type SyncAnswer,
+  rejectedJoin,
+  rejectedSync,
   type SyncGroup,
+  type SyncResponse,
   type TopicReference,
   type TransactionCommitRequest,
 } from '@moldau/coordinators';
@@ -33,7 +33,7 @@ const REBALANCE_TIMEOUT_MS_MAX = INT32_MAX;
 const MEMBER_ID_LENGTH_MAX = 4096;
 
 type Outcomes = readonly (ErrorCode | undefined)[];
-type Answer<Method extends Exclude<keyof GroupCoordinator, 'shards'>> = ReturnType<GroupCoordinator[Method]>;
+type Response<Method extends Exclude<keyof GroupCoordinator, 'shards'>> = ReturnType<GroupCoordinator[Method]>;
 
 /** The {@link GroupCoordinator} as one client may use it. Both listeners reach groups only through this class. */
 export class ClientGroups {
@@ -47,28 +47,28 @@ export class ClientGroups {
 
   /** @throws RequestError */
   async find(groupId: string, action: 'describeGroup' | 'alterGroupOffsets' = 'describeGroup'): Promise<BrokerState> {
-    enforce(this.access.refusal(action, groupId));
+    enforce(this.access.rejection(action, groupId));
     return await this.#groups.find(groupId);
   }
 
-  join(groupId: string, request: JoinGroup): Promise<JoinAnswer> {
+  join(groupId: string, request: JoinGroup): Promise<JoinResponse> {
     const isForeign = request.memberId.length > MEMBER_ID_LENGTH_MAX;
     const error = this.#denied('joinGroup', groupId) ?? (isForeign ? 'UNKNOWN_MEMBER_ID' : undefined);
     return error === undefined
       ? this.#groups.join(groupId, withStorableTimeout(request))
-      : Promise.resolve(refusedJoin(error, request.memberId));
+      : Promise.resolve(rejectedJoin(error, request.memberId));
   }
 
-  sync(groupId: string, request: SyncGroup): Promise<SyncAnswer> {
+  sync(groupId: string, request: SyncGroup): Promise<SyncResponse> {
     const error = this.#denied('joinGroup', groupId);
-    return error === undefined ? this.#groups.sync(groupId, request) : Promise.resolve(refusedSync(error));
+    return error === undefined ? this.#groups.sync(groupId, request) : Promise.resolve(rejectedSync(error));
   }
 
   heartbeat(groupId: string, from: MemberInGeneration): ErrorCode | undefined {
     return this.#denied('joinGroup', groupId) ?? this.#groups.heartbeat(groupId, from);
   }
 
-  leave(groupId: string, members: readonly MemberIdentity[]): Answer<'leave'> {
+  leave(groupId: string, members: readonly MemberIdentity[]): Response<'leave'> {
     const error = this.#denied('joinGroup', groupId);
     return error === undefined ? this.#groups.leave(groupId, members) : { error };
   }
@@ -81,7 +81,7 @@ export class ClientGroups {
     options: { readonly needsMemberId: boolean },
   ): Promise<ModernHeartbeatOutcome> {
     const { access } = this;
-    const denial = access.refusal('joinGroup', groupId) ?? this.#firstHidden(request.topics ?? []);
+    const denial = access.rejection('joinGroup', groupId) ?? this.#firstHidden(request.topics ?? []);
     if (denial !== undefined)
       return Promise.resolve({ error: denial.code, message: denial.message, heartbeatIntervalMs: 0 });
     const view = access.hasAuthorizer
@@ -112,14 +112,14 @@ export class ClientGroups {
     groupId: string,
     wanted: readonly PartitionsWanted[] | null,
     options: { readonly requireStable: boolean },
-  ): Answer<'fetchOffsets'> {
+  ): Response<'fetchOffsets'> {
     const error = this.#denied('describeGroupOffsets', groupId);
     if (error !== undefined) return { error };
-    const screening = wanted && new Screening(wanted, (each) => this.#topicRefusal('describeTopicOffsets', each));
+    const screening = wanted && new Screening(wanted, (each) => this.#topicRejection('describeTopicOffsets', each));
     const found = this.#groups.fetchOffsets(groupId, screening?.allowed ?? null, options);
     if (found.error !== undefined) return found;
     const topics =
-      screening?.merge(found.topics, ({ code }, each) => refusedTopic(each, code)) ??
+      screening?.merge(found.topics, ({ code }, each) => rejectedTopic(each, code)) ??
       found.topics.filter(({ topic }) => this.access.allows('describeTopicOffsets', topic));
     return { error: undefined, topics };
   }
@@ -127,10 +127,10 @@ export class ClientGroups {
   async deleteOffsets(
     groupId: string,
     wanted: readonly { readonly topic: string; readonly partition: number }[],
-  ): Answer<'deleteOffsets'> {
+  ): Response<'deleteOffsets'> {
     const error = this.#denied('deleteGroupOffsets', groupId);
     if (error !== undefined) return { error };
-    const screening = new Screening(wanted, ({ topic }) => this.access.refusal('alterTopicOffsets', topic));
+    const screening = new Screening(wanted, ({ topic }) => this.access.rejection('alterTopicOffsets', topic));
     const deleted = await this.#groups.deleteOffsets(groupId, screening.allowed);
     if (deleted.error !== undefined) return deleted;
     return { error: undefined, outcomes: screening.merge(deleted.outcomes, ({ code }) => code) };
@@ -149,13 +149,13 @@ export class ClientGroups {
     return this.#denied('alterGroupOffsets', groupId) ?? (await this.#groups.createShareGroup(groupId));
   }
 
-  describe(groupId: string): Answer<'describe'> {
+  describe(groupId: string): Response<'describe'> {
     const error = this.#denied('describeGroup', groupId);
     return error === undefined ? this.#groups.describe(groupId) : { error };
   }
 
   /** The client must also be allowed to describe all assigned topics. */
-  describeModern(type: ModernGroupType, groupId: string): Answer<'describeModern'> {
+  describeModern(type: ModernGroupType, groupId: string): Response<'describeModern'> {
     const error = this.#denied('describeGroup', groupId);
     if (error !== undefined) return { error };
     const found = this.#groups.describeModern(type, groupId);
@@ -165,7 +165,7 @@ export class ClientGroups {
     return hidden === undefined ? found : { error: hidden.code };
   }
 
-  list(): Answer<'list'> {
+  list(): Response<'list'> {
     const { groups, isLoading } = this.#groups.list();
     return { groups: groups.filter(({ groupId }) => this.access.allows('listGroup', groupId)), isLoading };
   }
@@ -180,21 +180,21 @@ export class ClientGroups {
     store: (allowed: readonly OffsetToCommit[]) => Promise<Outcomes>,
   ): Promise<Outcomes> {
     if (error !== undefined) return offsets.map(() => error);
-    const screening = new Screening(offsets, (each) => this.#topicRefusal('alterTopicOffsets', each));
+    const screening = new Screening(offsets, (each) => this.#topicRejection('alterTopicOffsets', each));
     return screening.merge(await store(screening.allowed), ({ code }) => code);
   }
 
   #denied(action: NamedAction, name: string): ErrorCode | undefined {
-    return this.access.refusal(action, name)?.code;
+    return this.access.rejection(action, name)?.code;
   }
 
-  #topicRefusal(action: NamedAction, { topic, topicId }: TopicReference): Denial | undefined {
-    return topic === '' ? this.access.topicIdRefusal(action, topicId) : this.access.refusal(action, topic);
+  #topicRejection(action: NamedAction, { topic, topicId }: TopicReference): Denial | undefined {
+    return topic === '' ? this.access.topicIdRejection(action, topicId) : this.access.rejection(action, topic);
   }
 
   #firstHidden(topics: readonly string[]): Denial | undefined {
     const hidden = topics.find((topic) => !this.access.allows('describeTopic', topic));
-    return hidden === undefined ? undefined : this.access.refusal('describeTopic', hidden);
+    return hidden === undefined ? undefined : this.access.rejection('describeTopic', hidden);
   }
 }
 
@@ -202,7 +202,7 @@ function withStorableTimeout<Request extends { readonly rebalanceTimeoutMs: numb
   return { ...request, rebalanceTimeoutMs: Math.min(request.rebalanceTimeoutMs, REBALANCE_TIMEOUT_MS_MAX) };
 }
 
-/** Returns the answer for a topic whose offsets are not fetched. */
-export function refusedTopic({ topic, topicId, partitions }: PartitionsWanted, error: ErrorCode): FetchedTopic {
+/** Returns the response for a topic whose offsets are not fetched. */
+export function rejectedTopic({ topic, topicId, partitions }: PartitionsWanted, error: ErrorCode): FetchedTopic {
   return { topic, topicId, partitions: partitions.map((partition) => ({ partition, entry: undefined, error })) };
 }

@@ -11,7 +11,7 @@ export function describeClientQuotas(
   access: Access,
   { filters, strict }: DescribeClientQuotasRequest,
 ): DescribedQuotas[] {
-  enforce(access.clusterRefusal('describeQuotas'));
+  enforce(access.clusterRejection('describeQuotas'));
   checkFilters(filters);
   const fits = ({ entity }: ClientQuotas): boolean => {
     if (strict && entity.length > filters.length) return false;

@@ -3,8 +3,8 @@ import type {
   EndRequest,
   InitRequest,
   NamedPartition,
-  ProducerAnswer,
   ProducerIdentity,
+  ProducerResponse,
   TransactionCoordinator,
   TransactionFilter,
 } from '@moldau/coordinators';
@@ -38,16 +38,16 @@ export class ClientTransactions {
 
   /** @throws RequestError */
   async find(transactionalId: string): Promise<BrokerState> {
-    enforce(this.#access.refusal('describeTransaction', transactionalId));
+    enforce(this.#access.rejection('describeTransaction', transactionalId));
     return await this.#transactions.find(transactionalId);
   }
 
-  initialize(transactionalId: string, request: InitRequest): Promise<ProducerAnswer> {
+  initialize(transactionalId: string, request: InitRequest): Promise<ProducerResponse> {
     const error = this.writeFault(transactionalId);
     return error === undefined ? this.#transactions.initialize(transactionalId, request) : Promise.resolve({ error });
   }
 
-  end(transactionalId: string, request: EndRequest): Promise<ProducerAnswer> {
+  end(transactionalId: string, request: EndRequest): Promise<ProducerResponse> {
     const error = this.writeFault(transactionalId);
     return error === undefined ? this.#transactions.end(transactionalId, request) : Promise.resolve({ error });
   }
@@ -60,7 +60,7 @@ export class ClientTransactions {
   async add(addition: TransactionAddition): Promise<Outcomes> {
     const error = this.writeFault(addition.transactionalId);
     if (error !== undefined) return addition.partitions.map(() => error);
-    return await this.#addAll(addition, (topic) => this.#access.refusal('produce', topic)?.code);
+    return await this.#addAll(addition, (topic) => this.#access.rejection('produce', topic)?.code);
   }
 
   /** Like {@link add}, for a broker that acts for the producer. */
@@ -69,7 +69,7 @@ export class ClientTransactions {
     { verifyOnly }: { readonly verifyOnly: boolean },
   ): Promise<Outcomes> {
     const { transactionalId, partitions, ...from } = addition;
-    const error = this.#access.clusterRefusal('verifyTransactions')?.code;
+    const error = this.#access.clusterRejection('verifyTransactions')?.code;
     if (error !== undefined) return partitions.map(() => error);
     if (!verifyOnly) return await this.#addAll(addition, () => undefined);
     return await Promise.all(partitions.map((each) => this.#transactions.verify(transactionalId, from, each)));
@@ -86,7 +86,7 @@ export class ClientTransactions {
 
   /** Leaves out the topics that the client may not describe. */
   describe(transactionalId: string): ReturnType<TransactionCoordinator['describe']> {
-    const error = this.#access.refusal('describeTransaction', transactionalId)?.code;
+    const error = this.#access.rejection('describeTransaction', transactionalId)?.code;
     if (error !== undefined) return { error };
     const found = this.#transactions.describe(transactionalId);
     if (found.error !== undefined) return found;
@@ -105,7 +105,7 @@ export class ClientTransactions {
 
   /** Returns why the client may not use this transactional id. */
   writeFault(transactionalId: string): ErrorCode | undefined {
-    return this.#access.refusal('writeTransaction', transactionalId)?.code;
+    return this.#access.rejection('writeTransaction', transactionalId)?.code;
   }
 
   async #addAll(

@@ -21,7 +21,7 @@ export async function createToken(
   const secret = secretFor(services, caller, action);
   if (owner !== caller.principal) {
     const access = services.authorizer.admit(caller);
-    enforce(access.unconfirmedRefusal() ?? access.refusal('createTokens', owner));
+    enforce(access.unconfirmedRejection() ?? access.rejection('createTokens', owner));
   }
   const { tokenPeriodMs, tokenLifetimeMsMax } = services.authentication.settings;
   const token = await withAudit(services, caller, action, async () => {
@@ -100,7 +100,7 @@ async function setExpiry(
     // Whoever may create tokens for the owner may also remove them, such as those of a deleted user.
     const access = services.authorizer.admit(caller);
     const actsAsOwner = periodMs < 0 && access.hasAuthorizer && access.allows('createTokens', token.owner);
-    if (actsAsOwner) enforce(access.unconfirmedRefusal());
+    if (actsAsOwner) enforce(access.unconfirmedRejection());
     const request = { tokenId: token.tokenId, principal: actsAsOwner ? token.owner : caller.principal, periodMs };
     return await changeMetadata(services, ControllerService.setDelegationTokenExpiry, request);
   });
@@ -137,7 +137,7 @@ async function withAudit(
     return token;
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
-    // Every user can cause refusals, and only `denied` has a limited rate.
+    // Every user can cause rejections, and only `denied` has a limited rate.
     audit.record({ principal, peer, action, outcome: error.retriable ? 'failed' : 'denied', reason: error.message });
     throw error;
   }

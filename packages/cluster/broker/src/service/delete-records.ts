@@ -29,7 +29,7 @@ export async function deleteRecords(
   item: DeleteRecordsItem,
   timeoutMs: number,
 ): Promise<Offset> {
-  enforce(access.topicIdRefusal('deleteRecords', item.topicId));
+  enforce(access.topicIdRejection('deleteRecords', item.topicId));
   const partition = ledPartition(context, item);
   const { leader } = partition;
   checkPolicy(context, partition.topic);
@@ -42,12 +42,12 @@ export async function deleteRecords(
   const deadlineMs = context.clock.nowMs() + Math.min(replicationWaitMs(leader, timeoutMs), WAIT_MS_MAX);
   return await new Promise<Offset>((deleted, reject) => {
     const failed = (code: ErrorCode): void =>
-      reject(new RequestError(code, refusals[code] ?? 'the deletion has begun'));
+      reject(new RequestError(code, rejections[code] ?? 'the deletion has begun'));
     partition.deleteRecords(leader, { requiredOffset, deadlineMs, deleted, failed });
   });
 }
 
-const refusals: Partial<Record<ErrorCode, string>> = {
+const rejections: Partial<Record<ErrorCode, string>> = {
   REQUEST_TIMED_OUT: 'the deletion has begun, but not all replicas have followed yet; ask again to see when they have',
   NOT_LEADER_OR_FOLLOWER: 'another broker leads the partition now and may not know of the deletion; ask it again',
 };

@@ -7,7 +7,7 @@ import {
   topicByName,
 } from '@moldau/metadata';
 import { type Access, enforce } from '../authorization/access.ts';
-import { configRefusal } from '../authorization/config-access.ts';
+import { configRejection } from '../authorization/config-access.ts';
 import { unknownTopic } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
 
@@ -16,7 +16,7 @@ export const RESOURCES_MAX = 10_000;
 
 /** Returns all configs of a topic, a broker or the cluster. @throws RequestError */
 export function describeResource(context: RequestContext, access: Access, resource: ConfigResource): ResolvedConfig[] {
-  enforce(configRefusal(access, 'describe', resource));
+  enforce(configRejection(access, 'describe', resource));
   const { image, nodeId, givenConfigs } = context;
   const { type, name } = resource;
   if (type === 'unspecified' || type === 'founding')

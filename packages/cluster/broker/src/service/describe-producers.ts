@@ -10,7 +10,7 @@ export function describeProducers(
   access: Access,
   at: { readonly topicId: TopicId; readonly partition: PartitionId },
 ): ProducerInfo[] {
-  enforce(access.topicIdRefusal('describeProducers', at.topicId));
+  enforce(access.topicIdRejection('describeProducers', at.topicId));
   const replica = context.partition(at.topicId, at.partition);
   if (replica === undefined) {
     const { code, message } = notLedHere(context, at);

@@ -24,8 +24,8 @@ interface FetchAsk {
   readonly from: ReadFrom;
 }
 
-export interface FetchRefusal {
-  readonly kind: 'refused';
+export interface FetchRejection {
+  readonly kind: 'rejected';
   readonly code: ErrorCode;
   readonly message: string;
   /** The log diverges from the consumer's position. It agrees up to this offset (KIP-320). */
@@ -37,13 +37,13 @@ export function startFetch(
   context: RequestContext,
   access: Access,
   ask: FetchAsk,
-): FetchRefusal | { readonly kind: 'reads'; readonly partition: Partition } {
-  const denial = access.topicIdRefusal('consume', ask.topicId);
-  if (denial !== undefined) return { kind: 'refused', ...denial };
+): FetchRejection | { readonly kind: 'reads'; readonly partition: Partition } {
+  const denial = access.topicIdRejection('consume', ask.topicId);
+  if (denial !== undefined) return { kind: 'rejected', ...denial };
   const partition = context.partition(ask.topicId, ask.partition);
   if (partition?.servesReads(ask.from) !== true) {
     if (partition !== undefined) partition.counters.failedFetchRequests++;
-    return { kind: 'refused', ...notLedHere(context, ask) };
+    return { kind: 'rejected', ...notLedHere(context, ask) };
   }
   const fault =
     epochFault(ask.leaderEpoch, partition.leaderEpoch) ??
@@ -53,34 +53,34 @@ export function startFetch(
     outOfRange(ask, partition);
   if (fault === undefined) return { kind: 'reads', partition };
   partition.counters.failedFetchRequests++;
-  return { kind: 'refused', ...fault };
+  return { kind: 'rejected', ...fault };
 }
 
 /** Returns why a running consumer cannot continue from its position; undefined when it can. */
-export function interruption(access: Access, { log, topic }: Partition, position: Offset): FetchRefusal | undefined {
+export function interruption(access: Access, { log, topic }: Partition, position: Offset): FetchRejection | undefined {
   // The right may have been revoked since the fetch began.
-  const denial = access.refusal('consume', topic);
-  if (denial !== undefined) return { kind: 'refused', ...denial };
+  const denial = access.rejection('consume', topic);
+  if (denial !== undefined) return { kind: 'rejected', ...denial };
   if (position >= log.startOffset) return undefined;
-  return { kind: 'refused', code: 'OFFSET_OUT_OF_RANGE', message: 'the record at this position was deleted' };
+  return { kind: 'rejected', code: 'OFFSET_OUT_OF_RANGE', message: 'the record at this position was deleted' };
 }
 
 /**
- * Returns the refusal for a failed read. When this is the only replica, the damage is permanent, so the error code must
+ * Returns the rejection for a failed read. When this is the only replica, the damage is permanent, so the error code must
  * not make the consumer retry.
  */
-export function readFault({ logger }: RequestContext, partition: Partition, error: unknown): FetchRefusal {
+export function readFault({ logger }: RequestContext, partition: Partition, error: unknown): FetchRejection {
   const { topic, partition: number, log, state, nodeId } = partition;
   if (!(error instanceof RequestError)) {
     logger.error('log cannot be read for a consumer', { topic, partition: number, err: error });
     const message = 'this broker cannot read the log; try another replica';
-    return { kind: 'refused', code: 'KAFKA_STORAGE_ERROR', message };
+    return { kind: 'rejected', code: 'KAFKA_STORAGE_ERROR', message };
   }
   if (error.code === 'KAFKA_STORAGE_ERROR' && log.damagedAt !== undefined && isSoleCopy(state, nodeId)) {
     const message = `the only copy is damaged behind offset ${log.damagedAt}: what is before can be read. Seek past it, or recreate the topic`;
-    return { kind: 'refused', code: 'CORRUPT_MESSAGE', message };
+    return { kind: 'rejected', code: 'CORRUPT_MESSAGE', message };
   }
-  return { kind: 'refused', code: error.code, message: error.message };
+  return { kind: 'rejected', code: error.code, message: error.message };
 }
 
 /** Returns the end of the records that a consumer may read now. */
@@ -88,7 +88,7 @@ export function readableEnd(partition: Partition, isCommittedOnly: boolean): Off
   return isCommittedOnly ? partition.lastStableOffset : partition.highWatermark;
 }
 
-type Fault = Omit<FetchRefusal, 'kind'>;
+type Fault = Omit<FetchRejection, 'kind'>;
 
 /**
  * A follower sends the consumer back to the leader if it does not have the offset yet. It must not decide that the

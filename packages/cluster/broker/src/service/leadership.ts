@@ -8,7 +8,7 @@ import type { RequestContext } from './request-context.ts';
 // Decides whether this broker answers for a topic or partition, and which error and leader the client gets otherwise.
 
 /** Why a partition cannot be written or read on this broker. */
-export interface ElsewhereRefusal {
+export interface ElsewhereRejection {
   readonly code: 'NOT_LEADER_OR_FOLLOWER' | 'UNKNOWN_TOPIC_ID' | 'UNKNOWN_TOPIC_OR_PARTITION';
   readonly message: string;
 }
@@ -52,7 +52,7 @@ export function unknownTopic(
  * Returns the same for produce and fetch requests, without LEADER_NOT_AVAILABLE: Java's consumer fails on that code
  * here.
  */
-export function unknownTopicHere(context: Pick<RequestContext, 'isCurrent'>, by: 'name' | 'id'): ElsewhereRefusal {
+export function unknownTopicHere(context: Pick<RequestContext, 'isCurrent'>, by: 'name' | 'id'): ElsewhereRejection {
   const { code, message } = unknownTopic(context, by);
   return { code: code === 'LEADER_NOT_AVAILABLE' ? 'NOT_LEADER_OR_FOLLOWER' : code, message };
 }
@@ -72,14 +72,14 @@ export function ledPartition(context: RequestContext, ask: PartitionAsk): LedPar
 
 /**
  * Returns how long a request with this timeout waits for the replicas. Kafka answers at once if there are no others, so
- * clients send timeouts as low as 0. Here the answer still waits for the leader's disk.
+ * clients send timeouts as low as 0. Here the response still waits for the leader's disk.
  */
 export function replicationWaitMs({ isr }: PartitionLeader, timeoutMs: number): number {
   return Math.max(timeoutMs, isr.length === 1 ? OWN_DISK_WAIT_MS : 0);
 }
 
 /** Returns why this broker does not serve the partition. */
-export function notLedHere(context: RequestContext, { topicId, partition }: PartitionAsk): ElsewhereRefusal {
+export function notLedHere(context: RequestContext, { topicId, partition }: PartitionAsk): ElsewhereRejection {
   const topic = topicById(context.image(), topicId);
   if (topic === undefined) return unknownTopicHere(context, 'id');
   if (topic.partitions[partition] === undefined && context.isCurrent()) {
@@ -89,7 +89,7 @@ export function notLedHere(context: RequestContext, { topicId, partition }: Part
   return { code: 'NOT_LEADER_OR_FOLLOWER', message: 'another broker leads this partition; refresh the metadata' };
 }
 
-/** Returns the current leader, as far as this broker knows, for a refusal with one of these codes (KIP-951). */
+/** Returns the current leader, as far as this broker knows, for a rejection with one of these codes (KIP-951). */
 export function leaderInstead(
   context: RequestContext,
   code: ErrorCode,

@@ -35,7 +35,7 @@ export async function findOffset(
   item: ListOffsetsItem,
   isCommittedOnly: boolean,
 ): Promise<FoundOffset> {
-  enforce(access.topicIdRefusal('listOffsets', item.topicId));
+  enforce(access.topicIdRejection('listOffsets', item.topicId));
   const found = await offsetOf(context, item, ledPartition(context, item), isCommittedOnly);
   // The leadership may have ended during a read of the disk.
   return { timestamp: -1, leaderEpoch: ledPartition(context, item).log.epochs.latest, ...found };

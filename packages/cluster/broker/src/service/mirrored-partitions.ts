@@ -22,15 +22,15 @@ const WAIT_MS_MAX = 8_000;
 /** Requests that wait in one partition. Each copier has one. */
 const WAITS_MAX = 1_000;
 
-type Answer = Partial<MirroredResult>;
+type Response = Partial<MirroredResult>;
 
 /** Returns where a copier continues. @throws RequestError */
 export async function describeMirrored(
   context: RequestContext,
   access: Access,
   at: MirroredPartition,
-): Promise<Answer> {
-  enforce(access.topicIdRefusal('consume', at.topicId));
+): Promise<Response> {
+  enforce(access.topicIdRejection('consume', at.topicId));
   const partition = ledPartition(context, at);
   const { log, config } = partition;
   const { startOffset, endOffset } = log;
@@ -50,7 +50,7 @@ export async function appendMirrored(
   context: RequestContext,
   access: Access,
   request: AppendMirroredRequest,
-): Promise<Answer> {
+): Promise<Response> {
   const { records: bytes, expectedEnd, logStartOffset } = request;
   const partition = writablePartition(context, access, request, 'mirroring');
   const { log, leader, counters } = partition;
@@ -74,7 +74,11 @@ export async function appendMirrored(
 }
 
 /** Prepares a copy for producers of this cluster. @throws RequestError */
-export async function promoteMirrored(context: RequestContext, access: Access, at: MirroredPartition): Promise<Answer> {
+export async function promoteMirrored(
+  context: RequestContext,
+  access: Access,
+  at: MirroredPartition,
+): Promise<Response> {
   const partition = writablePartition(context, access, at, 'stopped');
   const { log, leader } = partition;
   for (const { producerId, producerEpoch, coordinatorEpoch, transactionStart } of log.producers) {
@@ -96,7 +100,7 @@ function writablePartition(
   state: MirrorState,
 ): LedPartition {
   // The batches include markers, and name any producer.
-  enforce(access.clusterRefusal('writeMirrored') ?? access.topicIdRefusal('produce', at.topicId));
+  enforce(access.clusterRejection('writeMirrored') ?? access.topicIdRejection('produce', at.topicId));
   const partition = ledPartition(context, at);
   const { topic, config, leader } = partition;
   if (config.mirrorState !== state)
@@ -136,7 +140,7 @@ function resetProducers({ clock, checksum }: RequestContext, partition: LedParti
 
 /** @throws RequestError */
 function enforceAppended(outcome: AppendResult): void {
-  if (outcome.kind === 'refused') throw new RequestError(outcome.code, outcome.message);
+  if (outcome.kind === 'rejected') throw new RequestError(outcome.code, outcome.message);
 }
 
 /** @throws RequestError */

@@ -7,7 +7,7 @@ import type { Access } from '../authorization/access.ts';
 import type { Partition } from '../partition/partition.ts';
 import { isConverted } from './batch-preparation.ts';
 import { epochFault, isLedHere, notLedHere, replicationWaitMs } from './leadership.ts';
-import { checkBatches, type ProduceRefusal, produceError } from './record-rules.ts';
+import { checkBatches, type ProduceRejection, produceError } from './record-rules.ts';
 import type { RequestContext } from './request-context.ts';
 import { joinBatch, startKey, type TransactionAsk, tryAgain } from './transaction-starts.ts';
 import type { WorkQueues } from './work-queues.ts';
@@ -47,8 +47,8 @@ export interface ProduceAsk extends TransactionAsk {
 }
 
 export type ProduceOutcome =
-  | ProduceRefusal
-  /** `acknowledged` is the guarantee that the batch has; undefined when the producer wants no answer. */
+  | ProduceRejection
+  /** `acknowledged` is the guarantee that the batch has; undefined when the producer wants no response. */
   | {
       readonly kind: 'done';
       readonly partition: Partition;
@@ -79,20 +79,20 @@ export function produce(
   access: Access,
   ask: ProduceAsk,
 ): ProduceOutcome | Promise<ProduceOutcome> {
-  const denial = access.topicIdRefusal('produce', ask.topicId);
-  if (denial !== undefined) return { kind: 'refused', ...denial };
+  const denial = access.topicIdRejection('produce', ask.topicId);
+  if (denial !== undefined) return { kind: 'rejected', ...denial };
   const partition = context.partition(ask.topicId, ask.partition);
-  if (partition === undefined) return { kind: 'refused', ...notLedHere(context, ask) };
+  if (partition === undefined) return { kind: 'rejected', ...notLedHere(context, ask) };
   const outcome = checkAndAppend(context, access, ask, partition);
   if (outcome instanceof Promise) return outcome.then((later) => countOutcome(partition, later));
   return countOutcome(partition, outcome);
 }
 
 /**
- * Returns the refusal for a batch that was appended but not acknowledged. It may still be replicated, so the producer
+ * Returns the rejection for a batch that was appended but not acknowledged. It may still be replicated, so the producer
  * must send the same batch again.
  */
-export function afterAppend(code: ErrorCode): ProduceRefusal {
+export function afterAppend(code: ErrorCode): ProduceRejection {
   return produceError(code, OUTCOMES[code] ?? code);
 }
 
@@ -103,7 +103,7 @@ const OUTCOMES: Partial<Record<ErrorCode, string>> = {
 };
 
 function countOutcome(partition: Partition, outcome: ProduceOutcome): ProduceOutcome {
-  if (outcome.kind === 'refused') partition.counters.failedProduceRequests++;
+  if (outcome.kind === 'rejected') partition.counters.failedProduceRequests++;
   return outcome;
 }
 
@@ -113,8 +113,8 @@ function checkAndAppend(
   ask: ProduceAsk,
   partition: Partition,
 ): ProduceOutcome | Promise<ProduceOutcome> {
-  const refusal = leaderRefusal(context, ask, partition);
-  if (refusal !== undefined) return refusal;
+  const rejection = leaderRejection(context, ask, partition);
+  if (rejection !== undefined) return rejection;
   const { config, counters } = partition;
   counters.produceRequests++;
   counters.bytesIn += ask.records.length;
@@ -122,8 +122,8 @@ function checkAndAppend(
   if (!Array.isArray(batches)) return batches;
   // The batches say whether they are transactional, not the request.
   if (access.isRestricted && batches.some((batch) => isTransactional(batch.header))) {
-    const denial = access.refusal('writeTransaction', ask.transactionalId);
-    if (denial !== undefined) return { kind: 'refused', ...denial };
+    const denial = access.rejection('writeTransaction', ask.transactionalId);
+    if (denial !== undefined) return { kind: 'rejected', ...denial };
   }
   const records = { bytes: ask.records, batches };
   const header = batches[0]?.header;
@@ -154,11 +154,11 @@ function take(
       kept.batches.every(({ header }) => partition.log.isNextOfProducer(header))
     ) {
       const of = { topic: partition.topic, rules: config.schemaRules };
-      const refusal = leaderRefusal(context, ask, partition) ?? (await context.validation.refusal(kept, of));
-      if (refusal !== undefined) return refusal;
+      const rejection = leaderRejection(context, ask, partition) ?? (await context.validation.rejection(kept, of));
+      if (rejection !== undefined) return rejection;
     }
     countConversions(partition, records, config);
-    return leaderRefusal(context, ask, partition) ?? append(context, ask, partition, kept);
+    return leaderRejection(context, ask, partition) ?? append(context, ask, partition, kept);
   });
 }
 
@@ -178,22 +178,24 @@ function takeTransactional(
   const isReady = !starts.isBusy(key) && !beginsUnjoined(partition, header, ask.joinedAfter);
   if (isReady) return take(context, ask, partition, records);
   return starts.run(key, async () => {
-    const refusal = leaderRefusal(context, ask, partition);
-    if (refusal !== undefined) return refusal;
+    const rejection = leaderRejection(context, ask, partition);
+    if (rejection !== undefined) return rejection;
     if (!beginsUnjoined(partition, header, ask.joinedAfter)) return take(context, ask, partition, records);
     const joined = await joinBatch(context, partition, header, ask);
     if (typeof joined === 'object') return joined;
-    return leaderRefusal(context, ask, partition) ?? take(context, { ...ask, joinedAfter: joined }, partition, records);
+    return (
+      leaderRejection(context, ask, partition) ?? take(context, { ...ask, joinedAfter: joined }, partition, records)
+    );
   });
 }
 
 /** Returns why this broker accepts no batches for the partition now. */
-function leaderRefusal(context: RequestContext, ask: ProduceAsk, partition: Partition): ProduceRefusal | undefined {
+function leaderRejection(context: RequestContext, ask: ProduceAsk, partition: Partition): ProduceRejection | undefined {
   const { acks } = ask;
   if (acks !== ACKS_NONE && acks !== ACKS_LEADER && acks !== ACKS_ALL) {
     return produceError('INVALID_REQUIRED_ACKS', `acks must be -1, 0 or 1, not ${acks}`);
   }
-  if (!isLedHere(partition)) return { kind: 'refused', ...notLedHere(context, ask) };
+  if (!isLedHere(partition)) return { kind: 'rejected', ...notLedHere(context, ask) };
   if (isInternalTopic(partition.topic)) {
     return produceError(
       'INVALID_TOPIC_EXCEPTION',
@@ -241,7 +243,7 @@ function append(
   const appendTimeMs = hasAppendTime ? context.clock.wallMs() : -1;
   const records = hasAppendTime ? withAppendTime(checked, appendTimeMs, context.checksum) : checked;
   const outcome = partition.append(records, leader);
-  if (outcome.kind === 'refused') return outcome;
+  if (outcome.kind === 'rejected') return outcome;
   if (outcome.kind === 'appended') {
     for (const { header } of records.batches) counters.messagesIn += header.recordCount;
   }

@@ -22,7 +22,7 @@ export class ProducerIds {
 
   /** Returns an id for a client without transactions. @throws RequestError */
   async takeFor(access: Access): Promise<ProducerId> {
-    enforce(access.producerIdRefusal());
+    enforce(access.producerIdRejection());
     return await this.take();
   }
 

@@ -23,9 +23,9 @@ import {
 // Checks of a topic for produced batches: first of their headers, then of their records. docs/design/listener.md says
 // where they differ from Kafka's.
 
-/** The reason why batches are refused. */
-export interface ProduceRefusal {
-  readonly kind: 'refused';
+/** The reason why batches are rejected. */
+export interface ProduceRejection {
+  readonly kind: 'rejected';
   readonly code: ErrorCode;
   readonly message: string;
   /** The first invalid records, if single records are the reason. */
@@ -49,16 +49,16 @@ const ERRORS_MAX = 100;
 /** Codec number of zstd. */
 export const CODEC_MAX = 4;
 
-export function produceError(code: ErrorCode, message: string): ProduceRefusal {
-  return { kind: 'refused', code, message };
+export function produceError(code: ErrorCode, message: string): ProduceRejection {
+  return { kind: 'rejected', code, message };
 }
 
-/** Returns the headers and positions of valid batches, or the reason why they are refused. */
+/** Returns the headers and positions of valid batches, or the reason why they are rejected. */
 export function checkBatches(
   records: Uint8Array,
   config: TopicConfig,
   ports: { readonly checksum: Checksum; readonly clock: Clock },
-): BatchAt[] | ProduceRefusal {
+): BatchAt[] | ProduceRejection {
   let batches: BatchAt[];
   try {
     batches = producedBatches(records, ports.checksum, config.maxMessageBytes);
@@ -68,13 +68,13 @@ export function checkBatches(
   }
   const nowWallMs = ports.clock.wallMs();
   for (const { header } of batches) {
-    const refusal = headerRefusal(header, config, nowWallMs);
-    if (refusal !== undefined) return refusal;
+    const rejection = headerRejection(header, config, nowWallMs);
+    if (rejection !== undefined) return rejection;
   }
   return batches;
 }
 
-function headerRefusal(header: BatchHeader, config: TopicConfig, nowWallMs: number): ProduceRefusal | undefined {
+function headerRejection(header: BatchHeader, config: TopicConfig, nowWallMs: number): ProduceRejection | undefined {
   const codec = compressionCodec(header);
   if (codec > CODEC_MAX)
     return produceError('UNSUPPORTED_COMPRESSION_TYPE', `compression codec ${codec} is not supported`);
@@ -124,7 +124,7 @@ export function* checkRecords(
   { recordCount, baseTimestamp }: BatchHeader,
   config: TopicConfig,
   nowWallMs: number,
-): Generator<void, ValidRecords | ProduceRefusal> {
+): Generator<void, ValidRecords | ProduceRejection> {
   const cursor = new RecordCursor(records);
   const recordErrors: RecordError[] = [];
   let [keyless, untimely, fields] = [0, 0, 0];
@@ -155,12 +155,12 @@ export function* checkRecords(
   cursor.finish();
   const [first] = recordErrors;
   if (first === undefined) return { kind: 'valid', maxTimestamp, isIrregular: isMisnumbered || cursor.isIrregular };
-  const message = `${keyless + untimely} of ${recordCount} records are refused; record ${first.index}: ${first.message}`;
+  const message = `${keyless + untimely} of ${recordCount} records are rejected; record ${first.index}: ${first.message}`;
   return { ...produceError(untimely > 0 ? 'INVALID_TIMESTAMP' : 'INVALID_RECORD', message), recordErrors };
 }
 
 /** @throws the error itself, unless it is a MalformedBytesError */
-export function malformedBatchError(error: unknown): ProduceRefusal {
+export function malformedBatchError(error: unknown): ProduceRejection {
   if (!(error instanceof MalformedBytesError)) throw error;
   return produceError('INVALID_RECORD', `the records of a batch cannot be read: ${error.message}`);
 }

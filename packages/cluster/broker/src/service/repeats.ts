@@ -1,25 +1,25 @@
 import { RequestError } from '@moldau/base';
 
-/** Maximum size of the answers that one response repeats. */
+/** Maximum size of the responses that one response repeats. */
 const REPEATED_BYTES_MAX = 16 * 1024 * 1024;
 /** Estimated memory of a value, without its text or bytes. */
 const VALUE_BYTES = 16;
 
 /**
- * Limits what one request gets by naming the same thing again and again. A name takes a few bytes, and its answer may
+ * Limits what one request gets by naming the same thing again and again. A name takes a few bytes, and its response may
  * take megabytes, so a small request could otherwise fill the memory of the broker.
  */
 export class Repeats {
   readonly #seen = new Set<string>();
   #bytes = 0;
 
-  /** Returns the answer for the thing with this key. @throws RequestError INVALID_REQUEST */
-  answer<Answer>(key: string, answer: Answer): Answer {
-    this.count(key, () => bytesOf(answer));
-    return answer;
+  /** Returns the response for the thing with this key. @throws RequestError INVALID_REQUEST */
+  answer<Response>(key: string, response: Response): Response {
+    this.count(key, () => bytesOf(response));
+    return response;
   }
 
-  /** For an answer that is not known yet. @throws RequestError INVALID_REQUEST */
+  /** For a response that is not known yet. @throws RequestError INVALID_REQUEST */
   count(key: string, bytes: () => number): void {
     if (this.#seen.has(key)) this.#bytes += bytes();
     else this.#seen.add(key);

@@ -8,7 +8,7 @@ import type { BatchPreparation } from './batch-preparation.ts';
 import type { SchemaValidation } from './schema-validation.ts';
 import type { TransactionStarts } from './transaction-starts.ts';
 
-/** Maximum number of items in one message of a stream, since each may need an answer. No client needs more at once. */
+/** Maximum number of items in one message of a stream, since each may need a response. No client needs more at once. */
 export const ITEMS_PER_MESSAGE_MAX = 100_000;
 
 /** Dependencies that the handlers of client requests share. */

@@ -17,14 +17,14 @@ import {
   walkRecords,
 } from '@moldau/records';
 import { DecompressionLanes } from './decompression-lanes.ts';
-import { malformedBatchError, type ProduceRefusal, produceError } from './record-rules.ts';
+import { malformedBatchError, type ProduceRejection, produceError } from './record-rules.ts';
 import { tryAgain } from './transaction-starts.ts';
 
 /** Records for one call of the validator. With more, the list of their fields could be larger than the batch. */
 const SLICE_RECORDS_MAX = 2000;
-/** Records of one batch that a refusal names. The producer learns of the others when it sends the rest again. */
+/** Records of one batch that a rejection names. The producer learns of the others when it sends the rest again. */
 const ERRORS_MAX = 1000;
-/** The default timeout of a request. No producer waits for a later answer. */
+/** The default timeout of a request. No producer waits for a later response. */
 const BATCH_MS_MAX = 30_000;
 
 type ValidationPorts = Pick<Ports, 'compression' | 'timers' | 'clock'>;
@@ -53,8 +53,8 @@ export class SchemaValidation {
     this.#lanes = new DecompressionLanes(ports);
   }
 
-  /** Returns why the batches are refused; undefined if all their records are valid. */
-  async refusal({ bytes, batches }: RecordBatches, of: ValidatingTopic): Promise<ProduceRefusal | undefined> {
+  /** Returns why the batches are rejected; undefined if all their records are valid. */
+  async rejection({ bytes, batches }: RecordBatches, of: ValidatingTopic): Promise<ProduceRejection | undefined> {
     const validator = this.#validator;
     if (validator === undefined) {
       const advice = 'set confluent.schema.registry.url on all brokers, or turn the validation off';
@@ -67,10 +67,10 @@ export class SchemaValidation {
       for (const { header, position } of batches) {
         const records = bytes.subarray(position + BATCH_HEADER_BYTES, position + header.sizeBytes);
         const codec = codecOf(compressionCodec(header));
-        const check = (plain: Uint8Array): Promise<ProduceRefusal | undefined> =>
-          this.#batchRefusal(validator, plain, header, of);
-        const refusal = await (codec === undefined ? check(records) : this.#lanes.open({ codec, records }, check));
-        if (refusal !== undefined) return refusal;
+        const check = (plain: Uint8Array): Promise<ProduceRejection | undefined> =>
+          this.#batchRejection(validator, plain, header, of);
+        const rejection = await (codec === undefined ? check(records) : this.#lanes.open({ codec, records }, check));
+        if (rejection !== undefined) return rejection;
       }
       return undefined;
     } catch (error) {
@@ -82,7 +82,7 @@ export class SchemaValidation {
     const { lookups = 0, failedLookups = 0, timeouts = 0, schemas = 0 } = this.#validator?.counts ?? {};
     const prefix = 'moldau_broker_schema';
     yield counter(`${prefix}_valid_records_total`, 'Records in batches that passed the validation', this.#validRecords);
-    yield counter(`${prefix}_invalid_records_total`, 'Records that the validation refused', this.#invalidRecords);
+    yield counter(`${prefix}_invalid_records_total`, 'Records that the validation rejected', this.#invalidRecords);
     yield counter(
       `${prefix}_undecided_batches_total`,
       'Batches that must be sent again, because they could not be validated',
@@ -90,17 +90,17 @@ export class SchemaValidation {
     );
     yield counter(`${prefix}_timeouts_total`, 'Validations that exceeded schema.validation.timeout.ms', timeouts);
     yield counter(`${prefix}_lookups_total`, 'Schema ids that were looked up in the registry', lookups);
-    yield counter(`${prefix}_failed_lookups_total`, 'Lookups without a usable answer of the registry', failedLookups);
+    yield counter(`${prefix}_failed_lookups_total`, 'Lookups without a usable response of the registry', failedLookups);
     yield gauge(`${prefix}s_cached`, 'Schemas that the broker can use without the registry', schemas);
   }
 
   /** @throws MalformedBytesError */
-  async #batchRefusal(
+  async #batchRejection(
     validator: RecordValidator,
     bytes: Uint8Array,
     header: BatchHeader,
     of: ValidatingTopic,
-  ): Promise<ProduceRefusal | undefined> {
+  ): Promise<ProduceRejection | undefined> {
     const deadlineMs = this.#ports.clock.nowMs() + BATCH_MS_MAX;
     const errors: RecordError[] = [];
     let undecided: string | undefined;
@@ -124,7 +124,7 @@ export class SchemaValidation {
     if (first !== undefined) {
       this.#invalidRecords += errors.length;
       const count = `${undecided !== undefined || errors.length >= ERRORS_MAX ? 'at least ' : ''}${errors.length}`;
-      const message = `${count} of ${header.recordCount} records are refused; record ${first.index}: ${first.message}`;
+      const message = `${count} of ${header.recordCount} records are rejected; record ${first.index}: ${first.message}`;
       return { ...produceError('INVALID_RECORD', message), recordErrors: errors };
     }
     if (undecided === undefined) {

@@ -14,7 +14,7 @@ export function describeScramCredentials(
   access: Access,
   users: readonly string[],
 ): DescribedScramUser[] {
-  enforce(access.clusterRefusal('describeUsers'));
+  enforce(access.clusterRejection('describeUsers'));
   checkCount(users.length, USERS_MAX, 'users');
   const found = new Map<string, ScramCredentialInfo[]>();
   for (const { user, mechanism, iterations } of image.credentials.values()) {
@@ -25,13 +25,13 @@ export function describeScramCredentials(
   const twice = findDuplicates(users);
   const wanted = users.length === 0 ? [...found.keys()] : [...new Set(users)];
   return wanted.map((user) => {
-    const refused = (code: 'DUPLICATE_RESOURCE' | 'RESOURCE_NOT_FOUND', message: string): DescribedScramUser => {
+    const rejected = (code: 'DUPLICATE_RESOURCE' | 'RESOURCE_NOT_FOUND', message: string): DescribedScramUser => {
       return { user, outcome: { errorCode: errorNumber(code), message }, credentials: [] };
     };
     if (twice.has(user))
-      return refused('DUPLICATE_RESOURCE', 'The request contains this user twice. Name each user once.');
+      return rejected('DUPLICATE_RESOURCE', 'The request contains this user twice. Name each user once.');
     const credentials = found.get(user);
-    if (credentials === undefined) return refused('RESOURCE_NOT_FOUND', 'This user has no credentials.');
+    if (credentials === undefined) return rejected('RESOURCE_NOT_FOUND', 'This user has no credentials.');
     return { user, outcome: { errorCode: NO_ERROR, message: '' }, credentials };
   });
 }

@@ -33,10 +33,10 @@ export async function writeMarker(
     const { leader } = partition;
     if (!leader.hasMinIsr) return 'NOT_ENOUGH_REPLICAS';
     const outcome = partition.endTransaction(end, leader);
-    if (outcome.kind === 'refused') {
+    if (outcome.kind === 'rejected') {
       const { topic, partition: number } = partition;
       const fields = { topic, partition: number, ...end.producer, code: outcome.code, reason: outcome.message };
-      context.logger.info('marker of a transaction refused', fields);
+      context.logger.info('marker of a transaction rejected', fields);
       return outcome.code;
     }
     const { baseOffset, endOffset: requiredOffset } = outcome;

@@ -2,7 +2,7 @@ import type { ErrorCode, Offset } from '@moldau/base';
 import { joinTransaction } from '@moldau/coordinators';
 import type { BatchHeader } from '@moldau/records';
 import type { Partition } from '../partition/partition.ts';
-import { type ProduceRefusal, produceError } from './record-rules.ts';
+import { type ProduceRejection, produceError } from './record-rules.ts';
 import type { RequestContext } from './request-context.ts';
 import { WorkQueues } from './work-queues.ts';
 
@@ -31,25 +31,25 @@ export function startKey({ topicId, partition }: Partition, { producerId }: Batc
   return `${topicId}-${partition}-${producerId}`;
 }
 
-/** Asks the coordinator. Returns the value for {@link TransactionAsk.joinedAfter}, or why the batch is refused. */
+/** Asks the coordinator. Returns the value for {@link TransactionAsk.joinedAfter}, or why the batch is rejected. */
 export async function joinBatch(
   { transactionPartitions }: RequestContext,
   partition: Partition,
   { producerId, producerEpoch }: BatchHeader,
   { transactionalId, produceVersion = Number.POSITIVE_INFINITY }: TransactionAsk,
-): Promise<Offset | ProduceRefusal> {
+): Promise<Offset | ProduceRejection> {
   const transaction = { transactionalId, producerId, producerEpoch, verifyOnly: produceVersion < ADDING_VERSION };
   const joined = await joinTransaction(transactionPartitions, partition, transaction);
-  return joined.error === undefined ? joined.joinedAfter : joinRefusal(joined.error, produceVersion);
+  return joined.error === undefined ? joined.joinedAfter : joinRejection(joined.error, produceVersion);
 }
 
-/** A retriable refusal that every version of Kafka's producer handles without a look at the metadata. */
-export function tryAgain(reason: string): ProduceRefusal {
+/** A retriable rejection that every version of Kafka's producer handles without a look at the metadata. */
+export function tryAgain(reason: string): ProduceRejection {
   return produceError('NOT_ENOUGH_REPLICAS', `${reason}; nothing was appended, send the batch again`);
 }
 
 /** Translates an error of the coordinator to one that the producer expects. */
-function joinRefusal(error: ErrorCode, produceVersion: number): ProduceRefusal {
+function joinRejection(error: ErrorCode, produceVersion: number): ProduceRejection {
   switch (error) {
     case 'PRODUCER_FENCED':
     case 'INVALID_PRODUCER_EPOCH':

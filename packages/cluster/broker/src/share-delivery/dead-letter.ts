@@ -18,7 +18,7 @@ const CONTENT_MISSING = `${PREFIX}content.missing`;
 export const BATCH_BYTES_MAX: number = 1024 * 1024;
 /** The default of zlib. Every consumer reads gzip. */
 const GZIP_LEVEL = 6;
-/** A refusal may quote the record, and the letter that names it must be small. */
+/** A rejection may quote the record, and the letter that names it must be small. */
 const REASON_LENGTH_MAX = 300;
 
 /** The copy of a record that a share group has given up. */
@@ -52,7 +52,7 @@ export async function letterBatch(
     readonly producer: BatchProducer;
     readonly wallMs: number;
     readonly bytesMax: number;
-    /** Whether the topic refuses a record without a key. */
+    /** Whether the topic rejects a record without a key. */
     readonly needsKeys: boolean;
   },
 ): Promise<LetterBatch> {
@@ -74,14 +74,14 @@ export async function letterBatch(
 }
 
 /**
- * Returns what to send after the topic has refused these letters: the first half of them, or the only one without its
+ * Returns what to send after the topic has rejected these letters: the first half of them, or the only one without its
  * content. Undefined when nothing more can be left out.
  */
-export function reduceLetters(refused: readonly DeadLetter[], refusal: string): readonly DeadLetter[] | undefined {
-  if (refused.length > 1) return refused.slice(0, Math.ceil(refused.length / 2));
-  const letter = present(refused[0], 'a letter of a batch');
+export function reduceLetters(rejected: readonly DeadLetter[], rejection: string): readonly DeadLetter[] | undefined {
+  if (rejected.length > 1) return rejected.slice(0, Math.ceil(rejected.length / 2));
+  const letter = present(rejected[0], 'a letter of a batch');
   if (typeof letter.content !== 'object') return undefined;
-  return [{ ...letter, content: `the dead-letter topic refuses the record: ${refusal}` }];
+  return [{ ...letter, content: `the dead-letter topic rejects the record: ${rejection}` }];
 }
 
 /** Returns a key that no letter of another record has, so that compaction keeps this one. */

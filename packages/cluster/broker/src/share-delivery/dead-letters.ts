@@ -33,7 +33,7 @@ import type { DeadRecord } from './share-partition.ts';
 
 const WRITE_TIMEOUT_MS = 10_000;
 /** A leader that is cut off never answers. */
-const ANSWER_MS_MAX = WRITE_TIMEOUT_MS + 5000;
+const RESPONSE_MS_MAX = WRITE_TIMEOUT_MS + 5000;
 const RETRY_MS = { msMin: 100, msMax: 5000 };
 /** Time between two log lines about letters that wait. */
 const REPORT_EVERY_MS = 60_000;
@@ -167,10 +167,10 @@ export class DeadLetters {
     const configs = new Map([['errors.deadletterqueue.group.enable', 'true']]);
     const topics = [NewTopic.create({ name, partitions: -1, replicationFactor: -1, configs })];
     const request = CreateTopicsRequest.create({ topics });
-    const answer = await changeMetadata(controllers, ControllerService.createTopics, request);
+    const response = await changeMetadata(controllers, ControllerService.createTopics, request);
     const created = topicByName(requests.image(), name);
     if (created !== undefined) return created;
-    const why = answer.topics[0]?.outcome?.message ?? '';
+    const why = response.topics[0]?.outcome?.message ?? '';
     throw new RequestError('LEADER_NOT_AVAILABLE', `topic ${name} is not created yet. ${why}`);
   }
 
@@ -215,7 +215,7 @@ export class DeadLetters {
         else reject(error);
         stream.close();
       };
-      const timer = timers.after(ANSWER_MS_MAX, () => {
+      const timer = timers.after(RESPONSE_MS_MAX, () => {
         end(new RequestError('REQUEST_TIMED_OUT', 'the leader of the dead-letter topic does not answer'));
       });
       const stream = leader.open(ApiService.produce, {

@@ -36,8 +36,8 @@ import { isAborted, readBatch } from './share-readings.ts';
 const READ_BYTES_MAX = 1024 * 1024;
 /** A read has room for this many times the records that are wanted, because their sizes differ. */
 const READ_AHEAD = 2;
-/** Time that a member waits for the answer to an acknowledgement. The change is stored later if it can be. */
-const ANSWER_MS_MAX = 15_000;
+/** Time that a member waits for the response to an acknowledgement. The change is stored later if it can be. */
+const RESPONSE_MS_MAX = 15_000;
 /** Duration of the lease from the moment at which a write is sent. Short, because a failover waits for its end. */
 const LEASE_MS = 250;
 /** The same with room for a predecessor whose clock runs slow. */
@@ -74,7 +74,7 @@ export interface RecordsRequest {
   failed(error: { readonly code: ErrorCode; readonly message: string }): void;
 }
 
-interface WaitingAnswer {
+interface WaitingResponse {
   readonly change: number;
   readonly count: number;
   readonly deadlineMs: number;
@@ -102,7 +102,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
    * delay a request forever.
    */
   readonly #queue = new Map<RecordsRequest, number>();
-  #answers: WaitingAnswer[] = [];
+  #answers: WaitingResponse[] = [];
   #state: SharePartition | undefined;
   #stateEpoch = 0;
   #sequence = 0;
@@ -195,7 +195,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (this.#hasEnded) return Promise.resolve('NOT_LEADER_OR_FOLLOWER');
     // The locks of an earlier leader are not known here.
     if (this.#state === undefined) return Promise.resolve('INVALID_RECORD_STATE');
-    if (this.refusesRenewal(acknowledgements)) return Promise.resolve('INVALID_RECORD_STATE');
+    if (this.rejectsRenewal(acknowledgements)) return Promise.resolve('INVALID_RECORD_STATE');
     const now = this.#now();
     const result = this.#state.acknowledge(memberId, acknowledgements, now);
     if (result.error !== undefined) return Promise.resolve(result.error);
@@ -206,7 +206,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   }
 
   /** Whether one of the acknowledgements is a renewal, and the group allows none. */
-  refusesRenewal(acknowledgements: readonly Acknowledgement[]): boolean {
+  rejectsRenewal(acknowledgements: readonly Acknowledgement[]): boolean {
     return !this.config.allowsRenewals && acknowledgements.some(({ type }) => type === 'renew');
   }
 
@@ -513,17 +513,17 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   /** Resolves when the change is stored and no predecessor delivers, or with the error. `count`: acknowledged records. */
   #awaitStored(change: number, count: number): Promise<ErrorCode | undefined> {
     return new Promise((done) => {
-      this.#answers.push({ change, count, deadlineMs: this.#now().ms + ANSWER_MS_MAX, done });
+      this.#answers.push({ change, count, deadlineMs: this.#now().ms + RESPONSE_MS_MAX, done });
     });
   }
 
   #answer(): void {
     if (this.#now().ms < this.#predecessorEndMs) return;
     while (this.#answers[0] !== undefined && this.#state?.isStored(this.#answers[0].change)) {
-      const answer = this.#answers.shift();
-      if (answer === undefined) return;
-      this.#context.counters.acknowledgements += answer.count;
-      answer.done(this.partition.servesAsLeader() ? undefined : 'NOT_LEADER_OR_FOLLOWER');
+      const response = this.#answers.shift();
+      if (response === undefined) return;
+      this.#context.counters.acknowledgements += response.count;
+      response.done(this.partition.servesAsLeader() ? undefined : 'NOT_LEADER_OR_FOLLOWER');
     }
   }
 

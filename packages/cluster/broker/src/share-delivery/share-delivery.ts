@@ -24,11 +24,11 @@ import { shareSamples } from './share-metrics.ts';
 import { ShareSessions } from './share-sessions.ts';
 
 /** Why records of a partition cannot be delivered here. */
-export type ShareRefusal = Denial;
+export type ShareRejection = Denial;
 
 /** Decides whether a member may take or acknowledge records. It is asked again before each delivery. */
 export function shareDenial(access: Access, { groupId, topicId }: SharePartitionKey): Denial | undefined {
-  return access.refusal('joinGroup', groupId) ?? access.topicIdRefusal('consume', topicId);
+  return access.rejection('joinGroup', groupId) ?? access.topicIdRejection('consume', topicId);
 }
 
 /** Delivers records of the partitions that this broker leads to the members of share groups. */
@@ -63,7 +63,7 @@ export class ShareDelivery {
   }
 
   /** Returns the share partition for a member that wants records or acknowledges some. */
-  lead(key: SharePartitionKey, memberId: string, access: Access): LedSharePartition | ShareRefusal {
+  lead(key: SharePartitionKey, memberId: string, access: Access): LedSharePartition | ShareRejection {
     const denial = shareDenial(access, key);
     if (denial !== undefined) return denial;
     if (!this.isEnabled) {

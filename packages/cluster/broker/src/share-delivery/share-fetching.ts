@@ -2,7 +2,7 @@ import type { ErrorCode, Timer, Timers } from '@moldau/base';
 import type { Access } from '../authorization/access.ts';
 import type { Turn, TurnTask } from '../turn.ts';
 import type { DeliveredRecords, LedSharePartition, RecordsRequest, RecordsWanted } from './led-share-partition.ts';
-import { type ShareRefusal, shareDenial } from './share-delivery.ts';
+import { type ShareRejection, shareDenial } from './share-delivery.ts';
 import type { SharedPartition } from './share-sessions.ts';
 
 // One ShareFetch request. It asks all its partitions at once and is answered at the end of the turn in which the first
@@ -31,7 +31,7 @@ export class SharedFetch implements RecordsRequest {
   records: DeliveredRecords | undefined;
   readonly #owner: ShareFetching;
 
-  constructor(owner: ShareFetching, memberId: string, of: SharedPartition, led: LedSharePartition | ShareRefusal) {
+  constructor(owner: ShareFetching, memberId: string, of: SharedPartition, led: LedSharePartition | ShareRejection) {
     this.#owner = owner;
     this.memberId = memberId;
     this.of = of;
@@ -55,8 +55,8 @@ export class SharedFetch implements RecordsRequest {
     this.#owner.endHeadStart();
   }
 
-  failed(refused: { readonly code: ErrorCode; readonly message: string }): void {
-    this.refused = refused;
+  failed(rejected: { readonly code: ErrorCode; readonly message: string }): void {
+    this.refused = rejected;
     this.#owner.changed();
   }
 }
@@ -79,7 +79,7 @@ export class ShareFetching implements TurnTask {
   constructor(
     ports: { readonly timers: Timers; readonly turn: Turn },
     { memberId, access }: { readonly memberId: string; readonly access: Access },
-    partitions: readonly { readonly of: SharedPartition; readonly led: LedSharePartition | ShareRefusal }[],
+    partitions: readonly { readonly of: SharedPartition; readonly led: LedSharePartition | ShareRejection }[],
     bounds: ShareFetchBounds,
   ) {
     this.#ports = ports;

@@ -13,7 +13,7 @@ import { RecordRuns, type Run } from './record-runs.ts';
 // such records need no stored state.
 //
 // This object never goes back: a change counts at once, and the leader stores it as often as necessary. The member gets
-// its answer when the change is stored. A failover before that delivers the record again.
+// its response when the change is stored. A failover before that delivers the record again.
 
 /**
  * Maximum number of runs. Above it no record behind the end offset is read. It bounds the records that wait for their
@@ -100,7 +100,7 @@ const UNREAD: RecordState = { kind: 'unread', deliveryCount: 0, dueMs: 0, member
 export class SharePartition {
   rules: ShareRules;
   readonly #runs: RecordRuns<RecordState>;
-  /** Records below it were deleted from the log. They are not delivered, and no acknowledgement of them is refused. */
+  /** Records below it were deleted from the log. They are not delivered, and no acknowledgement of them is rejected. */
   #logStart: Offset = 0;
   #change = 0;
   #storedChange = 0;

@@ -37,7 +37,7 @@ export interface ShareSessionRequest {
 }
 
 export type OpenedShareSession =
-  | { readonly kind: 'refused'; readonly code: ErrorCode }
+  | { readonly kind: 'rejected'; readonly code: ErrorCode }
   /** `last`: the request ends the session. The caller must call {@link ShareSessions.end} after its acknowledgements. */
   | { readonly kind: 'open' | 'last'; readonly session: ShareSession };
 
@@ -81,11 +81,11 @@ export class ShareSessions {
     memberId,
     epoch,
   }: Pick<ShareSessionRequest, 'groupId' | 'memberId' | 'epoch'>): OpenedShareSession {
-    if (epoch === FIRST_EPOCH) return { kind: 'refused', code: 'INVALID_SHARE_SESSION_EPOCH' };
+    if (epoch === FIRST_EPOCH) return { kind: 'rejected', code: 'INVALID_SHARE_SESSION_EPOCH' };
     const session = this.#sessions.get(sessionKey(groupId, memberId));
-    if (session === undefined) return { kind: 'refused', code: 'SHARE_SESSION_NOT_FOUND' };
+    if (session === undefined) return { kind: 'rejected', code: 'SHARE_SESSION_NOT_FOUND' };
     if (epoch === LAST_EPOCH) return { kind: 'last', session };
-    if (epoch !== session.epoch) return { kind: 'refused', code: 'INVALID_SHARE_SESSION_EPOCH' };
+    if (epoch !== session.epoch) return { kind: 'rejected', code: 'INVALID_SHARE_SESSION_EPOCH' };
     session.epoch = epoch === EPOCH_MAX ? 1 : epoch + 1;
     return { kind: 'open', session };
   }
@@ -104,7 +104,7 @@ export class ShareSessions {
     const before = this.#sessions.get(key);
     // The member has started again: it does not know the records that it had.
     if (before !== undefined) this.end(before);
-    if (this.#sessions.size >= this.#sessionsMax) return { kind: 'refused', code: 'SHARE_SESSION_LIMIT_REACHED' };
+    if (this.#sessions.size >= this.#sessionsMax) return { kind: 'rejected', code: 'SHARE_SESSION_LIMIT_REACHED' };
     const partitions = new Map(added.slice(0, PARTITIONS_MAX).map((each) => [partitionKey(each), each]));
     const session: ShareSession = { groupId, memberId, epoch: 1, partitions, forget: () => undefined };
     session.forget = whenDisconnected(() => this.end(session));

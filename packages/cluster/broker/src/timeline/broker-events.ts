@@ -4,7 +4,7 @@ import type { IsrChange } from '../partition/partition-leader.ts';
 import type { ReachedLimit } from '../quotas/client-limit.ts';
 import type { WaitingReplicas } from '../replication/replication-quotas.ts';
 
-/** Throttles are counted for this time before they reach the time line, and so the other nodes. */
+/** Throttles are counted for this time before they reach the timeline, and so the other nodes. */
 const THROTTLES_COLLECTED_MS = 5_000;
 /** Limits that are told apart in that time. Further ones share one event. */
 const THROTTLES_MAX = 100;

@@ -22,7 +22,7 @@ interface TimelineParts {
   readonly store: KeyValueStore | undefined;
 }
 
-/** A broker's part in the time line: it records its own decisions, keeps a copy of all events, and answers clients. */
+/** A broker's part in the timeline: it records its own decisions, keeps a copy of all events, and answers clients. */
 export class BrokerTimeline {
   readonly events: BrokerEvents;
   readonly keeper: TimelineKeeper | undefined;

@@ -1,5 +1,5 @@
 /**
- * Finds what is wrong now in the metadata. The active controller knows since when, and the time line knows why. Where
+ * Finds what is wrong now in the metadata. The active controller knows since when, and the timeline knows why. Where
  * the controller does not know, the time of the event that caused the problem takes its place.
  */
 import { getOrCreate, type NodeId, type PartitionId } from '@moldau/base';
@@ -190,7 +190,7 @@ function summaryOf(kind: PartitionProblem, missing: readonly NodeId[]): string {
   const absent = `${brokersText(missing)} ${missing.length === 1 ? 'is' : 'are'} not in the ISR`;
   if (kind === 'offline') return `there is no leader: ${absent}`;
   if (kind === 'under-replicated') return absent;
-  return `writes with acks=all are refused: ${missing.length === 0 ? 'the replicas are in too few zones' : absent}`;
+  return `writes with acks=all are rejected: ${missing.length === 0 ? 'the replicas are in too few zones' : absent}`;
 }
 
 function sinceOf(knownMs: number | undefined, event: ClusterEvent | undefined): Since {

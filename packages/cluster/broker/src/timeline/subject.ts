@@ -20,8 +20,8 @@ export class Subject {
     const { topic, partition, groupId } = filter;
     if (partition !== undefined && topic === undefined)
       throw new RequestError('INVALID_REQUEST', 'the filter has a partition but no topic: name the topic too');
-    if (topic !== undefined) enforce(access.refusal('describeTopic', topic));
-    if (groupId !== undefined) enforce(access.refusal('describeGroup', groupId));
+    if (topic !== undefined) enforce(access.rejection('describeTopic', topic));
+    if (groupId !== undefined) enforce(access.rejection('describeGroup', groupId));
     const count = topicByName(image, OFFSETS_TOPIC)?.partitions.length;
     this.filter = filter;
     this.access = access;

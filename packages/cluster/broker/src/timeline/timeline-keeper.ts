@@ -1,5 +1,5 @@
 /**
- * Keeps a broker's copy of the time line whole, so that no event depends on the node that recorded it. Three loops:
+ * Keeps a broker's copy of the timeline whole, so that no event depends on the node that recorded it. Three loops:
  *
  *   read    waits at the active controller for the events of all other nodes
  *   write   sends the active controller the events that it has not sent itself: all of them after an election
@@ -110,7 +110,7 @@ export class TimelineKeeper {
 
   async #write(channel: RpcChannel, timeoutMs: number): Promise<void> {
     const to = this.#controllerRun;
-    // Until the controller has named its run, it is unknown which events it has. Its first answer counts as a change.
+    // Until the controller has named its run, it is unknown which events it has. Its first response counts as a change.
     if (to === '') return;
     const { copies, next, hasMore } = this.#timeline.read(this.#written, (source) => source !== to);
     const isEmpty = copies?.events.length === 0;
@@ -147,7 +147,7 @@ export class TimelineKeeper {
       return GATHER_MS;
     } catch (error) {
       if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
-      this.#logger.debug('time line could not be exchanged with the active controller', { err: error });
+      this.#logger.debug('timeline could not be exchanged with the active controller', { err: error });
       return error.code === 'unimplemented' ? OLD_VERSION_RETRY_MS : RETRY_MS;
     }
   }

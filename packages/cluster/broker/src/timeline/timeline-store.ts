@@ -1,5 +1,5 @@
 /**
- * A broker's copy of the time line on disk, beside its applied metadata. Nothing is synced, and an entry that is lost or
+ * A broker's copy of the timeline on disk, beside its applied metadata. Nothing is synced, and an entry that is lost or
  * damaged comes back from the other nodes. Older versions neither read nor delete these keys.
  *
  *     ~timeline/dropped     EventCopies without events
@@ -35,7 +35,7 @@ export class TimelineStore {
       await this.#load();
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
-      this.#logger.warn('time line could not be read; it is fetched from the other nodes', { err: error });
+      this.#logger.warn('timeline could not be read; it is fetched from the other nodes', { err: error });
     }
   }
 
@@ -46,7 +46,7 @@ export class TimelineStore {
         this.#timeline.merge(EventCopies.decode(value), SOURCE);
       } catch (error) {
         if (!(error instanceof MalformedBytesError)) throw error;
-        this.#logger.warn('damaged entry of the time line is dropped', { key, err: error });
+        this.#logger.warn('damaged entry of the timeline is dropped', { key, err: error });
       }
     }
   }
@@ -80,7 +80,7 @@ export class TimelineStore {
       this.#hasFailed = false;
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
-      if (!this.#hasFailed) this.#logger.warn('time line could not be saved', { err: error });
+      if (!this.#hasFailed) this.#logger.warn('timeline could not be saved', { err: error });
       this.#hasFailed = true;
     }
     return !this.#hasFailed;

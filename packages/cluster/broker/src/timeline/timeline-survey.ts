@@ -10,9 +10,9 @@ import {
 } from '@moldau/proto';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 
-/** Time for which a silent node delays an answer. */
+/** Time for which a silent node delays a response. */
 const CALL_TIMEOUT_MS = 1_000;
-/** Calls to one node in one survey. They cover more than a time line can hold. */
+/** Calls to one node in one survey. They cover more than a timeline can hold. */
 const CALLS_MAX = 100;
 
 type SurveyPorts = Pick<Ports, 'rpc' | 'clock' | 'logger' | 'stopProcess'>;
@@ -23,7 +23,7 @@ export interface Silence extends SilentNode {
   readonly isOld: boolean;
 }
 
-/** Asks the other nodes when a client wants an answer, so that it has the latest events also without a quorum. */
+/** Asks the other nodes when a client wants a response, so that it has the latest events also without a quorum. */
 export class TimelineSurvey {
   readonly #nodeId: NodeId;
   readonly #timeline: Timeline;
@@ -32,7 +32,7 @@ export class TimelineSurvey {
   readonly #channels: BrokerChannels;
   /** By broker; -1 for the active controller. */
   readonly #cursors = new Map<NodeId, EventCursor | undefined>();
-  /** By broker, from its answer in the latest survey. */
+  /** By broker, from its response in the latest survey. */
   readonly #problems = new Map<NodeId, readonly ClusterProblem[]>();
   #running: Promise<readonly Silence[]> | undefined;
   #isClosed = false;

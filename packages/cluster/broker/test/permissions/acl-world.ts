@@ -228,7 +228,7 @@ export class AclWorld {
       onReady: () => undefined,
       onClose: () => {
         this.#kafka = undefined;
-        for (const answer of this.#answers.splice(0)) answer(undefined);
+        for (const respond of this.#answers.splice(0)) respond(undefined);
       },
     });
   }

@@ -56,7 +56,7 @@ describe.each(['gRPC', 'Kafka'] as const)('client over %s', (protocol) => {
       ['a worker of a foreign group', work, [reads], GROUP_DENIED],
     );
 
-  test.each(cases)('%s is refused once, without a retry', async (_, act, acls, code) => {
+  test.each(cases)('%s is rejected once, without a retry', async (_, act, acls, code) => {
     const { world } = await opened();
     await world.setAcls(acls);
     const startMs = world.scheduler.nowMs;
@@ -215,7 +215,7 @@ test('regular expressions: a member is assigned only topics that it may describe
   let memberEpoch = 0;
   let topicPartitions: readonly { topicId: string; partitions: readonly number[] }[] = [];
   const assigned = async (): Promise<Set<string>> => {
-    const answer = await world.ask(kafka.consumerGroupHeartbeat, 1, {
+    const response = await world.ask(kafka.consumerGroupHeartbeat, 1, {
       groupId: 'g',
       memberId: 'm',
       memberEpoch,
@@ -224,8 +224,8 @@ test('regular expressions: a member is assigned only topics that it may describe
       subscribedTopicRegex: '.*',
       topicPartitions,
     });
-    ({ memberEpoch } = answer);
-    topicPartitions = answer.assignment?.topicPartitions ?? [];
+    ({ memberEpoch } = response);
+    topicPartitions = response.assignment?.topicPartitions ?? [];
     return new Set(topicPartitions.map((each) => each.topicId));
   };
   await world.setAcls(rights);

@@ -55,12 +55,12 @@ test('consumer groups: a classic member with an id that no record can hold is un
 test.for([
   { key: { topicId: 'orders' }, code: 'UNKNOWN_TOPIC_ID' },
   { key: { groupId: 'g'.repeat(32_768) }, code: 'INVALID_GROUP_ID' },
-])('share states: a key that no record can hold is refused with $code', async ({ key, code }) => {
+])('share states: a key that no record can hold is rejected with $code', async ({ key, code }) => {
   const { errorCode } = await world.call(ShareCoordinationService.openShareState, { groupId: 'g', topicId, ...key });
   expect(errorCodeFromNumber(errorCode)).toBe(code);
 });
 
-test('share states: a sequence that cannot grow is refused', async () => {
+test('share states: a sequence that cannot grow is rejected', async () => {
   const key = { groupId: 'counted', topicId };
   const { stateEpoch } = await world.call(ShareCoordinationService.openShareState, key);
   const sequence = Number.MAX_SAFE_INTEGER;
@@ -111,17 +111,17 @@ describe('a request that names one thing very often', () => {
           includeDocumentation: true,
         }),
     }),
-  )('%s gets no answer that could fill the memory', async ([, ask]) => {
+  )('%s gets no response that could fill the memory', async ([, ask]) => {
     await expect(ask()).rejects.toThrow('the connection closed');
     await world.run(1);
   });
 
-  test('gRPC calls are refused, but a few repeats are answered', async () => {
+  test('gRPC calls are rejected, but a few repeats are answered', async () => {
     const resource = { resourceType: 'topic', resourceName: 'orders' } as const;
-    const refusal = { code: 'INVALID_REQUEST' };
-    await expect(world.call(ApiService.metadata, { topics: often('orders') })).rejects.toMatchObject(refusal);
+    const rejection = { code: 'INVALID_REQUEST' };
+    await expect(world.call(ApiService.metadata, { topics: often('orders') })).rejects.toMatchObject(rejection);
     await expect(world.call(ApiService.describeConfigs, { resources: often(resource, 5_000) })).rejects.toMatchObject(
-      refusal,
+      rejection,
     );
     expect((await world.call(ApiService.metadata, { topics: often('orders', 100) })).topics).toHaveLength(100);
   });

@@ -63,7 +63,7 @@ describe.each([
         })),
       ]);
       const before = world.metadataOffset;
-      const denied = await answer(probe, scene);
+      const denied = await respond(probe, scene);
       const code = `${first.resourceType.replace('-', '_').toUpperCase()}_AUTHORIZATION_FAILED`;
       expect(codesIn(denied)).toEqual(isFilter ? [] : [code]);
       if (isFilter) expect(denied).not.toContain(nameOf(first, scene));
@@ -73,20 +73,20 @@ describe.each([
     for (const rights of [least, ...choices]) {
       const fresh = await prepare(probe);
       await world.setAcls(rights.map((each) => allow(each.operation, each.resourceType, nameOf(each, fresh))));
-      const served = await answer(probe, fresh);
+      const served = await respond(probe, fresh);
       expect(codesIn(served), served).toEqual([probe[2]?.gets ?? []].flat());
       for (const { first, isFilter } of needs) if (isFilter) expect(served).toContain(nameOf(first, fresh));
     }
   });
 });
 
-/** Without any right, names that exist get the same answer as others, and an id does not reveal its name. */
+/** Without any right, names that exist get the same response as others, and an id does not reveal its name. */
 async function expectNothingTold(probe: Probe, scene: Scene): Promise<void> {
   await world.setAcls([]);
   const absent = (text: string): string => text.replaceAll('-real', '-none');
   const { topic, groupId, transactionalId } = scene;
   const other = { ...scene, topic: absent(topic), groupId: absent(groupId), transactionalId: absent(transactionalId) };
-  expect(await answer(probe, other)).toBe(absent(await answer(probe, scene)));
+  expect(await respond(probe, other)).toBe(absent(await respond(probe, scene)));
 }
 
 async function prepare([row, , { after, isNew = false } = {}]: Probe): Promise<Scene> {
@@ -104,7 +104,7 @@ async function prepare([row, , { after, isNew = false } = {}]: Probe): Promise<S
 }
 
 /** Returns the response as JSON. */
-async function answer([, send]: Probe, scene: Scene): Promise<string> {
+async function respond([, send]: Probe, scene: Scene): Promise<string> {
   try {
     return JSON.stringify(await send(scene));
   } catch (error) {

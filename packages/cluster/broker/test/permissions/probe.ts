@@ -22,7 +22,7 @@ export type Probe = readonly [
     readonly after?: (scene: Scene) => Promise<unknown>;
     /** The request creates its topic. */
     readonly isNew?: boolean;
-    /** The answer when it is allowed, if that is no success. */
+    /** The response when it is allowed, if that is no success. */
     readonly gets?: ErrorCode;
   },
 ];

@@ -3,11 +3,11 @@ import { concatBytes, type ErrorCode, errorCodeFromNumber, pureChecksum, utf8Enc
 import type { produce, ResponseOf } from '@moldau/kafka-protocol';
 import { atOnce, type Codec, compressLz4, compressSnappy, xxhash32 } from '@moldau/records';
 
-// Broken and odd batches, with the answers of Apache Kafka 4.4. test-e2e/interop/batches.process.test.ts asks Kafka
+// Broken and odd batches, with the responses of Apache Kafka 4.4. test-e2e/interop/batches.process.test.ts asks Kafka
 // again. Unless a case says otherwise, a batch has three records with the values v0, v1 and v2.
 
 /** The error code, followed by the indexes of the record errors. */
-type Answer = 'accepted' | ErrorCode | `${ErrorCode} ${string}`;
+type Response = 'accepted' | ErrorCode | `${ErrorCode} ${string}`;
 
 export const CORPUS_TOPICS = {
   plain: {},
@@ -18,8 +18,8 @@ export const CORPUS_TOPICS = {
 export interface CorpusCase {
   readonly name: string;
   readonly topic: keyof typeof CORPUS_TOPICS;
-  readonly kafka: Answer;
-  readonly moldau: Answer;
+  readonly kafka: Response;
+  readonly moldau: Response;
   readonly batch: (nowMs: number) => Uint8Array;
 }
 
@@ -38,8 +38,8 @@ interface RecordParts {
 
 interface Oddity {
   readonly topic?: CorpusCase['topic'];
-  /** The answer of Moldau, if it is not Kafka's. */
-  readonly moldau?: Answer;
+  /** The response of Moldau, if it is not Kafka's. */
+  readonly moldau?: Response;
   readonly records?: readonly RecordParts[];
   readonly plain?: (records: Uint8Array) => Uint8Array;
   readonly packed?: (records: Uint8Array) => Uint8Array;
@@ -52,7 +52,7 @@ const CODECS = [undefined, 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 const DAY_MS = 86_400_000;
 const MIB = 1024 * 1024;
 const NULL = varint(-1);
-/** Kafka's answer when an exception is none of its own. */
+/** Kafka's response when an exception is none of its own. */
 const CRASH = 'UNKNOWN_SERVER_ERROR';
 
 const second = (parts: RecordParts): Oddity => ({ records: [{}, parts, {}] });
@@ -72,8 +72,8 @@ const produced = (id: bigint, epoch: number, sequence: number): Oddity => ({
   },
 });
 
-/** With each codec. Kafka's answer is one for all, or one for uncompressed batches and one for the others. */
-const OF_RECORDS: readonly (readonly [string, Answer | readonly [Answer, Answer], Oddity])[] = [
+/** With each codec. Kafka's response is one for all, or one for uncompressed batches and one for the others. */
+const OF_RECORDS: readonly (readonly [string, Response | readonly [Response, Response], Oddity])[] = [
   ['a usual batch', 'accepted', {}],
   [
     'a null key and headers',
@@ -139,7 +139,7 @@ const OF_RECORDS: readonly (readonly [string, Answer | readonly [Answer, Answer]
 ];
 
 /** Uncompressed. */
-const OF_HEADERS: readonly (readonly [string, Answer, Oddity])[] = [
+const OF_HEADERS: readonly (readonly [string, Response, Oddity])[] = [
   ['a count of 0', 'INVALID_RECORD', { ...counted(0, 0), plain: () => new Uint8Array(0) }],
   ['a negative count', 'INVALID_RECORD', counted(-1, 2)],
   ['a count above the offsets', 'INVALID_RECORD', counted(3, 1)],
@@ -191,7 +191,7 @@ const padded = (codec: Codec) => (records: Uint8Array) => join(pack(codec, recor
 const SKIPPABLE = [0x50, 0x2a, 0x4d, 0x18, 1, 0, 0, 0, 9];
 const zeros = (bytes: number): Oddity => second({ key: join(varint(bytes), new Uint8Array(bytes)) });
 
-const OF_CODECS: readonly (readonly [Codec, string, Answer, Oddity])[] = [
+const OF_CODECS: readonly (readonly [Codec, string, Response, Oddity])[] = [
   ...(['gzip', 'snappy', 'lz4', 'zstd'] as const).flatMap((codec) => [
     [codec, 'records that are not compressed', CRASH, unreadable((records) => records)] as const,
     [codec, 'a stream that is cut', CRASH, unreadable((records) => pack(codec, records).subarray(0, -6))] as const,
@@ -249,23 +249,23 @@ const OF_CODECS: readonly (readonly [Codec, string, Answer, Oddity])[] = [
 ];
 
 export const CORPUS: readonly CorpusCase[] = [
-  ...OF_RECORDS.flatMap(([name, answers, oddity]) =>
+  ...OF_RECORDS.flatMap(([name, responses, oddity]) =>
     CODECS.map((codec) =>
-      caseOf(codec, name, typeof answers === 'string' ? answers : answers[codec === undefined ? 0 : 1], oddity),
+      caseOf(codec, name, typeof responses === 'string' ? responses : responses[codec === undefined ? 0 : 1], oddity),
     ),
   ),
   ...OF_HEADERS.map((row) => caseOf(undefined, ...row)),
   ...OF_CODECS.map((row) => caseOf(...row)),
 ];
 
-/** Returns the answer for the only partition of a request. */
-export function answerOf({ responses }: ResponseOf<typeof produce>): string {
+/** Returns the response for the only partition of a request. */
+export function responseOf({ responses }: ResponseOf<typeof produce>): string {
   const { errorCode = -1, recordErrors = [] } = responses[0]?.partitionResponses[0] ?? {};
   if (errorCode === 0) return 'accepted';
   return `${errorCodeFromNumber(errorCode)} ${recordErrors.map(({ batchIndex }) => batchIndex)}`.trim();
 }
 
-function caseOf(codec: Codec | undefined, name: string, kafka: Answer, oddity: Oddity): CorpusCase {
+function caseOf(codec: Codec | undefined, name: string, kafka: Response, oddity: Oddity): CorpusCase {
   const { topic = 'plain', moldau = kafka } = oddity;
   return { name: `${codec ?? 'none'}: ${name}`, topic, kafka, moldau, batch: (nowMs) => batchOf(codec, oddity, nowMs) };
 }

@@ -2,8 +2,8 @@ import { utf8Encode } from '@moldau/base';
 import {
   type GroupCoordinator,
   type GroupSettings,
-  type JoinAnswer,
   type JoinGroup,
+  type JoinResponse,
   partitionForKey,
 } from '@moldau/coordinators';
 import { BrokerWorld } from './broker-world.ts';
@@ -63,7 +63,7 @@ export class GroupWorld extends BrokerWorld {
     return this.broker(await this.coordinatorId(groupId)).groups;
   }
 
-  join(groups: GroupCoordinator, groupId: string, more: Partial<JoinGroup> = {}): Promise<JoinAnswer> {
+  join(groups: GroupCoordinator, groupId: string, more: Partial<JoinGroup> = {}): Promise<JoinResponse> {
     return groups.join(groupId, {
       memberId: '',
       instanceId: null,
@@ -80,14 +80,14 @@ export class GroupWorld extends BrokerWorld {
   }
 
   /** Lets one member join and assigns it its own id as bytes. */
-  async stable(groups: GroupCoordinator, groupId: string): Promise<JoinAnswer> {
-    const answer = await this.settle(this.join(groups, groupId));
-    const assignments = new Map([[answer.memberId, utf8Encode(answer.memberId)]]);
-    const { memberId, generation } = answer;
+  async stable(groups: GroupCoordinator, groupId: string): Promise<JoinResponse> {
+    const response = await this.settle(this.join(groups, groupId));
+    const assignments = new Map([[response.memberId, utf8Encode(response.memberId)]]);
+    const { memberId, generation } = response;
     const said = { memberId, generation, instanceId: null, protocolType: null, protocol: null };
     const synced = await this.settle(groups.sync(groupId, { ...said, assignments }));
     if (synced.error !== undefined) throw new Error(synced.error);
-    return answer;
+    return response;
   }
 
   /** Commits an offset of `t`. Returns the error. */

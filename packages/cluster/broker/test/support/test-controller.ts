@@ -41,7 +41,7 @@ export class TestController {
   /** Delay of the metadata, in addition to that of heartbeat responses. */
   feedDelayMs = 0;
   /** If set, the controller ends metadata streams with this message. */
-  feedRefusal: string | undefined;
+  feedRejection: string | undefined;
   readonly #ports: Ports;
   readonly #interceptors = new Map<string, Interceptor<unknown, unknown>>();
   #running: { readonly controller: QuorumController; readonly quorum: InstantQuorum } | undefined;
@@ -210,7 +210,7 @@ export class TestController {
     };
   }
 
-  /** Returns the controller's feed with {@link feedDelayMs} and {@link feedRefusal}. */
+  /** Returns the controller's feed with {@link feedDelayMs} and {@link feedRejection}. */
   #feed(stream: RpcStream<FollowMetadataResponse>): RpcStreamEvents<FollowMetadataRequest> {
     const feed = this.#controller.follow({
       send: (message) => {
@@ -225,8 +225,8 @@ export class TestController {
     });
     return {
       onMessage: (request, memory) => {
-        if (this.feedRefusal === undefined) feed.onMessage(request, memory);
-        else stream.close({ code: 'failed', message: this.feedRefusal });
+        if (this.feedRejection === undefined) feed.onMessage(request, memory);
+        else stream.close({ code: 'failed', message: this.feedRejection });
       },
       onReady: () => feed.onReady(),
       onClose: (reason) => feed.onClose(reason),

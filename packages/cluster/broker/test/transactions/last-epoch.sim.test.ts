@@ -44,8 +44,8 @@ async function open(seed: string): Promise<StoredWorld> {
 }
 
 describe('last producer epoch', () => {
-  test('every request with the epoch of the last fence is refused', async () => {
-    const world = await open('refused');
+  test('every request with the epoch of the last fence is rejected', async () => {
+    const world = await open('rejected');
     const last = await world.store({ producerEpoch: 32_766 });
     expect(await world.send(last, 'late')).toBe(0);
     await world.run(TIMEOUT_MS + 1000);

@@ -12,7 +12,7 @@ class Leaders {
   readonly world: BrokerWorld;
   readonly requests: [NodeId, WriteTransactionMarkersRequest][] = [];
   /** Returns the error code of a marker. */
-  answer: (brokerId: NodeId, partition: number) => number = () => 0;
+  respond: (brokerId: NodeId, partition: number) => number = () => 0;
   readonly sender: MarkerSender;
   readonly #leaders = new Map<string, number[]>([['t', [1, 2, 1]]]);
   readonly #fenced = new Set<NodeId>();
@@ -49,7 +49,7 @@ class Leaders {
     const handler = unaryHandler(CoordinationService.writeTransactionMarkers, (request) => {
       this.requests.push([brokerId, request]);
       const results = request.markers.map(({ partitions }) => {
-        return { errorCodes: partitions.map(({ partition }) => this.answer(brokerId, partition)) };
+        return { errorCodes: partitions.map(({ partition }) => this.respond(brokerId, partition)) };
       });
       return Promise.resolve({ results });
     });
@@ -105,7 +105,7 @@ test('markers: one request per broker has the markers of all transactions that e
 test('markers: a marker follows its partition to the next leader', async () => {
   const leaders = new Leaders('moves');
   await leaders.open();
-  leaders.answer = (brokerId) => (brokerId === 1 ? NOT_LEADER : 0);
+  leaders.respond = (brokerId) => (brokerId === 1 ? NOT_LEADER : 0);
   let isWritten = false;
   leaders.sender.send(endOf(7, [0]), { hasEnded: false }, () => {
     isWritten = true;
@@ -127,7 +127,7 @@ test('markers: a deleted topic needs none, and a replaced coordinator sends none
   const leaders = new Leaders('gone');
   await leaders.open();
   const written: string[] = [];
-  leaders.answer = () => NOT_LEADER;
+  leaders.respond = () => NOT_LEADER;
   leaders.sender.send(endOf(7, [0], 'gone'), { hasEnded: false }, () => written.push('gone'));
   leaders.sender.send(endOf(8, [0]), { hasEnded: false }, () => written.push('deleted later'));
   const coordinator = { hasEnded: false };
@@ -145,7 +145,7 @@ test('markers: a partition that has a newer epoch of the producer counts as writ
   const leaders = new Leaders('lost');
   await leaders.open();
   const INVALID_PRODUCER_EPOCH = 47;
-  leaders.answer = (_, partition) => (partition === 0 ? INVALID_PRODUCER_EPOCH : 0);
+  leaders.respond = (_, partition) => (partition === 0 ? INVALID_PRODUCER_EPOCH : 0);
   let isWritten = false;
   leaders.sender.send(endOf(7, [0, 2]), { hasEnded: false }, () => {
     isWritten = true;

@@ -55,8 +55,9 @@ class Run {
   ): Promise<Response> {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       const address = await this.#coordinator();
-      const answer = address && (await this.#call(address, method, request));
-      if (answer && !(answer.errorCode !== 0 && isRetriable(errorCodeFromNumber(answer.errorCode)))) return answer;
+      const response = address && (await this.#call(address, method, request));
+      if (response && !(response.errorCode !== 0 && isRetriable(errorCodeFromNumber(response.errorCode))))
+        return response;
       await this.world.run(20);
     }
     throw new Error(`no coordinator answers ${method.path}`);

@@ -63,19 +63,19 @@ test('FindCoordinator: below level 6 a transactional id has no coordinator, and 
     errorCode: errorNumber('INVALID_REQUEST'),
     errorMessage: expect.stringContaining('6'),
   });
-  expect(world.ring.events().some(({ event }) => event.startsWith('transactions are refused'))).toBe(true);
+  expect(world.ring.events().some(({ event }) => event.startsWith('transactions are rejected'))).toBe(true);
 });
 
 test('InitProducerId: every version starts a producer, and from version 3 on it may continue', async () => {
   const [, client] = await open('initialize');
   for (let version = 0; version <= 5; version++) {
-    const answer = await client.ask(initProducerId, version, { transactionalId: 'x', ...TIMEOUT });
-    expect(answer).toMatchObject({ errorCode: 0, producerEpoch: version });
+    const response = await client.ask(initProducerId, version, { transactionalId: 'x', ...TIMEOUT });
+    expect(response).toMatchObject({ errorCode: 0, producerEpoch: version });
   }
   const { producerId } = await client.ask(initProducerId, 3, { transactionalId: 'x', ...TIMEOUT });
   const again = { transactionalId: 'x', ...TIMEOUT, producerId, producerEpoch: 6 };
   expect(await client.ask(initProducerId, 5, again)).toMatchObject({ errorCode: 0, producerId, producerEpoch: 7 });
-  // The answer was lost, and the producer repeats the request.
+  // The response was lost, and the producer repeats the request.
   expect(await client.ask(initProducerId, 5, again)).toMatchObject({ errorCode: 0, producerId, producerEpoch: 7 });
   const old = { ...again, producerEpoch: 5 };
   const errorOf = async (version: number): Promise<number> =>
@@ -91,10 +91,10 @@ test.each<[string, object, ErrorCode]>([
   ['a timeout above the limit', { transactionTimeoutMs: 900_001 }, 'INVALID_TRANSACTION_TIMEOUT'],
   ['a timeout of 0', { transactionTimeoutMs: 0 }, 'INVALID_TRANSACTION_TIMEOUT'],
   ['a producer id without an epoch', { producerId: 5 }, 'INVALID_REQUEST'],
-])('InitProducerId: %s is refused', async (_, more, code) => {
-  const [, client] = await open('refused');
-  const answer = await client.ask(initProducerId, 5, { transactionalId: 'x', ...TIMEOUT, ...more });
-  expect(answer).toMatchObject({ errorCode: errorNumber(code), producerId: -1, producerEpoch: -1 });
+])('InitProducerId: %s is rejected', async (_, more, code) => {
+  const [, client] = await open('rejected');
+  const response = await client.ask(initProducerId, 5, { transactionalId: 'x', ...TIMEOUT, ...more });
+  expect(response).toMatchObject({ errorCode: errorNumber(code), producerId: -1, producerEpoch: -1 });
 });
 
 test('transactions: clients of every version add partitions and offsets, and end them', async () => {

@@ -1,7 +1,7 @@
 import { present, type TopicPartition, utf8Decode } from '@moldau/base';
 import {
-  type ProducerAnswer,
   type ProducerIdentity,
+  type ProducerResponse,
   partitionForKey,
   TRANSACTIONS_TOPIC,
   type Transaction,
@@ -77,8 +77,8 @@ export class TransactionWorld extends BrokerWorld {
     request: (transactions: TransactionCoordinator) => Promise<T>,
   ): Promise<T> {
     for (let attempt = 0; attempt < 200; attempt++) {
-      const answer = await this.settle(request(await this.coordinator(transactionalId)));
-      if (!RETRIABLE.has(answer.error)) return answer;
+      const response = await this.settle(request(await this.coordinator(transactionalId)));
+      if (!RETRIABLE.has(response.error)) return response;
       await this.run(50);
     }
     throw new Error('the request is never answered');
@@ -144,11 +144,11 @@ export class TransactionWorld extends BrokerWorld {
 
   async #accepted(
     transactionalId: string,
-    request: (transactions: TransactionCoordinator) => Promise<ProducerAnswer>,
+    request: (transactions: TransactionCoordinator) => Promise<ProducerResponse>,
   ): Promise<ProducerIdentity> {
-    const answer = await this.ask(transactionalId, request);
-    if (answer.error !== undefined) throw new Error(answer.error);
-    return { producerId: answer.producerId, producerEpoch: answer.producerEpoch };
+    const response = await this.ask(transactionalId, request);
+    if (response.error !== undefined) throw new Error(response.error);
+    return { producerId: response.producerId, producerEpoch: response.producerEpoch };
   }
 
   #inspect(brokerId: number): ReturnType<TransactionCoordinator['inspect']> {

@@ -65,7 +65,7 @@ test('transactions: an expired transaction is aborted', async () => {
   expect((await world.state('x'))?.state).toBe('CompleteAbort');
 });
 
-test('transactions: the next coordinator completes a decided transaction and repeats its answer', async () => {
+test('transactions: the next coordinator completes a decided transaction and repeats its response', async () => {
   const world = await open('failover');
   const producer = await world.initialize('x');
   await world.add('x', producer, 0, 1, 2);
@@ -86,12 +86,12 @@ test('transactions: an unused transactional id is deleted, one in use is kept', 
   expect(await world.state('y')).toBeDefined();
 });
 
-test('transactions: ids above the limit are refused with an error that clients retry', async () => {
+test('transactions: ids above the limit are rejected with an error that clients retry', async () => {
   const world = await open('ids', { idsMax: 1, topicPartitions: 1 });
   await world.initialize('x');
   const transactions = await world.coordinator('y');
-  const refused = await world.settle(transactions.initialize('y', { timeoutMs: 1000, current: undefined }));
-  expect(refused).toEqual({ error: 'COORDINATOR_NOT_AVAILABLE' });
+  const rejected = await world.settle(transactions.initialize('y', { timeoutMs: 1000, current: undefined }));
+  expect(rejected).toEqual({ error: 'COORDINATOR_NOT_AVAILABLE' });
 });
 
 test('transactions: the leader of a partition adds and verifies it, wherever the coordinator is', async () => {

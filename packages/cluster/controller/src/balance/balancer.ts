@@ -88,7 +88,7 @@ export class Balancer {
 
   #step(): void {
     const image = this.#cluster.image();
-    // The same image gives the same result. Only a batch that was refused is written again.
+    // The same image gives the same result. Only a batch that was rejected is written again.
     if (image.offset === this.#lastOffset && this.#last.state !== 'starting') return;
     const step = balanceStep(image, this.#cluster.context);
     const { logger } = this.#ports;

@@ -84,7 +84,7 @@ export class BrokerWatch {
     for (const timer of this.#timers) timer.cancel();
     this.#timers = [];
     for (const { stream, lastSequence } of this.#connections.values()) {
-      stream.send(refusal('NOT_CONTROLLER', lastSequence, this.#cluster));
+      stream.send(rejection('NOT_CONTROLLER', lastSequence, this.#cluster));
       stream.close();
     }
     this.#connections.clear();
@@ -93,7 +93,7 @@ export class BrokerWatch {
   heartbeat(stream: RpcStream<HeartbeatResponse>, request: HeartbeatRequest): void {
     const broker = this.#cluster.projected.brokers.get(request.brokerId);
     if (broker === undefined || broker.brokerEpoch !== request.brokerEpoch) {
-      this.#refuseRun(
+      this.#rejectRun(
         stream,
         request.sequence,
         broker === undefined ? 'BROKER_ID_NOT_REGISTERED' : 'STALE_BROKER_EPOCH',
@@ -123,11 +123,11 @@ export class BrokerWatch {
    * it was not deposed: the next controller may have registered that run. All other heartbeats are answered at once,
    * because a lease ends by itself before the next controller could fence a broker.
    */
-  #refuseRun(stream: RpcStream<HeartbeatResponse>, sequence: number, code: ErrorCode): void {
+  #rejectRun(stream: RpcStream<HeartbeatResponse>, sequence: number, code: ErrorCode): void {
     this.#cluster.confirmLeadership().then(
-      () => stream.send(refusal(code, sequence, this.#cluster)),
+      () => stream.send(rejection(code, sequence, this.#cluster)),
       (error: unknown) => {
-        if (error instanceof RequestError) stream.send(refusal('NOT_CONTROLLER', sequence, this.#cluster));
+        if (error instanceof RequestError) stream.send(rejection('NOT_CONTROLLER', sequence, this.#cluster));
         else this.#ports.stopProcess(error);
       },
     );
@@ -155,7 +155,7 @@ export class BrokerWatch {
     if (broker.brokerEpoch !== connection.brokerEpoch) {
       // The broker's next run has registered while this one still sends heartbeats.
       if (broker.brokerEpoch > connection.brokerEpoch)
-        connection.stream.send(refusal('STALE_BROKER_EPOCH', connection.lastSequence, this.#cluster));
+        connection.stream.send(rejection('STALE_BROKER_EPOCH', connection.lastSequence, this.#cluster));
       return;
     }
     connection.stream.send({
@@ -241,7 +241,7 @@ export class BrokerWatch {
 }
 
 /** Response to a heartbeat that does not count. */
-export function refusal(
+export function rejection(
   code: ErrorCode,
   sequence: number,
   cluster: Pick<WatchedCluster, 'leaderId' | 'term' | 'committed'>,

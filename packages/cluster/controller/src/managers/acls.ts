@@ -11,7 +11,7 @@ import type {
   MetadataRecord,
   Outcome,
 } from '@moldau/proto';
-import { attempt, type Decision, OK, refusal } from './decision.ts';
+import { attempt, type Decision, OK, rejection } from './decision.ts';
 
 /** ACLs in the cluster. Every node keeps all of them in memory. */
 const ACLS_MAX = 100_000;
@@ -33,12 +33,12 @@ export function createAcls(image: ClusterImage, { acls }: CreateAclsRequest): De
   const records: MetadataRecord[] = [];
   const outcomes = acls.map((acl): Outcome => {
     const problem = aclProblem(acl);
-    if (problem !== undefined) return refusal('INVALID_REQUEST', problem);
+    if (problem !== undefined) return rejection('INVALID_REQUEST', problem);
     if (after.has(acl)) return OK;
     if (after.size >= ACLS_MAX)
-      return refusal('POLICY_VIOLATION', `A cluster has at most ${ACLS_MAX} ACLs. Delete some, or use prefixes.`);
+      return rejection('POLICY_VIOLATION', `A cluster has at most ${ACLS_MAX} ACLs. Delete some, or use prefixes.`);
     if (after.entriesLike(acl).length >= ENTRIES_MAX)
-      return refusal(
+      return rejection(
         'POLICY_VIOLATION',
         `A principal has at most ${ENTRIES_MAX} ACLs on one resource. Name fewer hosts.`,
       );
@@ -69,7 +69,7 @@ export function deleteAcls(image: ClusterImage, { filters }: DeleteAclsRequest):
   const results = filters.map((filter): DeletedAcls => {
     const acls = attempt(() => select(filter));
     return acls instanceof RequestError
-      ? { outcome: refusal(acls.code, acls.message), acls: [] }
+      ? { outcome: rejection(acls.code, acls.message), acls: [] }
       : { outcome: OK, acls };
   });
   const deleted = new Map(results.flatMap(({ acls }) => acls).map((acl) => [aclKey(acl), acl]));

@@ -45,7 +45,7 @@ export function registerBroker(image: ClusterImage, request: RegisterBrokerReque
     // The response to the first attempt was lost.
     return { records: [], respond: () => ({ brokerEpoch: existing.brokerEpoch, clusterId: image.clusterId }) };
   }
-  if (existing !== undefined) refuseWhileAlive(existing, registration);
+  if (existing !== undefined) rejectWhileAlive(existing, registration);
   else if (image.brokers.size >= BROKERS_MAX) {
     throw new RequestError(
       'POLICY_VIOLATION',
@@ -113,10 +113,10 @@ function validRegistration(
 }
 
 /**
- * Refuses a second process with the same id. The lock on a shared data directory proves that the old process has ended.
+ * Rejects a second process with the same id. The lock on a shared data directory proves that the old process has ended.
  * Without a shared directory only its fencing proves that.
  */
-function refuseWhileAlive(existing: BrokerState, registration: RegisterBrokerRecord): void {
+function rejectWhileAlive(existing: BrokerState, registration: RegisterBrokerRecord): void {
   const known = new Set(existing.directories.map(({ directoryId }) => directoryId));
   const shared = registration.directories.some(({ directoryId }) => known.has(directoryId));
   if (shared || existing.fenced) return;

@@ -7,7 +7,7 @@ import type {
   QuotaAlteration,
   QuotaChange,
 } from '@moldau/proto';
-import { attempt, type Decision, OK, refusal } from './decision.ts';
+import { attempt, type Decision, OK, rejection } from './decision.ts';
 
 /** Quotas changed by one request, over all entities. They become one log entry. */
 const CHANGES_MAX = 1000;
@@ -24,7 +24,7 @@ const WHOLE_RATES: ReadonlySet<string> = new Set([
 const CLIENT_KEYS = ['producer_byte_rate', 'consumer_byte_rate', 'request_percentage', 'controller_mutation_rate'];
 const IP_KEYS = ['connection_creation_rate'];
 
-/** Applies or refuses the changes of each entity together. An entity that is named twice is not changed. */
+/** Applies or rejects the changes of each entity together. An entity that is named twice is not changed. */
 export function alterClientQuotas(
   image: ClusterImage,
   { alterations, validateOnly }: AlterClientQuotasRequest,
@@ -53,7 +53,7 @@ export function alterClientQuotas(
         );
       return quotaRecords(image, alteration);
     });
-    if (checked instanceof RequestError) return refusal(checked.code, checked.message);
+    if (checked instanceof RequestError) return rejection(checked.code, checked.message);
     records.push(...checked);
     if (checked.length > 0 && !image.quotas.has(quotaEntityKey(alteration.entity))) entities++;
     return OK;
@@ -84,23 +84,23 @@ function quotaRecords(image: ClusterImage, { entity: parts, changes }: QuotaAlte
 
 /** Returns the quotas that such an entity can have. @throws RequestError */
 function keysFor(entity: QuotaEntity): readonly string[] {
-  const refuse = (message: string): never => {
+  const reject = (message: string): never => {
     throw new RequestError('INVALID_REQUEST', message);
   };
   const types = new Set(entity.map(({ type }) => type));
-  if (entity.length === 0) refuse('A quota is for a user, a client-id, both, or an ip. Name one.');
-  if (types.size < entity.length) refuse('An entity has a type twice. Give each type once.');
+  if (entity.length === 0) reject('A quota is for a user, a client-id, both, or an ip. Name one.');
+  if (types.size < entity.length) reject('An entity has a type twice. Give each type once.');
   for (const { type, name } of entity) {
     if (type !== 'user' && type !== 'client-id' && type !== 'ip')
-      refuse(`There is no entity of type ${JSON.stringify(type.slice(0, 64))}. Give user, client-id or ip.`);
-    if (name === '') refuse(`The name of a ${type} is empty. Leave it out for the default.`);
-    if ((name ?? '').length > NAME_LENGTH_MAX) refuse(`The name of a ${type} is longer than ${NAME_LENGTH_MAX}.`);
+      reject(`There is no entity of type ${JSON.stringify(type.slice(0, 64))}. Give user, client-id or ip.`);
+    if (name === '') reject(`The name of a ${type} is empty. Leave it out for the default.`);
+    if ((name ?? '').length > NAME_LENGTH_MAX) reject(`The name of a ${type} is longer than ${NAME_LENGTH_MAX}.`);
   }
   if (!types.has('ip')) return CLIENT_KEYS;
-  if (types.size > 1) refuse('An ip is not combined with a user or a client-id.');
+  if (types.size > 1) reject('An ip is not combined with a user or a client-id.');
   const address = entity[0]?.name;
   if (address !== undefined && !isIpAddress(address))
-    refuse(`${JSON.stringify(address)} is not an IP address. Host names are not resolved.`);
+    reject(`${JSON.stringify(address)} is not an IP address. Host names are not resolved.`);
   return IP_KEYS;
 }
 

@@ -25,15 +25,15 @@ import {
   type Outcome,
 } from '@moldau/proto';
 import { BALANCE_CONFIGS_OF_LEVEL_8, configDefinition, configProblem, keptValue, listValue } from '@moldau/settings';
-import { attempt, type Decision, electable, OK, partitionChanges, refusal } from './decision.ts';
+import { attempt, type Decision, electable, OK, partitionChanges, rejection } from './decision.ts';
 import { checkZonesAllowed, raisedZonesProblem } from './zones.ts';
 
 /** Maximum length of a group id, the same as in the group coordinator. */
 const GROUP_ID_LENGTH_MAX = 4096;
 
-/** Applies or refuses all changes of one resource together, in the order in which the resources are first named. */
+/** Applies or rejects all changes of one resource together, in the order in which the resources are first named. */
 export function alterConfigs(image: ClusterImage, request: AlterConfigsRequest): Decision<AlterConfigsResponse> {
-  const refusals = new Map<string, Outcome>();
+  const rejections = new Map<string, Outcome>();
   const taken: ConfigChange[] = [];
   let changed = image;
   for (const [key, alteration] of alterations(request)) {
@@ -44,7 +44,7 @@ export function alterConfigs(image: ClusterImage, request: AlterConfigsRequest):
         ? changes
         : (durabilityProblem(changed, after, changes) ?? zonesProblem(changed, after, changes));
     if (problem !== undefined || changes instanceof RequestError) {
-      refusals.set(key, refusal(problem?.code ?? 'INVALID_CONFIG', problem?.message ?? ''));
+      rejections.set(key, rejection(problem?.code ?? 'INVALID_CONFIG', problem?.message ?? ''));
       continue;
     }
     changed = after;
@@ -54,8 +54,8 @@ export function alterConfigs(image: ClusterImage, request: AlterConfigsRequest):
     records: request.validateOnly ? [] : [...configRecords(taken), ...clearedElrs(changed, taken)],
     respond: (metadataOffset) => ({
       metadataOffset,
-      outcomes: request.changes.map((change) => refusals.get(keyOf(change)) ?? OK),
-      resourceOutcomes: request.resources.map((resource) => refusals.get(keyOf(resource)) ?? OK),
+      outcomes: request.changes.map((change) => rejections.get(keyOf(change)) ?? OK),
+      resourceOutcomes: request.resources.map((resource) => rejections.get(keyOf(resource)) ?? OK),
     }),
   };
 }

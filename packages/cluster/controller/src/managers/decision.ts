@@ -27,11 +27,11 @@ export interface DecisionContext {
 
 export const OK: Outcome = { errorCode: NO_ERROR, message: '' };
 
-export function refusal(code: ErrorCode, message: string): Outcome {
+export function rejection(code: ErrorCode, message: string): Outcome {
   return { errorCode: errorNumber(code), message };
 }
 
-/** Runs the check of one item, which may be refused on its own. */
+/** Runs the check of one item, which may be rejected on its own. */
 export function attempt<T>(plan: () => T): T | RequestError {
   try {
     return plan();

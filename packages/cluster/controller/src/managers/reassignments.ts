@@ -25,7 +25,7 @@ import type {
   PartitionChangeRecord,
   PartitionReassignment,
 } from '@moldau/proto';
-import { type Decision, type DecisionContext, electable, OK, partitionChanges, refusal } from './decision.ts';
+import { type Decision, type DecisionContext, electable, OK, partitionChanges, rejection } from './decision.ts';
 import { REPLICATION_FACTOR_MAX } from './topics.ts';
 
 /** Maximum number of replicas in a request. Each takes about 50 bytes of a log entry (at most 8 MiB). */
@@ -43,16 +43,16 @@ export function alterPartitionReassignments(
     const partition = topicByName(image, each.topic)?.partitions[each.partition];
     if (partition === undefined) {
       const message = `There is no partition ${each.partition} of a topic "${each.topic}". Check the name.`;
-      return refusal('UNKNOWN_TOPIC_OR_PARTITION', message);
+      return rejection('UNKNOWN_TOPIC_OR_PARTITION', message);
     }
     const key = topicPartitionKey(partition.topicId, partition.partition);
     if (changes.has(key)) {
-      return refusal('INVALID_REQUEST', `The request moves ${each.topic}-${each.partition} twice. Name it once.`);
+      return rejection('INVALID_REQUEST', `The request moves ${each.topic}-${each.partition} twice. Name it once.`);
     }
-    const problem = assignmentRefusal(image, partition, each, request.allowReplicationFactorChange);
+    const problem = assignmentRejection(image, partition, each, request.allowReplicationFactorChange);
     if (problem !== undefined) return problem;
     const verdict = judge(image, partition, each, context);
-    if (!verdict.ok) return refusal(verdict.error, `${each.topic}-${each.partition}: ${verdict.message}`);
+    if (!verdict.ok) return rejection(verdict.error, `${each.topic}-${each.partition}: ${verdict.message}`);
     const change = changePartition(
       partition,
       { election: 'when-needed', assignment: verdict.assignment },
@@ -77,7 +77,7 @@ export function alterPartitionReassignments(
 }
 
 /** Returns what is wrong with the requested brokers, whatever the state of the partition's replicas. */
-function assignmentRefusal(
+function assignmentRejection(
   image: ClusterImage,
   partition: PartitionState,
   { topic, partition: number, replicas }: PartitionReassignment,
@@ -87,30 +87,30 @@ function assignmentRefusal(
   const { brokerIds } = replicas;
   const name = `${topic}-${number}`;
   if (brokerIds.length === 0) {
-    return refusal('INVALID_REPLICA_ASSIGNMENT', `${name} is assigned to no broker. Name at least one.`);
+    return rejection('INVALID_REPLICA_ASSIGNMENT', `${name} is assigned to no broker. Name at least one.`);
   }
   if (new Set(brokerIds).size !== brokerIds.length) {
-    return refusal('INVALID_REPLICA_ASSIGNMENT', `${name} is assigned to a broker twice. Name each broker once.`);
+    return rejection('INVALID_REPLICA_ASSIGNMENT', `${name} is assigned to a broker twice. Name each broker once.`);
   }
   const unknown = brokerIds.find((id) => !image.brokers.has(id));
   if (unknown !== undefined) {
     const message = `${name} is assigned to broker ${unknown}, which is not registered. Name brokers of this cluster.`;
-    return refusal('INVALID_REPLICA_ASSIGNMENT', message);
+    return rejection('INVALID_REPLICA_ASSIGNMENT', message);
   }
   const cordoned = brokerIds.find((id) => !hasReplica(partition, id) && isCordoned(image, id));
   if (cordoned !== undefined) {
     const message = `${name} is assigned to broker ${cordoned}, which is cordoned. Name others, or remove its cordoned.log.dirs.`;
-    return refusal('INVALID_REPLICA_ASSIGNMENT', message);
+    return rejection('INVALID_REPLICA_ASSIGNMENT', message);
   }
   if (brokerIds.length > REPLICATION_FACTOR_MAX) {
     const message = `A partition has at most ${REPLICATION_FACTOR_MAX} replicas, not ${brokerIds.length}. Ask for fewer.`;
-    return refusal('INVALID_REPLICATION_FACTOR', message);
+    return rejection('INVALID_REPLICATION_FACTOR', message);
   }
   // During a reassignment the target's replication factor counts, so cancelling or redirecting it is no change.
   const today = targetReplicas(partition).length;
   if (allowReplicationFactorChange || brokerIds.length === today) return undefined;
   const message = `${name} would have ${brokerIds.length} replicas instead of ${today}. Keep their number, or allow the change.`;
-  return refusal('INVALID_REPLICATION_FACTOR', message);
+  return rejection('INVALID_REPLICATION_FACTOR', message);
 }
 
 function judge(

@@ -27,7 +27,7 @@ import type {
   ReportReplicasResponse,
 } from '@moldau/proto';
 import { brokerInEpoch } from './brokers.ts';
-import { type Decision, electable, OK, partitionChanges, refusal } from './decision.ts';
+import { type Decision, electable, OK, partitionChanges, rejection } from './decision.ts';
 
 /** Leaders that move back in one batch: each move interrupts its producers for a few ms. */
 const BALANCED_PER_BATCH_MAX = 1_000;
@@ -39,10 +39,10 @@ export function alterPartition(image: ClusterImage, request: AlterPartitionReque
   const seen = new Set<string>();
   const partitions = request.partitions.map((item): AlterPartitionResult => {
     const key = topicPartitionKey(item.topicId, item.partition);
-    if (seen.has(key)) return refusedItem('INVALID_REQUEST');
+    if (seen.has(key)) return rejectedItem('INVALID_REQUEST');
     seen.add(key);
     const verdict = judgeAlterPartition(image, request.brokerId, item);
-    if (!verdict.ok) return refusedItem(verdict.error);
+    if (!verdict.ok) return rejectedItem(verdict.error);
     const { partition, isr } = verdict;
     const topic = topicById(image, item.topicId)?.name ?? '';
     const change = changePartition(
@@ -55,7 +55,7 @@ export function alterPartition(image: ClusterImage, request: AlterPartitionReque
     changes.push(change);
     // The change ends a reassignment, so more has changed than was proposed. The leader learns that from the metadata,
     // and repeats its request until then.
-    if (change.replicas !== undefined) return refusedItem('NEW_LEADER_ELECTED');
+    if (change.replicas !== undefined) return rejectedItem('NEW_LEADER_ELECTED');
     return {
       errorCode: NO_ERROR,
       partitionEpoch: partition.partitionEpoch + 1,
@@ -65,7 +65,7 @@ export function alterPartition(image: ClusterImage, request: AlterPartitionReque
   return { records: partitionChanges(changes), respond: (metadataOffset) => ({ metadataOffset, partitions }) };
 }
 
-function refusedItem(code: ErrorCode): AlterPartitionResult {
+function rejectedItem(code: ErrorCode): AlterPartitionResult {
   return { errorCode: errorNumber(code), partitionEpoch: -1, isr: [] };
 }
 
@@ -86,7 +86,7 @@ export function electLeaders(image: ClusterImage, request: ElectLeadersRequest):
   if (request.partitions.length === 0) {
     if (request.unclean) {
       const message = 'An unclean election can lose records, so it is made for named partitions only. Name them.';
-      return { records: [], respond: respond([refusal('INVALID_REQUEST', message)]) };
+      return { records: [], respond: respond([rejection('INVALID_REQUEST', message)]) };
     }
     return {
       records: partitionChanges(partitionsToPreferredLeaders(image, electable(image))),
@@ -108,14 +108,14 @@ function electPreferred(image: ClusterImage, name: PartitionName): PartitionChan
   if (partition === undefined) return unknownPartition(name);
   const preferred = partition.replicas[0]?.brokerId;
   if (partition.leader === preferred)
-    return refusal('ELECTION_NOT_NEEDED', `Broker ${preferred} is already the leader.`);
+    return rejection('ELECTION_NOT_NEEDED', `Broker ${preferred} is already the leader.`);
   const change = changePartition(
     partition,
     { election: 'preferred' },
     partitionContext(image, name.topic, electable(image)),
   );
   if (change?.leader === preferred && change !== undefined) return change;
-  return refusal(
+  return rejection(
     'PREFERRED_LEADER_NOT_AVAILABLE',
     `Broker ${preferred} is not in the ISR (${partition.isr.join(', ')}). Wait until it has caught up.`,
   );
@@ -125,7 +125,7 @@ function electUnclean(image: ClusterImage, name: PartitionName): PartitionChange
   const partition = namedPartition(image, name);
   if (partition === undefined) return unknownPartition(name);
   if (partition.leader !== NO_LEADER)
-    return refusal('ELECTION_NOT_NEEDED', `Broker ${partition.leader} is already the leader.`);
+    return rejection('ELECTION_NOT_NEEDED', `Broker ${partition.leader} is already the leader.`);
   const change = changePartition(
     partition,
     { election: 'unclean' },
@@ -133,7 +133,7 @@ function electUnclean(image: ClusterImage, name: PartitionName): PartitionChange
   );
   if (change !== undefined) return change;
   const replicas = partition.replicas.map(({ brokerId }) => brokerId).join(', ');
-  return refusal('ELIGIBLE_LEADERS_NOT_AVAILABLE', `None of its brokers (${replicas}) is alive. Start one.`);
+  return rejection('ELIGIBLE_LEADERS_NOT_AVAILABLE', `None of its brokers (${replicas}) is alive. Start one.`);
 }
 
 function namedPartition(image: ClusterImage, { topic, partition }: PartitionName): PartitionState | undefined {
@@ -141,7 +141,7 @@ function namedPartition(image: ClusterImage, { topic, partition }: PartitionName
 }
 
 function unknownPartition({ topic, partition }: PartitionName): Outcome {
-  return refusal(
+  return rejection(
     'UNKNOWN_TOPIC_OR_PARTITION',
     `There is no partition ${partition} of a topic "${topic}". Check the name.`,
   );

@@ -8,7 +8,7 @@ import type {
   RemoveScramCredentialRecord,
   ScramUpsertion,
 } from '@moldau/proto';
-import { attempt, type Decision, OK, refusal } from './decision.ts';
+import { attempt, type Decision, OK, rejection } from './decision.ts';
 
 /** Maximum bytes of a salt or a salted password. Longer ones are not valid. */
 const SECRET_BYTES_MAX = 1024;
@@ -18,7 +18,7 @@ const ITEMS_MAX = 100;
 /** Credentials in the cluster. Each change of one copies the map of all. */
 const CREDENTIALS_MAX = 10_000;
 
-/** Applies or refuses all changes of one user together. */
+/** Applies or rejects all changes of one user together. */
 export function alterScramCredentials(
   image: ClusterImage,
   { deletions, upsertions }: AlterScramCredentialsRequest,
@@ -37,8 +37,8 @@ export function alterScramCredentials(
       checkNamed(of, seen);
       check();
     });
-    const isRefused = (outcomes.get(of.user) ?? OK) !== OK;
-    if (!isRefused) outcomes.set(of.user, problem === undefined ? OK : refusal(problem.code, problem.message));
+    const isRejected = (outcomes.get(of.user) ?? OK) !== OK;
+    if (!isRejected) outcomes.set(of.user, problem === undefined ? OK : rejection(problem.code, problem.message));
   };
   for (const deletion of deletions) judge(deletion, () => checkDeletion(image, deletion));
   let count = image.credentials.size;

@@ -35,7 +35,7 @@ import type {
   ReplicaAssignment,
 } from '@moldau/proto';
 import { configProblem, integerValue, keptValue } from '@moldau/settings';
-import { attempt, type Decision, type DecisionContext, OK, refusal } from './decision.ts';
+import { attempt, type Decision, type DecisionContext, OK, rejection } from './decision.ts';
 import { checkPlacementZones, checkZonesAllowed } from './zones.ts';
 
 /** Maximum number of partitions in a request. Their batch stays far below the limit of a log entry (8 MiB). */
@@ -56,16 +56,16 @@ export function createTopics(
   const budget = new PartitionBudget(image);
   const names = new TakenNames(image);
   const topics = request.topics.map((topic): CreatedTopic => {
-    const refused = (error: RequestError): CreatedTopic => ({
-      outcome: refusal(error.code, error.message),
+    const rejected = (error: RequestError): CreatedTopic => ({
+      outcome: rejection(error.code, error.message),
       topicId: '',
       partitions: -1,
       replicationFactor: -1,
     });
     const problem = newNameProblem(image, topic.name, names);
-    if (problem !== undefined) return refused(problem);
+    if (problem !== undefined) return rejected(problem);
     const planned = attempt(() => planTopic(image, topic, budget, context.random));
-    if (planned instanceof RequestError) return refused(planned);
+    if (planned instanceof RequestError) return rejected(planned);
     names.add(topic.name);
     records.push(...planned.records);
     const { topicId, partitions, replicationFactor } = planned;
@@ -285,7 +285,7 @@ export function deleteTopics(image: ClusterImage, request: DeleteTopicsRequest):
   const decide = (topic: TopicImage | undefined, unknown: Outcome): Outcome => {
     if (topic === undefined) return unknown;
     if (isInternalTopic(topic.name))
-      return refusal(
+      return rejection(
         'INVALID_TOPIC_EXCEPTION',
         `Brokers store their own state in ${topic.name}. It cannot be deleted.`,
       );
@@ -295,12 +295,12 @@ export function deleteTopics(image: ClusterImage, request: DeleteTopicsRequest):
   const decided = [
     ...request.names.map((name) => {
       const topic = topicByName(image, name);
-      const unknown = refusal('UNKNOWN_TOPIC_OR_PARTITION', `There is no topic "${name}". Check the name.`);
+      const unknown = rejection('UNKNOWN_TOPIC_OR_PARTITION', `There is no topic "${name}". Check the name.`);
       return { name, topicId: topic?.topicId ?? '', outcome: decide(topic, unknown) };
     }),
     ...request.topicIds.map((topicId) => {
       const topic = topicById(image, topicId);
-      const unknown = refusal('UNKNOWN_TOPIC_ID', `There is no topic with the id ${topicId}. Check the id.`);
+      const unknown = rejection('UNKNOWN_TOPIC_ID', `There is no topic with the id ${topicId}. Check the id.`);
       return { name: topic?.name ?? '', topicId, outcome: decide(topic, unknown) };
     }),
   ];
@@ -319,13 +319,13 @@ export function createPartitions(
   const names = new Set<string>();
   const outcomes = request.topics.map((grow): Outcome => {
     if (names.has(grow.name))
-      return refusal('INVALID_REQUEST', `The request names topic ${grow.name} twice. Name it once.`);
+      return rejection('INVALID_REQUEST', `The request names topic ${grow.name} twice. Name it once.`);
     names.add(grow.name);
     const topic = topicByName(image, grow.name);
     if (topic === undefined)
-      return refusal('UNKNOWN_TOPIC_OR_PARTITION', `There is no topic "${grow.name}". Check the name.`);
+      return rejection('UNKNOWN_TOPIC_OR_PARTITION', `There is no topic "${grow.name}". Check the name.`);
     const planned = attempt(() => planGrowth(image, topic, grow, budget, context.random));
-    if (planned instanceof RequestError) return refusal(planned.code, planned.message);
+    if (planned instanceof RequestError) return rejection(planned.code, planned.message);
     records.push(...planned);
     return OK;
   });

@@ -1,5 +1,5 @@
 /**
- * Refuses requests after which a partition could never be acknowledged, because all its replicas together are in fewer
+ * Rejects requests after which a partition could never be acknowledged, because all its replicas together are in fewer
  * zones than min.insync.zones.
  */
 import { type NodeId, RequestError } from '@moldau/base';
@@ -37,7 +37,7 @@ export function checkPlacementZones(
   }
 }
 
-/** Returns the refusal of a change of configs that raises the minimum of a topic above the zones of its replicas. */
+/** Returns the rejection of a change of configs that raises the minimum of a topic above the zones of its replicas. */
 export function raisedZonesProblem(before: ClusterImage, after: ClusterImage): RequestError | undefined {
   for (const { name, partitions } of after.topics.values()) {
     const minimum = inSyncMinimum(after, name);

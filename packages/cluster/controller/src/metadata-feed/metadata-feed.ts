@@ -94,7 +94,7 @@ export class MetadataFeed implements RpcStreamEvents<FollowMetadataRequest> {
     this.#followerId = request.nodeId;
     const { clusterId } = this.#source;
     if (request.clusterId !== '' && clusterId !== '' && request.clusterId !== clusterId) {
-      this.#refuse(
+      this.#reject(
         `Node ${request.nodeId} belongs to cluster ${request.clusterId}; these controllers serve ${clusterId}. Point it at its own controllers.`,
       );
       return;
@@ -112,7 +112,7 @@ export class MetadataFeed implements RpcStreamEvents<FollowMetadataRequest> {
     if (offset >= log.endOffset) return false;
     const known = log.epochAt(offset);
     if (known !== undefined && known !== epoch) {
-      this.#refuse(
+      this.#reject(
         `Node ${this.#followerId} has applied metadata offset ${offset} of epoch ${epoch}, which was committed here in epoch ${known}: its metadata comes from another history. Check that these are its controllers, then delete its copy of the metadata.`,
       );
       return false;
@@ -173,7 +173,7 @@ export class MetadataFeed implements RpcStreamEvents<FollowMetadataRequest> {
     return { part: { kind: 'batches', value: { batches, committedOffset: this.#source.log.endOffset - 1 } } };
   }
 
-  #refuse(message: string): void {
+  #reject(message: string): void {
     this.#closed = true;
     this.#stream.close({ code: 'failed', message });
   }

@@ -17,13 +17,13 @@ export type ClusterVerdict =
   | { readonly kind: 'strangers'; readonly strangers: readonly Introduction[] }
   | { readonly kind: 'foreign'; readonly clusterId: ClusterId };
 
-/** @param answers of the voters that answered, without this node's own */
+/** @param responses of the voters that answered, without this node's own */
 export function judgeCluster(
   ownClusterId: ClusterId,
   voters: readonly VoterAddress[],
-  answers: readonly Introduction[],
+  responses: readonly Introduction[],
 ): ClusterVerdict {
-  const strangers = answers.filter(({ clusterId }) => clusterId !== undefined && clusterId !== ownClusterId);
+  const strangers = responses.filter(({ clusterId }) => clusterId !== undefined && clusterId !== ownClusterId);
   if (strangers.length === 0) return { kind: 'same' };
   for (const { clusterId } of strangers) {
     const count = strangers.filter((each) => each.clusterId === clusterId).length;
@@ -98,19 +98,19 @@ export class ClusterCheck {
 
   async #ask(clusterId: ClusterId, voters: readonly VoterAddress[], others: readonly VoterAddress[]): Promise<void> {
     if (!this.#hasLeader()) {
-      const answers = await Promise.all(others.map((voter) => fetchIntroduction(this.#ports, this.#self, voter)));
+      const responses = await Promise.all(others.map((voter) => fetchIntroduction(this.#ports, this.#self, voter)));
       if (this.#closed) return;
       this.#judge(
         clusterId,
         voters,
-        answers.filter((answer) => answer !== undefined),
+        responses.filter((response) => response !== undefined),
       );
     }
     this.#timer = this.#ports.timers.after(ASK_EVERY_MS, () => this.start(clusterId, voters));
   }
 
-  #judge(clusterId: ClusterId, voters: readonly VoterAddress[], answers: readonly Introduction[]): void {
-    const verdict = judgeCluster(clusterId, voters, answers);
+  #judge(clusterId: ClusterId, voters: readonly VoterAddress[], responses: readonly Introduction[]): void {
+    const verdict = judgeCluster(clusterId, voters, responses);
     if (verdict.kind === 'same') return;
     if (verdict.kind === 'foreign') {
       const { directory } = this.#self;

@@ -47,11 +47,11 @@ export class FormationRunner {
     for (let round = 1; !this.#closed; round++) {
       const self = this.introduce(undefined);
       if (self === undefined) return undefined;
-      const answers = await Promise.all(others.map((voter) => fetchIntroduction(this.#ports, this.#meta, voter)));
+      const responses = await Promise.all(others.map((voter) => fetchIntroduction(this.#ports, this.#meta, voter)));
       const step = nextFormationStep(
         self,
         voters,
-        answers.filter((answer) => answer !== undefined),
+        responses.filter((response) => response !== undefined),
       );
       if (step.kind !== 'wait') return this.#closed ? undefined : step;
       if (round % ROUNDS_PER_WARNING === 0)

@@ -43,15 +43,15 @@ export function describeVoters(voters: readonly VoterAddress[]): string {
 }
 
 /**
- * @param answers of the other voters that answered
+ * @param responses of the other voters that answered
  * @throws RequestError when they belong to different clusters, because the choice would be arbitrary
  */
 export function nextFormationStep(
   self: Introduction,
   voters: readonly VoterAddress[],
-  answers: readonly Introduction[],
+  responses: readonly Introduction[],
 ): FormationStep {
-  const members = answers.filter(({ clusterId }) => clusterId !== undefined);
+  const members = responses.filter(({ clusterId }) => clusterId !== undefined);
   const clusterId = members[0]?.clusterId;
   if (members.some((member) => member.clusterId !== clusterId)) {
     const names = members.map((member) => `node ${member.nodeId} to ${member.clusterId ?? ''}`).join(', ');
@@ -67,7 +67,7 @@ export function nextFormationStep(
     return { kind: 'wait', reason: 'the voter with the lowest id founds the quorum' };
   const replicas: Replica[] = [];
   for (const { nodeId, address } of voters) {
-    const found = nodeId === self.nodeId ? self : answers.find((answer) => answer.nodeId === nodeId);
+    const found = nodeId === self.nodeId ? self : responses.find((response) => response.nodeId === nodeId);
     if (found === undefined) return { kind: 'wait', reason: `voter ${nodeId} at ${address} does not answer yet` };
     if (found.configuredVoters !== self.configuredVoters) {
       return { kind: 'wait', reason: `voter ${nodeId} is configured with other voters: ${found.configuredVoters}` };

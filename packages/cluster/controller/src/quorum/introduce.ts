@@ -16,9 +16,9 @@ export async function fetchIntroduction(
   const channel = ports.rpc.connect(address, { purpose: 'formation', clientId: `controller-${self.nodeId}` });
   try {
     const request = { nodeId: self.nodeId };
-    const answer = await channel.call(QuorumService.introduce, request, { timeoutMs: ASK_TIMEOUT_MS });
-    if (answer.nodeId !== nodeId) return undefined;
-    return { ...answer, clusterId: answer.clusterId === '' ? undefined : answer.clusterId };
+    const response = await channel.call(QuorumService.introduce, request, { timeoutMs: ASK_TIMEOUT_MS });
+    if (response.nodeId !== nodeId) return undefined;
+    return { ...response, clusterId: response.clusterId === '' ? undefined : response.clusterId };
   } catch (error) {
     if (error instanceof RpcError || error instanceof RequestError) return undefined;
     throw error;

@@ -40,7 +40,7 @@ import { Proposals } from './proposals.ts';
 import { quorumHandlers } from './quorum-handlers.ts';
 import { quorumMetrics } from './quorum-metrics.ts';
 import { QuorumStorage } from './quorum-storage.ts';
-import { proposedOrThrow } from './refusals.ts';
+import { proposedOrThrow } from './rejections.ts';
 import { SnapshotPacer } from './snapshot-pacer.ts';
 import { StorageQueue } from './storage-queue.ts';
 
@@ -53,7 +53,7 @@ export interface RaftQuorumConfig {
   readonly nodeId: NodeId;
   /** Parent directory. The quorum stores its files in `quorum/` below it. */
   readonly directory: string;
-  /** Cluster id of a new quorum; generated if undefined. A directory of another cluster is refused. */
+  /** Cluster id of a new quorum; generated if undefined. A directory of another cluster is rejected. */
   readonly clusterId: ClusterId | undefined;
   /** Features that the state machine above supports. Other nodes ask for them. */
   readonly features: readonly FeatureRange[];
@@ -269,10 +269,10 @@ export class RaftQuorumNode implements QuorumNode {
 
   async voterStates(): Promise<readonly VoterState[]> {
     const { voters } = this.state;
-    const answers = await Promise.all(voters.map((voter) => this.#ask(voter)));
+    const responses = await Promise.all(voters.map((voter) => this.#ask(voter)));
     const { followers } = this.state;
     return voters.map(({ nodeId, directoryId }, index) => {
-      const startedMs = answers[index]?.startedMs;
+      const startedMs = responses[index]?.startedMs;
       const follower = followers.find(({ replica }) => replica.directoryId === directoryId);
       const behindMs = directoryId === this.directoryId ? 0 : (follower?.behindMs ?? Infinity);
       return {
@@ -313,11 +313,11 @@ export class RaftQuorumNode implements QuorumNode {
     const { nodeId, directoryId } = voter;
     if (directoryId === this.directoryId)
       return { features: this.#config.features, startedMs: this.#formation.startedMs };
-    const answer = await fetchIntroduction(this.#ports, this.#config, {
+    const response = await fetchIntroduction(this.#ports, this.#config, {
       nodeId,
       address: this.#links.addressOf(voter),
     });
-    return answer?.directoryId === directoryId ? answer : undefined;
+    return response?.directoryId === directoryId ? response : undefined;
   }
 
   async #form(voters: readonly VoterAddress[]): Promise<void> {

@@ -20,7 +20,7 @@ import {
 } from '@moldau/metadata';
 import type { VoterState } from '../quorum-node.ts';
 
-/** Lines of each kind in an answer. A broker may have a hundred thousand partitions. */
+/** Lines of each kind in a response. A broker may have a hundred thousand partitions. */
 const LINES_MAX = 20;
 
 export interface StopQuestion {

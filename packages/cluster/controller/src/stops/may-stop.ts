@@ -4,7 +4,7 @@ import type { QuorumController } from '../quorum-controller.ts';
 import type { QuorumNode } from '../quorum-node.ts';
 
 /** The active controller waits up to a second for silent voters, and then for a commit. */
-const ANSWER_TIMEOUT_MS = 5000;
+const RESPONSE_TIMEOUT_MS = 5000;
 
 /** Answers as the active controller. @throws RequestError */
 export async function answerMayStop(
@@ -30,7 +30,7 @@ export async function askMayStop(
   if (leaderId === controllerId || leaderAddress === undefined) return await answerMayStop(controller, quorum, request);
   const channel = rpc.connect(leaderAddress, { purpose: 'control', clientId: `controller-${controllerId}` });
   try {
-    return await channel.call(ControllerService.mayStop, request, { timeoutMs: ANSWER_TIMEOUT_MS });
+    return await channel.call(ControllerService.mayStop, request, { timeoutMs: RESPONSE_TIMEOUT_MS });
   } catch (error) {
     throw error instanceof RpcError ? noResponseError(leaderId, error) : error;
   } finally {

@@ -94,7 +94,7 @@ export class StopReservations {
     this.#held.delete(nodeId);
   }
 
-  /** Returns the records that bring the metadata up to date, also after a batch was refused. */
+  /** Returns the records that bring the metadata up to date, also after a batch was rejected. */
   #unwritten(): MetadataRecord[] {
     const { features, stopReservations: stored } = this.#cluster.projected();
     if (!allowsDeploymentFeatures(features)) return [];

@@ -16,7 +16,7 @@ export interface BatchOrigin {
 
 /**
  * Records the decisions of the quorum. On the active controller it also passes events between the brokers, which keep
- * them on disk. A new active controller gets the whole time line from them.
+ * them on disk. A new active controller gets the whole timeline from them.
  */
 export class ControllerTimeline {
   readonly #timers: Ports['timers'];
@@ -55,7 +55,7 @@ export class ControllerTimeline {
     for (const end of [...this.#waits]) end();
   }
 
-  /** @param requireLeading throws the refusal of a controller that is not active */
+  /** @param requireLeading throws the rejection of a controller that is not active */
   handlers(requireLeading: () => void): RpcHandler[] {
     const timeline = this.#timeline;
     return [

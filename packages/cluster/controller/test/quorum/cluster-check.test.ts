@@ -14,7 +14,7 @@ test.each([
   ['one of two belongs to another cluster', VOTERS.slice(0, 2), ['other'], 'strangers'],
   ['the only voter, asked by an observer, belongs to another cluster', VOTERS.slice(0, 1), ['other'], 'foreign'],
 ] as const)('cluster check: the verdict when %s', (_, voters, clusterIds, verdict) => {
-  const answers = clusterIds.map((clusterId, index) => ({
+  const responses = clusterIds.map((clusterId, index) => ({
     nodeId: index + 2,
     directoryId: `d${index}`,
     clusterId,
@@ -22,5 +22,5 @@ test.each([
     startedMs: 0,
     features: [],
   }));
-  expect(judgeCluster('own', voters, answers).kind).toBe(verdict);
+  expect(judgeCluster('own', voters, responses).kind).toBe(verdict);
 });

@@ -7,7 +7,7 @@ const META = { nodeId: 11, directoryId: 'YVRY6WcwoAslOG-Sgv5psg', clusterId: 'l4
 const DIRECTORY = '/quorum';
 const PATH = `${DIRECTORY}/meta.json`;
 
-test('directory meta: with any bit flipped, the file gives the same values or is refused', async () => {
+test('directory meta: with any bit flipped, the file gives the same values or is rejected', async () => {
   const random = new SimRandom(1);
   const scheduler = new Scheduler(random.fork('scheduler'));
   const sim = new SimDisk(random.fork('disk'));
@@ -19,15 +19,15 @@ test('directory meta: with any bit flipped, the file gives the same values or is
   expect(await read()).toEqual(META);
 
   const size = sim.contents(PATH)?.length ?? 0;
-  let refused = 0;
+  let rejected = 0;
   for (let position = 0; position < size; position++) {
     for (let bit = 0; bit < 8; bit++) {
       sim.flipBit(PATH, position, bit);
       const found = await read();
       sim.flipBit(PATH, position, bit);
-      if (found instanceof QuorumDirectoryError) refused++;
+      if (found instanceof QuorumDirectoryError) rejected++;
       else expect(found).toEqual(META);
     }
   }
-  expect(refused).toBeGreaterThan(size);
+  expect(rejected).toBeGreaterThan(size);
 });

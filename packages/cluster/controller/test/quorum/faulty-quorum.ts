@@ -58,7 +58,7 @@ export class FaultyQuorum {
       await node.propose(utf8Encode(text)).committed;
       this.#acknowledged.push(text);
     } catch (error) {
-      // Refused, or the outcome is unknown.
+      // Rejected, or the outcome is unknown.
       if (!(error instanceof RequestError)) throw error;
     }
   }

@@ -29,8 +29,8 @@ describe('quorum formation', () => {
     ['another node has the lowest id', empty(2), [empty(1), empty(3)]],
     ['one has another list', empty(1), [empty(2), empty(3, { configuredVoters: '1@host1:1' })]],
     ['it is not a voter itself', empty(4), [empty(1), empty(2), empty(3)]],
-  ])('a node waits when %s', (_, self, answers) => {
-    expect(nextFormationStep(self, VOTERS, answers).kind).toBe('wait');
+  ])('a node waits when %s', (_, self, responses) => {
+    expect(nextFormationStep(self, VOTERS, responses).kind).toBe('wait');
   });
 
   test('a node joins the cluster of any voter, whatever the others answer', () => {
@@ -40,9 +40,9 @@ describe('quorum formation', () => {
     }
   });
 
-  test('voters of different clusters are refused', () => {
-    const answers = [empty(2, { clusterId: 'c' }), empty(3, { clusterId: 'other' })];
-    expect(() => nextFormationStep(empty(1), VOTERS, answers)).toThrow(/node 2 to c, node 3 to other/);
+  test('voters of different clusters are rejected', () => {
+    const responses = [empty(2, { clusterId: 'c' }), empty(3, { clusterId: 'other' })];
+    expect(() => nextFormationStep(empty(1), VOTERS, responses)).toThrow(/node 2 to c, node 3 to other/);
   });
 
   test('lists of voters are compared in a canonical form', () => {

@@ -69,7 +69,7 @@ test('quorum message codec: an entry does not share the memory of its message', 
   expect(body).toMatchObject({ entries: [{ payload: utf8Encode('kept') }] });
 });
 
-test('quorum message codec: missing fields and values out of range are refused', () => {
+test('quorum message codec: missing fields and values out of range are rejected', () => {
   const good = toWire(message({ kind: 'appendAccepted', matchIndex: 1, confirmRound: 0 }));
   expect(() => fromWire({ ...good, from: undefined })).toThrow(MalformedBytesError);
   expect(() => fromWire({ ...good, body: undefined })).toThrow(MalformedBytesError);

@@ -216,7 +216,7 @@ describe('disk', () => {
     });
   });
 
-  test('a directory is refused that belongs to another node or cluster, or has lost data', async () => {
+  test('a directory is rejected that belongs to another node or cluster, or has lost data', async () => {
     const world = await formed();
     await world.run(async () => {
       for (const nodeId of world.nodes.keys()) world.kill(nodeId);
@@ -258,7 +258,7 @@ test.each([
   });
 });
 
-test('snapshot: a damaged newest one is refused, and the previous one stays on disk', async () => {
+test('snapshot: a damaged newest one is rejected, and the previous one stays on disk', async () => {
   const world = await formed({ snapshotEntries: 20, trailingEntries: 5 });
   await world.run(async () => {
     for (let count = 0; count < 100; count++) await world.commit(`entry ${count}`);

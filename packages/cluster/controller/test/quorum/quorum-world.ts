@@ -132,7 +132,7 @@ export class QuorumWorld {
 
   /**
    * Opens the node and serves its handlers. Formation continues in the background. Rejects when the directory is
-   * refused.
+   * rejected.
    */
   async start(nodeId: NodeId, options: StartOptions = {}): Promise<void> {
     const world = this.at(nodeId);
@@ -223,7 +223,7 @@ export class QuorumWorld {
         const { committed } = present(node, 'a node').propose(utf8Encode(text));
         // A dead process never answers.
         const answered = committed.then(() => true);
-        const died = this.until(() => !process.running, 'an answer').then(() => false);
+        const died = this.until(() => !process.running, 'a response').then(() => false);
         died.catch(() => undefined);
         if (await Promise.race([answered, died])) return;
       } catch (error) {

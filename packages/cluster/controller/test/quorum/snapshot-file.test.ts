@@ -18,7 +18,7 @@ test('snapshot file: decoding returns what was encoded', () => {
   expect(isSnapshotFileName(snapshotFileName(meta))).toBe(true);
 });
 
-test('snapshot file: a flipped bit, a truncation and trailing bytes are refused', () => {
+test('snapshot file: a flipped bit, a truncation and trailing bytes are rejected', () => {
   const bytes = concatBytes(encodeSnapshot(POINT, utf8Encode('the state'), pureChecksum).parts);
   for (let bit = 0; bit < bytes.length * 8; bit++) {
     const damaged = bytes.slice();
@@ -31,7 +31,7 @@ test('snapshot file: a flipped bit, a truncation and trailing bytes are refused'
   expect(() => decodeSnapshot(concatBytes([bytes, Uint8Array.of(0)]), pureChecksum)).toThrow(MalformedBytesError);
 });
 
-test('snapshot file: arbitrary bytes are refused', () => {
+test('snapshot file: arbitrary bytes are rejected', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       expect(() => decodeSnapshot(bytes, pureChecksum)).toThrow(MalformedBytesError);

@@ -6,12 +6,12 @@ import {
   type GroupNow,
   type GroupSnapshot,
   type GroupState,
-  type JoinAnswer,
+  type JoinResponse,
   type MemberIdentity,
   type Rebalance,
-  refusedJoin,
-  refusedSync,
-  type SyncAnswer,
+  rejectedJoin,
+  rejectedSync,
+  type SyncResponse,
 } from './group-types.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -21,7 +21,7 @@ export type GroupLimits = Pick<
   'initialRebalanceDelayMs' | 'groupSizeMax' | 'memberMetadataBytesMax' | 'groupMetadataBytesMax'
 >;
 
-/** Called when a snapshot is replicated, or was refused before it was written. */
+/** Called when a snapshot is replicated, or was rejected before it was written. */
 export type Stored = (error: ErrorCode | undefined, now: GroupNow) => void;
 
 /**
@@ -104,13 +104,13 @@ export class GroupBody {
   }
 
   remove(member: Member): void {
-    this.answerJoin(member, refusedJoin('UNKNOWN_MEMBER_ID', ''));
-    this.answerSync(member, refusedSync('UNKNOWN_MEMBER_ID'));
+    this.answerJoin(member, rejectedJoin('UNKNOWN_MEMBER_ID', ''));
+    this.answerSync(member, rejectedSync('UNKNOWN_MEMBER_ID'));
     this.unsynced.delete(member.memberId);
     this.roster.remove(member);
   }
 
-  currentGeneration(memberId: string, { withMembers }: { readonly withMembers: boolean }): JoinAnswer {
+  currentGeneration(memberId: string, { withMembers }: { readonly withMembers: boolean }): JoinResponse {
     return {
       error: undefined,
       generation: this.generation,
@@ -123,22 +123,22 @@ export class GroupBody {
     };
   }
 
-  answerJoin(member: Member, answer: JoinAnswer): void {
-    if (member.joinTicket !== undefined) this.joined(member.joinTicket, answer);
+  answerJoin(member: Member, response: JoinResponse): void {
+    if (member.joinTicket !== undefined) this.joined(member.joinTicket, response);
     this.roster.setJoin(member, undefined);
   }
 
-  answerSync(member: Member, answer: SyncAnswer): void {
-    if (member.syncTicket !== undefined) this.synced(member.syncTicket, answer);
+  answerSync(member: Member, response: SyncResponse): void {
+    if (member.syncTicket !== undefined) this.synced(member.syncTicket, response);
     member.syncTicket = undefined;
   }
 
-  joined(ticket: number, answer: JoinAnswer): void {
-    this.#effects.push({ kind: 'joined', ticket, answer });
+  joined(ticket: number, response: JoinResponse): void {
+    this.#effects.push({ kind: 'joined', ticket, response });
   }
 
-  synced(ticket: number, answer: SyncAnswer): void {
-    this.#effects.push({ kind: 'synced', ticket, answer });
+  synced(ticket: number, response: SyncResponse): void {
+    this.#effects.push({ kind: 'synced', ticket, response });
   }
 
   rebalanced(rebalance: Rebalance): void {

@@ -26,18 +26,18 @@ import type { GroupSettings } from './group-settings.ts';
 import { type CommittedOffset, GroupShard } from './group-shard.ts';
 import {
   type GroupSnapshot,
-  type JoinAnswer,
   type JoinRequest,
+  type JoinResponse,
   type MemberIdentity,
-  refusedJoin,
-  refusedSync,
-  type SyncAnswer,
+  rejectedJoin,
+  rejectedSync,
   type SyncRequest,
+  type SyncResponse,
 } from './group-types.ts';
 import { heartbeatFault } from './modern/heartbeat-checks.ts';
 import { memberTimes } from './modern/member-times.ts';
 import { describeModern, type ModernDescription } from './modern/modern-description.ts';
-import { type ModernGroupState, type ModernHeartbeat, type Refusal, refuse } from './modern/modern-group.ts';
+import { type ModernGroupState, type ModernHeartbeat, type Rejection, reject } from './modern/modern-group.ts';
 import type { ModernOutcome } from './modern/modern-groups.ts';
 import type { ModernGroupType } from './modern/modern-records.ts';
 import { TopicPatterns } from './modern/topic-patterns.ts';
@@ -107,7 +107,7 @@ export interface GroupListing {
   readonly type: 'classic' | ModernGroupType;
 }
 
-/** The answer to a heartbeat of a member whose coordinator assigns the partitions. */
+/** The response to a heartbeat of a member whose coordinator assigns the partitions. */
 export type ModernHeartbeatOutcome = ModernOutcome & { readonly heartbeatIntervalMs: number };
 
 /** One partition of the offsets topic, as its coordinator sees it. */
@@ -142,7 +142,7 @@ export interface GroupCoordinatorOptions extends OtherCoordinators, Pick<GroupCo
 
 /**
  * Coordinates the groups whose partition of the offsets topic this broker leads, for gRPC and Kafka clients. Expected
- * refusals are returned as values; only {@link find} throws.
+ * rejections are returned as values; only {@link find} throws.
  */
 export class GroupCoordinator {
   readonly shards: Shards<GroupShard>;
@@ -230,28 +230,28 @@ export class GroupCoordinator {
     return this.#topic.coordinatorOf(groupId);
   }
 
-  join(groupId: string, request: JoinGroup): Promise<JoinAnswer> {
-    const refuse = (error: ErrorCode): Promise<JoinAnswer> => Promise.resolve(refusedJoin(error, request.memberId));
+  join(groupId: string, request: JoinGroup): Promise<JoinResponse> {
+    const reject = (error: ErrorCode): Promise<JoinResponse> => Promise.resolve(rejectedJoin(error, request.memberId));
     const shard = this.#shardOf(groupId);
-    if (typeof shard === 'string') return refuse(shard);
+    if (typeof shard === 'string') return reject(shard);
     const { sessionTimeoutMsMin, sessionTimeoutMsMax } = this.#settings;
     const { sessionTimeoutMs, instanceId, protocolType, protocols } = request;
     if (sessionTimeoutMs < sessionTimeoutMsMin || sessionTimeoutMs > sessionTimeoutMsMax) {
-      return refuse('INVALID_SESSION_TIMEOUT');
+      return reject('INVALID_SESSION_TIMEOUT');
     }
     if (instanceId !== null && (instanceId === '' || instanceId.length > INSTANCE_ID_LENGTH_MAX)) {
-      return refuse('INVALID_REQUEST');
+      return reject('INVALID_REQUEST');
     }
     const names = [protocolType, ...protocols.map(({ name }) => name)];
-    if (names.some((name) => name.length > CLIENT_ID_LENGTH_MAX)) return refuse('INCONSISTENT_GROUP_PROTOCOL');
+    if (names.some((name) => name.length > CLIENT_ID_LENGTH_MAX)) return reject('INCONSISTENT_GROUP_PROTOCOL');
     const clientId = request.clientId.slice(0, CLIENT_ID_LENGTH_MAX);
     const newMemberId = `${instanceId ?? clientId}-${memberUuid(this.#random.bytes(16))}`;
     return shard.join(groupId, { ...request, clientId, newMemberId });
   }
 
-  sync(groupId: string, request: SyncGroup): Promise<SyncAnswer> {
+  sync(groupId: string, request: SyncGroup): Promise<SyncResponse> {
     const shard = this.#shardOf(groupId);
-    return typeof shard === 'string' ? Promise.resolve(refusedSync(shard)) : shard.sync(groupId, request);
+    return typeof shard === 'string' ? Promise.resolve(rejectedSync(shard)) : shard.sync(groupId, request);
   }
 
   heartbeat(groupId: string, from: MemberInGeneration): ErrorCode | undefined {
@@ -286,8 +286,8 @@ export class GroupCoordinator {
     if (fault !== undefined) return { ...fault, heartbeatIntervalMs };
     const shard = this.#shardOf(groupId);
     if (shard === 'INVALID_GROUP_ID')
-      return { ...refuse(shard, `A group id has 1 to ${GROUP_ID_LENGTH_MAX} characters.`), heartbeatIntervalMs };
-    if (typeof shard === 'string') return { ...refuse(shard, 'Find the coordinator again.'), heartbeatIntervalMs };
+      return { ...reject(shard, `A group id has 1 to ${GROUP_ID_LENGTH_MAX} characters.`), heartbeatIntervalMs };
+    if (typeof shard === 'string') return { ...reject(shard, 'Find the coordinator again.'), heartbeatIntervalMs };
     const memberId = request.memberId === '' ? memberUuid(this.#random.bytes(16)) : request.memberId;
     const clientId = request.clientId.slice(0, CLIENT_ID_LENGTH_MAX);
     const outcome = await shard.modern.heartbeat(type, groupId, { ...request, memberId, clientId });
@@ -323,20 +323,20 @@ export class GroupCoordinator {
     groupId: string,
     request: TransactionCommitRequest,
   ): Promise<readonly (ErrorCode | undefined)[]> {
-    const refuse = (error: ErrorCode): readonly ErrorCode[] => request.offsets.map(() => error);
-    if (isLevelTooLow(this.#topic.image, allowsTransactions)) return refuse('UNSUPPORTED_VERSION');
+    const reject = (error: ErrorCode): readonly ErrorCode[] => request.offsets.map(() => error);
+    if (isLevelTooLow(this.#topic.image, allowsTransactions)) return reject('UNSUPPORTED_VERSION');
     const before = this.#shardOf(groupId);
-    if (typeof before === 'string') return refuse(before);
-    // Checked first, so that a refused member adds no partition to the transaction.
+    if (typeof before === 'string') return reject(before);
+    // Checked first, so that a rejected member adds no partition to the transaction.
     const fault = before.transactionFault(groupId, request);
-    if (fault !== undefined) return refuse(fault);
+    if (fault !== undefined) return reject(fault);
     const { transactionalId, producerId, producerEpoch, verifyOnly } = request;
     const transaction = { transactionalId, producerId, producerEpoch, verifyOnly };
     const joined = await joinTransaction(this.#others.transactionPartitions, before.replica, transaction);
-    if (joined.error !== undefined) return refuse(joined.error);
+    if (joined.error !== undefined) return reject(joined.error);
     const producer = { producerId, producerEpoch, joinedAfter: joined.joinedAfter };
     const shard = this.#shardOf(groupId);
-    if (typeof shard === 'string') return refuse(shard);
+    if (typeof shard === 'string') return reject(shard);
     const { accepted, outcomes } = this.#check(groupId, shard, request);
     const error = await new Promise<ErrorCode | undefined>((resolve) => {
       shard.commitInTransaction(groupId, request, producer, accepted, resolve);
@@ -513,12 +513,12 @@ export class GroupCoordinator {
     return topic === '' ? topicById(image, topicId) : topicByName(image, topic);
   }
 
-  /** Groups of a new kind are refused until all brokers can read their records. */
-  #modernFault(type: ModernGroupType): Refusal | undefined {
+  /** Groups of a new kind are rejected until all brokers can read their records. */
+  #modernFault(type: ModernGroupType): Rejection | undefined {
     if (!isLevelTooLow(this.#topic.image, type === 'share' ? allowsShareGroups : allowsServerAssignment))
       return undefined;
     const name = type === 'share' ? 'share groups' : 'group.protocol=consumer';
-    return refuse('UNSUPPORTED_VERSION', `The metadata.version of the cluster is too low for ${name}. Raise it first.`);
+    return reject('UNSUPPORTED_VERSION', `The metadata.version of the cluster is too low for ${name}. Raise it first.`);
   }
 }
 

@@ -2,7 +2,7 @@ import { assert, bytesEqual, type ErrorCode } from '@moldau/base';
 import type { GroupBody, GroupLimits } from './group-body.ts';
 import type { GroupRebalance } from './group-rebalance.ts';
 import { type Member, metadataIn } from './group-roster.ts';
-import { type GroupNow, type GroupProtocol, type JoinRequest, refusedJoin, refusedSync } from './group-types.ts';
+import { type GroupNow, type GroupProtocol, type JoinRequest, rejectedJoin, rejectedSync } from './group-types.ts';
 import { mustGiveUpPartitions, subscriptionChange } from './member-bytes.ts';
 
 /**
@@ -28,7 +28,7 @@ export class GroupJoining {
   join(request: JoinRequest, now: GroupNow): void {
     const join = { ...request, protocols: withoutRepetition(request.protocols) };
     const error = this.#fault(join);
-    if (error !== undefined) this.#refuse(join, error);
+    if (error !== undefined) this.#reject(join, error);
     else if (join.memberId === '') this.#first(join, now);
     else if (this.#body.pending.has(join.memberId)) this.#add(join.memberId, join, now);
     else this.#rejoin(join, now);
@@ -75,7 +75,7 @@ export class GroupJoining {
       const deadlineMs = now.ms + join.sessionTimeoutMs;
       this.#body.pending.set(newMemberId, deadlineMs);
       this.#body.due(deadlineMs);
-      this.#refuse({ ...join, memberId: newMemberId }, 'MEMBER_ID_REQUIRED');
+      this.#reject({ ...join, memberId: newMemberId }, 'MEMBER_ID_REQUIRED');
     } else {
       this.#add(newMemberId, join, now);
     }
@@ -99,7 +99,7 @@ export class GroupJoining {
     assert(member !== undefined, 'a known member joins again', { memberId: join.memberId });
     const isSame = sameProtocols(member.protocols, join.protocols);
     const isLeader = body.roster.leader === member.memberId;
-    // The answer was lost, or a follower has nothing new to report. It gets the current generation. When the leader of
+    // The response was lost, or a follower has nothing new to report. It gets the current generation. When the leader of
     // a stable group joins again, it wants a rebalance: the topics may have changed, which its metadata does not show.
     if (isSame && (body.state === 'CompletingRebalance' || (body.state === 'Stable' && !isLeader))) {
       body.touch(member, now);
@@ -124,7 +124,7 @@ export class GroupJoining {
     member.sessionTimeoutMs = join.sessionTimeoutMs;
     member.rebalanceTimeoutMs = join.rebalanceTimeoutMs;
     // The client has given up its earlier request, or the connection is closed. The request must be answered anyway.
-    this.#body.answerJoin(member, refusedJoin('REBALANCE_IN_PROGRESS', member.memberId));
+    this.#body.answerJoin(member, rejectedJoin('REBALANCE_IN_PROGRESS', member.memberId));
     roster.setJoin(member, join.ticket);
   }
 
@@ -135,8 +135,8 @@ export class GroupJoining {
     const { memberId: before } = member;
     // The new run does not know that the old one owed the group another join.
     const isBetweenRounds = body.state === 'Stable' && mustGiveUpPartitions(body, member);
-    body.answerJoin(member, refusedJoin('FENCED_INSTANCE_ID', before));
-    body.answerSync(member, refusedSync('FENCED_INSTANCE_ID'));
+    body.answerJoin(member, rejectedJoin('FENCED_INSTANCE_ID', before));
+    body.answerSync(member, rejectedSync('FENCED_INSTANCE_ID'));
     body.roster.rename(member, join.newMemberId);
     if (body.unsynced.delete(before)) body.unsynced.add(join.newMemberId);
     this.#update(member, join);
@@ -166,19 +166,19 @@ export class GroupJoining {
     body.roster.setJoin(member, undefined);
     body.touch(member, now);
     if (error !== undefined) {
-      body.joined(join.ticket, refusedJoin(error, ''));
+      body.joined(join.ticket, rejectedJoin(error, ''));
       return;
     }
     const isLeader = body.roster.leader === member.memberId;
-    const answer = body.currentGeneration(member.memberId, { withMembers: isLeader && join.canSkipAssignment });
+    const response = body.currentGeneration(member.memberId, { withMembers: isLeader && join.canSkipAssignment });
     // A stable group accepts no new assignment. A client that does not support `skipAssignment` gets the old leader id,
     // so it does not regard itself as the leader.
-    if (join.canSkipAssignment) body.joined(join.ticket, { ...answer, skipAssignment: isLeader });
-    else body.joined(join.ticket, { ...answer, leader: leaderBefore });
+    if (join.canSkipAssignment) body.joined(join.ticket, { ...response, skipAssignment: isLeader });
+    else body.joined(join.ticket, { ...response, leader: leaderBefore });
   }
 
-  #refuse({ ticket, memberId }: JoinRequest, error: ErrorCode): void {
-    this.#body.joined(ticket, refusedJoin(error, memberId));
+  #reject({ ticket, memberId }: JoinRequest, error: ErrorCode): void {
+    this.#body.joined(ticket, rejectedJoin(error, memberId));
   }
 }
 

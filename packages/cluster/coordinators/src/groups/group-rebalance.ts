@@ -3,7 +3,14 @@ import { secondsText } from '@moldau/metadata';
 import { nextGeneration } from './generation.ts';
 import type { GroupBody, GroupLimits } from './group-body.ts';
 import type { Member } from './group-roster.ts';
-import { type GroupNow, membersText, NO_BYTES, refusedSync, type SyncAnswer, type SyncRequest } from './group-types.ts';
+import {
+  type GroupNow,
+  membersText,
+  NO_BYTES,
+  rejectedSync,
+  type SyncRequest,
+  type SyncResponse,
+} from './group-types.ts';
 import { emptyAssignment } from './member-bytes.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -91,7 +98,7 @@ export class GroupRebalance {
       bytes += assignment.length;
     }
     if (bytes > this.#limits.groupMetadataBytesMax) {
-      body.answerSync(leader, refusedSync('INVALID_REQUEST'));
+      body.answerSync(leader, rejectedSync('INVALID_REQUEST'));
       return;
     }
     this.#storingGeneration = generation;
@@ -104,7 +111,7 @@ export class GroupRebalance {
     });
   }
 
-  assignmentOf({ assignment }: Member): SyncAnswer {
+  assignmentOf({ assignment }: Member): SyncResponse {
     const { protocolType, protocol } = this.#body;
     return { error: undefined, protocolType, protocol, assignment };
   }
@@ -189,7 +196,7 @@ export class GroupRebalance {
     for (const member of body.roster.members()) {
       member.assignment = NO_BYTES;
       if (member.syncTicket !== undefined) body.touch(member, now);
-      body.answerSync(member, refusedSync(error));
+      body.answerSync(member, rejectedSync(error));
     }
   }
 

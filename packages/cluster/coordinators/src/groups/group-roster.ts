@@ -17,7 +17,7 @@ export interface Member {
   rebalanceTimeoutMs: number;
   protocols: readonly GroupProtocol[];
   assignment: Uint8Array;
-  /** Set while the member waits for the answer to a join. */
+  /** Set while the member waits for the response to a join. */
   joinTicket: number | undefined;
   syncTicket: number | undefined;
   /** Whether the member has not been in a generation yet, so that it cannot send heartbeats. */
@@ -40,7 +40,7 @@ export class GroupRoster {
     return this.#members.size;
   }
 
-  /** Number of members that wait for the answer to a join. */
+  /** Number of members that wait for the response to a join. */
   get joining(): number {
     return this.#joining;
   }

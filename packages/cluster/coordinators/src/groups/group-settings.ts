@@ -6,9 +6,9 @@ type MigrationPolicy = 'bidirectional' | 'upgrade' | 'downgrade' | 'disabled';
 
 /** Settings of the group coordinator. They have Kafka's defaults unless a reason is given. */
 export interface GroupSettings {
-  /** `group.min.session.timeout.ms`: shorter session timeouts are refused. Default 6 s. */
+  /** `group.min.session.timeout.ms`: shorter session timeouts are rejected. Default 6 s. */
   readonly sessionTimeoutMsMin: number;
-  /** `group.max.session.timeout.ms`: longer session timeouts are refused. Default 30 min. */
+  /** `group.max.session.timeout.ms`: longer session timeouts are rejected. Default 30 min. */
   readonly sessionTimeoutMsMax: number;
   /**
    * `group.initial.rebalance.delay.ms`: time that the first rebalance of an empty group waits for more members. Default

@@ -9,19 +9,19 @@ import {
   type GroupEffect,
   type GroupNow,
   type GroupSnapshot,
-  type JoinAnswer,
   type JoinRequest,
+  type JoinResponse,
   type MemberIdentity,
-  refusedJoin,
-  refusedSync,
-  type SyncAnswer,
+  rejectedJoin,
+  rejectedSync,
   type SyncRequest,
+  type SyncResponse,
 } from './group-types.ts';
 import type { ModernGroup } from './modern/modern-group.ts';
 import { ModernGroups } from './modern/modern-groups.ts';
 import { GROUP_RECORDS, type GroupRecord, isOfGroup, type OffsetEntry } from './records.ts';
 
-/** Maximum number of records in a batch of deletions. They are refused or lost together. */
+/** Maximum number of records in a batch of deletions. They are rejected or lost together. */
 const DELETIONS_PER_BATCH = 1000;
 /**
  * The time is written to the log after this part of the retention time. A change of the coordinator then loses at most
@@ -55,8 +55,8 @@ export class GroupShard extends Shard<GroupRecord> {
   readonly snapshots: Map<string, GroupSnapshot> = new Map();
   readonly #context: GroupContext;
   readonly #trim: GroupTrim;
-  readonly #joins = new Map<number, (answer: JoinAnswer) => void>();
-  readonly #syncs = new Map<number, (answer: SyncAnswer) => void>();
+  readonly #joins = new Map<number, (response: JoinResponse) => void>();
+  readonly #syncs = new Map<number, (response: SyncResponse) => void>();
   /** Callbacks of writes that are not answered yet. */
   readonly #unanswered = new Set<Outcome>();
   /** Groups with offsets of a producer's open transaction. */
@@ -80,14 +80,14 @@ export class GroupShard extends Shard<GroupRecord> {
     return this.groups.size + this.modern.groups.size;
   }
 
-  join(groupId: string, join: Omit<JoinRequest, 'ticket'>): Promise<JoinAnswer> {
+  join(groupId: string, join: Omit<JoinRequest, 'ticket'>): Promise<JoinResponse> {
     const modern = this.modern.groups.get(groupId);
     if (modern !== undefined && !this.#becomesClassic(groupId, modern)) return this.modern.join(groupId, modern, join);
     let group = this.groups.get(groupId);
     if (group === undefined) {
-      if (join.memberId !== '') return Promise.resolve(refusedJoin('UNKNOWN_MEMBER_ID', join.memberId));
+      if (join.memberId !== '') return Promise.resolve(rejectedJoin('UNKNOWN_MEMBER_ID', join.memberId));
       group = this.#create(groupId);
-      if (group === undefined) return Promise.resolve(refusedJoin('COORDINATOR_NOT_AVAILABLE', join.memberId));
+      if (group === undefined) return Promise.resolve(rejectedJoin('COORDINATOR_NOT_AVAILABLE', join.memberId));
     }
     const ticket = ++this.#nextTicket;
     const found = group;
@@ -97,11 +97,11 @@ export class GroupShard extends Shard<GroupRecord> {
     });
   }
 
-  sync(groupId: string, sync: Omit<SyncRequest, 'ticket'>): Promise<SyncAnswer> {
+  sync(groupId: string, sync: Omit<SyncRequest, 'ticket'>): Promise<SyncResponse> {
     const modern = this.modern.groups.get(groupId);
     if (modern !== undefined) return this.modern.sync(groupId, modern, sync);
     const group = this.groups.get(groupId);
-    if (group === undefined) return Promise.resolve(refusedSync('UNKNOWN_MEMBER_ID'));
+    if (group === undefined) return Promise.resolve(rejectedSync('UNKNOWN_MEMBER_ID'));
     const ticket = ++this.#nextTicket;
     return new Promise((resolve) => {
       this.#syncs.set(ticket, resolve);
@@ -177,15 +177,15 @@ export class GroupShard extends Shard<GroupRecord> {
   }
 
   /**
-   * Writes one batch. Returns false if it was refused, after calling `done` with the error. Otherwise it is in the log,
+   * Writes one batch. Returns false if it was rejected, after calling `done` with the error. Otherwise it is in the log,
    * and `done` is called when it is replicated or after the timeout.
    */
   write(records: readonly GroupRecord[], done: Outcome, producer?: JoinedProducer): boolean {
     let isAnswered = false;
-    const answer: Outcome = (error) => {
+    const respond: Outcome = (error) => {
       if (isAnswered) return;
       isAnswered = true;
-      this.#unanswered.delete(answer);
+      this.#unanswered.delete(respond);
       done(error === undefined && !this.log.serves ? 'NOT_COORDINATOR' : error);
     };
     const write: CoordinatorWrite = {
@@ -193,16 +193,16 @@ export class GroupShard extends Shard<GroupRecord> {
         for (const [index, record] of records.entries()) {
           this.#apply(record, { offset: baseOffset + index, producerId: producer?.producerId });
         }
-        answer(undefined);
+        respond(undefined);
       },
-      timedOut: () => answer('COORDINATOR_NOT_AVAILABLE'),
+      timedOut: () => respond('COORDINATOR_NOT_AVAILABLE'),
     };
-    const refused = this.log.append(records, write, this.#context.settings.commitTimeoutMs, producer);
-    if (refused !== undefined) {
-      done(refused);
+    const rejected = this.log.append(records, write, this.#context.settings.commitTimeoutMs, producer);
+    if (rejected !== undefined) {
+      done(rejected);
       return false;
     }
-    this.#unanswered.add(answer);
+    this.#unanswered.add(respond);
     for (const record of records) this.#appended(record, producer);
     return true;
   }
@@ -251,7 +251,7 @@ export class GroupShard extends Shard<GroupRecord> {
   #expireClassic(groupId: string, group: Group, of: { readonly nowMs: number; readonly retentionMs: number }): void {
     const offsets = this.offsets.get(groupId);
     const expired = offsets?.expired(expiryRule(group), of) ?? [];
-    // A refused deletion is repeated at the next check.
+    // A rejected deletion is repeated at the next check.
     const done: Outcome = (error) => {
       if (error === undefined) this.#context.counters.expirations += expired.length;
     };
@@ -317,9 +317,9 @@ export class GroupShard extends Shard<GroupRecord> {
   protected dropState(): void {
     // The effects are not used: after a failed step, a group may have lost a ticket, or may answer one twice.
     for (const group of this.groups.values()) group.end('NOT_COORDINATOR');
-    for (const answer of this.#joins.values()) answer(refusedJoin('NOT_COORDINATOR', ''));
-    for (const answer of this.#syncs.values()) answer(refusedSync('NOT_COORDINATOR'));
-    for (const answer of [...this.#unanswered]) answer('NOT_COORDINATOR');
+    for (const respond of this.#joins.values()) respond(rejectedJoin('NOT_COORDINATOR', ''));
+    for (const respond of this.#syncs.values()) respond(rejectedSync('NOT_COORDINATOR'));
+    for (const respond of [...this.#unanswered]) respond('NOT_COORDINATOR');
     this.groups.clear();
     this.offsets.clear();
     this.#transactions.clear();
@@ -462,14 +462,14 @@ export class GroupShard extends Shard<GroupRecord> {
     for (const effect of effects) {
       if (effect.kind === 'persist') this.#persist(groupId, group, effect);
       else if (effect.kind === 'rebalanced') this.#context.events.rebalanced(groupId, effect);
-      else if (effect.kind === 'joined') this.#answer(this.#joins, effect.ticket, effect.answer, refusedJoin);
-      else this.#answer(this.#syncs, effect.ticket, effect.answer, refusedSync);
+      else if (effect.kind === 'joined') this.#answer(this.#joins, effect.ticket, effect.response, rejectedJoin);
+      else this.#answer(this.#syncs, effect.ticket, effect.response, rejectedSync);
     }
     if (group.dueMs !== Number.POSITIVE_INFINITY) this.#active.add(groupId);
     this.#dropIfBlank(groupId);
   }
 
-  /** Drops a group for which only a member id was requested, or whose first request was refused. */
+  /** Drops a group for which only a member id was requested, or whose first request was rejected. */
   #dropIfBlank(groupId: string): void {
     if (this.groups.get(groupId)?.isBlank && !this.offsets.has(groupId)) this.groups.delete(groupId);
   }
@@ -483,18 +483,18 @@ export class GroupShard extends Shard<GroupRecord> {
     });
   }
 
-  #answer<T extends JoinAnswer | SyncAnswer>(
-    waiting: Map<number, (answer: T) => void>,
+  #answer<T extends JoinResponse | SyncResponse>(
+    waiting: Map<number, (response: T) => void>,
     ticket: number,
-    answer: T,
-    refused: (error: ErrorCode, memberId: string) => T,
+    response: T,
+    rejected: (error: ErrorCode, memberId: string) => T,
   ): void {
     const resolve = waiting.get(ticket);
     assert(resolve !== undefined, 'a ticket is answered once', { ticket });
     waiting.delete(ticket);
     // Another broker may have become leader, so this decision must not take effect.
-    const isStale = answer.error === undefined && !this.log.serves;
-    resolve(isStale ? refused('NOT_COORDINATOR', 'memberId' in answer ? answer.memberId : '') : answer);
+    const isStale = response.error === undefined && !this.log.serves;
+    resolve(isStale ? rejected('NOT_COORDINATOR', 'memberId' in response ? response.memberId : '') : response);
   }
 
   #has(groupId: string): boolean {

@@ -71,7 +71,7 @@ export class GroupTrim {
         return;
       }
       if (this.#log.step(isOfGroup(groupId), () => this.#writeGroup(groupId)) !== true) {
-        // The log refuses writes now. The group is written again later; the records that were already written do no
+        // The log rejects writes now. The group is written again later; the records that were already written do no
         // harm.
         rewrite.groups.push(groupId);
         return;

@@ -49,7 +49,7 @@ export interface MemberIdentity {
 }
 
 export interface JoinRequest extends MemberIdentity {
-  /** Identifies the answer, see {@link GroupEffect}. */
+  /** Identifies the response, see {@link GroupEffect}. */
   readonly ticket: number;
   /** The id for a member without one. The caller generates it, since the group is pure. */
   readonly newMemberId: string;
@@ -61,14 +61,14 @@ export interface JoinRequest extends MemberIdentity {
   /** Preferred protocol first. */
   readonly protocols: readonly GroupProtocol[];
   /**
-   * The client joins again with the id from the first answer (KIP-394), so that lost answers leave no members behind.
+   * The client joins again with the id from the first response (KIP-394), so that lost responses leave no members behind.
    */
   readonly canRetryWithId: boolean;
   /** The client supports answers that tell the leader to keep the current assignment. */
   readonly canSkipAssignment: boolean;
 }
 
-export interface JoinAnswer {
+export interface JoinResponse {
   readonly error: ErrorCode | undefined;
   readonly generation: number;
   readonly protocolType: string | null;
@@ -94,7 +94,7 @@ export interface SyncRequest extends MemberIdentity {
   readonly assignments: ReadonlyMap<string, Uint8Array>;
 }
 
-export interface SyncAnswer {
+export interface SyncResponse {
   readonly error: ErrorCode | undefined;
   readonly protocolType: string | null;
   readonly protocol: string | null;
@@ -103,8 +103,8 @@ export interface SyncAnswer {
 
 /** An action that results from an event. Effects are carried out in order. */
 export type GroupEffect =
-  | { readonly kind: 'joined'; readonly ticket: number; readonly answer: JoinAnswer }
-  | { readonly kind: 'synced'; readonly ticket: number; readonly answer: SyncAnswer }
+  | { readonly kind: 'joined'; readonly ticket: number; readonly response: JoinResponse }
+  | { readonly kind: 'synced'; readonly ticket: number; readonly response: SyncResponse }
   /** An event for the timeline. */
   | ({ readonly kind: 'rebalanced' } & Rebalance)
   /** The snapshot must be written. {@link Group.persisted} then gets the outcome. */
@@ -123,11 +123,11 @@ export function membersText([first, ...others]: readonly string[]): string {
 
 export const NO_BYTES: Uint8Array = new Uint8Array(0);
 
-export function refusedJoin(error: ErrorCode, memberId: string): JoinAnswer {
+export function rejectedJoin(error: ErrorCode, memberId: string): JoinResponse {
   const nothing = { protocolType: null, protocol: null, leader: '', skipAssignment: false, members: [] };
   return { error, generation: -1, memberId, ...nothing };
 }
 
-export function refusedSync(error: ErrorCode): SyncAnswer {
+export function rejectedSync(error: ErrorCode): SyncResponse {
   return { error, protocolType: null, protocol: null, assignment: NO_BYTES };
 }

@@ -11,8 +11,8 @@ import {
   type GroupState,
   type JoinRequest,
   type MemberIdentity,
-  refusedJoin,
-  refusedSync,
+  rejectedJoin,
+  rejectedSync,
   type SyncRequest,
 } from './group-types.ts';
 import { subscribedTopics } from './member-bytes.ts';
@@ -125,7 +125,7 @@ export class Group {
     const error = this.#syncFault(sync);
     const member = body.roster.get(sync.memberId);
     if (error !== undefined || member === undefined) {
-      body.synced(sync.ticket, refusedSync(error ?? 'UNKNOWN_MEMBER_ID'));
+      body.synced(sync.ticket, rejectedSync(error ?? 'UNKNOWN_MEMBER_ID'));
       return body.take();
     }
     body.unsynced.delete(member.memberId);
@@ -134,7 +134,7 @@ export class Group {
       body.synced(sync.ticket, this.#rebalance.assignmentOf(member));
       return body.take();
     }
-    body.answerSync(member, refusedSync('REBALANCE_IN_PROGRESS'));
+    body.answerSync(member, rejectedSync('REBALANCE_IN_PROGRESS'));
     member.syncTicket = sync.ticket;
     if (body.roster.leader === member.memberId) this.#rebalance.storeAssignment(sync, member, now);
     return body.take();
@@ -184,7 +184,7 @@ export class Group {
     return this.#body.take();
   }
 
-  /** Reports the outcome of a snapshot: it is replicated, or was refused before it was written. */
+  /** Reports the outcome of a snapshot: it is replicated, or was rejected before it was written. */
   persisted(token: number, error: ErrorCode | undefined, now: GroupNow): readonly GroupEffect[] {
     this.#body.persisted(token, error, now);
     return this.#body.take();
@@ -212,8 +212,8 @@ export class Group {
   end(error: ErrorCode): readonly GroupEffect[] {
     const body = this.#body;
     for (const member of body.roster.members()) {
-      body.answerJoin(member, refusedJoin(error, member.memberId));
-      body.answerSync(member, refusedSync(error));
+      body.answerJoin(member, rejectedJoin(error, member.memberId));
+      body.answerSync(member, rejectedSync(error));
     }
     body.state = 'Dead';
     body.dueMs = Number.POSITIVE_INFINITY;

@@ -58,7 +58,7 @@ export class BrokerChannels {
   }
 
   /**
-   * Drops a channel that an outdated DNS answer has led to another broker. That broker refuses each request as a former
+   * Drops a channel that an outdated DNS response has led to another broker. That broker rejects each request as a former
    * leader would, so the callers would retry on this connection for ever. A new channel resolves the name again.
    */
   async #identify(brokerId: NodeId, channel: RpcChannel): Promise<void> {

@@ -30,7 +30,7 @@ import { beginsUnjoined } from './transaction-partitions.ts';
 /** An append is one batch, so it is written completely or not at all. A frame of the journal holds at most 32 MiB. */
 const APPEND_BYTES_MAX = 12 * 1024 * 1024;
 /**
- * Maximum size of the writes of a partition that wait for replication. Above it, writes are refused and the client
+ * Maximum size of the writes of a partition that wait for replication. Above it, writes are rejected and the client
  * retries.
  */
 const WAITING_BYTES_MAX = 32 * 1024 * 1024;
@@ -45,7 +45,7 @@ const NAMED_OFFSETS_MAX = 100;
 
 const SKIPPED = 'coordinator record is skipped, as the config says';
 
-/** Refusals that concern the producer of a transaction. Its client must not repeat the request. */
+/** Rejections that concern the producer of a transaction. Its client must not repeat the request. */
 const PRODUCER_FAULTS: readonly ErrorCode[] = ['INVALID_PRODUCER_EPOCH', 'INVALID_TXN_STATE', 'PRODUCER_FENCED'];
 
 /** The producer whose transaction the records of an append belong to. */
@@ -284,7 +284,7 @@ export class CoordinatorLog<R> implements ReplicaListener {
     if (producer && header && beginsUnjoined(this.#partition, header, producer.joinedAfter))
       return 'COORDINATOR_NOT_AVAILABLE';
     const outcome = this.#appendBatch(checked);
-    if (outcome.kind === 'refused') {
+    if (outcome.kind === 'rejected') {
       this.#ports.logger.warn('coordinator records could not be written', {
         topic: this.#partition.topic,
         code: outcome.code,

@@ -96,7 +96,7 @@ export class InternalTopic {
     // Another broker may have created the topic at the same time.
     if (code === 'TOPIC_ALREADY_EXISTS') return;
     // The topic keeps the number of replicas with which it is created. So brokers that are down count too, and only
-    // metadata that is as new as the refusal may lower the number.
+    // metadata that is as new as the rejection may lower the number.
     const { offset, brokers } = this.image;
     const isSmallCluster = offset >= response.metadataOffset && brokers.size > 0 && brokers.size < replicationFactor;
     if (code === 'INVALID_REPLICATION_FACTOR' && isSmallCluster) return await this.#create(brokers.size);

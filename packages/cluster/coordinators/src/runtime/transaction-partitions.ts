@@ -3,10 +3,10 @@ import type { BatchHeader } from '@moldau/records';
 import type { Replica } from './broker-access.ts';
 
 // The first batch of a transaction in a partition (KIP-890). A late one could begin a transaction that nobody ends, so the
-// coordinator is asked first whether the transaction is open. A marker that is appended before the answer arrives wins:
+// coordinator is asked first whether the transaction is open. A marker that is appended before the response arrives wins:
 //
 //   first batch ──> coordinator: add or verify ──> no marker since the question? ──> append
-//                         └──refused                    └──marker: the producer sends the batch again
+//                         └──rejected                    └──marker: the producer sends the batch again
 
 /** An open transaction, as its producer names it. */
 interface OpenTransaction {

@@ -27,7 +27,7 @@ interface StateEntry {
 
 /**
  * The share states of one partition of `__share_group_state` during one leader epoch of this broker. The states in memory
- * contain all appended changes. Each answer waits until the changes before it are replicated.
+ * contain all appended changes. Each response waits until the changes before it are replicated.
  */
 export class ShareStateShard extends Shard<ShareRecord> {
   readonly #context: ShareStateContext;
@@ -44,7 +44,7 @@ export class ShareStateShard extends Shard<ShareRecord> {
     return this.#states.size;
   }
 
-  /** Returns the state to a new leader, and refuses the writes of earlier ones. Creates it if there is none. */
+  /** Returns the state to a new leader, and rejects the writes of earlier ones. Creates it if there is none. */
   async open(key: SharePartitionKey, leaderEpoch: LeaderEpoch): Promise<ShareStateValue | ErrorCode> {
     const state = this.#states.get(coordinatorKey(key))?.state;
     if (state === undefined) {
@@ -55,7 +55,7 @@ export class ShareStateShard extends Shard<ShareRecord> {
     const { value } = state;
     if (leaderEpoch < value.leaderEpoch) return 'FENCED_LEADER_EPOCH';
     const sequence = leaderEpoch === value.leaderEpoch ? value.sequence + 1 : 1;
-    // Written although the state does not change: the next coordinator must refuse the earlier leaders, too.
+    // Written although the state does not change: the next coordinator must reject the earlier leaders, too.
     const change = state.change({ stateEpoch: value.stateEpoch, leaderEpoch, sequence }, value.startOffset, []);
     return (await this.#write(key, change)) ?? { ...value, leaderEpoch, sequence };
   }
@@ -104,7 +104,7 @@ export class ShareStateShard extends Shard<ShareRecord> {
   }
 
   protected dropState(): void {
-    for (const answer of [...this.#unanswered]) answer('NOT_COORDINATOR');
+    for (const respond of [...this.#unanswered]) respond('NOT_COORDINATOR');
     this.#states.clear();
   }
 
@@ -126,20 +126,20 @@ export class ShareStateShard extends Shard<ShareRecord> {
             { kind: 'update', key, value: null },
           ]
         : [{ ...change, key }];
-    const answer: Outcome = (error) => {
-      if (!this.#unanswered.delete(answer)) return;
+    const respond: Outcome = (error) => {
+      if (!this.#unanswered.delete(respond)) return;
       done(error === undefined && !this.log.serves ? 'NOT_COORDINATOR' : error);
     };
-    const refused = this.log.append(
+    const rejected = this.log.append(
       records,
-      { committed: () => answer(undefined), timedOut: () => answer('COORDINATOR_NOT_AVAILABLE') },
+      { committed: () => respond(undefined), timedOut: () => respond('COORDINATOR_NOT_AVAILABLE') },
       this.#context.settings.writeTimeoutMs,
     );
-    if (refused !== undefined) {
-      done(refused);
+    if (rejected !== undefined) {
+      done(rejected);
       return;
     }
-    this.#unanswered.add(answer);
+    this.#unanswered.add(respond);
     for (const record of records) this.#apply(record);
   }
 

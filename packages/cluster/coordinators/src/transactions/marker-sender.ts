@@ -20,7 +20,7 @@ import type { PartitionsByTopic, ProducerIdentity } from './transaction.ts';
 const PARTITIONS_PER_REQUEST_MAX = 5000;
 /** Open requests per broker. With only one, a partition that cannot replicate its marker now would delay all others. */
 const REQUESTS_PER_BROKER_MAX = 4;
-/** Time limit for an answer, which comes after the markers are replicated. */
+/** Time limit for a response, which comes after the markers are replicated. */
 const REQUEST_TIMEOUT_MS = 10_000;
 /** Delays before a marker is sent again. They double. */
 const RETRY_MS_MIN = 50;

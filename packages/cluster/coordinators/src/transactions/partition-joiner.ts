@@ -18,7 +18,7 @@ import type { PartitionInTransaction, TransactionPartitions } from '../runtime/t
 import type { TransactionCoordinator } from './transaction-coordinator.ts';
 
 /**
- * Time limit for an answer of the coordinator. It outlasts the end of the previous transaction and most failovers, so
+ * Time limit for a response of the coordinator. It outlasts the end of the previous transaction and most failovers, so
  * that the producer need not send its batch again.
  */
 const WAIT_MS_MAX = 5000;
@@ -29,7 +29,7 @@ const RETRY_MS_MAX = 200;
 interface Waiting {
   readonly partition: PartitionInTransaction;
   readonly deadlineMs: number;
-  readonly answer: (error: ErrorCode | undefined) => void;
+  readonly response: (error: ErrorCode | undefined) => void;
 }
 
 export interface PartitionJoinerPorts {
@@ -61,8 +61,8 @@ export class PartitionJoiner implements TransactionPartitions {
     const { transactionalId, producerId, producerEpoch, verifyOnly } = partition;
     const key = `${producerId}:${producerEpoch}:${verifyOnly}:${transactionalId}`;
     const deadlineMs = this.#ports.clock.nowMs() + WAIT_MS_MAX;
-    return new Promise((answer) => {
-      const waiting = { partition, deadlineMs, answer };
+    return new Promise((response) => {
+      const waiting = { partition, deadlineMs, response };
       const queue = this.#queues.get(key);
       if (queue !== undefined) {
         queue.push(waiting);
@@ -80,10 +80,10 @@ export class PartitionJoiner implements TransactionPartitions {
       const asked = queue.splice(0, PARTITIONS_PER_REQUEST_MAX);
       const errors = await this.#ask(asked.map(({ partition }) => partition));
       const nowMs = this.#ports.clock.nowMs();
-      const again = asked.filter(({ deadlineMs, answer }, index) => {
+      const again = asked.filter(({ deadlineMs, response: respond }, index) => {
         const error = errors[index];
         if (error !== undefined && isRetriable(error) && nowMs < deadlineMs) return true;
-        answer(error);
+        respond(error);
         return false;
       });
       queue.unshift(...again);

@@ -58,7 +58,7 @@ interface PartitionById {
   readonly partition: PartitionId;
 }
 
-export type ProducerAnswer = { readonly error: ErrorCode } | ({ readonly error: undefined } & ProducerIdentity);
+export type ProducerResponse = { readonly error: ErrorCode } | ({ readonly error: undefined } & ProducerIdentity);
 
 export interface TransactionListing {
   readonly transactionalId: string;
@@ -93,7 +93,7 @@ export interface TransactionCoordinatorOptions extends Pick<TransactionContext, 
 
 /**
  * Coordinates the transactions whose partition of `__transaction_state` this broker leads, for gRPC and Kafka clients.
- * Expected refusals are returned as values; only {@link find} throws.
+ * Expected rejections are returned as values; only {@link find} throws.
  */
 export class TransactionCoordinator {
   readonly shards: Shards<TransactionShard>;
@@ -154,7 +154,7 @@ export class TransactionCoordinator {
     if (!isLevelTooLow(this.#topic.image, allowsTransactions)) return true;
     if (!this.#hasWarned) {
       const toAllow = 'raise metadata.version to level 6';
-      this.#logger.warn('transactions are refused, because metadata.version is below level 6', { toAllow });
+      this.#logger.warn('transactions are rejected, because metadata.version is below level 6', { toAllow });
     }
     this.#hasWarned = true;
     return false;
@@ -175,7 +175,7 @@ export class TransactionCoordinator {
   }
 
   /** Assigns an id and an epoch to a producer, after the open transaction of an earlier one is aborted. */
-  initialize(transactionalId: string, request: InitRequest): Promise<ProducerAnswer> {
+  initialize(transactionalId: string, request: InitRequest): Promise<ProducerResponse> {
     const { timeoutMs } = request;
     if (timeoutMs < 1 || timeoutMs > this.#settings.timeoutMsMax)
       return Promise.resolve({ error: 'INVALID_TRANSACTION_TIMEOUT' });
@@ -183,7 +183,7 @@ export class TransactionCoordinator {
   }
 
   /** Ends a transaction. Answered when the outcome is decided, with the identity for the next transaction. */
-  end(transactionalId: string, request: EndRequest): Promise<ProducerAnswer> {
+  end(transactionalId: string, request: EndRequest): Promise<ProducerResponse> {
     return this.#request(transactionalId, (transaction, context) => end(transaction, request, context));
   }
 
@@ -191,7 +191,7 @@ export class TransactionCoordinator {
   async abort(transactionalId: string): Promise<ErrorCode | undefined> {
     const { error } = await this.#request(transactionalId, (transaction, context) =>
       transaction === undefined
-        ? { kind: 'refused', error: 'TRANSACTIONAL_ID_NOT_FOUND' }
+        ? { kind: 'rejected', error: 'TRANSACTIONAL_ID_NOT_FOUND' }
         : fence(transaction, context),
     );
     return error;
@@ -219,7 +219,7 @@ export class TransactionCoordinator {
   ): Promise<ErrorCode | undefined> {
     const { error } = await this.#request(transactionalId, (transaction) => {
       const fault = verifyPartition(transaction, from, partition);
-      return fault === undefined ? { kind: 'unchanged' } : { kind: 'refused', error: fault };
+      return fault === undefined ? { kind: 'unchanged' } : { kind: 'rejected', error: fault };
     });
     return error;
   }
@@ -283,12 +283,12 @@ export class TransactionCoordinator {
   async #request(
     transactionalId: string,
     decide: (transaction: Transaction | undefined, context: DecisionContext) => Decision,
-  ): Promise<ProducerAnswer> {
+  ): Promise<ProducerResponse> {
     const shard = this.#shardOf(transactionalId);
     if (typeof shard === 'string') return { error: shard };
     try {
-      const answer = await shard.request(transactionalId, decide);
-      return answer.error === undefined ? { error: undefined, ...producerOf(answer.transaction) } : answer;
+      const response = await shard.request(transactionalId, decide);
+      return response.error === undefined ? { error: undefined, ...producerOf(response.transaction) } : response;
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       // The controller grants no producer ids now. Every client retries on this code.

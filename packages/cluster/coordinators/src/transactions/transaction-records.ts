@@ -15,7 +15,7 @@ import { type PartitionsByTopic, type ProducerIdentity, TRANSACTION_STATES, type
 //                           2: i16 2 if the epoch is raised  1000: i16 previous producer epoch
 //
 // Version 1 has compact strings and counts: a varint that is one higher, 0 for null. Version 0 has i16 and i32. Kafka
-// has no tag 1000 and skips it; without the epoch, a repeated request would be refused after a failover. A record
+// has no tag 1000 and skips it; without the epoch, a repeated request would be rejected after a failover. A record
 // without a value is a deletion.
 
 const KEY_VERSION = 0;

@@ -1,6 +1,6 @@
 /** Settings of the transaction coordinator. They have Kafka's defaults unless a reason is given. */
 export interface TransactionSettings {
-  /** `transaction.max.timeout.ms`: longer transaction timeouts are refused. Default 15 min. */
+  /** `transaction.max.timeout.ms`: longer transaction timeouts are rejected. Default 15 min. */
   readonly timeoutMsMax: number;
   /** `transactional.id.expiration.ms`: time that an unused transactional id is kept. Default 7 days. */
   readonly idExpirationMs: number;

@@ -25,7 +25,7 @@ interface Entry {
 }
 
 type Decide = (transaction: Transaction | undefined, context: DecisionContext) => Decision;
-type Answer = { readonly error: ErrorCode } | { readonly error: undefined; readonly transaction: Transaction };
+type Response = { readonly error: ErrorCode } | { readonly error: undefined; readonly transaction: Transaction };
 
 /**
  * The transactions of one partition of `__transaction_state` during one leader epoch of this broker. Only this object
@@ -36,7 +36,7 @@ export class TransactionShard extends Shard<TransactionRecord> {
   readonly #entries = new Map<string, Entry>();
   /** When open transactions are aborted, by the monotonic clock. */
   readonly #timeouts = new Map<string, number>();
-  /** Transactions that have all their markers, but whose completion the log has refused. */
+  /** Transactions that have all their markers, but whose completion the log has rejected. */
   readonly #incomplete = new Set<string>();
   /** Requests that wait for replication. */
   readonly #unanswered = new Set<(error: ErrorCode) => void>();
@@ -73,7 +73,7 @@ export class TransactionShard extends Shard<TransactionRecord> {
    *
    * @throws RequestError when there is no producer id now
    */
-  async request(transactionalId: string, decide: Decide): Promise<Answer> {
+  async request(transactionalId: string, decide: Decide): Promise<Response> {
     let decision = this.#decide(transactionalId, decide);
     if (decision.kind === 'needs-producer-id') {
       const newProducerId = await this.#context.newProducerId();
@@ -84,7 +84,7 @@ export class TransactionShard extends Shard<TransactionRecord> {
     assert(decision.kind !== 'needs-producer-id', 'one new producer id is enough');
     if (decision.kind === 'changed') return await this.#change(transactionalId, decision);
     const entry = this.#entries.get(transactionalId);
-    // The state on which this answer is based may still be lost. Clients try again.
+    // The state on which this response is based may still be lost. Clients try again.
     if (entry !== undefined && entry.pending > 0) return { error: 'CONCURRENT_TRANSACTIONS' };
     if (decision.kind === 'unchanged') {
       return { error: undefined, transaction: present(entry?.appended, 'the state of a known transactional id') };
@@ -140,7 +140,7 @@ export class TransactionShard extends Shard<TransactionRecord> {
     }
     for (let at = 0; at < expired.length; at += DELETIONS_PER_BATCH) {
       const records = expired.slice(at, at + DELETIONS_PER_BATCH);
-      // A refused deletion is repeated at the next check.
+      // A rejected deletion is repeated at the next check.
       const concerns = (record: TransactionRecord): boolean =>
         records.some(({ transactionalId }) => transactionalId === record.transactionalId);
       if (this.log.step(concerns, () => this.#write(records) === undefined) !== true) return;
@@ -150,7 +150,7 @@ export class TransactionShard extends Shard<TransactionRecord> {
   }
 
   protected dropState(): void {
-    for (const refuse of [...this.#unanswered]) refuse('NOT_COORDINATOR');
+    for (const reject of [...this.#unanswered]) reject('NOT_COORDINATOR');
     this.#entries.clear();
     this.#timeouts.clear();
     this.#incomplete.clear();
@@ -160,18 +160,18 @@ export class TransactionShard extends Shard<TransactionRecord> {
     return decide(this.#entries.get(transactionalId)?.appended, { ageMs: this.ageMs, newProducerId });
   }
 
-  #change(transactionalId: string, { next, error: after }: Decision & { readonly kind: 'changed' }): Promise<Answer> {
+  #change(transactionalId: string, { next, error: after }: Decision & { readonly kind: 'changed' }): Promise<Response> {
     if (!this.#entries.has(transactionalId) && !this.#context.hasRoom())
       return Promise.resolve({ error: 'COORDINATOR_NOT_AVAILABLE' });
     return new Promise((resolve) => {
-      const answer = (refused: ErrorCode | undefined): void => {
-        this.#unanswered.delete(answer);
-        const error = refused ?? after;
+      const respond = (rejected: ErrorCode | undefined): void => {
+        this.#unanswered.delete(respond);
+        const error = rejected ?? after;
         resolve(error === undefined ? { error, transaction: next } : { error });
       };
-      const refused = this.#write([{ transactionalId, value: next }], answer);
-      if (refused === undefined) this.#unanswered.add(answer);
-      else answer(refused);
+      const rejected = this.#write([{ transactionalId, value: next }], respond);
+      if (rejected === undefined) this.#unanswered.add(respond);
+      else respond(rejected);
     });
   }
 
@@ -182,15 +182,15 @@ export class TransactionShard extends Shard<TransactionRecord> {
    */
   #write(
     records: readonly TransactionRecord[],
-    answer: (error: ErrorCode | undefined) => void = () => undefined,
+    respond: (error: ErrorCode | undefined) => void = () => undefined,
   ): ErrorCode | undefined {
     const committed = (): void => {
-      answer(this.log.serves ? undefined : 'NOT_COORDINATOR');
+      respond(this.log.serves ? undefined : 'NOT_COORDINATOR');
       for (const record of records) this.#replicated(record);
     };
-    const write = { committed, timedOut: () => answer('COORDINATOR_NOT_AVAILABLE') };
-    const refused = this.log.append(records, write, WRITE_TIMEOUT_MS);
-    if (refused !== undefined) return refused;
+    const write = { committed, timedOut: () => respond('COORDINATOR_NOT_AVAILABLE') };
+    const rejected = this.log.append(records, write, WRITE_TIMEOUT_MS);
+    if (rejected !== undefined) return rejected;
     for (const { transactionalId, value } of records) {
       const entry = this.#entryOf(transactionalId);
       entry.appended = value ?? undefined;

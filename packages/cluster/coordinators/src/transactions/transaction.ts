@@ -70,7 +70,7 @@ export interface Transaction extends ProducerIdentity {
 
 /** The outcome of a request. */
 export type Decision =
-  | { readonly kind: 'refused'; readonly error: ErrorCode }
+  | { readonly kind: 'rejected'; readonly error: ErrorCode }
   /**
    * A change to write. It is in force when the record is replicated. `error`: the client then has to repeat its request,
    * because this is only the first step.
@@ -129,7 +129,7 @@ export function initialize(
   const { state } = transaction;
   if (state === 'PrepareCommit' || state === 'PrepareAbort') return rejection('CONCURRENT_TRANSACTIONS');
   if (state === 'Ongoing') {
-    // A late request: the producer has got its answer and goes on.
+    // A late request: the producer has got its response and goes on.
     if (isRepeated) return rejection('PRODUCER_FENCED');
     // The producer itself may continue after the abort; any other one fences it.
     const decision = isCurrent
@@ -185,7 +185,7 @@ export function verifyPartition(
   return isIn ? undefined : 'TRANSACTION_ABORTABLE';
 }
 
-/** EndTxn. Unchanged: this request was carried out before, and gets the same answer. */
+/** EndTxn. Unchanged: this request was carried out before, and gets the same response. */
 export function end(transaction: Transaction | undefined, request: EndRequest, context: DecisionContext): Decision {
   if (transaction === undefined) return rejection('INVALID_PRODUCER_ID_MAPPING');
   const { committed, canRaiseEpoch } = request;
@@ -305,5 +305,5 @@ function union(partitions: PartitionsByTopic, added: PartitionsByTopic): Partiti
 }
 
 function rejection(error: ErrorCode): Decision {
-  return { kind: 'refused', error };
+  return { kind: 'rejected', error };
 }

@@ -5,10 +5,10 @@ import {
   type GroupEffect,
   type GroupNow,
   type GroupSnapshot,
-  type JoinAnswer,
   type JoinRequest,
+  type JoinResponse,
   NO_BYTES,
-  type SyncAnswer,
+  type SyncResponse,
 } from '../../src/groups/group-types.ts';
 
 const LIMITS: GroupLimits = {
@@ -38,8 +38,8 @@ export class GroupDriver {
   readonly group: Group;
   /** Why it has rebalanced. */
   readonly causes: string[] = [];
-  readonly joins = new Map<number, JoinAnswer>();
-  readonly syncs = new Map<number, SyncAnswer>();
+  readonly joins = new Map<number, JoinResponse>();
+  readonly syncs = new Map<number, SyncResponse>();
   /** Snapshots that are being replicated. */
   readonly writing: { readonly token: number; readonly snapshot: GroupSnapshot }[] = [];
   /** Tickets of all requests. */
@@ -135,31 +135,31 @@ export class GroupDriver {
     while (this.writing.length > 0) this.replicate();
   }
 
-  joined(ticket: number): JoinAnswer {
-    const answer = this.joins.get(ticket);
-    if (answer === undefined) throw new Error(`join ${ticket} is not answered`);
-    return answer;
+  joined(ticket: number): JoinResponse {
+    const response = this.joins.get(ticket);
+    if (response === undefined) throw new Error(`join ${ticket} is not answered`);
+    return response;
   }
 
-  synced(ticket: number): SyncAnswer {
-    const answer = this.syncs.get(ticket);
-    if (answer === undefined) throw new Error(`sync ${ticket} is not answered`);
-    return answer;
+  synced(ticket: number): SyncResponse {
+    const response = this.syncs.get(ticket);
+    if (response === undefined) throw new Error(`sync ${ticket} is not answered`);
+    return response;
   }
 
   /** Lets these members join. After the delay the leader assigns `work of <id>` to each, and the group is stable. */
-  stable(...members: Member[]): JoinAnswer[] {
+  stable(...members: Member[]): JoinResponse[] {
     const tickets = members.map((member) => this.join(member));
     for (let turn = 0; turn < 30 && !this.joins.has(tickets[0] ?? 0); turn++) this.pass(3000);
-    const answers = tickets.map((ticket) => this.joined(ticket));
-    this.assign(answers);
-    return answers;
+    const responses = tickets.map((ticket) => this.joined(ticket));
+    this.assign(responses);
+    return responses;
   }
 
   /** The leader of these members sends the assignment, and all members fetch theirs. */
-  assign(answers: readonly JoinAnswer[]): void {
-    const work = Object.fromEntries(answers.map(({ memberId }) => [memberId, `work of ${memberId}`]));
-    for (const { memberId, leader, generation } of answers) {
+  assign(responses: readonly JoinResponse[]): void {
+    const work = Object.fromEntries(responses.map(({ memberId }) => [memberId, `work of ${memberId}`]));
+    for (const { memberId, leader, generation } of responses) {
       this.sync(memberId, generation, memberId === leader ? work : {});
     }
     this.replicateAll();
@@ -179,8 +179,8 @@ export class GroupDriver {
         throw new Error(`ticket ${effect.ticket} is answered twice`);
       }
       if (!this.tickets.has(effect.ticket)) throw new Error(`unknown ticket ${effect.ticket}`);
-      if (effect.kind === 'joined') this.joins.set(effect.ticket, effect.answer);
-      else this.syncs.set(effect.ticket, effect.answer);
+      if (effect.kind === 'joined') this.joins.set(effect.ticket, effect.response);
+      else this.syncs.set(effect.ticket, effect.response);
     }
   }
 }

@@ -4,18 +4,18 @@ import type { ClusterTopics } from '../../src/groups/modern/group-draft.ts';
 import {
   ModernGroup,
   type ModernHeartbeat,
-  type ModernHeartbeatAnswer,
+  type ModernHeartbeatResponse,
   type ModernSettings,
-  type Refusal,
+  type Rejection,
 } from '../../src/groups/modern/modern-group.ts';
 import type { ModernGroupType, ModernRecord } from '../../src/groups/modern/modern-records.ts';
 import { ModernState } from '../../src/groups/modern/modern-state.ts';
 
-export type DriverAnswer = Refusal | ({ readonly error: undefined } & ModernHeartbeatAnswer);
+export type DriverResponse = Rejection | ({ readonly error: undefined } & ModernHeartbeatResponse);
 
 interface Pending {
   readonly records: readonly ModernRecord[];
-  readonly answer: () => void;
+  readonly respond: () => void;
 }
 
 /** Topics by name with their number of partitions. The id of a topic is its name. */
@@ -40,7 +40,7 @@ export class ModernDriver {
   readonly topics: TestTopics;
   /** Replicated records, oldest first. */
   readonly log: ModernRecord[] = [];
-  /** Appended records that are not replicated yet, with the answers that wait for them. */
+  /** Appended records that are not replicated yet, with the responses that wait for them. */
   pending: Pending[] = [];
   nowMs = 1000;
   readonly #type: ModernGroupType;
@@ -67,25 +67,25 @@ export class ModernDriver {
     return { ms: this.nowMs, ageMs: 1_700_000_000_000 + this.nowMs };
   }
 
-  /** Sends a heartbeat. `answered` is called when everything that the answer depends on is replicated. */
-  send(request: Partial<ModernHeartbeat>, answered: (answer: DriverAnswer) => void): void {
+  /** Sends a heartbeat. `answered` is called when everything that the response depends on is replicated. */
+  send(request: Partial<ModernHeartbeat>, answered: (response: DriverResponse) => void): void {
     const decision = this.group.heartbeat({ ...UNCHANGED, ...request }, this.now);
     if (decision.error !== undefined) {
       answered(decision);
       return;
     }
-    const { answer, records } = decision;
-    this.#append(records, () => answered({ error: undefined, ...answer }));
+    const { response, records } = decision;
+    this.#append(records, () => answered({ error: undefined, ...response }));
   }
 
   /** Sends a heartbeat and replicates everything. */
-  beat(request: Partial<ModernHeartbeat>): DriverAnswer {
-    const answers: DriverAnswer[] = [];
-    this.send(request, (answer) => answers.push(answer));
+  beat(request: Partial<ModernHeartbeat>): DriverResponse {
+    const responses: DriverResponse[] = [];
+    this.send(request, (response) => responses.push(response));
     this.replicateAll();
-    const [answer] = answers;
-    if (answer === undefined) throw new Error('there is no answer');
-    return answer;
+    const [response] = responses;
+    if (response === undefined) throw new Error('there is no response');
+    return response;
   }
 
   /** Lets time pass, and does what the coordinator does periodically. */
@@ -109,14 +109,14 @@ export class ModernDriver {
   replicate(): void {
     const next = this.pending.shift();
     this.log.push(...(next?.records ?? []));
-    next?.answer();
+    next?.respond();
   }
 
   replicateAll(): void {
     while (this.pending.length > 0) this.replicate();
   }
 
-  /** Continues with a new coordinator that has the first `kept` pending writes. The others are lost with their answers. */
+  /** Continues with a new coordinator that has the first `kept` pending writes. The others are lost with their responses. */
   failover(kept: number): void {
     for (const { records } of this.pending.slice(0, kept)) this.log.push(...records);
     this.pending = [];
@@ -129,10 +129,10 @@ export class ModernDriver {
     return new ModernGroup(new ModernState(this.#type, 'g'), this.#settings, this.topics);
   }
 
-  #append(records: readonly ModernRecord[], answer: () => void): void {
+  #append(records: readonly ModernRecord[], respond: () => void): void {
     for (const record of records) this.group.apply(record, this.now);
-    if (records.length > 0 || this.pending.length > 0) this.pending.push({ records, answer });
-    else answer();
+    if (records.length > 0 || this.pending.length > 0) this.pending.push({ records, respond });
+    else respond();
   }
 }
 

@@ -35,7 +35,7 @@ import type { SegmentFacts } from '../segment/segment.ts';
  *
  * Segment times are stored as wall-clock times, for older versions that do not know the age clock. Those versions do
  * not write the last two fields either. Version 4 is written as soon as a log has been compacted: an older program, which would
- * look for the replaced segments, refuses it. For the same reason, version 5 is written as long as a log has transactions.
+ * look for the replaced segments, rejects it. For the same reason, version 5 is written as long as a log has transactions.
  */
 export interface Checkpoint {
   readonly sequence: FrameSequence;

@@ -4,7 +4,7 @@ import { writeCheckedFile } from '../checked-file.ts';
 import type { FrameLog, WorkBeside } from '../journal/frame-log.ts';
 import { encodeJournalFrame, type JournalFrame, type PartitionFrame } from '../journal/partition-frames.ts';
 import type { LogDirectoryConfig } from '../log-config.ts';
-import type { AppendFrame, LogHost, Refusal } from '../partition/log-host.ts';
+import type { AppendFrame, LogHost, Rejection } from '../partition/log-host.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
 import { CHUNK_OVERHEAD_BYTES } from '../partition/tail.ts';
 import type { Chunk } from '../segment/chunk.ts';
@@ -190,23 +190,23 @@ export class DirectoryCore implements LogHost {
     return this.space.isExhausted();
   }
 
-  ended(): Refusal | undefined {
-    if (this.#isClosed) return refusal(`${this.path} is being closed`);
+  ended(): Rejection | undefined {
+    if (this.#isClosed) return rejection(`${this.path} is being closed`);
     if (this.#failure !== undefined)
-      return refusal(`${this.path} is offline because its disk failed; see the log of this broker`);
+      return rejection(`${this.path} is offline because its disk failed; see the log of this broker`);
     return undefined;
   }
 
-  refusal(): Refusal | undefined {
+  rejection(): Rejection | undefined {
     const ended = this.ended();
     if (ended !== undefined) return ended;
     if (this.isFull) {
-      return refusal(
+      return rejection(
         `${this.path} is full: less than ${this.config.freeBytesMin} bytes are free. Free some space or add a broker`,
       );
     }
     if (this.unwrittenBytes > this.config.unwrittenBytesMax) {
-      return refusal(
+      return rejection(
         `${this.path} is too slow: appends that wait to be written use ${this.unwrittenBytes} bytes of memory. Send more slowly`,
       );
     }
@@ -451,6 +451,6 @@ export class DirectoryCore implements LogHost {
   }
 }
 
-function refusal(message: string): Refusal {
-  return { kind: 'refused', code: 'KAFKA_STORAGE_ERROR', message };
+function rejection(message: string): Rejection {
+  return { kind: 'rejected', code: 'KAFKA_STORAGE_ERROR', message };
 }

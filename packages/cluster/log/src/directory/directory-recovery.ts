@@ -9,7 +9,7 @@ import { type RedundantFile, readRedundantFile, replaceRedundantFile } from '../
 import { CHECKPOINT_FILE_NAME, type Checkpoint, checkpointKind, decodeCheckpoint } from './checkpoint-file.ts';
 import { confirmWritten } from './confirm-written.ts';
 import { type RecoveryPorts, recoverLog } from './log-recovery.ts';
-import { DirectoryRefusedError } from './meta.ts';
+import { DirectoryRejectedError } from './meta.ts';
 import { Redo } from './redo.ts';
 import { parseReplicaDirectoryName, replicaDirectoryName } from './replica-directory.ts';
 import { Strays } from './strays.ts';
@@ -79,7 +79,7 @@ export async function recoverDirectory(
   // An older version that does not know the copy may have run since. The copy then misses what that version wrote.
   const isGapped = [...redo.logs.values()].some((log) => log.damagedAt !== undefined && !damagedBefore.has(log.number));
   const isOutdated = damaged === 'file' && (isGapped || (opening.kind === 'corrupt' && opening.isTrimmed));
-  if (isOutdated) throw checkpointRefused(ports.directory, 'it is damaged, and its copy is older than the journal');
+  if (isOutdated) throw checkpointRejected(ports.directory, 'it is damaged, and its copy is older than the journal');
   // Settle before any segment is changed. If this start fails halfway, the next one would find other bytes in the
   // segments than the frames describe.
   if (opening.kind === 'open') await opening.log.settle();
@@ -117,12 +117,12 @@ async function readCheckpoint(
     if (damaged === 'copy' && kind !== 'checkpoint') await replaceRedundantFile(ports, target, kind, file.payload);
     return { checkpoint, damaged };
   }
-  throw checkpointRefused(directory, file.kind === 'missing' ? 'it is missing' : file.fault);
+  throw checkpointRejected(directory, file.kind === 'missing' ? 'it is missing' : file.fault);
 }
 
-function checkpointRefused(directory: string, fault: string): DirectoryRefusedError {
+function checkpointRejected(directory: string, fault: string): DirectoryRejectedError {
   const message = `${directory}/${CHECKPOINT_FILE_NAME} cannot be used: ${fault}. Restore it`;
-  return new DirectoryRefusedError('damaged', message);
+  return new DirectoryRejectedError('damaged', message);
 }
 
 /**

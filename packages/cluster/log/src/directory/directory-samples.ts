@@ -39,7 +39,7 @@ export function directorySamples(
     gauge('producers', 'Idempotent producers that are known, each counted in every partition', producers),
     gauge('tail_bytes', 'Memory of the batches that are kept there', core.tails.bytes),
     gauge('unwritten_bytes', 'Memory of appended batches that are not in their segments yet', core.unwrittenBytes),
-    gauge('free_bytes', 'Room for appends before they are refused', Math.max(0, core.space.leftBytes)),
+    gauge('free_bytes', 'Room for appends before they are rejected', Math.max(0, core.space.leftBytes)),
     ...(space === undefined
       ? []
       : [

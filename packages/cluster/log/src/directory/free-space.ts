@@ -1,6 +1,6 @@
 import type { Clock, Disk, DiskSpace } from '@moldau/base';
 
-/** Minimum time between two queries of the disk, also while appends are refused. */
+/** Minimum time between two queries of the disk, also while appends are rejected. */
 const ASK_INTERVAL_MS = 100;
 /** Age at which a result is refreshed, since other programs may fill the disk too. The old result counts until then. */
 const STALE_MS = 1000;
@@ -12,7 +12,7 @@ const STALE_MS = 1000;
 const WRITES_PER_BYTE = 2;
 
 /**
- * Estimates how much can be appended before the disk is too full. Appends are then refused early: a failed write of the
+ * Estimates how much can be appended before the disk is too full. Appends are then rejected early: a failed write of the
  * journal would take the whole directory offline.
  */
 export class FreeSpace {
@@ -44,7 +44,7 @@ export class FreeSpace {
     return this.#leftBytes;
   }
 
-  /** The last answer of the disk. */
+  /** The last response of the disk. */
   get measured(): DiskSpace | undefined {
     return this.#measured;
   }
@@ -69,7 +69,7 @@ export class FreeSpace {
   }
 
   /**
-   * Returns whether appends must be refused. Queries the disk again if needed, since the free space may have changed.
+   * Returns whether appends must be rejected. Queries the disk again if needed, since the free space may have changed.
    */
   isExhausted(): boolean {
     const isExhausted = this.#leftBytes <= 0;
@@ -78,7 +78,7 @@ export class FreeSpace {
     return isExhausted;
   }
 
-  /** Queries the disk if the last result is old, and does not wait for the answer. */
+  /** Queries the disk if the last result is old, and does not wait for the response. */
   refresh(): void {
     if (this.#clock.nowMs() - this.#askedMs >= STALE_MS) this.#ask();
   }

@@ -48,7 +48,7 @@ export interface LogDirectoryOptions {
   readonly clusterId: ClusterId;
   readonly nodeId: NodeId;
   readonly config: LogDirectoryConfig;
-  /** The directory held replicas before, so an empty one is refused instead of being set up. Default: false. */
+  /** The directory held replicas before, so an empty one is rejected instead of being set up. Default: false. */
   readonly mustExist?: boolean;
   /** Simulation only. */
   readonly observer?: LogObserver;
@@ -108,7 +108,7 @@ export class LogDirectory {
    * Opens the directory, or sets up an empty one. When this resolves, everything recovered is durable and in the
    * segments, and the directory serves.
    *
-   * @throws DirectoryRefusedError when the directory belongs to another cluster or node, is empty although it must
+   * @throws DirectoryRejectedError when the directory belongs to another cluster or node, is empty although it must
    *   exist, or is damaged; DiskError with code ELOCKED while another process uses the directory
    */
   static async open(

@@ -30,16 +30,16 @@ const META_FILE_NAME = 'meta';
  * - `damaged`: the meta or checkpoint file is damaged
  * - `empty`: the directory is empty, but held replicas before
  */
-export type DirectoryRefusal = 'foreign' | 'damaged' | 'empty';
+export type DirectoryRejection = 'foreign' | 'damaged' | 'empty';
 
 /** The directory cannot be opened in its current state. The message says what to do. */
-export class DirectoryRefusedError extends Error {
-  override readonly name = 'DirectoryRefusedError';
-  readonly refusal: DirectoryRefusal;
+export class DirectoryRejectedError extends Error {
+  override readonly name = 'DirectoryRejectedError';
+  readonly rejection: DirectoryRejection;
 
-  constructor(refusal: DirectoryRefusal, message: string) {
+  constructor(rejection: DirectoryRejection, message: string) {
     super(message);
-    this.refusal = refusal;
+    this.rejection = rejection;
   }
 }
 
@@ -47,7 +47,7 @@ export class DirectoryRefusedError extends Error {
  * Checks that a data directory was set up at the path. Runs before anything is written, because an empty path may be
  * the mount point of a disk that is not mounted.
  *
- * @throws DirectoryRefusedError when no data directory was ever set up there
+ * @throws DirectoryRejectedError when no data directory was ever set up there
  */
 export async function checkSetUp(disk: Disk, path: string): Promise<void> {
   const entries = await disk.list(path).catch((error: unknown) => {
@@ -55,13 +55,13 @@ export async function checkSetUp(disk: Disk, path: string): Promise<void> {
     throw error;
   });
   const isSetUp = entries.some(({ name }) => name === META_FILE_NAME || parseReplicaDirectoryName(name) !== undefined);
-  if (!isSetUp) throw new DirectoryRefusedError('empty', `${path} is empty, and held replicas. Mount its disk`);
+  if (!isSetUp) throw new DirectoryRejectedError('empty', `${path} is empty, and held replicas. Mount its disk`);
 }
 
 /**
  * Reads the meta file of the directory, or writes one into an empty directory.
  *
- * @throws DirectoryRefusedError when the directory belongs to another cluster or node, when its meta file is damaged,
+ * @throws DirectoryRejectedError when the directory belongs to another cluster or node, when its meta file is damaged,
  *   and when it has logs but no meta file, so that its owner is unknown
  */
 export async function openMeta(
@@ -74,12 +74,12 @@ export async function openMeta(
   const target = { directory: path, name: META_FILE_NAME };
   const { file, damaged } = await readRedundantFile(ports, target, 'meta');
   if (file.kind === 'invalid') {
-    throw new DirectoryRefusedError('damaged', `${path}/${META_FILE_NAME}: ${file.fault}. Restore it`);
+    throw new DirectoryRejectedError('damaged', `${path}/${META_FILE_NAME}: ${file.fault}. Restore it`);
   }
   if (file.kind === 'missing') {
     if (!isEmpty) {
       const advice = 'Restore the file, or point the node at an empty directory';
-      throw new DirectoryRefusedError('foreign', `${path} holds logs and no ${META_FILE_NAME} file. ${advice}`);
+      throw new DirectoryRejectedError('foreign', `${path} holds logs and no ${META_FILE_NAME} file. ${advice}`);
     }
     const meta = { ...owner, directoryId: randomUuid(ports.random) };
     // Write the verdict before the meta file: a later start that finds the meta file regards the directory as existing.
@@ -90,11 +90,11 @@ export async function openMeta(
   const meta = decodeMeta(file.payload);
   if (meta.clusterId !== owner.clusterId) {
     const advice = `this node's is ${owner.clusterId}: point it at its own directory`;
-    throw new DirectoryRefusedError('foreign', `${path} belongs to cluster ${meta.clusterId}, ${advice}`);
+    throw new DirectoryRejectedError('foreign', `${path} belongs to cluster ${meta.clusterId}, ${advice}`);
   }
   if (meta.nodeId !== owner.nodeId) {
     const advice = `this is node ${owner.nodeId}`;
-    throw new DirectoryRefusedError('foreign', `${path} belongs to node ${meta.nodeId}, ${advice}`);
+    throw new DirectoryRejectedError('foreign', `${path} belongs to node ${meta.nodeId}, ${advice}`);
   }
   // A missing copy waits for the first scrub. A start writes as little as possible, since the disk may be full.
   if (damaged === 'file') await replaceRedundantFile(ports, target, 'meta', file.payload);

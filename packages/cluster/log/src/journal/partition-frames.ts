@@ -64,7 +64,7 @@ export type PartitionFrame =
 /**
  * The segments hold the log up to its end offset. A direct write, beside the journal, added these bytes to the last
  * segment. The frame replaces all earlier frames of the log. It is written only at a feature level that allows it,
- * since older versions refuse it.
+ * since older versions reject it.
  */
 export interface WrittenFrame {
   readonly kind: 'written';

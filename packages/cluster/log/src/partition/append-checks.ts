@@ -2,34 +2,34 @@ import { type LeaderEpoch, NO_PRODUCER_ID, type Offset } from '@moldau/base';
 import { assignBatch, type BatchAt, batchEndOffset } from '@moldau/records';
 import { FRAME_PAYLOAD_BYTES_MAX } from '../journal/frame.ts';
 import { APPEND_PREFIX_BYTES } from '../journal/partition-frames.ts';
-import type { Refusal } from './log-host.ts';
+import type { Rejection } from './log-host.ts';
 
 /**
- * Returns why a leader's log refuses these batches, apart from checks of producer state; undefined when it accepts
+ * Returns why a leader's log rejects these batches, apart from checks of producer state; undefined when it accepts
  * them.
  */
-export function leaderRefusal(
+export function leaderRejection(
   bytes: Uint8Array,
   batches: readonly BatchAt[],
   log: { readonly isClosed: boolean; readonly damagedAt: Offset | undefined; readonly endOffset: Offset },
-): Refusal | undefined {
-  const refuse = (code: Refusal['code'], message: string): Refusal => ({ kind: 'refused', code, message });
-  if (log.isClosed) return refuse('NOT_LEADER_OR_FOLLOWER', 'this replica is gone; refresh the metadata');
+): Rejection | undefined {
+  const reject = (code: Rejection['code'], message: string): Rejection => ({ kind: 'rejected', code, message });
+  if (log.isClosed) return reject('NOT_LEADER_OR_FOLLOWER', 'this replica is gone; refresh the metadata');
   if (log.damagedAt !== undefined) {
-    return refuse(
+    return reject(
       'KAFKA_STORAGE_ERROR',
       `the disk lost records from offset ${log.damagedAt} on: this replica is read-only`,
     );
   }
   if (bytes.length > FRAME_PAYLOAD_BYTES_MAX - APPEND_PREFIX_BYTES) {
-    return refuse('MESSAGE_TOO_LARGE', `an append of ${bytes.length} bytes is too large; send smaller batches`);
+    return reject('MESSAGE_TOO_LARGE', `an append of ${bytes.length} bytes is too large; send smaller batches`);
   }
   const count = batches.reduce((sum, { header }) => sum + header.lastOffsetDelta + 1, 0);
   if (!Number.isSafeInteger(log.endOffset + count)) {
-    return refuse('INVALID_RECORD', `the partition has no offsets left after ${log.endOffset}`);
+    return reject('INVALID_RECORD', `the partition has no offsets left after ${log.endOffset}`);
   }
   if (batches.length > 1 && batches.some(({ header }) => header.producerId !== NO_PRODUCER_ID)) {
-    return refuse('INVALID_RECORD', 'an idempotent producer must send one batch per partition at a time');
+    return reject('INVALID_RECORD', 'an idempotent producer must send one batch per partition at a time');
   }
   return undefined;
 }

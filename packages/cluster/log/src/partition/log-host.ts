@@ -7,8 +7,8 @@ import type { PartitionLog } from './partition-log.ts';
 
 export type AppendFrame = Extract<PartitionFrame, { readonly kind: 'append' }>;
 
-export interface Refusal {
-  readonly kind: 'refused';
+export interface Rejection {
+  readonly kind: 'rejected';
   readonly code: ErrorCode;
   readonly message: string;
 }
@@ -20,12 +20,12 @@ export interface LogHost {
   readonly checksum: Checksum;
   readonly logger: Logger;
   readonly producerExpiryMs: number;
-  /** The disk has too little free space. Appends are refused until it has more. */
+  /** The disk has too little free space. Appends are rejected until it has more. */
   readonly isFull: boolean;
-  /** Returns why appends are refused now: {@link ended}, or the disk is full or too slow. */
-  refusal(): Refusal | undefined;
+  /** Returns why appends are rejected now: {@link ended}, or the disk is full or too slow. */
+  rejection(): Rejection | undefined;
   /** Returns why logs can no longer change: the directory is closing, or its disk has failed. */
-  ended(): Refusal | undefined;
+  ended(): Rejection | undefined;
   /** Adds a frame for a change of the log to the journal's next flush, after all earlier appends. */
   journal(log: PartitionLog, frame: Exclude<PartitionFrame, AppendFrame>): void;
   /** Adds a frame for an already reported change to the journal's next flush, with the write that belongs to it. */

@@ -3,7 +3,7 @@ import type { EpochEntry } from '../epoch-history.ts';
 import type { LogNumber, ReplicaName } from '../journal/partition-frames.ts';
 import type { AbortedTransaction } from '../segment/aborted-transactions.ts';
 import type { SegmentJob, SegmentStore } from '../segment/segment-store.ts';
-import type { Refusal } from './log-host.ts';
+import type { Rejection } from './log-host.ts';
 import type { ReplicaState, StateFiles } from './state-files.ts';
 
 export type AppendResult =
@@ -13,7 +13,7 @@ export type AppendResult =
    * the high watermark has passed them.
    */
   | { readonly kind: 'duplicate'; readonly baseOffset: Offset; readonly endOffset: Offset }
-  | Refusal;
+  | Rejection;
 
 export interface ReadResult {
   /** Whole batches in order. These are views of the log's memory, so the reader must not change them. */

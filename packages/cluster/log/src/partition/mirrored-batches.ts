@@ -11,25 +11,25 @@ import {
   recordBatches,
   TIMESTAMP_END_MS,
 } from '@moldau/records';
-import type { Refusal } from './log-host.ts';
+import type { Rejection } from './log-host.ts';
 import { type ProducerState, TRANSACTIONS_MAX } from './producer-state.ts';
 
 /** Returns why the batches of another cluster cannot continue the log; undefined when they can. Gaps are allowed. */
-export function mirroredRefusal(
+export function mirroredRejection(
   batches: readonly BatchAt[],
   log: { readonly endOffset: Offset; readonly producers: ProducerState },
-): Refusal | undefined {
-  const refuse = (message: string): Refusal => ({ kind: 'refused', code: 'INVALID_RECORD', message });
+): Rejection | undefined {
+  const reject = (message: string): Rejection => ({ kind: 'rejected', code: 'INVALID_RECORD', message });
   const open = new Set(log.producers.openTransactions.map(({ producerId }) => producerId));
   let { endOffset } = log;
   for (const { header } of batches) {
     const { baseOffset, baseTimestamp, maxTimestamp, producerId } = header;
-    if (baseOffset < endOffset) return refuse(`a batch at offset ${baseOffset} cannot follow offset ${endOffset}`);
+    if (baseOffset < endOffset) return reject(`a batch at offset ${baseOffset} cannot follow offset ${endOffset}`);
     if (!Number.isSafeInteger(baseTimestamp) || maxTimestamp < -1 || maxTimestamp >= TIMESTAMP_END_MS)
-      return refuse(`the timestamps of the batch at offset ${baseOffset} are not Unix milliseconds`);
+      return reject(`the timestamps of the batch at offset ${baseOffset} are not Unix milliseconds`);
     if (isControl(header) && header.recordCount > 0) open.delete(producerId);
     else if (isTransactional(header)) open.add(producerId);
-    if (open.size > TRANSACTIONS_MAX) return refuse(`a partition has at most ${TRANSACTIONS_MAX} open transactions`);
+    if (open.size > TRANSACTIONS_MAX) return reject(`a partition has at most ${TRANSACTIONS_MAX} open transactions`);
     endOffset = batchEndOffset(header);
   }
   return undefined;

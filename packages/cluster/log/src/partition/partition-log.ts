@@ -29,7 +29,7 @@ import { type AbortedTransaction, abortedBy } from '../segment/aborted-transacti
 import type { Chunk } from '../segment/chunk.ts';
 import type { Segment, SegmentFacts } from '../segment/segment.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
-import { assignBatches, copyIfOversized, endOf, followerFault, leaderRefusal } from './append-checks.ts';
+import { assignBatches, copyIfOversized, endOf, followerFault, leaderRejection } from './append-checks.ts';
 import type { AppendFrame, LogHost } from './log-host.ts';
 import { LogOffsets } from './log-offsets.ts';
 import type {
@@ -41,7 +41,7 @@ import type {
   LogReplay,
   ReadResult,
 } from './log-types.ts';
-import { mirroredRefusal, mirroredRuns } from './mirrored-batches.ts';
+import { mirroredRejection, mirroredRuns } from './mirrored-batches.ts';
 import { NO_PRODUCERS, type ProducerDescription, ProducerState, type TransactionEnd } from './producer-state.ts';
 import { rebuildProducers } from './rebuild-producers.ts';
 import { RecentAborts } from './recent-aborts.ts';
@@ -170,7 +170,7 @@ export class PartitionLog {
     return this.#compactedEnd;
   }
 
-  /** Whether the disk is nearly full. Appends are then refused until space is free. */
+  /** Whether the disk is nearly full. Appends are then rejected until space is free. */
   get isFull(): boolean {
     return this.#host.isFull;
   }
@@ -258,8 +258,8 @@ export class PartitionLog {
   appendAsLeader({ bytes, batches }: RecordBatches, leaderEpoch: LeaderEpoch): AppendResult {
     assert(leaderEpoch === this.#epochs.latest, 'a leader appends in its own epoch', { leaderEpoch });
     const state = { isClosed: this.#isClosed, damagedAt: this.#damagedAt, endOffset: this.#at.end };
-    const refusal = this.#host.refusal() ?? leaderRefusal(bytes, batches, state);
-    if (refusal !== undefined) return refusal;
+    const rejection = this.#host.rejection() ?? leaderRejection(bytes, batches, state);
+    if (rejection !== undefined) return rejection;
     const baseOffset = this.#at.end;
     for (const { header } of batches) {
       const verdict = this.#producers.check(header);
@@ -282,9 +282,9 @@ export class PartitionLog {
     const baseOffset = this.#at.end;
     const producers = this.#producers;
     const state = { isClosed: this.#isClosed, damagedAt: this.#damagedAt, endOffset: baseOffset, producers };
-    const refusal =
-      this.#host.refusal() ?? leaderRefusal(records.bytes, [], state) ?? mirroredRefusal(records.batches, state);
-    if (refusal !== undefined) return refusal;
+    const rejection =
+      this.#host.rejection() ?? leaderRejection(records.bytes, [], state) ?? mirroredRejection(records.batches, state);
+    if (rejection !== undefined) return rejection;
     for (const { bytes, batches } of mirroredRuns(records, { leaderEpoch, producers, checksum: this.#host.checksum }))
       this.#append(copyIfOversized(bytes), batches);
     return { kind: 'appended', baseOffset, endOffset: this.#at.end };
@@ -309,8 +309,8 @@ export class PartitionLog {
    * Appends the marker that ends a producer's transaction. A marker without an open transaction does no harm.
    */
   endTransaction(end: TransactionEnd, leaderEpoch: LeaderEpoch): AppendResult {
-    const refusal = this.#producers.checkEnd(end);
-    if (refusal !== undefined) return refusal;
+    const rejection = this.#producers.checkEnd(end);
+    if (rejection !== undefined) return rejection;
     const { outcome, coordinatorEpoch, producer } = end;
     const transaction = this.#producers.transactionToEnd(producer.producerId, this.#at.end);
     const { ageClock, checksum } = this.#host;
@@ -321,12 +321,12 @@ export class PartitionLog {
   /**
    * Appends a leader's batches unchanged, with their offsets and epochs. Gaps are allowed.
    *
-   * @throws RequestError KAFKA_STORAGE_ERROR when the disk refuses appends; CORRUPT_MESSAGE when the batches do not
+   * @throws RequestError KAFKA_STORAGE_ERROR when the disk rejects appends; CORRUPT_MESSAGE when the batches do not
    *   continue the log
    */
   appendAsFollower({ bytes, batches }: RecordBatches): { endOffset: Offset } {
-    const refusal = this.#host.refusal();
-    if (refusal !== undefined) throw new RequestError(refusal.code, refusal.message);
+    const rejection = this.#host.rejection();
+    if (rejection !== undefined) throw new RequestError(rejection.code, rejection.message);
     const fault = followerFault(batches, { offset: this.#at.end, epoch: this.#epochs.epochAt(this.#at.end - 1) });
     if (fault !== undefined) throw new RequestError('CORRUPT_MESSAGE', fault);
     if (batches.length > 0) this.#append(copyIfOversized(bytes), batches);

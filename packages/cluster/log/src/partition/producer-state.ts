@@ -20,7 +20,7 @@ import {
   RESET_PRODUCER_ID,
   sequenceAfter,
 } from '@moldau/records';
-import type { Refusal } from './log-host.ts';
+import type { Rejection } from './log-host.ts';
 import { type EndedTransaction, OpenTransactions } from './open-transactions.ts';
 
 /** A batch that a producer may send again because the response was lost. */
@@ -76,12 +76,12 @@ export interface ProducerDescription {
 }
 
 /**
- * Maximum number of batches that a producer has in flight (KAFKA-5494). A retry is rarely older: only if its answers were lost
+ * Maximum number of batches that a producer has in flight (KAFKA-5494). A retry is rarely older: only if its responses were lost
  * again and again while later batches were acknowledged.
  */
 const BATCHES_REMEMBERED = 5;
 
-/** Number of older batches whose retry is still recognised. Each lost answer lets four later batches pass. */
+/** Number of older batches whose retry is still recognised. Each lost response lets four later batches pass. */
 const EARLIER_BATCHES_MAX = 100;
 
 /**
@@ -101,7 +101,7 @@ const OFFSET_FORGOTTEN = -1;
 export type SequenceVerdict =
   | { readonly kind: 'accepted' }
   | { readonly kind: 'duplicate'; readonly baseOffset: Offset; readonly endOffset: Offset }
-  | { readonly kind: 'refused'; readonly code: ErrorCode; readonly message: string };
+  | { readonly kind: 'rejected'; readonly code: ErrorCode; readonly message: string };
 
 const ACCEPTED: SequenceVerdict = { kind: 'accepted' };
 
@@ -114,7 +114,7 @@ const ACCEPTED: SequenceVerdict = { kind: 'accepted' };
  * way.
  *
  * A client takes a duplicate for a success. So a batch is a duplicate only if a known batch has its first and its last
- * sequence. Any other batch with old sequences may or may not be in the log, and is refused.
+ * sequence. Any other batch with old sequences may or may not be in the log, and is rejected.
  */
 export class ProducerState {
   /** The producers, in the order of their last appends. */
@@ -180,27 +180,31 @@ export class ProducerState {
     if (verdict.kind !== 'accepted' || (this.#transactions.size === 0 && !isTransactional(header))) return verdict;
     const isOpen = this.#transactions.firstOffsetOf(header.producerId) !== undefined;
     if (isOpen && !isTransactional(header))
-      return refuse('INVALID_TXN_STATE', header, 'has an open transaction: end it before other batches are sent');
+      return reject('INVALID_TXN_STATE', header, 'has an open transaction: end it before other batches are sent');
     if (isOpen || this.#transactions.size < TRANSACTIONS_MAX) return ACCEPTED;
     const fault = `cannot begin a transaction: this partition has ${TRANSACTIONS_MAX} open ones; try again`;
-    return refuse('NOT_ENOUGH_REPLICAS', header, fault);
+    return reject('NOT_ENOUGH_REPLICAS', header, fault);
   }
 
-  /** Checks a marker before it is appended. Returns why it is refused. Changes nothing. */
-  checkEnd({ producer, coordinatorEpoch, raisesEpoch }: TransactionEnd): Refusal | undefined {
+  /** Checks a marker before it is appended. Returns why it is rejected. Changes nothing. */
+  checkEnd({ producer, coordinatorEpoch, raisesEpoch }: TransactionEnd): Rejection | undefined {
     const { producerId, producerEpoch } = producer;
     const known = this.#producers.get(producerId);
     if (known === undefined) return undefined;
-    const refused = (code: ErrorCode, fault: string): Refusal => {
-      return { kind: 'refused', code, message: `a marker of producer ${producerId}, epoch ${producerEpoch}, ${fault}` };
+    const rejected = (code: ErrorCode, fault: string): Rejection => {
+      return {
+        kind: 'rejected',
+        code,
+        message: `a marker of producer ${producerId}, epoch ${producerEpoch}, ${fault}`,
+      };
     };
     // A marker that is sent again has the epoch that the first one set. It must not end the next transaction.
     const isLate = raisesEpoch && producerEpoch === known.epoch && this.isInTransaction(producer);
     if (producerEpoch < known.epoch || isLate)
-      return refused('INVALID_PRODUCER_EPOCH', `came after epoch ${known.epoch} had begun`);
+      return rejected('INVALID_PRODUCER_EPOCH', `came after epoch ${known.epoch} had begun`);
     const newestEpoch = known.marker?.coordinatorEpoch ?? -1;
     if (coordinatorEpoch >= newestEpoch) return undefined;
-    return refused('TRANSACTION_COORDINATOR_FENCED', `has coordinator epoch ${coordinatorEpoch}, not ${newestEpoch}`);
+    return rejected('TRANSACTION_COORDINATOR_FENCED', `has coordinator epoch ${coordinatorEpoch}, not ${newestEpoch}`);
   }
 
   #checkProducer(header: BatchHeader): SequenceVerdict {
@@ -210,14 +214,14 @@ export class ProducerState {
     if (!hasSequence && header.producerEpoch >= (entry?.epoch ?? 0)) return ACCEPTED;
     if (entry === undefined) {
       if (header.baseSequence === 0 || header.producerId <= this.#forgottenMax) return ACCEPTED;
-      return refuse('OUT_OF_ORDER_SEQUENCE_NUMBER', header, 'is new here; sequence 0 is to come before');
+      return reject('OUT_OF_ORDER_SEQUENCE_NUMBER', header, 'is new here; sequence 0 is to come before');
     }
     if (header.producerEpoch < entry.epoch) {
-      return refuse('INVALID_PRODUCER_EPOCH', header, `is fenced by its epoch ${entry.epoch}`);
+      return reject('INVALID_PRODUCER_EPOCH', header, `is fenced by its epoch ${entry.epoch}`);
     }
     if (header.producerEpoch > entry.epoch) {
       if (header.baseSequence === 0) return ACCEPTED;
-      return refuse('OUT_OF_ORDER_SEQUENCE_NUMBER', header, 'must start its new epoch at sequence 0');
+      return reject('OUT_OF_ORDER_SEQUENCE_NUMBER', header, 'must start its new epoch at sequence 0');
     }
     return checkSequence(entry, header);
   }
@@ -449,7 +453,7 @@ function checkSequence(entry: ProducerEntry, header: BatchHeader): SequenceVerdi
   const following = entry.earlier[index + 1] ?? oldest?.baseSequence;
   if (oldest !== undefined && index >= 0 && following === sequenceAfter(lastSequence, 1))
     return { kind: 'duplicate', baseOffset: OFFSET_FORGOTTEN, endOffset: oldest.baseOffset };
-  return refuse('OUT_OF_ORDER_SEQUENCE_NUMBER', header, `is out of order; ${expected} is next`);
+  return reject('OUT_OF_ORDER_SEQUENCE_NUMBER', header, `is out of order; ${expected} is next`);
 }
 
 function nextSequence({ batches }: ProducerEntry): number {
@@ -457,9 +461,9 @@ function nextSequence({ batches }: ProducerEntry): number {
   return newest === undefined ? 0 : sequenceAfter(newest.lastSequence, 1);
 }
 
-function refuse(code: ErrorCode, header: BatchHeader, fault: string): SequenceVerdict {
+function reject(code: ErrorCode, header: BatchHeader, fault: string): SequenceVerdict {
   const sender = `producer ${header.producerId}, epoch ${header.producerEpoch}, sequence ${header.baseSequence}`;
-  return { kind: 'refused', code, message: `${sender} ${fault}` };
+  return { kind: 'rejected', code, message: `${sender} ${fault}` };
 }
 
 /** @throws MalformedBytesError */

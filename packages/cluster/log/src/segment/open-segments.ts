@@ -51,7 +51,7 @@ export class OpenSegments {
   /**
    * Keeps the segment open while `run` runs, and opens it first if necessary.
    *
-   * @param lane readers of old records queue in one lane. A checkpoint has its own, because appends would be refused if
+   * @param lane readers of old records queue in one lane. A checkpoint has its own, because appends would be rejected if
    *   it had to wait for readers. The writes of a flush wait for neither.
    */
   async use<T>(segment: Segment, lane: DiskLane, run: (open: OpenSegment) => Promise<T>): Promise<T> {

@@ -23,18 +23,18 @@ test.each([
   expect(Buffer.from(bytes.buffer).toString('hex')).toBe(expected);
 });
 
-test('offset map: has the last offset of each key, and refuses new keys when it is full', () => {
+test('offset map: has the last offset of each key, and rejects new keys when it is full', () => {
   const map = new OffsetMap(KeyDigest.random(new SimRandom('map')), { bytesMax: 24 * 1_000, keysMax: 1e9 });
   const model = new Map<string, number>();
-  let refused = 0;
+  let rejected = 0;
   for (let offset = 0; offset < 5_000; offset++) {
     const key = `key-${(offset * 7919) % 900}`;
     const isPut = map.put(utf8Encode(key), offset);
     expect(isPut).toBe(model.has(key) || model.size < 750);
     if (isPut) model.set(key, offset);
-    else refused++;
+    else rejected++;
   }
-  expect([map.size, map.utilization, refused > 0]).toEqual([750, 1, true]);
+  expect([map.size, map.utilization, rejected > 0]).toEqual([750, 1, true]);
   for (let key = 0; key < 900; key++)
     expect(map.lastOffset(utf8Encode(`key-${key}`))).toBe(model.get(`key-${key}`) ?? -1);
 });

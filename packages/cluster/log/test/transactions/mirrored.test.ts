@@ -37,7 +37,7 @@ test('mirrored log: hides the records that markers of Kafka abort, also after a 
     [far]: kafkaMarker(ANN, 'commit'),
   };
   expect(mirror(log, batches)).toMatchObject({ kind: 'appended', endOffset: far + 1 });
-  expect(mirror(log, { 21: transactionalBatch(BEN, 0, 'early') })).toMatchObject({ kind: 'refused' });
+  expect(mirror(log, { 21: transactionalBatch(BEN, 0, 'early') })).toMatchObject({ kind: 'rejected' });
   log.setHighWatermark(log.endOffset);
   expect(await committed(world, log)).toEqual(['kept', 'later']);
   await world.pass(60_000);

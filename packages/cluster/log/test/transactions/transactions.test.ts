@@ -54,7 +54,7 @@ test('transactions: a marker raises the epoch, after which the sequence begins a
   expect(log.appendAsLeader(plain, 0)).toMatchObject({ code: 'INVALID_TXN_STATE' });
 });
 
-test('transactions: markers of earlier coordinators and epochs are refused; repeated ones end nothing', async () => {
+test('transactions: markers of earlier coordinators and epochs are rejected; repeated ones end nothing', async () => {
   const { log } = await opened(new LogWorld(1));
   send(log, P, 0);
   expect(endTransaction(log, P, 'abort', 3)).toMatchObject({ kind: 'appended' });

@@ -24,7 +24,7 @@ export function skippedRecordsValue({ topic, partition }: NamedPartition, offset
   return offsets.map((offset) => `${topic}:${partition}:${offset}`).join();
 }
 
-/** Returns why a change of {@link SKIPPED_RECORDS} is refused; undefined if it is not, and for other configs. */
+/** Returns why a change of {@link SKIPPED_RECORDS} is rejected; undefined if it is not, and for other configs. */
 export function skippedRecordsProblem(
   { features }: ClusterImage,
   { name, value }: { readonly name: string; readonly value: string | undefined },

@@ -4,7 +4,7 @@ import { type ClusterImage, isActive, partitionOf, topicById } from '../image/cl
 import { hasReplica, isReplicaOffline, type PartitionState } from '../image/partition-state.ts';
 
 /**
- * Verdict on a leader's ISR proposal: accepted, or refused with the error code that makes the leader react correctly.
+ * Verdict on a leader's ISR proposal: accepted, or rejected with the error code that makes the leader react correctly.
  */
 export type AlterPartitionVerdict =
   | { readonly ok: true; readonly partition: PartitionState; readonly isr: readonly NodeId[] }

@@ -16,7 +16,7 @@ import { type InSyncMinimum, meetsMinimum, spansZones, zoneShortage } from './in
 /** Replicas of a partition, including those that a reassignment adds and removes. */
 export type ReplicaAssignmentState = Pick<PartitionState, 'replicas' | 'addingReplicas' | 'removingReplicas'>;
 
-/** The new assignment, or the reason for a refusal. */
+/** The new assignment, or the reason for a rejection. */
 export type ReassignmentVerdict =
   | { readonly ok: true; readonly assignment: ReplicaAssignmentState }
   | { readonly ok: false; readonly error: ErrorCode; readonly message: string };
@@ -74,9 +74,9 @@ export function cancelReassignment(partition: PartitionState, minimum: InSyncMin
 }
 
 /**
- * Refuses an assignment that would remove needed copies. An added replica may be in sync while others no longer are.
+ * Rejects an assignment that would remove needed copies. An added replica may be in sync while others no longer are.
  * Without it, too few replicas or zones would have the acknowledged records, or none. Kafka proceeds as
- * far as possible without an unclean election; Moldau refuses the change beforehand.
+ * far as possible without an unclean election; Moldau rejects the change beforehand.
  */
 function ifNothingIsLost(
   partition: PartitionState,

@@ -1,5 +1,5 @@
 /**
- * One node's copy of the time line: what happened in the cluster, and why. The node that decides something records the
+ * One node's copy of the timeline: what happened in the cluster, and why. The node that decides something records the
  * event, and the others get copies. Copies merge in any order: an event has an id, and its highest revision counts.
  *
  * Each kind of event has its own bounds, so a flood of one kind never pushes out another.
@@ -234,7 +234,7 @@ export class Timeline {
     if (this.#put({ ...recorded, event: revised, revision: recorded.revision + 1 }, this.run)) this.#changed();
   }
 
-  /** Returns whether the time line has changed. */
+  /** Returns whether the timeline has changed. */
   #put(recorded: RecordedEvent, source: string): boolean {
     const { event } = recorded;
     if (event === undefined) return false;

@@ -80,7 +80,7 @@ export class Progress {
     return moved;
   }
 
-  /** Updates `caughtUpMs` after an answer, when the leader's log ends with `lastIndex`. */
+  /** Updates `caughtUpMs` after a response, when the leader's log ends with `lastIndex`. */
   compare(lastIndex: MetadataOffset, nowMs: number): void {
     if (this.match >= lastIndex) this.caughtUpMs = nowMs;
     else if (this.#mark !== undefined && this.match < this.#mark.index) return;

@@ -2,7 +2,7 @@ import { majorityOf } from './majority.ts';
 
 export type VoteOutcome = 'won' | 'lost' | 'open';
 
-/** Answers to one round of votes or pre-votes. Only the first answer of a replica counts. */
+/** Answers to one round of votes or pre-votes. Only the first response of a replica counts. */
 export class Votes {
   readonly #answers = new Map<string, boolean>();
 
@@ -10,7 +10,7 @@ export class Votes {
     if (!this.#answers.has(replica)) this.#answers.set(replica, granted);
   }
 
-  /** Returns the outcome. Only answers of these voters count. */
+  /** Returns the outcome. Only responses of these voters count. */
   outcome(voters: readonly string[]): VoteOutcome {
     const needed = majorityOf(voters.length);
     const granted = voters.filter((voter) => this.#answers.get(voter) === true).length;

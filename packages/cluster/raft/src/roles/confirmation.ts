@@ -1,9 +1,9 @@
 /**
  * Confirms that this node still leads. A deposed leader may not know of its successor for seconds, because it was
- * stopped or cut off. Its writes do no harm, since they are never committed. Its answers without a write do: they may
+ * stopped or cut off. Its writes do no harm, since they are never committed. Its responses without a write do: they may
  * return state that has changed since.
  *
- * A leader therefore confirms its leadership before such an answer (ReadIndex; thesis, 6.4). Each append, heartbeats
+ * A leader therefore confirms its leadership before such a response (ReadIndex; thesis, 6.4). Each append, heartbeats
  * included, carries a round number, and each acceptance returns it. A follower that returns the number in this term had
  * not voted in a later term when the round started. A majority of such followers proves that no other leader had been
  * elected by then. Round numbers only grow, so the next heartbeat replaces a lost one.
@@ -11,12 +11,12 @@
 import type { LeaderRole, RaftCore } from '../core.ts';
 import type { Progress } from '../progress/progress.ts';
 import { majorityIndex } from '../quorum/majority.ts';
-import { refuse, replicate } from './leader.ts';
+import { reject, replicate } from './leader.ts';
 
 export function confirmLeadership(core: RaftCore): void {
   const { role } = core;
   if (role.kind !== 'leader') {
-    refuse(core, 'not-leader', 'this node does not lead the quorum');
+    reject(core, 'not-leader', 'this node does not lead the quorum');
     return;
   }
   role.confirmRound += 1;

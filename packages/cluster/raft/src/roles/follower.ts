@@ -61,7 +61,7 @@ function writeEntries(core: RaftCore, prevIndex: MetadataOffset, entries: readon
   for (const entry of entries.slice(firstNew)) core.append(entry);
 }
 
-/** Rejects an append. The answer also tells a leader of an earlier term that its term is over. */
+/** Rejects an append. The response also tells a leader of an earlier term that its term is over. */
 export function rejectAppend(core: RaftCore, leader: Replica, { prevIndex, prevTerm }: Append): void {
   const hint = core.log.lastPositionWithin(prevIndex, prevTerm);
   const hintIndex = Math.max(hint.index, core.commitIndex);

@@ -1,22 +1,22 @@
 import type { NodeId } from '@moldau/base';
 import type { LeaderRole, RaftCore } from '../core.ts';
 import type { Progress } from '../progress/progress.ts';
-import { refuse, replicate } from './leader.ts';
+import { reject, replicate } from './leader.ts';
 
 /**
- * Transfers leadership to another voter (thesis, 3.10). Proposals are refused until the successor has the whole log;
+ * Transfers leadership to another voter (thesis, 3.10). Proposals are rejected until the successor has the whole log;
  * then it campaigns at once. If it has not taken over within an election timeout, this node continues to lead.
  */
 export function beginHandover(core: RaftCore, to: NodeId | undefined): void {
   const { role } = core;
   if (role.kind !== 'leader') {
-    refuse(core, 'not-leader', 'this node does not lead the quorum');
+    reject(core, 'not-leader', 'this node does not lead the quorum');
     return;
   }
   const successor = successors(core, role).find(([, { replica }]) => to === undefined || replica.nodeId === to);
   if (successor === undefined) {
     const which = to === undefined ? 'no other voter is' : `node ${to} is not a voter, or not`;
-    refuse(core, 'voter-not-found', `${which} in contact with this leader, so leadership cannot be transferred`);
+    reject(core, 'voter-not-found', `${which} in contact with this leader, so leadership cannot be transferred`);
     return;
   }
   role.handover = { to: successor[0], deadlineMs: core.nowMs + core.config.limits.electionTimeoutMsMin };
@@ -52,7 +52,7 @@ export function stepDownWhenRemoved(core: RaftCore, role: LeaderRole): void {
 
 /**
  * Returns the other voters heard from recently, best successor first: the longest log and, if equal, the latest
- * contact. A dead successor would cost the cluster an election timeout of refused proposals.
+ * contact. A dead successor would cost the cluster an election timeout of rejected proposals.
  */
 function successors(core: RaftCore, role: LeaderRole): [string, Progress][] {
   const voters = core.voterKeys;

@@ -3,7 +3,7 @@ import type { LeaderRole, RaftCore } from '../core.ts';
 import { type Entry, type EntryKind, entryBytes } from '../entry.ts';
 import type { Replica } from '../membership/replica.ts';
 import type { AppendRejected } from '../messages.ts';
-import type { Refusal } from '../output.ts';
+import type { Rejection } from '../output.ts';
 import { Progress } from '../progress/progress.ts';
 import { majorityIndex, reachedByMajority } from '../quorum/majority.ts';
 import { beginTransfer, sendTransferHeartbeat } from './snapshot-sender.ts';
@@ -40,26 +40,26 @@ export function propose(core: RaftCore, payload: Uint8Array): void {
   const { role } = core;
   const { entryBytesMax, uncommittedBytesMax } = core.config.limits;
   if (role.kind !== 'leader') {
-    refuse(core, 'not-leader', 'this node does not lead the quorum');
+    reject(core, 'not-leader', 'this node does not lead the quorum');
     return;
   }
   if (role.handover !== undefined) {
-    refuse(core, 'transferring', 'leadership is being handed over');
+    reject(core, 'transferring', 'leadership is being handed over');
     return;
   }
   if (payload.length > entryBytesMax) {
-    refuse(core, 'too-large', `an entry has ${payload.length} bytes, at most ${entryBytesMax} are allowed`);
+    reject(core, 'too-large', `an entry has ${payload.length} bytes, at most ${entryBytesMax} are allowed`);
     return;
   }
   if (role.uncommittedBytes + payload.length > uncommittedBytesMax) {
-    refuse(core, 'overloaded', `${role.uncommittedBytes} bytes are waiting to be committed: try again later`);
+    reject(core, 'overloaded', `${role.uncommittedBytes} bytes are waiting to be committed: try again later`);
     return;
   }
   const { index, term } = appendOwn(core, role, 'data', payload);
   core.outputs.push({ kind: 'proposed', index, term });
 }
 
-export function refuse(core: RaftCore, reason: Refusal, message: string): void {
+export function reject(core: RaftCore, reason: Rejection, message: string): void {
   core.outputs.push({ kind: 'refused', reason, message });
 }
 

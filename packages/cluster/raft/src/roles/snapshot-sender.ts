@@ -25,12 +25,17 @@ export function sendTransferHeartbeat(core: RaftCore, progress: Progress): void 
   core.send(progress.replica, { kind: 'snapshotChunk', snapshot, positionBytes, bytes: NO_BYTES });
 }
 
-export function onSnapshotProgress(core: RaftCore, progress: Progress, answer: SnapshotProgress): void {
+export function onSnapshotProgress(core: RaftCore, progress: Progress, response: SnapshotProgress): void {
   const { transfer } = progress;
-  if (transfer === undefined || transfer.reading || answer.busy || !sameSnapshot(transfer.snapshot, answer.snapshot))
+  if (
+    transfer === undefined ||
+    transfer.reading ||
+    response.busy ||
+    !sameSnapshot(transfer.snapshot, response.snapshot)
+  )
     return;
   const { snapshot } = transfer;
-  const { positionBytes } = answer;
+  const { positionBytes } = response;
   if (positionBytes >= snapshot.sizeBytes) return;
   progress.transfer = { snapshot, positionBytes, reading: true };
   const bytesMax = Math.min(core.config.limits.snapshotChunkBytes, snapshot.sizeBytes - positionBytes);

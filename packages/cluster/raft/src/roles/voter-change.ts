@@ -1,7 +1,7 @@
 import type { LeaderRole, RaftCore } from '../core.ts';
 import type { Replica, ReplicaKey } from '../membership/replica.ts';
 import { encodeVoters, VOTERS_MAX } from '../membership/voter-set-codec.ts';
-import { appendOwn, refuse, trackVoters } from './leader.ts';
+import { appendOwn, reject, trackVoters } from './leader.ts';
 
 /**
  * Makes a caught-up observer a voter, or changes a voter's address. Only the address that the node itself advertises is
@@ -18,20 +18,20 @@ export function addVoter(core: RaftCore, voter: Replica): void {
     const follows = progress !== undefined && core.nowMs - progress.contactMs < checkQuorumMs;
     const behind = core.log.lastIndex - (progress?.match ?? 0);
     if (!follows) {
-      refuse(core, 'not-caught-up', `node ${voter.nodeId} does not follow this leader: start it first`);
+      reject(core, 'not-caught-up', `node ${voter.nodeId} does not follow this leader: start it first`);
       return;
     }
     if (behind > catchUpEntriesMax) {
-      refuse(core, 'not-caught-up', `node ${voter.nodeId} is ${behind} entries behind: try again later`);
+      reject(core, 'not-caught-up', `node ${voter.nodeId} is ${behind} entries behind: try again later`);
       return;
     }
     // A short log is no proof that the leader reaches the node.
     if (progress.match === 0) {
-      refuse(core, 'not-caught-up', `node ${voter.nodeId} has not received the log yet: check its advertised address`);
+      reject(core, 'not-caught-up', `node ${voter.nodeId} has not received the log yet: check its advertised address`);
       return;
     }
     if (current.length >= VOTERS_MAX) {
-      refuse(core, 'too-many-voters', `the quorum already has ${VOTERS_MAX} voters, the maximum`);
+      reject(core, 'too-many-voters', `the quorum already has ${VOTERS_MAX} voters, the maximum`);
       return;
     }
     if (hasAddress(core, role, voter)) changeTo(core, role, [...current, voter]);
@@ -39,11 +39,11 @@ export function addVoter(core: RaftCore, voter: Replica): void {
   }
   if (core.keyOf(sameNode) !== core.keyOf(voter)) {
     const message = `node ${voter.nodeId} is a voter with directory ${sameNode.directoryId}: remove that voter first`;
-    refuse(core, 'duplicate-voter', message);
+    reject(core, 'duplicate-voter', message);
     return;
   }
   if (sameNode.address === voter.address) {
-    refuse(core, 'duplicate-voter', `node ${voter.nodeId} is already a voter at ${voter.address}`);
+    reject(core, 'duplicate-voter', `node ${voter.nodeId} is already a voter at ${voter.address}`);
     return;
   }
   if (!hasAddress(core, role, voter)) return;
@@ -57,7 +57,7 @@ export function addVoter(core: RaftCore, voter: Replica): void {
 function hasAddress(core: RaftCore, role: LeaderRole, voter: Replica): boolean {
   const known = core.isSelf(voter) ? core.config.self : role.progress.get(core.keyOf(voter))?.replica;
   if (known?.address === voter.address) return true;
-  refuse(
+  reject(
     core,
     'wrong-address',
     `node ${voter.nodeId} advertises ${known?.address ?? 'no address'}, not ${voter.address}: use the advertised address, or correct the node's advertised listener`,
@@ -74,11 +74,11 @@ export function removeVoter(core: RaftCore, voter: ReplicaKey): void {
   const { current } = core.voters;
   const rest = current.filter((each) => core.keyOf(each) !== core.keyOf(voter));
   if (rest.length === current.length) {
-    refuse(core, 'voter-not-found', `node ${voter.nodeId} with directory ${voter.directoryId} is not a voter`);
+    reject(core, 'voter-not-found', `node ${voter.nodeId} with directory ${voter.directoryId} is not a voter`);
     return;
   }
   if (rest.length === 0) {
-    refuse(core, 'last-voter', 'the only voter cannot be removed');
+    reject(core, 'last-voter', 'the only voter cannot be removed');
     return;
   }
   changeTo(core, role, rest);
@@ -91,12 +91,12 @@ export function removeVoter(core: RaftCore, voter: ReplicaKey): void {
  */
 function leaderReadyForChange(core: RaftCore): LeaderRole | undefined {
   const { role } = core;
-  if (role.kind !== 'leader') refuse(core, 'not-leader', 'this node does not lead the quorum');
-  else if (role.handover !== undefined) refuse(core, 'transferring', 'leadership is being handed over');
+  if (role.kind !== 'leader') reject(core, 'not-leader', 'this node does not lead the quorum');
+  else if (role.handover !== undefined) reject(core, 'transferring', 'leadership is being handed over');
   else if (core.commitIndex < role.termStartIndex) {
-    refuse(core, 'not-ready', 'this leader has just been elected: try again in a moment');
+    reject(core, 'not-ready', 'this leader has just been elected: try again in a moment');
   } else if (core.commitIndex < core.voters.currentIndex) {
-    refuse(core, 'change-pending', 'another voter change is not committed yet: try again in a moment');
+    reject(core, 'change-pending', 'another voter change is not committed yet: try again in a moment');
   } else return role;
   return undefined;
 }

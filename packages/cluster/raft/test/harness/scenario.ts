@@ -205,7 +205,7 @@ function describeOutput(output: Output): string {
     case 'proposed':
       return `proposed ${output.index}/${output.term}`;
     case 'refused':
-      return `refused: ${output.reason}`;
+      return `rejected: ${output.reason}`;
     case 'confirming':
       return `confirming leadership, round ${output.round}`;
     case 'confirmed':

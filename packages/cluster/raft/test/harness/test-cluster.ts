@@ -68,8 +68,8 @@ export class TestCluster {
   }
 
   store(nodeId: NodeId): void {
-    const answer = this.node(nodeId).store();
-    if (answer !== undefined) this.step(nodeId, answer);
+    const response = this.node(nodeId).store();
+    if (response !== undefined) this.step(nodeId, response);
   }
 
   snapshot(nodeId: NodeId): void {

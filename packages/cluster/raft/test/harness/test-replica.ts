@@ -77,7 +77,7 @@ export class TestReplica {
     return outputs;
   }
 
-  /** Does the oldest storage work and returns its answer. */
+  /** Does the oldest storage work and returns its response. */
   store(): Input | undefined {
     const work = present(this.storageQueue.shift(), 'storage work');
     const { disk } = this;

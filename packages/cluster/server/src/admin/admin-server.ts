@@ -31,12 +31,12 @@ export interface AdminSubject {
   metrics(): readonly MetricsSource[];
 }
 
-interface Answer {
+interface Response {
   readonly status: number;
   readonly body: string | Buffer;
 }
 
-const FORBIDDEN: Answer = {
+const FORBIDDEN: Response = {
   status: 403,
   body: 'forbidden: show a client certificate whose principal is in admin.principals\n',
 };
@@ -59,21 +59,21 @@ export async function startAdminServer(address: Address, subject: AdminSubject):
     const isStranger = strangers.has(request.socket);
     // The time limit of an unauthenticated connection must not hit a later probe.
     if (isStranger) response.setHeader('connection', 'close');
-    if (isStranger) answer(request, response, probe(request, subject));
+    if (isStranger) respond(request, response, probe(request, subject));
     else if (isRead(request, '/metrics'))
-      exposition().then((body) => answer(request, response, { status: 200, body }), subject.stopProcess);
-    else if (!isRead(request, '/may-stop')) answer(request, response, route(request, subject));
-    else if (anonymous.has(request.socket)) answer(request, response, FORBIDDEN);
+      exposition().then((body) => respond(request, response, { status: 200, body }), subject.stopProcess);
+    else if (!isRead(request, '/may-stop')) respond(request, response, route(request, subject));
+    else if (anonymous.has(request.socket)) respond(request, response, FORBIDDEN);
     else answerMayStop(request, response, mayStop).catch(subject.stopProcess);
   };
-  const onArrival = ({ socket, tls, refusal, authenticated, handOver }: Arrival): void => {
+  const onArrival = ({ socket, tls, rejection, authenticated, handOver }: Arrival): void => {
     const principal = tls?.principal ?? ANONYMOUS_PRINCIPAL;
     const isListed = principal !== ANONYMOUS_PRINCIPAL && https?.principals.has(principal) === true;
     const isKnown = tls === undefined || tls.isNode || isListed;
     if (!isKnown) anonymous.add(socket);
     if (isKnown || https?.principals.has(ANONYMOUS_PRINCIPAL) === true) authenticated();
     else strangers.add(socket);
-    if (refusal === undefined) handOver();
+    if (rejection === undefined) handOver();
     else socket.destroy();
   };
   const listener = new HttpListener({
@@ -95,7 +95,7 @@ function limitsOf({ limits }: TlsListenerOptions): TlsListenerOptions['limits'] 
   return { ...limits, connectionsPerAddressMax: Math.min(limits.connectionsPerAddressMax, CONNECTIONS_MAX / 4) };
 }
 
-function answer(request: IncomingMessage, response: ServerResponse, { status, body }: Answer): void {
+function respond(request: IncomingMessage, response: ServerResponse, { status, body }: Response): void {
   response.writeHead(status, {
     'content-type': 'text/plain; version=0.0.4; charset=utf-8',
     'cache-control': 'no-store',
@@ -104,7 +104,7 @@ function answer(request: IncomingMessage, response: ServerResponse, { status, bo
 }
 
 /** Answers a client without a permitted certificate, such as a kubelet. It learns only whether the node is well. */
-function probe(request: IncomingMessage, subject: AdminSubject): Answer {
+function probe(request: IncomingMessage, subject: AdminSubject): Response {
   if (!/^\/(livez|readyz)(\?|$)/.test(request.url ?? '')) return FORBIDDEN;
   const { status } = route(request, subject);
   return { status, body: `${STATUS_CODES[status]}\n` };
@@ -118,10 +118,14 @@ async function answerMayStop(request: IncomingMessage, response: ServerResponse,
   const gone = new AbortController();
   response.once('close', () => gone.abort());
   const wait = new URLSearchParams(request.url?.split('?', 2)[1]).get('wait') ?? '0';
-  answer(request, response, await mayStop.answer({ wait, validateOnly: request.method === 'HEAD', gone: gone.signal }));
+  respond(
+    request,
+    response,
+    await mayStop.answer({ wait, validateOnly: request.method === 'HEAD', gone: gone.signal }),
+  );
 }
 
-function route(request: IncomingMessage, subject: AdminSubject): Answer {
+function route(request: IncomingMessage, subject: AdminSubject): Response {
   if (request.method !== 'GET' && request.method !== 'HEAD')
     return { status: 405, body: 'only GET and HEAD are supported\n' };
   const [path, query = ''] = (request.url ?? '').split('?', 2);

@@ -20,7 +20,7 @@ export interface StopAnswer {
 export type AskMayStop = (options: { readonly validateOnly: boolean }) => Promise<StopAnswer>;
 
 interface Attempt extends StopAnswer {
-  /** Whether waiting cannot change the answer. */
+  /** Whether waiting cannot change the response. */
   readonly isFinal: boolean;
 }
 
@@ -61,8 +61,8 @@ export class MayStopRoute {
 
   async #attempt(validateOnly: boolean): Promise<Attempt> {
     try {
-      const answer = await this.#ask({ validateOnly });
-      return { ...answer, isFinal: answer.allowed };
+      const response = await this.#ask({ validateOnly });
+      return { ...response, isFinal: response.allowed };
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       if (error.code === 'BROKER_ID_NOT_REGISTERED') {

@@ -25,26 +25,26 @@ export interface Credentials {
 
 /** @throws ConfigError */
 export async function checkedCredentials(tls: ListenerTls, stores: Stores, wallMs: number): Promise<Credentials> {
-  const refused = (why: string): ConfigError =>
+  const rejected = (why: string): ConfigError =>
     new ConfigError(`${tls.keyStore.label} cannot be used for ${tls.listener.name}: ${why}`);
   const certificate = new X509Certificate(stores.cert);
   const { validFromDate, validToDate } = certificate;
   if (wallMs < validFromDate.getTime() || wallMs > validToDate.getTime())
-    throw refused(`its certificate is valid only from ${validFromDate.toISOString()} to ${validToDate.toISOString()}`);
+    throw rejected(`its certificate is valid only from ${validFromDate.toISOString()} to ${validToDate.toISOString()}`);
   const options = { ...tls.algorithms, ...stores };
   let context: SecureContext;
   try {
     context = createSecureContext(options);
   } catch (error) {
-    throw refused(String(error));
+    throw rejected(String(error));
   }
   if (tls.isForNodes) {
     const subject = subjectName(certificate) ?? '';
-    if (!tls.isNode?.(subject)) throw refused(`node.principals does not have its subject, User:${subject}`);
+    if (!tls.isNode?.(subject)) throw rejected(`node.principals does not have its subject, User:${subject}`);
     const problem = await problemBetweenNodes(options);
     if (problem !== undefined) {
-      throw refused(
-        `nodes would refuse it (${problem}). It must be for servers and clients, from an authority of the trust store`,
+      throw rejected(
+        `nodes would reject it (${problem}). It must be for servers and clients, from an authority of the trust store`,
       );
     }
   }

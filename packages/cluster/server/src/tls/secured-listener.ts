@@ -7,7 +7,7 @@ import { advertisedHost, type Credentials, checkedCredentials, type Stores } fro
 import type { ListenerTls } from './tls-config.ts';
 
 /** Interval between log lines about refused connections, which come in large numbers. */
-const REFUSALS_TOLD_MS = 10_000;
+const REJECTIONS_TOLD_MS = 10_000;
 
 /** One listener with TLS: its current credentials and its metrics. */
 export class SecuredListener {
@@ -19,8 +19,8 @@ export class SecuredListener {
   /** Why the latest stores are not in use. */
   #problem: string | undefined;
   #plaintextConnections = 0;
-  #refusals = 0;
-  #refusalsToldMs = Number.NEGATIVE_INFINITY;
+  #rejections = 0;
+  #rejectionsToldMs = Number.NEGATIVE_INFINITY;
 
   constructor(tls: ListenerTls, stores: () => Stores, { clock, logger }: Pick<Ports, 'clock' | 'logger'>) {
     this.tls = tls;
@@ -38,11 +38,11 @@ export class SecuredListener {
       ...this.tls,
       limits,
       credentials: () => this.#current.options,
-      onRefused: (refusal) => {
-        this.#refusals++;
-        if (this.#clock.nowMs() - this.#refusalsToldMs < REFUSALS_TOLD_MS) return;
-        this.#refusalsToldMs = this.#clock.nowMs();
-        this.#logger.warn('TLS listener refused a connection', { ...refusal, refusalsTotal: this.#refusals });
+      onRefused: (rejection) => {
+        this.#rejections++;
+        if (this.#clock.nowMs() - this.#rejectionsToldMs < REJECTIONS_TOLD_MS) return;
+        this.#rejectionsToldMs = this.#clock.nowMs();
+        this.#logger.warn('TLS listener refused a connection', { ...rejection, refusalsTotal: this.#rejections });
       },
       onPlaintext: () => {
         this.#plaintextConnections++;
@@ -84,8 +84,8 @@ export class SecuredListener {
     );
     yield counter(
       'moldau_tls_refused_connections_total',
-      'Refusals for a handshake, a certificate, or a limit of unauthenticated connections.',
-      this.#refusals,
+      'Rejections for a handshake, a certificate, or a limit of unauthenticated connections.',
+      this.#rejections,
       labels,
     );
   }

@@ -28,9 +28,9 @@ export function readTrust(bytes: Uint8Array, source: StoreSource): Promise<strin
 async function inThread<Content>(workerData: StoreJob): Promise<Content> {
   const { dir, base } = path.parse(SERVER_ENTRY_FILE);
   const thread = new Worker(path.join(dir, 'store-thread', base), { workerData });
-  const [answer] = await once(thread, 'message').catch((cause: unknown) => {
+  const [response] = await once(thread, 'message').catch((cause: unknown) => {
     throw new KeyStoreError(`the thread that reads it failed: ${String(cause)}`, { cause });
   });
-  if ('problem' in answer) throw new KeyStoreError(answer.problem);
-  return answer.content;
+  if ('problem' in response) throw new KeyStoreError(response.problem);
+  return response.content;
 }

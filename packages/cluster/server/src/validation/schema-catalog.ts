@@ -2,7 +2,7 @@
  * What a broker knows of the registry.
  *
  * - A known schema is used without waiting. It is looked up again in the background, and stays if that fails.
- * - A record is refused only after a lookup that began after its arrival, or within a second of such a refusal for the
+ * - A record is rejected only after a lookup that began after its arrival, or within a second of such a rejection for the
  *   same topic. So a producer can register a schema and use it at once.
  * - Lookups that find nothing are rationed, for each topic and for the broker.
  * - After the registry has failed to answer, nobody waits for it until a lookup in the background has succeeded.
@@ -175,7 +175,7 @@ export class SchemaCatalog {
     this.failedLookups++;
     const nowMs = this.#ports.clock.nowMs();
     const isLate = error instanceof RegistryError && error.failure === 'aborted';
-    const reason = isLate ? `no answer within ${LOOKUP_MS_MAX} ms` : error.message;
+    const reason = isLate ? `no response within ${LOOKUP_MS_MAX} ms` : error.message;
     if (nowMs - this.#loggedMs >= LOG_INTERVAL_MS) {
       this.#loggedMs = nowMs;
       this.#ports.logger.warn('the schema registry cannot be used; records with new schemas must wait', { id, reason });

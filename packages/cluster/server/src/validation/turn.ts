@@ -11,7 +11,7 @@ export type TurnSchema =
       readonly source: SchemaSource | undefined;
       readonly subjects: ReadonlySet<string>;
     }
-  /** Why all records with the id are refused. */
+  /** Why all records with the id are rejected. */
   | { readonly problem: string };
 
 export interface Turn extends Omit<RecordFields, 'deadlineMs'> {

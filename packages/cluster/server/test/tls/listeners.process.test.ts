@@ -68,7 +68,7 @@ async function openTls(given: Given = {}, clock = systemClock) {
   return { tls, config, metric, log: () => log.join('\n') };
 }
 
-/** Opens a gRPC and a byte listener that answer with the principal. Their clients return that, or the refusal. */
+/** Opens a gRPC and a byte listener that answer with the principal. Their clients return that, or the rejection. */
 async function serve(given: Given = {}, hooks: Pick<RpcListenOptions, 'authenticate' | 'onDenied'> = {}) {
   const opened = await openTls(given);
   const { listeners } = opened.tls;
@@ -180,7 +180,7 @@ describe('TLS listeners', () => {
     expect(await send(client)).toMatch(overBytes);
   });
 
-  test('a refused handshake is logged with its peer and its reason', async () => {
+  test('a rejected handshake is logged with its peer and its reason', async () => {
     const { send, log } = await serve();
     expect(await send(as('foreign'))).toContain('its log says why');
     await expect.poll(log, PATIENCE).toMatch(/"peer":"127.0.0.1","reason":"the server does not accept the client cert/);
@@ -270,11 +270,11 @@ describe('unauthenticated connections', () => {
     const silent = connect(parseAddress(grpc.address));
     await once(silent, 'connect');
     // A refused channel dials again by itself. It would take the only place from any other channel, and make no call.
-    const refused = caller(as('ann'));
-    expect(await refused()).toMatch(/^broken: /);
+    const rejected = caller(as('ann'));
+    expect(await rejected()).toMatch(/^broken: /);
     expect(log()).toContain('max.unauthenticated.connections.per.ip is reached');
     silent.destroy();
-    await expect.poll(refused, PATIENCE).toBe('User:CN=ann');
+    await expect.poll(rejected, PATIENCE).toBe('User:CN=ann');
   });
 
   test('bad bytes, and connections above max.connections, end only themselves', async () => {
@@ -349,8 +349,8 @@ describe('reload', () => {
     for (const [content, reason] of [
       [ssl.text('renewed.pem').slice(0, -99), 'ends within a PEM block'],
       [undefined, 'ENOENT'],
-      [ssl.text('foreign.pem'), 'nodes would refuse it (unable to verify'],
-      [ssl.text('server-only.pem'), 'nodes would refuse it (INVALID_PURPOSE'],
+      [ssl.text('foreign.pem'), 'nodes would reject it (unable to verify'],
+      [ssl.text('server-only.pem'), 'nodes would reject it (INVALID_PURPOSE'],
       [ssl.text('ann.pem'), 'node.principals does not have its subject, User:CN=ann'],
       [ssl.text('nameless.pem'), 'no longer names 127.0.0.1'],
     ]) {

@@ -48,7 +48,7 @@ describe('stores', () => {
     ['its password is missing or wrong', () => ssl.run(STORE)],
     ['not a whole PKCS12 store', () => ssl.run(STORE).subarray(0, 500)],
     ['larger than', () => PEM.padEnd(2 ** 20 + 1)],
-  ])('a refusal says "%s"', async (message, store) => {
+  ])('a rejection says "%s"', async (message, store) => {
     const reading = readKeyStore(Buffer.from(store()));
     await expect(reading).rejects.toThrow(KeyStoreError);
     await expect(reading).rejects.toThrow(message);

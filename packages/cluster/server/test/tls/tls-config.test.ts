@@ -51,7 +51,7 @@ describe('TLS settings', () => {
     [{ 'ssl.optional.listeners': 'KAFKA', [MAP]: 'KAFKA:SASL_SSL' }, 'give them a second listener'],
     [{ [MAP]: 'CONTROLLER:SASL_SSL' }, 'nodes authenticate with certificates'],
     [{ ['A'.repeat(64)]: '' }, '--set looks like a line of PEM text'],
-  ])('%j is refused', (given, message) => {
+  ])('%j is rejected', (given, message) => {
     expect(() => brokerWithTls(given)).toThrow(message);
   });
 });
@@ -88,7 +88,7 @@ describe('mapping rules', () => {
   });
 
   test.each(['default', 'RULE:a/b', 'RULE:a/b/X', 'RULE:(/b/', 'RULE:\\p{Alpha}/b/', 'DEFAULT,,'])(
-    '%s is refused',
+    '%s is rejected',
     (rules) => {
       expect(() => parseMappingRules(rules)).toThrow('ssl.principal.mapping.rules has');
     },

@@ -34,7 +34,7 @@ export interface ByteStreamEvents {
   onReady(): void;
   /**
    * `ended`: either side closed on purpose. `refused`: no process listens there. `broken`: the connection was lost or
-   * destroyed. `unauthenticated`: one side refused the TLS handshake.
+   * destroyed. `unauthenticated`: one side rejected the TLS handshake.
    */
   onClose(reason: RpcCloseReason): void;
 }

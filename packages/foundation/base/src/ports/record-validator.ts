@@ -18,13 +18,13 @@ export interface RecordFields {
    * in `bytes`.
    */
   readonly fields: Int32Array;
-  /** The validation ends after this many refused records. */
+  /** The validation ends after this many rejected records. */
   readonly errorsMax: number;
   /** By the monotonic clock. Records that are not validated by then stay undecided. */
   readonly deadlineMs: number;
 }
 
-/** A record that a topic refuses (KIP-467). */
+/** A record that a topic rejects (KIP-467). */
 export interface RecordError {
   /** Index in the batch, from 0. */
   readonly index: number;

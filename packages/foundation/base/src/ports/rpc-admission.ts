@@ -27,7 +27,7 @@ export function anonymousCaller(path: string): Caller {
   return { principal: ANONYMOUS_PRINCIPAL, isNode: !path.startsWith(CLIENT_SERVICES) };
 }
 
-/** Returns the caller, at once unless a login must be checked. A refusal is a promise that rejects with RpcError. */
+/** Returns the caller, at once unless a login must be checked. A rejection is a promise that rejects with RpcError. */
 export function admitCall(
   { path, peer, authorization, tls }: ArrivingCall,
   { authenticate, onDenied }: Pick<RpcListenOptions, 'authenticate' | 'onDenied'>,

@@ -32,7 +32,7 @@ export interface StreamMethod<Request, Response> {
  * - `cancelled`: by this side
  * - `overloaded`: a limit of the peer was reached
  * - `unimplemented`: the peer does not know the method
- * - `unauthenticated`: a certificate or the login was refused, and no message was read
+ * - `unauthenticated`: a certificate or the login was rejected, and no message was read
  * - `failed`: the peer's handler threw; the message says why
  */
 export type RpcCloseCode =
@@ -141,9 +141,9 @@ export function unaryHandler<Request, Response>(
  *
  * @throws Error, never an InvariantError
  */
-export function encodeAnswer<Response>(path: string, codec: Codec<Response>, answer: Response): Uint8Array {
+export function encodeResponse<Response>(path: string, codec: Codec<Response>, response: Response): Uint8Array {
   try {
-    return codec.encode(answer);
+    return codec.encode(response);
   } catch (error) {
     throw new Error(`the response of ${path} cannot be encoded`, { cause: error });
   }
@@ -193,7 +193,7 @@ export interface Login {
   readonly isToken?: boolean | undefined;
 }
 
-/** Checks the login of one call. It refuses with an RpcError, whose code and message reach the caller. */
+/** Checks the login of one call. It rejects with an RpcError, whose code and message reach the caller. */
 export type Authenticate = (call: {
   readonly authorization: string | undefined;
   readonly certificatePrincipal: string | undefined;
@@ -207,7 +207,7 @@ export interface RpcListenOptions {
   readonly handlers: readonly RpcHandler[];
   /** Called before a message is read, for each call of a service for clients that does not come from a node. */
   readonly authenticate?: Authenticate | undefined;
-  /** Reports a call of a service for nodes that was refused, because its caller is not a node. */
+  /** Reports a call of a service for nodes that was rejected, because its caller is not a node. */
   readonly onDenied?: (call: { readonly path: string; readonly peer: string; readonly principal: string }) => void;
 }
 

@@ -17,7 +17,7 @@ import {
 } from '@moldau/base';
 import { type Arrival, connectionKey, type TlsListenerOptions } from '../tls/tls-acceptor.ts';
 import { AUTHORIZATION_HEADER } from './call-credentials.ts';
-import { refusalStatus } from './close-reason.ts';
+import { rejectionStatus } from './close-reason.ts';
 import { widen } from './grpc-options.ts';
 import { stopForBug } from './stop-for-bug.ts';
 
@@ -83,7 +83,7 @@ export class Admission {
             this.#callers.set(metadata, caller);
             serve(metadata);
           },
-          (error: unknown) => call.sendStatus(refusalStatus(this.#reasonOf(error))),
+          (error: unknown) => call.sendStatus(rejectionStatus(this.#reasonOf(error))),
         )
         .catch(stopForBug);
     };
@@ -97,7 +97,7 @@ export class Admission {
     if (!this.#hasTls) return await admitCall(call, this.#options);
     if (connection === undefined) throw new RpcError({ code: 'broken', message: 'the connection is closed' });
     const { arrival } = connection;
-    if (arrival.refusal !== undefined) throw new RpcError({ code: 'unauthenticated', message: arrival.refusal });
+    if (arrival.rejection !== undefined) throw new RpcError({ code: 'unauthenticated', message: arrival.rejection });
     // Where TLS is optional, a client that has not moved yet is served as before.
     const hasMoved = call.tls !== undefined || call.authorization !== undefined;
     const caller = await admitCall(call, hasMoved ? this.#options : {});

@@ -44,7 +44,7 @@ export function closeTrailers(reason: RpcCloseReason): Metadata {
   return metadata;
 }
 
-/** Returns the status of a unary call that its handler refused with a RequestError. */
+/** Returns the status of a unary call that its handler rejected with a RequestError. */
 export function requestErrorStatus(error: RequestError): Partial<StatusObject> {
   const metadata = new Metadata();
   metadata.set(ERROR_CODE, error.code);
@@ -56,7 +56,7 @@ export function failedStatus(message: string): Partial<StatusObject> {
 }
 
 /** Returns the status of a call that is not admitted. */
-export function refusalStatus(reason: RpcCloseReason): StatusObject {
+export function rejectionStatus(reason: RpcCloseReason): StatusObject {
   return { code: STATUS_OF_CLOSE[reason.code], details: wireText(reason.message), metadata: closeTrailers(reason) };
 }
 

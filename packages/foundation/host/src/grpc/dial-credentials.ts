@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { ChannelCredentials, credentials, type experimental } from '@grpc/grpc-js';
-import { type TlsDialer, tlsRefusal } from '../tls/tls-dialer.ts';
+import { type TlsDialer, tlsRejection } from '../tls/tls-dialer.ts';
 import { toTransportError } from './close-reason.ts';
 
 type Connector = experimental.SecureConnector;
@@ -59,7 +59,7 @@ function handshake(socket: TLSSocket): ReturnType<Connector['connect']> {
   return new Promise((resolve, reject) => {
     socket.once('secureConnect', () => resolve({ socket, secure: true }));
     const lost = { code: 'broken', message: 'it closed the connection during the TLS handshake' } as const;
-    socket.on('error', (error) => reject(toTransportError(tlsRefusal(socket, error) ?? lost)));
+    socket.on('error', (error) => reject(toTransportError(tlsRejection(socket, error) ?? lost)));
     socket.once('close', () => reject(toTransportError(lost)));
   });
 }

@@ -31,7 +31,7 @@ import { asBuffer, asBytes, same } from './message-bytes.ts';
 export const CLIENT_ID_HEADER = 'moldau-client-id';
 
 /**
- * A dial without an answer is repeated after this time. grpc-js has no deadline for it and waits for the kernel, which
+ * A dial without a response is repeated after this time. grpc-js has no deadline for it and waits for the kernel, which
  * retries only after 1, 3, 7, 15, 31 and 63 s: after an outage of 22 s a connection would take another 9 s. With this
  * limit the kernel retries at least every 2 s. Long enough for a peer whose event loop stalls for a while.
  */
@@ -76,12 +76,12 @@ export class GrpcChannel implements RpcChannel {
     this.#watchDial();
     return new Promise((resolve, reject) => {
       let cancelled = false;
-      const settle = (error: ServiceError | null, answer: Buffer | undefined): void => {
+      const settle = (error: ServiceError | null, response: Buffer | undefined): void => {
         this.#open.delete(cancel);
         options.signal?.removeEventListener('abort', cancel);
         if (cancelled) reject(new RpcError({ code: 'cancelled', message: `${method.path} was cancelled` }));
         else if (error !== null) reject(callError(error));
-        else settleAnswer(method, answer, resolve, reject);
+        else settleResponse(method, response, resolve, reject);
       };
       const deadline = Date.now() + boundedDelayMs(options.timeoutMs);
       const call = this.#client.makeUnaryRequest(
@@ -181,15 +181,17 @@ function callError(error: StatusObject): Error {
   return requestErrorOf(error) ?? new RpcError(reasonOf(error));
 }
 
-function settleAnswer<Response>(
+function settleResponse<Response>(
   method: UnaryMethod<unknown, Response> | UnaryMethod<never, Response>,
-  answer: Buffer | undefined,
-  resolve: (answer: Response) => void,
+  response: Buffer | undefined,
+  resolve: (response: Response) => void,
   reject: (error: unknown) => void,
 ): void {
   try {
-    resolve(method.response.decode(asBytes(answer ?? Buffer.alloc(0))));
+    resolve(method.response.decode(asBytes(response ?? Buffer.alloc(0))));
   } catch (error) {
-    reject(new RpcError({ code: 'failed', message: `the answer of ${method.path} cannot be read: ${String(error)}` }));
+    reject(
+      new RpcError({ code: 'failed', message: `the response of ${method.path} cannot be read: ${String(error)}` }),
+    );
   }
 }

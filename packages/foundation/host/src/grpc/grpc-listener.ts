@@ -18,7 +18,7 @@ import {
   ConnectionCount,
   type ConnectionLimits,
   dialAddress,
-  encodeAnswer,
+  encodeResponse,
   formatAddress,
   InvariantError,
   ListenError,
@@ -41,7 +41,7 @@ import { ServerStream } from './server-stream.ts';
 import { stopForBug } from './stop-for-bug.ts';
 
 /** Interval between log lines about refused connections, which come in large numbers. */
-const REFUSALS_TOLD_MS = 10_000;
+const REJECTIONS_TOLD_MS = 10_000;
 
 type UnaryHandler = Extract<RpcHandler, { readonly handle: unknown }>;
 type StreamHandler = Extract<RpcHandler, { readonly open: unknown }>;
@@ -95,10 +95,10 @@ export class GrpcListener implements RpcListener {
         else admission.onSession(session);
         return;
       }
-      // The client learns of the refusal by the reset, and tries again later. In the next tick Node passes bytes that
+      // The client learns of the rejection by the reset, and tries again later. In the next tick Node passes bytes that
       // were read already to the session, and it throws if the session is destroyed by then.
       process.nextTick(() => session.destroy());
-      if (clock.nowMs() - toldMs < REFUSALS_TOLD_MS) return;
+      if (clock.nowMs() - toldMs < REJECTIONS_TOLD_MS) return;
       toldMs = clock.nowMs();
       logger.warn('connection refused: max.connections or max.connections.per.ip is reached', {
         peer,
@@ -145,8 +145,8 @@ class Service {
   register(server: Server, handler: RpcHandler): void {
     const { path } = handler.method;
     if ('handle' in handler) {
-      const serve = (call: UnaryCall, answer: sendUnaryData<Buffer>): void => {
-        this.#serveUnary(handler, call, answer).catch(stopForBug);
+      const serve = (call: UnaryCall, response: sendUnaryData<Buffer>): void => {
+        this.#serveUnary(handler, call, response).catch(stopForBug);
       };
       server.register(path, serve, same<Buffer>, same<Buffer>, 'unary');
     } else {
@@ -156,7 +156,7 @@ class Service {
   }
 
   /** Rejects only when an invariant is broken. */
-  async #serveUnary({ method, handle }: UnaryHandler, call: UnaryCall, answer: sendUnaryData<Buffer>): Promise<void> {
+  async #serveUnary({ method, handle }: UnaryHandler, call: UnaryCall, respond: sendUnaryData<Buffer>): Promise<void> {
     const gone = new AbortController();
     call.on('cancelled', () => gone.abort());
     let request: unknown;
@@ -164,20 +164,20 @@ class Service {
       request = method.request.decode(asBytes(call.request));
     } catch (error) {
       this.#logger.warn('request cannot be read', { path: method.path, peer: call.getPeer(), err: error });
-      answer(failedStatus(`a request of ${method.path} cannot be read`));
+      respond(failedStatus(`a request of ${method.path} cannot be read`));
       return;
     }
     try {
       const response = await handle(request, this.#context(call, gone.signal));
-      answer(null, asBuffer(encodeAnswer(method.path, method.response, response)));
+      respond(null, asBuffer(encodeResponse(method.path, method.response, response)));
     } catch (error) {
       if (error instanceof RequestError) {
-        answer(requestErrorStatus(error));
+        respond(requestErrorStatus(error));
         return;
       }
       if (error instanceof InvariantError) throw error;
       this.#logger.error('request handler failed', { path: method.path, peer: call.getPeer(), err: error });
-      answer(failedStatus(`the handler of ${method.path} failed: see the log of that node`));
+      respond(failedStatus(`the handler of ${method.path} failed: see the log of that node`));
     }
   }
 

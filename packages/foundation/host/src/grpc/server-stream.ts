@@ -10,7 +10,7 @@
  */
 import type { ServerDuplexStream } from '@grpc/grpc-js';
 import {
-  encodeAnswer,
+  encodeResponse,
   InvariantError,
   type Logger,
   type RpcCloseReason,
@@ -69,7 +69,7 @@ export class ServerStream implements RpcStream<unknown> {
     if (this.#closed) return false;
     let bytes: Uint8Array;
     try {
-      bytes = encodeAnswer(this.#method.path, this.#method.response, message);
+      bytes = encodeResponse(this.#method.path, this.#method.response, message);
     } catch (error) {
       this.#fail(error);
       return false;

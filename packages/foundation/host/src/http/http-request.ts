@@ -74,7 +74,7 @@ export async function httpRequest(url: URL, options: RequestParts & Deadline): P
   // `AbortSignal.any` would leave an entry for each request in a signal that lives as long as its task.
   const controller = new AbortController();
   const abort = (): void => controller.abort(signal?.reason);
-  const expire = (): void => controller.abort(new HttpTimeoutError(`no answer in ${timeoutMs} ms`));
+  const expire = (): void => controller.abort(new HttpTimeoutError(`no response in ${timeoutMs} ms`));
   const timer = timeoutMs === undefined ? undefined : setTimeout(expire, boundedDelayMs(timeoutMs));
   signal?.addEventListener('abort', abort);
   try {

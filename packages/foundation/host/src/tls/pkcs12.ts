@@ -1,5 +1,5 @@
 /**
- * Node reads PKCS12 only into a TLS context: it refuses a store without a key, which every trust store is, and it
+ * Node reads PKCS12 only into a TLS context: it rejects a store without a key, which every trust store is, and it
  * trusts the chain of a key store. node-forge only unpacks the store here; Node parses what is in it.
  */
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';

@@ -33,7 +33,7 @@ export interface TlsListenerOptions {
   readonly isNode?: ((subject: string) => boolean) | undefined;
   /** Reports a connection without TLS that is served. Returns the function that reports its end. */
   onPlaintext(): () => void;
-  onRefused(refusal: { readonly peer: string; readonly reason: string }): void;
+  onRefused(rejection: { readonly peer: string; readonly reason: string }): void;
 }
 
 /** A connection after its handshake. */
@@ -43,7 +43,7 @@ export interface Arrival {
   /** Undefined without TLS. */
   readonly tls: { readonly principal: string | undefined; readonly isNode: boolean } | undefined;
   /** Why the connection must not be served. The receiver closes it, after it has told the client if it can. */
-  readonly refusal: string | undefined;
+  readonly rejection: string | undefined;
   /** Ends the limits of unauthenticated connections for this one. */
   readonly authenticated: () => void;
   /** Passes the socket to the server's own handling of connections. */
@@ -59,7 +59,7 @@ const SECURE_OPTIONS = constants.SSL_OP_NO_TICKET | constants.SSL_OP_NO_RENEGOTI
 interface Unauthenticated {
   readonly raw: Socket;
   readonly release: () => void;
-  readonly arrive: (outcome: Pick<Arrival, 'socket' | 'tls' | 'refusal'>) => void;
+  readonly arrive: (outcome: Pick<Arrival, 'socket' | 'tls' | 'rejection'>) => void;
 }
 
 export class TlsAcceptor {
@@ -100,19 +100,19 @@ export class TlsAcceptor {
   #accept(raw: Socket, onArrival: (arrival: Omit<Arrival, 'handOver'>) => void): void {
     const peer = raw.remoteAddress ?? 'unknown';
     const { timeoutMs } = this.#options.limits;
-    const refuse = (reason: string): void => {
+    const reject = (reason: string): void => {
       this.#options.onRefused({ peer, reason });
       raw.destroy();
     };
-    // A probe of the port connects and leaves, which is no refusal.
+    // A probe of the port connects and leaves, which is no rejection.
     const leave = (): void => void raw.destroy();
     raw.on('error', leave).once('end', leave);
     if (!this.#count.enter(peer)) {
-      refuse('max.unauthenticated.connections or max.unauthenticated.connections.per.ip is reached');
+      reject('max.unauthenticated.connections or max.unauthenticated.connections.per.ip is reached');
       return;
     }
     const key = connectionKey(raw);
-    const timer = setTimeout(() => refuse(`the client has not authenticated within ${timeoutMs} ms`), timeoutMs);
+    const timer = setTimeout(() => reject(`the client has not authenticated within ${timeoutMs} ms`), timeoutMs);
     const release = (): void => {
       if (this.#unauthenticated.get(key)?.raw !== raw) return;
       this.#unauthenticated.delete(key);
@@ -120,7 +120,7 @@ export class TlsAcceptor {
       clearTimeout(timer);
     };
     const arrive: Unauthenticated['arrive'] = (outcome) => {
-      if (outcome.refusal !== undefined) this.#options.onRefused({ peer, reason: outcome.refusal });
+      if (outcome.rejection !== undefined) this.#options.onRefused({ peer, reason: outcome.rejection });
       onArrival({ ...outcome, authenticated: release });
     };
     // The system can use the port of a lost connection again before Node has reported the loss.
@@ -134,9 +134,9 @@ export class TlsAcceptor {
         this.#tlsServer().emit('connection', raw);
       } else if (this.#options.isOptional) {
         raw.once('close', this.#options.onPlaintext());
-        arrive({ socket: raw, tls: undefined, refusal: undefined });
+        arrive({ socket: raw, tls: undefined, rejection: undefined });
       } else {
-        arrive({ socket: raw, tls: undefined, refusal: 'the listener requires TLS, and the client does not use it' });
+        arrive({ socket: raw, tls: undefined, rejection: 'the listener requires TLS, and the client does not use it' });
       }
     });
   }
@@ -171,16 +171,16 @@ export class TlsAcceptor {
     return server;
   }
 
-  #identify(socket: TLSSocket): Pick<Arrival, 'tls' | 'refusal'> {
+  #identify(socket: TLSSocket): Pick<Arrival, 'tls' | 'rejection'> {
     const { clientAuth, isNode } = this.#options;
-    const nobody = (refusal?: string): Pick<Arrival, 'tls' | 'refusal'> => ({
+    const nobody = (rejection?: string): Pick<Arrival, 'tls' | 'rejection'> => ({
       tls: { principal: undefined, isNode: false },
-      refusal,
+      rejection,
     });
     const certificate = socket.getPeerX509Certificate();
     const subject = certificate !== undefined && socket.authorized ? subjectName(certificate) : undefined;
     if (subject !== undefined && isNode?.(subject)) {
-      return { tls: { principal: userPrincipal(subject), isNode: true }, refusal: undefined };
+      return { tls: { principal: userPrincipal(subject), isNode: true }, rejection: undefined };
     }
     if (clientAuth === 'none' || (clientAuth === 'requested' && certificate === undefined)) return nobody();
     if (certificate === undefined) return nobody('the listener requires a client certificate');
@@ -188,7 +188,7 @@ export class TlsAcceptor {
     if (subject === undefined) return nobody('the client certificate has no subject');
     const principal = this.#options.principalOf(subject);
     if (principal === undefined) return nobody(`no rule of ssl.principal.mapping.rules matches ${subject}`);
-    return { tls: { principal, isNode: false }, refusal: undefined };
+    return { tls: { principal, isNode: false }, rejection: undefined };
   }
 }
 

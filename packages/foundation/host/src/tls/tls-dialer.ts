@@ -74,9 +74,9 @@ export class TlsDialer {
   }
 }
 
-/** Returns the reason if the error of a dialled socket is a refusal, which another attempt would only repeat. */
-export function tlsRefusal(socket: TLSSocket, error: NodeJS.ErrnoException): RpcCloseReason | undefined {
-  // A server of TLS 1.3 refuses after the client's handshake, but before it sends any data.
+/** Returns the reason if the error of a dialled socket is a rejection, which another attempt would only repeat. */
+export function tlsRejection(socket: TLSSocket, error: NodeJS.ErrnoException): RpcCloseReason | undefined {
+  // A server of TLS 1.3 rejects after the client's handshake, but before it sends any data.
   if (socket.authorized && socket.bytesRead > 0) return undefined;
   const reason = tlsErrorText(error);
   // An error that a write meets has the code EPROTO, and OpenSSL's name only in its text.

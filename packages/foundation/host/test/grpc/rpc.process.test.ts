@@ -84,7 +84,7 @@ test('grpc: a stream closes at once when the process at the other end is killed'
   // Without the reset by the system, only the keepalive would detect this, after half a minute.
   expect(clock.nowMs() - killedMs).toBeLessThan(10_000);
   // The system closes the sockets of a dead process one after the other. For some milliseconds its port may accept, or
-  // reset what it accepted. Neither proves anything; in the end it refuses.
+  // reset what it accepted. Neither proves anything; in the end it rejects.
   let probe: ProbeResult;
   do probe = await rpc().probe(address, { timeoutMs: 5_000 });
   while (probe !== 'refused' && clock.nowMs() - killedMs < 30_000);
@@ -165,7 +165,7 @@ test('grpc: a listener closes connections above its limits, and accepts others w
   const sessions = await Promise.all(['a', 'b'].map(() => connected(listener.address)));
   const third = connect(`http://${listener.address}`);
   third.on('error', () => undefined);
-  // `once` would reject if the refusal arrives as a reset.
+  // `once` would reject if the rejection arrives as a reset.
   await new Promise((resolve) => third.once('close', resolve));
   sessions[0]?.destroy();
   const channel = rpc().connect(listener.address, { purpose: 'test', clientId: 'test' });

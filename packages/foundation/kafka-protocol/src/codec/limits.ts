@@ -27,7 +27,7 @@ export const TAGS_MAX = 128;
 export const STRING_BYTES_MAX = 32_767;
 
 /**
- * A longer client id is cut, because it appears in log lines and metrics. It cannot be refused: Kafka's Java client puts
+ * A longer client id is cut, because it appears in log lines and metrics. It cannot be rejected: Kafka's Java client puts
  * its group id or transactional id into it, and reconnects without end when its connection is closed.
  */
 export const CLIENT_ID_BYTES_MAX = 1024;

@@ -36,7 +36,7 @@ export type OpenedRequest =
       /** Input of {@link decodeRequest}. */
       readonly body: Uint8Array;
     }
-  /** ApiVersions in an unserved version. It gets an answer, see `encodeApiVersionsFallback`. */
+  /** ApiVersions in an unserved version. It gets a response, see `encodeApiVersionsFallback`. */
   | { readonly kind: 'unserved-api-versions'; readonly header: RequestHeader }
   /**
    * Another unserved API or version. The broker closes the connection, as it has no response that the client could

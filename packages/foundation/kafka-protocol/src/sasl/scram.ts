@@ -72,7 +72,7 @@ export function decodeScramServerFirst(bytes: Uint8Array): ScramServerFirst {
 }
 
 /**
- * For a client: returns its final message, and the answer by which the server proves that it has the keys.
+ * For a client: returns its final message, and the response by which the server proves that it has the keys.
  *
  * @throws MalformedBytesError
  */

@@ -48,7 +48,7 @@ export interface FuzzOutcome {
   refused: number;
 }
 
-/** Decodes frames. Throws if a frame is neither decoded within the budget nor refused with a MalformedBytesError. */
+/** Decodes frames. Throws if a frame is neither decoded within the budget nor rejected with a MalformedBytesError. */
 export function fuzz(kind: FuzzKind, frames: number, roll: Dice, valid: readonly Specimen[]): FuzzOutcome {
   const outcome: FuzzOutcome = { values: 0, refused: 0 };
   // Most frames end in an error, and capturing stack traces would take nine tenths of the time.

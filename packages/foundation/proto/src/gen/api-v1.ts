@@ -154,7 +154,7 @@ export interface ProduceResult {
   readonly acknowledged: Acknowledged;
   /** With NOT_LEADER_OR_FOLLOWER and FENCED_LEADER_EPOCH: the leader that this broker knows (KIP-951). */
   readonly currentLeader: CurrentLeader | undefined;
-  /** The records for which the batch is refused, in order (KIP-467). Nothing was appended. */
+  /** The records for which the batch is rejected, in order (KIP-467). Nothing was appended. */
   readonly recordErrors: readonly RecordError[];
 }
 export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceResult>({
@@ -214,7 +214,7 @@ export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceRe
 });
 
 export interface RecordError {
-  /** Index of the record in its batch, from 0. Of several batches, only the first refused one is reported. */
+  /** Index of the record in its batch, from 0. Of several batches, only the first rejected one is reported. */
   readonly index: number;
   readonly message: string;
 }
@@ -2692,7 +2692,7 @@ export const LeaveGroupResponse: MessageCodec<LeaveGroupResponse> = messageCodec
 
 export interface CommitOffsetsRequest {
   readonly groupId: string;
-  /** Empty, with generation -1, for a commit from outside the group. It is refused while the group has members. */
+  /** Empty, with generation -1, for a commit from outside the group. It is rejected while the group has members. */
   readonly memberId: string;
   readonly instanceId: string;
   readonly generation: number;
@@ -3246,7 +3246,7 @@ export const DescribeGroupsRequest: MessageCodec<DescribeGroupsRequest> = messag
 
 export interface DescribeGroupsResponse {
   /**
-   * In the order of the request. A broker whose response has become large answers only for the first groups, at least
+   * In the order of the request. A broker whose response has become large responses only for the first groups, at least
    * for one.
    */
   readonly groups: readonly DescribedGroup[];
@@ -5573,7 +5573,7 @@ export const ApiService: {
   readonly describeAcls: UnaryMethod<AclFilter, DescribeAclsResponse>;
   /** Tells how this broker would decide an operation of any principal, and why. */
   readonly checkAccess: UnaryMethod<CheckAccessRequest, CheckAccessResponse>;
-  /** The time line of the cluster. The broker first fetches the latest events of the other nodes. */
+  /** The timeline of the cluster. The broker first fetches the latest events of the other nodes. */
   readonly describeEvents: UnaryMethod<DescribeEventsRequest, DescribeEventsResponse>;
   readonly describeProblems: UnaryMethod<DescribeProblemsRequest, DescribeProblemsResponse>;
   /** Describes the traffic of the broker that receives the request. */

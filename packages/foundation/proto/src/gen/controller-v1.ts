@@ -1353,7 +1353,7 @@ export const AlterConfigsResponse: MessageCodec<AlterConfigsResponse> = messageC
 
 export interface AlterPartitionReassignmentsRequest {
   readonly reassignments: readonly PartitionReassignment[];
-  /** Without this, reassignments that change the number of replicas are refused. */
+  /** Without this, reassignments that change the number of replicas are rejected. */
   readonly allowReplicationFactorChange: boolean;
 }
 export const AlterPartitionReassignmentsRequest: MessageCodec<AlterPartitionReassignmentsRequest> = messageCodec<AlterPartitionReassignmentsRequest>({
@@ -1607,7 +1607,7 @@ export const UpdateFeaturesResponse: MessageCodec<UpdateFeaturesResponse> = mess
 
 export interface UnregisterBrokerRequest {
   readonly brokerId: number;
-  /** Refuses while a partition has a replica on the broker. */
+  /** Rejects while a partition has a replica on the broker. */
   readonly onlyIfEmpty: boolean;
 }
 export const UnregisterBrokerRequest: MessageCodec<UnregisterBrokerRequest> = messageCodec<UnregisterBrokerRequest>({
@@ -1791,7 +1791,7 @@ export const CreateAclsResponse: MessageCodec<CreateAclsResponse> = messageCodec
   },
 });
 
-/** Selects ACLs. An absent text and the value ANY select all. UNSPECIFIED is refused. */
+/** Selects ACLs. An absent text and the value ANY select all. UNSPECIFIED is rejected. */
 export interface AclFilter {
   readonly resourceType: AclResourceType;
   readonly resourceName: string | undefined;
@@ -2425,7 +2425,7 @@ export const DelegationTokenResponse: MessageCodec<DelegationTokenResponse> = me
   },
 });
 
-/** Naming a user twice with the same mechanism, in deletions and upsertions together, refuses all changes of that user. */
+/** Naming a user twice with the same mechanism, in deletions and upsertions together, rejects all changes of that user. */
 export interface AlterScramCredentialsRequest {
   readonly deletions: readonly RemoveScramCredentialRecord[];
   readonly upsertions: readonly ScramUpsertion[];

@@ -1318,7 +1318,7 @@ export const LagService: {
 
 export const ShareCoordinationService: {
   /**
-   * Sent by a new leader. Returns the state and refuses all writes of earlier leaders from then on. The state is created
+   * Sent by a new leader. Returns the state and rejects all writes of earlier leaders from then on. The state is created
    * if there is none.
    */
   readonly openShareState: UnaryMethod<OpenShareStateRequest, OpenShareStateResponse>;

@@ -60,7 +60,7 @@ export interface Hello {
   readonly brokerEpoch: number;
   readonly kind: StreamKind;
   /**
-   * The broker that the follower means. Another one closes the stream: an outdated DNS answer has led the follower to
+   * The broker that the follower means. Another one closes the stream: an outdated DNS response has led the follower to
    * it. Older versions leave it out and ignore it.
    */
   readonly leaderId: number | undefined;
@@ -125,7 +125,7 @@ export interface Subscribe {
   readonly creditBytes: number;
   /**
    * The follower's log is damaged. It counts as empty, and the follower deletes it once the leader accepts the
-   * subscription. The leader refuses as long as the replica could be elected according to the metadata: it would then
+   * subscription. The leader rejects as long as the replica could be elected according to the metadata: it would then
    * lead with an empty log.
    */
   readonly damaged: boolean;
@@ -494,7 +494,7 @@ export const EpochStart: MessageCodec<EpochStart> = messageCodec<EpochStart>({
 });
 
 /**
- * Refuses a subscription or ends it. Kafka's error code gives the reason: this broker is not the leader or leads in
+ * Rejects a subscription or ends it. Kafka's error code gives the reason: this broker is not the leader or leads in
  * another epoch, the follower has no such replica, its broker epoch is stale, or the log cannot be read.
  */
 export interface Rejected {

@@ -4,6 +4,6 @@ export interface Decoding {
   readonly bytesMax: number;
   /** Memory of at most `bytesMax` in which the result may lie. */
   readonly buffer?: Uint8Array;
-  /** Whether bytes are also refused if this decoder could read them, but not the decoders of other clients. */
+  /** Whether bytes are also rejected if this decoder could read them, but not the decoders of other clients. */
   readonly isStrict?: boolean;
 }

@@ -99,7 +99,7 @@ function* decompressFrame(
 }
 
 /**
- * Returns the first frame, since Kafka reads no other. Kafka's consumers also refuse some frames that the format allows.
+ * Returns the first frame, since Kafka reads no other. Kafka's consumers also reject some frames that the format allows.
  *
  * @throws MalformedBytesError for such a frame
  */

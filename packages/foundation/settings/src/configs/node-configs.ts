@@ -21,7 +21,7 @@ const IDENTITY: readonly ConfigDefinition[] = [
     'cluster.id',
     TEXT,
     undefined,
-    'The cluster this node belongs to: 22 characters of URL-safe base64. A new quorum uses it, or generates one if it is absent. A data directory of another cluster is refused.',
+    'The cluster this node belongs to: 22 characters of URL-safe base64. A new quorum uses it, or generates one if it is absent. A data directory of another cluster is rejected.',
   ),
   ofNode(
     'controller.quorum.voters',
@@ -190,7 +190,7 @@ const GROUPS: readonly ConfigDefinition[] = [
     '1800000',
     'The longest session that a member of a group may ask for, in ms.',
   ),
-  ofNode('group.max.size', int(1, 100_000), '5000', 'Members of one group; more are refused.'),
+  ofNode('group.max.size', int(1, 100_000), '5000', 'Members of one group; more are rejected.'),
   ofNode(
     'group.consumer.session.timeout.ms',
     int(1000, 86_400_000),
@@ -207,7 +207,7 @@ const GROUPS: readonly ConfigDefinition[] = [
     'group.consumer.max.size',
     int(1, 100_000),
     '5000',
-    'Members of one group with `group.protocol=consumer`; more are refused.',
+    'Members of one group with `group.protocol=consumer`; more are rejected.',
   ),
   ofNode(
     'group.consumer.migration.policy',
@@ -227,12 +227,12 @@ const GROUPS: readonly ConfigDefinition[] = [
     '5000',
     'How often members of share groups send heartbeats, in ms; at least three times in a session.',
   ),
-  ofNode('group.share.max.size', int(1, 100_000), '200', 'Members of one share group; more are refused.'),
+  ofNode('group.share.max.size', int(1, 100_000), '200', 'Members of one share group; more are rejected.'),
   ofNode(
     'offset.metadata.max.bytes',
     int(0, 1_048_576),
     '4096',
-    'Maximum size of the metadata of a committed offset, in bytes of UTF-8. More than 32767 bytes are always refused, because the Kafka protocol cannot return them.',
+    'Maximum size of the metadata of a committed offset, in bytes of UTF-8. More than 32767 bytes are always rejected, because the Kafka protocol cannot return them.',
   ),
   ofNode(
     'offsets.retention.minutes',

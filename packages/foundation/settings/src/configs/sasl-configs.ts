@@ -19,7 +19,7 @@ export const SASL_CONFIGS: readonly ConfigDefinition[] = [
     'connection.failed.authentication.delay.ms',
     int(0, 5000),
     '100',
-    'A wrong password or token is refused after at least this time.',
+    'A wrong password or token is rejected after at least this time.',
   ),
   ofNode(
     'sasl.server.lockout.ms',

@@ -20,7 +20,7 @@ function ofPart(part: keyof SchemaRules): ConfigDefinition[] {
       defaultValue: 'false',
       scopes: ['topic'],
       isListedOnlyIfSet: true,
-      doc: `Whether the leader refuses a record whose ${part} does not fit a schema that is registered under the subject of the topic. A null ${part} is accepted. Needs confluent.schema.registry.url on the brokers, and level 9 of metadata.version.`,
+      doc: `Whether the leader rejects a record whose ${part} does not fit a schema that is registered under the subject of the topic. A null ${part} is accepted. Needs confluent.schema.registry.url on the brokers, and level 9 of metadata.version.`,
     },
     {
       name: strategy,
@@ -86,7 +86,7 @@ export const REGISTRY_CONFIGS: readonly ConfigDefinition[] = [
     'schema.validation.timeout.ms',
     int(200, 20_000),
     '5000',
-    'A record is refused if its validation, or the compilation of its schema, takes longer than this.',
+    'A record is rejected if its validation, or the compilation of its schema, takes longer than this.',
   ),
 ];
 

@@ -93,7 +93,7 @@ function unknownValue(): MoldauError {
   );
 }
 
-/** Refuses unknown fields. A mistyped one would make a filter delete more, or a denial allow. */
+/** Rejects unknown fields. A mistyped one would make a filter delete more, or a denial allow. */
 function checkFields(name: string, given: AclFilter): void {
   checkObject(name, given);
   for (const [field, value] of Object.entries(given)) {

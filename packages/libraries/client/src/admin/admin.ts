@@ -85,7 +85,7 @@ export interface GroupDescriptionOptions extends AdminOptions {
 const TIMEOUT_MS = 30_000;
 
 /**
- * After a success, a second attempt of these calls would be refused. So they end with REQUEST_TIMED_OUT, and the caller
+ * After a success, a second attempt of these calls would be rejected. So they end with REQUEST_TIMED_OUT, and the caller
  * must check whether the change was made.
  */
 const NOT_REPEATABLE: ReadonlySet<string> = new Set(
@@ -103,8 +103,8 @@ const NOT_REPEATABLE: ReadonlySet<string> = new Set(
 /**
  * Describes and changes the cluster. A change resolves when it is committed and visible to later calls of this client.
  * Calls for several items throw {@link PartialFailureError} when some items failed; the others are done. If the cluster
- * does not know the outcome of a change, the client does not repeat it where a repetition would be refused. If the
- * response was lost, the client repeats it, so then it may be refused.
+ * does not know the outcome of a change, the client does not repeat it where a repetition would be rejected. If the
+ * response was lost, the client repeats it, so then it may be rejected.
  */
 export class Admin {
   readonly #source: ClientParts;
@@ -137,7 +137,7 @@ export class Admin {
       validateOnly: options.validateOnly ?? false,
     };
     const response = await this.#change(ApiService.createTopics, request, options);
-    throwRefused(
+    throwRejected(
       topics.map(({ name }) => ({ name, topic: name })),
       response.topics.map((topic) => topic.outcome),
     );
@@ -154,7 +154,7 @@ export class Admin {
     checkList('names', names);
     checkTopicNames(names);
     const response = await this.#change(ApiService.deleteTopics, { names, topicIds: [] }, options);
-    throwRefused(
+    throwRejected(
       names.map((name) => ({ name, topic: name })),
       response.outcomes,
     );
@@ -175,7 +175,7 @@ export class Admin {
       validateOnly: options.validateOnly ?? false,
     };
     const response = await this.#change(ApiService.createPartitions, request, options);
-    throwRefused(
+    throwRejected(
       topics.map(({ name }) => ({ name, topic: name })),
       response.outcomes,
     );
@@ -202,7 +202,7 @@ export class Admin {
     checkList('names', names);
     checkTopicNames(names);
     const { topics } = await this.#metadata({ topics: names, brokersOnly: false }, options, method);
-    throwRefused(
+    throwRejected(
       topics.map(({ name }) => ({ name, topic: name })),
       topics.map(({ name, errorCode, message }) => ({
         errorCode,
@@ -236,7 +236,7 @@ export class Admin {
     const { resources } = await (options.brokerId === undefined
       ? this.#ask(ApiService.describeConfigs, request, options)
       : this.#askBroker(options.brokerId, ApiService.describeConfigs, request, options));
-    throwRefused(
+    throwRejected(
       targets.map((target) => ({ name: nameOf(target), topic: topicOf(target) })),
       resources.map((resource) => resource.outcome),
     );
@@ -262,7 +262,7 @@ export class Admin {
       validateOnly: options.validateOnly ?? false,
     };
     const { outcomes } = await this.#change(ApiService.alterConfigs, request, options);
-    throwRefused(
+    throwRejected(
       changes.map((change) => ({ name: `${nameOf(change)}: ${change.setting}`, topic: topicOf(change) })),
       outcomes,
     );
@@ -378,7 +378,7 @@ export class Admin {
     const alterations = changes.map((change, index) => wireAlteration(`changes[${index}]`, change));
     const request = { alterations, validateOnly: options.validateOnly ?? false };
     const { outcomes } = await this.#change(ApiService.alterClientQuotas, request, options);
-    throwRefused(
+    throwRejected(
       changes.map((_, index) => ({ name: `changes[${index}]`, topic: undefined })),
       outcomes,
     );
@@ -419,7 +419,7 @@ export class Admin {
   /** Describes users that have a password, sorted; all if no names are given. @throws MoldauError RESOURCE_NOT_FOUND */
   async describeUsers(names: readonly string[] = [], options: AdminOptions = {}): Promise<readonly UserDescription[]> {
     const users = await this.#users(names, options);
-    throwRefusedUsers(users);
+    throwRejectedUsers(users);
     return users
       .map(({ user, credentials }) => userOf(user, credentials))
       .sort((left, right) => (left.name < right.name ? -1 : 1));
@@ -433,9 +433,9 @@ export class Admin {
   async setPassword(user: NewPassword, options: AdminOptions = {}): Promise<UserDescription> {
     checkNewPassword(user);
     const found = (await this.#users([user.name], options)).filter(({ outcome }) => !isUnknownUser(outcome));
-    throwRefusedUsers(found);
+    throwRejectedUsers(found);
     const change = await passwordChange(this.#source.ports, user, found[0]?.credentials ?? []);
-    throwRefusedUsers((await this.#change(ApiService.alterScramCredentials, change, options)).outcomes);
+    throwRejectedUsers((await this.#change(ApiService.alterScramCredentials, change, options)).outcomes);
     return userOf(user.name, change.upsertions);
   }
 
@@ -449,7 +449,7 @@ export class Admin {
       credentials.map(({ mechanism }) => ({ user, mechanism })),
     );
     const { outcomes } = await this.#change(ApiService.alterScramCredentials, { deletions, upsertions: [] }, options);
-    throwRefusedUsers([...outcomes, ...users.filter(({ credentials }) => credentials.length === 0)]);
+    throwRejectedUsers([...outcomes, ...users.filter(({ credentials }) => credentials.length === 0)]);
   }
 
   async #users(names: readonly string[], options: AdminOptions): Promise<readonly DescribedScramUser[]> {
@@ -460,7 +460,7 @@ export class Admin {
 
   /**
    * Asks the controllers whether a broker or a controller may stop now. A yes reserves the stop, except with
-   * `validateOnly`. With `wait` it asks until the answer is yes or `timeoutMs` is over. Needs gRPC addresses.
+   * `validateOnly`. With `wait` it asks until the response is yes or `timeoutMs` is over. Needs gRPC addresses.
    *
    * @throws MoldauError BROKER_ID_NOT_REGISTERED for an unknown node; UNSUPPORTED_VERSION from nodes of an older version
    */
@@ -522,7 +522,7 @@ export class Admin {
     checkPartitions('partitions', named);
     checkTopicNames(named.map(({ topic }) => topic));
     const { outcomes } = await this.#change(ApiService.electLeaders, { partitions: named, unclean }, options);
-    throwRefused(
+    throwRejected(
       outcomes.map((_, index) => {
         const { topic, partition } = named[index] ?? {};
         return { name: `${topic ?? ''}/${partition ?? index}`, topic, partition };
@@ -535,7 +535,7 @@ export class Admin {
    * Moves replicas of partitions to other brokers, the preferred leader first, or cancels a reassignment if `replicas`
    * is missing. Resolves when the reassignment has started; {@link listPartitionReassignments} returns those that have
    * not finished. An ongoing reassignment continues to the new target; a cancelled one returns to the original
-   * replicas. With `allowReplicationFactorChange: false` (default true) a change of the number of replicas is refused.
+   * replicas. With `allowReplicationFactorChange: false` (default true) a change of the number of replicas is rejected.
    * KIP-455, KIP-860.
    *
    * @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, INVALID_REPLICA_ASSIGNMENT, INVALID_REPLICATION_FACTOR,
@@ -556,7 +556,7 @@ export class Admin {
       allowReplicationFactorChange: options.allowReplicationFactorChange ?? true,
     };
     const { outcomes } = await this.#change(ApiService.alterPartitionReassignments, request, options);
-    throwRefused(
+    throwRejected(
       moves.map(({ topic, partition }) => ({ name: `${topic}/${partition}`, topic, partition })),
       outcomes,
     );
@@ -595,7 +595,7 @@ export class Admin {
     checkList('acls', acls);
     const request = { acls: acls.map((acl, index) => wireAcl(`acls[${index}]`, acl)) };
     const { outcomes } = await this.#change(ApiService.createAcls, request, options);
-    throwRefused(
+    throwRejected(
       acls.map((_, index) => ({ name: `acls[${index}]`, topic: undefined })),
       outcomes,
     );
@@ -611,7 +611,7 @@ export class Admin {
     checkList('filters', filters);
     const request = { filters: filters.map((filter, index) => wireFilter(`filters[${index}]`, filter)) };
     const { results } = await this.#change(ApiService.deleteAcls, request, options);
-    throwRefused(
+    throwRejected(
       filters.map((_, index) => ({ name: `filters[${index}]`, topic: undefined })),
       results.map(({ outcome }) => outcome),
     );
@@ -815,8 +815,8 @@ interface Asked {
   readonly partition?: number | undefined;
 }
 
-/** Throws if an item was refused. @throws PartialFailureError when some outcome is a refusal */
-function throwRefused(asked: readonly Asked[], outcomes: readonly (Outcome | undefined)[]): void {
+/** Throws if an item was rejected. @throws PartialFailureError when some outcome is a rejection */
+function throwRejected(asked: readonly Asked[], outcomes: readonly (Outcome | undefined)[]): void {
   const items: ItemOutcome[] = outcomes.map((outcome, index) => {
     const { name = '', topic, partition } = asked[index] ?? {};
     if (outcome === undefined || outcome.errorCode === NO_ERROR) return { name, error: undefined };
@@ -830,8 +830,8 @@ function throwRefused(asked: readonly Asked[], outcomes: readonly (Outcome | und
 }
 
 /** @throws PartialFailureError */
-function throwRefusedUsers(users: readonly ScramOutcome[]): void {
-  throwRefused(
+function throwRejectedUsers(users: readonly ScramOutcome[]): void {
+  throwRejected(
     users.map(({ user }) => ({ name: user, topic: undefined })),
     users.map(({ user, outcome }) =>
       outcome && isUnknownUser(outcome) ? { ...outcome, message: `there is no user ${user}` } : outcome,

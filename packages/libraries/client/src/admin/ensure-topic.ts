@@ -8,13 +8,13 @@ import type { Admin, AdminOptions } from './admin.ts';
 /** Options of `client.ensureTopic`. */
 export interface EnsureTopicOptions extends AdminOptions {
   /**
-   * Whether the brokers refuse records that do not fit the registered schemas, from any producer. It needs a registry,
+   * Whether the brokers reject records that do not fit the registered schemas, from any producer. It needs a registry,
    * in the client and on the brokers. Default false, which leaves an existing topic as it is.
    */
   readonly brokerValidation?: boolean | undefined;
 }
 
-/** Registers the schemas first, so that a refusal leaves no topic behind. */
+/** Registers the schemas first, so that a rejection leaves no topic behind. */
 export async function ensureTopic(
   { admin, registrations }: { readonly admin: Admin; readonly registrations: Registrations | undefined },
   topic: TypedTopic,

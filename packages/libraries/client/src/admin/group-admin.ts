@@ -80,7 +80,7 @@ export async function findGroup(
 ): Promise<FoundGroup> {
   const coordinator = new Coordinator(source, groupId);
   const found = await coordinator.askUntil(ApiService.describeGroup, { groupId }, codeOf, options);
-  throwRefused(found.errorCode, groupId);
+  throwRejected(found.errorCode, groupId);
   const coordinatorId = await coordinator.brokerId(options);
   return foundGroupOf(source, { groupId, coordinatorId }, found, await fetchCommitted(coordinator, undefined, options));
 }
@@ -139,7 +139,7 @@ function assignedOrNothing(bytes: Uint8Array): readonly PartitionName[] {
 export async function deleteGroup(source: ClientParts, groupId: string, options: CoordinatorOptions): Promise<void> {
   const coordinator = new Coordinator(source, groupId);
   const { errorCode } = await coordinator.askUntil(ApiService.deleteGroup, { groupId }, codeOf, options);
-  throwRefused(errorCode, groupId);
+  throwRejected(errorCode, groupId);
 }
 
 /** @throws PartialFailureError NON_EMPTY_GROUP, UNKNOWN_TOPIC_OR_PARTITION */
@@ -189,7 +189,7 @@ export async function deleteGroupOffsets(
   const coordinator = new Coordinator(source, groupId);
   const request = { groupId, offsets: partitions.map(({ topic, partition }) => ({ topic, partition })) };
   const { errorCode, errorCodes } = await coordinator.askUntil(ApiService.deleteOffsets, request, codeOf, options);
-  throwRefused(errorCode, groupId);
+  throwRejected(errorCode, groupId);
   throwPartial(
     partitions.map((each, index) => {
       const number = errorCodes[index] ?? NO_ERROR;
@@ -213,7 +213,7 @@ function throwPartial(outcomes: readonly ItemOutcome[]): void {
 }
 
 /** @throws MoldauError */
-function throwRefused(errorCode: number, groupId: string): void {
+function throwRejected(errorCode: number, groupId: string): void {
   if (errorCode !== NO_ERROR) throw groupError(errorCodeFromNumber(errorCode), groupId);
 }
 

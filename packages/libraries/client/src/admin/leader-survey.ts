@@ -6,7 +6,7 @@ import { errorFromCall, MoldauError } from '../errors.ts';
 import type { PartitionName } from '../partition-name.ts';
 import { backoffMs, delay, throwIfAborted } from '../waiting.ts';
 
-/** Maximum time for all questions of one kind. A leader may be shutting down, and its answers are then left out. */
+/** Maximum time for all questions of one kind. A leader may be shutting down, and its responses are then left out. */
 const SURVEY_MS_MAX = 5_000;
 /** Timeout of one call. After it, the call is repeated to the same leader or its successor. */
 const CALL_TIMEOUT_MS = 3_000;
@@ -23,7 +23,7 @@ interface Placed<Question> {
   readonly info: PartitionInfo;
 }
 
-/** Answers the first questions, at least one: with a number, with `again`, or with undefined if there is no answer. */
+/** Answers the first questions, at least one: with a number, with `again`, or with undefined if there is no response. */
 type Ask<Question> = (
   channel: RpcChannel,
   placed: readonly Placed<Question>[],
@@ -32,7 +32,7 @@ type Ask<Question> = (
 
 /**
  * Asks the leaders about many partitions, each broker in few calls. A partition that does not exist, has no leader or
- * whose leader does not answer gets no answer, and does not affect the others. The topics do not enter the client's
+ * whose leader does not answer gets no response, and does not affect the others. The topics do not enter the client's
  * cache of metadata, which would request them with every refresh from then on.
  */
 export class LeaderSurvey {
@@ -120,9 +120,9 @@ export class LeaderSurvey {
         const found = await ask(connections.channel(address), rest, { timeoutMs, ...(signal && { signal }) });
         if (found.length === 0) break;
         for (const [index, { question }] of rest.slice(0, found.length).entries()) {
-          const answer = found[index];
-          if (answer === 'again') again.push(question);
-          else if (answer !== undefined) answers.set(question, answer);
+          const response = found[index];
+          if (response === 'again') again.push(question);
+          else if (response !== undefined) answers.set(question, response);
         }
         rest = rest.slice(found.length);
       }

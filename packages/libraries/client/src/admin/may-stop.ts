@@ -9,7 +9,7 @@ import type { StopAnswer } from './admin-types.ts';
 /** Pause between two questions. Each costs the active controller a visit of all partitions. */
 const RECHECK_MS = 500;
 
-/** Asks until the answer is yes or the time is over, and returns the last answer. */
+/** Asks until the response is yes or the time is over, and returns the last response. */
 export async function waitUntilMayStop(
   source: ClientParts,
   request: MayStopRequest,
@@ -17,18 +17,18 @@ export async function waitUntilMayStop(
 ): Promise<StopAnswer> {
   const { clock, timers } = source.ports;
   const deadlineMs = clock.nowMs() + timeoutMs;
-  let answer = await askMayStop(source, request, { timeoutMs, signal });
-  while (!answer.allowed && clock.nowMs() + RECHECK_MS < deadlineMs) {
+  let response = await askMayStop(source, request, { timeoutMs, signal });
+  while (!response.allowed && clock.nowMs() + RECHECK_MS < deadlineMs) {
     await delay(timers, RECHECK_MS, signal);
     try {
-      answer = await askMayStop(source, request, { timeoutMs: Math.max(deadlineMs - clock.nowMs(), 1), signal });
+      response = await askMayStop(source, request, { timeoutMs: Math.max(deadlineMs - clock.nowMs(), 1), signal });
     } catch (error) {
       // The end of the time has cut the last question short, so the no before it stands.
-      if (error instanceof MoldauError && error.code === 'TIMED_OUT') return answer;
+      if (error instanceof MoldauError && error.code === 'TIMED_OUT') return response;
       throw error;
     }
   }
-  return answer;
+  return response;
 }
 
 /** Asks once. During an upgrade only some brokers know the question, so it goes to one after the other. */

@@ -121,7 +121,7 @@ export interface ClusterProblem {
   readonly kind: ClusterProblemKind;
   /** What is wrong, without the names of the partitions: `broker 2 is not in the ISR`. */
   readonly summary: string;
-  /** Empty if the time line does not have it. */
+  /** Empty if the timeline does not have it. */
   readonly cause: string;
   /** Unix ms; undefined if it is unknown. */
   readonly sinceMs: number | undefined;

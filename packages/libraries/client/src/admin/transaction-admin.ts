@@ -33,12 +33,12 @@ async function transactionsAt(
 ): Promise<readonly TransactionListing[]> {
   const limits = { timeoutMs: Math.min(timeoutMs, LIST_ATTEMPT_TIMEOUT_MS), ...(signal && { signal }) };
   const request = ListTransactionsRequest.create({});
-  const answer = await connections.channel(address).call(ApiService.listTransactions, request, limits);
-  if (answer.errorCode !== NO_ERROR) {
-    const code = errorCodeFromNumber(answer.errorCode);
+  const response = await connections.channel(address).call(ApiService.listTransactions, request, limits);
+  if (response.errorCode !== NO_ERROR) {
+    const code = errorCodeFromNumber(response.errorCode);
     throw new MoldauError(code, `broker ${address} has not loaded all its transactions yet (${code})`);
   }
-  return answer.transactions.map(({ transactionalId, state, producerId }) => {
+  return response.transactions.map(({ transactionalId, state, producerId }) => {
     return { transactionalId, state: stateOf(state), producerId };
   });
 }
@@ -51,7 +51,7 @@ export async function describeTransaction(
 ): Promise<TransactionDescription> {
   const coordinator = new Coordinator(source, '', transactionalId);
   const found = await coordinator.askUntil(ApiService.describeTransaction, { transactionalId }, codeOf, options);
-  throwRefused(found.errorCode, transactionalId);
+  throwRejected(found.errorCode, transactionalId);
   const { state, producerId, producerEpoch, timeoutMs, startedMs, partitions } = found;
   const isOpen = state === 'Ongoing' || state.startsWith('Prepare');
   return {
@@ -73,15 +73,15 @@ export async function abortTransaction(
   options: CoordinatorOptions,
 ): Promise<void> {
   const coordinator = new Coordinator(source, '', transactionalId);
-  const answer = await coordinator.askUntil(ApiService.abortTransaction, { transactionalId }, codeOf, options);
-  throwRefused(answer.errorCode, transactionalId);
+  const response = await coordinator.askUntil(ApiService.abortTransaction, { transactionalId }, codeOf, options);
+  throwRejected(response.errorCode, transactionalId);
 }
 
 function stateOf(state: string): TransactionState {
   return STATES.has(state) ? (state as TransactionState) : 'Unknown';
 }
 
-function throwRefused(errorCode: number, transactionalId: string): void {
+function throwRejected(errorCode: number, transactionalId: string): void {
   if (errorCode !== NO_ERROR) throw transactionError(errorCodeFromNumber(errorCode), transactionalId);
 }
 

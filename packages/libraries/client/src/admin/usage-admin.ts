@@ -10,7 +10,7 @@ import type { LogDirDescription } from './admin-types.ts';
 import type { LeaderSurvey } from './leader-survey.ts';
 import type { BrokerTraffic, ClusterTraffic, PartitionUsage, TopicUsage, TrafficCounts } from './usage-types.ts';
 
-/** Time for which one silent broker delays the answers of the others. */
+/** Time for which one silent broker delays the responses of the others. */
 const BROKER_TIMEOUT_MS = 3_000;
 
 /** Topics that do not exist or that the caller may not describe are left out. @throws MoldauError without metadata */

@@ -17,7 +17,7 @@ const EXAMPLE = "use the address of a broker, such as '127.0.0.1:19100' or 'kafk
 
 /**
  * Parses the bootstrap list. The scheme of the first address applies to addresses without one: `kafka://a:9092,b:9092`
- * is one list. Invalid addresses are refused here, because a later connection error would not show the reason.
+ * is one list. Invalid addresses are rejected here, because a later connection error would not show the reason.
  *
  * @throws MoldauError INVALID_ARGUMENT
  */

@@ -123,10 +123,10 @@ export class BrokerCalls {
       const timeoutMs = Math.min(patienceMs, Math.max(deadlineMs - clock.nowMs(), 1));
       const channel = this.#connections.channel(this.#address());
       try {
-        const answer = await abortable(attempt(channel, { timeoutMs, signal }), signal);
+        const response = await abortable(attempt(channel, { timeoutMs, signal }), signal);
         this.#silence = undefined;
         this.#unreachable = undefined;
-        return answer;
+        return response;
       } catch (error) {
         throwIfAborted(signal);
         const isStranger = isUnimplemented(error) && !(await this.#isBroker(channel, { timeoutMs, signal }));

@@ -66,7 +66,7 @@ const MISSING_MAX = 1_000;
  * time and this number of responses, which come from other brokers too.
  */
 const MISSING_MS = 800;
-const MISSING_ANSWERS_MIN = 3;
+const MISSING_RESPONSES_MIN = 3;
 
 const UNKNOWN_LEADER: Leader = { leaderId: NO_LEADER, leaderEpoch: -1, address: '' };
 
@@ -161,7 +161,7 @@ export class ClusterMetadata {
     const startedMs = clock.nowMs();
     const deadlineMs = startedMs + timeoutMs;
     let missing: MoldauError | undefined;
-    let missingAnswers = 0;
+    let missingResponses = 0;
     const late = (): MoldauError => missing ?? this.#calls.unanswered(timeoutMs);
     for (let attempts = 1; ; attempts++) {
       this.#want(name);
@@ -172,11 +172,11 @@ export class ClusterMetadata {
       // A refresh that started before the topic was wanted did not request it.
       if (failure === undefined && found !== undefined) return found;
       if (failure === undefined) missing = this.#missing.get(name)?.error;
-      missingAnswers = failure === undefined && missing !== undefined ? missingAnswers + 1 : 0;
+      missingResponses = failure === undefined && missing !== undefined ? missingResponses + 1 : 0;
       const waitMs = backoffMs(random, attempts);
       const nextMs = clock.nowMs() + waitMs;
       if (nextMs >= deadlineMs) throw failure ?? late();
-      if (missing !== undefined && missingAnswers >= MISSING_ANSWERS_MIN && nextMs >= startedMs + missingMs)
+      if (missing !== undefined && missingResponses >= MISSING_RESPONSES_MIN && nextMs >= startedMs + missingMs)
         throw missing;
       await delay(timers, waitMs, signal);
     }

@@ -13,7 +13,7 @@ export class ConnectionLog {
   readonly #onRefused: () => void;
   readonly #reached = new Map<string, boolean>();
 
-  /** @param onRefused called when a login or a certificate is refused */
+  /** @param onRefused called when a login or a certificate is rejected */
   constructor(logger: Logger, onRefused: () => void) {
     this.#onRefused = onRefused;
     this.#logger = logger;
@@ -27,9 +27,9 @@ export class ConnectionLog {
       close: () => channel.close(),
       call: async (method, request, limits) => {
         try {
-          const answer = await channel.call(method, request, limits);
+          const response = await channel.call(method, request, limits);
           this.#markHeard(address);
-          return answer;
+          return response;
         } catch (error) {
           if (error instanceof RpcError) this.#ended(address, error.code, error.message);
           else if (error instanceof RequestError) this.#markHeard(address);

@@ -111,12 +111,12 @@ async function ask<Query extends PartitionQuery, Result extends LeaderResult>(
   for (const [index, query] of queries.entries()) {
     const result = results[index];
     if (result?.errorCode === NO_ERROR) found.set(query, result);
-    else failure = refusal(metadata, query, result) ?? failure;
+    else failure = rejection(metadata, query, result) ?? failure;
   }
   return failure;
 }
 
-function refusal(metadata: ClusterMetadata, query: PartitionQuery, result: LeaderResult | undefined): MoldauError {
+function rejection(metadata: ClusterMetadata, query: PartitionQuery, result: LeaderResult | undefined): MoldauError {
   const { topic, partition } = query;
   metadata.learnLeader(topic, partition, result?.currentLeader);
   return errorFromWire(result?.errorCode ?? -1, result?.message ?? 'the response of the broker is incomplete', {

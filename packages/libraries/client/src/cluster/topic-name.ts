@@ -1,7 +1,7 @@
 import { MoldauError } from '../errors.ts';
 
 /**
- * Checks the name of a topic. JavaScript programs and missing settings can pass any value. It must be refused before it
+ * Checks the name of a topic. JavaScript programs and missing settings can pass any value. It must be rejected before it
  * is requested: one name that cannot be encoded would make the metadata requests for all other topics of this client
  * fail.
  *

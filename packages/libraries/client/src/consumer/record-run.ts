@@ -233,7 +233,7 @@ export class RecordRun<K, V> {
         break;
       }
       const { topic, partition, offset } = message;
-      // The handler's own commit was refused. The run outlives the loss of a partition, as it does without that commit.
+      // The handler's own commit was rejected. The run outlives the loss of a partition, as it does without that commit.
       if (this.#held === undefined && isLoss(failure.error) && !readers.has(record.reader)) {
         ports.logger.warn('consumer.handler_failed', { topic, partition, offset: Number(offset), err: failure.error });
         break;
@@ -283,7 +283,7 @@ export class RecordRun<K, V> {
   }
 }
 
-/** Whether a commit was refused because partitions moved to other members. */
+/** Whether a commit was rejected because partitions moved to other members. */
 export function isLoss(error: unknown): boolean {
   return error instanceof MoldauError && (error.code === 'ILLEGAL_GENERATION' || error.code === 'UNKNOWN_MEMBER_ID');
 }

@@ -71,7 +71,7 @@ const LEADER_ONLY_MS = 30_000;
 
 /**
  * Keeps each reader subscribed at the current leader of its partition, or at the follower that this leader names, and
- * passes the received records on. Whatever goes wrong at a follower, the leader is asked next, and its answer counts.
+ * passes the received records on. Whatever goes wrong at a follower, the leader is asked next, and its response counts.
  */
 export class Fetcher {
   readonly #source: LeaderSource;
@@ -300,9 +300,9 @@ export class Fetcher {
   #onPush(state: FetchState, push: FetchPush): void {
     // A follower that is cut off from its leader still answers requests of the Kafka protocol, without records.
     if (state.follower === undefined || push.records.length > 0) this.#markHeard(state);
-    const isRefused = push.diverging !== undefined || push.errorCode !== NO_ERROR;
+    const isRejected = push.diverging !== undefined || push.errorCode !== NO_ERROR;
     if (push.readReplica !== undefined) this.#onRedirected(state, push.readReplica);
-    else if (isRefused && state.follower !== undefined) this.#onFollowerRefused(state, push);
+    else if (isRejected && state.follower !== undefined) this.#onFollowerRejected(state, push);
     else if (push.diverging !== undefined) this.#onDiverging(state, push.diverging);
     else if (push.errorCode !== NO_ERROR) this.#onRefused(state, push);
     else this.#onRecords(state, push);
@@ -321,11 +321,11 @@ export class Fetcher {
     state.follower = grpcAddress;
   }
 
-  #onFollowerRefused(state: FetchState, { currentLeader, errorCode }: FetchPush): void {
+  #onFollowerRejected(state: FetchState, { currentLeader, errorCode }: FetchPush): void {
     const { topic, partition } = state.reader;
     // An election ends all subscriptions, and is no fault of the follower.
     if (this.#source.metadata.learnLeader(topic, partition, currentLeader)) this.#leave(state);
-    else this.#avoidFollower(state, `it has refused with error ${errorCode}`);
+    else this.#avoidFollower(state, `it has rejected with error ${errorCode}`);
   }
 
   #avoidFollower(state: FetchState, reason: string): void {

@@ -1,6 +1,6 @@
 // The commits that the application asks for. They follow two rules:
 //
-// 1. A commit covers all records that it stands for, or it is refused. The coordinator cannot check that: it sees
+// 1. A commit covers all records that it stands for, or it is rejected. The coordinator cannot check that: it sees
 //    neither a partition that the request leaves out, nor in which generation a record was handed out.
 // 2. After a transaction with the consumer's offsets has failed, the next record is the first one that is not committed.
 //    If the outcome is unknown, the offsets of the group decide it.
@@ -37,7 +37,7 @@ export class ApplicationCommits {
   /** A partition whose records the loop still has, although their failed transaction was committed after all. */
   #committedAfterAll: PartitionName | undefined;
   /** Whether the application was told of the orphans. */
-  #isRefused = false;
+  #isRejected = false;
 
   constructor(
     source: ClientParts,
@@ -50,7 +50,7 @@ export class ApplicationCommits {
   }
 
   /**
-   * Without a transaction, records that are read again break no promise. So the commit is refused only while the
+   * Without a transaction, records that are read again break no promise. So the commit is rejected only while the
    * application still processes records of a lost partition.
    *
    * @throws MoldauError
@@ -62,7 +62,7 @@ export class ApplicationCommits {
     const commits = offsets?.map((each) => this.#commitOf(each)) ?? this.#delivered();
     // The offset of a partition that is read again may be that of a new record.
     const lost = readers.lostWhileProcessing.filter((each) => offsets === undefined || !each.isResumed);
-    this.#refuse(lost, offsets, limits.signal);
+    this.#reject(lost, offsets, limits.signal);
     if (offsets === undefined) this.#logOrphans();
     for (const { reader, place } of commits) readers.processedUpTo(reader, place);
     await this.#committer.commit(commits, limits);
@@ -88,9 +88,9 @@ export class ApplicationCommits {
     if (this.#unknownOutcome !== undefined) await this.#decide(limits);
     throwIfAborted(limits.signal);
     if (offsets === undefined && this.#committedAfterAll !== undefined)
-      throw this.#refusal(this.#committedAfterAll, 'the last transaction with its records was committed after all');
+      throw this.#rejection(this.#committedAfterAll, 'the last transaction with its records was committed after all');
     const orphans = readers.uncommitted.orphans.filter((each) => offsets === undefined || !each.isResumed);
-    this.#refuse([...readers.lostWhileProcessing, ...orphans], offsets, limits.signal);
+    this.#reject([...readers.lostWhileProcessing, ...orphans], offsets, limits.signal);
     commits = offsets?.map((each) => this.#commitOf(each)) ?? [...this.#delivered(), ...this.#beforeSeeks()];
     for (const { reader, place } of commits) readers.uncommitted.staged(reader, place);
     await this.#committer.commit(commits, { ...limits, transaction: transaction.identity });
@@ -98,8 +98,8 @@ export class ApplicationCommits {
 
   /** The application asks for more records. Returns whether {@link recover} must come first. */
   askedForMore(): boolean {
-    if (this.#isRefused) this.#readers.uncommitted.forgetOrphans();
-    this.#isRefused = false;
+    if (this.#isRejected) this.#readers.uncommitted.forgetOrphans();
+    this.#isRejected = false;
     return this.#hasFailed || this.#unknownOutcome !== undefined || this.#readers.hasTaken;
   }
 
@@ -162,7 +162,7 @@ export class ApplicationCommits {
   }
 
   /** Throws if the commit stands for one of these partitions. @throws MoldauError ILLEGAL_GENERATION, CLOSED */
-  #refuse(
+  #reject(
     gone: readonly PartitionName[],
     offsets: readonly PartitionName[] | undefined,
     signal: AbortSignalLike,
@@ -172,14 +172,14 @@ export class ApplicationCommits {
     const found = gone.find((each) => asked?.has(partitionKey(each)) ?? true);
     if (found === undefined) return;
     throwIfAborted(signal);
-    this.#isRefused = true;
-    throw this.#refusal(
+    this.#isRejected = true;
+    throw this.#rejection(
       found,
       'this consumer has lost or given it up since it got its records, so they are read again',
     );
   }
 
-  #refusal({ topic, partition }: PartitionName, reason: string): MoldauError {
+  #rejection({ topic, partition }: PartitionName, reason: string): MoldauError {
     const message = `group ${this.#coordinator.groupId}: the offset of ${topic}/${partition} cannot be committed, because ${reason}: go on with the next record`;
     return new MoldauError('ILLEGAL_GENERATION', message, { topic, partition });
   }

@@ -101,12 +101,12 @@ export class ClassicProtocol implements MemberProtocol {
     this.#isRejoinWanted = false;
     const request = joinRequest({ ...settings, assignors: this.#assignors }, names, this.member);
     const timeoutMs = settings.maxPollIntervalMs + JOIN_SLACK_MS;
-    const answer = await coordinator.ask(ApiService.joinGroup, request, codeOf, { timeoutMs, signal });
-    const error = errorOf(answer.errorCode);
+    const response = await coordinator.ask(ApiService.joinGroup, request, codeOf, { timeoutMs, signal });
+    const error = errorOf(response.errorCode);
     if (error === 'INCONSISTENT_GROUP_PROTOCOL' && this.#offerMore())
       return this.member.unanswered(attempt, this.#nowMs());
-    this.#joined = answer;
-    const { memberId, generation, protocol, leader } = answer;
+    this.#joined = response;
+    const { memberId, generation, protocol, leader } = response;
     return this.member.joined(attempt, { error, memberId, generation, protocol, leader }, this.#nowMs());
   }
 
@@ -135,10 +135,10 @@ export class ClassicProtocol implements MemberProtocol {
     throwIfAborted(signal);
     const request = { groupId, memberId, instanceId, generation, protocolType: 'consumer', protocol, assignments };
     const timeoutMs = maxPollIntervalMs + JOIN_SLACK_MS;
-    const answer = await coordinator.ask(ApiService.syncGroup, request, codeOf, { timeoutMs, signal });
-    const error = errorOf(answer.errorCode);
+    const response = await coordinator.ask(ApiService.syncGroup, request, codeOf, { timeoutMs, signal });
+    const error = errorOf(response.errorCode);
     if (error !== undefined) return this.member.synced(attempt, error, [], this.#nowMs());
-    const share = shareIn(answer.assignment);
+    const share = shareIn(response.assignment);
     const fields = { group: groupId, memberId, generation, partitions: share.partitions.length };
     source.ports.logger.info('consumer.group_generation', fields);
     if (this.member.awaitsSync(attempt))
@@ -173,8 +173,8 @@ export class ClassicProtocol implements MemberProtocol {
     const request = { groupId, memberId, instanceId, generation };
     const limits = { timeoutMs: Math.ceil(sessionTimeoutMs / 3), signal };
     try {
-      const answer = await coordinator.ask(ApiService.groupHeartbeat, request, codeOf, limits);
-      return this.member.heartbeaten(errorOf(answer.errorCode), generation, this.#nowMs());
+      const response = await coordinator.ask(ApiService.groupHeartbeat, request, codeOf, limits);
+      return this.member.heartbeaten(errorOf(response.errorCode), generation, this.#nowMs());
     } catch (error) {
       if (!(error instanceof MoldauError && error.retriable)) throw error;
       this.member.heartbeatLost(this.#nowMs());

@@ -201,7 +201,7 @@ export class Committer {
 
   /** Whether the group is changing to another generation, in which the member may still have these partitions. */
   #isTransient(code: ErrorCode, generation: number, wasSettled: boolean): boolean {
-    // With a stale epoch, the answer to a heartbeat with the next one is under way.
+    // With a stale epoch, the response to a heartbeat with the next one is under way.
     if (code === 'REBALANCE_IN_PROGRESS' || code === 'STALE_MEMBER_EPOCH' || isRetriable(code)) return true;
     if (code !== 'ILLEGAL_GENERATION' && code !== 'UNKNOWN_MEMBER_ID') return false;
     const { generation: nowGeneration, isSettled } = this.#member();

@@ -16,8 +16,8 @@ import type { Member } from './member-protocol.ts';
 //   any      -> changing  close: the member gives up all partitions, then it has left
 //   any      -> failed    an error that this member cannot resolve
 
-/** The answer to a heartbeat. */
-export interface HeartbeatAnswer {
+/** The response to a heartbeat. */
+export interface HeartbeatResponse {
   readonly error: ErrorCode | undefined;
   readonly epoch: number;
   readonly intervalMs: number;
@@ -85,16 +85,16 @@ export class ConsumerMember implements Member {
     return this.#state === 'out' ? this.#join(nowMs) : [];
   }
 
-  answered(attempt: number, answer: HeartbeatAnswer, nowMs: number): readonly MemberEffect[] {
+  answered(attempt: number, response: HeartbeatResponse, nowMs: number): readonly MemberEffect[] {
     if (attempt !== this.#attempt) return [];
-    const { error, epoch, intervalMs, assigned, isPartial } = answer;
+    const { error, epoch, intervalMs, assigned, isPartial } = response;
     // The name of a static member is free when the session of its earlier life has ended.
     if (error !== undefined && (isCoordinatorUnavailable(error) || error === 'UNRELEASED_INSTANCE_ID'))
       return this.unanswered(attempt, nowMs);
     this.#isBeating = false;
     if (error !== undefined) return this.heard(error, this.#epoch, nowMs);
     this.#failures = 0;
-    // The coordinator may have assigned partitions in a lost answer to the join. It keeps them until it gets a report.
+    // The coordinator may have assigned partitions in a lost response to the join. It keeps them until it gets a report.
     const hasJoinedEmpty = this.#epoch < 0 && assigned?.length === 0;
     this.#epoch = epoch;
     this.#mustReport ||= isPartial || hasJoinedEmpty;

@@ -53,9 +53,9 @@ export class ConsumerProtocol implements MemberProtocol {
     try {
       const limits = { timeoutMs: HEARTBEAT_TIMEOUT_MS, signal };
       const request = this.#request(isFull);
-      const answer = await coordinator.ask(ApiService.consumerGroupHeartbeat, request, codeOf, limits);
-      const { assignment, memberEpoch: epoch, heartbeatIntervalMs: intervalMs } = answer;
-      const error = errorOf(answer.errorCode);
+      const response = await coordinator.ask(ApiService.consumerGroupHeartbeat, request, codeOf, limits);
+      const { assignment, memberEpoch: epoch, heartbeatIntervalMs: intervalMs } = response;
+      const error = errorOf(response.errorCode);
       this.#hasJoined = true;
       if (error !== undefined) logger.debug('consumer.heartbeat_refused', { group: groupId, error });
       const assigned = assignment && (await this.#named(assignment));

@@ -156,21 +156,21 @@ export class GroupMember implements Member {
     return this.#state === 'out' ? this.#join(nowMs) : [];
   }
 
-  joined(attempt: number, answer: Joined, nowMs: number): readonly MemberEffect[] {
+  joined(attempt: number, response: Joined, nowMs: number): readonly MemberEffect[] {
     if (this.#state !== 'joining' || attempt !== this.#attempt) return [];
-    const { error } = answer;
+    const { error } = response;
     switch (error) {
       case undefined:
         this.#failures = 0;
-        this.#memberId = answer.memberId;
-        this.#generation = answer.generation;
-        this.#protocol = answer.protocol;
-        this.#isLeader = answer.leader === answer.memberId;
+        this.#memberId = response.memberId;
+        this.#generation = response.generation;
+        this.#protocol = response.protocol;
+        this.#isLeader = response.leader === response.memberId;
         this.#state = 'syncing';
         this.#heartbeatAtMs = nowMs + this.#settings.heartbeatIntervalMs;
         return [{ kind: 'sync', attempt: ++this.#attempt }];
       case 'MEMBER_ID_REQUIRED':
-        this.#memberId = answer.memberId;
+        this.#memberId = response.memberId;
         return this.#join(nowMs);
       default:
         return this.#refused(error, nowMs);

@@ -37,7 +37,7 @@ export interface MemberProtocol {
   readonly member: Member;
   /** Whether the coordinator has answered once. */
   readonly hasJoined: boolean;
-  /** Sends the request, and returns the effects of its answer. @throws MoldauError */
+  /** Sends the request, and returns the effects of its response. @throws MoldauError */
   send(request: MemberRequest): Promise<readonly MemberEffect[]>;
   /** Must be called while the member is stable, when topics may have changed. */
   topicsChanged(): readonly MemberEffect[];

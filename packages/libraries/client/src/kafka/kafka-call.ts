@@ -46,8 +46,8 @@ export function brokerWaitMs({ timeoutMs }: KafkaCallContext): number {
   return Math.min(Math.floor(timeoutMs * WAIT_SHARE), INT32_MAX);
 }
 
-/** @throws RequestError when the answer as a whole is a refusal */
-export function throwRefusal(errorCode: number, message: string | null = null): void {
+/** @throws RequestError when the response as a whole is a rejection */
+export function throwRejection(errorCode: number, message: string | null = null): void {
   if (errorCode === NO_ERROR) return;
   const code = errorCodeFromNumber(errorCode);
   throw new RequestError(code, message ?? `the broker answered ${code}`);

@@ -55,7 +55,7 @@ interface Pending {
 }
 
 /**
- * Larger responses are refused: the peer is not a broker, or a batch is larger than this client can process. A fetch
+ * Larger responses are rejected: the peer is not a broker, or a batch is larger than this client can process. A fetch
  * returns at least one batch, whatever its size.
  */
 const RESPONSE_BYTES_MAX = 256 * 1024 * 1024;
@@ -73,7 +73,7 @@ const SOFTWARE = { clientSoftwareName: 'moldau', clientSoftwareVersion: '1' };
  * the login, and are then sent without waiting for one another. The broker answers in order.
  *
  * States: opening -> open; with credentials opening -> loggingIn -> open -> loginDue -> loggingIn. It can close in each.
- * A further login starts when a request waits and none is pending, so no request is lost if it is refused.
+ * A further login starts when a request waits and none is pending, so no request is lost if it is rejected.
  */
 export class KafkaConnection {
   readonly address: string;
@@ -104,7 +104,7 @@ export class KafkaConnection {
     this.#openTimer = ports.timers.after(OPEN_MS_MAX, () => {
       // After a stall of this process, the response may already wait in the socket.
       ports.timers.afterPoll(() => {
-        if (this.#versions === undefined) this.#fail({ code: 'refused', message: `no answer from ${address}` });
+        if (this.#versions === undefined) this.#fail({ code: 'refused', message: `no response from ${address}` });
       });
     });
     this.#stream = ports.byteStreams.connect(address, {

@@ -25,14 +25,14 @@ const WAIT_MS = 500;
  * been full. Otherwise an application that processes its records quickly would have to wait for the response.
  */
 const WAIT_MS_WHEN_FULL = 50;
-const ANSWER_BYTES_MAX = 16 * 1024 * 1024;
+const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
 /**
  * Intended size of a response. Records of small responses are still in the processor's cache when they are read: with
  * 16 MiB a record takes 1.5 times as much processor time. The size grows up to the limit while the application waits for
  * responses that take long, for example over a long distance or from a busy broker.
  */
-const ANSWER_BYTES_MIN = 1024 * 1024;
-const ANSWER_MS_LONG = 5;
+const RESPONSE_BYTES_MIN = 1024 * 1024;
+const RESPONSE_MS_LONG = 5;
 /**
  * Size up to which records are delivered before the next request is sent. Delivering them takes about as long as
  * sending it.
@@ -50,7 +50,7 @@ const PARTITION_BYTES_MIN = 256 * 1024;
 const ROOM_BYTES_MIN = 1024 * 1024;
 const ROOM_WAIT_MS = 5;
 /** Time after the broker's own wait within which it must answer. */
-const ANSWER_TIMEOUT_MS = 30_000;
+const RESPONSE_TIMEOUT_MS = 30_000;
 /** Last version with topic names, and first version that reports diverging logs. */
 const NAMED_VERSION_MAX = 12;
 const DIVERGENCE_VERSION_MIN = 12;
@@ -91,7 +91,7 @@ export class KafkaFetchStream implements RpcStream<FetchRequest> {
    */
   readonly #subscriptions = new Map<number, Subscription>();
   #isAsking = false;
-  #answerBytes = ANSWER_BYTES_MIN;
+  #responseBytes = RESPONSE_BYTES_MIN;
   /** Number of partitions with records in the last response that had any. They share the size of the next one. */
   #busyCount = 1;
   #roomTimer: Timer | undefined;
@@ -144,8 +144,8 @@ export class KafkaFetchStream implements RpcStream<FetchRequest> {
   #subscribe({ subscription, topicId, partition, creditBytes, ...wanted }: FetchSubscribe) {
     const topic = this.#facts.nameOf(topicId);
     if (topic === undefined) {
-      const refusal = { ...NOTHING, subscription, errorCode: errorNumber('UNKNOWN_TOPIC_ID') };
-      queueMicrotask(() => this.#push([refusal]));
+      const rejection = { ...NOTHING, subscription, errorCode: errorNumber('UNKNOWN_TOPIC_ID') };
+      queueMicrotask(() => this.#push([rejection]));
       return;
     }
     this.#subscriptions.set(subscription, {
@@ -192,13 +192,13 @@ export class KafkaFetchStream implements RpcStream<FetchRequest> {
     this.#isAsking = true;
     const isAll = open.length === this.#subscriptions.size;
     const maxWaitMs = isAll ? WAIT_MS : Math.ceil(Math.min(Math.max(this.#fullMs, ROOM_WAIT_MS), WAIT_MS_WHEN_FULL));
-    const partitionBytes = Math.max(Math.floor(this.#answerBytes / this.#busyCount), PARTITION_BYTES_MIN);
+    const partitionBytes = Math.max(Math.floor(this.#responseBytes / this.#busyCount), PARTITION_BYTES_MIN);
     const askedMs = this.#ports.clock.nowMs();
     const asked = new AskedTopics(open);
     const request = (version: number) => ({
       maxWaitMs,
       minBytes: 1,
-      maxBytes: ANSWER_BYTES_MAX,
+      maxBytes: RESPONSE_BYTES_MAX,
       isolationLevel: open.some(({ readCommitted }) => readCommitted) ? READ_COMMITTED : 0,
       // A request has one rack. While one partition must be read from the leader, the others stay there too.
       rackId: open.every(({ rack }) => rack !== '') ? (open[0]?.rack ?? '') : '',
@@ -215,7 +215,7 @@ export class KafkaFetchStream implements RpcStream<FetchRequest> {
       })),
     });
     const options = {
-      timeoutMs: maxWaitMs + ANSWER_TIMEOUT_MS,
+      timeoutMs: maxWaitMs + RESPONSE_TIMEOUT_MS,
       versionMax: asked.haveIds ? undefined : NAMED_VERSION_MAX,
     };
     this.#connection.ask(fetch, request, options).then(
@@ -228,7 +228,7 @@ export class KafkaFetchStream implements RpcStream<FetchRequest> {
     this.#isAsking = false;
     const isWaitedFor = this.#isAllDelivered;
     if (response.errorCode !== NO_ERROR) {
-      this.close({ code: 'broken', message: `the broker refused the fetch request: error ${response.errorCode}` });
+      this.close({ code: 'broken', message: `the broker rejected the fetch request: error ${response.errorCode}` });
       return;
     }
     const pushes: FetchPush[] = [];
@@ -247,9 +247,9 @@ export class KafkaFetchStream implements RpcStream<FetchRequest> {
       }
     }
     if (busyCount > 0) this.#busyCount = busyCount;
-    if (!isWaitedFor) this.#answerBytes = Math.max(this.#answerBytes / 2, ANSWER_BYTES_MIN);
-    else if (elapsedMs >= ANSWER_MS_LONG && bytes >= this.#answerBytes / 2)
-      this.#answerBytes = Math.min(this.#answerBytes * 2, ANSWER_BYTES_MAX);
+    if (!isWaitedFor) this.#responseBytes = Math.max(this.#responseBytes / 2, RESPONSE_BYTES_MIN);
+    else if (elapsedMs >= RESPONSE_MS_LONG && bytes >= this.#responseBytes / 2)
+      this.#responseBytes = Math.min(this.#responseBytes * 2, RESPONSE_BYTES_MAX);
     // The next response is on its way while many records are processed. A few records do not wait for the request.
     if (bytes > FEW_RECORDS_BYTES_MAX) this.#askSoon();
     else this.#ports.timers.endOfTurn(() => this.#askSoon());

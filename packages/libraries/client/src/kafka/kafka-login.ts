@@ -29,11 +29,11 @@ export async function logIn(credentials: Credentials, ask: Ask): Promise<number 
   }
   let sessionMs = 0;
   await credentials.exchange(async (authBytes) => {
-    const answer = await ask(saslAuthenticate, { authBytes });
-    const code = errorCodeFromNumber(answer.errorCode);
-    if (answer.errorCode !== NO_ERROR) throw new RequestError(code, answer.errorMessage ?? code);
-    sessionMs = answer.sessionLifetimeMs;
-    return answer.authBytes;
+    const response = await ask(saslAuthenticate, { authBytes });
+    const code = errorCodeFromNumber(response.errorCode);
+    if (response.errorCode !== NO_ERROR) throw new RequestError(code, response.errorMessage ?? code);
+    sessionMs = response.sessionLifetimeMs;
+    return response.authBytes;
   });
   return sessionMs > 0 ? Math.min(Math.max(sessionMs * SESSION_SHARE, SESSION_MS_MIN), SESSION_MS_MAX) : undefined;
 }

@@ -59,7 +59,7 @@ export class KafkaProduceStream implements RpcStream<ProduceRequest> {
     for (const item of items) {
       const topic = this.#facts.nameOf(item.topicId);
       if (topic !== undefined) named.push({ ...item, topic });
-      else this.#refuse([item], new RequestError('UNKNOWN_TOPIC_ID', 'the topic no longer exists'));
+      else this.#reject([item], new RequestError('UNKNOWN_TOPIC_ID', 'the topic no longer exists'));
     }
     const bytesMax = this.#requestBytesMax(named);
     for (const request of inRequests(named, ({ topicId, partition }) => `${topicId} ${partition}`)) {
@@ -123,7 +123,7 @@ export class KafkaProduceStream implements RpcStream<ProduceRequest> {
         (error: unknown) => {
           this.#inFlight--;
           // The owner is informed separately when the connection ends.
-          if (!(error instanceof RpcError)) this.#refuse(items, error);
+          if (!(error instanceof RpcError)) this.#reject(items, error);
         },
       );
   }
@@ -155,10 +155,10 @@ export class KafkaProduceStream implements RpcStream<ProduceRequest> {
     if (wasFull && this.ready()) this.#events.onReady();
   }
 
-  #refuse(items: readonly ProduceItem[], error: unknown): void {
-    const isRefusal = error instanceof RequestError;
-    const errorCode = errorNumber(isRefusal ? error.code : 'UNKNOWN_SERVER_ERROR');
-    const message = isRefusal ? error.message : String(error);
+  #reject(items: readonly ProduceItem[], error: unknown): void {
+    const isRejection = error instanceof RequestError;
+    const errorCode = errorNumber(isRejection ? error.code : 'UNKNOWN_SERVER_ERROR');
+    const message = isRejection ? error.message : String(error);
     const result = {
       errorCode,
       message,

@@ -18,14 +18,14 @@ import {
   type ShareSubscribe,
 } from '@moldau/proto';
 import type { ClusterFacts } from './cluster-facts.ts';
-import { byTopicName, throwRefusal } from './kafka-call.ts';
+import { byTopicName, throwRejection } from './kafka-call.ts';
 import { KafkaConnection, type KafkaPorts } from './kafka-connection.ts';
 import { acknowledgementBatches } from './share-acknowledgements.ts';
 
 /** Maximum time that a broker waits for records. Acknowledgements and renewals wait behind the request. */
 const WAIT_MS = 200;
-const ANSWER_TIMEOUT_MS = 30_000;
-const ANSWER_BYTES_MAX = 1024 * 1024;
+const RESPONSE_TIMEOUT_MS = 30_000;
+const RESPONSE_BYTES_MAX = 1024 * 1024;
 /** First version that limits the records of a fetch (KIP-1206) and renews locks (KIP-1222). */
 const VERSION_MIN = 2;
 const RECORD_LIMIT_MODE = 1;
@@ -111,7 +111,7 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
   async #run(): Promise<void> {
     this.#isRunning = true;
     while (this.#acknowledgements.length > 0 || this.#wantsRecords) {
-      // Renewals go apart from outcomes: a broker that refuses one refuses all acknowledgements of its partition with it.
+      // Renewals go apart from outcomes: a broker that rejects one rejects all acknowledgements of its partition with it.
       const all = this.#acknowledgements.splice(0);
       for (const isRenewAck of [true, false]) {
         const some = all.filter(({ outcome }) => (outcome === 'renew') === isRenewAck);
@@ -133,7 +133,7 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
       ...this.#nextInSession(open[0]),
       maxWaitMs: WAIT_MS,
       minBytes: 1,
-      maxBytes: ANSWER_BYTES_MAX,
+      maxBytes: RESPONSE_BYTES_MAX,
       maxRecords,
       batchSize: maxRecords,
       shareAcquireMode: RECORD_LIMIT_MODE,
@@ -145,8 +145,8 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
       const message = `broker ${this.#connection.address} cannot renew the locks of records`;
       throw new RequestError('UNSUPPORTED_VERSION', message);
     };
-    const response = await this.#connection.ask(shareFetch, inVersion, { timeoutMs: ANSWER_TIMEOUT_MS });
-    throwRefusal(response.errorCode, response.errorMessage);
+    const response = await this.#connection.ask(shareFetch, inVersion, { timeoutMs: RESPONSE_TIMEOUT_MS });
+    throwRejection(response.errorCode, response.errorMessage);
     const pushes = response.responses.flatMap(({ topicId, partitions }) =>
       partitions.flatMap((data) => this.#pushOf(topicId, data, response) ?? []),
     );
@@ -188,8 +188,8 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
         acknowledgementBatches: acknowledgementBatches(items),
       })),
     };
-    const response = await this.#connection.ask(shareAcknowledge, () => request, { timeoutMs: ANSWER_TIMEOUT_MS });
-    throwRefusal(response.errorCode, response.errorMessage);
+    const response = await this.#connection.ask(shareAcknowledge, () => request, { timeoutMs: RESPONSE_TIMEOUT_MS });
+    throwRejection(response.errorCode, response.errorMessage);
     const codes = new Map(
       response.responses.flatMap(({ topicId, partitions: outcomes }) =>
         outcomes.map(({ partitionIndex: partition, errorCode }) => [keyOf({ topicId, partition }), errorCode]),
@@ -214,7 +214,7 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
     if (!this.#connection.isClosed) this.#events.onMessage(response, NO_BYTES);
   }
 
-  /** The session cannot continue. After a refusal, its code tells the worker whether to open another one. */
+  /** The session cannot continue. After a rejection, its code tells the worker whether to open another one. */
   #failed(error: unknown): void {
     if (error instanceof RpcError) {
       this.close(error);
@@ -226,9 +226,9 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
       this.close({ code: 'unimplemented', message });
       return;
     }
-    const refusal = { errorCode: errorNumber(code), message };
+    const rejection = { errorCode: errorNumber(code), message };
     const pushes = [...this.#subscriptions.keys()].map((subscription) =>
-      SharePush.create({ subscription, ...refusal }),
+      SharePush.create({ subscription, ...rejection }),
     );
     this.#emit({ pushes, results: [] });
     this.close({ code: 'failed', message });

@@ -23,9 +23,9 @@ export function attemptEnd(
   if (!('correlation' in end)) {
     const failure = errorFromCall(new RpcError(end), where);
     const error = failure instanceof MoldauError ? failure : new MoldauError('UNREACHABLE', end.message, where);
-    // The broker has read no batch of a stream whose login it refuses.
+    // The broker has read no batch of a stream whose login it rejects.
     if (end.code === 'unauthenticated')
-      return { outcome: 'refused', baseOffset: -1, error, refresh: false, identityLost: false };
+      return { outcome: 'rejected', baseOffset: -1, error, refresh: false, identityLost: false };
     const outcome = end.code === 'refused' ? 'notAppended' : 'unknown';
     return { outcome, baseOffset: -1, error, refresh: true, identityLost: false };
   }
@@ -74,19 +74,19 @@ function outcomeOf(
       return 'notAppended';
     case 'MESSAGE_TOO_LARGE':
     case 'RECORD_LIST_TOO_LARGE':
-      return recordCount > 1 ? 'tooLarge' : 'refused';
+      return recordCount > 1 ? 'tooLarge' : 'rejected';
     case 'UNKNOWN_SERVER_ERROR':
       return 'unknown';
     default:
-      return error.retriable ? 'unknown' : 'refused';
+      return error.retriable ? 'unknown' : 'rejected';
   }
 }
 
 /**
- * Returns the errors of the records for which a batch is refused (KIP-467), by their index. Empty if the broker names
+ * Returns the errors of the records for which a batch is rejected (KIP-467), by their index. Empty if the broker names
  * none.
  */
-export function refusedRecords(
+export function rejectedRecords(
   end: ProduceResult | RpcCloseReason,
   { recordCount, ...where }: { readonly topic: string; readonly partition: number; readonly recordCount: number },
 ): ReadonlyMap<number, MoldauError> {

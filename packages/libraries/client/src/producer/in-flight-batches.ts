@@ -7,7 +7,7 @@ import { sequenceAfter } from '@moldau/records';
  * The {@link InFlightBatches} holds these batches in the order of their sequence numbers. It decides when each may be
  * sent, so that the records of a partition reach its log once and in order, whatever fails.
  *
- * States of a batch: admitted -> in flight -> (waiting -> in flight)* -> removed (delivered, refused, overtaken,
+ * States of a batch: admitted -> in flight -> (waiting -> in flight)* -> removed (delivered, rejected, overtaken,
  * expired, lost).
  *
  * - While a batch waits to be sent again, no new batch is sent. Batches are sent again only when none is in flight;
@@ -18,7 +18,7 @@ import { sequenceAfter } from '@moldau/records';
  *   before the numbers of its successors: the sequence is `broken`. When no batch is in flight, the sequence is renewed under a
  *   higher epoch, which also fences requests of the old epoch that are still on their way. A batch that may have been
  *   appended is never renumbered: the broker recognises a duplicate by the old number, and cannot by a new one.
- * - A batch that is too large for its topic, or has some records that the topic refuses, also breaks the sequence, with or
+ * - A batch that is too large for its topic, or has some records that the topic rejects, also breaks the sequence, with or
  *   without sequence numbers. At the renewal its parts take its place.
  */
 export interface InFlightBatch {
@@ -38,7 +38,7 @@ export interface InFlightBatch {
  * - `notAppended`: certainly not appended. The batch may be sent again.
  * - `unknown`: possibly appended. The batch may be sent again under the same sequence number.
  * - `outOfSequence`: certainly not appended, because the broker expects another sequence number.
- * - `tooLarge`, `partlyRefused`: certainly not appended, and never will be. Its parts may be.
+ * - `tooLarge`, `partlyRejected`: certainly not appended, and never will be. Its parts may be.
  * - `refused`: certainly not appended, and never will be.
  */
 export type AttemptOutcome =
@@ -47,13 +47,13 @@ export type AttemptOutcome =
   | 'unknown'
   | 'outOfSequence'
   | 'tooLarge'
-  | 'partlyRefused'
-  | 'refused';
+  | 'partlyRejected'
+  | 'rejected';
 
 /** Action that the owner must take for a batch after a response. */
 export interface BatchVerdict<B> {
   readonly batch: B;
-  readonly kind: 'delivered' | 'retry' | 'refused' | 'overtaken';
+  readonly kind: 'delivered' | 'retry' | 'rejected' | 'overtaken';
 }
 
 export class InFlightBatches<B extends InFlightBatch> {
@@ -123,18 +123,18 @@ export class InFlightBatches<B extends InFlightBatch> {
         this.#remove(batch);
         this.#ordinalDelivered = Math.max(this.#ordinalDelivered, batch.ordinal);
         return [{ batch, kind: 'delivered' }, ...this.#takeOvertaken()];
-      case 'refused':
+      case 'rejected':
         this.#remove(batch);
         // An earlier attempt may have been appended, and its successors with it. The sequence is broken all the same.
         this.#break();
-        return [{ batch, kind: 'refused' }];
+        return [{ batch, kind: 'rejected' }];
       case 'unknown':
         batch.maybeAppended = true;
         break;
       case 'notAppended':
         break;
       case 'tooLarge':
-      case 'partlyRefused':
+      case 'partlyRejected':
         this.#broken = true;
         break;
       case 'outOfSequence':

@@ -18,8 +18,8 @@ export class PartitionQueue {
   identity: ProducerIdentity | undefined;
   /** Whether the broker has a higher epoch for this producer id. The next renewal then needs a new id. */
   identityVoid = false;
-  /** Whether the sequence waits for its renewal because of refused records. That is no reason for a backoff. */
-  hasRefusedRecords = false;
+  /** Whether the sequence waits for its renewal because of rejected records. That is no reason for a backoff. */
+  hasRejectedRecords = false;
   gathering: ProducerBatch | undefined;
   readonly closed: ProducerBatch[] = [];
   /** Address of the broker that received the batches in flight. */
@@ -27,7 +27,7 @@ export class PartitionQueue {
   sentEpoch = -1;
   failedAttempts = 0;
   retryAtMs = 0;
-  /** Largest batch that the topic accepts, as far as its refusals have shown. */
+  /** Largest batch that the topic accepts, as far as its rejections have shown. */
   batchBytesMax: number;
 
   constructor(topic: string, partition: number, limits: ProducerLimits) {
@@ -57,10 +57,10 @@ export class PartitionQueue {
   }
 
   /**
-   * Lowers the limit after a batch of this size was refused. The response does not contain the limit, so a few halvings
+   * Lowers the limit after a batch of this size was rejected. The response does not contain the limit, so a few halvings
    * find it.
    */
-  refusedSize(sizeBytes: number): void {
+  rejectedSize(sizeBytes: number): void {
     this.batchBytesMax = Math.min(this.batchBytesMax, Math.floor(sizeBytes / 2));
   }
 

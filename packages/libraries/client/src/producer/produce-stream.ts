@@ -6,7 +6,7 @@ import type { ProducerBatch } from './producer-batch.ts';
 /** Maximum size of the items in one message. Larger messages gain nothing and delay those behind them. */
 const MESSAGE_BYTES_MAX = 1024 * 1024;
 /** Time without a response after which the sender checks for a new leader. A healthy broker responds within some ms. */
-const SLOW_ANSWER_MS = 1_000;
+const SLOW_RESPONSE_MS = 1_000;
 /** Interval of further checks. A new leader is elected within some seconds. */
 const RECHECK_MS = 500;
 
@@ -110,7 +110,7 @@ export class ProduceStream {
   }
 
   /** One timer is enough: the attempt that was sent first is late first. */
-  #watch(afterMs = SLOW_ANSWER_MS): void {
+  #watch(afterMs = SLOW_RESPONSE_MS): void {
     if (this.#timer !== undefined || this.#closed || this.#pending.size === 0) return;
     this.#timer = this.#ports.timers.after(afterMs, () => {
       // After a stall of this process, responses may be waiting in the socket. Those are read first.
@@ -124,11 +124,11 @@ export class ProduceStream {
     if (this.#closed || oldest === undefined) return;
     const ageMs = this.#ports.clock.nowMs() - oldest.sentMs;
     if (ageMs >= this.#requestTimeoutMs) {
-      this.close({ code: 'deadline', message: `no answer within ${this.#requestTimeoutMs} ms` });
+      this.close({ code: 'deadline', message: `no response within ${this.#requestTimeoutMs} ms` });
       return;
     }
-    const isSlow = ageMs >= SLOW_ANSWER_MS;
+    const isSlow = ageMs >= SLOW_RESPONSE_MS;
     if (isSlow) this.#events.onSlow();
-    this.#watch(isSlow ? RECHECK_MS : SLOW_ANSWER_MS);
+    this.#watch(isSlow ? RECHECK_MS : SLOW_RESPONSE_MS);
   }
 }

@@ -57,7 +57,7 @@ export class ProducerBatch implements InFlightBatch {
   inFlight = false;
   attempts = 0;
   lastError: MoldauError | undefined;
-  /** The reasons of the records that the broker has refused, by their index. */
+  /** The reasons of the records that the broker has rejected, by their index. */
   recordErrors: ReadonlyMap<number, MoldauError> | undefined;
   /** Whether a flush waits for this batch: it is then sent without linger. */
   urgent = false;
@@ -200,7 +200,7 @@ export class ProducerBatch implements InFlightBatch {
       if (error !== undefined) errors.set(refused.recordCount, error);
       (error === undefined ? rest : refused).append(record, this.#settlements[index]);
     }
-    assert(rest.recordCount > 0, 'a batch is sifted only if a part of it is refused');
+    assert(rest.recordCount > 0, 'a batch is sifted only if a part of it is rejected');
     refused.recordErrors = errors;
     this.#splitInto([refused], rest);
     return { rest, refused };

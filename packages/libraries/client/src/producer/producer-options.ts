@@ -46,7 +46,7 @@ export interface ProducerLimits {
   readonly compression: CompressionType;
   /**
    * Size at which a batch is closed, before compression; default 262,144, at least 1,024. A larger record gets its own
-   * batch. If a topic's `max.message.bytes`, which limits the sent size, is smaller, refused batches are split, and
+   * batch. If a topic's `max.message.bytes`, which limits the sent size, is smaller, rejected batches are split, and
    * later ones are smaller.
    */
   readonly batchBytesMax: number;

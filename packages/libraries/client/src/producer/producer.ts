@@ -63,7 +63,7 @@ const CLOSE_TIMEOUT_MS = 30_000;
  * Sends records. Created by `client.producer(...)`. Close it with `close()` or `await using`.
  *
  * Its memory is limited by `bufferBytesMax`. When the buffer is full, `send` waits for free space, in order, and
- * `enqueue` refuses records.
+ * `enqueue` rejects records.
  */
 export class Producer<K = Uint8Array, V = Uint8Array> {
   readonly #context: ProducerContext;
@@ -84,7 +84,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   readonly #aborter = new LinkedAbortController();
   #waitTimer: Timer | undefined;
   #bufferedBytes = 0;
-  #refusedBytes = 0;
+  #rejectedBytes = 0;
   #enqueueFailure: MoldauError | undefined;
   #closing: Promise<void> | undefined;
   #closed = false;
@@ -136,7 +136,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
    *
    * @throws MoldauError by rejection: BAD_RECORD, INVALID_ARGUMENT, UNKNOWN_TOPIC_OR_PARTITION, MESSAGE_TOO_LARGE,
    * TIMED_OUT (not written), OUTCOME_UNKNOWN (possibly written), INCOMPATIBLE_SCHEMA, ABORTED, CLOSED, and the broker's
-   * refusals
+   * rejections
    */
   send(
     topic: string,
@@ -197,7 +197,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
    * fails, it is aborted, and the error is thrown. To repeat it, call this again.
    *
    * @throws the error of the function; MoldauError PRODUCER_FENCED: another producer with the same id was started, or
-   * the transaction timed out; OUTCOME_UNKNOWN: no answer to the commit; INVALID_ARGUMENT, TIMED_OUT, ABORTED, CLOSED
+   * the transaction timed out; OUTCOME_UNKNOWN: no response to the commit; INVALID_ARGUMENT, TIMED_OUT, ABORTED, CLOSED
    */
   async transaction<T>(
     work: (transaction: Transaction<K, V>) => T | Promise<T>,
@@ -230,7 +230,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const encoded = this.#encode(to, record);
     const topic = typeof to === 'string' ? to : to.name;
     if (!this.#hasRoom(encoded.bytesMax)) {
-      this.#refusedBytes = encoded.bytesMax;
+      this.#rejectedBytes = encoded.bytesMax;
       return false;
     }
     const channel = this.#context.ports.tracing?.send;
@@ -244,15 +244,15 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   }
 
   /**
-   * Resolves when there is space for the record that {@link enqueue} refused last.
+   * Resolves when there is space for the record that {@link enqueue} rejected last.
    *
    * @throws MoldauError ABORTED, CLOSED
    */
   async ready(options: { readonly signal?: AbortSignalLike } = {}): Promise<void> {
     throwIfAborted(options.signal);
     this.#throwIfClosed();
-    if (this.#hasRoom(this.#refusedBytes)) return;
-    const room = this.#roomFor(this.#refusedBytes, Infinity, () => undefined);
+    if (this.#hasRoom(this.#rejectedBytes)) return;
+    const room = this.#roomFor(this.#rejectedBytes, Infinity, () => undefined);
     await abortable(room, options.signal);
   }
 

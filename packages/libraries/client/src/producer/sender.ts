@@ -6,7 +6,7 @@ import type { Connections } from '../cluster/connections.ts';
 import { MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
 import { backoffMs } from '../waiting.ts';
-import { attemptEnd, refusedRecords } from './attempt-outcome.ts';
+import { attemptEnd, rejectedRecords } from './attempt-outcome.ts';
 import type { AttemptOutcome, BatchVerdict } from './in-flight-batches.ts';
 import type { PartitionQueue } from './partition-queue.ts';
 import { type ProduceAttempt, ProduceStream } from './produce-stream.ts';
@@ -251,16 +251,16 @@ export class Sender {
     return transactions.mayWrite(topicId, queue.partition);
   }
 
-  /** Renumbers the waiting batches. They lose their refused records, and are split if they are too large. */
+  /** Renumbers the waiting batches. They lose their rejected records, and are split if they are too large. */
   #renew(queue: PartitionQueue): void {
-    const refusals: ProducerBatch[] = [];
+    const rejections: ProducerBatch[] = [];
     const lost = queue.sent.renew((batch) => {
       const { rest, refused } = batch.sift();
-      if (refused !== undefined) refusals.push(refused);
+      if (refused !== undefined) rejections.push(refused);
       return rest.split(queue.batchBytesMax);
     });
-    queue.hasRefusedRecords = false;
-    for (const batch of refusals) batch.fail(present(batch.lastError, 'the reason of a refusal'));
+    queue.hasRejectedRecords = false;
+    for (const batch of rejections) batch.fail(present(batch.lastError, 'the reason of a rejection'));
     for (const batch of lost) batch.fail(outcomeUnknown(queue, batch, 'its sequence number is no longer valid'));
     if (queue.identityVoid) this.#loseIdentity(queue);
     else this.#raiseEpoch(queue);
@@ -305,11 +305,11 @@ export class Sender {
     const { topic, partition } = queue;
     const { recordCount } = batch;
     const { baseOffset, error, refresh, identityLost, ...ended } = attemptEnd(end, { topic, partition, recordCount });
-    const outcome = ended.outcome === 'refused' ? this.#refusal(queue, batch, end) : ended.outcome;
+    const outcome = ended.outcome === 'rejected' ? this.#rejection(queue, batch, end) : ended.outcome;
     assert(outcome === 'delivered' || error !== undefined, 'a failed attempt has an error');
     batch.lastError = error;
     if (error !== undefined && outcome !== 'delivered') this.#logFailure(batch, error, outcome);
-    if (outcome === 'tooLarge') queue.refusedSize(batch.sizeBytes);
+    if (outcome === 'tooLarge') queue.rejectedSize(batch.sizeBytes);
     this.#answered(queue, batch, outcome, baseOffset);
     if (identityLost) {
       queue.identityVoid = true;
@@ -318,7 +318,7 @@ export class Sender {
     if (outcome === 'delivered') {
       queue.failedAttempts = 0;
       queue.retryAtMs = 0;
-    } else if (outcome !== 'tooLarge' && !(queue.hasRefusedRecords && error?.retriable === false)) {
+    } else if (outcome !== 'tooLarge' && !(queue.hasRejectedRecords && error?.retriable === false)) {
       const hinted = 'currentLeader' in end && metadata.learnLeader(topic, partition, end.currentLeader);
       queue.failedAttempts++;
       if (!hinted) queue.retryAtMs = ports.clock.nowMs() + backoffMs(ports.random, queue.failedAttempts);
@@ -331,16 +331,16 @@ export class Sender {
    * Decides whether the records that the broker has not named are sent again. They are not if an earlier attempt may
    * have been appended, or in a transaction, which fails as a whole.
    */
-  #refusal(queue: PartitionQueue, batch: ProducerBatch, end: ProduceResult | RpcCloseReason): AttemptOutcome {
+  #rejection(queue: PartitionQueue, batch: ProducerBatch, end: ProduceResult | RpcCloseReason): AttemptOutcome {
     const { topic, partition } = queue;
     const { recordCount } = batch;
-    const errors = refusedRecords(end, { topic, partition, recordCount });
-    if (errors.size === 0 || batch.maybeAppended) return 'refused';
+    const errors = rejectedRecords(end, { topic, partition, recordCount });
+    if (errors.size === 0 || batch.maybeAppended) return 'rejected';
     batch.recordErrors = errors;
-    if (batch.isTransactional) return 'refused';
+    if (batch.isTransactional) return 'rejected';
     const isPartly = errors.size < recordCount;
-    queue.hasRefusedRecords = isPartly || this.#context.limits.idempotent;
-    return isPartly ? 'partlyRefused' : 'refused';
+    queue.hasRejectedRecords = isPartly || this.#context.limits.idempotent;
+    return isPartly ? 'partlyRejected' : 'rejected';
   }
 
   #logFailure({ attempts }: ProducerBatch, error: MoldauError, outcome: AttemptOutcome): void {
@@ -368,8 +368,8 @@ export class Sender {
       case 'delivered':
         batch.succeed(baseOffset);
         return;
-      case 'refused':
-        assert(cause !== undefined, 'a refusal has a reason');
+      case 'rejected':
+        assert(cause !== undefined, 'a rejection has a reason');
         batch.fail(batch.maybeAppended ? outcomeUnknown(queue, batch, cause.message) : cause);
         return;
       case 'overtaken':

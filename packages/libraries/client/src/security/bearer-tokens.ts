@@ -47,7 +47,7 @@ export class BearerTokens {
     return this.#last && nowMs < this.#last.expiresAtMs - MARGIN_MS ? this.#last.token : await this.#renewal;
   }
 
-  /** A broker has refused the token, so the next login needs another one. */
+  /** A broker has rejected the token, so the next login needs another one. */
   discard(): void {
     if (this.#last === undefined) return;
     this.#last = { ...this.#last, expiresAtMs: -Infinity };

@@ -19,7 +19,7 @@ interface Mechanism {
  */
 const PAUSE_MS = 500;
 /** Size of a broker's explanation that is kept: enough for the status, the scope and the address of RFC 7628. */
-const REFUSAL_BYTES_MAX = 500;
+const REJECTION_BYTES_MAX = 500;
 
 /** The login of a client, for all its connections. */
 export class Credentials {
@@ -79,13 +79,13 @@ function withToken(ports: ClientPorts, { token, extensions }: OAuthLogin, closed
   return {
     authorization: async () => encodeAuthorization({ scheme: 'bearer', token: await tokens.current() }),
     exchange: async (step) => {
-      // Kafka refuses a token with a message, and without an error code (RFC 7628, 3.2.2).
-      const refusal = (await step(encodeOAuthBearer(await tokens.current(), extensions))).subarray(
+      // Kafka rejects a token with a message, and without an error code (RFC 7628, 3.2.2).
+      const rejection = (await step(encodeOAuthBearer(await tokens.current(), extensions))).subarray(
         0,
-        REFUSAL_BYTES_MAX,
+        REJECTION_BYTES_MAX,
       );
-      if (refusal.length > 0)
-        throw new MalformedBytesError(`the token was refused: ${String.fromCharCode(...refusal)}`);
+      if (rejection.length > 0)
+        throw new MalformedBytesError(`the token was rejected: ${String.fromCharCode(...rejection)}`);
     },
     onRefused: () => tokens.discard(),
   };

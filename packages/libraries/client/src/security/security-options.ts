@@ -57,7 +57,7 @@ const KAFKAJS_ADVICE: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Refuses unknown names too, because an ignored option could leave a connection unprotected.
+ * Rejects unknown names too, because an ignored option could leave a connection unprotected.
  *
  * @throws MoldauError INVALID_ARGUMENT
  */

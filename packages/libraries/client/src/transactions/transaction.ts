@@ -92,7 +92,7 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
     return this.#parts.enqueue(topic, record);
   }
 
-  /** Resolves when there is space for the record that {@link enqueue} refused last. @throws MoldauError by rejection */
+  /** Resolves when there is space for the record that {@link enqueue} rejected last. @throws MoldauError by rejection */
   ready(): Promise<void> {
     return this.#hasEnded ? Promise.reject(endedError()) : this.#parts.ready();
   }

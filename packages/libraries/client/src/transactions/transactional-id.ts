@@ -95,11 +95,11 @@ export class TransactionalId {
     const before = this.#current();
     this.#state = 'ending';
     this.#committed = committed;
-    const answer = await this.#askToEnd({ ...before, committed }, limits);
-    const code = answer.errorCode === NO_ERROR ? undefined : errorCodeFromNumber(answer.errorCode);
+    const response = await this.#askToEnd({ ...before, committed }, limits);
+    const code = response.errorCode === NO_ERROR ? undefined : errorCodeFromNumber(response.errorCode);
     if (code !== undefined) {
       this.#mustRaiseEpoch = true;
-      // The coordinator may not have heard of a transaction whose requests all failed. After a refused commit, the
+      // The coordinator may not have heard of a transaction whose requests all failed. After a rejected commit, the
       // transaction must still be aborted.
       const isNothingOpen = code === 'INVALID_TXN_STATE' && !committed;
       this.#state = isNothingOpen ? 'idle' : 'begun';
@@ -107,7 +107,7 @@ export class TransactionalId {
       throw this.failed(transactionError(code, this.name));
     }
     this.#state = 'idle';
-    const { producerId, producerEpoch } = answer;
+    const { producerId, producerEpoch } = response;
     // Before `transaction.version` 2, Kafka keeps the epoch. Late requests of an aborted transaction would then belong
     // to the next one.
     const isRaised = producerId !== before.producerId || producerEpoch !== before.producerEpoch;
@@ -120,7 +120,7 @@ export class TransactionalId {
       return await this.#coordinator.askUntil(ApiService.endTransaction, request, codeOf, limits);
     } catch (error) {
       if (!request.committed || !(error instanceof MoldauError)) throw error;
-      const message = `transactional id ${this.name}: no answer to the commit, so the transaction may be committed or not; the next transaction of this producer waits until that is decided (${error.message})`;
+      const message = `transactional id ${this.name}: no response to the commit, so the transaction may be committed or not; the next transaction of this producer waits until that is decided (${error.message})`;
       throw new MoldauError('OUTCOME_UNKNOWN', message, { cause: error });
     }
   }
@@ -129,9 +129,9 @@ export class TransactionalId {
     const { identity } = this;
     const current = identity && { producerId: identity.producerId, producerEpoch: identity.producerEpoch };
     const request = { transactionalId: this.name, transactionTimeoutMs: this.#timeoutMs, current };
-    const answer = await this.#coordinator.askUntil(ApiService.initProducerId, request, codeOf, limits);
-    this.#check(answer.errorCode);
-    const { producerId, producerEpoch } = answer;
+    const response = await this.#coordinator.askUntil(ApiService.initProducerId, request, codeOf, limits);
+    this.#check(response.errorCode);
+    const { producerId, producerEpoch } = response;
     this.#identity = { transactionalId: this.name, producerId, producerEpoch };
     this.#mustRaiseEpoch = false;
   }
@@ -160,7 +160,7 @@ function codeOf({ errorCode }: { readonly errorCode: number }): number {
 const OPERATION_NOT_ATTEMPTED = errorNumber('OPERATION_NOT_ATTEMPTED');
 
 /** Returns the error code of the whole request. If one partition is rejected, the others are not attempted. */
-function codeOfAll(answer: AddPartitionsToTransactionResponse): number {
-  const { errorCode, partitionErrorCodes } = answer;
+function codeOfAll(response: AddPartitionsToTransactionResponse): number {
+  const { errorCode, partitionErrorCodes } = response;
   return partitionErrorCodes.find((code) => code !== NO_ERROR && code !== OPERATION_NOT_ATTEMPTED) ?? errorCode;
 }

@@ -155,7 +155,7 @@ export class Transactions<K, V> {
       await transaction.end();
       await this.#hooks.flush();
       throwIfAborted(open);
-      // Also a refusal leaves it unknown: an earlier attempt may have succeeded.
+      // Also a rejection leaves it unknown: an earlier attempt may have succeeded.
       outcome = 'unknown';
       await this.#id.end(true, { timeoutMs: this.#settings.timeoutMs, signal: open });
       outcome = 'committed';

@@ -40,7 +40,7 @@ export class ShareMembership {
     return this.#assigned.get(topicId)?.has(partition) === true;
   }
 
-  /** Sends heartbeats until {@link leave}. @throws MoldauError if the group refuses this member */
+  /** Sends heartbeats until {@link leave}. @throws MoldauError if the group rejects this member */
   async run(onAssigned: () => void): Promise<void> {
     const { timers, random, logger } = this.#source.ports;
     let failedAttempts = 0;

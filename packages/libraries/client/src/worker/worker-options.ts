@@ -23,7 +23,7 @@ export interface WorkerOptions<K = Uint8Array, V = Uint8Array> {
   readonly retries?: number;
   /**
    * Time until a record whose handler threw is delivered again. Other records are handled meanwhile. The Kafka protocol
-   * cannot delay a record: with `kafka://` addresses it is delivered again at once, and a backoff is refused.
+   * cannot delay a record: with `kafka://` addresses it is delivered again at once, and a backoff is rejected.
    */
   readonly backoff?: WorkerBackoff;
   /** Default: bytes. A record that a codec rejects is given up at once. */

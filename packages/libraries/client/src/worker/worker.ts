@@ -32,11 +32,11 @@ interface HeldRecord extends SharedRecord {
 }
 
 /**
- * Number of acknowledgements without an answer above which the worker takes no more records. It bounds the records that
+ * Number of acknowledgements without a response above which the worker takes no more records. It bounds the records that
  * are handled again when the cluster cannot store acknowledgements.
  */
 const UNCONFIRMED_MAX = 10_000;
-/** Time for which `close` waits for the answers to the last acknowledgements. */
+/** Time for which `close` waits for the responses to the last acknowledgements. */
 const CONFIRM_MS_MAX = 5_000;
 
 /**

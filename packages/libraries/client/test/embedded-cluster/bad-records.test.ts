@@ -20,7 +20,7 @@ const BAD: readonly (readonly [string, object, string])[] = [
 ];
 
 describeOnCluster('unusual record', (cluster) => {
-  test.each(BAD)('%s: only this record is refused, and the others can be read', async (_, bad, code) => {
+  test.each(BAD)('%s: only this record is rejected, and the others can be read', async (_, bad, code) => {
     await cluster.addTopic('t', 1);
     const client = cluster.client();
     const codec = { encode: (value: string) => (value === undefined ? value : utf8Encode(value)), decode: String };
@@ -53,18 +53,21 @@ describeOnCluster('unusual record', (cluster) => {
     expect(read).toEqual(['A', 'C', 'A', 'C']);
   });
 
-  test.each([['text'], [[1, 2, 3]], [{ a: 1 }], [7]])('without a codec %j is refused and not stored', async (value) => {
-    await cluster.addTopic('t', 1);
-    const producer = cluster.client().producer();
-    const refused = producer.send('t', { value: value as unknown as Uint8Array });
-    await expect(refused).rejects.toMatchObject({ code: 'BAD_RECORD', topic: 't' });
-    await expect(refused).rejects.toThrow(/must be bytes, not .*give the producer a codec/);
-    expect(await codeOf(producer.send('t', { key: value as never, value: null }))).toBe('BAD_RECORD');
-    await producer.flush();
-    expect(await cluster.records('t', 0)).toEqual([]);
-  });
+  test.each([['text'], [[1, 2, 3]], [{ a: 1 }], [7]])(
+    'without a codec %j is rejected and not stored',
+    async (value) => {
+      await cluster.addTopic('t', 1);
+      const producer = cluster.client().producer();
+      const rejected = producer.send('t', { value: value as unknown as Uint8Array });
+      await expect(rejected).rejects.toMatchObject({ code: 'BAD_RECORD', topic: 't' });
+      await expect(rejected).rejects.toThrow(/must be bytes, not .*give the producer a codec/);
+      expect(await codeOf(producer.send('t', { key: value as never, value: null }))).toBe('BAD_RECORD');
+      await producer.flush();
+      expect(await cluster.records('t', 0)).toEqual([]);
+    },
+  );
 
-  test('the result of a codec is refused if it is not bytes', async () => {
+  test('the result of a codec is rejected if it is not bytes', async () => {
     await cluster.addTopic('t', 1);
     const codec = { encode: (value: string) => value as unknown as Uint8Array, decode: String };
     const producer = cluster.client().producer({ value: codec });
@@ -87,7 +90,7 @@ describeOnCluster('unusual record', (cluster) => {
     expect(producer.bufferedBytes).toBe(0);
   });
 
-  test.each([[undefined], [''], [null], [7]])('topic name %j is refused without affecting others', async (name) => {
+  test.each([[undefined], [''], [null], [7]])('topic name %j is rejected without affecting others', async (name) => {
     await cluster.addTopic('t', 1);
     const client = cluster.client();
     const topic = name as unknown as string;

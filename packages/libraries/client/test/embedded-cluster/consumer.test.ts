@@ -170,7 +170,7 @@ describeOnCluster('consumer', (cluster) => {
     expect(bad).toMatchObject({ value: null, offset: 1n, bad: { value: new Uint8Array([255]) } });
   });
 
-  test('invalid assignments are refused', async () => {
+  test('invalid assignments are rejected', async () => {
     await cluster.addTopic('t', 2);
     const client = cluster.client();
     expect(() => client.consumer({ assignments: [] })).toThrow(/assignments must not be empty/);
@@ -234,7 +234,7 @@ describeOnCluster('consumer', (cluster) => {
     expect(await codeOf(consumer.run(() => stop.abort()))).toBe('ABORTED');
   });
 
-  test('run: only one loop or run at a time, and invalid options are refused', async () => {
+  test('run: only one loop or run at a time, and invalid options are rejected', async () => {
     await cluster.addTopic('t', 1);
     await cluster.append(0, ['a0']);
     const consumer = cluster.client().consumer({ assignments: [{ topic: 't', from: 'earliest' }], ...TEXT });

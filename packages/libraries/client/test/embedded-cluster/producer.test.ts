@@ -49,7 +49,7 @@ describeOnCluster('producer', (cluster) => {
     expect(await cluster.values('t', 0)).toContain('newer');
   });
 
-  test('metadata is refreshed before a partition is refused, because the topic may have grown', async () => {
+  test('metadata is refreshed before a partition is rejected, because the topic may have grown', async () => {
     await cluster.addTopic('t', 1);
     const producer = cluster.client().producer({ value: string() });
     await producer.send('t', { value: 'x', partition: 0 });
@@ -58,7 +58,7 @@ describeOnCluster('producer', (cluster) => {
     expect(await sent).toMatchObject({ partition: 1, offset: 0n });
   });
 
-  test('full buffer: enqueue refuses records, send waits in order, and ready resolves when there is space', async () => {
+  test('full buffer: enqueue rejects records, send waits in order, and ready resolves when there is space', async () => {
     await cluster.addTopic('t', 1);
     const producer = cluster.client().producer({ ...TEXT, bufferBytesMax: 4096, batchBytesMax: 1024 });
     const value = 'x'.repeat(452);
@@ -76,7 +76,7 @@ describeOnCluster('producer', (cluster) => {
     expect(producer.bufferedBytes).toBe(0);
   });
 
-  test('close delivers accepted records, and then refuses new ones', async () => {
+  test('close delivers accepted records, and then rejects new ones', async () => {
     await cluster.addTopic('t', 1);
     const producer = cluster.client().producer({ ...TEXT, lingerMs: 60_000 });
     const sent = producer.send('t', { value: 'a' });
@@ -85,7 +85,7 @@ describeOnCluster('producer', (cluster) => {
     expect(await codeOf(producer.send('t', { value: 'b' }))).toBe('CLOSED');
   });
 
-  test('invalid options and records are refused', async () => {
+  test('invalid options and records are rejected', async () => {
     const client = cluster.client();
     expect(() => client.producer({ acks: 1, idempotent: true })).toThrow(/acks 'all'/);
     expect(() => client.producer({ batchBytesMax: 10 })).toThrow(/batchBytesMax/);

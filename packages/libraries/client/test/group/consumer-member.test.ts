@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { ConsumerMember, type HeartbeatAnswer } from '../../src/group/consumer-member.ts';
+import { ConsumerMember, type HeartbeatResponse } from '../../src/group/consumer-member.ts';
 import { groupSettings } from '../../src/group/group-settings.ts';
 
 const [A, B, C] = [0, 1, 2].map((partition) => ({ topic: 't', partition }));
 
-function answer(fields: Partial<HeartbeatAnswer> = {}): HeartbeatAnswer {
+function respond(fields: Partial<HeartbeatResponse> = {}): HeartbeatResponse {
   return { error: undefined, epoch: 1, intervalMs: 5_000, assigned: undefined, isPartial: false, ...fields };
 }
 
@@ -13,11 +13,11 @@ function memberWithTwo(): ConsumerMember {
   const member = new ConsumerMember('m');
   expect(member.start(0)).toEqual([{ kind: 'beat', attempt: 1, isFull: true }]);
   const assign = [A, B].flatMap((each) => each ?? []);
-  expect(member.answered(1, answer({ assigned: assign }), 0)).toEqual([
+  expect(member.answered(1, respond({ assigned: assign }), 0)).toEqual([
     { kind: 'change', losesAll: false, revoke: [], assign },
   ]);
   expect(member.changed(0)).toEqual([{ kind: 'beat', attempt: 2, isFull: true }]);
-  expect(member.answered(2, answer({ assigned: assign }), 0)).toEqual([]);
+  expect(member.answered(2, respond({ assigned: assign }), 0)).toEqual([]);
   expect(member).toMatchObject({ state: 'stable', generation: 1, dueMs: 5_000, isSettled: true });
   return member;
 }
@@ -27,12 +27,12 @@ test('consumer member: reports a changed assignment when it has given up its par
   expect(member.tick(4_999)).toEqual([]);
   expect(member.tick(5_000)).toEqual([{ kind: 'beat', attempt: 3, isFull: false }]);
   const assigned = [B, C].flatMap((each) => each ?? []);
-  expect(member.answered(3, answer({ epoch: 2, assigned }), 5_000)).toEqual([
+  expect(member.answered(3, respond({ epoch: 2, assigned }), 5_000)).toEqual([
     { kind: 'change', losesAll: false, revoke: [A], assign: [C] },
   ]);
   // The session goes on while the application finishes its records.
   expect(member.tick(10_000)).toEqual([{ kind: 'beat', attempt: 4, isFull: false }]);
-  expect(member.answered(4, answer({ epoch: 2 }), 10_000)).toEqual([]);
+  expect(member.answered(4, respond({ epoch: 2 }), 10_000)).toEqual([]);
   expect(member.changed(10_001)).toEqual([{ kind: 'beat', attempt: 5, isFull: true }]);
   expect(member.owned).toEqual([B, C]);
 });
@@ -42,7 +42,7 @@ test.each(['UNKNOWN_MEMBER_ID', 'FENCED_MEMBER_EPOCH'] as const)(
   (error) => {
     const member = memberWithTwo();
     member.tick(5_000);
-    expect(member.answered(3, answer({ error }), 5_000)).toEqual([
+    expect(member.answered(3, respond({ error }), 5_000)).toEqual([
       { kind: 'change', losesAll: true, revoke: [], assign: [] },
     ]);
     expect(member.generation).toBe(-1);
@@ -51,13 +51,13 @@ test.each(['UNKNOWN_MEMBER_ID', 'FENCED_MEMBER_EPOCH'] as const)(
   },
 );
 
-test('consumer member: sends everything again when an answer is missing', () => {
+test('consumer member: sends everything again when a response is missing', () => {
   const member = memberWithTwo();
   member.tick(5_000);
   expect(member.unanswered(3, 6_000)).toEqual([]);
   expect(member.dueMs).toBe(6_050);
   expect(member.tick(6_050)).toEqual([{ kind: 'beat', attempt: 4, isFull: true }]);
-  expect(member.answered(3, answer({ error: 'UNKNOWN_MEMBER_ID' }), 6_051)).toEqual([]);
+  expect(member.answered(3, respond({ error: 'UNKNOWN_MEMBER_ID' }), 6_051)).toEqual([]);
 });
 
 test('consumer member: reports once that it has no partitions after a join', () => {
@@ -65,9 +65,9 @@ test('consumer member: reports once that it has no partitions after a join', () 
   member.start(0);
   member.unanswered(1, 0);
   member.tick(50);
-  member.answered(2, answer({ assigned: [] }), 50);
+  member.answered(2, respond({ assigned: [] }), 50);
   expect(member.tick(50)).toEqual([{ kind: 'beat', attempt: 3, isFull: true }]);
-  member.answered(3, answer({ assigned: [] }), 50);
+  member.answered(3, respond({ assigned: [] }), 50);
   expect(member.dueMs).toBe(5_050);
 });
 

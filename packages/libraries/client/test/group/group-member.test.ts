@@ -34,21 +34,21 @@ class Driven {
     error?: 'MEMBER_ID_REQUIRED' | 'UNKNOWN_MEMBER_ID' | 'REBALANCE_IN_PROGRESS' | 'FENCED_INSTANCE_ID',
     generation = 1,
   ): string {
-    const answer = {
+    const response = {
       error,
       memberId: error === 'UNKNOWN_MEMBER_ID' ? '' : 'm',
       generation,
       protocol: 'x',
       leader: 'm',
     };
-    return this.do(this.member.joined(this.#attempt, answer, this.nowMs));
+    return this.do(this.member.joined(this.#attempt, response, this.nowMs));
   }
 
   synced(assigned: readonly PartitionName[]): string {
     return this.do(this.member.synced(this.#attempt, undefined, assigned, this.nowMs));
   }
 
-  syncRefused(error: 'REBALANCE_IN_PROGRESS' | 'UNKNOWN_MEMBER_ID' | 'NOT_COORDINATOR'): string {
+  syncRejected(error: 'REBALANCE_IN_PROGRESS' | 'UNKNOWN_MEMBER_ID' | 'NOT_COORDINATOR'): string {
     return this.do(this.member.synced(this.#attempt, error, [], this.nowMs));
   }
 
@@ -124,9 +124,9 @@ describe('join', () => {
     const attempt = first?.kind === 'join' ? first.attempt : -1;
     driven.member.unanswered(attempt, 0);
     driven.tick();
-    const answer = { error: undefined, memberId: 'm', generation: 9, protocol: 'x', leader: 'm' };
+    const response = { error: undefined, memberId: 'm', generation: 9, protocol: 'x', leader: 'm' };
     const effects =
-      kind === 'joined' ? driven.member.joined(attempt, answer, 0) : driven.member.synced(attempt, undefined, [A], 0);
+      kind === 'joined' ? driven.member.joined(attempt, response, 0) : driven.member.synced(attempt, undefined, [A], 0);
     expect(effects).toEqual([]);
     expect(driven.member.state).toBe('joining');
   });
@@ -189,11 +189,11 @@ describe('rebalance', () => {
     expect(driven.member.owned).toEqual([A, B]);
   });
 
-  test('after a refused sync the member joins again', () => {
+  test('after a rejected sync the member joins again', () => {
     const driven = new Driven().with([A]);
     driven.heartbeaten('REBALANCE_IN_PROGRESS');
     driven.joined(undefined, 2);
-    expect(driven.syncRefused('REBALANCE_IN_PROGRESS')).toBe('');
+    expect(driven.syncRejected('REBALANCE_IN_PROGRESS')).toBe('');
     expect(driven.tick()).toBe('join');
     expect(driven.member.memberId).toBe('m');
   });
@@ -321,7 +321,7 @@ test('group member: after any events, it waits for an event that will come, or h
         const { member } = driven;
         if (each === 'joined') driven.joined(undefined, ++generation);
         else if (each === 'required') driven.joined('MEMBER_ID_REQUIRED');
-        else if (each === 'refused') driven.syncRefused('NOT_COORDINATOR');
+        else if (each === 'refused') driven.syncRejected('NOT_COORDINATOR');
         else if (each === 'unanswered') driven.unanswered();
         else if (each === 'changed') driven.changed();
         else if (each === 'tick') driven.tick();

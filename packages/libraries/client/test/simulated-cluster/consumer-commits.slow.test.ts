@@ -112,7 +112,7 @@ class Scene {
     return values.sort();
   }
 
-  /** Cuts the host off from the brokers, or only from their answers. */
+  /** Cuts the host off from the brokers, or only from their responses. */
   cut(what: 'requests' | 'answers' = 'requests'): void {
     for (const broker of BROKER_IDS.map(brokerHost)) {
       if (what === 'requests') world.world.network.partition(this.#host, broker);
@@ -239,7 +239,7 @@ describe('commits of a loop', () => {
       expect(await scene.results()).toEqual(['a', 'b']);
     }));
 
-  test('a revoked partition refuses neither a plain commit nor a transaction that has its offset already', () =>
+  test('a revoked partition rejects neither a plain commit nor a transaction that has its offset already', () =>
     play(async (scene) => {
       await scene.write(['a'], ['b']);
       const [first, second] = [scene.consumer(), scene.consumer()];

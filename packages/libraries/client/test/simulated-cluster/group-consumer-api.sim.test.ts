@@ -103,7 +103,7 @@ describe('group consumer: commits', () => {
     });
   });
 
-  test('a commit is refused for a partition that is not assigned, and without a group', async () => {
+  test('a commit is rejected for a partition that is not assigned, and without a group', async () => {
     const topic = await topicWith(1);
     await world.asAdmin(async (client) => {
       await using consumer = member(client, topic);
@@ -116,7 +116,7 @@ describe('group consumer: commits', () => {
     });
   });
 
-  test('a commit is refused after the partitions were lost, because another member may own them', async () => {
+  test('a commit is rejected after the partitions were lost, because another member may own them', async () => {
     const topic = await topicWith(4);
     await world.asAdmin(async (client, ports) => {
       await using consumer = member(client, topic, {
@@ -237,14 +237,14 @@ describe('group consumer: reading', () => {
     [{ instanceId: '' }],
     [{ assignors: [] }],
     [{ autoOffsetReset: { durationMs: -1 } }],
-  ])('invalid options are refused at once: %j', async (more) => {
+  ])('invalid options are rejected at once: %j', async (more) => {
     await world.asAdmin((client) => {
       expect(() => member(client, 'x', more)).toThrow(MoldauError);
       return Promise.resolve();
     });
   });
 
-  test('a session timeout outside the limits of the broker is refused', async () => {
+  test('a session timeout outside the limits of the broker is rejected', async () => {
     const topic = await topicWith(1);
     await world.asAdmin(async (client) => {
       await using consumer = member(client, topic, { sessionTimeoutMs: 1_000, heartbeatIntervalMs: 300 });
@@ -252,7 +252,7 @@ describe('group consumer: reading', () => {
     });
   });
 
-  test('a member without an assignor in common with the group is refused', async () => {
+  test('a member without an assignor in common with the group is rejected', async () => {
     const topic = await topicWith(1);
     await world.asAdmin(async (client) => {
       await using one = member(client, topic, { assignors: ['range'] });

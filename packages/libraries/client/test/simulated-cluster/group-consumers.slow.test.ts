@@ -241,15 +241,15 @@ describe.each<GroupProtocolName>(['classic', 'consumer'])('protocol %s', (protoc
       for (const id of BROKER_IDS) world.world.network.partition('one', brokerHost(id));
       await world.until(() => other.owned.size === PARTITIONS, 'the other member to get all partitions');
       // The member does not know of its loss yet. Its commit would move the new owner back.
-      let refusal: unknown;
+      let rejection: unknown;
       one.consumer?.commit().catch((error: unknown) => {
-        refusal = error;
+        rejection = error;
       });
       world.world.network.healAll();
-      await world.until(() => refusal !== undefined, 'its commit to be refused');
-      expect(refusal).toMatchObject({ retriable: false });
+      await world.until(() => rejection !== undefined, 'its commit to be rejected');
+      expect(rejection).toMatchObject({ retriable: false });
       expect(['UNKNOWN_MEMBER_ID', 'ILLEGAL_GENERATION']).toContain(
-        refusal instanceof MoldauError ? refusal.code : refusal,
+        rejection instanceof MoldauError ? rejection.code : rejection,
       );
       await world.shared([one, other], PARTITIONS);
       expect(one.events.filter((each) => each.startsWith('!')).length).toBe(3);

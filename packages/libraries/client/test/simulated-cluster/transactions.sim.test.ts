@@ -126,7 +126,7 @@ describe('transactions', () => {
     });
   });
 
-  test('wrong use is refused', async () => {
+  test('wrong use is rejected', async () => {
     await world.asAdmin(async (client) => {
       const topic = await newTopic(client, 1);
       const producer = producerOf(client, topic);
@@ -160,7 +160,7 @@ describe('transactions', () => {
   });
 });
 
-test('transactions: a coordinator that refuses until the time is over causes TIMED_OUT', async () => {
+test('transactions: a coordinator that rejects until the time is over causes TIMED_OUT', async () => {
   await world.asAdmin(async (client) => {
     const topic = await newTopic(client, 1);
     await client.admin().alterConfigs([{ type: 'topic', name: topic, setting: 'min.insync.replicas', value: '3' }]);

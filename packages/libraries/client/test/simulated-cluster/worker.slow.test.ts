@@ -251,7 +251,7 @@ test('worker: a failure while records arrive rejects `closed`', async () => {
   expect(outcome).toMatchObject({ message: expect.stringContaining('out of memory') });
 });
 
-test('workers over Kafka: a refused renewal does not take the outcomes of other jobs along', async () => {
+test('workers over Kafka: a rejected renewal does not take the outcomes of other jobs along', async () => {
   await newJobs('unrenewed', { 'share.record.lock.duration.ms': '6000', 'share.renew.acknowledge.enable': 'false' });
   await send('unrenewed', numbers(60));
   const handle: Handler = ({ value }, ports) => sleep(ports, Number(value) * 60);

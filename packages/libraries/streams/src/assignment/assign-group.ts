@@ -25,10 +25,10 @@ export function assignGroup(
   });
   const layout =
     reports.toSorted((left, right) => right.report.revision - left.report.revision)[0]?.report.layout ?? [];
-  const refusal = refusalOf(layout, counts);
+  const rejection = rejectionOf(layout, counts);
   const unreadable = 'the leader of the group cannot read its subscription: run the same version on all instances';
-  const shares = new Map(members.map(({ memberId }) => [memberId, idle({ refusal: refusal ?? unreadable })]));
-  if (refusal !== undefined) return shares;
+  const shares = new Map(members.map(({ memberId }) => [memberId, idle({ refusal: rejection ?? unreadable })]));
+  if (rejection !== undefined) return shares;
 
   const groups = layout.map((each) => ({
     partitions: partitionsByTask(each, counts),
@@ -79,7 +79,7 @@ function idle(reason: Partial<Orders>): MemberShare {
   return { partitions: [], userData: encodeUserData({ ...IDLE, ...reason }) };
 }
 
-function refusalOf(layout: readonly TaskLayout[], counts: PartitionCounts): string | undefined {
+function rejectionOf(layout: readonly TaskLayout[], counts: PartitionCounts): string | undefined {
   const grown = layout
     .flatMap(({ sources, mayGrow }) => (mayGrow ? [] : sources))
     .find(({ topic, partitionCount }) => (counts.get(topic) ?? 0) > partitionCount);

@@ -33,7 +33,7 @@ const REQUEST = { subscribe: 0, subscribeQuietly: 1, leave: 2, leaveAndAnswer: 3
 const SUBSCRIBED = Uint8Array.of(1);
 const AFTER_SUBSCRIBERS = Uint8Array.of(2);
 
-interface Answer<R> {
+interface Response<R> {
   /** Null answers a left row that is deleted or has no foreign key. */
   readonly foreignKey: Uint8Array | null;
   readonly row: R | null;
@@ -55,7 +55,7 @@ export function joinForeign<K, L, F, R, Out>(
   const [keys, foreignKeys] = [requireCodec(left.key, 'key', store), requireCodec(right.key, 'key', store)];
   const [encodeKey, encodeForeign] = [encoderOf(store, keys), encoderOf(store, foreignKeys)];
   const requests = internalTopic(`${store}-subscriptions`, foreignKeys, bytes());
-  const answers = internalTopic(`${store}-responses`, keys, answerCodec(requireCodec(right.value, 'value', store)));
+  const responses = internalTopic(`${store}-responses`, keys, responseCodec(requireCodec(right.value, 'value', store)));
   const foreignKeyOf = (row: L | null, key: K): F | null => (row === null ? null : (select(row, key) ?? null));
   const bytesOf = (foreignKey: F | null): Uint8Array | null => (foreignKey === null ? null : encodeForeign(foreignKey));
 
@@ -73,19 +73,23 @@ export function joinForeign<K, L, F, R, Out>(
   });
   writeTopic(asked, requests);
   if (joiners.left) {
-    const unlinked = extendWithinStep<K, L | null, K, Answer<R>>(left, (next) => (key, row, timestamp, old = null) => {
-      if ((row === null && old === null) || foreignKeyOf(row, key) !== null) return;
-      next(key, { foreignKey: null, row: null, isQuiet: false }, timestamp);
-    });
-    writeTopic(unlinked, answers);
+    const unlinked = extendWithinStep<K, L | null, K, Response<R>>(
+      left,
+      (next) =>
+        (key, row, timestamp, old = null) => {
+          if ((row === null && old === null) || foreignKeyOf(row, key) !== null) return;
+          next(key, { foreignKey: null, row: null, isQuiet: false }, timestamp);
+        },
+    );
+    writeTopic(unlinked, responses);
   }
   left.graph.claim('store', requests.name, NAME_THE_STORE);
-  writeTopic(answerRequests(right, requests, keys), answers);
+  writeTopic(answerRequests(right, requests, keys), responses);
 
-  const answered = readComplete(left, answers);
+  const answered = readComplete(left, responses);
   const step = { kind: `${kindOf(joiners)}Foreign`, inputs: [left.outlet.step] };
   type Result = { readonly row: Out | null; readonly isQuiet: boolean };
-  const results = extend<K, Answer<R>, K, Result>(answered, step, (next, task) => {
+  const results = extend<K, Response<R>, K, Result>(answered, step, (next, task) => {
     const read = left.lookup(task);
     return (key, { foreignKey, row, isQuiet }, timestamp) => {
       const current = read(key).value;
@@ -104,11 +108,11 @@ function answerRequests<K, F, R>(
   right: TableFlow<F, R>,
   requests: Topic<F, Uint8Array>,
   keys: Codec<K>,
-): Flow<K, Answer<R>> {
+): Flow<K, Response<R>> {
   const { name } = requests;
   const [encodeForeign, decodeKey] = [encoderOf(name, requests.key), decoderOf(name, keys, 'deserialization')];
   const asked = readComplete(right, requests);
-  const outlet = right.graph.add<K, Answer<R>>({
+  const outlet = right.graph.add<K, Response<R>>({
     kind: 'respond',
     inputs: [asked.outlet.step, right.outlet.step],
     stores: [{ name, layout: 'subscriptions', isOrdered: true }],
@@ -125,8 +129,8 @@ function answerRequests<K, F, R>(
       if (kind === REQUEST.leave) return;
       const { value: row, timestamp: rowTimestamp } = read(key);
       const isQuiet = kind === REQUEST.subscribeQuietly;
-      const answer = stays ? { foreignKey, row, isQuiet } : { foreignKey: null, row: null, isQuiet };
-      next(decodeKey(leftKey), answer, row === null ? timestamp : Math.max(timestamp, rowTimestamp));
+      const response = stays ? { foreignKey, row, isQuiet } : { foreignKey: null, row: null, isQuiet };
+      next(decodeKey(leftKey), response, row === null ? timestamp : Math.max(timestamp, rowTimestamp));
     };
   });
   right.outlet.attach((task) => {
@@ -153,7 +157,7 @@ function isSame(left: Uint8Array | null, right: Uint8Array | null): boolean {
 }
 
 /** Layout: three bytes that say whether it has a foreign key, has a row, and is quiet; length of the key; key; row. */
-function answerCodec<R>(rows: Codec<R | null>): Codec<Answer<R>> {
+function responseCodec<R>(rows: Codec<R | null>): Codec<Response<R>> {
   const keyAt = 3 + NUMBER_BYTES;
   return {
     encode({ foreignKey, row, isQuiet }) {
@@ -162,7 +166,7 @@ function answerCodec<R>(rows: Codec<R | null>): Codec<Answer<R>> {
     },
     decode(encoded) {
       const rowAt = keyAt + numberAt(encoded, 3);
-      if (!(rowAt <= encoded.length)) throw new MalformedBytesError('not an answer to a subscription');
+      if (!(rowAt <= encoded.length)) throw new MalformedBytesError('not a response to a subscription');
       return {
         foreignKey: encoded[0] ? encoded.slice(keyAt, rowAt) : null,
         row: encoded[1] ? rows.decode(encoded.subarray(rowAt)) : null,

@@ -9,7 +9,7 @@ import type { QueryOptions } from './query-options.ts';
 /** An instance answers from its own disk, so a longer silence means that it is gone. */
 const ASK_TIMEOUT_MS = 5_000;
 /** Base64 adds a third. */
-const ANSWER_BYTES_MAX = 2 * EXCERPT_BYTES_MAX;
+const RESPONSE_BYTES_MAX = 2 * EXCERPT_BYTES_MAX;
 
 /** Returns the way to the query servers of the other instances. */
 export function instanceAsker({ token, tls }: QueryOptions): AskInstance {
@@ -27,9 +27,9 @@ export function instanceAsker({ token, tls }: QueryOptions): AskInstance {
         tls: { ca: tls?.ca },
         direct: true,
         timeoutMs: ASK_TIMEOUT_MS,
-        responseBytesMax: ANSWER_BYTES_MAX,
+        responseBytesMax: RESPONSE_BYTES_MAX,
       });
-      if (isTruncated) throw new Error(`its answer has more than ${ANSWER_BYTES_MAX} bytes`);
+      if (isTruncated) throw new Error(`its response has more than ${RESPONSE_BYTES_MAX} bytes`);
       if (status === 200) return decodeExcerpt(utf8Decode(body));
       const { code, message }: { code: string; message: string } = JSON.parse(utf8Decode(body));
       throw code === 'INVALID_QUERY' ? new QueryError(code, message) : new Error(message);

@@ -17,7 +17,7 @@ export interface QueryOptions {
    * everything. An address other than loopback needs it, and so does `authorize`.
    */
   readonly token?: string | undefined;
-  /** Decides on requests without the token. `store` is set for a query. Default: they are refused. */
+  /** Decides on requests without the token. `store` is set for a query. Default: they are rejected. */
   readonly authorize?:
     | ((request: IncomingMessage, store: string | undefined) => boolean | Promise<boolean>)
     | undefined;

@@ -14,7 +14,7 @@ import { checkedListener, type QueryOptions } from './query-options.ts';
 const CONNECTIONS_MAX = 256;
 /** Requests in progress; further ones get 503. Each may hold an excerpt in memory, and takes time from the tasks. */
 const REQUESTS_MAX = 64;
-/** Time limit of the handshake, of the request, and of a client that does not read its answer. */
+/** Time limit of the handshake, of the request, and of a client that does not read its response. */
 const SILENCE_MS_MAX = 10_000;
 /** Limits the length of a key or cursor. */
 const HEADER_BYTES_MAX = 64 * 1024;
@@ -36,7 +36,7 @@ interface Subject {
   readonly queries: StoreQueries;
 }
 
-interface Answer {
+interface Response {
   readonly status: number;
   readonly body: string;
   readonly headers?: Readonly<Record<string, string>> | undefined;
@@ -50,12 +50,12 @@ export async function startQueryServer(options: QueryOptions, logger: Logger): P
   let subject: Subject | undefined;
   let requestCount = 0;
 
-  const answer = async (request: IncomingMessage): Promise<Answer> => {
+  const answer = async (request: IncomingMessage): Promise<Response> => {
     const url = URL.parse(request.url ?? '', 'http://instance');
     if (url === null) return failure('INVALID_QUERY', 'the URL is not valid');
     if (requestCount > REQUESTS_MAX) return failure('UNAVAILABLE', `${REQUESTS_MAX} requests are in progress`);
-    const refusal = await refusalOf(request, url, options, isLoopback(host));
-    if (refusal !== undefined) return failure('UNAUTHORIZED', refusal, { 'www-authenticate': 'Bearer' });
+    const rejection = await rejectionOf(request, url, options, isLoopback(host));
+    if (rejection !== undefined) return failure('UNAUTHORIZED', rejection, { 'www-authenticate': 'Bearer' });
     if (request.method !== 'GET') return failure('ONLY_GET', 'only GET is supported', { allow: 'GET' });
     return subject === undefined ? failure('UNAVAILABLE', 'the instance is starting') : await route(url, subject);
   };
@@ -96,7 +96,7 @@ export async function startQueryServer(options: QueryOptions, logger: Logger): P
 }
 
 /** Returns why the request may not read. */
-async function refusalOf(
+async function rejectionOf(
   request: IncomingMessage,
   url: URL,
   { token, authorize, advertise }: QueryOptions,
@@ -115,7 +115,7 @@ async function refusalOf(
   return isAllowed ? undefined : 'the request has no token that may read this';
 }
 
-async function route({ pathname, searchParams }: URL, { application, topology, queries }: Subject): Promise<Answer> {
+async function route({ pathname, searchParams }: URL, { application, topology, queries }: Subject): Promise<Response> {
   const [, store, partition] = STORE_PATH.exec(pathname) ?? [];
   if (store !== undefined) {
     const query = queryOf(searchParams);
@@ -139,12 +139,12 @@ async function route({ pathname, searchParams }: URL, { application, topology, q
   }
 }
 
-function failure(code: keyof typeof STATUS, message: string, headers?: Answer['headers']): Answer {
+function failure(code: keyof typeof STATUS, message: string, headers?: Response['headers']): Response {
   return { status: STATUS[code], body: JSON.stringify({ code, message }), headers };
 }
 
 /** Writes 64-bit numbers and bytes as the command line does. */
-function json(document: unknown): Answer {
+function json(document: unknown): Response {
   const body = JSON.stringify(document, function (this: Record<string, unknown>, name, value: unknown) {
     // `value` has passed `toJSON`, which a Buffer has.
     const original = this[name];

@@ -8,7 +8,7 @@ import type { ByteEntry } from '../task/byte-store.ts';
 import type { StateQuery, StoreReader } from '../task/task.ts';
 import { QueryError } from './query-error.ts';
 
-/** A scan ends its page after this many bytes, and a query by key is refused above them. */
+/** A scan ends its page after this many bytes, and a query by key is rejected above them. */
 export const EXCERPT_BYTES_MAX: number = 16 * 1024 * 1024;
 /** A query by key runs in one turn, and looks into every span of time that has windows. This takes under a second. */
 const TOUCHED_COUNT_MAX = 10_000;
@@ -29,7 +29,7 @@ export function entriesOfKey(
   countMax: number,
 ): ByteEntry[] {
   const entries: ByteEntry[] = [];
-  const refuse = (): never => {
+  const reject = (): never => {
     throw new Error('a query cannot write');
   };
   const get = (key: Uint8Array) => {
@@ -45,7 +45,7 @@ export function entriesOfKey(
     }
     return found;
   };
-  reader.read({ get, range, put: refuse, delete: refuse }, query, countMax);
+  reader.read({ get, range, put: reject, delete: reject }, query, countMax);
   if (bytesOf(entries) <= EXCERPT_BYTES_MAX) return entries;
   throw new QueryError('INVALID_QUERY', `the result has more than ${EXCERPT_BYTES_MAX} bytes: lower the limit`);
 }

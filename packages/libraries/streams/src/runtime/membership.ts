@@ -156,10 +156,10 @@ export class Membership {
   #assigned({ userData, partitions, generation }: ReceivedShare): void {
     const { logger, counters, settings } = this.#context;
     const orders = decodeOrders(userData);
-    const refusal =
+    const rejection =
       orders === undefined ? 'the leader of its group runs another version of @moldau/streams' : orders.refusal;
-    if (orders === undefined || refusal !== undefined)
-      throw new TopologyError(`this instance of ${settings.applicationId} cannot go on: ${refusal}`);
+    if (orders === undefined || rejection !== undefined)
+      throw new TopologyError(`this instance of ${settings.applicationId} cannot go on: ${rejection}`);
     if (orders.isOutdated) logger.warn('streams.topology_outdated', { generation });
     const active = [...new Set(partitions.map((each) => this.taskOf(each)))];
     logger.info('streams.assigned', { generation, active, standbys: orders.standbys, warmUps: orders.warmUps });

@@ -34,12 +34,12 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
     ...[deadLetterTopic ?? []].flat(),
   ];
   const missing = [...new Set(external)].filter((name) => !all.has(name));
-  refuse(
+  reject(
     applicationId,
     missing.map((name) => `topic ${name} does not exist, or this user may not describe it`),
   );
   if (topology.subtopologies.some(({ sources }) => sources.some((source) => names.of(source) === deadLetterTopic)))
-    refuse(applicationId, [`topic ${deadLetterTopic} is a source, so its dead letters would be read again for ever`]);
+    reject(applicationId, [`topic ${deadLetterTopic} is a source, so its dead letters would be read again for ever`]);
 
   const existing = await describe(
     client,
@@ -55,7 +55,7 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
   const unused = sourcesBefore.flatMap(({ topic, isInternal }) =>
     isInternal && existing.has(topic) && internal.every(({ name }) => name !== topic) ? topic : [],
   );
-  refuse(applicationId, [
+  reject(applicationId, [
     ...conflictsOf(kept, stores, settings.retiredStores),
     ...internal.flatMap((each) => wrongCount(each, existing)),
     ...(await topicsWithUnprocessedRecords(settings, unused)),
@@ -73,7 +73,7 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
     described: await describe(client, [...copied, ...external]),
     configs: await configsOf(client, copied),
   }));
-  refuse(
+  reject(
     applicationId,
     internal.flatMap((each) => [...wrongCount(each, described), ...wrongPolicy(each, configs.get(each.name))]),
   );
@@ -113,7 +113,7 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
   };
 }
 
-function refuse(applicationId: string, reasons: readonly string[]): void {
+function reject(applicationId: string, reasons: readonly string[]): void {
   if (reasons.length > 0) throw new TopologyError(`application ${applicationId} cannot start: ${reasons.join('; ')}`);
 }
 
@@ -160,8 +160,8 @@ async function create({ client, replicationFactor }: Settings, topics: readonly 
   } catch (error) {
     if (!(error instanceof MoldauError)) throw error;
     const errors = error instanceof PartialFailureError ? error.outcomes.flatMap((each) => each.error ?? []) : [error];
-    const refusal = errors.find(({ code }) => code !== 'TOPIC_ALREADY_EXISTS' && code !== 'REQUEST_TIMED_OUT');
-    if (refusal !== undefined) throw refusal;
+    const rejection = errors.find(({ code }) => code !== 'TOPIC_ALREADY_EXISTS' && code !== 'REQUEST_TIMED_OUT');
+    if (rejection !== undefined) throw rejection;
   }
 }
 

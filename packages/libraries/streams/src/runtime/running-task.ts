@@ -179,7 +179,7 @@ export class RunningTask {
     }
     if (!this.#isDirty) return undefined;
     this.#isDirty = false;
-    // The offsets are committed even if they are unchanged, because only with them the group can refuse a former owner.
+    // The offsets are committed even if they are unchanged, because only with them the group can reject a former owner.
     const metadata = encodeStreamTime(this.#task.streamTimeMs);
     return {
       offsets: this.#queues.map(({ topic, position }) => ({ topic, partition, offset: position, metadata })),

@@ -2,7 +2,7 @@
  * The loop of an instance. It alone runs, commits, starts and stops tasks, one step after the other. Fetches, restores,
  * the group and the commit under way only leave their results, and wake the loop.
  *
- * There is one answer to every failure of a commit: all active tasks start again from what the cluster has committed.
+ * There is one response to every failure of a commit: all active tasks start again from what the cluster has committed.
  * That is also right when the outcome is unknown, because offsets and changelogs are committed together.
  */
 import { type AbortSignalLike, sleep } from '@moldau/base';

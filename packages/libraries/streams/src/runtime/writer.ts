@@ -151,7 +151,7 @@ export class Writer {
   }
 }
 
-/** Returns the index of the first record that was refused. */
+/** Returns the index of the first record that was rejected. */
 function enqueueFrom(
   first: number,
   sink: Pick<Producer, 'enqueue'>,

@@ -6,7 +6,7 @@ import type { Graph, OwnOutlet, Receive, SourceReader } from '../topology/graph.
 import { type SinkTopic, type Topic, topic } from '../topology/topic.ts';
 import { extend, extendWithinStep, type Flow, isPresent, labelOf, requireCodec } from './flow.ts';
 
-/** The producer refuses timestamps from here on. */
+/** The producer rejects timestamps from here on. */
 const TIMESTAMP_END_MS = 2 ** 52 - 1;
 
 export interface SourceOptions<K, V> {

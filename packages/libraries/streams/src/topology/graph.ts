@@ -70,7 +70,7 @@ export class Graph {
   /** Reserves a name. Two steps with one name would mix their state. @param advice how to choose another one */
   claim(what: 'store' | 'source', name: string, advice: string): void {
     checkName(name);
-    // Kafka refuses topics whose names differ only in '.' and '_'.
+    // Kafka rejects topics whose names differ only in '.' and '_'.
     const id = `${what} ${name.replaceAll('.', '_')}`;
     if (this.#names.has(id)) throw new TopologyError(`two steps have the ${what} ${name}: ${advice}`);
     this.#names.add(id);
@@ -82,7 +82,7 @@ export class Graph {
     if (distinct.length > 1) this.copartitioned.push(distinct);
   }
 
-  /** Refuses further steps, which would change the tasks of a topology that may be running. */
+  /** Rejects further steps, which would change the tasks of a topology that may be running. */
   seal(): void {
     this.#isBuilt = true;
   }

@@ -15,7 +15,7 @@ import {
 } from '../../src/index.ts';
 import { driverOf, events, feed, holds, LEFT, named, OUT, output, pair, play, RIGHT } from './scenario.ts';
 
-function refusing(bad: string): (value: string | null) => string | null {
+function rejecting(bad: string): (value: string | null) => string | null {
   return (value) => {
     if (value === bad) throw new Error(`no ${bad}`);
     return value;
@@ -91,9 +91,9 @@ describe('bad records', () => {
     [
       'processing',
       'left/timestamp',
-      (it) => it.stream(LEFT, { timestamp: (value) => Number(refusing('x')(value)) }).to(OUT),
+      (it) => it.stream(LEFT, { timestamp: (value) => Number(rejecting('x')(value)) }).to(OUT),
     ],
-    ['processing', 'left/mapValues', (it) => it.stream(LEFT).mapValues(refusing('x')).to(OUT)],
+    ['processing', 'left/mapValues', (it) => it.stream(LEFT).mapValues(rejecting('x')).to(OUT)],
     [
       'processing',
       'left/peek',
@@ -141,7 +141,7 @@ describe('bad records', () => {
           initial: () => new Uint8Array(3),
           add(marks, value) {
             marks[Number(value)] = 1;
-            refusing('1')(value);
+            rejecting('1')(value);
             return marks;
           },
         }),
@@ -160,7 +160,7 @@ describe('bad records', () => {
       .windowedBy(tumbling(10))
       .reduce(pair)
       .suppress()
-      .mapValues(refusing('x'))
+      .mapValues(rejecting('x'))
       .toStream()
       .map(named)
       .to(OUT);

@@ -110,7 +110,7 @@ describe('builder', () => {
     ['the size of a window must be 1 to', () => tumbling('0s')],
     ['grace must be 0 to', () => tumbling('1s', { grace: '-1s' })],
     ['times its advance', () => hopping('1d', { advance: 1 })],
-  ])('refuses with advice: %s', (advice, define) => {
+  ])('rejects with advice: %s', (advice, define) => {
     expect(() => built(define)).toThrow(TopologyError);
     expect(() => built(define)).toThrow(advice);
   });

@@ -162,9 +162,9 @@ describe('joins', () => {
     },
   );
 
-  test('an answer for a foreign key that the row has left is ignored', () => {
+  test('a response for a foreign key that the row has left is ignored', () => {
     const driver = driverOf((builder) => {
-      // Both updates of the row are processed before the first answer comes.
+      // Both updates of the row are processed before the first response comes.
       const left = builder
         .stream(LEFT)
         .flatMapValues((value) => value.split(','))

@@ -96,7 +96,7 @@ describe('processors', () => {
         return () => undefined;
       },
     ],
-  ])('misuse is refused: %s', (advice, processor) => {
+  ])('misuse is rejected: %s', (advice, processor) => {
     expect(() =>
       play(
         driverOf((builder) => builder.stream(LEFT).process(processor)),

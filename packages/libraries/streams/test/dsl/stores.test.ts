@@ -157,7 +157,7 @@ describe('stores', () => {
     expect(keyOfText(codec, text)).toEqual(codec.encode(key));
   });
 
-  test('text that is no key of the codec is refused', () => {
+  test('text that is no key of the codec is rejected', () => {
     expect(() => keyOfText(int32(), 'ann')).toThrow('"ann" is not a key of this store');
   });
 

@@ -102,7 +102,7 @@ describe('queries', () => {
     }
   });
 
-  test('shows tasks, topology, metrics and global tables, and refuses wrong requests', async () => {
+  test('shows tasks, topology, metrics and global tables, and rejects wrong requests', async () => {
     const on = await stage();
     const builder = counting();
     builder.globalTable(topic('other', int64(), bytes()));
@@ -166,7 +166,7 @@ describe('queries', () => {
     }
   });
 
-  test('unsafe or wrong options are refused before anything listens', async () => {
+  test('unsafe or wrong options are rejected before anything listens', async () => {
     const on = await stage();
     for (const [queries, message] of [
       [{ listen: '0.0.0.0:0', token: TOKEN }, 'set tls and token'],

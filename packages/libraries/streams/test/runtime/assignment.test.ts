@@ -135,15 +135,15 @@ describe('assignment of a group', () => {
     expect(assign([member('a', [])], 3)[0]?.refusal).toContain('has grown from 2 to 3 partitions');
   });
 
-  test('version 1 is read, and a member with another version or format is refused alone', () => {
+  test('version 1 is read, and a member with another version or format is rejected alone', () => {
     const sample =
       '{"version":1,"instanceId":"i","queryAddress":"h:1","revision":0,"caughtUp":[],"offsets":[["t-0",7]],' +
       '"layout":[{"name":"t","sources":[{"topic":"t","partitionCount":2}],"stores":["s"],"mayGrow":false}]}';
-    const refused = { partitions: [], refusal: expect.stringContaining('cannot read') };
+    const rejected = { partitions: [], refusal: expect.stringContaining('cannot read') };
     expect(assign([member('a', [], sample), member('b', [], '{"version":2}'), member('c', [], 'x')])).toMatchObject([
       { version: 1, partitions: [0, 1], hosts: [{ queryAddress: 'h:1', active: ['t-0', 't-1'], standbys: [] }] },
-      refused,
-      refused,
+      rejected,
+      rejected,
     ]);
   });
 });

@@ -94,7 +94,7 @@ describe.each(['grpc', 'kafka'])('exactly once over %s', (protocol) => {
   });
 });
 
-test('exactly once: a commit whose answer is lost is not repeated', async () => {
+test('exactly once: a commit whose response is lost is not repeated', async () => {
   const on = await stage();
   const work = load(on);
   const app = await on.run(counting());
@@ -103,14 +103,14 @@ test('exactly once: a commit whose answer is lost is not repeated', async () => 
   const { transaction } = Producer.prototype;
   const spy = vi.spyOn(Producer.prototype, 'transaction').mockImplementationOnce(async function (this: Producer, run) {
     await transaction.call(this, run);
-    throw new MoldauError('OUTCOME_UNKNOWN', 'no answer to the commit');
+    throw new MoldauError('OUTCOME_UNKNOWN', 'no response to the commit');
   });
   onTestFinished(() => spy.mockRestore());
   await until(() => metric(app, 'restored_records_total')).toBeGreaterThan(0);
   await work.end();
 });
 
-test('at least once: a refused commit loses no record', async () => {
+test('at least once: a rejected commit loses no record', async () => {
   const { run, say, totals, cluster } = await stage({ protocol: 'kafka' });
   const app = await run(counting(), { guarantee: 'at-least-once' });
   await say('a');

@@ -23,7 +23,7 @@ describe('an edited topology', () => {
     await until(totals).toEqual({ a: 3 });
   });
 
-  test('is refused if it would misread or lose state, and changes nothing', async () => {
+  test('is rejected if it would misread or lose state, and changes nothing', async () => {
     const { run, admin } = await stage();
     await (await run(counting())).close();
     const topics = await admin.listTopics();
@@ -44,7 +44,7 @@ describe('an edited topology', () => {
     await expect(run(counting(), { retiredStores: ['renamed'] })).rejects.toThrow('store totals was retired');
   });
 
-  test('is refused while a repartition topic that it drops has records', async () => {
+  test('is rejected while a repartition topic that it drops has records', async () => {
     const { run, admin, producer } = await stage();
     const build = (name: string) => {
       const builder = streams();
@@ -61,7 +61,7 @@ describe('an edited topology', () => {
     await run(build('new'));
   });
 
-  test('is compared with a manifest of version 1, and another version is refused', async () => {
+  test('is compared with a manifest of version 1, and another version is rejected', async () => {
     const { run, admin, producer } = await stage();
     await (await run(counting())).close();
     const [{ topicId = '' } = {}] = await admin.describeTopics(['app-totals-changelog']);
@@ -75,7 +75,7 @@ describe('an edited topology', () => {
 });
 
 describe('topics', () => {
-  test('that are missing, not co-partitioned, or not compacted are refused', async () => {
+  test('that are missing, not co-partitioned, or not compacted are rejected', async () => {
     const { run, admin, cluster } = await stage();
     await expect(run(counting(), { deadLetterTopic: 'nowhere' })).rejects.toThrow('topic nowhere does not exist');
     await expect(run(counting(), { deadLetterTopic: 'words' })).rejects.toThrow('topic words is a source');
@@ -87,7 +87,7 @@ describe('topics', () => {
     await expect(run(counting())).rejects.toThrow('would lose records with cleanup.policy=delete');
   });
 
-  test('a grown source is refused under a store, and accepted before a repartition topic', async () => {
+  test('a grown source is rejected under a store, and accepted before a repartition topic', async () => {
     const { run, admin } = await stage();
     const regrouping = () => {
       const builder = streams();
@@ -129,7 +129,7 @@ test('runtime: stream time survives a restart, and punctuations by the wall cloc
   await until(() => seen[sent]?.value).toBe('1234');
 });
 
-test('runtime: invalid options are refused by name', async () => {
+test('runtime: invalid options are rejected by name', async () => {
   const { run } = await stage();
   const cases: Partial<Record<keyof RunOptions, unknown>>[] = [
     { applicationId: 'a b' },

@@ -86,7 +86,7 @@ describe('state directory', () => {
     expect(state.checkpoint.has('counts')).toBe(content.length > 0);
   });
 
-  test('refuses another layout of the same changelog, and keeps the state', async () => {
+  test('rejects another layout of the same changelog, and keeps the state', async () => {
     const directory = await setUp().open();
     const state = await directory.open(TASK, STORES);
     await write(state, 'a', '1', 1n);

@@ -2,7 +2,7 @@ import { ERROR_CODES } from '@moldau/base';
 import type { KafkaCall, KafkaHandler, KafkaInterceptor } from '@moldau/broker';
 import { invalid } from '../options.ts';
 import type { ApiName, Fault, Injection } from '../types.ts';
-import { REFUSALS } from './refusals.ts';
+import { REJECTIONS } from './rejections.ts';
 
 const NAMES: ReadonlySet<string> = new Set(['api', 'error', 'times', 'broker']);
 
@@ -42,14 +42,14 @@ export class Faults {
       ({ fault }) => fault.api === of.name && (fault.broker ?? of.broker) === of.broker,
     );
     if (found === undefined) return handler.serve(request, call);
-    const { answer, askAgain } = REFUSALS[of.name];
+    const { answer, askAgain } = REJECTIONS[of.name];
     const first = askAgain?.(request);
     if (first !== undefined) return first;
     found.count++;
     if (--found.left <= 0) this.#pending.delete(found);
     const { error } = found.fault;
     if (of.name === 'Produce' && isUnanswered(request)) {
-      call.disconnect(`a produce with acks=0 is refused: ${error}`);
+      call.disconnect(`a produce with acks=0 is rejected: ${error}`);
       return undefined;
     }
     return answer({ request, apiVersion: call.apiVersion, error, serve: async () => handler.serve(request, call) });
@@ -62,7 +62,7 @@ function isUnanswered(request: unknown): boolean {
 }
 
 function isApiName(name: string): name is ApiName {
-  return Object.hasOwn(REFUSALS, name);
+  return Object.hasOwn(REJECTIONS, name);
 }
 
 function checkFault(fault: Fault): void {
@@ -70,7 +70,7 @@ function checkFault(fault: Fault): void {
   for (const name of Object.keys(fault)) {
     if (!NAMES.has(name)) throw invalid(`unknown option ${name} of a fault; the options are ${[...NAMES].join(', ')}`);
   }
-  if (!isApiName(api)) throw invalid(`api must be one of ${Object.keys(REFUSALS).join(', ')}, not ${String(api)}`);
+  if (!isApiName(api)) throw invalid(`api must be one of ${Object.keys(REJECTIONS).join(', ')}, not ${String(api)}`);
   if (!Object.hasOwn(ERROR_CODES, error))
     throw invalid(
       `error must be the name of an error of Kafka's protocol, such as NOT_ENOUGH_REPLICAS, not ${String(error)}`,

@@ -42,7 +42,7 @@ export class ClusterNode {
     return this.#life !== undefined && !this.#life.isOver;
   }
 
-  /** Reason if the node ended by itself: the cluster refused it, or it has a bug. */
+  /** Reason if the node ended by itself: the cluster rejected it, or it has a bug. */
   get failure(): Error | undefined {
     return this.#failure;
   }

@@ -71,7 +71,7 @@ export class Membership {
     return this.#consumer.start();
   }
 
-  /** Stays in the group until {@link leave}. @throws MoldauError if the group refuses this worker */
+  /** Stays in the group until {@link leave}. @throws MoldauError if the group rejects this worker */
   async stay(): Promise<void> {
     await this.#consumer.batches().next();
   }

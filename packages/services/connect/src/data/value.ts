@@ -44,7 +44,7 @@ export function base64Of(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('base64');
 }
 
-/** Refuses a list, map or struct that has `depth` others around it, if those are too many. */
+/** Rejects a list, map or struct that has `depth` others around it, if those are too many. */
 export function checkDepth(depth: number): void {
   if (depth >= DEPTH_MAX) throw new DataError(`The data has more than ${DEPTH_MAX} levels.`);
 }

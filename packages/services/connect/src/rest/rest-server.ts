@@ -36,21 +36,21 @@ export class RestServer {
   async listen(): Promise<void> {
     const { listen, tls, users } = this.#settings;
     const app = new Hono<HttpEnv>().all('*', (c) =>
-      this.#handle(c).then(responseOf, (error: unknown) => Promise.reject(this.#refusal(error))),
+      this.#handle(c).then(responseOf, (error: unknown) => Promise.reject(this.#rejection(error))),
     );
     this.#server = await serveHttp({
       app,
       listen,
       tls,
       hasLogins: users !== undefined,
-      // The settings of the worker have refused an open address already, unless the worker is insecure.
+      // The settings of the worker have rejected an open address already, unless the worker is insecure.
       insecure: true,
       realm: 'moldau connect',
       logger: this.#logger,
       bodyBytesMax: BODY_BYTES_MAX,
       connectionsMax: CONNECTIONS_MAX,
       stallMsMax: REQUEST_MS_MAX,
-      refusal: ({ status, code, message }) =>
+      rejection: ({ status, code, message }) =>
         jsonResponse({ error_code: status, message: MESSAGES.get(code) ?? message }, status),
     });
     this.address = this.#server.address;
@@ -90,7 +90,7 @@ export class RestServer {
     return { ...reply, location: `${tls ? 'https' : 'http'}://${c.req.header('host')}${reply.location}` };
   }
 
-  #refusal(error: unknown): HttpError {
+  #rejection(error: unknown): HttpError {
     if (error instanceof HttpError) return error;
     if (error instanceof MoldauError && error.code === 'REBALANCE_IN_PROGRESS')
       return new RestError(409, error.message);

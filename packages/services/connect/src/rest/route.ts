@@ -1,7 +1,7 @@
 import { HttpError } from '@moldau/http';
 import type { RawConfig } from '../sdk/config.ts';
 
-/** A refusal with its HTTP status. Kafka Connect's errors have no other code. */
+/** A rejection with its HTTP status. Kafka Connect's errors have no other code. */
 export class RestError extends HttpError {
   override readonly name: string = 'RestError';
 

@@ -29,7 +29,7 @@ function isLink(path: string): boolean {
   try {
     return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
   } catch {
-    // What cannot be inspected is refused like a link. Its error would tell what exists outside the directories.
+    // What cannot be inspected is rejected like a link. Its error would tell what exists outside the directories.
     return true;
   }
 }

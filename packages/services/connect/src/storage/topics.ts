@@ -21,7 +21,7 @@ export function workerTopics(groupId: string): WorkerTopics {
   return { configs: `${groupId}-configs`, offsets: `${groupId}-offsets`, status: `${groupId}-status` };
 }
 
-/** Creates the topics of the workers, and refuses existing ones that would lose or reorder records. */
+/** Creates the topics of the workers, and rejects existing ones that would lose or reorder records. */
 export async function prepareTopics(admin: Admin, topics: WorkerTopics, replicationFactor?: number): Promise<void> {
   const prepare = async (name: string): Promise<void> => {
     if (await createTopicIfMissing(admin, { name, partitions: 1, replicationFactor, configs: CONFIGS })) return;

@@ -34,7 +34,7 @@ export const COUNTERS = {
   records_read: 'Records that a task has got from its source or its topics.',
   records_written: 'Records that a source task has committed, or that a sink has taken.',
   commits: 'Commits of a task.',
-  record_errors: 'Records that a converter, a transform, the connector or the cluster has refused.',
+  record_errors: 'Records that a converter, a transform, the connector or the cluster has rejected.',
   record_retries: 'Further attempts to convert or transform a record.',
   dead_letters: 'Dead letters that were acknowledged.',
   restarts: 'Restarts of a task after a failure that may pass.',

@@ -25,7 +25,7 @@ const OVERHEAD_BYTES = 400;
 const COMMIT_GAP_MS = 20;
 /** A connector that never waits would keep timers and sockets from their turn. */
 const TURN_MS_MAX = 5;
-/** Refusals that concern one record. */
+/** Rejections that concern one record. */
 const BAD_RECORD: ReadonlySet<ClientErrorCode> = new Set([
   'BAD_RECORD',
   'INVALID_ARGUMENT',
@@ -164,7 +164,7 @@ export class SourceRun {
     const offsetsTopic = workerTopics(spec.groupId).offsets;
     const topics = new Set(records.map(({ topic }) => topic));
     topics.delete(errors.deadLetterTopic);
-    const refused = new Set<OutgoingRecord>();
+    const rejected = new Set<OutgoingRecord>();
     if (spec.transactionalId !== undefined) {
       await producer.transaction(async (transaction) => {
         for (const record of records) while (!transaction.enqueue(record.topic, record)) await transaction.ready();
@@ -174,13 +174,13 @@ export class SourceRun {
       const send = (record: OutgoingRecord): Promise<unknown> =>
         producer.send(record.topic, record).catch((error: unknown) => {
           this.#tolerate(record, error);
-          refused.add(record);
+          rejected.add(record);
         });
       await Promise.all(records.map(send));
       await Promise.all(offsets.map((offset) => producer.send(offsetsTopic, offset)));
     }
     for (const record of records) {
-      if (!refused.has(record)) link.counters[topics.has(record.topic) ? 'records_written' : 'dead_letters']++;
+      if (!rejected.has(record)) link.counters[topics.has(record.topic) ? 'records_written' : 'dead_letters']++;
     }
     for (const topic of topics) link.topics.add(topic);
     link.counters.commits++;

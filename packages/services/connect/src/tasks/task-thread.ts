@@ -92,7 +92,7 @@ export function runInThread(spec: TaskSpec, host: ThreadHost): Promise<string | 
       }
     }, WATCH_MS);
 
-    const answer = (id: number, what: keyof WorkerRequests): void => {
+    const respond = (id: number, what: keyof WorkerRequests): void => {
       host[what]().then(
         (value) => send({ kind: 'answer', id, json: JSON.stringify(value) }),
         (error: unknown) => send({ kind: 'refusal', id, message: String(error), isRetriable: isTransient(error) }),
@@ -112,7 +112,7 @@ export function runInThread(spec: TaskSpec, host: ThreadHost): Promise<string | 
           host.logger[message.level](message.event, message.fields);
           break;
         case 'question':
-          answer(message.id, message.what);
+          respond(message.id, message.what);
           break;
         case 'end':
           end(message.trace);

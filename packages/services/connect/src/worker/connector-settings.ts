@@ -87,7 +87,7 @@ export const SOURCE_FIELDS: Fields<{
 }> = {
   'exactly.once.support': field.choice(['requested', 'required', 'disabled'], {
     group: 'Exactly Once Support',
-    doc: '`requested` uses transactions if the connector can deliver exactly once. `required` refuses one that cannot.',
+    doc: '`requested` uses transactions if the connector can deliver exactly once. `required` rejects one that cannot.',
     default: 'requested',
   }),
   'topic.creation.groups': field.list({

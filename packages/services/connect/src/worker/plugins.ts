@@ -15,7 +15,7 @@ export function moduleUrl(module: string | URL): string {
   return String(module).startsWith('file:') ? String(module) : pathToFileURL(String(module)).href;
 }
 
-/** Returns the built-in plugins and those that the modules export. Refuses a module without any, and a name twice. */
+/** Returns the built-in plugins and those that the modules export. Rejects a module without any, and a name twice. */
 export async function loadPlugins(urls: readonly string[]): Promise<readonly Plugin[]> {
   const plugins = new Set(BUILT_IN_PLUGINS);
   for (const url of urls) {

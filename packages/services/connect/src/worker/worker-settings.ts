@@ -41,20 +41,20 @@ export function workerSettings(options: WorkerOptions): WorkerSettings {
     version: options.version ?? 'unknown',
   };
   const { groupId, listen, tls, users } = settings;
-  if (!('getHeapStatistics' in Worker.prototype)) refuse('a worker needs Node.js 22.16 or newer to bound memory');
+  if (!('getHeapStatistics' in Worker.prototype)) reject('a worker needs Node.js 22.16 or newer to bound memory');
   const problem = checkTopic(workerTopics(groupId).configs);
   if (groupId === '' || problem !== undefined)
-    refuse(`the group id must be the start of a topic's name. ${problem ?? ''}`);
+    reject(`the group id must be the start of a topic's name. ${problem ?? ''}`);
   const address = parseListenAddress(listen);
-  if (address === undefined) refuse(`the address of the REST API must be host:port, not ${listen}`);
+  if (address === undefined) reject(`the address of the REST API must be host:port, not ${listen}`);
   const logins = Object.entries(users ?? {});
   if (
     users !== undefined &&
     (logins.length === 0 || logins.some(([user, password]) => user.includes(':') || !password))
   )
-    refuse('the REST API needs at least one user, each with a password and without a colon in the name');
+    reject('the REST API needs at least one user, each with a password and without a colon in the name');
   if (!isLoopback(address.host) && !(tls && users) && options.insecure !== true) {
-    refuse(
+    reject(
       `other machines can reach ${listen}, so the REST API needs TLS and users. ` +
         'Set both, listen on 127.0.0.1, or make the worker insecure on a network where everyone may have full access',
     );
@@ -63,10 +63,10 @@ export function workerSettings(options: WorkerOptions): WorkerSettings {
 }
 
 function atLeast(name: string, value: number, min: number): number {
-  if (!Number.isSafeInteger(value) || value < min) refuse(`${name} must be a whole number from ${min}, not ${value}`);
+  if (!Number.isSafeInteger(value) || value < min) reject(`${name} must be a whole number from ${min}, not ${value}`);
   return value;
 }
 
-function refuse(message: string): never {
+function reject(message: string): never {
   throw new MoldauError('INVALID_ARGUMENT', message);
 }

@@ -82,7 +82,7 @@ describe('registry converters', () => {
     },
   );
 
-  test.each(FORMATS)('%s writes primitives and defaults, and refuses what does not fit', async (name) => {
+  test.each(FORMATS)('%s writes primitives and defaults, and rejects what does not fit', async (name) => {
     const { roundTrip, encode, decode } = converter(name);
     const schema = struct({ a: { type: 'int8', optional: true, default: 1 } });
     expect((await roundTrip({ value: 'text' }, `text-${name}`)).value).toBe('text');
@@ -93,7 +93,7 @@ describe('registry converters', () => {
       'Field "a": The number does not fit',
     );
     await expect(encode({ value: { a: 1 } }, `a-${name}`)).rejects.toThrow('The value has no schema');
-    await expect(encode({ value: true }, `text-${name}`)).rejects.toThrow('The registry refused the schema');
+    await expect(encode({ value: true }, `text-${name}`)).rejects.toThrow('The registry rejected the schema');
     await expect(decode(Buffer.from('plain'))).rejects.toThrow('do not begin with 0');
     await expect(decode(frame(99_999, Uint8Array.of(0)))).rejects.toThrow(DataError);
     expect(await decode(null)).toEqual({ value: null });
@@ -156,7 +156,7 @@ describe('registry converters', () => {
     expect((await registry.version(`${topic}-value`, 1)).schema).toContain(line);
   });
 
-  test('a value that the registered schema would change is refused', async () => {
+  test('a value that the registered schema would change is rejected', async () => {
     const fields = [
       { name: 'at', type: { type: 'long', logicalType: 'local-timestamp-millis' }, default: 0 },
       { name: 'blob', type: 'bytes', default: '' },
@@ -234,12 +234,12 @@ describe('registry converters', () => {
         at: 5,
         either: null,
       });
-    const refused = (name: string, schema: Schema, value: Value) =>
+    const rejected = (name: string, schema: Schema, value: Value) =>
       encode({ value: { [name]: value }, schema: struct({ [name]: schema }) }, 'latest');
-    await expect(refused('at', { type: 'int64', name: LOGICAL.timestamp }, 1)).rejects.toThrow(
+    await expect(rejected('at', { type: 'int64', name: LOGICAL.timestamp }, 1)).rejects.toThrow(
       'has a timestamp-micros',
     );
-    await expect(refused('more', { type: 'int32' }, 1)).rejects.toThrow(
+    await expect(rejected('more', { type: 'int32' }, 1)).rejects.toThrow(
       'Field "more": The schema in the registry lacks',
     );
     await expect(
@@ -350,7 +350,7 @@ describe('registry converters in a worker', { timeout: 180_000 }, () => {
     expect([...door.state.logins]).toEqual(['Bearer t.1']);
   });
 
-  test('a refused login fails the task, also if errors are tolerated', async () => {
+  test('a rejected login fails the task, also if errors are tolerated', async () => {
     using door = await gate();
     door.state.mode = 401;
     await rig.put('refused', { 'connector.class': 'Rows', topic: 'refused', ...settingsFor(door.url) });

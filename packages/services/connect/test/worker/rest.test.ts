@@ -94,8 +94,8 @@ describe('REST API', () => {
       ['DELETE', at, undefined, 204, ''],
       ['GET', `${at}/status`, undefined, 404, { error_code: 404, message: `Connector ${name} not found` }],
     ];
-    for (const [method, route, body, code, answer] of steps)
-      expect(await rig.call(method, route, body), `${method} ${route}`).toEqual({ status: code, body: answer });
+    for (const [method, route, body, code, response] of steps)
+      expect(await rig.call(method, route, body), `${method} ${route}`).toEqual({ status: code, body: response });
   });
 
   test.for([
@@ -119,7 +119,7 @@ describe('REST API', () => {
     ['PUT', '/connector-plugins/Numbers/config/validate', sink, 400],
     ['DELETE', '/connectors', undefined, 405],
     ['GET', '/nothing', undefined, 404],
-  ] as const)('%s %s is refused (%#)', async ([method, route, body, status]) => {
+  ] as const)('%s %s is rejected (%#)', async ([method, route, body, status]) => {
     expect(await rig.call(method, route, body)).toEqual({
       status,
       body: { error_code: status, message: expect.any(String) },
@@ -144,7 +144,7 @@ describe('REST API', () => {
     [{ ...source, count: reference(`file:${allowed}/../outside`) }, 'does not allow configurations to read the file'],
     [{ ...source, count: reference(`file:${allowed}/link`) }, 'does not allow configurations to read the file'],
     [{ ...source, count: reference(`file:${allowed}/db.properties:none`) }, 'has no property none'],
-  ] as const)('an invalid configuration is refused (%#)', async ([config, message]) => {
+  ] as const)('an invalid configuration is rejected (%#)', async ([config, message]) => {
     const { body } = await rig.call('PUT', '/connectors/x/config', config);
     expect(body).toEqual({ error_code: 400, message: expect.stringContaining(message) });
   });
@@ -216,12 +216,12 @@ describe('REST API', () => {
     await expect(TestWorker.start(cluster.bootstrap, { listen: rig.id })).rejects.toThrow('EADDRINUSE');
     await using locked = await TestWorker.start(cluster.bootstrap, { groupId: 'locked', tls, users });
     const ask = (route: string, auth?: string) => statusOf(locked.worker.url + route, { ca: tls.cert, auth });
-    const answers = [
+    const responses = [
       ask('/health'),
       ask('/metrics'),
       ask('/connectors', 'ann:wrong'),
       ask('/connectors', 'ann:se:same'),
     ];
-    expect(await Promise.all(answers)).toEqual([200, 401, 401, 200]);
+    expect(await Promise.all(responses)).toEqual([200, 401, 401, 200]);
   });
 });

@@ -62,7 +62,7 @@ test('worker topics: a worker opens format 1, deletes what no longer counts, and
   await expect(rig.worker.closed).rejects.toThrow('upgrade this worker');
 });
 
-test('worker topics: one that is not compacted is refused', async () => {
+test('worker topics: one that is not compacted is rejected', async () => {
   await using cluster = await startCluster({ topics: [{ name: 'moldau-connect-offsets', partitions: 1 }] });
   await expect(TestWorker.start(cluster.bootstrap)).rejects.toThrow(
     'must have one partition and cleanup.policy=compact',

@@ -140,7 +140,7 @@ describe.concurrent('sink task', () => {
     await rig.offsets('e');
   });
 
-  test('a dead letter that the cluster refuses keeps its offset from being committed', async () => {
+  test('a dead letter that the cluster rejects keeps its offset from being committed', async () => {
     await cluster.createTopic('f-dead', { configs: { 'max.message.bytes': '100' } });
     await write(client, 'f', 'reject');
     await rig.put('f', { ...sink, topics: 'f', ...deadLetters('f-dead') });

@@ -45,17 +45,17 @@ export class Endpoint {
     this.#options = options;
   }
 
-  /** Sends a body until it is accepted. Returns the reason if the receiver refuses its content. */
+  /** Sends a body until it is accepted. Returns the reason if the receiver rejects its content. */
   async send(body: Buffer, idempotencyKey: string): Promise<DataError | undefined> {
     const { url, retryTimeoutMs, signal, logger } = this.#options;
     const endMs = performance.now() + retryTimeoutMs;
     for (let failures = 1; ; failures++) {
-      const answer = await this.#request(body, idempotencyKey).catch((error) => connectionError(url.host, error));
-      const failure = answer instanceof Error ? answer : this.#failureOf(answer);
+      const response = await this.#request(body, idempotencyKey).catch((error) => connectionError(url.host, error));
+      const failure = response instanceof Error ? response : this.#failureOf(response);
       if (failure === undefined || failure instanceof DataError) return failure;
       if (!(failure instanceof RetriableError) || signal.aborted) throw failure;
       const backoffMs = exponentialBackoffMs({ msMin: BACKOFF_MS_MIN, msMax: BACKOFF_MS_MAX }, failures);
-      const waitMs = Math.max(backoffMs, answer instanceof Error ? 0 : retryAfterMs(answer.headers['retry-after']));
+      const waitMs = Math.max(backoffMs, response instanceof Error ? 0 : retryAfterMs(response.headers['retry-after']));
       const leftMs = Math.max(endMs - performance.now(), 0);
       logger.warn('http_sink.request_failed', { reason: failure.message, waitMs });
       const hasWaited = await sleep(Math.min(waitMs, leftMs), true, { signal }).catch(() => false);

@@ -100,10 +100,10 @@ export const httpSink: SinkConnector = defineSink({
     /** Sends a batch. The halves of a rejected batch are sent separately, to find the records at fault. */
     async function deliver(batch: readonly Item[]): Promise<void> {
       const body = bodyOf(batch, config);
-      const refusal = await endpoint.send(body, idempotencyKey(connector, batch, body));
-      if (refusal === undefined) return;
+      const rejection = await endpoint.send(body, idempotencyKey(connector, batch, body));
+      if (rejection === undefined) return;
       if (batch.length === 1) {
-        for (const { record } of batch) context.reject(record, refusal);
+        for (const { record } of batch) context.reject(record, rejection);
         return;
       }
       await deliver(batch.slice(0, batch.length >> 1));

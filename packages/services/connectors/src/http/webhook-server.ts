@@ -5,7 +5,7 @@ import { RetriableError } from '@moldau/connect';
 import { HttpListener, isSameSecret } from '@moldau/host/http';
 import type { TlsOptions } from '../services/tls.ts';
 
-/** Connections besides those of the waiting requests: idle ones, and those that get a refusal. */
+/** Connections besides those of the waiting requests: idle ones, and those that get a rejection. */
 const SPARE_CONNECTIONS = 1000;
 /** Time in which a sender must transmit its request. */
 const RECEIVE_MS_MAX = 30_000;
@@ -34,7 +34,7 @@ export interface Delivery {
   answer(status: number, text?: string): void;
 }
 
-type Refusal = readonly [status: number, text: string];
+type Rejection = readonly [status: number, text: string];
 
 /** Admits the requests of a webhook, and holds them until they are answered. */
 export class WebhookServer {
@@ -74,9 +74,9 @@ export class WebhookServer {
   }
 
   #receive(request: IncomingMessage, response: ServerResponse): void {
-    const refusal = this.#refusalOf(request);
-    if (refusal !== undefined) {
-      reply(response, refusal);
+    const rejection = this.#rejectionOf(request);
+    if (rejection !== undefined) {
+      reply(response, rejection);
       return;
     }
     this.#waiting.add(response);
@@ -99,7 +99,7 @@ export class WebhookServer {
   }
 
   #handOn(body: Buffer, headers: IncomingHttpHeaders, response: ServerResponse): void {
-    const late: Refusal = [503, 'The records are not committed yet. Send the request again.'];
+    const late: Rejection = [503, 'The records are not committed yet. Send the request again.'];
     const timer = setTimeout(() => reply(response, late), this.#options.commitTimeoutMs);
     response.on('close', () => clearTimeout(timer));
     this.#onDelivery({
@@ -113,7 +113,7 @@ export class WebhookServer {
     });
   }
 
-  #refusalOf({ url = '', method, headers }: IncomingMessage): Refusal | undefined {
+  #rejectionOf({ url = '', method, headers }: IncomingMessage): Rejection | undefined {
     const { path, token, hmacSecret, bodyBytesMax, waitingMax } = this.#options;
     if (url.split('?')[0] !== path) return [404, 'There is no webhook at this path.'];
     if (method !== 'POST') return [405, 'Use POST.'];
@@ -135,13 +135,13 @@ export class WebhookServer {
     return isSameSecret(given.toLowerCase(), digest.toString('hex')) || isSameSecret(given, digest.toString('base64'));
   }
 
-  #tooLarge(): Refusal {
+  #tooLarge(): Rejection {
     return [413, `The body has more than ${this.#options.bodyBytesMax} bytes.`];
   }
 }
 
 /** Responds, unless a response was sent. An error closes the connection, so that the rest of a body is not read. */
-function reply(response: ServerResponse, [status, text]: Refusal): void {
+function reply(response: ServerResponse, [status, text]: Rejection): void {
   if (response.headersSent) return;
   if (status >= 400) response.setHeader('connection', 'close').setHeader('content-type', 'text/plain; charset=utf-8');
   if (status === 401) response.setHeader('www-authenticate', 'Bearer');

@@ -78,9 +78,9 @@ export async function connectMqtt(
   return client;
 }
 
-/** Returns the error for a failure of the library: retriable, unless the broker refuses for good. */
+/** Returns the error for a failure of the library: retriable, unless the broker rejects for good. */
 export function mqttError(host: string, error: Error): Error {
   const advice = 'code' in error ? ADVICE[String(error.code)] : undefined;
   if (advice === undefined) return connectionError(host, error);
-  return new Error(`The MQTT broker ${host} refused (${error.message}). ${advice}`);
+  return new Error(`The MQTT broker ${host} rejected (${error.message}). ${advice}`);
 }

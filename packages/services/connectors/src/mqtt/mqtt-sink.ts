@@ -8,7 +8,7 @@ import { isTopicName } from './mqtt-topics.ts';
 /** Messages without an acknowledgement. A broker with 3.1.1 cannot state its limit, and this is that of Mosquitto. */
 const IN_FLIGHT_DEFAULT = 20;
 const IN_FLIGHT_MAX = 1000;
-const ANSWER_MS_MAX = 30_000;
+const RESPONSE_MS_MAX = 30_000;
 /** Reason codes that concern one message: its topic, its size, its payload. */
 const MESSAGE_CODES: readonly unknown[] = [144, 149, 153];
 const KEY = `\${key}`;
@@ -44,7 +44,7 @@ export const mqttSink: SinkConnector = defineSink({
      */
     async function answered<T>(work: Promise<T>): Promise<T> {
       try {
-        return await within(work, ANSWER_MS_MAX, stopped);
+        return await within(work, RESPONSE_MS_MAX, stopped);
       } catch (error) {
         const failure = ended.signal.reason ?? connectionError(host, error);
         await client.endAsync(true);
@@ -54,7 +54,7 @@ export const mqttSink: SinkConnector = defineSink({
 
     const qos = ([0, 1, 2] as const)[config['mqtt.qos']] ?? 1;
     const options = { qos, retain: config['mqtt.retain'] };
-    /** Resolves with the reason if the message is refused. */
+    /** Resolves with the reason if the message is rejected. */
     function publish(record: SinkRecord): Promise<Error | undefined> {
       const sent = orRejected(context, record, () => {
         const topic = topicOf(config['mqtt.topic'], record);
@@ -76,7 +76,7 @@ export const mqttSink: SinkConnector = defineSink({
           for (const [index, record] of part.entries()) {
             const error = errors[index];
             if (error === undefined) continue;
-            if (!isAboutMessage(error)) throw refusalOf(host, error);
+            if (!isAboutMessage(error)) throw rejectionOf(host, error);
             context.reject(record, new DataError(error.message));
           }
         }
@@ -105,7 +105,7 @@ function isAboutMessage(error: Error): boolean {
   return 'code' in error ? MESSAGE_CODES.includes(error.code) : error.message.includes('Maximum Packet Size');
 }
 
-function refusalOf(host: string, error: Error): Error {
-  if (!error.message.startsWith('Publish refused')) return mqttError(host, error);
+function rejectionOf(host: string, error: Error): Error {
+  if (!error.message.startsWith('Publish rejected')) return mqttError(host, error);
   return new Error(`${error.message}. Change mqtt.qos or mqtt.retain.`);
 }

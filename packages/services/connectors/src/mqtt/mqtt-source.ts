@@ -80,12 +80,18 @@ export const mqttSource: SourceConnector = defineSource({
     try {
       const acknowledge = receive(client, inbox);
       client.once('connect', ({ sessionPresent }) => {
-        // The answer comes behind the messages that the session has collected, so nothing waits for it.
-        client.subscribe([...new Set(routes.map(({ filter }) => filter))], subscription(config), (error, _, answer) => {
-          if (!error) context.logger.info('mqtt_source.subscribed', { isSessionResumed: sessionPresent });
-          else if (answer !== undefined)
-            inbox.fail(new Error(`The broker refused mqtt.topics (${error.message}). Check the user's permissions.`));
-        });
+        // The response comes behind the messages that the session has collected, so nothing waits for it.
+        client.subscribe(
+          [...new Set(routes.map(({ filter }) => filter))],
+          subscription(config),
+          (error, _, response) => {
+            if (!error) context.logger.info('mqtt_source.subscribed', { isSessionResumed: sessionPresent });
+            else if (response !== undefined)
+              inbox.fail(
+                new Error(`The broker rejected mqtt.topics (${error.message}). Check the user's permissions.`),
+              );
+          },
+        );
       });
       const recordsOf = recordMaker(context, routes);
       for await (const packets of inbox)

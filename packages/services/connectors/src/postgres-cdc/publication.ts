@@ -46,7 +46,7 @@ export async function ensurePublication(database: Database, rules: PublicationRu
     const table = quoteTable(dialect, blind);
     if (isFirstStart) {
       throw new Error(
-        `The table ${table} has no replica identity. In a publication, PostgreSQL would refuse its UPDATE and DELETE. ` +
+        `The table ${table} has no replica identity. In a publication, PostgreSQL would reject its UPDATE and DELETE. ` +
           'Give it a primary key or REPLICA IDENTITY FULL, exclude it, or create the publication yourself.',
       );
     }

@@ -17,7 +17,7 @@ export interface Redis {
   close(): void;
 }
 
-const ANSWER_MS_MAX = 30_000;
+const RESPONSE_MS_MAX = 30_000;
 /** Errors of a server that starts, fails over, or is short of memory, disk or connections. */
 const TRANSIENT_ERRORS = /^(LOADING|BUSY|TRYAGAIN|MASTERDOWN|READONLY|NOREPLICAS|OOM|MISCONF|UNBLOCKED|ERR max number)/;
 const ADVICE: readonly (readonly [RegExp, string])[] = [
@@ -68,7 +68,7 @@ export async function connectRedis(config: ConfigOf<RedisFields>, signal: AbortS
   const close = (): void => {
     if (client.isOpen) client.destroy();
   };
-  const refusalOf = ({ message }: Error): Error => {
+  const rejectionOf = ({ message }: Error): Error => {
     // Redis quotes the arguments of a command that it does not know, and those of AUTH are secret.
     const what = `Redis at ${host} answered: ${printable(message.replace(/, with args.*/s, ''))}`;
     if (TRANSIENT_ERRORS.test(message)) return new RetriableError(what);
@@ -76,9 +76,9 @@ export async function connectRedis(config: ConfigOf<RedisFields>, signal: AbortS
   };
   async function answered<T>(work: Promise<T>): Promise<T> {
     try {
-      return await within(work, ANSWER_MS_MAX, signal);
+      return await within(work, RESPONSE_MS_MAX, signal);
     } catch (error) {
-      const failure = error instanceof ErrorReply ? refusalOf(error) : connectionError(host, lost ?? error);
+      const failure = error instanceof ErrorReply ? rejectionOf(error) : connectionError(host, lost ?? error);
       close();
       throw failure;
     }
@@ -88,7 +88,7 @@ export async function connectRedis(config: ConfigOf<RedisFields>, signal: AbortS
   return {
     send: <Replies>(commands: readonly Command[]) =>
       answered(Promise.all(commands.map((command) => client.sendCommand(command, options)))) as Promise<Replies>,
-    failureOf: (reply) => (reply instanceof ErrorReply ? refusalOf(reply) : undefined),
+    failureOf: (reply) => (reply instanceof ErrorReply ? rejectionOf(reply) : undefined),
     close,
   };
 }

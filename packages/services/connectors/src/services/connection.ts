@@ -2,7 +2,7 @@ import { abortable, withTimeout } from '@moldau/base';
 import { RetriableError } from '@moldau/connect';
 import { NodeTimers, systemClock } from '@moldau/host';
 
-/** Codes with which Node or the peer refuses a certificate. Another attempt would end in the same way. */
+/** Codes with which Node or the peer rejects a certificate. Another attempt would end in the same way. */
 const CERTIFICATE_CODE = /CERT|UNABLE_TO_VERIFY|UNKNOWN_CA|^ERR_OSSL/;
 
 /** Returns a check of a setting that is a URL with one of these schemes. */
@@ -30,7 +30,7 @@ const timers = new NodeTimers(systemClock);
 
 /** Waits for the work of a library that takes no signal. Rejects when the time is over or the signal aborts. */
 export function within<T>(work: Promise<T>, timeoutMs: number, signal?: AbortSignal): Promise<T> {
-  const late = (): Error => new Error(`no answer in ${timeoutMs} ms`);
+  const late = (): Error => new Error(`no response in ${timeoutMs} ms`);
   const untilStopped = abortable(work, signal, () => new Error('the task stops'));
   return withTimeout(timers, untilStopped, { timeoutMs, late });
 }

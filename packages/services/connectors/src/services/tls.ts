@@ -33,7 +33,7 @@ export function tlsOptions(config: ConfigOf<TlsFields>): TlsOptions {
   return { ...(ca === '' ? {} : { ca }), ...(cert === '' ? {} : { cert }), ...(key === '' ? {} : { key }) };
 }
 
-/** Refuses certificates that cannot be used, or that would be ignored because the connection has no TLS. */
+/** Rejects certificates that cannot be used, or that would be ignored because the connection has no TLS. */
 export function checkTls(config: ConfigOf<TlsFields>, hasTls: boolean): ConfigProblems {
   const options = tlsOptions(config);
   if (!hasTls && Object.keys(options).length > 0) {

@@ -30,7 +30,7 @@ export interface TableName {
 
 /** Where the SQL of the databases differs. Names that it takes are quoted already, except in `quote` and `fold`. */
 export interface Dialect {
-  /** Throws `DataError` for a name that the database would refuse or shorten. */
+  /** Throws `DataError` for a name that the database would reject or shorten. */
   quote(name: string): string;
   /** Returns the same text for two names of the same column. */
   fold(name: string): string;
@@ -50,7 +50,7 @@ export interface Dialect {
 
 /**
  * One connection, for one call at a time. A call throws `RetriableError` if it may succeed on a new connection, and
- * `DataError` if the database refuses a value.
+ * `DataError` if the database rejects a value.
  */
 export interface Database {
   readonly dialect: Dialect;

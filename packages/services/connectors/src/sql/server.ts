@@ -52,7 +52,7 @@ export function tlsOf(config: ConfigOf<typeof TLS_FIELDS>, sslMode: SslMode): Pi
   return { sslMode, tls: { ...tlsOptions(config), rejectUnauthorized: sslMode !== 'require' } };
 }
 
-/** Whether an error has a code of the operating system, such as ECONNRESET. A refused certificate has none. */
+/** Whether an error has a code of the operating system, such as ECONNRESET. A rejected certificate has none. */
 export function isNetworkError(error: Error): boolean {
   return 'code' in error && /^E(?!RR?_)[A-Z_]+$/.test(String(error.code));
 }

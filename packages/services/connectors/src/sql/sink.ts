@@ -150,9 +150,9 @@ class SqlSinkTask implements SinkTask {
   async #write(rows: readonly SinkRow[]): Promise<void> {
     const [first] = rows;
     if (first === undefined) return;
-    const refusal = await this.#attempt(rows);
-    if (refusal === undefined) return;
-    if (rows.length === 1) return this.#context.reject(first.record, refusal);
+    const rejection = await this.#attempt(rows);
+    if (rejection === undefined) return;
+    if (rows.length === 1) return this.#context.reject(first.record, rejection);
     const half = rows.length >> 1;
     await this.#write(rows.slice(0, half));
     await this.#write(rows.slice(half));
@@ -161,7 +161,7 @@ class SqlSinkTask implements SinkTask {
   /** Writes all rows, or none and returns why. */
   async #attempt(rows: readonly SinkRow[]): Promise<DataError | undefined> {
     const database = this.#database;
-    let refusal: DataError | undefined;
+    let rejection: DataError | undefined;
     await database.query({ sql: 'SAVEPOINT attempt' });
     try {
       for (const each of statementsOf(database.dialect, rows, this.#context.config['insert.mode'])) {
@@ -169,10 +169,10 @@ class SqlSinkTask implements SinkTask {
       }
     } catch (error) {
       if (!(error instanceof DataError)) throw error;
-      refusal = error;
+      rejection = error;
       await database.query({ sql: 'ROLLBACK TO SAVEPOINT attempt' });
     }
     await database.query({ sql: 'RELEASE SAVEPOINT attempt' });
-    return refusal;
+    return rejection;
   }
 }

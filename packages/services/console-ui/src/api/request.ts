@@ -1,15 +1,15 @@
 import { session } from '../state/session.ts';
 import { parseJson, writeJson } from './json.ts';
 
-/** A request has failed if it has no whole answer after this time. Streams have no deadline. */
+/** A request has failed if it has no whole response after this time. Streams have no deadline. */
 const DEADLINE_MS = 60_000;
 
 /** The start of the paths of the admin routes. `-` stands for the id of the cluster. */
 export const CLUSTER = '/v3/clusters/-';
 
-/** A refusal by the console's server. The message says what to do. */
+/** A rejection by the console's server. The message says what to do. */
 export class ApiError extends Error {
-  /** The HTTP status; 0 if there was no answer. */
+  /** The HTTP status; 0 if there was no response. */
   readonly status: number;
 
   constructor(status: number, message: string, options?: ErrorOptions) {
@@ -31,7 +31,7 @@ export function get<T>(path: string, signal?: AbortSignal): Promise<T> {
   return call(path, signal === undefined ? {} : { signal });
 }
 
-/** Sends JSON to a path below `/api`, and returns the JSON of the answer if it has one. @throws ApiError */
+/** Sends JSON to a path below `/api`, and returns the JSON of the response if it has one. @throws ApiError */
 export function send<T = void>(method: 'POST' | 'PUT' | 'PATCH' | 'DELETE', path: string, body?: unknown): Promise<T> {
   return call(path, { method, body });
 }
@@ -67,12 +67,12 @@ export async function request(
   });
   if (response.ok) return response;
   if (response.status === 401 && session.value?.needs_sign_in) session.set({ ...session.value, is_signed_in: false });
-  throw new ApiError(response.status, await refusalOf(response));
+  throw new ApiError(response.status, await rejectionOf(response));
 }
 
-async function refusalOf(response: Response): Promise<string> {
+async function rejectionOf(response: Response): Promise<string> {
   const isJson = response.headers.get('content-type')?.includes('json');
   const { message } = isJson ? (parseJson(await response.text()) as { readonly message?: unknown }) : {};
   if (typeof message === 'string') return message;
-  return `The answer has the status ${response.status} and no reason. Check the proxy in front of the console.`;
+  return `The response has the status ${response.status} and no reason. Check the proxy in front of the console.`;
 }

@@ -2,23 +2,23 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { Store, useStore } from '../state/store.ts';
 import { get } from './request.ts';
 
-/** Pause between an answer and the next request. A slow server is therefore never asked twice at a time. */
+/** Pause between a response and the next request. A slow server is therefore never asked twice at a time. */
 const POLL_MS = 5_000;
 /** Answers that are kept, so that a page which is opened again shows something at once. */
-const ANSWERS_MAX = 32;
+const RESPONSES_MAX = 32;
 
-/** The newest answer. After a failure it has the error, and also the answer before if there was one. */
+/** The newest answer. After a failure it has the error, and also the response before if there was one. */
 export interface Load<T> {
   readonly data: T | undefined;
   readonly error: unknown;
 }
 
-const answers = new Map<string, unknown>();
+const responses = new Map<string, unknown>();
 const generation = new Store(0);
 
 /** Makes everything on the screen load again. Called after each change. */
 export function reloadAll(): void {
-  answers.clear();
+  responses.clear();
   generation.set(generation.value + 1);
 }
 
@@ -43,7 +43,7 @@ export function useLoad<T>(
     const { signal } = controller;
     let timer: number | undefined;
     const settle = (outcome: { readonly data: T } | { readonly error: unknown }): void => {
-      // This effect is cleaned up a frame after a change, and an answer from before the change may come in between.
+      // This effect is cleaned up a frame after a change, and a response from before the change may come in between.
       if (signal.aborted || changes !== generation.value) return;
       if ('data' in outcome) remember(key, outcome.data);
       setState((last) => ({ key, data: last?.key === key ? last.data : undefined, error: undefined, ...outcome }));
@@ -66,12 +66,12 @@ export function useLoad<T>(
     };
   }, [key, everyMs, changes]);
   if (state !== undefined && state.key === key) return state;
-  return { data: key === undefined ? undefined : (answers.get(key) as T | undefined), error: undefined };
+  return { data: key === undefined ? undefined : (responses.get(key) as T | undefined), error: undefined };
 }
 
-function remember(key: string, answer: unknown): void {
-  answers.delete(key);
-  answers.set(key, answer);
-  const [oldest] = answers.keys();
-  if (answers.size > ANSWERS_MAX && oldest !== undefined) answers.delete(oldest);
+function remember(key: string, response: unknown): void {
+  responses.delete(key);
+  responses.set(key, response);
+  const [oldest] = responses.keys();
+  if (responses.size > RESPONSES_MAX && oldest !== undefined) responses.delete(oldest);
 }

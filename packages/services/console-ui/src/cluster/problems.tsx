@@ -64,7 +64,7 @@ function ProblemEntry({ problem, nowMs }: { readonly problem: Problem; readonly 
             {formatDuration(Math.max(1000, nowMs - since_ms))}
           </time>
         )}
-        <a href={`#/events${queryOf(about)}`}>Time line</a>
+        <a href={`#/events${queryOf(about)}`}>Timeline</a>
       </span>
     </li>
   );

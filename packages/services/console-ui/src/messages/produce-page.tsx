@@ -36,7 +36,7 @@ const HEADER_LINES_MAX = 200;
 export function ProducePage({ name: topic, query }: PageProps) {
   const { is_read_only: isReadOnly, has_registry: hasRegistry } = useSession();
   const place = placeOf(query.get('record'));
-  // Without an answer the form begins with text. "Insert a sample" shows why there is none.
+  // Without a response the form begins with text. "Insert a sample" shows why there is none.
   const wantsSample = hasRegistry && !isReadOnly && place === undefined;
   const sample = useGet<SchemaSample>(wantsSample ? samplePath(`${topic}-value`) : undefined, 0).data?.sample;
   const load = useLoad(
@@ -71,7 +71,7 @@ export function ProducePage({ name: topic, query }: PageProps) {
   );
 }
 
-/** The route answers 200 also for a record that is refused, as Confluent's does. */
+/** The route answers 200 also for a record that is rejected, as Confluent's does. */
 type Report = (RecordPlace & { readonly error_code: 200 }) | { readonly error_code: number; readonly message: string };
 
 /** The parts that the user has not changed follow `first`, which may arrive late. */

@@ -8,7 +8,7 @@ const LOST = 'The connection to the console was lost before the search had ended
 
 /**
  * Returns the events of a scan, up to `end`. The data of records is text. EventSource is not used, because it does not tell
- * why a request was refused.
+ * why a request was rejected.
  *
  * @throws ApiError, and Error if the stream ends early
  */

@@ -5,7 +5,7 @@ import { Note } from './states.tsx';
 
 const GAPS_SHOWN_MAX = 20;
 
-/** Says which parts of an answer are missing, and why. */
+/** Says which parts of a response are missing, and why. */
 export function Gaps({ gaps }: { readonly gaps: readonly Readonly<Gap>[] }) {
   const [first] = gaps;
   if (first === undefined) return null;

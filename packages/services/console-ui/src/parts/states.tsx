@@ -4,7 +4,7 @@ import type { Load } from '../api/use-load.ts';
 import { sentence } from '../text/visible.ts';
 import type { Tone } from './badge.tsx';
 
-/** Shows an answer, or that it is on its way, or why there is none. An old answer stays below the error of a newer one. */
+/** Shows a response, or that it is on its way, or why there is none. An old response stays below the error of a newer one. */
 export function Loaded<T>({
   load,
   children,
@@ -13,7 +13,7 @@ export function Loaded<T>({
   readonly children: (data: T) => ComponentChildren;
 }) {
   const { data, error } = load;
-  if (data === undefined) return error === undefined ? <Loading /> : <Refusal error={error} />;
+  if (data === undefined) return error === undefined ? <Loading /> : <Rejection error={error} />;
   return (
     <>
       {error !== undefined && (
@@ -26,14 +26,14 @@ export function Loaded<T>({
   );
 }
 
-const REFUSALS: Readonly<Record<number, string>> = {
+const REJECTIONS: Readonly<Record<number, string>> = {
   403: 'You are not allowed to see this',
   404: 'Not found',
   501: 'Not available here',
 };
 
-function Refusal({ error }: { readonly error: unknown }) {
-  const title = error instanceof ApiError ? REFUSALS[error.status] : undefined;
+function Rejection({ error }: { readonly error: unknown }) {
+  const title = error instanceof ApiError ? REJECTIONS[error.status] : undefined;
   if (title === undefined) return <ErrorNote error={error} />;
   return (
     <div class="card" role="status">

@@ -113,7 +113,7 @@ function DeleteAcl({ acl }: { readonly acl: Acl }) {
     >
       The rule “{rule}” ends at once.{' '}
       {acl.permission === 'ALLOW'
-        ? 'Clients that depend on it are refused.'
+        ? 'Clients that depend on it are rejected.'
         : 'Other ACLs may then allow what it denied.'}
     </ConfirmButton>
   );

@@ -30,7 +30,7 @@ export function CheckAccess({
   const [type, setType] = useState<ResourceType>('TOPIC');
   const [name, setName] = useState('');
   const [wanted, setOperation] = useState<Acl['operation']>('READ');
-  const [answer, setAnswer] = useState<AccessData & { readonly query: string }>();
+  const [response, setResponse] = useState<AccessData & { readonly query: string }>();
   const action = useAction();
   const operation = OPERATIONS[type].find((each) => each === wanted) ?? OPERATIONS[type][0];
   const query = queryOf({
@@ -45,7 +45,7 @@ export function CheckAccess({
         class="stack"
         onSubmit={(event) => {
           event.preventDefault();
-          action.run(async () => setAnswer({ ...(await get<AccessData>(`${CLUSTER}/access${query}`)), query }));
+          action.run(async () => setResponse({ ...(await get<AccessData>(`${CLUSTER}/access${query}`)), query }));
         }}
       >
         <div class="fields">
@@ -62,9 +62,9 @@ export function CheckAccess({
           {type !== 'CLUSTER' && <TextField label="Name" required value={name} onChange={setName} />}
         </div>
         <ErrorNote error={action.error} />
-        {answer?.query === query && (
-          <Note tone={answer.is_allowed ? 'good' : 'bad'} alert>
-            <strong>{answer.is_allowed ? 'Allowed.' : 'Denied.'}</strong> {sentence(answer.reason)}
+        {response?.query === query && (
+          <Note tone={response.is_allowed ? 'good' : 'bad'} alert>
+            <strong>{response.is_allowed ? 'Allowed.' : 'Denied.'}</strong> {sentence(response.reason)}
           </Note>
         )}
         <div class="row end">

@@ -13,7 +13,7 @@ type Entry = readonly [label: string, icon: IconName, path: string, ...others: s
 const MENU: Readonly<Record<string, readonly Entry[]>> = {
   Cluster: [
     ['Overview', 'overview', '', 'brokers', 'configs'],
-    ['Time line', 'clock', 'events'],
+    ['Timeline', 'clock', 'events'],
     ['Reassignments', 'move', 'reassignments'],
   ],
   Data: [

@@ -1,6 +1,6 @@
 /** The texts of fields as values. Each function throws an error whose message names the field. */
 
-/** A whole number, possibly negative. One that a `number` cannot hold exactly is refused, never rounded. */
+/** A whole number, possibly negative. One that a `number` cannot hold exactly is rejected, never rounded. */
 export function wholeOf(label: string, text: string): number {
   if (!/^\s*[-+]?\d+\s*$/.test(text)) throw new Error(`${label}: write a whole number, such as 42.`);
   if (!Number.isSafeInteger(Number(text)))

@@ -1,7 +1,7 @@
 import { CLUSTER } from '../api/request.ts';
 import { type Query, queryOf } from '../state/address.ts';
 
-/** What events are about, by the names in the address of the time line. */
+/** What events are about, by the names in the address of the timeline. */
 export type About = { readonly topic?: string; readonly group?: string; readonly node?: string };
 
 /** The events in the API. */

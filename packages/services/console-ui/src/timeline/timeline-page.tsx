@@ -37,7 +37,7 @@ export function TimelinePage({ query }: PageProps) {
   const after = text('after');
   const load = useGet<EventList>(eventsPath(filter, { kind: KINDS.get(filter.kind), after, limit: PAGE_EVENTS }));
   return (
-    <Page title="Time line">
+    <Page title="Timeline">
       <FilterForm applied={filter} />
       <Loaded load={load}>
         {({ data, next, complete_since_ms, gaps }) => (

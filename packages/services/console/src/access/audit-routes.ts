@@ -17,7 +17,7 @@ export function auditedCall(audit: Audit, call: RouteCall, run: () => Promise<Re
     if (response.status !== 200) return undefined;
     // The outcomes of a stream of records follow its status.
     if (response.headers.get('content-type') !== 'application/json') return 'unknown';
-    // An admin route has an `error` in each item that was refused. Within a string, the quotes would be escaped.
+    // An admin route has an `error` in each item that was rejected. Within a string, the quotes would be escaped.
     return intent !== undefined && (await response.clone().text()).includes('"error":{') ? 'partly done' : undefined;
   };
   return audit.change({ c, caller, action: route.id, resource: resource || 'cluster', outcomeIn }, run);

@@ -1,4 +1,4 @@
-/** Every change through the console passes here: a read-only console refuses it, and the log gets its outcome. */
+/** Every change through the console passes here: a read-only console rejects it, and the log gets its outcome. */
 import { counter, type Logger, type MetricSample } from '@moldau/base';
 import { type Caller, HttpError, httpErrorOf } from '@moldau/http';
 import type { AuditEntry } from '../api-types.ts';

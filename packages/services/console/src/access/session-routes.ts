@@ -20,7 +20,7 @@ interface Parts {
 
 /** Returns the routes of `/api/session`. */
 export function sessionRoutes({ callers, viewers, audit, facts }: Parts): Hono<HttpEnv> {
-  const answer = async (session: Session | undefined, cookie?: string): Promise<Response> => {
+  const respond = async (session: Session | undefined, cookie?: string): Promise<Response> => {
     const needs_sign_in = await callers.needsLogin();
     const is_signed_in = !needs_sign_in || session !== undefined;
     const own = { needs_sign_in, is_signed_in, user: session?.user ?? null, csrf_token: csrfTokenOf(session) };
@@ -28,7 +28,7 @@ export function sessionRoutes({ callers, viewers, audit, facts }: Parts): Hono<H
     return jsonResponse(info, 200, cookie === undefined ? {} : { 'set-cookie': cookie });
   };
   return new Hono<HttpEnv>()
-    .get('/', (c) => answer(viewers.sessionOf(c)))
+    .get('/', (c) => respond(viewers.sessionOf(c)))
     .post('/', async (c) => {
       viewers.checkCsrfToken(c);
       const login = loginIn(await readJson(c));
@@ -41,7 +41,7 @@ export function sessionRoutes({ callers, viewers, audit, facts }: Parts): Hono<H
         throw error;
       });
       note(session.user, 200);
-      return await answer(session, cookie);
+      return await respond(session, cookie);
     })
     .delete('/', async (c) => {
       const user = viewers.sessionOf(c)?.user;
@@ -49,7 +49,7 @@ export function sessionRoutes({ callers, viewers, audit, facts }: Parts): Hono<H
         viewers.checkCsrfToken(c);
         audit.record({ user, address: c.env.peer, action: 'signOut', resource: 'console', status: 200 });
       }
-      return await answer(undefined, viewers.signOut(c));
+      return await respond(undefined, viewers.signOut(c));
     });
 }
 

@@ -5,7 +5,7 @@ import type { Audit } from '../access/audit.ts';
 import { requireClusterRight } from '../access/cluster-rights.ts';
 import type { Viewers } from '../access/viewers.ts';
 import { type Config, checkDestination, HIDDEN, isHidden, withoutSecrets, withSecrets } from './connect-secrets.ts';
-import { askService, restOf, type ServiceOptions, type ServiceRequest, throwRefusal } from './service.ts';
+import { askService, restOf, type ServiceOptions, type ServiceRequest, throwRejection } from './service.ts';
 
 /** `configures` can make a connector read any topic that its worker may read. */
 type Effect = 'reads' | 'validates' | 'changes' | 'configures';
@@ -111,12 +111,14 @@ class Exchange {
     const isCreation = request.path.length === 1 && request.method === 'POST';
     const given = fieldsOf(isCreation ? fieldsOf(body)['config'] : body);
     const restored = (isConfig || isCreation) && (await this.#restored(request, given));
-    const answer = await this.#ask(request, restored ? restored.config : body);
+    const response = await this.#ask(request, restored ? restored.config : body);
     const secrets = restored ? restored.secrets : [];
-    throwRefusal(this.#name, answer, (text) => secrets.reduce((rest, secret) => rest.replaceAll(secret, HIDDEN), text));
-    if (answer.json === undefined) return new Response(null, { status: answer.status });
-    if (request.path[0] !== 'connectors') return jsonResponse(answer.json, answer.status);
-    return jsonResponse(await this.#shown(answer.json, isConfig), answer.status);
+    throwRejection(this.#name, response, (text) =>
+      secrets.reduce((rest, secret) => rest.replaceAll(secret, HIDDEN), text),
+    );
+    if (response.json === undefined) return new Response(null, { status: response.status });
+    if (request.path[0] !== 'connectors') return jsonResponse(response.json, response.status);
+    return jsonResponse(await this.#shown(response.json, isConfig), response.status);
   }
 
   /**
@@ -128,12 +130,12 @@ class Exchange {
     const hasHidden = Object.values(given).some(isHidden);
     if (!isPatch && !hasHidden) return undefined;
     const connector = path[1];
-    const answer =
+    const response =
       connector === undefined
         ? undefined
         : await this.#ask({ method: 'GET', path: ['connectors', connector, 'config'] });
-    if (answer !== undefined && answer.status !== 404) throwRefusal(this.#name, answer);
-    const current = fieldsOf(answer?.status === 200 ? answer.json : undefined);
+    if (response !== undefined && response.status !== 404) throwRejection(this.#name, response);
+    const current = fieldsOf(response?.status === 200 ? response.json : undefined);
     const declared = await this.#passwordsOf(current);
     const restored = hasHidden ? withSecrets(given, current, declared) : undefined;
     checkDestination(isPatch ? { ...withoutSecrets(current, declared), ...given } : given, current, declared);
@@ -166,7 +168,7 @@ class Exchange {
       const { status, json } = await this.#ask({ method: 'GET', path: ['connector-plugins', plugin, 'config'] });
       // The plugin was removed, or the worker is older than KIP-769. The names of the settings must do then.
       if (status === 404 || status === 405) return new Set();
-      throwRefusal(this.#name, { status, json });
+      throwRejection(this.#name, { status, json });
       const settings = (Array.isArray(json) ? json : []).map(fieldsOf);
       return new Set(settings.filter(({ type }) => type === 'PASSWORD').map(({ name }) => String(name)));
     };

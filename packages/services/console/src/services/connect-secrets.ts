@@ -52,7 +52,7 @@ export function withSecrets(
 }
 
 /**
- * Refuses a change that would send a secret which the viewer does not know to another place. `next` is the whole new
+ * Rejects a change that would send a secret which the viewer does not know to another place. `next` is the whole new
  * configuration, with the hidden forms of the secrets that it keeps. @throws HttpError
  */
 export function checkDestination(next: Config, current: Config, declared: ReadonlySet<string>): void {

@@ -4,7 +4,7 @@ import { Hono } from 'hono';
 import type { Audit } from '../access/audit.ts';
 import { requireClusterRight } from '../access/cluster-rights.ts';
 import type { Viewers } from '../access/viewers.ts';
-import { askService, restOf, type ServiceOptions, throwRefusal } from './service.ts';
+import { askService, restOf, type ServiceOptions, throwRejection } from './service.ts';
 
 const NAME = 'the schema registry';
 const RESOURCES = ['subjects', 'schemas', 'compatibility', 'config', 'mode', 'contexts'];
@@ -35,9 +35,9 @@ export function registryRoutes({ viewers, audit, registry, isMasking }: Parts): 
       if (isMasking && changes) checkKeepsNames(query, body);
       const login = registry.login ?? caller.login;
       const request = { method, path, query, login, body: body === undefined ? undefined : stringifyJson(body) };
-      const answer = await askService(NAME, registry, request);
-      throwRefusal(NAME, answer);
-      return answer.json === undefined ? new Response(null, { status: 204 }) : jsonResponse(answer.json);
+      const response = await askService(NAME, registry, request);
+      throwRejection(NAME, response);
+      return response.json === undefined ? new Response(null, { status: 204 }) : jsonResponse(response.json);
     };
     if (!changes) return await run();
     return await audit.change({ c, caller, action: `${method} registry`, resource: `${path.join('/')}${query}` }, run);
@@ -52,7 +52,7 @@ function checkKeepsNames(query: string, body: unknown): void {
   const isPermanent = new URLSearchParams(query).getAll('permanent').some((value) => value !== 'false');
   const change = 'id' in Object(body) ? 'importing' : isPermanent ? 'permanently deleting' : undefined;
   if (change === undefined) return;
-  const message = `${change} a schema could rename masked fields, so this console refuses it: use the command line`;
+  const message = `${change} a schema could rename masked fields, so this console rejects it: use the command line`;
   throw new HttpError(403, 'MASKING', message);
 }
 

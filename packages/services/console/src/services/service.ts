@@ -12,7 +12,7 @@ export interface ServiceOptions {
   readonly ca?: Uint8Array | undefined;
 }
 
-const SERVICE_ANSWER_BYTES_MAX = 64 * 1024 * 1024;
+const SERVICE_RESPONSE_BYTES_MAX = 64 * 1024 * 1024;
 const SERVICE_MS_MAX = 30_000;
 
 export interface ServiceRequest {
@@ -26,9 +26,9 @@ export interface ServiceRequest {
   readonly login: Login | undefined;
 }
 
-export interface ServiceAnswer {
+export interface ServiceResponse {
   readonly status: number;
-  /** Undefined if the answer has no JSON. */
+  /** Undefined if the response has no JSON. */
   readonly json: unknown;
 }
 
@@ -49,7 +49,7 @@ export async function askService(
   name: string,
   service: ServiceOptions,
   request: ServiceRequest,
-): Promise<ServiceAnswer> {
+): Promise<ServiceResponse> {
   const path = request.path.map(segmentOf).join('/') + (request.query ?? '');
   const signal = AbortSignal.timeout(SERVICE_MS_MAX);
   const { method, body, login } = request;
@@ -64,12 +64,12 @@ export async function askService(
     tls: { ca: service.ca },
     newConnection: true,
     signal,
-    responseBytesMax: SERVICE_ANSWER_BYTES_MAX,
+    responseBytesMax: SERVICE_RESPONSE_BYTES_MAX,
   };
   let failure: unknown;
   for (const url of urlsOf(name, service)) {
     try {
-      return answerOf(name, await httpRequest(url, { ...settings, path: url.pathname.replace(/\/?$/, '/') + path }));
+      return responseOf(name, await httpRequest(url, { ...settings, path: url.pathname.replace(/\/?$/, '/') + path }));
     } catch (error) {
       if (error instanceof HttpError) throw error;
       failure = error;
@@ -87,10 +87,10 @@ export async function askService(
   throw new HttpError(502, 'UNREACHABLE', message, { cause: failure });
 }
 
-/** Turns a refusal by the service into one of the console. A 401 would make the pages ask for a new sign-in. @throws HttpError */
-export function throwRefusal(
+/** Turns a rejection by the service into one of the console. A 401 would make the pages ask for a new sign-in. @throws HttpError */
+export function throwRejection(
   name: string,
-  { status, json }: ServiceAnswer,
+  { status, json }: ServiceResponse,
   scrub = (text: string): string => text,
 ): void {
   if (status >= 200 && status < 300) return;
@@ -98,7 +98,7 @@ export function throwRefusal(
     throw new HttpError(
       502,
       'SERVICE_LOGIN_REFUSED',
-      `${name} has refused the login: give the console one that it accepts`,
+      `${name} has rejected the login: give the console one that it accepts`,
     );
   const { error_code, message }: Record<string, unknown> = Object(json);
   const text =
@@ -132,9 +132,10 @@ function segmentOf(name: string): string {
 }
 
 /** @throws HttpError */
-function answerOf(name: string, { status, body: bytes, isTruncated }: HttpResponse): ServiceAnswer {
-  const strange = (problem: string): HttpError => new HttpError(502, 'BAD_ANSWER', `the answer of ${name} ${problem}`);
-  if (isTruncated) throw strange(`has more than ${SERVICE_ANSWER_BYTES_MAX} bytes: ask for less`);
+function responseOf(name: string, { status, body: bytes, isTruncated }: HttpResponse): ServiceResponse {
+  const strange = (problem: string): HttpError =>
+    new HttpError(502, 'BAD_ANSWER', `the response of ${name} ${problem}`);
+  if (isTruncated) throw strange(`has more than ${SERVICE_RESPONSE_BYTES_MAX} bytes: ask for less`);
   try {
     return { status, json: bytes.length === 0 ? undefined : parseJson(new TextDecoder().decode(bytes)) };
   } catch (error) {
@@ -145,5 +146,5 @@ function answerOf(name: string, { status, body: bytes, isTruncated }: HttpRespon
 }
 
 function codeOf(error: unknown): string {
-  return error instanceof Error && 'code' in error ? String(error.code) : 'no answer';
+  return error instanceof Error && 'code' in error ? String(error.code) : 'no response';
 }

@@ -50,7 +50,7 @@ interface Definition<Path extends string, Query, Body, Answer>
   readonly path: Path;
   readonly query?: z.ZodObject & z.ZodType<Query>;
   readonly body?: z.ZodType<Body>;
-  readonly answer?: z.ZodType<Answer>;
+  readonly response?: z.ZodType<Answer>;
   /** Whether success is 201 instead of 200 or 204. */
   readonly creates?: true;
   /** What a change concerns besides its path, for an audit log. It must not contain a secret. */
@@ -74,7 +74,7 @@ export function adminRoute<Path extends string, Query = unknown, Body = unknown,
     params: z.object({ ...CLUSTER_ID, ...Object.fromEntries(inPath) }),
     ...(freeName !== undefined && { query: z.object({ ...definition.query?.shape, ...NAME_IN_QUERY }) }),
     ...(creates && { status: 201 }),
-    ...(creates && definition.answer === undefined && { answers: { 201: { description: 'Created.' } } }),
+    ...(creates && definition.response === undefined && { responses: { 201: { description: 'Created.' } } }),
     intent: (input) => {
       const name = freeName && input.query?.['name'];
       const named = subject?.(input as unknown as Checked);
@@ -85,9 +85,9 @@ export function adminRoute<Path extends string, Query = unknown, Body = unknown,
     const { params, query, body } = request;
     const scope = await adminScope(request, { changes });
     const named = freeName && params[freeName] === '-' && { [freeName]: query?.['name'] ?? '-' };
-    const answer = await handle({ ...scope, path: { ...params, ...named }, query, body } as unknown as Checked);
+    const response = await handle({ ...scope, path: { ...params, ...named }, query, body } as unknown as Checked);
     const status = creates && !isPreview(body) ? 201 : undefined;
-    return answer === undefined ? new Response(null, { status: status ?? 204 }) : jsonResponse(answer, status);
+    return response === undefined ? new Response(null, { status: status ?? 204 }) : jsonResponse(response, status);
   });
 }
 

@@ -1,4 +1,4 @@
-/** Finds what a request names, or refuses it. */
+/** Finds what a request names, or rejects it. */
 import { present } from '@moldau/base';
 import { MoldauError, type PartitionDescription, type PartitionName, type TopicDescription } from '@moldau/client';
 import { type AdminScope, requireFound } from './admin-route.ts';

@@ -1,10 +1,10 @@
 import { type MoldauError, PartialFailureError, type PartitionName, partitionKey } from '@moldau/client';
 
-/** The refused items of a change, by `partitionKey`. */
-export type Refusals = ReadonlyMap<string, MoldauError>;
+/** The rejected items of a change, by `partitionKey`. */
+export type Rejections = ReadonlyMap<string, MoldauError>;
 
 /** Waits for a change of several partitions. @throws an error that concerns the whole request */
-export async function refusalsOf(change: Promise<void>): Promise<Refusals> {
+export async function rejectionsOf(change: Promise<void>): Promise<Rejections> {
   try {
     await change;
     return new Map();
@@ -15,15 +15,15 @@ export async function refusalsOf(change: Promise<void>): Promise<Refusals> {
 }
 
 /** Returns the name of a partition with its outcome. */
-export function outcomeOf(name: PartitionName, refusals: Refusals) {
-  const error = refusals.get(partitionKey(name));
+export function outcomeOf(name: PartitionName, rejections: Rejections) {
+  const error = rejections.get(partitionKey(name));
   return { ...partitionRef(name), error: error === undefined ? null : { code: error.code, message: error.message } };
 }
 
 /** Throws if nothing was changed, so that the status shows it. @throws MoldauError the first rejection */
-export function throwIfAllRefused(refusals: Refusals, askedCount: number): void {
-  const [first] = refusals.values();
-  if (first !== undefined && refusals.size >= askedCount) throw first;
+export function throwIfAllRejected(rejections: Rejections, askedCount: number): void {
+  const [first] = rejections.values();
+  if (first !== undefined && rejections.size >= askedCount) throw first;
 }
 
 export function partitionRef({ topic, partition }: PartitionName) {

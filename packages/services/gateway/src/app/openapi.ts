@@ -32,12 +32,12 @@ export function jsonContent(schema: z.ZodType) {
 }
 
 function operationOf(definition: RouteDefinition): RouteConfig {
-  const { id, method, path, tag, summary, description, params, query, headers, body, bodies, answer, answers } =
+  const { id, method, path, tag, summary, description, params, query, headers, body, bodies, response, responses } =
     definition;
   const content = { ...(body && jsonContent(body)), ...bodies };
-  const success = answer
-    ? { [definition.status ?? 200]: { description: 'Done.', content: jsonContent(answer) } }
-    : answers === undefined && { 204: { description: 'Done.' } };
+  const success = response
+    ? { [definition.status ?? 200]: { description: 'Done.', content: jsonContent(response) } }
+    : responses === undefined && { 204: { description: 'Done.' } };
   return {
     operationId: id,
     method,
@@ -51,6 +51,6 @@ function operationOf(definition: RouteDefinition): RouteConfig {
       headers,
       ...((body ?? bodies) && { body: { content, required: body?.safeParse(undefined).success !== true } }),
     },
-    responses: { ...success, ...answers, default: { description: 'A refusal.', content: jsonContent(ErrorShape) } },
+    responses: { ...success, ...responses, default: { description: 'A rejection.', content: jsonContent(ErrorShape) } },
   };
 }

@@ -11,7 +11,7 @@ export interface RegistryAccess {
   readonly schemas: SchemaCache | undefined;
   /** False if the registry would take a caller with a login for the server. */
   readonly mayRegister: boolean;
-  /** Every record of every answer passes it, because it applies the masks. */
+  /** Every record of every response passes it, because it applies the masks. */
   readonly decoder: RecordDecoder;
 }
 

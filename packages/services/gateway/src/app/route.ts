@@ -33,24 +33,24 @@ export interface RouteDefinition<
   readonly tag: string;
   readonly summary: string;
   readonly description?: string;
-  /** Whether it can change anything in the cluster. A read-only console refuses it, and its audit log records it. */
+  /** Whether it can change anything in the cluster. A read-only console rejects it, and its audit log records it. */
   readonly changes: boolean;
   /** What a request of a route that `changes` is about, beyond its path. Default: nothing, and it is no preview. */
   readonly intent?: (input: Input) => Intent;
   /** The values are text: use `wholeNumber` and `flag` of `parameters.ts`. */
   readonly params?: Params;
-  /** A parameter that is a `z.array` may be repeated. Unknown parameters are refused. */
+  /** A parameter that is a `z.array` may be repeated. Unknown parameters are rejected. */
   readonly query?: Query;
   /** A body of JSON. If the schema is optional, the body may be empty. */
   readonly body?: Body;
-  /** The answer as JSON. Without it and without `answers` the status is 204. */
-  readonly answer?: Answer;
+  /** The response as JSON. Without it and without `answers` the status is 204. */
+  readonly response?: Answer;
   /** The status of a success. Default 200. */
   readonly status?: number;
   /** Only for OpenAPI: headers and bodies that the handler reads itself, and responses that it makes itself. */
   readonly headers?: z.ZodObject;
   readonly bodies?: Content;
-  readonly answers?: RouteConfig['responses'];
+  readonly responses?: RouteConfig['responses'];
 }
 
 interface Intent {
@@ -75,7 +75,7 @@ export interface Route {
 
 type Result<Answer> = Response | (Answer extends z.ZodType ? z.output<Answer> : undefined);
 
-/** The handler returns the answer, or a Response of its own. It may throw HttpError, MoldauError and RegistryError. */
+/** The handler returns the response, or a Response of its own. It may throw HttpError, MoldauError and RegistryError. */
 export function route<
   Params extends Part = undefined,
   Query extends Part = undefined,
@@ -97,16 +97,16 @@ export function route<
         body: parseRequestPart(definition.body, definition.body && (await readJson(c)), 'the body'),
       };
       const run = async (): Promise<Response> => {
-        const answer = await Promise.resolve(handle({ ...scope, ...input }));
-        if (answer instanceof Response) return answer;
-        return answer === undefined ? new Response(null, { status: 204 }) : jsonResponse(answer, definition.status);
+        const response = await Promise.resolve(handle({ ...scope, ...input }));
+        if (response instanceof Response) return response;
+        return response === undefined ? new Response(null, { status: 204 }) : jsonResponse(response, definition.status);
       };
       return { ...(input as Input), run };
     },
   };
 }
 
-/** Checks a part of a request. `what` names it in the refusal. @throws HttpError */
+/** Checks a part of a request. `what` names it in the rejection. @throws HttpError */
 export function parseRequestPart<Shape extends z.ZodType | undefined>(
   shape: Shape | undefined,
   given: unknown,

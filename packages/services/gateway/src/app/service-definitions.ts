@@ -9,7 +9,7 @@ export const OPENAPI: RouteDefinition = {
   id: 'openApi',
   path: '/openapi.json',
   summary: 'Returns this document, without a login',
-  answer: z.looseObject({ openapi: z.string() }),
+  response: z.looseObject({ openapi: z.string() }),
 };
 
 export const HEALTH: RouteDefinition = {
@@ -17,7 +17,7 @@ export const HEALTH: RouteDefinition = {
   id: 'health',
   path: '/health',
   summary: 'Answers while the server runs, without a login and also if the cluster is down',
-  answer: z.object({ status: z.literal('healthy') }),
+  response: z.object({ status: z.literal('healthy') }),
 };
 
 export const METRICS: RouteDefinition = {
@@ -25,5 +25,5 @@ export const METRICS: RouteDefinition = {
   id: 'metrics',
   path: '/metrics',
   summary: 'Returns the metrics of the server for Prometheus',
-  answers: { 200: { description: 'The metrics.', content: { 'text/plain': { schema: { type: 'string' } } } } },
+  responses: { 200: { description: 'The metrics.', content: { 'text/plain': { schema: { type: 'string' } } } } },
 };

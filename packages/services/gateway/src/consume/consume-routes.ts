@@ -41,15 +41,15 @@ export function consumeRoutes(readers: Slots): Route[] {
         path: '/topics/{topic}/partitions/{partition}/records',
         tag: 'Records',
         summary: 'Reads a partition from an offset',
-        description: 'With `Accept: text/event-stream` the answer is an event for each record, without end.',
+        description: 'With `Accept: text/event-stream` the response is an event for each record, without end.',
         changes: false,
         params: z.object({ topic: z.string(), partition: partitionParameter }),
         query: ReadQuery,
         headers: z.object({
           'Last-Event-ID': z.string().optional().openapi({ description: 'A stream continues after this offset.' }),
         }),
-        answer: RecordPage,
-        answers: {
+        response: RecordPage,
+        responses: {
           200: {
             description: 'The records. The data of an event is a Record, and its id is the offset.',
             content: { ...jsonContent(RecordPage), 'text/event-stream': { schema: { type: 'string' } } },

@@ -6,7 +6,7 @@ const PAGE_RECORDS_MAX = 10_000;
 const PAGE_BYTES_MAX = 8 * 1024 * 1024;
 const WAIT_MS_MAX = 60_000;
 
-/** The parameters that bound one answer with records. */
+/** The parameters that bound one response with records. */
 export function pageParameters(waitMs: number) {
   return {
     max_records: wholeNumber(1, PAGE_RECORDS_MAX).default(500),
@@ -25,7 +25,7 @@ export function isolationOf(given: z.infer<typeof Isolation>): 'read-committed' 
   return given === 'read_committed' ? 'read-committed' : 'read-uncommitted';
 }
 
-/** The records of one answer. */
+/** The records of one response. */
 export class Page {
   readonly messages: Message[] = [];
   isFull = false;

@@ -62,7 +62,7 @@ export function groupRoutes(members: Members): Route[] {
           'The first request joins the group. Each poll returns the same records until they are acknowledged.',
         query: FormatQuery.extend(pageParameters(5_000)),
         body: Subscribe,
-        answer: Polled,
+        response: Polled,
       },
       async (request) => {
         const { c, params, query, body, decoder } = request;

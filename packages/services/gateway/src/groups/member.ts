@@ -1,6 +1,6 @@
 /**
  * The member of a group that stands for one HTTP consumer. The committed offsets are its only position: a poll returns
- * the records after them, also if an earlier poll did. So a lost answer loses nothing.
+ * the records after them, also if an earlier poll did. So a lost response loses nothing.
  *
  * It is a static member (KIP-345) under the consumer's name. A gateway that gets a request for a consumer which it does
  * not have joins under that name, and takes the partitions over from the other gateway without a rebalance.

@@ -99,7 +99,7 @@ export class Idempotency {
           'this Idempotency-Key belongs to another body or query: use a new key',
         );
       if (state?.receiptOffset !== undefined)
-        return JSON.parse((await promisify(gunzip)(await log.answerAt(state.receiptOffset))).toString());
+        return JSON.parse((await promisify(gunzip)(await log.responseAt(state.receiptOffset))).toString());
       if (state !== undefined && Date.now() - state.timeMs > CLAIM_MS_MAX) {
         const message =
           'the first request with this Idempotency-Key did not end, and may have written records: check the topic, then use a new key';
@@ -107,7 +107,7 @@ export class Idempotency {
       }
       const leftMs = deadlineMs - performance.now();
       if (leftMs <= 0 || !(await log.until(() => state === undefined || stateOf() !== state, leftMs))) {
-        const message = 'the first request with this Idempotency-Key has no answer yet: send this one again later';
+        const message = 'the first request with this Idempotency-Key has no response yet: send this one again later';
         throw new HttpError(409, 'IDEMPOTENCY_KEY_IN_USE', message, { headers: { 'retry-after': '1' } });
       }
     }
@@ -138,8 +138,8 @@ export class Idempotency {
 }
 
 /** Records the result of a key. If that fails, the caller still gets its response, and the key stays claimed. */
-async function settle(log: KeyLog, event: KeyEvent, answer: Uint8Array | null, logger: Logger): Promise<void> {
-  await log.append(event, answer).catch((err: unknown) => logger.warn('gateway.idempotency_key_unsettled', { err }));
+async function settle(log: KeyLog, event: KeyEvent, response: Uint8Array | null, logger: Logger): Promise<void> {
+  await log.append(event, response).catch((err: unknown) => logger.warn('gateway.idempotency_key_unsettled', { err }));
 }
 
 /** Whether the record is certainly not in the log. After a bug that is unknown. */

@@ -1,6 +1,6 @@
 /**
  * The log of the idempotency keys: partition 0 of one topic. The key of a record is its event as four words, and the
- * value of a receipt is the answer.
+ * value of a receipt is the response.
  */
 import type { Logger } from '@moldau/base';
 import { type Client, type Message, MoldauError } from '@moldau/client';
@@ -50,8 +50,8 @@ export class KeyLog {
   }
 
   /** Resolves when the event is in the log. @throws MoldauError */
-  async append(event: KeyEvent, answer: Uint8Array | null): Promise<void> {
-    await this.#store.write({ key: recordKey(event), value: answer });
+  async append(event: KeyEvent, response: Uint8Array | null): Promise<void> {
+    await this.#store.write({ key: recordKey(event), value: response });
   }
 
   /** Resolves when the event is in the log and in the table. @throws MoldauError */
@@ -64,8 +64,8 @@ export class KeyLog {
     return this.#store.until(isReached, waitMs);
   }
 
-  /** Returns the answer in a receipt. Answers may be large, so the table has only their places. @throws MoldauError */
-  async answerAt(offset: number): Promise<Uint8Array> {
+  /** Returns the response in a receipt. Answers may be large, so the table has only their places. @throws MoldauError */
+  async responseAt(offset: number): Promise<Uint8Array> {
     const assignments = [{ topic: KEY_TOPIC, partition: 0, from: BigInt(offset) }];
     const consumer = this.#client.consumer({ assignments, prefetchBytes: 65_536 });
     const timer = setTimeout(() => void consumer.close(), CALL_MS_MAX);

@@ -4,7 +4,7 @@
  *
  *   free -> claimed    a claim; claims of a key that is not free change nothing
  *   claimed -> free    a release by the owner: no record was written
- *   claimed -> done    the receipt of the owner, with the answer
+ *   claimed -> done    the receipt of the owner, with the response
  *   any -> free        the key is too old, or too many came after it
  */
 

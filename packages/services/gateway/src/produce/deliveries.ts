@@ -1,6 +1,6 @@
 /**
  * Sends the records of one request in their order, and yields what became of each. It reads on while earlier records
- * are in flight, and while the client does not take the answers yet: most clients read only after they have sent all.
+ * are in flight, and while the client does not take the responses yet: most clients read only after they have sent all.
  */
 import { deferred } from '@moldau/base';
 import type { Client, Producer, ProducerRecord, RecordMetadata } from '@moldau/client';
@@ -17,7 +17,7 @@ interface Draft<Report> {
 /** Makes a record. If it throws, only this record fails. */
 export type DraftFactory<Report> = () => Promise<Draft<Report>>;
 
-/** Less than proxies and clients wait for an answer. */
+/** Less than proxies and clients wait for a response. */
 const DELIVERY_MS_MAX = 25_000;
 /** What a record in flight costs besides its bytes. */
 const RECORD_BYTES_MIN = 512;
@@ -69,7 +69,7 @@ export async function* untilInterrupted<T>(chunks: AsyncIterable<T>, interrupted
   for (;;) {
     const next = deferred<IteratorResult<T>>();
     const stop = (): void =>
-      next.reject(new HttpError(503, 'SERVER_STOPPING', 'the server stops: send the records without an answer again'));
+      next.reject(new HttpError(503, 'SERVER_STOPPING', 'the server stops: send the records without a response again'));
     if (interrupted.aborted) stop();
     else iterator.next().then(next.resolve, next.reject);
     interrupted.addEventListener('abort', stop);

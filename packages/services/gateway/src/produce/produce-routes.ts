@@ -14,7 +14,7 @@ import { SchemaEncoder } from './schema-encoder.ts';
 import { DeliveryReport, NewRecord, Outcomes, ProduceQuery, TypedRecord } from './shapes.ts';
 import { typedRecord } from './typed-records.ts';
 
-/** Records of a request whose answer is made whole. */
+/** Records of a request whose response is made whole. */
 const RECORDS_MAX = 10_000;
 const STREAM_BYTES_MAX = 2 ** 40;
 const LINES = 'application/x-ndjson';
@@ -32,7 +32,7 @@ interface Parts {
 }
 
 export function produceRoutes(parts: Parts): Route[] {
-  const answers = { ...jsonContent(z.union([Written, Outcomes])), [LINES]: { schema: Outcome } };
+  const responses = { ...jsonContent(z.union([Written, Outcomes])), [LINES]: { schema: Outcome } };
   return [
     route(
       {
@@ -43,13 +43,13 @@ export function produceRoutes(parts: Parts): Route[] {
         summary: 'Writes records',
         description:
           'The body is one record, a list, one record on each line, or the bytes of one value. ' +
-          'The answer has the same form, with the offset or the error of each record.',
+          'The response has the same form, with the offset or the error of each record.',
         changes: true,
         params: z.object({ topic: z.string() }),
         query: ProduceQuery,
         headers: z.object({
           'Idempotency-Key': z.string().optional().openapi({
-            description: 'A repetition with the same key writes nothing, and gets the first answer.',
+            description: 'A repetition with the same key writes nothing, and gets the first response.',
           }),
         }),
         bodies: {
@@ -58,8 +58,8 @@ export function produceRoutes(parts: Parts): Route[] {
           'application/octet-stream': {},
           'text/plain': {},
         },
-        answers: {
-          200: { description: 'All records are written. With JSON lines, check each line.', content: answers },
+        responses: {
+          200: { description: 'All records are written. With JSON lines, check each line.', content: responses },
           207: { description: 'Some records of a list are written.', content: jsonContent(Outcomes) },
         },
       },
@@ -76,7 +76,7 @@ export function produceRoutes(parts: Parts): Route[] {
         changes: true,
         params: z.object({ cluster_id: z.string(), topic_name: z.string() }),
         bodies: jsonContent(TypedRecord),
-        answers: {
+        responses: {
           200: {
             description: 'One line for each record. Its error_code is 200 if the record is written.',
             content: jsonContent(z.union([DeliveryReport, ErrorShape])),
@@ -103,7 +103,7 @@ async function produce(scope: Scope, topic: string, query: ProduceQuery, parts: 
     parts.uploads.take(signal);
     await records.prepare();
     const drafts = mapAsync(lines(streamedText(scope)), (text) => plainDraft(() => records.ofJson(text)));
-    return await streamedAnswer(deliveries(scope, topic, drafts));
+    return await streamedResponse(deliveries(scope, topic, drafts));
   }
   const body = await readBytes(c);
   const { texts, isList } = kind === 'bytes' ? { texts: undefined, isList: false } : await recordTexts(body, kind);
@@ -121,7 +121,7 @@ async function produce(scope: Scope, topic: string, query: ProduceQuery, parts: 
       ? { outcomes: await write(), isReplayed: false }
       : await parts.idempotency.once(scope, { key, topic, request: [JSON.stringify([kind, query]), body] }, write);
   const response =
-    kind === 'lines' ? await streamedAnswer(mapAsync([outcomes], (all) => all)) : wholeAnswer(outcomes, isList);
+    kind === 'lines' ? await streamedResponse(mapAsync([outcomes], (all) => all)) : wholeResponse(outcomes, isList);
   if (isReplayed) response.headers.set('idempotent-replayed', 'true');
   return response;
 }
@@ -188,7 +188,7 @@ async function recordTexts(body: Uint8Array, kind: 'json' | 'lines'): Promise<{ 
 }
 
 /** Returns the response in one piece. If no record is written, it is the error of the first. */
-function wholeAnswer(records: readonly Outcome[], isList: boolean): Response {
+function wholeResponse(records: readonly Outcome[], isList: boolean): Response {
   const failures = records.filter((outcome) => 'code' in outcome);
   const [first] = failures;
   if (first !== undefined && failures.length === records.length)
@@ -197,7 +197,7 @@ function wholeAnswer(records: readonly Outcome[], isList: boolean): Response {
 }
 
 /** Streams the response. Its status waits for the first record, so that a missing topic or right fails the request. */
-async function streamedAnswer(lists: AsyncGenerator<readonly Outcome[]>): Promise<Response> {
+async function streamedResponse(lists: AsyncGenerator<readonly Outcome[]>): Promise<Response> {
   const first = await lists.next();
   const [outcome] = first.done ? [] : first.value;
   if (outcome !== undefined && 'code' in outcome && [401, 403, 404].includes(outcome.error_code)) {

@@ -23,7 +23,7 @@ export function sampleRoute(): Route {
       changes: false,
       params: z.object({ subject: z.string() }),
       query: z.object({ message: z.string().optional().openapi({ description: 'Default: the first.' }) }),
-      answer: SchemaSample,
+      response: SchemaSample,
     },
     async (request) => {
       const choice = { part: 'value', subject: request.params.subject, message: request.query.message } as const;

@@ -1,7 +1,7 @@
 import { HttpError } from '@moldau/http';
 import { frame, type RegistryClient } from '@moldau/registry-client';
 import { MisfitError, parseSchema, type Schema, type SchemaCache, SchemaError, type SchemaType } from '@moldau/schemas';
-import { refusalOf } from '../app/refusal.ts';
+import { rejectionOf } from '../app/rejection.ts';
 import type { Scope } from '../app/route.ts';
 import { badRecord } from './part-bytes.ts';
 
@@ -50,7 +50,7 @@ export class SchemaEncoder {
     this.#untilMs = Infinity;
     const chosen = this.#find(choice)
       .catch((error: unknown) => {
-        if (!(error instanceof SchemaError)) throw refusalOf(error);
+        if (!(error instanceof SchemaError)) throw rejectionOf(error);
         throw new HttpError(422, 'SCHEMA_REFUSED', `the schema of the ${choice.part}: ${error.message}`, {
           cause: error,
         });

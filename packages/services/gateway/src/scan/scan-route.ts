@@ -19,7 +19,7 @@ export function scanRoute(scans: Scans): Route {
       params: z.object({ topic: z.string() }),
       query: ScanQuery,
       headers: z.object({ 'last-event-id': z.string().optional() }),
-      answers: {
+      responses: {
         200: {
           description: 'Server-sent events.',
           content: { 'text/event-stream': { schema: z.union([ScanStart, ScanRecords, ScanProgress, ScanEnd]) } },

@@ -9,11 +9,11 @@ export const PATIENT = { timeout: 40_000 };
 
 export interface Reply {
   readonly status: number;
-  // biome-ignore lint/suspicious/noExplicitAny: each answer is checked against the schema of its route
+  // biome-ignore lint/suspicious/noExplicitAny: each response is checked against the schema of its route
   readonly json: any;
 }
 
-/** Starts a gateway. Paths are below the cluster. Each answer of success must have the shape that its route declares. */
+/** Starts a gateway. Paths are below the cluster. Each response of success must have the shape that its route declares. */
 export async function startAdminApi(bootstrap: NodeClientOptions['bootstrap']) {
   const logger = pinoLogger({ level: 'error' });
   const gateway = await startGateway({ client: { bootstrap, logger }, listen: '127.0.0.1:0', logger });
@@ -35,7 +35,7 @@ export async function startAdminApi(bootstrap: NodeClientOptions['bootstrap']) {
     );
     if (response.ok) {
       served.add(route?.id ?? '');
-      expect(json).toEqual(route?.answer?.parse(json));
+      expect(json).toEqual(route?.response?.parse(json));
     }
     return { status: response.status, json };
   };

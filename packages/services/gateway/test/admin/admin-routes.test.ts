@@ -46,7 +46,7 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
   });
   afterAll(() => api.close());
 
-  test('the links of the cluster lead to its resources, and another id is refused', async () => {
+  test('the links of the cluster lead to its resources, and another id is rejected', async () => {
     const [found] = (await api.get(`${api.url}/v3/clusters`)).data;
     expect(found).toMatchObject({
       kind: 'KafkaCluster',

@@ -164,7 +164,7 @@ describe('masking', () => {
     [{ topic: 'a', part: 'key', path: 'card' }, /write its path as/],
     [{ topic: 'a', part: 'key', path: '$.a[' }, /write its path as/],
     [{ topic: 'a', part: 'key', header: 'h' }, /only the part headers/],
-  ])('the rule %j is refused', (rule, message) => {
+  ])('the rule %j is rejected', (rule, message) => {
     expect(() => new Masking([rule])).toThrow(message);
   });
 });

@@ -165,7 +165,7 @@ describe('scan: offsets without records', () => {
     });
   });
 
-  test('a cursor says that its records were deleted, and is refused by another topic', async () => {
+  test('a cursor says that its records were deleted, and is rejected by another topic', async () => {
     await fill(
       'trimmed',
       numbers(10).map(() => ({ value: 'v' })),
@@ -368,7 +368,7 @@ test.each<[Query, RegExp]>([
   [{ cel: 'offset + 1' }, /gives int, not true or false/],
   [{ cel: 'key.matches("(")' }, /not valid in RE2/],
   [{ text: 'a'.repeat(2_001) }, /at most 2000 characters/],
-])('scan: refusal %#', async (query, message) => {
+])('scan: rejection %#', async (query, message) => {
   const response = await fetch(scanUrl(gateway, 'orders', query));
   expect([response.status, await response.text()]).toEqual([400, expect.stringMatching(message)]);
 });

@@ -17,7 +17,7 @@ export interface Caller {
   readonly closed: AbortSignal;
   /** Keeps the client open, while the login is valid, until the signal aborts. Each request does so for its own time. */
   hold(until: AbortSignal): void;
-  /** Says that the brokers have refused the client. The next request checks its login again. */
+  /** Says that the brokers have rejected the client. The next request checks its login again. */
   doubt(): void;
 }
 

@@ -47,7 +47,7 @@ const IDLE_MS_MAX = 300_000;
 /** Logins whose last verdict is remembered, as keyed hashes. */
 const VERDICTS_MAX = 10_000;
 /** A script that repeats one wrong password costs the brokers one check in this time. */
-const REFUSAL_KEPT_MS = 5_000;
+const REJECTION_KEPT_MS = 5_000;
 /** Unknown logins that are checked at the same time, and that wait for it. */
 const CHECKS_MAX = 4;
 const WAITING_LIMITS = { connectionsMax: 1_024, connectionsPerAddressMax: 256 };
@@ -61,7 +61,7 @@ export class Callers {
   readonly #checks = new Map<string, Promise<CachedCaller | undefined>>();
   readonly #firsts = new Map<string, Promise<CachedCaller | undefined>>();
   readonly #accepted = new RecentlyUsed<string, true>({ entriesMax: VERDICTS_MAX });
-  readonly #refusedAtMs = new RecentlyUsed<string, number>({ entriesMax: VERDICTS_MAX });
+  readonly #rejectedAtMs = new RecentlyUsed<string, number>({ entriesMax: VERDICTS_MAX });
   /** The login of the last request of each connection, if it was accepted. */
   readonly #proven = new WeakMap<object, string>();
   readonly #guesses = new GuessLimit();
@@ -83,7 +83,7 @@ export class Callers {
     setMaxListeners(0, this.#closing.signal);
   }
 
-  /** Whether the cluster refuses a client without a login. @throws MoldauError if it does not answer */
+  /** Whether the cluster rejects a client without a login. @throws MoldauError if it does not answer */
   async needsLogin(): Promise<boolean> {
     try {
       return (await this.#anonymous()) === undefined;
@@ -129,7 +129,7 @@ export class Callers {
 
   async #serve(c: HttpContext, find: () => Promise<CachedCaller | undefined>): Promise<Caller> {
     const caller = (await this.#anonymous()) ?? (await find());
-    if (caller === undefined) throw unauthorized('the cluster has refused the login: check the password or the token');
+    if (caller === undefined) throw unauthorized('the cluster has rejected the login: check the password or the token');
     caller.hold(c.req.raw.signal);
     return caller;
   }
@@ -148,7 +148,7 @@ export class Callers {
     const guesser = { address: env.peer, name: 'user' in login ? login.user : undefined };
     const isProven = this.#proven.get(env.connection) === key;
     this.#proven.delete(env.connection);
-    if (this.#isRefused(key)) return undefined;
+    if (this.#isRejected(key)) return undefined;
     // A known login must wait too. Otherwise its quick answer would tell the guesser which password is right.
     if (!isProven) this.#postponeFor(this.#guesses.waitMs(accountsOf(guesser).ofPair, performance.now()));
     const caller = await (this.#accepted.get(key) ? this.#current(key, login) : this.#first(key, login, guesser));
@@ -191,7 +191,7 @@ export class Callers {
   async #current(key: string, login: Login | undefined): Promise<CachedCaller | undefined> {
     const caller = this.#callers.get(key);
     if (caller?.isDoubted === false && performance.now() - caller.checkedAtMs < this.#loginMsMax / 2) return caller;
-    return this.#isRefused(key) ? undefined : await this.#check(key, login);
+    return this.#isRejected(key) ? undefined : await this.#check(key, login);
   }
 
   /** Requests with the same login share one check. */
@@ -209,7 +209,7 @@ export class Callers {
     if (client === undefined) {
       this.#isLocked = true;
       this.#accepted.delete(key);
-      this.#refusedAtMs.set(key, performance.now());
+      this.#rejectedAtMs.set(key, performance.now());
       this.#drop(key);
       return undefined;
     }
@@ -258,8 +258,8 @@ export class Callers {
     caller?.close().catch((err: unknown) => this.#options.logger.error('http.close_failed', { err }));
   }
 
-  #isRefused(key: string): boolean {
-    return performance.now() - (this.#refusedAtMs.get(key) ?? -Infinity) < REFUSAL_KEPT_MS;
+  #isRejected(key: string): boolean {
+    return performance.now() - (this.#rejectedAtMs.get(key) ?? -Infinity) < REJECTION_KEPT_MS;
   }
 
   /** @throws HttpError 429, unless there is no time to wait */

@@ -9,7 +9,7 @@ const CHECK_MS_MAX = 10_000;
 /**
  * Returns the options of a caller's client. They have nothing with which the brokers could take the caller for the
  * server: a listener without SASL ignores a login over gRPC, and goes by the certificate. Over the Kafka protocol such a
- * listener refuses a login, so there the certificate stays for listeners that need both.
+ * listener rejects a login, so there the certificate stays for listeners that need both.
  */
 export function optionsFor(
   { sasl: own, tls, ...options }: NodeClientOptions,
@@ -24,7 +24,7 @@ export function optionsFor(
   return { ...anonymous, sasl: { mechanism: mechanism ?? usual, username: login.user, password: login.password } };
 }
 
-/** Returns a client that the brokers have accepted; undefined if they refuse it. @throws MoldauError without a verdict */
+/** Returns a client that the brokers have accepted; undefined if they reject it. @throws MoldauError without a verdict */
 export async function acceptedClient(options: NodeClientOptions, signal: AbortSignal): Promise<Client | undefined> {
   const client = createClient(options);
   try {

@@ -12,19 +12,19 @@ export interface AppOptions<E extends HttpEnv> extends ListenOptions {
   readonly app: Hono<E>;
   /** Names the server in the challenge of a 401, such as `moldau gateway`. Without it a browser asks for no login. */
   readonly realm?: string | undefined;
-  /** Makes the response for a refusal. Default: JSON with `errorBody`. The server adds the error's headers. */
-  readonly refusal?: (error: HttpError) => Response;
+  /** Makes the response for a rejection. Default: JSON with `errorBody`. The server adds the error's headers. */
+  readonly rejection?: (error: HttpError) => Response;
 }
 
 const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
 
-/** Returns the app behind the guards, with one form for all refusals. */
+/** Returns the app behind the guards, with one form for all rejections. */
 export function guardedApp<E extends HttpEnv>(options: AppOptions<E>): Hono<HttpEnv> {
-  const { realm, refusal = (error) => jsonResponse(errorBody(error), error.status) } = options;
+  const { realm, rejection = (error) => jsonResponse(errorBody(error), error.status) } = options;
   // The URL of a Request has lost its segments `.` and `..`, which are valid names of groups and subjects.
   const app = new Hono<HttpEnv>({ getPath: (_request, given) => pathOf(given?.env?.target ?? '/') });
-  const refuse = (error: HttpError): Response => {
-    const response = refusal(error);
+  const reject = (error: HttpError): Response => {
+    const response = rejection(error);
     for (const [name, value] of Object.entries(error.headers)) response.headers.set(name, value);
     if (error.status === 401 && realm !== undefined)
       response.headers.set('www-authenticate', `Basic realm="${realm}", charset="UTF-8"`);
@@ -35,7 +35,7 @@ export function guardedApp<E extends HttpEnv>(options: AppOptions<E>): Hono<Http
     await next();
   });
   app.route('/', options.app);
-  app.onError((error, c) => refuse(reportFailure(error, c.env.logger)));
+  app.onError((error, c) => reject(reportFailure(error, c.env.logger)));
   app.notFound((c) => {
     const has = (method: string): boolean =>
       app.router
@@ -43,8 +43,8 @@ export function guardedApp<E extends HttpEnv>(options: AppOptions<E>): Hono<Http
         .some(([[, route]]) => route.method === method && !route.path.endsWith('*'));
     const allow = METHODS.filter(has).join(', ');
     if (allow === '' || has(c.req.method))
-      return refuse(new HttpError(404, 'NOT_FOUND', 'there is no such path: check the URL'));
-    return refuse(new HttpError(405, 'METHOD_NOT_ALLOWED', `this path takes only ${allow}`, { headers: { allow } }));
+      return reject(new HttpError(404, 'NOT_FOUND', 'there is no such path: check the URL'));
+    return reject(new HttpError(405, 'METHOD_NOT_ALLOWED', `this path takes only ${allow}`, { headers: { allow } }));
   });
   return app;
 }

@@ -12,7 +12,7 @@ export interface ListenOptions {
   readonly insecure?: boolean | undefined;
   /** Origins whose pages may call the server, such as `https://shop.example`, or `*` for all. Default: none. */
   readonly corsOrigins?: readonly string[] | undefined;
-  /** Names for the header Host besides those of loopback. With any, or on loopback, the server refuses all others. */
+  /** Names for the header Host besides those of loopback. With any, or on loopback, the server rejects all others. */
   readonly allowedHosts?: readonly string[] | undefined;
 }
 
@@ -23,23 +23,23 @@ export interface ListenOptions {
 export function checkListen(options: ListenOptions & { readonly listen: string; readonly hasLogins: boolean }): void {
   const { listen, tls, insecure, hasLogins, corsOrigins = [], allowedHosts = [] } = options;
   const address = parseListenAddress(listen);
-  if (address === undefined) refuse(`the address to listen on must be HOST:PORT, not ${JSON.stringify(listen)}`);
+  if (address === undefined) reject(`the address to listen on must be HOST:PORT, not ${JSON.stringify(listen)}`);
   for (const origin of corsOrigins) {
     if (origin !== '*' && !(URL.canParse(origin) && origin === `${new URL(origin).protocol}//${new URL(origin).host}`))
-      refuse(`${JSON.stringify(origin)} is not an origin: write it as https://shop.example, without a path`);
+      reject(`${JSON.stringify(origin)} is not an origin: write it as https://shop.example, without a path`);
   }
   for (const host of allowedHosts) {
     if (!/^[^\s/*,@]+$/.test(host))
-      refuse(`${JSON.stringify(host)} is not the name of one host: write it as shop.example`);
+      reject(`${JSON.stringify(host)} is not the name of one host: write it as shop.example`);
   }
   if (isLoopback(address.host) || insecure === true || (tls !== undefined && hasLogins)) return;
   const missing = [...(tls ? [] : ['a certificate (--cert)']), ...(hasLogins ? [] : ['a cluster with logins'])];
-  refuse(
+  reject(
     `other machines can reach ${listen}, so the server needs ${missing.join(' and ')}. ` +
       'Listen on 127.0.0.1, or add --insecure on a network that you trust',
   );
 }
 
-function refuse(message: string): never {
+function reject(message: string): never {
   throw new MoldauError('INVALID_ARGUMENT', message);
 }

@@ -11,7 +11,7 @@ export interface BodyLimits {
   readonly isWaitForAll: boolean;
 }
 
-/** Yields the body of a request, decompressed. The connection stays usable for a refusal. @throws HttpError */
+/** Yields the body of a request, decompressed. The connection stays usable for a rejection. @throws HttpError */
 export async function* bodyChunks(incoming: IncomingMessage, limits: BodyLimits): AsyncGenerator<Uint8Array> {
   const { bytesMax, waitMsMax, isWaitForAll } = limits;
   if (Number(incoming.headers['content-length']) > bytesMax) throw tooLarge(bytesMax);

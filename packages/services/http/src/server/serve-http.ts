@@ -49,7 +49,7 @@ const BODY_BYTES_MAX = 8 * 1024 * 1024;
 /** Size of all bodies that are read whole at one time. */
 const BODIES_BYTES_MAX = 256 * 1024 * 1024;
 const STALL_MS_MAX = 60_000;
-/** Time for a TLS handshake, for the headers of a request, and for the rest of a body that was refused. */
+/** Time for a TLS handshake, for the headers of a request, and for the rest of a body that was rejected. */
 const HEADERS_MS_MAX = 10_000;
 /** Longer than load balancers keep an idle connection, so that it is not closed while they use it again. */
 const KEEP_ALIVE_MS = 65_000;

@@ -34,7 +34,7 @@ export interface CopyContext extends Clusters {
 /** The source has something that the copy must not follow. */
 class Divergence extends Error {}
 
-/** The offsets of the copy, as of the last answer of its leader. */
+/** The offsets of the copy, as of the last response of its leader. */
 interface Position {
   readonly logStartOffset: Offset;
   readonly endOffset: Offset;

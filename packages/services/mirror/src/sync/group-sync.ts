@@ -9,7 +9,7 @@ import { type ConfiguredTopic, configOf, inSource, sourceTopics } from '../clust
 
 /**
  * Commits the offsets that the groups have in the source. A group with members in the target is left alone: its
- * coordinator refuses the commit.
+ * coordinator rejects the commit.
  *
  * @param mayChange is asked before each commit
  * @returns the groups that failed

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { changeLink, deleteLink } from '../../src/index.ts';
 import { CALL, LINK, MirrorWorld, values } from './mirror-world.ts';
 
-test('mirror: copies batches, transactions, configs, new partitions and new topics, and refuses producers', () =>
+test('mirror: copies batches, transactions, configs, new partitions and new topics, and rejects producers', () =>
   MirrorWorld.run({}, async (world) => {
     const { east, west } = world;
     await east.admin.createTopics([

@@ -3,7 +3,7 @@ import { Worker } from 'node:worker_threads';
 import { boundedDelayMs, counter, JobQueue, type MetricSample, present } from '@moldau/base';
 import type { SchemaSource } from '@moldau/schemas';
 import { CHECKER_ENTRY_FILE } from '../checker-entry-file.ts';
-import { Refusal } from '../core/refusal.ts';
+import { Rejection } from '../core/rejection.ts';
 import type { Job, Outcome } from './messages.ts';
 
 /** For parsing one schema, or comparing two. Usual ones take a few ms. */
@@ -31,18 +31,18 @@ export class Checker {
     this.#checkMsMax = checkMsMax;
   }
 
-  /** @throws Refusal */
+  /** @throws Rejection */
   async forms(source: SchemaSource, signal: AbortSignal): Promise<Forms> {
     const [text, normalized] = await this.#run({ kind: 'forms', source }, signal);
     return { text: present(text, 'the text'), normalized: present(normalized, 'the normalized text') };
   }
 
-  /** @throws Refusal */
+  /** @throws Rejection */
   async serialized(source: SchemaSource, signal: AbortSignal): Promise<string> {
     return present((await this.#run({ kind: 'serialized', source }, signal))[0], 'the text');
   }
 
-  /** @throws Refusal */
+  /** @throws Rejection */
   incompatibilities(
     pair: { readonly reader: SchemaSource; readonly writer: SchemaSource },
     signal: AbortSignal,
@@ -63,12 +63,12 @@ export class Checker {
   #run(job: Job, signal: AbortSignal): Promise<readonly string[]> {
     return this.#queue.run(async () => {
       signal.throwIfAborted();
-      if (this.#isClosed) throw new Refusal('busy', 'The registry is stopping. Use another instance.');
+      if (this.#isClosed) throw new Rejection('busy', 'The registry is stopping. Use another instance.');
       const outcome = await this.#ask(job, signal).catch(async (error: unknown) => {
         await this.#stop();
         throw error;
       });
-      if ('invalid' in outcome) throw new Refusal('invalidSchema', `The schema is not valid. ${outcome.invalid}`);
+      if ('invalid' in outcome) throw new Rejection('invalidSchema', `The schema is not valid. ${outcome.invalid}`);
       return outcome.texts;
     });
   }
@@ -90,7 +90,10 @@ export class Checker {
       if (!late.aborted && !isFull) throw error;
       this.#stoppedCount++;
       const limit = isFull ? `${CHECK_MEMORY_MIB_MAX} MiB` : `${this.#checkMsMax} ms`;
-      throw new Refusal('schemaTooLarge', `The check of the schema needs more than ${limit}. Make the schema simpler.`);
+      throw new Rejection(
+        'schemaTooLarge',
+        `The check of the schema needs more than ${limit}. Make the schema simpler.`,
+      );
     }
   }
 

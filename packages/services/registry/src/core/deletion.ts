@@ -2,18 +2,18 @@
 import { present } from '@moldau/base';
 import { contextOf, DEFAULT_CONTEXT } from '@moldau/registry-client';
 import { type VersionName, versionOf, versionsOf } from './queries.ts';
-import { quoted, Refusal } from './refusal.ts';
 import type { Change, Plan, RegistryState, Version } from './registry-state.ts';
+import { quoted, Rejection } from './rejection.ts';
 import { checkWritable } from './settings.ts';
 
-/** Plans to delete a subject with its config and mode. The result is the deleted versions. @throws Refusal */
+/** Plans to delete a subject with its config and mode. The result is the deleted versions. @throws Rejection */
 export function planSubjectDeletion(state: RegistryState, subject: string, permanent: boolean): Plan<number[]> {
   const all = versionsOf(state, subject, 'all');
   const live = all.filter(({ deleted }) => !deleted);
   if (permanent && live.length > 0)
-    throw new Refusal('subjectNotSoftDeleted', `Subject ${quoted(subject)} is not soft-deleted. ${SOFT_FIRST}`);
+    throw new Rejection('subjectNotSoftDeleted', `Subject ${quoted(subject)} is not soft-deleted. ${SOFT_FIRST}`);
   if (!permanent && live.length === 0)
-    throw new Refusal('subjectSoftDeleted', `Subject ${quoted(subject)} is soft-deleted already. ${PERMANENT_NEXT}`);
+    throw new Rejection('subjectSoftDeleted', `Subject ${quoted(subject)} is soft-deleted already. ${PERMANENT_NEXT}`);
   checkWritable(state, subject);
   const versions = permanent ? all : live;
   checkUnreferenced(state, versions, permanent);
@@ -29,7 +29,7 @@ export function planSubjectDeletion(state: RegistryState, subject: string, perma
   return { changes, result: versions.map(({ version }) => version) };
 }
 
-/** Plans to delete a version. The result is the deleted version. @throws Refusal */
+/** Plans to delete a version. The result is the deleted version. @throws Rejection */
 export function planVersionDeletion(
   state: RegistryState,
   subject: string,
@@ -38,22 +38,25 @@ export function planVersionDeletion(
   const found = versionOf(state, subject, name, name === 'latest' && !permanent ? 'live' : 'all');
   const { version } = found;
   if (permanent && !found.deleted)
-    throw new Refusal('versionNotSoftDeleted', `${nameOf(found)} is not soft-deleted. ${SOFT_FIRST}`);
+    throw new Rejection('versionNotSoftDeleted', `${nameOf(found)} is not soft-deleted. ${SOFT_FIRST}`);
   if (!permanent && found.deleted)
-    throw new Refusal('versionSoftDeleted', `${nameOf(found)} is soft-deleted already. ${PERMANENT_NEXT}`);
+    throw new Rejection('versionSoftDeleted', `${nameOf(found)} is soft-deleted already. ${PERMANENT_NEXT}`);
   checkWritable(state, subject);
   checkUnreferenced(state, [found], permanent);
   const hidden: Change = { kind: 'version', subject, version, value: { ...found, deleted: true, ts: nowMs } };
   return { changes: permanent ? removals(state, subject, [found]) : [hidden], result: version };
 }
 
-/** @throws Refusal */
+/** @throws Rejection */
 export function planContextDeletion(state: RegistryState, context: string): Plan<undefined> {
-  if (context === DEFAULT_CONTEXT) throw new Refusal('operationNotPermitted', 'The default context always exists.');
+  if (context === DEFAULT_CONTEXT) throw new Rejection('operationNotPermitted', 'The default context always exists.');
   if (state.subjects().some((subject) => contextOf(subject) === context))
-    throw new Refusal('contextNotEmpty', `The context ${quoted(context)} has subjects. Delete them permanently first.`);
+    throw new Rejection(
+      'contextNotEmpty',
+      `The context ${quoted(context)} has subjects. Delete them permanently first.`,
+    );
   if (!state.hasContextRecord(context))
-    throw new Refusal('subjectNotFound', `Context ${quoted(context)} not found. Check its name.`);
+    throw new Rejection('subjectNotFound', `Context ${quoted(context)} not found. Check its name.`);
   return { changes: [{ kind: 'context', context, value: undefined }], result: undefined };
 }
 
@@ -79,7 +82,7 @@ function checkUnreferenced(state: RegistryState, versions: readonly Version[], p
     if (referrer === undefined) continue;
     const advice = referrer.deleted ? 'Delete that one permanently first.' : 'Delete that one first.';
     const message = `${nameOf(version)} is referenced by version ${referrer.version} of ${quoted(referrer.subject)}. ${advice}`;
-    throw new Refusal('referenceExists', message);
+    throw new Rejection('referenceExists', message);
   }
 }
 

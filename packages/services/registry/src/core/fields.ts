@@ -1,4 +1,4 @@
-/** Reads the JSON of requests and of stored records. Null is the same as a missing field. All throw a Refusal. */
+/** Reads the JSON of requests and of stored records. Null is the same as a missing field. All throw a Rejection. */
 import { INT32_MAX } from '@moldau/base';
 import {
   COMPATIBILITY_LEVELS,
@@ -13,7 +13,7 @@ import {
 } from '@moldau/registry-client';
 import { list, readShape, record, wholeNumber } from '@moldau/shapes';
 import { z } from 'zod';
-import { quoted, type Reason, Refusal } from './refusal.ts';
+import { quoted, type Reason, Rejection } from './rejection.ts';
 
 /** Ids and versions are 32 bits wide in records and in clients. */
 export const NUMBER_MAX: number = INT32_MAX;
@@ -66,7 +66,7 @@ const RULE = optionalFields({
   onFailure: TEXT,
   disabled: FLAG,
 }).transform((rule) => {
-  if (!rule['name']) throw new Refusal('invalidRuleSet', 'A rule has no name. Give each rule one.');
+  if (!rule['name']) throw new Rejection('invalidRuleSet', 'A rule has no name. Give each rule one.');
   return { ...rule, disabled: rule['disabled'] ?? false };
 });
 const RULE_SET = optionalFields({
@@ -128,7 +128,7 @@ export function rulesOf(ruleSet: RuleSet | undefined, name: (typeof RULE_LISTS)[
 }
 
 function readerOf<T>(schema: z.ZodType<T>): Reader<T> {
-  const fail = (message: string): Refusal => new Refusal('badRequest', `The request is not valid: ${message}.`);
+  const fail = (message: string): Rejection => new Rejection('badRequest', `The request is not valid: ${message}.`);
   return (json, where) => readShape(schema, json, { where, fail });
 }
 
@@ -155,7 +155,7 @@ function unlessEmpty(schema: z.ZodType<object>): z.ZodType {
 
 function schemaTextOf(json: unknown): string {
   if (typeof json === 'string') return json;
-  throw new Refusal(
+  throw new Rejection(
     'invalidSchema',
     'The field schema must be a string. Put the text of the schema into a JSON string.',
   );
@@ -165,5 +165,5 @@ function oneOf<T extends string>(known: readonly T[], json: unknown, name: strin
   const found = known.find((each) => typeof json === 'string' && each === json.toUpperCase());
   if (found !== undefined) return found;
   const given = typeof json === 'string' ? ` ${quoted(json)}` : '';
-  throw new Refusal(reason, `The ${name}${given} is not valid. Use one of ${known.join(', ')}.`);
+  throw new Rejection(reason, `The ${name}${given} is not valid. Use one of ${known.join(', ')}.`);
 }

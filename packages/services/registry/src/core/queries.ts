@@ -1,9 +1,9 @@
-/** Finds versions. What is missing is a Refusal. */
+/** Finds versions. What is missing is a Rejection. */
 
 import { contextOf, DEFAULT_CONTEXT, qualified, split } from '@moldau/registry-client';
 import { NUMBER_MAX } from './fields.ts';
-import { quoted, Refusal } from './refusal.ts';
 import type { RegistryState, Version } from './registry-state.ts';
+import { quoted, Rejection } from './rejection.ts';
 
 /** Which versions a request sees. */
 export type Visibility = 'live' | 'all' | 'deleted';
@@ -24,7 +24,7 @@ export function versionsOf(state: RegistryState, subject: string, visibility: Vi
   if (versions.length > 0) return versions;
   const advice =
     all.length > 0 && visibility === 'live' ? 'It is soft-deleted: deleted=true shows it.' : 'Check its name.';
-  throw new Refusal('subjectNotFound', `Subject ${quoted(subject)} not found. ${advice}`);
+  throw new Rejection('subjectNotFound', `Subject ${quoted(subject)} not found. ${advice}`);
 }
 
 export function versionOf(state: RegistryState, subject: string, name: VersionName, visibility: Visibility): Version {
@@ -32,13 +32,13 @@ export function versionOf(state: RegistryState, subject: string, name: VersionNa
   const found = versions.findLast(({ version }) => name === 'latest' || version === name);
   if (found !== undefined) return found;
   const latest = versions.at(-1)?.version;
-  throw new Refusal('versionNotFound', `Version ${name} not found. The latest of ${quoted(subject)} is ${latest}.`);
+  throw new Rejection('versionNotFound', `Version ${name} not found. The latest of ${quoted(subject)} is ${latest}.`);
 }
 
 export function versionNameOf(text: string): VersionName {
   if (text.toLowerCase() === 'latest' || text === '-1') return 'latest';
   if (/^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= NUMBER_MAX) return Number(text);
-  throw new Refusal(
+  throw new Rejection(
     'invalidVersion',
     `The version ${quoted(text)} is not valid. Use a number from 1 to ${NUMBER_MAX}, or latest.`,
   );
@@ -58,7 +58,7 @@ export function versionsWithId(state: RegistryState, idText: string, subject: st
   const rank = (each: Version): number => Number(split(each.subject).name !== name) * 2 + Number(each.deleted);
   const [first, ...others] = state.withId(found, id).sort((left, right) => rank(left) - rank(right));
   if (first !== undefined) return [first, ...others];
-  throw new Refusal(
+  throw new Rejection(
     'schemaNotFound',
     `Schema ${quoted(idText)} not found. Check that the record was written with this registry.`,
   );
@@ -67,7 +67,7 @@ export function versionsWithId(state: RegistryState, idText: string, subject: st
 export function versionsWithGuid(state: RegistryState, guid: string): [Version, ...Version[]] {
   const [first, ...others] = state.withGuid(guid.toLowerCase());
   if (first !== undefined) return [first, ...others];
-  throw new Refusal('schemaNotFound', `Schema ${quoted(guid)} not found. Check the guid.`);
+  throw new Rejection('schemaNotFound', `Schema ${quoted(guid)} not found. Check the guid.`);
 }
 
 /** Returns the subject that a name stands for. An alias of an alias is not followed, nor one of a whole context. */

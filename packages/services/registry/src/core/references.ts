@@ -3,13 +3,13 @@ import { contextOf, qualified } from '@moldau/registry-client';
 import type { ReferencedText, SchemaSource } from '@moldau/schemas';
 import type { Content } from './fields.ts';
 import { liveVersions } from './queries.ts';
-import { quoted, Refusal } from './refusal.ts';
 import type { RegistryState } from './registry-state.ts';
+import { quoted, Rejection } from './rejection.ts';
 
 /** Direct and indirect references of one schema. */
 const REFERENCES_MAX = 1_000;
 
-/** Replaces the version -1 by the latest one. @throws Refusal */
+/** Replaces the version -1 by the latest one. @throws Rejection */
 export function pinReferences(
   state: RegistryState,
   subject: string,
@@ -24,7 +24,7 @@ export function pinReferences(
   });
 }
 
-/** Checks that a new version references nothing that is soft-deleted. @throws Refusal */
+/** Checks that a new version references nothing that is soft-deleted. @throws Rejection */
 export function checkReferencesLive(state: RegistryState, subject: string, { references }: Content): void {
   for (const reference of references) {
     const found = state.version({ ...reference, subject: qualified(reference.subject, contextOf(subject)) });
@@ -32,7 +32,7 @@ export function checkReferencesLive(state: RegistryState, subject: string, { ref
   }
 }
 
-/** Returns a schema with the texts of all that it references, the nearest first. @throws Refusal */
+/** Returns a schema with the texts of all that it references, the nearest first. @throws Rejection */
 export function sourceOf(state: RegistryState, subject: string, content: Content): SchemaSource {
   const texts = new Map<string, ReferencedText>();
   const referrers = [{ subject, references: content.references }];
@@ -50,11 +50,11 @@ export function sourceOf(state: RegistryState, subject: string, content: Content
   return { type: content.schemaType, text: content.schema, references: [...texts.values()] };
 }
 
-function missingReference({ name, subject, version }: SchemaReference): Refusal {
+function missingReference({ name, subject, version }: SchemaReference): Rejection {
   const message = `The reference ${quoted(name)} names version ${version} of ${quoted(subject)}, which does not exist. Register that schema first.`;
-  return new Refusal('invalidSchema', message);
+  return new Rejection('invalidSchema', message);
 }
 
-function tooMany(): Refusal {
-  return new Refusal('invalidSchema', `The schema has more than ${REFERENCES_MAX} references. Join some of them.`);
+function tooMany(): Rejection {
+  return new Rejection('invalidSchema', `The schema has more than ${REFERENCES_MAX} references. Join some of them.`);
 }

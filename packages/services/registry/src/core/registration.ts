@@ -6,8 +6,8 @@ import { type Content, NUMBER_MAX } from './fields.ts';
 import { guidOf } from './guid.ts';
 import { liveVersions } from './queries.ts';
 import { checkReferencesLive, pinReferences } from './references.ts';
-import { quoted, Refusal } from './refusal.ts';
 import type { Change, Plan, RegistryState, Version } from './registry-state.ts';
+import { quoted, Rejection } from './rejection.ts';
 import { checkWritable, type EffectiveConfig, effectiveConfig, effectiveMode } from './settings.ts';
 import { checkSubject } from './subject-name.ts';
 
@@ -37,7 +37,7 @@ export interface Comparison {
   readonly direction: 'backward' | 'forward';
 }
 
-/** @throws Refusal */
+/** @throws Rejection */
 export function proposalOf(state: RegistryState, submission: Submission): Proposal {
   const { subject, content: given } = submission;
   const config = effectiveConfig(state, subject);
@@ -48,7 +48,8 @@ export function proposalOf(state: RegistryState, submission: Submission): Propos
   const isEmpty = given.schema.trim() === '';
   // A request with only metadata or rules changes those of the latest schema.
   const base = isEmpty ? (metadata ?? ruleSet) && previous : given;
-  if (base === undefined) throw new Refusal('invalidSchema', 'The schema is empty. Send its text in the field schema.');
+  if (base === undefined)
+    throw new Rejection('invalidSchema', 'The schema is empty. Send its text in the field schema.');
   const references = pinReferences(state, subject, base.references);
   const content = { schemaType: base.schemaType, schema: base.schema, references, metadata, ruleSet };
   return {
@@ -91,7 +92,7 @@ export function comparisonsOf({ config, completed, live }: Proposal, only?: Vers
   );
 }
 
-/** Checks what does not depend on the text of the schema. @throws Refusal */
+/** Checks what does not depend on the text of the schema. @throws Rejection */
 export function checkAddable(state: RegistryState, { subject, content, id, isImport }: Proposal): void {
   checkSubject(subject);
   checkWritable(state, subject);
@@ -113,7 +114,7 @@ export function storedText(
   return isImport && /[";{]/.test(content.schema) ? content.schema : forms.text;
 }
 
-/** Gives the proposal its id and version. `text` is the form in which the schema is stored. @throws Refusal */
+/** Gives the proposal its id and version. `text` is the form in which the schema is stored. @throws Rejection */
 export function planVersion(state: RegistryState, proposal: Proposal, text: string, nowMs: number): Plan<Version> {
   const { subject, completed, normalize } = proposal;
   const context = contextOf(subject);
@@ -147,7 +148,7 @@ function versionNumber(state: RegistryState, { subject, version, isImport }: Pro
   if (isImport && version !== undefined) return version;
   const number = nextNumber(state.versions(subject).at(-1)?.version ?? 0, 'version');
   if (version === undefined || version === number) return number;
-  throw new Refusal(
+  throw new Rejection(
     'invalidSchema',
     `The next version of ${quoted(subject)} is ${number}, not ${version}. Read it again.`,
   );
@@ -167,6 +168,6 @@ function sortedReferences({ references }: Content): Content['references'] {
   return references.toSorted((left, right) => Number(left.name > right.name) - Number(left.name < right.name));
 }
 
-function notPermitted(message: string): Refusal {
-  return new Refusal('operationNotPermitted', message);
+function notPermitted(message: string): Rejection {
+  return new Rejection('operationNotPermitted', message);
 }

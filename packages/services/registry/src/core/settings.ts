@@ -3,8 +3,8 @@ import { isDeepStrictEqual } from 'node:util';
 import type { CompatibilityLevel, Mode, RegistryConfig } from '@moldau/registry-client';
 import { contextOf, qualified, split } from '@moldau/registry-client';
 import { liveVersions } from './queries.ts';
-import { quoted, Refusal } from './refusal.ts';
 import type { Change, Plan, RegistryState } from './registry-state.ts';
+import { quoted, Rejection } from './rejection.ts';
 import { checkScope, GLOBAL_SCOPE, isInScope } from './subject-name.ts';
 
 export type EffectiveConfig = RegistryConfig & { readonly compatibilityLevel: CompatibilityLevel };
@@ -25,33 +25,33 @@ export function effectiveMode(state: RegistryState, scope: string): Mode {
 /**
  * Returns the config that the API shows. With `inherits: false` the scope must have its own config. The default context
  * always has one.
- * @throws Refusal
+ * @throws Rejection
  */
 export function shownConfig(state: RegistryState, scope: string, inherits: boolean): RegistryConfig {
   if (inherits || scope === '') return effectiveConfig(state, scope);
   const own = state.configs.get(scope);
   if (own !== undefined) return own;
   const message = `Subject ${quoted(scope)} has no config of its own. defaultToGlobal=true shows the one that applies.`;
-  throw new Refusal('configNotFound', message);
+  throw new Rejection('configNotFound', message);
 }
 
-/** Returns the mode that the API shows, by the rules of {@link shownConfig}. @throws Refusal */
+/** Returns the mode that the API shows, by the rules of {@link shownConfig}. @throws Rejection */
 export function shownMode(state: RegistryState, scope: string, inherits: boolean): Mode {
   if (inherits || scope === '') return effectiveMode(state, scope);
   const own = state.modes.get(scope);
   if (own !== undefined) return own;
   const message = `Subject ${quoted(scope)} has no mode of its own. defaultToGlobal=true shows the one that applies.`;
-  throw new Refusal('modeNotFound', message);
+  throw new Rejection('modeNotFound', message);
 }
 
-/** @throws Refusal */
+/** @throws Rejection */
 export function checkWritable(state: RegistryState, scope: string): void {
   const mode = effectiveMode(state, scope);
   if (mode !== 'READONLY' && mode !== 'READONLY_OVERRIDE') return;
-  throw new Refusal('operationNotPermitted', `${nameOf(scope)} is in read-only mode. Set the mode READWRITE first.`);
+  throw new Rejection('operationNotPermitted', `${nameOf(scope)} is in read-only mode. Set the mode READWRITE first.`);
 }
 
-/** Sets the given settings, removes those in `removed`, and keeps the others. @throws Refusal */
+/** Sets the given settings, removes those in `removed`, and keeps the others. @throws Rejection */
 export function planConfig(
   state: RegistryState,
   scope: string,
@@ -60,7 +60,7 @@ export function planConfig(
   checkScope(scope);
   checkWritable(state, scope);
   if (given.alias && split(scope).name === '')
-    throw new Refusal('invalidSubject', 'Only a subject can be an alias. Send the setting to /config/SUBJECT.');
+    throw new Rejection('invalidSubject', 'Only a subject can be an alias. Send the setting to /config/SUBJECT.');
   const old = state.configs.get(scope) ?? {};
   const kept = Object.entries(old).filter(([name]) => !removed.includes(name));
   const config = { ...Object.fromEntries(kept), ...given };
@@ -68,7 +68,7 @@ export function planConfig(
   return { changes: isDeepStrictEqual(old, config) ? [] : [{ kind: 'config', scope, value }], result: undefined };
 }
 
-/** Plans to remove the config of a scope. The result is the previous config. @throws Refusal */
+/** Plans to remove the config of a scope. The result is the previous config. @throws Rejection */
 export function planConfigRemoval(state: RegistryState, scope: string): Plan<RegistryConfig> {
   const own = state.configs.get(scope);
   if (own === undefined && scope !== '') throw nothingToRemove(scope, 'config');
@@ -77,7 +77,7 @@ export function planConfigRemoval(state: RegistryState, scope: string): Plan<Reg
   return { changes, result: own ?? effectiveConfig(state, scope) };
 }
 
-/** @throws Refusal */
+/** @throws Rejection */
 export function planMode(
   state: RegistryState,
   scope: string,
@@ -86,7 +86,7 @@ export function planMode(
   checkScope(scope);
   if (mode === 'IMPORT' && !force && effectiveMode(state, scope) !== 'IMPORT') {
     if (state.subjects().some((subject) => isInScope(subject, scope) && liveVersions(state, subject).length > 0))
-      throw new Refusal(
+      throw new Rejection(
         'operationNotPermitted',
         `${nameOf(scope)} has schemas, so imported ids may collide with theirs. Delete them, or use force.`,
       );
@@ -96,7 +96,7 @@ export function planMode(
 
 /**
  * Plans to remove a mode, with `recursive` also those of a context's subjects. The result is the previous mode.
- * @throws Refusal
+ * @throws Rejection
  */
 export function planModeRemoval(state: RegistryState, scope: string, recursive: boolean): Plan<Mode> {
   const scopes = [...state.modes.keys()].filter((each) => each === scope || (recursive && isInScope(each, scope)));
@@ -116,6 +116,6 @@ function nameOf(scope: string): string {
   return scope === '' ? 'The registry' : `Subject ${quoted(scope)}`;
 }
 
-function nothingToRemove(scope: string, what: string): Refusal {
-  return new Refusal('subjectNotFound', `Subject ${quoted(scope)} has no ${what} of its own. Check its name.`);
+function nothingToRemove(scope: string, what: string): Rejection {
+  return new Rejection('subjectNotFound', `Subject ${quoted(scope)} has no ${what} of its own. Check its name.`);
 }

@@ -1,6 +1,6 @@
 /** A scope is what can have settings: a subject, a context (`:.shop:`), or the default context (``). */
 import { contextOf, split } from '@moldau/registry-client';
-import { quoted, Refusal } from './refusal.ts';
+import { quoted, Rejection } from './rejection.ts';
 
 /** The scope whose settings apply to all contexts. */
 export const GLOBAL_SCOPE = ':.__GLOBAL:';
@@ -21,18 +21,21 @@ export function hasPrefix(subject: string, prefix: string): boolean {
   return context === wanted.context && name.startsWith(wanted.name);
 }
 
-/** Checks a scope that is about to be stored. @throws Refusal */
+/** Checks a scope that is about to be stored. @throws Rejection */
 export function checkScope(scope: string): void {
   if (scope.length <= SUBJECT_LENGTH_MAX && !/[\p{Cc}\p{Cs}]/u.test(scope) && !scope.startsWith(ANY_CONTEXT)) return;
-  throw new Refusal(
+  throw new Rejection(
     'invalidSubject',
     `The subject ${quoted(scope)} is not valid. Use at most ${SUBJECT_LENGTH_MAX} characters, no control characters, and no ${ANY_CONTEXT} at the start.`,
   );
 }
 
-/** Checks a subject that is about to get a version. @throws Refusal */
+/** Checks a subject that is about to get a version. @throws Rejection */
 export function checkSubject(subject: string): void {
   checkScope(subject);
   if (split(subject).name !== '' && !subject.startsWith(GLOBAL_SCOPE)) return;
-  throw new Refusal('invalidSubject', `${quoted(subject)} can have only settings. Name a subject: :.CONTEXT:SUBJECT.`);
+  throw new Rejection(
+    'invalidSubject',
+    `${quoted(subject)} can have only settings. Name a subject: :.CONTEXT:SUBJECT.`,
+  );
 }

@@ -3,16 +3,16 @@ import { CONTENT_TYPE, DEFAULT_CONTEXT, qualified } from '@moldau/registry-clien
 import type { Context } from 'hono';
 import { contentOf, type Fields, fieldsOf, flagOf, integerOf, optional } from '../core/fields.ts';
 import { type VersionName, type Visibility, versionNameOf, withoutAlias } from '../core/queries.ts';
-import { Refusal } from '../core/refusal.ts';
 import type { Submission } from '../core/registration.ts';
 import type { RegistryState } from '../core/registry-state.ts';
+import { Rejection } from '../core/rejection.ts';
 import { ANY_CONTEXT } from '../core/subject-name.ts';
 
 /** The types of JSON, the preferred one first. */
 const MEDIA_TYPES: readonly string[] = [CONTENT_TYPE, 'application/vnd.schemaregistry+json', 'application/json'];
 const TAG_FIELDS = ['schemaTagsToAdd', 'schemaTagsToRemove'];
 
-/** The parameters of one request. Each getter throws a Refusal for a wrong one. */
+/** The parameters of one request. Each getter throws a Rejection for a wrong one. */
 export class ApiRequest {
   readonly #request: Context<HttpEnv>['req'];
   readonly #state: RegistryState;
@@ -72,7 +72,10 @@ export class ApiRequest {
 
   get submission(): Submission {
     if (TAG_FIELDS.some((name) => Object.keys(this.body[name] ?? []).length > 0))
-      throw new Refusal('invalidSchema', 'This registry does not edit tags. Put them into the schema or its metadata.');
+      throw new Rejection(
+        'invalidSchema',
+        'This registry does not edit tags. Put them into the schema or its metadata.',
+      );
     // Clients send 0 or -1 for none.
     const number = (name: string): number | undefined =>
       Math.max(optional(this.body, name, integerOf) ?? 0, 0) || undefined;
@@ -99,21 +102,27 @@ export class ApiRequest {
   }
 }
 
-/** @throws Refusal, HttpError */
+/** @throws Rejection, HttpError */
 export async function readBody(c: Context<HttpEnv>): Promise<{ readonly body: Fields; readonly characters: number }> {
   if (c.req.method !== 'POST' && c.req.method !== 'PUT') return { body: {}, characters: 0 };
   const text = await readText(c);
   if (text !== '' && ![...MEDIA_TYPES, 'application/octet-stream'].includes(mediaType(c)))
-    throw new Refusal('unsupportedMediaType', `The body must be JSON. Send the header Content-Type: ${CONTENT_TYPE}.`);
+    throw new Rejection(
+      'unsupportedMediaType',
+      `The body must be JSON. Send the header Content-Type: ${CONTENT_TYPE}.`,
+    );
   try {
     return { body: fieldsOf(JSON.parse(text || '{}'), 'the body'), characters: text.length };
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    throw new Refusal('badRequest', `The body is not JSON: ${error.message}. Send an object such as {"schema":"..."}.`);
+    throw new Rejection(
+      'badRequest',
+      `The body is not JSON: ${error.message}. Send an object such as {"schema":"..."}.`,
+    );
   }
 }
 
-/** Returns the type of the response for a header Accept. @throws Refusal */
+/** Returns the type of the response for a header Accept. @throws Rejection */
 export function responseType(accept: string | undefined): string {
   const ranges = (accept || '*/*').split(',').map((range) => {
     const [type = '', ...parameters] = range
@@ -126,5 +135,5 @@ export function responseType(accept: string | undefined): string {
     if (MEDIA_TYPES.includes(type)) return type;
     if (type === '*/*' || type === 'application/*') return CONTENT_TYPE;
   }
-  throw new Refusal('notAcceptable', `The registry answers only in JSON. Send the header Accept: ${CONTENT_TYPE}.`);
+  throw new Rejection('notAcceptable', `The registry answers only in JSON. Send the header Accept: ${CONTENT_TYPE}.`);
 }

@@ -3,7 +3,7 @@ import { MoldauError } from '@moldau/client';
 import { type Callers, type HttpEnv, HttpError } from '@moldau/http';
 import { CONTENT_TYPE } from '@moldau/registry-client';
 import { type Context, Hono } from 'hono';
-import { Refusal } from '../core/refusal.ts';
+import { Rejection } from '../core/rejection.ts';
 import type { TopicReader } from '../store/topic-reader.ts';
 import type { TopicWriter } from '../store/topic-writer.ts';
 import type { Submissions } from '../submissions.ts';
@@ -49,8 +49,8 @@ export function registryApp(parts: AppParts): Hono<HttpEnv> {
   const api = new Api(parts);
   const app = new Hono<HttpEnv>();
   const add = (route: Route, prefix = '') => app.on(route.method, prefix + route.path, (c) => api.serve(c, route));
-  const constant = (path: string, answer: object) =>
-    add({ method: 'GET', path, isImmutable: true, read: () => answer });
+  const constant = (path: string, response: object) =>
+    add({ method: 'GET', path, isImmutable: true, read: () => response });
   for (const route of [...SUBJECT_ROUTES, ...SCHEMA_ROUTES, ...SETTING_ROUTES]) {
     add(route);
     add(route, '/contexts/:context');
@@ -77,7 +77,7 @@ export function registryApp(parts: AppParts): Hono<HttpEnv> {
 }
 
 /** Returns the response for an error. */
-export function refusalResponse({ status, errorCode, message }: HttpError): Response {
+export function rejectionResponse({ status, errorCode, message }: HttpError): Response {
   const body = JSON.stringify({ error_code: errorCode, message });
   return new Response(body, { status, headers: { 'content-type': CONTENT_TYPE } });
 }
@@ -97,14 +97,14 @@ class Api {
     const signal = AbortSignal.any([c.req.raw.signal, late.signal]);
     try {
       const headers = { 'content-type': responseType(c.req.header('accept')) };
-      const answer = await this.#answer(c, route, signal);
-      if (answer === undefined) return new Response(null, { status: 204 });
-      return new Response(answer instanceof RawBody ? answer.text : JSON.stringify(answer), { headers });
+      const response = await this.#answer(c, route, signal);
+      if (response === undefined) return new Response(null, { status: 204 });
+      return new Response(response instanceof RawBody ? response.text : JSON.stringify(response), { headers });
     } catch (cause) {
-      const refusal = refusalOf(cause, signal);
-      if (refusal === undefined) throw cause;
-      const code = refusal.reason.replace(/[A-Z]/g, '_$&').toUpperCase();
-      throw new HttpError(refusal.status, code, refusal.message, { errorCode: refusal.errorCode, cause });
+      const rejection = rejectionOf(cause, signal);
+      if (rejection === undefined) throw cause;
+      const code = rejection.reason.replace(/[A-Z]/g, '_$&').toUpperCase();
+      throw new HttpError(rejection.status, code, rejection.message, { errorCode: rejection.errorCode, cause });
     } finally {
       clearTimeout(timer);
     }
@@ -122,7 +122,7 @@ class Api {
       try {
         return await route.read(call);
       } catch (error) {
-        if (!(error instanceof Refusal && error.reason === 'schemaNotFound')) throw error;
+        if (!(error instanceof Rejection && error.reason === 'schemaNotFound')) throw error;
       }
     }
     const leave = route.method === 'GET' ? undefined : this.#enter(characters);
@@ -143,11 +143,11 @@ class Api {
     }
   }
 
-  /** Counts a request until the returned function is called. @throws Refusal */
+  /** Counts a request until the returned function is called. @throws Rejection */
   #enter(characters: number): () => void {
     const open = this.#open;
     if (open.requests >= REQUESTS_OPEN_MAX || open.characters + characters > CHARACTERS_OPEN_MAX)
-      throw new Refusal('busy', 'Too many requests wait for checks or writes. Try again later.');
+      throw new Rejection('busy', 'Too many requests wait for checks or writes. Try again later.');
     open.requests++;
     open.characters += characters;
     return () => {
@@ -158,18 +158,18 @@ class Api {
 }
 
 /** Returns undefined for an error that the HTTP server reports as it is. */
-function refusalOf(error: unknown, signal: AbortSignal): Refusal | undefined {
-  if (error instanceof Refusal) return error;
+function rejectionOf(error: unknown, signal: AbortSignal): Rejection | undefined {
+  if (error instanceof Rejection) return error;
   if (signal.aborted && error instanceof Error && (error === signal.reason || error.cause === signal.reason))
-    return new Refusal('timedOut', `The request was not done within ${REQUEST_MS_MAX} ms. Try again later.`);
+    return new Rejection('timedOut', `The request was not done within ${REQUEST_MS_MAX} ms. Try again later.`);
   if (!(error instanceof MoldauError) || error.code === 'AUTHENTICATION_FAILED') return undefined;
   if (error.code === 'MESSAGE_TOO_LARGE' || error.code === 'RECORD_LIST_TOO_LARGE')
-    return new Refusal('schemaTooLarge', "The schema is too large. Raise max.message.bytes of the registry's topic.");
+    return new Rejection('schemaTooLarge', "The schema is too large. Raise max.message.bytes of the registry's topic.");
   const reason = error.message.replace(/\.$/, '');
   const advice = reason.includes('metadata.version') ? LEVEL_ADVICE : SETUP_ADVICE[error.code];
   if (advice !== undefined)
-    return new Refusal('storeFailed', `The registry cannot use its topic: ${reason}. ${advice}`);
+    return new Rejection('storeFailed', `The registry cannot use its topic: ${reason}. ${advice}`);
   const isLate = ['TIMED_OUT', 'REQUEST_TIMED_OUT', 'OUTCOME_UNKNOWN'].includes(error.code);
   const message = `The cluster has failed: ${reason}. A change may have been made. Check the cluster, and try again.`;
-  return new Refusal(isLate ? 'timedOut' : 'storeFailed', message);
+  return new Rejection(isLate ? 'timedOut' : 'storeFailed', message);
 }

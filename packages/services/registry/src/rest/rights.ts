@@ -7,7 +7,7 @@ import type { Logger } from '@moldau/base';
 import { type Admin, MoldauError, type NewTopicSpec } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
 import type { Caller } from '@moldau/http';
-import { Refusal } from '../core/refusal.ts';
+import { Rejection } from '../core/rejection.ts';
 
 /** To read, to register, and to delete or change settings. */
 export type Right = 'Describe' | 'Create' | 'AlterConfigs';
@@ -30,7 +30,7 @@ export class Rights {
     this.#logger = logger;
   }
 
-  /** @throws Refusal, MoldauError */
+  /** @throws Rejection, MoldauError */
   async demandRead(caller: Caller): Promise<void> {
     const allowedAtMs = this.#mayReadAtMs.get(caller);
     const ageMs = performance.now() - (allowedAtMs ?? -Infinity);
@@ -41,14 +41,14 @@ export class Rights {
     asking.catch((err: unknown) => this.#logger.debug('registry.right_unconfirmed', { err }));
   }
 
-  /** @throws Refusal, MoldauError */
+  /** @throws Rejection, MoldauError */
   async demand(caller: Caller, right: Right): Promise<void> {
     try {
       await this.#attempt(caller.client.admin(), right);
     } catch (error) {
       if (!(error instanceof MoldauError && error.code.endsWith('_AUTHORIZATION_FAILED'))) throw error;
       const who = caller.name === undefined ? 'A caller without a login' : `The user ${caller.name}`;
-      throw new Refusal(
+      throw new Rejection(
         'forbidden',
         `${who} needs the right ${right} on the topic ${this.#spec.name}. Ask for that ACL.`,
       );
@@ -61,7 +61,7 @@ export class Rights {
       await this.demand(caller, 'Describe');
       this.#mayReadAtMs.set(caller, startMs);
     } catch (error) {
-      if (error instanceof Refusal) this.#mayReadAtMs.delete(caller);
+      if (error instanceof Rejection) this.#mayReadAtMs.delete(caller);
       throw error;
     }
   }

@@ -12,7 +12,7 @@ export interface Call {
   readonly signal: AbortSignal;
 }
 
-/** An answer that is sent as it is, not as a JSON string. */
+/** A response that is sent as it is, not as a JSON string. */
 export class RawBody {
   readonly text: string;
 
@@ -21,11 +21,11 @@ export class RawBody {
   }
 }
 
-/** An operation of the API. An answer of undefined is the status 204. */
+/** An operation of the API. A response of undefined is the status 204. */
 export type Route = { readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE'; readonly path: string } & (
   | {
       readonly read: (call: Call) => unknown;
-      /** The answer never changes once it exists. So the cluster is asked for news only if there is none yet. */
+      /** The response never changes once it exists. So the cluster is asked for news only if there is none yet. */
       readonly isImmutable?: true;
     }
   | { readonly right: Right; readonly plan: (call: Call) => Plan<unknown> | Promise<Plan<unknown>> }

@@ -1,7 +1,7 @@
 import { planContextDeletion } from '../core/deletion.ts';
 import { configOf, modeOf } from '../core/fields.ts';
-import { Refusal } from '../core/refusal.ts';
 import type { Plan } from '../core/registry-state.ts';
+import { Rejection } from '../core/rejection.ts';
 import { planConfig, planConfigRemoval, planMode, planModeRemoval, shownConfig, shownMode } from '../core/settings.ts';
 import type { Call, Route } from './route.ts';
 
@@ -57,7 +57,7 @@ function changeConfig({ request, state }: Call): Plan<object> {
   const given = configOf(fields);
   const removed = Object.entries(fields).flatMap(([name, value]) => (value === null ? [name] : []));
   if (Object.keys(given).length + removed.length === 0)
-    throw new Refusal(
+    throw new Rejection(
       'invalidCompatibilityLevel',
       'The request has no setting. Send one, such as {"compatibility":"FULL"}.',
     );

@@ -1,7 +1,7 @@
 import { planSubjectDeletion, planVersionDeletion } from '../core/deletion.ts';
 import { isVisible, type VersionName, versionOf, versionsOf } from '../core/queries.ts';
-import { quoted, Refusal } from '../core/refusal.ts';
 import type { Version } from '../core/registry-state.ts';
+import { quoted, Rejection } from '../core/rejection.ts';
 import { ANY_CONTEXT, hasPrefix } from '../core/subject-name.ts';
 import { type Call, RawBody, type Route } from './route.ts';
 
@@ -83,7 +83,7 @@ function latestWithMetadata({ request, state }: Call): Version {
   );
   if (found !== undefined) return found;
   const message = `No version of ${quoted(request.subject)} has this metadata. Check the parameters key and value.`;
-  throw new Refusal('schemaNotFound', message);
+  throw new Rejection('schemaNotFound', message);
 }
 
 function referrers({ request, state }: Call): number[] {

@@ -63,7 +63,7 @@ export function keyOf(change: Change): string {
   }
 }
 
-/** Returns undefined for a kind of record that means nothing here. @throws SyntaxError, Refusal for a malformed one */
+/** Returns undefined for a kind of record that means nothing here. @throws SyntaxError, Rejection for a malformed one */
 export function decodeChange(record: StoredRecord, timestamp: number): Change | undefined {
   const key = fieldsOf(JSON.parse(record.key), 'the key');
   const fields = record.value ? fieldsOf(JSON.parse(record.value), 'the value') : undefined;

@@ -13,14 +13,14 @@ export function topicSpec(name: string, replicationFactor: number | undefined): 
 export async function checkTopic(admin: Admin, name: string, call: AdminOptions): Promise<boolean> {
   const topics = await unlessError('UNKNOWN_TOPIC_OR_PARTITION', admin.describeTopics([name], call));
   if (topics === undefined) return false;
-  const refuse = (problem: string) =>
+  const reject = (problem: string) =>
     new MoldauError('INVALID_CONFIG', `the topic ${name} ${problem}`, { topic: name });
   const partitions = topics[0]?.partitions.length;
   if (partitions !== 1)
-    throw refuse(`has ${partitions} partitions, so its records have no order: use a topic with one partition`);
+    throw reject(`has ${partitions} partitions, so its records have no order: use a topic with one partition`);
   const [configs] = await admin.describeConfigs([{ type: 'topic', name }], call);
   const policy = configs?.entries.find((entry) => entry.name === 'cleanup.policy')?.value;
   if (policy !== 'compact')
-    throw refuse(`has cleanup.policy=${policy}, so retention would delete schemas: set cleanup.policy=compact`);
+    throw reject(`has cleanup.policy=${policy}, so retention would delete schemas: set cleanup.policy=compact`);
   return true;
 }

@@ -10,8 +10,8 @@ import {
 } from '@moldau/base';
 import { type Client, type Isolation, type Message, MoldauError } from '@moldau/client';
 import { TopicStore } from '@moldau/client/parts';
-import { Refusal } from '../core/refusal.ts';
 import { type Change, RegistryState } from '../core/registry-state.ts';
+import { Rejection } from '../core/rejection.ts';
 import { decodeChange, keyOf } from './record-format.ts';
 import { checkTopic } from './schemas-topic.ts';
 
@@ -121,7 +121,7 @@ export class TopicReader {
     try {
       change = decodeChange(record, timestamp);
     } catch (error) {
-      if (!(error instanceof SyntaxError || error instanceof Refusal)) throw error;
+      if (!(error instanceof SyntaxError || error instanceof Rejection)) throw error;
       this.#skippedCount++;
       this.#logger.warn('registry.record_skipped', { offset: Number(offset), reason: error.message });
     }

@@ -61,7 +61,7 @@ export class TopicWriter {
     this.#spec = spec;
   }
 
-  /** Resolves when the changes are committed and in the state. The caller has caught up. @throws Refusal, MoldauError */
+  /** Resolves when the changes are committed and in the state. The caller has caught up. @throws Rejection, MoldauError */
   async write<T>(write: Write<T>): Promise<T> {
     const plan = await this.#decide(write);
     if (plan.changes.length === 0) return plan.result;
@@ -102,7 +102,7 @@ export class TopicWriter {
         if (ownEnd !== undefined && found > ownEnd)
           throw new MoldauError('PRODUCER_FENCED', 'another instance has written');
         await this.#reader.readUpTo(found);
-        // An earlier attempt may have lost only the answer to its commit. A second delete of `latest` would do harm.
+        // An earlier attempt may have lost only the response to its commit. A second delete of `latest` would do harm.
         if (progress.isCommitted) return found;
         if (progress.plan.revision !== this.#reader.state.revision) progress.plan = await this.#decide(write);
         const records = progress.plan.changes.flatMap((change) => this.#recordsOf(change));

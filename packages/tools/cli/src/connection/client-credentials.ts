@@ -35,7 +35,7 @@ export async function requestToken(credentials: ClientCredentials): Promise<stri
   }).catch((error: NodeJS.ErrnoException) => {
     throw failed(`cannot be reached: ${error.message || error.code}`);
   });
-  if (isTruncated) throw usageError(`the answer of the OAuth server has more than ${SECRET_BYTES_MAX} bytes`);
+  if (isTruncated) throw usageError(`the response of the OAuth server has more than ${SECRET_BYTES_MAX} bytes`);
   const { access_token: token, error } = fieldsOf(body.toString());
   if (status >= 200 && status < 300 && typeof token === 'string') return token;
   throw failed(`answered ${status} ${typeof error === 'string' ? error : 'without a token'}`);

@@ -6,7 +6,7 @@ import { durationMs } from './duration.ts';
 export const TIME_HELP = 'ISO 8601 such as 2026-05-12 or 2026-05-12T14:30+02:00, UTC if it has no zone; or Unix ms';
 
 /**
- * Converts a time to Unix ms: ISO 8601, Unix ms, or `-15m` for 15 minutes ago. Other forms are refused and not guessed:
+ * Converts a time to Unix ms: ISO 8601, Unix ms, or `-15m` for 15 minutes ago. Other forms are rejected and not guessed:
  * `12.05.2026` may be in May or in December, and the command may delete all records before that time.
  *
  * @throws CliError

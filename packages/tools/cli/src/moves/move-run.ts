@@ -116,9 +116,9 @@ export async function runMoves(context: Context, admin: Admin, run: MoveRun): Pr
   const { moves, ongoing = new Set(), wait, rate } = run;
   if (rate !== undefined) await setMoveRate(admin, rate, context.call);
   const requests = moves.map(({ topic, partition, to }) => ({ topic, partition, replicas: to }));
-  const refused = await alterAll(context, admin, requests);
-  const begun = moves.filter((move) => !refused.has(keyOf(move)));
-  const exitCode = refused.size > 0 ? EXIT.someFailed : EXIT.done;
+  const rejected = await alterAll(context, admin, requests);
+  const begun = moves.filter((move) => !rejected.has(keyOf(move)));
+  const exitCode = rejected.size > 0 ? EXIT.someFailed : EXIT.done;
   if (!wait) {
     if (begun.length > 0)
       context.note(`started: ${counted(begun.length, 'partition')}; see the progress with npx moldau reassign status`);
@@ -140,13 +140,13 @@ export async function alterAll(
   admin: Admin,
   moves: readonly PartitionMove[],
 ): Promise<ReadonlySet<string>> {
-  const refused = new Set<string>();
+  const rejected = new Set<string>();
   await alterMoves(admin, moves, context.call, (name, error) => {
     const { code, message, hint } = present(explain(error), 'explanation');
     context.tellError({ name, code, message, hint });
-    refused.add(name);
+    rejected.add(name);
   });
-  return refused;
+  return rejected;
 }
 
 /** Reports moves that another client has cancelled or changed, and returns their number. Deleted topics are no error. */

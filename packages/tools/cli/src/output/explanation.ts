@@ -4,8 +4,8 @@ import { durationText } from './amounts.ts';
 import { counted } from './counted.ts';
 import { timeText } from './time-text.ts';
 
-/** The answer of `moldau why`. Its events are the oldest first. */
-export interface WhyAnswer extends Omit<EventPage, 'next'> {
+/** The response of `moldau why`. Its events are the oldest first. */
+export interface WhyResponse extends Omit<EventPage, 'next'> {
   readonly problems: readonly ClusterProblem[];
   /** Unix ms from which events were asked for. */
   readonly sinceMs: number;
@@ -18,8 +18,8 @@ const TOPICS_SHOWN_MAX = 3;
 const PARTITIONS_SHOWN_MAX = 8;
 
 /** Two sections, in which each entry has its cause on the next line. */
-export function explanationText(answer: WhyAnswer, nowMs: number): string {
-  const { problems, events, sinceMs, completeSinceMs, unanswered, hasEarlier } = answer;
+export function explanationText(response: WhyResponse, nowMs: number): string {
+  const { problems, events, sinceMs, completeSinceMs, unanswered, hasEarlier } = response;
   const from = timeText(Math.max(sinceMs, Math.min(completeSinceMs, events[0]?.timeMs ?? completeSinceMs)));
   const lines = [
     problems.length === 0 ? 'Nothing is wrong now.' : 'Wrong now:',
@@ -32,7 +32,7 @@ export function explanationText(answer: WhyAnswer, nowMs: number): string {
         : `Events since ${from}:`,
     ...events.flatMap(eventLines),
     ...(completeSinceMs > sinceMs && !hasEarlier
-      ? ['', `The time line is complete from ${timeText(completeSinceMs)} on.`]
+      ? ['', `The timeline is complete from ${timeText(completeSinceMs)} on.`]
       : []),
     ...unanswered.map(
       ({ role, nodeId, reason }) =>

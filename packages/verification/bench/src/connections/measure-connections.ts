@@ -132,7 +132,7 @@ async function produceOne(peer: KafkaPeer): Promise<void> {
   builder.append({ key: null, value: VALUE, headers: [] }, Date.now());
   const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records: builder.finish(nativeChecksum) }] }];
   const frame = await peer.ask(produce, 9, { acks: -1, timeoutMs: 10_000, topicData });
-  refuse(decodeResponse(produce, 9, frame).responses[0]?.partitionResponses[0]?.errorCode);
+  reject(decodeResponse(produce, 9, frame).responses[0]?.partitionResponses[0]?.errorCode);
 }
 
 /** Fetches the first records of the topic. */
@@ -140,10 +140,10 @@ async function fetchOne(peer: KafkaPeer): Promise<void> {
   const partition = { partition: 0, fetchOffset: 0, partitionMaxBytes: 1024, lastFetchedEpoch: -1 };
   const topics = [{ topic: TOPIC, partitions: [partition] }];
   const frame = await peer.ask(fetchRecords, 11, { maxWaitMs: 0, minBytes: 1, topics });
-  refuse(decodeResponse(fetchRecords, 11, frame).responses[0]?.partitions[0]?.errorCode);
+  reject(decodeResponse(fetchRecords, 11, frame).responses[0]?.partitions[0]?.errorCode);
 }
 
-function refuse(errorCode: number | undefined): void {
+function reject(errorCode: number | undefined): void {
   if (errorCode !== 0) throw new DevError(`the broker returned error ${errorCode}`);
 }
 

@@ -86,7 +86,7 @@ async function latencyMs(url: string): Promise<number> {
   const startMs = performance.now();
   const response = await fetch(url);
   const text = await response.text();
-  if (!response.ok) throw new DevError(`the console has refused another request: ${text}`);
+  if (!response.ok) throw new DevError(`the console has rejected another request: ${text}`);
   return performance.now() - startMs;
 }
 

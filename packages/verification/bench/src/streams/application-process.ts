@@ -43,9 +43,9 @@ export class ApplicationProcess {
     this.#child.kill('SIGKILL');
   }
 
-  async #ask(line: string, answer: string): Promise<void> {
+  async #ask(line: string, response: string): Promise<void> {
     this.#child.stdin.write(`${line}\n`);
-    if ((await this.#lines.next()).value !== answer) throw this.#failed();
+    if ((await this.#lines.next()).value !== response) throw this.#failed();
   }
 
   #failed(): DevError {

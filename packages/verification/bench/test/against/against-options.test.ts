@@ -22,6 +22,6 @@ test.each([
   [['--against', 'kafka', '--rows', 'start,speed'], 'there is no row "speed"'],
   [['--against', 'kafka', '--rounds', '0'], '--rounds is a whole number of at least 1, not "0"'],
   [['--against', 'kafka', '--data', ''], '--data must not be empty'],
-])('against options: %j is refused', (argv, message) => {
+])('against options: %j is rejected', (argv, message) => {
   expect(() => againstOptions(argv)).toThrow(message);
 });

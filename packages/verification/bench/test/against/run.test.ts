@@ -68,10 +68,10 @@ test('run: the first contestant changes with each round, and each measurement ha
 });
 
 test('run: the failure of a system is a result, and the others are measured', async () => {
-  const refuses = contestant('a', () => {
+  const rejects = contestant('a', () => {
     throw new DevError('not installed: no java');
   });
-  const [figure] = await measureAll(run({ contestants: [refuses, contestant('b')], rows: [row(async () => [7])] }));
+  const [figure] = await measureAll(run({ contestants: [rejects, contestant('b')], rows: [row(async () => [7])] }));
   expect(figure?.entries.map(({ values, missing }) => ({ values, missing }))).toEqual([
     { values: [], missing: 'not installed: no java' },
     { values: [7], missing: undefined },

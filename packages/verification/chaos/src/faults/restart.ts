@@ -26,9 +26,9 @@ async function untilMayStop(nodeId: number, context: FaultContext): Promise<void
   const admin = context.client.admin();
   let reasons: readonly string[] = [];
   const isAllowed = async (): Promise<boolean> => {
-    const answer = await admin.mayStop(nodeId);
-    reasons = answer.reasons;
-    return answer.allowed;
+    const response = await admin.mayStop(nodeId);
+    reasons = response.reasons;
+    return response.allowed;
   };
   try {
     await context.until(isAllowed, () => `node ${nodeId} to be allowed to stop (${reasons.join('; ')})`);

@@ -9,13 +9,13 @@ export interface SmallDisk {
   unmount(): Promise<void>;
 }
 
-/** A broker refuses records below 256 MiB of free space. Until then this disk lasts for some minutes. */
+/** A broker rejects records below 256 MiB of free space. Until then this disk lasts for some minutes. */
 const DISK_MIB = 768;
 
 /**
  * Mounts a small file system in memory at this directory, so that only it fills up. Needs root.
  *
- * @throws DevError if the system refuses
+ * @throws DevError if the system rejects
  */
 export async function mountSmallDisk(directory: string): Promise<SmallDisk> {
   mkdirSync(directory, { recursive: true });

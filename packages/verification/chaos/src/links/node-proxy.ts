@@ -6,7 +6,7 @@ const HOST = '127.0.0.1';
 const POLL_MS = 10;
 
 /**
- * Proxy in front of a node's port. It listens only while the node does, so that a probe of a dead node is refused as
+ * Proxy in front of a node's port. It listens only while the node does, so that a probe of a dead node is rejected as
  * without a proxy.
  */
 export class NodeProxy {

@@ -115,7 +115,7 @@ export function checkScenario(scenario: Scenario, where: string): void {
   checkCluster(scenario, where);
 }
 
-/** Refuses what would otherwise fail only after the cluster has started. */
+/** Rejects what would otherwise fail only after the cluster has started. */
 function checkCluster({ cluster, workloads, faults }: Scenario, where: string): void {
   const { brokers, controllers } = cluster;
   if (controllers % 2 === 0) throw new DevUsageError(`${where}: controllers must be 1, 3 or 5, not ${controllers}`);

@@ -77,11 +77,11 @@ export class SimChannel implements RpcChannel {
       const cancel = (): void => giveUp(CLOSED);
       const abort = (): void => giveUp({ code: 'cancelled', message: `${method.path} was cancelled` });
       const timer = life.after(options.timeoutMs, 'timer', () => {
-        giveUp({ code: 'deadline', message: `no answer to ${method.path} within ${options.timeoutMs} ms` });
+        giveUp({ code: 'deadline', message: `no response to ${method.path} within ${options.timeoutMs} ms` });
       });
       this.#open.add(cancel);
       options.signal?.addEventListener('abort', abort, { once: true });
-      wire.receive = (frame) => settle(() => settleAnswer(method, frame, resolve, reject));
+      wire.receive = (frame) => settle(() => settleResponse(method, frame, resolve, reject));
       this.#sendOpen(wire, method.path, options.timeoutMs);
       wire.send({ kind: 'message', bytes });
     });
@@ -189,10 +189,10 @@ export class SimChannel implements RpcChannel {
   }
 }
 
-function settleAnswer<Response>(
+function settleResponse<Response>(
   method: Pick<UnaryMethod<never, Response>, 'path' | 'response'>,
   frame: Frame,
-  resolve: (answer: Response) => void,
+  resolve: (response: Response) => void,
   reject: (error: unknown) => void,
 ): void {
   switch (frame.kind) {
@@ -201,7 +201,7 @@ function settleAnswer<Response>(
         resolve(method.response.decode(frame.bytes));
       } catch (error) {
         reject(
-          new RpcError({ code: 'failed', message: `cannot decode the answer to ${method.path}: ${String(error)}` }),
+          new RpcError({ code: 'failed', message: `cannot decode the response to ${method.path}: ${String(error)}` }),
         );
       }
       break;

@@ -86,7 +86,7 @@ export type Accept = (wire: Wire, done: () => void) => void;
 export type DialResult = ReturnType<SimListener['connect']> | 'refused' | 'silent' | 'lost';
 
 /**
- * Performs the TCP handshake. If a link is cut or a host is down there is no answer, and the kernel retries after 1, 3,
+ * Performs the TCP handshake. If a link is cut or a host is down there is no response, and the kernel retries after 1, 3,
  * 7, 15, 31 and 63 s.
  */
 export function dial(network: SimNetwork, client: Endpoint, address: string, tell: (result: DialResult) => void): void {

@@ -29,7 +29,7 @@ export interface LinkQuality {
 /** A datacenter's network: about 10 Gbit/s. */
 const QUALITY_DEFAULT: LinkQuality = { startMs: 0.05, endMs: 0.5, bytesPerMs: 1_000_000, resetProbability: 0 };
 
-/** Like the keepalive of real connections: 10 s of silence, and 20 s to wait for an answer. */
+/** Like the keepalive of real connections: 10 s of silence, and 20 s to wait for a response. */
 const SILENCE_MS_MAX = 30_000;
 
 /** Maximum number of hosts with cached link names. A name that is dropped is made again. */
@@ -45,13 +45,13 @@ export class SimNetwork {
   readonly listeners: Map<string, SimListener> = new Map();
   readonly connections: Set<SimConnection> = new Set();
   /**
-   * Called with each error of a handler that is neither a refusal nor a broken invariant. As in production, the caller
+   * Called with each error of a handler that is neither a rejection nor a broken invariant. As in production, the caller
    * only learns that the handler failed. A world may treat the error as a bug.
    */
   onHandlerError: (life: Life, error: unknown) => void = () => undefined;
   /** Time after which a channel gives up a dial, in ms. */
   readonly dialMsMax: number = DIAL_MS_MAX;
-  /** Called when a channel gives up a dial that had no answer. */
+  /** Called when a channel gives up a dial that had no response. */
   onHungDial: () => void = () => undefined;
   readonly #random: SimRandom;
   readonly #qualities = new Map<string, LinkQuality>();

@@ -1,7 +1,7 @@
 import {
   admitCall,
   type Caller,
-  encodeAnswer,
+  encodeResponse,
   InvariantError,
   LOGIN_EXPIRED,
   type Logger,
@@ -41,12 +41,12 @@ export function acceptExchange(life: Life, peer: string, service: ServiceOptions
       gone.abort();
       done();
     };
-    const refuse = (reason: RpcCloseReason): void => {
+    const reject = (reason: RpcCloseReason): void => {
       wire.receive = () => undefined;
       wire.send({ kind: 'close', reason });
       finish();
     };
-    if (handler === undefined) return refuse({ code: 'unimplemented', message: `no handler for ${path}` });
+    if (handler === undefined) return reject({ code: 'unimplemented', message: `no handler for ${path}` });
     const call = contextOf(life, peer, service, frame, gone);
     const serve = ({ principal, isNode, isToken = false, expiresAtMs }: Caller): void => {
       const context = { ...call, principal, isNode, isToken };
@@ -73,12 +73,12 @@ export function acceptExchange(life: Life, peer: string, service: ServiceOptions
       });
     admitted.then(
       (caller) => proceed(() => serve(caller)),
-      (error: unknown) => proceed(() => refuse(refusalOf(error, service))),
+      (error: unknown) => proceed(() => reject(rejectionOf(error, service))),
     );
   };
 }
 
-function refusalOf(error: unknown, { logger, onHandlerError }: ServiceOptions): RpcCloseReason {
+function rejectionOf(error: unknown, { logger, onHandlerError }: ServiceOptions): RpcCloseReason {
   if (error instanceof RpcError) return { code: error.code, message: error.message };
   if (error instanceof InvariantError) throw error;
   logger.error('login check failed', { err: error });
@@ -136,9 +136,9 @@ function serveUnary(
   wire.receive = (frame) => {
     if (frame.kind !== 'message') return finish();
     wire.receive = () => finish();
-    answerOf(life, handler, service, frame.bytes, context).then(
-      (answer) => {
-        wire.send(answer);
+    responseOf(life, handler, service, frame.bytes, context).then(
+      (response) => {
+        wire.send(response);
         finish();
       },
       (bug: unknown) => {
@@ -151,7 +151,7 @@ function serveUnary(
   };
 }
 
-async function answerOf(
+async function responseOf(
   life: Life,
   { method, handle }: UnaryHandler,
   { logger, onHandlerError }: ServiceOptions,
@@ -159,8 +159,8 @@ async function answerOf(
   context: RpcContext,
 ): Promise<Frame> {
   try {
-    const answer = await handle(method.request.decode(bytes), context);
-    return { kind: 'message', bytes: encodeAnswer(method.path, method.response, answer).slice() };
+    const response = await handle(method.request.decode(bytes), context);
+    return { kind: 'message', bytes: encodeResponse(method.path, method.response, response).slice() };
   } catch (error) {
     if (error instanceof InvariantError) throw error;
     if (error instanceof RequestError) return { kind: 'error', code: error.code, message: error.message };

@@ -1,6 +1,6 @@
 import {
   type Codec,
-  encodeAnswer,
+  encodeResponse,
   InvariantError,
   type Logger,
   type RpcCloseReason,
@@ -68,7 +68,7 @@ export class StreamEnd<Outgoing, Incoming> implements RpcStream<Outgoing> {
     const { role, path, outgoing } = this.#options;
     let bytes: Uint8Array;
     try {
-      bytes = pooledCopy([role === 'server' ? encodeAnswer(path, outgoing, message) : outgoing.encode(message)]);
+      bytes = pooledCopy([role === 'server' ? encodeResponse(path, outgoing, message) : outgoing.encode(message)]);
     } catch (error) {
       this.#fail(error);
       return false;

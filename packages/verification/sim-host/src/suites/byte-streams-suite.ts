@@ -103,14 +103,14 @@ function bytesSuite(make: () => Promise<ByteStreamsWorld>): void {
     within(make, async (world) => {
       const { listener, client, server, atClient, atServer } = await pair(world);
       const question = numbered(300_000);
-      const answer = numbered(70_000);
+      const response = numbered(70_000);
       client.write([question.subarray(0, 5), question.subarray(5, 5), question.subarray(5, 100_000)]);
       client.write([question.subarray(100_000)]);
-      server.write([answer]);
+      server.write([response]);
       await atServer.until(() => atServer.bytes.length === question.length);
-      await atClient.until(() => atClient.bytes.length === answer.length);
+      await atClient.until(() => atClient.bytes.length === response.length);
       expect(atServer.bytes).toEqual(question);
-      expect(atClient.bytes).toEqual(answer);
+      expect(atClient.bytes).toEqual(response);
       expect(server.peer).not.toBe('');
       client.end();
       await listener.close({ graceMs: 1000 });
@@ -119,8 +119,8 @@ function bytesSuite(make: () => Promise<ByteStreamsWorld>): void {
   test('a buffer may be changed after its write has left', () =>
     within(make, async (world) => {
       const { listener, client, server, atClient } = await pair(world);
-      const answer = numbered(700_000);
-      const memory = answer.slice();
+      const response = numbered(700_000);
+      const memory = response.slice();
       let isWithinCall = true;
       await new Promise<void>((resolve) => {
         server.write([memory.subarray(0, 300_000), memory.subarray(300_000)], () => {
@@ -130,8 +130,8 @@ function bytesSuite(make: () => Promise<ByteStreamsWorld>): void {
         });
         isWithinCall = false;
       });
-      await atClient.until(() => atClient.bytes.length === answer.length);
-      expect(atClient.bytes).toEqual(answer);
+      await atClient.until(() => atClient.bytes.length === response.length);
+      expect(atClient.bytes).toEqual(response);
       client.end();
       await listener.close({ graceMs: 1000 });
     }));
@@ -184,7 +184,7 @@ function endSuite(make: () => Promise<ByteStreamsWorld>): void {
       await listener.close({ graceMs: 1000 });
     }));
 
-  test('a connection to an address without a listener is refused', () =>
+  test('a connection to an address without a listener is rejected', () =>
     within(make, async (world) => {
       const listener = await world.server.listen({ address: world.address, open: () => new EventRecorder() });
       await listener.close({ graceMs: 0 });
@@ -219,7 +219,7 @@ function flowSuite(make: () => Promise<ByteStreamsWorld>): void {
 }
 
 function listenSuite(make: () => Promise<ByteStreamsWorld>): void {
-  test('an address in use is refused, and free again after the listener closes', () =>
+  test('an address in use is rejected, and free again after the listener closes', () =>
     within(make, async (world) => {
       const { listener, client, atClient } = await pair(world);
       const again = world.server.listen({ address: listener.address, open: () => new EventRecorder() });

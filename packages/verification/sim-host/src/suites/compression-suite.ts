@@ -50,7 +50,7 @@ export function compressionSuite(name: string, open: () => CompressionWorld): vo
       ['no data', new Uint8Array(0), TEXT.length],
       ['other data', bytesOf('0102030405'), TEXT.length],
       ['output above the limit', compressed, TEXT.length - 1],
-    ])('%s is refused', async (_, bytes, bytesMax) => {
+    ])('%s is rejected', async (_, bytes, bytesMax) => {
       await expect(run(compression.decompress(codec, bytes, bytesMax))).rejects.toThrow(MalformedBytesError);
       expect(() => compression.decompressAtOnce(codec, bytes, bytesMax)).toThrow(MalformedBytesError);
     });
@@ -62,7 +62,7 @@ export function compressionSuite(name: string, open: () => CompressionWorld): vo
       await expect(run(compression.decompress(codec, small, plain.length - 1))).rejects.toThrow(ExpansionError);
     });
 
-    test('a decompression bomb is refused', async () => {
+    test('a decompression bomb is rejected', async () => {
       const bomb = await run(compression.compress(codec, new Uint8Array(50_000_000), 9));
       expect(bomb.length).toBeLessThan(100_000);
       await expect(run(compression.decompress(codec, bomb, 1_000_000))).rejects.toThrow(ExpansionError);

@@ -186,8 +186,8 @@ function lockSuite(make: () => Promise<DiskWorld>): void {
   test('a lock excludes others until it is released, and the error names the directory', () =>
     within(make, async ({ disk, otherProcess, directory }) => {
       const lock = await disk.lock(directory);
-      const refusal = await expectCode('ELOCKED', otherProcess.lock(directory));
-      expect(refusal.message).toContain(directory);
+      const rejection = await expectCode('ELOCKED', otherProcess.lock(directory));
+      expect(rejection.message).toContain(directory);
       await expectCode('ELOCKED', disk.lock(directory));
       await lock.release();
       await (await otherProcess.lock(directory)).release();

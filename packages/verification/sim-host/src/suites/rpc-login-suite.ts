@@ -4,7 +4,7 @@ import { ASK, CALL_OPTIONS, EventRecorder, end, failure, type RpcWorld, type Ser
 import { within } from './suite-world.ts';
 
 const LOGIN_MS = 20;
-const REFUSAL = { code: 'unauthenticated', message: 'wrong password ě' } as const;
+const REJECTION = { code: 'unauthenticated', message: 'wrong password ě' } as const;
 
 /** Starts a server that accepts the logins `ann` and `expired`. `handled` has the principals that reached a handler. */
 async function serveLogins(
@@ -16,7 +16,7 @@ async function serveLogins(
     await sleep(world.timers, LOGIN_MS);
     if (call.authorization === 'ann') return { principal: 'User:ann', isToken: true };
     if (call.authorization === 'expired') return { principal: 'User:old', expiresAtMs: 0 };
-    throw new RpcError(REFUSAL);
+    throw new RpcError(REJECTION);
   };
   const handlers = [
     unaryHandler(ASK, async (_, { principal, isNode, isToken }) => {
@@ -49,8 +49,8 @@ export function loginSuite(make: () => Promise<RpcWorld>): void {
 
   const busy = { code: 'overloaded', message: 'try <later>' } as const;
   test.each([
-    ['a wrong login', () => Promise.resolve('bob'), REFUSAL],
-    ['no login', undefined, REFUSAL],
+    ['a wrong login', () => Promise.resolve('bob'), REJECTION],
+    ['no login', undefined, REJECTION],
     ['credentials that fail with a reason', () => Promise.reject(new RpcError(busy)), busy],
     [
       'credentials that fail',

@@ -36,7 +36,7 @@ import { within } from './suite-world.ts';
 /** Conformance tests for {@link Rpc}. */
 export function rpcSuite(name: string, make: () => Promise<RpcWorld>): void {
   describe(name, () => {
-    describe('calls', () => answerSuite(make));
+    describe('calls', () => responseSuite(make));
     describe('failed calls', () => failedCallSuite(make));
     describe('streams', () => streamSuite(make));
     describe('closing a stream', () => closeSuite(make));
@@ -47,8 +47,8 @@ export function rpcSuite(name: string, make: () => Promise<RpcWorld>): void {
   });
 }
 
-function answerSuite(make: () => Promise<RpcWorld>): void {
-  test('a call returns the answer, and the handler knows its caller', () =>
+function responseSuite(make: () => Promise<RpcWorld>): void {
+  test('a call returns the response, and the handler knows its caller', () =>
     within(make, async (world) => {
       let seen: RpcContext | undefined;
       const handler = unaryHandler(ASK, async (request, context) => {
@@ -65,10 +65,10 @@ function answerSuite(make: () => Promise<RpcWorld>): void {
 
   test("a handler's RequestError reaches the caller unchanged", () =>
     within(make, async (world) => {
-      const refuse = async (request: Toy): Promise<Toy> => {
+      const reject = async (request: Toy): Promise<Toy> => {
         throw new RequestError(request.text as ErrorCode, 'topic "ž%20" does not exist: create it first \ud800');
       };
-      const served = await serve(world, [unaryHandler(ASK, refuse)]);
+      const served = await serve(world, [unaryHandler(ASK, reject)]);
       for (const code of ['UNKNOWN_TOPIC_OR_PARTITION', 'NOT_CONTROLLER'] as const) {
         const error: unknown = await served.channel
           .call(ASK, { text: code }, CALL_OPTIONS)
@@ -163,7 +163,7 @@ function failedCallSuite(make: () => Promise<RpcWorld>): void {
       await end(served);
     }));
 
-  test('a call to an address without a listener is refused', () =>
+  test('a call to an address without a listener is rejected', () =>
     within(make, async (world) => {
       const served = await serve(world, []);
       await served.listener.close({ graceMs: 0 });
@@ -328,10 +328,10 @@ function lossSuite(make: () => Promise<RpcWorld>): void {
       expect((await unknown.closed()).code).toBe('unimplemented');
       await end(served);
       const channel = world.client.connect(served.listener.address, { purpose: 'test', clientId: 'tester' });
-      const refused = new EventRecorder();
-      channel.open(TALK, refused).send({ text: 'a' });
-      expect(refused.closes).toEqual([]);
-      expect((await refused.closed()).code).toBe('refused');
+      const rejected = new EventRecorder();
+      channel.open(TALK, rejected).send({ text: 'a' });
+      expect(rejected.closes).toEqual([]);
+      expect((await rejected.closed()).code).toBe('refused');
       channel.close();
     }));
 

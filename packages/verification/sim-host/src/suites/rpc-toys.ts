@@ -63,8 +63,8 @@ export class EventRecorder implements RpcStreamEvents<Toy> {
   #waiting: { condition: () => boolean; resolve: () => void }[] = [];
   readonly #answer: (message: Toy) => void;
 
-  constructor(answer: (message: Toy) => void = () => undefined) {
-    this.#answer = answer;
+  constructor(response: (message: Toy) => void = () => undefined) {
+    this.#answer = response;
   }
 
   onMessage(message: Toy): void {
@@ -133,7 +133,7 @@ export async function serveOne(
 
 export async function failure(call: Promise<unknown>): Promise<RpcError> {
   const error = await call.then(
-    (answer) => answer,
+    (response) => response,
     (reason: unknown) => reason,
   );
   if (!(error instanceof RpcError)) throw new Error(`expected an RpcError, not ${String(error)}`, { cause: error });

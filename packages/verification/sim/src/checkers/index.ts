@@ -10,7 +10,7 @@ import { oneAssignment } from './groups/one-assignment.ts';
 import { oneCoordinator } from './groups/one-coordinator.ts';
 import { oneOwner } from './groups/one-owner.ts';
 import { sharedUntilAcknowledged } from './groups/shared-until-acknowledged.ts';
-import { staleEpochsAreRefused } from './groups/stale-epochs-are-refused.ts';
+import { staleEpochsAreRejected } from './groups/stale-epochs-are-refused.ts';
 import { atLeastOneResult } from './loops/at-least-one-result.ts';
 import { atMostOneResult } from './loops/at-most-one-result.ts';
 import { completeDeadLetters } from './loops/complete-dead-letters.ts';
@@ -114,7 +114,7 @@ export const INVARIANTS: readonly Invariant[] = [
   handedOver,
   oneOwner,
   memberEpochsGrow,
-  staleEpochsAreRefused,
+  staleEpochsAreRejected,
   offsetsMoveForward,
   sharedUntilAcknowledged,
   oneAssignment,

@@ -60,7 +60,7 @@ export class Ghost {
   readonly unfoundedDeletions: string[] = [];
   readonly shortEnds: string[] = [];
   readonly unfoundedHighWatermarks: string[] = [];
-  readonly staleAnswers: string[] = [];
+  readonly staleResponses: string[] = [];
   /** What members of consumer groups did and saw. */
   readonly groups: GroupHistory = new GroupHistory();
   readonly transactions: TransactionHistory = new TransactionHistory();
@@ -168,8 +168,8 @@ export class Ghost {
     this.votes.set(key, candidate);
   }
 
-  staleAnswerSeen(what: string): void {
-    this.staleAnswers.push(what);
+  staleResponseSeen(what: string): void {
+    this.staleResponses.push(what);
     this.isAlarmed = true;
   }
 

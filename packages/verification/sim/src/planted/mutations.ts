@@ -236,7 +236,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'offline-replica-made-anew': [
     { file: 'cluster/broker/src/partition/replica-manager.ts', find: '!isHere && mayBeHidden', replace: 'false' },
   ],
-  /** An ISR takes effect with the controller's answer instead of with the metadata. */
+  /** An ISR takes effect with the controller's response instead of with the metadata. */
   'isr-counts-with-answer': [
     {
       file: 'cluster/broker/src/controller-link/isr-proposer.ts',
@@ -259,7 +259,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       file: 'cluster/coordinators/src/groups/group-shard.ts',
       find: 'this.#appended(record, producer);',
       replace:
-        "this.#appended(record, producer); if (records.every(({ kind }) => kind === 'offset')) answer(undefined);",
+        "this.#appended(record, producer); if (records.every(({ kind }) => kind === 'offset')) respond(undefined);",
     },
   ],
   /** A coordinator continues although another broker leads its partition. */

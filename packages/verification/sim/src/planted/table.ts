@@ -259,7 +259,7 @@ export const PLANTED_CASES: readonly PlantedCase[] = [
     primary: 'error NodeFailure',
   },
   {
-    // The controller's answer has to arrive before a raised min.insync.replicas, under which the removed replica is
+    // The controller's response has to arrive before a raised min.insync.replicas, under which the removed replica is
     // still eligible.
     bug: 'isr-counts-with-answer',
     inverts: 'a leader acknowledges with a smaller ISR before it knows the min.insync.replicas that goes with it',

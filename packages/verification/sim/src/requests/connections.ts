@@ -21,7 +21,7 @@ import type { GrpcMethod } from './endpoints.ts';
 
 /** Time to wait for a response. A request that asks to wait for longer is left with its broker. */
 const RESPONSE_MS = 1_000;
-/** Time to wait for a message of a stream. Many messages have no answer. */
+/** Time to wait for a message of a stream. Many messages have no response. */
 const MESSAGE_MS = 30;
 
 export type ConnectionPorts = Pick<Ports, 'byteStreams' | 'rpc' | 'timers' | 'clock' | 'checksum' | 'random'>;
@@ -31,7 +31,7 @@ export interface Login {
   readonly password: string;
 }
 
-/** The response, or why there is none. A gRPC call that is refused has a response with only an error code. */
+/** The response, or why there is none. A gRPC call that is rejected has a response with only an error code. */
 export type Reply<Response = unknown> = { readonly response: Response } | { readonly lost: string };
 
 interface OpenStream {
@@ -82,7 +82,7 @@ export class Connections {
     }
   }
 
-  /** Returns undefined if the call is refused or lost. */
+  /** Returns undefined if the call is rejected or lost. */
   async lookUp<Request, Response>(
     address: string,
     method: UnaryMethod<Request, Response>,

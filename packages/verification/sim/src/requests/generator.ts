@@ -24,7 +24,7 @@ const CLIENTS = 12;
 const SENT_KEPT = 400;
 const UNSENT_PER_STORY = 3;
 /** Maximum number of rejected steps in a row. The story has then lost its state, and only undoes its settings. */
-const REFUSALS_MAX = 3;
+const REJECTIONS_MAX = 3;
 const RETRY_MS = 10;
 /** Errors after which the same request may succeed. */
 const TRANSIENT_CODES = (
@@ -164,23 +164,23 @@ export class RequestGenerator {
 
   async #play(player: Player, story: readonly Step[]): Promise<void> {
     const { random, facts, oddness } = player;
-    let refusals = 0;
+    let rejections = 0;
     for (const step of story) {
       if (random.chance(oddness / 15)) distort(random, facts);
       if (typeof step === 'function') step(facts, random);
       else if (typeof step === 'number') await sleep(this.#ports, step);
-      else if (refusals < REFUSALS_MAX || facts.isUndoing) {
+      else if (rejections < REJECTIONS_MAX || facts.isUndoing) {
         const named = step.split('|').map((name) => present(ENDPOINTS.get(name), `the endpoint ${name}`));
         const allowed = named.filter((versions) => !versions.some((each) => this.#options.omits?.(each)));
         if (allowed.length === 0) continue;
         const versions = oneOf(random, allowed);
         const endpoint = oneOf(random, random.chance(0.3) ? versions.slice(-1) : versions);
-        refusals = (await this.#attempt(player, endpoint)) ? 0 : refusals + 1;
+        rejections = (await this.#attempt(player, endpoint)) ? 0 : rejections + 1;
       }
     }
   }
 
-  /** Repeats a request as a client would, and a refused odd one without its boundaries. Returns whether one was accepted. */
+  /** Repeats a request as a client would, and a rejected odd one without its boundaries. Returns whether one was accepted. */
   async #attempt(player: Player, endpoint: Endpoint): Promise<boolean> {
     const isOdd = player.random.chance(player.oddness);
     const errors = await this.#request(player, endpoint, isOdd);
@@ -202,12 +202,12 @@ export class RequestGenerator {
     const usual = usualRequest(facts, { endpoint, random, login, wallMs: clock.wallMs(), brokerIds: this.#brokerIds });
     for (let left = isOdd ? oneOf(random, [1, 1, 2]) : 0; left > 0; left--)
       pushToBoundary(random, endpoint.shape, usual);
-    const answer = await this.#exchange(connections, { address, endpoint }, usual);
-    if (answer === undefined) return undefined;
-    this.#routes.answered(player, answer.errors);
-    advance(facts, endpoint, answer.errors.length === 0);
-    learn(facts, answer.response);
-    return answer.errors;
+    const response = await this.#exchange(connections, { address, endpoint }, usual);
+    if (response === undefined) return undefined;
+    this.#routes.answered(player, response.errors);
+    advance(facts, endpoint, response.errors.length === 0);
+    learn(facts, response.response);
+    return response.errors;
   }
 
   /** Sends a request, and counts it. Returns undefined without a response. */
@@ -234,7 +234,7 @@ export class RequestGenerator {
     const { response } = reply;
     const errors = errorsIn(response);
     sent.outcome = errors;
-    // The refusal of a silent stream may still be on its way.
+    // The rejection of a silent stream may still be on its way.
     const isSilent = Array.isArray(response) && response.length === 0;
     if (errors.length === 0 && !isSilent) counts.accepted++;
     return { response, errors };

@@ -31,7 +31,7 @@ export const LISTENERS: Listeners = {
 /** Errors in the log that a client can rightly cause for its own records. Any other one fails the run. */
 const CLIENT_ERRORS: readonly string[] = ['the partition has a newer epoch of the producer than the marker'];
 
-/** A gRPC message with more nested messages than the codec allows is refused, and logged as a failed handler. */
+/** A gRPC message with more nested messages than the codec allows is rejected, and logged as a failed handler. */
 function isTooLarge(error: unknown): boolean {
   return error instanceof MalformedBytesError && error.message.endsWith('nested messages');
 }

@@ -40,10 +40,10 @@ const TIMEOUT_MS = 5_000;
 const RETRY_MS = 200;
 /** Longest pause between two requests that change nothing. */
 const ASK_MS_MAX = 500;
-/** The answer to an earlier attempt was lost, or too few brokers are available for the replicas. */
+/** The response to an earlier attempt was lost, or too few brokers are available for the replicas. */
 const CREATE_CODES: readonly ClientErrorCode[] = ['TOPIC_ALREADY_EXISTS', 'INVALID_REPLICATION_FACTOR'];
 /**
- * Expected refusals of other operations: the client repeated a deletion whose answer was lost; too few brokers are
+ * Expected rejections of other operations: the client repeated a deletion whose response was lost; too few brokers are
  * available; the partition has no leader, or not the announced one, for longer than the client waits; or a topic with
  * weaker guarantees has lost the records that were to be deleted.
  */
@@ -59,7 +59,7 @@ const ACT_CODES: readonly ClientErrorCode[] = [
 /** Share of `min.insync.replicas` changes that wait until some broker's metadata lags, and the longest such wait. */
 const LATE_SHARE = 0.5;
 const LATE_MS_MAX = 3_000;
-/** Config changes of a topic under load. Changing back to `flushed` is refused. */
+/** Config changes of a topic under load. Changing back to `flushed` is rejected. */
 const TOPIC_CHANGES = [
   { setting: 'retention.bytes', value: '1' },
   { setting: 'retention.bytes', value: '-1' },
@@ -202,7 +202,7 @@ export class AdministratorWorkload {
         timeoutMs: TIMEOUT_MS,
       });
     } catch (error) {
-      // If the topic exists, the answer to an earlier attempt was lost.
+      // If the topic exists, the response to an earlier attempt was lost.
       if (expectMoldauError(this.#context.world, error, CREATE_CODES).code !== 'TOPIC_ALREADY_EXISTS') return false;
     }
     this.#context.topics.set(name, partitions);

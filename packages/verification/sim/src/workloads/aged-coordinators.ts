@@ -150,7 +150,7 @@ function store(world: World, broker: Broker, { topic, id, record }: Past): { top
   builder.append({ ...record, headers: [] }, -1);
   process.enter(() => {
     const outcome = replica.append(recordBatches(builder.finish(pureChecksum)), present(replica.leader, 'the leader'));
-    if (outcome.kind === 'refused') throw new Error(`the past of ${id} is refused: ${outcome.message}`);
+    if (outcome.kind === 'rejected') throw new Error(`the past of ${id} is rejected: ${outcome.message}`);
   });
   return { topic, partition };
 }

@@ -59,7 +59,7 @@ export const READ_CODES: readonly ClientErrorCode[] = ['LOG_TRUNCATED'];
  */
 export function expectMoldauError(world: World, error: unknown, also: readonly ClientErrorCode[]): MoldauError {
   if (!(error instanceof MoldauError)) throw error;
-  // A planted bug may cause any answer.
+  // A planted bug may cause any response.
   if (TRANSIENT_CODES.includes(error.code) || also.includes(error.code) || world.hasPlantedBug) return error;
   throw error;
 }

@@ -5,7 +5,7 @@ import { controllerAddress } from '../world/names.ts';
 import type { World } from '../world/world.ts';
 import { clientMachine, expectMoldauError, sleep } from './client-machine.ts';
 
-/** Expected when the client repeats a change whose answer was lost. */
+/** Expected when the client repeats a change whose response was lost. */
 const CODES: readonly ClientErrorCode[] = ['VOTER_NOT_FOUND', 'DUPLICATE_VOTER'];
 const LOOK_MS = 300;
 const TIMEOUT_MS = 5_000;

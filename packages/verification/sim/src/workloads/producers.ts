@@ -37,7 +37,7 @@ const SEND_CODES: readonly ClientErrorCode[] = ['OUTCOME_UNKNOWN', 'INVALID_ARGU
 /** Errors that a send to a temporary topic may get. A lasting topic exists before the first record is sent. */
 const TEMPORARY_TOPIC_SEND_CODES: readonly ClientErrorCode[] = [...SEND_CODES, 'UNKNOWN_TOPIC_OR_PARTITION'];
 /** Errors that guarantee that the record was never written. */
-const REFUSALS: readonly ClientErrorCode[] = ['TIMED_OUT', 'INVALID_ARGUMENT'];
+const REJECTIONS: readonly ClientErrorCode[] = ['TIMED_OUT', 'INVALID_ARGUMENT'];
 
 /** One run of a producer. Its records must be in the log in the order of their sequences. */
 interface Session {
@@ -186,7 +186,7 @@ export class ProducerWorkload {
           error,
           LASTING.includes(topic) ? SEND_CODES : TEMPORARY_TOPIC_SEND_CODES,
         );
-        if (isPromising && REFUSALS.includes(code)) settle({ kind: 'refused' });
+        if (isPromising && REJECTIONS.includes(code)) settle({ kind: 'refused' });
       },
     );
     answered.catch((error: unknown) => world.fail(error));

@@ -26,7 +26,7 @@ import {
 import { type Tap, tapRpc } from './tapped-rpc.ts';
 
 /** Errors of nodes that find durable data damaged or missing in a directory. */
-const REFUSALS: readonly string[] = ['DirectoryRefusedError', 'QuorumDirectoryError'];
+const REJECTIONS: readonly string[] = ['DirectoryRejectedError', 'QuorumDirectoryError'];
 
 export interface MachineParts {
   readonly scheduler: Scheduler;
@@ -159,13 +159,13 @@ export class Machine<Node> {
   explains(reason: unknown): boolean {
     if (reason instanceof InvariantError || !(reason instanceof Error)) return false;
     if (reason instanceof DiskError && this.disk.hasMade(reason)) return true;
-    const isUnmounted = this.disk.isFailing && REFUSALS.includes(reason.name);
-    return isUnmounted || this.isDiskRefused(reason) || this.explains(reason.cause);
+    const isUnmounted = this.disk.isFailing && REJECTIONS.includes(reason.name);
+    return isUnmounted || this.isDiskRejected(reason) || this.explains(reason.cause);
   }
 
-  /** Returns whether the node refuses this disk because of a flipped bit. It will not start until an operator acts. */
-  isDiskRefused(reason: unknown): boolean {
-    return this.disk.isRotten && reason instanceof Error && REFUSALS.includes(reason.name);
+  /** Returns whether the node rejects this disk because of a flipped bit. It will not start until an operator acts. */
+  isDiskRejected(reason: unknown): boolean {
+    return this.disk.isRotten && reason instanceof Error && REJECTIONS.includes(reason.name);
   }
 
   /** Replaces the disk with an empty one. The process must be down. */

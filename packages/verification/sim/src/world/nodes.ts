@@ -19,7 +19,7 @@ export function logDirectories({ logDirectories: count }: SimOptions): readonly 
 /** Small, so that a snapshot takes several messages and some of them are lost. */
 const SNAPSHOT_CHUNK_BYTES = 1024;
 /**
- * Enough for everything that a broker has in its journal and not yet in its segments. It then refuses writes before the
+ * Enough for everything that a broker has in its journal and not yet in its segments. It then rejects writes before the
  * disk is full.
  */
 export const FREE_BYTES_MIN: number = 1024 * 1024;
@@ -41,7 +41,7 @@ export function bootController(ports: Ports, nodeId: NodeId, options: SimOptions
       ['group.share.record.lock.duration.ms', '2000'],
       // No record is given up, so all must be acknowledged in the end.
       ['group.share.delivery.count.limit', '1000'],
-      // Otherwise a broker whose clock is behind would refuse producers' records, and its wrong clock would have no
+      // Otherwise a broker whose clock is behind would reject producers' records, and its wrong clock would have no
       // effect.
       ['log.message.timestamp.after.max.ms', String(2n ** 63n - 1n)],
     ]),

@@ -279,7 +279,7 @@ export class World {
     }
     const delayMs = this.random.between(RESTART_MS_MIN, RESTART_MS_MAX);
     // Does what the error message advises: the node gets another disk, and returns as a new replica.
-    if (machine.isDiskRefused(reason))
+    if (machine.isDiskRejected(reason))
       this.scheduler.after(delayMs, () => {
         if (!machine.running && machine.disk.isRotten) machine.replaceDisk();
       });

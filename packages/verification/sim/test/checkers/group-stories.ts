@@ -123,7 +123,7 @@ export const GROUP_STORIES: Readonly<Record<string, readonly Story[]>> = {
   'groups/commits-are-fenced': [
     {
       complaint: /g: a commit of a in generation 1 is accepted, 2 was known when it was sent/,
-      // The first commit was sent before generation 2 was known, and the second is refused.
+      // The first commit was sent before generation 2 was known, and the second is rejected.
       steps: () =>
         seen(
           [assigned('a', 1, ['t/0']), commit('1'), assigned('b', 2, []), answered('1')],
@@ -148,11 +148,11 @@ export const GROUP_STORIES: Readonly<Record<string, readonly Story[]>> = {
     },
     {
       complaint: /g t\/0: nothing is returned as committed, a later commit was accepted/,
-      // A fetch that was sent before the commit's answer may return either.
+      // A fetch that was sent before the commit's response may return either.
       steps: () => seen([commit('1'), answered('1'), fetched('', 1)], [fetched('1', 3)], [fetched('', 4)]),
     },
     {
-      complaint: /g t\/0: 2 is returned as committed, which was refused/,
+      complaint: /g t\/0: 2 is returned as committed, which was rejected/,
       // An unanswered commit may take effect at any time.
       steps: () =>
         seen(

@@ -64,7 +64,7 @@ export const MODERN_GROUP_STORIES: Readonly<Record<string, readonly Story[]>> = 
   'groups/stale-epochs-are-refused': [
     {
       complaint: /g: a commit of a in epoch 1 is accepted, not 2/,
-      // The first commit was sent before the member knew its new epoch. The second one is refused.
+      // The first commit was sent before the member knew its new epoch. The second one is rejected.
       steps: () =>
         seen(
           [owns('a', 0, 1), commit('x', 'a', 1, 0), owns('a', 1, 2), answered('x')],

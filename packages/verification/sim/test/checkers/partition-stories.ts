@@ -322,7 +322,7 @@ export const PARTITION_STORIES: Readonly<Record<string, readonly Story[]>> = {
       complaint: /controller 11 in term 2 answers/,
       steps: () => {
         const ghost = ghostWith([]);
-        ghost.staleAnswerSeen('controller 11 in term 2 answers CreateTopics, received when controller 12 led term 3');
+        ghost.staleResponseSeen('controller 11 in term 2 answers CreateTopics, received when controller 12 led term 3');
         return [observation({ ghost: ghostWith([]) }), observation({ ghost })];
       },
     },

@@ -49,7 +49,7 @@ export class DamageCluster {
   /** Why processes ended by themselves. None may. */
   readonly crashes: string[] = [];
   /** Number of reads that were answered with an error. */
-  refusedReads = 0;
+  rejectedReads = 0;
   #client: { readonly client: Client; readonly ports: Ports } | undefined;
   readonly #kafka = new Map<NodeId, KafkaCluster>();
 
@@ -168,18 +168,18 @@ export class DamageCluster {
     const request = { maxWaitMs: 0, minBytes: 0, rackId: '', sessionId: 0, sessionEpoch: -1, topics };
     const versions = { versionMin: FETCH_VERSION, versionMax: FETCH_VERSION };
     const link = this.#kafkaOf(brokerId).link(kafkaAddress(brokerId));
-    const answer = await link
+    const response = await link
       .ask(fetch, () => request, { timeoutMs: FETCH_MS, ...versions })
       .catch((error: unknown) => {
         if (!(error instanceof LinkLost)) throw error;
         return undefined;
       });
-    if (answer === undefined) positions.clear();
+    if (response === undefined) positions.clear();
     const served: ServedBatch[] = [];
-    for (const { topic, partitions } of answer?.responses ?? []) {
+    for (const { topic, partitions } of response?.responses ?? []) {
       for (const { partitionIndex, errorCode, records } of partitions) {
         const name = `${topic}/${partitionIndex}`;
-        if (errorCode !== 0) this.refusedReads++;
+        if (errorCode !== 0) this.rejectedReads++;
         const bytes = records ?? NO_BYTES;
         const found = splitBatches(bytes.subarray(0, wholeBatchesBytes(bytes)));
         const last = found.at(-1);

@@ -50,7 +50,7 @@ export interface DamageReport {
   readonly byMoment: Readonly<Record<string, number>>;
   readonly repaired: number;
   readonly servedBatches: number;
-  readonly refusedReads: number;
+  readonly rejectedReads: number;
   /** Longest time of a round from the damage to the last repair. */
   readonly slowestMs: number;
   readonly virtualMs: number;
@@ -119,7 +119,7 @@ class DamageRun {
       this.#cluster.brokers.get(brokerId)?.start();
       await this.#whole([]);
     }
-    const { refusedReads, scheduler } = this.#cluster;
+    const { rejectedReads, scheduler } = this.#cluster;
     const left = this.#unrepaired.filter((damage) => this.#isLeft(damage));
     return {
       struck: this.struck,
@@ -127,7 +127,7 @@ class DamageRun {
       byMoment: this.#byMoment,
       repaired: this.struck - left.length,
       servedBatches: this.#servedBatches,
-      refusedReads,
+      rejectedReads,
       slowestMs: Math.round(this.#slowestMs),
       virtualMs: Math.round(scheduler.nowMs),
     };

@@ -52,9 +52,9 @@ test.each([
   const world = { ghost: new Ghost(), watch: { observation: observation({ quorum }) } };
   const { asked } = deposedControllersTap(world);
   const answered = asked?.(ControllerService.createTopics.path, {}, controllerAddress(11));
-  expect(world.ghost.staleAnswers).toHaveLength(0);
+  expect(world.ghost.staleResponses).toHaveLength(0);
   answered?.({});
-  expect(world.ghost.staleAnswers).toHaveLength(noted);
+  expect(world.ghost.staleResponses).toHaveLength(noted);
 });
 
 test("lease tap: a lease starts when the answered heartbeat was sent, and lasts by the broker's clock", () => {

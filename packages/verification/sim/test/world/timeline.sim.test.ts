@@ -61,7 +61,7 @@ class TimelineWorld extends GroupWorld {
   }
 }
 
-test('time line: a silent broker is fenced for its heartbeats, and its return is told too', async () => {
+test('timeline: a silent broker is fenced for its heartbeats, and its return is told too', async () => {
   const world = await TimelineWorld.open();
   world.broker(2).process.pause();
   await world.run(6_000);
@@ -91,7 +91,7 @@ test('time line: a silent broker is fenced for its heartbeats, and its return is
   ]);
 });
 
-test('time line: a killed broker leaves each ISR in one event, and a clean stop reads differently', async () => {
+test('timeline: a killed broker leaves each ISR in one event, and a clean stop reads differently', async () => {
   const world = await TimelineWorld.open();
   const sinceMs = (await world.events()).at(-1)?.timeMs ?? 0;
   world.broker(2).kill();
@@ -115,7 +115,7 @@ test('time line: a killed broker leaves each ISR in one event, and a clean stop 
   ]);
 });
 
-test('time line: a follower that is cut off from its leader was behind, and a higher minimum has its own start', async () => {
+test('timeline: a follower that is cut off from its leader was behind, and a higher minimum has its own start', async () => {
   const world = await TimelineWorld.open();
   const [topic] = await world.admin((admin) => admin.describeTopics(['t']));
   const partition = topic?.partitions.findIndex(({ leaderId }) => leaderId === 1) ?? -1;
@@ -133,7 +133,7 @@ test('time line: a follower that is cut off from its leader was behind, and a hi
   expect(problems[0]?.sinceMs).toBeGreaterThan((shrink?.timeMs ?? 0) + 1_000);
 });
 
-test('time line: causes outlive the controllers that knew them, and the death of all nodes at once', async () => {
+test('timeline: causes outlive the controllers that knew them, and the death of all nodes at once', async () => {
   const world = await TimelineWorld.open();
   world.broker(3).kill();
   await world.run(1_000);
@@ -169,7 +169,7 @@ test('time line: causes outlive the controllers that knew them, and the death of
   expect((await world.admin((admin) => admin.describeProblems({ nodeId: 3 })))[0]).toEqual(problems[0]);
 });
 
-test('time line: without a quorum the brokers still answer, and say so', async () => {
+test('timeline: without a quorum the brokers still answer, and say so', async () => {
   const world = await TimelineWorld.open();
   world.broker(3).kill();
   await world.run(1_000);
@@ -183,7 +183,7 @@ test('time line: without a quorum the brokers still answer, and say so', async (
   ]);
 });
 
-test('time line: the failure of a disk outlives the broker that it stops', async () => {
+test('timeline: the failure of a disk outlives the broker that it stops', async () => {
   const world = await TimelineWorld.open();
   world.broker(2).held = true;
   world.broker(2).disk.inject({ operation: 'sync', pathPart: 'journal', code: 'EIO' });
@@ -195,7 +195,7 @@ test('time line: the failure of a disk outlives the broker that it stops', async
   ]);
 });
 
-test('time line: a broker that loses one of its directories goes on, and the partitions say why they left it', async () => {
+test('timeline: a broker that loses one of its directories goes on, and the partitions say why they left it', async () => {
   const world = await TimelineWorld.open('classic', { logDirectories: 2 });
   world.broker(2).disk.inject({ operation: 'sync', pathPart: 'log-1/journal', code: 'EIO' });
   for (const partition of [0, 1, 2]) await world.write('t', 'fails in one directory', partition);
@@ -208,7 +208,7 @@ test('time line: a broker that loses one of its directories goes on, and the par
   );
 });
 
-test('time line: a partition without a leader names the loss of its last replica', async () => {
+test('timeline: a partition without a leader names the loss of its last replica', async () => {
   const world = await TimelineWorld.open();
   await world.admin((admin) => admin.createTopics([{ name: 'lone', assignments: [{ partition: 0, brokerIds: [3] }] }]));
   world.broker(3).kill();
@@ -224,7 +224,7 @@ test('time line: a partition without a leader names the loss of its last replica
   ]);
 });
 
-test('time line: a reassignment begins, is throttled, is cancelled, and completes', async () => {
+test('timeline: a reassignment begins, is throttled, is cancelled, and completes', async () => {
   const world = await TimelineWorld.open();
   const rate = (value?: string) =>
     world.admin((admin) =>
@@ -263,7 +263,7 @@ test.each([
   ['classic', 6, /leads the group and asked for a new assignment$/],
   ['consumer', 3, /^a subscribed topic was created, deleted or extended$/],
 ] as const)(
-  'time line: rebalances of a %s group name their member, and outlive the coordinator',
+  'timeline: rebalances of a %s group name their member, and outlive the coordinator',
   async (protocol, seconds, grown) => {
     const world = await TimelineWorld.open(protocol);
     const readers: Reader[] = [];
@@ -304,7 +304,7 @@ test.each([
   },
 );
 
-test('time line: rebalances of a share group name the worker that joined or went silent', async () => {
+test('timeline: rebalances of a share group name the worker that joined or went silent', async () => {
   const world = await TimelineWorld.open();
   // Only with the Kafka protocol is a worker a member of its group.
   const bootstrap = bootstrapKafka().map((address) => `kafka://${address}`);
@@ -321,7 +321,7 @@ test('time line: rebalances of a share group name the worker that joined or went
   ]);
 });
 
-test('time line: a throttled producer is one event for each broker, and pages neither skip nor repeat', async () => {
+test('timeline: a throttled producer is one event for each broker, and pages neither skip nor repeat', async () => {
   const world = await TimelineWorld.open();
   await world.admin((admin) =>
     admin.alterQuotas([{ entity: { clientId: 'producer' }, values: { producer_byte_rate: 200 } }]),

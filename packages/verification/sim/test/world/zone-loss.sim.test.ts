@@ -113,11 +113,11 @@ test('zones: with min.insync.zones=2, one zone alone acknowledges nothing, and i
   expect(state()).toMatchObject({ leader: 1, isr: [1, 4] });
   expect(state().elr.length).toBeGreaterThan(0);
   expect([zones.metric(1, UNDER_MIN), zones.metric(1, AT_MIN)]).toEqual([1, 0]);
-  const refusal = await zones.finish('a', (client) => {
+  const rejection = await zones.finish('a', (client) => {
     const sent = client.producer({ value: string(), deliveryTimeoutMs: 1_000, requestTimeoutMs: 500 });
     return sent.send(TOPIC, { value: 'refused', partition: 0 }).catch((error: unknown) => error);
   });
-  expect(refusal instanceof MoldauError && refusal.message).toContain(
+  expect(rejection instanceof MoldauError && rejection.message).toContain(
     'in 1 zone (broker 1 in a, broker 4 in a), fewer than min.insync.zones=2',
   );
   producer.kill();

@@ -18,7 +18,7 @@ import {
   type ProduceOutcome,
   produce as produceBatches,
 } from '../../service/produce.ts';
-import type { ProduceRefusal } from '../../service/record-rules.ts';
+import type { ProduceRejection } from '../../service/record-rules.ts';
 import { WorkQueues } from '../../service/work-queues.ts';
 import { type KafkaContext, LeaderHints, topicFor } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -90,7 +90,7 @@ class Producing {
       );
       const slots = topic.partitionData.map(({ index, records }) => {
         const slot: Slot = { index, topicId: 'code' in known ? topic.topicId : known.topicId, result: undefined };
-        if ('code' in known) this.#refuse(slot, known);
+        if ('code' in known) this.#reject(slot, known);
         // Copy the batch: the log keeps it for a while. Without the copy, each batch would keep the whole request in
         // memory.
         else this.#produce(slot, withoutPadding(records ?? NO_RECORDS).slice());
@@ -110,7 +110,7 @@ class Producing {
     if (error === undefined) this.#succeed(slot, partition, wait.baseOffset, appendTimeMs);
     else {
       partition.counters.failedProduceRequests++;
-      this.#refuse(slot, afterAppend(error));
+      this.#reject(slot, afterAppend(error));
     }
     this.#ended();
   }
@@ -122,9 +122,9 @@ class Producing {
   }
 
   #produce(slot: Slot, records: Uint8Array): void {
-    const refusal = this.#refusal(records);
-    if (refusal !== undefined) {
-      this.#refuse(slot, refusal);
+    const rejection = this.#rejection(records);
+    if (rejection !== undefined) {
+      this.#reject(slot, rejection);
       return;
     }
     const { acks, timeoutMs } = this.#request;
@@ -153,8 +153,8 @@ class Producing {
     this.#ended();
   }
 
-  /** Refuses batches that the Kafka API does not accept for any topic. */
-  #refusal(records: Uint8Array): Pick<ProduceRefusal, 'code' | 'message'> | undefined {
+  /** Rejects batches that the Kafka API does not accept for any topic. */
+  #rejection(records: Uint8Array): Pick<ProduceRejection, 'code' | 'message'> | undefined {
     const magic = batchMagicAt(records) ?? BATCH_MAGIC;
     if (magic !== BATCH_MAGIC) {
       const message = `message format ${magic} is not supported: send record batches (format ${BATCH_MAGIC})`;
@@ -170,8 +170,8 @@ class Producing {
   }
 
   #take(slot: Slot, outcome: ProduceOutcome): void {
-    if (outcome.kind === 'refused') {
-      this.#refuse(slot, outcome);
+    if (outcome.kind === 'rejected') {
+      this.#reject(slot, outcome);
       return;
     }
     const { partition, baseOffset, appendTimeMs } = outcome;
@@ -191,7 +191,7 @@ class Producing {
     slot.result = { index: slot.index, errorCode: 0, baseOffset, logAppendTimeMs, logStartOffset };
   }
 
-  #refuse(slot: Slot, { code, message, recordErrors = [] }: Omit<ProduceRefusal, 'kind'>): void {
+  #reject(slot: Slot, { code, message, recordErrors = [] }: Omit<ProduceRejection, 'kind'>): void {
     this.#refused ??= message;
     const leader = this.#hints.leaderOf(code, { topicId: slot.topicId, partition: slot.index });
     slot.result = {

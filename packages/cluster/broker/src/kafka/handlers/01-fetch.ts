@@ -8,7 +8,7 @@ import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 type FetchResponse = ResponseInput<typeof fetch>;
 type PartitionData = FetchResponse['responses'][number]['partitions'][number];
 
-type OpenedSession = Exclude<OpenedFetch, { readonly kind: 'refused' }>;
+type OpenedSession = Exclude<OpenedFetch, { readonly kind: 'rejected' }>;
 
 const NO_RECORDS = new Uint8Array(0);
 const READ_COMMITTED = 1;
@@ -18,7 +18,7 @@ export function fetchHandler(context: KafkaContext): KafkaHandler {
   const sessions = new FetchSessions(clock, context.random);
   return kafkaHandler(fetch, (request, call) => {
     const opened = sessions.open(request, call.apiVersion, call.principal);
-    if (opened.kind === 'refused') return { errorCode: errorNumber(opened.code), responses: [] };
+    if (opened.kind === 'rejected') return { errorCode: errorNumber(opened.code), responses: [] };
     const isCommittedOnly = request.isolationLevel === READ_COMMITTED;
     const fetching = new Fetching(context, call, opened.wanted, {
       rackId: request.rackId,

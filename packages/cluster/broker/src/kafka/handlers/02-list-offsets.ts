@@ -33,15 +33,15 @@ async function listOffset(
   { partitionIndex, currentLeaderEpoch, timestamp }: Topic['partitions'][number],
   isCommittedOnly: boolean,
 ): Promise<PartitionResult> {
-  const refused = (code: ErrorCode): PartitionResult => ({ partitionIndex, errorCode: errorNumber(code) });
+  const rejected = (code: ErrorCode): PartitionResult => ({ partitionIndex, errorCode: errorNumber(code) });
   const topic = topicFor(requests, access, 'listOffsets', { name });
-  if ('code' in topic) return refused(topic.code);
+  if ('code' in topic) return rejected(topic.code);
   const { topicId } = topic;
   try {
     const item = { topicId, partition: partitionIndex, leaderEpoch: currentLeaderEpoch, timestamp };
     return { partitionIndex, errorCode: 0, ...(await findOffset(requests, access, item, isCommittedOnly)) };
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
-    return refused(error.code);
+    return rejected(error.code);
   }
 }

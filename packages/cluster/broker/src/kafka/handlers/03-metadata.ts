@@ -39,9 +39,9 @@ export function metadataHandler(context: KafkaContext): KafkaHandler {
             (name) => topicByName(image, name) === undefined && access.allows('describeTopic', name),
           )
         : [];
-    const answer = (denied: ReadonlySet<string>): MetadataResponse =>
+    const respond = (denied: ReadonlySet<string>): MetadataResponse =>
       describe(context, request, { wanted, listener, access, denied });
-    return missing.length === 0 ? answer(new Set()) : createMissing(context, call, access, missing).then(answer);
+    return missing.length === 0 ? respond(new Set()) : createMissing(context, call, access, missing).then(respond);
   });
 }
 
@@ -98,7 +98,7 @@ function describeTopics(
     partitions: [],
   });
   const byName = [...wanted.names].map((name) => {
-    const code = denied.has(name) ? 'TOPIC_AUTHORIZATION_FAILED' : access.refusal('describeTopic', name)?.code;
+    const code = denied.has(name) ? 'TOPIC_AUTHORIZATION_FAILED' : access.rejection('describeTopic', name)?.code;
     if (code !== undefined) return missing(code, name, ZERO_UUID);
     const topic = topicByName(image, name);
     if (topic !== undefined) return found(topic);
@@ -106,7 +106,7 @@ function describeTopics(
     return missing(isValid ? unknownTopic(requests, 'name').code : 'INVALID_TOPIC_EXCEPTION', name, ZERO_UUID);
   });
   const byId = [...wanted.ids].map((topicId) => {
-    const denial = access.topicIdRefusal('describeTopic', topicId);
+    const denial = access.topicIdRejection('describeTopic', topicId);
     if (denial !== undefined) return missing(denial.code, null, topicId);
     const topic = topicById(image, topicId);
     return topic === undefined ? missing(unknownTopic(requests, 'id').code, null, topicId) : found(topic);

@@ -1,7 +1,7 @@
 import { NO_LEADER_EPOCH, type Offset } from '@moldau/base';
 import type { FetchedTopic, PartitionsWanted } from '@moldau/coordinators';
 import { offsetFetch } from '@moldau/kafka-protocol';
-import { type ClientGroups, refusedTopic } from '../../service/client-groups.ts';
+import { type ClientGroups, rejectedTopic } from '../../service/client-groups.ts';
 import { Repeats } from '../../service/repeats.ts';
 import type { GroupsOf } from '../../service/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
@@ -21,12 +21,12 @@ export function offsetFetchHandler(groups: GroupsOf): KafkaHandler {
     const { requireStable } = request;
     const repeats = new Repeats();
     const fetch = (groupId: string, topics: readonly TopicAsked[] | null): ReturnType<typeof fetchGroup> => {
-      const answer = fetchGroup(groups(call), groupId, topics, { apiVersion, requireStable });
-      // Only metadata makes the answer for a named partition larger than its name.
-      for (const { topicId, partitions } of topics === null ? [] : answer.topics)
+      const response = fetchGroup(groups(call), groupId, topics, { apiVersion, requireStable });
+      // Only metadata makes the response for a named partition larger than its name.
+      for (const { topicId, partitions } of topics === null ? [] : response.topics)
         for (const { partitionIndex, metadata } of partitions)
           if (metadata !== '') repeats.answer(`${topicId} ${partitionIndex} ${groupId}`, metadata);
-      return topics === null ? repeats.answer(groupId, answer) : answer;
+      return topics === null ? repeats.answer(groupId, response) : response;
     };
     if (apiVersion >= GROUPS_FROM) {
       return {
@@ -63,8 +63,8 @@ function fetchGroup(
   const found = groups.fetchOffsets(groupId, wanted, { requireStable });
   if (found.error === undefined)
     return { groupId, topics: found.topics.map(answerTopic), errorCode: outcomeNumber(undefined) };
-  const refused = apiVersion >= GROUP_ERROR_FROM ? [] : (wanted ?? []).map((each) => refusedTopic(each, found.error));
-  return { groupId, topics: refused.map(answerTopic), errorCode: outcomeNumber(found.error) };
+  const rejected = apiVersion >= GROUP_ERROR_FROM ? [] : (wanted ?? []).map((each) => rejectedTopic(each, found.error));
+  return { groupId, topics: rejected.map(answerTopic), errorCode: outcomeNumber(found.error) };
 }
 
 function answerTopic({ topic, topicId, partitions }: FetchedTopic) {

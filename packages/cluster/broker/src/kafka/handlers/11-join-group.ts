@@ -14,7 +14,7 @@ const SKIPS_FROM = 9;
 export function joinGroupHandler(groups: GroupsOf): KafkaHandler {
   return kafkaHandler(joinGroup, async (request, call) => {
     const { groupId, memberId, groupInstanceId, sessionTimeoutMs, rebalanceTimeoutMs, protocolType } = request;
-    const answer = await groups(call).join(groupId, {
+    const response = await groups(call).join(groupId, {
       memberId,
       instanceId: groupInstanceId,
       clientId: call.clientId,
@@ -28,14 +28,14 @@ export function joinGroupHandler(groups: GroupsOf): KafkaHandler {
       canSkipAssignment: call.apiVersion >= SKIPS_FROM,
     });
     return {
-      errorCode: outcomeNumber(answer.error),
-      generationId: answer.generation,
-      protocolType: answer.protocolType,
-      protocolName: answer.protocol ?? (call.apiVersion >= NULLABLE_FROM ? null : ''),
-      leader: answer.leader,
-      skipAssignment: answer.skipAssignment,
-      memberId: answer.memberId,
-      members: answer.members.map((each) => ({
+      errorCode: outcomeNumber(response.error),
+      generationId: response.generation,
+      protocolType: response.protocolType,
+      protocolName: response.protocol ?? (call.apiVersion >= NULLABLE_FROM ? null : ''),
+      leader: response.leader,
+      skipAssignment: response.skipAssignment,
+      memberId: response.memberId,
+      members: response.members.map((each) => ({
         memberId: each.memberId,
         groupInstanceId: each.instanceId,
         metadata: each.metadata,

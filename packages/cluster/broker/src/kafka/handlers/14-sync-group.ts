@@ -6,7 +6,7 @@ import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 export function syncGroupHandler(groups: GroupsOf): KafkaHandler {
   return kafkaHandler(syncGroup, async (request, call) => {
     const { groupId, memberId, groupInstanceId, generationId, protocolType, protocolName } = request;
-    const answer = await groups(call).sync(groupId, {
+    const response = await groups(call).sync(groupId, {
       memberId,
       instanceId: groupInstanceId,
       generation: generationId,
@@ -16,10 +16,10 @@ export function syncGroupHandler(groups: GroupsOf): KafkaHandler {
       assignments: new Map(request.assignments.map((each) => [each.memberId, new Uint8Array(each.assignment)])),
     });
     return {
-      errorCode: outcomeNumber(answer.error),
-      protocolType: answer.protocolType,
-      protocolName: answer.protocol,
-      assignment: answer.assignment,
+      errorCode: outcomeNumber(response.error),
+      protocolType: response.protocolType,
+      protocolName: response.protocol,
+      assignment: response.assignment,
     };
   });
 }

@@ -16,7 +16,7 @@ type Described = ResponseInput<typeof describeGroups>['groups'][number];
 export function describeGroupsHandler(groups: GroupsOf): KafkaHandler {
   return kafkaHandler(describeGroups, ({ groups: ids, includeAuthorizedOperations }, call) => {
     const repeats = new Repeats();
-    const answers = ids.map((groupId) => {
+    const responses = ids.map((groupId) => {
       const own = groups(call);
       const described = describe(own, groupId, call.apiVersion);
       const areShown = includeAuthorizedOperations && described.errorCode === NO_ERROR;
@@ -25,7 +25,7 @@ export function describeGroupsHandler(groups: GroupsOf): KafkaHandler {
         authorizedOperations: areShown ? groupOperations(own.access, groupId) : OPERATIONS_NOT_REQUESTED,
       });
     });
-    return { groups: answers };
+    return { groups: responses };
   });
 }
 

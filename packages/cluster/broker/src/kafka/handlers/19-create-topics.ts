@@ -5,7 +5,7 @@ import { type CreatedTopic, CreateTopicsRequest, NewTopic } from '@moldau/proto'
 import { forwardCreateTopics } from '../../service/forwarding/topic-changes.ts';
 import { costOfCreation } from '../../service/mutation-costs.ts';
 import { findDuplicates } from '../../service/repeats.ts';
-import { changeCluster, mutationRefusal, toErrorFields } from '../administration.ts';
+import { changeCluster, mutationRejection, toErrorFields } from '../administration.ts';
 import { CONFIG_SOURCES } from '../config-resources.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -34,20 +34,20 @@ export function createTopicsHandler(context: KafkaContext): KafkaHandler {
       errorResult(name, new RequestError('INVALID_REQUEST', 'The request names this topic twice.')),
     );
     const asked: { readonly topic: Topic; readonly request: NewTopic }[] = [];
-    const refusalByQuota = (topic: NewTopic): RequestError | undefined => {
+    const rejectionByQuota = (topic: NewTopic): RequestError | undefined => {
       const cost = costOfCreation(context.requests.image(), { topics: [topic], validateOnly });
-      return mutationRefusal(call, cost, QUOTA_ERROR_FROM_VERSION);
+      return mutationRejection(call, cost, QUOTA_ERROR_FROM_VERSION);
     };
     for (const topic of topics) {
       if (twice.has(topic.name)) continue;
       const request = newTopic(topic);
-      const refusal = access.refusal('createTopic', topic.name) ?? problemOf(topic) ?? refusalByQuota(request);
-      if (refusal === undefined) asked.push({ topic, request });
-      else results.push(errorResult(topic.name, refusal));
+      const rejection = access.rejection('createTopic', topic.name) ?? problemOf(topic) ?? rejectionByQuota(request);
+      if (rejection === undefined) asked.push({ topic, request });
+      else results.push(errorResult(topic.name, rejection));
     }
     if (asked.length === 0) return { topics: results };
     const request = CreateTopicsRequest.create({ topics: asked.map((each) => each.request), validateOnly });
-    const answer = await changeCluster(context, call, forwardCreateTopics, request, timeoutMs);
+    const response = await changeCluster(context, call, forwardCreateTopics, request, timeoutMs);
     if (!validateOnly)
       await awaitServed(
         context,
@@ -55,7 +55,7 @@ export function createTopicsHandler(context: KafkaContext): KafkaHandler {
       );
     const configsOf = topicConfigs(context, call, asked.length);
     for (const [index, { topic }] of asked.entries()) {
-      const created = answer instanceof RequestError ? answer : present(answer.topics[index], topic.name);
+      const created = response instanceof RequestError ? response : present(response.topics[index], topic.name);
       const result = resultOf(topic, created, configsOf);
       results.push(access.allows('describeTopicConfigs', topic.name) ? result : { ...result, ...HIDDEN_CONFIGS });
     }

@@ -19,8 +19,8 @@ export function initProducerIdHandler(context: KafkaContext): KafkaHandler {
       return errorResponse('TRANSACTIONAL_ID_AUTHORIZATION_FAILED', apiVersion);
     if ((producerId === NONE) !== (producerEpoch === NONE)) return errorResponse('INVALID_REQUEST', apiVersion);
     const current = producerId === NONE ? undefined : { producerId, producerEpoch };
-    const answer = await context.transactions(call).initialize(transactionalId, { timeoutMs, current });
-    return answer.error === undefined ? successResponse(answer) : errorResponse(answer.error, apiVersion);
+    const response = await context.transactions(call).initialize(transactionalId, { timeoutMs, current });
+    return response.error === undefined ? successResponse(response) : errorResponse(response.error, apiVersion);
   });
 }
 

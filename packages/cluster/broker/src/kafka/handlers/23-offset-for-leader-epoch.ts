@@ -26,14 +26,14 @@ function epochEnd(
   name: string,
   { partition: number, currentLeaderEpoch, leaderEpoch }: Topic['partitions'][number],
 ): EpochEnd {
-  const refused = (code: ErrorCode): EpochEnd => ({ errorCode: errorNumber(code), partition: number });
+  const rejected = (code: ErrorCode): EpochEnd => ({ errorCode: errorNumber(code), partition: number });
   const topic = topicFor(requests, access, 'findEpochEnd', { name });
-  if ('code' in topic) return refused(topic.code);
+  if ('code' in topic) return rejected(topic.code);
   const { topicId } = topic;
   const partition = requests.partition(topicId, number);
-  if (!isLedHere(partition)) return refused(notLedHere(requests, { topicId, partition: number }).code);
+  if (!isLedHere(partition)) return rejected(notLedHere(requests, { topicId, partition: number }).code);
   const fault = epochFault(currentLeaderEpoch, partition.leader.leaderEpoch);
-  if (fault !== undefined) return refused(fault.code);
+  if (fault !== undefined) return rejected(fault.code);
   const end = partition.log.epochs.endOffsetFor(leaderEpoch);
   return {
     errorCode: 0,

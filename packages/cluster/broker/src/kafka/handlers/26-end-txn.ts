@@ -11,11 +11,11 @@ const RAISING_FROM = 5;
 export function endTxnHandler({ transactions }: KafkaContext): KafkaHandler {
   return kafkaHandler(endTxn, async ({ transactionalId, ...request }, call) => {
     const { apiVersion } = call;
-    const answer = await transactions(call).end(transactionalId, {
+    const response = await transactions(call).end(transactionalId, {
       ...request,
       canRaiseEpoch: apiVersion >= RAISING_FROM,
     });
-    if (answer.error !== undefined) return { errorCode: transactionError(answer.error, apiVersion, KNOWN_ERRORS) };
-    return { errorCode: NO_ERROR, producerId: answer.producerId, producerEpoch: answer.producerEpoch };
+    if (response.error !== undefined) return { errorCode: transactionError(response.error, apiVersion, KNOWN_ERRORS) };
+    return { errorCode: NO_ERROR, producerId: response.producerId, producerEpoch: response.producerEpoch };
   });
 }

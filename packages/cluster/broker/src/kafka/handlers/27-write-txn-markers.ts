@@ -26,7 +26,7 @@ export function writeTxnMarkersHandler({ requests, authorizer }: KafkaContext): 
   return kafkaHandler(writeTxnMarkers, async ({ markers }, call) => {
     const named = markers.flatMap(({ topics }) => topics.flatMap(({ partitionIndexes }) => partitionIndexes));
     checkCount(named.length, MARKERS_MAX, 'markers');
-    const denial = authorizer.admit(call).clusterRefusal('writeMarkers');
+    const denial = authorizer.admit(call).clusterRejection('writeMarkers');
     const written = markers.map(async (marker) => {
       const end = endOf(marker);
       const topics = marker.topics.map(async ({ name, partitionIndexes }) => {

@@ -9,10 +9,10 @@ import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 export function createAclsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(createAcls, async ({ creations }, call) => {
     const acls = creations.map((each) => aclFromKafka({ ...each, patternType: each.resourcePatternType }));
-    const answer = await changeCluster(context, call, forwardCreateAcls, { acls });
+    const response = await changeCluster(context, call, forwardCreateAcls, { acls });
     return {
       results: acls.map((_, index) =>
-        toErrorFields(answer instanceof RequestError ? answer : outcomeAt(answer.outcomes, index)),
+        toErrorFields(response instanceof RequestError ? response : outcomeAt(response.outcomes, index)),
       ),
     };
   });

@@ -8,11 +8,13 @@ import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 export function deleteAclsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(deleteAcls, async ({ filters }, call) => {
-    const answer = await changeCluster(context, call, forwardDeleteAcls, { filters: filters.map(aclFilterFromKafka) });
-    if (answer instanceof RequestError)
-      return { filterResults: filters.map(() => ({ ...toErrorFields(answer), matchingAcls: [] })) };
+    const response = await changeCluster(context, call, forwardDeleteAcls, {
+      filters: filters.map(aclFilterFromKafka),
+    });
+    if (response instanceof RequestError)
+      return { filterResults: filters.map(() => ({ ...toErrorFields(response), matchingAcls: [] })) };
     return {
-      filterResults: answer.results.map(({ outcome, acls }) => ({
+      filterResults: response.results.map(({ outcome, acls }) => ({
         ...toErrorFields(outcome),
         matchingAcls: acls.map((acl) => ({ ...toErrorFields(undefined), ...aclToKafka(acl) })),
       })),

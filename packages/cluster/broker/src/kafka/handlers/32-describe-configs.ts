@@ -63,7 +63,7 @@ function describe(
 ): Result {
   try {
     const known = configResourceOf(resource, requests.nodeId);
-    if (known === undefined) enforce(access.clusterRefusal('describeClusterConfigs'));
+    if (known === undefined) enforce(access.clusterRejection('describeClusterConfigs'));
     const { resourceType, configurationKeys: names } = resource;
     const isAsked = ({ name }: { readonly name: string }): boolean =>
       names === null || names.length === 0 || names.includes(name);

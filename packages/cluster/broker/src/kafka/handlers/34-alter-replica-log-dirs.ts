@@ -5,7 +5,7 @@ import type { KafkaContext } from '../kafka-context.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
-/** The refusal of a move. The response has no message, so the broker also logs why. */
+/** The rejection of a move. The response has no message, so the broker also logs why. */
 const NOT_MOVED = 'POLICY_VIOLATION';
 
 /**
@@ -14,7 +14,7 @@ const NOT_MOVED = 'POLICY_VIOLATION';
  */
 export function alterReplicaLogDirsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(alterReplicaLogDirs, ({ dirs }, call) => {
-    const denial = context.authorizer.admit(call).clusterRefusal('alterReplicaLogDirs');
+    const denial = context.authorizer.admit(call).clusterRejection('alterReplicaLogDirs');
     const moves: { readonly topic: string; readonly partition: number; readonly path: string }[] = [];
     const results = dirs.flatMap(({ path, topics }) =>
       topics.map(({ name: topic, partitions }) => ({

@@ -13,7 +13,7 @@ type Partition = Topic['partitions'][number];
 /** Lists every data directory of this broker, also offline ones and ones without any of the requested partitions. */
 export function describeLogDirsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(describeLogDirs, async ({ topics }, call) => {
-    const denial = context.authorizer.admit(call).clusterRefusal('describeLogDirs');
+    const denial = context.authorizer.admit(call).clusterRejection('describeLogDirs');
     if (denial !== undefined) return { errorCode: errorNumber(denial.code), results: [] };
     const isAsked = filterOf(topics);
     const { online, offline } = context.directories;

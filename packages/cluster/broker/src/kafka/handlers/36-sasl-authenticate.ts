@@ -4,14 +4,15 @@ import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 export function saslAuthenticateHandler(): KafkaHandler {
   return kafkaHandler(saslAuthenticate, async (request, { sasl }) => {
-    if (sasl === undefined) return refusal('ILLEGAL_SASL_STATE', 'This listener has no SASL. Connect without a login.');
-    const answer = await sasl.authenticate(request.authBytes);
-    if (answer.kind === 'reply') return { ...answer, errorCode: NO_ERROR };
+    if (sasl === undefined)
+      return rejection('ILLEGAL_SASL_STATE', 'This listener has no SASL. Connect without a login.');
+    const response = await sasl.authenticate(request.authBytes);
+    if (response.kind === 'reply') return { ...response, errorCode: NO_ERROR };
     // Clients give up after any error code, but connect again when the connection only closes.
-    return answer.code === undefined ? undefined : refusal(answer.code, answer.message);
+    return response.code === undefined ? undefined : rejection(response.code, response.message);
   });
 }
 
-function refusal(code: ErrorCode, errorMessage: string): ResponseInput<typeof saslAuthenticate> {
+function rejection(code: ErrorCode, errorMessage: string): ResponseInput<typeof saslAuthenticate> {
   return { errorCode: errorNumber(code), errorMessage, authBytes: new Uint8Array(0) };
 }

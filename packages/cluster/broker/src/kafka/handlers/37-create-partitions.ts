@@ -4,7 +4,7 @@ import { GrowTopic } from '@moldau/proto';
 import { forwardCreatePartitions } from '../../service/forwarding/topic-changes.ts';
 import { costOfGrowth } from '../../service/mutation-costs.ts';
 import { findDuplicates } from '../../service/repeats.ts';
-import { changeCluster, mutationRefusal, outcomeAt, toErrorFields } from '../administration.ts';
+import { changeCluster, mutationRejection, outcomeAt, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { awaitServed } from '../served-topics.ts';
@@ -27,13 +27,14 @@ export function createPartitionsHandler(context: KafkaContext): KafkaHandler {
       const { name } = topic;
       if (twice.has(name)) return false;
       const cost = costOfGrowth(context.requests.image(), { topics: [growTopic(topic)], validateOnly });
-      const refusal = access.refusal('createPartitions', name) ?? mutationRefusal(call, cost, QUOTA_ERROR_FROM_VERSION);
-      if (refusal !== undefined) results.push({ ...toErrorFields(refusal), name });
-      return refusal === undefined;
+      const rejection =
+        access.rejection('createPartitions', name) ?? mutationRejection(call, cost, QUOTA_ERROR_FROM_VERSION);
+      if (rejection !== undefined) results.push({ ...toErrorFields(rejection), name });
+      return rejection === undefined;
     });
     if (asked.length === 0) return { results };
     const request = { topics: asked.map(growTopic), validateOnly };
-    const answer = await changeCluster(context, call, forwardCreatePartitions, request, timeoutMs);
+    const response = await changeCluster(context, call, forwardCreatePartitions, request, timeoutMs);
     if (!validateOnly)
       await awaitServed(
         context,
@@ -41,7 +42,7 @@ export function createPartitionsHandler(context: KafkaContext): KafkaHandler {
       );
     for (const [index, { name }] of asked.entries())
       results.push({
-        ...toErrorFields(answer instanceof RequestError ? answer : outcomeAt(answer.outcomes, index)),
+        ...toErrorFields(response instanceof RequestError ? response : outcomeAt(response.outcomes, index)),
         name,
       });
     return { results };

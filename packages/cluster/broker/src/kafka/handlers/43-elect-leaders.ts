@@ -27,7 +27,7 @@ export function electLeadersHandler(context: KafkaContext): KafkaHandler {
     try {
       // A denial of named partitions is reported for each of them.
       if (!topicPartitions?.some((each) => each.partitions.length > 0))
-        enforce(context.authorizer.admit(call).clusterRefusal('electLeaders'));
+        enforce(context.authorizer.admit(call).clusterRejection('electLeaders'));
       partitions = topicPartitions === null ? electable(context, unclean) : topicPartitions.flatMap(namesOf);
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
@@ -35,10 +35,10 @@ export function electLeadersHandler(context: KafkaContext): KafkaHandler {
     }
     // To the controllers an empty list means all partitions.
     if (partitions.length === 0) return { errorCode: NO_ERROR, replicaElectionResults: [] };
-    const answer = await changeCluster(context, call, forwardElectLeaders, { partitions, unclean }, timeoutMs);
+    const response = await changeCluster(context, call, forwardElectLeaders, { partitions, unclean }, timeoutMs);
     const results = new Map<string, PartitionResult[]>();
     for (const [index, { topic, partition: partitionId }] of partitions.entries()) {
-      const outcome = toErrorFields(answer instanceof RequestError ? answer : outcomeAt(answer.outcomes, index));
+      const outcome = toErrorFields(response instanceof RequestError ? response : outcomeAt(response.outcomes, index));
       if (topicPartitions === null && outcome.errorCode === errorNumber('ELECTION_NOT_NEEDED')) continue;
       const result = { partitionId, ...outcome };
       const others = results.get(topic);
@@ -47,7 +47,9 @@ export function electLeadersHandler(context: KafkaContext): KafkaHandler {
     }
     return {
       errorCode:
-        answer instanceof RequestError && call.apiVersion >= ERROR_FROM_VERSION ? errorNumber(answer.code) : NO_ERROR,
+        response instanceof RequestError && call.apiVersion >= ERROR_FROM_VERSION
+          ? errorNumber(response.code)
+          : NO_ERROR,
       replicaElectionResults: [...results].map(([topic, partitionResult]) => ({ topic, partitionResult })),
     };
   });

@@ -13,15 +13,15 @@ export function alterPartitionReassignmentsHandler(context: KafkaContext): Kafka
   return kafkaHandler(alterPartitionReassignments, async (request, call): Promise<Response> => {
     const { allowReplicationFactorChange, timeoutMs } = request;
     const asked = { reassignments: reassignmentsOf(request), allowReplicationFactorChange };
-    const answer = await changeCluster(context, call, forwardReassignments, asked, timeoutMs);
-    if (answer instanceof RequestError)
-      return { allowReplicationFactorChange, ...toErrorFields(answer), responses: [] };
+    const response = await changeCluster(context, call, forwardReassignments, asked, timeoutMs);
+    if (response instanceof RequestError)
+      return { allowReplicationFactorChange, ...toErrorFields(response), responses: [] };
     let next = 0;
     const responses = request.topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => ({
         partitionIndex,
-        ...toErrorFields(outcomeAt(answer.outcomes, next++)),
+        ...toErrorFields(outcomeAt(response.outcomes, next++)),
       })),
     }));
     return { allowReplicationFactorChange, errorCode: 0, responses };

@@ -13,7 +13,7 @@ type Topic = ResponseInput<typeof listPartitionReassignments>['topics'][number];
  */
 export function listPartitionReassignmentsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(listPartitionReassignments, ({ topics }, call) => {
-    const denial = context.authorizer.admit(call).clusterRefusal('listReassignments');
+    const denial = context.authorizer.admit(call).clusterRejection('listReassignments');
     if (denial !== undefined) return { ...toErrorFields(denial), topics: [] };
     const image = context.requests.image();
     if (topics === null)

@@ -13,11 +13,11 @@ type Response = ResponseInput<typeof alterClientQuotas>;
 export function alterClientQuotasHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(alterClientQuotas, async (request, call) => {
     try {
-      const answer = await forwardAlterClientQuotas(
+      const response = await forwardAlterClientQuotas(
         { services: context, access: context.authorizer.admit(call) },
         toController(request),
       );
-      return respond(request, (index) => outcomeAt(answer.outcomes, index));
+      return respond(request, (index) => outcomeAt(response.outcomes, index));
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       return respond(request, () => ({ errorCode: errorNumber(error.code), message: error.message }));

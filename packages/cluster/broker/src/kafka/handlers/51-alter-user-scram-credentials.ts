@@ -11,12 +11,12 @@ type Request = RequestOf<typeof alterUserScramCredentials>;
 export function alterUserScramCredentialsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(alterUserScramCredentials, async (request, call) => {
     try {
-      const answer = await forwardAlterScramCredentials(
+      const response = await forwardAlterScramCredentials(
         { services: context, access: context.authorizer.admit(call) },
         toController(request),
       );
       return {
-        results: answer.outcomes.map(({ user, outcome }) => {
+        results: response.outcomes.map(({ user, outcome }) => {
           const { errorCode, message } = outcome ?? { errorCode: 0, message: '' };
           return { user, errorCode, errorMessage: errorCode === 0 ? null : message };
         }),

@@ -2,7 +2,7 @@ import { errorNumber, NO_ERROR, parseAddress, RequestError } from '@moldau/base'
 import { describeQuorum, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/kafka-protocol';
 import { ControllerService, type DescribeQuorumResponse, type QuorumReplica } from '@moldau/proto';
 import { askController } from '../../controller-link/controller-requests.ts';
-import { orRefusal, toErrorFields } from '../administration.ts';
+import { orRejection, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { CONTROLLER_LISTENER } from '../raft-voters.ts';
@@ -20,16 +20,16 @@ const EPOCH_END = 2 ** 31;
 
 export function describeQuorumHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(describeQuorum, async ({ topics }, call) => {
-    const denial = context.authorizer.admit(call).clusterRefusal('describeQuorum');
+    const denial = context.authorizer.admit(call).clusterRejection('describeQuorum');
     if (denial !== undefined) return { ...toErrorFields(denial), topics: [] };
     if (!isOfQuorum(topics)) return unknownPartitions(topics);
-    const answer = await orRefusal(askController(context, ControllerService.describeQuorum, {}));
-    if (answer instanceof RequestError) return { ...toErrorFields(answer), topics: [] };
-    const partition = partitionOf(answer, context.requests.clock.wallMs());
+    const response = await orRejection(askController(context, ControllerService.describeQuorum, {}));
+    if (response instanceof RequestError) return { ...toErrorFields(response), topics: [] };
+    const partition = partitionOf(response, context.requests.clock.wallMs());
     return {
       ...toErrorFields(undefined),
       topics: [{ topicName: TOPIC, partitions: [partition] }],
-      nodes: answer.voters.map(({ nodeId, address }) => ({
+      nodes: response.voters.map(({ nodeId, address }) => ({
         nodeId,
         listeners: [{ name: CONTROLLER_LISTENER, ...parseAddress(address) }],
       })),

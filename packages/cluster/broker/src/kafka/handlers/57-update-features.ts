@@ -14,7 +14,7 @@ const UPGRADE_TYPES: readonly number[] = [1, 2, 3];
 /** Changes all levels or none. The cluster sets the level of only one feature so far; the others are built in. */
 export function updateFeaturesHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(updateFeatures, async ({ featureUpdates, timeoutMs, validateOnly }, call) => {
-    const denial = context.authorizer.admit(call).clusterRefusal('updateFeatures');
+    const denial = context.authorizer.admit(call).clusterRejection('updateFeatures');
     if (denial !== undefined) return { ...toErrorFields(denial), results: [] };
     const { features } = context.requests.image();
     const error =
@@ -55,8 +55,8 @@ async function update(
   for (const { feature: name, maxVersionLevel: level } of updates) {
     if (builtInLevel(name, context.requests.image().features) !== undefined) continue;
     const request = { name, level, validateOnly };
-    const answer = await changeCluster(context, call, forwardUpdateFeatures, request, timeoutMs);
-    if (answer instanceof RequestError) return answer;
+    const response = await changeCluster(context, call, forwardUpdateFeatures, request, timeoutMs);
+    if (response instanceof RequestError) return response;
   }
   return undefined;
 }

@@ -28,8 +28,8 @@ export function describeProducersHandler({ requests, authorizer }: KafkaContext)
     const repeats = new Repeats();
     return {
       topics: topics.map(({ name, partitionIndexes }) => {
-        const answer = (index: number) => repeats.answer(`${index} ${name}`, describeOne(access, name, index));
-        return { name, partitions: partitionIndexes.map(answer) };
+        const response = (index: number) => repeats.answer(`${index} ${name}`, describeOne(access, name, index));
+        return { name, partitions: partitionIndexes.map(response) };
       }),
     };
   });

@@ -7,7 +7,7 @@ import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
 export function unregisterBrokerHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(unregisterBroker, async ({ brokerId }, call) => {
-    const answer = await changeCluster(context, call, forwardUnregisterBroker, { brokerId, onlyIfEmpty: false });
-    return toErrorFields(answer instanceof RequestError ? answer : undefined);
+    const response = await changeCluster(context, call, forwardUnregisterBroker, { brokerId, onlyIfEmpty: false });
+    return toErrorFields(response instanceof RequestError ? response : undefined);
   });
 }

@@ -18,7 +18,7 @@ const ALL_KINDS_FROM_VERSION = 1;
 
 export function listConfigResourcesHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(listConfigResources, ({ resourceTypes }, call) => {
-    const denial = context.authorizer.admit(call).clusterRefusal('describeClusterConfigs');
+    const denial = context.authorizer.admit(call).clusterRejection('describeClusterConfigs');
     if (denial !== undefined) return { errorCode: errorNumber(denial.code), configResources: [] };
     const { apiVersion } = call;
     const all = apiVersion < ALL_KINDS_FROM_VERSION ? [CLIENT_METRICS] : RESOURCE_TYPES;

@@ -71,7 +71,7 @@ function describe(image: ClusterImage, topic: TopicImage, of: { readonly start: 
 function missingTopic(requests: RequestContext, access: Access, name: string): Topic {
   const isValid = topicNameProblem(name) === undefined;
   const missing = isValid ? unknownTopic(requests, 'name').code : 'INVALID_TOPIC_EXCEPTION';
-  const errorCode = errorNumber(access.refusal('describeTopic', name)?.code ?? missing);
+  const errorCode = errorNumber(access.rejection('describeTopic', name)?.code ?? missing);
   return { errorCode, name, topicId: ZERO_UUID, partitions: [] };
 }
 

@@ -20,7 +20,7 @@ export function shareFetchHandler(context: KafkaContext): KafkaHandler {
   const { share, requests, timers } = context;
   return kafkaHandler(shareFetch, async (request, call) => {
     const { groupId, memberId, isRenewAck } = request;
-    const refused = (code: Parameters<typeof errorNumber>[0], errorMessage: string): Response => {
+    const rejected = (code: Parameters<typeof errorNumber>[0], errorMessage: string): Response => {
       return {
         errorCode: errorNumber(code),
         errorMessage,
@@ -29,21 +29,21 @@ export function shareFetchHandler(context: KafkaContext): KafkaHandler {
         nodeEndpoints: [],
       };
     };
-    if (!share.isEnabled) return refused('UNSUPPORTED_VERSION', 'share groups need level 6 of metadata.version');
+    if (!share.isEnabled) return rejected('UNSUPPORTED_VERSION', 'share groups need level 6 of metadata.version');
     if (groupId === null || memberId === null || memberId === '') {
-      return refused('INVALID_REQUEST', 'the request names no group or no member');
+      return rejected('INVALID_REQUEST', 'the request names no group or no member');
     }
     const access = context.authorizer.admit(call);
-    const denial = access.refusal('joinGroup', groupId);
-    if (denial !== undefined) return refused(denial.code, denial.message);
+    const denial = access.rejection('joinGroup', groupId);
+    if (denial !== undefined) return rejected(denial.code, denial.message);
     if (isRenewAck && (request.maxWaitMs > 0 || request.maxRecords > 0 || request.maxBytes > 0)) {
-      return refused('INVALID_REQUEST', 'a request that renews locks cannot fetch records');
+      return rejected('INVALID_REQUEST', 'a request that renews locks cannot fetch records');
     }
     const hasAcknowledgements = request.topics.some(({ partitions }) => {
       return partitions.some(({ acknowledgementBatches }) => acknowledgementBatches.length > 0);
     });
     if (hasAcknowledgements && request.shareSessionEpoch === 0) {
-      return refused('INVALID_REQUEST', 'a new share session has nothing to acknowledge');
+      return rejected('INVALID_REQUEST', 'a new share session has nothing to acknowledge');
     }
     const opened = share.sessions.fetch({
       groupId,
@@ -55,7 +55,7 @@ export function shareFetchHandler(context: KafkaContext): KafkaHandler {
       }),
       whenDisconnected: (run) => call.whenDisconnected(run),
     });
-    if (opened.kind === 'refused') return refused(opened.code, 'open a new share session');
+    if (opened.kind === 'rejected') return rejected(opened.code, 'open a new share session');
     const { session } = opened;
     const acknowledged = acknowledgeAll(share, { access, groupId, memberId, mayRenew: isRenewAck }, request.topics);
     if (opened.kind === 'last') {

@@ -13,18 +13,18 @@ export function shareAcknowledgeHandler(context: KafkaContext): KafkaHandler {
   const { share, requests } = context;
   return kafkaHandler(shareAcknowledge, async (request, call) => {
     const { groupId, memberId, isRenewAck: mayRenew } = request;
-    const refused = (code: Parameters<typeof errorNumber>[0], errorMessage: string): Response => {
+    const rejected = (code: Parameters<typeof errorNumber>[0], errorMessage: string): Response => {
       return { errorCode: errorNumber(code), errorMessage, responses: [], nodeEndpoints: [] };
     };
-    if (!share.isEnabled) return refused('UNSUPPORTED_VERSION', 'share groups need level 6 of metadata.version');
+    if (!share.isEnabled) return rejected('UNSUPPORTED_VERSION', 'share groups need level 6 of metadata.version');
     if (groupId === null || memberId === null || memberId === '') {
-      return refused('INVALID_REQUEST', 'the request names no group or no member');
+      return rejected('INVALID_REQUEST', 'the request names no group or no member');
     }
     const access = context.authorizer.admit(call);
-    const denial = access.refusal('joinGroup', groupId);
-    if (denial !== undefined) return refused(denial.code, denial.message);
+    const denial = access.rejection('joinGroup', groupId);
+    if (denial !== undefined) return rejected(denial.code, denial.message);
     const opened = share.sessions.acknowledge({ groupId, memberId, epoch: request.shareSessionEpoch });
-    if (opened.kind === 'refused') return refused(opened.code, 'open a new share session');
+    if (opened.kind === 'rejected') return rejected(opened.code, 'open a new share session');
     const outcomes = await acknowledgeAll(share, { access, groupId, memberId, mayRenew }, request.topics);
     if (opened.kind === 'last') share.sessions.end(opened.session);
     const hints = new LeaderHints(requests, call.listener);

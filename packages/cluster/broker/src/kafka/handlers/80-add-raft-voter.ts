@@ -19,8 +19,8 @@ export function addRaftVoterHandler(context: KafkaContext): KafkaHandler {
     if (problem !== undefined) return toErrorFields(problem);
     const { voterId: nodeId, voterDirectoryId: directoryId, timeoutMs } = request;
     const voter = { nodeId, directoryId, address };
-    const answer = await changeCluster(context, call, forwardAddVoter, voter, timeoutMs);
-    return toErrorFields(answer instanceof RequestError ? answer : undefined);
+    const response = await changeCluster(context, call, forwardAddVoter, voter, timeoutMs);
+    return toErrorFields(response instanceof RequestError ? response : undefined);
   });
 }
 

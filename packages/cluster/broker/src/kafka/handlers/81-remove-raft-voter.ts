@@ -11,7 +11,7 @@ export function removeRaftVoterHandler(context: KafkaContext): KafkaHandler {
     const problem = voterProblem(context, request);
     if (problem !== undefined) return toErrorFields(problem);
     const voter = { nodeId: request.voterId, directoryId: request.voterDirectoryId };
-    const answer = await changeCluster(context, call, forwardRemoveVoter, voter);
-    return toErrorFields(answer instanceof RequestError ? answer : undefined);
+    const response = await changeCluster(context, call, forwardRemoveVoter, voter);
+    return toErrorFields(response instanceof RequestError ? response : undefined);
   });
 }

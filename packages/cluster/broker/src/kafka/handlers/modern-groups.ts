@@ -21,22 +21,22 @@ interface HeartbeatResponse {
   readonly assignment?: { readonly topicPartitions: ReturnType<typeof fromAssignment> } | null;
 }
 
-export function heartbeatResponse(answer: ModernHeartbeatOutcome): HeartbeatResponse {
-  const { heartbeatIntervalMs } = answer;
-  if (answer.error !== undefined) {
+export function heartbeatResponse(response: ModernHeartbeatOutcome): HeartbeatResponse {
+  const { heartbeatIntervalMs } = response;
+  if (response.error !== undefined) {
     return {
-      errorCode: outcomeNumber(answer.error),
-      errorMessage: answer.message,
+      errorCode: outcomeNumber(response.error),
+      errorMessage: response.message,
       memberEpoch: 0,
       heartbeatIntervalMs,
     };
   }
   return {
     errorCode: outcomeNumber(undefined),
-    memberId: answer.memberId,
-    memberEpoch: answer.epoch,
+    memberId: response.memberId,
+    memberEpoch: response.epoch,
     heartbeatIntervalMs,
-    assignment: answer.assignment && { topicPartitions: fromAssignment(answer.assignment) },
+    assignment: response.assignment && { topicPartitions: fromAssignment(response.assignment) },
   };
 }
 

@@ -41,7 +41,7 @@ export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
       };
     }),
     kafkaHandler(alterShareGroupOffsets, async ({ groupId, topics }, call) => {
-      const { found, refusalAt } = topicsToChange(context, call, topics);
+      const { found, rejectionAt } = topicsToChange(context, call, topics);
       const states = topics.flatMap(({ partitions }, index) => {
         const topic = found[index];
         return partitions.flatMap(({ partitionIndex: partition, startOffset }) => {
@@ -49,7 +49,7 @@ export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
           return [{ topicId: topic.topicId, partition, startOffset: Math.max(0, startOffset) }];
         });
       });
-      return await orRefused(async () => {
+      return await orRejected(async () => {
         const errors = (
           await resetShareOffsets(context, call, { groupId, action: 'alterGroupOffsets' }, states)
         ).values();
@@ -58,18 +58,18 @@ export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
           topicId: found[index]?.topicId ?? ZERO_UUID,
           partitions: partitions.map(({ partitionIndex }) => {
             const exists = found[index]?.partitions[partitionIndex] !== undefined;
-            return { partitionIndex, ...(exists ? codeToErrorFields(errors.next().value) : refusalAt(index)) };
+            return { partitionIndex, ...(exists ? codeToErrorFields(errors.next().value) : rejectionAt(index)) };
           }),
         }));
         return { errorCode: NO_ERROR, responses };
       });
     }),
     kafkaHandler(deleteShareGroupOffsets, async ({ groupId, topics }, call) => {
-      const { found, refusalAt } = topicsToChange(context, call, topics);
+      const { found, rejectionAt } = topicsToChange(context, call, topics);
       const states = [...new Set(found)].flatMap((topic) => {
         return (topic?.partitions ?? []).map(({ topicId, partition }) => ({ topicId, partition, startOffset: -1 }));
       });
-      return await orRefused(async () => {
+      return await orRejected(async () => {
         const errors = await resetShareOffsets(context, call, { groupId, action: 'deleteGroupOffsets' }, states);
         const failed = new Map(
           errors.flatMap((error, at) => (error === undefined ? [] : [[states[at]?.topicId, error]])),
@@ -79,7 +79,7 @@ export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
           return {
             topicName,
             topicId: topicId ?? ZERO_UUID,
-            ...(topicId === undefined ? refusalAt(index) : codeToErrorFields(failed.get(topicId))),
+            ...(topicId === undefined ? rejectionAt(index) : codeToErrorFields(failed.get(topicId))),
           };
         });
         return { errorCode: NO_ERROR, responses };
@@ -88,19 +88,19 @@ export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
   ];
 }
 
-/** Finds the topics whose offsets the client may change. The others are undefined, and `refusalAt` says why. */
+/** Finds the topics whose offsets the client may change. The others are undefined, and `rejectionAt` says why. */
 function topicsToChange(
   { requests, authorizer }: KafkaContext,
   call: KafkaCall,
   topics: readonly { readonly topicName: string }[],
 ) {
   const access = authorizer.admit(call);
-  const denials = topics.map(({ topicName }) => access.refusal('alterTopicOffsets', topicName));
+  const denials = topics.map(({ topicName }) => access.rejection('alterTopicOffsets', topicName));
   return {
     found: topics.map(({ topicName }, index) =>
       denials[index] === undefined ? topicByName(requests.image(), topicName) : undefined,
     ),
-    refusalAt: (index: number) => (denials[index] === undefined ? UNKNOWN_TOPIC : toErrorFields(denials[index])),
+    rejectionAt: (index: number) => (denials[index] === undefined ? UNKNOWN_TOPIC : toErrorFields(denials[index])),
   };
 }
 
@@ -127,7 +127,7 @@ async function describe(
   }
 }
 
-async function orRefused<T extends { readonly responses: readonly unknown[] }>(
+async function orRejected<T extends { readonly responses: readonly unknown[] }>(
   work: () => Promise<T>,
 ): Promise<T | { readonly errorCode: number; readonly errorMessage: string; readonly responses: [] }> {
   try {

@@ -29,17 +29,17 @@ export function tokenHandlers(context: KafkaContext): KafkaHandler[] {
       const owner = ownerPrincipalName ? `${ownerPrincipalType}:${ownerPrincipalName}` : call.principal;
       const wanted = { owner, renewers: renewers.map(fromKafka), maxLifetimeMs };
       const none = { ...DelegationTokenRecord.create({ owner, requester: call.principal }), hmac: new Uint8Array(0) };
-      return answer(kafkaToken(none), async () => kafkaToken(await createToken(context, call, wanted)));
+      return respond(kafkaToken(none), async () => kafkaToken(await createToken(context, call, wanted)));
     }),
     kafkaHandler(renewDelegationToken, ({ hmac, renewPeriodMs }, call) =>
-      answer(NO_EXPIRY, () => renewToken(context, call, hmac, renewPeriodMs)),
+      respond(NO_EXPIRY, () => renewToken(context, call, hmac, renewPeriodMs)),
     ),
     kafkaHandler(expireDelegationToken, ({ hmac, expiryTimePeriodMs }, call) =>
-      answer(NO_EXPIRY, () => expireToken(context, call, hmac, expiryTimePeriodMs)),
+      respond(NO_EXPIRY, () => expireToken(context, call, hmac, expiryTimePeriodMs)),
     ),
     kafkaHandler(describeDelegationToken, ({ owners }, call) => {
       const principals = owners === null ? undefined : new Set(owners.map(fromKafka));
-      return answer({ tokens: [] }, async () => ({
+      return respond({ tokens: [] }, async () => ({
         tokens: describeTokens(context, call, principals).map(kafkaToken),
       }));
     }),
@@ -47,12 +47,12 @@ export function tokenHandlers(context: KafkaContext): KafkaHandler[] {
 }
 
 /** Serves a request whose response has an error code but no message. */
-async function answer<T>(ifRefused: T, serve: () => Promise<T>): Promise<T & { readonly errorCode: number }> {
+async function respond<T>(ifRejected: T, serve: () => Promise<T>): Promise<T & { readonly errorCode: number }> {
   try {
     return { ...(await serve()), errorCode: NO_ERROR };
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
-    return { ...ifRefused, errorCode: errorNumber(error.code) };
+    return { ...ifRejected, errorCode: errorNumber(error.code) };
   }
 }
 

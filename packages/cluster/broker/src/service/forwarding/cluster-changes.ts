@@ -33,15 +33,15 @@ import { checkAuthorizer } from '../acls.ts';
 import { type Change, type Forward, withAudit } from './forward.ts';
 
 export const forwardCreateAcls: Forward<CreateAclsRequest, CreateAclsResponse> = withAuthorizer(
-  onCluster('createAcls', ControllerService.createAcls, changeMetadata, ({ acls }, answer) =>
-    acls.map((acl, index) => ({ resource: aclText(acl), outcome: answer?.outcomes[index] })),
+  onCluster('createAcls', ControllerService.createAcls, changeMetadata, ({ acls }, response) =>
+    acls.map((acl, index) => ({ resource: aclText(acl), outcome: response?.outcomes[index] })),
   ),
 );
 
 export const forwardDeleteAcls: Forward<DeleteAclsRequest, DeleteAclsResponse> = withAuthorizer(
-  onCluster('deleteAcls', ControllerService.deleteAcls, changeMetadata, ({ filters }, answer) =>
+  onCluster('deleteAcls', ControllerService.deleteAcls, changeMetadata, ({ filters }, response) =>
     filters.flatMap((filter, index) => {
-      const { acls = [], outcome } = answer?.results[index] ?? {};
+      const { acls = [], outcome } = response?.results[index] ?? {};
       const resources = acls.length > 0 ? acls.map(aclText) : [`filter ${JSON.stringify(filter)}`];
       return resources.map((resource) => ({ resource, outcome }));
     }),
@@ -53,8 +53,8 @@ export const forwardAlterScramCredentials: Forward<AlterScramCredentialsRequest,
     'alterUsers',
     ControllerService.alterScramCredentials,
     changeMetadata,
-    ({ deletions, upsertions }, answer) => {
-      const outcomes = new Map(answer?.outcomes.map(({ user, outcome }) => [user, outcome]));
+    ({ deletions, upsertions }, response) => {
+      const outcomes = new Map(response?.outcomes.map(({ user, outcome }) => [user, outcome]));
       return [...deletions, ...upsertions].map(({ user, mechanism }, index) => ({
         resource: `user ${user}: ${index < deletions.length ? 'delete' : 'set'} scram-${mechanism}`,
         outcome: outcomes.get(user),
@@ -66,11 +66,11 @@ export const forwardAlterClientQuotas: Forward<AlterClientQuotasRequest, AlterCl
   'alterQuotas',
   ControllerService.alterClientQuotas,
   changeMetadata,
-  ({ alterations, validateOnly }, answer) =>
+  ({ alterations, validateOnly }, response) =>
     (validateOnly ? [] : alterations).map(({ entity, changes }, index) => {
       const of = entity.map(({ type, name = '(default)' }) => `${type} ${name}`);
       const values = changes.map(({ key, value }) => (value === undefined ? `reset ${key}` : `set ${key}=${value}`));
-      return { resource: `${of.join(', ')}: ${values.join(', ')}`, outcome: answer?.outcomes[index] };
+      return { resource: `${of.join(', ')}: ${values.join(', ')}`, outcome: response?.outcomes[index] };
     }),
 );
 
@@ -79,10 +79,10 @@ export const forwardReassignments: Forward<AlterPartitionReassignmentsRequest, A
     'reassignPartitions',
     ControllerService.alterPartitionReassignments,
     changeMetadata,
-    ({ reassignments }, answer) =>
+    ({ reassignments }, response) =>
       reassignments.map(({ topic, partition }, index) => ({
         resource: `partition ${topic}-${partition}`,
-        outcome: answer?.outcomes[index],
+        outcome: response?.outcomes[index],
       })),
   );
 
@@ -90,11 +90,11 @@ export const forwardElectLeaders: Forward<ElectLeadersRequest, ElectLeadersRespo
   'electLeaders',
   ControllerService.electLeaders,
   changeMetadata,
-  ({ partitions, unclean }, answer) => {
+  ({ partitions, unclean }, response) => {
     if (!unclean) return [{ resource: `preferred leaders of ${partitions.length || 'all'} partitions` }];
     return partitions.map(({ topic, partition }, index) => ({
       resource: `unclean leader of ${topic}-${partition}`,
-      outcome: answer?.outcomes[index],
+      outcome: response?.outcomes[index],
     }));
   },
 );
@@ -118,8 +118,8 @@ export const forwardMayStop: Forward<MayStopRequest, MayStopResponse> = onCluste
   ControllerService.mayStop,
   askController,
   // A no changes nothing, and a waiting client gets many.
-  ({ nodeId, validateOnly }, answer) =>
-    validateOnly || answer?.allowed === false ? [] : [{ resource: `node ${nodeId}` }],
+  ({ nodeId, validateOnly }, response) =>
+    validateOnly || response?.allowed === false ? [] : [{ resource: `node ${nodeId}` }],
 );
 
 // Voters are not part of the metadata. The quorum answers when the change is complete.
@@ -147,14 +147,14 @@ function onCluster<Request, Response>(
     request: Request,
     timeoutMs?: number,
   ) => Promise<Response>,
-  changesOf: (request: Request, answer: Response | undefined) => readonly Omit<Change, 'action'>[],
+  changesOf: (request: Request, response: Response | undefined) => readonly Omit<Change, 'action'>[],
 ): Forward<Request, Response> {
   return async ({ services, access, timeoutMs }, request) => {
-    enforce(access.clusterRefusal(action));
+    enforce(access.clusterRejection(action));
     return await withAudit(
       access,
       () => send(services, method, request, timeoutMs),
-      (answer) => changesOf(request, answer).map((change) => ({ ...change, action })),
+      (response) => changesOf(request, response).map((change) => ({ ...change, action })),
     );
   };
 }

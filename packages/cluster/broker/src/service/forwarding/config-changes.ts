@@ -9,7 +9,7 @@ import {
   type Outcome,
 } from '@moldau/proto';
 import type { Denial } from '../../authorization/access.ts';
-import { configRefusal, deadLetterRefusal } from '../../authorization/config-access.ts';
+import { configRejection, deadLetterRejection } from '../../authorization/config-access.ts';
 import { Screening } from '../../authorization/screening.ts';
 import { changeMetadata } from '../../controller-link/controller-requests.ts';
 import { type Change, deniedOutcome, type Forwarding, withAudit } from './forward.ts';
@@ -41,30 +41,32 @@ function denialsOf(
   const denials = new Map<string, Denial | undefined>();
   for (const each of [...resources, ...changes]) {
     const resource = { type: each.resourceType, name: each.resourceName };
-    if (!denials.has(resourceKey(each))) denials.set(resourceKey(each), configRefusal(access, 'alter', resource));
+    if (!denials.has(resourceKey(each))) denials.set(resourceKey(each), configRejection(access, 'alter', resource));
   }
   for (const each of changes)
     denials.set(
       resourceKey(each),
-      denials.get(resourceKey(each)) ?? deadLetterRefusal(access, services.observer.image, each),
+      denials.get(resourceKey(each)) ?? deadLetterRejection(access, services.observer.image, each),
     );
   return denials;
 }
 
 function changesOf(
   { resources, changes, validateOnly }: AlterConfigsRequest,
-  answer: AlterConfigsResponse | undefined,
+  response: AlterConfigsResponse | undefined,
 ): Change[] {
   if (validateOnly) return [];
   return [
     ...resources.flatMap((each, index) =>
-      each.replace ? [changeOf(each, 'reset all', answer?.resourceOutcomes[index])] : [],
+      each.replace ? [changeOf(each, 'reset all', response?.resourceOutcomes[index])] : [],
     ),
-    ...changes.map((each, index) => changeOf(each, auditText(each, answer?.outcomes[index]), answer?.outcomes[index])),
+    ...changes.map((each, index) =>
+      changeOf(each, auditText(each, response?.outcomes[index]), response?.outcomes[index]),
+    ),
   ];
 }
 
-/** No config in the metadata is secret. A refused value may be a password, so it is left out. */
+/** No config in the metadata is secret. A rejected value may be a password, so it is left out. */
 function auditText({ name, value, listChange }: ConfigChange, outcome: Outcome | undefined): string {
   if (value === undefined) return `reset ${name}`;
   const verb = listChange === 'unspecified' ? 'set' : listChange;

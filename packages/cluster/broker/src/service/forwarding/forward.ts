@@ -18,7 +18,7 @@ export interface Forwarding {
   readonly charge?: (cost: number) => void;
 }
 
-/** Serves one kind of administrative request for both listeners. @throws RequestError when all of it is refused */
+/** Serves one kind of administrative request for both listeners. @throws RequestError when all of it is rejected */
 export type Forward<Request, Response> = (by: Forwarding, request: Request) => Promise<Response>;
 
 /** One line of the audit log. Without an outcome it has succeeded. */
@@ -38,7 +38,7 @@ export async function withAudit<Response>(
   send: () => Promise<Response>,
   changesOf: (response: Response | undefined) => readonly Change[],
 ): Promise<Response> {
-  enforce(access.unconfirmedRefusal());
+  enforce(access.unconfirmedRejection());
   try {
     const response = await send();
     record(access, changesOf(response), undefined);

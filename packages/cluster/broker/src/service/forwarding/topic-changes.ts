@@ -8,7 +8,7 @@ import {
   DeleteTopicsResponse,
 } from '@moldau/proto';
 import { Screening } from '../../authorization/screening.ts';
-import { topicDeletionRefusal } from '../../authorization/topic-deletion.ts';
+import { topicDeletionRejection } from '../../authorization/topic-deletion.ts';
 import { changeMetadata } from '../../controller-link/controller-requests.ts';
 import { costOfCreation, costOfDeletion, costOfGrowth } from '../mutation-costs.ts';
 import { type Change, deniedOutcome, type Forwarding, withAudit } from './forward.ts';
@@ -17,7 +17,7 @@ export async function forwardCreateTopics(
   { services, access, timeoutMs, charge }: Forwarding,
   { topics, validateOnly }: CreateTopicsRequest,
 ): Promise<CreateTopicsResponse> {
-  const screening = new Screening(topics, ({ name }) => access.refusal('createTopic', name));
+  const screening = new Screening(topics, ({ name }) => access.rejection('createTopic', name));
   const allowed = { topics: screening.allowed, validateOnly };
   charge?.(costOfCreation(services.observer.image, allowed));
   const changesOf = (answer?: CreateTopicsResponse): Change[] =>
@@ -45,17 +45,17 @@ export async function forwardDeleteTopics(
   { names, topicIds }: DeleteTopicsRequest,
 ): Promise<DeleteTopicsResponse> {
   const { image } = services.observer;
-  const byName = new Screening(names, (name) => topicDeletionRefusal(access, image, name));
-  const byId = new Screening(topicIds, (topicId) => access.topicIdRefusal('deleteTopic', topicId));
+  const byName = new Screening(names, (name) => topicDeletionRejection(access, image, name));
+  const byId = new Screening(topicIds, (topicId) => access.topicIdRejection('deleteTopic', topicId));
   const allowed = { names: byName.allowed, topicIds: byId.allowed };
   charge?.(costOfDeletion(image, allowed));
   const all = [...allowed.names, ...allowed.topicIds];
-  const changesOf = (answer?: DeleteTopicsResponse): Change[] =>
+  const changesOf = (response?: DeleteTopicsResponse): Change[] =>
     all.map((given, index) => {
       return {
         action: 'deleteTopic',
-        resource: `topic ${answer?.topics[index]?.name || given}`,
-        outcome: answer?.outcomes[index],
+        resource: `topic ${response?.topics[index]?.name || given}`,
+        outcome: response?.outcomes[index],
       };
     });
   const { metadataOffset, outcomes, topics } =
@@ -81,7 +81,7 @@ export async function forwardCreatePartitions(
   { services, access, timeoutMs, charge }: Forwarding,
   { topics, validateOnly }: CreatePartitionsRequest,
 ): Promise<CreatePartitionsResponse> {
-  const screening = new Screening(topics, ({ name }) => access.refusal('createPartitions', name));
+  const screening = new Screening(topics, ({ name }) => access.rejection('createPartitions', name));
   const allowed = { topics: screening.allowed, validateOnly };
   charge?.(costOfGrowth(services.observer.image, allowed));
   const changesOf = (answer?: CreatePartitionsResponse): Change[] =>

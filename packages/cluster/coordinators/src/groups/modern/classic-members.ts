@@ -8,13 +8,13 @@ import type { MemberInGeneration } from '../group.ts';
 import {
   type GroupNow,
   type GroupProtocol,
-  type JoinAnswer,
   type JoinRequest,
+  type JoinResponse,
   type MemberIdentity,
-  refusedJoin,
-  refusedSync,
-  type SyncAnswer,
+  rejectedJoin,
+  rejectedSync,
   type SyncRequest,
+  type SyncResponse,
 } from '../group-types.ts';
 import type { Assignment } from './assignment.ts';
 import type { ClusterTopics } from './group-draft.ts';
@@ -28,10 +28,10 @@ import { type CurrentAssignment, NOTHING_ASSIGNED } from './reconciliation.ts';
 
 const CONSUMER = 'consumer';
 
-/** A join: the answer, and the records that must be replicated first. */
+/** A join: the response, and the records that must be replicated first. */
 export interface ClassicJoin {
   readonly records: readonly ModernRecord[];
-  readonly answer: JoinAnswer;
+  readonly response: JoinResponse;
 }
 
 export function joinClassic(
@@ -42,24 +42,24 @@ export function joinClassic(
 ): ClassicJoin {
   const { stored } = group;
   const { instanceId, protocols } = join;
-  const refuse = (error: ErrorCode, id = join.memberId): ClassicJoin => ({
+  const reject = (error: ErrorCode, id = join.memberId): ClassicJoin => ({
     records: [],
-    answer: refusedJoin(error, id),
+    response: rejectedJoin(error, id),
   });
   const [protocol] = protocols;
   const subscription = protocol && subscriptionOf(protocol.metadata);
   if (join.protocolType !== CONSUMER || subscription === undefined || !fits(group, protocols)) {
-    return refuse('INCONSISTENT_GROUP_PROTOCOL');
+    return reject('INCONSISTENT_GROUP_PROTOCOL');
   }
   const named = instanceId === null ? undefined : stored.staticMember(instanceId);
   if (join.memberId !== '' && instanceId !== null && named !== join.memberId) {
-    return refuse(named === undefined ? 'UNKNOWN_MEMBER_ID' : 'FENCED_INSTANCE_ID');
+    return reject(named === undefined ? 'UNKNOWN_MEMBER_ID' : 'FENCED_INSTANCE_ID');
   }
   const takesOver = join.memberId === '' ? named : undefined;
   const isNew = takesOver === undefined && !stored.members.has(join.memberId);
-  if (isNew && group.size >= sizeMax) return refuse('GROUP_MAX_SIZE_REACHED');
+  if (isNew && group.size >= sizeMax) return reject('GROUP_MAX_SIZE_REACHED');
   if (join.memberId === '' && instanceId === null && join.canRetryWithId) {
-    return refuse('MEMBER_ID_REQUIRED', join.newMemberId);
+    return reject('MEMBER_ID_REQUIRED', join.newMemberId);
   }
   const memberId = join.memberId === '' ? join.newMemberId : join.memberId;
   const draft = group.draft();
@@ -87,7 +87,7 @@ export function joinClassic(
   const { epoch } = draft.reconcile(memberId, current, ownedIn(subscription, topics));
   return {
     records: draft.records,
-    answer: {
+    response: {
       error: undefined,
       generation: epoch,
       protocolType: CONSUMER,
@@ -105,17 +105,17 @@ export function syncClassic(
   topics: ClusterTopics,
   sync: Omit<SyncRequest, 'ticket'>,
   now: GroupNow,
-): SyncAnswer {
+): SyncResponse {
   const { memberId } = sync;
   const error = memberFault(group, sync);
-  if (error !== undefined) return refusedSync(error);
+  if (error !== undefined) return rejectedSync(error);
   const protocol = group.stored.members.get(memberId)?.classic?.protocols[0]?.name ?? null;
   const isSame = (sync.protocolType ?? CONSUMER) === CONSUMER && (sync.protocol ?? protocol) === protocol;
-  if (!isSame) return refusedSync('INCONSISTENT_GROUP_PROTOCOL');
+  if (!isSame) return rejectedSync('INCONSISTENT_GROUP_PROTOCOL');
   const { epoch, state, assigned } = group.stored.current(memberId);
   if (epoch !== group.stored.epoch && state !== 'unrevoked') {
     group.setRebalanceDeadline(memberId, now);
-    return refusedSync('REBALANCE_IN_PROGRESS');
+    return rejectedSync('REBALANCE_IN_PROGRESS');
   }
   group.touch(memberId, now);
   group.clearRebalanceDeadline(memberId);

@@ -38,7 +38,7 @@ export const SMALL_GROUP_SIZE_MAX = 100;
 
 /**
  * The changes that an event makes to a group, as records. The group itself changes only when they are in the log, so a
- * refused write has no effect.
+ * rejected write has no effect.
  */
 export class GroupDraft {
   readonly records: ModernRecord[] = [];

@@ -1,6 +1,6 @@
 import { assignmentSize } from './assignment.ts';
 import { CONSUMER_ASSIGNORS } from './group-draft.ts';
-import { LEAVING, LEAVING_FOR_A_WHILE, type ModernHeartbeat, type Refusal, refuse } from './modern-group.ts';
+import { LEAVING, LEAVING_FOR_A_WHILE, type ModernHeartbeat, type Rejection, reject } from './modern-group.ts';
 import type { ModernGroupType } from './modern-records.ts';
 
 /** Maximum length of the ids and names that a member sends. */
@@ -17,7 +17,7 @@ export function heartbeatFault(
   type: ModernGroupType,
   request: ModernHeartbeat,
   { needsMemberId }: { readonly needsMemberId: boolean },
-): Refusal | undefined {
+): Rejection | undefined {
   const { memberId, epoch, instanceId, rackId, assignor } = request;
   if (memberId === '' && (needsMemberId || epoch !== 0)) return invalidRequest('The member id must not be empty.');
   if (instanceId === '') return invalidRequest('The instance id must not be empty.');
@@ -32,7 +32,7 @@ export function heartbeatFault(
   }
   if (assignor !== null && !CONSUMER_ASSIGNORS.has(assignor)) {
     const known = [...CONSUMER_ASSIGNORS.keys()].join(', ');
-    return refuse('UNSUPPORTED_ASSIGNOR', `The coordinator does not have this assignor. It has: ${known}.`);
+    return reject('UNSUPPORTED_ASSIGNOR', `The coordinator does not have this assignor. It has: ${known}.`);
   }
   return subscriptionFault(request) ?? (epoch === 0 ? joinFault(type, request) : undefined);
 }
@@ -41,7 +41,7 @@ export function heartbeatFault(
  * Checks a subscription. As in Kafka, an invalid topic name passes: after an error librdkafka would give up all its
  * topics.
  */
-function subscriptionFault({ topics }: ModernHeartbeat): Refusal | undefined {
+function subscriptionFault({ topics }: ModernHeartbeat): Rejection | undefined {
   if (topics === null) return undefined;
   let length = 0;
   for (const name of topics) {
@@ -54,7 +54,7 @@ function subscriptionFault({ topics }: ModernHeartbeat): Refusal | undefined {
   return undefined;
 }
 
-function joinFault(type: ModernGroupType, request: ModernHeartbeat): Refusal | undefined {
+function joinFault(type: ModernGroupType, request: ModernHeartbeat): Rejection | undefined {
   const { topics, pattern, rebalanceTimeoutMs, owned } = request;
   if (topics === null && (pattern === null || pattern === '')) {
     return invalidRequest('A member that joins must subscribe to topics.');
@@ -66,6 +66,6 @@ function joinFault(type: ModernGroupType, request: ModernHeartbeat): Refusal | u
   return undefined;
 }
 
-function invalidRequest(message: string): Refusal {
-  return refuse('INVALID_REQUEST', message);
+function invalidRequest(message: string): Rejection {
+  return reject('INVALID_REQUEST', message);
 }

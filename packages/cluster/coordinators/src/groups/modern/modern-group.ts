@@ -16,7 +16,7 @@ import type { ModernState } from './modern-state.ts';
 import { type CurrentAssignment, NOTHING_ASSIGNED } from './reconciliation.ts';
 
 // One group whose coordinator assigns the partitions (KIP-848), or one share group (KIP-932). Pure: a request leads to
-// records and an answer. The records are applied when they are in the log, and the answer is sent when they are
+// records and a response. The records are applied when they are in the log, and the response is sent when they are
 // replicated.
 //
 //   group:   each change of members, subscriptions or topics computes the target assignment in a new group epoch
@@ -63,24 +63,24 @@ export interface ModernHeartbeat {
   readonly view?: TopicView | undefined;
 }
 
-export interface ModernHeartbeatAnswer {
+export interface ModernHeartbeatResponse {
   readonly memberId: string;
   readonly epoch: number;
   /** Null if it has not changed. */
   readonly assignment: Assignment | null;
 }
 
-export interface Refusal {
+export interface Rejection {
   readonly error: ErrorCode;
   readonly message: string;
 }
 
-/** The outcome of a request: a refusal, or records to write and the answer once they are replicated. */
+/** The outcome of a request: a rejection, or records to write and the response once they are replicated. */
 export type Decision<T> =
-  | Refusal
-  | { readonly error: undefined; readonly records: readonly ModernRecord[]; readonly answer: T };
+  | Rejection
+  | { readonly error: undefined; readonly records: readonly ModernRecord[]; readonly response: T };
 
-export function refuse(error: ErrorCode, message: string): Refusal {
+export function reject(error: ErrorCode, message: string): Rejection {
   return { error, message };
 }
 
@@ -106,7 +106,7 @@ export class ModernGroup {
   #emptySinceMs: number | undefined;
   /** Whether the next sweep must compute the target assignment, for example because topics have changed. */
   isOutdated = false;
-  /** Why, for the time line. */
+  /** Why, for the timeline. */
   #outdatedBy = '';
 
   constructor(stored: ModernState, settings: ModernSettings, topics: ClusterTopics) {
@@ -207,7 +207,7 @@ export class ModernGroup {
     );
   }
 
-  heartbeat(request: ModernHeartbeat, now: GroupNow): Decision<ModernHeartbeatAnswer> {
+  heartbeat(request: ModernHeartbeat, now: GroupNow): Decision<ModernHeartbeatResponse> {
     if (request.epoch < 0) return this.#leave(request);
     const { stored } = this;
     const from = this.#sender(request);
@@ -215,7 +215,7 @@ export class ModernGroup {
     const { memberId } = request;
     const before = stored.members.get(from.takesOver ?? memberId);
     if (before === undefined && this.size >= this.#sizeMax) {
-      return refuse('GROUP_MAX_SIZE_REACHED', `The group has its maximum of ${this.#sizeMax} members.`);
+      return reject('GROUP_MAX_SIZE_REACHED', `The group has its maximum of ${this.#sizeMax} members.`);
     }
     const metadata = updateMetadata(before, request);
     if (hasPattern(metadata)) this.#keepView(request);
@@ -231,7 +231,7 @@ export class ModernGroup {
     const isFull = request.epoch === 0 || (request.rebalanceTimeoutMs >= 0 && request.owned !== null);
     const hasChanged = request.epoch !== from.current.epoch || !sameAssignment(next.assigned, from.current.assigned);
     const assignment = isFull || hasChanged ? next.assigned : null;
-    return { error: undefined, records: draft.records, answer: { memberId, epoch: next.epoch, assignment } };
+    return { error: undefined, records: draft.records, response: { memberId, epoch: next.epoch, assignment } };
   }
 
   /** Returns the names of the topics that the members subscribe to, and that exist. */
@@ -296,7 +296,7 @@ export class ModernGroup {
     return `${duty} within the rebalance timeout of ${secondsText(timeoutMs)}`;
   }
 
-  /** Returns the records of a new target assignment, if there is one. Set {@link isOutdated} if the log refuses them. */
+  /** Returns the records of a new target assignment, if there is one. Set {@link isOutdated} if the log rejects them. */
   refresh(): readonly ModernRecord[] {
     this.#assignmentDueMs = NEVER;
     const draft = this.draft();
@@ -337,7 +337,7 @@ export class ModernGroup {
   }
 
   /** Finds out who sends a heartbeat, and whether its epoch is the right one. */
-  #sender(request: ModernHeartbeat): Sender | Refusal {
+  #sender(request: ModernHeartbeat): Sender | Rejection {
     const { stored } = this;
     const { memberId, instanceId, epoch, owned } = request;
     const named = instanceId === null ? undefined : stored.staticMember(instanceId);
@@ -351,38 +351,38 @@ export class ModernGroup {
           return { current: { ...current, epoch: 0, previousEpoch: 0 }, owned, takesOver: named };
         }
         if (named !== memberId) {
-          return refuse('UNRELEASED_INSTANCE_ID', `Member ${named} still uses the instance id ${instanceId}.`);
+          return reject('UNRELEASED_INSTANCE_ID', `Member ${named} still uses the instance id ${instanceId}.`);
         }
       }
-      // The member joins again, or the answer to its first request was lost. A late copy of that request looks the same,
+      // The member joins again, or the response to its first request was lost. A late copy of that request looks the same,
       // so it does not prove that the member has given up its partitions.
       return { current: stored.current(memberId), owned: null };
     }
     if (instanceId !== null && named !== undefined && named !== memberId) {
-      return refuse('FENCED_INSTANCE_ID', `Member ${named} now uses the instance id ${instanceId}.`);
+      return reject('FENCED_INSTANCE_ID', `Member ${named} now uses the instance id ${instanceId}.`);
     }
     if (!stored.members.has(memberId) || (instanceId !== null && named === undefined)) return unknownMember(memberId);
     const current = stored.current(memberId);
     const isRepeated = epoch === current.previousEpoch && (this.type === 'share' || hasOnly(owned, current));
     if (epoch !== current.epoch && !isRepeated) {
       const message = `The member epoch is ${current.epoch}, not ${epoch}. The member must join again.`;
-      return refuse('FENCED_MEMBER_EPOCH', message);
+      return reject('FENCED_MEMBER_EPOCH', message);
     }
     return { current, owned };
   }
 
-  #leave({ memberId, instanceId, epoch }: ModernHeartbeat): Decision<ModernHeartbeatAnswer> {
+  #leave({ memberId, instanceId, epoch }: ModernHeartbeat): Decision<ModernHeartbeatResponse> {
     const named = instanceId === null ? memberId : this.stored.staticMember(instanceId);
     if (named === undefined || !this.stored.members.has(named)) return unknownMember(memberId);
     if (named !== memberId) {
-      return refuse('FENCED_INSTANCE_ID', `Member ${named} now uses the instance id ${instanceId}.`);
+      return reject('FENCED_INSTANCE_ID', `Member ${named} now uses the instance id ${instanceId}.`);
     }
-    const answer = { memberId, epoch, assignment: null };
-    if (epoch === LEAVING) return { error: undefined, records: this.remove([memberId]), answer };
+    const response = { memberId, epoch, assignment: null };
+    if (epoch === LEAVING) return { error: undefined, records: this.remove([memberId]), response };
     const draft = this.draft();
     const current = this.stored.current(memberId);
     draft.setCurrent(memberId, { ...current, epoch: LEAVING_FOR_A_WHILE, state: 'stable', revoking: NO_PARTITIONS });
-    return { error: undefined, records: draft.records, answer };
+    return { error: undefined, records: draft.records, response };
   }
 }
 
@@ -394,8 +394,8 @@ interface Sender {
   readonly takesOver?: string;
 }
 
-function unknownMember(memberId: string): Refusal {
-  return refuse('UNKNOWN_MEMBER_ID', `The group has no member ${memberId}.`);
+function unknownMember(memberId: string): Rejection {
+  return reject('UNKNOWN_MEMBER_ID', `The group has no member ${memberId}.`);
 }
 
 function hasOnly(owned: Assignment | null, { assigned }: CurrentAssignment): boolean {

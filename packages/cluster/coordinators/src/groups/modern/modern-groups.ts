@@ -7,19 +7,25 @@ import type { ExpiryRule } from '../group-offsets.ts';
 import type { GroupShard } from '../group-shard.ts';
 import {
   type GroupNow,
-  type JoinAnswer,
   type JoinRequest,
+  type JoinResponse,
   type MemberIdentity,
   membersText,
-  refusedJoin,
-  refusedSync,
-  type SyncAnswer,
+  rejectedJoin,
+  rejectedSync,
   type SyncRequest,
+  type SyncResponse,
 } from '../group-types.ts';
 import type { GroupRecord } from '../records.ts';
 import { heartbeatClassic, joinClassic, leavingClassic, syncClassic } from './classic-members.ts';
 import { downgradedGroup, upgradeRecords } from './migration.ts';
-import { ModernGroup, type ModernHeartbeat, type ModernHeartbeatAnswer, type Refusal, refuse } from './modern-group.ts';
+import {
+  ModernGroup,
+  type ModernHeartbeat,
+  type ModernHeartbeatResponse,
+  type Rejection,
+  reject,
+} from './modern-group.ts';
 import type { ModernGroupType, ModernRecord } from './modern-records.ts';
 import { ModernState } from './modern-state.ts';
 
@@ -35,11 +41,11 @@ interface GroupWrite {
   waiting: Outcome[];
 }
 
-export type ModernOutcome = Refusal | ({ readonly error: undefined } & ModernHeartbeatAnswer);
+export type ModernOutcome = Rejection | ({ readonly error: undefined } & ModernHeartbeatResponse);
 
 /**
  * The groups of one partition of the offsets topic whose coordinator assigns the partitions. Like the {@link GroupShard}
- * that it is a part of, it exists for one leader epoch. A group changes when its records are appended, and an answer is
+ * that it is a part of, it exists for one leader epoch. A group changes when its records are appended, and a response is
  * sent when everything that it depends on is replicated.
  */
 export class ModernGroups {
@@ -86,12 +92,12 @@ export class ModernGroups {
     if ('error' in found) return Promise.resolve(found);
     const decision = found.group.heartbeat(request, this.#now());
     if (decision.error !== undefined) return Promise.resolve(decision);
-    const { answer } = decision;
+    const { response } = decision;
     const records = [...found.before, ...decision.records];
     return new Promise((resolve) => {
       const done: Outcome = (error) => {
-        if (error === undefined) resolve({ error, ...answer });
-        else resolve(refuse(error, 'The group could not store the change. Try again.'));
+        if (error === undefined) resolve({ error, ...response });
+        else resolve(reject(error, 'The group could not store the change. Try again.'));
       };
       if (records.length === 0) this.#whenReplicated(groupId, done);
       else if (this.#write(groupId, records, done, causeOf(found.group, request)))
@@ -111,33 +117,33 @@ export class ModernGroups {
   }
 
   /** Answers a consumer that joins with the classic protocol. */
-  join(groupId: string, group: ModernGroup, join: Omit<JoinRequest, 'ticket'>): Promise<JoinAnswer> {
-    if (group.type !== 'consumer') return Promise.resolve(refusedJoin('INCONSISTENT_GROUP_PROTOCOL', join.memberId));
+  join(groupId: string, group: ModernGroup, join: Omit<JoinRequest, 'ticket'>): Promise<JoinResponse> {
+    if (group.type !== 'consumer') return Promise.resolve(rejectedJoin('INCONSISTENT_GROUP_PROTOCOL', join.memberId));
     const { patterns, settings } = this.#context;
     // The limits of a classic group, which this one may become again.
     let othersBytes = 0;
     for (const [memberId, { classic }] of group.stored.members)
       if (memberId !== join.memberId) othersBytes += bytesOf(classic?.protocols ?? []);
     const fault = protocolsFault(join.protocols, othersBytes, settings);
-    if (fault !== undefined) return Promise.resolve(refusedJoin(fault, join.memberId));
-    const { records, answer } = joinClassic(group, patterns, join, settings.consumerGroupSizeMax);
-    if (answer.error !== undefined) return Promise.resolve(answer);
+    if (fault !== undefined) return Promise.resolve(rejectedJoin(fault, join.memberId));
+    const { records, response } = joinClassic(group, patterns, join, settings.consumerGroupSizeMax);
+    if (response.error !== undefined) return Promise.resolve(response);
     return new Promise((resolve) => {
-      const done: Outcome = (error) => resolve(error === undefined ? answer : refusedJoin(error, join.memberId));
-      if (!this.#write(groupId, records, done, causeOf(group, { ...join, memberId: answer.memberId, epoch: 0 })))
+      const done: Outcome = (error) => resolve(error === undefined ? response : rejectedJoin(error, join.memberId));
+      if (!this.#write(groupId, records, done, causeOf(group, { ...join, memberId: response.memberId, epoch: 0 })))
         return;
       // The member fetches its assignment within the rebalance timeout.
-      group.clearRebalanceDeadline(answer.memberId);
-      group.touch(answer.memberId, this.#now());
-      group.setRebalanceDeadline(answer.memberId, this.#now());
+      group.clearRebalanceDeadline(response.memberId);
+      group.touch(response.memberId, this.#now());
+      group.setRebalanceDeadline(response.memberId, this.#now());
     });
   }
 
-  sync(groupId: string, group: ModernGroup, sync: Omit<SyncRequest, 'ticket'>): Promise<SyncAnswer> {
-    const answer = syncClassic(group, this.#context.patterns, sync, this.#now());
-    if (answer.error !== undefined) return Promise.resolve(answer);
+  sync(groupId: string, group: ModernGroup, sync: Omit<SyncRequest, 'ticket'>): Promise<SyncResponse> {
+    const response = syncClassic(group, this.#context.patterns, sync, this.#now());
+    if (response.error !== undefined) return Promise.resolve(response);
     return new Promise((resolve) => {
-      this.#whenReplicated(groupId, (error) => resolve(error === undefined ? answer : refusedSync(error)));
+      this.#whenReplicated(groupId, (error) => resolve(error === undefined ? response : rejectedSync(error)));
     });
   }
 
@@ -148,15 +154,15 @@ export class ModernGroups {
   leave(groupId: string, group: ModernGroup, leaving: readonly MemberIdentity[]): readonly (ErrorCode | undefined)[] {
     const found = leaving.map((each) => leavingClassic(group, each));
     const memberIds = new Set(found.flatMap((each) => (each.error === undefined ? [each.memberId] : [])));
-    let refused: ErrorCode | undefined;
+    let rejected: ErrorCode | undefined;
     if (memberIds.size > 0) {
-      // If it is written, the answer does not wait: the member is gone in any case, at the latest when its session ends.
+      // If it is written, the response does not wait: the member is gone in any case, at the latest when its session ends.
       const done: Outcome = (error) => {
-        refused = error;
+        rejected = error;
       };
       this.#write(groupId, group.remove([...memberIds]), done, `${membersText([...memberIds])} left`);
     }
-    return found.map(({ error }) => error ?? refused);
+    return found.map(({ error }) => error ?? rejected);
   }
 
   /** Returns why a member cannot commit offsets; undefined if it can. */
@@ -217,9 +223,9 @@ export class ModernGroups {
     return new ModernGroup(new ModernState(type, groupId), own, patterns);
   }
 
-  #patternFault({ pattern }: ModernHeartbeat): Refusal | undefined {
+  #patternFault({ pattern }: ModernHeartbeat): Rejection | undefined {
     const message = pattern === null || pattern === '' ? undefined : this.#context.patterns.fault(pattern);
-    return message === undefined ? undefined : refuse('INVALID_REGULAR_EXPRESSION', message);
+    return message === undefined ? undefined : reject('INVALID_REGULAR_EXPRESSION', message);
   }
 
   /**
@@ -230,17 +236,17 @@ export class ModernGroups {
     type: ModernGroupType,
     groupId: string,
     epoch: number,
-  ): Refusal | { readonly group: ModernGroup; readonly before: readonly GroupRecord[] } {
+  ): Rejection | { readonly group: ModernGroup; readonly before: readonly GroupRecord[] } {
     const found = this.groups.get(groupId);
     if (found !== undefined && found.type !== type) return this.#notOfType(type, groupId);
     if (found !== undefined) return { group: found, before: [] };
     // The group was deleted, or the last member with this protocol expired. A member then joins again.
-    if (epoch !== 0) return refuse('UNKNOWN_MEMBER_ID', `The group ${groupId} has no such member.`);
+    if (epoch !== 0) return reject('UNKNOWN_MEMBER_ID', `The group ${groupId} has no such member.`);
     const classic = this.#shard.groups.get(groupId);
     const group = this.#newGroup(type, groupId);
     if (classic === undefined) {
       if (this.#context.hasRoom()) return { group, before: [] };
-      return refuse('COORDINATOR_NOT_AVAILABLE', 'This broker coordinates its maximum number of groups.');
+      return reject('COORDINATOR_NOT_AVAILABLE', 'This broker coordinates its maximum number of groups.');
     }
     if (type === 'share') return this.#notOfType(type, groupId);
     const { migrationPolicy, consumerGroupSizeMax } = this.#context.settings;
@@ -255,8 +261,8 @@ export class ModernGroups {
     return { group, before: [{ kind: 'group', group: groupId, value: null }, ...records] };
   }
 
-  #notOfType(type: ModernGroupType, groupId: string): Refusal {
-    return refuse('GROUP_ID_NOT_FOUND', `The group ${groupId} is not a ${type} group and cannot become one now.`);
+  #notOfType(type: ModernGroupType, groupId: string): Rejection {
+    return reject('GROUP_ID_NOT_FOUND', `The group ${groupId} is not a ${type} group and cannot become one now.`);
   }
 
   #refresh(groupId: string, group: ModernGroup): void {
@@ -272,7 +278,7 @@ export class ModernGroups {
     this.toClassic(groupId, group);
   }
 
-  /** Replaces the group by a classic one with the same members. Returns false if the log refuses it. */
+  /** Replaces the group by a classic one with the same members. Returns false if the log rejects it. */
   toClassic(groupId: string, group: ModernGroup): boolean {
     const now = this.#now();
     const value = downgradedGroup(group.stored, this.#context.patterns, now.ageMs);
@@ -302,7 +308,7 @@ export class ModernGroups {
     return true;
   }
 
-  /** Calls `done` when the state of the group is replicated, since an answer must not tell more than the log keeps. */
+  /** Calls `done` when the state of the group is replicated, since a response must not tell more than the log keeps. */
   #whenReplicated(groupId: string, done: Outcome): void {
     const write = this.#writes.get(groupId);
     if (write === undefined || this.#log.highWatermark >= write.endOffset) {

@@ -22,7 +22,7 @@ export type MemberState = 'stable' | 'unrevoked' | 'unreleased';
 /** The partitions and the epoch of a member. */
 export interface CurrentAssignment {
   readonly epoch: number;
-  /** The epoch before this one, which the member still has if the answer with the new one was lost. */
+  /** The epoch before this one, which the member still has if the response with the new one was lost. */
   readonly previousEpoch: number;
   readonly state: MemberState;
   readonly assigned: Assignment;

@@ -30,7 +30,7 @@ export class TopicPatterns implements ClusterTopics {
     this.#image = image;
   }
 
-  /** Returns why a regular expression is refused; undefined if it is accepted. */
+  /** Returns why a regular expression is rejected; undefined if it is accepted. */
   fault(pattern: string): string | undefined {
     const compiled = compile(pattern);
     return compiled instanceof PatternError ? compiled.message : undefined;

@@ -1,13 +1,13 @@
 import { NO_ERROR } from '@moldau/base';
 import { createAcls, deleteAcls, describeAcls } from '@moldau/kafka-protocol';
 import { ApiService, aclFilterToKafka, aclFromKafka, aclToKafka } from '@moldau/proto';
-import { type KafkaCall, kafkaCall, throwRefusal } from '../kafka-call.ts';
+import { type KafkaCall, kafkaCall, throwRejection } from '../kafka-call.ts';
 import { outcomeOf, throwNotController } from './topic-calls.ts';
 
 export const ACL_CALLS: readonly KafkaCall[] = [
   kafkaCall(ApiService.describeAcls, async (filter, context) => {
     const { errorCode, errorMessage, resources } = await context.ask(describeAcls, () => aclFilterToKafka(filter));
-    throwRefusal(errorCode, errorMessage);
+    throwRejection(errorCode, errorMessage);
     return {
       acls: resources.flatMap(({ acls, ...pattern }) => acls.map((acl) => aclFromKafka({ ...pattern, ...acl }))),
     };

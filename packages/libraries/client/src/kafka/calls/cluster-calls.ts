@@ -21,7 +21,7 @@ import {
   type Outcome,
   type QuorumReplica,
 } from '@moldau/proto';
-import { brokerWaitMs, type KafkaCall, type KafkaCallContext, kafkaCall, throwRefusal } from '../kafka-call.ts';
+import { brokerWaitMs, type KafkaCall, type KafkaCallContext, kafkaCall, throwRejection } from '../kafka-call.ts';
 import { outcomeOf } from './topic-calls.ts';
 
 /**
@@ -87,7 +87,7 @@ export const CLUSTER_CALLS: readonly KafkaCall[] = [
 
   kafkaCall(ApiService.describeLogDirs, async ({ topics, withSpace }, context) => {
     const { errorCode, results } = await context.ask(describeLogDirs, () => ({ topics: null }));
-    throwRefusal(errorCode);
+    throwRejection(errorCode);
     const asked = new Set(topics);
     const held = results.flatMap((directory) => directory.topics).filter(({ name }) => asked.has(name));
     return {
@@ -116,11 +116,11 @@ export const CLUSTER_CALLS: readonly KafkaCall[] = [
     const response = await context.ask(describeQuorum, () => ({
       topics: [{ topicName: QUORUM_TOPIC, partitions: [{ partitionIndex: 0 }] }],
     }));
-    throwRefusal(response.errorCode, response.errorMessage);
+    throwRejection(response.errorCode, response.errorMessage);
     const quorum = response.topics[0]?.partitions[0];
     if (quorum === undefined)
       throw new RequestError('UNKNOWN_SERVER_ERROR', 'the response of the broker is incomplete');
-    throwRefusal(quorum.errorCode, quorum.errorMessage);
+    throwRejection(quorum.errorCode, quorum.errorMessage);
     const addresses = new Map(
       response.nodes.map(({ nodeId, listeners }) => [
         nodeId,
@@ -151,7 +151,7 @@ export const CLUSTER_CALLS: readonly KafkaCall[] = [
       voterDirectoryId: directoryId,
       listeners: [{ name: CONTROLLER_LISTENER, ...parseAddress(address) }],
     }));
-    throwRefusal(response.errorCode, response.errorMessage);
+    throwRejection(response.errorCode, response.errorMessage);
     return {};
   }),
 
@@ -159,7 +159,7 @@ export const CLUSTER_CALLS: readonly KafkaCall[] = [
     checkVoter(directoryId);
     const voter = { clusterId: null, voterId: nodeId, voterDirectoryId: directoryId };
     const response = await context.ask(removeRaftVoter, () => voter);
-    throwRefusal(response.errorCode, response.errorMessage);
+    throwRejection(response.errorCode, response.errorMessage);
     return {};
   }),
 
@@ -168,8 +168,8 @@ export const CLUSTER_CALLS: readonly KafkaCall[] = [
       timeoutMs: brokerWaitMs(context),
       featureUpdates: [{ feature: name, maxVersionLevel: level }],
     }));
-    throwRefusal(response.errorCode, response.errorMessage);
-    for (const each of response.results) throwRefusal(each.errorCode, each.errorMessage);
+    throwRejection(response.errorCode, response.errorMessage);
+    for (const each of response.results) throwRejection(each.errorCode, each.errorMessage);
     return { metadataOffset: 0 };
   }),
 ];

@@ -16,7 +16,7 @@ import {
 import { ApiService, type CommittedOffset, type FetchOffsetsRequest, type FetchOffsetsResponse } from '@moldau/proto';
 import { byTopic, partitionKey } from '../../partition-name.ts';
 import { AskedTopics } from '../asked-topics.ts';
-import { type KafkaCall, type KafkaCallContext, kafkaCall, throwRefusal } from '../kafka-call.ts';
+import { type KafkaCall, type KafkaCallContext, kafkaCall, throwRejection } from '../kafka-call.ts';
 import { groupDescriptions } from './group-descriptions.ts';
 import { TRANSACTION_KEY } from './transaction-calls.ts';
 
@@ -42,7 +42,7 @@ export const GROUP_CALLS: readonly KafkaCall[] = [
       ...(transactionalId !== '' && { keyType: TRANSACTION_KEY }),
     }));
     const found = response.coordinators[0] ?? response;
-    throwRefusal(found.errorCode, found.errorMessage || null);
+    throwRejection(found.errorCode, found.errorMessage || null);
     return { brokerId: found.nodeId, grpcAddress: formatAddress(found) };
   }),
 
@@ -50,7 +50,7 @@ export const GROUP_CALLS: readonly KafkaCall[] = [
     ApiService.joinGroup,
     async ({ groupId, memberId, instanceId, sessionTimeoutMs, rebalanceTimeoutMs, ...member }, context) => {
       const { protocolType, protocols } = member;
-      const answer = await context.ask(joinGroup, () => ({
+      const response = await context.ask(joinGroup, () => ({
         groupId,
         memberId,
         groupInstanceId: orNull(instanceId),
@@ -60,14 +60,14 @@ export const GROUP_CALLS: readonly KafkaCall[] = [
         protocols,
       }));
       return {
-        errorCode: answer.errorCode,
-        generation: answer.generationId,
-        protocolType: answer.protocolType ?? protocolType,
-        protocol: answer.protocolName ?? '',
-        leader: answer.leader,
-        memberId: answer.memberId,
-        skipAssignment: answer.skipAssignment,
-        members: answer.members.map((each) => ({
+        errorCode: response.errorCode,
+        generation: response.generationId,
+        protocolType: response.protocolType ?? protocolType,
+        protocol: response.protocolName ?? '',
+        leader: response.leader,
+        memberId: response.memberId,
+        skipAssignment: response.skipAssignment,
+        members: response.members.map((each) => ({
           memberId: each.memberId,
           instanceId: each.groupInstanceId ?? '',
           metadata: each.metadata,
@@ -106,7 +106,7 @@ export const GROUP_CALLS: readonly KafkaCall[] = [
 
   kafkaCall(ApiService.consumerGroupHeartbeat, async (request, context) => {
     const { groupId, memberId, memberEpoch, subscription, owned, rebalanceTimeoutMs } = request;
-    const answer = await context.ask(consumerGroupHeartbeat, () => ({
+    const response = await context.ask(consumerGroupHeartbeat, () => ({
       groupId,
       memberId,
       memberEpoch,
@@ -118,11 +118,11 @@ export const GROUP_CALLS: readonly KafkaCall[] = [
       topicPartitions: owned?.topics ?? null,
     }));
     return {
-      errorCode: answer.errorCode,
-      errorMessage: answer.errorMessage ?? '',
-      memberEpoch: answer.memberEpoch,
-      heartbeatIntervalMs: answer.heartbeatIntervalMs,
-      assignment: answer.assignment === null ? undefined : { topics: answer.assignment.topicPartitions },
+      errorCode: response.errorCode,
+      errorMessage: response.errorMessage ?? '',
+      memberEpoch: response.memberEpoch,
+      heartbeatIntervalMs: response.heartbeatIntervalMs,
+      assignment: response.assignment === null ? undefined : { topics: response.assignment.topicPartitions },
     };
   }),
 

@@ -23,7 +23,7 @@ export async function groupDescriptions(
   const found = new Map(groups.map((group) => [group.groupId, fromClassic(group)]));
   const missing = groupIds.filter((groupId) => found.get(groupId)?.errorCode === GROUP_ID_NOT_FOUND);
   for (const group of await modernGroups(missing, context)) found.set(group.groupId, fromModern(group));
-  return groupIds.map((groupId) => found.get(groupId) ?? refused(errorNumber('UNKNOWN_SERVER_ERROR')));
+  return groupIds.map((groupId) => found.get(groupId) ?? rejected(errorNumber('UNKNOWN_SERVER_ERROR')));
 }
 
 async function modernGroups(groupIds: readonly string[], { ask }: KafkaCallContext): Promise<readonly ModernGroup[]> {
@@ -40,7 +40,7 @@ async function modernGroups(groupIds: readonly string[], { ask }: KafkaCallConte
 
 function fromClassic(group: ClassicGroup): DescribeGroupResponse {
   // Up to version 5, Kafka returns the state `Dead` for a group that does not exist.
-  if (group.errorCode === NO_ERROR && group.groupState === 'Dead') return refused(GROUP_ID_NOT_FOUND);
+  if (group.errorCode === NO_ERROR && group.groupState === 'Dead') return rejected(GROUP_ID_NOT_FOUND);
   return {
     errorCode: group.errorCode,
     state: group.groupState,
@@ -83,6 +83,6 @@ function fromModern({ errorCode, groupState, groupEpoch, assignorName, members }
   };
 }
 
-function refused(errorCode: number): DescribeGroupResponse {
+function rejected(errorCode: number): DescribeGroupResponse {
   return DescribeGroupResponse.create({ errorCode, generation: -1 });
 }

@@ -11,7 +11,7 @@ import { describedMetadata, movingMetadata } from '../../cluster/described-metad
 import { partitionKey } from '../../partition-name.ts';
 import { delay } from '../../waiting.ts';
 import { idOf, type KafkaMetadata, type KafkaTopic } from '../cluster-facts.ts';
-import { type KafkaCall, type KafkaCallContext, kafkaCall, throwRefusal } from '../kafka-call.ts';
+import { type KafkaCall, type KafkaCallContext, kafkaCall, throwRejection } from '../kafka-call.ts';
 
 /** Time between requests to a broker that has not received a change of this client yet. */
 const RECHECK_MS = 20;
@@ -95,7 +95,7 @@ async function withMoves(
 ): Promise<MetadataResponse> {
   const response = await context.ask(listPartitionReassignments, () => ({ topics: null }));
   if (when === 'if allowed' && response.errorCode === errorNumber('CLUSTER_AUTHORIZATION_FAILED')) return found;
-  throwRefusal(response.errorCode, response.errorMessage);
+  throwRejection(response.errorCode, response.errorMessage);
   const moves = movesOf(response);
   if (moves.size === 0) return found;
   return {

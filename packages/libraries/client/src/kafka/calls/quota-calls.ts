@@ -1,6 +1,6 @@
 import { alterClientQuotas, describeClientQuotas } from '@moldau/kafka-protocol';
 import { ApiService, type QuotaEntityPart, type QuotaMatch } from '@moldau/proto';
-import { type KafkaCall, kafkaCall, throwRefusal } from '../kafka-call.ts';
+import { type KafkaCall, kafkaCall, throwRejection } from '../kafka-call.ts';
 import { outcomeOf, throwNotController } from './topic-calls.ts';
 
 interface KafkaPart {
@@ -17,7 +17,7 @@ export const QUOTA_CALLS: readonly KafkaCall[] = [
       return { entityType: type, matchType: MATCHES.indexOf(match), match: match === 'name' ? name : null };
     });
     const { errorCode, errorMessage, entries } = await ask(describeClientQuotas, () => ({ components, strict }));
-    throwRefusal(errorCode, errorMessage);
+    throwRejection(errorCode, errorMessage);
     return { entries: (entries ?? []).map(({ entity, values }) => ({ entity: entity.map(fromKafka), values })) };
   }),
 

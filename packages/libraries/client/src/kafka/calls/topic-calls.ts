@@ -10,7 +10,7 @@ import {
 import { ApiService, type CreatedTopic, type Outcome, type ReplicaAssignment } from '@moldau/proto';
 import { partitionKey } from '../../partition-name.ts';
 import { isExistingTopic } from '../cluster-facts.ts';
-import { brokerWaitMs, byTopicName, type KafkaCall, kafkaCall, throwRefusal } from '../kafka-call.ts';
+import { brokerWaitMs, byTopicName, type KafkaCall, kafkaCall, throwRejection } from '../kafka-call.ts';
 
 const NOT_CONTROLLER = errorNumber('NOT_CONTROLLER');
 /** Last version of DeleteTopics with names only. */
@@ -20,7 +20,7 @@ const UNANSWERED: Outcome = {
   message: 'the response of the broker is incomplete',
 };
 
-// Brokers forward these changes to the controller. In a cluster with ZooKeeper they refuse them instead, and the client
+// Brokers forward these changes to the controller. In a cluster with ZooKeeper they reject them instead, and the client
 // tries the next broker.
 
 export const TOPIC_CALLS: readonly KafkaCall[] = [
@@ -101,7 +101,7 @@ export const TOPIC_CALLS: readonly KafkaCall[] = [
       topicPartitions: partitions.length === 0 ? null : topicPartitions,
       timeoutMs: brokerWaitMs(context),
     }));
-    throwRefusal(errorCode);
+    throwRejection(errorCode);
     const elected = new Map(
       replicaElectionResults.flatMap(({ topic, partitionResult }) =>
         partitionResult.map((each) => [partitionKey({ topic, partition: each.partitionId }), each] as const),
@@ -125,7 +125,7 @@ export const TOPIC_CALLS: readonly KafkaCall[] = [
         })),
         timeoutMs: brokerWaitMs(context),
       }));
-      throwRefusal(response.errorCode, response.errorMessage);
+      throwRejection(response.errorCode, response.errorMessage);
       const moved = new Map(
         response.responses.flatMap(({ name, partitions }) =>
           partitions.map((each) => [partitionKey({ topic: name, partition: each.partitionIndex }), each] as const),
@@ -148,8 +148,8 @@ export function outcomeOf(outcome: KafkaOutcome | undefined): Outcome {
 
 /** @throws RequestError NOT_CONTROLLER */
 export function throwNotController(outcomes: readonly { readonly errorCode: number }[]): void {
-  const refused = outcomes.find(({ errorCode }) => errorCode === NOT_CONTROLLER);
-  if (refused !== undefined) throwRefusal(NOT_CONTROLLER, 'this broker is not the controller');
+  const rejected = outcomes.find(({ errorCode }) => errorCode === NOT_CONTROLLER);
+  if (rejected !== undefined) throwRejection(NOT_CONTROLLER, 'this broker is not the controller');
 }
 
 function inOrder(assignments: readonly ReplicaAssignment[]): { readonly brokerIds: readonly number[] }[] {

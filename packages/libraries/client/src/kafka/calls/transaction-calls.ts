@@ -20,7 +20,7 @@ import {
   InitProducerIdResponse,
 } from '@moldau/proto';
 import { partitionKey } from '../../partition-name.ts';
-import { byTopicName, type KafkaCall, type KafkaCallContext, kafkaCall, throwRefusal } from '../kafka-call.ts';
+import { byTopicName, type KafkaCall, type KafkaCallContext, kafkaCall, throwRejection } from '../kafka-call.ts';
 
 // Since `transaction.version` 2 (KIP-890) brokers add partitions to transactions on their own, and the end of a
 // transaction raises the epoch. With the versions below, clients have to do the former.
@@ -45,12 +45,12 @@ const CONCURRENT_TRANSACTIONS = errorNumber('CONCURRENT_TRANSACTIONS');
 export const TRANSACTION_CALLS: readonly KafkaCall[] = [
   kafkaCall(ApiService.initProducerId, async (request, context) => {
     if (request.transactionalId !== '') return await initTransactional(request, context);
-    const answer = await context.ask(initProducerId, () => ({
+    const response = await context.ask(initProducerId, () => ({
       transactionalId: null,
       transactionTimeoutMs: INT32_MAX,
     }));
-    throwRefusal(answer.errorCode);
-    return InitProducerIdResponse.create({ producerId: answer.producerId, producerEpoch: answer.producerEpoch });
+    throwRejection(response.errorCode);
+    return InitProducerIdResponse.create({ producerId: response.producerId, producerEpoch: response.producerEpoch });
   }),
 
   kafkaCall(
@@ -87,10 +87,10 @@ export const TRANSACTION_CALLS: readonly KafkaCall[] = [
 
   kafkaCall(ApiService.endTransaction, async (request, context) => {
     const isImplicit = context.facts.transactionVersion >= IMPLICIT_LEVEL;
-    const answer = await context.ask(endTxn, () => request, isImplicit ? undefined : EXPLICIT_END_VERSION_MAX);
+    const response = await context.ask(endTxn, () => request, isImplicit ? undefined : EXPLICIT_END_VERSION_MAX);
     // Earlier versions keep the identity, and do not return it.
-    const { producerId, producerEpoch } = isImplicit ? answer : request;
-    return EndTransactionResponse.create({ errorCode: answer.errorCode, producerId, producerEpoch });
+    const { producerId, producerEpoch } = isImplicit ? response : request;
+    return EndTransactionResponse.create({ errorCode: response.errorCode, producerId, producerEpoch });
   }),
 
   kafkaCall(ApiService.commitTransactionOffsets, async (request, context) => {
@@ -134,13 +134,13 @@ export const TRANSACTION_CALLS: readonly KafkaCall[] = [
       transactionalIds: [transactionalId],
     }));
     const [found] = transactionStates;
-    const refused = (errorCode: number) => ({ errorCode, message: '' });
-    if (found === undefined || found.errorCode !== NO_ERROR) return refused(found?.errorCode ?? UNKNOWN_SERVER_ERROR);
-    if (found.transactionState !== 'Ongoing') return refused(INVALID_TXN_STATE);
+    const rejected = (errorCode: number) => ({ errorCode, message: '' });
+    if (found === undefined || found.errorCode !== NO_ERROR) return rejected(found?.errorCode ?? UNKNOWN_SERVER_ERROR);
+    if (found.transactionState !== 'Ongoing') return rejected(INVALID_TXN_STATE);
     const { transactionTimeoutMs } = found;
     const { errorCode } = await context.ask(initProducerId, () => ({ transactionalId, transactionTimeoutMs }));
     // The abort has begun. Only the new producer would have to wait for its end.
-    return refused(errorCode === CONCURRENT_TRANSACTIONS ? NO_ERROR : errorCode);
+    return rejected(errorCode === CONCURRENT_TRANSACTIONS ? NO_ERROR : errorCode);
   }),
 ];
 
@@ -151,12 +151,12 @@ async function initTransactional(
   const { finalizedFeatures } = await context.ask(apiVersions, () => ({}));
   const feature = finalizedFeatures.find(({ name }) => name === 'transaction.version');
   context.facts.transactionVersion = feature?.maxVersionLevel ?? 0;
-  const answer = await context.ask(initProducerId, (version) => ({
+  const response = await context.ask(initProducerId, (version) => ({
     transactionalId,
     transactionTimeoutMs,
     ...(current !== undefined && version >= RECOVERY_VERSION_MIN && current),
   }));
-  const { errorCode, producerId, producerEpoch } = answer;
+  const { errorCode, producerId, producerEpoch } = response;
   return InitProducerIdResponse.create({ errorCode, producerId, producerEpoch });
 }
 
@@ -191,13 +191,13 @@ async function commitOffsets(
       committedMetadata: metadata,
     })),
   }));
-  const answer = await context.ask(
+  const response = await context.ask(
     txnOffsetCommit,
     (version) => ({ ...request, ...(version >= MEMBER_VERSION_MIN && member), topics }),
     isImplicit ? NAMED_OFFSETS_VERSION_MAX : EXPLICIT_OFFSETS_VERSION_MAX,
   );
   const codes = new Map(
-    answer.topics.flatMap(({ name, partitions }) =>
+    response.topics.flatMap(({ name, partitions }) =>
       partitions.map((each) => [partitionKey({ topic: name, partition: each.partitionIndex }), each.errorCode]),
     ),
   );

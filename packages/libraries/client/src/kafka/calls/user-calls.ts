@@ -7,7 +7,7 @@ import {
   type ScramOutcome,
   type ScramUpsertion,
 } from '@moldau/proto';
-import { inRequests, type KafkaCall, type KafkaCallContext, kafkaCall, throwRefusal } from '../kafka-call.ts';
+import { inRequests, type KafkaCall, type KafkaCallContext, kafkaCall, throwRejection } from '../kafka-call.ts';
 import { outcomeOf } from './topic-calls.ts';
 
 type Change = ScramUpsertion | RemoveScramCredentialRecord;
@@ -20,7 +20,7 @@ export const USER_CALLS: readonly KafkaCall[] = [
   kafkaCall(ApiService.describeScramCredentials, async ({ users }, { ask }) => {
     const wanted = users.length === 0 ? null : users.map((name) => ({ name }));
     const { errorCode, errorMessage, results } = await ask(describeUserScramCredentials, () => ({ users: wanted }));
-    throwRefusal(errorCode, errorMessage);
+    throwRejection(errorCode, errorMessage);
     return {
       users: results.map((result) => ({
         user: result.user,

@@ -145,7 +145,7 @@ function valueIfAbsent(schema: Schema): Value {
   return schema.optional === true ? null : (schema.default ?? null);
 }
 
-/** Refuses a time whose target has another unit. Both are numbers, so no value would show it. */
+/** Rejects a time whose target has another unit. Both are numbers, so no value would show it. */
 export function checkUnits(source: Schema | undefined, target: Schema): void {
   if (source === undefined) return;
   if (source.type === 'struct' && target.type === 'struct') {

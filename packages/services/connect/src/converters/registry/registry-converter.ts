@@ -205,8 +205,8 @@ function connectError(error: unknown): unknown {
     return new DataError(`The data does not fit its schema. ${error.message}`);
   if (error instanceof SchemaError) return new DataError(`The schema is not valid. ${error.message}`);
   if (!(error instanceof RegistryError)) return error;
-  const isAboutSchema = SCHEMA_REFUSALS.includes(error.errorCode) || error.status === 409;
-  if (isAboutSchema) return new DataError(`The registry refused the schema of the record: ${error.message}`);
+  const isAboutSchema = SCHEMA_REJECTIONS.includes(error.errorCode) || error.status === 409;
+  if (isAboutSchema) return new DataError(`The registry rejected the schema of the record: ${error.message}`);
   const retriable = error.retriable || error.failure === 'aborted';
   const advice = retriable ? 'The task tries again.' : 'Check schema.registry.url, the login and its rights.';
   return new DependencyError(`The converter cannot use the schema registry: ${error.message}. ${advice}`, {
@@ -214,8 +214,8 @@ function connectError(error: unknown): unknown {
   });
 }
 
-/** Other refusals, such as a wrong login or a read-only registry, would hit every record. */
-const SCHEMA_REFUSALS: readonly number[] = [
+/** Other rejections, such as a wrong login or a read-only registry, would hit every record. */
+const SCHEMA_REJECTIONS: readonly number[] = [
   ERROR_CODES.subjectNotFound,
   ERROR_CODES.versionNotFound,
   ERROR_CODES.schemaNotFound,

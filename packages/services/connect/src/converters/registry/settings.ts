@@ -143,7 +143,7 @@ function strategy(doc: string): ConfigField<string> {
 function scrubbing(): ConfigField<boolean> {
   return field.boolean({
     ...low,
-    doc: 'Characters that a name cannot have become `_`. Otherwise the record is refused.',
+    doc: 'Characters that a name cannot have become `_`. Otherwise the record is rejected.',
     default: false,
   });
 }

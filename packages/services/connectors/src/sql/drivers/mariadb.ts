@@ -22,7 +22,7 @@ const SESSION =
 /** Too many connections, shutdown, wait for a lock, deadlock, read-only after a failover, killed query or connection. */
 const TRANSIENT_CODES = new Set([1040, 1053, 1205, 1213, 1290, 1317, 1927]);
 /** Besides SQLSTATE 22 and 23: key too long, too many columns, row too large, bad name, cut data, no default, SIGNAL. */
-const REFUSED = new Set([1071, 1117, 1118, 1166, 1265, 1300, 1364, 1644]);
+const REJECTED = new Set([1071, 1117, 1118, 1166, 1265, 1300, 1364, 1644]);
 
 /** The default collation would take `a`, `A` and `a ` for the same key. */
 const EXACT_TEXT = 'CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin';
@@ -218,6 +218,6 @@ function mariaError(error: unknown): unknown {
   if (!(error instanceof Error) || error instanceof RetriableError) return error;
   const { code, errno = 0, sqlState = '' }: Error & Partial<mysql.QueryError> = error;
   const isTransient = isNetworkError(error) || code === 'PROTOCOL_CONNECTION_LOST' || TRANSIENT_CODES.has(errno);
-  const Class = isTransient ? RetriableError : /^2[23]/.test(sqlState) || REFUSED.has(errno) ? DataError : Error;
+  const Class = isTransient ? RetriableError : /^2[23]/.test(sqlState) || REJECTED.has(errno) ? DataError : Error;
   return new Class(`MariaDB: ${error.message || code}`, { cause: error });
 }

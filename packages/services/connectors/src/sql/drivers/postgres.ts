@@ -27,7 +27,7 @@ const SESSION =
 /** SQLSTATE: connection, rollback, resources, shutdown, an object in use, a lock that is not available. */
 const TRANSIENT_CODES = /^(08|40|53|57|55006|55P03)/;
 /** SQLSTATE: one key twice in a statement, data, constraints, limits, RAISE in a trigger. */
-const REFUSED = /^(21|22|23|54|P0001)/;
+const REJECTED = /^(21|22|23|54|P0001)/;
 
 const TYPE_NAMES: Readonly<Record<Kind, string>> = {
   boolean: 'boolean',
@@ -188,6 +188,6 @@ export function postgresError(error: unknown): unknown {
   const state = error instanceof pg.DatabaseError ? (error.code ?? '') : '';
   // pg reports a closed socket and a timeout of the login without a code.
   const isLost = isNetworkError(error) || /^(Connection terminated|timeout expired)/.test(error.message);
-  const Class = isLost || TRANSIENT_CODES.test(state) ? RetriableError : REFUSED.test(state) ? DataError : Error;
+  const Class = isLost || TRANSIENT_CODES.test(state) ? RetriableError : REJECTED.test(state) ? DataError : Error;
   return new Class(`PostgreSQL: ${error.message || 'No address of the host accepts connections.'}`, { cause: error });
 }

@@ -19,7 +19,7 @@ const BUSY_TIMEOUT_MS = 1000;
 /** Result codes: busy, locked, I/O error, disk full. */
 const TRANSIENT_CODES = new Set([5, 6, 10, 13]);
 /** Result codes: too big, constraint, mismatch of types. */
-const REFUSED = new Set([18, 19, 20]);
+const REJECTED = new Set([18, 19, 20]);
 
 /** Decimals are text: SQLite would round them to 15 digits. */
 const TYPE_NAMES: Partial<Record<Kind, string>> = {
@@ -124,6 +124,6 @@ function typeOf(declared: string): Column['type'] {
 function sqliteError(error: unknown, what = 'SQLite'): unknown {
   if (!(error instanceof Error && 'errcode' in error)) return error;
   const code = Number(error.errcode) & 0xff;
-  const Class = TRANSIENT_CODES.has(code) ? RetriableError : REFUSED.has(code) ? DataError : Error;
+  const Class = TRANSIENT_CODES.has(code) ? RetriableError : REJECTED.has(code) ? DataError : Error;
   return new Class(`${what}: ${error.message}`, { cause: error });
 }

@@ -16,7 +16,7 @@ export function aclRoutes(): Route[] {
         id: 'listAcls',
         summary: 'List the ACLs that a filter selects',
         query: AclFilter.partial(),
-        answer: listOf(AclData),
+        response: listOf(AclData),
       },
       async ({ admin, call, links, query }) => {
         const acls = await admin.describeAcls(filterOf(query), call);
@@ -57,7 +57,7 @@ export function aclRoutes(): Route[] {
         id: 'deleteAcls',
         summary: 'Delete the ACLs that a filter selects',
         query: AclFilter,
-        answer: z.object({ data: z.array(AclData) }),
+        response: z.object({ data: z.array(AclData) }),
         subject: ({ query }) => query,
       },
       async ({ admin, call, links, query }) => ({
@@ -71,7 +71,7 @@ export function aclRoutes(): Route[] {
         id: 'checkAccess',
         summary: 'Show whether a principal may do an operation, and why',
         query: AccessQuery,
-        answer: AccessData,
+        response: AccessData,
       },
       async ({ admin, call, query }) => {
         const resource = { resourceType: fromConstant(query.resource_type), resourceName: query.resource_name };

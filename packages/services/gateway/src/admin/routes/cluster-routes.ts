@@ -38,7 +38,7 @@ export function clusterRoutes(): Route[] {
         tag: 'Administration',
         summary: 'List the one cluster',
         changes: false,
-        answer: listOf(ClusterData),
+        response: listOf(ClusterData),
       },
       async (request) => {
         const scope = await adminScope(request);
@@ -46,7 +46,7 @@ export function clusterRoutes(): Route[] {
       },
     ),
     adminRoute(
-      { method: 'get', path: '', id: 'getCluster', summary: 'Describe the cluster', answer: ClusterData },
+      { method: 'get', path: '', id: 'getCluster', summary: 'Describe the cluster', response: ClusterData },
       clusterData,
     ),
     adminRoute(
@@ -55,12 +55,12 @@ export function clusterRoutes(): Route[] {
         path: '/overview',
         id: 'getOverview',
         summary: 'Show the nodes, their load, and what is wrong',
-        answer: Overview,
+        response: Overview,
       },
       overviewOf,
     ),
     adminRoute(
-      { method: 'get', path: '/brokers', id: 'listBrokers', summary: 'List the brokers', answer: listOf(BrokerData) },
+      { method: 'get', path: '/brokers', id: 'listBrokers', summary: 'List the brokers', response: listOf(BrokerData) },
       async ({ admin, call, links }) => {
         const { brokers } = await admin.describeCluster(call);
         return links.list(
@@ -75,7 +75,7 @@ export function clusterRoutes(): Route[] {
         path: '/brokers/{broker_id}',
         id: 'getBroker',
         summary: 'Describe a broker',
-        answer: BrokerData,
+        response: BrokerData,
       },
       async (request) => brokerData(request.links, await findBroker(request, request.path.broker_id)),
     ),
@@ -86,7 +86,7 @@ export function clusterRoutes(): Route[] {
         id: 'listEvents',
         summary: 'Show what has happened, and why',
         query: EventQuery,
-        answer: EventList,
+        response: EventList,
       },
       async ({ admin, call, query }) => {
         const { kind, topic_name, partition_id, consumer_group_id, node_id, since_ms, until_ms, limit, after } = query;

@@ -27,7 +27,7 @@ export function configRoutes(): Route[] {
         path: '/topics/-/configs',
         id: 'listAllTopicConfigs',
         summary: 'List the configs of all topics',
-        answer: listOf(ConfigData),
+        response: listOf(ConfigData),
       },
       async ({ admin, call, links }) => {
         const described = await readableConfigs(admin, await admin.listTopics(call), call);
@@ -43,7 +43,7 @@ export function configRoutes(): Route[] {
         path: '/brokers/-/configs',
         id: 'listAllBrokerConfigs',
         summary: 'List the configs of all running brokers',
-        answer: listOf(ConfigData),
+        response: listOf(ConfigData),
       },
       async ({ admin, call, links }) => {
         const running = (await admin.describeCluster(call)).brokers.filter(({ fenced }) => !fenced);
@@ -72,7 +72,7 @@ function routesOf(owner: Owner, path: string): Route[] {
         path,
         id: `list${owner}Configs`,
         summary: `List the configs ${whose}`,
-        answer: listOf(ConfigData),
+        response: listOf(ConfigData),
       },
       async (request) => request.links.list(`${owner}Config`, await describe(request)),
     ),
@@ -89,7 +89,13 @@ function routesOf(owner: Owner, path: string): Route[] {
       (request) => alter(request, request.body),
     ),
     adminRoute(
-      { method: 'get', path: one, id: `get${owner}Config`, summary: `Describe a config ${whose}`, answer: ConfigData },
+      {
+        method: 'get',
+        path: one,
+        id: `get${owner}Config`,
+        summary: `Describe a config ${whose}`,
+        response: ConfigData,
+      },
       async (request) => {
         const { name } = request.path;
         const config = (await describe(request)).find((each) => each.name === name);

@@ -40,7 +40,7 @@ export function groupRoutes(): Route[] {
         path: '/consumer-groups',
         id: 'listConsumerGroups',
         summary: 'List the groups',
-        answer: listOf(GroupData),
+        response: listOf(GroupData),
       },
       async ({ admin, call, links }) => {
         const { groups, failures } = await admin.describeGroups('all', call);
@@ -54,7 +54,7 @@ export function groupRoutes(): Route[] {
       },
     ),
     adminRoute(
-      { method: 'get', path: GROUP, id: 'getConsumerGroup', summary: 'Describe a group', answer: GroupData },
+      { method: 'get', path: GROUP, id: 'getConsumerGroup', summary: 'Describe a group', response: GroupData },
       async (request) => groupData(request.links, await findGroup(request)),
     ),
     adminRoute(
@@ -72,7 +72,7 @@ export function groupRoutes(): Route[] {
         path: `${GROUP}/consumers`,
         id: 'listConsumers',
         summary: 'List the members of a group',
-        answer: listOf(ConsumerData),
+        response: listOf(ConsumerData),
       },
       async (request) => {
         const { groupId, members } = await findGroup(request);
@@ -83,7 +83,7 @@ export function groupRoutes(): Route[] {
       },
     ),
     adminRoute(
-      { method: 'get', path: CONSUMER, id: 'getConsumer', summary: 'Describe a member', answer: ConsumerData },
+      { method: 'get', path: CONSUMER, id: 'getConsumer', summary: 'Describe a member', response: ConsumerData },
       async (request) => consumerData(request.links, request.path.consumer_group_id, await findMember(request)),
     ),
     adminRoute(
@@ -92,7 +92,7 @@ export function groupRoutes(): Route[] {
         path: `${CONSUMER}/assignments`,
         id: 'listAssignments',
         summary: 'List the partitions of a member',
-        answer: listOf(AssignmentData),
+        response: listOf(AssignmentData),
       },
       async (request) => request.links.list('ConsumerAssignment', await assignments(request)),
     ),
@@ -102,7 +102,7 @@ export function groupRoutes(): Route[] {
         path: `${CONSUMER}/assignments/{topic_name}/partitions/{partition_id}`,
         id: 'getAssignment',
         summary: 'Describe a partition of a member',
-        answer: AssignmentData,
+        response: AssignmentData,
       },
       async (request) =>
         requireFound(atPath(await assignments(request), request.path), 'the member does not read this partition'),
@@ -113,7 +113,7 @@ export function groupRoutes(): Route[] {
         path: `${GROUP}/lags`,
         id: 'listLags',
         summary: 'List the lags of a group',
-        answer: listOf(LagData),
+        response: listOf(LagData),
       },
       async (request) => request.links.list('ConsumerLag', lagsOf(request.links, await findGroup(request))),
     ),
@@ -123,7 +123,7 @@ export function groupRoutes(): Route[] {
         path: `${GROUP}/lags/{topic_name}/partitions/{partition_id}`,
         id: 'getLag',
         summary: 'Show the lag in a partition',
-        answer: LagData,
+        response: LagData,
       },
       async (request) => {
         const lags = lagsOf(request.links, await findGroup(request));
@@ -136,7 +136,7 @@ export function groupRoutes(): Route[] {
         path: `${GROUP}/lag-summary`,
         id: 'getLagSummary',
         summary: 'Show the total and the largest lag',
-        answer: LagSummaryData,
+        response: LagSummaryData,
       },
       async (request) => lagSummary(request.links, await findGroup(request)),
     ),
@@ -147,7 +147,7 @@ export function groupRoutes(): Route[] {
         id: 'listConsumerGroupSummaries',
         summary: 'List the groups with their topics, and their lag in records and seconds',
         query: SummaryQuery,
-        answer: listOf(GroupSummary).extend(gapsField),
+        response: listOf(GroupSummary).extend(gapsField),
       },
       (request) => groupSummaries(request, request.query),
     ),
@@ -157,7 +157,7 @@ export function groupRoutes(): Route[] {
         path: `${GROUP}/summary`,
         id: 'getConsumerGroupSummary',
         summary: 'Show the members and the lags of a group',
-        answer: GroupDetail,
+        response: GroupDetail,
       },
       async ({ client, admin, call, links, path }) => {
         const gaps = new Gaps(call);

@@ -6,7 +6,7 @@ import { type GroupDescription, MoldauError, partitionKey } from '@moldau/client
 import type { Route } from '../../app/route.ts';
 import { type AdminScope, adminRoute } from '../admin-route.ts';
 import { findPartitions, wantedPartition } from '../lookups.ts';
-import { outcomeOf, partitionName, type Refusals, refusalsOf, throwIfAllRefused } from '../outcomes.ts';
+import { outcomeOf, partitionName, type Rejections, rejectionsOf, throwIfAllRejected } from '../outcomes.ts';
 import { DeleteOffsetsRequest, ResetOffsetsRequest, ResetOffsetsResult } from '../shapes/group.ts';
 import { PartitionOutcomes } from '../shapes/resource.ts';
 import { GROUP } from './group-routes.ts';
@@ -20,7 +20,7 @@ export function offsetRoutes(): Route[] {
         id: 'resetOffsets',
         summary: 'Move a group without members, or show where it would go',
         body: ResetOffsetsRequest,
-        answer: ResetOffsetsResult,
+        response: ResetOffsetsResult,
         subject: ({ body }) => body,
       },
       (request) => resetOffsets(request, request.path.consumer_group_id, request.body),
@@ -32,16 +32,16 @@ export function offsetRoutes(): Route[] {
         id: 'deleteOffsets',
         summary: 'Delete committed offsets of topics that no member reads',
         body: DeleteOffsetsRequest,
-        answer: PartitionOutcomes,
+        response: PartitionOutcomes,
         subject: ({ body }) => body,
       },
       async ({ admin, call, path, body }) => {
         const names = [
           ...new Map(body.partitions.map(partitionName).map((each) => [partitionKey(each), each])).values(),
         ];
-        const refusals = await refusalsOf(admin.deleteGroupOffsets(path.consumer_group_id, names, call));
-        throwIfAllRefused(refusals, names.length);
-        return { data: names.map((each) => outcomeOf(each, refusals)) };
+        const rejections = await rejectionsOf(admin.deleteGroupOffsets(path.consumer_group_id, names, call));
+        throwIfAllRejected(rejections, names.length);
+        return { data: names.map((each) => outcomeOf(each, rejections)) };
       },
     ),
   ];
@@ -66,19 +66,19 @@ async function resetOffsets(
     group === undefined || group.state === 'Empty'
       ? null
       : `group ${groupId} still has members: stop its consumers first`;
-  let refusals: Refusals = new Map();
+  let rejections: Rejections = new Map();
   if (body.validate_only !== true) {
     if (obstacle !== null) throw new MoldauError('NON_EMPTY_GROUP', obstacle);
     const changes = seeks
       .filter(({ from, to }) => from !== to)
       .map(({ topic, partition, to }) => ({ topic, partition, offset: to }));
-    refusals = await refusalsOf(admin.alterGroupOffsets(groupId, changes, call));
-    throwIfAllRefused(refusals, changes.length);
+    rejections = await rejectionsOf(admin.alterGroupOffsets(groupId, changes, call));
+    throwIfAllRejected(rejections, changes.length);
   }
   return {
     obstacle,
     data: seeks.map((seek) => ({
-      ...outcomeOf(seek, refusals),
+      ...outcomeOf(seek, rejections),
       current_offset: seek.from === null ? null : Number(seek.from),
       new_offset: Number(seek.to),
       earliest_offset: Number(seek.earliest),

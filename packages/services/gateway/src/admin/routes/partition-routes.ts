@@ -25,7 +25,7 @@ export function partitionRoutes(): Route[] {
         path: '/topics/-/partitions/-/reassignment',
         id: 'listAllReassignments',
         summary: 'List all reassignments in progress',
-        answer: listOf(ReassignmentData),
+        response: listOf(ReassignmentData),
       },
       async (request) => request.links.list('Reassignment', await reassignments(request, [])),
     ),
@@ -35,7 +35,7 @@ export function partitionRoutes(): Route[] {
         path: `${PARTITIONS}/-/reassignment`,
         id: 'listTopicReassignments',
         summary: 'List the reassignments of a topic',
-        answer: listOf(ReassignmentData),
+        response: listOf(ReassignmentData),
       },
       async (request) => request.links.list('Reassignment', await reassignments(request, [request.path.topic_name])),
     ),
@@ -45,7 +45,7 @@ export function partitionRoutes(): Route[] {
         path: `${PARTITION}/reassignment`,
         id: 'getReassignment',
         summary: 'Describe the reassignment of a partition',
-        answer: ReassignmentData,
+        response: ReassignmentData,
       },
       async (request) => {
         const { topic_name, partition_id } = request.path;
@@ -59,7 +59,7 @@ export function partitionRoutes(): Route[] {
         path: PARTITIONS,
         id: 'listPartitions',
         summary: 'List the partitions of a topic',
-        answer: listOf(PartitionData),
+        response: listOf(PartitionData),
       },
       async (request) => {
         const { name: topic, partitions } = await findTopic(request, request.path.topic_name);
@@ -70,7 +70,7 @@ export function partitionRoutes(): Route[] {
       },
     ),
     adminRoute(
-      { method: 'get', path: PARTITION, id: 'getPartition', summary: 'Describe a partition', answer: PartitionData },
+      { method: 'get', path: PARTITION, id: 'getPartition', summary: 'Describe a partition', response: PartitionData },
       async (request) => partitionData(request.links, await findPartition(request)),
     ),
     adminRoute(
@@ -79,7 +79,7 @@ export function partitionRoutes(): Route[] {
         path: `${PARTITION}/offset`,
         id: 'getPartitionOffsets',
         summary: 'Show the start and the end of a partition',
-        answer: PartitionOffsets,
+        response: PartitionOffsets,
       },
       async (request) => {
         const partition = await findPartition(request);
@@ -101,7 +101,7 @@ export function partitionRoutes(): Route[] {
         path: `${PARTITION}/replicas`,
         id: 'listReplicas',
         summary: 'List the replicas of a partition',
-        answer: listOf(ReplicaData),
+        response: listOf(ReplicaData),
       },
       async (request) => {
         const partition = await findPartition(request);
@@ -117,7 +117,7 @@ export function partitionRoutes(): Route[] {
         path: `${PARTITION}/replicas/{broker_id}`,
         id: 'getReplica',
         summary: 'Describe a replica',
-        answer: ReplicaData,
+        response: ReplicaData,
       },
       async (request) => {
         const partition = await findPartition(request);
@@ -139,7 +139,7 @@ export function partitionRoutes(): Route[] {
         path: '/brokers/{broker_id}/partition-replicas',
         id: 'listBrokerReplicas',
         summary: 'List the replicas of a broker',
-        answer: listOf(ReplicaData),
+        response: listOf(ReplicaData),
       },
       async (request) => {
         const { admin, call, links, path } = request;

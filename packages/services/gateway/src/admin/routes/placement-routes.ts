@@ -19,7 +19,14 @@ import { MoldauError, type PartitionMove, type PartitionName, partitionKey } fro
 import type { Route } from '../../app/route.ts';
 import { type AdminScope, adminRoute } from '../admin-route.ts';
 import { findPartitions, wantedPartition } from '../lookups.ts';
-import { outcomeOf, partitionName, partitionRef, type Refusals, refusalsOf, throwIfAllRefused } from '../outcomes.ts';
+import {
+  outcomeOf,
+  partitionName,
+  partitionRef,
+  type Rejections,
+  rejectionsOf,
+  throwIfAllRejected,
+} from '../outcomes.ts';
 import {
   CancelRequest,
   ElectionRequest,
@@ -38,7 +45,7 @@ export function placementRoutes(): Route[] {
         id: 'electLeaders',
         summary: 'Elect leaders',
         body: ElectionRequest,
-        answer: PartitionOutcomes,
+        response: PartitionOutcomes,
         subject: ({ body }) => body,
       },
       (request) => elect(request, request.body),
@@ -49,7 +56,7 @@ export function placementRoutes(): Route[] {
         path: '/reassignments',
         id: 'listReassignmentProgress',
         summary: 'Show how far the reassignments are',
-        answer: listOf(ReassignmentProgress).extend(gaps),
+        response: listOf(ReassignmentProgress).extend(gaps),
       },
       progress,
     ),
@@ -60,7 +67,7 @@ export function placementRoutes(): Route[] {
         id: 'reassign',
         summary: 'Start to move replicas, or show the plan',
         body: ReassignRequest,
-        answer: ReassignResult,
+        response: ReassignResult,
         subject: ({ body }) => body,
       },
       (request) => reassign(request, request.body),
@@ -72,7 +79,7 @@ export function placementRoutes(): Route[] {
         id: 'cancelReassignments',
         summary: 'Return moving partitions to their replicas',
         body: CancelRequest,
-        answer: PartitionOutcomes,
+        response: PartitionOutcomes,
         subject: ({ body }) => body,
       },
       async (request) => {
@@ -82,8 +89,8 @@ export function placementRoutes(): Route[] {
             ? await admin.listPartitionReassignments([], call)
             : body.partitions.map(partitionName);
         const names = all.map(({ topic, partition }) => ({ topic, partition }));
-        const refusals = await move(request, names);
-        return { data: names.map((each) => outcomeOf(each, refusals)) };
+        const rejections = await move(request, names);
+        return { data: names.map((each) => outcomeOf(each, rejections)) };
       },
     ),
   ];
@@ -100,11 +107,11 @@ async function elect({ admin, call }: AdminScope, { type, partitions }: Election
   // For the brokers, an empty list means all partitions.
   if (names.length === 0) return { data: [] };
   const asked = names.map(({ topic, partition }) => ({ topic, partition }));
-  const all = await refusalsOf(admin.electLeaders(asked, { ...call, unclean }));
+  const all = await rejectionsOf(admin.electLeaders(asked, { ...call, unclean }));
   // The wanted replica is the leader already, so the request is fulfilled.
-  const refusals = new Map([...all].filter(([, { code }]) => code !== 'ELECTION_NOT_NEEDED'));
-  throwIfAllRefused(refusals, names.length);
-  return { data: names.map((each) => outcomeOf(each, refusals)) };
+  const rejections = new Map([...all].filter(([, { code }]) => code !== 'ELECTION_NOT_NEEDED'));
+  throwIfAllRejected(rejections, names.length);
+  return { data: names.map((each) => outcomeOf(each, rejections)) };
 }
 
 async function progress({ admin, call, links }: AdminScope) {
@@ -145,17 +152,17 @@ async function reassign(scope: AdminScope, body: ReassignRequest): Promise<Reass
     copying: [],
   }));
   const sized = await withSizes(admin, copies, call);
-  let refusals: Refusals = new Map();
+  let rejections: Rejections = new Map();
   if (body.validate_only !== true && moves.length > 0) {
     if (body.bytes_per_second !== undefined) await setMoveRate(admin, body.bytes_per_second, call);
-    refusals = await move(
+    rejections = await move(
       scope,
       moves.map(({ topic, partition, to }) => ({ topic, partition, replicas: to })),
     );
   }
   return {
     data: sized.map((each) => ({
-      ...outcomeOf(each, refusals),
+      ...outcomeOf(each, rejections),
       current_replicas: [...each.from],
       target_replicas: [...each.to],
       adding_replicas: [...each.adding],
@@ -201,9 +208,9 @@ async function planOf(
   }
 }
 
-async function move({ admin, call }: AdminScope, moves: readonly PartitionMove[]): Promise<Refusals> {
-  const refusals = new Map<string, MoldauError>();
-  await alterMoves(admin, moves, call, (key, error) => refusals.set(key, error));
-  throwIfAllRefused(refusals, moves.length);
-  return refusals;
+async function move({ admin, call }: AdminScope, moves: readonly PartitionMove[]): Promise<Rejections> {
+  const rejections = new Map<string, MoldauError>();
+  await alterMoves(admin, moves, call, (key, error) => rejections.set(key, error));
+  throwIfAllRejected(rejections, moves.length);
+  return rejections;
 }

@@ -24,7 +24,7 @@ const TOPIC = '/topics/{topic_name}';
 export function topicRoutes(): Route[] {
   return [
     adminRoute(
-      { method: 'get', path: '/topics', id: 'listTopics', summary: 'List the topics', answer: listOf(TopicData) },
+      { method: 'get', path: '/topics', id: 'listTopics', summary: 'List the topics', response: listOf(TopicData) },
       async ({ admin, call, links }) => {
         const topics = (await admin.describeTopics([], call)).toSorted((left, right) =>
           left.name < right.name ? -1 : 1,
@@ -42,7 +42,7 @@ export function topicRoutes(): Route[] {
         id: 'createTopic',
         summary: 'Create a topic',
         body: CreateTopicRequest,
-        answer: TopicData,
+        response: TopicData,
         creates: true,
         subject: ({ body }) => body.topic_name,
       },
@@ -54,7 +54,7 @@ export function topicRoutes(): Route[] {
       },
     ),
     adminRoute(
-      { method: 'get', path: TOPIC, id: 'getTopic', summary: 'Describe a topic', answer: TopicData },
+      { method: 'get', path: TOPIC, id: 'getTopic', summary: 'Describe a topic', response: TopicData },
       async (request) => {
         const topic = await findTopic(request, request.path.topic_name);
         return topicData(request.links, topic.name, topic.partitions.length, replicationFactorOf(topic));
@@ -67,7 +67,7 @@ export function topicRoutes(): Route[] {
         id: 'addPartitions',
         summary: 'Add partitions to a topic',
         body: GrowTopicRequest,
-        answer: TopicData,
+        response: TopicData,
         subject: ({ body }) => body,
       },
       async (request) => {
@@ -87,7 +87,7 @@ export function topicRoutes(): Route[] {
         path: '/topic-summaries',
         id: 'listTopicSummaries',
         summary: 'List the topics with their records, sizes, health and traffic',
-        answer: listOf(TopicSummary).extend(gapsField),
+        response: listOf(TopicSummary).extend(gapsField),
       },
       async (request) => {
         const gaps = new Gaps(request.call);
@@ -101,7 +101,7 @@ export function topicRoutes(): Route[] {
         path: `${TOPIC}/summary`,
         id: 'getTopicSummary',
         summary: 'Summarise a topic and its partitions',
-        answer: TopicDetail,
+        response: TopicDetail,
       },
       async (request) => {
         const { topic_name } = request.path;
@@ -122,7 +122,7 @@ export function topicRoutes(): Route[] {
         id: 'deleteRecords',
         summary: 'Delete the oldest records of partitions',
         body: DeleteRecordsRequest,
-        answer: DeletedRecords,
+        response: DeletedRecords,
         subject: ({ body }) => body.partitions,
       },
       (request) => deleteRecords(request, request.path.topic_name, request.body),

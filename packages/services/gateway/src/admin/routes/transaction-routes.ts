@@ -17,7 +17,7 @@ export function transactionRoutes(): Route[] {
         path: '/transactions',
         id: 'listTransactions',
         summary: 'List the transactional ids',
-        answer: listOf(TransactionData),
+        response: listOf(TransactionData),
       },
       async ({ admin, call, links }) =>
         links.list(
@@ -31,7 +31,7 @@ export function transactionRoutes(): Route[] {
         path: TRANSACTION,
         id: 'getTransaction',
         summary: 'Describe the current or last transaction of an id',
-        answer: TransactionDetail,
+        response: TransactionDetail,
       },
       async ({ admin, call, links, path }) => {
         const described = await admin.describeTransaction(path.transactional_id, call);

@@ -23,7 +23,7 @@ export function userRoutes(): Route[] {
         path: '/users',
         id: 'listUsers',
         summary: 'List the users that have a password',
-        answer: listOf(UserData),
+        response: listOf(UserData),
       },
       async ({ admin, call, links }) =>
         links.list(
@@ -32,7 +32,7 @@ export function userRoutes(): Route[] {
         ),
     ),
     adminRoute(
-      { method: 'get', path: USER, id: 'getUser', summary: 'Describe a user', answer: UserData },
+      { method: 'get', path: USER, id: 'getUser', summary: 'Describe a user', response: UserData },
       async ({ admin, call, links, path }) =>
         userData(links, present((await admin.describeUsers([path.user_name], call))[0], 'the described user')),
     ),
@@ -43,7 +43,7 @@ export function userRoutes(): Route[] {
         id: 'setPassword',
         summary: 'Create a user, or replace the password',
         body: SetPasswordRequest,
-        answer: UserData,
+        response: UserData,
       },
       async ({ admin, call, links, path, body }) => {
         const user = { ...body, name: path.user_name, mechanisms: body.mechanisms?.map(fromConstant) };
@@ -55,7 +55,7 @@ export function userRoutes(): Route[] {
       ({ admin, call, path }) => admin.deleteUsers([path.user_name], call),
     ),
     adminRoute(
-      { method: 'get', path: '/quotas', id: 'listQuotas', summary: 'List the quotas', answer: listOf(QuotaData) },
+      { method: 'get', path: '/quotas', id: 'listQuotas', summary: 'List the quotas', response: listOf(QuotaData) },
       async ({ admin, call, links }) => {
         const quotas = await admin.describeQuotas({}, call);
         return links.list(

@@ -39,7 +39,7 @@ export type CreateAclRequest = z.infer<typeof CreateAclRequest>;
 export const AclData = z.object({ ...resource, ...CreateAclRequest.shape }).openapi('AclData');
 export type AclData = z.infer<typeof AclData>;
 
-/** A mistyped name is refused: it would make a deletion select more. */
+/** A mistyped name is rejected: it would make a deletion select more. */
 export const AclFilter = z.strictObject({
   resource_type: z.enum([...ResourceType.options, 'ANY']),
   resource_name: z.string().optional(),

@@ -118,7 +118,7 @@ export type ResetOffsetsRequest = z.infer<typeof ResetOffsetsRequest>;
 /** To apply exactly what a preview has shown, send its new offsets as `OFFSETS`. */
 export const ResetOffsetsResult = z
   .object({
-    obstacle: z.string().nullable().openapi({ description: 'Why the reset would be refused now.' }),
+    obstacle: z.string().nullable().openapi({ description: 'Why the reset would be rejected now.' }),
     data: z.array(
       PartitionRef.extend({
         current_offset: Long.nullable(),

@@ -1,7 +1,7 @@
 /** What all resources of the admin routes share. Their paths begin with `/v3/clusters/{cluster_id}`, written `~` here. */
 import { z } from '@hono/zod-openapi';
 
-/** The client refuses offsets above 2^53 - 1, so a number holds each one exactly. */
+/** The client rejects offsets above 2^53 - 1, so a number holds each one exactly. */
 export const Long = z.int().openapi({ format: 'int64' });
 
 export const Link = z.object({ related: z.string() }).openapi('Relationship');
@@ -16,7 +16,7 @@ export function listOf<Item extends z.ZodType>(item: Item) {
   return z.object({ kind: z.string(), metadata: z.object({ self: z.string(), next: z.null() }), data: z.array(item) });
 }
 
-/** The answer of a route that lists resources. */
+/** The response of a route that lists resources. */
 export interface ResourceList<Item> {
   kind: string;
   metadata: { self: string; next: null };
@@ -29,7 +29,7 @@ export const Gap = z
     code: z.string().openapi({ example: 'CLUSTER_AUTHORIZATION_FAILED' }),
     message: z.string(),
   })
-  .openapi('Gap', { description: 'A part of an answer that is missing, and the reason. Its fields are null.' });
+  .openapi('Gap', { description: 'A part of a response that is missing, and the reason. Its fields are null.' });
 export type Gap = z.infer<typeof Gap>;
 
 export const gaps = { gaps: z.array(Gap) };

@@ -1,11 +1,11 @@
-import { type Call, unlessRefused } from '@moldau/admin-plans';
+import { type Call, unlessRejected } from '@moldau/admin-plans';
 import { MoldauError } from '@moldau/client';
 import type { Gap } from '../shapes/resource.ts';
 
 /** A live node answers at once, and a page should not wait long for a dead one. */
 const PART_TIMEOUT_MS = 3_000;
 
-/** Collects the parts that an answer lacks, so that one refusal or one dead broker does not fail all of it. */
+/** Collects the parts that a response lacks, so that one rejection or one dead broker does not fail all of it. */
 export class Gaps {
   /** The limits of a call for a part that may be missing. */
   readonly call: Call;
@@ -21,7 +21,7 @@ export class Gaps {
 
   /** Returns the result, or undefined after noting why there is none. */
   async optional<T>(part: string, work: Promise<T>): Promise<T | undefined> {
-    const result = await unlessRefused(this.call, work);
+    const result = await unlessRejected(this.call, work);
     if (!(result instanceof MoldauError)) return result;
     this.add(part, result);
     return undefined;

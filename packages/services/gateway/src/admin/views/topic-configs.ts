@@ -31,7 +31,7 @@ export async function readableConfigs(admin: Admin, names: readonly string[], ca
   return found;
 }
 
-/** Returns how the topics clean up. With `isAll`, recent answers are used again. */
+/** Returns how the topics clean up. With `isAll`, recent responses are used again. */
 export async function cleanupPolicies(
   client: Client,
   names: readonly string[],

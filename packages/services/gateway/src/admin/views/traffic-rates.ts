@@ -8,7 +8,7 @@ import type { Gaps } from './gaps.ts';
 const SAMPLE_AGE_MS_MAX = 60_000;
 /** The counts that are kept are at least this far apart. */
 const SAMPLE_DISTANCE_MS = 2_000;
-/** Without earlier counts, the first answer waits this long for second ones. */
+/** Without earlier counts, the first response waits this long for second ones. */
 const FIRST_WINDOW_MS = 200;
 
 interface Sample {

@@ -18,7 +18,7 @@ export function addBroker(program: Command, act: Act): void {
     .command('may-stop')
     .argument('<id>', 'node id of a broker or a controller', integer(0))
     .description('ask the controllers whether a node may stop now; a yes reserves the stop; exit code 3: no')
-    .option('--wait', 'ask until the answer is yes, for as long as --timeout says')
+    .option('--wait', 'ask until the response is yes, for as long as --timeout says')
     .action((id: number, options: { wait?: boolean }, command: Command) =>
       act(command, async (context) => (await import('./may-stop.ts')).mayStop(context, id, options)),
     );

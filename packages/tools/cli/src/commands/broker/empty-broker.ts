@@ -36,7 +36,7 @@ export async function removeBroker(context: Context, brokerId: number, options: 
   const admin = await context.admin();
   const cluster = await describeAll(context, admin);
   const moves = planDrain(cluster, brokerId);
-  refuseEndless(cluster, brokerId, moves);
+  rejectEndless(cluster, brokerId, moves);
   const cost = `${await showPlan(context, admin, cluster.topics, moves)}${rackWarning(cluster, moves)}`;
   const removal = `broker ${brokerId} is removed from the cluster`;
   if (!(await context.mayChange(moves.length > 0 ? `${cost}; then ${removal}` : removal))) return EXIT.done;
@@ -89,7 +89,7 @@ async function balancesReplicas(context: Context, admin: Admin): Promise<boolean
 }
 
 /** @throws CliError for a partition of the broker that cannot be copied, or whose move would wait for another broker */
-function refuseEndless({ brokers, topics }: Cluster, brokerId: number, moves: readonly PlannedMove[]): void {
+function rejectEndless({ brokers, topics }: Cluster, brokerId: number, moves: readonly PlannedMove[]): void {
   const running = runningBrokerIds(brokers);
   const targets = new Map(moves.map((move) => [keyOf(move), move.to]));
   for (const [key, partition] of partitionsByKey(topics)) {

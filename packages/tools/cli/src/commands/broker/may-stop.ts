@@ -2,13 +2,13 @@ import type { StopAnswer } from '@moldau/client';
 import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 
-/** One line of the answer. */
+/** One line of the response. */
 interface Finding {
   readonly kind: 'reason' | 'warning' | 'yes' | 'no';
   readonly detail: string;
 }
 
-/** Asks the controllers whether a node may stop. The exit code is the answer. */
+/** Asks the controllers whether a node may stop. The exit code is the response. */
 export async function mayStop(
   context: Context,
   nodeId: number,
@@ -16,22 +16,22 @@ export async function mayStop(
 ): Promise<number> {
   const admin = await context.admin();
   const options = { ...context.call, validateOnly: context.options.dryRun };
-  let answer = await admin.mayStop(nodeId, options);
-  if (!answer.allowed && wait === true) {
-    context.note(`waiting for up to ${context.options.timeout}: ${answer.reasons[0]}`);
-    answer = await admin.mayStop(nodeId, { ...options, wait });
+  let response = await admin.mayStop(nodeId, options);
+  if (!response.allowed && wait === true) {
+    context.note(`waiting for up to ${context.options.timeout}: ${response.reasons[0]}`);
+    response = await admin.mayStop(nodeId, { ...options, wait });
   }
   if (context.options.output === 'table') {
     await context.show({
       kind: 'StopAnswer',
-      items: findingsOf(nodeId, answer),
+      items: findingsOf(nodeId, response),
       columns: [
         { header: 'ANSWER', value: ({ kind }) => kind },
         { header: 'DETAIL', value: ({ detail }) => detail },
       ],
     });
-  } else await context.show({ kind: 'StopAnswer', items: [{ nodeId, ...answer }], columns: [] });
-  return answer.allowed ? EXIT.done : EXIT.no;
+  } else await context.show({ kind: 'StopAnswer', items: [{ nodeId, ...response }], columns: [] });
+  return response.allowed ? EXIT.done : EXIT.no;
 }
 
 function findingsOf(nodeId: number, { allowed, reasons, warnings, reservedMs }: StopAnswer): Finding[] {

@@ -74,7 +74,7 @@ async function read(rest: Rest, name: string): Promise<Offset[]> {
   }));
 }
 
-/** The worker would refuse too, but only after the confirmation, and not in a dry run. */
+/** The worker would reject too, but only after the confirmation, and not in a dry run. */
 async function readStopped(rest: Rest, name: string): Promise<Offset[]> {
   if (textIn(await rest('GET', ['connectors', name, 'status']), 'connector', 'state') === 'STOPPED')
     return await read(rest, name);

@@ -11,7 +11,7 @@ import type { JsonError } from '../../output/json.ts';
 const RESPONSE_BYTES_MAX = 64 * 1024 * 1024;
 const PASSWORD_VARIABLE = 'MOLDAU_CONNECT_PASSWORD';
 /** Code and hint by the status of a response. */
-const REFUSALS: Readonly<Record<number, readonly [code: string, hint: string]>> = {
+const REJECTIONS: Readonly<Record<number, readonly [code: string, hint: string]>> = {
   400: ['INVALID_REQUEST', ''],
   401: ['AUTHENTICATION_FAILED', `give --user, and the password in ${PASSWORD_VARIABLE}`],
   404: ['NOT_FOUND', 'see what exists with npx moldau connect list, or npx moldau connect plugins'],
@@ -69,7 +69,7 @@ export async function restClient(context: Context, options: RestOptions): Promis
       const isLate = error instanceof HttpTimeoutError;
       throw new CliError(
         isLate ? 'TIMED_OUT' : 'UNREACHABLE',
-        `no answer from ${url.origin}: ${isLate ? `none in ${context.options.timeout}` : error.message}`,
+        `no response from ${url.origin}: ${isLate ? `none in ${context.options.timeout}` : error.message}`,
         {
           exitCode: EXIT.unreachable,
           hint: /certificate/.test(error.message)
@@ -95,7 +95,7 @@ function bodyOf({ status, body: bytes, isTruncated }: HttpResponse): unknown {
     if (body === undefined && bytes.length > 0) throw unexpectedResponse('is not JSON');
     return body;
   }
-  const [code, hint] = REFUSALS[status] ?? ['FAILED', ''];
+  const [code, hint] = REJECTIONS[status] ?? ['FAILED', ''];
   throw new CliError(code, textIn(body, 'message') || `the server answered with the status ${status}`, {
     exitCode: EXIT.someFailed,
     hint,
@@ -103,7 +103,7 @@ function bodyOf({ status, body: bytes, isTruncated }: HttpResponse): unknown {
 }
 
 function unexpectedResponse(problem: string): CliError {
-  return new CliError('FAILED', `the answer ${problem}`, {
+  return new CliError('FAILED', `the response ${problem}`, {
     exitCode: EXIT.someFailed,
     hint: 'check that --url names a worker',
   });
@@ -148,7 +148,7 @@ export function entriesIn(json: unknown, ...names: readonly string[]): readonly 
   return Object.entries(value);
 }
 
-/** Works on each name. A worker's refusal of one does not stop the others. */
+/** Works on each name. A worker's rejection of one does not stop the others. */
 export async function forEachName<T>(
   names: readonly string[],
   work: (name: string) => Promise<T>,

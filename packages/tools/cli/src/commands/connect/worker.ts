@@ -34,7 +34,7 @@ interface Flags {
 export async function runWorker(context: Context, flags: Flags): Promise<number> {
   if (context.options.dryRun === true) throw usageError('a worker has no dry run', 'leave out --dry-run');
   const options = await optionsOf(context, flags);
-  // As for other commands, a cluster that does not answer is reported within --timeout.
+  // As for other commands, a cluster that does not response is reported within --timeout.
   await context.client();
   await context.close();
   await using worker = await startWorker(options).catch((error: unknown) => {

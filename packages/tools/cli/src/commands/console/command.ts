@@ -9,7 +9,7 @@ export function addConsole(program: Command, act: Act): void {
   const command = program.command('console').description('serve the web console of the cluster until Ctrl-C');
   addHttpFlags(command, 8080, { hasCors: false })
     .option('--title <name>', 'name of the cluster on each page; default: the profile')
-    .option('--read-only', 'refuse all changes')
+    .option('--read-only', 'reject all changes')
     .option('--mask <rule>', `hide data of records: ${MASK_HELP}; repeatable`, collect)
     .option('--registry <url>', 'schema registry (env MOLDAU_REGISTRY_URL)')
     .option('--registry-user <name>', "login there instead of the viewer's; password in env MOLDAU_REGISTRY_PASSWORD")

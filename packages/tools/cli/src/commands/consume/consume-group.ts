@@ -21,7 +21,7 @@ export async function consumeAsMember(
     throw usageError('--until-end and -g cannot be used together', 'stop after N records with -n N, or with Ctrl-C');
   const autoOffsetReset = resetAt(options.offset);
   const { signal } = context.call;
-  // Refuse an unknown topic at once, as without a group. The consumer would wait for it.
+  // Reject an unknown topic at once, as without a group. The consumer would wait for it.
   await (await context.admin()).describeTopics(topics, context.call);
   const client = await context.client();
   const printer = recordPrinter(context, format);

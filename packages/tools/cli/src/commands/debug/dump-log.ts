@@ -62,14 +62,15 @@ export async function dumpLog(
 
 /** @throws CliError if the path is not a file */
 async function fileSize(file: string): Promise<number> {
-  const refused = (message: string): CliError =>
+  const rejected = (message: string): CliError =>
     new CliError('FAILED', message, { exitCode: EXIT.someFailed, hint: SEGMENT_HINT });
   try {
     const found = await stat(file);
-    if (!found.isFile()) throw refused(`${file} is not a file`);
+    if (!found.isFile()) throw rejected(`${file} is not a file`);
     return found.size;
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') throw refused(`there is no file ${file}`);
+    if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
+      throw rejected(`there is no file ${file}`);
     throw error;
   }
 }

@@ -52,7 +52,7 @@ export async function up(
   if (ports !== undefined) settings.unshift(['confluent.schema.registry.url', `http://${ports.registry.address}`]);
   await devUp({
     ...options,
-    // Text that is not a number becomes NaN, which `devUp` refuses like other invalid ports.
+    // Text that is not a number becomes NaN, which `devUp` rejects like other invalid ports.
     ...(kafkaPorts !== undefined && { kafkaPorts: kafkaPorts.split(',').map(Number) }),
     settings: new Map(settings),
     stdout: isForPeople ? stdout : stderr,

@@ -52,7 +52,7 @@ export async function seekGroup(context: Context, name: string, options: SeekOpt
   const moves = await movesOf(context, admin, { name, group }, options);
   const changes = moves.filter(({ from, to }) => from !== to);
   const code = await context.show({ kind: 'GroupSeekList', items: moves, columns: MOVE });
-  if (group !== undefined && group.state !== 'Empty') throw refusal(group);
+  if (group !== undefined && group.state !== 'Empty') throw rejection(group);
   if (changes.length === 0) {
     context.note('there is nothing to change');
     return code;
@@ -74,7 +74,7 @@ export async function seekGroup(context: Context, name: string, options: SeekOpt
   }
 }
 
-function refusal(group: GroupDescription): CliError {
+function rejection(group: GroupDescription): CliError {
   const { code, message, hint = '' } = activeError(group);
   return new CliError(code, message, { exitCode: EXIT.someFailed, hint });
 }
@@ -178,17 +178,17 @@ async function movesInFile(path: string, group: string): Promise<readonly Wanted
     isFirst = false;
     if (isHeader) continue;
     const [topic = '', partition = '', offset = ''] = cells.slice(-3);
-    const refuse = (what: string): CliError =>
+    const reject = (what: string): CliError =>
       usageError(`line ${lineNumber} of ${path} ${what}`, 'write TOPIC PARTITION OFFSET');
     if (cells.length < 3 || cells.length > 4 || topic === '' || !/^\d+$/.test(partition) || !/^\d+$/.test(offset))
-      throw refuse(`is malformed: ${JSON.stringify(text)}`);
+      throw reject(`is malformed: ${JSON.stringify(text)}`);
     const [named = group] = cells.slice(0, -3);
     if (named !== group) {
       others.add(named);
       continue;
     }
     const move: WantedSeek = { topic, partition: Number(partition), to: { kind: 'offset', offset: BigInt(offset) } };
-    if (moves.has(keyOf(move))) throw refuse(`repeats ${keyOf(move)}`);
+    if (moves.has(keyOf(move))) throw reject(`repeats ${keyOf(move)}`);
     moves.set(keyOf(move), move);
   }
   if (moves.size === 0 && others.size > 0)

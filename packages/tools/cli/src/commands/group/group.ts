@@ -95,15 +95,15 @@ export async function deleteGroups(context: Context, names: readonly string[]): 
   const admin = await context.admin();
   const { groups, errors } = await describeEach(context, admin, names);
   const active = groups.filter(({ state }) => state !== 'Empty');
-  const refused = [...errors, ...active.map(activeError)];
+  const rejected = [...errors, ...active.map(activeError)];
   const going = groups.filter(({ state }) => state === 'Empty');
-  if (going.length === 0) return await context.show({ kind, items: [], columns: GROUP, errors: refused });
+  if (going.length === 0) return await context.show({ kind, items: [], columns: GROUP, errors: rejected });
   const offsets = going.reduce((sum, { partitions }) => sum + partitions.length, 0);
   const found = going.map(({ groupId }) => groupId);
   const what = `this deletes ${found.join(', ')} with its committed offsets (${counted(offsets, 'partition')})`;
   if (context.options.dryRun === true) {
     context.note(`${what}: --dry-run, nothing was deleted`);
-    return await context.show({ kind, items: [], columns: GROUP, errors: refused });
+    return await context.show({ kind, items: [], columns: GROUP, errors: rejected });
   }
   const typed = { text: String(found.length), what: 'the number of groups' };
   await context.confirm(what, found.length > 1 ? typed : undefined);
@@ -113,10 +113,10 @@ export async function deleteGroups(context: Context, names: readonly string[]): 
       await admin.deleteGroup(group, context.call);
       items.push({ group });
     } catch (error) {
-      refused.push(itemError(group, error));
+      rejected.push(itemError(group, error));
     }
   }
-  return await context.show({ kind, items, columns: GROUP, errors: refused });
+  return await context.show({ kind, items, columns: GROUP, errors: rejected });
 }
 
 /** Error for a group that still has members. */

@@ -134,11 +134,11 @@ export async function cancelReassignments(
   }
   if (!(await context.mayChange(`this cancels the reassignment of ${counted(moves.length, 'partition')}`)))
     return EXIT.done;
-  const refused = await alterAll(
+  const rejected = await alterAll(
     context,
     admin,
     moves.map(({ topic, partition }) => ({ topic, partition })),
   );
-  context.note(`cancelled: ${counted(moves.length - refused.size, 'partition')}`);
-  return refused.size > 0 ? EXIT.someFailed : EXIT.done;
+  context.note(`cancelled: ${counted(moves.length - rejected.size, 'partition')}`);
+  return rejected.size > 0 ? EXIT.someFailed : EXIT.done;
 }

@@ -13,7 +13,7 @@ interface Flags extends HttpFlags {
 export function runRegistry(context: Context, flags: Flags): Promise<number> {
   const { schemasTopic: topic, replicationFactor } = flags;
   return runHttpServer(context, { name: 'registry', flags }, async (options) => {
-    // As for other commands, a cluster that does not answer is reported within --timeout.
+    // As for other commands, a cluster that does not response is reported within --timeout.
     await context.client();
     await context.close();
     return await startRegistry({ ...options, topic, replicationFactor, version: packageVersion() });

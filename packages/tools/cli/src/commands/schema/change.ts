@@ -89,14 +89,15 @@ async function registration(
     return { subject, version, id: given, result: 'registered' };
   }
   const mode = await registry.mode({ ...context.call, subject });
-  const refusal = (problem: string) => new CliError('OPERATION_NOT_PERMITTED', problem, { exitCode: EXIT.someFailed });
-  if (mode.startsWith('READONLY')) throw refusal(`${subject} has the mode ${mode}`);
+  const rejection = (problem: string) =>
+    new CliError('OPERATION_NOT_PERMITTED', problem, { exitCode: EXIT.someFailed });
+  if (mode.startsWith('READONLY')) throw rejection(`${subject} has the mode ${mode}`);
   if ((mode === 'IMPORT') !== (flags.id !== undefined))
-    throw refusal(`${subject} has the mode ${mode}: give --id in the mode IMPORT, and in no other`);
+    throw rejection(`${subject} has the mode ${mode}: give --id in the mode IMPORT, and in no other`);
   if (mode !== 'IMPORT' && flags.asVersion !== undefined) {
     const versions = await unlessMissing(registry.versions(subject, { ...context.call, deleted: true }));
     const next = (versions?.at(-1) ?? 0) + 1;
-    if (flags.asVersion !== next) throw refusal(`the next version of ${subject} is ${next}, not ${flags.asVersion}`);
+    if (flags.asVersion !== next) throw rejection(`the next version of ${subject} is ${next}, not ${flags.asVersion}`);
   }
   const { isCompatible, messages } = await registry.checkCompatibility(subject, schema, call());
   if (!isCompatible && mode !== 'IMPORT')

@@ -13,7 +13,7 @@ import type { Context } from '../../context.ts';
 import { readSmallFile } from '../../input/small-file.ts';
 
 const PASSWORD_VARIABLE = 'MOLDAU_REGISTRY_PASSWORD';
-/** By the status of a refusal. */
+/** By the status of a rejection. */
 const HINTS: Readonly<Record<number, string>> = {
   401: `give --user and the password in ${PASSWORD_VARIABLE}, or a token in MOLDAU_REGISTRY_TOKEN`,
   404: 'see what exists with npx moldau schema list --deleted',

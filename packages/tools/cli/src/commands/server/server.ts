@@ -10,17 +10,17 @@ export interface ServerCommandOptions {
 
 /** Runs a node in this process until it is stopped. It handles signals itself. @throws CliError if it cannot start */
 export async function serve(context: Context, { config, set = [] }: ServerCommandOptions): Promise<number> {
-  let refusal: string | undefined;
+  let rejection: string | undefined;
   const code = await runServer({
     release: packageVersion(),
     ...(config !== undefined && { configFile: config }),
     sets: set,
     env: context.io.env,
     onRefused: (message) => {
-      refusal = message;
+      rejection = message;
     },
   });
-  if (refusal !== undefined) throw new CliError('FAILED', refusal, { exitCode: EXIT.someFailed });
+  if (rejection !== undefined) throw new CliError('FAILED', rejection, { exitCode: EXIT.someFailed });
   await context.showNothing('ServerRun');
   return code;
 }

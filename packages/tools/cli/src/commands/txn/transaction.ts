@@ -54,7 +54,7 @@ export async function abortTransaction(context: Context, transactionalId: string
     context.note(`${what}: --dry-run, nothing was aborted`);
     return await context.show({ kind, items: [], columns: ABORTED });
   }
-  // An id without an open transaction is refused below, without a question.
+  // An id without an open transaction is rejected below, without a question.
   if (state === 'Ongoing') await context.confirm(what);
   await admin.abortTransaction(transactionalId, context.call);
   return await context.show({ kind, items: [{ transactionalId }], columns: ABORTED });

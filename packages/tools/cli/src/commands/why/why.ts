@@ -105,7 +105,7 @@ async function checkExists(
 
 function unlessUnavailable(error: unknown): never {
   if (!(error instanceof MoldauError && error.code === 'UNSUPPORTED_VERSION')) throw error;
-  throw new CliError(error.code, `the time line is not available: ${error.message}`, {
+  throw new CliError(error.code, `the timeline is not available: ${error.message}`, {
     exitCode: EXIT.someFailed,
     hint: 'it needs gRPC addresses of Moldau brokers of this version; npx moldau cluster health works with any cluster',
   });

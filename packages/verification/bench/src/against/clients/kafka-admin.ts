@@ -6,7 +6,7 @@ import { BROKERS, READY_DEADLINE_MS, READY_POLL_MS } from '../contestants/contes
 
 const CREATE_TOPICS_VERSION = 5;
 const METADATA_VERSION = 9;
-const ANSWER_DEADLINE_MS = 60_000;
+const RESPONSE_DEADLINE_MS = 60_000;
 /** UNKNOWN_TOPIC_OR_PARTITION: the broker has not received the metadata of the topic yet. */
 const UNKNOWN_TOPIC = 3;
 
@@ -45,10 +45,10 @@ export class KafkaAdmin {
       replicationFactor: BROKERS,
       configs: [...configs].map(([key, value]) => ({ name: key, value })),
     };
-    const answer = await sendAdminRequest(address, this.#signal, (peer) =>
+    const response = await sendAdminRequest(address, this.#signal, (peer) =>
       peer.ask(createTopics, CREATE_TOPICS_VERSION, { topics: [topic] }),
     );
-    const [created] = decodeResponse(createTopics, CREATE_TOPICS_VERSION, answer).topics;
+    const [created] = decodeResponse(createTopics, CREATE_TOPICS_VERSION, response).topics;
     if (created?.errorCode !== 0) {
       throw new DevError(`topic ${name} was not created: ${created?.errorMessage ?? `error ${created?.errorCode}`}`);
     }
@@ -68,13 +68,13 @@ export class KafkaAdmin {
 
   async #metadata(address: string, names: readonly string[]) {
     const request = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
-    const answer = await sendAdminRequest(address, this.#signal, (peer) =>
+    const response = await sendAdminRequest(address, this.#signal, (peer) =>
       peer.ask(metadata, METADATA_VERSION, request),
     );
-    return decodeResponse(metadata, METADATA_VERSION, answer);
+    return decodeResponse(metadata, METADATA_VERSION, response);
   }
 
-  /** Repeats the check until it succeeds. Until the deadline, a broker that does not answer is no failure. */
+  /** Repeats the check until it succeeds. Until the deadline, a broker that does not response is no failure. */
   async #until(otherwise: string, isSo: () => Promise<boolean>): Promise<void> {
     const deadlineMs = performance.now() + READY_DEADLINE_MS;
     for (let last = ''; ; ) {
@@ -98,7 +98,7 @@ async function sendAdminRequest(
   ask: (peer: KafkaPeer) => Promise<Uint8Array>,
 ): Promise<Uint8Array> {
   const peer = await KafkaPeer.open(address);
-  const late = AbortSignal.any([signal, AbortSignal.timeout(ANSWER_DEADLINE_MS)]);
+  const late = AbortSignal.any([signal, AbortSignal.timeout(RESPONSE_DEADLINE_MS)]);
   try {
     return await Promise.race([
       ask(peer),

@@ -7,7 +7,7 @@ import type { Rivals } from '../rivals.ts';
 import { BROKERS, type Cluster, type Contestant, READY_DEADLINE_MS, READY_POLL_MS } from './contestant.ts';
 import { NodeProcess } from './node-process.ts';
 
-const ANSWER_DEADLINE_MS = 2_000;
+const RESPONSE_DEADLINE_MS = 2_000;
 
 /** Three servers with JetStream that sync each write. The default is every two minutes. */
 export function nats(rivals: Rivals): Contestant {
@@ -100,7 +100,7 @@ class NatsCluster implements Cluster {
 async function missingOf(monitorPort: number): Promise<string | undefined> {
   try {
     const response = await fetch(`http://127.0.0.1:${monitorPort}/healthz`, {
-      signal: AbortSignal.timeout(ANSWER_DEADLINE_MS),
+      signal: AbortSignal.timeout(RESPONSE_DEADLINE_MS),
     });
     const text = await response.text();
     return response.ok ? undefined : text;

@@ -76,7 +76,7 @@ export class KafkaProducer implements LoadProducer {
     const waiting = this.#waiting.get(number);
     this.#waiting.delete(number);
     if (partition !== undefined) waiting?.resolve({ partition: Number(partition), offset: BigInt(offset) });
-    // Kafka's producer reports a missing answer and a record that was never sent in the same way.
+    // Kafka's producer reports a missing response and a record that was never sent in the same way.
     else waiting?.reject(new MoldauError('OUTCOME_UNKNOWN', line));
     if (this.#waiting.size === 0) this.#flushed?.();
   }

@@ -9,7 +9,7 @@ interface Life {
   readonly sent: number;
   known: number;
   gone: number;
-  isRefused: boolean;
+  isRejected: boolean;
 }
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -22,12 +22,12 @@ interface Newest {
 
 /**
  * Treats each partition of a group as a register to which every commit writes a different value. A commit takes effect
- * between its sending and its answer, or at any later moment if it was not answered. Every read must fit such an order.
+ * between its sending and its response, or at any later moment if it was not answered. Every read must fit such an order.
  */
 export const committedOffsetsLast: Invariant = {
   name: 'groups/committed-offsets-last',
   sentence:
-    'A fetched offset is that of the last accepted commit, or of a commit that may have been accepted after it. It is never that of a replaced or refused commit.',
+    'A fetched offset is that of the last accepted commit, or of a commit that may have been accepted after it. It is never that of a replaced or rejected commit.',
   create() {
     const check = violationReporter(committedOffsetsLast.name);
     const events = groupEvents();
@@ -49,13 +49,13 @@ export const committedOffsetsLast: Invariant = {
     return ({ ghost }) => {
       for (const [index, event] of events(ghost.groups)) {
         if (event.kind === 'commit') {
-          lives.set(event.commitId, { sent: index, known: NEVER, gone: NEVER, isRefused: false });
+          lives.set(event.commitId, { sent: index, known: NEVER, gone: NEVER, isRejected: false });
           places.set(event.commitId, `${event.group} ${event.partition}`);
         } else if (event.kind === 'committed') {
           const life = lives.get(event.commitId);
           if (life === undefined) continue;
           if (event.outcome === 'kept') know(event.commitId, life, index);
-          life.isRefused = event.outcome === 'refused';
+          life.isRejected = event.outcome === 'refused';
         } else if (event.kind === 'fetched') {
           const place = `${event.group} ${event.partition}`;
           const newest = keptAt.get(place)?.findLast(({ known }) => known < event.asked);
@@ -66,7 +66,7 @@ export const committedOffsetsLast: Invariant = {
             () => `${what}, a later commit was accepted`,
           );
           if (life === undefined) continue;
-          check(!life.isRefused, () => `${what}, which was refused`);
+          check(!life.isRejected, () => `${what}, which was rejected`);
           check(event.asked <= life.gone, () => `${what}, which was replaced before`);
           know(event.commitId, life, index);
           const last = readAt.get(place);

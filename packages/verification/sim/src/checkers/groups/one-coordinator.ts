@@ -4,7 +4,7 @@ import { replicaOf } from '../partition-state.ts';
 
 /**
  * A deposed broker that does not know it yet may answer for a moment, like any leader. Other checkers judge its
- * answers.
+ * responses.
  */
 export const oneCoordinator: Invariant = {
   name: 'groups/one-coordinator',

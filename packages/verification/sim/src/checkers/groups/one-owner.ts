@@ -4,7 +4,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 export const oneOwner: Invariant = {
   name: 'groups/one-owner',
   sentence:
-    'With server-side assignment, a partition has one owner at any time. A member owns a partition from the answer that assigns it until the member releases it, or may have been removed for its silence.',
+    'With server-side assignment, a partition has one owner at any time. A member owns a partition from the response that assigns it until the member releases it, or may have been removed for its silence.',
   create() {
     const check = violationReporter(oneOwner.name);
     const events = groupEvents();

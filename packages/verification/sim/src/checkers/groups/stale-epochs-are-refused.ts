@@ -2,12 +2,12 @@ import { groupEvents } from '../../ghost/group-history.ts';
 import { type Invariant, violationReporter } from '../checker.ts';
 import { isOlder } from './generation-order.ts';
 
-export const staleEpochsAreRefused: Invariant = {
+export const staleEpochsAreRejected: Invariant = {
   name: 'groups/stale-epochs-are-refused',
   sentence:
     'The coordinator accepts a commit of a member with server-side assignment only from the newest epoch that the member knew when the commit was sent.',
   create() {
-    const check = violationReporter(staleEpochsAreRefused.name);
+    const check = violationReporter(staleEpochsAreRejected.name);
     const events = groupEvents();
     const epochs = new Map<string, number>();
     /** Commits with an old epoch that are not answered yet. */

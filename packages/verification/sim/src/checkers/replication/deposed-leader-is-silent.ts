@@ -6,7 +6,7 @@ const SILENCE_MS_MAX = 2_500;
 const NOTICING_MS_MAX = 1_500;
 
 /**
- * Answers of such a leader may be long out of date, and no other checker would notice: without followers it commits
+ * Responses of such a leader may be long out of date, and no other checker would notice: without followers it commits
  * nothing. What the broker knows is read from its metadata. How long its lease lasts is computed in true time from the
  * heartbeats on the network. The broker's own computation is judged by both.
  */
@@ -18,8 +18,8 @@ export const deposedLeaderIsSilent: Invariant = {
     const check = violationReporter(deposedLeaderIsSilent.name);
     const silentFrom = new Map<string, number>();
     return (observation) => {
-      const { staleAnswers } = observation.ghost;
-      check(staleAnswers.length === 0, () => staleAnswers.join('; '));
+      const { staleResponses } = observation.ghost;
+      check(staleResponses.length === 0, () => staleResponses.join('; '));
       for (const broker of observation.brokers) {
         for (const replica of broker.replicas) {
           if (replica.role !== 'leader' || !replica.serving) continue;

@@ -112,7 +112,7 @@ export class AssignedMember extends ModernMember {
     const owned = [...this.#owned.keys()].sort().join();
     const isJoin = this.epoch === 0;
     const isFull = isJoin || this.#reported === undefined || this.random.chance(FULL);
-    const answer = await this.coordinator.ask(consumerGroupHeartbeat, {
+    const response = await this.coordinator.ask(consumerGroupHeartbeat, {
       groupId: group,
       memberId: this.memberId,
       memberEpoch: this.epoch,
@@ -125,22 +125,22 @@ export class AssignedMember extends ModernMember {
       topicPartitions:
         isFull || owned !== this.#reported ? toTopicPartitions(this.cluster, this.#owned.values()) : null,
     });
-    if (answer.errorCode !== NO_ERROR) {
-      this.#hear(errorCodeFromNumber(answer.errorCode));
+    if (response.errorCode !== NO_ERROR) {
+      this.#hear(errorCodeFromNumber(response.errorCode));
       return;
     }
     this.beatMs = this.ports.clock.nowMs() + this.plan.heartbeatMs;
     this.#reported = owned;
-    if (answer.memberEpoch > this.epoch) this.world.coverage.memberEpochs++;
-    this.epoch = answer.memberEpoch;
-    if (answer.assignment !== null) {
-      const assigned = partitionsIn(this.cluster, answer.assignment.topicPartitions);
+    if (response.memberEpoch > this.epoch) this.world.coverage.memberEpochs++;
+    this.epoch = response.memberEpoch;
+    if (response.assignment !== null) {
+      const assigned = partitionsIn(this.cluster, response.assignment.topicPartitions);
       this.#assigned = new Set(assigned.map(nameOf));
       for (const at of assigned) this.#owned.set(nameOf(at), at);
     }
-    // After a repeated join, the coordinator may wait for the release of partitions from an answer that was lost.
+    // After a repeated join, the coordinator may wait for the release of partitions from a response that was lost.
     if (this.#lost.length === 0 && !isJoin) this.#dutySinceMs = undefined;
-    // The answer of a deposed coordinator does not prolong the session at its successor.
+    // The response of a deposed coordinator does not prolong the session at its successor.
     if (!mayBeStale) this.#noteOwned(sentMs);
     if (this.#late !== undefined && this.#late.from.generation < this.epoch) {
       this.#commits.commitLate(this.#late);

@@ -181,7 +181,7 @@ export class CoordinatorClient {
         committedMetadata: commitId,
       })),
     }));
-    const answer = await this.#ask((link) =>
+    const response = await this.#ask((link) =>
       link.ask(
         offsetCommit,
         (version) => ({
@@ -195,13 +195,13 @@ export class CoordinatorClient {
       ),
     );
     const outcomes = new Map<string, ErrorCode | undefined>();
-    for (const [at, { partitions }] of answer.topics.entries()) {
+    for (const [at, { partitions }] of response.topics.entries()) {
       const topic = topics[at]?.name ?? '';
       for (const told of partitions)
         outcomes.set(nameOf({ topic, partition: told.partitionIndex }), codeOf(told.errorCode));
     }
     return entries.map((entry) => {
-      if (!outcomes.has(nameOf(entry))) throw new Error(`OffsetCommit has no answer for ${nameOf(entry)}`);
+      if (!outcomes.has(nameOf(entry))) throw new Error(`OffsetCommit has no response for ${nameOf(entry)}`);
       return outcomes.get(nameOf(entry));
     });
   }
@@ -215,14 +215,14 @@ export class CoordinatorClient {
     const entry = { partitionIndex: partition, committedOffset: offset, committedMetadata: '' };
     // Version 5 is the only one for clients with the new protocol that need not know topic ids.
     const version = isOld ? { versionMax: ADDING_FROM - 1 } : { versionMin: ADDING_FROM, versionMax: ADDING_FROM };
-    const answer = await this.#ask((link) =>
+    const response = await this.#ask((link) =>
       link.ask(
         txnOffsetCommit,
         () => ({ ...producer, groupId: this.#group, topics: [{ name: topic, partitions: [entry] }] }),
         { timeoutMs: TIMEOUT_MS, ...version },
       ),
     );
-    return answer.topics[0]?.partitions[0]?.errorCode ?? NO_ERROR;
+    return response.topics[0]?.partitions[0]?.errorCode ?? NO_ERROR;
   }
 
   /** Returns the committed offsets, or an error code if the request failed for the whole group. */
@@ -232,7 +232,7 @@ export class CoordinatorClient {
       topicId: this.#topics.topicId(name),
       partitionIndexes: all.map(({ partition }) => partition),
     }));
-    const answer = await this.#ask((link) =>
+    const response = await this.#ask((link) =>
       link.ask(
         offsetFetch,
         (version) =>
@@ -245,7 +245,7 @@ export class CoordinatorClient {
         { timeoutMs: TIMEOUT_MS, ...this.#limited(topics) },
       ),
     );
-    const of = answer.groups[0] ?? answer;
+    const of = response.groups[0] ?? response;
     const error = codeOf(of.errorCode) ?? of.topics.flatMap(({ partitions }) => partitions.map(codeIn)).find(Boolean);
     if (error !== undefined) return error;
     return of.topics.flatMap(({ partitions }, at) =>
@@ -270,14 +270,14 @@ export class CoordinatorClient {
 
   /** @throws LinkLost if no coordinator is available now */
   async #find(): Promise<KafkaLink> {
-    const answer = await this.#cluster
+    const response = await this.#cluster
       .any()
       .ask(
         findCoordinator,
         (version) => (version >= KEYS_FROM ? { coordinatorKeys: [this.#group] } : { key: this.#group }),
         { timeoutMs: TIMEOUT_MS },
       );
-    const found = answer.coordinators[0] ?? answer;
+    const found = response.coordinators[0] ?? response;
     if (found.errorCode === NO_ERROR) return this.#cluster.link(this.#cluster.meet(found));
     const code = errorCodeFromNumber(found.errorCode);
     if (code !== 'COORDINATOR_NOT_AVAILABLE') throw new Error(`unexpected FindCoordinator error ${code}`);

@@ -4,7 +4,7 @@ import type { KafkaLink } from './kafka-link.ts';
 
 const BYTES_MAX = 1_000_000;
 const PARTITION_BYTES_MAX = 100_000;
-/** Time to wait for an answer, beyond the broker's own wait. */
+/** Time to wait for a response, beyond the broker's own wait. */
 const TIMEOUT_MS = 3_000;
 /** The last version that identifies topics by name, and the first version with sessions. */
 const BY_NAME_MAX = 12;
@@ -33,7 +33,7 @@ export interface WantedFetch {
 type FetchedPartition = ResponseOf<typeof fetch>['responses'][number]['partitions'][number];
 type TopicAsked = RequestInput<typeof fetch>['topics'][number];
 
-export interface FetchAnswer {
+export interface FetchResponse {
   readonly partitions: readonly { readonly wanted: WantedFetch; readonly told: FetchedPartition }[];
   readonly endpoints: ResponseOf<typeof fetch>['nodeEndpoints'];
 }
@@ -50,13 +50,13 @@ export class FetchSession {
   }
 
   /** @throws LinkLost */
-  async fetch(wanted: readonly WantedFetch[], waitMs: number): Promise<FetchAnswer> {
+  async fetch(wanted: readonly WantedFetch[], waitMs: number): Promise<FetchResponse> {
     const isById = wanted.every(({ topicId }) => topicId !== ZERO_UUID);
     const names = new Map(wanted.map((each) => [keyOf(each), each]));
     const isWhole = this.#epoch === FIRST_EPOCH;
     const asked = isWhole ? wanted : wanted.filter((each) => !sameFetch(this.#known.get(keyOf(each)), each));
     const forgotten = isWhole ? [] : [...this.#known.values()].filter((each) => !names.has(keyOf(each)));
-    const answer = await this.#link.ask(
+    const response = await this.#link.ask(
       fetch,
       (version) => ({
         maxWaitMs: waitMs,
@@ -73,14 +73,14 @@ export class FetchSession {
       }),
       { timeoutMs: TIMEOUT_MS + waitMs, ...(!isById && { versionMax: BY_NAME_MAX }) },
     );
-    const code = errorCodeFromNumber(answer.errorCode);
-    if (answer.errorCode !== NO_ERROR) {
+    const code = errorCodeFromNumber(response.errorCode);
+    if (response.errorCode !== NO_ERROR) {
       if (!SESSION_CODES.includes(code)) throw new Error(`unexpected Fetch error ${code}`);
       this.#restart();
       return { partitions: [], endpoints: [] };
     }
-    this.#follow(wanted, answer.sessionId);
-    const partitions = answer.responses.flatMap(({ topic, topicId, partitions: all }) =>
+    this.#follow(wanted, response.sessionId);
+    const partitions = response.responses.flatMap(({ topic, topicId, partitions: all }) =>
       all.map((told) => {
         const found = wanted.find((each) => {
           return (
@@ -92,7 +92,7 @@ export class FetchSession {
         return { wanted: found, told };
       }),
     );
-    return { partitions, endpoints: answer.nodeEndpoints };
+    return { partitions, endpoints: response.nodeEndpoints };
   }
 
   #follow(wanted: readonly WantedFetch[], sessionId: number): void {

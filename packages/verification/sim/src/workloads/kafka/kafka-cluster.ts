@@ -104,10 +104,10 @@ export class KafkaCluster implements KafkaClientSide {
     return this.#topics.get(topic)?.partitions.size ?? 0;
   }
 
-  /** Refreshes the metadata from a random broker. Returns false if the answer is missing or incomplete. */
+  /** Refreshes the metadata from a random broker. Returns false if the response is missing or incomplete. */
   async refresh(topics: readonly string[]): Promise<boolean> {
     try {
-      const answer = await this.any().ask(
+      const response = await this.any().ask(
         metadata,
         (version) => ({
           topics: topics.map((name) => ({ name })),
@@ -115,7 +115,7 @@ export class KafkaCluster implements KafkaClientSide {
         }),
         { timeoutMs: TIMEOUT_MS },
       );
-      return this.#take(answer);
+      return this.#take(response);
     } catch (error) {
       if (!(error instanceof LinkLost)) throw error;
       return false;
@@ -141,7 +141,7 @@ export class KafkaCluster implements KafkaClientSide {
   }
 
   /**
-   * Returns the partition's first offset or its end offset; undefined if the leader is unknown or refuses.
+   * Returns the partition's first offset or its end offset; undefined if the leader is unknown or rejects.
    *
    * @throws LinkLost
    */

@@ -134,12 +134,12 @@ export class KafkaFetcher {
     if (epoch < 0 || leaderEpoch < 0 || leaderEpoch <= position.validatedEpoch) return true;
     if ((await link.versionOf(fetch)) >= FINDS_TRUNCATION_FROM) return true;
     const asked = { partition, currentLeaderEpoch: leaderEpoch, leaderEpoch: epoch };
-    const answer = await link.ask(
+    const response = await link.ask(
       offsetForLeaderEpoch,
       (version) => ({ topics: [{ topic, partitions: [asked] }], ...(version >= 3 && { replicaId: -1 }) }),
       { timeoutMs: TIMEOUT_MS },
     );
-    const told = answer.topics[0]?.partitions[0];
+    const told = response.topics[0]?.partitions[0];
     if (told?.errorCode !== NO_ERROR) {
       this.#isStale = true;
       return false;
@@ -168,13 +168,13 @@ export class KafkaFetcher {
     endpoints: ResponseOf<typeof fetch>['nodeEndpoints'],
   ): FetchedRecord[] {
     const position = this.#positions.get(`${wanted.topic}/${wanted.partition}`);
-    // The partition was dropped or repositioned while the answer was in flight.
+    // The partition was dropped or repositioned while the response was in flight.
     if (position?.offset !== wanted.offset) return [];
     const { errorCode, divergingEpoch, currentLeader } = told;
     if (errorCode !== NO_ERROR) {
       const code = errorCodeFromNumber(errorCode);
       this.#isStale = true;
-      // A follower may have deleted old records earlier than the leader. Only the leader's answer says that a position
+      // A follower may have deleted old records earlier than the leader. Only the leader's response says that a position
       // is gone.
       if (code === 'OFFSET_OUT_OF_RANGE' && !wanted.isOfLeader) return [];
       if (code === 'OFFSET_OUT_OF_RANGE') this.#cut(position, undefined, 'the position is out of range');

@@ -151,9 +151,10 @@ export class KafkaLink implements ByteStreamEvents {
     const { min, max } = parseVersions(apiVersions.versions);
     const version = randomInteger(this.#random, min, max + 1);
     const request = version >= 3 ? software : {};
-    const answer = await this.#exchange(apiVersions, version, request, NEGOTIATION_MS);
-    if (answer.errorCode !== 0) throw new Error(`ApiVersions version ${version} failed with error ${answer.errorCode}`);
-    return answer.apiKeys;
+    const response = await this.#exchange(apiVersions, version, request, NEGOTIATION_MS);
+    if (response.errorCode !== 0)
+      throw new Error(`ApiVersions version ${version} failed with error ${response.errorCode}`);
+    return response.apiKeys;
   }
 
   #versionOf(api: Api, served: readonly ApiVersionRange[]): number {

@@ -36,7 +36,7 @@ export function kafkaMachine(
   return machine;
 }
 
-/** Fails the world, unless a bug is planted: the program may then get any answer, and only ends. */
+/** Fails the world, unless a bug is planted: the program may then get any response, and only ends. */
 export function failUnlessPlanted(world: World, error: unknown): void {
   if (!world.hasPlantedBug || error instanceof InvariantViolation) world.fail(error);
 }

@@ -34,7 +34,7 @@ const REPEATABLE: readonly ErrorCode[] = ['UNKNOWN_TOPIC_ID', 'NOT_ENOUGH_REPLIC
  */
 const OUT_OF_SEQUENCE: readonly ErrorCode[] = ['OUT_OF_ORDER_SEQUENCE_NUMBER', 'UNKNOWN_PRODUCER_ID'];
 
-type PartitionAnswer = ResponseOf<typeof produce>['responses'][number]['partitionResponses'][number];
+type PartitionResponse = ResponseOf<typeof produce>['responses'][number]['partitionResponses'][number];
 
 /** A producer that has written to the first partition of the aged topic before, with its next sequence there. */
 interface ProducerPast extends BatchProducer {
@@ -96,12 +96,12 @@ export class KafkaProducer implements RecordSender {
   async #identify(): Promise<void> {
     while (this.#identity === undefined && !this.#isOver) {
       try {
-        const answer = await this.#cluster
+        const response = await this.#cluster
           .any()
           .ask(initProducerId, () => ({ transactionalId: null, transactionTimeoutMs: 60_000 }), {
             timeoutMs: REQUEST_TIMEOUT_MS,
           });
-        const { errorCode, producerId, producerEpoch } = answer;
+        const { errorCode, producerId, producerEpoch } = response;
         if (errorCode === NO_ERROR) this.#identity = { producerId, producerEpoch };
         else if (!isRetriable(errorCodeFromNumber(errorCode))) throw unexpected('InitProducerId', errorCode);
       } catch (error) {
@@ -150,15 +150,19 @@ export class KafkaProducer implements RecordSender {
     });
     const knowsIds = topicData.every(({ topicId }) => topicId !== ZERO_UUID);
     try {
-      const answer = await link.ask(produce, () => ({ acks: ACKS_ALL, timeoutMs: REQUEST_TIMEOUT_MS / 2, topicData }), {
-        timeoutMs: REQUEST_TIMEOUT_MS,
-        ...(!knowsIds && { versionMax: BY_NAME_MAX }),
-      });
+      const response = await link.ask(
+        produce,
+        () => ({ acks: ACKS_ALL, timeoutMs: REQUEST_TIMEOUT_MS / 2, topicData }),
+        {
+          timeoutMs: REQUEST_TIMEOUT_MS,
+          ...(!knowsIds && { versionMax: BY_NAME_MAX }),
+        },
+      );
       // The response has one entry for each partition, in the order of the request.
       for (const [index, sending] of sendings.entries()) {
-        const told = answer.responses[index]?.partitionResponses[0];
+        const told = response.responses[index]?.partitionResponses[0];
         if (told === undefined) throw new Error('the Produce response lacks a partition');
-        this.#answered(sending, told, answer.nodeEndpoints);
+        this.#answered(sending, told, response.nodeEndpoints);
       }
     } catch (error) {
       if (!(error instanceof LinkLost)) throw error;
@@ -170,7 +174,7 @@ export class KafkaProducer implements RecordSender {
 
   #answered(
     { queue, batch }: Sending,
-    told: PartitionAnswer,
+    told: PartitionResponse,
     endpoints: ResponseOf<typeof produce>['nodeEndpoints'],
   ): void {
     const { errorCode, baseOffset, currentLeader } = told;

@@ -7,8 +7,8 @@ import type { Position } from './kafka-fetcher.ts';
 import { LinkLost } from './kafka-link.ts';
 import { failUnlessPlanted } from './kafka-machine.ts';
 
-/** Refusals after which the commit has no effect, now or later. */
-const REFUSALS: readonly ErrorCode[] = [
+/** Rejections after which the commit has no effect, now or later. */
+const REJECTIONS: readonly ErrorCode[] = [
   'ILLEGAL_GENERATION',
   'UNKNOWN_MEMBER_ID',
   'FENCED_INSTANCE_ID',
@@ -92,7 +92,7 @@ export class MemberCommits {
       const outcomes = await this.#coordinator.commit(from, entries);
       for (const [index, entry] of entries.entries()) {
         const code = outcomes[index];
-        const outcome = code === undefined ? 'kept' : REFUSALS.includes(code) ? 'refused' : 'unknown';
+        const outcome = code === undefined ? 'kept' : REJECTIONS.includes(code) ? 'refused' : 'unknown';
         ghost.groupSeen({ kind: 'committed', commitId: entry.commitId, outcome });
         if (outcome !== 'kept') continue;
         this.#kept.set(nameOf(entry), entry.offset);

@@ -20,7 +20,7 @@ export interface MemberBehaviour {
   readonly vanish: number;
 }
 
-/** One run of a member whose coordinator assigns the partitions in its answers to heartbeats (KIP-848, KIP-932). */
+/** One run of a member whose coordinator assigns the partitions in its responses to heartbeats (KIP-848, KIP-932). */
 export abstract class ModernMember {
   protected readonly world: World;
   protected readonly ports: Ports;
@@ -71,7 +71,7 @@ export abstract class ModernMember {
   /** Tells the coordinator, and continues as another member. @throws LinkLost */
   protected abstract leave(): Promise<void>;
 
-  /** Called when a request has ended without an answer. */
+  /** Called when a request has ended without a response. */
   protected abstract linkLost(): void;
 
   /** Drops everything that the member holds under its id. */

@@ -30,7 +30,7 @@ const IGNORE = 0.05;
 /** Share of acknowledgements that are sent with the next fetch, as Kafka's consumer does. */
 const WITH_FETCH = 0.5;
 /** The acknowledgement has no effect, now or later. */
-const REFUSALS: readonly ErrorCode[] = ['INVALID_RECORD_STATE'];
+const REJECTIONS: readonly ErrorCode[] = ['INVALID_RECORD_STATE'];
 /** The partition has another leader. */
 const MOVED: readonly ErrorCode[] = ['NOT_LEADER_OR_FOLLOWER', 'FENCED_LEADER_EPOCH', 'UNKNOWN_TOPIC_ID'];
 
@@ -67,7 +67,7 @@ export class ShareMember extends ModernMember {
   }
 
   /**
-   * Also called when the member's process was killed. Without an answer, acknowledged records may be done. If they are
+   * Also called when the member's process was killed. Without a response, acknowledged records may be done. If they are
    * not, they are delivered again.
    */
   linkLost(): void {
@@ -96,25 +96,25 @@ export class ShareMember extends ModernMember {
   /** @throws LinkLost */
   async #beat(): Promise<void> {
     const { group } = this.plan;
-    const answer = await this.coordinator.ask(shareGroupHeartbeat, {
+    const response = await this.coordinator.ask(shareGroupHeartbeat, {
       groupId: group,
       memberId: this.memberId,
       memberEpoch: this.epoch,
       subscribedTopicNames: this.epoch === 0 ? LASTING_TOPICS : null,
     });
-    if (answer.errorCode !== NO_ERROR) {
-      const code = errorCodeFromNumber(answer.errorCode);
+    if (response.errorCode !== NO_ERROR) {
+      const code = errorCodeFromNumber(response.errorCode);
       if (code === 'UNKNOWN_MEMBER_ID' || code === 'FENCED_MEMBER_EPOCH') this.epoch = 0;
       else this.retryAfter(code);
       return;
     }
     this.beatMs = this.ports.clock.nowMs() + this.plan.heartbeatMs;
-    this.epoch = answer.memberEpoch;
+    this.epoch = response.memberEpoch;
     const atMs = this.world.nowMs;
     const told = { group, memberId: this.memberId, epoch: this.epoch, partitions: [], atMs, untilMs: atMs };
     this.world.ghost.groupSeen({ kind: 'owns', ...told });
-    if (answer.assignment === null) return;
-    const assigned = partitionsIn(this.cluster, answer.assignment.topicPartitions);
+    if (response.assignment === null) return;
+    const assigned = partitionsIn(this.cluster, response.assignment.topicPartitions);
     this.#assigned.clear();
     for (const at of assigned) this.#assigned.set(nameOf(at), at);
   }
@@ -193,9 +193,9 @@ export class ShareMember extends ModernMember {
   /** @throws LinkLost */
   async #answerTo<T>(acknowledged: readonly Acknowledgements[], pending: Promise<T>): Promise<T> {
     this.#unanswered = acknowledged;
-    const answer = await pending;
+    const response = await pending;
     this.#unanswered = [];
-    return answer;
+    return response;
   }
 
   #mayBeDone({ records, ...of }: Acknowledgements): void {
@@ -204,7 +204,7 @@ export class ShareMember extends ModernMember {
 
   #settle(sent: Acknowledgements, errorCode: number): void {
     const code = errorCodeFromNumber(errorCode);
-    if (REFUSALS.includes(code)) return;
+    if (REJECTIONS.includes(code)) return;
     this.#mayBeDone(sent);
     if (errorCode !== NO_ERROR) {
       if (MOVED.includes(code)) this.#isStale = true;

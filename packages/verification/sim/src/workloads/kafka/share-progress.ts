@@ -8,7 +8,7 @@ export class ShareProgress {
   readonly #world: World;
   /** The first offset of each partition from which on everything must be acknowledged. */
   readonly #next = new Map<string, number>();
-  /** Offsets whose acceptance or rejection was not refused. */
+  /** Offsets whose acceptance or rejection was not rejected. */
   readonly #done = new Map<string, Set<number>>();
 
   constructor(world: World) {

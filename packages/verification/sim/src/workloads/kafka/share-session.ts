@@ -59,7 +59,7 @@ export class ShareSession {
   ): Promise<readonly SharedFetch[]> {
     const added = wanted.filter((each) => !this.#known.some((known) => isSame(known, each)));
     const forgotten = this.#known.filter((known) => !wanted.some((each) => isSame(known, each)));
-    const answer = await this.#link.ask(
+    const response = await this.#link.ask(
       shareFetch,
       (version) => ({
         ...this.#who,
@@ -75,9 +75,9 @@ export class ShareSession {
       }),
       { timeoutMs: TIMEOUT_MS },
     );
-    if (!this.#follow(answer.errorCode, 'ShareFetch')) return [];
+    if (!this.#follow(response.errorCode, 'ShareFetch')) return [];
     this.#known = wanted;
-    return answer.responses.flatMap(({ topicId, partitions }) =>
+    return response.responses.flatMap(({ topicId, partitions }) =>
       partitions.map((told) => ({ topicId, partition: told.partitionIndex, told })),
     );
   }
@@ -86,13 +86,13 @@ export class ShareSession {
   async acknowledge(
     acknowledged: readonly Acknowledgements[],
   ): Promise<readonly (SharedPartition & { readonly errorCode: number })[] | undefined> {
-    const answer = await this.#link.ask(
+    const response = await this.#link.ask(
       shareAcknowledge,
       () => ({ ...this.#who, shareSessionEpoch: this.#epoch, topics: topicsOf(acknowledged) }),
       { timeoutMs: TIMEOUT_MS },
     );
-    if (!this.#follow(answer.errorCode, 'ShareAcknowledge')) return undefined;
-    return answer.responses.flatMap(({ topicId, partitions }) =>
+    if (!this.#follow(response.errorCode, 'ShareAcknowledge')) return undefined;
+    return response.responses.flatMap(({ topicId, partitions }) =>
       partitions.map(({ partitionIndex, errorCode }) => ({ topicId, partition: partitionIndex, errorCode })),
     );
   }

@@ -60,11 +60,11 @@ export class TransactionReader {
       const partitions = [{ partition, fetchOffset: this.position, partitionMaxBytes: PARTITION_BYTES_MAX }];
       const isolationLevel = this.#isCommittedOnly ? READ_COMMITTED : 0;
       const request = { maxWaitMs: WAIT_MS, minBytes: 1, maxBytes: BYTES_MAX, isolationLevel };
-      const answer = await link.ask(fetch, () => ({ ...request, topics: [{ topic, topicId, partitions }] }), {
+      const response = await link.ask(fetch, () => ({ ...request, topics: [{ topic, topicId, partitions }] }), {
         timeoutMs: TIMEOUT_MS,
         ...(topicId === ZERO_UUID && { versionMax: BY_NAME_MAX }),
       });
-      const told = answer.responses[0]?.partitions[0];
+      const told = response.responses[0]?.partitions[0];
       if (told?.errorCode !== NO_ERROR) return undefined;
       return this.#take(told);
     } catch (error) {

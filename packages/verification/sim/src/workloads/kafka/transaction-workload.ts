@@ -158,15 +158,15 @@ export class TransactionWorkload {
     };
     while (this.#context.loading) {
       try {
-        const answer = await cluster.any().ask(createTopics, () => ({ topics: [topic], timeoutMs: TIMEOUT_MS }), {
+        const response = await cluster.any().ask(createTopics, () => ({ topics: [topic], timeoutMs: TIMEOUT_MS }), {
           timeoutMs: TIMEOUT_MS,
         });
-        const errorCode = answer.topics[0]?.errorCode ?? NO_ERROR;
+        const errorCode = response.topics[0]?.errorCode ?? NO_ERROR;
         const code = errorCodeFromNumber(errorCode);
         if (errorCode === NO_ERROR || code === 'TOPIC_ALREADY_EXISTS') {
           if (await cluster.refresh([LEDGER_TOPIC])) return;
         } else if (!isRetriable(code) && code !== 'INVALID_REPLICATION_FACTOR') {
-          // The replication factor is refused while too few brokers are unfenced.
+          // The replication factor is rejected while too few brokers are unfenced.
           throw new Error(`unexpected CreateTopics error ${code}`);
         }
       } catch (error) {

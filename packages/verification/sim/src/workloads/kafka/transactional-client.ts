@@ -77,7 +77,7 @@ export class TransactionalClient {
   /**
    * Gets a new producer id or epoch, and aborts the open transaction.
    *
-   * @param continues whether the producer names its current epoch: it is then refused if another one has fenced it.
+   * @param continues whether the producer names its current epoch: it is then rejected if another one has fenced it.
    *   Otherwise it fences all others.
    */
   async initialize(transactionTimeoutMs: number, continues: boolean): Promise<TransactionalOutcome> {
@@ -135,12 +135,12 @@ export class TransactionalClient {
         topicData: [{ name: topic, topicId, partitionData }],
       };
       const versions = this.#isOld ? { versionMax: ADDING_FROM - 1 } : { versionMin: ADDING_FROM };
-      const answer = await leader.link.ask(produce, () => request, {
+      const response = await leader.link.ask(produce, () => request, {
         timeoutMs: TIMEOUT_MS,
         ...versions,
         ...(topicId === ZERO_UUID && !this.#isOld && { versionMax: BY_NAME_MAX }),
       });
-      const code = answer.responses[0]?.partitionResponses[0]?.errorCode;
+      const code = response.responses[0]?.partitionResponses[0]?.errorCode;
       if (code === undefined) throw new Error('the Produce response lacks a partition');
       return errorCodeFromNumber(code) === 'DUPLICATE_SEQUENCE_NUMBER' ? NO_ERROR : code;
     });
@@ -175,12 +175,12 @@ export class TransactionalClient {
     return await this.#untilAnswered('EndTxn', async () => {
       const link = await this.#find();
       const versions = this.#isOld ? { versionMax: RAISING_FROM - 1 } : { versionMin: RAISING_FROM };
-      const answer = await link.ask(endTxn, () => request, { timeoutMs: TIMEOUT_MS, ...versions });
-      if (answer.errorCode !== NO_ERROR) return answer.errorCode;
+      const response = await link.ask(endTxn, () => request, { timeoutMs: TIMEOUT_MS, ...versions });
+      if (response.errorCode !== NO_ERROR) return response.errorCode;
       const outcome = committed ? 'commit' : 'abort';
       this.#world.ghost.transactionSeen({ kind: 'ended', values: this.#sent, outcome });
       this.#sent = [];
-      if (!this.#isOld) this.#takeOver(answer);
+      if (!this.#isOld) this.#takeOver(response);
       return NO_ERROR;
     });
   }
@@ -221,14 +221,14 @@ export class TransactionalClient {
   async #find(): Promise<KafkaLink> {
     if (this.#coordinator !== undefined && !this.#coordinator.isLost) return this.#coordinator;
     const key = this.#transactionalId;
-    const answer = await this.#cluster
+    const response = await this.#cluster
       .any()
       .ask(
         findCoordinator,
         (version) => ({ keyType: TRANSACTIONS, ...(version >= KEYS_FROM ? { coordinatorKeys: [key] } : { key }) }),
         { timeoutMs: TIMEOUT_MS, versionMin: KEY_TYPES_FROM },
       );
-    const found = answer.coordinators[0] ?? answer;
+    const found = response.coordinators[0] ?? response;
     const code = errorCodeFromNumber(found.errorCode);
     if (found.errorCode !== NO_ERROR && !isRetriable(code)) throw new Error(`unexpected FindCoordinator error ${code}`);
     if (found.errorCode !== NO_ERROR) throw new LinkLost('the transactional id has no coordinator');

@@ -20,7 +20,7 @@ const DECIDED: ReadonlySet<string> = new Set(
 );
 
 /**
- * Reports when a controller answers a request that it received after another controller was elected: the answer may be
+ * Reports when a controller answers a request that it received after another controller was elected: the response may be
  * out of date.
  */
 export function deposedControllersTap(world: {
@@ -35,7 +35,7 @@ export function deposedControllersTap(world: {
       const next = quorum.find(({ role, term }) => role === 'leader' && term > (own?.term ?? Number.POSITIVE_INFINITY));
       if (own === undefined || next === undefined) return undefined;
       return () =>
-        world.ghost.staleAnswerSeen(
+        world.ghost.staleResponseSeen(
           `controller ${own.nodeId} in term ${own.term} answers ${path}, received when controller ${next.nodeId} led term ${next.term}`,
         );
     },

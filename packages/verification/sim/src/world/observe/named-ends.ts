@@ -16,8 +16,8 @@ interface TapContext {
 
 /**
  * Call before asking the broker for the partition's end offset. If metadata names the broker as leader during the whole
- * request, the answer must not be below what was known when it was sent. Any other broker may be behind without knowing
- * it. Returns the function that judges the answer; undefined if there is nothing to judge.
+ * request, the response must not be below what was known when it was sent. Any other broker may be behind without knowing
+ * it. Returns the function that judges the response; undefined if there is nothing to judge.
  */
 export function awaitNamedEnd(
   world: TapContext,
@@ -54,7 +54,7 @@ export function namedEndsTap(world: TapContext): Tap {
         item.timestamp === LATEST && !endsEarlier(item) ? awaitNamedEnd(world, brokerId, item) : undefined,
       );
       return (response) => {
-        if (!isAnswer(path, response)) return;
+        if (!isResponse(path, response)) return;
         for (const [index, { errorCode, offset }] of response.results.entries()) {
           if (errorCode === NO_ERROR) judges[index]?.(offset);
         }
@@ -68,6 +68,6 @@ function isListOffsets(path: string, _message: unknown): _message is ListOffsets
   return path === ApiService.listOffsets.path;
 }
 
-function isAnswer(path: string, _message: unknown): _message is ListOffsetsResponse {
+function isResponse(path: string, _message: unknown): _message is ListOffsetsResponse {
   return path === ApiService.listOffsets.path;
 }

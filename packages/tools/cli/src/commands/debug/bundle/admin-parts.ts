@@ -50,7 +50,7 @@ async function readPage(context: Context, origin: URL, page: string): Promise<st
     if (error instanceof HttpTimeoutError) throw failed(`did not answer within ${context.options.timeout}`);
     throw failed(`cannot be read: ${tlsErrorText(error)}`);
   });
-  // 503 is the answer of a node that is not well.
+  // 503 is the response of a node that is not well.
   if (status === 200 || status === 503) return body.toString();
   const advice = status === 403 ? ': use a certificate of a user in admin.principals' : '';
   throw failed(`answered ${status}${advice}`);

@@ -5,7 +5,7 @@ import { jsonLines, type Part, problemOf } from './part.ts';
 
 /** Each group costs requests to its coordinator and to the leaders of its partitions. */
 const GROUPS_MAX = 200;
-/** The answer has every config of each target with its documentation, about 10 KB. */
+/** The response has every config of each target with its documentation, about 10 KB. */
 const TARGETS_PER_CALL = 100;
 /** Of topics and of brokers. */
 const CONFIG_CALLS_MAX = 100;

@@ -20,7 +20,7 @@ afterAll(() => cluster.close());
 afterEach(async () => expect(await cluster.read('kept')).toEqual(KEPT));
 
 /** Returns the error of sending this record. */
-async function refusal(
+async function rejection(
   topic: string,
   record: { readonly value: string; readonly partition?: number },
   options: ProducerOptions<Uint8Array, string> = {},
@@ -53,7 +53,7 @@ describe('unknown topic', () => {
   });
 
   test('the client throws the same error and does not create the topic', async () => {
-    expect(await refusal('nope', { value: 'a' })).toMatchObject({
+    expect(await rejection('nope', { value: 'a' })).toMatchObject({
       code: 'UNKNOWN_TOPIC_OR_PARTITION',
       topic: 'nope',
       message: 'topic nope does not exist: create it, or check its name',
@@ -74,7 +74,7 @@ describe('record too large', () => {
   });
 
   test('for the topic: the error has both sizes, and the next record is accepted', async () => {
-    expect(await refusal('small', { value: 'x'.repeat(3000) })).toMatchObject({
+    expect(await rejection('small', { value: 'x'.repeat(3000) })).toMatchObject({
       code: 'MESSAGE_TOO_LARGE',
       retriable: false,
       message: expect.stringMatching(
@@ -85,8 +85,8 @@ describe('record too large', () => {
     expect((await cluster.read('small')).at(-1)).toBe('fits');
   });
 
-  test('for the producer: the record is refused before it is sent', async () => {
-    const error = await refusal('small', { value: 'x'.repeat(3000) }, { batchBytesMax: 1024, bufferBytesMax: 2048 });
+  test('for the producer: the record is rejected before it is sent', async () => {
+    const error = await rejection('small', { value: 'x'.repeat(3000) }, { batchBytesMax: 1024, bufferBytesMax: 2048 });
     expect(error.code).toBe('MESSAGE_TOO_LARGE');
     expect(error.message).toMatch(/bufferBytesMax/);
   });
@@ -112,7 +112,7 @@ describe('unknown partition', () => {
   });
 
   test('the client throws an error with the partition', async () => {
-    expect(await refusal('kept', { value: 'a', partition: 7 })).toMatchObject({
+    expect(await rejection('kept', { value: 'a', partition: 7 })).toMatchObject({
       code: 'INVALID_ARGUMENT',
       message: 'topic kept has partitions 0 to 0, not 7',
     });
@@ -158,7 +158,7 @@ describe('invalid config', () => {
     [['create', 'b/d'], 'The topic name "b/d" has characters that are not allowed'],
     [['create', 'kept'], /kept.*exists/],
     [['add-partitions', 'kept', '--to', '1'], 'Topic kept has 1 partitions, and they never become fewer'],
-  ])('topic %s is refused', async (argv, message) => {
+  ])('topic %s is rejected', async (argv, message) => {
     const { code, err } = await cluster.run(['topic', ...argv]);
     expect(code).toBe(1);
     expect(err).toMatch(message);

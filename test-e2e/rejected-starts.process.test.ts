@@ -28,7 +28,7 @@ const broker = (name: string, controllerPort: number): Readonly<Record<string, s
 });
 
 /** Waits for the failed start and returns the last line of its output. */
-async function refused(command: CommandProcess): Promise<string> {
+async function rejected(command: CommandProcess): Promise<string> {
   expect(await command.ended).toBe(1);
   expect(command.out).toBe('');
   return command.err.trimEnd().split('\n').at(-1) ?? '';
@@ -48,7 +48,7 @@ describe('settings', () => {
 
   test('an unknown setting: the error has the file, the line and the most similar name', async () => {
     const command = nodes.start('wrong', { ...settings, 'log.segment.byte': '5000' });
-    expect(await refused(command)).toMatch(
+    expect(await rejected(command)).toMatch(
       /^error: log\.segment\.byte \(.*node\.properties:7\) is not a setting of Moldau\. Did you mean log\.segment\.bytes\?$/,
     );
   });
@@ -64,12 +64,12 @@ describe('settings', () => {
     ['admin.listener=192.0.2.1:0', 'can be reached from other machines, and the listener ADMIN has no TLS'],
     ['cluster.id=short', 'cluster.id must be 16 random bytes as 22 characters of URL-safe base64'],
   ])('an invalid value: --set %s', async (set, message) => {
-    expect(await refused(nodes.start('wrong', settings, ['--set', set]))).toContain(`${message}`);
+    expect(await rejected(nodes.start('wrong', settings, ['--set', set]))).toContain(`${message}`);
   });
 
   test('all errors are reported together', async () => {
     const command = nodes.start('wrong', settings, ['--set', 'log.level=loud', '--set', 'nope=1']);
-    await refused(command);
+    await rejected(command);
     expect(command.err).toContain('log.level (--set) must be one of');
     expect(command.err).toContain('nope (--set) is not a setting of Moldau');
   });
@@ -94,7 +94,7 @@ describe('address in use', () => {
   ])('server: the error has the address of %s', async (setting, prefix) => {
     const port = await take(await freePort());
     const command = nodes.start('blocked', { ...broker('blocked', ports.ours), [setting]: `${prefix}${port}` });
-    const line = await refused(command);
+    const line = await rejected(command);
     expect(line).toContain(`127.0.0.1:${port}`);
     expect(line).toMatch(/another process/);
     expect(line).toMatch(/choose another port|Choose another port|stop it/i);
@@ -107,7 +107,7 @@ describe('address in use', () => {
     const data = path.join(nodes.root, 'dev');
     const argv = ['dev', 'up', '--data', data, '--brokers', '1', '--controllers', '1', '--no-example', '--no-console'];
     const command = nodes.run([...argv, '--port', String(port), '--kafka-ports', String(others.at(-1))]);
-    expect(await refused(command)).toBe(
+    expect(await rejected(command)).toBe(
       '  try: stop it, or take other ports: npx moldau dev up --port 29000 --data DIR (--kafka-ports for Kafka’s alone)',
     );
     expect(command.err).toContain(`error: another process listens on ${port} (gRPC of broker-1)\n`);
@@ -120,13 +120,13 @@ describe('directory', () => {
     const file = path.join(nodes.root, 'ours', 'node.properties');
     const free = 'GRPC://127.0.0.1:0,CONTROLLER://127.0.0.1:0';
     const second = nodes.run(['server', '--config', file, '--set', `listeners=${free}`]);
-    const line = await refused(second);
+    const line = await rejected(second);
     expect(line).toContain(path.join(nodes.root, 'ours'));
     expect(line).toMatch(/in use|another process/);
     expect(ours.child.exitCode).toBe(null);
   });
 
-  test('of another cluster: a broker is refused by the controllers, and by its own directory', async () => {
+  test('of another cluster: a broker is rejected by the controllers, and by its own directory', async () => {
     const name = 'wanderer';
     const first = nodes.start(name, broker(name, ports.ours));
     await nodes.untilReady(name, first);
@@ -134,23 +134,23 @@ describe('directory', () => {
     expect(await first.ended).toBe(0);
 
     const abroad = nodes.start(name, broker(name, ports.theirs));
-    expect(await refused(abroad)).toMatch(
+    expect(await rejected(abroad)).toMatch(
       /^error: The broker belongs to cluster \S{22}; these controllers serve \S{22}\. Point it at its own/,
     );
     const named = nodes.start(name, { ...broker(name, ports.theirs), 'cluster.id': 'test-cluster-id-00000A' });
-    expect(await refused(named)).toMatch(
+    expect(await rejected(named)).toMatch(
       /holds metadata of cluster \S{22}, but this broker belongs to cluster test-cluster-id-00000A: use another directory$/,
     );
 
     const renamed = nodes.start(name, { ...broker(name, ports.ours), 'node.id': '6' });
-    expect(await refused(renamed)).toMatch(/log belongs to node 5, this is node 6/);
+    expect(await rejected(renamed)).toMatch(/log belongs to node 5, this is node 6/);
 
     const home = nodes.start(name, broker(name, ports.ours));
     await nodes.untilReady(name, home);
     expect(home.err).toContain('"verdict":"clean"');
   });
 
-  test('of another cluster: a controller is refused', async () => {
+  test('of another cluster: a controller is rejected', async () => {
     const name = 'judge';
     const port = await freePort();
     const controller = {
@@ -164,7 +164,7 @@ describe('directory', () => {
     first.child.kill('SIGTERM');
     expect(await first.ended).toBe(0);
     const abroad = nodes.start(name, { ...controller, 'cluster.id': 'test-cluster-id-00000A' });
-    expect(await refused(abroad)).toMatch(
+    expect(await rejected(abroad)).toMatch(
       /quorum belongs to cluster \S{22}, this node is configured for cluster test-cluster-id-00000A: correct cluster\.id or the directory$/,
     );
     const renamed = nodes.start(name, {
@@ -172,7 +172,7 @@ describe('directory', () => {
       'node.id': '12',
       'controller.quorum.voters': controllersOf(port, 12),
     });
-    expect(await refused(renamed)).toMatch(/11.*12|12.*11/);
+    expect(await rejected(renamed)).toMatch(/11.*12|12.*11/);
     await nodes.untilReady(name, nodes.start(name, controller));
   });
 });

@@ -12,22 +12,22 @@ import {
 import { RegistryError } from './registry-error.ts';
 
 export function objectOf(json: unknown): Readonly<Record<string, unknown>> {
-  if (typeof json !== 'object' || json === null || Array.isArray(json)) throw badAnswer('lacks an object');
+  if (typeof json !== 'object' || json === null || Array.isArray(json)) throw badResponse('lacks an object');
   return json as Record<string, unknown>;
 }
 
 export function listOf<T>(json: unknown, itemOf: (item: unknown) => T): T[] {
-  if (!Array.isArray(json)) throw badAnswer('lacks a list');
+  if (!Array.isArray(json)) throw badResponse('lacks a list');
   return json.map((item) => itemOf(item));
 }
 
 export function textOf(json: unknown): string {
-  if (typeof json !== 'string') throw badAnswer('lacks a string');
+  if (typeof json !== 'string') throw badResponse('lacks a string');
   return json;
 }
 
 export function integerOf(json: unknown): number {
-  if (typeof json !== 'number' || !Number.isSafeInteger(json)) throw badAnswer('lacks a whole number');
+  if (typeof json !== 'number' || !Number.isSafeInteger(json)) throw badResponse('lacks a whole number');
   return json;
 }
 
@@ -72,12 +72,12 @@ export function modeOf(json: unknown): Mode {
   return oneOf(MODES, objectOf(json)['mode']);
 }
 
-export function badAnswer(problem: string): RegistryError {
-  return new RegistryError('bad-answer', `the answer ${problem}: check that the URL names a schema registry`);
+export function badResponse(problem: string): RegistryError {
+  return new RegistryError('bad-answer', `the response ${problem}: check that the URL names a schema registry`);
 }
 
 function oneOf<T extends string>(known: readonly T[], json: unknown): T {
   const found = known.find((name) => name === json);
-  if (found === undefined) throw badAnswer(`lacks one of ${known.join(', ')}`);
+  if (found === undefined) throw badResponse(`lacks one of ${known.join(', ')}`);
   return found;
 }

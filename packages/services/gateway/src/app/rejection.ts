@@ -2,7 +2,7 @@ import { HttpError, httpErrorOf } from '@moldau/http';
 import { RegistryError } from '@moldau/registry-client';
 
 /** Like `httpErrorOf`, also for the failures of a registry. */
-export function refusalOf(error: unknown): HttpError {
+export function rejectionOf(error: unknown): HttpError {
   if (!(error instanceof RegistryError)) return httpErrorOf(error);
   const { failure, status, message } = error;
   if (status === 404) return new HttpError(422, 'SCHEMA_NOT_FOUND', message, { cause: error });

@@ -3,26 +3,26 @@ import { Accepted, Diverging, type LeaderMessage, Rejected, StartAt } from '@mol
 import type { Partition } from '../partition/partition.ts';
 import type { PartitionLeader } from '../partition/partition-leader.ts';
 
-/** Number of waiting answers above which no more requests are read: the follower does not read its answers. */
+/** Number of waiting answers above which no more requests are read: the follower does not read its responses. */
 const WAITING_MAX = 1000;
-/** Maximum number of answers of one kind in a message. It limits the message in addition to the limit in bytes. */
-const ANSWERS_PER_MESSAGE_MAX = 10_000;
+/** Maximum number of responses of one kind in a message. It limits the message in addition to the limit in bytes. */
+const RESPONSES_PER_MESSAGE_MAX = 10_000;
 /**
  * Maximum size of the start-over answers in one message. Each contains producer state: 2.8 MB for a partition with the
  * maximum number of producers.
  */
 const START_OVER_BYTES_MAX = 1024 * 1024;
 
-/** A replica that must start over at the leader's log start. The answer itself is built late, since it may be large. */
+/** A replica that must start over at the leader's log start. The response itself is built late, since it may be large. */
 interface StartOver {
   readonly partition: Partition;
   readonly leader: PartitionLeader;
 }
 
-type Answers = Omit<LeaderMessage, 'push'>;
+type Responses = Omit<LeaderMessage, 'push'>;
 
 /** Answers to the subscriptions of one follower that wait for its stream. */
-export class PendingAnswers {
+export class PendingResponses {
   readonly #accepted = new Map<number, Accepted>();
   readonly #startOver = new Map<number, StartOver>();
   #diverging: Diverging[] = [];
@@ -67,21 +67,21 @@ export class PendingAnswers {
     this.#rejected.push(Rejected.create({ subscription, errorCode: errorNumber(code), leaderEpoch, message }));
   }
 
-  /** Drops the waiting answer of a subscription that the follower has ended. */
+  /** Drops the waiting response of a subscription that the follower has ended. */
   withdraw(subscription: number): void {
     this.#startOver.delete(subscription);
   }
 
   /**
-   * Returns the answers for one message. It always includes all accepted ones, since pushes of the same message may
+   * Returns the responses for one message. It always includes all accepted ones, since pushes of the same message may
    * depend on them.
    */
-  take(): Answers {
+  take(): Responses {
     const startAt = this.#takeStartOvers();
     const accepted = [...this.#accepted.values()];
     this.#accepted.clear();
-    const diverging = this.#diverging.splice(0, ANSWERS_PER_MESSAGE_MAX);
-    const rejected = this.#rejected.splice(0, ANSWERS_PER_MESSAGE_MAX);
+    const diverging = this.#diverging.splice(0, RESPONSES_PER_MESSAGE_MAX);
+    const rejected = this.#rejected.splice(0, RESPONSES_PER_MESSAGE_MAX);
     return { accepted, diverging, startAt, rejected };
   }
 
@@ -89,7 +89,7 @@ export class PendingAnswers {
     const taken: StartAt[] = [];
     let bytes = 0;
     for (const [subscription, { partition, leader }] of this.#startOver) {
-      if (bytes >= START_OVER_BYTES_MAX || taken.length === ANSWERS_PER_MESSAGE_MAX) break;
+      if (bytes >= START_OVER_BYTES_MAX || taken.length === RESPONSES_PER_MESSAGE_MAX) break;
       this.#startOver.delete(subscription);
       if (partition.leader !== leader) {
         this.reject(subscription, {

@@ -20,8 +20,8 @@ export type Reason =
   | 'busy';
 
 /** The registry does not carry out a request. The message tells the caller why, and what to do. */
-export class Refusal extends Error {
-  override readonly name = 'Refusal';
+export class Rejection extends Error {
+  override readonly name = 'Rejection';
   readonly reason: Reason;
   readonly errorCode: number;
 

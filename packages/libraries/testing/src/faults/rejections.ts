@@ -27,7 +27,7 @@ import {
 } from '@moldau/kafka-protocol';
 import type { ApiName } from '../types.ts';
 
-interface Refused<A extends Api> {
+interface Rejected<A extends Api> {
   readonly request: RequestOf<A>;
   readonly apiVersion: number;
   readonly error: ErrorCode;
@@ -37,7 +37,7 @@ interface Refused<A extends Api> {
 }
 
 /** Error response of one API, without the types of the API. */
-export interface Refusal {
+export interface Rejection {
   readonly answer: (of: {
     readonly request: unknown;
     readonly apiVersion: number;
@@ -45,19 +45,19 @@ export interface Refusal {
     readonly serve: () => Promise<unknown>;
   }) => unknown;
   /**
-   * Response to a request that does not contain the refused items. It makes the client send them in the next request.
+   * Response to a request that does not contain the rejected items. It makes the client send them in the next request.
    */
   readonly askAgain: ((request: unknown) => unknown) | undefined;
 }
 
-function refusal<A extends Api>(
+function rejection<A extends Api>(
   _api: A,
-  answer: (refused: Refused<A>) => ResponseInput<A> | Promise<ResponseInput<A>>,
+  respond: (rejected: Rejected<A>) => ResponseInput<A> | Promise<ResponseInput<A>>,
   askAgain?: (request: RequestOf<A>) => ResponseInput<A> | undefined,
-): Refusal {
+): Rejection {
   return {
-    answer: (of) => answer({ ...of, errorCode: errorNumber(of.error) } as Refused<A>),
-    askAgain: askAgain as Refusal['askAgain'],
+    answer: (of) => respond({ ...of, errorCode: errorNumber(of.error) } as Rejected<A>),
+    askAgain: askAgain as Rejection['askAgain'],
   };
 }
 
@@ -68,8 +68,8 @@ const NULLABLE_PROTOCOL_FROM = 7;
 const COORDINATORS_FROM = 4;
 const GROUPS_FROM = 8;
 
-export const REFUSALS: Readonly<Record<ApiName, Refusal>> = {
-  Produce: refusal(produce, async ({ request, error, errorCode, serve }) => {
+export const REJECTIONS: Readonly<Record<ApiName, Rejection>> = {
+  Produce: rejection(produce, async ({ request, error, errorCode, serve }) => {
     if (AFTER_APPEND.has(error)) await serve();
     return {
       responses: request.topicData.map(({ name, topicId, partitionData }) => ({
@@ -79,7 +79,7 @@ export const REFUSALS: Readonly<Record<ApiName, Refusal>> = {
       })),
     };
   }),
-  Fetch: refusal(
+  Fetch: rejection(
     fetch,
     ({ request, errorCode }) => ({
       errorCode: 0,
@@ -98,24 +98,24 @@ export const REFUSALS: Readonly<Record<ApiName, Refusal>> = {
     ({ sessionEpoch }) =>
       sessionEpoch > 0 ? { errorCode: errorNumber('FETCH_SESSION_ID_NOT_FOUND'), responses: [] } : undefined,
   ),
-  ListOffsets: refusal(listOffsets, ({ request, errorCode }) => ({
+  ListOffsets: rejection(listOffsets, ({ request, errorCode }) => ({
     topics: request.topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
     })),
   })),
-  Metadata: refusal(metadata, async ({ errorCode, serve }) => {
-    const answer = await serve();
-    return { ...answer, topics: answer.topics.map((topic) => ({ ...topic, errorCode, partitions: [] })) };
+  Metadata: rejection(metadata, async ({ errorCode, serve }) => {
+    const response = await serve();
+    return { ...response, topics: response.topics.map((topic) => ({ ...topic, errorCode, partitions: [] })) };
   }),
-  OffsetCommit: refusal(offsetCommit, ({ request, errorCode }) => ({
+  OffsetCommit: rejection(offsetCommit, ({ request, errorCode }) => ({
     topics: request.topics.map(({ name, topicId, partitions }) => ({
       name,
       topicId,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
     })),
   })),
-  OffsetFetch: refusal(offsetFetch, ({ request, apiVersion, errorCode }) => {
+  OffsetFetch: rejection(offsetFetch, ({ request, apiVersion, errorCode }) => {
     if (apiVersion >= GROUPS_FROM)
       return { groups: request.groups.map(({ groupId }) => ({ groupId, topics: [], errorCode })) };
     const nothing = { committedOffset: NONE, metadata: '', errorCode };
@@ -125,35 +125,35 @@ export const REFUSALS: Readonly<Record<ApiName, Refusal>> = {
     }));
     return { errorCode, topics };
   }),
-  FindCoordinator: refusal(findCoordinator, ({ request, apiVersion, errorCode }) => {
+  FindCoordinator: rejection(findCoordinator, ({ request, apiVersion, errorCode }) => {
     const nowhere = { nodeId: NONE, host: '', port: NONE, errorCode };
     if (apiVersion < COORDINATORS_FROM) return nowhere;
     return { coordinators: request.coordinatorKeys.map((key) => ({ key, ...nowhere })) };
   }),
-  JoinGroup: refusal(joinGroup, ({ request, apiVersion, errorCode }) => ({
+  JoinGroup: rejection(joinGroup, ({ request, apiVersion, errorCode }) => ({
     errorCode,
     protocolName: apiVersion >= NULLABLE_PROTOCOL_FROM ? null : '',
     leader: '',
     memberId: request.memberId,
     members: [],
   })),
-  SyncGroup: refusal(syncGroup, ({ errorCode }) => ({ errorCode, assignment: new Uint8Array(0) })),
-  Heartbeat: refusal(heartbeat, ({ errorCode }) => ({ errorCode })),
-  LeaveGroup: refusal(leaveGroup, ({ errorCode }) => ({ errorCode, members: [] })),
-  InitProducerId: refusal(initProducerId, ({ errorCode }) => ({ errorCode, producerId: NONE, producerEpoch: NONE })),
-  CreateTopics: refusal(createTopics, ({ request, errorCode }) => ({
+  SyncGroup: rejection(syncGroup, ({ errorCode }) => ({ errorCode, assignment: new Uint8Array(0) })),
+  Heartbeat: rejection(heartbeat, ({ errorCode }) => ({ errorCode })),
+  LeaveGroup: rejection(leaveGroup, ({ errorCode }) => ({ errorCode, members: [] })),
+  InitProducerId: rejection(initProducerId, ({ errorCode }) => ({ errorCode, producerId: NONE, producerEpoch: NONE })),
+  CreateTopics: rejection(createTopics, ({ request, errorCode }) => ({
     topics: request.topics.map(({ name }) => ({ name, topicId: ZERO_UUID, errorCode, configs: null })),
   })),
-  DeleteTopics: refusal(deleteTopics, ({ request, errorCode }) => ({
+  DeleteTopics: rejection(deleteTopics, ({ request, errorCode }) => ({
     responses: [
       ...request.topicNames.map((name) => ({ name, topicId: ZERO_UUID, errorCode })),
       ...request.topics.map(({ name, topicId }) => ({ name, topicId, errorCode })),
     ],
   })),
-  CreatePartitions: refusal(createPartitions, ({ request, errorCode }) => ({
+  CreatePartitions: rejection(createPartitions, ({ request, errorCode }) => ({
     results: request.topics.map(({ name }) => ({ name, errorCode })),
   })),
-  DeleteRecords: refusal(deleteRecords, ({ request, errorCode }) => ({
+  DeleteRecords: rejection(deleteRecords, ({ request, errorCode }) => ({
     topics: request.topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode, lowWatermark: NONE })),

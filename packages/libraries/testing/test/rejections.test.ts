@@ -1,9 +1,9 @@
 import { errorNumber } from '@moldau/base';
 import { APIS, type Api, decodeResponse, encodeResponse, parseVersions } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
-import { REFUSALS } from '../src/faults/refusals.ts';
+import { REJECTIONS } from '../src/faults/rejections.ts';
 
-/** A decoded request of any API with one item in each list, so that each list has something to refuse. */
+/** A decoded request of any API with one item in each list, so that each list has something to reject. */
 function sample(fields: Api['request'], version: number): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(fields).map(([name, field]) => {
@@ -26,21 +26,21 @@ function scalar(type: string): unknown {
   return type === 'string' || type === 'prose' ? 'orders' : 0;
 }
 
-const cases = APIS.filter(({ name }) => Object.hasOwn(REFUSALS, name)).flatMap((api) => {
+const cases = APIS.filter(({ name }) => Object.hasOwn(REJECTIONS, name)).flatMap((api) => {
   const { min, max } = parseVersions(api.versions);
   return Array.from({ length: max - min + 1 }, (_, index) => ({ api, name: api.name, version: min + index }));
 });
 
-test('refusals: every API exists in the protocol', () => {
-  expect(new Set(cases.map(({ name }) => name)).size).toBe(Object.keys(REFUSALS).length);
+test('rejections: every API exists in the protocol', () => {
+  expect(new Set(cases.map(({ name }) => name)).size).toBe(Object.keys(REJECTIONS).length);
 });
 
-test.each(cases)('refusals: $name version $version contains the error', async ({ api, name, version }) => {
+test.each(cases)('rejections: $name version $version contains the error', async ({ api, name, version }) => {
   const served = {
     brokers: [],
     topics: [{ errorCode: 0, name: 'orders', topicId: 'AAAAAAAAAAAAAAAAAAAAAQ', partitions: [] }],
   };
-  const response = await REFUSALS[name as keyof typeof REFUSALS].answer({
+  const response = await REJECTIONS[name as keyof typeof REJECTIONS].answer({
     request: sample(api.request, version),
     apiVersion: version,
     error: 'REBALANCE_IN_PROGRESS',

@@ -20,8 +20,8 @@ function textOf({ value }: { readonly value: Uint8Array | null }): string {
   return utf8Decode(value ?? new Uint8Array(0));
 }
 
-/** Refuses a batch with values that begin with `bad`, and names some of them. */
-function refusal({ records }: ProduceItem, namedMax = Infinity): Fate | undefined {
+/** Rejects a batch with values that begin with `bad`, and names some of them. */
+function rejection({ records }: ProduceItem, namedMax = Infinity): Fate | undefined {
   const values = readBatchRecords(records, parseBatchHeader(records)).map(textOf);
   const bad = values.flatMap((message, index) => (message.startsWith('bad') ? [{ index, message }] : []));
   return bad.length === 0
@@ -32,7 +32,7 @@ function refusal({ records }: ProduceItem, namedMax = Infinity): Fate | undefine
 function validating(seed: string): FakeCluster {
   const cluster = new FakeCluster(seed);
   cluster.addTopic('t', 1);
-  cluster.fate = (item) => refusal(item) ?? KEEP;
+  cluster.fate = (item) => rejection(item) ?? KEEP;
   return cluster;
 }
 
@@ -46,7 +46,7 @@ function outcomeOf(sent: Promise<{ readonly offset: bigint }>): Promise<bigint |
   );
 }
 
-describeBothWays('refused records', () => {
+describeBothWays('rejected records', () => {
   test.each([true, false])(
     'fail with their own reasons, and the rest is delivered (idempotent: %s)',
     async (idempotent) => {
@@ -71,7 +71,7 @@ describeBothWays('refused records', () => {
     },
   );
 
-  test('flush waits for the rest of the batch, and throws the refusal of an enqueued record', async () => {
+  test('flush waits for the rest of the batch, and throws the rejection of an enqueued record', async () => {
     const cluster = validating('flush');
     const producer = cluster.client().client.producer(TEXT);
     for (const value of ['a', 'bad', 'b']) producer.enqueue('t', { value });
@@ -79,7 +79,7 @@ describeBothWays('refused records', () => {
     expect(cluster.partition('t', 0).records().map(textOf)).toEqual(['a', 'b']);
   });
 
-  test('indexes outside the batch refuse all of it', async () => {
+  test('indexes outside the batch reject all of it', async () => {
     const cluster = validating('outside');
     const recordErrors = [-1, 2].map((index) => ({ index, message: 'no such record' }));
     cluster.fate = () => ({ kind: 'refuse', code: 'INVALID_RECORD', recordErrors });
@@ -95,7 +95,7 @@ describeBothWays('refused records', () => {
   test('a batch that an earlier attempt has appended is not sent in parts', async () => {
     const cluster = validating('appended');
     cluster.fate = (item) =>
-      cluster.requests.length === 1 ? { kind: 'break', appended: true } : (refusal(item) ?? KEEP);
+      cluster.requests.length === 1 ? { kind: 'break', appended: true } : (rejection(item) ?? KEEP);
     const producer = cluster.client().client.producer(TEXT);
     const sent = ['a', 'bad'].map((value) => outcomeOf(producer.send('t', { value })));
     expect(await cluster.settle(Promise.all(sent))).toMatchObject([
@@ -111,7 +111,7 @@ describeBothWays('refused records', () => {
     const values = Array.from({ length: 500 }, (_, n) => `${n % 5 === 0 ? 'bad' : 'ok'} ${n}`.padEnd(100));
     await cluster.settle(Promise.all(values.map((value) => outcomeOf(producer.send('t', { value })))));
     expect(cluster.partition('t', 0).records().map(textOf)).toEqual(values.filter((value) => value.startsWith('ok')));
-    // In virtual time. With a backoff for the batches behind each refusal, it takes over ten seconds.
+    // In virtual time. With a backoff for the batches behind each rejection, it takes over ten seconds.
     expect(cluster.scheduler.nowMs).toBeLessThan(3000);
   });
 
@@ -126,10 +126,10 @@ describeBothWays('refused records', () => {
       cluster.fate = (item) => {
         const isFaulty = hasFaults && cluster.scheduler.nowMs < 800 && random.chance(0.15);
         const fault = isFaulty ? FAULTS[Math.floor(random.between(0, FAULTS.length))] : undefined;
-        const refused = refusal(item, seed % 4 === 0 ? 1 : Infinity);
-        // A refusal can get lost too.
-        if (refused !== undefined && fault !== undefined) return { kind: 'break', appended: false };
-        return refused ?? fault ?? KEEP;
+        const rejected = rejection(item, seed % 4 === 0 ? 1 : Infinity);
+        // A rejection can get lost too.
+        if (rejected !== undefined && fault !== undefined) return { kind: 'break', appended: false };
+        return rejected ?? fault ?? KEEP;
       };
       let reported = 0;
       const producer = cluster.client().client.producer({

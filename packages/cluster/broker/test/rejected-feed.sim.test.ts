@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';
 
-test('metadata stream: a refusal is logged once, is shown in the health, and ends when the controller accepts', async () => {
-  const world = new BrokerWorld('refused feed');
+test('metadata stream: a rejection is logged once, is shown in the health, and ends when the controller accepts', async () => {
+  const world = new BrokerWorld('rejected feed');
   await world.settle(world.controller.open());
-  world.controller.feedRefusal = 'It comes from another history.';
+  world.controller.feedRejection = 'It comes from another history.';
   const broker = await world.startBroker(1);
   await world.run(10_000);
   const health = broker.health().find(({ name }) => name === 'metadata');
@@ -12,6 +12,6 @@ test('metadata stream: a refusal is logged once, is shown in the health, and end
   const warnings = world.ring.lines().filter((line) => line.includes('refuses to send metadata'));
   expect(warnings).toHaveLength(1);
   expect(warnings[0]).toMatch(/warn .*another history/);
-  world.controller.feedRefusal = undefined;
+  world.controller.feedRejection = undefined;
   await world.until(() => broker.health().every(({ ok }) => ok));
 });

@@ -1,7 +1,7 @@
 import { type ErrorCode, RequestError } from '@moldau/base';
-import type { Output, Refusal } from '@moldau/raft';
+import type { Output, Rejection } from '@moldau/raft';
 
-const CODES: Readonly<Record<Refusal, ErrorCode>> = {
+const CODES: Readonly<Record<Rejection, ErrorCode>> = {
   'not-leader': 'NOT_CONTROLLER',
   transferring: 'NOT_CONTROLLER',
   'too-large': 'MESSAGE_TOO_LARGE',
@@ -16,7 +16,7 @@ const CODES: Readonly<Record<Refusal, ErrorCode>> = {
   'last-voter': 'INVALID_REQUEST',
 };
 
-/** Returns the position of a proposal in the log. @throws RequestError when the state machine refused it */
+/** Returns the position of a proposal in the log. @throws RequestError when the state machine rejected it */
 export function proposedOrThrow(outputs: readonly Output[]): Extract<Output, { kind: 'proposed' }> {
   for (const output of outputs) {
     if (output.kind === 'proposed') return output;
