@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { EXPORTS } from '../layers.ts';
 import { tidy } from '../tidy.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
@@ -249,7 +250,7 @@ test('tidy: a page may name a folder, the end of a path, or several files', () =
 test('tidy: only one file of the client may import Node', () => {
   const client = {
     'packages/foundation/host/package.json': manifest({
-      exports: { '.': './src/index.ts', './grpc': './src/grpc/index.ts' },
+      exports: EXPORTS['host'] ?? {},
     }),
     'packages/foundation/host/tsconfig.json': tsconfig('node'),
     'tsconfig.json': references(
