@@ -59,7 +59,7 @@ test('pino logger: readable lines show the fields, and the stack of an error bel
 
 test('logger: text of a client adds neither lines, fields nor control characters to a readable line', () => {
   const text = logged({ human: true }, (logger) =>
-    logger.warn('refused', { clientId: 'a user=root\n12:00', group: '\u001b[2J\u009b', err: new Error('\u0007\rx') }),
+    logger.warn('rejected', { clientId: 'a user=root\n12:00', group: '\u001b[2J\u009b', err: new Error('\u0007\rx') }),
   );
   expect(text.slice(19).split('\n', 2)).toEqual([
     String.raw`rejected clientId="a user=root\n12:00" group=\u001b[2J\u009b`,

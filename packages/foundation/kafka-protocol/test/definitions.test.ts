@@ -14,7 +14,7 @@ function row({ key, name, versions, flexibleFrom }: Api): string {
 
 describe('definitions', () => {
   test('kafka-apis.md lists the served APIs by key, with the versions of their definitions', () => {
-    const page = readFileSync(path.join(PACKAGE, '../../docs/reference/kafka-apis.md'), 'utf8');
+    const page = readFileSync(path.join(PACKAGE, '../../../docs/reference/kafka-apis.md'), 'utf8');
     const rows = page.split('\n').filter((line) => /^\| \d/.test(line));
     expect(rows).toEqual(APIS.map(row).filter((each) => rows.includes(each)));
   });
