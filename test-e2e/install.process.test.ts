@@ -18,6 +18,7 @@ const PROGRAMS = fileURLToPath(new URL('install', import.meta.url));
 const TSC = path.join(ROOT, 'node_modules/typescript/bin/tsc');
 /** The version with which the checkout installs its dependencies. */
 const PNPM = /PNPM_VERSION = '(.+)'/.exec(readFileSync(path.join(ROOT, 'scripts/bootstrap.mjs'), 'utf8'))?.[1];
+const IS_NIGHTLY = process.env['TEST_TIER'] === 'nightly';
 const INSTALL_TIMEOUT_MS = 300_000;
 const RUN_TIMEOUT_MS = 120_000;
 
@@ -57,6 +58,11 @@ const OTHER_CELLS = (Object.keys(INSTALLERS) as Installer[])
   .flatMap((pair) => (['20', '22', '24'] as const).map((node): Cell => ({ ...pair, node })))
   .filter(({ installer, node }) => installer !== 'npm 12' || node !== '20')
   .filter((cell) => !Object.values(SAMPLE).some((each) => isDeepStrictEqual(each, cell)));
+
+const OLDEST_NODES = { cluster: '22.16', client: '22.12' } as const;
+const PINNED_NODES = { cluster: '24', client: '24' } as const;
+/** Installations whose cluster runs on the oldest Nodes. The others use the pinned one. At night each uses both. */
+const ON_OLDEST_NODES = ['npm-packed', 'pnpm-git'];
 
 /** A slow program, so only one installation has it. npm puts the zod of Moldau where the program finds it. */
 const WITH_SCHEMAS = { program: 'schemas.mts', installed: 'npm-packed' };
@@ -123,33 +129,36 @@ describe.each(Object.entries(SAMPLE))('installation %s', (installed, cell) => {
     }
   });
 
-  test.each([
-    { cluster: '22.16', client: '22.12' },
-    { cluster: '24', client: '24' },
-  ] as const)('a cluster on Node $cluster with programs on Node $client', { timeout: RUN_TIMEOUT_MS }, async (used) => {
-    const data = ['--data', `data-${used.cluster}`];
-    const options = { cwd: folder, node: nodes[used.cluster] };
-    const up = new Running('npx', ['moldau', 'dev', 'up', '--port', '0', ...data], options);
-    try {
-      const [, server = ''] = await up.says(/^ready in .* grpc ([\d.:]+)/m);
-      await up.says(/^prices [1-9]\d*\/s acknowledged/m);
-      const client = { cwd: folder, node: nodes[used.client] };
-      await run(COMMAND, ['-b', server, 'topic', 'create', 'typed', 'module', 'common'], client);
-      for (const program of ['out/typed.mjs', 'module.mjs', 'common.cjs']) {
-        const said = await run('node', [program, server, path.parse(program).name], client);
-        expect(said).toMatch(/^partition \d: FORTY-TWO$/m);
+  const sampled = ON_OLDEST_NODES.includes(installed) ? OLDEST_NODES : PINNED_NODES;
+  const pairs = IS_NIGHTLY ? [OLDEST_NODES, PINNED_NODES] : [sampled];
+  test.each(pairs)(
+    'a cluster on Node $cluster with programs on Node $client',
+    { timeout: RUN_TIMEOUT_MS },
+    async (used) => {
+      const data = ['--data', `data-${used.cluster}`];
+      const options = { cwd: folder, node: nodes[used.cluster] };
+      const up = new Running('npx', ['moldau', 'dev', 'up', '--port', '0', ...data], options);
+      try {
+        const [, server = ''] = await up.says(/^ready in .* grpc ([\d.:]+)/m);
+        await up.says(/^prices [1-9]\d*\/s acknowledged/m);
+        const client = { cwd: folder, node: nodes[used.client] };
+        await run(COMMAND, ['-b', server, 'topic', 'create', 'typed', 'module', 'common'], client);
+        for (const program of ['out/typed.mjs', 'module.mjs', 'common.cjs']) {
+          const said = await run('node', [program, server, path.parse(program).name], client);
+          expect(said).toMatch(/^partition \d: FORTY-TWO$/m);
+        }
+        const [, site = '', registry = ''] = await up.says(/^console (\S+) registry (\S+) /m);
+        expect(await (await fetch(site)).text()).toContain('main.js');
+        if (hasSchemas && used.cluster === '22.16') {
+          await run('node', ['out/schemas.mjs', server, site, registry], options);
+        }
+        await run(COMMAND, ['dev', 'down', ...data], client);
+        expect(await up.ended).toBe(0);
+      } finally {
+        await up.stop();
       }
-      const [, site = '', registry = ''] = await up.says(/^console (\S+) registry (\S+) /m);
-      expect(await (await fetch(site)).text()).toContain('main.js');
-      if (hasSchemas && used.cluster === '22.16') {
-        await run('node', ['out/schemas.mjs', server, site, registry], options);
-      }
-      await run(COMMAND, ['dev', 'down', ...data], client);
-      expect(await up.ended).toBe(0);
-    } finally {
-      await up.stop();
-    }
-  });
+    },
+  );
 });
 
 describe.each(['npm-packed', 'pnpm-git'])('tests of users with %s', (installed) => {
@@ -215,7 +224,7 @@ describe('an outdated Node', () => {
   );
 });
 
-if (process.env['TEST_TIER'] === 'nightly') {
+if (IS_NIGHTLY) {
   test.for(OTHER_CELLS.map((cell) => [cell.installer, cell.way, cell.node, cell] as const))(
     'table: %s, %s, Node %s',
     { timeout: INSTALL_TIMEOUT_MS },

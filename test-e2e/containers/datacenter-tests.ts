@@ -17,15 +17,20 @@ const TIMEOUT_MS = 180_000 * CYCLES;
 /** Three times the goal for the loss of a zone: the machine may be busy. */
 const GAP_MS_MAX = 30_000;
 
-const FAULTS = {
+const SAMPLED_FAULTS = {
   'kill of a leader': { kind: 'kill', node: 'leader', downMs: FAULT_MS },
   'pause of a leader': { kind: 'freeze', node: 'leader', forMs: FAULT_MS },
-  'network disconnect of a leader': { kind: 'cut', node: 'leader', forMs: FAULT_MS },
   'lost volume of a leader': { kind: 'wipe-disk', node: 'leader' },
-  'kill of a zone': { kind: 'kill', node: 'zone', downMs: FAULT_MS },
   'network disconnect of a zone': { kind: 'cut', node: 'zone', forMs: FAULT_MS },
+};
+const OTHER_FAULTS = {
+  'network disconnect of a leader': { kind: 'cut', node: 'leader', forMs: FAULT_MS },
+  'kill of a zone': { kind: 'kill', node: 'zone', downMs: FAULT_MS },
   'rolling restart': { kind: 'rolling-restart' },
 };
+/** All faults run at night, and when they are repeated for a measurement. */
+const IS_WHOLE = process.env['TEST_TIER'] === 'nightly' || CYCLES > 1;
+const FAULTS = { ...SAMPLED_FAULTS, ...(IS_WHOLE && OTHER_FAULTS) };
 const STANDBY = '127.0.0.1:19200';
 const STANDBY_SETTINGS = [
   'process.roles=broker,controller',
