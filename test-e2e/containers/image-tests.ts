@@ -71,7 +71,7 @@ export function imageTests(sandbox: Sandbox): void {
 
   test('its health check fails without a node, and says why', async () => {
     const check = docker(['run', '--rm', '--network=none', '--entrypoint=node', IMAGE, '/opt/moldau/health.mjs']);
-    await expect(check).rejects.toThrow(/ended with 1:\nno answer from .*MOLDAU_ADMIN_LISTENER/);
+    await expect(check).rejects.toThrow(/ended with 1:\nno response from .*MOLDAU_ADMIN_LISTENER/);
   });
 
   test('it has every package that the command imports', async () => {
