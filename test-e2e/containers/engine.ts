@@ -3,8 +3,10 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
+import { withLock } from '@moldau/harness';
 import { getContainerRuntimeClient } from 'testcontainers';
 import { vi } from 'vitest';
+import { APT_LOCK } from '../support/debian.ts';
 import { cached, StepError, step } from '../support/installed.ts';
 import { until } from '../support/until.ts';
 import { outputOf, type Sandbox } from './sandbox.ts';
@@ -43,7 +45,9 @@ export async function installDebianPackages(): Promise<string | undefined> {
   try {
     const env = { DEBIAN_FRONTEND: 'noninteractive' };
     await step('apt-get', ['-q', 'update'], env);
-    await step('apt-get', ['-q', '-y', '--no-install-recommends', 'install', ...missing], env);
+    await withLock(APT_LOCK, () =>
+      step('apt-get', ['-q', '-y', '--no-install-recommends', 'install', ...missing], env),
+    );
     return undefined;
   } catch (error) {
     if (!(error instanceof StepError)) throw error;

@@ -1,6 +1,10 @@
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
+import { withLock } from '@moldau/harness';
 import { step } from './installed.ts';
+
+/** apt-get finds unmet dependencies while another one installs packages. */
+export const APT_LOCK: string = path.join(import.meta.dirname, '../../node_modules/.cache/apt.lock');
 
 /**
  * Unpacks Debian packages, with the dependencies that the machine lacks, into one folder. Needs no root, starts no
@@ -24,7 +28,7 @@ export async function unpackDebian(folder: string, packages: readonly string[], 
   ].flatMap((option) => ['-o', option]);
   await step('apt-get', [...options, '-q', 'update'], {}, timeoutMs);
   const wanted = ['--reinstall', '--no-install-recommends', '--download-only', 'install', ...packages];
-  await step('apt-get', [...options, '-q', '-y', ...wanted], {}, timeoutMs);
+  await withLock(APT_LOCK, () => step('apt-get', [...options, '-q', '-y', ...wanted], {}, timeoutMs));
   const archives = path.join(state, 'cache/archives');
   for (const archive of readdirSync(archives).filter((name) => name.endsWith('.deb'))) {
     await step('dpkg', ['-x', path.join(archives, archive), folder], {}, timeoutMs);

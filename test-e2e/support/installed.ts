@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
+import { withLock } from '@moldau/harness';
 
 /** Timeout of one step of one tool. All installs run at the same time, so this also limits the total wait. */
 export const STEP_TIMEOUT_MS = 150_000;
@@ -10,8 +11,12 @@ const WORDS_KEPT = 300;
 /** A folder with the installed packages, or the reason why there is none. */
 export type Installed = { readonly folder: string; readonly missing?: never } | { readonly missing: string };
 
-/** Fills the folder unless an earlier run has completed that. */
-export async function cached(folder: string, install: (folder: string) => Promise<void>): Promise<Installed> {
+/** Fills the folder unless that has been completed before. Test files that run at the same time take turns. */
+export function cached(folder: string, install: (folder: string) => Promise<void>): Promise<Installed> {
+  return withLock(`${folder}.lock`, () => fill(folder, install));
+}
+
+async function fill(folder: string, install: (folder: string) => Promise<void>): Promise<Installed> {
   const complete = path.join(folder, '.complete');
   if (existsSync(complete)) return { folder };
   rmSync(folder, { recursive: true, force: true });

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { DevError } from '@moldau/local-cluster';
+import { withLock } from './lock.ts';
 import { runTool } from './tool.ts';
 
 /*
@@ -43,18 +44,26 @@ export async function ensureInstalled(
   const folder = path.join(CACHE, `${name}-${hash}`);
   const complete = path.join(folder, '.complete');
   if (existsSync(complete)) return folder;
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true });
-  try {
-    await install(folder, async (program, argv, env = {}) => {
-      process.stderr.write(`installing: ${program} ${argv.join(' ')}\n`);
-      await runTool({ program, argv, directory: folder, env, deadlineMs: INSTALL_DEADLINE_MS, signal });
-    });
-  } catch (error) {
-    if (!(error instanceof DevError)) throw error;
-    throw new DevError(`installation failed: ${error.message}`);
-  }
-  writeFileSync(complete, '');
+  // One lock for all programs, because two runs of Maven would also write to the same repository.
+  await withLock(
+    path.join(CACHE, 'lock'),
+    async () => {
+      if (existsSync(complete)) return;
+      rmSync(folder, { recursive: true, force: true });
+      mkdirSync(folder, { recursive: true });
+      try {
+        await install(folder, async (program, argv, env = {}) => {
+          process.stderr.write(`installing: ${program} ${argv.join(' ')}\n`);
+          await runTool({ program, argv, directory: folder, env, deadlineMs: INSTALL_DEADLINE_MS, signal });
+        });
+      } catch (error) {
+        if (!(error instanceof DevError)) throw error;
+        throw new DevError(`installation failed: ${error.message}`);
+      }
+      writeFileSync(complete, '');
+    },
+    signal,
+  );
   return folder;
 }
 
