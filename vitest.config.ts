@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Returns the patterns of the test files with this suffix. With braces, Vitest would search all of node_modules. */
 const testFiles = (suffix: string): string[] =>
@@ -13,18 +14,36 @@ const setupFiles = ['scripts/fixed-seed.ts'];
 /** Tests of real processes that cover the README, and install nothing. */
 const SMOKE = ['command-line', 'killed-cluster', 'page-programs'].map((name) => `test-e2e/${name}.process.test.ts`);
 
+/** Tests of real processes that check a rate or a short deadline. */
+const TIMED = [
+  'packages/foundation/host/test/grpc/rpc',
+  'packages/verification/chaos/test/failover',
+  'test-e2e/hostile-bytes',
+  'test-e2e/interop/client-quotas',
+].map((name) => `${name}.process.test.ts`);
+
+/** One file at a time, after all others: a loaded machine would make their deadlines meaningless. */
+const ALONE = { fileParallelism: false, sequence: { groupOrder: 1 } };
+
+/** Vitest starts large files first. These files are small and take minutes, so the run would end with one busy core. */
+const LONG = /\/(containers|chaos|services|databases)\.process\.test\.ts$/;
+
+class LongFilesFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => (LONG.test(moduleId) ? 0 : 1);
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
+  }
+}
+
 const REAL_PROCESSES = {
   setupFiles,
   globalSetup: 'scripts/test-setup.mjs',
-  fileParallelism: false,
   // The commands that tests start must not find the profiles or the cluster of the person who runs the tests.
   env: {
     MOLDAU_CONFIG_DIR: path.join(import.meta.dirname, 'node_modules/.cache/no-profiles'),
     MOLDAU_PROFILE: '',
     MOLDAU_BOOTSTRAP_SERVER: '',
   },
-  // After all others: a loaded machine would make their deadlines meaningless.
-  sequence: { groupOrder: 1 },
   // Above the sum of the waits within a test, so that a wait reports what did not come.
   testTimeout: 180_000,
   hookTimeout: 180_000,
@@ -38,6 +57,7 @@ export default defineConfig({
   test: {
     // By default Vitest leaves one core idle, which is half of a small build machine.
     maxWorkers: '100%',
+    sequence: { sequencer: LongFilesFirst },
     projects: [
       {
         test: {
@@ -51,13 +71,14 @@ export default defineConfig({
       },
       { test: { ...IN_PROCESS, name: 'sim', include: testFiles('.sim') } },
       { test: { ...IN_PROCESS, name: 'slow', include: testFiles('.slow') } },
-      { test: { ...REAL_PROCESSES, name: 'smoke', include: SMOKE } },
+      { test: { ...REAL_PROCESSES, ...ALONE, name: 'smoke', include: SMOKE } },
+      { test: { ...REAL_PROCESSES, ...ALONE, name: 'timed', include: TIMED } },
       {
         test: {
           ...REAL_PROCESSES,
           name: 'process',
           include: testFiles('.process'),
-          exclude: [MODULES, ...SMOKE],
+          exclude: [MODULES, ...SMOKE, ...TIMED],
         },
       },
     ],

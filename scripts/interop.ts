@@ -12,7 +12,7 @@ const args = process.argv.slice(2).filter((arg) => arg !== '--table');
 const wantsTable = args.length < process.argv.length - 2;
 const { status } = spawnSync(
   process.execPath,
-  [path.join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--project', 'process', 'test-e2e/interop', ...args],
+  [path.join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--no-file-parallelism', 'test-e2e/interop', ...args],
   {
     cwd: root,
     stdio: 'inherit',

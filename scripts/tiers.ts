@@ -7,7 +7,7 @@ export interface Tier {
 }
 
 const QUICK = ['unit', 'sim', 'smoke'];
-const E2E = ['slow', 'process'];
+const E2E = ['slow', 'process', 'timed'];
 
 export const TIERS: Readonly<Record<string, Tier>> = {
   quick: { hasChecks: true, projects: QUICK },
