@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
+import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
 import { CATCHING_TESTS } from './catching-tests.ts';
 
@@ -9,7 +10,9 @@ const RUN_MS_MAX = 280_000;
 
 // The ordinary run of each test shows that it passes without the bug, with the same seeds.
 test.each(CATCHING_TESTS)('planted bugs: $bug makes a test fail: $name', ({ bug, file, name, failure }) => {
-  const { stderr } = spawnSync(process.execPath, [RUNNER, bug, file, name], { encoding: 'utf8', timeout: RUN_MS_MAX });
+  const run = spawnSync(process.execPath, [RUNNER, bug, file, name], { encoding: 'utf8', timeout: RUN_MS_MAX });
+  // Vitest colors its report in CI.
+  const stderr = stripVTControlCharacters(run.stderr);
   // The report also quotes the source of the test, which must not count as the failure.
   const errors = stderr.split('\n').filter((line) => /^(Caused by: )?\w*Error: /.test(line));
   expect(stderr).toContain('Failed Tests 1');
