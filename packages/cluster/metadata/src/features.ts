@@ -36,19 +36,23 @@ const VALIDATION_LEVEL = 9;
 /** Level at which every broker obeys the configs of groups for sessions and heartbeats, and that of topics for batches. */
 const TUNING_LEVEL = 10;
 
+/** Level at which nodes reuse the files of their journals, and small partitions share files. */
+const POOLED_FILES_LEVEL = 11;
+
 /**
  * Levels that this version reads and writes. Level 1: the records of the first release. Level 2: {@link allowsDirectWrites}. Level 3:
  * {@link confirmsLeadership}. Level 4: {@link namesListeners}. Level 5: {@link allowsCompaction}. Level 6: {@link
  * allowsTransactions}, {@link allowsServerAssignment}, {@link allowsShareGroups}. Level 7: {@link allowsSecurityRecords}.
  * Level 8: {@link allowsDeploymentFeatures}. Level 9: {@link allowsSchemaValidation}. Level 10: {@link allowsTuningConfigs}.
+ * Level 11: {@link allowsPooledFiles}.
  * A level is added with each new record, field or frame that an older version would not understand.
  */
 export const SUPPORTED_FEATURES: readonly FeatureRange[] = [
-  { name: METADATA_VERSION, minLevel: 1, maxLevel: TUNING_LEVEL },
+  { name: METADATA_VERSION, minLevel: 1, maxLevel: POOLED_FILES_LEVEL },
 ];
 
 /** The level with which a new cluster starts. */
-export const METADATA_VERSION_DEFAULT: number = TUNING_LEVEL;
+export const METADATA_VERSION_DEFAULT: number = POOLED_FILES_LEVEL;
 
 /**
  * Whether the levels in force allow direct writes: every registered broker can then read such a directory after a
@@ -106,6 +110,11 @@ export function allowsSchemaValidation(features: ReadonlyMap<string, number>): b
 /** Whether the levels in force allow the configs of groups and topics that versions before level 10 would ignore. */
 export function allowsTuningConfigs(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= TUNING_LEVEL;
+}
+
+/** Whether the levels in force allow reused and shared files: every registered node can then open them. */
+export function allowsPooledFiles(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= POOLED_FILES_LEVEL;
 }
 
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {

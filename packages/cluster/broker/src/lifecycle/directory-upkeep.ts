@@ -1,5 +1,11 @@
 import type { CleanerLimits, LogDirectory } from '@moldau/log';
-import { allowsCompaction, allowsDirectWrites, brokerDynamicConfig, type ClusterImage } from '@moldau/metadata';
+import {
+  allowsCompaction,
+  allowsDirectWrites,
+  allowsPooledFiles,
+  brokerDynamicConfig,
+  type ClusterImage,
+} from '@moldau/metadata';
 import type { BrokerParts } from './broker-parts.ts';
 
 /** Keeps the data directories in step with the cluster: their features, their age clocks, and the return of offline ones. */
@@ -49,6 +55,7 @@ export class DirectoryUpkeep {
   followFeatures({ features }: ClusterImage): void {
     for (const directory of this.#parts.directories.opened) {
       if (allowsDirectWrites(features)) directory.allowDirectWrites();
+      if (allowsPooledFiles(features)) directory.allowPooledFiles();
       if (allowsCompaction(features)) directory.allowCompaction(() => this.#cleanerLimits());
     }
   }

@@ -104,6 +104,7 @@ export class DirectoryCore implements LogHost {
   #checkpointingMemory = 0;
   /** Whether the cluster's feature level allows direct writes. */
   #isDirectAllowed = false;
+  #isPoolingAllowed = false;
   /** During a checkpoint, only the checkpoint writes to the segments. */
   #isCheckpointing = false;
   #failure: { readonly reason: unknown } | undefined;
@@ -216,6 +217,15 @@ export class DirectoryCore implements LogHost {
   /** Allows large appends to be written directly to segments. */
   allowDirectWrites(): void {
     this.#isDirectAllowed = true;
+  }
+
+  /** Whether the cluster's feature level allows reused and shared files. */
+  get isPoolingAllowed(): boolean {
+    return this.#isPoolingAllowed;
+  }
+
+  allowPooledFiles(): void {
+    this.#isPoolingAllowed = true;
   }
 
   journal(log: PartitionLog, frame: Exclude<PartitionFrame, AppendFrame>): void {

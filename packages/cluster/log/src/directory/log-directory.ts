@@ -253,6 +253,11 @@ export class LogDirectory {
     this.#core.allowDirectWrites();
   }
 
+  /** Allows reused and shared files, which versions below level 11 cannot open. */
+  allowPooledFiles(): void {
+    this.#core.allowPooledFiles();
+  }
+
   /**
    * Starts to compact logs whose config asks for it. The cluster's feature level must allow the checkpoints that name compacted
    * segments. Later calls have no effect.
