@@ -38,6 +38,7 @@ export async function pipeline(spec: PipelineSpec, context: WorkloadContext): Pr
   for (const processor of processors) processor.start();
   const kills = new RandomKills(processors, {
     everyMs: spec.killEveryMs,
+    hasOutputsSince: (sinceMs) => watch.gaps.silentSince(sinceMs).length === 0,
     onKill: (processor) => history.write({ kind: 'killed', atMs: history.atMs, load, processor }),
   });
   const killAll = async (): Promise<void> => {

@@ -3,18 +3,30 @@ import type { ProcessorProcess } from './processor-process.ts';
 
 /** Time between the end of a processor and its restart. */
 const DOWN_MS = 500;
+/**
+ * A kill stops the group until the session of its victim has ended. Kills without a break could therefore stop it for
+ * as long as the run waits, and a healthy cluster would count as stuck. The second kill can hit the rebalance.
+ */
+const KILLS_IN_A_ROW = 2;
+const POLL_MS = 20;
+
+type Processor = Pick<ProcessorProcess, 'name' | 'kill' | 'start'>;
+
+interface KillOptions {
+  /** Mean time between two kills; 0 for none. */
+  readonly everyMs: number;
+  /** Returns whether each partition has got an output since this time of `performance.now`. */
+  readonly hasOutputsSince: (sinceMs: number) => boolean;
+  readonly onKill: (name: string) => void;
+}
 
 /** Kills random processors with kill -9 at random moments, one after another, and starts them again. */
 export class RandomKills {
   readonly #ending = new AbortController();
   readonly #running: Promise<void>;
 
-  /** `everyMs`: mean time between two kills; 0 for none. */
-  constructor(
-    processors: readonly ProcessorProcess[],
-    { everyMs, onKill }: { readonly everyMs: number; readonly onKill: (name: string) => void },
-  ) {
-    this.#running = everyMs === 0 ? Promise.resolve() : this.#run(processors, everyMs, onKill);
+  constructor(processors: readonly Processor[], options: KillOptions) {
+    this.#running = options.everyMs === 0 ? Promise.resolve() : this.#run(processors, options);
   }
 
   /** Resolves when all processors run again. */
@@ -23,9 +35,9 @@ export class RandomKills {
     await this.#running;
   }
 
-  async #run(processors: readonly ProcessorProcess[], everyMs: number, onKill: (name: string) => void): Promise<void> {
+  async #run(processors: readonly Processor[], { everyMs, hasOutputsSince, onKill }: KillOptions): Promise<void> {
     const { signal } = this.#ending;
-    for (;;) {
+    for (let kills = 1; ; kills++) {
       await pause(Math.random() * 2 * everyMs, signal).catch(() => undefined);
       const processor = processors[Math.floor(Math.random() * processors.length)];
       if (signal.aborted || processor === undefined) return;
@@ -33,6 +45,8 @@ export class RandomKills {
       await processor.kill();
       await pause(DOWN_MS);
       processor.start();
+      const startMs = performance.now();
+      while (kills % KILLS_IN_A_ROW === 0 && !signal.aborted && !hasOutputsSince(startMs)) await pause(POLL_MS);
     }
   }
 }
