@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { cached } from './support/installed.ts';
+import { IS_NIGHTLY } from './support/tier.ts';
 import { type Options, Running, run } from './support/user-program.ts';
 
 /*
@@ -18,7 +19,6 @@ const PROGRAMS = fileURLToPath(new URL('install', import.meta.url));
 const TSC = path.join(ROOT, 'node_modules/typescript/bin/tsc');
 /** The version with which the checkout installs its dependencies. */
 const PNPM = /PNPM_VERSION = '(.+)'/.exec(readFileSync(path.join(ROOT, 'scripts/bootstrap.mjs'), 'utf8'))?.[1];
-const IS_NIGHTLY = process.env['TEST_TIER'] === 'nightly';
 const INSTALL_TIMEOUT_MS = 300_000;
 const RUN_TIMEOUT_MS = 120_000;
 

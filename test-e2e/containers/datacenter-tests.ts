@@ -4,6 +4,7 @@ import process from 'node:process';
 import { checkChaos } from '@moldau/chaos';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { OLD_COMMIT } from '../support/old-version.ts';
+import { IS_NIGHTLY } from '../support/tier.ts';
 import { Dialogue } from './dialogue.ts';
 import type { Recovery } from './mirror-client.ts';
 import type { Sandbox } from './sandbox.ts';
@@ -29,7 +30,7 @@ const OTHER_FAULTS = {
   'rolling restart': { kind: 'rolling-restart' },
 };
 /** All faults run at night, and when they are repeated for a measurement. */
-const IS_WHOLE = process.env['TEST_TIER'] === 'nightly' || CYCLES > 1;
+const IS_WHOLE = IS_NIGHTLY || CYCLES > 1;
 const FAULTS = { ...SAMPLED_FAULTS, ...(IS_WHOLE && OTHER_FAULTS) };
 const STANDBY = '127.0.0.1:19200';
 const STANDBY_SETTINGS = [

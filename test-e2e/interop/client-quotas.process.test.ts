@@ -3,6 +3,7 @@ import { createClient } from '@moldau/client';
 import { alterClientQuotas } from '@moldau/kafka-protocol';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { KafkaWire } from '../support/kafka-wire.ts';
+import { IS_NIGHTLY } from '../support/tier.ts';
 import { START_TIMEOUT_MS, until } from '../support/until.ts';
 import { CLIENTS, openClient, whyMissing } from './clients.ts';
 import { installClients } from './install.ts';
@@ -34,7 +35,8 @@ beforeAll(async () => {
 afterAll(() => cluster.close());
 
 // kcat reads its input in blocks, so it cannot pause between two lines.
-for (const name of CLIENTS.filter((each) => each !== 'kcat')) {
+const PRODUCERS = CLIENTS.filter((each) => each !== 'kcat');
+for (const name of IS_NIGHTLY ? PRODUCERS : (['confluent-kafka', 'Java'] as const)) {
   test(`client quotas: a producer of ${name} waits until it may continue`, { timeout: 120_000 }, async (context) => {
     const missing = whyMissing(name, installed);
     if (missing !== undefined) context.skip(missing);

@@ -1,5 +1,6 @@
 import { env, stdout } from 'node:process';
 import { afterAll, beforeAll, describe, test } from 'vitest';
+import { IS_NIGHTLY } from '../support/tier.ts';
 import { START_TIMEOUT_MS } from '../support/until.ts';
 import { CLIENTS, type ClientName, openClient, whyMissing } from './clients.ts';
 import { installClients } from './install.ts';
@@ -12,7 +13,7 @@ import { Table } from './table.ts';
 /** Page to write the table to. */
 const { MOLDAU_INTEROP_TABLE } = env;
 /** Each feature is tested with this many clients, which take turns. At night it is tested with all. */
-const CLIENTS_PER_FEATURE = env['TEST_TIER'] === 'nightly' ? CLIENTS.length : 2;
+const CLIENTS_PER_FEATURE = IS_NIGHTLY ? CLIENTS.length : 2;
 export const MINUTE_MS = 60_000;
 /**
  * Timeouts of group members. The session is short, because tests wait for it after a kill, but long enough for a busy
