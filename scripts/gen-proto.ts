@@ -11,6 +11,9 @@ const PROTO = join(ROOT, 'proto');
 const OUT = join(ROOT, 'packages/foundation/proto/src/gen');
 const SHAPES = join(ROOT, 'packages/verification/sim/src/requests/gen/grpc-shapes.ts');
 
+/** Messages that have an item for each partition of a broker or of the cluster. Only nodes write them. */
+const LISTS_OF_PARTITIONS = ['MetadataBatch', 'MetadataResponse', 'DescribeLogDirsResponse'];
+
 type Scalar = {
   readonly type: string;
   readonly empty: string;
@@ -173,6 +176,7 @@ function messageCode(type: protobuf.Type, refer: (target: protobuf.ReflectionObj
     ),
     '}',
     `export const ${type.name}: MessageCodec<${type.name}> = messageCodec<${type.name}>({`,
+    ...(LISTS_OF_PARTITIONS.includes(type.name) ? ['  listsPartitions: true,'] : []),
     `  empty: () => ({ ${[...fields.map((field) => `${field.name}: ${emptyOf(field)}`), ...unions.map((union) => `${union.name}: undefined`)].join(', ')} }),`,
     `  write(${fields.length + unions.length > 0 ? 'w, m' : ''}) {`,
     ...fields.map((field) => `    ${writeField(field)}`),

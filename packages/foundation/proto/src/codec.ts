@@ -11,18 +11,36 @@ export type WireWriter = protobuf.Writer;
  */
 const NESTED_MAX = 100_000;
 /**
- * A message that is larger than NESTED_MAX times this may contain one nested message per this many bytes. Metadata
- * records with their `oneof` come to about that size.
+ * The same for a message in which a node lists all partitions of a broker or of the cluster. The change of a partition
+ * has up to six nested messages, and they are smaller than BYTES_PER_NESTED.
  */
+const NESTED_OF_PARTITIONS_MAX = 1_000_000;
+/** A message that is larger than its limit times this may contain one nested message per this many bytes. */
 const BYTES_PER_NESTED = 16;
+/** Length of an id in base64. */
+const ID_BYTES = 22;
+const ID_CODES = new Array<number>(ID_BYTES).fill(0);
 
 export class WireReader extends protobuf.Reader {
   readonly #nestedMax: number;
   #nested = 0;
 
-  constructor(bytes: Uint8Array) {
+  constructor(bytes: Uint8Array, nestedMax: number) {
     super(bytes);
-    this.#nestedMax = Math.max(NESTED_MAX, bytes.length / BYTES_PER_NESTED);
+    this.#nestedMax = Math.max(nestedMax, bytes.length / BYTES_PER_NESTED);
+  }
+
+  /** Reads an id in one piece. protobufjs would join it from eight, which V8 keeps: 270 bytes in place of 40. */
+  override string(): string {
+    const { buf, pos } = this;
+    if (buf[pos] !== ID_BYTES || pos + ID_BYTES >= this.len) return super.string();
+    for (let index = 0; index < ID_BYTES; index++) {
+      const code = buf[pos + 1 + index] ?? 0;
+      if (code > 0x7f) return super.string();
+      ID_CODES[index] = code;
+    }
+    this.pos = pos + 1 + ID_BYTES;
+    return String.fromCharCode(...ID_CODES);
   }
 
   /** Counts a nested message. @throws MalformedBytesError when the limit is exceeded */
@@ -42,6 +60,7 @@ export interface MessageCodec<T> extends Codec<T> {
 }
 
 export function messageCodec<T extends object>(parts: {
+  readonly listsPartitions?: true;
   readonly empty: () => T;
   readonly write: (writer: WireWriter, message: T) => void;
   readonly read: (reader: WireReader, end: number) => T;
@@ -58,7 +77,7 @@ export function messageCodec<T extends object>(parts: {
       return new Uint8Array(buffer, byteOffset, length);
     },
     decode(bytes) {
-      const reader = new WireReader(bytes);
+      const reader = new WireReader(bytes, parts.listsPartitions ? NESTED_OF_PARTITIONS_MAX : NESTED_MAX);
       try {
         return parts.read(reader, reader.len);
       } catch (error) {

@@ -117,6 +117,15 @@ function repeated(tag: number, bytes: Uint8Array, count: number): Uint8Array {
   return all;
 }
 
+test.each(['a'.repeat(22), `${'a'.repeat(20)}é`, 'a'.repeat(21)])(
+  'strings: %s is read whole or not at all',
+  (topicId) => {
+    const bytes = ProduceItem.encode(ProduceItem.create({ topicId }));
+    expect(ProduceItem.decode(bytes).topicId).toBe(topicId);
+    expect(() => ProduceItem.decode(bytes.subarray(0, -1))).toThrow(MalformedBytesError);
+  },
+);
+
 test('nested messages: more than the limit are rejected', () => {
   const empty = new Uint8Array(0);
   expect(ProduceRequest.decode(repeated(10, empty, 100_000)).items).toHaveLength(100_000);

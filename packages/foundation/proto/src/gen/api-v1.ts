@@ -1099,6 +1099,7 @@ export interface MetadataResponse {
   readonly topics: readonly TopicInfo[];
 }
 export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<MetadataResponse>({
+  listsPartitions: true,
   empty: () => ({ metadataOffset: 0, clusterId: '', controllerId: 0, brokers: [], topics: [] }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
@@ -1427,6 +1428,7 @@ export interface DescribeLogDirsResponse {
   readonly replicas: readonly ReplicaSize[];
 }
 export const DescribeLogDirsResponse: MessageCodec<DescribeLogDirsResponse> = messageCodec<DescribeLogDirsResponse>({
+  listsPartitions: true,
   empty: () => ({ logDirs: [], replicas: [] }),
   write(w, m) {
     for (const item of m.logDirs) writeNested(w, 10, LogDirInfo, item);

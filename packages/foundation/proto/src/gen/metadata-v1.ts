@@ -36,6 +36,7 @@ export interface MetadataBatch {
   readonly timestampMs: number;
 }
 export const MetadataBatch: MessageCodec<MetadataBatch> = messageCodec<MetadataBatch>({
+  listsPartitions: true,
   empty: () => ({ version: 0, records: [], timestampMs: 0 }),
   write(w, m) {
     if (m.version !== 0) w.uint32(8).uint32(m.version);
