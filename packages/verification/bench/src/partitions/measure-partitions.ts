@@ -1,0 +1,138 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { type Client, createClient, type Producer } from '@moldau/client';
+import { partitionsOf } from '@moldau/harness';
+import { DevError, type LocalCluster } from '@moldau/local-cluster';
+import { usageOf } from '../against/process-usage.ts';
+import { percentile } from '../raw/figures.ts';
+import { createPartitions, RECORDS_PER_SECOND, sendSteadily, sendToEach, type Target } from './loads.ts';
+import { FEW_PARTITIONS, type PartitionsOptions } from './partitions-options.ts';
+
+type Report = (name: string, value: number, unit: string) => void;
+
+interface Run {
+  readonly cluster: LocalCluster;
+  readonly client: Client;
+  readonly producer: Producer;
+  readonly seconds: number;
+  readonly report: Report;
+}
+
+const VICTIM = 3;
+const POLL_MS = 20;
+/** A broker visits all its replicas to tell whether it is in sync. */
+const IN_SYNC_POLL_MS = 250;
+const DEADLINE_MS = 120_000;
+
+/** Measures a cluster that is ready and has no topics. It is stopped at the end. */
+export async function measurePartitions(
+  cluster: LocalCluster,
+  { partitions, seconds }: PartitionsOptions,
+  report: Report,
+): Promise<void> {
+  await using client = createClient({ bootstrap: cluster.bootstrap, clientId: 'bench' });
+  const producer = client.producer();
+  const run: Run = { cluster, client, producer, seconds, report };
+  const few = await createPartitions(client, 'few', FEW_PARTITIONS);
+  // The nodes compile their code meanwhile.
+  await sendSteadily(producer, few, seconds);
+  await measureLoad(run, few);
+  const bytesBefore = brokerBytes(cluster);
+  const all = [...few];
+  await timed(run, `create ${partitions} partitions`, async () => {
+    for (const target of await createPartitions(client, 'many', partitions - few.length)) all.push(target);
+  });
+  await timed(run, 'the first record into each', () => sendToEach(producer, all));
+  await timed(run, 'another record into each', () => sendToEach(producer, all));
+  await measureLoad(run, all);
+  await measureRest(run);
+  report('resident memory of a replica', (brokerBytes(cluster) - bytesBefore) / (3 * partitions) / 1000, 'kB');
+  await measureFailover(run, all);
+  await producer.close();
+  await timed(run, 'clean stop of one broker', () => cluster.stop(`broker-${VICTIM}`));
+  await timed(run, 'clean stop of the other nodes', () => cluster.close());
+}
+
+async function measureLoad({ cluster, producer, seconds, report }: Run, targets: readonly Target[]): Promise<void> {
+  const before = processorSeconds(cluster);
+  const latencies = await sendSteadily(producer, targets, seconds);
+  const name = `${RECORDS_PER_SECOND} records/s over ${targets.length} partitions`;
+  report(`${name}: all nodes`, (100 * (processorSeconds(cluster) - before)) / seconds, '% of a core');
+  for (const share of [0.5, 0.99]) report(`${name}: p${share * 100}`, percentile(latencies, share), 'ms');
+}
+
+async function measureRest({ cluster, seconds, report }: Run): Promise<void> {
+  const ofEach = (): number[] => pidsOf(cluster).map((pid) => usageOf([pid]).processorSeconds);
+  // The nodes write back what the load has left.
+  await delay(seconds * 1000);
+  const before = ofEach();
+  await delay(seconds * 1000);
+  const shares = ofEach().map((now, index) => (100 * (now - (before[index] ?? 0))) / seconds);
+  report('at rest: the busiest node', Math.max(...shares), '% of a core');
+  report(
+    'at rest: all nodes',
+    shares.reduce((sum, share) => sum + share),
+    '% of a core',
+  );
+}
+
+async function measureFailover(run: Run, all: readonly Target[]): Promise<void> {
+  const { cluster, client, producer, report } = run;
+  const topics = [...new Set(all.map(({ topic }) => topic))];
+  const led: Target[] = [];
+  for (const topic of topics) {
+    for (const { partition, leader } of await partitionsOf(client, topic))
+      if (leader === VICTIM) led.push({ topic, partition });
+  }
+  const survivors = cluster.bootstrap.toSpliced(VICTIM - 1, 1).map((address) => createClient({ bootstrap: [address] }));
+  // One batch of metadata elects all leaders, so one topic shows it. The records then prove it for each partition.
+  const hasElected = async (survivor: Client): Promise<boolean> =>
+    (await partitionsOf(survivor, led[0]?.topic ?? '')).every(({ leader }) => leader >= 0 && leader !== VICTIM);
+  await Promise.all(survivors.map(hasElected));
+  const killedMs = performance.now();
+  await cluster.kill(`broker-${VICTIM}`);
+  await Promise.all(survivors.map((survivor) => until('new leaders', POLL_MS, () => hasElected(survivor))));
+  report(`kill -9: ${led.length} partitions have a new leader`, (performance.now() - killedMs) / 1000, 's');
+  await sendToEach(producer, led);
+  report('kill -9: each of them has acknowledged a record', (performance.now() - killedMs) / 1000, 's');
+  await Promise.all(survivors.map((survivor) => survivor.close()));
+
+  const { name, adminPort } = cluster.node(`broker-${VICTIM}`).plan;
+  const startedMs = performance.now();
+  cluster.start(name);
+  await cluster.untilReady([name]);
+  report('restart: ready', (performance.now() - startedMs) / 1000, 's');
+  const isInSync = async (): Promise<boolean> => (await fetch(`http://127.0.0.1:${adminPort}/readyz?in-sync`)).ok;
+  await until('the restarted broker in every ISR', IN_SYNC_POLL_MS, isInSync);
+  report('restart: in every ISR', (performance.now() - startedMs) / 1000, 's');
+}
+
+async function timed({ report }: Run, name: string, work: () => Promise<void>): Promise<void> {
+  const startedMs = performance.now();
+  await work();
+  report(name, (performance.now() - startedMs) / 1000, 's');
+}
+
+async function until(what: string, pollMs: number, holds: () => Promise<boolean>): Promise<void> {
+  const deadlineMs = performance.now() + DEADLINE_MS;
+  while (!(await holds())) {
+    if (performance.now() > deadlineMs) throw new DevError(`not within ${DEADLINE_MS / 1000} s: ${what}`);
+    await delay(pollMs);
+  }
+}
+
+/** @throws DevError if a node has ended */
+function pidsOf(cluster: LocalCluster, role?: 'broker'): number[] {
+  const nodes = cluster.nodes.filter(({ plan }) => role === undefined || plan.role === role);
+  return nodes.map(({ pid, plan, lastWords }) => {
+    if (pid === undefined) throw new DevError(`${plan.name} has ended:\n${lastWords}`);
+    return pid;
+  });
+}
+
+function processorSeconds(cluster: LocalCluster): number {
+  return usageOf(pidsOf(cluster)).processorSeconds;
+}
+
+function brokerBytes(cluster: LocalCluster): number {
+  return usageOf(pidsOf(cluster, 'broker')).residentBytes.reduce((sum, bytes) => sum + bytes);
+}

@@ -1,0 +1,44 @@
+import { parseArgs } from 'node:util';
+import { wholeNumber } from '@moldau/harness';
+import { DevUsageError } from '@moldau/local-cluster';
+
+/** Options of `npm run bench -- partitions`. */
+export interface PartitionsOptions {
+  readonly partitions: number;
+  /** Duration of each measurement at a steady rate or at rest. */
+  readonly seconds: number;
+  /** Directory for the files of the cluster. */
+  readonly data: string;
+}
+
+/** Partitions of the small cluster with which the large one is compared. */
+export const FEW_PARTITIONS = 6;
+
+export const PARTITIONS_USAGE: string = `Usage: npm run bench -- partitions [options]
+
+Starts three controllers and three brokers, each in its own process, and creates partitions with three replicas. Prints
+what they cost: creation, a record into each, memory, processor time at rest and under a light load, a kill -9, a restart
+and a clean stop. The light load also runs before, on ${FEW_PARTITIONS} partitions.
+
+  --partitions N   partitions of the cluster, default 10000
+  --seconds N      duration of each measurement under load or at rest, default 10
+  --data DIR       directory for the cluster's data, default the current directory
+`;
+
+/** @throws DevUsageError, and what parseArgs throws */
+export function partitionsOptions(argv: string[]): PartitionsOptions {
+  const { values } = parseArgs({
+    args: argv,
+    options: {
+      partitions: { type: 'string', default: '10000' },
+      seconds: { type: 'string', default: '10' },
+      data: { type: 'string', default: '.' },
+    },
+  });
+  if (values.data === '') throw new DevUsageError('--data must not be empty');
+  return {
+    partitions: wholeNumber('--partitions', values.partitions, FEW_PARTITIONS + 1),
+    seconds: wholeNumber('--seconds', values.seconds, 1),
+    data: values.data,
+  };
+}
