@@ -27,6 +27,8 @@ export interface ControllerConfig {
   readonly initialConfigs?: ReadonlyMap<string, string>;
   readonly times?: Partial<ControllerTimes>;
   readonly raftLimits?: Partial<RaftLimits>;
+  /** Partitions of the cluster. Default 100,000. One broker must not have replicas of more than that. */
+  readonly partitionsMax?: number;
   /** Entries between two metadata snapshots. Default 20,000, which are a few MiB of log. */
   readonly snapshotEntries?: number;
   /** Size at which a new file of the metadata log begins. Default: that of the frame log. */

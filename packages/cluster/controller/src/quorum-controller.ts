@@ -78,7 +78,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.#config = config;
     this.#times = times;
     this.controllerId = config.nodeId;
-    this.context = { random: ports.random };
+    this.context = { random: ports.random, partitionsMax: config.partitionsMax };
     this.writer = new MetadataWriter(ports, this.log, this);
     this.timeline = new ControllerTimeline(ports, config.nodeId, () => this.committed);
     this.#idleAfter();

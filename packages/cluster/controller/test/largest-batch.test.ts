@@ -1,16 +1,13 @@
-import { type ClusterImage, encodeBatch } from '@moldau/metadata';
+import { type ClusterImage, decodeBatch, encodeBatch } from '@moldau/metadata';
 import type { MetadataRecord } from '@moldau/proto';
 import { RAFT_LIMITS } from '@moldau/raft';
 import { expect, test } from 'vitest';
 import { fenceBroker, registerBroker } from '../src/managers/brokers.ts';
+import { PARTITIONS_MAX } from '../src/managers/topics.ts';
 import { apply, cluster, registration } from './images.ts';
 
-/**
- * Maximum number of partitions in a cluster. The test uses a fraction, because the size of a batch grows linearly with
- * it.
- */
-const PARTITIONS_MAX = 50_000;
-const FRACTION = 20;
+/** The test uses a fraction of the partitions, because the size of a batch grows linearly with them. */
+const FRACTION = 40;
 const uuid = (letter: string): string => letter.repeat(22);
 
 function largest(replicationFactor: number): ClusterImage {
@@ -66,3 +63,9 @@ test.each([3, 16])(
     }
   },
 );
+
+test('largest batch: the fencing of a broker with all partitions can be decoded', () => {
+  const records = fenceBroker(largest(2), 1);
+  const all = Array.from({ length: FRACTION }, () => records).flat();
+  expect(decodeBatch(encodeBatch(all, 1)).records.length).toBeGreaterThan(PARTITIONS_MAX);
+});

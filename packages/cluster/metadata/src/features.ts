@@ -44,7 +44,7 @@ const POOLED_FILES_LEVEL = 11;
  * {@link confirmsLeadership}. Level 4: {@link namesListeners}. Level 5: {@link allowsCompaction}. Level 6: {@link
  * allowsTransactions}, {@link allowsServerAssignment}, {@link allowsShareGroups}. Level 7: {@link allowsSecurityRecords}.
  * Level 8: {@link allowsDeploymentFeatures}. Level 9: {@link allowsSchemaValidation}. Level 10: {@link allowsTuningConfigs}.
- * Level 11: {@link allowsPooledFiles}.
+ * Level 11: {@link allowsPooledFiles}, {@link allowsManyPartitions}.
  * A level is added with each new record, field or frame that an older version would not understand.
  */
 export const SUPPORTED_FEATURES: readonly FeatureRange[] = [
@@ -114,6 +114,11 @@ export function allowsTuningConfigs(features: ReadonlyMap<string, number>): bool
 
 /** Whether the levels in force allow reused and shared files: every registered node can then open them. */
 export function allowsPooledFiles(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= POOLED_FILES_LEVEL;
+}
+
+/** Whether every node can read a batch of metadata that changes 100,000 partitions. */
+export function allowsManyPartitions(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= POOLED_FILES_LEVEL;
 }
 

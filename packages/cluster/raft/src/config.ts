@@ -62,7 +62,7 @@ export const RAFT_LIMITS: RaftLimits = {
   checkQuorumMs: 1000,
   observerTimeoutMs: 10_000,
   observersMax: 64,
-  entryBytesMax: 8 * 1024 * 1024,
+  entryBytesMax: 16 * 1024 * 1024,
   appendBytesMax: 1024 * 1024,
   inflightMessagesMax: 64,
   inflightBytesMax: 8 * 1024 * 1024,

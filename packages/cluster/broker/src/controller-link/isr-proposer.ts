@@ -24,6 +24,8 @@ import type { ControllerLink } from './controller-link.ts';
 
 /** Short, because a controller that hangs must not delay an ISR shrink. Sending a proposal twice is harmless. */
 const REQUEST_TIMEOUT_MS = 1500;
+/** Proposals of one request. The controller must decide and commit them well within the timeout. */
+const PROPOSALS_MAX = 5_000;
 const RETRY_MS_MIN = 20;
 const RETRY_MS_MAX = 500;
 
@@ -34,7 +36,7 @@ interface Sent {
 }
 
 /**
- * Sends proposed ISR changes to the controller. One request is in flight at a time; it holds all proposals of a turn.
+ * Sends proposed ISR changes to the controller. One request is in flight at a time; it holds the proposals that wait.
  */
 export class IsrProposer implements TurnTask {
   queued = false;
@@ -81,10 +83,11 @@ export class IsrProposer implements TurnTask {
     if (this.#inFlight || this.#closed || brokerEpoch === undefined) return;
     const sent: Sent[] = [];
     for (const partition of this.#waiting) {
+      if (sent.length === PROPOSALS_MAX) break;
+      this.#waiting.delete(partition);
       const { leader } = partition;
       if (leader?.proposal !== undefined) sent.push({ partition, leader, proposal: leader.proposal });
     }
-    this.#waiting.clear();
     if (sent.length === 0) return;
     this.#inFlight = true;
     this.#send(sent, brokerEpoch).then(

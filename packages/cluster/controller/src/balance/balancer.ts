@@ -4,11 +4,13 @@ import type { MetadataRecord } from '@moldau/proto';
 import { AUTO_REPLICA_REBALANCE } from '@moldau/settings';
 import type { ControllerTimes } from '../config.ts';
 import { type DecisionContext, partitionChanges } from '../managers/decision.ts';
-import { balanceLeaders, countPartitions } from '../managers/replication.ts';
+import { BALANCED_PER_BATCH_MAX, balanceLeaders, countPartitions } from '../managers/replication.ts';
 import { type BalanceStep, balanceStep, throttleRecord, throttlingConfigs } from './balance-step.ts';
 
-/** Time between two checks of the balance. Each check visits all partitions. */
+/** Time between two checks of the balance. A check visits all partitions if the metadata has changed. */
 const CHECK_INTERVAL_MS = 5_000;
+/** Time after a full batch of leaders until the next. */
+const LEADERS_PAUSE_MS = 1_000;
 /** Longest time that a throttle stays without moves. A client sets it first, and may need several requests. */
 const THROTTLE_IDLE_MS_MAX = 10_000;
 
@@ -29,6 +31,8 @@ export class Balancer {
   readonly #times: ControllerTimes;
   readonly #cluster: BalancedCluster;
   #leaders: { readonly intervalMs: number; readonly timer: Timer } | undefined;
+  /** Offset of the last image in which no leader could move back. */
+  #leadersEvenOffset = -1;
   /** Runs only while replicas are balanced or a throttle is set. */
   #replicas: Timer | undefined;
   #last: BalanceStep = { state: 'off' };
@@ -68,10 +72,15 @@ export class Balancer {
   }
 
   #checkLeaders(): void {
-    this.#leaders = undefined;
     const image = this.#cluster.image();
-    const changes = balanceConfig(image).balancesLeaders ? balanceLeaders(image) : [];
-    if (changes.length > 0)
+    const isDue = balanceConfig(image).balancesLeaders && image.offset !== this.#leadersEvenOffset;
+    const changes = isDue ? balanceLeaders(image) : [];
+    this.#leaders =
+      this.#leaders !== undefined && changes.length === BALANCED_PER_BATCH_MAX
+        ? { ...this.#leaders, timer: this.#ports.timers.after(LEADERS_PAUSE_MS, () => this.#checkLeaders()) }
+        : undefined;
+    if (changes.length === 0) this.#leadersEvenOffset = image.offset;
+    else
       this.#cluster.write(
         partitionChanges(changes),
         'the preferred leader is in sync, and auto.leader.rebalance.enable is set',

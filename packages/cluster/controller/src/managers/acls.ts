@@ -19,7 +19,7 @@ const ACLS_MAX = 100_000;
 const ENTRIES_MAX = 1000;
 /** ACLs or filters in one request, and ACLs that it deletes. */
 const ITEMS_MAX = 10_000;
-/** Characters of the names and principals in one request. Its batch then fits into a log entry (8 MiB). */
+/** Characters of the names and principals in one request. Its batch then fits into a log entry (16 MiB). */
 const CHARACTERS_MAX = 2_000_000;
 /** ACLs that one request compares with its filters, while the controller decides nothing else. */
 const VISITS_MAX = 1_000_000;

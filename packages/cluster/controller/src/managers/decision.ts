@@ -23,6 +23,8 @@ export interface Decision<Response> {
 /** Inputs of a manager besides the image. */
 export interface DecisionContext {
   readonly random: Random;
+  /** See `ControllerConfig.partitionsMax`. */
+  readonly partitionsMax?: number | undefined;
 }
 
 export const OK: Outcome = { errorCode: NO_ERROR, message: '' };

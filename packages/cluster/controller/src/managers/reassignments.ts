@@ -28,7 +28,7 @@ import type {
 import { type Decision, type DecisionContext, electable, OK, partitionChanges, rejection } from './decision.ts';
 import { REPLICATION_FACTOR_MAX } from './topics.ts';
 
-/** Maximum number of replicas in a request. Each takes about 50 bytes of a log entry (at most 8 MiB). */
+/** Maximum number of replicas in a request. Each takes about 50 bytes of a log entry (at most 16 MiB). */
 const REPLICAS_PER_REQUEST_MAX = 100_000;
 
 /** @throws RequestError when the request exceeds what one batch can hold */

@@ -30,7 +30,7 @@ import { brokerInEpoch } from './brokers.ts';
 import { type Decision, electable, OK, partitionChanges, rejection } from './decision.ts';
 
 /** Leaders that move back in one batch: each move interrupts its producers for a few ms. */
-const BALANCED_PER_BATCH_MAX = 1_000;
+export const BALANCED_PER_BATCH_MAX = 1_000;
 
 /** @throws RequestError when the sender's broker epoch is outdated */
 export function alterPartition(image: ClusterImage, request: AlterPartitionRequest): Decision<AlterPartitionResponse> {
@@ -149,7 +149,7 @@ function unknownPartition({ topic, partition }: PartitionName): Outcome {
 
 /** Moves some partitions back to their preferred leaders, which restores the intended distribution of load. */
 export function balanceLeaders(image: ClusterImage): PartitionChangeRecord[] {
-  return partitionsToPreferredLeaders(image, electable(image)).slice(0, BALANCED_PER_BATCH_MAX);
+  return partitionsToPreferredLeaders(image, electable(image), BALANCED_PER_BATCH_MAX);
 }
 
 /** Partition counts for metrics. */
@@ -161,7 +161,12 @@ export interface PartitionCounts {
   readonly reassigning: number;
 }
 
+/** Metrics and the balancer ask at intervals, mostly about the same topics. */
+const counted = new WeakMap<ClusterImage['topics'], PartitionCounts>();
+
 export function countPartitions(image: ClusterImage): PartitionCounts {
+  const known = counted.get(image.topics);
+  if (known !== undefined) return known;
   let partitions = 0;
   let offline = 0;
   let underReplicated = 0;
@@ -174,5 +179,7 @@ export function countPartitions(image: ClusterImage): PartitionCounts {
     if (isReassigning(partition)) reassigning++;
     if (partition.leader !== partition.replicas[0]?.brokerId) notPreferred++;
   }
-  return { partitions, offline, underReplicated, notPreferred, reassigning };
+  const counts = { partitions, offline, underReplicated, notPreferred, reassigning };
+  counted.set(image.topics, counts);
+  return counts;
 }

@@ -1,6 +1,7 @@
 /** Creates, deletes and grows topics. The number of partitions never decreases, because keys would move. */
 import { NO_LEADER, type NodeId, type Random, RequestError, randomUuid, topicNameProblem } from '@moldau/base';
 import {
+  allowsManyPartitions,
   assignmentProblem,
   type BrokerState,
   type ClusterImage,
@@ -38,13 +39,15 @@ import { configProblem, integerValue, keptValue } from '@moldau/settings';
 import { attempt, type Decision, type DecisionContext, OK, rejection } from './decision.ts';
 import { checkPlacementZones, checkZonesAllowed } from './zones.ts';
 
-/** Maximum number of partitions in a request. Their batch stays far below the limit of a log entry (8 MiB). */
+/** Maximum number of partitions in a request. Their batch stays far below the limit of a log entry (16 MiB). */
 const PARTITIONS_PER_REQUEST_MAX = 5_000;
 /**
- * An event of one broker becomes one batch with all partitions it affects, which must fit into one log entry (8 MiB).
+ * An event of one broker becomes one batch with all partitions it affects, which must fit into one log entry (16 MiB).
  * The largest batch is a registration with an empty disk: about 110 bytes for each partition with the most replicas.
  */
-const PARTITIONS_MAX = 50_000;
+export const PARTITIONS_MAX = 100_000;
+/** The limit while a node may run a version from before level 11 of `metadata.version`. */
+const PARTITIONS_BELOW_LEVEL_MAX = 50_000;
 export const REPLICATION_FACTOR_MAX = 16;
 
 export function createTopics(
@@ -53,7 +56,7 @@ export function createTopics(
   context: DecisionContext,
 ): Decision<CreateTopicsResponse> {
   const records: MetadataRecord[] = [];
-  const budget = new PartitionBudget(image);
+  const budget = new PartitionBudget(image, context);
   const names = new TakenNames(image);
   const topics = request.topics.map((topic): CreatedTopic => {
     const rejected = (error: RequestError): CreatedTopic => ({
@@ -315,7 +318,7 @@ export function createPartitions(
   context: DecisionContext,
 ): Decision<CreatePartitionsResponse> {
   const records: MetadataRecord[] = [];
-  const budget = new PartitionBudget(image);
+  const budget = new PartitionBudget(image, context);
   const names = new Set<string>();
   const outcomes = request.topics.map((grow): Outcome => {
     if (names.has(grow.name))
@@ -385,8 +388,13 @@ function planGrowth(
 class PartitionBudget {
   #inRequest = 0;
   #inCluster = 0;
+  readonly #inClusterMax: number;
+  readonly #remedy: string;
 
-  constructor(image: ClusterImage) {
+  constructor(image: ClusterImage, { partitionsMax = PARTITIONS_MAX }: DecisionContext) {
+    const isAllowed = allowsManyPartitions(image.features);
+    this.#inClusterMax = isAllowed ? partitionsMax : PARTITIONS_BELOW_LEVEL_MAX;
+    this.#remedy = isAllowed ? 'Delete topics first.' : 'Delete topics first, or raise metadata.version to 11.';
     for (const topic of image.topics.values()) this.#inCluster += topic.partitions.length;
   }
 
@@ -398,10 +406,10 @@ class PartitionBudget {
         `One request creates at most ${PARTITIONS_PER_REQUEST_MAX} partitions. Use several requests.`,
       );
     }
-    if (this.#inCluster + count > PARTITIONS_MAX) {
+    if (this.#inCluster + count > this.#inClusterMax) {
       throw new RequestError(
         'POLICY_VIOLATION',
-        `The cluster has ${this.#inCluster} partitions; the maximum is ${PARTITIONS_MAX}. Delete topics first.`,
+        `The cluster has ${this.#inCluster} partitions; the maximum is ${this.#inClusterMax}. ${this.#remedy}`,
       );
     }
   }

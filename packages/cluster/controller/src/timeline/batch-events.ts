@@ -54,9 +54,7 @@ export function batchEvents(
   // Another controller cannot tell a proposal from the other changes of ISRs that have no change of a broker as cause.
   const isProposal = cause === undefined ? first === undefined : cause.isProposal === true;
   const changes = new Map<string, { readonly happening: Happening; readonly topics: AffectedTopics }>();
-  for (const { before, after } of delta.partitions) {
-    const topic = topicById(image, after.topicId)?.name;
-    if (before === undefined || topic === undefined) continue;
+  const eventsOf = (before: PartitionState, after: PartitionState): AffectedTopics[] => {
     const isMoved = !sameIds(idsOf(before), idsOf(after));
     const isRecordedByLeader = isProposal && !isMoved && before.leader === after.leader;
     const hasEnded = isReassigning(before) && !isReassigning(after);
@@ -65,21 +63,27 @@ export function batchEvents(
       ...(isRecordedByLeader ? [] : isrChanges(before, after)),
       ...election(before, after),
     ];
-    for (const { kind, summary, nodeIds } of all) {
-      const found = getOrCreate(
-        changes,
-        `${orderOf(kind)}${hasEnded ? 'e' : ''}-${nodeIds.join('.')}-${summary}`,
-        () => {
-          const by = first?.nodeIds ?? (cause?.brokerId === undefined ? [] : [cause.brokerId]);
-          const text = partitionCause(first, cause, hasEnded);
-          return {
-            happening: { kind, summary, cause: text, nodeIds: [...nodeIds, ...by] },
-            topics: new AffectedTopics(),
-          };
-        },
-      );
-      found.topics.add(topic, after.partition);
-    }
+    return all.map(({ kind, summary, nodeIds }) => {
+      const key = `${orderOf(kind)}${hasEnded ? 'e' : ''}-${nodeIds.join('.')}-${summary}`;
+      return getOrCreate(changes, key, () => {
+        const by = first?.nodeIds ?? (cause?.brokerId === undefined ? [] : [cause.brokerId]);
+        const text = partitionCause(first, cause, hasEnded);
+        return {
+          happening: { kind, summary, cause: text, nodeIds: [...nodeIds, ...by] },
+          topics: new AffectedTopics(),
+        };
+      }).topics;
+    });
+  };
+  // The death of a broker changes all its partitions, but in few different ways.
+  const alike = new Map<string, AffectedTopics[]>();
+  for (const { before, after } of delta.partitions) {
+    const topic = topicById(image, after.topicId)?.name;
+    if (before === undefined || topic === undefined) continue;
+    const likeness = likenessOf(before, after);
+    const find = (): AffectedTopics[] => eventsOf(before, after);
+    for (const topics of likeness === undefined ? find() : getOrCreate(alike, likeness, find))
+      topics.add(topic, after.partition);
   }
   const sorted = [...changes].sort(([left], [right]) => (left < right ? -1 : 1));
   const all = [...ofBrokers, ...sorted.map(([, { happening, topics }]) => ({ ...happening, topics: topics.sorted() }))];
@@ -92,6 +96,16 @@ export function batchEvents(
       return [`${order}${counts.get(order)}`, happening];
     }),
   );
+}
+
+/** Returns a text that is equal for changes with equal events; undefined if the replicas change too. */
+function likenessOf(before: PartitionState, after: PartitionState): string | undefined {
+  if (before.replicas !== after.replicas || isReassigning(before) || isReassigning(after)) return undefined;
+  let text = `${before.leader} ${after.leader}`;
+  for (const id of before.isr) text += `i${id}`;
+  for (const id of before.elr) text += `e${id}`;
+  for (const id of after.isr) text += `a${id}`;
+  return text;
 }
 
 /** Changes of ISRs come last: only they can differ between controllers. */

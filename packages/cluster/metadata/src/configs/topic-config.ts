@@ -1,4 +1,4 @@
-import { assert, type NodeId, type SchemaRules } from '@moldau/base';
+import { assert, getOrCreate, type NodeId, type SchemaRules } from '@moldau/base';
 import {
   BATCH_VALIDATION,
   integerValue,
@@ -11,7 +11,7 @@ import {
   type ThrottledReplicas,
   throttledReplicas,
 } from '@moldau/settings';
-import type { ClusterImage } from '../image/cluster-image.ts';
+import { type ClusterImage, type ConfigsImage, configResourceKey } from '../image/cluster-image.ts';
 import { brokerConfigValue, clusterConfigValue, topicConfigValue } from './resolve.ts';
 
 /** See the config `durability`. */
@@ -61,8 +61,21 @@ export interface TopicConfig {
   readonly schemaRules: SchemaRules | undefined;
 }
 
+/**
+ * The results for each state of all configs, by the values that a topic has set itself. A broker asks for each replica
+ * that changes, and its replicas share the result.
+ */
+const resolvedTopics = new WeakMap<ClusterImage['configs'], Map<ConfigsImage | undefined, TopicConfig>>();
+
 /** Returns the configs in force of a topic. For an unknown topic these are the defaults in force. */
 export function topicConfig(image: ClusterImage, topic: string): TopicConfig {
+  const known = resolvedTopics.get(image.configs) ?? new Map<ConfigsImage | undefined, TopicConfig>();
+  if (known.size === 0) resolvedTopics.set(image.configs, known);
+  const own = image.configs.get(configResourceKey({ type: 'topic', name: topic }));
+  return getOrCreate(known, own, () => resolveTopicConfig(image, topic));
+}
+
+function resolveTopicConfig(image: ClusterImage, topic: string): TopicConfig {
   const number = (name: string): number => integerValue(topicConfigValue(image, topic, name));
   const cleanup = listValue(topicConfigValue(image, topic, 'cleanup.policy'));
   const compressionType = COMPRESSION_TYPES.find((type) => type === topicConfigValue(image, topic, 'compression.type'));

@@ -4,7 +4,16 @@
  * its first change. The original image does not change.
  */
 
-import { assert, type ControllerEpoch, type MetadataOffset, type NodeId, present, type TopicId } from '@moldau/base';
+import {
+  assert,
+  type ControllerEpoch,
+  type DirectoryId,
+  getOrCreate,
+  type MetadataOffset,
+  type NodeId,
+  present,
+  type TopicId,
+} from '@moldau/base';
 import type {
   Acl,
   BrokerStateRecord,
@@ -40,6 +49,7 @@ import { type ScramCredential, scramKey } from './scram-credentials.ts';
 
 /** A topic that the batch touches: a copy of its partitions, and the numbers of the changed ones. */
 interface TopicEdit {
+  readonly topicId: TopicId;
   readonly name: string;
   readonly before: TopicImage | undefined;
   readonly partitions: PartitionState[];
@@ -59,6 +69,8 @@ export class ImageBuilder {
   #nextProducerId: number;
   readonly #topicEdits = new Map<TopicId, TopicEdit>();
   readonly #topicsDeleted: TopicImage[] = [];
+  /** One copy of each directory id for all replicas of the batch. */
+  readonly #directoryIds = new Map<DirectoryId, DirectoryId>();
   readonly #topics;
   readonly #topicIds;
   #features: Map<string, number> | undefined;
@@ -285,7 +297,7 @@ export class ImageBuilder {
     assert(this.#topicIds.get(name) === undefined, 'a topic name is taken once', { name });
     assert(this.#topics.get(topicId) === undefined, 'a topic id is taken once', { topicId });
     this.#topicIds.set(name, topicId);
-    this.#topicEdits.set(topicId, { name, before: undefined, partitions: [], changed: new Set() });
+    this.#topicEdits.set(topicId, { topicId, name, before: undefined, partitions: [], changed: new Set() });
   }
 
   #removeTopic(topicId: TopicId): void {
@@ -303,20 +315,42 @@ export class ImageBuilder {
     let edit = this.#topicEdits.get(topicId);
     if (edit === undefined) {
       const before = present(this.#topics.get(topicId), 'the topic of a record');
-      edit = { name: before.name, before, partitions: [...before.partitions], changed: new Set() };
+      edit = {
+        topicId: before.topicId,
+        name: before.name,
+        before,
+        partitions: [...before.partitions],
+        changed: new Set(),
+      };
       this.#topicEdits.set(topicId, edit);
     }
     return edit;
   }
 
   #partition(record: PartitionRecord): void {
-    const { partitions, changed } = this.#editTopic(record.topicId);
+    const { topicId, partitions, changed } = this.#editTopic(record.topicId);
     assert(record.partition === partitions.length, 'partitions are added in order', {
       topicId: record.topicId,
       partition: record.partition,
       partitionCount: partitions.length,
     });
-    partitions.push(record);
+    // A decoded record has its own copy of each text, and arrays with spare room. It takes four times this memory.
+    partitions.push({
+      topicId,
+      partition: record.partition,
+      replicas: record.replicas.map(({ brokerId, directoryId, incarnationId }) => ({
+        brokerId,
+        directoryId: getOrCreate(this.#directoryIds, directoryId, () => directoryId),
+        incarnationId,
+      })),
+      isr: trimmed(record.isr),
+      elr: trimmed(record.elr),
+      leader: record.leader,
+      leaderEpoch: record.leaderEpoch,
+      partitionEpoch: record.partitionEpoch,
+      addingReplicas: trimmed(record.addingReplicas),
+      removingReplicas: trimmed(record.removingReplicas),
+    });
     changed.add(record.partition);
   }
 
@@ -328,8 +362,8 @@ export class ImageBuilder {
       topicId: before.topicId,
       partition: before.partition,
       replicas: withDirectory(change.replicas?.replicas ?? before.replicas, change.moved),
-      isr: change.isr?.brokerIds ?? before.isr,
-      elr: change.elr?.brokerIds ?? before.elr,
+      isr: change.isr === undefined ? before.isr : trimmed(change.isr.brokerIds),
+      elr: change.elr === undefined ? before.elr : trimmed(change.elr.brokerIds),
       leader: change.leader ?? before.leader,
       leaderEpoch: before.leaderEpoch + (bumped ? 1 : 0),
       partitionEpoch: before.partitionEpoch + 1,
@@ -408,6 +442,13 @@ export class ImageBuilder {
     }
     return configs;
   }
+}
+
+const NO_BROKERS: readonly NodeId[] = [];
+
+/** Returns an equal array without spare room. */
+function trimmed(brokerIds: readonly NodeId[]): readonly NodeId[] {
+  return brokerIds.length === 0 ? NO_BROKERS : brokerIds.slice();
 }
 
 function withDirectory(replicas: readonly ReplicaState[], to: ReplicaDirectory | undefined): readonly ReplicaState[] {

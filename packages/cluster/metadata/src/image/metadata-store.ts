@@ -1,8 +1,9 @@
 /**
  * The applied image on disk, so that a restart need not fetch the whole metadata. It can be rebuilt from the quorum, so
  * nothing is synced: a crash loses only the latest writes, each entirely, and the next start continues from an earlier
- * offset. Entries can also vanish from the store without an error (one flipped bit in the store's own log removes
- * others with it). The digest detects that: a broker must never take a missing topic for a deleted one.
+ * offset. A large change takes several writes, and a crash may come between them. Entries can also vanish from the store
+ * without an error (one flipped bit in the store's own log removes others with it). The digest detects both: a broker
+ * must never take a missing topic for a deleted one.
  *
  *     acl/FIELDS               acl
  *     applied                  version, offset, epoch, number of all other entries, and their digest
@@ -43,6 +44,8 @@ const APPLIED_BYTES = 28;
 const KEYS_END = '~';
 /** Padding with which the keys of partitions sort by number. */
 const PARTITION_DIGITS = 10;
+/** Entries of one write. They block the event loop for about 10 ms. */
+const WRITE_ENTRIES_MAX = 1_000;
 
 export class MetadataStore {
   readonly #store: KeyValueStore;
@@ -74,14 +77,14 @@ export class MetadataStore {
     return builder.finish().image;
   }
 
-  /** Saves the changes up to `image` in one atomic write. Accepts the deltas of several consecutive batches. */
+  /** Saves the changes up to `image`. Accepts the deltas of several consecutive batches. One save runs at a time. */
   save(deltas: readonly ClusterDelta[], image: ClusterImage): Promise<void> {
     const changes: Changes = new Map();
     for (const delta of deltas) deltaChanges(delta, image, changes);
     return this.#write(changes, image);
   }
 
-  /** Replaces all entries by those of `image`, in one atomic write. */
+  /** Replaces all entries by those of `image`. */
   async replace(image: ClusterImage): Promise<void> {
     const changes: Changes = new Map();
     for await (const [key] of this.#store.entries({ from: '', to: KEYS_END })) changes.set(key, undefined);
@@ -102,12 +105,21 @@ export class MetadataStore {
     await this.#write(changes, image);
   }
 
-  #write(changes: Changes, { offset, epoch }: BatchPosition): Promise<void> {
+  async #write(changes: Changes, { offset, epoch }: BatchPosition): Promise<void> {
     changes.delete(APPLIED);
-    for (const [key, value] of changes) this.#digest.set(key, value);
+    let entries: KeyValueChange[] = [];
+    for (const [key, records] of changes) {
+      if (entries.length === WRITE_ENTRIES_MAX) {
+        await this.#store.write(entries, { sync: false });
+        entries = [];
+      }
+      const value = records && encodeBatch(records, 0);
+      this.#digest.set(key, value);
+      entries.push({ key, value });
+    }
     const { count, sum } = this.#digest;
-    changes.set(APPLIED, encodeApplied({ offset, epoch, count, sum }));
-    return this.#store.write(toChanges(changes), { sync: false });
+    entries.push({ key: APPLIED, value: encodeApplied({ offset, epoch, count, sum }) });
+    await this.#store.write(entries, { sync: false });
   }
 }
 
@@ -138,7 +150,8 @@ class EntriesDigest {
   }
 }
 
-type Changes = Map<string, Uint8Array | undefined>;
+/** The records of each key; undefined deletes it. */
+type Changes = Map<string, readonly MetadataRecord[] | undefined>;
 
 function deltaChanges(delta: ClusterDelta, image: ClusterImage, changes: Changes): void {
   if (delta.clusterIdChanged || delta.producerIdsChanged) putCluster(image, changes);
@@ -160,59 +173,55 @@ function deltaChanges(delta: ClusterDelta, image: ClusterImage, changes: Changes
 
 function putCluster(image: ClusterImage, changes: Changes): void {
   if (image.clusterId !== '')
-    put(changes, 'cluster', [{ record: { kind: 'cluster', value: { clusterId: image.clusterId } } }]);
-  put(changes, 'producer-ids', [producerIdsRecord(image.nextProducerId)]);
+    changes.set('cluster', [{ record: { kind: 'cluster', value: { clusterId: image.clusterId } } }]);
+  changes.set('producer-ids', [producerIdsRecord(image.nextProducerId)]);
 }
 
 function putFeature(image: ClusterImage, name: string, changes: Changes): void {
   const level = image.features.get(name);
-  put(changes, `feature/${name}`, level === undefined ? undefined : [featureRecord(name, level)]);
+  changes.set(`feature/${name}`, level === undefined ? undefined : [featureRecord(name, level)]);
 }
 
 function putBroker(image: ClusterImage, brokerId: number, changes: Changes): void {
   const broker = image.brokers.get(brokerId);
-  put(changes, `broker/${brokerId}`, broker === undefined ? undefined : brokerRecords(broker));
+  changes.set(`broker/${brokerId}`, broker === undefined ? undefined : brokerRecords(broker));
 }
 
 function putStopReservation(image: ClusterImage, nodeId: number, changes: Changes): void {
   const value = image.stopReservations.get(nodeId);
-  put(changes, `stop/${nodeId}`, value === undefined ? undefined : [{ record: { kind: 'stopReservation', value } }]);
+  changes.set(`stop/${nodeId}`, value === undefined ? undefined : [{ record: { kind: 'stopReservation', value } }]);
 }
 
 function putConfigs(image: ClusterImage, key: string, changes: Changes): void {
   const configs = image.configs.get(key);
-  put(changes, `config/${key}`, configs === undefined ? undefined : configRecords(configs));
+  changes.set(`config/${key}`, configs === undefined ? undefined : configRecords(configs));
 }
 
 function putAcl(image: ClusterImage, value: Acl, changes: Changes): void {
-  put(changes, `acl/${aclKey(value)}`, image.acls.has(value) ? [{ record: { kind: 'acl', value } }] : undefined);
+  changes.set(`acl/${aclKey(value)}`, image.acls.has(value) ? [{ record: { kind: 'acl', value } }] : undefined);
 }
 
 function putQuotas(image: ClusterImage, key: string, changes: Changes): void {
   const quotas = image.quotas.get(key);
-  put(changes, `quota/${key}`, quotas === undefined ? undefined : quotaRecords(quotas));
+  changes.set(`quota/${key}`, quotas === undefined ? undefined : quotaRecords(quotas));
 }
 
 function putToken(image: ClusterImage, id: string, changes: Changes): void {
   const token = image.tokens.get(id);
-  put(changes, `token/${id}`, token === undefined ? undefined : [tokenRecord(token)]);
+  changes.set(`token/${id}`, token === undefined ? undefined : [tokenRecord(token)]);
 }
 
 function putCredential(image: ClusterImage, key: string, changes: Changes): void {
   const credential = image.credentials.get(key);
-  put(changes, `scram/${key}`, credential === undefined ? undefined : [scramRecord(credential)]);
+  changes.set(`scram/${key}`, credential === undefined ? undefined : [scramRecord(credential)]);
 }
 
 function putTopic({ topicId, name }: TopicImage, changes: Changes): void {
-  put(changes, topicKey(topicId), [{ record: { kind: 'topic', value: { topicId, name } } }]);
+  changes.set(topicKey(topicId), [{ record: { kind: 'topic', value: { topicId, name } } }]);
 }
 
 function putPartition(partition: PartitionState, changes: Changes): void {
-  put(changes, partitionKey(partition), [{ record: { kind: 'partition', value: partition } }]);
-}
-
-function put(changes: Changes, key: string, records: readonly MetadataRecord[] | undefined): void {
-  changes.set(key, records === undefined ? undefined : encodeBatch(records, 0));
+  changes.set(partitionKey(partition), [{ record: { kind: 'partition', value: partition } }]);
 }
 
 function topicKey(topicId: string): string {
@@ -221,10 +230,6 @@ function topicKey(topicId: string): string {
 
 function partitionKey({ topicId, partition }: PartitionState): string {
   return `topic/${topicId}/${String(partition).padStart(PARTITION_DIGITS, '0')}`;
-}
-
-function toChanges(changes: Changes): KeyValueChange[] {
-  return [...changes].map(([key, value]) => ({ key, value }));
 }
 
 interface AppliedPosition extends BatchPosition {

@@ -19,6 +19,9 @@ import type { ScramCredential } from './scram-credentials.ts';
 /** Fits into one stream message with room to spare. A single larger record gets its own batch. */
 const SNAPSHOT_BATCH_BYTES_MAX = 256 * 1024;
 const SNAPSHOT_VERSION = 1;
+/** The most that tags, lengths and numbers take in the record of a partition, and for each of its replicas. */
+const PARTITION_NUMBERS_BYTES_MAX = 48;
+const REPLICA_NUMBERS_BYTES_MAX = 24;
 
 /** Yields batches whose records rebuild the image from the empty one. Offset and epoch are sent separately. */
 export function* imageToBatches(
@@ -28,7 +31,7 @@ export function* imageToBatches(
   let records: MetadataRecord[] = [];
   let bytes = 0;
   for (const record of imageToRecords(image)) {
-    const size = MetadataRecord.encode(record).length;
+    const size = encodedBytesMax(record);
     if (records.length > 0 && bytes + size > bytesMax) {
       yield { version: METADATA_BATCH_VERSION, records, timestampMs: 0 };
       records = [];
@@ -38,6 +41,16 @@ export function* imageToBatches(
     bytes += size;
   }
   yield { version: METADATA_BATCH_VERSION, records, timestampMs: 0 };
+}
+
+/** Nearly all records are partitions. Their size is bounded without encoding them a second time. */
+function encodedBytesMax(whole: MetadataRecord): number {
+  const { record } = whole;
+  if (record?.kind !== 'partition') return MetadataRecord.encode(whole).length;
+  let bytes = PARTITION_NUMBERS_BYTES_MAX + record.value.topicId.length;
+  for (const { directoryId, incarnationId } of record.value.replicas)
+    bytes += REPLICA_NUMBERS_BYTES_MAX + directoryId.length + incarnationId.length;
+  return bytes;
 }
 
 /** Builds an image from the batches of {@link imageToBatches} as they arrive. */

@@ -151,11 +151,15 @@ export function partitionsAfterMinIsrChange(
   );
 }
 
-/** Moves leadership to the preferred replica where it is in the ISR and does not lead. */
-export function partitionsToPreferredLeaders(image: ClusterImage, isActive: IsActive): PartitionChangeRecord[] {
-  return changePartitions(image, isActive, (partition) =>
-    partition.leader !== partition.replicas[0]?.brokerId ? { election: 'preferred' } : undefined,
-  );
+/** Moves leadership to the preferred replica where it is in the ISR and does not lead, `changesMax` times at most. */
+export function partitionsToPreferredLeaders(
+  image: ClusterImage,
+  isActive: IsActive,
+  changesMax?: number,
+): PartitionChangeRecord[] {
+  const request = ({ leader, replicas }: PartitionState): PartitionChangeRequest | undefined =>
+    leader !== replicas[0]?.brokerId ? { election: 'preferred' } : undefined;
+  return changePartitions(image, isActive, request, changesMax);
 }
 
 /** Returns the state that {@link changePartition} needs for a partition of this topic. */
@@ -167,6 +171,7 @@ function changePartitions(
   image: ClusterImage,
   isActive: IsActive,
   request: (partition: PartitionState, topic: TopicImage) => PartitionChangeRequest | undefined,
+  changesMax = Number.POSITIVE_INFINITY,
 ): PartitionChangeRecord[] {
   const records: PartitionChangeRecord[] = [];
   for (const topic of image.topics.values()) {
@@ -177,6 +182,7 @@ function changePartitions(
       context ??= partitionContext(image, topic.name, isActive);
       const record = changePartition(partition, wanted, context);
       if (record !== undefined) records.push(record);
+      if (records.length >= changesMax) return records;
     }
   }
   return records;

@@ -53,76 +53,78 @@ export function changePartition(
 ): PartitionChangeRecord | undefined {
   const assignment = request.assignment ?? partition;
   const wanted = request.isr ?? partition.isr;
-  let after = decide(partition, { ...request, assignment, isr: wanted }, context);
+  let after = decide(partition, request, { assignment, isr: wanted }, context);
   // This ISR may complete a reassignment. The removed replicas then leave in the same change.
   const settled = settledWith(assignment, after.isr, context);
-  if (settled !== assignment) after = decide(partition, { ...request, assignment: settled, isr: after.isr }, context);
+  if (settled !== assignment) after = decide(partition, request, { assignment: settled, isr: after.isr }, context);
   const violation = partitionViolation(after, context);
-  assert(violation === undefined, 'a change keeps the partition invariants', { violation, ...after });
+  if (violation !== undefined) assert(false, 'a change keeps the partition invariants', { violation, ...after });
   return toRecord(partition, after, request.moved);
 }
 
-/** Returns leader, ISR and ELR for this assignment. */
+/** Returns leader, ISR and ELR for this assignment. The sets are arrays, which is faster for a few brokers. */
 function decide(
   partition: PartitionState,
-  request: PartitionChangeRequest & { readonly assignment: ReplicaAssignmentState; readonly isr: readonly NodeId[] },
+  request: PartitionChangeRequest,
+  wanted: { readonly assignment: ReplicaAssignmentState; readonly isr: readonly NodeId[] },
   context: PartitionContext,
 ): PartitionState {
-  const { replicas, addingReplicas, removingReplicas } = request.assignment;
+  const { replicas, addingReplicas, removingReplicas } = wanted.assignment;
   const order = replicas.map(({ brokerId }) => brokerId);
-  const ineligible = new Set(request.ineligible);
-  const mayCount = (id: NodeId): boolean => order.includes(id) && !ineligible.has(id);
+  const mayCount = (id: NodeId): boolean => order.includes(id) && request.ineligible?.includes(id) !== true;
   const isOffline = (id: NodeId): boolean =>
     request.moved?.brokerId === id
       ? request.moved.directoryId === OFFLINE_DIRECTORY
-      : isReplicaOffline(request.assignment, id);
-  const target = new Set(request.isr.filter((id) => mayCount(id) && !isOffline(id)));
-  const known = new Set([...partition.isr, ...partition.elr, ...target].filter(mayCount));
+      : isReplicaOffline(wanted.assignment, id);
+  const target = wanted.isr.filter((id) => mayCount(id) && !isOffline(id));
+  const known = order.filter(
+    (id) => mayCount(id) && (partition.isr.includes(id) || partition.elr.includes(id) || target.includes(id)),
+  );
 
-  const lastResort = [...order.filter((id) => !addingReplicas.includes(id)), ...addingReplicas];
   const isActive = (id: NodeId): boolean => context.isActive(id) && !isOffline(id);
-  const elected = elect(partition, request.election, { order, isr: target, known, lastResort, isActive });
+  const elected = elect(partition, request.election, { order, isr: target, known, addingReplicas, isActive });
   // A leader elected from outside the ISR is the only member of the new ISR.
   const isr =
-    elected.leader !== NO_LEADER && !target.has(elected.leader)
+    elected.leader !== NO_LEADER && !target.includes(elected.leader)
       ? [elected.leader]
       : inOrder(partition.isr, order, target);
-  const isEnough = meetsMinimum(isr, request.assignment, context);
-  const elr = elected.unclean || isEnough ? [] : order.filter((id) => known.has(id) && !isr.includes(id));
+  const isEnough = meetsMinimum(isr, wanted.assignment, context);
+  const elr = elected.unclean || isEnough ? [] : known.filter((id) => !isr.includes(id));
   return { ...partition, replicas, addingReplicas, removingReplicas, isr, elr, leader: elected.leader };
 }
 
 interface Candidates {
   readonly order: readonly NodeId[];
-  readonly isr: ReadonlySet<NodeId>;
-  /** The ISR and all other replicas that have every record below the high watermark. */
-  readonly known: ReadonlySet<NodeId>;
-  /** Order of an unclean election. Replicas that a reassignment adds come last, because they may be almost empty. */
-  readonly lastResort: readonly NodeId[];
+  readonly isr: readonly NodeId[];
+  /** The ISR and all other replicas that have every record below the high watermark, in `order`. */
+  readonly known: readonly NodeId[];
+  /** They come last in an unclean election, because they may be almost empty. */
+  readonly addingReplicas: readonly NodeId[];
   readonly isActive: (brokerId: NodeId) => boolean;
 }
 
 function elect(
   partition: PartitionState,
   election: ElectionKind,
-  { order, isr, known, lastResort, isActive }: Candidates,
+  { order, isr, known, addingReplicas, isActive }: Candidates,
 ): { readonly leader: NodeId; readonly unclean: boolean } {
-  const inSync = order.filter((id) => isr.has(id) && isActive(id));
+  const inSync = order.filter((id) => isr.includes(id) && isActive(id));
   const preferred = order[0];
   if (election === 'preferred' && preferred !== undefined && inSync.includes(preferred)) {
     return { leader: preferred, unclean: false };
   }
   if (inSync.includes(partition.leader)) return { leader: partition.leader, unclean: false };
-  const leader = inSync[0] ?? order.find((id) => known.has(id) && isActive(id));
+  const leader = inSync[0] ?? known.find(isActive);
   if (leader !== undefined) return { leader, unclean: false };
+  const lastResort = [...order.filter((id) => !addingReplicas.includes(id)), ...addingReplicas];
   const last = election === 'unclean' ? lastResort.find(isActive) : undefined;
   return last === undefined ? { leader: NO_LEADER, unclean: false } : { leader: last, unclean: true };
 }
 
 /** Returns the members of `target`. Remaining members keep their order, so that an unchanged ISR needs no record. */
-function inOrder(before: readonly NodeId[], order: readonly NodeId[], target: ReadonlySet<NodeId>): NodeId[] {
-  const staying = before.filter((id) => target.has(id));
-  return [...staying, ...order.filter((id) => target.has(id) && !staying.includes(id))];
+function inOrder(before: readonly NodeId[], order: readonly NodeId[], target: readonly NodeId[]): NodeId[] {
+  const staying = before.filter((id) => target.includes(id));
+  return [...staying, ...order.filter((id) => target.includes(id) && !staying.includes(id))];
 }
 
 function toRecord(

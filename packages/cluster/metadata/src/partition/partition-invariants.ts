@@ -6,9 +6,8 @@ import { isReassigning, originReplicas, settledWith, targetReplicas } from './re
 /** Returns the invariant that this state of a partition violates, or undefined. */
 export function partitionViolation(partition: PartitionState, minimum: InSyncMinimum): string | undefined {
   const { replicas, isr, elr, leader } = partition;
-  if (new Set(replicas.map(({ brokerId }) => brokerId)).size !== replicas.length)
-    return 'a broker has one replica of a partition';
-  if (new Set(isr).size !== isr.length || new Set(elr).size !== elr.length) return 'ISR and ELR name a broker once';
+  if (hasRepeats(replicas.map(({ brokerId }) => brokerId))) return 'a broker has one replica of a partition';
+  if (hasRepeats(isr) || hasRepeats(elr)) return 'ISR and ELR name a broker once';
   if (!isr.every((id) => hasReplica(partition, id))) return 'the ISR is part of the replicas';
   if (!elr.every((id) => hasReplica(partition, id))) return 'the ELR is part of the replicas';
   if (elr.some((id) => isr.includes(id))) return 'ISR and ELR are disjoint';
@@ -18,10 +17,14 @@ export function partitionViolation(partition: PartitionState, minimum: InSyncMin
   return reassignmentViolation(partition, minimum);
 }
 
+function hasRepeats(ids: readonly NodeId[]): boolean {
+  return ids.some((id, index) => ids.indexOf(id) < index);
+}
+
 function reassignmentViolation(partition: PartitionState, minimum: InSyncMinimum): string | undefined {
   if (!isReassigning(partition)) return undefined;
   const moving = [...partition.addingReplicas, ...partition.removingReplicas];
-  if (new Set(moving).size !== moving.length) return 'a replica is added or removed once, not both';
+  if (hasRepeats(moving)) return 'a replica is added or removed once, not both';
   if (!moving.every((id) => hasReplica(partition, id))) return 'added and removed replicas are part of the replicas';
   if (originReplicas(partition).length === 0) return 'the origin of a reassignment has replicas';
   if (targetReplicas(partition).length === 0) return 'the target of a reassignment has replicas';
