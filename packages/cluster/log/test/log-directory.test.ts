@@ -405,6 +405,21 @@ test('closing a directory without a clean stop counts as a crash, not as damage'
   expect((await world.open()).verdict).toBe('crashed-intact');
 });
 
+test('closing a directory cancels a checkpoint that is requested and has not begun', async () => {
+  const world = new LogWorld(8);
+  const directory = await world.open();
+  const log = await world.settle(directory.create(REPLICA));
+  log.beginEpoch(0);
+  appended(log, batchOf(['one']));
+  await world.pass(50);
+  directory.applyRetention();
+  await world.settle(directory.close({ clean: false }));
+  await world.pass(1_000);
+  world.kill();
+  const again = present((await world.open()).get(TOPIC, 0), 'the log');
+  expect(await readAll(world, again)).toEqual([{ offset: 0, epoch: 0, value: 'one' }]);
+});
+
 describe('replicas', () => {
   test('a deleted replica stays deleted, and a new incarnation starts empty', async () => {
     const world = new LogWorld(5);
@@ -456,6 +471,8 @@ describe('replicas', () => {
     world.crash();
     directory = await world.open();
     const log = await world.settle(directory.create(REPLICA));
+    log.beginEpoch(0);
+    appended(log, batchOf(values(5)));
     await world.settle(directory.moveToStray([log.name]));
     directory.applyRetention();
     await world.pass(100);

@@ -1,4 +1,4 @@
-import { ByteReader, ByteWriter, MalformedBytesError, type Offset } from '@moldau/base';
+import { ByteReader, ByteWriter, concatBytes, MalformedBytesError, type Offset } from '@moldau/base';
 import type { EpochEntry } from '../epoch-history.ts';
 import type { FrameSequence } from '../journal/frame.ts';
 import {
@@ -37,10 +37,14 @@ import type { SegmentFacts } from '../segment/segment.ts';
  * not write the last two fields either. Version 4 is written as soon as a log has been compacted: an older program, which would
  * look for the replaced segments, rejects it. For the same reason, version 5 is written as long as a log has transactions.
  */
-export interface Checkpoint {
+export interface Checkpoint extends CheckpointHead {
+  readonly logs: readonly CheckpointedLog[];
+}
+
+/** The fields of a checkpoint that belong to no log. */
+export interface CheckpointHead {
   readonly sequence: FrameSequence;
   readonly nextLogNumber: LogNumber;
-  readonly logs: readonly CheckpointedLog[];
   /** Time of the age clock, as for the times of the segments. */
   readonly writtenMs: number;
 }
@@ -69,52 +73,96 @@ export interface EncodedCheckpoint {
   readonly payload: Uint8Array;
 }
 
+/** Some logs, encoded for each list of the file. */
+export type EncodedLogs = Readonly<Record<'all' | 'compacted' | 'transactional', EncodedList>>;
+
+interface EncodedList {
+  readonly count: number;
+  readonly bytes: Uint8Array;
+}
+
+const EMPTY_LIST: EncodedList = { count: 0, bytes: new Uint8Array(0) };
+
 export function encodeCheckpoint(checkpoint: Checkpoint, wallMs: number): EncodedCheckpoint {
   const lagMs = wallMs - checkpoint.writtenMs;
-  const writer = new ByteWriter(64 + checkpoint.logs.length * 96);
-  writer.int64(checkpoint.sequence).uint32(checkpoint.nextLogNumber).uint32(checkpoint.logs.length);
-  for (const log of checkpoint.logs) {
-    writer.uint32(log.number);
-    writeReplicaName(writer, log.name);
+  return joinCheckpoint(checkpoint, [encodeLogs(checkpoint.logs, lagMs)], lagMs);
+}
+
+/** @param lagMs time by which the age clock is behind the wall clock */
+export function encodeLogs(logs: readonly CheckpointedLog[], lagMs: number): EncodedLogs {
+  return {
+    all: encodeList(logs, (writer, log) => writeLog(writer, log, lagMs)),
+    compacted: encodeList(logs.filter(isCompacted), (writer, { compactedEnd, segments }) => {
+      writer.int64(compactedEnd);
+      for (const { generation } of segments) writer.int64(generation);
+    }),
+    transactional: encodeList(
+      logs.filter(({ hasTransactions }) => hasTransactions),
+      (writer, { segments }) => {
+        for (const { abortedCount } of segments) writer.uint32(abortedCount);
+      },
+    ),
+  };
+}
+
+/** Joins logs that were encoded with this lag to a checkpoint of the lowest version that can describe them. */
+export function joinCheckpoint(head: CheckpointHead, logs: readonly EncodedLogs[], lagMs: number): EncodedCheckpoint {
+  const countOf = (list: keyof EncodedLogs): number => logs.reduce((sum, each) => sum + each[list].count, 0);
+  const partsOf = (list: keyof EncodedLogs): Uint8Array[] => {
+    return [new ByteWriter(4).uint32(countOf(list)).finish(), ...logs.map((each) => each[list].bytes)];
+  };
+  const parts = [
+    new ByteWriter(12).int64(head.sequence).uint32(head.nextLogNumber).finish(),
+    ...partsOf('all'),
+    new ByteWriter(16)
+      .int64(head.writtenMs)
+      .int64(head.writtenMs + lagMs)
+      .finish(),
+  ];
+  const kind = lowestKind({ hasTransactions: countOf('transactional') > 0, isCompacted: countOf('compacted') > 0 });
+  if (kind !== 'checkpoint') parts.push(...partsOf('compacted'));
+  if (kind === 'transactionalCheckpoint') parts.push(...partsOf('transactional'));
+  return { kind, payload: concatBytes(parts) };
+}
+
+function encodeList(
+  logs: readonly CheckpointedLog[],
+  write: (writer: ByteWriter, log: CheckpointedLog) => void,
+): EncodedList {
+  if (logs.length === 0) return EMPTY_LIST;
+  const writer = new ByteWriter(logs.length * 96);
+  for (const log of logs) write(writer.uint32(log.number), log);
+  return { count: logs.length, bytes: writer.finish() };
+}
+
+function writeLog(writer: ByteWriter, log: CheckpointedLog, lagMs: number): void {
+  writeReplicaName(writer, log.name);
+  writer
+    .int64(log.startOffset)
+    .int64(log.endOffset)
+    .int64(log.highWatermark)
+    .int64(log.damagedAt ?? -1);
+  writeEpochs(writer, log.epochs);
+  writer.uint32(log.segments.length);
+  for (const { baseOffset, sizeBytes, createdMs, newestMs, maxTimestamp } of log.segments) {
     writer
-      .int64(log.startOffset)
-      .int64(log.endOffset)
-      .int64(log.highWatermark)
-      .int64(log.damagedAt ?? -1);
-    writeEpochs(writer, log.epochs);
-    writer.uint32(log.segments.length);
-    for (const { baseOffset, sizeBytes, createdMs, newestMs, maxTimestamp } of log.segments) {
-      writer
-        .int64(baseOffset)
-        .uint32(sizeBytes)
-        .int64(createdMs + lagMs)
-        .int64(newestMs + lagMs)
-        .int64(maxTimestamp);
-    }
+      .int64(baseOffset)
+      .uint32(sizeBytes)
+      .int64(createdMs + lagMs)
+      .int64(newestMs + lagMs)
+      .int64(maxTimestamp);
   }
-  writer.int64(checkpoint.writtenMs).int64(wallMs);
-  const kind = checkpointKind(checkpoint);
-  if (kind === 'checkpoint') return { kind, payload: writer.finish() };
-  const compacted = checkpoint.logs.filter(isCompacted);
-  writer.uint32(compacted.length);
-  for (const { number, compactedEnd, segments } of compacted) {
-    writer.uint32(number).int64(compactedEnd);
-    for (const { generation } of segments) writer.int64(generation);
-  }
-  if (kind === 'compactedCheckpoint') return { kind, payload: writer.finish() };
-  const transactional = checkpoint.logs.filter(({ hasTransactions }) => hasTransactions);
-  writer.uint32(transactional.length);
-  for (const { number, segments } of transactional) {
-    writer.uint32(number);
-    for (const { abortedCount } of segments) writer.uint32(abortedCount);
-  }
-  return { kind, payload: writer.finish() };
 }
 
 /** Returns the kind with the lowest version that can describe the checkpoint. */
 export function checkpointKind({ logs }: Pick<Checkpoint, 'logs'>): CheckpointKind {
-  if (logs.some(({ hasTransactions }) => hasTransactions)) return 'transactionalCheckpoint';
-  return logs.some(isCompacted) ? 'compactedCheckpoint' : 'checkpoint';
+  const hasTransactions = logs.some((log) => log.hasTransactions);
+  return lowestKind({ hasTransactions, isCompacted: logs.some(isCompacted) });
+}
+
+function lowestKind(logs: Readonly<Record<'hasTransactions' | 'isCompacted', boolean>>): CheckpointKind {
+  if (logs.hasTransactions) return 'transactionalCheckpoint';
+  return logs.isCompacted ? 'compactedCheckpoint' : 'checkpoint';
 }
 
 function isCompacted({ compactedEnd, segments }: CheckpointedLog): boolean {

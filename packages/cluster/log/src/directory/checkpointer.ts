@@ -5,7 +5,8 @@ import type { LogNumber } from '../journal/partition-frames.ts';
 import type { LogCapture } from '../partition/log-types.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
 import { replaceRedundantFile } from '../redundant-file.ts';
-import { CHECKPOINT_FILE_NAME, type CheckpointedLog, encodeCheckpoint } from './checkpoint-file.ts';
+import { CHECKPOINT_FILE_NAME } from './checkpoint-file.ts';
+import { CheckpointTable } from './checkpoint-table.ts';
 import type { DirectoryCore } from './directory-core.ts';
 
 /**
@@ -16,7 +17,7 @@ const CONCURRENCY = 8;
 
 interface Capture {
   readonly log: PartitionLog;
-  /** undefined for a log that has not changed since the last checkpoint. */
+  /** undefined when the files of the log need no change. */
   readonly changes: LogCapture | undefined;
   readonly startOffset: Offset;
   readonly endOffset: Offset;
@@ -32,7 +33,7 @@ interface Capture {
 
 /**
  * Copies the journal's content to the segments and trims the journal. A checkpoint waits for running flushes, captures
- * all logs in one step, waits until the journal holds what was captured, writes and syncs the segments, and then names
+ * the changed logs in one step, waits until the journal holds what was captured, writes and syncs the segments, and then names
  * them in the checkpoint file. Only then is the journal before the capture no longer needed, since the files have also
  * followed its truncations and deletions.
  *
@@ -41,15 +42,16 @@ interface Capture {
  */
 export class Checkpointer {
   readonly #core: DirectoryCore;
-  readonly #logs: ReadonlyMap<string, PartitionLog>;
+  readonly #table: CheckpointTable;
   readonly #nextLogNumber: () => LogNumber;
   #queue: Promise<void> = Promise.resolve();
   #isAsked = false;
+  #isStopped = false;
   #count = 0;
 
-  constructor(core: DirectoryCore, logs: ReadonlyMap<string, PartitionLog>, nextLogNumber: () => LogNumber) {
+  constructor(core: DirectoryCore, nextLogNumber: () => LogNumber) {
     this.#core = core;
-    this.#logs = logs;
+    this.#table = new CheckpointTable(core.ports.timers);
     this.#nextLogNumber = nextLogNumber;
   }
 
@@ -62,19 +64,20 @@ export class Checkpointer {
     if (this.#isAsked || this.#core.isOffline) return;
     this.#isAsked = true;
     this.#core.ports.timers.endOfTurn(() => {
-      this.run({ forceState: false }).catch((error: unknown) => this.#core.report(error));
+      this.run().catch((error: unknown) => this.#core.report(error));
     });
   }
 
   /** Runs a checkpoint of everything that was appended before the call. */
-  run(options: { readonly forceState: boolean }): Promise<void> {
+  run(): Promise<void> {
     return this.withoutCheckpoint(async () => {
       this.#isAsked = false;
-      if (this.#core.isOffline) return;
+      if (this.#core.isOffline || this.#isStopped) return;
       await this.#core.checkpointPrepares();
-      for (const log of this.#logs.values()) log.journalAppends();
+      const logs = this.#core.census.takeUnsaved();
+      for (const log of logs) log.journalAppends();
       const sequence = this.#core.frames.nextSequence;
-      const captures = this.#capture(options.forceState);
+      const captures = this.#capture(logs);
       await this.#core.settled();
       await this.#write(captures, sequence);
       await this.#core.frames.trim(sequence);
@@ -85,7 +88,17 @@ export class Checkpointer {
 
   /** Runs a checkpoint without a journal, because the journal was corrupt. The logs hold its intact part. */
   runWithoutJournal(sequence: FrameSequence): Promise<void> {
-    return this.withoutCheckpoint(() => this.#write(this.#capture(true), sequence));
+    return this.withoutCheckpoint(() => this.#write(this.#capture(this.#core.census.takeUnsaved()), sequence));
+  }
+
+  /**
+   * Resolves when the queued work has ended. No checkpoint runs after that, not even one that was requested before: it
+   * would find closed logs, and take them for deleted.
+   */
+  stop(): Promise<void> {
+    return this.withoutCheckpoint(async () => {
+      this.#isStopped = true;
+    });
   }
 
   /** Runs the work while no checkpoint runs, in the order of the calls. */
@@ -95,14 +108,30 @@ export class Checkpointer {
     return done;
   }
 
-  #capture(forceState: boolean): Capture[] {
+  #capture(logs: ReadonlySet<PartitionLog>): Capture[] {
     this.#core.checkpointStarts();
-    return [...this.#logs.values()].map((log) => {
-      const changes = log.isDirty || forceState ? log.capture(forceState) : undefined;
+    const captures: Capture[] = [];
+    for (const log of logs) {
+      if (log.isClosed) {
+        this.#table.delete(log.number);
+        continue;
+      }
+      const changes = log.capture();
       const { startOffset, endOffset, highWatermark, damagedAt, compactedEnd, hasTransactions } = log;
       const epochs = [...log.epochs.entries];
-      return { log, changes, startOffset, endOffset, highWatermark, damagedAt, compactedEnd, hasTransactions, epochs };
-    });
+      captures.push({
+        log,
+        changes,
+        startOffset,
+        endOffset,
+        highWatermark,
+        damagedAt,
+        compactedEnd,
+        hasTransactions,
+        epochs,
+      });
+    }
+    return captures;
   }
 
   async #write(captures: readonly Capture[], sequence: FrameSequence): Promise<void> {
@@ -113,12 +142,11 @@ export class Checkpointer {
       }
     };
     await Promise.all(Array.from({ length: CONCURRENCY }, writeNext));
-    const logs: CheckpointedLog[] = captures.map(({ log, ...captured }) => {
-      return { number: log.number, name: log.name, ...captured, segments: log.segmentFacts() };
-    });
+    for (const { log, changes: _, ...captured } of captures)
+      this.#table.set({ number: log.number, name: log.name, ...captured, segments: log.segmentFacts() });
     const { ageClock, ports } = this.#core;
-    const checkpoint = { sequence, nextLogNumber: this.#nextLogNumber(), logs, writtenMs: ageClock.nowMs() };
-    const { kind, payload } = encodeCheckpoint(checkpoint, ports.clock.wallMs());
+    const head = { sequence, nextLogNumber: this.#nextLogNumber(), writtenMs: ageClock.nowMs() };
+    const { kind, payload } = await this.#table.encode(head, ports.clock.wallMs());
     const target = { directory: this.#core.path, name: CHECKPOINT_FILE_NAME };
     await replaceRedundantFile(ports, target, kind, payload);
     this.#count++;

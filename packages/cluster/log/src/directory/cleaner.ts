@@ -49,7 +49,6 @@ const COPY_FACTOR = 1.1;
  */
 export class Cleaner {
   readonly #core: DirectoryCore;
-  readonly #logs: ReadonlyMap<string, PartitionLog>;
   readonly #checkpoints: Checkpointer;
   readonly #rate: WorkRate;
   #limits: (() => CleanerLimits) | undefined;
@@ -64,9 +63,8 @@ export class Cleaner {
   #removedBytes = 0;
   #last: CompletedCompaction = { durationMs: 0, keptShare: 0, mapUtilization: 0 };
 
-  constructor(core: DirectoryCore, logs: ReadonlyMap<string, PartitionLog>, checkpoints: Checkpointer) {
+  constructor(core: DirectoryCore, checkpoints: Checkpointer) {
     this.#core = core;
-    this.#logs = logs;
     this.#checkpoints = checkpoints;
     this.#rate = new WorkRate(core.ports, () => this.#limits?.().bytesPerSecondMax ?? Number.MAX_SAFE_INTEGER);
   }
@@ -131,7 +129,7 @@ export class Cleaner {
   }
 
   #plans(): Job[] {
-    return [...this.#logs.values()].flatMap((log) => {
+    return [...this.#core.census.compactable].flatMap((log) => {
       const plan = log.planCompaction();
       return plan === undefined ? [] : [{ log, plan }];
     });
@@ -205,7 +203,7 @@ export class Cleaner {
       this.#core.observer?.compacted(log);
     });
     if (isCancelled) return false;
-    await this.#checkpoints.run({ forceState: false });
+    await this.#checkpoints.run();
     // The files stay until the checkpoint is durable. If that failed, the next start decides which ones are needed.
     if (!this.#core.isOffline) await target.segments.discard(replaced);
     return true;

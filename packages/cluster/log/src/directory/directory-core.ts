@@ -11,6 +11,7 @@ import type { Chunk } from '../segment/chunk.ts';
 import { OpenSegments } from '../segment/open-segments.ts';
 import { DAMAGED_FILE_NAME } from './directory-recovery.ts';
 import { FreeSpace } from './free-space.ts';
+import { LogCensus } from './log-census.ts';
 import type { LogDirectory } from './log-directory.ts';
 import { TailCache } from './tail-cache.ts';
 
@@ -82,6 +83,7 @@ export class DirectoryCore implements LogHost {
   readonly openSegments: OpenSegments;
   readonly tails: TailCache;
   readonly space: FreeSpace;
+  readonly census: LogCensus = new LogCensus();
   readonly #events: LogDirectoryEvents;
   #journal: FrameLog | undefined;
   /** Called when a checkpoint is due. */
@@ -278,6 +280,10 @@ export class DirectoryCore implements LogHost {
     this.#askFlush();
   }
 
+  changed(log: PartitionLog): void {
+    this.census.changed(log);
+  }
+
   released(bytes: number): void {
     this.tails.released(bytes);
   }
@@ -348,7 +354,7 @@ export class DirectoryCore implements LogHost {
     await this.durable();
   }
 
-  /** Called when a checkpoint has captured all logs. It writes everything that was appended so far. */
+  /** Called when a checkpoint has captured the logs. It writes everything that was appended so far. */
   checkpointStarts(): void {
     this.#directBytesSinceCheckpoint = 0;
     this.#checkpointingMemory = this.#memorySinceCheckpoint;

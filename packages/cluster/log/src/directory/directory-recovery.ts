@@ -9,12 +9,11 @@ import { type RedundantFile, readRedundantFile, replaceRedundantFile } from '../
 import { CHECKPOINT_FILE_NAME, type Checkpoint, checkpointKind, decodeCheckpoint } from './checkpoint-file.ts';
 import { confirmWritten } from './confirm-written.ts';
 import { type RecoveryPorts, recoverLog } from './log-recovery.ts';
-import { DirectoryRejectedError } from './meta.ts';
+import { DirectoryRejectedError, JOURNAL_NAME } from './meta.ts';
 import { Redo } from './redo.ts';
 import { parseReplicaDirectoryName, replicaDirectoryName } from './replica-directory.ts';
 import { Strays } from './strays.ts';
 
-export const JOURNAL_NAME = 'journal';
 export const CLEAN_FILE_NAME = 'clean';
 export const DAMAGED_FILE_NAME = 'damaged';
 
@@ -83,13 +82,14 @@ export async function recoverDirectory(
   // Settle before any segment is changed. If this start fails halfway, the next one would find other bytes in the
   // segments than the frames describe.
   if (opening.kind === 'open') await opening.log.settle();
-  await settleDirectories(ports, redo);
+  const directories = await settleDirectories(ports, redo);
   const logs: PartitionLog[] = [];
   let damagedNow = false;
-  const waiting = [...redo.logs.values()];
+  const waiting = redo.logs.values();
   const recoverNext = async (): Promise<void> => {
-    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
-      const log = await recoverLog(ports, next, !isJournalLost);
+    for (const next of waiting) {
+      const hasDirectory = directories.has(replicaDirectoryName(next.name));
+      const log = await recoverLog(ports, next, { isJournalSound: !isJournalLost, hasDirectory });
       if (log.damagedAt !== undefined && !damagedBefore.has(next.number)) damagedNow = true;
       logs.push(log);
     }
@@ -127,13 +127,14 @@ function checkpointRejected(directory: string, fault: string): DirectoryRejected
 
 /**
  * Completes deletions and moves from the journal. Moves directories that neither the journal nor the checkpoint knows
- * to `stray/`.
+ * to `stray/`. Returns the names of the directories that stay.
  */
-async function settleDirectories(ports: RecoveryPorts & StartPorts, redo: Redo): Promise<void> {
+async function settleDirectories(ports: RecoveryPorts & StartPorts, redo: Redo): Promise<Set<string>> {
   const known = new Set([...redo.logs.values()].map((log) => replicaDirectoryName(log.name)));
   const deleted = new Set(redo.deleted.map(replicaDirectoryName));
   const strays = new Strays(ports.disk, ports.directory);
-  for (const { name, kind } of await ports.disk.list(ports.directory)) {
+  const entries = await ports.disk.list(ports.directory);
+  for (const { name, kind } of entries) {
     if (kind !== 'directory' || parseReplicaDirectoryName(name) === undefined || known.has(name)) continue;
     const path = `${ports.directory}/${name}`;
     // An empty directory belongs to a creation that never became durable.
@@ -142,4 +143,5 @@ async function settleDirectories(ports: RecoveryPorts & StartPorts, redo: Redo):
     else await strays.moveAside(name, ports.clock.wallMs());
   }
   await ports.disk.syncDirectory(ports.directory);
+  return new Set(entries.map(({ name }) => name).filter((name) => known.has(name)));
 }

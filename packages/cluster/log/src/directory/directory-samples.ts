@@ -1,5 +1,4 @@
 import type { MetricSample } from '@moldau/base';
-import type { PartitionLog } from '../partition/partition-log.ts';
 import type { Checkpointer } from './checkpointer.ts';
 import type { Cleaner } from './cleaner.ts';
 import type { DirectoryCore } from './directory-core.ts';
@@ -11,7 +10,7 @@ export function directorySamples(
   checkpoints: Checkpointer,
   scrubber: Scrubber,
   cleaner: Cleaner,
-  logs: ReadonlyMap<string, PartitionLog>,
+  logCount: number,
 ): MetricSample[] {
   const labels = { directory: core.path };
   const gauge = (name: string, help: string, value: number): MetricSample => {
@@ -26,17 +25,12 @@ export function directorySamples(
   };
   const { durationMs, keptShare, mapUtilization } = cleaner.last;
   const space = core.isOffline ? undefined : core.space.measured;
-  let sizeBytes = 0;
-  let producers = 0;
-  for (const log of logs.values()) {
-    sizeBytes += log.sizeBytes;
-    producers += log.producerCount;
-  }
+  const { sizeBytes, producerCount } = core.census.totals;
   return [
     gauge('directory_offline', '1 when the disk of the data directory has failed', core.isOffline ? 1 : 0),
-    gauge('partitions', 'Logs in the data directory', logs.size),
+    gauge('partitions', 'Logs in the data directory', logCount),
     gauge('size_bytes', 'Batches of all logs', sizeBytes),
-    gauge('producers', 'Idempotent producers that are known, each counted in every partition', producers),
+    gauge('producers', 'Idempotent producers that are known, each counted in every partition', producerCount),
     gauge('tail_bytes', 'Memory of the batches that are kept there', core.tails.bytes),
     gauge('unwritten_bytes', 'Memory of appended batches that are not in their segments yet', core.unwrittenBytes),
     gauge('free_bytes', 'Room for appends before they are rejected', Math.max(0, core.space.leftBytes)),

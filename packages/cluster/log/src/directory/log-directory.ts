@@ -25,13 +25,12 @@ import { DirectoryCore, type LogDirectoryEvents, type LogDirectoryPorts, type Lo
 import {
   CLEAN_FILE_NAME,
   DAMAGED_FILE_NAME,
-  JOURNAL_NAME,
   type RecoveredDirectory,
   recoverDirectory,
   removeCleanMarker,
 } from './directory-recovery.ts';
 import { directorySamples } from './directory-samples.ts';
-import { checkSetUp, type DirectoryMeta, openMeta, repairMeta } from './meta.ts';
+import { checkSetUp, type DirectoryMeta, JOURNAL_NAME, openMeta, repairMeta } from './meta.ts';
 import { parseReplicaDirectoryName, replicaDirectoryName } from './replica-directory.ts';
 import { Scrubber } from './scrubber.ts';
 import { Strays } from './strays.ts';
@@ -91,10 +90,10 @@ export class LogDirectory {
     this.#lock = lock;
     this.#logs = opened.logs;
     this.#nextLogNumber = opened.recovered.nextLogNumber;
-    this.#checkpoints = new Checkpointer(core, opened.logs, () => this.#nextLogNumber);
+    this.#checkpoints = new Checkpointer(core, () => this.#nextLogNumber);
     const repairDirectory = (): Promise<void> => repairMeta(core.ports, core.path, opened.meta);
     this.#scrubber = new Scrubber(core, opened.logs, this.#checkpoints, repairDirectory);
-    this.#cleaner = new Cleaner(core, opened.logs, this.#checkpoints);
+    this.#cleaner = new Cleaner(core, this.#checkpoints);
     this.path = core.path;
     this.directoryId = opened.meta.directoryId;
     this.verdict = opened.verdict;
@@ -156,20 +155,20 @@ export class LogDirectory {
     return this.#logs.values();
   }
 
-  /** Creates an empty log. Durable when resolved. The partition must not have a log here. */
+  /** Creates an empty log, which has no directory until it has files. Durable when resolved. The partition must not have a log here. */
   async create(replica: ReplicaName & { readonly config: LogConfig }): Promise<PartitionLog> {
     const { topicId, partition, incarnation, config } = replica;
     const key = topicPartitionKey(topicId, partition);
     const name = { topicId, partition, incarnation };
     const directory = `${this.path}/${replicaDirectoryName(name)}`;
     await this.#leaving.get(directory);
-    await this.#core.orFail(this.#core.ports.disk.makeDirectory(directory));
     this.#checkOpen();
     assert(!this.#logs.has(key), 'a log is created once', { key });
     const number = this.#takeLogNumber();
     const segments = new SegmentStore(this.#core.ports, this.#core.openSegments, directory, {
       facts: [],
       endOffset: 0,
+      hasDirectory: false,
     });
     const stateFiles = new StateFiles(this.#core.ports, directory, []);
     const parts = { number, name, directory, segments, stateFiles };
@@ -203,7 +202,8 @@ export class LogDirectory {
    * deletion. Ignores replicas that were deleted meanwhile. Durable when resolved.
    */
   async moveToStray(replicas: readonly Pick<ReplicaName, 'topicId' | 'partition'>[]): Promise<void> {
-    await this.#checkpoints.run({ forceState: true });
+    for (const { topicId, partition } of replicas) this.get(topicId, partition)?.askForState();
+    await this.#checkpoints.run();
     this.#checkOpen();
     const there = replicas.filter(({ topicId, partition }) => this.get(topicId, partition) !== undefined);
     const logs = there.map(({ topicId, partition }) => this.#drop(topicId, partition, 'stray'));
@@ -226,7 +226,7 @@ export class LogDirectory {
 
   /** Applies retention to all logs. The next checkpoint deletes the expired segments. Old strays are deleted too. */
   applyRetention(): void {
-    for (const log of this.#logs.values()) log.applyRetention();
+    this.#core.census.applyRetention(this.#core.ageClock.nowMs());
     const nowMs = this.#core.ports.clock.nowMs();
     if (nowMs < this.#hourEndsMs) return;
     this.#hourEndsMs = nowMs + HOUR_MS;
@@ -271,7 +271,7 @@ export class LogDirectory {
   samples(): Iterable<MetricSample> {
     // For the next scrape: without appends nothing else would notice what other programs write to the disk.
     if (!this.#isClosed && !this.isOffline) this.#core.space.refresh();
-    return directorySamples(this.#core, this.#checkpoints, this.#scrubber, this.#cleaner, this.#logs);
+    return directorySamples(this.#core, this.#checkpoints, this.#scrubber, this.#cleaner, this.#logs.size);
   }
 
   /**
@@ -296,7 +296,8 @@ export class LogDirectory {
   }
 
   async #writeCleanMarker(): Promise<void> {
-    await this.#checkpoints.run({ forceState: true });
+    for (const log of this.#logs.values()) log.askForState();
+    await this.#checkpoints.run();
     await this.#core.frames.close();
     if (!this.#isReported) return;
     const target = { directory: this.path, name: CLEAN_FILE_NAME };
@@ -306,7 +307,7 @@ export class LogDirectory {
   async #closeFiles(): Promise<void> {
     this.#isClosed = true;
     this.#core.stop();
-    await this.#checkpoints.withoutCheckpoint(() => Promise.resolve());
+    await this.#checkpoints.stop();
     await this.#strayWork;
     for (const log of this.#logs.values()) log.close();
     await this.#core.closeFiles();
@@ -318,12 +319,13 @@ export class LogDirectory {
     if (journal === undefined) {
       // Write the checkpoint first, since it marks the logs as damaged. After a crash in between, the next start finds
       // the corrupt journal again.
+      for (const log of this.#logs.values()) log.askForState();
       await this.#checkpoints.runWithoutJournal(opened.nextSequence);
       journal = await replaceJournal(this.#core, opened.nextSequence);
     }
     this.#core.start(journal, () => this.#checkpoints.ask());
     await this.#core.space.measure();
-    if (this.verdict !== 'clean' || opened.isCheckpointDamaged) await this.#checkpoints.run({ forceState: false });
+    if (this.verdict !== 'clean' || opened.isCheckpointDamaged) await this.#checkpoints.run();
     await removeNote(this.#core);
     this.#scrubber.start();
   }
@@ -358,7 +360,7 @@ export class LogDirectory {
       .then(() =>
         this.#checkpoints.withoutCheckpoint(async () => {
           await log.closeFiles();
-          if (this.#core.isOffline) return;
+          if (this.#core.isOffline || !log.hasFiles) return;
           await this.#core.settled();
           await remove();
         }),
@@ -379,6 +381,7 @@ const NEW_LOG = {
   epochs: [],
   producers: undefined,
   bytesSinceState: 0,
+  areFilesBehind: false,
   compactedEnd: 0,
   aborted: [],
   abortedEnd: 0,

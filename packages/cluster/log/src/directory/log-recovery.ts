@@ -1,4 +1,4 @@
-import { type Checksum, type Disk, isMissing, type Offset } from '@moldau/base';
+import type { Checksum, Disk, Offset } from '@moldau/base';
 import { type BatchHeader, batchEndOffset, markerIn } from '@moldau/records';
 import { EpochHistory } from '../epoch-history.ts';
 import { LOG_CONFIG_DEFAULT, type LogConfig } from '../log-config.ts';
@@ -42,21 +42,29 @@ interface ScanResult {
   readonly aborted: readonly AbortedTransaction[];
 }
 
+/** What the recovery of the directory has found out for a log. */
+interface Findings {
+  /** The journal is intact. Bytes that it does not mention were then never reported as durable. */
+  readonly isJournalSound: boolean;
+  readonly hasDirectory: boolean;
+}
+
 /**
  * Recovers one log: cuts its segments at the base, rebuilds the producer state, and puts the appends from the journal
  * into the tail.
- *
- * @param isJournalSound whether the journal is intact; bytes that it does not mention were then never reported as
- *   durable
  */
-export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, isJournalSound: boolean): Promise<PartitionLog> {
+export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Findings): Promise<PartitionLog> {
+  const { isJournalSound, hasDirectory } = found;
   const directory = `${ports.directory}/${replicaDirectoryName(redo.name)}`;
-  const names = await fileNames(ports.disk, directory);
+  // A log without a directory has no files. The checkpoint says whether it should have any.
+  const names = hasDirectory ? (await ports.disk.list(directory)).map((entry) => entry.name) : [];
   const facts = redo.reset === undefined ? redo.segments.filter((each) => each.baseOffset < redo.base) : [];
   const kept = facts.filter((each) => names.includes(`${segmentName(each)}.log`));
   const missing = firstMissing(facts, kept, redo);
   const heldEnd = redo.segments.find((each) => each.baseOffset >= redo.base)?.baseOffset ?? redo.segmentsEnd;
-  const segments = new SegmentStore(ports, ports.openSegments, directory, { facts: kept, endOffset: heldEnd });
+  const held = { facts: kept, endOffset: heldEnd, hasDirectory };
+  const segments = new SegmentStore(ports, ports.openSegments, directory, held);
+  if (missing !== undefined || redo.reset !== undefined) await segments.makeDirectory();
   await segments.removeUnnamed(names);
   if (redo.reset === undefined && redo.base < redo.segmentsEnd && missing === undefined) {
     const { startOffset, base } = redo;
@@ -82,6 +90,7 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, isJournalS
     epochs: epochs.entries,
     producers: scan.producers.encode(),
     bytesSinceState: scan.bytesRead,
+    areFilesBehind: redo.areFilesBehind || damage !== undefined || stateFiles.hasObsolete,
     compactedEnd: Math.min(redo.compactedEnd, endOffset),
     aborted: scan.aborted.filter(({ markerOffset }) => markerOffset < endOffset),
     abortedEnd: Math.min(redo.abortedEnd, endOffset),
@@ -239,18 +248,4 @@ async function scanFrom(
     if (positionBytes !== undefined) return { offset: end, positionBytes };
   }
   return undefined;
-}
-
-/**
- * Lists the files of a log. Its directory is created before the log's creation becomes durable. If the directory is
- * missing, so are its segments.
- */
-async function fileNames(disk: Disk, directory: string): Promise<string[]> {
-  try {
-    return (await disk.list(directory)).map((entry) => entry.name);
-  } catch (error) {
-    if (!isMissing(error)) throw error;
-    await disk.makeDirectory(directory);
-    return [];
-  }
 }

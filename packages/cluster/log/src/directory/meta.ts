@@ -24,6 +24,7 @@ export interface DirectoryMeta {
 }
 
 const META_FILE_NAME = 'meta';
+export const JOURNAL_NAME = 'journal';
 
 /**
  * - `foreign`: the directory belongs to another cluster or node, or its owner is unknown
@@ -54,7 +55,9 @@ export async function checkSetUp(disk: Disk, path: string): Promise<void> {
     if (isMissing(error)) return [];
     throw error;
   });
-  const isSetUp = entries.some(({ name }) => name === META_FILE_NAME || parseReplicaDirectoryName(name) !== undefined);
+  const isSetUp = entries.some(
+    ({ name }) => [META_FILE_NAME, JOURNAL_NAME].includes(name) || parseReplicaDirectoryName(name) !== undefined,
+  );
   if (!isSetUp) throw new DirectoryRejectedError('empty', `${path} is empty, and held replicas. Mount its disk`);
 }
 

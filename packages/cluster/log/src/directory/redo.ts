@@ -42,6 +42,8 @@ export interface LogRedo {
   damagedAt: Offset | undefined;
   /** End of the compacted part. A truncation below it lowers it. */
   compactedEnd: Offset;
+  /** The journal has changed more than the tail, so the next checkpoint must visit the files. */
+  areFilesBehind: boolean;
 }
 
 export class Redo {
@@ -63,6 +65,7 @@ export class Redo {
         abortedEnd: log.endOffset,
         operations: [],
         reset: undefined,
+        areFilesBehind: false,
       });
     }
   }
@@ -82,6 +85,7 @@ export class Redo {
       });
       return;
     }
+    if (frame.kind !== 'append' && frame.kind !== 'epoch') log.areFilesBehind = true;
     switch (frame.kind) {
       case 'append':
         append(log, frame);
@@ -135,6 +139,7 @@ export class Redo {
       reset: undefined,
       damagedAt: undefined,
       compactedEnd: 0,
+      areFilesBehind: false,
     });
   }
 }

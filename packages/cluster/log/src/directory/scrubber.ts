@@ -77,7 +77,7 @@ export class Scrubber {
   }
 
   async #pass(): Promise<void> {
-    const logs = [...this.#logs.values()];
+    const logs = [...this.#logs.values()].filter((log) => log.hasFiles);
     // Start at a random log. Otherwise a broker that restarts before the end of each pass would never reach the last
     // logs.
     const first = Math.floor(randomFraction(this.#core.ports.random) * logs.length);

@@ -38,6 +38,8 @@ export interface LogHost {
   startMoved(log: PartitionLog): void;
   /** Counts batches from the journal, which are already durable, towards the memory of the tails. */
   replayed(log: PartitionLog, bytes: number): void;
+  /** Reports any change of the log, its config or its files. Checkpoints, retention and metrics look at no other logs. */
+  changed(log: PartitionLog): void;
   /** Reports that the tail has dropped batches of this size. */
   released(bytes: number): void;
   /** Resolves when all frames added so far are durable. */

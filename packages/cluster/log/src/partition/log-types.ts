@@ -45,6 +45,8 @@ export interface LogBeginnings {
   readonly producers: Uint8Array | undefined;
   /** Size of the batches that were read because no state file covers them. */
   readonly bytesSinceState: number;
+  /** The next checkpoint must visit the files of the log, even if it has no batches for them. */
+  readonly areFilesBehind: boolean;
   /** Compaction has removed the superseded records below this offset. */
   readonly compactedEnd: Offset;
   /** Aborted transactions that the files of the segments do not contain, in the order of their markers. */

@@ -45,7 +45,7 @@ import { mirroredRejection, mirroredRuns } from './mirrored-batches.ts';
 import { NO_PRODUCERS, type ProducerDescription, ProducerState, type TransactionEnd } from './producer-state.ts';
 import { rebuildProducers } from './rebuild-producers.ts';
 import { RecentAborts } from './recent-aborts.ts';
-import { expiredBelow } from './retention.ts';
+import { expiredBelow, expiryMs } from './retention.ts';
 import {
   findTimestamp,
   type ReadableLog,
@@ -97,7 +97,8 @@ export class PartitionLog {
   #isCutting = false;
   /** Producer state of the last reset. The batches in this log do not contain it. */
   #resetState: ReplicaState | undefined;
-  #isDirty = true;
+  /** The next checkpoint must visit the files, even if it has no batches for them. */
+  #areFilesBehind: boolean;
   /** Appends that have not been passed to the journal yet. */
   #pending: AppendFrame[] = [];
   #pendingBytes = 0;
@@ -126,6 +127,8 @@ export class PartitionLog {
     this.#aborts = new RecentAborts(beginnings.aborted, beginnings.abortedEnd);
     this.#epochs.replaceWith(beginnings.epochs);
     if (beginnings.producers !== undefined) this.#producers.replaceWith(beginnings.producers);
+    this.#areFilesBehind = beginnings.areFilesBehind;
+    host.changed(this);
   }
 
   get startOffset(): Offset {
@@ -239,6 +242,7 @@ export class PartitionLog {
   /** Applies a change of the topic's configs. */
   setConfig(config: LogConfig): void {
     this.#config = config;
+    this.#host.changed(this);
   }
 
   /** Begins a leader epoch of this replica at the log end. */
@@ -339,6 +343,7 @@ export class PartitionLog {
     if (offset <= this.#at.highWatermark) return;
     this.#at.highWatermark = offset;
     this.#producers.replicated(offset);
+    this.#host.changed(this);
   }
 
   /**
@@ -395,6 +400,7 @@ export class PartitionLog {
       this.#stableMax = stableMax;
       await Promise.all([this.#rebuildUnlessDamaged(), durable]);
       this.#stableMax = Number.POSITIVE_INFINITY;
+      this.#host.changed(this);
     }
     await durable;
   }
@@ -412,9 +418,10 @@ export class PartitionLog {
     else {
       // The files may still contain the damaged batches after this offset.
       this.#cutTo = Math.min(this.#cutTo ?? end, end);
-      this.#isDirty = true;
+      this.#filesFallBehind();
     }
     if (this.#damagedAt === damagedAt) this.#damagedAt = undefined;
+    this.#host.changed(this);
   }
 
   /**
@@ -482,7 +489,7 @@ export class PartitionLog {
   /** Moves the log start offset past expired segments, never above the high watermark. */
   applyRetention(): void {
     const nowMs = this.#host.ageClock.nowMs();
-    this.#segments.clampFutureTimes(nowMs);
+    const isClamped = this.#segments.clampFutureTimes(nowMs);
     const limits = {
       nowMs,
       endOffset: this.#at.highWatermark,
@@ -490,10 +497,33 @@ export class PartitionLog {
       unwrittenBytes: this.unwrittenBytes,
     };
     this.advanceStartOffset(expiredBelow(this.#segments.segments, this.#config, limits) ?? this.#at.start);
+    const { producerCount } = this;
     this.#producers.expire(nowMs, this.#host.producerExpiryMs);
+    if (isClamped || this.producerCount < producerCount) this.#host.changed(this);
   }
 
   // The following members are for the data directory only.
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  /** Whether the log has a directory. It gets one with its first file. */
+  get hasFiles(): boolean {
+    return this.#segments.hasDirectory;
+  }
+
+  /** Time of the age clock before which {@link applyRetention} has no more work, unless the log changes. */
+  get retentionDueMs(): number {
+    const producersMs = this.#producers.oldestAppendMs + this.#host.producerExpiryMs;
+    return Math.min(expiryMs(this.#segments.segments, this.#config), producersMs);
+  }
+
+  /** Whether the log is to be compacted, and has closed segments with records that no compaction has covered. */
+  get hasUncompactedSegments(): boolean {
+    if (this.#config.compaction === undefined || this.#isClosed) return false;
+    return (this.#segments.segments.at(-1)?.baseOffset ?? 0) > Math.max(this.#at.start, this.#compactedEnd);
+  }
 
   /** Returns what the next compaction would do; undefined when the log is not compacted, or damaged, or its segments are to be cut. */
   planCompaction(): CompactionPlan | undefined {
@@ -526,7 +556,7 @@ export class PartitionLog {
       replace: (sources, compacted) => this.#replace(sources, compacted),
       compactedTo: (endOffset) => {
         this.#compactedEnd = endOffset;
-        this.#isDirty = true;
+        this.#filesFallBehind();
       },
     };
   }
@@ -559,8 +589,9 @@ export class PartitionLog {
     await withoutCheckpoint(() => this.#repairStates());
   }
 
-  get isDirty(): boolean {
-    return this.#isDirty;
+  /** Lets the next checkpoint save the producer state, unless a file has it already. */
+  askForState(): void {
+    if (this.#bytesSinceState > 0 || this.#stateFiles.newestOffset !== this.#at.end) this.#stateFallsBehind();
   }
 
   /** Bytes appended since the last flush began. */
@@ -616,6 +647,7 @@ export class PartitionLog {
           // This is lower than the written end if the log was truncated meanwhile: the next checkpoint then cuts the
           // segment.
           this.#at.written = this.#at.captured;
+          this.#filesFallBehind();
           this.#host.written(chunks, savedBytes);
         },
       },
@@ -641,9 +673,13 @@ export class PartitionLog {
     return this.#tail.dropOldest(this.#at.written);
   }
 
-  /** Captures all changes since the last checkpoint. The next capture must wait for the {@link write} of this one. */
-  capture(forceState: boolean): LogCapture {
-    const isStateDue = forceState || this.#bytesSinceState >= STATE_INTERVAL_BYTES;
+  /**
+   * Captures all changes since the last checkpoint; undefined when the files need none. The next capture must wait for
+   * the {@link write} of this one.
+   */
+  capture(): LogCapture | undefined {
+    const isStateDue = this.#bytesSinceState >= STATE_INTERVAL_BYTES;
+    if (!isStateDue && !this.#areFilesBehind && this.#at.captured === this.#at.end) return undefined;
     const states: ReplicaState[] = this.#isWiped && this.#resetState !== undefined ? [this.#resetState] : [];
     if (isStateDue) {
       states.push({ offset: this.#at.end, producers: this.#producers.encode() });
@@ -659,7 +695,7 @@ export class PartitionLog {
       nowMs: this.#host.ageClock.nowMs(),
     };
     const capture = { isWiped: this.#isWiped, job, states, resetState: this.#resetState };
-    this.#isDirty = false;
+    this.#areFilesBehind = false;
     this.#isCutting = this.#isWiped || this.#cutTo !== undefined;
     this.#isWiped = false;
     this.#cutTo = undefined;
@@ -673,17 +709,12 @@ export class PartitionLog {
    * includes truncations, since the files may follow a truncation only after its frame is durable.
    */
   async write(capture: LogCapture): Promise<void> {
-    if (capture.isWiped) await this.#segments.wipe();
-    await this.#segments.apply(capture.job);
-    this.#noteDamage(this.#segments.takeDamage());
-    for (const state of capture.states) await this.#stateFiles.save(state);
-    // After a truncation or a reset in the meantime, some of the saved states no longer belong to the history of this
-    // log.
-    this.#stateFiles.truncateTo(capture.resetState === this.#resetState ? this.#at.captured : -1);
-    await this.#stateFiles.tidy();
+    if (capture.job.chunks.length > 0 || capture.states.length > 0) await this.#segments.makeDirectory();
+    if (this.hasFiles) await this.#writeFiles(capture);
     this.#isCutting = false;
     this.#at.written = this.#at.captured;
     this.#aborts.saved(this.#at.captured, this.memoryStart);
+    this.#host.changed(this);
   }
 
   /** Descriptions of the segments for the checkpoint file. */
@@ -714,6 +745,7 @@ export class PartitionLog {
   distrust(): void {
     this.#damagedAt ??= this.#at.end;
     this.#isSoundBefore = false;
+    this.#filesFallBehind();
   }
 
   /** Closes the files of the segments. */
@@ -731,6 +763,28 @@ export class PartitionLog {
     // Other objects may keep a reference to the log for some time, and this state can take megabytes.
     this.#producers.clear();
     this.#resetState = undefined;
+    this.#host.changed(this);
+  }
+
+  async #writeFiles(capture: LogCapture): Promise<void> {
+    if (capture.isWiped) await this.#segments.wipe();
+    await this.#segments.apply(capture.job);
+    this.#noteDamage(this.#segments.takeDamage());
+    for (const state of capture.states) await this.#stateFiles.save(state);
+    // After a truncation or a reset in the meantime, some of the saved states no longer belong to the history of this
+    // log.
+    this.#stateFiles.truncateTo(capture.resetState === this.#resetState ? this.#at.captured : -1);
+    await this.#stateFiles.tidy();
+  }
+
+  #filesFallBehind(): void {
+    this.#areFilesBehind = true;
+    this.#host.changed(this);
+  }
+
+  #stateFallsBehind(): void {
+    this.#bytesSinceState = Number.POSITIVE_INFINITY;
+    this.#filesFallBehind();
   }
 
   #append(bytes: Uint8Array, batches: readonly BatchAt[]): void {
@@ -741,7 +795,7 @@ export class PartitionLog {
     this.#take(bytes, batches);
     const endOffset = this.#at.end;
     const frame: AppendFrame = { kind: 'append', log: this.number, durableEnd, baseOffset, endOffset, batches: bytes };
-    this.#isDirty = true;
+    this.#host.changed(this);
     this.#pending.push(frame);
     this.#pendingBytes += bytes.length;
     this.#backlogBytes += bytes.length;
@@ -785,13 +839,13 @@ export class PartitionLog {
     for (let freed = this.#tail.dropOldest(end); freed > 0; freed = this.#tail.dropOldest(end))
       this.#host.released(freed);
     // The next checkpoint saves the state of producers, which some of the removed batches contained.
-    this.#bytesSinceState = Number.POSITIVE_INFINITY;
-    this.#isDirty = true;
+    this.#stateFallsBehind();
     return replaced;
   }
 
   #journal(frame: Exclude<PartitionFrame, AppendFrame>): void {
-    this.#isDirty = true;
+    if (frame.kind === 'epoch') this.#host.changed(this);
+    else this.#filesFallBehind();
     this.#host.journal(this, frame);
   }
 
@@ -912,14 +966,12 @@ export class PartitionLog {
 
   async #repairIndex(segment: Segment): Promise<void> {
     if (this.#isClosed || this.#damagedAt !== undefined) return;
-    if (await this.#segments.repairIndex(segment)) this.#isDirty = true;
+    if (await this.#segments.repairIndex(segment)) this.#filesFallBehind();
     await this.#segments.repairAborted(segment);
   }
 
   async #repairStates(): Promise<void> {
-    if (this.#isClosed || !(await this.#stateFiles.dropDamaged())) return;
-    this.#bytesSinceState = Infinity;
-    this.#isDirty = true;
+    if (!this.#isClosed && (await this.#stateFiles.dropDamaged())) this.#stateFallsBehind();
   }
 
   #readable(): ReadableLog {
@@ -954,6 +1006,7 @@ export class PartitionLog {
   #noteDamage(offset: Offset | undefined): void {
     if (offset === undefined) return;
     this.#damagedAt = Math.min(this.#damagedAt ?? offset, offset);
+    this.#filesFallBehind();
     this.#host.foundDamage(this);
   }
 

@@ -129,6 +129,11 @@ export class ProducerState {
     return this.#producers.size;
   }
 
+  /** Time of the last append of the producer that expires first; Infinity without one. */
+  get oldestAppendMs(): number {
+    return this.#producers.values().next().value?.lastAppendMs ?? Number.POSITIVE_INFINITY;
+  }
+
   get openTransactions(): { readonly producerId: ProducerId; readonly firstOffset: Offset }[] {
     return this.#transactions.open;
   }

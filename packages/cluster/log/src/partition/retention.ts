@@ -35,3 +35,9 @@ export function expiredBelow(
   }
   return start;
 }
+
+/** Returns the time from which the first segment is too old. No other segment expires before it. */
+export function expiryMs(segments: readonly Segment[], { retentionMs }: Pick<LogConfig, 'retentionMs'>): number {
+  const [first] = segments;
+  return first === undefined || retentionMs < 0 ? Number.POSITIVE_INFINITY : first.newestMs + retentionMs;
+}

@@ -39,6 +39,16 @@ export class StateFiles {
     });
   }
 
+  /** Offset of the newest state. The state at offset 0 is empty, and needs no file. */
+  get newestOffset(): Offset {
+    return this.#offsets.at(-1) ?? 0;
+  }
+
+  /** Whether the next {@link tidy} has states of truncated batches to remove. */
+  get hasObsolete(): boolean {
+    return this.#obsolete.length > 0;
+  }
+
   /** Loads the newest valid state at or below the offset. */
   async load(offset: Offset): Promise<ReplicaState | undefined> {
     for (const candidate of this.#offsets.filter((each) => each <= offset).reverse()) {

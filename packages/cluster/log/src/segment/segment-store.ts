@@ -61,12 +61,13 @@ export class SegmentStore {
   #damagedAt: Offset | undefined;
   /** The last segment has grown since its index was saved. */
   #isIndexBehind = false;
+  #hasDirectory: boolean;
 
   constructor(
     ports: { readonly disk: Disk; readonly checksum: Checksum },
     open: OpenSegments,
     directory: string,
-    held: { readonly facts: readonly SegmentFacts[]; readonly endOffset: Offset },
+    held: { readonly facts: readonly SegmentFacts[]; readonly endOffset: Offset; readonly hasDirectory: boolean },
   ) {
     this.#disk = ports.disk;
     this.#checksum = ports.checksum;
@@ -74,6 +75,18 @@ export class SegmentStore {
     this.#directory = directory;
     this.#segments = held.facts.map((each) => segmentAt(directory, each));
     this.#endOffset = held.endOffset;
+    this.#hasDirectory = held.hasDirectory;
+  }
+
+  get hasDirectory(): boolean {
+    return this.#hasDirectory;
+  }
+
+  /** Creates the directory of the log before its first file. Durable when resolved. */
+  async makeDirectory(): Promise<void> {
+    if (this.#hasDirectory) return;
+    await this.#disk.makeDirectory(this.#directory);
+    this.#hasDirectory = true;
   }
 
   get segments(): readonly Segment[] {
@@ -88,12 +101,14 @@ export class SegmentStore {
     return this.#segments.map(({ path: _, indexPath: __, abortedPath: ___, ...facts }) => facts);
   }
 
-  /** Lowers times that lie in the future after a step back of the clock to the current time. */
-  clampFutureTimes(nowMs: number): void {
-    for (const segment of this.#segments) {
+  /** Lowers times that lie in the future after a step back of the clock to the current time. Returns whether there were any. */
+  clampFutureTimes(nowMs: number): boolean {
+    const future = this.#segments.filter(({ createdMs, newestMs }) => Math.max(createdMs, newestMs) > nowMs);
+    for (const segment of future) {
       segment.createdMs = Math.min(segment.createdMs, nowMs);
       segment.newestMs = Math.min(segment.newestMs, nowMs);
     }
+    return future.length > 0;
   }
 
   /** Returns the segment that contains this offset, or would contain it. */

@@ -1,0 +1,72 @@
+import { type Timers, yieldToIo } from '@moldau/base';
+import type { LogNumber } from '../journal/partition-frames.ts';
+import {
+  type CheckpointedLog,
+  type CheckpointHead,
+  type EncodedCheckpoint,
+  type EncodedLogs,
+  encodeLogs,
+  joinCheckpoint,
+} from './checkpoint-file.ts';
+
+/** Number of consecutive log numbers on a page. A page is encoded in well under a millisecond. */
+const PAGE_LOGS = 256;
+
+/**
+ * The stored times contain the lag of the age clock behind the wall clock, so all pages are encoded again when it has
+ * changed by more than this. The checkpoint names the lag that was used.
+ */
+const LAG_DRIFT_MS_MAX = 1000;
+
+interface Page {
+  readonly logs: Map<LogNumber, CheckpointedLog>;
+  /** undefined after a change. */
+  encoded: EncodedLogs | undefined;
+}
+
+/** The logs as the next checkpoint file names them. It keeps their bytes, and encodes only the pages that have changed. */
+export class CheckpointTable {
+  readonly #timers: Timers;
+  readonly #pages = new Map<number, Page>();
+  #lagMs = 0;
+
+  constructor(timers: Timers) {
+    this.#timers = timers;
+  }
+
+  set(log: CheckpointedLog): void {
+    this.#pageToChange(log.number).logs.set(log.number, log);
+  }
+
+  delete(number: LogNumber): void {
+    this.#pageToChange(number).logs.delete(number);
+  }
+
+  /** Returns to the event loop between two pages. The table must not change until this resolves. */
+  async encode(head: CheckpointHead, wallMs: number): Promise<EncodedCheckpoint> {
+    const hasDrifted = Math.abs(wallMs - head.writtenMs - this.#lagMs) > LAG_DRIFT_MS_MAX;
+    if (hasDrifted) this.#lagMs = wallMs - head.writtenMs;
+    const encoded: EncodedLogs[] = [];
+    let encodedCount = 0;
+    for (const [index, page] of this.#pages) {
+      if (page.logs.size === 0) {
+        this.#pages.delete(index);
+        continue;
+      }
+      if (page.encoded === undefined || hasDrifted) {
+        if (encodedCount++ > 0) await yieldToIo(this.#timers);
+        page.encoded = encodeLogs([...page.logs.values()], this.#lagMs);
+      }
+      encoded.push(page.encoded);
+    }
+    return joinCheckpoint(head, encoded, this.#lagMs);
+  }
+
+  #pageToChange(number: LogNumber): Page {
+    const index = Math.floor(number / PAGE_LOGS);
+    const page = this.#pages.get(index) ?? { logs: new Map(), encoded: undefined };
+    this.#pages.set(index, page);
+    page.encoded = undefined;
+    return page;
+  }
+}

@@ -1,0 +1,108 @@
+import { present } from '@moldau/base';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { type LogConfig, type LogDirectory, PartitionLog } from '../src/index.ts';
+import { COMPACTED, LIMITS } from './compaction/compaction-world.ts';
+import { appended, batchOf, LogWorld, PATH, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
+
+/** More than two pages of the checkpoint. */
+const LOG_COUNT = 600;
+
+afterEach(() => vi.restoreAllMocks());
+
+async function created(world: LogWorld, count: number, config: LogConfig): Promise<LogDirectory> {
+  const directory = await world.open();
+  const replicas = Array.from({ length: count }, (_, partition) => ({ topicId: TOPIC, partition, incarnation: 1 }));
+  const logs = await world.settle(Promise.all(replicas.map((replica) => directory.create({ ...replica, config }))));
+  for (const log of logs) log.beginEpoch(0);
+  return directory;
+}
+
+const logOf = (directory: LogDirectory, partition: number): PartitionLog =>
+  present(directory.get(TOPIC, partition), 'the log');
+
+const sampleOf = (directory: LogDirectory, name: string): number | undefined =>
+  [...directory.samples()].find((sample) => sample.name === `moldau_log_${name}`)?.value;
+
+describe('idle logs', () => {
+  test('an empty log has no directory, and survives every kind of stop', async () => {
+    const world = new LogWorld(1);
+    let directory = await created(world, LOG_COUNT, SMALL_LOG);
+    await world.settle(directory.delete(TOPIC, 300));
+    await world.settle(directory.moveToStray([logOf(directory, 301).name]));
+    for (const isClean of [false, true, false]) {
+      if (isClean) await world.settle(directory.close({ clean: true }));
+      world.crash();
+      directory = await world.open();
+      expect([[...directory.logs()].length, directory.damaged]).toEqual([LOG_COUNT - 2, []]);
+    }
+    const entries = await world.settle(present(world.running, 'the ports').disk.list(PATH));
+    expect(entries.filter(({ kind }) => kind === 'directory').map(({ name }) => name)).toEqual(['journal', 'lock']);
+  });
+
+  test('a log whose directory is lost is damaged, not empty', async () => {
+    const world = new LogWorld(2);
+    const directory = await created(world, 2, SMALL_LOG);
+    const log = logOf(directory, 1);
+    appended(log, batchOf(['x'.repeat(2_000)]));
+    await world.settle(directory.close({ clean: true }));
+    world.kill();
+    await world.settle(world.ports().disk.removeDirectory(log.directory));
+    world.kill();
+    const again = await world.open();
+    expect([again.verdict, again.damaged]).toEqual(['damaged', [log.name]]);
+  });
+
+  test('checkpoints, retention, the cleaner and the metrics visit only the log that changes', async () => {
+    const world = new LogWorld(3);
+    const directory = await created(world, LOG_COUNT, { ...COMPACTED, retentionMs: 1e9 });
+    directory.allowCompaction(() => LIMITS);
+    const batch = (): Uint8Array => batchOf(['value'], { timestampMs: -1 });
+    for (const partition of [0, 1, 599]) appended(logOf(directory, partition), batch());
+    const passes = async (): Promise<void> => {
+      directory.applyRetention();
+      directory.samples();
+      await world.pass(SMALL.checkpointMs + 1_000);
+    };
+    await passes();
+    await passes();
+    directory.continueFrom(Number.MAX_SAFE_INTEGER);
+    await passes();
+    const spies = [
+      ...(['capture', 'applyRetention', 'planCompaction'] as const).map((name) =>
+        vi.spyOn(PartitionLog.prototype, name),
+      ),
+      vi.spyOn(PartitionLog.prototype, 'sizeBytes', 'get'),
+    ];
+    appended(logOf(directory, 1), batch());
+    await passes();
+    expect(new Set(spies.flatMap((spy) => spy.mock.contexts))).toEqual(new Set([logOf(directory, 1)]));
+    expect(sampleOf(directory, 'size_bytes')).toBe(4 * batch().length);
+    await world.settle(directory.delete(TOPIC, 1));
+    expect(sampleOf(directory, 'size_bytes')).toBe(2 * batch().length);
+  });
+
+  test('a high watermark that alone has changed reaches the checkpoint', async () => {
+    const world = new LogWorld(4);
+    const directory = await created(world, 2, SMALL_LOG);
+    appended(logOf(directory, 0), batchOf(['value']));
+    for (let round = 0; round < 3; round++) {
+      if (round === 2) logOf(directory, 0).setHighWatermark(1);
+      appended(logOf(directory, 1), batchOf(['value']));
+      await world.pass(SMALL.checkpointMs + 1_000);
+    }
+    world.crash();
+    expect(logOf(await world.open(), 0).highWatermark).toBe(1);
+  });
+
+  test('a clean stop writes no file of a log that has not changed since the last one', async () => {
+    const world = new LogWorld(5);
+    const first = await created(world, 1, SMALL_LOG);
+    appended(logOf(first, 0), batchOf(['x'.repeat(2_000)], { producerId: 7 }));
+    await world.settle(first.close({ clean: true }));
+    world.kill();
+    const directory = await world.open();
+    world.disk.inject({ operation: 'write', pathPart: TOPIC, code: 'EIO' });
+    await world.settle(directory.close({ clean: true }));
+    expect(world.offline).toEqual([]);
+  });
+});
